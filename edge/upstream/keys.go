@@ -37,7 +37,7 @@ type keyProof struct {
 	Wallet  model.Wallet    `json:"wallet"`
 	Login   []byte          `json:"login,omitempty"`
 	Proof   *model.Receipt  `json:"proof,omitempty"`
-	Receipt *model.Receipt  `json:"receipt"`
+	Receipt *model.Receipt  `json:"receipt,omitempty"`
 }
 
 // Key gets the content key of a window for a session. The origin writes the proof to its audit

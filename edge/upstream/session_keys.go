@@ -34,7 +34,7 @@ type SessionKeys struct {
 // should retry and with Expired when it should open a new session.
 func (k SessionKeys) Key(ctx context.Context, video model.VideoID, window int, g *model.Grant) ([]byte, error) {
 	const op = "edge/upstream.SessionKeys"
-	key, err := k.Keys.Key(ctx, video, window, g)
+	key, err := k.Keys.Key(ctx, video, window, k.needed(g))
 	if err == nil {
 		return key, nil
 	}
@@ -56,4 +56,15 @@ func (k SessionKeys) Key(ctx context.Context, video model.VideoID, window int, g
 		return nil, err
 	}
 	return nil, fault.As(op, fault.Stale, err)
+}
+
+// needed returns a grant without the edge's own receipt if no origin would read it. The receipt would be half
+// of each request for a key.
+func (k SessionKeys) needed(g *model.Grant) *model.Grant {
+	if g.Proof == nil || g.Login == "" || !k.Upgraded() {
+		return g
+	}
+	short := *g
+	short.Receipt = nil
+	return &short
 }

@@ -49,3 +49,34 @@ func TestRefusedKeyMakesTheSessionRecoverOrEnd(t *testing.T) {
 		}
 	}
 }
+
+// recording is an origin that remembers the grant of the last request.
+type recording struct{ got *model.Grant }
+
+func (r *recording) Key(_ context.Context, _ model.VideoID, _ int, g *model.Grant) ([]byte, error) {
+	r.got = g
+	return nil, nil
+}
+
+func TestOwnReceiptIsSentOnlyIfAnOriginMayNeedIt(t *testing.T) {
+	proof, own := &model.Receipt{Node: "watcher"}, &model.Receipt{Node: "edge"}
+	for name, c := range map[string]struct {
+		grant    model.Grant
+		upgraded bool
+		want     *model.Receipt
+	}{
+		"both proofs":                    {model.Grant{Login: "l", Proof: proof, Receipt: own}, true, nil},
+		"an origin of the first release": {model.Grant{Login: "l", Proof: proof, Receipt: own}, false, own},
+		"a public video":                 {model.Grant{Receipt: own}, true, own},
+		"a login of the first release":   {model.Grant{Proof: proof, Receipt: own}, true, own},
+	} {
+		var origin recording
+		keys := upstream.SessionKeys{Keys: &origin, Upgraded: func() bool { return c.upgraded }}
+		if _, err := keys.Key(t.Context(), "v", 0, &c.grant); err != nil {
+			t.Fatal(err)
+		}
+		if got := origin.got; got.Receipt != c.want || got.Proof != c.grant.Proof || got.Login != c.grant.Login || c.grant.Receipt != own {
+			t.Errorf("%s: sent %+v; the session's grant is now %+v", name, got, c.grant)
+		}
+	}
+}
