@@ -2,7 +2,10 @@ package listener
 
 import (
 	"crypto/tls"
+	"math"
+	"net"
 	"net/netip"
+	"sync/atomic"
 	"testing"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -86,6 +89,44 @@ func TestGreedyAddressesLeaveRoomForOthers(t *testing.T) {
 		if err := open.Enter(home); err != nil {
 			t.Fatalf("connection %d of another address, with %d of %d places taken: %v", i+1, taken, maxConnections, err)
 		}
+	}
+}
+
+// idRecorder remembers the length of the connection ID that the server has picked.
+type idRecorder struct {
+	net.PacketConn
+	length atomic.Int32
+}
+
+func (c *idRecorder) ReadFrom(p []byte) (int, net.Addr, error) {
+	n, from, err := c.PacketConn.ReadFrom(p)
+	if n > 6 && p[0]&0x80 != 0 { // a long header, in which the server's ID follows the client's (RFC 8999, 5.1)
+		c.length.Store(int32(p[6+p[5]]))
+	}
+	return n, from, err
+}
+
+// If two connections get the same ID, one of them hangs until it times out.
+func TestConnectionIDsOfAFullEdgeDoNotCollide(t *testing.T) {
+	h := serve(t, nil)
+	udp, err := net.ListenPacket("udp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer udp.Close()
+	to, err := net.ResolveUDPAddr("udp", h.host)
+	if err != nil {
+		t.Fatal(err)
+	}
+	seen := &idRecorder{PacketConn: udp}
+	q, err := quic.Dial(t.Context(), seen, to, h.tls("h3"), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer q.CloseWithError(0, "")
+	const inUse, aYear = 6 * maxConnections, 1e9 // IDs; 30 new ones a second
+	if n := seen.length.Load(); aYear*inUse/math.Pow(256, float64(n)) > 0.01 || n >= 8 {
+		t.Errorf("IDs have %d bytes: they collide, or look like a client's first ID", n)
 	}
 }
 

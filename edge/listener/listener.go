@@ -13,6 +13,7 @@ import (
 	"github.com/quic-go/quic-go/http3"
 	"go.uber.org/zap"
 
+	"github.com/streamgate/streamgate/edge/listener/packets"
 	"github.com/streamgate/streamgate/internal/fairshare"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/processors"
@@ -64,8 +65,9 @@ type Config struct {
 // Listener holds the port. Make it with New, then call Serve once.
 type Listener struct {
 	Config
-	tcp net.Listener
-	udp *net.UDPConn
+	tcp   net.Listener
+	udp   *net.UDPConn
+	waits packets.Waits
 }
 
 // New opens the port, for TCP and UDP.
@@ -116,6 +118,10 @@ func (l *Listener) bind() error {
 
 // Address returns the TCP address of the listener.
 func (l *Listener) Address() string { return l.tcp.Addr().String() }
+
+// LatePackets returns the share of the QUIC packets since the last call that had to wait because the edge was
+// behind, from 0 to 1.
+func (l *Listener) LatePackets() float64 { return l.waits.Late() }
 
 // Serve serves requests with h until ctx ends, then stops gracefully.
 func (l *Listener) Serve(ctx context.Context, h http.Handler) error {

@@ -43,7 +43,7 @@ const (
 // do. The transport must be closed last.
 func (l *Listener) listenQUIC(busy func(bool)) (*quic.Transport, *quic.EarlyListener, error) {
 	open := newConnections("quic", l.PerClient, l.Metrics)
-	tr := &quic.Transport{Conn: packets.Wrap(l.udp, busy),
+	tr := &quic.Transport{Conn: packets.Wrap(l.udp, &l.waits, busy), ConnectionIDLength: packets.ConnectionIDLength,
 		// After a restart, this tells viewers at once that their old connection is gone (RFC 9000,
 		// 10.3), so that they need not wait for a timeout.
 		StatelessResetKey:   (*quic.StatelessResetKey)(l.ResetKey),

@@ -6,8 +6,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// manyPackets is the receive buffer that an edge asks for. While a garbage collection keeps the processors
-// busy, thousands of packets can wait there. Lost ones would be sent again, which takes more time than the edge has.
+// manyPackets is the receive buffer that an edge asks for. While its machine stands still for a moment, thousands
+// of packets wait there. Lost ones would be sent again, which takes more time than the edge has.
 const manyPackets = 32 << 20
 
 // tune enlarges a socket's buffers as far as the kernel allows, and reports the result.

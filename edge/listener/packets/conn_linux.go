@@ -25,13 +25,13 @@ type kernel interface {
 // writes with WriteMsgUDP in many.
 type conn struct {
 	*net.UDPConn
-	kernel kernel
 	// A viewer's packets stay in one lane, so that their order stays. Several lanes can send at
 	// the same time.
 	lanes   []lane
 	written atomic.Int64 // bytes
 
 	// Only ReadBatch uses these.
+	backlog backlog
 	load    load
 	holding bool // packets to viewers wait in the lanes until ReadBatch sends them
 	emptied bool // the last read took everything
@@ -39,14 +39,14 @@ type conn struct {
 }
 
 // Wrap returns a connection for quic.Transport that reads from c and writes to it. Closing the
-// connection closes c. The connection calls busy when it starts or stops working in batches; busy must
-// not block.
-func Wrap(c *net.UDPConn, busy func(bool)) net.PacketConn {
-	return wrap(c, ipv4.NewPacketConn(c), busy)
+// connection closes c. The connection counts its packets in waits. It calls busy when it starts or stops
+// working in batches; busy must not block.
+func Wrap(c *net.UDPConn, waits *Waits, busy func(bool)) net.PacketConn {
+	return wrap(c, ipv4.NewPacketConn(c), waits, busy)
 }
 
-func wrap(c *net.UDPConn, k kernel, busy func(bool)) *conn {
-	w := &conn{UDPConn: c, kernel: k, busy: busy, lanes: make([]lane, min(runtime.GOMAXPROCS(0), maxLanes)), load: load{limits: manyViewers}}
+func wrap(c *net.UDPConn, k kernel, waits *Waits, busy func(bool)) *conn {
+	w := &conn{UDPConn: c, backlog: newBacklog(k, waits, runtime.GOMAXPROCS(0)), busy: busy, lanes: make([]lane, min(runtime.GOMAXPROCS(0), maxLanes)), load: load{limits: manyViewers}}
 	for i := range w.lanes {
 		w.lanes[i].kernel = k
 	}
@@ -65,9 +65,8 @@ func (c *conn) ReadBatch(ms []ipv4.Message, flags int) (int, error) {
 			c.send()
 			wait |= syscall.MSG_DONTWAIT
 		}
-		n, err := c.kernel.ReadBatch(ms, wait)
-		n = max(n, 0) // -1 after an error
-		c.emptied = n < len(ms)
+		n, emptied, err := c.backlog.read(ms, wait)
+		c.emptied = emptied
 		for i := range ms[:n] {
 			c.load.add(ms[i].Buffers[0][:ms[i].N])
 		}

@@ -247,7 +247,7 @@ func TestCloseEndsWritesThatWait(t *testing.T) {
 	if k.raw, err = udp.SyscallConn(); err != nil {
 		t.Fatal(err)
 	}
-	c := wrap(udp, k, func(bool) {})
+	c := wrap(udp, k, new(Waits), func(bool) {})
 	c.hold(true)
 	ended := make(chan error)
 	go func() {

@@ -5,6 +5,9 @@
 // moment as well: short trains to one viewer become one, and a single system call sends them all
 // (docs/decisions/0046).
 //
+// While packets arrive faster than they are handled, they wait in a backlog, by connection. The newest
+// come first, so that most viewers have no reason to send theirs again (docs/decisions/0080).
+//
 // Errors of packets that waited are returned by the next write to the same viewer. The package
 // starts no goroutine and keeps no packet after Close.
 package packets

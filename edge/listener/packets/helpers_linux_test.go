@@ -67,7 +67,7 @@ func holding(t *testing.T, c *card) *conn {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := wrap(udp, c, func(bool) {})
+	w := wrap(udp, c, new(Waits), func(bool) {})
 	t.Cleanup(func() { w.Close() })
 	w.hold(true)
 	return w

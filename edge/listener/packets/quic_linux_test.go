@@ -42,22 +42,25 @@ func (c *oldCard) WriteBatch(ms []ipv4.Message, flags int) (int, error) {
 
 // Many connections download at the same time, so their packets wait and are joined.
 func TestQUICConnectionsDownload(t *testing.T) {
-	for _, name := range []string{"with segmentation offload", "card refuses trains"} {
+	for _, name := range []string{"with segmentation offload", "card refuses trains", "through the backlog"} {
 		t.Run(name, func(t *testing.T) {
 			udp, err := net.ListenUDP("udp", &net.UDPAddr{IP: net.IPv4(127, 0, 0, 1)})
 			if err != nil {
 				t.Fatal(err)
 			}
 			card := &oldCard{PacketConn: ipv4.NewPacketConn(udp)}
-			c := Wrap(udp, func(bool) {}).(*conn)
+			c := Wrap(udp, new(Waits), func(bool) {}).(*conn)
 			var waited atomic.Bool
 			enough := waited.Load
 			if name == "card refuses trains" {
 				if raceDetector {
 					t.Skip("quic-go reads sconn.gotGSOError without synchronization on this path")
 				}
-				c = wrap(udp, card, func(bool) {})
+				c = wrap(udp, card, new(Waits), func(bool) {})
 				enough = func() bool { return card.refused.Load() > 0 }
+			}
+			if name == "through the backlog" {
+				c.backlog.behind = 0
 			}
 			c.load.limits = limits{1, 1, 1} // also reached by a machine that is busy with other things
 			defer c.Close()
@@ -93,7 +96,7 @@ func serve(t *testing.T, c net.PacketConn, each func()) (stop func()) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	tr := &quic.Transport{Conn: c}
+	tr := &quic.Transport{Conn: c, ConnectionIDLength: ConnectionIDLength}
 	ln, err := tr.Listen(&tls.Config{Certificates: []tls.Certificate{{Certificate: [][]byte{cert}, PrivateKey: private}}, NextProtos: []string{"test"}}, nil)
 	if err != nil {
 		t.Fatal(err)

@@ -23,7 +23,7 @@ func TestPacketsThatWaitedArriveAsWritten(t *testing.T) {
 			if err != nil {
 				t.Skipf("no %s here: %v", c.name, err)
 			}
-			w := Wrap(server, func(bool) {}).(*conn)
+			w := Wrap(server, new(Waits), func(bool) {}).(*conn)
 			defer w.Close()
 			source := netip.MustParseAddr(c.source)
 			client, err := net.ListenUDP("udp", net.UDPAddrFromAddrPort(netip.AddrPortFrom(source, 0)))
@@ -94,7 +94,7 @@ func TestPacketIsSentWithoutAllocatingMemory(t *testing.T) {
 		if err != nil {
 			t.Skipf("no socket at %s here: %v", listen, err)
 		}
-		w := Wrap(server, func(bool) {}).(*conn)
+		w := Wrap(server, new(Waits), func(bool) {}).(*conn)
 		defer w.Close()
 		client, err := net.ListenUDP("udp4", &net.UDPAddr{IP: net.IPv4(127, 0, 0, 1)})
 		if err != nil {
