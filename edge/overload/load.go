@@ -31,6 +31,11 @@ const (
 	lastingSmoothing = 1. / 16
 	// crowded is the average wait, as a share of lastingDelay, at which an edge is full.
 	crowded = 0.8
+	// lateSmoothing averages the share of late packets over about a minute, which spans two garbage collections.
+	lateSmoothing = 1. / 64
+	// oftenLate is the average share of late packets at which an edge has no room for its peaks. Its audience then
+	// grows at a quarter of the pace, and only while the average wait is below crowded/2.
+	oftenLate = manyLatePackets / 2
 	// fullEgress is the share of the network bandwidth that may be used.
 	fullEgress = 0.9
 	// notFull is the share of these limits below which a full edge takes new viewers again.
@@ -55,6 +60,7 @@ type Load struct {
 	mu       sync.Mutex // guards the rest
 	used     float64    // 1 is full
 	wait     float64    // average, as a share of lastingDelay
+	late     float64    // average share of late packets
 	full     bool
 	reported int // Percent when changed was last closed
 	changed  chan struct{}
@@ -117,10 +123,11 @@ func (l *Load) sample(period time.Duration, u usage) {
 	defer l.mu.Unlock()
 	l.used += smoothing * (used - l.used)
 	l.wait += lastingSmoothing * (min(u.waiting(period, lastingDelay), 1) - l.wait)
+	l.late += lateSmoothing * (u.late*min(u.wanted(period), 1) - l.late) // on a nearly idle edge, a single burst is most of the packets
 	was, most := l.full, max(l.used, l.wait/crowded)
 	l.full = most >= 1 || l.full && most >= notFull
 	l.pace.adapt(second{waiting: u.waiting(period, fullDelay), least: slowest * u.processors * max(1-l.used, 0.05),
-		most: fastest * u.processors * (1 - l.wait/crowded), processors: u.processors, full: l.full})
+		most: fastest * u.processors * l.room(), processors: u.processors, full: l.full})
 	if p := l.percent(); l.full != was || p >= l.reported+notableChange || p <= l.reported-notableChange {
 		l.reported = p
 		close(l.changed)
@@ -128,9 +135,16 @@ func (l *Load) sample(period time.Duration, u usage) {
 	}
 }
 
-// Run measures until ctx ends. It calls sent to learn how many bytes were sent so far, and report
-// with each new Percent.
-func (l *Load) Run(ctx context.Context, sent func() int64, report func(percent int)) {
+// room returns the share of the fastest pace at which the audience may grow; 0 or less if it must not. The caller
+// holds l.mu.
+func (l *Load) room() float64 {
+	late := min(l.late/oftenLate, 1)
+	return (1 - l.wait/(crowded*(1-late/2))) * (1 - late*3/4)
+}
+
+// Run measures until ctx ends. It calls sent to learn how many bytes were sent so far, late for the share of
+// packets that had to wait since the last call, and report with each new Percent.
+func (l *Load) Run(ctx context.Context, sent func() int64, late func() float64, report func(percent int)) {
 	tick := beat.Ticker(sampleInterval)
 	defer tick.Stop()
 	m, was := newMeter(), sent()
@@ -142,6 +156,7 @@ func (l *Load) Run(ctx context.Context, sent func() int64, report func(percent i
 			period, u := m.read(now)
 			all := sent()
 			u.sent, was = all-was, all
+			u.late = late()
 			l.sample(period, u)
 			report(l.Percent())
 		}

@@ -1,6 +1,7 @@
 package overload
 
 import (
+	"math"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -50,16 +51,18 @@ func TestProcessorTimeAndWaitingCount(t *testing.T) {
 		usage
 		want int
 	}{
-		"all processors":                         {usage{cpu: 2 * time.Second, processors: 2}, 100},
-		"half of them":                           {usage{cpu: time.Second, processors: 2}, 55},
-		"other processes use the rest":           {usage{cpu: time.Second, waited: time.Second, processors: 2, delay: time.Second}, 100},
-		"they do, without a delay":               {usage{cpu: time.Second, waited: time.Second, processors: 2, delay: time.Millisecond}, 55},
-		"they do, with some delay":               {usage{cpu: time.Second, waited: time.Second, processors: 2, delay: lastingDelay * 3 / 4}, 55},
-		"they do, with more delay than can last": {usage{cpu: time.Second, waited: time.Second, processors: 2, delay: lastingDelay}, 100},
-		"short waits":                            {usage{cpu: time.Second, waited: 200 * time.Millisecond, processors: 2, delay: time.Second}, 66},
-		"quota of a fifth of a processor":        {usage{cpu: 2 * cpu, processors: 0.2}, 100},
-		"nearly idle on a busy machine":          {usage{cpu: cpu, waited: 20 * time.Second, processors: 2, delay: time.Second}, 22},
-		"a thread ended, and its waits are gone": {usage{cpu: time.Second, waited: -time.Hour, processors: 2, delay: time.Second}, 55},
+		"all processors":                           {usage{cpu: 2 * time.Second, processors: 2}, 100},
+		"half of them":                             {usage{cpu: time.Second, processors: 2}, 55},
+		"other processes use the rest":             {usage{cpu: time.Second, waited: time.Second, processors: 2, delay: time.Second}, 100},
+		"they do, without a delay":                 {usage{cpu: time.Second, waited: time.Second, processors: 2, delay: time.Millisecond}, 55},
+		"they do, with some delay":                 {usage{cpu: time.Second, waited: time.Second, processors: 2, delay: lastingDelay * 3 / 4}, 55},
+		"they do, with more delay than can last":   {usage{cpu: time.Second, waited: time.Second, processors: 2, delay: lastingDelay}, 100},
+		"they do, and packets wait in the backlog": {usage{cpu: time.Second, waited: time.Second, processors: 2, late: manyLatePackets}, 100},
+		"they do, and a few packets wait":          {usage{cpu: time.Second, waited: time.Second, processors: 2, late: manyLatePackets / 5}, 55},
+		"short waits":                              {usage{cpu: time.Second, waited: 200 * time.Millisecond, processors: 2, delay: time.Second}, 66},
+		"quota of a fifth of a processor":          {usage{cpu: 2 * cpu, processors: 0.2}, 100},
+		"nearly idle on a busy machine":            {usage{cpu: cpu, waited: 20 * time.Second, processors: 2, delay: time.Second}, 22},
+		"a thread ended, and its waits are gone":   {usage{cpu: time.Second, waited: -time.Hour, processors: 2, delay: time.Second}, 55},
 	} {
 		l := NewLoad(0)
 		for range 40 {
@@ -116,4 +119,61 @@ func TestAudienceGrowsOnlyToWhatTheEdgeCanServe(t *testing.T) {
 			t.Errorf("%d viewers watch, capacity %d", watching, capacity)
 		}
 	})
+}
+
+// Between two garbage collections the edge has time for more viewers, but during one it has not.
+func TestAudienceStopsGrowingWhilePeaksMakePacketsLate(t *testing.T) {
+	calm := usage{cpu: time.Second, waited: time.Second, processors: 2, delay: lastingDelay / 2}
+	after := func(late float64) *Load {
+		l := NewLoad(0)
+		for second := range 120 {
+			u := calm
+			if second%30 < 3 {
+				u.delay, u.late = time.Second, late
+			}
+			l.sample(time.Second, u)
+		}
+		return l
+	}
+	if l := after(0); l.pace.aSecond < 50 {
+		t.Errorf("without late packets: %.0f new viewers a second", l.pace.aSecond)
+	}
+	l := after(0.75)
+	if l.pace.aSecond > 5 || l.Full() {
+		t.Errorf("with late packets: %.0f new viewers a second, full %v", l.pace.aSecond, l.Full())
+	}
+	for range 150 {
+		l.sample(time.Second, calm)
+	}
+	if l.pace.aSecond < 50 {
+		t.Errorf("long after the last peak: %.0f new viewers a second", l.pace.aSecond)
+	}
+}
+
+// The host of a virtual machine may stop it for seconds.
+func TestEdgeWithRoomTakesViewersSoonAfterAPause(t *testing.T) {
+	l := NewLoad(0)
+	for range 4 {
+		l.sample(time.Second, usage{cpu: 2 * time.Second, processors: 2, delay: time.Second, late: 1})
+	}
+	for range 10 {
+		l.sample(time.Second, usage{cpu: time.Second / 2, processors: 2, delay: lastingDelay / 10})
+	}
+	if l.pace.aSecond < slowest || l.Full() {
+		t.Errorf("%.0f new viewers a second, full %v", l.pace.aSecond, l.Full())
+	}
+}
+
+func TestBurstsOfPacketsDoNotSlowDownANearlyIdleEdge(t *testing.T) {
+	l := NewLoad(0)
+	for second := range 120 {
+		u := usage{cpu: time.Second / 20, processors: 2}
+		if second%10 == 0 {
+			u.late = 0.9
+		}
+		l.sample(time.Second, u)
+	}
+	if !math.IsInf(l.pace.aSecond, 1) {
+		t.Errorf("%.0f new viewers a second, want no limit", l.pace.aSecond)
+	}
 }

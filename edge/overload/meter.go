@@ -10,12 +10,17 @@ import (
 // quotaInterval is how often the quota of the control groups is read. It rarely changes.
 const quotaInterval = 10 * time.Second
 
+// manyLatePackets is the share of late packets that counts like a full scheduling delay, which is a 95th
+// percentile too. The scheduling delay does not show them: they wait before any goroutine is woken for them.
+const manyLatePackets = 0.05
+
 // usage is what was used during a sample, or since the process started.
 type usage struct {
 	cpu, waited time.Duration // of all threads
 	sent        int64         // bytes
 	processors  float64       // available
 	delay       time.Duration // 95th percentile of the scheduling delay
+	late        float64       // share of the received packets that waited in the listener's backlog
 }
 
 // load returns the used share of the processors in a period. From 1 on, responses wait for each other.
@@ -26,9 +31,14 @@ func (u usage) load(period time.Duration) float64 {
 // waiting returns the load as far as it delays responses. It is 1 if the delay has the given length and other
 // processes take what this one lacks.
 func (u usage) waiting(period, full time.Duration) float64 {
+	return min(u.wanted(period), max(u.delay.Seconds()/full.Seconds(), u.late/manyLatePackets))
+}
+
+// wanted returns the share of the processors that the process used or waited for.
+func (u usage) wanted(period time.Duration) float64 {
 	wanted := u.cpu + min(max(u.waited, 0), maxWaits*u.cpu)
 	wanted = min(wanted, time.Duration(u.processors*float64(period))) // more than that is not available, and would make one second count as several
-	return min(u.share(wanted, period), u.delay.Seconds()/full.Seconds())
+	return u.share(wanted, period)
 }
 
 func (u usage) share(cpu, period time.Duration) float64 {

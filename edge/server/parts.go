@@ -145,9 +145,9 @@ type Load interface {
 	Late() bool
 	// Refuse notes that a new viewer is refused, and returns after how long to try again.
 	Refuse() time.Duration
-	// Run measures until ctx ends. It calls sent to learn how many bytes were sent so far, and
-	// report with each new Percent.
-	Run(ctx context.Context, sent func() int64, report func(percent int))
+	// Run measures until ctx ends. It calls sent to learn how many bytes were sent so far, late for the
+	// share of packets that had to wait since the last call, and report with each new Percent.
+	Run(ctx context.Context, sent func() int64, late func() float64, report func(percent int))
 }
 
 func (p Parts) check() error {

@@ -170,7 +170,9 @@ func (s *Server) Run(ctx context.Context) error {
 	defer s.stop()
 	background, stop := context.WithCancel(context.Background())
 	var tasks sync.WaitGroup
-	tasks.Go(func() { s.Load.Run(background, s.Metrics.playback.SentBytes, s.Metrics.setLoad) })
+	tasks.Go(func() {
+		s.Load.Run(background, s.Metrics.playback.SentBytes, s.listener.LatePackets, s.Metrics.setLoad)
+	})
 	tasks.Go(func() { s.rememberEdges(background) })
 	err := s.listener.Serve(ctx, s.handler)
 	stop()
