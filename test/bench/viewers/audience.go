@@ -76,8 +76,8 @@ func (a *audience) measure(ctx context.Context, edge *fleettest.Node) (err error
 	}
 	profiled := make(chan error, 1)
 	go func() { profiled <- a.profile(ctx, "watching") }()
-	if !until(ctx, r.to) {
-		return errors.Join(ctx.Err(), <-profiled)
+	if err := a.pause(ctx, edge.PID()); err != nil || !until(ctx, r.to) {
+		return errors.Join(err, ctx.Err(), <-profiled)
 	}
 	if r.used, err = spent.end(); err != nil {
 		return err

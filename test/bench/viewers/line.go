@@ -15,6 +15,10 @@ import (
 // perLine is the number of viewers that share a socket, and an address if the video is gated.
 const perLine = 500
 
+// idBytes is the length of the viewers' connection IDs. With quic-go's four, two viewers who share a socket may
+// pick the same.
+const idBytes = 8
+
 // lines are the sockets of all viewers.
 type lines struct {
 	to   *net.UDPAddr
@@ -45,7 +49,7 @@ func newLines(f *fleettest.Fleet, o options) (*lines, error) {
 		if err != nil {
 			return l, err
 		}
-		l.ways = append(l.ways, &quic.Transport{Conn: pc})
+		l.ways = append(l.ways, &quic.Transport{Conn: pc, ConnectionIDLength: idBytes})
 	}
 	return l, nil
 }

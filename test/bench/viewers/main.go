@@ -26,7 +26,7 @@ import (
 
 type options struct {
 	viewers, wallets int
-	join, run        time.Duration
+	join, run, pause time.Duration
 	segment, video   int // seconds
 	push             int // percent
 	public           bool
@@ -53,6 +53,7 @@ func main() {
 	flag.IntVar(&o.wallets, "wallets", 500, "wallets shared by the viewers, each with a pass")
 	flag.DurationVar(&o.join, "join", 2*time.Minute, "time over which the viewers arrive")
 	flag.DurationVar(&o.run, "run", time.Minute, "time that all of them watch")
+	flag.DurationVar(&o.pause, "pause", 0, "stop the edge for this long, 10 s after all viewers have arrived, to see how it catches up")
 	flag.IntVar(&o.segment, "segment", 6, "length of a segment in seconds, 1 to 6")
 	flag.IntVar(&o.video, "video", 120, "length of the video in seconds")
 	flag.IntVar(&o.push, "push", 0, "percentage of viewers with an event stream")
@@ -74,6 +75,9 @@ func main() {
 func run(ctx context.Context, o options) (err error) {
 	if o.viewers < 1 || o.wallets < 1 || o.segment < 1 || o.video < o.segment || o.push < 0 || o.push > 100 {
 		return errors.New("need at least one viewer and one wallet, segments of at least one second, and a percentage for push")
+	}
+	if o.pause < 0 || o.pause > 0 && pauseAfter+o.pause >= o.run {
+		return fmt.Errorf("a pause of %v after %v does not fit into a run of %v", o.pause, pauseAfter, o.run)
 	}
 	o.wallets = min(o.wallets, o.viewers)
 	if o.public {
