@@ -119,6 +119,10 @@ func TestFailedMoveSaysWhatFailed(t *testing.T) {
 	var once sync.Once
 	_, _, err := migrate.Run(t.Context(), o.conf, to, o.from, zap.NewNop(), func(migrate.Progress) {
 		once.Do(func() { // a file replaces the folder of the blocks
+			// The folder may not exist yet: the first block that is copied can be a small one, which becomes a row.
+			if err := os.MkdirAll(blocks, 0o700); err != nil {
+				t.Error(err)
+			}
 			if err := unix.Renameat2(unix.AT_FDCWD, file, unix.AT_FDCWD, blocks, unix.RENAME_EXCHANGE); err != nil {
 				t.Error(err)
 			}
