@@ -34,24 +34,28 @@ func TestFailedProviderIsReplaced(t *testing.T) {
 			t.Parallel()
 			h := newHarness(t, 2, 1)
 			h.expectAllowed(h.alice.Address(), true)
-			got := h.connected()
-			for late := time.Now().Add(time.Minute); len(got) != 1 && time.Now().Before(late); got = h.connected() {
-				time.Sleep(10 * time.Millisecond) // on a busy machine the pool may just change to the other one
-			}
-			if len(got) != 1 {
-				t.Fatalf("connected to %v", got)
-			}
-			failing := got[0]
+			failing := h.onlyConnected()
 			h.proxies[failing].Set(f)
 			h.proxies[failing].Cut()
 			h.sellPass()
 			h.expectAllowed(h.bob, true)
 			h.expectAllowed(h.alice.Address(), false)
-			if got := h.connected(); !slices.Equal(got, []int{1 - failing}) {
-				t.Errorf("connected to %v: %+v", got, h.pool.Status())
-			}
+			h.awaitConnected([]int{1 - failing}) // a true announcement can bring the answers first
 		})
 	}
+}
+
+// A subscription keeps the watcher at the true head. That must not hide the false one for good.
+func TestProviderWithFalseHeadAndTrueAnnouncementsIsReplaced(t *testing.T) {
+	t.Parallel()
+	h := newHarness(t, 2, 1)
+	h.expectAllowed(h.alice.Address(), true)
+	failing := h.onlyConnected()
+	h.proxies[failing].Set(rpctest.Fault{BadHash: true})
+	h.sellPass()
+	h.expectAllowed(h.alice.Address(), false)
+	h.awaitConnected([]int{1 - failing})
+	h.expectAllowed(h.bob, true)
 }
 
 func TestOnlyProviderIsUsedAgainAfterItRecovers(t *testing.T) {

@@ -185,12 +185,25 @@ func (h *harness) connected() []int {
 	return out
 }
 
+// onlyConnected waits until exactly one provider is connected, and returns its index. On a busy
+// machine, the pool may be changing providers.
+func (h *harness) onlyConnected() int {
+	h.t.Helper()
+	return h.awaitProviders(func(connected []int) bool { return len(connected) == 1 })[0]
+}
+
 // awaitConnected waits until exactly these providers are connected.
 func (h *harness) awaitConnected(indexes []int) {
 	h.t.Helper()
+	h.awaitProviders(func(connected []int) bool { return slices.Equal(connected, indexes) })
+}
+
+// awaitProviders waits until the connected providers meet a condition, and returns their indexes.
+func (h *harness) awaitProviders(met func(connected []int) bool) []int {
+	h.t.Helper()
 	for end := time.Now().Add(patience); time.Now().Before(end); {
-		if slices.Equal(h.connected(), indexes) {
-			return
+		if connected := h.connected(); met(connected) {
+			return connected
 		}
 		moved := h.watcher.HeadChanged()
 		select {
@@ -199,6 +212,7 @@ func (h *harness) awaitConnected(indexes []int) {
 		}
 	}
 	h.t.Fatalf("connected to %v: %+v", h.connected(), h.pool.Status())
+	return nil
 }
 
 // balanceGate admits every wallet that holds a token; its reads contain the wallet.
