@@ -120,11 +120,11 @@ func compare(ctx context.Context, o options, s source, path string) (err error) 
 	if !o.quality {
 		return nil
 	}
-	a, err := rungs(ctx, s, path, work, plan, segments)
+	a, err := rungs(ctx, s, path, work, plan, toBT709(plan.Source), segments)
 	if err != nil {
 		return err
 	}
-	b, err := rungs(ctx, s, path, work, plan, handWritten(byHand))
+	b, err := rungs(ctx, s, path, work, plan, "", handWritten(byHand))
 	if err != nil {
 		return err
 	}

@@ -22,9 +22,18 @@ type rung struct {
 	psnr, ssim float64 // of all planes together, against the scaled source
 }
 
-// rungs joins the segments of each video rendition and compares them with the source. Segments returns the files of a
-// rendition: the init segment first, then the others in order.
-func rungs(ctx context.Context, s source, file, work string, p model.Plan, segments func(name string) ([]string, error)) ([]rung, error) {
+// toBT709 returns the filter that converts a source to the colour matrix of an origin's renditions, with a comma in front.
+// PSNR compares stored values, so it would count the same colour in another matrix as an error.
+func toBT709(src model.Source) string {
+	if src.Matrix == "bt709" {
+		return ""
+	}
+	return ",colorspace=fast=1:ispace=" + src.Matrix + ":iprimaries=bt709:itrc=bt709:irange=tv:all=bt709:range=tv"
+}
+
+// rungs joins the segments of each video rendition and compares them with the source, after the filter in colours. Segments
+// returns the files of a rendition: the init segment first, then the others in order.
+func rungs(ctx context.Context, s source, file, work string, p model.Plan, colours string, segments func(name string) ([]string, error)) ([]rung, error) {
 	var out []rung
 	var graph []string
 	rate := fmt.Sprintf("%d/%d", p.Source.FrameNum, p.Source.FrameDen)
@@ -48,8 +57,8 @@ func rungs(ctx context.Context, s source, file, work string, p model.Plan, segme
 		out = append(out, rung{name: r.Name, bytes: size})
 		args = append(args, "-t", length, "-i", whole)
 		// Frames are compared by number: players and ffmpeg disagree about when a file with delayed frames starts.
-		graph = append(graph, fmt.Sprintf("[0:V:%[1]d]fps=%[2]s,format=yuv420p,scale=%[3]d:%[4]d,settb=1/(%[2]s),setpts=N,split[a%[5]d][b%[5]d];[%[5]d:v]settb=1/(%[2]s),setpts=N,split[c%[5]d][d%[5]d];"+
-			"[c%[5]d][a%[5]d]psnr@%[6]s=shortest=1;[d%[5]d][b%[5]d]ssim@%[6]s=shortest=1", p.Source.Picture, rate, r.Width, r.Height, len(out), r.Name))
+		graph = append(graph, fmt.Sprintf("[0:V:%[1]d]fps=%[2]s,format=yuv420p%[7]s,scale=%[3]d:%[4]d,settb=1/(%[2]s),setpts=N,split[a%[5]d][b%[5]d];[%[5]d:v]settb=1/(%[2]s),setpts=N,split[c%[5]d][d%[5]d];"+
+			"[c%[5]d][a%[5]d]psnr@%[6]s=shortest=1;[d%[5]d][b%[5]d]ssim@%[6]s=shortest=1", p.Source.Picture, rate, r.Width, r.Height, len(out), r.Name, colours))
 	}
 	cmd := exec.CommandContext(ctx, "ffmpeg", append(args, "-filter_complex", strings.Join(graph, ";"), "-f", "null", "-")...)
 	said, err := cmd.CombinedOutput()
