@@ -2,21 +2,11 @@ package processors
 
 import (
 	"context"
-	"math"
 	"runtime"
 	"time"
 )
 
-const (
-	interval = 100 * time.Millisecond
-	// comfortable is the share of its processors that a process may use. Above it, it gets another.
-	comfortable = 0.65
-	// late is the 95th percentile of the scheduling delay at which a process gets all processors,
-	// whatever it uses: the only one may be waiting for a disk.
-	late = 5 * time.Millisecond
-	// calmIntervals is for how long in a row fewer processors must be enough.
-	calmIntervals = 10
-)
+const interval = 100 * time.Millisecond
 
 // Follower adapts GOMAXPROCS to what this process uses. Make it with NewFollower, and only one in a
 // process.
@@ -42,14 +32,14 @@ func (f *Follower) Run(ctx context.Context) {
 	tick := time.NewTicker(interval)
 	tick.Stop()
 	defer tick.Stop()
+	defer restore()
 	var need need
-	defer func() { need.restore() }()
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case on := <-f.on:
-			need.restore()
+			restore()
 			if !on {
 				tick.Stop()
 				continue
@@ -59,10 +49,7 @@ func (f *Follower) Run(ctx context.Context) {
 			tick.Reset(interval)
 		case <-tick.C:
 			used, delay := f.meter()
-			if hurrying() {
-				delay = late
-			}
-			if n := need.after(used, delay); n != runtime.GOMAXPROCS(0) {
+			if n := need.after(used, delay, hurrying()); n != runtime.GOMAXPROCS(0) {
 				full.Store(int64(need.most))
 				runtime.GOMAXPROCS(n) // stops all goroutines for some microseconds
 			}
@@ -82,39 +69,10 @@ func newMeter() func() (float64, time.Duration) {
 	}
 }
 
-// need decides how many processors a process needs.
-type need struct {
-	now, most int
-	calm      int // intervals in which fewer were enough
-}
-
-func newNeed(most int) need { return need{now: most, most: most} }
-
-// after returns the number after an interval in which the process used so many processors, and its
-// goroutines waited so long for one.
-func (n *need) after(used float64, delay time.Duration) int {
-	enough := min(max(int(math.Ceil(used/comfortable)), 1), n.most)
-	if delay >= late {
-		enough = n.most
-	}
-	switch {
-	case enough < n.now:
-		if n.calm++; n.calm < calmIntervals {
-			return n.now
-		}
-		n.now--
-	case enough > n.now:
-		n.now = enough
-	}
-	n.calm = 0
-	return n.now
-}
-
 // restore gives the process all processors again.
-func (n *need) restore() {
+func restore() {
 	if full.Load() > 0 {
 		runtime.SetDefaultGOMAXPROCS()
 		full.Store(0)
-		n.now = n.most
 	}
 }

@@ -1,0 +1,86 @@
+package processors
+
+import (
+	"math"
+	"time"
+)
+
+const (
+	// comfortable is the share of its processors that a process may use. Above it, it gets another.
+	comfortable = 0.65
+	// onOne is the part of its processor time that a process still needs on a single processor, where no
+	// threads wake each other. If it were ignored, that waste alone could keep a second processor in use.
+	onOne = 0.75
+	// late is the 95th percentile of the scheduling delay at which a process gets all processors,
+	// whatever it uses: the only one may be waiting for a disk. Of this, 2 ms are the pauses that an edge on
+	// a single processor makes on purpose.
+	late = 7 * time.Millisecond
+	// trial is for how many intervals fewer processors must be enough to count as a success.
+	trial = 10
+	// maxPatience limits need.patience, in intervals.
+	maxPatience = 32
+	// afterHurry is for how many intervals a process keeps all processors after a hurry.
+	afterHurry = 10
+)
+
+// need decides how many processors a process needs.
+type need struct {
+	now, most int
+	// patience is for how many intervals in a row fewer processors must be enough before the process
+	// gives some back. It doubles with each failed trial.
+	patience int
+	calm     int // intervals in a row in which fewer were enough
+	peak     int // processors that were enough in all of these
+	onTrial  int // intervals until the last reduction counts as a success
+	keep     int // intervals until a reduction is allowed again
+}
+
+func newNeed(most int) need { return need{now: most, most: most, patience: 1} }
+
+// after returns the number after an interval in which the process used so many processors, and its
+// goroutines waited so long for one.
+func (n *need) after(used float64, delay time.Duration, hurry bool) int {
+	if hurry {
+		*n = need{now: n.most, most: n.most, patience: n.patience, keep: afterHurry}
+		return n.now
+	}
+	if n.keep > 0 {
+		n.keep--
+		return n.now
+	}
+	enough := n.enough(used, delay)
+	n.judgeTrial(enough)
+	if enough >= n.now {
+		n.now, n.calm, n.peak = enough, 0, 0
+		return n.now
+	}
+	n.calm, n.peak = n.calm+1, max(n.peak, enough)
+	if n.calm >= n.patience {
+		n.now, n.calm, n.peak, n.onTrial = n.peak, 0, 0, trial
+	}
+	return n.now
+}
+
+// enough returns how many processors would have been enough in an interval.
+func (n *need) enough(used float64, delay time.Duration) int {
+	switch {
+	case delay >= late:
+		return n.most
+	case n.now > 1 && used*onOne <= comfortable:
+		return 1
+	}
+	return min(max(int(math.Ceil(used/comfortable)), 1), n.most)
+}
+
+// judgeTrial adapts the patience once it is known whether the last reduction was right.
+func (n *need) judgeTrial(enough int) {
+	switch {
+	case n.onTrial == 0:
+	case enough > n.now:
+		n.onTrial, n.patience = 0, min(2*n.patience, maxPatience)
+	case n.onTrial == 1:
+		n.onTrial, n.patience = 0, 1
+	default:
+		n.onTrial--
+	}
+}
