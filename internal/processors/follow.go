@@ -49,7 +49,10 @@ func (f *Follower) Run(ctx context.Context) {
 			tick.Reset(interval)
 		case <-tick.C:
 			used, delay := f.meter()
-			if n := need.after(used, delay, hurrying()); n != runtime.GOMAXPROCS(0) {
+			if hurrying() {
+				delay = late
+			}
+			if n := need.after(used, delay); n != runtime.GOMAXPROCS(0) {
 				full.Store(int64(need.most))
 				runtime.GOMAXPROCS(n) // stops all goroutines for some microseconds
 			}

@@ -17,10 +17,10 @@ const (
 	late = 7 * time.Millisecond
 	// trial is for how many intervals fewer processors must be enough to count as a success.
 	trial = 10
-	// maxPatience limits need.patience, in intervals.
-	maxPatience = 32
-	// afterHurry is for how many intervals a process keeps all processors after a hurry.
-	afterHurry = 10
+	// minPatience and maxPatience limit need.patience, in intervals. An edge that is behind has single
+	// intervals that look calm, and must not lose a processor for them.
+	minPatience = 10
+	maxPatience = 80
 )
 
 // need decides how many processors a process needs.
@@ -32,22 +32,13 @@ type need struct {
 	calm     int // intervals in a row in which fewer were enough
 	peak     int // processors that were enough in all of these
 	onTrial  int // intervals until the last reduction counts as a success
-	keep     int // intervals until a reduction is allowed again
 }
 
-func newNeed(most int) need { return need{now: most, most: most, patience: 1} }
+func newNeed(most int) need { return need{now: most, most: most, patience: minPatience} }
 
 // after returns the number after an interval in which the process used so many processors, and its
 // goroutines waited so long for one.
-func (n *need) after(used float64, delay time.Duration, hurry bool) int {
-	if hurry {
-		*n = need{now: n.most, most: n.most, patience: n.patience, keep: afterHurry}
-		return n.now
-	}
-	if n.keep > 0 {
-		n.keep--
-		return n.now
-	}
+func (n *need) after(used float64, delay time.Duration) int {
 	enough := n.enough(used, delay)
 	n.judgeTrial(enough)
 	if enough >= n.now {
@@ -79,7 +70,7 @@ func (n *need) judgeTrial(enough int) {
 	case enough > n.now:
 		n.onTrial, n.patience = 0, min(2*n.patience, maxPatience)
 	case n.onTrial == 1:
-		n.onTrial, n.patience = 0, 1
+		n.onTrial, n.patience = 0, minPatience
 	default:
 		n.onTrial--
 	}
