@@ -8,14 +8,20 @@ import (
 	"testing"
 	"time"
 
+	"github.com/streamgate/streamgate/chain/devchain"
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/demotest"
 )
 
-// lend makes bob the user of alice's pass for a duration, and returns the end on our clock. The
-// dev chain's clock runs ahead, because it seals a block for each transaction.
+// endIn returns a chain time that is about d away, or more. The dev chain's clock may run ahead,
+// because it seals a block for each transaction.
+func endIn(d time.Duration) time.Time {
+	return time.Now().Add(devchain.DefaultMaxAhead + d).Truncate(time.Second)
+}
+
+// lend makes bob the user of alice's pass until endIn(d), and returns that time on our clock.
 func lend(t *testing.T, alice, bob demotest.Wallet, d time.Duration) time.Time {
 	t.Helper()
 	op := acts(t, alice)
@@ -27,7 +33,7 @@ func lend(t *testing.T, alice, bob demotest.Wallet, d time.Duration) time.Time {
 	if err != nil {
 		t.Fatal(err)
 	}
-	until := time.Now().Add(d).Truncate(time.Second)
+	until := endIn(d)
 	block, err := op.Lend(t.Context(), contract, user, demo.TokenID, until)
 	if err != nil {
 		t.Fatal(err)
@@ -114,7 +120,7 @@ func TestSubscriptionRenewalCancellationAndExpiry(t *testing.T) {
 		t.Fatal(err)
 	}
 	const id = "7"
-	end := time.Now().Add(8 * time.Second).Truncate(time.Second)
+	end := endIn(8 * time.Second)
 	block, err := creator.MintUntil(t.Context(), pass, holder.Address(), id, end)
 	if err != nil {
 		t.Fatal(err)
