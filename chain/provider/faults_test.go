@@ -40,12 +40,16 @@ func TestFailedProviderIsReplaced(t *testing.T) {
 			h.sellPass()
 			h.expectAllowed(h.bob, true)
 			h.expectAllowed(h.alice.Address(), false)
-			h.awaitConnected([]int{1 - failing}) // a true announcement can bring the answers first
+			if f.BadHash { // correct newHeads messages can bring the answers before the false head is noticed
+				h.awaitConnected([]int{1 - failing})
+			} else if got := h.connected(); !slices.Equal(got, []int{1 - failing}) {
+				t.Errorf("connected to %v: %+v", got, h.pool.Status())
+			}
 		})
 	}
 }
 
-// A subscription keeps the watcher at the true head. That must not hide the false one for good.
+// A provider that reports a false head is replaced, even if its newHeads messages are correct.
 func TestProviderWithFalseHeadAndTrueAnnouncementsIsReplaced(t *testing.T) {
 	t.Parallel()
 	h := newHarness(t, 2, 1)

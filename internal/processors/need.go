@@ -8,12 +8,12 @@ import (
 const (
 	// comfortable is the share of its processors that a process may use. Above it, it gets another.
 	comfortable = 0.65
-	// onOne is the part of its processor time that a process still needs on a single processor, where no
-	// threads wake each other. If it were ignored, that waste alone could keep a second processor in use.
+	// onOne estimates the CPU time on a single processor, relative to that on several. Without it, the
+	// overhead of threads that wake each other could keep a process from ever going back to one.
 	onOne = 0.75
 	// late is the 95th percentile of the scheduling delay at which a process gets all processors,
-	// whatever it uses: the only one may be waiting for a disk. Of this, 2 ms are the pauses that an edge on
-	// a single processor makes on purpose.
+	// whatever it uses: the only one may be waiting for a disk. It allows for the 2 ms that an edge on
+	// a single processor pauses on purpose.
 	late = 7 * time.Millisecond
 	// trial is for how many intervals fewer processors must be enough to count as a success.
 	trial = 10
@@ -30,7 +30,7 @@ type need struct {
 	// gives some back. It doubles with each failed trial.
 	patience int
 	calm     int // intervals in a row in which fewer were enough
-	peak     int // processors that were enough in all of these
+	peak     int // most processors needed in any of these intervals
 	onTrial  int // intervals until the last reduction counts as a success
 }
 

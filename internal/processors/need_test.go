@@ -86,7 +86,7 @@ func TestReductionCoversTheBusiestInterval(t *testing.T) {
 	}
 }
 
-// These are intervals of an edge with 6,000 viewers that has fallen behind.
+// The intervals come from a peak of bench-viewers.
 func TestCalmMomentsInAPeakDoNotCostAProcessor(t *testing.T) {
 	n := newNeed(2)
 	for i, m := range []struct {

@@ -31,8 +31,8 @@ func toBT709(src model.Source) string {
 	return ",colorspace=fast=1:ispace=" + src.Matrix + ":iprimaries=bt709:itrc=bt709:irange=tv:all=bt709:range=tv"
 }
 
-// rungs joins the segments of each video rendition and compares them with the source, after the filter in colours. Segments
-// returns the files of a rendition: the init segment first, then the others in order.
+// rungs joins the segments of each video rendition and compares them with the source. Colours is a filter for the source,
+// such as toBT709's, or empty. Segments returns the files of a rendition: the init segment first, then the others in order.
 func rungs(ctx context.Context, s source, file, work string, p model.Plan, colours string, segments func(name string) ([]string, error)) ([]rung, error) {
 	var out []rung
 	var graph []string
