@@ -37,7 +37,8 @@ type harness struct {
 	proceed chan struct{}
 }
 
-func serve(t testing.TB, configure func(*Config)) *harness {
+// listen opens the port, but does not serve it.
+func listen(t testing.TB, configure func(*Config)) (*harness, *Listener) {
 	t.Helper()
 	h := &harness{t: t, pool: x509.NewCertPool(), reg: prometheus.NewRegistry(), called: make(chan struct{}, 1), proceed: make(chan struct{})}
 	ca, err := tlsutil.NewAuthority(t.TempDir())
@@ -66,6 +67,12 @@ func serve(t testing.TB, configure func(*Config)) *harness {
 		t.Fatal(err)
 	}
 	h.host = l.Address()
+	return h, l
+}
+
+func serve(t testing.TB, configure func(*Config)) *harness {
+	t.Helper()
+	h, l := listen(t, configure)
 	mux := http.NewServeMux()
 	mux.HandleFunc("/healthz", func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "ok") })
 	mux.HandleFunc("/slow", func(w http.ResponseWriter, _ *http.Request) {
@@ -78,8 +85,8 @@ func serve(t testing.TB, configure func(*Config)) *harness {
 	done := make(chan error, 1)
 	go func() {
 		done <- l.Serve(ctx, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			cfg.Requests.Enter()
-			defer cfg.Requests.Leave()
+			l.Requests.Enter()
+			defer l.Requests.Leave()
 			mux.ServeHTTP(w, r)
 		}))
 	}()

@@ -41,7 +41,7 @@ const (
 
 // listenQUIC accepts QUIC connections on l.udp, and calls busy when many viewers watch, or no longer
 // do. The transport must be closed last.
-func (l *Listener) listenQUIC(busy func(bool)) (*quic.Transport, *quic.EarlyListener, error) {
+func (l *Listener) listenQUIC(busy func(bool)) (*quic.Transport, *acceptQueue, error) {
 	open := newConnections("quic", l.PerClient, l.Metrics)
 	tr := &quic.Transport{Conn: packets.Wrap(l.udp, &l.waits, busy), ConnectionIDLength: packets.ConnectionIDLength,
 		// After a restart, this tells viewers at once that their old connection is gone (RFC 9000,
@@ -66,7 +66,10 @@ func (l *Listener) listenQUIC(busy func(bool)) (*quic.Transport, *quic.EarlyList
 		return small, nil
 	}
 	ln, err := tr.ListenEarly(http3.ConfigureTLSConfig(l.TLS), conf)
-	return tr, ln, err
+	if err != nil {
+		return nil, nil, err
+	}
+	return tr, newAcceptQueue(ln), nil
 }
 
 // quicConfig sets how many concurrent requests a connection may have, and the receive windows of a
