@@ -29,7 +29,8 @@ type order struct {
 	Size     string // name of the object to request
 	Each     time.Duration
 	Inflight int
-	Paced    bool // one request per connection, spread over Each, instead of one after the other
+	Paced    bool          // one request per connection, spread over Each, instead of one after the other
+	Skip     time.Duration // of Each, for paced requests
 }
 
 // result is the answer to an order.

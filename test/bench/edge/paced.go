@@ -18,6 +18,9 @@ const (
 	lineQueue     = 100 * time.Millisecond
 	// lineEvery is the time between two requests of a viewer, like a player's for segments.
 	lineEvery = 4 * time.Second
+	// lineLeadIn is how long viewers watch before a turn is measured. Contenders are idle between their
+	// turns, but an edge with an audience is not.
+	lineLeadIn = 2 * time.Second
 )
 
 // lineOf returns the lines of a load generator. Each has its own part of the addresses reserved for
@@ -30,16 +33,21 @@ func lineOf(number, viewers int) lines.Config {
 // maxLines is the number of viewers that fit into the addresses of a load generator.
 const maxLines = 4000
 
-// paced makes one request per connection, evenly spread over a period.
+// paced makes one request per connection, evenly spread over a period. Connections whose time is in the
+// skipped part make none.
 func (g *generator) paced(ctx context.Context, o order) (r result) {
 	g.lines.Active(true)
 	g.lines.Stats() // forget keep-alives
 	var mu sync.Mutex
 	var running sync.WaitGroup
 	for i, c := range g.conns {
+		due := o.Each*time.Duration(i)/time.Duration(len(g.conns)) - o.Skip
+		if due < 0 {
+			continue
+		}
 		running.Go(func() {
 			select {
-			case <-time.After(o.Each * time.Duration(i) / time.Duration(len(g.conns))):
+			case <-time.After(due):
 			case <-ctx.Done():
 				return
 			}

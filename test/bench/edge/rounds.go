@@ -122,6 +122,11 @@ func (b *bench) turn(ctx context.Context, c *contender, out *cell, p pattern, si
 	during := b.o.each
 	if p.line {
 		during = lineEvery
+		r, err := c.order(order{Size: size, Each: during, Skip: during - lineLeadIn, Paced: true})
+		if err != nil {
+			return err
+		}
+		out.addErrors(r)
 	}
 	profiled := func() error { return nil }
 	if b.o.profile != "" && round == 0 && (c.name == "gated" || c.name == "gated-h2") {
@@ -146,14 +151,19 @@ func (b *bench) turn(ctx context.Context, c *contender, out *cell, p pattern, si
 }
 
 func (c *cell) add(r result, used, took time.Duration, size string) {
-	c.requests, c.bytes, c.errors = c.requests+r.Requests, c.bytes+r.Bytes, c.errors+r.Errors
+	c.addErrors(r)
+	c.requests, c.bytes = c.requests+r.Requests, c.bytes+r.Bytes
 	c.used, c.took = c.used+used, c.took+took
 	c.waits = append(c.waits, r.Took...)
 	c.late, c.lost, c.packets, c.answers = max(c.late, r.Lines.Late), c.lost+r.Lines.Dropped, c.packets+r.Lines.Received, c.answers+r.Lines.Sent
+	c.costs = append(c.costs, cost(size, used, r.Bytes, r.Requests))
+}
+
+func (c *cell) addErrors(r result) {
+	c.errors += r.Errors
 	if c.failure == "" {
 		c.failure = r.Error
 	}
-	c.costs = append(c.costs, cost(size, used, r.Bytes, r.Requests))
 }
 
 // cost returns CPU seconds per GB, or per 1,000 requests for small objects.
