@@ -1,6 +1,7 @@
 // Package gctune tunes the garbage collector: it lets a small heap grow to a minimum size before it
 // is collected, up to five times the live memory. This saves CPU, and does not change the size of
-// heaps above the minimum.
+// heaps above the minimum. It also starts collections well before Go's limit, so that goroutines need
+// not help with them (docs/decisions/0026).
 //
 // It sets GOGC for the whole process, so only one Run may run at a time. The caller should not
 // use it if the operator has set GOGC or GOMEMLIMIT.
@@ -11,6 +12,9 @@ import (
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/beat"
 )
 
 const (
@@ -24,31 +28,57 @@ const (
 	maxFloor = 1280 << 20
 	// memoryShare limits the floor to an eighth of the available memory.
 	memoryShare = 8
+	// startAt is the share of the allowed growth, in percent, at which a collection starts. The rest is for
+	// what is allocated until it ends.
+	startAt = 85
+	// limitAt is the share at which Go is told to have finished it. Go starts one by itself at 70 % of its
+	// limit at the earliest, which must be more than startAt.
+	limitAt = 150
+	// minGrowth keeps a process that has not had a collection yet from starting one at once.
+	minGrowth  = 4 << 20
+	checkEvery = time.Second
 )
 
 // Floor returns a suitable minimum heap size for a process with that much memory available. It is
 // 0, which disables the floor, if memory is 0 (unknown).
 func Floor(memory uint64) uint64 { return min(maxFloor, memory/memoryShare) }
 
-// Run applies the floor until ctx ends, then restores the previous GOGC.
+// Run applies the floor and starts collections until ctx ends, then restores the previous GOGC.
 func Run(ctx context.Context, floor uint64) error {
+	tick := beat.Ticker(checkEvery)
+	defer tick.Stop()
+	run(ctx, floor, tick.C)
+	return nil
+}
+
+// run checks at each tick whether a collection is due.
+func run(ctx context.Context, floor uint64, ticks <-chan time.Time) {
 	collected := make(chan struct{}, 1)
-	now := percent(floor, read())
-	before := debug.SetGCPercent(now)
-	defer debug.SetGCPercent(before)
+	s := notify(collected)
+	defer func() { s.Stop() }()
+	last := read() // after the last collection
+	defer debug.SetGCPercent(debug.SetGCPercent(limit(floor, last)))
 	for {
-		s := notify(collected)
 		select {
 		case <-ctx.Done():
-			s.Stop()
-			return nil
+			return
 		case <-collected:
+			s = notify(collected)
+		case <-ticks:
+		}
+		now := read()
+		if now.cycles == last.cycles && now.allocated-last.allocated >= growth(floor, last) {
+			runtime.GC()
+			now = read()
+		}
+		if now.cycles == last.cycles {
+			continue
 		}
 		// SetGCPercent stops the world briefly, so only call it for a change.
-		if next := percent(floor, read()); next != now {
+		if next := limit(floor, now); next != limit(floor, last) {
 			debug.SetGCPercent(next)
-			now = next
 		}
+		last = now
 	}
 }
 
@@ -66,22 +96,35 @@ func notify(collected chan<- struct{}) runtime.Cleanup {
 	}, collected)
 }
 
-// marked is what the last collection has scanned, in bytes.
-type marked struct{ live, roots uint64 }
-
-func read() marked {
-	s := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/scan/stack:bytes"}, {Name: "/gc/scan/globals:bytes"}}
-	metrics.Read(s)
-	return marked{live: s[0].Value.Uint64(), roots: s[1].Value.Uint64() + s[2].Value.Uint64()}
+// heap is the state of the heap.
+type heap struct {
+	live, roots uint64 // bytes that the last collection has scanned
+	allocated   uint64 // bytes since the process started
+	cycles      uint64 // finished collections
 }
 
-// percent returns the GOGC for which the next collection starts at the floor. Go collects at
+func read() heap {
+	s := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/scan/stack:bytes"}, {Name: "/gc/scan/globals:bytes"},
+		{Name: "/gc/heap/allocs:bytes"}, {Name: "/gc/cycles/total:gc-cycles"}}
+	metrics.Read(s)
+	return heap{live: s[0].Value.Uint64(), roots: s[1].Value.Uint64() + s[2].Value.Uint64(), allocated: s[3].Value.Uint64(), cycles: s[4].Value.Uint64()}
+}
+
+// growth returns after how many allocated bytes the next collection starts.
+func growth(floor uint64, h heap) uint64 {
+	return max((h.live+h.roots)*uint64(percent(floor, h))/100*startAt/100, minGrowth)
+}
+
+// limit returns the GOGC to set.
+func limit(floor uint64, h heap) int { return percent(floor, h) * limitAt / 100 }
+
+// percent returns the GOGC for which the next collection would end at the floor. For Go, that is at
 // live + (live + roots) * percent / 100 (go.dev/doc/gc-guide).
-func percent(floor uint64, m marked) int {
-	if m.live >= floor {
+func percent(floor uint64, h heap) int {
+	if h.live >= floor {
 		return defaultPercent
 	}
-	room, base := floor-m.live, m.live+m.roots
+	room, base := floor-h.live, h.live+h.roots
 	if base == 0 || room/base >= maxPercent/100 {
 		return maxPercent
 	}

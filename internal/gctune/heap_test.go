@@ -6,6 +6,7 @@ import (
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
+	"sync"
 	"testing"
 	"time"
 )
@@ -19,22 +20,22 @@ func TestPercentReachesTheFloorAndNoFurther(t *testing.T) {
 	for _, c := range []struct {
 		name  string
 		floor uint64
-		m     marked
+		m     heap
 		want  int
 	}{
-		{"nothing is known yet", 768 * mib, marked{}, maxPercent},
-		{"no floor", 0, marked{live: 50 * mib}, defaultPercent},
-		{"no floor, nothing live", 0, marked{}, defaultPercent},
-		{"little is live", 768 * mib, marked{live: mib}, maxPercent},
-		{"just below the bound", 768 * mib, marked{live: 160 * mib}, 380},
-		{"an edge", 768 * mib, marked{live: 192 * mib}, 300},
-		{"stacks count", 768 * mib, marked{live: 192 * mib, roots: 96 * mib}, 200},
-		{"nothing live but stacks", 64 * mib, marked{roots: 32 * mib}, 200},
-		{"half of it is live", 768 * mib, marked{live: 384 * mib}, defaultPercent},
-		{"more than half", 768 * mib, marked{live: 500 * mib}, defaultPercent},
-		{"all of it", 768 * mib, marked{live: 768 * mib}, defaultPercent},
-		{"above", 768 * mib, marked{live: 4 << 30}, defaultPercent},
-		{"as large as it gets", math.MaxUint64, marked{live: 1, roots: 1}, maxPercent},
+		{"nothing is known yet", 768 * mib, heap{}, maxPercent},
+		{"no floor", 0, heap{live: 50 * mib}, defaultPercent},
+		{"no floor, nothing live", 0, heap{}, defaultPercent},
+		{"little is live", 768 * mib, heap{live: mib}, maxPercent},
+		{"just below the bound", 768 * mib, heap{live: 160 * mib}, 380},
+		{"an edge", 768 * mib, heap{live: 192 * mib}, 300},
+		{"stacks count", 768 * mib, heap{live: 192 * mib, roots: 96 * mib}, 200},
+		{"nothing live but stacks", 64 * mib, heap{roots: 32 * mib}, 200},
+		{"half of it is live", 768 * mib, heap{live: 384 * mib}, defaultPercent},
+		{"more than half", 768 * mib, heap{live: 500 * mib}, defaultPercent},
+		{"all of it", 768 * mib, heap{live: 768 * mib}, defaultPercent},
+		{"above", 768 * mib, heap{live: 4 << 30}, defaultPercent},
+		{"as large as it gets", math.MaxUint64, heap{live: 1, roots: 1}, maxPercent},
 	} {
 		if got := percent(c.floor, c.m); got != c.want {
 			t.Errorf("%s: %d, want %d", c.name, got, c.want)
@@ -70,48 +71,80 @@ func cycles(bytes int) uint64 {
 	return metric("/gc/cycles/total:gc-cycles") - from
 }
 
-// await waits until ok accepts the heap size at which the next collection starts.
+// await waits until ok accepts the heap size at which Go must have finished the next collection.
 func await(t *testing.T, what string, ok func(goal uint64) bool) {
 	t.Helper()
 	for until := time.Now().Add(hang); !ok(metric("/gc/heap/goal:bytes")); runtime.Gosched() {
 		if time.Now().After(until) {
-			t.Fatalf("%s: the next collection is at %d MiB", what, metric("/gc/heap/goal:bytes")/mib)
+			t.Fatalf("%s: Go's limit is %d MiB", what, metric("/gc/heap/goal:bytes")/mib)
 		}
 	}
 }
 
-func TestHeapGrowsToTheFloorBeforeACollection(t *testing.T) {
-	const live, floor = 32 * mib, 128 * mib
-	defer debug.SetGCPercent(debug.SetGCPercent(defaultPercent))
+const live, floor = 32 * mib, 128 * mib
+
+// nearLimit accepts a limit that leaves half as much room again as the floor does.
+func nearLimit(goal uint64) bool {
+	const want = live + (floor-live)*3/2
+	return goal > want*9/10 && goal < want*11/10
+}
+
+// tuned starts to tune a heap with some live memory. tick returns when the heap has been checked.
+func tuned(t *testing.T) (tick, stop func()) {
+	t.Helper()
+	before := debug.SetGCPercent(defaultPercent)
 	kept = make([]byte, live)
-	defer func() { kept, junk = nil, nil }()
 	runtime.GC()
 	if n := cycles(64 * mib); n == 0 {
 		t.Fatal("no collection without a floor: the test shows nothing")
 	}
-
-	ctx, cancel := context.WithCancel(context.Background())
-	ended := make(chan error, 1)
-	go func() { ended <- Run(ctx, floor) }()
-	near := func(goal uint64) bool { return goal > floor*9/10 && goal < floor*11/10 }
-	await(t, "begun", near)
 	runtime.GC()
-	await(t, "after a collection", near)
-	if n := cycles(48 * mib); n != 0 {
-		t.Errorf("%d collections below the floor", n)
-	}
+	ctx, cancel := context.WithCancel(t.Context())
+	ticks := make(chan time.Time)
+	var running sync.WaitGroup
+	running.Go(func() { run(ctx, floor, ticks) })
+	stop = func() { cancel(); running.Wait() }
+	t.Cleanup(func() { stop(); kept, junk = nil, nil; debug.SetGCPercent(before) })
+	await(t, "begun", nearLimit)
+	return func() { ticks <- time.Time{}; ticks <- time.Time{} }, stop // the second is taken when the first is done
+}
 
+func TestCollectionStartsShortlyBeforeTheFloor(t *testing.T) {
+	tick, _ := tuned(t)
+	for round := range uint64(2) {
+		from, forced := metric("/gc/cycles/total:gc-cycles"), metric("/gc/cycles/forced:gc-cycles")
+		cycles(64 * mib)
+		if tick(); metric("/gc/cycles/total:gc-cycles") != from {
+			t.Fatalf("round %d: a collection 32 MiB below the floor", round)
+		}
+		cycles(24 * mib)
+		tick()
+		if all, own := metric("/gc/cycles/total:gc-cycles")-from, metric("/gc/cycles/forced:gc-cycles")-forced; all != 1 || own != 1 {
+			t.Fatalf("round %d, 8 MiB below the floor: %d collections, %d of them started early; want 1 and 1", round, all, own)
+		}
+	}
+}
+
+func TestCollectionOfGoIsNotRepeated(t *testing.T) {
+	tick, _ := tuned(t)
+	cycles(64 * mib)
+	runtime.GC()
+	from := metric("/gc/cycles/total:gc-cycles")
+	cycles(24 * mib)
+	if tick(); metric("/gc/cycles/total:gc-cycles") != from {
+		t.Error("memory that was already collected started another collection")
+	}
+}
+
+func TestLimitFollowsTheLiveMemory(t *testing.T) {
+	_, stop := tuned(t)
 	kept = make([]byte, 2*floor) // Go's default allows more than the floor
 	runtime.GC()
-	await(t, "large", func(goal uint64) bool { return goal > 4*floor && goal < 5*floor })
+	await(t, "large", func(goal uint64) bool { return goal > 5*floor && goal < 6*floor })
 	kept = make([]byte, live)
 	runtime.GC()
-	await(t, "small again", near)
-
-	cancel()
-	if err := <-ended; err != nil {
-		t.Error(err)
-	}
+	await(t, "small again", nearLimit)
+	stop()
 	if p := debug.SetGCPercent(defaultPercent); p != defaultPercent {
 		t.Errorf("GOGC is still %d", p)
 	}
