@@ -21,6 +21,9 @@ const (
 	// lineLeadIn is how long viewers watch before a turn is measured. Contenders are idle between their
 	// turns, but an edge with an audience is not.
 	lineLeadIn = 2 * time.Second
+	// lineRest is after how long the viewers of a contender that waits for its turn make a small request.
+	// An edge closes connections after 25 s without one, and its next turn would measure handshakes.
+	lineRest = 12 * time.Second
 )
 
 // lineOf returns the lines of a load generator. Each has its own part of the addresses reserved for

@@ -53,12 +53,16 @@ func (b *bench) measure(ctx context.Context, r *report, p pattern) error {
 		if answer.Errors > 0 {
 			return fmt.Errorf("%s, %v: %s", c.name, p, answer.Error)
 		}
+		c.asked = time.Now()
 	}
 	if err := b.idle(ctx, r, all, p); err != nil {
 		return err
 	}
 	if p.line { // lets the servers learn how fast the lines are
 		for _, c := range all {
+			if err := keepOpen(all, p); err != nil {
+				return err
+			}
 			if err := b.turn(ctx, c, &cell{}, p, p.sizes[0], -1); err != nil {
 				return fmt.Errorf("%s: %w", c.name, err)
 			}
@@ -70,6 +74,9 @@ func (b *bench) measure(ctx context.Context, r *report, p pattern) error {
 			for i := range all {
 				// Vary the order, so that no contender always follows the same one.
 				c := all[(i+round)%len(all)]
+				if err := keepOpen(all, p); err != nil {
+					return err
+				}
 				if err := b.turn(ctx, c, r.at(place{size, p.conns, p.line, c.name}), p, size, round); err != nil {
 					return fmt.Errorf("%s: %w", c.name, err)
 				}
@@ -81,6 +88,24 @@ func (b *bench) measure(ctx context.Context, r *report, p pattern) error {
 	}
 	r.load = max(r.load, fleettest.LoadAverage())
 	return ctx.Err()
+}
+
+// keepOpen lets viewers behind internet connections who have rested for long make a small request.
+func keepOpen(all []*contender, p pattern) error {
+	for _, c := range all {
+		if !p.line || time.Since(c.asked) < lineRest {
+			continue
+		}
+		c.asked = time.Now()
+		r, err := c.order(order{Size: "2k", Each: time.Duration(p.conns) * time.Millisecond / 2, Paced: true})
+		if err != nil {
+			return err
+		}
+		if r.Errors > 0 {
+			return fmt.Errorf("%s, %v, between turns: %s", c.name, p, r.Error)
+		}
+	}
+	return nil
 }
 
 // idleFor is how long the idle CPU time with open connections is measured.
@@ -136,12 +161,12 @@ func (b *bench) turn(ctx context.Context, c *contender, out *cell, p pattern, si
 	if err != nil {
 		return err
 	}
-	begun := time.Now()
+	c.asked = time.Now()
 	r, err := c.order(order{Size: size, Each: during, Inflight: b.o.inflight, Paced: p.line})
 	if err != nil {
 		return err
 	}
-	took := time.Since(begun)
+	took := time.Since(c.asked)
 	after, err := cpu(c.pids)
 	if err != nil {
 		return err

@@ -48,6 +48,7 @@ type contender struct {
 	tell  *json.Encoder
 	hear  *json.Decoder
 	hush  io.Closer
+	asked time.Time // when its connections last began to make a request each
 }
 
 // bench is the state of the whole run.
