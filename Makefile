@@ -54,6 +54,10 @@ build-edge: web ## build bin/streamgate-edge, which has only the edge role
 package: web ## build packages, tarballs and container images into dist/; ARCH=amd64, VERSION=1.2.0, ONLY=deb,rpm,tar,edge,origin
 	ARCH='$(ARCH)' VERSION='$(if $(filter command line environment,$(origin VERSION)),$(VERSION))' ONLY='$(ONLY)' deploy/package/build.sh
 
+.PHONY: profile
+profile: setup build ## record the CPU profile with which packages are optimized; 2 minutes
+	deploy/package/profile/run.sh
+
 .PHONY: test-packages
 test-packages: web ## install, start, upgrade and remove every package and image of this machine's architecture; FLAGS
 	test/packages/run.sh $(FLAGS)
@@ -220,7 +224,7 @@ bench-home: setup build web/node_modules/.installed ## time until the home page 
 	test/bench/run.sh home $(FLAGS)
 
 .PHONY: bench-edge
-bench-edge: setup build ## CPU time per byte, compared with nginx, Caddy and bare quic-go; quick: FLAGS="-only gated,nginx -lines 1m:200 -conns 200 -rounds 1"
+bench-edge: setup build ## CPU time per byte, compared with nginx, Caddy and bare quic-go; quick: PLAIN=yes FLAGS="-only gated,nginx -lines 1m:200 -conns 200 -rounds 1"
 	test/bench/edge/run.sh $(FLAGS)
 
 .PHONY: bench-viewers

@@ -26,7 +26,7 @@ step() { printf '%-8s %s\n' "$1" "$2"; }
 compile() { # ARCH FILE FLAG...
 	local arch=$1 file=$2
 	shift 2
-	GOARCH=$arch go build -trimpath -ldflags "-s -w -X main.version=$VERSION" "$@" -o "$file" .
+	GOARCH=$arch go build -trimpath -pgo deploy/package/edge.pgo -ldflags "-s -w -X main.version=$VERSION" "$@" -o "$file" .
 }
 
 tool() { "$work/package" -version "$VERSION" -revision "$(git rev-parse HEAD)" -created "$made" "$@"; }

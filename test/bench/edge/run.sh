@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs Caddy, and an nginx with HTTP/3, if they are missing, and runs the benchmark. NGINX names
-# another nginx.
+# another nginx. PLAIN=yes measures bin/streamgate instead of the program as it is in the packages.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 tools=$PWD/test/artifacts/tools
@@ -42,5 +42,15 @@ if [ ! -x "$tools/caddy" ]; then
 	echo "bench-edge: building Caddy (some minutes, once)" >&2
 	(cd /tmp && GOBIN=$tools go install github.com/caddyserver/caddy/v2/cmd/caddy@latest)
 fi
+program=()
+if [ -z "${PLAIN:-}" ]; then
+	# As in deploy/package/build.sh. It applies to the benchmark too, which contains the other servers in Go.
+	export CGO_ENABLED=0 GOFLAGS="${GOFLAGS:-} -trimpath -pgo=deploy/package/edge.pgo"
+	echo "bench-edge: building the program as for a package (some minutes, once); PLAIN=yes skips this" >&2
+	packaged=test/artifacts/packaged
+	go build -o $packaged/streamgate .
+	cp bin/streamgate-devchain $packaged/
+	program=(-bin $packaged)
+fi
 echo "bench-edge: $("$nginx" -v 2>&1), Caddy $("$tools/caddy" version), $(go list -m github.com/quic-go/quic-go), $(go version)" >&2
-exec test/bench/run.sh edge -caddy "$tools/caddy" -nginx "$nginx" "${peer[@]}" "$@"
+exec test/bench/run.sh edge -caddy "$tools/caddy" -nginx "$nginx" "${peer[@]}" "${program[@]}" "$@"
