@@ -73,7 +73,8 @@ func (q *acceptQueue) Accept(ctx context.Context) (*quic.Conn, error) {
 
 // Close closes the listener, and the connections that still wait.
 func (q *acceptQueue) Close() error {
+	err := q.QUICListener.Close() // first, so that no connection arrives that nobody takes
 	q.stop()
-	defer q.waiting.Wait()
-	return q.QUICListener.Close()
+	q.waiting.Wait()
+	return err
 }

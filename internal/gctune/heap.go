@@ -1,7 +1,7 @@
 // Package gctune tunes the garbage collector: it lets a small heap grow to a minimum size before it
 // is collected, up to five times the live memory. This saves CPU, and does not change the size of
-// heaps above the minimum. It also starts collections well before Go's limit, so that goroutines need
-// not help with them (docs/decisions/0026).
+// heaps above the minimum. It also starts collections well before Go's limit, so that goroutines
+// help less with them (docs/decisions/0026).
 //
 // It sets GOGC for the whole process, so only one Run may run at a time. The caller should not
 // use it if the operator has set GOGC or GOMEMLIMIT.
