@@ -18,7 +18,10 @@ import (
 	"github.com/streamgate/streamgate/edge/server"
 	"github.com/streamgate/streamgate/edge/upstream"
 	"github.com/streamgate/streamgate/edge/waiting"
+	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/gctune"
 	"github.com/streamgate/streamgate/internal/health"
+	"github.com/streamgate/streamgate/internal/machine"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/node"
 )
@@ -38,7 +41,9 @@ type role struct {
 // Build builds the edge role.
 func Build(_ context.Context, b *node.Base) (node.Parts, error) {
 	r := &role{Base: b, audience: audience.New(), waiting: waiting.New(), logins: login.NewPolicy(login.Config{Domains: b.Conf.Edge.Domains, More: b.MoreDomains(), Sites: true}, b.Trust.UpgradeFinished)}
-	r.tuneHeap()
+	if floor := gctune.Floor(machine.Memory()); floor > 0 && !conf.GCTuned() {
+		r.parts.AddService("heap floor", func(ctx context.Context) error { return gctune.Run(ctx, floor) })
+	}
 	if err := r.connect(); err != nil {
 		return r.parts, err
 	}
