@@ -1,7 +1,7 @@
 // Package gctune tunes the garbage collector: it lets a small heap grow to a minimum size before it
 // is collected, up to five times the live memory. This saves CPU, and does not change the size of
-// heaps above the minimum. It also starts collections well before Go's limit, so that goroutines
-// help less with them (docs/decisions/0026).
+// heaps above the minimum. It also starts collections well before Go's heap goal, which reduces
+// GC assists (docs/decisions/0026).
 //
 // It sets GOGC for the whole process, so only one Run may run at a time. The caller should not
 // use it if the operator has set GOGC or GOMEMLIMIT.
@@ -31,8 +31,8 @@ const (
 	// startAt is the share of the allowed growth, in percent, at which a collection starts. The rest is for
 	// what is allocated until it ends.
 	startAt = 85
-	// limitAt is the share at which Go is told to have finished it. Go starts one by itself at 70 % of its
-	// limit at the earliest, which must be more than startAt.
+	// limitAt is the share at which Go's heap goal is set. Go starts a collection by itself at 70 % of that
+	// at the earliest, which must be above startAt.
 	limitAt = 150
 	// minGrowth keeps a process that has not had a collection yet from starting one at once.
 	minGrowth  = 4 << 20

@@ -111,7 +111,7 @@ func tuned(t *testing.T) (tick, stop func()) {
 
 func TestCollectionStartsShortlyBeforeTheFloor(t *testing.T) {
 	tick, _ := tuned(t)
-	for round := range uint64(2) {
+	for round := range 2 {
 		from, forced := metric("/gc/cycles/total:gc-cycles"), metric("/gc/cycles/forced:gc-cycles")
 		cycles(64 * mib)
 		if tick(); metric("/gc/cycles/total:gc-cycles") != from {
