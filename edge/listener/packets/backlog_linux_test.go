@@ -44,9 +44,13 @@ func (k *inbox) arrive(first, last uint32, mark byte) {
 	}
 }
 
+// shortHeader returns a packet with the size of a request.
 func shortHeader(id uint32, mark byte) []byte {
-	return append(binary.BigEndian.AppendUint32([]byte{0x40}, id), packet(mark, 20)...)
+	return append(binary.BigEndian.AppendUint32([]byte{0x40}, id), packet(mark, 200)...)
 }
+
+// acknowledgement returns a packet with the size of one.
+func acknowledgement(id uint32) []byte { return shortHeader(id, 0)[:40] }
 
 // longHeader returns a packet of a handshake, with a connection ID of the given length.
 func longHeader(id uint32, idBytes byte) []byte {

@@ -3,6 +3,11 @@ package packets
 import "time"
 
 const (
+	// maxAckBytes is the size up to which a packet counts as an acknowledgement. Its frames are encrypted, but
+	// an acknowledgement takes 30 to 50 bytes, and a request with a ticket several hundred.
+	maxAckBytes = 80
+	// acksInARow is how many connections with an acknowledgement may pass before any other gets a turn.
+	acksInARow = 7
 	// oldestEvery says how often the connection that has waited longest comes first, so that none starves.
 	oldestEvery = 4
 	// newWait is how long new connections wait behind all others. It lets a garbage collection pass, and is well
@@ -19,10 +24,12 @@ const (
 // queue keeps packets by connection, and decides whose are handled next. The zero value is ready.
 type queue struct {
 	packets map[uint32][]received // by connection
-	// Connections by the arrival of their first packet: those that the edge knows, and new ones.
-	known, opening []uint32
-	bytes          int
-	taken          int // connections
+	// Connections by the arrival of their first packet: those for which it is an acknowledgement, others that the
+	// edge knows, and new ones.
+	acking, known, opening []uint32
+	bytes                  int
+	acks                   int // taken in a row
+	taken                  int // other connections
 }
 
 func (q *queue) isEmpty() bool { return len(q.packets) == 0 }
@@ -38,6 +45,8 @@ func (q *queue) add(p received) {
 	case waiting != nil:
 	case isNew:
 		q.opening = append(q.opening, id)
+	case len(p.data) <= maxAckBytes:
+		q.acking = append(q.acking, id)
 	default:
 		q.known = append(q.known, id)
 	}
@@ -56,9 +65,20 @@ func (q *queue) take(now time.Time) []received {
 	return taken
 }
 
-// next usually picks the known connection that has waited the shortest time: its viewer has not yet begun to
-// send everything again.
+// next picks acknowledgements first: while one waits, the edge sends a response again that has already arrived.
 func (q *queue) next(now time.Time) (id uint32) {
+	if len(q.acking) == 0 || q.acks >= acksInARow && len(q.known)+len(q.opening) > 0 {
+		q.acks = 0
+		return q.nextOther(now)
+	}
+	q.acks++
+	id, q.acking = q.acking[0], q.acking[1:]
+	return id
+}
+
+// nextOther usually picks the known connection that has waited the shortest time: its viewer has not yet begun to
+// send everything again.
+func (q *queue) nextOther(now time.Time) (id uint32) {
 	q.taken++
 	switch {
 	case len(q.known) == 0, q.taken%newEvery == 0 && len(q.opening) > 0 && now.Sub(q.packets[q.opening[0]][0].at) >= newWait:

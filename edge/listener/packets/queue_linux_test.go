@@ -30,6 +30,34 @@ func TestNewestConnectionsComeFirstAndNewOnesLast(t *testing.T) {
 	}
 }
 
+func TestAcknowledgementsComeFirstAndInOrder(t *testing.T) {
+	var q queue
+	q.add(received{data: longHeader(100, 8)})
+	q.add(received{data: acknowledgement(1)})
+	q.add(received{data: shortHeader(50, 0)})
+	for id := range uint32(9) {
+		q.add(received{data: acknowledgement(id + 2)})
+	}
+	q.add(received{data: shortHeader(51, 0)})
+	q.add(received{data: acknowledgement(50)}) // a probe of a viewer who waits has the same size
+	if got, want := takeAll(&q), []uint32{1, 2, 3, 4, 5, 6, 7, 51, 8, 9, 10, 50, 100}; !slices.Equal(got, want) {
+		t.Errorf("order %v, want %v", got, want)
+	}
+}
+
+func TestFloodOfSmallPacketsLeavesTurnsForOthers(t *testing.T) {
+	for name, other := range map[string][]byte{"request": shortHeader(1, 0), "handshake": longHeader(1, 8)} {
+		var q queue
+		for id := range uint32(1000) {
+			q.add(received{data: acknowledgement(id + 2)})
+		}
+		q.add(received{data: other})
+		if ids := takeAll(&q); len(ids) != 1001 || slices.Index(ids, 1) != acksInARow {
+			t.Errorf("the %s came after %d of %d connections, want after %d", name, slices.Index(ids, 1), len(ids), acksInARow)
+		}
+	}
+}
+
 // Each millisecond, two packets arrive and one is handled.
 func TestNoConnectionStarvesInALastingOverload(t *testing.T) {
 	const old, opening = 1, 2
@@ -51,7 +79,7 @@ func TestNoConnectionStarvesInALastingOverload(t *testing.T) {
 }
 
 func FuzzConnectionOf(f *testing.F) {
-	for _, seed := range [][]byte{nil, {0x40}, {0xc0, 0, 0, 0, 1, 4, 1, 2, 3}, shortHeader(7, 1), longHeader(7, ConnectionIDLength), longHeader(7, 8)} {
+	for _, seed := range [][]byte{nil, {0x40}, {0xc0, 0, 0, 0, 1, 4, 1, 2, 3}, shortHeader(7, 1), acknowledgement(7), longHeader(7, ConnectionIDLength), longHeader(7, 8)} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, packet []byte) {
