@@ -8,6 +8,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 	"go.opentelemetry.io/otel/trace"
 
+	"github.com/streamgate/streamgate/internal/alarm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/site"
@@ -29,7 +30,7 @@ type shell struct {
 
 	outcome     chan<- error // of opening; nil once it was sent
 	self        *actor.PID
-	alarm       *time.Timer
+	alarm       *alarm.Alarm
 	alarmAt     time.Time
 	waits       headWait
 	admitted    bool
@@ -52,7 +53,7 @@ func (a *shell) Receive(c actor.Context) {
 	switch m := c.Message().(type) {
 	case *actor.Started:
 		a.self = c.Self()
-		a.alarm = time.AfterFunc(time.Until(a.st.nextTick()), a.ring)
+		a.alarm = a.s.alarms.AfterFunc(time.Until(a.st.nextTick()), a.ring)
 	case *actor.Stopping:
 		a.cleanUp()
 	case *actor.Stopped: // the actor's name is free again

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/sync/singleflight"
 
 	"github.com/streamgate/streamgate/actors/task"
+	"github.com/streamgate/streamgate/internal/alarm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -106,7 +107,8 @@ type Service struct {
 	batches   chan struct{} // one slot for each recheck batch under way
 	gateQueue gateQueue     // sessions that wait to ask about a new gate
 
-	ticks atomic.Int64 // ticks of Run since the start: a cheap clock
+	alarms alarm.Clock  // one for each session
+	ticks  atomic.Int64 // ticks of Run since the start: a cheap clock
 
 	tasks *task.Set // questions, and loading of gates
 

@@ -58,8 +58,9 @@ type Config struct {
 	Metrics  *Metrics
 	Log      *zap.Logger
 
-	HeaderTimeout time.Duration // for the header of an HTTP/3 request; 0 for the default
-	StopTimeout   time.Duration // for the requests under way when Serve stops; 0 for the default
+	HeaderTimeout    time.Duration // for the header of an HTTP/3 request; 0 for the default
+	HTTP3IdleTimeout time.Duration // for a connection without requests; 0 for the default
+	StopTimeout      time.Duration // for the requests under way when Serve stops; 0 for the default
 }
 
 // Listener holds the port. Make it with New, then call Serve once.
@@ -145,7 +146,8 @@ func (l *Listener) Serve(ctx context.Context, h http.Handler) error {
 	if err != nil {
 		return fault.As(op, fault.Unavailable, err)
 	}
-	h3 := &http3.Server{Handler: h, MaxHeaderBytes: maxHeaderBytes, ReadHeaderTimeout: cmp.Or(l.HeaderTimeout, readHeaderTimeout), IdleTimeout: http3IdleTimeout}
+	idle := &idleCloser{timeout: cmp.Or(l.HTTP3IdleTimeout, http3IdleTimeout)}
+	h3 := &http3.Server{Handler: noteActivity(h), ConnContext: idle.connContext, MaxHeaderBytes: maxHeaderBytes, ReadHeaderTimeout: cmp.Or(l.HeaderTimeout, readHeaderTimeout)}
 	ended := make(chan error, 2)
 	var servers sync.WaitGroup
 	servers.Go(func() {

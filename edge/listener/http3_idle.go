@@ -1,0 +1,91 @@
+package listener
+
+import (
+	"context"
+	"net/http"
+	"sync"
+	"time"
+
+	"github.com/quic-go/quic-go"
+	"github.com/quic-go/quic-go/http3"
+
+	"github.com/streamgate/streamgate/internal/alarm"
+)
+
+// idleCloser closes HTTP/3 connections without requests. It does what http3.Server.IdleTimeout does, but
+// without a timer for each connection (docs/decisions/0083).
+type idleCloser struct {
+	timeout time.Duration
+	clock   alarm.Clock
+}
+
+// activityKey is the context key of a connection's *activity.
+type activityKey struct{}
+
+// connContext is for http3.Server.ConnContext.
+func (c *idleCloser) connContext(ctx context.Context, conn *quic.Conn) context.Context {
+	return c.watch(ctx, func() { _ = conn.CloseWithError(quic.ApplicationErrorCode(http3.ErrCodeNoError), "idle timeout") })
+}
+
+// watch calls end once a connection is idle, unless its context ends first. It returns the parent for the
+// contexts of the connection's requests.
+func (c *idleCloser) watch(ctx context.Context, end func()) context.Context {
+	a := &activity{timeout: c.timeout, since: time.Now()}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.alarm = c.clock.AfterFunc(c.timeout, func() {
+		if a.isIdle() {
+			end()
+		}
+	})
+	context.AfterFunc(ctx, a.stop)
+	return context.WithValue(ctx, activityKey{}, a)
+}
+
+// noteActivity wraps the handler of a server whose connections an idleCloser watches.
+func noteActivity(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		a := r.Context().Value(activityKey{}).(*activity)
+		a.add(1)
+		defer a.add(-1)
+		next.ServeHTTP(w, r)
+	})
+}
+
+// activity is what one connection does. Requests leave its alarm alone, because all connections share the clock.
+type activity struct {
+	timeout time.Duration
+
+	mu       sync.Mutex // guards the rest
+	requests int        // under way
+	since    time.Time  // when that number last changed
+	alarm    *alarm.Alarm
+	stopped  bool
+}
+
+func (a *activity) add(requests int) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.requests, a.since = a.requests+requests, time.Now()
+}
+
+// isIdle reports whether the timeout has passed. If not, it sets the alarm for when it may have.
+func (a *activity) isIdle() bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	left := a.timeout
+	if a.requests == 0 {
+		left -= time.Since(a.since)
+	}
+	if left > 0 && !a.stopped {
+		a.alarm.Reset(left)
+	}
+	return left <= 0
+}
+
+func (a *activity) stop() {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.stopped = true
+	a.alarm.Stop()
+}
