@@ -8,6 +8,9 @@ import (
 const (
 	// comfortable is the share of its processors that a process may use. Above it, it gets another.
 	comfortable = 0.65
+	// briefly is the share of a single processor that it may use for one interval. A second one makes the same work
+	// more expensive, and stays for at least minPatience intervals.
+	briefly = 0.85
 	// onOne estimates the CPU time on a single processor, relative to that on several. Without it, the
 	// overhead of threads that wake each other could keep a process from ever going back to one.
 	onOne = 0.75
@@ -29,9 +32,10 @@ type need struct {
 	// patience is for how many intervals in a row fewer processors must be enough before the process
 	// gives some back. It doubles with each failed trial.
 	patience int
-	calm     int // intervals in a row in which fewer were enough
-	peak     int // most processors needed in any of these intervals
-	onTrial  int // intervals until the last reduction counts as a success
+	calm     int     // intervals in a row in which fewer were enough
+	peak     int     // most processors needed in any of these intervals
+	last     float64 // processors used in the previous interval
+	onTrial  int     // intervals until the last reduction counts as a success
 }
 
 func newNeed(most int) need { return need{now: most, most: most, patience: minPatience} }
@@ -40,6 +44,7 @@ func newNeed(most int) need { return need{now: most, most: most, patience: minPa
 // goroutines waited so long for one.
 func (n *need) after(used float64, delay time.Duration) int {
 	enough := n.enough(used, delay)
+	n.last = used
 	n.judgeTrial(enough)
 	if enough >= n.now {
 		n.now, n.calm, n.peak = enough, 0, 0
@@ -57,7 +62,7 @@ func (n *need) enough(used float64, delay time.Duration) int {
 	switch {
 	case delay >= late:
 		return n.most
-	case n.now > 1 && used*onOne <= comfortable:
+	case n.now > 1 && used*onOne <= comfortable, n.now == 1 && used <= briefly && n.last <= comfortable:
 		return 1
 	}
 	return min(max(int(math.Ceil(used/comfortable)), 1), n.most)
