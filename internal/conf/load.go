@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -109,6 +110,11 @@ func GSODisabled() bool {
 // GCTuned reports whether the operator has tuned Go's garbage collector.
 func GCTuned() bool {
 	return os.Getenv("GOGC") != "" || os.Getenv("GOMEMLIMIT") != ""
+}
+
+// HugePagesOff reports whether the operator has told Go to keep huge pages out of the heap.
+func HugePagesOff() bool {
+	return slices.Contains(strings.Split(os.Getenv("GODEBUG"), ","), "disablethp=1")
 }
 
 // ProcessorsSet reports whether the environment says how many processors Go code may use. Then a node

@@ -21,6 +21,7 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/gctune"
 	"github.com/streamgate/streamgate/internal/health"
+	"github.com/streamgate/streamgate/internal/hugepages"
 	"github.com/streamgate/streamgate/internal/machine"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/node"
@@ -43,6 +44,9 @@ func Build(_ context.Context, b *node.Base) (node.Parts, error) {
 	r := &role{Base: b, audience: audience.New(), waiting: waiting.New(), logins: login.NewPolicy(login.Config{Domains: b.Conf.Edge.Domains, More: b.MoreDomains(), Sites: true}, b.Trust.UpgradeFinished)}
 	if floor := gctune.Floor(machine.Memory()); floor > 0 && !conf.GCTuned() {
 		r.parts.AddService("heap floor", func(ctx context.Context) error { return gctune.Run(ctx, floor) })
+	}
+	if hugepages.OnRequest() && !conf.HugePagesOff() {
+		r.parts.AddService("huge pages", hugepages.Run)
 	}
 	if err := r.connect(); err != nil {
 		return r.parts, err
