@@ -50,7 +50,7 @@ func (f *Follower) Run(ctx context.Context) {
 		case <-tick.C:
 			used, delay := f.meter()
 			if hurrying() {
-				delay = late
+				delay = veryLate
 			}
 			if n := need.after(used, delay); n != runtime.GOMAXPROCS(0) {
 				full.Store(int64(need.most))

@@ -8,9 +8,6 @@ import (
 const (
 	// comfortable is the share of its processors that a process may use. Above it, it gets another.
 	comfortable = 0.65
-	// briefly is the share of a single processor that it may use for one interval. A second one makes the same work
-	// more expensive, and stays for at least minPatience intervals.
-	briefly = 0.85
 	// onOne estimates the CPU time on a single processor, relative to that on several. Without it, the
 	// overhead of threads that wake each other could keep a process from ever going back to one.
 	onOne = 0.75
@@ -18,6 +15,11 @@ const (
 	// whatever it uses: the only one may be waiting for a disk. It allows for the 2 ms that an edge on
 	// a single processor pauses on purpose.
 	late = 7 * time.Millisecond
+	// A process on a single processor bears one interval above comfortable or late, but not one that reaches
+	// saturated or veryLate. The host of a virtual machine often causes such intervals, and a second processor
+	// makes the same work more expensive for at least a second.
+	saturated = 0.85
+	veryLate  = 20 * time.Millisecond
 	// trial is for how many intervals fewer processors must be enough to count as a success.
 	trial = 10
 	// minPatience and maxPatience limit need.patience, in intervals. An edge that is behind has single
@@ -32,10 +34,10 @@ type need struct {
 	// patience is for how many intervals in a row fewer processors must be enough before the process
 	// gives some back. It doubles with each failed trial.
 	patience int
-	calm     int     // intervals in a row in which fewer were enough
-	peak     int     // most processors needed in any of these intervals
-	last     float64 // processors used in the previous interval
-	onTrial  int     // intervals until the last reduction counts as a success
+	calm     int  // intervals in a row in which fewer were enough
+	peak     int  // most processors needed in any of these intervals
+	strained bool // the last interval was too much for a single processor
+	onTrial  int  // intervals until the last reduction counts as a success
 }
 
 func newNeed(most int) need { return need{now: most, most: most, patience: minPatience} }
@@ -44,7 +46,7 @@ func newNeed(most int) need { return need{now: most, most: most, patience: minPa
 // goroutines waited so long for one.
 func (n *need) after(used float64, delay time.Duration) int {
 	enough := n.enough(used, delay)
-	n.last = used
+	n.strained = used > comfortable || delay >= late
 	n.judgeTrial(enough)
 	if enough >= n.now {
 		n.now, n.calm, n.peak = enough, 0, 0
@@ -60,9 +62,11 @@ func (n *need) after(used float64, delay time.Duration) int {
 // enough returns how many processors would have been enough in an interval.
 func (n *need) enough(used float64, delay time.Duration) int {
 	switch {
+	case n.now == 1 && !n.strained && used < saturated && delay < veryLate:
+		return 1
 	case delay >= late:
 		return n.most
-	case n.now > 1 && used*onOne <= comfortable, n.now == 1 && used <= briefly && n.last <= comfortable:
+	case n.now > 1 && used*onOne <= comfortable:
 		return 1
 	}
 	return min(max(int(math.Ceil(used/comfortable)), 1), n.most)

@@ -28,8 +28,13 @@ func TestProcessorsFollowWhatIsUsed(t *testing.T) {
 		{"as many as needed, at once", 2.5, 0, 1, 4},
 		{"never more than there are", 9, 0, 1, 8},
 		{"one again", 0.1, 0, 3 * minPatience, 1},
-		{"a short delay changes nothing", 0.1, late - 1, 1, 1},
-		{"all if goroutines wait", 0.1, late, 1, 8},
+		{"a short delay changes nothing", 0.1, late - 1, 2, 1},
+		{"nor does a single longer one", 0.1, veryLate - 1, 1, 1},
+		{"all if goroutines wait again", 0.1, late, 1, 8},
+		{"three after calm seconds", 1.5, 0, maxPatience + trial, 3},
+		{"from several, all at the first delay", 1.5, late, 1, 8},
+		{"one after calm seconds", 0.1, 0, maxPatience + trial, 1},
+		{"all at once after a long delay", 0.1, veryLate, 1, 8},
 	} {
 		got := 0
 		for range step.intervals {
@@ -71,7 +76,7 @@ func TestFailedTrialsBecomeRare(t *testing.T) {
 		t.Errorf("%d trials, want 10", got)
 	}
 	(workload{alone: 0.3, shared: 0.4}).run(&n, maxPatience+trial+1)
-	n.after(0.3, late)
+	n.after(0.3, veryLate)
 	if got := (workload{alone: 0.3, shared: 0.4}).run(&n, minPatience+1); got != 1 {
 		t.Errorf("after a successful trial and one delay: one processor in %d intervals, want 1", got)
 	}
