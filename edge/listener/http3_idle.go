@@ -12,6 +12,10 @@ import (
 	"github.com/streamgate/streamgate/internal/alarm"
 )
 
+// parting is how long a connection stays open that will not be used again. A slow network can deliver the last
+// response in that time.
+const parting = 5 * time.Second
+
 // idleCloser closes HTTP/3 connections without requests. It does what http3.Server.IdleTimeout does, but
 // without a timer for each connection (docs/decisions/0083).
 type idleCloser struct {
@@ -52,6 +56,15 @@ func noteActivity(next http.Handler) http.Handler {
 	})
 }
 
+// ExpectPause says that the client of a request was told to wait. If its HTTP/3 connection would be closed as idle
+// by then, it is closed soon instead, unless another request arrives. A full edge refuses thousands of viewers,
+// and each connection makes its garbage collections longer.
+func ExpectPause(r *http.Request, wait time.Duration) {
+	if a, ok := r.Context().Value(activityKey{}).(*activity); ok && wait >= a.timeout {
+		a.part()
+	}
+}
+
 // activity is what one connection does. Requests leave its alarm alone, because all connections share the clock.
 type activity struct {
 	timeout time.Duration
@@ -59,6 +72,7 @@ type activity struct {
 	mu       sync.Mutex // guards the rest
 	requests int        // under way
 	since    time.Time  // when that number last changed
+	parts    bool       // no further request is expected
 	alarm    *alarm.Alarm
 	stopped  bool
 }
@@ -67,6 +81,17 @@ func (a *activity) add(requests int) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.requests, a.since = a.requests+requests, time.Now()
+	a.parts = a.parts && requests < 0
+}
+
+// part is called during a request. If there are others, the client still uses the connection.
+func (a *activity) part() {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.requests == 1 && !a.stopped {
+		a.parts = true
+		a.alarm.Reset(parting)
+	}
 }
 
 // isIdle reports whether the timeout has passed. If not, it sets the alarm for when it may have.
@@ -74,6 +99,9 @@ func (a *activity) isIdle() bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	left := a.timeout
+	if a.parts {
+		left = parting
+	}
 	if a.requests == 0 {
 		left -= time.Since(a.since)
 	}

@@ -14,22 +14,29 @@ import (
 )
 
 func TestConnectionIsIdleFromTheEndOfItsLastRequest(t *testing.T) {
-	type request struct{ at, takes time.Duration }
+	type request struct{ at, takes, retryAfter time.Duration }
 	const s = time.Second
 	for name, c := range map[string]struct {
 		requests []request
 		want     time.Duration
 	}{
-		"none":        {nil, 25 * s},
-		"short":       {[]request{{3 * s, 0}, {27 * s, s}}, 53 * s},
-		"push stream": {[]request{{s, 100 * s}, {2 * s, s}}, 126 * s},
+		"none":                    {nil, 25 * s},
+		"short":                   {[]request{{3 * s, 0, 0}, {27 * s, s, 0}}, 53 * s},
+		"push stream":             {[]request{{s, 100 * s, 0}, {2 * s, s, 0}}, 126 * s},
+		"refused for a moment":    {[]request{{s, s, 24 * s}}, 27 * s},
+		"refused for long":        {[]request{{s, s, 25 * s}}, 7 * s},
+		"refused, but still used": {[]request{{s, s, 60 * s}, {6 * s, 0, 0}}, 31 * s},
+		"refused beside a stream": {[]request{{s, 9 * s, 0}, {2 * s, s, 60 * s}}, 35 * s},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				closer, begun, ended := idleCloser{timeout: 25 * s}, time.Now(), make(chan struct{})
 				ctx := closer.watch(t.Context(), func() { close(ended) })
 				for _, r := range c.requests {
-					h := noteActivity(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { time.Sleep(r.takes) }))
+					h := noteActivity(http.HandlerFunc(func(_ http.ResponseWriter, req *http.Request) {
+						ExpectPause(req, r.retryAfter)
+						time.Sleep(r.takes)
+					}))
 					time.AfterFunc(r.at, func() { h.ServeHTTP(nil, httptest.NewRequestWithContext(ctx, http.MethodGet, "/", nil)) })
 				}
 				<-ended

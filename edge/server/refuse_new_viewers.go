@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"strconv"
 
+	"github.com/streamgate/streamgate/edge/listener"
 	"github.com/streamgate/streamgate/edge/reply"
 	"github.com/streamgate/streamgate/internal/domain"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -40,7 +41,9 @@ func (s *Server) refuseNewViewer(w http.ResponseWriter, r *http.Request, reason 
 	if p.Edges = edges; len(edges) > 0 {
 		p.Token = s.signin.Elsewhere(viewer, video)
 	}
-	w.Header().Set("Retry-After", strconv.Itoa(int(s.Load.Refuse().Seconds())))
+	wait := s.Load.Refuse()
+	listener.ExpectPause(r, wait)
+	w.Header().Set("Retry-After", strconv.Itoa(int(wait.Seconds())))
 	reply.Problem(w, r, p)
 }
 
