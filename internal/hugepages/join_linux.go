@@ -16,10 +16,8 @@ const (
 	// growing is the number of page faults between two checks from which the work waits. Memory grows when viewers
 	// arrive, and a thread that touches a new page must wait while a block is copied.
 	growing = smallPages / 4
-	// maxPostponed is for how many checks in a row the work may wait.
-	maxPostponed = 60
 	// workTime limits the work after each check.
-	workTime = 50 * time.Millisecond
+	workTime = 25 * time.Millisecond
 )
 
 // Run joins the small pages of this process into huge ones until ctx ends.
@@ -48,8 +46,7 @@ type joiner struct {
 	blocks func() []block
 	visit  func(block)
 
-	atPass, atCheck int64 // page faults at the last of each
-	postponed       int
+	atPass, atCheck int64   // page faults at the last of each
 	left            []block // of this pass
 }
 
@@ -57,21 +54,13 @@ type joiner struct {
 func (j *joiner) check(faults int64) {
 	recent := faults - j.atCheck
 	j.atCheck = faults
-	if len(j.left) == 0 && faults-j.atPass < newPages {
-		j.postponed = 0
+	if recent >= growing {
 		return
 	}
-	if recent >= growing && j.postponed < maxPostponed {
-		j.postponed++
-		return
-	}
-	if len(j.left) == 0 {
+	if len(j.left) == 0 && faults-j.atPass >= newPages {
 		j.left, j.atPass = j.blocks(), faults
 	}
 	for begun := time.Now(); len(j.left) > 0 && time.Since(begun) < workTime; j.left = j.left[1:] {
 		j.visit(j.left[0])
-	}
-	if len(j.left) == 0 {
-		j.postponed = 0
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// With seven blocks that take 20 ms each, a pass needs three checks.
+// With seven blocks that take 10 ms each, a pass needs three checks.
 func TestBlocksAreJoinedAfterMemoryHasGrown(t *testing.T) {
 	const burst = 100 * newPages
 	for name, c := range map[string]struct {
@@ -18,14 +18,12 @@ func TestBlocksAreJoinedAfterMemoryHasGrown(t *testing.T) {
 		"after a burst":    {[]int64{burst, burst, 0, 0, 0, 0}, []int{0, 0, 3, 3, 1, 0}},
 		"between bursts":   {[]int64{burst, 0, growing, 0, 0, 0}, []int{0, 3, 0, 3, 1, 0}},
 		"after slow drips": {[]int64{newPages - 2, 1, 1}, []int{0, 0, 3}},
-		"in lasting growth": {slices.Repeat([]int64{burst}, maxPostponed+4),
-			append(make([]int, maxPostponed), 3, 3, 1, 0)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				var got []int
 				j := joiner{blocks: func() []block { return make([]block, 7) },
-					visit: func(block) { got[len(got)-1]++; time.Sleep(20 * time.Millisecond) }}
+					visit: func(block) { got[len(got)-1]++; time.Sleep(10 * time.Millisecond) }}
 				var all int64
 				for _, n := range c.faults {
 					got, all = append(got, 0), all+n
