@@ -107,7 +107,7 @@ type Service struct {
 	batches   chan struct{} // one slot for each recheck batch under way
 	gateQueue gateQueue     // sessions that wait to ask about a new gate
 
-	alarms alarm.Clock  // one for each session
+	alarms alarm.Clock  // rings the alarms of all sessions
 	ticks  atomic.Int64 // ticks of Run since the start: a cheap clock
 
 	tasks *task.Set // questions, and loading of gates

@@ -65,7 +65,7 @@ func ExpectPause(r *http.Request, wait time.Duration) {
 	}
 }
 
-// activity is what one connection does. Requests leave its alarm alone, because all connections share the clock.
+// activity is what one connection does. Ordinary requests leave its alarm alone, because all connections share the clock.
 type activity struct {
 	timeout time.Duration
 

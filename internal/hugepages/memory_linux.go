@@ -72,5 +72,5 @@ func (b block) join() error {
 func pageFaults() int64 {
 	var u unix.Rusage
 	_ = unix.Getrusage(unix.RUSAGE_SELF, &u) // fails only for wrong arguments
-	return int64(u.Minflt)                   //nolint:unconvert // an int32 on some architectures
+	return int64(u.Minflt)                   // an int32 on some architectures
 }

@@ -13,7 +13,8 @@ const (
 	// newWait is how long new connections wait behind all others. It lets a garbage collection pass, and is well
 	// below the 5 s after which clients give up.
 	newWait = time.Second
-	// newEvery says how often one of them comes first after that. A handshake costs as much as ten other packets.
+	// newEvery says how often one of them comes first after that, not counting acknowledgements.
+	// A handshake costs as much as ten other packets.
 	newEvery = 15
 	// maxQueueBytes holds some 50,000 requests and acknowledgements. Others stay in the socket.
 	maxQueueBytes = 16 << 20
