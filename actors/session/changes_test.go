@@ -44,6 +44,11 @@ func TestSessionsWaitForTheAnnouncedGate(t *testing.T) {
 		if _, _, err := h.Open(context.Background(), "v", model.Viewer{Wallet: bob}); fault.KindOf(err) != fault.Stale {
 			t.Errorf("opened by an outdated gate: %v", err)
 		}
+		h.set(func() {
+			if h.asked[bob] > 0 { // a fast answer would have let him in
+				t.Error("a watcher was asked about the outdated gate")
+			}
+		})
 	})
 }
 

@@ -61,12 +61,13 @@ func (s *Service) awaitAdmission(ctx context.Context, e *entry, outcome <-chan e
 		s.send(e, closed{})
 		return err
 	}
-	s.send(e, loaded)
 	if newest := s.gates.announced(e.video); newest > loaded.Version {
 		// The gate may have changed after it was read, and the change may have been announced
-		// before this session was in the index.
+		// before this session was in the index. The outdated gate must not admit it.
 		s.send(e, videoChanged{Version: newest})
 		s.loadGate(e.video, newest)
+	} else {
+		s.send(e, loaded)
 	}
 	select {
 	case err := <-outcome:
