@@ -15,9 +15,9 @@ const (
 	// whatever it uses: the only one may be waiting for a disk. It allows for the 2 ms that an edge on
 	// a single processor pauses on purpose.
 	late = 7 * time.Millisecond
-	// A process on a single processor bears one interval above comfortable or late, but not one that reaches
-	// saturated or veryLate. The host of a virtual machine often causes such intervals, and a second processor
-	// makes the same work more expensive for at least a second.
+	// On a single processor, one interval above comfortable or late is ignored unless it reaches saturated or
+	// veryLate. Such spikes are common on virtual machines, and a second processor makes the same work more
+	// expensive for at least a second.
 	saturated = 0.85
 	veryLate  = 20 * time.Millisecond
 	// trial is for how many intervals fewer processors must be enough to count as a success.
