@@ -22,7 +22,7 @@ const (
 	// interval is the time between checks of an edge that works.
 	interval = 2 * time.Second
 	// again is the time until the next check after one with another result than before, so that a dead
-	// edge is noticed within some two seconds.
+	// edge is noticed within some two seconds. It also applies to an edge that is starting.
 	again = 300 * time.Millisecond
 )
 
@@ -120,7 +120,7 @@ func (o *Observer) note(n model.Node, r result) bool {
 	o.tracker.check(n, r, time.Now())
 	o.report()
 	e := o.tracker.edges[n.Name]
-	return e != nil && e.down != (r.fault != "")
+	return e != nil && (e.down != (r.fault != "") || e.starting())
 }
 
 // report tells all nodes. Members.Share sends nothing if nothing has changed. The caller holds o.mu.

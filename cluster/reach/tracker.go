@@ -14,6 +14,8 @@ const (
 	// up again.
 	fall = 3
 	rise = 3
+	// startChecks is the number of failed checks for which a new or restarted edge counts as starting.
+	startChecks = 30
 	// rememberFor is how long an edge that left is remembered. If it returns, it is one that recovers.
 	rememberFor = 24 * time.Hour
 	// recoveryTime is how long a recovery is reported, longer than it takes.
@@ -49,6 +51,9 @@ type tracked struct {
 	recovered     time.Time
 	left          time.Time // zero while it is in the cluster
 }
+
+// starting reports whether the edge may be ready any moment: it joins the cluster before it is.
+func (e *tracked) starting() bool { return !e.worked && e.fails < startChecks }
 
 func newTracker() *tracker { return &tracker{edges: map[model.NodeName]*tracked{}} }
 

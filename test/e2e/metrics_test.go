@@ -9,8 +9,8 @@ import (
 	"github.com/streamgate/streamgate/test/demotest"
 )
 
-// metric returns the sum of a metric over its labels, from a node's admin port.
-func metric(t *testing.T, node, name string) float64 {
+// scrape returns the metrics at a node's admin port.
+func scrape(t *testing.T, node string) string {
 	t.Helper()
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, demo.Admin[node]+"/metrics", nil)
 	if err != nil {
@@ -24,8 +24,14 @@ func metric(t *testing.T, node, name string) float64 {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return string(a.Body)
+}
+
+// metric returns the sum of a metric over its labels.
+func metric(t *testing.T, node, name string) float64 {
+	t.Helper()
 	sum, found := 0.0, false
-	for line := range strings.Lines(string(a.Body)) {
+	for line := range strings.Lines(scrape(t, node)) {
 		rest, ok := strings.CutPrefix(line, name)
 		if !ok || rest[0] != ' ' && rest[0] != '{' {
 			continue

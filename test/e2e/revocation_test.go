@@ -3,7 +3,9 @@ package e2e
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"net/http"
+	"regexp"
 	"syscall"
 	"testing"
 	"time"
@@ -13,13 +15,28 @@ import (
 	"github.com/streamgate/streamgate/test/demotest"
 )
 
-// begin waits until all nodes are ready and gives the pass to alice, whatever state an earlier
-// test left.
+// awaitNeighbour waits until an edge would send viewers to another. It learns by gossip that the
+// other has restarted, a moment after that one is ready.
+func awaitNeighbour(t *testing.T, edge, other string) {
+	t.Helper()
+	usable := regexp.MustCompile(`streamgate_steering_edge_state\{edge="` + other + `",state="(up|recovering)"\} 1`)
+	demotest.Eventually(t, edge+" sends viewers to "+other, func(context.Context) error {
+		if !usable.MatchString(scrape(t, edge)) {
+			return errors.New("it is neither up nor recovering")
+		}
+		return nil
+	})
+}
+
+// begin waits until all nodes are ready and the edges know of each other, and gives the pass to
+// alice, whatever state an earlier test left.
 func begin(t *testing.T) (alice, bob demotest.Wallet) {
 	t.Helper()
 	for _, node := range append([]string{demo.Origin}, demo.Edges...) {
 		demotest.Eventually(t, node+" is ready", func(ctx context.Context) error { return demo.Served(ctx, node+"/readyz") })
 	}
+	awaitNeighbour(t, "edge-1", "edge-2")
+	awaitNeighbour(t, "edge-2", "edge-1")
 	alice, bob = demo.Wallet(t, "alice"), demo.Wallet(t, "bob")
 	_, err := demo.Open(t, demo.Edges[0], demo.Login(t, demo.Edges[0], alice), demo.Video)
 	switch {
