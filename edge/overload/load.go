@@ -36,6 +36,9 @@ const (
 	// oftenLate is the average share of late packets at which an edge has no room for its peaks. Its audience then
 	// grows at a quarter of the pace, and only while the average wait is below crowded/2.
 	oftenLate = manyLatePackets / 2
+	// peakFading lets the highest of these averages fade over about four minutes, because one garbage collection
+	// without late packets does not show that there is room for more viewers.
+	peakFading = 1. / 256
 	// fullEgress is the share of the network bandwidth that may be used.
 	fullEgress = 0.9
 	// notFull is the share of these limits below which a full edge takes new viewers again.
@@ -61,6 +64,7 @@ type Load struct {
 	used     float64    // 1 is full
 	wait     float64    // average, as a share of lastingDelay
 	late     float64    // average share of late packets
+	peak     float64    // the highest recent value of late, as a share of oftenLate; at most 1
 	full     bool
 	reported int // Percent when changed was last closed
 	changed  chan struct{}
@@ -124,6 +128,7 @@ func (l *Load) sample(period time.Duration, u usage) {
 	l.used += smoothing * (used - l.used)
 	l.wait += lastingSmoothing * (min(u.waiting(period, lastingDelay), 1) - l.wait)
 	l.late += lateSmoothing * (u.late*min(u.wanted(period), 1) - l.late) // on a nearly idle edge, a single burst is most of the packets
+	l.peak = max(l.peak*(1-peakFading), min(l.late/oftenLate, 1))
 	was, most := l.full, max(l.used, l.wait/crowded)
 	l.full = most >= 1 || l.full && most >= notFull
 	l.pace.adapt(second{waiting: u.waiting(period, fullDelay), least: slowest * u.processors * max(1-l.used, 0.05),
@@ -138,8 +143,7 @@ func (l *Load) sample(period time.Duration, u usage) {
 // room returns the share of the fastest pace at which the audience may grow; 0 or less if it must not. The caller
 // holds l.mu.
 func (l *Load) room() float64 {
-	late := min(l.late/oftenLate, 1)
-	return (1 - l.wait/(crowded*(1-late/2))) * (1 - late*3/4)
+	return (1 - l.wait/(crowded*(1-l.peak/2))) * (1 - l.peak*3/4)
 }
 
 // Run measures until ctx ends. It calls sent to learn how many bytes were sent so far, late for the share of

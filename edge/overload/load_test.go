@@ -142,7 +142,13 @@ func TestAudienceStopsGrowingWhilePeaksMakePacketsLate(t *testing.T) {
 	if l.pace.aSecond > 5 || l.Full() {
 		t.Errorf("with late packets: %.0f new viewers a second, full %v", l.pace.aSecond, l.Full())
 	}
-	for range 150 {
+	for range 120 {
+		l.sample(time.Second, calm)
+	}
+	if l.pace.aSecond > 20 {
+		t.Errorf("two minutes after the last peak: %.0f new viewers a second", l.pace.aSecond)
+	}
+	for range 480 {
 		l.sample(time.Second, calm)
 	}
 	if l.pace.aSecond < 50 {
