@@ -3,7 +3,6 @@ package reach
 import (
 	"context"
 	"slices"
-	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -24,17 +23,15 @@ func (oneEdge) View() *membership.View {
 	return &membership.View{Nodes: []model.Node{{Name: "edge", Roles: []model.Role{model.EdgeRole}, PublicURL: "https://edge.example"}}}
 }
 
-// checksOf observes an edge for a minute that is ready from readyAt on, and returns when it was checked.
+// checksOf returns the times of the first minute's checks of an edge that becomes ready at readyAt.
 func checksOf(t *testing.T, readyAt time.Duration) (times []time.Duration) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
-		var mu sync.Mutex
 		o, began := New(oneEdge{}, zap.NewNop()), time.Now()
 		o.check = func(context.Context, model.Node) result {
-			mu.Lock()
-			defer mu.Unlock()
-			if times = append(times, time.Since(began)); time.Since(began) < readyAt {
+			times = append(times, time.Since(began))
+			if time.Since(began) < readyAt {
 				return result{fault: "not ready"}
 			}
 			return result{}

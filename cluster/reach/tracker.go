@@ -52,7 +52,7 @@ type tracked struct {
 	left          time.Time // zero while it is in the cluster
 }
 
-// starting reports whether the edge may be ready any moment: it joins the cluster before it is.
+// starting reports whether the edge is probably still starting: edges join the cluster before they are ready.
 func (e *tracked) starting() bool { return !e.worked && e.fails < startChecks }
 
 func newTracker() *tracker { return &tracker{edges: map[model.NodeName]*tracked{}} }

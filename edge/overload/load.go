@@ -36,8 +36,8 @@ const (
 	// oftenLate is the average share of late packets at which an edge has no room for its peaks. Its audience then
 	// grows at a quarter of the pace, and only while the average wait is below crowded/2.
 	oftenLate = manyLatePackets / 2
-	// peakFading lets the highest of these averages fade over about four minutes, because one garbage collection
-	// without late packets does not show that there is room for more viewers.
+	// peakFading gives Load.peak a half-life of three minutes, because one garbage collection without late packets
+	// does not show that there is room for more viewers.
 	peakFading = 1. / 256
 	// fullEgress is the share of the network bandwidth that may be used.
 	fullEgress = 0.9

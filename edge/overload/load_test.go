@@ -148,7 +148,7 @@ func TestAudienceStopsGrowingWhilePeaksMakePacketsLate(t *testing.T) {
 	if l.pace.aSecond > 20 {
 		t.Errorf("two minutes after the last peak: %.0f new viewers a second", l.pace.aSecond)
 	}
-	for range 480 {
+	for range 330 {
 		l.sample(time.Second, calm)
 	}
 	if l.pace.aSecond < 50 {

@@ -15,8 +15,8 @@ import (
 	"github.com/streamgate/streamgate/test/demotest"
 )
 
-// awaitNeighbour waits until an edge would send viewers to another. It learns by gossip that the
-// other has restarted, a moment after that one is ready.
+// awaitNeighbour waits until edge would send viewers to other. After a restart of other, this takes
+// a moment longer than its readiness, because the news travels by gossip.
 func awaitNeighbour(t *testing.T, edge, other string) {
 	t.Helper()
 	usable := regexp.MustCompile(`streamgate_steering_edge_state\{edge="` + other + `",state="(up|recovering)"\} 1`)
