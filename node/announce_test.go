@@ -9,7 +9,7 @@ import (
 
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/actors/operate"
+	"github.com/streamgate/streamgate/actors/admin/operate"
 	"github.com/streamgate/streamgate/internal/health"
 )
 

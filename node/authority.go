@@ -4,7 +4,7 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 
-	"github.com/streamgate/streamgate/actors/authority"
+	"github.com/streamgate/streamgate/actors/rotate/authority"
 )
 
 // openAuthorities lets origins replace the CAs that this node accepts.

@@ -5,9 +5,9 @@ import (
 	"net/netip"
 	"time"
 
-	"github.com/streamgate/streamgate/actors/decide"
+	"github.com/streamgate/streamgate/actors/admin/trust"
 	"github.com/streamgate/streamgate/actors/kit"
-	"github.com/streamgate/streamgate/actors/trust"
+	"github.com/streamgate/streamgate/actors/query/decide"
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/cluster/ask"
 	"github.com/streamgate/streamgate/cluster/membership"

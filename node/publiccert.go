@@ -10,7 +10,7 @@ import (
 
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/actors/challenge"
+	"github.com/streamgate/streamgate/actors/admin/challenge"
 	"github.com/streamgate/streamgate/internal/acme"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"

@@ -21,9 +21,9 @@ import (
 
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/actors/keyring"
+	"github.com/streamgate/streamgate/actors/admin/operate"
 	"github.com/streamgate/streamgate/actors/ledger"
-	"github.com/streamgate/streamgate/actors/operate"
+	"github.com/streamgate/streamgate/actors/rotate/keyring"
 	"github.com/streamgate/streamgate/cluster/ask"
 	"github.com/streamgate/streamgate/cluster/fanout"
 	"github.com/streamgate/streamgate/internal/conf"

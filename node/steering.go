@@ -4,7 +4,7 @@ import (
 	"context"
 	"net/netip"
 
-	"github.com/streamgate/streamgate/actors/steer"
+	"github.com/streamgate/streamgate/actors/admin/steer"
 	"github.com/streamgate/streamgate/cluster/reach"
 	"github.com/streamgate/streamgate/cluster/steering"
 	"github.com/streamgate/streamgate/internal/geoip"

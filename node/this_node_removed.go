@@ -9,7 +9,7 @@ import (
 
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/actors/trust"
+	"github.com/streamgate/streamgate/actors/admin/trust"
 	"github.com/streamgate/streamgate/internal/health"
 	"github.com/streamgate/streamgate/internal/model"
 )

@@ -12,7 +12,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/actors/kit"
-	"github.com/streamgate/streamgate/actors/task"
+	"github.com/streamgate/streamgate/actors/kit/task"
 	"github.com/streamgate/streamgate/cluster/ask"
 	"github.com/streamgate/streamgate/cluster/fanout"
 	"github.com/streamgate/streamgate/internal/fault"

@@ -6,7 +6,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/actors/task"
+	"github.com/streamgate/streamgate/actors/kit/task"
 	"github.com/streamgate/streamgate/cluster/ask"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"

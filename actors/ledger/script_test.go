@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/actors/scripttest"
+	"github.com/streamgate/streamgate/actors/kit/scripttest"
 	"github.com/streamgate/streamgate/cluster/fanout"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/proto/codec"

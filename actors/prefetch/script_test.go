@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/actors/scripttest"
+	"github.com/streamgate/streamgate/actors/kit/scripttest"
 )
 
 // Each command is an event, and below it are the effects. `at=` moves the clock.

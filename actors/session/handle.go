@@ -9,7 +9,7 @@ import (
 	"go.uber.org/zap"
 	"golang.org/x/sync/singleflight"
 
-	"github.com/streamgate/streamgate/actors/task"
+	"github.com/streamgate/streamgate/actors/kit/task"
 	"github.com/streamgate/streamgate/internal/alarm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"

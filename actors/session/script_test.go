@@ -8,7 +8,7 @@ import (
 	"time"
 	"unsafe"
 
-	"github.com/streamgate/streamgate/actors/scripttest"
+	"github.com/streamgate/streamgate/actors/kit/scripttest"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )

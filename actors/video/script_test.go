@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/actors/scripttest"
+	"github.com/streamgate/streamgate/actors/kit/scripttest"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )

@@ -8,7 +8,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// Set holds the index of each chain that a watcher follows. It implements actors/holders.Index.
+// Set holds the index of each chain that a watcher follows. It implements actors/query/holders.Index.
 // Safe for concurrent use.
 type Set struct {
 	byChain   map[model.ChainID]*Index

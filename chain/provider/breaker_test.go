@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/actors/scripttest"
+	"github.com/streamgate/streamgate/actors/kit/scripttest"
 )
 
 // TestBreakerScripts runs testdata/breaker.txt. Each command happens at=TIME after the start; the

@@ -40,7 +40,7 @@ type Logins interface {
 // Index starts to index the holders of the contracts that a gate names. *index.Set implements it.
 type Index interface{ TrackGate(model.Gate) }
 
-// Decider implements actors/decide.Decider. All fields are needed. Safe for concurrent use.
+// Decider implements actors/query/decide.Decider. All fields are needed. Safe for concurrent use.
 type Decider struct {
 	Parse  func(json.RawMessage) (model.Gate, error)
 	Reader Reader

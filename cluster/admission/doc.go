@@ -10,5 +10,5 @@
 //	registry.go     who was admitted                  sync.go    copies it to the other origins
 //	hosts.go        which public names a node gets    door.go    connections without a certificate
 //
-// Removing a node is the business of actors/trust.
+// Removing a node is the business of actors/admin/trust.
 package admission

@@ -4,7 +4,7 @@ package dns
 import (
 	"context"
 
-	"github.com/streamgate/streamgate/actors/challenge"
+	"github.com/streamgate/streamgate/actors/admin/challenge"
 	"github.com/streamgate/streamgate/edge/dns"
 	"github.com/streamgate/streamgate/internal/zonekey"
 	"github.com/streamgate/streamgate/node"

@@ -3,8 +3,8 @@ package edge
 import (
 	"context"
 
-	"github.com/streamgate/streamgate/actors/decide"
 	"github.com/streamgate/streamgate/actors/ledger"
+	"github.com/streamgate/streamgate/actors/query/decide"
 	"github.com/streamgate/streamgate/actors/session"
 	"github.com/streamgate/streamgate/edge/metadata"
 	"github.com/streamgate/streamgate/internal/model"
@@ -38,7 +38,7 @@ func (m manifests) Manifest(ctx context.Context, id model.VideoID) (*model.Manif
 // laterViews implements actors/session.Views. Its ledger is set once the sessions are built.
 type laterViews struct{ *ledger.Ledger }
 
-// lister implements actors/decide.Lister.
+// lister implements actors/query/decide.Lister.
 type lister struct{ sessions *session.Service }
 
 func (l lister) SessionsOf(_ context.Context, video model.VideoID, limit int) ([]decide.Session, error) {

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/streamgate/streamgate/actors/decide"
+	"github.com/streamgate/streamgate/actors/query/decide"
 	"github.com/streamgate/streamgate/chain/login"
 	"github.com/streamgate/streamgate/chain/siwe"
 	"github.com/streamgate/streamgate/edge/metadata"

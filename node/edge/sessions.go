@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/streamgate/streamgate/actors/decide"
 	"github.com/streamgate/streamgate/actors/ledger"
+	"github.com/streamgate/streamgate/actors/query/decide"
 	"github.com/streamgate/streamgate/actors/seats"
 	"github.com/streamgate/streamgate/actors/session"
 	"github.com/streamgate/streamgate/chain/login"

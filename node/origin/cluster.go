@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"time"
 
-	"github.com/streamgate/streamgate/actors/decide"
-	"github.com/streamgate/streamgate/actors/trust"
+	"github.com/streamgate/streamgate/actors/admin/trust"
+	"github.com/streamgate/streamgate/actors/query/decide"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/api"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/streamgate/streamgate/actors/operate"
+	"github.com/streamgate/streamgate/actors/admin/operate"
 	"github.com/streamgate/streamgate/cluster/membership"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/geoip"

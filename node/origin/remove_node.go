@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/streamgate/streamgate/actors/secrets"
+	"github.com/streamgate/streamgate/actors/rotate/secrets"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/api"

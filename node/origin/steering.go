@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/streamgate/streamgate/actors/steer"
+	"github.com/streamgate/streamgate/actors/admin/steer"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )

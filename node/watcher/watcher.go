@@ -6,9 +6,9 @@ import (
 	"context"
 	"time"
 
-	"github.com/streamgate/streamgate/actors/decide"
-	"github.com/streamgate/streamgate/actors/holders"
 	"github.com/streamgate/streamgate/actors/ledger"
+	"github.com/streamgate/streamgate/actors/query/decide"
+	"github.com/streamgate/streamgate/actors/query/holders"
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/chain/entitlement"
 	"github.com/streamgate/streamgate/chain/erc1271"

@@ -65,7 +65,7 @@ type Videos interface {
 	Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, error)
 }
 
-// Watchers decide by the chains; an *actors/decide.Client is one.
+// Watchers decide by the chains; an *actors/query/decide.Client is one.
 type Watchers interface {
 	Decide(ctx context.Context, gate json.RawMessage, w model.Wallet, atLeast []model.BlockRef) (model.Verdict, error)
 	DecideVouched(ctx context.Context, gate json.RawMessage, v model.Voucher, atLeast []model.BlockRef) (model.Verdict, error)

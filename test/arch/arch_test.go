@@ -40,7 +40,7 @@ var rooms = map[string][]string{
 	"node/watcher":  {"actors", "chain", "internal", "node", "proto"},
 	"node/origin":   {"actors", "chain/chains", "chain/login", "chain/operator", "chain/sale", "chain/sig", "chain/siwe", "cluster", "internal", "node", "origin", "web"},
 	"node/edge":     {"actors", "chain/login", "chain/siwe", "cluster/placement", "cluster/steering", "edge", "internal", "node", "proto", "web"},
-	"node/dns":      {"actors/challenge", "cluster/steering", "edge/dns", "internal", "node"},
+	"node/dns":      {"actors/admin/challenge", "cluster/steering", "edge/dns", "internal", "node"},
 	"node/worker":   {"internal", "node", "origin/encode", "origin/sandbox", "origin/worker"},
 	"node/demo":     {"chain", "internal"},
 	"node/doctor":   {"chain", "edge/listener", "internal", "origin/sandbox"},

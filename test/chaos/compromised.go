@@ -18,7 +18,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/actors/decide"
+	"github.com/streamgate/streamgate/actors/query/decide"
 	"github.com/streamgate/streamgate/chain/login"
 	"github.com/streamgate/streamgate/chain/siwe"
 	"github.com/streamgate/streamgate/cluster/ask"

@@ -1,0 +1,95 @@
+package operate
+
+import (
+	"context"
+
+	"github.com/asynkron/protoactor-go/actor"
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/actors/kit"
+	"github.com/streamgate/streamgate/cluster/ask"
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
+)
+
+// Service answers operators on every node.
+type Service struct {
+	kit    kit.Kit
+	report func() model.NodeStatus
+	drain  *Switch
+	log    *zap.Logger
+	extra  func(*ask.Request) bool
+	weight func(percent int) error // nil for a node without viewers
+}
+
+// NewService makes a Service, which answers while Run is running. Its actor calls report, which must
+// not block.
+func NewService(k kit.Kit, report func() model.NodeStatus, drain *Switch, log *zap.Logger) *Service {
+	return &Service{kit: k, report: report, drain: drain, log: log.Named("operate"), extra: func(*ask.Request) bool { return false }}
+}
+
+// With lets f answer the requests of another package, from any node, because nodes of every release
+// have this actor. f returns whether it answered. Call With before Run.
+func (s *Service) With(f func(*ask.Request) bool) *Service {
+	s.extra = f
+	return s
+}
+
+// WithWeight lets operators change the weight of this edge. Set must not block. Call WithWeight before Run.
+func (s *Service) WithWeight(set func(percent int) error) *Service {
+	s.weight = set
+	return s
+}
+
+// Run answers until ctx ends.
+func (s *Service) Run(ctx context.Context) error {
+	pid, err := s.kit.Spawn(kit.Operate, func() actor.Actor { return actor.ReceiveFunc(s.receive) })
+	if err != nil {
+		return fault.Wrap("actors/admin/operate.Run", err)
+	}
+	<-ctx.Done()
+	s.kit.Stop(pid)
+	return nil
+}
+
+// receive is called by the actor system, one message at a time.
+func (s *Service) receive(c actor.Context) {
+	const op = "actors/admin/operate.receive"
+	r, ok := ask.Receive(c)
+	if !ok {
+		return
+	}
+	if s.extra(r) {
+		return
+	}
+	if !r.From.Has(model.OriginRole) { // operators use an origin
+		r.Forbid(op)
+		return
+	}
+	switch m := r.Message.(type) {
+	case *v1.StatusRequest:
+		r.Answer(toWire(s.report()))
+	case *v1.DrainRequest:
+		s.log.Info("draining switched by an operator", zap.Bool("drain", m.GetDrain()), zap.String("peer", string(r.From.Name)))
+		s.drain.Set(m.GetDrain())
+		r.Answer(&v1.DrainReply{})
+	case *v1.WeightRequest:
+		if s.weight == nil {
+			r.Fail(fault.New(op, fault.Conflict, "this node is no edge, so it has no weight"))
+			return
+		}
+		if m.GetPercent() > 100 {
+			r.Fail(fault.New(op, fault.Invalid, "weight %d: want 0 to 100", m.GetPercent()))
+			return
+		}
+		if err := s.weight(int(m.GetPercent())); err != nil {
+			r.Fail(err)
+			return
+		}
+		s.log.Info("weight changed by an operator", zap.Uint32("percent", m.GetPercent()), zap.String("peer", string(r.From.Name)))
+		r.Answer(&v1.WeightReply{})
+	default:
+		r.Refuse(op)
+	}
+}

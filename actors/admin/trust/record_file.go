@@ -1,0 +1,199 @@
+package trust
+
+import (
+	"bytes"
+	"crypto/x509"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"sync"
+	"sync/atomic"
+
+	"github.com/streamgate/streamgate/internal/compat"
+	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+const (
+	// maxFileBytes bounds the file. The largest record is smaller.
+	maxFileBytes = 1 << 20
+	// format of the file. A file without a number has the first format (docs/formats.md).
+	format = compat.First
+)
+
+// Config configures a Book.
+type Config struct {
+	File string // path of the record; its folder must exist
+	// Fresh says that this node has no data yet. A node that has data but no record comes from the
+	// first release, and the upgrade is not finished.
+	Fresh bool
+	// Founder says that this node is the first origin of its cluster.
+	Founder bool
+}
+
+// Book is this node's copy of the record, in memory and on disk. Safe for concurrent use; reading takes
+// no lock.
+type Book struct {
+	file    string
+	current atomic.Pointer[knownRecord]
+
+	mu      sync.Mutex // guards writing, and what follows
+	changed chan struct{}
+	saved   bool   // the current record is on disk
+	onDisk  []byte // content of the file, including fields of later releases; empty if there is none
+}
+
+// knownRecord is the record at one moment.
+type knownRecord struct {
+	Record
+	// known is false on a new node until an origin has sent the record.
+	known bool
+}
+
+// file is the format on disk.
+type file struct {
+	Format int `json:"format"`
+	Record
+}
+
+// Open reads the record, or creates one. An unreadable file is an error, because without it this node
+// would trust removed nodes.
+func Open(cfg Config) (*Book, error) {
+	const op = "actors/admin/trust.Open"
+	b := &Book{file: cfg.File, changed: make(chan struct{})}
+	raw, err := readFile(cfg.File)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return b, fault.Wrap(op, b.begin(cfg))
+	case err != nil:
+		return nil, fault.As(op, fault.Unavailable, err)
+	}
+	r, err := read(cfg.File, raw)
+	if err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+	b.current.Store(&knownRecord{Record: r, known: true})
+	b.saved, b.onDisk = true, raw
+	return b, nil
+}
+
+func read(name string, raw []byte) (Record, error) {
+	const op = "actors/admin/trust.read"
+	corrupt := func(err error) error {
+		return fault.As(op, fault.Corrupt, fmt.Errorf("record of trust %q: %w; copy the file of another node", name, err))
+	}
+	var of struct{ Format int }
+	if err := json.Unmarshal(raw, &of); err != nil {
+		return Record{}, corrupt(err)
+	}
+	if err := compat.Check(fmt.Sprintf("record of trust %q", name), of.Format, format); err != nil {
+		return Record{}, fault.Wrap(op, err)
+	}
+	var f file
+	if err := json.Unmarshal(raw, &f); err != nil {
+		return Record{}, corrupt(err)
+	}
+	return f.Record, f.check()
+}
+
+func readFile(name string) ([]byte, error) {
+	info, err := os.Stat(name)
+	if err != nil {
+		return nil, err
+	}
+	if info.Size() > maxFileBytes {
+		return nil, fmt.Errorf("record of trust %q is %d bytes, limit %d", name, info.Size(), maxFileBytes)
+	}
+	return os.ReadFile(name)
+}
+
+// begin makes the record of a node that has none.
+func (b *Book) begin(cfg Config) error {
+	b.current.Store(&knownRecord{})
+	switch {
+	case !cfg.Fresh:
+		return b.learn(Record{})
+	case cfg.Founder:
+		return b.learn(Record{LegacyEnded: true})
+	}
+	return nil // an origin will send it
+}
+
+// Record returns the record as this node knows it.
+func (b *Book) Record() Record { return b.current.Load().Record }
+
+// Known reports whether this node has a record. A new node has none until an origin sends it.
+func (b *Book) Known() bool { return b.current.Load().known }
+
+// base is the record that a change starts from. A new node without a record is the first of its cluster
+// if an operator changes the record through it.
+func (b *Book) base() Record { return Record{LegacyEnded: b.UpgradeFinished()} }
+
+// Trusted reports whether a certificate signed by the cluster's CA is still valid: its node was not
+// removed, or the certificate was issued after the removal.
+func (b *Book) Trusted(leaf *x509.Certificate) bool { return b.Record().Trusted(leaf) }
+
+// Excludes reports whether a node was removed, according to the metadata that it sends.
+func (b *Book) Excludes(n model.Node) bool { return b.Record().Excludes(n) }
+
+// UpgradeFinished reports whether the upgrade from the first release is finished, so that messages and
+// tokens of that release are refused. It is true on a node without a record.
+func (b *Book) UpgradeFinished() bool {
+	p := b.current.Load()
+	return !p.known || p.Record.LegacyEnded
+}
+
+// Changed returns a channel that is closed when the record grows. Call it before reading the record, or
+// you may miss a change in between.
+func (b *Book) Changed() <-chan struct{} {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.changed
+}
+
+// learn merges a record from an origin. It takes effect at once, and is on disk when learn returns nil.
+func (b *Book) learn(r Record) error {
+	const op = "actors/admin/trust.learn"
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	was := b.current.Load()
+	next := was.Merge(r)
+	if err := next.check(); err != nil {
+		return fault.Wrap(op, err)
+	}
+	if !was.known || !next.Equal(was.Record) {
+		b.current.Store(&knownRecord{Record: next, known: true})
+		b.saved = false
+		close(b.changed)
+		b.changed = make(chan struct{})
+	}
+	if b.saved {
+		return nil
+	}
+	if err := b.write(next); err != nil {
+		return fault.As(op, fault.Unavailable, fmt.Errorf("record of trust not saved: %w", err))
+	}
+	b.saved = true
+	return nil
+}
+
+// write must be called with b.mu held. It preserves fields that a later release added to the file.
+func (b *Book) write(r Record) error {
+	raw, err := compat.Rewrite(b.onDisk, file{Format: format, Record: r})
+	if err != nil {
+		return err
+	}
+	var out bytes.Buffer
+	if err := json.Indent(&out, raw, "", " "); err != nil {
+		return err
+	}
+	out.WriteByte('\n')
+	if err := conf.WriteSecret(b.file, out.Bytes()); err != nil {
+		return err
+	}
+	b.onDisk = out.Bytes()
+	return nil
+}

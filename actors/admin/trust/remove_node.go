@@ -1,0 +1,200 @@
+package trust
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+const (
+	// notifyTimeout is how long a node may take to acknowledge its own removal. Once it knows, it sends
+	// its viewers away.
+	notifyTimeout = 300 * time.Millisecond
+	// confirmTimeout is how long a command waits for nodes that do not confirm.
+	confirmTimeout = 5 * time.Second
+	// maxClockSkew is how far the clocks of two origins may differ. A node could lock its name by reporting
+	// a later date.
+	maxClockSkew = 10 * time.Minute
+	// away is the reason of nodes that left or died.
+	away = "away"
+)
+
+// Unconfirmed is a node that has not confirmed the record, and the reason.
+type Unconfirmed struct {
+	Node   model.NodeName `json:"node"`
+	Reason string         `json:"reason"`
+}
+
+// Outcome lists the nodes that have confirmed a change. The change is sent to the others repeatedly,
+// and when they return.
+type Outcome struct {
+	Confirmed []model.NodeName `json:"confirmed"`
+	Pending   []Unconfirmed    `json:"pending"`
+}
+
+// Remove shuts a node out of the cluster and returns its Removal. It fails with Conflict for this node
+// itself and, unless force is set, with NotFound for a name that this origin has not seen. Calling it
+// again returns which nodes have confirmed by now.
+func (s *Sync) Remove(ctx context.Context, name model.NodeName, force bool) (Removal, Outcome, error) {
+	const op = "actors/admin/trust.Remove"
+	s.changing.Lock()
+	defer s.changing.Unlock()
+	if err := s.removable(op, name, force); err != nil {
+		return Removal{}, Outcome{}, err
+	}
+	n, here := s.members.View().Node(name)
+	removal, before := s.book.Record().Removed[name]
+	if here || force || !before || slices.Contains(s.members.Away(), name) { // or a new node with the same name
+		now := time.Now().UnixMilli()
+		if !here {
+			n = s.absent(name)
+		}
+		at := max(now, removal.At)
+		// The clock of the origin that admitted the node may be ahead of this one.
+		if admitted := n.CertifiedAt * 1000; admitted > at && admitted <= now+maxClockSkew.Milliseconds() {
+			at = admitted
+		}
+		removal = Removal{At: at, Incarnation: max(uint64(now), n.Incarnation, removal.Incarnation), Origin: n.Has(model.OriginRole)}
+		next := s.book.base().Merge(Record{Removed: map[model.NodeName]Removal{name: removal}})
+		if here {
+			s.notifyRemoved(ctx, n, next)
+		}
+		if err := s.learn(next, ""); err != nil {
+			return Removal{}, Outcome{}, fault.Wrap(op, err)
+		}
+		s.log.Info("node removed", zap.String("peer", string(name)))
+	}
+	if err := s.awaitDeparture(ctx, name); err != nil {
+		return Removal{}, Outcome{}, fault.Wrap(op, err)
+	}
+	return removal, s.confirm(ctx), nil
+}
+
+// absent returns a node that left or died, the zero value if this origin has not seen it.
+func (s *Sync) absent(name model.NodeName) model.Node {
+	for _, g := range s.members.Absent() {
+		if g.Name == name {
+			return g.Node
+		}
+	}
+	return model.Node{}
+}
+
+func (s *Sync) removable(op string, name model.NodeName, force bool) error {
+	self := s.members.Self().Name
+	_, here := s.members.View().Node(name)
+	_, before := s.book.Record().Removed[name]
+	switch {
+	case name == self && len(s.others(model.OriginRole)) == 0:
+		return fault.New(op, fault.Conflict, "node %q is the last origin: without it the cluster has no videos and no keys", name)
+	case name == self:
+		return fault.New(op, fault.Conflict, "node %q cannot remove itself: send the request to another origin", name)
+	case !here && !before && !force && !slices.Contains(s.members.Away(), name):
+		return fault.New(op, fault.NotFound, "no node %q in the cluster; use force to refuse its certificates anyway", name)
+	}
+	return nil
+}
+
+// notifyRemoved tells a node that it is about to be removed. A compromised node learns nothing that it
+// would not notice anyway.
+func (s *Sync) notifyRemoved(ctx context.Context, n model.Node, next Record) {
+	ctx, cancel := context.WithTimeout(ctx, notifyTimeout)
+	defer cancel()
+	if _, err := s.exchange(ctx, n, &next); err != nil {
+		s.log.Debug("removed node not notified", zap.String("peer", string(n.Name)), zap.Error(err))
+	}
+}
+
+// awaitDeparture waits until a removed node is no longer in this node's view.
+func (s *Sync) awaitDeparture(ctx context.Context, name model.NodeName) error {
+	for {
+		changed := s.members.Changed()
+		n, here := s.members.View().Node(name)
+		if !here || !s.book.Excludes(n) {
+			return nil
+		}
+		select {
+		case <-ctx.Done():
+			return fault.As("actors/admin/trust.awaitDeparture", fault.Unavailable, ctx.Err())
+		case <-changed:
+		}
+	}
+}
+
+// Older lists the nodes that may run the first release: those that report it, those that do not
+// answer, and absent ones that never confirmed a record to this origin.
+func (s *Sync) Older(ctx context.Context) []Unconfirmed {
+	return slices.DeleteFunc(s.confirm(ctx).Pending, func(p Unconfirmed) bool { return p.Reason == away && s.lastOf(p.Node).confirmedBefore })
+}
+
+// EndLegacy finishes the upgrade from the first release, irreversibly. It fails with Conflict, naming
+// them, if there are Older nodes, unless force is set.
+func (s *Sync) EndLegacy(ctx context.Context, force bool) (Outcome, error) {
+	const op = "actors/admin/trust.EndLegacy"
+	s.changing.Lock()
+	defer s.changing.Unlock()
+	if !s.book.UpgradeFinished() {
+		if old := s.Older(ctx); len(old) > 0 && !force {
+			return Outcome{}, fault.New(op, fault.Conflict, "some nodes may run an older release: %s; upgrade or remove them, or use force if they are gone for good", list(old))
+		}
+	}
+	if err := s.learn(Record{LegacyEnded: true}, ""); err != nil {
+		return Outcome{}, fault.Wrap(op, err)
+	}
+	return s.confirm(ctx), nil
+}
+
+func list(nodes []Unconfirmed) string {
+	out := ""
+	for i, n := range nodes {
+		if i > 0 {
+			out += ", "
+		}
+		out += string(n.Node) + " (" + n.Reason + ")"
+	}
+	return out
+}
+
+// confirm sends the record to all nodes until all have confirmed it, or confirmTimeout is over.
+func (s *Sync) confirm(ctx context.Context) Outcome {
+	ctx, cancel := context.WithTimeout(ctx, confirmTimeout)
+	defer cancel()
+	for !s.sendToAll(ctx) {
+		select {
+		case <-ctx.Done():
+			return s.outcome()
+		case <-time.After(retryPause):
+		}
+	}
+	return s.outcome()
+}
+
+func (s *Sync) outcome() Outcome {
+	out := Outcome{Confirmed: []model.NodeName{}, Pending: []Unconfirmed{}}
+	record := s.book.Record()
+	for _, n := range s.members.View().Nodes {
+		var err error
+		if n.Name != s.members.Self().Name {
+			err = s.confirmed(n, record)
+		}
+		switch {
+		case err == nil:
+			out.Confirmed = append(out.Confirmed, n.Name)
+		case isOlderRelease(err):
+			out.Pending = append(out.Pending, Unconfirmed{n.Name, "runs an older release"})
+		default:
+			out.Pending = append(out.Pending, Unconfirmed{n.Name, fault.Detail(err)})
+		}
+	}
+	for _, name := range s.members.Away() {
+		if p := s.lastOf(name); !p.confirmedBefore || p.err != nil || !p.record.Equal(record) {
+			out.Pending = append(out.Pending, Unconfirmed{name, away})
+		}
+	}
+	return out
+}

@@ -1,0 +1,118 @@
+package trust
+
+import (
+	"crypto/x509"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/tlsutil"
+	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
+)
+
+// Limits of a record, which must fit into one message between nodes.
+const (
+	maxRemoved   = 4096
+	maxNameBytes = 64
+)
+
+// Removal says which certificates and incarnations of a node are no longer accepted.
+type Removal struct {
+	// At is when the node was removed, in Unix milliseconds. Certificates of its name that were issued
+	// later are valid.
+	At int64 `json:"at_unix_millis"`
+	// Incarnation is the newest incarnation that was removed.
+	Incarnation uint64 `json:"incarnation"`
+	// Origin says that the node was an origin, which knows more secrets than others.
+	Origin bool `json:"origin,omitempty"`
+}
+
+// merge returns the union of two removals of the same name. The later one says what the node was.
+func (a Removal) merge(b Removal) Removal {
+	origin := a.Origin
+	if b.At > a.At {
+		origin = b.Origin
+	} else if b.At == a.At {
+		origin = a.Origin || b.Origin
+	}
+	return Removal{At: max(a.At, b.At), Incarnation: max(a.Incarnation, b.Incarnation), Origin: origin}
+}
+
+// Record is what all nodes agree on about each other. It is immutable: Merge makes a new one.
+type Record struct {
+	Removed map[model.NodeName]Removal `json:"removed,omitempty"`
+	// LegacyEnded says that the upgrade from the first release, which has no record, is finished.
+	LegacyEnded bool `json:"legacy_ended"`
+}
+
+// Merge returns the union of both records. It is commutative, associative and idempotent.
+func (r Record) Merge(o Record) Record {
+	out := Record{Removed: maps.Clone(r.Removed), LegacyEnded: r.LegacyEnded || o.LegacyEnded}
+	if out.Removed == nil && len(o.Removed) > 0 {
+		out.Removed = make(map[model.NodeName]Removal, len(o.Removed))
+	}
+	for name, b := range o.Removed {
+		out.Removed[name] = out.Removed[name].merge(b)
+	}
+	return out
+}
+
+// Equal reports whether both records are the same.
+func (r Record) Equal(o Record) bool {
+	return r.LegacyEnded == o.LegacyEnded && maps.Equal(r.Removed, o.Removed)
+}
+
+// Trusted reports whether a node certificate is valid: the node was not removed, or was admitted again
+// after the removal.
+func (r Record) Trusted(leaf *x509.Certificate) bool {
+	removal, removed := r.Removed[model.NodeName(leaf.Subject.CommonName)]
+	return !removed || tlsutil.Admitted(leaf).After(time.UnixMilli(removal.At))
+}
+
+// Excludes reports whether a node was removed, according to the metadata that it sends: when it was
+// admitted or, for the first release, when it started.
+func (r Record) Excludes(n model.Node) bool {
+	removal, removed := r.Removed[n.Name]
+	if n.CertifiedAt > 0 {
+		return removed && !time.Unix(n.CertifiedAt, 0).After(time.UnixMilli(removal.At))
+	}
+	return removed && n.Incarnation <= removal.Incarnation
+}
+
+func (r Record) check() error {
+	const op = "actors/admin/trust.check"
+	if len(r.Removed) > maxRemoved {
+		return fault.New(op, fault.TooLarge, "record of trust has %d removed nodes, limit %d", len(r.Removed), maxRemoved)
+	}
+	for name := range r.Removed {
+		if name == "" || len(name) > maxNameBytes {
+			return fault.New(op, fault.Invalid, "name of a removed node has %d bytes, want 1 to %d", len(name), maxNameBytes)
+		}
+	}
+	return nil
+}
+
+func toWire(r Record) *v1.TrustRecord {
+	m := &v1.TrustRecord{LegacyEnded: r.LegacyEnded}
+	for _, name := range slices.Sorted(maps.Keys(r.Removed)) {
+		removal := r.Removed[name]
+		m.Removed = append(m.Removed, &v1.RemovedNode{Name: string(name), AtUnixMillis: removal.At, Incarnation: removal.Incarnation, Origin: removal.Origin})
+	}
+	return m
+}
+
+func fromWire(m *v1.TrustRecord) (Record, error) {
+	r := Record{LegacyEnded: m.GetLegacyEnded()}
+	if n := len(m.GetRemoved()); n > 0 {
+		r.Removed = make(map[model.NodeName]Removal, min(n, maxRemoved))
+	}
+	if len(m.GetRemoved()) > maxRemoved {
+		return Record{}, fault.New("actors/admin/trust.fromWire", fault.TooLarge, "record of trust has %d removed nodes, limit %d", len(m.GetRemoved()), maxRemoved)
+	}
+	for _, n := range m.GetRemoved() {
+		r.Removed[model.NodeName(n.GetName())] = Removal{At: n.GetAtUnixMillis(), Incarnation: n.GetIncarnation(), Origin: n.GetOrigin()}
+	}
+	return r, r.check()
+}

@@ -1,0 +1,278 @@
+package trust
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/actors/kit"
+	"github.com/streamgate/streamgate/cluster/ask"
+	"github.com/streamgate/streamgate/cluster/membership"
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
+)
+
+const (
+	// askTimeout bounds a request to one node, which writes a small file.
+	askTimeout = time.Second
+	// retryPause is the pause before nodes that did not answer are asked again.
+	retryPause = 500 * time.Millisecond
+	// checkEvery is how often an origin looks for nodes with an old record when nothing changes.
+	checkEvery = 30 * time.Second
+	// maxRemembered bounds the departed nodes whose last confirmed record is remembered.
+	maxRemembered = 1024
+)
+
+// Members is this node's membership; a *membership.Members is one.
+type Members interface {
+	ask.Members
+	Away() []model.NodeName
+	Absent() []membership.Gone
+}
+
+// Sync keeps the copies of all nodes the same. Origins send their record to all nodes, and every node
+// asks the origins when it starts. Safe for concurrent use.
+type Sync struct {
+	book    *Book
+	asker   *ask.Asker
+	members Members
+	log     *zap.Logger
+
+	changing sync.Mutex // held while an operator changes the record
+
+	mu    sync.Mutex // guards peers
+	peers map[model.NodeName]peer
+}
+
+// peer is what is known of another node's copy.
+type peer struct {
+	incarnation     uint64
+	record          Record
+	err             error // why it has not confirmed the record, nil if it has
+	confirmedBefore bool  // it has confirmed some record, so it runs this release or a later one
+}
+
+// NewSync makes a Sync, which works while Run is running.
+func NewSync(b *Book, a *ask.Asker, m Members, log *zap.Logger) *Sync {
+	return &Sync{book: b, asker: a, members: m, log: log.Named("trust"), peers: map[model.NodeName]peer{}}
+}
+
+// Answer answers another node's request, if it is about trust. The actor of actors/admin/operate
+// receives these requests. Nodes of the first release have it too, so they answer with
+// Unsupported.
+func (s *Sync) Answer(r *ask.Request) bool {
+	const op = "actors/admin/trust.Answer"
+	m, ok := r.Message.(*v1.TrustRequest)
+	if !ok {
+		return false
+	}
+	if m.Record != nil {
+		if !r.From.Has(model.OriginRole) {
+			r.Forbid(op)
+			return true
+		}
+		told, err := fromWire(m.Record)
+		if err == nil {
+			err = s.learn(told, r.From.Name)
+		}
+		if err != nil {
+			s.log.Warn("invalid record of trust refused", zap.String("peer", string(r.From.Name)), zap.Error(err))
+			r.Fail(fault.Wrap(op, err))
+			return true
+		}
+	}
+	out := &v1.TrustReply{}
+	if s.book.Known() {
+		out.Record = toWire(s.book.Record())
+	}
+	r.Answer(out)
+	return true
+}
+
+func (s *Sync) learn(r Record, from model.NodeName) error {
+	was := s.book.Record()
+	err := s.book.learn(r)
+	if now := s.book.Record(); !now.Equal(was) {
+		s.log.Info("record of trust changed", zap.String("peer", string(from)), zap.Int("removed", len(now.Removed)), zap.Bool("legacy_ended", now.LegacyEnded))
+	}
+	return err
+}
+
+// Run keeps this node's copy up to date and, on an origin, those of all other nodes, until ctx ends.
+func (s *Sync) Run(ctx context.Context) error {
+	origin := s.members.Self().Has(model.OriginRole)
+	received := false // the record of another origin
+	for {
+		view, changed := s.members.Changed(), s.book.Changed()
+		current := true
+		if !received {
+			received, current = s.askOrigins(ctx)
+		}
+		if origin && s.book.Known() {
+			current = s.sendToAll(ctx)
+		}
+		delay := checkEvery
+		if !current {
+			delay = retryPause
+		}
+		pause := time.NewTimer(delay)
+		select {
+		case <-ctx.Done():
+		case <-view:
+		case <-changed:
+		case <-pause.C:
+		}
+		pause.Stop()
+		if ctx.Err() != nil {
+			return nil
+		}
+	}
+}
+
+// askOrigins asks the other origins for their record. It returns whether one sent it, and whether
+// there is nothing more to ask until the view changes. If all of them run the first release, the
+// upgrade is not finished.
+func (s *Sync) askOrigins(ctx context.Context) (received, settled bool) {
+	origins := s.others(model.OriginRole)
+	firstRelease := 0
+	for _, n := range origins {
+		r, err := s.exchange(ctx, n, nil)
+		switch {
+		case isOlderRelease(err):
+			firstRelease++
+		case err != nil:
+			s.log.Debug("origin did not send its record of trust", zap.String("peer", string(n.Name)), zap.Error(err))
+		case r != nil:
+			if err := s.learn(*r, n.Name); err != nil {
+				s.log.Warn("record of trust not accepted", zap.String("peer", string(n.Name)), zap.Error(err))
+				continue
+			}
+			received = true
+		}
+	}
+	if firstRelease < len(origins) {
+		return received, received
+	}
+	if firstRelease > 0 && !s.book.Known() {
+		if err := s.learn(Record{}, ""); err != nil {
+			s.log.Warn("record of trust not created", zap.Error(err))
+		}
+	}
+	return false, true // an origin that is upgraded restarts, which changes the view
+}
+
+// others lists the other nodes in the view with a role, or all of them for an empty role.
+func (s *Sync) others(r model.Role) []model.Node {
+	var out []model.Node
+	for _, n := range s.members.View().Nodes {
+		if n.Name != s.members.Self().Name && (r == "" || n.Has(r)) {
+			out = append(out, n)
+		}
+	}
+	return out
+}
+
+// sendToAll sends the record to the nodes that have not confirmed it. It returns whether all have,
+// not counting nodes that run the first release.
+func (s *Sync) sendToAll(ctx context.Context) bool {
+	record := s.book.Record()
+	var wg sync.WaitGroup
+	all := s.others("")
+	s.pruneDeparted(all)
+	for _, n := range all {
+		if s.confirmed(n, record) == nil {
+			continue
+		}
+		wg.Go(func() { s.send(ctx, n, record) })
+	}
+	wg.Wait()
+	for _, n := range all {
+		if err := s.confirmed(n, record); err != nil && !isOlderRelease(err) {
+			return false
+		}
+	}
+	return true
+}
+
+// send sends the record to a node and notes the result. If the node is an origin, its own record is
+// merged here.
+func (s *Sync) send(ctx context.Context, n model.Node, record Record) {
+	got, err := s.exchange(ctx, n, &record)
+	if err == nil && got != nil && n.Has(model.OriginRole) {
+		err = s.learn(*got, n.Name)
+	}
+	if err != nil {
+		s.log.Debug("record of trust not confirmed", zap.String("peer", string(n.Name)), zap.Error(err))
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.peers[n.Name] = peer{n.Incarnation, record, err, err == nil || s.peers[n.Name].confirmedBefore && !isOlderRelease(err)}
+}
+
+// exchange sends a node the record, or only asks if record is nil. It returns the node's record,
+// nil if it has none. It fails with Unsupported if the node runs the first release.
+func (s *Sync) exchange(ctx context.Context, n model.Node, record *Record) (*Record, error) {
+	const op = "actors/admin/trust.exchange"
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	defer cancel()
+	q := &v1.TrustRequest{}
+	if record != nil {
+		q.Record = toWire(*record)
+	}
+	got, err := s.asker.Ask(ctx, n, kit.Operate, q)
+	if err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+	m, ok := got.(*v1.TrustReply)
+	if !ok {
+		return nil, fault.New(op, fault.Invalid, "node %q answered with %T, want a TrustReply", n.Name, got)
+	}
+	if m.Record == nil {
+		return nil, nil
+	}
+	r, err := fromWire(m.Record)
+	return &r, fault.Wrap(op, err)
+}
+
+// isOlderRelease reports whether an error is the answer of a node of the first release.
+func isOlderRelease(err error) bool { return err != nil && fault.KindOf(err) == fault.Unsupported }
+
+// confirmed returns nil if this incarnation of a node has confirmed the record, otherwise why it has
+// not.
+func (s *Sync) confirmed(n model.Node, record Record) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	p, ok := s.peers[n.Name]
+	switch {
+	case !ok || p.incarnation != n.Incarnation || !p.record.Equal(record) && p.err == nil:
+		return fault.New("actors/admin/trust.confirmed", fault.Unavailable, "has not answered yet")
+	default:
+		return p.err
+	}
+}
+
+// lastOf returns what is known of a node's copy.
+func (s *Sync) lastOf(name model.NodeName) peer {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.peers[name]
+}
+
+// pruneDeparted forgets nodes that left, if there are too many.
+func (s *Sync) pruneDeparted(here []model.Node) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if len(s.peers) <= len(here)+maxRemembered {
+		return
+	}
+	stay := make(map[model.NodeName]peer, len(here))
+	for _, n := range here {
+		if p, ok := s.peers[n.Name]; ok {
+			stay[n.Name] = p
+		}
+	}
+	s.peers = stay
+}

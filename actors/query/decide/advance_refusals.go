@@ -1,0 +1,207 @@
+package decide
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"slices"
+	"sync"
+	"time"
+
+	lru "github.com/hashicorp/golang-lru/v2"
+	"golang.org/x/sync/errgroup"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/proto/codec"
+	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
+)
+
+// Advance refusals save a round trip when a token is sold. The watcher remembers what edges asked
+// recently. When it reports a change of ownership, it decides again for the wallets that lost
+// tokens, and sends the refusals along with the change, so edges need not ask.
+
+const (
+	// maxRecentWallets bounds the wallets whose questions a watcher remembers, and
+	// maxRecentPerWallet, maxAskers and maxRecentGateBytes what it remembers of each: 64 MB in
+	// total, a few MB with ordinary gates.
+	maxRecentWallets   = 16_384
+	maxRecentPerWallet = 4
+	maxAskers          = 64
+	maxRecentGateBytes = 1 << 10
+	// maxLosers bounds the wallets for which one batch of changes is decided in advance.
+	maxLosers = 256
+	// advanceRefusalTimeout bounds how long changes wait for their refusals. A question by the edge would
+	// take about as long.
+	advanceRefusalTimeout = 10 * time.Millisecond
+	// maxAdvanceDecisions bounds the advance decisions under way.
+	maxAdvanceDecisions = 16
+	// maxRefusals bounds the refusals of one push, and maxKeptRefusals those that an edge keeps.
+	maxRefusals     = maxLosers * maxRecentPerWallet
+	maxKeptRefusals = 4096
+)
+
+// recentQuestions holds the questions that a watcher answered last. Safe for concurrent use.
+type recentQuestions struct {
+	mu       sync.Mutex                                 // held while a list is replaced
+	byWallet *lru.Cache[model.Wallet, []recentQuestion] // the lists are read-only
+}
+
+// recentQuestion is a question in its plain form, and the edges that asked it: they have sessions
+// that depend on the answer.
+type recentQuestion struct {
+	question *v1.DecideRequest
+	askers   []model.NodeName
+}
+
+func newRecentQuestions() *recentQuestions {
+	by, _ := lru.New[model.Wallet, []recentQuestion](maxRecentWallets) // only fails for sizes below 1
+	return &recentQuestions{byWallet: by}
+}
+
+// plain returns a question without the fields that differ each time it is asked.
+func plain(m *v1.DecideRequest) *v1.DecideRequest {
+	m = proto.CloneOf(m)
+	m.MinBlocks, m.PatienceMillis = nil, 0
+	return m
+}
+
+// remember notes an answered question and the edge that asked it.
+func (r *recentQuestions) remember(m *v1.DecideRequest, edge model.NodeName) {
+	wallet, err := codec.AddressOf(m.GetWallet())
+	if err != nil || len(m.GetGateJson()) > maxRecentGateBytes {
+		return
+	}
+	newest := recentQuestion{question: plain(m), askers: []model.NodeName{edge}}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	before, _ := r.byWallet.Get(wallet)
+	at := slices.IndexFunc(before, func(o recentQuestion) bool { return proto.Equal(o.question, newest.question) })
+	if at >= 0 {
+		if slices.Contains(before[at].askers, edge) {
+			return
+		}
+		newest.askers = append(newest.askers, before[at].askers...)
+		newest.askers = newest.askers[:min(len(newest.askers), maxAskers)]
+		before = slices.Delete(slices.Clone(before), at, at+1)
+	}
+	all := append([]recentQuestion{newest}, before...)
+	r.byWallet.Add(wallet, all[:min(len(all), maxRecentPerWallet)])
+}
+
+// RefuseInAdvance decides again for the wallets that lose tokens by these changes of a chain, if
+// edges asked about them recently. It returns the refusals, which must be sent along with the
+// changes, and the edges that asked, whose sessions may end. It takes some milliseconds at most,
+// and skips what it cannot decide in that time: the edges then ask as usual.
+func (s *Service) RefuseInAdvance(ctx context.Context, changes []model.OwnershipChange) (refusals []*v1.Foretold, edges []model.NodeName) {
+	ctx, cancel := context.WithTimeout(ctx, advanceRefusalTimeout)
+	defer cancel()
+	newest, losers := losersOf(changes)
+	var all []recentQuestion
+	for w := range losers {
+		list, _ := s.recent.byWallet.Get(w)
+		for _, q := range list {
+			edges = append(edges, q.askers...)
+		}
+		all = append(all, list...)
+	}
+	out := make([]*v1.Foretold, len(all))
+	var group errgroup.Group
+	group.SetLimit(maxAdvanceDecisions)
+	for i, q := range all {
+		group.Go(func() error {
+			m := proto.CloneOf(q.question)
+			m.MinBlocks = []*v1.BlockRef{codec.BlockRef(newest)}
+			if v, err := s.decide(ctx, m); err == nil && isRefusal(v) {
+				out[i] = &v1.Foretold{Question: digest(q.question), Reply: codec.Verdict(v)}
+			}
+			return nil
+		})
+	}
+	_ = group.Wait() // never fails
+	return slices.DeleteFunc(out, func(f *v1.Foretold) bool { return f == nil }), edges
+}
+
+// losersOf returns the newest block of the changes and the wallets that may lose a right: senders,
+// and receivers of transfers that a reorg undid.
+func losersOf(changes []model.OwnershipChange) (newest model.BlockRef, losers map[model.Wallet]bool) {
+	losers = map[model.Wallet]bool{}
+	for _, c := range changes {
+		if c.Block.Number >= newest.Number {
+			newest = c.Block
+		}
+		loser := c.From
+		if c.Undone {
+			loser = c.To
+		}
+		if !loser.IsZero() && len(losers) < maxLosers {
+			losers[loser] = true
+		}
+	}
+	return newest, losers
+}
+
+// isRefusal reports whether a verdict is a definite no. Other verdicts are not sent in advance,
+// because only the answer to a session's newest question may grant.
+func isRefusal(v model.Verdict) bool { return !v.Allowed && !v.Pending && len(v.Blocks) > 0 }
+
+// digest identifies a plain question. If two releases encode it differently, the edge does not
+// recognise the refusal and asks.
+func digest(m *v1.DecideRequest) []byte {
+	b, err := proto.MarshalOptions{Deterministic: true}.Marshal(m)
+	if err != nil {
+		return nil
+	}
+	sum := sha256.Sum256(b)
+	return sum[:]
+}
+
+// advanceRefusals holds the refusals that an edge has received, by the digest of their question.
+// Safe for concurrent use.
+type advanceRefusals struct {
+	byQuestion *lru.Cache[string, model.Verdict]
+}
+
+func newAdvanceRefusals() *advanceRefusals {
+	by, _ := lru.New[string, model.Verdict](maxKeptRefusals) // only fails for sizes below 1
+	return &advanceRefusals{by}
+}
+
+// TakeRefusals takes the refusals that a watcher sent along with its changes. Call it before the changes are
+// reported to sessions, and only for authenticated watchers. It does not block.
+func (c *Client) TakeRefusals(list []*v1.Foretold) error {
+	const op = "actors/query/decide.TakeRefusals"
+	if len(list) > maxRefusals {
+		return fault.New(op, fault.TooLarge, "%d refusals, limit %d", len(list), maxRefusals)
+	}
+	for _, f := range list {
+		if len(f.GetQuestion()) != sha256.Size {
+			return fault.New(op, fault.Invalid, "question digest has %d bytes, want %d", len(f.GetQuestion()), sha256.Size)
+		}
+		v, err := codec.VerdictOf(f.GetReply())
+		if err != nil {
+			return fault.Wrap(op, err)
+		}
+		if isRefusal(v) {
+			c.refusals.byQuestion.Add(string(f.GetQuestion()), v)
+		}
+	}
+	return nil
+}
+
+// AdvanceRefusal returns the refusal that a watcher sent in advance for this question, if it is
+// based on exactly the blocks that the question names. It does not block.
+func (c *Client) AdvanceRefusal(gate json.RawMessage, wallet model.Wallet, atLeast []model.BlockRef) (model.Verdict, bool) {
+	if c.refusals.byQuestion.Len() == 0 || len(atLeast) == 0 {
+		return model.Verdict{}, false
+	}
+	v, ok := c.refusals.byQuestion.Get(string(digest(&v1.DecideRequest{GateJson: gate, Wallet: wallet[:]})))
+	return v, ok && !slices.ContainsFunc(atLeast, func(b model.BlockRef) bool { return !isBasedOn(v, b) })
+}
+
+func isBasedOn(v model.Verdict, block model.BlockRef) bool {
+	return slices.ContainsFunc(v.Blocks, func(b model.BlockRef) bool {
+		return b.Chain == block.Chain && b.Number == block.Number && b.Hash == block.Hash
+	})
+}

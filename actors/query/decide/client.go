@@ -1,0 +1,136 @@
+package decide
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+	"time"
+
+	lru "github.com/hashicorp/golang-lru/v2"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/streamgate/streamgate/actors/kit"
+	"github.com/streamgate/streamgate/cluster/ask"
+	"github.com/streamgate/streamgate/cluster/membership"
+	"github.com/streamgate/streamgate/cluster/placement"
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/proto/codec"
+	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
+)
+
+// Asker sends a question to a node; an *ask.Asker is one.
+type Asker interface {
+	Ask(ctx context.Context, node model.Node, name string, m proto.Message) (proto.Message, error)
+}
+
+// Viewer gives the cluster's view; a *membership.Members is one.
+type Viewer interface {
+	Self() model.Node
+	View() *membership.View
+}
+
+// ClientConfig configures a Client. Zero values mean the defaults.
+type ClientConfig struct {
+	// Patience bounds a decision, all watchers together: 500 ms.
+	Patience time.Duration
+	// Hedge is how long a watcher may take before the next one is asked too: a third of Patience.
+	Hedge time.Duration
+}
+
+// maxCertificates bounds the watchers' certificates that proofs share. An edge keeps a proof for
+// each of up to 100,000 sessions.
+const maxCertificates = 64
+
+// Client asks watchers. Safe for concurrent use.
+type Client struct {
+	cfg      ClientConfig
+	asker    Asker
+	viewer   Viewer
+	refusals *advanceRefusals
+	certs    *lru.Cache[string, string] // of watchers, shared by proofs
+}
+
+// NewClient makes a Client.
+func NewClient(cfg ClientConfig, a Asker, v Viewer) *Client {
+	cfg.Patience = cmp.Or(cfg.Patience, 500*time.Millisecond)
+	cfg.Hedge = cmp.Or(cfg.Hedge, cfg.Patience/3)
+	certs, _ := lru.New[string, string](maxCertificates) // only fails for sizes below 1
+	return &Client{cfg: cfg, asker: a, viewer: v, refusals: newAdvanceRefusals(), certs: certs}
+}
+
+// Decide asks whether gate, as its creator wrote it, admits wallet, based on blocks no older than
+// atLeast. It fails with fault.Stale if no watcher could answer in time, and with the watcher's
+// own error if the gate itself is at fault (Invalid, Unsupported).
+func (c *Client) Decide(ctx context.Context, gate json.RawMessage, wallet model.Wallet, atLeast []model.BlockRef) (model.Verdict, error) {
+	return c.decide(ctx, gate, wallet, nil, atLeast)
+}
+
+// DecideVouched is Decide for a contract account. Watchers tell this node if the contract's
+// answer about the signature changes later.
+func (c *Client) DecideVouched(ctx context.Context, gate json.RawMessage, v model.Voucher, atLeast []model.BlockRef) (model.Verdict, error) {
+	return c.decide(ctx, gate, v.Wallet, &v, atLeast)
+}
+
+func (c *Client) decide(ctx context.Context, gate json.RawMessage, wallet model.Wallet, voucher *model.Voucher, atLeast []model.BlockRef) (model.Verdict, error) {
+	const op = "actors/query/decide.Client"
+	m := &v1.DecideRequest{GateJson: gate, Wallet: wallet[:], PatienceMillis: millis(c.cfg.Patience), MinBlocks: codec.BlockRefs(atLeast)}
+	question, also := proto.Message(m), model.ChainID(0)
+	if voucher != nil {
+		question, also = &v1.VouchedDecideRequest{Question: m, Voucher: codec.Voucher(*voucher)}, voucher.Chain
+	}
+	watchers, err := c.watchersFor(gate, also, wallet)
+	if err != nil {
+		return model.Verdict{}, fault.Wrap(op, err)
+	}
+	ctx, cancel := context.WithTimeout(ctx, c.cfg.Patience)
+	defer cancel()
+	v, err := hedged(ctx, c.cfg.Hedge, watchers, func(ctx context.Context, n model.Node) (model.Verdict, error) {
+		r, err := ask.Typed[*v1.DecideReply](ctx, c.asker, n, kit.Decide, question)
+		if err != nil {
+			return model.Verdict{}, err
+		}
+		v, err := codec.VerdictOf(r)
+		if v.Proof != nil {
+			v.Proof.Certificate = c.shared(v.Proof.Certificate)
+		}
+		return v, err
+	})
+	switch fault.KindOf(err) {
+	case fault.Invalid, fault.Unsupported, fault.TooLarge:
+		return v, fault.Wrap(op, err)
+	}
+	return v, fault.As(op, fault.Stale, err)
+}
+
+// shared returns an equal certificate that is already in memory, if there is one.
+func (c *Client) shared(cert string) string {
+	if known, ok := c.certs.Get(cert); ok {
+		return known
+	}
+	c.certs.Add(cert, cert)
+	return cert
+}
+
+// watchersFor lists the watchers of all chains that a gate reads, and of one more unless it is 0.
+func (c *Client) watchersFor(gate json.RawMessage, also model.ChainID, wallet model.Wallet) ([]model.Node, error) {
+	chains, err := chainsOf(gate)
+	if err != nil {
+		return nil, err
+	}
+	if also != 0 && !slices.Contains(chains, also) {
+		chains = append(chains, also)
+	}
+	watchers := c.watchers(chains, wallet)
+	if len(watchers) == 0 {
+		return nil, fault.New("actors/query/decide.watchersFor", fault.Stale, "no live node watches chains %v", chains)
+	}
+	return watchers, nil
+}
+
+func (c *Client) watchers(chains []model.ChainID, wallet model.Wallet) []model.Node {
+	return placement.Watchers(c.viewer.View().Nodes, c.viewer.Self().Name, chains, wallet.String())
+}
+
+func millis(d time.Duration) uint32 { return uint32(d.Milliseconds()) }
