@@ -287,7 +287,7 @@ test-chains: ## chain tests on the embedded geth and on anvil, then ten chains a
 	$(GO) run ./test/reorg -n 4000 -seed $(SEED) -many
 
 .PHONY: fuzz
-fuzz: ## run every fuzz target for T=60s; ONLY=chain/siwe for some of them
+fuzz: ## run every fuzz target for T=60s; ONLY=chain/login/siwe for some of them
 	$(GO) run ./test/fuzz -t $(or $(T),60s) -only '$(or $(ONLY),.)'
 
 .PHONY: test-chaos

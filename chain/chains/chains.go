@@ -23,7 +23,7 @@ const (
 	// calls.
 	minPoll = time.Second
 	maxPoll = 4 * time.Second
-	// maxQuorum is the largest quorum that chain/provider supports.
+	// maxQuorum is the largest quorum that chain/rpc/provider supports.
 	maxQuorum = 2
 	// defaultTimeout is the timeout of a call unless configured.
 	defaultTimeout = 4 * time.Second

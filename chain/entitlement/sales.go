@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/streamgate/streamgate/chain/operator/sale"
 	"github.com/streamgate/streamgate/chain/rpc"
-	"github.com/streamgate/streamgate/chain/sale"
 	"github.com/streamgate/streamgate/internal/model"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	lru "github.com/hashicorp/golang-lru/v2"
 
-	"github.com/streamgate/streamgate/chain/sig"
-	"github.com/streamgate/streamgate/chain/siwe"
+	"github.com/streamgate/streamgate/chain/login/sig"
+	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/internal/domain"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"

@@ -3,8 +3,8 @@ package login
 import (
 	"time"
 
-	"github.com/streamgate/streamgate/chain/sig"
-	"github.com/streamgate/streamgate/chain/siwe"
+	"github.com/streamgate/streamgate/chain/login/sig"
+	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/internal/model"
 )
 

@@ -9,8 +9,8 @@ import (
 	"github.com/ethereum/go-ethereum/crypto"
 
 	"github.com/streamgate/streamgate/chain/login"
-	"github.com/streamgate/streamgate/chain/sig"
-	"github.com/streamgate/streamgate/chain/siwe"
+	"github.com/streamgate/streamgate/chain/login/sig"
+	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/secret"
 )

@@ -5,5 +5,5 @@
 // hash, which the provider must consider canonical. A block's hash is the one that the
 // provider sent: recomputing it is wrong on chains whose headers have other fields. An error
 // is never returned as an empty result. Choosing a provider, and comparing several, is left
-// to chain/provider.
+// to chain/rpc/provider.
 package rpc

@@ -154,7 +154,7 @@ func (w *Watcher) provider() (Node, error) {
 }
 
 // Dialer returns a Config.Dial that uses the providers in turn without comparing them. Use
-// chain/provider where they must be compared.
+// chain/rpc/provider where they must be compared.
 func Dialer(c chains.Chain, m *rpc.Metrics) func(ctx context.Context, p chains.Provider) (Node, error) {
 	return func(ctx context.Context, p chains.Provider) (Node, error) {
 		return rpc.Dial(ctx, c, p, m)

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/chain/operator"
-	"github.com/streamgate/streamgate/chain/sale"
+	"github.com/streamgate/streamgate/chain/operator/sale"
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/fault"

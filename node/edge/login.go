@@ -6,7 +6,7 @@ import (
 
 	"github.com/streamgate/streamgate/actors/query/decide"
 	"github.com/streamgate/streamgate/chain/login"
-	"github.com/streamgate/streamgate/chain/siwe"
+	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/edge/metadata"
 	"github.com/streamgate/streamgate/edge/server"
 	"github.com/streamgate/streamgate/edge/signin"

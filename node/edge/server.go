@@ -5,7 +5,7 @@ import (
 
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/chain/siwe"
+	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/cluster/placement"
 	"github.com/streamgate/streamgate/cluster/steering"
 	"github.com/streamgate/streamgate/edge/overload"

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/chain/chains"
-	"github.com/streamgate/streamgate/chain/sig"
-	"github.com/streamgate/streamgate/chain/siwe"
+	"github.com/streamgate/streamgate/chain/login/sig"
+	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/node"

@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"github.com/streamgate/streamgate/chain/operator"
-	"github.com/streamgate/streamgate/chain/sale"
+	"github.com/streamgate/streamgate/chain/operator/sale"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/textfile"

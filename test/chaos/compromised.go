@@ -20,7 +20,7 @@ import (
 
 	"github.com/streamgate/streamgate/actors/query/decide"
 	"github.com/streamgate/streamgate/chain/login"
-	"github.com/streamgate/streamgate/chain/siwe"
+	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/cluster/ask"
 	"github.com/streamgate/streamgate/cluster/membership"
 	"github.com/streamgate/streamgate/cluster/transport"

@@ -9,7 +9,7 @@ import (
 	"github.com/ethereum/go-ethereum/common"
 	"github.com/ethereum/go-ethereum/crypto"
 
-	"github.com/streamgate/streamgate/chain/sig"
+	"github.com/streamgate/streamgate/chain/login/sig"
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -86,7 +86,7 @@ type ear struct {
 
 func newEar() *ear { return &ear{heard: map[model.VoucherID]bool{}, bell: make(chan struct{}, 1)} }
 
-// SignatureChanged implements chain/erc1271.Notifier.
+// SignatureChanged implements chain/login/erc1271.Notifier.
 func (e *ear) SignatureChanged(_ context.Context, _ []model.NodeName, id model.VoucherID, _ model.BlockRef) {
 	e.mu.Lock()
 	e.heard[id] = true

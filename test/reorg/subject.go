@@ -12,10 +12,10 @@ import (
 
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/chain/entitlement"
-	"github.com/streamgate/streamgate/chain/erc1271"
 	"github.com/streamgate/streamgate/chain/index"
-	"github.com/streamgate/streamgate/chain/provider"
+	"github.com/streamgate/streamgate/chain/login/erc1271"
 	"github.com/streamgate/streamgate/chain/rpc"
+	"github.com/streamgate/streamgate/chain/rpc/provider"
 	"github.com/streamgate/streamgate/chain/watch"
 	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/kv"
@@ -28,8 +28,8 @@ type asking int
 // The modes. Each chain has one.
 const (
 	direct  asking = iota // one after another, like watch.Dialer
-	pooled                // through chain/provider, trusting one
-	byTwo                 // through chain/provider, with a quorum of both
+	pooled                // through chain/rpc/provider, trusting one
+	byTwo                 // through chain/rpc/provider, with a quorum of both
 	askings               // number of modes
 )
 

@@ -1,0 +1,158 @@
+package provider
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"github.com/streamgate/streamgate/chain/chains"
+	"github.com/streamgate/streamgate/chain/rpc"
+	"github.com/streamgate/streamgate/internal/fault"
+)
+
+// endpoint is the state of one provider, shared by all its connections. It is the rpc.Meter of
+// its clients. Safe for concurrent use.
+type endpoint struct {
+	index    int // in the configuration
+	provider chains.Provider
+	chain    chains.Chain
+	metrics  *Metrics
+
+	mu        sync.Mutex // guards the rest
+	breaker   breaker
+	budget    budget
+	ranges    ranges
+	users     int       // connections
+	lost      time.Time // when a connection last failed
+	head      uint64    // the newest head that it reported
+	headAt    time.Time
+	behind    uint64 // blocks behind the highest known head
+	lagged    int    // polls in a row that found it lagging
+	failures  uint64
+	lastErr   string
+	errAt     time.Time
+	together  rpc.ReadMode
+	lacks     []rpc.MissingHelper
+	inspected bool // lacks and together are set
+
+	limits rpc.Limits // has its own lock
+}
+
+var _ rpc.LimitsMeter = (*endpoint)(nil)
+
+// Limits implements rpc.LimitsMeter.
+func (s *endpoint) Limits() *rpc.Limits { return &s.limits }
+
+// MaxCalls implements rpc.LimitsMeter. No request has more calls than the budget allows in a
+// second, so that a request for the head never waits long behind another one.
+func (s *endpoint) MaxCalls() int {
+	if s.budget.limits.PerSecond == 0 {
+		return 0
+	}
+	return max(1, int(s.budget.limits.PerSecond))
+}
+
+// Begin implements rpc.Meter.
+func (s *endpoint) Begin(ctx context.Context, calls int) error {
+	const op = "chain/rpc/provider.Begin"
+	now := time.Now()
+	s.mu.Lock()
+	if !s.breaker.admit(now) {
+		s.mu.Unlock()
+		return fault.As(op, fault.Unavailable, rpc.Refused(errors.New("provider "+s.provider.Host()+" is paused after failures")))
+	}
+	if !s.budget.take(now, calls) {
+		s.breaker.end(now, Limited)
+		s.mu.Unlock()
+		return fault.As(op, fault.TooMany, rpc.Refused(errors.New("daily call budget of "+s.provider.Host()+" is used up")))
+	}
+	bucket := s.budget.bucket
+	s.mu.Unlock()
+	s.metrics.calls.WithLabelValues(label(s.chain.ID), s.provider.Host()).Add(float64(calls))
+	err := wait(ctx, bucket, calls)
+	if err != nil {
+		s.End(context.Canceled) // no call was made: this says nothing about the provider
+	}
+	return err
+}
+
+// End implements rpc.Meter.
+func (s *endpoint) End(err error) {
+	o := outcome(err)
+	now := time.Now()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.breaker.end(now, o)
+	s.metrics.state.WithLabelValues(label(s.chain.ID), s.provider.Host()).Set(float64(s.breaker.state))
+	switch o {
+	case Answered, Abandoned:
+	case Exhausted: // counts as a limit in the metrics
+		s.fail(now, Limited.String(), err)
+	default:
+		s.fail(now, o.String(), err)
+	}
+}
+
+// fail records a failure. Needs s.mu.
+func (s *endpoint) fail(now time.Time, kind string, err error) {
+	s.failures++
+	s.lastErr, s.errAt = clip(fault.Detail(err)), now
+	s.metrics.failures.WithLabelValues(label(s.chain.ID), s.provider.Host(), kind).Inc()
+}
+
+// outcome classifies an error by what it says about the provider.
+func outcome(err error) Outcome {
+	switch {
+	case err == nil:
+		return Answered
+	case errors.Is(err, context.Canceled):
+		return Abandoned
+	case errors.Is(err, context.DeadlineExceeded):
+		return Slow
+	case rpc.IsExhausted(err):
+		return Exhausted
+	case rpc.IsRefused(err):
+		return Limited
+	case rpc.IsAnswer(err):
+		return Answered
+	}
+	return Failed
+}
+
+// maxErrorText bounds an error that is shown.
+const maxErrorText = 200
+
+func clip(s string) string { return s[:min(len(s), maxErrorText)] }
+
+// sawHead records a head that the provider reported.
+func (s *endpoint) sawHead(number uint64, now time.Time) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.head, s.headAt = number, now
+}
+
+// enter and leave count the connections.
+func (s *endpoint) enter() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.users++
+	s.lagged = 0
+}
+
+// leave counts a closed connection; at is when it failed, zero if it was never used.
+func (s *endpoint) leave(at time.Time) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.users--
+	if !at.IsZero() {
+		s.lost = at
+	}
+}
+
+// isLagging reports whether several polls in a row found the provider lagging.
+func (s *endpoint) isLagging() (blocks uint64, lagging bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.behind, s.lagged >= lagProbes
+}

@@ -1,0 +1,227 @@
+package provider_test
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/chain/chains"
+	"github.com/streamgate/streamgate/chain/devchain"
+	"github.com/streamgate/streamgate/chain/entitlement"
+	"github.com/streamgate/streamgate/chain/operator"
+	"github.com/streamgate/streamgate/chain/rpc"
+	"github.com/streamgate/streamgate/chain/rpc/provider"
+	"github.com/streamgate/streamgate/chain/rpc/rpctest"
+	"github.com/streamgate/streamgate/chain/watch"
+	"github.com/streamgate/streamgate/internal/evm"
+	words "github.com/streamgate/streamgate/internal/gate"
+	"github.com/streamgate/streamgate/internal/kv"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+const (
+	chainID = 31337
+	// patience is how long a test waits for something.
+	patience = 60 * time.Second
+)
+
+// harness is a dev chain with an AccessPass, followed by a watcher through faulty providers.
+type harness struct {
+	t       *testing.T
+	id      model.ChainID
+	chain   *devchain.Chain
+	alice   *operator.Operator
+	bob     model.Wallet
+	pass    model.Address
+	proxies []*rpctest.Proxy
+	pool    *provider.Pool
+	watcher *watch.Watcher
+	decider *entitlement.Decider
+}
+
+// newHarness starts a harness with so many providers, of which a quorum must agree. Alice has
+// token 1.
+func newHarness(t *testing.T, providers, quorum int, change ...func(*chains.Config)) *harness {
+	t.Helper()
+	h := newChainOnly(t, chainID, providers)
+	// The chain's profile, with a timeout that suits a test.
+	cfg := chains.Config{ID: chainID, Quorum: quorum, CallTimeout: time.Second}
+	for _, p := range h.proxies {
+		cfg.RPC = append(cfg.RPC, p.URL())
+	}
+	for _, c := range change {
+		c(&cfg)
+	}
+	h.start(cfg)
+	return h
+}
+
+// newChainOnly is newHarness for a chain with any id, without a watcher.
+func newChainOnly(t *testing.T, id model.ChainID, providers int) *harness {
+	t.Helper()
+	key, err := operator.NewKey()
+	if err != nil {
+		t.Fatal(err)
+	}
+	bob, err := operator.NewKey()
+	if err != nil {
+		t.Fatal(err)
+	}
+	h := &harness{t: t, id: id, bob: bob.Address()}
+	h.chain, err = devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: id, Fund: []model.Address{key.Address()}, MaxAhead: time.Hour})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = h.chain.Close() })
+	if h.alice, err = operator.New(t.Context(), h.chain.URL(), key); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(h.alice.Close)
+	if h.pass, err = h.alice.DeployAccessPass(t.Context(), "Pass", "PASS"); err != nil {
+		t.Fatal(err)
+	}
+	if err := h.alice.Mint(t.Context(), h.pass, h.alice.Address(), "1"); err != nil {
+		t.Fatal(err)
+	}
+	for range providers {
+		h.proxies = append(h.proxies, rpctest.New(t, h.chain.URL()))
+	}
+	return h
+}
+
+func (h *harness) start(cfg chains.Config) {
+	t := h.t
+	t.Helper()
+	c, err := chains.New(cfg)
+	if err != nil {
+		t.Fatal(err)
+	}
+	reg := prometheus.NewRegistry()
+	if h.pool, err = provider.New(provider.Config{Chain: c, Dial: provider.Dialer(c, rpc.NewMetrics(reg))}, zap.NewNop(), provider.NewMetrics(reg)); err != nil {
+		t.Fatal(err)
+	}
+	db, err := kv.Open(kv.Config{Dir: t.TempDir(), CacheBytes: 1 << 20})
+	if err != nil {
+		t.Fatal(err)
+	}
+	dial := func(ctx context.Context, _ chains.Provider) (watch.Node, error) { return h.pool.Connect(ctx) }
+	if h.watcher, err = watch.New(watch.Config{Chain: c, Dial: dial}, db, zap.NewNop(), watch.NewMetrics(reg)); err != nil {
+		t.Fatal(err)
+	}
+	if h.decider, err = entitlement.New(h.watcher); err != nil {
+		t.Fatal(err)
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	running.Go(func() { _ = h.watcher.Run(ctx) })
+	running.Go(func() { _ = h.pool.Run(ctx) })
+	t.Cleanup(func() {
+		cancel()
+		running.Wait()
+		_ = db.Close()
+	})
+}
+
+// gate admits the owner of token 1.
+func (h *harness) gate() model.Gate {
+	h.t.Helper()
+	raw := fmt.Appendf(nil, `{"erc721":{"chain":%d,"contract":"%s","token_ids":["1"]},"max_staleness":"5s"}`, h.id, evm.Checksum(h.pass))
+	g, err := words.Parse(raw, words.Known{Chains: map[model.ChainID]uint64{h.id: 0}})
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	return g
+}
+
+// ask makes one decision at the chain's newest block.
+func (h *harness) ask(w model.Wallet, within time.Duration) (model.Verdict, error) {
+	ctx, cancel := context.WithTimeout(h.t.Context(), within)
+	defer cancel()
+	head := h.chain.Head()
+	return h.decider.Decide(ctx, h.gate(), w, []model.BlockRef{{Chain: h.id, Number: head.Number, Hash: head.Hash}})
+}
+
+// expectAllowed repeats a decision until there is one, and checks it.
+func (h *harness) expectAllowed(w model.Wallet, allowed bool) {
+	h.t.Helper()
+	var last error
+	for end := time.Now().Add(patience); time.Now().Before(end); {
+		v, err := h.ask(w, 5*time.Second)
+		if last = err; err != nil {
+			continue
+		}
+		if v.Allowed != allowed {
+			h.t.Fatalf("at block %d, of head %d: %+v", v.Block().Number, h.chain.Head().Number, v)
+		}
+		return
+	}
+	h.t.Fatalf("no answer: %v; providers %+v", last, h.pool.Status())
+}
+
+// sellPass transfers the pass to bob, and returns the block of the transfer.
+func (h *harness) sellPass() model.BlockRef {
+	h.t.Helper()
+	block, err := h.alice.Transfer(h.t.Context(), h.pass, h.bob, "1")
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	return block
+}
+
+// connected lists the indexes of the connected providers.
+func (h *harness) connected() []int {
+	var out []int
+	for i, s := range h.pool.Status() {
+		if s.Used {
+			out = append(out, i)
+		}
+	}
+	return out
+}
+
+// onlyConnected waits until exactly one provider is connected, and returns its index. On a busy
+// machine, the pool may be changing providers.
+func (h *harness) onlyConnected() int {
+	h.t.Helper()
+	return h.awaitProviders(func(connected []int) bool { return len(connected) == 1 })[0]
+}
+
+// awaitConnected waits until exactly these providers are connected.
+func (h *harness) awaitConnected(indexes []int) {
+	h.t.Helper()
+	h.awaitProviders(func(connected []int) bool { return slices.Equal(connected, indexes) })
+}
+
+// awaitProviders waits until the connected providers meet a condition, and returns their indexes.
+func (h *harness) awaitProviders(met func(connected []int) bool) []int {
+	h.t.Helper()
+	for end := time.Now().Add(patience); time.Now().Before(end); {
+		if connected := h.connected(); met(connected) {
+			return connected
+		}
+		moved := h.watcher.HeadChanged()
+		select {
+		case <-moved:
+		case <-time.After(10 * time.Millisecond):
+		}
+	}
+	h.t.Fatalf("connected to %v: %+v", h.connected(), h.pool.Status())
+	return nil
+}
+
+// balanceGate admits every wallet that holds a token; its reads contain the wallet.
+func (h *harness) balanceGate() model.Gate {
+	h.t.Helper()
+	raw := fmt.Appendf(nil, `{"erc721":{"chain":%d,"contract":"%s"},"max_staleness":"5s"}`, h.id, evm.Checksum(h.pass))
+	g, err := words.Parse(raw, words.Known{Chains: map[model.ChainID]uint64{h.id: 0}})
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	return g
+}
