@@ -3,7 +3,7 @@ package playback
 import (
 	"net/http"
 
-	"github.com/streamgate/streamgate/edge/cmcd"
+	"github.com/streamgate/streamgate/edge/reports/cmcd"
 	"github.com/streamgate/streamgate/internal/model"
 )
 

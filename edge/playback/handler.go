@@ -9,11 +9,11 @@ import (
 
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/edge/audience"
-	"github.com/streamgate/streamgate/edge/cache"
-	"github.com/streamgate/streamgate/edge/cmcd"
-	"github.com/streamgate/streamgate/edge/keylimit"
+	"github.com/streamgate/streamgate/edge/content/cache"
+	"github.com/streamgate/streamgate/edge/playback/keylimit"
 	"github.com/streamgate/streamgate/edge/reply"
+	"github.com/streamgate/streamgate/edge/reports/audience"
+	"github.com/streamgate/streamgate/edge/reports/cmcd"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )

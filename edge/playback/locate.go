@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/streamgate/streamgate/edge/cache"
+	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/internal/model"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/streamgate/streamgate/edge/cache"
+	"github.com/streamgate/streamgate/edge/content/cache"
 )
 
 // serverTiming tells the player, and anyone who debugs it, how long the access decision took, and

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/streamgate/streamgate/edge/access/waiting"
 	"github.com/streamgate/streamgate/edge/overload"
-	"github.com/streamgate/streamgate/edge/waiting"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )

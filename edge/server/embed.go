@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/edge/overload"
+	"github.com/streamgate/streamgate/edge/pages/watchpage"
 	"github.com/streamgate/streamgate/edge/reply"
-	"github.com/streamgate/streamgate/edge/watchpage"
 	"github.com/streamgate/streamgate/internal/fairshare"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"

@@ -17,10 +17,10 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/edge/cache"
-	"github.com/streamgate/streamgate/edge/pairing"
+	"github.com/streamgate/streamgate/edge/access/pairing"
+	"github.com/streamgate/streamgate/edge/access/signin"
+	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/edge/playback"
-	"github.com/streamgate/streamgate/edge/signin"
 	"github.com/streamgate/streamgate/internal/model"
 )
 

@@ -21,10 +21,10 @@ import (
 	"github.com/quic-go/quic-go/http3"
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/edge/cache"
+	"github.com/streamgate/streamgate/edge/access/signin"
+	"github.com/streamgate/streamgate/edge/access/waiting"
+	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/edge/server"
-	"github.com/streamgate/streamgate/edge/signin"
-	"github.com/streamgate/streamgate/edge/waiting"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/gate"
 	"github.com/streamgate/streamgate/internal/model"

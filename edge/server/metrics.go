@@ -3,10 +3,10 @@ package server
 import (
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/streamgate/streamgate/edge/cmcd"
+	"github.com/streamgate/streamgate/edge/access/signin"
 	"github.com/streamgate/streamgate/edge/listener"
 	"github.com/streamgate/streamgate/edge/playback"
-	"github.com/streamgate/streamgate/edge/signin"
+	"github.com/streamgate/streamgate/edge/reports/cmcd"
 )
 
 // Metrics has the metrics of the server and its parts. The server's own show whether viewers get a

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/streamgate/streamgate/edge/access/signin"
 	"github.com/streamgate/streamgate/edge/server"
-	"github.com/streamgate/streamgate/edge/signin"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/pairing"
 )

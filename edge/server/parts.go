@@ -10,11 +10,11 @@ import (
 
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/edge/audience"
-	"github.com/streamgate/streamgate/edge/pairing"
+	"github.com/streamgate/streamgate/edge/access/pairing"
+	"github.com/streamgate/streamgate/edge/access/signin"
+	"github.com/streamgate/streamgate/edge/access/waiting"
 	"github.com/streamgate/streamgate/edge/playback"
-	"github.com/streamgate/streamgate/edge/signin"
-	"github.com/streamgate/streamgate/edge/waiting"
+	"github.com/streamgate/streamgate/edge/reports/audience"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )

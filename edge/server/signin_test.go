@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/edge/signin"
+	"github.com/streamgate/streamgate/edge/access/signin"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/secret"

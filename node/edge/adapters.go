@@ -6,7 +6,7 @@ import (
 	"github.com/streamgate/streamgate/actors/ledger"
 	"github.com/streamgate/streamgate/actors/query/decide"
 	"github.com/streamgate/streamgate/actors/session"
-	"github.com/streamgate/streamgate/edge/metadata"
+	"github.com/streamgate/streamgate/edge/content/metadata"
 	"github.com/streamgate/streamgate/internal/model"
 )
 

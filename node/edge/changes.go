@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/streamgate/streamgate/actors/session"
-	"github.com/streamgate/streamgate/edge/waiting"
+	"github.com/streamgate/streamgate/edge/access/waiting"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/proto/codec"
 )

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/streamgate/streamgate/edge/waiting"
+	"github.com/streamgate/streamgate/edge/access/waiting"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/proto/codec"
 )

@@ -7,14 +7,14 @@ import (
 	"github.com/streamgate/streamgate/actors/query/decide"
 	"github.com/streamgate/streamgate/chain/login"
 	"github.com/streamgate/streamgate/chain/login/siwe"
-	"github.com/streamgate/streamgate/edge/metadata"
+	"github.com/streamgate/streamgate/edge/access/signin"
+	"github.com/streamgate/streamgate/edge/content/metadata"
+	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/edge/server"
-	"github.com/streamgate/streamgate/edge/signin"
-	"github.com/streamgate/streamgate/edge/upstream"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// signIn implements edge/signin.Messages with the messages of Sign-In with Ethereum (EIP-4361).
+// signIn implements edge/access/signin.Messages with the messages of Sign-In with Ethereum (EIP-4361).
 type signIn struct{ issuer *siwe.Issuer }
 
 // Issue makes a message for an address to sign. One for a contract account is valid for longer,
@@ -44,7 +44,7 @@ func (s signIn) Verify(message, signature, claim, site string) (signin.Proof, er
 	return signin.Proof(p), err
 }
 
-// vouchers implements edge/signin.Vouchers: watchers check a voucher, and an origin stores it.
+// vouchers implements edge/access/signin.Vouchers: watchers check a voucher, and an origin stores it.
 type vouchers struct {
 	*decide.Client
 	upstream   *upstream.Client
@@ -65,7 +65,7 @@ func (v vouchers) Extend(ctx context.Context, id model.VoucherID, expires time.T
 	return v.Keep(ctx, voucher, expires)
 }
 
-// rights implements edge/pairing.Rights: a watcher decides.
+// rights implements edge/access/pairing.Rights: a watcher decides.
 type rights struct {
 	*decide.Client
 	videos *metadata.Facts

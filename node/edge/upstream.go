@@ -7,11 +7,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/streamgate/streamgate/edge/cache"
-	"github.com/streamgate/streamgate/edge/home"
-	"github.com/streamgate/streamgate/edge/metadata"
-	"github.com/streamgate/streamgate/edge/peer"
-	"github.com/streamgate/streamgate/edge/upstream"
+	"github.com/streamgate/streamgate/edge/content/cache"
+	"github.com/streamgate/streamgate/edge/content/metadata"
+	"github.com/streamgate/streamgate/edge/content/peer"
+	"github.com/streamgate/streamgate/edge/content/upstream"
+	"github.com/streamgate/streamgate/edge/pages/home"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )

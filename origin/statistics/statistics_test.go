@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/edge/audience"
+	"github.com/streamgate/streamgate/edge/reports/audience"
 	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/statistics"

@@ -158,7 +158,7 @@ func TestForbiddenImportsAreSeen(t *testing.T) {
 		{"node/edge", module + "/node/origin"},
 		{"deploy", module + "/actors/session"},
 		{"internal/model", "github.com/dgraph-io/badger/v4"},
-		{"edge/cache", "github.com/quic-go/quic-go"},
+		{"edge/content/cache", "github.com/quic-go/quic-go"},
 		{"origin/catalog", "github.com/ethereum/go-ethereum/common"},
 		{"actors/session", "github.com/hashicorp/memberlist"},
 		{"edge/server", "github.com/ipfs/boxo/gateway"},

@@ -29,7 +29,7 @@ func doors(f file) string {
 		return "Origins: port for creators"
 	case f.dir == "edge/server":
 		return "Edges: port for viewers"
-	case f.dir == "edge/peer":
+	case f.dir == "edge/content/peer":
 		return "Edges: port for other edges"
 	case f.dir == "internal/obs", f.dir == "node":
 		return "Admin port"

@@ -24,7 +24,7 @@ import (
 	"github.com/streamgate/streamgate/cluster/ask"
 	"github.com/streamgate/streamgate/cluster/membership"
 	"github.com/streamgate/streamgate/cluster/transport"
-	"github.com/streamgate/streamgate/edge/signin"
+	"github.com/streamgate/streamgate/edge/access/signin"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/receipt"
 	"github.com/streamgate/streamgate/internal/secret"

@@ -137,7 +137,7 @@ func unknownPaths(p page) (faults []string) {
 func TestPathsExist(t *testing.T) { check(t, unknownPaths) }
 
 func TestUnknownPathsAreFound(t *testing.T) {
-	bites(t, unknownPaths, []string{"`edge/cache`", "`test/docs/doc.go`", "`application/json`", "`bin/streamgate`"}, []string{"`edge/nowhere`", "`docs/nowhere.md`"})
+	bites(t, unknownPaths, []string{"`edge/content/cache`", "`test/docs/doc.go`", "`application/json`", "`bin/streamgate`"}, []string{"`edge/nowhere`", "`docs/nowhere.md`"})
 }
 
 // whereToLook is the heading of a column with files in the folders of the row's first column.
@@ -194,10 +194,10 @@ func TestFilesAreInTheFolderOfTheirRow(t *testing.T) { check(t, misplacedFiles) 
 func TestMisplacedFilesAreFound(t *testing.T) {
 	table := "| folder | what | where to look |\n|---|---|---|\n"
 	bites(t, misplacedFiles,
-		[]string{table + "| `edge/cache` | segments | `memory.go`, `streamgate serve` |", table + "| `edge/cache`, `edge/peer` | two | `peer.go` |",
-			table + "| `main.go` | roles | `main.go` |", "| folder | what |\n|---|---|\n| `edge/cache` | `nowhere.go` |"},
-		[]string{table + "| `edge/cache` | segments | `memory.go`, `peer.go` |", table + "| `edge/cache` | segments | `nowhere.go` |",
-			table + "| `edge/cache` | segments | |", table + "| `edge/cache` | segments |"})
+		[]string{table + "| `edge/content/cache` | segments | `memory.go`, `streamgate serve` |", table + "| `edge/content/cache`, `edge/content/peer` | two | `peer.go` |",
+			table + "| `main.go` | roles | `main.go` |", "| folder | what |\n|---|---|\n| `edge/content/cache` | `nowhere.go` |"},
+		[]string{table + "| `edge/content/cache` | segments | `memory.go`, `peer.go` |", table + "| `edge/content/cache` | segments | `nowhere.go` |",
+			table + "| `edge/content/cache` | segments | |", table + "| `edge/content/cache` | segments |"})
 }
 
 // sources reads the files that people write besides pages, by path from the root.

@@ -87,7 +87,7 @@ func TestEveryPackageIsOnTheMap(t *testing.T) {
 }
 
 func TestPackagesOffTheMapAreFound(t *testing.T) {
-	if got := offTheMap(parse("README.md", "| `edge/cache` | segments |"), []string{"edge/cache", "edge/new"}); len(got) != 1 || !strings.Contains(got[0], "edge/new") {
+	if got := offTheMap(parse("README.md", "| `edge/content/cache` | segments |"), []string{"edge/content/cache", "edge/new"}); len(got) != 1 || !strings.Contains(got[0], "edge/new") {
 		t.Errorf("got %q", got)
 	}
 }

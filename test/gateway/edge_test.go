@@ -14,7 +14,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/edge/cache"
+	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/internal/ipfsgateway"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/store"
@@ -24,7 +24,7 @@ import (
 // fromOrigin reads blocks from an origin's store.
 type fromOrigin struct{ blobs *store.Store }
 
-// Fetch implements edge/cache.Source.
+// Fetch implements edge/content/cache.Source.
 func (f fromOrigin) Fetch(ctx context.Context, b model.Blob, i int, w cache.Sink) error {
 	data, err := f.blobs.Block(ctx, b.Blocks()[i].CID)
 	if err != nil {

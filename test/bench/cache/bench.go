@@ -12,7 +12,7 @@ import (
 	"go.uber.org/zap"
 	"golang.org/x/sync/errgroup"
 
-	"github.com/streamgate/streamgate/edge/cache"
+	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/fleettest"
@@ -162,7 +162,7 @@ func (b *bench) newCache(src cache.Source) (*cache.Cache, func() error, error) {
 	return c, func() error { cancel(); return <-ended }, nil
 }
 
-// Fetch implements edge/cache.Source.
+// Fetch implements edge/content/cache.Source.
 func (l *library) Fetch(_ context.Context, blob model.Blob, _ int, w cache.Sink) error {
 	data := l.bytes[blob.CID]
 	if data == nil {

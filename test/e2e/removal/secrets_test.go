@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/edge/signin"
+	"github.com/streamgate/streamgate/edge/access/signin"
 	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"

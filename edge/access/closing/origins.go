@@ -1,0 +1,259 @@
+package closing
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/kv"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+const (
+	// firstPause and maxPause are the shortest and longest pause before a failed call is
+	// repeated.
+	firstPause, maxPause = 50 * time.Millisecond, 5 * time.Second
+	// upgradePause is the pause before an origin of the first release is asked again.
+	upgradePause = 10 * time.Second
+	// listTimeout is how long viewers with a ticket wait for the list of an origin that is in the
+	// cluster but does not respond. After that, the edge continues without the list.
+	listTimeout = 10 * time.Second
+	sendTimeout = 5 * time.Second
+	// purgeInterval is the time between removals of expired closings.
+	purgeInterval = time.Minute
+)
+
+// Origins keeps closings for the whole cluster. An *edge/content/upstream.Client implements it.
+type Origins interface {
+	// KeepClosings returns nil once an origin has the closings on disk. It fails with NotFound
+	// if all origins are of the first release.
+	KeepClosings(ctx context.Context, closings []model.Closing) error
+	// Closings returns the closings after a cursor, and waits a while if there are none. It
+	// fails with NotFound if the origin is of the first release.
+	Closings(ctx context.Context, origin model.Node, after model.ClosingCursor) (model.ClosingPage, error)
+}
+
+// Cluster lists the origins. Changed returns a channel that is closed when the list changes.
+type Cluster interface {
+	Origins() []model.Node
+	Changed() <-chan struct{}
+}
+
+// Run sends the closings of this edge to the origins, and reads those of other edges, until ctx
+// ends.
+func (b *Book) Run(ctx context.Context) error {
+	var tasks sync.WaitGroup
+	defer tasks.Wait()
+	tasks.Go(func() { b.send(ctx) })
+	readers := map[model.NodeName]reader{}
+	purge := time.NewTicker(purgeInterval)
+	defer purge.Stop()
+	for {
+		changed := b.cluster.Changed()
+		present := map[model.NodeName]bool{}
+		for _, o := range b.cluster.Origins() {
+			present[o.Name] = true
+			r, ok := readers[o.Name]
+			if ok && r.incarnation == o.Incarnation && r.url == o.PeerURL {
+				continue
+			}
+			if ok {
+				r.stop()
+			}
+			var reading context.Context
+			reading, r.stop = context.WithCancel(ctx)
+			r.incarnation, r.url = o.Incarnation, o.PeerURL
+			readers[o.Name] = r
+			tasks.Go(func() { b.follow(reading, o) })
+		}
+		for name, r := range readers {
+			if !present[name] {
+				r.stop()
+				delete(readers, name)
+			}
+		}
+		select {
+		case <-changed:
+		case <-purge.C:
+			b.purge()
+		case <-ctx.Done():
+			for _, r := range readers {
+				r.stop()
+			}
+			return nil
+		}
+	}
+}
+
+// reader is the goroutine that reads the closings of one origin process.
+type reader struct {
+	incarnation uint64
+	url         string
+	stop        context.CancelFunc
+}
+
+// follow reads an origin's closings until ctx ends.
+func (b *Book) follow(ctx context.Context, origin model.Node) {
+	log := b.log.With(zap.String("peer", string(origin.Name)))
+	var cursor model.ClosingCursor
+	begun, pause := time.Now(), firstPause
+	for ctx.Err() == nil {
+		page, err := b.origins.Closings(ctx, origin, cursor)
+		switch {
+		case ctx.Err() != nil:
+			return
+		case err == nil:
+			b.learn(page.Closings)
+			b.setLoginTTL(origin.Name, time.Duration(page.LoginSeconds)*time.Second)
+			if cursor = page.Next; cursor.From == "" { // end of the list; new closings follow
+				b.markRead(origin.Name)
+			}
+			pause = firstPause
+			continue
+		case fault.KindOf(err) == fault.NotFound: // an origin of the first release
+			b.markRead(origin.Name)
+			pause = upgradePause
+		case time.Since(begun) > listTimeout && b.markRead(origin.Name):
+			log.Warn("origin does not respond: continuing without its closed sessions", zap.Error(err))
+		}
+		select {
+		case <-time.After(pause):
+		case <-ctx.Done():
+		}
+		pause = min(2*pause, maxPause)
+	}
+}
+
+func (b *Book) setLoginTTL(origin model.NodeName, ttl time.Duration) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.logins[origin] = ttl
+}
+
+// markRead records that nobody must wait for an origin's list any more. It returns false if that
+// was already recorded.
+func (b *Book) markRead(origin model.NodeName) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.read[origin] {
+		return false
+	}
+	b.read[origin] = true
+	close(b.readMore)
+	b.readMore = make(chan struct{})
+	return true
+}
+
+// Await waits until the list of every origin in the cluster was read. It fails with Unavailable if
+// ctx ends first.
+func (b *Book) Await(ctx context.Context) error {
+	for {
+		b.mu.Lock()
+		more, missing := b.readMore, model.NodeName("")
+		for _, o := range b.cluster.Origins() {
+			if !b.read[o.Name] {
+				missing = o.Name
+			}
+		}
+		b.mu.Unlock()
+		if missing == "" {
+			return nil
+		}
+		select {
+		case <-more:
+		case <-ctx.Done():
+			return fault.New("edge/access/closing.Await", fault.Unavailable, "waiting for the closed sessions of origin %q", missing)
+		}
+	}
+}
+
+// send sends pending closings to the origins, in batches, until ctx ends.
+func (b *Book) send(ctx context.Context) {
+	pause, most := firstPause, model.MaxClosings
+	for {
+		b.mu.Lock()
+		batch := b.pending[:min(len(b.pending), most)]
+		b.mu.Unlock()
+		if len(batch) == 0 {
+			select {
+			case <-b.wake:
+				continue
+			case <-ctx.Done():
+				return
+			}
+		}
+		err := b.sendBatch(ctx, batch)
+		if err != nil && fault.KindOf(err) == fault.Invalid {
+			if len(batch) > 1 {
+				most = 1 // finds the invalid one, so that the others are not rejected with it
+				continue
+			}
+			b.log.Error("origins rejected a closed session: it is closed on this edge only", zap.String("session", batch[0].ID), zap.Error(err))
+			b.removePending(batch)
+			most = model.MaxClosings
+			continue
+		}
+		b.mu.Lock()
+		first := err != nil && !b.offline
+		b.offline = err != nil
+		b.mu.Unlock()
+		if err == nil {
+			pause = firstPause
+			continue
+		}
+		if first && ctx.Err() == nil {
+			b.log.Warn("no origin accepts closed sessions: trying again", zap.Int("sessions", len(batch)), zap.Error(err))
+		}
+		if fault.KindOf(err) == fault.NotFound { // origins of the first release
+			pause = maxPause
+		}
+		select {
+		case <-time.After(pause):
+		case <-ctx.Done():
+			return
+		}
+		pause = min(2*pause, maxPause)
+	}
+}
+
+// sendBatch sends the oldest pending closings.
+func (b *Book) sendBatch(ctx context.Context, batch []*pending) error {
+	closings := make([]model.Closing, len(batch))
+	for i, p := range batch {
+		closings[i] = p.Closing
+	}
+	ctx, cancel := context.WithTimeout(ctx, sendTimeout)
+	defer cancel()
+	err := b.origins.KeepClosings(ctx, closings)
+	if err == nil {
+		b.removePending(batch)
+	}
+	return err
+}
+
+// removePending removes the oldest pending closings.
+func (b *Book) removePending(batch []*pending) {
+	b.mu.Lock()
+	b.pending = b.pending[len(batch):]
+	if len(b.pending) == 0 {
+		b.pending = nil // frees the array, which may be large
+	}
+	b.mu.Unlock()
+	for _, p := range batch {
+		close(p.accepted)
+	}
+	// If this fails, they are sent again after a restart, which does no harm.
+	if err := b.db.Update(func(t *kv.Txn) error {
+		for _, p := range batch {
+			if err := t.Delete(b.stored, []byte(p.ID)); err != nil {
+				return err
+			}
+		}
+		return nil
+	}); err != nil {
+		b.log.Warn("sent closings not removed from disk", zap.Error(err))
+	}
+}

@@ -1,0 +1,70 @@
+package upstream
+
+import (
+	"context"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// KeySource gets content keys from origins. A *Client implements it.
+type KeySource interface {
+	Key(ctx context.Context, video model.VideoID, window int, g *model.Grant) ([]byte, error)
+}
+
+// Sessions learns why an origin refused a key. The methods must not block.
+type Sessions interface {
+	GateMissed(model.VideoID)     // the sessions were decided by an outdated gate of the video
+	ProofRefused(model.SessionID) // the proof of the right is missing or too old
+	LoginEnded(model.SessionID)   // the viewer must sign in again
+}
+
+// SessionKeys gets content keys for sessions. If an origin refuses a key, the session is decided
+// again or ended, so that no player retries in vain.
+type SessionKeys struct {
+	Keys     KeySource
+	Sessions Sessions
+	Facts    interface{ Drop(model.VideoID) } // what this edge remembers of videos
+	// Upgraded reports whether the upgrade from the first release is finished. Until then,
+	// origins accept keys for logins without a signature.
+	Upgraded func() bool
+}
+
+// Key gets the content key of a window for a grant. It fails with Stale when the player
+// should retry and with Expired when it should open a new session.
+func (k SessionKeys) Key(ctx context.Context, video model.VideoID, window int, g *model.Grant) ([]byte, error) {
+	const op = "edge/content/upstream.SessionKeys"
+	key, err := k.Keys.Key(ctx, video, window, k.needed(g))
+	if err == nil {
+		return key, nil
+	}
+	kind := fault.KindOf(err)
+	refused := kind == fault.Forbidden
+	switch {
+	case kind == fault.Conflict, refused && g.Wallet.IsZero(): // this edge missed a change of the gate
+		k.Facts.Drop(video)
+		k.Sessions.GateMissed(video)
+	// Watchers of the first release give no proof. A signature is refused after the cluster's CA was
+	// replaced or the watcher was removed.
+	case kind == fault.Stale, refused && g.Login != "" && (g.Proof == nil || fault.FieldOf(err) == "/proof/signature"):
+		k.Sessions.ProofRefused(g.Session)
+	case refused && g.Login == "" && k.Upgraded():
+		k.Sessions.LoginEnded(g.Session)
+		return nil, fault.As(op, fault.Expired, err)
+	case refused && g.Login == "": // the origin knows that the upgrade is finished, this edge does not yet
+	default:
+		return nil, err
+	}
+	return nil, fault.As(op, fault.Stale, err)
+}
+
+// needed returns a grant without the edge's own receipt if no origin would read it. The receipt would be half
+// of each request for a key.
+func (k SessionKeys) needed(g *model.Grant) *model.Grant {
+	if g.Proof == nil || g.Login == "" || !k.Upgraded() {
+		return g
+	}
+	short := *g
+	short.Receipt = nil
+	return &short
+}

@@ -1,0 +1,190 @@
+// Package watchpage serves the pages for viewers and their assets from memory: the watch page and the
+// home page, with the name, colours and logo of the operator.
+package watchpage
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"fmt"
+	"io/fs"
+	"net/http"
+	"regexp"
+	"strings"
+
+	"github.com/streamgate/streamgate/edge/reply"
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/webfile"
+)
+
+// policy is the Content-Security-Policy of the page. hls.js plays from blob: URLs and runs in a
+// worker from such a URL. Wallets provide their icons as data: URLs (EIP-6963). The page may
+// connect to all edges, because its session may be or move there, and to the relay of WalletConnect if the
+// operator has set it up. Safari on iPhones plays directly from the edges.
+const policy = "default-src 'none'; script-src 'self'%[1]s; style-src 'self'%[3]s; img-src 'self' data: blob:; media-src 'self' blob: %[2]s; " +
+	"worker-src 'self' blob:; connect-src 'self' %[2]s%[4]s; font-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+
+// linkPolicy is the Content-Security-Policy of the page for phones that open a video on another
+// screen. It only calls this edge, and the relay of WalletConnect.
+const linkPolicy = "default-src 'none'; script-src 'self'; style-src 'self'%s; img-src 'self' data:; connect-src 'self'%s; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+
+// Site has the files of the pages.
+type Site struct {
+	watch, home, link page
+	// frame is the player for other sites. signIn is the same page as a window in which its viewers sign in.
+	frame, signIn page
+	embed         *reply.File            // the script for other sites; nil if it was not built
+	assets        map[string]*reply.File // by path
+	// previews makes the watch page of a video whose title is known.
+	previews *previews
+}
+
+// page is an HTML file.
+type page struct {
+	*reply.File // nil if it was not built
+	// scripts and styles are the sources in the policy that allow those inside the page, and relay is that of
+	// WalletConnect.
+	scripts, styles, relay string
+}
+
+// New reads the pages, embed.js and everything below assets/. It serves the compressed forms that
+// the build made (name.gz, name.br), and compresses other files itself.
+func New(from fs.FS, look Look) (*Site, error) {
+	s := &Site{assets: map[string]*reply.File{}}
+	logo, err := look.logo()
+	if err != nil {
+		return nil, fault.Wrap("edge/pages/watchpage.New", err)
+	}
+	if logo != nil {
+		s.assets[logoPath(logo)] = logo
+	}
+	noAssets := fs.WalkDir(from, "assets", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() || webfile.IsCompressed(name) {
+			return err
+		}
+		s.assets["/"+name], err = newFile(from, name)
+		return err
+	})
+	s.readPages(from, look, logo)
+	if s.watch.File != nil {
+		s.previews = newPreviews(s.watch.Plain)
+	}
+	s.embed, _ = newFile(from, "embed.js") // nil if it was not built
+	if noAssets != nil && s.watch.File != nil {
+		return nil, fault.Wrap("edge/pages/watchpage.New", noAssets)
+	}
+	return s, nil
+}
+
+// readPages reads the pages that were built, and puts what the operator has set into them.
+func (s *Site) readPages(from fs.FS, look Look, logo *reply.File) {
+	wallet := look.WalletConnect.script(s.assets)
+	read := func(to *page, name, wallet string) {
+		b, err := fs.ReadFile(from, name)
+		if err != nil {
+			return
+		}
+		dressed := look.dress(b, logo, wallet)
+		to.scripts, to.styles = hashes(inlineScript, b), hashes(inlineStyle, dressed)
+		if wallet != "" {
+			to.relay = look.WalletConnect.source()
+		}
+		if string(dressed) != string(b) {
+			to.File = reply.NewFile("text/html; charset=utf-8", reply.Hash(dressed), dressed)
+		} else {
+			to.File, _ = newFile(from, name) // was just read
+		}
+	}
+	read(&s.watch, "index.html", wallet)
+	read(&s.home, "home.html", wallet)
+	read(&s.link, "link.html", wallet)
+	read(&s.signIn, "frame.html", wallet)
+	read(&s.frame, "frame.html", "") // wallets do not work in frames
+}
+
+// newFile returns a file of the build.
+func newFile(from fs.FS, name string) (*reply.File, error) {
+	f, err := webfile.Built(from, name)
+	if err != nil {
+		return nil, err
+	}
+	return &reply.File{File: *f}, nil
+}
+
+var (
+	inlineScript = regexp.MustCompile(`(?s)<script>(.*?)</script>`)
+	inlineStyle  = regexp.MustCompile(`(?s)<style>(.*?)</style>`)
+)
+
+// hashes returns the sources that allow exactly the page's own scripts or styles (CSP3, 2.3.1).
+func hashes(inline *regexp.Regexp, page []byte) string {
+	var b strings.Builder
+	for _, m := range inline.FindAllSubmatch(page, -1) {
+		sum := sha256.Sum256(m[1])
+		fmt.Fprintf(&b, " 'sha256-%s'", base64.StdEncoding.EncodeToString(sum[:]))
+	}
+	return b.String()
+}
+
+// Page sends the watch page, which reads the video's id from its own URL. Edges are the public
+// URLs of the other edges. Preview is what links to the video show, nil if that is not known.
+func (s *Site) Page(w http.ResponseWriter, r *http.Request, edges []string, preview *Preview) error {
+	p := s.watch
+	if preview != nil && s.previews != nil {
+		p.File = s.previews.page(*preview)
+	}
+	return p.send(w, r, edges)
+}
+
+// Home sends the home page.
+func (s *Site) Home(w http.ResponseWriter, r *http.Request, edges []string) error {
+	return s.home.send(w, r, edges)
+}
+
+// policy returns the page's Content-Security-Policy.
+func (p page) policy(edges []string) string {
+	return fmt.Sprintf(policy, p.scripts, strings.Join(edges, " "), p.styles, p.relay)
+}
+
+func (p page) send(w http.ResponseWriter, r *http.Request, edges []string) error {
+	if p.File == nil {
+		return fault.New("edge/pages/watchpage.send", fault.Unavailable, "this binary was built without its web pages: run 'make build'")
+	}
+	h := w.Header()
+	h.Set("Content-Security-Policy", p.policy(edges))
+	// A page that opened this window must not be able to control it, but wallets open windows of
+	// their own. The policy makes browsers start another process. It is left out if the viewer
+	// typed the URL, because no other page is then involved (docs/decisions/0031).
+	h.Add("Vary", "Sec-Fetch-Site")
+	if r.Header.Get("Sec-Fetch-Site") != "none" {
+		h.Set("Cross-Origin-Opener-Policy", "same-origin-allow-popups")
+	}
+	h.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=()")
+	p.Send(w, r, "no-cache")
+	return nil
+}
+
+// Link sends the page on which a viewer types the code that another screen shows.
+func (s *Site) Link(w http.ResponseWriter, r *http.Request) error {
+	if s.link.File == nil {
+		return fault.New("edge/pages/watchpage.Link", fault.Unavailable, "this binary was built without its pages: run 'make build'")
+	}
+	h := w.Header()
+	h.Set("Content-Security-Policy", fmt.Sprintf(linkPolicy, s.link.styles, s.link.relay))
+	h.Set("Cross-Origin-Opener-Policy", "same-origin-allow-popups") // wallets open windows of their own
+	h.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=()")
+	s.link.Send(w, r, "no-cache")
+	return nil
+}
+
+// Asset sends a script, style or image. Its name contains a hash of its content.
+func (s *Site) Asset(w http.ResponseWriter, r *http.Request) error {
+	f := s.assets[r.URL.Path]
+	if f == nil {
+		return fault.New("edge/pages/watchpage.Asset", fault.NotFound, "nothing is at this path")
+	}
+	if f.ContentType == svg { // it may have scripts, which run if a browser opens it as a page
+		w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; sandbox")
+	}
+	f.Send(w, r, "public, max-age=31536000, immutable")
+	return nil
+}
