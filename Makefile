@@ -88,7 +88,7 @@ test-unit: ## unit and property tests, with the seeds of the fuzz tests; without
 .PHONY: test-race
 test-race: ## tests of concurrent packages with the race detector; RACE=./... for all
 	$(TEST) -race -timeout 15m $(RACE)
-RACE ?= ./internal/kv ./internal/lifecycle ./actors/... ./cluster/... ./edge/... ./origin/catalog ./origin/event ./origin/webhook
+RACE ?= ./internal/storage/kv ./internal/process/lifecycle ./actors/... ./cluster/... ./edge/... ./origin/catalog ./origin/event ./origin/webhook
 
 .PHONY: test-race-cluster
 test-race-cluster: setup web ## end-to-end tests with a cluster built with the race detector
@@ -120,7 +120,7 @@ test-webhooks: ## send events to a receiver that is down for a simulated day; se
 
 .PHONY: test-objects
 test-objects: ## test objects and backups with a real S3 server; its first run builds that in 5 minutes
-	S3_SERVER="$$(test/s3test/install.sh)" $(GO) test -count=1 -v ./internal/objects ./origin/backup
+	S3_SERVER="$$(test/s3test/install.sh)" $(GO) test -count=1 -v ./internal/storage/objects ./origin/backup
 
 .PHONY: test-upgrade
 test-upgrade: build ## upgrade a cluster of the first release node by node under load; 2 minutes, 5 with its first build

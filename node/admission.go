@@ -12,9 +12,9 @@ import (
 
 	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/internal/conf"
-	"github.com/streamgate/streamgate/internal/domain"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/net/domain"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 const (

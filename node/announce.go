@@ -7,7 +7,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/actors/admin/operate"
-	"github.com/streamgate/streamgate/internal/health"
+	"github.com/streamgate/streamgate/internal/obs/health"
 )
 
 // holdLoad is how long the cluster is told of the higher load after it has fallen. Without it, the viewers

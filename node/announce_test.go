@@ -10,7 +10,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/actors/admin/operate"
-	"github.com/streamgate/streamgate/internal/health"
+	"github.com/streamgate/streamgate/internal/obs/health"
 )
 
 // load is a Load with fixed values.

@@ -23,14 +23,14 @@ import (
 	"github.com/streamgate/streamgate/cluster/placement"
 	"github.com/streamgate/streamgate/cluster/steering"
 	"github.com/streamgate/streamgate/internal/conf"
-	"github.com/streamgate/streamgate/internal/gate"
-	"github.com/streamgate/streamgate/internal/geoip"
-	"github.com/streamgate/streamgate/internal/health"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/gate"
+	"github.com/streamgate/streamgate/internal/net/geoip"
 	"github.com/streamgate/streamgate/internal/obs"
-	"github.com/streamgate/streamgate/internal/secret"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/obs/health"
+	"github.com/streamgate/streamgate/internal/security/secret"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // Base holds what every node has, whatever its roles. A node that only transcodes is outside of the

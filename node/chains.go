@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/chain/chains"
-	"github.com/streamgate/streamgate/internal/health"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/obs/health"
 )
 
 const (

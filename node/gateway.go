@@ -7,8 +7,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/streamgate/streamgate/internal/ipfsgateway"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/ipfsgateway"
 )
 
 // Gateway makes the IPFS gateway of a role, which serves blocks to anybody. It returns nil if

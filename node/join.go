@@ -16,8 +16,8 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/textfile"
-	"github.com/streamgate/streamgate/internal/tlsutil"
 )
 
 // join opens the ports for actors and for gossip. The node is in the cluster once its services

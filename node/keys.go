@@ -10,9 +10,9 @@ import (
 	"github.com/streamgate/streamgate/actors/rotate/secrets"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/health"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/secret"
+	"github.com/streamgate/streamgate/internal/obs/health"
+	"github.com/streamgate/streamgate/internal/security/secret"
 )
 
 // openSecrets opens the cluster's secrets and follows their file.

@@ -9,8 +9,8 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/actors/ledger"
-	"github.com/streamgate/streamgate/internal/health"
-	"github.com/streamgate/streamgate/internal/lifecycle"
+	"github.com/streamgate/streamgate/internal/obs/health"
+	"github.com/streamgate/streamgate/internal/process/lifecycle"
 )
 
 // Parts are what a role adds to its node.

@@ -11,13 +11,13 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/actors/admin/challenge"
-	"github.com/streamgate/streamgate/internal/acme"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/health"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/obs/health"
+	"github.com/streamgate/streamgate/internal/security/acme"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/textfile"
-	"github.com/streamgate/streamgate/internal/tlsutil"
 )
 
 // publicCert is the certificate that an ACME authority issues for this node. All its public

@@ -4,8 +4,8 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/machine"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/process/machine"
 )
 
 // status is what operators see of this node.

@@ -7,8 +7,8 @@ import (
 	"github.com/streamgate/streamgate/actors/admin/steer"
 	"github.com/streamgate/streamgate/cluster/reach"
 	"github.com/streamgate/streamgate/cluster/steering"
-	"github.com/streamgate/streamgate/internal/geoip"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/geoip"
 )
 
 // steer opens what this node needs to choose edges for viewers.

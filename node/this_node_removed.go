@@ -10,8 +10,8 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/actors/admin/trust"
-	"github.com/streamgate/streamgate/internal/health"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/obs/health"
 )
 
 // openTrust opens the record of removed nodes. It must run before the database is opened,

@@ -20,8 +20,8 @@ import (
 	"github.com/streamgate/streamgate/actors/ledger"
 	"github.com/streamgate/streamgate/cluster/clustertest"
 	"github.com/streamgate/streamgate/cluster/fanout"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/proto/codec"
 )
 

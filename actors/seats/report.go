@@ -10,9 +10,9 @@ import (
 
 	"github.com/streamgate/streamgate/actors/kit"
 	"github.com/streamgate/streamgate/cluster/placement"
-	"github.com/streamgate/streamgate/internal/beat"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/process/sharedtick"
 	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
 )
 
@@ -42,7 +42,7 @@ func (s *Seats) Run(ctx context.Context) error {
 		return fault.Wrap("actors/seats.Run", err)
 	}
 	defer s.kit.Stop(pid)
-	tick := beat.Ticker(tickEvery)
+	tick := sharedtick.Ticker(tickEvery)
 	defer tick.Stop()
 	members := s.asker.Members()
 	var before map[model.NodeName]uint64

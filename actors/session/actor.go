@@ -8,10 +8,10 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 	"go.opentelemetry.io/otel/trace"
 
-	"github.com/streamgate/streamgate/internal/alarm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/site"
+	"github.com/streamgate/streamgate/internal/net/site"
+	"github.com/streamgate/streamgate/internal/process/sharedtimer"
 )
 
 // message carries an event to an actor. Undelivered ones are not logged: they are normal right
@@ -30,7 +30,7 @@ type shell struct {
 
 	outcome     chan<- error // of opening; nil once it was sent
 	self        *actor.PID
-	alarm       *alarm.Alarm
+	alarm       *sharedtimer.Alarm
 	alarmAt     time.Time
 	waits       headWait
 	admitted    bool

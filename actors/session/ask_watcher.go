@@ -13,7 +13,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/processors"
+	"github.com/streamgate/streamgate/internal/process/processors"
 )
 
 // question holds what a session asks a watcher.

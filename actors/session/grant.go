@@ -13,7 +13,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/ticket"
+	"github.com/streamgate/streamgate/internal/security/ticket"
 )
 
 // cut ends the active grant. Its span belongs to the trace that began with the block.

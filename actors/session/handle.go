@@ -10,9 +10,9 @@ import (
 	"golang.org/x/sync/singleflight"
 
 	"github.com/streamgate/streamgate/actors/kit/task"
-	"github.com/streamgate/streamgate/internal/alarm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/process/sharedtimer"
 )
 
 // Defaults of Config, and fixed limits.
@@ -107,8 +107,8 @@ type Service struct {
 	batches   chan struct{} // one slot for each recheck batch under way
 	gateQueue gateQueue     // sessions that wait to ask about a new gate
 
-	alarms alarm.Clock  // rings the alarms of all sessions
-	ticks  atomic.Int64 // ticks of Run since the start: a cheap clock
+	alarms sharedtimer.Clock // rings the alarms of all sessions
+	ticks  atomic.Int64      // ticks of Run since the start: a cheap clock
 
 	tasks *task.Set // questions, and loading of gates
 

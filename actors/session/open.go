@@ -6,7 +6,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/ticket"
+	"github.com/streamgate/streamgate/internal/security/ticket"
 )
 
 // Open decides whether a viewer may watch a video and, if so, opens a session, whose ticket is valid at

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/ticket"
+	"github.com/streamgate/streamgate/internal/security/ticket"
 )
 
 // Decider decides whether a gate admits a wallet, usually by asking a watcher. AtLeast names, for
@@ -60,7 +60,7 @@ type Audit interface {
 	Record(r model.Report)
 }
 
-// Tickets seals tickets and opens those of all edges; a *internal/ticket.Sealer is one. Open fails with
+// Tickets seals tickets and opens those of all edges; a *internal/security/ticket.Sealer is one. Open fails with
 // NotFound for any other string.
 type Tickets interface {
 	Seal(c ticket.Claims) (model.Ticket, error)

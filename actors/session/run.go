@@ -4,13 +4,13 @@ import (
 	"context"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/beat"
+	"github.com/streamgate/streamgate/internal/process/sharedtick"
 )
 
 // Run suspends sessions by time, sends rechecks, and evicts idle and ended sessions until ctx ends. Then
 // it ends every session and waits for all goroutines.
 func (s *Service) Run(ctx context.Context) error {
-	tick := beat.Ticker(tickEvery)
+	tick := sharedtick.Ticker(tickEvery)
 	defer func() { tick.Stop() }()
 	for {
 		select {
@@ -31,7 +31,7 @@ func (s *Service) Run(ctx context.Context) error {
 		if s.isUnused() {
 			tick.Stop()
 			s.awaitSession(ctx)
-			tick = beat.Ticker(tickEvery)
+			tick = sharedtick.Ticker(tickEvery)
 		}
 	}
 }

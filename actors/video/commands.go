@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/details"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/videometa"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -54,7 +54,7 @@ func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 		return &v, nil
 	case edit:
 		before := s.next()
-		if err := details.Apply(&v, e.VideoEdit, now); err != nil || reflect.DeepEqual(v, before) {
+		if err := videometa.Apply(&v, e.VideoEdit, now); err != nil || reflect.DeepEqual(v, before) {
 			return nil, err
 		}
 	case setGate:

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 const (

@@ -5,8 +5,8 @@ import (
 	"math/big"
 
 	"github.com/streamgate/streamgate/chain/rpc"
-	words "github.com/streamgate/streamgate/internal/gate"
 	"github.com/streamgate/streamgate/internal/model"
+	words "github.com/streamgate/streamgate/internal/model/gate"
 )
 
 // balanceOfID encodes ERC-1155's balanceOf(address,uint256).

@@ -5,8 +5,8 @@ import (
 	"math/big"
 
 	"github.com/streamgate/streamgate/chain/rpc"
-	words "github.com/streamgate/streamgate/internal/gate"
 	"github.com/streamgate/streamgate/internal/model"
+	words "github.com/streamgate/streamgate/internal/model/gate"
 )
 
 // evalERC20 requires an amount in the token's smallest unit.

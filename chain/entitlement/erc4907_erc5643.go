@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/chain/rpc"
-	words "github.com/streamgate/streamgate/internal/gate"
 	"github.com/streamgate/streamgate/internal/model"
+	words "github.com/streamgate/streamgate/internal/model/gate"
 )
 
 // timeKey is the key of a chain's time among the facts. At the head it advances between blocks,

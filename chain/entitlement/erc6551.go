@@ -5,8 +5,8 @@ import (
 	"math/big"
 
 	"github.com/streamgate/streamgate/chain/chains"
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 const (

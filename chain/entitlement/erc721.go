@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/streamgate/streamgate/chain/rpc"
-	words "github.com/streamgate/streamgate/internal/gate"
 	"github.com/streamgate/streamgate/internal/model"
+	words "github.com/streamgate/streamgate/internal/model/gate"
 )
 
 // evalERC721 requires tokens of a collection: any tokens, or some of those that the gate names.

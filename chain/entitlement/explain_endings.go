@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // endings lists the events that would end an allowed right. Of an `any`, these are the events of

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 func TestEndingsListTheEventsThatEndTheRight(t *testing.T) {

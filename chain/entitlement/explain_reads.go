@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/chain/rpc"
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // String formats a read for people: ownerOf(7).

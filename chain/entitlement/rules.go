@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	words "github.com/streamgate/streamgate/internal/gate"
 	"github.com/streamgate/streamgate/internal/model"
+	words "github.com/streamgate/streamgate/internal/model/gate"
 )
 
 // maxReasons bounds how many branches of a rule a reason lists.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/streamgate/streamgate/chain/events"
 	"github.com/streamgate/streamgate/chain/rpc"
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 var (

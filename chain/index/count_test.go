@@ -13,8 +13,8 @@ import (
 	"github.com/streamgate/streamgate/chain/entitlement"
 	"github.com/streamgate/streamgate/chain/index"
 	"github.com/streamgate/streamgate/contracts/bindings"
-	"github.com/streamgate/streamgate/internal/gate"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/gate"
 )
 
 // counters returns a set that counts with the chain's help, and the decider that helps.

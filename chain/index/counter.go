@@ -10,8 +10,8 @@ import (
 
 	"github.com/streamgate/streamgate/chain/events"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // maxCounted bounds the wallets that one rule counts.

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"slices"
 
-	"github.com/streamgate/streamgate/internal/kv"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // sweepRows is how many unused rows are deleted at a time.

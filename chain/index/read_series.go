@@ -4,7 +4,7 @@ import (
 	"github.com/holiman/uint256"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // reader reads a snapshot of the index.

@@ -8,8 +8,8 @@ import (
 	"github.com/streamgate/streamgate/chain/events"
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // CommitBytes is the transaction size that the database must accept: a block with some ten

@@ -13,9 +13,9 @@ import (
 
 	"github.com/streamgate/streamgate/chain/login/sig"
 	"github.com/streamgate/streamgate/chain/login/siwe"
-	"github.com/streamgate/streamgate/internal/domain"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/domain"
 )
 
 const (

@@ -13,7 +13,7 @@ import (
 	"github.com/streamgate/streamgate/chain/login/sig"
 	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/secret"
+	"github.com/streamgate/streamgate/internal/security/secret"
 )
 
 var now = time.Date(2026, 3, 4, 5, 6, 7, 0, time.UTC)

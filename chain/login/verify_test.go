@@ -12,7 +12,7 @@ import (
 	"github.com/streamgate/streamgate/chain/login/sig"
 	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/secret"
+	"github.com/streamgate/streamgate/internal/security/secret"
 )
 
 func TestOnlyASignatureByAnotherKeyNeedsAVoucher(t *testing.T) {

@@ -12,8 +12,8 @@ import (
 	"github.com/streamgate/streamgate/chain/login/sig"
 	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/secret"
-	"github.com/streamgate/streamgate/internal/site"
+	"github.com/streamgate/streamgate/internal/net/site"
+	"github.com/streamgate/streamgate/internal/security/secret"
 )
 
 // signedLink issues a message that links a wallet to an account, and signs it.

@@ -8,9 +8,9 @@ import (
 	"github.com/ethereum/go-ethereum/crypto"
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/contracts/bindings"
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // DeployAccessPass deploys an AccessPass collection with this key as its admin.

@@ -15,9 +15,9 @@ import (
 
 	"github.com/streamgate/streamgate/chain/devchain"
 	"github.com/streamgate/streamgate/chain/operator"
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 func TestErrorsNameTheirReason(t *testing.T) {

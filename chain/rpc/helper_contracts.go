@@ -9,9 +9,9 @@ import (
 
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/contracts/bindings"
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // ReadMode is the way in which several reads share one eth_call.

@@ -15,9 +15,9 @@ import (
 	"go.uber.org/zap/zaptest"
 
 	"github.com/streamgate/streamgate/cluster/admission"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // fakeCluster is a cluster whose nodes the test decides.

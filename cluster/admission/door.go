@@ -15,10 +15,10 @@ import (
 	"go.uber.org/zap"
 	"golang.org/x/time/rate"
 
-	"github.com/streamgate/streamgate/internal/fairshare"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 // JoinServerName is the TLS server name of connections without a client certificate. Their

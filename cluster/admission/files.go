@@ -11,8 +11,8 @@ import (
 
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/textfile"
-	"github.com/streamgate/streamgate/internal/tlsutil"
 )
 
 // pending is a certificate that was requested and has not arrived yet.

@@ -20,7 +20,7 @@ import (
 	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 // machine makes the request of a new machine.

@@ -16,8 +16,8 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/health"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/obs/health"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 const (

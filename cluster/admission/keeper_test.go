@@ -16,7 +16,7 @@ import (
 
 	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 // edge writes the files of an edge. If due is set, its certificates are to be renewed now.

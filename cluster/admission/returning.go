@@ -11,8 +11,8 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/textfile"
-	"github.com/streamgate/streamgate/internal/tlsutil"
 )
 
 // ReturnServerName is the TLS server name of nodes that were away while the CA was replaced. They and

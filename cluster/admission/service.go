@@ -17,8 +17,8 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/textfile"
-	"github.com/streamgate/streamgate/internal/tlsutil"
 )
 
 // CertificateLife is the lifetime of the certificates that origins sign. Nodes renew them after two

@@ -18,9 +18,9 @@ import (
 
 	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 func workers() []model.Role { return []model.Role{model.WorkerRole} }

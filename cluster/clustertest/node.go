@@ -15,7 +15,7 @@ import (
 	"github.com/streamgate/streamgate/cluster/transport"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 // Label is the cluster's name in tests.

@@ -10,8 +10,8 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/cluster/membership"
-	"github.com/streamgate/streamgate/internal/beat"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/process/sharedtick"
 )
 
 const (
@@ -81,7 +81,7 @@ func (b *Board) Run(ctx context.Context, log *zap.Logger) error {
 	b.mu.Lock()
 	b.changed = make(chan struct{})
 	b.mu.Unlock()
-	tick := beat.Ticker(reviewEvery)
+	tick := sharedtick.Ticker(reviewEvery)
 	defer tick.Stop()
 	for {
 		view := b.members.Changed()

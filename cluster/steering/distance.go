@@ -3,8 +3,8 @@ package steering
 import (
 	"math"
 
-	"github.com/streamgate/streamgate/internal/geoip"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/geoip"
 )
 
 const (

@@ -6,8 +6,8 @@ import (
 	"net/netip"
 	"slices"
 
-	"github.com/streamgate/streamgate/internal/geoip"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/geoip"
 )
 
 // Places knows where addresses are; *geoip.DB is one.

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/cluster/membership"
-	"github.com/streamgate/streamgate/internal/geoip"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/geoip"
 )
 
 // inSydney knows one place for all addresses.

@@ -15,7 +15,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"github.com/miekg/dns"
 
-	"github.com/streamgate/streamgate/internal/health"
+	"github.com/streamgate/streamgate/internal/obs/health"
 )
 
 // Check warns if viewers get no address, or if the zone has no name server. The port is open, or the

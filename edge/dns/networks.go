@@ -4,7 +4,7 @@ import (
 	"iter"
 	"net/netip"
 
-	"github.com/streamgate/streamgate/internal/geoip"
+	"github.com/streamgate/streamgate/internal/net/geoip"
 )
 
 // networks maps the networks of one address family to places. It is a binary tree over the bits of

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/streamgate/streamgate/internal/geoip"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/geoip"
 )
 
 // BenchmarkUpdate makes the answers for 10,000 places and 300,000 networks.

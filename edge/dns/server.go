@@ -16,11 +16,11 @@ import (
 
 	"github.com/streamgate/streamgate/cluster/membership"
 	"github.com/streamgate/streamgate/cluster/steering"
-	"github.com/streamgate/streamgate/internal/fairshare"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/geoip"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/zonekey"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
+	"github.com/streamgate/streamgate/internal/net/geoip"
+	"github.com/streamgate/streamgate/internal/security/zonekey"
 )
 
 // refreshEvery is how often the answers are made again without a change. That renews signatures, and

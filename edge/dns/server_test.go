@@ -17,9 +17,9 @@ import (
 
 	"github.com/streamgate/streamgate/cluster/membership"
 	"github.com/streamgate/streamgate/cluster/steering"
-	"github.com/streamgate/streamgate/internal/geoip"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/zonekey"
+	"github.com/streamgate/streamgate/internal/net/geoip"
+	"github.com/streamgate/streamgate/internal/security/zonekey"
 )
 
 const testZone = "video.test"

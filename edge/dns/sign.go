@@ -8,7 +8,7 @@ import (
 	"github.com/miekg/dns"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/zonekey"
+	"github.com/streamgate/streamgate/internal/security/zonekey"
 )
 
 const (

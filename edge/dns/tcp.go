@@ -12,7 +12,7 @@ import (
 
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/internal/fairshare"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
 )
 
 const (

@@ -13,7 +13,7 @@ import (
 
 	"github.com/miekg/dns"
 
-	"github.com/streamgate/streamgate/internal/zonekey"
+	"github.com/streamgate/streamgate/internal/security/zonekey"
 )
 
 // These tests look at the zone with the programs that operators use. `make test-dns` installs them and

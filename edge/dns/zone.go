@@ -14,7 +14,7 @@ import (
 	"github.com/miekg/dns"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/zonekey"
+	"github.com/streamgate/streamgate/internal/security/zonekey"
 )
 
 // watchName is the name at which viewers reach the best edges.

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"net/netip"
 
-	"github.com/streamgate/streamgate/internal/fairshare"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
 )
 
 // maxConnections limits open connections over TCP, and separately over QUIC. A node with some

@@ -12,7 +12,7 @@ import (
 	"github.com/quic-go/quic-go"
 	"golang.org/x/time/rate"
 
-	"github.com/streamgate/streamgate/internal/fairshare"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
 )
 
 var (

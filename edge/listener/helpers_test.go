@@ -19,7 +19,7 @@ import (
 	"github.com/quic-go/quic-go/http3"
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 // testTimeout is far longer than anything that a test waits for.

@@ -9,7 +9,7 @@ import (
 	"github.com/quic-go/quic-go"
 	"github.com/quic-go/quic-go/http3"
 
-	"github.com/streamgate/streamgate/internal/alarm"
+	"github.com/streamgate/streamgate/internal/process/sharedtimer"
 )
 
 // parting is how long a connection stays open that will not be used again. A slow network can deliver the last
@@ -20,7 +20,7 @@ const parting = 5 * time.Second
 // without a timer for each connection (docs/decisions/0083).
 type idleCloser struct {
 	timeout time.Duration
-	clock   alarm.Clock
+	clock   sharedtimer.Clock
 }
 
 // activityKey is the context key of a connection's *activity.
@@ -73,7 +73,7 @@ type activity struct {
 	requests int        // under way
 	since    time.Time  // when that number last changed
 	parts    bool       // no further request is expected
-	alarm    *alarm.Alarm
+	alarm    *sharedtimer.Alarm
 	stopped  bool
 }
 

@@ -14,9 +14,9 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/edge/listener/packets"
-	"github.com/streamgate/streamgate/internal/fairshare"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/processors"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
+	"github.com/streamgate/streamgate/internal/process/processors"
 )
 
 // Limits of a connection.

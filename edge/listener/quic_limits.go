@@ -10,7 +10,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"github.com/streamgate/streamgate/edge/listener/packets"
-	"github.com/streamgate/streamgate/internal/fairshare"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
 )
 
 // Limits on what viewers may send or open over QUIC.

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/beat"
+	"github.com/streamgate/streamgate/internal/process/sharedtick"
 )
 
 // These constants decide when an edge stops taking new viewers, and when it takes them again. It
@@ -149,7 +149,7 @@ func (l *Load) room() float64 {
 // Run measures until ctx ends. It calls sent to learn how many bytes were sent so far, late for the share of
 // packets that had to wait since the last call, and report with each new Percent.
 func (l *Load) Run(ctx context.Context, sent func() int64, late func() float64, report func(percent int)) {
-	tick := beat.Ticker(sampleInterval)
+	tick := sharedtick.Ticker(sampleInterval)
 	defer tick.Stop()
 	m, was := newMeter(), sent()
 	for {

@@ -3,8 +3,8 @@ package overload
 import (
 	"time"
 
-	"github.com/streamgate/streamgate/internal/machine"
-	"github.com/streamgate/streamgate/internal/processors"
+	"github.com/streamgate/streamgate/internal/process/machine"
+	"github.com/streamgate/streamgate/internal/process/processors"
 )
 
 // quotaInterval is how often the quota of the control groups is read. It rarely changes.

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/streamgate/streamgate/edge/reply"
-	"github.com/streamgate/streamgate/internal/webfile"
+	"github.com/streamgate/streamgate/internal/net/webfile"
 )
 
 // The packaged master playlist names the files of one edge only. Players that support content

@@ -12,7 +12,7 @@ import (
 
 	"github.com/streamgate/streamgate/edge/listener"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/hls"
+	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
 )
 

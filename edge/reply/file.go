@@ -3,7 +3,7 @@ package reply
 import (
 	"net/http"
 
-	"github.com/streamgate/streamgate/internal/webfile"
+	"github.com/streamgate/streamgate/internal/net/webfile"
 )
 
 // File is a file in memory, plain and compressed.

@@ -10,7 +10,7 @@ import (
 	"github.com/rs/cors"
 
 	"github.com/streamgate/streamgate/edge/playback"
-	"github.com/streamgate/streamgate/internal/domain"
+	"github.com/streamgate/streamgate/internal/net/domain"
 	"github.com/streamgate/streamgate/internal/obs"
 )
 

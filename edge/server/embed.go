@@ -16,9 +16,9 @@ import (
 	"github.com/streamgate/streamgate/edge/overload"
 	"github.com/streamgate/streamgate/edge/pages/watchpage"
 	"github.com/streamgate/streamgate/edge/reply"
-	"github.com/streamgate/streamgate/internal/fairshare"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
 )
 
 const (

@@ -26,10 +26,10 @@ import (
 	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/edge/server"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/gate"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/secret"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/model/gate"
+	"github.com/streamgate/streamgate/internal/security/secret"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/origin/pairing"
 )
 

@@ -7,7 +7,7 @@ import (
 	"github.com/streamgate/streamgate/edge/access/signin"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/receipt"
+	"github.com/streamgate/streamgate/internal/security/receipt"
 )
 
 // grantQuery is the parameter with which the link to a preview hands over its grant.

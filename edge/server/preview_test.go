@@ -8,7 +8,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/receipt"
+	"github.com/streamgate/streamgate/internal/security/receipt"
 )
 
 // grants is a server.Previews whose texts say whom a preview imitates, and for which browser.

@@ -6,9 +6,9 @@ import (
 
 	"github.com/streamgate/streamgate/edge/listener"
 	"github.com/streamgate/streamgate/edge/reply"
-	"github.com/streamgate/streamgate/internal/domain"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/domain"
 )
 
 // closedToNewViewers returns the reason why this edge takes no new viewers, or "" if it takes

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/fairshare"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
 )
 
 func ask(s *Server, r *http.Request) *httptest.ResponseRecorder {

@@ -8,8 +8,8 @@ import (
 	"github.com/streamgate/streamgate/edge/overload"
 	"github.com/streamgate/streamgate/edge/playback"
 	"github.com/streamgate/streamgate/edge/reply"
-	"github.com/streamgate/streamgate/internal/fairshare"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
 )
 
 // openapiJSON is written by hand; a test compares it with the routes.

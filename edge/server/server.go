@@ -17,10 +17,10 @@ import (
 	"github.com/streamgate/streamgate/edge/overload"
 	"github.com/streamgate/streamgate/edge/pages/watchpage"
 	"github.com/streamgate/streamgate/edge/playback"
-	"github.com/streamgate/streamgate/internal/domain"
-	"github.com/streamgate/streamgate/internal/fairshare"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/domain"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
 )
 
 const (

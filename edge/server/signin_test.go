@@ -10,7 +10,7 @@ import (
 	"github.com/streamgate/streamgate/edge/access/signin"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/secret"
+	"github.com/streamgate/streamgate/internal/security/secret"
 )
 
 const (

@@ -8,9 +8,9 @@ import (
 
 	"github.com/streamgate/streamgate/edge/overload"
 	"github.com/streamgate/streamgate/edge/playback"
-	"github.com/streamgate/streamgate/internal/fairshare"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
 )
 
 // customerSite returns the host of the customer's site whose page makes a request, or "" if the

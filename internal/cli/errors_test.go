@@ -14,7 +14,7 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 func TestMessagesLeaveOutFunctionNames(t *testing.T) {

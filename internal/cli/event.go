@@ -12,9 +12,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/client"
-	"github.com/streamgate/streamgate/internal/evm"
+	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/title"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 func eventCmd(d Deps, api *apiFlags) *cobra.Command {

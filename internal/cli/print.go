@@ -9,8 +9,8 @@ import (
 	"text/tabwriter"
 	"unicode"
 
-	"github.com/streamgate/streamgate/internal/evm"
-	"github.com/streamgate/streamgate/internal/title"
+	"github.com/streamgate/streamgate/internal/media/title"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 func printJSON(w io.Writer, v any) error {

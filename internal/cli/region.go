@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/streamgate/streamgate/internal/geoip"
+	"github.com/streamgate/streamgate/internal/net/geoip"
 )
 
 // regionNote warns about a region that looks like a typing mistake, or whose place is unknown. It is

@@ -9,7 +9,7 @@ import (
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/site"
+	"github.com/streamgate/streamgate/internal/net/site"
 )
 
 func videoSitesCmd(d Deps, api *apiFlags) *cobra.Command {

@@ -9,10 +9,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/client"
-	"github.com/streamgate/streamgate/internal/container"
+	"github.com/streamgate/streamgate/internal/client/resume"
+	"github.com/streamgate/streamgate/internal/media/container"
+	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/resume"
-	"github.com/streamgate/streamgate/internal/title"
 )
 
 type uploadFlags struct {

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/streamgate/streamgate/internal/container"
+	"github.com/streamgate/streamgate/internal/media/container"
 )
 
 // An origin without the check gets the file unchecked. While a proxy answers for an origin

@@ -11,7 +11,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 // systemCA stands for a public authority: the process trusts it like the CAs of the system.

@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // Limits returns the daily limits in wei, by chain.

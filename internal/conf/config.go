@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/brand"
+	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -217,7 +217,7 @@ type Site struct {
 	WalletConnect WalletConnect `yaml:"walletconnect" envPrefix:"WALLETCONNECT_"`
 }
 
-// Brand returns the settings that internal/brand checks.
+// Brand returns the settings that internal/conf/brand checks.
 func (s Site) Brand() brand.Brand {
 	return brand.Brand{Name: s.Name, Accent: s.Accent, Background: s.Background, BackgroundDark: s.BackgroundDark}
 }

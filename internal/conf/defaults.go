@@ -4,7 +4,7 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/machine"
+	"github.com/streamgate/streamgate/internal/process/machine"
 )
 
 const (

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // maxFinalDepth is the largest finality in blocks below the head.

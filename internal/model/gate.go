@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Gate is a creator's rule for who may watch a video. internal/gate parses it from JSON;
+// Gate is a creator's rule for who may watch a video. internal/model/gate parses it from JSON;
 // chain/entitlement decides whether a wallet passes it at a block.
 type Gate struct {
 	Public        bool               // open to all; Rule is then empty

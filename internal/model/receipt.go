@@ -23,7 +23,7 @@ const (
 )
 
 // Receipt is the signed record of a decision. Signature is the node's signature of the canonical
-// JSON of all other fields; internal/receipt signs and verifies it.
+// JSON of all other fields; internal/security/receipt signs and verifies it.
 type Receipt struct {
 	Decision    Decision  `json:"decision"`
 	Rule        string    `json:"rule"`

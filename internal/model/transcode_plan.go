@@ -9,7 +9,7 @@ import (
 // Source describes an uploaded file as a viewer would see it, with rotation and aspect ratio
 // applied.
 type Source struct {
-	Demuxer    string        `json:"demuxer"` // see internal/container; all later reads use the same one
+	Demuxer    string        `json:"demuxer"` // see internal/media/container; all later reads use the same one
 	Width      int           `json:"width"`   // in square pixels, after rotation
 	Height     int           `json:"height"`
 	Duration   time.Duration `json:"duration"`

@@ -7,9 +7,9 @@ import (
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/chain/operator/sale"
 	"github.com/streamgate/streamgate/internal/cli"
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // Sell implements cli.Contracts.

@@ -16,7 +16,7 @@ import (
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/supervise"
+	"github.com/streamgate/streamgate/internal/process/supervise"
 )
 
 const (

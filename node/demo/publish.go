@@ -7,9 +7,9 @@ import (
 	"path/filepath"
 
 	"github.com/streamgate/streamgate/internal/client"
-	"github.com/streamgate/streamgate/internal/gate"
+	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/title"
+	"github.com/streamgate/streamgate/internal/model/gate"
 )
 
 // publishAll publishes every file through the public API, as a creator would.

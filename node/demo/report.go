@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/cli"
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // ready is the line that `demo --json` prints.

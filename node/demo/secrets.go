@@ -10,8 +10,8 @@ import (
 	"path/filepath"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
-	"github.com/streamgate/streamgate/internal/zonekey"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/zonekey"
 )
 
 // secrets are the keys and certificates of all nodes, in one folder.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/streamgate/streamgate/actors/admin/challenge"
 	"github.com/streamgate/streamgate/edge/dns"
-	"github.com/streamgate/streamgate/internal/zonekey"
+	"github.com/streamgate/streamgate/internal/security/zonekey"
 	"github.com/streamgate/streamgate/node"
 )
 

@@ -6,10 +6,10 @@ import (
 	"os"
 	"strings"
 
-	"github.com/streamgate/streamgate/internal/acme"
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/acme"
 )
 
 // checkPublicCertificate checks the certificate that a public listener would use now.

@@ -7,8 +7,8 @@ import (
 
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
-	"github.com/streamgate/streamgate/internal/geoip"
-	"github.com/streamgate/streamgate/internal/zonekey"
+	"github.com/streamgate/streamgate/internal/net/geoip"
+	"github.com/streamgate/streamgate/internal/security/zonekey"
 )
 
 // checkDNS checks what a DNS server needs. It asks no other server.

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/conf"
-	"github.com/streamgate/streamgate/internal/zonekey"
+	"github.com/streamgate/streamgate/internal/security/zonekey"
 )
 
 func TestDNSServerIsChecked(t *testing.T) {

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/cli"
-	"github.com/streamgate/streamgate/internal/health"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/obs/health"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 const minSecretBytes = 16

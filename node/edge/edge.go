@@ -19,11 +19,11 @@ import (
 	"github.com/streamgate/streamgate/edge/reports/audience"
 	"github.com/streamgate/streamgate/edge/server"
 	"github.com/streamgate/streamgate/internal/conf"
-	"github.com/streamgate/streamgate/internal/gctune"
-	"github.com/streamgate/streamgate/internal/health"
-	"github.com/streamgate/streamgate/internal/hugepages"
-	"github.com/streamgate/streamgate/internal/machine"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/obs/health"
+	"github.com/streamgate/streamgate/internal/process/gctune"
+	"github.com/streamgate/streamgate/internal/process/hugepages"
+	"github.com/streamgate/streamgate/internal/process/machine"
 	"github.com/streamgate/streamgate/node"
 )
 

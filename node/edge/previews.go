@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/receipt"
+	"github.com/streamgate/streamgate/internal/security/receipt"
 )
 
 // previews implements edge/server.Previews: origins sign the grants.

@@ -14,7 +14,7 @@ import (
 	"github.com/streamgate/streamgate/edge/server"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/gate"
+	"github.com/streamgate/streamgate/internal/model/gate"
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/web"
 )

@@ -12,8 +12,8 @@ import (
 	"github.com/streamgate/streamgate/edge/access/closing"
 	"github.com/streamgate/streamgate/edge/reports/outbox"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/receipt"
-	"github.com/streamgate/streamgate/internal/ticket"
+	"github.com/streamgate/streamgate/internal/security/receipt"
+	"github.com/streamgate/streamgate/internal/security/ticket"
 	"github.com/streamgate/streamgate/node"
 )
 

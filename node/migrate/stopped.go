@@ -12,10 +12,10 @@ import (
 
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs"
-	"github.com/streamgate/streamgate/internal/ownership"
+	"github.com/streamgate/streamgate/internal/process/chown"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/migrate"
 	"github.com/streamgate/streamgate/origin/store"
@@ -38,7 +38,7 @@ func stopped(ctx context.Context, c conf.Config, to migrate.Target, dryRun bool,
 		if state, _ := migrate.ReadState(c.Node.DataDir); state.Target == to || dryRun && err == nil {
 			dirs = append(dirs, to.ContentURL)
 		}
-		err = errors.Join(err, ownership.GiveBack(c.Node.DataDir, dirs...))
+		err = errors.Join(err, chown.GiveBack(c.Node.DataDir, dirs...))
 	}()
 	d, err := open(ctx, c, log)
 	defer func() { err = errors.Join(err, d.close()) }()

@@ -13,9 +13,9 @@ import (
 	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/secret"
+	"github.com/streamgate/streamgate/internal/security/secret"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/origin/catalog"
 )

@@ -3,8 +3,8 @@ package origin
 import (
 	"context"
 
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/activity"
 	"github.com/streamgate/streamgate/origin/crypt"
 	"github.com/streamgate/streamgate/origin/event"

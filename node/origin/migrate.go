@@ -8,8 +8,8 @@ import (
 	"os"
 
 	"github.com/streamgate/streamgate/internal/conf"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/origin/migrate"
 	"github.com/streamgate/streamgate/origin/store"

@@ -8,8 +8,8 @@ import (
 	"github.com/streamgate/streamgate/actors/admin/operate"
 	"github.com/streamgate/streamgate/cluster/membership"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/geoip"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/geoip"
 	"github.com/streamgate/streamgate/origin/api"
 )
 

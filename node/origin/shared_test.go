@@ -10,9 +10,9 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv/postgres"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/objects"
+	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
+	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/test/pgtest"
 )

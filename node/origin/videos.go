@@ -6,8 +6,8 @@ import (
 	"encoding/json"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/details"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/videometa"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/series"
@@ -62,7 +62,7 @@ func (v videos) Edit(ctx context.Context, id model.VideoID, e model.VideoEdit) (
 		if err != nil {
 			return was, err
 		}
-		if err := details.Apply(&was, e, time.Now()); err != nil { // a refused edit must not change the gate
+		if err := videometa.Apply(&was, e, time.Now()); err != nil { // a refused edit must not change the gate
 			return was, err
 		}
 		gate, err := v.series.Gate(ctx, *e.Series)

@@ -14,7 +14,7 @@ import (
 	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/ticket"
+	"github.com/streamgate/streamgate/internal/security/ticket"
 	"github.com/streamgate/streamgate/origin/viewer"
 )
 

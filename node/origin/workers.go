@@ -7,7 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/actors/transcode"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/dispatch"
 	"github.com/streamgate/streamgate/origin/encode"

@@ -11,10 +11,10 @@ import (
 
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
-	"github.com/streamgate/streamgate/internal/kv/postgres"
-	"github.com/streamgate/streamgate/internal/objects"
-	"github.com/streamgate/streamgate/internal/ownership"
+	"github.com/streamgate/streamgate/internal/process/chown"
+	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
+	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/origin/store"
 )
@@ -101,7 +101,7 @@ func (d *data) content(ctx context.Context, b store.Bucket) (*store.Store, objec
 // giveBack gives what root has made in some folders to the owner of each.
 func giveBack(folders ...string) (err error) {
 	for _, folder := range folders {
-		err = errors.Join(err, ownership.GiveBack(folder, folder))
+		err = errors.Join(err, chown.GiveBack(folder, folder))
 	}
 	return err
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/zonekey"
+	"github.com/streamgate/streamgate/internal/security/zonekey"
 )
 
 // service is the unit of the packages, and the user that it runs as.

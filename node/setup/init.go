@@ -13,8 +13,8 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
-	"github.com/streamgate/streamgate/internal/zonekey"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/zonekey"
 )
 
 // caLife is the lifetime of a cluster's CA.

@@ -12,7 +12,7 @@ import (
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 func write(t *testing.T, name, text string) string {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/chain/index"
 	"github.com/streamgate/streamgate/chain/watch"
-	"github.com/streamgate/streamgate/internal/kv"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node"
 )
 

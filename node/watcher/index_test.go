@@ -8,7 +8,7 @@ import (
 
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/internal/lifecycle"
+	"github.com/streamgate/streamgate/internal/process/lifecycle"
 )
 
 func TestFailedIndexDoesNotStopTheNode(t *testing.T) {

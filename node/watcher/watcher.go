@@ -18,7 +18,7 @@ import (
 	"github.com/streamgate/streamgate/chain/rpc/provider"
 	"github.com/streamgate/streamgate/chain/watch"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/receipt"
+	"github.com/streamgate/streamgate/internal/security/receipt"
 	"github.com/streamgate/streamgate/node"
 	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
 )

@@ -14,9 +14,9 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/health"
-	"github.com/streamgate/streamgate/internal/machine"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/obs/health"
+	"github.com/streamgate/streamgate/internal/process/machine"
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/origin/encode"
 	"github.com/streamgate/streamgate/origin/sandbox"

@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // Invitation is the kind of an entry that lets one person become a member.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 const (

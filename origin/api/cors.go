@@ -5,7 +5,7 @@ import (
 
 	"github.com/rs/cors"
 
-	"github.com/streamgate/streamgate/internal/domain"
+	"github.com/streamgate/streamgate/internal/net/domain"
 	"github.com/streamgate/streamgate/internal/obs"
 	"github.com/streamgate/streamgate/origin/upload"
 )

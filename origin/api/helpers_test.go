@@ -24,11 +24,11 @@ import (
 
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/client/clienttest"
-	"github.com/streamgate/streamgate/internal/details"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
+	"github.com/streamgate/streamgate/internal/media/videometa"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/activity"
 	"github.com/streamgate/streamgate/origin/api"
@@ -92,7 +92,7 @@ func (v *videos) Edit(ctx context.Context, id model.VideoID, e model.VideoEdit) 
 	var failed error
 	changed, err := v.change(ctx, id, func(m *model.Video) {
 		next := *m
-		if failed = details.Apply(&next, e, time.Now()); failed == nil {
+		if failed = videometa.Apply(&next, e, time.Now()); failed == nil {
 			*m = next
 		}
 	})

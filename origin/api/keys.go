@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/site"
+	"github.com/streamgate/streamgate/internal/net/site"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 )

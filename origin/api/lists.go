@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/title"
+	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 )

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/gate"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/receipt"
+	"github.com/streamgate/streamgate/internal/model/gate"
+	"github.com/streamgate/streamgate/internal/security/receipt"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 

@@ -19,8 +19,8 @@ import (
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/encoding/protojson"
 
-	"github.com/streamgate/streamgate/internal/gate"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/gate"
 	"github.com/streamgate/streamgate/origin/schema"
 	apiv1 "github.com/streamgate/streamgate/proto/streamgate/api/v1"
 )

@@ -5,9 +5,9 @@ import (
 	"encoding/json"
 	"net/http"
 
-	"github.com/streamgate/streamgate/internal/details"
+	"github.com/streamgate/streamgate/internal/media/title"
+	"github.com/streamgate/streamgate/internal/media/videometa"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/title"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
@@ -42,7 +42,7 @@ func (s *Server) changeSeries(w http.ResponseWriter, r *http.Request, one *model
 	}
 	if in.Description.given {
 		one.Description = in.Description.value
-		if err := details.Check(model.Video{Description: one.Description}); err != nil {
+		if err := videometa.Check(model.Video{Description: one.Description}); err != nil {
 			return nil, err
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"net/http"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/site"
+	"github.com/streamgate/streamgate/internal/net/site"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 

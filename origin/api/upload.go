@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/container"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/container"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/precheck"

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/client"
-	"github.com/streamgate/streamgate/internal/container"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/container"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/precheck"
 )

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/details"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/videometa"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/origin/catalog"
@@ -93,7 +93,7 @@ func (s *Server) createVideo(w http.ResponseWriter, r *http.Request) error {
 	}
 	e, err := in.edit(r.Context())
 	if err == nil {
-		err = details.Apply(&v, e, time.Now())
+		err = videometa.Apply(&v, e, time.Now())
 	}
 	if err != nil {
 		return err

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/net/site"
 	"github.com/streamgate/streamgate/internal/obs"
-	"github.com/streamgate/streamgate/internal/site"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/viewer"
 )

@@ -12,9 +12,9 @@ import (
 	"connectrpc.com/connect"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/ticket"
+	"github.com/streamgate/streamgate/internal/security/ticket"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/schema"
 	"github.com/streamgate/streamgate/origin/viewer"
 	apiv1 "github.com/streamgate/streamgate/proto/streamgate/api/v1"

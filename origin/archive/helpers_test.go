@@ -13,10 +13,10 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/hls"
-	"github.com/streamgate/streamgate/internal/kv"
+	"github.com/streamgate/streamgate/internal/media/hls"
+	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/title"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/archive"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/cmaf"

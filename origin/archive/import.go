@@ -7,10 +7,10 @@ import (
 	"io"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/details"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/title"
+	"github.com/streamgate/streamgate/internal/media/videometa"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/title"
 	"github.com/streamgate/streamgate/origin/crypt"
 	"github.com/streamgate/streamgate/origin/pack"
 	"github.com/streamgate/streamgate/origin/store"
@@ -138,7 +138,7 @@ func (r *importer) read(ctx context.Context) error {
 	}
 	described := model.Video{Manifest: m}
 	r.card.tell(&described)
-	if err := details.Check(described); err != nil {
+	if err := videometa.Check(described); err != nil {
 		r.notes = append(r.notes, "the description, chapters and metadata were left out: "+fault.Detail(err))
 		r.card.about = about{}
 	}

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/hls"
+	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/cmaf"
 	"github.com/streamgate/streamgate/origin/crypt"

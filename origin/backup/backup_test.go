@@ -20,7 +20,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/objects"
+	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/origin/backup"
 	"github.com/streamgate/streamgate/test/s3test"
 )

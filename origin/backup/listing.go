@@ -7,7 +7,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/streamgate/streamgate/internal/objects"
+	"github.com/streamgate/streamgate/internal/storage/objects"
 )
 
 // listing has the objects of a group by name, with their sizes.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/conf"
-	"github.com/streamgate/streamgate/internal/kv"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 func FuzzRows(f *testing.F) {

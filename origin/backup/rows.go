@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // A part of rows ends after minRows bytes at a row whose key has a certain hash, or after maxRows

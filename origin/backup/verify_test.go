@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/objects"
+	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/origin/backup"
 )
 

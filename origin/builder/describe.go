@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // namesTimeout bounds the time for the names of contracts. Without it, the words have their addresses.

@@ -10,10 +10,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/title"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // byAddress looks at an address on several chains at once.

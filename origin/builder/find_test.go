@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/gate"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/model/gate"
 	"github.com/streamgate/streamgate/origin/builder"
 )
 

@@ -5,9 +5,9 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // Target is what somebody means by what they pasted.

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/search"
 )
 

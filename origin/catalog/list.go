@@ -8,8 +8,8 @@ import (
 	"math"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // All returns all videos in a state, or in any state for "", without manifests.

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // The manifests of previous contents are next to those of the videos, under the video's id and their root.

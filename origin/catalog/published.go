@@ -6,7 +6,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/site"
+	"github.com/streamgate/streamgate/internal/net/site"
 )
 
 // playable reports whether viewers can watch a video. While it is transcoded they can watch what is ready, and they keep

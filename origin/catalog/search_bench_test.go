@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/catalog"
 )
 

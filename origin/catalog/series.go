@@ -5,10 +5,10 @@ import (
 	"encoding/json"
 	"math"
 
-	"github.com/streamgate/streamgate/internal/compat"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/compat"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // PutSeries adds a series, or replaces the one with its id.

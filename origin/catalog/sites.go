@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/site"
+	"github.com/streamgate/streamgate/internal/net/site"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // CommonSites returns the sites whose pages may show all videos of a creator.

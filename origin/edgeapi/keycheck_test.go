@@ -13,8 +13,8 @@ import (
 	"github.com/streamgate/streamgate/chain/login/sig"
 	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/receipt"
-	"github.com/streamgate/streamgate/internal/secret"
+	"github.com/streamgate/streamgate/internal/security/receipt"
+	"github.com/streamgate/streamgate/internal/security/secret"
 	"github.com/streamgate/streamgate/origin/rest/resttest"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/receipt"
+	"github.com/streamgate/streamgate/internal/security/receipt"
 )
 
 // previews is an edgeapi.Previews with one preview, of v1.

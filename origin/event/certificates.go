@@ -6,7 +6,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 
-	"github.com/streamgate/streamgate/internal/kv"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // Each receipt has the certificate of the edge that signed it, which is half of an event. The stream

@@ -25,7 +25,7 @@ type Posters interface {
 	Withheld(ctx context.Context, id model.VideoID, cid string) (bool, error)
 }
 
-// Blocks serves the public blocks. It implements internal/ipfsgateway.Blocks.
+// Blocks serves the public blocks. It implements internal/net/ipfsgateway.Blocks.
 type Blocks struct {
 	Store   Store
 	Catalog Catalog

@@ -3,7 +3,7 @@ package migrate
 import (
 	"strings"
 
-	"github.com/streamgate/streamgate/internal/kv"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // Owners of buckets.

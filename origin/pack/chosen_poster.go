@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/hls"
+	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/probe"
 	"github.com/streamgate/streamgate/origin/sandbox"

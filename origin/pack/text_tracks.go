@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/hls"
+	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/caption"
 	"github.com/streamgate/streamgate/origin/crypt"

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/hls"
+	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
 )
 

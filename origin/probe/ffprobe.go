@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/streamgate/streamgate/internal/container"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/container"
 	"github.com/streamgate/streamgate/origin/sandbox"
 )
 

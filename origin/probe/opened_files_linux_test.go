@@ -16,8 +16,8 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/streamgate/streamgate/internal/container"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/container"
 	"github.com/streamgate/streamgate/origin/probe"
 	"github.com/streamgate/streamgate/test/recording"
 )

@@ -7,8 +7,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/streamgate/streamgate/internal/container"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/container"
 	"github.com/streamgate/streamgate/origin/sandbox"
 )
 

@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoregistry"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/httprule"
+	"github.com/streamgate/streamgate/internal/net/httprule"
 )
 
 // whole is the body of an rpc whose message is the JSON object that is sent.

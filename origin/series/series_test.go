@@ -8,10 +8,10 @@ import (
 
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/internal/details"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
+	"github.com/streamgate/streamgate/internal/media/videometa"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/series"
 )
@@ -30,7 +30,7 @@ func (v *videos) change(ctx context.Context, id model.VideoID, e model.VideoEdit
 	if err != nil {
 		return one, err
 	}
-	if err := details.Apply(&one, e, one.UpdatedAt); err != nil {
+	if err := videometa.Apply(&one, e, one.UpdatedAt); err != nil {
 		return one, err
 	}
 	if gate != nil {

@@ -1,5 +1,5 @@
 // Package store is the origin's content store. It stores data under the hash of its content. Only
-// this package and internal/ipfsgateway import boxo, so that it could be replaced.
+// this package and internal/net/ipfsgateway import boxo, so that it could be replaced.
 //
 // It uses the profile unixfs-v1-2025 (IPIP-499): CIDv1, sha2-256, raw leaves of 1 MiB, 1024 links
 // per node. A blob of up to 1 MiB is a single raw block, for which any IPFS tool computes the same

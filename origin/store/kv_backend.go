@@ -3,7 +3,7 @@ package store
 import (
 	"sync"
 
-	"github.com/streamgate/streamgate/internal/kv"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 const (

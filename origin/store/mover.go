@@ -6,14 +6,14 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/streamgate/streamgate/internal/hold"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/writepause"
 )
 
 // Mover is a Backend in front of another one, which it can replace while a Store uses it. Until then it notes
 // whose content changes.
 type Mover struct {
-	writers hold.Door
+	writers writepause.Door
 	backend atomic.Pointer[Backend]
 
 	mu      sync.Mutex                 // guards changed

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/webfile"
+	"github.com/streamgate/streamgate/internal/net/webfile"
 )
 
 // Base is the path below which the build expects its scripts and styles.

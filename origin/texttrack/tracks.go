@@ -11,8 +11,8 @@ import (
 	"golang.org/x/text/language"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/title"
 	"github.com/streamgate/streamgate/origin/caption"
 	"github.com/streamgate/streamgate/origin/pack"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/title"
+	"github.com/streamgate/streamgate/internal/media/title"
 )
 
 // Limits of the Upload-Metadata header.

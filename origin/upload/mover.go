@@ -8,7 +8,7 @@ import (
 	"io/fs"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/objects"
+	"github.com/streamgate/streamgate/internal/storage/objects"
 )
 
 // Mover copies the uploads of a server to where other origins find them, as Config.Copies does for new bytes. Calls

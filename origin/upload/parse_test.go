@@ -7,7 +7,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"github.com/streamgate/streamgate/internal/title"
+	"github.com/streamgate/streamgate/internal/media/title"
 )
 
 var metadataSeeds = []struct {

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	formats "github.com/streamgate/streamgate/internal/compat"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	formats "github.com/streamgate/streamgate/internal/storage/compat"
 )
 
 // An upload in the staging folder is `<id>.json`, the record, and `<id>/<name>`, the bytes under a second random name.

@@ -8,7 +8,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/objects"
+	"github.com/streamgate/streamgate/internal/storage/objects"
 )
 
 // Share copies the uploads in the folder of a stopped server to where servers with Config.Copies find them.

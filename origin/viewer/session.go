@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/gate"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/site"
-	"github.com/streamgate/streamgate/internal/ticket"
+	"github.com/streamgate/streamgate/internal/model/gate"
+	"github.com/streamgate/streamgate/internal/net/site"
+	"github.com/streamgate/streamgate/internal/security/ticket"
 )
 
 const (

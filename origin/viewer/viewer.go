@@ -15,9 +15,9 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/ticket"
+	"github.com/streamgate/streamgate/internal/security/ticket"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // Messages issues and checks the messages that wallets sign. Safe for concurrent use.

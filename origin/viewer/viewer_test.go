@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/ticket"
+	"github.com/streamgate/streamgate/internal/security/ticket"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 const club, shop = model.Site("https://club.example"), model.Site("https://shop.example")

@@ -17,7 +17,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
 
-	"github.com/streamgate/streamgate/internal/httprule"
+	"github.com/streamgate/streamgate/internal/net/httprule"
 	apiv1 "github.com/streamgate/streamgate/proto/streamgate/api/v1"
 )
 

@@ -19,8 +19,8 @@ import (
 
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/supervise"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/process/supervise"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 const (

@@ -66,21 +66,21 @@ func allowed(dir string) []string {
 // confined lists where a library may be imported. The composition is "node".
 var confined = map[string][]string{
 	"connectrpc.com":                       {"origin/rpc"},
-	"github.com/caddyserver/certmagic":     {"internal/acme"},
-	"github.com/mholt/acmez":               {"internal/acme"},
+	"github.com/caddyserver/certmagic":     {"internal/security/acme"},
+	"github.com/mholt/acmez":               {"internal/security/acme"},
 	"github.com/hashicorp/memberlist":      {"cluster/membership"},
 	"github.com/asynkron/protoactor-go":    {"actors", "cluster", "node"},
-	"github.com/dgraph-io/badger":          {"internal/kv"},
+	"github.com/dgraph-io/badger":          {"internal/storage/kv"},
 	"github.com/ethereum/go-ethereum":      {"chain", "contracts"},
 	"github.com/quic-go/quic-go":           {"cluster/reach", "edge/listener"},
-	"github.com/ipfs/boxo":                 {"origin/store", "internal/ipfsgateway"},
+	"github.com/ipfs/boxo":                 {"origin/store", "internal/net/ipfsgateway"},
 	"github.com/ipld/go-car":               {"origin/store"},
-	"github.com/oschwald/maxminddb-golang": {"internal/geoip"},
+	"github.com/oschwald/maxminddb-golang": {"internal/net/geoip"},
 	"github.com/libp2p":                    {}, // boxo's gateway links parts of it; we use none
 	"github.com/prometheus/client_golang":  {"internal", "cluster", "chain", "origin", "edge", "actors", "node"},
 	"github.com/miekg/dns":                 {"edge/dns"},
-	"github.com/jackc/pgx":                 {"internal/kv/postgres"},
-	"github.com/minio/minio-go":            {"internal/objects"},
+	"github.com/jackc/pgx":                 {"internal/storage/kv/postgres"},
+	"github.com/minio/minio-go":            {"internal/storage/objects"},
 	"filippo.io/age":                       {"origin/backup"},
 }
 
@@ -163,7 +163,7 @@ func TestForbiddenImportsAreSeen(t *testing.T) {
 		{"actors/session", "github.com/hashicorp/memberlist"},
 		{"edge/server", "github.com/ipfs/boxo/gateway"},
 		{"origin/archive", "github.com/ipld/go-car/v2"},
-		{"internal/ipfsgateway", "github.com/libp2p/go-libp2p/core/peer"},
+		{"internal/net/ipfsgateway", "github.com/libp2p/go-libp2p/core/peer"},
 	}
 	for _, c := range cases {
 		if len(breaks(file{path: c.dir + "/x.go", dir: c.dir, imports: []string{c.imp}})) == 0 {

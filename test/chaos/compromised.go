@@ -26,10 +26,10 @@ import (
 	"github.com/streamgate/streamgate/cluster/transport"
 	"github.com/streamgate/streamgate/edge/access/signin"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/receipt"
-	"github.com/streamgate/streamgate/internal/secret"
-	"github.com/streamgate/streamgate/internal/ticket"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/receipt"
+	"github.com/streamgate/streamgate/internal/security/secret"
+	"github.com/streamgate/streamgate/internal/security/ticket"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 // liar is a compromised edge: it has the certificate of the last edge, the cluster's secret, and

@@ -15,9 +15,9 @@ import (
 
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/conf"
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 // Ports of the nodes. Each node has its own address.

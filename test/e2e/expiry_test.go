@@ -10,8 +10,8 @@ import (
 
 	"github.com/streamgate/streamgate/chain/devchain"
 	"github.com/streamgate/streamgate/chain/operator"
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/test/demotest"
 )
 

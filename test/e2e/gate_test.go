@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/streamgate/streamgate/internal/gate"
+	"github.com/streamgate/streamgate/internal/model/gate"
 	"github.com/streamgate/streamgate/test/demotest"
 )
 

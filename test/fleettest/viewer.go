@@ -17,8 +17,8 @@ import (
 	"github.com/ethereum/go-ethereum/accounts"
 	"github.com/ethereum/go-ethereum/crypto"
 
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/test/demotest"
 )
 

@@ -15,8 +15,8 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/edge/content/cache"
-	"github.com/streamgate/streamgate/internal/ipfsgateway"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/ipfsgateway"
 	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/origin/store/storetest"
 )
@@ -40,7 +40,7 @@ func (f fromOrigin) Fetch(ctx context.Context, b model.Blob, i int, w cache.Sink
 // cached serves the blocks of an edge's cache.
 type cached struct{ *cache.Cache }
 
-// Block implements internal/ipfsgateway.Blocks.
+// Block implements internal/net/ipfsgateway.Blocks.
 func (c cached) Block(ctx context.Context, cid string) ([]byte, error) { return c.Peek(ctx, cid) }
 
 // An edge serves a segment of several blocks as the origin packed it: the root and its leaves.

@@ -21,13 +21,13 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/ipfsgateway"
+	"github.com/streamgate/streamgate/internal/net/ipfsgateway"
 )
 
 // blocks are the blocks of the files, by CID.
 type blocks map[string][]byte
 
-// Block implements internal/ipfsgateway.Blocks.
+// Block implements internal/net/ipfsgateway.Blocks.
 func (b blocks) Block(_ context.Context, cid string) ([]byte, error) {
 	if data, ok := b[cid]; ok {
 		return data, nil
@@ -35,7 +35,7 @@ func (b blocks) Block(_ context.Context, cid string) ([]byte, error) {
 	return nil, fault.New("gateway", fault.NotFound, "no block %s", cid)
 }
 
-// Has implements internal/ipfsgateway.Blocks.
+// Has implements internal/net/ipfsgateway.Blocks.
 func (b blocks) Has(_ context.Context, cid string) (bool, error) {
 	_, ok := b[cid]
 	return ok, nil

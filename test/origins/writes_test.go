@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/objects"
+	"github.com/streamgate/streamgate/internal/storage/objects"
 )
 
 // pulse creates one series after another, through the origins in turn. So it shows when creators can go on, and

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/hls"
+	"github.com/streamgate/streamgate/internal/media/hls"
 )
 
 const (

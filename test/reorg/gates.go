@@ -6,9 +6,9 @@ import (
 
 	"github.com/ethereum/go-ethereum/common"
 
-	"github.com/streamgate/streamgate/internal/evm"
-	"github.com/streamgate/streamgate/internal/gate"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/model/gate"
 )
 
 // tested is a gate as creators write it, with its meaning as a rule.

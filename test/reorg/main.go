@@ -28,7 +28,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/machine"
+	"github.com/streamgate/streamgate/internal/process/machine"
 )
 
 // lastEntries is how many journal entries are printed after a wrong answer.

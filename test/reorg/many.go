@@ -13,9 +13,9 @@ import (
 
 	"github.com/streamgate/streamgate/chain/entitlement"
 	"github.com/streamgate/streamgate/chain/watch"
-	"github.com/streamgate/streamgate/internal/evm"
-	words "github.com/streamgate/streamgate/internal/gate"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	words "github.com/streamgate/streamgate/internal/model/gate"
 )
 
 // rounds is how often all chains are tested and then decided together.

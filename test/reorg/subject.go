@@ -17,9 +17,9 @@ import (
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/chain/rpc/provider"
 	"github.com/streamgate/streamgate/chain/watch"
-	"github.com/streamgate/streamgate/internal/evm"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // asking is how the watcher uses its two providers.

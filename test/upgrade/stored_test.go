@@ -19,7 +19,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/receipt"
+	"github.com/streamgate/streamgate/internal/security/receipt"
 	"github.com/streamgate/streamgate/test/demotest"
 )
 

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/hls"
+	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/origin/crypt"
 	"github.com/streamgate/streamgate/test/demotest"
 )

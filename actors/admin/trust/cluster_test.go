@@ -22,7 +22,7 @@ import (
 	"github.com/streamgate/streamgate/cluster/clustertest"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
 )
 

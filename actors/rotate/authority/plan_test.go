@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 // cas makes CAs that are a minute apart, the oldest first.

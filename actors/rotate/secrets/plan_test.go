@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/secret"
+	"github.com/streamgate/streamgate/internal/security/secret"
 )
 
 var start = time.Date(2026, 12, 20, 12, 0, 0, 0, time.UTC)

@@ -12,7 +12,7 @@ import (
 	"github.com/streamgate/streamgate/cluster/ask"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/secret"
+	"github.com/streamgate/streamgate/internal/security/secret"
 	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
 )
 

@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/domain"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/secret"
+	"github.com/streamgate/streamgate/internal/net/domain"
+	"github.com/streamgate/streamgate/internal/security/secret"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/site"
+	"github.com/streamgate/streamgate/internal/net/site"
 )
 
 // Link is what a message allows with which a viewer links their wallet to an account at a customer's

@@ -11,8 +11,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // Message is the text of EIP-4361, field by field. Empty optional fields are omitted.

@@ -4,9 +4,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // MaxBytes bounds a message; ours are below 500.

@@ -8,7 +8,7 @@ import (
 	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/secret"
+	"github.com/streamgate/streamgate/internal/security/secret"
 )
 
 const plain = `watch.example wants you to sign in with your Ethereum account:

@@ -19,10 +19,10 @@ import (
 	"github.com/streamgate/streamgate/chain/rpc/provider"
 	"github.com/streamgate/streamgate/chain/rpc/rpctest"
 	"github.com/streamgate/streamgate/chain/watch"
-	"github.com/streamgate/streamgate/internal/evm"
-	words "github.com/streamgate/streamgate/internal/gate"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	words "github.com/streamgate/streamgate/internal/model/gate"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 const (

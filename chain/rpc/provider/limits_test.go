@@ -11,9 +11,9 @@ import (
 
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/chain/rpc/rpctest"
-	"github.com/streamgate/streamgate/internal/evm"
-	words "github.com/streamgate/streamgate/internal/gate"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	words "github.com/streamgate/streamgate/internal/model/gate"
 )
 
 // mineEmpty makes empty blocks.

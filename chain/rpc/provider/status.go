@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/health"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/obs/health"
 )
 
 // Status returns the state of each provider, in the order of the configuration.

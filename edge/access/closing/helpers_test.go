@@ -11,8 +11,8 @@ import (
 
 	"github.com/streamgate/streamgate/edge/access/closing"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // testTimeout is far longer than anything that a test waits for.

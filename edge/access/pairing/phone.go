@@ -9,10 +9,10 @@ import (
 
 	"github.com/streamgate/streamgate/edge/access/signin"
 	"github.com/streamgate/streamgate/edge/reply"
-	"github.com/streamgate/streamgate/internal/evm"
-	"github.com/streamgate/streamgate/internal/fairshare"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
 )
 
 // Typed answers a phone on which somebody typed a code, with what the screen asks for. The screen

@@ -8,9 +8,9 @@ import (
 
 	"github.com/streamgate/streamgate/edge/access/signin"
 	"github.com/streamgate/streamgate/edge/reply"
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // Begin answers a screen that wants to play a video with a code to show.

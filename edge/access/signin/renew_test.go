@@ -13,7 +13,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/secret"
+	"github.com/streamgate/streamgate/internal/security/secret"
 )
 
 func TestLoginIsRenewedInItsSecondHalfUntilItsLongestLife(t *testing.T) {

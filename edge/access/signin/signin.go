@@ -13,11 +13,11 @@ import (
 
 	"github.com/streamgate/streamgate/edge/overload"
 	"github.com/streamgate/streamgate/edge/reply"
-	"github.com/streamgate/streamgate/internal/domain"
-	"github.com/streamgate/streamgate/internal/evm"
-	"github.com/streamgate/streamgate/internal/fairshare"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/net/domain"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
 )
 
 // maxSignOuts limits the logins that one request ends. A browser has one for all videos, and one for

@@ -22,7 +22,7 @@ func (c *Cache) Public() Public { return Public{c} }
 // which is then withheld too.
 var jpegMagic = []byte("\xff\xd8\xff")
 
-// Has implements internal/ipfsgateway.Blocks.
+// Has implements internal/net/ipfsgateway.Blocks.
 func (p Public) Has(ctx context.Context, cid string) (bool, error) {
 	if cached, err := p.cache.Has(ctx, cid); !cached || err != nil {
 		return false, err
@@ -34,7 +34,7 @@ func (p Public) Has(ctx context.Context, cid string) (bool, error) {
 	return err == nil, err
 }
 
-// Block implements internal/ipfsgateway.Blocks.
+// Block implements internal/net/ipfsgateway.Blocks.
 func (p Public) Block(ctx context.Context, cid string) ([]byte, error) {
 	b, err := p.cache.Peek(ctx, cid)
 	if err == nil && bytes.HasPrefix(b, jpegMagic) {

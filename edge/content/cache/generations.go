@@ -11,7 +11,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 const (

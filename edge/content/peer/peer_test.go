@@ -20,7 +20,7 @@ import (
 	"github.com/streamgate/streamgate/edge/content/peer"
 	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 var data = bytes.Repeat([]byte("0123456789abcdef"), 20_000)

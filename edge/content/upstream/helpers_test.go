@@ -18,7 +18,7 @@ import (
 	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 // members are the origins of the cluster.

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/streamgate/streamgate/internal/brand"
+	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/web"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	"github.com/streamgate/streamgate/edge/reply"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/webfile"
+	"github.com/streamgate/streamgate/internal/net/webfile"
 )
 
 // policy is the Content-Security-Policy of the page. hls.js plays from blob: URLs and runs in a

@@ -13,9 +13,9 @@ import (
 
 	"github.com/streamgate/streamgate/edge/reports/outbox"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/receipt"
+	"github.com/streamgate/streamgate/internal/security/receipt"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // origins is two origins, of which one may be away. Each keeps an event once.

@@ -15,8 +15,8 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/streamgate/streamgate/internal/client"
-	"github.com/streamgate/streamgate/internal/machine"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/process/machine"
 	"github.com/streamgate/streamgate/test/pgtest"
 )
 

@@ -19,7 +19,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/machine"
+	"github.com/streamgate/streamgate/internal/process/machine"
 )
 
 // sizes of a run.

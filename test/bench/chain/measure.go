@@ -18,8 +18,8 @@ import (
 	"github.com/streamgate/streamgate/chain/index"
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/contracts/bindings"
-	"github.com/streamgate/streamgate/internal/machine"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/process/machine"
 )
 
 const (

@@ -23,8 +23,8 @@ import (
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/chain/watch"
 	"github.com/streamgate/streamgate/contracts/bindings"
-	"github.com/streamgate/streamgate/internal/kv"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/evm"
+	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/test/demotest"
 )
 

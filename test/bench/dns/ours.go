@@ -17,8 +17,8 @@ import (
 	"github.com/streamgate/streamgate/cluster/membership"
 	"github.com/streamgate/streamgate/cluster/steering"
 	"github.com/streamgate/streamgate/edge/dns"
-	"github.com/streamgate/streamgate/internal/geoip"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/geoip"
 )
 
 // unreached is a rate limit that costs as much as any other.

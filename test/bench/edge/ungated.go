@@ -20,8 +20,8 @@ import (
 	"github.com/streamgate/streamgate/edge/server"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	keys "github.com/streamgate/streamgate/internal/secret"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	keys "github.com/streamgate/streamgate/internal/security/secret"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
 // open implements all dependencies of the edge's server beside the cache, and always says yes.

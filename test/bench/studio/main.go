@@ -20,7 +20,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/machine"
+	"github.com/streamgate/streamgate/internal/process/machine"
 )
 
 type options struct {

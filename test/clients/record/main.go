@@ -23,7 +23,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/test/clients"
 	"github.com/streamgate/streamgate/test/demotest"
 )

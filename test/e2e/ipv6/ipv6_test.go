@@ -20,7 +20,7 @@ import (
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/tlsutil"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/test/demotest"
 )
 

@@ -15,11 +15,11 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/edge/access/signin"
-	"github.com/streamgate/streamgate/internal/evm"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/secret"
-	"github.com/streamgate/streamgate/internal/ticket"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/security/secret"
+	"github.com/streamgate/streamgate/internal/security/ticket"
 	"github.com/streamgate/streamgate/test/demotest"
 )
 

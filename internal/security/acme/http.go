@@ -1,0 +1,51 @@
+package acme
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/caddyserver/certmagic"
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
+)
+
+const (
+	// tokenPath is where the authority asks for the answer to a challenge (RFC 8555, 8.3).
+	tokenPath = "/.well-known/acme-challenge/"
+	// Limits of the port for the HTTP challenge. An authority asks a few times, from several places.
+	httpConnections = 256
+	httpTimeout     = 5 * time.Second
+	httpHeaderBytes = 8 << 10
+)
+
+// serveHTTP answers the HTTP challenge until ctx ends. certmagic would open the port by itself while
+// the authority checks, but without limits.
+func (k *Keeper) serveHTTP(ctx context.Context, ln net.Listener) error {
+	s := &http.Server{Handler: http.HandlerFunc(answerHTTP), ReadTimeout: httpTimeout, WriteTimeout: httpTimeout, IdleTimeout: httpTimeout, MaxHeaderBytes: httpHeaderBytes,
+		ErrorLog: zap.NewStdLog(zap.NewNop())}
+	stop := context.AfterFunc(ctx, func() { _ = s.Close() })
+	defer stop()
+	err := s.Serve(fairshare.Listen(ln, fairshare.New(httpConnections, 0)))
+	if errors.Is(err, http.ErrServerClosed) {
+		return nil
+	}
+	return fault.As("internal/security/acme.serveHTTP", fault.Unavailable, err)
+}
+
+// answerHTTP answers the authority. All other requests get 404.
+func answerHTTP(w http.ResponseWriter, r *http.Request) {
+	c, ok := certmagic.GetACMEChallenge(r.Host)
+	if token, found := strings.CutPrefix(r.URL.Path, tokenPath); !ok || !found || token != c.Token {
+		http.NotFound(w, r)
+		return
+	}
+	w.Header().Set("Content-Type", "text/plain")
+	_, _ = io.WriteString(w, c.KeyAuthorization) // fails only if the authority has left
+}

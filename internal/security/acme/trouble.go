@@ -1,0 +1,124 @@
+package acme
+
+import (
+	"context"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net"
+	"strings"
+	"time"
+
+	"github.com/mholt/acmez/v3/acme"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/obs/health"
+)
+
+// Trouble is why the last order failed, in words for the operator.
+type Trouble struct {
+	Says, Fix string
+	Retry     time.Time // when the next order follows
+}
+
+// explain turns the error of an order into words that say what to do.
+func (k *Keeper) explain(err error) Trouble {
+	var p acme.Problem
+	if errors.As(err, &p) {
+		return k.explainProblem(p)
+	}
+	var untrusted x509.UnknownAuthorityError
+	var network net.Error
+	switch kind := fault.KindOf(errors.Unwrap(err)); {
+	case errors.As(err, &untrusted):
+		return Trouble{Says: "the certificate of " + k.Directory + " is not signed by a known CA", Fix: "Set acme.ca_file to the authority's CA if it is a private one"}
+	case errors.As(err, &network), errors.Is(err, context.DeadlineExceeded):
+		return Trouble{Says: fmt.Sprintf("the authority does not answer: %v", innermost(err)), Fix: "Check acme.directory, and that this machine may connect to it"}
+	case kind == fault.Forbidden:
+		return Trouble{Says: fault.Detail(err), Fix: "Use https://NODE.ZONE as the node's public_url, with the node's name and cluster.zone"}
+	}
+	return Trouble{Says: "the order failed: " + fault.Detail(err), Fix: "Check the settings below acme and the authority's status page"}
+}
+
+// explainProblem explains the authority's answer.
+func (k *Keeper) explainProblem(p acme.Problem) Trouble {
+	name := strings.Join(k.Names, ", ")
+	if a, ok := p.Resource.(acme.Authorization); ok && a.Identifier.Value != "" {
+		name = a.Identifier.Value
+	}
+	for _, sub := range p.Subproblems {
+		if sub.Identifier.Value != "" {
+			name, p.Type, p.Detail = sub.Identifier.Value, sub.Type, sub.Detail
+			break
+		}
+	}
+	answer := fmt.Sprintf(" (%s)", strings.TrimSpace(p.Detail))
+	switch p.Type {
+	case acme.ProblemTypeRateLimited:
+		return Trouble{Says: "the authority's limit is reached" + answer, Fix: "Wait; the node tries again by itself"}
+	case acme.ProblemTypeCAA:
+		return Trouble{Says: "CAA records do not allow the authority to issue for " + name + answer, Fix: "Add the authority to dns.caa, or to the CAA records of the domain above"}
+	case acme.ProblemTypeExternalAccountRequired:
+		return Trouble{Says: "the authority requires an account of its own" + answer, Fix: "Create one there, and set acme.eab_key_id and acme.eab_hmac_file"}
+	case acme.ProblemTypeRejectedIdentifier, acme.ProblemTypeUnsupportedIdentifier:
+		return Trouble{Says: "the authority does not issue certificates for " + name + answer, Fix: "Use a public domain that belongs to you"}
+	case acme.ProblemTypeInvalidContact, acme.ProblemTypeUnsupportedContact:
+		return Trouble{Says: "the authority does not accept the mail address " + k.Email + answer, Fix: "Correct acme.email"}
+	case acme.ProblemTypeDNS, acme.ProblemTypeConnection, acme.ProblemTypeTLS, acme.ProblemTypeUnauthorized, acme.ProblemTypeIncorrectResponse:
+		return Trouble{Says: k.unproven(name, p.Type) + answer, Fix: k.howToProve(name)}
+	}
+	return Trouble{Says: "the authority refused the order" + answer, Fix: "Check the settings below acme and the authority's status page"}
+}
+
+// unproven says what the authority tried in vain.
+func (k *Keeper) unproven(name, problem string) string {
+	switch {
+	case k.Challenge == DNS:
+		return "the authority could not resolve _acme-challenge." + name
+	case problem == acme.ProblemTypeDNS:
+		return "the authority could not resolve " + name
+	}
+	return "the authority could not reach this node as " + name
+}
+
+// howToProve says what the operator has to set up for the challenge.
+func (k *Keeper) howToProve(name string) string {
+	switch k.Challenge {
+	case DNS:
+		_, zone, _ := strings.Cut(name, ".")
+		return "Delegate the zone " + zone + " to the cluster's DNS servers: NS records for it in the domain above, and port 53 open for UDP and TCP"
+	case HTTP:
+		return "Let the address of " + name + " lead to this node, and open port 80"
+	}
+	return "Let the address of " + name + " lead to this node, and open port 443 for TCP"
+}
+
+// Check reports an expired certificate, and why the authority issues no new one.
+func (k *Keeper) Check() []health.Reason {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if k.trouble == nil {
+		return nil
+	}
+	says := "no certificate from the authority: "
+	if k.leaf != nil {
+		says = fmt.Sprintf("the certificate, which expires on %s, was not renewed: ", k.leaf.NotAfter.UTC().Format(time.DateTime))
+	}
+	return []health.Reason{{Code: "certificate-not-issued", Says: says + k.trouble.Says,
+		Fix: fmt.Sprintf("%s. The next attempt is at %s", k.trouble.Fix, k.trouble.Retry.UTC().Format(time.TimeOnly+" MST")), Warning: true}}
+}
+
+func isLimit(err error) bool {
+	var p acme.Problem
+	return errors.As(err, &p) && p.Type == acme.ProblemTypeRateLimited
+}
+
+func innermost(err error) error {
+	for {
+		next := errors.Unwrap(err)
+		if next == nil {
+			return err
+		}
+		err = next
+	}
+}
