@@ -88,7 +88,7 @@ test-unit: ## unit and property tests, with the seeds of the fuzz tests; without
 .PHONY: test-race
 test-race: ## tests of concurrent packages with the race detector; RACE=./... for all
 	$(TEST) -race -timeout 15m $(RACE)
-RACE ?= ./internal/storage/kv ./internal/process/lifecycle ./actors/... ./cluster/... ./edge/... ./origin/catalog ./origin/event ./origin/webhook
+RACE ?= ./internal/storage/kv ./internal/process/lifecycle ./actors/... ./cluster/... ./edge/... ./origin/catalog ./origin/events/event ./origin/events/webhook
 
 .PHONY: test-race-cluster
 test-race-cluster: setup web ## end-to-end tests with a cluster built with the race detector
@@ -111,16 +111,16 @@ test-install: ## install the last commit with `go install` and run its demo in a
 
 .PHONY: test-api
 test-api: setup build ## the API: every route and role, answers against the schema, REST against gRPC, earlier clients; 3 minutes
-	PATH="$$(proto/tools.sh):$$PATH" $(TEST) -count=1 ./origin/api ./origin/rpc ./origin/schema ./test/clients
+	PATH="$$(proto/tools.sh):$$PATH" $(TEST) -count=1 ./origin/api ./origin/api/rpc ./origin/api/schema ./test/clients
 	$(TEST) -count=1 -timeout 10m -v -run 'TestEarlierClients|TestAnswersOfARunningCluster' ./test/e2e
 
 .PHONY: test-webhooks
 test-webhooks: ## send events to a receiver that is down for a simulated day; seconds
-	$(GO) test -count=1 -v -run 'TestReceiver|TestRefused|TestPrivate|TestRedirects|TestDatabase' ./origin/webhook
+	$(GO) test -count=1 -v -run 'TestReceiver|TestRefused|TestPrivate|TestRedirects|TestDatabase' ./origin/events/webhook
 
 .PHONY: test-objects
 test-objects: ## test objects and backups with a real S3 server; its first run builds that in 5 minutes
-	S3_SERVER="$$(test/s3test/install.sh)" $(GO) test -count=1 -v ./internal/storage/objects ./origin/backup
+	S3_SERVER="$$(test/s3test/install.sh)" $(GO) test -count=1 -v ./internal/storage/objects ./origin/transfer/backup
 
 .PHONY: test-upgrade
 test-upgrade: build ## upgrade a cluster of the first release node by node under load; 2 minutes, 5 with its first build

@@ -23,7 +23,7 @@ import (
 	"github.com/streamgate/streamgate/node/setup"
 	"github.com/streamgate/streamgate/node/watcher"
 	"github.com/streamgate/streamgate/node/worker"
-	"github.com/streamgate/streamgate/origin/sandbox"
+	"github.com/streamgate/streamgate/origin/media/sandbox"
 )
 
 // roles are what a node can do, in start order. They stop in reverse order.

@@ -30,7 +30,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model/gate"
 	"github.com/streamgate/streamgate/internal/security/secret"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
-	"github.com/streamgate/streamgate/origin/pairing"
+	"github.com/streamgate/streamgate/origin/access/pairing"
 )
 
 // testTimeout is far longer than anything that a test waits for.

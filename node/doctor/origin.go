@@ -7,7 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
-	"github.com/streamgate/streamgate/origin/sandbox"
+	"github.com/streamgate/streamgate/origin/media/sandbox"
 )
 
 func checkOrigin(ctx context.Context, c conf.Config) []cli.Finding {

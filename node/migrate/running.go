@@ -15,7 +15,7 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/textfile"
-	"github.com/streamgate/streamgate/origin/migrate"
+	"github.com/streamgate/streamgate/origin/transfer/migrate"
 )
 
 // maxAnswer limits the JSON of a status.

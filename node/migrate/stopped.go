@@ -17,9 +17,9 @@ import (
 	"github.com/streamgate/streamgate/internal/process/chown"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/catalog"
-	"github.com/streamgate/streamgate/origin/migrate"
+	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/store"
-	"github.com/streamgate/streamgate/origin/upload"
+	"github.com/streamgate/streamgate/origin/transfer/migrate"
 )
 
 // stopped moves an origin that does not run.

@@ -6,7 +6,7 @@ import (
 	"io"
 
 	"github.com/streamgate/streamgate/origin/api"
-	"github.com/streamgate/streamgate/origin/archive"
+	"github.com/streamgate/streamgate/origin/transfer/archive"
 )
 
 // buildArchive builds the export and import of videos.

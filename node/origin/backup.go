@@ -12,7 +12,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
 	"github.com/streamgate/streamgate/internal/textfile"
-	"github.com/streamgate/streamgate/origin/backup"
+	"github.com/streamgate/streamgate/origin/transfer/backup"
 )
 
 // buildBackups adds the regular backups of this origin.

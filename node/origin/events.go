@@ -5,11 +5,11 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
-	"github.com/streamgate/streamgate/origin/activity"
-	"github.com/streamgate/streamgate/origin/crypt"
-	"github.com/streamgate/streamgate/origin/event"
-	"github.com/streamgate/streamgate/origin/statistics"
-	"github.com/streamgate/streamgate/origin/webhook"
+	"github.com/streamgate/streamgate/origin/events/activity"
+	"github.com/streamgate/streamgate/origin/events/event"
+	"github.com/streamgate/streamgate/origin/events/statistics"
+	"github.com/streamgate/streamgate/origin/events/webhook"
+	"github.com/streamgate/streamgate/origin/media/crypt"
 )
 
 // eventCache is small, because events are mostly read once, soon after they were written.

@@ -11,8 +11,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node"
-	"github.com/streamgate/streamgate/origin/migrate"
 	"github.com/streamgate/streamgate/origin/store"
+	"github.com/streamgate/streamgate/origin/transfer/migrate"
 )
 
 // moving is what `streamgate migrate` needs.

@@ -21,24 +21,24 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
 	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/node"
+	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/access/preview"
+	"github.com/streamgate/streamgate/origin/access/siteviewer"
+	"github.com/streamgate/streamgate/origin/access/sponsor"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/catalog"
-	"github.com/streamgate/streamgate/origin/crypt"
-	"github.com/streamgate/streamgate/origin/dispatch"
-	"github.com/streamgate/streamgate/origin/encode"
-	"github.com/streamgate/streamgate/origin/ladder"
-	"github.com/streamgate/streamgate/origin/passes"
-	"github.com/streamgate/streamgate/origin/pipeline"
-	"github.com/streamgate/streamgate/origin/poster"
-	"github.com/streamgate/streamgate/origin/preview"
-	"github.com/streamgate/streamgate/origin/probe"
+	"github.com/streamgate/streamgate/origin/catalog/series"
+	"github.com/streamgate/streamgate/origin/ingest/pipeline"
+	"github.com/streamgate/streamgate/origin/ingest/upload"
+	"github.com/streamgate/streamgate/origin/media/crypt"
+	"github.com/streamgate/streamgate/origin/media/encode"
+	"github.com/streamgate/streamgate/origin/media/ladder"
+	"github.com/streamgate/streamgate/origin/media/poster"
+	"github.com/streamgate/streamgate/origin/media/probe"
 	"github.com/streamgate/streamgate/origin/rest"
-	"github.com/streamgate/streamgate/origin/series"
-	"github.com/streamgate/streamgate/origin/sponsor"
 	"github.com/streamgate/streamgate/origin/store"
-	"github.com/streamgate/streamgate/origin/upload"
-	"github.com/streamgate/streamgate/origin/viewer"
+	"github.com/streamgate/streamgate/origin/workers/dispatch"
 )
 
 // role has what several parts of the origin use.
@@ -76,10 +76,10 @@ type role struct {
 	admission   *admission.Service  // admits nodes; nil if the operator makes their certificates
 	accounts    *account.Accounts   // who may use the creators' API
 	creators    *api.Server
-	signer      *receipt.Signer // signs decisions
-	viewers     *viewer.Viewers // of customers' sites
-	visitKey    []byte          // of the sessions that customers' sites open here
-	gateChanges chan struct{}   // has a value after a gate has changed
+	signer      *receipt.Signer     // signs decisions
+	viewers     *siteviewer.Viewers // of customers' sites
+	visitKey    []byte              // of the sessions that customers' sites open here
+	gateChanges chan struct{}       // has a value after a gate has changed
 }
 
 // build builds the origin role.

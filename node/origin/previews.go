@@ -11,12 +11,12 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/receipt"
+	"github.com/streamgate/streamgate/origin/access/preview"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/api"
-	"github.com/streamgate/streamgate/origin/preview"
 )
 
-// previews implements origin/api.Previews and origin/edgeapi.Previews.
+// previews implements origin/api.Previews and origin/api/edgeapi.Previews.
 type previews struct {
 	*preview.Previews
 	role *role

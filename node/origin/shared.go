@@ -26,9 +26,9 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/node"
-	"github.com/streamgate/streamgate/origin/migrate"
+	"github.com/streamgate/streamgate/origin/api/standby"
 	"github.com/streamgate/streamgate/origin/rest"
-	"github.com/streamgate/streamgate/origin/standby"
+	"github.com/streamgate/streamgate/origin/transfer/migrate"
 )
 
 // Origins with one database take turns: one leads, which means that it has the role origin. The others

@@ -11,10 +11,10 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/access/sponsor"
 	"github.com/streamgate/streamgate/origin/api"
-	"github.com/streamgate/streamgate/origin/edgeapi"
-	"github.com/streamgate/streamgate/origin/passes"
-	"github.com/streamgate/streamgate/origin/sponsor"
+	"github.com/streamgate/streamgate/origin/api/edgeapi"
 )
 
 // buildPayers prepares the operator's key and its daily budget, with which viewers and creators without coins get
@@ -90,7 +90,7 @@ func (r *role) closePayers() error {
 	return nil
 }
 
-// payer implements origin/sponsor.Payer for one chain. It connects when it is first needed, to the first
+// payer implements origin/access/sponsor.Payer for one chain. It connects when it is first needed, to the first
 // provider that answers.
 type payer struct {
 	key   operator.Key
@@ -154,7 +154,7 @@ func (p *payer) Pay(ctx context.Context, c model.SignedClaim, approve func(*big.
 	return cost, block.Number, err
 }
 
-// passPayer implements origin/passes.Payer for one chain.
+// passPayer implements origin/access/passes.Payer for one chain.
 type passPayer struct{ *payer }
 
 // AddressOf returns where a collection will be.

@@ -10,7 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/media/videometa"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/catalog"
-	"github.com/streamgate/streamgate/origin/series"
+	"github.com/streamgate/streamgate/origin/catalog/series"
 )
 
 // videos implements origin/api.Videos. It reads from the catalog, and changes a video through its

@@ -9,7 +9,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/catalog"
-	"github.com/streamgate/streamgate/origin/series"
+	"github.com/streamgate/streamgate/origin/catalog/series"
 )
 
 func TestRefusedEditDoesNotSetTheGateOfTheSeries(t *testing.T) {

@@ -15,47 +15,47 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/ticket"
-	"github.com/streamgate/streamgate/origin/viewer"
+	"github.com/streamgate/streamgate/origin/access/siteviewer"
 )
 
 // eventTime bounds the writing of an event.
 const eventTime = 5 * time.Second
 
-// viewerMessages implements origin/viewer.Messages with the messages of Sign-In with Ethereum (EIP-4361).
+// viewerMessages implements origin/access/siteviewer.Messages with the messages of Sign-In with Ethereum (EIP-4361).
 type viewerMessages struct {
 	wallets
 	issuer *siwe.Issuer
 }
 
 // Issue makes the message that links a wallet to an account at a site.
-func (m viewerMessages) Issue(w viewer.Wish) (viewer.Challenge, error) {
+func (m viewerMessages) Issue(w siteviewer.Wish) (siteviewer.Challenge, error) {
 	host := w.Site.Host()
 	text, claim, err := m.issuer.AtSite(host).IssueLink(host, w.Wallet, w.Chain, siwe.Link{Account: w.Account, Until: w.Until}, w.ContractAccount, time.Now())
-	return viewer.Challenge{Message: text.String(), ExpiresAt: text.ExpirationTime.Time(), Claim: claim}, err
+	return siteviewer.Challenge{Message: text.String(), ExpiresAt: text.ExpirationTime.Time(), Claim: claim}, err
 }
 
 // Verify checks a signed message, and asks the contract of a contract account.
-func (m viewerMessages) Verify(ctx context.Context, host, message, signature, claim string) (viewer.Signed, error) {
+func (m viewerMessages) Verify(ctx context.Context, host, message, signature, claim string) (siteviewer.Signed, error) {
 	const op = "node/origin.Verify"
 	p, err := login.Verify(m.issuer.AtSite(host), message, signature, claim, time.Now())
 	if err != nil {
-		return viewer.Signed{}, err
+		return siteviewer.Signed{}, err
 	}
 	text, err := siwe.Parse(message)
 	if err != nil {
-		return viewer.Signed{}, err
+		return siteviewer.Signed{}, err
 	}
 	link, ok := text.Link()
 	if !ok || p.Domain != host {
-		return viewer.Signed{}, fault.New(op, fault.Unauthorized, "the message links no wallet to an account at %s: ask for a new one", host)
+		return siteviewer.Signed{}, fault.New(op, fault.Unauthorized, "the message links no wallet to an account at %s: ask for a new one", host)
 	}
 	if p.Voucher != nil {
 		if err := m.askContract(ctx, *p.Voucher); err != nil {
-			return viewer.Signed{}, err
+			return siteviewer.Signed{}, err
 		}
 	}
 	hash := sig.Hash(message)
-	return viewer.Signed{Account: link.Account, Wallet: p.Address, Until: link.Until, ID: model.LoginIDOf(hash[:]), Login: p.Login, Voucher: p.Voucher}, nil
+	return siteviewer.Signed{Account: link.Account, Wallet: p.Address, Until: link.Until, ID: model.LoginIDOf(hash[:]), Login: p.Login, Voucher: p.Voucher}, nil
 }
 
 // Visit stamps the login for one video. Only origins with this master key, which can read the video's keys, accept the stamp.
@@ -71,7 +71,7 @@ func visitKey(master []byte) ([]byte, error) {
 }
 
 // buildViewers opens what viewers at customers' sites have linked.
-func (r *role) buildViewers(w wallets) (*viewer.Viewers, error) {
+func (r *role) buildViewers(w wallets) (*siteviewer.Viewers, error) {
 	// All origins have the key, so that a message can be used at another one than issued it.
 	issuer, err := siwe.New(siwe.Config{Keys: r.Secrets.Keys("viewer link"), Domains: r.studioHosts()})
 	if err != nil {
@@ -81,7 +81,7 @@ func (r *role) buildViewers(w wallets) (*viewer.Viewers, error) {
 	if err != nil {
 		return nil, err
 	}
-	return viewer.New(viewer.Config{DB: r.rows, Messages: viewerMessages{w, issuer}, Videos: r.posters, Watchers: r.Watchers, Books: r.catalog,
+	return siteviewer.New(siteviewer.Config{DB: r.rows, Messages: viewerMessages{w, issuer}, Videos: r.posters, Watchers: r.Watchers, Books: r.catalog,
 		Tickets: login.NewTickets(sealer, login.NewPolicy(login.Config{}, r.Trust.UpgradeFinished)), Receipts: r.signer, Edges: r.edgesFor, Denied: r.recordDenied})
 }
 

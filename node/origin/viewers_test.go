@@ -14,7 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/secret"
-	"github.com/streamgate/streamgate/origin/viewer"
+	"github.com/streamgate/streamgate/origin/access/siteviewer"
 )
 
 // Origins that share a database have the same master key, and take over from each other.
@@ -35,11 +35,11 @@ func TestSessionOfALinkedWalletIsValidAtTheNextLeader(t *testing.T) {
 		t.Fatal(err)
 	}
 	wallet := model.Wallet(crypto.PubkeyToAddress(key.PublicKey))
-	until, err := viewer.Until(time.Now(), 0)
+	until, err := siteviewer.Until(time.Now(), 0)
 	if err != nil {
 		t.Fatal(err)
 	}
-	asked, err := at(1).Issue(viewer.Wish{Site: "https://club.example", Account: "ada", Wallet: wallet, Chain: 1, Until: until})
+	asked, err := at(1).Issue(siteviewer.Wish{Site: "https://club.example", Account: "ada", Wallet: wallet, Chain: 1, Until: until})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,9 +9,9 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/origin/api"
-	"github.com/streamgate/streamgate/origin/dispatch"
-	"github.com/streamgate/streamgate/origin/encode"
-	"github.com/streamgate/streamgate/origin/ladder"
+	"github.com/streamgate/streamgate/origin/media/encode"
+	"github.com/streamgate/streamgate/origin/media/ladder"
+	"github.com/streamgate/streamgate/origin/workers/dispatch"
 )
 
 // buildPool builds what runs chunks: slots of this origin, and those that workers offer.

@@ -19,11 +19,11 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/textfile"
-	"github.com/streamgate/streamgate/origin/backup"
 	"github.com/streamgate/streamgate/origin/catalog"
-	"github.com/streamgate/streamgate/origin/migrate"
+	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/store"
-	"github.com/streamgate/streamgate/origin/upload"
+	"github.com/streamgate/streamgate/origin/transfer/backup"
+	"github.com/streamgate/streamgate/origin/transfer/migrate"
 )
 
 // pollEvery is how often a running node is asked for its progress.

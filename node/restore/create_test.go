@@ -16,8 +16,8 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/objects"
+	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/store"
-	"github.com/streamgate/streamgate/origin/upload"
 	"github.com/streamgate/streamgate/test/pgtest"
 )
 

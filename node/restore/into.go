@@ -21,9 +21,9 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/objects"
-	"github.com/streamgate/streamgate/origin/backup"
+	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/store"
-	"github.com/streamgate/streamgate/origin/upload"
+	"github.com/streamgate/streamgate/origin/transfer/backup"
 )
 
 // serviceUser is the user of the packages' service.

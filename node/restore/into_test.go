@@ -14,8 +14,8 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/storage/kv"
-	"github.com/streamgate/streamgate/origin/backup"
 	"github.com/streamgate/streamgate/origin/store"
+	"github.com/streamgate/streamgate/origin/transfer/backup"
 )
 
 func quiet(cli.BackupProgress) {}

@@ -11,7 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs"
-	"github.com/streamgate/streamgate/origin/backup"
+	"github.com/streamgate/streamgate/origin/transfer/backup"
 )
 
 // Verbs implements cli.Backups.

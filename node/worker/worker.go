@@ -18,9 +18,9 @@ import (
 	"github.com/streamgate/streamgate/internal/obs/health"
 	"github.com/streamgate/streamgate/internal/process/machine"
 	"github.com/streamgate/streamgate/node"
-	"github.com/streamgate/streamgate/origin/encode"
-	"github.com/streamgate/streamgate/origin/sandbox"
-	"github.com/streamgate/streamgate/origin/worker"
+	"github.com/streamgate/streamgate/origin/media/encode"
+	"github.com/streamgate/streamgate/origin/media/sandbox"
+	"github.com/streamgate/streamgate/origin/workers/worker"
 )
 
 const (

@@ -8,9 +8,9 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/activity"
+	"github.com/streamgate/streamgate/origin/events/activity"
+	"github.com/streamgate/streamgate/origin/events/statistics"
 	"github.com/streamgate/streamgate/origin/rest"
-	"github.com/streamgate/streamgate/origin/statistics"
 )
 
 // Activity counts who watches; *activity.Tracker implements it.

@@ -13,11 +13,11 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/fairshare"
+	"github.com/streamgate/streamgate/origin/access/siteviewer"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/api/rpc"
+	"github.com/streamgate/streamgate/origin/api/schema"
 	"github.com/streamgate/streamgate/origin/rest"
-	"github.com/streamgate/streamgate/origin/rpc"
-	"github.com/streamgate/streamgate/origin/schema"
-	"github.com/streamgate/streamgate/origin/viewer"
 )
 
 const (
@@ -85,7 +85,7 @@ type Parts struct {
 	Statistics Statistics
 	Webhooks   Webhooks
 	// Viewers has the wallets that viewers linked to their accounts at customers' sites.
-	Viewers *viewer.Viewers
+	Viewers *siteviewer.Viewers
 
 	// Gateway serves content by CID to everyone. If it is nil, the API does not serve content by
 	// CID.

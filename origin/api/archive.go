@@ -9,9 +9,9 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/archive"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/store"
+	"github.com/streamgate/streamgate/origin/transfer/archive"
 )
 
 const (

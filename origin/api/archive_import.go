@@ -9,9 +9,9 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs"
-	"github.com/streamgate/streamgate/origin/archive"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/transfer/archive"
 )
 
 // importAction is the audit log's name for an import, whether the archive came in one request or in pieces.

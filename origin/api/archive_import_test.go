@@ -16,12 +16,12 @@ import (
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/archive"
 	"github.com/streamgate/streamgate/origin/catalog"
-	"github.com/streamgate/streamgate/origin/cmaf"
-	"github.com/streamgate/streamgate/origin/encode"
-	"github.com/streamgate/streamgate/origin/pack"
+	"github.com/streamgate/streamgate/origin/media/cmaf"
+	"github.com/streamgate/streamgate/origin/media/encode"
+	"github.com/streamgate/streamgate/origin/media/pack"
 	"github.com/streamgate/streamgate/origin/store"
+	"github.com/streamgate/streamgate/origin/transfer/archive"
 )
 
 // posterBytes makes an archive of several MB, more than fits into the buffers of a connection.

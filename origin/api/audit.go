@@ -11,8 +11,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs"
 	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/rest"
-	"github.com/streamgate/streamgate/origin/upload"
 )
 
 // Auditor writes and reads the audit log; *catalog.Catalog implements it.

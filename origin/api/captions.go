@@ -10,9 +10,9 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/caption"
+	"github.com/streamgate/streamgate/origin/media/caption"
+	"github.com/streamgate/streamgate/origin/media/texttrack"
 	"github.com/streamgate/streamgate/origin/rest"
-	"github.com/streamgate/streamgate/origin/texttrack"
 )
 
 // Captions manages the text tracks of videos; texttrack.Tracks implements it.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/caption"
+	"github.com/streamgate/streamgate/origin/media/caption"
 )
 
 func TestCaptionsAreUploadedReadAndReplaced(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/net/domain"
 	"github.com/streamgate/streamgate/internal/obs"
-	"github.com/streamgate/streamgate/origin/upload"
+	"github.com/streamgate/streamgate/origin/ingest/upload"
 )
 
 // allowOrigins lets pages of these origins call the API and read the headers of its answers. It also allows the tus

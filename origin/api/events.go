@@ -11,7 +11,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/event"
+	"github.com/streamgate/streamgate/origin/events/event"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 

@@ -8,21 +8,21 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/builder"
+	"github.com/streamgate/streamgate/origin/access/gatebuilder"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
 // maxContractText bounds what people paste into a search for a contract.
 const maxContractText = 2_000
 
-// Builder helps people who build a gate. A *builder.Finder is one.
+// Builder helps people who build a gate. A *gatebuilder.Finder is one.
 type Builder interface {
 	// Find finds the contracts that an address, a link or a name means.
-	Find(ctx context.Context, text string, chain model.ChainID) (builder.Answer, error)
+	Find(ctx context.Context, text string, chain model.ChainID) (gatebuilder.Answer, error)
 	// Names says what contracts of a chain are called.
-	Names(ctx context.Context, chain model.ChainID, contracts []model.Address) ([]builder.Found, error)
+	Names(ctx context.Context, chain model.ChainID, contracts []model.Address) ([]gatebuilder.Found, error)
 	// Describe says in words whom a gate lets in. Here and in Count, the gate must have passed Config.ReadGate.
-	Describe(ctx context.Context, gate json.RawMessage) (builder.Description, error)
+	Describe(ctx context.Context, gate json.RawMessage) (gatebuilder.Description, error)
 	// Count counts the wallets that a gate lets in.
 	Count(ctx context.Context, gate json.RawMessage) (model.GateCount, error)
 }
@@ -62,7 +62,7 @@ func (s *Server) nameContracts(w http.ResponseWriter, r *http.Request, chain mod
 	if err != nil {
 		return err
 	}
-	return rest.Send(w, http.StatusOK, builder.Answer{Found: found})
+	return rest.Send(w, http.StatusOK, gatebuilder.Answer{Found: found})
 }
 
 // gateOfBody reads the gate of a request {gate | video}.

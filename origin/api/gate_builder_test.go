@@ -7,25 +7,25 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/builder"
+	"github.com/streamgate/streamgate/origin/access/gatebuilder"
 )
 
 // finder is an api.Builder that finds one contract on every chain.
 type finder struct{}
 
-func (finder) Find(_ context.Context, text string, chain model.ChainID) (builder.Answer, error) {
-	return builder.Answer{Found: []builder.Found{{Chain: chain, Address: text, Kind: "erc721", Name: "Pass"}}}, nil
+func (finder) Find(_ context.Context, text string, chain model.ChainID) (gatebuilder.Answer, error) {
+	return gatebuilder.Answer{Found: []gatebuilder.Found{{Chain: chain, Address: text, Kind: "erc721", Name: "Pass"}}}, nil
 }
 
-func (finder) Names(_ context.Context, chain model.ChainID, contracts []model.Address) (out []builder.Found, err error) {
+func (finder) Names(_ context.Context, chain model.ChainID, contracts []model.Address) (out []gatebuilder.Found, err error) {
 	for _, c := range contracts {
-		out = append(out, builder.Found{Chain: chain, Address: c.String(), Kind: "erc721", Name: "Pass"})
+		out = append(out, gatebuilder.Found{Chain: chain, Address: c.String(), Kind: "erc721", Name: "Pass"})
 	}
 	return out, nil
 }
 
-func (finder) Describe(context.Context, json.RawMessage) (builder.Description, error) {
-	return builder.Description{Sentence: "A wallet may watch.", Parts: []builder.Part{{Pointer: "/allow"}}}, nil
+func (finder) Describe(context.Context, json.RawMessage) (gatebuilder.Description, error) {
+	return gatebuilder.Description{Sentence: "A wallet may watch.", Parts: []gatebuilder.Part{{Pointer: "/allow"}}}, nil
 }
 
 func (finder) Count(context.Context, json.RawMessage) (model.GateCount, error) {
@@ -56,7 +56,7 @@ func TestBuildersOfGatesGetWordsAndNumbers(t *testing.T) {
 	if count["wallets"] != 1204.0 || count["sentence"] != "A wallet may watch." || count["exact"] != true || count["counting"] != false || len(count["rules"].([]any)) != 1 {
 		t.Errorf("%v", count)
 	}
-	var said builder.Description
+	var said gatebuilder.Description
 	w.want(200, &said, "POST", "/v1/gates:describe", `{"gate":{"public":true}}`)
 	if said.Sentence != "A wallet may watch." || len(said.Parts) != 1 {
 		t.Errorf("%+v", said)

@@ -14,8 +14,8 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/obs"
 	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/rest"
-	"github.com/streamgate/streamgate/origin/upload"
 )
 
 // Replies stores answers by Idempotency-Key; *catalog.Catalog implements it.

@@ -8,7 +8,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
-	"github.com/streamgate/streamgate/origin/passes"
+	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 

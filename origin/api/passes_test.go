@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/passes"
+	"github.com/streamgate/streamgate/origin/access/passes"
 )
 
 // giver is an api.Passes with one collection.

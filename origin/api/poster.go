@@ -14,7 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/textfile"
-	"github.com/streamgate/streamgate/origin/pack"
+	"github.com/streamgate/streamgate/origin/media/pack"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 

@@ -14,9 +14,9 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/pack"
+	"github.com/streamgate/streamgate/origin/media/pack"
+	"github.com/streamgate/streamgate/origin/media/sandbox"
 	"github.com/streamgate/streamgate/origin/rest/resttest"
-	"github.com/streamgate/streamgate/origin/sandbox"
 )
 
 // SetPoster implements poster.Setter.

@@ -11,7 +11,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/types/descriptorpb"
 
-	"github.com/streamgate/streamgate/origin/schema"
+	"github.com/streamgate/streamgate/origin/api/schema"
 )
 
 // proto/check.sh compares the messages with those of the last release. It does not know of routes.

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/origin/api/schema"
 	"github.com/streamgate/streamgate/origin/rest"
-	"github.com/streamgate/streamgate/origin/schema"
 	apiv1 "github.com/streamgate/streamgate/proto/streamgate/api/v1"
 )
 

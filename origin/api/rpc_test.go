@@ -21,7 +21,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/gate"
-	"github.com/streamgate/streamgate/origin/schema"
+	"github.com/streamgate/streamgate/origin/api/schema"
 	apiv1 "github.com/streamgate/streamgate/proto/streamgate/api/v1"
 )
 

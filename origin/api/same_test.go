@@ -19,7 +19,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/schema"
+	"github.com/streamgate/streamgate/origin/api/schema"
 )
 
 // apiCalls returns all rpcs, by names such as VideoService.GetVideo.

@@ -13,7 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/media/container"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/account"
-	"github.com/streamgate/streamgate/origin/precheck"
+	"github.com/streamgate/streamgate/origin/ingest/precheck"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 

@@ -14,7 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/container"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/precheck"
+	"github.com/streamgate/streamgate/origin/ingest/precheck"
 )
 
 // eyes replaces the probe: it accepts files that begin with the word film.

@@ -12,8 +12,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/net/site"
 	"github.com/streamgate/streamgate/internal/obs"
+	"github.com/streamgate/streamgate/origin/access/siteviewer"
 	"github.com/streamgate/streamgate/origin/rest"
-	"github.com/streamgate/streamgate/origin/viewer"
 )
 
 // viewerLink is a link between a site's user and a wallet, in answers.
@@ -27,7 +27,7 @@ type viewerLink struct {
 	ExpiresAt  time.Time     `json:"expires_at"`
 }
 
-func presentLink(l viewer.Link) viewerLink {
+func presentLink(l siteviewer.Link) viewerLink {
 	return viewerLink{l.ID, l.Account, l.Site, evm.Checksum(l.Wallet), l.CreatedAt, l.By, l.ExpiresAt}
 }
 
@@ -80,11 +80,11 @@ func (s *Server) prepareViewerLink(w http.ResponseWriter, r *http.Request) error
 	if err != nil {
 		return err
 	}
-	until, err := viewer.Until(time.Now(), life)
+	until, err := siteviewer.Until(time.Now(), life)
 	if err != nil {
 		return err
 	}
-	c, err := s.Viewers.Messages.Issue(viewer.Wish{Site: at, Account: in.ExternalID, Wallet: wallet, Chain: in.ChainID, ContractAccount: in.ContractAccount, Until: until})
+	c, err := s.Viewers.Messages.Issue(siteviewer.Wish{Site: at, Account: in.ExternalID, Wallet: wallet, Chain: in.ChainID, ContractAccount: in.ContractAccount, Until: until})
 	if err != nil {
 		return err
 	}
@@ -115,7 +115,7 @@ func (s *Server) linkViewer(w http.ResponseWriter, r *http.Request) error {
 	return rest.Send(w, http.StatusCreated, presentLink(l))
 }
 
-func noteLink(r *http.Request, l viewer.Link) {
+func noteLink(r *http.Request, l siteviewer.Link) {
 	noteDetail(r, map[string]string{"link": string(l.ID), "site": string(l.Site), "external_id": l.Account, "wallet": evm.Checksum(l.Wallet)})
 }
 
@@ -126,7 +126,7 @@ func (s *Server) viewerLinks(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	query := r.URL.Query()
-	q := viewer.Query{Account: query.Get("external_id"), Size: size, After: token}
+	q := siteviewer.Query{Account: query.Get("external_id"), Size: size, After: token}
 	if own := Caller(r.Context()).Site; own != "" || query.Has("site") || q.Account != "" {
 		if q.Site, err = viewerSite(r, "site", query.Get("site")); err != nil {
 			return err
@@ -146,7 +146,7 @@ func (s *Server) viewerLinks(w http.ResponseWriter, r *http.Request) error {
 // endViewerLink answers DELETE /v1/viewer_links/{link}. Sessions that rest on the link end on every edge.
 func (s *Server) endViewerLink(w http.ResponseWriter, r *http.Request) error {
 	own := Caller(r.Context()).Site
-	l, err := s.Viewers.End(r.Context(), model.LoginID(r.PathValue("link")), func(l viewer.Link) bool { return own == "" || l.Site == own })
+	l, err := s.Viewers.End(r.Context(), model.LoginID(r.PathValue("link")), func(l siteviewer.Link) bool { return own == "" || l.Site == own })
 	if err != nil {
 		return err
 	}
@@ -172,7 +172,7 @@ func (s *Server) openViewerSession(w http.ResponseWriter, r *http.Request) error
 	if err != nil {
 		return err
 	}
-	visit := viewer.Visit{Site: at, Account: in.ExternalID, Video: in.Video}
+	visit := siteviewer.Visit{Site: at, Account: in.ExternalID, Video: in.Video}
 	if visit.Life, err = lifetime(in.ExpiresIn); err != nil {
 		return err
 	}
@@ -180,7 +180,7 @@ func (s *Server) openViewerSession(w http.ResponseWriter, r *http.Request) error
 		return err
 	}
 	opened, err := s.Viewers.Open(r.Context(), visit)
-	if refusal, ok := errors.AsType[*viewer.Refusal](err); ok {
+	if refusal, ok := errors.AsType[*siteviewer.Refusal](err); ok {
 		p := *refusal
 		p.Request = obs.RequestID(r.Context())
 		fault.WriteProblemWith(w, p.Status, p)

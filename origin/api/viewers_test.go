@@ -15,25 +15,25 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/ticket"
 	"github.com/streamgate/streamgate/internal/storage/kv"
-	"github.com/streamgate/streamgate/origin/schema"
-	"github.com/streamgate/streamgate/origin/viewer"
+	"github.com/streamgate/streamgate/origin/access/siteviewer"
+	"github.com/streamgate/streamgate/origin/api/schema"
 	apiv1 "github.com/streamgate/streamgate/proto/streamgate/api/v1"
 )
 
-// club stands for everything that a viewer.Viewers needs. Its messages are "site account", and held's wallet signs
+// club stands for everything that a siteviewer.Viewers needs. Its messages are "site account", and held's wallet signs
 // them.
 type club struct{ *origin }
 
-func (club) Issue(w viewer.Wish) (viewer.Challenge, error) {
-	return viewer.Challenge{Message: w.Site.Host() + " " + w.Account, ExpiresAt: w.Until}, nil
+func (club) Issue(w siteviewer.Wish) (siteviewer.Challenge, error) {
+	return siteviewer.Challenge{Message: w.Site.Host() + " " + w.Account, ExpiresAt: w.Until}, nil
 }
 
-func (club) Verify(_ context.Context, host, message, signature, _ string) (viewer.Signed, error) {
+func (club) Verify(_ context.Context, host, message, signature, _ string) (siteviewer.Signed, error) {
 	at, account, _ := strings.Cut(message, " ")
 	if at != host || signature != "signed" {
-		return viewer.Signed{}, fault.New("test", fault.Unauthorized, "not signed for %s", host)
+		return siteviewer.Signed{}, fault.New("test", fault.Unauthorized, "not signed for %s", host)
 	}
-	return viewer.Signed{Account: account, Wallet: wallet, Until: time.Now().Add(48 * time.Hour), ID: model.LoginIDOf([]byte(message)), Login: "login"}, nil
+	return siteviewer.Signed{Account: account, Wallet: wallet, Until: time.Now().Add(48 * time.Hour), ID: model.LoginIDOf([]byte(message)), Login: "login"}, nil
 }
 
 func (club) Visit(l model.Login, _ model.VideoID, _ time.Time) (model.Login, error) { return l, nil }
@@ -63,12 +63,12 @@ func (club) Seal(ticket.Claims) (model.Ticket, error) { return "ticket", nil }
 
 func (club) Sign(r model.Receipt) (model.Receipt, error) { return r, nil }
 
-func (w *origin) viewers() *viewer.Viewers {
+func (w *origin) viewers() *siteviewer.Viewers {
 	db, err := kv.Open(kv.Config{})
 	must(w.t, err)
 	w.t.Cleanup(func() { _ = db.Close() })
 	c := club{w}
-	v, err := viewer.New(viewer.Config{DB: db, Messages: c, Videos: c, Watchers: c, Books: w.catalog, Tickets: c, Receipts: c, Denied: func(model.Event) {},
+	v, err := siteviewer.New(siteviewer.Config{DB: db, Messages: c, Videos: c, Watchers: c, Books: w.catalog, Tickets: c, Receipts: c, Denied: func(model.Event) {},
 		Edges: func(_ context.Context, at netip.Addr) []model.EdgeChoice {
 			return []model.EdgeChoice{{URL: "https://edge-for-" + at.String()}}
 		}})
@@ -91,7 +91,7 @@ func TestBackendOpensSessionsForItsOwnLinkedViewers(t *testing.T) {
 	if a := w.as(key, "POST", "/v1/viewer_sessions", visit); a.StatusCode != 403 || a.Problem(t).Type != "not-linked" {
 		t.Errorf("before linking: %s %s", a.Status, a.Bytes)
 	}
-	var asked viewer.Challenge
+	var asked siteviewer.Challenge
 	a := w.as(key, "POST", "/v1/viewer_links:prepare", `{"external_id":"ada","address":"`+ada+`","chain_id":1,"expires_in":"48h"}`)
 	must(t, json.Unmarshal(a.Bytes, &asked))
 	if asked.Message != "club.example ada" {
@@ -107,7 +107,7 @@ func TestBackendOpensSessionsForItsOwnLinkedViewers(t *testing.T) {
 	if a.StatusCode != 201 || made.Site != "https://club.example" {
 		t.Fatalf("%s %s", a.Status, a.Bytes)
 	}
-	var opened viewer.Session
+	var opened siteviewer.Session
 	a = w.as(key, "POST", "/v1/viewer_sessions", visit)
 	must(t, json.Unmarshal(a.Bytes, &opened))
 	if a.StatusCode != 201 || opened.HLS != "https://edge-for-192.0.2.7/play/ticket/master.m3u8" {

@@ -4,8 +4,8 @@ import (
 	"context"
 	"net/http"
 
+	"github.com/streamgate/streamgate/origin/events/webhook"
 	"github.com/streamgate/streamgate/origin/rest"
-	"github.com/streamgate/streamgate/origin/webhook"
 )
 
 // Webhooks sends events to other servers; *webhook.Hooks implements it.

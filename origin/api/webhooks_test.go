@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/activity"
-	"github.com/streamgate/streamgate/origin/statistics"
-	"github.com/streamgate/streamgate/origin/webhook"
+	"github.com/streamgate/streamgate/origin/events/activity"
+	"github.com/streamgate/streamgate/origin/events/statistics"
+	"github.com/streamgate/streamgate/origin/events/webhook"
 )
 
 func TestWebhookGetsWhatHappens(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
-	"github.com/streamgate/streamgate/origin/search"
+	"github.com/streamgate/streamgate/origin/catalog/search"
 )
 
 // index has what lists filter and sort by, in memory, so that a page reads only its own rows. It is

@@ -35,15 +35,15 @@ var rooms = map[string][]string{
 	"actors":     {"cluster", "proto", "internal"},
 	"web":        {},
 
-	".":             {"node", "internal", "origin/sandbox"},
+	".":             {"node", "internal", "origin/media/sandbox"},
 	"node":          {"actors", "chain/chains", "cluster", "internal"},
 	"node/watcher":  {"actors", "chain", "internal", "node", "proto"},
 	"node/origin":   {"actors", "chain/chains", "chain/login", "chain/operator", "chain/operator/sale", "chain/login/sig", "chain/login/siwe", "cluster", "internal", "node", "origin", "web"},
 	"node/edge":     {"actors", "chain/login", "chain/login/siwe", "cluster/placement", "cluster/steering", "edge", "internal", "node", "proto", "web"},
 	"node/dns":      {"actors/admin/challenge", "cluster/steering", "edge/dns", "internal", "node"},
-	"node/worker":   {"internal", "node", "origin/encode", "origin/sandbox", "origin/worker"},
+	"node/worker":   {"internal", "node", "origin/media/encode", "origin/media/sandbox", "origin/workers/worker"},
 	"node/demo":     {"chain", "internal"},
-	"node/doctor":   {"chain", "edge/listener", "internal", "origin/sandbox"},
+	"node/doctor":   {"chain", "edge/listener", "internal", "origin/media/sandbox"},
 	"node/replay":   {"chain", "internal"},
 	"node/migrate":  {"internal", "origin"},
 	"node/restore":  {"internal", "origin"},
@@ -65,7 +65,7 @@ func allowed(dir string) []string {
 
 // confined lists where a library may be imported. The composition is "node".
 var confined = map[string][]string{
-	"connectrpc.com":                       {"origin/rpc"},
+	"connectrpc.com":                       {"origin/api/rpc"},
 	"github.com/caddyserver/certmagic":     {"internal/security/acme"},
 	"github.com/mholt/acmez":               {"internal/security/acme"},
 	"github.com/hashicorp/memberlist":      {"cluster/membership"},
@@ -81,7 +81,7 @@ var confined = map[string][]string{
 	"github.com/miekg/dns":                 {"edge/dns"},
 	"github.com/jackc/pgx":                 {"internal/storage/kv/postgres"},
 	"github.com/minio/minio-go":            {"internal/storage/objects"},
-	"filippo.io/age":                       {"origin/backup"},
+	"filippo.io/age":                       {"origin/transfer/backup"},
 }
 
 // file is a Go file of the module.
@@ -148,7 +148,7 @@ func TestForbiddenImportsAreSeen(t *testing.T) {
 	cases := []struct{ dir, imp string }{
 		{"edge/server", module + "/actors/session"},
 		{"edge/server", module + "/cluster/fanout"},
-		{"origin/pack", module + "/chain/entitlement"},
+		{"origin/media/pack", module + "/chain/entitlement"},
 		{"chain/watch", module + "/proto/streamgate/v1"},
 		{"internal/model", module + "/chain"},
 		{".", module + "/chain/watch"},
@@ -162,7 +162,7 @@ func TestForbiddenImportsAreSeen(t *testing.T) {
 		{"origin/catalog", "github.com/ethereum/go-ethereum/common"},
 		{"actors/session", "github.com/hashicorp/memberlist"},
 		{"edge/server", "github.com/ipfs/boxo/gateway"},
-		{"origin/archive", "github.com/ipld/go-car/v2"},
+		{"origin/transfer/archive", "github.com/ipld/go-car/v2"},
 		{"internal/net/ipfsgateway", "github.com/libp2p/go-libp2p/core/peer"},
 	}
 	for _, c := range cases {

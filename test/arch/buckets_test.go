@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/streamgate/streamgate/origin/migrate"
+	"github.com/streamgate/streamgate/origin/transfer/migrate"
 )
 
 // ownDatabases are folders whose buckets are in databases of their own, or that pass on a name.
@@ -31,7 +31,7 @@ func TestEachBucketHasAnOwner(t *testing.T) {
 			found++
 			name, is := call.Args[0].(*ast.BasicLit)
 			if !is || name.Kind != token.STRING {
-				if within(f.dir, []string{"origin/migrate"}) {
+				if within(f.dir, []string{"origin/transfer/migrate"}) {
 					return true
 				}
 				t.Errorf("%s: write the name of the bucket here, so that this test can read it", f.fset.Position(call.Pos()))
@@ -42,7 +42,7 @@ func TestEachBucketHasAnOwner(t *testing.T) {
 				t.Error(err)
 			}
 			if !migrate.Known(text) && text != "blob" { // of the database "blobs"
-				t.Errorf("%s: add the bucket %q to the list in origin/migrate/buckets.go", f.fset.Position(call.Pos()), text)
+				t.Errorf("%s: add the bucket %q to the list in origin/transfer/migrate/buckets.go", f.fset.Position(call.Pos()), text)
 			}
 			return true
 		})

@@ -23,7 +23,7 @@ func doors(f file) string {
 	switch {
 	case f.test:
 		return ""
-	case f.dir == "origin/edgeapi", f.dir == "origin/dispatch", f.dir == "cluster/admission":
+	case f.dir == "origin/api/edgeapi", f.dir == "origin/workers/dispatch", f.dir == "cluster/admission":
 		return "Origins: port for nodes"
 	case f.dir == "origin/api":
 		return "Origins: port for creators"

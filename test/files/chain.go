@@ -9,10 +9,10 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/encode"
-	"github.com/streamgate/streamgate/origin/ladder"
-	"github.com/streamgate/streamgate/origin/probe"
-	"github.com/streamgate/streamgate/origin/sandbox"
+	"github.com/streamgate/streamgate/origin/media/encode"
+	"github.com/streamgate/streamgate/origin/media/ladder"
+	"github.com/streamgate/streamgate/origin/media/probe"
+	"github.com/streamgate/streamgate/origin/media/sandbox"
 )
 
 // chain processes a file like an origin does, up to packaging.

@@ -19,7 +19,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/streamgate/streamgate/origin/sandbox"
+	"github.com/streamgate/streamgate/origin/media/sandbox"
 )
 
 func main() {

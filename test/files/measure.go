@@ -11,7 +11,7 @@ import (
 	"os/exec"
 	"strings"
 
-	"github.com/streamgate/streamgate/origin/encode"
+	"github.com/streamgate/streamgate/origin/media/encode"
 )
 
 // seen describes the result as a viewer gets it.

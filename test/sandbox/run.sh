@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../.."
 [ "$(id -u)" -eq 0 ] || { echo "sandbox: needs root to make containers" >&2; exit 1; }
 
 roots=${ROOTS:-bookworm trixie sid}
-# Tests by package. For origin/probe only hostile input, because clips differ between
+# Tests by package. For origin/media/probe only hostile input, because clips differ between
 # ffmpeg releases.
 declare -A run=([sandbox]="" [probe]="TestHostileUploadsAreRefusedWithAReason|TestOnlyTheUploadedFileIsOpened")
 if [ -n "${QUICK:-}" ]; then
@@ -21,7 +21,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 chmod 755 "$work"
 go build -o "$work/container" ./test/sandbox/container
-go test -c -o "$work/" ./origin/sandbox ./origin/probe
+go test -c -o "$work/" ./origin/media/sandbox ./origin/media/probe
 for tests in sandbox probe; do
 	for name in ${run[$tests]//|/ }; do
 		[ -n "$("$work/$tests.test" -test.list "^${name%/*}\$")" ] || { echo "sandbox: origin/$tests has no $name" >&2; exit 1; }

@@ -11,5 +11,5 @@ if ! [ node_modules/.installed -nt package-lock.json ]; then
 fi
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-(cd "$root" && go test -c -o "$work/upload.test" ./origin/upload)
+(cd "$root" && go test -c -o "$work/upload.test" ./origin/ingest/upload)
 UPLOAD_SERVER="$work/upload.test" node --test "$@"

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/origin/migrate"
+	"github.com/streamgate/streamgate/origin/transfer/migrate"
 	"github.com/streamgate/streamgate/test/demotest"
 )
 

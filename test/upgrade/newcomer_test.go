@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/origin/crypt"
+	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/test/demotest"
 )
 

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/media/hls"
-	"github.com/streamgate/streamgate/origin/crypt"
+	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/test/demotest"
 )
 

@@ -19,7 +19,7 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
 	"github.com/streamgate/streamgate/origin/catalog"
-	"github.com/streamgate/streamgate/origin/crypt"
+	"github.com/streamgate/streamgate/origin/media/crypt"
 )
 
 // library makes the same videos for all databases.

@@ -20,9 +20,9 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/catalog"
-	"github.com/streamgate/streamgate/origin/event"
-	"github.com/streamgate/streamgate/origin/pack"
-	"github.com/streamgate/streamgate/origin/statistics"
+	"github.com/streamgate/streamgate/origin/events/event"
+	"github.com/streamgate/streamgate/origin/events/statistics"
+	"github.com/streamgate/streamgate/origin/media/pack"
 	"github.com/streamgate/streamgate/origin/store"
 )
 

@@ -20,7 +20,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/streamgate/streamgate/internal/seccomp"
+	"github.com/streamgate/streamgate/origin/media/sandbox/seccomp"
 )
 
 // insideVar is set in the process that already is inside the namespaces.

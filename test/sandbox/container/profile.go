@@ -8,7 +8,7 @@ import (
 	"github.com/opencontainers/runtime-spec/specs-go"
 	"golang.org/x/sys/unix"
 
-	"github.com/streamgate/streamgate/internal/seccomp"
+	"github.com/streamgate/streamgate/origin/media/sandbox/seccomp"
 )
 
 // capabilities are Docker's default capabilities for root.

@@ -1,0 +1,207 @@
+package edgeapi
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/json"
+	"net"
+	"net/http"
+	"time"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// Blobs reads raw blocks by CID; *store.Store implements it.
+type Blobs interface {
+	Block(ctx context.Context, cid string) ([]byte, error)
+	Size(ctx context.Context, cid string) (int64, error)
+}
+
+// Facts reads what edges may know about published videos; *catalog.Catalog and *poster.Posters implement it.
+type Facts interface {
+	Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, error)
+	// Gate reads only the gate of a published video.
+	Gate(ctx context.Context, id model.VideoID) (json.RawMessage, error)
+	// Sites reads only the sites whose pages may show the video.
+	Sites(ctx context.Context, id model.VideoID) ([]model.Site, error)
+}
+
+// Listing reads the videos for the edges' home page; *poster.Posters implements it.
+type Listing interface {
+	Listed(ctx context.Context) ([]model.ListedVideo, error)
+}
+
+// Keys reads the content key of a key window, NotFound if there is none. It is called only after the right to
+// the key was checked.
+type Keys interface {
+	Key(ctx context.Context, video model.VideoID, window int) ([16]byte, error)
+}
+
+// Nonces marks login nonces as used; *catalog.Catalog implements it.
+type Nonces interface {
+	Consume(ctx context.Context, nonce string, expires time.Time) error
+}
+
+// Vouchers stores the signatures that contract accounts signed in with; *catalog.Catalog implements it.
+type Vouchers interface {
+	KeepVoucher(ctx context.Context, v model.Voucher, until time.Time) error
+	Voucher(ctx context.Context, id model.VoucherID) (model.Voucher, error)
+}
+
+// Closings stores which sessions were closed and which logins were signed out; *catalog.Catalog implements it.
+type Closings interface {
+	KeepClosings(ctx context.Context, closings []model.Closing) error
+	Closed(id model.SessionID) (bool, error)
+	SignedOut(id model.LoginID) (bool, error)
+	Closings(ctx context.Context, after model.ClosingCursor) (model.ClosingPage, error)
+	AwaitClosings(ctx context.Context, after model.ClosingCursor, within time.Duration)
+}
+
+// Accounts merges the members and keys of another origin with this origin's; *account.Accounts
+// implements it.
+type Accounts interface {
+	Exchange(account.Records) (account.Records, error)
+}
+
+// Events keeps what edges report; *event.Stream implements it.
+type Events interface {
+	// Report returns the videos that this origin does not have. The events of others are on disk.
+	Report(ctx context.Context, edge model.NodeName, events []model.Event) (unknown []model.VideoID, err error)
+}
+
+// Auditor writes the audit log, all lines of a call or none; *catalog.Catalog implements it.
+type Auditor interface {
+	Append(ctx context.Context, lines ...catalog.Line) error
+}
+
+// Config configures the API. All fields but Around, LoginTTL and Log are required.
+type Config struct {
+	Listener net.Listener // closed by Run
+	TLS      *tls.Config  // must require and verify client certificates; cloned
+	// Name returns the name of the node at the other end of a verified connection.
+	Name func(*tls.ConnectionState) model.NodeName
+	// IsEdge reports whether that node has the role edge.
+	IsEdge func(*tls.ConnectionState) bool
+	// SignerOf checks that a receipt was signed by the node that it names, and returns that node's certificate.
+	SignerOf func(model.Receipt) (*x509.Certificate, error)
+	// CheckLogin verifies a login and returns its content. It fails with Unauthorized if this wallet did not sign in.
+	CheckLogin func(model.Login, model.Wallet) (model.SignIn, error)
+	// LoginTTL is how long after signing in CheckLogin accepts a login. Edges renew logins accordingly.
+	LoginTTL time.Duration
+	// TrustsEdges reports whether an edge's own receipt is enough for a key. It is until the operator runs
+	// `cluster finish-upgrade`, because edges of the first release send nothing else.
+	TrustsEdges func() bool
+	// Around serves further routes of this port, and passes the other requests on. Nil for none.
+	Around func(http.Handler) http.Handler
+	Log    *zap.Logger
+}
+
+// Parts are the stores behind the API. All but Claims, Previews, ViewerLinks and Chunks are required.
+type Parts struct {
+	Blobs    Blobs
+	Facts    Facts
+	Listing  Listing
+	Keys     Keys
+	Nonces   Nonces
+	Vouchers Vouchers
+	Closings Closings
+	Events   Events
+	Pairings Pairings
+	Accounts Accounts
+	Audit    Auditor
+	Requests *rest.Metrics
+	Metrics  *Metrics
+	Claims   Claims // nil if this origin pays for no claims
+	Previews Previews
+	// ViewerLinks is optional: without it, the API does not have the route.
+	ViewerLinks ViewerLinks
+	Chunks      Chunks // nil if workers get none
+}
+
+// Server is the API for other nodes.
+type Server struct {
+	Parts
+	cfg     Config
+	reads   chan struct{} // has an element for each block in memory
+	handler http.Handler
+}
+
+// New checks the configuration and makes the server.
+func New(cfg Config, parts Parts) (*Server, error) {
+	const op = "origin/api/edgeapi.New"
+	switch {
+	case cfg.Listener == nil || cfg.Name == nil || cfg.IsEdge == nil || cfg.SignerOf == nil || cfg.CheckLogin == nil || cfg.TrustsEdges == nil:
+		return nil, fault.New(op, fault.Invalid, "a field of Config is missing")
+	case cfg.TLS == nil || cfg.TLS.ClientAuth != tls.RequireAndVerifyClientCert:
+		return nil, fault.New(op, fault.Invalid, "the listener must verify client certificates")
+	case parts.Blobs == nil || parts.Facts == nil || parts.Listing == nil || parts.Keys == nil || parts.Nonces == nil || parts.Vouchers == nil || parts.Closings == nil || parts.Events == nil || parts.Pairings == nil || parts.Accounts == nil ||
+		parts.Audit == nil || parts.Requests == nil || parts.Metrics == nil:
+		return nil, fault.New(op, fault.Invalid, "a field of Parts is missing")
+	}
+	if cfg.Log == nil {
+		cfg.Log = zap.NewNop()
+	}
+	s := &Server{Parts: parts, cfg: cfg, reads: make(chan struct{}, blobReads)}
+	api := rest.API{Name: "peer", Log: cfg.Log, Metrics: parts.Requests}
+	s.handler = api.Wrap(api.Mux(s.routes()))
+	if cfg.Around != nil {
+		s.handler = cfg.Around(s.handler)
+	}
+	return s, nil
+}
+
+// Run serves until ctx ends, then gives open requests a few seconds to finish.
+func (s *Server) Run(ctx context.Context) error {
+	return rest.Serve(ctx, s.cfg.Listener, s.cfg.TLS, s.handler, func() {}, s.cfg.Log)
+}
+
+func (s *Server) routes() []rest.Route {
+	routes := []rest.Route{
+		{Pattern: "GET /blobs/{cid}", Handle: s.blob},
+		{Pattern: "GET /facts/videos/{video}", Handle: s.facts},
+		{Pattern: "GET /facts/listed", Handle: s.listed},
+		{Pattern: "POST /keys/{video}/{window}", Handle: s.edgesOnly(s.key)},
+		{Pattern: "POST /keys", Handle: s.edgesOnly(s.keys)},
+		{Pattern: "POST /nonces/{nonce}", Handle: s.edgesOnly(s.nonce)},
+		{Pattern: "PUT /vouchers/{voucher}", Handle: s.edgesOnly(s.putVoucher)},
+		{Pattern: "GET /vouchers/{voucher}", Handle: s.edgesOnly(s.getVoucher)},
+		{Pattern: "POST /closings", Handle: s.edgesOnly(s.postClosings)},
+		{Pattern: "GET /closings", Handle: s.edgesOnly(s.getClosings), Stream: true, Quiet: true},
+		{Pattern: "POST /events", Handle: s.edgesOnly(s.postEvents)},
+		{Pattern: "GET /claims/{video}", Handle: s.edgesOnly(s.claimsPaid)},
+		{Pattern: "POST /claims/{video}", Handle: s.edgesOnly(s.claim)},
+		{Pattern: "GET /claims/{video}/{claim}", Handle: s.edgesOnly(s.claimStatus)},
+		{Pattern: "GET /pairings", Handle: s.edgesOnly(s.canPair), Quiet: true},
+		{Pattern: "POST /pairings", Handle: s.edgesOnly(s.addPairing)},
+		{Pattern: "GET /pairings/{code}", Handle: s.edgesOnly(s.getPairing), Stream: true, Quiet: true},
+		{Pattern: "PUT /pairings/{code}", Handle: s.edgesOnly(s.changePairing)},
+		{Pattern: "POST /accounts", Handle: s.accounts},
+	}
+	if s.ViewerLinks != nil {
+		routes = append(routes, rest.Route{Pattern: "POST /viewer_links", Handle: s.edgesOnly(s.viewerLinks)})
+	}
+	for i := range routes {
+		routes[i].Handle = notForWorkers(routes[i].Handle)
+	}
+	routes = append(routes, rest.Route{Pattern: "GET /healthz", Quiet: true, Handle: func(w http.ResponseWriter, _ *http.Request) error {
+		return rest.SendText(w, http.StatusOK, "ok")
+	}})
+	return append(routes, s.workerRoutes()...)
+}
+
+// edgesOnly refuses nodes without the role edge.
+func (s *Server) edgesOnly(h rest.Handler) rest.Handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		if r.TLS == nil || !s.cfg.IsEdge(r.TLS) {
+			return fault.New("origin/api/edgeapi.edgesOnly", fault.Forbidden, "only edges may request this")
+		}
+		return h(w, r)
+	}
+}

@@ -1,0 +1,67 @@
+package edgeapi
+
+import (
+	"context"
+	"encoding/json"
+	"net/http"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// Claims pays for the claims of viewers without coins; a *sponsor.Sponsor implements it.
+type Claims interface {
+	Chains() []model.ChainID
+	Claim(ctx context.Context, video model.VideoID, c model.SignedClaim) (model.ClaimStatus, error)
+	Status(id string) (model.ClaimStatus, error)
+}
+
+// claimsPaid answers GET /claims/{video} with the chains on which this origin pays now.
+func (s *Server) claimsPaid(w http.ResponseWriter, r *http.Request) error {
+	if _, err := s.Facts.Gate(r.Context(), model.VideoID(r.PathValue("video"))); err != nil {
+		return err // another origin has the video, and may pay
+	}
+	out := model.ClaimsPaid{Chains: []model.ChainID{}}
+	if s.Claims != nil {
+		out.Chains = append(out.Chains, s.Claims.Chains()...)
+	}
+	return rest.Send(w, http.StatusOK, out)
+}
+
+// claim answers POST /claims/{video} with the state of a new claim.
+func (s *Server) claim(w http.ResponseWriter, r *http.Request) error {
+	const op = "origin/api/edgeapi.claim"
+	video := model.VideoID(r.PathValue("video"))
+	if _, err := s.Facts.Gate(r.Context(), video); err != nil {
+		return err
+	}
+	if s.Claims == nil {
+		return fault.New(op, fault.Conflict, "nobody pays for claims here: send the transaction yourself")
+	}
+	raw, err := rest.ReadBody(w, r)
+	if err != nil {
+		return err
+	}
+	var c model.SignedClaim
+	if err := json.Unmarshal(raw, &c); err != nil { // ignores the fields of later releases
+		return fault.As(op, fault.Invalid, err)
+	}
+	status, err := s.Claims.Claim(r.Context(), video, c)
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusAccepted, status)
+}
+
+// claimStatus answers GET /claims/{video}/{claim}.
+func (s *Server) claimStatus(w http.ResponseWriter, r *http.Request) error {
+	if s.Claims == nil {
+		return fault.New("origin/api/edgeapi.claimStatus", fault.NotFound, "no such claim")
+	}
+	status, err := s.Claims.Status(r.PathValue("claim"))
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, status)
+}

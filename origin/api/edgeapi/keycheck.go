@@ -1,0 +1,150 @@
+package edgeapi
+
+import (
+	"cmp"
+	"context"
+	"crypto/x509"
+	"encoding/json"
+	"errors"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/site"
+	"github.com/streamgate/streamgate/internal/security/receipt"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// maxWindow is the limit for the number of a key window: 2^24 windows are two years of video.
+const maxWindow = 1 << 24
+
+// gate is what a key check needs to know about the gate of a published video.
+type gate struct {
+	public bool
+	digest string
+}
+
+// gateReader reads the gate in force of a published video, NotFound for any other video.
+type gateReader func(context.Context, model.VideoID) (gate, error)
+
+// readGate reads the gate from the catalog. An edge may not know yet that a gate was changed or a video
+// unpublished; the catalog always does.
+func (s *Server) readGate(ctx context.Context, id model.VideoID) (gate, error) {
+	const op = "origin/api/edgeapi.readGate"
+	raw, err := s.Facts.Gate(ctx, id)
+	if err != nil {
+		return gate{}, fault.Wrap(op, err)
+	}
+	var g struct {
+		Public bool `json:"public"`
+	}
+	if err := json.Unmarshal(raw, &g); err != nil {
+		return gate{}, fault.New(op, fault.Corrupt, "gate of video %q: %w", id, err)
+	}
+	digest, err := receipt.GateDigest(raw)
+	return gate{public: g.Public, digest: digest}, fault.Wrap(op, err)
+}
+
+// readGatesOnce reads each gate once for all keys of one request. Most are for the same video.
+func (s *Server) readGatesOnce() gateReader {
+	type result struct {
+		gate
+		err error
+	}
+	seen := map[model.VideoID]result{}
+	return func(ctx context.Context, id model.VideoID) (gate, error) {
+		r, ok := seen[id]
+		if !ok {
+			r.gate, r.err = s.readGate(ctx, id)
+			seen[id] = r
+		}
+		return r.gate, r.err
+	}
+}
+
+func noWindow() error {
+	return fault.New("origin/api/edgeapi.noWindow", fault.NotFound, "no such key window")
+}
+
+// check returns nil if the session may have the key.
+func (s *Server) check(ctx context.Context, req keyRequest, node model.NodeName, gates gateReader) error {
+	const op = "origin/api/edgeapi.check"
+	switch {
+	case req.Window < 0 || req.Window >= maxWindow:
+		return noWindow()
+	case req.Session == "" || len(req.Session) > rest.MaxID:
+		return fault.At(op, fault.Invalid, "/session", "want a session id")
+	}
+	if closed, err := s.Closings.Closed(req.Session); err != nil || closed {
+		return cmp.Or(err, fault.New(op, fault.NotFound, "the session was closed"))
+	}
+	g, err := gates(ctx, req.Video)
+	switch {
+	case err != nil:
+		return err
+	case g.public:
+		return nil
+	case req.Proof != nil && len(req.Login) > 0:
+		return s.checkProofs(ctx, req, g, time.Now())
+	case s.cfg.TrustsEdges():
+		return s.checkEdgeReceipt(req, node)
+	}
+	return fault.New(op, fault.Forbidden, "a key needs the wallet's login and a watcher's proof that the gate lets it in. Edges of the first release send neither and get no keys after `cluster finish-upgrade`")
+}
+
+// checkProofs checks the two proofs that an edge cannot make itself: the login, signed by the wallet, and the
+// right, signed by a watcher that read the gate in force. So a compromised edge gets only the keys that its own
+// viewers may have.
+func (s *Server) checkProofs(ctx context.Context, req keyRequest, g gate, now time.Time) error {
+	const op = "origin/api/edgeapi.checkProofs"
+	who, err := s.cfg.CheckLogin(model.Login(req.Login), req.Wallet)
+	if err != nil {
+		return fault.At(op, fault.Forbidden, "/login", "%s", fault.Detail(err))
+	}
+	if !who.Opens(req.Video) {
+		return fault.At(op, fault.Forbidden, "/login", "the login is for the video %q alone", who.Video)
+	}
+	if who.AtSite {
+		if sites, err := s.Facts.Sites(ctx, req.Video); err != nil || !site.HasHost(sites, who.Domain) {
+			return cmp.Or(err, fault.At(op, fault.Forbidden, "/login", "the login is for pages of %s, which may not show this video", who.Domain))
+		}
+	}
+	if out, err := s.Closings.SignedOut(who.ID()); err != nil || out {
+		return cmp.Or(err, fault.At(op, fault.Unauthorized, "/login", "this login was signed out: sign in again"))
+	}
+	signer, err := s.cfg.SignerOf(*req.Proof)
+	var replaced x509.UnknownAuthorityError
+	if fault.KindOf(err) == fault.Forbidden || errors.As(err, &replaced) { // the watcher or its CA was removed: the edge asks another one
+		return fault.At(op, fault.Stale, "/proof/signature", "%s", fault.Detail(err))
+	}
+	if err != nil {
+		return fault.At(op, fault.Forbidden, "/proof/signature", "%s", fault.Detail(err))
+	}
+	if err := receipt.CheckProof(*req.Proof, signer, req.Wallet, g.digest, now); err != nil {
+		return fault.Wrap(op, err)
+	}
+	if who.ByContract && req.Proof.Login != who.Hash.String() {
+		return fault.At(op, fault.Forbidden, "/proof/login", "the contract of %s did not confirm this login", req.Wallet)
+	}
+	return nil
+}
+
+// checkEdgeReceipt accepts an edge's own receipt, the only proof that edges of the first release send.
+func (s *Server) checkEdgeReceipt(req keyRequest, node model.NodeName) error {
+	const op = "origin/api/edgeapi.checkEdgeReceipt"
+	rec := req.Receipt
+	switch {
+	case rec.Decision != model.Granted && rec.Decision != model.Restored:
+		return fault.At(op, fault.Forbidden, "/receipt/decision", "a receipt for %q gives no right to keys", rec.Decision)
+	case rec.Video != req.Video:
+		return fault.At(op, fault.Forbidden, "/receipt/video", "the receipt is for another video")
+	case rec.Wallet != req.Wallet:
+		return fault.At(op, fault.Forbidden, "/receipt/wallet", "the receipt is for another wallet")
+	case rec.Node != node:
+		return fault.At(op, fault.Forbidden, "/receipt/node", "the receipt was made by another node")
+	}
+	if _, err := s.cfg.SignerOf(rec); err != nil {
+		return fault.At(op, fault.Forbidden, "/receipt/signature", "%s", fault.Detail(err))
+	}
+	return nil
+}

@@ -1,0 +1,193 @@
+// Package standby lets each of several origins with one database answer every call of creators. One of
+// them leads; the others pass the calls on to it.
+package standby
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"net"
+	"net/http"
+	"net/http/httputil"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+)
+
+const (
+	// prefix of the paths of calls that are passed on, on the port for nodes.
+	prefix = "/creators"
+	// clientHeader names the caller's address.
+	clientHeader = "Streamgate-Client"
+	// patience is how long a call waits for a leader. A new one takes over within some seconds.
+	patience = 15 * time.Second
+	// retryEvery is the pause before the leader is called again.
+	retryEvery  = 100 * time.Millisecond
+	dialTimeout = 2 * time.Second
+)
+
+// Proxy passes calls on. Make it with New. Safe for concurrent use.
+type Proxy struct {
+	log       *zap.Logger
+	transport *http.Transport
+	handler   http.Handler
+
+	stopped context.Context // ends with Stop
+	Stop    func()          // ends the calls under way, because this node begins to lead
+
+	mu      sync.Mutex      // guards all below
+	leader  string          // address, empty until one is known
+	leading context.Context // ends when another node leads
+	retire  func()          // ends leading
+}
+
+// link is a connection that ends when another node leads. A frozen leader would never answer.
+type link struct {
+	net.Conn
+	forget func() bool
+}
+
+// Close implements net.Conn.
+func (l link) Close() error {
+	l.forget()
+	return l.Conn.Close()
+}
+
+// New makes a Proxy. Conf is for connections to origins.
+func New(conf *tls.Config, log *zap.Logger) *Proxy {
+	p := &Proxy{log: log}
+	p.stopped, p.Stop = context.WithCancel(context.Background())
+	p.leading, p.retire = context.WithCancel(p.stopped)
+	p.transport = &http.Transport{TLSClientConfig: conf, DialContext: p.dial, TLSHandshakeTimeout: dialTimeout, MaxIdleConnsPerHost: 32, IdleConnTimeout: time.Minute}
+	p.handler = &httputil.ReverseProxy{
+		Transport:     p.transport,
+		FlushInterval: -1, // events are sent at once
+		Rewrite: func(r *httputil.ProxyRequest) {
+			r.Out.URL.Scheme, r.Out.URL.Host = "https", "leader" // dial knows its address
+			r.Out.URL.Path = prefix + r.In.URL.Path
+			if r.In.URL.RawPath != "" {
+				r.Out.URL.RawPath = prefix + r.In.URL.RawPath
+			}
+			r.Out.Host = r.In.Host
+			r.Out.Header.Set(clientHeader, r.In.RemoteAddr)
+		},
+		ErrorHandler: p.failed,
+	}
+	return p
+}
+
+// Lead sets the address of the node that leads. Calls that another one has not answered fail.
+func (p *Proxy) Lead(address string) {
+	p.mu.Lock()
+	if p.leader == address {
+		p.mu.Unlock()
+		return
+	}
+	retire := p.retire
+	p.leader = address
+	p.leading, p.retire = context.WithCancel(p.stopped)
+	p.mu.Unlock()
+	p.transport.CloseIdleConnections() // first, so that no call begins on one that retire closes
+	retire()
+}
+
+// Find looks for the leader among nodes with the role origin, by their addresses, and passes calls on to it. It is
+// for a node that cannot read the lease.
+func (p *Proxy) Find(ctx context.Context, origins []string) {
+	if leader, _ := p.current(); slices.Contains(origins, leader) {
+		return
+	}
+	asked := &http.Client{Timeout: dialTimeout, Transport: &http.Transport{TLSClientConfig: p.transport.TLSClientConfig.Clone(), DisableKeepAlives: true}}
+	for _, address := range origins {
+		req, err := http.NewRequestWithContext(ctx, http.MethodGet, "https://"+address+prefix+"/healthz", nil)
+		if err != nil {
+			continue
+		}
+		resp, err := asked.Do(req)
+		if err != nil {
+			continue
+		}
+		_ = resp.Body.Close()
+		if resp.StatusCode == http.StatusOK { // an origin with a database of its own has no such path
+			p.Lead(address)
+			return
+		}
+	}
+}
+
+func (p *Proxy) current() (leader string, leading context.Context) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.leader, p.leading
+}
+
+// ServeHTTP implements http.Handler.
+func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if r.URL.Path == "/healthz" {
+		_, _ = w.Write([]byte("ok\n")) // the client may be gone
+		return
+	}
+	ctx, cancel := context.WithCancel(r.Context())
+	defer cancel()
+	defer context.AfterFunc(p.stopped, cancel)()
+	p.handler.ServeHTTP(w, r.WithContext(ctx))
+}
+
+// dial connects to the leader, and waits for the next one if it does not answer. No part of the call was
+// sent by then, so nothing can happen twice.
+func (p *Proxy) dial(ctx context.Context, network, _ string) (net.Conn, error) {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	last := errors.New("no origin leads")
+	for {
+		if leader, leading := p.current(); leader != "" {
+			d := net.Dialer{Timeout: dialTimeout}
+			conn, err := d.DialContext(ctx, network, leader)
+			if err == nil {
+				return link{conn, context.AfterFunc(leading, func() { _ = conn.Close() })}, nil
+			}
+			last = err
+		}
+		select {
+		case <-time.After(retryEvery):
+		case <-ctx.Done():
+			return nil, last
+		}
+	}
+}
+
+func (p *Proxy) failed(w http.ResponseWriter, r *http.Request, err error) {
+	if r.Context().Err() != nil && p.stopped.Err() == nil {
+		return // the client is gone
+	}
+	leader, _ := p.current()
+	p.log.Warn("call not passed on", zap.String("path", r.URL.Path), zap.String("leader", leader), zap.Error(err))
+	w.Header().Set("Retry-After", "2")
+	fault.WriteProblem(w, fault.ProblemOf(fault.New("origin/api/standby", fault.Unavailable, "the origin that leads did not answer; another one takes over soon: try again")))
+}
+
+// Accept serves the calls that other origins pass on with api, and all other requests with next. IsOrigin
+// reports whether a verified connection comes from an origin.
+func Accept(api http.Handler, isOrigin func(*tls.ConnectionState) bool, next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !strings.HasPrefix(r.URL.Path, prefix+"/") {
+			next.ServeHTTP(w, r)
+			return
+		}
+		if !isOrigin(r.TLS) {
+			fault.WriteProblem(w, fault.ProblemOf(fault.New("origin/api/standby.Accept", fault.Forbidden, "only origins pass on calls")))
+			return
+		}
+		client := r.Header.Get(clientHeader)
+		http.StripPrefix(prefix, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			r.Header.Del(clientHeader)
+			r.RemoteAddr = client
+			api.ServeHTTP(w, r)
+		})).ServeHTTP(w, r)
+	})
+}

@@ -1,0 +1,156 @@
+package standby_test
+
+import (
+	"crypto/tls"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/origin/api/standby"
+)
+
+// leader serves the calls that are passed on and answers with what it got.
+func leader(t *testing.T, name string, trusted bool) *httptest.Server {
+	t.Helper()
+	api := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		body, err := io.ReadAll(r.Body)
+		if err != nil {
+			t.Error(err)
+		}
+		host, _, _ := net.SplitHostPort(r.RemoteAddr)
+		fmt.Fprintf(w, "%s %s %s %s %q %s %q", name, r.Method, r.URL.EscapedPath(), r.URL.RawQuery, body, host, r.Header.Get("Streamgate-Client"))
+	})
+	s := httptest.NewTLSServer(standby.Accept(api, func(*tls.ConnectionState) bool { return trusted }, http.NotFoundHandler()))
+	t.Cleanup(s.Close)
+	return s
+}
+
+func address(s *httptest.Server) string { return s.Listener.Addr().String() }
+
+func call(t *testing.T, to *httptest.Server, path, body string) (int, string) {
+	t.Helper()
+	resp, err := to.Client().Post(to.URL+path, "text/plain", strings.NewReader(body))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer resp.Body.Close()
+	answer, err := io.ReadAll(resp.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return resp.StatusCode, string(answer)
+}
+
+func proxy(t *testing.T) (*standby.Proxy, *httptest.Server) {
+	t.Helper()
+	p := standby.New(&tls.Config{InsecureSkipVerify: true}, zap.NewNop()) //nolint:gosec // certificates are the caller's matter
+	s := httptest.NewServer(p)
+	t.Cleanup(s.Close)
+	return p, s
+}
+
+func TestCallsReachTheLeaderAsTheyCame(t *testing.T) {
+	p, front := proxy(t)
+	first := leader(t, "first", true)
+	p.Lead(address(first))
+	if status, got := call(t, front, "/v1/a%2Fb?q=1", "body"); status != 200 || got != `first POST /v1/a%2Fb q=1 "body" 127.0.0.1 ""` {
+		t.Errorf("%d %s", status, got)
+	}
+	second := leader(t, "second", true)
+	p.Lead(address(second))
+	if _, got := call(t, front, "/v1/x", "again"); !strings.HasPrefix(got, `second POST /v1/x  "again"`) {
+		t.Errorf("after a change of the leader: %s", got)
+	}
+}
+
+func TestCallWaitsForTheNextLeader(t *testing.T) {
+	p, front := proxy(t)
+	gone := leader(t, "gone", true)
+	p.Lead(address(gone))
+	gone.Close()
+	next := leader(t, "next", true)
+	answered := make(chan string, 1)
+	go func() {
+		_, got := call(t, front, "/v1/x", "kept")
+		answered <- got
+	}()
+	select {
+	case got := <-answered:
+		t.Fatalf("answered without a leader: %s", got)
+	case <-time.After(300 * time.Millisecond):
+	}
+	p.Lead(address(next))
+	if got := <-answered; !strings.HasPrefix(got, `next POST /v1/x  "kept"`) {
+		t.Error(got)
+	}
+}
+
+func TestLeaderIsFoundAmongOrigins(t *testing.T) {
+	p, front := proxy(t)
+	gone := leader(t, "gone", true)
+	gone.Close()
+	alone := httptest.NewTLSServer(http.NotFoundHandler()) // an origin with a database of its own
+	defer alone.Close()
+	frozen, err := net.Listen("tcp", "127.0.0.1:0") // it accepts connections and never answers
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer frozen.Close()
+	p.Find(t.Context(), []string{address(gone), frozen.Addr().String(), address(alone), address(leader(t, "found", true))})
+	if _, got := call(t, front, "/v1/x", "body"); !strings.HasPrefix(got, `found POST /v1/x  "body"`) {
+		t.Error(got)
+	}
+}
+
+func TestCallsOfAFrozenLeaderEndWithTheNextOne(t *testing.T) {
+	p, front := proxy(t)
+	asked, thawed := make(chan struct{}), make(chan struct{})
+	frozen := httptest.NewTLSServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
+		close(asked)
+		<-thawed
+	}))
+	defer frozen.Close()
+	defer close(thawed)
+	p.Lead(address(frozen))
+	answered := make(chan int, 1)
+	go func() {
+		status, _ := call(t, front, "/v1/x", "body")
+		answered <- status
+	}()
+	<-asked
+	p.Lead(address(leader(t, "next", true)))
+	if status := <-answered; status != http.StatusServiceUnavailable {
+		t.Errorf("status %d, want 503", status)
+	}
+	if _, got := call(t, front, "/v1/x", "again"); !strings.HasPrefix(got, `next POST /v1/x  "again"`) {
+		t.Error(got)
+	}
+}
+
+func TestWaitingCallsEndWhenThisNodeLeads(t *testing.T) {
+	p, front := proxy(t)
+	answered := make(chan int, 1)
+	go func() {
+		status, _ := call(t, front, "/v1/x", "")
+		answered <- status
+	}()
+	p.Stop()
+	if status := <-answered; status != http.StatusServiceUnavailable {
+		t.Errorf("status %d, want 503", status)
+	}
+}
+
+func TestOnlyOriginsPassOnCalls(t *testing.T) {
+	p, front := proxy(t)
+	p.Lead(address(leader(t, "leader", false)))
+	if status, got := call(t, front, "/v1/x", ""); status != http.StatusForbidden {
+		t.Errorf("%d %s", status, got)
+	}
+}

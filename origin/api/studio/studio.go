@@ -1,0 +1,86 @@
+// Package studio serves the studio from memory: the pages on which creators upload videos and say
+// who may watch them. The pages call the API of the same origin.
+package studio
+
+import (
+	"bytes"
+	"io/fs"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/net/webfile"
+)
+
+// Base is the path below which the build expects its scripts and styles.
+const Base = "/studio/"
+
+// policy is the Content-Security-Policy of the page. It loads nothing from other sites. Wallets
+// provide their icons as data: URLs (EIP-6963).
+const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; " +
+	"base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'"
+
+// Pages serves the studio.
+type Pages struct {
+	page   *webfile.File
+	assets map[string]*webfile.File // by path below Base
+}
+
+// New reads the pages: index.html and assets/, as web.Studio returns them.
+func New(files fs.FS) (*Pages, error) {
+	const op = "origin/api/studio.New"
+	p := &Pages{assets: map[string]*webfile.File{}}
+	err := fs.WalkDir(files, ".", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() || webfile.IsCompressed(name) {
+			return err
+		}
+		f, err := webfile.Built(files, name)
+		if name == "index.html" {
+			p.page = f
+		} else {
+			p.assets[name] = f
+		}
+		return err
+	})
+	if err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+	if p.page == nil {
+		return nil, fault.New(op, fault.Invalid, "this binary was built without its studio: run 'make web'")
+	}
+	return p, nil
+}
+
+// Page sends the page. It is the same for everybody, and shows data only to members.
+func (p *Pages) Page(w http.ResponseWriter, r *http.Request) error {
+	h := w.Header()
+	h.Set("Content-Security-Policy", policy)
+	h.Set("Cross-Origin-Opener-Policy", "same-origin-allow-popups") // wallets open windows of their own
+	h.Set("Permissions-Policy", "camera=(), microphone=(), geolocation=()")
+	send(w, r, p.page, "no-cache")
+	return nil
+}
+
+// Asset sends a script or style. Its name contains a hash of its content.
+func (p *Pages) Asset(w http.ResponseWriter, r *http.Request) error {
+	f, ok := p.assets[strings.TrimPrefix(r.URL.Path, Base)]
+	if !ok {
+		return fault.New("origin/api/studio.Asset", fault.NotFound, "nothing is at this path")
+	}
+	send(w, r, f, "public, max-age=31536000, immutable")
+	return nil
+}
+
+// send answers a GET or HEAD request with the form that the browser prefers.
+func send(w http.ResponseWriter, r *http.Request, f *webfile.File, cacheControl string) {
+	form, h := f.For(r), w.Header()
+	h.Set("Content-Type", f.ContentType)
+	h.Set("Cache-Control", cacheControl)
+	h.Add("Vary", "Accept-Encoding")
+	if form.Encoding != "" {
+		h.Set("Content-Encoding", form.Encoding)
+	}
+	h.Set("ETag", form.ETag)
+	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(form.Body))
+}

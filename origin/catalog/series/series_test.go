@@ -1,0 +1,114 @@
+package series_test
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"testing"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/videometa"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/catalog/series"
+)
+
+// videos changes the rows of a catalog. It fails for the video broken.
+type videos struct {
+	*catalog.Catalog
+	broken model.VideoID
+}
+
+func (v *videos) change(ctx context.Context, id model.VideoID, e model.VideoEdit, gate json.RawMessage) (model.Video, error) {
+	if id == v.broken {
+		return model.Video{}, fault.New("test", fault.Unavailable, "disk")
+	}
+	one, err := v.Get(ctx, id)
+	if err != nil {
+		return one, err
+	}
+	if err := videometa.Apply(&one, e, one.UpdatedAt); err != nil {
+		return one, err
+	}
+	if gate != nil {
+		one.Gate = gate
+	}
+	return v.Put(ctx, one)
+}
+
+func (v *videos) SetGate(ctx context.Context, id model.VideoID, gate json.RawMessage) (model.Video, error) {
+	return v.change(ctx, id, model.VideoEdit{}, gate)
+}
+
+func (v *videos) Edit(ctx context.Context, id model.VideoID, e model.VideoEdit) (model.Video, error) {
+	return v.change(ctx, id, e, nil)
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestGateOfASeriesReachesAllItsVideosAlsoAfterAFailure(t *testing.T) {
+	db, err := kv.Open(kv.Config{})
+	must(t, err)
+	defer db.Close()
+	books, err := catalog.Open(catalog.Config{}, db)
+	must(t, err)
+	all := &videos{Catalog: books}
+	shelf := series.New(books, all, zap.NewNop())
+	course, err := shelf.Create(t.Context(), model.Series{Title: "Course"})
+	must(t, err)
+	const lessons = 20
+	for i := range lessons {
+		_, err := books.Create(t.Context(), model.Video{ID: model.VideoID(fmt.Sprint("v", i)), Series: course.ID})
+		must(t, err)
+	}
+	gates := func(want string) {
+		t.Helper()
+		in, err := books.InSeries(t.Context(), course.ID)
+		if err != nil || len(in) != lessons {
+			t.Fatalf("%d videos, %v", len(in), err)
+		}
+		for _, v := range in {
+			if string(v.Gate) != want {
+				t.Errorf("%s has gate %s, want %s", v.ID, v.Gate, want)
+			}
+		}
+	}
+	course.Gate = json.RawMessage(`{"public":true}`)
+	course, err = shelf.Change(t.Context(), course)
+	must(t, err)
+	gates(`{"public":true}`)
+
+	all.broken = "v7"
+	course.Gate = json.RawMessage(`{"allow":["0x1"]}`)
+	if _, err := shelf.Change(t.Context(), course); fault.KindOf(err) != fault.Unavailable {
+		t.Errorf("a video missed the gate: %v", err)
+	}
+	all.broken = ""
+	ctx, stop := context.WithCancel(t.Context())
+	done := make(chan error)
+	go func() { done <- series.New(books, all, zap.NewNop()).Run(ctx) }() // as after a restart
+	for {
+		v, err := books.Get(t.Context(), "v7")
+		must(t, err)
+		if string(v.Gate) == string(course.Gate) {
+			break
+		}
+	}
+	stop()
+	must(t, <-done)
+	if _, err := shelf.Gate(t.Context(), "none"); fault.FieldOf(err) != "/series" {
+		t.Errorf("unknown series: %v", err)
+	}
+	must(t, shelf.Delete(t.Context(), course.ID))
+	if left, err := books.InSeries(t.Context(), course.ID); err != nil || len(left) > 0 {
+		t.Errorf("%d videos are in a deleted series, %v", len(left), err)
+	}
+}

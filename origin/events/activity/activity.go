@@ -1,0 +1,223 @@
+// Package activity counts who watches now and what was decided in the last day, from the stream of
+// events. It keeps everything in memory, and reads the stream again after a restart.
+package activity
+
+import (
+	"container/heap"
+	"context"
+	"encoding/json"
+	"sync"
+	"time"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/events/event"
+)
+
+const (
+	// MaxHours is how far back the counts go.
+	MaxHours = 24
+	// slot is the resolution of the curve.
+	slot = 5 * time.Minute
+	// longestSession is the maximum of edge.session_ttl.
+	longestSession = 24 * time.Hour
+	maxSessions    = 1_000_000
+	readBatch      = 500
+	sweepInterval  = 30 * time.Second
+)
+
+// Events reads the stream; *event.Stream implements it.
+type Events interface {
+	After(id string, f event.Filter, limit int) (events []model.Event, next string, err error)
+	Changed() <-chan struct{}
+}
+
+// Tracker counts. Safe for concurrent use.
+type Tracker struct {
+	events Events
+	now    func() time.Time
+	log    *zap.Logger
+
+	mu       sync.Mutex // guards the rest
+	at       string     // id of the last event read
+	sessions map[model.SessionID]*viewing
+	ends     ends // of the sessions
+	watching int  // at all videos
+	videos   map[model.VideoID]*series
+	slots    map[int64]*slotTotal
+}
+
+// viewing is a session that has not ended.
+type viewing struct {
+	video   model.VideoID
+	wallet  model.Wallet
+	since   time.Time
+	until   time.Time      // ends without an event if its edge is gone
+	node    model.NodeName // of the last grant
+	watches bool
+}
+
+// counts are the changes within a slot.
+type counts struct{ more, granted, denied, revoked, restored int }
+
+// series are the counts of a video.
+type series struct {
+	title    string
+	watching int
+	revoked  int // in all slots
+	slots    map[int64]counts
+	sessions map[model.SessionID]*viewing // that watch it
+}
+
+// slotTotal are the counts of all videos in a slot.
+type slotTotal struct {
+	counts
+	most   int // the sum of counts.more of the videos that gained viewers
+	videos map[model.VideoID]bool
+}
+
+// New makes a Tracker. Run keeps it up to date. Now is nil for time.Now.
+func New(events Events, now func() time.Time, log *zap.Logger) *Tracker {
+	if now == nil {
+		now = time.Now
+	}
+	return &Tracker{events: events, now: now, log: log.Named("activity"), at: event.Before(now().Add(-MaxHours*time.Hour - longestSession)),
+		sessions: map[model.SessionID]*viewing{}, videos: map[model.VideoID]*series{}, slots: map[int64]*slotTotal{}}
+}
+
+// Run follows the stream until ctx ends.
+func (t *Tracker) Run(ctx context.Context) error {
+	sweep := time.NewTicker(sweepInterval)
+	defer sweep.Stop()
+	for {
+		changed := t.events.Changed()
+		if err := t.CatchUp(ctx); err != nil && ctx.Err() == nil {
+			t.log.Warn("events not read", zap.Error(err))
+			changed = nil // again after the next sweep
+		}
+		select {
+		case <-changed:
+		case <-sweep.C:
+			t.mu.Lock()
+			t.sweep()
+			t.mu.Unlock()
+		case <-ctx.Done():
+			return nil
+		}
+	}
+}
+
+// CatchUp reads all events that have arrived.
+func (t *Tracker) CatchUp(ctx context.Context) error {
+	filter := event.Filter{Types: []model.EventType{model.AccessGranted, model.AccessDenied, model.AccessRevoked, model.AccessRestored, model.ViewingEnded}}
+	for ctx.Err() == nil {
+		t.mu.Lock()
+		at := t.at
+		t.mu.Unlock()
+		events, next, err := t.events.After(at, filter, readBatch)
+		if err != nil {
+			return fault.Wrap("origin/events/activity.CatchUp", err)
+		}
+		t.mu.Lock()
+		for _, e := range events {
+			t.count(e)
+		}
+		t.at = next
+		t.mu.Unlock()
+		if next == at {
+			return nil
+		}
+	}
+	return ctx.Err()
+}
+
+func slotOf(at time.Time) int64 { return at.Unix() / int64(slot/time.Second) }
+
+// change changes the counts of a video at a time. The caller holds t.mu.
+func (t *Tracker) change(id model.VideoID, at time.Time, by counts) *series {
+	v := t.videos[id]
+	if v == nil {
+		v = &series{slots: map[int64]counts{}, sessions: map[model.SessionID]*viewing{}}
+		t.videos[id] = v
+	}
+	n := min(slotOf(at), slotOf(t.now()))
+	all := t.slots[n]
+	if all == nil {
+		all = &slotTotal{videos: map[model.VideoID]bool{}}
+		t.slots[n] = all
+	}
+	was := v.slots[n]
+	now := was.plus(by)
+	v.slots[n], all.counts, all.videos[id] = now, all.plus(by), true
+	all.most += max(0, now.more) - max(0, was.more)
+	v.watching, v.revoked, t.watching = v.watching+by.more, v.revoked+by.revoked, t.watching+by.more
+	return v
+}
+
+func (c counts) plus(o counts) counts {
+	return counts{c.more + o.more, c.granted + o.granted, c.denied + o.denied, c.revoked + o.revoked, c.restored + o.restored}
+}
+
+// watch notes that a session began or stopped to watch. The caller holds t.mu.
+func (t *Tracker) watch(id model.SessionID, s *viewing, on bool, at time.Time) {
+	if s.watches == on {
+		return
+	}
+	if s.watches = on; on {
+		t.change(s.video, at, counts{more: 1}).sessions[id] = s
+	} else {
+		delete(t.change(s.video, at, counts{more: -1}).sessions, id)
+	}
+}
+
+// count counts an event. The caller holds t.mu.
+func (t *Tracker) count(e model.Event) {
+	s := t.sessions[e.Session]
+	switch e.Type {
+	case model.AccessDenied:
+		t.change(e.Video, e.Time, counts{denied: 1}).title = e.Title
+	case model.AccessRevoked:
+		t.change(e.Video, e.Time, counts{revoked: 1}).title = e.Title
+		if s != nil {
+			t.watch(e.Session, s, false, e.Time)
+		}
+	case model.AccessGranted, model.AccessRestored:
+		var by counts
+		switch {
+		case e.Type == model.AccessRestored:
+			by.restored = 1
+		case s == nil: // another edge may continue a session
+			by.granted = 1
+		}
+		t.change(e.Video, e.Time, by).title = e.Title
+		if s == nil {
+			if len(t.sessions) >= maxSessions {
+				return
+			}
+			s = &viewing{video: e.Video, wallet: e.Wallet, since: e.Time}
+			t.sessions[e.Session] = s
+		}
+		s.node = e.Node
+		if until := untilOf(e); !until.Equal(s.until) {
+			s.until = until
+			heap.Push(&t.ends, end{until, e.Session})
+		}
+		t.watch(e.Session, s, true, e.Time)
+	case model.ViewingEnded:
+		if s != nil && !goesOn(s, e) {
+			t.watch(e.Session, s, false, e.Time)
+			delete(t.sessions, e.Session)
+		}
+	}
+}
+
+// goesOn reports whether a viewer watches at another edge than the one that reports an unused session.
+func goesOn(s *viewing, e model.Event) bool {
+	if e.Node == s.node {
+		return false
+	}
+	var end model.ViewingData
+	return json.Unmarshal(e.Data, &end) == nil && end.Reason == model.Unused
+}

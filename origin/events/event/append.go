@@ -1,0 +1,114 @@
+package event
+
+import (
+	"context"
+	"encoding/json"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
+)
+
+const (
+	// maxData limits the data of an event. A receipt with its certificate has about 1,500 bytes.
+	maxData = 16 << 10
+	// writeBytes is how much is written in one transaction.
+	writeBytes = 512 << 10
+)
+
+// Append writes events durably, in order. It ignores those whose key is in the stream. The events
+// get their ID; their Key is required.
+func (s *Stream) Append(ctx context.Context, events ...model.Event) error {
+	const op = "origin/events/event.Append"
+	for _, e := range events {
+		if e.Key == "" || len(e.Key) > 128 || e.Type == "" || len(e.Data) > maxData {
+			return fault.New(op, fault.Invalid, "event %.40q: key of %d bytes, data of %d, limit %d", string(e.Type), len(e.Key), len(e.Data), maxData)
+		}
+	}
+	s.writing.Lock()
+	defer s.writing.Unlock()
+	for len(events) > 0 {
+		if err := ctx.Err(); err != nil {
+			return fault.As(op, fault.Unavailable, err)
+		}
+		n, bytes := 0, 0
+		for n < len(events) && (n == 0 || bytes < writeBytes) {
+			bytes += len(events[n].Data)
+			n++
+		}
+		if err := s.write(events[:n]); err != nil {
+			return fault.Wrap(op, err)
+		}
+		events = events[n:]
+	}
+	return nil
+}
+
+// write writes events in one transaction. The caller holds s.writing.
+func (s *Stream) write(events []model.Event) error {
+	next, added := s.size, map[string]bool{}
+	err := s.cfg.DB.Update(func(t *kv.Txn) error {
+		next = s.size // set on every run, because a transaction may run again
+		clear(added)
+		for _, e := range events {
+			switch _, err := t.Get(s.keys, []byte(e.Key)); {
+			case err == nil:
+				continue
+			case fault.KindOf(err) != fault.NotFound:
+				return err
+			}
+			next.Last = max(next.Last+1, firstSince(s.cfg.Now()))
+			e.ID = ""
+			var err error
+			if e.Data, err = s.shorten(t, e.Data, added); err != nil {
+				return err
+			}
+			raw, err := json.Marshal(e)
+			if err != nil {
+				return fault.As("origin/events/event.write", fault.Invalid, err)
+			}
+			next.Events++
+			next.Bytes += rowBytes(raw)
+			if err := s.put(t, next.Last, e, raw); err != nil {
+				return err
+			}
+		}
+		if next.Last == s.size.Last {
+			return nil
+		}
+		raw, err := json.Marshal(next)
+		if err != nil {
+			return err
+		}
+		return t.Put(s.state, sizeKey, raw)
+	})
+	if err != nil {
+		return err
+	}
+	for hash := range added {
+		s.known[hash] = true
+	}
+	if next.Last != s.size.Last {
+		s.size = next
+		s.advance(next.Last)
+	}
+	return nil
+}
+
+func (s *Stream) put(t *kv.Txn, number uint64, e model.Event, raw []byte) error {
+	if err := t.Put(s.events, numberKey(number), raw); err != nil {
+		return err
+	}
+	if err := t.Put(s.keys, []byte(e.Key), numberKey(number)); err != nil {
+		return err
+	}
+	for _, l := range listsOf(e) {
+		if err := t.Put(s.index, l.at(number), nil); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// rowBytes estimates what an event takes on disk, with its index.
+func rowBytes(raw []byte) int64 { return int64(len(raw)) + 250 }

@@ -1,0 +1,58 @@
+package event
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// Report keeps what an edge reports. It returns the videos that this origin does not have; the edge
+// sends their events to another one. Everything else is on disk when it returns nil.
+//
+// An edge can report false decisions of its own sessions, but nothing in the name of another node, and
+// no events of the catalog.
+func (s *Stream) Report(ctx context.Context, edge model.NodeName, events []model.Event) (unknown []model.VideoID, err error) {
+	const op = "origin/events/event.Report"
+	if len(events) > model.MaxEvents {
+		return nil, fault.At(op, fault.Invalid, "/events", "%d events, limit %d", len(events), model.MaxEvents)
+	}
+	titles := map[model.VideoID]string{}
+	var own []model.Event
+	for _, e := range events {
+		if !ofEdges(e.Type) || e.Key == "" {
+			return nil, fault.At(op, fault.Invalid, "/events", "edges do not report %.40q", string(e.Type))
+		}
+		title, known := titles[e.Video]
+		if !known {
+			if slices.Contains(unknown, e.Video) {
+				continue
+			}
+			title, err = s.cfg.Title(ctx, e.Video)
+			if err != nil && fault.KindOf(err) == fault.NotFound {
+				unknown = append(unknown, e.Video)
+				continue
+			}
+			if err != nil {
+				return nil, fault.Wrap(op, err)
+			}
+			titles[e.Video] = title
+		}
+		e.Title, e.Node = title, edge
+		own = append(own, e)
+	}
+	if s.cfg.Counts != nil {
+		if err := s.cfg.Counts.Count(own); err != nil {
+			return nil, fault.Wrap(op, err)
+		}
+	}
+	own = slices.DeleteFunc(own, func(e model.Event) bool { return e.Type == model.ViewingCounted })
+	return unknown, fault.Wrap(op, s.Append(ctx, own...))
+}
+
+// ofEdges reports whether edges report events of a type. Edges of a later release may have more types.
+func ofEdges(t model.EventType) bool {
+	return len(t) < 64 && (strings.HasPrefix(string(t), "access.") || strings.HasPrefix(string(t), "viewing."))
+}

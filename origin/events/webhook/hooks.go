@@ -1,0 +1,280 @@
+package webhook
+
+import (
+	"context"
+	"encoding/json"
+	"net/http"
+	"net/netip"
+	"slices"
+	"sync"
+	"time"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/origin/events/event"
+	"github.com/streamgate/streamgate/origin/media/crypt"
+)
+
+const (
+	maxWebhooks    = 50
+	maxDescription = 500
+)
+
+// Events reads the stream of events; *event.Stream implements it.
+type Events interface {
+	After(id string, f event.Filter, limit int) (events []model.Event, next string, err error)
+	Get(id string) (model.Event, error)
+	Last() string
+	Changed() <-chan struct{}
+}
+
+// Config configures Hooks. DB, Events and Secrets are required.
+type Config struct {
+	DB      *kv.DB // must sync its writes
+	Events  Events
+	Secrets *crypt.Sealer
+	// Networks are private networks to which events may be sent.
+	Networks []netip.Prefix
+	Now      func() time.Time // nil for time.Now
+	Log      *zap.Logger
+}
+
+// Webhook is a server that gets events.
+type Webhook struct {
+	ID          string            `json:"id"`
+	URL         string            `json:"url"`
+	Types       []model.EventType `json:"types"` // empty for all
+	Description string            `json:"description,omitempty"`
+	Enabled     bool              `json:"enabled"`
+	Reason      string            `json:"reason,omitempty"` // why it was switched off
+	PublicKey   string            `json:"public_key"`       // for ed25519 signatures
+	CreatedAt   time.Time         `json:"created_at"`
+}
+
+// Change is what a PATCH changes. Nil fields stay as they are.
+type Change struct {
+	URL         *string            `json:"url"`
+	Types       *[]model.EventType `json:"types"`
+	Description *string            `json:"description"`
+	Enabled     *bool              `json:"enabled"`
+}
+
+// record is a webhook as stored.
+type record struct {
+	Webhook
+	Sealed []byte `json:"sealed"` // its keys
+}
+
+// Hooks are the webhooks of an origin. Safe for concurrent use.
+type Hooks struct {
+	cfg        Config
+	hooks      *kv.Bucket // id -> record
+	positions  *kv.Bucket // id -> position
+	deliveries *kv.Bucket // id, ^number of the event -> Delivery
+	client     *http.Client
+
+	mu      sync.Mutex // guards senders
+	senders map[string]*sender
+	added   chan struct{} // capacity 1
+}
+
+// Open opens the webhooks in cfg.DB.
+func Open(cfg Config) (*Hooks, error) {
+	const op = "origin/events/webhook.Open"
+	if cfg.DB == nil || cfg.Events == nil || cfg.Secrets == nil {
+		return nil, fault.New(op, fault.Invalid, "a field of Config is missing")
+	}
+	if cfg.Now == nil {
+		cfg.Now = time.Now
+	}
+	if cfg.Log == nil {
+		cfg.Log = zap.NewNop()
+	}
+	cfg.Log = cfg.Log.Named("webhook")
+	h := &Hooks{cfg: cfg, hooks: cfg.DB.Bucket("webhook"), positions: cfg.DB.Bucket("webhook_position"), deliveries: cfg.DB.Bucket("webhook_delivery"),
+		client: newClient(cfg.Networks), senders: map[string]*sender{}, added: make(chan struct{}, 1)}
+	err := h.hooks.Scan(nil, nil, func(_, value []byte) (bool, error) {
+		var r record
+		if err := json.Unmarshal(value, &r); err != nil {
+			return false, fault.As(op, fault.Corrupt, err)
+		}
+		s, err := h.newSender(r)
+		if err != nil {
+			return false, err
+		}
+		h.senders[r.ID] = s
+		return true, nil
+	})
+	return h, fault.Wrap(op, err)
+}
+
+// Run sends events until ctx ends.
+func (h *Hooks) Run(ctx context.Context) error {
+	var tasks sync.WaitGroup
+	defer tasks.Wait()
+	for {
+		h.mu.Lock()
+		for _, s := range h.senders {
+			if !s.running {
+				s.running = true
+				tasks.Go(func() { s.run(ctx) })
+			}
+		}
+		h.mu.Unlock()
+		select {
+		case <-h.added:
+		case <-ctx.Done():
+			return nil
+		}
+	}
+}
+
+// Create adds a webhook for all events from now on. It returns the secret, which cannot be read again.
+func (h *Hooks) Create(c Change) (w Webhook, secret string, err error) {
+	const op = "origin/events/webhook.Create"
+	k := newKeys()
+	r := record{Webhook: Webhook{ID: event.Random(), Enabled: true, PublicKey: k.public(), CreatedAt: h.cfg.Now().UTC().Truncate(time.Millisecond)}}
+	if c.URL == nil {
+		return w, "", fault.At(op, fault.Invalid, "/url", "missing, want an address such as https://example.com/hooks")
+	}
+	if err := h.apply(&r, c); err != nil {
+		return w, "", err
+	}
+	r.Sealed = h.cfg.Secrets.Seal(k, "webhook "+r.ID)
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if len(h.senders) >= maxWebhooks {
+		return w, "", fault.New(op, fault.TooMany, "there are %d webhooks, which is the limit: delete one", maxWebhooks)
+	}
+	s := &sender{hooks: h, record: r, keys: k, at: position{After: h.cfg.Events.Last()}, retries: map[string]Delivery{}, wake: make(chan struct{}, 1), gone: make(chan struct{})}
+	if err := s.save(); err != nil {
+		return w, "", fault.Wrap(op, err)
+	}
+	h.senders[r.ID] = s
+	wake(h.added)
+	return r.Webhook, k.secret(), nil
+}
+
+// apply changes a record after checking the new values.
+func (h *Hooks) apply(r *record, c Change) error {
+	const op = "origin/events/webhook.apply"
+	if c.URL != nil {
+		if err := h.checkURL(*c.URL); err != nil {
+			return err
+		}
+		r.URL = *c.URL
+	}
+	if c.Types != nil {
+		for i, t := range *c.Types {
+			if !slices.Contains(model.EventTypes, t) {
+				return fault.At(op, fault.Invalid, "/types", "no. %d: %.40q is not a type of events", i+1, string(t))
+			}
+		}
+		r.Types = slices.Compact(slices.Sorted(slices.Values(*c.Types)))
+	}
+	if r.Types == nil {
+		r.Types = []model.EventType{}
+	}
+	if c.Description != nil {
+		if len(*c.Description) > maxDescription {
+			return fault.At(op, fault.Invalid, "/description", "%d bytes, limit %d", len(*c.Description), maxDescription)
+		}
+		r.Description = *c.Description
+	}
+	if c.Enabled != nil {
+		r.Enabled, r.Reason = *c.Enabled, ""
+	}
+	return nil
+}
+
+// Change changes a webhook. One that is switched on again goes on where it stopped.
+func (h *Hooks) Change(id string, c Change) (Webhook, error) {
+	s, err := h.find(id)
+	if err != nil {
+		return Webhook{}, err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	next := s.record
+	if err := h.apply(&next, c); err != nil {
+		return Webhook{}, err
+	}
+	old, at := s.record, s.at
+	s.record = next
+	if next.URL != old.URL || next.Enabled && !old.Enabled {
+		s.at.Failures, s.at.PausedUntil, s.at.DownSince, s.at.UpSince = 0, time.Time{}, time.Time{}, h.cfg.Now()
+	}
+	if err := s.save(); err != nil {
+		s.record, s.at = old, at
+		return Webhook{}, err
+	}
+	wake(s.wake)
+	return next.Webhook, nil
+}
+
+// Delete removes a webhook. Nobody can read its log any more, and the rows expire.
+func (h *Hooks) Delete(id string) error {
+	const op = "origin/events/webhook.Delete"
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	s := h.senders[id]
+	if s == nil {
+		return noWebhook(op, id)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	err := h.cfg.DB.Update(func(t *kv.Txn) error {
+		if err := t.Delete(h.positions, []byte(id)); err != nil {
+			return err
+		}
+		return t.Delete(h.hooks, []byte(id))
+	})
+	if err != nil {
+		return fault.Wrap(op, err)
+	}
+	delete(h.senders, id)
+	s.deleted = true
+	close(s.gone)
+	return nil
+}
+
+// List returns all webhooks, in no order.
+func (h *Hooks) List() []Webhook {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	out := []Webhook{}
+	for _, s := range h.senders {
+		out = append(out, s.show())
+	}
+	return out
+}
+
+// Get returns a webhook.
+func (h *Hooks) Get(id string) (Webhook, error) {
+	s, err := h.find(id)
+	if err != nil {
+		return Webhook{}, err
+	}
+	return s.show(), nil
+}
+
+func (h *Hooks) find(id string) (*sender, error) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if s := h.senders[id]; s != nil {
+		return s, nil
+	}
+	return nil, noWebhook("origin/events/webhook.find", id)
+}
+
+func noWebhook(op, id string) error { return fault.New(op, fault.NotFound, "no webhook %.40q", id) }
+
+func wake(c chan struct{}) {
+	select {
+	case c <- struct{}{}:
+	default:
+	}
+}

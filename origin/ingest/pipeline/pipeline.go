@@ -1,0 +1,198 @@
+// Package pipeline turns an upload into a packaged video. Its steps, in order:
+//
+//	UploadEvents.Created    finds or creates the video of a new upload (origin/ingest/upload)
+//	UploadEvents.Completed  hands the complete file to its video
+//	Probe                   checks the file and describes its tracks (origin/media/probe, origin/media/sandbox)
+//	Plan                    chooses renditions and chunks (origin/media/ladder)
+//	RunChunk                encodes a chunk (origin/media/encode, origin/media/cmaf)
+//	Grow                    packs the beginning while the rest is encoded, so that viewers need not wait (origin/media/pack)
+//	Pack                    encrypts and stores the segments (origin/media/caption, origin/media/pack, origin/media/crypt, origin/store)
+//	PackText                packages captions that the creator uploaded (origin/media/texttrack)
+//	Tidy                    removes the upload and the chunks
+//
+// Each step can be repeated, so a video can resume after a crash. actors/video records the result of each step, and
+// decides together with actors/transcode when and where the next one runs. It also publishes the video.
+package pipeline
+
+import (
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/ingest/upload"
+	"github.com/streamgate/streamgate/origin/media/caption"
+	"github.com/streamgate/streamgate/origin/media/encode"
+	"github.com/streamgate/streamgate/origin/media/ladder"
+	"github.com/streamgate/streamgate/origin/media/pack"
+	"github.com/streamgate/streamgate/origin/store"
+)
+
+// Catalog reads videos, NotFound for a deleted one; *catalog.Catalog implements it.
+type Catalog interface {
+	Get(ctx context.Context, id model.VideoID) (model.Video, error)
+	Title(id model.VideoID) (string, error)
+	// Text returns captions that a creator uploaded, and KeepTexts deletes all others of the video.
+	Text(ctx context.Context, id model.VideoID, revision string) ([]byte, error)
+	KeepTexts(ctx context.Context, id model.VideoID, revisions ...string) error
+}
+
+// Store stores the content of videos; *store.Store implements it.
+type Store interface {
+	PutBlob(ctx context.Context, owner model.VideoID, r io.Reader) (model.Blob, error)
+	PutTree(ctx context.Context, owner model.VideoID, entries []store.Entry) (string, error)
+	Drop(ctx context.Context, owner model.VideoID) (deleted int, err error)
+	Release(ctx context.Context, owner model.VideoID, b model.Blob) error
+	Share(ctx context.Context, from, to model.VideoID) error
+	DropTree(ctx context.Context, owner model.VideoID, root string, keep ...string) (deleted int, err error)
+	Owners(ctx context.Context) ([]model.VideoID, error)
+}
+
+// Keys stores content keys; *crypt.Keys implements it.
+type Keys interface {
+	pack.Keys
+	Drop(ctx context.Context, video model.VideoID) error
+	Have(ctx context.Context, video model.VideoID, windows int) (bool, error)
+}
+
+// Uploads finds and removes uploads; *upload.Server implements it.
+type Uploads interface {
+	// Await returns an upload whose file can be read.
+	Await(ctx context.Context, id string) (upload.Info, error)
+	Remove(ctx context.Context, id string) error
+}
+
+// Prober checks uploaded files; *probe.Prober implements it.
+type Prober interface {
+	Run(ctx context.Context, path string) (model.Source, error)
+}
+
+// Transcoder makes chunks; *encode.Transcoder implements it.
+type Transcoder interface {
+	RunChunk(ctx context.Context, j encode.Job, progress func(encode.Progress)) error
+}
+
+// Parts are the services that a Pipeline uses. All fields are required.
+type Parts struct {
+	Catalog    Catalog
+	Store      Store
+	Keys       Keys
+	Uploads    Uploads
+	Prober     Prober
+	Transcoder Transcoder
+	Sandbox    pack.Runner // runs ffmpeg for posters
+	Ladder     ladder.Config
+	Dir        string // finished chunks, with a folder for each video
+	Log        *zap.Logger
+}
+
+// Pipeline implements actors/video's Prober, Planner, Packager and Janitor and
+// actors/transcode's Runner. It is safe for concurrent use.
+type Pipeline struct{ Parts }
+
+// New checks the parts and makes the folder for chunks.
+func New(p Parts) (*Pipeline, error) {
+	const op = "origin/ingest/pipeline.New"
+	if p.Catalog == nil || p.Store == nil || p.Keys == nil || p.Uploads == nil || p.Prober == nil || p.Transcoder == nil || p.Sandbox == nil || p.Log == nil {
+		return nil, fault.New(op, fault.Invalid, "a field of Parts is missing")
+	}
+	return &Pipeline{p}, fault.As(op, fault.Unavailable, os.MkdirAll(p.Dir, 0o700))
+}
+
+// chunks returns the folder of a video's finished chunks.
+func (p *Pipeline) chunks(id model.VideoID) string { return filepath.Join(p.Dir, string(id)) }
+
+// source returns the path of a video's uploaded file.
+func (p *Pipeline) source(ctx context.Context, v model.Video) (string, error) {
+	u, err := p.Uploads.Await(ctx, v.Upload)
+	return u.Path, err
+}
+
+// Probe checks a video's upload and describes its tracks.
+func (p *Pipeline) Probe(ctx context.Context, v model.Video) (model.Source, error) {
+	// Viewers may have keys of an earlier upload, whose beginning they watched before it failed.
+	if err := p.Keys.Drop(ctx, v.ID); err != nil {
+		return model.Source{}, err
+	}
+	path, err := p.source(ctx, v)
+	if err != nil {
+		return model.Source{}, err
+	}
+	src, err := p.Prober.Run(ctx, path)
+	if src.Card != nil {
+		src.Card.Title = v.Title
+	}
+	return src, err
+}
+
+// Plan chooses the renditions and chunks for a source.
+func (p *Pipeline) Plan(src model.Source) (model.Plan, error) { return ladder.Plan(src, p.Ladder) }
+
+// RunChunk encodes one chunk.
+func (p *Pipeline) RunChunk(ctx context.Context, id model.VideoID, plan model.Plan, c model.Chunk, progress func(done, total int)) error {
+	v, err := p.Catalog.Get(ctx, id)
+	if err != nil {
+		return err
+	}
+	path, err := p.source(ctx, v)
+	if err != nil {
+		return err
+	}
+	return p.Transcoder.RunChunk(ctx, encode.Job{Source: path, Dir: p.chunks(id), Plan: plan, Chunk: c},
+		func(at encode.Progress) { progress(at.Done, at.Total) })
+}
+
+// On returns a pipeline whose chunks another transcoder makes, such as that of another machine.
+func (p *Pipeline) On(t Transcoder) *Pipeline {
+	parts := p.Parts
+	parts.Transcoder = t
+	return &Pipeline{parts}
+}
+
+// Pack encrypts the finished chunks of a video and stores them together with its captions and a poster. If these cannot be
+// made, the video has none.
+func (p *Pipeline) Pack(ctx context.Context, v model.Video, progress func(done, total int)) (*model.Manifest, error) {
+	path, err := p.source(ctx, v)
+	if err != nil {
+		return nil, err
+	}
+	poster := p.poster(ctx, v)
+	captions, err := caption.Read(ctx, p.Sandbox, path, v.Plan.Source)
+	if err != nil {
+		if ctx.Err() != nil {
+			return nil, err
+		}
+		p.Log.Warn("video has no captions", zap.String("video", string(v.ID)), zap.Error(err))
+	}
+	packer := pack.Packer{Blobs: content{p.Store, v.ID}, Keys: p.Keys}
+	of := model.Replaces{Video: v.ID}
+	if v.Replaces != nil {
+		of = *v.Replaces
+	}
+	return p.packRest(ctx, packer, v, pack.Job{Video: of.Video, Cut: of.Cut, FirstWindow: of.FirstWindow, Plan: *v.Plan, Poster: poster,
+		Sprites: encode.Sprites(*v.Plan, p.chunks(v.ID)), Captions: captions, Progress: progress})
+}
+
+// content stores the blobs of one video.
+type content struct {
+	store Store
+	video model.VideoID
+}
+
+// PutBlob implements origin/media/pack.Blobs.
+func (c content) PutBlob(ctx context.Context, r io.Reader) (model.Blob, error) {
+	return c.store.PutBlob(ctx, c.video, r)
+}
+
+// PutTree implements origin/media/pack.Blobs.
+func (c content) PutTree(ctx context.Context, files map[string]model.Blob) (string, error) {
+	entries := make([]store.Entry, 0, len(files))
+	for path, b := range files {
+		entries = append(entries, store.Entry{Path: path, Blob: b})
+	}
+	return c.store.PutTree(ctx, c.video, entries)
+}

@@ -1,0 +1,72 @@
+package pipeline
+
+import (
+	"context"
+	"time"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/title"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/ingest/upload"
+)
+
+// endTimeout is the time limit for a video to record that its upload has ended.
+const endTimeout = 4 * time.Second
+
+// Videos records the uploads of videos; *video.Videos implements it.
+type Videos interface {
+	Create(ctx context.Context, v model.Video) (model.Video, error)
+	UploadStarted(ctx context.Context, id model.VideoID, upload string) (model.Video, error)
+	UploadProgressed(id model.VideoID, offset, size int64)
+	UploadCompleted(ctx context.Context, id model.VideoID, upload string) (model.Video, error)
+	UploadEnded(ctx context.Context, id model.VideoID, upload string) (model.Video, error)
+}
+
+// UploadEvents passes the events of the upload server to the videos. It implements origin/ingest/upload.Events. The upload server and the
+// videos need each other, so the fields are set after both are made, before the server runs.
+type UploadEvents struct {
+	Videos  Videos
+	Uploads Uploads
+	Log     *zap.Logger
+}
+
+// Created finds the video of a new upload. If the upload names none, it creates one, with the file's name as the default title.
+func (e *UploadEvents) Created(ctx context.Context, u upload.Info) (model.VideoID, error) {
+	id := u.Video
+	if id == "" {
+		name := u.Title
+		if name == "" {
+			name = title.FromFile(u.Filename)
+		}
+		v, err := e.Videos.Create(ctx, model.Video{Title: name, Creator: u.Creator})
+		if err != nil {
+			return "", err
+		}
+		id = v.ID
+	}
+	_, err := e.Videos.UploadStarted(ctx, id, u.ID)
+	return id, err
+}
+
+// Progress reports the number of bytes received.
+func (e *UploadEvents) Progress(u upload.Info) { e.Videos.UploadProgressed(u.Video, u.Offset, u.Size) }
+
+// Completed hands the upload to its video, or removes it if the video was deleted.
+func (e *UploadEvents) Completed(ctx context.Context, u upload.Info) error {
+	_, err := e.Videos.UploadCompleted(ctx, u.Video, u.ID)
+	if err != nil && fault.KindOf(err) == fault.NotFound {
+		return e.Uploads.Remove(ctx, u.ID)
+	}
+	return err
+}
+
+// Terminated tells the video that its upload was deleted or has expired.
+func (e *UploadEvents) Terminated(u upload.Info) {
+	ctx, cancel := context.WithTimeout(context.Background(), endTimeout)
+	defer cancel()
+	if _, err := e.Videos.UploadEnded(ctx, u.Video, u.ID); err != nil && fault.KindOf(err) != fault.NotFound {
+		e.Log.Warn("video did not record that its upload ended", zap.String("video", string(u.Video)), zap.Error(err))
+	}
+}

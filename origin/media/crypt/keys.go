@@ -1,0 +1,144 @@
+// Package crypt stores the content keys with which segments are encrypted. Each key window of a video has one key for all
+// renditions. Keys leave an origin only sealed to another origin, or one by one to edges (origin/api/edgeapi).
+package crypt
+
+import (
+	"context"
+	"crypto/hpke"
+	"crypto/rand"
+	"encoding/binary"
+	"fmt"
+	"slices"
+	"sync"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
+)
+
+// KeyBytes is the size of a content key.
+const KeyBytes = 16
+
+const (
+	minMasterBytes = 32
+	maxWindows     = 1 << 20 // limit for one video: weeks of playing time
+)
+
+// Keys stores content keys, encrypted with a key derived from the master key (AES-256-GCM). Video and window are authenticated data,
+// so rows cannot be swapped. It is safe for concurrent use.
+type Keys struct {
+	bucket *kv.Bucket
+	wrap   *Sealer
+	self   hpke.PrivateKey // opens keys that were sealed to this origin
+	making sync.Mutex      // held from the check for an existing key until the write, so that no key is replaced
+}
+
+// NewKeys stores keys in bucket under a master key of at least 32 bytes. Without the master key the stored keys are useless; with
+// both, every video can be decrypted.
+func NewKeys(bucket *kv.Bucket, master []byte) (*Keys, error) {
+	const op = "origin/media/crypt.NewKeys"
+	wrap, err := NewSealer(master, "content keys")
+	if err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+	self, err := identity(master)
+	if err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+	return &Keys{bucket: bucket, wrap: wrap, self: self}, nil
+}
+
+// Make creates the missing keys of a video's windows 0 … windows-1, durably. Packaging calls it, and again after a crash.
+func (k *Keys) Make(ctx context.Context, video model.VideoID, windows int) error {
+	const op = "origin/media/crypt.Make"
+	if windows < 0 || windows > maxWindows {
+		return fault.New(op, fault.TooLarge, "%d key windows, limit %d", windows, maxWindows)
+	}
+	k.making.Lock()
+	defer k.making.Unlock()
+	for first := 0; first < windows; first += together {
+		if err := ctx.Err(); err != nil {
+			return fault.As(op, fault.Unavailable, err)
+		}
+		err := k.bucket.Update(func(t *kv.Txn) error { return k.make(t, video, first, min(first+together, windows)) })
+		if err != nil {
+			return fault.Wrap(op, err)
+		}
+	}
+	return nil
+}
+
+// together is how many keys are written in one transaction.
+const together = 1000
+
+// make creates the missing keys of the windows from first to after-1. The caller holds k.making.
+func (k *Keys) make(t *kv.Txn, video model.VideoID, first, after int) error {
+	for w := first; w < after; w++ {
+		id := row(video, w)
+		if has, err := k.bucket.Has(id); err != nil {
+			return err
+		} else if has {
+			continue
+		}
+		var key [KeyBytes]byte
+		_, _ = rand.Read(key[:]) // never returns an error
+		if err := t.Put(k.bucket, id, k.wrap.Seal(key[:], string(id))); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Key returns the content key of a window. It is NotFound if there is none, Corrupt if the row is damaged or the master key is
+// wrong.
+func (k *Keys) Key(_ context.Context, video model.VideoID, window int) ([KeyBytes]byte, error) {
+	const op = "origin/media/crypt.Key"
+	var key [KeyBytes]byte
+	id := row(video, window)
+	sealed, err := k.bucket.Get(id)
+	if err != nil {
+		if fault.KindOf(err) == fault.NotFound {
+			err = fault.New(op, fault.NotFound, "video %s has no key window %d", video, window)
+		}
+		return key, err
+	}
+	plain, err := k.wrap.Open(sealed, string(id))
+	if err != nil || len(plain) != KeyBytes {
+		return key, fault.New(op, fault.Corrupt, "key of video %s window %d cannot be decrypted: is this the right master key?", video, window)
+	}
+	return [KeyBytes]byte(plain), nil
+}
+
+// Drop deletes a video's keys. Its segments can never be decrypted again.
+func (k *Keys) Drop(_ context.Context, video model.VideoID) error {
+	const op = "origin/media/crypt.Drop"
+	var rows [][]byte
+	err := k.bucket.Scan(prefix(video), nil, func(key, _ []byte) (bool, error) {
+		rows = append(rows, append([]byte(nil), key...))
+		return true, nil
+	})
+	if err != nil {
+		return fault.Wrap(op, err)
+	}
+	for some := range slices.Chunk(rows, together) {
+		err := k.bucket.Update(func(t *kv.Txn) error {
+			for _, r := range some {
+				if err := t.Delete(k.bucket, r); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return fault.Wrap(op, err)
+		}
+	}
+	return nil
+}
+
+func prefix(video model.VideoID) []byte { return fmt.Appendf(nil, "%s/", video) }
+
+// row is the database key of a content key, and its authenticated data.
+func row(video model.VideoID, window int) []byte {
+	return binary.BigEndian.AppendUint32(prefix(video), uint32(window))
+}

@@ -1,0 +1,116 @@
+package pack
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/hls"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/media/caption"
+	"github.com/streamgate/streamgate/origin/media/encode"
+)
+
+// Captions and preview pictures have one file for each key window, encrypted with its key. So after a viewer has lost the
+// right, they reveal no more of the video than its segments do.
+
+const (
+	captionExt = ".vtt"
+	spriteExt  = ".jpg"
+	// spriteFolder is the folder of the preview pictures under /play/.
+	spriteFolder = "sprites"
+)
+
+// captions stores the text tracks.
+func (w *work) captions(ctx context.Context, m *model.Manifest) error {
+	for i, t := range w.Captions {
+		c, err := w.textTrack(ctx, m, m.CaptionsFolder(strconv.Itoa(i)), t)
+		if err != nil {
+			return fmt.Errorf("captions %d: %w", i, err)
+		}
+		m.Captions = append(m.Captions, c)
+	}
+	return nil
+}
+
+// textTrack stores one text track.
+func (w *work) textTrack(ctx context.Context, m *model.Manifest, folder string, t caption.Track) (model.Captions, error) {
+	c := model.Captions{CaptionSource: t.CaptionSource, Folder: folder}
+	var err error
+	c.Segments, err = w.byWindow(ctx, m, folder, captionExt, func(s span) ([]byte, error) { return t.Segment(s.from, s.to), nil })
+	if err == nil {
+		c.Playlist, err = w.put(ctx, folder+"/index.m3u8", []byte(captionPlaylist(c)))
+	}
+	return c, err
+}
+
+// sprites stores the preview pictures.
+func (w *work) sprites(ctx context.Context, m *model.Manifest) error {
+	if len(w.Sprites) == 0 || len(w.Sprites) != len(spans(m)) {
+		return nil
+	}
+	s, folder := &model.Sprites{}, m.Named(spriteFolder)
+	s.Width, s.Height = encode.SpriteSize(w.Plan)
+	var err error
+	s.Segments, err = w.byWindow(ctx, m, folder, spriteExt, func(s span) ([]byte, error) { return read(w.Sprites[s.number]) })
+	if err != nil {
+		return fmt.Errorf("preview pictures: %w", err)
+	}
+	s.Playlist, err = w.put(ctx, folder+"/index.m3u8", []byte(spritePlaylist(m, s)))
+	m.Sprites = s
+	return err
+}
+
+// span is the playing time of a key window.
+type span struct {
+	number   int // from 0
+	from, to time.Duration
+}
+
+// spans returns the key windows of the picture.
+func spans(m *model.Manifest) []span {
+	var out []span
+	for _, rc := range m.Renditions {
+		if rc.Kind != model.VideoRendition {
+			continue
+		}
+		at := time.Duration(0)
+		for n, s := range rc.Segments {
+			if n%m.KeyWindow == 0 {
+				out = append(out, span{number: len(out), from: at})
+			}
+			at += s.Duration
+			out[len(out)-1].to = at
+		}
+		break
+	}
+	return out
+}
+
+// byWindow encrypts and stores a file for each key window.
+func (w *work) byWindow(ctx context.Context, m *model.Manifest, folder, ext string, content func(span) ([]byte, error)) ([]model.Segment, error) {
+	all := spans(m)
+	out := make([]model.Segment, len(all))
+	g, each := errgroup.WithContext(ctx)
+	g.SetLimit(maxTogether)
+	for n, s := range all {
+		g.Go(func() error {
+			plain, err := content(s)
+			if err != nil {
+				return err
+			}
+			key, err := w.key(each, m.FirstWindow+n)
+			if err != nil {
+				return err
+			}
+			b, err := w.put(each, fmt.Sprintf("%s/%d%s", folder, n, ext), hls.Encrypt(plain, key, n))
+			out[n] = model.Segment{Blob: b, Duration: s.to - s.from, Window: m.FirstWindow + n}
+			return err
+		})
+	}
+	return out, fault.Wrap("origin/media/pack.byWindow", g.Wait())
+}

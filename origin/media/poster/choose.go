@@ -1,0 +1,98 @@
+package poster
+
+import (
+	"bytes"
+	"context"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/media/pack"
+)
+
+// Poster returns the poster that everyone can see, or could see if the video were published.
+func (p *Posters) Poster(ctx context.Context, id model.VideoID) ([]byte, error) {
+	const op = "poster.Poster"
+	known, err := p.Books.Pictures(ctx, id)
+	if err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+	shown := p.forEverybody(ctx, id, known)
+	if shown == nil {
+		return nil, fault.New(op, fault.NotFound, "the video has no poster: PUT one")
+	}
+	b, err := p.read(ctx, *shown)
+	return b, fault.Wrap(op, err)
+}
+
+// forEverybody returns the poster that everybody may see, nil if there is none.
+func (p *Posters) forEverybody(ctx context.Context, id model.VideoID, known catalog.Pictures) *model.Blob {
+	if known.Chosen != nil || known.Frame == nil {
+		return known.Chosen
+	}
+	return p.usual(ctx, id, known.Gate, *known.Frame)
+}
+
+// ChoosePicture makes a picture the poster of a video.
+func (p *Posters) ChoosePicture(ctx context.Context, id model.VideoID, picture []byte) error {
+	return p.choose(ctx, id, func(model.Video) ([]byte, error) { return pack.Picture(ctx, p.Box, picture) })
+}
+
+// ChooseFrame makes a frame of a packaged video its poster.
+func (p *Posters) ChooseFrame(ctx context.Context, id model.VideoID, at time.Duration) error {
+	return p.choose(ctx, id, func(v model.Video) ([]byte, error) {
+		if v.Manifest == nil {
+			return nil, fault.New("poster.ChooseFrame", fault.Conflict, "the video is %s: choose a frame once it is packaged", v.State)
+		}
+		return pack.Frame(ctx, p.Box, v.Manifest, p.Keys, at, p.read)
+	})
+}
+
+// Unchoose removes a creator's choice, so that the video has its automatic poster again.
+func (p *Posters) Unchoose(ctx context.Context, id model.VideoID) error {
+	const op = "poster.Unchoose"
+	was, err := p.Books.Get(ctx, id)
+	if err != nil {
+		return fault.Wrap(op, err)
+	}
+	if _, err := p.Setter.SetPoster(ctx, id, nil); err != nil {
+		return fault.Wrap(op, err)
+	}
+	return fault.Wrap(op, p.release(ctx, was, nil))
+}
+
+// choose makes a poster with draw, stores it and releases the previous one.
+func (p *Posters) choose(ctx context.Context, id model.VideoID, draw func(model.Video) ([]byte, error)) error {
+	const op = "poster.choose"
+	select {
+	case p.turns <- struct{}{}:
+		defer func() { <-p.turns }()
+	case <-ctx.Done():
+		return fault.New(op, fault.TooMany, "other posters are being made: try again later")
+	}
+	was, err := p.Books.Get(ctx, id)
+	if err != nil {
+		return fault.Wrap(op, err)
+	}
+	jpeg, err := draw(was)
+	if err != nil {
+		return fault.Wrap(op, err)
+	}
+	b, err := p.Blobs.PutBlob(ctx, id, bytes.NewReader(jpeg))
+	if err != nil {
+		return fault.Wrap(op, err)
+	}
+	if _, err := p.Setter.SetPoster(ctx, id, &b); err != nil {
+		return fault.Wrap(op, err) // the blob is deleted with the video
+	}
+	return fault.Wrap(op, p.release(ctx, was, &b))
+}
+
+// release deletes the previously chosen poster, unless the video still uses the same bytes elsewhere.
+func (p *Posters) release(ctx context.Context, was model.Video, now *model.Blob) error {
+	if was.Poster == nil || now != nil && now.CID == was.Poster.CID || was.Manifest != nil && was.Manifest.Poster != nil && was.Manifest.Poster.CID == was.Poster.CID {
+		return nil
+	}
+	return p.Blobs.Release(ctx, was.ID, *was.Poster)
+}

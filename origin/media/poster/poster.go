@@ -1,0 +1,244 @@
+// Package poster chooses the public poster of a video: the one that its creator chose, else a
+// frame if the video is public, else a blurred frame that shows only its colours.
+//
+// Edges show the frame of a gated video only to viewers with access, and IPFS gateways ask which
+// blocks they must withhold. The blurred poster is made when an edge first asks for it, and stored
+// with the video.
+package poster
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"io"
+	"slices"
+	"sync"
+	"time"
+
+	lru "github.com/hashicorp/golang-lru/v2"
+	"github.com/ipfs/go-cid"
+	"go.uber.org/zap"
+	"golang.org/x/sync/singleflight"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/gate"
+	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/media/pack"
+)
+
+const (
+	// remembered is the number of videos whose posters are cached.
+	remembered = 4096
+	// frameFor is how long the blocks of a video's frame are cached. They change only if the video is deleted and
+	// another one imported under the same id.
+	frameFor = time.Minute
+	// atOnce is how many posters are made at a time: each is a run of ffmpeg.
+	atOnce = 2
+)
+
+// Books reads videos; *catalog.Catalog implements it.
+type Books interface {
+	Get(ctx context.Context, id model.VideoID) (model.Video, error)
+	Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, error)
+	Gate(ctx context.Context, id model.VideoID) (json.RawMessage, error)
+	Sites(ctx context.Context, id model.VideoID) ([]model.Site, error)
+	// Listed returns the videos of the home page, without manifests.
+	Listed(ctx context.Context) ([]model.Video, error)
+	Pictures(ctx context.Context, id model.VideoID) (catalog.Pictures, error)
+	// PutBlurred stores the poster that was made from a frame.
+	PutBlurred(ctx context.Context, id model.VideoID, frame string, poster model.Blob) error
+}
+
+// Blobs stores data for videos; *store.Store implements it.
+type Blobs interface {
+	PutBlob(ctx context.Context, owner model.VideoID, r io.Reader) (model.Blob, error)
+	Release(ctx context.Context, owner model.VideoID, b model.Blob) error
+	Block(ctx context.Context, cid string) ([]byte, error)
+}
+
+// Setter records the poster that a creator chose; *video.Videos implements it.
+type Setter interface {
+	SetPoster(ctx context.Context, id model.VideoID, poster *model.Blob) (model.Video, error)
+}
+
+// Parts are the services that Posters uses. All fields are required.
+type Parts struct {
+	Books  Books
+	Blobs  Blobs
+	Setter Setter
+	Keys   pack.Keys
+	Box    pack.Runner
+	Log    *zap.Logger
+}
+
+// Posters chooses and makes posters. It is safe for concurrent use.
+type Posters struct {
+	Parts
+	blurred *lru.Cache[string, model.Blob]         // blurred posters by video and CID of the frame
+	frames  *lru.Cache[model.VideoID, frameBlocks] // blocks to withhold while a video is gated
+	once    singleflight.Group
+	turns   chan struct{}
+
+	listing sync.Mutex // guards listed
+	listed  map[model.VideoID]listedEntry
+}
+
+// frameBlocks are the blocks of a video's frame.
+type frameBlocks struct {
+	hashes []string // multihashes, because several CIDs can name the same block
+	until  time.Time
+}
+
+// New checks the parts and makes the posters of an origin.
+func New(parts Parts) (*Posters, error) {
+	if parts.Books == nil || parts.Blobs == nil || parts.Setter == nil || parts.Keys == nil || parts.Box == nil || parts.Log == nil {
+		return nil, fault.New("poster.New", fault.Invalid, "a field of Parts is missing")
+	}
+	p := &Posters{Parts: parts, turns: make(chan struct{}, atOnce), listed: map[model.VideoID]listedEntry{}}
+	// lru.New only fails for a size below 1.
+	p.blurred, _ = lru.New[string, model.Blob](remembered)
+	p.frames, _ = lru.New[model.VideoID, frameBlocks](remembered)
+	return p, nil
+}
+
+// Gate implements origin/api/edgeapi.Facts.
+func (p *Posters) Gate(ctx context.Context, id model.VideoID) (json.RawMessage, error) {
+	return p.Books.Gate(ctx, id)
+}
+
+// Sites returns the sites whose pages may show a published video.
+func (p *Posters) Sites(ctx context.Context, id model.VideoID) ([]model.Site, error) {
+	return p.Books.Sites(ctx, id)
+}
+
+// Facts returns what edges may know about a published video, with the poster for everybody and the frame for viewers with access.
+func (p *Posters) Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, error) {
+	v, err := p.Books.Facts(ctx, id)
+	if err != nil {
+		return v, fault.Wrap("poster.Facts", err)
+	}
+	return p.withPictures(ctx, v), nil
+}
+
+// Unpublished is Facts for a video that is ready, whether it is published or not.
+func (p *Posters) Unpublished(ctx context.Context, id model.VideoID) (model.PublicVideo, error) {
+	const op = "poster.Unpublished"
+	v, err := p.Books.Get(ctx, id)
+	if err != nil {
+		return model.PublicVideo{}, fault.Wrap(op, err)
+	}
+	if v.Manifest == nil || len(v.Gate) == 0 {
+		return model.PublicVideo{}, fault.New(op, fault.NotFound, "video %s is not ready", id)
+	}
+	return p.withPictures(ctx, model.PublicVideo{ID: v.ID, Title: v.Title, Version: v.Version, Gate: v.Gate, Manifest: v.Manifest, Poster: v.Poster, Offer: v.Offer}), nil
+}
+
+// withPictures sets the poster for everybody and the frame for viewers with access.
+func (p *Posters) withPictures(ctx context.Context, v model.PublicVideo) model.PublicVideo {
+	v.Still = v.Manifest.Poster
+	if v.Poster == nil && v.Still != nil {
+		v.Poster = p.usual(ctx, v.ID, v.Gate, *v.Still)
+	}
+	if v.Still != nil && len(v.Still.Leaves) > 0 {
+		v.Still = nil // an edge's gateway can only withhold pictures of a single block
+	}
+	m := *v.Manifest
+	m.Poster = v.Poster
+	v.Manifest = &m
+	return v
+}
+
+// usual returns the automatic poster of a video, nil if it cannot be made. The frame of a gated video is never used instead.
+func (p *Posters) usual(ctx context.Context, id model.VideoID, rule []byte, frame model.Blob) *model.Blob {
+	if gate.IsPublic(rule) {
+		return &frame
+	}
+	key := string(id) + "/" + frame.CID
+	if b, ok := p.blurred.Get(key); ok {
+		return &b
+	}
+	ctx = context.WithoutCancel(ctx) // other callers wait for the same result
+	made, err, _ := p.once.Do(key, func() (any, error) {
+		if known, err := p.Books.Pictures(ctx, id); err == nil && known.Blurred != nil && known.Frame.CID == frame.CID {
+			return *known.Blurred, nil
+		}
+		sharp, err := p.read(ctx, frame)
+		if err != nil {
+			return nil, err
+		}
+		blurred, err := pack.Blur(sharp)
+		if err != nil {
+			return nil, err
+		}
+		b, err := p.Blobs.PutBlob(ctx, id, bytes.NewReader(blurred))
+		if err == nil {
+			err = p.Books.PutBlurred(ctx, id, frame.CID, b)
+		}
+		return b, err
+	})
+	if err != nil {
+		p.Log.Warn("gated video has no poster", zap.String("video", string(id)), zap.Error(err))
+		return nil
+	}
+	b := made.(model.Blob)
+	p.blurred.Add(key, b)
+	return &b
+}
+
+func (p *Posters) read(ctx context.Context, b model.Blob) ([]byte, error) {
+	var out []byte
+	for _, leaf := range b.Blocks() {
+		data, err := p.Blobs.Block(ctx, leaf.CID)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, data...)
+	}
+	return out, nil
+}
+
+// Withheld reports whether a block belongs to the frame of a gated video, which only viewers with access may see.
+func (p *Posters) Withheld(ctx context.Context, id model.VideoID, text string) (bool, error) {
+	const op = "poster.Withheld"
+	c, err := cid.Decode(text)
+	if err != nil {
+		return false, fault.As(op, fault.Invalid, err)
+	}
+	hash := string(c.Hash())
+	known, ok := p.frames.Get(id)
+	if !ok || time.Now().After(known.until) {
+		v, err := p.Books.Facts(ctx, id)
+		if err != nil {
+			return false, fault.Wrap(op, err)
+		}
+		known = frameBlocks{hashes: hashesOf(v.Manifest.Poster), until: time.Now().Add(frameFor)}
+		for _, m := range v.Previous {
+			known.hashes = append(known.hashes, hashesOf(m.Poster)...)
+		}
+		if len(known.hashes) > 0 { // a video that is still transcoded gets its frame later
+			p.frames.Add(id, known)
+		}
+	}
+	if !slices.Contains(known.hashes, hash) {
+		return false, nil
+	}
+	v, err := p.Books.Facts(ctx, id)
+	if err != nil {
+		return false, fault.Wrap(op, err)
+	}
+	return !gate.IsPublic(v.Gate) && !slices.Contains(hashesOf(v.Poster), hash), nil
+}
+
+// hashesOf returns the multihashes of a blob's blocks.
+func hashesOf(b *model.Blob) (out []string) {
+	if b == nil {
+		return nil
+	}
+	for _, leaf := range slices.Concat(b.Leaves, []model.Leaf{{CID: b.CID}}) {
+		if c, err := cid.Decode(leaf.CID); err == nil { // always true for CIDs of the store
+			out = append(out, string(c.Hash()))
+		}
+	}
+	return out
+}

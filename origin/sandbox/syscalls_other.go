@@ -1,8 +1,0 @@
-//go:build !amd64 && !arm64
-
-package sandbox
-
-import "github.com/streamgate/streamgate/internal/seccomp"
-
-// calls returns no rules: there is no system call filter for this architecture.
-func calls(int) []seccomp.Rule { return nil }
