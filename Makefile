@@ -34,7 +34,7 @@ client: web/node_modules/.installed ## rebuild the TypeScript client and pack it
 
 .PHONY: test-client
 test-client: build web/node_modules/.installed ## install the TypeScript client in an empty project and use it with a real origin; a minute
-	test/client/run.sh
+	test/interop/client/run.sh
 
 .PHONY: build
 build: $(BIN)/streamgate $(BIN)/streamgate-devchain ## build streamgate and the separate dev chain into bin/
@@ -60,11 +60,11 @@ profile: setup build ## record the CPU profile with which packages are optimized
 
 .PHONY: test-packages
 test-packages: web ## install, start, upgrade and remove every package and image of this machine's architecture; FLAGS
-	test/packages/run.sh $(FLAGS)
+	test/release/packages/run.sh $(FLAGS)
 
 .PHONY: test-deploy
 test-deploy: ## follow docs/deploy.md word for word on three fresh machines, up to an upgrade under viewers; 10 minutes
-	test/deploy/run.sh
+	test/release/deploy/run.sh
 
 .PHONY: test-units
 test-units: ## check the systemd service; a second
@@ -107,11 +107,11 @@ test-integration: build ## end-to-end tests with one process per node
 
 .PHONY: test-install
 test-install: ## install the last commit with `go install` and run its demo in an empty directory; 2 minutes
-	$(GO) test -timeout 15m -count=1 -v ./test/install
+	$(GO) test -timeout 15m -count=1 -v ./test/release/install
 
 .PHONY: test-api
 test-api: setup build ## the API: every route and role, answers against the schema, REST against gRPC, earlier clients; 3 minutes
-	PATH="$$(proto/tools.sh):$$PATH" $(TEST) -count=1 ./origin/api ./origin/api/rpc ./origin/api/schema ./test/clients
+	PATH="$$(proto/tools.sh):$$PATH" $(TEST) -count=1 ./origin/api ./origin/api/rpc ./origin/api/schema ./test/interop/clients
 	$(TEST) -count=1 -timeout 10m -v -run 'TestEarlierClients|TestAnswersOfARunningCluster' ./test/e2e
 
 .PHONY: test-webhooks
@@ -120,15 +120,15 @@ test-webhooks: ## send events to a receiver that is down for a simulated day; se
 
 .PHONY: test-objects
 test-objects: ## test objects and backups with a real S3 server; its first run builds that in 5 minutes
-	S3_SERVER="$$(test/s3test/install.sh)" $(GO) test -count=1 -v ./internal/storage/objects ./origin/transfer/backup
+	S3_SERVER="$$(test/harness/s3test/install.sh)" $(GO) test -count=1 -v ./internal/storage/objects ./origin/transfer/backup
 
 .PHONY: test-upgrade
 test-upgrade: build ## upgrade a cluster of the first release node by node under load; 2 minutes, 5 with its first build
-	$(GO) test -timeout 20m -count=1 ./test/upgrade
+	$(GO) test -timeout 20m -count=1 ./test/release/upgrade
 
 .PHONY: upgrade-drill
 upgrade-drill: build ## data of the first release in this one, embedded and after `streamgate migrate`, which is also killed at every step; 2 minutes
-	S3_SERVER="$$(test/s3test/install.sh)" DRILL=1 $(GO) test -timeout 15m -count=1 -v -run 'TestDataOfTheFirstRelease|TestKilledMove' ./test/upgrade
+	S3_SERVER="$$(test/harness/s3test/install.sh)" DRILL=1 $(GO) test -timeout 15m -count=1 -v -run 'TestDataOfTheFirstRelease|TestKilledMove' ./test/release/upgrade
 
 .PHONY: test-browser
 test-browser: setup build web/node_modules/.installed ## test the watch page in Chromium; screenshots in test/artifacts
@@ -140,7 +140,7 @@ test-browser-quick: setup build web/node_modules/.installed ## the same without 
 
 .PHONY: test-players
 test-players: setup build ## play a gated video in VLC, GStreamer, ffmpeg, mpv, hls.js, Shaka and video.js; ONLY=vlc,shaka
-	test/players/run.sh
+	test/interop/players/run.sh
 
 .PHONY: test-contracts
 test-contracts: ## fuzz and invariant tests of the contracts with forge, and their gas usage
@@ -152,51 +152,51 @@ coverage-contracts: ## test coverage of the contracts
 
 .PHONY: test-tus
 test-tus: ## test the upload server with tus-js-client
-	test/tus/run.sh
+	test/interop/tus/run.sh
 
 .PHONY: test-sandbox
 test-sandbox: setup build ## hostile input to ffmpeg, with user namespaces and in containers, with three releases of ffmpeg
-	test/sandbox/run.sh
+	test/media/sandbox/run.sh
 
 .PHONY: test-sandbox-quick
 test-sandbox-quick: setup build ## hostile input and a whole cluster in containers with this machine's ffmpeg; a minute
-	QUICK=yes ROOTS=/ test/sandbox/run.sh
+	QUICK=yes ROOTS=/ test/media/sandbox/run.sh
 
 .PHONY: test-files
 test-files: setup ## transcode recordings of all kinds and measure the result; FILES="a.mov b.ts" for your own, SUITE=sid for another ffmpeg
-	$(if $(SUITE),test/files/release.sh $(SUITE),$(GO) run ./test/files) $(FLAGS) $(FILES)
+	$(if $(SUITE),test/media/files/release.sh $(SUITE),$(GO) run ./test/media/files) $(FLAGS) $(FILES)
 
 .PHONY: test-files-short
 test-files-short: setup ## the most telling recordings; a minute
-	$(GO) run ./test/files -short
+	$(GO) run ./test/media/files -short
 
 .PHONY: test-dns
 test-dns: ## check the DNS server with dig, delv and a validating unbound
-	test/dns/run.sh -v
+	test/interop/dns/run.sh -v
 
 .PHONY: dashboards
 dashboards: ## write the Grafana dashboards from deploy/monitoring/panels.yaml
-	cd test/monitoring/queries && $(GO) run .
+	cd test/interop/monitoring/queries && $(GO) run .
 
 .PHONY: test-monitoring
 test-monitoring: setup build ## test alerts and dashboards, and follow a trace through a running cluster; 2 minutes
-	test/monitoring/run.sh
+	test/interop/monitoring/run.sh
 
 .PHONY: test-monitoring-quick
 test-monitoring-quick: ## test alerts and dashboards without a cluster
-	QUICK=yes test/monitoring/run.sh
+	QUICK=yes test/interop/monitoring/run.sh
 
 .PHONY: test-kubernetes
 test-kubernetes: ## check the Helm chart, also with a real kube-apiserver; its first run builds that in 5 to 10 minutes
-	test/kubernetes/run.sh
+	test/release/kubernetes/run.sh
 
 .PHONY: test-gateway
 test-gateway: ## conformance tests of the IPFS project for our gateway; SUITE=a checkout of github.com/ipfs/gateway-conformance
-	SUITE=$(SUITE) test/gateway/run.sh
+	SUITE=$(SUITE) test/interop/gateway/run.sh
 
 .PHONY: test-acme
 test-acme: setup build ## public certificates from Pebble for a cluster of real processes; 5 minutes
-	test/acme/run.sh
+	test/interop/acme/run.sh
 
 .PHONY: bench-cutoff
 bench-cutoff: setup build ## M1, M2 and M3: how fast viewers are cut off after a transfer; FLAGS="-admit 40": how fast they are let in
@@ -259,7 +259,7 @@ bench-events: bench-studio ## only the pages of bench-studio
 
 .PHONY: chaos
 chaos: setup build ## N random schedules of faults, starting with SEED, on six nodes; FLAGS
-	test/chaos/run.sh -n $(N) -seed $(SEED) $(FLAGS)
+	test/faults/chaos/run.sh -n $(N) -seed $(SEED) $(FLAGS)
 N    ?= 10
 SEED ?= 1
 
@@ -267,45 +267,45 @@ SEED ?= 1
 reorg: N = 10000
 reorg: ## N=10000 random operations and reorgs on geth and anvil; SEED=s, CHAINS=geth,anvil
 	contracts/install.sh
-	$(GO) run ./test/reorg -n $(N) -seed $(SEED) -chains $(CHAINS)
+	$(GO) run ./test/faults/reorg -n $(N) -seed $(SEED) -chains $(CHAINS)
 CHAINS ?= geth,anvil
 
 .PHONY: test-origins
 test-origins: setup build ## three origins, PostgreSQL and a bucket on machines of their own, which are killed, frozen and cut off under creators and viewers; 5 minutes; SEED=7
-	test/origins/run.sh
+	test/faults/origins/run.sh
 
 .PHONY: test-reorg
 test-reorg: ## 600 random operations, and 400 on ten chains at once; a minute
 	contracts/install.sh
-	$(GO) run ./test/reorg -n 600
-	$(GO) run ./test/reorg -n 400 -many
+	$(GO) run ./test/faults/reorg -n 600
+	$(GO) run ./test/faults/reorg -n 400 -many
 
 .PHONY: test-chains
 test-chains: ## chain tests on the embedded geth and on anvil, then ten chains at once
 	contracts/install.sh
 	$(GO) test -count=1 -timeout 15m ./chain/...
-	$(GO) run ./test/reorg -n 4000 -seed $(SEED) -many
+	$(GO) run ./test/faults/reorg -n 4000 -seed $(SEED) -many
 
 .PHONY: fuzz
 fuzz: ## run every fuzz target for T=60s; ONLY=chain/login/siwe for some of them
-	$(GO) run ./test/fuzz -t $(or $(T),60s) -only '$(or $(ONLY),.)'
+	$(GO) run ./test/faults/fuzz -t $(or $(T),60s) -only '$(or $(ONLY),.)'
 
 .PHONY: test-chaos
 test-chaos: setup build ## 10 schedules of faults, and proof that the checker works; 2 minutes
-	test/chaos/run.sh -n 10 -seed 1 -bite
+	test/faults/chaos/run.sh -n 10 -seed 1 -bite
 
 .PHONY: regions
 regions: build ## a cluster in five regions 20 to 150 ms apart: nearest edge, lost edges, a joining region; 3 minutes
-	test/regions/run.sh $(FLAGS)
+	test/faults/regions/run.sh $(FLAGS)
 
 .PHONY: model
 model: ## check the cut-off bound for every order of events; SIZE=small, default or large
-	$(GO) run ./test/modelcheck -size $(SIZE) $(MODEL_FLAGS)
+	$(GO) run ./test/faults/modelcheck -size $(SIZE) $(MODEL_FLAGS)
 SIZE ?= default
 
 .PHONY: soak
 soak: setup build ## VIEWERS=1000 who come and go for T=10m; fails if memory or goroutines grow
-	SOAK=$(or $(T),10m) VIEWERS=$(VIEWERS) $(GO) test -count=1 -timeout 0 -v ./test/soak
+	SOAK=$(or $(T),10m) VIEWERS=$(VIEWERS) $(GO) test -count=1 -timeout 0 -v ./test/faults/soak
 
 .PHONY: lint
 lint: web/node_modules/.installed ## check formatting, Go vet and staticcheck, TypeScript types and Biome

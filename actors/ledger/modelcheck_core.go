@@ -8,7 +8,7 @@ import (
 )
 
 // Core is the decision logic of a Ledger, without mailbox, clock, disk or network. The caller reports
-// facts and carries out the Orders. test/modelcheck uses it to try all orders of events on production
+// facts and carries out the Orders. test/faults/modelcheck uses it to try all orders of events on production
 // code. Not safe for concurrent use.
 type Core struct{ state *State }
 

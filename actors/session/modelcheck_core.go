@@ -9,7 +9,7 @@ import (
 )
 
 // Core is the decision logic of one session, without mailbox, clock or I/O. The caller reports facts
-// and carries out the Orders. test/modelcheck uses it to try all orders of events on production code.
+// and carries out the Orders. test/faults/modelcheck uses it to try all orders of events on production code.
 // Not safe for concurrent use.
 type Core struct{ state *State }
 

@@ -18,7 +18,7 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/store"
-	"github.com/streamgate/streamgate/test/pgtest"
+	"github.com/streamgate/streamgate/test/harness/pgtest"
 )
 
 func TestContentOfAStoppedNodeIsWhereItsConfigurationSays(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/streamgate/streamgate/test/clients"
+	"github.com/streamgate/streamgate/test/interop/clients"
 )
 
 // example matches a command in docs/api.md and what it prints.

@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"testing"
 
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // A creator without a pass or coins makes passes, gives one to bob, and sees who would pass.
@@ -20,7 +20,7 @@ func TestCreatorMakesPassesAndCountsWhoWouldPass(t *testing.T) {
 	if err := c.Call(t.Context(), "POST", "/v1/passes/"+made.Contract+":give", map[string]any{"wallets": []string{bob.Address}}, nil); err != nil {
 		t.Fatal(err)
 	}
-	demotest.Eventually(t, "bob has his pass", func(ctx context.Context) error {
+	harness.Eventually(t, "bob has his pass", func(ctx context.Context) error {
 		var list struct {
 			Wallets []struct{ Wallet, State, Detail string }
 		}
@@ -41,7 +41,7 @@ func TestCreatorMakesPassesAndCountsWhoWouldPass(t *testing.T) {
 		t.Errorf("%+v", found)
 	}
 	gate := map[string]any{"erc721": map[string]any{"chain": 31337, "contract": made.Contract}}
-	demotest.Eventually(t, "bob is counted", func(ctx context.Context) error {
+	harness.Eventually(t, "bob is counted", func(ctx context.Context) error {
 		var n struct {
 			Wallets         int
 			Exact, Counting bool

@@ -15,7 +15,7 @@ import (
 
 	"github.com/ipfs/go-cid"
 
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // watched compares every response with its hash, which is the ETag.
@@ -62,10 +62,10 @@ func TestKilledEdgeServesOnlyCorrectBytes(t *testing.T) {
 		})
 	}
 	for range 3 {
-		demotest.Eventually(t, "load", atLeast(&w.right, w.right.Load()+200))
+		harness.Eventually(t, "load", atLeast(&w.right, w.right.Load()+200))
 		kill(t, "edge-2", demo.Edges[1])
 	}
-	demotest.Eventually(t, "requests after the kills", atLeast(&w.right, w.right.Load()+200))
+	harness.Eventually(t, "requests after the kills", atLeast(&w.right, w.right.Load()+200))
 	close(stop)
 	viewers.Wait()
 	t.Logf("%d responses were correct, %d requests failed", w.right.Load(), w.broken.Load())
@@ -101,12 +101,12 @@ func TestCachedSegmentsPlayWithoutTheOrigin(t *testing.T) {
 	if n := w.right.Load(); int(n) != len(all) {
 		t.Errorf("%d of %d requests succeeded without an origin", n, len(all))
 	}
-	demotest.Eventually(t, "end of max_staleness without a watcher", func(ctx context.Context) error {
+	harness.Eventually(t, "end of max_staleness without a watcher", func(ctx context.Context) error {
 		return demo.Refused(ctx, all[1], http.StatusServiceUnavailable, "chain-stale")
 	})
 	demo.Signal(t, "origin-1", syscall.SIGCONT)
 	stopped = false
-	demotest.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, all[1]) })
+	harness.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, all[1]) })
 }
 
 // atLeast waits until a counter has reached n.

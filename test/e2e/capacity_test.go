@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // narrow limits edge-2 to 1 MiB per second until the test ends.
@@ -116,7 +116,7 @@ func pathways(t *testing.T, hls string) []string {
 }
 
 // visit opens and closes a session, because a wallet may have only a few.
-func visit(t *testing.T, edge, token string) (demotest.Session, error) {
+func visit(t *testing.T, edge, token string) (harness.Session, error) {
 	t.Helper()
 	s, err := demo.Open(t, edge, token, demo.Video)
 	if err == nil {
@@ -135,7 +135,7 @@ func TestFullEdgeRefusesNewViewersAndKeepsItsOwn(t *testing.T) {
 	awaitState(t, events, "active")
 	stop := press(t, segments(t, mine))
 	words := "this edge is at capacity: use " + other
-	demotest.Eventually(t, "the full edge refuses", func(context.Context) error {
+	harness.Eventually(t, "the full edge refuses", func(context.Context) error {
 		_, err := visit(t, full, token)
 		if fault.KindOf(err) != fault.Unavailable || !strings.Contains(fault.Detail(err), words) {
 			return fmt.Errorf("got %v, want %q", err, words)
@@ -171,7 +171,7 @@ func TestFullEdgeRefusesNewViewersAndKeepsItsOwn(t *testing.T) {
 	if n := stop(); n == 0 {
 		t.Error("nothing was served: the test proves nothing")
 	}
-	demotest.Eventually(t, "the edge accepts new viewers", func(context.Context) error {
+	harness.Eventually(t, "the edge accepts new viewers", func(context.Context) error {
 		if _, err := visit(t, full, token); err != nil {
 			return err
 		}

@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/test/clients"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/interop/clients"
 )
 
 // settleTime is how long an answer may take to become the recorded one, for example while a video is
@@ -21,13 +21,13 @@ const settleTime = time.Minute
 
 // The requests of earlier releases' command lines get answers with all that those releases read.
 func TestEarlierClientsStillWork(t *testing.T) {
-	files, err := filepath.Glob("../clients/testdata/*.json")
+	files, err := filepath.Glob("../interop/clients/testdata/*.json")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("%d recordings, %v", len(files), err)
 	}
 	defer func() { // one of them was drained
 		for _, edge := range demo.Edges {
-			demotest.Eventually(t, "the edge accepts viewers", func(ctx context.Context) error { return demo.Served(ctx, edge+"/readyz") })
+			harness.Eventually(t, "the edge accepts viewers", func(ctx context.Context) error { return demo.Served(ctx, edge+"/readyz") })
 		}
 	}()
 	for _, file := range files {

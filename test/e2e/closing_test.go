@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // closeSession closes a session with the ticket alone, like the watch page.
-func closeSession(t *testing.T, edge string, s demotest.Session) {
+func closeSession(t *testing.T, edge string, s harness.Session) {
 	t.Helper()
 	path := strings.Replace(strings.TrimPrefix(s.Events, edge), "/events?", "?", 1)
 	if err := demo.API(t, edge, "").Call(t.Context(), http.MethodDelete, path, nil, nil); err != nil {
@@ -22,7 +22,7 @@ func closeSession(t *testing.T, edge string, s demotest.Session) {
 }
 
 // wantClosed fails unless every edge refuses the ticket at once.
-func wantClosed(t *testing.T, when string, s demotest.Session) {
+func wantClosed(t *testing.T, when string, s harness.Session) {
 	t.Helper()
 	for _, url := range []string{s.HLS, elsewhere(s.HLS)} {
 		if err := demo.Refused(t.Context(), url, http.StatusNotFound, "not-found"); err != nil {
@@ -39,7 +39,7 @@ func TestClosedSessionStaysClosedAfterRestarts(t *testing.T) {
 	}
 	closeSession(t, demo.Edges[0], closed)
 	began := time.Now()
-	demotest.Eventually(t, "refusal at the other edge", func(ctx context.Context) error {
+	harness.Eventually(t, "refusal at the other edge", func(ctx context.Context) error {
 		return demo.Refused(ctx, elsewhere(closed.HLS), http.StatusNotFound, "not-found")
 	})
 	t.Logf("the other edge refused after %v", time.Since(began))
@@ -49,7 +49,7 @@ func TestClosedSessionStaysClosedAfterRestarts(t *testing.T) {
 	wantClosed(t, "after a restart of the edge that closed it", closed)
 	kill(t, "origin-1", demo.Origin)
 	kill(t, "edge-2", demo.Edges[1])
-	demotest.Eventually(t, "kept session", func(ctx context.Context) error { return demo.Served(ctx, elsewhere(kept.HLS)) })
+	harness.Eventually(t, "kept session", func(ctx context.Context) error { return demo.Served(ctx, elsewhere(kept.HLS)) })
 	wantClosed(t, "after a restart of the origin and the other edge", closed)
 }
 
@@ -58,7 +58,7 @@ func TestSessionClosedWhileAnEdgeIsDownIsClosedThere(t *testing.T) {
 	s := demo.Watch(t, demo.Edges[0], alice)
 	demo.Signal(t, "edge-2", syscall.SIGKILL)
 	closeSession(t, demo.Edges[0], s)
-	demotest.Eventually(t, "restart of edge-2", func(ctx context.Context) error { return demo.Served(ctx, demo.Edges[1]+"/readyz") })
+	harness.Eventually(t, "restart of edge-2", func(ctx context.Context) error { return demo.Served(ctx, demo.Edges[1]+"/readyz") })
 	wantClosed(t, "after the edge is back", s)
 }
 
@@ -69,7 +69,7 @@ func TestClosingSurvivesAnEdgeRestartWhileNoOriginIsReachable(t *testing.T) {
 	closeSession(t, demo.Edges[0], s)
 	demo.Signal(t, "edge-1", syscall.SIGKILL)
 	begin(t) // all nodes are back
-	demotest.Eventually(t, "refusal at the other edge", func(ctx context.Context) error {
+	harness.Eventually(t, "refusal at the other edge", func(ctx context.Context) error {
 		return demo.Refused(ctx, elsewhere(s.HLS), http.StatusNotFound, "not-found")
 	})
 	wantClosed(t, "after the edge has reported it", s)
@@ -78,7 +78,7 @@ func TestClosingSurvivesAnEdgeRestartWhileNoOriginIsReachable(t *testing.T) {
 func TestSigningOutEndsAllSessionsOfTheLogin(t *testing.T) {
 	alice, _ := begin(t)
 	token := demo.Login(t, demo.Edges[0], alice)
-	open := func(edge string) demotest.Session {
+	open := func(edge string) harness.Session {
 		s, err := demo.Open(t, edge, token, demo.Video)
 		if err != nil {
 			t.Fatal(err)
@@ -89,9 +89,9 @@ func TestSigningOutEndsAllSessionsOfTheLogin(t *testing.T) {
 	if err := demo.API(t, demo.Edges[0], token).Call(t.Context(), http.MethodPost, "/v1/auth/logout", nil, nil); err != nil {
 		t.Fatal(err)
 	}
-	for _, s := range []demotest.Session{here, there} {
+	for _, s := range []harness.Session{here, there} {
 		for _, url := range []string{s.HLS, elsewhere(s.HLS)} { // edges learn of it one after another
-			demotest.Eventually(t, "end of a session of the login", func(ctx context.Context) error {
+			harness.Eventually(t, "end of a session of the login", func(ctx context.Context) error {
 				return demo.Refused(ctx, url, http.StatusNotFound, "not-found")
 			})
 		}
@@ -107,12 +107,12 @@ func TestSigningOutEndsAllSessionsOfTheLogin(t *testing.T) {
 
 func TestViewersWithoutLoginWatchAPublicVideoUntilItIsGated(t *testing.T) {
 	begin(t)
-	var all []demotest.Session
+	var all []harness.Session
 	t.Run("public", func(t *testing.T) { // the gate is restored at the end of this subtest
 		gated(t, map[string]any{"public": true})
-		demotest.Eventually(t, "the video is public", func(ctx context.Context) error {
+		harness.Eventually(t, "the video is public", func(ctx context.Context) error {
 			s, err := demo.Open(t, demo.Edges[0], "", demo.Video)
-			all = []demotest.Session{s}
+			all = []harness.Session{s}
 			return err
 		})
 		const guests = 40
@@ -130,7 +130,7 @@ func TestViewersWithoutLoginWatchAPublicVideoUntilItIsGated(t *testing.T) {
 		}
 	})
 	for _, url := range []string{all[0].HLS, elsewhere(all[1].HLS)} {
-		demotest.Eventually(t, "request to sign in", func(ctx context.Context) error {
+		harness.Eventually(t, "request to sign in", func(ctx context.Context) error {
 			return demo.Refused(ctx, url, http.StatusUnauthorized, "unauthorized")
 		})
 	}

@@ -14,7 +14,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 type nodeFacts struct {
@@ -42,7 +42,7 @@ func nodes(ctx context.Context, t *testing.T) map[model.NodeName]nodeFacts {
 func TestClusterStatusShowsTheStateOfEachNode(t *testing.T) {
 	begin(t)
 	// An earlier test may have restarted an origin. Each node notices its return separately.
-	demotest.Eventually(t, "all nodes are healthy", func(ctx context.Context) error {
+	harness.Eventually(t, "all nodes are healthy", func(ctx context.Context) error {
 		all := nodes(ctx, t)
 		if len(all) != 3 {
 			return fmt.Errorf("nodes %v", all)
@@ -64,7 +64,7 @@ func TestClusterStatusShowsTheStateOfEachNode(t *testing.T) {
 	if err := demo.Creator(t).Call(t.Context(), "POST", "/v1/nodes/nobody:drain", nil, nil); fault.KindOf(err) != fault.NotFound {
 		t.Errorf("draining an unknown node: %v", err)
 	}
-	demotest.Eventually(t, "edge-2 answers again", func(ctx context.Context) error {
+	harness.Eventually(t, "edge-2 answers again", func(ctx context.Context) error {
 		if n := nodes(ctx, t)["edge-2"]; n.Status == nil || !n.Status.Ready {
 			return fmt.Errorf("%+v %s", n.Status, n.Error)
 		}
@@ -73,7 +73,7 @@ func TestClusterStatusShowsTheStateOfEachNode(t *testing.T) {
 }
 
 // moves follows a session's event stream until it names another edge.
-func moves(t *testing.T, s demotest.Session) <-chan string {
+func moves(t *testing.T, s harness.Session) <-chan string {
 	t.Helper()
 	resp, err := demo.HTTP().Get(s.Events)
 	if err != nil {
@@ -104,14 +104,14 @@ func TestSessionListNamesAMissingEdge(t *testing.T) {
 	demo.Signal(t, "edge-2", syscall.SIGSTOP)
 	t.Cleanup(func() {
 		demo.Signal(t, "edge-2", syscall.SIGCONT)
-		demotest.Eventually(t, "edge-2 is back", func(ctx context.Context) error {
+		harness.Eventually(t, "edge-2 is back", func(ctx context.Context) error {
 			if n := nodes(ctx, t)["edge-2"]; n.Status == nil || n.AwaySince != nil {
 				return fmt.Errorf("%+v", n)
 			}
 			return nil
 		})
 	})
-	demotest.Eventually(t, "edge-2 is away", func(ctx context.Context) error {
+	harness.Eventually(t, "edge-2 is away", func(ctx context.Context) error {
 		if n := nodes(ctx, t)["edge-2"]; n.AwaySince == nil || !n.Has(model.EdgeRole) || n.Error == "" {
 			return fmt.Errorf("%+v", n)
 		}
@@ -160,7 +160,7 @@ func TestDrainedEdgeMovesItsViewers(t *testing.T) {
 	if err := demo.Refused(t.Context(), demo.Edges[0]+"/readyz", http.StatusServiceUnavailable, ""); err != nil {
 		t.Error(err)
 	}
-	demotest.Eventually(t, "the other nodes know", func(ctx context.Context) error {
+	harness.Eventually(t, "the other nodes know", func(ctx context.Context) error {
 		if n := nodes(ctx, t)["edge-1"]; !n.Draining || n.Status == nil || !n.Status.Draining {
 			return fmt.Errorf("%+v", n)
 		}
@@ -169,5 +169,5 @@ func TestDrainedEdgeMovesItsViewers(t *testing.T) {
 	if err := demo.Creator(t).Call(t.Context(), "POST", "/v1/nodes/edge-1:undrain", nil, nil); err != nil {
 		t.Fatal(err)
 	}
-	demotest.Eventually(t, "the edge accepts viewers", func(ctx context.Context) error { return demo.Served(ctx, demo.Edges[0]+"/readyz") })
+	harness.Eventually(t, "the edge accepts viewers", func(ctx context.Context) error { return demo.Served(ctx, demo.Edges[0]+"/readyz") })
 }

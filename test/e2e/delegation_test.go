@@ -12,7 +12,7 @@ import (
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // The vault (alice) holds the pass and never signs in. The hot wallet (bob) may watch while she
@@ -30,17 +30,17 @@ func TestDelegateWatchesUntilTheVaultRevokesTheDelegation(t *testing.T) {
 		t.Fatalf("before the delegation: %v", err)
 	}
 	let(true)
-	var s demotest.Session
-	demotest.Eventually(t, "session of the hot wallet", func(context.Context) (err error) {
+	var s harness.Session
+	harness.Eventually(t, "session of the hot wallet", func(context.Context) (err error) {
 		s, err = demo.Open(t, demo.Edges[0], token, demo.Video)
 		return err
 	})
 	there := elsewhere(s.HLS)
 	// The other edge may not know the delegation yet, because each edge follows the chain by
 	// itself.
-	demotest.Eventually(t, "another edge accepts the ticket", func(ctx context.Context) error { return demo.Served(ctx, there) })
+	harness.Eventually(t, "another edge accepts the ticket", func(ctx context.Context) error { return demo.Served(ctx, there) })
 	urls := []string{s.HLS, there}
-	events := []<-chan model.SessionInfo{demo.Events(t, s), demo.Events(t, demotest.Session{Events: elsewhere(s.Events)})}
+	events := []<-chan model.SessionInfo{demo.Events(t, s), demo.Events(t, harness.Session{Events: elsewhere(s.Events)})}
 	ends := func(how string) {
 		t.Helper()
 		for i, url := range urls {

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // follow opens the origin's live stream of events.
@@ -54,7 +54,7 @@ func TestDecisionsOfEdgesAreEventsOfTheOrigin(t *testing.T) {
 	transfer(t, alice, bob)
 	transfer(t, bob, alice)
 	want := []model.EventType{model.AccessGranted, model.AccessRevoked, model.AccessRestored}
-	end := time.After(demotest.HangBound)
+	end := time.After(harness.HangBound)
 	for len(want) > 0 {
 		select {
 		case e, open := <-live:
@@ -78,7 +78,7 @@ func TestDecisionsOfEdgesAreEventsOfTheOrigin(t *testing.T) {
 	}
 	demo.Signal(t, "origin-1", syscall.SIGKILL)
 	demo.Transfer(t, alice, bob)
-	demotest.Eventually(t, "the revocation is an event", func(ctx context.Context) error {
+	harness.Eventually(t, "the revocation is an event", func(ctx context.Context) error {
 		var page struct{ Events []model.Event }
 		if err := demo.Creator(t).Call(ctx, "GET", "/v1/events?type=access.revoked&wallet="+alice.Address, nil, &page); err != nil {
 			return err

@@ -12,7 +12,7 @@ import (
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // endIn returns a chain time that is about d away, or more. The dev chain's clock may run ahead,
@@ -22,7 +22,7 @@ func endIn(d time.Duration) time.Time {
 }
 
 // lend makes bob the user of alice's pass until endIn(d), and returns that time on our clock.
-func lend(t *testing.T, alice, bob demotest.Wallet, d time.Duration) time.Time {
+func lend(t *testing.T, alice, bob harness.Wallet, d time.Duration) time.Time {
 	t.Helper()
 	op := acts(t, alice)
 	contract, err := evm.ParseAddress(demo.Contract)
@@ -44,7 +44,7 @@ func lend(t *testing.T, alice, bob demotest.Wallet, d time.Duration) time.Time {
 }
 
 // acts returns an operator that signs with a wallet's key.
-func acts(t *testing.T, w demotest.Wallet) *operator.Operator {
+func acts(t *testing.T, w harness.Wallet) *operator.Operator {
 	t.Helper()
 	key, err := operator.KeyFromHex(w.Key)
 	if err != nil {
@@ -93,7 +93,7 @@ func TestRentalEndsOnTimeWithoutAnEvent(t *testing.T) {
 	// A new rental restores the session, also at an edge that was restarted meanwhile.
 	kill(t, "edge-1", demo.Edges[0])
 	until = lend(t, alice, bob, 8*time.Second)
-	demotest.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
+	harness.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
 	kill(t, "edge-1", demo.Edges[0])
 	pace := time.NewTicker(20 * time.Millisecond) // below the limit of 100 requests per second and session
 	defer pace.Stop()
@@ -102,7 +102,7 @@ func TestRentalEndsOnTimeWithoutAnEvent(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	demotest.Eventually(t, "end", func(ctx context.Context) error { return demo.Refused(ctx, s.HLS, http.StatusForbidden, "right-lost") })
+	harness.Eventually(t, "end", func(ctx context.Context) error { return demo.Refused(ctx, s.HLS, http.StatusForbidden, "right-lost") })
 	if late := time.Since(until); late > tooLate {
 		t.Errorf("ended %v late after a restart", late)
 	} else {
@@ -162,7 +162,7 @@ func TestSubscriptionRenewalCancellationAndExpiry(t *testing.T) {
 	last := renew(6 * time.Second)
 	awaitState(t, events, model.Active)
 	demo.Signal(t, "origin-1", syscall.SIGKILL) // origin-1 is also the watcher
-	demotest.Eventually(t, "end", func(ctx context.Context) error {
+	harness.Eventually(t, "end", func(ctx context.Context) error {
 		err := demo.Served(ctx, s.HLS)
 		if err == nil {
 			return errors.New("served")
@@ -177,6 +177,6 @@ func TestSubscriptionRenewalCancellationAndExpiry(t *testing.T) {
 	if late > tooLate {
 		t.Errorf("ended %v late", late)
 	}
-	demotest.Eventually(t, "origin", func(ctx context.Context) error { return demo.Served(ctx, demo.Origin+"/readyz") })
-	demotest.Eventually(t, "refusal", func(ctx context.Context) error { return demo.Refused(ctx, s.HLS, http.StatusForbidden, "right-lost") })
+	harness.Eventually(t, "origin", func(ctx context.Context) error { return demo.Served(ctx, demo.Origin+"/readyz") })
+	harness.Eventually(t, "refusal", func(ctx context.Context) error { return demo.Refused(ctx, s.HLS, http.StatusForbidden, "right-lost") })
 }

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // elsewhere returns the same URL at another edge.
@@ -36,11 +36,11 @@ func TestSessionContinuesAtAnotherEdge(t *testing.T) {
 			t.Errorf("%s: %v", path, err)
 		}
 	}
-	events := demo.Events(t, demotest.Session{Events: elsewhere(s.Events)})
+	events := demo.Events(t, harness.Session{Events: elsewhere(s.Events)})
 	transfer(t, alice, bob)
 	awaitState(t, events, "revoked")
 	for _, url := range []string{s.HLS, there} {
-		demotest.Eventually(t, "refusal", func(ctx context.Context) error {
+		harness.Eventually(t, "refusal", func(ctx context.Context) error {
 			return demo.Refused(ctx, url, http.StatusForbidden, "right-lost")
 		})
 	}
@@ -53,7 +53,7 @@ func restart(t *testing.T, node, url string) {
 	t.Helper()
 	old := demo.PID(t, node)
 	demo.Signal(t, node, syscall.SIGTERM)
-	demotest.Eventually(t, node+" has restarted", func(ctx context.Context) error {
+	harness.Eventually(t, node+" has restarted", func(ctx context.Context) error {
 		if err := demo.Served(ctx, url+"/readyz"); err != nil {
 			return err
 		}
@@ -106,7 +106,7 @@ func TestRollingRestartDoesNotInterruptViewers(t *testing.T) {
 	cancel()
 	n := <-done
 	for _, edge := range demo.Edges { // gossip announces the new origin
-		demotest.Eventually(t, edge+" knows the origin", func(ctx context.Context) error {
+		harness.Eventually(t, edge+" knows the origin", func(ctx context.Context) error {
 			err := demo.API(t, edge, "").Call(ctx, "GET", "/v1/videos/nobodyknowsthis", nil, nil)
 			if fault.KindOf(err) == fault.NotFound { // answered by an origin
 				return nil

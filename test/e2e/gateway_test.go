@@ -21,7 +21,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/client/clienttest"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // stranger sends a request without ticket or token.
@@ -76,7 +76,7 @@ func TestPublicGatewayServesOnlyCiphertext(t *testing.T) {
 	alice := demo.Wallet(t, "alice")
 	s := demo.Watch(t, demo.Edges[0], alice)
 	var key []byte
-	demotest.Eventually(t, "the first key", func(ctx context.Context) error {
+	harness.Eventually(t, "the first key", func(ctx context.Context) error {
 		a, err := demo.Get(ctx, strings.TrimSuffix(s.HLS, "master.m3u8")+"key/0")
 		if err != nil || a.Status != http.StatusOK {
 			return fmt.Errorf("%d, %w", a.Status, err)
@@ -176,14 +176,14 @@ func TestVideoIsExportedAndImportedByCommandLine(t *testing.T) {
 	// The copy plays with its own segments and keys for the holder of the pass.
 	alice := demo.Wallet(t, "alice")
 	token := demo.Login(t, demo.Edges[0], alice)
-	var s demotest.Session
-	demotest.Eventually(t, "session of the copy", func(context.Context) (err error) {
+	var s harness.Session
+	harness.Eventually(t, "session of the copy", func(context.Context) (err error) {
 		s, err = demo.Open(t, demo.Edges[0], token, again)
 		return err
 	})
 	base := strings.TrimSuffix(s.HLS, "master.m3u8")
 	for _, path := range []string{"master.m3u8", manifest(t).Renditions[0].Name + "/0.m4s", "key/0"} {
-		demotest.Eventually(t, path+" of the copy", func(ctx context.Context) error { return demo.Served(ctx, base+path) })
+		harness.Eventually(t, path+" of the copy", func(ctx context.Context) error { return demo.Served(ctx, base+path) })
 	}
 	raw, err := os.ReadFile(car)
 	if err != nil {
@@ -224,7 +224,7 @@ func TestImportResumesAfterTheOriginIsKilled(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	demotest.Eventually(t, "origin", func(ctx context.Context) error { return demo.Served(ctx, demo.Origin+"/readyz") })
+	harness.Eventually(t, "origin", func(ctx context.Context) error { return demo.Served(ctx, demo.Origin+"/readyz") })
 	// The restarted origin received only the rest.
 	taken := metric(t, "origin-1", "streamgate_upload_received_bytes_total")
 	if taken <= 0 || taken >= float64(size) || line.Up() > size+size/2 {
@@ -267,7 +267,7 @@ func TestInterruptedImportLeavesNoBlocksAndCanBeRepeated(t *testing.T) {
 		t.Fatal(err)
 	}
 	// The archive's root directory comes first, and no other video has that block.
-	demotest.Eventually(t, "blocks of the import on disk", func(context.Context) error {
+	harness.Eventually(t, "blocks of the import on disk", func(context.Context) error {
 		if now := metric(t, "origin-1", "streamgate_store_written_bytes_total"); now <= before {
 			return fmt.Errorf("%v bytes, as before", now)
 		}

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // A viewer opens a video as soon as its first chunk is there, and watches it to its end in the same session.
@@ -34,7 +34,7 @@ func TestVideoPlaysWhileItsRestIsTranscoded(t *testing.T) {
 		t.Fatal(err)
 	}
 	var v model.Video
-	demotest.Eventually(t, "the beginning is ready", func(ctx context.Context) error {
+	harness.Eventually(t, "the beginning is ready", func(ctx context.Context) error {
 		if err := api.Call(ctx, "GET", at, nil, &v); err != nil || v.Playable {
 			return err
 		}
@@ -45,7 +45,7 @@ func TestVideoPlaysWhileItsRestIsTranscoded(t *testing.T) {
 		Duration float64 `json:"duration_seconds"`
 		Ready    float64 `json:"ready_seconds"`
 	}
-	demotest.Eventually(t, "an edge has it", func(ctx context.Context) error {
+	harness.Eventually(t, "an edge has it", func(ctx context.Context) error {
 		return demo.API(t, demo.Edges[0], "").Call(ctx, "GET", at, nil, &facts)
 	})
 	if err := api.Call(ctx, "GET", at, nil, &v); err != nil {

@@ -18,7 +18,7 @@ import (
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/process/machine"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // loginsAnAddress is how many logins an address may make in a row.
@@ -35,12 +35,12 @@ func BenchmarkLogin(b *testing.B) {
 	wallet := chain.deploy(alice, bindings.WalletMetaData.Bin, bindings.NewWallet().PackConstructor(owner))
 	factory := chain.deploy(alice, bindings.WalletFactoryMetaData.Bin, nil)
 	unborn, how := chain.future(factory, alice, 9)
-	plain := func(message string) string { return demotest.Sign(b, alice, message) }
+	plain := func(message string) string { return harness.Sign(b, alice, message) }
 	key, err := crypto.GenerateKey()
 	if err != nil {
 		b.Fatal(err)
 	}
-	smart := demotest.Wallet{Address: crypto.PubkeyToAddress(key.PublicKey).Hex(), Key: hexutil.Encode(crypto.FromECDSA(key))}
+	smart := harness.Wallet{Address: crypto.PubkeyToAddress(key.PublicKey).Hex(), Key: hexutil.Encode(crypto.FromECDSA(key))}
 	chain.delegate(alice, key, wallet)
 	for i, kind := range []struct {
 		name, account string
@@ -50,7 +50,7 @@ func BenchmarkLogin(b *testing.B) {
 		{"key", alice.Address, plain, 10 * time.Millisecond},
 		{"erc1271", wallet.Hex(), plain, 50 * time.Millisecond},
 		{"erc6492", unborn.Hex(), func(m string) string { return wrapped(b, factory, how, plain(m)) }, 50 * time.Millisecond},
-		{"eip7702", smart.Address, func(m string) string { return demotest.Sign(b, smart, m) }, 50 * time.Millisecond},
+		{"eip7702", smart.Address, func(m string) string { return harness.Sign(b, smart, m) }, 50 * time.Millisecond},
 	} {
 		b.Run(kind.name, func(b *testing.B) {
 			var took []time.Duration
@@ -59,7 +59,7 @@ func BenchmarkLogin(b *testing.B) {
 				if n%loginsAnAddress == 0 { // the edge limits logins per address
 					client = from(fmt.Sprintf("127.%d.%d.%d", 10+i, n/loginsAnAddress/250, 1+n/loginsAnAddress%250))
 				}
-				var ch demotest.Challenge
+				var ch harness.Challenge
 				asked := time.Now()
 				post(b, client, "/v1/auth/nonce", map[string]any{"address": kind.account, "chain_id": demo.ChainID}, &ch)
 				whole := time.Since(asked)
@@ -95,13 +95,13 @@ func BenchmarkOwnerChange(b *testing.B) {
 	wallet := chain.deploy(alice, bindings.WalletMetaData.Bin, bindings.NewWallet().PackConstructor(common.HexToAddress(alice.Address)))
 	gated(b, map[string]any{"any": []any{map[string]any{"allow": []string{wallet.Hex()}},
 		map[string]any{"erc721": map[string]any{"chain": demo.ChainID, "contract": demo.Contract, "token_ids": []string{demo.TokenID}, "min": 1}}}})
-	hers := demotest.Wallet{Address: wallet.Hex(), Key: alice.Key}
-	var s demotest.Session
-	demotest.Eventually(b, "session under the new gate", func(context.Context) (err error) {
+	hers := harness.Wallet{Address: wallet.Hex(), Key: alice.Key}
+	var s harness.Session
+	harness.Eventually(b, "session under the new gate", func(context.Context) (err error) {
 		s, err = demo.Open(b, demo.Edges[0], demo.Login(b, demo.Edges[0], hers), demo.Video)
 		return err
 	})
-	heads, err := demotest.FollowHeads(b.Context(), demo.RPC)
+	heads, err := harness.FollowHeads(b.Context(), demo.RPC)
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -148,7 +148,7 @@ func post(b *testing.B, c *http.Client, path string, in, out any) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	a, err := demotest.ReadAnswer(resp)
+	a, err := harness.ReadAnswer(resp)
 	if err != nil || a.Status != http.StatusOK || json.Unmarshal(a.Body, out) != nil {
 		b.Fatalf("%s: %d %s, %v", path, a.Status, a.Body, err)
 	}

@@ -6,12 +6,12 @@ import (
 	"os"
 	"testing"
 
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // demo is the cluster that all tests share. Tests run one after another and leave the pass with
 // alice.
-var demo *demotest.Cluster
+var demo *harness.Cluster
 
 func TestMain(m *testing.M) { os.Exit(run(m)) }
 
@@ -27,7 +27,7 @@ func run(m *testing.M) int {
 		return 1
 	}
 	var err error
-	if demo, err = demotest.Start(); err != nil {
+	if demo, err = harness.Start(); err != nil {
 		fmt.Fprintln(os.Stderr, "e2e:", err)
 		return 1
 	}

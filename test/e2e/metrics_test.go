@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // scrape returns the metrics at a node's admin port.
@@ -20,7 +20,7 @@ func scrape(t *testing.T, node string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a, err := demotest.ReadAnswer(resp)
+	a, err := harness.ReadAnswer(resp)
 	if err != nil {
 		t.Fatal(err)
 	}

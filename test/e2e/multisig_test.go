@@ -12,7 +12,7 @@ import (
 	"github.com/streamgate/streamgate/chain/login/sig"
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // The owners of an account approve its login on chain, one after another. The browser then has the
@@ -49,15 +49,15 @@ func TestOnChainApprovalByAllOwnersSignsIn(t *testing.T) {
 		t.Errorf("another browser with the same message: %v", err)
 	}
 	var token string
-	demotest.Eventually(t, "login once both have signed", func(context.Context) (err error) {
+	harness.Eventually(t, "login once both have signed", func(context.Context) (err error) {
 		token, err = verify(demo.Edges[1], ch.Claim)
 		return err
 	})
 	if _, err := verify(demo.Edges[0], ch.Claim); fault.KindOf(err) != fault.Unauthorized {
 		t.Errorf("the same login a second time: %v", err)
 	}
-	var s demotest.Session
-	demotest.Eventually(t, "session under the new gate", func(context.Context) (err error) {
+	var s harness.Session
+	harness.Eventually(t, "session under the new gate", func(context.Context) (err error) {
 		s, err = demo.Open(t, demo.Edges[0], token, demo.Video)
 		return err
 	})

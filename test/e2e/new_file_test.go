@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/media/hls"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 var (
@@ -24,7 +24,7 @@ var (
 type film struct{ playlist, text string }
 
 // load opens the master playlist of a session and the first rendition in it.
-func load(t *testing.T, session demotest.Session) film {
+func load(t *testing.T, session harness.Session) film {
 	t.Helper()
 	master := get(t, session.HLS)
 	at := join(t, session.HLS, variant.FindString(master))
@@ -94,7 +94,7 @@ func TestPublishedVideoGetsCaptionsChaptersAndANewFile(t *testing.T) {
 	edge := demo.Edges[0]
 	await := func(what string, is func(facts) bool) (f facts) {
 		t.Helper()
-		demotest.Eventually(t, what, func(ctx context.Context) error {
+		harness.Eventually(t, what, func(ctx context.Context) error {
 			f = facts{}
 			if err := demo.API(t, edge, "").Call(ctx, "GET", at, nil, &f); err != nil {
 				return err

@@ -14,7 +14,7 @@ import (
 	"github.com/quic-go/quic-go/http3"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 func TestFFmpegPlaysTheWholeVideo(t *testing.T) {
@@ -53,7 +53,7 @@ func playlist(t *testing.T, url string) []string {
 }
 
 // segments returns the media segments of a session's first rendition.
-func segments(t *testing.T, s demotest.Session) []string {
+func segments(t *testing.T, s harness.Session) []string {
 	t.Helper()
 	return playlist(t, playlist(t, s.HLS)[0])
 }
@@ -79,7 +79,7 @@ func TestSegmentsAreServedOverHTTP3(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	over3, err := demotest.ReadAnswer(resp)
+	over3, err := harness.ReadAnswer(resp)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -101,7 +101,7 @@ func TestDeniedViewerLearnsWhatTheGateRequires(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a, err := demotest.ReadAnswer(resp)
+	a, err := harness.ReadAnswer(resp)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -133,7 +133,7 @@ func verifyReceipt(t *testing.T, receipt []byte, decision string) {
 func TestNonceIsValidOnceInTheWholeCluster(t *testing.T) {
 	alice := demo.Wallet(t, "alice")
 	ch := demo.Challenge(t, demo.Edges[0], alice)
-	in := map[string]string{"message": ch.Message, "signature": demotest.Sign(t, alice, ch.Message)}
+	in := map[string]string{"message": ch.Message, "signature": harness.Sign(t, alice, ch.Message)}
 	type result struct{ err error }
 	results := make(chan result, 8)
 	for i := range cap(results) {
@@ -157,7 +157,7 @@ func TestNonceIsValidOnceInTheWholeCluster(t *testing.T) {
 
 func TestSignatureOfAnotherWalletIsRejected(t *testing.T) {
 	ch := demo.Challenge(t, demo.Edges[0], demo.Wallet(t, "alice"))
-	in := map[string]string{"message": ch.Message, "signature": demotest.Sign(t, demo.Wallet(t, "bob"), ch.Message)}
+	in := map[string]string{"message": ch.Message, "signature": harness.Sign(t, demo.Wallet(t, "bob"), ch.Message)}
 	err := demo.API(t, demo.Edges[0], "").Call(t.Context(), "POST", "/v1/auth/verify", in, nil)
 	if fault.KindOf(err) != fault.Unauthorized {
 		t.Fatalf("got %v", err)

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // browser is one that keeps cookies.
@@ -31,7 +31,7 @@ func newBrowser(t *testing.T) browser {
 	}
 	tr := &http.Transport{TLSClientConfig: demo.TLS()}
 	t.Cleanup(tr.CloseIdleConnections)
-	return browser{t, &http.Client{Transport: tr, Jar: jar, Timeout: demotest.HangBound}}
+	return browser{t, &http.Client{Transport: tr, Jar: jar, Timeout: harness.HangBound}}
 }
 
 func (b browser) send(method, url string) (int, []byte) {
@@ -81,7 +81,7 @@ func TestCreatorSeesWhatViewersSee(t *testing.T) {
 	}
 
 	status, body := b.preview("sold")
-	var s demotest.Session
+	var s harness.Session
 	if err := json.Unmarshal(body, &s); err != nil || status != 201 {
 		t.Fatalf("%d %s, %v", status, body, err)
 	}
@@ -95,7 +95,7 @@ func TestCreatorSeesWhatViewersSee(t *testing.T) {
 	if all := sessionsOf(t, demo.Video); slices.Contains(all, s.Session) {
 		t.Errorf("the preview is counted as a viewer: %v", all)
 	}
-	events, late := demo.Events(t, s), time.After(demotest.HangBound)
+	events, late := demo.Events(t, s), time.After(harness.HangBound)
 	for {
 		select {
 		case now := <-events:
@@ -126,12 +126,12 @@ func TestCreatorSeesAVideoBeforeItIsPublished(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, edge := range demo.Edges {
-			demotest.Eventually(t, edge+" has the video again", func(ctx context.Context) error { return demo.Served(ctx, edge+"/v1/videos/"+demo.Video) })
+			harness.Eventually(t, edge+" has the video again", func(ctx context.Context) error { return demo.Served(ctx, edge+"/v1/videos/"+demo.Video) })
 		}
 	})
 	b := newBrowser(t)
 	status, body := b.preview("holder")
-	var s demotest.Session
+	var s harness.Session
 	if err := json.Unmarshal(body, &s); err != nil || status != 201 {
 		t.Fatalf("%d %s, %v", status, body, err)
 	}

@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // kill ends a node with SIGKILL and waits until the restarted node answers.
@@ -17,7 +17,7 @@ func kill(t *testing.T, node, url string) {
 	t.Helper()
 	old := demo.PID(t, node)
 	demo.Signal(t, node, syscall.SIGKILL)
-	demotest.Eventually(t, node+" has restarted", func(ctx context.Context) error {
+	harness.Eventually(t, node+" has restarted", func(ctx context.Context) error {
 		if err := demo.Served(ctx, url+"/readyz"); err != nil {
 			return err
 		}
@@ -41,7 +41,7 @@ func TestKilledEdgeResumesItsSessions(t *testing.T) {
 		t.Error(err)
 	}
 	transfer(t, bob, alice)
-	demotest.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
+	harness.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
 }
 
 func TestRevocationWhileTheWatcherIsDownTakesEffect(t *testing.T) {
@@ -49,12 +49,12 @@ func TestRevocationWhileTheWatcherIsDownTakesEffect(t *testing.T) {
 	s := demo.Watch(t, demo.Edges[0], alice)
 	demo.Signal(t, "origin-1", syscall.SIGKILL) // origin-1 is also the watcher
 	demo.Transfer(t, alice, bob)                // nobody sees this block in real time
-	demotest.Eventually(t, "revocation", func(ctx context.Context) error {
+	harness.Eventually(t, "revocation", func(ctx context.Context) error {
 		return demo.Refused(ctx, s.HLS, http.StatusForbidden, "right-lost")
 	})
-	demotest.Eventually(t, "origin", func(ctx context.Context) error { return demo.Served(ctx, demo.Origin+"/readyz") })
+	harness.Eventually(t, "origin", func(ctx context.Context) error { return demo.Served(ctx, demo.Origin+"/readyz") })
 	transfer(t, bob, alice)
-	demotest.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
+	harness.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
 }
 
 func TestKilledOriginRepeatsOnlyUnfinishedChunks(t *testing.T) {
@@ -78,7 +78,7 @@ func TestKilledOriginRepeatsOnlyUnfinishedChunks(t *testing.T) {
 		} `json:"plan"`
 	}
 	var before view
-	demotest.Eventually(t, "some chunks but not all", func(ctx context.Context) error {
+	harness.Eventually(t, "some chunks but not all", func(ctx context.Context) error {
 		if err := api.Call(ctx, "GET", "/v1/videos/"+string(id), nil, &before); err != nil {
 			return err
 		}
@@ -92,7 +92,7 @@ func TestKilledOriginRepeatsOnlyUnfinishedChunks(t *testing.T) {
 	}
 	kill(t, "origin-1", demo.Origin)
 	var after view
-	demotest.Eventually(t, "packaged", func(ctx context.Context) error {
+	harness.Eventually(t, "packaged", func(ctx context.Context) error {
 		if err := api.Call(ctx, "GET", "/v1/videos/"+string(id), nil, &after); err != nil {
 			return err
 		}

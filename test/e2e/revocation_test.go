@@ -12,7 +12,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // awaitNeighbour waits until edge would send viewers to other. After a restart of other, this takes
@@ -20,7 +20,7 @@ import (
 func awaitNeighbour(t *testing.T, edge, other string) {
 	t.Helper()
 	usable := regexp.MustCompile(`streamgate_steering_edge_state\{edge="` + other + `",state="(up|recovering)"\} 1`)
-	demotest.Eventually(t, edge+" sends viewers to "+other, func(context.Context) error {
+	harness.Eventually(t, edge+" sends viewers to "+other, func(context.Context) error {
 		if !usable.MatchString(scrape(t, edge)) {
 			return errors.New("it is neither up nor recovering")
 		}
@@ -30,10 +30,10 @@ func awaitNeighbour(t *testing.T, edge, other string) {
 
 // begin waits until all nodes are ready and the edges know of each other, and gives the pass to
 // alice, whatever state an earlier test left.
-func begin(t *testing.T) (alice, bob demotest.Wallet) {
+func begin(t *testing.T) (alice, bob harness.Wallet) {
 	t.Helper()
 	for _, node := range append([]string{demo.Origin}, demo.Edges...) {
-		demotest.Eventually(t, node+" is ready", func(ctx context.Context) error { return demo.Served(ctx, node+"/readyz") })
+		harness.Eventually(t, node+" is ready", func(ctx context.Context) error { return demo.Served(ctx, node+"/readyz") })
 	}
 	awaitNeighbour(t, "edge-1", "edge-2")
 	awaitNeighbour(t, "edge-2", "edge-1")
@@ -50,7 +50,7 @@ func begin(t *testing.T) (alice, bob demotest.Wallet) {
 
 func awaitState(t testing.TB, events <-chan model.SessionInfo, want model.SessionState) model.SessionInfo {
 	t.Helper()
-	end := time.After(demotest.HangBound)
+	end := time.After(harness.HangBound)
 	for {
 		select {
 		case info, ok := <-events:
@@ -61,14 +61,14 @@ func awaitState(t testing.TB, events <-chan model.SessionInfo, want model.Sessio
 				return info
 			}
 		case <-end:
-			t.Fatalf("no state %q within %v", want, demotest.HangBound)
+			t.Fatalf("no state %q within %v", want, harness.HangBound)
 		}
 	}
 }
 
 func TestTransferCutsEveryEdgeAndReturnRestores(t *testing.T) {
 	alice, bob := begin(t)
-	var sessions []demotest.Session
+	var sessions []harness.Session
 	var events []<-chan model.SessionInfo
 	for _, edge := range demo.Edges {
 		s := demo.Watch(t, edge, alice)
@@ -110,7 +110,7 @@ func TestTransferCutsEveryEdgeAndReturnRestores(t *testing.T) {
 	}
 }
 
-func segmentOf(s demotest.Session, path string) string {
+func segmentOf(s harness.Session, path string) string {
 	return s.HLS[:len(s.HLS)-len("master.m3u8")] + path
 }
 
@@ -119,7 +119,7 @@ func TestEdgeWithoutTheChainSuspendsAndResumes(t *testing.T) {
 		"max_staleness": "2s"})
 	alice, _ := begin(t)
 	s := demo.Watch(t, demo.Edges[0], alice)
-	demotest.Eventually(t, "session with the new gate", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
+	harness.Eventually(t, "session with the new gate", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
 	demo.Signal(t, "devchain", syscall.SIGSTOP)
 	resumed := false
 	resume := func() {
@@ -129,9 +129,9 @@ func TestEdgeWithoutTheChainSuspendsAndResumes(t *testing.T) {
 		}
 	}
 	defer resume()
-	demotest.Eventually(t, "suspension", func(ctx context.Context) error {
+	harness.Eventually(t, "suspension", func(ctx context.Context) error {
 		return demo.Refused(ctx, s.HLS, http.StatusServiceUnavailable, "chain-stale")
 	})
 	resume()
-	demotest.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
+	harness.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 func TestOneSeatAllowsOneViewerInTheCluster(t *testing.T) {
@@ -22,7 +22,7 @@ func TestOneSeatAllowsOneViewerInTheCluster(t *testing.T) {
 		}
 	}
 	// The same session at another edge still is one viewer.
-	demotest.Eventually(t, "the session at the other edge", func(ctx context.Context) error { return demo.Served(ctx, elsewhere(s.HLS)) })
+	harness.Eventually(t, "the session at the other edge", func(ctx context.Context) error { return demo.Served(ctx, elsewhere(s.HLS)) })
 	kill(t, "edge-1", demo.Edges[0])
 	if err := demo.Served(t.Context(), elsewhere(s.HLS)); err != nil {
 		t.Errorf("after the first edge was killed: %v", err)
@@ -32,15 +32,15 @@ func TestOneSeatAllowsOneViewerInTheCluster(t *testing.T) {
 	if err := demo.API(t, demo.Edges[1], logins[1]).Call(t.Context(), "DELETE", "/v1/sessions/"+string(s.Session), nil, nil); err != nil {
 		t.Fatal(err)
 	}
-	var again demotest.Session
-	demotest.Eventually(t, "a session once the seat is free", func(context.Context) (err error) {
+	var again harness.Session
+	harness.Eventually(t, "a session once the seat is free", func(context.Context) (err error) {
 		again, err = demo.Open(t, demo.Edges[0], logins[0], demo.Video)
 		return err
 	})
 	// Losing the pass frees it too: the seat belongs to the token.
 	transfer(t, alice, bob)
 	token := demo.Login(t, demo.Edges[1], bob)
-	demotest.Eventually(t, "the new holder's session", func(context.Context) error {
+	harness.Eventually(t, "the new holder's session", func(context.Context) error {
 		_, err := demo.Open(t, demo.Edges[1], token, demo.Video)
 		return err
 	})
@@ -62,7 +62,7 @@ func restartedSeatOwnerEndsTheNewestSession(t *testing.T, login string) {
 	if err != nil {
 		t.Fatalf("a second session at an edge that knows of no other: %v", err)
 	}
-	demotest.Eventually(t, "the second session loses its seat", func(ctx context.Context) error {
+	harness.Eventually(t, "the second session loses its seat", func(ctx context.Context) error {
 		return demo.Refused(ctx, second.HLS, 403, "seats-taken")
 	})
 	if err := demo.API(t, demo.Edges[0], login).Call(t.Context(), "DELETE", "/v1/sessions/"+string(second.Session), nil, nil); err != nil {

@@ -6,14 +6,14 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // seen waits until every node knows a block. Its receipts are there some milliseconds earlier, and a
 // viewer who arrives in between is judged by the block before.
 func seen(t testing.TB, block uint64) {
 	t.Helper()
-	demotest.Eventually(t, fmt.Sprintf("all nodes know block %d", block), func(ctx context.Context) error {
+	harness.Eventually(t, fmt.Sprintf("all nodes know block %d", block), func(ctx context.Context) error {
 		var list struct {
 			Nodes []nodeFacts `json:"nodes"`
 		}
@@ -30,7 +30,7 @@ func seen(t testing.TB, block uint64) {
 }
 
 // transfer sends the pass and waits until every node knows of it.
-func transfer(t testing.TB, from, to demotest.Wallet) model.BlockRef {
+func transfer(t testing.TB, from, to harness.Wallet) model.BlockRef {
 	t.Helper()
 	block := demo.Transfer(t, from, to)
 	seen(t, block.Number)

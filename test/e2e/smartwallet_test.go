@@ -21,7 +21,7 @@ import (
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // ledger sends transactions of the demo's wallets.
@@ -41,12 +41,12 @@ func onChain(t testing.TB) *ledger {
 }
 
 // send sends a transaction and waits until every node knows its block.
-func (l *ledger) send(from demotest.Wallet, to *common.Address, data []byte) *types.Receipt {
+func (l *ledger) send(from harness.Wallet, to *common.Address, data []byte) *types.Receipt {
 	l.t.Helper()
 	return l.mined(l.signed(from, to, data, nil))
 }
 
-func (l *ledger) signed(from demotest.Wallet, to *common.Address, data []byte, value *big.Int) *types.Transaction {
+func (l *ledger) signed(from harness.Wallet, to *common.Address, data []byte, value *big.Int) *types.Transaction {
 	l.t.Helper()
 	key, err := crypto.HexToECDSA(strings.TrimPrefix(from.Key, "0x"))
 	if err != nil {
@@ -72,7 +72,7 @@ func (l *ledger) mined(tx *types.Transaction) *types.Receipt {
 		l.t.Fatal(err)
 	}
 	var r *types.Receipt
-	demotest.Eventually(l.t, "block of the transaction", func(ctx context.Context) (err error) {
+	harness.Eventually(l.t, "block of the transaction", func(ctx context.Context) (err error) {
 		r, err = l.client.TransactionReceipt(ctx, tx.Hash())
 		return err
 	})
@@ -84,7 +84,7 @@ func (l *ledger) mined(tx *types.Transaction) *types.Receipt {
 }
 
 // newcomer creates a wallet with just enough ether for its transactions.
-func (l *ledger) newcomer(payer demotest.Wallet) demotest.Wallet {
+func (l *ledger) newcomer(payer harness.Wallet) harness.Wallet {
 	l.t.Helper()
 	key, err := crypto.GenerateKey()
 	if err != nil {
@@ -92,12 +92,12 @@ func (l *ledger) newcomer(payer demotest.Wallet) demotest.Wallet {
 	}
 	at := crypto.PubkeyToAddress(key.PublicKey)
 	l.mined(l.signed(payer, &at, nil, big.NewInt(1e17)))
-	return demotest.Wallet{Address: at.Hex(), Key: hexutil.Encode(crypto.FromECDSA(key))}
+	return harness.Wallet{Address: at.Hex(), Key: hexutil.Encode(crypto.FromECDSA(key))}
 }
 
 // delegate makes an account with a key run a contract's code (EIP-7702). payer sends the
 // transaction.
-func (l *ledger) delegate(payer demotest.Wallet, account *ecdsa.PrivateKey, code common.Address) {
+func (l *ledger) delegate(payer harness.Wallet, account *ecdsa.PrivateKey, code common.Address) {
 	l.t.Helper()
 	key, err := crypto.HexToECDSA(strings.TrimPrefix(payer.Key, "0x"))
 	if err != nil {
@@ -116,18 +116,18 @@ func (l *ledger) delegate(payer demotest.Wallet, account *ecdsa.PrivateKey, code
 		GasTipCap: uint256.NewInt(1_000_000), GasFeeCap: uint256.NewInt(20_000_000_000), Gas: 200_000, AuthList: []types.SetCodeAuthorization{auth}}))
 }
 
-func (l *ledger) deploy(from demotest.Wallet, code string, args []byte) common.Address {
+func (l *ledger) deploy(from harness.Wallet, code string, args []byte) common.Address {
 	l.t.Helper()
 	return l.send(from, nil, append(common.FromHex(code), args...)).ContractAddress
 }
 
-func (l *ledger) rotate(wallet common.Address, from, to demotest.Wallet) *types.Receipt {
+func (l *ledger) rotate(wallet common.Address, from, to harness.Wallet) *types.Receipt {
 	l.t.Helper()
 	return l.send(from, &wallet, bindings.NewWallet().PackRotate(common.HexToAddress(to.Address)))
 }
 
 // future describes a wallet that a factory would deploy for an owner.
-func (l *ledger) future(factory common.Address, owner demotest.Wallet, salt byte) (common.Address, []byte) {
+func (l *ledger) future(factory common.Address, owner harness.Wallet, salt byte) (common.Address, []byte) {
 	l.t.Helper()
 	f, at := bindings.NewWalletFactory(), common.HexToAddress(owner.Address)
 	b, err := l.client.CallContract(context.Background(), ethereum.CallMsg{To: &factory, Data: f.PackAddressOf(at, [32]byte{salt})}, nil)
@@ -186,9 +186,9 @@ func TestOwnerChangeOfASmartWalletEndsItsSessionsOnEveryEdge(t *testing.T) {
 	chain := onChain(t)
 	wallet := chain.deploy(alice, bindings.WalletMetaData.Bin, bindings.NewWallet().PackConstructor(common.HexToAddress(alice.Address)))
 	let(t, wallet)
-	hers := demotest.Wallet{Address: wallet.Hex(), Key: alice.Key} // the account is the wallet, the key is alice's
-	var s demotest.Session
-	demotest.Eventually(t, "session under the new gate", func(context.Context) (err error) {
+	hers := harness.Wallet{Address: wallet.Hex(), Key: alice.Key} // the account is the wallet, the key is alice's
+	var s harness.Session
+	harness.Eventually(t, "session under the new gate", func(context.Context) (err error) {
 		s, err = demo.Open(t, demo.Edges[0], demo.Login(t, demo.Edges[0], hers), demo.Video)
 		return err
 	})
@@ -198,7 +198,7 @@ func TestOwnerChangeOfASmartWalletEndsItsSessionsOnEveryEdge(t *testing.T) {
 			t.Fatalf("at another edge, with the ticket: %v", err)
 		}
 	}
-	events := []<-chan model.SessionInfo{demo.Events(t, s), demo.Events(t, demotest.Session{Events: elsewhere(s.Events)})}
+	events := []<-chan model.SessionInfo{demo.Events(t, s), demo.Events(t, harness.Session{Events: elsewhere(s.Events)})}
 	token := demo.Login(t, demo.Edges[1], hers)
 	chain.rotate(wallet, alice, bob)
 	for i, url := range []string{s.HLS, there} {
@@ -214,10 +214,10 @@ func TestOwnerChangeOfASmartWalletEndsItsSessionsOnEveryEdge(t *testing.T) {
 		t.Errorf("the old login opens another session: %v", err)
 	}
 	ch := demo.Challenge(t, demo.Edges[0], hers)
-	if _, err := verify(t, demo.Edges[0], ch.Message, demotest.Sign(t, alice, ch.Message)); fault.KindOf(err) != fault.Unauthorized {
+	if _, err := verify(t, demo.Edges[0], ch.Message, harness.Sign(t, alice, ch.Message)); fault.KindOf(err) != fault.Unauthorized {
 		t.Errorf("the former owner signs in: %v", err)
 	}
-	if _, err := verify(t, demo.Edges[0], ch.Message, demotest.Sign(t, bob, ch.Message)); err != nil {
+	if _, err := verify(t, demo.Edges[0], ch.Message, harness.Sign(t, bob, ch.Message)); err != nil {
 		t.Errorf("the new owner cannot sign in: %v", err)
 	}
 	chain.rotate(wallet, bob, alice)
@@ -232,17 +232,17 @@ func TestWalletThatIsNotYetDeployedSignsIn(t *testing.T) {
 	factory := chain.deploy(alice, bindings.WalletFactoryMetaData.Bin, nil)
 	wallet, how := chain.future(factory, alice, 1)
 	let(t, wallet)
-	ch := demo.Challenge(t, demo.Edges[0], demotest.Wallet{Address: wallet.Hex()})
+	ch := demo.Challenge(t, demo.Edges[0], harness.Wallet{Address: wallet.Hex()})
 	for name, signature := range map[string]string{
-		"of another owner": wrapped(t, factory, how, demotest.Sign(t, bob, ch.Message)),
-		"not wrapped":      demotest.Sign(t, alice, ch.Message),
+		"of another owner": wrapped(t, factory, how, harness.Sign(t, bob, ch.Message)),
+		"not wrapped":      harness.Sign(t, alice, ch.Message),
 		"invalid wrapper":  "0x" + strings.Repeat("6492", 16),
 	} {
 		if _, err := verify(t, demo.Edges[0], ch.Message, signature); fault.KindOf(err) != fault.Unauthorized {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	signature := wrapped(t, factory, how, demotest.Sign(t, alice, ch.Message))
+	signature := wrapped(t, factory, how, harness.Sign(t, alice, ch.Message))
 	token, err := verify(t, demo.Edges[0], ch.Message, signature)
 	if err != nil {
 		t.Fatal(err)
@@ -250,7 +250,7 @@ func TestWalletThatIsNotYetDeployedSignsIn(t *testing.T) {
 	if _, err := verify(t, demo.Edges[1], ch.Message, signature); fault.KindOf(err) != fault.Unauthorized {
 		t.Errorf("the same login a second time: %v", err)
 	}
-	demotest.Eventually(t, "session under the new gate", func(context.Context) error {
+	harness.Eventually(t, "session under the new gate", func(context.Context) error {
 		_, err := demo.Open(t, demo.Edges[1], token, demo.Video)
 		return err
 	})

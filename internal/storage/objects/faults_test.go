@@ -12,7 +12,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/storage/objects"
-	"github.com/streamgate/streamgate/test/s3test"
+	"github.com/streamgate/streamgate/test/harness/s3test"
 )
 
 // disturbed answers half of all requests badly: with errors, too late, or without the end.

@@ -16,7 +16,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/internal/storage/objects/objectstest"
-	"github.com/streamgate/streamgate/test/s3test"
+	"github.com/streamgate/streamgate/test/harness/s3test"
 )
 
 func TestFolder(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"github.com/streamgate/streamgate/origin/ingest/precheck"
 	"github.com/streamgate/streamgate/origin/media/probe"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
-	"github.com/streamgate/streamgate/test/recording"
+	"github.com/streamgate/streamgate/test/harness/recording"
 )
 
 func checker(t *testing.T, judge precheck.Judge) *precheck.Checker {

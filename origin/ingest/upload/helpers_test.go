@@ -25,7 +25,7 @@ import (
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 )
 
-// serverEnv makes the test binary an upload server over the folder that it names. Tests here and in test/tus start
+// serverEnv makes the test binary an upload server over the folder that it names. Tests here and in test/interop/tus start
 // and kill it as a process.
 const serverEnv = "STREAMGATE_UPLOAD_SERVER"
 

@@ -13,7 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/media/encode"
 	"github.com/streamgate/streamgate/origin/media/ladder"
-	"github.com/streamgate/streamgate/test/recording"
+	"github.com/streamgate/streamgate/test/harness/recording"
 )
 
 func TestChunksMakeOneVideo(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/media/encode"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
-	"github.com/streamgate/streamgate/test/recording"
+	"github.com/streamgate/streamgate/test/harness/recording"
 )
 
 // sums returns a checksum of every frame that the encoders of each chunk get.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/streamgate/streamgate/origin/media/probe"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
-	"github.com/streamgate/streamgate/test/recording"
+	"github.com/streamgate/streamgate/test/harness/recording"
 )
 
 func TestMain(m *testing.M) {

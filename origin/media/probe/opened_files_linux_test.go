@@ -19,7 +19,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/container"
 	"github.com/streamgate/streamgate/origin/media/probe"
-	"github.com/streamgate/streamgate/test/recording"
+	"github.com/streamgate/streamgate/test/harness/recording"
 )
 
 // samples makes a recording of 2 s for each supported container.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/streamgate/streamgate/origin/media/probe"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
-	"github.com/streamgate/streamgate/test/recording"
+	"github.com/streamgate/streamgate/test/harness/recording"
 )
 
 func TestSourceDescribesWhatAViewerSees(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/origin/media/probe"
-	"github.com/streamgate/streamgate/test/recording"
+	"github.com/streamgate/streamgate/test/harness/recording"
 )
 
 // upload is a file that must be refused.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/origin/media/probe"
-	"github.com/streamgate/streamgate/test/recording"
+	"github.com/streamgate/streamgate/test/harness/recording"
 )
 
 const film = "-f lavfi -i testsrc2=s=160x120:r=25:d=1 -f lavfi -i sine=d=1:r=48000"

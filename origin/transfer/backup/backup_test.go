@@ -22,7 +22,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/origin/transfer/backup"
-	"github.com/streamgate/streamgate/test/s3test"
+	"github.com/streamgate/streamgate/test/harness/s3test"
 )
 
 func TestRestoredOriginIsTheSame(t *testing.T) {

@@ -26,7 +26,7 @@ import (
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/origin/transfer/migrate"
-	"github.com/streamgate/streamgate/test/pgtest"
+	"github.com/streamgate/streamgate/test/harness/pgtest"
 )
 
 // silent are the events of an upload server without videos.

@@ -20,7 +20,7 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/origin/transfer/migrate"
-	"github.com/streamgate/streamgate/test/pgtest"
+	"github.com/streamgate/streamgate/test/harness/pgtest"
 )
 
 // stopAt moves an origin until the move begins a step.

@@ -15,7 +15,7 @@ import (
 	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleettest"
 )
 
 // Aims of the benchmark.

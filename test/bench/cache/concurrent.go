@@ -12,7 +12,7 @@ import (
 
 	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleettest"
 )
 
 // askedOfOrigin counts the blocks that the origin served.

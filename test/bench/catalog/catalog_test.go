@@ -17,7 +17,7 @@ import (
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/process/machine"
-	"github.com/streamgate/streamgate/test/pgtest"
+	"github.com/streamgate/streamgate/test/harness/pgtest"
 )
 
 var (

@@ -20,7 +20,7 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // site has what the origins have in common: one runs after the other.
@@ -71,7 +71,7 @@ const public, peer = 7443, 7948
 // origin took until it answered.
 func (s *site) start(b *testing.B, name, database string) (took time.Duration, creator *client.Client, stop func()) {
 	b.Helper()
-	root, err := demotest.Root()
+	root, err := harness.Root()
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model/evm"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 const (
@@ -29,7 +29,7 @@ type admission struct {
 
 // measureAdmissions sends the pass n times to bob, whose page shows a refusal, and measures when the
 // video starts there.
-func measureAdmissions(ctx context.Context, demo *demotest.Cluster, n int, asJSON bool, w io.Writer) error {
+func measureAdmissions(ctx context.Context, demo *harness.Cluster, n int, asJSON bool, w io.Writer) error {
 	contract, err := evm.ParseAddress(demo.Contract)
 	if err != nil {
 		return err
@@ -54,7 +54,7 @@ func measureAdmissions(ctx context.Context, demo *demotest.Cluster, n int, asJSO
 	if err != nil {
 		return err
 	}
-	heads, err := demotest.FollowHeads(ctx, demo.RPC)
+	heads, err := harness.FollowHeads(ctx, demo.RPC)
 	if err != nil {
 		return err
 	}

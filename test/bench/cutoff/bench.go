@@ -16,7 +16,7 @@ import (
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // lossBound limits the time of one measurement.
@@ -24,7 +24,7 @@ const lossBound = time.Minute
 
 // person is a wallet that can send the pass.
 type person struct {
-	wallet  demotest.Wallet
+	wallet  harness.Wallet
 	address model.Address
 	op      *operator.Operator
 }
@@ -33,17 +33,17 @@ type person struct {
 type probe struct {
 	edge    int
 	proto   string
-	session demotest.Session
+	session harness.Session
 	poll    http.RoundTripper
 	slow    http.RoundTripper
 }
 
 type bench struct {
-	demo     *demotest.Cluster
+	demo     *harness.Cluster
 	contract model.Address
 	alice    *person
 	bob      *person
-	heads    *demotest.Heads
+	heads    *harness.Heads
 	page     *page
 	probes   []*probe
 	small    string // requested repeatedly
@@ -51,7 +51,7 @@ type bench struct {
 	load     *load
 }
 
-func newBench(ctx context.Context, demo *demotest.Cluster, o options) (b *bench, err error) {
+func newBench(ctx context.Context, demo *harness.Cluster, o options) (b *bench, err error) {
 	b = &bench{demo: demo}
 	defer func() {
 		if err != nil {
@@ -67,7 +67,7 @@ func newBench(ctx context.Context, demo *demotest.Cluster, o options) (b *bench,
 	if b.bob, err = newPerson(ctx, demo, "bob"); err != nil {
 		return b, err
 	}
-	if b.heads, err = demotest.FollowHeads(ctx, demo.RPC); err != nil {
+	if b.heads, err = harness.FollowHeads(ctx, demo.RPC); err != nil {
 		return b, err
 	}
 	others, err := b.admit(ctx, o.sessions)
@@ -88,7 +88,7 @@ func newBench(ctx context.Context, demo *demotest.Cluster, o options) (b *bench,
 	return b, err
 }
 
-func newPerson(ctx context.Context, demo *demotest.Cluster, name string) (*person, error) {
+func newPerson(ctx context.Context, demo *harness.Cluster, name string) (*person, error) {
 	p := &person{}
 	err := attempt(ctx, func(t testing.TB) { p.wallet = demo.Wallet(t, name) })
 	if err != nil {
@@ -104,12 +104,12 @@ func newPerson(ctx context.Context, demo *demotest.Cluster, name string) (*perso
 }
 
 // admit lets n wallets watch without the pass and opens a session for each. They are the load.
-func (b *bench) admit(ctx context.Context, n int) ([]demotest.Session, error) {
+func (b *bench) admit(ctx context.Context, n int) ([]harness.Session, error) {
 	if n == 0 {
 		return nil, nil
 	}
 	say("opening %d sessions of other viewers", n)
-	var wallets []demotest.Wallet
+	var wallets []harness.Wallet
 	var addresses []string
 	for i := range n {
 		w, err := stranger(fmt.Sprintf("viewer-%d", i+1))
@@ -130,7 +130,7 @@ func (b *bench) admit(ctx context.Context, n int) ([]demotest.Session, error) {
 	if err != nil {
 		return nil, fmt.Errorf("gate: %w", err)
 	}
-	var sessions []demotest.Session
+	var sessions []harness.Session
 	for i, w := range wallets {
 		s, err := watch(ctx, b.demo, b.demo.Edges[i%len(b.demo.Edges)], w)
 		if err != nil {

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // A slow viewer reads slowWindow bytes every slowEvery by flow control. The response stays open
@@ -42,7 +42,7 @@ func slow(ctx context.Context, proto string, trust *tls.Config, rt http.RoundTri
 		var whole bool
 		var err error
 		if proto == h2 {
-			whole, err = demotest.Trickle{TLS: trust, Window: slowWindow, Every: slowEvery}.Get(ctx, url, took)
+			whole, err = harness.Trickle{TLS: trust, Window: slowWindow, Every: slowEvery}.Get(ctx, url, took)
 		} else {
 			whole, err = slowH3(ctx, rt, url, took)
 		}
@@ -53,9 +53,9 @@ func slow(ctx context.Context, proto string, trust *tls.Config, rt http.RoundTri
 		switch {
 		case ctx.Err() != nil:
 			return d, fmt.Errorf("the open response was not cut: %w", context.Cause(ctx))
-		case errors.Is(err, demotest.ErrRefused):
+		case errors.Is(err, harness.ErrRefused):
 			return d, nil
-		case errors.Is(err, demotest.ErrReset):
+		case errors.Is(err, harness.ErrReset):
 			d.reset = true
 			return d, nil
 		}
@@ -74,7 +74,7 @@ func slowH3(ctx context.Context, rt http.RoundTripper, url string, took func(int
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode != http.StatusOK {
-		return false, fmt.Errorf("%w: status %d", demotest.ErrRefused, resp.StatusCode)
+		return false, fmt.Errorf("%w: status %d", harness.ErrRefused, resp.StatusCode)
 	}
 	buf := make([]byte, slowWindow)
 	for {
@@ -86,7 +86,7 @@ func slowH3(ctx context.Context, rt http.RoundTripper, url string, took func(int
 			return true, nil
 		}
 		if err != nil {
-			return false, fmt.Errorf("%w: %w", demotest.ErrReset, err)
+			return false, fmt.Errorf("%w: %w", harness.ErrReset, err)
 		}
 		time.Sleep(slowEvery)
 	}

@@ -12,7 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // load is the load by other viewers. Each downloads segments over its own connection.
@@ -32,7 +32,7 @@ type loadFacts struct {
 	Failed            int64   `json:"failed"`
 }
 
-func startLoad(ctx context.Context, sessions []demotest.Session, files []string, trust *tls.Config, rate float64) *load {
+func startLoad(ctx context.Context, sessions []harness.Session, files []string, trust *tls.Config, rate float64) *load {
 	ctx, stop := context.WithCancel(ctx)
 	l := &load{stop: stop, begun: time.Now()}
 	for i, s := range sessions {
@@ -42,7 +42,7 @@ func startLoad(ctx context.Context, sessions []demotest.Session, files []string,
 	return l
 }
 
-func (l *load) view(ctx context.Context, rt http.RoundTripper, s demotest.Session, files []string, offset int, every time.Duration) {
+func (l *load) view(ctx context.Context, rt http.RoundTripper, s harness.Session, files []string, offset int, every time.Duration) {
 	tick := time.NewTicker(every)
 	defer tick.Stop()
 	for n := offset; ; n++ {
@@ -83,7 +83,7 @@ func (l *load) close() {
 
 // segmentsOf returns the media segments of the first rendition, relative to the master playlist,
 // and the largest one.
-func segmentsOf(ctx context.Context, c *demotest.Cluster, s demotest.Session) (files []string, largest string, err error) {
+func segmentsOf(ctx context.Context, c *harness.Cluster, s harness.Session) (files []string, largest string, err error) {
 	variant, err := entries(ctx, c, s.HLS)
 	if err != nil {
 		return nil, "", err
@@ -109,7 +109,7 @@ func segmentsOf(ctx context.Context, c *demotest.Cluster, s demotest.Session) (f
 }
 
 // entries returns the URIs of a playlist.
-func entries(ctx context.Context, c *demotest.Cluster, url string) ([]string, error) {
+func entries(ctx context.Context, c *harness.Cluster, url string) ([]string, error) {
 	a, err := c.Get(ctx, url)
 	if err != nil || a.Status != http.StatusOK {
 		return nil, fmt.Errorf("playlist: status %d %w", a.Status, err)

@@ -25,7 +25,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // maxAheadEnv lets the dev chain seal each transfer at once. Chain time then runs ahead of the
@@ -64,7 +64,7 @@ func run(ctx context.Context, o options) (err error) {
 		return err
 	}
 	say("starting the demo")
-	demo, err := demotest.Start()
+	demo, err := harness.Start()
 	if err != nil {
 		return err
 	}

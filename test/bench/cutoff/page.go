@@ -13,7 +13,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // page is a viewer in Chromium, controlled with lines of JSON (a script in test/browser).
@@ -33,8 +33,8 @@ type seenByPage struct {
 	Protocol   string  `json:"protocol"`
 }
 
-func startPage(ctx context.Context, c *demotest.Cluster, script, wallet string) (*page, error) {
-	root, err := demotest.Root()
+func startPage(ctx context.Context, c *harness.Cluster, script, wallet string) (*page, error) {
+	root, err := harness.Root()
 	if err != nil {
 		return nil, err
 	}

@@ -14,13 +14,13 @@ import (
 	"github.com/quic-go/quic-go"
 	"github.com/quic-go/quic-go/http3"
 
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // setupBound limits each step of the preparation.
 const setupBound = 30 * time.Second
 
-// outside implements testing.TB for the helpers of test/demotest outside a test. They call only
+// outside implements testing.TB for the helpers of test/harness outside a test. They call only
 // the methods defined here.
 type outside struct {
 	testing.TB
@@ -69,7 +69,7 @@ func eventually(ctx context.Context, what string, ask func(context.Context) erro
 }
 
 // watch signs in and opens a session as soon as the edge grants one.
-func watch(ctx context.Context, c *demotest.Cluster, edge string, w demotest.Wallet) (s demotest.Session, err error) {
+func watch(ctx context.Context, c *harness.Cluster, edge string, w harness.Wallet) (s harness.Session, err error) {
 	token := ""
 	if err := attempt(ctx, func(t testing.TB) { token = c.Login(t, edge, w) }); err != nil {
 		return s, fmt.Errorf("login of %s at %s: %w", w.Name, edge, err)
@@ -85,16 +85,16 @@ func watch(ctx context.Context, c *demotest.Cluster, edge string, w demotest.Wal
 }
 
 // stranger creates a wallet without a pass.
-func stranger(name string) (demotest.Wallet, error) {
+func stranger(name string) (harness.Wallet, error) {
 	k, err := crypto.GenerateKey()
 	if err != nil {
-		return demotest.Wallet{}, err
+		return harness.Wallet{}, err
 	}
-	return demotest.Wallet{Name: name, Address: crypto.PubkeyToAddress(k.PublicKey).Hex(), Key: hexutil.Encode(crypto.FromECDSA(k))}, nil
+	return harness.Wallet{Name: name, Address: crypto.PubkeyToAddress(k.PublicKey).Hex(), Key: hexutil.Encode(crypto.FromECDSA(k))}, nil
 }
 
 // sibling returns the URL of another file of a session, relative to its master playlist.
-func sibling(s demotest.Session, path string) string {
+func sibling(s harness.Session, path string) string {
 	return strings.TrimSuffix(s.HLS, "master.m3u8") + path
 }
 

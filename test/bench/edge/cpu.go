@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/streamgate/streamgate/test/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleettest"
 )
 
 // cpu returns the user and system time of processes.

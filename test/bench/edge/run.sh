@@ -14,7 +14,7 @@ peer=()
 if [ -z "${NGINX:-}" ] && { [ -z "$nginx" ] || ! has_http3 "$nginx"; }; then
 	for suite in sid trixie; do
 		root=$PWD/test/artifacts/bench-edge/$suite
-		test/rootfs/make.sh $suite "$root" nginx || continue
+		test/harness/rootfs/make.sh $suite "$root" nginx || continue
 		nginx=$tools/nginx-http3
 		printf '#!/bin/sh\nexec %q --library-path %q %q "$@"\n' "$root/lib64/ld-linux-x86-64.so.2" "$root/usr/lib/x86_64-linux-gnu" "$root/usr/sbin/nginx" >"$nginx"
 		chmod +x "$nginx"

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/streamgate/streamgate/test/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleettest"
 )
 
 // Fixed addresses of the other servers. The network namespace belongs to the benchmark alone.

@@ -29,7 +29,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/streamgate/streamgate/test/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleettest"
 )
 
 type options struct {

@@ -10,7 +10,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/streamgate/streamgate/test/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleettest"
 )
 
 // The project's aims.

@@ -11,7 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleettest"
 )
 
 // sweepTogether is the number of sessions checked at once after a storm.

@@ -18,7 +18,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/streamgate/streamgate/test/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleettest"
 )
 
 // aim is the p95 of the time until the page says what the wallet opens.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // contender is a page and the state of its edge, with a protocol and its loads.
@@ -22,7 +22,7 @@ type contender struct {
 // bench is the state of the benchmark.
 type bench struct {
 	o          options
-	demo       *demotest.Cluster
+	demo       *harness.Cluster
 	dir        string
 	browser    *browser
 	nginx      *nginx

@@ -13,7 +13,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // stopWithin limits how long the browsers take to end.
@@ -58,8 +58,8 @@ type timing struct {
 	MS   float64 `json:"ms"`
 }
 
-func startBrowser(ctx context.Context, demo *demotest.Cluster) (*browser, error) {
-	root, err := demotest.Root()
+func startBrowser(ctx context.Context, demo *harness.Cluster) (*browser, error) {
+	root, err := harness.Root()
 	if err != nil {
 		return nil, err
 	}

@@ -22,7 +22,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // maxLoads leaves at least four seconds for the shortest video.
@@ -70,7 +70,7 @@ func run(ctx context.Context, o options) (err error) {
 		return err
 	}
 	say("starting the demo")
-	demo, err := demotest.Start(sample)
+	demo, err := harness.Start(sample)
 	if err != nil {
 		return err
 	}

@@ -20,7 +20,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/client"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // nginx is Debian's nginx with the peer's page and a copy of a session's files.
@@ -80,7 +80,7 @@ func (b *bench) startNginx(ctx context.Context, token string) (*nginx, error) {
 	if err := b.mirror(ctx, token, filepath.Join(files, "play")); err != nil {
 		return nil, fmt.Errorf("copy of the video: %w", err)
 	}
-	root, err := demotest.Root()
+	root, err := harness.Root()
 	if err != nil {
 		return nil, err
 	}
@@ -142,7 +142,7 @@ func (b *bench) mirror(ctx context.Context, token, folder string) error {
 		return err
 	}
 	defer c.CloseIdle()
-	var s demotest.Session
+	var s harness.Session
 	if err := c.Call(ctx, "POST", "/v1/videos/"+b.demo.Video+"/sessions", nil, &s); err != nil {
 		return err
 	}

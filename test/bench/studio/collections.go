@@ -14,14 +14,14 @@ import (
 	"github.com/ethereum/go-ethereum/ethclient"
 
 	"github.com/streamgate/streamgate/contracts/bindings"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // holdersEach is how many wallets hold a token of each collection.
 const holdersEach = 10
 
 // makeCollections deploys the collections that the gates of the stored videos name. Alice pays.
-func makeCollections(ctx context.Context, demo *demotest.Cluster) error {
+func makeCollections(ctx context.Context, demo *harness.Cluster) error {
 	client, err := ethclient.DialContext(ctx, demo.RPC)
 	if err != nil {
 		return err

@@ -20,7 +20,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // aim is the p95 of the time until all calls of a page are answered.
@@ -62,7 +62,7 @@ func pages(ctx context.Context, o options) (err error) {
 	if err := errors.Join(os.RemoveAll(filepath.Join(dir, "secrets")), os.RemoveAll(filepath.Join(dir, "edge-1")), os.RemoveAll(filepath.Join(dir, "edge-2"))); err != nil {
 		return err // of the last run
 	}
-	demo, err := demotest.StartBinary(cmp.Or(os.Getenv("STREAMGATE_BIN"), "bin/streamgate"), "--data", dir)
+	demo, err := harness.StartBinary(cmp.Or(os.Getenv("STREAMGATE_BIN"), "bin/streamgate"), "--data", dir)
 	if err != nil {
 		return err
 	}
@@ -84,7 +84,7 @@ func pages(ctx context.Context, o options) (err error) {
 }
 
 // look opens each page in Chromium and returns what it asks for.
-func look(ctx context.Context, demo *demotest.Cluster, o options) (all []page, err error) {
+func look(ctx context.Context, demo *harness.Cluster, o options) (all []page, err error) {
 	facts, err := json.Marshal(map[string]any{"demo": demo, "video": videoID(o.videos - 1 - o.videos%100)})
 	if err != nil {
 		return nil, err
@@ -99,7 +99,7 @@ func look(ctx context.Context, demo *demotest.Cluster, o options) (all []page, e
 }
 
 // measure repeats the calls of a page for other videos, and prints how long they took.
-func measure(ctx context.Context, demo *demotest.Cluster, p page, o options) error {
+func measure(ctx context.Context, demo *harness.Cluster, p page, o options) error {
 	random := rand.New(rand.NewPCG(3, 4))
 	var took []time.Duration
 	slowest, number := map[string]time.Duration{}, map[string]int{}
@@ -157,7 +157,7 @@ func (c call) route() string {
 
 func ms(d time.Duration) float64 { return d.Seconds() * 1000 }
 
-func ask(ctx context.Context, demo *demotest.Cluster, c call) (int64, error) {
+func ask(ctx context.Context, demo *harness.Cluster, c call) (int64, error) {
 	req, err := http.NewRequestWithContext(ctx, c.Method, demo.Origin+c.Path, strings.NewReader(c.Body))
 	if err != nil {
 		return 0, err

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/streamgate/streamgate/test/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleettest"
 )
 
 // audience is the set of all viewers and their results.

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/streamgate/streamgate/test/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleettest"
 )
 
 // processes are the measured processes.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/streamgate/streamgate/test/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleettest"
 )
 
 // progressEvery is how often the benchmark says how it goes.

@@ -14,7 +14,7 @@ import (
 	"github.com/quic-go/quic-go/http3"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // patience is a player's timeout.
@@ -99,7 +99,7 @@ func (v *viewer) open(ctx context.Context) bool {
 		req.Header.Set("Authorization", "Bearer "+v.token)
 	}
 	b, ok := v.do(req, "session", http.StatusCreated)
-	var s demotest.Session
+	var s harness.Session
 	if !ok || json.Unmarshal([]byte(b), &s) != nil {
 		return false
 	}

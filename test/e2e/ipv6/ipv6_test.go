@@ -21,7 +21,7 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // loopback is the only network of the nodes.
@@ -49,7 +49,7 @@ func (h house) path(name string) string { return filepath.Join(h.dir, name) }
 
 func build(t *testing.T) house {
 	t.Helper()
-	root, err := demotest.Root()
+	root, err := harness.Root()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -135,7 +135,7 @@ func TestVideoIsPublishedAndWatchedOverIPv6Alone(t *testing.T) {
 		t.Fatal(err)
 	}
 	studio, viewer := h.api(t, origin, string(token)), h.api(t, edge, "")
-	demotest.Eventually(t, "the origin knows the edge", func(ctx context.Context) error {
+	harness.Eventually(t, "the origin knows the edge", func(ctx context.Context) error {
 		var seen json.RawMessage
 		if err := studio.Call(ctx, "GET", "/v1/nodes", nil, &seen); err != nil || !strings.Contains(string(seen), edge) {
 			return fmt.Errorf("%s, %w", seen, err)
@@ -163,8 +163,8 @@ func TestVideoIsPublishedAndWatchedOverIPv6Alone(t *testing.T) {
 		t.Fatalf("uploaded: %s", out)
 	}
 	run("video", "publish", video.Video)
-	demotest.Eventually(t, "the edge opens a session", func(ctx context.Context) error {
-		var s demotest.Session
+	harness.Eventually(t, "the edge opens a session", func(ctx context.Context) error {
+		var s harness.Session
 		if err := viewer.Call(ctx, "POST", "/v1/videos/"+video.Video+"/sessions", nil, &s); err != nil {
 			return err
 		}

@@ -18,7 +18,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // firstViewer is how soon after `join` a viewer must be served.
@@ -41,7 +41,7 @@ var bases sync.Map
 // from which the kernel takes ports for outgoing connections, so that a node can be restarted.
 func newMachine(t *testing.T, n int) *machine {
 	t.Helper()
-	root, err := demotest.Root()
+	root, err := harness.Root()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -123,15 +123,15 @@ func (m *machine) url(port int) string { return "https://127.0.0.1:" + strconv.I
 
 // found makes a cluster whose origin runs when it returns. The machine's later commands go there. Settings are variables
 // of the origin, in the form NAME=VALUE.
-func found(t *testing.T, settings ...string) (*machine, *demotest.Cluster) {
+func found(t *testing.T, settings ...string) (*machine, *harness.Cluster) {
 	t.Helper()
 	m := newMachine(t, 0)
 	m.env = append(m.env, settings...)
 	m.must("cluster", "init", "--data", m.dir, "--ports", strconv.Itoa(m.base), "--advertise", "127.0.0.1", "--region", "eu-west")
 	m.start("serve", "--config", filepath.Join(m.dir, "streamgate.yaml"))
 	m.commandsGoHere()
-	c := &demotest.Cluster{Bin: m.bin, Origin: m.url(0), CA: filepath.Join(m.dir, "secrets", "ca.pem"), AdminToken: strings.TrimSpace(string(m.read("admin.token"))), ChainID: 1}
-	demotest.Eventually(t, "the origin is ready", func(ctx context.Context) error { return get(ctx, c, m.url(0)+"/readyz") })
+	c := &harness.Cluster{Bin: m.bin, Origin: m.url(0), CA: filepath.Join(m.dir, "secrets", "ca.pem"), AdminToken: strings.TrimSpace(string(m.read("admin.token"))), ChainID: 1}
+	harness.Eventually(t, "the origin is ready", func(ctx context.Context) error { return get(ctx, c, m.url(0)+"/readyz") })
 	return m, c
 }
 
@@ -152,13 +152,13 @@ func (m *machine) invite(args ...string) []string {
 }
 
 // get fetches a URL, which must be answered with 200.
-func get(ctx context.Context, c *demotest.Cluster, url string) error {
+func get(ctx context.Context, c *harness.Cluster, url string) error {
 	_, err := read(ctx, c, url)
 	return err
 }
 
 // read is like get, and returns the body.
-func read(ctx context.Context, c *demotest.Cluster, url string) ([]byte, error) {
+func read(ctx context.Context, c *harness.Cluster, url string) ([]byte, error) {
 	pem, err := os.ReadFile(c.CA)
 	if err != nil {
 		return nil, err
@@ -176,7 +176,7 @@ func read(ctx context.Context, c *demotest.Cluster, url string) ([]byte, error) 
 	if err != nil {
 		return nil, err
 	}
-	a, err := demotest.ReadAnswer(resp)
+	a, err := harness.ReadAnswer(resp)
 	if err == nil && a.Status != http.StatusOK {
 		err = fmt.Errorf("%s: %d %s", url, a.Status, a.Body)
 	}
@@ -203,7 +203,7 @@ func (m *machine) publish(gate string) string {
 }
 
 // alice is a well-known wallet of test chains.
-var alice = demotest.Wallet{Name: "alice", Address: "0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266", Key: "0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80"}
+var alice = harness.Wallet{Name: "alice", Address: "0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266", Key: "0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80"}
 
 func TestRegionJoinsWithOneCommand(t *testing.T) {
 	if testing.Short() {
@@ -225,7 +225,7 @@ func TestRegionJoinsWithOneCommand(t *testing.T) {
 			return err
 		}
 	}
-	demotest.Eventually(t, "the new edge serves a viewer", play(edge.url(1), "", public))
+	harness.Eventually(t, "the new edge serves a viewer", play(edge.url(1), "", public))
 	took := time.Since(began)
 	t.Logf("first viewer %.1f s after join", took.Seconds())
 	if took > firstViewer {
@@ -254,9 +254,9 @@ func TestRegionJoinsWithOneCommand(t *testing.T) {
 
 	// Viewers of the second edge can continue at the first, whose files nobody has changed.
 	late.start(append(code, "--data", late.dir, "--ports", strconv.Itoa(late.base), "--region", "ap-south", "--serve")...)
-	demotest.Eventually(t, "the second edge serves a viewer", play(late.url(1), "", public))
+	harness.Eventually(t, "the second edge serves a viewer", play(late.url(1), "", public))
 	token := c.Login(t, late.url(1), alice)
-	demotest.Eventually(t, "the first edge accepts a login at the second", play(edge.url(1), token, listed))
+	harness.Eventually(t, "the first edge accepts a login at the second", play(edge.url(1), token, listed))
 	if out := origin.must("cluster", "members"); !strings.Contains(out, "edge-2") || !strings.Contains(out, "ap-south") {
 		t.Errorf("members:\n%s", out)
 	}

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/client"
-	"github.com/streamgate/streamgate/test/demotest"
-	"github.com/streamgate/streamgate/test/pgtest"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/pgtest"
 )
 
 // darkest is the longest time for which a viewer may get no key while the origin moves, on a busy machine.
@@ -58,9 +58,9 @@ func TestOriginMovesWhileViewersWatch(t *testing.T) {
 	film := origin.publish(`{"any":[{"allow":["` + alice.Address + `"]}]}`)
 	edge := newMachine(t, 1)
 	edge.start(append(origin.invite("--region", "us-east"), "--data", edge.dir, "--ports", strconv.Itoa(edge.base), "--serve")...)
-	demotest.Eventually(t, "the edge is ready", func(ctx context.Context) error { return get(ctx, c, edge.url(1)+"/readyz") })
-	var session demotest.Session
-	demotest.Eventually(t, "alice watches", func(ctx context.Context) (err error) {
+	harness.Eventually(t, "the edge is ready", func(ctx context.Context) error { return get(ctx, c, edge.url(1)+"/readyz") })
+	var session harness.Session
+	harness.Eventually(t, "alice watches", func(ctx context.Context) (err error) {
 		if session, err = c.Open(t, edge.url(1), c.Login(t, edge.url(1), alice), film); err == nil {
 			err = play(ctx, c, session.HLS, false)
 		}
@@ -135,11 +135,11 @@ func TestOriginMovesWhileViewersWatch(t *testing.T) {
 }
 
 // publishes publishes another video, which must play at an edge.
-func (m *machine) publishes(c *demotest.Cluster, edge *machine) {
+func (m *machine) publishes(c *harness.Cluster, edge *machine) {
 	m.t.Helper()
-	demotest.Eventually(m.t, "the origin is ready", func(ctx context.Context) error { return get(ctx, c, m.url(0)+"/readyz") })
+	harness.Eventually(m.t, "the origin is ready", func(ctx context.Context) error { return get(ctx, c, m.url(0)+"/readyz") })
 	film := m.publish(`{"public":true}`)
-	demotest.Eventually(m.t, "a new video plays", func(ctx context.Context) error {
+	harness.Eventually(m.t, "a new video plays", func(ctx context.Context) error {
 		s, err := c.Open(m.t, edge.url(1), "", film)
 		if err == nil {
 			err = play(ctx, c, s.HLS, false)
@@ -158,13 +158,13 @@ func TestStoppedOriginMoves(t *testing.T) {
 	film := origin.publish(`{"public":true}`)
 	edge := newMachine(t, 1)
 	edge.start(append(origin.invite("--region", "us-east"), "--data", edge.dir, "--ports", strconv.Itoa(edge.base), "--serve")...)
-	demotest.Eventually(t, "the edge is ready", func(ctx context.Context) error { return get(ctx, c, edge.url(1)+"/readyz") })
+	harness.Eventually(t, "the edge is ready", func(ctx context.Context) error { return get(ctx, c, edge.url(1)+"/readyz") })
 	origin.stop()
 	if out := origin.migrate(db, "--content", content); !out.Moved || out.Videos != 1 || out.Sent == 0 {
 		t.Errorf("migrate prints %+v", out)
 	}
 	origin.start("serve", "--config", filepath.Join(origin.dir, "streamgate.yaml"))
-	demotest.Eventually(t, "the video plays", func(ctx context.Context) error {
+	harness.Eventually(t, "the video plays", func(ctx context.Context) error {
 		s, err := c.Open(t, edge.url(1), "", film)
 		if err == nil {
 			err = play(ctx, c, s.HLS, false)

@@ -14,7 +14,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // read returns a file of the machine's secrets.
@@ -75,12 +75,12 @@ func TestRemovedOriginTakesTheCAWithIt(t *testing.T) {
 	edge, _ := join(2, "--name", "edge-1")
 	away, stop := join(3, "--name", "edge-2")
 	ready := func(url string) {
-		demotest.Eventually(t, url+" is ready", func(ctx context.Context) error { return get(ctx, c, url+"/readyz") })
+		harness.Eventually(t, url+" is ready", func(ctx context.Context) error { return get(ctx, c, url+"/readyz") })
 	}
 	ready(edge.url(1))
 	ready(away.url(1))
 	worker, _ := join(4, "--roles", "worker")
-	demotest.Eventually(t, "the worker is ready", worker.isReady)
+	harness.Eventually(t, "the worker is ready", worker.isReady)
 	token := c.Login(t, edge.url(1), alice)
 	if _, err := c.Open(t, edge.url(1), token, video); err != nil {
 		t.Fatal(err)
@@ -126,7 +126,7 @@ func TestRemovedOriginTakesTheCAWithIt(t *testing.T) {
 	}
 
 	// Nobody tells the worker, which is not a member of the cluster.
-	demotest.Eventually(t, "the worker has a certificate of the new CA", func(ctx context.Context) error {
+	harness.Eventually(t, "the worker has a certificate of the new CA", func(ctx context.Context) error {
 		if bytes.Contains(worker.read("ca.pem"), bytes.TrimSpace(ca)) {
 			return fmt.Errorf("it accepts the old one")
 		}
@@ -134,11 +134,11 @@ func TestRemovedOriginTakesTheCAWithIt(t *testing.T) {
 	})
 
 	away.start("serve", "--config", filepath.Join(away.dir, "streamgate.yaml"))
-	demotest.Eventually(t, "the edge that was away serves viewers again", func(context.Context) error {
+	harness.Eventually(t, "the edge that was away serves viewers again", func(context.Context) error {
 		_, err := c.Open(t, away.url(1), token, video)
 		return err
 	})
-	demotest.Eventually(t, "it has dropped the old CA", func(context.Context) error {
+	harness.Eventually(t, "it has dropped the old CA", func(context.Context) error {
 		if bytes.Contains(away.read("ca.pem"), bytes.TrimSpace(ca)) {
 			return fmt.Errorf("not yet")
 		}

@@ -11,19 +11,19 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/test/demotest"
-	"github.com/streamgate/streamgate/test/pgtest"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/pgtest"
 )
 
 // bob is another well-known wallet of test chains.
-var bob = demotest.Wallet{Name: "bob", Address: "0x70997970C51812dc3A010C7d01b50e0d17dc79C8", Key: "0x59c6995e998f97a5a0044966f0945389dc9e86dae88c7a8412f4603b6b78690d"}
+var bob = harness.Wallet{Name: "bob", Address: "0x70997970C51812dc3A010C7d01b50e0d17dc79C8", Key: "0x59c6995e998f97a5a0044966f0945389dc9e86dae88c7a8412f4603b6b78690d"}
 
 // drill is an origin with a gated film, an edge, and a place for backups.
 type drill struct {
 	t            *testing.T
 	backups      []string // variables of the origin that say where they are
 	origin, edge *machine
-	c            *demotest.Cluster
+	c            *harness.Cluster
 	film         string
 }
 
@@ -40,14 +40,14 @@ func newDrill(t *testing.T, settings ...string) *drill {
 	d.film = d.origin.publish(`{"any":[{"allow":["` + alice.Address + `"]}]}`)
 	d.edge = newMachine(t, 1)
 	d.edge.start(append(d.origin.invite("--region", "us-east"), "--data", d.edge.dir, "--ports", strconv.Itoa(d.edge.base), "--serve")...)
-	demotest.Eventually(t, "the edge is ready", func(ctx context.Context) error { return get(ctx, d.c, d.edge.url(1)+"/readyz") })
+	harness.Eventually(t, "the edge is ready", func(ctx context.Context) error { return get(ctx, d.c, d.edge.url(1)+"/readyz") })
 	return d
 }
 
 // play checks that a holder watches and a stranger does not.
 func (d *drill) play() {
 	d.t.Helper()
-	demotest.Eventually(d.t, "a holder watches", func(ctx context.Context) error {
+	harness.Eventually(d.t, "a holder watches", func(ctx context.Context) error {
 		s, err := d.c.Open(d.t, d.edge.url(1), d.c.Login(d.t, d.edge.url(1), alice), d.film)
 		if err == nil {
 			err = play(ctx, d.c, s.HLS, false)
@@ -89,8 +89,8 @@ func (d *drill) replace(variables []string, args ...string) {
 	d.origin.start("serve", "--config", filepath.Join(d.origin.dir, "streamgate.yaml"))
 	d.origin.commandsGoHere()
 	d.c.CA = filepath.Join(d.origin.dir, "secrets", "ca.pem")
-	demotest.Eventually(d.t, "the restored origin is ready", func(ctx context.Context) error { return get(ctx, d.c, d.origin.url(0)+"/readyz") })
-	demotest.Eventually(d.t, "the edge has found the restored origin", func(ctx context.Context) error {
+	harness.Eventually(d.t, "the restored origin is ready", func(ctx context.Context) error { return get(ctx, d.c, d.origin.url(0)+"/readyz") })
+	harness.Eventually(d.t, "the edge has found the restored origin", func(ctx context.Context) error {
 		err := d.c.API(d.t, d.edge.url(1), "").Call(ctx, "GET", "/v1/videos/unknown", nil, nil)
 		if fault.KindOf(err) == fault.NotFound {
 			return nil // says an origin
@@ -105,7 +105,7 @@ func TestOriginIsRestoredFromItsBackup(t *testing.T) {
 	d.play()
 	d.origin.must("key", "create", "website", "--scopes", "videos:read")
 	denied := func() bool { return strings.Contains(d.origin.must("event", "list", "--json"), "access.denied") }
-	demotest.Eventually(t, "the origin has the edge's events", func(context.Context) error {
+	harness.Eventually(t, "the origin has the edge's events", func(context.Context) error {
 		if !denied() {
 			return fault.New("test", fault.Unavailable, "no event")
 		}
@@ -149,7 +149,7 @@ func TestBackupsMoveBetweenSharedAndEmbeddedOrigins(t *testing.T) {
 	// A watcher without a chain decides who is on a list. It has to be another origin.
 	watcher := newMachine(t, 2)
 	watcher.start(append(d.origin.invite("--roles", "origin,watcher", "--region", "us-east"), "--data", watcher.dir, "--ports", strconv.Itoa(watcher.base), "--serve")...)
-	demotest.Eventually(t, "the watcher is ready", func(ctx context.Context) error { return get(ctx, d.c, watcher.url(0)+"/readyz") })
+	harness.Eventually(t, "the watcher is ready", func(ctx context.Context) error { return get(ctx, d.c, watcher.url(0)+"/readyz") })
 	d.play()
 	if videos, sent := d.backUp(); videos != 1 || sent == 0 {
 		t.Errorf("the backup has %d videos, and %d bytes were sent", videos, sent)

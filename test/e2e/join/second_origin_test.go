@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 var (
@@ -21,7 +21,7 @@ var (
 
 // play fetches a session's playlists and the first segment of a rendition, and its key unless the
 // origin is away.
-func play(ctx context.Context, c *demotest.Cluster, hls string, away bool) error {
+func play(ctx context.Context, c *harness.Cluster, hls string, away bool) error {
 	follow := func(base string, in []byte, link *regexp.Regexp) (string, []byte, error) {
 		found := link.FindSubmatch(in)
 		if found == nil {
@@ -69,7 +69,7 @@ func TestSecondOriginHasVideosOfItsOwn(t *testing.T) {
 	}
 	ready := func(url string) {
 		t.Helper()
-		demotest.Eventually(t, url+" is ready", func(ctx context.Context) error { return get(ctx, c, url+"/readyz") })
+		harness.Eventually(t, url+" is ready", func(ctx context.Context) error { return get(ctx, c, url+"/readyz") })
 	}
 	edge, _ := join(1, "--region", "us-east")
 	ready(edge.url(1))
@@ -90,7 +90,7 @@ func TestSecondOriginHasVideosOfItsOwn(t *testing.T) {
 	ready(second.url(0))
 	second.commandsGoHere()
 	other, late := second.publish(public), second.publish(public)
-	demotest.Eventually(t, "the edge serves a video of the second origin", func(context.Context) error { return watch(other) })
+	harness.Eventually(t, "the edge serves a video of the second origin", func(context.Context) error { return watch(other) })
 	if err := play(t.Context(), c, session.HLS, false); err != nil {
 		t.Errorf("the session from before the second origin: %v", err)
 	}
@@ -118,5 +118,5 @@ func TestSecondOriginHasVideosOfItsOwn(t *testing.T) {
 		t.Errorf("a video of the other origin: %v", err)
 	}
 	second.start("serve", "--config", filepath.Join(second.dir, "streamgate.yaml"))
-	demotest.Eventually(t, "its videos are back", func(context.Context) error { return watch(late) })
+	harness.Eventually(t, "its videos are back", func(context.Context) error { return watch(late) })
 }

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // admin reads a page of a node's admin port.
@@ -47,7 +47,7 @@ func TestWorkerJoinsWithoutSecretsOrPorts(t *testing.T) {
 	worker := newMachine(t, 1)
 	code := origin.invite("--roles", "worker")
 	worker.start(append(code, "--data", worker.dir, "--ports", strconv.Itoa(worker.base), "--serve")...)
-	demotest.Eventually(t, "the worker is ready", worker.isReady)
+	harness.Eventually(t, "the worker is ready", worker.isReady)
 
 	origin.publish(`{"public":true}`)
 	if _, text, err := worker.admin(t.Context(), "/metrics"); err != nil || !strings.Contains(text, `streamgate_worker_chunks_total{outcome="done"}`) {
@@ -81,7 +81,7 @@ func TestWorkerJoinsWithoutSecretsOrPorts(t *testing.T) {
 		t.Errorf("members:\n%s", out)
 	}
 	origin.must("cluster", "remove", "worker-1")
-	demotest.Eventually(t, "the removed worker says why it gets no chunks", func(ctx context.Context) error {
+	harness.Eventually(t, "the removed worker says why it gets no chunks", func(ctx context.Context) error {
 		status, text, err := worker.admin(ctx, "/readyz")
 		if err == nil && (status != http.StatusServiceUnavailable || !strings.Contains(text, "join again")) {
 			err = fmt.Errorf("%d %s", status, text)

@@ -25,14 +25,14 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // edgePorts is the offset of a further edge's ports from the demo's first port.
 const edgePorts = 30
 
 // addEdge starts another edge, with its own copies of the cluster's secrets.
-func addEdge(t *testing.T, c *demotest.Cluster, name string) {
+func addEdge(t *testing.T, c *harness.Cluster, name string) {
 	t.Helper()
 	raw, err := os.ReadFile(filepath.Join(c.Data, "edge-2.yaml"))
 	if err != nil {
@@ -88,7 +88,7 @@ func addEdge(t *testing.T, c *demotest.Cluster, name string) {
 		_ = cmd.Wait() // its exit code does not matter
 		_ = log.Close()
 	})
-	demotest.Eventually(t, name+" is ready", func(ctx context.Context) error { return c.Served(ctx, "http://"+addr(3)+"/readyz") })
+	harness.Eventually(t, name+" is ready", func(ctx context.Context) error { return c.Served(ctx, "http://"+addr(3)+"/readyz") })
 }
 
 // certify issues an edge's certificate with the demo's CA.

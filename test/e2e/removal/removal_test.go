@@ -18,13 +18,13 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
-	"github.com/streamgate/streamgate/test/demotest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // thief has a node's certificate and keeps connections to the other nodes.
 type thief struct{ http *http.Client }
 
-func steal(t *testing.T, c *demotest.Cluster, node string) thief {
+func steal(t *testing.T, c *harness.Cluster, node string) thief {
 	t.Helper()
 	base := filepath.Join(filepath.Dir(c.CA), node+"-node")
 	certs, err := tlsutil.Load(tlsutil.Files{Cert: base + ".pem", Key: base + ".key", CA: c.CA})
@@ -52,7 +52,7 @@ func (s thief) asks(ctx context.Context, method, url string) (int, error) {
 }
 
 // plays requests a playlist repeatedly until stop is called, which returns the first failure.
-func plays(t *testing.T, c *demotest.Cluster, url string) (stop func() error) {
+func plays(t *testing.T, c *harness.Cluster, url string) (stop func() error) {
 	ctx, cancel := context.WithCancel(t.Context())
 	failed := make(chan error, 1)
 	go func() {
@@ -75,7 +75,7 @@ func plays(t *testing.T, c *demotest.Cluster, url string) (stop func() error) {
 }
 
 // operator runs a command against a cluster.
-func operator(t *testing.T, c *demotest.Cluster, args ...string) (string, error) {
+func operator(t *testing.T, c *harness.Cluster, args ...string) (string, error) {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), c.Bin, args...)
 	cmd.Env = append(os.Environ(), "STREAMGATE_SERVER="+c.Origin, "STREAMGATE_CA="+c.CA, "STREAMGATE_TOKEN="+c.AdminToken)
@@ -97,7 +97,7 @@ func TestRemovedNodesAreRefusedWhileOthersKeepServing(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts a cluster")
 	}
-	c, err := demotest.Start()
+	c, err := harness.Start()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -110,7 +110,7 @@ func TestRemovedNodesAreRefusedWhileOthersKeepServing(t *testing.T) {
 	t.Run("its certificate is refused", func(t *testing.T) { refusesCertificate(t, c) })
 }
 
-func refusesCertificate(t *testing.T, c *demotest.Cluster) {
+func refusesCertificate(t *testing.T, c *harness.Cluster) {
 	alice := c.Wallet(t, "alice")
 	token := c.Login(t, c.Edges[1], alice)
 	if _, err := c.Open(t, c.Edges[1], token, c.Video); err != nil {
@@ -168,7 +168,7 @@ func refusesCertificate(t *testing.T, c *demotest.Cluster) {
 	}
 	// After a restart it must not join again.
 	c.Signal(t, "edge-2", syscall.SIGKILL)
-	demotest.Eventually(t, "edge-2 reports its removal", func(ctx context.Context) error {
+	harness.Eventually(t, "edge-2 reports its removal", func(ctx context.Context) error {
 		a, err := c.Get(ctx, c.Edges[1]+"/readyz")
 		if err == nil && !strings.Contains(string(a.Body), "removed") {
 			err = fmt.Errorf("%d %s", a.Status, a.Body)

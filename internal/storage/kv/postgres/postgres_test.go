@@ -13,7 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/kv/kvtest"
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
-	"github.com/streamgate/streamgate/test/pgtest"
+	"github.com/streamgate/streamgate/test/harness/pgtest"
 )
 
 // open opens a database for a node, which leads when open returns.

@@ -11,7 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
-	"github.com/streamgate/streamgate/test/pgtest"
+	"github.com/streamgate/streamgate/test/harness/pgtest"
 )
 
 func TestLongReadEndsIfItsServerIsCutOff(t *testing.T) {

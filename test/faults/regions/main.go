@@ -1,0 +1,68 @@
+// Command regions runs a cluster in five regions that are 20 to 150 ms apart: an origin, two DNS
+// servers and four edges, each in its own network namespace, with a resolver and viewers in every
+// region. It shows that viewers get the nearest edge and go on when an edge fails.
+//
+// It changes networks and kills processes, so it runs only in the namespaces of run.sh.
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"time"
+)
+
+// zone is the cluster's DNS zone.
+const zone = "video.example.org"
+
+type options struct {
+	bin, logs, only string
+}
+
+func main() {
+	var o options
+	flag.StringVar(&o.bin, "bin", "bin", "directory of the binaries")
+	flag.StringVar(&o.logs, "logs", "test/artifacts/regions", "directory for the logs of all processes")
+	flag.StringVar(&o.only, "only", "nearest,faults,joining,servers", "parts to run")
+	flag.Parse()
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	if err := run(ctx, o); err != nil {
+		fmt.Fprintln(os.Stderr, "regions:", err)
+		os.Exit(1)
+	}
+}
+
+func run(ctx context.Context, o options) error {
+	if os.Getenv(labVar) != "yes" {
+		return errors.New("no lab: start the program with test/faults/regions/run.sh")
+	}
+	var err error
+	if o.logs, err = filepath.Abs(o.logs); err != nil {
+		return err
+	}
+	w, err := newWorld(ctx, o)
+	if err != nil {
+		return err
+	}
+	if err := w.show(ctx); err != nil {
+		return err
+	}
+	if n := len(w.wrong); n > 0 {
+		return fmt.Errorf("%d requirements are not met:\n%s", n, strings.Join(w.wrong, "\n"))
+	}
+	return nil
+}
+
+var begun = time.Now()
+
+// say prints progress to stderr. The table goes to stdout.
+func say(format string, args ...any) {
+	fmt.Fprintf(os.Stderr, "regions: %5.1fs  "+format+"\n", append([]any{time.Since(begun).Seconds()}, args...)...)
+}

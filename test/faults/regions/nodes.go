@@ -1,0 +1,71 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"net/netip"
+	"path/filepath"
+
+	"github.com/streamgate/streamgate/test/harness/geoip"
+)
+
+// made is what `cluster init` and `join` print.
+type made struct {
+	CA, Server string
+	TokenFile  string `json:"token_file"`
+	DS         string // record that the parent zone would have
+}
+
+// found makes the cluster on its first machine.
+func (w *world) found(ctx context.Context) error {
+	chains := filepath.Join(w.dir, "chains.yaml")
+	if err := writeFile(chains, fmt.Sprintf("chains: [{id: %d, name: dev chain, rpc: [%q], block_time: 1s, window: 96}]\n", chainID, chainURL)); err != nil {
+		return err
+	}
+	at := map[netip.Prefix]geoip.Point{}
+	for i, p := range places {
+		at[whole(i)] = geoip.Point{Latitude: p.latitude, Longitude: p.longitude}
+	}
+	if err := geoip.Write(w.geoip(), at); err != nil {
+		return err
+	}
+	err := w.origin.run(ctx, &w.first, nil, w.program(), "cluster", "init", "--data", w.data(w.origin), "--region", places[originPlace].region,
+		"--domain", zone, "--chains", chains, "--geoip", w.geoip(), "--json")
+	if err != nil {
+		return err
+	}
+	return w.serve(w.origin)
+}
+
+// join adds a machine with an invitation.
+func (w *world) join(ctx context.Context, h host, role string) error {
+	var invitation struct{ Code string }
+	if err := w.streamgate(ctx, &invitation, "cluster", "invite", "--roles", role, "--region", places[h.region].region, "--name", h.name, "--json"); err != nil {
+		return err
+	}
+	return w.start(h, "join", invitation.Code, "--data", w.data(h), "--geoip", w.geoip(), "--serve")
+}
+
+// serve starts a node that has a configuration.
+func (w *world) serve(h host) error {
+	return w.start(h, "serve", "--config", filepath.Join(w.data(h), "streamgate.yaml"))
+}
+
+func (w *world) start(h host, args ...string) (err error) {
+	var settings []string
+	if h.name == edgeName(fullPlace) {
+		settings = []string{fmt.Sprintf("STREAMGATE_EDGE_MAX_EGRESS_BYTES=%d", narrow)}
+	}
+	w.nodes[h.name], err = h.start(filepath.Join(w.o.logs, h.name+".log"), settings, append([]string{w.program()}, args...)...)
+	return err
+}
+
+func (w *world) geoip() string      { return filepath.Join(w.dir, "places.mmdb") }
+func (w *world) program() string    { return w.o.bin + "/streamgate" }
+func (w *world) data(h host) string { return filepath.Join(w.dir, h.name) }
+
+// streamgate runs a command of the program on the first machine, as the operator.
+func (w *world) streamgate(ctx context.Context, out any, args ...string) error {
+	env := []string{"STREAMGATE_SERVER=" + w.first.Server, "STREAMGATE_TOKEN_FILE=" + w.first.TokenFile, "STREAMGATE_CA=" + w.first.CA}
+	return w.origin.run(ctx, out, env, append([]string{w.program()}, args...)...)
+}

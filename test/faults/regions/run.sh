@@ -1,0 +1,26 @@
+#!/usr/bin/env bash
+# Runs a cluster in five regions with real distances, in its own network, mount and process
+# namespaces, so that nothing is left behind. Needs root. Flags: `go run ./test/faults/regions -h`.
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+[ "$(id -u)" -eq 0 ] || { echo "regions: needs root for network namespaces" >&2; exit 1; }
+packages=()
+need() { # COMMAND PACKAGE
+	command -v "$1" >/dev/null || packages+=("$2")
+}
+need unshare util-linux
+need ip iproute2
+need ping iputils-ping
+need unbound unbound
+need ffmpeg ffmpeg
+if [ ${#packages[@]} -gt 0 ]; then
+	echo "installing Debian packages: ${packages[*]}" >&2
+	apt-get update -qq
+	DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${packages[@]}" >/dev/null
+fi
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+go build -o "$work/regions" ./test/faults/regions
+ulimit -n "$(ulimit -Hn)"
+TMPDIR=$work STREAMGATE_REGIONS_LAB=yes unshare --mount --net --pid --fork --kill-child --mount-proc sh -c '
+	mkdir -p /run/netns /etc/netns && mount -t tmpfs tmpfs /run/netns && mount -t tmpfs tmpfs /etc/netns && exec "$0" "$@"' "$work/regions" "$@"

@@ -1,0 +1,103 @@
+// Package s3test runs a real S3 server for tests, on a free port of loopback or on a machine of package netlab.
+package s3test
+
+import (
+	"bytes"
+	"fmt"
+	"net"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/streamgate/streamgate/test/harness/netlab"
+)
+
+// Server is a running server. It keeps every bucket in a folder.
+type Server struct {
+	URL         string // http://127.0.0.1:PORT
+	machine     netlab.Host
+	Credentials string // file with its access key, for objects.Config
+	dir         string
+	port        int
+	program     string
+	cmd         *exec.Cmd
+	log         bytes.Buffer
+	buckets     int
+}
+
+// Start starts a new server, which stops at the end of the test. S3_SERVER names the program, which
+// test/harness/s3test/install.sh installs and prints. Without it the test is skipped.
+func Start(t testing.TB) *Server {
+	t.Helper()
+	return StartOn(t, netlab.Loopback)
+}
+
+// StartOn is Start on a machine of the test.
+func StartOn(t testing.TB, m netlab.Host) *Server {
+	t.Helper()
+	s := &Server{machine: m, dir: t.TempDir(), program: os.Getenv("S3_SERVER")}
+	if s.program == "" {
+		t.Skip("run it with make test-objects, or set S3_SERVER to the output of test/harness/s3test/install.sh")
+	}
+	s.Credentials = filepath.Join(t.TempDir(), "credentials")
+	if err := os.WriteFile(s.Credentials, []byte("[default]\naws_access_key_id = test\naws_secret_access_key = test-secret\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	free, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.port = free.Addr().(*net.TCPAddr).Port
+	free.Close()
+	s.URL = fmt.Sprintf("http://%s:%d", m.Addr, s.port)
+	t.Cleanup(s.Stop)
+	s.Run(t)
+	return s
+}
+
+// Bucket creates an empty bucket and returns its address for objects.Config.
+func (s *Server) Bucket(t testing.TB) string {
+	t.Helper()
+	s.buckets++
+	name := fmt.Sprintf("bucket-%d", s.buckets)
+	if err := os.Mkdir(filepath.Join(s.dir, name), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	return "s3://" + name + "/prefix?endpoint=" + s.URL
+}
+
+// Run starts the server again after Stop, and waits until it answers.
+func (s *Server) Run(t testing.TB) {
+	t.Helper()
+	s.log.Reset()
+	s.cmd = exec.Command(s.program, "--port", fmt.Sprintf("%s:%d", s.machine.Addr, s.port), "posix", s.dir)
+	s.cmd.Env = append(os.Environ(), "ROOT_ACCESS_KEY=test", "ROOT_SECRET_KEY=test-secret")
+	s.cmd.Stdout, s.cmd.Stderr = &s.log, &s.log
+	s.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	if err := s.machine.Start(s.cmd); err != nil {
+		t.Fatal(err)
+	}
+	for late := time.Now().Add(time.Minute); ; time.Sleep(20 * time.Millisecond) {
+		if r, err := http.Get(s.URL); err == nil {
+			r.Body.Close()
+			return
+		}
+		if time.Now().After(late) {
+			s.Stop()
+			t.Fatalf("the S3 server does not start:\n%s", &s.log)
+		}
+	}
+}
+
+// Stop ends the server without a warning.
+func (s *Server) Stop() {
+	if s.cmd != nil {
+		_ = s.cmd.Process.Kill()
+		_ = s.cmd.Wait() // a killed server ends with an error
+		s.cmd = nil
+	}
+}

@@ -1,0 +1,111 @@
+package monitoring
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/streamgate/streamgate/test/harness"
+)
+
+// A viewer's token is sold while a response is under way. One trace has every step from the block
+// to the cut response and the refusal of the next request.
+func TestOneTraceLeadsFromTheBlockToTheRefusedByte(t *testing.T) {
+	if testing.Short() {
+		t.Skip("starts a cluster")
+	}
+	received := &traces{byID: map[string][]span{}}
+	server := httptest.NewServer(received)
+	defer server.Close()
+	t.Setenv("STREAMGATE_TRACE_ENDPOINT", server.URL) // the nodes inherit it
+	demo, err := harness.Start()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() {
+		if err := demo.Stop(); err != nil {
+			t.Error(err)
+		}
+	}()
+
+	alice, bob := demo.Wallet(t, "alice"), demo.Wallet(t, "bob")
+	s := demo.Watch(t, demo.Edges[0], alice)
+	segment := s.HLS[:len(s.HLS)-len("master.m3u8")] + "720p/0.m4s"
+	begun, ended := make(chan struct{}, 1), make(chan error, 1)
+	go func() { // ends with the response
+		_, err := harness.Trickle{TLS: demo.TLS(), Window: 1 << 10, Every: 50 * time.Millisecond}.Get(t.Context(), segment, func(int) {
+			select {
+			case begun <- struct{}{}:
+			default:
+			}
+		})
+		ended <- err
+	}()
+	select {
+	case <-begun:
+	case err := <-ended:
+		t.Fatalf("the segment was not served: %v", err)
+	}
+	demo.Transfer(t, alice, bob)
+	if err := <-ended; !errors.Is(err, harness.ErrReset) {
+		t.Fatalf("the response ended with %v, not with a reset", err)
+	}
+	if err := demo.Refused(t.Context(), segment, http.StatusForbidden, "right-lost"); err != nil {
+		t.Fatal(err)
+	}
+
+	// The watcher usually decides before the edge asks, so there need not be a step "decide".
+	steps := []string{"chain block seen", "chain gate decided", "ledger.carryOut", "cut", "response cut", "response refused"}
+	var id string
+	var trace []span
+	harness.Eventually(t, "the trace is complete", func(context.Context) error {
+		var missing []string
+		if id, trace, missing = received.with(steps...); len(missing) > 0 {
+			return fmt.Errorf("no trace has all steps. This one lacks %q:\n%s", missing, table(id, trace))
+		}
+		return nil
+	})
+	t.Log(table(id, trace))
+	known := map[string]bool{}
+	for _, s := range trace {
+		known[s.id] = true
+	}
+	for _, s := range trace {
+		if s.end.Before(s.begin) || s.parent != "" && !known[s.parent] {
+			t.Errorf("step %s of %s: took %v, and its parent %q is missing", s.name, s.node, s.end.Sub(s.begin), s.parent)
+		}
+	}
+	if trace[0].name != "chain block seen" || trace[0].parent != "" {
+		t.Errorf("the trace begins with %+v", trace[0])
+	}
+	saveMetrics(t, demo.Admin)
+}
+
+// saveMetrics writes what each node answers to Prometheus into the folder METRICS.
+func saveMetrics(t *testing.T, admin map[string]string) {
+	dir := os.Getenv("METRICS")
+	if dir == "" {
+		return
+	}
+	for node, url := range admin {
+		resp, err := http.Get(url + "/metrics")
+		if err != nil {
+			t.Fatal(err)
+		}
+		text, err := io.ReadAll(resp.Body)
+		resp.Body.Close()
+		if err != nil || resp.StatusCode != http.StatusOK {
+			t.Fatalf("%s: status %d, %v", node, resp.StatusCode, err)
+		}
+		if err := os.WriteFile(filepath.Join(dir, node+".txt"), text, 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+}

@@ -1,0 +1,51 @@
+#!/usr/bin/env bash
+# Follows docs/deploy.md word for word on three machines: fresh Debian 12 systems in network
+# namespaces of their own. Needs root on Debian. REUSE=yes installs the packages of the last run.
+set -euo pipefail
+cd "$(dirname "$0")/../../.."
+[ "$(id -u)" -eq 0 ] || { echo "test-deploy: needs root to start systems with systemd" >&2; exit 1; }
+missing=()
+for need in systemd-nspawn:systemd-container mmdebstrap:mmdebstrap ffmpeg:ffmpeg ip:iproute2 unbound:unbound dig:bind9-dnsutils dnssec-signzone:bind9-utils nft:nftables; do
+	command -v "${need%:*}" >/dev/null || missing+=("${need#*:}")
+done
+if [ ${#missing[@]} -gt 0 ]; then
+	echo "installing Debian packages: ${missing[*]}" >&2
+	apt-get update -qq
+	DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
+fi
+
+cache=$PWD/test/artifacts/deploy
+if [ ! -e "$cache/debian" ]; then
+	echo "making a Debian 12 in $cache/debian"
+	mkdir -p "$cache"
+	rm -rf "$cache/debian.tmp"
+	mmdebstrap --quiet --variant=minbase --include=systemd,systemd-sysv,systemd-resolved,dbus,ca-certificates,curl,ffmpeg,iproute2,bind9-dnsutils \
+		--dpkgopt=force-unsafe-io --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
+		bookworm "$cache/debian.tmp" http://deb.debian.org/debian
+	mv "$cache/debian.tmp" "$cache/debian"
+fi
+top=$(mktemp -d)
+work=$top
+# Everything else ends with the namespaces.
+trap 'rm -rf "$top"; find /sys/fs/cgroup -depth -path "*/${top##*/}-*" -type d -exec rmdir {} + 2>/dev/null || true' EXIT
+PEBBLE=$(test/interop/acme/pebble.sh)
+export PEBBLE top cache
+. test/release/packages/machine.sh
+. test/release/deploy/page.sh
+
+if [ -z "${REUSE:-}" ]; then
+	echo "building two releases of the last commit"
+	rm -rf "$cache/streamgate" "$cache/dist"
+	build=$(block '1. Install' 1)
+	next=$(grep '^make' <<<"$build" | sed 's/1\.2\.0/1.3.0/')
+	(cd "$cache" && bash -euo pipefail -c "$build; $next") >"$top/build" 2>&1 || { cat "$top/build"; fail "building the packages"; }
+	mv "$cache/streamgate/dist" "$cache/"
+	rm -rf "$cache/streamgate"
+else
+	block '1. Install' 1 >/dev/null
+fi
+go run ./test/harness/geoip/cmd "$top/city.mmdb" 192.0.2.0/24=50.11,8.68 203.0.113.0/24=50.11,8.68 198.51.100.0/24=38.91,-77.04
+ffmpeg -v error -f lavfi -i testsrc2=s=160x90:r=25:d=20 -f lavfi -i sine=d=20 -c:v libx264 -preset ultrafast -c:a aac "$top/film.mp4"
+
+unshare --mount --net --pid --fork --kill-child --mount-proc bash -euc '
+	mkdir -p /run/netns /etc/netns && mount -t tmpfs tmpfs /run/netns && mount -t tmpfs tmpfs /etc/netns && exec test/release/deploy/follow.sh'

@@ -1,0 +1,220 @@
+package upgrade
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	gocmp "github.com/google/go-cmp/cmp"
+
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/pgtest"
+	"github.com/streamgate/streamgate/test/harness/s3test"
+)
+
+// awayTime is how long viewers may wait while the origin starts again, for which edges wait that long. It takes a second or
+// two, and longer on a busy machine.
+const awayTime = 10 * time.Second
+
+// estate is what an origin of the first release has, besides what stored checks.
+type estate struct {
+	videos  map[string]string // JSON of every video, by id
+	content map[string]string // hash of all that viewers get of the published ones: keys, init segments and segments
+	archive string            // hash of an exported video
+}
+
+// fill brings videos into the states that last: failed, packaged, and without a file.
+func (s *site) fill(t *testing.T) {
+	t.Helper()
+	c := s.Creator(t)
+	upload := func(name string, content []byte, title string) model.VideoID {
+		file := filepath.Join(s.dir, name)
+		if err := os.WriteFile(file, content, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		id, err := c.Upload(t.Context(), file, map[string]string{"filename": name, "title": title}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return id
+	}
+	film, err := os.ReadFile(filepath.Join(s.dir, "public.mp4"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for want, id := range map[model.VideoState]model.VideoID{
+		model.Packaged: upload("draft.mp4", film, "Draft"),
+		model.Failed:   upload("broken.mp4", append(slices.Clone(film[:2000]), make([]byte, 5000)...), "Broken"),
+	} {
+		harness.Eventually(t, "a video is "+string(want), func(ctx context.Context) error {
+			var v model.Video
+			err := c.Call(ctx, http.MethodGet, "/v1/videos/"+string(id), nil, &v)
+			if err == nil && v.State != want {
+				err = fmt.Errorf("state %s %s", v.State, v.Reason)
+			}
+			return err
+		})
+	}
+}
+
+// inventory reads everything through the API, and plays all published videos.
+func (s *site) inventory(t *testing.T) (e estate) {
+	t.Helper()
+	e = estate{videos: map[string]string{}, content: map[string]string{}}
+	var list struct {
+		Videos []struct {
+			ID    string           `json:"id"`
+			State model.VideoState `json:"state"`
+		} `json:"videos"`
+	}
+	if err := s.Creator(t).Call(t.Context(), http.MethodGet, "/v1/videos?page_size=100", nil, &list); err != nil {
+		t.Fatal(err)
+	}
+	for _, v := range list.Videos {
+		var fields map[string]any
+		if err := s.Creator(t).Call(t.Context(), http.MethodGet, "/v1/videos/"+v.ID, nil, &fields); err != nil {
+			t.Fatal(err)
+		}
+		for _, changing := range []string{"epoch", "version", "updated_at"} {
+			delete(fields, changing)
+		}
+		text, err := json.MarshalIndent(fields, "", " ")
+		if err != nil {
+			t.Fatal(err)
+		}
+		e.videos[v.ID] = string(text)
+		if v.State == model.Published {
+			e.content[v.ID] = s.everything(t, v.ID)
+		}
+	}
+	file := filepath.Join(t.TempDir(), "film.car")
+	cmd := exec.CommandContext(t.Context(), s.now.path, "video", "export", s.gated, "-o", file, "--server", s.Origin, "--ca", s.CA)
+	cmd.Env = append(os.Environ(), "STREAMGATE_TOKEN="+s.AdminToken)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("export: %v: %s", err, out)
+	}
+	f, err := os.Open(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer f.Close()
+	sum := sha256.New()
+	if _, err := io.Copy(sum, f); err != nil {
+		t.Fatal(err)
+	}
+	e.archive = fmt.Sprintf("%x", sum.Sum(nil))
+	return e
+}
+
+// everything returns the hash of all keys and segments of a published video.
+func (s *site) everything(t *testing.T, video string) string {
+	t.Helper()
+	session, err := s.Open(t, s.Edges[0], s.login, video)
+	if err != nil {
+		t.Fatal(err)
+	}
+	v := newViewer(s, "all", session)
+	sum := sha256.New()
+	fetch := func(path string) []byte {
+		body, err := v.get(t.Context(), v.play+path)
+		if err != nil {
+			t.Fatalf("%s of %s: %v", path, video, err)
+		}
+		return body
+	}
+	for _, rendition := range uris(fetch("master.m3u8")) { // playlists differ between releases and edges
+		if strings.HasPrefix(rendition, "https://") {
+			continue // the same at another edge
+		}
+		list := fetch(rendition)
+		folder := rendition[:strings.LastIndexByte(rendition, '/')+1]
+		for _, segment := range uris(list) {
+			_, _ = sum.Write(fetch(keyOf(list, segment))) // never fails
+			_, _ = sum.Write(fetch(folder + segment))
+		}
+	}
+	return fmt.Sprintf("%x", sum.Sum(nil))
+}
+
+// moveArgs starts PostgreSQL and an S3 server, and returns the command that moves the origin there. By slows them down.
+func (s *site) moveArgs(t *testing.T, by time.Duration) []string {
+	t.Helper()
+	link := pgtest.Start(t).NewLink(t)
+	link.Slow(by)
+	database := filepath.Join(s.dir, "database")
+	if err := os.WriteFile(database, []byte(link.URL), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	server := s3test.Start(t)
+	bucket := server.Through(t, server.Bucket(t), func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		time.Sleep(10 * by)
+		next.ServeHTTP(w, r)
+	})
+	return []string{"migrate", "--config", filepath.Join(s.Data, "origin-1.yaml"), "--database-file", database, "--content", bucket, "--credentials-file", server.Credentials}
+}
+
+// migrate moves the origin to a shared database.
+func (s *site) migrate(t *testing.T) {
+	t.Helper()
+	out, err := exec.CommandContext(t.Context(), s.now.path, s.moveArgs(t, 0)...).CombinedOutput()
+	if err != nil {
+		t.Fatalf("migrate: %v: %s", err, out)
+	}
+	t.Logf("%s", out)
+	s.findOrigin(t)
+}
+
+func TestDataOfTheFirstReleaseMovesToASharedDatabase(t *testing.T) {
+	if os.Getenv("DRILL") == "" {
+		t.Skip("run it with make upgrade-drill")
+	}
+	was, now := builds(t)
+	s := start(t, was, now)
+	s.fill(t)
+	stored := s.store(t)
+	before := s.inventoryOfFirstRelease(t)
+	for _, node := range []string{"origin-1", watcherName, "edge-1", "edge-2"} {
+		s.run(t, node, now)
+	}
+	s.settle(t)
+	embedded := s.inventory(t)
+	stored.check(t, s)
+	if diff := gocmp.Diff(before, embedded.content); diff != "" {
+		t.Errorf("viewers get other content than from the first release:\n%s", diff)
+	}
+	audience, newcomers := s.audience(t), s.newcomers(t)
+	s.run(t, "origin-1", now)
+	newcomers.check(t, "restart", awayTime)
+	s.migrate(t)
+	newcomers.leave()
+	newcomers.check(t, "migrate", awayTime)
+	s.settle(t)
+	shared := s.inventory(t)
+	audience.check(t, "migrate", awayTime)
+	stored.check(t, s)
+	if diff := gocmp.Diff(embedded, shared, gocmp.AllowUnexported(estate{})); diff != "" {
+		t.Errorf("after the move:\n%s", diff)
+	}
+	stored.finish(t, s)
+	audience.leave()
+	if len(shared.videos) < 5 || len(shared.content) != 2 {
+		t.Errorf("%d videos, %d of them published", len(shared.videos), len(shared.content))
+	}
+}
+
+// inventoryOfFirstRelease returns what viewers get from the first release.
+func (s *site) inventoryOfFirstRelease(t *testing.T) map[string]string {
+	t.Helper()
+	return map[string]string{s.gated: s.everything(t, s.gated), s.public: s.everything(t, s.public)}
+}

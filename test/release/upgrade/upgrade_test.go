@@ -1,0 +1,140 @@
+package upgrade
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/test/harness"
+)
+
+// slack is how much longer than the restart a viewer may wait for a new segment, because the
+// machine may be busy.
+const slack = 15 * time.Second
+
+func TestUpgradeWithEdgesFirstDoesNotInterruptViewers(t *testing.T) {
+	upgrade(t, []string{"edge-1", "edge-2", watcherName, "origin-1"}, "origin-1")
+}
+
+func TestUpgradeWithTheOriginFirstDoesNotInterruptViewers(t *testing.T) {
+	upgrade(t, []string{"origin-1", watcherName, "edge-2", "edge-1"}, "edge-1")
+}
+
+// upgrade takes a cluster from the first release to the new build, node by node in the given
+// order, then moves one node back and forth. Everything is checked after each step.
+func upgrade(t *testing.T, order []string, back string) {
+	was, now := builds(t)
+	s := start(t, was, now)
+	stored := s.store(t)
+	kept := s.proofs(t, s.Edges[0], s.season)
+	audience := s.audience(t)
+	s.check(t, kept)
+	step := func(node string, to build) {
+		what := node + " to " + to.name
+		t.Log(what)
+		away := s.run(t, node, to)
+		s.settle(t)
+		s.check(t, kept)
+		audience.check(t, what, away)
+		stored.check(t, s)
+	}
+	for _, node := range order {
+		step(node, now)
+	}
+	step(back, was)
+	step(back, now)
+	stored.finish(t, s)
+	audience.leave()
+	s.finish(t, kept)
+}
+
+// finish finishes the upgrade. Afterwards, tokens of the first release are refused, and new ones
+// are accepted everywhere.
+func (s *site) finish(t *testing.T, kept proofs) {
+	t.Helper()
+	if err := s.Creator(t).Call(t.Context(), http.MethodPost, "/v1/cluster:finishUpgrade", nil, nil); err != nil {
+		t.Fatal(err)
+	}
+	for _, edge := range s.Edges {
+		harness.Eventually(t, edge+" knows that the upgrade is finished", func(ctx context.Context) error {
+			if _, err := s.Open(t, edge, kept.login, s.gated); fault.KindOf(err) != fault.Unauthorized {
+				return fmt.Errorf("a login of the first release: %v", err)
+			}
+			return nil
+		})
+		said := kept.show(t, s, edge)
+		if said["ticket"] == nil {
+			t.Errorf("%s accepts a ticket of the first release", edge)
+		}
+		kept.checkOver(t, s, edge)
+	}
+	fresh := s.proofs(t, s.Edges[0], s.season)
+	for _, edge := range s.Edges {
+		for what, err := range fresh.show(t, s, edge) {
+			if err != nil {
+				t.Errorf("%s issued after the upgrade, at %s: %v", what, edge, err)
+			}
+		}
+	}
+	s.checkRevocation(t)
+}
+
+// audience are the viewers that watch, or try to, all the time.
+type audience struct {
+	leave     func()
+	viewers   []*viewer
+	intruders []*intruder
+}
+
+func (s *site) audience(t *testing.T) *audience {
+	t.Helper()
+	a := &audience{}
+	for i, edge := range s.Edges {
+		gated, err := s.Open(t, edge, s.Login(t, edge, s.season), s.gated)
+		if err != nil {
+			t.Fatal(err)
+		}
+		public, err := s.Open(t, edge, "", s.public)
+		if err != nil {
+			t.Fatal(err)
+		}
+		a.viewers = append(a.viewers, newViewer(s, fmt.Sprintf("gated-%d", i+1), gated), newViewer(s, fmt.Sprintf("public-%d", i+1), public))
+		a.intruders = append(a.intruders, &intruder{site: s, edge: edge, token: s.Login(t, edge, s.nobody), ticket: gated.HLS})
+	}
+	ctx, stop := context.WithCancel(t.Context())
+	var all sync.WaitGroup
+	for _, v := range a.viewers {
+		all.Go(func() { v.run(ctx) })
+	}
+	for _, i := range a.intruders {
+		all.Go(func() { i.run(ctx) })
+	}
+	a.leave = func() { stop(); all.Wait() }
+	t.Cleanup(a.leave)
+	return a
+}
+
+// check judges what the audience saw during a step in which a node was restarted.
+func (a *audience) check(t *testing.T, step string, away time.Duration) {
+	t.Helper()
+	for _, v := range a.viewers {
+		played, dark, refused, trouble := v.look()
+		t.Logf("%s: %s played %d segments, longest gap %v (%v); the node was down for %v", step, v.name, played, dark.Round(time.Millisecond), trouble, away.Round(time.Millisecond))
+		if dark > away+slack || played == 0 {
+			t.Errorf("%s: %s played %d segments with a gap of %v: %v", step, v.name, played, dark, trouble)
+		}
+		for _, r := range refused {
+			t.Errorf("%s: %s was refused: %s", step, v.name, r)
+		}
+	}
+	for _, i := range a.intruders {
+		tried, got := i.look()
+		if tried == 0 || len(got) > 0 {
+			t.Errorf("%s: the viewer without a pass tried %d times at %s and got %q", step, tried, i.edge, got)
+		}
+	}
+}
