@@ -83,7 +83,7 @@ TEST := $(GO) test -vet=off -parallel 8
 
 .PHONY: test-unit
 test-unit: ## unit and property tests, with the seeds of the fuzz tests; without the packages of test-race
-	$(TEST) -timeout 10m $$(comm -23 <($(GO) list $(PKGS) | grep -v -e /test/e2e -e /test/install -e /test/upgrade -e /test/monitoring | sort) <($(GO) list $(RACE) | sort))
+	$(TEST) -timeout 10m $$(comm -23 <($(GO) list $(PKGS) | grep -v -e /test/e2e -e /test/release -e /test/interop/monitoring | sort) <($(GO) list $(RACE) | sort))
 
 .PHONY: test-race
 test-race: ## tests of concurrent packages with the race detector; RACE=./... for all

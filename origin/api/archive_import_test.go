@@ -50,7 +50,7 @@ func (w *origin) film() (car string, size int64) { return w.filmOf(posterBytes) 
 func (w *origin) filmOf(posterBytes int) (car string, size int64) {
 	t := w.t
 	t.Helper()
-	dir := filepath.Join("..", "cmaf", "testdata")
+	dir := filepath.Join("..", "media", "cmaf", "testdata")
 	raw, err := os.ReadFile(filepath.Join(dir, "audio_init.mp4"))
 	must(t, err)
 	init, err := cmaf.ParseInit(raw)

@@ -81,7 +81,7 @@ func (b blobs) PutTree(ctx context.Context, files map[string]model.Blob) (string
 // pack makes the film: an audio track of two segments, each a key window of its own, and a poster of two leaves.
 func (h *origin) pack(t *testing.T) model.Video {
 	t.Helper()
-	dir := filepath.Join("..", "cmaf", "testdata")
+	dir := filepath.Join("..", "..", "media", "cmaf", "testdata")
 	raw, err := os.ReadFile(filepath.Join(dir, "audio_init.mp4"))
 	must(t, err)
 	init, err := cmaf.ParseInit(raw)
