@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Records what an edge does under load in deploy/package/edge.pgo, from which the compiler learns what to
-# optimize (docs/decisions/0081).
+# optimize (docs/decisions/0020).
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 work=$(mktemp -d)

@@ -1,7 +1,7 @@
 // Package fairshare divides a limited number of places, for connections or concurrent requests,
 // among client addresses. One address may be an attacker or a whole school, so there is no fixed
 // limit: a client may take up to a quarter of the places that are still free. It takes dozens of
-// greedy clients to use up all places (docs/decisions/0033).
+// greedy clients to use up all places (docs/decisions/0029).
 package fairshare
 
 import (

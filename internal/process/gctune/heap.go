@@ -1,7 +1,7 @@
 // Package gctune tunes the garbage collector: it lets a small heap grow to a minimum size before it
 // is collected, up to five times the live memory. This saves CPU, and does not change the size of
 // heaps above the minimum. It also starts collections well before Go's heap goal, which reduces
-// GC assists (docs/decisions/0026).
+// GC assists (docs/decisions/0020).
 //
 // It sets GOGC for the whole process, so only one Run may run at a time. The caller should not
 // use it if the operator has set GOGC or GOMEMLIMIT.
@@ -24,7 +24,7 @@ const (
 	// the new live memory. A heap whose live memory is below a fifth of the floor is therefore
 	// collected before it reaches the floor.
 	maxPercent = 400
-	// maxFloor leaves room for the connections of 10,000 viewers within about 2 GiB (docs/decisions/0026).
+	// maxFloor leaves room for the connections of 10,000 viewers within about 2 GiB (docs/decisions/0020).
 	maxFloor = 1280 << 20
 	// memoryShare limits the floor to an eighth of the available memory.
 	memoryShare = 8

@@ -2,7 +2,7 @@
 //
 // When a timer that was reset falls due, the runtime looks at all timers of that processor. quic-go resets
 // one for almost every packet, so each further timer makes every packet more expensive, however far away
-// its time is (docs/decisions/0083).
+// its time is (docs/decisions/0020).
 package sharedtimer
 
 import (

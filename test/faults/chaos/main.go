@@ -4,7 +4,7 @@
 // frozen processes, dead watchers and watchers without a chain, a chain that stops, is slow or
 // reorganises, and transfers of passes throughout. The report lists media and keys received after
 // the bound, rights that were not served in time after the faults, nodes that ended by themselves,
-// and lost writes. See docs/chaos.md.
+// and lost writes. See docs/testing.md.
 //
 // It changes networks and kills processes, so it runs only in the namespaces of run.sh.
 package main
