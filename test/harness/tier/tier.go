@@ -1,0 +1,39 @@
+// Package tier lets a test say in which tier it runs (docs/testing.md).
+//
+// `make check` passes -short and skips slow tests. Only `make test-all` and the slow targets set
+// TIMED=yes and judge times, because a busy machine can miss any limit.
+package tier
+
+import (
+	"os"
+	"testing"
+	"time"
+)
+
+// Slow skips the test under -short. Call it where a test starts a chain, ffmpeg, PostgreSQL or
+// child nodes, or takes more than about a second.
+func Slow(t testing.TB) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("slow; `make test` runs it")
+	}
+}
+
+// Timed reports whether this run judges times and stalls.
+func Timed() bool { return os.Getenv("TIMED") == "yes" }
+
+// OnlyTimed skips a test whose whole subject is a time limit, unless this run judges times.
+func OnlyTimed(t testing.TB) {
+	t.Helper()
+	if !Timed() {
+		t.Skip("judges times; `make test-all` runs it")
+	}
+}
+
+// Within fails the test if this run judges times and something took longer than its limit.
+func Within(t testing.TB, what string, took, limit time.Duration) {
+	t.Helper()
+	if Timed() && took > limit {
+		t.Errorf("%s took %v, limit %v", what, took, limit)
+	}
+}
