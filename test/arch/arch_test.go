@@ -19,11 +19,11 @@ const (
 	maxLines = 400
 )
 
-// rooms lists which of our folders a folder may import, besides its own subfolders. A folder that
+// importRules lists which of our folders a folder may import, besides its own subfolders. A folder that
 // is not listed follows the nearest listed folder above it, or may import nothing of ours.
 //
-// Only the packages below node join the boxes actors, chain, edge and origin.
-var rooms = map[string][]string{
+// Only the packages below node join the parts actors, chain, edge and origin.
+var importRules = map[string][]string{
 	"internal":   {},
 	"proto":      {"internal"},
 	"cluster":    {"proto", "internal"},
@@ -35,11 +35,17 @@ var rooms = map[string][]string{
 	"actors":     {"cluster", "proto", "internal"},
 	"web":        {},
 
+	"origin/api/edgeapi": {"internal"},
+	"origin/api/rpc":     {"internal"},
+	"origin/api/schema":  {"internal"},
+	"origin/api/standby": {"internal"},
+	"origin/api/studio":  {"internal"},
+
 	".":             {"node", "internal", "origin/media/sandbox"},
 	"node":          {"actors", "chain/chains", "cluster", "internal"},
 	"node/watcher":  {"actors", "chain", "internal", "node", "proto"},
-	"node/origin":   {"actors", "chain/chains", "chain/login", "chain/operator", "chain/operator/sale", "chain/login/sig", "chain/login/siwe", "cluster", "internal", "node", "origin", "web"},
-	"node/edge":     {"actors", "chain/login", "chain/login/siwe", "cluster/placement", "cluster/steering", "edge", "internal", "node", "proto", "web"},
+	"node/origin":   {"actors", "chain/chains", "chain/login", "!chain/login/erc1271", "chain/operator", "cluster", "internal", "node", "origin", "web"},
+	"node/edge":     {"actors", "chain/login", "!chain/login/erc1271", "cluster/placement", "cluster/steering", "edge", "internal", "node", "proto", "web"},
 	"node/dns":      {"actors/admin/challenge", "cluster/steering", "edge/dns", "internal", "node"},
 	"node/worker":   {"internal", "node", "origin/media/encode", "origin/media/sandbox", "origin/workers/worker"},
 	"node/demo":     {"chain", "internal"},
@@ -54,7 +60,7 @@ var rooms = map[string][]string{
 // allowed returns the rule for a folder.
 func allowed(dir string) []string {
 	for at := dir; ; at = path.Dir(at) {
-		if may, ok := rooms[at]; ok {
+		if may, ok := importRules[at]; ok {
 			return may
 		}
 		if !strings.Contains(at, "/") {
@@ -73,8 +79,8 @@ var confined = map[string][]string{
 	"github.com/dgraph-io/badger":          {"internal/storage/kv"},
 	"github.com/ethereum/go-ethereum":      {"chain", "contracts"},
 	"github.com/quic-go/quic-go":           {"cluster/reach", "edge/listener"},
-	"github.com/ipfs/boxo":                 {"origin/store", "internal/net/ipfsgateway"},
-	"github.com/ipld/go-car":               {"origin/store"},
+	"github.com/ipfs/boxo":                 {"origin/store", "!origin/store/gateway", "internal/net/ipfsgateway"},
+	"github.com/ipld/go-car":               {"origin/store", "!origin/store/gateway"},
 	"github.com/oschwald/maxminddb-golang": {"internal/net/geoip"},
 	"github.com/libp2p":                    {}, // boxo's gateway links parts of it; we use none
 	"github.com/prometheus/client_golang":  {"internal", "cluster", "chain", "origin", "edge", "actors", "node"},
@@ -127,16 +133,18 @@ func breaks(f file) []string {
 	return out
 }
 
-func within(path string, roots []string) bool {
+// within reports whether path is one of the roots or below one. A root with a leading "!" is an
+// exception to those before it.
+func within(path string, roots []string) (in bool) {
 	for _, r := range roots {
-		if path == r || strings.HasPrefix(path, r+"/") {
-			return true
+		if r, except := strings.CutPrefix(r, "!"); path == r || strings.HasPrefix(path, r+"/") {
+			in = !except
 		}
 	}
-	return false
+	return in
 }
 
-func TestImportsFollowTheHouse(t *testing.T) {
+func TestImportsFollowTheRules(t *testing.T) {
 	for _, f := range load(t) {
 		for _, b := range breaks(f) {
 			t.Error(b)
@@ -155,7 +163,9 @@ func TestForbiddenImportsAreSeen(t *testing.T) {
 		{"node", module + "/edge/server"},
 		{"node/edge", module + "/origin/store"},
 		{"node/edge", module + "/chain/watch"},
+		{"node/edge", module + "/chain/login/erc1271"},
 		{"node/edge", module + "/node/origin"},
+		{"origin/api/edgeapi", module + "/proto/streamgate/api/v1"},
 		{"deploy", module + "/actors/session"},
 		{"internal/model", "github.com/dgraph-io/badger/v4"},
 		{"edge/content/cache", "github.com/quic-go/quic-go"},
