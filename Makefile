@@ -1,4 +1,4 @@
-# StreamGate. `make help` lists what there is.
+# StreamGate. `make help` lists the everyday targets, `make help-all` all of them.
 SHELL        := bash
 .SHELLFLAGS  := -euo pipefail -c
 .DELETE_ON_ERROR:
@@ -8,9 +8,27 @@ LDFLAGS      := -s -w -X main.version=$(VERSION)
 GO           := go
 PKGS         := ./...
 
-.PHONY: help
-help: ## list the targets
-	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sort | awk -F':.*## ' '{printf "  %-20s %s\n", $$1, $$2}'
+EVERYDAY := demo build check test test-all lint generate web package setup clean help-all
+DESCRIBE := awk -F':.*\#\# ' '{printf "  %-22s %s\n", $$1, $$2}'
+
+.PHONY: help help-all
+help: ## list the everyday targets
+	@for target in $(EVERYDAY); do grep -hE "^$$target:.*## " $(MAKEFILE_LIST); done | $(DESCRIBE)
+help-all: ## list all targets, with the single suites and the benchmarks
+	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sort | $(DESCRIBE)
+
+# The three tiers (docs/testing.md). Tests judge times and stalls only with TIMED=yes, which
+# `make check` and `make test` never set.
+.PHONY: check test test-all
+check: setup lint check-proto test-short ## lint and the fast tests of every package; run it before each commit; 3 minutes
+	@echo "all checks passed"
+
+test: setup build lint check-generated test-go test-web test-contracts test-main test-browser-main test-reorg-short test-chaos-short ## all packages, web, contracts, the main job end to end and in a browser, short chaos and reorg runs; 12 minutes
+	@echo "all tests passed"
+
+test-all: export TIMED = yes
+test-all: setup build lint test-units check-generated test-unit test-race test-web test-contracts test-tus test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-browser ## every suite that a release must pass, with time limits; needs an idle machine
+	@echo "all tests passed"
 
 .PHONY: setup
 setup: ## install the Debian and npm packages for building and testing
@@ -74,21 +92,28 @@ test-units: ## check the systemd service; a second
 demo: setup-demo build ## run a whole cluster on this machine; FILES="a.mp4 b.mkv" DEMO_FLAGS=--json
 	@exec $(BIN)/streamgate demo $(DEMO_FLAGS) $(FILES)
 
-.PHONY: test
-test: setup build lint test-units check-generated test-unit test-race test-web test-contracts test-tus test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade test-reorg test-chaos test-browser-quick ## run the tests; installs what they need
-	@echo "all tests passed"
-
 # `make lint` vets all packages, so the tests need not. Tests that call t.Parallel mostly wait.
 TEST := $(GO) test -vet=off -parallel 8
 
+# Packages with tests, except those that run whole clusters and have their own targets.
+TESTED = $(GO) list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(PKGS) | grep -v -e /test/e2e -e /test/release -e /test/interop/monitoring
+RACE ?= ./internal/storage/kv ./internal/process/lifecycle ./actors/... ./cluster/... ./edge/... ./origin/catalog ./origin/events/event ./origin/events/webhook
+
+.PHONY: test-short
+test-short: ## the fast tests of every package
+	$(TEST) -short -timeout 5m $$($(TESTED))
+
+.PHONY: test-go
+test-go: test-unit test-race
+
 .PHONY: test-unit
-test-unit: ## unit and property tests, with the seeds of the fuzz tests; without the packages of test-race
-	$(TEST) -timeout 10m $$(comm -23 <($(GO) list $(PKGS) | grep -v -e /test/e2e -e /test/release -e /test/interop/monitoring | sort) <($(GO) list $(RACE) | sort))
+test-unit: setup ## unit and property tests, with the seeds of the fuzz tests; without the packages of test-race
+	contracts/install.sh
+	$(TEST) -timeout 10m $$(comm -23 <($(TESTED) | sort) <($(GO) list $(RACE) | sort))
 
 .PHONY: test-race
 test-race: ## tests of concurrent packages with the race detector; RACE=./... for all
 	$(TEST) -race -timeout 15m $(RACE)
-RACE ?= ./internal/storage/kv ./internal/process/lifecycle ./actors/... ./cluster/... ./edge/... ./origin/catalog ./origin/events/event ./origin/events/webhook
 
 .PHONY: test-race-cluster
 test-race-cluster: setup web ## end-to-end tests with a cluster built with the race detector
@@ -103,7 +128,11 @@ test-web: web/node_modules/.installed ## unit tests of the watch page
 
 .PHONY: test-integration
 test-integration: build ## end-to-end tests with one process per node
-	$(GO) test -timeout 10m -count=1 ./test/e2e/...
+	TIMED=yes $(GO) test -vet=off -p 1 -timeout 20m -count=1 ./test/e2e/...
+
+.PHONY: test-main
+test-main: build ## the main job end to end: upload, play, revoke, restore, fail over
+	$(GO) test -vet=off -short -timeout 10m -count=1 ./test/e2e
 
 .PHONY: test-install
 test-install: ## install the last commit with `go install` and run its demo in an empty directory; 2 minutes
@@ -124,7 +153,11 @@ test-objects: ## test objects and backups with a real S3 server; its first run b
 
 .PHONY: test-upgrade
 test-upgrade: build ## upgrade a cluster of the first release node by node under load; 2 minutes, 5 with its first build
-	$(GO) test -timeout 20m -count=1 ./test/release/upgrade
+	FROM=0865a91 $(GO) test -vet=off -timeout 20m -count=1 ./test/release/upgrade
+
+.PHONY: test-upgrade-previous
+test-upgrade-previous: build ## the same from release e36438ba
+	FROM=e36438ba $(GO) test -vet=off -timeout 20m -count=1 ./test/release/upgrade
 
 .PHONY: upgrade-drill
 upgrade-drill: build ## data of the first release in this one, embedded and after `streamgate migrate`, which is also killed at every step; 2 minutes
@@ -133,6 +166,10 @@ upgrade-drill: build ## data of the first release in this one, embedded and afte
 .PHONY: test-browser
 test-browser: setup build web/node_modules/.installed ## test the watch page in Chromium; screenshots in test/artifacts
 	test/browser/run.sh
+
+.PHONY: test-browser-main
+test-browser-main: setup build web/node_modules/.installed ## the main job in Chromium
+	MAIN=yes test/browser/run.sh
 
 .PHONY: test-browser-quick
 test-browser-quick: setup build web/node_modules/.installed ## the same without the tests of WalletConnect, steering and a new creator's first video, which take three minutes more
@@ -199,7 +236,7 @@ test-acme: setup build ## public certificates from Pebble for a cluster of real 
 	test/interop/acme/run.sh
 
 .PHONY: bench-cutoff
-bench-cutoff: setup build ## M1, M2 and M3: how fast viewers are cut off after a transfer; FLAGS="-admit 40": how fast they are let in
+bench-cutoff: setup build ## time from a transfer to the refusal, the last byte and the last frame; FLAGS="-admit 40": how fast they are let in
 	test/bench/cutoff/run.sh $(FLAGS)
 
 .PHONY: bench-fanout
@@ -207,7 +244,7 @@ bench-fanout: setup build ## loss of rights at 20 edges with 10,000 sessions, wi
 	test/bench/run.sh fanout $(FLAGS)
 
 .PHONY: bench-recheck
-bench-recheck: setup build ## cost of rechecking 10,000 rights every 30 s, and its effect on M1; FLAGS
+bench-recheck: setup build ## cost of rechecking 10,000 rights every 30 s, and its effect on the cut-off; FLAGS
 	test/bench/run.sh recheck $(FLAGS)
 
 .PHONY: bench-cache
@@ -280,6 +317,11 @@ test-reorg: ## 600 random operations, and 400 on ten chains at once; a minute
 	$(GO) run ./test/faults/reorg -n 600
 	$(GO) run ./test/faults/reorg -n 400 -many
 
+.PHONY: test-reorg-short
+test-reorg-short: ## 100 random operations
+	contracts/install.sh
+	$(GO) run ./test/faults/reorg -n 100
+
 .PHONY: test-chains
 test-chains: ## chain tests on the embedded geth and on anvil, then ten chains at once
 	contracts/install.sh
@@ -293,6 +335,10 @@ fuzz: ## run every fuzz target for T=60s; ONLY=chain/login/siwe for some of them
 .PHONY: test-chaos
 test-chaos: setup build ## 10 schedules of faults, and proof that the checker works; 2 minutes
 	test/faults/chaos/run.sh -n 10 -seed 1 -bite
+
+.PHONY: test-chaos-short
+test-chaos-short: setup build ## one schedule of faults
+	test/faults/chaos/run.sh -n 1 -seed 1
 
 .PHONY: regions
 regions: build ## a cluster in five regions 20 to 150 ms apart: nearest edge, lost edges, a joining region; 3 minutes
@@ -315,14 +361,12 @@ lint: web/node_modules/.installed ## check formatting, Go vet and staticcheck, T
 	$(GO) tool staticcheck $$($(GO) list $(PKGS) | grep -v /contracts/bindings)
 	cd web && npm run --silent check
 
-.PHONY: check
-check: lint ## run before each commit: lint, generated protobuf code, quick tests
+.PHONY: check-proto
+check-proto:
 	proto/check.sh
-	$(GO) test -short -timeout 5m ./internal/... ./test/arch ./test/docs
 
 .PHONY: check-generated
-check-generated: ## check that committed generated code is up to date
-	proto/check.sh
+check-generated: check-proto ## check that committed generated code is up to date
 	contracts/check.sh
 	web/check.sh
 	web/client/check.sh
