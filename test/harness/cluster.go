@@ -32,14 +32,6 @@ const HangBound = 2 * time.Minute
 // readyBound is how long the demo may take to start on a busy machine.
 const readyBound = 3 * time.Minute
 
-// Wallet is one of the demo's wallets.
-type Wallet struct {
-	Name    string   `json:"name"`
-	Address string   `json:"address"`
-	Key     string   `json:"key"`
-	Holds   []string `json:"holds"`
-}
-
 // Cluster is a running demo.
 type Cluster struct {
 	Ready      bool              `json:"ready"`
