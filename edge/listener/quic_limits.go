@@ -80,7 +80,7 @@ func quicConfig(streams int64, stream, connection uint64) *quic.Config {
 		MaxIncomingStreams: streams, MaxIncomingUniStreams: maxUniStreams,
 		InitialStreamReceiveWindow: stream, MaxStreamReceiveWindow: stream,
 		InitialConnectionReceiveWindow: connection, MaxConnectionReceiveWindow: connection,
-		Allow0RTT: false, // docs/delivery.md
+		Allow0RTT: false, // docs/edges.md
 	}
 }
 

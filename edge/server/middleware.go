@@ -85,7 +85,7 @@ func growStack(at int) byte {
 // replayable reports whether it is safe if an attacker who recorded a request sends it again. A
 // request for a key uses up part of the viewer's limit, and any request with a ticket may adopt a
 // session. This server accepts no TLS early data, but a proxy in front of it may
-// (docs/delivery.md).
+// (docs/edges.md).
 func replayable(r *http.Request) bool {
 	if r.Method != http.MethodGet && r.Method != http.MethodHead {
 		return false

@@ -66,7 +66,7 @@ func TestBrokenLinksAreFound(t *testing.T) {
 		[]string{"[a](nowhere.md)", "[a](#nowhere)", "[a](../README.md#nowhere)"})
 }
 
-// reference is a page that a comment names: "see docs/cache.md", "docs/decisions/0013".
+// reference is a page that a comment names: "see docs/edges.md", "docs/decisions/0013".
 var reference = regexp.MustCompile(`\bdocs/[\w./-]*\w`)
 
 func TestCommentsNamePagesThatExist(t *testing.T) {

@@ -51,7 +51,7 @@ func parse(path, markdown string) page {
 	return p
 }
 
-// says reports a fault as "docs/cache.md:12: what is wrong: what to do".
+// says reports a fault as "docs/edges.md:12: what is wrong: what to do".
 func (p page) says(l line, format string, args ...any) string {
 	return fmt.Sprintf("%s:%d: ", p.path, l.number) + fmt.Sprintf(format, args...)
 }

@@ -6,7 +6,7 @@ unpack_image streamgate-edge
 grep -q 'BEGIN CERTIFICATE' "$work/image/etc/ssl/certs/ca-certificates.crt" || fail "the image has no certificate authorities"
 prepare_container
 (
-	# The commands of docs/cluster.md.
+	# The commands of docs/join.md.
 	cd "$work/data"
 	openssl rand -base64 32 >gossip.key
 	openssl rand -hex 32 >cluster.secret
