@@ -5,13 +5,8 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 name=$1
 shift
-for tool in unshare ip nft ffmpeg; do
-	command -v "$tool" >/dev/null || { echo "$name: $tool is missing: apt-get install util-linux iproute2 nftables ffmpeg" >&2; exit 1; }
-done
-[ "$(id -u)" -eq 0 ] || { echo "$name: needs root for a network namespace" >&2; exit 1; }
+command -v ffmpeg >/dev/null || { echo "$name: ffmpeg is missing: apt-get install ffmpeg" >&2; exit 1; }
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 go build -o "$work/$name" "./test/bench/$name"
-ulimit -n "$(ulimit -Hn)"
-TMPDIR=$work STREAMGATE_FLEET_ROOM=yes unshare --mount --net --pid --fork --kill-child --mount-proc \
-	sh -c 'ip link set lo up && exec "$0" "$@"' "$work/$name" "$@"
+TMPDIR=$work STREAMGATE_FLEET_ROOM=yes test/harness/netlab/isolate.sh "$work/$name" "$@"

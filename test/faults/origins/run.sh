@@ -4,13 +4,10 @@
 # LOGS=/FOLDER keeps the logs of all nodes.
 set -euo pipefail
 cd "$(dirname "$0")"
-[ "$(id -u)" -eq 0 ] || { echo "test-origins: needs root for network namespaces" >&2; exit 1; }
 S3_SERVER=$(../../harness/s3test/install.sh)
-export S3_SERVER ORIGINS_LAB=yes
+export S3_SERVER ORIGINS_LAB=yes 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 chmod 711 "$work" # PostgreSQL runs as another user
 go test -c -vet=off -o "$work/origins" .
-mkdir -p /run/netns
-TMPDIR=$work unshare --mount --net --pid --fork --kill-child --mount-proc \
-	sh -c 'mount -t tmpfs tmpfs /run/netns && exec "$0" "$@"' "$work/origins" -test.v -test.timeout 20m "$@"
+TMPDIR=$work ../../harness/netlab/isolate.sh "$work/origins" -test.v -test.timeout 20m "$@"

@@ -1,6 +1,11 @@
-// Package netlab makes machines for tests: network namespaces on one bridge, which can be cut off from each
-// other. The test itself is on the bridge. It must run in network and mount namespaces of its own, which
-// test/faults/origins/run.sh makes, so that nothing is left behind.
+// Package netlab builds networks for tests and disturbs them.
+//
+// A [Host] is a network namespace with an address. [Start] and [New] put hosts and the test itself on one bridge;
+// [StartRegions] and [NewIn] put them on several, with a delay between each pair. [Host.Cut] and [Drop] cause
+// partitions and packet loss. All of these need root, and refuse to work unless isolate.sh started the program, so
+// they never touch the machine's own network.
+//
+// A [Link] is a TCP proxy on loopback that a test can break. It needs no privileges.
 package netlab
 
 import (
@@ -9,117 +14,70 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"runtime"
 	"strings"
-
-	"golang.org/x/sys/unix"
 )
 
-// network has the addresses of all machines. Driver is the test's own.
+// network has the addresses of all hosts on the bridge. Driver is the test's own.
 const (
 	network = "10.88.0."
 	Driver  = network + "1"
 )
 
-// Host is a machine.
-type Host struct {
-	Name string // of its namespace; empty for the one of the test
-	Addr string
+// Isolated returns an error unless isolate.sh started this program.
+func Isolated() error {
+	if os.Getenv("STREAMGATE_NETLAB") != "yes" {
+		return errors.New("no network namespace: start this program with its run.sh")
+	}
+	return nil
 }
 
-// Loopback is for servers that need no machine of their own.
-var Loopback = Host{Addr: "127.0.0.1"}
-
-// Start makes the bridge.
+// Start creates the bridge.
 func Start() error {
-	return run("", "ip", "-batch", "-").with(`link set lo up
-link add br0 type bridge
-addr add ` + Driver + `/24 dev br0
-link set br0 up`)
+	return Loopback.ip("link add br0 type bridge", "addr add "+Driver+"/24 dev br0", "link set br0 up")
 }
 
-// New makes a machine. The number, from 2 to 254, is the end of its address.
+// New creates a host on the bridge. The number, from 2 to 254, is the last byte of its address.
 func New(name string, number int) (Host, error) {
 	h := Host{name, fmt.Sprint(network, number)}
-	err := run("", "ip", "-batch", "-").with(fmt.Sprintf(`netns add %[1]s
-link add v-%[1]s type veth peer name eth0 netns %[1]s
-link set v-%[1]s master br0 up
-`, name))
-	if err == nil {
-		err = run(name, "ip", "-batch", "-").with(fmt.Sprintf("addr add %s/24 dev eth0\nlink set eth0 up\nlink set lo up\n", h.Addr))
-	}
-	if err == nil {
-		err = run(name, "nft", "-f", "-").with("table inet lab { chain in { type filter hook input priority 0; }; chain out { type filter hook output priority 0; }; }")
-	}
-	return h, err
+	return h, h.attach("br0", 24)
 }
 
-// Cut drops all packets between the machine and others, or the whole network without any. They are not told.
-func (h Host) Cut(from ...Host) error {
-	rules := ""
-	for _, o := range from {
-		rules += fmt.Sprintf("add rule inet lab in ip saddr %[1]s drop\nadd rule inet lab out ip daddr %[1]s drop\n", o.Addr)
-	}
-	if len(from) == 0 {
-		rules = "add rule inet lab in iifname eth0 drop\nadd rule inet lab out oifname eth0 drop\n"
-	}
-	return run(h.Name, "nft", "-f", "-").with(rules)
-}
-
-// Mend ends all cuts of the machine.
-func (h Host) Mend() error {
-	return run(h.Name, "nft", "-f", "-").with("flush chain inet lab in\nflush chain inet lab out\n")
-}
-
-// Start starts a process on the machine.
-func (h Host) Start(cmd *exec.Cmd) error {
-	if h.Name == "" {
-		return cmd.Start()
-	}
-	return h.inside(cmd.Start)
-}
-
-// inside calls fn on a thread in the machine's namespace, which processes inherit.
-func (h Host) inside(fn func() error) error {
-	there, err := os.Open("/run/netns/" + h.Name)
+// attach creates the host's namespace and connects it to a bridge.
+func (h Host) attach(bridge string, prefixBits int) error {
+	err := Loopback.ip("netns add "+h.Name, fmt.Sprintf("link add v-%[1]s type veth peer name eth0 netns %[1]s", h.Name),
+		fmt.Sprintf("link set v-%s master %s up", h.Name, bridge))
 	if err != nil {
 		return err
 	}
-	defer there.Close()
-	runtime.LockOSThread()
-	here, err := os.Open(fmt.Sprintf("/proc/self/task/%d/ns/net", unix.Gettid()))
-	if err != nil {
-		runtime.UnlockOSThread()
+	return h.ip(fmt.Sprintf("addr add %s/%d dev eth0", h.Addr, prefixBits), "link set eth0 up", "link set lo up")
+}
+
+// Expose makes a TCP port that is open only on the host's loopback reachable at the host's address.
+func (h Host) Expose(port int) error {
+	if err := h.configure(nil, "sh", "-c", "echo 1 > /proc/sys/net/ipv4/conf/all/route_localnet"); err != nil {
 		return err
 	}
-	defer here.Close()
-	if err := unix.Setns(int(there.Fd()), unix.CLONE_NEWNET); err != nil {
-		runtime.UnlockOSThread()
-		return fmt.Errorf("enter %s: %w", h.Name, err)
-	}
-	err = fn()
-	if back := unix.Setns(int(here.Fd()), unix.CLONE_NEWNET); back != nil {
-		return errors.Join(err, back) // the thread stays locked, and ends with its goroutine
-	}
-	runtime.UnlockOSThread()
-	return err
+	return h.nft(fmt.Sprintf("table ip expose { chain in { type nat hook prerouting priority -100; "+
+		"ip daddr %s tcp dport %[2]d dnat to 127.0.0.1:%[2]d; }; }", h.Addr, port))
 }
 
-// command is a program that reads its commands from standard input.
-type command []string
+func (h Host) ip(commands ...string) error  { return h.configure(commands, "ip", "-batch", "-") }
+func (h Host) nft(commands ...string) error { return h.configure(commands, "nft", "-f", "-") }
 
-func run(namespace string, args ...string) command {
-	if namespace == "" {
-		return args
+// configure runs a program that changes the host's network, with lines as its input.
+func (h Host) configure(lines []string, program string, args ...string) error {
+	if err := Isolated(); err != nil {
+		return err
 	}
-	return append([]string{"ip", "netns", "exec", namespace}, args...)
-}
-
-func (c command) with(input string) error {
-	cmd := exec.Command(c[0], c[1:]...)
-	cmd.Stdin = strings.NewReader(input)
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("%s: %w: %s", strings.Join(c, " "), err, bytes.TrimSpace(out))
+	var out bytes.Buffer
+	cmd := exec.Command(program, args...)
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = strings.NewReader(strings.Join(lines, "\n")+"\n"), &out, &out
+	err := h.Start(cmd)
+	if err == nil {
+		err = cmd.Wait()
+	}
+	if err != nil {
+		return fmt.Errorf("%s %q on %s: %w: %s", program, lines, h.Addr, err, bytes.TrimSpace(out.Bytes()))
 	}
 	return nil
 }

@@ -1,11 +1,11 @@
-// Package pgtest runs a PostgreSQL server for tests, on a free port of loopback or on a machine of package netlab.
+// Package pgtest runs a PostgreSQL server for tests, on a reserved port of loopback or on a machine of package netlab.
 package pgtest
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"os/user"
@@ -14,9 +14,10 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/streamgate/streamgate/test/harness/netlab"
+	"github.com/streamgate/streamgate/test/harness/ports"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // Server is a running server.
@@ -69,15 +70,10 @@ func newServer(t testing.TB, m netlab.Host) *Server {
 	return s
 }
 
-// listen finds a port. The server stops at the end of the test.
+// listen reserves a port. The server stops at the end of the test.
 func (s *Server) listen(t testing.TB) {
 	t.Helper()
-	free, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	s.Port = free.Addr().(*net.TCPAddr).Port
-	free.Close()
+	s.Port = ports.For(t).Base
 	s.URL = fmt.Sprintf("postgres://test@%s:%d/postgres?sslmode=disable", s.machine.Addr, s.Port)
 	t.Cleanup(func() { s.Stop(t) })
 }
@@ -145,13 +141,11 @@ func (s *Server) Run(t testing.TB) {
 	if err := s.machine.Start(s.cmd); err != nil {
 		t.Fatal(err)
 	}
-	for late := time.Now().Add(time.Minute); ; time.Sleep(20 * time.Millisecond) {
-		if s.command(t, "pg_isready", "-q", "-h", s.dir, "-p", strconv.Itoa(s.Port)).Run() == nil {
-			return
-		}
-		if time.Now().After(late) {
-			t.Fatalf("PostgreSQL does not start:\n%s", &s.log)
-		}
+	err := wait.For(context.Background(), "PostgreSQL starts", func(context.Context) error {
+		return s.command(t, "pg_isready", "-q", "-h", s.dir, "-p", strconv.Itoa(s.Port)).Run()
+	})
+	if err != nil {
+		t.Fatalf("%v\n%s", err, &s.log)
 	}
 }
 

@@ -1,14 +1,15 @@
 package pgtest
 
 import (
+	"context"
 	"fmt"
 	"net/url"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/streamgate/streamgate/test/harness/netlab"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // Standby starts a server that follows this one. From now on, a commit waits for both.
@@ -26,15 +27,17 @@ func (s *Server) Standby(t testing.TB) *Server {
 			t.Fatalf("%v: %s", err, out)
 		}
 	}
-	for late := time.Now().Add(time.Minute); ; time.Sleep(20 * time.Millisecond) {
+	err := wait.For(t.Context(), "the standby follows", func(context.Context) error {
 		out, err := s.Query(t, "SELECT sync_state FROM pg_stat_replication")
-		if err == nil && strings.TrimSpace(string(out)) == "sync" {
-			return next
+		if err == nil && strings.TrimSpace(string(out)) != "sync" {
+			err = fmt.Errorf("state %q", out)
 		}
-		if time.Now().After(late) {
-			t.Fatalf("the standby does not follow: %s, %v\n%s", out, err, &next.log)
-		}
+		return err
+	})
+	if err != nil {
+		t.Fatalf("%v\n%s", err, &next.log)
 	}
+	return next
 }
 
 // Promote makes a standby the primary.

@@ -1,19 +1,20 @@
-// Package s3test runs a real S3 server for tests, on a free port of loopback or on a machine of package netlab.
+// Package s3test runs a real S3 server for tests, on a reserved port of loopback or on a machine of package netlab.
 package s3test
 
 import (
 	"bytes"
+	"context"
 	"fmt"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/streamgate/streamgate/test/harness/netlab"
+	"github.com/streamgate/streamgate/test/harness/ports"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // Server is a running server. It keeps every bucket in a folder.
@@ -47,12 +48,7 @@ func StartOn(t testing.TB, m netlab.Host) *Server {
 	if err := os.WriteFile(s.Credentials, []byte("[default]\naws_access_key_id = test\naws_secret_access_key = test-secret\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	free, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	s.port = free.Addr().(*net.TCPAddr).Port
-	free.Close()
+	s.port = ports.For(t).Base
 	s.URL = fmt.Sprintf("http://%s:%d", m.Addr, s.port)
 	t.Cleanup(s.Stop)
 	s.Run(t)
@@ -81,15 +77,16 @@ func (s *Server) Run(t testing.TB) {
 	if err := s.machine.Start(s.cmd); err != nil {
 		t.Fatal(err)
 	}
-	for late := time.Now().Add(time.Minute); ; time.Sleep(20 * time.Millisecond) {
-		if r, err := http.Get(s.URL); err == nil {
-			r.Body.Close()
-			return
+	err := wait.For(context.Background(), "the S3 server starts", func(context.Context) error {
+		r, err := http.Get(s.URL)
+		if err != nil {
+			return err
 		}
-		if time.Now().After(late) {
-			s.Stop()
-			t.Fatalf("the S3 server does not start:\n%s", &s.log)
-		}
+		return r.Body.Close()
+	})
+	if err != nil {
+		s.Stop()
+		t.Fatalf("%v\n%s", err, &s.log)
 	}
 }
 

@@ -1,0 +1,185 @@
+package fleet
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/ethereum/go-ethereum/common/hexutil"
+	"golang.org/x/sync/errgroup"
+
+	"github.com/streamgate/streamgate/chain/operator"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/netlab"
+	"github.com/streamgate/streamgate/test/harness/viewer"
+)
+
+// concurrentMints is the number of transactions under way at a time.
+const concurrentMints = 8
+
+// sealEvery is the time between empty blocks.
+const sealEvery = 2 * time.Second
+
+// NewWallets creates n wallets. Holds has the token ID of each one's pass, from 1 to n.
+func NewWallets(n int) ([]harness.Wallet, error) {
+	var out []harness.Wallet
+	for i := range n {
+		w, err := viewer.NewWallet(fmt.Sprint("wallet-", i+1))
+		if err != nil {
+			return nil, err
+		}
+		w.Holds = []string{fmt.Sprint(i + 1)}
+		out = append(out, w)
+	}
+	return out, nil
+}
+
+// Chain is the dev chain with the contract of the passes.
+type Chain struct {
+	*harness.Chain
+	Heads *harness.Heads
+
+	stopSealing context.CancelFunc
+	sealing     sync.WaitGroup
+	operators   sync.Map // *operator.Operator by wallet address
+	creator     *operator.Operator
+	nobody      harness.Wallet // receives the passes that are taken away
+	contract    model.Address
+	crowd       model.Address // a contract that returns balance 1 for every wallet
+}
+
+func (c *Chain) start(ctx context.Context, bin, logs string, wallets []harness.Wallet) error {
+	own, err := NewWallets(2)
+	if err != nil {
+		return err
+	}
+	var fund []string
+	for _, w := range append(own, wallets...) {
+		fund = append(fund, w.Address)
+	}
+	if c.Chain, err = harness.StartChain(ctx, bin, netlab.Loopback, logs, fund...); err != nil {
+		return err
+	}
+	if c.Heads, err = harness.FollowHeads(ctx, c.RPC); err != nil {
+		return err
+	}
+	c.nobody = own[1]
+	if c.creator, err = c.operator(ctx, own[0]); err != nil {
+		return err
+	}
+	if c.contract, err = c.creator.DeployAccessPass(ctx, "Fleet", "FLEET"); err != nil {
+		return err
+	}
+	group, minting := errgroup.WithContext(ctx)
+	group.SetLimit(concurrentMints)
+	for _, w := range wallets {
+		group.Go(func() error {
+			to, err := evm.ParseAddress(w.Address)
+			if err != nil {
+				return err
+			}
+			return c.creator.Mint(minting, c.contract, to, w.Holds[0])
+		})
+	}
+	if err := group.Wait(); err != nil {
+		return err
+	}
+	ctx, c.stopSealing = context.WithCancel(context.WithoutCancel(ctx))
+	c.sealing.Go(func() { c.seal(ctx) })
+	return nil
+}
+
+// seal seals a block at regular intervals. Minting moves chain time far ahead of the clock, and
+// then the dev chain seals no blocks by itself. Nodes would treat the old head as stale.
+func (c *Chain) seal(ctx context.Context) {
+	for tick := time.Tick(sealEvery); ; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-tick:
+			_ = c.Call(ctx, nil, "dev_commit") // on an error the next tick tries again
+		}
+	}
+}
+
+// operator returns the one operator of a wallet, which keeps track of its nonces.
+func (c *Chain) operator(ctx context.Context, w harness.Wallet) (*operator.Operator, error) {
+	if op, ok := c.operators.Load(w.Address); ok {
+		return op.(*operator.Operator), nil
+	}
+	key, err := operator.KeyFromHex(w.Key)
+	if err != nil {
+		return nil, err
+	}
+	fresh, err := operator.New(ctx, c.RPC, key)
+	if err != nil {
+		return nil, err
+	}
+	op, raced := c.operators.LoadOrStore(w.Address, fresh)
+	if raced {
+		fresh.Close()
+	}
+	return op.(*operator.Operator), nil
+}
+
+func (c *Chain) transfer(ctx context.Context, from, to harness.Wallet, pass string) (model.BlockRef, error) {
+	op, err := c.operator(ctx, from)
+	if err != nil {
+		return model.BlockRef{}, err
+	}
+	receiver, err := evm.ParseAddress(to.Address)
+	if err != nil {
+		return model.BlockRef{}, err
+	}
+	return op.Transfer(ctx, c.contract, receiver, pass)
+}
+
+// Take transfers a wallet's pass away and returns the block.
+func (c *Chain) Take(ctx context.Context, w harness.Wallet) (model.BlockRef, error) {
+	return c.transfer(ctx, w, c.nobody, w.Holds[0])
+}
+
+// Give transfers a wallet's pass back and returns the block.
+func (c *Chain) Give(ctx context.Context, w harness.Wallet) (model.BlockRef, error) {
+	return c.transfer(ctx, c.nobody, w, w.Holds[0])
+}
+
+// PassGate returns a gate that requires any pass, without confirmations.
+func (c *Chain) PassGate() json.RawMessage {
+	return json.RawMessage(fmt.Sprintf(`{"any":[{"erc721":{"chain":%d,"contract":"%s","min":1}}],"confirmations":{"%d":0},"max_staleness":"30s"}`,
+		harness.ChainID, evm.Checksum(c.contract), harness.ChainID))
+}
+
+// one is the bytecode of a contract whose balanceOf returns 1 for every wallet. All other calls
+// revert.
+const one = "0x601f80600b6000396000f3" + "60003560e01c6370a0823114601457" + "60006000fd" + "5b600160005260206000f3"
+
+// deployCrowd deploys that contract.
+func (c *Chain) deployCrowd(ctx context.Context) error {
+	d, err := c.creator.Create(ctx, hexutil.MustDecode(one))
+	c.crowd = d.Contract
+	return err
+}
+
+// CrowdGate returns a gate that every wallet satisfies, with the given recheck interval.
+func (c *Chain) CrowdGate(recheck time.Duration) json.RawMessage {
+	return json.RawMessage(fmt.Sprintf(`{"any":[{"erc721":{"chain":%d,"contract":"%s","min":1}}],"confirmations":{"%d":0},"recheck":"%s"}`,
+		harness.ChainID, evm.Checksum(c.crowd), harness.ChainID, recheck))
+}
+
+func (c *Chain) close() {
+	if c.stopSealing != nil {
+		c.stopSealing()
+		c.sealing.Wait()
+	}
+	if c.Heads != nil {
+		c.Heads.Close()
+	}
+	if c.Chain != nil {
+		c.Close()
+	}
+}

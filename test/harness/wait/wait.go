@@ -1,0 +1,68 @@
+// Package wait polls for conditions that no event announces. Its timeout only detects hangs: it is far longer
+// than anything takes on a busy machine, and says nothing about speed.
+package wait
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"testing"
+	"time"
+)
+
+// HangBound is how long a wait may last before it counts as a hang.
+const HangBound = 2 * time.Minute
+
+// The pause between attempts is a tenth of the time waited so far, within these limits. Short waits end
+// promptly, and long ones leave the processor to the programs under test.
+const minPause, maxPause = time.Millisecond, 20 * time.Millisecond
+
+// ErrPermanent ends a wait at once if the condition's error wraps it.
+var ErrPermanent = errors.New("permanent failure")
+
+// For calls ask until it returns nil. After HangBound, or when ctx ends, it returns the last error.
+func For(ctx context.Context, what string, ask func(context.Context) error) error {
+	return Within(ctx, HangBound, what, ask)
+}
+
+// Within is For with another timeout.
+func Within(ctx context.Context, timeout time.Duration, what string, ask func(context.Context) error) error {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	var last error
+	for began := time.Now(); ; {
+		err := ask(ctx)
+		switch {
+		case err == nil:
+			return nil
+		case errors.Is(err, ErrPermanent):
+			return fmt.Errorf("%s: %w", what, err)
+		case last == nil || ctx.Err() == nil: // an interrupted attempt would hide the real reason
+			last = err
+		}
+		select {
+		case <-ctx.Done():
+			return fmt.Errorf("%s: %w after %v: %w", what, context.Cause(ctx), time.Since(began).Round(time.Millisecond), last)
+		case <-time.After(min(max(time.Since(began)/10, minPause), maxPause)):
+		}
+	}
+}
+
+// Eventually is For in a test, which fails on an error. It also works in a cleanup function.
+func Eventually(t testing.TB, what string, ask func(context.Context) error) {
+	t.Helper()
+	if err := For(context.WithoutCancel(t.Context()), what, ask); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// Until is Eventually for a condition that has no error to report.
+func Until(t testing.TB, what string, met func() bool) {
+	t.Helper()
+	Eventually(t, what, func(context.Context) error {
+		if !met() {
+			return errors.New("condition not met")
+		}
+		return nil
+	})
+}
