@@ -1,0 +1,62 @@
+package viewer
+
+import (
+	"bytes"
+	"cmp"
+	"io"
+	"net/http"
+	"strings"
+	"time"
+)
+
+const (
+	// patience bounds the retries of one request, so that a lasting suspension fails its test.
+	patience = time.Minute
+	// retryEvery keeps the retries below the limit of 100 requests per second and session.
+	retryEvery = 50 * time.Millisecond
+)
+
+// Patient returns a client that retries a request while the edge has no decision: the session is
+// suspended, or the edge is at capacity. Both happen briefly on a starved machine, and neither
+// grants nor denies access. Every other answer, and every connection error, is returned at once.
+func (c Client) Patient() Client {
+	client := *c.HTTP
+	client.Transport = patient{cmp.Or(client.Transport, http.DefaultTransport)}
+	c.HTTP = &client
+	return c
+}
+
+type patient struct{ next http.RoundTripper }
+
+// RoundTrip implements http.RoundTripper.
+func (p patient) RoundTrip(req *http.Request) (*http.Response, error) {
+	for until := time.Now().Add(patience); ; {
+		resp, err := p.next.RoundTrip(req)
+		if err != nil || resp.StatusCode != http.StatusServiceUnavailable {
+			return resp, err
+		}
+		a, err := ReadAnswer(resp)
+		if err != nil {
+			return nil, err
+		}
+		undecided := a.Problem == "chain-stale" || strings.Contains(a.Detail, "this edge is at capacity")
+		if !undecided || time.Now().After(until) || req.Body != nil && req.GetBody == nil {
+			resp.Body = io.NopCloser(bytes.NewReader(a.Body))
+			return resp, nil
+		}
+		select {
+		case <-req.Context().Done():
+			return nil, req.Context().Err()
+		case <-time.After(retryEvery):
+		}
+		if req.Body != nil {
+			req = req.Clone(req.Context())
+			if req.Body, err = req.GetBody(); err != nil {
+				return nil, err
+			}
+		}
+	}
+}
+
+// CloseIdleConnections lets http.Client.CloseIdleConnections reach the wrapped transport.
+func (p patient) CloseIdleConnections() { (&http.Client{Transport: p.next}).CloseIdleConnections() }
