@@ -32,7 +32,7 @@ func (b *Base) askOrigins(p *Parts) error {
 	if len(c.Origins) == 0 {
 		return nil
 	}
-	cfg := admission.KeeperConfig{Node: tlsutil.Files{Cert: c.TLS.Cert, Key: c.TLS.Key, CA: c.TLS.CA}, Public: publicFiles(&b.Conf), Memory: filepath.Join(b.Conf.Node.DataDir, "admission.json"),
+	cfg := admission.RenewerConfig{Node: tlsutil.Files{Cert: c.TLS.Cert, Key: c.TLS.Key, CA: c.TLS.CA}, Public: publicFiles(&b.Conf), Memory: filepath.Join(b.Conf.Node.DataDir, "admission.json"),
 		Origins: c.Origins, PublicURL: PublicURL(&b.Conf), Hosts: PublicHosts(&b.Conf), MergeCAs: b.Authorities.MergePEM, Trust: b.Trust, Log: b.Log}
 	if !model.OnlyTranscodes(b.Conf.Roles) { // others have no secrets to renew
 		cfg.GossipKeys, cfg.ClusterSecrets, cfg.MergeSecrets = c.GossipKey, c.Secret, b.mergeSecrets
@@ -40,7 +40,7 @@ func (b *Base) askOrigins(p *Parts) error {
 	if b.Conf.Has(model.OriginRole) && c.CAKey != "" {
 		cfg.CAKey, cfg.Own = c.CAKey, c.Advertised(c.PeerAddr)
 	}
-	b.Admission = admission.NewKeeper(cfg)
+	b.Admission = admission.NewRenewer(cfg)
 	ctx, cancel := context.WithTimeout(context.Background(), firstAnswer)
 	defer cancel()
 	if err := b.Admission.Fetch(ctx, true); err != nil {

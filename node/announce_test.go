@@ -108,10 +108,10 @@ func TestLowerLoadIsAnnouncedAfterAWhile(t *testing.T) {
 
 func TestEdgeAtCapacityWarnsAndStaysReady(t *testing.T) {
 	n := &node{parts: Parts{Viewers: &Viewers{Load: &load{full: true}}}}
-	board := &health.Board{}
-	board.Add(n.loadCheck)
-	if err := board.Ready(); err != nil || len(board.Reasons()) != 1 {
-		t.Errorf("ready %v, reasons %v", err, board.Reasons())
+	checks := &health.Registry{}
+	checks.Add(n.loadCheck)
+	if err := checks.Ready(); err != nil || len(checks.Reasons()) != 1 {
+		t.Errorf("ready %v, reasons %v", err, checks.Reasons())
 	}
 	if n := (&node{}); n.loadCheck() != nil {
 		t.Error("a node without viewers is at capacity")

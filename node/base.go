@@ -40,18 +40,18 @@ type Base struct {
 	Version string
 	Log     *zap.Logger
 	Metrics *prometheus.Registry
-	Health  *health.Board
+	Health  *health.Registry
 	Drain   *operate.Switch // on while viewers are sent to other edges
 
 	Certs *tlsutil.Certs // the node's certificate and the cluster's CA
-	Trust *trust.Book    // which nodes were removed
+	Trust *trust.Store   // which nodes were removed
 
 	Authorities *authority.Service // the CAs that certify nodes
 	// Admission renews certificates and secrets; nil if the operator does that.
-	Admission *admission.Keeper
+	Admission *admission.Renewer
 
 	DB             *kv.DB           // catalog, journals, cursors and receipts
-	Secrets        *secret.Book     // the cluster's secrets, for keys that all edges share
+	Secrets        *secret.Store    // the cluster's secrets, for keys that all edges share
 	SecretsService *secrets.Service // lets origins replace them
 
 	Chains []chains.Chain // that gates may name
@@ -59,7 +59,7 @@ type Base struct {
 
 	Members    *membership.Members  // the nodes of the cluster
 	Neighbours placement.Neighbours // picks nodes to fetch from
-	Steering   *steering.Board      // the state of the edges; ranks them for a viewer
+	Steering   *steering.Ranker     // the state of the edges; ranks them for a viewer
 	Places     *geoip.DB            // where viewers are
 	Kit        kit.Kit              // starts actors
 	Asker      *ask.Asker           // sends requests to actors on other nodes
@@ -73,7 +73,7 @@ type Base struct {
 // newBase opens the node's data and its place in the cluster. The services that it returns
 // start before those of the roles.
 func newBase(ctx context.Context, c conf.Config, log *zap.Logger, version string) (*Base, Parts, error) {
-	b := &Base{Conf: c, Version: version, Log: log, Metrics: obs.NewRegistry(version), Health: &health.Board{}, Drain: operate.NewSwitch(), started: time.Now()}
+	b := &Base{Conf: c, Version: version, Log: log, Metrics: obs.NewRegistry(version), Health: &health.Registry{}, Drain: operate.NewSwitch(), started: time.Now()}
 	var parts Parts
 	if err := os.MkdirAll(c.Node.DataDir, 0o700); err != nil {
 		return nil, parts, err

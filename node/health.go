@@ -36,11 +36,11 @@ func (b *Base) watchMachine(p *Parts) error {
 
 // problems is a metric: why the node is not ready, and its warnings.
 type problems struct {
-	board *health.Board
-	desc  *prometheus.Desc
+	checks *health.Registry
+	desc   *prometheus.Desc
 }
 
-func newProblems(b *health.Board) problems {
+func newProblems(b *health.Registry) problems {
 	return problems{b, prometheus.NewDesc("streamgate_node_problem", "1 for each problem of the node, by code and severity: not-ready or warning (see /readyz).", []string{"code", "severity"}, nil)}
 }
 
@@ -50,7 +50,7 @@ func (p problems) Describe(to chan<- *prometheus.Desc) { to <- p.desc }
 // Collect implements prometheus.Collector.
 func (p problems) Collect(to chan<- prometheus.Metric) {
 	seen := map[[2]string]bool{} // several chains or disks can have the same problem
-	for _, r := range p.board.Reasons() {
+	for _, r := range p.checks.Reasons() {
 		severity := "not-ready"
 		if r.Warning {
 			severity = "warning"

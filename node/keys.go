@@ -31,11 +31,11 @@ func (b *Base) openSecrets(p *Parts) (err error) {
 func (b *Base) mergeSecrets(file string) error {
 	service, path := b.SecretsService, b.Conf.Cluster.Secret
 	if service == nil { // the node is starting
-		book, err := secret.Open(path)
+		store, err := secret.Open(path)
 		if err != nil { // it has none yet
 			return conf.WriteSecret(path, []byte(file))
 		}
-		service = secrets.NewService(book, 0, b.Log)
+		service = secrets.NewService(store, 0, b.Log)
 	}
 	return service.Merge(file, b.Conf.Has(model.OriginRole))
 }

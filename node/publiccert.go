@@ -23,7 +23,7 @@ import (
 // publicCert is the certificate that an ACME authority issues for this node. All its public
 // listeners use it.
 type publicCert struct {
-	keeper    *acme.Keeper
+	renewer   *acme.Renewer
 	listeners []*tlsutil.Certs
 }
 
@@ -44,7 +44,7 @@ func (b *Base) PublicTLS(p *Parts, name string, pair conf.KeyPair) (*tls.Config,
 			return nil, err
 		}
 	}
-	k, temporary := b.public.keeper, pair == (conf.KeyPair{})
+	k, temporary := b.public.renewer, pair == (conf.KeyPair{})
 	if temporary {
 		var err error
 		if files, err = tlsutil.SelfSigned(filepath.Join(k.Dir, "temporary"), k.Names...); err != nil {
@@ -112,7 +112,7 @@ func (b *Base) keepPublicCertificate(p *Parts) error {
 	if err != nil {
 		return err
 	}
-	b.public = &publicCert{keeper: k}
+	b.public = &publicCert{renewer: k}
 	p.AddService("certificate authority", k.Run)
 	p.AddCheck(k.Check)
 	return nil
@@ -123,7 +123,7 @@ func (b *Base) replaceCertificate(ctx context.Context) error {
 	if b.public == nil {
 		return fault.New("node.replaceCertificate", fault.Conflict, "%s has no certificate from an ACME authority: replace the files in its configuration", b.Conf.Node.Name)
 	}
-	err := b.public.keeper.Replace(ctx)
+	err := b.public.renewer.Replace(ctx)
 	if fault.OfConnection(err) { // to the authority: whoever asks for this is an operator
 		return fault.New("node.replaceCertificate", fault.Unavailable, "%s", fault.Detail(err))
 	}
@@ -135,7 +135,7 @@ func (b *Base) retirePublicCertificate(ctx context.Context) {
 	if b.public == nil {
 		return
 	}
-	if err := b.public.keeper.Retire(ctx); err != nil && ctx.Err() == nil {
+	if err := b.public.renewer.Retire(ctx); err != nil && ctx.Err() == nil {
 		b.Log.Error("public certificate of this removed node not revoked yet", zap.Error(err))
 	}
 }
@@ -162,14 +162,14 @@ func (b *Base) awaitPublicCertificate(ctx context.Context, leaf *x509.Certificat
 // one. With other challenges than DNS, the second is only a warning, because the authority may
 // reach the node through a load balancer that leaves out nodes which are not ready.
 func (b *Base) publicCheck(name string, certs *tlsutil.Certs, temporary bool) health.Check {
-	k := b.public.keeper
+	k := b.public.renewer
 	usual := health.CertCheck(name, certs)
 	return func() []health.Reason {
 		if temporary && k.Expires().IsZero() {
 			return []health.Reason{{Code: "certificate-temporary", Says: "the " + name + " is a temporary one, which browsers reject",
 				Fix: "Wait for the authority; a warning follows here if it refuses", Warning: k.Challenge != acme.DNS}}
 		}
-		// The Keeper renews in time, and its own check says if it cannot.
+		// The Renewer renews in time, and its own check says if it cannot.
 		return slices.DeleteFunc(usual(), func(r health.Reason) bool { return r.Code == "certificate-ends" && !k.Expires().IsZero() })
 	}
 }

@@ -20,7 +20,7 @@ func (b *Base) steer(p *Parts) error {
 	if b.Places, err = geoip.Open(geoip.Config{Files: b.Conf.DNS.GeoIPFiles, Networks: networks}); err != nil {
 		return err
 	}
-	b.Steering = steering.NewBoard(b.Members)
+	b.Steering = steering.NewRanker(b.Members)
 	b.Metrics.MustRegister(steering.NewCollector(b.Steering))
 	p.AddService("steering", func(ctx context.Context) error { return b.Steering.Run(ctx, b.Log) })
 	p.AddService("places of viewers", func(ctx context.Context) error { return b.Places.Run(ctx, b.Log) })

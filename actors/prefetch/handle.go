@@ -21,7 +21,7 @@ import (
 
 const (
 	defaultAhead = 3 // segments, which is 6 s: less than a player's buffer
-	maxShelves   = 10_000
+	maxActors    = 10_000
 	sweepEvery   = 5 * time.Second
 	loadTimeout  = 10 * time.Second
 	fillTimeout  = 30 * time.Second
@@ -116,7 +116,7 @@ func (s *Prefetcher) send(video model.VideoID, e event) {
 	defer s.mu.Unlock()
 	pid := s.pids[video]
 	if pid == nil {
-		if w, ok := e.(viewersChanged); ok && w.Delta <= 0 || len(s.pids) >= maxShelves || s.tasks.Context().Err() != nil {
+		if w, ok := e.(viewersChanged); ok && w.Delta <= 0 || len(s.pids) >= maxActors || s.tasks.Context().Err() != nil {
 			return // only prefetching is lost
 		}
 		pid = s.spawn(video)

@@ -28,15 +28,15 @@ const (
 
 // gateQueue holds the sessions that wait to be asked about. Safe for concurrent use.
 type gateQueue struct {
-	mu        sync.Mutex           // guards what follows
-	byGate    map[string]*gateLine // by the gate's JSON
-	turns     []*gateLine          // the same lines, next one first
-	questions int                  // under way
-	batches   int                  // how many of the questions are batches
+	mu        sync.Mutex            // guards what follows
+	byGate    map[string]*gateGroup // by the gate's JSON
+	turns     []*gateGroup          // the same lines, next one first
+	questions int                   // under way
+	batches   int                   // how many of the questions are batches
 }
 
-// gateLine holds the sessions with the same gate.
-type gateLine struct{ waiting []*gateQuestion }
+// gateGroup holds the sessions with the same gate.
+type gateGroup struct{ waiting []*gateQuestion }
 
 // gateQuestion is the question of one session.
 type gateQuestion struct {
@@ -55,11 +55,11 @@ func (q *gateQueue) add(m *gateQuestion) (start bool) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if q.byGate == nil {
-		q.byGate = map[string]*gateLine{}
+		q.byGate = map[string]*gateGroup{}
 	}
 	l := q.byGate[string(m.gate)]
 	if l == nil {
-		l = &gateLine{}
+		l = &gateGroup{}
 		q.byGate[string(m.gate)] = l
 		q.turns = append(q.turns, l)
 	}

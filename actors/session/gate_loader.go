@@ -25,14 +25,14 @@ const maxParsed = 1024
 // concurrent use.
 type gateLoader struct {
 	mu                sync.Mutex // guards wanted
-	wanted            map[model.VideoID]gateWish
+	wanted            map[model.VideoID]gateRequest
 	announcedVersions *lru.Cache[model.VideoID, uint64] // newest version of each video
 	parsed            *lru.Cache[model.VideoID, gateLoaded]
 }
 
-// gateWish describes the gate that a loading goroutine must deliver: of this version or a later
+// gateRequest describes the gate that a loading goroutine must deliver: of this version or a later
 // one, and read after the newest call of want.
-type gateWish struct {
+type gateRequest struct {
 	version uint64
 	calls   int
 }
@@ -43,7 +43,7 @@ func newGateLoader() (*gateLoader, error) {
 		return nil, err
 	}
 	read, err := lru.New[model.VideoID, gateLoaded](maxParsed)
-	return &gateLoader{wanted: map[model.VideoID]gateWish{}, announcedVersions: newest, parsed: read}, err
+	return &gateLoader{wanted: map[model.VideoID]gateRequest{}, announcedVersions: newest, parsed: read}, err
 }
 
 func (l *gateLoader) announce(v model.VideoID, version uint64) { l.announcedVersions.Add(v, version) }
@@ -58,22 +58,22 @@ func (l *gateLoader) want(v model.VideoID, version uint64) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	before, running := l.wanted[v]
-	l.wanted[v] = gateWish{version: max(before.version, version), calls: before.calls + 1}
+	l.wanted[v] = gateRequest{version: max(before.version, version), calls: before.calls + 1}
 	return !running
 }
 
-func (l *gateLoader) wish(v model.VideoID) gateWish {
+func (l *gateLoader) request(v model.VideoID) gateRequest {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.wanted[v]
 }
 
-// done reports whether a gate of this version fulfils the current wish, and if so deletes the
-// wish: the goroutine must then end. Asked is the wish from before the gate was read.
-func (l *gateLoader) done(v model.VideoID, version uint64, asked gateWish) bool {
+// done reports whether a gate of this version fulfils the current request, and if so deletes the
+// request: the goroutine must then end. Asked is the request from before the gate was read.
+func (l *gateLoader) done(v model.VideoID, version uint64, asked gateRequest) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if wish := l.wanted[v]; version < wish.version || asked.calls < wish.calls {
+	if request := l.wanted[v]; version < request.version || asked.calls < request.calls {
 		return false
 	}
 	delete(l.wanted, v)
@@ -99,7 +99,7 @@ func (s *Service) loadGate(video model.VideoID, version uint64) {
 
 func (s *Service) keepLoadingGate(video model.VideoID) {
 	for pause := retryMin; ; pause = min(2*pause, retryMax) {
-		asked := s.gates.wish(video)
+		asked := s.gates.request(video)
 		ctx, cancel := context.WithTimeout(s.tasks.Context(), s.cfg.Attempt)
 		loaded, err := s.gateOf(ctx, video)
 		cancel()

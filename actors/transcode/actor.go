@@ -92,7 +92,7 @@ func (a *shell) Receive(c actor.Context) {
 			Home: m.Plan.Source.Card != nil && m.Chunk.Audio == "" || m.Chunk.Audio != "" && m.Chunk.FirstSegment > 0})
 	case offer:
 		a.offers[m.slot] = m.Runner
-		a.apply(offered{Slot: m.slot, Machine: m.Machine, Room: m.Room})
+		a.apply(offered{Slot: m.slot, Machine: m.Machine, MaxSource: m.MaxSource})
 	case ended:
 		a.ended(m)
 	case list:

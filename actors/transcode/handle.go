@@ -63,8 +63,8 @@ type Status struct {
 
 // Offer is a slot of another machine, for one chunk.
 type Offer struct {
-	Machine model.NodeName
-	Room    int64 // largest source in bytes that it takes, besides those of chunks that it makes
+	Machine   model.NodeName
+	MaxSource int64 // largest source in bytes that it takes, besides those of chunks that it makes
 	// Runner makes the chunk there. Its error is Unavailable if the machine has vanished or cannot work now.
 	Runner Runner
 }

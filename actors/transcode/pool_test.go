@@ -184,9 +184,9 @@ func TestChunkOfAVanishedMachineRunsElsewhere(t *testing.T) {
 			time.Sleep(time.Second)
 			return nil
 		})
-		p.Offer(transcode.Offer{Machine: "spot", Room: 1, Runner: gone})
-		p.Offer(transcode.Offer{Machine: "never", Room: 1, Runner: gone})()
-		p.Offer(transcode.Offer{Machine: "other", Room: 1, Runner: there})
+		p.Offer(transcode.Offer{Machine: "spot", MaxSource: 1, Runner: gone})
+		p.Offer(transcode.Offer{Machine: "never", MaxSource: 1, Runner: gone})()
+		p.Offer(transcode.Offer{Machine: "other", MaxSource: 1, Runner: there})
 		synctest.Wait()
 		jobs, err := p.Jobs(t.Context())
 		if err != nil || len(jobs) != 3 || jobs[2].Machine != "other" || jobs[2].Attempt != 1 || jobs[2].Total != 2 {
@@ -210,7 +210,7 @@ func TestSoundThatNeedsTheWholeSourceStaysHere(t *testing.T) {
 			p.Submit(transcode.Job{Video: "v", Chunk: model.Chunk{Number: 2 + i, Audio: "audio", FirstSegment: first}, Done: func(error) {}})
 		}
 		for range 2 {
-			p.Offer(transcode.Offer{Machine: "other", Room: 1, Runner: long})
+			p.Offer(transcode.Offer{Machine: "other", MaxSource: 1, Runner: long})
 		}
 		synctest.Wait()
 		jobs, err := p.Jobs(t.Context())

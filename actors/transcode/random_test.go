@@ -49,7 +49,7 @@ func TestEveryChunkEndsOnceAndNeverRunsConcurrently(t *testing.T) {
 		}
 		offer := func(machine string) {
 			offers++
-			apply(offered{Slot: offers, Machine: model.NodeName(machine), Room: 10})
+			apply(offered{Slot: offers, Machine: model.NodeName(machine), MaxSource: 10})
 		}
 		t.Repeat(map[string]func(*rapid.T){
 			"submit": func(t *rapid.T) {

@@ -58,7 +58,7 @@ func scriptEvents(c scripttest.Command) (out []event) {
 		}
 		return out
 	case "offer":
-		return []event{offered{Slot: c.Uint("slot", 0), Machine: model.NodeName(c.Words[0]), Room: int64(c.Uint("room", 100))}}
+		return []event{offered{Slot: c.Uint("slot", 0), Machine: model.NodeName(c.Words[0]), MaxSource: int64(c.Uint("room", 100))}}
 	case "withdraw":
 		return []event{withdrawn{Slot: c.Uint("slot", 0)}}
 	case "lost":

@@ -10,10 +10,10 @@ import (
 
 // slot runs one chunk at a time.
 type slot struct {
-	id      uint64
-	machine model.NodeName // empty for this node
-	room    int64          // largest new source in bytes that another machine takes
-	job     *job           // nil if it is free
+	id        uint64
+	machine   model.NodeName // empty for this node
+	maxSource int64          // largest new source in bytes that another machine takes
+	job       *job           // nil if it is free
 }
 
 // startRuns starts chunks on free slots.
@@ -87,7 +87,7 @@ func (s *State) fits(sl *slot, j *job) bool {
 // hasRoom reports whether the machine of a slot has room for a chunk's source, or has the source because it makes another
 // chunk of the video.
 func (s *State) hasRoom(sl *slot, j *job) bool {
-	return j.Bytes <= sl.room || slices.ContainsFunc(s.slots, func(o *slot) bool {
+	return j.Bytes <= sl.maxSource || slices.ContainsFunc(s.slots, func(o *slot) bool {
 		return o.machine == sl.machine && o.job != nil && o.job.Key.Video == j.Key.Video
 	})
 }

@@ -42,9 +42,9 @@ type (
 	}
 	// offered adds a slot of another machine, which ends after one run.
 	offered struct {
-		Slot    uint64
-		Machine model.NodeName
-		Room    int64 // largest new source in bytes that it takes
+		Slot      uint64
+		Machine   model.NodeName
+		MaxSource int64 // largest new source in bytes that it takes
 	}
 	// withdrawn removes a slot that was offered, unless it runs a chunk.
 	withdrawn struct{ Slot uint64 }
@@ -157,7 +157,7 @@ func (s *State) apply(now time.Time, e event) []effect {
 	case submitted:
 		s.submit(e)
 	case offered:
-		s.slots = append(s.slots, &slot{id: e.Slot, machine: e.Machine, room: e.Room})
+		s.slots = append(s.slots, &slot{id: e.Slot, machine: e.Machine, maxSource: e.MaxSource})
 	case withdrawn:
 		s.withdraw(e.Slot)
 	case ran:

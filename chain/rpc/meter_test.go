@@ -11,19 +11,19 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-// book is a meter that records its calls.
-type book struct {
+// recordingMeter is a meter that records its calls.
+type recordingMeter struct {
 	calls int
 	ended []error
 	shut  error
 }
 
-func (b *book) Begin(_ context.Context, n int) error {
+func (b *recordingMeter) Begin(_ context.Context, n int) error {
 	b.calls += n
 	return b.shut
 }
 
-func (b *book) End(err error) { b.ended = append(b.ended, err) }
+func (b *recordingMeter) End(err error) { b.ended = append(b.ended, err) }
 
 func TestRateLimitErrorsAreRefusals(t *testing.T) {
 	cases := map[string]struct {
@@ -52,7 +52,7 @@ func TestRateLimitErrorsAreRefusals(t *testing.T) {
 				}
 				return tc.answer
 			})
-			b := &book{}
+			b := &recordingMeter{}
 			client, err := rpc.DialMetered(t.Context(), c, c.Providers[0], metrics(), b)
 			if err != nil {
 				t.Fatal(err)
@@ -85,7 +85,7 @@ func TestHTTPStatus429IsARefusal(t *testing.T) {
 
 func TestMeterCountsEveryCallOfABatchAndCanRefuse(t *testing.T) {
 	w := begin(t, false)
-	b := &book{}
+	b := &recordingMeter{}
 	c, err := chains.New(chains.Config{ID: 31337, RPC: []string{w.chain.URL()}})
 	if err != nil {
 		t.Fatal(err)

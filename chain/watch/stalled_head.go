@@ -11,8 +11,8 @@ import (
 // Many chains make no block while nobody sends a transaction. So a head that does not move counts
 // as current while its provider answers and no other provider knows a newer one.
 
-// Surveyor is a Node that also knows the heads of the chain's other providers.
-type Surveyor interface {
+// MultiProviderNode is a Node that also knows the heads of the chain's other providers.
+type MultiProviderNode interface {
 	// Newest returns the highest block number that any provider reported lately. It does not wait:
 	// it starts a query whose result the next call returns.
 	Newest() uint64
@@ -38,7 +38,7 @@ func (w *Watcher) checkStalled(n Node) error {
 	if s.stalledFor() < stuck/2 {
 		return nil
 	}
-	others, knows := n.(Surveyor)
+	others, knows := n.(MultiProviderNode)
 	newest := uint64(0)
 	if knows {
 		newest = others.Newest()

@@ -63,7 +63,7 @@ func askAny(ctx context.Context, certs *tlsutil.Certs, addresses []string, in Re
 
 // addresses lists the origins: those that the last one named, then those of the configuration, and
 // this node itself last. A node that starts does not answer itself.
-func (k *Keeper) addresses(starting bool) []string {
+func (k *Renewer) addresses(starting bool) []string {
 	var out []string
 	for _, a := range append(slices.Clone(k.last.Load().Origins), k.Origins...) {
 		if a != k.Own && !slices.Contains(out, a) {

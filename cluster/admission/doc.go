@@ -5,10 +5,10 @@
 // is still valid. Both send requests to sign keys that they made themselves, and get a Bundle:
 // certificates, the cluster's secrets and the addresses of the origins.
 //
-//	service.go      what an origin answers            keeper.go  how a node keeps its files current
+//	service.go      what an origin answers            renewer.go  how a node keeps its files current
 //	invitations.go  codes that work once              code.go    the text that people paste
 //	registry.go     who was admitted                  sync.go    copies it to the other origins
-//	hosts.go        which public names a node gets    door.go    connections without a certificate
+//	hosts.go        which public names a node gets    endpoint.go connections without a certificate
 //
 // Removing a node is the business of actors/admin/trust.
 package admission

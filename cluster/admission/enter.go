@@ -25,7 +25,7 @@ func Enter(ctx context.Context, c Code, in Request) (Bundle, error) {
 	ctx, cancel := context.WithTimeout(ctx, enterTime)
 	defer cancel()
 	in.Join.Invitation, in.Join.Secret = c.Invitation, c.Secret
-	client := &http.Client{Timeout: doorTime + joinTime, Transport: &http.Transport{DisableKeepAlives: true, TLSHandshakeTimeout: doorTime,
+	client := &http.Client{Timeout: joinRequestTime + joinTime, Transport: &http.Transport{DisableKeepAlives: true, TLSHandshakeTimeout: joinRequestTime,
 		TLSClientConfig: &tls.Config{MinVersion: tls.VersionTLS13, ServerName: JoinServerName,
 			// The CA comes with the connection, so VerifyConnection does the verification.
 			InsecureSkipVerify: true, VerifyConnection: c.verify}}}

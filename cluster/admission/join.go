@@ -94,7 +94,7 @@ func (s *Service) join(ctx context.Context, from netip.Addr, in Request) (b Bund
 	if err != nil {
 		return b, err
 	}
-	to := place{address: from.String()}
+	to := nodeAddress{address: from.String()}
 	if model.OnlyTranscodes(n.Roles) {
 		in.PublicCertificate = nil // it serves nobody
 	} else {
@@ -236,11 +236,11 @@ func mainRole(roles []model.Role) model.Role {
 	return roles[0]
 }
 
-// place is where a new node can be reached.
-type place struct{ address, originURL string }
+// nodeAddress is where a new node can be reached.
+type nodeAddress struct{ address, originURL string }
 
 // locate decides the addresses of a machine, and fills them in where its request leaves them out.
-func (s *Service) locate(n Node, from netip.Addr, in *Request) place {
+func (s *Service) locate(n Node, from netip.Addr, in *Request) nodeAddress {
 	address := from
 	if own, err := netip.ParseAddr(in.Join.Address); err == nil && !own.IsPrivate() && own.IsGlobalUnicast() && !from.IsLoopback() {
 		address = own.Unmap()
@@ -259,7 +259,7 @@ func (s *Service) locate(n Node, from netip.Addr, in *Request) place {
 	if in.PublicURL == "" {
 		in.PublicURL = HTTPS(host, port)
 	}
-	to := place{address: address.String(), originURL: in.PublicURL}
+	to := nodeAddress{address: address.String(), originURL: in.PublicURL}
 	if own, _, err := PublicHost(in.PublicURL); err == nil && hasRole(n.Roles, model.EdgeRole) {
 		to.originURL = HTTPS(own, in.Join.OriginPort)
 	}
@@ -267,7 +267,7 @@ func (s *Service) locate(n Node, from netip.Addr, in *Request) place {
 }
 
 // welcome issues the certificates of a new node, and collects what its configuration needs.
-func (s *Service) welcome(ctx context.Context, n Node, from netip.Addr, in Request, to place) (Bundle, error) {
+func (s *Service) welcome(ctx context.Context, n Node, from netip.Addr, in Request, to nodeAddress) (Bundle, error) {
 	const op = "cluster/admission.welcome"
 	b, err := s.issue(&n, time.UnixMilli(n.Claimed.At), from, in)
 	if err != nil {

@@ -200,7 +200,7 @@ func TestJoiningIsRefused(t *testing.T) {
 		"the origin's host":  {open, with(func(r *admission.Request) { r.PublicURL = "https://origin.example" }), "is the host of origin-1"},
 		"name in the zone":   {open, with(func(r *admission.Request) { r.PublicURL = "https://origin-1.video.example" }), "in the zone"},
 		"name of nodes":      {open, with(func(r *admission.Request) { r.PublicURL = "https://node.streamgate.internal" }), "reserved"},
-		"name of the door":   {open, with(func(r *admission.Request) { r.PublicURL = "https://JOIN.streamgate.internal" }), "reserved"},
+		"reserved name":      {open, with(func(r *admission.Request) { r.PublicURL = "https://JOIN.streamgate.internal" }), "reserved"},
 		"name of all edges":  {open, with(func(r *admission.Request) { r.Join.Name = "watch" }), "name of all edges"},
 		"another build":      {open, with(func(r *admission.Request) { r.Join.Built = []model.Role{model.WatcherRole} }), "does not have"},
 		"huge key":           {open, with(func(r *admission.Request) { r.Certificate = hugeRequest(t) }), "limit 8192"},

@@ -74,10 +74,10 @@ type Config struct {
 // Service answers nodes and machines that want to be nodes. It works while Run is running.
 type Service struct {
 	Config
-	registry *Registry
-	cluster  Cluster
-	peers    *peers
-	door     *door
+	registry     *Registry
+	cluster      Cluster
+	peers        *peers
+	joinEndpoint *joinEndpoint
 
 	joining sync.Mutex // held while a machine is admitted, so that names are given out one by one
 	known   atomic.Pointer[domains]
@@ -101,7 +101,7 @@ func NewService(cfg Config, s Store, c Cluster) (*Service, error) {
 	if _, err := out.issuer(); err != nil { // tell the operator at once
 		return nil, fault.Wrap(op, err)
 	}
-	out.door = newDoor(out.issuer)
+	out.joinEndpoint = newJoinEndpoint(out.issuer)
 	return out, out.registerSelf()
 }
 

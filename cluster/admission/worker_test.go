@@ -68,7 +68,7 @@ func TestWorkerGetsNoSecretsWhenItJoinsAndRenews(t *testing.T) {
 	write(t, file("ca.pem"), b.CA)
 	write(t, file("node.pem"), string(aged(t, o, []byte(b.Certificate)))+string(private))
 	before := serial(t, file("node.pem"))
-	k := admission.NewKeeper(admission.KeeperConfig{Node: tlsutil.Files{Cert: file("node.pem"), Key: file("node.pem"), CA: file("ca.pem")},
+	k := admission.NewRenewer(admission.RenewerConfig{Node: tlsutil.Files{Cert: file("node.pem"), Key: file("node.pem"), CA: file("ca.pem")},
 		GossipKeys: file("gossip.key"), ClusterSecrets: file("cluster.secret"), CAKey: file("ca.key"), Memory: file("admission.json"), Origins: []string{o.addr}, Log: zap.NewNop()})
 	for _, starting := range []bool{true, false} {
 		if err := k.Fetch(t.Context(), starting); err != nil {

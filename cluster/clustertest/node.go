@@ -40,7 +40,7 @@ type NodeConfig struct {
 	Trust       Trust `json:"-"` // knows the removed nodes; nil if there are none
 }
 
-// Trust is a record of removed nodes, such as a trust.Book.
+// Trust is a record of removed nodes, such as a trust.Store.
 type Trust interface {
 	tlsutil.Trust
 	membership.Trust

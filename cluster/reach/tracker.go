@@ -32,8 +32,8 @@ type result struct{ fault, http3 string }
 // tracker turns checks into opinions. It is a pure state machine.
 type tracker struct {
 	edges   map[model.NodeName]*tracked
-	last    []steering.Opinion // the last ones while any edge answered
-	started time.Time          // when it first saw edges
+	last    []steering.Observation // the last ones while any edge answered
+	started time.Time              // when it first saw edges
 	// answered is whether any edge has ever answered. If not, this node is at a bad place to judge.
 	answered bool
 }
@@ -124,7 +124,7 @@ func (t *tracker) check(n model.Node, r result, now time.Time) {
 
 // opinions lists what to report. ok is false while this node knows too little to say anything. While no
 // edge answers, the fault is most likely near this node: then the last opinions stay, and alone says so.
-func (t *tracker) opinions(now time.Time) (out []steering.Opinion, alone, ok bool) {
+func (t *tracker) opinions(now time.Time) (out []steering.Observation, alone, ok bool) {
 	here, checked, answering := 0, 0, 0
 	for name, e := range t.edges {
 		if !e.left.IsZero() {
@@ -137,7 +137,7 @@ func (t *tracker) opinions(now time.Time) (out []steering.Opinion, alone, ok boo
 				answering++
 			}
 		}
-		o := steering.Opinion{Edge: name, Incarnation: e.incarnation, Down: e.down, Reason: e.reason}
+		o := steering.Observation{Edge: name, Incarnation: e.incarnation, Down: e.down, Reason: e.reason}
 		if e.reason != "" {
 			o.Since = e.since
 		}
@@ -154,7 +154,7 @@ func (t *tracker) opinions(now time.Time) (out []steering.Opinion, alone, ok boo
 	if checked > 1 && answering == 0 {
 		return t.last, true, true
 	}
-	slices.SortFunc(out, func(a, b steering.Opinion) int { return strings.Compare(string(a.Edge), string(b.Edge)) })
+	slices.SortFunc(out, func(a, b steering.Observation) int { return strings.Compare(string(a.Edge), string(b.Edge)) })
 	t.last = out
 	return out, false, true
 }

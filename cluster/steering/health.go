@@ -9,8 +9,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// Opinion is what one observer says about an edge that it has trouble with.
-type Opinion struct {
+// Observation is what one observer says about an edge that it has trouble with.
+type Observation struct {
 	Edge        model.NodeName `json:"-"`
 	Incarnation uint64         `json:"-"` // of the edge; an opinion about a former one does not count
 	Observer    model.NodeName `json:"observer"`
@@ -23,35 +23,35 @@ type Opinion struct {
 
 // Health is what the observers say about an edge together.
 type Health struct {
-	Down     bool
-	NoHTTP3  bool      // it answers over HTTP/2 alone
-	Since    time.Time // zero if no observer has trouble with it
-	Opinions []Opinion // of the observers that have
+	Down         bool
+	NoHTTP3      bool          // it answers over HTTP/2 alone
+	Since        time.Time     // zero if no observer has trouble with it
+	Observations []Observation // of the observers that have
 }
 
 // String says in words what is wrong; it is empty if nothing is.
 func (h Health) String() string {
-	if len(h.Opinions) == 0 {
+	if len(h.Observations) == 0 {
 		return ""
 	}
 	var names []string
-	for _, o := range h.Opinions {
+	for _, o := range h.Observations {
 		names = append(names, string(o.Observer))
 	}
 	who, since := strings.Join(names, ", "), h.Since.UTC().Format("15:04:05")
 	switch {
 	case h.Down:
-		return who + ": " + h.Opinions[0].Reason + ", since " + since
+		return who + ": " + h.Observations[0].Reason + ", since " + since
 	case h.NoHTTP3:
-		return who + ": " + h.Opinions[0].Reason + " (+20 ms), since " + since
+		return who + ": " + h.Observations[0].Reason + " (+20 ms), since " + since
 	}
-	return "only " + who + ": " + h.Opinions[0].Reason + ", since " + since
+	return "only " + who + ": " + h.Observations[0].Reason + ", since " + since
 }
 
 // Report is what one observer says about all edges.
 type Report struct {
-	Observer model.NodeName
-	Opinions []Opinion // about the edges that it has trouble with, or had until a short while ago
+	Observer     model.NodeName
+	Observations []Observation // about the edges that it has trouble with, or had until a short while ago
 	// Alone says that no edge answers the observer, so the fault is most likely near it. The opinions are
 	// then from the time when one did, and count only if all observers are alone.
 	Alone bool
@@ -67,7 +67,7 @@ func merge(n model.Node, reports []Report) (h Health, recovered time.Time) {
 			continue
 		}
 		observers++
-		for _, o := range r.Opinions {
+		for _, o := range r.Observations {
 			if o.Edge != n.Name || o.Incarnation != n.Incarnation {
 				continue
 			}
@@ -78,21 +78,21 @@ func merge(n model.Node, reports []Report) (h Health, recovered time.Time) {
 				continue
 			}
 			o.Observer = r.Observer
-			h.Opinions = append(h.Opinions, o)
+			h.Observations = append(h.Observations, o)
 			if !o.Down {
 				noHTTP3++
 			}
 		}
 	}
-	if len(h.Opinions) == 0 {
+	if len(h.Observations) == 0 {
 		return h, recovered
 	}
-	slices.SortFunc(h.Opinions, func(a, b Opinion) int {
+	slices.SortFunc(h.Observations, func(a, b Observation) int {
 		return cmp.Or(a.Since.Compare(b.Since), strings.Compare(string(a.Observer), string(b.Observer)))
 	})
-	all := len(h.Opinions) == observers
+	all := len(h.Observations) == observers
 	h.Down = all && noHTTP3 == 0
 	h.NoHTTP3 = all && noHTTP3 > 0
-	h.Since = h.Opinions[len(h.Opinions)-1].Since // since when all of them agree
+	h.Since = h.Observations[len(h.Observations)-1].Since // since when all of them agree
 	return h, recovered
 }

@@ -12,8 +12,8 @@ import (
 func TestObserversDecideTogether(t *testing.T) {
 	now := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 	n := model.Node{Name: "edge-1", Incarnation: 7}
-	opinion := func(down bool, reason string) Opinion {
-		return Opinion{Edge: "edge-1", Incarnation: 7, Down: down, Reason: reason, Since: now}
+	opinion := func(down bool, reason string) Observation {
+		return Observation{Edge: "edge-1", Incarnation: 7, Down: down, Reason: reason, Since: now}
 	}
 	dead, slow, old := opinion(true, "connection refused"), opinion(false, "HTTP/3: no answer"), opinion(true, "timeout")
 	old.Incarnation = 6
@@ -25,18 +25,18 @@ func TestObserversDecideTogether(t *testing.T) {
 	}{
 		"nobody looks":                {nil, false, false, ""},
 		"all is well":                 {[]Report{{Observer: "dns-1"}}, false, false, ""},
-		"one observer":                {[]Report{{Observer: "dns-1", Opinions: []Opinion{dead}}}, true, false, "dns-1: connection refused, since 03:04:05"},
-		"both agree":                  {[]Report{{Observer: "dns-1", Opinions: []Opinion{dead}}, {Observer: "dns-2", Opinions: []Opinion{dead}}}, true, false, "dns-1, dns-2: connection refused"},
-		"one of them has the trouble": {[]Report{{Observer: "dns-1", Opinions: []Opinion{dead}}, {Observer: "dns-2"}}, false, false, "only dns-1"},
-		"one has HTTP/3 trouble":      {[]Report{{Observer: "dns-1", Opinions: []Opinion{dead}}, {Observer: "dns-2", Opinions: []Opinion{slow}}}, false, true, "dns-1, dns-2"},
-		"the other one is cut off":    {[]Report{{Observer: "dns-1", Opinions: []Opinion{dead}}, {Observer: "dns-2", Alone: true}}, true, false, "dns-1: connection"},
-		"all are cut off":             {[]Report{{Observer: "dns-1", Opinions: []Opinion{dead}, Alone: true}, {Observer: "dns-2", Alone: true}}, false, false, "only dns-1"},
-		"it has restarted since":      {[]Report{{Observer: "dns-1", Opinions: []Opinion{old}}}, false, false, ""},
-		"itself":                      {[]Report{{Observer: "edge-1", Opinions: []Opinion{dead}}, {Observer: "dns-1"}}, false, false, ""},
+		"one observer":                {[]Report{{Observer: "dns-1", Observations: []Observation{dead}}}, true, false, "dns-1: connection refused, since 03:04:05"},
+		"both agree":                  {[]Report{{Observer: "dns-1", Observations: []Observation{dead}}, {Observer: "dns-2", Observations: []Observation{dead}}}, true, false, "dns-1, dns-2: connection refused"},
+		"one of them has the trouble": {[]Report{{Observer: "dns-1", Observations: []Observation{dead}}, {Observer: "dns-2"}}, false, false, "only dns-1"},
+		"one has HTTP/3 trouble":      {[]Report{{Observer: "dns-1", Observations: []Observation{dead}}, {Observer: "dns-2", Observations: []Observation{slow}}}, false, true, "dns-1, dns-2"},
+		"the other one is cut off":    {[]Report{{Observer: "dns-1", Observations: []Observation{dead}}, {Observer: "dns-2", Alone: true}}, true, false, "dns-1: connection"},
+		"all are cut off":             {[]Report{{Observer: "dns-1", Observations: []Observation{dead}, Alone: true}, {Observer: "dns-2", Alone: true}}, false, false, "only dns-1"},
+		"it has restarted since":      {[]Report{{Observer: "dns-1", Observations: []Observation{old}}}, false, false, ""},
+		"itself":                      {[]Report{{Observer: "edge-1", Observations: []Observation{dead}}, {Observer: "dns-1"}}, false, false, ""},
 	} {
 		var reports []Report
 		for _, r := range c.reports { // as they travel
-			reports = append(reports, decode(r.Observer, Encode(r.Opinions, r.Alone, membership.MaxNoteBytes)))
+			reports = append(reports, decode(r.Observer, Encode(r.Observations, r.Alone, membership.MaxNoteBytes)))
 		}
 		h, _ := merge(n, reports)
 		if h.Down != c.down || h.NoHTTP3 != c.noHTTP3 || !strings.Contains(h.String(), c.says) || c.says == "" && h.String() != "" {
@@ -46,16 +46,16 @@ func TestObserversDecideTogether(t *testing.T) {
 }
 
 func TestReportsFitIntoANote(t *testing.T) {
-	var all []Opinion
+	var all []Observation
 	for i := range 100 {
-		all = append(all, Opinion{Edge: model.NodeName(strings.Repeat("e", 20)), Incarnation: uint64(i + 1), Down: i%2 == 0, Reason: strings.Repeat("ü\xff", 100), Since: time.Unix(1, 0)})
+		all = append(all, Observation{Edge: model.NodeName(strings.Repeat("e", 20)), Incarnation: uint64(i + 1), Down: i%2 == 0, Reason: strings.Repeat("ü\xff", 100), Since: time.Unix(1, 0)})
 	}
 	b := Encode(all, false, membership.MaxNoteBytes)
 	got := decode("dns-1", b)
-	if len(b) > membership.MaxNoteBytes || len(got.Opinions) < 5 {
-		t.Fatalf("%d opinions in %d bytes", len(got.Opinions), len(b))
+	if len(b) > membership.MaxNoteBytes || len(got.Observations) < 5 {
+		t.Fatalf("%d opinions in %d bytes", len(got.Observations), len(b))
 	}
-	for _, o := range got.Opinions {
+	for _, o := range got.Observations {
 		if !o.Down {
 			t.Error("an opinion about an edge that works took the place of one that is down")
 		}
@@ -74,9 +74,9 @@ func (f *fakeMembers) Changed() <-chan struct{}               { return f.changed
 func (f *fakeMembers) Notes(string) map[model.NodeName][]byte { return f.notes }
 func (f *fakeMembers) NotesChanged() <-chan struct{}          { return f.noted }
 
-func TestBoardChangesOnlyWithTheAnswers(t *testing.T) {
+func TestRankerChangesOnlyWithTheAnswers(t *testing.T) {
 	f := &fakeMembers{view: &membership.View{Nodes: []model.Node{amsterdam, london}}}
-	b := NewBoard(f)
+	b := NewRanker(f)
 	now := time.Now()
 	is := func(want string, changed bool) {
 		t.Helper()
@@ -100,9 +100,9 @@ func TestBoardChangesOnlyWithTheAnswers(t *testing.T) {
 	busy(20)
 	is("london amsterdam", true)
 
-	f.notes = map[model.NodeName][]byte{"dns-1": Encode([]Opinion{{Edge: "london", Down: true, Reason: "refused", Since: now}}, false, 1000)}
+	f.notes = map[model.NodeName][]byte{"dns-1": Encode([]Observation{{Edge: "london", Down: true, Reason: "refused", Since: now}}, false, 1000)}
 	is("amsterdam (london)", true)
-	f.notes = map[model.NodeName][]byte{"dns-1": Encode([]Opinion{{Edge: "london", Recovered: now}}, false, 1000)}
+	f.notes = map[model.NodeName][]byte{"dns-1": Encode([]Observation{{Edge: "london", Recovered: now}}, false, 1000)}
 	served := 0
 	for range 200 {
 		b.review(now)

@@ -71,10 +71,10 @@ func TestRanking(t *testing.T) {
 		{"draining", []Edge{with(sydney, nil), with(london, func(e *Edge) { e.Draining = true })}, Viewer{Location: paris}, "sydney (london)", "draining"},
 		{"weight 0", []Edge{with(sydney, nil), with(london, func(e *Edge) { e.Weight = 0 })}, Viewer{Location: paris}, "sydney (london)", "weight is 0"},
 		{"down", []Edge{with(sydney, nil), with(london, func(e *Edge) {
-			e.Health = Health{Down: true, Opinions: []Opinion{{Observer: "dns-1", Reason: "connection refused"}}}
+			e.Health = Health{Down: true, Observations: []Observation{{Observer: "dns-1", Reason: "connection refused"}}}
 		})}, Viewer{Location: paris}, "sydney (london)", "dns-1: connection refused"},
 		{"without HTTP/3", []Edge{with(amsterdam, nil), with(london, func(e *Edge) {
-			e.Health = Health{NoHTTP3: true, Opinions: []Opinion{{Observer: "dns-1", Reason: "no answer over HTTP/3"}}}
+			e.Health = Health{NoHTTP3: true, Observations: []Observation{{Observer: "dns-1", Reason: "no answer over HTTP/3"}}}
 		})}, Viewer{Location: paris}, "amsterdam london", "HTTP/3"},
 		{"nothing is usable", []Edge{with(sydney, busy(100)), with(london, busy(100)), with(amsterdam, func(e *Edge) { e.Draining = true })}, Viewer{Location: paris}, "(london) (sydney) (amsterdam)", ""},
 		{"region of the viewer", []Edge{with(amsterdam, nil), with(sydney, func(e *Edge) { e.Region = "rack-7" })}, Viewer{Region: "rack-7"}, "sydney amsterdam", ""},

@@ -43,12 +43,12 @@ func (s *Snapshot) ExplainTo(a netip.Addr, p Places) model.Steering {
 // Others lists the other edges for the viewers of one edge. Safe for concurrent use.
 type Others struct {
 	self   model.Node
-	board  *Board
+	ranker *Ranker
 	places Places
 }
 
 // Around returns the Others of an edge.
-func Around(self model.Node, b *Board, p Places) Others { return Others{self, b, p} }
+func Around(self model.Node, b *Ranker, p Places) Others { return Others{self, b, p} }
 
 // ForViewers lists the public URLs of the other edges that take a new viewer, best first. Client is the
 // viewer's host:port. The order of equally good edges depends on it, with the port, so that viewers who
@@ -75,7 +75,7 @@ const farther = 30
 // has mixed up the answers of the DNS servers. It is empty for most viewers. Client is as in ForViewers; its
 // network decides as it does for DNS servers, so weights and gradual returns hold.
 func (o Others) Better(client string) []string {
-	s, a := o.board.Snapshot(), address(client)
+	s, a := o.ranker.Snapshot(), address(client)
 	v := o.viewer(a)
 	v.Bucket = Bucket(a, s.buckets)
 	choices := s.Rank(v)
@@ -91,7 +91,7 @@ func (o Others) Better(client string) []string {
 
 // rank lists the other edges, the best first. Those that may lack an address for the client come last.
 func (o Others) rank(client, key string) []Choice {
-	s, a := o.board.Snapshot(), address(client)
+	s, a := o.ranker.Snapshot(), address(client)
 	v := o.viewer(a)
 	v.Bucket = int(mix([]byte(key)) % uint64(s.buckets))
 	var others, last []Choice

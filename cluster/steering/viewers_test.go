@@ -21,7 +21,7 @@ func (inSydney) Lookup(netip.Addr) (geoip.Place, netip.Prefix) {
 // fromLondon has the other edges as London sees them.
 func fromLondon(nodes ...model.Node) Others {
 	m := &fakeMembers{view: &membership.View{Epoch: 1, Nodes: append(nodes, london)}}
-	return Around(london, NewBoard(m), inSydney{})
+	return Around(london, NewRanker(m), inSydney{})
 }
 
 func TestViewersMoveOnlyToEdgesThatTheyCanReach(t *testing.T) {
@@ -56,7 +56,7 @@ func TestViewersMoveAsDNSServersSendThem(t *testing.T) {
 	few := sydney
 	few.Weight = 10
 	o := fromLondon(few)
-	s, moved := o.board.Snapshot(), 0
+	s, moved := o.ranker.Snapshot(), 0
 	for i := range 256 {
 		a := netip.AddrFrom4([4]byte{10, byte(i), 0, 7})
 		v, _ := s.ViewerAt(a, inSydney{})

@@ -21,11 +21,11 @@ const (
 
 // Encode encodes as many opinions as fit into a note: first those about edges that are down. Alone is as in
 // Report.
-func Encode(opinions []Opinion, alone bool, maxBytes int) []byte {
+func Encode(observations []Observation, alone bool, maxBytes int) []byte {
 	m := &v1.EdgeReport{Alone: alone}
 	out, _ := proto.Marshal(m) // never fails
 	for _, down := range []bool{true, false} {
-		for _, o := range opinions {
+		for _, o := range observations {
 			if o.Down != down {
 				continue
 			}
@@ -49,7 +49,7 @@ func decode(from model.NodeName, note []byte) Report {
 	}
 	r.Alone = m.GetAlone()
 	for _, o := range m.GetEdges()[:min(len(m.GetEdges()), maxOpinions)] {
-		r.Opinions = append(r.Opinions, Opinion{Edge: model.NodeName(o.GetEdge()), Incarnation: o.GetIncarnation(), Down: o.GetDown(), Reason: clip(o.GetReason()),
+		r.Observations = append(r.Observations, Observation{Edge: model.NodeName(o.GetEdge()), Incarnation: o.GetIncarnation(), Down: o.GetDown(), Reason: clip(o.GetReason()),
 			Since: at(o.GetSinceUnixMillis()), Recovered: at(o.GetRecoveredUnixMillis())})
 	}
 	return r

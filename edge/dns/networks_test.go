@@ -28,7 +28,7 @@ func BenchmarkUpdate(b *testing.B) {
 		return nodes
 	})
 	for b.Loop() {
-		locate(places, newChooser(s.origin(), s.Board.Snapshot()))
+		locate(places, newChooser(s.origin(), s.Ranker.Snapshot()))
 	}
 }
 

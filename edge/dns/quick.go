@@ -16,23 +16,23 @@ import (
 // keptTypes are the types whose answers are kept.
 var keptTypes = [...]uint16{dns.TypeA, dns.TypeAAAA, dns.TypeHTTPS, dns.TypeNS, dns.TypeSOA, dns.TypeDNSKEY, dns.TypeDS, dns.TypeCAA}
 
-// kept has the answers for one name: for each choice of edges, type, and with or without signatures.
+// answerCache has the answers for one name: for each choice of edges, type, and with or without signatures.
 // They are made when the first client asks. A name that is the same for all viewers has one choice.
-type kept struct {
+type answerCache struct {
 	watch  bool
 	bodies []atomic.Pointer[body]
 }
 
 // keep prepares the answers for all names of the zone. The keys are names in wire format.
 func (s *state) keep() {
-	s.kept = make(map[string]*kept, len(s.records))
+	s.kept = make(map[string]*answerCache, len(s.records))
 	wire := make([]byte, 256)
 	for name := range s.exists {
 		n, err := dns.PackDomainName(name, wire, 0, nil, false)
 		if err != nil {
 			continue // a name from the configuration that no query can have
 		}
-		k := &kept{watch: s.isWatch(name)}
+		k := &answerCache{watch: s.isWatch(name)}
 		choices := 1
 		if k.watch {
 			choices = len(s.choices)

@@ -26,7 +26,7 @@ type state struct {
 	ttl     uint32  // of answers that depend on the viewer's place
 	signer  *signer // nil for an unsigned zone
 	settled bool    // false while nodes may be missing
-	kept    map[string]*kept
+	kept    map[string]*answerCache
 }
 
 // ask is a question to the zone.

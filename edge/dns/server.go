@@ -51,14 +51,14 @@ func (c *Config) origin() string { return dns.CanonicalName(c.Zone) }
 
 // Ports are what a Server needs from other packages.
 type Ports struct {
-	Board      Board
+	Ranker     Ranker
 	Members    Members
 	Places     Places
 	Challenges *Challenges
 }
 
-// Board knows which edges are best; *steering.Board is one.
-type Board interface {
+// Ranker knows which edges are best; *steering.Ranker is one.
+type Ranker interface {
 	Snapshot() *steering.Snapshot
 	Changed() <-chan struct{}
 }
@@ -91,7 +91,7 @@ type Server struct {
 
 	udp     []*net.UDPConn
 	tcp     net.Listener
-	clients *fairshare.Places // open TCP connections
+	clients *fairshare.Slots // open TCP connections
 }
 
 // New makes a Server and opens its port. Run answers.
@@ -139,7 +139,7 @@ func (s *Server) follow(ctx context.Context) {
 	defer settled.Stop()
 	for {
 		// Take the channels before reading the state, or a change meanwhile is missed.
-		nodes, edges, networks := s.Members.Changed(), s.Board.Changed(), s.Places.Changed()
+		nodes, edges, networks := s.Members.Changed(), s.Ranker.Changed(), s.Places.Changed()
 		s.update()
 		select {
 		case <-ctx.Done():
@@ -162,7 +162,7 @@ func (s *Server) update() {
 	for _, n := range nodes {
 		s.serial = max(s.serial, uint32(n.Incarnation/1000))
 	}
-	edges := s.Board.Snapshot()
+	edges := s.Ranker.Snapshot()
 	if len(edges.Edges()) == 0 {
 		edges = steering.NewSnapshot(nodes) // the fault may be near this server, and no answer would help nobody
 	}

@@ -126,7 +126,7 @@ func start(t testing.TB, change func(*Config)) *testServer {
 	if change != nil {
 		change(&cfg)
 	}
-	s, err := New(cfg, Ports{Board: steering.NewBoard(c), Members: c, Places: testNetworks(), Challenges: &Challenges{}},
+	s, err := New(cfg, Ports{Ranker: steering.NewRanker(c), Members: c, Places: testNetworks(), Challenges: &Challenges{}},
 		zaptest.NewLogger(t), NewMetrics(prometheus.NewRegistry()))
 	if err != nil {
 		t.Fatal(err)

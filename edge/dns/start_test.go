@@ -22,7 +22,7 @@ func seeing(t *testing.T, c *cluster, change func(*Config)) *Server {
 	if change != nil {
 		change(&cfg)
 	}
-	s, err := New(cfg, Ports{Board: steering.NewBoard(c), Members: c, Places: testNetworks(), Challenges: &Challenges{}},
+	s, err := New(cfg, Ports{Ranker: steering.NewRanker(c), Members: c, Places: testNetworks(), Challenges: &Challenges{}},
 		zaptest.NewLogger(t), NewMetrics(prometheus.NewRegistry()))
 	if err != nil {
 		t.Fatal(err)

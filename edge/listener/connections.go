@@ -14,7 +14,7 @@ const maxConnections = 32_768
 
 // connections counts open connections for the limit and the metrics.
 type connections struct {
-	*fairshare.Places
+	*fairshare.Slots
 	transport string // metric label
 	metrics   *Metrics
 }
@@ -23,9 +23,9 @@ func newConnections(transport string, perClient int, m *Metrics) *connections {
 	return &connections{fairshare.New(maxConnections, perClient), transport, m}
 }
 
-// Enter implements fairshare.Door.
+// Enter implements fairshare.Limiter.
 func (c *connections) Enter(client netip.Prefix) error {
-	err := c.Places.Enter(client)
+	err := c.Slots.Enter(client)
 	switch {
 	case err == nil:
 		c.metrics.connections.WithLabelValues(c.transport).Inc()
@@ -37,8 +37,8 @@ func (c *connections) Enter(client netip.Prefix) error {
 	return err
 }
 
-// Leave implements fairshare.Door.
+// Leave implements fairshare.Limiter.
 func (c *connections) Leave(client netip.Prefix) {
-	c.Places.Leave(client)
+	c.Slots.Leave(client)
 	c.metrics.connections.WithLabelValues(c.transport).Dec()
 }

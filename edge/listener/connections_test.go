@@ -82,12 +82,12 @@ func TestGreedyAddressesLeaveRoomForOthers(t *testing.T) {
 			taken++
 		}
 		if i == 0 && taken > maxConnections/4 {
-			t.Errorf("one address took %d of %d places", taken, maxConnections)
+			t.Errorf("one address took %d of %d slots", taken, maxConnections)
 		}
 	}
 	for i := range 100 {
 		if err := open.Enter(home); err != nil {
-			t.Fatalf("connection %d of another address, with %d of %d places taken: %v", i+1, taken, maxConnections, err)
+			t.Fatalf("connection %d of another address, with %d of %d slots taken: %v", i+1, taken, maxConnections, err)
 		}
 	}
 }
@@ -142,7 +142,7 @@ func TestManyHandshakesRequireProofOfAddress(t *testing.T) {
 	verify = l.verifyAddress(rate.NewLimiter(rate.Inf, 1), open)
 	for i, want := range []bool{false, false, true} {
 		if verify(nil) != want || open.Enter(home) != nil {
-			t.Errorf("with %d of 4 places taken: proof required %v", i, !want)
+			t.Errorf("with %d of 4 slots taken: proof required %v", i, !want)
 		}
 	}
 }

@@ -41,7 +41,7 @@ type Config struct {
 	Addr string      // host:port, the same for TCP and UDP
 	TLS  *tls.Config // certificate for both; cloned
 	// PerClient is how many connections an IPv4 address or IPv6 /64 may have, over TCP and over
-	// QUIC each; 0 for a share of the free places.
+	// QUIC each; 0 for a share of the free slots.
 	PerClient int
 	// ResetKey signs QUIC stateless resets. It must stay the same after a restart. If it is nil,
 	// no resets are sent.

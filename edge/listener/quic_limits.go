@@ -47,7 +47,7 @@ func (l *Listener) listenQUIC(busy func(bool)) (*quic.Transport, *acceptQueue, e
 		// After a restart, this tells viewers at once that their old connection is gone (RFC 9000,
 		// 10.3), so that they need not wait for a timeout.
 		StatelessResetKey:   (*quic.StatelessResetKey)(l.ResetKey),
-		VerifySourceAddress: l.verifyAddress(rate.NewLimiter(unverifiedHandshakes, unverifiedBurst), open.Places),
+		VerifySourceAddress: l.verifyAddress(rate.NewLimiter(unverifiedHandshakes, unverifiedBurst), open.Slots),
 		ConnContext: func(ctx context.Context, info *quic.ClientInfo) (context.Context, error) {
 			client := fairshare.Client(info.RemoteAddr.String())
 			if err := open.Enter(client); err != nil {
@@ -85,8 +85,8 @@ func quicConfig(streams int64, stream, connection uint64) *quic.Config {
 }
 
 // verifyAddress decides which clients must prove their address before the server keeps any state
-// for them. While there are many handshakes, or half of the places are taken, all of them must.
-func (l *Listener) verifyAddress(handshakes *rate.Limiter, open *fairshare.Places) func(net.Addr) bool {
+// for them. While there are many handshakes, or half of the slots are taken, all of them must.
+func (l *Listener) verifyAddress(handshakes *rate.Limiter, open *fairshare.Slots) func(net.Addr) bool {
 	return func(net.Addr) bool {
 		if handshakes.Allow() && !open.Crowded() {
 			return false

@@ -47,13 +47,13 @@ const (
 // pace spaces new viewers while responses wait for a processor, or watchers are late. Safe for concurrent
 // use.
 type pace struct {
-	mu      sync.Mutex // guards the rest
-	aSecond float64    // +Inf without a limit
-	next    time.Time  // the next turn
-	before  float64    // the pace before responses waited
-	waited  int        // for how many seconds in a row responses have waited
-	returns returns    // of refused viewers
-	again   float64    // how many of them may return each second
+	mu            sync.Mutex    // guards the rest
+	aSecond       float64       // +Inf without a limit
+	next          time.Time     // the next turn
+	before        float64       // the pace before responses waited
+	waited        int           // for how many seconds in a row responses have waited
+	retrySchedule retrySchedule // of refused viewers
+	again         float64       // how many of them may return each second
 
 	admitted, late int // in the last second
 }
@@ -156,5 +156,5 @@ func (p *pace) wasLate() bool {
 func (p *pace) refuse() time.Duration {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.returns.next(time.Now(), p.again)
+	return p.retrySchedule.next(time.Now(), p.again)
 }

@@ -19,13 +19,13 @@ const (
 	maxRetry = 2 * time.Minute
 )
 
-// returns plans when refused viewers try again.
-type returns struct {
+// retrySchedule plans when refused viewers try again.
+type retrySchedule struct {
 	last time.Time // when the last one does
 }
 
 // next returns after how long the next refused viewer should try again, if so many may return each second.
-func (r *returns) next(now time.Time, aSecond float64) time.Duration {
+func (r *retrySchedule) next(now time.Time, aSecond float64) time.Duration {
 	if r.last.Before(now) {
 		r.last = now
 	}

@@ -18,7 +18,7 @@ func TestHeaderOfAFileIsMadeOnce(t *testing.T) {
 	}
 }
 
-func TestShelfIsToldOfASegmentOnceASecond(t *testing.T) {
+func TestPrefetcherIsToldOfASegmentOnceASecond(t *testing.T) {
 	h, now := newPrefetchHints(), time.Unix(1000, 0)
 	o := object{kind: segmentObject, rendition: "720p", number: 7}
 	if !h.due("v", o, now) || h.due("v", o, now.Add(999*time.Millisecond)) {

@@ -47,9 +47,9 @@ type Blobs interface {
 	Open(ctx context.Context, b model.Blob) (cache.Object, cache.Outcome, error)
 }
 
-// Shelf learns which segments viewers request, and prefetches the next ones. Its methods must not
+// Prefetcher learns which segments viewers request, and prefetches the next ones. Its methods must not
 // block.
-type Shelf interface {
+type Prefetcher interface {
 	Missed(video model.VideoID, rendition string, number int)
 	Served(video model.VideoID, rendition string, number int)
 }
@@ -65,13 +65,13 @@ type Edges interface {
 
 // Config configures a Handler. The collaborators are required; the other fields have defaults.
 type Config struct {
-	Sessions Sessions
-	Views    Views
-	Facts    Facts
-	Keys     Keys
-	Blobs    Blobs
-	Shelf    Shelf
-	Edges    Edges
+	Sessions   Sessions
+	Views      Views
+	Facts      Facts
+	Keys       Keys
+	Blobs      Blobs
+	Prefetcher Prefetcher
+	Edges      Edges
 	// Draining reports whether players must move to other edges.
 	Draining func() bool
 	// BaseURL returns the URL, without a path, at which the viewer reaches this edge.

@@ -105,15 +105,15 @@ func locateByWindow(m *model.Manifest, o object) (file, bool) {
 	return file{}, false
 }
 
-// open opens a blob in the cache, and tells the shelf which segment was requested.
+// open opens a blob in the cache, and tells the prefetcher which segment was requested.
 func (h *Handler) open(ctx context.Context, video model.VideoID, o object, b *model.Blob) (cache.Object, cache.Outcome, error) {
 	obj, outcome, err := h.Blobs.Open(ctx, *b)
 	if err == nil && o.kind == segmentObject {
 		switch {
 		case outcome != cache.Hit:
-			h.Shelf.Missed(video, o.rendition, o.number)
+			h.Prefetcher.Missed(video, o.rendition, o.number)
 		case h.hints.due(video, o, time.Now()):
-			h.Shelf.Served(video, o.rendition, o.number)
+			h.Prefetcher.Served(video, o.rendition, o.number)
 		}
 	}
 	return obj, outcome, err

@@ -11,8 +11,8 @@ import (
 // hintSlots is far more than the number of segments watched within a second.
 const hintSlots = 1 << 12
 
-// prefetchHints limits how often the shelf is told that a segment was served, to once a second.
-// The shelf prefetches the segments that follow, so one hint is as good as a thousand, and each is
+// prefetchHints limits how often the prefetcher is told that a segment was served, to once a second.
+// The prefetcher prefetches the segments that follow, so one hint is as good as a thousand, and each is
 // a message to an actor. Two segments that share a slot may cause more hints.
 type prefetchHints struct {
 	seed  maphash.Seed
@@ -21,7 +21,7 @@ type prefetchHints struct {
 
 func newPrefetchHints() *prefetchHints { return &prefetchHints{seed: maphash.MakeSeed()} }
 
-// due reports whether the shelf has not yet been told of a segment within this second.
+// due reports whether the prefetcher has not yet been told of a segment within this second.
 func (p *prefetchHints) due(video model.VideoID, o object, now time.Time) bool {
 	var h maphash.Hash
 	h.SetSeed(p.seed)

@@ -33,7 +33,7 @@ func (s *Server) openOrWait(w http.ResponseWriter, r *http.Request) error {
 	ctx, cancel := context.WithTimeout(r.Context(), wait)
 	defer cancel()
 	open := s.limited(overload.SessionRequest, s.openSession) // a waiting request uses none of the limited places
-	var place *waiting.Place
+	var waiter *waiting.Waiter
 	for {
 		begun := time.Now()
 		err := open(w, r)
@@ -41,12 +41,12 @@ func (s *Server) openOrWait(w http.ResponseWriter, r *http.Request) error {
 		if !errors.As(err, &denied) {
 			return err
 		}
-		if place == nil && wait > 0 && s.Waiting != nil && !denied.Verdict.Full && !denied.Receipt.Wallet.IsZero() {
-			if place, err = s.Waiting.Enter(model.VideoID(r.PathValue("video")), denied.Receipt.Wallet); err == nil {
-				defer place.Leave()
+		if waiter == nil && wait > 0 && s.Waiting != nil && !denied.Verdict.Full && !denied.Receipt.Wallet.IsZero() {
+			if waiter, err = s.Waiting.Enter(model.VideoID(r.PathValue("video")), denied.Receipt.Wallet); err == nil {
+				defer waiter.Leave()
 			}
 		}
-		if place == nil || !s.awaitChange(ctx, place.Await(denied.Verdict), begun) {
+		if waiter == nil || !s.awaitChange(ctx, waiter.Await(denied.Verdict), begun) {
 			s.deny(w, r, denied)
 			return nil
 		}

@@ -13,28 +13,30 @@ import (
 const (
 	// triedWithin is how soon a viewer asks again who could not play at the better edge.
 	triedWithin = time.Minute
-	// maxTried is far above the viewers who are at the wrong edge in a minute.
-	maxTried = 1 << 14
+	// maxRedirects is far above the viewers who are at the wrong edge in a minute.
+	maxRedirects = 1 << 14
 )
 
-// tried is a viewer who was sent to a better edge for a video.
-type tried struct {
+// redirectKey is a viewer who was sent to a better edge for a video.
+type redirectKey struct {
 	wallet model.Wallet
 	video  model.VideoID
 }
 
 // betterEdges sends viewers to better edges, but not twice: who asks here again probably cannot reach the other
 // edge, although the nodes of the cluster can. Safe for concurrent use.
-type betterEdges struct{ sent *lru.Cache[tried, time.Time] }
+type betterEdges struct {
+	sent *lru.Cache[redirectKey, time.Time]
+}
 
 func newBetterEdges() (b betterEdges, err error) {
-	b.sent, err = lru.New[tried, time.Time](maxTried)
+	b.sent, err = lru.New[redirectKey, time.Time](maxRedirects)
 	return b, err
 }
 
 // refused notes that a viewer is at the wrong edge, and reports whether that was so a short while ago. Viewers
 // without a wallet cannot be told apart.
-func (b betterEdges) refused(t tried, now time.Time) bool {
+func (b betterEdges) refused(t redirectKey, now time.Time) bool {
 	if t.wallet.IsZero() {
 		return false
 	}
@@ -44,7 +46,7 @@ func (b betterEdges) refused(t tried, now time.Time) bool {
 }
 
 // beginAt returns the URL of the edge at which a session begins, and the other edges, where its ticket is valid too.
-func (s *Server) beginAt(r *http.Request, ticket model.Ticket, t tried) (base string, others []string) {
+func (s *Server) beginAt(r *http.Request, ticket model.Ticket, t redirectKey) (base string, others []string) {
 	base, others = s.baseURL(r), s.Siblings.ForSession(r.RemoteAddr, string(ticket))
 	better := s.Siblings.Better(r.RemoteAddr)
 	if len(better) == 0 || s.better.refused(t, time.Now()) {

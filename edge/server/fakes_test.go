@@ -120,7 +120,7 @@ func withSegment(tb testing.TB, configure func(*Config, *Parts)) (*Server, *http
 		tb.Fatal(err)
 	}
 	cfg := Config{Node: "edge-1", PublicURL: "https://edge.example", Domains: []string{"edge.example"}, PerSession: 1 << 30}
-	parts := Parts{Sessions: f, Views: f, Facts: f, Keys: f, Blobs: c, Shelf: f, Login: f, Nonces: f, Vouchers: f, Tokens: &signin.Tokens{}, Pairings: f, Rights: f,
+	parts := Parts{Sessions: f, Views: f, Facts: f, Keys: f, Blobs: c, Prefetcher: f, Login: f, Nonces: f, Vouchers: f, Tokens: &signin.Tokens{}, Pairings: f, Rights: f,
 		Gate:  func(json.RawMessage) (model.Gate, error) { return model.Gate{}, nil },
 		Words: func(model.Gate) string { return "" }, Ready: func() error { return nil },
 		Siblings: f, Drain: f, Load: &fakeLoad{}, Page: fstest.MapFS{}, Metrics: NewMetrics(prometheus.NewRegistry()), Log: zap.NewNop()}

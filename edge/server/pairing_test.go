@@ -16,15 +16,15 @@ import (
 	"github.com/streamgate/streamgate/origin/access/pairing"
 )
 
-// board gives the server an origin's pairings without a network.
-type board struct {
+// localPairings gives the server an origin's pairings without a network.
+type localPairings struct {
 	*pairing.Board
 	waits *atomic.Int32 // requests that waited for a change
 }
 
-func (b board) AddPairing(_ context.Context, p model.Pairing) error    { return b.Add(p) }
-func (b board) ChangePairing(_ context.Context, p model.Pairing) error { return b.Change(p) }
-func (b board) Pairing(ctx context.Context, code string, after int, network string) (model.Pairing, error) {
+func (b localPairings) AddPairing(_ context.Context, p model.Pairing) error    { return b.Add(p) }
+func (b localPairings) ChangePairing(_ context.Context, p model.Pairing) error { return b.Change(p) }
+func (b localPairings) Pairing(ctx context.Context, code string, after int, network string) (model.Pairing, error) {
 	if after > 0 {
 		b.waits.Add(1)
 		ctx, cancel := context.WithTimeout(ctx, 50*time.Millisecond) // an origin waits for a second

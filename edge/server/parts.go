@@ -21,27 +21,27 @@ import (
 
 // Parts are the collaborators of a Server. All but Home, Gateway and those after it are required.
 type Parts struct {
-	Sessions Sessions
-	Views    playback.Views
-	Facts    playback.Facts
-	Keys     playback.Keys
-	Blobs    playback.Blobs
-	Shelf    playback.Shelf
-	Login    Messages
-	Nonces   signin.Nonces
-	Vouchers signin.Vouchers
-	Tokens   *signin.Tokens
-	Pairings pairing.Store
-	Rights   pairing.Rights
-	Gate     func(json.RawMessage) (model.Gate, error) // parses a gate
-	Words    func(model.Gate) string                   // describes a gate to viewers
-	Ready    func() error                              // nil if the node can serve viewers
-	Siblings Siblings
-	Drain    Drain
-	Load     Load
-	Page     fs.FS // index.html and assets/ of the watch page
-	Metrics  *Metrics
-	Log      *zap.Logger
+	Sessions   Sessions
+	Views      playback.Views
+	Facts      playback.Facts
+	Keys       playback.Keys
+	Blobs      playback.Blobs
+	Prefetcher playback.Prefetcher
+	Login      Messages
+	Nonces     signin.Nonces
+	Vouchers   signin.Vouchers
+	Tokens     *signin.Tokens
+	Pairings   pairing.Store
+	Rights     pairing.Rights
+	Gate       func(json.RawMessage) (model.Gate, error) // parses a gate
+	Words      func(model.Gate) string                   // describes a gate to viewers
+	Ready      func() error                              // nil if the node can serve viewers
+	Siblings   Siblings
+	Drain      Drain
+	Load       Load
+	Page       fs.FS // index.html and assets/ of the watch page
+	Metrics    *Metrics
+	Log        *zap.Logger
 	// Home has the videos that the home page lists. Nil turns the page off.
 	Home Home
 	// Gateway serves content by CID to anybody. It is optional.
@@ -50,7 +50,7 @@ type Parts struct {
 	// for viewers, and no request waits for a pass.
 	Refusals Refusals
 	Claims   Claims
-	Waiting  *waiting.Room
+	Waiting  *waiting.Registry
 	// Audience counts what is watched, for statistics. It is optional.
 	Audience *audience.Counter
 	// Previews checks the grants of previews. Without it, there are none.
@@ -153,7 +153,7 @@ type Load interface {
 func (p Parts) check() error {
 	for name, missing := range map[string]bool{
 		"sessions": p.Sessions == nil, "views": p.Views == nil, "facts": p.Facts == nil, "keys": p.Keys == nil,
-		"blobs": p.Blobs == nil, "shelf": p.Shelf == nil, "login": p.Login == nil, "nonces": p.Nonces == nil, "vouchers": p.Vouchers == nil,
+		"blobs": p.Blobs == nil, "prefetcher": p.Prefetcher == nil, "login": p.Login == nil, "nonces": p.Nonces == nil, "vouchers": p.Vouchers == nil,
 		"tokens": p.Tokens == nil, "pairings": p.Pairings == nil, "rights": p.Rights == nil, "gate": p.Gate == nil, "words": p.Words == nil, "ready": p.Ready == nil,
 		"siblings": p.Siblings == nil, "drain": p.Drain == nil, "load": p.Load == nil,
 		"page": p.Page == nil, "metrics": p.Metrics == nil, "log": p.Log == nil,

@@ -52,26 +52,26 @@ func TestSlowReadersHaveADeadline(t *testing.T) {
 
 func TestAddressWithItsShareOfRequestsIsRefused(t *testing.T) {
 	s, r := withSegment(t, nil)
-	s.places = fairshare.New(8, 0)
+	s.slots = fairshare.New(8, 0)
 	s.handler = s.routes()
 	client := fairshare.Client(r.RemoteAddr)
 	for range 2 {
-		if err := s.places.Enter(client); err != nil {
+		if err := s.slots.Enter(client); err != nil {
 			t.Fatal(err)
 		}
 	}
 	if w := ask(s, r); w.Code != http.StatusTooManyRequests || w.Body.Len() > 0 || w.Header().Get("Retry-After") == "" {
-		t.Errorf("with a quarter of the places taken: %d %q", w.Code, w.Body)
+		t.Errorf("with a quarter of the slots taken: %d %q", w.Code, w.Body)
 	}
 	other := r.Clone(r.Context())
 	other.RemoteAddr = "198.51.100.7:443"
 	if w := ask(s, other); w.Code != http.StatusOK {
 		t.Errorf("another address: %d", w.Code)
 	}
-	s.places.Leave(client)
-	for range 3 { // each request frees its place
+	s.slots.Leave(client)
+	for range 3 { // each request frees its slot
 		if w := ask(s, r); w.Code != http.StatusOK {
-			t.Errorf("with a free place: %d", w.Code)
+			t.Errorf("with a free slot: %d", w.Code)
 		}
 	}
 }

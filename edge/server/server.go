@@ -47,7 +47,7 @@ type Config struct {
 	Look      watchpage.Look
 	PingEvery time.Duration
 	// PerClient is how many connections an IPv4 address or IPv6 /64 may have, over TCP and over
-	// QUIC each; 0 for a share of the free places.
+	// QUIC each; 0 for a share of the free slots.
 	PerClient int
 	// PerSession is how many requests a second a session may make under /play; 0 for the default.
 	PerSession int
@@ -84,7 +84,7 @@ type Server struct {
 	hsts   bool
 
 	requests *listener.Requests // under way
-	places   *fairshare.Places  // shared fairly among client addresses
+	slots    *fairshare.Slots   // shared fairly among client addresses
 	// stopping is done when the server begins to stop. That ends push streams and waits for keys,
 	// which would not end by themselves.
 	stopping context.Context
@@ -125,7 +125,7 @@ func newServer(cfg Config, parts Parts) (*Server, error) {
 	if err != nil || public.Scheme != "https" || public.Host == "" {
 		return nil, fault.At(op, fault.Invalid, "PublicURL", "want https://host, not %q", cfg.PublicURL)
 	}
-	s := &Server{Parts: parts, cfg: cfg, requests: listener.NewRequests(), places: fairshare.New(maxRequests, 0),
+	s := &Server{Parts: parts, cfg: cfg, requests: listener.NewRequests(), slots: fairshare.New(maxRequests, 0),
 		altSvc: []string{fmt.Sprintf(`h3=":%s"; ma=%d`, cmp.Or(public.Port(), "443"), altSvcAge)},
 		// On localhost, HSTS would make the browser refuse plain HTTP on every port of the
 		// machine.
@@ -147,7 +147,7 @@ func newServer(cfg Config, parts Parts) (*Server, error) {
 	}
 	s.pairing = pairing.New(pairing.Config{Store: s.Pairings, Messages: s.Login, Logins: s.signin, Videos: s.Facts, Rights: s.Rights, Country: s.Country,
 		BaseURL: s.pageURL, Public: s.opensToAll, Stopping: s.stopping, Log: s.Log})
-	s.playback = playback.New(playback.Config{Sessions: s.Sessions, Views: s.Views, Facts: s.Facts, Keys: s.Keys, Blobs: s.Blobs, Shelf: s.Shelf,
+	s.playback = playback.New(playback.Config{Sessions: s.Sessions, Views: s.Views, Facts: s.Facts, Keys: s.Keys, Blobs: s.Blobs, Prefetcher: s.Prefetcher,
 		Edges: s.Siblings, Draining: s.Drain.Draining, BaseURL: s.baseURL, UnderWay: s.requests.Count, Stopping: s.stopping,
 		HasGrant: s.hasGrant, CMCD: s.Metrics.cmcd, Audience: s.Audience, Metrics: s.Metrics.playback, Log: s.Log, PerSession: cfg.PerSession, PerWallet: cfg.PerWallet,
 		FirstFilesTimeout: cfg.firstFilesTimeout, PrefetchTime: cfg.prefetchTime})

@@ -103,7 +103,7 @@ func (s *Server) openSession(w http.ResponseWriter, r *http.Request) error {
 		zap.String("wallet", viewer.Wallet.Short()), zap.Uint64("block", info.Block), zap.String("request_id", obs.RequestID(r.Context())))
 	base, edges := s.baseURL(r), []string(nil)
 	if !video.IsPreview() { // a preview stays where its browser has a cookie
-		base, edges = s.beginAt(r, ticket, tried{viewer.Wallet, video})
+		base, edges = s.beginAt(r, ticket, redirectKey{viewer.Wallet, video})
 	}
 	start, files := s.playback.FirstFiles(r.Context(), video, at, info.State == model.Active && r.URL.Query().Get("start") == wantFiles)
 	login := s.signin.Renew(w, r)

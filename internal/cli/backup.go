@@ -95,13 +95,13 @@ Without this key nothing can be restored, so keep a copy of it elsewhere.`,
 	return cmd
 }
 
-// placeFlags say where backups are and what opens them.
-type placeFlags struct {
+// locationFlags say where backups are and what opens them.
+type locationFlags struct {
 	config string
 	conf.Backup
 }
 
-func (p *placeFlags) register(cmd *cobra.Command) {
+func (p *locationFlags) register(cmd *cobra.Command) {
 	f := cmd.Flags()
 	f.StringVar(&p.URL, "from", "", "folder, or s3://BUCKET/PREFIX?endpoint=https://HOST, with the backups (backup.url)")
 	f.StringVar(&p.KeyFile, "key-file", "", "`FILE` with the key of the backups (backup.key_file)")
@@ -110,8 +110,8 @@ func (p *placeFlags) register(cmd *cobra.Command) {
 	f.StringVar(&p.config, "config", "", "configuration `FILE` with these settings (default: "+conf.SystemFile+", if it exists)")
 }
 
-// place combines the configuration, variables and flags.
-func (p *placeFlags) place(d Deps) (conf.Backup, error) {
+// location combines the configuration, variables and flags.
+func (p *locationFlags) location(d Deps) (conf.Backup, error) {
 	c := conf.Default()
 	if file := systemConfig(p.config); file != "" {
 		loaded, err := conf.Load(file, d.Environ, nil)
@@ -218,12 +218,12 @@ func (m *meter) leave() {
 }
 
 func backupListCmd(d Deps, api *apiFlags) *cobra.Command {
-	var p placeFlags
+	var p locationFlags
 	var node string
 	cmd := &cobra.Command{Use: "list", Short: "List backups, the oldest first", Args: cobra.NoArgs,
 		Example: "  streamgate backup list\n  streamgate backup list --from /mnt/backups --key-file backup.key",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			from, err := p.place(d)
+			from, err := p.location(d)
 			if err != nil {
 				return err
 			}

@@ -40,7 +40,7 @@ from the backups.`,
 }
 
 func backupVerifyCmd(d Deps, api *apiFlags) *cobra.Command {
-	var p placeFlags
+	var p locationFlags
 	var o VerifyOptions
 	cmd := &cobra.Command{Use: "verify [BACKUP]", Short: "Check that a backup is complete", Args: cobra.MaximumNArgs(1),
 		Long: `Check the newest backup, or the one whose id begins with BACKUP. The quick check finds missing
@@ -53,7 +53,7 @@ The next backup sends missing objects again. For damaged ones use --remove-damag
 			if len(args) > 0 {
 				o.Backup = args[0]
 			}
-			from, err := p.place(d)
+			from, err := p.location(d)
 			if err != nil {
 				return err
 			}
@@ -85,7 +85,7 @@ The next backup sends missing objects again. For damaged ones use --remove-damag
 }
 
 func backupRestoreCmd(d Deps, api *apiFlags) *cobra.Command {
-	var p placeFlags
+	var p locationFlags
 	var o RestoreOptions
 	cmd := &cobra.Command{Use: "restore [BACKUP]", Short: "Restore an origin on an empty machine", Args: cobra.MaximumNArgs(1),
 		Long: `Restore the newest backup, or the one whose id begins with BACKUP, with its configuration and its
@@ -99,7 +99,7 @@ PostgreSQL database and the bucket to restore into: docs/runbooks/restore.md has
 			if len(args) > 0 {
 				o.Backup = args[0]
 			}
-			from, err := p.place(d)
+			from, err := p.location(d)
 			if err != nil {
 				return err
 			}

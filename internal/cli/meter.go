@@ -25,17 +25,17 @@ type meter struct {
 	live bool
 	now  func() time.Time
 
-	mu    sync.Mutex // guards what follows
-	what  string
-	marks []mark // of the last rateWindow, oldest first
-	drawn time.Time
-	last  string // the line as it was drawn
-	done  int64
-	total int64
+	mu      sync.Mutex // guards what follows
+	what    string
+	samples []sample // of the last rateWindow, oldest first
+	drawn   time.Time
+	last    string // the line as it was drawn
+	done    int64
+	total   int64
 }
 
-// mark records how many bytes were done at a time.
-type mark struct {
+// sample records how many bytes were done at a time.
+type sample struct {
 	at   time.Time
 	done int64
 }
@@ -71,14 +71,14 @@ func (m *meter) at(what string, done, total int64) {
 	defer m.mu.Unlock()
 	now := m.now()
 	if what != m.what || done < m.done {
-		m.marks = nil // another stage, or bytes were lost: measure the rate from here
+		m.samples = nil // another stage, or bytes were lost: measure the rate from here
 	}
 	m.what, m.done, m.total = what, done, total
-	if n := len(m.marks); n == 0 || now.Sub(m.marks[n-1].at) >= time.Second/4 {
-		m.marks = append(m.marks, mark{now, done})
+	if n := len(m.samples); n == 0 || now.Sub(m.samples[n-1].at) >= time.Second/4 {
+		m.samples = append(m.samples, sample{now, done})
 	}
-	for len(m.marks) > 2 && now.Sub(m.marks[0].at) > rateWindow {
-		m.marks = m.marks[1:]
+	for len(m.samples) > 2 && now.Sub(m.samples[0].at) > rateWindow {
+		m.samples = m.samples[1:]
 	}
 	every := drawInterval
 	if !m.live {
@@ -110,10 +110,10 @@ func (m *meter) line(now time.Time) string {
 		return fmt.Sprintf("%s %s", m.what, amount(m.done))
 	}
 	s := fmt.Sprintf("%s %s of %s, %d %%", m.what, amount(m.done), amount(m.total), m.done*100/m.total)
-	if len(m.marks) == 0 {
+	if len(m.samples) == 0 {
 		return s
 	}
-	took, moved := now.Sub(m.marks[0].at).Seconds(), m.done-m.marks[0].done
+	took, moved := now.Sub(m.samples[0].at).Seconds(), m.done-m.samples[0].done
 	if took < 0.5 || moved <= 0 {
 		return s
 	}
@@ -157,7 +157,7 @@ func (m *meter) end() {
 	if m.what == "" {
 		return
 	}
-	m.marks = nil // a finished transfer has no rate
+	m.samples = nil // a finished transfer has no rate
 	m.draw(m.line(m.now()))
 	m.newLine()
 }

@@ -38,8 +38,8 @@ type Imported struct {
 	Known  int `json:"blocks_known"`
 }
 
-// arrival is an archive that an origin receives or imports.
-type arrival struct {
+// archiveStatus is an archive that an origin receives or imports.
+type archiveStatus struct {
 	Upload      string         `json:"upload"`
 	Fingerprint string         `json:"fingerprint"`
 	Size        int64          `json:"size"`
@@ -94,7 +94,7 @@ type carImport struct {
 	fingerprint string
 }
 
-func (t *carImport) uploadURL(a arrival) string { return t.base + uploadsPath + a.Upload }
+func (t *carImport) uploadURL(a archiveStatus) string { return t.base + uploadsPath + a.Upload }
 
 // checkFile computes the file's fingerprint and rejects a file that is not a CAR before
 // anything is sent.
@@ -122,7 +122,7 @@ func (t *carImport) checkFile() error {
 }
 
 // findOrCreate returns what the origin has of the file, or a new upload.
-func (t *carImport) findOrCreate(ctx context.Context) (arrival, error) {
+func (t *carImport) findOrCreate(ctx context.Context) (archiveStatus, error) {
 	best, err := t.find(ctx)
 	switch {
 	case err != nil:
@@ -143,16 +143,16 @@ func (t *carImport) findOrCreate(ctx context.Context) (arrival, error) {
 	if err != nil {
 		return best, err
 	}
-	return arrival{Upload: location[strings.LastIndexByte(location, '/')+1:], Size: t.size}, nil
+	return archiveStatus{Upload: location[strings.LastIndexByte(location, '/')+1:], Size: t.size}, nil
 }
 
 // find returns the best earlier upload of the file: one that is imported, or else the one
 // with the most bytes. Upload is empty if there is none.
-func (t *carImport) find(ctx context.Context) (best arrival, err error) {
+func (t *carImport) find(ctx context.Context) (best archiveStatus, err error) {
 	for token, more := "", true; more; more = token != "" {
 		page, err := retry(ctx, t.w, func() (p struct {
-			Archives []arrival `json:"archives"`
-			Next     string    `json:"next_page_token"`
+			Archives []archiveStatus `json:"archives"`
+			Next     string          `json:"next_page_token"`
 		}, err error) {
 			return p, retryable(t.Call(ctx, http.MethodGet, "/v1/archives?page_token="+url.QueryEscape(token), nil, &p))
 		})
@@ -178,7 +178,7 @@ func (t *carImport) find(ctx context.Context) (best arrival, err error) {
 
 // usable reports whether an earlier upload of the file can be continued, and deletes one that
 // cannot.
-func (t *carImport) usable(ctx context.Context, a arrival) (bool, error) {
+func (t *carImport) usable(ctx context.Context, a archiveStatus) (bool, error) {
 	switch a.State {
 	case "refused":
 		why := ""

@@ -17,7 +17,7 @@ const (
 )
 
 // awaitImport starts the import of an uploaded archive and waits until it is done.
-func (t *carImport) awaitImport(ctx context.Context, a arrival) (arrival, error) {
+func (t *carImport) awaitImport(ctx context.Context, a archiveStatus) (archiveStatus, error) {
 	const op = "client.awaitImport"
 	tick := time.NewTicker(importPoll)
 	defer tick.Stop()
@@ -65,7 +65,7 @@ func (t *carImport) awaitImport(ctx context.Context, a arrival) (arrival, error)
 
 // startImport asks the origin to import an upload. A conflict may mean that an earlier
 // request arrived but its answer was lost.
-func (t *carImport) startImport(ctx context.Context, upload string) (arrival, error) {
+func (t *carImport) startImport(ctx context.Context, upload string) (archiveStatus, error) {
 	a, err := t.callArchive(ctx, http.MethodPost, upload+fmt.Sprintf(":import?new=%v", t.asNew))
 	if fault.KindOf(err) != fault.Conflict || err == nil {
 		return a, err
@@ -77,8 +77,8 @@ func (t *carImport) startImport(ctx context.Context, upload string) (arrival, er
 	return current, nil
 }
 
-func (t *carImport) callArchive(ctx context.Context, method, path string) (arrival, error) {
-	a, err := retry(ctx, t.w, func() (a arrival, err error) {
+func (t *carImport) callArchive(ctx context.Context, method, path string) (archiveStatus, error) {
+	a, err := retry(ctx, t.w, func() (a archiveStatus, err error) {
 		return a, retryable(t.Call(ctx, method, "/v1/archives/"+path, nil, &a))
 	})
 	switch k := fault.KindOf(err); {

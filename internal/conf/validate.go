@@ -93,14 +93,14 @@ func (v *validator) shared(c *Config) {
 		return
 	}
 	v.require(c.Origin.Content.URL != "", "origin.content.url", "missing, want a bucket or a folder that all origins of the database share")
-	v.require(!samePlace(c.Backup.URL, c.Origin.Content.URL), "backup.url", "%q: want another bucket or disk than that of origin.content.url, which would take the backups with it", c.Backup.URL)
+	v.require(!sameStorage(c.Backup.URL, c.Origin.Content.URL), "backup.url", "%q: want another bucket or disk than that of origin.content.url, which would take the backups with it", c.Backup.URL)
 	for _, r := range c.Roles {
 		v.require(r == model.OriginRole || r == model.WatcherRole, "roles", "%v: an origin with origin.database_file can only be a watcher too, because it starts again when it begins to lead", c.Roles)
 	}
 }
 
-// samePlace reports whether two places for objects are in the same bucket, or one folder is in the other.
-func samePlace(a, b string) bool {
+// sameStorage reports whether two places for objects are in the same bucket, or one folder is in the other.
+func sameStorage(a, b string) bool {
 	x, xerr := url.Parse(a)
 	y, yerr := url.Parse(b)
 	if a == "" || b == "" || xerr != nil || yerr != nil {

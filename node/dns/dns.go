@@ -25,7 +25,7 @@ func Build(_ context.Context, b *node.Base) (node.Parts, error) {
 		cfg.Key = key
 	}
 	challenges := &dns.Challenges{}
-	server, err := dns.New(cfg, dns.Ports{Board: b.Steering, Members: b.Members, Places: b.Places, Challenges: challenges},
+	server, err := dns.New(cfg, dns.Ports{Ranker: b.Steering, Members: b.Members, Places: b.Places, Challenges: challenges},
 		b.Log, dns.NewMetrics(b.Metrics))
 	if err != nil {
 		return parts, err

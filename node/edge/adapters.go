@@ -35,8 +35,8 @@ func (m manifests) Manifest(ctx context.Context, id model.VideoID) (*model.Manif
 	return v.Manifest, nil
 }
 
-// laterViews implements actors/session.Views. Its ledger is set once the sessions are built.
-type laterViews struct{ *ledger.Ledger }
+// deferredViews implements actors/session.Views. Its ledger is set once the sessions are built.
+type deferredViews struct{ *ledger.Ledger }
 
 // lister implements actors/query/decide.Lister.
 type lister struct{ sessions *session.Service }

@@ -16,7 +16,7 @@ type changeListener struct {
 	*session.Service // is notified of changes on the chains
 	catalog          catalogListener
 	videos           videoCache
-	waiting          *waiting.Room // refused viewers, who are let in when their pass arrives
+	waiting          *waiting.Registry // refused viewers, who are let in when their pass arrives
 	home             homeCache
 }
 

@@ -36,7 +36,7 @@ type role struct {
 	home     *home.Home       // knows what the home page lists
 	logins   login.Policy     // decides whose login is accepted
 	audience *audience.Counter
-	waiting  *waiting.Room // where refused viewers wait for a pass
+	waiting  *waiting.Registry // where refused viewers wait for a pass
 }
 
 // Build builds the edge role.
@@ -75,7 +75,7 @@ func Build(_ context.Context, b *node.Base) (node.Parts, error) {
 	err = r.serveViewers(server.Parts{
 		Sessions: &countedSessions{Service: sessions, videos: prefetcher}, Views: chainViews, Facts: r.videos,
 		Keys:  upstream.SessionKeys{Keys: r.upstream, Sessions: sessions, Facts: r.videos, Upgraded: b.Trust.UpgradeFinished},
-		Blobs: segments, Shelf: prefetcher, Nonces: r.upstream, Vouchers: vouchers{b.Watchers, r.upstream, b.Conf.Edge.SessionTTL}, Gateway: gateway,
+		Blobs: segments, Prefetcher: prefetcher, Nonces: r.upstream, Vouchers: vouchers{b.Watchers, r.upstream, b.Conf.Edge.SessionTTL}, Gateway: gateway,
 		Pairings: r.upstream, Rights: rights{b.Watchers, r.videos}, Country: b.Places.Country,
 		LongestLogin: func() time.Duration { return min(b.Conf.Edge.LoginMaxTTL, closings.LoginTTL()-b.Conf.Edge.SessionTTL) },
 		Refusals:     b.Watchers, Claims: r.upstream, Waiting: r.waiting, Audience: r.audience, Previews: r.previews(), Links: r.upstream,

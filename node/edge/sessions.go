@@ -19,7 +19,7 @@ import (
 
 // buildSessions builds the viewers' sessions, and the ledger that notifies them of changes on the
 // chains and in the catalog. It also returns the closed sessions.
-func (r *role) buildSessions() (*session.Service, *ledger.Ledger, *closing.Book, error) {
+func (r *role) buildSessions() (*session.Service, *ledger.Ledger, *closing.Registry, error) {
 	signer, err := receipt.NewSigner(r.Conf.Node.Name, r.Certs.Current)
 	if err != nil {
 		return nil, nil, nil, err
@@ -41,7 +41,7 @@ func (r *role) buildSessions() (*session.Service, *ledger.Ledger, *closing.Book,
 		return nil, nil, nil, err
 	}
 	tokenSeats := seats.New(r.Kit, r.Asker, r.Log, seats.NewMetrics(r.Metrics))
-	chainViews := &laterViews{} // the sessions and the ledger need each other
+	chainViews := &deferredViews{} // the sessions and the ledger need each other
 	sessions, err := session.New(session.Config{Node: r.Conf.Node.Name, TTL: r.Conf.Edge.SessionTTL, MaxPerWallet: r.Conf.Edge.MaxPerWallet, Gate: r.ParseGate}, r.Kit.System,
 		session.Ports{Decider: r.Watchers, Videos: publicVideos{r.videos}, Views: chainViews, Signer: signer, Audit: decisions, Tickets: login.NewTickets(sealer, r.logins),
 			Seats: tokenSeats, Vouchers: r.upstream, Closings: closings}, r.Log, session.NewMetrics(r.Metrics))

@@ -111,16 +111,16 @@ func open(ctx context.Context, c conf.Config, log *zap.Logger) (*data, error) {
 		title, _ := videos.Title(id) // it is only for messages
 		return title
 	}
-	d.origin.Uploads, err = upload.New(upload.Config{Dir: filepath.Join(c.Node.DataDir, "uploads"), Log: log}, nobody{}, upload.NewMetrics(prometheus.NewRegistry()))
+	d.origin.Uploads, err = upload.New(upload.Config{Dir: filepath.Join(c.Node.DataDir, "uploads"), Log: log}, noEvents{}, upload.NewMetrics(prometheus.NewRegistry()))
 	return d, err
 }
 
-// nobody receives the events of a server without requests.
-type nobody struct{}
+// noEvents receives the events of a server without requests.
+type noEvents struct{}
 
-func (nobody) Created(context.Context, upload.Info) (model.VideoID, error) {
+func (noEvents) Created(context.Context, upload.Info) (model.VideoID, error) {
 	return "", fault.New("node/migrate.Created", fault.Unsupported, "the origin does not run")
 }
-func (nobody) Progress(upload.Info)                         {}
-func (nobody) Completed(context.Context, upload.Info) error { return nil }
-func (nobody) Terminated(upload.Info)                       {}
+func (noEvents) Progress(upload.Info)                         {}
+func (noEvents) Completed(context.Context, upload.Info) error { return nil }
+func (noEvents) Terminated(upload.Info)                       {}

@@ -36,7 +36,7 @@ func (r *role) openContent(ctx context.Context) (store.Backend, error) {
 	}
 	watchBucket(&r.parts, bucket, r.Log)
 	if r.rows != r.DB {
-		r.copies = led{bucket, r.leads}
+		r.copies = leaderOnlyStore{bucket, r.leads}
 	}
 	r.parts.AddService("content that nothing uses", backend.Run)
 	return backend, nil
@@ -85,7 +85,7 @@ func (r *role) localContent() (store.Backend, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.moving.blobs = blobs.Bucket("blob")
+	r.migration.blobs = blobs.Bucket("blob")
 	return store.NewKV(blobs, "blob"), nil
 }
 

@@ -33,7 +33,7 @@ func (r *role) openEvents(master []byte) error {
 		if db, err = r.OpenDB(&r.parts, "events", kv.Config{Sync: true, CacheBytes: eventCache}); err != nil {
 			return err
 		}
-		db, r.moving.events = db.Movable()
+		db, r.migration.events = db.Movable()
 	}
 	s := &r.stream
 	s.db = db

@@ -15,8 +15,8 @@ import (
 	"github.com/streamgate/streamgate/origin/transfer/migrate"
 )
 
-// moving is what `streamgate migrate` needs.
-type moving struct {
+// migration is what `streamgate migrate` needs.
+type migration struct {
 	shared       *shared
 	former       model.NodeName // of the origin that has moved into the shared database; empty if none has
 	rows, events *kv.Mover      // nil if origins share a database
@@ -26,7 +26,7 @@ type moving struct {
 
 // buildMigration lets operators move this origin to a database that others can share.
 func (r *role) buildMigration() error {
-	m := &r.moving
+	m := &r.migration
 	if m.rows == nil {
 		return hasMoved(r.Conf, &r.parts)
 	}
@@ -49,7 +49,7 @@ func (r *role) buildMigration() error {
 			return err
 		}
 		m.shared.engine = s.Place().Engine // which this node leads
-		m.shared.door.keepOpen()
+		m.shared.listeners.keepOpen()
 		m.shared.tools = r.tools
 		return fmt.Errorf("%w: %w", err, node.ErrChanged)
 	})
@@ -68,14 +68,14 @@ func hasMoved(c conf.Config, parts *node.Parts) error {
 	return err
 }
 
-// door has the listeners of an origin. While the node starts again in a shared database, connections wait there.
-type door struct {
+// listeners has the listeners of an origin. While the node starts again in a shared database, connections wait there.
+type listeners struct {
 	open map[string]net.Listener // by address
 	kept map[string]*os.File
 }
 
 // listen listens at an address, or goes on with a listener that was kept open.
-func (d *door) listen(addr string) (ln net.Listener, err error) {
+func (d *listeners) listen(addr string) (ln net.Listener, err error) {
 	if f := d.kept[addr]; f != nil {
 		delete(d.kept, addr)
 		defer f.Close()
@@ -93,7 +93,7 @@ func (d *door) listen(addr string) (ln net.Listener, err error) {
 }
 
 // keepOpen keeps the listeners open when their servers stop. A listener that cannot be kept is opened again.
-func (d *door) keepOpen() {
+func (d *listeners) keepOpen() {
 	d.kept = map[string]*os.File{}
 	for addr, ln := range d.open {
 		if f, err := ln.(*net.TCPListener).File(); err == nil {
@@ -103,7 +103,7 @@ func (d *door) keepOpen() {
 }
 
 // close closes the listeners, also those that no server has yet.
-func (d *door) close() {
+func (d *listeners) close() {
 	for _, ln := range d.open {
 		_ = ln.Close() // a server may have closed it
 	}

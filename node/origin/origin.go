@@ -48,21 +48,21 @@ type role struct {
 	rows  *kv.DB                      // catalog, content keys, members and more: Base.DB, or the database that origins share
 	leads func(context.Context) error // fails if another origin leads; nil without a shared database
 
-	catalog  *catalog.Catalog
-	store    *store.Store  // content
-	copies   objects.Store // of uploads, for the other origins; nil without a shared database
-	keys     *crypt.Keys   // content keys
-	uploads  *upload.Server
-	tools    tools
-	prober   *probe.Prober
-	pipeline *pipeline.Pipeline // the steps from an upload to a packaged video
-	videos   *video.Videos      // runs them
-	pool     *transcode.Pool    // runs the chunks, here or on workers
-	chunks   *dispatch.Service  // gives them to workers
-	posters  *poster.Posters
-	stream   stream
-	moving   moving
-	series   *series.Shelf
+	catalog   *catalog.Catalog
+	store     *store.Store  // content
+	copies    objects.Store // of uploads, for the other origins; nil without a shared database
+	keys      *crypt.Keys   // content keys
+	uploads   *upload.Server
+	tools     tools
+	prober    *probe.Prober
+	pipeline  *pipeline.Pipeline // the steps from an upload to a packaged video
+	videos    *video.Videos      // runs them
+	pool      *transcode.Pool    // runs the chunks, here or on workers
+	chunks    *dispatch.Service  // gives them to workers
+	posters   *poster.Posters
+	stream    stream
+	migration migration
+	series    *series.Shelf
 
 	nodes       *operate.Client     // asks nodes for their status
 	gossipKeys  *keyring.Rotator    // replaces the keys that gossip is encrypted with
@@ -84,7 +84,7 @@ type role struct {
 
 // build builds the origin role.
 func build(ctx context.Context, b *node.Base, s *shared) (node.Parts, error) {
-	r := &role{Base: b, moving: moving{shared: s}, nodes: operate.NewClient(b.Asker), indexes: holders.NewClient(b.Asker, b.Members), gateChanges: make(chan struct{}, 1)}
+	r := &role{Base: b, migration: migration{shared: s}, nodes: operate.NewClient(b.Asker), indexes: holders.NewClient(b.Asker, b.Members), gateChanges: make(chan struct{}, 1)}
 	if err := r.openStorage(ctx, s.engine); err != nil {
 		return r.parts, err
 	}
@@ -139,7 +139,7 @@ func (r *role) openStorage(ctx context.Context, engine *postgres.Engine) error {
 		return err
 	}
 	if engine == nil {
-		r.DB, r.moving.rows = r.DB.Movable()
+		r.DB, r.migration.rows = r.DB.Movable()
 	}
 	if r.rows = r.DB; engine != nil {
 		if err := r.openDatabase(engine, master); err != nil {
@@ -155,8 +155,8 @@ func (r *role) openStorage(ctx context.Context, engine *postgres.Engine) error {
 		return err
 	}
 	if r.Conf.Origin.Content.URL == "" {
-		r.moving.content = store.NewMover(blobs)
-		blobs = r.moving.content
+		r.migration.content = store.NewMover(blobs)
+		blobs = r.migration.content
 	}
 	if r.store, err = store.New(store.Config{Verify: true}, blobs, store.NewMetrics(r.Metrics)); err != nil {
 		return err

@@ -40,7 +40,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err != nil {
 		return err
 	}
-	ln, err := r.moving.shared.door.listen(c.Addr)
+	ln, err := r.migration.shared.listeners.listen(c.Addr)
 	if err != nil {
 		return fault.As("origin.addr", fault.Unavailable, err)
 	}
@@ -99,7 +99,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 
 // serveNodes builds the server for edges and other origins.
 func (r *role) serveNodes(m *rest.Metrics) error {
-	ln, err := r.moving.shared.door.listen(r.Conf.Cluster.PeerAddr)
+	ln, err := r.migration.shared.listeners.listen(r.Conf.Cluster.PeerAddr)
 	if err != nil {
 		return fault.As("cluster.peer_addr", fault.Unavailable, err)
 	}

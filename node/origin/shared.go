@@ -36,10 +36,10 @@ import (
 
 // shared has the connection to the database, which stays open while a node changes its roles.
 type shared struct {
-	engine  *postgres.Engine // nil without origin.database_file
-	content objects.Store    // to see whether this node could lead
-	door    door             // while this node moves to a shared database
-	tools   tools            // kept for the same time
+	engine    *postgres.Engine // nil without origin.database_file
+	content   objects.Store    // to see whether this node could lead
+	listeners listeners        // while this node moves to a shared database
+	tools     tools            // kept for the same time
 }
 
 // Role returns the origin role.
@@ -65,7 +65,7 @@ func (s *shared) orStandBy(ctx context.Context, err error) error {
 	if s.engine.Check(within) == nil {
 		return err // for another reason
 	}
-	s.door.close()
+	s.listeners.close()
 	return fmt.Errorf("%w: the database was lost at the start: %w", node.ErrChanged, err)
 }
 
@@ -122,7 +122,7 @@ func (s *shared) standBy(_ context.Context, b *node.Base) (node.Parts, error) {
 	if err != nil {
 		return parts, err
 	}
-	ln, err := s.door.listen(c.Addr)
+	ln, err := s.listeners.listen(c.Addr)
 	if err != nil {
 		return parts, fault.As("origin.addr", fault.Unavailable, err)
 	}
@@ -190,14 +190,14 @@ func otherOrigins(m *membership.Members) (addresses []string) {
 	return addresses
 }
 
-// separate are the origins that have databases of their own, with their incarnations: those that are in the cluster while
+// independentOrigins are the origins that have databases of their own, with their incarnations: those that are in the cluster while
 // this node surely leads.
-type separate map[model.NodeName]uint64
+type independentOrigins map[model.NodeName]uint64
 
 // replaced reports whether another origin can have taken over, because it has come since the lease ran out.
-func (s *separate) replaced(leads bool, origins []model.Node, self model.NodeName) (yes bool) {
+func (s *independentOrigins) replaced(leads bool, origins []model.Node, self model.NodeName) (yes bool) {
 	if leads {
-		*s = separate{}
+		*s = independentOrigins{}
 	}
 	for _, n := range origins {
 		switch {
@@ -220,7 +220,7 @@ func (r *role) openDatabase(e *postgres.Engine, master []byte) error {
 	r.parts.AddService("lead", func(ctx context.Context) error {
 		check := time.NewTicker(successorEvery)
 		defer check.Stop()
-		var s separate
+		var s independentOrigins
 		for {
 			select {
 			case <-ctx.Done():
@@ -240,7 +240,7 @@ func (r *role) openDatabase(e *postgres.Engine, master []byte) error {
 	if err != nil {
 		return err
 	}
-	if r.moving.former, err = migrate.Former(db); err != nil {
+	if r.migration.former, err = migrate.Former(db); err != nil {
 		return err
 	}
 	if !state.Moved() {
@@ -251,15 +251,15 @@ func (r *role) openDatabase(e *postgres.Engine, master []byte) error {
 	return checkMaster(db.Bucket("shared"), master)
 }
 
-// led lets only the origin that leads store and delete objects. One that was frozen or is cut off from the database
+// leaderOnlyStore lets only the origin that leads store and delete objects. One that was frozen or is cut off from the database
 // must neither acknowledge bytes that the next leader does not know, nor delete its objects.
-type led struct {
+type leaderOnlyStore struct {
 	objects.Store
 	leads func(context.Context) error
 }
 
 // Put implements objects.Store.
-func (l led) Put(ctx context.Context, name string, body io.ReaderAt, size int64, sum []byte) error {
+func (l leaderOnlyStore) Put(ctx context.Context, name string, body io.ReaderAt, size int64, sum []byte) error {
 	if err := l.leads(ctx); err != nil {
 		return err
 	}
@@ -270,7 +270,7 @@ func (l led) Put(ctx context.Context, name string, body io.ReaderAt, size int64,
 }
 
 // Delete implements objects.Store.
-func (l led) Delete(ctx context.Context, names ...string) error {
+func (l leaderOnlyStore) Delete(ctx context.Context, names ...string) error {
 	if err := l.leads(ctx); err != nil {
 		return err
 	}

@@ -24,7 +24,7 @@ func TestOnlyTheLeaderChangesObjects(t *testing.T) {
 	}
 	lost := fault.New("test", fault.Unavailable, "another origin leads")
 	left := 3 // checks until another origin leads
-	l := led{place, func(context.Context) error {
+	l := leaderOnlyStore{place, func(context.Context) error {
 		if left--; left < 0 {
 			return lost
 		}
@@ -54,7 +54,7 @@ func TestOnlyTheLeaderChangesObjects(t *testing.T) {
 func TestOnlyANewOriginReplacesALeaderWithoutTheDatabase(t *testing.T) {
 	self, other := model.Node{Name: "origin-1", Incarnation: 5}, model.Node{Name: "separate", Incarnation: 1}
 	next := model.Node{Name: "origin-2", Incarnation: 7}
-	var s separate
+	var s independentOrigins
 	for i, c := range []struct {
 		leads   bool
 		origins []model.Node

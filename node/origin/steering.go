@@ -40,7 +40,7 @@ func (c cluster) edgeSteering(name model.NodeName) *model.EdgeSteering {
 			continue
 		}
 		out := &model.EdgeSteering{State: string(e.State), Reason: e.Reason, Weight: e.Weight}
-		for _, o := range e.Health.Opinions {
+		for _, o := range e.Health.Observations {
 			out.Reports = append(out.Reports, model.EdgeReport{Node: o.Observer, Down: o.Down, Reason: o.Reason, Since: o.Since.UTC().Format(time.RFC3339)})
 		}
 		return out

@@ -18,7 +18,7 @@ type tools struct {
 // testTools makes the sandbox. After a move, it is the one of this process: testing it again would take most of the time in
 // which edges wait for the origin.
 func (r *role) testTools(ctx context.Context) (err error) {
-	metrics, kept := sandbox.NewMetrics(r.Metrics), &r.moving.shared.tools
+	metrics, kept := sandbox.NewMetrics(r.Metrics), &r.migration.shared.tools
 	if r.tools, *kept = *kept, (tools{}); r.tools.box != nil {
 		r.tools.box = r.tools.box.With(metrics)
 		return nil

@@ -23,19 +23,19 @@ func (r *role) buildPool(ffmpeg *encode.Transcoder) (err error) {
 	}
 	r.chunks, err = dispatch.New(dispatch.Config{Encoder: ffmpeg, Build: r.tools.build, Name: tlsutil.PeerName, Log: r.Log,
 		Offer: func(worker model.NodeName, room int64, t dispatch.Transcoder, used func()) (withdraw func()) {
-			return r.pool.Offer(transcode.Offer{Machine: worker, Room: room, Runner: oneRun{r.pipeline.On(t), used}})
+			return r.pool.Offer(transcode.Offer{Machine: worker, MaxSource: room, Runner: singleUseRunner{r.pipeline.On(t), used}})
 		}})
 	return err
 }
 
-// oneRun tells when a slot of a worker has been used.
-type oneRun struct {
+// singleUseRunner tells when a slot of a worker has been used.
+type singleUseRunner struct {
 	transcode.Runner
 	used func()
 }
 
 // RunChunk implements transcode.Runner.
-func (r oneRun) RunChunk(ctx context.Context, v model.VideoID, p model.Plan, c model.Chunk, progress func(done, total int)) error {
+func (r singleUseRunner) RunChunk(ctx context.Context, v model.VideoID, p model.Plan, c model.Chunk, progress func(done, total int)) error {
 	defer r.used()
 	return r.Runner.RunChunk(ctx, v, p, c, progress)
 }

@@ -120,8 +120,8 @@ func certificateRequest(key *ecdsa.PrivateKey) ([]byte, error) {
 	return x509.CreateCertificateRequest(rand.Reader, &x509.CertificateRequest{}, key)
 }
 
-// certified is a file with a certificate and its key.
-type certified struct {
+// certificateFile is a file with a certificate and its key.
+type certificateFile struct {
 	name, cert string
 	key        *ecdsa.PrivateKey
 }
@@ -133,10 +133,10 @@ func (f Files) writeBundle(b admission.Bundle, node, public *ecdsa.PrivateKey) e
 	if b.Welcome == nil {
 		return fault.New(op, fault.Unsupported, "the origin did not answer as this release expects: install the release that it runs")
 	}
-	certificates := []certified{{"node.pem", b.Certificate, node}}
+	certificates := []certificateFile{{"node.pem", b.Certificate, node}}
 	files := []secretFile{{"ca.pem", []byte(b.CA)}}
 	if !model.OnlyTranscodes(b.Welcome.Roles) {
-		certificates = []certified{{"public.pem", b.PublicCertificate, public}, certificates[0]}
+		certificates = []certificateFile{{"public.pem", b.PublicCertificate, public}, certificates[0]}
 		files = append(files, secretFile{"ca.key", []byte(b.CAKey)}, secretFile{"gossip.key", []byte(b.GossipKeys)},
 			secretFile{"cluster.secret", []byte(b.ClusterSecrets)}, secretFile{"admin.token", []byte(b.Welcome.AdminToken)}, secretFile{"zone.key", []byte(b.Welcome.ZoneKey)},
 			secretFile{"acme-ca.pem", []byte(b.Welcome.Authority.CA)})

@@ -13,7 +13,7 @@ import (
 // Mover is a Backend in front of another one, which it can replace while a Store uses it. Until then it notes
 // whose content changes.
 type Mover struct {
-	writers writepause.Door
+	writers writepause.Barrier
 	backend atomic.Pointer[Backend]
 
 	mu      sync.Mutex                 // guards changed
@@ -95,10 +95,10 @@ func (m *Mover) Again(ids []model.VideoID) {
 }
 
 // Hold lets all writers wait until Release. It fails if a write takes longer than ctx.
-func (m *Mover) Hold(ctx context.Context) error { return m.writers.Shut(ctx) }
+func (m *Mover) Hold(ctx context.Context) error { return m.writers.Pause(ctx) }
 
 // Release lets them go on.
-func (m *Mover) Release() { m.writers.Open() }
+func (m *Mover) Release() { m.writers.Resume() }
 
 // MoveTo lets the store use another backend, which must have the same rows. The caller holds the writers.
 func (m *Mover) MoveTo(b Backend) { m.backend.Store(&b) }

@@ -56,12 +56,12 @@ func node(ctx context.Context, raw []byte) error {
 	if err := json.Unmarshal(raw, &cfg); err != nil {
 		return err
 	}
-	book, err := trust.Open(trust.Config{File: cfg.Record, Fresh: cfg.Fresh, Founder: cfg.Fresh && len(cfg.Seeds) == 0})
+	store, err := trust.Open(trust.Config{File: cfg.Record, Fresh: cfg.Fresh, Founder: cfg.Fresh && len(cfg.Seeds) == 0})
 	if err != nil {
 		return err
 	}
 	if !cfg.Released {
-		cfg.Trust = book
+		cfg.Trust = store
 	}
 	n, err := clustertest.StartNode(cfg.NodeConfig)
 	if err != nil {
@@ -69,7 +69,7 @@ func node(ctx context.Context, raw []byte) error {
 	}
 	log := zap.NewNop()
 	k := kittest.Kit(n.Transport.System(), log)
-	sync := trust.NewSync(book, n.Asker, n.Members, log)
+	sync := trust.NewSync(store, n.Asker, n.Members, log)
 	status := operate.NewService(k, func() model.NodeStatus { return model.NodeStatus{Version: "1"} }, operate.NewSwitch(), log)
 	services := []func(context.Context) error{keyring.NewService(k, n.Members, log).Run}
 	if cfg.Released {
@@ -78,14 +78,14 @@ func node(ctx context.Context, raw []byte) error {
 		status.With(sync.Answer)
 		services = append(services, sync.Run)
 	}
-	p := testNode{n, book, sync, keyring.NewRotator(n.Asker, n.Members, log)}
+	p := testNode{n, store, sync, keyring.NewRotator(n.Asker, n.Members, log)}
 	clustertest.Say(output{Gossip: n.Members.Addr()})
 	return n.Run(ctx, append(services, status.Run, clustertest.RunCommands(p.runCommand), p.printState)...)
 }
 
 type testNode struct {
 	*clustertest.Node
-	book    *trust.Book
+	store   *trust.Store
 	sync    *trust.Sync
 	rotator *keyring.Rotator
 }
@@ -93,9 +93,9 @@ type testNode struct {
 // printState prints the view and the record after each change.
 func (p testNode) printState(ctx context.Context) error {
 	for {
-		view, changed := p.Members.Changed(), p.book.Changed()
-		record := p.book.Record()
-		s := output{Sees: []model.NodeName{}, Record: &record, Known: p.book.Known()}
+		view, changed := p.Members.Changed(), p.store.Changed()
+		record := p.store.Record()
+		s := output{Sees: []model.NodeName{}, Record: &record, Known: p.store.Known()}
 		for _, n := range p.Members.View().Nodes {
 			s.Sees = append(s.Sees, n.Name)
 		}

@@ -24,7 +24,7 @@ const (
 	format = compat.First
 )
 
-// Config configures a Book.
+// Config configures a Store.
 type Config struct {
 	File string // path of the record; its folder must exist
 	// Fresh says that this node has no data yet. A node that has data but no record comes from the
@@ -34,9 +34,9 @@ type Config struct {
 	Founder bool
 }
 
-// Book is this node's copy of the record, in memory and on disk. Safe for concurrent use; reading takes
+// Store is this node's copy of the record, in memory and on disk. Safe for concurrent use; reading takes
 // no lock.
-type Book struct {
+type Store struct {
 	file    string
 	current atomic.Pointer[knownRecord]
 
@@ -61,9 +61,9 @@ type file struct {
 
 // Open reads the record, or creates one. An unreadable file is an error, because without it this node
 // would trust removed nodes.
-func Open(cfg Config) (*Book, error) {
+func Open(cfg Config) (*Store, error) {
 	const op = "actors/admin/trust.Open"
-	b := &Book{file: cfg.File, changed: make(chan struct{})}
+	b := &Store{file: cfg.File, changed: make(chan struct{})}
 	raw, err := readFile(cfg.File)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -111,7 +111,7 @@ func readFile(name string) ([]byte, error) {
 }
 
 // begin makes the record of a node that has none.
-func (b *Book) begin(cfg Config) error {
+func (b *Store) begin(cfg Config) error {
 	b.current.Store(&knownRecord{})
 	switch {
 	case !cfg.Fresh:
@@ -123,39 +123,39 @@ func (b *Book) begin(cfg Config) error {
 }
 
 // Record returns the record as this node knows it.
-func (b *Book) Record() Record { return b.current.Load().Record }
+func (b *Store) Record() Record { return b.current.Load().Record }
 
 // Known reports whether this node has a record. A new node has none until an origin sends it.
-func (b *Book) Known() bool { return b.current.Load().known }
+func (b *Store) Known() bool { return b.current.Load().known }
 
 // base is the record that a change starts from. A new node without a record is the first of its cluster
 // if an operator changes the record through it.
-func (b *Book) base() Record { return Record{LegacyEnded: b.UpgradeFinished()} }
+func (b *Store) base() Record { return Record{LegacyEnded: b.UpgradeFinished()} }
 
 // Trusted reports whether a certificate signed by the cluster's CA is still valid: its node was not
 // removed, or the certificate was issued after the removal.
-func (b *Book) Trusted(leaf *x509.Certificate) bool { return b.Record().Trusted(leaf) }
+func (b *Store) Trusted(leaf *x509.Certificate) bool { return b.Record().Trusted(leaf) }
 
 // Excludes reports whether a node was removed, according to the metadata that it sends.
-func (b *Book) Excludes(n model.Node) bool { return b.Record().Excludes(n) }
+func (b *Store) Excludes(n model.Node) bool { return b.Record().Excludes(n) }
 
 // UpgradeFinished reports whether the upgrade from the first release is finished, so that messages and
 // tokens of that release are refused. It is true on a node without a record.
-func (b *Book) UpgradeFinished() bool {
+func (b *Store) UpgradeFinished() bool {
 	p := b.current.Load()
 	return !p.known || p.Record.LegacyEnded
 }
 
 // Changed returns a channel that is closed when the record grows. Call it before reading the record, or
 // you may miss a change in between.
-func (b *Book) Changed() <-chan struct{} {
+func (b *Store) Changed() <-chan struct{} {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.changed
 }
 
 // learn merges a record from an origin. It takes effect at once, and is on disk when learn returns nil.
-func (b *Book) learn(r Record) error {
+func (b *Store) learn(r Record) error {
 	const op = "actors/admin/trust.learn"
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -181,7 +181,7 @@ func (b *Book) learn(r Record) error {
 }
 
 // write must be called with b.mu held. It preserves fields that a later release added to the file.
-func (b *Book) write(r Record) error {
+func (b *Store) write(r Record) error {
 	raw, err := compat.Rewrite(b.onDisk, file{Format: format, Record: r})
 	if err != nil {
 		return err

@@ -54,7 +54,7 @@ func TestMergeIsCommutativeAssociativeAndIdempotent(t *testing.T) {
 	})
 }
 
-func open(t *testing.T, cfg Config) *Book {
+func open(t *testing.T, cfg Config) *Store {
 	t.Helper()
 	b, err := Open(cfg)
 	if err != nil {
@@ -108,7 +108,7 @@ func TestRemovedNodeNeedsANewCertificate(t *testing.T) {
 	leaf := func(name string, issued time.Time) *x509.Certificate {
 		return &x509.Certificate{Subject: pkix.Name{CommonName: name}, NotBefore: issued}
 	}
-	for _, b := range []*Book{b, open(t, Config{File: file})} {
+	for _, b := range []*Store{b, open(t, Config{File: file})} {
 		if b.Trusted(leaf("edge-2", at.Add(-time.Minute))) {
 			t.Error("the removed node is trusted")
 		}

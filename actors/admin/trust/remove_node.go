@@ -48,7 +48,7 @@ func (s *Sync) Remove(ctx context.Context, name model.NodeName, force bool) (Rem
 		return Removal{}, Outcome{}, err
 	}
 	n, here := s.members.View().Node(name)
-	removal, before := s.book.Record().Removed[name]
+	removal, before := s.store.Record().Removed[name]
 	if here || force || !before || slices.Contains(s.members.Away(), name) { // or a new node with the same name
 		now := time.Now().UnixMilli()
 		if !here {
@@ -60,7 +60,7 @@ func (s *Sync) Remove(ctx context.Context, name model.NodeName, force bool) (Rem
 			at = admitted
 		}
 		removal = Removal{At: at, Incarnation: max(uint64(now), n.Incarnation, removal.Incarnation), Origin: n.Has(model.OriginRole)}
-		next := s.book.base().Merge(Record{Removed: map[model.NodeName]Removal{name: removal}})
+		next := s.store.base().Merge(Record{Removed: map[model.NodeName]Removal{name: removal}})
 		if here {
 			s.notifyRemoved(ctx, n, next)
 		}
@@ -88,7 +88,7 @@ func (s *Sync) absent(name model.NodeName) model.Node {
 func (s *Sync) removable(op string, name model.NodeName, force bool) error {
 	self := s.members.Self().Name
 	_, here := s.members.View().Node(name)
-	_, before := s.book.Record().Removed[name]
+	_, before := s.store.Record().Removed[name]
 	switch {
 	case name == self && len(s.others(model.OriginRole)) == 0:
 		return fault.New(op, fault.Conflict, "node %q is the last origin: without it the cluster has no videos and no keys", name)
@@ -115,7 +115,7 @@ func (s *Sync) awaitDeparture(ctx context.Context, name model.NodeName) error {
 	for {
 		changed := s.members.Changed()
 		n, here := s.members.View().Node(name)
-		if !here || !s.book.Excludes(n) {
+		if !here || !s.store.Excludes(n) {
 			return nil
 		}
 		select {
@@ -138,7 +138,7 @@ func (s *Sync) EndLegacy(ctx context.Context, force bool) (Outcome, error) {
 	const op = "actors/admin/trust.EndLegacy"
 	s.changing.Lock()
 	defer s.changing.Unlock()
-	if !s.book.UpgradeFinished() {
+	if !s.store.UpgradeFinished() {
 		if old := s.Older(ctx); len(old) > 0 && !force {
 			return Outcome{}, fault.New(op, fault.Conflict, "some nodes may run an older release: %s; upgrade or remove them, or use force if they are gone for good", list(old))
 		}
@@ -176,7 +176,7 @@ func (s *Sync) confirm(ctx context.Context) Outcome {
 
 func (s *Sync) outcome() Outcome {
 	out := Outcome{Confirmed: []model.NodeName{}, Pending: []Unconfirmed{}}
-	record := s.book.Record()
+	record := s.store.Record()
 	for _, n := range s.members.View().Nodes {
 		var err error
 		if n.Name != s.members.Self().Name {

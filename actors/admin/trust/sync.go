@@ -36,7 +36,7 @@ type Members interface {
 // Sync keeps the copies of all nodes the same. Origins send their record to all nodes, and every node
 // asks the origins when it starts. Safe for concurrent use.
 type Sync struct {
-	book    *Book
+	store   *Store
 	asker   *ask.Asker
 	members Members
 	log     *zap.Logger
@@ -56,8 +56,8 @@ type peer struct {
 }
 
 // NewSync makes a Sync, which works while Run is running.
-func NewSync(b *Book, a *ask.Asker, m Members, log *zap.Logger) *Sync {
-	return &Sync{book: b, asker: a, members: m, log: log.Named("trust"), peers: map[model.NodeName]peer{}}
+func NewSync(b *Store, a *ask.Asker, m Members, log *zap.Logger) *Sync {
+	return &Sync{store: b, asker: a, members: m, log: log.Named("trust"), peers: map[model.NodeName]peer{}}
 }
 
 // Answer answers another node's request, if it is about trust. The actor of actors/admin/operate
@@ -85,17 +85,17 @@ func (s *Sync) Answer(r *ask.Request) bool {
 		}
 	}
 	out := &v1.TrustReply{}
-	if s.book.Known() {
-		out.Record = toWire(s.book.Record())
+	if s.store.Known() {
+		out.Record = toWire(s.store.Record())
 	}
 	r.Answer(out)
 	return true
 }
 
 func (s *Sync) learn(r Record, from model.NodeName) error {
-	was := s.book.Record()
-	err := s.book.learn(r)
-	if now := s.book.Record(); !now.Equal(was) {
+	was := s.store.Record()
+	err := s.store.learn(r)
+	if now := s.store.Record(); !now.Equal(was) {
 		s.log.Info("record of trust changed", zap.String("peer", string(from)), zap.Int("removed", len(now.Removed)), zap.Bool("legacy_ended", now.LegacyEnded))
 	}
 	return err
@@ -106,12 +106,12 @@ func (s *Sync) Run(ctx context.Context) error {
 	origin := s.members.Self().Has(model.OriginRole)
 	received := false // the record of another origin
 	for {
-		view, changed := s.members.Changed(), s.book.Changed()
+		view, changed := s.members.Changed(), s.store.Changed()
 		current := true
 		if !received {
 			received, current = s.askOrigins(ctx)
 		}
-		if origin && s.book.Known() {
+		if origin && s.store.Known() {
 			current = s.sendToAll(ctx)
 		}
 		delay := checkEvery
@@ -156,7 +156,7 @@ func (s *Sync) askOrigins(ctx context.Context) (received, settled bool) {
 	if firstRelease < len(origins) {
 		return received, received
 	}
-	if firstRelease > 0 && !s.book.Known() {
+	if firstRelease > 0 && !s.store.Known() {
 		if err := s.learn(Record{}, ""); err != nil {
 			s.log.Warn("record of trust not created", zap.Error(err))
 		}
@@ -178,7 +178,7 @@ func (s *Sync) others(r model.Role) []model.Node {
 // sendToAll sends the record to the nodes that have not confirmed it. It returns whether all have,
 // not counting nodes that run the first release.
 func (s *Sync) sendToAll(ctx context.Context) bool {
-	record := s.book.Record()
+	record := s.store.Record()
 	var wg sync.WaitGroup
 	all := s.others("")
 	s.pruneDeparted(all)

@@ -63,7 +63,7 @@ func NewReplacer(s *Service, a *ask.Asker, m ask.Members) *Replacer {
 func (r *Replacer) Replace(ctx context.Context, since time.Time) (Outcome, error) {
 	const op = "actors/rotate/secrets.Replace"
 	made := later(time.Now(), since.Add(time.Millisecond))
-	if err := r.service.book.Change(func(own []secret.Secret) []secret.Secret {
+	if err := r.service.store.Change(func(own []secret.Secret) []secret.Secret {
 		newest := newestOf(own)
 		if newest.Made.After(since) {
 			return own
@@ -99,7 +99,7 @@ func (r *Replacer) round(ctx context.Context) (Outcome, error) {
 	defer r.leading.Unlock()
 	nodes := map[model.NodeName]report{}
 	for range maxSteps {
-		own := r.service.book.Secrets()
+		own := r.service.store.Secrets()
 		r.tell(ctx, own, nodes)
 		out := outcome(own, nodes)
 		var step []secret.Secret
@@ -202,10 +202,10 @@ func outcome(own []secret.Secret, nodes map[model.NodeName]report) Outcome {
 // Run continues interrupted replacements and gives the secrets to nodes that were away, until ctx ends.
 func (r *Replacer) Run(ctx context.Context) error {
 	for {
-		view, changed := r.members.Changed(), r.service.book.Changed()
+		view, changed := r.members.Changed(), r.service.store.Changed()
 		delay := checkEvery
 		// Before the first replacement there is nothing to do: all secrets are made by hand.
-		if !newestOf(r.service.book.Secrets()).Made.IsZero() {
+		if !newestOf(r.service.store.Secrets()).Made.IsZero() {
 			if out, err := r.round(ctx); err != nil || !out.Replaced && !onlyOlder(out.Pending) {
 				r.log.Debug("not all nodes have the cluster's secrets", zap.Any("pending", out.Pending), zap.Error(err))
 				delay = retryPause

@@ -14,15 +14,15 @@ import (
 
 // Service changes a node's secrets on behalf of a Replacer.
 type Service struct {
-	book  *secret.Book
+	store *secret.Store
 	login time.Duration
 	log   *zap.Logger
 }
 
 // NewService makes a Service. On an edge, login is the longest time from a login to the end of its last
 // session.
-func NewService(b *secret.Book, login time.Duration, log *zap.Logger) *Service {
-	return &Service{book: b, login: login, log: log.Named("secrets")}
+func NewService(b *secret.Store, login time.Duration, log *zap.Logger) *Service {
+	return &Service{store: b, login: login, log: log.Named("secrets")}
 }
 
 // Answer answers another node's request, if it is about the cluster's secrets. The actor of
@@ -59,33 +59,33 @@ func (s *Service) Merge(file string, keep bool) error {
 	if err != nil {
 		return fault.Wrap(op, err)
 	}
-	if !told[0].Made.IsZero() || !s.book.Secrets()[0].Made.IsZero() {
+	if !told[0].Made.IsZero() || !s.store.Secrets()[0].Made.IsZero() {
 		return fault.Wrap(op, s.learn(told, ""))
 	}
 	if keep {
 		return nil
 	}
-	return fault.Wrap(op, s.book.Change(func([]secret.Secret) []secret.Secret { return told }))
+	return fault.Wrap(op, s.store.Change(func([]secret.Secret) []secret.Secret { return told }))
 }
 
 func (s *Service) learn(told []secret.Secret, from model.NodeName) error {
 	if len(told) == 0 {
 		return nil
 	}
-	was := s.book.Secrets()[0].ID
-	if err := s.book.Change(func(own []secret.Secret) []secret.Secret { return merge(own, told) }); err != nil {
+	was := s.store.Secrets()[0].ID
+	if err := s.store.Change(func(own []secret.Secret) []secret.Secret { return merge(own, told) }); err != nil {
 		return err
 	}
-	if now := s.book.Secrets(); now[0].ID != was {
-		s.log.Info("cluster secret replaced", zap.String("key", now[0].ID), zap.Int("accepted", len(now)), zap.String("peer", string(from)), zap.NamedError("unsaved", s.book.Unsaved()))
+	if now := s.store.Secrets(); now[0].ID != was {
+		s.log.Info("cluster secret replaced", zap.String("key", now[0].ID), zap.Int("accepted", len(now)), zap.String("peer", string(from)), zap.NamedError("unsaved", s.store.Unsaved()))
 	}
 	return nil
 }
 
 // reply is read after the secrets changed, so its time is later than anything signed with an old one.
 func (s *Service) reply() *v1.SecretsReply {
-	out := &v1.SecretsReply{Secrets: toWire(s.book.Secrets(), false), NowUnixMillis: time.Now().UnixMilli() + 1, LoginNanos: int64(s.login)}
-	if err := s.book.Unsaved(); err != nil {
+	out := &v1.SecretsReply{Secrets: toWire(s.store.Secrets(), false), NowUnixMillis: time.Now().UnixMilli() + 1, LoginNanos: int64(s.login)}
+	if err := s.store.Unsaved(); err != nil {
 		out.Unsaved = fault.Detail(err)
 	}
 	return out

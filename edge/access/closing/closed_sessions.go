@@ -27,8 +27,8 @@ const (
 // Sessions ends the session or login of a closing. Ended must not block.
 type Sessions interface{ Ended(c model.Closing) }
 
-// Book knows which sessions and logins were closed. Safe for concurrent use.
-type Book struct {
+// Registry knows which sessions and logins were closed. Safe for concurrent use.
+type Registry struct {
 	origins  Origins
 	cluster  Cluster
 	sessions Sessions
@@ -55,14 +55,14 @@ type pending struct {
 	accepted chan struct{} // closed when an origin has it
 }
 
-// New returns a book that keeps pending closings in db, which must sync its writes. Call Serve and
+// New returns a registry that keeps pending closings in db, which must sync its writes. Call Serve and
 // Run next.
-func New(origins Origins, cluster Cluster, db *kv.DB, log *zap.Logger) (*Book, error) {
+func New(origins Origins, cluster Cluster, db *kv.DB, log *zap.Logger) (*Registry, error) {
 	const op = "edge/access/closing.New"
 	if origins == nil || cluster == nil || db == nil || log == nil {
 		return nil, fault.New(op, fault.Invalid, "origins, cluster, database and log are required")
 	}
-	b := &Book{origins: origins, cluster: cluster, db: db, stored: db.Bucket("closing_untold"), log: log.Named("closing"), seed: maphash.MakeSeed(), limit: maxKnown,
+	b := &Registry{origins: origins, cluster: cluster, db: db, stored: db.Bucket("closing_untold"), log: log.Named("closing"), seed: maphash.MakeSeed(), limit: maxKnown,
 		known: map[uint64]int64{}, read: map[model.NodeName]bool{}, logins: map[model.NodeName]time.Duration{}, readMore: make(chan struct{}), wake: make(chan struct{}, 1)}
 	err := b.stored.Scan(nil, nil, func(_, value []byte) (bool, error) {
 		var c model.Closing
@@ -77,20 +77,20 @@ func New(origins Origins, cluster Cluster, db *kv.DB, log *zap.Logger) (*Book, e
 }
 
 // Serve sets the sessions that closings end. Call it before Run.
-func (b *Book) Serve(s Sessions) { b.sessions = s }
+func (b *Registry) Serve(s Sessions) { b.sessions = s }
 
-func (b *Book) key(id string) uint64 { return maphash.String(b.seed, id) }
+func (b *Registry) key(id string) uint64 { return maphash.String(b.seed, id) }
 
 // Has reports whether a session or a login was closed.
-func (b *Book) Has(id string) bool {
+func (b *Registry) Has(id string) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	until, ok := b.known[b.key(id)]
 	return ok && time.Now().Unix() <= until
 }
 
-// Crowded reports whether more than half of the closings that a book can hold are in force.
-func (b *Book) Crowded() bool {
+// Crowded reports whether more than half of the closings that a registry can hold are in force.
+func (b *Registry) Crowded() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return len(b.known) > b.limit/2
@@ -98,7 +98,7 @@ func (b *Book) Crowded() bool {
 
 // LoginTTL returns how long after signing in a viewer can get keys from every origin. It is 0 while
 // an origin has not told.
-func (b *Book) LoginTTL() time.Duration {
+func (b *Registry) LoginTTL() time.Duration {
 	origins := b.cluster.Origins()
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -113,7 +113,7 @@ func (b *Book) LoginTTL() time.Duration {
 
 // Close ends a session or a login on every edge. If it returns nil, the closing is on this edge's
 // disk or at an origin, normally both, and the other edges learn of it within moments.
-func (b *Book) Close(c model.Closing) error {
+func (b *Registry) Close(c model.Closing) error {
 	const op = "edge/access/closing.Close"
 	p, err := b.add(c)
 	b.sessions.Ended(c)
@@ -137,14 +137,14 @@ func (b *Book) Close(c model.Closing) error {
 
 // Note tells the cluster that a session has ended, without waiting for the disk or an origin.
 // Above the limits, the session is closed on this edge only.
-func (b *Book) Note(c model.Closing) {
+func (b *Registry) Note(c model.Closing) {
 	if _, err := b.add(c); err == nil {
 		b.sendSoon()
 	}
 }
 
 // add remembers a closing. It returns nil if an origin already has it.
-func (b *Book) add(c model.Closing) (*pending, error) {
+func (b *Registry) add(c model.Closing) (*pending, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	k := b.key(c.ID)
@@ -163,7 +163,7 @@ func (b *Book) add(c model.Closing) (*pending, error) {
 	return p, nil
 }
 
-func (b *Book) store(c model.Closing) error {
+func (b *Registry) store(c model.Closing) error {
 	raw, err := json.Marshal(c)
 	if err != nil {
 		return err
@@ -171,14 +171,14 @@ func (b *Book) store(c model.Closing) error {
 	return b.stored.PutTTL([]byte(c.ID), raw, max(time.Until(c.Until), time.Second))
 }
 
-func (b *Book) isOffline() bool {
+func (b *Registry) isOffline() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.offline
 }
 
 // sendSoon wakes the goroutine that sends closings to the origins.
-func (b *Book) sendSoon() {
+func (b *Registry) sendSoon() {
 	select {
 	case b.wake <- struct{}{}:
 	default:
@@ -186,7 +186,7 @@ func (b *Book) sendSoon() {
 }
 
 // learn remembers closings by other edges, and ends the sessions concerned.
-func (b *Book) learn(closings []model.Closing) {
+func (b *Registry) learn(closings []model.Closing) {
 	now := time.Now()
 	for _, c := range closings {
 		if !c.Until.After(now) {
@@ -208,7 +208,7 @@ func (b *Book) learn(closings []model.Closing) {
 }
 
 // purge removes closings whose tickets have expired.
-func (b *Book) purge() {
+func (b *Registry) purge() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	now := time.Now().Unix()

@@ -109,7 +109,7 @@ func (f *floodedOrigin) Closings(ctx context.Context, _ model.Node, _ model.Clos
 	}
 }
 
-func TestBookHasALimitAndReportsWhenItIsHalfFull(t *testing.T) {
+func TestRegistryHasALimitAndReportsWhenItIsHalfFull(t *testing.T) {
 	f := &floodedOrigin{fakeOrigin: newOrigin(), pages: make(chan int)}
 	b, err := closing.New(f, f, newDisk(t), zap.NewNop())
 	if err != nil {

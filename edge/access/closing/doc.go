@@ -2,11 +2,11 @@
 // restart of any node.
 //
 // A ticket describes its session completely, so an edge that does not know that the session was
-// closed would open it again. A Book therefore writes each closing to its own disk first, and then
+// closed would open it again. A Registry therefore writes each closing to its own disk first, and then
 // to the origins, which keep it until the ticket would have expired. It also reads what other
 // edges closed: the whole list when it starts, then each new closing within milliseconds. Until it
 // has read the list of every origin in the cluster, Await delays viewers whose ticket comes from
 // another edge.
 //
-// Origins of the first release have no list. The book asks them again after an upgrade.
+// Origins of the first release have no list. The registry asks them again after an upgrade.
 package closing

@@ -1,4 +1,4 @@
 package closing
 
-// Limit sets how many closings a book holds. Call it before Run.
-func (b *Book) Limit(n int) { b.limit = n }
+// Limit sets how many closings a registry holds. Call it before Run.
+func (b *Registry) Limit(n int) { b.limit = n }

@@ -81,16 +81,16 @@ func (o *fakeOrigin) Closings(ctx context.Context, _ model.Node, after model.Clo
 func (o *fakeOrigin) Origins() []model.Node    { return []model.Node{{Name: "origin-1", Incarnation: 1}} }
 func (o *fakeOrigin) Changed() <-chan struct{} { return nil }
 
-// edge is a Book with the ids of the sessions that it has ended.
+// edge is a Registry with the ids of the sessions that it has ended.
 type edge struct {
-	*closing.Book
+	*closing.Registry
 	ended chan string
 	stop  func()
 }
 
 func (e *edge) Ended(c model.Closing) { e.ended <- c.ID }
 
-// startEdge runs a book on a disk. If disk is nil, it uses a new one.
+// startEdge runs a registry on a disk. If disk is nil, it uses a new one.
 func (o *fakeOrigin) startEdge(t *testing.T, db *kv.DB) *edge {
 	t.Helper()
 	if db == nil {
@@ -100,7 +100,7 @@ func (o *fakeOrigin) startEdge(t *testing.T, db *kv.DB) *edge {
 	if err != nil {
 		t.Fatal(err)
 	}
-	e := &edge{Book: b, ended: make(chan string, 100)}
+	e := &edge{Registry: b, ended: make(chan string, 100)}
 	b.Serve(e)
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan error, 1)

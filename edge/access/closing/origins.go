@@ -44,7 +44,7 @@ type Cluster interface {
 
 // Run sends the closings of this edge to the origins, and reads those of other edges, until ctx
 // ends.
-func (b *Book) Run(ctx context.Context) error {
+func (b *Registry) Run(ctx context.Context) error {
 	var tasks sync.WaitGroup
 	defer tasks.Wait()
 	tasks.Go(func() { b.send(ctx) })
@@ -96,7 +96,7 @@ type reader struct {
 }
 
 // follow reads an origin's closings until ctx ends.
-func (b *Book) follow(ctx context.Context, origin model.Node) {
+func (b *Registry) follow(ctx context.Context, origin model.Node) {
 	log := b.log.With(zap.String("peer", string(origin.Name)))
 	var cursor model.ClosingCursor
 	begun, pause := time.Now(), firstPause
@@ -127,7 +127,7 @@ func (b *Book) follow(ctx context.Context, origin model.Node) {
 	}
 }
 
-func (b *Book) setLoginTTL(origin model.NodeName, ttl time.Duration) {
+func (b *Registry) setLoginTTL(origin model.NodeName, ttl time.Duration) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.logins[origin] = ttl
@@ -135,7 +135,7 @@ func (b *Book) setLoginTTL(origin model.NodeName, ttl time.Duration) {
 
 // markRead records that nobody must wait for an origin's list any more. It returns false if that
 // was already recorded.
-func (b *Book) markRead(origin model.NodeName) bool {
+func (b *Registry) markRead(origin model.NodeName) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.read[origin] {
@@ -149,7 +149,7 @@ func (b *Book) markRead(origin model.NodeName) bool {
 
 // Await waits until the list of every origin in the cluster was read. It fails with Unavailable if
 // ctx ends first.
-func (b *Book) Await(ctx context.Context) error {
+func (b *Registry) Await(ctx context.Context) error {
 	for {
 		b.mu.Lock()
 		more, missing := b.readMore, model.NodeName("")
@@ -171,7 +171,7 @@ func (b *Book) Await(ctx context.Context) error {
 }
 
 // send sends pending closings to the origins, in batches, until ctx ends.
-func (b *Book) send(ctx context.Context) {
+func (b *Registry) send(ctx context.Context) {
 	pause, most := firstPause, model.MaxClosings
 	for {
 		b.mu.Lock()
@@ -220,7 +220,7 @@ func (b *Book) send(ctx context.Context) {
 }
 
 // sendBatch sends the oldest pending closings.
-func (b *Book) sendBatch(ctx context.Context, batch []*pending) error {
+func (b *Registry) sendBatch(ctx context.Context, batch []*pending) error {
 	closings := make([]model.Closing, len(batch))
 	for i, p := range batch {
 		closings[i] = p.Closing
@@ -235,7 +235,7 @@ func (b *Book) sendBatch(ctx context.Context, batch []*pending) error {
 }
 
 // removePending removes the oldest pending closings.
-func (b *Book) removePending(batch []*pending) {
+func (b *Registry) removePending(batch []*pending) {
 	b.mu.Lock()
 	b.pending = b.pending[len(batch):]
 	if len(b.pending) == 0 {

@@ -50,19 +50,19 @@ type Service struct{ Config }
 // New returns a Service.
 func New(cfg Config) *Service { return &Service{cfg} }
 
-// seen is what one device learns about the other.
-type seen struct {
+// deviceInfo is what one device learns about the other.
+type deviceInfo struct {
 	Agent   string `json:"agent"`
 	Country string `json:"country,omitempty"`
 	// SameNetwork is true if both devices have the same public address.
 	SameNetwork bool `json:"same_network"`
 }
 
-func describe(d model.Device, r *http.Request) *seen {
+func describe(d model.Device, r *http.Request) *deviceInfo {
 	if d.Network == "" {
 		return nil
 	}
-	return &seen{Agent: d.Agent, Country: d.Country, SameNetwork: d.Network == fairshare.Client(r.RemoteAddr).String()}
+	return &deviceInfo{Agent: d.Agent, Country: d.Country, SameNetwork: d.Network == fairshare.Client(r.RemoteAddr).String()}
 }
 
 // deviceOf describes the browser that sent a request.

@@ -31,7 +31,7 @@ func (s *Service) Typed(w http.ResponseWriter, r *http.Request) error {
 	reply.JSON(w, http.StatusOK, struct {
 		Video   model.VideoID `json:"video"`
 		Site    string        `json:"site"`
-		Screen  *seen         `json:"screen"`
+		Screen  *deviceInfo   `json:"screen"`
 		Expires time.Time     `json:"expires_at"`
 	}{p.Video, p.Site, describe(p.Screen, r), p.Until.UTC()})
 	return nil

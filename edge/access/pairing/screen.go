@@ -61,11 +61,11 @@ func siteOf(r *http.Request, base string) string {
 	return r.Host
 }
 
-// news is what the screen learns about its pairing. Once the viewer has approved, it has the login.
-type news struct {
+// screenStatus is what the screen learns about its pairing. Once the viewer has approved, it has the login.
+type screenStatus struct {
 	State   model.PairingState `json:"state"`
 	Version int                `json:"version"`
-	Phone   *seen              `json:"phone,omitempty"`
+	Phone   *deviceInfo        `json:"phone,omitempty"`
 	Token   string             `json:"token,omitempty"`
 	Address string             `json:"address,omitempty"`
 	Expires *time.Time         `json:"expires_at,omitempty"`
@@ -90,7 +90,7 @@ func (s *Service) Await(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return fault.Wrap(op, err)
 	}
-	out := news{State: p.State, Version: p.Version, Phone: describe(p.Phone, r)}
+	out := screenStatus{State: p.State, Version: p.Version, Phone: describe(p.Phone, r)}
 	if p.State == model.PairingApproved {
 		v := model.Viewer{Wallet: p.Wallet, Voucher: p.Voucher, Signed: model.Login(p.Login), Video: p.Video}
 		token, expires, err := s.Logins.IssueFor(v)

@@ -67,11 +67,11 @@ func service(t *testing.T, signedIn time.Time, lines ...string) *Service {
 	if err := os.WriteFile(path, []byte(strings.Join(lines, "\n")), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	book, err := secret.Open(path)
+	store, err := secret.Open(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	tokens, err := NewTokens(book.Keys("viewer token"), 12*time.Hour, func(v model.Viewer) (model.SignIn, error) {
+	tokens, err := NewTokens(store.Keys("viewer token"), 12*time.Hour, func(v model.Viewer) (model.SignIn, error) {
 		return model.SignIn{Wallet: v.Wallet, At: signedIn, Until: signedIn.Add(5 * time.Minute)}, nil
 	})
 	if err != nil {

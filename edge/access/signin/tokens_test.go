@@ -25,11 +25,11 @@ func tokensOf(t *testing.T, signedIn time.Time, lines ...string) *signin.Tokens 
 	if err := os.WriteFile(path, []byte(strings.Join(lines, "\n")), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	book, err := secret.Open(path)
+	store, err := secret.Open(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	tokens, err := signin.NewTokens(book.Keys("viewer token"), 12*time.Hour, func(v model.Viewer) (model.SignIn, error) {
+	tokens, err := signin.NewTokens(store.Keys("viewer token"), 12*time.Hour, func(v model.Viewer) (model.SignIn, error) {
 		return model.SignIn{Wallet: v.Wallet, At: signedIn, Until: signedIn.Add(5 * time.Minute)}, nil
 	})
 	if err != nil {

@@ -11,13 +11,13 @@ type queue struct {
 	limit  int     // of remembered windows
 	normal float64 // keys that become due each second at normal speed
 
-	mu     sync.Mutex // guards the rest; callers of the methods hold it
-	bucket bucket
-	places []place // newest last
+	mu           sync.Mutex // guards the rest; callers of the methods hold it
+	bucket       bucket
+	reservations []reservation // newest last
 }
 
-// place is the place of a window in the queue.
-type place struct {
+// reservation is the slot of a window in the queue.
+type reservation struct {
 	window   int
 	due      time.Time // when the key may be given
 	requests int       // those that have not left without the key
@@ -34,30 +34,30 @@ func newQueue(window time.Duration, devices, spare, limit int) *queue {
 // longer than MaxHold.
 func (q *queue) wait(now time.Time, window int, atLeast time.Duration) (hold time.Duration, ok bool) {
 	if i := q.find(window); i >= 0 {
-		q.places[i].requests++
-		return max(q.places[i].due.Sub(now), atLeast), true
+		q.reservations[i].requests++
+		return max(q.reservations[i].due.Sub(now), atLeast), true
 	}
 	if hold = max(q.bucket.take(now), atLeast); hold > MaxHold {
 		q.bucket.giveBack(now)
 		return 0, false
 	}
-	if len(q.places) == q.limit {
-		q.places = slices.Delete(q.places, 0, 1)
+	if len(q.reservations) == q.limit {
+		q.reservations = slices.Delete(q.reservations, 0, 1)
 	}
-	q.places = append(q.places, place{window, now.Add(hold), 1})
+	q.reservations = append(q.reservations, reservation{window, now.Add(hold), 1})
 	return hold, true
 }
 
 // isDue reports whether the queue knows the window and its key is due.
 func (q *queue) isDue(now time.Time, window int) bool {
 	i := q.find(window)
-	return i >= 0 && !now.Before(q.places[i].due)
+	return i >= 0 && !now.Before(q.reservations[i].due)
 }
 
 // delay moves the due time of a window to due, if that is later.
 func (q *queue) delay(window int, due time.Time) {
-	if i := q.find(window); i >= 0 && q.places[i].due.Before(due) {
-		q.places[i].due = due
+	if i := q.find(window); i >= 0 && q.reservations[i].due.Before(due) {
+		q.reservations[i].due = due
 	}
 }
 
@@ -68,13 +68,13 @@ func (q *queue) leave(now time.Time, window int) {
 	if i < 0 {
 		return
 	}
-	p := &q.places[i]
+	p := &q.reservations[i]
 	if p.requests--; p.requests == 0 && !p.due.Before(now) {
 		q.bucket.giveBack(now)
-		q.places = slices.Delete(q.places, i, i+1)
+		q.reservations = slices.Delete(q.reservations, i, i+1)
 	}
 }
 
 func (q *queue) find(window int) int {
-	return slices.IndexFunc(q.places, func(p place) bool { return p.window == window })
+	return slices.IndexFunc(q.reservations, func(p reservation) bool { return p.window == window })
 }

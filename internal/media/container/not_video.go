@@ -8,8 +8,8 @@ import (
 // HeadBytes is how much of a file's start Foreign needs.
 const HeadBytes = 4 << 10
 
-// mark is a signature that identifies a kind of file.
-type mark struct {
+// signature is a byte sequence that identifies a kind of file.
+type signature struct {
 	at     int
 	begins string
 	what   string
@@ -30,9 +30,9 @@ const (
 
 func photo(kind string) string { return "is a photo (" + kind + "), not a film" }
 
-// marks lists signatures in a file's first bytes. A longer one comes before its own prefix.
-func marks() []mark {
-	return []mark{
+// signatures lists signatures in a file's first bytes. A longer one comes before its own prefix.
+func signatures() []signature {
+	return []signature{
 		{0, "#EXTM3U", playlist}, {0, "ffconcat", playlist}, {0, "[playlist]", playlist}, {0, "[Playlist]", playlist}, {0, "v=0\no=", playlist}, {0, "v=0\r\no=", playlist},
 		{0, "\xff\xd8\xff", photo("JPEG")}, {0, "\x89PNG\r\n\x1a\n", photo("PNG")}, {8, "WEBPVP8X\x0a\x00\x00\x00\x02", "is an animation in WebP, which is not supported. Convert it to MP4 or GIF"},
 		{8, "WEBP", photo("WebP")}, {4, "ftypheic", photo("HEIC")}, {4, "ftypheix", photo("HEIC")}, {4, "ftypmif1", photo("HEIC")}, {4, "ftypavif", photo("AVIF")},
@@ -52,8 +52,8 @@ func marks() []mark {
 }
 
 // elements lists tags near the start of XML and HTML files.
-func elements() []mark {
-	return []mark{
+func elements() []signature {
+	return []signature{
 		{0, "<mpd", playlist}, {0, "<asx", playlist}, {0, "<smil", playlist}, {0, "<playlist", playlist}, {0, "<!doctype html", webPage}, {0, "<html", webPage},
 		{0, "<svg", photo("SVG")}, {0, "<fcpxml", project}, {0, "<xmeml", project}, {0, "<mlt", project}, {0, "<project", project}, {0, "<plist", "is a list of settings, not a film"},
 	}
@@ -64,7 +64,7 @@ func elements() []mark {
 // else.
 func Foreign(head []byte) string {
 	head = bytes.TrimPrefix(head, []byte("\xef\xbb\xbf"))
-	for _, m := range marks() {
+	for _, m := range signatures() {
 		if len(head) >= m.at && bytes.HasPrefix(head[m.at:], []byte(m.begins)) {
 			return m.what
 		}

@@ -1,7 +1,7 @@
-// Package fairshare divides a limited number of places, for connections or concurrent requests,
+// Package fairshare divides a limited number of slots, for connections or concurrent requests,
 // among client addresses. One address may be an attacker or a whole school, so there is no fixed
-// limit: a client may take up to a quarter of the places that are still free. It takes dozens of
-// greedy clients to use up all places (docs/decisions/0029).
+// limit: a client may take up to a quarter of the slots that are still free. It takes dozens of
+// greedy clients to use up all slots (docs/decisions/0029).
 package fairshare
 
 import (
@@ -10,32 +10,32 @@ import (
 	"sync"
 )
 
-// share is the part of the free places that one client may hold: a quarter.
+// share is the part of the free slots that one client may hold: a quarter.
 const share = 4
 
-// Reasons why a client gets no place.
+// Reasons why a client gets no slot.
 var (
-	ErrFull   = errors.New("all places are in use")
+	ErrFull   = errors.New("all slots are in use")
 	ErrGreedy = errors.New("this address uses its whole share")
 )
 
-// Places counts the places in use, in total and for each client. Safe for concurrent use.
-type Places struct {
+// Slots counts the slots in use, in total and for each client. Safe for concurrent use.
+type Slots struct {
 	total     int
-	perClient int // limit for each client; 0 for a share of the free places
+	perClient int // limit for each client; 0 for a share of the free slots
 
 	mu     sync.Mutex // guards the rest
 	taken  int
 	client map[netip.Prefix]int
 }
 
-// New makes total places, with a fixed limit for each client or, if perClient is 0, a fair share.
-func New(total, perClient int) *Places {
-	return &Places{total: total, perClient: perClient, client: map[netip.Prefix]int{}}
+// New makes total slots, with a fixed limit for each client or, if perClient is 0, a fair share.
+func New(total, perClient int) *Slots {
+	return &Slots{total: total, perClient: perClient, client: map[netip.Prefix]int{}}
 }
 
-// Enter takes a place for a client. If it returns nil, the caller must call Leave later.
-func (p *Places) Enter(from netip.Prefix) error {
+// Enter takes a slot for a client. If it returns nil, the caller must call Leave later.
+func (p *Slots) Enter(from netip.Prefix) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch {
@@ -49,16 +49,16 @@ func (p *Places) Enter(from netip.Prefix) error {
 	return nil
 }
 
-// allowed is how many places a client may hold now. The caller holds p.mu.
-func (p *Places) allowed() int {
+// allowed is how many slots a client may hold now. The caller holds p.mu.
+func (p *Slots) allowed() int {
 	if p.perClient > 0 {
 		return p.perClient
 	}
 	return (p.total - p.taken + share - 1) / share
 }
 
-// Leave gives back a place that Enter took.
-func (p *Places) Leave(from netip.Prefix) {
+// Leave gives back a slot that Enter took.
+func (p *Slots) Leave(from netip.Prefix) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.taken--
@@ -67,15 +67,15 @@ func (p *Places) Leave(from netip.Prefix) {
 	}
 }
 
-// Of returns how many places a client holds.
-func (p *Places) Of(from netip.Prefix) int {
+// Of returns how many slots a client holds.
+func (p *Slots) Of(from netip.Prefix) int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.client[from]
 }
 
-// Crowded reports whether at least half of the places are in use.
-func (p *Places) Crowded() bool {
+// Crowded reports whether at least half of the slots are in use.
+func (p *Slots) Crowded() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.taken >= p.total/2

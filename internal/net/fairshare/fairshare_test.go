@@ -29,8 +29,8 @@ func TestListenerClosesConnectionsAboveTheShareUntilOneEnds(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	places := fairshare.New(8, 0) // two for the first client
-	l := fairshare.Listen(inner, places)
+	slots := fairshare.New(8, 0) // two for the first client
+	l := fairshare.Listen(inner, slots)
 	defer l.Close()
 	accepted := make(chan net.Conn)
 	go func() {
@@ -55,10 +55,10 @@ func TestListenerClosesConnectionsAboveTheShareUntilOneEnds(t *testing.T) {
 		t.Errorf("a connection above the share: %v", err)
 	}
 	first.Close()
-	first.Close() // gives back one place, not two
+	first.Close() // gives back one slot, not two
 	dial()
 	defer (<-accepted).Close()
-	if n := places.Of(fairshare.Client(inner.Addr().String())); n != 2 {
-		t.Errorf("%d places are taken", n)
+	if n := slots.Of(fairshare.Client(inner.Addr().String())); n != 2 {
+		t.Errorf("%d slots are taken", n)
 	}
 }

@@ -6,9 +6,9 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-// Handler limits concurrent requests: each takes a place while it is served, and gets 429 if
+// Handler limits concurrent requests: each takes a slot while it is served, and gets 429 if
 // there is none. The 429 has no body, which a slow client would take long to read.
-func Handler(p *Places, next http.Handler) http.Handler {
+func Handler(p *Slots, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		from := Client(r.RemoteAddr)
 		if p.Enter(from) != nil {

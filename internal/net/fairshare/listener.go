@@ -6,19 +6,19 @@ import (
 	"sync"
 )
 
-// Door admits clients. *Places implements it.
-type Door interface {
+// Limiter admits clients. *Slots implements it.
+type Limiter interface {
 	Enter(netip.Prefix) error
 	Leave(netip.Prefix)
 }
 
-// Listen limits the connections that l accepts. It closes those without a place at once, because
+// Listen limits the connections that l accepts. It closes those without a slot at once, because
 // they would fill the kernel's queue if they had to wait there.
-func Listen(l net.Listener, d Door) net.Listener { return &listener{l, d} }
+func Listen(l net.Listener, d Limiter) net.Listener { return &listener{l, d} }
 
 type listener struct {
 	net.Listener
-	door Door
+	limiter Limiter
 }
 
 func (l *listener) Accept() (net.Conn, error) {
@@ -28,20 +28,20 @@ func (l *listener) Accept() (net.Conn, error) {
 			return nil, err
 		}
 		from := Client(c.RemoteAddr().String())
-		if l.door.Enter(from) == nil {
-			return &placedConn{Conn: c, leave: sync.OnceFunc(func() { l.door.Leave(from) })}, nil
+		if l.limiter.Enter(from) == nil {
+			return &limitedConn{Conn: c, leave: sync.OnceFunc(func() { l.limiter.Leave(from) })}, nil
 		}
 		c.Close()
 	}
 }
 
-// placedConn gives its place back when it is closed.
-type placedConn struct {
+// limitedConn gives its slot back when it is closed.
+type limitedConn struct {
 	net.Conn
 	leave func()
 }
 
-func (c *placedConn) Close() error {
+func (c *limitedConn) Close() error {
 	defer c.leave()
 	return c.Conn.Close()
 }

@@ -1,7 +1,7 @@
 // Package acme gets the public certificate of a node from a certificate authority, renews it, and
 // replaces it if its key may be known to others (RFC 8555).
 //
-// A Keeper has one certificate with all names of the node, and keeps it with its key in one file.
+// A Renewer has one certificate with all names of the node, and keeps it with its key in one file.
 // Listeners load it from there, so that a renewal does not disturb them. While the authority does
 // not issue, the file stays as it is, and Check says what the operator can do. Keys are made here
 // and never leave the machine.
@@ -44,7 +44,7 @@ type Records interface {
 	Remove(ctx context.Context, name, value string) error
 }
 
-// Config configures a Keeper.
+// Config configures a Renewer.
 type Config struct {
 	Directory string         // URL of the authority's ACME directory
 	Roots     *x509.CertPool // CAs of the directory's certificate; nil for those of the system
@@ -66,9 +66,9 @@ type Config struct {
 	Log *zap.Logger
 }
 
-// Keeper keeps the certificate of a node valid. Make it with New, then call Run once. Safe for
+// Renewer keeps the certificate of a node valid. Make it with New, then call Run once. Safe for
 // concurrent use.
-type Keeper struct {
+type Renewer struct {
 	Config
 	issuer  *certmagic.ACMEIssuer
 	metrics *Metrics
@@ -78,11 +78,11 @@ type Keeper struct {
 
 	mu      sync.Mutex // guards the two below
 	leaf    *x509.Certificate
-	trouble *Trouble
+	trouble *Failure
 }
 
-// New makes a Keeper and reads the certificate that it has from an earlier run.
-func New(cfg Config, m *Metrics) (*Keeper, error) {
+// New makes a Renewer and reads the certificate that it has from an earlier run.
+func New(cfg Config, m *Metrics) (*Renewer, error) {
 	const op = "internal/security/acme.New"
 	if len(cfg.Names) == 0 {
 		return nil, fault.New(op, fault.Invalid, "no names for the certificate")
@@ -91,7 +91,7 @@ func New(cfg Config, m *Metrics) (*Keeper, error) {
 		return nil, fault.As(op, fault.Unavailable, err)
 	}
 	cfg.Log = cfg.Log.Named("acme")
-	k := &Keeper{Config: cfg, metrics: m, replace: make(chan chan<- error)}
+	k := &Renewer{Config: cfg, metrics: m, replace: make(chan chan<- error)}
 	template := certmagic.ACMEIssuer{
 		CA: cfg.Directory, Email: cfg.Email, Agreed: true, Profile: cfg.Profile, TrustedRoots: cfg.Roots, CertObtainTimeout: orderTimeout, Logger: quiet(cfg.Log),
 		DisableHTTPChallenge: cfg.Challenge != HTTP, DisableTLSALPNChallenge: cfg.Challenge != TLSALPN, DisableDistributedSolvers: true,
@@ -123,10 +123,10 @@ func New(cfg Config, m *Metrics) (*Keeper, error) {
 
 // File returns the path of the PEM file with the certificate and its key. It does not exist until
 // the authority has issued one.
-func (k *Keeper) File() string { return CertificateFile(k.Dir) }
+func (k *Renewer) File() string { return CertificateFile(k.Dir) }
 
 // Expires returns when the certificate expires, the zero time if there is none.
-func (k *Keeper) Expires() time.Time {
+func (k *Renewer) Expires() time.Time {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	if k.leaf == nil {

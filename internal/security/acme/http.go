@@ -27,7 +27,7 @@ const (
 
 // serveHTTP answers the HTTP challenge until ctx ends. certmagic would open the port by itself while
 // the authority checks, but without limits.
-func (k *Keeper) serveHTTP(ctx context.Context, ln net.Listener) error {
+func (k *Renewer) serveHTTP(ctx context.Context, ln net.Listener) error {
 	s := &http.Server{Handler: http.HandlerFunc(answerHTTP), ReadTimeout: httpTimeout, WriteTimeout: httpTimeout, IdleTimeout: httpTimeout, MaxHeaderBytes: httpHeaderBytes,
 		ErrorLog: zap.NewStdLog(zap.NewNop())}
 	stop := context.AfterFunc(ctx, func() { _ = s.Close() })

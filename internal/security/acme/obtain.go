@@ -30,7 +30,7 @@ const (
 // obtain orders a certificate with a new key and stores both. After failures, an authority that has
 // a test service (Let's Encrypt) is first asked for a test certificate, which counts towards other
 // limits.
-func (k *Keeper) obtain(ctx context.Context, failures int) (*x509.Certificate, error) {
+func (k *Renewer) obtain(ctx context.Context, failures int) (*x509.Certificate, error) {
 	const op = "internal/security/acme.obtain"
 	ctx, cancel := context.WithTimeout(context.WithValue(ctx, certmagic.AttemptsCtxKey, &failures), obtainTimeout)
 	defer cancel()
@@ -87,11 +87,11 @@ func parse(file []byte) (*x509.Certificate, error) {
 }
 
 // covers reports whether a certificate has all names of the node.
-func (k *Keeper) covers(leaf *x509.Certificate) bool {
+func (k *Renewer) covers(leaf *x509.Certificate) bool {
 	return !slices.ContainsFunc(k.Names, func(n string) bool { return leaf.VerifyHostname(n) != nil })
 }
 
-// quiet returns the log for certmagic. It reports each error several times, and Keeper once more.
+// quiet returns the log for certmagic. It reports each error several times, and Renewer once more.
 func quiet(log *zap.Logger) *zap.Logger {
 	if log.Core().Enabled(zapcore.DebugLevel) {
 		return log

@@ -28,7 +28,7 @@ type renewal struct {
 }
 
 // planRenewal asks the authority when to renew a certificate (RFC 9773). Was is the last plan.
-func (k *Keeper) planRenewal(ctx context.Context, leaf *x509.Certificate, was renewal) renewal {
+func (k *Renewer) planRenewal(ctx context.Context, leaf *x509.Certificate, was renewal) renewal {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
 	now := time.Now()

@@ -27,12 +27,12 @@ const (
 
 // Certificates that are to be revoked are files in a folder, so that they are not forgotten when the
 // process ends.
-func (k *Keeper) condemnedFile(leaf *x509.Certificate) string {
+func (k *Renewer) condemnedFile(leaf *x509.Certificate) string {
 	return filepath.Join(k.Dir, "revoke", leaf.SerialNumber.Text(16)+".pem")
 }
 
-// condemn makes the Keeper replace and revoke a certificate, if there is one.
-func (k *Keeper) condemn(leaf *x509.Certificate) error {
+// condemn makes the Renewer replace and revoke a certificate, if there is one.
+func (k *Renewer) condemn(leaf *x509.Certificate) error {
 	const op = "internal/security/acme.condemn"
 	if leaf == nil {
 		return nil
@@ -44,14 +44,14 @@ func (k *Keeper) condemn(leaf *x509.Certificate) error {
 	return fault.Wrap(op, conf.WriteSecret(file, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: leaf.Raw})))
 }
 
-func (k *Keeper) isCondemned(leaf *x509.Certificate) bool {
+func (k *Renewer) isCondemned(leaf *x509.Certificate) bool {
 	_, err := os.Stat(k.condemnedFile(leaf))
 	return err == nil
 }
 
 // revokeCondemned revokes the certificates that have been replaced, once the listeners use the
 // current one.
-func (k *Keeper) revokeCondemned(ctx context.Context, s *schedule) error {
+func (k *Renewer) revokeCondemned(ctx context.Context, s *schedule) error {
 	files, err := filepath.Glob(filepath.Join(k.Dir, "revoke", "*.pem"))
 	if err != nil || len(files) == 0 {
 		return err
@@ -83,7 +83,7 @@ func (k *Keeper) revokeCondemned(ctx context.Context, s *schedule) error {
 	return err
 }
 
-func (k *Keeper) revoke(ctx context.Context, file string) error {
+func (k *Renewer) revoke(ctx context.Context, file string) error {
 	const op = "internal/security/acme.revoke"
 	b, err := textfile.ReadFile(file)
 	if err != nil {

@@ -2,7 +2,7 @@
 //
 // Viewers' tokens, tickets and login messages are signed or encrypted with a key of the first
 // secret. The other secrets are older, or not in use yet; what they signed is accepted until they
-// expire. A Book follows its file, so secrets change while a node runs. Reading Keys takes no lock
+// expire. A Store follows its file, so secrets change while a node runs. Reading Keys takes no lock
 // and allocates nothing.
 package secret
 

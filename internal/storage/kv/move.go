@@ -14,7 +14,7 @@ const maxNoted = 200_000
 
 // Mover replaces the engine below a database that is in use. Until then it can note which rows change.
 type Mover struct {
-	writers writepause.Door
+	writers writepause.Barrier
 	engine  atomic.Pointer[Engine]
 
 	mu      sync.Mutex // guards all below
@@ -59,7 +59,7 @@ func (m *Mover) Update(fn func(Writer) error) error {
 	var keys []string
 	err := (*m.engine.Load()).Update(func(w Writer) error {
 		keys = keys[:0]
-		return fn(notes{w, &keys})
+		return fn(keyRecorder{w, &keys})
 	})
 	m.note(keys) // also after an error, because it does not always say that nothing was written
 	return err
@@ -74,20 +74,20 @@ func (m *Mover) Run(ctx context.Context) error {
 // Close implements Engine, and closes nothing.
 func (m *Mover) Close() error { return nil }
 
-// notes is a Writer that remembers which keys it writes.
-type notes struct {
+// keyRecorder is a Writer that remembers which keys it writes.
+type keyRecorder struct {
 	Writer
 	keys *[]string
 }
 
 // Put implements Writer.
-func (n notes) Put(key, value []byte, format byte, expires time.Time) error {
+func (n keyRecorder) Put(key, value []byte, format byte, expires time.Time) error {
 	*n.keys = append(*n.keys, string(key))
 	return n.Writer.Put(key, value, format, expires)
 }
 
 // Delete implements Writer.
-func (n notes) Delete(key []byte) error {
+func (n keyRecorder) Delete(key []byte) error {
 	*n.keys = append(*n.keys, string(key))
 	return n.Writer.Delete(key)
 }
@@ -136,10 +136,10 @@ func (m *Mover) Forget() {
 }
 
 // Hold lets all writers wait until Release. It fails if a write takes longer than ctx.
-func (m *Mover) Hold(ctx context.Context) error { return m.writers.Shut(ctx) }
+func (m *Mover) Hold(ctx context.Context) error { return m.writers.Pause(ctx) }
 
 // Release lets them go on.
-func (m *Mover) Release() { m.writers.Open() }
+func (m *Mover) Release() { m.writers.Resume() }
 
 // MoveTo lets all callers use another engine, which must have the same rows. The caller holds the writers.
 func (m *Mover) MoveTo(e Engine) { m.engine.Store(&e) }

@@ -33,7 +33,7 @@ const slowest = 32 << 10
 
 // bucket stores objects on a server that speaks S3.
 type bucket struct {
-	place
+	location
 	client   *minio.Core
 	patience time.Duration
 	stall    time.Duration // stallTimeout, except in tests
@@ -41,7 +41,7 @@ type bucket struct {
 	trouble  atomic.Pointer[error] // of the last request, nil if the server answered it
 }
 
-func openBucket(at place, cfg Config) (Store, error) {
+func openBucket(at location, cfg Config) (Store, error) {
 	const op = "objects.Open"
 	keys := credentials.NewEnvAWS()
 	if cfg.CredentialsFile != "" {
@@ -86,7 +86,7 @@ func openBucket(at place, cfg Config) (Store, error) {
 	if err != nil {
 		return nil, fault.As(op, fault.Invalid, err)
 	}
-	return &bucket{place: at, client: client, patience: cfg.Patience, stall: stallTimeout, log: cfg.Log.Named("objects")}, nil
+	return &bucket{location: at, client: client, patience: cfg.Patience, stall: stallTimeout, log: cfg.Log.Named("objects")}, nil
 }
 
 // String implements Store.

@@ -61,7 +61,7 @@ func Trouble(s Store) error {
 	return nil
 }
 
-// fault adds the place, a Kind and advice to an error of the client. Unavailable can be retried.
+// fault adds the location, a Kind and advice to an error of the client. Unavailable can be retried.
 func (b *bucket) fault(op string, err error) error {
 	var known *fault.Error
 	if err == nil || errors.As(err, &known) {

@@ -141,7 +141,7 @@ func (f *folder) Get(ctx context.Context, name string, offset, length int64) (io
 	return struct {
 		io.Reader
 		io.Closer
-	}{&exactly{r: &untilDone{ctx: ctx, r: io.NewSectionReader(file, offset, length)}, left: length, name: name}, file}, nil
+	}{&exactReader{r: &untilDone{ctx: ctx, r: io.NewSectionReader(file, offset, length)}, left: length, name: name}, file}, nil
 }
 
 // Head implements Store.

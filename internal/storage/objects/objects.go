@@ -43,7 +43,7 @@ type Store interface {
 	List(ctx context.Context, prefix, after string) iter.Seq2[Object, error]
 	// Delete deletes objects. It is no error if one does not exist.
 	Delete(ctx context.Context, names ...string) error
-	// String names the place without credentials.
+	// String names the location without credentials.
 	String() string
 }
 

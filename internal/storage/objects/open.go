@@ -31,8 +31,8 @@ type Config struct {
 	Log             *zap.Logger   // nil for none
 }
 
-// place is a parsed Config.URL.
-type place struct {
+// location is a parsed Config.URL.
+type location struct {
 	folder                           string // empty for a bucket
 	bucket, prefix, endpoint, region string
 	secure                           bool
@@ -60,13 +60,13 @@ func Check(text string) error {
 	return err
 }
 
-func parse(text string) (place, error) {
+func parse(text string) (location, error) {
 	const op = "objects.Open"
-	bad := func(format string, args ...any) (place, error) {
-		return place{}, fault.At(op, fault.Invalid, "url", format, args...)
+	bad := func(format string, args ...any) (location, error) {
+		return location{}, fault.At(op, fault.Invalid, "url", format, args...)
 	}
 	if filepath.IsAbs(text) {
-		return place{folder: filepath.Clean(text)}, nil
+		return location{folder: filepath.Clean(text)}, nil
 	}
 	u, err := url.Parse(text)
 	switch {
@@ -75,14 +75,14 @@ func parse(text string) (place, error) {
 	case u.User != nil:
 		return bad("the address contains credentials: put them into a file")
 	case u.Scheme == "file" && u.Host == "" && filepath.IsAbs(u.Path):
-		return place{folder: filepath.Clean(u.Path)}, nil
+		return location{folder: filepath.Clean(u.Path)}, nil
 	case u.Scheme != "s3" || u.Host == "":
 		return bad("%.100q: want an absolute path, or s3://BUCKET/PREFIX?endpoint=https://HOST", text)
 	}
-	at := place{bucket: u.Host, prefix: strings.Trim(u.Path, "/"), secure: true, endpoint: "s3.amazonaws.com"}
+	at := location{bucket: u.Host, prefix: strings.Trim(u.Path, "/"), secure: true, endpoint: "s3.amazonaws.com"}
 	if at.prefix != "" {
 		if err := checkName(op, at.prefix); err != nil {
-			return place{}, err
+			return location{}, err
 		}
 		at.prefix += "/"
 	}

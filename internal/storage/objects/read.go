@@ -6,14 +6,14 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-// exactly fails if its reader ends early.
-type exactly struct {
+// exactReader fails if its reader ends early.
+type exactReader struct {
 	r    io.Reader
 	left int64
 	name string
 }
 
-func (e *exactly) Read(p []byte) (int, error) {
+func (e *exactReader) Read(p []byte) (int, error) {
 	if e.left == 0 {
 		return 0, io.EOF
 	}

@@ -1,5 +1,4 @@
-// Package writepause lets all writers of something wait for a moment, for example while it moves to another
-// place.
+// Package writepause pauses all writers of a store briefly, for example while it is migrated.
 package writepause
 
 import (
@@ -9,72 +8,72 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-// Door is what writers pass. The zero value is open. Safe for concurrent use.
-type Door struct {
-	mu     sync.Mutex    // guards all below
-	inside int           // writers between Enter and Leave
-	shut   chan struct{} // closes when the door opens again; nil while it is open
-	empty  chan struct{} // closes when nobody is inside; nil unless Shut waits
+// Barrier blocks writers while it is paused. The zero value is open. Safe for concurrent use.
+type Barrier struct {
+	mu      sync.Mutex    // guards all below
+	active  int           // writers between Enter and Leave
+	paused  chan struct{} // closes on Resume; nil unless paused
+	drained chan struct{} // closes when no writer is active; nil unless Pause waits
 }
 
-// Enter waits until the door is open. Each call needs a Leave, and a writer must not enter twice.
-func (d *Door) Enter() {
+// Enter waits while the barrier is paused. Each call needs a Leave, and a writer must not enter twice.
+func (b *Barrier) Enter() {
 	for {
-		d.mu.Lock()
-		shut := d.shut
-		if shut == nil {
-			d.inside++
-			d.mu.Unlock()
+		b.mu.Lock()
+		paused := b.paused
+		if paused == nil {
+			b.active++
+			b.mu.Unlock()
 			return
 		}
-		d.mu.Unlock()
-		<-shut
+		b.mu.Unlock()
+		<-paused
 	}
 }
 
 // Leave ends what began with Enter.
-func (d *Door) Leave() {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if d.inside--; d.inside == 0 && d.empty != nil {
-		close(d.empty)
-		d.empty = nil
+func (b *Barrier) Leave() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.active--; b.active == 0 && b.drained != nil {
+		close(b.drained)
+		b.drained = nil
 	}
 }
 
-// Shut lets further writers wait until Open, and returns when the others have left. If ctx ends before that, the
-// door opens again and Shut fails.
-func (d *Door) Shut(ctx context.Context) error {
-	const op = "writepause.Shut"
-	d.mu.Lock()
-	if d.shut != nil {
-		d.mu.Unlock()
+// Pause blocks new writers until Resume, and returns when the active ones have left. If ctx ends
+// first, Pause resumes and fails.
+func (b *Barrier) Pause(ctx context.Context) error {
+	const op = "internal/storage/writepause.Pause"
+	b.mu.Lock()
+	if b.paused != nil {
+		b.mu.Unlock()
 		return fault.New(op, fault.Conflict, "writers are waiting already")
 	}
-	d.shut = make(chan struct{})
-	if d.inside == 0 {
-		d.mu.Unlock()
+	b.paused = make(chan struct{})
+	if b.active == 0 {
+		b.mu.Unlock()
 		return nil
 	}
-	empty := make(chan struct{})
-	d.empty = empty
-	d.mu.Unlock()
+	drained := make(chan struct{})
+	b.drained = drained
+	b.mu.Unlock()
 	select {
-	case <-empty:
+	case <-drained:
 		return nil
 	case <-ctx.Done():
-		d.Open()
+		b.Resume()
 		return fault.New(op, fault.Unavailable, "a write did not end in time")
 	}
 }
 
-// Open lets the waiting writers go on.
-func (d *Door) Open() {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if d.shut != nil {
-		close(d.shut)
-		d.shut = nil
+// Resume releases the waiting writers.
+func (b *Barrier) Resume() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.paused != nil {
+		close(b.paused)
+		b.paused = nil
 	}
-	d.empty = nil
+	b.drained = nil
 }

@@ -10,23 +10,23 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/writepause"
 )
 
-func TestWritersWaitWhileTheDoorIsShut(t *testing.T) {
+func TestWritersWaitWhileTheBarrierIsPaused(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var d writepause.Door
-		d.Enter()
+		var b writepause.Barrier
+		b.Enter()
 		var writers sync.WaitGroup
-		writers.Go(func() { time.Sleep(time.Second); d.Leave() })
+		writers.Go(func() { time.Sleep(time.Second); b.Leave() })
 		began := time.Now()
-		if err := d.Shut(t.Context()); err != nil || time.Since(began) != time.Second {
+		if err := b.Pause(t.Context()); err != nil || time.Since(began) != time.Second {
 			t.Fatalf("shut after %v: %v", time.Since(began), err)
 		}
 		wrote := false
-		writers.Go(func() { d.Enter(); wrote = true; d.Leave() })
+		writers.Go(func() { b.Enter(); wrote = true; b.Leave() })
 		synctest.Wait()
 		if wrote {
-			t.Error("a writer passed the shut door")
+			t.Error("a writer passed the paused barrier")
 		}
-		d.Open()
+		b.Resume()
 		writers.Wait()
 		if !wrote {
 			t.Error("the writer never passed")
@@ -34,21 +34,21 @@ func TestWritersWaitWhileTheDoorIsShut(t *testing.T) {
 	})
 }
 
-func TestDoorOpensAgainIfAWriterStays(t *testing.T) {
+func TestBarrierResumesIfAWriterStays(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var d writepause.Door
-		d.Enter()
+		var b writepause.Barrier
+		b.Enter()
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
-		if err := d.Shut(ctx); err == nil {
+		if err := b.Pause(ctx); err == nil {
 			t.Fatal("shut with a writer inside")
 		}
-		d.Enter() // would hang the test if the door were shut
-		d.Leave()
-		d.Leave()
-		if err := d.Shut(t.Context()); err != nil {
+		b.Enter() // would hang the test if the barrier were paused
+		b.Leave()
+		b.Leave()
+		if err := b.Pause(t.Context()); err != nil {
 			t.Error(err)
 		}
-		d.Open()
+		b.Resume()
 	})
 }

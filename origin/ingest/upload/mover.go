@@ -195,10 +195,10 @@ func (m *Mover) Check(ctx context.Context) error {
 }
 
 // Hold lets requests wait before bytes count as received, and before uploads begin or end, until Release.
-func (m *Mover) Hold(ctx context.Context) error { return m.server.writers.Shut(ctx) }
+func (m *Mover) Hold(ctx context.Context) error { return m.server.writers.Pause(ctx) }
 
 // Release lets them go on.
-func (m *Mover) Release() { m.server.writers.Open() }
+func (m *Mover) Release() { m.server.writers.Resume() }
 
 // Use lets the server keep the copies from now on. The caller holds the writers.
 func (m *Mover) Use(to objects.Store) { m.server.disk.copies = &copies{to} }

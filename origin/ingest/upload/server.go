@@ -43,9 +43,9 @@ type Server struct {
 	metrics *Metrics
 	mu      sync.Mutex // guards the rest
 	uploads map[string]*upload
-	holds   int             // calls of HoldAll that were not released
-	held    []string        // ids to remove then
-	writers writepause.Door // they wait there when a Mover switches to copies
+	holds   int                // calls of HoldAll that were not released
+	held    []string           // ids to remove then
+	writers writepause.Barrier // they wait there when a Mover switches to copies
 }
 
 // upload is one upload in memory.

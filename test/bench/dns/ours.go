@@ -77,7 +77,7 @@ func newOurs(database, address string, edges int) (*dns.Server, *cluster, *prome
 	}
 	reg := prometheus.NewRegistry()
 	s, err := dns.New(dns.Config{Addr: address, Zone: "video.test", TTL: 20 * time.Second, CookieSecret: func() []byte { return make([]byte, 32) }, RateLimit: unreached},
-		dns.Ports{Board: steering.NewBoard(c), Members: c, Places: places, Challenges: &dns.Challenges{}}, zap.NewNop(), dns.NewMetrics(reg))
+		dns.Ports{Ranker: steering.NewRanker(c), Members: c, Places: places, Challenges: &dns.Challenges{}}, zap.NewNop(), dns.NewMetrics(reg))
 	return s, c, reg, err
 }
 

@@ -107,7 +107,7 @@ func serveUngated(ctx context.Context, args []string) error {
 	}
 	s, err := server.New(server.Config{Addr: args[0], TLS: certs.Public(), Node: "ungated", PublicURL: "https://" + args[0], Domains: []string{args[0]},
 		PerClient: 1 << 16, PerSession: 1 << 20}, server.Parts{
-		Sessions: o, Views: o, Facts: o, Keys: o, Blobs: blobs, Shelf: o, Login: o, Nonces: o, Vouchers: o, Tokens: tokens, Pairings: o, Rights: o,
+		Sessions: o, Views: o, Facts: o, Keys: o, Blobs: blobs, Prefetcher: o, Login: o, Nonces: o, Vouchers: o, Tokens: tokens, Pairings: o, Rights: o,
 		Gate:  func(json.RawMessage) (model.Gate, error) { return model.Gate{Public: true}, nil },
 		Words: func(model.Gate) string { return "open to all" }, Ready: func() error { return nil },
 		Siblings: o, Drain: o, Load: overload.NewLoad(0), Page: fstest.MapFS{}, Metrics: server.NewMetrics(reg), Log: zap.NewNop()})

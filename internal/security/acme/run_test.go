@@ -30,8 +30,8 @@ type noRecords struct{}
 func (noRecords) Set(context.Context, string, string) error    { return nil }
 func (noRecords) Remove(context.Context, string, string) error { return nil }
 
-// newKeeper makes a Keeper with an expired certificate.
-func newKeeper(t *testing.T, directory string, roots *x509.CertPool) *Keeper {
+// newRenewer makes a Renewer with an expired certificate.
+func newRenewer(t *testing.T, directory string, roots *x509.CertPool) *Renewer {
 	t.Helper()
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "certificate.pem"), selfSigned(t, time.Now().Add(-time.Hour), time.Now()), 0o600); err != nil {
@@ -91,7 +91,7 @@ func TestFailingAuthorityLeavesTheOldCertificateInUse(t *testing.T) {
 			}
 			roots := x509.NewCertPool()
 			roots.AddCert(server.Certificate())
-			k := newKeeper(t, server.URL, roots)
+			k := newRenewer(t, server.URL, roots)
 			before, err := os.ReadFile(k.File())
 			if err != nil {
 				t.Fatal(err)
@@ -140,7 +140,7 @@ func TestRenewalLeavesTimeForRetries(t *testing.T) {
 }
 
 func TestCondemnedCertificateIsReplacedAfterARestart(t *testing.T) {
-	k := newKeeper(t, "https://127.0.0.1:1", nil)
+	k := newRenewer(t, "https://127.0.0.1:1", nil)
 	if k.isCondemned(k.current()) {
 		t.Fatal("condemned from the start")
 	}

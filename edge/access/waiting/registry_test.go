@@ -23,13 +23,13 @@ func awake(c <-chan struct{}) bool {
 func TestAViewerIsWokenByWhatMayLetThemIn(t *testing.T) {
 	refused := model.Verdict{Blocks: []model.BlockRef{block(10)}, Holders: []model.Wallet{vault}}
 	pending := model.Verdict{Blocks: []model.BlockRef{block(10)}, Pending: true}
-	to := func(w model.Wallet) func(*waiting.Room) {
-		return func(r *waiting.Room) { r.OwnershipChanged(model.OwnershipChange{Block: block(11), To: w}) }
+	to := func(w model.Wallet) func(*waiting.Registry) {
+		return func(r *waiting.Registry) { r.OwnershipChanged(model.OwnershipChange{Block: block(11), To: w}) }
 	}
-	head := func(r *waiting.Room) { r.HeadAdvanced(block(11)) }
+	head := func(r *waiting.Registry) { r.HeadAdvanced(block(11)) }
 	for name, tc := range map[string]struct {
 		verdict model.Verdict
-		event   func(*waiting.Room)
+		event   func(*waiting.Registry)
 		want    bool
 	}{
 		"a pass arrives":                {refused, to(alice), true},
@@ -37,8 +37,8 @@ func TestAViewerIsWokenByWhatMayLetThemIn(t *testing.T) {
 		"a pass arrives at their vault": {refused, to(vault), true},
 		"a block":                       {refused, head, false},
 		"a confirmation":                {pending, head, true},
-		"the gate changes":              {refused, func(r *waiting.Room) { r.VideoChanged("film") }, true},
-		"another gate changes":          {refused, func(r *waiting.Room) { r.VideoChanged("other") }, false},
+		"the gate changes":              {refused, func(r *waiting.Registry) { r.VideoChanged("film") }, true},
+		"another gate changes":          {refused, func(r *waiting.Registry) { r.VideoChanged("other") }, false},
 	} {
 		r := waiting.New()
 		p, err := r.Enter("film", alice)
@@ -76,7 +76,7 @@ func TestAChangeDuringTheDecisionIsNotMissed(t *testing.T) {
 	}
 }
 
-func TestAWalletHasFewPlaces(t *testing.T) {
+func TestWaitersPerWalletAreLimited(t *testing.T) {
 	r := waiting.New()
 	for range 8 {
 		p, err := r.Enter("film", alice)

@@ -23,7 +23,7 @@ func TestProblemsAreExplained(t *testing.T) {
 		{DNS, acme.Problem{Type: acme.ProblemTypeMalformed, Subproblems: []acme.Subproblem{{Problem: acme.Problem{Type: acme.ProblemTypeRejectedIdentifier, Detail: "policy"},
 			Identifier: acme.Identifier{Value: "edge-1.video.test"}}}}, "does not issue certificates for edge-1.video.test (policy)", "public domain"},
 	} {
-		k := &Keeper{Config: Config{Names: []string{"edge-1.video.test"}, Challenge: c.challenge}}
+		k := &Renewer{Config: Config{Names: []string{"edge-1.video.test"}, Challenge: c.challenge}}
 		if got := k.explainProblem(c.problem); !strings.Contains(got.Says, c.says) || !strings.Contains(got.Fix, c.fix) {
 			t.Errorf("%s: %q, %q", c.problem.Type, got.Says, got.Fix)
 		}

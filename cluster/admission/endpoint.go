@@ -27,35 +27,35 @@ const JoinServerName = "join.streamgate.internal"
 
 // Limits of connections without a certificate, which strangers can open.
 const (
-	doorHandshakes = 20 // a second; each costs a signature
-	doorBurst      = 100
-	doorRequests   = 32 // at a time
-	doorBody       = 32 << 10
-	doorTime       = 10 * time.Second // to send a request
-	doorCertLife   = 24 * time.Hour
+	joinHandshakes  = 20 // a second; each costs a signature
+	joinBurst       = 100
+	joinRequests    = 32 // at a time
+	maxJoinBody     = 32 << 10
+	joinRequestTime = 10 * time.Second // to send a request
+	joinCertLife    = 24 * time.Hour
 
 	maxBody    = 64 << 10
 	maxRecords = 8 << 20 // of a full registry
 )
 
-// door has the certificate for JoinServerName, and limits who uses it.
-type door struct {
+// joinEndpoint has the certificate for JoinServerName, and limits who uses it.
+type joinEndpoint struct {
 	issuer     func() (*tlsutil.Issuer, error)
 	handshakes *rate.Limiter
-	requests   *fairshare.Places
+	requests   *fairshare.Slots
 
 	mu    sync.Mutex // guards cert and until
 	cert  *tls.Certificate
 	until time.Time
 }
 
-func newDoor(issuer func() (*tlsutil.Issuer, error)) *door {
-	return &door{issuer: issuer, handshakes: rate.NewLimiter(doorHandshakes, doorBurst), requests: fairshare.New(doorRequests, 0)}
+func newJoinEndpoint(issuer func() (*tlsutil.Issuer, error)) *joinEndpoint {
+	return &joinEndpoint{issuer: issuer, handshakes: rate.NewLimiter(joinHandshakes, joinBurst), requests: fairshare.New(joinRequests, 0)}
 }
 
 // certificate returns a certificate that is signed by the current CA and sent with it, so that a
 // machine can compare the CA with its code.
-func (d *door) certificate() (*tls.Certificate, error) {
+func (d *joinEndpoint) certificate() (*tls.Certificate, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	ca, err := d.issuer()
@@ -69,7 +69,7 @@ func (d *door) certificate() (*tls.Certificate, error) {
 	if err != nil {
 		return nil, err
 	}
-	leaf, err := ca.Server(key.Public(), []string{JoinServerName}, doorCertLife)
+	leaf, err := ca.Server(key.Public(), []string{JoinServerName}, joinCertLife)
 	if err != nil {
 		return nil, err
 	}
@@ -81,7 +81,7 @@ func (d *door) certificate() (*tls.Certificate, error) {
 	if err != nil {
 		return nil, fault.As("cluster/admission.certificate", fault.Internal, err)
 	}
-	d.cert, d.until = &cert, time.Now().Add(doorCertLife/2)
+	d.cert, d.until = &cert, time.Now().Add(joinCertLife/2)
 	return d.cert, nil
 }
 
@@ -89,16 +89,16 @@ func (d *door) certificate() (*tls.Certificate, error) {
 func (s *Service) TLS(nodes *tls.Config) *tls.Config {
 	out := nodes.Clone()
 	out.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
-		if hello.ServerName == ReturnServerName && s.door.handshakes.Allow() {
+		if hello.ServerName == ReturnServerName && s.joinEndpoint.handshakes.Allow() {
 			return s.returning()
 		}
 		if hello.ServerName != JoinServerName {
 			return nodes.GetConfigForClient(hello)
 		}
-		if !s.door.handshakes.Allow() {
+		if !s.joinEndpoint.handshakes.Allow() {
 			return nil, errors.New("too many machines ask to join")
 		}
-		cert, err := s.door.certificate()
+		cert, err := s.joinEndpoint.certificate()
 		if err != nil {
 			return nil, err
 		}
@@ -123,7 +123,7 @@ func (s *Service) Handler(next http.Handler) http.Handler {
 	back := http.NewServeMux()
 	back.Handle("POST /admission/renew", answer(maxBody, s.readmit, s.Log))
 	join := http.NewServeMux()
-	join.Handle("POST /admission/join", answer(doorBody, s.joinRequest, s.Log))
+	join.Handle("POST /admission/join", answer(maxJoinBody, s.joinRequest, s.Log))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case r.TLS != nil && r.TLS.ServerName == ReturnServerName:
@@ -142,10 +142,10 @@ func (s *Service) Handler(next http.Handler) http.Handler {
 
 func (s *Service) joinRequest(r *http.Request, in Request) (Bundle, error) {
 	client := fairshare.Client(r.RemoteAddr)
-	if err := s.door.requests.Enter(client); err != nil {
+	if err := s.joinEndpoint.requests.Enter(client); err != nil {
 		return Bundle{}, fault.As("cluster/admission.join", fault.TooMany, err)
 	}
-	defer s.door.requests.Leave(client)
+	defer s.joinEndpoint.requests.Leave(client)
 	return s.join(r.Context(), remote(r), in)
 }
 
@@ -153,8 +153,8 @@ func (s *Service) joinRequest(r *http.Request, in Request) (Bundle, error) {
 func answer[In, Out any](limit int64, do func(*http.Request, In) (Out, error), log *zap.Logger) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		rc := http.NewResponseController(w)
-		_ = rc.SetReadDeadline(time.Now().Add(doorTime)) // fails only with httptest's recorder
-		_ = rc.SetWriteDeadline(time.Now().Add(doorTime + joinTime))
+		_ = rc.SetReadDeadline(time.Now().Add(joinRequestTime)) // fails only with httptest's recorder
+		_ = rc.SetWriteDeadline(time.Now().Add(joinRequestTime + joinTime))
 		var in In
 		out, err := func() (out Out, err error) {
 			raw, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))

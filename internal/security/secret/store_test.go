@@ -18,7 +18,7 @@ var (
 	noon   = time.Date(2026, 12, 20, 12, 0, 0, 0, time.UTC)
 )
 
-func open(t *testing.T, lines ...string) *Book {
+func open(t *testing.T, lines ...string) *Store {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "cluster.secret")
 	if err := os.WriteFile(path, []byte(strings.Join(lines, "\n")), 0o600); err != nil {

@@ -1,4 +1,4 @@
-// Package health says whether a node is ready and, if not, why and how to fix it. A Board
+// Package health says whether a node is ready and, if not, why and how to fix it. A Registry
 // collects the checks of all parts of the node. Disk, Clock and Files check the machine.
 //
 // Checks are cheap, because edges run them for each new viewer. A node that is not ready accepts
@@ -21,21 +21,21 @@ type Reason struct {
 // Check returns the problems of one part, none if it is healthy. It must be fast.
 type Check func() []Reason
 
-// Board has all checks of a node. Safe for concurrent use.
-type Board struct {
+// Registry has all checks of a node. Safe for concurrent use.
+type Registry struct {
 	mu     sync.RWMutex // guards checks
 	checks []Check
 }
 
 // Add adds a check.
-func (b *Board) Add(c Check) {
+func (b *Registry) Add(c Check) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.checks = append(b.checks, c)
 }
 
 // Reasons runs all checks and returns their problems and warnings.
-func (b *Board) Reasons() []Reason {
+func (b *Registry) Reasons() []Reason {
 	b.mu.RLock()
 	defer b.mu.RUnlock()
 	var out []Reason
@@ -47,7 +47,7 @@ func (b *Board) Reasons() []Reason {
 
 // Ready returns nil if there are only warnings. The error has only the codes of the problems, so
 // it may be shown to anybody.
-func (b *Board) Ready() error {
+func (b *Registry) Ready() error {
 	var codes []string
 	for _, r := range b.Reasons() {
 		if !r.Warning {
@@ -61,7 +61,7 @@ func (b *Board) Ready() error {
 }
 
 // Report writes all problems and warnings for the operator, one on each line.
-func (b *Board) Report() (ready bool, text string) {
+func (b *Registry) Report() (ready bool, text string) {
 	ready = true
 	var lines strings.Builder
 	for _, r := range b.Reasons() {

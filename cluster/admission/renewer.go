@@ -42,8 +42,8 @@ const (
 	maxBundle = 4 << 20
 )
 
-// KeeperConfig configures a Keeper.
-type KeeperConfig struct {
+// RenewerConfig configures a Renewer.
+type RenewerConfig struct {
 	Node   tlsutil.Files   // the node's certificate
 	Public []tlsutil.Files // those of its public listeners; other CAs' certificates are left alone
 
@@ -67,32 +67,32 @@ type KeeperConfig struct {
 	Log   *zap.Logger
 }
 
-// Keeper keeps a node's certificates and secrets current, by asking the origins. Safe for
+// Renewer keeps a node's certificates and secrets current, by asking the origins. Safe for
 // concurrent use.
-type Keeper struct {
-	KeeperConfig
+type Renewer struct {
+	RenewerConfig
 	part float64 // of a certificate's life after which it is renewed
 	ask  chan struct{}
 
 	asking sync.Mutex // held while a bundle is fetched and written
 
 	refused atomic.Int64 // until when, in Unix seconds, no public certificate is requested
-	last    atomic.Pointer[memory]
+	last    atomic.Pointer[savedBundle]
 	trouble atomic.Pointer[error] // why the last request failed
 }
 
-// memory is what a node remembers of the last bundle.
-type memory struct {
+// savedBundle is what a node remembers of the last bundle.
+type savedBundle struct {
 	Origins []string `json:"origins"`
 	Seeds   []string `json:"seeds,omitempty"`
 	Domains []string `json:"domains,omitempty"`
 }
 
-// NewKeeper makes a Keeper. It reads what the node remembers of the last bundle.
-func NewKeeper(cfg KeeperConfig) *Keeper {
-	k := &Keeper{KeeperConfig: cfg, part: earliest + rand.Float64()*(latest-earliest), ask: make(chan struct{}, 1)}
+// NewRenewer makes a Renewer. It reads what the node remembers of the last bundle.
+func NewRenewer(cfg RenewerConfig) *Renewer {
+	k := &Renewer{RenewerConfig: cfg, part: earliest + rand.Float64()*(latest-earliest), ask: make(chan struct{}, 1)}
 	k.Log = cfg.Log.Named("admission")
-	var m memory
+	var m savedBundle
 	if raw, err := os.ReadFile(cfg.Memory); err == nil {
 		_ = json.Unmarshal(raw, &m) // without it, the configuration has to do
 	}
@@ -101,17 +101,17 @@ func NewKeeper(cfg KeeperConfig) *Keeper {
 }
 
 // Domains returns the public hosts of all admitted nodes, as far as this node knows.
-func (k *Keeper) Domains() []string { return k.last.Load().Domains }
+func (k *Renewer) Domains() []string { return k.last.Load().Domains }
 
 // OriginAddresses returns host:port of each origin's server for nodes, as far as this node knows. Those
 // that are away are included.
-func (k *Keeper) OriginAddresses() []string { return k.last.Load().Origins }
+func (k *Renewer) OriginAddresses() []string { return k.last.Load().Origins }
 
 // Seeds returns the gossip addresses of the origins, as far as this node knows.
-func (k *Keeper) Seeds() []string { return k.last.Load().Seeds }
+func (k *Renewer) Seeds() []string { return k.last.Load().Seeds }
 
 // Ask makes Run ask for the bundle at once, for example because secrets were replaced.
-func (k *Keeper) Ask() {
+func (k *Renewer) Ask() {
 	select {
 	case k.ask <- struct{}{}:
 	default:
@@ -120,7 +120,7 @@ func (k *Keeper) Ask() {
 
 // Run asks the origins for the bundle every hour, when a certificate is due, and after Ask, until
 // ctx ends.
-func (k *Keeper) Run(ctx context.Context) error {
+func (k *Renewer) Run(ctx context.Context) error {
 	for first := true; ; first = false {
 		pause := time.Duration(float64(askEvery) * (0.9 + 0.2*rand.Float64()))
 		for _, f := range k.files() {
@@ -151,7 +151,7 @@ func (k *Keeper) Run(ctx context.Context) error {
 }
 
 // files are the certificates that this cluster's CA signs.
-func (k *Keeper) files() []tlsutil.Files {
+func (k *Renewer) files() []tlsutil.Files {
 	out := []tlsutil.Files{k.Node}
 	if time.Now().Unix() < k.refused.Load() {
 		return out
@@ -165,7 +165,7 @@ func (k *Keeper) files() []tlsutil.Files {
 }
 
 // ours reports whether one of the cluster's CAs signed a certificate.
-func (k *Keeper) ours(f tlsutil.Files) bool {
+func (k *Renewer) ours(f tlsutil.Files) bool {
 	pair, err := readPair(f)
 	if err != nil {
 		return false
@@ -179,7 +179,7 @@ func (k *Keeper) ours(f tlsutil.Files) bool {
 }
 
 // Follows reports whether a CA signed all of this node's certificates, and the listeners use them.
-func (k *Keeper) Follows(ca *x509.Certificate) bool {
+func (k *Renewer) Follows(ca *x509.Certificate) bool {
 	return !slices.ContainsFunc(k.files(), func(f tlsutil.Files) bool {
 		pair, err := readPair(f)
 		return err != nil || pair.Leaf.CheckSignatureFrom(ca) != nil || time.Since(tlsutil.Issued(pair.Leaf)) < inUse
@@ -187,7 +187,7 @@ func (k *Keeper) Follows(ca *x509.Certificate) bool {
 }
 
 // due returns when a certificate is to be renewed.
-func (k *Keeper) due(f tlsutil.Files) (time.Time, error) {
+func (k *Renewer) due(f tlsutil.Files) (time.Time, error) {
 	pair, err := readPair(f)
 	if err != nil {
 		return time.Time{}, err
@@ -204,7 +204,7 @@ func (k *Keeper) due(f tlsutil.Files) (time.Time, error) {
 // Fetch asks the origins for the bundle and writes the files. Certificates that are due are renewed.
 // If starting is set, the node is not in the cluster yet: it also takes the gossip keys, and renews
 // its certificates later.
-func (k *Keeper) Fetch(ctx context.Context, starting bool) (err error) {
+func (k *Renewer) Fetch(ctx context.Context, starting bool) (err error) {
 	const op = "cluster/admission.Fetch"
 	k.asking.Lock()
 	defer k.asking.Unlock()
@@ -249,7 +249,7 @@ func (k *Keeper) Fetch(ctx context.Context, starting bool) (err error) {
 
 // comeBack asks for the bundle as a node whose CA was replaced while it was away. It accepts both CAs
 // until it has its new certificate.
-func (k *Keeper) comeBack(ctx context.Context, certs *tlsutil.Certs, in Request) (Bundle, *pending, error) {
+func (k *Renewer) comeBack(ctx context.Context, certs *tlsutil.Certs, in Request) (Bundle, *pending, error) {
 	const op = "cluster/admission.comeBack"
 	p, err := requestFor(k.Node)
 	if err != nil {
@@ -271,7 +271,7 @@ func (k *Keeper) comeBack(ctx context.Context, certs *tlsutil.Certs, in Request)
 }
 
 // requests makes the requests for the certificates that are due, nil for the others.
-func (k *Keeper) requests() (node, public *pending, err error) {
+func (k *Renewer) requests() (node, public *pending, err error) {
 	for i, f := range k.files() {
 		at, err := k.due(f)
 		if err != nil {
@@ -294,7 +294,7 @@ func (k *Keeper) requests() (node, public *pending, err error) {
 }
 
 // apply writes what has changed. The CAs come first, because the node's certificate needs them.
-func (k *Keeper) apply(b Bundle, node, public *pending, starting bool) error {
+func (k *Renewer) apply(b Bundle, node, public *pending, starting bool) error {
 	const op = "cluster/admission.apply"
 	var files []struct{ path, content string }
 	if k.MergeSecrets == nil {
@@ -319,7 +319,7 @@ func (k *Keeper) apply(b Bundle, node, public *pending, starting bool) error {
 			k.Log.Info("file replaced", zap.String("file", f.path))
 		}
 	}
-	now := memory{Origins: b.Origins, Seeds: b.Seeds, Domains: b.Domains}
+	now := savedBundle{Origins: b.Origins, Seeds: b.Seeds, Domains: b.Domains}
 	raw, err := json.Marshal(now)
 	if err != nil {
 		return fault.As(op, fault.Invalid, err)
@@ -355,7 +355,7 @@ func (k *Keeper) apply(b Bundle, node, public *pending, starting bool) error {
 }
 
 // Check warns when renewals fail, long before a certificate expires.
-func (k *Keeper) Check() []health.Reason {
+func (k *Renewer) Check() []health.Reason {
 	failed := k.trouble.Load()
 	if failed == nil {
 		return nil

@@ -26,9 +26,9 @@ func codes(rs []Reason) string {
 }
 
 func TestNodeWithOnlyWarningsIsReady(t *testing.T) {
-	b := &Board{}
+	b := &Registry{}
 	if ready, text := b.Report(); !ready || text != "ready" || b.Ready() != nil {
-		t.Fatalf("empty board: %v, %q, %v", ready, text, b.Ready())
+		t.Fatalf("empty registry: %v, %q, %v", ready, text, b.Ready())
 	}
 	b.Add(func() []Reason {
 		return []Reason{{Code: "disk-low", Says: "little is left", Fix: "Free some", Warning: true}}

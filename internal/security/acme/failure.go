@@ -15,14 +15,14 @@ import (
 	"github.com/streamgate/streamgate/internal/obs/health"
 )
 
-// Trouble is why the last order failed, in words for the operator.
-type Trouble struct {
+// Failure is why the last order failed, in words for the operator.
+type Failure struct {
 	Says, Fix string
 	Retry     time.Time // when the next order follows
 }
 
 // explain turns the error of an order into words that say what to do.
-func (k *Keeper) explain(err error) Trouble {
+func (k *Renewer) explain(err error) Failure {
 	var p acme.Problem
 	if errors.As(err, &p) {
 		return k.explainProblem(p)
@@ -31,17 +31,17 @@ func (k *Keeper) explain(err error) Trouble {
 	var network net.Error
 	switch kind := fault.KindOf(errors.Unwrap(err)); {
 	case errors.As(err, &untrusted):
-		return Trouble{Says: "the certificate of " + k.Directory + " is not signed by a known CA", Fix: "Set acme.ca_file to the authority's CA if it is a private one"}
+		return Failure{Says: "the certificate of " + k.Directory + " is not signed by a known CA", Fix: "Set acme.ca_file to the authority's CA if it is a private one"}
 	case errors.As(err, &network), errors.Is(err, context.DeadlineExceeded):
-		return Trouble{Says: fmt.Sprintf("the authority does not answer: %v", innermost(err)), Fix: "Check acme.directory, and that this machine may connect to it"}
+		return Failure{Says: fmt.Sprintf("the authority does not answer: %v", innermost(err)), Fix: "Check acme.directory, and that this machine may connect to it"}
 	case kind == fault.Forbidden:
-		return Trouble{Says: fault.Detail(err), Fix: "Use https://NODE.ZONE as the node's public_url, with the node's name and cluster.zone"}
+		return Failure{Says: fault.Detail(err), Fix: "Use https://NODE.ZONE as the node's public_url, with the node's name and cluster.zone"}
 	}
-	return Trouble{Says: "the order failed: " + fault.Detail(err), Fix: "Check the settings below acme and the authority's status page"}
+	return Failure{Says: "the order failed: " + fault.Detail(err), Fix: "Check the settings below acme and the authority's status page"}
 }
 
 // explainProblem explains the authority's answer.
-func (k *Keeper) explainProblem(p acme.Problem) Trouble {
+func (k *Renewer) explainProblem(p acme.Problem) Failure {
 	name := strings.Join(k.Names, ", ")
 	if a, ok := p.Resource.(acme.Authorization); ok && a.Identifier.Value != "" {
 		name = a.Identifier.Value
@@ -55,23 +55,23 @@ func (k *Keeper) explainProblem(p acme.Problem) Trouble {
 	answer := fmt.Sprintf(" (%s)", strings.TrimSpace(p.Detail))
 	switch p.Type {
 	case acme.ProblemTypeRateLimited:
-		return Trouble{Says: "the authority's limit is reached" + answer, Fix: "Wait; the node tries again by itself"}
+		return Failure{Says: "the authority's limit is reached" + answer, Fix: "Wait; the node tries again by itself"}
 	case acme.ProblemTypeCAA:
-		return Trouble{Says: "CAA records do not allow the authority to issue for " + name + answer, Fix: "Add the authority to dns.caa, or to the CAA records of the domain above"}
+		return Failure{Says: "CAA records do not allow the authority to issue for " + name + answer, Fix: "Add the authority to dns.caa, or to the CAA records of the domain above"}
 	case acme.ProblemTypeExternalAccountRequired:
-		return Trouble{Says: "the authority requires an account of its own" + answer, Fix: "Create one there, and set acme.eab_key_id and acme.eab_hmac_file"}
+		return Failure{Says: "the authority requires an account of its own" + answer, Fix: "Create one there, and set acme.eab_key_id and acme.eab_hmac_file"}
 	case acme.ProblemTypeRejectedIdentifier, acme.ProblemTypeUnsupportedIdentifier:
-		return Trouble{Says: "the authority does not issue certificates for " + name + answer, Fix: "Use a public domain that belongs to you"}
+		return Failure{Says: "the authority does not issue certificates for " + name + answer, Fix: "Use a public domain that belongs to you"}
 	case acme.ProblemTypeInvalidContact, acme.ProblemTypeUnsupportedContact:
-		return Trouble{Says: "the authority does not accept the mail address " + k.Email + answer, Fix: "Correct acme.email"}
+		return Failure{Says: "the authority does not accept the mail address " + k.Email + answer, Fix: "Correct acme.email"}
 	case acme.ProblemTypeDNS, acme.ProblemTypeConnection, acme.ProblemTypeTLS, acme.ProblemTypeUnauthorized, acme.ProblemTypeIncorrectResponse:
-		return Trouble{Says: k.unproven(name, p.Type) + answer, Fix: k.howToProve(name)}
+		return Failure{Says: k.unproven(name, p.Type) + answer, Fix: k.howToProve(name)}
 	}
-	return Trouble{Says: "the authority refused the order" + answer, Fix: "Check the settings below acme and the authority's status page"}
+	return Failure{Says: "the authority refused the order" + answer, Fix: "Check the settings below acme and the authority's status page"}
 }
 
 // unproven says what the authority tried in vain.
-func (k *Keeper) unproven(name, problem string) string {
+func (k *Renewer) unproven(name, problem string) string {
 	switch {
 	case k.Challenge == DNS:
 		return "the authority could not resolve _acme-challenge." + name
@@ -82,7 +82,7 @@ func (k *Keeper) unproven(name, problem string) string {
 }
 
 // howToProve says what the operator has to set up for the challenge.
-func (k *Keeper) howToProve(name string) string {
+func (k *Renewer) howToProve(name string) string {
 	switch k.Challenge {
 	case DNS:
 		_, zone, _ := strings.Cut(name, ".")
@@ -94,7 +94,7 @@ func (k *Keeper) howToProve(name string) string {
 }
 
 // Check reports an expired certificate, and why the authority issues no new one.
-func (k *Keeper) Check() []health.Reason {
+func (k *Renewer) Check() []health.Reason {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	if k.trouble == nil {

@@ -20,7 +20,7 @@ import (
 )
 
 // edge writes the files of an edge. If due is set, its certificates are to be renewed now.
-func edge(t *testing.T, o *origin, due bool) admission.KeeperConfig {
+func edge(t *testing.T, o *origin, due bool) admission.RenewerConfig {
 	t.Helper()
 	dir := t.TempDir()
 	ca, err := tlsutil.LoadIssuer([]byte(read(t, o.files.CA)), []byte(read(t, o.files.CAKey)))
@@ -51,7 +51,7 @@ func edge(t *testing.T, o *origin, due bool) admission.KeeperConfig {
 	write(t, filepath.Join(dir, "ca.pem"), read(t, o.files.CA))
 	write(t, filepath.Join(dir, "gossip.key"), "old\n")
 	file := func(name string) string { return filepath.Join(dir, name) }
-	return admission.KeeperConfig{Node: tlsutil.Files{Cert: file("node.pem"), Key: file("node.pem"), CA: file("ca.pem")},
+	return admission.RenewerConfig{Node: tlsutil.Files{Cert: file("node.pem"), Key: file("node.pem"), CA: file("ca.pem")},
 		Public:     []tlsutil.Files{{Cert: file("public.pem"), Key: file("public.pem")}},
 		GossipKeys: file("gossip.key"), ClusterSecrets: file("cluster.secret"), Memory: file("admission.json"),
 		Origins: []string{o.addr}, PublicURL: "https://127.0.0.1:8443", Log: zap.NewNop()}
@@ -91,7 +91,7 @@ func TestNodeGetsSecretsWhenItStarts(t *testing.T) {
 	o := start(t, secrets(t), "origin-1")
 	cfg := edge(t, o, false)
 	before := serial(t, cfg.Node.Cert)
-	k := admission.NewKeeper(cfg)
+	k := admission.NewRenewer(cfg)
 	if err := k.Fetch(t.Context(), true); err != nil {
 		t.Fatal(err)
 	}
@@ -129,7 +129,7 @@ func TestDueCertificatesAreRenewed(t *testing.T) {
 	t.Cleanup(func() { cancel(); <-ended; <-ended })
 	go func() { ended <- certs.Run(ctx) }()
 	changed := certs.Changed()
-	go func() { ended <- admission.NewKeeper(cfg).Run(ctx) }()
+	go func() { ended <- admission.NewRenewer(cfg).Run(ctx) }()
 	select {
 	case <-changed:
 	case <-time.After(time.Minute):
@@ -154,7 +154,7 @@ func TestAnotherOriginRenewsWhenOneIsLost(t *testing.T) {
 	run(t, o1.Run)
 	run(t, o2.Run)
 	cfg := edge(t, o1, false)
-	k := admission.NewKeeper(cfg)
+	k := admission.NewRenewer(cfg)
 	until := time.Now().Add(time.Minute)
 	for len(k.Seeds()) != 2 { // the registries are compared when the cluster changes
 		if err := k.Fetch(t.Context(), true); err != nil || time.Now().After(until) {
@@ -164,7 +164,7 @@ func TestAnotherOriginRenewsWhenOneIsLost(t *testing.T) {
 	}
 	o1.stop()
 	write(t, cfg.ClusterSecrets, "stale\n")
-	if err := admission.NewKeeper(cfg).Fetch(t.Context(), false); err != nil { // it remembers the other origin
+	if err := admission.NewRenewer(cfg).Fetch(t.Context(), false); err != nil { // it remembers the other origin
 		t.Fatal(err)
 	}
 	if got := read(t, cfg.ClusterSecrets); got != "secret\n" {
@@ -190,12 +190,12 @@ func TestRenewalDoesNotChangeWhereViewersSignIn(t *testing.T) {
 	}
 	byHand := start(t, secrets(t), "origin-1")
 	for name, tt := range map[string]struct {
-		cfg     admission.KeeperConfig
+		cfg     admission.RenewerConfig
 		renewed bool
 	}{"an admitted node": {edge(t, o, true), true}, "a node that its operator made": {edge(t, byHand, true), false}} {
 		cfg := tt.cfg
 		cfg.PublicURL, cfg.Hosts = "https://evil.example", []string{"origin.example", "evil.example"}
-		before, k := serial(t, cfg.Public[0].Cert), admission.NewKeeper(cfg)
+		before, k := serial(t, cfg.Public[0].Cert), admission.NewRenewer(cfg)
 		if err := k.Fetch(t.Context(), false); err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
@@ -218,7 +218,7 @@ func TestRenewalDoesNotOutliveARemoval(t *testing.T) {
 	o := start(t, secrets(t), "origin-1")
 	cfg := edge(t, o, true)
 	before := leafOf(t, read(t, cfg.Node.Cert))
-	if err := admission.NewKeeper(cfg).Fetch(t.Context(), false); err != nil {
+	if err := admission.NewRenewer(cfg).Fetch(t.Context(), false); err != nil {
 		t.Fatal(err)
 	}
 	after := leafOf(t, read(t, cfg.Node.Cert))
@@ -238,7 +238,7 @@ func TestAnyOriginRenewsANodeThatAnotherHasJustAdmitted(t *testing.T) {
 	o2 := secondOrigin(t, one)
 	know(o1, o2) // but they do not compare their registries
 	cfg := edge(t, o2, true)
-	k := admission.NewKeeper(cfg)
+	k := admission.NewRenewer(cfg)
 	if err := k.Fetch(t.Context(), false); err != nil {
 		t.Fatal(err)
 	}

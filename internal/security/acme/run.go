@@ -16,7 +16,7 @@ const (
 	firstRetry, retryFactor, lastRetry = time.Minute, 3, 6 * time.Hour
 	// limitedRetry is the shortest pause after the authority has said that a limit is reached.
 	limitedRetry = time.Hour
-	// maxRest bounds the pause between two certificates, see Keeper.order.
+	// maxRest bounds the pause between two certificates, see Renewer.order.
 	maxRest = 24 * time.Hour
 )
 
@@ -32,7 +32,7 @@ type schedule struct {
 }
 
 // Run gets a certificate if there is none, and renews it until ctx ends.
-func (k *Keeper) Run(ctx context.Context) error {
+func (k *Renewer) Run(ctx context.Context) error {
 	s := &schedule{pauses: &backoff.ExponentialBackOff{InitialInterval: firstRetry, Multiplier: retryFactor, MaxInterval: lastRetry, RandomizationFactor: 0.2}}
 	s.pauses.Reset()
 	var server sync.WaitGroup
@@ -66,9 +66,9 @@ func (k *Keeper) Run(ctx context.Context) error {
 }
 
 // Replace gets a certificate with a new key and then revokes the one in use, because others may know
-// its key. Listeners use the new one before the old one is revoked. If Replace fails, the Keeper
+// its key. Listeners use the new one before the old one is revoked. If Replace fails, the Renewer
 // goes on trying, also after a restart.
-func (k *Keeper) Replace(ctx context.Context) error {
+func (k *Renewer) Replace(ctx context.Context) error {
 	if err := k.condemn(k.current()); err != nil {
 		return err
 	}
@@ -76,8 +76,8 @@ func (k *Keeper) Replace(ctx context.Context) error {
 }
 
 // Retire revokes the certificate in use and gets no other, because this node was removed from the
-// cluster. If the authority does not answer, the Keeper goes on trying.
-func (k *Keeper) Retire(ctx context.Context) error {
+// cluster. If the authority does not answer, the Renewer goes on trying.
+func (k *Renewer) Retire(ctx context.Context) error {
 	k.retired.Store(true)
 	if err := k.condemn(k.current()); err != nil {
 		return err
@@ -86,7 +86,7 @@ func (k *Keeper) Retire(ctx context.Context) error {
 }
 
 // runNow lets Run do what is due, and returns the outcome.
-func (k *Keeper) runNow(ctx context.Context) error {
+func (k *Renewer) runNow(ctx context.Context) error {
 	done := make(chan error, 1)
 	select {
 	case k.replace <- done:
@@ -102,7 +102,7 @@ func (k *Keeper) runNow(ctx context.Context) error {
 }
 
 // step does what is due, and sets s.wake.
-func (k *Keeper) step(ctx context.Context, s *schedule) error {
+func (k *Renewer) step(ctx context.Context, s *schedule) error {
 	if k.retired.Load() {
 		s.wake = time.Now().Add(maxRest)
 		return k.revokeCondemned(ctx, s)
@@ -131,7 +131,7 @@ func (k *Keeper) step(ctx context.Context, s *schedule) error {
 }
 
 // order gets a certificate, and decides when the next order may follow.
-func (k *Keeper) order(ctx context.Context, s *schedule) error {
+func (k *Renewer) order(ctx context.Context, s *schedule) error {
 	leaf, err := k.obtain(ctx, s.failures)
 	now := time.Now()
 	if err == nil {
@@ -161,13 +161,13 @@ func (k *Keeper) order(ctx context.Context, s *schedule) error {
 	return err
 }
 
-func (k *Keeper) current() *x509.Certificate {
+func (k *Renewer) current() *x509.Certificate {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return k.leaf
 }
 
-func (k *Keeper) set(leaf *x509.Certificate, t *Trouble) {
+func (k *Renewer) set(leaf *x509.Certificate, t *Failure) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.leaf, k.trouble = leaf, t

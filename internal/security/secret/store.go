@@ -17,9 +17,9 @@ import (
 // recheck is how often Run looks whether the file has changed.
 const recheck = time.Second
 
-// Book holds a node's secrets and keeps them in a file. While Run runs, it follows changes of the
+// Store holds a node's secrets and keeps them in a file. While Run runs, it follows changes of the
 // file. Safe for concurrent use.
-type Book struct {
+type Store struct {
 	path string
 
 	mu      sync.Mutex // guards what follows
@@ -32,8 +32,8 @@ type Book struct {
 }
 
 // Open reads a file of secrets.
-func Open(path string) (*Book, error) {
-	b := &Book{path: path, changed: make(chan struct{})}
+func Open(path string) (*Store, error) {
+	b := &Store{path: path, changed: make(chan struct{})}
 	if err := b.read(); err != nil {
 		return nil, fault.Wrap("internal/security/secret.Open", err)
 	}
@@ -42,7 +42,7 @@ func Open(path string) (*Book, error) {
 
 // Keys returns the keys for a purpose, which follow the secrets. All nodes derive the same ones. Each
 // purpose needs one call.
-func (b *Book) Keys(purpose string) *Keys {
+func (b *Store) Keys(purpose string) *Keys {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	k := &Keys{purpose: purpose}
@@ -52,21 +52,21 @@ func (b *Book) Keys(purpose string) *Keys {
 }
 
 // Secrets returns the secrets; the first one signs. Callers must not change them.
-func (b *Book) Secrets() []Secret {
+func (b *Store) Secrets() []Secret {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.secrets
 }
 
 // Changed returns a channel that is closed when the secrets change.
-func (b *Book) Changed() <-chan struct{} {
+func (b *Store) Changed() <-chan struct{} {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.changed
 }
 
 // Run follows the file until ctx ends, and removes expired secrets.
-func (b *Book) Run(ctx context.Context) error {
+func (b *Store) Run(ctx context.Context) error {
 	tick := sharedtick.Ticker(recheck)
 	defer tick.Stop()
 	seen := ""
@@ -86,7 +86,7 @@ func (b *Book) Run(ctx context.Context) error {
 }
 
 // read loads the file, if it has changed.
-func (b *Book) read() error {
+func (b *Store) read() error {
 	file, err := textfile.ReadFile(b.path)
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -115,7 +115,7 @@ func (b *Book) read() error {
 }
 
 // save must be called with b.mu held. Its error is that of Unsaved.
-func (b *Book) save(all []Secret) error {
+func (b *Store) save(all []Secret) error {
 	file := Encode(all)
 	if b.unsaved = conf.WriteSecret(b.path, file); b.unsaved == nil {
 		b.file = file
@@ -124,7 +124,7 @@ func (b *Book) save(all []Secret) error {
 }
 
 // use must be called with b.mu held.
-func (b *Book) use(all []Secret) {
+func (b *Store) use(all []Secret) {
 	b.secrets = all
 	for _, k := range b.keys {
 		k.derive(all)
@@ -136,7 +136,7 @@ func (b *Book) use(all []Secret) {
 // Change replaces the secrets with what f makes of them, which must not change its argument. They are
 // in use when it returns. If the file cannot be written, they are lost when the process ends; Unsaved
 // says why.
-func (b *Book) Change(f func([]Secret) []Secret) error {
+func (b *Store) Change(f func([]Secret) []Secret) error {
 	const op = "internal/security/secret.Change"
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -156,7 +156,7 @@ func (b *Book) Change(f func([]Secret) []Secret) error {
 }
 
 // expire removes secrets that are not accepted any longer.
-func (b *Book) expire(now time.Time) {
+func (b *Store) expire(now time.Time) {
 	old := func(s Secret) bool { return !s.Until.IsZero() && !now.Before(s.Until) }
 	if slices.ContainsFunc(b.Secrets(), old) {
 		_ = b.Change(func(all []Secret) []Secret { return slices.DeleteFunc(slices.Clone(all), old) }) // keeps the first
@@ -164,7 +164,7 @@ func (b *Book) expire(now time.Time) {
 }
 
 // Unsaved returns why the secrets are not in the file, nil if they are.
-func (b *Book) Unsaved() error {
+func (b *Store) Unsaved() error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.unsaved == nil {
@@ -174,7 +174,7 @@ func (b *Book) Unsaved() error {
 }
 
 // Trouble returns why the file cannot be used, nil if it can. The secrets from before stay in use.
-func (b *Book) Trouble() error {
+func (b *Store) Trouble() error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.trouble == nil {

@@ -35,8 +35,8 @@ type notes interface {
 	NotesChanged() <-chan struct{}
 }
 
-// Board has the newest Snapshot. Safe for concurrent use.
-type Board struct {
+// Ranker has the newest Snapshot. Safe for concurrent use.
+type Ranker struct {
 	members Members
 	notes   notes // nil if there are no observers
 
@@ -47,15 +47,15 @@ type Board struct {
 	changed  chan struct{} // nil until Run runs
 }
 
-// NewBoard makes a Board. Until Run runs, it only follows the view of the cluster.
-func NewBoard(m Members) *Board {
-	b := &Board{members: m}
+// NewRanker makes a Ranker. Until Run runs, it only follows the view of the cluster.
+func NewRanker(m Members) *Ranker {
+	b := &Ranker{members: m}
 	b.notes, _ = m.(notes)
 	return b
 }
 
 // Snapshot returns the current state of the edges.
-func (b *Board) Snapshot() *Snapshot {
+func (b *Ranker) Snapshot() *Snapshot {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.snapshot == nil || b.changed == nil && b.members.View() != b.view {
@@ -66,7 +66,7 @@ func (b *Board) Snapshot() *Snapshot {
 
 // Changed returns a channel that is closed when Snapshot has changed. Call it before Snapshot, or a
 // change in between is missed.
-func (b *Board) Changed() <-chan struct{} {
+func (b *Ranker) Changed() <-chan struct{} {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.changed == nil {
@@ -76,7 +76,7 @@ func (b *Board) Changed() <-chan struct{} {
 }
 
 // Run keeps the Snapshot up to date until ctx ends.
-func (b *Board) Run(ctx context.Context, log *zap.Logger) error {
+func (b *Ranker) Run(ctx context.Context, log *zap.Logger) error {
 	log = log.Named("steering")
 	b.mu.Lock()
 	b.changed = make(chan struct{})
@@ -131,7 +131,7 @@ func logChanges(log *zap.Logger, was, is *Snapshot) {
 
 // review makes a new Snapshot if viewers may get other answers, and returns whether it did. The caller
 // holds b.mu.
-func (b *Board) review(now time.Time) bool {
+func (b *Ranker) review(now time.Time) bool {
 	b.view = b.members.View()
 	var reports []Report
 	if b.notes != nil {

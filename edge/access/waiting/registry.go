@@ -14,22 +14,22 @@ import (
 )
 
 const (
-	// maxPlaces bounds the requests that wait on an edge, and maxPerWallet those of one wallet.
-	maxPlaces    = 20_000
+	// maxWaiters bounds the requests that wait on an edge, and maxPerWallet those of one wallet.
+	maxWaiters   = 20_000
 	maxPerWallet = 8
 	// maxRecent bounds the wallets whose newest change is remembered. It only has to last from a
 	// decision until its request waits.
 	maxRecent = 4096
 )
 
-// Room is where refused viewers wait. Safe for concurrent use; the methods that report changes do
+// Registry holds the waiting requests of refused viewers. Safe for concurrent use; the methods that report changes do
 // not block.
-type Room struct {
-	mu      sync.Mutex // guards everything below, and the fields of places
-	places  int
-	wallets map[model.Wallet]map[*Place]bool
-	videos  map[model.VideoID]map[*Place]bool
-	pending map[model.ChainID]map[*Place]bool
+type Registry struct {
+	mu      sync.Mutex // guards everything below, and the fields of waiters
+	waiters int
+	wallets map[model.Wallet]map[*Waiter]bool
+	videos  map[model.VideoID]map[*Waiter]bool
+	pending map[model.ChainID]map[*Waiter]bool
 	heads   map[model.ChainID]uint64
 	recent  *simplelru.LRU[holder, uint64] // the block of the newest change
 }
@@ -40,33 +40,33 @@ type holder struct {
 	wallet model.Wallet
 }
 
-// Place is one waiting request.
-type Place struct {
-	room   *Room
-	wake   chan struct{} // capacity 1
-	video  model.VideoID
-	wallet model.Wallet
-	also   []model.Wallet // whose tokens count for this wallet
-	chains []model.ChainID
+// Waiter is one waiting request.
+type Waiter struct {
+	registry *Registry
+	wake     chan struct{} // capacity 1
+	video    model.VideoID
+	wallet   model.Wallet
+	also     []model.Wallet // whose tokens count for this wallet
+	chains   []model.ChainID
 }
 
-// New returns an empty Room.
-func New() *Room {
+// New returns an empty Registry.
+func New() *Registry {
 	recent, _ := simplelru.NewLRU[holder, uint64](maxRecent, nil) // fails only for a size below 1
-	return &Room{wallets: map[model.Wallet]map[*Place]bool{}, videos: map[model.VideoID]map[*Place]bool{}, pending: map[model.ChainID]map[*Place]bool{},
+	return &Registry{wallets: map[model.Wallet]map[*Waiter]bool{}, videos: map[model.VideoID]map[*Waiter]bool{}, pending: map[model.ChainID]map[*Waiter]bool{},
 		heads: map[model.ChainID]uint64{}, recent: recent}
 }
 
-// Enter makes a place for a viewer. The caller must call Leave. It fails with TooMany if the room is
+// Enter registers a waiter for a viewer. The caller must call Leave. It fails with TooMany if the registry is
 // full.
-func (r *Room) Enter(video model.VideoID, wallet model.Wallet) (*Place, error) {
+func (r *Registry) Enter(video model.VideoID, wallet model.Wallet) (*Waiter, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.places >= maxPlaces || len(r.wallets[wallet]) >= maxPerWallet {
+	if r.waiters >= maxWaiters || len(r.wallets[wallet]) >= maxPerWallet {
 		return nil, fault.New("edge/access/waiting.Enter", fault.TooMany, "too many viewers wait for a pass here")
 	}
-	r.places++
-	p := &Place{room: r, wake: make(chan struct{}, 1), video: video, wallet: wallet}
+	r.waiters++
+	p := &Waiter{registry: r, wake: make(chan struct{}, 1), video: video, wallet: wallet}
 	add(r.wallets, wallet, p)
 	add(r.videos, video, p)
 	return p, nil
@@ -74,13 +74,13 @@ func (r *Room) Enter(video model.VideoID, wallet model.Wallet) (*Place, error) {
 
 // Await returns a channel that receives when the refusal v may be outdated. That is at once if the
 // change came while v was decided.
-func (p *Place) Await(v model.Verdict) <-chan struct{} {
-	r := p.room
+func (p *Waiter) Await(v model.Verdict) <-chan struct{} {
+	r := p.registry
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	p.unfollow()
 	for _, w := range v.Holders {
-		if len(r.wallets[w]) < maxPlaces {
+		if len(r.wallets[w]) < maxWaiters {
 			p.also = append(p.also, w)
 			add(r.wallets, w, p)
 		}
@@ -102,31 +102,31 @@ func (p *Place) Await(v model.Verdict) <-chan struct{} {
 	return p.wake
 }
 
-// Leave gives the place back.
-func (p *Place) Leave() {
-	r := p.room
+// Leave removes the waiter.
+func (p *Waiter) Leave() {
+	r := p.registry
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	p.unfollow()
 	remove(r.wallets, p.wallet, p)
 	remove(r.videos, p.video, p)
-	r.places--
+	r.waiters--
 }
 
-// unfollow forgets what the last refusal depended on. Needs Room.mu.
-func (p *Place) unfollow() {
+// unfollow forgets what the last refusal depended on. Needs Registry.mu.
+func (p *Waiter) unfollow() {
 	for _, w := range p.also {
 		if w != p.wallet {
-			remove(p.room.wallets, w, p)
+			remove(p.registry.wallets, w, p)
 		}
 	}
 	for _, c := range p.chains {
-		remove(p.room.pending, c, p)
+		remove(p.registry.pending, c, p)
 	}
 	p.also, p.chains = nil, nil
 }
 
-func (p *Place) signal() {
+func (p *Waiter) signal() {
 	select {
 	case p.wake <- struct{}{}:
 	default:
@@ -134,7 +134,7 @@ func (p *Place) signal() {
 }
 
 // OwnershipChanged reports a change of ownership.
-func (r *Room) OwnershipChanged(c model.OwnershipChange) {
+func (r *Registry) OwnershipChanged(c model.OwnershipChange) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, w := range []model.Wallet{c.From, c.To} {
@@ -149,7 +149,7 @@ func (r *Room) OwnershipChanged(c model.OwnershipChange) {
 }
 
 // HeadAdvanced reports a new block, which may be the last confirmation that a right needed.
-func (r *Room) HeadAdvanced(b model.BlockRef) {
+func (r *Registry) HeadAdvanced(b model.BlockRef) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.heads[b.Chain] = b.Number
@@ -159,7 +159,7 @@ func (r *Room) HeadAdvanced(b model.BlockRef) {
 }
 
 // VideoChanged reports that a video, and perhaps its gate, has changed.
-func (r *Room) VideoChanged(id model.VideoID) {
+func (r *Registry) VideoChanged(id model.VideoID) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for p := range r.videos[id] {
@@ -167,14 +167,14 @@ func (r *Room) VideoChanged(id model.VideoID) {
 	}
 }
 
-func add[K comparable](m map[K]map[*Place]bool, k K, p *Place) {
+func add[K comparable](m map[K]map[*Waiter]bool, k K, p *Waiter) {
 	if m[k] == nil {
-		m[k] = map[*Place]bool{}
+		m[k] = map[*Waiter]bool{}
 	}
 	m[k][p] = true
 }
 
-func remove[K comparable](m map[K]map[*Place]bool, k K, p *Place) {
+func remove[K comparable](m map[K]map[*Waiter]bool, k K, p *Waiter) {
 	if delete(m[k], p); len(m[k]) == 0 {
 		delete(m, k)
 	}
