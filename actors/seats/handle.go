@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cenkalti/backoff/v5"
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/actors/kit"
@@ -120,7 +121,8 @@ func (s *Seats) claim(ctx context.Context, seat Seat) (granted bool, err error) 
 	c := claim{seat, s.nextRound()}
 	s.claims[seat.Session] = c
 	s.mu.Unlock()
-	for pause := minClaimPause; ; pause = min(2*pause, maxClaimPause) {
+	pauses := backoff.ExponentialBackOff{InitialInterval: minClaimPause, Multiplier: 2, MaxInterval: maxClaimPause}
+	for {
 		changed := s.asker.Members().Changed()
 		granted, err = s.askOwner(ctx, c)
 		if fault.KindOf(err) != fault.Unavailable || ctx.Err() != nil {
@@ -129,7 +131,7 @@ func (s *Seats) claim(ctx context.Context, seat Seat) (granted bool, err error) 
 		select {
 		case <-ctx.Done():
 		case <-changed:
-		case <-time.After(pause):
+		case <-time.After(pauses.NextBackOff()):
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cenkalti/backoff/v5"
 	lru "github.com/hashicorp/golang-lru/v2"
 	"go.uber.org/zap"
 
@@ -98,7 +99,8 @@ func (s *Service) loadGate(video model.VideoID, version uint64) {
 }
 
 func (s *Service) keepLoadingGate(video model.VideoID) {
-	for pause := retryMin; ; pause = min(2*pause, retryMax) {
+	pauses := backoff.ExponentialBackOff{InitialInterval: retryMin, Multiplier: 2, MaxInterval: retryMax}
+	for {
 		asked := s.gates.request(video)
 		ctx, cancel := context.WithTimeout(s.tasks.Context(), s.cfg.Attempt)
 		loaded, err := s.gateOf(ctx, video)
@@ -123,7 +125,7 @@ func (s *Service) keepLoadingGate(video model.VideoID) {
 			s.log.Warn("gate not loaded", zap.String("video", string(video)), zap.Error(err))
 		}
 		select {
-		case <-time.After(pause):
+		case <-time.After(pauses.NextBackOff()):
 		case <-s.tasks.Context().Done():
 			return
 		}

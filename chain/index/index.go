@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cenkalti/backoff/v5"
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/chain/chains"
@@ -127,7 +128,7 @@ func (x *Index) notify() {
 // Run indexes until ctx ends.
 func (x *Index) Run(ctx context.Context) error {
 	defer x.ranges.stop()
-	pause := firstPause
+	pauses := backoff.ExponentialBackOff{InitialInterval: firstPause, Multiplier: 2, MaxInterval: maxPause}
 	timer := time.NewTimer(0)
 	defer timer.Stop()
 	for ctx.Err() == nil {
@@ -139,14 +140,14 @@ func (x *Index) Run(ctx context.Context) error {
 		case err != nil && fault.KindOf(err) == fault.Corrupt:
 			return fault.Wrap("chain/index.Run", err)
 		case err != nil:
+			pause := pauses.NextBackOff()
 			x.log.Warn("indexing failed, retrying", zap.Error(err), zap.Duration("pause", pause))
 			timer.Reset(pause)
-			pause = min(2*pause, maxPause)
 		case busy:
-			pause = firstPause
+			pauses.Reset()
 			continue
 		default:
-			pause = firstPause
+			pauses.Reset()
 			timer.Reset(x.cfg.Check / 8)
 		}
 		select {

@@ -7,6 +7,8 @@ import (
 	"math/big"
 	"time"
 
+	"github.com/cenkalti/backoff/v5"
+
 	"github.com/ethereum/go-ethereum"
 	"github.com/ethereum/go-ethereum/common"
 	"github.com/ethereum/go-ethereum/core/types"
@@ -49,11 +51,12 @@ func (o *Operator) blockOf(ctx context.Context, r *types.Receipt) model.BlockRef
 
 // retryUntil repeats try until it succeeds or ctx ends.
 func retryUntil(ctx context.Context, try func() bool) {
-	for wait := minPoll; !try(); wait = min(2*wait, maxPoll) {
+	pauses := backoff.ExponentialBackOff{InitialInterval: minPoll, Multiplier: 2, MaxInterval: maxPoll}
+	for !try() {
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(wait):
+		case <-time.After(pauses.NextBackOff()):
 		}
 	}
 }
@@ -194,7 +197,7 @@ func (o *Operator) prepare(ctx context.Context, to *common.Address, data []byte)
 func (o *Operator) awaitReceipt(ctx context.Context, all attempts) (*types.Transaction, *types.Receipt, error) {
 	const op = "operator.awaitReceipt"
 	newest := all[len(all)-1].Hash()
-	wait, failures := minPoll, 0
+	pauses, failures := backoff.ExponentialBackOff{InitialInterval: minPoll, Multiplier: 1.5, MaxInterval: maxPoll}, 0
 	for {
 		var failed error
 		for _, tx := range all {
@@ -214,8 +217,7 @@ func (o *Operator) awaitReceipt(ctx context.Context, all attempts) (*types.Trans
 		select {
 		case <-ctx.Done():
 			return nil, nil, fault.New(op, fault.Unavailable, "transaction %s was sent %d times but is not mined yet; it still may be: %w", newest, len(all), context.Cause(ctx))
-		case <-time.After(wait):
+		case <-time.After(pauses.NextBackOff()):
 		}
-		wait = min(wait*3/2, maxPoll)
 	}
 }

@@ -161,7 +161,7 @@ func linked(headers []rpc.Header) bool {
 
 // memory is a meter that keeps the provider's limits.
 type memory struct {
-	book
+	recordingMeter
 	facts   chains.Chain
 	learned rpc.Limits
 }

@@ -3,6 +3,8 @@ package rpc
 import (
 	"context"
 	"time"
+
+	"github.com/cenkalti/backoff/v5"
 )
 
 // Behind a load balancer, one node reports a head and the next request may reach another node that
@@ -17,11 +19,12 @@ const (
 // retryIfBehind repeats a request while the error says that the node lags.
 func retryIfBehind[T any](ctx context.Context, ask func() (T, error), isBehind func(error) bool) (T, error) {
 	out, err := ask()
+	pauses := backoff.ExponentialBackOff{InitialInterval: retryPause, Multiplier: 2, MaxInterval: retryPause << maxRetries}
 	for try := 0; try < maxRetries && err != nil && isBehind(err); try++ {
 		select {
 		case <-ctx.Done():
 			return out, err
-		case <-time.After(retryPause << try):
+		case <-time.After(pauses.NextBackOff()):
 		}
 		out, err = ask()
 	}

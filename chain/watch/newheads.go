@@ -2,7 +2,6 @@ package watch
 
 import (
 	"context"
-	"math/rand/v2"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -30,7 +29,8 @@ func (w *Watcher) subscribeHeads(ctx context.Context, n Node) *headFeed {
 
 func (d *headFeed) listen(ctx context.Context, n Node, w *Watcher) {
 	first := true
-	for pause := firstSubscribePause; ctx.Err() == nil; pause = min(2*pause, maxSubscribePause) {
+	pauses := jitteredBackoff(firstSubscribePause, maxSubscribePause)
+	for ctx.Err() == nil {
 		err := n.Follow(ctx, func(announced rpc.Header) {
 			d.silent.Store(false)
 			if !announced.Hash.IsZero() {
@@ -40,7 +40,7 @@ func (d *headFeed) listen(ctx context.Context, n Node, w *Watcher) {
 		})
 		heard := !d.silent.Swap(true)
 		if heard {
-			pause = firstSubscribePause
+			pauses.Reset()
 			w.CheckHead() // heads may have come while there was no subscription
 		}
 		if err != nil && (heard || first) {
@@ -52,7 +52,7 @@ func (d *headFeed) listen(ctx context.Context, n Node, w *Watcher) {
 		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(pause/2 + rand.N(pause/2)):
+		case <-time.After(pauses.NextBackOff()):
 		}
 	}
 }

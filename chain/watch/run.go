@@ -3,10 +3,10 @@ package watch
 import (
 	"context"
 	"errors"
-	"math/rand/v2"
 	"sync"
 	"time"
 
+	"github.com/cenkalti/backoff/v5"
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/chain/chains"
@@ -37,7 +37,7 @@ func (w *Watcher) Run(ctx context.Context) error {
 	for range readWorkers {
 		workers.Go(func() { w.readWorker(ctx) })
 	}
-	pause := firstPause
+	pauses := jitteredBackoff(firstPause, maxPause)
 	for i := 0; ctx.Err() == nil; i++ {
 		p := w.chain.Providers[i%len(w.chain.Providers)]
 		began := time.Now()
@@ -48,15 +48,19 @@ func (w *Watcher) Run(ctx context.Context) error {
 		w.metrics.lost.WithLabelValues(chainLabel(w.chain.ID)).Inc()
 		w.log.Warn("provider lost", zap.String("peer", peer), zap.Duration("took", time.Since(began)), zap.Error(err))
 		if time.Since(began) > maxPause {
-			pause = firstPause
+			pauses.Reset()
 		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(pause/2 + rand.N(pause/2)):
+		case <-time.After(pauses.NextBackOff()):
 		}
-		pause = min(2*pause, maxPause)
 	}
 	return nil
+}
+
+// jitteredBackoff doubles a pause from first to limit, and waits between half and all of it.
+func jitteredBackoff(first, limit time.Duration) *backoff.ExponentialBackOff {
+	return &backoff.ExponentialBackOff{InitialInterval: first * 3 / 4, Multiplier: 2, MaxInterval: limit * 3 / 4, RandomizationFactor: 1.0 / 3}
 }
 
 // followProvider follows the chain at one provider until the provider fails, and returns its host.

@@ -73,7 +73,7 @@ func start(t testing.TB, configure ...func(*server.Config)) *harness {
 	if h.tokens, err = signin.NewTokens(secret.Fixed(bytes.Repeat([]byte{1}, 32)), time.Hour, nil); err != nil {
 		t.Fatal(err)
 	}
-	s, err := server.New(cfg, server.Parts{Sessions: h, Views: h, Facts: h, Keys: h, Blobs: h.blobs, Prefetcher: h, Login: h, Nonces: h, Vouchers: h, Tokens: h.tokens, Pairings: board{pairing.New(), &h.waits}, Rights: h,
+	s, err := server.New(cfg, server.Parts{Sessions: h, Views: h, Facts: h, Keys: h, Blobs: h.blobs, Prefetcher: h, Login: h, Nonces: h, Vouchers: h, Tokens: h.tokens, Pairings: localPairings{pairing.New(), &h.waits}, Rights: h,
 		Gate:  func(b json.RawMessage) (model.Gate, error) { return gate.Parse(b, gate.Known{}) },
 		Words: gate.Describe, Ready: h.Ready, Siblings: &h.others, Drain: &h.drain, Load: &h.load, Home: h.home,
 		Page:    fstest.MapFS{"index.html": {Data: []byte("<html><title>StreamGate</title>")}, "assets/a.js": {Data: []byte("x")}, "embed.js": {Data: []byte("e")}, "frame.html": {Data: []byte("<html>")}},

@@ -98,7 +98,7 @@ func TestOriginStandsByIfPostgreSQLFailsWhenItBeginsToLead(t *testing.T) {
 
 func TestListenerThatWasKeptOpenCloses(t *testing.T) {
 	const addr = "127.0.0.1:0"
-	var d door
+	var d listeners
 	first, err := d.listen(addr)
 	if err != nil {
 		t.Fatal(err)

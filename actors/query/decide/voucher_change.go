@@ -5,6 +5,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cenkalti/backoff/v5"
+
 	"github.com/streamgate/streamgate/actors/kit"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -77,12 +79,13 @@ func (t *VoucherReporter) SignatureChanged(ctx context.Context, edges []model.No
 }
 
 func (t *VoucherReporter) report(ctx context.Context, n model.Node, m *v1.VoucherTurned) {
-	for try := range reportTries {
+	pauses := backoff.ExponentialBackOff{InitialInterval: reportRetryPause, Multiplier: 2, MaxInterval: reportRetryPause << reportTries}
+	for range reportTries {
 		if _, err := t.asker.Ask(ctx, n, kit.Turns, m); err == nil {
 			return
 		}
 		select {
-		case <-time.After(reportRetryPause << try):
+		case <-time.After(pauses.NextBackOff()):
 		case <-ctx.Done():
 			return
 		}

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"time"
 
+	"github.com/cenkalti/backoff/v5"
+
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/internal/fault"
 )
@@ -29,11 +31,12 @@ func (s *endpoint) logsIn(ctx context.Context, c Client, from, to uint64, f rpc.
 		return nil, fault.New("chain/rpc/provider.logsIn", fault.TooLarge, "%s returns logs of up to %d blocks, not %d", c.Host(), limit, blocks)
 	}
 	logs, err := c.LogsIn(ctx, from, to, f)
+	pauses := backoff.ExponentialBackOff{InitialInterval: behindPause, Multiplier: 2, MaxInterval: behindPause << behindTries}
 	for try := 0; rpc.IsBehind(err) && try < behindTries; try++ {
 		select {
 		case <-ctx.Done():
 			return nil, err
-		case <-time.After(behindPause << try):
+		case <-time.After(pauses.NextBackOff()):
 		}
 		logs, err = c.LogsIn(ctx, from, to, f)
 	}

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cenkalti/backoff/v5"
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -99,7 +100,7 @@ type reader struct {
 func (b *Registry) follow(ctx context.Context, origin model.Node) {
 	log := b.log.With(zap.String("peer", string(origin.Name)))
 	var cursor model.ClosingCursor
-	begun, pause := time.Now(), firstPause
+	begun, pauses := time.Now(), backoffFrom(firstPause)
 	for ctx.Err() == nil {
 		page, err := b.origins.Closings(ctx, origin, cursor)
 		switch {
@@ -111,20 +112,24 @@ func (b *Registry) follow(ctx context.Context, origin model.Node) {
 			if cursor = page.Next; cursor.From == "" { // end of the list; new closings follow
 				b.markRead(origin.Name)
 			}
-			pause = firstPause
+			pauses = backoffFrom(firstPause)
 			continue
 		case fault.KindOf(err) == fault.NotFound: // an origin of the first release
 			b.markRead(origin.Name)
-			pause = upgradePause
+			pauses = backoffFrom(upgradePause)
 		case time.Since(begun) > listTimeout && b.markRead(origin.Name):
 			log.Warn("origin does not respond: continuing without its closed sessions", zap.Error(err))
 		}
 		select {
-		case <-time.After(pause):
+		case <-time.After(pauses.NextBackOff()):
 		case <-ctx.Done():
 		}
-		pause = min(2*pause, maxPause)
 	}
+}
+
+// backoffFrom starts with the given pause. Later ones double, and are at most maxPause.
+func backoffFrom(first time.Duration) *backoff.ExponentialBackOff {
+	return &backoff.ExponentialBackOff{InitialInterval: first, Multiplier: 2, MaxInterval: maxPause}
 }
 
 func (b *Registry) setLoginTTL(origin model.NodeName, ttl time.Duration) {
@@ -172,7 +177,7 @@ func (b *Registry) Await(ctx context.Context) error {
 
 // send sends pending closings to the origins, in batches, until ctx ends.
 func (b *Registry) send(ctx context.Context) {
-	pause, most := firstPause, model.MaxClosings
+	pauses, most := backoffFrom(firstPause), model.MaxClosings
 	for {
 		b.mu.Lock()
 		batch := b.pending[:min(len(b.pending), most)]
@@ -201,21 +206,20 @@ func (b *Registry) send(ctx context.Context) {
 		b.offline = err != nil
 		b.mu.Unlock()
 		if err == nil {
-			pause = firstPause
+			pauses = backoffFrom(firstPause)
 			continue
 		}
 		if first && ctx.Err() == nil {
 			b.log.Warn("no origin accepts closed sessions: trying again", zap.Int("sessions", len(batch)), zap.Error(err))
 		}
 		if fault.KindOf(err) == fault.NotFound { // origins of the first release
-			pause = maxPause
+			pauses = backoffFrom(maxPause)
 		}
 		select {
-		case <-time.After(pause):
+		case <-time.After(pauses.NextBackOff()):
 		case <-ctx.Done():
 			return
 		}
-		pause = min(2*pause, maxPause)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"time"
 
+	"github.com/cenkalti/backoff/v5"
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -35,11 +36,11 @@ type Origins interface {
 func (o *Outbox) send(ctx context.Context) {
 	var newest, oldest uint64 // the last event that was tried, and where the next attempt to send old ones begins
 	var retryAt time.Time     // zero if no event has failed
-	pause := firstPause
+	pauses := backoff.ExponentialBackOff{InitialInterval: firstPause, Multiplier: 2, MaxInterval: maxPause}
 	for ctx.Err() == nil {
 		next, _, err := o.sendNext(ctx, newest)
 		if err != nil && retryAt.IsZero() {
-			retryAt = time.Now().Add(pause)
+			retryAt = time.Now().Add(pauses.NextBackOff())
 			if ctx.Err() == nil {
 				o.Log.Warn("events wait for their origin", zap.Error(err))
 			}
@@ -56,11 +57,11 @@ func (o *Outbox) send(ctx context.Context) {
 		case <-o.written:
 		case <-retry:
 			if o.sendOld(ctx, &oldest) {
-				retryAt, pause = time.Time{}, firstPause
+				retryAt = time.Time{}
+				pauses.Reset()
 				continue
 			}
-			pause = min(2*pause, maxPause)
-			retryAt = time.Now().Add(pause)
+			retryAt = time.Now().Add(pauses.NextBackOff())
 		case <-ctx.Done():
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/cenkalti/backoff/v5"
 	"go.uber.org/zap"
 )
 
@@ -39,7 +40,7 @@ type Config struct {
 // nil, is called with the pid after each start. Without Restart, Run returns an error when the
 // child ends.
 func Run(ctx context.Context, cfg Config, started func(pid int)) error {
-	delay := restartFirst
+	delays := backoff.ExponentialBackOff{InitialInterval: restartFirst, Multiplier: 2, MaxInterval: restartMax}
 	for {
 		begin := time.Now()
 		err := once(ctx, cfg, started)
@@ -50,8 +51,9 @@ func Run(ctx context.Context, cfg Config, started func(pid int)) error {
 			return fmt.Errorf("%s ended: %w (see %s)", cfg.Name, err, cfg.LogFile)
 		}
 		if time.Since(begin) > steadyAfter {
-			delay = restartFirst
+			delays.Reset()
 		}
+		delay := delays.NextBackOff()
 		cfg.Log.Warn("process ended, restarting it",
 			zap.String("process", cfg.Name), zap.Error(err), zap.Duration("in", delay), zap.String("log", cfg.LogFile))
 		select {
@@ -59,7 +61,6 @@ func Run(ctx context.Context, cfg Config, started func(pid int)) error {
 			return nil
 		case <-time.After(delay):
 		}
-		delay = min(2*delay, restartMax)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cenkalti/backoff/v5"
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -122,12 +123,13 @@ func (w *Worker) chunk(ctx context.Context, t *task, at *progress) error {
 		return fault.Wrap(op, err)
 	}
 	defer func() { src.keep(job, at.sent.Load()) }()
-	for rest := minRest; ; rest = min(2*rest, maxRest) {
+	pauses := backoff.ExponentialBackOff{InitialInterval: minRest, Multiplier: 2, MaxInterval: maxRest}
+	for {
 		err := w.calls.send(ctx, t, job, &at.sent)
 		if err == nil || ctx.Err() != nil || fault.KindOf(err) != fault.Unavailable {
 			return fault.Wrap(op, err)
 		}
-		sleep(ctx, rest) // the lease may outlive the connection, or the origin's disk is full
+		sleep(ctx, pauses.NextBackOff()) // the lease may outlive the connection, or the origin's disk is full
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cenkalti/backoff/v5"
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -101,7 +102,7 @@ func (w *Worker) Run(ctx context.Context) error {
 
 // slot makes one chunk after the other.
 func (w *Worker) slot(ctx context.Context, n int, build string) {
-	failed := 0 // chunks in a row
+	pauses := backoff.ExponentialBackOff{InitialInterval: minRest, Multiplier: 2, MaxInterval: maxRest}
 	for ctx.Err() == nil {
 		w.shelf.tidy()
 		t := w.next(ctx, n, build)
@@ -112,11 +113,10 @@ func (w *Worker) slot(ctx context.Context, n int, build string) {
 		err := w.run(ctx, t)
 		w.count(-1)
 		if err == nil {
-			failed = 0
+			pauses.Reset()
 			continue
 		}
-		sleep(ctx, min(minRest<<min(failed, 10), maxRest))
-		failed++
+		sleep(ctx, pauses.NextBackOff())
 	}
 }
 
