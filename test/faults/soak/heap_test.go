@@ -57,7 +57,7 @@ func (s *soak) measureHeaps(ctx context.Context) map[string][]heap {
 				joins := s.joins.Load()
 				n, err := liveHeap(ctx, admin)
 				if err != nil {
-					s.mistake(fmt.Errorf("heap of %s: %w", name, err))
+					s.fail(fmt.Errorf("heap of %s: %w", name, err))
 					return
 				}
 				mu.Lock()
@@ -78,7 +78,7 @@ func (s *soak) measureHeaps(ctx context.Context) map[string][]heap {
 func (s *soak) saveProfiles(ctx context.Context, when string) {
 	for name, admin := range s.demo.Admin {
 		if err := saveProfile(ctx, admin, profileOf(name, when)); err != nil {
-			s.mistake(fmt.Errorf("heap profile of %s: %w", name, err))
+			s.fail(fmt.Errorf("heap profile of %s: %w", name, err))
 		}
 	}
 }

@@ -50,13 +50,13 @@ func (s *soak) sample(ctx context.Context, t *testing.T) []sample {
 			} `json:"nodes"`
 		}
 		if err := api.Call(ctx, "GET", "/v1/nodes", nil, &list); err != nil {
-			s.mistake(fmt.Errorf("nodes: %w", err))
+			s.fail(fmt.Errorf("nodes: %w", err))
 			continue
 		}
 		one := sample{at: time.Since(begun), nodes: map[string]figures{}}
 		for _, n := range list.Nodes {
 			if n.Status == nil {
-				s.mistake(fmt.Errorf("%s reports no status: %s", n.Name, n.Error))
+				s.fail(fmt.Errorf("%s reports no status: %s", n.Name, n.Error))
 				continue
 			}
 			files, _ := os.ReadDir(fmt.Sprintf("/proc/%d/fd", s.demo.PID(t, n.Name)))
@@ -82,8 +82,8 @@ func (s sample) String() string {
 func (s *soak) report(t *testing.T, samples []sample, length time.Duration) {
 	load, _ := os.ReadFile("/proc/loadavg")
 	t.Logf("%d viewers for %v: %d served, %d refused, %d changes of passes, %d joins, %d errors; load average %s",
-		len(s.viewers), length, s.served.Load(), s.refused.Load(), s.changes.Load(), s.joins.Load(), len(s.mistakes), strings.TrimSpace(string(load)))
-	for _, m := range s.mistakes {
+		len(s.viewers), length, s.served.Load(), s.refused.Load(), s.changes.Load(), s.joins.Load(), len(s.failures), strings.TrimSpace(string(load)))
+	for _, m := range s.failures {
 		t.Error(m)
 	}
 	if s.served.Load() == 0 || s.refused.Load() == 0 || s.changes.Load() == 0 {

@@ -2,20 +2,16 @@ package soak
 
 import (
 	"context"
-	"encoding/hex"
 	"fmt"
 	"strconv"
 	"testing"
 	"time"
 
-	"github.com/ethereum/go-ethereum/accounts"
-	"github.com/ethereum/go-ethereum/crypto"
-
 	"github.com/streamgate/streamgate/chain/operator"
-	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 // setupBound limits the setup on a busy machine.
@@ -46,12 +42,11 @@ func newSoak(t *testing.T, demo *harness.Cluster) *soak {
 		t.Fatal(err)
 	}
 	for i := range wallets {
-		k, err := crypto.GenerateKey()
+		w, err := viewer.NewWallet(fmt.Sprintf("holder %d", i+1))
 		if err != nil {
 			t.Fatal(err)
 		}
-		h := &holder{id: strconv.Itoa(i + 1), holds: true, wallet: harness.Wallet{Name: fmt.Sprintf("holder %d", i+1),
-			Address: crypto.PubkeyToAddress(k.PublicKey).Hex(), Key: hex.EncodeToString(crypto.FromECDSA(k))}}
+		h := &holder{id: strconv.Itoa(i + 1), holds: true, wallet: w}
 		if err := s.give(ctx, h, true); err != nil {
 			t.Fatal(err)
 		}
@@ -75,30 +70,4 @@ func (s *soak) give(ctx context.Context, h *holder, holds bool) error {
 		return err
 	}
 	return s.minter.op.Mint(ctx, s.minter.contract, to, h.id)
-}
-
-// login signs a holder in at an edge and returns a client with that login.
-func (s *soak) login(ctx context.Context, t *testing.T, edge string, w harness.Wallet) (*client.Client, error) {
-	anybody := s.demo.API(t, edge, "")
-	var ch harness.Challenge
-	if err := anybody.Call(ctx, "POST", "/v1/auth/nonce", map[string]any{"address": w.Address, "chain_id": s.demo.ChainID}, &ch); err != nil {
-		return nil, err
-	}
-	key, err := crypto.HexToECDSA(w.Key)
-	if err != nil {
-		return nil, err
-	}
-	sig, err := crypto.Sign(accounts.TextHash([]byte(ch.Message)), key)
-	if err != nil {
-		return nil, err
-	}
-	sig[64] += 27
-	var out struct {
-		Token string `json:"token"`
-	}
-	proof := map[string]string{"message": ch.Message, "signature": "0x" + hex.EncodeToString(sig)}
-	if err := anybody.Call(ctx, "POST", "/v1/auth/verify", proof, &out); err != nil {
-		return nil, err
-	}
-	return s.demo.API(t, edge, out.Token), nil
 }

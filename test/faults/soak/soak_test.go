@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"net/http"
 	"os"
 	"strconv"
 	"sync"
@@ -14,10 +15,10 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 const (
@@ -25,12 +26,14 @@ const (
 	askEvery = 5 * time.Second
 	// sessionTTL is short, so that soon as many sessions end as begin.
 	sessionTTL = 2 * time.Minute
-	// settled is how long after the start nothing of the first sessions is needed any more: they have
-	// expired, and what the nodes keep of ended sessions is forgotten.
+	// settled is the time to the steady state: the first sessions have expired, and the nodes have
+	// dropped their records of them.
 	settled = 2*sessionTTL + time.Minute
-	// calm is the time after a change of a pass until viewers must get the new answer. It detects
-	// hangs, it does not measure speed.
-	calm = 5 * time.Second
+	// propagation is how long viewers may get the old answer after a pass has changed. It detects
+	// hangs and does not measure speed.
+	propagation = 5 * time.Second
+	// requestBound limits a login, and opening or closing a session.
+	requestBound = 30 * time.Second
 )
 
 func TestClusterDoesNotGrow(t *testing.T) {
@@ -48,16 +51,7 @@ func TestClusterDoesNotGrow(t *testing.T) {
 		}
 	}
 	t.Setenv("STREAMGATE_EDGE_SESSION_TTL", sessionTTL.String())
-	demo, err := harness.Start()
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() {
-		if err := demo.Stop(); err != nil {
-			t.Error(err)
-		}
-	}()
-	s := newSoak(t, demo)
+	s := newSoak(t, harness.Demo(t))
 	s.openAll(t, viewers)
 	ctx, cancel := context.WithTimeout(t.Context(), length)
 	defer cancel()
@@ -66,7 +60,7 @@ func TestClusterDoesNotGrow(t *testing.T) {
 		busy.Go(func() { v.watch(ctx, s) })
 	}
 	busy.Go(func() { s.churn(ctx) })
-	busy.Go(func() { s.come(ctx) })
+	busy.Go(func() { s.reopen(ctx) })
 	var heaps map[string][]heap
 	busy.Go(func() { heaps = s.measureHeaps(ctx) })
 	samples := s.sample(ctx, t)
@@ -80,25 +74,31 @@ type soak struct {
 	demo    *harness.Cluster
 	minter  minter
 	holders []*holder
-	viewers []*viewer
+	viewers []*player
 	served  atomic.Int64
 	refused atomic.Int64
 	changes atomic.Int64
 	joins   atomic.Int64
 
-	mu       sync.Mutex // guards mistakes
-	mistakes []string
+	mu       sync.Mutex // guards failures
+	failures []string
 }
 
 // holder is a wallet with its own pass.
 type holder struct {
-	wallet harness.Wallet
+	wallet viewer.Wallet
 	id     string
-	api    [2]*client.Client // signed in, one per edge
+	logins [2]login // one per edge
 
 	mu      sync.RWMutex // guards the fields below
 	holds   bool
 	changed time.Time // start of the last change
+}
+
+// login is a bearer token with the connection that obtained it.
+type login struct {
+	viewer.Client
+	token string
 }
 
 // expects returns the status that a viewer must get, or 0 if either is correct.
@@ -106,7 +106,7 @@ func (h *holder) expects(asked time.Time) int {
 	h.mu.RLock()
 	defer h.mu.RUnlock()
 	switch {
-	case asked.Sub(h.changed) < calm:
+	case asked.Sub(h.changed) < propagation:
 		return 0
 	case h.holds:
 		return 200
@@ -120,8 +120,8 @@ func (h *holder) set(holds bool) {
 	h.holds, h.changed = holds, time.Now()
 }
 
-// viewer is an open session.
-type viewer struct {
+// player is a viewer with an open session.
+type player struct {
 	of   *holder
 	edge int
 
@@ -131,18 +131,20 @@ type viewer struct {
 	id  model.SessionID
 }
 
-func (v *viewer) now() (string, time.Time) {
+func (v *player) now() (string, time.Time) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	return v.url, v.at
 }
 
-func (v *viewer) open(ctx context.Context, s *soak) error {
-	var out harness.Session
+func (v *player) open(ctx context.Context, s *soak) error {
+	edge, at := s.demo.Edges[v.edge], v.of.logins[v.edge]
+	var out viewer.Session
 	var asked time.Time // the session lasts sessionTTL from here, at the earliest
-	err := patiently(ctx, func() error {
+	err := retryRateLimited(ctx, func() (err error) {
 		asked = time.Now()
-		return v.of.api[v.edge].Call(ctx, "POST", "/v1/videos/"+s.demo.Video+"/sessions", nil, &out)
+		out, err = at.Open(ctx, edge, at.token, s.demo.Video)
+		return err
 	})
 	if err != nil {
 		return err
@@ -154,11 +156,11 @@ func (v *viewer) open(ctx context.Context, s *soak) error {
 	if old == "" {
 		return nil
 	}
-	return v.of.api[v.edge].Call(ctx, "DELETE", "/v1/sessions/"+string(old), nil, nil)
+	return at.Call(ctx, http.MethodDelete, edge+"/v1/sessions/"+string(old), at.token, nil, http.StatusNoContent, nil)
 }
 
-// patiently repeats a request that was refused by the limit per address.
-func patiently(ctx context.Context, do func() error) error {
+// retryRateLimited retries a request that was rejected by the per-address rate limit.
+func retryRateLimited(ctx context.Context, do func() error) error {
 	for {
 		err := do()
 		if fault.KindOf(err) != fault.TooMany {
@@ -173,7 +175,7 @@ func patiently(ctx context.Context, do func() error) error {
 }
 
 // watch requests a small file at intervals.
-func (v *viewer) watch(ctx context.Context, s *soak) {
+func (v *player) watch(ctx context.Context, s *soak) {
 	wait := rand.N(askEvery)
 	for {
 		select {
@@ -199,7 +201,7 @@ func (v *viewer) watch(ctx context.Context, s *soak) {
 			if now, _ := v.now(); before != 200 || after != 200 || now != url || time.Since(opened) >= sessionTTL {
 				continue
 			}
-			s.mistake(fmt.Errorf("%s at edge %d: %w", v.of.wallet.Name, v.edge, err))
+			s.fail(fmt.Errorf("%s at edge %d: %w", v.of.wallet.Name, v.edge, err))
 		case a.Status == 200:
 			s.served.Add(1)
 		case a.Status == 403:
@@ -207,8 +209,8 @@ func (v *viewer) watch(ctx context.Context, s *soak) {
 		case a.Status == 401 && time.Since(opened) >= sessionTTL: // expired on the way
 			continue
 		}
-		if again, _ := v.now(); err == nil && again == url && before == after && before != 0 && time.Since(opened) > calm && a.Status != before {
-			s.mistake(fmt.Errorf("%s at edge %d: %d %s, want %d", v.of.wallet.Name, v.edge, a.Status, a.Problem, before))
+		if again, _ := v.now(); err == nil && again == url && before == after && before != 0 && time.Since(opened) > propagation && a.Status != before {
+			s.fail(fmt.Errorf("%s at edge %d: %d %s, want %d", v.of.wallet.Name, v.edge, a.Status, a.Problem, before))
 		}
 	}
 }
@@ -226,7 +228,7 @@ func (s *soak) churn(ctx context.Context) {
 			return
 		}
 		if err != nil {
-			s.mistake(fmt.Errorf("pass %s: %w", h.id, err))
+			s.fail(fmt.Errorf("pass %s: %w", h.id, err))
 			h.set(holds)
 		}
 		s.changes.Add(1)
@@ -239,7 +241,7 @@ func (s *soak) churn(ctx context.Context) {
 
 // renew opens a new session, as players do when theirs has expired. A viewer without a pass is refused and
 // asks again later.
-func (s *soak) renew(ctx context.Context, v *viewer) {
+func (s *soak) renew(ctx context.Context, v *player) {
 	before := v.of.expects(time.Now())
 	err := v.open(ctx, s)
 	after := v.of.expects(time.Now())
@@ -248,14 +250,14 @@ func (s *soak) renew(ctx context.Context, v *viewer) {
 	case err == nil:
 		s.joins.Add(1)
 	case before == 200 && after == 200:
-		s.mistake(fmt.Errorf("%s was refused a session: %w", v.of.wallet.Name, err))
+		s.fail(fmt.Errorf("%s was refused a session: %w", v.of.wallet.Name, err))
 	default:
 		s.refused.Add(1)
 	}
 }
 
-// come closes sessions and opens new ones.
-func (s *soak) come(ctx context.Context) {
+// reopen closes sessions and opens new ones.
+func (s *soak) reopen(ctx context.Context) {
 	for ctx.Err() == nil {
 		if v := s.viewers[rand.N(len(s.viewers))]; v.of.expects(time.Now()) == 200 {
 			s.renew(ctx, v)
@@ -267,17 +269,17 @@ func (s *soak) come(ctx context.Context) {
 	}
 }
 
-// maxMistakes limits the errors that are reported.
-const maxMistakes = 20
+// maxFailures limits the errors that are reported.
+const maxFailures = 20
 
-func (s *soak) mistake(err error) {
+func (s *soak) fail(err error) {
 	if errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
 		return
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(s.mistakes) < maxMistakes {
-		s.mistakes = append(s.mistakes, time.Now().Format("15:04:05.000 ")+err.Error())
+	if len(s.failures) < maxFailures {
+		s.failures = append(s.failures, time.Now().Format("15:04:05.000 ")+err.Error())
 	}
 }
 
@@ -289,9 +291,12 @@ func (s *soak) openAll(t *testing.T, viewers int) {
 	for _, h := range s.holders {
 		group.Go(func() error {
 			for i, edge := range s.demo.Edges {
-				var err error
-				err = patiently(ctx, func() error {
-					h.api[i], err = s.login(ctx, t, edge, h.wallet)
+				at := &h.logins[i]
+				at.Client = s.demo.NewViewer()
+				at.HTTP.Timeout = requestBound
+				t.Cleanup(at.HTTP.CloseIdleConnections)
+				err := retryRateLimited(ctx, func() (err error) {
+					at.token, err = at.Login(ctx, edge, h.wallet)
 					return err
 				})
 				if err != nil {
@@ -307,7 +312,7 @@ func (s *soak) openAll(t *testing.T, viewers int) {
 	group, ctx = errgroup.WithContext(t.Context())
 	group.SetLimit(4)
 	for i := range viewers {
-		v := &viewer{of: s.holders[i%wallets], edge: i / wallets % len(s.demo.Edges)}
+		v := &player{of: s.holders[i%wallets], edge: i / wallets % len(s.demo.Edges)}
 		s.viewers = append(s.viewers, v)
 		group.Go(func() error { return v.open(ctx, s) })
 	}
