@@ -1,4 +1,4 @@
-// Command cache measures what a gate costs an edge's cache. The aim is nothing, because segments
+// Command cache measures what a gate costs an edge's cache. The aim is no cost, because segments
 // are the same ciphertext for all viewers.
 //
 //   - A Zipf trace: viewers choose titles by popularity, from a catalog ten times the
@@ -79,7 +79,7 @@ func run(ctx context.Context, o options) (err error) {
 		}
 	}
 	if gone := f.Died(); len(gone) > 0 {
-		return fmt.Errorf("nodes that ended by themselves: %v", gone)
+		return fmt.Errorf("nodes exited unexpectedly: %v", gone)
 	}
 	return b.verdict()
 }

@@ -17,25 +17,26 @@ import (
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/process/machine"
+	"github.com/streamgate/streamgate/test/bench/stats"
 	"github.com/streamgate/streamgate/test/harness/pgtest"
 )
 
 var (
 	videos = flag.Int("videos", 100_000, "videos of the origin")
-	calls  = flag.Int("calls", 500, "how often each question is asked")
+	calls  = flag.Int("calls", 500, "repetitions of each operation")
 )
 
-// questions are what is measured, in the order of the table.
-var questions = []string{"a page of 50 videos, newest first", "a page of 50 videos by title", "search for two words", "publish a video", "content key for an edge"}
+// operations are what is measured, in the order of the table.
+var operations = []string{"a page of 50 videos, newest first", "a page of 50 videos by title", "search for two words", "publish a video", "content key for an edge"}
 
-// ask asks a question for the nth time.
+// ask performs an operation for the nth time.
 type ask func(ctx context.Context, n int) error
 
 // BenchmarkCatalog prints a table. It runs once, with -benchtime 1x.
 func BenchmarkCatalog(b *testing.B) {
 	l := newLibrary(*videos)
-	s := newSite(b)
 	server := pgtest.Start(b)
+	s := newSite(b)
 	shared, plain := server.Database(b), server.Database(b)
 	began := time.Now()
 	step := func(what string, err error) {
@@ -44,33 +45,33 @@ func BenchmarkCatalog(b *testing.B) {
 		}
 		fmt.Fprintf(os.Stderr, "catalog: %s after %v\n", what, time.Since(began).Round(time.Second))
 	}
-	step("embedded origin filled", l.fill(b.Context(), s.path("embedded"), s.master))
-	step("PostgreSQL filled", share(b.Context(), s.path("embedded"), shared))
+	step("embedded origin filled", l.fill(b.Context(), s.Path("embedded"), s.master))
+	step("PostgreSQL filled", share(b.Context(), s.Path("embedded"), shared))
 	db := l.plain(b, plain)
 	step("tables for plain SQL filled", nil)
 	fmt.Printf("%s, %d videos, load average %.1f\n\n", time.Now().UTC().Format("2006-01-02 15:04"), l.videos, machine.Load())
 
-	var columns [][]time.Duration // p50 and p95 of each question
+	var columns [][]time.Duration // p50 and p95 of each operation
 	var starts []string
 	for _, o := range []struct{ name, database string }{{"embedded", ""}, {"shared", shared}} {
-		took, creator, stop := s.start(b, o.name, o.database)
+		took, creator := s.start(b, o.name, o.database)
 		starts = append(starts, fmt.Sprintf("%.1f s", took.Seconds()))
 		columns = append(columns, measure(b, l, s.asks(creator, l)))
-		stop()
+		if err := s.origin.Stop(); err != nil {
+			b.Fatal(err)
+		}
 	}
 	columns = append(columns, measure(b, l, sql(db, l)))
 	fmt.Println("| ms, p50 / p95 | embedded | PostgreSQL | plain SQL |\n|---|---|---|---|")
-	for i, q := range questions {
+	for i, q := range operations {
 		fmt.Printf("| %s |", q)
 		for _, c := range columns {
-			fmt.Printf(" %.1f / %.1f |", ms(c[2*i]), ms(c[2*i+1]))
+			fmt.Printf(" %.1f / %.1f |", stats.Millis(c[2*i]), stats.Millis(c[2*i+1]))
 		}
 		fmt.Println()
 	}
 	fmt.Printf("| start of the origin | %s | – |\n", strings.Join(starts, " | "))
 }
-
-func ms(d time.Duration) float64 { return float64(d.Microseconds()) / 1000 }
 
 func measure(b *testing.B, l *library, all []ask) (out []time.Duration) {
 	b.Helper()
@@ -79,7 +80,7 @@ func measure(b *testing.B, l *library, all []ask) (out []time.Duration) {
 		for n := range took {
 			began := time.Now()
 			if err := ask(b.Context(), n); err != nil {
-				b.Fatalf("%s: %v", questions[i], err)
+				b.Fatalf("%s: %v", operations[i], err)
 			}
 			took[n] = time.Since(began)
 		}
@@ -100,7 +101,7 @@ func (l *library) any() model.VideoID {
 	}
 }
 
-// asks returns the questions as calls of an origin's API.
+// asks returns the operations as calls of an origin's API.
 func (s *site) asks(creator *client.Client, l *library) []ask {
 	pages := func(order string) ask {
 		next := ""
@@ -128,7 +129,7 @@ func (s *site) asks(creator *client.Client, l *library) []ask {
 	}
 }
 
-// sql returns the same questions to tables that were made for them.
+// sql returns the same operations on tables designed for them.
 func sql(db *pgx.Conn, l *library) []ask {
 	read := func(ctx context.Context, query string, args ...any) (last []any, err error) {
 		rows, err := db.Query(ctx, query, args...)

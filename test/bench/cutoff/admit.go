@@ -5,12 +5,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"net/http"
 	"os"
-	"testing"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/test/bench/stats"
 	"github.com/streamgate/streamgate/test/harness"
 )
 
@@ -21,9 +20,9 @@ const (
 	admitConfirmations = 1
 )
 
-// admission is one time from a refusal to the picture, in ms after the block that satisfied the gate.
+// admission is the time from a refusal to playback, in ms after the block that satisfied the gate.
 type admission struct {
-	Session float64 `json:"session"` // until the edge had opened the session and the page knew
+	Session float64 `json:"session"` // until the edge had opened the session and notified the page
 	Frame   float64 `json:"frame"`   // until the first frame
 }
 
@@ -46,12 +45,7 @@ func measureAdmissions(ctx context.Context, demo *harness.Cluster, n int, asJSON
 	defer bob.op.Close()
 	rule := map[string]any{"erc721": map[string]any{"chain": demo.ChainID, "contract": demo.Contract, "token_ids": []string{demo.TokenID}, "min": 1},
 		"confirmations": map[string]int{fmt.Sprint(demo.ChainID): admitConfirmations}, "max_staleness": "30s"}
-	err = attempt(ctx, func(t testing.TB) {
-		if err := demo.Creator(t).Call(ctx, http.MethodPut, "/v1/videos/"+demo.Video+"/gate", rule, nil); err != nil {
-			t.Fatal(err)
-		}
-	})
-	if err != nil {
+	if err := setGate(ctx, demo, rule); err != nil {
 		return err
 	}
 	heads, err := harness.FollowHeads(ctx, demo.RPC)
@@ -63,7 +57,7 @@ func measureAdmissions(ctx context.Context, demo *harness.Cluster, n int, asJSON
 	if err != nil {
 		return err
 	}
-	defer p.close()
+	defer p.Close()
 	say("measuring %d admissions", n)
 	var all []admission
 	for range n {
@@ -84,7 +78,7 @@ func measureAdmissions(ctx context.Context, demo *harness.Cluster, n int, asJSON
 			return err
 		}
 		from := <-satisfied
-		after := func(ms float64) float64 { return float64(wall(ms).Sub(from).Microseconds()) / 1000 }
+		after := func(ms float64) float64 { return stats.Millis(wall(ms).Sub(from)) }
 		all = append(all, admission{Session: after(seen.OverlayMS), Frame: after(seen.FrameMS)})
 		if _, err := bob.op.Transfer(ctx, contract, alice.address, demo.TokenID); err != nil {
 			return err

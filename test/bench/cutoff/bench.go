@@ -2,13 +2,12 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
-	"testing"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -17,14 +16,19 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/viewer"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // lossBound limits the time of one measurement.
 const lossBound = time.Minute
 
+// regainBound limits the wait until a session is served again after the pass has returned.
+const regainBound = 30 * time.Second
+
 // person is a wallet that can send the pass.
 type person struct {
-	wallet  harness.Wallet
+	wallet  viewer.Wallet
 	address model.Address
 	op      *operator.Operator
 }
@@ -33,7 +37,7 @@ type person struct {
 type probe struct {
 	edge    int
 	proto   string
-	session harness.Session
+	session viewer.Session
 	poll    http.RoundTripper
 	slow    http.RoundTripper
 }
@@ -77,7 +81,7 @@ func newBench(ctx context.Context, demo *harness.Cluster, o options) (b *bench, 
 	if err := b.openProbes(ctx); err != nil {
 		return b, err
 	}
-	files, largest, err := segmentsOf(ctx, demo, b.probes[0].session)
+	files, largest, err := segmentsOf(ctx, demo.Viewer(), b.probes[0].session)
 	if err != nil {
 		return b, err
 	}
@@ -89,11 +93,11 @@ func newBench(ctx context.Context, demo *harness.Cluster, o options) (b *bench, 
 }
 
 func newPerson(ctx context.Context, demo *harness.Cluster, name string) (*person, error) {
-	p := &person{}
-	err := attempt(ctx, func(t testing.TB) { p.wallet = demo.Wallet(t, name) })
-	if err != nil {
-		return nil, err
+	i := slices.IndexFunc(demo.Wallets, func(w viewer.Wallet) bool { return w.Name == name })
+	if i < 0 {
+		return nil, fmt.Errorf("the demo has no wallet named %s", name)
 	}
+	p := &person{wallet: demo.Wallets[i]}
 	key, err := operator.KeyFromHex(p.wallet.Key)
 	if err != nil {
 		return nil, err
@@ -104,15 +108,15 @@ func newPerson(ctx context.Context, demo *harness.Cluster, name string) (*person
 }
 
 // admit lets n wallets watch without the pass and opens a session for each. They are the load.
-func (b *bench) admit(ctx context.Context, n int) ([]harness.Session, error) {
+func (b *bench) admit(ctx context.Context, n int) ([]viewer.Session, error) {
 	if n == 0 {
 		return nil, nil
 	}
 	say("opening %d sessions of other viewers", n)
-	var wallets []harness.Wallet
+	var wallets []viewer.Wallet
 	var addresses []string
 	for i := range n {
-		w, err := stranger(fmt.Sprintf("viewer-%d", i+1))
+		w, err := viewer.NewWallet(fmt.Sprintf("viewer-%d", i+1))
 		if err != nil {
 			return nil, err
 		}
@@ -122,15 +126,10 @@ func (b *bench) admit(ctx context.Context, n int) ([]harness.Session, error) {
 		map[string]any{"erc721": map[string]any{"chain": b.demo.ChainID, "contract": b.demo.Contract, "token_ids": []string{b.demo.TokenID}, "min": 1}},
 		map[string]any{"allow": addresses},
 	}, "confirmations": map[string]int{fmt.Sprint(b.demo.ChainID): 0}, "max_staleness": "30s"}
-	err := attempt(ctx, func(t testing.TB) {
-		if err := b.demo.Creator(t).Call(ctx, http.MethodPut, "/v1/videos/"+b.demo.Video+"/gate", rule, nil); err != nil {
-			t.Fatal(err)
-		}
-	})
-	if err != nil {
+	if err := setGate(ctx, b.demo, rule); err != nil {
 		return nil, fmt.Errorf("gate: %w", err)
 	}
-	var sessions []harness.Session
+	var sessions []viewer.Session
 	for i, w := range wallets {
 		s, err := watch(ctx, b.demo, b.demo.Edges[i%len(b.demo.Edges)], w)
 		if err != nil {
@@ -176,8 +175,8 @@ func (b *bench) lose(ctx context.Context) (loss, error) {
 // allServed waits until all of alice's sessions are served.
 func (b *bench) allServed(ctx context.Context) error {
 	for _, p := range b.probes {
-		err := eventually(ctx, fmt.Sprintf("session on edge %d over %s", p.edge+1, p.proto), func(ctx context.Context) error {
-			status, _, _, err := get(ctx, p.poll, sibling(p.session, b.small))
+		err := wait.Within(ctx, regainBound, fmt.Sprintf("session on edge %d over %s", p.edge+1, p.proto), func(ctx context.Context) error {
+			status, _, _, err := get(ctx, p.poll, p.session.URL(b.small))
 			if err == nil && status != http.StatusOK {
 				err = fmt.Errorf("status %d", status)
 			}
@@ -198,16 +197,16 @@ func (b *bench) measure(ctx context.Context) (*moments, error) {
 	for i, p := range b.probes {
 		underWay.Add(1)
 		group.Go(func() (err error) {
-			m.downloads[i], err = slow(ctx, p.proto, b.demo.TLS(), p.slow, sibling(p.session, b.large), underWay.Done)
+			m.downloads[i], err = slow(ctx, p.proto, b.demo.TLS(), p.slow, p.session.URL(b.large), underWay.Done)
 			return err
 		})
 		group.Go(func() (err error) {
-			m.refusals[i], err = untilRefused(ctx, p.poll, sibling(p.session, b.small))
+			m.refusals[i], err = untilRefused(ctx, p.poll, p.session.URL(b.small))
 			return err
 		})
 	}
 	group.Go(func() (err error) {
-		if err := wait(ctx, &underWay); err != nil {
+		if err := awaitGroup(ctx, &underWay); err != nil {
 			return err
 		}
 		m.sent = time.Now()
@@ -227,8 +226,8 @@ func (b *bench) measure(ctx context.Context) (*moments, error) {
 	return m, b.receipts(ctx, m)
 }
 
-// wait waits for wg or until ctx ends.
-func wait(ctx context.Context, wg *sync.WaitGroup) error {
+// awaitGroup waits for wg or until ctx ends.
+func awaitGroup(ctx context.Context, wg *sync.WaitGroup) error {
 	done := make(chan struct{})
 	go func() { // ends with the open responses, or with the process
 		wg.Wait()
@@ -245,13 +244,12 @@ func wait(ctx context.Context, wg *sync.WaitGroup) error {
 // receipts reads the decision time from each edge's receipt and checks the block.
 func (b *bench) receipts(ctx context.Context, m *moments) error {
 	for i, p := range b.probes {
-		a, err := b.demo.Get(context.WithoutCancel(ctx), strings.Replace(p.session.Events, "/events?", "?", 1))
+		info, err := b.demo.Viewer().Info(context.WithoutCancel(ctx), p.session)
 		if err != nil {
-			return err
+			return fmt.Errorf("session on edge %d: %w", p.edge+1, err)
 		}
-		var info model.SessionInfo
-		if err := json.Unmarshal(a.Body, &info); err != nil || info.Receipt == nil {
-			return fmt.Errorf("session on edge %d: status %d, no receipt: %w", p.edge+1, a.Status, err)
+		if info.Receipt == nil {
+			return fmt.Errorf("session on edge %d has no receipt", p.edge+1)
 		}
 		if info.Receipt.Decision != model.Revoked || info.Receipt.BlockNumber < m.block.Number {
 			return fmt.Errorf("edge %d: the receipt says %s at block %d, the transfer was in block %d", p.edge+1, info.Receipt.Decision, info.Receipt.BlockNumber, m.block.Number)
@@ -266,7 +264,7 @@ func (b *bench) receipts(ctx context.Context, m *moments) error {
 
 func (b *bench) close() {
 	if b.page != nil {
-		b.page.close()
+		b.page.Close()
 	}
 	if b.load != nil {
 		b.load.close()

@@ -3,16 +3,12 @@ package main
 import (
 	"context"
 	"crypto/tls"
-	"fmt"
 	"net/http"
-	"os"
-	"strconv"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
-	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 // load is the load by other viewers. Each downloads segments over its own connection.
@@ -32,7 +28,7 @@ type loadFacts struct {
 	Failed            int64   `json:"failed"`
 }
 
-func startLoad(ctx context.Context, sessions []harness.Session, files []string, trust *tls.Config, rate float64) *load {
+func startLoad(ctx context.Context, sessions []viewer.Session, files []string, trust *tls.Config, rate float64) *load {
 	ctx, stop := context.WithCancel(ctx)
 	l := &load{stop: stop, begun: time.Now()}
 	for i, s := range sessions {
@@ -42,11 +38,11 @@ func startLoad(ctx context.Context, sessions []harness.Session, files []string, 
 	return l
 }
 
-func (l *load) view(ctx context.Context, rt http.RoundTripper, s harness.Session, files []string, offset int, every time.Duration) {
+func (l *load) view(ctx context.Context, rt http.RoundTripper, s viewer.Session, files []string, offset int, every time.Duration) {
 	tick := time.NewTicker(every)
 	defer tick.Stop()
 	for n := offset; ; n++ {
-		status, bytes, _, err := get(ctx, rt, sibling(s, files[n%len(files)]))
+		status, bytes, _, err := get(ctx, rt, s.URL(files[n%len(files)]))
 		if ctx.Err() != nil {
 			return
 		}
@@ -83,84 +79,21 @@ func (l *load) close() {
 
 // segmentsOf returns the media segments of the first rendition, relative to the master playlist,
 // and the largest one.
-func segmentsOf(ctx context.Context, c *harness.Cluster, s harness.Session) (files []string, largest string, err error) {
-	variant, err := entries(ctx, c, s.HLS)
-	if err != nil {
-		return nil, "", err
-	}
-	folder, _, _ := strings.Cut(variant[0], "/")
-	names, err := entries(ctx, c, sibling(s, variant[0]))
+func segmentsOf(ctx context.Context, c viewer.Client, s viewer.Session) (files []string, largest string, err error) {
+	playlist, err := c.Playlist(ctx, s)
 	if err != nil {
 		return nil, "", err
 	}
 	most := 0
-	for _, name := range names {
-		file := folder + "/" + name
-		a, err := c.Get(ctx, sibling(s, file))
-		if err != nil || a.Status != http.StatusOK {
-			return nil, "", fmt.Errorf("segment %s: status %d %w", file, a.Status, err)
+	for _, segment := range playlist.Segments {
+		body, err := c.Fetch(ctx, s.URL(segment.Path))
+		if err != nil {
+			return nil, "", err
 		}
-		files = append(files, file)
-		if len(a.Body) > most {
-			most, largest = len(a.Body), file
+		files = append(files, segment.Path)
+		if len(body) > most {
+			most, largest = len(body), segment.Path
 		}
 	}
 	return files, largest, nil
-}
-
-// entries returns the URIs of a playlist.
-func entries(ctx context.Context, c *harness.Cluster, url string) ([]string, error) {
-	a, err := c.Get(ctx, url)
-	if err != nil || a.Status != http.StatusOK {
-		return nil, fmt.Errorf("playlist: status %d %w", a.Status, err)
-	}
-	var out []string
-	for line := range strings.Lines(string(a.Body)) {
-		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") {
-			out = append(out, line)
-		}
-	}
-	if len(out) == 0 {
-		return nil, fmt.Errorf("playlist is empty:\n%s", a.Body)
-	}
-	return out, nil
-}
-
-// busyFacts are the mean and highest load average of the machine.
-type busyFacts struct {
-	Mean float64 `json:"mean"`
-	Max  float64 `json:"max"`
-}
-
-// watchLoadAverage reads the one-minute load average every second until the returned function is
-// called.
-func watchLoadAverage(ctx context.Context) func() busyFacts {
-	ctx, stop := context.WithCancel(ctx)
-	result := make(chan busyFacts, 1)
-	go func() { // ends with stop
-		var f busyFacts
-		sum, n := 0.0, 0
-		for {
-			if v, err := loadAverage(); err == nil {
-				sum, n, f.Max = sum+v, n+1, max(f.Max, v)
-			}
-			select {
-			case <-ctx.Done():
-				f.Mean = sum / float64(max(n, 1))
-				result <- f
-				return
-			case <-time.After(time.Second):
-			}
-		}
-	}()
-	return func() busyFacts { stop(); return <-result }
-}
-
-func loadAverage() (float64, error) {
-	b, err := os.ReadFile("/proc/loadavg")
-	if err != nil {
-		return 0, err
-	}
-	first, _, _ := strings.Cut(string(b), " ")
-	return strconv.ParseFloat(first, 64)
 }

@@ -2,10 +2,10 @@
 // content. A demo serves other viewers as load. alice repeatedly sends the pass to bob and gets it
 // back, and each loss is measured in three places at once:
 //
-//   - M1: until the last edge refuses, over HTTP/2 and HTTP/3;
-//   - M2: until the last media byte of open responses, at both edges and over both
+//   - Refusal: until every edge refuses, over HTTP/2 and HTTP/3;
+//   - Last byte: until the last media byte of open responses, at both edges and over both
 //     protocols, and until those responses are reset;
-//   - M3: until the last frame that Chromium shows, and until its overlay.
+//   - Last frame: until the last frame that Chromium shows, and until its overlay appears.
 //
 // With -admit N it measures the opposite: how long after the block that satisfies the gate the video
 // starts by itself on a page that shows a refusal.
@@ -25,6 +25,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/streamgate/streamgate/test/bench/stats"
 	"github.com/streamgate/streamgate/test/harness"
 )
 
@@ -46,7 +47,7 @@ func main() {
 	flag.IntVar(&o.sessions, "sessions", 20, "other viewers that download segments as load")
 	flag.Float64Var(&o.rate, "rate", 1, "segments of 2 s that each of them downloads per second")
 	flag.BoolVar(&o.json, "json", false, "print one JSON object with all losses")
-	flag.IntVar(&o.admit, "admit", 0, "instead measure this many times from a refusal to the picture, after the pass has arrived")
+	flag.IntVar(&o.admit, "admit", 0, "instead measure this many admissions: the time from the arrival of the pass to the first frame")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -81,7 +82,8 @@ func run(ctx context.Context, o options) (err error) {
 	var losses []loss
 	begun := time.Now()
 	b.load.reset()
-	busy := watchLoadAverage(ctx)
+	busy := stats.WatchLoad()
+	defer busy()
 	var failed error
 	for i := range o.transfers {
 		l, err := b.lose(ctx)

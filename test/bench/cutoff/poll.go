@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// pollEvery is the pause between a response and the next request: far below the aim for M1, but
-// long enough not to slow down the edge.
+// pollEvery is the pause between a response and the next request: far below the aim for the
+// refusal, but long enough not to slow down the edge.
 const pollEvery = 2 * time.Millisecond
 
 // maxResets limits the reset requests per loss. More indicate a fault.

@@ -5,17 +5,17 @@ import (
 	"io"
 	"math"
 	"runtime"
-	"slices"
 	"text/tabwriter"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/bench/stats"
 )
 
 // The project's aims.
 const (
-	aimM1P99 = 50.0  // ms
-	aimM3P95 = 500.0 // ms
+	aimRefusalP99   = 50.0  // ms
+	aimLastFrameP95 = 500.0 // ms
 	// recheckSeconds is how long a gate that checks only every ten minutes may keep serving. It
 	// follows from the interval and is not measured.
 	recheckSeconds = 600
@@ -34,34 +34,34 @@ type moments struct {
 
 // loss holds the times of one loss in ms after the block was seen.
 type loss struct {
-	Block    uint64  `json:"block"`
-	Sent     float64 `json:"sent"` // before the block was seen, so negative
-	M1       float64 `json:"m1"`
-	Decided  float64 `json:"decided"`
-	M2       float64 `json:"m2"`
-	M2Reset  float64 `json:"m2_reset"`
-	M3Frame  float64 `json:"m3_frame"`
-	M3Event  float64 `json:"m3_overlay"`
-	M3Paint  float64 `json:"m3_painted"`
-	PollGap  float64 `json:"poll_gap"` // between the last success and the first refusal: the resolution of M1
-	Cut      int     `json:"responses_cut"`
-	Doubted  int     `json:"refused_in_doubt_first"` // probes whose first refusal was not a 403
-	Protocol string  `json:"page_protocol"`
+	Block     uint64  `json:"block"`
+	Sent      float64 `json:"sent"` // before the block was seen, so negative
+	Refusal   float64 `json:"m1"`
+	Decided   float64 `json:"decided"`
+	LastByte  float64 `json:"m2"`
+	Reset     float64 `json:"m2_reset"`
+	LastFrame float64 `json:"m3_frame"`
+	Overlay   float64 `json:"m3_overlay"`
+	Painted   float64 `json:"m3_painted"`
+	PollGap   float64 `json:"poll_gap"` // between the last success and the first refusal: the resolution of Refusal
+	Cut       int     `json:"responses_cut"`
+	Doubted   int     `json:"refused_in_doubt_first"` // probes whose first refusal was not a 403
+	Protocol  string  `json:"page_protocol"`
 }
 
 // loss takes the latest time of all edges and protocols.
 func (m *moments) loss() loss {
-	after := func(t time.Time) float64 { return float64(t.Sub(m.seen).Microseconds()) / 1000 }
-	l := loss{Block: m.block.Number, Sent: after(m.sent), M1: math.Inf(-1), Decided: math.Inf(-1), M2: math.Inf(-1), M2Reset: math.Inf(-1),
-		M3Frame: after(wall(m.page.FrameMS)), M3Event: after(wall(m.page.OverlayMS)), M3Paint: after(wall(m.page.PaintedMS)), Protocol: m.page.Protocol}
+	after := func(t time.Time) float64 { return stats.Millis(t.Sub(m.seen)) }
+	l := loss{Block: m.block.Number, Sent: after(m.sent), Refusal: math.Inf(-1), Decided: math.Inf(-1), LastByte: math.Inf(-1), Reset: math.Inf(-1),
+		LastFrame: after(wall(m.page.FrameMS)), Overlay: after(wall(m.page.OverlayMS)), Painted: after(wall(m.page.PaintedMS)), Protocol: m.page.Protocol}
 	for _, r := range m.refusals {
-		l.M1, l.PollGap = max(l.M1, after(r.at)), max(l.PollGap, float64(r.gap.Microseconds())/1000)
+		l.Refusal, l.PollGap = max(l.Refusal, after(r.at)), max(l.PollGap, stats.Millis(r.gap))
 		if r.status != 403 {
 			l.Doubted++
 		}
 	}
 	for _, d := range m.downloads {
-		l.M2, l.M2Reset = max(l.M2, after(d.last)), max(l.M2Reset, after(d.ended))
+		l.LastByte, l.Reset = max(l.LastByte, after(d.last)), max(l.Reset, after(d.ended))
 		if d.reset {
 			l.Cut++
 		}
@@ -84,12 +84,8 @@ type figures struct {
 
 // summarise uses nearest ranks, so every figure was actually measured.
 func summarise(values []float64) figures {
-	if len(values) == 0 {
-		return figures{}
-	}
-	s := slices.Sorted(slices.Values(values))
-	rank := func(p float64) float64 { return s[max(int(math.Ceil(p*float64(len(s))))-1, 0)] }
-	return figures{s[0], rank(.50), rank(.95), rank(.99), s[len(s)-1]}
+	q := func(p float64) float64 { return stats.Quantile(values, p) }
+	return figures{q(0), q(.50), q(.95), q(.99), q(1)}
 }
 
 type aim struct {
@@ -107,7 +103,7 @@ type report struct {
 	UnderWay  int                `json:"responses_under_way"`
 	Doubted   int                `json:"refused_in_doubt_first"`
 	Load      loadFacts          `json:"load"`
-	Busy      busyFacts          `json:"load_average"`
+	Busy      stats.Load         `json:"load_average"`
 	CPUs      int                `json:"cpus"`
 	Aims      []aim              `json:"aims"`
 	Recheck   float64            `json:"periodic_recheck_worst_case_s_by_reasoning"`
@@ -125,17 +121,17 @@ func series() []struct {
 	}{
 		{"sent", "transfer sent (before the block)", func(l loss) float64 { return l.Sent }},
 		{"decided", "decided_at in the last receipt", func(l loss) float64 { return l.Decided }},
-		{"m1", "M1 first refusal by the last edge", func(l loss) float64 { return l.M1 }},
-		{"m1_gap", "   resolution of M1 (polling gap)", func(l loss) float64 { return l.PollGap }},
-		{"m2", "M2 last byte of media", func(l loss) float64 { return l.M2 }},
-		{"m2_reset", "   last response reset", func(l loss) float64 { return l.M2Reset }},
-		{"m3_frame", "M3 last frame presented", func(l loss) float64 { return l.M3Frame }},
-		{"m3_overlay", "M3 overlay (event)", func(l loss) float64 { return l.M3Event }},
-		{"m3_painted", "   overlay painted", func(l loss) float64 { return l.M3Paint }},
+		{"m1", "refusal by every edge", func(l loss) float64 { return l.Refusal }},
+		{"m1_gap", "   resolution (polling gap)", func(l loss) float64 { return l.PollGap }},
+		{"m2", "last byte of media", func(l loss) float64 { return l.LastByte }},
+		{"m2_reset", "   last response reset", func(l loss) float64 { return l.Reset }},
+		{"m3_frame", "last frame presented", func(l loss) float64 { return l.LastFrame }},
+		{"m3_overlay", "   overlay (event)", func(l loss) float64 { return l.Overlay }},
+		{"m3_painted", "   overlay painted", func(l loss) float64 { return l.Painted }},
 	}
 }
 
-func newReport(o options, losses []loss, load loadFacts, busy busyFacts) report {
+func newReport(o options, losses []loss, load loadFacts, busy stats.Load) report {
 	r := report{Transfers: len(losses), Sessions: o.sessions, Figures: map[string]figures{}, Load: load, Busy: busy,
 		CPUs: runtime.NumCPU(), Recheck: recheckSeconds, Losses: losses}
 	for _, s := range series() {
@@ -149,9 +145,9 @@ func newReport(o options, losses []loss, load loadFacts, busy busyFacts) report 
 		r.Cut, r.UnderWay, r.Doubted = r.Cut+l.Cut, r.UnderWay+2*len(protocols()), r.Doubted+l.Doubted
 	}
 	for _, a := range []aim{
-		{Name: "M1 p99", Aim: aimM1P99, Got: r.Figures["m1"].P99},
-		{Name: "M3 frame p95", Aim: aimM3P95, Got: r.Figures["m3_frame"].P95},
-		{Name: "M3 overlay p95", Aim: aimM3P95, Got: r.Figures["m3_painted"].P95},
+		{Name: "refusal p99", Aim: aimRefusalP99, Got: r.Figures["m1"].P99},
+		{Name: "last frame p95", Aim: aimLastFrameP95, Got: r.Figures["m3_frame"].P95},
+		{Name: "overlay p95", Aim: aimLastFrameP95, Got: r.Figures["m3_painted"].P95},
 	} {
 		a.Met = a.Got <= a.Aim
 		r.Aims = append(r.Aims, a)

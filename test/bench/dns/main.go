@@ -1,7 +1,6 @@
-// Command dns compares the CPU time that StreamGate's DNS server needs for a query with gdnsd and Knot,
-// which answer by the place of the client as well. All servers get the same database of networks and
-// run in turns, in the same minutes, so that the load of the machine affects them alike. Start it with
-// run.sh.
+// Command dns compares the CPU time per query of StreamGate's DNS server with gdnsd and Knot, which
+// also answer by the client's location. All servers get the same GeoIP database, and their runs are
+// interleaved, so that the machine's load affects them equally. Start it with run.sh.
 package main
 
 import (
@@ -72,7 +71,7 @@ func compare(ctx context.Context, rounds, seconds, networks, edges int, profile 
 	servers, err := startAll(ctx, dir, database, edges, profile)
 	defer func() {
 		for _, s := range servers {
-			s.stop()
+			_ = s.Stop() // the exit status does not affect the results
 		}
 	}()
 	if err != nil {
@@ -148,7 +147,7 @@ func (s *server) measure(ctx context.Context, queries string, m mode, seconds in
 
 // cpu is the CPU time of all threads of a server so far.
 func (s *server) cpu() (time.Duration, error) {
-	threads, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/schedstat", s.cmd.Process.Pid))
+	threads, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/schedstat", s.PID()))
 	var sum time.Duration
 	for _, path := range threads {
 		b, err := os.ReadFile(path)

@@ -4,28 +4,16 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
-	"time"
+
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // server is a running DNS server.
 type server struct {
+	*harness.Process
 	name, port string
-	cmd        *exec.Cmd
-	log        string
-}
-
-// stopTimeout is for a server that does not stop when it is told to.
-const stopTimeout = 5 * time.Second
-
-func (s *server) stop() {
-	_ = s.cmd.Process.Signal(syscall.SIGTERM) // has ended if this fails
-	kill := time.AfterFunc(stopTimeout, func() { _ = s.cmd.Process.Kill() })
-	defer kill.Stop()
-	_ = s.cmd.Wait()
 }
 
 // startAll starts all servers, ours first. It returns those that run even if it fails.
@@ -42,46 +30,35 @@ func startAll(ctx context.Context, dir, database string, edges int, profile stri
 	if err != nil {
 		return nil, err
 	}
-	for _, s := range []*server{
-		{name: "StreamGate", port: "5301", cmd: exec.CommandContext(ctx, self, "-serve", database, "-edges", fmt.Sprint(edges), "-profile", profile)},
-		{name: "gdnsd", port: "5302", cmd: exec.CommandContext(ctx, "gdnsd", "-c", gdnsd, "start")},
-		{name: "Knot", port: "5303", cmd: exec.CommandContext(ctx, "knotd", "-c", knot, "-s", filepath.Join(dir, "knot.sock"))},
+	for _, s := range []struct {
+		name, port, program string
+		args                []string
+	}{
+		{"StreamGate", "5301", self, []string{"-serve", database, "-edges", fmt.Sprint(edges), "-profile", profile}},
+		{"gdnsd", "5302", "gdnsd", []string{"-c", gdnsd, "start"}},
+		{"Knot", "5303", "knotd", []string{"-c", knot, "-s", filepath.Join(dir, "knot.sock")}},
 	} {
-		s.log = filepath.Join(dir, s.name+".log")
-		log, err := os.Create(s.log)
+		p, err := harness.Program{Path: s.program}.Start(filepath.Join(dir, s.name+".log"), s.args...)
 		if err != nil {
 			return all, err
 		}
-		s.cmd.Stdout, s.cmd.Stderr = log, log
-		err = s.cmd.Start()
-		log.Close()
-		if err != nil {
-			return all, err
-		}
-		all = append(all, s)
+		all = append(all, &server{p, s.name, s.port})
 	}
 	for _, s := range all {
-		if err := s.await(ctx); err != nil {
+		if err := s.Await(ctx, s.ready); err != nil {
 			return all, err
 		}
 	}
 	return all, nil
 }
 
-// await waits until a server answers.
-func (s *server) await(ctx context.Context) error {
-	for range 600 {
-		if addresses, err := ask(ctx, s.port); err == nil && len(addresses) == 2 {
-			return nil
-		}
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(100 * time.Millisecond):
-		}
+// ready returns nil if the server answers with two addresses.
+func (s *server) ready(ctx context.Context) error {
+	addresses, err := ask(ctx, s.port)
+	if err == nil && len(addresses) != 2 {
+		err = fmt.Errorf("got %d addresses, want 2", len(addresses))
 	}
-	log, _ := os.ReadFile(s.log)
-	return fmt.Errorf("%s does not answer with two addresses:\n%s", s.name, log)
+	return err
 }
 
 func configureGdnsd(dir, database string, edges int) (string, error) {

@@ -84,7 +84,7 @@ func (b *bench) measure(ctx context.Context, r *report, p pattern) error {
 		}
 	}
 	if gone := b.fleet.Died(); len(gone) > 0 {
-		return fmt.Errorf("nodes that ended by themselves: %v", gone)
+		return fmt.Errorf("nodes exited unexpectedly: %v", gone)
 	}
 	r.load = max(r.load, fleettest.LoadAverage())
 	return ctx.Err()

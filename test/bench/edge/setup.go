@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -14,19 +13,22 @@ import (
 	"strings"
 	"time"
 
+	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
-// Fixed addresses of the other servers. The network namespace belongs to the benchmark alone.
+// Fixed addresses of the other servers. The network namespace belongs to the benchmark alone, and
+// the harness reserves no ports in this range.
 const (
-	caddyAddr   = "127.0.0.1:20001"
-	nginxAddr   = "127.0.0.1:20002"
-	openAddr    = "127.0.0.1:20003"
-	bareAddr    = "127.0.0.1:20004"
-	ungatedAddr = "127.0.0.1:20005"
-	caddyAuth   = "127.0.0.1:20011"
-	nginxAuth   = "127.0.0.1:20012"
-	ngtcp2Addr  = "127.0.0.1:20006"
+	caddyAddr   = "127.0.0.1:19001"
+	nginxAddr   = "127.0.0.1:19002"
+	openAddr    = "127.0.0.1:19003"
+	bareAddr    = "127.0.0.1:19004"
+	ungatedAddr = "127.0.0.1:19005"
+	caddyAuth   = "127.0.0.1:19011"
+	nginxAuth   = "127.0.0.1:19012"
+	ngtcp2Addr  = "127.0.0.1:19006"
 )
 
 const (
@@ -34,7 +36,6 @@ const (
 	cacheBytes = 256 << 20
 	// sessions is the number of sessions shared by the connections to the gated edge.
 	sessions = 64
-	upWithin = 20 * time.Second
 )
 
 // contender is a server, its load generator and its CPU time.
@@ -59,7 +60,7 @@ type bench struct {
 	fleet   *fleettest.Fleet
 	edge    *fleettest.Node
 	http3   bool // nginx has HTTP/3
-	started []*exec.Cmd
+	servers []*harness.Process
 	all     []*contender
 }
 
@@ -188,11 +189,11 @@ func (b *bench) startOthers(ctx context.Context) error {
 			c.bases = []string{"https://" + s.addr + "/play/any-ticket/"}
 		}
 		for i, args := range s.programs {
-			cmd, err := b.start(fmt.Sprintf("%s-%d", s.name, i), args)
+			server, err := b.start(fmt.Sprintf("%s-%d", s.name, i), args)
 			if err != nil {
 				return err
 			}
-			c.pids = append(c.pids, cmd.Process.Pid)
+			c.pids = append(c.pids, server.PID())
 		}
 		b.all = append(b.all, c)
 	}
@@ -202,7 +203,7 @@ func (b *bench) startOthers(ctx context.Context) error {
 // awaitOthers waits until all servers listen, and finds nginx's workers.
 func (b *bench) awaitOthers(ctx context.Context) error {
 	for _, addr := range []string{caddyAddr, nginxAddr, openAddr, ungatedAddr, caddyAuth, nginxAuth} {
-		if err := dialable(ctx, addr); err != nil {
+		if err := wait.For(ctx, addr, wait.Listening(addr)); err != nil {
 			return fmt.Errorf("%w; see %s", err, b.o.logs)
 		}
 	}
@@ -225,38 +226,15 @@ func (b *bench) awaitOthers(ctx context.Context) error {
 	return nil
 }
 
-// dialable waits until an address accepts TCP connections.
-func dialable(ctx context.Context, addr string) error {
-	ctx, cancel := context.WithTimeout(ctx, upWithin)
-	defer cancel()
-	for {
-		c, err := (&net.Dialer{}).DialContext(ctx, "tcp", addr)
-		if err == nil {
-			return c.Close()
-		}
-		select {
-		case <-ctx.Done():
-			return fmt.Errorf("%s: %w", addr, errors.Join(err, context.Cause(ctx)))
-		case <-time.After(20 * time.Millisecond):
-		}
-	}
-}
-
-// start starts a program and writes its output to a log file.
-func (b *bench) start(name string, args []string) (*exec.Cmd, error) {
-	log, err := os.Create(filepath.Join(b.o.logs, name+".log"))
-	if err != nil {
+// start starts a server with a new log file.
+func (b *bench) start(name string, args []string) (*harness.Process, error) {
+	log := filepath.Join(b.o.logs, name+".log")
+	if err := os.RemoveAll(log); err != nil {
 		return nil, err
 	}
-	defer log.Close()
-	cmd := exec.Command(args[0], args[1:]...)
-	cmd.Stdout, cmd.Stderr = log, log
-	cmd.Env = append(os.Environ(), "HOME="+b.dir, "XDG_DATA_HOME="+b.dir, "XDG_CONFIG_HOME="+b.dir)
-	if err := cmd.Start(); err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
-	}
-	b.started = append(b.started, cmd)
-	return cmd, nil
+	server, err := harness.Program{Path: args[0]}.With("HOME="+b.dir, "XDG_DATA_HOME="+b.dir, "XDG_CONFIG_HOME="+b.dir).Start(log, args[1:]...)
+	b.servers = append(b.servers, server)
+	return server, err
 }
 
 // startLoad starts a contender's load generator.
@@ -274,7 +252,6 @@ func (b *bench) startLoad(c *contender) error {
 	if err := c.load.Start(); err != nil {
 		return err
 	}
-	b.started = append(b.started, c.load)
 	c.tell, c.hear, c.hush = json.NewEncoder(in), json.NewDecoder(out), in
 	return nil
 }
@@ -292,9 +269,14 @@ func (c *contender) order(o order) (result, error) {
 }
 
 func (b *bench) close() error {
-	for _, cmd := range slices.Backward(b.started) {
-		_ = cmd.Process.Kill() // may have ended already
-		_ = cmd.Wait()         // always fails after a kill
+	for _, c := range b.all {
+		if c.load != nil && c.load.Process != nil {
+			_ = c.load.Process.Kill() // may have ended already
+			_ = c.load.Wait()         // always fails after a kill
+		}
+	}
+	for _, server := range b.servers {
+		server.Kill()
 	}
 	var err error
 	if b.fleet != nil {

@@ -10,47 +10,48 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 const (
 	// lossBound limits steps that should take milliseconds.
 	lossBound = 30 * time.Second
 	// probed is the file requested to test whether a session is served.
-	probed = "master.m3u8"
+	probed = viewer.Master
 )
 
 // loss holds the times of one loss after the block was seen.
 type loss struct {
-	decided time.Duration // decided_at of the last session's receipt, which is written after its grant has ended
-	told    time.Duration // revocation event of the last session
-	refused time.Duration // first 403 of the last session, requested after all events have arrived, so that viewers do not compete with edges for the CPU
-	doubted int           // sessions that were suspended first
-	missed  int           // sessions that were served after their revocation event, or got no event
+	decided  time.Duration // decided_at of the last session's receipt, which is written after its grant has ended
+	notified time.Duration // revocation event of the last session
+	refused  time.Duration // first 403 of the last session, requested after all events have arrived, so that viewers do not compete with edges for the CPU
+	doubted  int           // sessions that were suspended first
+	missed   int           // sessions that were served after their revocation event, or got no event
 }
 
 // listener reads the event streams of sessions.
 type listener struct {
 	sessions []*fleettest.Session
-	news     chan told
+	events   chan event
 	stop     context.CancelFunc
 	failed   chan error
 	ended    sync.WaitGroup
 }
 
-type told struct {
+type event struct {
 	session int
-	fleettest.Told
+	fleettest.Event
 }
 
 // listen returns when every session has reported that it is active.
 func listen(ctx context.Context, sessions []*fleettest.Session) (*listener, error) {
 	ctx, stop := context.WithCancel(ctx)
-	l := &listener{sessions: sessions, news: make(chan told, 16*len(sessions)), stop: stop, failed: make(chan error, len(sessions))}
+	l := &listener{sessions: sessions, events: make(chan event, 16*len(sessions)), stop: stop, failed: make(chan error, len(sessions))}
 	for i, s := range sessions {
 		l.ended.Go(func() {
-			l.failed <- s.Follow(ctx, func(t fleettest.Told) {
+			l.failed <- s.Follow(ctx, func(t fleettest.Event) {
 				select {
-				case l.news <- told{i, t}:
+				case l.events <- event{i, t}:
 				case <-ctx.Done():
 				}
 			})
@@ -60,11 +61,11 @@ func listen(ctx context.Context, sessions []*fleettest.Session) (*listener, erro
 }
 
 // await waits until every session has reported a state, and calls each for every session.
-func (l *listener) await(ctx context.Context, state model.SessionState, each func(told)) error {
+func (l *listener) await(ctx context.Context, state model.SessionState, each func(event)) error {
 	there := map[int]bool{}
 	for len(there) < len(l.sessions) {
 		select {
-		case t := <-l.news:
+		case t := <-l.events:
 			if each != nil {
 				each(t)
 			}
@@ -115,8 +116,8 @@ func (b *bench) lose(ctx context.Context, w *fleettest.Wallet) (l loss, err erro
 	ctx, cancel := context.WithTimeout(ctx, lossBound)
 	defer cancel()
 	sessions := b.sessions[w]
-	ears, err := listen(ctx, sessions)
-	defer ears.close()
+	streams, err := listen(ctx, sessions)
+	defer streams.close()
 	if err != nil {
 		return l, err
 	}
@@ -124,7 +125,7 @@ func (b *bench) lose(ctx context.Context, w *fleettest.Wallet) (l loss, err erro
 	heard := make(chan error, 1)
 	var last, decided time.Time
 	go func() { // ends with await, at the latest with ctx
-		heard <- ears.await(ctx, model.RevokedState, func(t told) {
+		heard <- streams.await(ctx, model.RevokedState, func(t event) {
 			switch t.Info.State {
 			case model.RevokedState:
 				last = t.At
@@ -147,7 +148,7 @@ func (b *bench) lose(ctx context.Context, w *fleettest.Wallet) (l loss, err erro
 	if err := <-heard; err != nil {
 		return l, err
 	}
-	l.told, l.decided = last.Sub(seen), decided.Sub(seen)
+	l.notified, l.decided = last.Sub(seen), decided.Sub(seen)
 	for _, s := range sessions {
 		go func() { probes <- untilRefused(ctx, s) }() // ends with ctx
 	}
@@ -164,27 +165,27 @@ func (b *bench) lose(ctx context.Context, w *fleettest.Wallet) (l loss, err erro
 	if _, err := b.fleet.Chain.Give(ctx, w); err != nil {
 		return l, fmt.Errorf("transfer back: %w", err)
 	}
-	return l, ears.await(ctx, model.Active, nil)
+	return l, streams.await(ctx, model.Active, nil)
 }
 
 // bystander is a wallet that keeps its pass and has a session at every edge.
 type bystander struct {
-	ears  *listener
-	heard int // events after the first
+	streams *listener
+	heard   int // events after the first
 }
 
 func (b *bench) standBy(ctx context.Context) (*bystander, error) {
-	ears, err := listen(ctx, b.sessions[b.singles[0]])
-	return &bystander{ears: ears}, err
+	streams, err := listen(ctx, b.sessions[b.singles[0]])
+	return &bystander{streams: streams}, err
 }
 
 // look counts the events of the bystander's sessions.
 func (s *bystander) look() (int, error) {
 	for {
 		select {
-		case <-s.ears.news:
+		case <-s.streams.events:
 			s.heard++
-		case err := <-s.ears.failed:
+		case err := <-s.streams.failed:
 			return s.heard, errors.Join(errors.New("an event stream of the bystander ended"), err)
 		default:
 			return s.heard, nil

@@ -3,13 +3,13 @@
 // public API by hundreds of wallets, and takes passes away and returns them.
 //
 //   - Single losses. Half of the wallets have all sessions at one edge, the others have one
-//     at every edge. M1 is the time from the block, as delivered to this program's own
-//     newHeads subscription, until the wallet's last grant has ended, from the decided_at of
-//     its receipt. The table also shows the last revocation event and the last 403 to a
+//     at every edge. The refusal time runs from the block, as delivered to this program's
+//     own newHeads subscription, until the wallet's last grant has ended (the decided_at of
+//     its receipt). The table also shows the last revocation event and the last 403 to a
 //     request sent after it.
 //   - Storms. One more wallet has as many sessions as all others together. A single transfer
 //     revokes them all.
-//   - Everything again with lost datagrams.
+//   - Both again with UDP packet loss.
 //
 // No session may be missed, and no other session may be affected: the edges' counters must show
 // decisions for the affected sessions only.
@@ -29,6 +29,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/streamgate/streamgate/test/bench/stats"
 	"github.com/streamgate/streamgate/test/harness/fleettest"
 )
 
@@ -44,9 +45,9 @@ func main() {
 	var o options
 	flag.IntVar(&o.edges, "edges", 20, "number of edge processes")
 	flag.IntVar(&o.sessions, "sessions", 10_000, "sessions of ordinary wallets, and the same number for the wallet of the storms")
-	flag.IntVar(&o.singles, "losses", 200, "single losses per rate of lost datagrams")
-	flag.IntVar(&o.storms, "storms", 3, "storms per rate of lost datagrams")
-	flag.StringVar(&o.percent, "udp-loss", "0,5,20", "rates of lost datagrams in percent, separated by commas")
+	flag.IntVar(&o.singles, "losses", 200, "single losses per packet loss rate")
+	flag.IntVar(&o.storms, "storms", 3, "storms per packet loss rate")
+	flag.StringVar(&o.percent, "udp-loss", "0,5,20", "UDP packet loss rates in percent, separated by commas")
 	flag.StringVar(&o.bin, "bin", "bin", "directory of the binaries")
 	flag.StringVar(&o.logs, "logs", "test/artifacts/fanout", "directory for the logs of all processes")
 	flag.BoolVar(&o.spans, "spans", false, "write the nodes' spans next to the logs")
@@ -83,9 +84,8 @@ func run(ctx context.Context, o options) (err error) {
 		return err
 	}
 	b := &bench{fleet: f, singles: wallets[:perEdge], storm: wallets[perEdge], sessions: map[*fleettest.Wallet][]*fleettest.Session{}}
-	r := &report{o: o, begun: time.Now()}
-	stop := r.watchLoad()
-	defer stop()
+	r := &report{o: o, begun: time.Now(), load: stats.WatchLoad()}
+	defer r.load()
 	if err := b.open(ctx, r, perEdge); err != nil {
 		return err
 	}
@@ -96,15 +96,13 @@ func run(ctx context.Context, o options) (err error) {
 		p, err := b.part(ctx, o, share)
 		r.parts = append(r.parts, p)
 		if err != nil {
-			stop()
 			r.print(os.Stdout)
-			return fmt.Errorf("with %d %% of datagrams lost: %w", share, err)
+			return fmt.Errorf("with %d %% packet loss: %w", share, err)
 		}
 	}
 	if gone := f.Died(); len(gone) > 0 {
-		return fmt.Errorf("nodes that ended by themselves: %v", gone)
+		return fmt.Errorf("nodes exited unexpectedly: %v", gone)
 	}
-	stop()
 	return r.print(os.Stdout)
 }
 

@@ -17,7 +17,7 @@ import (
 // sweepTogether is the number of sessions checked at once after a storm.
 const sweepTogether = 8
 
-// part holds the results for one rate of lost datagrams.
+// part holds the results for one packet loss rate.
 type part struct {
 	share          int
 	home, every    []loss
@@ -33,7 +33,7 @@ type part struct {
 type storm struct {
 	sessions int
 	decided  time.Duration // last session's receipt
-	told     time.Duration // last revocation event, one stream per edge
+	notified time.Duration // last revocation event, one stream per edge
 	counted  time.Duration // when the metrics of all edges showed it: an upper bound
 	missed   int
 	load     float64
@@ -42,7 +42,7 @@ type storm struct {
 // part measures single losses and storms.
 func (b *bench) part(ctx context.Context, o options, share int) (p part, err error) {
 	p.share = share
-	say("%d %% of datagrams lost: %d single losses, %d storms", share, o.singles, o.storms)
+	say("%d %% packet loss: %d single losses, %d storms", share, o.singles, o.storms)
 	if p.touched, err = b.standing.look(); err != nil {
 		return p, err
 	}
@@ -65,7 +65,7 @@ func (b *bench) part(ctx context.Context, o options, share int) (p part, err err
 		p.revoked += len(b.sessions[b.singles[at]])
 	}
 	for i := range o.storms {
-		s, err := b.blow(ctx)
+		s, err := b.revokeMany(ctx)
 		if err != nil {
 			return p, fmt.Errorf("storm %d: %w", i+1, err)
 		}
@@ -102,8 +102,8 @@ func (b *bench) counts(ctx context.Context) (c counts, err error) {
 	return c, nil
 }
 
-// blow takes the pass of the wallet with many sessions, measures the loss, and returns the pass.
-func (b *bench) blow(ctx context.Context) (s storm, err error) {
+// revokeMany takes the pass of the wallet with many sessions, measures the loss, and returns the pass.
+func (b *bench) revokeMany(ctx context.Context) (s storm, err error) {
 	ctx, cancel := context.WithTimeout(ctx, 4*lossBound)
 	defer cancel()
 	all := b.sessions[b.storm]
@@ -116,8 +116,8 @@ func (b *bench) blow(ctx context.Context) (s storm, err error) {
 	for _, x := range one {
 		few = append(few, x)
 	}
-	ears, err := listen(ctx, few)
-	defer ears.close()
+	streams, err := listen(ctx, few)
+	defer streams.close()
 	if err != nil {
 		return s, err
 	}
@@ -130,10 +130,10 @@ func (b *bench) blow(ctx context.Context) (s storm, err error) {
 		return s, err
 	}
 	var last time.Time
-	if err := ears.await(ctx, model.RevokedState, func(t told) { last = t.At }); err != nil {
+	if err := streams.await(ctx, model.RevokedState, func(t event) { last = t.At }); err != nil {
 		return s, err
 	}
-	s.told = last.Sub(seen)
+	s.notified = last.Sub(seen)
 	if err := b.awaitRevoked(ctx, len(all)); err != nil {
 		return s, err
 	}

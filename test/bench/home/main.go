@@ -1,9 +1,9 @@
-// Command home measures how long the home page takes to say what a wallet opens, and how many
-// requests the providers of the chains get for that. 100 videos with different gates are listed.
-// Ten dev chains have the passes, each behind a provider that answers after a delay, as real ones do.
+// Command home measures how long the home page takes to show which videos a wallet unlocks, and how
+// many RPC requests that costs. 100 videos with different gates are listed. Ten dev chains hold the
+// passes, each behind a provider with simulated latency.
 //
-// Each viewer is a wallet that no node has seen before, because edges use an answer again for a few
-// seconds. First the viewers ask the edge as the page does, then Chromium opens the page.
+// Each viewer is a wallet that no node has seen before, because edges cache an answer for a few
+// seconds. Half of the viewers call the edge as the page does; the others open the page in Chromium.
 //
 // It needs its own network namespace: start it with test/bench/run.sh.
 package main
@@ -21,7 +21,7 @@ import (
 	"github.com/streamgate/streamgate/test/harness/fleettest"
 )
 
-// aim is the p95 of the time until the page says what the wallet opens.
+// aim is the p95 of the time until the page shows which videos the wallet unlocks.
 const aim = time.Second
 
 type options struct {
@@ -35,7 +35,7 @@ func main() {
 	flag.IntVar(&o.videos, "videos", 100, "listed videos")
 	flag.IntVar(&o.chains, "chains", 10, "chains that have the passes")
 	flag.IntVar(&o.viewers, "viewers", 40, "wallets that ask, half of them in Chromium")
-	flag.DurationVar(&o.delay, "delay", 50*time.Millisecond, "how long providers take to answer")
+	flag.DurationVar(&o.delay, "delay", 50*time.Millisecond, "latency of the RPC providers")
 	flag.StringVar(&o.bin, "bin", "bin", "directory of the binaries")
 	flag.StringVar(&o.logs, "logs", "test/artifacts/home", "directory for the logs of all processes")
 	flag.Parse()

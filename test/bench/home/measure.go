@@ -4,15 +4,14 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"math"
 	"os"
 	"os/exec"
-	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/internal/client"
+	"github.com/streamgate/streamgate/test/bench/stats"
 	"github.com/streamgate/streamgate/test/harness/fleettest"
 )
 
@@ -25,7 +24,7 @@ type bench struct {
 	tokens []string // of the viewers; the first holds passes
 
 	asked []time.Duration // until the edge had answered
-	shown []time.Duration // until the page said it
+	shown []time.Duration // until the page showed the answer
 	calls []int64         // requests to providers for each answer
 }
 
@@ -43,7 +42,7 @@ func (b *bench) signIn(ctx context.Context, viewers []*fleettest.Wallet) error {
 	return nil
 }
 
-// ask asks the edge for the list and for what a wallet opens, at the same time.
+// ask asks the edge for the list and for the videos that a wallet unlocks, concurrently.
 func (b *bench) ask(ctx context.Context) error {
 	say("asking the edge")
 	for i, token := range b.tokens[:len(b.tokens)/2] {
@@ -106,21 +105,15 @@ func (b *bench) browse(ctx context.Context) error {
 	return nil
 }
 
-// quantile uses nearest ranks, so every figure was measured.
-func quantile[T time.Duration | int64](all []T, p float64) T {
-	s := slices.Sorted(slices.Values(all))
-	return s[max(int(math.Ceil(p*float64(len(s))))-1, 0)]
-}
-
 func (b *bench) print() {
 	fmt.Printf("%d videos, %d chains, providers answer after %v, load average %.1f\n\n| ms | p50 | p95 | max |\n|---|---|---|---|\n",
 		b.o.videos, b.o.chains, b.o.delay, fleettest.LoadAverage())
 	for _, row := range []struct {
 		what string
 		took []time.Duration
-	}{{"the edge has answered", b.asked}, {"the page says what the wallet opens", b.shown}} {
-		fmt.Printf("| %s | %d | %d | %d |\n", row.what, quantile(row.took, .5).Milliseconds(), quantile(row.took, .95).Milliseconds(), quantile(row.took, 1).Milliseconds())
+	}{{"the edge has answered", b.asked}, {"the page marks the unlocked videos", b.shown}} {
+		fmt.Printf("| %s | %d | %d | %d |\n", row.what, stats.Quantile(row.took, .5).Milliseconds(), stats.Quantile(row.took, .95).Milliseconds(), stats.Quantile(row.took, 1).Milliseconds())
 	}
-	met := map[bool]string{true: "met", false: "NOT MET"}[quantile(b.shown, .95) <= aim]
-	fmt.Printf("\nrequests to providers for each answer: %d, at most %d\np95 ≤ %v: %s\n", quantile(b.calls, .5), quantile(b.calls, 1), aim, met)
+	met := map[bool]string{true: "met", false: "NOT MET"}[stats.Quantile(b.shown, .95) <= aim]
+	fmt.Printf("\nrequests to providers for each answer: %d, at most %d\np95 ≤ %v: %s\n", stats.Quantile(b.calls, .5), stats.Quantile(b.calls, 1), aim, met)
 }

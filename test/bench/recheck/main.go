@@ -3,9 +3,9 @@
 // report shows the requests to the chain's provider per second, and the CPU time of the watcher
 // and the edges.
 //
-// Meanwhile other wallets lose their passes. M1 is the time from the block, as delivered to this
-// program's own newHeads subscription, until the grant has ended, from the decided_at of its
-// receipt. Each round measures M1 once without rechecks, twice with them and once more without, so
+// Meanwhile other wallets lose their passes. The refusal time runs from the block, as delivered to
+// this program's own newHeads subscription, until the grant has ended (the decided_at of its
+// receipt). Each round measures it once without rechecks, twice with them and once more without, so
 // that both cases see the same load.
 //
 // With -gates, the crowd's videos get new gates at the end: one that changes nothing, one that
@@ -103,7 +103,7 @@ func run(ctx context.Context, o options) (err error) {
 		}
 	}
 	if gone := f.Died(); len(gone) > 0 {
-		return fmt.Errorf("nodes that ended by themselves: %v", gone)
+		return fmt.Errorf("nodes exited unexpectedly: %v", gone)
 	}
 	return nil
 }

@@ -21,7 +21,7 @@ const (
 // part holds the results with or without rechecks.
 type part struct {
 	took            time.Duration
-	m1              []time.Duration
+	refusals        []time.Duration
 	calls           float64 // eth_call requests to the provider
 	rereads, failed float64 // rechecks of the crowd's rights: answered and failed
 	watcher, edges  time.Duration
@@ -46,7 +46,7 @@ func (b *bench) part(ctx context.Context, recheck time.Duration) (h part, err er
 		if err != nil {
 			return h, fmt.Errorf("loss %d: %w", i+1, err)
 		}
-		h.m1 = append(h.m1, took)
+		h.refusals = append(h.refusals, took)
 		select {
 		case <-next:
 		case <-ctx.Done():
@@ -60,7 +60,7 @@ func (b *bench) part(ctx context.Context, recheck time.Duration) (h part, err er
 	h.took, h.load = time.Since(begun), fleettest.LoadAverage()
 	h.calls, h.rereads, h.failed = after.calls-before.calls, after.rereads-before.rereads, after.failed-before.failed
 	h.watcher, h.edges = after.watcher-before.watcher, after.edges-before.edges
-	say("recheck %v: %d losses in %v, %.0f rights rechecked with %.0f requests", recheck, len(h.m1), h.took.Round(time.Second), h.rereads, h.calls)
+	say("recheck %v: %d losses in %v, %.0f rights rechecked with %.0f requests", recheck, len(h.refusals), h.took.Round(time.Second), h.rereads, h.calls)
 	return h, nil
 }
 
@@ -136,11 +136,11 @@ func (b *bench) costs(ctx context.Context) (h part, err error) {
 func (b *bench) lose(ctx context.Context, s *fleettest.Session) (time.Duration, error) {
 	ctx, cancel := context.WithTimeout(ctx, lossBound)
 	defer cancel()
-	news, failed := make(chan model.SessionInfo, 16), make(chan error, 1)
+	states, failed := make(chan model.SessionInfo, 16), make(chan error, 1)
 	go func() { // ends with ctx
-		failed <- s.Follow(ctx, func(t fleettest.Told) {
+		failed <- s.Follow(ctx, func(t fleettest.Event) {
 			select {
-			case news <- t.Info:
+			case states <- t.Info:
 			case <-ctx.Done():
 			}
 		})
@@ -148,7 +148,7 @@ func (b *bench) lose(ctx context.Context, s *fleettest.Session) (time.Duration, 
 	await := func(state model.SessionState) (model.SessionInfo, error) {
 		for {
 			select {
-			case info := <-news:
+			case info := <-states:
 				if info.State == state {
 					return info, nil
 				}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
 )
@@ -24,7 +23,7 @@ type bench struct {
 	o          options
 	demo       *harness.Cluster
 	dir        string
-	browser    *browser
+	browser    *chromium
 	nginx      *nginx
 	titles     []model.VideoID // one for each cold load of a pair of edges
 	contenders []*contender
@@ -83,7 +82,7 @@ func (b *bench) signInElsewhere(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	c, err := client.New(client.Config{Base: b.demo.Origin, Token: b.demo.AdminToken, CAFile: b.demo.CA})
+	c, err := b.demo.AdminClient()
 	if err != nil {
 		return err
 	}
@@ -141,7 +140,7 @@ func (b *bench) page(c *contender, n, edge int) page {
 
 func (b *bench) close() {
 	if b.browser != nil {
-		b.browser.close()
+		b.browser.Close()
 	}
 	if b.nginx != nil {
 		b.nginx.close()

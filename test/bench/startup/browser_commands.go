@@ -1,30 +1,15 @@
 package main
 
 import (
-	"bufio"
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
-	"os"
-	"os/exec"
-	"path/filepath"
-	"syscall"
-	"time"
 
+	"github.com/streamgate/streamgate/test/bench/browser"
 	"github.com/streamgate/streamgate/test/harness"
 )
 
-// stopWithin limits how long the browsers take to end.
-const stopWithin = 30 * time.Second
-
-// browser controls Chromium, one instance per protocol, with lines of JSON (first_frame.mjs).
-type browser struct {
-	cmd *exec.Cmd
-	in  io.WriteCloser
-	out *bufio.Reader
-}
+// chromium controls one browser per protocol through first_frame.mjs.
+type chromium struct{ *browser.Script }
 
 // load is a page load, in ms after the navigation started.
 type load struct {
@@ -58,50 +43,36 @@ type timing struct {
 	MS   float64 `json:"ms"`
 }
 
-func startBrowser(ctx context.Context, demo *harness.Cluster) (*browser, error) {
-	root, err := harness.Root()
+func startBrowser(ctx context.Context, demo *harness.Cluster) (*chromium, error) {
+	s, err := browser.Start(ctx, "test/bench/startup/first_frame.mjs",
+		map[string]any{"ca": demo.CA, "edges": demo.Edges, "video": demo.Video, "chain_id": demo.ChainID, "wallet": demo.Wallets[0]})
 	if err != nil {
 		return nil, err
 	}
-	arg, err := json.Marshal(map[string]any{"ca": demo.CA, "edges": demo.Edges, "video": demo.Video, "chain_id": demo.ChainID, "wallet": demo.Wallets[0]})
-	if err != nil {
-		return nil, err
-	}
-	b := &browser{cmd: exec.CommandContext(ctx, "node", filepath.Join(root, "test/bench/startup/first_frame.mjs"), string(arg))}
-	b.cmd.Stderr = os.Stderr
-	b.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM}
-	out, err := b.cmd.StdoutPipe()
-	if err != nil {
-		return nil, err
-	}
-	b.out = bufio.NewReader(out)
-	if b.in, err = b.cmd.StdinPipe(); err != nil {
-		return nil, err
-	}
-	return b, b.cmd.Start()
+	return &chromium{s}, nil
 }
 
 // login signs alice in and returns her token.
-func (b *browser) login(play string) (string, error) {
+func (b *chromium) login(play string) (string, error) {
 	var answer struct {
 		Token string `json:"token"`
 	}
-	err := b.do(map[string]any{"do": "login", "url": play, "wallet": "alice"}, &answer)
+	err := b.Do(map[string]any{"do": "login", "url": play, "wallet": "alice"}, &answer)
 	return answer.Token, err
 }
 
 // site returns the origin of the customer's site.
-func (b *browser) site() (string, error) {
+func (b *chromium) site() (string, error) {
 	var answer struct {
 		URL string `json:"url"`
 	}
-	err := b.do(map[string]any{"do": "site"}, &answer)
+	err := b.Do(map[string]any{"do": "site"}, &answer)
 	return answer.URL, err
 }
 
 // embed signs alice in on the pages of the customer's site.
-func (b *browser) embed() error {
-	return b.do(map[string]any{"do": "embed"}, &struct{}{})
+func (b *chromium) embed() error {
+	return b.Do(map[string]any{"do": "embed"}, &struct{}{})
 }
 
 // page is what the browser loads: a URL, or a page of the customer's site that embeds the video of
@@ -112,48 +83,16 @@ type page struct {
 }
 
 // load loads a page. The browser limits the time.
-func (b *browser) load(p page, protocol string, again, tab bool) (l load, err error) {
+func (b *chromium) load(p page, protocol string, again, tab bool) (l load, err error) {
 	order := map[string]any{"do": "load", "protocol": protocol, "again": again, "tab": tab}
 	if p.embedded != "" {
 		order["embedded"], order["edge"] = p.embedded, p.edge
 	} else {
 		order["url"] = p.url
 	}
-	err = b.do(order, &l)
+	err = b.Do(order, &l)
 	if err == nil && l.Protocol != protocol {
 		err = fmt.Errorf("%+v was loaded over %s, want %s", p, l.Protocol, protocol)
 	}
 	return l, err
-}
-
-// do sends a command and waits for the answer.
-func (b *browser) do(order map[string]any, answer any) error {
-	if err := json.NewEncoder(b.in).Encode(order); err != nil {
-		return fmt.Errorf("browser: %w", err)
-	}
-	line, err := b.out.ReadBytes('\n')
-	var failed struct {
-		Error string `json:"error"`
-	}
-	if err == nil {
-		err = json.Unmarshal(line, &failed)
-	}
-	if err == nil && failed.Error != "" {
-		err = errors.New(failed.Error)
-	}
-	if err == nil {
-		err = json.Unmarshal(line, answer)
-	}
-	if err != nil {
-		return fmt.Errorf("browser, %s: %w", order["do"], err)
-	}
-	return nil
-}
-
-// close ends the browsers normally.
-func (b *browser) close() {
-	_ = b.in.Close()
-	t := time.AfterFunc(stopWithin, func() { _ = b.cmd.Process.Kill() })
-	defer t.Stop()
-	_ = b.cmd.Wait() // the exit status does not matter
 }

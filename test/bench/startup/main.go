@@ -22,6 +22,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/streamgate/streamgate/test/bench/stats"
 	"github.com/streamgate/streamgate/test/harness"
 )
 
@@ -58,7 +59,7 @@ func main() {
 
 func run(ctx context.Context, o options) (err error) {
 	if o.loads < 1 || o.loads > maxLoads {
-		return fmt.Errorf("-n must be 1 to %d", maxLoads)
+		return fmt.Errorf("-loads must be 1 to %d", maxLoads)
 	}
 	dir, err := os.MkdirTemp("", "startup-")
 	if err != nil {
@@ -81,7 +82,8 @@ func run(ctx context.Context, o options) (err error) {
 		return err
 	}
 	say("%d loads of each of %d contenders", o.loads, len(b.contenders))
-	busy := watchLoadAverage(ctx)
+	busy := stats.WatchLoad()
+	defer busy()
 	begun := time.Now()
 	for i := range o.loads {
 		if err := b.round(ctx, i); err != nil {

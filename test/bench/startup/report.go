@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
+
+	"github.com/streamgate/streamgate/test/bench/stats"
 )
 
 // aimAfterLoad is how long after the page's load event the first frame may appear, in ms.
@@ -17,11 +19,11 @@ const aimAfterLoad = 300.0
 
 type report struct {
 	Contenders []*contender `json:"contenders"`
-	Busy       busyFacts    `json:"load_average"`
+	Busy       stats.Load   `json:"load_average"`
 	CPUs       int          `json:"cpus"`
 }
 
-func newReport(cs []*contender, busy busyFacts) report {
+func newReport(cs []*contender, busy stats.Load) report {
 	return report{Contenders: cs, Busy: busy, CPUs: runtime.NumCPU()}
 }
 
@@ -34,8 +36,7 @@ func quantile(loads []load, p float64, of func(load) float64) float64 {
 	for _, l := range loads {
 		s = append(s, of(l))
 	}
-	slices.Sort(s)
-	return s[max(int(math.Ceil(p*float64(len(s))))-1, 0)]
+	return stats.Quantile(s, p)
 }
 
 func frame(l load) float64     { return l.Frame }

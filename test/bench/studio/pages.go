@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -20,6 +19,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/streamgate/streamgate/test/bench/stats"
 	"github.com/streamgate/streamgate/test/harness"
 )
 
@@ -62,7 +62,7 @@ func pages(ctx context.Context, o options) (err error) {
 	if err := errors.Join(os.RemoveAll(filepath.Join(dir, "secrets")), os.RemoveAll(filepath.Join(dir, "edge-1")), os.RemoveAll(filepath.Join(dir, "edge-2"))); err != nil {
 		return err // of the last run
 	}
-	demo, err := harness.StartBinary(cmp.Or(os.Getenv("STREAMGATE_BIN"), "bin/streamgate"), "--data", dir)
+	demo, err := harness.Start("--data", dir)
 	if err != nil {
 		return err
 	}
@@ -137,9 +137,9 @@ func measure(ctx context.Context, demo *harness.Cluster, p page, o options) erro
 	}
 	slices.Sort(took)
 	p95 := took[len(took)*95/100]
-	fmt.Printf("%-34s %5d %9d %8.1f %8.1f\n", p.Name, calls, size/1000, ms(took[len(took)/2]), ms(p95))
+	fmt.Printf("%-34s %5d %9d %8.1f %8.1f\n", p.Name, calls, size/1000, stats.Millis(took[len(took)/2]), stats.Millis(p95))
 	for _, r := range slices.Sorted(maps.Keys(slowest)) {
-		fmt.Printf("  %3d %-60s at most %.0f ms\n", number[r], r, ms(slowest[r]))
+		fmt.Printf("  %3d %-60s at most %.0f ms\n", number[r], r, stats.Millis(slowest[r]))
 	}
 	if p95 > aim {
 		return fmt.Errorf("page %q: its calls take %v (p95), more than %v", p.Name, p95.Round(time.Millisecond), aim)
@@ -154,8 +154,6 @@ func (c call) route() string {
 	path, _, _ := strings.Cut(c.Path, "?")
 	return c.Method + " " + ids.ReplaceAllString(path, "/$1/…")
 }
-
-func ms(d time.Duration) float64 { return d.Seconds() * 1000 }
 
 func ask(ctx context.Context, demo *harness.Cluster, c call) (int64, error) {
 	req, err := http.NewRequestWithContext(ctx, c.Method, demo.Origin+c.Path, strings.NewReader(c.Body))

@@ -6,23 +6,20 @@ import (
 	"fmt"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
-	"syscall"
+	"strings"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 const (
 	// port is free, because the network namespace belongs to this program alone.
 	port = 17000
-	// startWithin limits the start of the origin, and stopWithin its end.
-	startWithin = time.Minute
-	stopWithin  = 10 * time.Second
-	// askEvery is how often the progress is read.
+	// askEvery is how often the progress is read. Faster polling would add to the origin's CPU time.
 	askEvery = 250 * time.Millisecond
 )
 
@@ -30,52 +27,44 @@ const (
 type origin struct {
 	*client.Client
 	data string
-	node *exec.Cmd
-	log  *os.File
+	node *harness.Process
 }
 
-// startOrigin starts an origin and waits until it is ready. Its data is in a folder of work. Env has settings, the others are the
-// defaults.
-func startOrigin(ctx context.Context, o options, work string, env ...string) (_ *origin, err error) {
-	r, streamgate := &origin{data: filepath.Join(work, "origin")}, filepath.Join(o.bin, "streamgate")
+// startOrigin starts an origin and waits until it is ready. Its data is in a folder of work. Env overrides the default
+// settings.
+func startOrigin(ctx context.Context, o options, work string, env ...string) (*origin, error) {
+	r, streamgate := &origin{data: filepath.Join(work, "origin")}, harness.Program{Path: filepath.Join(o.bin, "streamgate")}
 	url := "https://localhost:" + strconv.Itoa(port)
-	if out, err := exec.CommandContext(ctx, streamgate, "cluster", "init", "--data", r.data, "--ports", strconv.Itoa(port),
-		"--advertise", "127.0.0.1", "--public-url", url).CombinedOutput(); err != nil {
-		return nil, fmt.Errorf("cluster init: %w: %s", err, out)
-	}
-	if r.log, err = os.Create(filepath.Join(o.dir, "origin.log")); err != nil {
+	if _, _, err := streamgate.Run(ctx, "cluster", "init", "--data", r.data, "--ports", strconv.Itoa(port), "--advertise", "127.0.0.1", "--public-url", url); err != nil {
 		return nil, err
 	}
-	r.node = exec.Command(streamgate, "serve", "--config", filepath.Join(r.data, "streamgate.yaml"))
-	r.node.Stdout, r.node.Stderr, r.node.Env = r.log, r.log, append(os.Environ(), env...)
-	if err := r.node.Start(); err != nil {
-		return nil, errors.Join(err, r.log.Close())
-	}
-	defer func() {
-		if err != nil {
-			err = errors.Join(err, r.end())
-		}
-	}()
 	token, err := os.ReadFile(filepath.Join(r.data, "secrets", "admin.token"))
 	if err != nil {
 		return nil, err
 	}
-	if r.Client, err = client.New(client.Config{Base: url, Token: string(token[:len(token)-1]), CAFile: filepath.Join(r.data, "secrets", "ca.pem")}); err != nil {
+	if r.Client, err = client.New(client.Config{Base: url, Token: strings.TrimSpace(string(token)), CAFile: filepath.Join(r.data, "secrets", "ca.pem")}); err != nil {
 		return nil, err
 	}
-	if err := await(ctx, startWithin, func(ctx context.Context) error { return r.Call(ctx, http.MethodGet, "/readyz", nil, nil) }); err != nil {
-		return nil, fmt.Errorf("start of the origin: %w; see %s", err, r.log.Name())
+	if r.node, err = streamgate.With(env...).Start(newLog(o, "origin"), "serve", "--config", filepath.Join(r.data, "streamgate.yaml")); err != nil {
+		return nil, err
+	}
+	if err := r.node.Await(ctx, func(ctx context.Context) error { return r.Call(ctx, http.MethodGet, "/readyz", nil, nil) }); err != nil {
+		return nil, errors.Join(err, r.end())
 	}
 	return r, nil
 }
 
+// newLog returns the path of a process's log, and deletes the log of its last run.
+func newLog(o options, name string) string {
+	log := filepath.Join(o.dir, name+".log")
+	_ = os.Remove(log) // there may be none
+	return log
+}
+
 // end stops the origin and deletes its data.
 func (r *origin) end() error {
-	if r.Client != nil {
-		r.CloseIdle()
-	}
-	stop(r.node)
-	return errors.Join(r.log.Close(), os.RemoveAll(r.data))
+	r.CloseIdle()
+	return errors.Join(r.node.Stop(), os.RemoveAll(r.data))
 }
 
 // throughOrigin uploads a file to a new origin with default settings and waits until it is packaged. Segments returns those of a
@@ -90,7 +79,7 @@ func throughOrigin(ctx context.Context, o options, work, file string) (u usage, 
 	if err != nil {
 		return u, plan, nil, fmt.Errorf("upload: %w", err)
 	}
-	m, k := startMeter(c.node.Process.Pid), keepChunks(filepath.Join(c.data, "data", "work", string(id)), filepath.Join(work, "chunks"))
+	m, k := startMeter(c.node.PID()), keepChunks(filepath.Join(c.data, "data", "work", string(id)), filepath.Join(work, "chunks"))
 	err = publish(ctx, c.Client, id)
 	if err == nil {
 		err = playable(ctx, c.Client, id)
@@ -171,12 +160,4 @@ func await(ctx context.Context, within time.Duration, ask func(context.Context) 
 		case <-time.After(askEvery):
 		}
 	}
-}
-
-// stop ends a node like a service manager does.
-func stop(node *exec.Cmd) {
-	_ = node.Process.Signal(syscall.SIGTERM) // may have ended already
-	kill := time.AfterFunc(stopWithin, func() { _ = node.Process.Kill() })
-	defer kill.Stop()
-	_ = node.Wait() // its log has the reason if it failed
 }

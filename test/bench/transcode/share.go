@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strconv"
 	"time"
+
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 const (
@@ -22,8 +24,8 @@ const (
 // group is the folder of a cgroup.
 type group string
 
-// hold makes a group whose processes together get a share of one processor.
-func hold(share float64) (group, error) {
+// limitCPU creates a cgroup whose processes together get a share of one processor.
+func limitCPU(share float64) (group, error) {
 	dir, err := os.MkdirTemp(groups, "streamgate-bench-")
 	if err != nil {
 		return "", fmt.Errorf("cannot limit processor time, which needs cgroup version 1: %w", err)
@@ -42,5 +44,5 @@ func (g group) set(file string, v time.Duration) error {
 
 // remove deletes the group once its processes have ended.
 func (g group) remove() error {
-	return await(context.Background(), emptyWithin, func(context.Context) error { return os.Remove(string(g)) })
+	return wait.Within(context.Background(), emptyWithin, "empty cgroup", func(context.Context) error { return os.Remove(string(g)) })
 }

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"runtime"
 	"slices"
@@ -15,6 +14,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 const (
@@ -158,24 +158,19 @@ func connected(ctx context.Context, c *client.Client, want int) error {
 // startWorker starts a worker with a share of a processor. End stops it.
 func startWorker(o options, work string, number int, code string, share float64) (end func(), err error) {
 	name := "worker-" + strconv.Itoa(number)
-	log, err := os.Create(filepath.Join(o.dir, name+".log"))
+	cgroup, err := limitCPU(share)
 	if err != nil {
 		return nil, err
 	}
-	held, err := hold(share)
-	if err != nil {
-		return nil, errors.Join(err, log.Close())
-	}
 	// The shell enters the group before it becomes the worker, so that all of the worker's processes are in it.
-	node := exec.Command("sh", "-c", `echo $$ >"$0/cgroup.procs" && exec "$@"`, string(held), filepath.Join(o.bin, "streamgate"), "join", code,
+	node, err := harness.Program{Path: "sh"}.With("STREAMGATE_WORKER_SLOTS=1").Start(newLog(o, name),
+		"-c", `echo $$ >"$0/cgroup.procs" && exec "$@"`, string(cgroup), filepath.Join(o.bin, "streamgate"), "join", code,
 		"--name", name, "--data", filepath.Join(work, name), "--ports", strconv.Itoa(port+100*number), "--serve")
-	node.Stdout, node.Stderr, node.Env = log, log, append(os.Environ(), "STREAMGATE_WORKER_SLOTS=1")
-	if err := node.Start(); err != nil {
-		return nil, errors.Join(err, log.Close(), held.remove())
+	if err != nil {
+		return nil, errors.Join(err, cgroup.remove())
 	}
 	return func() {
-		stop(node)
-		if err := errors.Join(log.Close(), held.remove()); err != nil {
+		if err := errors.Join(node.Stop(), cgroup.remove()); err != nil {
 			fmt.Fprintf(os.Stderr, "%s: %v\n", name, err)
 		}
 	}, nil

@@ -137,7 +137,7 @@ func readStatus(fields []byte) (status int, err error) {
 }
 
 // fetch requests a key or a segment, and connects first if necessary.
-func (v *viewer) fetch(ctx context.Context, object, path string) {
+func (v *player) fetch(ctx context.Context, object, path string) {
 	within, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	reused := !v.isOffline()

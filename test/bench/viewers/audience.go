@@ -38,7 +38,7 @@ func (a *audience) watch(ctx context.Context) (err error) {
 		viewers.Go(func() {
 			// They arrive evenly, so that their requests are spread evenly too.
 			if until(ctx, begun.Add(a.o.join*time.Duration(i)/time.Duration(a.o.viewers))) {
-				a.viewer(i).watch(ctx)
+				a.player(i).watch(ctx)
 			}
 		})
 	}
@@ -46,7 +46,7 @@ func (a *audience) watch(ctx context.Context) (err error) {
 		return err
 	}
 	if gone := a.fleet.Died(); len(gone) > 0 {
-		return fmt.Errorf("nodes that ended by themselves: %v", gone)
+		return fmt.Errorf("nodes exited unexpectedly: %v", gone)
 	}
 	return nil
 }

@@ -16,7 +16,7 @@ func (a *audience) pause(ctx context.Context, pid int) error {
 	if a.o.pause == 0 || !until(ctx, a.report.from.Add(pauseAfter)) {
 		return nil
 	}
-	say("the edge stands still for %v", a.o.pause)
+	say("pausing the edge for %v", a.o.pause)
 	if err := syscall.Kill(pid, syscall.SIGSTOP); err != nil {
 		return fmt.Errorf("stop the edge: %w", err)
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/streamgate/streamgate/test/harness/fleettest"
 )
 
-// progressEvery is how often the benchmark says how it goes.
+// progressEvery is how often the benchmark prints its progress.
 const progressEvery = 5 * time.Second
 
 // period has what happened since the last line of progress.
@@ -18,7 +18,7 @@ type period struct {
 }
 
 // progress prints a line for each period until ctx ends: an average over the whole run would hide a
-// crowd at the door.
+// burst of arrivals.
 func (r *report) progress(ctx context.Context, edge *fleettest.Node) {
 	begun := time.Now()
 	for until(ctx, time.Now().Add(progressEvery)) {
@@ -36,7 +36,7 @@ func (r *report) progress(ctx context.Context, edge *fleettest.Node) {
 		if n := len(p.late); n > 0 {
 			p95 = p.late[(n-1)*95/100]
 		}
-		say("%3.0f s: %5d watch; new sessions: %d opened, %d refused by a full edge; %d errors; playlists and keys p95 %v; load of the edge %.0f%%",
+		say("%3.0f s: %5d watch; new sessions: %d opened, %d rejected at capacity; %d errors; playlists and keys p95 %v; load of the edge %.0f%%",
 			time.Since(begun).Seconds(), watching, p.opened, p.full, p.failed, p95.Round(100*time.Microsecond), m["streamgate_edge_busy_ratio"]*100)
 	}
 }

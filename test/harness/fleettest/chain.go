@@ -2,7 +2,6 @@ package fleettest
 
 import (
 	"context"
-	"crypto/ecdsa"
 	"encoding/json"
 	"fmt"
 	"os/exec"
@@ -12,11 +11,11 @@ import (
 	"time"
 
 	"github.com/ethereum/go-ethereum/common/hexutil"
-	"github.com/ethereum/go-ethereum/crypto"
 	"github.com/ethereum/go-ethereum/rpc"
 	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/chain/operator"
+	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/test/harness"
@@ -33,7 +32,6 @@ type Wallet struct {
 	Address model.Address
 	Pass    string // token ID
 	key     operator.Key
-	private *ecdsa.PrivateKey
 	op      *operator.Operator // created at the first transfer
 }
 
@@ -45,15 +43,7 @@ func NewWallets(n int) ([]*Wallet, error) {
 		if err != nil {
 			return nil, err
 		}
-		raw, err := hexutil.Decode(k.Hex())
-		if err != nil {
-			return nil, err
-		}
-		private, err := crypto.ToECDSA(raw)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, &Wallet{Address: k.Address(), Pass: fmt.Sprint(i + 1), key: k, private: private})
+		out = append(out, &Wallet{Address: k.Address(), Pass: fmt.Sprint(i + 1), key: k})
 	}
 	return out, nil
 }

@@ -1,96 +1,62 @@
 package fleettest
 
 import (
-	"bufio"
-	"bytes"
 	"context"
-	"encoding/hex"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
-	"strings"
 	"time"
 
-	"github.com/ethereum/go-ethereum/accounts"
-	"github.com/ethereum/go-ethereum/crypto"
-
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/model/evm"
-	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
-const (
-	// answerWithin limits a request to an edge.
-	answerWithin = 10 * time.Second
-	// eventBytes limits a line of an event stream.
-	eventBytes = 64 << 10
-)
+// answerWithin limits a request to an edge.
+const answerWithin = 10 * time.Second
 
-// Client is the HTTP/2 client of one viewer. Each viewer has its own address, because edges limit
-// requests per address.
-type Client struct{ http *http.Client }
+// Client is the viewer client of one viewer, over HTTP/2. Each has its own address, because edges
+// limit requests per address.
+type Client struct{ api viewer.Client }
 
 // Client returns the client of a viewer. Numbers up to 60,000 give distinct addresses.
 func (f *Fleet) Client(number int) Client {
 	from := &net.TCPAddr{IP: net.IPv4(127, 1+byte(number/250), byte(number%250)+1, 1)}
 	dial := net.Dialer{LocalAddr: from, Timeout: answerWithin}
-	return Client{&http.Client{Transport: &http.Transport{TLSClientConfig: f.trust(), ForceAttemptHTTP2: true, DialContext: dial.DialContext,
-		TLSHandshakeTimeout: answerWithin, ResponseHeaderTimeout: answerWithin}}}
+	transport := &http.Transport{TLSClientConfig: f.Trust(), ForceAttemptHTTP2: true, DialContext: dial.DialContext,
+		TLSHandshakeTimeout: answerWithin, ResponseHeaderTimeout: answerWithin}
+	return Client{viewer.Client{HTTP: &http.Client{Transport: transport}, ChainID: chainID}}
 }
 
 // Close closes idle connections.
-func (c Client) Close() { c.http.CloseIdleConnections() }
+func (c Client) Close() { c.api.HTTP.CloseIdleConnections() }
 
 // Connect opens a connection to an edge and keeps it.
 func (c Client) Connect(ctx context.Context, edge *Node) error {
-	resp, err := c.do(ctx, http.MethodGet, edge.Base+"/healthz", "", nil)
-	if err != nil {
-		return err
-	}
-	defer resp.Body.Close()
-	_, err = io.Copy(io.Discard, resp.Body)
+	_, err := c.api.Get(ctx, edge.Base+"/healthz")
 	return err
 }
 
 // Session is an open session.
 type Session struct {
+	viewer.Session
 	Edge   *Node
 	Wallet *Wallet
-	client Client
-	play   string // up to the last slash
-	info   string
-	events string
+	api    viewer.Client
 }
 
 // Login signs in at an edge and returns the token, which is valid at every edge.
 func (c Client) Login(ctx context.Context, edge *Node, w *Wallet) (string, error) {
-	var ch harness.Challenge
-	in := map[string]any{"address": evm.Checksum(w.Address), "chain_id": chainID}
-	if err := c.call(ctx, edge.Base+"/v1/auth/nonce", "", in, http.StatusOK, &ch); err != nil {
-		return "", err
-	}
-	sig, err := crypto.Sign(accounts.TextHash([]byte(ch.Message)), w.private)
-	if err != nil {
-		return "", err
-	}
-	sig[64] += 27
-	var out struct{ Token string }
-	proof := map[string]string{"message": ch.Message, "signature": "0x" + hex.EncodeToString(sig)}
-	err = c.call(ctx, edge.Base+"/v1/auth/verify", "", proof, http.StatusOK, &out)
-	return out.Token, err
+	return c.api.Login(ctx, edge.Base, viewer.WalletOf(w.Pass, w.key))
 }
 
 // Open opens a session.
 func (c Client) Open(ctx context.Context, edge *Node, video model.VideoID, w *Wallet, token string) (*Session, error) {
-	var s harness.Session
-	if err := c.call(ctx, edge.Base+"/v1/videos/"+string(video)+"/sessions", token, nil, http.StatusCreated, &s); err != nil {
+	s, err := c.api.Open(ctx, edge.Base, token, string(video))
+	if err != nil {
 		return nil, err
 	}
-	return &Session{Edge: edge, Wallet: w, client: c, play: strings.TrimSuffix(s.HLS, "master.m3u8"),
-		info: strings.Replace(s.Events, "/events?", "?", 1), events: s.Events}, nil
+	return &Session{Session: s, Edge: edge, Wallet: w, api: c.api}, nil
 }
 
 // OpenSoon is Open for an edge that has just started, and may refuse viewers for a moment.
@@ -102,23 +68,15 @@ func (c Client) OpenSoon(ctx context.Context, edge *Node, video model.VideoID, w
 	return s, err
 }
 
-// URL returns the URL of a file of the session.
-func (s *Session) URL(file string) string { return s.play + file }
-
 // Status requests a file of the session and returns the status code.
 func (s *Session) Status(ctx context.Context, file string) (int, error) {
-	resp, err := s.client.do(ctx, http.MethodGet, s.play+file, "", nil)
-	if err != nil {
-		return 0, err
-	}
-	defer resp.Body.Close()
-	_, err = io.Copy(io.Discard, resp.Body)
-	return resp.StatusCode, err
+	a, err := s.api.Get(ctx, s.URL(file))
+	return a.Status, err
 }
 
-// Fetch downloads a file of the session. It returns the body and the time of its first byte.
+// Fetch downloads a file of the session. It returns the size of the body and the time of its first byte.
 func (s *Session) Fetch(ctx context.Context, file string) (n int64, first time.Time, err error) {
-	resp, err := s.client.do(ctx, http.MethodGet, s.play+file, "", nil)
+	resp, err := s.api.Do(ctx, http.MethodGet, s.URL(file), "", nil)
 	if err != nil {
 		return 0, first, err
 	}
@@ -137,95 +95,30 @@ func (s *Session) Fetch(ctx context.Context, file string) (n int64, first time.T
 
 // Info returns the session's state.
 func (s *Session) Info(ctx context.Context) (model.SessionInfo, error) {
-	var out model.SessionInfo
-	resp, err := s.client.do(ctx, http.MethodGet, s.info, "", nil)
-	if err != nil {
-		return out, err
-	}
-	defer resp.Body.Close()
-	if resp.StatusCode != http.StatusOK {
-		return out, fmt.Errorf("session: status %d", resp.StatusCode)
-	}
-	return out, json.NewDecoder(resp.Body).Decode(&out)
+	return s.api.Info(ctx, s.Session)
 }
 
-// Told is a state received from the event stream.
-type Told struct {
+// Event is a state received from the event stream.
+type Event struct {
 	At   time.Time
 	Info model.SessionInfo
 }
 
-// Follow reads the session's event stream until ctx ends, and then returns nil. It calls tell with
+// Follow reads the session's event stream until ctx ends, and then returns nil. It calls handle with
 // each state, from one goroutine.
-func (s *Session) Follow(ctx context.Context, tell func(Told)) error {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, s.events, nil)
-	if err != nil {
-		return err
+func (s *Session) Follow(ctx context.Context, handle func(Event)) error {
+	events, err := s.api.Events(ctx, s.Session)
+	if err == nil {
+		defer events.Close()
 	}
-	resp, err := s.client.http.Do(req)
-	if err != nil {
-		return ended(ctx, err)
-	}
-	defer resp.Body.Close()
-	if resp.StatusCode != http.StatusOK {
-		return fmt.Errorf("events: status %d", resp.StatusCode)
-	}
-	lines := bufio.NewScanner(resp.Body)
-	lines.Buffer(nil, eventBytes)
-	isState := false
-	for lines.Scan() {
-		line := lines.Bytes()
-		if name, ok := bytes.CutPrefix(line, []byte("event: ")); ok {
-			isState = string(name) == "state"
-		}
-		if data, ok := bytes.CutPrefix(line, []byte("data: ")); ok && isState {
-			t := Told{At: time.Now()}
-			if err := json.Unmarshal(data, &t.Info); err != nil {
-				return err
-			}
-			tell(t)
+	for err == nil {
+		var info model.SessionInfo
+		if info, err = events.Next(); err == nil {
+			handle(Event{At: time.Now(), Info: info})
 		}
 	}
-	return ended(ctx, errors.Join(lines.Err(), errors.New("event stream ended")))
-}
-
-func ended(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		return nil
 	}
-	return err
-}
-
-func (c Client) call(ctx context.Context, url, token string, in any, want int, out any) error {
-	var body []byte
-	if in != nil {
-		var err error
-		if body, err = json.Marshal(in); err != nil {
-			return err
-		}
-	}
-	resp, err := c.do(ctx, http.MethodPost, url, token, body)
-	if err != nil {
-		return err
-	}
-	defer resp.Body.Close()
-	if resp.StatusCode != want {
-		b, _ := io.ReadAll(io.LimitReader(resp.Body, 1024)) // informational only
-		return fmt.Errorf("%s: status %d: %s", url, resp.StatusCode, b)
-	}
-	return json.NewDecoder(resp.Body).Decode(out)
-}
-
-func (c Client) do(ctx context.Context, method, url, token string, body []byte) (*http.Response, error) {
-	req, err := http.NewRequestWithContext(ctx, method, url, bytes.NewReader(body))
-	if err != nil {
-		return nil, err
-	}
-	if body != nil {
-		req.Header.Set("Content-Type", "application/json")
-	}
-	if token != "" {
-		req.Header.Set("Authorization", "Bearer "+token)
-	}
-	return c.http.Do(req)
+	return fmt.Errorf("event stream ended: %w", err)
 }

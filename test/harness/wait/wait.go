@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"testing"
 	"time"
 )
@@ -65,4 +66,15 @@ func Until(t testing.TB, what string, met func() bool) {
 		}
 		return nil
 	})
+}
+
+// Listening returns a condition that is met when an address accepts TCP connections.
+func Listening(addr string) func(context.Context) error {
+	return func(ctx context.Context) error {
+		conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", addr)
+		if err != nil {
+			return err
+		}
+		return conn.Close()
+	}
 }

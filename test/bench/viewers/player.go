@@ -6,22 +6,21 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"regexp"
-	"strings"
 	"sync"
 	"time"
 
 	"github.com/quic-go/quic-go/http3"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 // patience is a player's timeout.
 const patience = 20 * time.Second
 
-// viewer watches.
-type viewer struct {
+// player is one simulated viewer. It has its own request path, which times every request and reconnects as
+// browsers do.
+type player struct {
 	number  int
 	lines   *lines
 	base    string
@@ -37,19 +36,13 @@ type viewer struct {
 	pushing sync.WaitGroup
 }
 
-func (a *audience) viewer(i int) *viewer {
-	return &viewer{number: i, lines: a.lines, base: a.fleet.Edges()[0].Base, video: a.fleet.Video, token: a.tokens[i%len(a.tokens)],
+func (a *audience) player(i int) *player {
+	return &player{number: i, lines: a.lines, base: a.fleet.Edges()[0].Base, video: a.fleet.Video, token: a.tokens[i%len(a.tokens)],
 		segment: time.Duration(a.o.segment) * time.Second, push: i%100 < a.o.push, report: a.report}
 }
 
-var (
-	playlists = regexp.MustCompile(`(?m)^[^#\s]+/index\.m3u8$`)
-	segments  = regexp.MustCompile(`(?m)^(\d+\.m4s)$`)
-	keys      = regexp.MustCompile(`URI="\.\./(key/\d+)"`)
-)
-
 // watch plays the video in a loop until ctx ends.
-func (v *viewer) watch(ctx context.Context) {
+func (v *player) watch(ctx context.Context) {
 	defer v.pushing.Wait()
 	for !v.open(ctx) {
 		if !until(ctx, time.Now().Add(v.retry.after(v.refused))) {
@@ -58,34 +51,37 @@ func (v *viewer) watch(ctx context.Context) {
 	}
 	next := time.Now()
 	for ctx.Err() == nil {
-		master, _ := v.get(ctx, "manifest", "master.m3u8")
-		all := playlists.FindAllString(master, -1)
-		if len(all) == 0 { // an error, which has been recorded
-			if next = next.Add(v.segment); !until(ctx, next) {
-				return
-			}
-			continue
+		if playlist, ok := v.playlist(ctx); ok {
+			v.get(ctx, "init", playlist.Init)
+			v.segments(ctx, playlist, &next)
+		} else if next = next.Add(v.segment); !until(ctx, next) {
+			return
 		}
-		smallest := all[len(all)-1]
-		list, _ := v.get(ctx, "manifest", smallest)
-		folder := strings.TrimSuffix(smallest, "index.m3u8")
-		v.get(ctx, "init", folder+"init.mp4")
-		v.pictures(ctx, folder, list, &next)
 	}
 }
 
-// pictures requests the keys and segments of a playlist when they are due.
-func (v *viewer) pictures(ctx context.Context, folder, list string, next *time.Time) {
-	for line := range strings.Lines(list) {
-		line = strings.TrimSuffix(line, "\n")
-		if key := keys.FindStringSubmatch(line); key != nil {
-			v.fetch(ctx, "key", key[1])
-			continue
+// playlist loads the playlist of the smallest rendition. A failure has been recorded.
+func (v *player) playlist(ctx context.Context) (viewer.Playlist, bool) {
+	master, ok := v.get(ctx, "manifest", viewer.Master)
+	all := viewer.URIs(master)
+	if !ok || len(all) == 0 {
+		return viewer.Playlist{}, false
+	}
+	smallest := all[len(all)-1]
+	text, ok := v.get(ctx, "manifest", smallest)
+	playlist, err := viewer.ParsePlaylist(smallest, text)
+	return playlist, ok && err == nil
+}
+
+// segments requests the keys and segments of a playlist when they are due.
+func (v *player) segments(ctx context.Context, playlist viewer.Playlist, next *time.Time) {
+	key := ""
+	for _, s := range playlist.Segments {
+		if s.Key != key {
+			key = s.Key
+			v.fetch(ctx, "key", key)
 		}
-		if !segments.MatchString(line) {
-			continue
-		}
-		v.fetch(ctx, "segment", folder+line)
+		v.fetch(ctx, "segment", s.Path)
 		if *next = next.Add(v.segment); !until(ctx, *next) {
 			return
 		}
@@ -93,17 +89,17 @@ func (v *viewer) pictures(ctx context.Context, folder, list string, next *time.T
 }
 
 // open opens the viewer's session over its own connection.
-func (v *viewer) open(ctx context.Context) bool {
-	req, _ := http.NewRequestWithContext(ctx, http.MethodPost, v.base+"/v1/videos/"+string(v.video)+"/sessions", nil)
-	if v.token != "" {
-		req.Header.Set("Authorization", "Bearer "+v.token)
-	}
-	b, ok := v.do(req, "session", http.StatusCreated)
-	var s harness.Session
-	if !ok || json.Unmarshal([]byte(b), &s) != nil {
+func (v *player) open(ctx context.Context) bool {
+	req, err := viewer.NewRequest(ctx, http.MethodPost, viewer.SessionsURL(v.base, string(v.video)), v.token, nil)
+	if err != nil {
 		return false
 	}
-	v.play = strings.TrimSuffix(s.HLS, "master.m3u8")
+	b, ok := v.do(req, "session", http.StatusCreated)
+	var s viewer.Session
+	if !ok || json.Unmarshal(b, &s) != nil {
+		return false
+	}
+	v.play = s.URL("")
 	if v.push {
 		conn := v.conn.ClientConn
 		v.pushing.Go(func() { follow(ctx, conn, s.Events, v.report) })
@@ -111,10 +107,10 @@ func (v *viewer) open(ctx context.Context) bool {
 	return true
 }
 
-func (v *viewer) get(ctx context.Context, object, path string) (string, bool) {
+func (v *player) get(ctx context.Context, object, path string) ([]byte, bool) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, v.play+path, nil)
 	if err != nil {
-		return "", false
+		return nil, false
 	}
 	return v.do(req, object, http.StatusOK)
 }
@@ -122,12 +118,12 @@ func (v *viewer) get(ctx context.Context, object, path string) (string, bool) {
 var buffers = sync.Pool{New: func() any { return new(bytes.Buffer) }}
 
 // do sends a request and connects first if necessary.
-func (v *viewer) do(req *http.Request, object string, want int) (body string, ok bool) {
+func (v *player) do(req *http.Request, object string, want int) (body []byte, ok bool) {
 	ctx, cancel := context.WithTimeout(req.Context(), patience)
 	defer cancel()
 	reused := !v.isOffline()
 	if !reused && !v.connect(ctx, req.Context()) {
-		return "", false
+		return nil, false
 	}
 	into := buffers.Get().(*bytes.Buffer)
 	defer buffers.Put(into)
@@ -147,23 +143,23 @@ func (v *viewer) do(req *http.Request, object string, want int) (body string, ok
 		}
 	}
 	if req.Context().Err() != nil {
-		return "", false // end of the run
+		return nil, false // end of the run
 	}
 	v.report.add(object, begun, into.Len(), err)
 	if object == "manifest" || object == "session" {
-		body = into.String()
+		body = bytes.Clone(into.Bytes())
 	}
 	return body, err == nil
 }
 
 // isOffline reports whether the viewer needs a new connection. A refused viewer who waits for longer than
 // the idle timeout has lost the last one.
-func (v *viewer) isOffline() bool { return v.conn == nil || v.conn.Context().Err() != nil }
+func (v *player) isOffline() bool { return v.conn == nil || v.conn.Context().Err() != nil }
 
-// repeats connects again if the edge has closed the connection or does not know it any more. Browsers then
-// send a request once more that got no response, without telling the page (HandleIOError in Chromium's
-// http_network_transaction.cc). The time for that counts.
-func (v *viewer) repeats(ctx, whole context.Context) bool {
+// repeats reconnects if the edge has closed or reset the connection. Browsers then retry a request
+// that got no response, without telling the page (HandleIOError in Chromium's
+// http_network_transaction.cc). The retry counts towards the request's latency.
+func (v *player) repeats(ctx, whole context.Context) bool {
 	if !v.conn.endedByEdge() || !v.connect(ctx, whole) {
 		return false
 	}
@@ -171,7 +167,7 @@ func (v *viewer) repeats(ctx, whole context.Context) bool {
 	return true
 }
 
-func (v *viewer) connect(ctx, whole context.Context) bool {
+func (v *player) connect(ctx, whole context.Context) bool {
 	begun := time.Now()
 	conn, err := v.lines.dial(ctx, v.number)
 	if whole.Err() != nil {
