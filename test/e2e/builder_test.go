@@ -11,7 +11,8 @@ import (
 
 // A creator without a pass or coins makes passes, gives one to bob, and sees who would pass.
 func TestCreatorMakesPassesAndCountsWhoWouldPass(t *testing.T) {
-	_, bob := begin(t)
+	demo := shared(t)
+	bob := demo.bob
 	c := demo.Creator(t)
 	var made struct{ Contract, State string }
 	if err := c.Call(t.Context(), "POST", "/v1/passes", map[string]any{"name": "Yard Crew", "supply": 5}, &made); err != nil {

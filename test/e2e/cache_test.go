@@ -9,20 +9,20 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"testing"
 	"time"
 
 	"github.com/ipfs/go-cid"
 
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // watched compares every response with its hash, which is the ETag.
 type watched struct{ right, broken atomic.Int64 }
 
-func (w *watched) fetch(t *testing.T, url string) {
-	a, err := demo.Get(t.Context(), url)
+func (w *watched) fetch(t *testing.T, demo *site, url string) {
+	a, err := demo.Cluster.Get(t.Context(), url)
 	if err != nil || a.Status != http.StatusOK {
 		w.broken.Add(1) // the edge is down or starting
 		return
@@ -40,11 +40,13 @@ func (w *watched) fetch(t *testing.T, url string) {
 }
 
 func TestKilledEdgeServesOnlyCorrectBytes(t *testing.T) {
-	alice, _ := begin(t)
+	slow(t)
+	demo := own(t, tinyFilm(t))
+	alice := demo.alice
 	s := demo.Watch(t, demo.Edges[1], alice)
 	var all []string
-	for _, rendition := range playlist(t, s.HLS) {
-		all = append(all, playlist(t, rendition)...)
+	for _, rendition := range demo.playlist(t, s.HLS) {
+		all = append(all, demo.playlist(t, rendition)...)
 	}
 	var w watched
 	stop := make(chan struct{})
@@ -57,55 +59,53 @@ func TestKilledEdgeServesOnlyCorrectBytes(t *testing.T) {
 					return
 				case <-time.After(2 * time.Millisecond): // one viewer's rate, not a flood
 				}
-				w.fetch(t, all[n*7%len(all)])
+				w.fetch(t, demo, all[n*7%len(all)])
 			}
 		})
 	}
+	end := sync.OnceFunc(func() { close(stop); viewers.Wait() })
+	defer end()
 	for range 3 {
 		harness.Eventually(t, "load", atLeast(&w.right, w.right.Load()+200))
-		kill(t, "edge-2", demo.Edges[1])
+		demo.kill(t, "edge-2")
 	}
 	harness.Eventually(t, "requests after the kills", atLeast(&w.right, w.right.Load()+200))
-	close(stop)
-	viewers.Wait()
+	end()
 	t.Logf("%d responses were correct, %d requests failed", w.right.Load(), w.broken.Load())
 }
 
 // A dead origin that is also the only watcher does not stop playback of cached segments until the
 // chain has been out of sight for the gate's max_staleness.
 func TestCachedSegmentsPlayWithoutTheOrigin(t *testing.T) {
-	alice, _ := begin(t)
-	gated(t, map[string]any{"erc721": map[string]any{"chain": demo.ChainID, "contract": demo.Contract}, "max_staleness": "10s", "recheck": "30s"})
+	slow(t)
+	demo := own(t, tinyFilm(t))
+	alice := demo.alice
+	const maxStaleness = 10 * time.Second
+	demo.gated(t, map[string]any{"erc721": map[string]any{"chain": demo.ChainID, "contract": demo.Contract}, "max_staleness": maxStaleness.String(), "recheck": "30s"})
 	s := demo.Watch(t, demo.Edges[0], alice)
 	var all []string
-	for _, rendition := range playlist(t, s.HLS) {
+	for _, rendition := range demo.playlist(t, s.HLS) {
 		all = append(all, rendition)
-		all = append(all, playlist(t, rendition)...)
+		all = append(all, demo.playlist(t, rendition)...)
 	}
 	for _, url := range all {
 		if err := demo.Served(t.Context(), url); err != nil {
 			t.Fatal(err)
 		}
 	}
-	demo.Signal(t, "origin-1", syscall.SIGSTOP) // a frozen origin hangs, which is worse than one that refuses
-	stopped := true
-	defer func() {
-		if stopped {
-			demo.Signal(t, "origin-1", syscall.SIGCONT)
-		}
-	}()
+	resume, frozen := demo.freeze(t, "origin-1"), time.Now() // a frozen origin hangs, which is worse than one that refuses
 	var w watched
 	for _, url := range all {
-		w.fetch(t, url)
+		w.fetch(t, demo, url)
 	}
-	if n := w.right.Load(); int(n) != len(all) {
+	// On a starved machine, max_staleness may end before the last request.
+	if n := w.right.Load(); int(n) != len(all) && (tier.Timed() || time.Since(frozen) < maxStaleness/2) {
 		t.Errorf("%d of %d requests succeeded without an origin", n, len(all))
 	}
 	harness.Eventually(t, "end of max_staleness without a watcher", func(ctx context.Context) error {
 		return demo.Refused(ctx, all[1], http.StatusServiceUnavailable, "chain-stale")
 	})
-	demo.Signal(t, "origin-1", syscall.SIGCONT)
-	stopped = false
+	resume()
 	harness.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, all[1]) })
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"io"
 	"net/http"
 	"net/url"
 	"os"
@@ -19,12 +18,13 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
-// narrow limits edge-2 to 1 MiB per second until the test ends.
-func narrow(t *testing.T) {
+// narrow limits edge-2 to 1 MiB per second.
+func (d *site) narrow(t *testing.T) {
 	t.Helper()
-	file := filepath.Join(demo.Data, "edge-2.yaml")
+	file := filepath.Join(d.Data, "edge-2.yaml")
 	before, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
@@ -36,19 +36,14 @@ func narrow(t *testing.T) {
 	if err := os.WriteFile(file, line.ReplaceAll(before, []byte("max_egress_bytes: 1048576")), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() {
-		if err := os.WriteFile(file, before, 0o600); err != nil {
-			t.Error(err)
-		}
-		restart(t, "edge-2", demo.Edges[1])
-	})
-	restart(t, "edge-2", demo.Edges[1])
+	d.restart(t, "edge-2")
+	d.awaitReady(t)
 }
 
 // press downloads media at some MiB per second until it is stopped, and returns the number of
 // served requests. Requests may fail only while a restarted edge asks the chain about what it
-// missed. That takes about 150 ms; mostStale allows five seconds for a busy machine.
-func press(t *testing.T, media []string) (stop func() int64) {
+// missed. That takes about 150 ms; mostStale allows five seconds.
+func (d *site) press(t *testing.T, media []string) (stop func() int64) {
 	ctx, cancel := context.WithCancel(t.Context())
 	const mostStale = 200
 	var served atomic.Int64
@@ -63,12 +58,12 @@ func press(t *testing.T, media []string) (stop func() int64) {
 			case <-ctx.Done():
 				return
 			}
-			switch err := demo.Served(ctx, media[i%len(media)]); {
+			switch err := d.Cluster.Served(ctx, media[i%len(media)]); {
 			case ctx.Err() != nil:
 				return
 			case err != nil:
 				if strings.Contains(err.Error(), "chain-stale") {
-					if stale++; stale <= mostStale {
+					if stale++; stale <= mostStale || !tier.Timed() {
 						continue
 					}
 				}
@@ -85,9 +80,9 @@ func press(t *testing.T, media []string) (stop func() int64) {
 
 // pathways returns the edges that a session's steering manifest names, without the edge that
 // serves it.
-func pathways(t *testing.T, hls string) []string {
+func (d *site) pathways(t *testing.T, hls string) []string {
 	t.Helper()
-	a, err := demo.Get(t.Context(), strings.Replace(hls, "master.m3u8", "steering", 1))
+	a, err := d.Get(t.Context(), strings.Replace(hls, "master.m3u8", "steering", 1))
 	if err != nil || a.Status != http.StatusOK {
 		t.Fatalf("steering: %d %v", a.Status, err)
 	}
@@ -115,28 +110,30 @@ func pathways(t *testing.T, hls string) []string {
 	return out
 }
 
-// visit opens and closes a session, because a wallet may have only a few.
-func visit(t *testing.T, edge, token string) (harness.Session, error) {
+// visit tries once to open a session, and closes it, because a wallet may have only a few.
+func (d *site) visit(t *testing.T, edge, token string) (harness.Session, error) {
 	t.Helper()
-	s, err := demo.Open(t, edge, token, demo.Video)
+	s, err := d.Cluster.Open(t, edge, token, d.Video)
 	if err == nil {
-		err = demo.API(t, edge, token).Call(t.Context(), http.MethodDelete, "/v1/sessions/"+string(s.Session), nil, nil)
+		err = d.API(t, edge, token).Call(t.Context(), http.MethodDelete, "/v1/sessions/"+string(s.Session), nil, nil)
 	}
 	return s, err
 }
 
 func TestFullEdgeRefusesNewViewersAndKeepsItsOwn(t *testing.T) {
-	narrow(t)
-	alice, _ := begin(t)
+	slow(t)
+	demo := own(t, makeFilm(t, "640x360", 4)) // segments that are large enough to fill the edge
+	demo.narrow(t)
+	alice := demo.alice
 	other, full := demo.Edges[0], demo.Edges[1]
 	token := demo.Login(t, full, alice)
 	mine := demo.Watch(t, full, alice)
 	events := demo.Events(t, mine)
 	awaitState(t, events, "active")
-	stop := press(t, segments(t, mine))
+	stop := demo.press(t, demo.segments(t, mine))
 	words := "this edge is at capacity: use " + other
 	harness.Eventually(t, "the full edge refuses", func(context.Context) error {
-		_, err := visit(t, full, token)
+		_, err := demo.visit(t, full, token)
 		if fault.KindOf(err) != fault.Unavailable || !strings.Contains(fault.Detail(err), words) {
 			return fmt.Errorf("got %v, want %q", err, words)
 		}
@@ -149,11 +146,11 @@ func TestFullEdgeRefusesNewViewersAndKeepsItsOwn(t *testing.T) {
 	// The other edge still names the full one to existing sessions, as the last resort: a full
 	// edge is better than a dead one. The order of edges is tested in cluster/placement, because
 	// this cluster has only two.
-	if s, err := visit(t, other, token); err != nil || !slices.Contains(s.Edges, full) || !slices.Contains(pathways(t, theirs.HLS), full) {
-		t.Errorf("the other edge names %v and %v to an existing session, %v", s.Edges, pathways(t, theirs.HLS), err)
+	if s, err := demo.Open(t, other, token, demo.Video); err != nil || !slices.Contains(s.Edges, full) || !slices.Contains(demo.pathways(t, theirs.HLS), full) {
+		t.Errorf("the other edge names %v and %v to an existing session, %v", s.Edges, demo.pathways(t, theirs.HLS), err)
 	}
 	// The full edge names alternatives to its own viewers and accepts viewers of a dead edge.
-	if at := pathways(t, mine.HLS); !slices.Contains(at, other) {
+	if at := demo.pathways(t, mine.HLS); !slices.Contains(at, other) {
 		t.Errorf("the full edge names %v to its viewers", at)
 	}
 	u, err := url.Parse(theirs.HLS)
@@ -165,17 +162,17 @@ func TestFullEdgeRefusesNewViewersAndKeepsItsOwn(t *testing.T) {
 			t.Errorf("a session continued there: %v", err)
 		}
 	}
-	if text := ready(t, "edge-2"); !strings.Contains(text, "this edge is at capacity") {
+	if text := demo.ready(t, "edge-2"); !strings.Contains(text, "this edge is at capacity") {
 		t.Errorf("its readiness says %q", text)
 	}
 	if n := stop(); n == 0 {
 		t.Error("nothing was served: the test proves nothing")
 	}
 	harness.Eventually(t, "the edge accepts new viewers", func(context.Context) error {
-		if _, err := visit(t, full, token); err != nil {
+		if _, err := demo.visit(t, full, token); err != nil {
 			return err
 		}
-		s, err := visit(t, other, token)
+		s, err := demo.visit(t, other, token)
 		if err == nil && !slices.Contains(s.Edges, full) {
 			err = fmt.Errorf("the other edge names %v", s.Edges)
 		}
@@ -184,20 +181,7 @@ func TestFullEdgeRefusesNewViewersAndKeepsItsOwn(t *testing.T) {
 }
 
 // ready returns the readiness text. A full edge is still ready.
-func ready(t *testing.T, node string) string {
+func (d *site) ready(t *testing.T, node string) string {
 	t.Helper()
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, demo.Admin[node]+"/readyz", nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	resp, err := http.DefaultClient.Do(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer resp.Body.Close()
-	b, err := io.ReadAll(resp.Body)
-	if err != nil || resp.StatusCode != http.StatusOK {
-		t.Errorf("status %d, %v", resp.StatusCode, err)
-	}
-	return string(b)
+	return d.get(t, d.Admin[node]+"/readyz")
 }

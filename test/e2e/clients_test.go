@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"context"
 	"crypto/rand"
 	"encoding/json"
 	"io"
@@ -15,31 +14,24 @@ import (
 	"github.com/streamgate/streamgate/test/interop/clients"
 )
 
-// settleTime is how long an answer may take to become the recorded one, for example while a video is
-// transcoded.
-const settleTime = time.Minute
-
 // The requests of earlier releases' command lines get answers with all that those releases read.
 func TestEarlierClientsStillWork(t *testing.T) {
+	slow(t)
+	demo := own(t) // the sample, as in the recordings
 	files, err := filepath.Glob("../interop/clients/testdata/*.json")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("%d recordings, %v", len(files), err)
 	}
-	defer func() { // one of them was drained
-		for _, edge := range demo.Edges {
-			harness.Eventually(t, "the edge accepts viewers", func(ctx context.Context) error { return demo.Served(ctx, edge+"/readyz") })
-		}
-	}()
 	for _, file := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".json"), func(t *testing.T) {
 			all, err := clients.Load(file)
 			if err != nil {
 				t.Fatal(err)
 			}
-			values, ids := clients.Of(demo), map[string]string{}
-			values["run"] = rand.Text() // the test may run several times
+			values, ids := clients.Of(demo.Cluster), map[string]string{}
+			values["run"] = rand.Text() // each recording has its own idempotency keys
 			for _, e := range all {
-				for _, fault := range replay(t, e, values, ids) {
+				for _, fault := range demo.replay(t, e, values, ids) {
 					t.Errorf("%s: %s %s: %s", e.Verb, e.Method, e.Path, fault)
 				}
 			}
@@ -48,8 +40,8 @@ func TestEarlierClientsStillWork(t *testing.T) {
 }
 
 // replay sends a recorded request, and returns what today's answer lacks. Reads are repeated until
-// they lack nothing.
-func replay(t *testing.T, e clients.Exchange, values clients.Values, ids map[string]string) (faults []string) {
+// they lack nothing, for example while a video is transcoded.
+func (d *site) replay(t *testing.T, e clients.Exchange, values clients.Values, ids map[string]string) (faults []string) {
 	t.Helper()
 	fill := func(text string) string {
 		for was, is := range ids {
@@ -57,20 +49,22 @@ func replay(t *testing.T, e clients.Exchange, values clients.Values, ids map[str
 		}
 		return values.Fill(text)
 	}
-	for until := time.Now().Add(settleTime); ; time.Sleep(200 * time.Millisecond) {
+	poll := time.NewTicker(200 * time.Millisecond)
+	defer poll.Stop()
+	for until := time.Now().Add(harness.HangBound); ; <-poll.C {
 		faults = nil
-		req, err := http.NewRequestWithContext(t.Context(), e.Method, demo.Origin+fill(e.Path), strings.NewReader(fill(string(e.Body))))
+		req, err := http.NewRequestWithContext(t.Context(), e.Method, d.Origin+fill(e.Path), strings.NewReader(fill(string(e.Body))))
 		if err != nil {
 			t.Fatal(err)
 		}
 		for name, v := range e.Header {
 			req.Header.Set(name, fill(v))
 		}
-		req.Header.Set("Authorization", "Bearer "+demo.AdminToken)
+		req.Header.Set("Authorization", "Bearer "+d.AdminToken)
 		if key := req.Header.Get("Idempotency-Key"); key != "" {
 			req.Header.Set("Idempotency-Key", key+values["run"])
 		}
-		resp, err := demo.HTTP().Do(req)
+		resp, err := d.HTTP().Do(req)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -13,70 +13,77 @@ import (
 )
 
 // closeSession closes a session with the ticket alone, like the watch page.
-func closeSession(t *testing.T, edge string, s harness.Session) {
+func (d *site) closeSession(t *testing.T, s harness.Session) {
 	t.Helper()
-	path := strings.Replace(strings.TrimPrefix(s.Events, edge), "/events?", "?", 1)
-	if err := demo.API(t, edge, "").Call(t.Context(), http.MethodDelete, path, nil, nil); err != nil {
+	if err := d.Viewer().Close(t.Context(), s); err != nil {
 		t.Fatal(err)
 	}
 }
 
 // wantClosed fails unless every edge refuses the ticket at once.
-func wantClosed(t *testing.T, when string, s harness.Session) {
+func (d *site) wantClosed(t *testing.T, when string, s harness.Session) {
 	t.Helper()
-	for _, url := range []string{s.HLS, elsewhere(s.HLS)} {
-		if err := demo.Refused(t.Context(), url, http.StatusNotFound, "not-found"); err != nil {
+	for _, url := range []string{s.HLS, d.elsewhere(s.HLS)} {
+		if err := d.Refused(t.Context(), url, http.StatusNotFound, "not-found"); err != nil {
 			t.Errorf("%s: ticket of a closed session: %v", when, err)
 		}
 	}
 }
 
 func TestClosedSessionStaysClosedAfterRestarts(t *testing.T) {
-	alice, _ := begin(t)
+	slow(t)
+	demo := own(t, tinyFilm(t))
+	alice := demo.alice
 	closed, kept := demo.Watch(t, demo.Edges[0], alice), demo.Watch(t, demo.Edges[0], alice)
-	if err := demo.Served(t.Context(), elsewhere(closed.HLS)); err != nil {
+	if err := demo.Served(t.Context(), demo.elsewhere(closed.HLS)); err != nil {
 		t.Fatal(err)
 	}
-	closeSession(t, demo.Edges[0], closed)
+	demo.closeSession(t, closed)
 	began := time.Now()
 	harness.Eventually(t, "refusal at the other edge", func(ctx context.Context) error {
-		return demo.Refused(ctx, elsewhere(closed.HLS), http.StatusNotFound, "not-found")
+		return demo.Refused(ctx, demo.elsewhere(closed.HLS), http.StatusNotFound, "not-found")
 	})
 	t.Logf("the other edge refused after %v", time.Since(began))
-	wantClosed(t, "after closing", closed)
+	demo.wantClosed(t, "after closing", closed)
 
-	kill(t, "edge-1", demo.Edges[0])
-	wantClosed(t, "after a restart of the edge that closed it", closed)
-	kill(t, "origin-1", demo.Origin)
-	kill(t, "edge-2", demo.Edges[1])
-	harness.Eventually(t, "kept session", func(ctx context.Context) error { return demo.Served(ctx, elsewhere(kept.HLS)) })
-	wantClosed(t, "after a restart of the origin and the other edge", closed)
+	demo.kill(t, "edge-1")
+	demo.wantClosed(t, "after a restart of the edge that closed it", closed)
+	demo.kill(t, "origin-1")
+	demo.kill(t, "edge-2")
+	harness.Eventually(t, "kept session", func(ctx context.Context) error { return demo.Served(ctx, demo.elsewhere(kept.HLS)) })
+	demo.wantClosed(t, "after a restart of the origin and the other edge", closed)
 }
 
 func TestSessionClosedWhileAnEdgeIsDownIsClosedThere(t *testing.T) {
-	alice, _ := begin(t)
+	slow(t)
+	demo := own(t, tinyFilm(t))
+	alice := demo.alice
 	s := demo.Watch(t, demo.Edges[0], alice)
+	killed := demo.PID(t, "edge-2")
 	demo.Signal(t, "edge-2", syscall.SIGKILL)
-	closeSession(t, demo.Edges[0], s)
-	harness.Eventually(t, "restart of edge-2", func(ctx context.Context) error { return demo.Served(ctx, demo.Edges[1]+"/readyz") })
-	wantClosed(t, "after the edge is back", s)
+	demo.closeSession(t, s)
+	demo.awaitSuccessor(t, "edge-2", killed)
+	demo.wantClosed(t, "after the edge is back", s)
 }
 
 func TestClosingSurvivesAnEdgeRestartWhileNoOriginIsReachable(t *testing.T) {
-	alice, _ := begin(t)
+	slow(t)
+	demo := own(t, tinyFilm(t))
+	alice := demo.alice
 	s := demo.Watch(t, demo.Edges[0], alice)
 	demo.Signal(t, "origin-1", syscall.SIGKILL)
-	closeSession(t, demo.Edges[0], s)
-	demo.Signal(t, "edge-1", syscall.SIGKILL)
-	begin(t) // all nodes are back
+	demo.closeSession(t, s)
+	demo.kill(t, "edge-1")
+	demo.awaitReady(t)
 	harness.Eventually(t, "refusal at the other edge", func(ctx context.Context) error {
-		return demo.Refused(ctx, elsewhere(s.HLS), http.StatusNotFound, "not-found")
+		return demo.Refused(ctx, demo.elsewhere(s.HLS), http.StatusNotFound, "not-found")
 	})
-	wantClosed(t, "after the edge has reported it", s)
+	demo.wantClosed(t, "after the edge has reported it", s)
 }
 
 func TestSigningOutEndsAllSessionsOfTheLogin(t *testing.T) {
-	alice, _ := begin(t)
+	demo := shared(t)
+	alice := demo.alice
 	token := demo.Login(t, demo.Edges[0], alice)
 	open := func(edge string) harness.Session {
 		s, err := demo.Open(t, edge, token, demo.Video)
@@ -90,12 +97,12 @@ func TestSigningOutEndsAllSessionsOfTheLogin(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, s := range []harness.Session{here, there} {
-		for _, url := range []string{s.HLS, elsewhere(s.HLS)} { // edges learn of it one after another
+		for _, url := range []string{s.HLS, demo.elsewhere(s.HLS)} { // edges learn of it one after another
 			harness.Eventually(t, "end of a session of the login", func(ctx context.Context) error {
 				return demo.Refused(ctx, url, http.StatusNotFound, "not-found")
 			})
 		}
-		wantClosed(t, "after signing out", s)
+		demo.wantClosed(t, "after signing out", s)
 	}
 	if err := demo.Served(t.Context(), other.HLS); err != nil {
 		t.Errorf("session of another login: %v", err)
@@ -106,10 +113,10 @@ func TestSigningOutEndsAllSessionsOfTheLogin(t *testing.T) {
 }
 
 func TestViewersWithoutLoginWatchAPublicVideoUntilItIsGated(t *testing.T) {
-	begin(t)
+	demo := shared(t)
 	var all []harness.Session
 	t.Run("public", func(t *testing.T) { // the gate is restored at the end of this subtest
-		gated(t, map[string]any{"public": true})
+		demo.gated(t, map[string]any{"public": true})
 		harness.Eventually(t, "the video is public", func(ctx context.Context) error {
 			s, err := demo.Open(t, demo.Edges[0], "", demo.Video)
 			all = []harness.Session{s}
@@ -129,7 +136,7 @@ func TestViewersWithoutLoginWatchAPublicVideoUntilItIsGated(t *testing.T) {
 			}
 		}
 	})
-	for _, url := range []string{all[0].HLS, elsewhere(all[1].HLS)} {
+	for _, url := range []string{all[0].HLS, demo.elsewhere(all[1].HLS)} {
 		harness.Eventually(t, "request to sign in", func(ctx context.Context) error {
 			return demo.Refused(ctx, url, http.StatusUnauthorized, "unauthorized")
 		})

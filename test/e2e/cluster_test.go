@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -24,12 +23,12 @@ type nodeFacts struct {
 	AwaySince *time.Time        `json:"away_since"`
 }
 
-func nodes(ctx context.Context, t *testing.T) map[model.NodeName]nodeFacts {
+func (d *site) nodes(ctx context.Context, t *testing.T) map[model.NodeName]nodeFacts {
 	t.Helper()
 	var list struct {
 		Nodes []nodeFacts `json:"nodes"`
 	}
-	if err := demo.Creator(t).Call(ctx, "GET", "/v1/nodes", nil, &list); err != nil {
+	if err := d.Creator(t).Call(ctx, "GET", "/v1/nodes", nil, &list); err != nil {
 		t.Fatal(err)
 	}
 	out := map[model.NodeName]nodeFacts{}
@@ -40,10 +39,10 @@ func nodes(ctx context.Context, t *testing.T) map[model.NodeName]nodeFacts {
 }
 
 func TestClusterStatusShowsTheStateOfEachNode(t *testing.T) {
-	begin(t)
-	// An earlier test may have restarted an origin. Each node notices its return separately.
+	slow(t)
+	demo := own(t, tinyFilm(t))
 	harness.Eventually(t, "all nodes are healthy", func(ctx context.Context) error {
-		all := nodes(ctx, t)
+		all := demo.nodes(ctx, t)
 		if len(all) != 3 {
 			return fmt.Errorf("nodes %v", all)
 		}
@@ -55,9 +54,9 @@ func TestClusterStatusShowsTheStateOfEachNode(t *testing.T) {
 		}
 		return nil
 	})
-	demo.Signal(t, "edge-2", syscall.SIGSTOP)
-	frozen := nodes(t.Context(), t)["edge-2"]
-	demo.Signal(t, "edge-2", syscall.SIGCONT)
+	resume := demo.freeze(t, "edge-2")
+	frozen := demo.nodes(t.Context(), t)["edge-2"]
+	resume()
 	if frozen.Name == "" || frozen.Status != nil || frozen.Error == "" {
 		t.Errorf("a node without an answer is shown as %+v", frozen)
 	}
@@ -65,7 +64,7 @@ func TestClusterStatusShowsTheStateOfEachNode(t *testing.T) {
 		t.Errorf("draining an unknown node: %v", err)
 	}
 	harness.Eventually(t, "edge-2 answers again", func(ctx context.Context) error {
-		if n := nodes(ctx, t)["edge-2"]; n.Status == nil || !n.Status.Ready {
+		if n := demo.nodes(ctx, t)["edge-2"]; n.Status == nil || !n.Status.Ready {
 			return fmt.Errorf("%+v %s", n.Status, n.Error)
 		}
 		return nil
@@ -73,9 +72,9 @@ func TestClusterStatusShowsTheStateOfEachNode(t *testing.T) {
 }
 
 // moves follows a session's event stream until it names another edge.
-func moves(t *testing.T, s harness.Session) <-chan string {
+func (d *site) moves(t *testing.T, s harness.Session) <-chan string {
 	t.Helper()
-	resp, err := demo.HTTP().Get(s.Events)
+	resp, err := d.HTTP().Get(s.Events)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -100,19 +99,11 @@ func moves(t *testing.T, s harness.Session) <-chan string {
 // An edge that is cut off from the cluster keeps serving its viewers, although the others no
 // longer see it.
 func TestSessionListNamesAMissingEdge(t *testing.T) {
-	begin(t)
-	demo.Signal(t, "edge-2", syscall.SIGSTOP)
-	t.Cleanup(func() {
-		demo.Signal(t, "edge-2", syscall.SIGCONT)
-		harness.Eventually(t, "edge-2 is back", func(ctx context.Context) error {
-			if n := nodes(ctx, t)["edge-2"]; n.Status == nil || n.AwaySince != nil {
-				return fmt.Errorf("%+v", n)
-			}
-			return nil
-		})
-	})
+	slow(t)
+	demo := own(t, tinyFilm(t))
+	resume := demo.freeze(t, "edge-2")
 	harness.Eventually(t, "edge-2 is away", func(ctx context.Context) error {
-		if n := nodes(ctx, t)["edge-2"]; n.AwaySince == nil || !n.Has(model.EdgeRole) || n.Error == "" {
+		if n := demo.nodes(ctx, t)["edge-2"]; n.AwaySince == nil || !n.Has(model.EdgeRole) || n.Error == "" {
 			return fmt.Errorf("%+v", n)
 		}
 		return nil
@@ -128,13 +119,22 @@ func TestSessionListNamesAMissingEdge(t *testing.T) {
 	if err := demo.Creator(t).Call(t.Context(), "POST", "/v1/nodes/edge-2:drain", nil, nil); fault.KindOf(err) != fault.Unavailable {
 		t.Errorf("drained: %v", err)
 	}
+	resume()
+	harness.Eventually(t, "edge-2 is back", func(ctx context.Context) error {
+		if n := demo.nodes(ctx, t)["edge-2"]; n.Status == nil || n.AwaySince != nil {
+			return fmt.Errorf("%+v", n)
+		}
+		return nil
+	})
 }
 
 func TestDrainedEdgeMovesItsViewers(t *testing.T) {
-	alice, _ := begin(t)
+	slow(t)
+	demo := own(t, tinyFilm(t))
+	alice := demo.alice
 	s := demo.Watch(t, demo.Edges[0], alice)
 	token := demo.Login(t, demo.Edges[0], alice)
-	told := moves(t, s)
+	told := demo.moves(t, s)
 	if err := demo.Creator(t).Call(t.Context(), "POST", "/v1/nodes/edge-1:drain", nil, nil); err != nil {
 		t.Fatal(err)
 	}
@@ -143,13 +143,9 @@ func TestDrainedEdgeMovesItsViewers(t *testing.T) {
 	}
 	stay := *demo.HTTP()
 	stay.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
-	resp, err := stay.Get(s.HLS)
-	if err != nil {
-		t.Fatal(err)
-	}
-	resp.Body.Close()
-	if resp.StatusCode != http.StatusTemporaryRedirect || resp.Header.Get("Location") != elsewhere(s.HLS) {
-		t.Errorf("the player got status %d and location %s", resp.StatusCode, resp.Header.Get("Location"))
+	a := send(t, &stay, http.MethodGet, s.HLS)
+	if a.Status != http.StatusTemporaryRedirect || a.Header.Get("Location") != demo.elsewhere(s.HLS) {
+		t.Errorf("the player got status %d and location %s", a.Status, a.Header.Get("Location"))
 	}
 	if err := demo.Served(t.Context(), s.HLS); err != nil { // players follow the redirect
 		t.Error(err)
@@ -161,7 +157,7 @@ func TestDrainedEdgeMovesItsViewers(t *testing.T) {
 		t.Error(err)
 	}
 	harness.Eventually(t, "the other nodes know", func(ctx context.Context) error {
-		if n := nodes(ctx, t)["edge-1"]; !n.Draining || n.Status == nil || !n.Status.Draining {
+		if n := demo.nodes(ctx, t)["edge-1"]; !n.Draining || n.Status == nil || !n.Status.Draining {
 			return fmt.Errorf("%+v", n)
 		}
 		return nil

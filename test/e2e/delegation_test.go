@@ -18,13 +18,14 @@ import (
 // The vault (alice) holds the pass and never signs in. The hot wallet (bob) may watch while she
 // delegates to him and holds the pass.
 func TestDelegateWatchesUntilTheVaultRevokesTheDelegation(t *testing.T) {
-	vault, hot := begin(t)
-	chain := onChain(t)
+	demo := shared(t)
+	vault, hot := demo.alice, demo.bob
+	chain := demo.onChain(t)
 	registry, delegate := common.Address(chains.DelegateRegistry(model.ChainID(demo.ChainID))), bindings.NewDelegateRegistry()
 	let := func(allowed bool) {
 		chain.send(vault, &registry, delegate.PackDelegateAll(common.HexToAddress(hot.Address), [32]byte{}, allowed))
 	}
-	gated(t, map[string]any{"erc721": map[string]any{"chain": demo.ChainID, "contract": demo.Contract, "token_ids": []string{demo.TokenID}, "min": 1}, "delegates": true})
+	demo.gated(t, map[string]any{"erc721": map[string]any{"chain": demo.ChainID, "contract": demo.Contract, "token_ids": []string{demo.TokenID}, "min": 1}, "delegates": true})
 	token := demo.Login(t, demo.Edges[0], hot)
 	if _, err := demo.Open(t, demo.Edges[0], token, demo.Video); fault.KindOf(err) != fault.Forbidden {
 		t.Fatalf("before the delegation: %v", err)
@@ -35,12 +36,12 @@ func TestDelegateWatchesUntilTheVaultRevokesTheDelegation(t *testing.T) {
 		s, err = demo.Open(t, demo.Edges[0], token, demo.Video)
 		return err
 	})
-	there := elsewhere(s.HLS)
+	there := demo.elsewhere(s.HLS)
 	// The other edge may not know the delegation yet, because each edge follows the chain by
 	// itself.
 	harness.Eventually(t, "another edge accepts the ticket", func(ctx context.Context) error { return demo.Served(ctx, there) })
 	urls := []string{s.HLS, there}
-	events := []<-chan model.SessionInfo{demo.Events(t, s), demo.Events(t, harness.Session{Events: elsewhere(s.Events)})}
+	events := []<-chan model.SessionInfo{demo.Events(t, s), demo.Events(t, harness.Session{Events: demo.elsewhere(s.Events)})}
 	ends := func(how string) {
 		t.Helper()
 		for i, url := range urls {
@@ -67,9 +68,9 @@ func TestDelegateWatchesUntilTheVaultRevokesTheDelegation(t *testing.T) {
 	let(true)
 	returns("the vault delegates again")
 	carol := chain.newcomer(vault)
-	transfer(t, vault, carol)
+	demo.transfer(t, vault, carol)
 	ends("the vault transfers the pass")
-	transfer(t, carol, vault)
+	demo.transfer(t, carol, vault)
 	returns("the vault has the pass again")
 	let(false)
 	ends("the vault revokes the delegation")

@@ -16,15 +16,15 @@ import (
 )
 
 // follow opens the origin's live stream of events.
-func follow(t *testing.T) <-chan model.Event {
+func (d *site) follow(t *testing.T) <-chan model.Event {
 	t.Helper()
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, demo.Origin+"/v1/events", nil)
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, d.Origin+"/v1/events", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	req.Header.Set("Accept", "text/event-stream")
-	req.Header.Set("Authorization", "Bearer "+demo.AdminToken)
-	resp, err := demo.HTTP().Do(req)
+	req.Header.Set("Authorization", "Bearer "+d.AdminToken)
+	resp, err := d.HTTP().Do(req)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,11 +48,13 @@ func follow(t *testing.T) <-chan model.Event {
 
 // Each decision reaches the origin once, with its receipt, even if the origin is killed meanwhile.
 func TestDecisionsOfEdgesAreEventsOfTheOrigin(t *testing.T) {
-	alice, bob := begin(t)
-	live := follow(t)
+	slow(t)
+	demo := own(t, tinyFilm(t))
+	alice, bob := demo.alice, demo.bob
+	live := demo.follow(t)
 	s := demo.Watch(t, demo.Edges[1], alice)
-	transfer(t, alice, bob)
-	transfer(t, bob, alice)
+	demo.transfer(t, alice, bob)
+	demo.transfer(t, bob, alice)
 	want := []model.EventType{model.AccessGranted, model.AccessRevoked, model.AccessRestored}
 	end := time.After(harness.HangBound)
 	for len(want) > 0 {
@@ -70,7 +72,7 @@ func TestDecisionsOfEdgesAreEventsOfTheOrigin(t *testing.T) {
 				t.Errorf("%+v %+v %v", e, d, err)
 			}
 			decision := map[model.EventType]string{model.AccessGranted: "grant", model.AccessRevoked: "revocation", model.AccessRestored: "restoration"}
-			verifyReceipt(t, d.Receipt, decision[e.Type])
+			demo.verifyReceipt(t, d.Receipt, decision[e.Type])
 			want = want[1:]
 		case <-end:
 			t.Fatalf("no event %s", want[0])
@@ -94,5 +96,4 @@ func TestDecisionsOfEdgesAreEventsOfTheOrigin(t *testing.T) {
 		}
 		return nil
 	})
-	transfer(t, bob, alice)
 }

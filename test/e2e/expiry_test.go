@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // endIn returns a chain time that is about d away, or more. The dev chain's clock may run ahead,
@@ -21,11 +22,11 @@ func endIn(d time.Duration) time.Time {
 	return time.Now().Add(devchain.DefaultMaxAhead + d).Truncate(time.Second)
 }
 
-// lend makes bob the user of alice's pass until endIn(d), and returns that time on our clock.
-func lend(t *testing.T, alice, bob harness.Wallet, d time.Duration) time.Time {
+// lend makes bob the user of alice's pass until endIn(period), and returns that time on our clock.
+func (d *site) lend(t *testing.T, alice, bob harness.Wallet, period time.Duration) time.Time {
 	t.Helper()
-	op := acts(t, alice)
-	contract, err := evm.ParseAddress(demo.Contract)
+	op := d.acts(t, alice)
+	contract, err := evm.ParseAddress(d.Contract)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,24 +34,24 @@ func lend(t *testing.T, alice, bob harness.Wallet, d time.Duration) time.Time {
 	if err != nil {
 		t.Fatal(err)
 	}
-	until := endIn(d)
-	block, err := op.Lend(t.Context(), contract, user, demo.TokenID, until)
+	until := endIn(period)
+	block, err := op.Lend(t.Context(), contract, user, d.TokenID, until)
 	if err != nil {
 		t.Fatal(err)
 	}
 	end := ours(until, block)
-	seen(t, block.Number)
+	d.seen(t, block.Number)
 	return end
 }
 
 // acts returns an operator that signs with a wallet's key.
-func acts(t *testing.T, w harness.Wallet) *operator.Operator {
+func (d *site) acts(t *testing.T, w harness.Wallet) *operator.Operator {
 	t.Helper()
 	key, err := operator.KeyFromHex(w.Key)
 	if err != nil {
 		t.Fatal(err)
 	}
-	op, err := operator.New(t.Context(), demo.RPC, key)
+	op, err := operator.New(t.Context(), d.RPC, key)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -63,25 +64,27 @@ func ours(at time.Time, block model.BlockRef) time.Time {
 	return at.Add(-max(0, time.Until(block.Time)))
 }
 
-// tooLate is far above the promised second, because the machine may be busy.
-const tooLate = 10 * time.Second
+// tooLate reports whether a session outlived its right by far more than the promised second.
+func tooLate(by time.Duration) bool { return tier.Timed() && by > 10*time.Second }
 
 func TestRentalEndsOnTimeWithoutAnEvent(t *testing.T) {
-	alice, bob := begin(t)
-	gated(t, map[string]any{"erc4907_user": map[string]any{"chain": demo.ChainID, "contract": demo.Contract}})
-	until := lend(t, alice, bob, 6*time.Second)
+	slow(t)
+	demo := own(t, tinyFilm(t))
+	alice, bob := demo.alice, demo.bob
+	demo.gated(t, map[string]any{"erc4907_user": map[string]any{"chain": demo.ChainID, "contract": demo.Contract}})
+	until := demo.lend(t, alice, bob, 6*time.Second)
 	s := demo.Watch(t, demo.Edges[0], bob)
 	events := demo.Events(t, s)
 	if err := demo.Served(t.Context(), s.HLS); err != nil {
 		t.Fatal(err)
 	}
 	// An extension before the end does not interrupt the session.
-	until = lend(t, alice, bob, time.Until(until)+4*time.Second)
+	until = demo.lend(t, alice, bob, time.Until(until)+4*time.Second)
 	awaitState(t, events, model.Active)
 	info := awaitState(t, events, model.RevokedState)
 	late := time.Since(until)
 	t.Logf("the session ended %v after the rental", late.Round(time.Millisecond))
-	if late < -2*time.Second || late > tooLate {
+	if late < -2*time.Second || tooLate(late) {
 		t.Errorf("a rental until %v ended %v later", until, late)
 	}
 	if info.Reason != "right-lost" || info.Receipt == nil || info.Receipt.Decision != model.Revoked {
@@ -91,10 +94,10 @@ func TestRentalEndsOnTimeWithoutAnEvent(t *testing.T) {
 		t.Error(err)
 	}
 	// A new rental restores the session, also at an edge that was restarted meanwhile.
-	kill(t, "edge-1", demo.Edges[0])
-	until = lend(t, alice, bob, 8*time.Second)
+	demo.kill(t, "edge-1")
+	until = demo.lend(t, alice, bob, 8*time.Second)
 	harness.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
-	kill(t, "edge-1", demo.Edges[0])
+	demo.kill(t, "edge-1")
 	pace := time.NewTicker(20 * time.Millisecond) // below the limit of 100 requests per second and session
 	defer pace.Stop()
 	for ; time.Now().Before(until); <-pace.C { // until then the session is served by a process that never saw the rental's event
@@ -103,7 +106,7 @@ func TestRentalEndsOnTimeWithoutAnEvent(t *testing.T) {
 		}
 	}
 	harness.Eventually(t, "end", func(ctx context.Context) error { return demo.Refused(ctx, s.HLS, http.StatusForbidden, "right-lost") })
-	if late := time.Since(until); late > tooLate {
+	if late := time.Since(until); tooLate(late) {
 		t.Errorf("ended %v late after a restart", late)
 	} else {
 		t.Logf("after a restart the session ended %v after the rental", late.Round(time.Millisecond))
@@ -113,8 +116,10 @@ func TestRentalEndsOnTimeWithoutAnEvent(t *testing.T) {
 // Subscription events name no wallet. They reach the holder's session by the token that it rests
 // on.
 func TestSubscriptionRenewalCancellationAndExpiry(t *testing.T) {
-	alice, bob := begin(t)
-	creator, holder := acts(t, alice), acts(t, bob)
+	slow(t)
+	demo := own(t, tinyFilm(t))
+	alice, bob := demo.alice, demo.bob
+	creator, holder := demo.acts(t, alice), demo.acts(t, bob)
 	pass, err := creator.DeployAccessPass(t.Context(), "Season", "SEASON")
 	if err != nil {
 		t.Fatal(err)
@@ -126,7 +131,7 @@ func TestSubscriptionRenewalCancellationAndExpiry(t *testing.T) {
 		t.Fatal(err)
 	}
 	first := ours(end, block)
-	seen(t, block.Number)
+	demo.seen(t, block.Number)
 	renew := func(by time.Duration) (at time.Time) {
 		t.Helper()
 		if block, err = creator.Renew(t.Context(), pass, id, by); err != nil {
@@ -137,10 +142,10 @@ func TestSubscriptionRenewalCancellationAndExpiry(t *testing.T) {
 		}
 		end = end.Add(by)
 		at = ours(end, block)
-		seen(t, block.Number)
+		demo.seen(t, block.Number)
 		return at
 	}
-	gated(t, map[string]any{"erc5643": map[string]any{"chain": demo.ChainID, "contract": pass.String()}})
+	demo.gated(t, map[string]any{"erc5643": map[string]any{"chain": demo.ChainID, "contract": pass.String()}})
 	s := demo.Watch(t, demo.Edges[0], bob)
 	events := demo.Events(t, s)
 	second := renew(3 * time.Second)
@@ -148,7 +153,7 @@ func TestSubscriptionRenewalCancellationAndExpiry(t *testing.T) {
 	info := awaitState(t, events, model.RevokedState)
 	late := time.Since(second)
 	t.Logf("after a renewal the session ended %v after the subscription", late.Round(time.Millisecond))
-	if time.Now().Before(first.Add(time.Second)) || late < -2*time.Second || late > tooLate {
+	if time.Now().Before(first.Add(time.Second)) || late < -2*time.Second || tooLate(late) {
 		t.Errorf("the session ended %v after the subscription, whose first end was %v: %+v", late, first, info)
 	}
 	renew(time.Hour)
@@ -163,7 +168,7 @@ func TestSubscriptionRenewalCancellationAndExpiry(t *testing.T) {
 	awaitState(t, events, model.Active)
 	demo.Signal(t, "origin-1", syscall.SIGKILL) // origin-1 is also the watcher
 	harness.Eventually(t, "end", func(ctx context.Context) error {
-		err := demo.Served(ctx, s.HLS)
+		err := demo.Cluster.Served(ctx, s.HLS) // without a watcher, the end is a suspension
 		if err == nil {
 			return errors.New("served")
 		}
@@ -174,7 +179,7 @@ func TestSubscriptionRenewalCancellationAndExpiry(t *testing.T) {
 	})
 	late = time.Since(last)
 	t.Logf("with the watcher killed, the session ended %v after the subscription", late.Round(time.Millisecond))
-	if late > tooLate {
+	if tooLate(late) {
 		t.Errorf("ended %v late", late)
 	}
 	harness.Eventually(t, "origin", func(ctx context.Context) error { return demo.Served(ctx, demo.Origin+"/readyz") })

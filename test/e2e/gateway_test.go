@@ -25,25 +25,10 @@ import (
 )
 
 // stranger sends a request without ticket or token.
-func stranger(t *testing.T, url string, header ...string) (int, []byte) {
+func (d *site) stranger(t *testing.T, url string, header ...string) (int, []byte) {
 	t.Helper()
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, url, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for i := 0; i < len(header); i += 2 {
-		req.Header.Set(header[i], header[i+1])
-	}
-	resp, err := demo.HTTP().Do(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer resp.Body.Close()
-	b, err := io.ReadAll(resp.Body)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return resp.StatusCode, b
+	a := send(t, d.HTTP(), http.MethodGet, url, header...)
+	return a.Status, a.Body
 }
 
 // named reports whether bytes match the SHA-256 of a CID. It uses none of our code.
@@ -62,18 +47,19 @@ func named(t *testing.T, cid string, b []byte) bool {
 var plain = []byte("\x00\x00\x00\x10mfhd")
 
 // manifest returns the manifest of the demo's video.
-func manifest(t *testing.T) *model.Manifest {
+func (d *site) manifest(t *testing.T) *model.Manifest {
 	t.Helper()
 	var v model.Video
-	if err := demo.Creator(t).Call(t.Context(), "GET", "/v1/videos/"+demo.Video, nil, &v); err != nil {
+	if err := d.Creator(t).Call(t.Context(), "GET", "/v1/videos/"+d.Video, nil, &v); err != nil {
 		t.Fatal(err)
 	}
 	return v.Manifest
 }
 
 func TestPublicGatewayServesOnlyCiphertext(t *testing.T) {
-	m := manifest(t)
-	alice := demo.Wallet(t, "alice")
+	demo := shared(t)
+	m := demo.manifest(t)
+	alice := demo.alice
 	s := demo.Watch(t, demo.Edges[0], alice)
 	var key []byte
 	harness.Eventually(t, "the first key", func(ctx context.Context) error {
@@ -93,7 +79,7 @@ func TestPublicGatewayServesOnlyCiphertext(t *testing.T) {
 	}
 	for _, door := range []string{demo.Origin, demo.Edges[0]} {
 		leaf := seg.Blocks()[0].CID
-		status, got := stranger(t, door+"/ipfs/"+leaf+"?format=raw")
+		status, got := demo.stranger(t, door+"/ipfs/"+leaf+"?format=raw")
 		if status != http.StatusOK || !named(t, leaf, got) {
 			t.Errorf("%s, block %s: %d, %.300s", door, leaf, status, got)
 		}
@@ -108,16 +94,16 @@ func TestPublicGatewayServesOnlyCiphertext(t *testing.T) {
 		t.Fatalf("poster for a viewer: %d, %v", frame.Status, err)
 	}
 	for _, door := range []string{demo.Origin, demo.Edges[0]} {
-		if status, got := stranger(t, door+"/ipfs/"+m.Poster.CID+"?format=raw"); status != http.StatusNotFound {
+		if status, got := demo.stranger(t, door+"/ipfs/"+m.Poster.CID+"?format=raw"); status != http.StatusNotFound {
 			t.Errorf("%s serves the frame of a gated video: %d, %d bytes", door, status, len(got))
 		}
 	}
-	if status, got := stranger(t, demo.Edges[0]+"/v1/videos/"+demo.Video+"/poster.jpg"); status != http.StatusOK || len(got) == 0 || bytes.Equal(got, frame.Body) {
+	if status, got := demo.stranger(t, demo.Edges[0]+"/v1/videos/"+demo.Video+"/poster.jpg"); status != http.StatusOK || len(got) == 0 || bytes.Equal(got, frame.Body) {
 		t.Errorf("public poster: %d, %d bytes", status, len(got))
 	}
 	// The whole tree at the origin: it has no key, and only what is public by design is
 	// unencrypted.
-	status, car := stranger(t, demo.Origin+"/ipfs/"+m.Root+"?format=car")
+	status, car := demo.stranger(t, demo.Origin+"/ipfs/"+m.Root+"?format=car")
 	if status != http.StatusOK {
 		t.Fatalf("tree: %d", status)
 	}
@@ -131,22 +117,22 @@ func TestPublicGatewayServesOnlyCiphertext(t *testing.T) {
 		t.Error("the tree contains the frame")
 	}
 	// Edges have no directories and do not request them from an origin.
-	if status, _ := stranger(t, demo.Edges[0]+"/ipfs/"+m.Root+"?format=raw"); status != http.StatusNotFound {
+	if status, _ := demo.stranger(t, demo.Edges[0]+"/ipfs/"+m.Root+"?format=raw"); status != http.StatusNotFound {
 		t.Errorf("directory from an edge: %d", status)
 	}
-	if status, _ := stranger(t, demo.Edges[0]+"/ipfs/"+m.Root+"?format=raw", "Cache-Control", "only-if-cached"); status != http.StatusPreconditionFailed {
+	if status, _ := demo.stranger(t, demo.Edges[0]+"/ipfs/"+m.Root+"?format=raw", "Cache-Control", "only-if-cached"); status != http.StatusPreconditionFailed {
 		t.Errorf("only-if-cached: %d", status)
 	}
-	if status, _ := stranger(t, demo.Origin+"/ipfs/"+seg.Blocks()[0].CID, "Accept", "text/html"); status != http.StatusNotAcceptable {
+	if status, _ := demo.stranger(t, demo.Origin+"/ipfs/"+seg.Blocks()[0].CID, "Accept", "text/html"); status != http.StatusNotAcceptable {
 		t.Errorf("as a page: %d", status)
 	}
 }
 
 // creator runs a command with the creator's token and returns its output.
-func creator(t *testing.T, args ...string) (string, error) {
+func (d *site) creator(t *testing.T, args ...string) (string, error) {
 	t.Helper()
-	cmd := exec.CommandContext(t.Context(), demo.Bin, append([]string{"--server", demo.Origin, "--ca", demo.CA}, args...)...)
-	cmd.Env = append(os.Environ(), "STREAMGATE_TOKEN="+demo.AdminToken)
+	cmd := exec.CommandContext(t.Context(), d.Bin, append([]string{"--server", d.Origin, "--ca", d.CA}, args...)...)
+	cmd.Env = append(os.Environ(), "STREAMGATE_TOKEN="+d.AdminToken)
 	var errOut bytes.Buffer
 	cmd.Stderr = &errOut
 	out, err := cmd.Output()
@@ -157,24 +143,25 @@ func creator(t *testing.T, args ...string) (string, error) {
 }
 
 func TestVideoIsExportedAndImportedByCommandLine(t *testing.T) {
+	demo := shared(t)
 	car := filepath.Join(t.TempDir(), "film.car")
-	if _, err := creator(t, "video", "export", demo.Video, "-o", car, "--with-keys"); err != nil {
+	if _, err := demo.creator(t, "video", "export", demo.Video, "-o", car, "--with-keys"); err != nil {
 		t.Fatal(err)
 	}
-	again, err := creator(t, "video", "import", car, "--new-id")
+	again, err := demo.creator(t, "video", "import", car, "--new-id")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() {
-		if _, err := creator(t, "video", "delete", again); err != nil {
+		if _, err := demo.creator(t, "video", "delete", again); err != nil {
 			t.Error(err)
 		}
 	}()
-	if _, err := creator(t, "video", "publish", again); err != nil {
+	if _, err := demo.creator(t, "video", "publish", again); err != nil {
 		t.Fatal(err)
 	}
 	// The copy plays with its own segments and keys for the holder of the pass.
-	alice := demo.Wallet(t, "alice")
+	alice := demo.alice
 	token := demo.Login(t, demo.Edges[0], alice)
 	var s harness.Session
 	harness.Eventually(t, "session of the copy", func(context.Context) (err error) {
@@ -182,7 +169,7 @@ func TestVideoIsExportedAndImportedByCommandLine(t *testing.T) {
 		return err
 	})
 	base := strings.TrimSuffix(s.HLS, "master.m3u8")
-	for _, path := range []string{"master.m3u8", manifest(t).Renditions[0].Name + "/0.m4s", "key/0"} {
+	for _, path := range []string{"master.m3u8", demo.manifest(t).Renditions[0].Name + "/0.m4s", "key/0"} {
 		harness.Eventually(t, path+" of the copy", func(ctx context.Context) error { return demo.Served(ctx, base+path) })
 	}
 	raw, err := os.ReadFile(car)
@@ -193,7 +180,7 @@ func TestVideoIsExportedAndImportedByCommandLine(t *testing.T) {
 	if err := os.WriteFile(car, raw, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := creator(t, "video", "import", car); err == nil {
+	if _, err := demo.creator(t, "video", "import", car); err == nil {
 		t.Error("a damaged file was accepted")
 	}
 	if err := demo.Served(t.Context(), base+"master.m3u8"); err != nil {
@@ -204,8 +191,10 @@ func TestVideoIsExportedAndImportedByCommandLine(t *testing.T) {
 // TestImportResumesAfterTheOriginIsKilled kills the origin while an archive is uploaded. The
 // command continues with the restarted origin and sends no acknowledged byte twice.
 func TestImportResumesAfterTheOriginIsKilled(t *testing.T) {
+	slow(t)
+	demo := own(t) // the sample, whose archive is larger than the buffers on its way
 	car := filepath.Join(t.TempDir(), "film.car")
-	if _, err := creator(t, "video", "export", demo.Video, "-o", car); err != nil {
+	if _, err := demo.creator(t, "video", "export", demo.Video, "-o", car); err != nil {
 		t.Fatal(err)
 	}
 	info, err := os.Stat(car)
@@ -220,32 +209,34 @@ func TestImportResumesAfterTheOriginIsKilled(t *testing.T) {
 	line := clienttest.NewLine(t, u.Host)
 	line.CutUp(size/2, func() { demo.Signal(t, "origin-1", syscall.SIGKILL) })
 	behind := "https://" + net.JoinHostPort(u.Hostname(), line.Port())
-	id, err := creator(t, "video", "import", car, "--new-id", "--server", behind)
+	id, err := demo.creator(t, "video", "import", car, "--new-id", "--server", behind)
 	if err != nil {
 		t.Fatal(err)
 	}
 	harness.Eventually(t, "origin", func(ctx context.Context) error { return demo.Served(ctx, demo.Origin+"/readyz") })
 	// The restarted origin received only the rest.
-	taken := metric(t, "origin-1", "streamgate_upload_received_bytes_total")
+	taken := demo.metric(t, "origin-1", "streamgate_upload_received_bytes_total")
 	if taken <= 0 || taken >= float64(size) || line.Up() > size+size/2 {
 		t.Errorf("of %d bytes the restarted origin received %v; %d were sent", size, taken, line.Up())
 	}
 	t.Logf("archive of %d bytes: %d sent, %.0f received by the restarted origin", size, line.Up(), taken)
-	if _, err := creator(t, "video", "delete", id); err != nil {
+	if _, err := demo.creator(t, "video", "delete", id); err != nil {
 		t.Error(err)
 	}
 }
 
 func TestInterruptedImportLeavesNoBlocksAndCanBeRepeated(t *testing.T) {
+	slow(t)
+	demo := own(t, tinyFilm(t))
 	car := filepath.Join(t.TempDir(), "film.car")
-	if _, err := creator(t, "video", "export", demo.Video, "-o", car, "--with-keys"); err != nil {
+	if _, err := demo.creator(t, "video", "export", demo.Video, "-o", car, "--with-keys"); err != nil {
 		t.Fatal(err)
 	}
 	whole, err := os.ReadFile(car)
 	if err != nil {
 		t.Fatal(err)
 	}
-	before := metric(t, "origin-1", "streamgate_store_written_bytes_total")
+	before := demo.metric(t, "origin-1", "streamgate_store_written_bytes_total")
 	body, feed := io.Pipe()
 	req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, demo.Origin+"/v1/archives?new=true", body)
 	if err != nil {
@@ -268,28 +259,28 @@ func TestInterruptedImportLeavesNoBlocksAndCanBeRepeated(t *testing.T) {
 	}
 	// The archive's root directory comes first, and no other video has that block.
 	harness.Eventually(t, "blocks of the import on disk", func(context.Context) error {
-		if now := metric(t, "origin-1", "streamgate_store_written_bytes_total"); now <= before {
+		if now := demo.metric(t, "origin-1", "streamgate_store_written_bytes_total"); now <= before {
 			return fmt.Errorf("%v bytes, as before", now)
 		}
 		return nil
 	})
-	kill(t, "origin-1", demo.Origin)
+	demo.kill(t, "origin-1")
 	_ = feed.Close()
 	if err := <-answer; err == nil || strings.HasPrefix(err.Error(), "answered: 2") {
 		t.Errorf("interrupted import: %v", err)
 	}
-	if n := metric(t, "origin-1", "streamgate_store_deleted_blocks_total"); n == 0 {
+	if n := demo.metric(t, "origin-1", "streamgate_store_deleted_blocks_total"); n == 0 {
 		t.Error("the restart did not drop the blocks of the import")
 	}
-	again, err := creator(t, "video", "import", car, "--new-id")
+	again, err := demo.creator(t, "video", "import", car, "--new-id")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := creator(t, "video", "delete", again); err != nil {
+	if _, err := demo.creator(t, "video", "delete", again); err != nil {
 		t.Error(err)
 	}
 	// The video that shares these blocks still has them.
-	if _, err := creator(t, "video", "export", demo.Video, "-o", car+".again"); err != nil {
+	if _, err := demo.creator(t, "video", "export", demo.Video, "-o", car+".again"); err != nil {
 		t.Error(err)
 	}
 }

@@ -14,7 +14,8 @@ import (
 
 // A viewer opens a video as soon as its first chunk is there, and watches it to its end in the same session.
 func TestVideoPlaysWhileItsRestIsTranscoded(t *testing.T) {
-	begin(t)
+	slow(t)
+	demo := start(t, tinyFilm(t))
 	const seconds, rate = 64, 24 // videos of a minute or more begin with a short chunk
 	file := filepath.Join(t.TempDir(), "lecture.mp4")
 	if out, err := exec.Command("ffmpeg", "-v", "error", "-f", "lavfi", "-i", fmt.Sprintf("smptehdbars=s=1920x1080:r=%d:d=%d", rate, seconds), "-f", "lavfi", "-i", fmt.Sprintf("sine=d=%d", seconds),
@@ -58,7 +59,7 @@ func TestVideoPlaysWhileItsRestIsTranscoded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	early := load(t, session)
+	early := demo.load(t, session)
 	if n := strings.Count(early.text, ".m4s"); n == 0 || n >= seconds/2 || strings.Contains(early.text, "ENDLIST") || !strings.Contains(early.text, "EVENT") {
 		t.Errorf("%d segments: %s", n, early.text)
 	}
@@ -80,7 +81,7 @@ func TestVideoPlaysWhileItsRestIsTranscoded(t *testing.T) {
 	if frames != seconds*rate {
 		t.Errorf("the viewer got %d frames, want %d", frames, seconds*rate)
 	}
-	late := load(t, session)
+	late := demo.load(t, session)
 	if !strings.Contains(late.text, "VOD") || !strings.HasSuffix(late.text, "#EXT-X-ENDLIST\n") || strings.Count(late.text, ".m4s") != seconds/2 || string(late.start(t)) != string(first) {
 		t.Errorf("in the end: %s", late.text)
 	}

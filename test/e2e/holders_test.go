@@ -2,18 +2,20 @@ package e2e
 
 import (
 	"context"
+	"fmt"
 	"net/url"
 	"strings"
 	"testing"
-	"time"
+
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // The demo minted alice's pass before any gate named the contract.
 func TestIndexListsHoldersAndHistory(t *testing.T) {
-	alice, bob := begin(t) // alice has the pass
+	demo := shared(t)
+	alice, bob := demo.alice, demo.bob
 	c := demo.Creator(t)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
+	ctx := t.Context()
 	ask := func(path string) (out struct {
 		Holders   []struct{ Wallet, Amount string }
 		History   []struct{ What, To, Balance string }
@@ -29,26 +31,27 @@ func TestIndexListsHoldersAndHistory(t *testing.T) {
 		}
 		return out
 	}
-	for {
+	harness.Eventually(t, "the pass's contract is indexed", func(context.Context) error {
 		all := ask("/v1/contracts").Contracts
-		if len(all) > 0 && all[0].Index.State == "complete" && all[0].Index.Kind == "erc721" {
-			break
+		for _, one := range all {
+			if strings.EqualFold(one.Contract, demo.Contract) && one.Index.State == "complete" && one.Index.Kind == "erc721" {
+				return nil
+			}
 		}
-		select {
-		case <-ctx.Done():
-			t.Fatalf("not indexed: %+v", all)
-		case <-time.After(50 * time.Millisecond):
-		}
-	}
+		return fmt.Errorf("%+v", all)
+	})
 	q := "?" + url.Values{"chain": {"31337"}}.Encode()
 	at := "/v1/contracts/" + demo.Contract + "/holders"
-	held := map[string]string{}
-	for _, h := range ask(at + q).Holders {
-		held[strings.ToLower(h.Wallet)] = h.Amount
-	}
-	if held[strings.ToLower(alice.Address)] == "" || held[strings.ToLower(bob.Address)] != "" {
-		t.Errorf("holders are %v", held)
-	}
+	harness.Eventually(t, "the index has the latest transfer", func(context.Context) error {
+		held := map[string]string{}
+		for _, h := range ask(at + q).Holders {
+			held[strings.ToLower(h.Wallet)] = h.Amount
+		}
+		if held[strings.ToLower(alice.Address)] == "" || held[strings.ToLower(bob.Address)] != "" {
+			return fmt.Errorf("holders are %v", held)
+		}
+		return nil
+	})
 	h := ask(at + "/" + alice.Address + "/history" + q)
 	if n := len(h.History); n == 0 || h.History[n-1].What != "mint" && h.History[n-1].What != "transfer" || h.At["block_hash"] == nil {
 		t.Errorf("alice's history: %+v", h)

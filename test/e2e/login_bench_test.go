@@ -29,8 +29,9 @@ const loginsAnAddress = 10
 //
 //	go test ./test/e2e -run '^$' -bench Login -benchtime 200x
 func BenchmarkLogin(b *testing.B) {
-	alice := demo.Wallet(b, "alice")
-	chain := onChain(b)
+	demo := shared(b)
+	alice := demo.alice
+	chain := demo.onChain(b)
 	owner := common.HexToAddress(alice.Address)
 	wallet := chain.deploy(alice, bindings.WalletMetaData.Bin, bindings.NewWallet().PackConstructor(owner))
 	factory := chain.deploy(alice, bindings.WalletFactoryMetaData.Bin, nil)
@@ -57,15 +58,15 @@ func BenchmarkLogin(b *testing.B) {
 			var client *http.Client
 			for n := range b.N {
 				if n%loginsAnAddress == 0 { // the edge limits logins per address
-					client = from(fmt.Sprintf("127.%d.%d.%d", 10+i, n/loginsAnAddress/250, 1+n/loginsAnAddress%250))
+					client = demo.from(fmt.Sprintf("127.%d.%d.%d", 10+i, n/loginsAnAddress/250, 1+n/loginsAnAddress%250))
 				}
 				var ch harness.Challenge
 				asked := time.Now()
-				post(b, client, "/v1/auth/nonce", map[string]any{"address": kind.account, "chain_id": demo.ChainID}, &ch)
+				demo.post(b, client, "/v1/auth/nonce", map[string]any{"address": kind.account, "chain_id": demo.ChainID}, &ch)
 				whole := time.Since(asked)
 				signed := map[string]string{"message": ch.Message, "signature": kind.sign(ch.Message)}
 				start := time.Now()
-				post(b, client, "/v1/auth/verify", signed, &struct{}{})
+				demo.post(b, client, "/v1/auth/verify", signed, &struct{}{})
 				took = append(took, whole+time.Since(start))
 			}
 			report(b, kind.name+" login", took, kind.aim)
@@ -90,10 +91,11 @@ func report(b *testing.B, what string, took []time.Duration, aim time.Duration) 
 // without an event, to the end of the session's grant. An edge ends the grant before it signs the
 // receipt. An ordinary transfer, which ends another session, alternates with it.
 func BenchmarkOwnerChange(b *testing.B) {
-	alice, bob := demo.Wallet(b, "alice"), demo.Wallet(b, "bob")
-	chain := onChain(b)
+	demo := shared(b)
+	alice, bob := demo.alice, demo.bob
+	chain := demo.onChain(b)
 	wallet := chain.deploy(alice, bindings.WalletMetaData.Bin, bindings.NewWallet().PackConstructor(common.HexToAddress(alice.Address)))
-	gated(b, map[string]any{"any": []any{map[string]any{"allow": []string{wallet.Hex()}},
+	demo.gated(b, map[string]any{"any": []any{map[string]any{"allow": []string{wallet.Hex()}},
 		map[string]any{"erc721": map[string]any{"chain": demo.ChainID, "contract": demo.Contract, "token_ids": []string{demo.TokenID}, "min": 1}}}})
 	hers := harness.Wallet{Address: wallet.Hex(), Key: alice.Key}
 	var s harness.Session
@@ -132,19 +134,19 @@ func BenchmarkOwnerChange(b *testing.B) {
 }
 
 // from returns a client with its own address.
-func from(address string) *http.Client {
-	d := net.Dialer{LocalAddr: &net.TCPAddr{IP: net.ParseIP(address)}}
-	dial := func(ctx context.Context, _, to string) (net.Conn, error) { return d.DialContext(ctx, "tcp4", to) }
-	return &http.Client{Transport: &http.Transport{TLSClientConfig: demo.TLS(), ForceAttemptHTTP2: true, DialContext: dial}}
+func (d *site) from(address string) *http.Client {
+	dialer := net.Dialer{LocalAddr: &net.TCPAddr{IP: net.ParseIP(address)}}
+	dial := func(ctx context.Context, _, to string) (net.Conn, error) { return dialer.DialContext(ctx, "tcp4", to) }
+	return &http.Client{Transport: &http.Transport{TLSClientConfig: d.TLS(), ForceAttemptHTTP2: true, DialContext: dial}}
 }
 
-func post(b *testing.B, c *http.Client, path string, in, out any) {
+func (d *site) post(b *testing.B, c *http.Client, path string, in, out any) {
 	b.Helper()
 	body, err := json.Marshal(in)
 	if err != nil {
 		b.Fatal(err)
 	}
-	resp, err := c.Post(demo.Edges[0]+path, "application/json", bytes.NewReader(body))
+	resp, err := c.Post(d.Edges[0]+path, "application/json", bytes.NewReader(body))
 	if err != nil {
 		b.Fatal(err)
 	}

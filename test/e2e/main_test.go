@@ -1,44 +1,103 @@
 package e2e
 
 import (
-	"flag"
+	"errors"
 	"fmt"
 	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"sync"
 	"testing"
 
 	"github.com/streamgate/streamgate/test/harness"
 )
 
-// demo is the cluster that all tests share. Tests run one after another and leave the pass with
-// alice.
-var demo *harness.Cluster
+var (
+	// sharedSite is the shared cluster, nil until a test needs it.
+	sharedSite *site
+	// slots limits the tests that run their own clusters in parallel to one per processor.
+	slots = make(chan struct{}, runtime.GOMAXPROCS(0))
+)
 
-func TestMain(m *testing.M) { os.Exit(run(m)) }
-
-func run(m *testing.M) int {
-	flag.Parse()
-	if testing.Short() {
-		fmt.Fprintln(os.Stderr, "e2e: skipped with -short")
-		return 0
-	}
-	// The demo's nodes inherit this setting: content_test.go sends public requests.
-	if err := os.Setenv("STREAMGATE_GATEWAY_ENABLED", "true"); err != nil {
-		fmt.Fprintln(os.Stderr, "e2e:", err)
-		return 1
-	}
-	var err error
-	if demo, err = harness.Start(); err != nil {
-		fmt.Fprintln(os.Stderr, "e2e:", err)
-		return 1
-	}
+func TestMain(m *testing.M) {
+	// The nodes inherit this setting, which gateway_test.go needs.
+	err := os.Setenv("STREAMGATE_GATEWAY_ENABLED", "true")
 	code := m.Run()
-	if err := demo.Stop(); err != nil {
-		fmt.Fprintln(os.Stderr, "e2e: demo failed to stop:", err)
-		return 1
+	if sharedSite != nil {
+		err = errors.Join(err, sharedSite.stop())
 	}
-	if _, err := os.Stat(demo.Data); !os.IsNotExist(err) {
-		fmt.Fprintln(os.Stderr, "e2e: demo left data behind:", demo.Data)
-		return 1
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "e2e:", err)
+		code = 1
 	}
-	return code
+	os.Exit(code)
+}
+
+// slow skips a test that is not part of the main job.
+func slow(t *testing.T) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("slow; run it without -short")
+	}
+}
+
+var startShared = sync.OnceValues(func() (*harness.Cluster, error) { return harness.Start() })
+
+// shared returns the shared cluster, which has the demo's sample video. Alice holds the pass. The
+// test must not run in parallel, and must not disturb a node.
+func shared(t testing.TB) *site {
+	t.Helper()
+	c, err := startShared()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if sharedSite == nil {
+		sharedSite = newSite(t, c)
+	}
+	sharedSite.awaitReady(t)
+	if sharedSite.holder.Address != sharedSite.alice.Address {
+		sharedSite.transfer(t, sharedSite.holder, sharedSite.alice)
+	}
+	return sharedSite
+}
+
+// own is like start, and runs the test in parallel with others.
+func own(t *testing.T, films ...string) *site {
+	t.Helper()
+	t.Parallel()
+	slots <- struct{}{}
+	t.Cleanup(func() { <-slots })
+	return start(t, films...)
+}
+
+// start starts a cluster for this test alone. Without films it has the demo's sample video.
+func start(t *testing.T, films ...string) *site {
+	t.Helper()
+	c, err := harness.Start(films...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := newSite(t, c)
+	t.Cleanup(func() {
+		if err := d.stop(); err != nil {
+			t.Error(err)
+		}
+	})
+	d.awaitReady(t)
+	return d
+}
+
+// tinyFilm makes a film of two segments, which a cluster publishes in about a second.
+func tinyFilm(t *testing.T) string { return makeFilm(t, "160x90", 4) }
+
+func makeFilm(t *testing.T, size string, seconds int) string {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "film.mp4")
+	out, err := exec.CommandContext(t.Context(), "ffmpeg", "-v", "error", "-f", "lavfi", "-i", fmt.Sprintf("testsrc2=s=%s:r=25:d=%d", size, seconds),
+		"-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", file).CombinedOutput()
+	if err != nil {
+		t.Fatalf("ffmpeg: %v: %s", err, out)
+	}
+	return file
 }

@@ -1,26 +1,15 @@
 package e2e
 
 import (
-	"net/http"
 	"strconv"
 	"strings"
 	"testing"
-
-	"github.com/streamgate/streamgate/test/harness"
 )
 
 // scrape returns the metrics at a node's admin port.
-func scrape(t *testing.T, node string) string {
+func (d *site) scrape(t testing.TB, node string) string {
 	t.Helper()
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, demo.Admin[node]+"/metrics", nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	resp, err := http.DefaultClient.Do(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	a, err := harness.ReadAnswer(resp)
+	a, err := d.Get(t.Context(), d.Admin[node]+"/metrics")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -28,10 +17,10 @@ func scrape(t *testing.T, node string) string {
 }
 
 // metric returns the sum of a metric over its labels.
-func metric(t *testing.T, node, name string) float64 {
+func (d *site) metric(t *testing.T, node, name string) float64 {
 	t.Helper()
 	sum, found := 0.0, false
-	for line := range strings.Lines(scrape(t, node)) {
+	for line := range strings.Lines(d.scrape(t, node)) {
 		rest, ok := strings.CutPrefix(line, name)
 		if !ok || rest[0] != ' ' && rest[0] != '{' {
 			continue
@@ -50,14 +39,15 @@ func metric(t *testing.T, node, name string) float64 {
 }
 
 func TestEveryPartReportsMetrics(t *testing.T) {
-	alice, _ := begin(t)
+	demo := shared(t)
+	alice := demo.alice
 	demo.Watch(t, demo.Edges[0], alice)
 	for node, names := range map[string][]string{
 		"origin-1": {"streamgate_build_info", "streamgate_origin_requests_total", "streamgate_decide_answer_seconds_count", "go_goroutines"},
 		"edge-1":   {"streamgate_build_info", "streamgate_edge_requests_total", "go_goroutines"},
 	} {
 		for _, name := range names {
-			if metric(t, node, name) <= 0 {
+			if demo.metric(t, node, name) <= 0 {
 				t.Errorf("%s: %s is 0", node, name)
 			}
 		}

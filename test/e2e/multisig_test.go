@@ -18,11 +18,12 @@ import (
 // The owners of an account approve its login on chain, one after another. The browser then has the
 // message and its claim, but no signature.
 func TestOnChainApprovalByAllOwnersSignsIn(t *testing.T) {
-	alice, bob := begin(t)
-	chain := onChain(t)
+	demo := shared(t)
+	alice, bob := demo.alice, demo.bob
+	chain := demo.onChain(t)
 	owners := []common.Address{common.HexToAddress(alice.Address), common.HexToAddress(bob.Address)}
 	account := chain.deploy(alice, bindings.MultisigMetaData.Bin, bindings.NewMultisig().PackConstructor(owners, common.Big2, false))
-	let(t, account)
+	demo.let(t, account)
 	var ch struct {
 		Message, Claim string
 		ExpiresAt      time.Time `json:"expires_at"`
@@ -61,7 +62,7 @@ func TestOnChainApprovalByAllOwnersSignsIn(t *testing.T) {
 		s, err = demo.Open(t, demo.Edges[0], token, demo.Video)
 		return err
 	})
-	for _, url := range []string{keyOf(s.HLS), keyOf(elsewhere(s.HLS))} {
+	for _, url := range []string{keyOf(s.HLS), keyOf(demo.elsewhere(s.HLS))} {
 		if err := demo.Served(t.Context(), url); err != nil {
 			t.Error(err)
 		}
@@ -69,7 +70,8 @@ func TestOnChainApprovalByAllOwnersSignsIn(t *testing.T) {
 }
 
 func TestGateWithAWalletAddressAsContractIsRejected(t *testing.T) {
-	alice, _ := begin(t)
+	demo := shared(t)
+	alice := demo.alice
 	gate := map[string]any{"any": []any{map[string]any{"erc721": map[string]any{"chain": demo.ChainID, "contract": alice.Address}}}}
 	err := demo.Creator(t).Call(t.Context(), http.MethodPut, "/v1/videos/"+demo.Video+"/gate", gate, nil)
 	if fault.KindOf(err) != fault.Invalid || fault.FieldOf(err) != "/any/0/erc721/contract" || !strings.Contains(err.Error(), "there is no contract at this address") {

@@ -5,8 +5,6 @@ import (
 	"context"
 	"fmt"
 	"net/url"
-	"os/exec"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -21,30 +19,33 @@ var (
 )
 
 // film is what a player has loaded: the playlist of one rendition.
-type film struct{ playlist, text string }
+type film struct {
+	demo           *site
+	playlist, text string
+}
 
 // load opens the master playlist of a session and the first rendition in it.
-func load(t *testing.T, session harness.Session) film {
+func (d *site) load(t *testing.T, session harness.Session) film {
 	t.Helper()
-	master := get(t, session.HLS)
+	master := d.get(t, session.HLS)
 	at := join(t, session.HLS, variant.FindString(master))
-	return film{at, get(t, at)}
+	return film{d, at, d.get(t, at)}
 }
 
 // start decrypts the first segment.
 func (f film) start(t *testing.T) []byte {
 	t.Helper()
-	key := get(t, join(t, f.playlist, keyURI.FindStringSubmatch(f.text)[1]))
-	plain, err := hls.Decrypt([]byte(get(t, join(t, f.playlist, "0.m4s"))), [16]byte([]byte(key)), 0)
+	key := f.demo.get(t, join(t, f.playlist, keyURI.FindStringSubmatch(f.text)[1]))
+	plain, err := hls.Decrypt([]byte(f.demo.get(t, join(t, f.playlist, "0.m4s"))), [16]byte([]byte(key)), 0)
 	if err != nil {
 		t.Fatalf("%s: %v", f.playlist, err)
 	}
 	return plain
 }
 
-func get(t *testing.T, at string) string {
+func (d *site) get(t *testing.T, at string) string {
 	t.Helper()
-	a, err := demo.Get(t.Context(), at)
+	a, err := d.Get(t.Context(), at)
 	if err != nil || a.Status != 200 {
 		t.Fatalf("%s: %d %s, %v", at, a.Status, a.Detail, err)
 	}
@@ -64,21 +65,15 @@ func join(t *testing.T, base, to string) string {
 }
 
 func TestPublishedVideoGetsCaptionsChaptersAndANewFile(t *testing.T) {
+	demo := shared(t)
 	api, ctx := demo.Creator(t), t.Context()
-	made := func(seconds int) string {
-		file := filepath.Join(t.TempDir(), fmt.Sprintf("%d.mp4", seconds))
-		if out, err := exec.Command("ffmpeg", "-v", "error", "-f", "lavfi", "-i", fmt.Sprintf("testsrc=s=160x90:r=10:d=%d", seconds), "-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", file).CombinedOutput(); err != nil {
-			t.Fatalf("ffmpeg: %v: %s", err, out)
-		}
-		return file
-	}
 	call := func(method, path string, body any) {
 		t.Helper()
 		if err := api.Call(ctx, method, path, body, nil); err != nil {
 			t.Fatal(err)
 		}
 	}
-	id, err := api.Upload(ctx, made(8), map[string]string{"title": "A film"}, nil)
+	id, err := api.Upload(ctx, makeFilm(t, "160x90", 8), map[string]string{"title": "A film"}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -111,7 +106,7 @@ func TestPublishedVideoGetsCaptionsChaptersAndANewFile(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	viewer := load(t, session)
+	viewer := demo.load(t, session)
 	before := viewer.start(t)
 
 	call("PATCH", at, map[string]any{"description": "Two\nlines", "chapters": []any{map[string]any{"start": 0, "title": "Start"}, map[string]any{"start": 6, "title": "End"}}})
@@ -121,9 +116,9 @@ func TestPublishedVideoGetsCaptionsChaptersAndANewFile(t *testing.T) {
 	}
 	f := await("the edge has the captions and the chapters", func(f facts) bool { return len(f.Captions) == 1 && len(f.Chapters) == 2 })
 	list := join(t, session.HLS, f.Captions[0].Playlist)
-	text := film{list, get(t, list)}
-	key := get(t, join(t, list, keyURI.FindStringSubmatch(text.text)[1]))
-	if plain, err := hls.Decrypt([]byte(get(t, join(t, list, "0.vtt"))), [16]byte([]byte(key)), 0); err != nil || !strings.Contains(string(plain), "Über uns") || f.Description != "Two\nlines" {
+	text := film{demo, list, demo.get(t, list)}
+	key := demo.get(t, join(t, list, keyURI.FindStringSubmatch(text.text)[1]))
+	if plain, err := hls.Decrypt([]byte(demo.get(t, join(t, list, "0.vtt"))), [16]byte([]byte(key)), 0); err != nil || !strings.Contains(string(plain), "Über uns") || f.Description != "Two\nlines" {
 		t.Errorf("captions %q, %v; facts %+v", plain, err, f)
 	}
 
@@ -131,7 +126,7 @@ func TestPublishedVideoGetsCaptionsChaptersAndANewFile(t *testing.T) {
 	if err := api.Call(ctx, "POST", at+":replace", nil, &to); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := api.Upload(ctx, made(4), to.Metadata, nil); err != nil {
+	if _, err := api.Upload(ctx, makeFilm(t, "160x90", 4), to.Metadata, nil); err != nil {
 		t.Fatal(err)
 	}
 	f = await("the edge has the new file", func(f facts) bool { return f.Duration < 5 })
@@ -145,7 +140,7 @@ func TestPublishedVideoGetsCaptionsChaptersAndANewFile(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if now := load(t, fresh); strings.Count(now.text, ".m4s") >= strings.Count(viewer.text, ".m4s") || len(now.start(t)) == 0 {
+	if now := demo.load(t, fresh); strings.Count(now.text, ".m4s") >= strings.Count(viewer.text, ".m4s") || len(now.start(t)) == 0 {
 		t.Errorf("a new viewer gets %s", now.text)
 	}
 	call("DELETE", at, nil)

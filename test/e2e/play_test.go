@@ -9,18 +9,22 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/quic-go/quic-go/http3"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 func TestFFmpegPlaysTheWholeVideo(t *testing.T) {
-	alice, _ := begin(t)
+	demo := shared(t)
+	alice := demo.alice
 	s := demo.Watch(t, demo.Edges[0], alice)
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	if err := demo.Served(t.Context(), s.HLS); err != nil { // ffmpeg does not wait for a session that opened suspended
+		t.Fatal(err)
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), harness.HangBound)
 	defer cancel()
 	out, err := exec.CommandContext(ctx, "ffmpeg", "-hide_banner", "-nostdin", "-v", "error", "-ca_file", demo.CA, "-tls_verify", "1",
 		"-i", s.HLS, "-map", "0:v:0", "-map", "0:a:0", "-f", "null", "-progress", "pipe:1", "-").CombinedOutput()
@@ -37,31 +41,26 @@ func TestFFmpegPlaysTheWholeVideo(t *testing.T) {
 }
 
 // playlist returns the URIs of a playlist as absolute URLs.
-func playlist(t *testing.T, url string) []string {
+func (d *site) playlist(t *testing.T, url string) []string {
 	t.Helper()
-	a, err := demo.Get(t.Context(), url)
-	if err != nil || a.Status != http.StatusOK {
-		t.Fatalf("%d %v", a.Status, err)
-	}
 	var out []string
-	for line := range strings.Lines(string(a.Body)) {
-		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") {
-			out = append(out, url[:strings.LastIndex(url, "/")+1]+line)
-		}
+	for _, uri := range viewer.URIs([]byte(d.get(t, url))) {
+		out = append(out, join(t, url, uri))
 	}
 	return out
 }
 
 // segments returns the media segments of a session's first rendition.
-func segments(t *testing.T, s harness.Session) []string {
+func (d *site) segments(t *testing.T, s harness.Session) []string {
 	t.Helper()
-	return playlist(t, playlist(t, s.HLS)[0])
+	return d.playlist(t, d.playlist(t, s.HLS)[0])
 }
 
 func TestSegmentsAreServedOverHTTP3(t *testing.T) {
-	alice, _ := begin(t)
+	demo := shared(t)
+	alice := demo.alice
 	s := demo.Watch(t, demo.Edges[0], alice)
-	segs := segments(t, s)
+	segs := demo.segments(t, s)
 	over2, err := demo.Get(t.Context(), segs[0])
 	if err != nil {
 		t.Fatal(err)
@@ -71,40 +70,18 @@ func TestSegmentsAreServedOverHTTP3(t *testing.T) {
 	}
 	tr := &http3.Transport{TLSClientConfig: demo.TLS()}
 	defer tr.Close()
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, segs[0], nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	resp, err := tr.RoundTrip(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	over3, err := harness.ReadAnswer(resp)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if resp.ProtoMajor != 3 || over3.Status != 200 || string(over3.Body) != string(over2.Body) || len(over3.Body) == 0 {
-		t.Fatalf("HTTP/%d, status %d, %d bytes; over HTTP/2 %d bytes", resp.ProtoMajor, over3.Status, len(over3.Body), len(over2.Body))
+	over3 := send(t, &http.Client{Transport: tr}, http.MethodGet, segs[0])
+	if over3.Status != 200 || string(over3.Body) != string(over2.Body) || len(over3.Body) == 0 {
+		t.Fatalf("status %d and %d bytes over HTTP/3, %d bytes over HTTP/2", over3.Status, len(over3.Body), len(over2.Body))
 	}
 }
 
 func TestDeniedViewerLearnsWhatTheGateRequires(t *testing.T) {
-	_, bob := begin(t)
+	demo := shared(t)
+	bob := demo.bob
 	edge := demo.Edges[0]
 	token := demo.Login(t, edge, bob)
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, edge+"/v1/videos/"+demo.Video+"/sessions", nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	req.Header.Set("Authorization", "Bearer "+token)
-	resp, err := demo.HTTP().Do(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	a, err := harness.ReadAnswer(resp)
-	if err != nil {
-		t.Fatal(err)
-	}
+	a := send(t, demo.HTTP(), http.MethodPost, edge+"/v1/videos/"+demo.Video+"/sessions", "Authorization", "Bearer "+token)
 	var p fault.Problem
 	if err := json.Unmarshal(a.Body, &p); err != nil {
 		t.Fatal(err)
@@ -116,13 +93,13 @@ func TestDeniedViewerLearnsWhatTheGateRequires(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	verifyReceipt(t, receipt, "denial")
+	demo.verifyReceipt(t, receipt, "denial")
 }
 
 // verifyReceipt checks a receipt with the streamgate command.
-func verifyReceipt(t *testing.T, receipt []byte, decision string) {
+func (d *site) verifyReceipt(t *testing.T, receipt []byte, decision string) {
 	t.Helper()
-	cmd := exec.CommandContext(t.Context(), demo.Bin, "session", "verify", "-", "--ca", demo.CA)
+	cmd := exec.CommandContext(t.Context(), d.Bin, "session", "verify", "-", "--ca", d.CA)
 	cmd.Stdin = strings.NewReader(string(receipt))
 	out, err := cmd.CombinedOutput()
 	if err != nil || !strings.HasPrefix(string(out), "valid: "+decision) {
@@ -131,7 +108,8 @@ func verifyReceipt(t *testing.T, receipt []byte, decision string) {
 }
 
 func TestNonceIsValidOnceInTheWholeCluster(t *testing.T) {
-	alice := demo.Wallet(t, "alice")
+	demo := shared(t)
+	alice := demo.alice
 	ch := demo.Challenge(t, demo.Edges[0], alice)
 	in := map[string]string{"message": ch.Message, "signature": harness.Sign(t, alice, ch.Message)}
 	type result struct{ err error }
@@ -156,8 +134,9 @@ func TestNonceIsValidOnceInTheWholeCluster(t *testing.T) {
 }
 
 func TestSignatureOfAnotherWalletIsRejected(t *testing.T) {
-	ch := demo.Challenge(t, demo.Edges[0], demo.Wallet(t, "alice"))
-	in := map[string]string{"message": ch.Message, "signature": harness.Sign(t, demo.Wallet(t, "bob"), ch.Message)}
+	demo := shared(t)
+	ch := demo.Challenge(t, demo.Edges[0], demo.alice)
+	in := map[string]string{"message": ch.Message, "signature": harness.Sign(t, demo.bob, ch.Message)}
 	err := demo.API(t, demo.Edges[0], "").Call(t.Context(), "POST", "/v1/auth/verify", in, nil)
 	if fault.KindOf(err) != fault.Unauthorized {
 		t.Fatalf("got %v", err)

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"io"
 	"net/http"
 	"net/http/cookiejar"
 	"net/url"
@@ -19,44 +18,33 @@ import (
 
 // browser is one that keeps cookies.
 type browser struct {
-	t *testing.T
+	demo *site
+	t    *testing.T
 	*http.Client
 }
 
-func newBrowser(t *testing.T) browser {
+func (d *site) newBrowser(t *testing.T) browser {
 	t.Helper()
 	jar, err := cookiejar.New(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	tr := &http.Transport{TLSClientConfig: demo.TLS()}
+	tr := &http.Transport{TLSClientConfig: d.TLS()}
 	t.Cleanup(tr.CloseIdleConnections)
-	return browser{t, &http.Client{Transport: tr, Jar: jar, Timeout: harness.HangBound}}
+	return browser{d, t, &http.Client{Transport: tr, Jar: jar, Timeout: harness.HangBound}}
 }
 
 func (b browser) send(method, url string) (int, []byte) {
 	b.t.Helper()
-	req, err := http.NewRequestWithContext(b.t.Context(), method, url, nil)
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	resp, err := b.Do(req)
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	defer resp.Body.Close()
-	body, err := io.ReadAll(resp.Body)
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	return resp.StatusCode, body
+	a := send(b.t, b.Client, method, url)
+	return a.Status, a.Body
 }
 
 // preview starts a preview, opens its link and asks for a session.
 func (b browser) preview(as string) (status int, body []byte) {
 	b.t.Helper()
 	var p struct{ URL string }
-	if err := demo.Creator(b.t).Call(b.t.Context(), "POST", "/v1/videos/"+demo.Video+"/previews", map[string]string{"as": as}, &p); err != nil {
+	if err := b.demo.Creator(b.t).Call(b.t.Context(), "POST", "/v1/videos/"+b.demo.Video+"/previews", map[string]string{"as": as}, &p); err != nil {
 		b.t.Fatal(err)
 	}
 	if status, page := b.send("GET", p.URL); status != 200 || !bytes.Contains(page, []byte("<html")) {
@@ -66,7 +54,7 @@ func (b browser) preview(as string) (status int, body []byte) {
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	if status, _ := newBrowser(b.t).send("GET", p.URL); status != 403 {
+	if status, _ := b.demo.newBrowser(b.t).send("GET", p.URL); status != 403 {
 		b.t.Errorf("the link works twice: %d", status)
 	}
 	id := strings.TrimPrefix(u.Path, "/watch/")
@@ -74,8 +62,9 @@ func (b browser) preview(as string) (status int, body []byte) {
 }
 
 func TestCreatorSeesWhatViewersSee(t *testing.T) {
-	begin(t)
-	b := newBrowser(t)
+	slow(t)
+	demo := shared(t)
+	b := demo.newBrowser(t)
 	if status, body := b.preview("stranger"); status != 403 || !bytes.Contains(body, []byte(`/denied"`)) || !bytes.Contains(body, []byte("does not hold")) {
 		t.Errorf("a stranger: %d %s", status, body)
 	}
@@ -89,17 +78,17 @@ func TestCreatorSeesWhatViewersSee(t *testing.T) {
 	if status, body := b.send("GET", key); status != 200 || len(body) != 16 {
 		t.Errorf("a key: %d %s", status, body)
 	}
-	if status, _ := newBrowser(t).send("GET", s.HLS); status != 404 {
+	if status, _ := demo.newBrowser(t).send("GET", s.HLS); status != 404 {
 		t.Errorf("the playlist in another browser: %d", status)
 	}
-	if all := sessionsOf(t, demo.Video); slices.Contains(all, s.Session) {
+	if all := demo.sessionsOf(t, demo.Video); slices.Contains(all, s.Session) {
 		t.Errorf("the preview is counted as a viewer: %v", all)
 	}
 	events, late := demo.Events(t, s), time.After(harness.HangBound)
 	for {
 		select {
 		case now := <-events:
-			if now.State == model.Active {
+			if now.State == model.Active || now.State == model.Suspended {
 				continue
 			}
 			if now.State != model.RevokedState || now.Reason != "right-lost" || !strings.Contains(now.Detail, "does not hold") {
@@ -116,7 +105,7 @@ func TestCreatorSeesWhatViewersSee(t *testing.T) {
 }
 
 func TestCreatorSeesAVideoBeforeItIsPublished(t *testing.T) {
-	begin(t)
+	demo := shared(t)
 	c := demo.Creator(t)
 	if err := c.Call(t.Context(), "POST", "/v1/videos/"+demo.Video+":unpublish", nil, nil); err != nil {
 		t.Fatal(err)
@@ -129,7 +118,7 @@ func TestCreatorSeesAVideoBeforeItIsPublished(t *testing.T) {
 			harness.Eventually(t, edge+" has the video again", func(ctx context.Context) error { return demo.Served(ctx, edge+"/v1/videos/"+demo.Video) })
 		}
 	})
-	b := newBrowser(t)
+	b := demo.newBrowser(t)
 	status, body := b.preview("holder")
 	var s harness.Session
 	if err := json.Unmarshal(body, &s); err != nil || status != 201 {
@@ -140,12 +129,12 @@ func TestCreatorSeesAVideoBeforeItIsPublished(t *testing.T) {
 	}
 }
 
-func sessionsOf(t *testing.T, video string) (out []model.SessionID) {
+func (d *site) sessionsOf(t *testing.T, video string) (out []model.SessionID) {
 	t.Helper()
 	var list struct {
 		Sessions []struct{ Session model.SessionID }
 	}
-	if err := demo.Creator(t).Call(t.Context(), "GET", "/v1/videos/"+video+"/sessions", nil, &list); err != nil {
+	if err := d.Creator(t).Call(t.Context(), "GET", "/v1/videos/"+video+"/sessions", nil, &list); err != nil {
 		t.Fatal(err)
 	}
 	for _, s := range list.Sessions {

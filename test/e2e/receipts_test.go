@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"bufio"
+	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -12,32 +13,35 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // An edge lists its receipts of a day on the admin port. Replaying them from the chain alone gives
 // the same decisions: a grant, a loss, a return and a denial.
 func TestReplayOfReceiptsGivesTheSameDecisions(t *testing.T) {
+	slow(t)
+	demo := own(t, tinyFilm(t))
 	began := time.Now()
-	alice, bob := begin(t)
+	alice, bob := demo.alice, demo.bob
 	s := demo.Watch(t, demo.Edges[0], alice)
 	events := demo.Events(t, s)
 	if _, err := demo.Open(t, demo.Edges[0], demo.Login(t, demo.Edges[0], bob), demo.Video); err == nil {
 		t.Fatal("bob watches without the pass")
 	}
-	transfer(t, alice, bob)
+	demo.transfer(t, alice, bob)
 	awaitState(t, events, model.RevokedState)
-	transfer(t, bob, alice)
+	demo.transfer(t, bob, alice)
 	awaitState(t, events, model.Active)
 
 	file := filepath.Join(t.TempDir(), "day.log")
 	want := map[model.Decision]bool{model.Granted: true, model.Denied: true, model.Revoked: true, model.Restored: true}
 	lines := 0
-	for deadline := time.Now().Add(30 * time.Second); len(want) > 0; { // receipts are written with a short delay
-		if time.Now().After(deadline) {
-			t.Fatalf("missing receipts: %v", want)
+	harness.Eventually(t, "the edge has written all receipts", func(context.Context) error {
+		if lines = demo.receiptsSince(t, began, file, func(r model.Receipt) { delete(want, r.Decision) }); len(want) > 0 {
+			return fmt.Errorf("missing: %v", want)
 		}
-		lines = receiptsSince(t, began, file, func(r model.Receipt) { delete(want, r.Decision) })
-	}
+		return nil
+	})
 	cmd := exec.CommandContext(t.Context(), demo.Bin, "session", "replay", file, "--ca", demo.CA, "--json", "--rpc", fmt.Sprintf("%d=%s", demo.ChainID, demo.RPC))
 	cmd.Env = append(os.Environ(), "STREAMGATE_SERVER="+demo.Origin, "STREAMGATE_TOKEN="+demo.AdminToken)
 	cmd.Stderr = os.Stderr
@@ -51,8 +55,8 @@ func TestReplayOfReceiptsGivesTheSameDecisions(t *testing.T) {
 	}
 }
 
-// receiptsSince writes an edge's receipts since a moment to a file.
-func receiptsSince(t *testing.T, began time.Time, file string, each func(model.Receipt)) (lines int) {
+// receiptsSince writes an edge's receipts of the days since began to a file.
+func (d *site) receiptsSince(t *testing.T, began time.Time, file string, each func(model.Receipt)) (lines int) {
 	t.Helper()
 	f, err := os.Create(file)
 	if err != nil {
@@ -60,7 +64,7 @@ func receiptsSince(t *testing.T, began time.Time, file string, each func(model.R
 	}
 	defer f.Close()
 	for _, day := range days(began, time.Now()) {
-		resp, err := http.Get(demo.Admin["edge-1"] + "/receipts?day=" + day)
+		resp, err := http.Get(d.Admin["edge-1"] + "/receipts?day=" + day)
 		if err != nil || resp.StatusCode != http.StatusOK {
 			t.Fatalf("receipts: %v, %v", resp, err)
 		}
@@ -70,9 +74,6 @@ func receiptsSince(t *testing.T, began time.Time, file string, each func(model.R
 			var r model.Receipt
 			if err := json.Unmarshal(in.Bytes(), &r); err != nil {
 				t.Fatal(err)
-			}
-			if r.DecidedAt.Before(began) {
-				continue // skip receipts of earlier tests, which had other gates
 			}
 			lines++
 			each(r)

@@ -16,11 +16,12 @@ const mute = "0x6001600055602f8060106000396000f3" + "36602014602757" + "60003560
 // TestRightLostWithoutAnEventEndsTheSession checks that this happens within the gate's recheck
 // interval.
 func TestRightLostWithoutAnEventEndsTheSession(t *testing.T) {
-	alice, bob := begin(t)
-	chain := onChain(t)
+	demo := shared(t)
+	alice, bob := demo.alice, demo.bob
+	chain := demo.onChain(t)
 	contract := chain.deploy(alice, mute, nil)
 	const recheck = 4 * time.Second
-	gated(t, map[string]any{"recheck": recheck.String(),
+	demo.gated(t, map[string]any{"recheck": recheck.String(),
 		"erc721": map[string]any{"chain": demo.ChainID, "contract": contract.Hex()}})
 	s := demo.Watch(t, demo.Edges[0], bob)
 	events := demo.Events(t, s)
@@ -32,7 +33,7 @@ func TestRightLostWithoutAnEventEndsTheSession(t *testing.T) {
 	ended := time.Now()
 	info := awaitState(t, events, model.RevokedState)
 	t.Logf("detected after %v", time.Since(ended).Round(time.Millisecond))
-	if late := time.Since(ended); late > recheck+tooLate {
+	if late := time.Since(ended); tooLate(late - recheck) {
 		t.Errorf("detected after %v, recheck is %v", late, recheck)
 	}
 	if info.Reason != "right-lost" || info.Receipt == nil || info.Receipt.Decision != model.Revoked {

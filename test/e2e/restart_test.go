@@ -12,40 +12,26 @@ import (
 	"github.com/streamgate/streamgate/test/harness"
 )
 
-// kill ends a node with SIGKILL and waits until the restarted node answers.
-func kill(t *testing.T, node, url string) {
-	t.Helper()
-	old := demo.PID(t, node)
-	demo.Signal(t, node, syscall.SIGKILL)
-	harness.Eventually(t, node+" has restarted", func(ctx context.Context) error {
-		if err := demo.Served(ctx, url+"/readyz"); err != nil {
-			return err
-		}
-		if demo.PID(t, node) == old {
-			return fmt.Errorf("still process %d", old)
-		}
-		return nil
-	})
-}
-
 func TestKilledEdgeResumesItsSessions(t *testing.T) {
-	alice, bob := begin(t)
+	demo := own(t, tinyFilm(t))
+	alice, bob := demo.alice, demo.bob
 	s := demo.Watch(t, demo.Edges[1], alice)
-	kill(t, "edge-2", demo.Edges[1])
+	demo.kill(t, "edge-2")
 	if err := demo.Served(t.Context(), s.HLS); err != nil {
 		t.Error(err)
 	}
-	kill(t, "edge-2", demo.Edges[1])
-	transfer(t, alice, bob) // before it has restored the session
+	demo.kill(t, "edge-2")
+	demo.transfer(t, alice, bob) // before it has restored the session
 	if err := demo.Refused(t.Context(), s.HLS, http.StatusForbidden, "right-lost"); err != nil {
 		t.Error(err)
 	}
-	transfer(t, bob, alice)
+	demo.transfer(t, bob, alice)
 	harness.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
 }
 
 func TestRevocationWhileTheWatcherIsDownTakesEffect(t *testing.T) {
-	alice, bob := begin(t)
+	demo := own(t, tinyFilm(t))
+	alice, bob := demo.alice, demo.bob
 	s := demo.Watch(t, demo.Edges[0], alice)
 	demo.Signal(t, "origin-1", syscall.SIGKILL) // origin-1 is also the watcher
 	demo.Transfer(t, alice, bob)                // nobody sees this block in real time
@@ -53,11 +39,13 @@ func TestRevocationWhileTheWatcherIsDownTakesEffect(t *testing.T) {
 		return demo.Refused(ctx, s.HLS, http.StatusForbidden, "right-lost")
 	})
 	harness.Eventually(t, "origin", func(ctx context.Context) error { return demo.Served(ctx, demo.Origin+"/readyz") })
-	transfer(t, bob, alice)
+	demo.transfer(t, bob, alice)
 	harness.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
 }
 
 func TestKilledOriginRepeatsOnlyUnfinishedChunks(t *testing.T) {
+	slow(t)
+	demo := start(t, tinyFilm(t))
 	file := filepath.Join(t.TempDir(), "long.mp4")
 	out, err := exec.CommandContext(t.Context(), "ffmpeg", "-v", "error", "-f", "lavfi", "-i", "testsrc2=size=320x180:rate=30:duration=240",
 		"-f", "lavfi", "-i", "sine=duration=240", "-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", "-c:a", "aac", file).CombinedOutput()
@@ -90,7 +78,7 @@ func TestKilledOriginRepeatsOnlyUnfinishedChunks(t *testing.T) {
 	if len(before.Done) >= len(before.Plan.Chunks) {
 		t.Fatalf("all %d chunks were done before the kill: the test needs a longer video", len(before.Done))
 	}
-	kill(t, "origin-1", demo.Origin)
+	demo.kill(t, "origin-1")
 	var after view
 	harness.Eventually(t, "packaged", func(ctx context.Context) error {
 		if err := api.Call(ctx, "GET", "/v1/videos/"+string(id), nil, &after); err != nil {
@@ -101,7 +89,7 @@ func TestKilledOriginRepeatsOnlyUnfinishedChunks(t *testing.T) {
 		}
 		return nil
 	})
-	runs := metric(t, "origin-1", "streamgate_transcode_run_seconds_count")
+	runs := demo.metric(t, "origin-1", "streamgate_transcode_run_seconds_count")
 	if left := float64(len(before.Plan.Chunks) - len(before.Done)); runs > left {
 		t.Errorf("%v chunks were transcoded after the restart, %v were unfinished", runs, left)
 	}

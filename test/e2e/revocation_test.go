@@ -3,50 +3,13 @@ package e2e
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"net/http"
-	"regexp"
-	"syscall"
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
 )
-
-// awaitNeighbour waits until edge would send viewers to other. After a restart of other, this takes
-// a moment longer than its readiness, because the news travels by gossip.
-func awaitNeighbour(t *testing.T, edge, other string) {
-	t.Helper()
-	usable := regexp.MustCompile(`streamgate_steering_edge_state\{edge="` + other + `",state="(up|recovering)"\} 1`)
-	harness.Eventually(t, edge+" sends viewers to "+other, func(context.Context) error {
-		if !usable.MatchString(scrape(t, edge)) {
-			return errors.New("it is neither up nor recovering")
-		}
-		return nil
-	})
-}
-
-// begin waits until all nodes are ready and the edges know of each other, and gives the pass to
-// alice, whatever state an earlier test left.
-func begin(t *testing.T) (alice, bob harness.Wallet) {
-	t.Helper()
-	for _, node := range append([]string{demo.Origin}, demo.Edges...) {
-		harness.Eventually(t, node+" is ready", func(ctx context.Context) error { return demo.Served(ctx, node+"/readyz") })
-	}
-	awaitNeighbour(t, "edge-1", "edge-2")
-	awaitNeighbour(t, "edge-2", "edge-1")
-	alice, bob = demo.Wallet(t, "alice"), demo.Wallet(t, "bob")
-	_, err := demo.Open(t, demo.Edges[0], demo.Login(t, demo.Edges[0], alice), demo.Video)
-	switch {
-	case fault.KindOf(err) == fault.Forbidden:
-		transfer(t, bob, alice)
-	case err != nil:
-		t.Fatal(err)
-	}
-	return alice, bob
-}
 
 func awaitState(t testing.TB, events <-chan model.SessionInfo, want model.SessionState) model.SessionInfo {
 	t.Helper()
@@ -67,7 +30,8 @@ func awaitState(t testing.TB, events <-chan model.SessionInfo, want model.Sessio
 }
 
 func TestTransferCutsEveryEdgeAndReturnRestores(t *testing.T) {
-	alice, bob := begin(t)
+	demo := shared(t)
+	alice, bob := demo.alice, demo.bob
 	var sessions []harness.Session
 	var events []<-chan model.SessionInfo
 	for _, edge := range demo.Edges {
@@ -75,7 +39,7 @@ func TestTransferCutsEveryEdgeAndReturnRestores(t *testing.T) {
 		sessions = append(sessions, s)
 		events = append(events, demo.Events(t, s))
 	}
-	block := transfer(t, alice, bob)
+	block := demo.transfer(t, alice, bob)
 	for i, s := range sessions {
 		info := awaitState(t, events[i], model.RevokedState)
 		if info.Reason != "right-lost" || info.Receipt == nil || info.Receipt.Decision != model.Revoked {
@@ -88,8 +52,8 @@ func TestTransferCutsEveryEdgeAndReturnRestores(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		verifyReceipt(t, receipt, "revocation")
-		for _, path := range []string{s.HLS, segmentOf(s, "720p/0.m4s"), segmentOf(s, "key/0")} {
+		demo.verifyReceipt(t, receipt, "revocation")
+		for _, path := range []string{s.HLS, s.URL("720p/0.m4s"), s.URL("key/0")} {
 			if err := demo.Refused(t.Context(), path, http.StatusForbidden, "right-lost"); err != nil {
 				t.Errorf("edge %d: %v", i, err)
 			}
@@ -98,7 +62,7 @@ func TestTransferCutsEveryEdgeAndReturnRestores(t *testing.T) {
 	if _, err := demo.Open(t, demo.Edges[1], demo.Login(t, demo.Edges[1], bob), demo.Video); err != nil {
 		t.Errorf("bob has the pass: %v", err)
 	}
-	transfer(t, bob, alice)
+	demo.transfer(t, bob, alice)
 	for i, s := range sessions {
 		info := awaitState(t, events[i], model.Active)
 		if info.Receipt == nil || info.Receipt.Decision != model.Restored {
@@ -110,25 +74,15 @@ func TestTransferCutsEveryEdgeAndReturnRestores(t *testing.T) {
 	}
 }
 
-func segmentOf(s harness.Session, path string) string {
-	return s.HLS[:len(s.HLS)-len("master.m3u8")] + path
-}
-
 func TestEdgeWithoutTheChainSuspendsAndResumes(t *testing.T) {
-	gated(t, map[string]any{"erc721": map[string]any{"chain": demo.ChainID, "contract": demo.Contract, "token_ids": []string{"1"}},
+	slow(t)
+	demo := own(t, tinyFilm(t))
+	demo.gated(t, map[string]any{"erc721": map[string]any{"chain": demo.ChainID, "contract": demo.Contract, "token_ids": []string{"1"}},
 		"max_staleness": "2s"})
-	alice, _ := begin(t)
+	alice := demo.alice
 	s := demo.Watch(t, demo.Edges[0], alice)
 	harness.Eventually(t, "session with the new gate", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
-	demo.Signal(t, "devchain", syscall.SIGSTOP)
-	resumed := false
-	resume := func() {
-		if !resumed {
-			resumed = true
-			demo.Signal(t, "devchain", syscall.SIGCONT)
-		}
-	}
-	defer resume()
+	resume := demo.freeze(t, "devchain")
 	harness.Eventually(t, "suspension", func(ctx context.Context) error {
 		return demo.Refused(ctx, s.HLS, http.StatusServiceUnavailable, "chain-stale")
 	})

@@ -14,10 +14,11 @@ import (
 
 // The tests of origin/api compare the answers of fakes with the schema. Here, all parts are real.
 func TestAnswersOfARunningClusterFitTheSchema(t *testing.T) {
-	alice, bob := begin(t)
+	demo := shared(t)
+	alice, bob := demo.alice, demo.bob
 	demo.Watch(t, demo.Edges[0], alice)
-	transfer(t, alice, bob)
-	transfer(t, bob, alice)
+	demo.transfer(t, alice, bob)
+	demo.transfer(t, bob, alice)
 	creator := demo.Creator(t)
 	var made struct{ ID string }
 	if err := creator.Call(t.Context(), "POST", "/v1/series", map[string]any{"title": "A course", "description": "Two lessons"}, &made); err != nil {
@@ -47,14 +48,14 @@ func TestAnswersOfARunningClusterFitTheSchema(t *testing.T) {
 			}
 			return "none"
 		})
-		if check(t, http.MethodGet, to, needs[path], "") {
+		if demo.check(t, http.MethodGet, to, needs[path], "") {
 			good++
 		}
 	}
 	of := `{"video":"` + demo.Video + `"`
 	for path, more := range map[string]string{"explain": `,"wallet":"` + alice.Address + `"}`, "decide": `,"wallets":["` + alice.Address + `","` + bob.Address + `"]}`,
 		"estimate": `,"wallets":["` + alice.Address + `"]}`, "count": "}", "describe": "}"} {
-		if !check(t, http.MethodPost, "/v1/gates:"+path, nil, of+more) {
+		if !demo.check(t, http.MethodPost, "/v1/gates:"+path, nil, of+more) {
 			t.Errorf("gates:%s failed", path)
 		}
 	}
@@ -64,14 +65,14 @@ func TestAnswersOfARunningClusterFitTheSchema(t *testing.T) {
 }
 
 // check compares an answer with the schema, and reports whether it is no error.
-func check(t *testing.T, method, path string, query url.Values, body string) bool {
+func (d *site) check(t *testing.T, method, path string, query url.Values, body string) bool {
 	t.Helper()
-	req, err := http.NewRequestWithContext(t.Context(), method, demo.Origin+path+"?"+query.Encode(), strings.NewReader(body))
+	req, err := http.NewRequestWithContext(t.Context(), method, d.Origin+path+"?"+query.Encode(), strings.NewReader(body))
 	if err != nil {
 		t.Fatal(err)
 	}
-	req.Header.Set("Authorization", "Bearer "+demo.AdminToken)
-	resp, err := demo.HTTP().Do(req)
+	req.Header.Set("Authorization", "Bearer "+d.AdminToken)
+	resp, err := d.HTTP().Do(req)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,10 +9,10 @@ import (
 )
 
 func TestOneSeatAllowsOneViewerInTheCluster(t *testing.T) {
-	alice, bob := begin(t)
-	gated(t, map[string]any{"erc721": map[string]any{"chain": demo.ChainID, "contract": demo.Contract, "token_ids": []string{"1"}}, "seats_per_token": 1})
-	kill(t, "edge-1", demo.Edges[0]) // including the sessions of other tests, which would take the seat
-	kill(t, "edge-2", demo.Edges[1])
+	slow(t)
+	demo := own(t, tinyFilm(t))
+	alice, bob := demo.alice, demo.bob
+	demo.gated(t, map[string]any{"erc721": map[string]any{"chain": demo.ChainID, "contract": demo.Contract, "token_ids": []string{"1"}}, "seats_per_token": 1})
 	logins := []string{demo.Login(t, demo.Edges[0], alice), demo.Login(t, demo.Edges[1], alice)}
 	s := demo.Watch(t, demo.Edges[0], alice)
 	for i, edge := range demo.Edges {
@@ -22,12 +22,12 @@ func TestOneSeatAllowsOneViewerInTheCluster(t *testing.T) {
 		}
 	}
 	// The same session at another edge still is one viewer.
-	harness.Eventually(t, "the session at the other edge", func(ctx context.Context) error { return demo.Served(ctx, elsewhere(s.HLS)) })
-	kill(t, "edge-1", demo.Edges[0])
-	if err := demo.Served(t.Context(), elsewhere(s.HLS)); err != nil {
+	harness.Eventually(t, "the session at the other edge", func(ctx context.Context) error { return demo.Served(ctx, demo.elsewhere(s.HLS)) })
+	demo.kill(t, "edge-1")
+	if err := demo.Served(t.Context(), demo.elsewhere(s.HLS)); err != nil {
 		t.Errorf("after the first edge was killed: %v", err)
 	}
-	restartedSeatOwnerEndsTheNewestSession(t, logins[0])
+	demo.restartedSeatOwnerEndsTheNewestSession(t, logins[0])
 	// Closing the session frees the seat.
 	if err := demo.API(t, demo.Edges[1], logins[1]).Call(t.Context(), "DELETE", "/v1/sessions/"+string(s.Session), nil, nil); err != nil {
 		t.Fatal(err)
@@ -38,7 +38,7 @@ func TestOneSeatAllowsOneViewerInTheCluster(t *testing.T) {
 		return err
 	})
 	// Losing the pass frees it too: the seat belongs to the token.
-	transfer(t, alice, bob)
+	demo.transfer(t, alice, bob)
 	token := demo.Login(t, demo.Edges[1], bob)
 	harness.Eventually(t, "the new holder's session", func(context.Context) error {
 		_, err := demo.Open(t, demo.Edges[1], token, demo.Video)
@@ -47,15 +47,14 @@ func TestOneSeatAllowsOneViewerInTheCluster(t *testing.T) {
 	if err := demo.Refused(t.Context(), again.HLS, 403, "right-lost"); err != nil {
 		t.Error(err)
 	}
-	transfer(t, bob, alice)
 }
 
 // restartedSeatOwnerEndsTheNewestSession opens a second session at an edge that has just restarted. If that edge
 // counts the seats, it waits a second for the reports of the others. Reports that arrive later
 // still count, and then the newest session loses its seat.
-func restartedSeatOwnerEndsTheNewestSession(t *testing.T, login string) {
+func (d *site) restartedSeatOwnerEndsTheNewestSession(t *testing.T, login string) {
 	t.Helper()
-	second, err := demo.Open(t, demo.Edges[0], login, demo.Video)
+	second, err := d.Open(t, d.Edges[0], login, d.Video)
 	if fault.KindOf(err) == fault.SeatsTaken {
 		return
 	}
@@ -63,9 +62,9 @@ func restartedSeatOwnerEndsTheNewestSession(t *testing.T, login string) {
 		t.Fatalf("a second session at an edge that knows of no other: %v", err)
 	}
 	harness.Eventually(t, "the second session loses its seat", func(ctx context.Context) error {
-		return demo.Refused(ctx, second.HLS, 403, "seats-taken")
+		return d.Refused(ctx, second.HLS, 403, "seats-taken")
 	})
-	if err := demo.API(t, demo.Edges[0], login).Call(t.Context(), "DELETE", "/v1/sessions/"+string(second.Session), nil, nil); err != nil {
+	if err := d.API(t, d.Edges[0], login).Call(t.Context(), "DELETE", "/v1/sessions/"+string(second.Session), nil, nil); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -11,13 +11,13 @@ import (
 
 // seen waits until every node knows a block. Its receipts are there some milliseconds earlier, and a
 // viewer who arrives in between is judged by the block before.
-func seen(t testing.TB, block uint64) {
+func (d *site) seen(t testing.TB, block uint64) {
 	t.Helper()
 	harness.Eventually(t, fmt.Sprintf("all nodes know block %d", block), func(ctx context.Context) error {
 		var list struct {
 			Nodes []nodeFacts `json:"nodes"`
 		}
-		if err := demo.Creator(t).Call(ctx, "GET", "/v1/nodes", nil, &list); err != nil {
+		if err := d.Creator(t).Call(ctx, "GET", "/v1/nodes", nil, &list); err != nil {
 			return err
 		}
 		for _, n := range list.Nodes {
@@ -30,9 +30,10 @@ func seen(t testing.TB, block uint64) {
 }
 
 // transfer sends the pass and waits until every node knows of it.
-func transfer(t testing.TB, from, to harness.Wallet) model.BlockRef {
+func (d *site) transfer(t testing.TB, from, to harness.Wallet) model.BlockRef {
 	t.Helper()
-	block := demo.Transfer(t, from, to)
-	seen(t, block.Number)
+	block := d.Transfer(t, from, to)
+	d.holder = to
+	d.seen(t, block.Number)
 	return block
 }

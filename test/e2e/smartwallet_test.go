@@ -26,18 +26,19 @@ import (
 
 // ledger sends transactions of the demo's wallets.
 type ledger struct {
+	demo   *site
 	t      testing.TB
 	client *ethclient.Client
 }
 
-func onChain(t testing.TB) *ledger {
+func (d *site) onChain(t testing.TB) *ledger {
 	t.Helper()
-	c, err := ethclient.DialContext(t.Context(), demo.RPC)
+	c, err := ethclient.DialContext(t.Context(), d.RPC)
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(c.Close)
-	return &ledger{t, c}
+	return &ledger{d, t, c}
 }
 
 // send sends a transaction and waits until every node knows its block.
@@ -56,7 +57,7 @@ func (l *ledger) signed(from harness.Wallet, to *common.Address, data []byte, va
 	if err != nil {
 		l.t.Fatal(err)
 	}
-	id := new(big.Int).SetUint64(demo.ChainID)
+	id := new(big.Int).SetUint64(l.demo.ChainID)
 	tx, err := types.SignNewTx(key, types.LatestSignerForChainID(id), &types.DynamicFeeTx{ChainID: id, Nonce: nonce,
 		GasTipCap: big.NewInt(1_000_000), GasFeeCap: big.NewInt(20_000_000_000), Gas: 3_000_000, To: to, Data: data, Value: value})
 	if err != nil {
@@ -79,7 +80,7 @@ func (l *ledger) mined(tx *types.Transaction) *types.Receipt {
 	if r.Status != types.ReceiptStatusSuccessful {
 		l.t.Fatalf("transaction failed: %+v", r)
 	}
-	seen(l.t, r.BlockNumber.Uint64())
+	l.demo.seen(l.t, r.BlockNumber.Uint64())
 	return r
 }
 
@@ -103,7 +104,7 @@ func (l *ledger) delegate(payer harness.Wallet, account *ecdsa.PrivateKey, code 
 	if err != nil {
 		l.t.Fatal(err)
 	}
-	id := uint256.NewInt(demo.ChainID)
+	id := uint256.NewInt(l.demo.ChainID)
 	auth, err := types.SignSetCode(account, types.SetCodeAuthorization{ChainID: *id, Address: code})
 	if err != nil {
 		l.t.Fatal(err)
@@ -156,23 +157,18 @@ func wrapped(t testing.TB, factory common.Address, deployment []byte, signature 
 }
 
 // verify sends a signed message to an edge.
-func verify(t testing.TB, edge, message, signature string) (token string, err error) {
-	t.Helper()
-	var out struct {
-		Token string `json:"token"`
-	}
-	err = demo.API(t, edge, "").Call(t.Context(), "POST", "/v1/auth/verify", map[string]string{"message": message, "signature": signature}, &out)
-	return out.Token, err
+func (d *site) verify(t testing.TB, edge, message, signature string) (token string, err error) {
+	return d.Viewer().Verify(t.Context(), edge, message, signature)
 }
 
 // let restricts the video to these accounts.
-func let(t testing.TB, accounts ...common.Address) {
+func (d *site) let(t testing.TB, accounts ...common.Address) {
 	t.Helper()
 	var list []string
 	for _, a := range accounts {
 		list = append(list, a.Hex())
 	}
-	gated(t, map[string]any{"allow": list})
+	d.gated(t, map[string]any{"allow": list})
 }
 
 // keyOf returns the URL of a session's first content key, for which the edge must prove that the
@@ -182,23 +178,24 @@ func keyOf(hls string) string { return strings.Replace(hls, "master.m3u8", "key/
 // The gate names the wallet itself, so only the wallet's contract can end the session: it
 // withdraws its signature without an event.
 func TestOwnerChangeOfASmartWalletEndsItsSessionsOnEveryEdge(t *testing.T) {
-	alice, bob := begin(t)
-	chain := onChain(t)
+	demo := shared(t)
+	alice, bob := demo.alice, demo.bob
+	chain := demo.onChain(t)
 	wallet := chain.deploy(alice, bindings.WalletMetaData.Bin, bindings.NewWallet().PackConstructor(common.HexToAddress(alice.Address)))
-	let(t, wallet)
+	demo.let(t, wallet)
 	hers := harness.Wallet{Address: wallet.Hex(), Key: alice.Key} // the account is the wallet, the key is alice's
 	var s harness.Session
 	harness.Eventually(t, "session under the new gate", func(context.Context) (err error) {
 		s, err = demo.Open(t, demo.Edges[0], demo.Login(t, demo.Edges[0], hers), demo.Video)
 		return err
 	})
-	there := elsewhere(s.HLS)
+	there := demo.elsewhere(s.HLS)
 	for _, url := range []string{there, keyOf(there)} {
 		if err := demo.Served(t.Context(), url); err != nil {
 			t.Fatalf("at another edge, with the ticket: %v", err)
 		}
 	}
-	events := []<-chan model.SessionInfo{demo.Events(t, s), demo.Events(t, harness.Session{Events: elsewhere(s.Events)})}
+	events := []<-chan model.SessionInfo{demo.Events(t, s), demo.Events(t, harness.Session{Events: demo.elsewhere(s.Events)})}
 	token := demo.Login(t, demo.Edges[1], hers)
 	chain.rotate(wallet, alice, bob)
 	for i, url := range []string{s.HLS, there} {
@@ -214,10 +211,10 @@ func TestOwnerChangeOfASmartWalletEndsItsSessionsOnEveryEdge(t *testing.T) {
 		t.Errorf("the old login opens another session: %v", err)
 	}
 	ch := demo.Challenge(t, demo.Edges[0], hers)
-	if _, err := verify(t, demo.Edges[0], ch.Message, harness.Sign(t, alice, ch.Message)); fault.KindOf(err) != fault.Unauthorized {
+	if _, err := demo.verify(t, demo.Edges[0], ch.Message, harness.Sign(t, alice, ch.Message)); fault.KindOf(err) != fault.Unauthorized {
 		t.Errorf("the former owner signs in: %v", err)
 	}
-	if _, err := verify(t, demo.Edges[0], ch.Message, harness.Sign(t, bob, ch.Message)); err != nil {
+	if _, err := demo.verify(t, demo.Edges[0], ch.Message, harness.Sign(t, bob, ch.Message)); err != nil {
 		t.Errorf("the new owner cannot sign in: %v", err)
 	}
 	chain.rotate(wallet, bob, alice)
@@ -227,27 +224,28 @@ func TestOwnerChangeOfASmartWalletEndsItsSessionsOnEveryEdge(t *testing.T) {
 }
 
 func TestWalletThatIsNotYetDeployedSignsIn(t *testing.T) {
-	alice, bob := begin(t)
-	chain := onChain(t)
+	demo := shared(t)
+	alice, bob := demo.alice, demo.bob
+	chain := demo.onChain(t)
 	factory := chain.deploy(alice, bindings.WalletFactoryMetaData.Bin, nil)
 	wallet, how := chain.future(factory, alice, 1)
-	let(t, wallet)
+	demo.let(t, wallet)
 	ch := demo.Challenge(t, demo.Edges[0], harness.Wallet{Address: wallet.Hex()})
 	for name, signature := range map[string]string{
 		"of another owner": wrapped(t, factory, how, harness.Sign(t, bob, ch.Message)),
 		"not wrapped":      harness.Sign(t, alice, ch.Message),
 		"invalid wrapper":  "0x" + strings.Repeat("6492", 16),
 	} {
-		if _, err := verify(t, demo.Edges[0], ch.Message, signature); fault.KindOf(err) != fault.Unauthorized {
+		if _, err := demo.verify(t, demo.Edges[0], ch.Message, signature); fault.KindOf(err) != fault.Unauthorized {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 	signature := wrapped(t, factory, how, harness.Sign(t, alice, ch.Message))
-	token, err := verify(t, demo.Edges[0], ch.Message, signature)
+	token, err := demo.verify(t, demo.Edges[0], ch.Message, signature)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := verify(t, demo.Edges[1], ch.Message, signature); fault.KindOf(err) != fault.Unauthorized {
+	if _, err := demo.verify(t, demo.Edges[1], ch.Message, signature); fault.KindOf(err) != fault.Unauthorized {
 		t.Errorf("the same login a second time: %v", err)
 	}
 	harness.Eventually(t, "session under the new gate", func(context.Context) error {
