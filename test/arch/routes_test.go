@@ -15,11 +15,14 @@ import (
 	"testing"
 )
 
-const securityPage = "../../docs/security.md"
+const (
+	securityPage      = "docs/security.md"
+	securityTestsPage = "docs/security-tests.md"
+)
 
-// doors returns the section of docs/security.md that must list the routes of a Go file, empty if
+// portOf returns the section of docs/security.md that must list the routes of a Go file, empty if
 // it has none.
-func doors(f file) string {
+func portOf(f file) string {
 	switch {
 	case f.test:
 		return ""
@@ -45,15 +48,15 @@ var (
 
 func TestSecurityPageListsEveryRoute(t *testing.T) {
 	listed := map[string][]string{}
-	for title, text := range sections(t) {
+	for title, text := range sections(t, securityPage) {
 		for _, span := range codeSpan.FindAllStringSubmatch(text, -1) {
 			listed[title] = append(listed[title], routesIn(span[1])...)
 		}
 	}
 	registered := map[string][]string{}
 	for _, f := range load(t) {
-		if routes := routesOf(f); doors(f) != "" && len(routes) > 0 {
-			registered[doors(f)] = append(registered[doors(f)], routes...)
+		if routes := routesOf(f); portOf(f) != "" && len(routes) > 0 {
+			registered[portOf(f)] = append(registered[portOf(f)], routes...)
 		}
 	}
 	for path, in := range map[string]string{"edge/server": "Edges: port for viewers", "origin/api": "Origins: port for creators"} {
@@ -100,7 +103,7 @@ func TestRoutesAreFoundInSource(t *testing.T) {
 }
 
 func TestSecurityPageListsEveryActorThatNodesTalkTo(t *testing.T) {
-	text := sections(t)["Actor port"]
+	text := sections(t, securityPage)["Actor port"]
 	found := 0
 	for _, f := range load(t) {
 		if f.path != "actors/kit/kit.go" {
@@ -139,26 +142,43 @@ func TestSecurityPageNamesTestsThatExist(t *testing.T) {
 			}
 		}
 	}
-	for title, text := range sections(t) {
-		for _, line := range strings.Split(text, "\n") {
-			in := ""
-			for _, word := range testOrCode.FindAllString(line, -1) {
-				span, isCode := strings.CutPrefix(word, "`")
-				span = strings.TrimSuffix(span, "`")
-				if info, err := os.Stat(filepath.Join("../..", span)); isCode && err == nil && info.IsDir() {
-					in = span
-				} else if !isCode && !tests[in+" "+word] {
-					t.Errorf("docs/security.md, %q: package %q has no test %s", title, in, word)
+	found := 0
+	for _, page := range []string{securityPage, securityTestsPage} {
+		for title, text := range sections(t, page) {
+			for _, name := range testsNamedIn(text) {
+				if found++; !tests[name] {
+					t.Errorf("%s, %q: there is no test %s", page, title, name)
 				}
 			}
 		}
 	}
+	if found == 0 {
+		t.Error("found no names of tests")
+	}
 }
 
-// sections returns the text below each heading of docs/security.md.
-func sections(t *testing.T) map[string]string {
+// testsNamedIn lists each test in text as "package TestName". Its package is the last one named
+// before it on the same line.
+func testsNamedIn(text string) (names []string) {
+	for line := range strings.Lines(text) {
+		pkg := ""
+		for _, word := range testOrCode.FindAllString(line, -1) {
+			span, isCode := strings.CutPrefix(word, "`")
+			span = strings.TrimSuffix(span, "`")
+			if info, err := os.Stat(filepath.Join("../..", span)); isCode && err == nil && info.IsDir() {
+				pkg = span
+			} else if !isCode {
+				names = append(names, pkg+" "+word)
+			}
+		}
+	}
+	return names
+}
+
+// sections returns the text below each heading of a page.
+func sections(t *testing.T, path string) map[string]string {
 	t.Helper()
-	page, err := os.ReadFile(securityPage)
+	page, err := os.ReadFile(filepath.Join("../..", path))
 	if err != nil {
 		t.Fatal(err)
 	}
