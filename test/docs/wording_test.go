@@ -7,27 +7,22 @@ import (
 	"testing"
 )
 
-// history are words by which a page tells what was instead of what is.
+// history matches phrases and dates that describe the past instead of the present.
 var history = regexp.MustCompile(`(?i)\b(since then|gone since|(earlier|later|the same|of that) (that |the same )?day|(before|since|until) 20\d\d|no more (go|goes|travel|answers?)|` +
 	`no longer|not any more|any more\b|by and by|anew|previously|formerly|at the time|so far|up to now|as before|as ever|20\d\d-\d\d-\d\d)\b`)
 
 // habit is "used to" as in "the edge used to wait", not as in "is used to sign".
 var habit = regexp.MustCompile(`(?i)(\w+),? used to\b`)
 
-// dated are the pages that say when something was measured.
-var dated = []string{"docs/benchmarks.md"}
-
 // quoted is what a page quotes, such as a value that means "as before".
 var quoted = regexp.MustCompile("`[^`]*`|\"[^\"]*\"")
 
-// tellsHistory finds wording that belongs into a commit.
+// tellsHistory finds wording that belongs in a commit message.
 func tellsHistory(p page) (faults []string) {
 	for _, l := range p.lines {
 		text := quoted.ReplaceAllString(l.text, "``")
 		for _, phrase := range history.FindAllString(text, -1) {
-			if !(strings.HasPrefix(phrase, "20") && slices.Contains(dated, p.path)) {
-				faults = append(faults, p.says(l, "%q: say what is so now, and leave history to commits", phrase))
-			}
+			faults = append(faults, p.says(l, "%q: say what is so now, and leave history to commits", phrase))
 		}
 		for _, m := range habit.FindAllStringSubmatch(text, -1) {
 			if !slices.Contains([]string{"is", "are", "be", "been", "being", "key", "keys"}, strings.ToLower(m[1])) {
@@ -38,7 +33,7 @@ func tellsHistory(p page) (faults []string) {
 	return faults
 }
 
-// diary are phrases that no comment and no message needs either.
+// diary matches phrases that comments and messages must not contain either.
 var diary = regexp.MustCompile(`(?i)\b((earlier|later) (that|the same) day|(before|since) 20\d\d|no more (go|goes|travel)|by and by)\b`)
 
 func TestSourcesKeepNoDiary(t *testing.T) {
