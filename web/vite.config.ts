@@ -132,7 +132,7 @@ const pages: Record<string, { input: string[]; plugins: Plugin[] }> = {
  * What chunks that are loaded later share with the start. Left alone, the bundler makes a file for each combination of chunks
  * that share a module, and the start waits for all of them.
  */
-const base = { name: 'base', test: /preload-helper|\/src\/(account|api|dom|errors|lang|short|speech|walleterror|words)\.ts|lang\/en\.json/ };
+const base = { name: 'base', test: /preload-helper|\/src\/(account|api|dom|errors|lang|short|translator|walleterror|words)\.ts|lang\/en\.json/ };
 
 /** Other sites load embed.js, so its name stays the same, and it finds its chunks from its own address. */
 const embed = {

@@ -1,9 +1,5 @@
 // The viewers' API of an edge: typed calls, and problems (RFC 9457) as errors.
 import { Account } from './account';
-import type { Place } from './place';
-
-import type { Captions } from './bar/captions';
-import type { Sprites } from './bar/previews';
 
 export type State = 'active' | 'suspended' | 'revoked' | 'expired' | 'closed';
 
@@ -48,6 +44,20 @@ export interface Opened extends SessionInfo {
 export interface Chapter {
   start: number; // seconds
   title: string;
+}
+
+export interface Captions {
+  language?: string;
+  title?: string;
+  forced?: boolean;
+  sounds?: boolean;
+  playlist: string;
+}
+
+export interface Sprites {
+  width: number;
+  height: number;
+  playlist: string;
 }
 
 export interface VideoFacts {
@@ -187,6 +197,17 @@ export function request(method: string, url: string, headers: Record<string, str
   return fetch(url, { method, headers, body: body ?? null, credentials: 'same-origin', cache: 'no-store', signal: AbortSignal.timeout(within) });
 }
 
+/** How the page around the player affects API calls. */
+export interface ApiOptions {
+  account?: Account;
+  /** On pages of other sites: requests must name the video, so that the edge knows whether its creator allows the site. */
+  foreign?: boolean;
+  /** An address of the site around the player. Its backend opens sessions there for viewers who are signed in at the site. */
+  backend?: string;
+  /** The origin of the site around our frame. */
+  site?: string;
+}
+
 /** The API of an edge. `begun` is a request that startup.ts has already sent. */
 export class Api {
   private readonly account: Account;
@@ -197,13 +218,13 @@ export class Api {
   /** `edge` is the edge's origin, `video` the one that is watched. */
   constructor(
     private readonly edge: string = location.origin,
-    place: Pick<Place, 'account' | 'foreign' | 'site' | 'backend'> = {},
+    options: ApiOptions = {},
     video = '',
   ) {
-    this.account = place.account ?? new Account();
-    this.site = place.site ? `?site=${encodeURIComponent(place.site)}` : '';
-    this.backend = place.backend ?? '';
-    this.about = place.foreign ? `?video=${encodeURIComponent(video)}` : '';
+    this.account = options.account ?? new Account();
+    this.site = options.site ? `?site=${encodeURIComponent(options.site)}` : '';
+    this.backend = options.backend ?? '';
+    this.about = options.foreign ? `?video=${encodeURIComponent(video)}` : '';
   }
 
   /** Whether this page has a login of its own, or the site opens the sessions. The browser may have another login in a cookie. */

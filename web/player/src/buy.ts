@@ -2,7 +2,7 @@
 // Loaded when a viewer asks for a pass.
 import { type ClaimStatus, Problem, type SaleOffer } from './api';
 import { t } from './lang';
-import type { Parts } from './viewing';
+import type { Parts } from './parts';
 import { WalletError } from './walleterror';
 import type { Wallet } from './wallets';
 import { said } from './words';

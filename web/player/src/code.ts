@@ -3,11 +3,11 @@
 import { type Api, Problem } from './api';
 import { CodeView } from './codeview';
 import { words } from './errors';
-import { awaitNews, begin, type Code, type News } from './pairing';
+import { awaitNews, begin, type Code, type PairingStatus } from './pairing';
 import type { Choice } from './screen';
 import { codeTexts as say, deviceText } from './codetexts';
 import { isTV } from './tv';
-import type { Parts } from './viewing';
+import type { Parts } from './parts';
 
 const again = 3_000; // ms before a failed request is repeated
 const attempts = 20; // without an answer, which is a minute
@@ -55,7 +55,7 @@ export async function openWithPhone(p: Parts): Promise<void> {
 }
 
 /** Waits until a phone has decided or the code has expired. `tell` learns of each step. */
-async function follow(api: Api, code: Code, left: AbortSignal, tell: (n: News) => void): Promise<'approved' | 'declined' | 'expired'> {
+async function follow(api: Api, code: Code, left: AbortSignal, tell: (n: PairingStatus) => void): Promise<'approved' | 'declined' | 'expired'> {
   for (let version = 0, failed = 0; !left.aborted; ) {
     try {
       const begun = performance.now();

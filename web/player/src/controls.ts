@@ -4,7 +4,7 @@ import { translated } from './lang';
 import type { Screen } from './screen';
 import { keep } from './settings';
 import { isTV, moveFocus } from './tv';
-import type { Parts } from './viewing';
+import type { Parts } from './parts';
 
 const seekSeconds = 5;
 const slowest = 0.5;
@@ -12,8 +12,8 @@ const fastest = 2;
 const speedStep = 0.25;
 
 /** Adds the controls when a player starts. They end with `off`. */
-export function controls({ screen, player, place }: Parts, off: AbortSignal): void {
-  const where = place.keys ?? screen.frame;
+export function controls({ screen, player, host }: Parts, off: AbortSignal): void {
+  const where = host.keys ?? screen.frame;
   keys(where, screen, () => player.playing, off);
   if (isTV()) where.addEventListener('keydown', (e) => !player.playing && moveFocus(screen.frame, (e as KeyboardEvent).key) && e.preventDefault(), { signal: off });
 }

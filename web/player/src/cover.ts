@@ -6,7 +6,7 @@ import { make } from './dom';
 import type { Options, StreamgatePlayer } from './element';
 import { words } from './errors';
 import { spoken, t, translated } from './lang';
-import type { Place } from './place';
+import type { Host } from './host';
 import { ruleWords } from './rule';
 import { addStyle, type Screen } from './screen';
 import { openEarly, type Startup } from './startup';
@@ -30,14 +30,14 @@ function fetchCode(): void {
 const runWithin = 200;
 
 /** Shows the cover, or starts at once with the attribute `autoplay`. */
-export const cover: NonNullable<Options['cover']> = (player, place, screen, start) => {
+export const cover: NonNullable<Options['cover']> = (player, host, screen, start) => {
   if (player.shadowRoot) addStyle(player.shadowRoot, css);
-  void show(player, place, screen, start);
+  void show(player, host, screen, start);
 };
 
-async function show(player: StreamgatePlayer, place: Place, screen: Screen, start: (place: Place, facts: VideoFacts) => void, early?: Startup): Promise<void> {
+async function show(player: StreamgatePlayer, host: Host, screen: Screen, start: (host: Host, facts: VideoFacts) => void, early?: Startup): Promise<void> {
   const id = player.getAttribute('video') ?? '';
-  const api = new Api(place.edge, place, id);
+  const api = new Api(host.edge, host, id);
   const want = (): void => {
     early ??= openEarly(id, api.url(api.sessions(id)), api.headers());
   };
@@ -55,13 +55,13 @@ async function show(player: StreamgatePlayer, place: Place, screen: Screen, star
   } catch (e) {
     if (player.begin !== want) return; // it shows another video now
     await translated();
-    screen.showFault(await reason(e, place.edge), () => void show(player, place, screen, start, early));
+    screen.showFault(await reason(e, host.edge), () => void show(player, host, screen, start, early));
     return;
   }
   if (player.begin !== want) return;
   const begin = (): void => {
     want();
-    start({ ...place, ...(early && { early }) }, facts);
+    start({ ...host, ...(early && { early }) }, facts);
   };
   if (early) begin();
   else {

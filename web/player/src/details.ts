@@ -5,7 +5,7 @@ import { clock } from './clock';
 import { el, make } from './dom';
 import { t } from './lang';
 import * as page from './page';
-import type { Parts } from './viewing';
+import type { Parts } from './parts';
 
 let described: VideoFacts | undefined;
 

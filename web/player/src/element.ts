@@ -1,20 +1,20 @@
 // The element <streamgate-player video="ID">, with its events, methods and attributes. docs/watching.md describes them.
 import type { VideoFacts } from './api';
 import { t } from './lang';
-import type { Notices, Place } from './place';
+import type { HostEvents, Host } from './host';
 import { Screen } from './screen';
 import type { Phase } from './state';
 import type { Viewing } from './viewing';
 
-type Maker = typeof Viewing;
+type ViewingClass = typeof Viewing;
 
 /** What a page decides about its players. */
 export interface Options {
-  place(player: StreamgatePlayer): Place;
+  host(player: StreamgatePlayer): Host;
   /** The code that plays, which a page can load on demand. */
-  load(): Maker | Promise<Maker>;
+  load(): ViewingClass | Promise<ViewingClass>;
   /** Shows something before the viewer wants to watch. Calls `start` then. */
-  cover?(player: StreamgatePlayer, place: Place, screen: Screen, start: (place: Place, facts: VideoFacts) => void): void;
+  cover?(player: StreamgatePlayer, host: Host, screen: Screen, start: (host: Host, facts: VideoFacts) => void): void;
 }
 
 export class StreamgatePlayer extends HTMLElement {
@@ -38,12 +38,12 @@ export class StreamgatePlayer extends HTMLElement {
     if (!id || !options || this.running) return; // moved within the page
     this.running = true;
     this.runs++;
-    const place = options.place(this);
+    const host = options.host(this);
     const screen = new Screen(this.root);
     screen.video.muted ||= this.hasAttribute('muted');
     screen.video.addEventListener('playing', () => this.plays());
-    if (options.cover) options.cover(this, place, screen, (at, facts) => this.start(id, at, screen, facts));
-    else this.start(id, place, screen);
+    if (options.cover) options.cover(this, host, screen, (at, facts) => this.start(id, at, screen, facts));
+    else this.start(id, host, screen);
   }
 
   disconnectedCallback(): void {
@@ -90,17 +90,17 @@ export class StreamgatePlayer extends HTMLElement {
     this.dispatchEvent(new CustomEvent(event, { detail }));
   }
 
-  private start(id: string, place: Place, screen: Screen, facts?: VideoFacts): void {
+  private start(id: string, host: Host, screen: Screen, facts?: VideoFacts): void {
     this.begin = undefined;
     const run = this.runs;
-    const go = (make: Maker): void => {
+    const go = (make: ViewingClass): void => {
       if (this.runs !== run) return;
-      const tell = <K extends keyof Notices>(what: K, detail: Notices[K]): void => {
-        place.tell?.(what, detail);
-        if (what === 'state') this.changed(detail as Notices['state']);
+      const tell = <K extends keyof HostEvents>(what: K, detail: HostEvents[K]): void => {
+        host.tell?.(what, detail);
+        if (what === 'state') this.changed(detail as HostEvents['state']);
         if (what === 'facts' && !facts) this.announce('ready');
       };
-      this.viewing = new make(id, place, screen, tell, facts);
+      this.viewing = new make(id, host, screen, tell, facts);
       this.shown = this.viewing.run();
     };
     const made = this.options?.load();
@@ -116,7 +116,7 @@ export class StreamgatePlayer extends HTMLElement {
     this.begin = undefined;
   }
 
-  private changed({ phase, detail, satisfy, receipt }: Notices['state']): void {
+  private changed({ phase, detail, satisfy, receipt }: HostEvents['state']): void {
     if (phase === this.phase) return;
     const told = { reason: detail, satisfy, receipt };
     if (phase === 'denied' || phase === 'revoked') this.announce(phase, told);

@@ -10,5 +10,5 @@ if (location.origin === edge) startFrame();
 else {
   const account = new Account(true);
   const backend = (url: string | null): { backend?: string } => (url ? { backend: new URL(url, location.href).href } : {});
-  define({ place: (player) => ({ edge, account, foreign: true, link: () => location.href, ...backend(player.getAttribute('session')) }), load, cover });
+  define({ host: (player) => ({ edge, account, foreign: true, link: () => location.href, ...backend(player.getAttribute('session')) }), load, cover });
 }

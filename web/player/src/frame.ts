@@ -3,7 +3,7 @@ import { Account } from './account';
 import { cover, load } from './cover';
 import { define, type StreamgatePlayer } from './element';
 import { translated } from './lang';
-import type { Notices, Place, Tell } from './place';
+import type { HostEvents, Host, Notify } from './host';
 import { handOver, SignInWindow } from './popup';
 import type { Screen } from './screen';
 import { videoIdOf } from './startup';
@@ -20,15 +20,15 @@ function around(): string {
   return URL.canParse(document.referrer) ? new URL(document.referrer).origin : '';
 }
 
-function place(): Place {
-  const tell: Tell = (what, detail) => {
-    if (what === 'facts') document.title = (detail as Notices['facts']).title;
+function host(): Host {
+  const tell: Notify = (what, detail) => {
+    if (what === 'facts') document.title = (detail as HostEvents['facts']).title;
   };
   const here = { edge: location.origin, link: () => watch, tell };
   if (window_) return { ...here, handOver: (api) => handOver(api, location.hash.slice(1), watch) };
   if (!framed) return here;
   let next = new SignInWindow(`/embed/${id}/sign-in`);
-  const signIn: Place['signIn'] = (api) => {
+  const signIn: Host['signIn'] = (api) => {
     const now = next;
     next = new SignInWindow(`/embed/${id}/sign-in`);
     return now.signIn(api);
@@ -44,5 +44,5 @@ export function startFrame(): void {
   // Without the site, the edge could not end the session when the creator takes the site off the list.
   const hidden = framed && !window_ && !around();
   const sayHidden = (screen: Screen): void => void translated().then(() => screen.showFault(hiddenSite()));
-  define({ place, load, ...(!window_ && { cover: hidden ? (_, __, screen) => sayHidden(screen) : cover }) });
+  define({ host, load, ...(!window_ && { cover: hidden ? (_, __, screen) => sayHidden(screen) : cover }) });
 }

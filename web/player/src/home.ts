@@ -1,7 +1,7 @@
 // The home page: the videos that creators list, which of them this wallet opens, and where the viewer
 // stopped.
 import { Api, Problem, problemOf, request } from './api';
-import { type Door, door } from './homelogin';
+import { type HomeLogin, homeLogin } from './homelogin';
 import { type Listed, type Opening, type Viewer, arrange } from './homelist';
 import { el } from './dom';
 import * as view from './homeview';
@@ -19,7 +19,7 @@ class HomePage {
   private readonly api = new Api();
   private videos: Listed[] = [];
   private partial = false; // the list may lack the videos of a server
-  private enter: Promise<Door> | undefined;
+  private enter: Promise<HomeLogin> | undefined;
   private asked = 0; // only the latest answer is used
   private timer = 0;
 
@@ -30,7 +30,7 @@ class HomePage {
     view.say('loading', home.loading);
     view.wait();
     const demo = this.api.demo(early.demo).catch(() => null);
-    this.enter = demo.then((d) => door(this.api, d, () => void this.refresh()));
+    this.enter = demo.then((d) => homeLogin(this.api, d, () => void this.refresh()));
     el('sign-out').addEventListener('click', () => void this.enter?.then((e) => e.signOut()));
     await this.list(early.list);
     this.draw(await this.ask(early.opened));

@@ -6,16 +6,16 @@ import { type Choice, button } from './screen';
 import { Store } from './state';
 import { home } from './hometexts';
 import { textOf } from './texts';
-import type { Parts } from './viewing';
+import type { Parts } from './parts';
 
-export interface Door {
+export interface HomeLogin {
   /** Offers the ways to sign in. */
   open(): void;
   signOut(): Promise<void>;
 }
 
 /** `changed` is called after the viewer has signed in, or out. */
-export function door(api: Api, demo: DemoConfig | null, changed: () => void): Door {
+export function homeLogin(api: Api, demo: DemoConfig | null, changed: () => void): HomeLogin {
   const store = new Store();
   const panel = el('enter');
   const close = (): void => {
@@ -33,7 +33,7 @@ export function door(api: Api, demo: DemoConfig | null, changed: () => void): Do
   // wallet opens.
   const parts = {
     id: '',
-    place: { edge: location.origin, link: () => location.origin + location.pathname, full: () => undefined },
+    host: { edge: location.origin, link: () => location.origin + location.pathname, full: () => undefined },
     api,
     store,
     screen: {

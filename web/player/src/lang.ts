@@ -2,21 +2,21 @@
 // lang/*.json, one file for each language. docs/translating.md explains them.
 import type german from './lang/de.json';
 import english from './lang/en.json';
-import { Speech, type Words } from './speech';
+import { Translator, type Translations } from './translator';
 
 /** A sentence that is translated. */
 export type Sentence = keyof typeof german;
 
-const speech = new Speech(english, import.meta.glob<Words>(['./lang/*.json', '!./lang/en.json'], { import: 'default' }));
+const translator = new Translator(english, import.meta.glob<Translations>(['./lang/*.json', '!./lang/en.json'], { import: 'default' }));
 
 /** Loads the words of the viewer's language, once. Never fails. */
-export const translated = (): Promise<void> => speech.translated();
+export const translated = (): Promise<void> => translator.translated();
 
 /** The language that the player speaks now. */
-export const spoken = (): string => speech.language;
+export const spoken = (): string => translator.language;
 
 /** A sentence in the viewer's language. `{name}` stands for a value; numbers are written as the language does. */
-export const t = (sentence: Sentence, values?: Record<string, string | number>): string => speech.say(sentence, values);
+export const t = (sentence: Sentence, values?: Record<string, string | number>): string => translator.say(sentence, values);
 
 /** A text that may be a translated sentence, such as the label of a button. Any other text stays as it is. */
 export const say = (text: string): string => t(text as Sentence);

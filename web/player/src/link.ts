@@ -3,7 +3,7 @@
 import { Api, Problem, type VideoFacts } from './api';
 import { el, make } from './dom';
 import { words } from './errors';
-import { type Asked, approve, decline, message, type } from './pairing';
+import { type PairingRequest, approve, decline, message, type } from './pairing';
 import { type Choice, button } from './choice';
 import { t, translate, translated } from './lang';
 import { keep, showScreens } from './screens';
@@ -89,7 +89,7 @@ async function look(code: string): Promise<void> {
 }
 
 /** The second step: says which screen asks for which video, and offers the wallets. */
-function ask(code: string, asked: Asked, video: VideoFacts): void {
+function ask(code: string, asked: PairingRequest, video: VideoFacts): void {
   showing = () => ask(code, asked, video);
   const { screen, site } = asked;
   const row = (name: string, value: string, other = false): Node[] => [make('dt', {}, name), make('dd', other ? { class: 'other' } : {}, value)];
@@ -107,7 +107,7 @@ async function refuse(code: string): Promise<void> {
 }
 
 /** The third step: the wallet signs. */
-async function signWith(w: Wallet, code: string, asked: Asked, video: VideoFacts, as?: string, other?: string): Promise<void> {
+async function signWith(w: Wallet, code: string, asked: PairingRequest, video: VideoFacts, as?: string, other?: string): Promise<void> {
   const back: Choice = { label: say.other, action: 'other', run: () => ask(code, asked, video) };
   showing = () => undefined;
   let left = false; // the viewer does not wait for the wallet

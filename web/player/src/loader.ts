@@ -10,7 +10,7 @@
 import type { Prefetched, Fetched } from './prefetch';
 import type { Loader, LoaderCallbacks, LoaderConfiguration, LoaderContext, LoaderStats } from 'hls.js';
 
-type Make = () => Loader<LoaderContext>;
+type LoaderFactory = () => Loader<LoaderContext>;
 
 /** All requests of one player. */
 export class Requests {
@@ -23,7 +23,7 @@ export class Requests {
   ) {}
 
   /** Creates a loader for one request of hls.js. `make` creates the hls.js loader inside it. */
-  loader(make: Make): Loader<LoaderContext> {
+  loader(make: LoaderFactory): Loader<LoaderContext> {
     return new Request(make, this.open, this.tell, this.ahead);
   }
 
@@ -41,7 +41,7 @@ class Request implements Loader<LoaderContext> {
   private waiting: LoaderContext | undefined;
 
   constructor(
-    private readonly make: Make,
+    private readonly make: LoaderFactory,
     private readonly open: Set<Request>,
     private readonly tell: (context: LoaderContext) => void,
     private readonly ahead?: Prefetched,

@@ -3,19 +3,19 @@ import { t } from './lang';
 import { type Opened, Problem } from './api';
 import { words } from './errors';
 import * as owners from './multisig';
-import type { Place } from './place';
+import type { Host } from './host';
 import { refusalActions } from './refusal';
 import type { Choice } from './screen';
 import { short } from './short';
 import type { Unsigned } from './state';
-import type { Parts } from './viewing';
+import type { Parts } from './parts';
 import { isPhone } from './walletapps';
 import { WalletError } from './walleterror';
 import { demoWallets, discover, injected, type Wallet } from './wallets';
 import { otherWays } from './ways';
 
 /** The account to sign in with: `as`, or one in place of `other`. By default, the wallet's first one. */
-interface Which {
+interface AccountChoice {
   other?: string;
   as?: string;
 }
@@ -60,17 +60,17 @@ export class Login {
 
   /** Shows the ways to sign in, and after a refusal first what else can help. */
   offer(): void {
-    const { about, store, screen, place } = this.parts;
+    const { about, store, screen, host } = this.parts;
     if (!about.facts) return; // start() offers once the facts have loaded
     const { wallets } = this;
-    if (place.signIn) {
+    if (host.signIn) {
       store.send({ type: 'ways', ways: 'window' });
       const label = store.now.phase === 'denied' ? 'Use another account' : 'Sign in';
-      screen.showChoices([...(store.now.phase === 'denied' ? refusalActions(this.parts) : []), { label, action: 'window', main: true, run: () => void this.inWindow(place.signIn) }]);
+      screen.showChoices([...(store.now.phase === 'denied' ? refusalActions(this.parts) : []), { label, action: 'window', main: true, run: () => void this.inWindow(host.signIn) }]);
       return;
     }
     const apps = isPhone() && wallets.every((w) => w.id === 'walletconnect'); // which is not in this browser
-    store.send({ type: 'ways', ways: apps ? 'apps' : wallets.length === 0 ? 'none' : place.backend ? 'link' : 'wallets' });
+    store.send({ type: 'ways', ways: apps ? 'apps' : wallets.length === 0 ? 'none' : host.backend ? 'link' : 'wallets' });
     const before = store.now.phase === 'denied' ? refusalActions(this.parts) : [];
     const main = !apps && !before.some((c) => c.main); // one next thing to do
     const here = wallets.flatMap((w) => this.choice(w)).map((c) => (main ? c : { ...c, main }));
@@ -107,8 +107,8 @@ export class Login {
   }
 
   /** Signs in with a window of the edge, for a frame. */
-  private async inWindow(signIn: Place['signIn']): Promise<void> {
-    const { api, session, store, screen, place } = this.parts;
+  private async inWindow(signIn: Host['signIn']): Promise<void> {
+    const { api, session, store, screen, host } = this.parts;
     const attempt = ++this.attempts;
     const signing = signIn?.(api); // at once: browsers open windows only during a press
     store.send({ type: 'asking', wallet: '' });
@@ -118,7 +118,7 @@ export class Login {
     } catch (e) {
       if (this.attempts !== attempt) return;
       store.send({ type: 'failed', detail: words(e) });
-      screen.showChoices([this.chooseAgain('Try again', true), { label: 'Watch on its own page', action: 'watch', href: place.link(), run: () => undefined }]);
+      screen.showChoices([this.chooseAgain('Try again', true), { label: 'Watch on its own page', action: 'watch', href: host.link(), run: () => undefined }]);
       return;
     }
     this.tell('Signed in');
@@ -126,7 +126,7 @@ export class Login {
   }
 
   /** Signs in with a wallet. */
-  private async signIn(w: Wallet, which: Which = {}): Promise<void> {
+  private async signIn(w: Wallet, which: AccountChoice = {}): Promise<void> {
     const { other, as } = which;
     const attempt = ++this.attempts;
     const late = (): boolean => this.attempts !== attempt;
@@ -158,7 +158,7 @@ export class Login {
     await this.signedIn(w);
   }
 
-  private failed(w: Wallet, e: unknown, asked: string, which: Which): void {
+  private failed(w: Wallet, e: unknown, asked: string, which: AccountChoice): void {
     if (e instanceof WalletError) {
       this.unsigned(w, { why: e.why, wallet: w.name, detail: e.message }, which);
     } else if (e instanceof Problem && e.signer && w.asks) {
@@ -170,7 +170,7 @@ export class Login {
   }
 
   /** Says why the wallet did not sign, and offers the ways on. */
-  private unsigned(w: Wallet, unsigned: Unsigned, again: Which): void {
+  private unsigned(w: Wallet, unsigned: Unsigned, again: AccountChoice): void {
     this.parts.store.send({ type: 'unsigned', unsigned });
     const { why, asked = '', signed } = unsigned;
     const choices: Choice[] = [];

@@ -2,7 +2,7 @@
 import { el } from './dom';
 import { define, type StreamgatePlayer } from './element';
 import * as page from './page';
-import type { Notices } from './place';
+import type { HostEvents } from './host';
 import { clearRedirectMark, goWhereSignedIn, redirectTarget } from './redirect';
 import { begin, videoIdOf } from './startup';
 import { isTV } from './tv';
@@ -11,7 +11,7 @@ import { Viewing } from './viewing';
 const detailsEvery = 500; // ms
 
 const player = el<StreamgatePlayer>('player');
-const heard: { [K in keyof Notices]: (detail: Notices[K]) => void } = {
+const heard: { [K in keyof HostEvents]: (detail: HostEvents[K]) => void } = {
   state({ phase, reason }) {
     document.body.dataset.state = phase;
     document.dispatchEvent(new CustomEvent('streamgate:state', { detail: { state: phase, reason, at: performance.now() } }));
@@ -31,7 +31,7 @@ document.body.classList.toggle('tv', isTV());
 player.setAttribute('video', videoIdOf(location.pathname));
 define({
   load: () => Viewing,
-  place: () => ({
+  host: () => ({
     edge: location.origin,
     early,
     keys: document,

@@ -17,7 +17,7 @@ export interface Code {
 }
 
 /** What the screen learns while it waits. */
-export interface News {
+export interface PairingStatus {
   state: 'waiting' | 'typed' | 'approved' | 'declined';
   version: number;
   phone?: Device;
@@ -25,7 +25,7 @@ export interface News {
 }
 
 /** What a phone learns about the screen whose code was typed. */
-export interface Asked {
+export interface PairingRequest {
   video: string;
   site: string;
   screen: Device;
@@ -38,9 +38,9 @@ const newsWithin = 30_000; // ms: the edge answers after 20 s if there is no new
 export const begin = (api: Api, video: string): Promise<Code> => api.call('POST', path, { video });
 
 /** Waits for a version above `after`, but not for long: the caller asks again. */
-export const awaitNews = (api: Api, { device_code }: Code, after: number): Promise<News> => api.call('POST', `${path}/token`, { device_code, after }, newsWithin);
+export const awaitNews = (api: Api, { device_code }: Code, after: number): Promise<PairingStatus> => api.call('POST', `${path}/token`, { device_code, after }, newsWithin);
 
-export const type = (api: Api, user_code: string): Promise<Asked> => api.call('POST', `${path}/typed`, { user_code });
+export const type = (api: Api, user_code: string): Promise<PairingRequest> => api.call('POST', `${path}/typed`, { user_code });
 
 export const message = (api: Api, user_code: string, address: string, chain_id: number): Promise<{ message: string }> => api.call('POST', `${path}/nonce`, { user_code, address, chain_id });
 

@@ -4,7 +4,7 @@ import type { SaleOffer } from './api';
 import { words } from './errors';
 import type { Choice } from './choice';
 import { linkWords, saleWords } from './refusaltexts';
-import type { Parts } from './viewing';
+import type { Parts } from './parts';
 
 /** The buttons under a refusal, before those of the wallets. */
 export function refusalActions(p: Parts): Choice[] {

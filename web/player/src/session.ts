@@ -6,7 +6,7 @@ import { words } from './errors';
 import { EventStream } from './events';
 import type { Startup } from './startup';
 import { seatsTaken } from './state';
-import type { Parts } from './viewing';
+import type { Parts } from './parts';
 
 const answerWithin = 1_000; // ms to open a session before the page offers to sign in meanwhile
 const answerLeast = 250; // minimum in ms, even if the script ran late: it must first read responses that have arrived
@@ -39,7 +39,7 @@ export class Session {
     private readonly parts: Parts,
     private readonly on: Events,
   ) {
-    this.first = parts.place.early;
+    this.first = parts.host.early;
   }
 
   /** The open session. */
@@ -92,9 +92,9 @@ export class Session {
   async open(quietly: boolean): Promise<void> {
     this.leave();
     if (!quietly) this.parts.store.send({ type: 'opening' });
-    const { place } = this.parts;
-    if (place.handOver) {
-      await place.handOver(this.parts.api).catch((e: unknown) => this.refused(e));
+    const { host } = this.parts;
+    if (host.handOver) {
+      await host.handOver(this.parts.api).catch((e: unknown) => this.refused(e));
       return;
     }
     const { first, openings } = this;
@@ -123,7 +123,7 @@ export class Session {
 
   /** Plays an opened session, and follows its state. */
   private take(session: Opened, ahead?: Prefetched): void {
-    this.parts.place.opened?.();
+    this.parts.host.opened?.();
     this.opened = session;
     this.ahead = ahead;
     this.wait = renewAfter;
@@ -184,7 +184,7 @@ export class Session {
       this.later();
     } else if (signsIn(e)) {
       this.parts.api.forget();
-      if (e.shared) this.parts.place.shared?.(e.shared);
+      if (e.shared) this.parts.host.shared?.(e.shared);
       this.on.signedOut();
     } else if (e.kind === 'denied') {
       this.parts.store.send({ type: 'denied', detail: e.message, satisfy: e.satisfy, receipt: e.receipt, refusal: e.refusal });
@@ -193,7 +193,7 @@ export class Session {
       this.parts.store.send({ type: 'full', detail: e.message, satisfy: e.satisfy, receipt: e.receipt });
       this.later();
     } else {
-      this.parts.place.full?.(e.edges);
+      this.parts.host.full?.(e.edges);
       this.parts.store.send({ type: 'failed', detail: words(e) });
       if (e.status === 503 || e.status === 429) this.later(e.retryAfter);
     }

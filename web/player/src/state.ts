@@ -1,7 +1,7 @@
 // The state of the page: one value, changed by events, with listeners.
 // Pure: no DOM, no network.
 import type { Receipt, Refusal, SessionInfo } from './api';
-import type { Why } from './walleterror';
+import type { WalletErrorReason } from './walleterror';
 
 export type Phase =
   | 'loading'
@@ -32,7 +32,7 @@ export type Ways =
   | 'none';
 
 export interface Unsigned {
-  why: Why | 'same-account' | 'other-account';
+  why: WalletErrorReason | 'same-account' | 'other-account';
   wallet: string; // its name
   detail?: string; // the wallet's own words
   asked?: string; // the account that should have signed

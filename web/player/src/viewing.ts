@@ -1,10 +1,11 @@
 // One player at work: connects session, login, video and screen, and reacts to changes of state.
-import { Api, type DemoConfig, type Opened, Problem, type VideoFacts } from './api';
+import { Api, type Opened, Problem, type VideoFacts } from './api';
 import { addBar, controls } from './controls';
 import { words } from './errors';
 import { spoken, t, translated } from './lang';
 import { Login } from './login';
-import type { Place, Tell } from './place';
+import type { Host, Notify } from './host';
+import type { About, Parts } from './parts';
 import { Player } from './player';
 import type { Screen } from './screen';
 import { remember, stoppedAt } from './seen';
@@ -14,25 +15,6 @@ import type { PageStartup } from './startup';
 import { offSite, type Page, signIn, Store } from './state';
 
 const wordsWithin = 1_000; // ms after the navigation: text appears by then, even without a picture
-
-/** What the player knows about the video. Its gate names the chain to sign in on. */
-export interface About {
-  facts?: VideoFacts;
-  demo?: DemoConfig | null;
-}
-
-/** The parts of one player, for the modules that add to it. */
-export interface Parts {
-  readonly id: string; // of the video
-  readonly place: Place;
-  readonly api: Api;
-  readonly store: Store;
-  readonly screen: Screen;
-  readonly player: Player;
-  readonly session: Session;
-  readonly login: Login;
-  readonly about: About;
-}
 
 export class Viewing implements Parts {
   readonly api: Api;
@@ -45,12 +27,12 @@ export class Viewing implements Parts {
 
   constructor(
     readonly id: string,
-    readonly place: Place,
+    readonly host: Host,
     readonly screen: Screen,
-    private readonly tell: Tell,
+    private readonly tell: Notify,
     private readonly known?: VideoFacts,
   ) {
-    this.api = new Api(place.edge, place, id);
+    this.api = new Api(host.edge, host, id);
     this.player = new Player(this.screen.video, {
       refused: () => void this.session.ask(),
       broken: (what) => this.store.send({ type: 'failed', detail: t('The video cannot be played ({what}).', { what }) }),
@@ -69,8 +51,8 @@ export class Viewing implements Parts {
     this.showPhase(this.store.now);
     controls(this, this.off.signal);
     this.player.resumeAt(stoppedAt(this.id));
-    if (this.place.edge === location.origin) remember(this.id, this.screen.video, this.off.signal);
-    const words = setTimeout(() => this.showWords(), Math.max(0, wordsWithin - (performance.now() - (this.place.early?.since ?? 0))));
+    if (this.host.edge === location.origin) remember(this.id, this.screen.video, this.off.signal);
+    const words = setTimeout(() => this.showWords(), Math.max(0, wordsWithin - (performance.now() - (this.host.early?.since ?? 0))));
     this.off.signal.addEventListener('abort', () => clearTimeout(words));
     const unanswered = new Promise<void>((done) => this.store.listen((now) => now.phase === 'unanswered' && done()));
     const opened = this.session.open(true); // works for public videos and valid logins
@@ -93,7 +75,7 @@ export class Viewing implements Parts {
 
   /** The requests of a page of ours. */
   private get ours(): PageStartup | undefined {
-    const { early } = this.place;
+    const { early } = this.host;
     return early && 'video' in early ? early : undefined;
   }
 

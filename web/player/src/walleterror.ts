@@ -1,14 +1,14 @@
 // Why a wallet did not do what the page asked for. Wallets reject with plain objects, and some hide
 // the viewer's answer inside an internal error.
 
-export type Why =
+export type WalletErrorReason =
   | 'declined'
   | 'pending' // another request waits for an answer in the wallet
   | 'locked' // or no account is shared with this page
   | 'unsupported'
   | 'broken';
 
-const byCode: Record<string, Why> = {
+const byCode: Record<string, WalletErrorReason> = {
   4001: 'declined', // EIP-1193
   5000: 'declined', // WalletConnect
   ACTION_REJECTED: 'declined', // ethers
@@ -25,7 +25,7 @@ interface Rejection {
 }
 
 export class WalletError extends Error {
-  readonly why: Why;
+  readonly why: WalletErrorReason;
 
   constructor(rejection: unknown) {
     const r = (typeof rejection === 'object' && rejection ? rejection : { message: String(rejection ?? '') }) as Rejection;

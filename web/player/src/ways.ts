@@ -3,7 +3,7 @@ import { words } from './errors';
 import { t } from './lang';
 import type { Choice } from './screen';
 import { isTV } from './tv';
-import type { Parts } from './viewing';
+import type { Parts } from './parts';
 import { isPhone, walletApps } from './walletapps';
 
 /** The buttons after those of the wallets. `wallets` is how many there are. */
@@ -16,7 +16,7 @@ export function otherWays(p: Parts, wallets: number): Choice[] {
 
 /** Opens the video with the wallet on another device. Pages without a video and those of other sites cannot do that. */
 function phone(p: Parts, main = false): Choice[] {
-  const { foreign, site, handOver } = p.place;
+  const { foreign, site, handOver } = p.host;
   if (!p.id || foreign || site !== undefined || handOver) return [];
   return [{ label: isPhone() ? 'My pass is on another device' : 'Use the wallet on your phone', action: 'phone', main, run: () => showCode(p) }];
 }
@@ -33,16 +33,16 @@ function apps(p: Parts): Choice[] {
     p.store.send({ type: 'app', wallet: name });
     p.screen.showChoices([{ label: t('Open {app} again', { app: name }), action: 'app', href: link, main: true, run: () => undefined }, copyLink(p), { label: 'Choose another app', action: 'apps', run: () => p.login.offer() }]);
   };
-  const links = walletApps(new URL(p.place.link()));
+  const links = walletApps(new URL(p.host.link()));
   return [...links.map((a, i) => ({ label: a.name, action: `app:${a.name}`, href: a.link, main: i === 0, run: opened(a.name, a.link) })), copyLink(p, 'Another app: copy the link')];
 }
 
-function copyLink({ place, screen }: Parts, label = 'Copy the link'): Choice {
+function copyLink({ host, screen }: Parts, label = 'Copy the link'): Choice {
   return {
     label,
     action: 'copy',
     run: () => {
-      const link = place.link();
+      const link = host.link();
       const copied = navigator.clipboard?.writeText(link) ?? Promise.reject(new Error('no clipboard'));
       copied.then(
         () => screen.relabel('copy', 'Link copied'),

@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { type Captions, cuesOf, firstTrack, languageOf } from '../src/bar/captions';
-import { Film, piecesOf } from '../src/bar/film';
+import type { Captions } from '../src/api';
+import { cuesOf, firstTrack, languageOf } from '../src/bar/captions';
+import { SidecarReader, filesOf } from '../src/bar/sidecar';
 import { clock } from '../src/clock';
 import type { Player } from '../src/player';
 import { isSlow, keep, savesData, settings } from '../src/settings';
@@ -10,7 +11,7 @@ beforeEach(() => localStorage.clear());
 describe('playlists of captions and preview pictures', () => {
   const text = '#EXTM3U\n#EXT-X-KEY:METHOD=AES-128,URI="../key/0"\n#EXTINF:4.000000,\n#EXT-X-TILES:RESOLUTION=256x144,LAYOUT=2x1,DURATION=2.000000\n0.jpg\n#EXTINF:2.5,\n1.jpg\n#EXT-X-ENDLIST\n';
   it('name each file with its time', () => {
-    expect(piecesOf(text, 'https://edge/play/t/sprites/index.m3u8')).toEqual([
+    expect(filesOf(text, 'https://edge/play/t/sprites/index.m3u8')).toEqual([
       { url: 'https://edge/play/t/sprites/0.jpg', number: 0, from: 0, to: 4, each: 2 },
       { url: 'https://edge/play/t/sprites/1.jpg', number: 1, from: 4, to: 6.5, each: 2 },
     ]);
@@ -28,10 +29,10 @@ describe('playlists of captions and preview pictures', () => {
       return new Response(url.includes('/key/') ? raw : sealed);
     });
     const player = { keys: new Map<number, Uint8Array>(), url: (path: string) => `https://edge/play/t/${path}` } as unknown as Player;
-    const film = new Film(player);
-    const piece = { url: 'https://edge/play/t/captions-0/3.vtt', number: 3, from: 12, to: 16, each: 0 };
-    expect(film.has(piece)).toBe(false);
-    for (let i = 0; i < 2; i++) expect(new TextDecoder().decode(await film.read(piece, new AbortController().signal))).toBe('WEBVTT');
+    const sidecars = new SidecarReader(player);
+    const file = { url: 'https://edge/play/t/captions-0/3.vtt', number: 3, from: 12, to: 16, each: 0 };
+    expect(sidecars.has(file)).toBe(false);
+    for (let i = 0; i < 2; i++) expect(new TextDecoder().decode(await sidecars.read(file, new AbortController().signal))).toBe('WEBVTT');
     expect(asked.filter((p) => p.includes('key'))).toEqual(['/play/t/key/3']); // only once
     vi.unstubAllGlobals();
   });

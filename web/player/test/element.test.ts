@@ -18,7 +18,7 @@ beforeAll(() => {
     if (init.method === 'GET') return facts();
     return Response.json({ type: 'x/unauthorized', detail: 'sign in' }, { status: 401 });
   });
-  define({ place: () => ({ edge, account, foreign: true, link: () => location.href }), load: () => Viewing, cover });
+  define({ host: () => ({ edge, account, foreign: true, link: () => location.href }), load: () => Viewing, cover });
 });
 
 afterEach(() => {

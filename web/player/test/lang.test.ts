@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { expect, it } from 'vitest';
-import { choose } from '../src/speech';
+import { choose } from '../src/translator';
 
 type Entry = string | Record<string, string>;
 const src = join(__dirname, '../src');

@@ -3,7 +3,7 @@ import { words } from '../src/errors';
 import { blank, reduce, type Unsigned } from '../src/state';
 import { textOf } from '../src/texts';
 import { isPhone, walletApps } from '../src/walletapps';
-import { WalletError, type Why } from '../src/walleterror';
+import { WalletError, type WalletErrorReason } from '../src/walleterror';
 import { injected } from '../src/wallets';
 
 const first = '0xcd3B766CCDd6AE721141F452C550Ca635964ce71';
@@ -59,7 +59,7 @@ describe('a wallet in window.ethereum', () => {
 });
 
 describe('a rejection', () => {
-  const cases: [unknown, Why][] = [
+  const cases: [unknown, WalletErrorReason][] = [
     [{ code: 4001, message: 'MetaMask Message Signature: User denied message signature.' }, 'declined'],
     [{ code: -32603, message: 'Internal error', data: { originalError: { code: 4001 } } }, 'declined'],
     [{ code: 'ACTION_REJECTED' }, 'declined'],

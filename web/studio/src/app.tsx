@@ -3,8 +3,8 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 import { short } from '../../player/src/short';
 import { onSignedOut, Problem } from './api';
-import { Blank, Failed, Ring } from './bits';
-import { Door } from './door';
+import { EmptyState, Failed, Ring } from './bits';
+import { SignInPage } from './signinpage';
 import { words } from './errors';
 import { t } from './lang';
 import { Library } from './library';
@@ -49,12 +49,12 @@ export function App(): JSX.Element {
       delete code.invitation;
       void ask();
     };
-    return <Door invitation={code.invitation} problem={problem} entered={entered} />;
+    return <SignInPage invitation={code.invitation} problem={problem} entered={entered} />;
   }
   return <Who.Provider value={me}><Inside me={me} /></Who.Provider>;
 }
 
-interface Place {
+interface NavItem {
   name: string;
   page: string;
   scope: string;
@@ -71,7 +71,7 @@ function Inside({ me }: { me: Me }): JSX.Element {
     scrollTo(0, 0);
     main.current?.focus({ preventScroll: true }); // so that a screen reader begins to read here
   }, [route]);
-  const places: Place[] = [
+  const nav: NavItem[] = [
     { name: t('Videos'), page: 'videos', scope: 'videos:read' },
     { name: t('Live'), page: 'live', scope: 'sessions:read' },
     { name: t('Regions'), page: 'regions', scope: 'nodes:read' },
@@ -84,7 +84,7 @@ function Inside({ me }: { me: Me }): JSX.Element {
       <header class="top">
         <a class="brand" href={to('videos')}><Ring is="" class="mark" />StreamGate</a>
         <nav aria-label={t('Studio')}>
-          {places.filter((p) => allows(me, p.scope)).map((p) => <a key={p.page} href={to(p.page)} aria-current={p.page === at ? 'page' : undefined}>{p.name}</a>)}
+          {nav.filter((p) => allows(me, p.scope)).map((p) => <a key={p.page} href={to(p.page)} aria-current={p.page === at ? 'page' : undefined}>{p.name}</a>)}
         </nav>
         <details class="account">
           <summary>{me.name || (me.wallet ? short(me.wallet) : t('Operator'))}</summary>
@@ -113,5 +113,5 @@ function page(me: Me, first: string, id: string, part: string): ComponentChildre
     case 'people':
       return <People me={me} />;
   }
-  return <Blank sign="no" title={t('There is no such page')} buttons={<button type="button" class="main" onClick={() => go(to('videos'), true)}>{t('All videos')}</button>} />;
+  return <EmptyState sign="no" title={t('There is no such page')} buttons={<button type="button" class="main" onClick={() => go(to('videos'), true)}>{t('All videos')}</button>} />;
 }

@@ -4,15 +4,15 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { words } from './errors';
 import { t } from './lang';
 
-export type Sign = '' | 'in' | 'cut' | 'no' | 'back' | 'part' | 'turn' | 'idle';
+export type RingState = '' | 'in' | 'cut' | 'no' | 'back' | 'part' | 'turn' | 'idle';
 
 /** The ring. A word always stands beside it. `done` are percent, for `part`. */
-export function Ring({ is, done, class: more = '' }: { is: Sign; done?: number; class?: string }): JSX.Element {
+export function Ring({ is, done, class: more = '' }: { is: RingState; done?: number; class?: string }): JSX.Element {
   return <span class={`ring ${is} ${more}`} aria-hidden="true" {...(done !== undefined && { style: { '--done': String(Math.round(done)) } })} />;
 }
 
 /** A page that has one thing to say. */
-export function Blank({ sign, title, children, buttons, done }: { sign: Sign; title: string; children?: ComponentChildren; buttons?: ComponentChildren; done?: number }): JSX.Element {
+export function EmptyState({ sign, title, children, buttons, done }: { sign: RingState; title: string; children?: ComponentChildren; buttons?: ComponentChildren; done?: number }): JSX.Element {
   return (
     <div class="blank">
       <Ring is={sign} {...(done !== undefined && { done })} />
@@ -31,9 +31,9 @@ export function Failed({ error, again }: { error: unknown; again: () => void }):
   }, [error, again]);
   const offline = error instanceof TypeError || error instanceof DOMException;
   return (
-    <Blank sign="cut" title={offline ? t('The studio does not answer') : t('This page cannot be shown right now')} buttons={<button type="button" class="main" onClick={again}>{t('Try now')}</button>}>
+    <EmptyState sign="cut" title={offline ? t('The studio does not answer') : t('This page cannot be shown right now')} buttons={<button type="button" class="main" onClick={again}>{t('Try now')}</button>}>
       {offline ? t('Your viewers notice nothing: the regions go on playing and go on checking passes. This page tries again in a few seconds.') : words(error)}
-    </Blank>
+    </EmptyState>
   );
 }
 
@@ -64,7 +64,7 @@ export function Copy({ text, main = false, label = t('Copy'), of }: { text: stri
 }
 
 /** Something that happened, or that is asked. */
-export function Notice({ sign, done, bad, title, children, buttons }: { sign: Sign; done?: number; bad?: boolean; title: string; children?: ComponentChildren; buttons?: ComponentChildren }): JSX.Element {
+export function Notice({ sign, done, bad, title, children, buttons }: { sign: RingState; done?: number; bad?: boolean; title: string; children?: ComponentChildren; buttons?: ComponentChildren }): JSX.Element {
   return (
     <div class={`notice lower ${bad ? 'bad' : ''}`} role="status">
       <Ring is={sign} {...(done !== undefined && { done })} />
@@ -81,7 +81,7 @@ export function Notice({ sign, done, bad, title, children, buttons }: { sign: Si
 export const focus = (e: HTMLElement | null): void => e?.focus();
 
 /** A button that asks once more before it does something that cannot be undone. */
-export function Sure({ label, question, yes, does, class: look = '' }: { label: string; question: string; yes: string; does: () => void; class?: string }): JSX.Element {
+export function ConfirmButton({ label, question, yes, does, class: look = '' }: { label: string; question: string; yes: string; does: () => void; class?: string }): JSX.Element {
   const [asked, setAsked] = useState(false);
   if (!asked) return <button type="button" class={look} onClick={() => setAsked(true)}>{label}</button>;
   return (
@@ -95,8 +95,8 @@ export function Sure({ label, question, yes, does, class: look = '' }: { label: 
   );
 }
 
-/** Places for rows that are still loading. */
-export function Bones({ rows = 4 }: { rows?: number }): JSX.Element {
+/** Placeholders for rows that are still loading. */
+export function Skeleton({ rows = 4 }: { rows?: number }): JSX.Element {
   return (
     <div class="sheet" aria-hidden="true">
       {Array.from({ length: rows }, (_, i) => (

@@ -1,13 +1,13 @@
 // All videos, and a place to drop more.
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { Blank, Bones, Failed, Fault } from './bits';
+import { EmptyState, Skeleton, Failed, Fault } from './bits';
 import { Choose, DropAnywhere } from './files';
 import { bytes } from './format';
 import { t } from './lang';
 import type { Activity } from './live/events';
 import { Several } from './several';
-import { SeriesTabs } from './series';
+import { SeriesTabs } from './seriestabs';
 import { go, to } from './route';
 import { change } from './publish';
 import { Row } from './row';
@@ -68,7 +68,7 @@ export function Library({ series, children }: { series?: Series; children?: Comp
       <Fault error={act.error ?? joining.error} />
       <div class="tools"><Search look={setQ} /><SeriesTabs now={series?.id ?? ''} /></div>
       {picked.length > 0 && <Several picked={picked} done={() => { setPicked([]); page.reload(); }} />}
-      {!videos ? <Bones /> : videos.length === 0 ? <Nothing q={q} meant={page.data?.did_you_mean} /> : (
+      {!videos ? <Skeleton /> : videos.length === 0 ? <Nothing q={q} meant={page.data?.did_you_mean} /> : (
         <div class={activity ? 'sheet counted' : 'sheet'}>
           <div class="row-head" aria-hidden="true"><span /><span>{t('Video and who may watch')}</span><span>{t('State')}</span>{activity && <><span class="right">{t('Watching now')}</span><span class="right">{t('Cut off today')}</span></>}</div>
           {videos.map((v) => (
@@ -110,6 +110,6 @@ function Search({ look }: { look: (q: string) => void }): JSX.Element {
 }
 
 function Nothing({ q, meant }: { q: string; meant: string | undefined }): JSX.Element {
-  if (!q) return <Blank sign="idle" title={t('No videos yet')}>{t('Drop some here, or tick videos under “All” and put them into this series.')}</Blank>;
-  return <Blank sign="no" title={t('No video is called “{q}”', { q })}>{meant && t('Did you mean “{meant}”?', { meant })}</Blank>;
+  if (!q) return <EmptyState sign="idle" title={t('No videos yet')}>{t('Drop some here, or tick videos under “All” and put them into this series.')}</EmptyState>;
+  return <EmptyState sign="no" title={t('No video is called “{q}”', { q })}>{meant && t('Did you mean “{meant}”?', { meant })}</EmptyState>;
 }

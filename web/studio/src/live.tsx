@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { short } from '../../player/src/short';
-import { Blank, Bones, Copy, Failed, Notice, Ring } from './bits';
+import { EmptyState, Skeleton, Copy, Failed, Notice, Ring } from './bits';
 import { list } from './format';
 import { useNames } from './gate/names';
 import { t } from './lang';
@@ -31,7 +31,7 @@ export function Live(): JSX.Element {
     return () => clearTimeout(timer);
   }, [newest, activity.reload]);
   if (events.error && !events.all) return <Failed error={events.error} again={events.reload} />;
-  if (!events.all || (!a && !activity.error)) return <><div class="head"><div><h1>{t('Live')}</h1></div></div><Bones /></>;
+  if (!events.all || (!a && !activity.error)) return <><div class="head"><div><h1>{t('Live')}</h1></div></div><Skeleton /></>;
   if (events.all.length === 0 && !type && !a?.watching) return <Quiet />;
   return (
     <>
@@ -76,9 +76,9 @@ function Quiet(): JSX.Element {
   const v = useLoad<{ videos: Video[] }>('/v1/videos?page_size=1&state=published').data?.videos[0];
   return (
     <>
-      <Blank sign="idle" title={t('Nobody has watched yet')} buttons={!v && <a class="button main" href={to('videos')}>{t('To my videos')}</a>}>
+      <EmptyState sign="idle" title={t('Nobody has watched yet')} buttons={!v && <a class="button main" href={to('videos')}>{t('To my videos')}</a>}>
         {t('Whoever opens the link of a video shows up here within a second.')}
-      </Blank>
+      </EmptyState>
       {v?.watch_url && <div class="first"><Copy main text={v.watch_url} label={t('Copy the link')} of={v.title} /></div>}
     </>
   );

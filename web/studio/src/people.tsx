@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { short } from '../../player/src/short';
 import { call } from './api';
-import { Bones, Copy, Failed, Fault, Sure } from './bits';
+import { Skeleton, Copy, Failed, Fault, ConfirmButton } from './bits';
 import { relative } from './format';
 import { t } from './lang';
 import { Keys } from './people/keys';
@@ -64,7 +64,7 @@ export function People({ me }: { me: Me }): JSX.Element {
         <div>
           {may && <Invite invited={invitations.reload} />}
           <Fault error={act.error} />
-          {!members.data ? <Bones rows={2} /> : (
+          {!members.data ? <Skeleton rows={2} /> : (
             <div class="sheet">
               {members.data.members.map((m) => (
                 <article class="entry" key={m.id}>
@@ -72,7 +72,7 @@ export function People({ me }: { me: Me }): JSX.Element {
                   {may && m.id !== me.id
                     ? <select aria-label={t('Role of {name}', { name: m.name || short(m.wallet) })} value={m.role} onChange={(e) => change('PATCH', `/v1/members/${m.id}`, { role: e.currentTarget.value })}>{roles.map((r) => <option key={r} value={r}>{roleName(r)}</option>)}</select>
                     : <p>{roleName(m.role)}</p>}
-                  {may && m.id !== me.id && <Sure class="plain" label={t('Remove')} question={t('Remove {name}? They are signed out at once.', { name: m.name || short(m.wallet) })} yes={t('Remove')} does={() => change('DELETE', `/v1/members/${m.id}`)} />}
+                  {may && m.id !== me.id && <ConfirmButton class="plain" label={t('Remove')} question={t('Remove {name}? They are signed out at once.', { name: m.name || short(m.wallet) })} yes={t('Remove')} does={() => change('DELETE', `/v1/members/${m.id}`)} />}
                 </article>
               ))}
               {invitations.data?.invitations.map((i) => (

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { call } from './api';
-import { Blank, Bones, Copy, Failed, Fault, Notice, Ring } from './bits';
+import { EmptyState, Skeleton, Copy, Failed, Fault, Notice, Ring } from './bits';
 import { bytes, list, relative } from './format';
 import { t } from './lang';
 import { RegionMap } from './regions/map';
@@ -15,7 +15,7 @@ export function Regions(): JSX.Element {
   const nodes = useLoad<{ nodes: Node[] }>('/v1/nodes', 5_000);
   const may = useMay('nodes:write');
   if (nodes.error && !nodes.data) return <Failed error={nodes.error} again={nodes.reload} />;
-  if (!nodes.data) return <><div class="head"><div><h1>{t('Regions')}</h1></div></div><Bones /></>;
+  if (!nodes.data) return <><div class="head"><div><h1>{t('Regions')}</h1></div></div><Skeleton /></>;
   const edges = nodes.data.nodes.filter((n) => n.roles.includes('edge'));
   const others = nodes.data.nodes.filter((n) => !n.roles.includes('edge'));
   const playing = edges.filter((n) => !stateOf(n).bad);
@@ -31,7 +31,7 @@ export function Regions(): JSX.Element {
       <div class="head"><div><h1>{t('Regions')}</h1><p>{t('Videos play from the region nearest to the viewer.')} {t('{n} of {all} are playing.', { n: playing.length, all: edges.length })} {bad.length > 0 && <b>{t('Look at {names}.', { names: list(bad) })}</b>}</p></div></div>
       {places.length > 0 && <RegionMap spots={places} open={show} />}
       {edges.length === 0
-        ? <Blank sign="idle" title={t('No region plays your videos yet')}>{t('Add one below. Until then, links do not work.')}</Blank>
+        ? <EmptyState sign="idle" title={t('No region plays your videos yet')}>{t('Add one below. Until then, links do not work.')}</EmptyState>
         : <div class="sheet">{edges.map((n) => <Region key={n.name} node={n} may={may} reload={nodes.reload} />)}</div>}
       {others.length > 0 && <><div class="part-head up2"><h2>{t('Behind them')}</h2></div><div class="sheet">{others.map((n) => <Region key={n.name} node={n} may={false} reload={nodes.reload} />)}</div></>}
       {may && <AddRegion />}

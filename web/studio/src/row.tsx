@@ -12,14 +12,14 @@ import { publish } from './publish';
 import { to } from './route';
 import { prepared, Says, statusOf, useProgress } from './status';
 import { duration, type Video } from './types';
-import type { Sending } from './uploads';
+import type { ActiveUpload } from './uploads';
 import { useAct } from './use';
 import { useMay } from './who';
 
 interface Props {
   video: Video;
   /** Its upload in this tab. */
-  sending: Sending | undefined;
+  sending: ActiveUpload | undefined;
   reload: () => void;
   /** What happens to it now, if that is known. */
   now: { watching: number; revoked_today: number } | undefined;

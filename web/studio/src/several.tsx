@@ -1,7 +1,7 @@
 // Changes several videos at once.
 import type { JSX } from 'preact';
 import { call } from './api';
-import { Fault, Sure } from './bits';
+import { Fault, ConfirmButton } from './bits';
 import { t } from './lang';
 import { remove } from './publish';
 import { useAct, useSeries } from './use';
@@ -30,7 +30,7 @@ export function Several({ picked, done }: { picked: string[]; done: () => void }
             <option value="-">{t('None')}</option>
           </select>
         )}
-        <Sure class="plain" label={t('Delete')} question={t('Delete {n} videos for good? Their links stop working.', { n: picked.length })} yes={t('Delete them')} does={removeAll} />
+        <ConfirmButton class="plain" label={t('Delete')} question={t('Delete {n} videos for good? Their links stop working.', { n: picked.length })} yes={t('Delete them')} does={removeAll} />
         <button type="button" class="plain" onClick={done}>{t('Choose none')}</button>
       </p>
       <Fault error={act.error} />

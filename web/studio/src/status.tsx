@@ -1,16 +1,16 @@
 // What happens to a video on its way from a file to the viewers.
 import type { JSX } from 'preact';
-import { type Sign, Ring } from './bits';
+import { type RingState, Ring } from './bits';
 import { sentence } from './errors';
 import { left, moment, percent } from './format';
 import { t } from './lang';
 import type { Progress, Video } from './types';
-import type { Sending } from './uploads';
+import type { ActiveUpload } from './uploads';
 import { useLoad } from './use';
 
 /** A state in words, with its ring. */
 export interface Status {
-  sign: Sign;
+  sign: RingState;
   done?: number;
   title: string;
   note: string;
@@ -28,12 +28,12 @@ export const inWork = (v: Video): boolean => preparing.includes(v.state) || (wai
 export const prepared = (v: Video): boolean => v.state === 'packaged' || v.state === 'published';
 
 /** How far the origin is with preparing a video. There is nothing to ask while this tab uploads it. */
-export function useProgress(v: Video | undefined, sending?: Sending): Progress | undefined {
+export function useProgress(v: Video | undefined, sending?: ActiveUpload): Progress | undefined {
   return useLoad<Progress>(v && inWork(v) && (!sending || sending.state === 'done') ? `/v1/videos/${v.id}/progress` : null, 1_500).data;
 }
 
 /** Says how far a video is. `sending` is its upload in this tab. */
-export function statusOf(v: Video, p?: Progress, sending?: Sending): Status {
+export function statusOf(v: Video, p?: Progress, sending?: ActiveUpload): Status {
   if (sending && sending.state !== 'done') return sendingStatus(sending);
   if (waiting.includes(v.state) && !sending) {
     return v.upload
@@ -50,7 +50,7 @@ export function statusOf(v: Video, p?: Progress, sending?: Sending): Status {
   return { sign: 'idle', title: t('Ready'), note: t('Only you see it.'), wants: 'publish' };
 }
 
-function sendingStatus(s: Sending): Status {
+function sendingStatus(s: ActiveUpload): Status {
   const done = (100 * s.sent) / s.size;
   switch (s.state) {
     case 'waiting':

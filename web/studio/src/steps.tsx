@@ -2,7 +2,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { absent } from './api';
-import { Blank, Copy, Failed, Fault, Ring, type Sign } from './bits';
+import { EmptyState, Copy, Failed, Fault, Ring, type RingState } from './bits';
 import { Choose, DropAnywhere } from './files';
 import { bytes } from './format';
 import { ChooseWho } from './gate/choose';
@@ -16,7 +16,7 @@ import { type Gate, type Video, videoPath } from './types';
 import { send, useUploads } from './uploads';
 import { useAct, useLoad } from './use';
 
-function Step({ n, title, children, sign = '', done, later }: { n: number; title: string; children?: ComponentChildren; sign?: Sign; done?: number; later?: boolean }): JSX.Element {
+function Step({ n, title, children, sign = '', done, later }: { n: number; title: string; children?: ComponentChildren; sign?: RingState; done?: number; later?: boolean }): JSX.Element {
   return (
     <section class={`step ${later ? 'later' : ''}`}>
       <div class="dial" aria-hidden="true"><Ring is={later ? 'idle' : sign} {...(done !== undefined && { done })} />{n}</div>
@@ -60,7 +60,7 @@ export function Steps({ id }: { id: string }): JSX.Element {
   useEffect(() => {
     if (v) setBusy(inWork(v) || (!!v.gate && v.publish && v.state !== 'published'));
   }, [v]);
-  if (video.error && !v) return absent(video.error) ? <Blank sign="no" title={t('There is no video here')} buttons={<a class="button main" href={to('videos')}>{t('All videos')}</a>} /> : <Failed error={video.error} again={video.reload} />;
+  if (video.error && !v) return absent(video.error) ? <EmptyState sign="no" title={t('There is no video here')} buttons={<a class="button main" href={to('videos')}>{t('All videos')}</a>} /> : <Failed error={video.error} again={video.reload} />;
   if (!v) return <div aria-busy="true" />;
   const status = statusOf(v, progress, sending);
   const choose = (gate: Gate): void => void act.run(async () => {

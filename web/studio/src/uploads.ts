@@ -6,7 +6,7 @@ import { words } from './errors';
 import { t } from './lang';
 
 /** A file on its way. */
-export interface Sending {
+export interface ActiveUpload {
   name: string;
   size: number;
   sent: number;
@@ -18,7 +18,7 @@ export interface Sending {
   reason: string;
 }
 
-interface Job extends Sending {
+interface Job extends ActiveUpload {
   file: File;
   upload: Upload;
   began: number; // when and where this attempt began, to know the speed
@@ -40,7 +40,7 @@ function tell(now = true): void {
 }
 
 /** The uploads of this tab, oldest first. */
-export function useUploads(): readonly Sending[] {
+export function useUploads(): readonly ActiveUpload[] {
   const [, draw] = useState(0);
   useEffect(() => {
     const changed = (): void => draw((n) => n + 1);
@@ -51,7 +51,7 @@ export function useUploads(): readonly Sending[] {
 }
 
 /** Where a file goes, if it is not to become a new video. */
-export interface Into {
+export interface UploadTarget {
   video?: string;
   /** Address of an upload that the origin knows already. */
   url?: string;
@@ -61,7 +61,7 @@ export interface Into {
 }
 
 /** Uploads files, a few at a time. Resolves with the id of the first one's video. */
-export function send(files: Iterable<File>, into: Into = {}): Promise<string> {
+export function send(files: Iterable<File>, into: UploadTarget = {}): Promise<string> {
   let first: Promise<string> | undefined;
   for (const file of files) {
     const made = add(file, into);
@@ -71,7 +71,7 @@ export function send(files: Iterable<File>, into: Into = {}): Promise<string> {
   return first ?? Promise.reject(new Error('no file was chosen'));
 }
 
-function add(file: File, into: Into): Promise<string> {
+function add(file: File, into: UploadTarget): Promise<string> {
   const same = jobs.find((j) => j.file.name === file.name && j.size === file.size && j.file.lastModified === file.lastModified && j.state !== 'done' && j.state !== 'failed');
   if (same?.video) return Promise.resolve(same.video);
   return new Promise((known, failed) => {
@@ -83,7 +83,7 @@ function add(file: File, into: Into): Promise<string> {
   });
 }
 
-function options(job: Job, into: Into, known: (video: string) => void, failed: (e: Error) => void): UploadOptions {
+function options(job: Job, into: UploadTarget, known: (video: string) => void, failed: (e: Error) => void): UploadOptions {
   return {
     endpoint: `${location.origin}/v1/uploads`,
     uploadUrl: into.url ?? null,

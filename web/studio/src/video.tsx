@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { absent } from './api';
-import { Blank, Bones, Failed, Fault, Ring } from './bits';
+import { EmptyState, Skeleton, Failed, Fault, Ring } from './bits';
 import { Continue } from './continue';
 import { time } from './format';
 import { GatePage } from './gate/page';
@@ -20,20 +20,11 @@ import { TheFile } from './video/file';
 import { PosterChoice } from './video/posterchoice';
 import { Preview } from './video/preview';
 import { Publishing } from './video/publishing';
+import type { SectionProps } from './video/section';
 import { Share } from './video/share';
 import { About } from './video/about';
 import { WhoMayWatch } from './video/who';
 import { useMay } from './who';
-
-/** What the parts of the page get. */
-export interface Part {
-  video: Video;
-  /** Runs a change, shows its error or when it was saved, and shows the video that it answers with. */
-  save: (change: () => Promise<Video | undefined>) => Promise<boolean>;
-  busy: boolean;
-  /** Whether whoever is signed in may change videos. */
-  may: boolean;
-}
 
 /** Loads a video, and follows it while something happens to it. */
 export function VideoPage({ id, part }: { id: string; part: string }): JSX.Element {
@@ -51,9 +42,9 @@ export function VideoPage({ id, part }: { id: string; part: string }): JSX.Eleme
   }, [v]);
   if (video.error && !v) {
     if (!absent(video.error)) return <Failed error={video.error} again={video.reload} />;
-    return <Blank sign="no" title={t('There is no video here')} buttons={<a class="button main" href={to('videos')}>{t('All videos')}</a>}>{t('It was deleted, or the link is not complete.')}</Blank>;
+    return <EmptyState sign="no" title={t('There is no video here')} buttons={<a class="button main" href={to('videos')}>{t('All videos')}</a>}>{t('It was deleted, or the link is not complete.')}</EmptyState>;
   }
-  if (!v) return <Bones rows={3} />;
+  if (!v) return <Skeleton rows={3} />;
   if (part === 'gate') return <GatePage of={v.title} back={to('video', id)} gate={v.gate} store={(gate) => setGate(id, gate).then(video.reload)} />;
   return <Page video={v} set={video.set} reload={video.reload} />;
 }
@@ -62,7 +53,7 @@ function Page({ video: v, set, reload }: { video: Video; set: (v: Video) => void
   const act = useAct();
   const [saved, setSaved] = useState('');
   const may = useMay('videos:write');
-  const save: Part['save'] = async (change) => {
+  const save: SectionProps['save'] = async (change) => {
     const done = await act.run(async () => {
       const now = await change();
       if (now) set(now);
@@ -71,7 +62,7 @@ function Page({ video: v, set, reload }: { video: Video; set: (v: Video) => void
     if (done) setSaved(time(new Date()));
     return done;
   };
-  const part: Part = { video: v, save, busy: act.busy, may };
+  const part: SectionProps = { video: v, save, busy: act.busy, may };
   return (
     <>
       <div class="head">

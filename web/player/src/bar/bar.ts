@@ -4,10 +4,11 @@ import { make } from '../dom';
 import { spoken, t } from '../lang';
 import { addStyle } from '../screen';
 import { keep, savesData, settings } from '../settings';
-import type { Parts } from '../viewing';
+import type { Captions } from '../api';
+import type { Parts } from '../parts';
 import css from './bar.css?inline';
-import { type Captions, CaptionTracks, firstTrack, languageOf } from './captions';
-import { Film } from './film';
+import { CaptionTracks, firstTrack, languageOf } from './captions';
+import { SidecarReader } from './sidecar';
 import { fullScreen } from './fullscreen';
 import { check, list, Menu } from './menu';
 import { Seekbar } from './seekbar';
@@ -21,8 +22,8 @@ export function startBar(parts: Parts, signal: AbortSignal): void {
   const { screen, player, about, store } = parts;
   const { frame, video } = screen;
   addStyle(frame.getRootNode() as ShadowRoot, css);
-  const film = new Film(player);
-  const seekbar = new Seekbar(video, player, film, signal);
+  const sidecars = new SidecarReader(player);
+  const seekbar = new Seekbar(video, player, sidecars, signal);
 
   const play = tool('play', t('Play'), 'play-pause', () => (video.paused ? void video.play().catch(() => undefined) : video.pause()));
   const sound = tool('sound', t('Mute'), 'mute', () => (video.muted = !video.muted));
@@ -43,7 +44,7 @@ export function startBar(parts: Parts, signal: AbortSignal): void {
     keep({ volume: video.volume, muted: video.muted });
   }, { signal });
 
-  const tracks = new CaptionTracks(film, video, player.native ? [] : (about.facts?.captions ?? []), captionName, signal);
+  const tracks = new CaptionTracks(sidecars, video, player.native ? [] : (about.facts?.captions ?? []), captionName, signal);
   const showCaptions = (index: number): void => {
     tracks.show(index);
     captions.setAttribute('aria-pressed', String(index >= 0));

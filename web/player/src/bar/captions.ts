@@ -1,14 +1,7 @@
 // Shows captions while hls.js plays: it was built without them, because few videos have some. The browser draws them.
+import type { Captions } from '../api';
 import { settings } from '../settings';
-import type { Film, Piece } from './film';
-
-export interface Captions {
-  language?: string;
-  title?: string;
-  forced?: boolean;
-  sounds?: boolean;
-  playlist: string;
-}
+import type { SidecarReader, SidecarFile } from './sidecar';
 
 /** Parses WebVTT as the origin writes it. */
 export function cuesOf(text: string): { from: number; to: number; top: boolean; text: string }[] {
@@ -42,11 +35,11 @@ export class CaptionTracks {
   shown = -1;
   private readonly tracks = new Map<number, TextTrack>(); // an element keeps its tracks for ever
   private readonly loaded = new Set<string>();
-  private pieces: Promise<Piece[]> | undefined;
+  private files: Promise<SidecarFile[]> | undefined;
   private stop = new AbortController();
 
   constructor(
-    private readonly film: Film,
+    private readonly sidecars: SidecarReader,
     private readonly video: HTMLVideoElement,
     readonly all: Captions[],
     private readonly nameOf: (c: Captions) => string,
@@ -59,7 +52,7 @@ export class CaptionTracks {
     for (const t of this.tracks.values()) t.mode = 'disabled';
     this.stop.abort();
     this.stop = new AbortController();
-    this.pieces = undefined;
+    this.files = undefined;
     this.shown = index;
     const chosen = this.all[index];
     if (!chosen) return;
@@ -91,14 +84,14 @@ export class CaptionTracks {
     const track = this.tracks.get(shown);
     const chosen = this.all[shown];
     if (!track || !chosen || track.mode === 'disabled') return;
-    this.pieces ??= this.film.pieces(chosen.playlist);
-    const pieces = await this.pieces.catch(() => (this.pieces = undefined));
-    for (const p of pieces ?? []) {
+    this.files ??= this.sidecars.files(chosen.playlist);
+    const files = await this.files.catch(() => (this.files = undefined));
+    for (const p of files ?? []) {
       const id = `${shown} ${p.number}`;
-      if (p.to < video.currentTime || p.from > video.currentTime + ahead || this.loaded.has(id) || !this.film.has(p)) continue;
+      if (p.to < video.currentTime || p.from > video.currentTime + ahead || this.loaded.has(id) || !this.sidecars.has(p)) continue;
       this.loaded.add(id);
       try {
-        const text = new TextDecoder().decode(await this.film.read(p, signal));
+        const text = new TextDecoder().decode(await this.sidecars.read(p, signal));
         if (!signal.aborted) for (const c of cuesOf(text)) this.add(track, c);
         else this.loaded.delete(id);
       } catch {

@@ -1,12 +1,7 @@
 // Preview pictures for seeking. A picture of what was watched appears at once. For any other moment the key is requested only
 // if the pointer rests there, because the edge limits how many keys a viewer gets ahead of playback.
-import type { Film, Piece } from './film';
-
-export interface Sprites {
-  width: number;
-  height: number;
-  playlist: string;
-}
+import type { Sprites } from '../api';
+import type { SidecarReader, SidecarFile } from './sidecar';
 
 const restsFor = 250; // ms
 /** How long to wait for a key. The edge may hold it until it is due; giving up costs nothing. */
@@ -14,13 +9,13 @@ const patience = 4_000; // ms
 const maxKept = 200; // pictures, each of some 300 KB in memory
 
 export class Previews {
-  private pieces: Promise<Piece[]> | undefined;
+  private files: Promise<SidecarFile[]> | undefined;
   private readonly kept = new Map<number, ImageBitmap>();
-  private wanted = -1; // number of the piece
+  private wanted = -1; // number of the file
   private stop = new AbortController();
 
   constructor(
-    private readonly film: Film,
+    private readonly sidecars: SidecarReader,
     private readonly sprites: Sprites,
     private readonly canvas: HTMLCanvasElement,
   ) {
@@ -31,33 +26,33 @@ export class Previews {
 
   /** Shows the picture of a moment as soon as it is there. */
   async show(time: number): Promise<void> {
-    this.pieces ??= this.film.pieces(this.sprites.playlist);
-    const pieces = await this.pieces.catch(() => (this.pieces = undefined));
-    const piece = pieces?.find((p) => time < p.to) ?? pieces?.at(-1);
-    if (!piece) return;
-    const known = this.kept.get(piece.number);
+    this.files ??= this.sidecars.files(this.sprites.playlist);
+    const files = await this.files.catch(() => (this.files = undefined));
+    const file = files?.find((p) => time < p.to) ?? files?.at(-1);
+    if (!file) return;
+    const known = this.kept.get(file.number);
     if (known) {
       this.leave();
-      this.draw(known, piece, time);
+      this.draw(known, file, time);
       return;
     }
-    if (piece.number === this.wanted) return;
+    if (file.number === this.wanted) return;
     this.leave();
     this.canvas.hidden = true;
-    this.wanted = piece.number;
+    this.wanted = file.number;
     const { signal } = this.stop;
-    if (!this.film.has(piece)) await new Promise((done) => setTimeout(done, restsFor));
+    if (!this.sidecars.has(file)) await new Promise((done) => setTimeout(done, restsFor));
     if (signal.aborted) return;
     try {
-      const jpeg = await this.film.read(piece, AbortSignal.any([signal, AbortSignal.timeout(patience)]));
+      const jpeg = await this.sidecars.read(file, AbortSignal.any([signal, AbortSignal.timeout(patience)]));
       const picture = await createImageBitmap(new Blob([jpeg], { type: 'image/jpeg' }));
       if (signal.aborted) return;
-      this.keep(piece.number, picture);
-      this.draw(picture, piece, time);
+      this.keep(file.number, picture);
+      this.draw(picture, file, time);
     } catch {
       // no key yet, or no network: the time is shown without a picture
     } finally {
-      if (this.wanted === piece.number) this.wanted = -1;
+      if (this.wanted === file.number) this.wanted = -1;
     }
   }
 
@@ -71,7 +66,7 @@ export class Previews {
   /** Forgets all pictures, because the viewer may no longer watch. */
   forget(): void {
     this.leave();
-    this.pieces = undefined;
+    this.files = undefined;
     for (const picture of this.kept.values()) picture.close();
     this.kept.clear();
     this.canvas.getContext('2d')?.clearRect(0, 0, this.canvas.width, this.canvas.height);
@@ -87,7 +82,7 @@ export class Previews {
     }
   }
 
-  private draw(picture: ImageBitmap, { from, each }: Piece, time: number): void {
+  private draw(picture: ImageBitmap, { from, each }: SidecarFile, time: number): void {
     const { width, height } = this.sprites;
     const last = Math.round(picture.width / width) - 1;
     const tile = Math.min(last, Math.max(0, Math.floor((time - from) / (each || 1))));

@@ -4,8 +4,9 @@ import { clock } from '../clock';
 import { make } from '../dom';
 import { t } from '../lang';
 import type { Player } from '../player';
-import type { Film } from './film';
-import { Previews, type Sprites } from './previews';
+import type { Sprites } from '../api';
+import type { SidecarReader } from './sidecar';
+import { Previews } from './previews';
 
 const step = 5; // seconds, for the arrow keys
 
@@ -26,7 +27,7 @@ export class Seekbar {
   constructor(
     private readonly video: HTMLVideoElement,
     private readonly player: Pick<Player, 'length' | 'ready' | 'waits'>,
-    private readonly film: Film,
+    private readonly sidecars: SidecarReader,
     signal: AbortSignal,
   ) {
     this.preview.hidden = this.canvas.hidden = true;
@@ -58,7 +59,7 @@ export class Seekbar {
 
   /** Shows preview pictures from now on. */
   use(sprites: Sprites): void {
-    this.pictures ??= new Previews(this.film, sprites, this.canvas);
+    this.pictures ??= new Previews(this.sidecars, sprites, this.canvas);
   }
 
   /** Removes all pictures of the film. */

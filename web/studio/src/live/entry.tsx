@@ -2,14 +2,14 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { short } from '../../../player/src/short';
-import type { Sign } from '../bits';
+import type { RingState } from '../bits';
 import { Ring } from '../bits';
 import { sentence } from '../errors';
 import { day, number, time } from '../format';
 import { t } from '../lang';
 import type { AccessEvent } from './events';
 
-const signs: Record<AccessEvent['type'], Sign> = { 'access.granted': 'in', 'access.denied': 'no', 'access.revoked': 'cut', 'access.restored': 'back' };
+const signs: Record<AccessEvent['type'], RingState> = { 'access.granted': 'in', 'access.denied': 'no', 'access.revoked': 'cut', 'access.restored': 'back' };
 
 function nameOf(type: AccessEvent['type']): string {
   switch (type) {

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { call } from '../api';
-import { Copy, Fault, Sure } from '../bits';
+import { Copy, Fault, ConfirmButton } from '../bits';
 import { day, list, relative } from '../format';
 import { t } from '../lang';
 import { useAct, useLoad } from '../use';
@@ -78,7 +78,7 @@ export function Keys({ may }: { may: boolean }): JSX.Element {
               <article class="entry" key={k.id}>
                 <div><h3>{k.name}{k.test && <span class="soft"> ({t('for tests')})</span>}</h3><p>{t('May {what}', { what: list(k.scopes.map(can)) })}{k.site && ` (${k.site})`}</p><p class="note">{k.last_used_at ? t('Used {when}', { when: relative(k.last_used_at) }) : t('Never used')}</p></div>
                 <p>{k.expires_at ? t('Ends {day}', { day: day(k.expires_at) }) : t('Has no end')}</p>
-                {may && <Sure label={t('End it now')} question={t('End “{name}”? Programs that use it stop working.', { name: k.name })} yes={t('End it')} does={() => end(k.id)} />}
+                {may && <ConfirmButton label={t('End it now')} question={t('End “{name}”? Programs that use it stop working.', { name: k.name })} yes={t('End it')} does={() => end(k.id)} />}
               </article>
             ))}
           </div>

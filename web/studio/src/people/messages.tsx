@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { call } from '../api';
-import { Copy, Fault, Ring, Sure } from '../bits';
+import { Copy, Fault, Ring, ConfirmButton } from '../bits';
 import { sentence } from '../errors';
 import { time } from '../format';
 import { t } from '../lang';
@@ -96,7 +96,7 @@ function Row({ hook: h, may, reload }: { hook: Hook; may: boolean; reload: () =>
     <article class="entry">
       <div><h3 class="mono">{h.url.replace(/^https:\/\//, '')}</h3><p>{about(h)}</p>{!h.enabled && <p class="stop">{t('Switched off.')} {h.reason}</p>}</div>
       {may ? <button type="button" disabled={act.busy} onClick={() => void act.run(async () => setTest(await call<Delivery>('POST', `${path}:test`, {})))}>{t('Send a test')}</button> : <span />}
-      {may && <Sure class="plain" label={t('Remove')} question={t('Remove this address? It gets no more messages.')} yes={t('Remove')} does={() => void act.run(() => call('DELETE', path)).then(reload)} />}
+      {may && <ConfirmButton class="plain" label={t('Remove')} question={t('Remove this address? It gets no more messages.')} yes={t('Remove')} does={() => void act.run(() => call('DELETE', path)).then(reload)} />}
       {all.length > 0 && (
         <ol class="deliveries" aria-live="polite">
           {all.map((d) => (

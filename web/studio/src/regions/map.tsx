@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { Ring } from '../bits';
 import { t } from '../lang';
 import { dots, onMap, size } from './land';
-import type { Spot } from './node';
+import type { Marker } from './node';
 
 type Side = 'right' | 'left' | 'above' | 'below' | 'none';
 
@@ -50,7 +50,7 @@ export function sides(all: { x: number; y: number; text: string }[]): Side[] {
 }
 
 /** Shows where the regions are and how they do. Pressing one leads to its line in the list. */
-export function RegionMap({ spots, open }: { spots: Spot[]; open: (node: string) => void }): JSX.Element {
+export function RegionMap({ spots, open }: { spots: Marker[]; open: (node: string) => void }): JSX.Element {
   const pins = spots.map((s) => ({ ...s, ...onMap(s.place), below: s.trouble || t('{n} watching', { n: s.viewers }) }));
   const at = sides(pins.map((p) => ({ ...p, text: p.name.length > p.below.length ? p.name : p.below })));
   return (

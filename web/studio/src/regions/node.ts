@@ -1,5 +1,5 @@
 // What the origin knows about a node, and its state in words.
-import type { Sign } from '../bits';
+import type { RingState } from '../bits';
 import { sentence } from '../errors';
 import { list, moment } from '../format';
 import { t } from '../lang';
@@ -18,7 +18,7 @@ export interface Node {
 }
 
 export interface State {
-  sign: Sign;
+  sign: RingState;
   title: string;
   note: string;
   /** Somebody has to do something. */
@@ -37,13 +37,13 @@ export function stateOf(n: Node): State {
   return { sign: 'in', title: t('Ready'), note: said(n.status?.warnings) };
 }
 
-const gravity: Sign[] = ['cut', 'turn', 'idle', 'in'];
+const gravity: RingState[] = ['cut', 'turn', 'idle', 'in'];
 
 /** The nodes at one place, as the map shows them. */
-export interface Spot {
+export interface Marker {
   name: string;
   place: { latitude: number; longitude: number };
-  sign: Sign;
+  sign: RingState;
   viewers: number;
   /** What the worst of them lacks, empty if all are ready. */
   trouble: string;
@@ -51,7 +51,7 @@ export interface Spot {
 }
 
 /** Puts the nodes of each region together. Those whose place is unknown are only in the list. */
-export function spots(nodes: Node[]): Spot[] {
+export function spots(nodes: Node[]): Marker[] {
   const all = new Map<string, Node[]>();
   for (const n of nodes) if (n.place) all.set(n.region || n.name, [...(all.get(n.region || n.name) ?? []), n]);
   return [...all].flatMap(([name, some]) => {

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../lang';
 import { change } from '../publish';
 import { useSeries } from '../use';
-import type { Part } from '../video';
+import type { SectionProps } from './section';
 
 const settle = 1_200; // ms after the last key until a text is saved
 
@@ -42,7 +42,7 @@ function useDraft(now: string, save: (text: string) => Promise<boolean>): { valu
   };
 }
 
-export function About({ video: v, save }: Part): JSX.Element {
+export function About({ video: v, save }: SectionProps): JSX.Element {
   const title = useDraft(v.title, async (text) => !text.trim() || (tooLong(text) === 0 && save(() => change(v.id, { title: text.trim() }))));
   const description = useDraft(v.description ?? '', (text) => save(() => change(v.id, { description: text })));
   return (
@@ -55,7 +55,7 @@ export function About({ video: v, save }: Part): JSX.Element {
   );
 }
 
-function InSeries({ video: v, save }: Pick<Part, 'video' | 'save'>): JSX.Element | null {
+function InSeries({ video: v, save }: Pick<SectionProps, 'video' | 'save'>): JSX.Element | null {
   const all = useSeries();
   if (all.length === 0) return null;
   return (

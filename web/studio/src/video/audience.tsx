@@ -6,7 +6,7 @@ import { number, percent } from '../format';
 import { t } from '../lang';
 import { duration } from '../types';
 import { useLoad } from '../use';
-import type { Part } from '../video';
+import type { SectionProps } from './section';
 import { useMay } from '../who';
 
 interface Statistics {
@@ -29,7 +29,7 @@ function exit(retention: Statistics['retention']): { at: number; lost: number } 
   return best.lost >= 0.1 ? best : undefined;
 }
 
-export function Audience({ video: v }: Part): JSX.Element | null {
+export function Audience({ video: v }: SectionProps): JSX.Element | null {
   const [days, setDays] = useState(28);
   const s = useLoad<Statistics>(useMay('sessions:read') ? `/v1/videos/${v.id}/statistics?days=${days}` : null, 60_000).data;
   if (!s) return null;

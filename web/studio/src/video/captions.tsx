@@ -2,12 +2,12 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { call } from '../api';
-import { Sure } from '../bits';
+import { ConfirmButton } from '../bits';
 import { Choose } from '../files';
 import { spoken, t } from '../lang';
 import type { Caption } from '../types';
 import { useLoad } from '../use';
-import type { Part } from '../video';
+import type { SectionProps } from './section';
 
 const usual = ['en', 'es', 'de', 'fr', 'pt', 'it', 'nl', 'no', 'sv', 'da', 'pl', 'tr', 'ru', 'uk', 'ar', 'hi', 'id', 'zh', 'ja', 'ko'];
 
@@ -20,7 +20,7 @@ function nameOf(code: string): string {
   }
 }
 
-export function Captions({ video: v, save, busy }: Part): JSX.Element {
+export function Captions({ video: v, save, busy }: SectionProps): JSX.Element {
   const path = `/v1/videos/${v.id}/captions`;
   const list = useLoad<{ captions: Caption[] }>(path);
   const [language, setLanguage] = useState(spoken());
@@ -37,7 +37,7 @@ export function Captions({ video: v, save, busy }: Part): JSX.Element {
           <li key={c.id}>
             <b>{nameOf(c.language)}</b>
             <span class="soft">{[c.label, c.source === 'file' && t('from the video’s file')].filter(Boolean).join(', ')}</span>
-            <Sure class="plain" label={t('Remove')} question={t('Remove these captions?')} yes={t('Remove')} does={() => act('DELETE', `${path}/${c.id}`)} />
+            <ConfirmButton class="plain" label={t('Remove')} question={t('Remove these captions?')} yes={t('Remove')} does={() => act('DELETE', `${path}/${c.id}`)} />
           </li>
         ))}
         <li>

@@ -6,14 +6,14 @@ import { seconds } from '../format';
 import { t } from '../lang';
 import { change } from '../publish';
 import { duration } from '../types';
-import type { Part } from '../video';
+import type { SectionProps } from './section';
 
 interface Line {
   start: string;
   title: string;
 }
 
-export function Chapters({ video: v, save, busy }: Part): JSX.Element {
+export function Chapters({ video: v, save, busy }: SectionProps): JSX.Element {
   const stored = JSON.stringify(v.chapters ?? []);
   const [lines, setLines] = useState<Line[]>([]);
   useEffect(() => setLines((JSON.parse(stored) as { start: number; title: string }[]).map((c) => ({ start: clock(c.start), title: c.title }))), [stored]);

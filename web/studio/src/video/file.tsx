@@ -1,7 +1,7 @@
 // The file behind a video, and the end of both.
 import type { JSX } from 'preact';
 import { clock } from '../../../player/src/clock';
-import { Sure } from '../bits';
+import { ConfirmButton } from '../bits';
 import { bytes } from '../format';
 import { t } from '../lang';
 import { remove } from '../publish';
@@ -9,10 +9,10 @@ import { go, to } from '../route';
 import { duration } from '../types';
 import { prepared } from '../status';
 import { useUploads } from '../uploads';
-import type { Part } from '../video';
+import type { SectionProps } from './section';
 import { Replace } from './replace';
 
-export function TheFile(part: Part): JSX.Element {
+export function TheFile(part: SectionProps): JSX.Element {
   const { video: v, save } = part;
   const sending = useUploads().find((u) => u.video === v.id && u.state !== 'done');
   const facts = [duration(v) > 0 && clock(duration(v)), v.source && `${v.source.width} × ${v.source.height}`, v.source && bytes(v.source.size_bytes)].filter(Boolean).join(', ');
@@ -28,7 +28,7 @@ export function TheFile(part: Part): JSX.Element {
       {sending?.reason && <p class="stop">{sending.reason}</p>}
       {prepared(v) && <Replace {...part} />}
       <div class="up2 buttons">
-        <Sure class="plain flush stop" label={t('Delete this video')} question={t('Delete it for good? Its link stops working.')} yes={t('Delete it')} does={end} />
+        <ConfirmButton class="plain flush stop" label={t('Delete this video')} question={t('Delete it for good? Its link stops working.')} yes={t('Delete it')} does={end} />
       </div>
     </section>
   );

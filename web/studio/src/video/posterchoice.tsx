@@ -7,9 +7,9 @@ import { seconds } from '../format';
 import { t } from '../lang';
 import { Poster } from '../poster';
 import { duration } from '../types';
-import type { Part } from '../video';
+import type { SectionProps } from './section';
 
-export function PosterChoice({ video: v, save, busy }: Part): JSX.Element {
+export function PosterChoice({ video: v, save, busy }: SectionProps): JSX.Element {
   const [at, setAt] = useState('');
   const moment = seconds(at);
   const fits = moment !== undefined && moment < duration(v);

@@ -6,16 +6,16 @@ import { Fault } from '../bits';
 import { t } from '../lang';
 import { Poster } from '../poster';
 import { useAct } from '../use';
-import type { Part } from '../video';
+import type { SectionProps } from './section';
 
-type As = 'holder' | 'stranger' | 'sold';
+type PreviewAs = 'holder' | 'stranger' | 'sold';
 
 /** Opens the preview in a tab of its own: it is the page that viewers see. */
-export function Preview({ video: v, may }: Part): JSX.Element {
-  const [as, setAs] = useState<As>('holder');
+export function Preview({ video: v, may }: SectionProps): JSX.Element {
+  const [as, setAs] = useState<PreviewAs>('holder');
   const act = useAct();
   const open = !!v.gate?.public;
-  const ways: [As, string, string][] = [
+  const ways: [PreviewAs, string, string][] = [
     ['holder', t('as a holder'), t('It plays for you without a pass.')],
     ['stranger', t('as a stranger'), t('You see what people without a pass are told.')],
     ['sold', t('as somebody who just sold'), t('It plays for some seconds. Then the picture stops, as after a sale.')],

@@ -5,7 +5,7 @@ import { Ring } from '../bits';
 import { moment, relative } from '../format';
 import { t } from '../lang';
 import { change, publish, unpublish } from '../publish';
-import type { Part } from '../video';
+import type { SectionProps } from './section';
 
 /** A moment as fields of the browser want it, in the creator's time zone. */
 function local(at: Date): string {
@@ -14,7 +14,7 @@ function local(at: Date): string {
 
 const inAnHour = (): string => local(new Date(Math.ceil(Date.now() / 3_600_000) * 3_600_000));
 
-export function Publishing({ video: v, save, busy }: Part): JSX.Element {
+export function Publishing({ video: v, save, busy }: SectionProps): JSX.Element {
   const [later, setLater] = useState(false);
   const [at, setAt] = useState(inAnHour);
   const wanted = v.publish || v.state === 'published';

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { absent, call } from '../api';
-import { Notice, Sure } from '../bits';
+import { Notice, ConfirmButton } from '../bits';
 import { Continue } from '../continue';
 import { sentence } from '../errors';
 import { Choose } from '../files';
@@ -13,7 +13,7 @@ import { statusOf, useProgress } from '../status';
 import { type Video, videoPath } from '../types';
 import { send, useUploads } from '../uploads';
 import { useLoad } from '../use';
-import type { Part } from '../video';
+import type { SectionProps } from './section';
 
 /** Asks the origin where the new file goes, and sends it there. */
 async function replace(video: string, file: File): Promise<undefined> {
@@ -22,7 +22,7 @@ async function replace(video: string, file: File): Promise<undefined> {
 }
 
 /** A button for another file, or how far that file is. */
-export function Replace({ video: v, save, busy }: Part): JSX.Element {
+export function Replace({ video: v, save, busy }: SectionProps): JSX.Element {
   const [gone, setGone] = useState('');
   const next = useLoad<Video>(v.replacement && v.replacement !== gone ? videoPath(v.replacement) : null, 2_000);
   const sending = useUploads().find((u) => u.video === v.replacement);
@@ -54,7 +54,7 @@ export function Replace({ video: v, save, busy }: Part): JSX.Element {
     return undefined;
   });
   return (
-    <div class="up2"><Notice sign={s.sign} {...(s.done !== undefined && { done: s.done })} title={t('The new file: {state}', { state: s.title })} buttons={<>{waits && <Continue video={next.data} />}<Sure label={t('Keep the old file')} question={t('Give up the new file?')} yes={t('Give it up')} does={keep} /></>}>
+    <div class="up2"><Notice sign={s.sign} {...(s.done !== undefined && { done: s.done })} title={t('The new file: {state}', { state: s.title })} buttons={<>{waits && <Continue video={next.data} />}<ConfirmButton label={t('Keep the old file')} question={t('Give up the new file?')} yes={t('Give it up')} does={keep} /></>}>
       {s.note && `${s.note} `}{t('Until it is ready, viewers get the old one.')}
     </Notice></div>
   );

@@ -3,9 +3,9 @@ import type { JSX } from 'preact';
 import { Copy } from '../bits';
 import { t } from '../lang';
 import { embedCode } from '../publish';
-import type { Part } from '../video';
+import type { SectionProps } from './section';
 
-export function Share({ video: v }: Part): JSX.Element {
+export function Share({ video: v }: SectionProps): JSX.Element {
   return (
     <section class="panel">
       <h2>{t('Share')}</h2>

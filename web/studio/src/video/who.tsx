@@ -8,9 +8,9 @@ import { t } from '../lang';
 import { to } from '../route';
 import type { Series } from '../types';
 import { useLoad } from '../use';
-import type { Part } from '../video';
+import type { SectionProps } from './section';
 
-export function WhoMayWatch({ video: v, may }: Part): JSX.Element {
+export function WhoMayWatch({ video: v, may }: SectionProps): JSX.Element {
   const series = useLoad<Series>(v.series ? `/v1/series/${v.series}` : null).data;
   const shared = series?.gate ? series : undefined; // its rule is that of all its videos
   const [arrived, setArrived] = useState(0);

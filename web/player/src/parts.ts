@@ -1,0 +1,39 @@
+// What the modules of one player share. viewing.ts creates the parts and connects them.
+import type { Api, DemoConfig, VideoFacts } from './api';
+import type { Host } from './host';
+import type { Player } from './player';
+import type { Screen } from './screen';
+import type { Store } from './state';
+import type { Wallet } from './wallets';
+
+/** What the player knows about the video. Its gate names the chain to sign in on. */
+export interface About {
+  facts?: VideoFacts;
+  demo?: DemoConfig | null;
+}
+
+/** What the other parts use of the Session. */
+export interface SessionControl {
+  readonly events: string | undefined;
+  open(quietly: boolean): Promise<void>;
+  leave(): void;
+}
+
+/** What the other parts use of the Login. */
+export interface LoginControl {
+  offer(): void;
+  walletOf(account: string): Promise<Wallet | undefined>;
+}
+
+/** The parts of one player, for the modules that add to it. */
+export interface Parts {
+  readonly id: string; // of the video
+  readonly host: Host;
+  readonly api: Api;
+  readonly store: Store;
+  readonly screen: Screen;
+  readonly player: Player;
+  readonly session: SessionControl;
+  readonly login: LoginControl;
+  readonly about: About;
+}

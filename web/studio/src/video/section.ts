@@ -1,0 +1,11 @@
+// The props that each section of a video's page gets.
+import type { Video } from '../types';
+
+export interface SectionProps {
+  video: Video;
+  /** Runs a change, shows its error or when it was saved, and shows the video that it answers with. */
+  save: (change: () => Promise<Video | undefined>) => Promise<boolean>;
+  busy: boolean;
+  /** Whether whoever is signed in may change videos. */
+  may: boolean;
+}
