@@ -155,5 +155,6 @@ export default defineConfig(({ command, mode }) => ({
     assetsInlineLimit: 0, // the page's Content Security Policy allows only the inline script above
     chunkSizeWarningLimit: 500,
   },
-  test: { environment: 'jsdom', include: ['{player,studio,client}/test/**/*.test.ts'], root: here('.') },
+  // The timeouts only end tests that hang, so they leave room for a busy machine.
+  test: { environment: 'jsdom', include: ['{player,studio,client}/test/**/*.test.ts'], root: here('.'), testTimeout: 60_000, hookTimeout: 60_000, expect: { poll: { timeout: 30_000 } } },
 }));

@@ -6,13 +6,14 @@ import * as tus from 'tus-js-client'
 import { CuttingProxy, hashOf, Server, source } from './site.mjs'
 
 const MB = 1 << 20
+const retryDelays = Array(1200).fill(50) // ms; a minute in all, so that a killed server has time to restart on a busy machine
 
 /** Uploads a source with tus-js-client. Resolves to the errors and offsets seen. */
 function upload(src, endpoint, options = {}) {
   const seen = { errors: 0, offsets: [] }
   return new Promise((resolve, reject) => {
     const u = new tus.Upload(createReadStream(src.file), {
-      endpoint, uploadSize: src.bytes, chunkSize: 4 * MB, retryDelays: Array(20).fill(50),
+      endpoint, uploadSize: src.bytes, chunkSize: 4 * MB, retryDelays,
       metadata: { filename: 'source.mp4', filetype: 'video/mp4', title: 'A film – with ünïcode' },
       onError: reject,
       onSuccess: () => resolve(seen),

@@ -1,6 +1,7 @@
 import type { Fragment } from 'hls.js';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from '../src/cmcd';
+import { eventually } from './eventually';
 
 const master = 'https://edge.example/play/secret/master.m3u8';
 let sent: { url: string; body: string }[] = [];
@@ -33,14 +34,14 @@ describe('playback reports', () => {
     await Promise.resolve();
     expect(sent).toEqual([]);
     show();
-    await vi.waitFor(() => expect(sent).toHaveLength(1));
+    await eventually(() => expect(sent).toHaveLength(1));
     expect(sent[0]?.url).toBe('https://other.example/play/secret/cmcd');
     expect(told()).toBe('e=ps,sta=s,ts=T,v=2\ne=ps,sta=p,ts=T,v=2\n');
   });
 
   it('report each stall once, and none before playback started', async () => {
     const { see } = watch();
-    await vi.waitFor(() => undefined);
+    await eventually(() => undefined);
     see('waiting', 'seeking', 'seeked', 'playing', 'waiting', 'waiting', 'playing', 'waiting', 'playing');
     expect(told().match(/sta=r/g)).toHaveLength(2);
     expect(told()).not.toMatch(/sta=k/);
@@ -48,7 +49,7 @@ describe('playback reports', () => {
 
   it('stop with the player', async () => {
     const { see, reports } = watch();
-    await vi.waitFor(() => undefined);
+    await eventually(() => undefined);
     see('playing');
     reports.failed('bufferStalledError');
     reports.stop();

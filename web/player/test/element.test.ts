@@ -3,6 +3,7 @@ import { Account } from '../src/account';
 import { cover } from '../src/cover';
 import { define, type StreamgatePlayer } from '../src/element';
 import { Viewing } from '../src/viewing';
+import { eventually } from './eventually';
 
 const edge = 'https://edge.example';
 const asked: { url: string; init: RequestInit }[] = [];
@@ -41,7 +42,7 @@ const video = { id: 'v', title: '<img src=x onerror=alert(1)>', duration_seconds
 it('shows title and rule as text, and asks for a session only when somebody wants to watch', async () => {
   facts = () => Response.json(video);
   const { player, heard } = put({ video: 'v' });
-  await vi.waitFor(() => expect(heard).toEqual(['ready']));
+  await eventually(() => expect(heard).toEqual(['ready']));
   const text = player.shadowRoot?.querySelector('#cover')?.textContent;
   expect(text).toContain(video.title);
   expect(text).toContain('To watch: hold token 1.');
@@ -49,7 +50,7 @@ it('shows title and rule as text, and asks for a session only when somebody want
   expect(asked.map((a) => a.url)).toEqual([`${edge}/v1/videos/v`]);
   account.token = 'secret';
   player.play();
-  await vi.waitFor(() => expect(player.viewing?.store.now.phase).toBe('signed-out'));
+  await eventually(() => expect(player.viewing?.store.now.phase).toBe('signed-out'));
   expect(asked[1]?.url).toBe(`${edge}/v1/videos/v/sessions?start=files`);
   expect(asked[1]?.init.headers).toEqual({ Authorization: 'Bearer secret' });
   expect(account.token, 'a login that the edge refused is forgotten').toBe('');
@@ -58,15 +59,15 @@ it('shows title and rule as text, and asks for a session only when somebody want
 it('says that the site is not allowed if the browser hides the answer', async () => {
   facts = () => Promise.reject(new TypeError('Failed to fetch'));
   const { player } = put({ video: 'v' });
-  await vi.waitFor(() => expect(player.shadowRoot?.querySelector('#overlay-text')?.textContent).toContain(`may not be shown on ${location.origin}`));
+  await eventually(() => expect(player.shadowRoot?.querySelector('#overlay-text')?.textContent).toContain(`may not be shown on ${location.origin}`));
 });
 
 it('starts again with another video, and ends with the element', async () => {
   facts = () => Response.json(video);
   const { player, heard } = put({ video: 'v' });
-  await vi.waitFor(() => expect(heard).toHaveLength(1));
+  await eventually(() => expect(heard).toHaveLength(1));
   player.setAttribute('video', 'w');
-  await vi.waitFor(() => expect(heard).toHaveLength(2));
+  await eventually(() => expect(heard).toHaveLength(2));
   expect(asked.at(-1)?.url).toBe(`${edge}/v1/videos/w`);
   player.play();
   expect(player.viewing).toBeDefined();

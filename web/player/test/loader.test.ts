@@ -2,6 +2,7 @@ import type { Loader, LoaderCallbacks, LoaderConfiguration, LoaderContext } from
 import { describe, expect, it, vi } from 'vitest';
 import type { Prefetched, Fetched } from '../src/prefetch';
 import { Requests } from '../src/loader';
+import { eventually } from './eventually';
 
 /** A request as the browser would make it, in the test's hands. */
 class Answer {
@@ -90,7 +91,7 @@ describe('a prefetched file', () => {
 
   it('is not requested again', async () => {
     const { at, callbacks, loader } = ask({ responseType: 'text' }, Promise.resolve(here));
-    await vi.waitFor(() => expect(callbacks.onSuccess).toHaveBeenCalledOnce());
+    await eventually(() => expect(callbacks.onSuccess).toHaveBeenCalledOnce());
     expect(callbacks.onSuccess.mock.calls[0]?.[0]).toMatchObject({ data: '#EXTM3U', code: 200 });
     expect(loader.stats).toMatchObject({ loaded: 7, total: 7, loading: { start: 1, first: 2, end: 3 } });
     expect(at(0).context).toBeNull();
@@ -98,7 +99,7 @@ describe('a prefetched file', () => {
 
   it('is requested if the prefetch failed', async () => {
     const { at } = ask({}, Promise.reject(new Error('status 503')));
-    await vi.waitFor(() => expect(at(0).context?.url).toBe('/key/3'));
+    await eventually(() => expect(at(0).context?.url).toBe('/key/3'));
   });
 
   it('is requested at another edge, and answered once', async () => {

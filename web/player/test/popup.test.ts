@@ -1,6 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import type { Api } from '../src/api';
 import { handOver, SignInWindow } from '../src/popup';
+import { eventually } from './eventually';
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -15,7 +16,7 @@ it('takes a code only from its own window, and only from this edge', async () =>
   vi.stubGlobal('open', open);
   const useCode = vi.fn(async () => undefined);
   const frame = new SignInWindow('/embed/v/sign-in');
-  await vi.waitFor(() => expect((frame as unknown as { challenge: string }).challenge).not.toBe(''));
+  await eventually(() => expect((frame as unknown as { challenge: string }).challenge).not.toBe(''));
   const signing = frame.signIn({ useCode } as unknown as Api);
   expect(open.mock.calls[0]?.[0]).toMatch(/^\/embed\/v\/sign-in#[\w-]{43}$/);
   window.dispatchEvent(message({ streamgate: 'bad' }, {}, location.origin));

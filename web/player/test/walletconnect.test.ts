@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { appsFor } from '../src/walletconnect/apps';
 import { Connection, Expired, type Invitation, Unreachable } from '../src/walletconnect/connection';
 import { Provider } from '../src/walletconnect/provider';
+import { eventually } from './eventually';
 
 const account = '0xcd3B766CCDd6AE721141F452C550Ca635964ce71';
 const uri = 'wc:7f6e@2?relay-protocol=irn&symKey=0a1b';
@@ -92,10 +93,10 @@ describe('WalletConnect as a wallet of the page', () => {
     const open = invitation(new Promise(() => undefined));
     seen.invite = async () => open;
     const waiting = provider.request({ method: 'eth_requestAccounts' });
-    await vi.waitFor(() => expect(seen.texts).toContain(uri));
+    await eventually(() => expect(seen.texts).toContain(uri));
     seen.leave?.({ code: 4001 });
     await expect(waiting).rejects.toMatchObject({ code: 4001 });
-    await vi.waitFor(() => expect(open.cancel).toHaveBeenCalled());
+    await eventually(() => expect(open.cancel).toHaveBeenCalled());
 
     const { connection, client, on } = connected();
     seen.invite = async () => invitation(Promise.resolve(connection));
@@ -112,7 +113,7 @@ describe('WalletConnect as a wallet of the page', () => {
     seen.invite = async () => invitation(Promise.resolve(next.connection));
     next.client.request.mockReturnValue(new Promise(() => undefined));
     const unanswered = provider.request({ method: 'personal_sign', params: [] });
-    await vi.waitFor(() => expect(next.client.request).toHaveBeenCalled());
+    await eventually(() => expect(next.client.request).toHaveBeenCalled());
     state('signed-out'); // the viewer uses another wallet
     await expect(unanswered).rejects.toMatchObject({ code: 6000 });
     expect(next.client.disconnect).toHaveBeenCalledOnce();

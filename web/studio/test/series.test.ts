@@ -2,6 +2,7 @@ import { h, render } from 'preact';
 import { expect, it, vi } from 'vitest';
 import type { Series } from '../src/types';
 import { useSeries } from '../src/use';
+import { eventually } from '../../player/test/eventually';
 
 it('the series of all pages are found', async () => {
   const pages: Record<string, unknown> = {
@@ -15,6 +16,6 @@ it('the series of all pages are found', async () => {
     return null;
   };
   render(h(Page, {}), document.body);
-  await vi.waitFor(() => expect(all.map((s) => s.id)).toEqual(['a', 'b']));
+  await eventually(() => expect(all.map((s) => s.id)).toEqual(['a', 'b']));
   vi.unstubAllGlobals();
 });

@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { cancel, send } from '../src/uploads';
+import { eventually } from '../../player/test/eventually';
 
 const seen = vi.hoisted(() => ({ starts: 0, fail: (_: Error): void => undefined }));
 
@@ -18,7 +19,7 @@ vi.mock('tus-js-client', () => ({
 it('an interrupted upload is tried again, unless it was cancelled', async () => {
   vi.useFakeTimers();
   await send([new File(['film'], 'film.mp4')], { video: 'v1' });
-  await vi.waitFor(() => expect(seen.starts).toBe(1));
+  await eventually(() => expect(seen.starts).toBe(1));
   seen.fail(new Error('no connection'));
   vi.runAllTimers();
   expect(seen.starts).toBe(2);
