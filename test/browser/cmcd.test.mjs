@@ -4,6 +4,7 @@ import { after, test } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { metrics } from './edges.mjs';
+import { timed } from './tiers.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -80,11 +81,12 @@ test('edge metrics contain start-up time, bitrate, stalls and cut-off', async ()
     const cut = await awaitMetrics(before, (added) => added('cutoff_seconds_count') > 0);
     assert.equal(cut('cutoff_seconds_count'), 1);
     // The same interval, measured by the test with the page's clock.
+    await page.waitForFunction(() => window.observed.painted.some((p) => p.state === 'revoked'));
     const took = await page.evaluate(() => {
       const { states, painted } = window.observed;
       return (painted.find((p) => p.state === 'revoked').at - states.find((s) => s.state === 'revoked').at) / 1000;
     });
-    assert.ok(Math.abs(cut('cutoff_seconds_sum') - took) < 0.25, `reported ${cut('cutoff_seconds_sum')} s, measured ${took} s`);
+    if (timed) assert.ok(Math.abs(cut('cutoff_seconds_sum') - took) < 0.25, `reported ${cut('cutoff_seconds_sum')} s, measured ${took} s`);
     assert.equal(cut('startup_seconds_count'), 1, 'one start was reported more than once');
   } finally {
     await watch.sendPassTo('alice');

@@ -1,6 +1,7 @@
 // Runs the demo as a child process and computes the certificate hashes that a browser needs.
 import { spawn } from 'node:child_process';
 import { X509Certificate, createHash } from 'node:crypto';
+import { once } from 'node:events';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
@@ -10,14 +11,23 @@ import { fileURLToPath } from 'node:url';
 const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
 const readyBound = 180_000;
 const stopBound = 30_000;
-let started = 0; // demos of this process, so that each looks for ports elsewhere
 
-/** Starts `streamgate demo --json` on free ports, with the generated sample or with `films`. */
+// All blocks are below the kernel's ephemeral ports, so a restarted node finds its ports free.
+const firstPort = 20_000;
+const blockSize = 50;
+const blocks = 200;
+const demoPorts = 41; // a demo uses BASE to BASE+40
+
+/**
+ * Starts `streamgate demo --json` on reserved ports, with the generated sample or with `films`.
+ * `sparePort` is reserved too, for a server that must know its port before it starts.
+ */
 export async function startDemo(films = []) {
   const bin = process.env.STREAMGATE_BIN ?? join(root, 'bin/streamgate');
-  const base = await freeBase();
+  const { base, release } = await reservePorts();
   const child = spawn(bin, ['demo', '--json', '--no-browser', '--ports', String(base), ...films], { stdio: ['ignore', 'pipe', 'inherit'] });
   const ended = new Promise((done) => child.on('exit', (code, signal) => done(code ?? signal)));
+  void ended.then(release);
   const failed = new Promise((_, fail) => child.on('error', (e) => fail(new Error(`${e.message}: run 'make build' first`))));
   const late = timer(readyBound);
   try {
@@ -27,7 +37,7 @@ export async function startDemo(films = []) {
       ended.then((how) => Promise.reject(new Error(`the demo ended (${how}) before it was ready`))),
       late.then(() => Promise.reject(new Error(`the demo was not ready within ${readyBound} ms`))),
     ]);
-    return { facts: JSON.parse(line), stop: () => stop(child, ended) };
+    return { facts: JSON.parse(line), sparePort: base + demoPorts, stop: () => stop(child, ended) };
   } catch (e) {
     await stop(child, ended);
     throw e;
@@ -79,22 +89,19 @@ async function firstLine(stream) {
 }
 
 /**
- * Finds 30 consecutive free ports, below those that the kernel takes for outgoing connections.
- * Otherwise a restarted node might find its port in use.
+ * Reserves a block of ports by listening on its last one until release() is called. The Go harness
+ * (test/harness) does the same, so no two clusters get the same block.
  */
-async function freeBase() {
-  const first = process.pid + 100 * started++;
-  for (let base = 20_000 + (first % 200) * 50; base < 32_000; base += 50) {
-    const free = await Promise.all(Array.from({ length: 30 }, (_, i) => isFree(base + i)));
-    if (free.every(Boolean)) return base;
+async function reservePorts() {
+  for (let i = 0; i < blocks; i++) {
+    const base = firstPort + ((process.pid + i) % blocks) * blockSize;
+    const sentinel = createServer((socket) => socket.destroy()).unref();
+    try {
+      await once(sentinel.listen(base + blockSize - 1, '127.0.0.1'), 'listening');
+      return { base, release: () => sentinel.close() };
+    } catch (e) {
+      if (e.code !== 'EADDRINUSE') throw e;
+    }
   }
-  throw new Error('no free ports');
-}
-
-function isFree(port) {
-  return new Promise((done) => {
-    const server = createServer();
-    server.once('error', () => done(false));
-    server.listen(port, '127.0.0.1', () => server.close(() => done(true)));
-  });
+  throw new Error(`all ${blocks} blocks of ports from ${firstPort} are reserved`);
 }

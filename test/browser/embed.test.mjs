@@ -8,7 +8,8 @@ import { openVisitor, pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
 import { changeSites } from './edges.mjs';
 import { artifact } from './screenshots.mjs';
-import { WatchPage } from './watchpage.mjs';
+import { main } from './tiers.mjs';
+import { loop, WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
 const [edge] = demo.edges;
@@ -58,7 +59,7 @@ async function check(where, name) {
 const heard = (page, name) => page.waitForFunction((n) => window.heard.find((h) => h.name === n), name);
 const empty = (where) => where.evaluate(() => document.querySelector('streamgate-player').shadowRoot.querySelector('video').readyState === 0);
 
-test('a player on another site signs in there, and stops when the pass is sent away', async (t) => {
+test('a player on another site signs in there, and stops when the pass is sent away', main, async (t) => {
   const { page, signed, faults, context } = await visit(`${player}${script}`);
   await heard(page, 'ready');
   await page.locator('[data-action="play"]').waitFor();
@@ -68,6 +69,7 @@ test('a player on another site signs in there, and stops when the pass is sent a
   await check(page, 'embed-signed-out');
   await page.locator('[data-action="wallet:wallet"]').click();
   await heard(page, 'play');
+  await loop(page);
   assert.ok((await picture(page)) > 0);
   await page.locator('#bar').waitFor({ state: 'attached' });
   await check(page, 'embed-playing');

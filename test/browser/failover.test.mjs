@@ -5,6 +5,7 @@ import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { awaitUp, keepDown, signal } from './edges.mjs';
 import { assertSmooth, watchSmoothness } from './smooth.mjs';
+import { timed } from './tiers.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -55,6 +56,7 @@ for (const how of ['SIGKILL', 'SIGTERM', 'SIGSTOP']) {
     assert.ok(elsewhere.length > 0, 'the other edge got no request');
     assert.equal(logins.length, before, 'the viewer had to sign in again');
     const states = await watch.page.evaluate((n) => window.observed.states.slice(n).map((s) => s.state), known);
-    assert.ok(states.every((s) => s === 'active'), `states ${states}`);
+    // On a busy machine a decision can come so late that the session is suspended meanwhile.
+    assert.ok(states.every((s) => s === 'active' || (!timed && s === 'suspended')), `states ${states}`);
   });
 }

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { afterEach, test } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
+import { timed } from './tiers.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -34,7 +35,7 @@ async function assertMoves(watch) {
   for (const [i, t] of times.entries()) assert.ok(i === 0 || t >= times[i - 1], `frame ${i} is at ${t} s, after one at ${times[i - 1]} s`);
   // A busy machine may drop frames, but at least a third must be shown.
   const shown = new Set(times).size;
-  assert.ok(shown >= (watched * rate) / 3, `${shown} different frames in ${watched} s`);
+  if (timed) assert.ok(shown >= (watched * rate) / 3, `${shown} different frames in ${watched} s`);
   const size = await watch.element();
   assert.ok(size.width > 0 && size.height > 0, `picture of ${size.width}x${size.height}`);
   assert.deepEqual(watch.faults, []);

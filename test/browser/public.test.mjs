@@ -23,7 +23,11 @@ after(async () => {
 test('a viewer without a login must sign in when a public video becomes gated', async () => {
   setGate(demo, '{"public":true}');
   await watch.open(demo.play);
-  if ((await watch.state()) !== 'active') await browser.page.reload(); // the edge did not know the new gate yet
+  // The edge learns of the new gate a moment later.
+  for (const late = AbortSignal.timeout(45_000); (await watch.state()) !== 'active' && !late.aborted; ) {
+    await browser.page.reload();
+    await browser.page.waitForFunction(() => ['active', 'signed-out'].includes(document.body.dataset.state));
+  }
   await watch.awaitState('active');
   await watch.awaitFrames(10);
   assert.equal(await watch.text('#who'), '', 'nobody is signed in');

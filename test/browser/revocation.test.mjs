@@ -4,7 +4,8 @@ import { after, afterEach, beforeEach, test } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { artifact } from './screenshots.mjs';
-import { WatchPage } from './watchpage.mjs';
+import { main } from './tiers.mjs';
+import { loop, WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
 const browser = await openBrowser({ ...demo });
@@ -25,10 +26,11 @@ after(() => browser.close());
 async function playAsAlice() {
   await watch.signInAs('alice');
   await watch.awaitState('active');
+  await loop(watch.page);
   await watch.awaitFrames(30);
 }
 
-test('losing the pass removes the picture and shows the reason', async () => {
+test('losing the pass removes the picture and shows the reason', main, async () => {
   await playAsAlice();
   await watch.page.screenshot({ path: await artifact('playing.png') });
   await watch.sendPassTo('bob');
@@ -50,7 +52,7 @@ test('losing the pass removes the picture and shows the reason', async () => {
   assert.deepEqual(watch.faults, []);
 });
 
-test('getting it back resumes playback without a new login', async () => {
+test('getting it back resumes playback without a new login', main, async () => {
   const logins = [];
   watch.page.on('request', (r) => r.url().includes('/v1/auth/') && logins.push(r.url()));
   await playAsAlice();
@@ -58,16 +60,18 @@ test('getting it back resumes playback without a new login', async () => {
   const before = logins.length;
   await watch.sendPassTo('bob');
   await watch.awaitState('revoked');
-  const left = (await watch.lastFrame()).mediaTime;
+  const shown = await watch.frames();
+  const left = shown.at(-1).mediaTime;
   await watch.sendPassTo('alice');
   await watch.awaitState('active');
-  const back = await watch.awaitFrames(30);
+  await watch.awaitFrames(30);
+  const back = (await watch.frames())[shown.length];
   assert.ok(back.mediaTime > left - 2 && back.mediaTime < left + 4, `stopped at ${left} s, resumed at ${back.mediaTime} s`);
   assert.equal(logins.length, before, 'the viewer had to sign in again');
   assert.deepEqual(watch.faults, []);
 });
 
-test('a wallet without the pass is told what to do, and plays once it has the pass', async () => {
+test('a wallet without the pass is told what to do, and plays once it has the pass', main, async () => {
   await watch.signInAs('bob');
   await watch.awaitState('denied');
   assert.match(await watch.text('#overlay-text'), /to watch/i);

@@ -1,55 +1,64 @@
-// Starts demos, runs the test files, each with a demo to itself, and always stops the demos.
+// Starts demos, runs the test files, and always stops the demos. A demo serves one file at a time.
 import { spawn } from 'node:child_process';
 import { readdir } from 'node:fs/promises';
+import { basename } from 'node:path';
 import { startBrowser } from './chromium.mjs';
 import { cookieFlag, siteRule } from './customersite.mjs';
 import { startDemo } from './demo.mjs';
+import { main } from './tiers.mjs';
 
-// `make test` leaves these out, because they take minutes.
+// MAIN=yes runs the tests of these files that are marked `main`.
+const withMain = ['revocation.test.mjs', 'embed.test.mjs', 'studio.test.mjs'];
+
+// QUICK=yes leaves these out, because they take minutes.
 const slow = ['growing.test.mjs', 'newcreator.test.mjs', 'steering.test.mjs', 'walletconnect.test.mjs'];
-const most = 2; // test files that run at the same time; each mostly waits for frames and blocks
 
-// These look for stalls, so nothing else runs beside them.
-const alone = ['drain.test.mjs', 'failover.test.mjs', 'steering.test.mjs'];
+// These kill, freeze or drain nodes, so each gets a fresh demo. Nothing runs beside them, because some look for stalls.
+const disruptive = ['drain.test.mjs', 'failover.test.mjs', 'growing.test.mjs', 'pairing.test.mjs', 'steering.test.mjs', 'walletconnect.test.mjs'];
+
+const parallel = main.only ? 1 : 2; // test files that run at the same time; each mostly waits for frames and blocks
 
 const given = process.argv.slice(2);
-const all = (await readdir('.')).filter((f) => f.endsWith('.test.mjs') && !(process.env.QUICK && slow.includes(f)));
 const chosen = given.filter((a) => a.endsWith('.mjs'));
+const options = [...(main.only ? ['--test-only'] : []), ...given.filter((a) => !chosen.includes(a))];
+const all = main.only ? withMain : (await readdir('.')).filter((f) => f.endsWith('.test.mjs') && !(process.env.QUICK && slow.includes(f)));
 const files = chosen.length > 0 ? chosen : all;
 
-const running = [];
-const started = await Promise.allSettled(
-  Array.from({ length: Math.min(most, files.length) }, async () => {
-    const demo = await startDemo();
-    running.push(demo);
-    const browser = await startBrowser({ ...demo.facts, rules: [siteRule], flags: [cookieFlag] });
-    running.push(browser);
-    return { ...demo.facts, endpoint: browser.endpoint };
-  }),
-);
-const failure = started.find((s) => s.status === 'rejected');
-if (failure) {
-  console.error(failure.reason);
-  process.exitCode = 1;
-} else {
-  const options = given.filter((a) => !chosen.includes(a));
-  const env = { ...process.env, STREAMGATE_TEST_DEMOS: JSON.stringify(started.map((s) => s.value)) };
-  let tests;
-  let stopped = false;
-  for (const signal of ['SIGINT', 'SIGTERM']) {
-    process.on(signal, () => {
-      stopped = true;
-      tests.kill(signal);
-    });
-  }
-  const run = async (together, names) => {
-    if (names.length === 0 || stopped) return;
-    tests = spawn(process.execPath, ['--test', `--test-concurrency=${together}`, ...options, ...names], { stdio: 'inherit', env });
-    process.exitCode = (await new Promise((done) => tests.on('exit', (code) => done(code ?? 1)))) || process.exitCode;
-  };
-  const others = files.filter((f) => !alone.includes(f));
-  await run(started.length, others);
-  const last = files.filter((f) => alone.includes(f));
-  await run(1, last);
+let tests;
+let stopped = false;
+for (const signal of ['SIGINT', 'SIGTERM']) {
+  process.on(signal, () => {
+    stopped = true;
+    process.exitCode = 1;
+    tests?.kill(signal);
+  });
 }
-await Promise.all(running.map((r) => r.stop()));
+
+/** Runs test files against new demos, each with a browser. */
+async function run(names, { shared }) {
+  if (names.length === 0 || stopped) return;
+  const running = [];
+  const started = await Promise.allSettled(
+    Array.from({ length: Math.min(parallel, names.length) }, async () => {
+      const demo = await startDemo();
+      running.push(demo);
+      const browser = await startBrowser({ ...demo.facts, rules: [siteRule], flags: [cookieFlag] });
+      running.push(browser);
+      return { ...demo.facts, sparePort: demo.sparePort, endpoint: browser.endpoint, shared };
+    }),
+  );
+  const failure = started.find((s) => s.status === 'rejected');
+  if (failure) {
+    console.error(failure.reason);
+    process.exitCode = 1;
+  } else if (!stopped) {
+    const env = { ...process.env, STREAMGATE_TEST_DEMOS: JSON.stringify(started.map((s) => s.value)) };
+    tests = spawn(process.execPath, ['--test', `--test-concurrency=${started.length}`, ...options, ...names], { stdio: 'inherit', env });
+    process.exitCode = (await new Promise((done) => tests.on('exit', (code) => done(code ?? 1)))) || process.exitCode;
+  }
+  await Promise.all(running.map((r) => r.stop()));
+}
+
+const disrupts = (file) => disruptive.includes(basename(file));
+await run(files.filter((f) => !disrupts(f)), { shared: true });
+for (const file of files.filter(disrupts)) await run([file], { shared: false });

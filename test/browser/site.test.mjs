@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { cp, mkdtemp, readFile, rm } from 'node:fs/promises';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -21,12 +20,6 @@ const demo = runningDemo();
 const alice = demo.wallets.find((w) => w.name === 'alice');
 const source = fileURLToPath(new URL('../../web/client/example/', import.meta.url));
 const bin = dirname(process.env.STREAMGATE_BIN ?? fileURLToPath(new URL('../../bin/streamgate', import.meta.url)));
-const free = () => new Promise((done) => {
-  const server = createServer().listen(0, () => {
-    const { port } = server.address();
-    server.close(() => done(port));
-  });
-});
 
 let site; // its address
 let folder;
@@ -35,7 +28,7 @@ let owner; // the demo's watch page, on which passes are sent
 const browsers = [];
 
 before(async () => {
-  const port = await free();
+  const port = demo.sparePort;
   site = `http://localhost:${port}`;
   folder = await mkdtemp(join(tmpdir(), 'streamgate-site-'));
   await cp(source, folder, { recursive: true, filter: (f) => !f.includes('node_modules') });

@@ -1,6 +1,7 @@
 // Detects stalls and jumps from events and media times. Wall-clock time is not used, because a
 // busy machine shows frames late.
 import assert from 'node:assert/strict';
+import { timed } from './tiers.mjs';
 
 /** Runs in the page: records the video element's events and frames. */
 function follow() {
@@ -22,12 +23,12 @@ export function watchSmoothness(page) {
 }
 
 /**
- * Checks that playback has not stalled, jumped or gone back since watchSmoothness. Prints the
- * longest gap between two frames.
+ * Checks that playback has not failed or gone back since watchSmoothness, and in a timed run that it
+ * has not stalled or jumped. Prints the longest gap between two frames.
  */
 export async function assertSmooth(page, t) {
   const { stood, frames } = await page.evaluate(() => window.smooth);
-  assert.deepEqual(stood, [], 'playback stalled or jumped');
+  assert.deepEqual(timed ? stood : stood.filter((s) => /^(emptied|error)/.test(s)), [], 'playback stalled, jumped or failed');
   let longest = 0;
   let jump = 0;
   frames.forEach((f, i) => {

@@ -8,6 +8,7 @@ import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { artifact } from './screenshots.mjs';
 import { makeFilm, StudioPage } from './studiopage.mjs';
+import { main } from './tiers.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -26,6 +27,15 @@ async function signedIn(context = {}) {
   await studio.signIn();
   return { studio, browser };
 }
+
+test('the operator signs in and opens the page of a video', main, async () => {
+  const { studio } = await signedIn();
+  await studio.heading('Videos').waitFor();
+  await studio.page.getByRole('navigation', { name: 'Series' }).waitFor();
+  await studio.page.locator(`.row h2 a[href*="${demo.video}"]`).click();
+  await studio.heading('Share').waitFor();
+  assert.deepEqual(studio.faults, []);
+});
 
 test('a file becomes a gated link, and a sale is seen to cut its viewer off', async () => {
   const { studio, browser } = await signedIn();

@@ -41,7 +41,7 @@ export class StudioPage {
     return this.page.getByRole('button', { name, exact }).click();
   }
 
-  /** Chooses a place in the bar above all pages. */
+  /** Follows a link of the navigation bar. */
   async goTo(name) {
     await this.page.getByRole('navigation', { name: 'Studio' }).getByRole('link', { name }).click();
   }

@@ -22,6 +22,9 @@ function observe() {
   });
 }
 
+/** Makes the video of a page repeat, so that frames keep coming however long a test takes. */
+export const loop = (page) => page.evaluate(() => (document.querySelector('streamgate-player').shadowRoot.querySelector('video').loop = true));
+
 export class WatchPage {
   /** Wraps a Playwright page. open() loads the watch page. */
   constructor(page) {
