@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/streamgate/streamgate/actors/rotate/secrets"
+	"github.com/streamgate/streamgate/actors/rotate"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/api"
@@ -46,10 +46,7 @@ func (c cluster) replaceCA(ctx context.Context, since time.Time) *api.SecretRepl
 		return out
 	}
 	got, err := c.authorities.Replace(ctx, since)
-	out.Replaced = got.Replaced
-	for _, p := range got.Pending {
-		out.Pending = append(out.Pending, api.PendingNode(p))
-	}
+	out.Replaced, out.Pending = got.Replaced, pending(got.Pending)
 	if err != nil {
 		out.Reason = fault.Detail(err)
 	}
@@ -66,7 +63,7 @@ func (c cluster) replaceSecret(ctx context.Context, since time.Time) api.SecretR
 	return out
 }
 
-func pending(nodes []secrets.Pending) []api.PendingNode {
+func pending(nodes []rotate.Pending) []api.PendingNode {
 	out := []api.PendingNode{}
 	for _, p := range nodes {
 		out = append(out, api.PendingNode(p))

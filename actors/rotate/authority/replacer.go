@@ -10,6 +10,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/actors/kit"
+	"github.com/streamgate/streamgate/actors/rotate"
 	"github.com/streamgate/streamgate/cluster/ask"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -22,28 +23,21 @@ const (
 	// reconnect when their CAs change, and a message under way is then lost.
 	askTimeout = 800 * time.Millisecond
 	retryPause = 300 * time.Millisecond
-	checkEvery = 30 * time.Second
 	maxSteps   = 6 // a replacement takes three
 	// backdated is how much earlier than it was made a CA is valid.
 	backdated = time.Hour
 )
 
-// Pending is a node, and what keeps it from following.
-type Pending struct {
-	Node   model.NodeName
-	Reason string
-}
-
 // Outcome is how far a replacement has got.
 type Outcome struct {
 	Replaced bool // no node accepts the old CA
-	Pending  []Pending
+	Pending  []rotate.Pending
 }
 
 // Replacer leads, on an origin that has the CA's key. Safe for concurrent use.
 type Replacer struct {
 	service *Service
-	asker   *ask.Asker
+	driver  rotate.Driver
 	members ask.Members
 
 	leading sync.Mutex // held during a round
@@ -52,7 +46,10 @@ type Replacer struct {
 // NewReplacer makes a Replacer. While Run is running, it continues interrupted replacements and updates
 // nodes that were away.
 func NewReplacer(s *Service, a *ask.Asker, m ask.Members) *Replacer {
-	return &Replacer{service: s, asker: a, members: m}
+	return &Replacer{service: s, members: m, driver: rotate.Driver{
+		Asker: a, Members: m, What: "cluster's CAs", Actor: kit.Operate,
+		AskTimeout: askTimeout, RetryPause: retryPause, MaxSteps: maxSteps,
+	}}
 }
 
 // Replace makes all nodes accept only a CA that was made after since. It returns when that is done, or
@@ -74,17 +71,12 @@ func (r *Replacer) Replace(ctx context.Context, since time.Time) (Outcome, error
 			return Outcome{}, fault.Wrap(op, err)
 		}
 	}
-	for {
-		out, err := r.round(ctx)
-		if err != nil || out.Replaced {
-			return out, fault.Wrap(op, err)
-		}
-		select {
-		case <-ctx.Done():
-			return out, nil
-		case <-time.After(retryPause):
-		}
-	}
+	var out Outcome
+	r.driver.Retry(ctx, func() bool {
+		out, err = r.round(ctx)
+		return err != nil || out.Replaced
+	})
+	return out, fault.Wrap(op, err)
 }
 
 // newCA makes a CA that lives as long as the old one.
@@ -103,54 +95,45 @@ func newCA(old ca) (ca, error) {
 }
 
 // round carries out all steps that are possible now.
-func (r *Replacer) round(ctx context.Context) (Outcome, error) {
-	const op = "actors/rotate/authority.round"
+func (r *Replacer) round(ctx context.Context) (out Outcome, err error) {
 	r.leading.Lock()
 	defer r.leading.Unlock()
-	for range maxSteps {
+	err = r.driver.Steps(func(int) (stop bool, err error) {
 		own, err := r.service.apply(nil, "")
 		if err != nil {
-			return Outcome{}, fault.Wrap(op, err)
+			return true, err
 		}
-		nodes := r.tell(ctx, own)
-		out := Outcome{Pending: pending(own, nodes)}
+		nodes := r.distribute(ctx, own)
+		out = Outcome{Pending: pending(own, nodes)}
 		if len(out.Pending) > 0 && len(dropped(own, nodes)) == len(own) {
-			return out, nil
+			return true, nil
 		}
 		step := next(own, nodes)
 		if slices.Equal(idsOf(step), idsOf(own)) {
 			out.Replaced = len(own) == 1
-			return out, nil
+			return true, nil
 		}
 		if _, err := r.service.apply(step, r.members.Self().Name); err != nil {
-			return out, fault.Wrap(op, err)
+			return true, err
 		}
-	}
-	return Outcome{}, fault.New(op, fault.Conflict, "the cluster's CAs keep changing: another origin may be replacing them too")
+		out = Outcome{} // the reports are from before this step
+		return false, nil
+	})
+	return out, fault.Wrap("actors/rotate/authority.round", err)
 }
 
-// tell gives the CAs to all nodes of the view, and their keys to the origins.
-func (r *Replacer) tell(ctx context.Context, own []ca) map[model.NodeName]report {
-	nodes := map[model.NodeName]report{}
-	var mu sync.Mutex // guards nodes
-	var wg sync.WaitGroup
-	for _, n := range r.members.View().Nodes {
-		wg.Go(func() {
-			got := r.ask(ctx, n, nil)
-			if got.err == nil && !slices.Equal(got.ids, idsOf(own)) {
-				got = r.ask(ctx, n, own)
-			}
-			mu.Lock()
-			defer mu.Unlock()
-			nodes[n.Name] = got
-		})
-	}
-	wg.Wait()
-	return nodes
+// distribute sends the CAs to all nodes in the view, and their keys to the origins.
+func (r *Replacer) distribute(ctx context.Context, own []ca) map[model.NodeName]report {
+	return rotate.Each(r.members.View().Nodes, func(n model.Node) report {
+		got := r.ask(ctx, n, nil)
+		if got.err == nil && !slices.Equal(got.ids, idsOf(own)) {
+			got = r.ask(ctx, n, own)
+		}
+		return got
+	})
 }
 
 func (r *Replacer) ask(ctx context.Context, n model.Node, all []ca) report {
-	const op = "actors/rotate/authority.ask"
 	q := &v1.AuthoritiesRequest{}
 	for _, c := range all {
 		m := &v1.Authority{Certificate: c.cert.Raw}
@@ -164,32 +147,25 @@ func (r *Replacer) ask(ctx context.Context, n model.Node, all []ca) report {
 	if n.Name == r.members.Self().Name {
 		m, err = r.service.learn(q.GetAuthorities(), n.Name)
 	} else {
-		ctx, cancel := context.WithTimeout(ctx, askTimeout)
-		defer cancel()
-		got, aerr := r.asker.Ask(ctx, n, kit.Operate, q)
-		var ok bool
-		if m, ok = got.(*v1.AuthoritiesReply); !ok && aerr == nil {
-			aerr = fault.New(op, fault.Invalid, "node %q answered with %T, want an AuthoritiesReply", n.Name, got)
-		}
-		err = aerr
+		m, err = rotate.Ask[*v1.AuthoritiesReply](ctx, r.driver, n, q)
 	}
 	return report{n.Has(model.OriginRole), m.GetIds(), m.GetIssuer(), m.GetTrouble(), err}
 }
 
-func pending(own []ca, nodes map[model.NodeName]report) []Pending {
-	var out []Pending
+func pending(own []ca, nodes map[model.NodeName]report) []rotate.Pending {
+	var out []rotate.Pending
 	for _, name := range slices.Sorted(maps.Keys(nodes)) {
 		switch n := nodes[name]; {
 		case n.err != nil && fault.KindOf(n.err) == fault.Unsupported:
-			out = append(out, Pending{name, "runs an older release"})
+			out = append(out, rotate.Pending{Node: name, Reason: rotate.OlderRelease})
 		case n.err != nil:
-			out = append(out, Pending{name, fault.Detail(n.err)})
+			out = append(out, rotate.Pending{Node: name, Reason: fault.Detail(n.err)})
 		case !slices.Equal(n.ids, idsOf(own)):
-			out = append(out, Pending{name, "accepts other CAs"})
+			out = append(out, rotate.Pending{Node: name, Reason: "accepts other CAs"})
 		case n.issuer != idsOf(own)[0] && n.trouble != "":
-			out = append(out, Pending{name, n.trouble})
+			out = append(out, rotate.Pending{Node: name, Reason: n.trouble})
 		case n.issuer != idsOf(own)[0]:
-			out = append(out, Pending{name, "is renewing its certificate"})
+			out = append(out, rotate.Pending{Node: name, Reason: "is renewing its certificate"})
 		}
 	}
 	return out
@@ -198,23 +174,13 @@ func pending(own []ca, nodes map[model.NodeName]report) []Pending {
 // Run continues interrupted replacements until ctx ends. It leaves CAs alone that an operator replaces
 // by hand: this origin does not have their keys.
 func (r *Replacer) Run(ctx context.Context) error {
-	for {
-		view, delay := r.members.Changed(), checkEvery
+	return r.driver.Run(ctx, func() (time.Duration, <-chan struct{}) {
 		own, err := r.service.apply(nil, "")
-		if err == nil && len(own) > 1 && !slices.ContainsFunc(own, func(c ca) bool { return len(c.key) == 0 }) {
-			out, err := r.round(ctx)
-			r.service.log.Info("replacing the CA", zap.Bool("replaced", out.Replaced), zap.Any("pending", out.Pending), zap.Error(err))
-			delay = time.Second
+		if err != nil || len(own) <= 1 || slices.ContainsFunc(own, func(c ca) bool { return len(c.key) == 0 }) {
+			return rotate.CheckEvery, nil
 		}
-		pause := time.NewTimer(delay)
-		select {
-		case <-ctx.Done():
-		case <-view:
-		case <-pause.C:
-		}
-		pause.Stop()
-		if ctx.Err() != nil {
-			return nil
-		}
-	}
+		out, err := r.round(ctx)
+		r.service.log.Info("replacing the CA", zap.Bool("replaced", out.Replaced), zap.Any("pending", out.Pending), zap.Error(err))
+		return time.Second, nil
+	})
 }

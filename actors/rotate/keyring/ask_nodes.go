@@ -4,22 +4,21 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"sync"
-	"time"
 
-	"github.com/streamgate/streamgate/actors/kit"
+	"github.com/streamgate/streamgate/actors/rotate"
 	"github.com/streamgate/streamgate/cluster/membership"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
 )
 
-func (r *Rotator) names() []model.NodeName {
-	var out []model.NodeName
+// keysOfAll returns the keys of all nodes in the view. It retries and fails as ask does.
+func (r *Rotator) keysOfAll(ctx context.Context) (rings, error) {
+	var names []model.NodeName
 	for _, n := range r.members.View().Nodes {
-		out = append(out, n.Name)
+		names = append(names, n.Name)
 	}
-	return out
+	return r.ask(ctx, names, func(model.NodeName) *v1.KeyringRequest { return &v1.KeyringRequest{} })
 }
 
 // ask sends each node its request, and repeats it until all nodes that are still in the view have
@@ -27,39 +26,34 @@ func (r *Rotator) names() []model.NodeName {
 // names the nodes that did not acknowledge.
 func (r *Rotator) ask(ctx context.Context, names []model.NodeName, request func(model.NodeName) *v1.KeyringRequest) (rings, error) {
 	const op = "actors/rotate/keyring.ask"
-	out := rings{}
-	for {
-		var mu sync.Mutex // guards out and failed
-		failed := map[model.NodeName]error{}
-		var wg sync.WaitGroup
-		for _, name := range names {
-			n, found := r.members.View().Node(name)
-			mu.Lock()
-			_, has := out[name]
-			mu.Unlock()
-			if has || !found {
-				continue // done, or the node left: updateLagging updates it when it returns
-			}
-			wg.Go(func() {
-				held, err := r.askNode(ctx, n, request(name))
-				mu.Lock()
-				defer mu.Unlock()
-				if failed[name] = err; err == nil {
-					out[name] = held
-					delete(failed, name)
-				}
-			})
-		}
-		wg.Wait()
-		if len(failed) == 0 && len(out) > 0 {
-			return out, nil
-		}
-		select {
-		case <-ctx.Done():
-			return nil, fault.New(op, fault.Unavailable, "no acknowledgement from %s; run the command again to continue", list(failed))
-		case <-time.After(retryPause):
-		}
+	type result struct {
+		keys []Key
+		err  error
 	}
+	out, failed := rings{}, map[model.NodeName]error{}
+	acknowledged := r.driver.Retry(ctx, func() bool {
+		// Nodes that left the view are skipped: updateLagging updates them when they return.
+		remaining := slices.DeleteFunc(slices.Clone(r.members.View().Nodes), func(n model.Node) bool {
+			return !slices.Contains(names, n.Name) || out[n.Name] != nil
+		})
+		results := rotate.Each(remaining, func(n model.Node) result {
+			keys, err := r.askNode(ctx, n, request(n.Name))
+			return result{keys, err}
+		})
+		clear(failed)
+		for name, got := range results {
+			if got.err != nil {
+				failed[name] = got.err
+			} else {
+				out[name] = got.keys
+			}
+		}
+		return len(failed) == 0 && len(out) > 0
+	})
+	if !acknowledged {
+		return nil, fault.New(op, fault.Unavailable, "no acknowledgement from %s; run the command again to continue", list(failed))
+	}
+	return out, nil
 }
 
 // list names the nodes that failed, with the reasons, sorted.
@@ -75,15 +69,12 @@ func list(failed map[model.NodeName]error) string {
 // askNode sends one node a request and returns its keys.
 func (r *Rotator) askNode(ctx context.Context, n model.Node, q *v1.KeyringRequest) ([]Key, error) {
 	const op = "actors/rotate/keyring.askNode"
-	ctx, cancel := context.WithTimeout(ctx, askTimeout)
-	defer cancel()
-	got, err := r.asker.Ask(ctx, n, kit.Keyring, q)
+	m, err := rotate.Ask[*v1.KeyringReply](ctx, r.driver, n, q)
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
-	m, ok := got.(*v1.KeyringReply)
-	if !ok || len(m.GetKeys()) == 0 || len(m.GetKeys()) > maxReported {
-		return nil, fault.New(op, fault.Unsupported, "answer %T with %d keys", got, len(m.GetKeys()))
+	if len(m.GetKeys()) == 0 || len(m.GetKeys()) > maxReported {
+		return nil, fault.New(op, fault.Unsupported, "node reported %d keys, want 1 to %d", len(m.GetKeys()), maxReported)
 	}
 	var out []Key
 	for _, k := range m.GetKeys() {

@@ -2,13 +2,15 @@ package keyring
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"go.uber.org/zap"
 
+	"github.com/streamgate/streamgate/actors/kit"
+	"github.com/streamgate/streamgate/actors/rotate"
 	"github.com/streamgate/streamgate/cluster/ask"
 	"github.com/streamgate/streamgate/cluster/membership"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -24,9 +26,6 @@ const (
 	retryPause = 500 * time.Millisecond
 	// maxSteps ends a rotation that conflicts with another one. A rotation takes at most five steps.
 	maxSteps = 12
-	// checkEvery is how often the Rotator looks for nodes with an old key when the view does not
-	// change.
-	checkEvery = 30 * time.Second
 	// drainTime is how long nodes keep the old keys after all have stopped encrypting with them, for
 	// packets under way.
 	drainTime = time.Second
@@ -52,7 +51,7 @@ type Outcome struct {
 
 // Rotator leads rotations, on an origin. Safe for concurrent use.
 type Rotator struct {
-	asker   *ask.Asker
+	driver  rotate.Driver
 	members Members
 	log     *zap.Logger
 
@@ -61,7 +60,10 @@ type Rotator struct {
 
 // NewRotator makes a Rotator. While Run is running, it sends the new key to nodes that were away.
 func NewRotator(a *ask.Asker, m Members, log *zap.Logger) *Rotator {
-	return &Rotator{asker: a, members: m, log: log.Named("keyring")}
+	return &Rotator{members: m, log: log.Named("keyring"), driver: rotate.Driver{
+		Asker: a, Members: m, What: "keys", Actor: kit.Keyring,
+		AskTimeout: askTimeout, RetryPause: retryPause, MaxSteps: maxSteps,
+	}}
 }
 
 // Rotate makes a new key and switches all nodes in the view to it. With finish it makes no key,
@@ -88,7 +90,7 @@ func (r *Rotator) Replace(ctx context.Context, since int64, returns func(model.N
 	const op = "actors/rotate/keyring.Replace"
 	r.rotating.Lock()
 	defer r.rotating.Unlock()
-	held, err := r.ask(ctx, r.names(), func(model.NodeName) *v1.KeyringRequest { return &v1.KeyringRequest{} })
+	held, err := r.keysOfAll(ctx)
 	if err != nil {
 		return Outcome{}, fault.Wrap(op, err)
 	}
@@ -111,31 +113,30 @@ func (r *Rotator) Replace(ctx context.Context, since int64, returns func(model.N
 
 // rotateTo switches all nodes to the newest key or, with finish, removes the others. It makes a
 // new key unless made says that the caller did.
-func (r *Rotator) rotateTo(ctx context.Context, finish, made bool) (Outcome, error) {
+func (r *Rotator) rotateTo(ctx context.Context, finish, made bool) (out Outcome, err error) {
 	const op = "actors/rotate/keyring.rotateTo"
-	for moves := range maxSteps {
-		held, err := r.ask(ctx, r.names(), func(model.NodeName) *v1.KeyringRequest { return &v1.KeyringRequest{} })
+	err = r.driver.Steps(func(taken int) (stop bool, err error) {
+		held, err := r.keysOfAll(ctx)
 		if err != nil {
-			return Outcome{}, fault.Wrap(op, err)
+			return true, err
 		}
 		next := nextStep(held, finish)
 		switch {
 		case next.Action == bothKeys && finish:
-			return Outcome{}, fault.New(op, fault.Conflict, "the nodes encrypt with different keys that were installed by hand: rotate first, then finish")
-		case next.Action == bothKeys && moves == 0 && !made:
-			return Outcome{}, fault.New(op, fault.Conflict, "the previous rotation is not finished: finish it first")
-		case next.Action == done && !finish && moves == 0 && !made:
+			return true, fault.New(op, fault.Conflict, "the nodes encrypt with different keys that were installed by hand: rotate first, then finish")
+		case next.Action == bothKeys && taken == 0 && !made:
+			return true, fault.New(op, fault.Conflict, "the previous rotation is not finished: finish it first")
+		case next.Action == done && !finish && taken == 0 && !made:
 			next.Action = makeKey
 		}
 		if next.Action == done || next.Action == bothKeys {
-			return Outcome{Key: next.Key.ID, Finished: next.Action == done, Nodes: held.where(func([]Key) bool { return true }),
-				Away: append([]model.NodeName{}, r.members.Away()...)}, nil
+			out = Outcome{Key: next.Key.ID, Finished: next.Action == done, Nodes: held.where(func([]Key) bool { return true }),
+				Away: append([]model.NodeName{}, r.members.Away()...)}
+			return true, nil
 		}
-		if err := r.do(ctx, held, next); err != nil {
-			return Outcome{}, fault.Wrap(op, err)
-		}
-	}
-	return Outcome{}, fault.New(op, fault.Conflict, "the keys keep changing: another origin may be rotating them too")
+		return false, r.do(ctx, held, next)
+	})
+	return out, fault.Wrap(op, err)
 }
 
 // do carries out one step. It returns once all of its nodes have acknowledged.
@@ -179,24 +180,12 @@ func (r *Rotator) do(ctx context.Context, held rings, m step) error {
 // Run sends the current key to nodes in the view that have an older one, until ctx ends. They were away
 // during a rotation and cannot read gossip.
 func (r *Rotator) Run(ctx context.Context) error {
-	for {
-		changed := r.members.Changed()
-		delay := checkEvery
+	return r.driver.Run(ctx, func() (time.Duration, <-chan struct{}) {
 		if !r.updateLagging(ctx) {
-			// Retry soon: a node that cannot read probes is declared dead within seconds.
-			delay = retryPause
+			return retryPause, nil // a node that cannot decrypt probes is declared dead within seconds
 		}
-		pause := time.NewTimer(delay)
-		select {
-		case <-ctx.Done():
-		case <-changed:
-		case <-pause.C:
-		}
-		pause.Stop()
-		if ctx.Err() != nil {
-			return nil
-		}
-	}
+		return rotate.CheckEvery, nil
+	})
 }
 
 // updateLagging sends the current key to nodes that encrypt with an older one. It reports whether
@@ -206,21 +195,16 @@ func (r *Rotator) updateLagging(ctx context.Context) bool {
 	if own[0].Created == 0 {
 		return true // there was no rotation yet
 	}
-	var silent atomic.Bool
-	var wg sync.WaitGroup
-	for _, n := range r.members.View().Nodes {
-		wg.Go(func() {
-			held, err := r.askNode(ctx, n, &v1.KeyringRequest{})
-			if err == nil && isLagging(keysOf(own), held) {
-				_, err = r.askNode(ctx, n, &v1.KeyringRequest{Add: withSecret(own[0]), Use: own[0].ID})
-				r.log.Info("gossip key sent to a node that was away", zap.String("peer", string(n.Name)), zap.Error(err))
-			}
-			if err != nil {
-				silent.Store(true)
-				r.log.Debug("node did not report its keyring", zap.String("peer", string(n.Name)), zap.Error(err))
-			}
-		})
-	}
-	wg.Wait()
-	return !silent.Load()
+	answered := rotate.Each(r.members.View().Nodes, func(n model.Node) bool {
+		held, err := r.askNode(ctx, n, &v1.KeyringRequest{})
+		if err == nil && isLagging(keysOf(own), held) {
+			_, err = r.askNode(ctx, n, &v1.KeyringRequest{Add: withSecret(own[0]), Use: own[0].ID})
+			r.log.Info("gossip key sent to a node that was away", zap.String("peer", string(n.Name)), zap.Error(err))
+		}
+		if err != nil {
+			r.log.Debug("node did not report its keyring", zap.String("peer", string(n.Name)), zap.Error(err))
+		}
+		return err == nil
+	})
+	return !slices.Contains(slices.Collect(maps.Values(answered)), false)
 }
