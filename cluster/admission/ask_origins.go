@@ -10,6 +10,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/exchange"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
@@ -40,7 +41,7 @@ func askAny(ctx context.Context, certs *tlsutil.Certs, addresses []string, in Re
 			next++
 			go func() { // ends with ctx or askTime
 				var a answer
-				if a.err = post(ctx, client, "https://"+addr+"/admission/renew", in, &a.b, maxBundle); a.err != nil {
+				if a.err = exchange.Post(ctx, client, "https://"+addr+"/admission/renew", in, &a.b, maxBundle); a.err != nil {
 					a.err = fmt.Errorf("%s: %s", addr, fault.Detail(a.err))
 				}
 				answers <- a

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/net/exchange"
 )
 
 const (
@@ -34,7 +35,7 @@ func Enter(ctx context.Context, c Code, in Request) (Bundle, error) {
 		strangers := 0
 		for _, addr := range c.Origins {
 			var b Bundle
-			err := post(ctx, client, "https://"+addr+"/admission/join", in, &b, maxBundle)
+			err := exchange.Post(ctx, client, "https://"+addr+"/admission/join", in, &b, maxBundle)
 			if err == nil {
 				return b, nil
 			}

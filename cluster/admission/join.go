@@ -39,7 +39,7 @@ func (s *Service) Invite(ctx context.Context, v Invite) (Invitation, Code, error
 	if _, err := s.registry.Merge(Records{Invitations: []Invitation{i}}); err != nil {
 		return Invitation{}, Code{}, fault.Wrap(op, err)
 	}
-	if err := s.share(ctx, Records{Invitations: []Invitation{i}}); err != nil {
+	if err := s.replicator.Share(ctx, Records{Invitations: []Invitation{i}}); err != nil {
 		s.Log.Warn("an origin does not know the new invitation yet", zap.Error(err)) // it asks for it within a minute
 	}
 	return i, Code{Invitation: i.ID, Secret: secret, CA: fingerprint(ca.Cert().Raw), Origins: s.Origins()}, nil
@@ -64,7 +64,7 @@ func (s *Service) Revoke(ctx context.Context, id string) (Invitation, error) {
 	if err != nil {
 		return i, fault.Wrap(op, err)
 	}
-	return out.Invitations[0], fault.Wrap(op, s.share(ctx, out))
+	return out.Invitations[0], fault.Wrap(op, s.replicator.Share(ctx, out))
 }
 
 // join admits a machine with an invitation.
@@ -139,7 +139,7 @@ func (s *Service) claim(ctx context.Context, i Invitation, n Node) error {
 	if _, err := s.registry.Merge(claims); err != nil {
 		return fault.Wrap(op, err)
 	}
-	if err := s.share(ctx, claims); err != nil {
+	if err := s.replicator.Share(ctx, claims); err != nil {
 		return fault.Wrap(op, err)
 	}
 	if now, _ := s.registry.Invitation(i.ID); !i.Reusable && now.Used.Key != n.Claimed.Key {
@@ -273,7 +273,7 @@ func (s *Service) welcome(ctx context.Context, n Node, from netip.Addr, in Reque
 	if err != nil {
 		return b, fault.Wrap(op, err)
 	}
-	if err := s.share(ctx, Records{Nodes: []Node{n}}); err != nil {
+	if err := s.replicator.Share(ctx, Records{Nodes: []Node{n}}); err != nil {
 		s.Log.Warn("an origin does not know the new node yet", zap.Error(err)) // it asks for it within a minute
 	}
 	if model.OnlyTranscodes(n.Roles) {

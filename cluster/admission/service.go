@@ -17,6 +17,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/exchange"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/textfile"
 )
@@ -76,7 +77,7 @@ type Service struct {
 	Config
 	registry     *Registry
 	cluster      Cluster
-	peers        *peers
+	replicator   exchange.Replicator[Records]
 	joinEndpoint *joinEndpoint
 
 	joining sync.Mutex // held while a machine is admitted, so that names are given out one by one
@@ -96,8 +97,9 @@ func NewService(cfg Config, s Store, c Cluster) (*Service, error) {
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
-	out := &Service{Config: cfg, registry: r, cluster: c, peers: newPeers(cfg.Certs)}
+	out := &Service{Config: cfg, registry: r, cluster: c}
 	out.Log = cfg.Log.Named("admission")
+	out.replicator = out.newReplicator()
 	if _, err := out.issuer(); err != nil { // tell the operator at once
 		return nil, fault.Wrap(op, err)
 	}
@@ -185,7 +187,7 @@ func (s *Service) renew(ctx context.Context, leaf *x509.Certificate, from netip.
 	name, signs := model.NodeName(leaf.Subject.CommonName), len(in.Certificate) > 0 || len(in.PublicCertificate) > 0
 	n, known := s.registry.Node(name)
 	if !known && signs { // another origin may have admitted it a moment ago
-		if err := s.share(ctx, Records{}); err != nil {
+		if err := s.replicator.Share(ctx, Records{}); err != nil {
 			s.Log.Warn("an origin may know more about a node that renews its certificate", zap.String("peer", string(name)), zap.Error(err))
 		}
 		n, known = s.registry.Node(name)

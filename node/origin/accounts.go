@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/exchange"
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/api"
@@ -37,7 +38,7 @@ func (r *role) buildAccounts() (err error) {
 	if r.accounts, err = account.Open(account.Config{Self: r.self(), Former: r.migration.former, Log: r.Log.Named("accounts")}, r.rows); err != nil {
 		return err
 	}
-	r.accounts.Connect(account.Others{Origins: nodes{r}.Origins, Changed: r.Members.Changed,
+	r.accounts.Connect(exchange.Peers{Origins: nodes{r}.Origins, Changed: r.Members.Changed,
 		HTTP: &http.Client{Transport: &http.Transport{TLSClientConfig: r.Certs.ClientOf(model.OriginRole), DisableKeepAlives: true}}})
 	r.parts.AddService("members and keys", r.accounts.Run)
 	return nil

@@ -221,8 +221,8 @@ func TestOriginsAgreeInAnyOrder(t *testing.T) {
 		ada, bob := join(t, all[0], "Ada", Editor, 1), join(t, all[0], "Bob", Editor, 2)
 		_, secret, err := all[0].AddKey(t.Context(), AdminCaller(), NewKey{Name: "site", Scopes: []string{VideosRead}})
 		must(t, err)
-		exchange(t, all[0], all[1])
-		exchange(t, all[0], all[2])
+		syncBoth(t, all[0], all[1])
+		syncBoth(t, all[0], all[2])
 		if _, err := all[1].ByKey(secret); err != nil {
 			t.Fatal(err)
 		}
@@ -239,10 +239,10 @@ func TestOriginsAgreeInAnyOrder(t *testing.T) {
 		must(t, err)
 		for range 12 {
 			i, j := random.IntN(3), random.IntN(3)
-			exchange(t, all[i], all[j])
+			syncBoth(t, all[i], all[j])
 		}
 		for _, p := range [][2]int{{0, 1}, {1, 2}, {0, 1}, {0, 2}} {
-			exchange(t, all[p[0]], all[p[1]])
+			syncBoth(t, all[p[0]], all[p[1]])
 		}
 		for _, a := range all {
 			members := a.List(Member)
@@ -257,7 +257,7 @@ func TestOriginsAgreeInAnyOrder(t *testing.T) {
 	}
 }
 
-func exchange(t *testing.T, from, to *Accounts) {
+func syncBoth(t *testing.T, from, to *Accounts) {
 	t.Helper()
 	mine, err := from.Exchange(Records{})
 	must(t, err)
@@ -272,7 +272,7 @@ func TestInvitationWorksAtItsOriginAlone(t *testing.T) {
 	one, two := opened(t, "o1", c), opened(t, "o2", c)
 	_, code, err := one.Invite(t.Context(), AdminCaller(), "Ada", Editor, 0)
 	must(t, err)
-	exchange(t, one, two)
+	syncBoth(t, one, two)
 	_, err = two.Join(t.Context(), code, model.Wallet{1})
 	wantKind(t, err, fault.Conflict)
 	_, err = one.Join(t.Context(), code, model.Wallet{1})

@@ -11,6 +11,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/exchange"
 	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 )
@@ -40,11 +41,11 @@ type Accounts struct {
 	codes    *kv.Bucket // hash of a login link's code -> session to begin
 	links    *kv.Bucket // hash of an upload link -> link
 
-	mu      sync.RWMutex // guards all below, and keeps writes in order
-	entries map[string]Entry
-	changed chan struct{}
-	others  *Others // nil without other origins
-	pruned  time.Time
+	mu         sync.RWMutex // guards all below, and keeps writes in order
+	entries    map[string]Entry
+	changed    chan struct{}
+	replicator exchange.Replicator[Records]
+	pruned     time.Time
 }
 
 // Open reads the accounts in db, which must be opened with Sync.
@@ -61,6 +62,7 @@ func Open(cfg Config, db *kv.DB) (*Accounts, error) {
 	}
 	a := &Accounts{cfg: cfg, db: db, rows: db.Bucket("account_entries"), sessions: db.Bucket("account_sessions"), codes: db.Bucket("account_codes"),
 		links: db.Bucket("account_links"), entries: map[string]Entry{}, changed: make(chan struct{})}
+	a.Connect(exchange.NoPeers())
 	err := a.rows.Scan(nil, nil, func(key, value []byte) (bool, error) {
 		var e Entry
 		if err := json.Unmarshal(value, &e); err != nil {
