@@ -13,7 +13,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/process/processors"
 )
 
 // question holds what a session asks a watcher.
@@ -63,7 +62,7 @@ func (a *shell) ask(ef ask) {
 	switch {
 	case ef.Urgent:
 		lane = a.s.urgent
-		processors.Hurry()
+		a.s.ports.Hurry()
 	case !a.admitted:
 		lane = a.s.opening
 	}

@@ -127,7 +127,8 @@ func New(cfg Config, system *actor.ActorSystem, ports Ports, log *zap.Logger, m 
 		return nil, fault.At(op, fault.Invalid, "Gate", "nil")
 	case system == nil || log == nil || m == nil:
 		return nil, fault.New(op, fault.Invalid, "system, log and metrics are required")
-	case ports.Decider == nil || ports.Videos == nil || ports.Views == nil || ports.Signer == nil || ports.Audit == nil || ports.Tickets == nil || ports.Seats == nil || ports.Vouchers == nil || ports.Closings == nil:
+	case ports.Decider == nil || ports.Videos == nil || ports.Views == nil || ports.Signer == nil || ports.Audit == nil,
+		ports.Tickets == nil || ports.Seats == nil || ports.Vouchers == nil || ports.Closings == nil || ports.Hurry == nil:
 		return nil, fault.New(op, fault.Invalid, "all ports are required")
 	case cfg.TTL < 0 || cfg.Linger < 0 || cfg.Patience < 0 || cfg.Attempt < 0 || cfg.OpenWithin < 0 || cfg.Unused < 0 || cfg.MaxPerWallet < 0 || cfg.MaxPerEdge < 0:
 		return nil, fault.New(op, fault.Invalid, "negative duration or limit")

@@ -88,7 +88,7 @@ func newEdge(t testing.TB, cfg session.Config) *testEdge {
 		}, nil
 	}
 	system := actor.NewActorSystem(actor.WithLoggerFactory(func(*actor.ActorSystem) *slog.Logger { return slog.New(slog.DiscardHandler) }))
-	s, err := session.New(cfg, system, session.Ports{Decider: h, Videos: h, Views: h, Signer: h, Audit: h, Tickets: sealer(t), Seats: h, Vouchers: h, Closings: h.closings},
+	s, err := session.New(cfg, system, session.Ports{Decider: h, Videos: h, Views: h, Signer: h, Audit: h, Tickets: sealer(t), Seats: h, Vouchers: h, Closings: h.closings, Hurry: func() {}},
 		zap.NewNop(), session.NewMetrics(prometheus.NewRegistry()))
 	if err != nil {
 		t.Fatal(err)

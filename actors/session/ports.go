@@ -103,4 +103,8 @@ type Ports struct {
 
 	Vouchers Vouchers
 	Closings Closings
+
+	// Hurry is called when a session may have lost its right and asks a watcher urgently, so that the
+	// process can prioritize the revocation. It must not block.
+	Hurry func()
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/edge/access/closing"
 	"github.com/streamgate/streamgate/edge/reports/outbox"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/process/processors"
 	"github.com/streamgate/streamgate/internal/security/receipt"
 	"github.com/streamgate/streamgate/internal/security/ticket"
 	"github.com/streamgate/streamgate/node"
@@ -44,7 +45,7 @@ func (r *role) buildSessions() (*session.Service, *ledger.Ledger, *closing.Regis
 	chainViews := &deferredViews{} // the sessions and the ledger need each other
 	sessions, err := session.New(session.Config{Node: r.Conf.Node.Name, TTL: r.Conf.Edge.SessionTTL, MaxPerWallet: r.Conf.Edge.MaxPerWallet, Gate: r.ParseGate}, r.Kit.System,
 		session.Ports{Decider: r.Watchers, Videos: publicVideos{r.videos}, Views: chainViews, Signer: signer, Audit: decisions, Tickets: login.NewTickets(sealer, r.logins),
-			Seats: tokenSeats, Vouchers: r.upstream, Closings: closings}, r.Log, session.NewMetrics(r.Metrics))
+			Seats: tokenSeats, Vouchers: r.upstream, Closings: closings, Hurry: processors.Hurry}, r.Log, session.NewMetrics(r.Metrics))
 	if err != nil {
 		return nil, nil, nil, err
 	}
