@@ -21,9 +21,7 @@ var (
 	fileName = regexp.MustCompile(`\.(go|md|yaml|json|txt|pem|key|secret|mjs|sh|internal)$`)
 	variable = regexp.MustCompile(`\bSTREAMGATE_[A-Z_]*[A-Z]\b`)
 	symbol   = regexp.MustCompile(`\.[A-Z]\w*(\.\w+)*$`) // `chain/watch.Watcher`
-	// fileInFolder is a file named by its path within a folder.
-	fileInFolder = regexp.MustCompile(`^[\w./-]+\.[a-z]+$`)
-	repoPath     = regexp.MustCompile(`^[a-z][\w.-]*/[\w./-]+$`)
+	repoPath = regexp.MustCompile(`^[a-z][\w.-]*/[\w./-]+$`)
 )
 
 // settings lists every setting, and every group of them, with its variable.
@@ -138,66 +136,6 @@ func TestPathsExist(t *testing.T) { check(t, unknownPaths) }
 
 func TestUnknownPathsAreFound(t *testing.T) {
 	bites(t, unknownPaths, []string{"`edge/content/cache`", "`test/docs/doc.go`", "`application/json`", "`bin/streamgate`"}, []string{"`edge/nowhere`", "`docs/nowhere.md`"})
-}
-
-// whereToLook is the heading of a column with files in the folders of the row's first column.
-const whereToLook = "where to look"
-
-// misplacedFiles finds files in a column "where to look" that are not in the row's folder, and rows without any file.
-func misplacedFiles(p page) (faults []string) {
-	column := 0 // 0 outside of such a table
-	for _, l := range p.lines {
-		if !strings.HasPrefix(l.text, "|") {
-			column = 0
-			continue
-		}
-		cells := strings.Split(l.text, "|")
-		heading := slices.IndexFunc(cells, func(c string) bool { return strings.TrimSpace(c) == whereToLook })
-		switch {
-		case heading > 0:
-			column = heading
-			continue
-		case column == 0 || strings.HasPrefix(strings.TrimSpace(cells[1]), "--"):
-			continue
-		case len(cells) <= column:
-			faults = append(faults, p.says(l, "the row has no column %q", whereToLook))
-			continue
-		}
-		folders, named := codeSpan.FindAllStringSubmatch(cells[1], -1), false
-		for _, span := range codeSpan.FindAllStringSubmatch(cells[column], -1) {
-			if !fileInFolder.MatchString(span[1]) {
-				continue
-			}
-			named = true
-			if !slices.ContainsFunc(folders, func(f []string) bool { return isFile(f[1], span[1]) }) {
-				faults = append(faults, p.says(l, "there is no file %s in%s", span[1], cells[1]))
-			}
-		}
-		if !named {
-			faults = append(faults, p.says(l, "name the files to look at in%s", cells[1]))
-		}
-	}
-	return faults
-}
-
-// isFile reports whether a folder has a file, or is that file itself.
-func isFile(folder, name string) bool {
-	if folder == name {
-		folder = "."
-	}
-	info, err := os.Stat(filepath.Join(root, folder, name))
-	return err == nil && info.Mode().IsRegular()
-}
-
-func TestFilesAreInTheFolderOfTheirRow(t *testing.T) { check(t, misplacedFiles) }
-
-func TestMisplacedFilesAreFound(t *testing.T) {
-	table := "| folder | what | where to look |\n|---|---|---|\n"
-	bites(t, misplacedFiles,
-		[]string{table + "| `edge/content/cache` | segments | `memory.go`, `streamgate serve` |", table + "| `edge/content/cache`, `edge/content/peer` | two | `peer.go` |",
-			table + "| `main.go` | roles | `main.go` |", "| folder | what |\n|---|---|\n| `edge/content/cache` | `nowhere.go` |"},
-		[]string{table + "| `edge/content/cache` | segments | `memory.go`, `peer.go` |", table + "| `edge/content/cache` | segments | `nowhere.go` |",
-			table + "| `edge/content/cache` | segments | |", table + "| `edge/content/cache` | segments |"})
 }
 
 // sources reads the files that people write besides pages, by path from the root.

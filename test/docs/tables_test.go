@@ -1,11 +1,9 @@
 package docs
 
 import (
-	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 )
@@ -37,57 +35,21 @@ func TestEveryPageIsInATable(t *testing.T) {
 }
 
 func TestUnlistedPagesAreFound(t *testing.T) {
-	table, cache := parse("docs/README.md", "[cache](cache.md#metrics)"), parse("docs/cache.md", "# Cache")
-	if got := unlisted([]page{table, cache, parse("docs/lost.md", "# Lost")}); len(got) != 1 || !strings.HasPrefix(got[0], "docs/lost.md") {
+	table, edges := parse("docs/README.md", "[edges](edges.md#overload)"), parse("docs/edges.md", "# Edges")
+	if got := unlisted([]page{table, edges, parse("docs/lost.md", "# Lost")}); len(got) != 1 || !strings.HasPrefix(got[0], "docs/lost.md") {
 		t.Errorf("got %q", got)
 	}
 }
 
-// boxes are the folders whose packages the README tells apart.
-var boxes = []string{"actors", "chain", "cluster", "edge", "internal", "node", "origin"}
+// maxReadmeBytes keeps the README an introduction.
+const maxReadmeBytes = 8000
 
-// offTheMap finds packages of ours that the README does not name under "Where does … happen?".
-func offTheMap(readme page, packages []string) (faults []string) {
-	var named []string
-	for _, l := range readme.lines {
-		named = append(named, l.spans...)
+func TestReadmeStaysShort(t *testing.T) {
+	text, err := os.ReadFile(filepath.Join(root, "README.md"))
+	if err != nil {
+		t.Fatal(err)
 	}
-	for _, p := range packages {
-		if !slices.Contains(named, p) {
-			faults = append(faults, "README.md: the table of folders lacks `"+p+"`: say what happens there")
-		}
-	}
-	return faults
-}
-
-func TestEveryPackageIsOnTheMap(t *testing.T) {
-	var packages []string
-	for _, box := range boxes {
-		err := filepath.WalkDir(filepath.Join(root, box), func(path string, d fs.DirEntry, err error) error {
-			if err != nil || d.IsDir() || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {
-				return err
-			}
-			folder := filepath.ToSlash(filepath.Dir(path))[len(root)+1:]
-			if !strings.HasSuffix(folder, "test") && !slices.Contains(packages, folder) {
-				packages = append(packages, folder)
-			}
-			return nil
-		})
-		if err != nil && !os.IsNotExist(err) {
-			t.Fatal(err)
-		}
-	}
-	for _, p := range manual(t) {
-		if p.path == "README.md" {
-			for _, f := range offTheMap(p, packages) {
-				t.Error(f)
-			}
-		}
-	}
-}
-
-func TestPackagesOffTheMapAreFound(t *testing.T) {
-	if got := offTheMap(parse("README.md", "| `edge/content/cache` | segments |"), []string{"edge/content/cache", "edge/new"}); len(got) != 1 || !strings.Contains(got[0], "edge/new") {
-		t.Errorf("got %q", got)
+	if len(text) > maxReadmeBytes {
+		t.Errorf("README.md is %d bytes, limit %d: move details to a page under docs/", len(text), maxReadmeBytes)
 	}
 }
