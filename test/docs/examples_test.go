@@ -74,7 +74,7 @@ func TestFilesInPagesAreTheTestedOnes(t *testing.T) {
 			}
 		}
 	}
-	if found != 3 {
-		t.Errorf("found %d files in pages, want 3", found)
+	if found != 2 {
+		t.Errorf("found %d files in pages, want 2", found)
 	}
 }

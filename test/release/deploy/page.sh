@@ -6,7 +6,6 @@ authority=authority.example.net # Pebble, in place of Let's Encrypt
 
 # What stands for something else in the test. The rest of the page is used as it is.
 stands_for=(
-	-e "s#git clone https://github.com/streamgate/streamgate#git clone --quiet $PWD streamgate#"
 	-e "s#https://acme-v02.api.letsencrypt.org/directory#https://$authority/dir#"
 	-e "s#ARCH=amd64#ARCH=$arch#; s#_amd64#_$arch#g"
 )

@@ -38,7 +38,8 @@ if [ -z "${REUSE:-}" ]; then
 	rm -rf "$cache/streamgate" "$cache/dist"
 	build=$(block '1. Install' 1)
 	next=$(grep '^make' <<<"$build" | sed 's/1\.2\.0/1.3.0/')
-	(cd "$cache" && bash -euo pipefail -c "$build; $next") >"$top/build" 2>&1 || { cat "$top/build"; fail "building the packages"; }
+	git clone --quiet . "$cache/streamgate"
+	(cd "$cache/streamgate" && bash -euo pipefail -c "$build; $next") >"$top/build" 2>&1 || { cat "$top/build"; fail "building the packages"; }
 	mv "$cache/streamgate/dist" "$cache/"
 	rm -rf "$cache/streamgate"
 else
