@@ -18,21 +18,18 @@ import (
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/netlab"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
-const (
-	chainID = 31337
-	rpcURL  = "http://" + chainIP + ":8545"
-	wsURL   = "ws://" + chainIP + ":8545"
-	// chainPatience limits a call. Faults can slow the chain down, and it stops only while no call
-	// is open.
-	chainPatience = 15 * time.Second
-)
+// chainPatience limits a call. Faults can slow the chain down, and it stops only while no call is open.
+const chainPatience = 15 * time.Second
 
 // chain controls the dev chain.
 type chain struct {
 	truth    *truth
-	process  *process
+	process  *harness.Chain
 	rpc      *rpc.Client
 	socket   *rpc.Client
 	people   []*person
@@ -52,44 +49,34 @@ type person struct {
 }
 
 // startChain starts the dev chain, deploys the contract and mints the passes in turn for the
-// wallets.
-func startChain(ctx context.Context, bin, logs string) (c *chain, err error) {
+// wallets. The caller closes the result, also after an error.
+func startChain(ctx context.Context, bin string, host netlab.Host, logs string) (c *chain, err error) {
 	c = &chain{truth: &truth{}, index: map[common.Address]int{}, rang: make(chan time.Time, 256), failed: make(chan error, 1)}
 	var fund []string
 	for i := range wallets {
 		k, err := operator.NewKey()
 		if err != nil {
-			return nil, err
+			return c, err
 		}
 		c.people = append(c.people, &person{key: k})
 		c.index[common.Address(k.Address())] = i
 		fund = append(fund, k.Address().String())
 	}
-	c.process = &process{name: "devchain", ns: chainNS, log: logs + "/devchain.log", args: []string{bin + "/streamgate-devchain",
-		"--addr", fmt.Sprintf("127.0.0.1:%d", chainPort), "--chain-id", fmt.Sprint(chainID), "--fund", strings.Join(fund, ","), "--max-ahead", "24h"}}
-	if err := c.process.start(); err != nil {
-		return nil, err
+	if c.process, err = harness.StartChain(ctx, bin, host, logs, fund...); err != nil {
+		return c, err
 	}
-	err = eventually(ctx, "the dev chain", func(ctx context.Context) error {
-		var err error
-		if c.rpc, err = rpc.DialContext(ctx, rpcURL); err != nil {
-			return err
-		}
-		var id hexutil.Uint64
-		return c.rpc.CallContext(ctx, &id, "eth_chainId")
-	})
-	if err != nil {
-		return nil, errors.Join(err, c.close())
+	if c.rpc, err = rpc.DialContext(ctx, c.process.RPC); err != nil {
+		return c, err
 	}
 	if err := c.deploy(ctx); err != nil {
-		return nil, errors.Join(err, c.close())
+		return c, err
 	}
 	return c, c.follow(ctx)
 }
 
 func (c *chain) deploy(ctx context.Context) (err error) {
 	for _, p := range c.people {
-		if p.op, err = operator.New(ctx, rpcURL, p.key); err != nil {
+		if p.op, err = operator.New(ctx, c.process.RPC, p.key); err != nil {
 			return err
 		}
 	}
@@ -107,7 +94,7 @@ func (c *chain) deploy(ctx context.Context) (err error) {
 
 // follow subscribes to new heads.
 func (c *chain) follow(ctx context.Context) (err error) {
-	if c.socket, err = rpc.DialContext(ctx, wsURL); err != nil {
+	if c.socket, err = rpc.DialContext(ctx, strings.Replace(c.process.RPC, "http", "ws", 1)); err != nil {
 		return err
 	}
 	heads := make(chan *types.Header, 1024)
@@ -131,7 +118,7 @@ func (c *chain) follow(ctx context.Context) (err error) {
 		}
 	})
 	c.rang <- time.Now()
-	return eventually(ctx, "the first head", func(context.Context) error {
+	return wait.For(ctx, "the first head", func(context.Context) error {
 		if _, ok := c.truth.head(); !ok {
 			return errors.New("none")
 		}
@@ -166,7 +153,7 @@ func (c *chain) note(ctx context.Context, at time.Time, h *types.Header) {
 		}
 		return
 	}
-	c.truth.note(at, model.BlockRef{Chain: chainID, Number: h.Number.Uint64(), Hash: model.Hash(h.Hash())}, owners)
+	c.truth.note(at, model.BlockRef{Chain: harness.ChainID, Number: h.Number.Uint64(), Hash: model.Hash(h.Hash())}, owners)
 }
 
 func (c *chain) owners(ctx context.Context, block common.Hash) ([]int, error) {
@@ -210,7 +197,7 @@ func (c *chain) change(ctx context.Context, f func(context.Context) error) error
 		return err
 	}
 	c.rang <- time.Now()
-	err := eventually(ctx, "announcement of our own block", func(context.Context) error {
+	err := wait.For(ctx, "announcement of our own block", func(context.Context) error {
 		if !c.truth.knows(model.Hash(latest.Hash())) {
 			return errors.New("no announcement")
 		}
@@ -234,7 +221,7 @@ func (c *chain) move(ctx context.Context, m move) (bool, error) {
 		_, err := p.op.Transfer(ctx, c.contract, c.people[m.To].key.Address(), fmt.Sprint(m.Pass+1))
 		if err != nil { // the nonce may be used: start over
 			p.op.Close()
-			fresh, ferr := operator.New(ctx, rpcURL, p.key)
+			fresh, ferr := operator.New(ctx, c.process.RPC, p.key)
 			if ferr == nil {
 				p.op = fresh
 			}
@@ -272,7 +259,11 @@ func (c *chain) assign(ctx context.Context, owners []int, pause time.Duration) (
 	c.ops.Lock()
 	defer c.ops.Unlock()
 	for pass, to := range owners {
-		did, err := c.move(ctx, move{pass, to})
+		var did bool
+		err := wait.For(ctx, "transfer", func(ctx context.Context) (err error) { // a busy machine can exceed chainPatience
+			did, err = c.move(ctx, move{pass, to})
+			return err
+		})
 		if err != nil {
 			return moved, err
 		}
@@ -284,16 +275,15 @@ func (c *chain) assign(ctx context.Context, owners []int, pause time.Duration) (
 	return moved, nil
 }
 
-func (c *chain) close() error {
+func (c *chain) close() {
 	if c.socket != nil {
 		c.socket.Close()
 	}
 	if c.process != nil {
-		c.process.kill()
+		c.process.Close()
 	}
 	c.done.Wait()
 	if c.rpc != nil {
 		c.rpc.Close()
 	}
-	return nil
 }

@@ -30,6 +30,10 @@ import (
 	"github.com/streamgate/streamgate/internal/security/secret"
 	"github.com/streamgate/streamgate/internal/security/ticket"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/netlab"
+	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // liar is a compromised edge: it has the certificate of the last edge, the cluster's secret, and
@@ -65,7 +69,7 @@ func (f fixed) Changed() <-chan struct{} { return nil }
 
 func newLiar(ctx context.Context, n *nodes, trust *http.Client) (*liar, error) {
 	l := &liar{nodes: n, name: model.NodeName(edgeNames()[len(edgeNames())-1]), viewers: trust}
-	files, err := n.authority.Node(l.name, []model.Role{model.EdgeRole})
+	files, err := n.Authority.Node(l.name, []model.Role{model.EdgeRole})
 	if err != nil {
 		return nil, err
 	}
@@ -77,12 +81,12 @@ func newLiar(ctx context.Context, n *nodes, trust *http.Client) (*liar, error) {
 	if l.signer, err = receipt.NewSigner(l.name, certs.Current); err != nil {
 		return nil, err
 	}
-	if l.links, err = transport.Start(transport.Config{Bind: driverIP + ":0", Certs: certs}, zap.NewNop(), transport.NewMetrics(prometheus.NewRegistry())); err != nil {
+	if l.links, err = transport.Start(transport.Config{Bind: netlab.Driver + ":0", Certs: certs}, zap.NewNop(), transport.NewMetrics(prometheus.NewRegistry())); err != nil {
 		return nil, err
 	}
 	view := fixed{[]model.Node{
-		{Name: "origin-1", Roles: rolesOf("origin-1"), ActorAddr: at("origin-1", actorPort), Chains: []model.ChainID{chainID}},
-		{Name: "watcher-2", Roles: rolesOf("watcher-2"), ActorAddr: at("watcher-2", actorPort), Chains: []model.ChainID{chainID}},
+		{Name: "origin-1", Roles: rolesOf("origin-1"), ActorAddr: n.Node("origin-1").Config.Cluster.ActorAddr, Chains: []model.ChainID{harness.ChainID}},
+		{Name: "watcher-2", Roles: rolesOf("watcher-2"), ActorAddr: n.Node("watcher-2").Config.Cluster.ActorAddr, Chains: []model.ChainID{harness.ChainID}},
 		{Name: l.name, Roles: []model.Role{model.EdgeRole}, ActorAddr: l.links.Address()},
 	}}
 	ctx, l.stop = context.WithCancel(ctx)
@@ -93,7 +97,7 @@ func newLiar(ctx context.Context, n *nodes, trust *http.Client) (*liar, error) {
 
 // secrets derives the secrets that every edge has.
 func (l *liar) secrets() error {
-	book, err := secret.Open(l.nodes.path("cluster.secret"))
+	book, err := secret.Open(l.nodes.Path("cluster.secret"))
 	if err != nil {
 		return err
 	}
@@ -108,12 +112,12 @@ func (l *liar) secrets() error {
 func (l *liar) signIn() error {
 	key := make([]byte, 32)
 	_, _ = rand.Read(key) // never fails; the program would have crashed
-	domain := at(string(l.name), publicPort)
+	domain := l.nodes.Node(string(l.name)).Config.Edge.Addr
 	issuer, err := siwe.New(siwe.Config{Keys: secret.Fixed(key), Domains: []string{domain}})
 	if err != nil {
 		return err
 	}
-	m, err := issuer.Issue(domain, l.wallet(0), chainID, time.Now())
+	m, err := issuer.Issue(domain, l.wallet(0), harness.ChainID, time.Now())
 	if err != nil {
 		return err
 	}
@@ -164,6 +168,14 @@ func (l *liar) try(ctx context.Context, h holding) (wrong []violation, tries, gi
 		} {
 			tries++
 			got, why := l.key(ctx, l.wallet(i), a.login, a.proof, &own)
+			if a.may && !got && !tier.Timed() { // on a busy machine the request can time out, or the proof expire
+				got = wait.For(ctx, "key", func(ctx context.Context) error {
+					if got, why = l.key(ctx, l.wallet(i), a.login, l.proof(ctx, i), &own); !got {
+						return errors.New(why)
+					}
+					return nil
+				}) == nil
+			}
 			if got && a.may {
 				given++
 			}
@@ -212,7 +224,7 @@ func (l *liar) key(ctx context.Context, w model.Wallet, login model.Login, proof
 	if err != nil {
 		return false, err.Error()
 	}
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "https://"+at("origin-1", peerPort)+"/keys", bytes.NewReader(body))
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "https://"+l.nodes.Node("origin-1").Config.Cluster.PeerAddr+"/keys", bytes.NewReader(body))
 	if err != nil {
 		return false, err.Error()
 	}
@@ -261,7 +273,7 @@ func (l *liar) open(ctx context.Context, wallet int) int {
 }
 
 func (l *liar) ask(ctx context.Context, method, path, token string) int {
-	req, err := http.NewRequestWithContext(ctx, method, public(edgeNames()[0])+path, nil)
+	req, err := http.NewRequestWithContext(ctx, method, l.nodes.Edges[0]+path, nil)
 	if err != nil {
 		return 0
 	}

@@ -2,10 +2,14 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"os/exec"
 	"sync"
-	"syscall"
 	"time"
+
+	"github.com/streamgate/streamgate/test/harness/netlab"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // A slow chain alternates between running and stopping for these times.
@@ -14,12 +18,15 @@ const (
 	pulseOff = 170 * time.Millisecond
 )
 
+// stopWithin limits a node's shutdown in a timed run.
+const stopWithin = 20 * time.Second
+
 // finalEvery is the interval of final blocks on the dev chain.
 const finalEvery = 32
 
 // storm executes a schedule.
 type storm struct {
-	lab    *lab
+	lab    lab
 	chain  *chain
 	nodes  *nodes
 	titles *titles
@@ -98,34 +105,32 @@ func (s *storm) fail(a action, err error) {
 // do starts an action. did describes the result. undo is nil if there is nothing to undo.
 func (s *storm) do(ctx context.Context, a action) (undo func() error, did bool, err error) {
 	switch a.Kind {
-	case halves:
-		undo, err = s.lab.add(append(drop(a.A, a.B, a.Out), drop(a.B, a.A, a.Out)...))
-	case link:
-		undo, err = s.lab.add(append(drop(a.A, a.B, a.Out), drop(a.B, a.A, a.Out)...))
+	case halves, link:
+		undo, err = netlab.Drop(append(s.lab.drop(a.A, a.B, a.Out), s.lab.drop(a.B, a.A, a.Out)...)...)
 	case oneWay:
-		undo, err = s.lab.add(drop(a.A, a.B, a.Out))
+		undo, err = netlab.Drop(s.lab.drop(a.A, a.B, a.Out)...)
 	case udpLoss:
-		undo, err = s.lab.add(lose(a.A))
+		undo, err = netlab.Drop(s.lab.lose(a.A)...)
 	case blind, blindAll:
-		undo, err = s.lab.add(hide(a.A, a.Out))
+		undo, err = netlab.Drop(s.lab.hide(a.A, a.Out)...)
 	case kill, watchersGone:
 		for _, n := range a.A {
-			s.nodes.all[n].kill()
+			s.nodes.Node(n).Kill()
 		}
 		undo = func() error { return s.startAgain(a.A) }
 	case restart:
-		if err = s.nodes.all[a.A[0]].stop(); err == nil {
+		if err = s.stop(a.A[0]); err == nil {
 			err = s.startAgain(a.A)
 		}
 	case freeze:
-		p := s.nodes.all[a.A[0]]
-		undo, err = func() error { return p.signal(syscall.SIGCONT) }, p.signal(syscall.SIGSTOP)
+		p := s.nodes.Node(a.A[0])
+		undo, err = p.Thaw, p.Freeze()
 	case stall:
 		s.chain.ops.Lock()
 		undo, err = func() error {
 			defer s.chain.ops.Unlock()
-			return s.chain.process.signal(syscall.SIGCONT)
-		}, s.chain.process.signal(syscall.SIGSTOP)
+			return s.chain.process.Thaw()
+		}, s.chain.process.Freeze()
 	case slowChain:
 		err = s.pulse(ctx, a.For)
 	case transfer:
@@ -140,10 +145,26 @@ func (s *storm) do(ctx context.Context, a action) (undo func() error, did bool, 
 	return undo, true, err
 }
 
+// stop shuts a node down. Its exit status is not judged, because other faults may disturb the shutdown.
+func (s *storm) stop(name string) error {
+	began := time.Now()
+	err := s.nodes.Node(name).Stop()
+	if _, exited := errors.AsType[*exec.ExitError](err); err != nil && !exited {
+		return err
+	}
+	if tier.Timed() && time.Since(began) > stopWithin {
+		return fmt.Errorf("%s did not end within %v of SIGTERM", name, stopWithin)
+	}
+	return nil
+}
+
 // startAgain restarts a process that the schedule ended. No other process is restarted.
 func (s *storm) startAgain(names []string) error {
 	for _, n := range names {
-		if err := s.nodes.all[n].start(); err != nil {
+		if err := s.nodes.Node(n).Crashed(); err != nil {
+			return err
+		}
+		if err := s.nodes.Node(n).Start(); err != nil {
 			return err
 		}
 	}
@@ -153,11 +174,11 @@ func (s *storm) startAgain(names []string) error {
 // pulse slows the chain down for a while.
 func (s *storm) pulse(ctx context.Context, d time.Duration) error {
 	for end := time.Now().Add(d); time.Now().Before(end) && ctx.Err() == nil; {
-		if err := s.chain.process.signal(syscall.SIGSTOP); err != nil {
+		if err := s.chain.process.Freeze(); err != nil {
 			return err
 		}
 		time.Sleep(pulseOff)
-		if err := s.chain.process.signal(syscall.SIGCONT); err != nil {
+		if err := s.chain.process.Thaw(); err != nil {
 			return err
 		}
 		time.Sleep(pulseOn)

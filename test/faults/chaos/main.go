@@ -6,13 +6,14 @@
 // the bound, rights that were not served in time after the faults, nodes that ended by themselves,
 // and lost writes. See docs/testing.md.
 //
+// The bound on media after a loss is checked in every run. Speed is judged only with TIMED=yes: recovery
+// after the faults, shutdown, and the cut-off without faults.
+//
 // It changes networks and kills processes, so it runs only in the namespaces of run.sh.
 package main
 
 import (
 	"context"
-	"crypto/tls"
-	"crypto/x509"
 	"errors"
 	"flag"
 	"fmt"
@@ -22,6 +23,8 @@ import (
 	"path/filepath"
 	"syscall"
 	"time"
+
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 type options struct {
@@ -36,6 +39,8 @@ type options struct {
 	show      bool
 	logLevel  string
 }
+
+func (o options) program() string { return filepath.Join(o.bin, "streamgate") }
 
 func main() {
 	var o options
@@ -67,9 +72,6 @@ func run(ctx context.Context, o options) error {
 		}
 		return nil
 	}
-	if !inLab() {
-		return errors.New("no lab: start the program with test/faults/chaos/run.sh")
-	}
 	lab, err := newLab()
 	if err != nil {
 		return fmt.Errorf("lab: %w", err)
@@ -91,7 +93,7 @@ func run(ctx context.Context, o options) error {
 }
 
 // rounds runs schedules one after another on one cluster.
-func rounds(ctx context.Context, o options, lab *lab, seed int64, n int, r *report) (err error) {
+func rounds(ctx context.Context, o options, lab lab, seed int64, n int, r *report) (err error) {
 	dir, err := os.MkdirTemp("", "streamgate-chaos-")
 	if err != nil {
 		return err
@@ -109,7 +111,7 @@ func rounds(ctx context.Context, o options, lab *lab, seed int64, n int, r *repo
 		}
 		r.add(out)
 		say("seed %d: %d faults, %d transfers, healed in %v, last byte after a loss %v, load %.1f", out.schedule.Seed, faults(out), out.count[transfer]+out.moved,
-			out.healed.Round(time.Millisecond), worst(out.hard).Round(time.Millisecond), loadAverage())
+			out.healed.Round(time.Millisecond), worst(out.hard).Round(time.Millisecond), harness.LoadAverage())
 		if len(out.violations) > 0 {
 			say("VIOLATIONS\n%s", out.story())
 			if err := keep(o, dir, out.schedule.Seed, out.story()); err != nil {
@@ -121,30 +123,24 @@ func rounds(ctx context.Context, o options, lab *lab, seed int64, n int, r *repo
 }
 
 // newWorld starts everything. The caller closes the result, also after an error.
-func newWorld(ctx context.Context, o options, l *lab, dir string) (w world, err error) {
+func newWorld(ctx context.Context, o options, l lab, dir string) (w world, err error) {
 	w = world{o: o, lab: l}
 	begun := time.Now()
 	logs := filepath.Join(dir, "logs")
 	if err := os.Mkdir(logs, 0o700); err != nil {
 		return w, err
 	}
-	if w.chain, err = startChain(ctx, o.bin, logs); err != nil {
+	if w.chain, err = startChain(ctx, o.program(), l[chainHost], logs); err != nil {
 		return w, err
 	}
-	if w.nodes, err = startNodes(ctx, o, dir, logs, w.chain); err != nil {
+	if w.nodes, err = startNodes(ctx, o, l, logs, w.chain); err != nil {
 		return w, err
 	}
 	if err := w.nodes.publish(ctx); err != nil {
 		return w, err
 	}
-	pem, err := os.ReadFile(w.nodes.authority.CAFile())
-	if err != nil {
-		return w, err
-	}
-	pool := x509.NewCertPool()
-	pool.AppendCertsFromPEM(pem)
 	w.titles = &titles{nodes: w.nodes}
-	trust := &tls.Config{RootCAs: pool, MinVersion: tls.VersionTLS12}
+	trust := w.nodes.TLS()
 	if w.liar, err = newLiar(ctx, w.nodes, &http.Client{Timeout: answerWithin, CheckRedirect: stay, Transport: &http.Transport{TLSClientConfig: trust, ForceAttemptHTTP2: true}}); err != nil {
 		return w, err
 	}
@@ -161,7 +157,7 @@ func (w world) close() {
 		w.liar.close()
 	}
 	if w.nodes != nil {
-		w.nodes.close()
+		_ = w.nodes.Close() // run.sh deletes what is left
 	}
 	if w.chain != nil {
 		w.chain.close()

@@ -4,11 +4,12 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"os"
 	"runtime"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // report sums up all rounds.
@@ -45,7 +46,7 @@ func (r *report) add(o outcome) {
 	r.tally.add(o.tally)
 	r.calm, r.hard = append(r.calm, o.calm...), append(r.hard, o.hard...)
 	r.healed, r.whole = append(r.healed, o.healed), append(r.whole, o.whole)
-	r.loads = append(r.loads, loadAverage())
+	r.loads = append(r.loads, harness.LoadAverage())
 	r.restarts += o.count[kill] + o.count[restart] + 2*o.count[watchersGone]
 }
 
@@ -70,8 +71,8 @@ func (r *report) print(w io.Writer, b bounds) {
 	row("sessions opened, continued elsewhere; logins", "%d, %d; %d", r.tally.opened, r.tally.adopted, r.tally.logins)
 	row("last byte after a loss, no faults", "%s", spread(r.calm))
 	row("last byte after a loss, under faults", "%s (bound %v)", spread(r.hard), b.total())
-	row("all rights served or refused correctly after the faults", "%s (bound %v)", spread(r.healed), healBound)
-	row("origin sees all nodes after the faults", "%s (bound %v)", spread(r.whole), healBound)
+	row("all rights served or refused correctly after the faults", "%s (bound %v)", spread(r.healed), healBound())
+	row("origin sees all nodes after the faults", "%s (bound %v)", spread(r.whole), healBound())
 	row("requests of a compromised edge", "%d; %d keys for its own viewer, as allowed", r.lies, r.given)
 	row("nodes restarted, all ended by the test", "%d", r.restarts)
 	if len(r.loads) > 0 {
@@ -91,16 +92,4 @@ func spread(all []time.Duration) string {
 	all = slices.Sorted(slices.Values(all))
 	rank := func(p int) time.Duration { return all[min(len(all)-1, len(all)*p/100)].Round(time.Millisecond) }
 	return fmt.Sprintf("p50 %v, p99 %v, worst %v of %d", rank(50), rank(99), all[len(all)-1].Round(time.Millisecond), len(all))
-}
-
-// loadAverage returns the load of the last minute, below 0 if it cannot be read.
-func loadAverage() (one float64) {
-	b, err := os.ReadFile("/proc/loadavg")
-	if err != nil {
-		return -1
-	}
-	if _, err := fmt.Sscan(string(b), &one); err != nil {
-		return -1
-	}
-	return one
 }

@@ -5,20 +5,26 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
-// Times of a round.
-const (
-	// healBound is how soon after the last fault every edge must serve every valid right.
-	healBound = 10 * time.Second
-	// calmPause follows each transfer without faults, so that its loss can be measured.
-	calmPause = 350 * time.Millisecond
-)
+// calmPause follows each transfer without faults, so that its loss can be measured.
+const calmPause = 350 * time.Millisecond
+
+// healBound is how soon after the last fault every edge must serve every valid right.
+func healBound() time.Duration {
+	if tier.Timed() {
+		return 10 * time.Second
+	}
+	return wait.HangBound
+}
 
 // world holds what is kept from round to round: cluster, chain and viewers.
 type world struct {
 	o      options
-	lab    *lab
+	lab    lab
 	chain  *chain
 	nodes  *nodes
 	crowd  *crowd
@@ -71,15 +77,18 @@ func (w world) round(ctx context.Context, sch schedule) (outcome, error) {
 	}
 	late, took := w.settle(ctx, healed)
 	out.violations, out.healed = append(out.violations, late...), took
+	if !tier.Timed() { // on a busy machine, a restarted origin may still be starting
+		if err := w.nodes.AwaitReady(ctx); err != nil {
+			out.violations = append(out.violations, violation{time.Now(), err.Error()})
+		}
+	}
 	wrong, whole := w.titles.check(ctx, healed)
 	out.violations, out.whole = append(out.violations, wrong...), whole
 	h, _ := w.chain.truth.head()
 	lies, tries, given := w.liar.try(ctx, h)
 	out.violations, out.lies, out.given = append(out.violations, lies...), tries, given
-	for _, name := range nodeNames() {
-		if w.nodes.all[name].died() {
-			out.violations = append(out.violations, violation{time.Now(), name + " ended by itself"})
-		}
+	for _, name := range w.nodes.Died() {
+		out.violations = append(out.violations, violation{time.Now(), name + " ended by itself"})
 	}
 	var got []received
 	got, out.tally = w.crowd.take()
@@ -88,7 +97,7 @@ func (w world) round(ctx context.Context, sch schedule) (outcome, error) {
 	out.unbounded = len(judge(w.chain.truth, got, bounds{}, w))
 	out.calm = overruns(w.chain.truth.losses(began, stormed), got, len(edgeNames()))
 	out.hard = overruns(w.chain.truth.losses(stormed, end), got, len(edgeNames()))
-	if d := worst(out.calm); d > w.o.bounds.spread() {
+	if d := worst(out.calm); tier.Timed() && d > w.o.bounds.spread() {
 		out.violations = append(out.violations, violation{stormed, fmt.Sprintf("without faults, the last byte came %v after a loss, bound %v", ago(d), w.o.bounds.spread())})
 	}
 	return out, ctx.Err()
@@ -114,13 +123,13 @@ func (w world) settle(ctx context.Context, since time.Time) ([]violation, time.D
 			served, refused, last := v.since(since)
 			switch stands := h.has(v.wallet); {
 			case stands && !served:
-				late = append(late, violation{time.Now(), fmt.Sprintf("%s holds a pass but is not served by %s %v after the faults: %s", w.wallet(v.wallet), w.edge(v.edge), healBound, last)})
+				late = append(late, violation{time.Now(), fmt.Sprintf("%s holds a pass but is not served by %s %v after the faults: %s", w.wallet(v.wallet), w.edge(v.edge), healBound(), last)})
 			case !stands && !refused:
-				late = append(late, violation{time.Now(), fmt.Sprintf("%s holds no pass and was not refused by %s within %v: %s", w.wallet(v.wallet), w.edge(v.edge), healBound, last)})
+				late = append(late, violation{time.Now(), fmt.Sprintf("%s holds no pass and was not refused by %s within %v: %s", w.wallet(v.wallet), w.edge(v.edge), healBound(), last)})
 			}
 		}
 		took := time.Since(since)
-		if len(late) == 0 || took > healBound || ctx.Err() != nil {
+		if len(late) == 0 || took > healBound() || ctx.Err() != nil {
 			return late, took
 		}
 		time.Sleep(10 * time.Millisecond)

@@ -8,10 +8,12 @@ import (
 	"io"
 	"math/rand/v2"
 	"net/http"
+	"strings"
 	"sync"
 	"time"
 
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 // Request intervals of viewers.
@@ -28,23 +30,23 @@ const (
 	slowEvery    = 60 * time.Millisecond
 )
 
-// viewer is a wallet at an edge.
-type viewer struct {
+// player is a wallet that watches at an edge.
+type player struct {
 	crowd  *crowd
 	wallet int
 	edge   int
-	http   *http.Client
+	client viewer.Client
 
-	mu      sync.Mutex // guards the fields below
-	base    string     // of the session, empty for none
-	last    string     // last answer, for the report
-	media   time.Time  // when the last successful media request was sent
-	key     time.Time  // the same for keys
-	refused time.Time  // the same for refusals because of the right
+	mu      sync.Mutex     // guards the fields below
+	current viewer.Session // zero for none
+	last    string         // last answer, for the report
+	media   time.Time      // when the last successful media request was sent
+	key     time.Time      // the same for keys
+	refused time.Time      // the same for refusals because of the right
 }
 
 // got records received data.
-func (v *viewer) got(what string, n int, slow bool) {
+func (v *player) got(what string, n int, slow bool) {
 	r := received{time.Now(), v.wallet, v.edge, what, n, slow}
 	c := v.crowd
 	c.mu.Lock()
@@ -54,11 +56,11 @@ func (v *viewer) got(what string, n int, slow bool) {
 }
 
 // watch sends one request after another.
-func (v *viewer) watch(ctx context.Context) {
+func (v *player) watch(ctx context.Context) {
 	refusals := 0
 	for n := rand.IntN(10); ctx.Err() == nil; n++ {
 		pause := pollEvery
-		if v.session() == "" {
+		if v.session().HLS == "" {
 			if err := v.open(ctx); err != nil {
 				pause = refusedEvery
 			}
@@ -78,11 +80,11 @@ func (v *viewer) watch(ctx context.Context) {
 	}
 }
 
-func (v *viewer) session() string { v.mu.Lock(); defer v.mu.Unlock(); return v.base }
-func (v *viewer) leave()          { v.mu.Lock(); defer v.mu.Unlock(); v.base = "" }
+func (v *player) session() viewer.Session { v.mu.Lock(); defer v.mu.Unlock(); return v.current }
+func (v *player) leave()                  { v.mu.Lock(); defer v.mu.Unlock(); v.current = viewer.Session{} }
 
 // poll requests a key or a small file and reports whether it was served.
-func (v *viewer) poll(ctx context.Context, n int) bool {
+func (v *player) poll(ctx context.Context, n int) bool {
 	f := v.crowd.files
 	what, path := mediaBytes, f.small[n%len(f.small)]
 	if n%3 == 0 {
@@ -91,7 +93,7 @@ func (v *viewer) poll(ctx context.Context, n int) bool {
 	ctx, cancel := context.WithTimeout(ctx, 2*answerWithin)
 	defer cancel()
 	asked := time.Now()
-	resp, err := v.do(ctx, http.MethodGet, v.session()+path, "", nil)
+	resp, err := v.get(ctx, path)
 	if err != nil {
 		v.say("%v", err)
 		v.crowd.count(func(t *tally) { t.failed++ })
@@ -99,7 +101,8 @@ func (v *viewer) poll(ctx context.Context, n int) bool {
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode != http.StatusOK && resp.StatusCode != http.StatusPartialContent {
-		v.refusal(asked, resp)
+		a, _ := viewer.ReadAnswer(resp) // the status is enough
+		v.refusal(asked, a)
 		return false
 	}
 	if err := v.read(resp.Body, what); err != nil {
@@ -119,8 +122,20 @@ func (v *viewer) poll(ctx context.Context, n int) bool {
 	return true
 }
 
+// get requests a file of the session, and of a segment only the start.
+func (v *player) get(ctx context.Context, file string) (*http.Response, error) {
+	req, err := viewer.NewRequest(ctx, http.MethodGet, v.session().URL(file), "", nil)
+	if err != nil {
+		return nil, err
+	}
+	if strings.HasSuffix(file, ".m4s") {
+		req.Header.Set("Range", smallRange)
+	}
+	return v.client.HTTP.Do(req)
+}
+
 // read reads a body and records each piece when it arrives.
-func (v *viewer) read(body io.Reader, what string) error {
+func (v *player) read(body io.Reader, what string) error {
 	buf := make([]byte, 32<<10)
 	for {
 		n, err := body.Read(buf)
@@ -137,10 +152,9 @@ func (v *viewer) read(body io.Reader, what string) error {
 }
 
 // refusal handles a refused request.
-func (v *viewer) refusal(asked time.Time, resp *http.Response) {
-	b, _ := io.ReadAll(io.LimitReader(resp.Body, 4096)) // informational only
-	v.say("status %d %s", resp.StatusCode, bytes.TrimSpace(b))
-	switch resp.StatusCode {
+func (v *player) refusal(asked time.Time, a viewer.Answer) {
+	v.say("status %d %s", a.Status, bytes.TrimSpace(a.Body))
+	switch a.Status {
 	case http.StatusForbidden:
 		v.mu.Lock()
 		v.refused = asked
@@ -159,14 +173,14 @@ func (v *viewer) refusal(asked time.Time, resp *http.Response) {
 }
 
 // trickle keeps a large response open whenever there is a session.
-func (v *viewer) trickle(ctx context.Context) {
+func (v *player) trickle(ctx context.Context) {
 	t := harness.Trickle{TLS: v.crowd.trust, Window: slowWindow, Every: slowEvery}
 	for n := v.wallet; ctx.Err() == nil; n++ {
 		whole := false
-		if base := v.session(); base != "" {
+		if s := v.session(); s.HLS != "" {
 			large := v.crowd.files.large
 			var err error
-			whole, err = t.Get(ctx, base+large[n%len(large)], func(n int) { v.got(mediaBytes, n, true) })
+			whole, err = t.Get(ctx, s.URL(large[n%len(large)]), func(n int) { v.got(mediaBytes, n, true) })
 			if errors.Is(err, harness.ErrReset) {
 				v.crowd.count(func(t *tally) { t.cut++ })
 			}
@@ -182,7 +196,7 @@ func (v *viewer) trickle(ctx context.Context) {
 }
 
 // say records the last answer.
-func (v *viewer) say(format string, args ...any) {
+func (v *player) say(format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -190,7 +204,7 @@ func (v *viewer) say(format string, args ...any) {
 }
 
 // since returns the outcome of requests sent after a time.
-func (v *viewer) since(t time.Time) (served, refused bool, last string) {
+func (v *player) since(t time.Time) (served, refused bool, last string) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	return v.media.After(t) && v.key.After(t), v.refused.After(t), v.last

@@ -5,8 +5,11 @@ import (
 	"crypto/tls"
 	"math/rand/v2"
 	"net/http"
-	"strings"
 	"sync"
+
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/viewer"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // tally counts requests by outcome.
@@ -24,7 +27,7 @@ func (t *tally) add(o tally) {
 type crowd struct {
 	nodes   *nodes
 	trust   *tls.Config
-	viewers []*viewer
+	viewers []*player
 	done    sync.WaitGroup
 	stop    context.CancelFunc
 
@@ -48,11 +51,11 @@ func newCrowd(ctx context.Context, n *nodes, trust *tls.Config) (*crowd, error) 
 	for w := range wallets {
 		for e := range edgeNames() {
 			tr := &http.Transport{TLSClientConfig: trust, ForceAttemptHTTP2: true, ResponseHeaderTimeout: answerWithin, TLSHandshakeTimeout: answerWithin}
-			c.viewers = append(c.viewers, &viewer{crowd: c, wallet: w, edge: e, http: &http.Client{Transport: tr, CheckRedirect: stay}})
+			c.viewers = append(c.viewers, &player{crowd: c, wallet: w, edge: e, client: viewer.Client{HTTP: &http.Client{Transport: tr, CheckRedirect: stay}, ChainID: harness.ChainID}})
 		}
 	}
 	// The first session reads the playlists for all viewers.
-	err := eventually(ctx, "the first session", func(ctx context.Context) error {
+	err := wait.For(ctx, "the first session", func(ctx context.Context) error {
 		h, _ := n.chain.truth.head()
 		v := c.viewers[h.owners[0]*len(edgeNames())]
 		if err := v.open(ctx); err != nil {
@@ -76,16 +79,15 @@ func newCrowd(ctx context.Context, n *nodes, trust *tls.Config) (*crowd, error) 
 // stay follows no redirects, because the response of another edge must not count as this one's.
 func stay(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 
-// elsewhere returns the wallet's session at another edge, with its URL at this edge. Empty if
-// there is none.
-func (c *crowd) elsewhere(wallet, edge int) string {
+// elsewhere returns the wallet's session at another edge, with its URLs at this edge.
+func (c *crowd) elsewhere(wallet, edge int) (s viewer.Session, ok bool) {
 	for _, i := range rand.Perm(len(c.viewers)) {
 		o := c.viewers[i]
-		if base := o.session(); o.wallet == wallet && o.edge != edge && base != "" {
-			return public(edgeNames()[edge]) + strings.TrimPrefix(base, public(edgeNames()[o.edge]))
+		if s := o.session(); o.wallet == wallet && o.edge != edge && s.HLS != "" {
+			return s.At(c.nodes.Edges[edge]), true
 		}
 	}
-	return ""
+	return s, false
 }
 
 func (c *crowd) close() {

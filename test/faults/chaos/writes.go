@@ -28,7 +28,7 @@ func (t *titles) rename(ctx context.Context) {
 	t.n++
 	n := t.n
 	t.mu.Unlock()
-	c, err := t.nodes.creators()
+	c, err := t.nodes.AdminClient()
 	if err != nil {
 		return
 	}
@@ -51,7 +51,7 @@ func (t *titles) check(ctx context.Context, healed time.Time) ([]violation, time
 	bad := func(format string, args ...any) {
 		out = append(out, violation{time.Now(), fmt.Sprintf(format, args...)})
 	}
-	c, err := t.nodes.creators()
+	c, err := t.nodes.AdminClient()
 	if err != nil {
 		bad("origin: %v", err)
 		return out, time.Since(healed)
@@ -112,8 +112,8 @@ func viewIsWhole(ctx context.Context, c *client.Client, healed time.Time) error 
 		if err == nil && owners == 1 && len(names) == here && len(names) == len(nodeNames()) {
 			return nil
 		}
-		if time.Since(healed) > healBound {
-			return fmt.Errorf("%v after the faults the view has %d origins and these nodes: %v (%v)", healBound, owners, names, err)
+		if time.Since(healed) > healBound() {
+			return fmt.Errorf("%v after the faults the view has %d origins and these nodes: %v (%v)", healBound(), owners, names, err)
 		}
 		if err := sleep(ctx, 50*time.Millisecond); err != nil {
 			return err
