@@ -24,7 +24,7 @@ const (
 	renew = time.Minute
 	// untold is the time limit for reporting that an account no longer confirms a signature: a
 	// quarter of the usual max_staleness, so that sessions learn of it before they ask by
-	// themselves.
+	// themselves. Only timed runs enforce it.
 	untold = 15 * time.Second
 )
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // hang limits a checkpoint. It detects hangs and leaves room for a busy machine.
@@ -80,7 +81,7 @@ func (w *world) compare(ctx context.Context, v *model.ChainView, head rpc.Header
 		w.latest = w.truthAt(head)
 	}
 	if mute, err := w.mute(ctx, w.latest); err != nil || mute {
-		if err == nil && time.Since(shown) > untold {
+		if err == nil && tier.Timed() && time.Since(shown) > untold {
 			w.wrong++
 			err = fmt.Errorf("at block %d %v: a change of an account was not reported within %v", head.Number, head.Hash, untold)
 		}

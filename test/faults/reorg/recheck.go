@@ -148,9 +148,9 @@ func (w *world) weigh(ctx context.Context) error {
 			continue // no report says since when it was visible
 		}
 		took := max(0, w.overdue(r.who)-time.Since(r.at))
-		if w.ended = append(w.ended, took); took > recheck+busy {
+		if w.ended = append(w.ended, took); took > recheck+lateness() {
 			w.wrong++
-			return fmt.Errorf("wallet %d under %q: the end of a right without an event was found after %v, want %v, on a busy machine %v", r.who.wallet, g.name, took, recheck, recheck+busy)
+			return fmt.Errorf("wallet %d under %q: the end of a right without an event was found after %v, want %v, on a busy machine %v", r.who.wallet, g.name, took, recheck, recheck+lateness())
 		}
 	}
 	return nil

@@ -13,6 +13,8 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // Three collections end rights without an event: one transfers tokens without a log, one is a
@@ -145,7 +147,15 @@ func (w *world) slack() time.Duration {
 	if w.o.deaf {
 		return 0
 	}
-	return busy
+	return lateness()
+}
+
+// lateness is how late the answer to a recheck may be. It depends on the machine, so only timed runs judge it.
+func lateness() time.Duration {
+	if tier.Timed() {
+		return busy
+	}
+	return wait.HangBound
 }
 
 // judgeSilent excuses answers that a session cannot know to be outdated yet.
