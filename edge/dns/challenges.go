@@ -45,7 +45,7 @@ func (c *Challenges) Set(name, value string) error {
 	now := time.Now()
 	c.remove(func(r challenge) bool { return r.name == name && r.value == value || !r.ends.After(now) })
 	if len(c.records) >= maxChallenges {
-		return fault.New("edge/dns.Set", fault.Unavailable, "there are %d challenges already", maxChallenges)
+		return fault.New("edge/dns.Set", fault.Unavailable, "too many challenges (%d)", maxChallenges)
 	}
 	c.records = append(c.records, challenge{name, value, now.Add(challengeTTL)})
 	return nil

@@ -27,7 +27,7 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 		Help: "Answered DNS queries by record type, transport and response code."}, []string{"type", "transport", "rcode"})
 	m := &Metrics{
 		limited: prometheus.NewCounter(prometheus.CounterOpts{Name: "streamgate_dns_rate_limited_total",
-			Help: "DNS answers that were dropped or sent without records, because their network got too many."}),
+			Help: "DNS answers that were dropped or truncated, because their network exceeded the rate limit."}),
 		recompute: prometheus.NewHistogram(prometheus.HistogramOpts{Name: "streamgate_dns_recompute_seconds",
 			Help: "Time from a change in the cluster until all DNS answers contain it.", Buckets: prometheus.ExponentialBuckets(0.00025, 2, 12)}),
 	}

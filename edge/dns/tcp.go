@@ -36,7 +36,7 @@ func (s *Server) serveTCP(ctx context.Context) {
 		case errors.Is(err, net.ErrClosed):
 			return
 		case err != nil:
-			s.log.Warn("connection was not accepted", zap.Error(err))
+			s.log.Warn("accepting a connection failed", zap.Error(err))
 			select {
 			case <-ctx.Done():
 				return

@@ -95,7 +95,7 @@ func (s *Server) serveUDP(conn *net.UDPConn, everywhere bool) {
 	send := func(fd uintptr) bool { b.send(int(fd)); return true }
 	for raw.Read(read) == nil {
 		if err != nil {
-			s.log.Debug("packets were not read", zap.Error(err))
+			s.log.Debug("reading packets failed", zap.Error(err))
 			continue
 		}
 		now := time.Now()

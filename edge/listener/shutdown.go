@@ -44,7 +44,7 @@ func (l *Listener) shutDown(servers *sync.WaitGroup, h12 *http.Server, h3 *http3
 	forced, forcedDone := context.WithTimeout(context.Background(), timeout)
 	defer forcedDone()
 	if !l.Requests.wait(forced) {
-		l.Log.Error("requests did not end", zap.Int("requests", l.Requests.Count()))
+		l.Log.Error("requests did not finish in time", zap.Int("requests", l.Requests.Count()))
 	}
 }
 

@@ -38,7 +38,7 @@ func (h *Handler) check(g *model.Grant, now time.Time) error {
 	}
 	for _, c := range g.Chains {
 		if confirmed, ok := h.Views.Confirmed(c); !ok || now.Sub(confirmed) > g.MaxStaleness {
-			return fault.New(op, fault.Stale, "the head of chain %d was last confirmed longer ago than the gate allows", c)
+			return fault.New(op, fault.Stale, "the head of chain %d is staler than the gate allows", c)
 		}
 	}
 	return nil

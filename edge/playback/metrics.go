@@ -38,7 +38,7 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 		firstByte: prometheus.NewHistogram(prometheus.HistogramOpts{Name: "streamgate_edge_first_byte_seconds",
 			Help: "Time from a request under /play to its first byte.", Buckets: prometheus.ExponentialBuckets(0.0001, 2.5, 12)}),
 		cut: prometheus.NewHistogram(prometheus.HistogramOpts{Name: "streamgate_edge_cut_seconds",
-			Help: "Time from the end of a grant to the end of the response under way.", Buckets: prometheus.ExponentialBuckets(0.0001, 2.5, 12)}),
+			Help: "Time from the end of a grant until the response in progress is cut.", Buckets: prometheus.ExponentialBuckets(0.0001, 2.5, 12)}),
 	}
 	for i, proto := range protocols {
 		m.sentBy[i] = m.sent.WithLabelValues(proto)

@@ -31,7 +31,7 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 		streams: prometheus.NewGauge(prometheus.GaugeOpts{Name: "streamgate_edge_event_streams", Help: "Open push streams."}),
 		pushed:  prometheus.NewCounter(prometheus.CounterOpts{Name: "streamgate_edge_pushed_total", Help: "Session states pushed to players."}),
 		load: prometheus.NewGauge(prometheus.GaugeOpts{Name: "streamgate_edge_busy_ratio",
-			Help: "Used share of this edge's capacity, by processor and network; at 1, new viewers go to other edges."}),
+			Help: "Utilization of this edge's CPU and network capacity; at 1, new viewers go to other edges."}),
 	}
 	reg.MustRegister(m.sessions, m.streams, m.pushed, m.load)
 	return m

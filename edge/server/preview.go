@@ -30,11 +30,11 @@ func (s *Server) enterPreview(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if b := g.Preview.Browser; b != "" && b != receipt.BrowserOf(r.Header) {
-		return fault.New(op, fault.Forbidden, "this preview is for the browser that asked for it: start one of your own")
+		return fault.New(op, fault.Forbidden, "this preview only works in the browser that requested it: start your own")
 	}
 	err = s.Nonces.Consume(r.Context(), string(receipt.PreviewLogin(g))+"preview", g.GoodUntil)
 	if fault.KindOf(err) == fault.Conflict && err != nil {
-		return fault.New(op, fault.Forbidden, "the link to a preview works once: start a new one")
+		return fault.New(op, fault.Forbidden, "a preview link works only once: start a new preview")
 	} else if err != nil {
 		return fault.Wrap(op, err)
 	}
@@ -52,7 +52,7 @@ func toPreview(w http.ResponseWriter, r *http.Request) {
 
 func (s *Server) grant(text string, id model.VideoID) (model.Receipt, error) {
 	if s.Previews == nil || text == "" {
-		return model.Receipt{}, fault.New("edge/server.grant", fault.Forbidden, "this preview is over, or belongs to another browser: start a new one")
+		return model.Receipt{}, fault.New("edge/server.grant", fault.Forbidden, "this preview has expired, or belongs to another browser: start a new one")
 	}
 	return s.Previews.Grant(text, id)
 }

@@ -18,7 +18,7 @@ func (s *Server) closedToNewViewers() (reason string) {
 		return "this edge is draining"
 	}
 	if err := s.Ready(); err != nil {
-		return "this edge takes no new viewers (" + fault.Detail(err) + ")"
+		return "this edge is not accepting new viewers (" + fault.Detail(err) + ")"
 	}
 	if s.Load.Full() {
 		return "this edge is at capacity"

@@ -102,7 +102,7 @@ func (s *Server) claim(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if s.Claims == nil {
-		return fault.New(op, fault.NotFound, "nobody pays for claims here")
+		return fault.New(op, fault.NotFound, "sponsored claims are not enabled here")
 	}
 	var in struct {
 		Chain     model.ChainID `json:"chain"`

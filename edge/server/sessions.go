@@ -82,7 +82,7 @@ func (s *Server) openSession(w http.ResponseWriter, r *http.Request) error {
 	}
 	if !s.Load.Enter(r.Context()) {
 		s.Metrics.opened("crowded")
-		s.refuseNewViewer(w, r, "this edge is at capacity (too many viewers arrive at once)", viewer, video)
+		s.refuseNewViewer(w, r, "this edge is at capacity (too many viewers are arriving at once)", viewer, video)
 		return nil
 	}
 	info, ticket, err := s.Sessions.Open(r.Context(), video, viewer)

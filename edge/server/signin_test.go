@@ -145,7 +145,7 @@ func TestOnChainSignatureNeedsTheClaim(t *testing.T) {
 		t.Fatalf("status %d: %s", got.status, got.body)
 	}
 	onChain := `{"message":"m","signature":"0x","claim":"c1"}`
-	if got := h.do(c, "POST", "/v1/auth/verify", onChain); got.status != 401 || !strings.Contains(got.body, "its transaction must be in a block first") {
+	if got := h.do(c, "POST", "/v1/auth/verify", onChain); got.status != 401 || !strings.Contains(got.body, "its transaction must be mined first") {
 		t.Errorf("before the transaction: status %d: %s", got.status, got.body)
 	}
 	var confirmed error

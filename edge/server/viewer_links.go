@@ -26,7 +26,7 @@ func (s *Server) viewerLinks(w http.ResponseWriter, r *http.Request) error {
 	case v.Site != "":
 		return fault.New(op, fault.Forbidden, "a login at another site cannot change links")
 	case s.Links == nil:
-		return fault.New(op, fault.NotFound, "this edge does not know links")
+		return fault.New(op, fault.NotFound, "this edge does not support wallet links")
 	}
 	links, partial, err := s.Links.ViewerLinks(r.Context(), v, model.LoginID(r.PathValue("link")))
 	if err != nil {

@@ -130,9 +130,9 @@ func (p *locationFlags) location(d Deps) (conf.Backup, error) {
 	}
 	switch {
 	case out.URL == "":
-		return out, usagef("where are the backups? Use --from, for example --from /mnt/backups, or set STREAMGATE_BACKUP_URL")
+		return out, usagef("missing the location of the backups: use --from, for example --from /mnt/backups, or set STREAMGATE_BACKUP_URL")
 	case out.KeyFile == "":
-		return out, usagef("the backups are encrypted: name the file with their key with --key-file")
+		return out, usagef("the backups are encrypted: pass their key with --key-file")
 	}
 	return out, nil
 }
@@ -151,16 +151,15 @@ func systemConfig(file string) string {
 func backupCreateCmd(d Deps, api *apiFlags) *cobra.Command {
 	var file string
 	cmd := &cobra.Command{Use: "create", Short: "Back up the origin on this machine now", Args: cobra.NoArgs,
-		Long: `Back up the origin on this machine now, to the place in its configuration (backup.url).
+		Long: `Back up the origin on this machine now, to the location in its configuration (backup.url).
 
-The origin can be running or stopped. Only what earlier backups do not have is sent. After an
-interruption, the next backup continues. If the command ends while the origin runs, the backup
-goes on.`,
+The origin can be running or stopped. Backups are incremental. After an interruption, the next
+backup resumes. If the origin is running, the backup continues even when this command exits.`,
 		Example: "  streamgate backup create\n  streamgate backup create --config ./origin/streamgate.yaml --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			path := systemConfig(file)
 			if path == "" {
-				return usagef("name the configuration of the origin with --config: %s does not exist", conf.SystemFile)
+				return usagef("pass the origin's configuration with --config: %s does not exist", conf.SystemFile)
 			}
 			c, err := loadConfig(d, path, nil)
 			if err != nil {

@@ -12,8 +12,8 @@ import (
 )
 
 func backupKeyCmd(d Deps, api *apiFlags) *cobra.Command {
-	return &cobra.Command{Use: "key FILE", Short: "Make a key for backups", Args: cobra.ExactArgs(1),
-		Long: `Make a random key for backups in a new file. Name it as backup.key_file in the configuration of
+	return &cobra.Command{Use: "key FILE", Short: "Generate a key for backups", Args: cobra.ExactArgs(1),
+		Long: `Generate a random key for backups in a new file. Set it as backup.key_file in the configuration of
 each origin. Without this file nothing can be restored: keep a copy away from the machine and
 from the backups.`,
 		Example: "  streamgate backup key /etc/streamgate/backup.key",
@@ -123,8 +123,8 @@ PostgreSQL database and the bucket to restore into: docs/runbooks/restore.md has
 	p.register(cmd)
 	f := cmd.Flags()
 	f.StringVar(&o.Node, "node", "", "restore the node `NAME`, if there are backups of several")
-	f.StringVar(&o.DataDir, "data", "", "new `DIR` for all files (default: the places of the service)")
-	f.BoolVar(&o.Embedded, "embedded", false, "keep everything in the data folder, also if the origin had PostgreSQL and a bucket")
+	f.StringVar(&o.DataDir, "data", "", "new `DIR` for all files (default: the service's directories)")
+	f.BoolVar(&o.Embedded, "embedded", false, "keep everything in the data folder, even if the origin had PostgreSQL and a bucket")
 	f.BoolVar(&o.Partly, "partly", false, "leave out videos whose backup is damaged")
 	return cmd
 }

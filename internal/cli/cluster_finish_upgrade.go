@@ -32,6 +32,6 @@ names them and changes nothing.`,
 				return nil
 			})
 		}}
-	cmd.Flags().BoolVar(&order.Force, "force", false, "finish although some nodes run the previous release or do not answer")
+	cmd.Flags().BoolVar(&order.Force, "force", false, "finish even if some nodes run the previous release or do not answer")
 	return cmd
 }

@@ -14,8 +14,8 @@ const defaultRegion = "local"
 
 func clusterInitCmd(d Deps, api *apiFlags) *cobra.Command {
 	var o InitOptions
-	cmd := &cobra.Command{Use: "init", Short: "Make a new cluster, with this machine as its first node", Args: cobra.NoArgs,
-		Long: `Make a new cluster: its certificate authority, its secrets, and the configuration of this
+	cmd := &cobra.Command{Use: "init", Short: "Create a new cluster, with this machine as its first node", Args: cobra.NoArgs,
+		Long: `Create a new cluster: its certificate authority, its secrets, and the configuration of this
 machine as its first node, an origin. With --chains, gates can name tokens of these chains;
 without it, videos are public or for lists of wallets. With --domain, the node is also a DNS
 server for that domain, which sends viewers to the nearest edge.

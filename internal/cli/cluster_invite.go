@@ -67,9 +67,9 @@ autoscaler starts.`,
 		}}
 	f := cmd.Flags()
 	f.StringSliceVar(&roles, "roles", []string{"edge"}, "roles of the new node: any of "+model.RoleNames())
-	f.StringVar(&region, "region", "", "region of the new node, such as us-east (default: the machine chooses it)")
-	f.StringVar(&name, "name", "", "`NAME` of the new node (default: the machine chooses it)")
-	f.DurationVar(&ttl, "ttl", time.Hour, "how long the code works")
+	f.StringVar(&region, "region", "", "region of the new node, such as us-east (default: chosen when it joins)")
+	f.StringVar(&name, "name", "", "`NAME` of the new node (default: chosen when it joins)")
+	f.DurationVar(&ttl, "ttl", time.Hour, "how long the code is valid")
 	f.BoolVar(&reusable, "reusable", false, "let any number of machines use the code; only with --roles worker")
 	return cmd
 }
@@ -96,7 +96,7 @@ func clusterUninviteCmd(d Deps, api *apiFlags) *cobra.Command {
 					return printJSON(d.Out, out)
 				}
 				if out.Node != "" {
-					fmt.Fprintf(d.Err, "%s has used it: to shut that node out, run 'streamgate cluster remove %s'\n", out.Node, out.Node)
+					fmt.Fprintf(d.Err, "%s has used it: to lock that node out, run 'streamgate cluster remove %s'\n", out.Node, out.Node)
 				}
 				_, err := fmt.Fprintf(d.Out, "invitation %s is %s\n", out.ID, out.State)
 				return err

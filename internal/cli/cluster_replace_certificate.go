@@ -7,9 +7,9 @@ import (
 )
 
 func clusterReplaceCertificateCmd(d Deps, api *apiFlags) *cobra.Command {
-	return &cobra.Command{Use: "replace-certificate NODE", Short: "Get a node a new public certificate and revoke the old one", Args: cobra.ExactArgs(1),
-		Long: "Get a node a public certificate with a new key from its certificate authority, then have the old one revoked.\n" +
-			"Use this if somebody else may know the key, or to try again at once after a failed order. Viewers notice nothing.",
+	return &cobra.Command{Use: "replace-certificate NODE", Short: "Replace a node's public certificate and revoke the old one", Args: cobra.ExactArgs(1),
+		Long: "Order a public certificate with a new key for a node, then revoke the old one.\n" +
+			"Use this if the key may be compromised, or to retry a failed order immediately. Viewers are not interrupted.",
 		Example: "  streamgate cluster replace-certificate edge-1",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return withAPI(api, func(c *client.Client) error {

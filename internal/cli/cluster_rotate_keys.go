@@ -49,7 +49,7 @@ to continue.`,
 			})
 		}}
 	cmd.Flags().BoolVar(&order.Finish, "finish", false, "remove the previous keys from all nodes")
-	cmd.Flags().BoolVar(&order.Force, "force", false, "finish although some nodes are down; they cannot rejoin on their own")
+	cmd.Flags().BoolVar(&order.Force, "force", false, "finish even if some nodes are down; they cannot rejoin on their own")
 	return cmd
 }
 

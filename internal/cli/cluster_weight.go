@@ -14,7 +14,7 @@ func clusterWeightCmd(d Deps, api *apiFlags) *cobra.Command {
 	return &cobra.Command{Use: "weight NODE PERCENT", Short: "Set the share of the nearby viewers that an edge gets", Args: cobra.ExactArgs(2),
 		Long: `Set the share of the nearby viewers that an edge gets.
 
-Edges at one place share their viewers in proportion to their weights. If these add up to less
+Edges at the same location share viewers in proportion to their weights. If these add up to less
 than 100, edges elsewhere get the rest. An edge with the weight 0 gets no new viewers, but keeps
 those that it has, unlike with drain. The weight is kept when the node restarts, until
 edge.weight in its configuration changes.`,

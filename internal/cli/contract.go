@@ -70,9 +70,9 @@ func contractVerifyCmd(d Deps, f *txFlags) *cobra.Command {
 }
 
 func contractRoleCmd(d Deps, f *txFlags, grant bool) *cobra.Command {
-	verb, short, result := "grant-role", "Give an account a role on a contract", "has"
+	verb, short, result := "grant-role", "Grant an account a role on a contract", "has"
 	if !grant {
-		verb, short, result = "revoke-role", "Take a role on a contract away from an account", "no longer has"
+		verb, short, result = "revoke-role", "Revoke an account's role on a contract", "no longer has"
 	}
 	return &cobra.Command{Use: verb + " CONTRACT admin|minter|renewer|revoker ACCOUNT", Short: short, Args: cobra.ExactArgs(3),
 		Example: "  streamgate contract " + verb + " 0x5FbD… minter 0x7099… --key-file key.hex",

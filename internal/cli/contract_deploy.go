@@ -42,6 +42,6 @@ func contractDeployCmd(d Deps, f *txFlags) *cobra.Command {
 	cmd.Flags().StringVar(&what.Symbol, "symbol", "PASS", "symbol of the collection")
 	cmd.Flags().StringVar(&admin, "admin", "", "`ADDRESS` that gets all roles (default: the signer's)")
 	cmd.Flags().StringVar(&what.Salt, "salt", defaultSalt, "text or 32 bytes in hex; another salt gives another address")
-	cmd.Flags().BoolVar(&plain, "plain", false, "deploy without the deployment proxy, to an address of this chain alone")
+	cmd.Flags().BoolVar(&plain, "plain", false, "deploy without the deployment proxy, to an address that is specific to this chain")
 	return cmd
 }

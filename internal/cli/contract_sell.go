@@ -14,7 +14,7 @@ import (
 func contractSellCmd(d Deps, f *txFlags) *cobra.Command {
 	what := Sell{}
 	var creator, until string
-	cmd := &cobra.Command{Use: "sell PASS_CONTRACT", Short: "Give away or sell passes, which viewers get where they are refused", Args: cobra.ExactArgs(1),
+	cmd := &cobra.Command{Use: "sell PASS_CONTRACT", Short: "Give away or sell passes, which refused viewers can get in the player", Args: cobra.ExactArgs(1),
 		Long: `Deploy a sale of passes and let it mint them. The signer must be an admin of the pass
 contract. The terms never change; 'end-sale' ends the sale, 'collect' gets the money.
 
@@ -41,11 +41,11 @@ Then offer it to refused viewers: streamgate video offer VIDEO --sale CHAIN:CONT
 			return f.printSent(d, sent, sent.Contract)
 		}}
 	cmd.Flags().Uint32Var(&what.Number, "number", 0, "how many passes there are")
-	cmd.Flags().Uint32Var(&what.PerWallet, "per-wallet", 1, "how many of them one wallet gets")
+	cmd.Flags().Uint32Var(&what.PerWallet, "per-wallet", 1, "limit of passes per wallet")
 	cmd.Flags().StringVar(&what.Price, "price", "0", "price of a pass in the chain's coin")
 	cmd.Flags().StringVar(&until, "ends", "", "`TIME` at which the sale ends (default: never)")
 	cmd.Flags().DurationVar(&what.Lasts, "lasts", 0, "how long a pass is valid, such as 720h (default: for ever)")
-	cmd.Flags().Uint64Var(&what.FirstID, "first-id", 1, "token id of the first pass; ids that exist are left out")
+	cmd.Flags().Uint64Var(&what.FirstID, "first-id", 1, "token id of the first pass; existing ids are skipped")
 	cmd.Flags().StringVar(&creator, "creator", "", "`ADDRESS` that ends the sale and gets the money (default: the signer's)")
 	return cmd
 }
@@ -101,7 +101,7 @@ func coins(wei string) string {
 }
 
 func contractEndSaleCmd(d Deps, f *txFlags) *cobra.Command {
-	return &cobra.Command{Use: "end-sale SALE", Short: "End a sale for good", Args: cobra.ExactArgs(1),
+	return &cobra.Command{Use: "end-sale SALE", Short: "End a sale permanently", Args: cobra.ExactArgs(1),
 		Example: "  streamgate contract end-sale 0xe7f1… --key-file key.hex",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			contract, _, err := f.parseTarget(args[0], "")

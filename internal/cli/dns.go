@@ -43,7 +43,7 @@ func dnsExplainCmd(d Deps, api *apiFlags) *cobra.Command {
 func printSteering(w io.Writer, s model.Steering) error {
 	place := s.Place
 	if place == "" {
-		place = "at an unknown place: see dns.geoip_files and dns.networks"
+		place = "at an unknown location: see dns.geoip_files and dns.networks"
 	}
 	fmt.Fprintf(w, "%s is %s. The answer is the same for %s.\n\n", s.Client, printable(place), s.Network)
 	if len(s.Edges) == 0 {

@@ -18,7 +18,7 @@ import (
 )
 
 func eventCmd(d Deps, api *apiFlags) *cobra.Command {
-	parent := &cobra.Command{Use: "event", Short: "Show who was let in, refused or cut off, and what happened to videos",
+	parent := &cobra.Command{Use: "event", Short: "Show who was admitted, refused or cut off, and what happened to videos",
 		Example: "  streamgate event list --type access.denied,access.revoked --limit 20\n  streamgate event follow"}
 	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
 	parent.AddCommand(eventListCmd(d, api), eventFollowCmd(d, api))

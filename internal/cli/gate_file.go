@@ -30,7 +30,7 @@ func readGate(file string) (json.RawMessage, error) {
 // gateFileError adds the file and line to an origin's error about a field of a gate. Prefix
 // is the JSON pointer to the gate in the request.
 func gateFileError(file string, gate json.RawMessage, prefix string, err error) error {
-	const op = "cli.gateFileError"
+	const op = "internal/cli.gateFileError"
 	at, ok := strings.CutPrefix(fault.FieldOf(err), prefix)
 	if err == nil || !ok || fault.KindOf(err) != fault.Invalid {
 		return err

@@ -44,7 +44,7 @@ run the same command each time.`,
 				return err
 			}
 			slow := time.AfterFunc(slowJoin, func() {
-				fmt.Fprintln(d.Err, "No origin has let this machine in yet. Still trying, for less than a minute…")
+				fmt.Fprintln(d.Err, "No origin has admitted this machine yet. Retrying for up to a minute…")
 			})
 			n, err := d.Join(cmd.Context(), o)
 			slow.Stop()

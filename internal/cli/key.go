@@ -24,13 +24,13 @@ type apiKey struct {
 }
 
 func keyCmd(d Deps, api *apiFlags) *cobra.Command {
-	parent := &cobra.Command{Use: "key", Short: "Make, list and end API keys for programs",
+	parent := &cobra.Command{Use: "key", Short: "Create, list and revoke API keys",
 		Example: "  streamgate key create website --scopes videos:read\n  streamgate key list\n  streamgate key end c2vk5n7qtu"}
 	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
 	parent.AddCommand(keyCreateCmd(d, api),
 		listCmd(d, api, &cobra.Command{Use: "list", Short: "List the keys, with their last use", Args: cobra.NoArgs, Example: "  streamgate key list"},
 			"/v1/keys", "keys", "id", "name", "scopes", "test", "expires_at", "last_used_at"),
-		removeCmd(api, "end KEY", "End a key: it stops working at once", "  streamgate key end c2vk5n7qtu   # an id that 'streamgate key list' shows", "/v1/keys/%s"))
+		removeCmd(api, "end KEY", "Revoke a key: it stops working immediately", "  streamgate key end c2vk5n7qtu   # an id that 'streamgate key list' shows", "/v1/keys/%s"))
 	return parent
 }
 
@@ -39,8 +39,8 @@ func keyCreateCmd(d Deps, api *apiFlags) *cobra.Command {
 	var ttl time.Duration
 	var test bool
 	var site string
-	cmd := &cobra.Command{Use: "create NAME", Short: "Make an API key and print its secret", Args: cobra.ExactArgs(1),
-		Long: `Make an API key and print its secret, which is shown only now. Programs send it as
+	cmd := &cobra.Command{Use: "create NAME", Short: "Create an API key and print its secret", Args: cobra.ExactArgs(1),
+		Long: `Create an API key and print its secret, which is shown only now. Programs send it as
 'Authorization: Bearer SECRET'; this program reads it from STREAMGATE_TOKEN.
 
 Scopes: videos:read, videos:write, sessions:read, people:read, people:write, nodes:read,
@@ -76,8 +76,8 @@ networks.`,
 		}}
 	f := cmd.Flags()
 	f.StringSliceVar(&scopes, "scopes", []string{"videos:read"}, "what the key may do, separated by commas")
-	f.DurationVar(&ttl, "ttl", 0, "how long the key works (default: until you end it)")
-	f.BoolVar(&test, "test", false, "make a test key")
+	f.DurationVar(&ttl, "ttl", 0, "how long the key is valid (default: until it is revoked)")
+	f.BoolVar(&test, "test", false, "create a test key")
 	f.StringVar(&site, "site", "", "the site whose viewers the key acts for, such as https://club.example (for viewers:read and viewers:write)")
 	return cmd
 }

@@ -87,7 +87,7 @@ func checkComplete[T any](w io.Writer, all client.List[T]) error {
 	if len(all.Truncated) > 0 {
 		what = append(what, "cut short by "+strings.Join(all.Truncated, ", "))
 	}
-	return fault.New("cli.checkComplete", fault.Unavailable, "the list is incomplete: %s", strings.Join(what, "; "))
+	return fault.New("internal/cli.checkComplete", fault.Unavailable, "the list is incomplete: %s", strings.Join(what, "; "))
 }
 
 // removeCmd makes a command that deletes one thing. The arguments replace each %s of path.

@@ -63,7 +63,7 @@ how they sign in from then on. The link works once, so send it to nobody else.`,
 			return err
 		}}
 	roleFlag(cmd, &role, "editor")
-	cmd.Flags().DurationVar(&ttl, "ttl", 7*24*time.Hour, "how long the link works")
+	cmd.Flags().DurationVar(&ttl, "ttl", 7*24*time.Hour, "how long the link is valid")
 	return cmd
 }
 

@@ -52,16 +52,16 @@ func migrateCmd(d Deps, api *apiFlags) *cobra.Command {
 		Long: `Move the origin on this machine to a PostgreSQL database and a bucket, which other origins can
 share. It can be running: viewers keep watching, and creators keep working.
 
-The command copies and compares everything, writes the new settings into the node's configuration,
-and the node goes on in the new place. If anything fails before that, the origin stays what it was.
-Ctrl-C stops the move, and the next call continues. The old data stays on disk.`,
+The command copies and verifies everything, writes the new settings into the node's configuration,
+and the node switches to the new storage. If anything fails before that, the origin is unchanged.
+Ctrl-C stops the move, and running the command again resumes it. The old data stays on disk.`,
 		Example: "  streamgate migrate --database-file /etc/streamgate/database --dry-run \\\n" +
 			"    --content 's3://videos/streamgate?endpoint=https://s3.example.org' --credentials-file /etc/streamgate/s3\n" +
 			"  streamgate migrate --database-file /etc/streamgate/database --content /mnt/videos",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			path := systemConfig(file)
 			if path == "" {
-				return usagef("name the configuration of the origin with --config: %s does not exist", conf.SystemFile)
+				return usagef("pass the origin's configuration with --config: %s does not exist", conf.SystemFile)
 			}
 			c, err := loadConfig(d, path, nil)
 			if err != nil {
@@ -82,7 +82,7 @@ Ctrl-C stops the move, and the next call continues. The old data stays on disk.`
 	f.BoolVar(&api.json, "json", false, "print JSON")
 	f.StringVar(&file, "config", "", "configuration `FILE` of the node (default: "+conf.SystemFile+")")
 	f.StringVar(&to.DatabaseFile, "database-file", "", "`FILE` with the connection string of the database (origin.database_file)")
-	f.StringVar(&to.ContentURL, "content", "", "`PLACE` of the videos: a folder, or s3://BUCKET/PREFIX?endpoint=https://HOST (origin.content.url)")
+	f.StringVar(&to.ContentURL, "content", "", "`LOCATION` of the videos: a folder, or s3://BUCKET/PREFIX?endpoint=https://HOST (origin.content.url)")
 	f.StringVar(&to.CredentialsFile, "credentials-file", "", "`FILE` with the access key of the bucket (origin.content.credentials_file)")
 	f.StringVar(&to.CAFile, "ca-file", "", "`FILE` with the certificate authority of the bucket's server (origin.content.ca_file)")
 	f.BoolVar(&dryRun, "dry-run", false, "only check whether the origin could move")
@@ -102,9 +102,9 @@ func (t *MigrationTarget) complete(c conf.Config) error {
 	case !c.Has("origin"):
 		return usagef("the node %s is not an origin", c.Node.Name)
 	case t.DatabaseFile == "":
-		return usagef("which database? Write its connection string into a file, and name that with --database-file")
+		return usagef("missing the database: write its connection string to a file, and pass that with --database-file")
 	case t.ContentURL == "":
-		return usagef("where do the videos go? Name a bucket or a folder with --content")
+		return usagef("missing the destination of the videos: pass a bucket or a folder with --content")
 	}
 	for _, p := range []*string{&t.DatabaseFile, &t.ContentURL, &t.CredentialsFile, &t.CAFile} {
 		if *p == "" || strings.Contains(*p, "://") {
@@ -142,7 +142,7 @@ func (r Migration) print(d Deps, asJSON bool) error {
 		_, err := fmt.Fprintf(d.Out, "The origin can move: it has %s.\n", what)
 		return err
 	}
-	_, err := fmt.Fprintf(d.Out, `The origin has moved: %s. Everything was compared. Writers waited for %s.
+	_, err := fmt.Fprintf(d.Out, `The origin has moved: %s. Everything was verified. Writes were paused for %s.
 The new settings are in %s. You can add more origins now.
 The old data stays in %s until you delete it.
 `, what, r.Held.Round(time.Millisecond), r.Config, r.Data)

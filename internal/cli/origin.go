@@ -51,7 +51,7 @@ func withAPI(api *apiFlags, do func(*client.Client) error) error {
 	}
 	defer c.CloseIdle()
 	if err = do(c); fault.KindOf(err) == fault.Unauthorized {
-		return fault.New("cli.withAPI", fault.Unauthorized, "missing or wrong API token: set --token-file or STREAMGATE_TOKEN to a valid one")
+		return fault.New("internal/cli.withAPI", fault.Unauthorized, "missing or wrong API token: set --token-file or STREAMGATE_TOKEN to a valid one")
 	}
 	return err
 }

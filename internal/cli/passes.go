@@ -10,14 +10,14 @@ import (
 
 // passesCmd has the verbs for passes that the operator pays for. Those of `contract` need a key.
 func passesCmd(d Deps, api *apiFlags) *cobra.Command {
-	parent := &cobra.Command{Use: "passes", Short: "Make passes that the operator pays for, and give them to people",
-		Long: `Make a collection of passes and give them to people. You need neither a wallet nor coins:
+	parent := &cobra.Command{Use: "passes", Short: "Create passes that the operator pays for, and give them to people",
+		Long: `Create a collection of passes and give them to people. You need neither a wallet nor coins:
 the operator's key signs and pays, within its daily limit.`,
 		Example: "  streamgate passes create 'Yard Crew 2026' --supply 200\n  streamgate passes give 0xe7f1… crew.txt"}
 	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
 	var symbol string
 	var supply, chain uint64
-	create := &cobra.Command{Use: "create NAME", Short: "Make a collection, and print its address", Args: cobra.ExactArgs(1),
+	create := &cobra.Command{Use: "create NAME", Short: "Create a collection, and print its address", Args: cobra.ExactArgs(1),
 		Example: "  streamgate passes create 'Yard Crew 2026' --supply 200 --chain 8453",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return withAPI(api, func(c *client.Client) error {
@@ -33,7 +33,7 @@ the operator's key signs and pays, within its daily limit.`,
 			})
 		}}
 	create.Flags().StringVar(&symbol, "symbol", "", "short name (default: the first letters of NAME)")
-	create.Flags().Uint64Var(&supply, "supply", 0, "the most passes there will be; 0 for no limit")
+	create.Flags().Uint64Var(&supply, "supply", 0, "maximum number of passes; 0 for no limit")
 	create.Flags().Uint64Var(&chain, "chain", 0, "`ID` of the chain (default: the first on which the operator pays)")
 	var column string
 	give := &cobra.Command{Use: "give CONTRACT WALLETS", Short: "Give a pass to each wallet of a list", Args: cobra.ExactArgs(2),
@@ -68,7 +68,7 @@ are left out. "passes wallets" shows the progress.`,
 	give.Flags().StringVar(&column, "column", "", "`NAME` of the table's column with the wallets")
 	list := listCmd(d, api, &cobra.Command{Use: "list", Short: "List the collections that were made here, newest first", Args: cobra.NoArgs, Example: "  streamgate passes list"},
 		"/v1/passes", "passes", "contract", "name", "state", "detail")
-	wallets := listCmd(d, api, &cobra.Command{Use: "wallets CONTRACT", Short: "List what became of each pass", Args: cobra.ExactArgs(1), Example: "  streamgate passes wallets 0xe7f1…"},
+	wallets := listCmd(d, api, &cobra.Command{Use: "wallets CONTRACT", Short: "List the status of each pass", Args: cobra.ExactArgs(1), Example: "  streamgate passes wallets 0xe7f1…"},
 		"/v1/passes/%s/wallets", "wallets", "token_id", "wallet", "state", "detail")
 	parent.AddCommand(create, give, list, wallets)
 	return parent

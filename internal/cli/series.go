@@ -11,7 +11,7 @@ import (
 )
 
 func seriesCmd(d Deps, api *apiFlags) *cobra.Command {
-	parent := &cobra.Command{Use: "series", Short: "Keep videos together that have one gate, such as a course",
+	parent := &cobra.Command{Use: "series", Short: "Group videos that share one gate, such as a course",
 		Example: "  streamgate series create 'Boat building' --gate pass.json\n  streamgate video set hd2k4... --series 7vq3..."}
 	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
 	parent.AddCommand(

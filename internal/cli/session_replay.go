@@ -43,7 +43,7 @@ func sessionReplayCmd(d Deps, api *apiFlags) *cobra.Command {
 	var rpcs []string
 	limit := maxReplayed
 	cmd := &cobra.Command{Use: "replay LOG", Short: "Check logged decisions against the chain (- for standard input)", Args: cobra.ExactArgs(1),
-		Long: `Repeat the decisions of a log and report those that are different now. LOG has one
+		Long: `Replay the decisions of a log and report those that differ. LOG has one
 receipt a line, as a node's admin port serves it at /receipts?day=2026-01-31.
 
 Each decision is made again for the same gate, wallet and block, so the chain's provider
@@ -227,7 +227,7 @@ func (s *replayReport) print(out io.Writer, asJSON bool) error {
 			s.Outcomes["orphaned"], s.Outcomes["unknown"], s.Verified)
 	}
 	if n := s.Outcomes["differs"]; n > 0 {
-		return fault.New("session replay", fault.Corrupt, "replay gave another answer for %s", counted(n, "decision"))
+		return fault.New("internal/cli.replay", fault.Corrupt, "replay gave a different answer for %s", counted(n, "decision"))
 	}
 	return nil
 }

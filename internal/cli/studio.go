@@ -21,7 +21,7 @@ func studioCmd(d Deps, api *apiFlags) *cobra.Command {
 	var noBrowser bool
 	cmd := &cobra.Command{Use: "studio", Short: "Open the studio in a browser, signed in", Args: cobra.NoArgs,
 		Long: `Print a link that signs you in to the studio, and open it if this machine has a desktop. The
-link works once, within five minutes. Whoever opens it may do everything, so do not send it to
+link works once, within five minutes. Whoever opens it has full access, so do not send it to
 others: invite them with 'streamgate member invite'.`,
 		Example: "  streamgate studio\n  streamgate studio --no-browser   # on a server: open the link on your computer",
 		RunE: func(cmd *cobra.Command, _ []string) error {

@@ -18,7 +18,7 @@ func videoImportCmd(d Deps, api *apiFlags) *cobra.Command {
 the whole file first; a damaged one changes nothing. The video keeps its id and is not
 published.
 
-If the connection is lost, the command keeps trying until no byte has got through for
+If the connection is lost, the command keeps trying until it has made no progress for
 --retry-for. After that, or if the origin was restarted, run the same command again to
 continue. The origin keeps what has arrived for origin.upload_ttl (a day). Once the whole
 file has arrived, the origin finishes the import on its own; the same command then shows

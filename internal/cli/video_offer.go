@@ -25,7 +25,7 @@ flags, print what is offered now.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			change := url != "" || words != "" || len(sales) > 0
 			if remove && change {
-				return usagef("--remove does not go with other flags")
+				return usagef("--remove cannot be combined with other flags")
 			}
 			body := map[string]any{"url": url, "words": words}
 			var list []any
@@ -63,7 +63,7 @@ flags, print what is offered now.`,
 			})
 		}}
 	cmd.Flags().StringVar(&url, "url", "", "page where viewers get a pass, starting with https://")
-	cmd.Flags().StringVar(&words, "words", "", "what they find there")
+	cmd.Flags().StringVar(&words, "words", "", "text shown with the link to that page")
 	cmd.Flags().StringArrayVar(&sales, "sale", nil, "`CHAIN:CONTRACT` of a sale; repeat it for several")
 	cmd.Flags().BoolVar(&remove, "remove", false, "offer nothing")
 	return cmd

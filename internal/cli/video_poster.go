@@ -55,7 +55,7 @@ that frame. --reset goes back to the default.`,
 				}
 				err := c.Call(cmd.Context(), "PUT", path, map[string]float64{"at_seconds": at.Seconds()}, nil)
 				if fault.FieldOf(err) == "/at_seconds" {
-					return fault.At("cli.videoPoster", fault.KindOf(err), "--at", "%s", fault.Detail(err))
+					return fault.At("internal/cli.videoPoster", fault.KindOf(err), "--at", "%s", fault.Detail(err))
 				}
 				return err
 			})

@@ -13,9 +13,9 @@ import (
 
 func videoReplaceCmd(d Deps, api *apiFlags) *cobra.Command {
 	return &cobra.Command{
-		Use: "replace VIDEO FILE", Short: "Give a video a better file; its link and gate stay", Args: cobra.ExactArgs(2),
+		Use: "replace VIDEO FILE", Short: "Replace a video's file; its link and gate stay the same", Args: cobra.ExactArgs(2),
 		Long: `Upload a new file for a video. The old one stays until the new one is ready, and viewers
-who have begun finish it. Chapters and captions stay if they fit the new file; 'streamgate
+who are watching it can finish. Chapters and captions stay if they fit the new file; 'streamgate
 video show' says which did not.`,
 		Example: "  streamgate video replace hd2k4... better.mp4",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -37,7 +37,7 @@ video show' says which did not.`,
 				if api.json {
 					return printJSON(d.Out, map[string]string{"video": to.Video})
 				}
-				fmt.Fprintf(d.Err, "The new file takes the place of the old one when it is ready. Watch it: streamgate video progress %s\n", to.Video)
+				fmt.Fprintf(d.Err, "The new file replaces the old one when it is ready. Follow its progress: streamgate video progress %s\n", to.Video)
 				return nil
 			})
 		}}

@@ -17,7 +17,7 @@ func videoSetCmd(d Deps, api *apiFlags) *cobra.Command {
 	var s videoSettings
 	cmd := &cobra.Command{
 		Use: "set VIDEO", Short: "Change a video's title, description, chapters and more", Args: cobra.ExactArgs(1),
-		Long: `Change what you say about a video. Only what you give is changed. Viewers see the title,
+		Long: `Change a video's metadata. Only the fields you pass are changed. Viewers see the title,
 the description and the chapters. --external-id and --metadata are for your own programs.
 
 --chapters reads a file with a line for each chapter, its start and its title, as people

@@ -22,7 +22,7 @@ a frame. --all is the list for all of your videos at this origin, now and later.
 --add and --remove, the command only prints the sites.
 
 The video's gate still decides who may watch. If you remove a site, the video stops there
-at once; viewers can go on on the video's own page.`,
+at once; viewers can continue on the video's own page.`,
 		Example: `  streamgate video sites hd2k4... --add https://blog.example.org
   streamgate video sites hd2k4... --remove https://blog.example.org
   streamgate video sites --all --add https://school.example.org

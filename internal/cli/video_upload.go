@@ -29,7 +29,7 @@ func videoUploadCmd(d Deps, api *apiFlags) *cobra.Command {
 		Long: `Upload a file as a new video. The origin checks the beginning and the index of the
 file first. If it cannot use the file, the rest is not sent.
 
-If the connection is lost, the command keeps trying until no byte has got through for
+If the connection is lost, the command keeps trying until it has made no progress for
 --retry-for. After that, or if the program or the machine was killed, run the same
 command again to continue. The origin keeps what has arrived for origin.upload_ttl
 (a day).
@@ -59,7 +59,7 @@ Accepted files, with any codec that ffmpeg decodes:
 }
 
 func retryFlag(cmd *cobra.Command, retry *time.Duration) {
-	cmd.Flags().DurationVar(retry, "retry-for", 2*time.Minute, "how long to keep trying while no byte gets through")
+	cmd.Flags().DurationVar(retry, "retry-for", 2*time.Minute, "how long to keep retrying without progress")
 }
 
 func acceptedFiles() string {

@@ -14,8 +14,8 @@ func videoUploadLinkCmd(d Deps, api *apiFlags) *cobra.Command {
 	var gateFile, site string
 	var maxBytes int64
 	var ttl time.Duration
-	cmd := &cobra.Command{Use: "upload-link TITLE", Short: "Make a link with which a browser sends the file of one video", Args: cobra.ExactArgs(1),
-		Long: `Make a link for one upload. A web page gives it to a tus client, such as tus-js-client, as the
+	cmd := &cobra.Command{Use: "upload-link TITLE", Short: "Create a link with which a browser uploads one video", Args: cobra.ExactArgs(1),
+		Long: `Create a link for one upload. A web page gives it to a tus client, such as tus-js-client, as the
 endpoint. Whoever has the link can send the file, and can neither read nor publish anything.`,
 		Example: "  streamgate video upload-link 'From a fan' --gate gate.json\n  streamgate video upload-link 'Entry 12' --site https://contest.example --max-bytes 2000000000 --ttl 1h",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -42,7 +42,7 @@ endpoint. Whoever has the link can send the file, and can neither read nor publi
 			if api.json {
 				return printJSON(d.Out, out)
 			}
-			fmt.Fprintf(d.Err, "This link takes the file of video %s until %s:\n", out.Video, out.ExpiresAt.Local().Format("15:04 on January 2"))
+			fmt.Fprintf(d.Err, "This link accepts the upload of video %s until %s:\n", out.Video, out.ExpiresAt.Local().Format("15:04 on January 2"))
 			_, err = fmt.Fprintln(d.Out, out.URL)
 			return err
 		}}
@@ -50,6 +50,6 @@ endpoint. Whoever has the link can send the file, and can neither read nor publi
 	f.StringVar(&gateFile, "gate", "", "`FILE` with the gate of the video")
 	f.StringVar(&site, "site", "", "the only site whose pages may use the link, such as https://example.org")
 	f.Int64Var(&maxBytes, "max-bytes", 0, "largest file in `BYTES` (default: the origin's limit)")
-	f.DurationVar(&ttl, "ttl", 24*time.Hour, "how long the link works")
+	f.DurationVar(&ttl, "ttl", 24*time.Hour, "how long the link is valid")
 	return cmd
 }

@@ -52,7 +52,7 @@ type Client struct {
 func New(cfg Config) (*Client, error) {
 	u, err := url.Parse(cfg.Base)
 	if err != nil || u.Scheme != "https" || u.Host == "" {
-		return nil, fault.New("client.New", fault.Invalid, "server address %q: want https://host:port", cfg.Base)
+		return nil, fault.New("internal/client.New", fault.Invalid, "server address %q: want https://host:port", cfg.Base)
 	}
 	tr := &http.Transport{
 		ForceAttemptHTTP2: true, TLSHandshakeTimeout: 10 * time.Second, IdleConnTimeout: time.Minute,
@@ -62,14 +62,14 @@ func New(cfg Config) (*Client, error) {
 	if cfg.CAFile != "" {
 		pem, err := textfile.ReadFile(cfg.CAFile)
 		if err != nil {
-			return nil, fault.New("client.New", fault.Invalid, "CA file: %w", err)
+			return nil, fault.New("internal/client.New", fault.Invalid, "CA file: %w", err)
 		}
 		pool := x509.NewCertPool()
 		if system, err := x509.SystemCertPool(); err == nil && cfg.SystemCAs {
 			pool = system
 		}
 		if !pool.AppendCertsFromPEM(pem) {
-			return nil, fault.New("client.New", fault.Invalid, "%s contains no PEM certificate", cfg.CAFile)
+			return nil, fault.New("internal/client.New", fault.Invalid, "%s contains no PEM certificate", cfg.CAFile)
 		}
 		tr.TLSClientConfig.RootCAs = pool
 	}
@@ -94,7 +94,7 @@ func (c *Client) Call(ctx context.Context, method, path string, in, out any) err
 	}
 	b, err := json.Marshal(in)
 	if err != nil {
-		return fault.As("client.Call", fault.Invalid, err)
+		return fault.As("internal/client.Call", fault.Invalid, err)
 	}
 	return c.Send(ctx, method, path, "application/json", b, out)
 }
@@ -123,7 +123,7 @@ func (c *Client) Send(ctx context.Context, method, path, kind string, body []byt
 		return nil
 	}
 	if err := json.NewDecoder(io.LimitReader(resp.Body, maxBodyBytes)).Decode(out); err != nil {
-		return fault.As("client.Call", fault.Unavailable, fmt.Errorf("%s %s: cannot decode the answer: %w", method, path, err))
+		return fault.As("internal/client.Call", fault.Unavailable, fmt.Errorf("%s %s: cannot decode the answer: %w", method, path, err))
 	}
 	return nil
 }
@@ -149,7 +149,7 @@ func (c *Client) request(ctx context.Context, method, path string, body io.Reade
 	}
 	req, err := http.NewRequestWithContext(ctx, method, target, body)
 	if err != nil {
-		return nil, fault.As("client.Call", fault.Invalid, err)
+		return nil, fault.As("internal/client.Call", fault.Invalid, err)
 	}
 	if c.token != "" && strings.HasPrefix(target, c.base+"/") { // never send the token to another host
 		req.Header.Set("Authorization", "Bearer "+c.token)
@@ -180,7 +180,7 @@ func (c *Client) do(req *http.Request) (*http.Response, error) {
 		if errors.As(err, &call) { // leave out its URL: it may have a ticket in it, and is long
 			err = call.Err
 		}
-		return nil, fault.As("client.Call", fault.Unavailable, &UnreachableError{Server: req.URL.Scheme + "://" + req.URL.Host, CAFile: c.caFile, Err: err})
+		return nil, fault.As("internal/client.Call", fault.Unavailable, &UnreachableError{Server: req.URL.Scheme + "://" + req.URL.Host, CAFile: c.caFile, Err: err})
 	}
 	if resp.StatusCode < 400 {
 		return resp, nil
@@ -188,7 +188,7 @@ func (c *Client) do(req *http.Request) (*http.Response, error) {
 	defer resp.Body.Close()
 	err = fault.FromResponse(req.Method+" "+req.URL.Path, resp)
 	if resp.StatusCode >= http.StatusBadGateway && resp.Header.Get("Content-Type") != "application/problem+json" {
-		err = fault.As("client.Call", fault.Unavailable, err) // a proxy answers for a server that is down
+		err = fault.As("internal/client.Call", fault.Unavailable, err) // a proxy answers for a server that is down
 	}
 	return nil, err
 }

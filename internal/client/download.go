@@ -27,7 +27,7 @@ const (
 // later ones, as long as the server still has the same bytes (RFC 9110, 13.1.5). The file
 // gets its name when all bytes are on disk.
 func (c *Client) Download(ctx context.Context, path, file string, w Watch) (err error) {
-	const op = "client.Download"
+	const op = "internal/client.Download"
 	if _, err := os.Lstat(file); err == nil {
 		return fault.New(op, fault.Conflict, "%s exists: remove it or choose another name", file)
 	}
@@ -92,14 +92,14 @@ func (d *download) run(ctx context.Context) error {
 			break // the answer ended normally
 		}
 	}
-	return fault.As("client.Download", fault.Internal, d.f.Sync())
+	return fault.As("internal/client.Download", fault.Internal, d.f.Sync())
 }
 
 // resume reads what an earlier call left.
 func (d *download) resume() error {
 	info, err := d.f.Stat()
 	if err != nil {
-		return fault.As("client.Download", fault.Internal, err)
+		return fault.As("internal/client.Download", fault.Internal, err)
 	}
 	tag, err := os.ReadFile(d.file + tagSuffix)
 	if err == nil && len(tag) <= maxTag && info.Size() > 1 {
@@ -111,7 +111,7 @@ func (d *download) resume() error {
 
 // get requests the missing bytes and writes them to the file.
 func (d *download) get(ctx context.Context) error {
-	const op = "client.Download"
+	const op = "internal/client.Download"
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	req, err := d.request(ctx, http.MethodGet, d.path, nil)
@@ -161,7 +161,7 @@ func (d *download) get(ctx context.Context) error {
 
 // begin checks whether an answer continues the file or starts it over.
 func (d *download) begin(resp *http.Response) error {
-	const op = "client.Download"
+	const op = "internal/client.Download"
 	tag := resp.Header.Get("ETag")
 	if resp.StatusCode == http.StatusPartialContent {
 		var from, to, total int64

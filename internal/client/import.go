@@ -56,7 +56,7 @@ type archiveStatus struct {
 // after lost connections and restarts of the origin. Called again with the same file, it
 // continues where the earlier call stopped.
 func (c *Client) Import(ctx context.Context, file string, asNew bool, w Watch) (Imported, error) {
-	const op = "client.Import"
+	const op = "internal/client.Import"
 	f, info, err := openFile(file)
 	if err != nil {
 		return Imported{}, err
@@ -99,7 +99,7 @@ func (t *carImport) uploadURL(a archiveStatus) string { return t.base + uploadsP
 // checkFile computes the file's fingerprint and rejects a file that is not a CAR before
 // anything is sent.
 func (t *carImport) checkFile() error {
-	const op = "client.Import"
+	const op = "internal/client.Import"
 	sum := sha256.New()
 	fmt.Fprintf(sum, "%d\n", t.size)
 	first, err := io.ReadAll(io.NewSectionReader(t.f, 0, fingerprintBytes))

@@ -18,7 +18,7 @@ const (
 
 // awaitImport starts the import of an uploaded archive and waits until it is done.
 func (t *carImport) awaitImport(ctx context.Context, a archiveStatus) (archiveStatus, error) {
-	const op = "client.awaitImport"
+	const op = "internal/client.awaitImport"
 	tick := time.NewTicker(importPoll)
 	defer tick.Stop()
 	starts := 0
@@ -27,7 +27,7 @@ func (t *carImport) awaitImport(ctx context.Context, a archiveStatus) (archiveSt
 		case a.State == "imported" && a.Result != nil:
 			return a, nil
 		case a.State == "refused" && a.Problem != nil:
-			err := a.Problem.Fault("client.Import")
+			err := a.Problem.Fault("internal/client.Import")
 			if derr := t.deleteUpload(ctx, t.uploadURL(a)); derr != nil {
 				t.w.note("cannot delete the rejected upload: " + derr.Error())
 			}
@@ -35,7 +35,7 @@ func (t *carImport) awaitImport(ctx context.Context, a archiveStatus) (archiveSt
 		case a.State == "importing":
 			t.w.checked(a.Checked, a.Size)
 		case starts > 0 && a.Problem != nil:
-			err := a.Problem.Fault("client.Import")
+			err := a.Problem.Fault("internal/client.Import")
 			return a, fault.New(op, fault.KindOf(err), "not imported, and nothing was changed: %w; the origin keeps all of %s until %s: correct the problem and run the command again, then nothing is sent again",
 				err, t.file, localMinute(a.ExpiresAt))
 		case starts == maxImportStarts:
@@ -87,12 +87,12 @@ func (t *carImport) callArchive(ctx context.Context, method, path string) (archi
 	case ctx.Err() != nil:
 		return a, t.stopped()
 	case k == fault.Unavailable || k == fault.Internal || k == fault.TooMany:
-		return a, fault.New("client.callArchive", k, "the origin has all of %s: run the same command again to import it, nothing is sent again (%w)", t.file, err)
+		return a, fault.New("internal/client.callArchive", k, "the origin has all of %s: run the same command again to import it, nothing is sent again (%w)", t.file, err)
 	}
 	return a, err
 }
 
 // stopped is the error of a call whose context ended after the whole file had arrived.
 func (t *carImport) stopped() error {
-	return fault.New("client.Import", fault.Unavailable, "stopped; the origin has all of %s: run the same command again to see the result", t.file)
+	return fault.New("internal/client.Import", fault.Unavailable, "stopped; the origin has all of %s: run the same command again to see the result", t.file)
 }

@@ -46,7 +46,7 @@ type Query struct {
 
 // All fetches a list, page by page.
 func All[T any](ctx context.Context, c *Client, q Query) (List[T], error) {
-	const op = "client.All"
+	const op = "internal/client.All"
 	out := List[T]{Entries: []T{}} // [] in JSON, not null
 	limit := q.Limit
 	if limit <= 0 {

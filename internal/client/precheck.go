@@ -99,7 +99,7 @@ func (c *Client) sendParts(ctx context.Context, f io.ReaderAt, size int64, want 
 	}
 	defer resp.Body.Close()
 	err = json.NewDecoder(io.LimitReader(resp.Body, maxBodyBytes)).Decode(&a)
-	return a, fault.As("client.Check", fault.Unavailable, err)
+	return a, fault.As("internal/client.Check", fault.Unavailable, err)
 }
 
 // form makes a multipart/form-data body with the size of a file and parts of it. The name of

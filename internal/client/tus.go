@@ -35,7 +35,7 @@ const VideoHeader = "StreamGate-Video"
 // origin, but not in a later call; SendFile does. Progress, if not nil, is called from this
 // goroutine with the bytes that the origin has acknowledged.
 func (c *Client) Upload(ctx context.Context, file string, meta map[string]string, progress func(done, total int64)) (model.VideoID, error) {
-	const op = "client.Upload"
+	const op = "internal/client.Upload"
 	f, info, err := openFile(file)
 	if err != nil {
 		return "", err
@@ -53,7 +53,7 @@ func (c *Client) Upload(ctx context.Context, file string, meta map[string]string
 
 // openFile opens a regular file that is not empty.
 func openFile(path string) (*os.File, os.FileInfo, error) {
-	const op = "client.openFile"
+	const op = "internal/client.openFile"
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, nil, fault.As(op, fault.Invalid, err)
@@ -116,7 +116,7 @@ func (c *Client) create(ctx context.Context, size int64, meta map[string]string,
 	resp.Body.Close()
 	location, err := resp.Request.URL.Parse(resp.Header.Get("Location"))
 	if err != nil || location.Path == "" || location.Host != hostOf(c.base) {
-		return "", "", fault.New("client.create", fault.Unavailable, "upload location %q is not on %s", resp.Header.Get("Location"), c.base)
+		return "", "", fault.New("internal/client.create", fault.Unavailable, "upload location %q is not on %s", resp.Header.Get("Location"), c.base)
 	}
 	return location.String(), model.VideoID(resp.Header.Get(VideoHeader)), nil
 }
@@ -130,7 +130,7 @@ func (c *Client) sendPiece(ctx context.Context, location string, f io.ReaderAt, 
 		return 0, err
 	}
 	if offset < known || offset > size {
-		return 0, backoff.Permanent(fault.New("client.Upload", fault.Corrupt, "server has %d of %d bytes, but had acknowledged %d", offset, size, known))
+		return 0, backoff.Permanent(fault.New("internal/client.Upload", fault.Corrupt, "server has %d of %d bytes, but had acknowledged %d", offset, size, known))
 	}
 	n := min(size-offset, patchBytes)
 	if n == 0 {
@@ -160,7 +160,7 @@ func (c *Client) offset(ctx context.Context, location string) (n int64, until ti
 	resp.Body.Close()
 	until, _ = http.ParseTime(resp.Header.Get("Upload-Expires")) // zero if missing
 	if n, err = strconv.ParseInt(resp.Header.Get("Upload-Offset"), 10, 64); err != nil {
-		return 0, until, backoff.Permanent(fault.New("client.Upload", fault.Corrupt, "invalid Upload-Offset %q", resp.Header.Get("Upload-Offset")))
+		return 0, until, backoff.Permanent(fault.New("internal/client.Upload", fault.Corrupt, "invalid Upload-Offset %q", resp.Header.Get("Upload-Offset")))
 	}
 	return n, until, nil
 }
@@ -187,7 +187,7 @@ func (c *Client) patch(ctx context.Context, location string, piece *io.SectionRe
 	resp, err := c.do(req)
 	if err != nil {
 		if errors.Is(context.Cause(ctx), errStalled) {
-			err = fault.As("client.patch", fault.Unavailable, errStalled)
+			err = fault.As("internal/client.patch", fault.Unavailable, errStalled)
 		}
 		return err
 	}

@@ -17,7 +17,7 @@ const lastAskTimeout = 3 * time.Second
 // the origin has. If that is not everything, the error says how to continue: a later run of
 // the same command resumes the upload.
 func (c *Client) sendRest(ctx context.Context, location string, f io.ReaderAt, offset, size int64, w Watch) (int64, error) {
-	const op = "client.sendRest"
+	const op = "internal/client.sendRest"
 	got, err := c.sendAll(ctx, location, f, offset, size, nil, w)
 	if err == nil {
 		return got, nil

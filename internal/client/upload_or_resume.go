@@ -64,7 +64,7 @@ func (c *Client) SendFile(ctx context.Context, s Sending, w Watch) (model.VideoI
 		_, err = c.sendRest(ctx, t.now.Location, f, offset, t.now.Size, w)
 	}
 	if err != nil {
-		return "", fault.New("client.SendFile", fault.KindOf(err), "%s: %w", s.File, err) // drops Field: the file name says it
+		return "", fault.New("internal/client.SendFile", fault.KindOf(err), "%s: %w", s.File, err) // drops Field: the file name says it
 	}
 	return t.now.Video, nil
 }

@@ -67,7 +67,7 @@ func (v *validator) acme(c *Config) {
 		return
 	}
 	v.require(challenge != dnsChallenge || c.Cluster.Zone != "", "cluster.zone", "missing, want the cluster's domain for acme.challenge: dns")
-	v.require(c.Node.Name != WatchLabel, "node.name", "%q: this name leads to all edges, want another one", WatchLabel)
+	v.require(c.Node.Name != WatchLabel, "node.name", "%q: this name is shared by all edges, want another one", WatchLabel)
 	v.require((a.KeyID == "") == (a.HMACFile == ""), "acme.eab_hmac_file", "want both acme.eab_key_id and acme.eab_hmac_file, or neither")
 	if challenge == httpChallenge {
 		v.addr(a.HTTPAddr, "acme.http_addr")

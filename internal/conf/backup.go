@@ -22,6 +22,6 @@ func (v *validator) backup(b Backup) {
 	}
 	v.place(b.URL, "backup.url")
 	v.file(b.KeyFile, "backup.key_file")
-	v.require(b.Every == 0 || b.Every >= minBackupEvery, "backup.every", "%v: want at least %v, or 0 for backups on request alone", b.Every, minBackupEvery)
+	v.require(b.Every == 0 || b.Every >= minBackupEvery, "backup.every", "%v: want at least %v, or 0 for manual backups only", b.Every, minBackupEvery)
 	v.require(b.Keep >= 0, "backup.keep", "%v: want 0 or more", b.Keep)
 }

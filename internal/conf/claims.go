@@ -18,7 +18,7 @@ func (c Claims) Limits() (map[model.ChainID]*big.Int, error) {
 		id, err := strconv.ParseUint(chain, 10, 64)
 		amount, ok := evm.ParseCoins(strings.TrimSpace(coins))
 		if err != nil || id == 0 || !ok || amount.Sign() == 0 || out[model.ChainID(id)] != nil {
-			return nil, fault.At("conf.Limits", fault.Invalid, "origin.claims.daily_limits", "%.60q: want a chain and its coins for a day, such as \"8453 0.01\", each chain once", text)
+			return nil, fault.At("internal/conf.Limits", fault.Invalid, "origin.claims.daily_limits", "%.60q: want a chain and its coins for a day, such as \"8453 0.01\", each chain once", text)
 		}
 		out[model.ChainID(id)] = amount
 	}
@@ -32,7 +32,7 @@ func (v *validator) claims(c *Config) {
 		v.require(len(p.DailyLimits) == 0, "origin.claims.key_file", "missing, want the file with the key of the account that pays, because origin.claims.daily_limits is set")
 		return
 	}
-	v.require(len(p.DailyLimits) > 0, "origin.claims.daily_limits", "missing, want the most to spend in a day, such as [\"8453 0.01\"]")
+	v.require(len(p.DailyLimits) > 0, "origin.claims.daily_limits", "missing, want a daily spending limit, such as [\"8453 0.01\"]")
 	v.require(p.PerWallet >= 1, "origin.claims.per_wallet", "%d: want at least 1", p.PerWallet)
 	v.require(p.PerAddress >= 1, "origin.claims.per_address", "%d: want at least 1", p.PerAddress)
 	limits, err := p.Limits()

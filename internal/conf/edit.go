@@ -20,7 +20,7 @@ type Setting struct {
 
 // Edit changes settings in a configuration file. Comments, other settings, the file's owner and its mode stay.
 func Edit(path string, settings ...Setting) error {
-	const op = "conf.Edit"
+	const op = "internal/conf.Edit"
 	path, err := filepath.EvalSymlinks(path) // a link stays one
 	if err != nil {
 		return fault.As(op, fault.Unavailable, err)
@@ -73,7 +73,7 @@ func edit(raw []byte, settings []Setting) ([]byte, error) {
 // set changes a value in a mapping, and makes the mappings around it.
 func set(in *yaml.Node, path []string, value string) error {
 	if in.Kind != yaml.MappingNode {
-		return fault.New("conf.set", fault.Invalid, "line %d: want settings with names", in.Line)
+		return fault.New("internal/conf.set", fault.Invalid, "line %d: want a mapping of settings", in.Line)
 	}
 	at := 0
 	for at < len(in.Content) && in.Content[at].Value != path[0] {

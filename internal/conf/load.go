@@ -39,7 +39,7 @@ func Load(path string, environ []string, roles []model.Role) (Config, error) {
 		}
 	}
 	if err := applyVariables(environ, &c); err != nil {
-		return Config{}, fault.Wrap("conf.Load", err)
+		return Config{}, fault.Wrap("internal/conf.Load", err)
 	}
 	if roles != nil {
 		c.Roles = roles
@@ -63,26 +63,26 @@ func applyVariables(environ []string, c *Config) error {
 		var wrong env.ParseError
 		if scratch := Default(); errors.As(read([]string{one}, &scratch), &wrong) {
 			name, value, _ := strings.Cut(one, "=")
-			return fault.New("conf.applyVariables", fault.Invalid, "%s: found %q, want %s", name, value, expected(wrong.Type.String()))
+			return fault.New("internal/conf.applyVariables", fault.Invalid, "%s: found %q, want %s", name, value, expected(wrong.Type.String()))
 		}
 	}
-	return fault.As("conf.applyVariables", fault.Invalid, err)
+	return fault.As("internal/conf.applyVariables", fault.Invalid, err)
 }
 
 // ApplyVariables applies the variables in environ to c, as Load does.
 func ApplyVariables(environ []string, c *Config) error {
 	err := applyVariables(environ, c)
 	c.normalize()
-	return fault.Wrap("conf.ApplyVariables", err)
+	return fault.Wrap("internal/conf.ApplyVariables", err)
 }
 
 func readFile(path string, c *Config) error {
 	b, err := textfile.File(path, maxConfigBytes)
 	if err != nil {
-		return fault.Wrap("conf.Load", err)
+		return fault.Wrap("internal/conf.Load", err)
 	}
 	if err := Parse(b, c); err != nil {
-		return fault.New("conf.Load", fault.Invalid, "%s: %w", path, err)
+		return fault.New("internal/conf.Load", fault.Invalid, "%s: %w", path, err)
 	}
 	return nil
 }
@@ -92,7 +92,7 @@ func Parse(b []byte, c *Config) error {
 	dec := yaml.NewDecoder(bytes.NewReader(b))
 	dec.KnownFields(true)
 	if err := dec.Decode(c); err != nil && !errors.Is(err, io.EOF) {
-		return fault.New("conf.Parse", fault.Invalid, "%s", yamlMessage(err))
+		return fault.New("internal/conf.Parse", fault.Invalid, "%s", yamlMessage(err))
 	}
 	return nil
 }

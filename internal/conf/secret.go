@@ -14,14 +14,14 @@ import (
 func ReadSecret(path string, minBytes int) ([]byte, error) {
 	b, err := textfile.ReadFile(path)
 	if err != nil {
-		return nil, fault.As("conf.ReadSecret", fault.Invalid, err)
+		return nil, fault.As("internal/conf.ReadSecret", fault.Invalid, err)
 	}
 	key, err := hex.DecodeString(strings.TrimSpace(string(b)))
 	if err != nil {
-		return nil, fault.New("conf.ReadSecret", fault.Invalid, "%s: want only hex digits", path)
+		return nil, fault.New("internal/conf.ReadSecret", fault.Invalid, "%s: want only hex digits", path)
 	}
 	if len(key) < minBytes {
-		return nil, fault.New("conf.ReadSecret", fault.Invalid, "%s: secret is %d bytes, want at least %d", path, len(key), minBytes)
+		return nil, fault.New("internal/conf.ReadSecret", fault.Invalid, "%s: secret is %d bytes, want at least %d", path, len(key), minBytes)
 	}
 	return key, nil
 }
@@ -29,7 +29,7 @@ func ReadSecret(path string, minBytes int) ([]byte, error) {
 // WriteSecret replaces a file atomically: after a crash it has either the old content or the new.
 // Only the owner may read the file.
 func WriteSecret(path string, content []byte) error {
-	return replace("conf.WriteSecret", path, content, func(*os.File) error { return nil })
+	return replace("internal/conf.WriteSecret", path, content, func(*os.File) error { return nil })
 }
 
 // replace is WriteSecret for a file whose owner and mode allow changes.

@@ -83,7 +83,7 @@ func (c *Config) Validate() error {
 	if len(v.faults) == 0 {
 		return nil
 	}
-	return fault.As("conf.Validate", fault.Invalid, errors.Join(v.faults...))
+	return fault.As("internal/conf.Validate", fault.Invalid, errors.Join(v.faults...))
 }
 
 // shared checks the settings of origins that share a database.
@@ -93,9 +93,9 @@ func (v *validator) shared(c *Config) {
 		return
 	}
 	v.require(c.Origin.Content.URL != "", "origin.content.url", "missing, want a bucket or a folder that all origins of the database share")
-	v.require(!sameStorage(c.Backup.URL, c.Origin.Content.URL), "backup.url", "%q: want another bucket or disk than that of origin.content.url, which would take the backups with it", c.Backup.URL)
+	v.require(!sameStorage(c.Backup.URL, c.Origin.Content.URL), "backup.url", "%q: want a different bucket or disk from origin.content.url, or one failure loses the backups too", c.Backup.URL)
 	for _, r := range c.Roles {
-		v.require(r == model.OriginRole || r == model.WatcherRole, "roles", "%v: an origin with origin.database_file can only be a watcher too, because it starts again when it begins to lead", c.Roles)
+		v.require(r == model.OriginRole || r == model.WatcherRole, "roles", "%v: an origin with origin.database_file can have no other role than watcher, because it restarts when it becomes the leader", c.Roles)
 	}
 }
 

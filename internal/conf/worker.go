@@ -36,7 +36,7 @@ func (v *validator) worker(c *Config) {
 		return
 	}
 	w := c.Worker
-	v.require(!c.Has(model.OriginRole), "roles", "an origin transcodes without the role worker: origin.workers says how much")
+	v.require(!c.Has(model.OriginRole), "roles", "an origin transcodes without the role worker: origin.workers sets its capacity")
 	v.require(w.Slots >= 1 && w.Slots <= maxSlots, "worker.slots", "%d: want 1 to %d", w.Slots, maxSlots)
 	v.require(w.DiskBytes == 0 || w.DiskBytes >= minWorkerDisk, "worker.disk_bytes", "%d: want at least %d MiB, or 0 for half of the free space", w.DiskBytes, minWorkerDisk>>20)
 	v.require(w.Threads >= 0 && w.Threads <= maxSlots, "worker.threads", "%d: want 1 to %d, or 0 for its share of the processors", w.Threads, maxSlots)

@@ -9,7 +9,7 @@ import (
 // WriteChanged encodes the settings of c that differ from the defaults. People can read such a
 // file, and a later release can change the defaults of the others.
 func WriteChanged(c Config) ([]byte, error) {
-	const op = "conf.WriteChanged"
+	const op = "internal/conf.WriteChanged"
 	var now, usual yaml.Node
 	if err := now.Encode(c); err != nil {
 		return nil, fault.As(op, fault.Invalid, err)

@@ -94,10 +94,10 @@ func TestPeopleReadNoAddressesOfServers(t *testing.T) {
 	refused := &url.Error{Op: "Post", URL: "https://10.0.0.3:10003/keys", Err: &net.OpError{Op: "dial", Net: "tcp", Err: syscall.ECONNREFUSED}}
 	hidden := fault.Wrap("edge.Key", fault.Hide("upstream.do", fault.Unavailable, "the origin did not answer: try again", refused))
 	for want, err := range map[string]error{
-		"the origin did not answer: try again":               hidden,
-		"a server that this needs did not answer: try again": fault.As("upstream.do", fault.Unavailable, refused),
-		"the watcher has 3 questions":                        fault.New("ask", fault.Unavailable, "the watcher has 3 questions"),
-		"no answer from the watcher: " + io.EOF.Error():      fault.New("ask", fault.Unavailable, "no answer from the watcher: %w", io.EOF),
+		"the origin did not answer: try again":          hidden,
+		"an upstream server did not respond: try again": fault.As("upstream.do", fault.Unavailable, refused),
+		"the watcher has 3 questions":                   fault.New("ask", fault.Unavailable, "the watcher has 3 questions"),
+		"no answer from the watcher: " + io.EOF.Error(): fault.New("ask", fault.Unavailable, "no answer from the watcher: %w", io.EOF),
 	} {
 		if p := fault.ProblemOf(err); p.Detail != want || p.Status != http.StatusServiceUnavailable {
 			t.Errorf("%v: the response says %q with status %d, want %q", err, p.Detail, p.Status, want)

@@ -8,7 +8,7 @@ import (
 )
 
 // noAnswer is what people read about a failed connection if no package on the way has better advice.
-const noAnswer = "a server that this needs did not answer: try again"
+const noAnswer = "an upstream server did not respond: try again"
 
 // Hide is As for an error whose text is for operators alone, such as that of a failed connection, which
 // has internal addresses. Everybody else reads says: what failed, and what to do.

@@ -13,7 +13,7 @@ func NewRegistry(version string) *prometheus.Registry {
 	reg := prometheus.NewRegistry()
 	info := prometheus.NewGauge(prometheus.GaugeOpts{
 		Name:        "streamgate_build_info",
-		Help:        "Constant 1, labelled with the version that runs.",
+		Help:        "Constant 1, labelled with the running version.",
 		ConstLabels: prometheus.Labels{"version": version, "go": runtime.Version()},
 	})
 	info.Set(1)

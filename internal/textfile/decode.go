@@ -24,7 +24,7 @@ func Decode(b []byte, v any) error {
 func DecodeNewer(b []byte, v any) error { return decode(b, json.NewDecoder(bytes.NewReader(b)), v) }
 
 func decode(b []byte, dec *json.Decoder, v any) error {
-	const op = "textfile.Decode"
+	const op = "internal/textfile.Decode"
 	if len(bytes.TrimSpace(b)) == 0 {
 		return fault.New(op, fault.Invalid, "the body is empty, want a JSON object")
 	}

@@ -15,7 +15,7 @@ import (
 
 // JSON returns an error with line, column and reason if b is not JSON.
 func JSON(b []byte) error {
-	const op = "textfile.JSON"
+	const op = "internal/textfile.JSON"
 	if len(bytes.TrimSpace(b)) == 0 {
 		return fault.New(op, fault.Invalid, "empty, want JSON")
 	}
@@ -52,7 +52,7 @@ func reason(b []byte, at int, err *json.SyntaxError) (int, string) {
 	case r == '`':
 		return at, "remove the lines with ``` around the JSON"
 	case r == '\n' || r == '\r':
-		return at, "the line ends inside a text: a quotation mark is missing"
+		return at, "the line ends inside a string: a quotation mark is missing"
 	case missing && (r == '"' || r == '{' || r == '['):
 		return at, "a comma is missing before this"
 	case strings.Contains(err.Error(), "after top-level value"):

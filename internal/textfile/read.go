@@ -18,7 +18,7 @@ import (
 // Text converts a file's content to UTF-8 without a byte order mark. Notepad writes the mark,
 // and PowerShell's > writes UTF-16.
 func Text(b []byte) ([]byte, error) {
-	const op = "textfile.Text"
+	const op = "internal/textfile.Text"
 	out := unmarked(b)
 	switch {
 	case bytes.HasPrefix(out, []byte("PK\x03\x04")):
@@ -66,7 +66,7 @@ func input(name string, limit int, decode decoder) ([]byte, error) {
 func file(name string, limit int, decode decoder) ([]byte, error) {
 	f, err := os.Open(name)
 	if err != nil {
-		return nil, fault.As("textfile.File", fault.Invalid, err)
+		return nil, fault.As("internal/textfile.File", fault.Invalid, err)
 	}
 	defer f.Close()
 	return read(name, f, limit, decode)
@@ -84,7 +84,7 @@ func Table(name string, limit int) ([]byte, error) {
 }
 
 func read(name string, from io.Reader, limit int, decode decoder) ([]byte, error) {
-	const op = "textfile.File"
+	const op = "internal/textfile.File"
 	b, err := io.ReadAll(io.LimitReader(from, int64(limit)+1))
 	if err == nil && len(b) > limit {
 		err = fault.New(op, fault.TooLarge, "larger than %d bytes: is it the right file?", limit)

@@ -63,7 +63,7 @@ func TestSyntaxErrorsHavePositionAndReason(t *testing.T) {
 		"{\n// mine\n\"a\": 1}":         "line 2, column 1: JSON has no comments",
 		"{\"a\": 1\n \"b\": 2}":         "line 2, column 2: a comma is missing",
 		"{\"a\": [1, 2":                 "still open",
-		"{\"a\": \"b\n\"}":              "line 1, column 9: the line ends inside a text",
+		"{\"a\": \"b\n\"}":              "line 1, column 9: the line ends inside a string",
 		"{} {}":                         "line 1, column 4: there is more text after the end",
 		"{\"a\": yes}":                  "line 1, column 7: found \"y\", want a value: ",
 		"{a: 1}":                        "line 1, column 2: found \"a\", want a key in double quotes",

@@ -30,7 +30,7 @@ func TestAuthorityIsChecked(t *testing.T) {
 	for _, tc := range []struct{ answer, says, fix string }{
 		{`{"newOrder":"x"}`, "edge-1.video.test and watch.video.test", ""},
 		{`{"newOrder":"x","meta":{"externalAccountRequired":true}}`, "requires an account", "acme.eab_key_id"},
-		{`<html>`, "no ACME directory", "acme.directory"},
+		{`<html>`, "not an ACME directory", "acme.directory"},
 	} {
 		answer = tc.answer
 		if f := checkAuthority(t.Context(), c); !strings.Contains(f.Says, tc.says) || !strings.Contains(f.Fix, tc.fix) || f.OK != (tc.fix == "") {

@@ -130,7 +130,7 @@ func (w wallets) askContract(ctx context.Context, v model.Voucher) error {
 	valid, err := w.Watchers.CheckLogin(ctx, v)
 	switch {
 	case err != nil && fault.KindOf(err) == fault.NotFound:
-		return fault.New(op, fault.Unauthorized, "the key of %s did not make this signature, and contract accounts on chain %d are not supported", v.Wallet, v.Chain)
+		return fault.New(op, fault.Unauthorized, "the signature is not from the key of %s, and contract accounts on chain %d are not supported", v.Wallet, v.Chain)
 	case err != nil:
 		return fault.Wrap(op, err)
 	case !valid:

@@ -155,7 +155,7 @@ func (b *Registry) add(c model.Closing) (*pending, error) {
 		}
 		return nil, nil
 	case len(b.known) >= b.limit || len(b.pending) >= maxPending:
-		return nil, fault.New("edge/access/closing.add", fault.TooMany, "the session is closed on this edge only: too many closings (%d, %d of them not at an origin yet)", len(b.known), len(b.pending))
+		return nil, fault.New("edge/access/closing.add", fault.TooMany, "the session is closed on this edge only: too many closed sessions (%d, %d of them not yet sent to an origin)", len(b.known), len(b.pending))
 	}
 	b.known[k] = c.Until.Unix() + 1
 	p := &pending{c, make(chan struct{})}
@@ -218,7 +218,7 @@ func (b *Registry) purge() {
 		}
 	}
 	if b.dropped > 0 {
-		b.log.Error("too many closed sessions: this edge may accept the tickets of some", zap.Int("sessions", b.dropped), zap.Int("known", len(b.known)))
+		b.log.Error("too many closed sessions: this edge may accept some of their tickets", zap.Int("sessions", b.dropped), zap.Int("known", len(b.known)))
 		b.dropped = 0
 	}
 }

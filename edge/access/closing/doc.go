@@ -1,10 +1,10 @@
-// Package closing keeps closed sessions and ended logins closed on every edge, even after a
-// restart of any node.
+// Package closing keeps closed sessions and ended logins closed on every edge, even after a restart
+// of any node.
 //
 // A ticket describes its session completely, so an edge that does not know that the session was
-// closed would open it again. A Registry therefore writes each closing to its own disk first, and then
-// to the origins, which keep it until the ticket would have expired. It also reads what other
-// edges closed: the whole list when it starts, then each new closing within milliseconds. Until it
+// closed would open it again. A Registry therefore writes each closure to its own disk first, and
+// then to the origins, which keep it until the ticket would have expired. It also reads what other
+// edges closed: the whole list when it starts, then each new closure within milliseconds. Until it
 // has read the list of every origin in the cluster, Await delays viewers whose ticket comes from
 // another edge.
 //

@@ -210,7 +210,7 @@ func (b *Registry) send(ctx context.Context) {
 			continue
 		}
 		if first && ctx.Err() == nil {
-			b.log.Warn("no origin accepts closed sessions: trying again", zap.Int("sessions", len(batch)), zap.Error(err))
+			b.log.Warn("no origin accepts closed sessions: retrying", zap.Int("sessions", len(batch)), zap.Error(err))
 		}
 		if fault.KindOf(err) == fault.NotFound { // origins of the first release
 			pauses = backoffFrom(maxPause)
@@ -258,6 +258,6 @@ func (b *Registry) removePending(batch []*pending) {
 		}
 		return nil
 	}); err != nil {
-		b.log.Warn("sent closings not removed from disk", zap.Error(err))
+		b.log.Warn("closed sessions were sent, but not removed from disk", zap.Error(err))
 	}
 }

@@ -87,7 +87,7 @@ func (s *Service) Elsewhere(v model.Viewer, video model.VideoID) string {
 	v.Video = video
 	token, _, err := s.Tokens.issue(v, now, now.Add(elsewhereTTL))
 	if err != nil {
-		s.Log.Error("no token for another edge", zap.Error(err))
+		s.Log.Error("token for another edge not issued", zap.Error(err))
 		return ""
 	}
 	return token

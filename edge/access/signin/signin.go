@@ -160,7 +160,7 @@ func (s *Service) signIn(r *http.Request, message, signature, claim, site string
 	case proof.Video != "":
 		err = fault.New("edge/access/signin.signIn", fault.Unauthorized, "this message only lets another screen play a video: request one to sign in")
 	case site != "" && proof.Domain != site:
-		err = fault.New("edge/access/signin.signIn", fault.Unauthorized, "the message names %s, and this page is of %s: request a new one", proof.Domain, site)
+		err = fault.New("edge/access/signin.signIn", fault.Unauthorized, "the message names %s, but this page is on %s: request a new one", proof.Domain, site)
 	}
 	if err != nil {
 		return proof, "", expires, err
@@ -206,11 +206,11 @@ func (s *Service) askContract(r *http.Request, p Proof) error {
 	valid, err := s.Vouchers.CheckLogin(r.Context(), v)
 	switch {
 	case err != nil && fault.KindOf(err) == fault.NotFound:
-		return fault.New(op, fault.Unauthorized, "the key of %s did not make this signature, and contract accounts on chain %d are not supported", v.Wallet, v.Chain)
+		return fault.New(op, fault.Unauthorized, "the signature is not from the key of %s, and contract accounts on chain %d are not supported", v.Wallet, v.Chain)
 	case err != nil:
 		return fault.Wrap(op, err)
 	case !valid && p.OnChain:
-		return fault.New(op, fault.Unauthorized, "the signature is empty, and the contract of %s on chain %d has not signed this message: its transaction must be in a block first", v.Wallet, v.Chain)
+		return fault.New(op, fault.Unauthorized, "the signature is empty, and the contract of %s on chain %d has not signed this message: its transaction must be mined first", v.Wallet, v.Chain)
 	case !valid:
 		return fault.New(op, fault.Unauthorized, "neither the key of %s nor its contract on chain %d confirms this signature", v.Wallet, v.Chain)
 	}

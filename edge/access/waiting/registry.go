@@ -1,7 +1,7 @@
-// Package waiting holds requests of viewers whom a gate refused, until something has changed that may
-// let them in: their tokens, a confirmation, or the gate.
+// Package waiting parks the long-poll requests of viewers whom a gate refused, until a change may
+// admit them: to their tokens, a confirmation, or the gate.
 //
-// It decides nothing. A request that is woken asks a watcher again.
+// It makes no decisions. A woken request asks a watcher again.
 package waiting
 
 import (
@@ -63,7 +63,7 @@ func (r *Registry) Enter(video model.VideoID, wallet model.Wallet) (*Waiter, err
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.waiters >= maxWaiters || len(r.wallets[wallet]) >= maxPerWallet {
-		return nil, fault.New("edge/access/waiting.Enter", fault.TooMany, "too many viewers wait for a pass here")
+		return nil, fault.New("edge/access/waiting.Enter", fault.TooMany, "too many viewers are waiting for a pass on this edge")
 	}
 	r.waiters++
 	p := &Waiter{registry: r, wake: make(chan struct{}, 1), video: video, wallet: wallet}

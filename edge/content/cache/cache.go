@@ -199,7 +199,7 @@ func (c *Cache) join(ctx context.Context, blob model.Blob) (Object, Outcome, err
 	case c.life.Err() != nil:
 		return Object{}, "", fault.New(op, fault.Unavailable, "the node is stopping")
 	case len(c.fills) >= maxFills || c.fillBytes+blob.Size > maxFillBytes:
-		return Object{}, "", fault.New(op, fault.TooMany, "too many fills under way (%d, %d bytes)", len(c.fills), c.fillBytes)
+		return Object{}, "", fault.New(op, fault.TooMany, "too many fills in progress (%d, %d bytes)", len(c.fills), c.fillBytes)
 	}
 	return Object{fill: c.start(ctx, blob), size: blob.Size}, outcome, nil
 }

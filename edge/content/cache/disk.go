@@ -152,7 +152,7 @@ func (d *disk) enqueue(f *fill) {
 	}
 	d.queued.Add(-size)
 	d.metrics.dropped.Inc()
-	d.health.wrote(slow, fault.New("edge/content/cache.disk", fault.Unavailable, "more than %d MiB wait to be written", maxQueued>>20))
+	d.health.wrote(slow, fault.New("edge/content/cache.disk", fault.Unavailable, "the write backlog exceeds %d MiB", maxQueued>>20))
 }
 
 // run writes queued fills until ctx ends.

@@ -104,7 +104,7 @@ func (h *diskHealth) trouble() (code, says string) {
 	for _, d := range []struct {
 		direction
 		effect string
-	}{{h.read, "reads nothing from disk"}, {h.write, "writes nothing to disk"}} {
+	}{{h.read, "does not read from disk"}, {h.write, "does not write to disk"}} {
 		if d.degraded != "" {
 			return "cache-disk-" + string(d.degraded), fmt.Sprintf("the segment cache %s: %s", d.effect, d.detail)
 		}

@@ -37,7 +37,7 @@ func openGenerations(dir string, limit, reserve int64, inUse func(string) bool, 
 	for _, f := range folders {
 		number, err := strconv.ParseUint(f.Name(), 10, 64)
 		if err != nil || folderName(number) != f.Name() || f.Name() == string(fatal) {
-			s.discard(f.Name(), "not a generation, or opening it killed the process")
+			s.discard(f.Name(), "not a cache generation, or the process crashed while opening it")
 			continue
 		}
 		s.next = number + 1

@@ -1,6 +1,6 @@
 // Package metadata caches the facts of published videos, so that opening a session or serving a
 // playlist needs no origin. An entry is dropped when the catalog reports a change. The result of a
-// look-up that was under way at that moment is neither cached nor shared with later callers.
+// look-up that was in flight at that moment is neither cached nor shared with later callers.
 //
 // When no origin responds, expired entries are served. Only the first caller then waits for an
 // origin, so an outage does not stop viewers of videos that the edge knows. Gates stay correct:

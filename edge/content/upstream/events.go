@@ -68,7 +68,7 @@ func (c *Client) KeepEvents(ctx context.Context, events []model.Event) (done []b
 		if denied[i] == len(origins) && away == "" {
 			done[i] = true // the video was deleted
 		} else if !done[i] && err == nil {
-			err = originAway(op, "no origin has video %q, and origin %q is away", events[i].Video, away)
+			err = originAway(op, "no origin has video %q, and origin %q is offline", events[i].Video, away)
 		}
 	}
 	if !slices.Contains(done, false) {

@@ -115,14 +115,14 @@ func (c *Client) conclude(ctx context.Context, op string, r replies) error {
 		return fault.As(op, fault.Unavailable, ctx.Err())
 	}
 	if name := c.videos.away(c.origins.Origins()); name != "" {
-		return originAway(op, "the other origins do not have it, and origin %q is away", name)
+		return originAway(op, "the other origins do not have it, and origin %q is offline", name)
 	}
 	return r.missing
 }
 
 // originAway fails because an origin that may have something is away. Its name may be an internal address.
 func originAway(op, format string, args ...any) error {
-	return fault.Hide(op, fault.Unavailable, "the server that may have it is away: try again later", fmt.Errorf(format, args...))
+	return fault.Hide(op, fault.Unavailable, "the server that may have it is offline: try again later", fmt.Errorf(format, args...))
 }
 
 // find calls ask for one origin after another until one has what is wanted: first the given one,

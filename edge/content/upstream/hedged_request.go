@@ -110,7 +110,7 @@ func (h *hedgedRequest) cancelOthers(first response) (cancelled []target) {
 			case t.peer:
 				h.c.health.recordSlow(t.Name, h.begun[i], now)
 			default:
-				h.c.health.record(t.Name, fault.New("edge/content/upstream.hedge", fault.Unavailable, "slower than a node that was asked later"), now)
+				h.c.health.record(t.Name, fault.New("edge/content/upstream.hedge", fault.Unavailable, "a hedged request to another node was answered first"), now)
 			}
 		}
 	}

@@ -23,7 +23,7 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 		seconds: prometheus.NewHistogramVec(prometheus.HistogramOpts{Name: "streamgate_fill_call_seconds",
 			Help: "Duration of a call to another node, with its body.", Buckets: prometheus.ExponentialBuckets(0.0005, 2, 14)}, []string{"source"}),
 		hedged: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "streamgate_fill_hedged_total",
-			Help: "Second requests because a node was slow: asked, won (was answered first), denied (above the limit)."}, []string{"outcome"}),
+			Help: "Hedged requests, sent because a node was slow: asked, won (was answered first), denied (above the limit)."}, []string{"outcome"}),
 	}
 	reg.MustRegister(m.calls, m.seconds, m.hedged)
 	return m

@@ -119,14 +119,14 @@ func (c *Client) Voucher(ctx context.Context, id model.VoucherID) (v model.Vouch
 			return v, nil
 		}
 		if err == nil {
-			err = fault.New(op, fault.Unavailable, "origin %q sent another voucher", origin.Name)
+			err = fault.New(op, fault.Unavailable, "origin %q sent the wrong voucher", origin.Name)
 		}
 		if i == 0 || fault.KindOf(failed) == fault.NotFound {
 			failed = fault.Wrap(op, err)
 		}
 	}
 	if name := c.videos.away(c.origins.Origins()); name != "" && fault.KindOf(failed) == fault.NotFound {
-		failed = originAway(op, "origin %q, which may have the voucher, is away", name)
+		failed = originAway(op, "origin %q, which may have the voucher, is offline", name)
 	}
 	return model.Voucher{}, failed
 }

@@ -1,13 +1,13 @@
-// Package packets gives quic-go a UDP socket that costs less when many viewers watch.
+// Package packets gives quic-go a UDP socket that uses less CPU under load.
 //
-// With few connections, the socket is a plain one. With many, reads rest for a moment after the
-// socket was empty, so that one wake-up serves many packets. Packets to viewers wait for that
-// moment as well: short trains to one viewer become one, and a single system call sends them all
+// With few connections, it is a plain socket. With many, reads pause briefly after the socket has
+// drained, so that one wake-up handles many packets. Writes are batched during that pause: short
+// bursts to one viewer are coalesced, and a single system call sends them all
 // (docs/decisions/0020).
 //
-// While packets arrive faster than they are handled, they wait in a backlog, by connection. The newest
-// come first, so that most viewers have no reason to send theirs again (docs/decisions/0020).
+// When packets arrive faster than they are handled, they queue in a backlog per connection. The
+// newest are served first, so that most viewers do not retransmit (docs/decisions/0020).
 //
-// Errors of packets that waited are returned by the next write to the same viewer. The package
-// starts no goroutine and keeps no packet after Close.
+// The error of a batched write is returned by the next write to the same viewer. The package starts
+// no goroutine and holds no packet after Close.
 package packets

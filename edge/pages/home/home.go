@@ -1,7 +1,7 @@
-// Package home knows what the home page shows: the videos that creators list, and which of them a
-// wallet may watch.
+// Package home provides the data of the home page: the videos that creators list, and which of them
+// a wallet may watch.
 //
-// Both are for looking around. A session that a viewer opens from there is decided on its own.
+// Both are for browsing only. Each session that a viewer opens from there gets its own decision.
 package home
 
 import (
@@ -168,7 +168,7 @@ func (h *Home) load(ctx context.Context, version uint64) ([]model.ListedVideo, e
 
 func orNone(err error) error {
 	if err == nil {
-		return fault.New("edge/pages/home.load", fault.Unavailable, "the cluster has none")
+		return fault.New("edge/pages/home.load", fault.Unavailable, "the cluster has no origin")
 	}
 	return err
 }

@@ -1,7 +1,7 @@
-// Package keylimit limits how far ahead of playback a session can get content keys, and how many
-// keys of a video a wallet can get in all its sessions. A player that should stop can still
-// decrypt everything that it has keys for. So it gets only the keys of the current window and of
-// the next one, and a few more for seeking.
+// Package keylimit limits how far ahead of playback a session can fetch content keys, and how many
+// keys of a video a wallet can fetch across its sessions. A revoked player can still decrypt
+// everything it has keys for, so it gets only the keys of the current and the next window, and a
+// few more for seeking.
 package keylimit
 
 import "time"

@@ -1,6 +1,6 @@
 // Package audience counts which parts of each video are watched, how soon playback starts and how
-// often it stalls. It counts requests and reports of players, not people: it stores neither sessions nor
-// wallets nor addresses.
+// often it stalls. It counts requests and player reports, not people: it stores no sessions,
+// wallets or addresses.
 package audience
 
 import (

@@ -15,7 +15,7 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 		startup: prometheus.NewHistogram(prometheus.HistogramOpts{Name: "streamgate_viewer_startup_seconds",
 			Help: "Time from the viewer's request to play until the first frame, as players report it (CMCD msd).", Buckets: []float64{0.1, 0.2, 0.3, 0.5, 0.75, 1, 1.5, 2, 3, 5, 10}}),
 		bitrate: prometheus.NewHistogram(prometheus.HistogramOpts{Name: "streamgate_viewer_bitrate_bits",
-			Help: "Bits a second of the rendition that players request (CMCD br).", Buckets: prometheus.ExponentialBuckets(125_000, 2, 9)}),
+			Help: "Bitrate, in bits per second, of the rendition that players request (CMCD br).", Buckets: prometheus.ExponentialBuckets(125_000, 2, 9)}),
 		buffer: prometheus.NewHistogram(prometheus.HistogramOpts{Name: "streamgate_viewer_buffer_seconds",
 			Help: "Length of the players' buffers when they request more (CMCD bl).", Buckets: []float64{0, 0.5, 1, 2, 4, 8, 16, 32}}),
 		cutoff: prometheus.NewHistogram(prometheus.HistogramOpts{Name: "streamgate_viewer_cutoff_seconds",

@@ -1,10 +1,10 @@
-// Package outbox keeps what an edge's sessions decide: the signed receipts, and the events for the
-// origins.
+// Package outbox persists the decisions of an edge's sessions: the signed receipts, and the events
+// for the origins.
 //
-// Sessions call Record, which only appends to a queue in memory. Run writes the queue to disk, many
-// decisions with one sync, and sends the events to the origins of their videos at once. An event stays
-// on disk until an origin has it, so it survives restarts of either node. An event may be sent twice;
-// origins recognise it by its key.
+// Sessions call Record, which only appends to a queue in memory. Run writes the queue to disk in
+// batches, with one sync each, and immediately sends each event to the origin of its video. An
+// event stays on disk until an origin acknowledges it, so it survives a restart of either node.
+// Delivery is at least once; origins deduplicate by the event's key.
 package outbox
 
 import (
@@ -126,7 +126,7 @@ func (o *Outbox) writeAll() {
 		o.lost = 0
 		o.mu.Unlock()
 		if lost > 0 {
-			o.Log.Error("decisions were not kept: the disk is too slow", zap.Int("decisions", lost))
+			o.Log.Error("decisions were dropped: the disk is too slow", zap.Int("decisions", lost))
 		}
 		if len(all) == 0 {
 			return
@@ -181,7 +181,7 @@ func (o *Outbox) write(reports []model.Report) {
 		return
 	}
 	if dropped > 0 {
-		o.Log.Error("origins do not get these events: too many wait for an origin", zap.Int("events", dropped), zap.Int("limit", maxStored))
+		o.Log.Error("events were dropped: the queue for the origins is full", zap.Int("events", dropped), zap.Int("limit", maxStored))
 	}
 	o.mu.Lock()
 	o.number = first + uint64(len(reports))
@@ -195,7 +195,7 @@ func (o *Outbox) count() int {
 	o.counted = time.Now()
 	n := 0
 	if err := o.rows.Sizes(func([]byte, int64) { n++ }); err != nil {
-		o.Log.Error("waiting events were not counted", zap.Error(err))
+		o.Log.Error("counting queued events failed", zap.Error(err))
 		return maxStored
 	}
 	o.mu.Lock()

@@ -42,7 +42,7 @@ func (o *Outbox) send(ctx context.Context) {
 		if err != nil && retryAt.IsZero() {
 			retryAt = time.Now().Add(pauses.NextBackOff())
 			if ctx.Err() == nil {
-				o.Log.Warn("events wait for their origin", zap.Error(err))
+				o.Log.Warn("events are queued until their origin is reachable", zap.Error(err))
 			}
 		}
 		if next != newest {
@@ -115,7 +115,7 @@ func (o *Outbox) read(after uint64) (keys [][]byte, events []model.Event, err er
 		return len(events) < model.MaxEvents && bytes < maxBytes, nil
 	})
 	if len(damaged) > 0 {
-		o.Log.Error("events are damaged on this node's disk and do not reach an origin", zap.Int("events", len(damaged)))
+		o.Log.Error("events are corrupt on this node's disk and cannot be sent to an origin", zap.Int("events", len(damaged)))
 		if _, derr := o.remove(damaged, nil); err == nil {
 			err = derr
 		}

@@ -45,7 +45,7 @@ type Record struct {
 // Folder returns the folder of the records: below XDG_STATE_HOME or ~/.local/state on Linux,
 // in the user's cache folder elsewhere.
 func Folder(environ []string) (string, error) {
-	const op = "resume.Folder"
+	const op = "internal/client/resume.Folder"
 	base := variable(environ, "XDG_STATE_HOME")
 	if !filepath.IsAbs(base) { // the XDG specification ignores relative paths
 		home := variable(environ, "HOME")
@@ -75,7 +75,7 @@ func variable(environ []string, name string) string {
 
 // Open opens the record of a file's upload to an origin. The caller closes it.
 func Open(folder, origin, file string) (*Record, error) {
-	const op = "resume.Open"
+	const op = "internal/client/resume.Open"
 	file, err := filepath.Abs(file)
 	if err == nil {
 		err = os.MkdirAll(folder, 0o700)
@@ -132,7 +132,7 @@ func (r *Record) Save(b client.UploadRecord) error {
 		err = syncFolder(filepath.Dir(r.f.Name()))
 	}
 	r.upload = &b
-	return fault.As("resume.Save", fault.Unavailable, err)
+	return fault.As("internal/client/resume.Save", fault.Unavailable, err)
 }
 
 // Delete implements client.RecordStore.
@@ -141,7 +141,7 @@ func (r *Record) Delete() error {
 		return nil
 	}
 	r.upload, r.gone = nil, true
-	return fault.As("resume.Delete", fault.Unavailable, os.Remove(r.f.Name()))
+	return fault.As("internal/client/resume.Delete", fault.Unavailable, os.Remove(r.f.Name()))
 }
 
 // Close unlocks the record, and deletes it if it is empty.

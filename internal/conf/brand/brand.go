@@ -1,5 +1,6 @@
-// Package brand has the operator's name and colours on the pages for viewers. It refuses backgrounds
-// on which the pages' text would be hard to read, and derives the other colours so that it is not.
+// Package brand holds the operator's name and colours for the viewers' pages. It rejects
+// backgrounds with too little contrast to the text, and derives the other colours so that they have
+// enough.
 package brand
 
 import (
@@ -51,7 +52,7 @@ func (s scheme) with(background string) (scheme, error) {
 	for _, t := range s.text {
 		if got := contrast(c, t); got < minContrast {
 			near := c.readableOn(textOn(s.end), s.text...)
-			return s, fault.New("brand.with", fault.Invalid, "%s: text in %s on it has a contrast of %.1f:1, want at least %.1f:1, as with %s", c, t, got, minContrast, near)
+			return s, fault.New("internal/conf/brand.with", fault.Invalid, "%s: text in %s on it has a contrast of %.1f:1, want at least %.1f:1, as with %s", c, t, got, minContrast, near)
 		}
 	}
 	s.ground = c

@@ -23,7 +23,7 @@ func parseColour(s string) (c colour, err error) {
 	}
 	raw, err := hex.DecodeString(digits)
 	if !ok || err != nil || len(raw) != len(c) {
-		return c, fault.New("brand.parseColour", fault.Invalid, "%q: want a colour such as #0a7cff", s)
+		return c, fault.New("internal/conf/brand.parseColour", fault.Invalid, "%q: want a colour such as #0a7cff", s)
 	}
 	return colour(raw), nil
 }

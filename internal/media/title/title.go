@@ -1,5 +1,5 @@
-// Package title validates titles of videos and makes a title from a file name. Uploads, the creators'
-// API, archives and the command line share these rules.
+// Package title validates titles of videos and derives a title from a file name. Uploads, the
+// creators' API, archives and the command line share these rules.
 package title
 
 import (
@@ -29,7 +29,7 @@ const (
 
 // Check returns an error if a title is not allowed. Field is the error's field.
 func Check(field, title string) error {
-	const op = "title.Check"
+	const op = "internal/media/title.Check"
 	switch {
 	case blank(title):
 		return fault.At(op, fault.Invalid, field, "is empty, want 1 to %d characters", MaxCharacters)

@@ -1,6 +1,6 @@
-// Package videometa has the rules for what creators say about a video: title, description, chapters,
-// the data of their own programs, and when it is published. The creators' API, archives and the
-// video's actor share them.
+// Package videometa validates a video's metadata: title, description, chapters, the creator's
+// custom fields, and the scheduled publication time. The creators' API, archives and the video's
+// actor share these rules.
 package videometa
 
 import (
@@ -92,7 +92,7 @@ func merged(old map[string]string, e model.VideoEdit) map[string]string {
 
 // schedule sets when the video is published, zero for never.
 func schedule(v *model.Video, at, now time.Time) error {
-	const op, field = "details.schedule", "/publish_at"
+	const op, field = "internal/media/videometa.schedule", "/publish_at"
 	at = at.UTC().Round(0)
 	switch {
 	case at.Equal(v.PublishAt):
@@ -112,7 +112,7 @@ func schedule(v *model.Video, at, now time.Time) error {
 // Check returns an error, with a JSON pointer, if something that is said about a video is not
 // allowed. It does not check the title, which older releases did not limit.
 func Check(v model.Video) error {
-	const op = "videometa.Check"
+	const op = "internal/media/videometa.Check"
 	switch n := utf8.RuneCountInString(v.Description); {
 	case n > MaxDescription || len(v.Description) > maxDescriptionBytes:
 		return fault.At(op, fault.Invalid, "/description", "want at most %d characters, found %d", MaxDescription, n)
@@ -138,7 +138,7 @@ func printable(text string) bool {
 }
 
 func checkChapters(v model.Video) error {
-	const op = "details.checkChapters"
+	const op = "internal/media/videometa.checkChapters"
 	if len(v.Chapters) > maxChapters {
 		return fault.At(op, fault.TooLarge, "/chapters", "%d chapters, limit %d", len(v.Chapters), maxChapters)
 	}
@@ -160,11 +160,11 @@ func checkChapters(v model.Video) error {
 }
 
 func checkMetadata(m map[string]string) error {
-	const op = "details.checkMetadata"
+	const op = "internal/media/videometa.checkMetadata"
 	size := 0
 	for key, value := range m {
 		if size += len(key) + len(value); key == "" || len(key) > maxKey || !utf8.ValidString(key) || !utf8.ValidString(value) {
-			return fault.At(op, fault.Invalid, "/metadata", "key %.80q: want 1 to %d bytes, and texts in UTF-8", key, maxKey)
+			return fault.At(op, fault.Invalid, "/metadata", "key %.80q: want 1 to %d bytes, and UTF-8 strings", key, maxKey)
 		}
 	}
 	if size > MaxMetadata {

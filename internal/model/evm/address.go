@@ -42,11 +42,11 @@ func Checksum(a model.Address) string {
 func ParseAddress(s string) (model.Address, error) {
 	var a model.Address
 	if err := a.UnmarshalText([]byte(s)); err != nil {
-		return a, fault.As("evm.ParseAddress", fault.Invalid, err)
+		return a, fault.As("internal/model/evm.ParseAddress", fault.Invalid, err)
 	}
 	digits := s[2:]
 	if digits != strings.ToLower(digits) && digits != strings.ToUpper(digits) && s != Checksum(a) {
-		return model.Address{}, fault.New("evm.ParseAddress", fault.Invalid, "address %q has a typing mistake or a wrong checksum (EIP-55 expects %s)", s, Checksum(a))
+		return model.Address{}, fault.New("internal/model/evm.ParseAddress", fault.Invalid, "address %q has a typing mistake or a wrong checksum (EIP-55 expects %s)", s, Checksum(a))
 	}
 	return a, nil
 }

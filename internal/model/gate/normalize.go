@@ -16,7 +16,7 @@ import (
 // that form is returned unchanged. Ambiguous values are rejected with their place, the value
 // and an example.
 func Read(b []byte, known Known) (json.RawMessage, error) {
-	const op = "gate.Read"
+	const op = "internal/model/gate.Read"
 	b, err := textfile.Text(b)
 	if err != nil {
 		return nil, fault.Wrap(op, err)

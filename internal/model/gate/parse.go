@@ -1,8 +1,8 @@
-// Package gate reads a creator's gate, the JSON rule for who may watch a video.
+// Package gate parses a creator's gate, the JSON rule for who may watch a video.
 //
 // Parse is strict: it rejects unknown and repeated keys, bad checksums, unknown chains and empty
 // lists, with the JSON pointer (RFC 6901) of the mistake. Read accepts what people write and turns
-// it into what Parse expects. Describe puts a gate into English. The package chain/entitlement
+// it into what Parse expects. Describe renders a gate in English. The package chain/entitlement
 // decides whether a wallet passes a gate.
 package gate
 
@@ -37,7 +37,7 @@ const (
 // Parse reads and checks a gate.
 func Parse(b []byte, known Known) (model.Gate, error) {
 	if len(b) > maxBytes {
-		return model.Gate{}, fault.At("gate.Parse", fault.TooLarge, "", "gate is %d bytes, limit %d", len(b), maxBytes)
+		return model.Gate{}, fault.At("internal/model/gate.Parse", fault.TooLarge, "", "gate is %d bytes, limit %d", len(b), maxBytes)
 	}
 	p := &parser{known: known}
 	g := p.gate(b)
@@ -56,7 +56,7 @@ type parser struct {
 
 func (p *parser) fail(kind fault.Kind, at, format string, args ...any) {
 	if p.err == nil {
-		p.err = fault.At("gate.Parse", kind, at, format, args...)
+		p.err = fault.At("internal/model/gate.Parse", kind, at, format, args...)
 	}
 }
 
@@ -157,7 +157,7 @@ func (p *parser) confirmations(raw json.RawMessage, g model.Gate) map[model.Chai
 func Hash(b []byte) (model.Hash, error) {
 	var compact bytes.Buffer
 	if err := json.Compact(&compact, b); err != nil {
-		return model.Hash{}, fault.As("gate.Hash", fault.Invalid, err)
+		return model.Hash{}, fault.As("internal/model/gate.Hash", fault.Invalid, err)
 	}
 	return evm.Keccak256(compact.Bytes()), nil
 }

@@ -11,12 +11,12 @@ import (
 // by the zero address, so that readers see how many wallets are listed, but not which.
 func Redact(raw json.RawMessage) (json.RawMessage, error) {
 	out, err := hideWallets(raw, 1)
-	return out, fault.As("gate.Redact", fault.Corrupt, err)
+	return out, fault.As("internal/model/gate.Redact", fault.Corrupt, err)
 }
 
 func hideWallets(raw json.RawMessage, depth int) (json.RawMessage, error) {
 	if depth > maxDepth {
-		return nil, fault.New("gate.hideWallets", fault.Invalid, "rules are nested more than %d levels deep", maxDepth)
+		return nil, fault.New("internal/model/gate.hideWallets", fault.Invalid, "rules are nested more than %d levels deep", maxDepth)
 	}
 	var rule map[string]json.RawMessage
 	if err := json.Unmarshal(raw, &rule); err != nil {

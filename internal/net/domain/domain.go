@@ -1,8 +1,8 @@
-// Package domain decides which hosts are those of the cluster's pages. Viewers sign in there, and
-// pages of these hosts may call the edges.
+// Package domain decides which hosts serve the cluster's own pages. Viewers sign in there, and
+// pages on these hosts may call the edges.
 //
 // A host is written as in the address bar: with its port, unless that is 443. In settings, *.ZONE
-// stands for each name directly below a zone, with any port.
+// matches every name directly below a zone, with any port.
 package domain
 
 import (

@@ -1,7 +1,7 @@
 // Package fairshare divides a limited number of slots, for connections or concurrent requests,
 // among client addresses. One address may be an attacker or a whole school, so there is no fixed
-// limit: a client may take up to a quarter of the slots that are still free. It takes dozens of
-// greedy clients to use up all slots (docs/decisions/0029).
+// limit: a client may take up to a quarter of the free slots. It takes dozens of greedy clients to
+// exhaust them (docs/decisions/0029).
 package fairshare
 
 import (
@@ -16,7 +16,7 @@ const share = 4
 // Reasons why a client gets no slot.
 var (
 	ErrFull   = errors.New("all slots are in use")
-	ErrGreedy = errors.New("this address uses its whole share")
+	ErrGreedy = errors.New("this address has used up its share")
 )
 
 // Slots counts the slots in use, in total and for each client. Safe for concurrent use.

@@ -112,7 +112,7 @@ func readFile(path string) (*file, error) {
 			break
 		}
 	}
-	return nil, invalid("the database %q has no places: want one of countries or cities", f.db.Metadata.DatabaseType)
+	return nil, invalid("the database %q has no locations: want a country or city database", f.db.Metadata.DatabaseType)
 }
 
 // unwrapPath removes the path from an error, because the message names it already.

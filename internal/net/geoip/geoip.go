@@ -1,5 +1,5 @@
-// Package geoip finds the place of an IP address: in the networks of the configuration, then in
-// databases in MaxMind's format, which the operator provides.
+// Package geoip locates an IP address: first in the configured networks, then in the MaxMind-format
+// databases that the operator provides.
 package geoip
 
 import (

@@ -1,4 +1,4 @@
-// Package httprule reads from a schema for which HTTP route each rpc stands (google.api.http).
+// Package httprule reads the HTTP route of each rpc from its google.api.http option.
 package httprule
 
 import (

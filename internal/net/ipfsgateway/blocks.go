@@ -75,7 +75,7 @@ func (r readOnly) publicError(ctx context.Context, c cid.Cid, err error) error {
 }
 
 // errReadOnly is returned by the methods that a gateway does not need.
-var errReadOnly = fault.New("ipfsgateway", fault.Unsupported, "a gateway only reads")
+var errReadOnly = fault.New("internal/net/ipfsgateway", fault.Unsupported, "a gateway only reads")
 
 // Put is not supported.
 func (r readOnly) Put(context.Context, blocks.Block) error { return errReadOnly }
@@ -92,7 +92,7 @@ func (r readOnly) AllKeysChan(context.Context) (<-chan cid.Cid, error) { return 
 // noNames resolves no names. Boxo's own resolver would look up any DNS name that a client sends.
 type noNames struct{ namesys.Publisher }
 
-var errNoNames = fault.New("ipfsgateway", fault.Unsupported, "names are not resolved here")
+var errNoNames = fault.New("internal/net/ipfsgateway", fault.Unsupported, "names are not resolved here")
 
 // Resolve is not supported.
 func (noNames) Resolve(context.Context, path.Path, ...namesys.ResolveOption) (namesys.Result, error) {

@@ -46,7 +46,7 @@ func (g *clients) enter(from netip.Prefix) (leave func(), err error) {
 		g.known.Add(from, c)
 	}
 	if c.requests >= maxConcurrent || !c.bucket.Allow() {
-		return nil, fault.New("ipfsgateway.enter", fault.TooMany, "too many requests from your address: at most %d at a time and %d a second", maxConcurrent, requestsPerSecond)
+		return nil, fault.New("internal/net/ipfsgateway.enter", fault.TooMany, "too many requests from your address: at most %d at a time and %d a second", maxConcurrent, requestsPerSecond)
 	}
 	c.requests++
 	return func() {

@@ -54,7 +54,7 @@ type Gateway struct {
 
 // New makes a gateway for blocks.
 func New(cfg Config, blocks Blocks, m *Metrics) (*Gateway, error) {
-	const op = "ipfsgateway.New"
+	const op = "internal/net/ipfsgateway.New"
 	if cfg.MaxRequests <= 0 || cfg.MaxResponseBytes <= 0 || cfg.BytesPerSecond <= 0 || cfg.Timeout <= 0 {
 		return nil, fault.New(op, fault.Invalid, "a limit is missing")
 	}
@@ -125,7 +125,7 @@ func withScope(r *http.Request) *http.Request {
 // checkRequest rejects requests that boxo would answer but this gateway does not: names, redirects,
 // weak hashes and long paths.
 func checkRequest(r *http.Request) error {
-	const op = "ipfsgateway.checkRequest"
+	const op = "internal/net/ipfsgateway.checkRequest"
 	if r.Method != http.MethodGet && r.Method != http.MethodHead {
 		return fault.New(op, fault.Unsupported, "use GET or HEAD")
 	}

@@ -57,7 +57,7 @@ func (p *limitedWriter) Write(b []byte) (done int, err error) {
 		piece := b[done:min(len(b), done+pieceBytes)]
 		if p.sent+int64(len(piece)) > p.gateway.cfg.MaxResponseBytes+slackBytes {
 			p.over = true
-			return done, fault.New("ipfsgateway.Write", fault.TooLarge, "the response is larger than %d bytes", p.gateway.cfg.MaxResponseBytes)
+			return done, fault.New("internal/net/ipfsgateway.Write", fault.TooLarge, "the response is larger than %d bytes", p.gateway.cfg.MaxResponseBytes)
 		}
 		if err := p.gateway.egress.WaitN(p.request.Context(), len(piece)); err != nil {
 			return done, err

@@ -1,4 +1,4 @@
-// Package site reads the addresses of websites whose pages may show videos, and compares them.
+// Package site parses and compares the origins of websites that may embed videos.
 package site
 
 import (
@@ -35,7 +35,7 @@ func Parse(s string) (model.Site, error) {
 		return "", fault.New(op, fault.Invalid, "site %.80q: browsers show videos only on https pages (and on http://localhost)", s)
 	}
 	if !isHost(host) {
-		return "", fault.New(op, fault.Invalid, "site %.80q: %q is no host name; write one with other letters as in the address bar's copy (xn--…)", s, host)
+		return "", fault.New(op, fault.Invalid, "site %.80q: %q is not a host name; write an internationalized name in Punycode (xn--…)", s, host)
 	}
 	if u.Scheme == "https" && port == "443" || u.Scheme == "http" && port == "80" {
 		port = ""
@@ -75,7 +75,7 @@ func Join(a, b []model.Site) []model.Site {
 func Read(list []string) ([]model.Site, error) {
 	const op = "internal/net/site.Read"
 	if len(list) > Max {
-		return nil, fault.At(op, fault.Invalid, "/sites", "%d sites, at most %d are possible", len(list), Max)
+		return nil, fault.At(op, fault.Invalid, "/sites", "%d sites, limit %d", len(list), Max)
 	}
 	out, bytes := make([]model.Site, 0, len(list)), 0
 	for i, s := range list {
@@ -84,7 +84,7 @@ func Read(list []string) ([]model.Site, error) {
 			return nil, fault.At(op, fault.Invalid, "/sites/"+strconv.Itoa(i), "%s", fault.Detail(err))
 		}
 		if bytes += len(one); bytes > maxBytes {
-			return nil, fault.At(op, fault.Invalid, "/sites", "the addresses have more than %d characters together", maxBytes)
+			return nil, fault.At(op, fault.Invalid, "/sites", "the addresses have more than %d characters in total", maxBytes)
 		}
 		out = append(out, one)
 	}

@@ -1,4 +1,5 @@
-// Package webfile keeps the files of pages in memory, plain and compressed, and chooses the form that a client takes.
+// Package webfile holds the static files of web pages in memory, plain and compressed, and picks
+// the encoding that a client accepts.
 package webfile
 
 import (

@@ -1,8 +1,8 @@
-// Package health says whether a node is ready and, if not, why and how to fix it. A Registry
+// Package health reports whether a node is ready and, if not, why and how to fix it. A Registry
 // collects the checks of all parts of the node. Disk, Clock and Files check the machine.
 //
-// Checks are cheap, because edges run them for each new viewer. A node that is not ready accepts
-// no new viewers; its sessions continue.
+// Checks are cheap, because edges run them for each new viewer. A node that is not ready accepts no
+// new viewers; its sessions continue.
 package health
 
 import (

@@ -1,5 +1,5 @@
-// Package chown gives files that an operator's command has made as root to the user of the service, which could not
-// open them otherwise.
+// Package chown hands files that an operator's command created as root over to the service's user,
+// who could not open them otherwise.
 package chown
 
 import (

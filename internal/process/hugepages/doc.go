@@ -1,3 +1,3 @@
-// Package hugepages moves memory that the process already uses into Linux's transparent huge pages, which
-// saves the processor from translating many addresses (docs/decisions/0020).
+// Package hugepages moves memory that the process already uses into Linux's transparent huge pages,
+// which reduces TLB misses (docs/decisions/0020).
 package hugepages

@@ -1,4 +1,4 @@
-// Package processors measures how much of the machine's processors a process uses, and lets it run on
-// fewer of them while these are enough. Threads that wake each other cost an edge with many viewers a
-// third of its processor time (docs/decisions/0020).
+// Package processors measures the CPU usage of the process, and lowers GOMAXPROCS while fewer
+// processors suffice. On an edge with many viewers, threads that wake each other cost a third of
+// the CPU time (docs/decisions/0020).
 package processors

@@ -1,5 +1,6 @@
-// Package sharedtick lets the periodic work of a node happen at the same moments. Each time an idle process
-// wakes up costs more than most of its checks do, so ten checks together cost little more than one.
+// Package sharedtick aligns the tickers of a node, so that its periodic work shares one wake-up.
+// Waking an idle process costs more than most of its checks, so ten aligned checks cost little more
+// than one.
 package sharedtick
 
 import "time"

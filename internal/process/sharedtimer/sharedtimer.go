@@ -1,8 +1,8 @@
-// Package sharedtimer runs thousands of timers on a single timer of Go's runtime.
+// Package sharedtimer multiplexes thousands of timers onto a single runtime timer.
 //
-// When a timer that was reset falls due, the runtime looks at all timers of that processor. quic-go resets
-// one for almost every packet, so each further timer makes every packet more expensive, however far away
-// its time is (docs/decisions/0020).
+// When a timer that was reset expires, Go's runtime scans all timers of that processor. quic-go
+// resets one for almost every packet, so each additional timer makes every packet more expensive,
+// however distant its deadline (docs/decisions/0020).
 package sharedtimer
 
 import (

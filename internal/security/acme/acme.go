@@ -1,10 +1,10 @@
 // Package acme gets the public certificate of a node from a certificate authority, renews it, and
-// replaces it if its key may be known to others (RFC 8555).
+// replaces it if its key may be compromised (RFC 8555).
 //
 // A Renewer has one certificate with all names of the node, and keeps it with its key in one file.
-// Listeners load it from there, so that a renewal does not disturb them. While the authority does
-// not issue, the file stays as it is, and Check says what the operator can do. Keys are made here
-// and never leave the machine.
+// Listeners load it from there, so that a renewal does not disturb them. While orders fail, the
+// file stays unchanged, and Check says what the operator can do. Keys are generated here and never
+// leave the machine.
 package acme
 
 import (

@@ -29,7 +29,7 @@ func Roots(file string) (*x509.CertPool, error) {
 	}
 	pem, err := textfile.ReadFile(file)
 	if err != nil {
-		return nil, fault.As("acme.ca_file", fault.Invalid, err)
+		return nil, fault.As("internal/security/acme.ca_file", fault.Invalid, err)
 	}
 	pool := x509.NewCertPool()
 	if !pool.AppendCertsFromPEM(pem) {
@@ -60,7 +60,7 @@ func Ask(ctx context.Context, directory string, roots *x509.CertPool) (needsAcco
 		} `json:"meta"`
 	}
 	if err := json.NewDecoder(io.LimitReader(resp.Body, maxDirectory)).Decode(&d); err != nil || d.NewOrder == "" {
-		return false, fault.New(op, fault.Invalid, "%s is no ACME directory (status %d)", directory, resp.StatusCode)
+		return false, fault.New(op, fault.Invalid, "%s is not an ACME directory (status %d)", directory, resp.StatusCode)
 	}
 	return d.Meta.ExternalAccountRequired, nil
 }

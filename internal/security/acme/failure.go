@@ -55,7 +55,7 @@ func (k *Renewer) explainProblem(p acme.Problem) Failure {
 	answer := fmt.Sprintf(" (%s)", strings.TrimSpace(p.Detail))
 	switch p.Type {
 	case acme.ProblemTypeRateLimited:
-		return Failure{Says: "the authority's limit is reached" + answer, Fix: "Wait; the node tries again by itself"}
+		return Failure{Says: "the authority's rate limit is reached" + answer, Fix: "Wait; the node retries automatically"}
 	case acme.ProblemTypeCAA:
 		return Failure{Says: "CAA records do not allow the authority to issue for " + name + answer, Fix: "Add the authority to dns.caa, or to the CAA records of the domain above"}
 	case acme.ProblemTypeExternalAccountRequired:
@@ -88,9 +88,9 @@ func (k *Renewer) howToProve(name string) string {
 		_, zone, _ := strings.Cut(name, ".")
 		return "Delegate the zone " + zone + " to the cluster's DNS servers: NS records for it in the domain above, and port 53 open for UDP and TCP"
 	case HTTP:
-		return "Let the address of " + name + " lead to this node, and open port 80"
+		return "Point the address record of " + name + " at this node, and open port 80"
 	}
-	return "Let the address of " + name + " lead to this node, and open port 443 for TCP"
+	return "Point the address record of " + name + " at this node, and open port 443 for TCP"
 }
 
 // Check reports an expired certificate, and why the authority issues no new one.

@@ -34,7 +34,7 @@ func (j *Journal) between(from, to time.Time, each func(raw []byte) error) error
 	if failed != nil {
 		return failed
 	}
-	return fault.Wrap("receipt.between", err)
+	return fault.Wrap("internal/security/receipt.between", err)
 }
 
 // ServeHTTP answers GET ?day=2026-01-31 with the receipts of that day (UTC), one on each line. It
@@ -65,7 +65,7 @@ func (j *Journal) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // ReadLog calls each with the receipts of a log, one on each line. It fails at the first line that is
 // not a receipt.
 func ReadLog(in io.Reader, each func(line int, r model.Receipt) error) error {
-	const op = "receipt.ReadLog"
+	const op = "internal/security/receipt.ReadLog"
 	lines := bufio.NewScanner(in)
 	lines.Buffer(nil, maxLine)
 	n := 0

@@ -25,14 +25,14 @@ func (s *Signer) SignPreview(id model.VideoID, w model.Wallet, g model.PreviewGr
 // CheckPreview checks that a verified receipt lets a browser see a preview now. by is the certificate that
 // signed it: an origin's.
 func CheckPreview(r model.Receipt, by *x509.Certificate, id model.VideoID, now time.Time) error {
-	const op = "receipt.CheckPreview"
+	const op = "internal/security/receipt.CheckPreview"
 	switch {
 	case r.Decision != model.Previewed || r.Preview == nil || r.Video != id || !id.IsPreview():
 		return fault.New(op, fault.Forbidden, "this is not the grant of the preview")
 	case !slices.Contains(by.Subject.OrganizationalUnit, string(model.OriginRole)):
 		return fault.New(op, fault.Forbidden, "node %q is not certified as an origin", r.Node)
 	case !now.Before(r.GoodUntil), r.DecidedAt.After(now.Add(clockSkew)):
-		return fault.New(op, fault.Forbidden, "this preview is over: start a new one")
+		return fault.New(op, fault.Forbidden, "this preview has expired: start a new one")
 	}
 	return nil
 }
@@ -45,14 +45,14 @@ func PackPreview(r model.Receipt) (string, error) {
 	raw, err := json.Marshal(r)
 	text := base64.RawURLEncoding.EncodeToString(raw)
 	if err == nil && len(text) > maxPreview {
-		err = fault.New("receipt.PackPreview", fault.TooLarge, "the grant has %d characters, limit %d", len(text), maxPreview)
+		err = fault.New("internal/security/receipt.PackPreview", fault.TooLarge, "the grant has %d characters, limit %d", len(text), maxPreview)
 	}
 	return text, err
 }
 
 // UnpackPreview reads what PackPreview wrote. The result is not verified.
 func UnpackPreview(text string) (r model.Receipt, err error) {
-	const op = "receipt.UnpackPreview"
+	const op = "internal/security/receipt.UnpackPreview"
 	raw, err := base64.RawURLEncoding.DecodeString(text)
 	if err == nil && len(text) <= maxPreview {
 		err = json.Unmarshal(raw, &r)

@@ -27,7 +27,7 @@ const (
 // only a new gate changes the answer, so the proof is valid for the longest session. Login is the
 // hash of the sign-in message that a contract account has confirmed, zero for a wallet with a key.
 func (s *Signer) Prove(gate json.RawMessage, w model.Wallet, login model.Hash, v model.Verdict, recheck time.Duration) (model.Receipt, error) {
-	const op = "receipt.Prove"
+	const op = "internal/security/receipt.Prove"
 	if !v.Allowed {
 		return model.Receipt{}, fault.New(op, fault.Invalid, "%s does not pass the gate", w)
 	}
@@ -62,7 +62,7 @@ func validFor(v model.Verdict, recheck time.Duration, now time.Time) time.Durati
 func GateDigest(gate json.RawMessage) (string, error) {
 	b, err := json.Marshal(gate)
 	if err != nil {
-		return "", fault.As("receipt.GateDigest", fault.Invalid, err)
+		return "", fault.As("internal/security/receipt.GateDigest", fault.Invalid, err)
 	}
 	sum := sha256.Sum256(b)
 	return hex.EncodeToString(sum[:]), nil
@@ -72,7 +72,7 @@ func GateDigest(gate json.RawMessage) (string, error) {
 // the edge that sent it: a watcher must have signed it recently. By is the certificate that signed
 // it. The error is Conflict for another gate and Stale for a proof that is too old.
 func CheckProof(r model.Receipt, by *x509.Certificate, w model.Wallet, gateDigest string, now time.Time) error {
-	const op = "receipt.CheckProof"
+	const op = "internal/security/receipt.CheckProof"
 	switch {
 	case r.Decision != model.Granted:
 		return fault.At(op, fault.Forbidden, "/proof/decision", "a %s is not a grant", r.Decision)

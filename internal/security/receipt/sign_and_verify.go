@@ -40,7 +40,7 @@ type certText struct {
 // needs no restart. The key must be ECDSA.
 func NewSigner(node model.NodeName, current func() *tls.Certificate) (*Signer, error) {
 	if _, ok := current().PrivateKey.(*ecdsa.PrivateKey); !ok {
-		return nil, fault.New("receipt.NewSigner", fault.Invalid, "key of the node certificate is %T, want ECDSA", current().PrivateKey)
+		return nil, fault.New("internal/security/receipt.NewSigner", fault.Invalid, "key of the node certificate is %T, want ECDSA", current().PrivateKey)
 	}
 	return &Signer{node: node, current: current}, nil
 }
@@ -57,11 +57,11 @@ func (s *Signer) Sign(r model.Receipt) (model.Receipt, error) {
 	}
 	key, ok := cert.PrivateKey.(crypto.Signer)
 	if !ok {
-		return r, fault.New("receipt.Sign", fault.Internal, "%T cannot sign", cert.PrivateKey)
+		return r, fault.New("internal/security/receipt.Sign", fault.Internal, "%T cannot sign", cert.PrivateKey)
 	}
 	sig, err := key.Sign(rand.Reader, sum, crypto.SHA256)
 	if err != nil {
-		return r, fault.Wrap("receipt.Sign", err)
+		return r, fault.Wrap("internal/security/receipt.Sign", err)
 	}
 	r.Signature = base64.StdEncoding.EncodeToString(sig)
 	return r, nil
@@ -88,7 +88,7 @@ func Verify(r model.Receipt, cas *x509.CertPool) error {
 
 // signedBy verifies a receipt and returns the certificate of the node that signed it.
 func signedBy(r model.Receipt, cas *x509.CertPool) (*x509.Certificate, error) {
-	const op = "receipt.Verify"
+	const op = "internal/security/receipt.Verify"
 	if err := compat.Check("the receipt", r.Format, compat.First); err != nil {
 		return nil, fault.At(op, fault.Unsupported, "/format", "%s", fault.Detail(err))
 	}
@@ -105,10 +105,10 @@ func signedBy(r model.Receipt, cas *x509.CertPool) (*x509.Certificate, error) {
 		return nil, fault.At(op, fault.Corrupt, "/certificate", "%w", err)
 	}
 	if cert.Subject.CommonName != string(r.Node) {
-		return nil, fault.At(op, fault.Corrupt, "/node", "certificate is of %q, receipt of %q", cert.Subject.CommonName, r.Node)
+		return nil, fault.At(op, fault.Corrupt, "/node", "certificate is for %q, but the receipt names %q", cert.Subject.CommonName, r.Node)
 	}
 	if model.OnlyTranscodes(tlsutil.RolesOf(cert)) {
-		return nil, fault.At(op, fault.Corrupt, "/certificate", "node %q only transcodes, so it decides nothing", r.Node)
+		return nil, fault.At(op, fault.Corrupt, "/certificate", "node %q only transcodes, so it cannot sign decisions", r.Node)
 	}
 	sig, err := base64.StdEncoding.DecodeString(r.Signature)
 	if err != nil {
@@ -137,7 +137,7 @@ func digest(r model.Receipt) ([]byte, error) {
 	r.Signature = ""
 	b, err := json.Marshal(r)
 	if err != nil {
-		return nil, fault.As("receipt.digest", fault.Invalid, fmt.Errorf("encode: %w", err))
+		return nil, fault.As("internal/security/receipt.digest", fault.Invalid, fmt.Errorf("encode: %w", err))
 	}
 	sum := sha256.Sum256(b)
 	return sum[:], nil

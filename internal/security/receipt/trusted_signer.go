@@ -13,7 +13,7 @@ func TrustedSigner(v *Verifier, trusted func(*x509.Certificate) bool) func(model
 	return func(r model.Receipt) (*x509.Certificate, error) {
 		cert, err := v.Signer(r)
 		if err == nil && !trusted(cert) {
-			err = fault.New("receipt", fault.Forbidden, "node %q was removed from the cluster", r.Node)
+			err = fault.New("internal/security/receipt", fault.Forbidden, "node %q was removed from the cluster", r.Node)
 		}
 		return cert, err
 	}

@@ -45,7 +45,7 @@ func (v *Verifier) Verify(r model.Receipt) error {
 func (v *Verifier) Signer(r model.Receipt) (*x509.Certificate, error) {
 	b, err := json.Marshal(r)
 	if err != nil {
-		return nil, fault.As("receipt.Verifier", fault.Invalid, err)
+		return nil, fault.As("internal/security/receipt.Verifier", fault.Invalid, err)
 	}
 	sum, pool := sha256.Sum256(b), v.pool()
 	if known, ok := v.good.Get(sum); ok && known.by == pool {

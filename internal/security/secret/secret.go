@@ -2,8 +2,8 @@
 //
 // Viewers' tokens, tickets and login messages are signed or encrypted with a key of the first
 // secret. The other secrets are older, or not in use yet; what they signed is accepted until they
-// expire. A Store follows its file, so secrets change while a node runs. Reading Keys takes no lock
-// and allocates nothing.
+// expire. A Store reloads its file, so secrets can be rotated while a node runs. Reading Keys takes
+// no lock and allocates nothing.
 package secret
 
 import (

@@ -3,7 +3,7 @@
 // and expiry, after a new decision.
 //
 // A ticket is AES-256-GCM over Claims with a key from the cluster's secret, so only the cluster can
-// make or read one. Anybody with a ticket can watch as long as the session and the right last.
+// create or read one. Anybody with a ticket can watch as long as the session and the right last.
 // Never log it.
 package ticket
 

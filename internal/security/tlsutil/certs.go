@@ -68,7 +68,7 @@ func (c *Certs) SetTrust(t Trust) { c.trust = t }
 
 // read loads the files. If they have not changed, it returns was.
 func (c *Certs) read(was *loaded) (*loaded, error) {
-	const op = "tlsutil.Load"
+	const op = "internal/security/tlsutil.Load"
 	files := c.present()
 	var pem [3][]byte
 	all := sha256.New()
@@ -104,7 +104,7 @@ func (c *Certs) read(was *loaded) (*loaded, error) {
 	}
 	// A certificate for another node would give this node that node's identity.
 	if was != nil && was.pool != nil && was.cert.Leaf.Subject.CommonName != cert.Leaf.Subject.CommonName {
-		return nil, fault.New(op, fault.Invalid, "certificate %q is of node %q, this is %q", files.Cert, cert.Leaf.Subject.CommonName, was.cert.Leaf.Subject.CommonName)
+		return nil, fault.New(op, fault.Invalid, "certificate %q is for node %q, but this node is %q", files.Cert, cert.Leaf.Subject.CommonName, was.cert.Leaf.Subject.CommonName)
 	}
 	l.server = serverConfig(l)
 	return l, nil

@@ -58,7 +58,7 @@ func NewIssuer(name string, life time.Duration) (*Issuer, error) {
 // LoadIssuer finds the first key in keys, and its certificate in certs. Both are PEM, and may have
 // several entries while a CA is replaced.
 func LoadIssuer(certs, keys []byte) (*Issuer, error) {
-	const op = "tlsutil.LoadIssuer"
+	const op = "internal/security/tlsutil.LoadIssuer"
 	for rest := certs; ; {
 		var block *pem.Block
 		if block, rest = pem.Decode(rest); block == nil {
@@ -70,7 +70,7 @@ func LoadIssuer(certs, keys []byte) (*Issuer, error) {
 		}
 		key, ok := pair.PrivateKey.(crypto.Signer)
 		if !ok || !pair.Leaf.IsCA {
-			return nil, fault.New(op, fault.Invalid, "certificate %q is not that of a CA", pair.Leaf.Subject.CommonName)
+			return nil, fault.New(op, fault.Invalid, "certificate %q is not a CA certificate", pair.Leaf.Subject.CommonName)
 		}
 		return &Issuer{pair.Leaf, key}, nil
 	}
@@ -206,12 +206,12 @@ func SplitPEM(b []byte) ([]*x509.Certificate, error) {
 		}
 		cert, err := x509.ParseCertificate(block.Bytes)
 		if err != nil {
-			return nil, fault.As("tlsutil.SplitPEM", fault.Invalid, err)
+			return nil, fault.As("internal/security/tlsutil.SplitPEM", fault.Invalid, err)
 		}
 		out = append(out, cert)
 	}
 	if len(out) == 0 {
-		return nil, fault.New("tlsutil.SplitPEM", fault.Invalid, "no certificate found")
+		return nil, fault.New("internal/security/tlsutil.SplitPEM", fault.Invalid, "no certificate found")
 	}
 	return out, nil
 }

@@ -23,7 +23,7 @@ func (c *Certs) Server() *tls.Config { return c.serve(c.addPeer) }
 func (c *Certs) MemberServer() *tls.Config {
 	return c.serve(func(conn net.Conn, s tls.ConnectionState) error {
 		if len(s.PeerCertificates) > 0 && model.OnlyTranscodes(RolesOf(s.PeerCertificates[0])) {
-			return fault.New("tlsutil.MemberServer", fault.Forbidden, "node %q only transcodes", s.PeerCertificates[0].Subject.CommonName)
+			return fault.New("internal/security/tlsutil.MemberServer", fault.Forbidden, "node %q only transcodes", s.PeerCertificates[0].Subject.CommonName)
 		}
 		return c.addPeer(conn, s)
 	})
@@ -73,7 +73,7 @@ func (c *Certs) client(r model.Role) *tls.Config {
 
 // verify checks a server's certificate with the current CAs and trust, and its role.
 func (c *Certs) verify(s tls.ConnectionState, r model.Role) error {
-	const op = "tlsutil.Client"
+	const op = "internal/security/tlsutil.Client"
 	if _, err := c.good(s.PeerCertificates, x509.ExtKeyUsageServerAuth); err != nil {
 		return fault.Wrap(op, err)
 	}

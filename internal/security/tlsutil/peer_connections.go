@@ -50,7 +50,7 @@ func (c *Certs) addPeer(conn net.Conn, s tls.ConnectionState) error {
 		return err
 	}
 	if len(c.peers.all) >= maxPeers {
-		return fault.New("tlsutil.Server", fault.Unavailable, "%d connections from other nodes are open, limit %d", len(c.peers.all), maxPeers)
+		return fault.New("internal/security/tlsutil.Server", fault.Unavailable, "%d connections from other nodes are open, limit %d", len(c.peers.all), maxPeers)
 	}
 	c.peers.all[conn] = peer{s.PeerCertificates, until}
 	return nil
@@ -92,7 +92,7 @@ func closed(conn net.Conn) bool {
 // good checks the certificate of another node, which is first in chain, with the current CAs and
 // trust. It returns the time until which the certificate is valid.
 func (c *Certs) good(chain []*x509.Certificate, use x509.ExtKeyUsage) (until time.Time, err error) {
-	const op = "tlsutil.good"
+	const op = "internal/security/tlsutil.good"
 	if len(chain) == 0 {
 		return until, fault.New(op, fault.Unauthorized, "no certificate")
 	}

@@ -248,7 +248,7 @@ func TestInvalidFilesKeepTheOldCertificateInUse(t *testing.T) {
 		replace func(at tlsutil.Files)
 	}{
 		"half written":             {"private key does not match", func(at tlsutil.Files) { put(t, at.Cert, other.Cert) }},
-		"another node's":           {`is of node "edge-2"`, func(at tlsutil.Files) { put(t, at.Cert, other.Cert); put(t, at.Key, other.Key) }},
+		"another node's":           {`is for node "edge-2"`, func(at tlsutil.Files) { put(t, at.Cert, other.Cert); put(t, at.Key, other.Key) }},
 		"of a CA that is not ours": {"unknown authority", func(at tlsutil.Files) { put(t, at.Cert, stranger.Cert); put(t, at.Key, stranger.Key) }},
 		"gone":                     {"no such file", func(at tlsutil.Files) { _ = os.Remove(at.Key) }},
 		"CA file is empty":         {"contains no certificate", func(at tlsutil.Files) { put(t, at.CA) }},

@@ -1,6 +1,6 @@
-// Package zonekey is the key that signs the cluster's DNS zone (DNSSEC, algorithm 13: ECDSA P-256
-// with SHA-256). All DNS servers of a cluster use the same key. The parent zone has a DS record that
-// names it, so replacing the key takes a change at the registrar.
+// Package zonekey holds the key that signs the cluster's DNS zone (DNSSEC, algorithm 13: ECDSA
+// P-256 with SHA-256). All DNS servers of a cluster use the same key. The parent zone has a DS
+// record for it, so replacing the key requires a change at the registrar.
 package zonekey
 
 import (
@@ -36,7 +36,7 @@ type Key struct{ private *ecdsa.PrivateKey }
 func New() (*Key, error) {
 	private, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
-		return nil, fault.As("zonekey.New", fault.Internal, err)
+		return nil, fault.As("internal/security/zonekey.New", fault.Internal, err)
 	}
 	return &Key{private}, nil
 }
@@ -44,7 +44,7 @@ func New() (*Key, error) {
 // Create makes a key and writes it to a new file that only its owner can read. It fails if the file
 // exists, because the DS record at the registrar may belong to that key.
 func Create(path string) (*Key, error) {
-	const op = "zonekey.Create"
+	const op = "internal/security/zonekey.Create"
 	k, err := New()
 	if err != nil {
 		return nil, err
@@ -66,7 +66,7 @@ func Create(path string) (*Key, error) {
 
 // Read reads a key from a PEM file, in PKCS #8 or in the format that openssl ecparam writes.
 func Read(path string) (*Key, error) {
-	const op = "zonekey.Read"
+	const op = "internal/security/zonekey.Read"
 	b, err := textfile.ReadFile(path)
 	if err != nil {
 		return nil, fault.As(op, fault.Invalid, err)

@@ -19,14 +19,14 @@ func Check(what string, format, newest int) error {
 	if format <= newest {
 		return nil
 	}
-	return fault.New("record.Check", fault.Unsupported,
+	return fault.New("internal/storage/compat.Check", fault.Unsupported,
 		"%s has format %d and this release reads formats up to %d; nothing was changed: run the release that wrote it, or a newer one", what, format, newest)
 }
 
 // Rewrite returns the JSON of now with the members of the old record that T has no field for. In
 // a changed list, the unchanged elements keep such members, even if they moved. Old may be empty.
 func Rewrite[T any](old []byte, now T) ([]byte, error) {
-	const op = "record.Rewrite"
+	const op = "internal/storage/compat.Rewrite"
 	next, err := json.Marshal(now)
 	if err != nil {
 		return nil, fault.As(op, fault.Invalid, err)

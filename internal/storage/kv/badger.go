@@ -62,7 +62,7 @@ func openBadger(cfg Config, log *zap.Logger) (*badger.DB, error) {
 	}
 	db, err := badger.Open(opts)
 	if err != nil {
-		return nil, fault.As("kv.Open", fault.Unavailable, fmt.Errorf("folder %q: %w", cfg.Dir, err))
+		return nil, fault.As("internal/storage/kv.Open", fault.Unavailable, fmt.Errorf("folder %q: %w", cfg.Dir, err))
 	}
 	return db, nil
 }
@@ -114,7 +114,7 @@ func (t *badgerTxn) Get(key []byte) (Row, error) {
 	item, err := (*badger.Txn)(t).Get(key)
 	switch {
 	case errors.Is(err, badger.ErrKeyNotFound):
-		return nil, fault.As("kv.Get", fault.NotFound, err)
+		return nil, fault.As("internal/storage/kv.Get", fault.NotFound, err)
 	case err != nil:
 		return nil, err
 	}
@@ -135,7 +135,7 @@ func (t *badgerTxn) Delete(key []byte) error { return tooLarge((*badger.Txn)(t).
 
 func tooLarge(err error) error {
 	if errors.Is(err, badger.ErrTxnTooBig) {
-		return fault.As("kv.Update", fault.TooLarge, err)
+		return fault.As("internal/storage/kv.Update", fault.TooLarge, err)
 	}
 	return err
 }

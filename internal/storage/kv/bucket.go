@@ -53,7 +53,7 @@ func (b *Bucket) Get(key []byte) ([]byte, error) {
 
 // View calls fn with the value in place; fn must not keep it.
 func (b *Bucket) View(key []byte, fn func([]byte) error) error {
-	return fault.Wrap("kv.View", b.db.engine.ViewRow(b.key(key), func(r Row) error {
+	return fault.Wrap("internal/storage/kv.View", b.db.engine.ViewRow(b.key(key), func(r Row) error {
 		if err := b.check(r); err != nil {
 			return err
 		}
@@ -89,7 +89,7 @@ func (b *Bucket) Insert(key, value []byte, ttl time.Duration) error {
 	return b.db.Update(func(t *Txn) error {
 		switch _, err := t.Get(b, key); {
 		case err == nil:
-			return fault.New("kv.Insert", fault.Conflict, "key exists")
+			return fault.New("internal/storage/kv.Insert", fault.Conflict, "key exists")
 		case fault.KindOf(err) != fault.NotFound:
 			return err
 		}
@@ -119,7 +119,7 @@ func (b *Bucket) Size(key []byte) (int64, error) {
 		n = r.Size()
 		return nil
 	})
-	return n, fault.Wrap("kv.Size", err)
+	return n, fault.Wrap("internal/storage/kv.Size", err)
 }
 
 // Scan calls fn for each key with the prefix, in ascending order, until fn returns false. It
@@ -134,7 +134,7 @@ func (b *Bucket) ScanAll(fn func(key, value []byte) (bool, error)) error {
 }
 
 func (b *Bucket) scan(view func(func(Reader) error) error, prefix, from []byte, fn func(key, value []byte) (bool, error)) error {
-	return fault.Wrap("kv.Scan", view(func(t Reader) error {
+	return fault.Wrap("internal/storage/kv.Scan", view(func(t Reader) error {
 		start := b.key(prefix)
 		rows := t.Rows(start, true)
 		defer rows.Close()
@@ -166,7 +166,7 @@ func (b *Bucket) scan(view func(func(Reader) error) error, prefix, from []byte, 
 // Sizes calls fn with each key and the Size of its value, without reading values. The key is
 // only valid inside fn.
 func (b *Bucket) Sizes(fn func(key []byte, size int64)) error {
-	return fault.Wrap("kv.Sizes", b.db.engine.View(func(t Reader) error {
+	return fault.Wrap("internal/storage/kv.Sizes", b.db.engine.View(func(t Reader) error {
 		rows := t.Rows(b.prefix, false)
 		defer rows.Close()
 		for rows.Seek(b.prefix); ; rows.Next() {

@@ -15,7 +15,7 @@ import (
 // checkTables verifies all tables of a bulk database. Badger opens tables in its own goroutines,
 // where a damaged one would crash the process; here it is an error.
 func checkTables(dir string) (err error) {
-	const op = "kv.checkTables"
+	const op = "internal/storage/kv.checkTables"
 	defer func() {
 		if p := recover(); p != nil {
 			err = fault.New(op, fault.Corrupt, "%s: %v", dir, p)

@@ -28,7 +28,7 @@ type Snapshot struct {
 
 // Snapshot calls fn with a snapshot of all buckets, which is only valid inside fn.
 func (db *DB) Snapshot(fn func(*Snapshot) error) error {
-	return fault.Wrap("kv.Snapshot", db.engine.View(func(t Reader) error {
+	return fault.Wrap("internal/storage/kv.Snapshot", db.engine.View(func(t Reader) error {
 		l := &Snapshot{txn: t}
 		defer func() {
 			for _, c := range l.cursors {

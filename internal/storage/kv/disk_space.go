@@ -19,7 +19,7 @@ const deleteShare = 4
 func Free(dir string) (int64, error) {
 	var s unix.Statfs_t
 	if err := unix.Statfs(dir, &s); err != nil {
-		return 0, fault.As("kv.Free", fault.Unavailable, err)
+		return 0, fault.As("internal/storage/kv.Free", fault.Unavailable, err)
 	}
 	return int64(s.Bavail) * s.Bsize, nil
 }
@@ -69,5 +69,5 @@ const ProbeBucket = "kv/probe"
 
 // probe tests whether writing works.
 func (db *DB) probe() error {
-	return fault.Wrap("kv.probe", db.Bucket(ProbeBucket).Put([]byte("probe"), nil))
+	return fault.Wrap("internal/storage/kv.probe", db.Bucket(ProbeBucket).Put([]byte("probe"), nil))
 }

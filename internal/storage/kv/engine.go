@@ -30,7 +30,7 @@ type Engine interface {
 }
 
 // ErrConflict says that a transaction can be repeated.
-var ErrConflict = errors.New("another transaction changed a row that this one has read")
+var ErrConflict = errors.New("another transaction changed a row that this one read")
 
 // Reader reads rows.
 type Reader interface {

@@ -24,7 +24,7 @@ func (r StoredRow) Bucket() string {
 // Export calls fn with the rows of a snapshot in the order of their keys, without the buckets for
 // which skip returns true. A row is only valid inside fn.
 func (db *DB) Export(skip func(bucket string) bool, fn func(StoredRow) error) error {
-	const op = "kv.Export"
+	const op = "internal/storage/kv.Export"
 	return fault.Wrap(op, db.engine.ViewAll(func(t Reader) error {
 		rows := t.Rows([]byte{}, true)
 		defer rows.Close()
@@ -82,7 +82,7 @@ func (db *DB) Import(rows []StoredRow) error {
 			return nil
 		})
 		if err != nil {
-			return fault.Wrap("kv.Import", err)
+			return fault.Wrap("internal/storage/kv.Import", err)
 		}
 		rows = rows[n:]
 	}

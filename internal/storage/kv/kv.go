@@ -75,9 +75,9 @@ func Open(cfg Config) (*DB, error) {
 	if cfg.Dir == "" {
 		db.maxValue = maxMemoryValue
 	} else if err := os.MkdirAll(cfg.Dir, 0o700); err != nil {
-		return nil, fault.As("kv.Open", fault.Unavailable, err)
+		return nil, fault.As("internal/storage/kv.Open", fault.Unavailable, err)
 	}
-	err := db.checkSpace("kv.Open", db.reserve/deleteShare)
+	err := db.checkSpace("internal/storage/kv.Open", db.reserve/deleteShare)
 	if err != nil {
 		return nil, err
 	}
@@ -85,12 +85,12 @@ func Open(cfg Config) (*DB, error) {
 	if err != nil {
 		return nil, err
 	}
-	db.engine = &badgerEngine{db: opened, mayWrite: func() error { return db.checkSpace("kv.Run", db.reserve/deleteShare) }}
+	db.engine = &badgerEngine{db: opened, mayWrite: func() error { return db.checkSpace("internal/storage/kv.Run", db.reserve/deleteShare) }}
 	return db, nil
 }
 
 // Close flushes and closes the database. Later calls fail.
-func (db *DB) Close() error { return fault.Wrap("kv.Close", db.engine.Close()) }
+func (db *DB) Close() error { return fault.Wrap("internal/storage/kv.Close", db.engine.Close()) }
 
 // Run does the engine's upkeep and, after a write has failed, tests when writing works again. It
 // runs until ctx ends.

@@ -18,7 +18,7 @@ func (db *DB) Read(refs []Ref, fn func(i int, value []byte, err error) error) er
 	for i, r := range refs {
 		keys[i] = r.Bucket.key(r.Key)
 	}
-	return fault.Wrap("kv.Read", db.engine.ViewRows(keys, func(i int, r Row) error {
+	return fault.Wrap("internal/storage/kv.Read", db.engine.ViewRows(keys, func(i int, r Row) error {
 		if err := refs[i].Bucket.check(r); err != nil {
 			return fn(i, nil, err)
 		}
@@ -32,5 +32,5 @@ func (b *Bucket) Folders(prefix []byte) ([]string, error) {
 	var out []string
 	start := b.key(prefix)
 	err := b.db.engine.ViewFolders(start, func(name []byte) { out = append(out, string(name)) })
-	return out, fault.Wrap("kv.Folders", err)
+	return out, fault.Wrap("internal/storage/kv.Folders", err)
 }

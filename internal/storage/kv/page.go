@@ -58,7 +58,7 @@ func (db *DB) Page(bucket string, from, until []byte) (rows []StoredRow, next []
 			size += len(row.Key) + len(row.Value)
 		}
 	})
-	return rows, next, fault.Wrap("kv.Page", err)
+	return rows, next, fault.Wrap("internal/storage/kv.Page", err)
 }
 
 // Buckets returns the names of all buckets that have rows, in order.
@@ -76,7 +76,7 @@ func (db *DB) Buckets() (names []string, err error) {
 			rows.Seek(append([]byte(name), 1)) // the first key after the bucket
 		}
 	})
-	return names, fault.Wrap("kv.Buckets", err)
+	return names, fault.Wrap("internal/storage/kv.Buckets", err)
 }
 
 // Find returns the rows with some keys, which are StoredRow.Key, in the order of the keys. Missing rows are left out.
@@ -86,7 +86,7 @@ func (db *DB) Find(keys [][]byte) ([]StoredRow, error) {
 		found[i], err = stored(r)
 		return err
 	})
-	return slices.DeleteFunc(found, func(r StoredRow) bool { return r.Key == nil }), fault.Wrap("kv.Find", err)
+	return slices.DeleteFunc(found, func(r StoredRow) bool { return r.Key == nil }), fault.Wrap("internal/storage/kv.Find", err)
 }
 
 // Remove deletes rows of any bucket by their StoredRow.Key.
@@ -103,7 +103,7 @@ func (db *DB) Remove(keys [][]byte) error {
 			return nil
 		})
 		if err != nil {
-			return fault.Wrap("kv.Remove", err)
+			return fault.Wrap("internal/storage/kv.Remove", err)
 		}
 		keys = keys[n:]
 	}

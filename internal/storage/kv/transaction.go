@@ -23,20 +23,20 @@ func (db *DB) Update(fn func(*Txn) error) error {
 			if t.own = fn(t); t.own != nil {
 				return t.own
 			}
-			return db.checkSpace("kv.Update", t.needs(db.reserve))
+			return db.checkSpace("internal/storage/kv.Update", t.needs(db.reserve))
 		})
 		switch {
 		case errors.Is(err, ErrConflict): // found by the commit, or when fn read a row
 			if try < conflictTries {
 				continue
 			}
-			return fault.Wrap("kv.Update", err)
+			return fault.Wrap("internal/storage/kv.Update", err)
 		case t.own != nil:
-			return fault.Wrap("kv.Update", err)
+			return fault.Wrap("internal/storage/kv.Update", err)
 		case t.puts || t.deletes || t.txn == nil: // nil if the transaction did not begin
 			db.noteWrite(err)
 		}
-		return fault.Wrap("kv.Update", err)
+		return fault.Wrap("internal/storage/kv.Update", err)
 	}
 }
 
@@ -73,7 +73,7 @@ func (t *Txn) Get(b *Bucket, key []byte) (value []byte, err error) {
 			return nil
 		})
 	}
-	return value, fault.Wrap("kv.Get", err)
+	return value, fault.Wrap("internal/storage/kv.Get", err)
 }
 
 // Put sets a value.
@@ -88,14 +88,14 @@ func (t *Txn) PutTTL(b *Bucket, key, value []byte, ttl time.Duration) error {
 
 func (t *Txn) put(b *Bucket, key, value []byte, expires time.Time) error {
 	if most := b.db.maxValue; most > 0 && len(value) >= most {
-		return fault.New("kv.Put", fault.TooLarge, "value is %d bytes, limit %d in memory", len(value), most)
+		return fault.New("internal/storage/kv.Put", fault.TooLarge, "value is %d bytes, limit %d in memory", len(value), most)
 	}
 	t.puts = true
-	return fault.Wrap("kv.Put", t.txn.Put(b.key(key), value, b.format, expires))
+	return fault.Wrap("internal/storage/kv.Put", t.txn.Put(b.key(key), value, b.format, expires))
 }
 
 // Delete removes a key. It is no error if the key is missing.
 func (t *Txn) Delete(b *Bucket, key []byte) error {
 	t.deletes = true
-	return fault.Wrap("kv.Delete", t.txn.Delete(b.key(key)))
+	return fault.Wrap("internal/storage/kv.Delete", t.txn.Delete(b.key(key)))
 }

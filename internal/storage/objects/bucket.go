@@ -42,7 +42,7 @@ type bucket struct {
 }
 
 func openBucket(at location, cfg Config) (Store, error) {
-	const op = "objects.Open"
+	const op = "internal/storage/objects.Open"
 	keys := credentials.NewEnvAWS()
 	if cfg.CredentialsFile != "" {
 		keys = credentials.NewFileAWSCredentials(cfg.CredentialsFile, "")
@@ -96,7 +96,7 @@ func (b *bucket) String() string {
 
 // Head implements Store.
 func (b *bucket) Head(ctx context.Context, name string) (Object, error) {
-	const op = "objects.Head"
+	const op = "internal/storage/objects.Head"
 	if err := checkName(op, name); err != nil {
 		return Object{}, err
 	}
@@ -113,7 +113,7 @@ func (b *bucket) List(ctx context.Context, prefix, after string) iter.Seq2[Objec
 	return func(yield func(Object, error) bool) {
 		for more := true; more; {
 			began := after
-			_, err := try(ctx, b, "objects.List", func() (struct{}, error) {
+			_, err := try(ctx, b, "internal/storage/objects.List", func() (struct{}, error) {
 				ctx, cancel := context.WithCancel(ctx)
 				defer cancel()
 				stalled := time.AfterFunc(b.stall, cancel)
@@ -127,7 +127,7 @@ func (b *bucket) List(ctx context.Context, prefix, after string) iter.Seq2[Objec
 						return struct{}{}, info.Err
 					}
 					name, ok := strings.CutPrefix(info.Key, b.prefix)
-					if !ok || !strings.HasPrefix(name, prefix) || checkName("objects.List", name) != nil {
+					if !ok || !strings.HasPrefix(name, prefix) || checkName("internal/storage/objects.List", name) != nil {
 						continue // not stored by Put, such as the folders that consoles make
 					}
 					after = name
@@ -155,7 +155,7 @@ const deleteBatch = 1000
 
 // Delete implements Store.
 func (b *bucket) Delete(ctx context.Context, names ...string) error {
-	const op = "objects.Delete"
+	const op = "internal/storage/objects.Delete"
 	for _, name := range names {
 		if err := checkName(op, name); err != nil {
 			return err
@@ -198,7 +198,7 @@ func (b *bucket) delete(ctx context.Context, names []string) error {
 
 // Get implements Store. If the connection breaks, the reader goes on with a new one.
 func (b *bucket) Get(ctx context.Context, name string, offset, length int64) (io.ReadCloser, error) {
-	const op = "objects.Get"
+	const op = "internal/storage/objects.Get"
 	if err := checkName(op, name); err != nil {
 		return nil, err
 	}

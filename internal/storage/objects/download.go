@@ -28,7 +28,7 @@ type download struct {
 
 // open asks for the rest of the object.
 func (d *download) open() error {
-	const op = "objects.Get"
+	const op = "internal/storage/objects.Get"
 	var opts minio.GetObjectOptions
 	if d.etag != "" {
 		if err := opts.SetMatchETag(d.etag); err != nil {
@@ -86,7 +86,7 @@ func (d *download) Read(p []byte) (int, error) {
 			return n, nil
 		}
 		if d.failures++; d.failures > reopens || d.ctx.Err() != nil {
-			return 0, d.bucket.fault("objects.Get", err)
+			return 0, d.bucket.fault("internal/storage/objects.Get", err)
 		}
 	}
 	return 0, io.EOF

@@ -34,7 +34,7 @@ func try[T any](ctx context.Context, b *bucket, op string, fn func() (T, error))
 		}
 		return v, err
 	}, backoff.WithBackOff(pauses), backoff.WithMaxElapsedTime(b.patience), backoff.WithNotify(func(err error, wait time.Duration) {
-		b.log.Warn("request to the object store failed and is repeated", zap.Error(err), zap.Duration("wait", wait))
+		b.log.Warn("request to the object store failed: retrying", zap.Error(err), zap.Duration("wait", wait))
 	}))
 }
 
@@ -93,11 +93,11 @@ func (b *bucket) explain(err error) error {
 	case "RequestTimeTooSkewed":
 		return fault.New("", fault.Invalid, "%s: this machine's clock differs from the server's: %s", b, e.Message)
 	case "XAmzContentSHA256Mismatch", "BadDigest", "InvalidDigest":
-		return fault.New("", fault.Unavailable, "%s: bytes were damaged on the way (%s)", b, e.Code)
+		return fault.New("", fault.Unavailable, "%s: data was corrupted in transit (%s)", b, e.Code)
 	case "InvalidRange":
 		return fault.New("", fault.Invalid, "%s: %s is shorter than the range asked for", b, e.Key)
 	case minio.PreconditionFailed:
-		return fault.New("", fault.Conflict, "%s: %s was replaced meanwhile", b, e.Key)
+		return fault.New("", fault.Conflict, "%s: %s was replaced concurrently", b, e.Key)
 	}
 	kind := fault.Internal
 	switch {

@@ -29,11 +29,11 @@ type folder struct {
 
 func openFolder(dir string) (Store, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return nil, fault.As("objects.Open", fault.Unavailable, err)
+		return nil, fault.As("internal/storage/objects.Open", fault.Unavailable, err)
 	}
 	root, err := os.OpenRoot(dir)
 	if err != nil {
-		return nil, fault.As("objects.Open", fault.Unavailable, err)
+		return nil, fault.As("internal/storage/objects.Open", fault.Unavailable, err)
 	}
 	return &folder{root: root, path: dir}, nil
 }
@@ -43,7 +43,7 @@ func (f *folder) String() string { return f.path }
 
 // Put writes a file, syncs it and moves it to its name.
 func (f *folder) Put(ctx context.Context, name string, body io.ReaderAt, size int64, sum []byte) (err error) {
-	const op = "objects.Put"
+	const op = "internal/storage/objects.Put"
 	if err := checkName(op, name); err != nil {
 		return err
 	}
@@ -117,7 +117,7 @@ func (u *untilDone) Read(p []byte) (int, error) {
 
 // Get implements Store.
 func (f *folder) Get(ctx context.Context, name string, offset, length int64) (io.ReadCloser, error) {
-	const op = "objects.Get"
+	const op = "internal/storage/objects.Get"
 	if err := checkName(op, name); err != nil {
 		return nil, err
 	}
@@ -146,7 +146,7 @@ func (f *folder) Get(ctx context.Context, name string, offset, length int64) (io
 
 // Head implements Store.
 func (f *folder) Head(_ context.Context, name string) (Object, error) {
-	const op = "objects.Head"
+	const op = "internal/storage/objects.Head"
 	if err := checkName(op, name); err != nil {
 		return Object{}, err
 	}
@@ -169,7 +169,7 @@ func (f *folder) List(ctx context.Context, prefix, after string) iter.Seq2[Objec
 
 // walk yields the objects below dir and returns false if the caller wants no more.
 func (f *folder) walk(ctx context.Context, dir, prefix, after string, yield func(Object, error) bool) bool {
-	const op = "objects.List"
+	const op = "internal/storage/objects.List"
 	entries, err := fs.ReadDir(f.root.FS(), dir)
 	if errors.Is(err, fs.ErrNotExist) { // deleted meanwhile
 		return true
@@ -215,7 +215,7 @@ func (f *folder) walk(ctx context.Context, dir, prefix, after string, yield func
 
 // Delete deletes files, and folders that are then empty.
 func (f *folder) Delete(ctx context.Context, names ...string) error {
-	const op = "objects.Delete"
+	const op = "internal/storage/objects.Delete"
 	for _, name := range names {
 		if err := checkName(op, name); err != nil {
 			return err

@@ -1,9 +1,9 @@
-// Package objects stores files by name, in a folder or in a bucket of any server that speaks S3.
-// No other package imports the S3 client.
+// Package objects stores files by name, in a folder or in a bucket of any S3-compatible server. No
+// other package imports the S3 client.
 //
-// An object appears whole or not at all, and every byte is checked against a hash on its way. Calls
-// that fail because the server is down, slow or busy are repeated until Config.Patience is over.
-// A Store is safe for concurrent use.
+// Writes are atomic, and every byte is checked against a hash in transit. Calls that fail because
+// the server is down, slow or busy are retried for up to Config.Patience. A Store is safe for
+// concurrent use.
 package objects
 
 import (
@@ -49,7 +49,7 @@ type Store interface {
 
 // ReadAll returns a whole object. It fails with TooLarge if the object is larger than limit.
 func ReadAll(ctx context.Context, s Store, name string, limit int64) ([]byte, error) {
-	const op = "objects.ReadAll"
+	const op = "internal/storage/objects.ReadAll"
 	r, err := s.Get(ctx, name, 0, -1)
 	if err != nil {
 		return nil, err

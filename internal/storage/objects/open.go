@@ -61,7 +61,7 @@ func Check(text string) error {
 }
 
 func parse(text string) (location, error) {
-	const op = "objects.Open"
+	const op = "internal/storage/objects.Open"
 	bad := func(format string, args ...any) (location, error) {
 		return location{}, fault.At(op, fault.Invalid, "url", format, args...)
 	}
@@ -101,7 +101,7 @@ func parse(text string) (location, error) {
 			}
 			at.endpoint, at.secure = e.Host, e.Scheme == "https"
 		default:
-			return bad("unknown parameter %.40q: there are endpoint and region", key)
+			return bad("unknown parameter %.40q: want endpoint or region", key)
 		}
 	}
 	return at, nil

@@ -20,7 +20,7 @@ func (e *exactReader) Read(p []byte) (int, error) {
 	n, err := e.r.Read(p[:min(int64(len(p)), e.left)])
 	e.left -= int64(n)
 	if err == io.EOF && e.left > 0 { //nolint:errorlint // readers return EOF itself
-		err = fault.New("objects.Get", fault.Corrupt, "%s ends %d bytes early", e.name, e.left)
+		err = fault.New("internal/storage/objects.Get", fault.Corrupt, "%s ends %d bytes early", e.name, e.left)
 	}
 	return n, err
 }

@@ -22,7 +22,7 @@ const (
 // Put implements Store. The server checks the SHA-256 sum of what it receives, because it is part of
 // the request's signature.
 func (b *bucket) Put(ctx context.Context, name string, body io.ReaderAt, size int64, sum []byte) error {
-	const op = "objects.Put"
+	const op = "internal/storage/objects.Put"
 	if err := checkName(op, name); err != nil {
 		return err
 	}
@@ -48,7 +48,7 @@ func uploadTimeout(size int64) time.Duration {
 
 // putParts sends a large object. A failed part is sent again without the others.
 func (b *bucket) putParts(ctx context.Context, name string, body io.ReaderAt, size int64, want []byte) (err error) {
-	const op = "objects.Put"
+	const op = "internal/storage/objects.Put"
 	key := b.prefix + name
 	id, err := try(ctx, b, op, func() (string, error) {
 		return b.client.NewMultipartUpload(ctx, b.bucket, key, minio.PutObjectOptions{})

@@ -1,4 +1,5 @@
-// Package writepause pauses all writers of a store briefly, for example while it is migrated.
+// Package writepause pauses all writes to a store briefly, for example during a migration. A pause
+// blocks new writers and waits for the writes in progress.
 package writepause
 
 import (
@@ -48,7 +49,7 @@ func (b *Barrier) Pause(ctx context.Context) error {
 	b.mu.Lock()
 	if b.paused != nil {
 		b.mu.Unlock()
-		return fault.New(op, fault.Conflict, "writers are waiting already")
+		return fault.New(op, fault.Conflict, "writes are already paused")
 	}
 	b.paused = make(chan struct{})
 	if b.active == 0 {
@@ -63,7 +64,7 @@ func (b *Barrier) Pause(ctx context.Context) error {
 		return nil
 	case <-ctx.Done():
 		b.Resume()
-		return fault.New(op, fault.Unavailable, "a write did not end in time")
+		return fault.New(op, fault.Unavailable, "a write in progress did not finish in time")
 	}
 }
 

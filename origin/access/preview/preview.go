@@ -96,7 +96,7 @@ func (p *Previews) Video(id model.VideoID) (model.VideoID, error) {
 	defer p.mu.Unlock()
 	r, ok := p.all[id]
 	if !ok || !time.Now().Before(r.GoodUntil) {
-		return "", fault.New("origin/access/preview.Video", fault.NotFound, "this preview is over: start a new one")
+		return "", fault.New("origin/access/preview.Video", fault.NotFound, "this preview has expired: start a new one")
 	}
 	return r.Preview.Video, nil
 }

@@ -37,7 +37,7 @@ func (s *Server) claim(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if s.Claims == nil {
-		return fault.New(op, fault.Conflict, "nobody pays for claims here: send the transaction yourself")
+		return fault.New(op, fault.Conflict, "sponsored claims are not enabled here: send the transaction yourself")
 	}
 	raw, err := rest.ReadBody(w, r)
 	if err != nil {

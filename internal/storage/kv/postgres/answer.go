@@ -51,10 +51,10 @@ func (e *Engine) note(err error) {
 		// Transactions that still wait then are on a connection that is cut off.
 		time.AfterFunc(e.cfg.LeaseTime/5, a.interrupt)
 		a.renew()
-		e.cfg.Log.Info("PostgreSQL answers again", zap.Duration("after", time.Since(a.since)))
+		e.cfg.Log.Info("PostgreSQL recovered", zap.Duration("after", time.Since(a.since)))
 	case err != nil && a.trouble == nil:
 		a.since = time.Now()
-		e.cfg.Log.Error("PostgreSQL fails; nothing can be written until it is back", zap.Error(explain(err)))
+		e.cfg.Log.Error("PostgreSQL is failing; writes are unavailable until it recovers", zap.Error(explain(err)))
 	}
 	if err != nil && (a.trouble == nil || answered && pg.Code == readOnly) {
 		e.reconnect()
@@ -102,7 +102,7 @@ func (e *Engine) transaction() (context.Context, context.CancelFunc, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.silent && time.Now().After(a.until) {
-		return nil, nil, fault.Wrap("kv/postgres", a.trouble)
+		return nil, nil, fault.Wrap("internal/storage/kv/postgres", a.trouble)
 	}
 	ctx, cancel := context.WithTimeout(a.running, queryTimeout)
 	return ctx, cancel, nil

@@ -30,9 +30,9 @@ func (e *Engine) Lead(ctx context.Context, changed func(Leader)) error {
 		case leads:
 			return nil
 		case ctx.Err() != nil && last.Node == "":
-			return fault.As("kv/postgres.Lead", fault.Unavailable, cmp.Or(err, ctx.Err()))
+			return fault.As("internal/storage/kv/postgres.Lead", fault.Unavailable, cmp.Or(err, ctx.Err()))
 		case ctx.Err() != nil:
-			return fault.New("kv/postgres.Lead", fault.Unavailable, "the node %s uses the database", last.Node)
+			return fault.New("internal/storage/kv/postgres.Lead", fault.Unavailable, "node %s holds the database lease", last.Node)
 		case err != nil:
 			last = Leader{} // the caller may look elsewhere meanwhile
 		case now != last:
@@ -197,7 +197,7 @@ func (e *Engine) release(ctx context.Context) error {
 }
 
 func errLost() error {
-	return fault.New("kv/postgres.lease", fault.Unavailable, "another node has taken over the database")
+	return fault.New("internal/storage/kv/postgres.lease", fault.Unavailable, "another node has taken over the database")
 }
 
 func (e *Engine) lose() {

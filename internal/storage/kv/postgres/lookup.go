@@ -22,7 +22,7 @@ func (e *Engine) ViewRow(key []byte, fn func(kv.Row) error) error {
 		return fn(r)
 	})
 	if err == nil && !found {
-		return fault.New("kv/postgres.ViewRow", fault.NotFound, "no such row")
+		return fault.New("internal/storage/kv/postgres.ViewRow", fault.NotFound, "no such row")
 	}
 	return err
 }

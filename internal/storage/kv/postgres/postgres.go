@@ -1,7 +1,8 @@
 // Package postgres stores the rows of a kv.DB in PostgreSQL. No other package imports its client.
 //
-// All rows are in one table, ordered by their keys. One node at a time leads: it holds the lease, and each
-// transaction checks that, so a node that lost the lease cannot write any more. Others wait in Lead.
+// All rows are in one table, ordered by their keys. One node at a time is the leader: it holds the
+// lease, and each transaction checks that, so a node that lost the lease cannot write any more.
+// Others wait in Lead.
 package postgres
 
 import (
@@ -88,7 +89,7 @@ INSERT INTO streamgate_lease (epoch, node, address, until) VALUES (1, '', '', '-
 
 // Open connects and creates the tables if they are missing. Before it can write, the engine must Lead.
 func Open(ctx context.Context, cfg Config) (*Engine, error) {
-	const op = "kv/postgres.Open"
+	const op = "internal/storage/kv/postgres.Open"
 	if cfg.Log == nil || cfg.Node == "" {
 		return nil, fault.New(op, fault.Invalid, "Node or Log is missing")
 	}
@@ -164,7 +165,7 @@ func explain(err error) error {
 		return err
 	}
 	failed := func(advice string) error { // err has addresses and the names of the user and the database
-		return fault.Hide("kv/postgres", fault.Unavailable, "the cluster's database failed: try again", fmt.Errorf("%s: %w", advice, err))
+		return fault.Hide("internal/storage/kv/postgres", fault.Unavailable, "the cluster's database failed: try again", fmt.Errorf("%s: %w", advice, err))
 	}
 	var pg *pgconn.PgError
 	if !errors.As(err, &pg) {
@@ -178,7 +179,7 @@ func explain(err error) error {
 		"53300":  "PostgreSQL has no free connection: raise max_connections",
 		readOnly: "this PostgreSQL server is read-only, such as a standby: name the primary, or all servers, in the connection string",
 		"28P01":  "PostgreSQL rejects the password: check the connection string",
-		"42501":  "the user of PostgreSQL may not do this: it must own the database's tables",
+		"42501":  "the PostgreSQL user lacks permission: it must own the database's tables",
 		"57P03":  "PostgreSQL is starting or stopping",
 	}[pg.Code]
 	if advice == "" {

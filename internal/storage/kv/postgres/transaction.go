@@ -121,7 +121,7 @@ type write struct {
 
 // Get implements kv.Reader.
 func (t *txn) Get(key []byte) (kv.Row, error) {
-	const op = "kv/postgres.Get"
+	const op = "internal/storage/kv/postgres.Get"
 	if w := t.writes[string(key)]; w != nil {
 		if w.deleted {
 			return nil, fault.New(op, fault.NotFound, "no such row")

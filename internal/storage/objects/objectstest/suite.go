@@ -1,4 +1,4 @@
-// Package objectstest specifies objects.Store with a suite of tests that every kind of store passes.
+// Package objectstest has the test suite that every implementation of objects.Store must pass.
 package objectstest
 
 import (
