@@ -10,7 +10,7 @@ import (
 
 // seat is a viewer that watches until it is told to leave.
 type seat struct {
-	*viewer
+	*player
 	region int
 	leave  func() // returns when the viewer has stopped
 }
@@ -29,7 +29,7 @@ func (s *seat) sit(ctx context.Context, b *browser) {
 	if s.leave != nil {
 		s.leave()
 	}
-	s.viewer.begin(b)
+	s.player.begin(b)
 	ctx, cancel := context.WithCancel(ctx)
 	done := make(chan struct{})
 	go func() { // ends with ctx
@@ -49,11 +49,11 @@ func (s *seat) sit(ctx context.Context, b *browser) {
 func (w *world) audience() []*seat {
 	var out []*seat
 	add := func(what string, region, resolver int, byHTTPS, gated bool) {
-		v := &viewer{name: places[region].city + ", " + what, host: w.viewers[region], resolver: address(resolver, resolverHost), byHTTPS: byHTTPS, video: w.public}
+		v := &player{name: places[region].city + ", " + what, host: w.viewers[region], resolver: address(resolver, resolverHost), byHTTPS: byHTTPS, video: w.public}
 		if gated {
-			v.video, v.login = w.gated, w.passes.login(region)
+			v.video, v.wallet = w.gated, &w.passes.wallets[region+1]
 		}
-		out = append(out, &seat{viewer: v, region: region})
+		out = append(out, &seat{player: v, region: region})
 	}
 	for i := range places {
 		add("gated", i, i, true, true)
@@ -90,7 +90,7 @@ func nearest(region int, edges []int) []int {
 
 // best asks a DNS server for the edges of viewers in a network.
 func (w *world) best(ctx context.Context, server host, kind uint16, viewers netip.Prefix) ([]netip.Addr, error) {
-	m, err := server.ask(ctx, server.addr, question{name: "watch." + zone, kind: kind, subnet: viewers, tcp: true})
+	m, err := server.ask(ctx, server.IP(), question{name: "watch." + zone, kind: kind, subnet: viewers, tcp: true})
 	if err != nil {
 		return nil, err
 	}

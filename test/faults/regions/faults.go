@@ -1,15 +1,21 @@
 package main
 
 import (
+	"bytes"
 	"context"
+	"encoding/json"
 	"fmt"
 	"net/netip"
+	"os"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/miekg/dns"
+
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 const (
@@ -110,9 +116,9 @@ func (w *world) answersWithout(ctx context.Context, region int, since time.Time)
 	for _, server := range w.dns {
 		all.Go(func() {
 			at, ferr := w.firstAnswer(ctx, server, region, false)
-			saw, ok := w.nodes[server.name].noticed(edgeName(region), since)
+			saw, ok := loggedLoss(w.nodes[server.Name], edgeName(region), since)
 			if ferr == nil && !ok {
-				ferr = fmt.Errorf("the log of %s does not say why its answers changed", server.name)
+				ferr = fmt.Errorf("the log of %s does not say why its answers changed", server.Name)
 			}
 			mu.Lock()
 			defer mu.Unlock()
@@ -129,7 +135,7 @@ func (w *world) answersWithout(ctx context.Context, region int, since time.Time)
 
 // firstAnswer waits until a DNS server's first edge for a region is its own one, or another one.
 func (w *world) firstAnswer(ctx context.Context, server host, region int, own bool) (at time.Time, err error) {
-	err = eventually(ctx, server.name+" answers", noticeLimit, func(ctx context.Context) error {
+	err = wait.Within(ctx, noticeLimit, server.Name+" answers", func(ctx context.Context) error {
 		got, err := w.best(ctx, server, dns.TypeHTTPS, network(region, 0))
 		if err != nil {
 			return err
@@ -145,7 +151,7 @@ func (w *world) firstAnswer(ctx context.Context, server host, region int, own bo
 
 // newcomer is a viewer who has not watched before.
 func (w *world) newcomer(region int) *seat {
-	return &seat{region: region, viewer: &viewer{name: "newcomer in " + places[region].city, host: w.viewers[region],
+	return &seat{region: region, player: &player{name: "newcomer in " + places[region].city, host: w.viewers[region],
 		resolver: address(region, resolverHost), byHTTPS: true, video: w.public}}
 }
 
@@ -174,7 +180,7 @@ func later(a, b time.Time) time.Time {
 // them: a returning edge has an empty cache and must not get all viewers at once.
 func (w *world) returns(ctx context.Context, region int) (string, error) {
 	share := 0
-	err := eventually(ctx, edgeName(region)+" returns", setupBound, func(ctx context.Context) (err error) {
+	err := wait.Within(ctx, setupBound, edgeName(region)+" returns", func(ctx context.Context) (err error) {
 		share, err = w.share(ctx, region)
 		if err == nil && share == 0 {
 			err = fmt.Errorf("no network gets it")
@@ -198,4 +204,25 @@ func (w *world) share(ctx context.Context, region int) (int, error) {
 		}
 	}
 	return own, nil
+}
+
+// loggedLoss returns when a node's log first said since a time that an edge gets no viewers.
+func loggedLoss(n *harness.Node, edge string, since time.Time) (time.Time, bool) {
+	log, err := os.ReadFile(n.Log)
+	if err != nil {
+		return time.Time{}, false
+	}
+	for line := range bytes.Lines(log) {
+		var l struct {
+			Time             time.Time
+			Msg, Edge, State string
+		}
+		if json.Unmarshal(line, &l) != nil || l.Time.Before(since) {
+			continue
+		}
+		if l.Msg == "edge changed" && l.Edge == edge && l.State != "up" && l.State != "recovering" {
+			return l.Time, true
+		}
+	}
+	return time.Time{}, false
 }

@@ -7,7 +7,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -16,6 +15,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/streamgate/streamgate/test/harness/netlab"
 )
 
 // zone is the cluster's DNS zone.
@@ -40,10 +41,10 @@ func main() {
 }
 
 func run(ctx context.Context, o options) error {
-	if os.Getenv(labVar) != "yes" {
-		return errors.New("no lab: start the program with test/faults/regions/run.sh")
+	err := netlab.Isolated()
+	if err != nil {
+		return err
 	}
-	var err error
 	if o.logs, err = filepath.Abs(o.logs); err != nil {
 		return err
 	}

@@ -4,8 +4,10 @@ import (
 	"context"
 	"fmt"
 	"net/netip"
+	"os"
 	"path/filepath"
 
+	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/geoip"
 )
 
@@ -19,7 +21,7 @@ type made struct {
 // found makes the cluster on its first machine.
 func (w *world) found(ctx context.Context) error {
 	chains := filepath.Join(w.dir, "chains.yaml")
-	if err := writeFile(chains, fmt.Sprintf("chains: [{id: %d, name: dev chain, rpc: [%q], block_time: 1s, window: 96}]\n", chainID, chainURL)); err != nil {
+	if err := writeFile(chains, fmt.Sprintf("chains: [{id: %d, name: dev chain, rpc: [%q], block_time: 1s, window: 96}]\n", harness.ChainID, w.chain.Local())); err != nil {
 		return err
 	}
 	at := map[netip.Prefix]geoip.Point{}
@@ -29,7 +31,7 @@ func (w *world) found(ctx context.Context) error {
 	if err := geoip.Write(w.geoip(), at); err != nil {
 		return err
 	}
-	err := w.origin.run(ctx, &w.first, nil, w.program(), "cluster", "init", "--data", w.data(w.origin), "--region", places[originPlace].region,
+	err := w.program(w.origin).JSON(ctx, &w.first, "cluster", "init", "--data", w.data(w.origin), "--region", places[originPlace].region,
 		"--domain", zone, "--chains", chains, "--geoip", w.geoip(), "--json")
 	if err != nil {
 		return err
@@ -40,7 +42,7 @@ func (w *world) found(ctx context.Context) error {
 // join adds a machine with an invitation.
 func (w *world) join(ctx context.Context, h host, role string) error {
 	var invitation struct{ Code string }
-	if err := w.streamgate(ctx, &invitation, "cluster", "invite", "--roles", role, "--region", places[h.region].region, "--name", h.name, "--json"); err != nil {
+	if err := w.streamgate(ctx, &invitation, "cluster", "invite", "--roles", role, "--region", places[h.region].region, "--name", h.Name, "--json"); err != nil {
 		return err
 	}
 	return w.start(h, "join", invitation.Code, "--data", w.data(h), "--geoip", w.geoip(), "--serve")
@@ -51,21 +53,29 @@ func (w *world) serve(h host) error {
 	return w.start(h, "serve", "--config", filepath.Join(w.data(h), "streamgate.yaml"))
 }
 
-func (w *world) start(h host, args ...string) (err error) {
-	var settings []string
-	if h.name == edgeName(fullPlace) {
-		settings = []string{fmt.Sprintf("STREAMGATE_EDGE_MAX_EGRESS_BYTES=%d", narrow)}
+// start runs a node until it is killed or this program ends.
+func (w *world) start(h host, args ...string) error {
+	program := w.program(h)
+	if h.Name == edgeName(fullPlace) {
+		program = program.With(fmt.Sprintf("STREAMGATE_EDGE_MAX_EGRESS_BYTES=%d", narrow))
 	}
-	w.nodes[h.name], err = h.start(filepath.Join(w.o.logs, h.name+".log"), settings, append([]string{w.program()}, args...)...)
+	p, err := program.Start(filepath.Join(w.o.logs, h.Name+".log"), args...)
+	w.nodes[h.Name] = &harness.Node{Process: p, Name: h.Name, AdminURL: "http://127.0.0.1:9090"}
 	return err
 }
 
+// program returns streamgate on a host.
+func (w *world) program(h host) harness.Program {
+	return harness.Program{Path: filepath.Join(w.o.bin, "streamgate"), Host: h.Host}
+}
+
+func writeFile(path, text string) error { return os.WriteFile(path, []byte(text), 0o600) }
+
 func (w *world) geoip() string      { return filepath.Join(w.dir, "places.mmdb") }
-func (w *world) program() string    { return w.o.bin + "/streamgate" }
-func (w *world) data(h host) string { return filepath.Join(w.dir, h.name) }
+func (w *world) data(h host) string { return filepath.Join(w.dir, h.Name) }
 
 // streamgate runs a command of the program on the first machine, as the operator.
 func (w *world) streamgate(ctx context.Context, out any, args ...string) error {
 	env := []string{"STREAMGATE_SERVER=" + w.first.Server, "STREAMGATE_TOKEN_FILE=" + w.first.TokenFile, "STREAMGATE_CA=" + w.first.CA}
-	return w.origin.run(ctx, out, env, append([]string{w.program()}, args...)...)
+	return w.program(w.origin).With(env...).JSON(ctx, out, args...)
 }

@@ -25,7 +25,7 @@ func (w *world) crowd(ctx context.Context, region int) (leave func(), err error)
 		if err != nil {
 			return leave, err
 		}
-		v := &viewer{name: fmt.Sprintf("crowd %d", n), video: w.public}
+		v := &player{name: fmt.Sprintf("crowd %d", n), video: w.public}
 		v.begin(b)
 		if err := v.open(ctx); err != nil {
 			b.close()
@@ -36,7 +36,7 @@ func (w *world) crowd(ctx context.Context, region int) (leave func(), err error)
 			tick := time.NewTicker(100 * ms)
 			defer tick.Stop()
 			for i := 0; ctx.Err() == nil; i++ {
-				if _, err := v.get(ctx, v.segments[i%len(v.segments)].path, deadAfter); err != nil {
+				if _, err := v.get(ctx, v.segments[i%len(v.segments)].Path, deadAfter); err != nil {
 					v.failed(ctx, err)
 				}
 				select {

@@ -12,13 +12,15 @@ import (
 	"time"
 
 	"github.com/miekg/dns"
+
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // startResolver starts a region's resolver, unbound with its default settings. It knows the zone's
 // servers, as it would from the delegation in the parent zone. With subnets it sends them the
 // network of each viewer (EDNS Client Subnet), as public resolvers do. It checks the zone's signatures
 // with the DS record.
-func startResolver(ctx context.Context, h host, dir string, servers []host, ds string, subnets bool) (*process, error) {
+func startResolver(ctx context.Context, h host, dir string, servers []host, ds string, subnets bool) error {
 	modules, send := "validator iterator", ""
 	if subnets {
 		modules, send = "subnetcache validator iterator", "  send-client-subnet: 0.0.0.0/0\n"
@@ -40,21 +42,18 @@ stub-zone:
   name: %q
 `, dir, modules, ds, send, zone)
 	for _, s := range servers {
-		conf += fmt.Sprintf("  stub-addr: %s\n", s.addr)
+		conf += fmt.Sprintf("  stub-addr: %s\n", s.Addr)
 	}
-	file := filepath.Join(dir, h.name+".conf")
+	file := filepath.Join(dir, h.Name+".conf")
 	if err := os.WriteFile(file, []byte(conf), 0o644); err != nil {
-		return nil, err
+		return err
 	}
-	p, err := h.start(filepath.Join(dir, h.name+".log"), nil, "unbound", "-d", "-p", "-c", file)
+	p, err := harness.Program{Path: "unbound", Host: h.Host}.Start(filepath.Join(dir, h.Name+".log"), "-d", "-p", "-c", file)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	return p, eventually(ctx, h.name, setupBound, func(ctx context.Context) error {
-		if err := p.ended(); err != nil {
-			return err
-		}
-		_, err := h.ask(ctx, h.addr, question{name: "version.bind.", kind: dns.TypeTXT, class: dns.ClassCHAOS})
+	return p.Await(ctx, func(ctx context.Context) error {
+		_, err := h.ask(ctx, h.IP(), question{name: "version.bind.", kind: dns.TypeTXT, class: dns.ClassCHAOS})
 		return err
 	})
 }
@@ -90,7 +89,7 @@ func (h host) ask(ctx context.Context, server netip.Addr, q question) (*dns.Msg,
 	if q.tcp {
 		over = "tcp"
 	}
-	c, err := h.dial(ctx, over, netip.AddrPortFrom(server, 53).String())
+	c, err := h.Dial(ctx, over, netip.AddrPortFrom(server, 53).String())
 	if err != nil {
 		return nil, err
 	}

@@ -21,6 +21,5 @@ fi
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 go build -o "$work/regions" ./test/faults/regions
-ulimit -n "$(ulimit -Hn)"
-TMPDIR=$work STREAMGATE_REGIONS_LAB=yes unshare --mount --net --pid --fork --kill-child --mount-proc sh -c '
-	mkdir -p /run/netns /etc/netns && mount -t tmpfs tmpfs /run/netns && mount -t tmpfs tmpfs /etc/netns && exec "$0" "$@"' "$work/regions" "$@"
+mkdir -p /etc/netns # for the hosts' resolv.conf
+TMPDIR=$work test/harness/netlab/isolate.sh "$work/regions" "$@"

@@ -8,13 +8,15 @@ import (
 	"time"
 
 	"github.com/miekg/dns"
+
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // showServers compares the two DNS servers, and ends one.
 func (w *world) showServers(ctx context.Context) error {
 	row := w.table("The two DNS servers:", "", "")
 	compared, began := 0, time.Now()
-	err := eventually(ctx, "the DNS servers agree", setupBound, func(ctx context.Context) (err error) {
+	err := wait.Within(ctx, setupBound, "the DNS servers agree", func(ctx context.Context) (err error) {
 		compared, err = w.compare(ctx)
 		return err
 	})
@@ -24,18 +26,18 @@ func (w *world) showServers(ctx context.Context) error {
 	row("equal answers, each for another network or type", compared)
 	row("they agree after", time.Since(began))
 	lost := w.dns[1]
-	w.nodes[lost.name].kill()
-	say("%s is dead", lost.name)
+	w.nodes[lost.Name].Kill()
+	say("%s is dead", lost.Name)
 	asked, slowest := 0, time.Duration(0)
 	for region := range places {
 		for n := range 10 {
 			// No resolver has the answer for a name that nobody has asked for.
 			took, err := w.lookUp(ctx, region, fmt.Sprintf("nobody-%d.%s", n, zone))
-			w.check(err == nil, "the resolver in %s without %s: %v", places[region].city, lost.name, err)
+			w.check(err == nil, "the resolver in %s without %s: %v", places[region].city, lost.Name, err)
 			asked, slowest = asked+1, max(slowest, took)
 		}
 	}
-	row("look-ups through the resolvers after "+lost.name+" ended", asked)
+	row("look-ups through the resolvers after "+lost.Name+" ended", asked)
 	row("slowest of them", slowest)
 	return nil
 }
@@ -52,7 +54,7 @@ func (w *world) compare(ctx context.Context) (compared int, err error) {
 					return compared, err
 				}
 				if compared++; !slices.Equal(a, b) {
-					return compared, fmt.Errorf("viewers in %s get %s from %s and %s from %s", network(region, n), regionsOf(a), w.dns[0].name, regionsOf(b), w.dns[1].name)
+					return compared, fmt.Errorf("viewers in %s get %s from %s and %s from %s", network(region, n), regionsOf(a), w.dns[0].Name, regionsOf(b), w.dns[1].Name)
 				}
 			}
 		}

@@ -62,11 +62,11 @@ func (w *world) showFaults(ctx context.Context) error {
 	defer func() { leave() }()
 	for _, f := range []loss{
 		{name: "killed", region: killed,
-			begin: func(context.Context) error { w.nodes[edgeName(killed)].kill(); return nil },
+			begin: func(context.Context) error { w.nodes[edgeName(killed)].Kill(); return nil },
 			end:   func(ctx context.Context) error { return w.serve(w.edges[killed]) }},
 		{name: "cut off", region: cut,
-			begin: func(context.Context) error { return w.lab.unplug(w.edges[cut], true) },
-			end:   func(context.Context) error { return w.lab.unplug(w.edges[cut], false) }},
+			begin: func(context.Context) error { return w.edges[cut].Unplug() },
+			end:   func(context.Context) error { return w.edges[cut].Plug() }},
 		{name: "drained", region: drained,
 			begin: func(ctx context.Context) error { return w.streamgate(ctx, nil, "cluster", "drain", edgeName(drained)) },
 			end: func(ctx context.Context) error {

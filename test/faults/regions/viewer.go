@@ -2,15 +2,12 @@ package main
 
 import (
 	"context"
-	"crypto/aes"
 	"errors"
-	"fmt"
 	"net/netip"
-	"strings"
 	"sync"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/media/hls"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 const (
@@ -20,25 +17,24 @@ const (
 	retryAfter = 300 * time.Millisecond
 	// keyWithin limits a request for a key, which edges hold until it is due.
 	keyWithin = 35 * time.Second
-	// bodyBytes is more than any file of the test's videos.
-	bodyBytes = 16 << 20
 )
 
-// viewer plays a video in a loop, in real time, with the buffer and the timeouts of the watch page.
-type viewer struct {
+// player plays a video in a loop, in real time, with the buffer and the timeouts of the watch page.
+type player struct {
 	name     string
 	host     host
 	resolver netip.Addr
 	byHTTPS  bool // reads HTTPS records; otherwise only addresses
 	video    string
-	login    func(context.Context, *viewer) (token string, err error) // nil for a public video
+	wallet   *viewer.Wallet // nil for a public video
+	token    string         // of its login, kept as browsers keep the cookie
 
 	browser  *browser
 	edge     string   // base URL of the edge in use
 	others   []string // other edges for the session, the best first
-	play     string   // path of the session's files, up to the last slash
-	segments []segment
-	keys     map[string][aes.BlockSize]byte
+	current  viewer.Session
+	segments []viewer.Segment
+	keys     map[string][]byte
 
 	mu    sync.Mutex // guards the rest
 	begun time.Time
@@ -57,16 +53,8 @@ type tally struct {
 	first    time.Time // first segment from another region than before
 }
 
-// segment is a line of a media playlist.
-type segment struct {
-	number   int
-	duration time.Duration
-	path     string
-	key      string
-}
-
 // begin prepares to watch with a new browser.
-func (v *viewer) begin(b *browser) {
+func (v *player) begin(b *browser) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	v.browser, v.edge, v.begun, v.empty, v.tally = b, shared, time.Now(), time.Time{}, tally{}
@@ -79,7 +67,7 @@ func (v *viewer) begin(b *browser) {
 const shared = "https://watch." + zone
 
 // watch plays until ctx ends.
-func (v *viewer) watch(ctx context.Context) {
+func (v *player) watch(ctx context.Context) {
 	for ctx.Err() == nil {
 		if err := v.open(ctx); err != nil {
 			v.failed(ctx, err)
@@ -91,7 +79,7 @@ func (v *viewer) watch(ctx context.Context) {
 }
 
 // session plays the video once. It returns false if the viewer needs a new session.
-func (v *viewer) session(ctx context.Context) bool {
+func (v *player) session(ctx context.Context) bool {
 	for _, s := range v.segments {
 		for {
 			if !v.await(ctx) {
@@ -111,7 +99,7 @@ func (v *viewer) session(ctx context.Context) bool {
 }
 
 // await waits until there is room in the buffer.
-func (v *viewer) await(ctx context.Context) bool {
+func (v *player) await(ctx context.Context) bool {
 	v.mu.Lock()
 	room := time.Until(v.empty.Add(-bufferFor))
 	v.mu.Unlock()
@@ -127,26 +115,23 @@ func (v *viewer) await(ctx context.Context) bool {
 var errNoSession = errors.New("no session")
 
 // fetch gets a segment and its key, and decrypts it.
-func (v *viewer) fetch(ctx context.Context, s segment) error {
-	sealed, err := v.get(ctx, s.path, deadAfter)
+func (v *player) fetch(ctx context.Context, s viewer.Segment) error {
+	sealed, err := v.get(ctx, s.Path, deadAfter)
 	if err != nil {
 		return err
 	}
-	key, ok := v.keys[s.key]
+	key, ok := v.keys[s.Key]
 	if !ok {
-		r, err := v.get(ctx, s.key, keyWithin)
+		r, err := v.get(ctx, s.Key, keyWithin)
 		if err != nil {
 			return err
 		}
-		if len(r.body) != len(key) {
-			return fmt.Errorf("%s has %d bytes", s.key, len(r.body))
-		}
-		key = [aes.BlockSize]byte(r.body)
-		v.keys[s.key] = key
+		key = r.body
+		v.keys[s.Key] = key
 	}
-	plain, err := hls.Decrypt(sealed.body, key, s.number)
-	if err != nil || len(plain) < 8 || !strings.Contains("styp moof sidx", string(plain[4:8])) {
-		return fmt.Errorf("%s is not a media segment: %w", s.path, err)
+	if _, err := s.Decrypt(sealed.body, key); err != nil {
+		delete(v.keys, s.Key)
+		return err
 	}
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -157,7 +142,7 @@ func (v *viewer) fetch(ctx context.Context, s segment) error {
 		}
 		v.empty = now
 	}
-	v.empty = v.empty.Add(s.duration)
+	v.empty = v.empty.Add(s.Duration)
 	if sealed.region != v.tally.at {
 		v.tally.at, v.tally.first = sealed.region, now
 	}
@@ -169,7 +154,7 @@ func (v *viewer) fetch(ctx context.Context, s segment) error {
 
 // failed records an error, and waits for a moment. The name watch.ZONE has a second address for the
 // next attempt; instead of a single edge, the watch page uses the next one that the session named.
-func (v *viewer) failed(ctx context.Context, err error) {
+func (v *player) failed(ctx context.Context, err error) {
 	if ctx.Err() != nil {
 		return
 	}
@@ -186,7 +171,7 @@ func (v *viewer) failed(ctx context.Context, err error) {
 }
 
 // take returns the tally and starts a new one.
-func (v *viewer) take() tally {
+func (v *player) take() tally {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	t := v.tally
@@ -195,7 +180,7 @@ func (v *viewer) take() tally {
 }
 
 // see returns the tally so far, and a channel that is closed when it changes.
-func (v *viewer) see() (tally, <-chan struct{}) {
+func (v *player) see() (tally, <-chan struct{}) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	return v.tally, v.heard

@@ -3,15 +3,16 @@ package main
 import (
 	"context"
 	"crypto/tls"
-	"crypto/x509"
 	"errors"
 	"fmt"
-	"net/http"
 	"os"
 	"path/filepath"
 	"time"
 
 	"golang.org/x/sync/errgroup"
+
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/netlab"
 )
 
 // Places with a special part.
@@ -24,18 +25,21 @@ const (
 	fullPlace   = 3 // its edge has little bandwidth
 )
 
+// setupBound limits how long a viewer or a DNS server may take to reach the state that a part expects.
+const setupBound = time.Minute
+
 // world is everything that runs. It ends with the namespaces of run.sh.
 type world struct {
 	report
-	o   options
-	dir string
-	lab *lab
+	o     options
+	dir   string
+	chain *harness.Chain
 
 	origin  host
 	dns     []host
 	edges   []host // by place
 	viewers []host // by place
-	nodes   map[string]*process
+	nodes   map[string]*harness.Node
 
 	resolvers []host // by place
 	first     made   // the node that made the cluster
@@ -48,7 +52,7 @@ type world struct {
 
 // newWorld starts the network, the resolvers, the chain and the cluster, and publishes the videos.
 func newWorld(ctx context.Context, o options) (*world, error) {
-	w := &world{o: o, nodes: map[string]*process{}}
+	w := &world{o: o, nodes: map[string]*harness.Node{}}
 	var err error
 	if w.dir, err = os.MkdirTemp("", "regions-"); err != nil {
 		return nil, err
@@ -56,7 +60,7 @@ func newWorld(ctx context.Context, o options) (*world, error) {
 	if err := errors.Join(os.RemoveAll(o.logs), os.MkdirAll(o.logs, 0o755)); err != nil {
 		return nil, err
 	}
-	if w.lab, err = newLab(); err != nil {
+	if err := netlab.StartRegions(len(places), roundTrip); err != nil {
 		return nil, err
 	}
 	if err := w.hosts(); err != nil {
@@ -65,7 +69,7 @@ func newWorld(ctx context.Context, o options) (*world, error) {
 	say("the network is up")
 	group, starting := errgroup.WithContext(ctx)
 	group.Go(func() (err error) {
-		w.passes, err = startChain(starting, w.origin, o.bin, o.logs, len(places))
+		w.passes, err = w.startChain(starting, len(places))
 		return err
 	})
 	group.Go(func() error { return w.distances(starting) })
@@ -82,7 +86,7 @@ func newWorld(ctx context.Context, o options) (*world, error) {
 // hosts makes all machines.
 func (w *world) hosts() (err error) {
 	add := func(name string, region, number int) host {
-		h, e := w.lab.add(name, region, number)
+		h, e := newHost(name, region, number)
 		err = errors.Join(err, e)
 		return h
 	}
@@ -110,7 +114,7 @@ func (w *world) distances(ctx context.Context) error {
 				cells = append(cells, "")
 				continue
 			}
-			t, err := w.viewers[i].ping(ctx, w.viewers[j].addr)
+			t, err := w.viewers[i].Ping(ctx, w.viewers[j].Host)
 			if err != nil {
 				return err
 			}
@@ -129,21 +133,19 @@ func (w *world) cluster(ctx context.Context) error {
 		return err
 	}
 	for i, r := range w.resolvers {
-		if _, err := startResolver(ctx, r, w.o.logs, w.dns, w.first.DS, i == subnetPlace); err != nil {
+		if err := startResolver(ctx, r, w.o.logs, w.dns, w.first.DS, i == subnetPlace); err != nil {
 			return err
 		}
 	}
-	if err := w.awaitReady(ctx, w.origin.name); err != nil {
+	if err := w.nodes[w.origin.Name].AwaitReady(ctx); err != nil {
 		return err
 	}
 	say("the first node is ready")
-	pem, err := os.ReadFile(w.first.CA)
-	if err != nil {
+	var clients harness.Cluster
+	if err := clients.Trust(w.first.CA); err != nil {
 		return err
 	}
-	pool := x509.NewCertPool()
-	pool.AppendCertsFromPEM(pem)
-	w.trust = &tls.Config{RootCAs: pool, MinVersion: tls.VersionTLS13}
+	w.trust = clients.TLS()
 	if err := w.join(ctx, w.dns[1], "dns"); err != nil {
 		return err
 	}
@@ -152,41 +154,18 @@ func (w *world) cluster(ctx context.Context) error {
 			return err
 		}
 	}
-	for name := range w.nodes {
-		if err := w.awaitReady(ctx, name); err != nil {
+	for _, n := range w.nodes {
+		if err := n.AwaitReady(ctx); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// awaitReady waits until a node is ready.
-func (w *world) awaitReady(ctx context.Context, name string) error {
-	p := w.nodes[name]
-	return eventually(ctx, name, setupBound, func(ctx context.Context) error {
-		if err := p.ended(); err != nil {
-			return err
-		}
-		req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://127.0.0.1:9090/readyz", nil)
-		if err != nil {
-			return err
-		}
-		resp, err := p.host.http().Do(req)
-		if err != nil {
-			return err
-		}
-		defer resp.Body.Close()
-		if resp.StatusCode != http.StatusOK {
-			return fmt.Errorf("status %d; its log ends:\n%s", resp.StatusCode, tail(p.log))
-		}
-		return nil
-	})
-}
-
 // publish uploads a film twice: for everybody, and for holders of a pass.
 func (w *world) publish(ctx context.Context) error {
 	film := filepath.Join(w.dir, "film.mp4")
-	err := w.origin.run(ctx, nil, nil, "ffmpeg", "-hide_banner", "-nostdin", "-v", "error", "-f", "lavfi", "-i", "testsrc2=size=256x144:rate=10:duration=24",
+	err := harness.FFmpeg(ctx, "-f", "lavfi", "-i", "testsrc2=size=256x144:rate=10:duration=24",
 		"-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", film)
 	if err != nil {
 		return err
