@@ -6,22 +6,23 @@ import (
 	"net"
 	"net/http"
 	"sync"
-	"testing"
 	"time"
 
+	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/netlab"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 // balancer passes the connections of creators on to the origins that answer GET /healthz, in turn.
 type balancer struct {
 	ln      net.Listener
-	origins []*process
+	origins []*harness.Node
 	running sync.WaitGroup
 
 	mu    sync.Mutex // guards the rest
 	next  int
-	open  map[net.Conn]*process
-	sick  map[*process]bool
+	open  map[net.Conn]*harness.Node
+	sick  map[*harness.Node]bool
 	ended bool
 }
 
@@ -31,17 +32,18 @@ const (
 	lookWithin = time.Second
 )
 
-func balance(t *testing.T, origins []*process) *balancer {
+func balance(s *site) *balancer {
+	t, origins := s.t, s.Nodes[:origins]
 	t.Helper()
-	ln, err := net.Listen("tcp", net.JoinHostPort(netlab.Driver, publicPort))
+	ln, err := net.Listen("tcp", net.JoinHostPort(netlab.Driver, "0"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	b := &balancer{ln: ln, origins: origins, open: map[net.Conn]*process{}, sick: map[*process]bool{}}
+	b := &balancer{ln: ln, origins: origins, open: map[net.Conn]*harness.Node{}, sick: map[*harness.Node]bool{}}
 	ctx, cancel := context.WithCancel(context.Background())
 	b.running.Go(b.accept)
 	for _, p := range origins {
-		b.running.Go(func() { b.look(ctx, p) })
+		b.running.Go(func() { b.look(ctx, s.NewViewer(), p) })
 	}
 	t.Cleanup(func() {
 		cancel()
@@ -58,7 +60,7 @@ func balance(t *testing.T, origins []*process) *balancer {
 func (b *balancer) url() string { return "https://" + b.ln.Addr().String() }
 
 // closeAll closes the connections to an origin, nil for all. The caller holds b.mu.
-func (b *balancer) closeAll(to *process) {
+func (b *balancer) closeAll(to *harness.Node) {
 	for c, p := range b.open {
 		if to == nil || p == to {
 			_ = c.Close()
@@ -67,12 +69,11 @@ func (b *balancer) closeAll(to *process) {
 }
 
 // look checks an origin again and again.
-func (b *balancer) look(ctx context.Context, p *process) {
-	c := trusting(p.site)
-	c.Timeout = lookWithin
-	c.Transport.(*http.Transport).DisableKeepAlives = true
+func (b *balancer) look(ctx context.Context, c viewer.Client, p *harness.Node) {
+	c.HTTP.Timeout = lookWithin
+	c.HTTP.Transport.(*http.Transport).DisableKeepAlives = true
 	for ctx.Err() == nil {
-		err := get(ctx, c, p.url()+"/healthz", nil)
+		err := c.Served(ctx, p.Base+"/healthz")
 		b.mu.Lock()
 		if b.sick[p] = err != nil; err != nil {
 			b.closeAll(p)
@@ -96,7 +97,7 @@ func (b *balancer) accept() {
 }
 
 // choose returns the next origin that answers, nil if there is none.
-func (b *balancer) choose() *process {
+func (b *balancer) choose() *harness.Node {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for range b.origins {
@@ -114,7 +115,7 @@ func (b *balancer) pass(near net.Conn) {
 	if p == nil {
 		return
 	}
-	far, err := net.DialTimeout("tcp", p.at(publicPort), lookWithin)
+	far, err := net.DialTimeout("tcp", p.Config.Origin.Addr, lookWithin)
 	if err != nil {
 		return
 	}

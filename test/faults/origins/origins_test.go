@@ -7,7 +7,6 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -17,17 +16,20 @@ import (
 
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/netlab"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 // sample makes a film with some noise, so that it has several megabytes.
 func sample(t *testing.T, dir string, seconds int) string {
 	t.Helper()
 	file := filepath.Join(dir, fmt.Sprintf("film-%d.mp4", seconds))
-	out, err := exec.Command("ffmpeg", "-hide_banner", "-nostdin", "-v", "error", "-y", "-f", "lavfi", "-i", fmt.Sprintf("testsrc2=size=320x180:rate=25:duration=%d", seconds),
+	err := harness.FFmpeg(t.Context(), "-f", "lavfi", "-i", fmt.Sprintf("testsrc2=size=320x180:rate=25:duration=%d", seconds),
 		"-f", "lavfi", "-i", "sine=frequency=220", "-vf", "noise=alls=60:allf=t", "-c:v", "libx264", "-preset", "ultrafast", "-crf", "20",
-		"-pix_fmt", "yuv420p", "-c:a", "aac", "-shortest", file).CombinedOutput()
+		"-pix_fmt", "yuv420p", "-c:a", "aac", "-shortest", file)
 	if err != nil {
-		t.Fatalf("ffmpeg: %v\n%s", err, out)
+		t.Fatal(err)
 	}
 	return file
 }
@@ -70,7 +72,7 @@ END $$ LANGUAGE plpgsql;
 CREATE TRIGGER test_writer AFTER INSERT OR UPDATE OR DELETE ON streamgate_rows FOR EACH STATEMENT EXECUTE FUNCTION test_writer();`
 
 func TestOriginsSurviveFaults(t *testing.T) {
-	if os.Getenv("ORIGINS_LAB") == "" {
+	if netlab.Isolated() != nil {
 		t.Skip("run it with make test-origins")
 	}
 	random := rand.New(rand.NewPCG(seed(t), 0)) //nolint:gosec // a schedule
@@ -80,14 +82,15 @@ func TestOriginsSurviveFaults(t *testing.T) {
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), 15*time.Minute)
 	defer cancel()
-	holder := wallet(s)
-	long := sample(t, s.dir, 40)
-	public := s.publish(ctx, s.creator(), long, `{"public":true}`)
-	gated := s.publish(ctx, s.creator(), long, fmt.Sprintf(`{"allow":[%q]}`, holder.Address))
+	holder, err := viewer.NewWallet("holder")
+	s.require(err)
+	long := sample(t, s.Data, 40)
+	public := s.publish(ctx, s.Creator(t), long, `{"public":true}`)
+	gated := s.publish(ctx, s.Creator(t), long, fmt.Sprintf(`{"allow":[%q]}`, holder.Address))
 	if t.Failed() {
-		t.Fatal(s.logs())
+		t.FailNow()
 	}
-	viewers := []*viewer{{site: s, name: "a viewer", video: public, http: trusting(s)}, {site: s, name: "a viewer with a wallet", video: gated, wallet: &holder, http: trusting(s)}}
+	viewers := []*player{{site: s, name: "a viewer", video: public, client: s.client()}, {site: s, name: "a viewer with a wallet", video: gated, wallet: &holder, client: s.client()}}
 	creators, upload := &pulse{site: s}, newDrip(s, random)
 	pieces := rand.New(rand.NewPCG(random.Uint64(), 0)) //nolint:gosec // sizes
 
@@ -102,9 +105,9 @@ func TestOriginsSurviveFaults(t *testing.T) {
 	var published []model.VideoID
 	for i := range 2 {
 		films.Go(func() {
-			file := sample(t, s.dir, 4+3*i)
+			file := sample(t, s.Data, 4+3*i)
 			for busy.Err() == nil && !t.Failed() {
-				if id := s.publish(ctx, s.creator(), file, `{"public":true}`); id != "" {
+				if id := s.publish(ctx, s.Creator(t), file, `{"public":true}`); id != "" {
 					mu.Lock()
 					published = append(published, id)
 					mu.Unlock()
@@ -123,31 +126,27 @@ func TestOriginsSurviveFaults(t *testing.T) {
 	s.judge(viewers)
 	t.Logf("%d films were uploaded and published", len(published))
 	for _, id := range published {
-		v := &viewer{site: s, video: id, http: trusting(s)}
-		s.eventually(fmt.Sprintf("the film %s plays", id), time.Minute, v.play)
+		v := &player{site: s, video: id, client: s.client()}
+		s.within(time.Minute, fmt.Sprintf("the film %s plays", id), v.play)
 	}
-	s.eventually("a video that does not exist is not found", time.Minute, func(ctx context.Context) error {
-		var refused statusError
-		err := get(ctx, trusting(s), s.edge().url()+"/v1/videos/01ABCDEFGHJKMNPQRSTVWXYZ01", nil)
-		if !errors.As(err, &refused) || refused.status != http.StatusNotFound {
+	s.within(time.Minute, "a video that does not exist is not found", func(ctx context.Context) error {
+		_, err := s.Viewer().Fetch(ctx, s.edge().Base+"/v1/videos/01ABCDEFGHJKMNPQRSTVWXYZ01")
+		if viewer.Status(err) != http.StatusNotFound {
 			return fmt.Errorf("want 404: %w", err)
 		}
 		return nil
 	})
 	out, err := s.database.Query(t, "SELECT string_agg(node, ', ' ORDER BY epoch) FROM test_leaders")
 	t.Logf("leaders: %s %v", strings.TrimSpace(string(out)), err)
-	for _, p := range s.nodes {
-		if log, err := os.ReadFile(p.logFile()); err != nil || strings.Contains(string(log), "TWO WRITERS") {
+	for _, p := range s.Nodes {
+		if log, err := os.ReadFile(p.Log); err != nil || strings.Contains(string(log), "TWO WRITERS") {
 			t.Errorf("%s wrote while another origin led, %v", p.Name, err)
 		}
-	}
-	if t.Failed() {
-		t.Log(s.logs())
 	}
 }
 
 // judge reports what viewers saw.
-func (s *site) judge(viewers []*viewer) {
+func (s *site) judge(viewers []*player) {
 	for _, v := range viewers {
 		total, longest := time.Duration(0), time.Duration(0)
 		for _, d := range v.stalls {

@@ -5,7 +5,7 @@
 set -euo pipefail
 cd "$(dirname "$0")"
 S3_SERVER=$(../../harness/s3test/install.sh)
-export S3_SERVER ORIGINS_LAB=yes 
+export S3_SERVER
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 chmod 711 "$work" # PostgreSQL runs as another user

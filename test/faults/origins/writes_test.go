@@ -37,7 +37,7 @@ const (
 )
 
 func (p *pulse) run(ctx context.Context) {
-	c := p.creator()
+	c := p.Creator(p.t)
 	for n := 1; ctx.Err() == nil; n++ {
 		title, from := fmt.Sprint("series ", n), time.Now()
 		within, cancel := context.WithTimeout(ctx, pulseWithin)
@@ -77,7 +77,7 @@ func (p *pulse) goesOn(since time.Time, limit time.Duration) (time.Duration, err
 
 // check reports acknowledged series that are missing.
 func (p *pulse) check(ctx context.Context) error {
-	c, there, token := p.creator(), map[string]bool{}, ""
+	c, there, token := p.Creator(p.t), map[string]bool{}, ""
 	for {
 		var page struct {
 			Series []struct{ Title string }
@@ -114,7 +114,7 @@ type drip struct {
 const dripBytes = 4 << 30
 
 func newDrip(s *site, random *rand.Rand) *drip {
-	d := &drip{site: s, http: trusting(s), data: make([]byte, 5_000_011)}
+	d := &drip{site: s, http: s.client().HTTP, data: make([]byte, 5_000_011)}
 	for i := range d.data {
 		d.data[i] = byte(random.Uint32())
 	}
@@ -132,7 +132,7 @@ func (d *drip) ask(ctx context.Context, method, path string, body []byte, header
 	if err != nil {
 		return nil, err
 	}
-	headers = append(headers, "Authorization", "Bearer "+d.token, "Tus-Resumable", "1.0.0")
+	headers = append(headers, "Authorization", "Bearer "+d.AdminToken, "Tus-Resumable", "1.0.0")
 	for i := 0; i < len(headers); i += 2 {
 		req.Header.Set(headers[i], headers[i+1])
 	}
@@ -143,7 +143,7 @@ func (d *drip) ask(ctx context.Context, method, path string, body []byte, header
 	defer resp.Body.Close()
 	if resp.StatusCode >= http.StatusInternalServerError {
 		b, _ := io.ReadAll(resp.Body)
-		return nil, statusError{resp.StatusCode, string(b)}
+		return nil, fmt.Errorf("status %d: %s", resp.StatusCode, b)
 	}
 	return resp, nil
 }
@@ -181,7 +181,7 @@ func (d *drip) run(ctx context.Context, random *rand.Rand) {
 
 // check compares what the origins have in the bucket.
 func (d *drip) check(ctx context.Context) error {
-	place, err := objects.Open(objects.Config{URL: d.content, CredentialsFile: d.bucket.Credentials})
+	place, err := objects.Open(objects.Config{URL: d.Nodes[0].Config.Origin.Content.URL, CredentialsFile: d.bucket.Credentials})
 	if err != nil {
 		return err
 	}
