@@ -2,73 +2,57 @@ package acme
 
 import (
 	"context"
-	"crypto/tls"
 	"crypto/x509"
 	"encoding/json"
 	"fmt"
-	"io"
-	"net/http"
 	"os"
 	"path/filepath"
-	"testing"
-	"time"
+
+	"github.com/streamgate/streamgate/test/harness"
 )
 
-const (
-	directory  = "https://127.0.40.100:14000/dir"
-	management = "https://127.0.40.100:15000"
-)
+const pebbleIP = "127.0.40.100"
 
 // pebble is the authority. Its certificates live for a short time, so that the test sees renewals.
 type pebble struct {
-	*process
-	client *http.Client
+	*harness.Process
+	cluster         cluster
+	api, management string // addresses
 }
 
-// startPebble starts the authority, which asks a DNS server of the cluster for all names.
-func startPebble(t *testing.T, c *cluster, program, dns string, life time.Duration) *pebble {
-	t.Helper()
-	files, err := c.authority.Public("pebble", "127.0.40.100")
-	if err != nil {
-		t.Fatal(err)
-	}
+// newPebble reserves the authority's addresses, without starting it.
+func newPebble(c cluster) *pebble {
+	return &pebble{cluster: c, api: c.addr(pebbleIP), management: c.addr(pebbleIP)}
+}
+
+// start starts the authority. It asks a DNS server of the cluster for all names, and validates challenges at the
+// ports that this node has, like all others.
+func (p *pebble) start(program string, dns *harness.Node) {
+	c := p.cluster
+	c.t.Helper()
+	files, err := c.Authority.Public("pebble", pebbleIP)
+	c.require(err)
 	cfg, err := json.Marshal(map[string]any{"pebble": map[string]any{
-		"listenAddress": "127.0.40.100:14000", "managementListenAddress": "127.0.40.100:15000", "certificate": files.Cert, "privateKey": files.Key,
-		"httpPort": 18080, "tlsPort": 18443, "keyAlgorithm": "ecdsa", "retryAfter": map[string]int{"authz": 1, "order": 1},
+		"listenAddress": p.api, "managementListenAddress": p.management, "certificate": files.Cert, "privateKey": files.Key,
+		"httpPort": port(dns.Config.ACME.HTTPAddr), "tlsPort": port(dns.Config.Edge.Addr),
+		"keyAlgorithm": "ecdsa", "retryAfter": map[string]int{"authz": 1, "order": 1},
 		"profiles": map[string]any{"default": map[string]any{"description": "short", "validityPeriod": int(life.Seconds())}},
 	}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	file := filepath.Join(c.dir, "pebble.json")
-	if err := os.WriteFile(file, cfg, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	pem, err := os.ReadFile(c.authority.CAFile())
-	if err != nil {
-		t.Fatal(err)
-	}
-	pool := x509.NewCertPool()
-	pool.AppendCertsFromPEM(pem)
-	return &pebble{process: run(t, "pebble", append(os.Environ(), "PEBBLE_VA_NOSLEEP=1"), program, "-config", file, "-dnsserver", dns),
-		client: &http.Client{Timeout: requestTimeout, Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: pool}}}}
+	c.require(err)
+	c.require(os.WriteFile(c.Path("pebble.json"), cfg, 0o600))
+	p.Process, err = harness.Program{Path: program}.With("PEBBLE_VA_NOSLEEP=1").
+		Start(filepath.Join(c.Logs, "pebble.log"), "-config", c.Path("pebble.json"), "-dnsserver", dns.Config.DNS.Addr)
+	c.require(err)
+	c.t.Cleanup(func() {
+		p.Kill()
+		c.require(p.Crashed())
+	})
 }
 
 func (p *pebble) get(ctx context.Context, path string) ([]byte, error) {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, management+path, nil)
-	if err != nil {
-		return nil, err
-	}
-	resp, err := p.client.Do(req)
-	if err != nil {
-		return nil, err
-	}
-	defer resp.Body.Close()
-	b, err := io.ReadAll(resp.Body)
-	if err == nil && resp.StatusCode != http.StatusOK {
-		err = fmt.Errorf("status %d: %s", resp.StatusCode, b)
-	}
-	return b, err
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	return p.cluster.Viewer().Fetch(ctx, "https://"+p.management+path)
 }
 
 // isRevoked returns whether the authority has revoked a certificate.

@@ -6,7 +6,6 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"net/http"
 	"sync"
@@ -15,6 +14,9 @@ import (
 
 	"github.com/quic-go/quic-go"
 	"github.com/quic-go/quic-go/http3"
+
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 const (
@@ -49,10 +51,10 @@ func (t *trust) pool() *x509.CertPool {
 
 // get sends a request to a node on a new connection, as a viewer who reaches it by a name. It returns
 // the body and the server's certificate.
-func (t *trust) get(ctx context.Context, n *node, name, protocol, method, path, token string) ([]byte, *x509.Certificate, error) {
+func (t *trust) get(ctx context.Context, n *harness.Node, name, protocol, method, path, token string) ([]byte, *x509.Certificate, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	addr, cfg := net.JoinHostPort(n.ip, publicPort), &tls.Config{RootCAs: t.pool(), ServerName: name}
+	addr, cfg := n.Config.Edge.Addr, &tls.Config{RootCAs: t.pool(), ServerName: name}
 	var via http.RoundTripper
 	if protocol == "h3" {
 		h3 := &http3.Transport{TLSClientConfig: cfg, Dial: func(ctx context.Context, _ string, c *tls.Config, q *quic.Config) (*quic.Conn, error) {
@@ -67,23 +69,19 @@ func (t *trust) get(ctx context.Context, n *node, name, protocol, method, path, 
 		defer h2.CloseIdleConnections()
 		via = h2
 	}
-	req, err := http.NewRequestWithContext(ctx, method, "https://"+name+":"+publicPort+path, nil)
+	req, err := viewer.NewRequest(ctx, method, fmt.Sprintf("https://%s:%d%s", name, port(addr), path), token, nil)
 	if err != nil {
 		return nil, nil, err
-	}
-	if token != "" {
-		req.Header.Set("Authorization", "Bearer "+token)
 	}
 	resp, err := via.RoundTrip(req)
 	if err != nil {
 		return nil, nil, err
 	}
-	defer resp.Body.Close()
-	body, err := io.ReadAll(resp.Body)
-	if err == nil && resp.StatusCode != http.StatusOK {
-		err = fmt.Errorf("status %d: %s", resp.StatusCode, body)
+	a, err := viewer.ReadAnswer(resp)
+	if err == nil {
+		err = a.Expect(http.StatusOK)
 	}
-	return body, resp.TLS.PeerCertificates[0], err
+	return a.Body, resp.TLS.PeerCertificates[0], err
 }
 
 // viewers send requests to nodes over HTTP/2 and HTTP/3 until stop, each on a new connection.
@@ -95,7 +93,7 @@ type viewers struct {
 	fails []error
 }
 
-func watch(tr *trust, nodes ...*node) *viewers {
+func watch(tr *trust, nodes ...*harness.Node) *viewers {
 	ctx, stop := context.WithCancel(context.Background())
 	v := &viewers{stop: stop, done: map[string]int{}}
 	for _, n := range nodes {
@@ -109,9 +107,9 @@ func watch(tr *trust, nodes ...*node) *viewers {
 						return
 					case <-tick.C:
 					}
-					name := []string{n.name, "watch"}[i%2] + "." + zone
+					name := []string{n.Name, "watch"}[i%2] + "." + zone
 					_, _, err := tr.get(ctx, n, name, protocol, http.MethodGet, "/healthz", "")
-					v.count(ctx, n.name+" "+protocol, err)
+					v.count(ctx, n.Name+" "+protocol, err)
 				}
 			})
 		}
