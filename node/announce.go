@@ -36,7 +36,7 @@ func announce(ctx context.Context, drain *operate.Switch, load Load, tell func(d
 		if d != draining || p != percent {
 			draining, percent = d, p
 			if err := tell(draining, percent); err != nil {
-				log.Warn("the cluster was not told of draining or load", zap.Error(err)) // gossip repeats it
+				log.Warn("drain state and load not announced", zap.Error(err)) // gossip repeats it
 			}
 		}
 		select {

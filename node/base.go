@@ -70,8 +70,8 @@ type Base struct {
 	started time.Time
 }
 
-// newBase opens the node's data and its place in the cluster. The services that it returns
-// start before those of the roles.
+// newBase opens the node's data and sets up its cluster membership. The services that it returns start
+// before those of the roles.
 func newBase(ctx context.Context, c conf.Config, log *zap.Logger, version string) (*Base, Parts, error) {
 	b := &Base{Conf: c, Version: version, Log: log, Metrics: obs.NewRegistry(version), Health: &health.Registry{}, Drain: operate.NewSwitch(), started: time.Now()}
 	var parts Parts

@@ -49,7 +49,7 @@ func (n *node) drain(ctx context.Context, limit time.Duration) {
 	if n.Conf.Cluster.Zone != "" {
 		l.named = n.Conf.DNS.TTL
 	}
-	n.Log.Info("node drains before it stops; a second signal stops it at once", zap.Int("sessions", l.viewers.Sessions()), zap.Duration("limit", limit))
+	n.Log.Info("node draining before it stops; a second signal stops it at once", zap.Int("sessions", l.viewers.Sessions()), zap.Duration("limit", limit))
 	n.Drain.Set(true)
 	reason := l.wait(ctx)
 	n.Log.Info("node has drained", zap.String("reason", reason), zap.Int("requests", l.viewers.Requests()), zap.Duration("took", time.Since(start)))
@@ -86,7 +86,7 @@ func (l lastViewers) wait(ctx context.Context) (reason string) {
 		}
 		select {
 		case <-ctx.Done():
-			return "the time is over, or a second signal came"
+			return "the drain timed out, or a second signal arrived"
 		case <-tick.C:
 		}
 	}

@@ -65,7 +65,7 @@ func (p problems) Collect(to chan<- prometheus.Metric) {
 // expiry is a metric: when a certificate expires.
 func expiry(name string, c *tlsutil.Certs) prometheus.Collector {
 	return prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-		Name: "streamgate_node_certificate_expiry_seconds", Help: "Unix time at which the certificate in force ends.",
+		Name: "streamgate_node_certificate_expiry_seconds", Help: "Unix time at which the current certificate expires.",
 		ConstLabels: prometheus.Labels{"certificate": strings.TrimSuffix(name, " certificate")},
 	}, func() float64 { return float64(c.Expires().Unix()) })
 }
@@ -87,7 +87,7 @@ func (b *Base) clusterCheck() []health.Reason {
 	var out []health.Reason
 	if b.Members.View().Epoch == 0 {
 		out = append(out, health.Reason{Code: "cluster", Says: "this node has not joined the cluster yet",
-			Fix: "Check cluster.seeds and that UDP and TCP reach them. If gossip keys were rotated while the node was away, copy the gossip key file of another node"})
+			Fix: "Check cluster.seeds and that UDP and TCP reach them. If gossip keys were rotated while the node was offline, copy the gossip key file of another node"})
 	}
 	if b.Drain.Draining() {
 		out = append(out, health.Reason{Code: "draining", Says: "this node is draining",

@@ -47,7 +47,7 @@ func (b *Base) secretsCheck() []health.Reason {
 	}
 	if err := b.Secrets.Unsaved(); err != nil {
 		return []health.Reason{{Code: "cluster-secret", Says: "the new secrets of the cluster are only in memory: " + fault.Detail(err),
-			Fix: "Let the process write the file and its folder, or copy the file of another node before you restart this one", Warning: true}}
+			Fix: "Give the process write access to the file and its folder, or copy the file of another node before you restart this one", Warning: true}}
 	}
 	return nil
 }

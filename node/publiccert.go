@@ -62,7 +62,7 @@ func (b *Base) PublicTLS(p *Parts, name string, pair conf.KeyPair) (*tls.Config,
 	b.Metrics.MustRegister(expiry(name, certs))
 	cfg := certs.Public()
 	if !temporary {
-		// So https://localhost goes on working with the cluster's CA, for commands on this machine.
+		// So https://localhost keeps working with the cluster's CA, for commands on this machine.
 		if inFiles, err := tlsutil.Load(files, issued); err != nil { // the files are optional
 			b.Log.Warn("certificate in files not used", zap.String("listener", name), zap.Error(err))
 		} else {

@@ -1,10 +1,10 @@
 // Package node runs one process of a cluster.
 //
-// Run opens what every node has (Base), builds the roles that the node is configured for, and
-// starts all services in that order. They stop in reverse order. The roles are in node/watcher,
-// node/origin and node/edge. They join the boxes actors, chain, edge and origin, which do not
-// import one another. This package imports no role, so a binary links only the roles that its main
-// package names.
+// Run opens the components that all nodes share (Base), builds the roles that the node is configured
+// for, and starts all services in that order. They stop in reverse order. The roles are in node/watcher,
+// node/origin and node/edge. They connect the parts actors, chain, edge and origin, which do not import
+// one another. This package imports no role, so a binary links only the roles that its main package
+// names.
 //
 // With node.drain_on_stop, a node first moves its viewers to other edges (drain_on_stop.go).
 //
@@ -48,7 +48,7 @@ type Role struct {
 }
 
 // ErrChanged ends a node that starts again at once, because it gains or loses a role.
-var ErrChanged = errors.New("the node changes its roles")
+var ErrChanged = errors.New("the node is changing its roles")
 
 // node is a node with the parts of all its roles.
 type node struct {
@@ -69,7 +69,7 @@ func Run(ctx context.Context, c conf.Config, version string, roles []Role) error
 		err = run(ctx, c, log, version, roles)
 		switch {
 		case errors.Is(err, ErrChanged) && ctx.Err() == nil:
-			log.Info("node starts again", zap.Error(err))
+			log.Info("node restarting", zap.Error(err))
 			continue
 		case errors.Is(err, ErrChanged):
 			return nil
@@ -148,7 +148,7 @@ func run(ctx context.Context, c conf.Config, log *zap.Logger, version string, ro
 		n.Health.Add(check)
 	}
 	group := n.parts.group(log)
-	log.Info("node starts", zap.Any("roles", c.Roles), zap.String("region", c.Node.Region), zap.String("version", version))
+	log.Info("node starting", zap.Any("roles", c.Roles), zap.String("region", c.Node.Region), zap.String("version", version))
 	ctx, release := n.drainOnStop(ctx)
 	defer release()
 	return group.Run(ctx)

@@ -23,11 +23,11 @@ func (b *Base) steer(p *Parts) error {
 	b.Steering = steering.NewRanker(b.Members)
 	b.Metrics.MustRegister(steering.NewCollector(b.Steering))
 	p.AddService("steering", func(ctx context.Context) error { return b.Steering.Run(ctx, b.Log) })
-	p.AddService("places of viewers", func(ctx context.Context) error { return b.Places.Run(ctx, b.Log) })
-	// Viewers come in by the cluster's zone. Without one, nobody promises that origins can reach the
-	// edges' ports for viewers.
+	p.AddService("GeoIP reload", func(ctx context.Context) error { return b.Places.Run(ctx, b.Log) })
+	// Viewers come in by the cluster's zone. Without one, origins may be unable to reach the edges' ports
+	// for viewers.
 	if b.Conf.Cluster.Zone != "" && (b.Conf.Has(model.DNSRole) || b.Conf.Has(model.OriginRole)) {
-		p.AddService("checks of the edges", reach.New(b.Members, b.Log).Run)
+		p.AddService("edge health checks", reach.New(b.Members, b.Log).Run)
 	}
 	return nil
 }
@@ -42,7 +42,7 @@ func (n *node) explainSteering() {
 		answer = func(netip.Addr) []netip.Addr { return nil }
 	}
 	explain := func(client netip.Addr) model.Steering { return n.Steering.Snapshot().ExplainTo(client, n.Places) }
-	n.parts.AddService("explanations of answers", steer.Service{Kit: n.Kit, Explain: explain, Answer: answer}.Run)
+	n.parts.AddService("steering explanations", steer.Service{Kit: n.Kit, Explain: explain, Answer: answer}.Run)
 }
 
 // OtherEdges lists the other edges for the viewers of this one.

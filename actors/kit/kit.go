@@ -1,8 +1,7 @@
-// Package kit has what all actors share: how they are spawned, named, measured and restarted after a
-// panic.
+// Package kit is the runtime that all actors share: spawning, names, metrics and restarts after a panic.
 //
-// An actor made by Spawn restarts with a fresh state after a panic, because half-changed state is worse
-// than none. Other nodes reach an actor by its name, so the names below are part of the protocol.
+// An actor made by Spawn restarts with a fresh state after a panic, because its state may be
+// inconsistent. Other nodes reach an actor by its name, so the names below are part of the protocol.
 package kit
 
 import (

@@ -32,7 +32,7 @@ func Serve(ctx context.Context, k Kit, name string, limit int, answer func(conte
 					answer(ctx, r)
 				})
 			default:
-				r.Fail(fault.New("actors/kit.Serve", fault.Unavailable, "%s is answering %d requests already", name, limit))
+				r.Fail(fault.New("actors/kit.Serve", fault.Unavailable, "%s is at its limit of %d concurrent requests", name, limit))
 			}
 		})
 	})

@@ -59,7 +59,7 @@ func (d *publisherActor) Receive(c actor.Context) {
 				d.answer(r, from, m)
 			})
 		default:
-			r.Fail(fault.New(op, fault.Unavailable, "publisher is answering %d pulls already", maxPullsAnswered))
+			r.Fail(fault.New(op, fault.Unavailable, "publisher is at its limit of %d concurrent pulls", maxPullsAnswered))
 		}
 	default:
 		r.Refuse(op)

@@ -54,8 +54,8 @@ type Config struct {
 	Ahead int // segments fetched ahead of each viewer; 0 means 3, negative none
 }
 
-// Prefetcher starts and stops the actors of an edge, one per video (a shelf). Its methods do not block and
-// are safe for concurrent use.
+// Prefetcher starts and stops the actors of an edge, one per video. Its methods do not block and are
+// safe for concurrent use.
 type Prefetcher struct {
 	cfg     Config
 	ports   Ports
@@ -109,8 +109,8 @@ func (s *Prefetcher) Watching(video model.VideoID, delta int) {
 	s.send(video, viewersChanged{delta})
 }
 
-// send sends an event to a video's actor, started if necessary. It holds the lock while sending, so
-// that an actor that is retiring gets no message after another took its place.
+// send sends an event to a video's actor, started if necessary. It holds the lock while sending, so that
+// an actor that is retiring gets no message after its successor has started.
 func (s *Prefetcher) send(video model.VideoID, e event) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -24,7 +24,7 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 		}, []string{"outcome"}),
 		took: prometheus.NewHistogram(prometheus.HistogramOpts{
 			Name:    "streamgate_seats_claim_seconds",
-			Help:    "From claiming a seat to the owner's answer, or to giving up.",
+			Help:    "Time from claiming a seat until the owner answers or the claim times out.",
 			Buckets: []float64{.00025, .0005, .001, .0025, .005, .01, .05, .25, 1, 2},
 		}),
 		ended: prometheus.NewCounterVec(prometheus.CounterOpts{

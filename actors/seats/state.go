@@ -19,8 +19,8 @@ const (
 	// forgetAfter is how long an owner keeps a seat that its edge no longer reports: the time of
 	// five reports.
 	forgetAfter = 5 * time.Second
-	// maxPause is the longest interruption of this process after which its state is still valid. After
-	// a longer one, other edges may have counted in its place.
+	// maxPause is the longest interruption of this process after which its state is still valid. After a
+	// longer one, other edges may have taken over its keys.
 	maxPause = 3 * reportEvery
 	// maxSeats bounds the seats that an owner counts, some 400 bytes each.
 	maxSeats = 200_000

@@ -96,9 +96,9 @@ func (e *entry) contracts() []model.TokenRef {
 	return out
 }
 
-// affected lists the sessions that a change of ownership affects: those of the wallets that it
-// names, those for which these wallets' holdings count, and those that follow the token. A vague
-// change, which names no token, affects all sessions that depend on the contract.
+// affected lists the sessions that an ownership change affects: sessions of its wallets, of wallets
+// linked to them, and sessions that follow the token. A vague change, which names no token, affects all
+// sessions that depend on the contract.
 func (x *index) affected(c model.OwnershipChange) []*entry {
 	x.mu.RLock()
 	defer x.mu.RUnlock()

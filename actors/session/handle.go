@@ -208,8 +208,8 @@ func (s *Service) Subscribe(id model.SessionID) (<-chan model.SessionInfo, func(
 	return e.subscribe()
 }
 
-// AtEnd runs do once the session has ended for good, at once if it already has. The session's actor
-// calls it, so do must not block.
+// AtEnd runs do once the session has reached a final state, at once if it already has. The session's
+// actor calls it, so do must not block.
 func (s *Service) AtEnd(id model.SessionID, do func()) error {
 	e, err := s.find("actors/session.AtEnd", id)
 	if err != nil {

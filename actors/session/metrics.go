@@ -25,7 +25,7 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 	m := &Metrics{
 		open: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "streamgate_session_open",
-			Help: "Sessions on this edge by state; ended ones are counted while the edge can tell why they ended.",
+			Help: "Sessions on this edge by state; ended ones are counted while the edge retains their reason.",
 		}, []string{"state"}),
 		decisions: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "streamgate_session_decisions_total",
@@ -37,12 +37,12 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 		}, []string{"outcome"}),
 		deciding: prometheus.NewHistogram(prometheus.HistogramOpts{
 			Name:    "streamgate_session_decision_seconds",
-			Help:    "From asking an entitlement question to its answer or failure.",
+			Help:    "Time from an entitlement request to its answer or failure.",
 			Buckets: []float64{.001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2},
 		}),
 		cut: prometheus.NewHistogram(prometheus.HistogramOpts{
 			Name:    "streamgate_session_cut_seconds",
-			Help:    "From an ownership change received on this edge to the end of the grants it took away.",
+			Help:    "Time from receiving an ownership change on this edge to revoking the affected grants.",
 			Buckets: []float64{.0005, .001, .0025, .005, .01, .025, .05, .1, .25, .5, 1},
 		}),
 		adopted: prometheus.NewCounter(prometheus.CounterOpts{

@@ -27,7 +27,8 @@ func (s *Service) Open(ctx context.Context, video model.VideoID, viewer model.Vi
 	if viewer.Preview != nil && viewer.Until.Before(expires) {
 		expires = viewer.Until
 	}
-	c := ticket.Claims{Session: model.NewSessionID(viewer.Login), Video: video, Wallet: viewer.Wallet, Voucher: viewer.Voucher, Login: viewer.Signed, Site: viewer.Site, Preview: viewer.Preview, Opened: now, Expires: expires}
+	c := ticket.Claims{Session: model.NewSessionID(viewer.Login), Video: video, Wallet: viewer.Wallet,
+		Voucher: viewer.Voucher, Login: viewer.Signed, Site: viewer.Site, Preview: viewer.Preview, Opened: now, Expires: expires}
 	e, err := s.start(ctx, c, "")
 	if err != nil {
 		return model.SessionInfo{}, "", fault.Wrap(op, err)

@@ -6,9 +6,10 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// A preview shows a member of the video's team what viewers see. An origin's signed grant lets it play in place
-// of a watcher's answer. Its wallet holds nothing, so everything else is as for a viewer: a stranger's session
-// has no grant and is refused by the gate, and somebody who sells is cut off by it.
+// A preview shows a member of the video's team what viewers see. An origin's signed grant lets it play
+// in place of a watcher's answer. Its wallet holds nothing, so the other cases work as for any viewer: a
+// preview as a stranger has no grant and the gate refuses it, and a preview of a sale is revoked by the
+// gate.
 
 // soldAfter is how long a preview plays until its pass is sold.
 const soldAfter = 10 * time.Second

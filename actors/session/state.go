@@ -27,7 +27,7 @@ const staleDetail = "the chain's head has not been confirmed recently"
 // seatRetry is how long a session without a seat waits before it tries to claim one again.
 const seatRetry = 2 * time.Second
 
-// right is what the newest answer that counts said.
+// right is the result of the latest valid decision.
 type right uint8
 
 const (
@@ -224,7 +224,7 @@ func (s *State) tick(now time.Time) []effect {
 	return out
 }
 
-// finish ends the session for good: expired or closed.
+// finish moves the session to a final state: expired or closed.
 func (s *State) finish(now time.Time, state model.SessionState, reason, detail string) []effect {
 	if s.opening() {
 		return s.abandon(now, fault.Unavailable, detail)

@@ -47,8 +47,8 @@ type (
 	}
 )
 
-// shell is the pool's actor. It has what the state does not know: the jobs' plans and functions, and
-// what runs them.
+// shell is the pool's actor. It holds the parts that are not in the pure state: the jobs' plans and
+// callbacks, and their runners.
 type shell struct {
 	p      *Pool
 	st     *State

@@ -1,11 +1,11 @@
 // Package transcode runs the chunks of videos on the slots of this node, and on those that other
 // machines offer. A slot runs one ffmpeg at a time.
 //
-// Creators take turns, and so do their videos. A run that fails is repeated after a pause, up to
-// three runs in total, on this node if it has slots. If another machine vanishes, its chunk runs
-// elsewhere at once. A run without progress for two minutes is stopped and counts as failed. A
-// chunk never runs twice at the same time. The Runner knows what a chunk is, and the caller
-// remembers finished chunks across restarts.
+// Scheduling is round-robin among creators, and among each creator's videos. A failed run is retried
+// with backoff, up to three runs in total, on this node if it has slots. If another machine disconnects,
+// its chunk is rescheduled at once. A run without progress for two minutes is stopped and counts as
+// failed. A chunk never runs twice at the same time. The Runner does the encoding, and the caller
+// persists finished chunks across restarts.
 package transcode
 
 import (
@@ -34,7 +34,7 @@ type Runner interface {
 // Config configures a Pool.
 type Config struct {
 	Slots int // runs at a time on this node; 0 leaves all chunks to other machines
-	// Work estimates the CPU time for a chunk. Nil if nobody needs to know how much work waits.
+	// Work estimates the CPU time for a chunk. It may be nil.
 	Work func(model.Plan, model.Chunk) time.Duration
 }
 

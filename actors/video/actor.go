@@ -216,14 +216,14 @@ func (a *shell) grow(ef grow) {
 		m, err := a.s.ports.Packager.Grow(ctx, ef.Video)
 		a.s.metrics.step("grow", err, time.Since(start))
 		if err != nil && ctx.Err() == nil {
-			a.s.log.Warn("beginning of video not packed", zap.String("video", string(a.id)), zap.Error(err))
+			a.s.log.Warn("packaging for early playback failed", zap.String("video", string(a.id)), zap.Error(err))
 		}
 		a.s.root.Send(self, message{grown{ID: ef.ID, Err: err, Manifest: m}})
 	})
 }
 
-// discard removes the beginning of a failed file. It stops before the next file is packed, which can have the same blobs,
-// because the video keeps its keys. What is left over only uses disk space.
+// discard removes the beginning of a failed file. It stops before the next file is packed, which can
+// have the same blobs, because the video keeps its keys. Leftover files only waste disk space.
 func (a *shell) discard(ef discard) {
 	ctx, stop := context.WithTimeout(a.ctx, cleanTime)
 	ended, before := make(chan struct{}), a.settle

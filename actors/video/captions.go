@@ -44,7 +44,7 @@ func withCaptions(v model.Video, e event) (*model.Video, error) {
 	switch e := e.(type) {
 	case addCaptions:
 		if len(tracks) >= maxCaptions {
-			return nil, fault.New(op, fault.TooLarge, "the video has %d text tracks, the limit", len(tracks))
+			return nil, fault.New(op, fault.TooLarge, "the video has reached the limit of %d text tracks", len(tracks))
 		}
 		tracks = append(tracks, e.Caption)
 	case setCaptions:

@@ -83,7 +83,7 @@ func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 		return withCaptions(v, e)
 	case startReplacing:
 		if v.Manifest == nil || *e.By.Replaces != replacing(v) {
-			return nil, fault.New("actors/video.Replace", fault.Conflict, "the video has just got another file: try again")
+			return nil, fault.New("actors/video.Replace", fault.Conflict, "the video's file was just replaced: try again")
 		}
 		v.Replacement = e.By.ID
 	case takeFile:

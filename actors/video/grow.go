@@ -6,8 +6,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// Viewers can watch the beginning of a video while the rest is transcoded. Whenever more of it is finished, a grow packs
-// that, beside the chunks that are running. The final pack goes on from there.
+// Viewers can watch the beginning of a video while the rest is transcoded. Whenever more of it is
+// finished, a grow packs that, beside the chunks that are running. The final pack resumes from there.
 
 const (
 	// growEvery is the shortest time between two of them. Each edge with viewers then loads the list of segments again.

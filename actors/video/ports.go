@@ -45,7 +45,8 @@ type Chunks interface {
 // NotFound means that finished chunks are missing, and they are made again.
 type Packager interface {
 	Pack(ctx context.Context, v model.Video, progress func(done, total int)) (*model.Manifest, error)
-	// Grow packs the finished beginning of v, after v.Beginning, and returns the longer one. Pack goes on from there.
+	// Grow packs the finished beginning of v, after v.Beginning, and returns the longer one. Pack resumes
+	// from there.
 	Grow(ctx context.Context, v model.Video) (*model.Manifest, error)
 	// PackText returns the manifest of a packaged video with v.Captions.
 	PackText(ctx context.Context, v model.Video) (*model.Manifest, error)

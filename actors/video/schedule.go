@@ -19,7 +19,7 @@ func (s *Videos) wakeDue(now time.Time) time.Duration {
 	due, next := s.ports.Catalog.Scheduled(now.Round(0)) // by the wall clock
 	for _, id := range due {
 		if _, err := s.send(id, message{timeCame{}}); err != nil {
-			s.log.Warn("video not published at its time", zap.String("video", string(id)), zap.Error(err))
+			s.log.Warn("scheduled publishing failed", zap.String("video", string(id)), zap.Error(err))
 		}
 	}
 	switch {

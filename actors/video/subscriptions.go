@@ -73,7 +73,7 @@ func (t *subscriptions) subscribe(ctx context.Context, v model.VideoID, first mo
 	}
 	tp := t.topic(v)
 	if len(tp.subs) >= maxSubscribers {
-		return nil, fault.New(op, fault.TooMany, "the video has %d subscribers already", maxSubscribers)
+		return nil, fault.New(op, fault.TooMany, "the video has reached the limit of %d subscribers", maxSubscribers)
 	}
 	if tp.last.Video != "" {
 		first = tp.last

@@ -125,7 +125,7 @@ func (s *Videos) command(ctx context.Context, op string, id model.VideoID, e eve
 }
 
 // send starts a video's actor if necessary and sends it m, if not nil. It holds the lock while sending,
-// so that an actor that is retiring gets no message after another took its place.
+// so that an actor that is retiring gets no message after its successor has started.
 func (s *Videos) send(id model.VideoID, m any) (*actor.PID, error) {
 	const op = "actors/video.send"
 	s.mu.Lock()
@@ -135,7 +135,7 @@ func (s *Videos) send(id model.VideoID, m any) (*actor.PID, error) {
 	case s.tasks.Context().Err() != nil:
 		return nil, fault.New(op, fault.Unavailable, "the node is shutting down")
 	case pid == nil && len(s.pids) >= maxLive:
-		return nil, fault.New(op, fault.TooMany, "this origin is working on %d videos already", maxLive)
+		return nil, fault.New(op, fault.TooMany, "this origin is at its limit of %d videos in progress", maxLive)
 	case pid == nil:
 		props := actor.PropsFromProducer(func() actor.Actor {
 			return &shell{s: s, id: id, st: newState(time.Now()), settle: func() {}}

@@ -41,7 +41,7 @@ func (c Chain) Helpers() []Helper {
 	}
 	return []Helper{
 		{"Multicall3", Multicall(), c.MulticallCode,
-			"reads send its code along if the provider allows it, and are otherwise made one by one: slower, but no action is needed"},
+			"calls include its code if the provider allows it, and are otherwise not batched: slower, but no action is needed"},
 		{"CREATE2 deployer", Factory(), []model.Hash{factoryCodeHash()},
 			"'streamgate contract deploy' cannot use the same address as on other chains: send the deployer's well-known transaction, or deploy with --plain"},
 		{"delegate registry", c.Delegations, nil,

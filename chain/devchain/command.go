@@ -61,7 +61,7 @@ func Command(ctx context.Context, name string, args, environ []string, out, errO
 
 // parse reads flags and the environment.
 func parse(name string, args, environ []string, errOut io.Writer) (Config, error) {
-	const op = "devchain"
+	const op = "chain/devchain"
 	cfg := Config{MaxAhead: DefaultMaxAhead}
 	for _, kv := range environ {
 		if text, ok := strings.CutPrefix(kv, maxAheadVariable+"="); ok && text != "" {

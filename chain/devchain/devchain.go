@@ -75,7 +75,7 @@ type Chain struct {
 
 // Start runs a chain until ctx ends or Close is called.
 func Start(ctx context.Context, cfg Config) (*Chain, error) {
-	const op = "devchain.Start"
+	const op = "chain/devchain.Start"
 	host, portText, err := net.SplitHostPort(cfg.Addr)
 	if err != nil {
 		return nil, fault.At(op, fault.Invalid, "addr", "%q: want host:port", cfg.Addr)

@@ -15,7 +15,7 @@ type receiptSource interface {
 }
 
 // receiptAPI answers eth_getTransactionReceipt in place of geth's service. Geth can give the receipt
-// some microseconds before the block becomes the head. Whoever waits for a receipt and then calls
+// some microseconds before the block becomes the head. A client that waits for a receipt and then calls
 // the new contract would find no code there.
 type receiptAPI struct {
 	c    *Chain
@@ -29,7 +29,7 @@ func (c *Chain) receipts() (*receiptAPI, error) {
 			return &receiptAPI{c, s}, nil
 		}
 	}
-	return nil, fault.New("devchain.receipts", fault.Internal, "geth has no service for transaction receipts")
+	return nil, fault.New("chain/devchain.receipts", fault.Internal, "geth has no service for transaction receipts")
 }
 
 // GetTransactionReceipt returns a receipt once its block is the head or below it.

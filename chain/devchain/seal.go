@@ -38,7 +38,7 @@ func (c *Chain) do(fn func() error) error {
 	case c.tasks <- t:
 		return <-t.done
 	case <-c.stopping:
-		return fault.New("devchain", fault.Unavailable, "chain has stopped")
+		return fault.New("chain/devchain", fault.Unavailable, "chain has stopped")
 	}
 }
 
@@ -118,12 +118,12 @@ func (c *Chain) waiting() bool {
 func (c *Chain) commit() (model.BlockRef, error) {
 	before := c.eth.BlockChain().CurrentBlock().Hash()
 	if c.beacon.Commit() == before {
-		return model.BlockRef{}, fault.New("devchain.commit", fault.Internal, "the beacon sealed no block after %s", before)
+		return model.BlockRef{}, fault.New("chain/devchain.commit", fault.Internal, "the beacon sealed no block after %s", before)
 	}
 	// The pool processes a new block in the background. Until it is done, it still has the block's
 	// transactions, and a transaction that arrives meanwhile may miss the next block.
 	if err := c.eth.TxPool().Sync(); err != nil {
-		return model.BlockRef{}, fault.As("devchain.commit", fault.Unavailable, err)
+		return model.BlockRef{}, fault.As("chain/devchain.commit", fault.Unavailable, err)
 	}
 	head := c.head()
 	c.pace.add(head.Time, time.Now())
@@ -161,7 +161,7 @@ func (c *Chain) Fork(depth uint64) (model.BlockRef, error) {
 		chain := c.eth.BlockChain()
 		at := chain.CurrentBlock().Number.Uint64()
 		if depth == 0 || depth > at {
-			return fault.New("devchain.Fork", fault.Invalid, "depth %d at block %d", depth, at)
+			return fault.New("chain/devchain.Fork", fault.Invalid, "depth %d at block %d", depth, at)
 		}
 		err := c.forkTo(chain.GetCanonicalHash(at - depth))
 		ref = c.head()
@@ -179,7 +179,7 @@ func (c *Chain) forkTo(block common.Hash) error {
 			return nil
 		}
 	}
-	return fault.As("devchain.Fork", fault.Conflict, err)
+	return fault.As("chain/devchain.Fork", fault.Conflict, err)
 }
 
 // Head returns the newest block. It waits for a block that is being sealed, because clients can

@@ -40,9 +40,9 @@ const (
 	maxProbed = 3
 )
 
-// inspectCall encodes the call that detects what kind of contract an address has. Contracts
-// without ERC-165 are recognised by existing tokens: those of the rule, and ids that most
-// collections have. The last place is for an id that the contract itself names.
+// inspectCall encodes the call that detects what kind of contract an address has. Contracts without
+// ERC-165 are recognised by existing tokens: those of the rule, and ids that most collections have. The
+// last position is for an id that the contract itself names.
 func inspectCall(at model.Address, ids []string, block model.Hash) rpc.Call {
 	var tokens []*big.Int
 	for _, id := range ids[:min(len(ids), maxProbed)] {

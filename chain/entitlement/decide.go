@@ -125,9 +125,9 @@ func (d *Decider) evaluate(ctx context.Context, g model.Gate, w model.Wallet, at
 	}
 }
 
-// expectCalls tells the watchers which calls this decision made. They repeat the calls as soon as
-// a block changes what the wallet holds, or what the wallets hold that count for it, because edges
-// then ask for a new decision.
+// expectCalls tells the watchers which calls this decision made. They repeat the calls as soon as a
+// block changes the holdings of the wallet or of a wallet linked to it, because edges then ask for a new
+// decision.
 func (d *Decider) expectCalls(g model.Gate, w model.Wallet, e evaluation) {
 	for _, at := range e.points {
 		watcher, err := d.watcher(at.head.Chain)

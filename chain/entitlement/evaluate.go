@@ -151,7 +151,9 @@ func (p readPoint) readError(err error) error {
 		return fault.As(op, fault.Stale, err)
 	}
 	if rpc.IsPruned(err) {
-		return fault.At(op, fault.Unsupported, "/blocks", "the provider of %s no longer has the state of block %d: choose a newer block (most keep the last 128), or put an archive node first in chains[].rpc", p.pinned, p.head.Number)
+		return fault.At(op, fault.Unsupported, "/blocks",
+			"the provider of %s no longer has the state of block %d: choose a newer block (most keep the last 128), or put an archive node first in chains[].rpc",
+			p.pinned, p.head.Number)
 	}
 	return fault.New(op, fault.Unavailable, "block %d of %s could not be read: %s", p.head.Number, p.pinned, fault.Detail(err))
 }

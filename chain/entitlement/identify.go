@@ -46,7 +46,7 @@ func (d *Decider) Identify(ctx context.Context, chain model.ChainID, all []model
 		r := results[i*each : (i+1)*each]
 		t, ok := traitsOf(r[0])
 		if !ok {
-			return nil, fault.New(op, fault.Stale, "%v does not say what is at %v: %v", w.Chain(), all[i], r[0].Err)
+			return nil, fault.New(op, fault.Stale, "%v: cannot identify the contract at %v: %v", w.Chain(), all[i], r[0].Err)
 		}
 		out[i] = model.ContractFacts{Kind: t.kind(), Rentable: t.any(saysERC4907 | userAnswers), Expiring: t.any(saysERC5643 | expiresAnswers)}
 		if out[i].Kind == model.KindNothing && hasAmount(r[1]) {

@@ -43,7 +43,7 @@ func (d *Decider) Recheck(ctx context.Context, rights []Right, atLeast []model.B
 	var indexes []int
 	for i, r := range rights {
 		if !slices.Equal(r.Gate.Chains(), chains) || len(chains) == 0 {
-			return nil, fault.New(op, fault.Invalid, "rights of one recheck must read the same chains, got %v and %v", chains, r.Gate.Chains())
+			return nil, fault.New(op, fault.Invalid, "all rights in a recheck must read the same chains, got %v and %v", chains, r.Gate.Chains())
 		}
 		staleness = max(staleness, r.Gate.MaxStaleness)
 		if r.Wallet.IsZero() || d.watch(ctx, r.Gate.Contracts()) != nil {

@@ -122,7 +122,8 @@ func (p archiveSource) ReceivedTokens(ctx context.Context, contract model.Addres
 	step := p.head + 1
 	for from, reads := uint64(0), 0; from <= p.head; reads++ {
 		if reads == maxRangeReads {
-			return nil, fault.New("chain/entitlement.ReceivedTokens", fault.Unsupported, "the provider returns logs of only %d blocks at a time, too few to find a wallet's tokens: the gate must set token_ids", step)
+			return nil, fault.New("chain/entitlement.ReceivedTokens", fault.Unsupported,
+				"the provider returns logs of only %d blocks at a time, too few to find a wallet's tokens: the gate must set token_ids", step)
 		}
 		to := min(from+step-1, p.head)
 		logs, err := p.LogsIn(ctx, from, to, f)

@@ -1,5 +1,5 @@
-// Package events decodes the contract events that may change who owns or may use a token, or whose
-// holdings count for which wallet:
+// Package events decodes the contract events that may change who owns or may use a token, or which
+// wallets are linked by a delegation:
 //
 //   - Transfer of ERC-721 and ERC-20;
 //   - ConsecutiveTransfer of ERC-2309, the only event of some collections at minting;

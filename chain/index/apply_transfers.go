@@ -32,7 +32,7 @@ type holding struct {
 	wallet model.Wallet
 }
 
-// series is what a batch adds to the rows of one subject.
+// series holds the rows that a batch adds for one subject.
 type series struct {
 	total uint256.Int
 	owner model.Address

@@ -25,11 +25,11 @@ type Decide func(ctx context.Context, g model.Gate, wallets []model.Wallet, at [
 // Count.
 func (s *Set) DecideWith(d Decide) { s.decide = d }
 
-// Count counts the wallets that a gate admits at the newest indexed blocks. It considers those that hold or have
-// rented what the rules ask for, and those on the gate's lists, but no wallet that only received a delegation.
+// Count counts the wallets that a gate admits at the newest indexed blocks. It considers holders and
+// renters of the required tokens, and wallets on the gate's allow lists, but not mere delegates.
 //
-// It reads who holds what from the index, and asks the chain only about wallets for which that does not
-// suffice. If a contract is not indexed yet, it starts to be, and the count has Counting set.
+// It reads the holdings from the index, and falls back to the chain only where they are inconclusive. If
+// a contract is not indexed yet, it starts to be, and the count has Counting set.
 func (s *Set) Count(ctx context.Context, raw json.RawMessage) (model.GateCount, error) {
 	const op = "chain/index.Count"
 	g, err := s.parse(raw)

@@ -90,7 +90,8 @@ func New(cfg Config, source Source, db *kv.DB, log *zap.Logger, m *Metrics) (*In
 		cfg.Check = defaultCheck
 	}
 	x := &Index{cfg: cfg, source: source, store: openStore(db, cfg.Chain.ID), metrics: m, wake: make(chan struct{}, 1), cache: newCache(),
-		log: log.Named("index").With(zap.Uint64("chain", uint64(cfg.Chain.ID))), ranges: newRanger(), verifications: newChecks(), toTrack: map[model.Address]time.Time{}, progress: map[model.Address]progress{}}
+		log: log.Named("index").With(zap.Uint64("chain", uint64(cfg.Chain.ID))), ranges: newRanger(),
+		verifications: newChecks(), toTrack: map[model.Address]time.Time{}, progress: map[model.Address]progress{}}
 	var err error
 	if x.contracts, x.window, err = x.store.load(); err != nil {
 		return nil, fault.Wrap(op, err)

@@ -52,7 +52,8 @@ func (x *Index) interests() (n int) {
 	return n
 }
 
-// prolong sets how long a contract stays indexed: zero for good. It calls done once that is on disk.
+// prolong sets how long a contract stays indexed; zero means permanently. It calls done once that is on
+// disk.
 func (x *Index) prolong(c *contract, until time.Time, done func()) error {
 	next := *c
 	next.Until = 0

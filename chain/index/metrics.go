@@ -24,10 +24,11 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 		return prometheus.NewCounterVec(prometheus.CounterOpts{Name: name, Help: help}, labels)
 	}
 	m := &Metrics{
-		reg:        reg,
-		logs:       counter("streamgate_index_logs_total", "Indexed events.", "chain"),
-		undone:     counter("streamgate_index_undone_blocks_total", "Blocks that the index undid after reorgs.", "chain"),
-		rebuilds:   counter("streamgate_index_rebuilds_total", "Contracts whose index was deleted, by reason: reorg below the window, mismatch, given up, or named by a gate after that.", "chain", "reason"),
+		reg:    reg,
+		logs:   counter("streamgate_index_logs_total", "Indexed events.", "chain"),
+		undone: counter("streamgate_index_undone_blocks_total", "Blocks that the index undid after reorgs.", "chain"),
+		rebuilds: counter("streamgate_index_rebuilds_total",
+			"Contracts whose index was deleted, by reason: reorg below the window, mismatch, given up, or named by a gate after that.", "chain", "reason"),
 		compared:   counter("streamgate_index_compared_total", "Holdings that matched the chain.", "chain"),
 		mismatches: counter("streamgate_index_mismatches_total", "Holdings that differed from the chain: the provider lost events, or the contract moves tokens without any.", "chain"),
 	}
@@ -46,7 +47,7 @@ func (m *Metrics) watch(x *Index) error {
 	for _, err := range []error{
 		gauge("streamgate_index_block", "Newest indexed block.", func(s Summary) float64 { return float64(s.Tip) }),
 		gauge("streamgate_index_contracts", "Indexed contracts.", func(s Summary) float64 { return float64(s.Contracts) }),
-		gauge("streamgate_index_backfill_ratio", "Progress of the contract whose past is least complete; 1 when all are complete.", func(s Summary) float64 { return s.Ratio }),
+		gauge("streamgate_index_backfill_ratio", "Backfill progress of the least complete contract; 1 when all are complete.", func(s Summary) float64 { return s.Ratio }),
 		gauge("streamgate_index_doubted", "Contracts with incomplete events, or given up.", func(s Summary) float64 { return float64(s.Doubted) }),
 		gauge("streamgate_index_bytes", "Approximate size of all rows.", func(s Summary) float64 { return float64(s.Bytes) }),
 	} {

@@ -63,7 +63,7 @@ const (
 )
 
 // errMalformedRow means that a row on disk is not in our format.
-var errMalformedRow = errors.New("row of the index is malformed")
+var errMalformedRow = errors.New("malformed index row")
 
 // encode appends an entry to a row that starts at a block.
 func (e *entry) encode(b []byte, first uint64) []byte {

@@ -12,7 +12,7 @@ import (
 func (x *Index) giveUp(c *contract, why string) error {
 	next := *c
 	next.Stopped = why
-	x.log.Warn("contract given up", zap.Stringer("contract", c.Address), zap.String("reason", why))
+	x.log.Warn("indexing of a contract abandoned", zap.Stringer("contract", c.Address), zap.String("reason", why))
 	return x.restart([]*contract{&next}, "given-up", func(*update) {})
 }
 

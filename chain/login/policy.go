@@ -36,7 +36,7 @@ func (p Policy) Check(v model.Viewer) (model.SignIn, error) {
 		if !p.upgraded() {
 			return model.SignIn{}, nil
 		}
-		return model.SignIn{}, fault.New(op, fault.Unauthorized, "the login is of a release whose logins are no longer accepted: sign in again")
+		return model.SignIn{}, fault.New(op, fault.Unauthorized, "the login was issued by an older release and is no longer accepted: sign in again")
 	}
 	who, err := p.SignIn(v.Signed, v.Wallet)
 	if err == nil && who.ByContract && v.Voucher.IsZero() {

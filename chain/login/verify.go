@@ -8,7 +8,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// Proof is what a signed sign-in message proves.
+// Proof is the verified content of a signed sign-in message.
 type Proof struct {
 	Address   model.Address
 	Domain    string // where the viewer signs in

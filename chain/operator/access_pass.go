@@ -37,7 +37,7 @@ func (o *Operator) Transfer(ctx context.Context, contract, to model.Address, id 
 	}
 	data, err := bindings.NewAccessPass().TryPackTransferFrom(common.Address(o.Address()), common.Address(to), n)
 	if err != nil {
-		return model.BlockRef{}, fault.As("operator.Transfer", fault.Invalid, err)
+		return model.BlockRef{}, fault.As("chain/operator.Transfer", fault.Invalid, err)
 	}
 	receipt, err := o.invoke(ctx, contract, data)
 	if err != nil {
@@ -58,18 +58,18 @@ func (o *Operator) OwnerOf(ctx context.Context, contract model.Address, id strin
 		return model.Address{}, err
 	}
 	owner, err := bindings.NewAccessPass().UnpackOwnerOf(out)
-	return model.Address(owner), fault.Wrap("operator.OwnerOf", err)
+	return model.Address(owner), fault.Wrap("chain/operator.OwnerOf", err)
 }
 
 func tokenID(id string) (*big.Int, error) {
 	n, ok := new(big.Int).SetString(id, 10)
 	if !ok || n.Sign() < 0 || n.BitLen() > 256 {
-		return nil, fault.At("operator", fault.Invalid, "token_id", "token id %q: want a decimal number of at most 256 bits", id)
+		return nil, fault.At("chain/operator", fault.Invalid, "token_id", "token id %q: want a decimal number of at most 256 bits", id)
 	}
 	return n, nil
 }
 
-// Revoke burns pass id, whoever owns it. The key needs the revoker role.
+// Revoke burns pass id, regardless of its owner. The key needs the revoker role.
 func (o *Operator) Revoke(ctx context.Context, contract model.Address, id string) (model.BlockRef, error) {
 	n, err := tokenID(id)
 	if err != nil {

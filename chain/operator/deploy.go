@@ -44,7 +44,7 @@ func RegistryCode() []byte { return common.FromHex(bindings.VideoRegistryMetaDat
 // CreateAt deploys code by CREATE2, so that its address is the same on every chain. If there is a
 // contract at that address already, it has the same code, and nothing is sent.
 func (o *Operator) CreateAt(ctx context.Context, salt model.Hash, code []byte) (Deployment, error) {
-	const op = "operator.CreateAt"
+	const op = "chain/operator.CreateAt"
 	out := Deployment{Contract: AddressOf(salt, code)}
 	there, err := o.codeAt(ctx, common.Address(out.Contract))
 	if err != nil || len(there) > 0 {

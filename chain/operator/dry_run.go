@@ -32,6 +32,6 @@ func (o *Operator) dryRun(tx *types.DynamicFeeTx) error {
 	if tx.To != nil {
 		to = *tx.To
 	}
-	return fault.As("operator.send", fault.Conflict, &Planned{Chain: o.chain, From: o.Address(), To: model.Address(to), Nonce: tx.Nonce, Gas: tx.Gas,
+	return fault.As("chain/operator.send", fault.Conflict, &Planned{Chain: o.chain, From: o.Address(), To: model.Address(to), Nonce: tx.Nonce, Gas: tx.Gas,
 		FeePerGas: tx.GasFeeCap.String(), TipPerGas: tx.GasTipCap.String(), AtMost: types.NewTx(tx).Cost().String()})
 }

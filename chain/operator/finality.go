@@ -36,7 +36,7 @@ func ParseFinality(s string) (Finality, error) {
 	}
 	n, err := strconv.ParseUint(s, 10, 32)
 	if err != nil {
-		return Finality{}, fault.At("operator.ParseFinality", fault.Invalid, "wait", "--wait %q: want block, safe, finalized or a number of blocks", s)
+		return Finality{}, fault.At("chain/operator.ParseFinality", fault.Invalid, "wait", "--wait %q: want block, safe, finalized or a number of blocks", s)
 	}
 	return Finality{blocks: n}, nil
 }
@@ -48,7 +48,7 @@ func (f Finality) none() bool { return f.tag == 0 && f.blocks == 0 }
 // tag, or the provider does not know it, the depth of the deepest known reorg is used; instead is
 // that depth, otherwise 0.
 func (o *Operator) finalBlock(ctx context.Context) (number, instead uint64, err error) {
-	const op = "operator.finalBlock"
+	const op = "chain/operator.finalBlock"
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	depth := o.opts.Wait.blocks
@@ -84,7 +84,7 @@ func (o *Operator) reorgDepth() uint64 {
 // transaction, it is sent again. Errors of the provider do not end the wait, because the
 // transaction was already mined; only ctx does.
 func (o *Operator) awaitFinality(ctx context.Context, tx *types.Transaction, in *types.Receipt) (*types.Receipt, error) {
-	const op = "operator.awaitFinality"
+	const op = "chain/operator.awaitFinality"
 	wait, reported := minPoll, false
 	for !o.opts.Wait.none() {
 		sure, instead, err := o.finalBlock(ctx)

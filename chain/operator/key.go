@@ -19,14 +19,14 @@ type Key struct{ private *ecdsa.PrivateKey }
 // NewKey makes a random key.
 func NewKey() (Key, error) {
 	k, err := crypto.GenerateKey()
-	return Key{k}, fault.Wrap("operator.NewKey", err)
+	return Key{k}, fault.Wrap("chain/operator.NewKey", err)
 }
 
 // KeyFromHex parses 64 hex digits, with or without 0x. Its error never contains the key.
 func KeyFromHex(s string) (Key, error) {
 	k, err := crypto.HexToECDSA(strings.TrimPrefix(strings.TrimSpace(s), "0x"))
 	if err != nil {
-		return Key{}, fault.New("operator.KeyFromHex", fault.Invalid, "want 64 hex digits of a private key")
+		return Key{}, fault.New("chain/operator.KeyFromHex", fault.Invalid, "want 64 hex digits of a private key")
 	}
 	return Key{k}, nil
 }

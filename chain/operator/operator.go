@@ -47,14 +47,14 @@ type Operator struct {
 // they are mined.
 func New(ctx context.Context, rpcURL string, key Key) (*Operator, error) {
 	if key.private == nil {
-		return nil, fault.At("operator.New", fault.Invalid, "key", "no private key")
+		return nil, fault.At("chain/operator.New", fault.Invalid, "key", "no private key")
 	}
 	return NewWith(ctx, rpcURL, key, Options{})
 }
 
 // NewWith does the same as New, with any signer and with options.
 func NewWith(ctx context.Context, rpcURL string, signer Signer, opts Options) (*Operator, error) {
-	const op = "operator.New"
+	const op = "chain/operator.New"
 	if opts.BumpAfter <= 0 {
 		opts.BumpAfter = defaultBumpAfter
 	}
@@ -91,7 +91,7 @@ func (o *Operator) Chain() model.ChainID { return o.chain }
 
 // call reads a contract at the newest block.
 func (o *Operator) call(ctx context.Context, to model.Address, data []byte) ([]byte, error) {
-	const op = "operator.call"
+	const op = "chain/operator.call"
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	addr := common.Address(to)

@@ -57,7 +57,7 @@ func (o *Operator) pay(ctx context.Context, op string, to common.Address, data [
 // PayForPasses deploys an AccessPass collection with this key as its admin, and returns what that cost. The address is
 // AddressOf(salt, AccessPassCode(…)). If the collection exists, nothing is sent.
 func (o *Operator) PayForPasses(ctx context.Context, salt model.Hash, name, symbol string, p Payment) (*big.Int, error) {
-	const op = "operator.PayForPasses"
+	const op = "chain/operator.PayForPasses"
 	code := AccessPassCode(name, symbol, o.Address())
 	there, err := o.codeAt(ctx, common.Address(AddressOf(salt, code)))
 	if err != nil || len(there) > 0 {
@@ -74,7 +74,7 @@ func (o *Operator) PayForPasses(ctx context.Context, salt model.Hash, name, symb
 
 // PayForMint mints a pass for a wallet, and returns what that cost. The key needs the minter role.
 func (o *Operator) PayForMint(ctx context.Context, contract, to model.Address, id string, p Payment) (*big.Int, error) {
-	const op = "operator.PayForMint"
+	const op = "chain/operator.PayForMint"
 	n, err := tokenID(id)
 	if err != nil {
 		return new(big.Int), err

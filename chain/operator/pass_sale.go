@@ -11,7 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// EndSale ends a sale for good. The key must be that of the sale's creator.
+// EndSale ends a sale permanently. The key must be that of the sale's creator.
 func (o *Operator) EndSale(ctx context.Context, contract model.Address) (model.BlockRef, error) {
 	return o.transact(ctx, "operator.EndSale", contract, sale.EndData(), nil)
 }
@@ -23,7 +23,7 @@ func (o *Operator) CollectSale(ctx context.Context, contract, to model.Address) 
 
 // Sale returns the state of a sale for a wallet. The error is NotFound if there is none.
 func (o *Operator) Sale(ctx context.Context, contract model.Address, w model.Wallet) (model.Sale, error) {
-	const op = "operator.Sale"
+	const op = "chain/operator.Sale"
 	code, err := o.codeAt(ctx, common.Address(contract))
 	if err != nil {
 		return model.Sale{}, err
@@ -58,8 +58,8 @@ func (o *Operator) Balance(ctx context.Context, account model.Address) (*big.Int
 	return n, callError("operator.Balance", "balance of "+common.Address(account).Hex(), err)
 }
 
-// maxClaimGas is what a claim may use: a sale uses some 200,000, and a contract account a few hundred
-// thousand more for its signature.
+// maxClaimGas is the gas limit of a claim: a sale uses some 200,000, and a contract account a few
+// hundred thousand more for its signature.
 const maxClaimGas = 1_000_000
 
 // Claim carries out a claim that a wallet has signed, and pays for the transaction. It calls approve with
@@ -67,7 +67,7 @@ const maxClaimGas = 1_000_000
 // the transaction's hash. The result is what the claim cost in the end: zero if nothing was sent, and the
 // highest cost if it is unknown whether the transaction was mined.
 func (o *Operator) Claim(ctx context.Context, c sale.Claim, approve func(cost *big.Int) error, sent func(model.Hash)) (*big.Int, model.BlockRef, error) {
-	const op = "operator.Claim"
+	const op = "chain/operator.Claim"
 	data, err := c.Data()
 	if err != nil {
 		return new(big.Int), model.BlockRef{}, fault.As(op, fault.Invalid, err)

@@ -34,7 +34,7 @@ type Remote struct {
 func NewRemote(ctx context.Context, url string, account model.Address) (*Remote, error) {
 	client, err := rpc.DialContext(ctx, url)
 	if err != nil {
-		return nil, fault.As("operator.NewRemote", fault.Unavailable, fmt.Errorf("signer %s: %w", url, err))
+		return nil, fault.As("chain/operator.NewRemote", fault.Unavailable, fmt.Errorf("signer %s: %w", url, err))
 	}
 	return &Remote{client: client, account: account}, nil
 }
@@ -45,7 +45,7 @@ func (r *Remote) Address() model.Address { return r.account }
 // SignTx implements Signer. It checks that the result is the same transaction, signed by the
 // account.
 func (r *Remote) SignTx(ctx context.Context, chain model.ChainID, tx *types.Transaction) (*types.Transaction, error) {
-	const op = "operator.Remote"
+	const op = "chain/operator.Remote"
 	ctx, cancel := context.WithTimeout(ctx, signTimeout)
 	defer cancel()
 	ask := map[string]any{
@@ -86,7 +86,7 @@ func isMethodMissing(err error) bool {
 
 // signingError explains a missing signature: the service refused, or did not answer.
 func (r *Remote) signingError(err error) error {
-	const op = "operator.Remote"
+	const op = "chain/operator.Remote"
 	var answer rpc.Error
 	if errors.As(err, &answer) {
 		return fault.New(op, fault.Conflict, "the signer refused to sign for %s: %w", common.Address(r.account), err)

@@ -17,7 +17,7 @@ import (
 const replacementPct = 13
 
 // errFeeCaps means that a replacement would exceed the fee caps.
-var errFeeCaps = errors.New("it pays as much as the caps allow: raise --max-fee and --max-tip, or wait for lower fees")
+var errFeeCaps = errors.New("its fees have reached the caps: raise --max-fee and --max-tip, or wait for lower fees")
 
 // attempts are the transactions with one nonce: only one of them is mined.
 type attempts []*types.Transaction
@@ -53,7 +53,7 @@ func (o *Operator) awaitWithReplacements(ctx context.Context, tx *types.Transact
 // node refuses the replacement. An earlier transaction may then be mined already, or will be when
 // the base fee falls.
 func (o *Operator) replace(ctx context.Context, tx *types.Transaction) (*types.Transaction, error) {
-	const op = "operator.replace"
+	const op = "chain/operator.replace"
 	tip, fee := replacementFee(tx.GasTipCap(), o.opts.MaxTip), replacementFee(tx.GasFeeCap(), o.opts.MaxFee)
 	if tip == nil || fee == nil || tip.Cmp(fee) > 0 {
 		return nil, fault.As(op, fault.Conflict, errFeeCaps)

@@ -23,7 +23,7 @@ func TestPendingTransactionIsReplacedUpToTheCap(t *testing.T) {
 	until(t, "it is in the pool", func() bool { first = pendingTip(t, c); return first != nil })
 	until(t, "it is replaced", func() bool { return pendingTip(t, c).Cmp(first) > 0 })
 	var last *big.Int
-	until(t, "it pays as much as the caps allow", func() bool {
+	until(t, "its fees have reached the caps", func() bool {
 		last = pendingTip(t, c)
 		return last.Int64()*113/100+1 > limit
 	})

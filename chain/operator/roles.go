@@ -28,7 +28,7 @@ func roleHash(name string) ([32]byte, error) {
 	case "revoker":
 		return crypto.Keccak256Hash([]byte("REVOKER_ROLE")), nil
 	}
-	return [32]byte{}, fault.At("operator.roleHash", fault.Invalid, "role", "role %q: want one of %s", name, strings.Join(Roles(), ", "))
+	return [32]byte{}, fault.At("chain/operator.roleHash", fault.Invalid, "role", "role %q: want one of %s", name, strings.Join(Roles(), ", "))
 }
 
 // GrantRoleData encodes the call that grants an account a role of an AccessPass.
@@ -71,7 +71,7 @@ type Verified struct {
 // Verify compares the code at an address with our contracts, byte by byte, and lists the roles of
 // an account. The error for any other code is Conflict.
 func (o *Operator) Verify(ctx context.Context, contract, account model.Address) (Verified, error) {
-	const op = "operator.Verify"
+	const op = "chain/operator.Verify"
 	out := Verified{Chain: o.chain, Contract: contract}
 	code, err := o.codeAt(ctx, common.Address(contract))
 	if err != nil {

@@ -19,7 +19,7 @@ import (
 // invoke sends data to a contract. It checks that the contract exists, because a transaction to an
 // address without code would succeed without effect.
 func (o *Operator) invoke(ctx context.Context, contract model.Address, data []byte) (*types.Receipt, error) {
-	const op = "operator.invoke"
+	const op = "chain/operator.invoke"
 	to := common.Address(contract)
 	asked, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
@@ -103,7 +103,7 @@ func (o *Operator) sendWith(ctx context.Context, to *common.Address, data []byte
 // came first. A receipt has no reason, so the call is repeated on the state after its block, which
 // nearly always gives the same reason.
 func (o *Operator) reverted(ctx context.Context, tx *types.Transaction, receipt *types.Receipt) error {
-	const op = "operator.send"
+	const op = "chain/operator.send"
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	what := fmt.Sprintf("transaction %s reverted in block %v", tx.Hash(), receipt.BlockNumber)
@@ -118,7 +118,7 @@ func (o *Operator) reverted(ctx context.Context, tx *types.Transaction, receipt 
 
 // submit prepares and signs a transaction and sends it to the node, one at a time.
 func (o *Operator) submit(ctx context.Context, to *common.Address, data []byte, approve func(*types.DynamicFeeTx) error) (*types.Transaction, error) {
-	const op = "operator.submit"
+	const op = "chain/operator.submit"
 	select {
 	case o.sending <- struct{}{}:
 		defer func() { <-o.sending }()
@@ -154,7 +154,7 @@ func (o *Operator) submit(ctx context.Context, to *common.Address, data []byte, 
 
 // prepare asks the node for nonce, gas and fees.
 func (o *Operator) prepare(ctx context.Context, to *common.Address, data []byte) (*types.DynamicFeeTx, error) {
-	const op = "operator.submit"
+	const op = "chain/operator.submit"
 	from := common.Address(o.Address())
 	free := o.nonces.nextFree(time.Now())
 	nonce, err := o.client.PendingNonceAt(ctx, from)
@@ -182,8 +182,7 @@ func (o *Operator) prepare(ctx context.Context, to *common.Address, data []byte)
 	if limit := o.opts.MaxFee; limit != nil && head.BaseFee.Cmp(limit) > 0 {
 		return nil, fault.New(op, fault.Conflict, "the base fee of chain %d is %s, above the cap of %s: wait, or raise --max-fee", o.chain, Gwei(head.BaseFee), Gwei(limit))
 	}
-	// Twice the base fee suffices for five full blocks. The chain does not charge what is not
-	// needed.
+	// Twice the base fee suffices for five full blocks. Unused gas is not charged.
 	tip = limitFee(tip, o.opts.MaxTip)
 	fee := limitFee(new(big.Int).Add(tip, new(big.Int).Mul(head.BaseFee, big.NewInt(2))), o.opts.MaxFee)
 	return &types.DynamicFeeTx{
@@ -195,7 +194,7 @@ func (o *Operator) prepare(ctx context.Context, to *common.Address, data []byte)
 // awaitReceipt polls for the receipt of any of several transactions with the same nonce, at
 // growing intervals: a dev chain has it in milliseconds, a public one in seconds.
 func (o *Operator) awaitReceipt(ctx context.Context, all attempts) (*types.Transaction, *types.Receipt, error) {
-	const op = "operator.awaitReceipt"
+	const op = "chain/operator.awaitReceipt"
 	newest := all[len(all)-1].Hash()
 	pauses, failures := backoff.ExponentialBackOff{InitialInterval: minPoll, Multiplier: 1.5, MaxInterval: maxPoll}, 0
 	for {

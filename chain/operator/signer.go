@@ -22,13 +22,13 @@ type Signer interface {
 // SignTx implements Signer.
 func (k Key) SignTx(_ context.Context, chain model.ChainID, tx *types.Transaction) (*types.Transaction, error) {
 	signed, err := types.SignTx(tx, signerOf(chain), k.private)
-	return signed, fault.Wrap("operator.SignTx", err)
+	return signed, fault.Wrap("chain/operator.SignTx", err)
 }
 
 // KeyFromKeystore opens an encrypted key file of geth and most wallets (Web3 Secret Storage). Its
 // key derivation takes about a second, by design.
 func KeyFromKeystore(path, passwordFile string) (Key, error) {
-	const op = "operator.KeyFromKeystore"
+	const op = "chain/operator.KeyFromKeystore"
 	file, err := textfile.ReadFile(path)
 	if err != nil {
 		return Key{}, fault.As(op, fault.Invalid, err)

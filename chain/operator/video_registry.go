@@ -12,7 +12,7 @@ import (
 func (o *Operator) RegisterVideo(ctx context.Context, registry model.Address, video model.VideoID, root string, gate model.Hash) error {
 	data, err := bindings.NewVideoRegistry().TryPackRegister(string(video), root, gate)
 	if err != nil {
-		return fault.As("operator.RegisterVideo", fault.Invalid, err)
+		return fault.As("chain/operator.RegisterVideo", fault.Invalid, err)
 	}
 	_, err = o.invoke(ctx, registry, data)
 	return err

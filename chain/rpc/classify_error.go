@@ -9,9 +9,8 @@ import (
 	gethrpc "github.com/ethereum/go-ethereum/rpc"
 )
 
-// errorClass is what a provider's error means. JSON-RPC has no codes for most cases, and
-// providers use the same code for different things, so a code counts only where it is certain;
-// otherwise the text decides.
+// errorClass classifies a provider's error. JSON-RPC has no codes for most cases, and providers use the
+// same code for different things, so a code counts only where it is certain; otherwise the text decides.
 type errorClass uint8
 
 const (

@@ -96,7 +96,7 @@ func (s *scanner) log() (l Log) {
 	return l
 }
 
-// scanner reads JSON step by step. Anything unexpected sets bad for good.
+// scanner reads JSON step by step. Anything unexpected sets bad, which is never cleared.
 type scanner struct {
 	b   []byte
 	bad bool

@@ -96,7 +96,7 @@ type MissingHelper struct {
 // Says describes the problem.
 func (l MissingHelper) Says() string {
 	if l.Other {
-		return l.Name + " has other code than its authors deployed, so it is not used"
+		return l.Name + " does not have the expected bytecode, so it is not used"
 	}
 	return "no " + l.Name + " on this chain"
 }

@@ -33,12 +33,12 @@ func (w *Watcher) catchUp(ctx context.Context, n Node, head rpc.Header, at time.
 	case back < 0:
 		return w.reset(ctx, n, head, at, "reorg deeper than the window, found after a gap")
 	case head.Number-tip.Number > maxGap:
-		return w.reset(ctx, n, head, at, "gap too long to read")
+		return w.reset(ctx, n, head, at, "gap too long to backfill")
 	case back > 0:
 		return w.commitBlocks(nil, back, nil, 0, at)
 	}
 	target := w.windowStart(head.Number)
-	w.log.Info("reading missed blocks", zap.Uint64("from", w.canonical.tip().Number+1), zap.Uint64("to", target))
+	w.log.Info("backfilling missed blocks", zap.Uint64("from", w.canonical.tip().Number+1), zap.Uint64("to", target))
 	for size := uint64(firstRange); w.canonical.tip().Number < target; {
 		to := min(w.canonical.tip().Number+size, target)
 		switch err := w.readRange(ctx, n, to, at); {

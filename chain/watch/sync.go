@@ -23,7 +23,7 @@ const (
 )
 
 // errBehind means that the provider does not have our tip yet, or the chain went back.
-var errBehind = errors.New("provider says that an older block is the head")
+var errBehind = errors.New("provider reported an older block as the head")
 
 // sync brings the window up to the provider's head and confirms it.
 func (w *Watcher) sync(ctx context.Context, n Node) error {

@@ -45,8 +45,8 @@ func (w *Watcher) Pace() (block, poll time.Duration) {
 	return p.measured, poll
 }
 
-// MayHold reports whether a block can be on the chain that View shows: it is in the window, or
-// nobody can tell because it is older than the window or named by number only.
+// MayHold reports whether a block can be on the chain that View shows: it is in the window, or that
+// cannot be checked because it is older than the window or named by number only.
 func (w *Watcher) MayHold(b model.BlockRef) bool {
 	window := w.state.Load().window
 	if b.Hash.IsZero() || len(window) == 0 || b.Number < window[0].Number {

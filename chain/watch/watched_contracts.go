@@ -17,8 +17,8 @@ import (
 // watchPause is the pause between attempts to read the window's logs in Watch.
 const watchPause = 100 * time.Millisecond
 
-// Watch adds contracts to those whose events the journal holds, for good. Once it returns nil, the
-// journal gets every change above View's head, and an undo for every change in the window whose
+// Watch adds contracts to those whose events the journal holds. They are never removed. Once it returns
+// nil, the journal gets every change above View's head, and an undo for every change in the window whose
 // block a reorg replaces. So what is read at the head after Watch is valid until the journal says
 // otherwise. Contracts that are watched already cost nothing.
 func (w *Watcher) Watch(ctx context.Context, contracts ...model.Address) error {

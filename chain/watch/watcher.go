@@ -128,7 +128,8 @@ func New(cfg Config, db *kv.DB, log *zap.Logger, m *Metrics) (*Watcher, error) {
 	}
 	ready := maps.Clone(w.contracts)
 	w.ready.Store(&ready)
-	w.state.Store(&state{window: w.canonical.headers(), movedAt: time.Now(), pace: blockPace{expected: cfg.Chain.BlockTime, measured: cfg.Chain.BlockTime}, seq: s.journal.Last(), generation: s.journal.Generation()})
+	w.state.Store(&state{window: w.canonical.headers(), movedAt: time.Now(),
+		pace: blockPace{expected: cfg.Chain.BlockTime, measured: cfg.Chain.BlockTime}, seq: s.journal.Last(), generation: s.journal.Generation()})
 	return w, fault.As(op, fault.Conflict, m.age(cfg.Chain.ID, w.View))
 }
 

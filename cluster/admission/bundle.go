@@ -62,7 +62,7 @@ type Bundle struct {
 	Welcome *Welcome `json:"welcome,omitempty"`
 }
 
-// Welcome has what a new node needs for its configuration.
+// Welcome holds the initial settings of a new node.
 type Welcome struct {
 	Name   model.NodeName `json:"name"`
 	Region string         `json:"region"`

@@ -56,7 +56,7 @@ func (c Code) String() string {
 func ParseCode(text string) (Code, error) {
 	const op = "cluster/admission.ParseCode"
 	if len(text) > maxCode {
-		return Code{}, fault.New(op, fault.Invalid, "the text has %d characters, which is more than any code", len(text))
+		return Code{}, fault.New(op, fault.Invalid, "the text has %d characters, too many for a join code", len(text))
 	}
 	plain := strings.Map(func(r rune) rune {
 		if r = unicode.ToLower(r); r >= 'a' && r <= 'z' || r >= '0' && r <= '9' {
@@ -66,15 +66,15 @@ func ParseCode(text string) (Code, error) {
 	}, text)
 	_, body, found := strings.Cut(plain, codePrefix)
 	if !found {
-		return Code{}, fault.New(op, fault.Invalid, "this is no code for joining a cluster: it starts with %s, and `streamgate cluster invite` prints it on an origin", codePrefix)
+		return Code{}, fault.New(op, fault.Invalid, "this is not a join code: codes start with %s, and `streamgate cluster invite` prints one on an origin", codePrefix)
 	}
 	// People who type a code mistake these for letters.
 	b := decode(strings.NewReplacer("0", "o", "1", "l", "8", "b").Replace(body))
 	if b == nil {
-		return Code{}, fault.New(op, fault.Invalid, "the code is incomplete or has a mistake in it: copy the whole line again")
+		return Code{}, fault.New(op, fault.Invalid, "the code is incomplete or mistyped: copy the whole line again")
 	}
 	if b[0] != codeVersion {
-		return Code{}, fault.New(op, fault.Unsupported, "the code is of version %d, and this release reads version %d: install the release that the origin runs", b[0], codeVersion)
+		return Code{}, fault.New(op, fault.Unsupported, "the code has version %d, but this release reads version %d: install the release that the origin runs", b[0], codeVersion)
 	}
 	b = b[header:]
 	c := Code{Invitation: hex.EncodeToString(b[:idBytes]), Secret: b[idBytes : idBytes+secretBytes]}

@@ -1,14 +1,14 @@
-// Package admission lets machines into the cluster, and renews what they need to stay in it.
+// Package admission enrols machines in the cluster, and renews their certificates and secrets.
 //
-// Each origin has the key of the cluster's CA. It answers two kinds of callers on its port for
-// nodes: a machine with an invitation, which has no certificate yet, and a node whose certificate
-// is still valid. Both send requests to sign keys that they made themselves, and get a Bundle:
-// certificates, the cluster's secrets and the addresses of the origins.
+// Each origin has the key of the cluster's CA. It answers two kinds of callers on its port for nodes: a
+// machine with an invitation, which has no certificate yet, and a node whose certificate is still valid.
+// Both send certificate signing requests for their own keys, and get a Bundle: certificates, the
+// cluster's secrets and the addresses of the origins.
 //
 //	service.go      what an origin answers            renewer.go  how a node keeps its files current
 //	invitations.go  codes that work once              code.go    the text that people paste
 //	registry.go     who was admitted                  sync.go    copies it to the other origins
 //	hosts.go        which public names a node gets    endpoint.go connections without a certificate
 //
-// Removing a node is the business of actors/admin/trust.
+// actors/admin/trust removes nodes.
 package admission

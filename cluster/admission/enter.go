@@ -78,9 +78,9 @@ func (c Code) verify(s tls.ConnectionState) error {
 			return &wrongCluster{fmt.Sprintf("the certificate is not valid at this machine's time, %s: correct its clock", time.Now().Format(time.DateTime))}
 		}
 		if err != nil {
-			return &wrongCluster{"the server does not prove to be an origin of the cluster that made the code: " + err.Error()}
+			return &wrongCluster{"cannot verify that the server is an origin of the cluster that issued the code: " + err.Error()}
 		}
 		return nil
 	}
-	return &wrongCluster{"the server is not an origin of the cluster that made the code: copy the code again, and check that nothing between the machines intercepts TLS"}
+	return &wrongCluster{"the server is not an origin of the cluster that issued the code: copy the code again, and check that nothing between the machines intercepts TLS"}
 }

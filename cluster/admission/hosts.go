@@ -81,7 +81,7 @@ func (s *Service) mayHave(n Node, from netip.Addr, host string) error {
 	case isInternal(host):
 		return fault.At(op, fault.Forbidden, "public_url", "%q: names in streamgate.internal are reserved", host)
 	case notIP == nil && ip.IsUnspecified():
-		return fault.At(op, fault.Invalid, "public_url", "%q means all addresses: name one at which viewers reach the node", host)
+		return fault.At(op, fault.Invalid, "public_url", "%q is a wildcard address: specify one at which viewers reach the node", host)
 	case notIP == nil && ip.Unmap() == from:
 		return nil
 	case hasRole(n.Roles, model.OriginRole):
@@ -90,7 +90,7 @@ func (s *Service) mayHave(n Node, from netip.Addr, host string) error {
 		if from.IsLoopback() {
 			return nil // all nodes are on this machine
 		}
-		return fault.At(op, fault.Invalid, "public_url", "%q is this machine for every viewer: name the host at which viewers reach the node", host)
+		return fault.At(op, fault.Invalid, "public_url", "%q is a loopback address: specify the host at which viewers reach the node", host)
 	case s.Zone != "" && (host == s.Zone || strings.HasSuffix(host, "."+s.Zone)):
 		if host == NodeHost(n.Name, s.Zone) || host == WatchHost(s.Zone) && hasRole(n.Roles, model.EdgeRole) {
 			return nil

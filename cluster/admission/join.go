@@ -29,7 +29,8 @@ func (s *Service) Invite(ctx context.Context, v Invite) (Invitation, Code, error
 		return Invitation{}, Code{}, fault.At(op, fault.Conflict, "name", "%q is the name of all edges in the zone %s: choose another name", v.Name, s.Zone)
 	}
 	if v.Name != "" && s.taken(v.Name) {
-		return Invitation{}, Code{}, fault.At(op, fault.Conflict, "name", "a node named %q is in the cluster: choose another name, or remove that node first (streamgate cluster remove %s)", v.Name, v.Name)
+		return Invitation{}, Code{}, fault.At(op, fault.Conflict, "name",
+			"a node named %q is in the cluster: choose another name, or remove that node first (streamgate cluster remove %s)", v.Name, v.Name)
 	}
 	ca, err := s.issuer()
 	if err != nil {
@@ -40,7 +41,7 @@ func (s *Service) Invite(ctx context.Context, v Invite) (Invitation, Code, error
 		return Invitation{}, Code{}, fault.Wrap(op, err)
 	}
 	if err := s.replicator.Share(ctx, Records{Invitations: []Invitation{i}}); err != nil {
-		s.Log.Warn("an origin does not know the new invitation yet", zap.Error(err)) // it asks for it within a minute
+		s.Log.Warn("new invitation not replicated to all origins yet", zap.Error(err)) // it asks for it within a minute
 	}
 	return i, Code{Invitation: i.ID, Secret: secret, CA: fingerprint(ca.Cert().Raw), Origins: s.Origins()}, nil
 }
@@ -122,7 +123,8 @@ func (s *Service) join(ctx context.Context, from netip.Addr, in Request) (b Bund
 func (j *Join) canBe(roles []model.Role) error {
 	for _, r := range roles {
 		if len(j.Built) > 0 && !slices.Contains(j.Built, r) {
-			return fault.At("cluster/admission.canBe", fault.Unsupported, "roles", "the code is for a node with the role %s, which this build of streamgate does not have: install the complete one and use the same code again, or ask for a code with --roles %s", r, j.Built[0])
+			return fault.At("cluster/admission.canBe", fault.Unsupported, "roles",
+				"the code is for a node with the role %s, which this build of streamgate does not have: install the complete one and use the same code again, or ask for a code with --roles %s", r, j.Built[0])
 		}
 	}
 	return nil
@@ -274,13 +276,14 @@ func (s *Service) welcome(ctx context.Context, n Node, from netip.Addr, in Reque
 		return b, fault.Wrap(op, err)
 	}
 	if err := s.replicator.Share(ctx, Records{Nodes: []Node{n}}); err != nil {
-		s.Log.Warn("an origin does not know the new node yet", zap.Error(err)) // it asks for it within a minute
+		s.Log.Warn("new node not replicated to all origins yet", zap.Error(err)) // it asks for it within a minute
 	}
 	if model.OnlyTranscodes(n.Roles) {
 		b.Welcome = &Welcome{Name: n.Name, Region: n.Region, Roles: n.Roles, Address: to.address}
 		return b, nil
 	}
-	b.Welcome = &Welcome{Name: n.Name, Region: n.Region, Roles: n.Roles, Zone: s.Zone, PublicURL: in.PublicURL, OriginURL: to.originURL, Address: to.address, Networks: s.Networks, Authority: s.Authority}
+	b.Welcome = &Welcome{Name: n.Name, Region: n.Region, Roles: n.Roles, Zone: s.Zone, PublicURL: in.PublicURL,
+		OriginURL: to.originURL, Address: to.address, Networks: s.Networks, Authority: s.Authority}
 	if b.Welcome.Chains, err = chainsFor(s.registry.All().Chains, n.Roles); err != nil {
 		return b, fault.Wrap(op, err)
 	}

@@ -16,8 +16,8 @@ import (
 const (
 	maxNodes       = 4096
 	maxInvitations = 1024
-	// maxTemporary limits the temporary nodes among them, so that whoever has a reusable code cannot keep other nodes from
-	// joining.
+	// maxTemporary limits the temporary nodes among them, so that the holder of a reusable code cannot fill
+	// the registry.
 	maxTemporary = 3000
 	// keepInvitations is how long an invitation stays listed after it expired.
 	keepInvitations = 7 * 24 * time.Hour
@@ -52,8 +52,8 @@ type Node struct {
 	Claimed Claim          `json:"claimed"` // the name
 	// Keys are the newest keys of the node's certificates, as in Claim.
 	Keys []string `json:"keys,omitempty"`
-	// Temporary nodes joined with a reusable code. They often leave for good, so their certificates, and
-	// with them their names, are theirs for a shorter time.
+	// Temporary nodes joined with a reusable code. They often never return, so their certificates and names
+	// expire sooner.
 	Temporary bool `json:"temporary,omitempty"`
 	// Term counts how often the name was given to a new machine after its node was removed.
 	Term int `json:"term,omitempty"`

@@ -58,7 +58,7 @@ type RenewerConfig struct {
 	Hosts     []string // further hosts for their certificates
 
 	// MergeCAs replaces the files Node.CA and CAKey, which may be newer than those of an origin that was
-	// away.
+	// offline.
 	MergeCAs func(certs, keys string) error
 	// MergeSecrets does the same for the file ClusterSecrets.
 	MergeSecrets func(text string) error
@@ -103,8 +103,8 @@ func NewRenewer(cfg RenewerConfig) *Renewer {
 // Domains returns the public hosts of all admitted nodes, as far as this node knows.
 func (k *Renewer) Domains() []string { return k.last.Load().Domains }
 
-// OriginAddresses returns host:port of each origin's server for nodes, as far as this node knows. Those
-// that are away are included.
+// OriginAddresses returns host:port of each origin's server for nodes, as far as this node knows.
+// Offline ones are included.
 func (k *Renewer) OriginAddresses() []string { return k.last.Load().Origins }
 
 // Seeds returns the gossip addresses of the origins, as far as this node knows.
@@ -145,7 +145,7 @@ func (k *Renewer) Run(ctx context.Context) error {
 			return nil
 		}
 		if err := k.Fetch(ctx, false); err != nil {
-			k.Log.Warn("no origin answered; asking again in a minute", zap.Error(err))
+			k.Log.Warn("no origin answered, retrying in a minute", zap.Error(err))
 		}
 	}
 }
@@ -247,7 +247,7 @@ func (k *Renewer) Fetch(ctx context.Context, starting bool) (err error) {
 	return fault.Wrap(op, k.apply(b, node, public, starting))
 }
 
-// comeBack asks for the bundle as a node whose CA was replaced while it was away. It accepts both CAs
+// comeBack asks for the bundle as a node whose CA was replaced while it was offline. It accepts both CAs
 // until it has its new certificate.
 func (k *Renewer) comeBack(ctx context.Context, certs *tlsutil.Certs, in Request) (Bundle, *pending, error) {
 	const op = "cluster/admission.comeBack"
@@ -265,7 +265,7 @@ func (k *Renewer) comeBack(ctx context.Context, certs *tlsutil.Certs, in Request
 		return b, nil, fault.As(op, fault.Unavailable, err)
 	}
 	b.CA += string(old)
-	k.Log.Info("the CA was replaced while this node was away")
+	k.Log.Info("the CA was replaced while this node was offline")
 	k.Ask() // once it has its new certificate, an origin's next answer ends the old CA
 	return b, &p, nil
 }
@@ -365,7 +365,9 @@ func (k *Renewer) Check() []health.Reason {
 		if err != nil || time.Since(at) < overdue {
 			continue
 		}
-		return []health.Reason{{Code: "certificate-renewal", Says: fmt.Sprintf("the certificate %s was due for renewal on %s, and no origin has renewed it: %s", f.Cert, at.Format(time.DateOnly), cmp.Or(fault.Detail(*failed), (*failed).Error())),
+		return []health.Reason{{Code: "certificate-renewal",
+			Says: fmt.Sprintf("the certificate %s was due for renewal on %s, and no origin has renewed it: %s",
+				f.Cert, at.Format(time.DateOnly), cmp.Or(fault.Detail(*failed), (*failed).Error())),
 			Fix: "Check that this node reaches an origin in cluster.origins. Once the certificate has expired, the node needs a new invitation", Warning: true}}
 	}
 	return nil

@@ -15,9 +15,9 @@ import (
 	"github.com/streamgate/streamgate/internal/textfile"
 )
 
-// ReturnServerName is the TLS server name of nodes that were away while the CA was replaced. They and
-// the origins only have the old one in common, and somebody else may have its key. So a node proves
-// that it has the key that the registry knows, and gets no further than its bundle.
+// ReturnServerName is the TLS server name of nodes that were away while the CA was replaced. They share
+// only the old one with the origins, and its key may be compromised. So a node proves that it has the
+// key that the registry knows, and gets no further than its bundle.
 const ReturnServerName = "return.streamgate.internal"
 
 // maxKeys is how many keys of a node the registry remembers. The answer with its newest certificate may
@@ -76,7 +76,7 @@ func (s *Service) owner(leaf *x509.Certificate) (Node, error) {
 	return n, nil
 }
 
-// readmit answers a node that was away while the CA was replaced.
+// readmit answers a node that was offline while the CA was replaced.
 func (s *Service) readmit(r *http.Request, in Request) (Bundle, error) {
 	n, err := s.owner(r.TLS.PeerCertificates[0])
 	if err != nil {

@@ -188,7 +188,7 @@ func (s *Service) renew(ctx context.Context, leaf *x509.Certificate, from netip.
 	n, known := s.registry.Node(name)
 	if !known && signs { // another origin may have admitted it a moment ago
 		if err := s.replicator.Share(ctx, Records{}); err != nil {
-			s.Log.Warn("an origin may know more about a node that renews its certificate", zap.String("peer", string(name)), zap.Error(err))
+			s.Log.Warn("registry not synchronized before a certificate renewal", zap.String("peer", string(name)), zap.Error(err))
 		}
 		n, known = s.registry.Node(name)
 	}

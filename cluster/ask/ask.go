@@ -1,12 +1,12 @@
-// Package ask sends a question to an actor on this or another node and returns its answer.
+// Package ask implements request and reply with an actor on this or another node.
 //
 // Asker is the asking side. A question ends with its context, and at once when the other node
 // leaves the view. Request is the answering side: it unpacks a message, says who sent it, and
 // answers. Both use the Envelope of proto, so an unknown question is answered with
 // fault.Unsupported.
 //
-// An answer counts only if it repeats the question's random bytes, comes from the node that was
-// asked, and if that node's certificate includes every role that the node claims by gossip.
+// An answer is accepted only if it echoes the question's nonce and comes from the node that was asked.
+// That node's certificate must also include every role that the node claims by gossip.
 package ask
 
 import (
@@ -69,7 +69,7 @@ func (a *Asker) Ask(ctx context.Context, node model.Node, name string, m proto.M
 		return nil, fault.Wrap(op, err)
 	}
 	if !a.begin(node.Name) {
-		return nil, fault.New(op, fault.Unavailable, "node %q already has %d questions under way", node.Name, maxPending)
+		return nil, fault.New(op, fault.Unavailable, "node %q already has %d requests in flight", node.Name, maxPending)
 	}
 	defer a.end(node.Name)
 	e.Question = make([]byte, questionBytes)

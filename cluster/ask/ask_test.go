@@ -272,7 +272,7 @@ func TestTooManyQuestionsToAStuckNodeFailAtOnce(t *testing.T) {
 		a.Send("ask b mute 50ms")
 		if got := nextAnswer(a); got.Kind != "unavailable" {
 			t.Fatalf("got %+v", got)
-		} else if strings.Contains(got.Answer, "under way") {
+		} else if strings.Contains(got.Answer, "in flight") {
 			break
 		}
 	}

@@ -7,11 +7,11 @@ func Register(reg prometheus.Registerer, a *Asker) {
 	reg.MustRegister(
 		prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 			Name: "streamgate_cluster_questions",
-			Help: "Questions to actors under way at the node that has most of them; the limit is 1024.",
+			Help: "Actor requests in flight to the busiest node; the limit is 1024.",
 		}, func() float64 { return float64(a.mostPending()) }),
 		prometheus.NewCounterFunc(prometheus.CounterOpts{
 			Name: "streamgate_cluster_questions_refused_total",
-			Help: "Questions refused because their node already had too many.",
+			Help: "Actor requests rejected because their node had too many in flight.",
 		}, func() float64 { return float64(a.refused.Load()) }),
 	)
 }

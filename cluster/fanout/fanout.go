@@ -1,11 +1,11 @@
 // Package fanout distributes an ordered list of entries, a feed, from the node that publishes it to
 // every node that follows it.
 //
-// A Sender pushes new entries to one follower, in order and within a window, and repeats them until
-// they are acknowledged. The follower's Receiver also pulls from its cursor about once a second.
-// Pushing makes it fast, pulling makes it reliable: whatever is lost, duplicated or reordered on the
-// way, a Receiver returns the entries in order, and reports a Gap if it may have missed some, for
-// example because the journal was wiped, truncated or pruned.
+// A Sender pushes new entries to one follower, in order and within a window, and retransmits them until
+// they are acknowledged. The follower's Receiver also pulls from its cursor about once a second. Pushing
+// makes it fast, pulling makes it reliable: whatever is lost, duplicated or reordered on the way, a
+// Receiver returns the entries in order, and reports a Gap if it may have missed some, for example
+// because the journal was wiped, truncated or pruned.
 //
 // The package does no I/O: sending is a function, and the time comes from outside.
 package fanout
@@ -13,8 +13,8 @@ package fanout
 import "github.com/streamgate/streamgate/internal/model"
 
 const (
-	// BatchEntries and BatchBytes bound one batch. An entry larger than BatchBytes travels alone and
-	// must fit into codec.MaxBodyBytes.
+	// BatchEntries and BatchBytes bound one batch. An entry larger than BatchBytes is sent alone and must
+	// fit into codec.MaxBodyBytes.
 	BatchEntries = 256
 	BatchBytes   = 128 << 10
 )

@@ -22,7 +22,7 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 		}),
 		acked: prometheus.NewHistogram(prometheus.HistogramOpts{
 			Name:    "streamgate_cluster_fanout_ack_seconds",
-			Help:    "From pushing an entry to its acknowledgement by the follower.",
+			Help:    "Time from pushing an entry to its acknowledgement by the follower.",
 			Buckets: []float64{.0005, .001, .002, .004, .008, .016, .032, .064, .128, .256, .5, 1, 2, 5, 15},
 		}),
 	}

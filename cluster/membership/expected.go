@@ -7,8 +7,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// expectedFor is how long a node that left is expected to return. After that it was most likely
-// stopped for good.
+// expectedFor is how long a node that left is expected to return. After that it was most likely stopped
+// permanently.
 const expectedFor = time.Hour
 
 // Absent lists the nodes that this process has seen and that are not in the view, by name.

@@ -217,7 +217,7 @@ func (m *Members) RemoveKey(id string) error {
 		case -1:
 			return keys, nil
 		case 0:
-			return nil, fault.New(op, fault.Conflict, "gossip key %q encrypts: use another one first", id)
+			return nil, fault.New(op, fault.Conflict, "gossip key %q is the primary key: switch to another one first", id)
 		default:
 			return slices.Delete(keys, i, i+1), nil
 		}

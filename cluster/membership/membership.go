@@ -1,4 +1,4 @@
-// Package membership says which nodes are in the cluster: an encrypted SWIM member list
+// Package membership tracks which nodes are in the cluster: an encrypted SWIM member list
 // (hashicorp/memberlist) behind an immutable View.
 //
 // It guarantees that a View never changes, that a process never uses an epoch twice, and that the
@@ -183,7 +183,7 @@ func (m *Members) Leave() {
 		return
 	}
 	if err := m.list.Leave(leaveTimeout); err != nil {
-		m.log.Warn("no node acknowledged that this one leaves", zap.Error(err))
+		m.log.Warn("no node acknowledged this node's departure", zap.Error(err))
 	}
 }
 

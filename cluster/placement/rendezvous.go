@@ -1,5 +1,5 @@
-// Package placement says which node owns a key, by rendezvous hashing over node names. A node that
-// returns owns its former keys again, and no other key moves.
+// Package placement assigns keys to nodes, by rendezvous hashing over node names. A node that returns
+// owns its former keys again, and no other key moves.
 //
 // Two nodes with different views may both believe that they own a key. The owner of anything durable
 // must therefore be fenced in storage.

@@ -1,8 +1,8 @@
-// Package reach finds out whether viewers can reach the edges. Gossip notices that a process is dead;
-// this package also notices a port that does not answer, a blocked network or an edge that is not ready.
+// Package reach runs health checks against the edges' public ports. Gossip detects a dead process; these
+// checks also detect a port that does not answer, a blocked network or an edge that is not ready.
 //
-// Some nodes run an Observer each. They report what they see to all nodes, where cluster/steering combines
-// the reports.
+// Some nodes run an Observer each. They broadcast their results to all nodes, where cluster/steering
+// combines the reports.
 package reach
 
 import (
@@ -125,19 +125,19 @@ func (o *Observer) note(n model.Node, r result) bool {
 
 // report tells all nodes. Members.Share sends nothing if nothing has changed. The caller holds o.mu.
 func (o *Observer) report() {
-	opinions, alone, ok := o.tracker.opinions(time.Now())
+	observations, alone, ok := o.tracker.observations(time.Now())
 	if !ok {
 		return
 	}
 	if alone != o.alone {
 		o.alone = alone
 		if alone {
-			o.log.Warn("no edge answers this node: it keeps its last opinion of them")
+			o.log.Warn("no edge answers health checks, keeping the last results")
 		} else {
-			o.log.Info("edges answer this node again")
+			o.log.Info("edges answer health checks again")
 		}
 	}
-	if err := o.members.Share(steering.Topic, steering.Encode(opinions, alone, membership.MaxNoteBytes)); err != nil {
-		o.log.Warn("the cluster was not told which edges answer", zap.Error(err))
+	if err := o.members.Share(steering.Topic, steering.Encode(observations, alone, membership.MaxNoteBytes)); err != nil {
+		o.log.Warn("health report not broadcast", zap.Error(err))
 	}
 }

@@ -29,12 +29,12 @@ const (
 // are empty if all is well.
 type result struct{ fault, http3 string }
 
-// tracker turns checks into opinions. It is a pure state machine.
+// tracker turns health checks into observations. It is a pure state machine.
 type tracker struct {
 	edges   map[model.NodeName]*tracked
 	last    []steering.Observation // the last ones while any edge answered
 	started time.Time              // when it first saw edges
-	// answered is whether any edge has ever answered. If not, this node is at a bad place to judge.
+	// answered is whether any edge has ever answered. If not, this node's results are unreliable.
 	answered bool
 }
 
@@ -57,8 +57,7 @@ func (e *tracked) starting() bool { return !e.worked && e.fails < startChecks }
 
 func newTracker() *tracker { return &tracker{edges: map[model.NodeName]*tracked{}} }
 
-// view notes which edges are in the cluster. One that is back after it was away, or has restarted,
-// recovers.
+// view notes which edges are in the cluster. One that has returned or restarted is recovering.
 func (t *tracker) view(edges []model.Node, now time.Time) {
 	if t.started.IsZero() && len(edges) > 0 {
 		t.started = now
@@ -122,9 +121,10 @@ func (t *tracker) check(n model.Node, r result, now time.Time) {
 	e.checked = true
 }
 
-// opinions lists what to report. ok is false while this node knows too little to say anything. While no
-// edge answers, the fault is most likely near this node: then the last opinions stay, and alone says so.
-func (t *tracker) opinions(now time.Time) (out []steering.Observation, alone, ok bool) {
+// observations lists the observations to report. ok is false until this node has enough results. While no
+// edge answers, the fault is most likely near this node: then the last observations are kept, and alone
+// is true.
+func (t *tracker) observations(now time.Time) (out []steering.Observation, alone, ok bool) {
 	here, checked, answering := 0, 0, 0
 	for name, e := range t.edges {
 		if !e.left.IsZero() {

@@ -58,7 +58,7 @@ func TestOpinionsFollowChecks(t *testing.T) {
 			if !says {
 				continue
 			}
-			opinions, alone, ok := tr.opinions(now)
+			observations, alone, ok := tr.observations(now)
 			var got []string
 			if alone {
 				got = append(got, "alone")
@@ -66,7 +66,7 @@ func TestOpinionsFollowChecks(t *testing.T) {
 			if !ok {
 				got = append(got, "silent")
 			}
-			for _, o := range opinions {
+			for _, o := range observations {
 				text := string(o.Edge)
 				switch {
 				case o.Reason != "" && !o.Down:

@@ -28,7 +28,7 @@ func (s *Snapshot) Edges() []model.Node {
 	return out
 }
 
-// Best fills out with the best edges of Rank, as places in Edges, and returns how many they are: only
+// Best fills out with the best edges of Rank, as indexes into Edges, and returns their number: only
 // usable ones if there are any.
 func (s *Snapshot) Best(v Viewer, out []int) int {
 	var room [maxBest]entry

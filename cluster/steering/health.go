@@ -9,10 +9,10 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// Observation is what one observer says about an edge that it has trouble with.
+// Observation is one observer's report on an unhealthy edge.
 type Observation struct {
 	Edge        model.NodeName `json:"-"`
-	Incarnation uint64         `json:"-"` // of the edge; an opinion about a former one does not count
+	Incarnation uint64         `json:"-"` // of the edge; an observation about a former one does not count
 	Observer    model.NodeName `json:"observer"`
 	Down        bool           `json:"down"` // viewers cannot use the edge
 	Reason      string         `json:"reason,omitempty"`
@@ -21,7 +21,7 @@ type Observation struct {
 	Recovered time.Time `json:"-"`
 }
 
-// Health is what the observers say about an edge together.
+// Health combines the observers' reports on an edge.
 type Health struct {
 	Down         bool
 	NoHTTP3      bool          // it answers over HTTP/2 alone
@@ -29,7 +29,7 @@ type Health struct {
 	Observations []Observation // of the observers that have
 }
 
-// String says in words what is wrong; it is empty if nothing is.
+// String describes the problem; it is empty for a healthy edge.
 func (h Health) String() string {
 	if len(h.Observations) == 0 {
 		return ""
@@ -48,12 +48,12 @@ func (h Health) String() string {
 	return "only " + who + ": " + h.Observations[0].Reason + ", since " + since
 }
 
-// Report is what one observer says about all edges.
+// Report holds one observer's observations of all edges.
 type Report struct {
 	Observer     model.NodeName
 	Observations []Observation // about the edges that it has trouble with, or had until a short while ago
-	// Alone says that no edge answers the observer, so the fault is most likely near it. The opinions are
-	// then from the time when one did, and count only if all observers are alone.
+	// Alone says that no edge answers the observer, so the fault is most likely near it. The observations
+	// are then from the time when one did, and count only if all observers are alone.
 	Alone bool
 }
 

@@ -12,10 +12,10 @@ import (
 func TestObserversDecideTogether(t *testing.T) {
 	now := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 	n := model.Node{Name: "edge-1", Incarnation: 7}
-	opinion := func(down bool, reason string) Observation {
+	observation := func(down bool, reason string) Observation {
 		return Observation{Edge: "edge-1", Incarnation: 7, Down: down, Reason: reason, Since: now}
 	}
-	dead, slow, old := opinion(true, "connection refused"), opinion(false, "HTTP/3: no answer"), opinion(true, "timeout")
+	dead, slow, old := observation(true, "connection refused"), observation(false, "HTTP/3: no answer"), observation(true, "timeout")
 	old.Incarnation = 6
 	for name, c := range map[string]struct {
 		reports []Report

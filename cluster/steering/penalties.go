@@ -18,7 +18,7 @@ const (
 	// noHTTP3Penalty is for an edge that answers only over HTTP/2, which takes a round trip more and
 	// recovers more slowly from lost packets.
 	noHTTP3Penalty = 20
-	// startPenalty makes viewers of an edge that was away use another one, unless that is far.
+	// startPenalty steers viewers away from a recovering edge, unless the alternative is far away.
 	startPenalty = 50
 	// turnPenalty is the distance between edges that share viewers. It only decides their order.
 	turnPenalty = 0.1

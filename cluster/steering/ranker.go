@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	// returnTime is how long an edge that was away needs until it has all its viewers again.
+	// returnTime is how long a recovered edge takes to ramp up to its full share of viewers.
 	returnTime = 2 * time.Minute
 	// returnSteps is the number of steps in which they return.
 	returnSteps = 12

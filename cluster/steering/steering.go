@@ -1,9 +1,8 @@
 // Package steering chooses the edges for a viewer. DNS answers, content steering, redirects of full
 // edges and `dns explain` all use Rank, so that they agree.
 //
-// The cost of an edge is the time that a request to it takes, in milliseconds, with penalties for
-// everything that speaks against the edge. Nodes with the same view of the cluster give the same
-// answers: nothing here is random.
+// The cost of an edge is its estimated latency in milliseconds, plus penalties, for example for load.
+// Nodes with the same view of the cluster give the same answers: nothing here is random.
 package steering
 
 import (
@@ -13,7 +12,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// Viewer is what is known about the place of a viewer.
+// Viewer is the location of a viewer, as far as it is known.
 type Viewer struct {
 	Location model.Location
 	Region   string // empty if only the location is known

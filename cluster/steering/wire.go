@@ -13,14 +13,14 @@ import (
 const Topic = "edges"
 
 const (
-	// maxReason clips the text of an opinion, so that some ten fit into a note.
+	// maxReason clips the text of an observation, so that about ten fit into a note.
 	maxReason = 80
-	// maxOpinions limits what a report may contain.
-	maxOpinions = 256
+	// maxObservations limits what a report may contain.
+	maxObservations = 256
 )
 
-// Encode encodes as many opinions as fit into a note: first those about edges that are down. Alone is as in
-// Report.
+// Encode encodes as many observations as fit into a note: first those about edges that are down. Alone
+// is as in Report.
 func Encode(observations []Observation, alone bool, maxBytes int) []byte {
 	m := &v1.EdgeReport{Alone: alone}
 	out, _ := proto.Marshal(m) // never fails
@@ -48,7 +48,7 @@ func decode(from model.NodeName, note []byte) Report {
 		return r
 	}
 	r.Alone = m.GetAlone()
-	for _, o := range m.GetEdges()[:min(len(m.GetEdges()), maxOpinions)] {
+	for _, o := range m.GetEdges()[:min(len(m.GetEdges()), maxObservations)] {
 		r.Observations = append(r.Observations, Observation{Edge: model.NodeName(o.GetEdge()), Incarnation: o.GetIncarnation(), Down: o.GetDown(), Reason: clip(o.GetReason()),
 			Since: at(o.GetSinceUnixMillis()), Recovered: at(o.GetRecoveredUnixMillis())})
 	}

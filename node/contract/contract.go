@@ -1,5 +1,5 @@
-// Package contract carries out the `contract` verbs of the command line: it deploys
-// contracts, mints and moves passes, and manages roles with the operator's key.
+// Package contract implements the `contract` commands: it deploys contracts, mints and transfers passes,
+// and manages roles with the operator's key.
 package contract
 
 import (
@@ -66,7 +66,7 @@ func signer(ctx context.Context, d cli.TxOptions) (operator.Signer, error) {
 	case d.KeyFile != "":
 		b, err := textfile.ReadFile(d.KeyFile)
 		if err != nil {
-			return nil, fault.As("contract", fault.Invalid, err)
+			return nil, fault.As("node/contract", fault.Invalid, err)
 		}
 		return operator.KeyFromHex(strings.TrimSpace(string(b)))
 	}
@@ -80,7 +80,7 @@ func wei(flag, gwei string) (*big.Int, error) {
 	}
 	r, ok := new(big.Rat).SetString(gwei)
 	if !ok || r.Sign() <= 0 || strings.ContainsAny(gwei, "/eE") || len(gwei) > 32 {
-		return nil, fault.At("contract", fault.Invalid, flag, "%s %q: want gwei in decimal, for example 1.5", flag, gwei)
+		return nil, fault.At("node/contract", fault.Invalid, flag, "%s %q: want gwei in decimal, for example 1.5", flag, gwei)
 	}
 	r.Mul(r, big.NewRat(1_000_000_000, 1))
 	return new(big.Int).Div(r.Num(), r.Denom()), nil

@@ -24,7 +24,7 @@ func (Verbs) Sell(ctx context.Context, d cli.TxOptions, what cli.Sell) (cli.TxRe
 	}
 	price, ok := evm.ParseCoins(what.Price)
 	if !ok {
-		return cli.TxResult{}, fault.At("contract.Sell", fault.Invalid, "--price", "--price %q: want an amount of the chain's coin, such as 0.02", what.Price)
+		return cli.TxResult{}, fault.At("node/contract.Sell", fault.Invalid, "--price", "--price %q: want an amount of the chain's coin, such as 0.02", what.Price)
 	}
 	terms := sale.Terms{Pass: what.Pass, Creator: what.Creator, Price: price, Supply: what.Number, PerWallet: what.PerWallet,
 		Ends: what.Ends, Lasts: what.Lasts, FirstID: what.FirstID}
@@ -36,7 +36,7 @@ func (Verbs) Sell(ctx context.Context, d cli.TxOptions, what cli.Sell) (cli.TxRe
 	if err == nil {
 		made.Block, err = op.GrantRole(ctx, what.Pass, "minter", made.Contract)
 		if err != nil {
-			err = fault.New("contract.Sell", fault.KindOf(err), "the sale is at %s, but it may not mint passes: %s", evm.Checksum(made.Contract), fault.Detail(err))
+			err = fault.New("node/contract.Sell", fault.KindOf(err), "the sale is at %s, but it may not mint passes: %s", evm.Checksum(made.Contract), fault.Detail(err))
 		}
 	}
 	out, err := planned(cli.TxResult{Chain: op.Chain(), Contract: evm.Checksum(made.Contract), Transaction: op.mined}, err)

@@ -1,7 +1,7 @@
-// Package demo runs a whole cluster on this machine: a dev chain, an origin that is
-// also the watcher, and two edges, each as a process of its own on loopback. It deploys
-// the contracts, mints a pass, publishes a gated video through the public API, and says
-// where to watch. When it ends, its processes end with it.
+// Package demo runs a whole cluster on this machine: a dev chain, an origin that is also the watcher,
+// and two edges, each as a process of its own on loopback. It deploys the contracts, mints a pass,
+// publishes a gated video through the public API, and prints where to watch. When it ends, its processes
+// end with it.
 package demo
 
 import (

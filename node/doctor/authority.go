@@ -64,7 +64,7 @@ func checkProof(ctx context.Context, c conf.Config, lookupNS func(context.Contex
 	defer cancel()
 	servers, err := lookupNS(ctx, c.Cluster.Zone)
 	if err != nil || len(servers) == 0 {
-		f := bad(what, "in the domain above, add NS records for the zone that name the cluster's DNS servers, and start a node with the role dns",
+		f := bad(what, "in the parent domain, add NS records for the zone that name the cluster's DNS servers, and start a node with the role dns",
 			"the zone %s cannot be resolved: %v", c.Cluster.Zone, err)
 		f.Next = c.Cluster.Bootstrap && c.Has(model.DNSRole)
 		return f

@@ -54,7 +54,8 @@ func askOrigin(ctx context.Context, certs *tlsutil.Certs, addr string) []cli.Fin
 	out := []cli.Finding{good(what, "%s answers", addr)}
 	if at, err := http.ParseTime(resp.Header.Get("Date")); err == nil {
 		if off := time.Since(at).Round(time.Second); off.Abs() > maxClockDifference {
-			out = append(out, bad("clock of the origin", "let chrony or systemd-timesyncd synchronise the clocks: certificates depend on them", "this machine's clock differs by %v from that of %s", off, addr))
+			out = append(out, bad("clock of the origin", "let chrony or systemd-timesyncd synchronise the clocks: certificates depend on them",
+				"this machine's clock differs by %v from that of %s", off, addr))
 		}
 	}
 	return out

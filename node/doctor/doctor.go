@@ -1,5 +1,5 @@
-// Package doctor checks what a node with a given configuration needs from its machine
-// and its chains, and says how to fix each fault. It changes nothing.
+// Package doctor checks that the machine and the chains meet the requirements of a node's configuration,
+// and suggests a fix for each problem. It changes nothing.
 package doctor
 
 import (

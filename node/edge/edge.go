@@ -27,7 +27,7 @@ import (
 	"github.com/streamgate/streamgate/node"
 )
 
-// role has what several parts of the edge use.
+// role holds the components that the parts of the edge share.
 type role struct {
 	*node.Base
 	parts    node.Parts
@@ -41,7 +41,8 @@ type role struct {
 
 // Build builds the edge role.
 func Build(_ context.Context, b *node.Base) (node.Parts, error) {
-	r := &role{Base: b, audience: audience.New(), waiting: waiting.New(), logins: login.NewPolicy(login.Config{Domains: b.Conf.Edge.Domains, More: b.MoreDomains(), Sites: true}, b.Trust.UpgradeFinished)}
+	r := &role{Base: b, audience: audience.New(), waiting: waiting.New(),
+		logins: login.NewPolicy(login.Config{Domains: b.Conf.Edge.Domains, More: b.MoreDomains(), Sites: true}, b.Trust.UpgradeFinished)}
 	if floor := gctune.Floor(machine.Memory()); floor > 0 && !conf.GCTuned() {
 		r.parts.AddService("heap floor", func(ctx context.Context) error { return gctune.Run(ctx, floor) })
 	}

@@ -82,6 +82,6 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	}
 	r.parts.AddService("server for viewers", s.Run)
 	r.parts.Viewers = &node.Viewers{Sessions: sessions, Requests: s.Requests, Moved: s.Moved, Load: load}
-	r.Log.Info("edge listens", zap.String("addr", s.Addr()), zap.String("url", c.PublicURL))
+	r.Log.Info("edge listening", zap.String("addr", s.Addr()), zap.String("url", c.PublicURL))
 	return nil
 }

@@ -1,5 +1,6 @@
-// Package migrate is what `streamgate migrate` runs: it lets the origin on this machine move to a database and a
-// bucket that other origins can share, or moves a stopped one itself.
+// Package migrate implements `streamgate migrate`, which moves this machine's origin to a database and a
+// bucket that other origins can share. A running origin migrates itself on request; a stopped one is
+// migrated directly.
 package migrate
 
 import (
@@ -54,7 +55,9 @@ func (Verbs) Migrate(ctx context.Context, file string, c conf.Config, to cli.Mig
 	err = conf.Edit(file, conf.Setting{Path: "origin.database_file", Value: at.DatabaseFile}, conf.Setting{Path: "origin.content.url", Value: at.ContentURL},
 		conf.Setting{Path: "origin.content.credentials_file", Value: at.CredentialsFile}, conf.Setting{Path: "origin.content.ca_file", Value: at.CAFile})
 	if err != nil {
-		err = fault.New("node/migrate", fault.KindOf(err), "the origin has moved and works, but its configuration does not say so yet: add origin.database_file %q and origin.content.url %q (%w)", at.DatabaseFile, at.ContentURL, err)
+		err = fault.New("node/migrate", fault.KindOf(err),
+			"the origin has migrated and is running, but its configuration was not updated: add origin.database_file %q and origin.content.url %q (%w)",
+			at.DatabaseFile, at.ContentURL, err)
 	}
 	return out, err
 }

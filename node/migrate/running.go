@@ -102,7 +102,7 @@ func (n *node) move(ctx context.Context, r migrate.Request, report func(migrate.
 		case err == nil:
 			st, seen = next, time.Now()
 		case fault.KindOf(err) == fault.Conflict, time.Since(seen) > patience:
-			return st, fault.New("node/migrate.move", fault.Unavailable, "the node has ended: start it and call this command again, which continues (%w)", err)
+			return st, fault.New("node/migrate.move", fault.Unavailable, "the node has exited: start it and run this command again to resume (%w)", err)
 		}
 	}
 }
@@ -117,11 +117,11 @@ func (n *node) stop(ctx context.Context) (st migrate.Status, err error) {
 			return st, nil
 		}
 		if err == nil && st.State != migrate.Moving {
-			return st, fault.New(op, fault.Unavailable, "stopped: the origin is where it was, and the same command continues")
+			return st, fault.New(op, fault.Unavailable, "stopped: the origin still uses its old storage; run the same command to resume")
 		}
 		select {
 		case <-ctx.Done():
-			return st, fault.New(op, fault.Unavailable, "the node did not say that it has stopped: call the same command to see its state")
+			return st, fault.New(op, fault.Unavailable, "the node did not confirm the stop: run the same command to see its state")
 		case <-time.After(askEvery):
 		}
 	}

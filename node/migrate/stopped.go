@@ -72,7 +72,7 @@ func (d *data) close() (err error) {
 func open(ctx context.Context, c conf.Config, log *zap.Logger) (*data, error) {
 	d := &data{}
 	if _, err := os.Stat(filepath.Join(c.Node.DataDir, "blobs")); err != nil {
-		return d, fmt.Errorf("%s has no data of an origin: %w", c.Node.DataDir, err)
+		return d, fmt.Errorf("%s contains no origin data: %w", c.Node.DataDir, err)
 	}
 	for _, name := range []string{"db", "events", "blobs"} {
 		db, err := kv.Open(kv.Config{Dir: filepath.Join(c.Node.DataDir, name), Sync: true, Reserve: c.Node.MinFreeBytes, Log: log})
@@ -119,7 +119,7 @@ func open(ctx context.Context, c conf.Config, log *zap.Logger) (*data, error) {
 type noEvents struct{}
 
 func (noEvents) Created(context.Context, upload.Info) (model.VideoID, error) {
-	return "", fault.New("node/migrate.Created", fault.Unsupported, "the origin does not run")
+	return "", fault.New("node/migrate.Created", fault.Unsupported, "the origin is not running")
 }
 func (noEvents) Progress(upload.Info)                         {}
 func (noEvents) Completed(context.Context, upload.Info) error { return nil }

@@ -49,7 +49,8 @@ func (r *role) buildAdmission() (err error) {
 		}
 	}
 	r.admission, err = admission.NewService(admission.Config{Self: self, Zone: c.Zone, Chains: chains,
-		Files:    admission.Files{CA: c.TLS.CA, CAKey: c.CAKey, GossipKeys: c.GossipKey, ClusterSecrets: c.Secret, AdminToken: r.Conf.Origin.AdminTokenFile, Former: admission.FormerFile(c.TLS.Cert), ZoneKey: r.Conf.DNS.KeyFile},
+		Files: admission.Files{CA: c.TLS.CA, CAKey: c.CAKey, GossipKeys: c.GossipKey, ClusterSecrets: c.Secret,
+			AdminToken: r.Conf.Origin.AdminTokenFile, Former: admission.FormerFile(c.TLS.Cert), ZoneKey: r.Conf.DNS.KeyFile},
 		Networks: r.Conf.DNS.Networks, Authority: authority,
 		Certs: r.Certs, Audit: r.auditNode, Log: r.Log}, r.rows.Bucket("admission"), nodes{r})
 	if err != nil {
@@ -136,5 +137,6 @@ func (c cluster) RevokeInvitation(ctx context.Context, id string) (api.NodeInvit
 }
 
 func presentInvitation(i admission.Invitation) api.NodeInvitation {
-	return api.NodeInvitation{ID: i.ID, State: i.State(time.Now()), Roles: i.Roles, Region: i.Region, Name: i.Name, CreatedAt: i.CreatedAt, ExpiresAt: i.ExpiresAt, Node: i.Node, Reusable: i.Reusable}
+	return api.NodeInvitation{ID: i.ID, State: i.State(time.Now()), Roles: i.Roles, Region: i.Region,
+		Name: i.Name, CreatedAt: i.CreatedAt, ExpiresAt: i.ExpiresAt, Node: i.Node, Reusable: i.Reusable}
 }

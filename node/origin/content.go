@@ -17,7 +17,7 @@ import (
 // contentPatience is how long a request to the bucket is repeated. Edges ask again, and steps of the pipeline too.
 const contentPatience = 20 * time.Second
 
-// openContent opens the place for the content of videos: a database of this node, or a bucket.
+// openContent opens the storage for video content: a database of this node, or a bucket.
 func (r *role) openContent(ctx context.Context) (store.Backend, error) {
 	c := r.Conf.Origin.Content
 	if c.URL == "" {
@@ -38,7 +38,7 @@ func (r *role) openContent(ctx context.Context) (store.Backend, error) {
 	if r.rows != r.DB {
 		r.copies = leaderOnlyStore{bucket, r.leads}
 	}
-	r.parts.AddService("content that nothing uses", backend.Run)
+	r.parts.AddService("garbage collection of content", backend.Run)
 	return backend, nil
 }
 
@@ -51,7 +51,7 @@ func bucketTrouble(err error) []health.Reason {
 		return nil
 	}
 	return []health.Reason{{Code: "bucket-failing", Says: fault.Detail(err),
-		Fix: "Check the server of origin.content.url and the way to it. Viewers go on watching what edges have; the node goes on by itself"}}
+		Fix: "Check the server of origin.content.url and the network path to it. Viewers can still watch what edges have cached; the node recovers on its own"}}
 }
 
 // watchBucket tells operators when the bucket fails, and asks it until it is back.
@@ -69,9 +69,9 @@ func watchBucket(parts *node.Parts, s objects.Store, log *zap.Logger) {
 			err := objects.Trouble(s)
 			switch {
 			case err != nil && !failed:
-				log.Error("the bucket fails; no video can be stored until it is back", zap.Error(err))
+				log.Error("the bucket is unavailable; no video can be stored until it recovers", zap.Error(err))
 			case err == nil && failed:
-				log.Info("the bucket answers again")
+				log.Info("the bucket has recovered")
 			}
 			if failed = err != nil; failed {
 				_, _ = s.Head(ctx, "any") // notes whether the server answers
@@ -92,6 +92,7 @@ func (r *role) localContent() (store.Backend, error) {
 // isEmpty fails if a node has content of its own that the bucket would hide.
 func isEmpty(local store.Backend) error {
 	return local.Scan(nil, nil, func(_, _ []byte) (bool, error) {
-		return false, fault.At("node/origin.isEmpty", fault.Conflict, "origin.content.url", "this origin has videos in its data folder, which it would not find in the bucket: remove the setting, and move them there with 'streamgate migrate'")
+		return false, fault.At("node/origin.isEmpty", fault.Conflict, "origin.content.url",
+			"this origin has videos in its data folder, which it would not find in the bucket: remove the setting, and move them there with 'streamgate migrate'")
 	})
 }

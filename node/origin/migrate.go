@@ -15,7 +15,7 @@ import (
 	"github.com/streamgate/streamgate/origin/transfer/migrate"
 )
 
-// migration is what `streamgate migrate` needs.
+// migration holds the state for `streamgate migrate`.
 type migration struct {
 	shared       *shared
 	former       model.NodeName // of the origin that has moved into the shared database; empty if none has
@@ -74,7 +74,7 @@ type listeners struct {
 	kept map[string]*os.File
 }
 
-// listen listens at an address, or goes on with a listener that was kept open.
+// listen listens at an address, or reuses a listener that was kept open.
 func (d *listeners) listen(addr string) (ln net.Listener, err error) {
 	if f := d.kept[addr]; f != nil {
 		delete(d.kept, addr)

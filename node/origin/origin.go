@@ -41,7 +41,7 @@ import (
 	"github.com/streamgate/streamgate/origin/workers/dispatch"
 )
 
-// role has what several parts of the origin use.
+// role holds the components that the parts of the origin share.
 type role struct {
 	*node.Base
 	parts node.Parts
@@ -89,9 +89,9 @@ func build(ctx context.Context, b *node.Base, s *shared) (node.Parts, error) {
 		return r.parts, err
 	}
 	r.gossipKeys = keyring.NewRotator(b.Asker, b.Members, b.Log)
-	r.parts.AddService("gossip keys of nodes that were away", r.gossipKeys.Run)
+	r.parts.AddService("gossip key reconciliation", r.gossipKeys.Run)
 	r.replacer = secrets.NewReplacer(b.SecretsService, b.Asker, b.Members)
-	r.parts.AddService("cluster secrets of nodes that were away", r.replacer.Run)
+	r.parts.AddService("cluster secret reconciliation", r.replacer.Run)
 	if b.Conf.Cluster.CAKey != "" {
 		r.authorities = authority.NewReplacer(b.Authorities, b.Asker, b.Members)
 		r.parts.AddService("replacement of the CA", r.authorities.Run)
@@ -114,7 +114,7 @@ func build(ctx context.Context, b *node.Base, s *shared) (node.Parts, error) {
 	}
 	r.parts.OnStop("connections of the operator's key", r.closePayers)
 	r.previews = preview.New(r.signer, r.catalog)
-	r.parts.AddService("previews of members who leave", r.endPreviews)
+	r.parts.AddService("preview cleanup", r.endPreviews)
 	metrics := rest.NewMetrics(b.Metrics)
 	if err := r.serveCreators(metrics); err != nil {
 		return r.parts, err

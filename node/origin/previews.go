@@ -58,7 +58,7 @@ func (r *role) endPreviews(ctx context.Context) error {
 			may[who.Actor()] = who.May(account.VideosWrite)
 		}
 		if err := r.previews.End(ctx, func(member string) bool { return !may[member] }); err != nil && ctx.Err() == nil {
-			r.Log.Error("previews of members who are gone were not ended on all edges", zap.Error(err))
+			r.Log.Error("previews of removed members were not closed on all edges", zap.Error(err))
 		}
 		select {
 		case <-ctx.Done():

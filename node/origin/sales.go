@@ -30,7 +30,8 @@ func (c cluster) PrepareSale(_ context.Context, s api.NewSale) (api.PreparedSale
 	if !ok {
 		return api.PreparedSale{}, fault.At(op, fault.Invalid, "/price_wei", "%.100q: want a whole number of wei, as text", s.PriceWei)
 	}
-	terms := sale.Terms{Pass: s.Pass, Creator: s.Creator, Price: price, Supply: s.Number, PerWallet: s.PerWallet, Ends: s.Ends, Lasts: time.Duration(s.LastsSeconds) * time.Second, FirstID: s.FirstID}
+	terms := sale.Terms{Pass: s.Pass, Creator: s.Creator, Price: price, Supply: s.Number, PerWallet: s.PerWallet,
+		Ends: s.Ends, Lasts: time.Duration(s.LastsSeconds) * time.Second, FirstID: s.FirstID}
 	code, err := terms.Code(time.Now())
 	if err != nil {
 		return api.PreparedSale{}, fault.At(op, fault.KindOf(err), "/"+fault.FieldOf(err), "%s", fault.Detail(err))

@@ -93,7 +93,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err != nil {
 		return err
 	}
-	r.Log.Info("origin listens", zap.String("addr", ln.Addr().String()), zap.String("url", c.PublicURL))
+	r.Log.Info("origin listening", zap.String("addr", ln.Addr().String()), zap.String("url", c.PublicURL))
 	return nil
 }
 

@@ -103,7 +103,7 @@ func (s *shared) take(ctx context.Context, c conf.Config, log *zap.Logger) (bool
 	case err != nil && !postgres.Passes(err):
 		return false, fault.Wrap("origin.database_file", err)
 	case err == nil && !leads:
-		log.Info("this origin passes calls on and takes over if the leader stops", zap.String("leader", leader.Node))
+		log.Info("this origin is a standby: it forwards calls and takes over if the leader stops", zap.String("leader", leader.Node))
 	}
 	return leads, nil // it also stands by until PostgreSQL and the bucket answer
 }
@@ -127,7 +127,7 @@ func (s *shared) standBy(_ context.Context, b *node.Base) (node.Parts, error) {
 		return parts, fault.As("origin.addr", fault.Unavailable, err)
 	}
 	proxy := standby.New(b.Certs.ClientOf(model.OriginRole), b.Log.Named("standby"))
-	parts.AddService("calls for the origin that leads", func(ctx context.Context) error {
+	parts.AddService("forwarding to the leader", func(ctx context.Context) error {
 		return rest.Serve(ctx, ln, certs, proxy, proxy.Stop, b.Log)
 	})
 	if err := hasMoved(b.Conf, &parts); err != nil {
@@ -153,7 +153,7 @@ func (s *shared) standBy(_ context.Context, b *node.Base) (node.Parts, error) {
 			}
 		}
 	})
-	parts.AddService("turn to lead", func(ctx context.Context) error {
+	parts.AddService("leader election", func(ctx context.Context) error {
 		err := s.engine.Lead(ctx, func(l postgres.Leader) {
 			leader.Store(&l)
 			b.Log.Info("origin that leads", zap.String("leader", l.Node))
@@ -173,11 +173,12 @@ func databaseTrouble(err error) []health.Reason {
 		return nil
 	}
 	return []health.Reason{{Code: "database-failing", Says: fault.Detail(err),
-		Fix: "Check the PostgreSQL server and the way to it. Viewers go on watching what edges have; the node goes on by itself"}}
+		Fix: "Check the PostgreSQL server and the network path to it. Viewers can still watch what edges have cached; the node recovers on its own"}}
 }
 
-// successorEvery is how often a leader looks whether another origin has taken over. One that is cut off from
-// PostgreSQL learns it from the cluster. As long as there is no other one, it goes on when PostgreSQL is back.
+// successorEvery is how often a leader looks whether another origin has taken over. One that is cut off
+// from PostgreSQL learns it from the cluster. As long as there is no other one, it resumes when
+// PostgreSQL is back.
 const successorEvery = 250 * time.Millisecond
 
 // otherOrigins returns where other nodes reach the nodes with the role origin, without this one.
@@ -216,7 +217,7 @@ func (r *role) openDatabase(e *postgres.Engine, master []byte) error {
 	db := kv.UseEngine(e, r.Log)
 	r.leads = e.Check
 	r.parts.OnStop("database", db.Close)
-	r.parts.AddService("upkeep of the database", db.Run)
+	r.parts.AddService("database maintenance", db.Run)
 	r.parts.AddService("lead", func(ctx context.Context) error {
 		check := time.NewTicker(successorEvery)
 		defer check.Stop()

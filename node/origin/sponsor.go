@@ -45,7 +45,7 @@ func (r *role) buildPayers() error {
 	return err
 }
 
-// buildSponsor builds what pays for viewers without coins; nil if nobody does.
+// buildSponsor builds the service that pays the gas for viewers' claims; nil if none is configured.
 func (r *role) buildSponsor() (edgeapi.Claims, error) {
 	if len(r.payers) == 0 {
 		return nil, nil
@@ -59,11 +59,11 @@ func (r *role) buildSponsor() (edgeapi.Claims, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.parts.AddService("claims paid for viewers", s.Run)
+	r.parts.AddService("sponsored claims", s.Run)
 	return s, nil
 }
 
-// buildPasses builds what makes passes for creators; nil if nobody pays for them.
+// buildPasses builds the service that creates passes for creators; nil if no payer is configured.
 func (r *role) buildPasses() (api.Passes, error) {
 	if len(r.payers) == 0 {
 		return nil, nil

@@ -63,8 +63,8 @@ func (m viewerMessages) Visit(link model.Login, video model.VideoID, until time.
 	return login.Visit{Video: video, Until: until}.Stamp(link, m.visitKey)
 }
 
-// visitKey derives the key of Visits from the master key. Origins that share a database also share that, so sessions
-// go on when another one takes over.
+// visitKey derives the key of Visits from the master key. Origins that share a database also share that,
+// so sessions survive when another one takes over.
 func visitKey(master []byte) ([]byte, error) {
 	key, err := hkdf.Key(sha256.New, master, nil, "streamgate viewer visits", sha256.Size)
 	return key, fault.Wrap("node/origin.visitKey", err)
@@ -111,6 +111,6 @@ func (r *role) recordDenied(e model.Event) {
 	ctx, cancel := context.WithTimeout(context.Background(), eventTime)
 	defer cancel()
 	if _, err := r.stream.events.Report(ctx, r.Conf.Node.Name, []model.Event{e}); err != nil {
-		r.Log.Error("a refusal is missing in the events", zap.String("video", string(e.Video)), zap.Error(err))
+		r.Log.Error("refusal event not recorded", zap.String("video", string(e.Video)), zap.Error(err))
 	}
 }

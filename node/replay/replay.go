@@ -30,7 +30,7 @@ type replayer struct {
 // Open connects to the first provider of each chain that answers. Entries of rpcs, as
 // CHAIN=URL, replace the providers of the configuration.
 func Open(ctx context.Context, c conf.Config, rpcs []string) (cli.Replayer, error) {
-	const op = "session replay"
+	const op = "node/replay"
 	all := map[model.ChainID]conf.Chain{}
 	for _, cc := range c.Chains {
 		all[cc.ID] = cc

@@ -40,7 +40,7 @@ func (v Verbs) Create(ctx context.Context, c conf.Config, watch func(cli.BackupP
 
 // askNode lets a running node make a backup, and waits for it.
 func askNode(ctx context.Context, c conf.Config, watch func(cli.BackupProgress)) (cli.Backup, error) {
-	const op = "restore.askNode"
+	const op = "node/restore.askNode"
 	token, err := textfile.ReadFile(c.Origin.AdminTokenFile)
 	if err != nil {
 		return cli.Backup{}, fault.As(op, fault.Invalid, err)
@@ -77,7 +77,7 @@ func askNode(ctx context.Context, c conf.Config, watch func(cli.BackupProgress))
 	for tick := time.Tick(pollEvery); ; {
 		select {
 		case <-ctx.Done():
-			return cli.Backup{}, fault.New(op, fault.Unavailable, "stopped waiting; the node goes on with the backup")
+			return cli.Backup{}, fault.New(op, fault.Unavailable, "stopped waiting; the node continues the backup")
 		case <-tick:
 		}
 		if s, err = ask(http.MethodGet); err != nil {
@@ -91,7 +91,7 @@ func askNode(ctx context.Context, c conf.Config, watch func(cli.BackupProgress))
 		case s.Error != "":
 			return cli.Backup{}, errors.New(s.Error)
 		case s.Last == nil:
-			return cli.Backup{}, fault.New(op, fault.Internal, "the node says neither that the backup failed nor that it was made")
+			return cli.Backup{}, fault.New(op, fault.Internal, "the node reported no result for the backup")
 		default:
 			return cli.Backup(*s.Last), nil
 		}
@@ -122,7 +122,7 @@ func (v Verbs) stopped(ctx context.Context, c conf.Config, watch func(cli.Backup
 	defer func() { err = errors.Join(err, giveBack(c.Node.DataDir, c.Origin.Content.URL, c.Backup.URL)) }()
 	if c.Origin.DatabaseFile == "" {
 		if _, err := os.Stat(filepath.Join(c.Node.DataDir, "blobs")); err != nil {
-			return b, fmt.Errorf("%s has no data of an origin: %w", c.Node.DataDir, err)
+			return b, fmt.Errorf("%s contains no origin data: %w", c.Node.DataDir, err)
 		}
 	}
 	d, err := openData(ctx, c, log)

@@ -48,7 +48,7 @@ func openData(ctx context.Context, c conf.Config, log *zap.Logger) (d data, err 
 
 // lead opens the database that origins share. None of them runs until it is closed.
 func lead(ctx context.Context, c conf.Config, log *zap.Logger) (*kv.DB, error) {
-	const op = "restore.lead"
+	const op = "node/restore.lead"
 	url, err := textfile.ReadFile(c.Origin.DatabaseFile)
 	if err != nil {
 		return nil, fault.As("origin.database_file", fault.Invalid, err)

@@ -136,7 +136,7 @@ func (m inMemory) Close() error { return m.done() }
 
 // file implements backup.Target. The configuration comes first.
 func (n *node) file(f backup.File) (io.WriteCloser, error) {
-	const op = "restore.file"
+	const op = "node/restore.file"
 	if f.Name == backup.ConfigFile {
 		return inMemory{&n.yaml, n.readConfig}, nil
 	}
@@ -216,7 +216,7 @@ func (n *node) readConfig() (err error) {
 		n.theirs[setting] = *path != ""
 	}
 	if n.embedded && n.conf.Origin.DatabaseFile+n.conf.Origin.Content.URL != "" {
-		return fault.New("restore.readConfig", fault.Invalid, "--embedded and the variables for a database or a bucket contradict each other")
+		return fault.New("node/restore.readConfig", fault.Invalid, "--embedded and the variables for a database or a bucket contradict each other")
 	}
 	if n.dir != "" {
 		n.conf.Node.DataDir, n.conf.Backup.URL = filepath.Join(n.dir, "data"), ""
@@ -254,13 +254,14 @@ func (n *node) database(name string) (*kv.DB, error) {
 	case "events":
 		return n.data.events, nil
 	}
-	return nil, fault.New("restore.database", fault.Unsupported, "this release has no database %q: use the release that made the backup", name)
+	return nil, fault.New("node/restore.database", fault.Unsupported, "this release has no database %q: use the release that made the backup", name)
 }
 
 // isEmpty fails if a database has data.
 func isEmpty(db *kv.DB) error {
 	return db.Export(func(bucket string) bool { return bucket == kv.ProbeBucket }, func(row kv.StoredRow) error {
-		return fault.At("restore.isEmpty", fault.Conflict, "origin.database_file", "the database has data of an origin, such as %q: nothing in it was changed. Use an empty one", row.Bucket())
+		return fault.At("node/restore.isEmpty", fault.Conflict, "origin.database_file",
+			"the database already contains origin data, such as %q: nothing in it was changed. Use an empty one", row.Bucket())
 	})
 }
 

@@ -1,4 +1,4 @@
-// Package restore is what `streamgate backup` runs: it makes backups of nodes on this machine, and
+// Package restore implements `streamgate backup`: it creates backups of nodes on this machine, and
 // lists, checks and restores them.
 package restore
 
@@ -22,7 +22,7 @@ type Verbs struct {
 
 var _ cli.Backups = Verbs{}
 
-// open opens the archive at a place.
+// open opens the archive at a backup location.
 func open(ctx context.Context, from conf.Backup, create bool) (*backup.Archive, error) {
 	log, err := logger()
 	if err != nil {

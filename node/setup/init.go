@@ -51,7 +51,7 @@ func Init(_ context.Context, o cli.InitOptions) (cli.NewNode, error) {
 
 // firstConfig makes the configuration of the first node.
 func firstConfig(f Files, o cli.InitOptions) (conf.Config, error) {
-	const op = "setup.Init"
+	const op = "node/setup.Init"
 	// Without chains, the watcher decides gates that list wallets.
 	roles := []model.Role{model.OriginRole, model.WatcherRole}
 	chains, err := readChains(o.Chains)

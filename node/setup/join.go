@@ -26,7 +26,7 @@ const joinKeys = "joining.key"
 
 // Join makes this machine a node of the cluster that its code names.
 func Join(ctx context.Context, o cli.JoinOptions) (cli.NewNode, error) {
-	const op = "setup.Join"
+	const op = "node/setup.Join"
 	code, err := admission.ParseCode(o.Code)
 	if err != nil {
 		return cli.NewNode{}, fault.Wrap(op, err)
@@ -129,9 +129,9 @@ type certificateFile struct {
 // writeBundle writes the certificates and secrets that the origin sent. A node that only transcodes
 // keeps no secrets, whatever was sent.
 func (f Files) writeBundle(b admission.Bundle, node, public *ecdsa.PrivateKey) error {
-	const op = "setup.writeBundle"
+	const op = "node/setup.writeBundle"
 	if b.Welcome == nil {
-		return fault.New(op, fault.Unsupported, "the origin did not answer as this release expects: install the release that it runs")
+		return fault.New(op, fault.Unsupported, "the origin's response is incompatible with this release: install the release that it runs")
 	}
 	certificates := []certificateFile{{"node.pem", b.Certificate, node}}
 	files := []secretFile{{"ca.pem", []byte(b.CA)}}

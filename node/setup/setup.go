@@ -1,5 +1,5 @@
-// Package setup makes the files of a node: `streamgate cluster init` those of the first one,
-// `streamgate join` those of a machine that was invited.
+// Package setup writes a new node's configuration, keys and certificates: for the first node with
+// `streamgate cluster init`, and for an invited machine with `streamgate join`.
 package setup
 
 import (
@@ -62,10 +62,11 @@ func (f Files) checkNew() error {
 	return nil
 }
 
-// errExists says how to go on with the node that a file belongs to.
+// errExists reports that a file belongs to an existing node, and what to do about it.
 func (f Files) errExists(path string) error {
 	if _, err := os.Stat(f.Config); err != nil {
-		return fmt.Errorf("%s exists, but the configuration %s does not: restore it from a backup or, if nobody needs this node and its videos any longer, delete %s", path, f.Config, filepath.Dir(f.secrets))
+		return fmt.Errorf("%s exists, but the configuration %s does not: restore it from a backup or, if nobody needs this node and its videos any longer, delete %s",
+			path, f.Config, filepath.Dir(f.secrets))
 	}
 	start := "streamgate serve --config " + f.Config
 	if f.System && hasService() {

@@ -63,7 +63,7 @@ func Build(_ context.Context, b *node.Base) (node.Parts, error) {
 	decider := &verdict.Decider{Parse: b.ParseGate, Reader: reader, Signer: signer, Logins: logins, Index: indexes}
 	answers = decide.NewService(b.Kit, decider, b.Log, decide.NewMetrics(b.Metrics))
 	parts.AddService("decide", answers.Run)
-	parts.AddService("descriptions of refusals", decide.NewDescribeService(b.Kit, decider).Run)
+	parts.AddService("refusal details", decide.NewDescribeService(b.Kit, decider).Run)
 	return parts, nil
 }
 

@@ -31,7 +31,7 @@ const (
 	lookEvery = 20 * time.Second
 )
 
-// role is the worker with what it reports about itself.
+// role is the worker and its reported status.
 type role struct {
 	*node.Base
 	worker interface{ Status() worker.Status }

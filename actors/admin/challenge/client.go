@@ -35,8 +35,8 @@ type Client struct {
 func NewClient(a *ask.Asker) *Client { return &Client{asker: a, members: a.Members()} }
 
 // Set sets a TXT record on every DNS server and returns once all have confirmed it. It waits for
-// servers that do not answer until they leave the cluster, and for a first one if there is none.
-// It fails with Forbidden if the name does not belong to this node.
+// unresponsive servers until they leave the cluster. If there is no server, it waits for one. It fails
+// with Forbidden if the name does not belong to this node.
 func (c *Client) Set(ctx context.Context, name, value string) error {
 	const op = "actors/admin/challenge.Set"
 	ctx, cancel := context.WithTimeout(ctx, setTimeout)

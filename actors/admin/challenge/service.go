@@ -80,7 +80,7 @@ func (s *Service) answer(_ context.Context, r *ask.Request) {
 	name := strings.ToLower(m.GetName())
 	switch {
 	case !mayProve(name, s.Zone, node, isEdge):
-		s.log.Warn("record refused that does not belong to the node", zap.String("peer", string(node)), zap.String("name", clip(name)))
+		s.log.Warn("rejected a challenge record for another node's name", zap.String("peer", string(node)), zap.String("name", clip(name)))
 		r.Fail(fault.New(op, fault.Forbidden, "node %q may not prove control of %q", node, clip(strings.TrimPrefix(name, prefix))))
 		return
 	case !digest.MatchString(m.GetValue()):

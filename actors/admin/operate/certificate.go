@@ -10,8 +10,8 @@ import (
 	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
 )
 
-// ReplaceCertificate gets a node a public certificate with a new key, and has the old one revoked.
-// If ctx ends before that, the node goes on by itself.
+// ReplaceCertificate gets a node a public certificate with a new key, and has the old one revoked. If
+// ctx ends before that, the node continues in the background.
 func (c *Client) ReplaceCertificate(ctx context.Context, name model.NodeName) error {
 	const op = "actors/admin/operate.ReplaceCertificate"
 	n, ok := c.asker.Members().View().Node(name)
@@ -20,7 +20,7 @@ func (c *Client) ReplaceCertificate(ctx context.Context, name model.NodeName) er
 	}
 	_, err := ask.Typed[*v1.ReplaceCertificateReply](ctx, c.asker, n, kit.Renewal, &v1.ReplaceCertificateRequest{})
 	if err != nil && ctx.Err() != nil {
-		return fault.New(op, fault.Unavailable, "%s is still waiting for the authority and goes on by itself; 'streamgate cluster why %s' shows problems", name, name)
+		return fault.New(op, fault.Unavailable, "%s is still waiting for the certificate authority and continues in the background; 'streamgate cluster why %s' shows problems", name, name)
 	}
 	return fault.Wrap(op, err)
 }

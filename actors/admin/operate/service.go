@@ -71,12 +71,12 @@ func (s *Service) receive(c actor.Context) {
 	case *v1.StatusRequest:
 		r.Answer(toWire(s.report()))
 	case *v1.DrainRequest:
-		s.log.Info("draining switched by an operator", zap.Bool("drain", m.GetDrain()), zap.String("peer", string(r.From.Name)))
+		s.log.Info("drain state changed by an operator", zap.Bool("drain", m.GetDrain()), zap.String("peer", string(r.From.Name)))
 		s.drain.Set(m.GetDrain())
 		r.Answer(&v1.DrainReply{})
 	case *v1.WeightRequest:
 		if s.weight == nil {
-			r.Fail(fault.New(op, fault.Conflict, "this node is no edge, so it has no weight"))
+			r.Fail(fault.New(op, fault.Conflict, "this node is not an edge, so it has no weight"))
 			return
 		}
 		if m.GetPercent() > 100 {

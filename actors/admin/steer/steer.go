@@ -19,7 +19,7 @@ import (
 
 const (
 	askTimeout = time.Second
-	// maxServers, maxEdges, maxReasons and maxText limit what is asked and what an answer may have.
+	// maxServers, maxEdges, maxReasons and maxText limit the size of requests and replies.
 	maxServers = 16
 	maxEdges   = 1024
 	maxReasons = 16

@@ -340,7 +340,7 @@ func TestReturningNodeLearnsOfRemovals(t *testing.T) {
 	w.sees("o", "e1", "e2", "o")
 	// A node that is away could not rejoin if the old gossip key were removed.
 	got := w.order("o", "remove e2")
-	if !slices.Contains(got.Outcome.Pending, trust.Unconfirmed{Node: "w", Reason: "away"}) || got.Kind != "conflict" || !strings.Contains(got.Words, "[w] are away") {
+	if !slices.Contains(got.Outcome.Pending, trust.Unconfirmed{Node: "w", Reason: "away"}) || got.Kind != "conflict" || !strings.Contains(got.Words, "[w] are offline") {
 		t.Fatalf("remove: %+v", got)
 	}
 	back := w.config("w", "w")

@@ -83,13 +83,13 @@ func Open(cfg Config) (*Store, error) {
 func read(name string, raw []byte) (Record, error) {
 	const op = "actors/admin/trust.read"
 	corrupt := func(err error) error {
-		return fault.As(op, fault.Corrupt, fmt.Errorf("record of trust %q: %w; copy the file of another node", name, err))
+		return fault.As(op, fault.Corrupt, fmt.Errorf("trust record %q: %w; copy the file of another node", name, err))
 	}
 	var of struct{ Format int }
 	if err := json.Unmarshal(raw, &of); err != nil {
 		return Record{}, corrupt(err)
 	}
-	if err := compat.Check(fmt.Sprintf("record of trust %q", name), of.Format, format); err != nil {
+	if err := compat.Check(fmt.Sprintf("trust record %q", name), of.Format, format); err != nil {
 		return Record{}, fault.Wrap(op, err)
 	}
 	var f file
@@ -105,7 +105,7 @@ func readFile(name string) ([]byte, error) {
 		return nil, err
 	}
 	if info.Size() > maxFileBytes {
-		return nil, fmt.Errorf("record of trust %q is %d bytes, limit %d", name, info.Size(), maxFileBytes)
+		return nil, fmt.Errorf("trust record %q is %d bytes, limit %d", name, info.Size(), maxFileBytes)
 	}
 	return os.ReadFile(name)
 }
@@ -174,7 +174,7 @@ func (b *Store) learn(r Record) error {
 		return nil
 	}
 	if err := b.write(next); err != nil {
-		return fault.As(op, fault.Unavailable, fmt.Errorf("record of trust not saved: %w", err))
+		return fault.As(op, fault.Unavailable, fmt.Errorf("trust record not saved: %w", err))
 	}
 	b.saved = true
 	return nil

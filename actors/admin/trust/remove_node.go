@@ -95,7 +95,7 @@ func (s *Sync) removable(op string, name model.NodeName, force bool) error {
 	case name == self:
 		return fault.New(op, fault.Conflict, "node %q cannot remove itself: send the request to another origin", name)
 	case !here && !before && !force && !slices.Contains(s.members.Away(), name):
-		return fault.New(op, fault.NotFound, "no node %q in the cluster; use force to refuse its certificates anyway", name)
+		return fault.New(op, fault.NotFound, "no node %q in the cluster; pass --force to reject its certificates anyway", name)
 	}
 	return nil
 }
@@ -140,7 +140,7 @@ func (s *Sync) EndLegacy(ctx context.Context, force bool) (Outcome, error) {
 	defer s.changing.Unlock()
 	if !s.store.UpgradeFinished() {
 		if old := s.Older(ctx); len(old) > 0 && !force {
-			return Outcome{}, fault.New(op, fault.Conflict, "some nodes may run an older release: %s; upgrade or remove them, or use force if they are gone for good", list(old))
+			return Outcome{}, fault.New(op, fault.Conflict, "some nodes may run an older release: %s; upgrade or remove them, or pass --force if they are permanently gone", list(old))
 		}
 	}
 	if err := s.learn(Record{LegacyEnded: true}, ""); err != nil {

@@ -40,7 +40,7 @@ func (a Removal) merge(b Removal) Removal {
 	return Removal{At: max(a.At, b.At), Incarnation: max(a.Incarnation, b.Incarnation), Origin: origin}
 }
 
-// Record is what all nodes agree on about each other. It is immutable: Merge makes a new one.
+// Record is the trust state that all nodes share. It is immutable: Merge makes a new one.
 type Record struct {
 	Removed map[model.NodeName]Removal `json:"removed,omitempty"`
 	// LegacyEnded says that the upgrade from the first release, which has no record, is finished.
@@ -84,7 +84,7 @@ func (r Record) Excludes(n model.Node) bool {
 func (r Record) check() error {
 	const op = "actors/admin/trust.check"
 	if len(r.Removed) > maxRemoved {
-		return fault.New(op, fault.TooLarge, "record of trust has %d removed nodes, limit %d", len(r.Removed), maxRemoved)
+		return fault.New(op, fault.TooLarge, "trust record has %d removed nodes, limit %d", len(r.Removed), maxRemoved)
 	}
 	for name := range r.Removed {
 		if name == "" || len(name) > maxNameBytes {
@@ -109,7 +109,7 @@ func fromWire(m *v1.TrustRecord) (Record, error) {
 		r.Removed = make(map[model.NodeName]Removal, min(n, maxRemoved))
 	}
 	if len(m.GetRemoved()) > maxRemoved {
-		return Record{}, fault.New("actors/admin/trust.fromWire", fault.TooLarge, "record of trust has %d removed nodes, limit %d", len(m.GetRemoved()), maxRemoved)
+		return Record{}, fault.New("actors/admin/trust.fromWire", fault.TooLarge, "trust record has %d removed nodes, limit %d", len(m.GetRemoved()), maxRemoved)
 	}
 	for _, n := range m.GetRemoved() {
 		r.Removed[model.NodeName(n.GetName())] = Removal{At: n.GetAtUnixMillis(), Incarnation: n.GetIncarnation(), Origin: n.GetOrigin()}

@@ -79,7 +79,7 @@ func (s *Sync) Answer(r *ask.Request) bool {
 			err = s.learn(told, r.From.Name)
 		}
 		if err != nil {
-			s.log.Warn("invalid record of trust refused", zap.String("peer", string(r.From.Name)), zap.Error(err))
+			s.log.Warn("invalid trust record rejected", zap.String("peer", string(r.From.Name)), zap.Error(err))
 			r.Fail(fault.Wrap(op, err))
 			return true
 		}
@@ -96,7 +96,7 @@ func (s *Sync) learn(r Record, from model.NodeName) error {
 	was := s.store.Record()
 	err := s.store.learn(r)
 	if now := s.store.Record(); !now.Equal(was) {
-		s.log.Info("record of trust changed", zap.String("peer", string(from)), zap.Int("removed", len(now.Removed)), zap.Bool("legacy_ended", now.LegacyEnded))
+		s.log.Info("trust record changed", zap.String("peer", string(from)), zap.Int("removed", len(now.Removed)), zap.Bool("legacy_ended", now.LegacyEnded))
 	}
 	return err
 }
@@ -144,10 +144,10 @@ func (s *Sync) askOrigins(ctx context.Context) (received, settled bool) {
 		case isOlderRelease(err):
 			firstRelease++
 		case err != nil:
-			s.log.Debug("origin did not send its record of trust", zap.String("peer", string(n.Name)), zap.Error(err))
+			s.log.Debug("origin did not send its trust record", zap.String("peer", string(n.Name)), zap.Error(err))
 		case r != nil:
 			if err := s.learn(*r, n.Name); err != nil {
-				s.log.Warn("record of trust not accepted", zap.String("peer", string(n.Name)), zap.Error(err))
+				s.log.Warn("trust record not accepted", zap.String("peer", string(n.Name)), zap.Error(err))
 				continue
 			}
 			received = true
@@ -158,7 +158,7 @@ func (s *Sync) askOrigins(ctx context.Context) (received, settled bool) {
 	}
 	if firstRelease > 0 && !s.store.Known() {
 		if err := s.learn(Record{}, ""); err != nil {
-			s.log.Warn("record of trust not created", zap.Error(err))
+			s.log.Warn("trust record not created", zap.Error(err))
 		}
 	}
 	return false, true // an origin that is upgraded restarts, which changes the view
@@ -205,7 +205,7 @@ func (s *Sync) send(ctx context.Context, n model.Node, record Record) {
 		err = s.learn(*got, n.Name)
 	}
 	if err != nil {
-		s.log.Debug("record of trust not confirmed", zap.String("peer", string(n.Name)), zap.Error(err))
+		s.log.Debug("trust record not confirmed", zap.String("peer", string(n.Name)), zap.Error(err))
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -1,5 +1,5 @@
-// Package task tracks the goroutines that actors start for slow work, so that their owner can end them
-// and wait for them.
+// Package task tracks the goroutines that actors start for slow work, so that their owner can cancel
+// them and wait for them.
 package task
 
 import (

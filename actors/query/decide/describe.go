@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	// maxDescribing bounds the refusals that a watcher describes at a time. Decisions, for which
-	// more viewers wait, have places of their own.
+	// maxDescribing bounds the refusals that a watcher describes at a time. Decisions, for which more
+	// viewers wait, have their own slots.
 	maxDescribing = 32
 	// describeTimeout bounds the description of a refusal, all watchers together. It delays the
 	// refusal, so it is as short as the time for the decision.
@@ -64,7 +64,8 @@ func (s *DescribeService) Run(ctx context.Context) error {
 
 func (s *DescribeService) answer(ctx context.Context, m *v1.DescribeRequest) (model.RefusalDetails, error) {
 	if len(m.GetGateJson()) > maxGateBytes || len(m.GetBlocks()) > maxBlocks {
-		return model.RefusalDetails{}, fault.New("actors/query/decide.Describe", fault.TooLarge, "gate of %d bytes, limit %d; %d blocks, limit %d", len(m.GetGateJson()), maxGateBytes, len(m.GetBlocks()), maxBlocks)
+		return model.RefusalDetails{}, fault.New("actors/query/decide.Describe", fault.TooLarge,
+			"gate of %d bytes, limit %d; %d blocks, limit %d", len(m.GetGateJson()), maxGateBytes, len(m.GetBlocks()), maxBlocks)
 	}
 	wallet, err := codec.AddressOf(m.GetWallet())
 	if err != nil {

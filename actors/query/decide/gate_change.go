@@ -69,7 +69,7 @@ func (s *Service) answerGateChange(ctx context.Context, m *v1.RegateRequest, edg
 	case s.gateChanges <- struct{}{}:
 		defer func() { <-s.gateChanges }()
 	case <-ctx.Done():
-		return nil, fault.New(op, fault.Unavailable, "watcher is answering %d questions about new gates already", maxGateChanges)
+		return nil, fault.New(op, fault.Unavailable, "watcher is at its limit of %d concurrent requests about new gates", maxGateChanges)
 	}
 	verdicts, err := s.decider.Regate(ctx, m.GetGateJson(), wallets, blocks)
 	if err != nil {

@@ -123,7 +123,7 @@ func (s *Service) answerGates(ctx context.Context, m *v1.ManyGatesRequest) (prot
 	case s.lists <- struct{}{}:
 		defer func() { <-s.lists }()
 	case <-ctx.Done():
-		return nil, fault.New(op, fault.Unavailable, "watcher is answering %d questions about many gates already", maxGateLists)
+		return nil, fault.New(op, fault.Unavailable, "watcher is at its limit of %d concurrent multi-gate requests", maxGateLists)
 	}
 	return codec.GateAnswers(s.decider.DecideGates(ctx, gates, wallet)), nil
 }

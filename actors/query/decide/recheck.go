@@ -100,7 +100,7 @@ func (s *Service) answerRecheck(ctx context.Context, m *v1.RecheckRequest, edge 
 	case s.rechecks <- struct{}{}:
 		defer func() { <-s.rechecks }()
 	default:
-		return nil, fault.New(op, fault.Unavailable, "watcher is answering %d rechecks already", maxRechecks)
+		return nil, fault.New(op, fault.Unavailable, "watcher is at its limit of %d concurrent rechecks", maxRechecks)
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeoutOf(m))
 	defer cancel()

@@ -93,7 +93,7 @@ func (s *Service) Run(ctx context.Context) error {
 		switch {
 		case err != nil:
 			if fault.KindOf(err) == fault.Internal {
-				s.log.Error("question not decided", zap.String("peer", string(r.From.Name)), zap.Error(err))
+				s.log.Error("gate evaluation failed", zap.String("peer", string(r.From.Name)), zap.Error(err))
 			}
 			r.Fail(err)
 		case answer == nil:
@@ -197,7 +197,7 @@ func (s *Service) forCreator(ctx context.Context, m timed) (limited context.Cont
 		limited, cancel := context.WithTimeout(ctx, timeoutOf(m))
 		return limited, func() { cancel(); <-s.forCreators }, nil
 	default:
-		return nil, nil, fault.New("actors/query/decide.forCreator", fault.TooMany, "watcher is answering %d creators, try again", maxCreatorQuestions)
+		return nil, nil, fault.New("actors/query/decide.forCreator", fault.TooMany, "watcher is at its limit of %d concurrent requests from creators: try again", maxCreatorQuestions)
 	}
 }
 

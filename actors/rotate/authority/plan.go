@@ -32,9 +32,9 @@ func has(all []ca, c ca) bool {
 	return slices.ContainsFunc(all, func(o ca) bool { return o.cert.Equal(c.cert) })
 }
 
-// merge returns the CAs that a node accepts after an origin has told it those of the cluster. The first
-// one signs. Whoever has the newer first one is current, and a CA that one side has dropped stays
-// dropped. merge is idempotent.
+// merge returns the CAs that a node accepts after an origin has sent it those of the cluster. The first
+// one signs. The side with the newer signing CA wins, and a CA that one side has dropped stays dropped.
+// merge is idempotent.
 func merge(own, told []ca) []ca {
 	switch {
 	case len(told) == 0:
@@ -76,7 +76,7 @@ type report struct {
 	err     error
 }
 
-// dropped returns the CAs without those that another origin has dropped, while this one was away.
+// dropped returns the CAs without those that another origin has dropped, while this one was offline.
 func dropped(own []ca, nodes map[model.NodeName]report) []ca {
 	return slices.DeleteFunc(slices.Clone(own), func(c ca) bool {
 		if !own[0].newerThan(c) {

@@ -24,7 +24,7 @@ const (
 	askTimeout = 800 * time.Millisecond
 	retryPause = 300 * time.Millisecond
 	maxSteps   = 6 // a replacement takes three
-	// backdated is how much earlier than it was made a CA is valid.
+	// backdated is how far a CA's validity starts before its creation.
 	backdated = time.Hour
 )
 
@@ -34,7 +34,8 @@ type Outcome struct {
 	Pending  []rotate.Pending
 }
 
-// Replacer leads, on an origin that has the CA's key. Safe for concurrent use.
+// Replacer coordinates the rotation. It runs on an origin that has the CA's key. Safe for concurrent
+// use.
 type Replacer struct {
 	service *Service
 	driver  rotate.Driver
@@ -44,7 +45,7 @@ type Replacer struct {
 }
 
 // NewReplacer makes a Replacer. While Run is running, it continues interrupted replacements and updates
-// nodes that were away.
+// nodes that were offline.
 func NewReplacer(s *Service, a *ask.Asker, m ask.Members) *Replacer {
 	return &Replacer{service: s, members: m, driver: rotate.Driver{
 		Asker: a, Members: m, What: "cluster's CAs", Actor: kit.Operate,
@@ -52,8 +53,8 @@ func NewReplacer(s *Service, a *ask.Asker, m ask.Members) *Replacer {
 	}}
 }
 
-// Replace makes all nodes accept only a CA that was made after since. It returns when that is done, or
-// when ctx ends; Run continues then. Calling it again makes no further CA.
+// Replace makes all nodes accept only a CA that was made after since. It returns when that is done. If
+// ctx ends first, Run completes the rotation. Replace is idempotent.
 func (r *Replacer) Replace(ctx context.Context, since time.Time) (Outcome, error) {
 	const op = "actors/rotate/authority.Replace"
 	own, err := r.service.apply(nil, "")
@@ -171,8 +172,8 @@ func pending(own []ca, nodes map[model.NodeName]report) []rotate.Pending {
 	return out
 }
 
-// Run continues interrupted replacements until ctx ends. It leaves CAs alone that an operator replaces
-// by hand: this origin does not have their keys.
+// Run continues interrupted replacements until ctx ends. It ignores CAs that an operator rotates by
+// hand: this origin does not have their keys.
 func (r *Replacer) Run(ctx context.Context) error {
 	return r.driver.Run(ctx, func() (time.Duration, <-chan struct{}) {
 		own, err := r.service.apply(nil, "")

@@ -83,7 +83,7 @@ func (s *Service) learn(told []*v1.Authority, from model.NodeName) (*v1.Authorit
 	for _, m := range told {
 		cert, err := x509.ParseCertificate(m.GetCertificate())
 		if err != nil || !cert.IsCA {
-			return nil, fault.New(op, fault.Corrupt, "invalid certificate of a CA (%w)", err)
+			return nil, fault.New(op, fault.Corrupt, "invalid CA certificate (%w)", err)
 		}
 		all = append(all, ca{cert, m.GetKey()})
 	}
@@ -205,7 +205,7 @@ func parse(certs, keys []byte) ([]ca, error) {
 		out = append(out, ca{cert, keyOf(block, keys)})
 	}
 	if len(out) == 0 {
-		return nil, fault.New(op, fault.Corrupt, "there is no certificate of a CA")
+		return nil, fault.New(op, fault.Corrupt, "no CA certificate")
 	}
 	return out, nil
 }

@@ -259,7 +259,7 @@ func TestReturningNodeGetsTheNewKey(t *testing.T) {
 	if got.Rotated == nil || !slices.Equal(got.Rotated.Away, []model.NodeName{"e"}) {
 		t.Fatalf("rotate: %+v", got)
 	}
-	if got := w.order("finish", true); got.Kind != "conflict" || !strings.Contains(got.Words, "[e] are away") {
+	if got := w.order("finish", true); got.Kind != "conflict" || !strings.Contains(got.Words, "[e] are offline") {
 		t.Errorf("finishing would lock out e: %+v", got)
 	}
 	w.start("e") // with only the old key

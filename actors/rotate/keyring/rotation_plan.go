@@ -106,8 +106,8 @@ func holds(keys []Key, id string) bool {
 	return slices.ContainsFunc(keys, func(k Key) bool { return k.ID == id })
 }
 
-// isLagging reports whether a node encrypts with an older key than this one, as after a rotation during
-// which it was away. Keys that were not made by a rotation have no order.
+// isLagging reports whether a node encrypts with an older key than this one, as after a rotation that it
+// missed. Keys that were not made by a rotation have no order.
 func isLagging(ours, theirs []Key) bool {
 	return ours[0].Created > 0 && ours[0].Created > theirs[0].Created
 }

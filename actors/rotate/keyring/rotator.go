@@ -66,26 +66,25 @@ func NewRotator(a *ask.Asker, m Members, log *zap.Logger) *Rotator {
 	}}
 }
 
-// Rotate makes a new key and switches all nodes in the view to it. With finish it makes no key,
-// but removes the previous ones. It continues a rotation that was interrupted. It fails with
-// Unavailable, naming the nodes, if some do not acknowledge. It fails with Conflict if the
-// previous rotation is not finished or, unless force is set, if finishing would lock out nodes
-// that are away.
+// Rotate makes a new key and switches all nodes in the view to it. With finish it makes no key, but
+// removes the previous ones. It continues a rotation that was interrupted. It fails with Unavailable,
+// naming the nodes, if some do not acknowledge. It fails with Conflict if the previous rotation is not
+// finished or, unless force is set, if finishing would lock out offline nodes.
 func (r *Rotator) Rotate(ctx context.Context, finish, force bool) (Outcome, error) {
 	const op = "actors/rotate/keyring.Rotate"
 	r.rotating.Lock()
 	defer r.rotating.Unlock()
 	if away := r.members.Away(); finish && !force && len(away) > 0 {
-		return Outcome{}, fault.New(op, fault.Conflict, "%v are away and could not rejoin after this: start them, or use force if they are gone for good", away)
+		return Outcome{}, fault.New(op, fault.Conflict, "nodes %v are offline and would be locked out: start them, or pass --force if they are permanently gone", away)
 	}
 	out, err := r.rotateTo(ctx, finish, false)
 	return out, fault.Wrap(op, err)
 }
 
-// Replace switches all nodes in the view to a key made after since, in Unix milliseconds, and
-// removes all other keys. A node that left the cluster by then can neither read nor send gossip.
-// It fails as Rotate does, and continues when called again. returns reports whether a node that is
-// away gets the new key by itself when it starts; nil if none does.
+// Replace switches all nodes in the view to a key made after since, in Unix milliseconds, and removes
+// all other keys. A node that left the cluster by then can neither read nor send gossip. It fails as
+// Rotate does, and continues when called again. returns reports whether an offline node fetches the new
+// key when it starts; nil if none does.
 func (r *Rotator) Replace(ctx context.Context, since int64, returns func(model.NodeName) bool) (Outcome, error) {
 	const op = "actors/rotate/keyring.Replace"
 	r.rotating.Lock()
@@ -105,7 +104,7 @@ func (r *Rotator) Replace(ctx context.Context, since int64, returns func(model.N
 	}
 	away := slices.DeleteFunc(slices.Clone(r.members.Away()), func(n model.NodeName) bool { return returns != nil && returns(n) })
 	if len(away) > 0 {
-		return out, fault.New(op, fault.Conflict, "%v are away and have only the old key: start them, or remove them too if they are gone for good", away)
+		return out, fault.New(op, fault.Conflict, "nodes %v are offline and have only the old key: start them, or remove them too if they are permanently gone", away)
 	}
 	out, err = r.rotateTo(ctx, true, true)
 	return out, fault.Wrap(op, err)
@@ -199,7 +198,7 @@ func (r *Rotator) updateLagging(ctx context.Context) bool {
 		held, err := r.askNode(ctx, n, &v1.KeyringRequest{})
 		if err == nil && isLagging(keysOf(own), held) {
 			_, err = r.askNode(ctx, n, &v1.KeyringRequest{Add: withSecret(own[0]), Use: own[0].ID})
-			r.log.Info("gossip key sent to a node that was away", zap.String("peer", string(n.Name)), zap.Error(err))
+			r.log.Info("gossip key sent to a node that missed a rotation", zap.String("peer", string(n.Name)), zap.Error(err))
 		}
 		if err != nil {
 			r.log.Debug("node did not report its keyring", zap.String("peer", string(n.Name)), zap.Error(err))

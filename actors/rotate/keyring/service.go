@@ -1,10 +1,11 @@
-// Package keyring rotates the cluster's gossip keys while it runs.
+// Package keyring rotates the cluster's gossip keys without downtime.
 //
 // Every node runs a Service that changes its own keyring and saves it on disk. An origin's Rotator
-// leads: first all nodes add the new key, then all encrypt with it, and then, when told to finish, all
-// remove the old ones. Each step starts when all nodes in the view have acknowledged the previous one.
+// coordinates three steps: first all nodes add the new key, then all encrypt with it, and then, when
+// told to finish, all remove the old ones. Each step starts when all nodes in the view have acknowledged
+// the previous one.
 //
-// Until a rotation is finished, a node that was away and knows only the old key can still join, and the
+// Until a rotation is finished, a node that was offline and has only the old key can still join, and the
 // Rotator sends it the new key over mutual TLS. After that, an operator must copy the keyring file to
 // it. Keys are only sent between these actors and never logged.
 package keyring

@@ -35,9 +35,9 @@ func (r report) has(all []secret.Secret) bool {
 	})
 }
 
-// next returns the secrets of the cluster's next step, or the same ones if there is none. All nodes
-// must have the current ones. An edge that cannot have several secrets keeps all from signing with a
-// new one, because it would refuse their viewers.
+// next returns the secrets of the cluster's next step, or the same ones if there is none. All nodes must
+// have the current ones. An edge that supports only one secret blocks the switch to a new one, because
+// it would reject the viewers of the other edges.
 func next(own []secret.Secret, nodes map[model.NodeName]report, now time.Time) []secret.Secret {
 	if newest := newestOf(own); newest.NewerThan(own[0]) {
 		rest := slices.DeleteFunc(slices.Clone(own), func(s secret.Secret) bool { return s.ID == newest.ID })
@@ -69,8 +69,9 @@ func next(own []secret.Secret, nodes map[model.NodeName]report, now time.Time) [
 	return out
 }
 
-// unknown returns when the newest secret was made that a node signs with and no origin has, zero if
-// there is none. It exists after the origin that made it is gone, if this one was away at that time.
+// unknown returns the creation time of the newest orphaned secret: one that a node signs with but no
+// origin has. It returns zero if there is none. A secret is orphaned if it was made while this origin
+// was offline, by an origin that has since been lost.
 func unknown(own []secret.Secret, nodes map[model.NodeName]report) time.Time {
 	var made time.Time
 	for _, n := range nodes {
@@ -98,9 +99,9 @@ func newestOf(all []secret.Secret) secret.Secret {
 	return newest
 }
 
-// merge returns a node's secrets after an origin has told it those of the cluster. Whoever signs with
-// the newer secret is current. Of the other's secrets, those that the current one does not know count
-// only if they are newer still: the others have expired, or were never used. merge is idempotent.
+// merge returns a node's secrets after an origin has sent it those of the cluster. The side that signs
+// with the newer secret wins. Secrets that only the other side has are kept if they are newer still;
+// older ones have expired or were never used. merge is idempotent.
 func merge(own, told []secret.Secret) []secret.Secret {
 	if len(told) == 0 {
 		return own

@@ -29,12 +29,12 @@ const (
 // Outcome is how far a replacement has got.
 type Outcome struct {
 	Secret   string           // id of the secret that the nodes sign with
-	Replaced bool             // the old ones only count for what was issued before
-	Pending  []rotate.Pending // nodes that keep it from going on
+	Replaced bool             // the old ones are accepted only for what they signed earlier
+	Pending  []rotate.Pending // nodes that block the next step
 	Unsaved  []rotate.Pending // nodes that have the secrets only in memory
 }
 
-// Replacer leads, on an origin. Safe for concurrent use.
+// Replacer coordinates the rotation, on an origin. Safe for concurrent use.
 type Replacer struct {
 	service *Service
 	driver  rotate.Driver
@@ -45,7 +45,7 @@ type Replacer struct {
 }
 
 // NewReplacer makes a Replacer. While Run is running, it continues interrupted replacements and updates
-// nodes that were away.
+// nodes that were offline.
 func NewReplacer(s *Service, a *ask.Asker, m ask.Members) *Replacer {
 	return &Replacer{service: s, members: m, log: s.log, driver: rotate.Driver{
 		Asker: a, Members: m, What: "cluster's secrets", Actor: kit.Operate,
@@ -53,9 +53,8 @@ func NewReplacer(s *Service, a *ask.Asker, m ask.Members) *Replacer {
 	}}
 }
 
-// Replace makes all nodes sign with a secret that was made after since, and ends the older ones. It
-// returns when that is done, or when ctx ends; Run continues then. Calling it again makes no further
-// secret.
+// Replace makes all nodes sign with a secret that was made after since, and retires the older ones. It
+// returns when that is done. If ctx ends first, Run completes the rotation. Replace is idempotent.
 func (r *Replacer) Replace(ctx context.Context, since time.Time) (Outcome, error) {
 	const op = "actors/rotate/secrets.Replace"
 	made := later(time.Now(), since.Add(time.Millisecond))
@@ -163,7 +162,7 @@ func outcome(own []secret.Secret, nodes map[model.NodeName]report) Outcome {
 		case n.err != nil:
 			out.Pending = append(out.Pending, rotate.Pending{Node: name, Reason: fault.Detail(n.err)})
 		case !n.has(own):
-			out.Pending = append(out.Pending, rotate.Pending{Node: name, Reason: "it is being sent"})
+			out.Pending = append(out.Pending, rotate.Pending{Node: name, Reason: "has not received the secret yet"})
 		case n.unsaved != "":
 			out.Unsaved = append(out.Unsaved, rotate.Pending{Node: name, Reason: n.unsaved})
 		}
@@ -171,7 +170,8 @@ func outcome(own []secret.Secret, nodes map[model.NodeName]report) Outcome {
 	return out
 }
 
-// Run continues interrupted replacements and gives the secrets to nodes that were away, until ctx ends.
+// Run continues interrupted replacements and sends the secrets to nodes that were offline, until ctx
+// ends.
 func (r *Replacer) Run(ctx context.Context) error {
 	return r.driver.Run(ctx, func() (time.Duration, <-chan struct{}) {
 		changed := r.service.store.Changed()

@@ -108,7 +108,7 @@ func (k *Checker) queueChanges(turns []change, at model.BlockRef) {
 		select {
 		case k.notifications <- notification{t, at}:
 		default:
-			k.log.Warn("too many changed signatures at once, edges not notified", zap.Uint64("chain", uint64(at.Chain)))
+			k.log.Warn("too many signatures changed at once, edges not notified", zap.Uint64("chain", uint64(at.Chain)))
 		}
 	}
 }

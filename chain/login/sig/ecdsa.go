@@ -50,8 +50,8 @@ func ByKey(address model.Address, hash model.Hash, signature []byte) bool {
 }
 
 // Signer returns the account whose key made a signature of the hash. A signature of another hash
-// gives an account that nobody has. Signatures with a high s are refused, because otherwise each
-// signature would have a second valid form.
+// recovers an unrelated address. Signatures with a high s are refused, because otherwise each signature
+// would have a second valid form.
 func Signer(hash model.Hash, signature []byte) (signer model.Address, ok bool) {
 	if len(signature) != keyBytes {
 		return signer, false

@@ -10,8 +10,8 @@ import (
 	"github.com/streamgate/streamgate/internal/net/site"
 )
 
-// Link is what a message allows with which a viewer links their wallet to an account at a customer's
-// site: until a day, the site may show that account the videos that the wallet's tokens open.
+// Link limits a sign-in to linking the wallet to an account at a customer's site. Until the given day,
+// the site may show that account the videos that the wallet's tokens open.
 type Link struct {
 	Account string    // the site's own id of the viewer
 	Until   time.Time // midnight, UTC

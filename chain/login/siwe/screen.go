@@ -8,8 +8,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// Screen is what a message allows that lets another screen play one video. The wallet shows it to
-// the viewer, and nobody can use the signature for anything else.
+// Screen limits a sign-in to one video on one paired device. The wallet shows it to the viewer, and
+// nobody can use the signature for anything else.
 type Screen struct {
 	Video model.VideoID
 	Code  string // shown on that screen

@@ -43,9 +43,9 @@ func (t Terms) Code(now time.Time) ([]byte, error) {
 	case t.Creator.IsZero():
 		return nil, fault.At(op, fault.Invalid, "creator", "missing the account that collects the money")
 	case t.Supply == 0:
-		return nil, fault.At(op, fault.Invalid, "number", "number 0: want how many passes there are, at least 1")
+		return nil, fault.At(op, fault.Invalid, "number", "number 0: want a supply of at least 1 pass")
 	case t.PerWallet == 0:
-		return nil, fault.At(op, fault.Invalid, "per_wallet", "per wallet 0: want how many passes one wallet gets, at least 1")
+		return nil, fault.At(op, fault.Invalid, "per_wallet", "per wallet 0: want a limit of at least 1 pass")
 	case price.Sign() < 0 || price.Cmp(maxPrice) > 0:
 		return nil, fault.At(op, fault.Invalid, "price", "price %v wei is out of range", price)
 	case !t.Ends.IsZero() && !t.Ends.After(now):

@@ -1,6 +1,5 @@
-// Package gas monitors the fees of chains: base fee, tips, and what a rollup charges for data
-// on L1, with the history of a day and an alert above a limit. It only informs:
-// chain/operator has its own caps.
+// Package gas monitors the fees of chains: base fee, tips, and what a rollup charges for data on L1,
+// with a day of history and an alert threshold. It enforces nothing: chain/operator has its own caps.
 package gas
 
 import (
@@ -138,7 +137,7 @@ func (m *Monitor) record(now time.Time, f rpc.Fees) {
 	if s.Above {
 		say = m.log.Warn
 	}
-	say("price of gas crossed its limit", zap.Bool("above", s.Above), zap.Float64("gwei", gwei(s.Price)),
+	say("gas price crossed the alert threshold", zap.Bool("above", s.Above), zap.Float64("gwei", gwei(s.Price)),
 		zap.Float64("limit_gwei", gwei(s.Limit)), zap.Float64("usual_today_gwei", gwei(s.DayMedian)))
 }
 

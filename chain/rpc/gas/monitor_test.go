@@ -120,14 +120,14 @@ func TestCrossingTheLimitIsLoggedOnce(t *testing.T) {
 			t.Error("warning below the limit")
 		}
 		d.minutes(6e9, 7e9, 4.9e9, 5.1e9) // just below the limit does not end the alert
-		if got := d.logs.FilterMessage("price of gas crossed its limit").Len(); got != 1 {
+		if got := d.logs.FilterMessage("gas price crossed the alert threshold").Len(); got != 1 {
 			t.Errorf("logged %d times", got)
 		}
 		if r := d.Check(); len(r) != 1 || !r[0].Warning || r[0].Code != "gas-dear" || d.metric(t, "streamgate_chain_gas_above_limit") != 1 {
 			t.Errorf("%+v", r)
 		}
 		d.minutes(2e9, 2e9)
-		if got := d.logs.FilterMessage("price of gas crossed its limit").Len(); got != 2 || d.Check() != nil || d.metric(t, "streamgate_chain_gas_above_limit") != 0 {
+		if got := d.logs.FilterMessage("gas price crossed the alert threshold").Len(); got != 2 || d.Check() != nil || d.metric(t, "streamgate_chain_gas_above_limit") != 0 {
 			t.Errorf("logged %d times, %+v", got, d.Check())
 		}
 	})
@@ -137,7 +137,7 @@ func TestNoAlertWithoutALimit(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newHarness(t, 0)
 		d.minutes(1e18, 1e18)
-		if d.logs.FilterMessage("price of gas crossed its limit").Len() != 0 || d.Check() != nil {
+		if d.logs.FilterMessage("gas price crossed the alert threshold").Len() != 0 || d.Check() != nil {
 			t.Errorf("%+v", d.Check())
 		}
 	})

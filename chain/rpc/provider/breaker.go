@@ -15,7 +15,7 @@ const (
 // String returns the stable name, as in the API.
 func (s State) String() string { return [...]string{"closed", "half-open", "open"}[s] }
 
-// Outcome is what a call says about the provider.
+// Outcome classifies a call for the circuit breaker.
 type Outcome uint8
 
 // The outcomes.

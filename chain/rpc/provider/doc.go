@@ -1,5 +1,5 @@
-// Package provider manages the providers of one chain: which one to use, what state each is in,
-// and what to believe if two of them disagree.
+// Package provider manages the providers of one chain: which one to use, the health of each, and how to
+// handle disagreements.
 //
 // When a provider fails, its circuit breaker pauses it and another one is connected. No provider
 // gets more calls than its budget allows. With a quorum, a head, a header, logs or a read are

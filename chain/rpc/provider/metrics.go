@@ -28,7 +28,7 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 		failures: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "streamgate_chain_provider_failures_total", Help: "Calls that failed, by kind."}, []string{"chain", "provider", "kind"}),
 		switches: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "streamgate_chain_provider_connections_total", Help: "Connections made to follow the chain."}, which),
 		differ: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "streamgate_chain_disagreements_total",
-			Help: "Times that two providers of a quorum disagreed, by what was asked."}, []string{"chain", "about"}),
+			Help: "Disagreements between the two providers of a quorum, by kind of request."}, []string{"chain", "about"}),
 	}
 	reg.MustRegister(m.state, m.behind, m.used, m.calls, m.failures, m.switches, m.differ)
 	return m

@@ -65,7 +65,8 @@ func New(cfg Config, log *zap.Logger, m *Metrics) (*Pool, error) {
 	if cfg.Chain.ID == 0 || len(cfg.Chain.Providers) < max(1, cfg.Chain.Quorum) || cfg.Dial == nil {
 		return nil, fault.New(op, fault.Invalid, "chain %d has %d providers: need a chain id, a provider (or a quorum of them) and Dial", cfg.Chain.ID, len(cfg.Chain.Providers))
 	}
-	p := &Pool{cfg: cfg, chain: cfg.Chain, log: log.Named("provider").With(zap.Uint64("chain", uint64(cfg.Chain.ID))), metrics: m, pollNow: make(chan struct{}, 1), disagreedAt: map[[2]*endpoint]time.Time{}}
+	p := &Pool{cfg: cfg, chain: cfg.Chain, log: log.Named("provider").With(zap.Uint64("chain", uint64(cfg.Chain.ID))),
+		metrics: m, pollNow: make(chan struct{}, 1), disagreedAt: map[[2]*endpoint]time.Time{}}
 	for i, prov := range cfg.Chain.Providers {
 		b := cfg.Chain.Budget(prov)
 		p.endpoints = append(p.endpoints, &endpoint{index: i, provider: prov, chain: cfg.Chain, metrics: m, budget: newBudget(b), ranges: ranges{limit: b.LogRange}})

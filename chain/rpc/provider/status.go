@@ -58,7 +58,7 @@ func (p *Pool) Check() []health.Reason {
 	for _, s := range p.endpoints {
 		st := s.status(time.Now())
 		if st.State == Open.String() {
-			soon("provider-down", "Look at the provider, or replace it in chains[].rpc; 'streamgate chain status' shows all", "provider %s of %v is paused after: %s", st.Host, p.chain, st.LastError)
+			soon("provider-down", "Check the provider, or replace it in chains[].rpc; 'streamgate chain status' shows all", "provider %s of %v is paused after: %s", st.Host, p.chain, st.LastError)
 		}
 		if st.PerDay > 0 && float64(st.Today) >= budgetWarning*float64(st.PerDay) {
 			soon("provider-budget", "Raise chains[].budgets, or add a provider to chains[].rpc", "%d of %d daily calls to %s of %v are used", st.Today, st.PerDay, st.Host, p.chain)
