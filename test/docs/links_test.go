@@ -80,3 +80,24 @@ func TestCommentsNamePagesThatExist(t *testing.T) {
 		}
 	}
 }
+
+// unpublished matches addresses of this project, which is not published at any.
+var unpublished = regexp.MustCompile(`\b(github\.com|ghcr\.io|docker\.io)/streamgate\b`)
+
+// unpublishedAddresses finds links and commands that would need a published repository or image.
+func unpublishedAddresses(p page) (faults []string) {
+	for _, l := range p.lines {
+		if address := unpublished.FindString(l.text + l.code); address != "" {
+			faults = append(faults, p.says(l, "%s is not published: start from a clone or a package", address))
+		}
+	}
+	return faults
+}
+
+func TestPagesNeedNoUnpublishedAddress(t *testing.T) { check(t, unpublishedAddresses) }
+
+func TestUnpublishedAddressesAreFound(t *testing.T) {
+	bites(t, unpublishedAddresses,
+		[]string{"`go install .`", "[a](https://github.com/ipfs/gateway-conformance)"},
+		[]string{"```sh\ngo install github.com/streamgate/streamgate@latest\n```", "[a](https://github.com/streamgate/streamgate)", "`docker pull ghcr.io/streamgate/edge`"})
+}
