@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -19,9 +20,9 @@ type want struct {
 	flashes []float64
 	corners []rgb // top left, top right, bottom left, bottom right
 	ground  rgb
-	square  bool    // the flash must be a square
-	loose   float64 // colour tolerance, instead of colourOff
-	silent  bool    // no audio, or audio without beeps
+	square  bool // the flash must be a square
+	flash   rgb  // colour of the flash, if it is not white
+	silent  bool // no audio, or audio without beeps
 }
 
 // Tolerances for the result.
@@ -36,6 +37,13 @@ var (
 	red, green, blue, yellow = rgb{255, 0, 0}, rgb{0, 128, 0}, rgb{0, 0, 255}, rgb{255, 255, 0}
 	grey, white              = rgb{80, 80, 80}, rgb{255, 255, 255}
 	upright                  = []rgb{red, green, blue, yellow}
+
+	// natural has dark skin, light skin, sky and foliage, as on a ColorChecker chart. Tone mapping
+	// must keep them. It cannot keep fully saturated colours, which lie on the edge of the gamut.
+	natural = []rgb{{115, 82, 68}, {194, 150, 130}, {98, 122, 157}, {87, 108, 67}}
+	// toneMappedWhite is HDR's reference white after tone mapping, which maps it to 0.9 of SDR's
+	// brightness to leave room for highlights.
+	toneMappedWhite = rgb{245, 245, 245}
 )
 
 // anything is for unknown files: only beeps and flashes are compared.
@@ -123,7 +131,7 @@ func (r *result) colours(w want) {
 			far = max(far, math.Abs(got[i]-want[i]))
 		}
 		r.colour = max(r.colour, far)
-		if limit := max(w.loose, colourOff); far > limit {
+		if far > colourOff {
 			wrong = append(wrong, fmt.Sprintf("%s is %v, want %v", name, got, want))
 		}
 	}
@@ -134,7 +142,7 @@ func (r *result) colours(w want) {
 		off("background", s.ground, w.ground)
 	}
 	if w.corners != nil && len(s.flashes) > 0 {
-		off("white", s.middle, white)
+		off("white", s.middle, cmp.Or(w.flash, white))
 	}
 	if wrong != nil {
 		r.fault("%s", strings.Join(wrong, "; "))

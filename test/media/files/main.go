@@ -52,7 +52,7 @@ func run(ctx context.Context, dir, only string, short, keep bool, given []string
 	if err != nil {
 		return err
 	}
-	k := &kitchen{dir: filepath.Join(dir, "sources"), recipes: recipes()}
+	g := &generator{dir: filepath.Join(dir, "sources"), recipes: recipes()}
 	fmt.Println(heading)
 	start, wrong, all := time.Now(), 0, 0
 	tell := func(r result) {
@@ -65,11 +65,11 @@ func run(ctx context.Context, dir, only string, short, keep bool, given []string
 	for _, path := range given {
 		tell(c.check(ctx, filepath.Base(path), path, anything()))
 	}
-	for _, r := range k.recipes {
+	for _, r := range g.recipes {
 		if len(given) > 0 || r.part || short && !r.telling || !match.MatchString(r.name) || ctx.Err() != nil {
 			continue
 		}
-		path, err := k.make(ctx, r.name)
+		path, err := g.make(ctx, r.name)
 		if err != nil {
 			return err
 		}

@@ -15,10 +15,14 @@ func film(size, rate string, seconds float64) string {
 	return "-f lavfi -i " + scene(size, rate, seconds) + " "
 }
 
-func scene(size, rate string, seconds float64) string {
+func scene(size, rate string, seconds float64) string { return sceneWith(upright, size, rate, seconds) }
+
+// sceneWith returns the test picture with these colours in its corners.
+func sceneWith(corners []rgb, size, rate string, seconds float64) string {
 	s := fmt.Sprintf("color=0x505050:s=%s:r=%s:d=%g", size, rate, seconds)
-	for _, b := range []struct{ at, colour string }{{"0:0", "red"}, {"iw*3/4:0", "green"}, {"0:ih*3/4", "blue"}, {"iw*3/4:ih*3/4", "yellow"}} {
-		s += fmt.Sprintf(",drawbox=%s:iw/4:ih/4:%s:fill", b.at, b.colour)
+	for i, at := range []string{"0:0", "iw*3/4:0", "0:ih*3/4", "iw*3/4:ih*3/4"} {
+		c := corners[i]
+		s += fmt.Sprintf(",drawbox=%s:iw/4:ih/4:0x%02x%02x%02x:fill", at, int(c[0]), int(c[1]), int(c[2]))
 	}
 	return s + ",drawbox=iw*3/8:ih*3/8:iw/4:ih/4:white:fill:enable='" + lit + "'"
 }

@@ -83,11 +83,12 @@ func colours() []recipe {
 		return "-colorspace " + matrix + " -color_primaries " + matrix + " -color_trc " + matrix + " "
 	}
 	hdr := func(curve string) string {
-		return film(small, "30", 3) + "-vf zscale=min=470bg:pin=709:tin=709:rin=limited:p=2020:t=" + curve + ":m=2020_ncl:r=limited:npl=203,format=yuv420p10le " +
+		return "-f lavfi -i " + sceneWith(natural, small, "30", 3) + " -vf zscale=min=470bg:pin=709:tin=709:rin=limited:p=2020:t=" + curve + ":m=2020_ncl:r=limited:npl=203,format=yuv420p10le " +
 			"-c:v libx265 -preset ultrafast -x265-params log-level=none:colorprim=bt2020:transfer=" + curve + ":colormatrix=bt2020nc -tag:v hvc1 " +
 			"-colorspace bt2020nc -color_primaries bt2020 -color_trc " + curve
 	}
-	coarse := func(w want) want { w.loose = 30; return w } // BT.2020 has coarse steps for these colours
+	toneMapped := lasts(3).cornered(natural...)
+	toneMapped.flash = toneMappedWhite
 	return []recipe{
 		{name: "colours-sd.mp4", args: film("720x480", "30", 3) + tagged("smpte170m") + h264, want: lasts(3).shaped(1.5)},
 		{name: "colours-hd-as-sd.mp4", args: hd + tagged("smpte170m") + h264, want: lasts(3), telling: true},
@@ -97,7 +98,7 @@ func colours() []recipe {
 		{name: "colours-rgb-screen.mkv", args: film(small, "30", 3) + "-c:v libx264rgb -preset ultrafast -pix_fmt rgb24", want: lasts(3), telling: true},
 		{name: "alpha.mov", args: film(small, "25", 3) + "-vf format=yuva444p10le -c:v prores_ks -profile:v 4444", want: lasts(3).at(25)},
 		{name: "alpha.webm", args: film(small, "30", 3) + "-c:v libvpx-vp9 -deadline realtime -cpu-used 8 -b:v 300k -pix_fmt yuva420p", want: lasts(3)},
-		{name: "phone-hdr-hlg.mov", args: hdr("arib-std-b67"), want: coarse(lasts(3)), telling: true},
-		{name: "phone-hdr-pq.mp4", args: hdr("smpte2084"), want: coarse(lasts(3))},
+		{name: "phone-hdr-hlg.mov", args: hdr("arib-std-b67"), want: toneMapped, telling: true},
+		{name: "phone-hdr-pq.mp4", args: hdr("smpte2084"), want: toneMapped},
 	}
 }

@@ -24,22 +24,22 @@ type recipe struct {
 	want    want
 }
 
-// kitchen makes each recording once and caches it.
-type kitchen struct {
+// generator makes each recording once and caches it.
+type generator struct {
 	dir     string
 	recipes []recipe
 }
 
-func (k *kitchen) make(ctx context.Context, name string) (string, error) {
-	for _, r := range k.recipes {
+func (g *generator) make(ctx context.Context, name string) (string, error) {
+	for _, r := range g.recipes {
 		if r.name == name {
-			return k.cook(ctx, r)
+			return g.generate(ctx, r)
 		}
 	}
 	return "", fmt.Errorf("no recipe %q", name)
 }
 
-func (k *kitchen) cook(ctx context.Context, r recipe) (string, error) {
+func (g *generator) generate(ctx context.Context, r recipe) (string, error) {
 	args := strings.Fields(r.args)
 	for i, a := range args {
 		of, ok := strings.CutPrefix(a, "@")
@@ -47,13 +47,13 @@ func (k *kitchen) cook(ctx context.Context, r recipe) (string, error) {
 			continue
 		}
 		var err error
-		if args[i], err = k.parts(ctx, strings.Split(of, "+")); err != nil {
+		if args[i], err = g.parts(ctx, strings.Split(of, "+")); err != nil {
 			return "", err
 		}
 	}
 	// The directory's name depends on the recipe. Recipes that modify bytes are always repeated.
 	sum := sha256.Sum256([]byte(strings.Join(args, "\x00")))
-	dir := filepath.Join(k.dir, hex.EncodeToString(sum[:6]))
+	dir := filepath.Join(g.dir, hex.EncodeToString(sum[:6]))
 	path := filepath.Join(dir, r.name)
 	if _, err := os.Stat(path); err == nil && r.then == nil {
 		return path, nil
@@ -82,15 +82,15 @@ func (k *kitchen) cook(ctx context.Context, r recipe) (string, error) {
 }
 
 // parts returns the path of a recording, or of a list of several.
-func (k *kitchen) parts(ctx context.Context, names []string) (string, error) {
+func (g *generator) parts(ctx context.Context, names []string) (string, error) {
 	var list strings.Builder
 	for _, name := range names {
-		path, err := k.make(ctx, name)
+		path, err := g.make(ctx, name)
 		if err != nil || len(names) == 1 {
 			return path, err
 		}
 		fmt.Fprintf(&list, "file '%s'\n", path)
 	}
-	path := filepath.Join(k.dir, strings.Join(names, "+")+".txt")
+	path := filepath.Join(g.dir, strings.Join(names, "+")+".txt")
 	return path, os.WriteFile(path, []byte(list.String()), 0o644)
 }

@@ -24,7 +24,7 @@ go build -o "$work/container" ./test/media/sandbox/container
 go test -c -o "$work/" ./origin/media/sandbox ./origin/media/probe
 for tests in sandbox probe; do
 	for name in ${run[$tests]//|/ }; do
-		[ -n "$("$work/$tests.test" -test.list "^${name%/*}\$")" ] || { echo "sandbox: origin/$tests has no $name" >&2; exit 1; }
+		[ -n "$("$work/$tests.test" -test.list "^${name%/*}\$")" ] || { echo "sandbox: origin/media/$tests has no $name" >&2; exit 1; }
 	done
 done
 
@@ -52,7 +52,7 @@ container() { # ROOT USER COMMAND...
 
 if [ -z "${QUICK:-}" ]; then
 	for tests in sandbox probe; do
-		say "user namespaces, origin/$tests" "$work/$tests.test" -test.timeout 10m -test.run "${run[$tests]}"
+		say "user namespaces, origin/media/$tests" "$work/$tests.test" -test.timeout 10m -test.run "${run[$tests]}"
 	done
 fi
 for name in $roots; do
