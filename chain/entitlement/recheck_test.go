@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/chain/entitlement"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // mute is a contract that answers every call with one number, at first 1. A word sent to it
@@ -107,9 +108,10 @@ func TestRecheckContinuesWhileOneCallerWaits(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 	defer cancel()
 	began := time.Now()
-	if _, err := w.decider.Recheck(ctx, rights, nil); fault.KindOf(err) != fault.Stale || time.Since(began) > 6*time.Second {
-		t.Errorf("without a provider, with a deadline of 1 s: %v after %v", err, time.Since(began))
+	if _, err := w.decider.Recheck(ctx, rights, nil); fault.KindOf(err) != fault.Stale {
+		t.Errorf("without a provider: %v", err)
 	}
+	tier.Within(t, "a recheck with a deadline of 1 s", time.Since(began), 6*time.Second)
 }
 
 // hundred is code that deploys a hundred contracts, each of which reports one token for every

@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/chain/watch"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // surveying is a node that knows the heads of other providers.
@@ -86,7 +87,12 @@ func TestQuietChainStaysConfirmed(t *testing.T) {
 					seen++
 				}
 			}
-			if seen < looks/2 { // the machine may be busy
+			for end := time.Now().Add(time.Minute); w.View().Age >= stuck; <-time.After(stuck / 20) {
+				if time.Now().After(end) {
+					t.Fatal("a quiet chain is not confirmed after the time that a head may stall")
+				}
+			}
+			if tier.Timed() && seen < looks/2 {
 				t.Errorf("a quiet chain was confirmed %d times of %d", seen, looks)
 			}
 			if n := len(dials); n != 1 {

@@ -20,6 +20,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/geoip"
 	"github.com/streamgate/streamgate/internal/security/zonekey"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 const testZone = "video.test"
@@ -327,10 +328,10 @@ func TestChangesReachAnswersByEvent(t *testing.T) {
 	await := func(want string) {
 		t.Helper()
 		begin, got := time.Now(), ""
-		for time.Since(begin) < 10*time.Second && got != want {
+		for time.Since(begin) < time.Minute && got != want {
 			got = short(s.ask("udp", question("watch.video.test", dns.TypeA)).Answer)
 		}
-		t.Logf("%s after %v", want, time.Since(begin))
+		tier.Within(t, "the change of the answer", time.Since(begin), 10*time.Second)
 		if got != want {
 			t.Errorf("got %s, want %s", got, want)
 		}

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/ethereum/go-ethereum/rpc"
+
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // TestMain runs the command if the variable is set, so that the tests can start this
@@ -77,9 +79,7 @@ func TestSignalStopsTheChainDespiteOpenConnections(t *testing.T) {
 	if err := cmd.Wait(); err != nil {
 		t.Fatal(err)
 	}
-	if took := time.Since(begun); took > 4*time.Second { // geth itself waits 5 s for an idle connection
-		t.Fatalf("took %v", took)
-	}
+	tier.Within(t, "stopping", time.Since(begun), 4*time.Second) // geth itself waits 5 s for an idle connection
 }
 
 func TestWrongFlagsAreReported(t *testing.T) {

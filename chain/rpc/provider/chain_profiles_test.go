@@ -10,6 +10,7 @@ import (
 
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // documented is the smallest budget in docs/chains.md, in calls per second.
@@ -70,10 +71,7 @@ func TestNewContractIsReadWithinTenSecondsOnEveryChain(t *testing.T) {
 			began := time.Now()
 			h.start(chains.Config{ID: id, RPC: []string{h.proxies[0].URL()}, Budgets: []model.CallBudget{{PerSecond: perSecond}}})
 			h.expectAllowed(h.alice.Address(), true)
-			took := time.Since(began)
-			if took > most {
-				t.Errorf("took %v", took)
-			}
+			tier.Within(t, "admitting the owner", time.Since(began), most)
 		})
 	}
 }

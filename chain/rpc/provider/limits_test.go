@@ -80,7 +80,7 @@ func TestProviderWithAnExhaustedQuotaIsNotUsedAgainSoon(t *testing.T) {
 
 // given returns the tokens that a wallet ever received.
 func (h *harness) given(w model.Wallet) ([]string, error) {
-	ctx, cancel := context.WithTimeout(h.t.Context(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(h.t.Context(), patience)
 	defer cancel()
 	return h.watcher.ReceivedTokens(ctx, h.pass, w)
 }

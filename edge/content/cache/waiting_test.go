@@ -4,9 +4,8 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"runtime"
 	"testing"
-	"time"
+	"testing/synctest"
 
 	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -49,49 +48,49 @@ func stepped(t *testing.T) (*cache.Cache, steps, model.Blob) {
 }
 
 func TestFillEndsWhenNobodyWaitsForIt(t *testing.T) {
-	c, s, b := stepped(t)
-	viewer, cancelViewer := context.WithCancel(t.Context())
-	prefetching, cancelPrefetch := context.WithCancel(t.Context())
-	if _, _, err := c.Open(viewer, b); err != nil {
-		t.Fatal(err)
-	}
-	prefetch := make(chan error, 1)
-	go func() { prefetch <- c.Fill(prefetching, b) }()
-	ended, left := make(chan struct{}), make(chan struct{})
-	s <- func(ctx context.Context, w cache.Sink) error {
-		w.Trust()
-		if _, err := w.Write([]byte("0123")); err != nil {
-			return err
+	synctest.Test(t, func(t *testing.T) {
+		c, s, b := stepped(t)
+		viewer, cancelViewer := context.WithCancel(t.Context())
+		prefetching, cancelPrefetch := context.WithCancel(t.Context())
+		if _, _, err := c.Open(viewer, b); err != nil {
+			t.Fatal(err)
 		}
-		<-left
-		select {
-		case <-ctx.Done():
-			t.Error("the fill ended while the prefetch waits for it")
-		case <-time.After(20 * time.Millisecond): // there is no event to wait for
+		prefetch := make(chan error, 1)
+		go func() { prefetch <- c.Fill(prefetching, b) }()
+		ended, left := make(chan struct{}), make(chan struct{})
+		s <- func(ctx context.Context, w cache.Sink) error {
+			w.Trust()
+			if _, err := w.Write([]byte("0123")); err != nil {
+				return err
+			}
+			<-left
+			synctest.Wait()
+			if ctx.Err() != nil {
+				t.Error("the fill ended while the prefetch waits for it")
+			}
+			cancelPrefetch()
+			<-ctx.Done()
+			if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+				t.Error("the fill ended only with its timeout")
+			}
+			close(ended)
+			return ctx.Err()
 		}
-		cancelPrefetch()
-		<-ctx.Done()
-		if errors.Is(ctx.Err(), context.DeadlineExceeded) {
-			t.Error("the fill ended only with its timeout")
+		synctest.Wait()
+		if n := c.Waiting(b.CID); n != 2 {
+			t.Fatalf("%d wait for the fill, want the viewer and the prefetch", n)
 		}
-		close(ended)
-		return ctx.Err()
-	}
-	for end := time.Now().Add(time.Minute); c.Waiting(b.CID) < 2; runtime.Gosched() {
-		if time.Now().After(end) {
-			t.Fatal("the prefetch did not join")
+		cancelViewer()
+		close(left)
+		<-ended
+		if err := <-prefetch; err == nil {
+			t.Error("the cancelled prefetch succeeded")
 		}
-	}
-	cancelViewer()
-	close(left)
-	<-ended
-	if err := <-prefetch; err == nil {
-		t.Error("the cancelled prefetch succeeded")
-	}
-	go func() { s <- sends(text) }()
-	if got, outcome, err := read(t, c, b); err != nil || string(got) != text || outcome != cache.Miss {
-		t.Errorf("the next reader: %q, %s, %v", got, outcome, err)
-	}
+		go func() { s <- sends(text) }()
+		if got, outcome, err := read(t, c, b); err != nil || string(got) != text || outcome != cache.Miss {
+			t.Errorf("the next reader: %q, %s, %v", got, outcome, err)
+		}
+	})
 }
 
 // countingWriter sends its total after each write.
@@ -138,32 +137,33 @@ func cancelled() context.Context {
 }
 
 func TestHalfFinishedFillContinuesWithoutReaders(t *testing.T) {
-	c, s, b := stepped(t)
-	viewer, cancelViewer := context.WithCancel(t.Context())
-	o, _, err := c.Open(viewer, b)
-	if err != nil {
-		t.Fatal(err)
-	}
-	s <- func(ctx context.Context, w cache.Sink) error {
-		w.Trust()
-		if _, err := w.Write([]byte("012345")); err != nil {
-			return err
+	synctest.Test(t, func(t *testing.T) {
+		c, s, b := stepped(t)
+		viewer, cancelViewer := context.WithCancel(t.Context())
+		o, _, err := c.Open(viewer, b)
+		if err != nil {
+			t.Fatal(err)
 		}
-		cancelViewer()
-		select {
-		case <-ctx.Done():
-			t.Error("the fill ended although more than half had arrived")
-		case <-time.After(20 * time.Millisecond): // there is no event to wait for
+		s <- func(ctx context.Context, w cache.Sink) error {
+			w.Trust()
+			if _, err := w.Write([]byte("012345")); err != nil {
+				return err
+			}
+			cancelViewer()
+			synctest.Wait()
+			if ctx.Err() != nil {
+				t.Error("the fill ended although more than half had arrived")
+			}
+			return sends("6789")(ctx, w)
 		}
-		return sends("6789")(ctx, w)
-	}
-	if got, err := o.Bytes(t.Context()); err != nil || string(got) != text {
-		t.Fatalf("%q, %v", got, err)
-	}
-	c.AwaitFills()
-	if _, outcome, err := c.Open(t.Context(), b); err != nil || outcome != cache.Hit {
-		t.Errorf("%s, %v", outcome, err)
-	}
+		if got, err := o.Bytes(t.Context()); err != nil || string(got) != text {
+			t.Fatalf("%q, %v", got, err)
+		}
+		c.AwaitFills()
+		if _, outcome, err := c.Open(t.Context(), b); err != nil || outcome != cache.Hit {
+			t.Errorf("%s, %v", outcome, err)
+		}
+	})
 }
 
 func TestMissingBlobIsNotRequestedAgainAtOnce(t *testing.T) {

@@ -15,20 +15,16 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
 	"github.com/streamgate/streamgate/test/harness/pgtest"
+	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
-// within repeats ask until it returns nil.
+// within repeats ask until it returns nil. The limit applies to runs that judge times.
 func within(t *testing.T, limit time.Duration, what string, ask func() error) {
 	t.Helper()
-	for late := time.Now().Add(limit); ; time.Sleep(20 * time.Millisecond) {
-		err := ask()
-		if err == nil {
-			return
-		}
-		if time.Now().After(late) {
-			t.Fatalf("%s: not within %v: %v", what, limit, err)
-		}
-	}
+	begun := time.Now()
+	wait.Eventually(t, what, func(context.Context) error { return ask() })
+	tier.Within(t, what, time.Since(begun), limit)
 }
 
 func TestLeaderThatIsCutOffKnowsWhenItsLeaseHasRunOut(t *testing.T) {
@@ -59,7 +55,7 @@ func TestLeaderThatIsCutOffKnowsWhenItsLeaseHasRunOut(t *testing.T) {
 	within(t, 10*time.Second, "calls fail at once", func() error {
 		begun := time.Now()
 		_, err := b.Get([]byte("k"))
-		if err == nil || time.Since(begun) > 100*time.Millisecond {
+		if err == nil || tier.Timed() && time.Since(begun) > 100*time.Millisecond {
 			return errors.Join(err, errors.New("a read takes "+time.Since(begun).String()))
 		}
 		return nil
@@ -102,10 +98,9 @@ func TestLeaderGoesOnOverNewConnections(t *testing.T) {
 	defer db.Close()
 	b := db.Bucket("b")
 	link.Strand()
-	begun := time.Now()
-	within(t, 15*time.Second, "writes go on", func() error { return b.Put([]byte("k"), []byte("2")) })
-	if took := time.Since(begun); took > 10*time.Second || !lease.Leads() {
-		t.Errorf("writes go on after %v, leads %t", took, lease.Leads())
+	within(t, 10*time.Second, "writes go on", func() error { return b.Put([]byte("k"), []byte("2")) })
+	if !lease.Leads() {
+		t.Error("the leader has changed")
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv/kvtest"
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
 	"github.com/streamgate/streamgate/test/harness/pgtest"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // open opens a database for a node, which leads when open returns.
@@ -141,11 +142,13 @@ func TestLeaderFrozenInATransactionIsReplaced(t *testing.T) {
 	}
 	second := kv.UseEngine(e, zap.NewNop())
 	defer second.Close()
-	ctx, cancel := context.WithTimeout(t.Context(), 15*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
+	begun := time.Now()
 	if err := e.Lead(ctx, nil); err != nil {
 		t.Errorf("the next node does not lead: %v", err)
 	}
+	tier.Within(t, "replacing the frozen leader", time.Since(begun), 15*time.Second)
 	close(thaw)
 	if err := <-done; fault.KindOf(err) != fault.Unavailable {
 		t.Errorf("the former leader writes: %v", err)

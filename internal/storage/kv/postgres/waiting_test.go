@@ -20,7 +20,6 @@ func TestLongReadEndsIfItsServerIsCutOff(t *testing.T) {
 	link := server.NewLink(t)
 	db, lease := open(t, link.URL, "origin-1", 2*time.Second)
 	defer db.Close()
-	lease.SetQueryTimeout(500 * time.Millisecond)
 	b, keys := db.Bucket("b"), make([][]byte, 200) // more than a page
 	for i := range keys {
 		keys[i] = []byte{byte(i)}
@@ -28,6 +27,7 @@ func TestLongReadEndsIfItsServerIsCutOff(t *testing.T) {
 	if err := b.PutAll(keys, keys); err != nil {
 		t.Fatal(err)
 	}
+	lease.SetQueryTimeout(500 * time.Millisecond)
 	var once sync.Once
 	err := b.ScanAll(func(_, _ []byte) (bool, error) {
 		once.Do(link.Strand)
