@@ -17,8 +17,12 @@ help: ## list the everyday targets
 help-all: ## list all targets, with the single suites and the benchmarks
 	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sort | $(DESCRIBE)
 
-# The three tiers (docs/testing.md). Tests judge times and stalls only with TIMED=yes, which
-# `make check` and `make test` never set.
+# Tests judge times and stalls only with TIMED=yes. `make check`, `make test` and the targets made for
+# them must pass on a busy machine, so they turn it off.
+export TIMED ?= yes
+check test test-short test-main test-browser-main test-reorg-short test-chaos-short: override TIMED = no
+
+# The three tiers (docs/testing.md).
 .PHONY: check test test-all
 check: setup lint check-proto test-short ## lint and the fast tests of every package; run it before each commit; 3 minutes
 	@echo "all checks passed"
@@ -26,7 +30,6 @@ check: setup lint check-proto test-short ## lint and the fast tests of every pac
 test: setup build lint check-generated test-go test-web test-contracts test-main test-browser-main test-reorg-short test-chaos-short ## all packages, web, contracts, the main job end to end and in a browser, short chaos and reorg runs; 12 minutes
 	@echo "all tests passed"
 
-test-all: export TIMED = yes
 test-all: setup build lint test-units check-generated test-unit test-race test-web test-contracts test-tus test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-browser ## every suite that a release must pass, with time limits; needs an idle machine
 	@echo "all tests passed"
 
@@ -128,7 +131,7 @@ test-web: web/node_modules/.installed ## unit tests of the watch page
 
 .PHONY: test-integration
 test-integration: build ## end-to-end tests with one process per node
-	TIMED=yes $(GO) test -vet=off -p 1 -timeout 20m -count=1 ./test/e2e/...
+	$(GO) test -vet=off -p 1 -timeout 20m -count=1 ./test/e2e/...
 
 .PHONY: test-main
 test-main: build ## the main job end to end: upload, play, revoke, restore, fail over

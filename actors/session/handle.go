@@ -19,7 +19,7 @@ import (
 const (
 	defaultTTL          = time.Hour
 	defaultLinger       = 10 * time.Minute
-	defaultPatience     = 500 * time.Millisecond // docs/security.md promises this bound
+	defaultPatience     = 500 * time.Millisecond // docs/deciding.md promises this bound
 	defaultAttempt      = 2 * time.Second
 	defaultOpenWithin   = 3 * time.Second
 	defaultUnused       = time.Minute // longer than a paused player waits between requests
