@@ -214,20 +214,14 @@ func TestNextRunReportsAFinishedImport(t *testing.T) {
 // until waits until an archive has this state.
 func (w *origin) until(id string, want archive.State) archive.Upload {
 	w.t.Helper()
-	tick, end := time.NewTicker(5*time.Millisecond), time.After(hang)
-	defer tick.Stop()
-	for {
-		a, err := w.inbox.Get(id, "admin")
+	var a archive.Upload
+	w.await("archive state "+string(want), func() bool {
+		var err error
+		a, err = w.inbox.Get(id, "admin")
 		must(w.t, err)
-		if a.State == want {
-			return a
-		}
-		select {
-		case <-tick.C:
-		case <-end:
-			w.t.Fatalf("archive is %+v, want %s", a, want)
-		}
-	}
+		return a.State == want
+	})
+	return a
 }
 
 func TestDamagedArchiveIsRefusedAndChangesNothing(t *testing.T) {

@@ -50,7 +50,7 @@ import (
 
 const (
 	token = "0123456789abcdef-admin"
-	hang  = 20 * time.Second
+	hang  = time.Minute // only ends a test that would otherwise wait for ever
 )
 
 var wallet = model.Wallet{1, 2, 3}
@@ -306,6 +306,20 @@ func (w *origin) want(status int, out any, method, path, body string, headers ..
 		must(w.t, json.Unmarshal(a.Bytes, out))
 	}
 	return a
+}
+
+// await polls for a state that the server reaches without telling a client.
+func (w *origin) await(what string, reached func() bool) {
+	w.t.Helper()
+	tick, end := time.NewTicker(2*time.Millisecond), time.After(hang)
+	defer tick.Stop()
+	for !reached() {
+		select {
+		case <-tick.C:
+		case <-end:
+			w.t.Fatalf("timed out waiting for %s", what)
+		}
+	}
 }
 
 // readGate accepts one gate.

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/client/clienttest"
@@ -184,14 +183,13 @@ func TestRejectedFileIsNotUploaded(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "bill.mp4")
 	must(t, os.WriteFile(file, []byte("%PDF-1.7"+strings.Repeat(" and more", 5<<20)), 0o600))
 	cmd, out, errs := c.command("video", "upload", file)
-	began := time.Now()
 	if err := cmd.Run(); err == nil || cmd.ProcessState.ExitCode() != 1 || out.Len() > 0 {
 		t.Errorf("%v, %s", err, out)
 	}
 	if want := "streamgate: " + file + ": this is a PDF document\n"; errs.String() != want {
 		t.Errorf("%q, want %q", errs, want)
 	}
-	if w.received() > 0 || c.line.Up() > 12<<20 || c.remembered() > 0 || time.Since(began) > hang {
+	if w.received() > 0 || c.line.Up() > 12<<20 || c.remembered() > 0 {
 		t.Errorf("%d bytes sent", c.line.Up())
 	}
 	w.want(404, nil, "GET", "/v1/videos/made1", "")

@@ -18,9 +18,8 @@ func TestShutdownKeepsReceivedUploadBytes(t *testing.T) {
 			w := open(t, cluster{})
 			up := w.want(201, nil, "POST", "/v1/uploads", "", "Tus-Resumable", "1.0.0", "Upload-Length", "10")
 			at := up.Header.Get("Location")
-			body, done := w.stall(w.newClient(h2), at, "0", "1234")
+			body, done := w.stall(w.newClient(h2), at, "1234")
 			id := strings.TrimPrefix(at, "/v1/uploads/")
-			// The client has sent 4 bytes. The server may stop before it has read all of them.
 			w.stop()
 			_ = body.Close()
 			<-done
@@ -28,23 +27,23 @@ func TestShutdownKeepsReceivedUploadBytes(t *testing.T) {
 			must(t, err)
 			st, err := os.Stat(u.Path)
 			must(t, err)
-			if u.Offset != st.Size() || u.Offset > 4 {
+			if u.Offset != 4 || st.Size() != 4 {
 				t.Errorf("offset %d, %d bytes on disk", u.Offset, st.Size())
 			}
 		})
 	}
 }
 
-// stall sends the beginning of a PATCH and keeps the request open. The channel gets the status, or closes if the
-// connection breaks.
-func (w *origin) stall(c *http.Client, path, offset, part string) (io.Closer, <-chan int) {
+// stall sends the first bytes of an upload and keeps the PATCH open. It returns once the server has written them, so
+// the request holds the upload's lock. The channel gets the status, or closes if the connection breaks.
+func (w *origin) stall(c *http.Client, path, part string) (io.Closer, <-chan int) {
 	w.t.Helper()
 	r, body := io.Pipe()
 	ctx, cancel := context.WithCancel(w.t.Context())
 	w.t.Cleanup(cancel)
 	req, err := http.NewRequestWithContext(ctx, "PATCH", w.url+path, r)
 	must(w.t, err)
-	for k, v := range map[string]string{"Authorization": "Bearer " + token, "Tus-Resumable": "1.0.0", "Upload-Offset": offset,
+	for k, v := range map[string]string{"Authorization": "Bearer " + token, "Tus-Resumable": "1.0.0", "Upload-Offset": "0",
 		"Content-Type": "application/offset+octet-stream"} {
 		req.Header.Set(k, v)
 	}
@@ -60,6 +59,12 @@ func (w *origin) stall(c *http.Client, path, offset, part string) (io.Closer, <-
 	}()
 	_, err = io.WriteString(body, part)
 	must(w.t, err)
+	u, err := w.uploads.Lookup(strings.TrimPrefix(path, "/v1/uploads/"))
+	must(w.t, err)
+	w.await("the stalled request's bytes on disk", func() bool {
+		st, err := os.Stat(u.Path)
+		return err == nil && st.Size() == int64(len(part))
+	})
 	return body, done
 }
 
@@ -87,26 +92,13 @@ func TestNewRequestReplacesAStalledUploadOverHTTP2(t *testing.T) {
 	w := open(t, cluster{})
 	up := w.want(201, nil, "POST", "/v1/uploads", "", "Tus-Resumable", "1.0.0", "Upload-Length", "10")
 	at := up.Header.Get("Location")
-	w.stall(w.newClient(true), at, "0", "1234")
-	deadline := time.After(hang)
-	for offset := ""; offset != "4"; { // HEAD ends the stalled request; if it arrives first, the offset is 0
-		if offset == "0" {
-			w.stall(w.newClient(true), at, "0", "1234")
-		}
-		// Two PATCHes may be queued by now: then a third request gets 423 and tries again.
-		switch a := w.do("HEAD", at, "", "Tus-Resumable", "1.0.0"); a.StatusCode {
-		case http.StatusOK:
-			offset = a.Header.Get("Upload-Offset")
-		case http.StatusLocked:
-			offset = ""
-		default:
-			t.Fatalf("HEAD: %s", a.Status)
-		}
-		select {
-		case <-deadline:
-			t.Fatalf("offset %s", offset)
-		default:
-		}
+	_, stalled := w.stall(w.newClient(true), at, "1234")
+	head := w.want(200, nil, "HEAD", at, "", "Tus-Resumable", "1.0.0")
+	if offset := head.Header.Get("Upload-Offset"); offset != "4" {
+		t.Fatalf("offset %s, want 4", offset)
+	}
+	if status := <-stalled; status != http.StatusLocked {
+		t.Errorf("the replaced request got %d, want 423", status)
 	}
 	a := w.want(204, nil, "PATCH", at, "567890", "Tus-Resumable", "1.0.0", "Upload-Offset", "4", "Content-Type", "application/offset+octet-stream")
 	if a.Header.Get("Upload-Offset") != "10" || a.ProtoMajor != 2 {

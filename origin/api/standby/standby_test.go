@@ -7,9 +7,10 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"net/http/httptrace"
 	"strings"
+	"sync/atomic"
 	"testing"
-	"time"
 
 	"go.uber.org/zap"
 
@@ -31,6 +32,9 @@ func leader(t *testing.T, name string, trusted bool) *httptest.Server {
 	t.Cleanup(s.Close)
 	return s
 }
+
+// unreachable refuses connections: nothing can listen on port 0.
+const unreachable = "127.0.0.1:0"
 
 func address(s *httptest.Server) string { return s.Listener.Addr().String() }
 
@@ -71,11 +75,20 @@ func TestCallsReachTheLeaderAsTheyCame(t *testing.T) {
 }
 
 func TestCallWaitsForTheNextLeader(t *testing.T) {
-	p, front := proxy(t)
-	gone := leader(t, "gone", true)
-	p.Lead(address(gone))
-	gone.Close()
+	p, _ := proxy(t)
+	retried := make(chan struct{})
+	var refusals atomic.Int32
+	trace := &httptrace.ClientTrace{ConnectDone: func(_, _ string, err error) {
+		if err != nil && refusals.Add(1) == 2 {
+			close(retried)
+		}
+	}}
+	front := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		p.ServeHTTP(w, r.WithContext(httptrace.WithClientTrace(r.Context(), trace)))
+	}))
+	defer front.Close()
 	next := leader(t, "next", true)
+	p.Lead(unreachable)
 	answered := make(chan string, 1)
 	go func() {
 		_, got := call(t, front, "/v1/x", "kept")
@@ -84,7 +97,7 @@ func TestCallWaitsForTheNextLeader(t *testing.T) {
 	select {
 	case got := <-answered:
 		t.Fatalf("answered without a leader: %s", got)
-	case <-time.After(300 * time.Millisecond):
+	case <-retried:
 	}
 	p.Lead(address(next))
 	if got := <-answered; !strings.HasPrefix(got, `next POST /v1/x  "kept"`) {
@@ -94,8 +107,6 @@ func TestCallWaitsForTheNextLeader(t *testing.T) {
 
 func TestLeaderIsFoundAmongOrigins(t *testing.T) {
 	p, front := proxy(t)
-	gone := leader(t, "gone", true)
-	gone.Close()
 	alone := httptest.NewTLSServer(http.NotFoundHandler()) // an origin with a database of its own
 	defer alone.Close()
 	frozen, err := net.Listen("tcp", "127.0.0.1:0") // it accepts connections and never answers
@@ -103,7 +114,7 @@ func TestLeaderIsFoundAmongOrigins(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer frozen.Close()
-	p.Find(t.Context(), []string{address(gone), frozen.Addr().String(), address(alone), address(leader(t, "found", true))})
+	p.Find(t.Context(), []string{unreachable, frozen.Addr().String(), address(alone), address(leader(t, "found", true))})
 	if _, got := call(t, front, "/v1/x", "body"); !strings.HasPrefix(got, `found POST /v1/x  "body"`) {
 		t.Error(got)
 	}

@@ -131,6 +131,9 @@ func start(t *testing.T, cfg upload.Config, ev *events) *site {
 	if cfg.Dir == "" {
 		cfg.Dir = t.TempDir()
 	}
+	if cfg.LockWait == 0 {
+		cfg.LockWait = hang // on a busy machine, a replaced request can be slow to sync and release its lock
+	}
 	s, err := upload.New(cfg, ev, upload.NewMetrics(prometheus.NewRegistry()))
 	if err != nil {
 		t.Fatal(err)
@@ -200,6 +203,9 @@ func (s *site) raw(text string) (net.Conn, *bufio.Reader) {
 		s.t.Fatal(err)
 	}
 	s.t.Cleanup(func() { _ = conn.Close() })
+	if err := conn.SetDeadline(time.Now().Add(hang)); err != nil {
+		s.t.Fatal(err)
+	}
 	if _, err := io.WriteString(conn, text); err != nil {
 		s.t.Fatal(err)
 	}
