@@ -1,7 +1,28 @@
-// Package api is the creators' HTTPS API: uploads, videos, gates and archives. Operators also use
-// it to inspect and manage the cluster. Most routes require the admin token.
+// Package api is the creators' HTTPS API. Operators also use it to inspect and manage the cluster.
+// Callers authenticate with the admin token, an API key, an upload link or the studio's cookie.
 //
-// The package checks requests and writes responses. The work is done by implementations of the
+// The package validates requests and writes responses. The work is done by implementations of the
 // interfaces declared next to the handlers: Videos, Cluster, Posters and so on. Every error is
 // problem+json with a stable type, and every write is recorded in the audit log.
+//
+// routes.go is the route table; it names the file of each handler. File names begin with the resource:
+//
+//	videos*    videos and their captions, poster, previews, progress, offer, sites, sessions, statistics; series
+//	uploads*   tus uploads, upload links, the check before an upload, supported formats
+//	archives*  export and import of videos
+//	gates*     a video's gate; explaining, deciding, describing and counting; contract lookup
+//	chains*    chains, contracts, holders, tokens, passes, sales
+//	people*    login, members, invitations, API keys
+//	viewers*   wallet links and sessions for viewers on customers' sites
+//	cluster*   nodes, node invitations, DNS, jobs, gossip keys, upgrades
+//	events*    the event stream, activity, webhooks, the audit log
+//
+// The other files serve all routes:
+//
+//	access*    authentication and the scope check
+//	schema*    openapi.json, field masks, the bridge to gRPC
+//	server*    the Server, CORS, idempotency, paging, server-sent events; health, the studio, the IPFS gateway
+//
+// The subpackages are rpc (gRPC), schema (field masks), studio (the creators' pages), standby (the proxy
+// to the leading origin) and edgeapi (the separate API for other nodes).
 package api

@@ -1,9 +1,6 @@
 package api
 
 import (
-	"net/http"
-
-	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 )
@@ -29,107 +26,163 @@ func (s *Server) routes() []rest.Route {
 	return routes
 }
 
-// accountRoutes lists the routes for callers with an account or a key. Each has the Scope that a
-// caller needs; who_may.txt in testdata says which roles have it.
+// accountRoutes lists the routes for callers with an account or a key, under the file that has their
+// handler. Each names the Scope that a caller needs; testdata/who_may.txt says which roles have it.
 func (s *Server) accountRoutes() []rest.Route {
 	return []rest.Route{
-		{Pattern: "GET /v1/whoami", Scope: account.SignedIn, TestKeys: true, Handle: s.whoami},
-		{Pattern: "POST /v1/login_links", Scope: account.PeopleWrite, Handle: s.makeLoginLink, Action: "loginLink.create", Secret: true},
+		// videos.go
+		{Pattern: "GET /v1/videos", Scope: account.VideosRead, TestKeys: true, Handle: s.listVideos},
+		{Pattern: "POST /v1/videos", Scope: account.VideosWrite, TestKeys: true, Handle: s.createVideo, Action: "video.create"},
+		{Pattern: "GET /v1/videos/{video}", Scope: account.VideosRead, Handle: s.getVideo},
+		{Pattern: "DELETE /v1/videos/{video}", Scope: account.VideosWrite, Handle: s.deleteVideo, Action: "video.delete"},
+		{Pattern: "POST /v1/videos/{video}:publish", Scope: account.VideosWrite, Handle: s.publish(true), Action: "video.publish"},
+		{Pattern: "POST /v1/videos/{video}:unpublish", Scope: account.VideosWrite, Handle: s.publish(false), Action: "video.unpublish"},
+		{Pattern: "POST /v1/videos/{video}:replace", Scope: account.VideosWrite, Handle: s.replace, Action: "video.replace"},
+		// videos_batch.go
+		{Pattern: "POST /v1/videos:batch", Scope: account.VideosWrite, Handle: s.batch, Action: "video.batch"},
+		// videos_captions.go
+		{Pattern: "GET /v1/videos/{video}/captions", Scope: account.VideosRead, Handle: s.listCaptions},
+		{Pattern: "POST /v1/videos/{video}/captions", Scope: account.VideosWrite, Handle: s.addCaptions, Action: "captions.add", Stream: true},
+		{Pattern: "GET /v1/videos/{video}/captions/{captions}", Scope: account.VideosRead, Handle: s.getCaptions},
+		{Pattern: "PUT /v1/videos/{video}/captions/{captions}", Scope: account.VideosWrite, Handle: s.putCaptions, Action: "captions.set", Stream: true},
+		{Pattern: "DELETE /v1/videos/{video}/captions/{captions}", Scope: account.VideosWrite, Handle: s.deleteCaptions, Action: "captions.remove"},
+		// videos_edit.go
+		{Pattern: "PATCH /v1/videos/{video}", Scope: account.VideosWrite, Handle: s.patchVideo, Action: "video.update"},
+		// videos_offer.go
+		{Pattern: "GET /v1/videos/{video}/offer", Scope: account.VideosRead, Handle: s.getOffer},
+		{Pattern: "PUT /v1/videos/{video}/offer", Scope: account.VideosWrite, Handle: s.putOffer, Action: "offer.set"},
+		{Pattern: "DELETE /v1/videos/{video}/offer", Scope: account.VideosWrite, Handle: s.deleteOffer, Action: "offer.remove"},
+		// videos_poster.go
+		{Pattern: "GET /v1/videos/{video}/poster", Scope: account.VideosRead, Handle: s.getPoster},
+		{Pattern: "PUT /v1/videos/{video}/poster", Scope: account.VideosWrite, Handle: s.putPoster, Action: "poster.set", Stream: true},
+		{Pattern: "DELETE /v1/videos/{video}/poster", Scope: account.VideosWrite, Handle: s.deletePoster, Action: "poster.reset"},
+		// videos_previews.go
+		{Pattern: "POST /v1/videos/{video}/previews", Scope: account.VideosWrite, Handle: s.startPreview, Action: "preview.start"},
+		// videos_progress.go
+		{Pattern: "GET /v1/videos/{video}/progress", Scope: account.VideosRead, Handle: s.progress},
+		{Pattern: "GET /v1/videos/{video}/events", Scope: account.VideosRead, Handle: s.events, Stream: true},
+		// videos_series.go
+		{Pattern: "GET /v1/series", Scope: account.VideosRead, Handle: s.listSeries},
+		{Pattern: "POST /v1/series", Scope: account.VideosWrite, Handle: s.createSeries, Action: "series.create"},
+		{Pattern: "GET /v1/series/{series}", Scope: account.VideosRead, Handle: s.getSeries},
+		{Pattern: "PATCH /v1/series/{series}", Scope: account.VideosWrite, Handle: s.patchSeries, Action: "series.update"},
+		{Pattern: "DELETE /v1/series/{series}", Scope: account.VideosWrite, Handle: s.deleteSeries, Action: "series.delete"},
+		// videos_sessions.go
+		{Pattern: "GET /v1/videos/{video}/sessions", Scope: account.SessionsRead, Handle: s.sessions},
+		// videos_sites.go
+		{Pattern: "GET /v1/videos/{video}/sites", Scope: account.VideosRead, Handle: s.getVideoSites},
+		{Pattern: "PUT /v1/videos/{video}/sites", Scope: account.VideosWrite, Handle: s.putVideoSites, Action: "sites.set"},
+		{Pattern: "GET /v1/sites", Scope: account.VideosRead, TestKeys: true, Handle: s.getSites},
+		{Pattern: "PUT /v1/sites", Scope: account.VideosWrite, TestKeys: true, Handle: s.putSites, Action: "sites.setForAll"},
+		// videos_statistics.go
+		{Pattern: "GET /v1/videos/{video}/statistics", Scope: account.SessionsRead, Handle: s.videoStatistics},
+		{Pattern: "DELETE /v1/videos/{video}/statistics", Scope: account.VideosWrite, Handle: s.eraseStatistics, Action: "statistics.erase"},
+
+		// uploads.go
+		{Pattern: "GET /v1/formats", Scope: account.SignedIn, TestKeys: true, Handle: s.formats},
+		{Pattern: "OPTIONS /v1/uploads", Scope: account.Upload, TestKeys: true, Handle: s.uploads, Stream: true},
+		{Pattern: "POST /v1/uploads", Scope: account.Upload, TestKeys: true, Handle: s.createUpload, Stream: true, Action: "upload.create"},
+		{Pattern: "OPTIONS /v1/uploads/{upload}", Scope: account.Upload, TestKeys: true, Handle: s.uploads, Stream: true},
+		{Pattern: "HEAD /v1/uploads/{upload}", Scope: account.Upload, TestKeys: true, Handle: s.uploads, Stream: true},
+		{Pattern: "PATCH /v1/uploads/{upload}", Scope: account.Upload, TestKeys: true, Handle: s.uploads, Stream: true},
+		{Pattern: "DELETE /v1/uploads/{upload}", Scope: account.Upload, TestKeys: true, Handle: s.uploads, Stream: true, Action: "upload.terminate"},
+		{Pattern: "POST /v1/uploads/{upload}", Scope: account.Upload, TestKeys: true, Handle: s.uploads, Stream: true}, // X-HTTP-Method-Override
+		// uploads_check.go
+		{Pattern: "POST /v1/uploads:check", Scope: account.VideosWrite, TestKeys: true, Handle: s.checkUpload, Stream: true},
+		// uploads_link.go
+		{Pattern: "POST /v1/upload_links", Scope: account.VideosWrite, TestKeys: true, Handle: s.makeUploadLink, Action: "uploadLink.create", Secret: true},
+
+		// archives.go
+		{Pattern: "GET /v1/videos/{video}/archive", Scope: account.VideosWrite, Handle: s.exportVideo, Stream: true, Action: "video.export"},
+		{Pattern: "POST /v1/archives", Scope: account.VideosWrite, Handle: s.importVideo, Stream: true, Action: importAction},
+		{Pattern: "GET /v1/recipient", Scope: account.VideosRead, Handle: s.recipient},
+		// archives_import.go
+		{Pattern: "GET /v1/archives", Scope: account.VideosRead, Handle: s.listArchives},
+		{Pattern: "GET /v1/archives/{archive}", Scope: account.VideosRead, Handle: s.getArchive},
+		{Pattern: "POST /v1/archives/{archive}:import", Scope: account.VideosWrite, Handle: s.importArchive, Action: "archive.import"},
+
+		// gates.go
+		{Pattern: "GET /v1/videos/{video}/gate", Scope: account.VideosRead, Handle: s.getGate},
+		{Pattern: "PUT /v1/videos/{video}/gate", Scope: account.VideosWrite, Handle: s.putGate, Action: "gate.set"},
+		// gates_builder.go
+		{Pattern: "POST /v1/gates:count", Scope: account.VideosRead, TestKeys: true, Handle: s.countGate},
+		{Pattern: "POST /v1/gates:describe", Scope: account.VideosRead, TestKeys: true, Handle: s.describeGate},
+		{Pattern: "GET /v1/contracts:lookup", Scope: account.VideosRead, Handle: s.lookUpContract},
+		// gates_explain.go
+		{Pattern: "POST /v1/gates:explain", Scope: account.VideosRead, TestKeys: true, Handle: s.explain},
+		// gates_wallets.go
+		{Pattern: "POST /v1/gates:decide", Scope: account.VideosRead, TestKeys: true, Handle: s.decideMany},
+		{Pattern: "POST /v1/gates:estimate", Scope: account.VideosRead, TestKeys: true, Handle: s.estimate},
+
+		// chains.go
+		{Pattern: "GET /v1/chains", Scope: account.VideosRead, TestKeys: true, Handle: s.chains},
+		{Pattern: "GET /v1/contracts", Scope: account.VideosRead, Handle: s.contracts},
+		// chains_passes.go
+		{Pattern: "GET /v1/passes", Scope: account.VideosRead, Handle: s.listPasses},
+		{Pattern: "POST /v1/passes", Scope: account.VideosWrite, Handle: s.createPasses, Action: "passes.create"},
+		{Pattern: "POST /v1/passes/{contract}:give", Scope: account.VideosWrite, Handle: s.givePasses, Action: "passes.give"},
+		{Pattern: "GET /v1/passes/{contract}/wallets", Scope: account.VideosRead, Handle: s.givenPasses},
+		// chains_sales.go
+		{Pattern: "POST /v1/sales:prepare", Scope: account.VideosWrite, Handle: s.prepareSale},
+		{Pattern: "GET /v1/sales/{contract}", Scope: account.VideosRead, Handle: s.sale},
+		// chains_tokens.go
+		{Pattern: "GET /v1/contracts/{contract}/holders", Scope: account.VideosRead, Handle: s.holders},
+		{Pattern: "GET /v1/contracts/{contract}/holders/{wallet}/history", Scope: account.VideosRead, Handle: s.holderHistory},
+		{Pattern: "GET /v1/contracts/{contract}/transfers", Scope: account.VideosRead, Handle: s.transfers},
+		{Pattern: "GET /v1/tokens", Scope: account.VideosRead, Handle: s.tokens},
+		{Pattern: "GET /v1/tokens/{token}/history", Scope: account.VideosRead, Handle: s.tokenHistory},
+
+		// people.go
 		{Pattern: "GET /v1/members", Scope: account.PeopleRead, Handle: s.members},
 		{Pattern: "PATCH /v1/members/{member}", Scope: account.PeopleWrite, Handle: s.patchMember, Action: "member.update"},
 		{Pattern: "DELETE /v1/members/{member}", Scope: account.PeopleWrite, Handle: s.remove(account.Member), Action: "member.remove"},
 		{Pattern: "GET /v1/invitations", Scope: account.PeopleRead, Handle: s.invitations},
 		{Pattern: "POST /v1/invitations", Scope: account.PeopleWrite, Handle: s.invite, Action: "member.invite", Secret: true},
 		{Pattern: "DELETE /v1/invitations/{invitation}", Scope: account.PeopleWrite, Handle: s.remove(account.Invitation), Action: "member.uninvite"},
+		{Pattern: "DELETE /v1/keys/{key}", Scope: account.PeopleWrite, Handle: s.remove(account.Key), Action: "key.end"},
+		// people_keys.go
 		{Pattern: "GET /v1/keys", Scope: account.PeopleRead, Handle: s.keys},
 		{Pattern: "POST /v1/keys", Scope: account.PeopleWrite, Handle: s.createKey, Action: "key.create", Secret: true},
-		{Pattern: "DELETE /v1/keys/{key}", Scope: account.PeopleWrite, Handle: s.remove(account.Key), Action: "key.end"},
+		// people_login.go
+		{Pattern: "GET /v1/whoami", Scope: account.SignedIn, TestKeys: true, Handle: s.whoami},
+		{Pattern: "POST /v1/login_links", Scope: account.PeopleWrite, Handle: s.makeLoginLink, Action: "loginLink.create", Secret: true},
+
+		// viewers.go
 		{Pattern: "POST /v1/viewer_links:prepare", Scope: account.ViewersWrite, Handle: s.prepareViewerLink},
 		{Pattern: "POST /v1/viewer_links", Scope: account.ViewersWrite, Handle: s.linkViewer, Action: "viewerLink.create"},
 		{Pattern: "GET /v1/viewer_links", Scope: account.ViewersRead, Handle: s.viewerLinks},
 		{Pattern: "DELETE /v1/viewer_links/{link}", Scope: account.ViewersWrite, Handle: s.endViewerLink, Action: "viewerLink.end"},
 		{Pattern: "POST /v1/viewer_sessions", Scope: account.ViewersWrite, Handle: s.openViewerSession},
-		{Pattern: "POST /v1/upload_links", Scope: account.VideosWrite, TestKeys: true, Handle: s.makeUploadLink, Action: "uploadLink.create", Secret: true},
-		{Pattern: "GET /v1/videos", Scope: account.VideosRead, TestKeys: true, Handle: s.listVideos},
-		{Pattern: "POST /v1/videos", Scope: account.VideosWrite, TestKeys: true, Handle: s.createVideo, Action: "video.create"},
-		{Pattern: "POST /v1/videos:batch", Scope: account.VideosWrite, Handle: s.batch, Action: "video.batch"},
-		{Pattern: "GET /v1/videos/{video}", Scope: account.VideosRead, Handle: s.getVideo},
-		{Pattern: "PATCH /v1/videos/{video}", Scope: account.VideosWrite, Handle: s.patchVideo, Action: "video.update"},
-		{Pattern: "DELETE /v1/videos/{video}", Scope: account.VideosWrite, Handle: s.deleteVideo, Action: "video.delete"},
-		{Pattern: "POST /v1/videos/{video}:publish", Scope: account.VideosWrite, Handle: s.publish(true), Action: "video.publish"},
-		{Pattern: "POST /v1/videos/{video}:unpublish", Scope: account.VideosWrite, Handle: s.publish(false), Action: "video.unpublish"},
-		{Pattern: "POST /v1/videos/{video}:replace", Scope: account.VideosWrite, Handle: s.replace, Action: "video.replace"},
-		{Pattern: "GET /v1/videos/{video}/gate", Scope: account.VideosRead, Handle: s.getGate},
-		{Pattern: "PUT /v1/videos/{video}/gate", Scope: account.VideosWrite, Handle: s.putGate, Action: "gate.set"},
-		{Pattern: "GET /v1/videos/{video}/sites", Scope: account.VideosRead, Handle: s.getVideoSites},
-		{Pattern: "PUT /v1/videos/{video}/sites", Scope: account.VideosWrite, Handle: s.putVideoSites, Action: "sites.set"},
-		{Pattern: "GET /v1/sites", Scope: account.VideosRead, TestKeys: true, Handle: s.getSites},
-		{Pattern: "PUT /v1/sites", Scope: account.VideosWrite, TestKeys: true, Handle: s.putSites, Action: "sites.setForAll"},
-		{Pattern: "GET /v1/videos/{video}/poster", Scope: account.VideosRead, Handle: s.getPoster},
-		{Pattern: "PUT /v1/videos/{video}/poster", Scope: account.VideosWrite, Handle: s.putPoster, Action: "poster.set", Stream: true},
-		{Pattern: "DELETE /v1/videos/{video}/poster", Scope: account.VideosWrite, Handle: s.deletePoster, Action: "poster.reset"},
-		{Pattern: "GET /v1/videos/{video}/captions", Scope: account.VideosRead, Handle: s.listCaptions},
-		{Pattern: "POST /v1/videos/{video}/captions", Scope: account.VideosWrite, Handle: s.addCaptions, Action: "captions.add", Stream: true},
-		{Pattern: "GET /v1/videos/{video}/captions/{captions}", Scope: account.VideosRead, Handle: s.getCaptions},
-		{Pattern: "PUT /v1/videos/{video}/captions/{captions}", Scope: account.VideosWrite, Handle: s.putCaptions, Action: "captions.set", Stream: true},
-		{Pattern: "DELETE /v1/videos/{video}/captions/{captions}", Scope: account.VideosWrite, Handle: s.deleteCaptions, Action: "captions.remove"},
-		{Pattern: "GET /v1/series", Scope: account.VideosRead, Handle: s.listSeries},
-		{Pattern: "POST /v1/series", Scope: account.VideosWrite, Handle: s.createSeries, Action: "series.create"},
-		{Pattern: "GET /v1/series/{series}", Scope: account.VideosRead, Handle: s.getSeries},
-		{Pattern: "PATCH /v1/series/{series}", Scope: account.VideosWrite, Handle: s.patchSeries, Action: "series.update"},
-		{Pattern: "DELETE /v1/series/{series}", Scope: account.VideosWrite, Handle: s.deleteSeries, Action: "series.delete"},
-		{Pattern: "GET /v1/videos/{video}/offer", Scope: account.VideosRead, Handle: s.getOffer},
-		{Pattern: "PUT /v1/videos/{video}/offer", Scope: account.VideosWrite, Handle: s.putOffer, Action: "offer.set"},
-		{Pattern: "DELETE /v1/videos/{video}/offer", Scope: account.VideosWrite, Handle: s.deleteOffer, Action: "offer.remove"},
-		{Pattern: "POST /v1/videos/{video}/previews", Scope: account.VideosWrite, Handle: s.startPreview, Action: "preview.start"},
-		{Pattern: "GET /v1/videos/{video}/progress", Scope: account.VideosRead, Handle: s.progress},
-		{Pattern: "GET /v1/videos/{video}/events", Scope: account.VideosRead, Handle: s.events, Stream: true},
-		{Pattern: "GET /v1/videos/{video}/sessions", Scope: account.SessionsRead, Handle: s.sessions},
-		{Pattern: "GET /v1/videos/{video}/statistics", Scope: account.SessionsRead, Handle: s.videoStatistics},
-		{Pattern: "DELETE /v1/videos/{video}/statistics", Scope: account.VideosWrite, Handle: s.eraseStatistics, Action: "statistics.erase"},
-		{Pattern: "GET /v1/videos/{video}/archive", Scope: account.VideosWrite, Handle: s.exportVideo, Stream: true, Action: "video.export"},
-		{Pattern: "POST /v1/archives", Scope: account.VideosWrite, Handle: s.importVideo, Stream: true, Action: importAction},
-		{Pattern: "GET /v1/archives", Scope: account.VideosRead, Handle: s.listArchives},
-		{Pattern: "GET /v1/archives/{archive}", Scope: account.VideosRead, Handle: s.getArchive},
-		{Pattern: "POST /v1/archives/{archive}:import", Scope: account.VideosWrite, Handle: s.importArchive, Action: "archive.import"},
-		{Pattern: "GET /v1/recipient", Scope: account.VideosRead, Handle: s.recipient},
-		{Pattern: "POST /v1/gates:explain", Scope: account.VideosRead, TestKeys: true, Handle: s.explain},
-		{Pattern: "POST /v1/gates:decide", Scope: account.VideosRead, TestKeys: true, Handle: s.decideMany},
-		{Pattern: "POST /v1/gates:estimate", Scope: account.VideosRead, TestKeys: true, Handle: s.estimate},
-		{Pattern: "POST /v1/gates:count", Scope: account.VideosRead, TestKeys: true, Handle: s.countGate},
-		{Pattern: "POST /v1/gates:describe", Scope: account.VideosRead, TestKeys: true, Handle: s.describeGate},
-		{Pattern: "GET /v1/chains", Scope: account.VideosRead, TestKeys: true, Handle: s.chains},
-		{Pattern: "GET /v1/contracts", Scope: account.VideosRead, Handle: s.contracts},
-		{Pattern: "GET /v1/contracts:lookup", Scope: account.VideosRead, Handle: s.lookUpContract},
-		{Pattern: "GET /v1/contracts/{contract}/holders", Scope: account.VideosRead, Handle: s.holders},
-		{Pattern: "GET /v1/contracts/{contract}/holders/{wallet}/history", Scope: account.VideosRead, Handle: s.holderHistory},
-		{Pattern: "GET /v1/contracts/{contract}/transfers", Scope: account.VideosRead, Handle: s.transfers},
-		{Pattern: "GET /v1/tokens", Scope: account.VideosRead, Handle: s.tokens},
-		{Pattern: "GET /v1/tokens/{token}/history", Scope: account.VideosRead, Handle: s.tokenHistory},
-		{Pattern: "GET /v1/passes", Scope: account.VideosRead, Handle: s.listPasses},
-		{Pattern: "POST /v1/passes", Scope: account.VideosWrite, Handle: s.createPasses, Action: "passes.create"},
-		{Pattern: "POST /v1/passes/{contract}:give", Scope: account.VideosWrite, Handle: s.givePasses, Action: "passes.give"},
-		{Pattern: "GET /v1/passes/{contract}/wallets", Scope: account.VideosRead, Handle: s.givenPasses},
-		{Pattern: "POST /v1/sales:prepare", Scope: account.VideosWrite, Handle: s.prepareSale},
-		{Pattern: "GET /v1/sales/{contract}", Scope: account.VideosRead, Handle: s.sale},
+
+		// cluster_dns.go
+		{Pattern: "POST /v1/nodes/{node}:setWeight", Scope: account.NodesWrite, Handle: s.setWeight, Action: "node.setWeight"},
+		{Pattern: "GET /v1/dns:explain", Scope: account.NodesRead, Handle: s.explainDNS},
+		// cluster_invitations.go
+		{Pattern: "GET /v1/node_invitations", Scope: account.NodesRead, Handle: s.nodeInvitations},
+		{Pattern: "POST /v1/node_invitations", Scope: account.NodesWrite, Handle: s.inviteNode, Action: "node.invite"},
+		{Pattern: "DELETE /v1/node_invitations/{invitation}", Scope: account.NodesWrite, Handle: s.revokeNodeInvitation, Action: "node.uninvite"},
+		// cluster_jobs.go
+		{Pattern: "GET /v1/jobs", Scope: account.VideosRead, Handle: s.jobs},
+		// cluster_keys.go
+		{Pattern: "POST /v1/cluster:rotateGossipKey", Scope: account.NodesWrite, Handle: s.rotateKeys, Action: "cluster.rotateGossipKey"},
+		// cluster_nodes.go
 		{Pattern: "GET /v1/nodes", Scope: account.NodesRead, Handle: s.nodes},
 		{Pattern: "GET /v1/nodes/{node}", Scope: account.NodesRead, Handle: s.node},
 		{Pattern: "DELETE /v1/nodes/{node}", Scope: account.NodesWrite, Handle: s.removeNode, Action: "node.remove"},
 		{Pattern: "POST /v1/nodes/{node}:drain", Scope: account.NodesWrite, Handle: s.drain(true), Action: "node.drain"},
 		{Pattern: "POST /v1/nodes/{node}:undrain", Scope: account.NodesWrite, Handle: s.drain(false), Action: "node.undrain"},
-		{Pattern: "POST /v1/nodes/{node}:setWeight", Scope: account.NodesWrite, Handle: s.setWeight, Action: "node.setWeight"},
-		{Pattern: "GET /v1/dns:explain", Scope: account.NodesRead, Handle: s.explainDNS},
 		{Pattern: "POST /v1/nodes/{node}:replaceCertificate", Scope: account.NodesWrite, Handle: s.replaceCertificate, Action: "node.replaceCertificate"},
-		{Pattern: "GET /v1/node_invitations", Scope: account.NodesRead, Handle: s.nodeInvitations},
-		{Pattern: "POST /v1/node_invitations", Scope: account.NodesWrite, Handle: s.inviteNode, Action: "node.invite"},
-		{Pattern: "DELETE /v1/node_invitations/{invitation}", Scope: account.NodesWrite, Handle: s.revokeNodeInvitation, Action: "node.uninvite"},
-		{Pattern: "POST /v1/cluster:rotateGossipKey", Scope: account.NodesWrite, Handle: s.rotateKeys, Action: "cluster.rotateGossipKey"},
+		// cluster_upgrade.go
 		{Pattern: "POST /v1/cluster:finishUpgrade", Scope: account.NodesWrite, Handle: s.finishUpgrade, Action: "cluster.finishUpgrade"},
-		{Pattern: "GET /v1/jobs", Scope: account.VideosRead, Handle: s.jobs},
-		{Pattern: "GET /v1/audit", Scope: account.AuditRead, Handle: s.audit},
+
+		// events.go
 		{Pattern: "GET /v1/events", Scope: account.SessionsRead, Handle: s.listEvents, Stream: true},
 		{Pattern: "DELETE /v1/events", Scope: account.PeopleWrite, Handle: s.eraseEvents, Action: "events.erase"},
+		// events_activity.go
 		{Pattern: "GET /v1/activity", Scope: account.SessionsRead, Handle: s.activity},
+		// events_audit.go
+		{Pattern: "GET /v1/audit", Scope: account.AuditRead, Handle: s.audit},
+		// events_webhooks.go
 		{Pattern: "GET /v1/webhooks", Scope: account.PeopleRead, Handle: s.webhooks},
 		{Pattern: "POST /v1/webhooks", Scope: account.PeopleWrite, Handle: s.createWebhook, Action: "webhook.create", Secret: true},
 		{Pattern: "GET /v1/webhooks/{webhook}", Scope: account.PeopleRead, Handle: s.webhook},
@@ -138,36 +191,5 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "POST /v1/webhooks/{webhook}:test", Scope: account.PeopleWrite, Handle: s.testWebhook, Action: "webhook.test"},
 		{Pattern: "GET /v1/webhooks/{webhook}/deliveries", Scope: account.PeopleRead, Handle: s.deliveries},
 		{Pattern: "POST /v1/webhooks/{webhook}/deliveries/{delivery}:resend", Scope: account.PeopleWrite, Handle: s.resendDelivery, Action: "webhook.resend"},
-		{Pattern: "GET /v1/formats", Scope: account.SignedIn, TestKeys: true, Handle: s.formats},
-		{Pattern: "POST /v1/uploads:check", Scope: account.VideosWrite, TestKeys: true, Handle: s.checkUpload, Stream: true},
-		{Pattern: "OPTIONS /v1/uploads", Scope: account.Upload, TestKeys: true, Handle: s.uploads, Stream: true},
-		{Pattern: "POST /v1/uploads", Scope: account.Upload, TestKeys: true, Handle: s.createUpload, Stream: true, Action: "upload.create"},
-		{Pattern: "OPTIONS /v1/uploads/{upload}", Scope: account.Upload, TestKeys: true, Handle: s.uploads, Stream: true},
-		{Pattern: "HEAD /v1/uploads/{upload}", Scope: account.Upload, TestKeys: true, Handle: s.uploads, Stream: true},
-		{Pattern: "PATCH /v1/uploads/{upload}", Scope: account.Upload, TestKeys: true, Handle: s.uploads, Stream: true},
-		{Pattern: "DELETE /v1/uploads/{upload}", Scope: account.Upload, TestKeys: true, Handle: s.uploads, Stream: true, Action: "upload.terminate"},
-		{Pattern: "POST /v1/uploads/{upload}", Scope: account.Upload, TestKeys: true, Handle: s.uploads, Stream: true}, // X-HTTP-Method-Override
 	}
-}
-
-// healthz answers 200 while the process runs.
-func (s *Server) healthz(w http.ResponseWriter, _ *http.Request) error {
-	return rest.SendText(w, http.StatusOK, "ok")
-}
-
-// readyz answers 200 if the origin can work, else 503 with the reason.
-func (s *Server) readyz(w http.ResponseWriter, _ *http.Request) error {
-	if err := s.cfg.Ready(); err != nil {
-		return rest.SendText(w, http.StatusServiceUnavailable, fault.Detail(err))
-	}
-	return rest.SendText(w, http.StatusOK, "ready")
-}
-
-// byCID passes the request to the IPFS gateway.
-func (s *Server) byCID(w http.ResponseWriter, r *http.Request) error {
-	if s.Gateway == nil {
-		return fault.New("origin/api.byCID", fault.NotFound, "this origin does not serve content by CID")
-	}
-	s.Gateway.ServeHTTP(w, r)
-	return nil
 }

@@ -134,7 +134,7 @@ func TestEveryCallAnswersAsItsSchemaSays(t *testing.T) {
 
 	for name, c := range calls {
 		if !answered[name] && !c.Stream() {
-			t.Errorf("%s never succeeds: mend its line in same_calls_test.go, or call it here", name)
+			t.Errorf("%s never succeeds: mend its line in schema_parity_calls_test.go, or call it here", name)
 		}
 	}
 }

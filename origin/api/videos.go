@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/media/videometa"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/textfile"
@@ -177,3 +178,6 @@ func (s *Server) publish(wish bool) rest.Handler {
 		return rest.Send(w, http.StatusOK, v)
 	}
 }
+
+// CheckTitle returns an error if a video may not have this title.
+func CheckTitle(text string) error { return title.Check("title", text) }

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"net"
 	"net/http"
+	"slices"
 	"time"
 
 	"go.uber.org/zap"
@@ -14,7 +15,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/account"
-	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
@@ -125,6 +125,12 @@ type Parts struct {
 	Chunks      Chunks // nil if workers get none
 }
 
+// complete reports whether all required parts are set.
+func (p Parts) complete() bool {
+	required := []any{p.Blobs, p.Facts, p.Listing, p.Keys, p.Nonces, p.Vouchers, p.Closings, p.Events, p.Pairings, p.Accounts, p.Audit}
+	return !slices.Contains(required, nil) && p.Requests != nil && p.Metrics != nil
+}
+
 // Server is the API for other nodes.
 type Server struct {
 	Parts
@@ -141,8 +147,7 @@ func New(cfg Config, parts Parts) (*Server, error) {
 		return nil, fault.New(op, fault.Invalid, "a field of Config is missing")
 	case cfg.TLS == nil || cfg.TLS.ClientAuth != tls.RequireAndVerifyClientCert:
 		return nil, fault.New(op, fault.Invalid, "the listener must verify client certificates")
-	case parts.Blobs == nil || parts.Facts == nil || parts.Listing == nil || parts.Keys == nil || parts.Nonces == nil || parts.Vouchers == nil || parts.Closings == nil || parts.Events == nil || parts.Pairings == nil || parts.Accounts == nil ||
-		parts.Audit == nil || parts.Requests == nil || parts.Metrics == nil:
+	case !parts.complete():
 		return nil, fault.New(op, fault.Invalid, "a field of Parts is missing")
 	}
 	if cfg.Log == nil {

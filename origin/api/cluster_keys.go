@@ -50,24 +50,3 @@ func (s *Server) rotateKeys(w http.ResponseWriter, r *http.Request) error {
 	}
 	return rest.Send(w, http.StatusOK, out)
 }
-
-// finishUpgrade answers POST /v1/cluster:finishUpgrade {force}.
-func (s *Server) finishUpgrade(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		Force bool `json:"force"`
-	}
-	raw, err := rest.ReadBody(w, r)
-	if err == nil && len(raw) > 0 {
-		err = textfile.Decode(raw, &in)
-	}
-	if err != nil {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(r.Context(), changeTime)
-	defer cancel()
-	out, err := s.Cluster.FinishUpgrade(ctx, in.Force)
-	if err != nil {
-		return err
-	}
-	return rest.Send(w, http.StatusOK, out)
-}

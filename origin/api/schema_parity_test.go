@@ -293,7 +293,7 @@ func TestRESTAndGRPCSayTheSame(t *testing.T) {
 	}
 	for name := range calls {
 		if !walked[name] {
-			t.Errorf("%s has no line in same_calls_test.go", name)
+			t.Errorf("%s has no line in schema_parity_calls_test.go", name)
 		}
 	}
 }

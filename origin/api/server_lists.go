@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 )
@@ -19,9 +18,6 @@ const (
 	// maxPageToken is the longest page token.
 	maxPageToken = 512
 )
-
-// CheckTitle returns an error if a video may not have this title.
-func CheckTitle(text string) error { return title.Check("title", text) }
 
 // pageQuery reads page_size and page_token. It refuses all other parameters but those in allowed.
 func pageQuery(r *http.Request, allowed ...string) (size int, token string, err error) {
@@ -101,4 +97,24 @@ func listWith[T any](w http.ResponseWriter, r *http.Request, name string, items 
 		return err
 	}
 	return sendListWith(w, name, page, next, fields)
+}
+
+// numberIn reads a query parameter from 1 to most, or returns def if it is missing. It refuses all parameters
+// but this one and those in others.
+func numberIn(r *http.Request, name string, most, def int, others ...string) (int, error) {
+	const op = "origin/api.numberIn"
+	for given := range r.URL.Query() {
+		if given != name && !slices.Contains(others, given) {
+			return 0, fault.At(op, fault.Invalid, given, "unknown parameter")
+		}
+	}
+	text := r.URL.Query().Get(name)
+	if text == "" {
+		return def, nil
+	}
+	n, err := strconv.Atoi(text)
+	if err != nil || n < 1 || n > most {
+		return 0, fault.At(op, fault.Invalid, name, "%.20q: want 1 to %d", text, most)
+	}
+	return n, nil
 }

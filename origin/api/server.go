@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"net"
 	"net/http"
+	"slices"
 
 	"go.uber.org/zap"
 
@@ -98,6 +99,18 @@ type Parts struct {
 	Passes Passes
 }
 
+// complete reports whether all required parts are set.
+func (p Parts) complete() bool {
+	required := []any{
+		p.Videos, p.Posters, p.Captions, p.Series, p.Previews, p.Statistics,
+		p.Uploads, p.Checks, p.Archive, p.Inbox,
+		p.Cluster, p.Builder, p.Wallets, p.Replies,
+		p.Events, p.Activity, p.Webhooks, p.Audit,
+	}
+	// A nil pointer in an interface is not nil, so the pointers are compared one by one.
+	return !slices.Contains(required, nil) && p.Accounts != nil && p.Viewers != nil && p.Metrics != nil
+}
+
 // Server is the creators' API.
 type Server struct {
 	Parts
@@ -119,8 +132,7 @@ func New(cfg Config, parts Parts) (*Server, error) {
 		return nil, fault.New(op, fault.Invalid, "Listener, TLS or ReadGate is missing")
 	case len(cfg.Token) < minToken:
 		return nil, fault.New(op, fault.Invalid, "the admin token has %d characters, minimum %d", len(cfg.Token), minToken)
-	case parts.Videos == nil || parts.Posters == nil || parts.Captions == nil || parts.Series == nil || parts.Cluster == nil || parts.Builder == nil || parts.Previews == nil || parts.Audit == nil || parts.Events == nil || parts.Activity == nil || parts.Statistics == nil || parts.Webhooks == nil || parts.Viewers == nil || parts.Accounts == nil || parts.Wallets == nil || parts.Replies == nil ||
-		parts.Uploads == nil || parts.Checks == nil || parts.Archive == nil || parts.Inbox == nil || parts.Metrics == nil:
+	case !parts.complete():
 		return nil, fault.New(op, fault.Invalid, "a field of Parts is missing")
 	}
 	if cfg.Log == nil {

@@ -1,0 +1,24 @@
+package api
+
+import (
+	"net/http"
+
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/events/activity"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// Activity counts who watches; *activity.Tracker implements it.
+type Activity interface {
+	// Activity returns the counts of the last hours, of one video or of all.
+	Activity(video model.VideoID, hours int) activity.Answer
+}
+
+// activity answers GET /v1/activity?video=&hours=.
+func (s *Server) activity(w http.ResponseWriter, r *http.Request) error {
+	hours, err := numberIn(r, "hours", activity.MaxHours, activity.MaxHours, "video")
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, s.Activity.Activity(model.VideoID(r.URL.Query().Get("video")), hours))
+}
