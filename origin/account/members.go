@@ -198,7 +198,8 @@ func (c Caller) mayGiveScopes(field string, scopes []string) error {
 }
 
 func checkName(name string) error {
-	if n := utf8.RuneCountInString(name); strings.TrimSpace(name) == "" || n > maxName || !utf8.ValidString(name) || strings.ContainsFunc(name, unicode.IsControl) {
+	printable := utf8.ValidString(name) && !strings.ContainsFunc(name, unicode.IsControl)
+	if !printable || strings.TrimSpace(name) == "" || utf8.RuneCountInString(name) > maxName {
 		return fault.At("account.checkName", fault.Invalid, "/name", "want a name of 1 to %d characters", maxName)
 	}
 	return nil

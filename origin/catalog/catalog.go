@@ -137,7 +137,7 @@ func (c *Catalog) Create(ctx context.Context, v model.Video) (model.Video, error
 		if err := c.putEvents(t, model.Video{}, v); err != nil {
 			return nil, err
 		}
-		return tell(model.Video{}, v), c.putRow(t, row{}, v)
+		return feedEntry(model.Video{}, v), c.putRow(t, row{}, v)
 	}, func() { c.index.put(orderKey(v), indexedOf(v)) })
 	return v, fault.Wrap(op, err)
 }
@@ -238,7 +238,7 @@ func (c *Catalog) replace(ctx context.Context, op string, id model.VideoID,
 		if err := c.putEvents(t, old, v); err != nil {
 			return nil, err
 		}
-		return tell(old, v), c.putRow(t, r, v)
+		return feedEntry(old, v), c.putRow(t, r, v)
 	}, func() { c.index.put(orderKey(v), indexedOf(v)) })
 	return v, fault.Wrap(op, err)
 }
@@ -276,7 +276,7 @@ func (c *Catalog) Delete(ctx context.Context, id model.VideoID, epoch uint64) er
 		if err := c.putDeleted(t, r.Video); err != nil {
 			return nil, err
 		}
-		return tell(r.Video, gone), nil
+		return feedEntry(r.Video, gone), nil
 	}, func() { c.index.remove(id) })
 	return fault.Wrap(op, err)
 }

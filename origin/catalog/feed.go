@@ -31,9 +31,9 @@ type change struct {
 	What    string        `json:"what"`
 }
 
-// tell returns the feed entry for a write, nil if it does not concern edges: viewers cannot watch the video, or its public
+// feedEntry returns the feed entry for a write, nil if it does not concern edges: viewers cannot watch the video, or its public
 // facts did not change.
-func tell(old, now model.Video) *change {
+func feedEntry(old, now model.Video) *change {
 	was, is := old.Playable || old.State == model.Published, now.Playable || now.State == model.Published
 	c := &change{Video: now.ID, Version: now.Version}
 	switch {
@@ -41,7 +41,7 @@ func tell(old, now model.Video) *change {
 		c.What = "removed"
 	case is && was && !bytes.Equal(old.Gate, now.Gate):
 		c.What = "gate"
-	case is && (!was || old.Title != now.Title || old.Description != now.Description || !slices.Equal(old.Chapters, now.Chapters) || old.Listed != now.Listed || !slices.Equal(old.Sites, now.Sites) || !reflect.DeepEqual(old.Poster, now.Poster) || !reflect.DeepEqual(old.Offer, now.Offer) || !reflect.DeepEqual(old.Manifest, now.Manifest)):
+	case is && (!was || !samePublicFacts(old, now)):
 		c.What = "published"
 	case is && (old.State != now.State || grown(old.Beginning, now.Beginning)):
 		c.What = "grown"
@@ -49,6 +49,18 @@ func tell(old, now model.Video) *change {
 		return nil
 	}
 	return c
+}
+
+// samePublicFacts reports whether two versions of a video look the same to viewers, apart from gate and state.
+func samePublicFacts(a, b model.Video) bool {
+	return a.Title == b.Title &&
+		a.Description == b.Description &&
+		a.Listed == b.Listed &&
+		slices.Equal(a.Chapters, b.Chapters) &&
+		slices.Equal(a.Sites, b.Sites) &&
+		reflect.DeepEqual(a.Poster, b.Poster) &&
+		reflect.DeepEqual(a.Offer, b.Offer) &&
+		reflect.DeepEqual(a.Manifest, b.Manifest)
 }
 
 // Feed is the durable, ordered list of changes for edges. It is safe for concurrent use.

@@ -90,14 +90,20 @@ type NewCollection struct {
 	By           string // who asked
 }
 
-// Create begins to make a collection. Its address is known at once.
+func badInName(r rune) bool { return !unicode.IsPrint(r) || r == '"' || r == '\\' }
+
+func badInSymbol(r rune) bool {
+	return r > unicode.MaxASCII || !unicode.IsLetter(r) && !unicode.IsDigit(r)
+}
+
+// Create starts to deploy a collection. Its address is known at once.
 func (s *Service) Create(ctx context.Context, n NewCollection) (Collection, error) {
 	const op = "origin/access/passes.Create"
 	n.Name = strings.Join(strings.Fields(n.Name), " ")
 	switch {
-	case n.Name == "" || len([]rune(n.Name)) > maxName || strings.ContainsFunc(n.Name, func(r rune) bool { return !unicode.IsPrint(r) || r == '"' || r == '\\' }):
+	case n.Name == "" || len([]rune(n.Name)) > maxName || strings.ContainsFunc(n.Name, badInName):
 		return Collection{}, fault.At(op, fault.Invalid, "/name", "want a name of 1 to %d characters, without quotes", maxName)
-	case len(n.Symbol) > maxSymbol || strings.ContainsFunc(n.Symbol, func(r rune) bool { return r > unicode.MaxASCII || !unicode.IsLetter(r) && !unicode.IsDigit(r) }):
+	case len(n.Symbol) > maxSymbol || strings.ContainsFunc(n.Symbol, badInSymbol):
 		return Collection{}, fault.At(op, fault.Invalid, "/symbol", "want up to %d letters and digits", maxSymbol)
 	case n.Supply > maxGiven:
 		return Collection{}, fault.At(op, fault.Invalid, "/supply", "%d passes, limit %d", n.Supply, maxGiven)

@@ -120,7 +120,8 @@ type Viewers struct {
 // New opens the links in cfg.DB.
 func New(cfg Config) (*Viewers, error) {
 	const op = "origin/access/siteviewer.New"
-	if cfg.DB == nil || cfg.Messages == nil || cfg.Videos == nil || cfg.Watchers == nil || cfg.Books == nil || cfg.Tickets == nil || cfg.Receipts == nil || cfg.Edges == nil || cfg.Denied == nil {
+	if cfg.DB == nil || cfg.Messages == nil || cfg.Videos == nil || cfg.Watchers == nil || cfg.Books == nil ||
+		cfg.Tickets == nil || cfg.Receipts == nil || cfg.Edges == nil || cfg.Denied == nil {
 		return nil, fault.New(op, fault.Invalid, "a field of Config is missing")
 	}
 	if cfg.Now == nil {

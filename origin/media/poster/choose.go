@@ -91,7 +91,11 @@ func (p *Posters) choose(ctx context.Context, id model.VideoID, draw func(model.
 
 // release deletes the previously chosen poster, unless the video still uses the same bytes elsewhere.
 func (p *Posters) release(ctx context.Context, was model.Video, now *model.Blob) error {
-	if was.Poster == nil || now != nil && now.CID == was.Poster.CID || was.Manifest != nil && was.Manifest.Poster != nil && was.Manifest.Poster.CID == was.Poster.CID {
+	if was.Poster == nil {
+		return nil
+	}
+	isOld := func(b *model.Blob) bool { return b != nil && b.CID == was.Poster.CID }
+	if isOld(now) || was.Manifest != nil && isOld(was.Manifest.Poster) {
 		return nil
 	}
 	return p.Blobs.Release(ctx, was.ID, *was.Poster)

@@ -126,7 +126,14 @@ func (l Limits) apply() error {
 	for _, r := range []struct {
 		what int
 		max  uint64
-	}{{unix.RLIMIT_CORE, 0}, {unix.RLIMIT_STACK, stackBytes}, {unix.RLIMIT_NOFILE, maxOpenFiles}, {unix.RLIMIT_CPU, cpu}, {unix.RLIMIT_FSIZE, uint64(l.FileBytes)}, {unix.RLIMIT_AS, uint64(l.MemoryBytes)}} {
+	}{
+		{unix.RLIMIT_CORE, 0},
+		{unix.RLIMIT_STACK, stackBytes},
+		{unix.RLIMIT_NOFILE, maxOpenFiles},
+		{unix.RLIMIT_CPU, cpu},
+		{unix.RLIMIT_FSIZE, uint64(l.FileBytes)},
+		{unix.RLIMIT_AS, uint64(l.MemoryBytes)},
+	} {
 		var now unix.Rlimit
 		unix.RawSyscall6(unix.SYS_PRLIMIT64, 0, uintptr(r.what), 0, uintptr(unsafe.Pointer(&now)), 0, 0)
 		most := min(r.max, now.Max) // keep a lower limit of the system
