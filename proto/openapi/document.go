@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"slices"
+	"strconv"
 	"strings"
 
 	"google.golang.org/protobuf/proto"
@@ -13,6 +13,7 @@ import (
 	"google.golang.org/protobuf/types/descriptorpb"
 
 	"github.com/streamgate/streamgate/internal/net/httprule"
+	"github.com/streamgate/streamgate/proto/annotation"
 	apiv1 "github.com/streamgate/streamgate/proto/streamgate/api/v1"
 )
 
@@ -26,17 +27,12 @@ func document(set *descriptorpb.FileDescriptorSet, part []byte) ([]byte, error) 
 	if err != nil {
 		return nil, err
 	}
-	var files []protoreflect.FileDescriptor
-	registry.RangeFilesByPackage("streamgate.api.v1", func(f protoreflect.FileDescriptor) bool {
-		files = append(files, f)
-		return true
-	})
-	slices.SortFunc(files, func(a, b protoreflect.FileDescriptor) int { return strings.Compare(a.Path(), b.Path()) })
+	files := httprule.Files(registry, annotation.Package)
 
 	w := writer{paths: obj(), schemas: obj(), strict: map[protoreflect.FullName]bool{}}
 	for _, f := range files {
-		for i := range f.Services().Len() {
-			if err := w.service(f.Services().Get(i)); err != nil {
+		for s := range httprule.All(f.Services()) {
+			if err := w.service(s); err != nil {
 				return nil, err
 			}
 		}
@@ -69,8 +65,7 @@ type writer struct {
 func (w *writer) service(s protoreflect.ServiceDescriptor) error {
 	tag, _ := proto.GetExtension(s.Options(), apiv1.E_Tag).(string)
 	w.tags = append(w.tags, obj("name", tag, "description", comment(s)))
-	for i := range s.Methods().Len() {
-		m := s.Methods().Get(i)
+	for m := range httprule.All(s.Methods()) {
 		if m.IsStreamingServer() {
 			continue // part.json describes the stream
 		}
@@ -85,17 +80,18 @@ func (w *writer) service(s protoreflect.ServiceDescriptor) error {
 }
 
 func (w *writer) operation(m protoreflect.MethodDescriptor, tag, verb, path, body string) *object {
-	facts, _ := proto.GetExtension(m.Options(), apiv1.E_Rest).(*apiv1.MethodFacts)
+	facts := annotation.Method(m)
 	summary, description, _ := strings.Cut(comment(m), "\n\n")
 	id := facts.GetOperationId()
 	if id == "" {
 		id = strings.ToLower(string(m.Name()[:1])) + string(m.Name()[1:])
 	}
 	params, request := w.request(m, path, body, facts)
-	if verb != "get" && !facts.GetNotIdempotent() && m.Options().(*descriptorpb.MethodOptions).GetIdempotencyLevel() != descriptorpb.MethodOptions_NO_SIDE_EFFECTS {
+	readOnly := verb == "get" || m.Options().(*descriptorpb.MethodOptions).GetIdempotencyLevel() == descriptorpb.MethodOptions_NO_SIDE_EFFECTS
+	if !readOnly && !facts.GetNotIdempotent() {
 		params = append(params, ref("parameters/IdempotencyKey"))
 	}
-	status, answer := w.answer(m.Output(), facts)
+	status, answer := strconv.Itoa(annotation.Status(m)), w.answer(m.Output(), facts)
 	return obj("operationId", id, "tags", []any{tag}, "summary", strings.TrimSuffix(summary, "."), "description", description,
 		"parameters", params, "requestBody", request, "responses", obj(status, answer, "default", ref("responses/Problem")))
 }
@@ -103,14 +99,13 @@ func (w *writer) operation(m protoreflect.MethodDescriptor, tag, verb, path, bod
 // request returns the parameters and the body of a call. Masks are always parameters.
 func (w *writer) request(m protoreflect.MethodDescriptor, path, body string, facts *apiv1.MethodFacts) (params []any, request *object) {
 	var inBody []protoreflect.FieldDescriptor
-	for i := range m.Input().Fields().Len() {
-		f := m.Input().Fields().Get(i)
+	for f := range httprule.All(m.Input().Fields()) {
 		switch {
 		case string(f.Name()) == body:
 			request = w.bodyOf(f, facts)
 		case strings.Contains(path, "{"+string(f.Name())+"}"):
 			params = append(params, w.parameter(f, "path"))
-		case body == "*" && !isMask(f):
+		case body == "*" && !httprule.IsMask(f):
 			inBody = append(inBody, f)
 		default:
 			params = append(params, w.parameter(f, "query"))
@@ -128,7 +123,7 @@ func (w *writer) request(m protoreflect.MethodDescriptor, path, body string, fac
 
 func (w *writer) parameter(f protoreflect.FieldDescriptor, where string) *object {
 	o := obj("name", string(f.Name()), "in", where, "description", comment(f))
-	if where == "path" || required(f) {
+	if where == "path" || annotation.Required(f) {
 		o.set("required", true)
 	}
 	o.set("schema", w.value(f))
@@ -148,32 +143,26 @@ func jsonBody(schema any, needed bool) *object {
 	return obj("required", needed, "content", obj("application/json", obj("schema", schema)))
 }
 
-func (w *writer) answer(m protoreflect.MessageDescriptor, facts *apiv1.MethodFacts) (status string, answer *object) {
+func (w *writer) answer(m protoreflect.MessageDescriptor, facts *apiv1.MethodFacts) *object {
 	headers := obj()
 	for _, h := range facts.GetHeaders() {
 		headers.set(h.GetName(), obj("description", h.GetDescription(), "schema", obj("type", "string")))
 	}
-	code, text := facts.GetStatus(), facts.GetAnswer()
+	text := facts.GetAnswer()
 	content := obj("application/json", obj("schema", ref("schemas/"+string(m.Name()))))
 	switch m.FullName() {
 	case "google.protobuf.Empty":
 		content = nil
-		if code == 0 {
-			code = 204
-		}
 		if text == "" {
 			text = "Done."
 		}
 	case "google.api.HttpBody":
 		content = nil
 	}
-	if code == 0 {
-		code = 200
-	}
 	if text == "" {
 		text = comment(m)
 	}
-	return fmt.Sprint(code), obj("description", text, "headers", headers, "content", content)
+	return obj("description", text, "headers", headers, "content", content)
 }
 
 func ref(to string) *object { return obj("$ref", "#/components/"+to) }

@@ -5,17 +5,16 @@ import (
 	"slices"
 	"strings"
 
-	"google.golang.org/genproto/googleapis/api/annotations"
-	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"github.com/streamgate/streamgate/internal/net/httprule"
+	"github.com/streamgate/streamgate/proto/annotation"
 	apiv1 "github.com/streamgate/streamgate/proto/streamgate/api/v1"
 )
 
 // types adds the schemas of a file's messages and named types. Bodies of requests have been added.
 func (w *writer) types(f protoreflect.FileDescriptor) {
-	named, _ := proto.GetExtension(f.Options(), apiv1.E_Type).([]*apiv1.NamedType)
-	for _, t := range named {
+	for _, t := range annotation.Types(f) {
 		kind := "string"
 		if t.GetInteger() {
 			kind = "integer"
@@ -24,8 +23,7 @@ func (w *writer) types(f protoreflect.FileDescriptor) {
 		o.merge(limits(t.GetFacts()))
 		w.schemas.set(t.GetName(), o)
 	}
-	for i := range f.Messages().Len() {
-		m := f.Messages().Get(i)
+	for m := range httprule.All(f.Messages()) {
 		if strings.HasSuffix(string(m.Name()), "Request") || strings.HasSuffix(f.Path(), "/options.proto") {
 			continue
 		}
@@ -35,10 +33,7 @@ func (w *writer) types(f protoreflect.FileDescriptor) {
 
 // message returns the schema of a message.
 func (w *writer) message(m protoreflect.MessageDescriptor) *object {
-	var all []protoreflect.FieldDescriptor
-	for i := range m.Fields().Len() {
-		all = append(all, m.Fields().Get(i))
-	}
+	all := slices.Collect(httprule.All(m.Fields()))
 	o := obj("type", "object", "description", comment(m))
 	o.merge(w.fields(all, false))
 	if w.strict[m.FullName()] {
@@ -54,14 +49,14 @@ func (w *writer) fields(all []protoreflect.FieldDescriptor, request bool) *objec
 		if request && f.Message() != nil {
 			w.refuseUnknown(f.Message())
 		}
-		if request && required(f) || !request && always(f) {
+		if request && annotation.Required(f) || !request && annotation.AlwaysPresent(f) {
 			needed = append(needed, string(f.Name()))
 		}
 		described := w.value(f)
 		if text := comment(f); text != "" {
 			described.set("description", text)
 		}
-		if behaves(f, annotations.FieldBehavior_OUTPUT_ONLY) {
+		if annotation.OutputOnly(f) {
 			described.set("readOnly", true)
 		}
 		properties.set(string(f.Name()), described)
@@ -71,12 +66,12 @@ func (w *writer) fields(all []protoreflect.FieldDescriptor, request bool) *objec
 
 // refuseUnknown notes that requests contain a message.
 func (w *writer) refuseUnknown(m protoreflect.MessageDescriptor) {
-	if w.strict[m.FullName()] || m.ParentFile().Package() != "streamgate.api.v1" {
+	if w.strict[m.FullName()] || m.ParentFile().Package() != annotation.Package {
 		return
 	}
 	w.strict[m.FullName()] = true
-	for i := range m.Fields().Len() {
-		if f := m.Fields().Get(i); f.Message() != nil && !behaves(f, annotations.FieldBehavior_OUTPUT_ONLY) {
+	for f := range httprule.All(m.Fields()) {
+		if f.Message() != nil && !annotation.OutputOnly(f) {
 			w.refuseUnknown(f.Message())
 		}
 	}
@@ -84,7 +79,7 @@ func (w *writer) refuseUnknown(m protoreflect.MessageDescriptor) {
 
 // value returns the schema of a field's value, without its comment.
 func (w *writer) value(f protoreflect.FieldDescriptor) *object {
-	facts := factsOf(f)
+	facts := annotation.Field(f)
 	one := f
 	if f.IsMap() {
 		one = f.MapValue()
@@ -183,28 +178,4 @@ func orNull(o *object) *object {
 		return o
 	}
 	return obj("anyOf", []any{o, obj("type", "null")})
-}
-
-func factsOf(f protoreflect.FieldDescriptor) *apiv1.FieldFacts {
-	facts, _ := proto.GetExtension(f.Options(), apiv1.E_Json).(*apiv1.FieldFacts)
-	return facts
-}
-
-// always reports whether the JSON of a message that is no request always has the field.
-func always(f protoreflect.FieldDescriptor) bool {
-	return !f.HasOptionalKeyword() && !factsOf(f).GetOmitEmpty()
-}
-
-// required reports whether a request must have the field.
-func required(f protoreflect.FieldDescriptor) bool {
-	return behaves(f, annotations.FieldBehavior_REQUIRED)
-}
-
-func behaves(f protoreflect.FieldDescriptor, as annotations.FieldBehavior) bool {
-	all, _ := proto.GetExtension(f.Options(), annotations.E_FieldBehavior).([]annotations.FieldBehavior)
-	return slices.Contains(all, as)
-}
-
-func isMask(f protoreflect.FieldDescriptor) bool {
-	return f.Message() != nil && f.Message().FullName() == "google.protobuf.FieldMask"
 }

@@ -11,11 +11,11 @@ import (
 	"sync"
 	"time"
 
-	"google.golang.org/genproto/googleapis/api/annotations"
-	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
 
+	"github.com/streamgate/streamgate/internal/net/httprule"
+	"github.com/streamgate/streamgate/proto/annotation"
 	apiv1 "github.com/streamgate/streamgate/proto/streamgate/api/v1"
 )
 
@@ -31,8 +31,7 @@ func message(of protoreflect.MessageDescriptor, v any, at string) error {
 			wrong = append(wrong, fmt.Errorf("%s/%s is unknown", at, name))
 		}
 	}
-	for i := range of.Fields().Len() {
-		f := of.Fields().Get(i)
+	for f := range httprule.All(of.Fields()) {
 		here := at + "/" + string(f.Name())
 		value, has := object[string(f.Name())]
 		if has {
@@ -47,18 +46,17 @@ func message(of protoreflect.MessageDescriptor, v any, at string) error {
 // needed reports whether the JSON of a message must have a field. Requests say so themselves.
 func needed(f protoreflect.FieldDescriptor) bool {
 	if !strings.HasSuffix(string(f.ContainingMessage().Name()), "Request") {
-		return !f.HasOptionalKeyword() && !facts(f).GetOmitEmpty()
+		return annotation.AlwaysPresent(f)
 	}
-	behaviors, _ := proto.GetExtension(f.Options(), annotations.E_FieldBehavior).([]annotations.FieldBehavior)
-	return slices.Contains(behaviors, annotations.FieldBehavior_REQUIRED)
+	return annotation.Required(f)
 }
 
 // field checks the value of a member.
 func field(f protoreflect.FieldDescriptor, v any, at string) error {
 	var wrong []error
 	switch {
-	case v == nil && facts(f).GetNullable() && !f.HasOptionalKeyword():
-	case v == nil && !free(f):
+	case v == nil && annotation.Field(f).GetNullable() && !f.HasOptionalKeyword():
+	case v == nil && !httprule.IsFreeForm(f):
 		return fmt.Errorf("%s is null", at)
 	case f.IsList():
 		list, is := v.([]any)
@@ -66,7 +64,7 @@ func field(f protoreflect.FieldDescriptor, v any, at string) error {
 			return fmt.Errorf("%s is %.60v, want a list", at, v)
 		}
 		for i, one := range list {
-			wrong = append(wrong, single(f, facts(f), one, at+"/"+strconv.Itoa(i)))
+			wrong = append(wrong, single(f, annotation.Field(f), one, at+"/"+strconv.Itoa(i)))
 		}
 	case f.IsMap():
 		object, is := v.(map[string]any)
@@ -74,10 +72,10 @@ func field(f protoreflect.FieldDescriptor, v any, at string) error {
 			return fmt.Errorf("%s is %.60v, want an object", at, v)
 		}
 		for key, one := range object {
-			wrong = append(wrong, single(f.MapValue(), facts(f), one, at+"/"+key))
+			wrong = append(wrong, single(f.MapValue(), annotation.Field(f), one, at+"/"+key))
 		}
 	default:
-		return single(f, facts(f), v, at)
+		return single(f, annotation.Field(f), v, at)
 	}
 	return errors.Join(wrong...)
 }
@@ -103,7 +101,7 @@ func single(f protoreflect.FieldDescriptor, known *apiv1.FieldFacts, v any, at s
 			ok = err == nil
 			break
 		}
-		if free(f) {
+		if httprule.IsFreeForm(f) {
 			return nil
 		}
 		return message(f.Message(), v, at)
@@ -136,25 +134,13 @@ func word(known *apiv1.FieldFacts, text, at string) error {
 // named has the facts of the named types.
 var named = sync.OnceValue(func() map[string]*apiv1.FieldFacts {
 	out := map[string]*apiv1.FieldFacts{}
-	protoregistry.GlobalFiles.RangeFilesByPackage("streamgate.api.v1", func(f protoreflect.FileDescriptor) bool {
-		types, _ := proto.GetExtension(f.Options(), apiv1.E_Type).([]*apiv1.NamedType)
-		for _, t := range types {
+	for _, f := range httprule.Files(protoregistry.GlobalFiles, annotation.Package) {
+		for _, t := range annotation.Types(f) {
 			out[t.GetName()] = t.GetFacts()
 		}
-		return true
-	})
+	}
 	return out
 })
-
-func facts(f protoreflect.FieldDescriptor) *apiv1.FieldFacts {
-	known, _ := proto.GetExtension(f.Options(), apiv1.E_Json).(*apiv1.FieldFacts)
-	return known
-}
-
-// free reports whether a field has JSON of any form.
-func free(f protoreflect.FieldDescriptor) bool {
-	return f.Message() != nil && (f.Message().FullName() == "google.protobuf.Value" || f.Message().FullName() == "google.protobuf.Struct")
-}
 
 // same checks that JSON was not changed by a message that has read it. protobuf writes 64-bit numbers
 // as text, and times in a form of its own.

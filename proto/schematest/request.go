@@ -6,6 +6,9 @@ import (
 	"strings"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"github.com/streamgate/streamgate/internal/net/httprule"
+	"github.com/streamgate/streamgate/proto/annotation"
 )
 
 // CheckRequest checks that the schema has the parameters and the body of a request that the API accepted.
@@ -17,20 +20,18 @@ func CheckRequest(method, path string, query url.Values, mediaType string, body 
 	c := Calls()[route]
 	in := c.Input().Fields()
 	for name := range query {
-		if f := in.ByName(protoreflect.Name(name)); f == nil || c.Body == "*" && !isMask(f) || c.Body == name {
+		if f := in.ByName(protoreflect.Name(name)); f == nil || c.Body == "*" && !httprule.IsMask(f) || c.Body == name {
 			return fmt.Errorf("%s has no parameter %s", route, name)
 		}
 	}
 	if method == "GET" || len(body) == 0 || !strings.HasPrefix(mediaType, "application/json") {
 		return nil
 	}
-	of := c.Input()
-	if f := in.ByName(protoreflect.Name(c.Body)); f != nil {
-		of = f.Message()
-	} else if c.Body == "" {
+	if c.Body == "" {
 		return fmt.Errorf("%s has no body", route)
 	}
-	if of.ParentFile().Package() != "streamgate.api.v1" { // a file
+	of := c.BodyOf(c.Input())
+	if of.ParentFile().Package() != annotation.Package { // a file
 		return nil
 	}
 	given, err := decode(body)
@@ -61,8 +62,4 @@ func tidy(v any) any {
 		}
 	}
 	return v
-}
-
-func isMask(f protoreflect.FieldDescriptor) bool {
-	return f.Message() != nil && f.Message().FullName() == "google.protobuf.FieldMask"
 }

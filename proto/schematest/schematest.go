@@ -13,11 +13,11 @@ import (
 	"sync"
 
 	"google.golang.org/protobuf/encoding/protojson"
-	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
 
 	"github.com/streamgate/streamgate/internal/net/httprule"
+	"github.com/streamgate/streamgate/proto/annotation"
 	apiv1 "github.com/streamgate/streamgate/proto/streamgate/api/v1"
 )
 
@@ -33,17 +33,12 @@ type Call struct {
 // Calls returns all rpcs that answer once, by their routes, such as "GET /v1/videos/{video}".
 var Calls = sync.OnceValue(func() map[string]Call {
 	calls := map[string]Call{}
-	protoregistry.GlobalFiles.RangeFilesByPackage("streamgate.api.v1", func(f protoreflect.FileDescriptor) bool {
-		for i := range f.Services().Len() {
-			for j := range f.Services().Get(i).Methods().Len() {
-				if m := f.Services().Get(i).Methods().Get(j); !m.IsStreamingServer() {
-					c := callOf(m)
-					calls[c.Route()] = c
-				}
-			}
+	for _, m := range httprule.Methods(httprule.Files(protoregistry.GlobalFiles, annotation.Package)...) {
+		if !m.IsStreamingServer() {
+			c := callOf(m)
+			calls[c.Route()] = c
 		}
-		return true
-	})
+	}
 	return calls
 })
 
@@ -52,15 +47,7 @@ func callOf(m protoreflect.MethodDescriptor) Call {
 	if err != nil {
 		panic(err) // only tests get here
 	}
-	facts, _ := proto.GetExtension(m.Options(), apiv1.E_Rest).(*apiv1.MethodFacts)
-	c := Call{MethodDescriptor: m, Rule: rule, Status: int(facts.GetStatus())}
-	switch {
-	case c.Status != 0:
-	case m.Output().FullName() == "google.protobuf.Empty":
-		c.Status = 204
-	default:
-		c.Status = 200
-	}
+	c := Call{MethodDescriptor: m, Rule: rule, Status: annotation.Status(m)}
 	c.path = regexp.MustCompile("^" + regexp.MustCompile(`\\\{\w+\\\}`).ReplaceAllString(regexp.QuoteMeta(c.Path), `[^/:]+`) + "$")
 	return c
 }
@@ -88,7 +75,7 @@ func Check(method, path string, status int, mediaType string, body []byte) error
 		return problem(route, body)
 	case status != c.Status:
 		return fmt.Errorf("%s answers with %d, want %d or a problem", route, status, c.Status)
-	case of.ParentFile().Package() != "streamgate.api.v1": // nothing, or a file
+	case of.ParentFile().Package() != annotation.Package: // nothing, or a file
 		return nil
 	}
 	if err := read(of, body); err != nil {

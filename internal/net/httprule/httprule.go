@@ -1,4 +1,5 @@
-// Package httprule reads the HTTP route of each rpc from its google.api.http option.
+// Package httprule maps rpcs to HTTP routes by their google.api.http option. It also has the descriptor
+// helpers that the API server, the OpenAPI generator and the schema tests share.
 package httprule
 
 import (
@@ -45,6 +46,14 @@ func Of(m protoreflect.MethodDescriptor) (Rule, error) {
 
 // Route returns the pattern of the route, for example "GET /v1/videos/{video}".
 func (r Rule) Route() string { return r.Verb + " " + r.Path }
+
+// BodyOf returns the message that is sent as the body, given the rpc's request message.
+func (r Rule) BodyOf(request protoreflect.MessageDescriptor) protoreflect.MessageDescriptor {
+	if f := request.Fields().ByName(protoreflect.Name(r.Body)); f != nil {
+		return f.Message()
+	}
+	return request
+}
 
 // Names returns the names in the path.
 func (r Rule) Names() []string {

@@ -16,6 +16,7 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	"github.com/streamgate/streamgate/internal/client"
+	"github.com/streamgate/streamgate/internal/net/httprule"
 	"github.com/streamgate/streamgate/origin/api/schema"
 )
 
@@ -95,7 +96,7 @@ func takeMasks(m *dynamicpb.Message) url.Values {
 	fields := m.Descriptor().Fields()
 	for i := range fields.Len() {
 		f := fields.Get(i)
-		if !schema.IsMask(f) || !m.Has(f) {
+		if !httprule.IsMask(f) || !m.Has(f) {
 			continue
 		}
 		mask := m.Get(f).Message()

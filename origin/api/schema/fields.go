@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/net/httprule"
 )
 
 const (
@@ -72,7 +73,7 @@ func (c Call) split(path string) ([]string, error) {
 		if of == nil {
 			return nil, fault.At(op, fault.Invalid, FieldsParam, "%.80q: there are no fields below it", path)
 		}
-		if free(of) {
+		if httprule.IsWellKnown(of) {
 			break
 		}
 		f := of.Fields().ByName(protoreflect.Name(name))
@@ -88,8 +89,8 @@ func (c Call) split(path string) ([]string, error) {
 
 func names(of protoreflect.MessageDescriptor) string {
 	var all []string
-	for i := range of.Fields().Len() {
-		all = append(all, string(of.Fields().Get(i).Name()))
+	for f := range httprule.All(of.Fields()) {
+		all = append(all, string(f.Name()))
 	}
 	return strings.Join(all, ", ")
 }
@@ -99,8 +100,8 @@ func listed(m protoreflect.MessageDescriptor) protoreflect.FieldDescriptor {
 	if m == nil || !strings.HasPrefix(string(m.Name()), "List") {
 		return nil
 	}
-	for i := range m.Fields().Len() {
-		if f := m.Fields().Get(i); f.IsList() && f.Message() != nil {
+	for f := range httprule.All(m.Fields()) {
+		if f.IsList() && f.Message() != nil {
 			return f
 		}
 	}

@@ -7,6 +7,8 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
+
+	"github.com/streamgate/streamgate/internal/net/httprule"
 )
 
 // Object returns a message as the JSON object that REST has: members are called as in the .proto
@@ -55,14 +57,9 @@ func number(f protoreflect.FieldDescriptor, v any) any {
 			return json.Number(v)
 		}
 	case map[string]any:
-		if !free(f.Message()) {
+		if !httprule.IsWellKnown(f.Message()) {
 			numbers(f.Message(), v)
 		}
 	}
 	return v
-}
-
-// free reports whether a message is JSON of any form, or has a JSON form of its own.
-func free(m protoreflect.MessageDescriptor) bool {
-	return m.ParentFile().Package() == "google.protobuf"
 }

@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/net/httprule"
 )
 
 // Masked returns the body of a PATCH that sets just the fields that a mask names, such as
@@ -78,28 +79,19 @@ func (c Call) Masked(mask string, body []byte) ([]byte, error) {
 
 // body returns the message that is the JSON body.
 func (c Call) body() protoreflect.MessageDescriptor {
-	if f := c.Method.Input().Fields().ByName(protoreflect.Name(c.Body)); f != nil {
-		return f.Message()
-	}
-	return c.Method.Input()
+	return c.BodyOf(c.Method.Input())
 }
 
 // changeable returns the fields of the body. Neither names in the path nor masks are among them.
 func (c Call) changeable() []string {
 	var out []string
 	inPath := c.Names()
-	for i := range c.body().Fields().Len() {
-		f := c.body().Fields().Get(i)
-		if !IsMask(f) && (c.Body != whole || !slices.Contains(inPath, string(f.Name()))) {
+	for f := range httprule.All(c.body().Fields()) {
+		if !httprule.IsMask(f) && (c.Body != whole || !slices.Contains(inPath, string(f.Name()))) {
 			out = append(out, string(f.Name()))
 		}
 	}
 	return out
-}
-
-// IsMask reports whether a field is a field mask. In REST, masks are in the query.
-func IsMask(f protoreflect.FieldDescriptor) bool {
-	return f.Message() != nil && f.Message().FullName() == "google.protobuf.FieldMask"
 }
 
 // empty returns the JSON that sets a field to its empty value.

@@ -27,29 +27,19 @@ func (c Call) Stream() bool { return c.Method.IsStreamingServer() }
 
 // Package returns the calls of a package whose generated code is linked.
 func Package(name protoreflect.FullName) ([]Call, error) {
-	var files []protoreflect.FileDescriptor
-	protoregistry.GlobalFiles.RangeFilesByPackage(name, func(f protoreflect.FileDescriptor) bool {
-		files = append(files, f)
-		return true
-	})
-	return Calls(files...)
+	return Calls(httprule.Files(protoregistry.GlobalFiles, name)...)
 }
 
 // Calls returns the rpcs of the services in files, sorted by their names. It fails for one that
 // stands for no route.
 func Calls(files ...protoreflect.FileDescriptor) ([]Call, error) {
 	var calls []Call
-	for _, file := range files {
-		for i := range file.Services().Len() {
-			methods := file.Services().Get(i).Methods()
-			for j := range methods.Len() {
-				c, err := read(methods.Get(j))
-				if err != nil {
-					return nil, err
-				}
-				calls = append(calls, c)
-			}
+	for _, m := range httprule.Methods(files...) {
+		c, err := read(m)
+		if err != nil {
+			return nil, err
 		}
+		calls = append(calls, c)
 	}
 	slices.SortFunc(calls, func(a, b Call) int {
 		return strings.Compare(string(a.Method.FullName()), string(b.Method.FullName()))
