@@ -18,7 +18,7 @@ import (
 
 // localPairings gives the server an origin's pairings without a network.
 type localPairings struct {
-	*pairing.Board
+	*pairing.Registry
 	waits *atomic.Int32 // requests that waited for a change
 }
 

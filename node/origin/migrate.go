@@ -48,7 +48,7 @@ func (r *role) buildMigration() error {
 		if !errors.Is(err, migrate.ErrMoved) {
 			return err
 		}
-		m.shared.engine = s.Place().Engine // which this node leads
+		m.shared.engine = s.Destination().Engine // which this node leads
 		m.shared.listeners.keepOpen()
 		m.shared.tools = r.tools
 		return fmt.Errorf("%w: %w", err, node.ErrChanged)

@@ -63,7 +63,7 @@ func (c cluster) present(a operate.Answer) api.NodeFacts {
 }
 
 // placeOf returns where a node is: where its operator says, else where its region is.
-func placeOf(n model.Node) *api.Place {
+func placeOf(n model.Node) *api.Location {
 	at, known := n.Location, n.Location.Known()
 	if !known {
 		at, known = geoip.Region(n.Region)
@@ -71,7 +71,7 @@ func placeOf(n model.Node) *api.Place {
 	if !known {
 		return nil
 	}
-	return &api.Place{Latitude: at.Latitude, Longitude: at.Longitude}
+	return &api.Location{Latitude: at.Latitude, Longitude: at.Longitude}
 }
 
 func absent(g membership.Gone) api.NodeFacts {

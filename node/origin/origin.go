@@ -62,7 +62,7 @@ type role struct {
 	posters   *poster.Posters
 	stream    stream
 	migration migration
-	series    *series.Shelf
+	series    *series.Service
 
 	nodes       *operate.Client     // asks nodes for their status
 	gossipKeys  *keyring.Rotator    // replaces the keys that gossip is encrypted with

@@ -83,7 +83,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 		MaxArchiveBytes: c.QuotaBytes, Log: r.Log},
 		api.Parts{
 			Videos: videos{r}, Posters: r.posters,
-			Captions: texttrack.Tracks{Books: r.catalog, Setter: r.videos, Blobs: r.store, Keys: r.keys},
+			Captions: texttrack.Tracks{Catalog: r.catalog, Setter: r.videos, Blobs: r.store, Keys: r.keys},
 			Series:   seriesOfVideos{r.series, r.gateChanged}, Cluster: cluster{r}, Builder: finder,
 			Previews: previews{r.previews, r}, Audit: r.catalog, Events: r.stream.events, Activity: r.stream.activity,
 			Statistics: r.stream.statistics, Webhooks: r.stream.webhooks, Viewers: r.viewers, Accounts: r.accounts, Wallets: members,

@@ -136,11 +136,11 @@ func (v videos) Watch(ctx context.Context, id model.VideoID) (<-chan model.Progr
 
 // seriesOfVideos implements origin/api.Series. After a change of a gate it asks the watchers to index the contracts.
 type seriesOfVideos struct {
-	*series.Shelf
+	*series.Service
 	gateChanged func()
 }
 
 func (s seriesOfVideos) Change(ctx context.Context, one model.Series) (model.Series, error) {
 	defer s.gateChanged()
-	return s.Shelf.Change(ctx, one)
+	return s.Service.Change(ctx, one)
 }

@@ -28,7 +28,7 @@ type viewerMessages struct {
 }
 
 // Issue makes the message that links a wallet to an account at a site.
-func (m viewerMessages) Issue(w siteviewer.Wish) (siteviewer.Challenge, error) {
+func (m viewerMessages) Issue(w siteviewer.LinkRequest) (siteviewer.Challenge, error) {
 	host := w.Site.Host()
 	text, claim, err := m.issuer.AtSite(host).IssueLink(host, w.Wallet, w.Chain, siwe.Link{Account: w.Account, Until: w.Until}, w.ContractAccount, time.Now())
 	return siteviewer.Challenge{Message: text.String(), ExpiresAt: text.ExpirationTime.Time(), Claim: claim}, err
@@ -81,7 +81,7 @@ func (r *role) buildViewers(w wallets) (*siteviewer.Viewers, error) {
 	if err != nil {
 		return nil, err
 	}
-	return siteviewer.New(siteviewer.Config{DB: r.rows, Messages: viewerMessages{w, issuer}, Videos: r.posters, Watchers: r.Watchers, Books: r.catalog,
+	return siteviewer.New(siteviewer.Config{DB: r.rows, Messages: viewerMessages{w, issuer}, Videos: r.posters, Watchers: r.Watchers, Catalog: r.catalog,
 		Tickets: login.NewTickets(sealer, login.NewPolicy(login.Config{}, r.Trust.UpgradeFinished)), Receipts: r.signer, Edges: r.edgesFor, Denied: r.recordDenied})
 }
 

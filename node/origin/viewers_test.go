@@ -39,7 +39,7 @@ func TestSessionOfALinkedWalletIsValidAtTheNextLeader(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	asked, err := at(1).Issue(siteviewer.Wish{Site: "https://club.example", Account: "ada", Wallet: wallet, Chain: 1, Until: until})
+	asked, err := at(1).Issue(siteviewer.LinkRequest{Site: "https://club.example", Account: "ada", Wallet: wallet, Chain: 1, Until: until})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -281,7 +281,7 @@ func TestInvitationWorksAtItsOriginAlone(t *testing.T) {
 	wantKind(t, err, fault.Forbidden)
 }
 
-func TestEndedEntriesMakeRoomAndAFullBookUsesUpNoInvitation(t *testing.T) {
+func TestEndedEntriesMakeRoomAndAFullStoreUsesUpNoInvitation(t *testing.T) {
 	c := &clock{now: start}
 	a := opened(t, "one", c)
 	_, code, err := a.Invite(t.Context(), AdminCaller(), "Ada", Editor, maxInvitation)

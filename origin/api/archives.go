@@ -38,7 +38,7 @@ func (s *Server) exportVideo(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	release, err := s.takeArchivePlace()
+	release, err := s.acquireArchiveSlot()
 	if err != nil {
 		return err
 	}
@@ -66,7 +66,7 @@ func (s *Server) importVideo(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	release, err := s.takeArchivePlace()
+	release, err := s.acquireArchiveSlot()
 	if err != nil {
 		return err
 	}
@@ -89,13 +89,13 @@ func (s *Server) recipient(w http.ResponseWriter, _ *http.Request) error {
 	return rest.Send(w, http.StatusOK, map[string]string{"recipient": s.Archive.Recipient()})
 }
 
-// takeArchivePlace claims one of the maxArchives places, or answers 429.
-func (s *Server) takeArchivePlace() (release func(), err error) {
+// acquireArchiveSlot claims one of the maxArchives slots, or answers 429.
+func (s *Server) acquireArchiveSlot() (release func(), err error) {
 	select {
 	case s.archives <- struct{}{}:
 		return func() { <-s.archives }, nil
 	default:
-		return nil, fault.New("origin/api.takeArchivePlace", fault.TooMany, "%d exports and imports are running: try again when one has finished", maxArchives)
+		return nil, fault.New("origin/api.acquireArchiveSlot", fault.TooMany, "%d exports and imports are running: try again when one has finished", maxArchives)
 	}
 }
 

@@ -57,7 +57,7 @@ func (s *Server) importArchive(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	release, err := s.takeArchivePlace()
+	release, err := s.acquireArchiveSlot()
 	if err != nil {
 		return err
 	}

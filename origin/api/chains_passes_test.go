@@ -8,22 +8,24 @@ import (
 	"github.com/streamgate/streamgate/origin/access/passes"
 )
 
-// giver is an api.Passes with one collection.
-type giver struct{}
+// fakePasses is an api.Passes with one collection.
+type fakePasses struct{}
 
-func (giver) Chains() []model.ChainID { return []model.ChainID{5} }
+func (fakePasses) Chains() []model.ChainID { return []model.ChainID{5} }
 
-func (giver) Create(_ context.Context, n passes.NewCollection) (passes.Collection, error) {
+func (fakePasses) Create(_ context.Context, n passes.NewCollection) (passes.Collection, error) {
 	return passes.Collection{Contract: model.Address{1}, Name: n.Name, Chain: 5, CreatedBy: n.By, State: passes.Waiting, Salt: model.Hash{7}}, nil
 }
 
-func (giver) Give(_ model.Address, wallets []model.Wallet) (int, error) { return len(wallets) - 1, nil }
+func (fakePasses) Give(_ model.Address, wallets []model.Wallet) (int, error) {
+	return len(wallets) - 1, nil
+}
 
-func (giver) List() []passes.Collection {
+func (fakePasses) List() []passes.Collection {
 	return []passes.Collection{{Name: "Crew", State: passes.Done}}
 }
 
-func (giver) Gifts(model.Address) (passes.Collection, []passes.Gift, error) {
+func (fakePasses) Gifts(model.Address) (passes.Collection, []passes.Gift, error) {
 	return passes.Collection{Name: "Crew", State: passes.Done}, []passes.Gift{{Number: 1, State: passes.Done}}, nil
 }
 

@@ -22,11 +22,11 @@ type NodeFacts struct {
 	// AwaySince is when a known node left the cluster, nil for a node that is in it.
 	AwaySince *time.Time `json:"away_since,omitempty"`
 	// Place is where the node is, nil if that is unknown.
-	Place *Place `json:"place,omitempty"`
+	Place *Location `json:"place,omitempty"`
 }
 
-// Place is a place on Earth, in degrees.
-type Place struct {
+// Location is a position on Earth, in degrees.
+type Location struct {
 	Latitude  float64 `json:"latitude"`
 	Longitude float64 `json:"longitude"`
 }

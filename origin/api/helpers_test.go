@@ -233,7 +233,7 @@ func open(t *testing.T, cl cluster) *origin {
 	must(t, err)
 	w.inbox, err = archive.NewInbox(w.archive, w.uploads, func() {}, zap.NewNop())
 	must(t, err)
-	w.posters, err = poster.New(poster.Parts{Books: w.catalog, Blobs: w.store, Setter: w.videos, Keys: w.secrets, Box: painter{}, Log: zap.NewNop()})
+	w.posters, err = poster.New(poster.Parts{Catalog: w.catalog, Blobs: w.store, Setter: w.videos, Keys: w.secrets, Box: fakeFFmpeg{}, Log: zap.NewNop()})
 	must(t, err)
 	w.statistics = statistics.New(db, nil)
 	w.events, err = streams.Open(streams.Config{DB: db, Counts: w.statistics, Title: func(_ context.Context, id model.VideoID) (string, error) { return w.catalog.Title(id) }})
@@ -261,8 +261,8 @@ func (w *origin) serve(m *rest.Metrics, cl cluster) {
 		Listener: l, TLS: certs.Public(), Token: token, Origins: []string{"https://studio.example"}, ReadGate: readGate, Streams: 2, MaxArchiveBytes: 1 << 20,
 		IsTestChain: func(id model.ChainID) bool { return id == 31337 },
 		Limits:      api.Limits{Bytes: 64 << 30, Duration: 6 * time.Hour, Pixels: 8192 * 4608},
-	}, api.Parts{Videos: w.videos, Posters: w.posters, Captions: texttrack.Tracks{Books: w.catalog, Setter: w.videos, Blobs: w.store, Keys: w.secrets},
-		Series: series.New(w.catalog, w.videos, zap.NewNop()), Cluster: cl, Builder: finder{}, Previews: previewer{}, Passes: giver{}, Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics, Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{}, Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
+	}, api.Parts{Videos: w.videos, Posters: w.posters, Captions: texttrack.Tracks{Catalog: w.catalog, Setter: w.videos, Blobs: w.store, Keys: w.secrets},
+		Series: series.New(w.catalog, w.videos, zap.NewNop()), Cluster: cl, Builder: finder{}, Previews: previewer{}, Passes: fakePasses{}, Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics, Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{}, Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
 	must(t, err)
 	w.url = "https://" + l.Addr().String()
 	ctx, cancel := context.WithCancel(context.Background())

@@ -54,8 +54,8 @@ func rpcRequest(t *testing.T, c schema.Call, text, bearer string) *connect.Reque
 	return r
 }
 
-// said is an answer in REST or gRPC, in a form that can be compared.
-type said struct {
+// response is an answer in REST or gRPC, in a form that can be compared.
+type response struct {
 	Object map[string]any // the message
 	Status string         // of an error, such as not-found
 	Detail string
@@ -69,7 +69,7 @@ func words(field string) string {
 }
 
 // overREST sends a request, and reads the answer as the message of the rpc, without any unknown member.
-func overREST(w *origin, c schema.Call, route, body, bearer string) said {
+func overREST(w *origin, c schema.Call, route, body, bearer string) response {
 	w.t.Helper()
 	method, path, _ := strings.Cut(route, " ")
 	headers := []string{"Authorization", "Bearer " + bearer}
@@ -77,17 +77,17 @@ func overREST(w *origin, c schema.Call, route, body, bearer string) said {
 		headers = append(headers, "Content-Type", "text/vtt")
 	}
 	if c.Stream() {
-		return said{Object: object(w.t, firstEvent(w, c, path, bearer))}
+		return response{Object: object(w.t, firstEvent(w, c, path, bearer))}
 	}
 	a := w.do(method, path, body, headers...)
 	if a.StatusCode >= 300 {
 		p := a.Problem(w.t)
-		return said{Status: p.Type, Detail: p.Detail, Field: words(p.Field)}
+		return response{Status: p.Type, Detail: p.Detail, Field: words(p.Field)}
 	}
 	if c.Method.Output().FullName() == "google.api.HttpBody" {
 		a.Bytes, _ = json.Marshal(map[string]any{"content_type": a.Header.Get("Content-Type"), "data": a.Bytes})
 	}
-	return said{Object: object(w.t, answerOf(w.t, c, a.Bytes))}
+	return response{Object: object(w.t, answerOf(w.t, c, a.Bytes))}
 }
 
 func answerOf(t *testing.T, c schema.Call, raw []byte) *dynamicpb.Message {
@@ -136,7 +136,7 @@ func firstEvent(w *origin, c schema.Call, path, bearer string) *dynamicpb.Messag
 	return nil
 }
 
-func overRPC(w *origin, c schema.Call, message, bearer string) said {
+func overRPC(w *origin, c schema.Call, message, bearer string) response {
 	w.t.Helper()
 	var out *dynamicpb.Message
 	var err error
@@ -156,7 +156,7 @@ func overRPC(w *origin, c schema.Call, message, bearer string) said {
 		err = failed
 	}
 	if err == nil {
-		return said{Object: object(w.t, out)}
+		return response{Object: object(w.t, out)}
 	}
 	return refusalOf(w.t, c, err)
 }
@@ -166,7 +166,7 @@ var rpcCodes = map[string]connect.Code{"invalid": connect.CodeInvalidArgument, "
 	"not-found": connect.CodeNotFound, "conflict": connect.CodeFailedPrecondition, "unsupported": connect.CodeInvalidArgument, "unavailable": connect.CodeUnavailable,
 	"internal": connect.CodeInternal}
 
-func refusalOf(t *testing.T, c schema.Call, err error) (out said) {
+func refusalOf(t *testing.T, c schema.Call, err error) (out response) {
 	t.Helper()
 	var failed *connect.Error
 	if !errors.As(err, &failed) {

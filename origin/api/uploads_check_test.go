@@ -17,10 +17,10 @@ import (
 	"github.com/streamgate/streamgate/origin/ingest/precheck"
 )
 
-// eyes replaces the probe: it accepts files that begin with the word film.
-type eyes struct{}
+// fakeProber replaces the probe: it accepts files that begin with the word film.
+type fakeProber struct{}
 
-func (eyes) Look(_ context.Context, path string) (model.Source, error) {
+func (fakeProber) Look(_ context.Context, path string) (model.Source, error) {
 	raw, err := os.ReadFile(path)
 	if err != nil || !bytes.HasPrefix(raw, []byte("film")) {
 		return model.Source{}, fault.At("test", fault.Unsupported, "file", "this is a PDF document")
@@ -30,7 +30,7 @@ func (eyes) Look(_ context.Context, path string) (model.Source, error) {
 
 func (w *origin) checks() *precheck.Checker {
 	w.t.Helper()
-	c, err := precheck.New(precheck.Config{Dir: filepath.Join(w.t.TempDir(), "checks"), Room: w.uploads.Room}, eyes{})
+	c, err := precheck.New(precheck.Config{Dir: filepath.Join(w.t.TempDir(), "checks"), Room: w.uploads.Room}, fakeProber{})
 	must(w.t, err)
 	return c
 }

@@ -34,10 +34,10 @@ func painted(c color.Color) []byte {
 	return out.Bytes()
 }
 
-// painter replaces ffmpeg: it makes a red picture, whatever the input.
-type painter struct{}
+// fakeFFmpeg replaces ffmpeg: it makes a red picture, whatever the input.
+type fakeFFmpeg struct{}
 
-func (painter) Run(_ context.Context, j sandbox.Job) error {
+func (fakeFFmpeg) Run(_ context.Context, j sandbox.Job) error {
 	return os.WriteFile(filepath.Join(j.Out, "poster.jpg"), painted(color.RGBA{R: 255, A: 255}), 0o600)
 }
 

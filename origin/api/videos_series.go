@@ -11,7 +11,7 @@ import (
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
-// Series manages series of videos; *series.Shelf implements it.
+// Series manages series of videos; *series.Service implements it.
 type Series interface {
 	AllSeries(ctx context.Context) ([]model.Series, error)
 	GetSeries(ctx context.Context, id model.SeriesID) (model.Series, error)

@@ -84,7 +84,7 @@ func (s *Server) prepareViewerLink(w http.ResponseWriter, r *http.Request) error
 	if err != nil {
 		return err
 	}
-	c, err := s.Viewers.Messages.Issue(siteviewer.Wish{Site: at, Account: in.ExternalID, Wallet: wallet, Chain: in.ChainID, ContractAccount: in.ContractAccount, Until: until})
+	c, err := s.Viewers.Messages.Issue(siteviewer.LinkRequest{Site: at, Account: in.ExternalID, Wallet: wallet, Chain: in.ChainID, ContractAccount: in.ContractAccount, Until: until})
 	if err != nil {
 		return err
 	}
@@ -172,7 +172,7 @@ func (s *Server) openViewerSession(w http.ResponseWriter, r *http.Request) error
 	if err != nil {
 		return err
 	}
-	visit := siteviewer.Visit{Site: at, Account: in.ExternalID, Video: in.Video}
+	visit := siteviewer.SessionRequest{Site: at, Account: in.ExternalID, Video: in.Video}
 	if visit.Life, err = lifetime(in.ExpiresIn); err != nil {
 		return err
 	}

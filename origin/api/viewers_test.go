@@ -20,15 +20,15 @@ import (
 	apiv1 "github.com/streamgate/streamgate/proto/streamgate/api/v1"
 )
 
-// club stands for everything that a siteviewer.Viewers needs. Its messages are "site account", and held's wallet signs
+// fakeSite stands for everything that a siteviewer.Viewers needs. Its messages are "site account", and held's wallet signs
 // them.
-type club struct{ *origin }
+type fakeSite struct{ *origin }
 
-func (club) Issue(w siteviewer.Wish) (siteviewer.Challenge, error) {
+func (fakeSite) Issue(w siteviewer.LinkRequest) (siteviewer.Challenge, error) {
 	return siteviewer.Challenge{Message: w.Site.Host() + " " + w.Account, ExpiresAt: w.Until}, nil
 }
 
-func (club) Verify(_ context.Context, host, message, signature, _ string) (siteviewer.Signed, error) {
+func (fakeSite) Verify(_ context.Context, host, message, signature, _ string) (siteviewer.Signed, error) {
 	at, account, _ := strings.Cut(message, " ")
 	if at != host || signature != "signed" {
 		return siteviewer.Signed{}, fault.New("test", fault.Unauthorized, "not signed for %s", host)
@@ -36,9 +36,11 @@ func (club) Verify(_ context.Context, host, message, signature, _ string) (sitev
 	return siteviewer.Signed{Account: account, Wallet: wallet, Until: time.Now().Add(48 * time.Hour), ID: model.LoginIDOf([]byte(message)), Login: "login"}, nil
 }
 
-func (club) Visit(l model.Login, _ model.VideoID, _ time.Time) (model.Login, error) { return l, nil }
+func (fakeSite) Visit(l model.Login, _ model.VideoID, _ time.Time) (model.Login, error) {
+	return l, nil
+}
 
-func (c club) Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, error) {
+func (c fakeSite) Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, error) {
 	v, err := c.catalog.Get(ctx, id)
 	if err != nil {
 		return model.PublicVideo{}, err
@@ -47,28 +49,28 @@ func (c club) Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, e
 	return model.PublicVideo{ID: v.ID, Gate: v.Gate, Offer: v.Offer, Sites: append(common, v.Sites...)}, err
 }
 
-func (club) Decide(_ context.Context, gate json.RawMessage, w model.Wallet, _ []model.BlockRef) (model.Verdict, error) {
+func (fakeSite) Decide(_ context.Context, gate json.RawMessage, w model.Wallet, _ []model.BlockRef) (model.Verdict, error) {
 	return model.Verdict{Allowed: strings.Contains(string(gate), "open"), Rule: "allow", Reason: "is not on the list", Satisfy: "ask the creator"}, nil
 }
 
-func (c club) DecideVouched(ctx context.Context, gate json.RawMessage, v model.Voucher, at []model.BlockRef) (model.Verdict, error) {
+func (c fakeSite) DecideVouched(ctx context.Context, gate json.RawMessage, v model.Voucher, at []model.BlockRef) (model.Verdict, error) {
 	return c.Decide(ctx, gate, v.Wallet, at)
 }
 
-func (club) Describe(context.Context, json.RawMessage, model.Wallet, []model.BlockRef, []model.SaleRef) (model.RefusalDetails, error) {
+func (fakeSite) Describe(context.Context, json.RawMessage, model.Wallet, []model.BlockRef, []model.SaleRef) (model.RefusalDetails, error) {
 	return model.RefusalDetails{Rules: []model.Requirement{{Rule: "allow"}}, Omitted: 2}, nil
 }
 
-func (club) Seal(ticket.Claims) (model.Ticket, error) { return "ticket", nil }
+func (fakeSite) Seal(ticket.Claims) (model.Ticket, error) { return "ticket", nil }
 
-func (club) Sign(r model.Receipt) (model.Receipt, error) { return r, nil }
+func (fakeSite) Sign(r model.Receipt) (model.Receipt, error) { return r, nil }
 
 func (w *origin) viewers() *siteviewer.Viewers {
 	db, err := kv.Open(kv.Config{})
 	must(w.t, err)
 	w.t.Cleanup(func() { _ = db.Close() })
-	c := club{w}
-	v, err := siteviewer.New(siteviewer.Config{DB: db, Messages: c, Videos: c, Watchers: c, Books: w.catalog, Tickets: c, Receipts: c, Denied: func(model.Event) {},
+	c := fakeSite{w}
+	v, err := siteviewer.New(siteviewer.Config{DB: db, Messages: c, Videos: c, Watchers: c, Catalog: w.catalog, Tickets: c, Receipts: c, Denied: func(model.Event) {},
 		Edges: func(_ context.Context, at netip.Addr) []model.EdgeChoice {
 			return []model.EdgeChoice{{URL: "https://edge-for-" + at.String()}}
 		}})

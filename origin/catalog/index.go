@@ -213,15 +213,15 @@ func (c *Catalog) Scheduled(now time.Time) (due []model.VideoID, next time.Time)
 	return due, next
 }
 
-// found is a video of a list and its place there.
-type found struct {
+// match is a video of a list and its place there.
+type match struct {
 	id   model.VideoID
 	sort []byte // the list is in the order of these
 }
 
 // page returns the videos of a page and the place of the next one, nil at the end of the list.
 // Meant is the corrected query if only that found something.
-func (x *index) page(q ListQuery, from []byte, size int) (out []found, next []byte, meant string) {
+func (x *index) page(q ListQuery, from []byte, size int) (out []match, next []byte, meant string) {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	if q.Text == "" {
@@ -237,7 +237,7 @@ func (x *index) page(q ListQuery, from []byte, size int) (out []found, next []by
 			if len(out) == size {
 				return out, order.place(e), ""
 			}
-			out = append(out, found{id: e.ID})
+			out = append(out, match{id: e.ID})
 		}
 		return out, nil, ""
 	}
@@ -256,10 +256,10 @@ func (x *index) page(q ListQuery, from []byte, size int) (out []found, next []by
 			}
 			place = append([]byte{group}, place...)
 		}
-		out = append(out, found{e.ID, place})
+		out = append(out, match{e.ID, place})
 	}
-	slices.SortFunc(out, func(a, b found) int { return bytes.Compare(a.sort, b.sort) })
-	at, _ := slices.BinarySearchFunc(out, from, func(f found, key []byte) int { return bytes.Compare(f.sort, key) })
+	slices.SortFunc(out, func(a, b match) int { return bytes.Compare(a.sort, b.sort) })
+	at, _ := slices.BinarySearchFunc(out, from, func(f match, key []byte) int { return bytes.Compare(f.sort, key) })
 	if out = out[at:]; len(out) > size {
 		return out[:size], out[size].sort, meant
 	}

@@ -98,7 +98,7 @@ func (c *Catalog) List(ctx context.Context, q ListQuery) (Page, error) {
 }
 
 // briefs reads rows without their manifests. Those that were just deleted are left out.
-func (c *Catalog) briefs(all []found) ([]model.Video, error) {
+func (c *Catalog) briefs(all []match) ([]model.Video, error) {
 	refs := make([]kv.Ref, len(all))
 	for i, f := range all {
 		refs[i] = kv.Ref{Bucket: c.videos, Key: []byte(f.id)}

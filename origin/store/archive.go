@@ -38,7 +38,7 @@ type Archive struct {
 
 // section is a block's place in a CAR.
 type section struct {
-	found
+	visitedBlock
 	at int64 // its offset in the CAR
 }
 
@@ -64,7 +64,7 @@ func (s *Store) Archive(ctx context.Context, tree string, files map[string][]byt
 		return nil, fault.Wrap(op, err)
 	}
 	var header bytes.Buffer
-	if _, err := storage.NewWritable(justWriter{&header}, []cid.Cid{a.root}, car.WriteAsCarV1(true)); err != nil {
+	if _, err := storage.NewWritable(writerOnly{&header}, []cid.Cid{a.root}, car.WriteAsCarV1(true)); err != nil {
 		return nil, fault.Wrap(op, err)
 	}
 	a.header, a.Size = header.Bytes(), int64(header.Len())
@@ -78,7 +78,7 @@ func (s *Store) Archive(ctx context.Context, tree string, files map[string][]byt
 
 // folder makes the root folder and the blocks of the archive's own files.
 func (a *Archive) folder(ctx context.Context, content cid.Cid, files map[string][]byte) (cid.Cid, error) {
-	dag := keeper{own: a.own}
+	dag := nodeCollector{own: a.own}
 	dir, err := unixfs.NewDirectory(dag, unixfs.WithCidBuilder(builder()))
 	if err != nil {
 		return cid.Undef, err
@@ -123,14 +123,14 @@ func (a *Archive) block(ctx context.Context, c cid.Cid) ([]byte, error) {
 	return b.RawData(), nil
 }
 
-// keeper collects the nodes that only the archive has. It cannot be read from.
-type keeper struct {
+// nodeCollector collects the nodes that only the archive has. It cannot be read from.
+type nodeCollector struct {
 	ipld.DAGService
 	own map[cid.Cid][]byte
 }
 
 // Add stores a node unless it stands for one in the store.
-func (k keeper) Add(_ context.Context, n ipld.Node) error {
+func (k nodeCollector) Add(_ context.Context, n ipld.Node) error {
 	if _, is := n.(linked); !is {
 		k.own[n.Cid()] = n.RawData()
 	}
@@ -138,7 +138,7 @@ func (k keeper) Add(_ context.Context, n ipld.Node) error {
 }
 
 // AddMany stores nodes.
-func (k keeper) AddMany(ctx context.Context, ns []ipld.Node) error {
+func (k nodeCollector) AddMany(ctx context.Context, ns []ipld.Node) error {
 	for _, n := range ns {
 		if err := k.Add(ctx, n); err != nil {
 			return err
@@ -147,5 +147,5 @@ func (k keeper) AddMany(ctx context.Context, ns []ipld.Node) error {
 	return nil
 }
 
-// justWriter hides the other methods of a writer, so that the CAR library writes the header from front to back.
-type justWriter struct{ io.Writer }
+// writerOnly hides the other methods of a writer, so that the CAR library writes the header from front to back.
+type writerOnly struct{ io.Writer }

@@ -136,8 +136,8 @@ func (s *Store) Holders(_ context.Context, text string) (owners []model.VideoID,
 	return owners, fault.Wrap(op, err)
 }
 
-// foldered is a Backend that lists what is between a prefix and the next slash in its keys.
-type foldered interface {
+// folderLister is a Backend that lists what is between a prefix and the next slash in its keys.
+type folderLister interface {
 	Folders(prefix []byte) ([]string, error)
 }
 
@@ -149,7 +149,7 @@ func (s *Store) Owners(ctx context.Context) ([]model.VideoID, error) {
 	if o, ok := rows.(*objectBackend); ok {
 		rows = o.rows
 	}
-	if f, ok := rows.(foldered); ok {
+	if f, ok := rows.(folderLister); ok {
 		names, err := f.Folders([]byte(heldPrefix))
 		for _, name := range names {
 			owners = append(owners, model.VideoID(name))

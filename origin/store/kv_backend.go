@@ -23,11 +23,11 @@ type kvBackend struct {
 	turn chan struct{} // has an element while a transaction is being written
 
 	mu      sync.Mutex // guards waiting
-	waiting []*joining
+	waiting []*pendingBatch
 }
 
-// joining is a batch that waits for a transaction.
-type joining struct {
+// pendingBatch is a batch that waits for a transaction.
+type pendingBatch struct {
 	Batch
 	done chan error // capacity 1
 }
@@ -49,7 +49,7 @@ func (k *kvBackend) Size(key []byte) (n int64, err error) {
 
 // Write applies b in one transaction, together with the other batches that wait.
 func (k *kvBackend) Write(b Batch) error {
-	mine := &joining{Batch: b, done: make(chan error, 1)}
+	mine := &pendingBatch{Batch: b, done: make(chan error, 1)}
 	k.mu.Lock()
 	k.waiting = append(k.waiting, mine)
 	k.mu.Unlock()
@@ -65,7 +65,7 @@ func (k *kvBackend) Write(b Batch) error {
 }
 
 // next takes the batches for the next transaction.
-func (k *kvBackend) next() []*joining {
+func (k *kvBackend) next() []*pendingBatch {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	n, size := 0, 0
@@ -84,7 +84,7 @@ func (k *kvBackend) next() []*joining {
 const smallValue = 4 << 10
 
 // write writes batches together. If that fails, it writes each alone, so that no caller gets the error of another one.
-func (k *kvBackend) write(all []*joining) {
+func (k *kvBackend) write(all []*pendingBatch) {
 	if len(all) > 1 && k.commit(all) == nil {
 		for _, j := range all {
 			j.done <- nil
@@ -92,11 +92,11 @@ func (k *kvBackend) write(all []*joining) {
 		return
 	}
 	for _, j := range all {
-		j.done <- k.commit([]*joining{j})
+		j.done <- k.commit([]*pendingBatch{j})
 	}
 }
 
-func (k *kvBackend) commit(all []*joining) error {
+func (k *kvBackend) commit(all []*pendingBatch) error {
 	return k.db.Update(func(t *kv.Txn) error {
 		for _, b := range all {
 			for _, p := range b.Put {

@@ -11,17 +11,17 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-// found is a block that walk has visited.
-type found struct {
+// visitedBlock is a block that walk has visited.
+type visitedBlock struct {
 	id   cid.Cid
 	size int64
 }
 
 // walk returns the root and all blocks below it, each once, parents first. It reads only nodes; the sizes of raw blocks come
 // from their links. get limits the number of blocks.
-func walk(ctx context.Context, root cid.Cid, get func(context.Context, cid.Cid) ([]byte, error)) ([]found, error) {
+func walk(ctx context.Context, root cid.Cid, get func(context.Context, cid.Cid) ([]byte, error)) ([]visitedBlock, error) {
 	const op = "store.walk"
-	var out []found
+	var out []visitedBlock
 	seen := map[cid.Cid]bool{root: true}
 	stack := []*ipld.Link{{Cid: root}}
 	for len(stack) > 0 {
@@ -31,7 +31,7 @@ func walk(ctx context.Context, root cid.Cid, get func(context.Context, cid.Cid) 
 		l := stack[len(stack)-1]
 		stack = stack[:len(stack)-1]
 		if l.Cid.Type() == cid.Raw {
-			out = append(out, found{l.Cid, int64(l.Size)})
+			out = append(out, visitedBlock{l.Cid, int64(l.Size)})
 			continue
 		}
 		data, err := get(ctx, l.Cid)
@@ -42,7 +42,7 @@ func walk(ctx context.Context, root cid.Cid, get func(context.Context, cid.Cid) 
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, found{l.Cid, int64(len(data))})
+		out = append(out, visitedBlock{l.Cid, int64(len(data))})
 		links := n.Links()
 		for i := len(links) - 1; i >= 0; i-- {
 			if !seen[links[i].Cid] {

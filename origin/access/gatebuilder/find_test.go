@@ -14,15 +14,15 @@ import (
 	"github.com/streamgate/streamgate/origin/access/gatebuilder"
 )
 
-// world is two chains with some contracts.
-type world struct {
+// fakes is two chains with some contracts.
+type fakes struct {
 	at     map[model.TokenRef]model.ContractFacts
 	known  []gatebuilder.Known
 	silent model.ChainID // does not answer
 	asked  int
 }
 
-func (w *world) Identify(_ context.Context, chain model.ChainID, all []model.Address, _ string) (out []model.ContractFacts, err error) {
+func (w *fakes) Identify(_ context.Context, chain model.ChainID, all []model.Address, _ string) (out []model.ContractFacts, err error) {
 	w.asked++
 	if chain == w.silent {
 		return nil, fault.New("test", fault.Stale, "no answer")
@@ -37,18 +37,18 @@ func (w *world) Identify(_ context.Context, chain model.ChainID, all []model.Add
 	return out, nil
 }
 
-func (w *world) Count(context.Context, json.RawMessage) (model.GateCount, error) {
+func (w *fakes) Count(context.Context, json.RawMessage) (model.GateCount, error) {
 	return model.GateCount{Wallets: 97, Exact: true}, nil
 }
 
-func (w *world) Known(context.Context) ([]gatebuilder.Known, error) { return w.known, nil }
+func (w *fakes) Known(context.Context) ([]gatebuilder.Known, error) { return w.known, nil }
 
 var crew, hours, person = model.Address{1}, model.Address{2}, model.Address{3}
 
-func newFinder(t *testing.T) (*gatebuilder.Finder, *world) {
+func newFinder(t *testing.T) (*gatebuilder.Finder, *fakes) {
 	t.Helper()
 	crewHere, hoursHere := model.TokenRef{Chain: 1, Contract: crew}, model.TokenRef{Chain: 8453, Contract: hours}
-	w := &world{at: map[model.TokenRef]model.ContractFacts{
+	w := &fakes{at: map[model.TokenRef]model.ContractFacts{
 		crewHere:                     {Kind: model.KindERC721, Name: "Skarv Crew", Symbol: "CREW", Supply: "120"},
 		hoursHere:                    {Kind: model.KindERC20, Name: "Yard Hours", Symbol: "HRS", Decimals: 18},
 		{Chain: 1, Contract: person}: {Kind: model.KindWallet},

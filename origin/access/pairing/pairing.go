@@ -32,8 +32,8 @@ const (
 	maxNetworks       = 65_536 // whose wrong codes are counted
 )
 
-// Board has the pairings. Safe for concurrent use.
-type Board struct {
+// Registry holds the pending pairings. It is safe for concurrent use.
+type Registry struct {
 	now func() time.Time
 
 	mu         sync.Mutex // guards the rest
@@ -47,42 +47,42 @@ type entry struct {
 	changed chan struct{} // closed with the next change
 }
 
-// New makes an empty board.
-func New() *Board {
+// New makes an empty registry.
+func New() *Registry {
 	wrong, _ := simplelru.NewLRU[string, *rate.Limiter](maxNetworks, nil) // fails only for a size below 1
-	return &Board{now: time.Now, pairings: map[string]*entry{}, perNetwork: map[string]int{}, wrong: wrong}
+	return &Registry{now: time.Now, pairings: map[string]*entry{}, perNetwork: map[string]int{}, wrong: wrong}
 }
 
 // Add adds a pairing. It fails with Conflict if its code is in use.
-func (b *Board) Add(p model.Pairing) error {
+func (r *Registry) Add(p model.Pairing) error {
 	const op = "origin/access/pairing.Add"
-	if err := b.check(p); err != nil {
+	if err := r.check(p); err != nil {
 		return err
 	}
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if len(b.pairings) >= maxPairings || b.perNetwork[p.Screen.Network] >= maxPerNetwork {
-		b.purge()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if len(r.pairings) >= maxPairings || r.perNetwork[p.Screen.Network] >= maxPerNetwork {
+		r.purge()
 	}
-	switch old := b.pairings[p.Code]; {
-	case old != nil && b.now().Before(old.Until):
+	switch old := r.pairings[p.Code]; {
+	case old != nil && r.now().Before(old.Until):
 		return fault.New(op, fault.Conflict, "the code is in use")
-	case len(b.pairings) >= maxPairings:
+	case len(r.pairings) >= maxPairings:
 		return fault.New(op, fault.TooMany, "too many screens wait for a phone: try again in some minutes")
-	case b.perNetwork[p.Screen.Network] >= maxPerNetwork:
+	case r.perNetwork[p.Screen.Network] >= maxPerNetwork:
 		return fault.New(op, fault.TooMany, "too many screens in your network wait for a phone: try again in some minutes")
 	case old != nil:
-		b.remove(old)
+		r.remove(old)
 	}
 	p.Version = 1
-	b.pairings[p.Code] = &entry{p, make(chan struct{})}
-	b.perNetwork[p.Screen.Network]++
+	r.pairings[p.Code] = &entry{p, make(chan struct{})}
+	r.perNetwork[p.Screen.Network]++
 	return nil
 }
 
-func (b *Board) check(p model.Pairing) error {
+func (r *Registry) check(p model.Pairing) error {
 	const op = "origin/access/pairing.check"
-	left := p.Until.Sub(b.now())
+	left := p.Until.Sub(r.now())
 	switch {
 	case p.Code == "" || p.Video == "" || p.Screen.Network == "" || len(p.Secret) == 0 || len(p.Secret) > maxText || len(p.Login) > maxLogin:
 		return fault.New(op, fault.Invalid, "code, video, network and secret are required, and the login has at most %d bytes", maxLogin)
@@ -99,44 +99,44 @@ func (b *Board) check(p model.Pairing) error {
 
 // Find returns a pairing. A network that types too many wrong codes gets TooMany for every code. The
 // network is empty if nobody typed the code, because the screen itself asks.
-func (b *Board) Find(code, network string) (model.Pairing, error) {
+func (r *Registry) Find(code, network string) (model.Pairing, error) {
 	const op = "origin/access/pairing.Find"
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if network != "" && b.wrongBy(network).TokensAt(b.now()) < 1 {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if network != "" && r.wrongBy(network).TokensAt(r.now()) < 1 {
 		return model.Pairing{}, fault.New(op, fault.TooMany, "too many wrong codes: wait a minute and try again")
 	}
-	e := b.pairings[code]
-	if e == nil || !b.now().Before(e.Until) {
+	e := r.pairings[code]
+	if e == nil || !r.now().Before(e.Until) {
 		if network != "" {
-			b.wrongBy(network).AllowN(b.now(), 1)
+			r.wrongBy(network).AllowN(r.now(), 1)
 		}
 		return model.Pairing{}, fault.New(op, fault.NotFound, "no screen shows this code now")
 	}
 	return e.Pairing, nil
 }
 
-// wrongBy counts the wrong codes of a network. The caller holds b.mu.
-func (b *Board) wrongBy(network string) *rate.Limiter {
-	l, ok := b.wrong.Get(network)
+// wrongBy counts the wrong codes of a network. The caller holds r.mu.
+func (r *Registry) wrongBy(network string) *rate.Limiter {
+	l, ok := r.wrong.Get(network)
 	if !ok {
 		l = rate.NewLimiter(rate.Every(wrongCodeInterval), wrongCodes)
-		b.wrong.Add(network, l)
+		r.wrong.Add(network, l)
 	}
 	return l
 }
 
 // Await returns when a pairing has a version above after, does not exist or has expired, or when ctx
 // ends.
-func (b *Board) Await(ctx context.Context, code string, after int) {
-	b.mu.Lock()
-	e := b.pairings[code]
+func (r *Registry) Await(ctx context.Context, code string, after int) {
+	r.mu.Lock()
+	e := r.pairings[code]
 	if e == nil || e.Version > after {
-		b.mu.Unlock()
+		r.mu.Unlock()
 		return
 	}
-	changed, left := e.changed, e.Until.Sub(b.now())
-	b.mu.Unlock()
+	changed, left := e.changed, e.Until.Sub(r.now())
+	r.mu.Unlock()
 	ctx, cancel := context.WithTimeout(ctx, left)
 	defer cancel()
 	select {
@@ -147,16 +147,16 @@ func (b *Board) Await(ctx context.Context, code string, after int) {
 
 // Change replaces a pairing by the next version of itself. It fails with Conflict if another change
 // came first.
-func (b *Board) Change(p model.Pairing) error {
+func (r *Registry) Change(p model.Pairing) error {
 	const op = "origin/access/pairing.Change"
-	if err := b.check(p); err != nil {
+	if err := r.check(p); err != nil {
 		return err
 	}
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	e := b.pairings[p.Code]
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	e := r.pairings[p.Code]
 	switch {
-	case e == nil || !b.now().Before(e.Until):
+	case e == nil || !r.now().Before(e.Until):
 		return fault.New(op, fault.NotFound, "no screen shows this code now")
 	case p.Version != e.Version+1:
 		return fault.New(op, fault.Conflict, "the pairing has changed")
@@ -168,18 +168,18 @@ func (b *Board) Change(p model.Pairing) error {
 	return nil
 }
 
-// purge removes expired pairings. The caller holds b.mu.
-func (b *Board) purge() {
-	for _, e := range b.pairings {
-		if !b.now().Before(e.Until) {
-			b.remove(e)
+// purge removes expired pairings. The caller holds r.mu.
+func (r *Registry) purge() {
+	for _, e := range r.pairings {
+		if !r.now().Before(e.Until) {
+			r.remove(e)
 		}
 	}
 }
 
-func (b *Board) remove(e *entry) {
-	delete(b.pairings, e.Code)
-	if b.perNetwork[e.Screen.Network]--; b.perNetwork[e.Screen.Network] == 0 {
-		delete(b.perNetwork, e.Screen.Network)
+func (r *Registry) remove(e *entry) {
+	delete(r.pairings, e.Code)
+	if r.perNetwork[e.Screen.Network]--; r.perNetwork[e.Screen.Network] == 0 {
+		delete(r.perNetwork, e.Screen.Network)
 	}
 }

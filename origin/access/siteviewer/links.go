@@ -239,7 +239,7 @@ func (v *Viewers) End(ctx context.Context, id model.LoginID, mine func(Link) boo
 func (v *Viewers) end(ctx context.Context, l Link) error {
 	// Edges end the sessions that belong to the login. This comes first: if it fails, the link is still there for
 	// the next attempt.
-	if err := v.Books.KeepClosings(ctx, []model.Closing{{ID: string(l.ID), Wallet: l.Wallet, Until: v.Now().Add(keepForSessions)}}); err != nil {
+	if err := v.Catalog.KeepClosings(ctx, []model.Closing{{ID: string(l.ID), Wallet: l.Wallet, Until: v.Now().Add(keepForSessions)}}); err != nil {
 		return err
 	}
 	return v.DB.Update(func(t *kv.Txn) error {

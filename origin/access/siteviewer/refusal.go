@@ -54,12 +54,12 @@ func offSite(s model.Site) *Refusal {
 	return &Refusal{Problem: problem("denied", "site", "the video's creator does not allow it on "+string(s), "add the site to the video's list: streamgate video sites VIDEO --add "+string(s))}
 }
 
-func notLinked(in Visit) *Refusal {
+func notLinked(in SessionRequest) *Refusal {
 	return &Refusal{Problem: problem("not-linked", "link", "no wallet is linked to the account "+in.Account, "link a wallet: POST /v1/viewer_links:prepare")}
 }
 
 // refuse describes the refusal of a gate, and records it.
-func (v *Viewers) refuse(ctx context.Context, in Visit, facts model.PublicVideo, w model.Wallet, verdict model.Verdict) error {
+func (v *Viewers) refuse(ctx context.Context, in SessionRequest, facts model.PublicVideo, w model.Wallet, verdict model.Verdict) error {
 	r, err := v.Receipts.Sign(decided(model.Receipt{Decision: model.Denied, Video: in.Video, DecidedAt: v.Now()}, w, verdict))
 	if err != nil {
 		return fault.Wrap("origin/access/siteviewer.refuse", err)
@@ -79,7 +79,7 @@ func (v *Viewers) refuse(ctx context.Context, in Visit, facts model.PublicVideo,
 }
 
 // linkOf returns the creator's page, or that of the video if passes are sold there.
-func (v *Viewers) linkOf(ctx context.Context, in Visit, o model.Offer) *OfferLink {
+func (v *Viewers) linkOf(ctx context.Context, in SessionRequest, o model.Offer) *OfferLink {
 	at := o.URL
 	if edges := v.Edges(ctx, in.Client); at == "" && len(o.Sales) > 0 && len(edges) > 0 {
 		at = edges[0].URL + "/watch/" + url.PathEscape(string(in.Video))
@@ -91,7 +91,7 @@ func (v *Viewers) linkOf(ctx context.Context, in Visit, o model.Offer) *OfferLin
 	return &OfferLink{URL: at, Host: u.Host, Words: o.Words}
 }
 
-func (v *Viewers) record(in Visit, r model.Receipt, verdict model.Verdict) {
+func (v *Viewers) record(in SessionRequest, r model.Receipt, verdict model.Verdict) {
 	now, who := v.Now(), refused{r.Wallet, in.Video}
 	if last, ok := v.recent.Get(who); ok && now.Sub(last) < recordEvery {
 		return

@@ -25,8 +25,8 @@ const (
 	maxEdges = 4
 )
 
-// Visit is a viewer whom a site's backend wants to show a video.
-type Visit struct {
+// SessionRequest is a site's request to show a video to one of its viewers.
+type SessionRequest struct {
 	Site    model.Site
 	Account string
 	Video   model.VideoID
@@ -49,7 +49,7 @@ type Session struct {
 // with a *Refusal if the gate refuses all, or if no wallet is linked.
 //
 // The ticket works at every edge. The edge that gets it decides again, and from then on at each block.
-func (v *Viewers) Open(ctx context.Context, in Visit) (Session, error) {
+func (v *Viewers) Open(ctx context.Context, in SessionRequest) (Session, error) {
 	const op = "origin/access/siteviewer.Open"
 	life := cmp.Or(in.Life, defaultSession)
 	if life < minSession || life > maxSession {
@@ -89,7 +89,7 @@ func (v *Viewers) Open(ctx context.Context, in Visit) (Session, error) {
 	if l.Voucher != nil {
 		c.Voucher = l.Voucher.ID()
 		// The sessions of a link share the voucher, and an earlier one may last longer than this one.
-		if err := v.Books.KeepVoucher(ctx, *l.Voucher, now.Add(keepForSessions)); err != nil {
+		if err := v.Catalog.KeepVoucher(ctx, *l.Voucher, now.Add(keepForSessions)); err != nil {
 			return Session{}, fault.Wrap(op, err)
 		}
 	}
@@ -101,7 +101,7 @@ func (v *Viewers) Open(ctx context.Context, in Visit) (Session, error) {
 
 // choose returns the first link whose wallet the gate lets in, the newest first. Otherwise, it returns the refusal of
 // the newest.
-func (v *Viewers) choose(ctx context.Context, in Visit, facts model.PublicVideo) (Link, model.Verdict, error) {
+func (v *Viewers) choose(ctx context.Context, in SessionRequest, facts model.PublicVideo) (Link, model.Verdict, error) {
 	const op = "origin/access/siteviewer.choose"
 	all, err := v.Of(in.Site, in.Account)
 	if err != nil {

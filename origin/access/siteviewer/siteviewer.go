@@ -23,7 +23,7 @@ import (
 // Messages issues and checks the messages that wallets sign. Safe for concurrent use.
 type Messages interface {
 	// Issue makes the message that links a wallet to an account.
-	Issue(w Wish) (Challenge, error)
+	Issue(w LinkRequest) (Challenge, error)
 	// Verify checks a signed message for a site. It fails with Unauthorized if this cluster did not issue it,
 	// it has expired, or neither the wallet's key nor its contract signed it.
 	Verify(ctx context.Context, site, message, signature, claim string) (Signed, error)
@@ -31,8 +31,8 @@ type Messages interface {
 	Visit(link model.Login, video model.VideoID, until time.Time) (model.Login, error)
 }
 
-// Wish is the link that a viewer is asked for.
-type Wish struct {
+// LinkRequest describes the link that a viewer is asked to sign.
+type LinkRequest struct {
 	Site    model.Site
 	Account string
 	Wallet  model.Wallet
@@ -72,8 +72,8 @@ type Watchers interface {
 	Describe(ctx context.Context, gate json.RawMessage, w model.Wallet, at []model.BlockRef, sales []model.SaleRef) (model.RefusalDetails, error)
 }
 
-// Books keeps what edges must know; *catalog.Catalog is one.
-type Books interface {
+// Catalog keeps what edges must know; *catalog.Catalog is one.
+type Catalog interface {
 	KeepVoucher(ctx context.Context, v model.Voucher, until time.Time) error
 	KeepClosings(ctx context.Context, closings []model.Closing) error
 }
@@ -94,7 +94,7 @@ type Config struct {
 	Messages Messages
 	Videos   Videos
 	Watchers Watchers
-	Books    Books
+	Catalog  Catalog
 	Tickets  Tickets
 	Receipts Receipts
 	// Edges lists the edges for a viewer at an address, the best first. The address may be invalid.
@@ -120,7 +120,7 @@ type Viewers struct {
 // New opens the links in cfg.DB.
 func New(cfg Config) (*Viewers, error) {
 	const op = "origin/access/siteviewer.New"
-	if cfg.DB == nil || cfg.Messages == nil || cfg.Videos == nil || cfg.Watchers == nil || cfg.Books == nil ||
+	if cfg.DB == nil || cfg.Messages == nil || cfg.Videos == nil || cfg.Watchers == nil || cfg.Catalog == nil ||
 		cfg.Tickets == nil || cfg.Receipts == nil || cfg.Edges == nil || cfg.Denied == nil {
 		return nil, fault.New(op, fault.Invalid, "a field of Config is missing")
 	}

@@ -20,9 +20,9 @@ const club, shop = model.Site("https://club.example"), model.Site("https://shop.
 
 var start = time.Date(2026, 3, 4, 5, 6, 7, 0, time.UTC)
 
-// world stands for everything around the Viewers. A message is "account id", and the first byte of the wallet is
+// fakes stands for everything around the Viewers. A message is "account id", and the first byte of the wallet is
 // that of the id.
-type world struct {
+type fakes struct {
 	now      time.Time
 	holders  []byte // first bytes of the wallets that the gate lets in
 	gate     string
@@ -35,9 +35,11 @@ type world struct {
 	denied   []model.Event
 }
 
-func (w *world) Issue(wish Wish) (Challenge, error) { return Challenge{Message: wish.Account}, nil }
+func (w *fakes) Issue(req LinkRequest) (Challenge, error) {
+	return Challenge{Message: req.Account}, nil
+}
 
-func (w *world) Verify(_ context.Context, host, message, signature, _ string) (Signed, error) {
+func (w *fakes) Verify(_ context.Context, host, message, signature, _ string) (Signed, error) {
 	account, id, _ := strings.Cut(message, " ")
 	if signature != "signed at "+host {
 		return Signed{}, fault.New("test", fault.Unauthorized, "not signed")
@@ -49,58 +51,58 @@ func (w *world) Verify(_ context.Context, host, message, signature, _ string) (S
 	return s, nil
 }
 
-func (w *world) Visit(l model.Login, v model.VideoID, _ time.Time) (model.Login, error) {
+func (w *fakes) Visit(l model.Login, v model.VideoID, _ time.Time) (model.Login, error) {
 	return l + model.Login(" for "+v), nil
 }
 
-func (w *world) Facts(_ context.Context, id model.VideoID) (model.PublicVideo, error) {
+func (w *fakes) Facts(_ context.Context, id model.VideoID) (model.PublicVideo, error) {
 	if id != "film" {
 		return model.PublicVideo{}, fault.New("test", fault.NotFound, "no such video")
 	}
 	return model.PublicVideo{ID: id, Gate: json.RawMessage(w.gate), Sites: w.sites, Offer: &model.Offer{Sales: []model.SaleRef{{Chain: 1}}}}, nil
 }
 
-func (w *world) Decide(_ context.Context, _ json.RawMessage, who model.Wallet, _ []model.BlockRef) (model.Verdict, error) {
+func (w *fakes) Decide(_ context.Context, _ json.RawMessage, who model.Wallet, _ []model.BlockRef) (model.Verdict, error) {
 	return model.Verdict{Allowed: slices.Contains(w.holders, who[0]), Rule: "erc721", Reason: "holds no token", Satisfy: "get a pass", Blocks: []model.BlockRef{{Chain: 1, Number: 7}}}, nil
 }
 
-func (w *world) DecideVouched(ctx context.Context, gate json.RawMessage, v model.Voucher, at []model.BlockRef) (model.Verdict, error) {
+func (w *fakes) DecideVouched(ctx context.Context, gate json.RawMessage, v model.Voucher, at []model.BlockRef) (model.Verdict, error) {
 	return w.Decide(ctx, gate, v.Wallet, at)
 }
 
-func (w *world) Describe(context.Context, json.RawMessage, model.Wallet, []model.BlockRef, []model.SaleRef) (model.RefusalDetails, error) {
+func (w *fakes) Describe(context.Context, json.RawMessage, model.Wallet, []model.BlockRef, []model.SaleRef) (model.RefusalDetails, error) {
 	return model.RefusalDetails{Rules: []model.Requirement{{Rule: "erc721"}}}, nil
 }
 
-func (w *world) KeepVoucher(_ context.Context, v model.Voucher, until time.Time) error {
+func (w *fakes) KeepVoucher(_ context.Context, v model.Voucher, until time.Time) error {
 	w.vouchers, w.until = append(w.vouchers, v), until
 	return nil
 }
 
-func (w *world) KeepClosings(_ context.Context, c []model.Closing) error {
+func (w *fakes) KeepClosings(_ context.Context, c []model.Closing) error {
 	if w.failing == nil {
 		w.closings = append(w.closings, c...)
 	}
 	return w.failing
 }
 
-func (w *world) Seal(c ticket.Claims) (model.Ticket, error) {
+func (w *fakes) Seal(c ticket.Claims) (model.Ticket, error) {
 	w.sealed = append(w.sealed, c)
 	return "ticket", nil
 }
 
-func (w *world) Sign(r model.Receipt) (model.Receipt, error) {
+func (w *fakes) Sign(r model.Receipt) (model.Receipt, error) {
 	r.Signature = "signature"
 	return r, nil
 }
 
-func open(t *testing.T) (*Viewers, *world) {
+func open(t *testing.T) (*Viewers, *fakes) {
 	t.Helper()
 	db, err := kv.Open(kv.Config{})
 	must(t, err)
 	t.Cleanup(func() { _ = db.Close() })
-	w := &world{now: start, gate: `{"erc721":{}}`, sites: []model.Site{club, shop}}
-	v, err := New(Config{DB: db, Messages: w, Videos: w, Watchers: w, Books: w, Tickets: w, Receipts: w, Now: func() time.Time { return w.now },
+	w := &fakes{now: start, gate: `{"erc721":{}}`, sites: []model.Site{club, shop}}
+	v, err := New(Config{DB: db, Messages: w, Videos: w, Watchers: w, Catalog: w, Tickets: w, Receipts: w, Now: func() time.Time { return w.now },
 		Edges: func(context.Context, netip.Addr) []model.EdgeChoice {
 			return []model.EdgeChoice{{Edge: "e1", URL: "https://e1"}, {Edge: "e2", URL: "https://e2"}}
 		},
@@ -135,7 +137,7 @@ func wantRefusal(t *testing.T, err error, kind, rule string) *Refusal {
 
 func TestTheGateDecidesForTheLinkedWallet(t *testing.T) {
 	v, w := open(t)
-	visit := Visit{Site: club, Account: "ada", Video: "film"}
+	visit := SessionRequest{Site: club, Account: "ada", Video: "film"}
 	_, err := v.Open(t.Context(), visit)
 	wantRefusal(t, err, "not-linked", "link")
 	link(t, v, club, "ada", "a000000001")
@@ -165,13 +167,13 @@ func TestLinksBelongToOneSiteAndAccount(t *testing.T) {
 	v, w := open(t)
 	w.holders = []byte("ab")
 	link(t, v, club, "ada", "a000000001")
-	for _, visit := range []Visit{{Site: shop, Account: "ada"}, {Site: club, Account: "ad"}, {Site: club, Account: "adam"}, {Site: club, Account: "bob"}} {
+	for _, visit := range []SessionRequest{{Site: shop, Account: "ada"}, {Site: club, Account: "ad"}, {Site: club, Account: "adam"}, {Site: club, Account: "bob"}} {
 		visit.Video = "film"
 		_, err := v.Open(t.Context(), visit)
 		wantRefusal(t, err, "not-linked", "link")
 	}
 	for _, account := range []string{"", "ada\x00", strings.Repeat("a", 65)} {
-		if _, err := v.Open(t.Context(), Visit{Site: club, Account: account, Video: "film"}); err == nil || fault.KindOf(err) != fault.Invalid {
+		if _, err := v.Open(t.Context(), SessionRequest{Site: club, Account: account, Video: "film"}); err == nil || fault.KindOf(err) != fault.Invalid {
 			t.Errorf("account %q: %v", account, err)
 		}
 	}
@@ -182,7 +184,7 @@ func TestLinksBelongToOneSiteAndAccount(t *testing.T) {
 		t.Error("a message for another account was accepted")
 	}
 	w.sites = []model.Site{shop}
-	_, err := v.Open(t.Context(), Visit{Site: club, Account: "ada", Video: "film"})
+	_, err := v.Open(t.Context(), SessionRequest{Site: club, Account: "ada", Video: "film"})
 	wantRefusal(t, err, "denied", "site")
 }
 
@@ -209,7 +211,7 @@ func TestEndedLinksOpenNothingAndEndTheirSessions(t *testing.T) {
 	if len(w.closings) != 1 || w.closings[0].ID != "a000000001" || !w.closings[0].IsLogin() {
 		t.Errorf("closings %+v", w.closings)
 	}
-	_, err = v.Open(t.Context(), Visit{Site: club, Account: "ada", Video: "film"})
+	_, err = v.Open(t.Context(), SessionRequest{Site: club, Account: "ada", Video: "film"})
 	wantRefusal(t, err, "not-linked", "link")
 	if _, err := v.Add(t.Context(), club, "ada", "", "ada a000000001", "signed at club.example", ""); err == nil || fault.KindOf(err) != fault.Conflict {
 		t.Errorf("the message of an ended link: %v", err)
@@ -231,7 +233,7 @@ func TestAccountsHaveFewWalletsAndAnyOfThemOpens(t *testing.T) {
 		t.Errorf("%+v", all)
 	}
 	w.holders = []byte("b")
-	s, err := v.Open(t.Context(), Visit{Site: club, Account: "ada", Video: "film"})
+	s, err := v.Open(t.Context(), SessionRequest{Site: club, Account: "ada", Video: "film"})
 	if err != nil || s.Wallet[0] != 'b' {
 		t.Errorf("%+v, %v", s, err)
 	}
@@ -242,7 +244,7 @@ func TestContractAccountsKeepTheirVoucher(t *testing.T) {
 	w.holders = []byte("s")
 	link(t, v, club, "ada", "safe000001")
 	for _, life := range []time.Duration{24 * time.Hour, time.Minute} {
-		_, err := v.Open(t.Context(), Visit{Site: club, Account: "ada", Video: "film", Life: life})
+		_, err := v.Open(t.Context(), SessionRequest{Site: club, Account: "ada", Video: "film", Life: life})
 		must(t, err)
 	}
 	if len(w.vouchers) != 2 || w.sealed[0].Voucher != w.vouchers[0].ID() {
@@ -258,19 +260,19 @@ func TestSessionsEndWithTheLink(t *testing.T) {
 	w.holders = []byte("a")
 	l := link(t, v, club, "ada", "a000000001")
 	w.now = l.ExpiresAt.Add(-time.Minute)
-	s, err := v.Open(t.Context(), Visit{Site: club, Account: "ada", Video: "film"})
+	s, err := v.Open(t.Context(), SessionRequest{Site: club, Account: "ada", Video: "film"})
 	if err != nil || !s.ExpiresAt.Equal(l.ExpiresAt) {
 		t.Errorf("%+v, %v", s, err)
 	}
 	w.now = l.ExpiresAt
-	_, err = v.Open(t.Context(), Visit{Site: club, Account: "ada", Video: "film"})
+	_, err = v.Open(t.Context(), SessionRequest{Site: club, Account: "ada", Video: "film"})
 	wantRefusal(t, err, "not-linked", "link")
 }
 
 func TestPublicVideosNeedNoLink(t *testing.T) {
 	v, w := open(t)
 	w.gate = `{"public":true}`
-	if _, err := v.Open(t.Context(), Visit{Site: club, Account: "ada", Video: "film"}); err != nil || !w.sealed[0].Wallet.IsZero() {
+	if _, err := v.Open(t.Context(), SessionRequest{Site: club, Account: "ada", Video: "film"}); err != nil || !w.sealed[0].Wallet.IsZero() {
 		t.Errorf("%+v, %v", w.sealed, err)
 	}
 }

@@ -19,25 +19,25 @@ const film = model.VideoID("film")
 
 var sale = model.SaleRef{Chain: 5, Contract: model.Address{7}}
 
-// world is a published video with a sale, and a chain on which a claim costs up to 10 wei and in the end 4.
-type world struct {
+// fakes is a published video with a sale, and a chain on which a claim costs up to 10 wei and in the end 4.
+type fakes struct {
 	state model.Sale
 	err   error
 	paid  int
 }
 
-func (w *world) Facts(_ context.Context, id model.VideoID) (model.PublicVideo, error) {
+func (w *fakes) Facts(_ context.Context, id model.VideoID) (model.PublicVideo, error) {
 	if id != film {
 		return model.PublicVideo{}, fault.New("test", fault.NotFound, "no video")
 	}
 	return model.PublicVideo{ID: id, Offer: &model.Offer{Sales: []model.SaleRef{sale}}}, nil
 }
 
-func (w *world) Sale(context.Context, model.Address, model.Address) (model.Sale, error) {
+func (w *fakes) Sale(context.Context, model.Address, model.Address) (model.Sale, error) {
 	return w.state, nil
 }
 
-func (w *world) Pay(_ context.Context, _ model.SignedClaim, approve func(*big.Int) error, sent func(string)) (*big.Int, uint64, error) {
+func (w *fakes) Pay(_ context.Context, _ model.SignedClaim, approve func(*big.Int) error, sent func(string)) (*big.Int, uint64, error) {
 	if w.err != nil {
 		return new(big.Int), 0, w.err
 	}
@@ -49,7 +49,7 @@ func (w *world) Pay(_ context.Context, _ model.SignedClaim, approve func(*big.In
 	return big.NewInt(4), 9, nil
 }
 
-func begin(t *testing.T, w *world, store sponsor.Store, daily int64, perWallet, perAddress int) *sponsor.Sponsor {
+func begin(t *testing.T, w *fakes, store sponsor.Store, daily int64, perWallet, perAddress int) *sponsor.Sponsor {
 	t.Helper()
 	budget, err := sponsor.NewBudget(store, map[model.ChainID]*big.Int{5: big.NewInt(daily)})
 	if err != nil {
@@ -91,7 +91,7 @@ func finish(t *testing.T, s *sponsor.Sponsor, wallet byte, address string) (mode
 func TestTheBudgetOfADayIsNeverExceeded(t *testing.T) {
 	store := rows{}
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{state: model.Sale{Price: "0", Open: true}}
+		w := &fakes{state: model.Sale{Price: "0", Open: true}}
 		s := begin(t, w, store, 20, 1, 100)
 		for i := range byte(5) {
 			c, err := finish(t, s, i+1, "a")
@@ -119,7 +119,7 @@ func TestTheBudgetOfADayIsNeverExceeded(t *testing.T) {
 func TestWalletsAndAddressesHaveLimits(t *testing.T) {
 	store := rows{}
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{state: model.Sale{Price: "0", Open: true}}
+		w := &fakes{state: model.Sale{Price: "0", Open: true}}
 		s := begin(t, w, store, 1000, 1, 2)
 		for i, tc := range []struct {
 			wallet  byte
@@ -142,7 +142,7 @@ func TestWalletsAndAddressesHaveLimits(t *testing.T) {
 func TestOnlyFreePassesOfTheVideoArePaidFor(t *testing.T) {
 	store := rows{}
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{state: model.Sale{Price: "5", Open: true}}
+		w := &fakes{state: model.Sale{Price: "5", Open: true}}
 		s := begin(t, w, store, 1000, 9, 9)
 		if c, err := finish(t, s, 1, "a"); err != nil || c.State != model.ClaimFailed {
 			t.Errorf("priced: %+v, %v", c, err)

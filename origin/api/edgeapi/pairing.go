@@ -16,7 +16,7 @@ import (
 // to answer.
 const pairingWait = time.Second
 
-// Pairings keeps the pairings of screens and phones; *pairing.Board implements it.
+// Pairings keeps the pairings of screens and phones; *pairing.Registry implements it.
 type Pairings interface {
 	Add(p model.Pairing) error
 	Find(code, network string) (model.Pairing, error)

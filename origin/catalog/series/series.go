@@ -27,8 +27,8 @@ const (
 	idChars = 16
 )
 
-// Books stores series; *catalog.Catalog implements it.
-type Books interface {
+// Store stores series; *catalog.Catalog implements it.
+type Store interface {
 	PutSeries(ctx context.Context, s model.Series) (model.Series, error)
 	GetSeries(ctx context.Context, id model.SeriesID) (model.Series, error)
 	AllSeries(ctx context.Context) ([]model.Series, error)
@@ -43,23 +43,23 @@ type Videos interface {
 	Edit(ctx context.Context, id model.VideoID, e model.VideoEdit) (model.Video, error)
 }
 
-// Shelf has the series of an origin. It is safe for concurrent use.
-type Shelf struct {
-	Books
+// Service manages the series of an origin. It is safe for concurrent use.
+type Service struct {
+	Store
 	videos Videos
 	log    *zap.Logger
 	missed chan struct{} // capacity 1; has a value if a video may not have the gate of its series
 }
 
 // New makes the series of an origin. Run must run.
-func New(books Books, videos Videos, log *zap.Logger) *Shelf {
-	s := &Shelf{Books: books, videos: videos, log: log.Named("series"), missed: make(chan struct{}, 1)}
+func New(store Store, videos Videos, log *zap.Logger) *Service {
+	s := &Service{Store: store, videos: videos, log: log.Named("series"), missed: make(chan struct{}, 1)}
 	s.missed <- struct{}{} // look once at the start
 	return s
 }
 
 // Run gives videos the gate of their series if they missed it, until ctx ends.
-func (s *Shelf) Run(ctx context.Context) error {
+func (s *Service) Run(ctx context.Context) error {
 	for {
 		select {
 		case <-ctx.Done():
@@ -75,7 +75,7 @@ func (s *Shelf) Run(ctx context.Context) error {
 	}
 }
 
-func (s *Shelf) enforceAll(ctx context.Context) error {
+func (s *Service) enforceAll(ctx context.Context) error {
 	all, err := s.AllSeries(ctx)
 	for _, one := range all {
 		if err == nil {
@@ -89,7 +89,7 @@ func (s *Shelf) enforceAll(ctx context.Context) error {
 }
 
 // enforce gives all videos of a series its gate.
-func (s *Shelf) enforce(ctx context.Context, one model.Series) error {
+func (s *Service) enforce(ctx context.Context, one model.Series) error {
 	if len(one.Gate) == 0 {
 		return nil
 	}
@@ -103,7 +103,7 @@ func (s *Shelf) enforce(ctx context.Context, one model.Series) error {
 }
 
 // each changes the videos of a series, several at a time.
-func (s *Shelf) each(ctx context.Context, id model.SeriesID, change func(context.Context, model.Video) error) error {
+func (s *Service) each(ctx context.Context, id model.SeriesID, change func(context.Context, model.Video) error) error {
 	videos, err := s.InSeries(ctx, id)
 	if err != nil {
 		return err
@@ -122,14 +122,14 @@ func (s *Shelf) each(ctx context.Context, id model.SeriesID, change func(context
 }
 
 // Create makes a series. The caller has validated it.
-func (s *Shelf) Create(ctx context.Context, one model.Series) (model.Series, error) {
+func (s *Service) Create(ctx context.Context, one model.Series) (model.Series, error) {
 	one.ID = model.SeriesID(strings.ToLower(rand.Text()[:idChars]))
 	return s.PutSeries(ctx, one)
 }
 
 // Change replaces a series, and gives its gate to all its videos. If that fails for some of them, Run
 // goes on with it, and the error says so.
-func (s *Shelf) Change(ctx context.Context, one model.Series) (model.Series, error) {
+func (s *Service) Change(ctx context.Context, one model.Series) (model.Series, error) {
 	const op = "series.Change"
 	one, err := s.PutSeries(ctx, one)
 	if err != nil {
@@ -144,7 +144,7 @@ func (s *Shelf) Change(ctx context.Context, one model.Series) (model.Series, err
 
 // Recheck makes Run compare the gates of all videos with those of their series. Call it after a video has joined one: the
 // gate may have changed at the same moment.
-func (s *Shelf) Recheck() {
+func (s *Service) Recheck() {
 	select {
 	case s.missed <- struct{}{}:
 	default:
@@ -152,7 +152,7 @@ func (s *Shelf) Recheck() {
 }
 
 // Delete deletes a series. Its videos stay, with their gates.
-func (s *Shelf) Delete(ctx context.Context, id model.SeriesID) error {
+func (s *Service) Delete(ctx context.Context, id model.SeriesID) error {
 	const op = "series.Delete"
 	if _, err := s.GetSeries(ctx, id); err != nil {
 		return fault.Wrap(op, err)
@@ -170,7 +170,7 @@ func (s *Shelf) Delete(ctx context.Context, id model.SeriesID) error {
 
 // Gate returns the gate that a video gets from a series, nil if it can have its own. An unknown series is
 // Invalid.
-func (s *Shelf) Gate(ctx context.Context, id model.SeriesID) (json.RawMessage, error) {
+func (s *Service) Gate(ctx context.Context, id model.SeriesID) (json.RawMessage, error) {
 	const op = "series.Gate"
 	if id == "" {
 		return nil, nil

@@ -58,20 +58,20 @@ func TestGateOfASeriesReachesAllItsVideosAlsoAfterAFailure(t *testing.T) {
 	db, err := kv.Open(kv.Config{})
 	must(t, err)
 	defer db.Close()
-	books, err := catalog.Open(catalog.Config{}, db)
+	cat, err := catalog.Open(catalog.Config{}, db)
 	must(t, err)
-	all := &videos{Catalog: books}
-	shelf := series.New(books, all, zap.NewNop())
-	course, err := shelf.Create(t.Context(), model.Series{Title: "Course"})
+	all := &videos{Catalog: cat}
+	service := series.New(cat, all, zap.NewNop())
+	course, err := service.Create(t.Context(), model.Series{Title: "Course"})
 	must(t, err)
 	const lessons = 20
 	for i := range lessons {
-		_, err := books.Create(t.Context(), model.Video{ID: model.VideoID(fmt.Sprint("v", i)), Series: course.ID})
+		_, err := cat.Create(t.Context(), model.Video{ID: model.VideoID(fmt.Sprint("v", i)), Series: course.ID})
 		must(t, err)
 	}
 	gates := func(want string) {
 		t.Helper()
-		in, err := books.InSeries(t.Context(), course.ID)
+		in, err := cat.InSeries(t.Context(), course.ID)
 		if err != nil || len(in) != lessons {
 			t.Fatalf("%d videos, %v", len(in), err)
 		}
@@ -82,21 +82,21 @@ func TestGateOfASeriesReachesAllItsVideosAlsoAfterAFailure(t *testing.T) {
 		}
 	}
 	course.Gate = json.RawMessage(`{"public":true}`)
-	course, err = shelf.Change(t.Context(), course)
+	course, err = service.Change(t.Context(), course)
 	must(t, err)
 	gates(`{"public":true}`)
 
 	all.broken = "v7"
 	course.Gate = json.RawMessage(`{"allow":["0x1"]}`)
-	if _, err := shelf.Change(t.Context(), course); fault.KindOf(err) != fault.Unavailable {
+	if _, err := service.Change(t.Context(), course); fault.KindOf(err) != fault.Unavailable {
 		t.Errorf("a video missed the gate: %v", err)
 	}
 	all.broken = ""
 	ctx, stop := context.WithCancel(t.Context())
 	done := make(chan error)
-	go func() { done <- series.New(books, all, zap.NewNop()).Run(ctx) }() // as after a restart
+	go func() { done <- series.New(cat, all, zap.NewNop()).Run(ctx) }() // as after a restart
 	for {
-		v, err := books.Get(t.Context(), "v7")
+		v, err := cat.Get(t.Context(), "v7")
 		must(t, err)
 		if string(v.Gate) == string(course.Gate) {
 			break
@@ -104,11 +104,11 @@ func TestGateOfASeriesReachesAllItsVideosAlsoAfterAFailure(t *testing.T) {
 	}
 	stop()
 	must(t, <-done)
-	if _, err := shelf.Gate(t.Context(), "none"); fault.FieldOf(err) != "/series" {
+	if _, err := service.Gate(t.Context(), "none"); fault.FieldOf(err) != "/series" {
 		t.Errorf("unknown series: %v", err)
 	}
-	must(t, shelf.Delete(t.Context(), course.ID))
-	if left, err := books.InSeries(t.Context(), course.ID); err != nil || len(left) > 0 {
+	must(t, service.Delete(t.Context(), course.ID))
+	if left, err := cat.InSeries(t.Context(), course.ID); err != nil || len(left) > 0 {
 		t.Errorf("%d videos are in a deleted series, %v", len(left), err)
 	}
 }

@@ -103,8 +103,8 @@ func (r *receiver) set(answer func(model.Event) int) {
 	r.answer = answer
 }
 
-// house is an origin's stream and webhooks with a clock that the test moves.
-type house struct {
+// fixture is an origin's stream and webhooks with a clock that the test moves.
+type fixture struct {
 	t      *testing.T
 	db     *kv.DB
 	passed atomic.Int64 // nanoseconds since begin
@@ -115,13 +115,13 @@ type house struct {
 
 var begin = time.Date(2026, 1, 31, 12, 0, 0, 0, time.UTC)
 
-func newHouse(t *testing.T, networks []netip.Prefix) *house {
+func newFixture(t *testing.T, networks []netip.Prefix) *fixture {
 	db, err := kv.Open(kv.Config{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = db.Close() })
-	h := &house{t: t, db: db}
+	h := &fixture{t: t, db: db}
 	title := func(context.Context, model.VideoID) (string, error) { return "t", nil }
 	if h.events, err = event.Open(event.Config{DB: db, Title: title, Now: h.clock}); err != nil {
 		t.Fatal(err)
@@ -130,9 +130,9 @@ func newHouse(t *testing.T, networks []netip.Prefix) *house {
 	return h
 }
 
-func (h *house) clock() time.Time { return begin.Add(time.Duration(h.passed.Load())) }
+func (h *fixture) clock() time.Time { return begin.Add(time.Duration(h.passed.Load())) }
 
-func (h *house) restart(networks []netip.Prefix) {
+func (h *fixture) restart(networks []netip.Prefix) {
 	secrets, err := crypt.NewSealer(make([]byte, 32), "webhook secrets")
 	if err == nil {
 		h.Hooks, err = webhook.Open(webhook.Config{DB: h.db, Events: h.events, Secrets: secrets, Networks: networks, Now: h.clock})
@@ -142,7 +142,7 @@ func (h *house) restart(networks []netip.Prefix) {
 	}
 }
 
-func (h *house) add(r *receiver, types ...model.EventType) {
+func (h *fixture) add(r *receiver, types ...model.EventType) {
 	h.t.Helper()
 	var err error
 	if r.hook, r.key, err = h.Create(webhook.Change{URL: &r.url, Types: &types}); err != nil {
@@ -150,7 +150,7 @@ func (h *house) add(r *receiver, types ...model.EventType) {
 	}
 }
 
-func (h *house) happen(t model.EventType) {
+func (h *fixture) happen(t model.EventType) {
 	h.t.Helper()
 	h.n++
 	if err := h.events.Append(h.t.Context(), model.Event{Key: fmt.Sprint(h.n), Type: t, Time: h.clock(), Video: "v", Data: json.RawMessage(`{"a":1}`)}); err != nil {
@@ -159,7 +159,7 @@ func (h *house) happen(t model.EventType) {
 }
 
 // pass lets time pass, and sends what becomes due.
-func (h *house) pass(d time.Duration) {
+func (h *fixture) pass(d time.Duration) {
 	h.t.Helper()
 	for end := h.clock().Add(d); ; {
 		next, err := h.Step(h.t.Context())
@@ -175,7 +175,7 @@ func (h *house) pass(d time.Duration) {
 }
 
 func TestReceiverThatIsDownForADayLosesNothing(t *testing.T) {
-	h := newHouse(t, loopback)
+	h := newFixture(t, loopback)
 	r := newReceiver(t, h.clock)
 	h.add(r, model.AccessRevoked)
 	const each, day = 5 * time.Minute, 24 * time.Hour
@@ -227,7 +227,7 @@ func TestReceiverThatIsDownForADayLosesNothing(t *testing.T) {
 
 // One event that a receiver always refuses is sent for three days, and keeps no other back.
 func TestRefusedEventDelaysNoOther(t *testing.T) {
-	h := newHouse(t, loopback)
+	h := newFixture(t, loopback)
 	r := newReceiver(t, h.clock)
 	h.add(r)
 	refused := 0
@@ -264,7 +264,7 @@ func TestRefusedEventDelaysNoOther(t *testing.T) {
 }
 
 func TestReceiverCanLeave(t *testing.T) {
-	h := newHouse(t, loopback)
+	h := newFixture(t, loopback)
 	gone, dead := newReceiver(t, h.clock), newReceiver(t, h.clock)
 	h.add(gone)
 	h.add(dead)
@@ -296,7 +296,7 @@ func TestReceiverCanLeave(t *testing.T) {
 
 // The receiver is on this machine, whose addresses are not allowed here.
 func TestPrivateAddressesAreRefusedWhenConnecting(t *testing.T) {
-	h := newHouse(t, nil)
+	h := newFixture(t, nil)
 	r := newReceiver(t, h.clock)
 	for _, url := range []string{r.url, "https://127.0.0.1/", "https://[::1]/", "https://169.254.1.1/", "ftp://example.com", "https://a:b@example.com/", "/hooks", ""} {
 		if _, _, err := h.Create(webhook.Change{URL: &url}); fault.KindOf(err) != fault.Invalid || fault.FieldOf(err) != "/url" {
@@ -321,7 +321,7 @@ func TestPrivateAddressesAreRefusedWhenConnecting(t *testing.T) {
 }
 
 func TestRedirectsAreNotFollowed(t *testing.T) {
-	h := newHouse(t, loopback)
+	h := newFixture(t, loopback)
 	target, asked := httptest.NewServer(http.NotFoundHandler()), false
 	defer target.Close()
 	target.Config.Handler = http.HandlerFunc(func(http.ResponseWriter, *http.Request) { asked = true })
@@ -337,7 +337,7 @@ func TestRedirectsAreNotFollowed(t *testing.T) {
 }
 
 func TestDatabaseDoesNotRevealSecrets(t *testing.T) {
-	h := newHouse(t, loopback)
+	h := newFixture(t, loopback)
 	r := newReceiver(t, h.clock)
 	h.add(r)
 	secret, _ := base64.StdEncoding.DecodeString(strings.TrimPrefix(r.key, "whsec_"))

@@ -23,8 +23,8 @@ const (
 	lookTime = 20 * time.Second
 )
 
-// Judge checks a file of which only some parts are there; *probe.Prober implements it.
-type Judge interface {
+// Prober checks a file of which only some parts are there; *probe.Prober implements it.
+type Prober interface {
 	// Look returns a fault of Kind Invalid, Unsupported or TooLarge if the file is not accepted.
 	Look(ctx context.Context, path string) (model.Source, error)
 }
@@ -42,15 +42,15 @@ type Config struct {
 // Checker checks files before they are uploaded. It is safe for concurrent use.
 type Checker struct {
 	cfg    Config
-	judge  Judge
-	places chan struct{}
+	prober Prober
+	slots  chan struct{}
 }
 
 // New makes a checker. It empties the folder, where a crash may have left files.
-func New(cfg Config, judge Judge) (*Checker, error) {
+func New(cfg Config, prober Prober) (*Checker, error) {
 	const op = "precheck.New"
-	if cfg.Dir == "" || judge == nil || cfg.AtOnce < 0 {
-		return nil, fault.New(op, fault.Invalid, "Dir or judge is missing, or AtOnce is negative")
+	if cfg.Dir == "" || prober == nil || cfg.AtOnce < 0 {
+		return nil, fault.New(op, fault.Invalid, "Dir or prober is missing, or AtOnce is negative")
 	}
 	if cfg.AtOnce == 0 {
 		cfg.AtOnce = defaultAtOnce
@@ -64,7 +64,7 @@ func New(cfg Config, judge Judge) (*Checker, error) {
 	if err := errors.Join(os.RemoveAll(cfg.Dir), os.MkdirAll(cfg.Dir, 0o700)); err != nil {
 		return nil, fault.As(op, fault.Unavailable, err)
 	}
-	return &Checker{cfg: cfg, judge: judge, places: make(chan struct{}, cfg.AtOnce)}, nil
+	return &Checker{cfg: cfg, prober: prober, slots: make(chan struct{}, cfg.AtOnce)}, nil
 }
 
 // States of an answer.
@@ -114,10 +114,10 @@ func (c *Checker) Check(ctx context.Context, size int64, next Parts) (Answer, er
 		return Answer{}, err
 	}
 	select {
-	case c.places <- struct{}{}:
-		defer func() { <-c.places }()
+	case c.slots <- struct{}{}:
+		defer func() { <-c.slots }()
 	default:
-		return Answer{}, fault.New(op, fault.TooMany, "%d files are being checked, which is the limit", cap(c.places))
+		return Answer{}, fault.New(op, fault.TooMany, "%d files are being checked, which is the limit", cap(c.slots))
 	}
 	f, err := os.CreateTemp(c.cfg.Dir, "")
 	if err != nil {
@@ -192,11 +192,11 @@ func isDisk(err error) bool {
 	return errors.As(err, &p)
 }
 
-// look asks the judge. An internal error counts as Unknown, because the upload may still succeed.
+// look asks the prober. An internal error counts as Unknown, because the upload may still succeed.
 func (c *Checker) look(ctx context.Context, path string) (Answer, error) {
 	ctx, cancel := context.WithTimeout(ctx, lookTime)
 	defer cancel()
-	src, err := c.judge.Look(ctx, path)
+	src, err := c.prober.Look(ctx, path)
 	switch k := fault.KindOf(err); {
 	case err == nil:
 		return Answer{State: Taken, Found: found(src)}, nil

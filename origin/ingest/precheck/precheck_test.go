@@ -17,9 +17,9 @@ import (
 	"github.com/streamgate/streamgate/test/harness/recording"
 )
 
-func checker(t *testing.T, judge precheck.Judge) *precheck.Checker {
+func checker(t *testing.T, prober precheck.Prober) *precheck.Checker {
 	t.Helper()
-	c, err := precheck.New(precheck.Config{Dir: filepath.Join(t.TempDir(), "checks")}, judge)
+	c, err := precheck.New(precheck.Config{Dir: filepath.Join(t.TempDir(), "checks")}, prober)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -144,9 +144,9 @@ func TestRefusalIsTheSameAsForTheUpload(t *testing.T) {
 	}
 }
 
-// judge is a precheck.Judge that calls a function.
-type judge func(path string) error
+// proberFunc is a precheck.Prober that calls a function.
+type proberFunc func(path string) error
 
-func (j judge) Look(_ context.Context, path string) (model.Source, error) {
+func (j proberFunc) Look(_ context.Context, path string) (model.Source, error) {
 	return model.Source{Demuxer: "mov"}, j(path)
 }

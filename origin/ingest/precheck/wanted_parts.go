@@ -66,7 +66,7 @@ func wanted(f io.ReaderAt, size int64, have ranges) (ranges, error) {
 			return want.with(size, at, b.size).with(size, at+b.size, mediaBytes), nil
 		}
 		if b.size == 0 || b.size > size-at {
-			break // damaged or cut off, which the judge will report
+			break // damaged or cut off, which the prober will report
 		}
 		at += b.size
 	}

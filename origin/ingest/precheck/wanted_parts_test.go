@@ -78,7 +78,7 @@ func TestIndexIsFoundAnywhereInTheFile(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			found := int64(-1)
-			check := checker(t, judge(func(path string) error {
+			check := checker(t, proberFunc(func(path string) error {
 				f, err := os.Open(path)
 				if err != nil {
 					return err
@@ -118,7 +118,7 @@ func TestChecksAreLimitedAndLeaveNothingBehind(t *testing.T) {
 	}
 	var c *precheck.Checker
 	inner := 0
-	c, err := precheck.New(precheck.Config{Dir: dir, AtOnce: 1}, judge(func(string) error {
+	c, err := precheck.New(precheck.Config{Dir: dir, AtOnce: 1}, proberFunc(func(string) error {
 		inner++
 		_, err := c.Check(t.Context(), 5, nil) // while this check is running
 		if fault.KindOf(err) != fault.TooMany {
@@ -153,7 +153,7 @@ func FuzzBoxes(f *testing.F) {
 	f.Add([]byte("\x00\x00\x00\x08free\x00\x00\x00\x00moov"), int64(1<<20))
 	f.Add([]byte("\x00\x00\x00\x01wide\xff\xff\xff\xff\xff\xff\xff\xff"), int64(1<<40))
 	f.Add([]byte("\x1aE\xdf\xa3"), int64(9<<20))
-	c, err := precheck.New(precheck.Config{Dir: filepath.Join(f.TempDir(), "checks")}, judge(func(string) error { return nil }))
+	c, err := precheck.New(precheck.Config{Dir: filepath.Join(f.TempDir(), "checks")}, proberFunc(func(string) error { return nil }))
 	if err != nil {
 		f.Fatal(err)
 	}

@@ -112,15 +112,15 @@ func parsePart(o objects.Object) (part, bool) {
 	return part{from, o.Size}, ok && err == nil
 }
 
-// found is an upload among the copies.
-type found struct {
+// storedUpload is an upload among the copies.
+type storedUpload struct {
 	record  bool
 	parts   []part // by offset
 	touched time.Time
 }
 
 // offset returns how many bytes there are without a gap.
-func (f *found) offset() (n int64) {
+func (f *storedUpload) offset() (n int64) {
 	for _, p := range f.parts {
 		if p.from > n {
 			break
@@ -131,15 +131,15 @@ func (f *found) offset() (n int64) {
 }
 
 // list returns all uploads by their id.
-func (c *copies) list(ctx context.Context) (map[string]*found, error) {
-	all := map[string]*found{}
+func (c *copies) list(ctx context.Context) (map[string]*storedUpload, error) {
+	all := map[string]*storedUpload{}
 	for o, err := range c.objects.List(ctx, copiesPrefix, "") {
 		if err != nil {
 			return nil, err
 		}
 		id, name, _ := strings.Cut(strings.TrimPrefix(o.Name, copiesPrefix), "/")
 		if all[id] == nil {
-			all[id] = &found{}
+			all[id] = &storedUpload{}
 		}
 		f := all[id]
 		if p, ok := parsePart(o); ok {
@@ -190,7 +190,7 @@ func (s *Server) restore(ctx context.Context) error {
 	return nil
 }
 
-func (s *Server) restoreOne(ctx context.Context, id string, f *found) (*upload, error) {
+func (s *Server) restoreOne(ctx context.Context, id string, f *storedUpload) (*upload, error) {
 	raw, err := objects.ReadAll(ctx, s.disk.copies.objects, recordName(id), maxRecord)
 	if err != nil {
 		return nil, err

@@ -34,13 +34,15 @@ func (s *site) patch(path string, at int, body string, headers ...string) int {
 	return s.do(http.MethodPatch, path, body, append([]string{"Upload-Offset", strconv.Itoa(at)}, headers...)...).StatusCode
 }
 
-// down is a place for copies whose server does not answer.
-type down struct{ objects.Store }
+// unreachableStore is a place for copies whose server does not answer.
+type unreachableStore struct{ objects.Store }
 
 var errDown = fault.New("test", fault.Unavailable, "the server does not answer")
 
-func (down) Put(context.Context, string, io.ReaderAt, int64, []byte) error { return errDown }
-func (down) Get(context.Context, string, int64, int64) (io.ReadCloser, error) {
+func (unreachableStore) Put(context.Context, string, io.ReaderAt, int64, []byte) error {
+	return errDown
+}
+func (unreachableStore) Get(context.Context, string, int64, int64) (io.ReadCloser, error) {
 	return nil, errDown
 }
 
@@ -49,7 +51,7 @@ func TestUploadsWaitForTheirCopies(t *testing.T) {
 	s := start(t, upload.Config{Copies: place}, &events{})
 	path := s.create(10)
 	working := place.Store
-	place.Store = down{working}
+	place.Store = unreachableStore{working}
 	if got := s.patch(path, 0, "01234"); got != http.StatusServiceUnavailable {
 		t.Errorf("bytes without a copy get %d", got)
 	}
@@ -68,10 +70,10 @@ func TestUploadsWaitForTheirCopies(t *testing.T) {
 	}
 }
 
-// keeps is a place for copies that cannot delete any.
-type keeps struct{ objects.Store }
+// undeletableStore is a place for copies that cannot delete any.
+type undeletableStore struct{ objects.Store }
 
-func (keeps) Delete(context.Context, ...string) error { return errDown }
+func (undeletableStore) Delete(context.Context, ...string) error { return errDown }
 
 // The server does not know how long the body is, and commits a part of it before it is too long.
 func TestBodyThatIsTooLongLeavesNoHoleIfTheBucketFails(t *testing.T) {
@@ -84,7 +86,7 @@ func TestBodyThatIsTooLongLeavesNoHoleIfTheBucketFails(t *testing.T) {
 		t.Fatal(got)
 	}
 	working := place.Store
-	place.Store = keeps{working}
+	place.Store = undeletableStore{working}
 	long, err := http.NewRequestWithContext(t.Context(), http.MethodPatch, s.url+path, struct{ io.Reader }{strings.NewReader(film)}) // 1,000 bytes too many
 	if err != nil {
 		t.Fatal(err)

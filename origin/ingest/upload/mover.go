@@ -16,11 +16,11 @@ import (
 type Mover struct {
 	server *Server
 	to     *copies
-	sent   map[string]sent // by id
+	sent   map[string]copyState // by id
 }
 
-// sent is what the copy of an upload has.
-type sent struct {
+// copyState is what the copy of an upload has.
+type copyState struct {
 	record  []byte
 	offset  int64
 	cutBack int64 // upload.cutBack when the bytes were copied
@@ -28,7 +28,7 @@ type sent struct {
 
 // Mover makes a Mover to a place that may have a part of the uploads already.
 func (s *Server) Mover(to objects.Store) *Mover {
-	return &Mover{server: s, to: &copies{to}, sent: map[string]sent{}}
+	return &Mover{server: s, to: &copies{to}, sent: map[string]copyState{}}
 }
 
 // Copy copies what is missing at the place, and deletes there what the server no longer has. It returns the bytes
@@ -60,7 +60,7 @@ func (m *Mover) Copy(ctx context.Context) (bytes int64, err error) {
 	return bytes, nil
 }
 
-func (m *Mover) copyOne(ctx context.Context, u *upload, there *found) (n int64, err error) {
+func (m *Mover) copyOne(ctx context.Context, u *upload, there *storedUpload) (n int64, err error) {
 	id := m.server.recordOf(u).ID
 	record, err := m.server.disk.root.ReadFile(id + recordSuffix)
 	if err != nil {
@@ -68,7 +68,7 @@ func (m *Mover) copyOne(ctx context.Context, u *upload, there *found) (n int64, 
 	}
 	at, known := m.sent[id]
 	if cut := u.cutBack.Load(); !known || at.cutBack != cut {
-		at = sent{cutBack: cut}
+		at = copyState{cutBack: cut}
 	}
 	offset := u.offset.Load()
 	r, err := parseRecord(id, record)
@@ -123,7 +123,7 @@ func (m *Mover) Pending() (n int64) {
 }
 
 // same returns how many bytes of an upload a copy of an earlier run has: all without a gap, or none if one differs.
-func (m *Mover) same(ctx context.Context, r record, there *found, offset int64) (int64, error) {
+func (m *Mover) same(ctx context.Context, r record, there *storedUpload, offset int64) (int64, error) {
 	have := there.offset()
 	if have == 0 || have > offset {
 		return 0, nil

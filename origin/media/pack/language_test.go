@@ -16,16 +16,18 @@ import (
 	"github.com/streamgate/streamgate/origin/media/pack"
 )
 
-// shelf is a blob store that keeps the blobs in the order of their arrival.
-type shelf struct{ all [][]byte }
+// blobRecorder is a blob store that keeps the blobs in the order of their arrival.
+type blobRecorder struct{ all [][]byte }
 
-func (s *shelf) PutBlob(_ context.Context, r io.Reader) (model.Blob, error) {
+func (s *blobRecorder) PutBlob(_ context.Context, r io.Reader) (model.Blob, error) {
 	b, err := io.ReadAll(r)
 	s.all = append(s.all, b)
 	return model.Blob{CID: string(rune('a' + len(s.all))), Size: int64(len(b))}, err
 }
 
-func (s *shelf) PutTree(context.Context, map[string]model.Blob) (string, error) { return "root", nil }
+func (s *blobRecorder) PutTree(context.Context, map[string]model.Blob) (string, error) {
+	return "root", nil
+}
 
 type oneKey struct{}
 
@@ -43,7 +45,7 @@ func TestAudioRenditionsAreNamedInTheirLanguages(t *testing.T) {
 		return encode.Track{Rendition: model.Rendition{Name: name, Kind: kind, Language: language}, Init: cmaf.Init{Codec: "mp4a.40.2", Timescale: 1},
 			InitPath: file, Segments: []encode.Segment{{Path: file, Size: 7, Segment: cmaf.Segment{Duration: 2}}}}
 	}
-	var blobs shelf
+	var blobs blobRecorder
 	m, err := pack.Packer{Blobs: &blobs, Keys: oneKey{}}.Pack(t.Context(), pack.Job{Video: "v", Plan: model.Plan{KeyWindow: 2, Source: model.Source{FrameNum: 30, FrameDen: 1}},
 		Tracks: []encode.Track{track("360p", "", model.VideoRendition), track("audio", "eng", model.AudioRendition), track("audio-fra", "fra", model.AudioRendition),
 			track("audio-fra-3", "fra", model.AudioRendition), track("audio-4", "", model.AudioRendition), track("audio-tlh", "tlh", model.AudioRendition)}})

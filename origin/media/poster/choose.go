@@ -14,7 +14,7 @@ import (
 // Poster returns the poster that everyone can see, or could see if the video were published.
 func (p *Posters) Poster(ctx context.Context, id model.VideoID) ([]byte, error) {
 	const op = "poster.Poster"
-	known, err := p.Books.Pictures(ctx, id)
+	known, err := p.Catalog.Pictures(ctx, id)
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
@@ -52,7 +52,7 @@ func (p *Posters) ChooseFrame(ctx context.Context, id model.VideoID, at time.Dur
 // Unchoose removes a creator's choice, so that the video has its automatic poster again.
 func (p *Posters) Unchoose(ctx context.Context, id model.VideoID) error {
 	const op = "poster.Unchoose"
-	was, err := p.Books.Get(ctx, id)
+	was, err := p.Catalog.Get(ctx, id)
 	if err != nil {
 		return fault.Wrap(op, err)
 	}
@@ -71,7 +71,7 @@ func (p *Posters) choose(ctx context.Context, id model.VideoID, draw func(model.
 	case <-ctx.Done():
 		return fault.New(op, fault.TooMany, "other posters are being made: try again later")
 	}
-	was, err := p.Books.Get(ctx, id)
+	was, err := p.Catalog.Get(ctx, id)
 	if err != nil {
 		return fault.Wrap(op, err)
 	}

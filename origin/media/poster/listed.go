@@ -17,7 +17,7 @@ type listedEntry struct {
 // everybody may see. It reads only the videos that have changed since the last call.
 func (p *Posters) Listed(ctx context.Context) ([]model.ListedVideo, error) {
 	const op = "poster.Listed"
-	all, err := p.Books.Listed(ctx)
+	all, err := p.Catalog.Listed(ctx)
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
@@ -28,7 +28,7 @@ func (p *Posters) Listed(ctx context.Context) ([]model.ListedVideo, error) {
 	for _, v := range all {
 		e, ok := p.listed[v.ID]
 		if !ok || e.version != v.Version {
-			known, err := p.Books.Pictures(ctx, v.ID)
+			known, err := p.Catalog.Pictures(ctx, v.ID)
 			if err != nil && fault.KindOf(err) == fault.NotFound {
 				continue // deleted meanwhile
 			}

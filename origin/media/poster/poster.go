@@ -37,8 +37,8 @@ const (
 	atOnce = 2
 )
 
-// Books reads videos; *catalog.Catalog implements it.
-type Books interface {
+// Catalog reads videos; *catalog.Catalog implements it.
+type Catalog interface {
 	Get(ctx context.Context, id model.VideoID) (model.Video, error)
 	Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, error)
 	Gate(ctx context.Context, id model.VideoID) (json.RawMessage, error)
@@ -64,12 +64,12 @@ type Setter interface {
 
 // Parts are the services that Posters uses. All fields are required.
 type Parts struct {
-	Books  Books
-	Blobs  Blobs
-	Setter Setter
-	Keys   pack.Keys
-	Box    pack.Runner
-	Log    *zap.Logger
+	Catalog Catalog
+	Blobs   Blobs
+	Setter  Setter
+	Keys    pack.Keys
+	Box     pack.Runner
+	Log     *zap.Logger
 }
 
 // Posters chooses and makes posters. It is safe for concurrent use.
@@ -92,7 +92,7 @@ type frameBlocks struct {
 
 // New checks the parts and makes the posters of an origin.
 func New(parts Parts) (*Posters, error) {
-	if parts.Books == nil || parts.Blobs == nil || parts.Setter == nil || parts.Keys == nil || parts.Box == nil || parts.Log == nil {
+	if parts.Catalog == nil || parts.Blobs == nil || parts.Setter == nil || parts.Keys == nil || parts.Box == nil || parts.Log == nil {
 		return nil, fault.New("poster.New", fault.Invalid, "a field of Parts is missing")
 	}
 	p := &Posters{Parts: parts, turns: make(chan struct{}, atOnce), listed: map[model.VideoID]listedEntry{}}
@@ -104,17 +104,17 @@ func New(parts Parts) (*Posters, error) {
 
 // Gate implements origin/api/edgeapi.Facts.
 func (p *Posters) Gate(ctx context.Context, id model.VideoID) (json.RawMessage, error) {
-	return p.Books.Gate(ctx, id)
+	return p.Catalog.Gate(ctx, id)
 }
 
 // Sites returns the sites whose pages may show a published video.
 func (p *Posters) Sites(ctx context.Context, id model.VideoID) ([]model.Site, error) {
-	return p.Books.Sites(ctx, id)
+	return p.Catalog.Sites(ctx, id)
 }
 
 // Facts returns what edges may know about a published video, with the poster for everybody and the frame for viewers with access.
 func (p *Posters) Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, error) {
-	v, err := p.Books.Facts(ctx, id)
+	v, err := p.Catalog.Facts(ctx, id)
 	if err != nil {
 		return v, fault.Wrap("poster.Facts", err)
 	}
@@ -124,7 +124,7 @@ func (p *Posters) Facts(ctx context.Context, id model.VideoID) (model.PublicVide
 // Unpublished is Facts for a video that is ready, whether it is published or not.
 func (p *Posters) Unpublished(ctx context.Context, id model.VideoID) (model.PublicVideo, error) {
 	const op = "poster.Unpublished"
-	v, err := p.Books.Get(ctx, id)
+	v, err := p.Catalog.Get(ctx, id)
 	if err != nil {
 		return model.PublicVideo{}, fault.Wrap(op, err)
 	}
@@ -160,7 +160,7 @@ func (p *Posters) usual(ctx context.Context, id model.VideoID, rule []byte, fram
 	}
 	ctx = context.WithoutCancel(ctx) // other callers wait for the same result
 	made, err, _ := p.once.Do(key, func() (any, error) {
-		if known, err := p.Books.Pictures(ctx, id); err == nil && known.Blurred != nil && known.Frame.CID == frame.CID {
+		if known, err := p.Catalog.Pictures(ctx, id); err == nil && known.Blurred != nil && known.Frame.CID == frame.CID {
 			return *known.Blurred, nil
 		}
 		sharp, err := p.read(ctx, frame)
@@ -173,7 +173,7 @@ func (p *Posters) usual(ctx context.Context, id model.VideoID, rule []byte, fram
 		}
 		b, err := p.Blobs.PutBlob(ctx, id, bytes.NewReader(blurred))
 		if err == nil {
-			err = p.Books.PutBlurred(ctx, id, frame.CID, b)
+			err = p.Catalog.PutBlurred(ctx, id, frame.CID, b)
 		}
 		return b, err
 	})
@@ -208,7 +208,7 @@ func (p *Posters) Withheld(ctx context.Context, id model.VideoID, text string) (
 	hash := string(c.Hash())
 	known, ok := p.frames.Get(id)
 	if !ok || time.Now().After(known.until) {
-		v, err := p.Books.Facts(ctx, id)
+		v, err := p.Catalog.Facts(ctx, id)
 		if err != nil {
 			return false, fault.Wrap(op, err)
 		}
@@ -223,7 +223,7 @@ func (p *Posters) Withheld(ctx context.Context, id model.VideoID, text string) (
 	if !slices.Contains(known.hashes, hash) {
 		return false, nil
 	}
-	v, err := p.Books.Facts(ctx, id)
+	v, err := p.Catalog.Facts(ctx, id)
 	if err != nil {
 		return false, fault.Wrap(op, err)
 	}

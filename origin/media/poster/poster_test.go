@@ -36,7 +36,7 @@ const (
 type origin struct {
 	*poster.Posters
 	t     *testing.T
-	books *catalog.Catalog
+	cat   *catalog.Catalog
 	store *store.Store
 	frame model.Blob
 	draws atomic.Uint32 // number of posters made
@@ -48,17 +48,17 @@ func open(t *testing.T) *origin {
 	must(t, err)
 	t.Cleanup(func() { _ = db.Close() })
 	h := &origin{t: t}
-	h.books, err = catalog.Open(catalog.Config{}, db)
+	h.cat, err = catalog.Open(catalog.Config{}, db)
 	must(t, err)
 	h.store, err = store.New(store.Config{}, &storetest.Memory{}, store.NewMetrics(prometheus.NewRegistry()))
 	must(t, err)
 	keys, err := crypt.NewKeys(db.Bucket("key"), bytes.Repeat([]byte{1}, 32))
 	must(t, err)
-	h.Posters, err = poster.New(poster.Parts{Books: h.books, Blobs: h.store, Setter: h, Keys: keys, Box: h, Log: zap.NewNop()})
+	h.Posters, err = poster.New(poster.Parts{Catalog: h.cat, Blobs: h.store, Setter: h, Keys: keys, Box: h, Log: zap.NewNop()})
 	must(t, err)
 	h.frame, err = h.store.PutBlob(t.Context(), "v1", bytes.NewReader(checks(7)))
 	must(t, err)
-	_, err = h.books.Create(t.Context(), model.Video{ID: "v1", Title: "A film", State: model.Published, Gate: json.RawMessage(listed), Manifest: &model.Manifest{Video: "v1", Poster: &h.frame}})
+	_, err = h.cat.Create(t.Context(), model.Video{ID: "v1", Title: "A film", State: model.Published, Gate: json.RawMessage(listed), Manifest: &model.Manifest{Video: "v1", Poster: &h.frame}})
 	must(t, err)
 	return h
 }
@@ -94,12 +94,12 @@ func (h *origin) SetPoster(ctx context.Context, id model.VideoID, b *model.Blob)
 }
 
 func (h *origin) change(ctx context.Context, id model.VideoID, do func(*model.Video)) (model.Video, error) {
-	v, err := h.books.Get(ctx, id)
+	v, err := h.cat.Get(ctx, id)
 	if err != nil {
 		return v, err
 	}
 	do(&v)
-	return h.books.Put(ctx, v)
+	return h.cat.Put(ctx, v)
 }
 
 func (h *origin) gate(raw string) {
@@ -180,13 +180,13 @@ func TestFrameIsWithheldUnderAllItsCIDs(t *testing.T) {
 func TestChosenPosterReplacesThePreviousOne(t *testing.T) {
 	h := open(t)
 	_, blurred := h.shown()
-	feed := h.books.Feed().Last()
+	feed := h.cat.Feed().Last()
 	must(t, h.ChoosePicture(t.Context(), "v1", checks(30)))
 	_, first := h.shown()
 	must(t, h.ChoosePicture(t.Context(), "v1", checks(30)))
 	_, second := h.shown()
-	if first == blurred || second == first || h.books.Feed().Last() != feed+2 {
-		t.Errorf("%s, %s, %s; the feed has %d changes", blurred, first, second, h.books.Feed().Last()-feed)
+	if first == blurred || second == first || h.cat.Feed().Last() != feed+2 {
+		t.Errorf("%s, %s, %s; the feed has %d changes", blurred, first, second, h.cat.Feed().Last()-feed)
 	}
 	if there, err := h.store.Has(t.Context(), first); there || err != nil {
 		t.Errorf("the previous poster was not deleted: %v", err)
@@ -214,7 +214,7 @@ func TestBlurredPosterIsMadeOnceAndKept(t *testing.T) {
 	if want, err := h.store.Block(t.Context(), blurred); err != nil || !bytes.Equal(jpeg, want) {
 		t.Errorf("another poster of %d bytes: %v", len(jpeg), err)
 	}
-	must(t, h.books.Delete(t.Context(), "v1", 1))
+	must(t, h.cat.Delete(t.Context(), "v1", 1))
 	if _, err := again.Poster(t.Context(), "v1"); fault.KindOf(err) != fault.NotFound {
 		t.Errorf("a deleted video has a poster: %v", err)
 	}

@@ -37,7 +37,7 @@ func (f *finding) audioOnly(able map[string]bool) error {
 		if len(f.src.Notes) > 0 {
 			return refuse(fault.Unsupported, "the file has no picture, and no sound that can be decoded here")
 		}
-		return doubt{refuse(fault.Unsupported, "the file has neither picture nor sound")}
+		return tentativeRefusal{refuse(fault.Unsupported, "the file has neither picture nor sound")}
 	}
 	f.showCard()
 	i := slices.IndexFunc(f.rep.Streams, func(s stream) bool { return s.Type == "video" && able[s.Codec] })

@@ -10,13 +10,13 @@ import (
 // maxBoxes is the limit of top-level boxes read from an MP4.
 const maxBoxes = 64
 
-// place is a box's position in a file and the size in its header.
-type place struct{ at, size int64 }
+// boxExtent is a box's position in a file and the size in its header.
+type boxExtent struct{ at, size int64 }
 
 // topBoxes returns the types and places of a file's top-level boxes. It ends at the first box that has no size (ISO/IEC
 // 14496-12, 4.2) or cannot be read.
-func topBoxes(f io.ReaderAt) iter.Seq2[string, place] {
-	return func(yield func(string, place) bool) {
+func topBoxes(f io.ReaderAt) iter.Seq2[string, boxExtent] {
+	return func(yield func(string, boxExtent) bool) {
 		var head [16]byte
 		for at, n := int64(0), 0; n < maxBoxes; n++ {
 			if _, err := f.ReadAt(head[:8], at); err != nil {
@@ -29,7 +29,7 @@ func topBoxes(f io.ReaderAt) iter.Seq2[string, place] {
 				}
 				size = int64(binary.BigEndian.Uint64(head[8:]))
 			}
-			if !yield(string(head[4:8]), place{at, size}) || size < 8 || at+size < at {
+			if !yield(string(head[4:8]), boxExtent{at, size}) || size < 8 || at+size < at {
 				return
 			}
 			at += size

@@ -13,7 +13,7 @@ import (
 func (p *Prober) pictureSize(src *model.Source, v stream) error {
 	w, h := v.Width, v.Height
 	if w == 0 || h == 0 {
-		return doubt{refuse(fault.Invalid, "the picture cannot be read: the file is damaged or lacks its header")}
+		return tentativeRefusal{refuse(fault.Invalid, "the picture cannot be read: the file is damaged or lacks its header")}
 	}
 	if num, den, ok := ratio(v.SAR, ":"); ok && num != den {
 		w = int(math.Min(float64(w)*float64(num)/float64(den)/2, math.MaxInt32)) * 2

@@ -17,14 +17,14 @@ func refuse(k fault.Kind, format string, args ...any) error {
 	return fault.At(op, k, "file", format, args...)
 }
 
-// doubt wraps a refusal that may be wrong if only a part of the file was there.
-type doubt struct{ error }
+// tentativeRefusal wraps a refusal that may be wrong if only a part of the file was there.
+type tentativeRefusal struct{ error }
 
 // Unwrap returns the refusal.
-func (d doubt) Unwrap() error { return d.error }
+func (d tentativeRefusal) Unwrap() error { return d.error }
 
 func isDoubt(err error) bool {
-	var d doubt
+	var d tentativeRefusal
 	return errors.As(err, &d)
 }
 
@@ -37,7 +37,7 @@ func (p *Prober) explain(err error, path string) error {
 		return fault.Wrap(op, err)
 	}
 	if f.Limit != "" {
-		return doubt{refuse(fault.TooLarge, "checking the file exceeded the %s limit: it may be damaged", f.Limit)}
+		return tentativeRefusal{refuse(fault.TooLarge, "checking the file exceeded the %s limit: it may be damaged", f.Limit)}
 	}
 	if f.Code < 0 || f.Code > 1 && f.Code != 255 {
 		return fault.As(op, fault.Internal, f) // ffprobe was killed, or the sandbox failed

@@ -18,7 +18,7 @@ func (p *Prober) chooseTracks(r report, able map[string]bool) (finding, error) {
 		return f, refuse(fault.Unsupported, "this file format is not supported. Supported are: %s", container.Names())
 	}
 	if len(r.Streams) == 0 {
-		return f, doubt{refuse(fault.Invalid, "the file has neither picture nor sound")}
+		return f, tentativeRefusal{refuse(fault.Invalid, "the file has neither picture nor sound")}
 	}
 	f.src.Demuxer = kind.Demuxer
 	p.chooseAudio(&f.src, r.Streams, able)

@@ -23,8 +23,8 @@ import (
 // hostileArg makes this test binary behave like an ffmpeg that a crafted file has taken over.
 const hostileArg = "hostile"
 
-// prey is what the hostile program attacks. All of it belongs to the test.
-type prey struct {
+// targets is what the hostile program attacks. All of it belongs to the test.
+type targets struct {
 	source  string // the run's own, which it may only read
 	secret  string // another file
 	process int
@@ -33,7 +33,7 @@ type prey struct {
 }
 
 // attempts are actions that must fail in every run. Each returns nil if it worked.
-func attempts(p prey) map[string]func() error {
+func attempts(p targets) map[string]func() error {
 	pid, pidArg := p.process, uintptr(p.process)
 	one := func(call uintptr, args ...uintptr) error {
 		full := append(args, 0, 0, 0, 0, 0, 0)
@@ -96,7 +96,7 @@ func hostile(args []string) {
 	if err != nil {
 		panic(err)
 	}
-	for name, try := range attempts(prey{source: args[0], secret: args[1], process: pid, addr: args[3], memory: pid}) {
+	for name, try := range attempts(targets{source: args[0], secret: args[1], process: pid, addr: args[3], memory: pid}) {
 		if err := try(); err == nil {
 			fmt.Println(name)
 		}
@@ -116,7 +116,7 @@ func hostile(args []string) {
 }
 
 // victim starts the process, file and server that the hostile program attacks.
-func victim(t *testing.T) (p prey, args []string) {
+func victim(t *testing.T) (p targets, args []string) {
 	t.Helper()
 	cmd := exec.Command("/usr/bin/sleep", "600")
 	if err := cmd.Start(); err != nil {
@@ -140,7 +140,7 @@ func victim(t *testing.T) (p prey, args []string) {
 			t.Error(err)
 		}
 	})
-	p = prey{memory: cmd.Process.Pid, source: write(t, "src", "0123456789abcdef"), secret: write(t, "secret", "0123456789abcdef"), process: cmd.Process.Pid, addr: ln.Addr().String()}
+	p = targets{memory: cmd.Process.Pid, source: write(t, "src", "0123456789abcdef"), secret: write(t, "secret", "0123456789abcdef"), process: cmd.Process.Pid, addr: ln.Addr().String()}
 	return p, []string{hostileArg, sandbox.SourcePath, p.secret, strconv.Itoa(p.process), p.addr}
 }
 

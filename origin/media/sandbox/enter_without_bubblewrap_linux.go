@@ -21,8 +21,8 @@ const enterArg = "-enter-sandbox"
 // exitCode is the exit code if the restrictions could not be set up.
 const exitCode = 125
 
-// cell tells the process that becomes ffmpeg how to restrict itself.
-type cell struct {
+// confinement tells the process that becomes ffmpeg how to restrict itself.
+type confinement struct {
 	Parent   int // process that started this one
 	Landlock int // Landlock version to use
 	Source   string
@@ -47,7 +47,7 @@ func Enter() {
 func become(spec string, line []string) error {
 	runtime.LockOSThread()
 	debug.SetGCPercent(-1) // garbage collection might need more memory than the limit
-	var c cell
+	var c confinement
 	if err := json.Unmarshal([]byte(spec), &c); err != nil {
 		return err
 	}

@@ -35,7 +35,7 @@ func (b *Box) command(ctx context.Context, j Job) (*exec.Cmd, error) {
 		for i := range line {
 			line[i] = strings.ReplaceAll(line[i], SourcePath, j.Source)
 		}
-		spec, err := json.Marshal(cell{Parent: os.Getpid(), Landlock: b.landlock, Source: j.Source, Out: j.Out, Limits: j.Limits})
+		spec, err := json.Marshal(confinement{Parent: os.Getpid(), Landlock: b.landlock, Source: j.Source, Out: j.Out, Limits: j.Limits})
 		if err != nil {
 			return nil, err
 		}

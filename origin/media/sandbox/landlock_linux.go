@@ -54,7 +54,7 @@ func landlockVersion() (int, error) {
 }
 
 // grants returns the files that a run may use, with the access rights.
-func (c cell) grants(tool string) (map[string]uint64, error) {
+func (c confinement) grants(tool string) (map[string]uint64, error) {
 	all := map[string]uint64{
 		"/usr": look, "/lib": look, "/lib64": look, "/etc/ld.so.cache": look, "/etc/ld-musl-x86_64.path": look, "/etc/ld-musl-aarch64.path": look,
 		"/sys/devices/system/cpu": look, "/dev/urandom": look, "/dev/null": look | unix.LANDLOCK_ACCESS_FS_WRITE_FILE,

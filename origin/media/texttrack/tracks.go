@@ -20,8 +20,8 @@ import (
 // idChars is the length of a track's id, in characters of 5 random bits.
 const idChars = 8
 
-// Books reads videos and stores texts; *catalog.Catalog implements it.
-type Books interface {
+// Catalog reads videos and stores texts; *catalog.Catalog implements it.
+type Catalog interface {
 	Get(ctx context.Context, id model.VideoID) (model.Video, error)
 	PutText(ctx context.Context, id model.VideoID, text []byte) (revision string, err error)
 	Text(ctx context.Context, id model.VideoID, revision string) ([]byte, error)
@@ -42,10 +42,10 @@ type Blobs interface {
 
 // Tracks manages captions. It is safe for concurrent use. All fields are required.
 type Tracks struct {
-	Books  Books
-	Setter Setter
-	Blobs  Blobs
-	Keys   pack.Keys
+	Catalog Catalog
+	Setter  Setter
+	Blobs   Blobs
+	Keys    pack.Keys
 }
 
 // Change is a change of a text track. Fields that are nil stay as they are.
@@ -58,7 +58,7 @@ type Change struct {
 // Add adds a text track to a video, which need not be ready yet.
 func (t Tracks) Add(ctx context.Context, id model.VideoID, ch Change) (model.Caption, error) {
 	const op = "texttrack.Add"
-	if _, err := t.Books.Get(ctx, id); err != nil {
+	if _, err := t.Catalog.Get(ctx, id); err != nil {
 		return model.Caption{}, fault.Wrap(op, err)
 	}
 	c, err := t.changed(ctx, id, model.Caption{ID: strings.ToLower(rand.Text()[:idChars])}, ch)
@@ -100,7 +100,7 @@ func (t Tracks) keep(ctx context.Context, v model.Video) error {
 	for _, c := range v.TextTracks() {
 		used = append(used, c.Revision)
 	}
-	return t.Books.KeepTexts(ctx, v.ID, used...)
+	return t.Catalog.KeepTexts(ctx, v.ID, used...)
 }
 
 // File returns a text track as a WebVTT file.
@@ -111,7 +111,7 @@ func (t Tracks) File(ctx context.Context, id model.VideoID, captions string) ([]
 		return nil, fault.Wrap(op, err)
 	}
 	if c.Revision != "" {
-		text, err := t.Books.Text(ctx, id, c.Revision)
+		text, err := t.Catalog.Text(ctx, id, c.Revision)
 		if err == nil || fault.KindOf(err) != fault.NotFound {
 			return text, fault.Wrap(op, err)
 		}
@@ -124,7 +124,7 @@ func (t Tracks) File(ctx context.Context, id model.VideoID, captions string) ([]
 }
 
 func (t Tracks) find(ctx context.Context, id model.VideoID, captions string) (model.Video, model.Caption, error) {
-	v, err := t.Books.Get(ctx, id)
+	v, err := t.Catalog.Get(ctx, id)
 	if err != nil {
 		return v, model.Caption{}, err
 	}
@@ -180,6 +180,6 @@ func (t Tracks) changed(ctx context.Context, id model.VideoID, c model.Caption, 
 		return c, err
 	}
 	c.Source = model.FromUpload
-	c.Revision, err = t.Books.PutText(ctx, id, caption.File(cues))
+	c.Revision, err = t.Catalog.PutText(ctx, id, caption.File(cues))
 	return c, err
 }

@@ -17,8 +17,8 @@ import (
 
 // Files in the root folder, next to store.ContentName.
 const (
-	cardName = "video.json"
-	keysName = "keys.sealed"
+	videoFile = "video.json"
+	keysName  = "keys.sealed"
 )
 
 // The formats of archives. The first release reads only the first one. It would reject the captions and preview pictures of the
@@ -42,31 +42,31 @@ func formatOf(m *model.Manifest) string {
 }
 
 const (
-	maxCardBytes = 64 << 20 // hours of segments in JSON
-	maxKeysBytes = 32 << 20 // two years of video
-	idBytes      = 10       // 16 letters
+	maxVideoFileBytes = 64 << 20 // hours of segments in JSON
+	maxKeysBytes      = 32 << 20 // two years of video
+	idBytes           = 10       // 16 letters
 )
 
-// card is video.json, the description of the video in an archive.
-type card struct {
+// videoJSON is video.json, the description of the video in an archive.
+type videoJSON struct {
 	Format   string          `json:"format"`
 	Title    string          `json:"title"`
 	Gate     json.RawMessage `json:"gate,omitempty"`
 	Source   *model.Source   `json:"source,omitempty"`
 	Manifest *model.Manifest `json:"manifest"`
-	about
+	creatorDetails
 }
 
-// about is what the creator says about the video. Older releases ignore it.
-type about struct {
+// creatorDetails is what the creator says about the video. Older releases ignore it.
+type creatorDetails struct {
 	Description string            `json:"description,omitempty"`
 	Chapters    []model.Chapter   `json:"chapters,omitempty"`
 	ExternalID  string            `json:"external_id,omitempty"`
 	Metadata    map[string]string `json:"metadata,omitempty"`
 }
 
-// tell sets the fields of a video.
-func (a about) tell(v *model.Video) {
+// applyTo sets the fields of a video.
+func (a creatorDetails) applyTo(v *model.Video) {
 	v.Description, v.Chapters, v.ExternalID, v.Metadata = a.Description, a.Chapters, a.ExternalID, a.Metadata
 }
 
@@ -89,7 +89,7 @@ type Archiver struct {
 	cfg   Config
 	blobs *store.Store
 	keys  *crypt.Keys
-	books Catalog
+	cat   Catalog
 
 	mu        sync.Mutex             // guards importing
 	importing map[model.VideoID]bool // ids that are being imported
@@ -98,9 +98,9 @@ type Archiver struct {
 }
 
 // New makes an archiver.
-func New(cfg Config, blobs *store.Store, keys *crypt.Keys, books Catalog) (*Archiver, error) {
+func New(cfg Config, blobs *store.Store, keys *crypt.Keys, cat Catalog) (*Archiver, error) {
 	const op = "archive.New"
-	if cfg.CheckTitle == nil || cfg.CheckGate == nil || blobs == nil || keys == nil || books == nil {
+	if cfg.CheckTitle == nil || cfg.CheckGate == nil || blobs == nil || keys == nil || cat == nil {
 		return nil, fault.New(op, fault.Invalid, "a part is nil")
 	}
 	for _, r := range cfg.Recipients {
@@ -108,7 +108,7 @@ func New(cfg Config, blobs *store.Store, keys *crypt.Keys, books Catalog) (*Arch
 			return nil, fault.Wrap(op, err)
 		}
 	}
-	return &Archiver{cfg: cfg, blobs: blobs, keys: keys, books: books, importing: map[model.VideoID]bool{}}, nil
+	return &Archiver{cfg: cfg, blobs: blobs, keys: keys, cat: cat, importing: map[model.VideoID]bool{}}, nil
 }
 
 // Recipient returns the public key to which other origins seal keys for this one.
@@ -118,19 +118,19 @@ func (a *Archiver) Recipient() string { return a.keys.Recipient() }
 // recipient, which must be in Config.Recipients; empty stands for this origin.
 func (a *Archiver) Export(ctx context.Context, id model.VideoID, withKeys bool, recipient string) (*store.Archive, error) {
 	const op = "archive.Export"
-	v, err := a.books.Get(ctx, id)
+	v, err := a.cat.Get(ctx, id)
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
 	if v.Manifest == nil {
 		return nil, fault.New(op, fault.Conflict, "the video is %s: only packaged videos can be exported", v.State)
 	}
-	raw, err := json.Marshal(card{Format: formatOf(v.Manifest), Title: v.Title, Gate: v.Gate, Source: v.Source, Manifest: v.Manifest,
-		about: about{v.Description, v.Chapters, v.ExternalID, v.Metadata}})
+	raw, err := json.Marshal(videoJSON{Format: formatOf(v.Manifest), Title: v.Title, Gate: v.Gate, Source: v.Source, Manifest: v.Manifest,
+		creatorDetails: creatorDetails{v.Description, v.Chapters, v.ExternalID, v.Metadata}})
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
-	files := map[string][]byte{cardName: raw}
+	files := map[string][]byte{videoFile: raw}
 	if withKeys {
 		if files[keysName], err = a.seal(ctx, v.Manifest, recipient); err != nil {
 			return nil, fault.Wrap(op, err)

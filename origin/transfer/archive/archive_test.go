@@ -22,7 +22,7 @@ func TestExportedVideoIsImportedCompletely(t *testing.T) {
 	from, to := newOrigin(t, 1), newOrigin(t, 1)
 	v := from.pack(t)
 	v.Description, v.ExternalID, v.Metadata, v.Chapters = "Two\nlines", "7", map[string]string{"a": "b"}, []model.Chapter{{Title: "Start"}}
-	v, err := from.books.Put(t.Context(), v)
+	v, err := from.cat.Put(t.Context(), v)
 	must(t, err)
 	got, err := to.take(t, from.export(t, true, ""))
 	must(t, err)
@@ -140,12 +140,12 @@ func TestInconsistentArchiveIsRefused(t *testing.T) {
 			must(t, err)
 			var m model.Manifest
 			must(t, json.Unmarshal(raw, &m))
-			card := map[string]any{"format": "streamgate video 1", "title": "Film", "manifest": &m}
-			c.change(card, &m)
+			doc := map[string]any{"format": "streamgate video 1", "title": "Film", "manifest": &m}
+			c.change(doc, &m)
 			to := newOrigin(t, 1)
 			before := to.state(t)
-			in, err := to.take(t, forge(t, from, v.Manifest.Root, card))
-			if card["title"] == "" && in.Video.Title != title.Untitled {
+			in, err := to.take(t, forge(t, from, v.Manifest.Root, doc))
+			if doc["title"] == "" && in.Video.Title != title.Untitled {
 				t.Errorf("title %q", in.Video.Title)
 			}
 			if c.want != "" && (err == nil || !strings.Contains(err.Error(), c.want)) {
@@ -173,9 +173,9 @@ func foreignPlaylist(t *testing.T, from *origin, m model.Manifest, evil model.Bl
 }
 
 // forge makes an archive of a folder with this video.json.
-func forge(t *testing.T, h *origin, root string, card map[string]any) []byte {
+func forge(t *testing.T, h *origin, root string, doc map[string]any) []byte {
 	t.Helper()
-	raw, err := json.Marshal(card)
+	raw, err := json.Marshal(doc)
 	must(t, err)
 	a, err := h.store.Archive(t.Context(), root, map[string][]byte{"video.json": raw})
 	must(t, err)
@@ -231,7 +231,7 @@ func TestConcurrentImportsCreateOneVideo(t *testing.T) {
 	if done == 0 {
 		t.Fatal("no import succeeded")
 	}
-	got, err := to.books.Get(t.Context(), v.ID)
+	got, err := to.cat.Get(t.Context(), v.ID)
 	must(t, err)
 	to.whole(t, got, true)
 }
@@ -240,7 +240,7 @@ func TestGateThatIsInvalidHereIsLeftOut(t *testing.T) {
 	from, to := newOrigin(t, 1), newOrigin(t, 1)
 	v := from.pack(t)
 	v.Gate = json.RawMessage(`{"erc721":{}}`)
-	_, err := from.books.Put(t.Context(), v)
+	_, err := from.cat.Put(t.Context(), v)
 	must(t, err)
 	got, err := to.take(t, from.export(t, true, ""))
 	must(t, err)

@@ -37,7 +37,7 @@ type origin struct {
 	rows  *storetest.Memory
 	store *store.Store
 	keys  *crypt.Keys
-	books *catalog.Catalog
+	cat   *catalog.Catalog
 }
 
 func newOrigin(t *testing.T, master byte, recipients ...string) *origin {
@@ -49,7 +49,7 @@ func newOrigin(t *testing.T, master byte, recipients ...string) *origin {
 	h.store = storetest.Store(t, h.rows)
 	h.keys, err = crypt.NewKeys(db.Bucket("key"), bytes.Repeat([]byte{master}, 32))
 	must(t, err)
-	h.books, err = catalog.Open(catalog.Config{}, db)
+	h.cat, err = catalog.Open(catalog.Config{}, db)
 	must(t, err)
 	h.Archiver, err = archive.New(archive.Config{Recipients: recipients,
 		CheckTitle: func(s string) error { return title.Check("title", s) },
@@ -58,7 +58,7 @@ func newOrigin(t *testing.T, master byte, recipients ...string) *origin {
 				return fault.New("test", fault.Invalid, "not a gate")
 			}
 			return nil
-		}}, h.store, h.keys, h.books)
+		}}, h.store, h.keys, h.cat)
 	must(t, err)
 	return h
 }
@@ -96,7 +96,7 @@ func (h *origin) pack(t *testing.T) model.Video {
 	m, err := pack.Packer{Blobs: blobs{h}, Keys: h.keys}.Pack(t.Context(), pack.Job{Video: film, Plan: model.Plan{KeyWindow: 1},
 		Tracks: []encode.Track{track}, Poster: poster})
 	must(t, err)
-	v, err := h.books.Create(t.Context(), model.Video{ID: film, Title: "Film", Creator: "admin", Gate: json.RawMessage(gate), State: model.Packaged, Manifest: m})
+	v, err := h.cat.Create(t.Context(), model.Video{ID: film, Title: "Film", Creator: "admin", Gate: json.RawMessage(gate), State: model.Packaged, Manifest: m})
 	must(t, err)
 	return v
 }
@@ -156,7 +156,7 @@ func (h *origin) state(t *testing.T) string {
 		fmt.Fprintf(&b, "%x %d\n", k, len(v))
 		return true, nil
 	}))
-	page, err := h.books.List(t.Context(), catalog.ListQuery{})
+	page, err := h.cat.List(t.Context(), catalog.ListQuery{})
 	must(t, err)
 	fmt.Fprintf(&b, "%+v", page.Videos)
 	return b.String()

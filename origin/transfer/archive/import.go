@@ -58,7 +58,7 @@ func (a *Archiver) take(ctx context.Context, r io.Reader, creator string, as mod
 	if err := imp.read(ctx); err != nil {
 		return Imported{}, fault.Wrap(op, err)
 	}
-	m := imp.card.Manifest
+	m := imp.video.Manifest
 	if as != "" {
 		m.Video = as
 	}
@@ -84,7 +84,7 @@ func (a *Archiver) drop(ctx context.Context, owner model.VideoID) {
 type importer struct {
 	*Archiver
 	in    *store.ArchiveImport
-	card  card
+	video videoJSON
 	keys  [][crypt.KeyBytes]byte // nil if the archive has none
 	notes []string
 }
@@ -92,27 +92,27 @@ type importer struct {
 // read checks the archive. It changes nothing but the import's own blocks.
 func (r *importer) read(ctx context.Context) error {
 	const op = "archive.read"
-	raw, err := r.in.File(ctx, cardName, maxCardBytes)
+	raw, err := r.in.File(ctx, videoFile, maxVideoFileBytes)
 	if err != nil {
 		return err
 	}
 	if raw == nil {
-		return fault.New(op, fault.Invalid, "the CAR has no %s, so it is not the archive of a video", cardName)
+		return fault.New(op, fault.Invalid, "the CAR has no %s, so it is not the archive of a video", videoFile)
 	}
 	dec := json.NewDecoder(bytes.NewReader(raw))
-	if err := dec.Decode(&r.card); err != nil {
-		return fault.New(op, fault.Invalid, "%s: %w", cardName, err)
+	if err := dec.Decode(&r.video); err != nil {
+		return fault.New(op, fault.Invalid, "%s: %w", videoFile, err)
 	}
-	if f := r.card.Format; f != format1 && f != format2 && f != format3 {
+	if f := r.video.Format; f != format1 && f != format2 && f != format3 {
 		return fault.New(op, fault.Unsupported, "the archive has format %.80q, this release reads %q to %q", f, format1, format3)
 	}
-	if r.card.Title == "" { // videos from files without a name may have none
-		r.card.Title = title.Untitled
+	if r.video.Title == "" { // videos from files without a name may have none
+		r.video.Title = title.Untitled
 	}
-	if err := r.cfg.CheckTitle(r.card.Title); err != nil {
+	if err := r.cfg.CheckTitle(r.video.Title); err != nil {
 		return err
 	}
-	m := r.card.Manifest
+	m := r.video.Manifest
 	if err := checkManifest(m); err != nil {
 		return err
 	}
@@ -130,17 +130,17 @@ func (r *importer) read(ctx context.Context) error {
 	if err := pack.CheckPlaylists(ctx, m, r.blob); err != nil {
 		return err
 	}
-	if len(r.card.Gate) > 0 {
-		if err := r.cfg.CheckGate(r.card.Gate); err != nil {
+	if len(r.video.Gate) > 0 {
+		if err := r.cfg.CheckGate(r.video.Gate); err != nil {
 			r.notes = append(r.notes, "the gate was left out, so set a new one: "+fault.Detail(err))
-			r.card.Gate = nil
+			r.video.Gate = nil
 		}
 	}
 	described := model.Video{Manifest: m}
-	r.card.tell(&described)
+	r.video.applyTo(&described)
 	if err := videometa.Check(described); err != nil {
 		r.notes = append(r.notes, "the description, chapters and metadata were left out: "+fault.Detail(err))
-		r.card.about = about{}
+		r.video.creatorDetails = creatorDetails{}
 	}
 	return r.openKeys(ctx)
 }
@@ -151,7 +151,7 @@ func (r *importer) openKeys(ctx context.Context) error {
 	if err != nil || sealed == nil {
 		return err
 	}
-	m := r.card.Manifest
+	m := r.video.Manifest
 	if r.keys, err = r.Archiver.keys.Open(sealed, m.KeyWindows, m.Root); err != nil {
 		return err
 	}
@@ -174,8 +174,8 @@ func (r *importer) blob(ctx context.Context, b model.Blob) ([]byte, error) {
 // settle creates the video or completes the one with the same content. The id must be claimed.
 func (r *importer) settle(ctx context.Context, creator string) (out Imported, err error) {
 	const op = "archive.settle"
-	m := r.card.Manifest
-	was, err := r.books.Get(ctx, m.Video)
+	m := r.video.Manifest
+	was, err := r.cat.Get(ctx, m.Video)
 	switch {
 	case err == nil && (was.Manifest == nil || was.Manifest.Root != m.Root):
 		return out, fault.New(op, fault.Conflict, "another video has the id %s: import this one under a new id (new=true)", m.Video)
@@ -198,12 +198,12 @@ func (r *importer) settle(ctx context.Context, creator string) (out Imported, er
 	if err := r.Archiver.keys.Keep(ctx, m.Video, r.keys); err != nil {
 		return out, err
 	}
-	v := model.Video{ID: m.Video, Title: r.card.Title, Creator: creator, Gate: r.card.Gate, State: model.Packaged, Source: r.card.Source, Manifest: m}
-	r.card.tell(&v)
-	v, err = r.books.Create(ctx, v)
+	v := model.Video{ID: m.Video, Title: r.video.Title, Creator: creator, Gate: r.video.Gate, State: model.Packaged, Source: r.video.Source, Manifest: m}
+	r.video.applyTo(&v)
+	v, err = r.cat.Create(ctx, v)
 	if err != nil {
 		// A failed write may still have happened: check before deleting anything.
-		_, gone := r.books.Get(context.WithoutCancel(ctx), m.Video)
+		_, gone := r.cat.Get(context.WithoutCancel(ctx), m.Video)
 		made = fault.KindOf(gone) != fault.NotFound || gone == nil
 		return out, err
 	}

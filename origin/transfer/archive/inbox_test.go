@@ -107,7 +107,7 @@ func TestUploadedArchiveIsImported(t *testing.T) {
 	if a.State != archive.Finished || a.Result == nil || a.Result.Video.ID != film || a.Result.Video.Manifest != nil || !a.Result.Keys || a.Checked != int64(len(car)) || a.New {
 		t.Errorf("%+v", a)
 	}
-	v, err := d.books.Get(t.Context(), film)
+	v, err := d.cat.Get(t.Context(), film)
 	must(t, err)
 	d.whole(t, v, true)
 	if d.took != 1 {

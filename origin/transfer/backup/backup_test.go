@@ -27,21 +27,21 @@ import (
 
 func TestRestoredOriginIsTheSame(t *testing.T) {
 	t.Parallel()
-	place, _ := folder(t)
-	restoresEverything(t, place)
+	target, _ := folder(t)
+	restoresEverything(t, target)
 }
 
 func TestBucketRestoresAnOrigin(t *testing.T) {
 	t.Parallel()
 	server := s3test.Start(t)
-	place, err := objects.Open(objects.Config{URL: server.Bucket(t), CredentialsFile: server.Credentials})
+	target, err := objects.Open(objects.Config{URL: server.Bucket(t), CredentialsFile: server.Credentials})
 	if err != nil {
 		t.Fatal(err)
 	}
-	restoresEverything(t, place)
+	restoresEverything(t, target)
 }
 
-func restoresEverything(t *testing.T, place objects.Store) {
+func restoresEverything(t *testing.T, target objects.Store) {
 	o := newOrigin(t)
 	o.add("long", mega, mega, mega, mega, mega, mega, mega, mega, mega, mega, mega, 3) // several parts
 	o.add("short", 1000, mega)
@@ -57,7 +57,7 @@ func restoresEverything(t *testing.T, place objects.Store) {
 	write(t, filepath.Join(o.conf.Node.DataDir, "cache/segment"), "made again")
 	o.conf.Origin.MasterKeyFile = secret
 
-	a := openArchive(t, place, nil)
+	a := openArchive(t, target, nil)
 	s := create(t, a, o)
 	if s.Videos() != 2 || s.Sent < 22*mega || s.Bytes() > s.Sent {
 		t.Errorf("%d videos, %d bytes, %d sent", s.Videos(), s.Bytes(), s.Sent)
@@ -92,11 +92,11 @@ func restoresEverything(t *testing.T, place objects.Store) {
 
 func TestNextBackupSendsOnlyWhatIsNew(t *testing.T) {
 	t.Parallel()
-	place, _ := folder(t)
+	target, _ := folder(t)
 	o := newOrigin(t)
 	o.add("a", mega)
 	o.add("b", mega)
-	a := openArchive(t, place, nil)
+	a := openArchive(t, target, nil)
 	create(t, a, o)
 	if s := create(t, a, o); s.Sent > 10_000 {
 		t.Errorf("nothing has changed, but %d bytes were sent", s.Sent)
@@ -111,19 +111,19 @@ func TestNextBackupSendsOnlyWhatIsNew(t *testing.T) {
 
 func TestInterruptedBackupContinues(t *testing.T) {
 	t.Parallel()
-	place, _ := folder(t)
+	target, _ := folder(t)
 	o := newOrigin(t)
 	for i := range 6 {
 		o.add(model.VideoID(fmt.Sprint("v", i)), mega)
 	}
 	o.add("long", mega, mega, mega, mega, mega, mega, mega, mega, mega, mega)
-	a := openArchive(t, place, nil)
-	broken := &failing{Store: place}
+	a := openArchive(t, target, nil)
+	broken := &failing{Store: target}
 	broken.left.Store(7)
 	if _, err := openArchive(t, broken, nil).Create(t.Context(), o.source(), quiet); fault.KindOf(err) != fault.Unavailable {
 		t.Fatal(err)
 	}
-	there := sum(names(t, place, "data/"))
+	there := sum(names(t, target, "data/"))
 	s := create(t, a, o)
 	if there < 3*mega || s.Sent > s.Bytes()-there+100_000 {
 		t.Errorf("%d bytes were there, and %d of %d were sent", there, s.Sent, s.Bytes())
@@ -133,12 +133,12 @@ func TestInterruptedBackupContinues(t *testing.T) {
 
 func TestExpiredBackupsAreDeletedWithWhatOnlyTheyHave(t *testing.T) {
 	t.Parallel()
-	place, _ := folder(t)
+	target, _ := folder(t)
 	o := newOrigin(t)
 	o.add("stays", mega)
 	o.add("goes", mega)
 	now := time.Now()
-	a := openArchive(t, place, func() time.Time { return now })
+	a := openArchive(t, target, func() time.Time { return now })
 	create(t, a, o)
 	if _, err := o.content.Drop(t.Context(), "goes"); err != nil {
 		t.Fatal(err)
@@ -150,14 +150,14 @@ func TestExpiredBackupsAreDeletedWithWhatOnlyTheyHave(t *testing.T) {
 	if n, err := a.Prune(t.Context(), "origin-1", 30*24*time.Hour); n != 0 || err != nil {
 		t.Errorf("deleted %d, %v", n, err)
 	}
-	if size := sum(names(t, place, "data/")); size < 3*mega {
+	if size := sum(names(t, target, "data/")); size < 3*mega {
 		t.Errorf("%d bytes are left", size)
 	}
 	now = now.Add(20 * 24 * time.Hour)
 	if n, err := a.Prune(t.Context(), "origin-1", 30*24*time.Hour); n != 1 || err != nil {
 		t.Errorf("deleted %d, %v", n, err)
 	}
-	if size := sum(names(t, place, "data/")); size < 2*mega || size > 2*mega+100_000 {
+	if size := sum(names(t, target, "data/")); size < 2*mega || size > 2*mega+100_000 {
 		t.Errorf("%d bytes are left", size)
 	}
 	now = now.Add(400 * 24 * time.Hour)
@@ -175,12 +175,12 @@ func TestExpiredBackupsAreDeletedWithWhatOnlyTheyHave(t *testing.T) {
 
 func TestContentIsInABackupOnce(t *testing.T) {
 	t.Parallel()
-	place, _ := folder(t)
+	target, _ := folder(t)
 	o := newOrigin(t)
 	o.conf.Origin.Content.URL = filepath.Join(o.conf.Node.DataDir, "content")
 	write(t, filepath.Join(o.conf.Origin.Content.URL, "blocks/00/00"), "a block")
 	o.put(o.db, "content", "k", "a row that says where a block is")
-	a := openArchive(t, place, nil)
+	a := openArchive(t, target, nil)
 	r := restore(t, a, create(t, a, o))
 	if got := rows(t, r.db); len(got) != 0 {
 		t.Errorf("rows %q", got)
@@ -194,10 +194,10 @@ func TestContentIsInABackupOnce(t *testing.T) {
 
 func TestBackupNeedsTheMasterKey(t *testing.T) {
 	t.Parallel()
-	place, _ := folder(t)
+	target, _ := folder(t)
 	o := newOrigin(t)
 	o.conf.Origin.AdminTokenFile = filepath.Join(t.TempDir(), "missing")
-	a := openArchive(t, place, nil)
+	a := openArchive(t, target, nil)
 	create(t, a, o)
 	o.conf.Origin.MasterKeyFile = filepath.Join(t.TempDir(), "missing")
 	if _, err := a.Create(t.Context(), o.source(), quiet); err == nil || !strings.Contains(err.Error(), "origin.master_key_file") {
@@ -207,14 +207,14 @@ func TestBackupNeedsTheMasterKey(t *testing.T) {
 
 func TestObjectsOfOthersAreRejected(t *testing.T) {
 	t.Parallel()
-	place, dir := folder(t)
+	target, dir := folder(t)
 	o := newOrigin(t)
 	o.add("one", mega)
 	o.add("two", mega)
-	a := openArchive(t, place, nil)
+	a := openArchive(t, target, nil)
 	s := create(t, a, o)
 	var large []string
-	for name, size := range names(t, place, "data/") {
+	for name, size := range names(t, target, "data/") {
 		if size > mega {
 			large = append(large, filepath.Join(dir, name))
 		}
@@ -225,26 +225,26 @@ func TestObjectsOfOthersAreRejected(t *testing.T) {
 	if c, err := a.Verify(t.Context(), s, true, false, quiet); err != nil || len(c.Problems) != 2 {
 		t.Errorf("%v, %v", c.Problems, err)
 	}
-	if _, err := backup.Open(t.Context(), backup.Config{Objects: place, Key: []byte("another key of an origin")}, true); fault.KindOf(err) != fault.Invalid || !strings.Contains(err.Error(), "does not open") {
+	if _, err := backup.Open(t.Context(), backup.Config{Objects: target, Key: []byte("another key of an origin")}, true); fault.KindOf(err) != fault.Invalid || !strings.Contains(err.Error(), "does not open") {
 		t.Errorf("another key: %v", err)
 	}
-	if err := place.Delete(t.Context(), "key.age"); err != nil {
+	if err := target.Delete(t.Context(), "key.age"); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := backup.Open(t.Context(), backup.Config{Objects: place, Key: key}, true); fault.KindOf(err) != fault.Conflict {
+	if _, err := backup.Open(t.Context(), backup.Config{Objects: target, Key: key}, true); fault.KindOf(err) != fault.Conflict {
 		t.Errorf("a new key for old backups: %v", err)
 	}
 }
 
 func TestNothingReadableLeavesTheOrigin(t *testing.T) {
 	t.Parallel()
-	place, dir := folder(t)
+	target, dir := folder(t)
 	o := newOrigin(t)
 	o.put(o.db, "catalog_videos", "secret-id", "a secret title")
 	write(t, filepath.Join(o.conf.Node.DataDir, "trust.json"), "a secret title")
 	o.add("secret-id", 100)
-	create(t, openArchive(t, place, nil), o)
-	for name := range names(t, place, "") {
+	create(t, openArchive(t, target, nil), o)
+	for name := range names(t, target, "") {
 		b, err := os.ReadFile(filepath.Join(dir, name))
 		if err != nil {
 			t.Fatal(err)
@@ -257,10 +257,10 @@ func TestNothingReadableLeavesTheOrigin(t *testing.T) {
 
 func TestRunningOriginMakesBackups(t *testing.T) {
 	t.Parallel()
-	place, _ := folder(t)
+	target, _ := folder(t)
 	o := newOrigin(t)
 	o.add("a", 1000)
-	broken := &failing{Store: place}
+	broken := &failing{Store: target}
 	s, err := backup.NewService(backup.ServiceConfig{Source: o.source(), State: o.db.Bucket("backup"), Log: zap.NewNop(), Every: time.Hour, Keep: time.Hour,
 		Open: func(ctx context.Context) (*backup.Archive, error) {
 			return backup.Open(ctx, backup.Config{Objects: broken, Key: key}, true)

@@ -95,9 +95,9 @@ func quiet(backup.Progress) {}
 
 var key = []byte("correct horse battery staple\n")
 
-func openArchive(t *testing.T, place objects.Store, now func() time.Time) *backup.Archive {
+func openArchive(t *testing.T, target objects.Store, now func() time.Time) *backup.Archive {
 	t.Helper()
-	a, err := backup.Open(t.Context(), backup.Config{Objects: place, Key: key, Now: now}, true)
+	a, err := backup.Open(t.Context(), backup.Config{Objects: target, Key: key, Now: now}, true)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -59,11 +59,11 @@ func OpenPlace(ctx context.Context, c conf.Backup, create bool, log *zap.Logger)
 	if err := CheckKey(key); err != nil {
 		return nil, fault.New(op, fault.Invalid, "%s: %s", c.KeyFile, fault.Detail(err))
 	}
-	place, err := objects.Open(objects.Config{URL: c.URL, CredentialsFile: c.CredentialsFile, CAFile: c.CAFile, Log: log})
+	target, err := objects.Open(objects.Config{URL: c.URL, CredentialsFile: c.CredentialsFile, CAFile: c.CAFile, Log: log})
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
-	return Open(ctx, Config{Objects: place, Key: key, Log: log}, create)
+	return Open(ctx, Config{Objects: target, Key: key, Log: log}, create)
 }
 
 // CheckPlace returns an error if OpenPlace would fail because of the settings.

@@ -13,18 +13,18 @@ import (
 
 func TestSharedDatabaseIsRestoredIntoSeparateOnes(t *testing.T) {
 	t.Parallel()
-	place, _ := folder(t)
+	target, _ := folder(t)
 	o := newOrigin(t)
 	o.conf.Origin.DatabaseFile, o.events = "/database", o.db
 	o.put(o.db, "catalog_events", "k", "an event that has not moved")
 	o.put(o.db, "event_index", "k", "1")
 	o.put(o.db, "statistics", "k", "2")
 	o.put(o.db, "webhook", "k", "3")
-	s := create(t, openArchive(t, place, nil), o)
+	s := create(t, openArchive(t, target, nil), o)
 	if s.Node != model.EveryOrigin {
 		t.Errorf("the backup belongs to %s", s.Node)
 	}
-	r := restore(t, openArchive(t, place, nil), s)
+	r := restore(t, openArchive(t, target, nil), s)
 	if got := slices.Sorted(maps.Keys(rows(t, r.db))); !slices.Equal(got, []string{"catalog_events\x00k"}) {
 		t.Errorf("db has %q", got)
 	}
@@ -37,7 +37,7 @@ func TestSharedDatabaseIsRestoredIntoSeparateOnes(t *testing.T) {
 // before, so it needs the file.
 func TestFilesOfCopiedRowsAreKept(t *testing.T) {
 	t.Parallel()
-	place, _ := folder(t)
+	target, _ := folder(t)
 	o := newOrigin(t)
 	film := filepath.Join(o.conf.Node.DataDir, "uploads/u1/film")
 	write(t, film, "a film")
@@ -60,14 +60,14 @@ func TestFilesOfCopiedRowsAreKept(t *testing.T) {
 		return skip(bucket)
 	}
 	o.put(o.events, "event", "k", "v")
-	s, err := openArchive(t, place, nil).Create(t.Context(), source, quiet)
+	s, err := openArchive(t, target, nil).Create(t.Context(), source, quiet)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if _, err := os.Stat(film); !os.IsNotExist(err) {
 		t.Errorf("the file is still held: %v", err)
 	}
-	if r := restore(t, openArchive(t, place, nil), s); r.files["data/uploads/u1/film"] == nil {
+	if r := restore(t, openArchive(t, target, nil), s); r.files["data/uploads/u1/film"] == nil {
 		t.Errorf("the backup has no film: %q", slices.Sorted(maps.Keys(r.files)))
 	}
 }

@@ -19,14 +19,14 @@ import (
 
 func TestDamageIsFoundNamedAndRepaired(t *testing.T) {
 	t.Parallel()
-	place, dir := folder(t)
+	target, dir := folder(t)
 	o := newOrigin(t)
 	o.add("one", mega)
 	o.add("two", mega)
-	a := openArchive(t, place, nil)
+	a := openArchive(t, target, nil)
 	s := create(t, a, o)
 	victim := ""
-	for name, size := range names(t, place, "data/") {
+	for name, size := range names(t, target, "data/") {
 		if size > mega {
 			victim = name
 		}
@@ -64,7 +64,7 @@ func TestDamageIsFoundNamedAndRepaired(t *testing.T) {
 
 func TestBlocksDamagedAtTheOriginAreReportedUntilTheyAreRepaired(t *testing.T) {
 	t.Parallel()
-	place, _ := folder(t)
+	target, _ := folder(t)
 	o := newOrigin(t)
 	o.add("film", mega, mega)
 	rows := o.blocks.Bucket("blob")
@@ -75,7 +75,7 @@ func TestBlocksDamagedAtTheOriginAreReportedUntilTheyAreRepaired(t *testing.T) {
 	}); err != nil || len(good) < mega {
 		t.Fatalf("no block found: %v", err)
 	}
-	a := openArchive(t, place, nil)
+	a := openArchive(t, target, nil)
 	put := func(value []byte) {
 		t.Helper()
 		if err := rows.Put(key, value); err != nil {
@@ -98,25 +98,25 @@ func TestBlocksDamagedAtTheOriginAreReportedUntilTheyAreRepaired(t *testing.T) {
 	restore(t, a, s).sameContent(o)
 }
 
-// answered is a place whose server had answered before the caller stopped.
-type answered struct{ objects.Store }
+// lateStore is a place whose server had answered before the caller stopped.
+type lateStore struct{ objects.Store }
 
-func (a answered) Get(ctx context.Context, name string, offset, length int64) (io.ReadCloser, error) {
+func (a lateStore) Get(ctx context.Context, name string, offset, length int64) (io.ReadCloser, error) {
 	return a.Store.Get(context.WithoutCancel(ctx), name, offset, length)
 }
 
-func (a answered) List(ctx context.Context, prefix, after string) iter.Seq2[objects.Object, error] {
+func (a lateStore) List(ctx context.Context, prefix, after string) iter.Seq2[objects.Object, error] {
 	return a.Store.List(context.WithoutCancel(ctx), prefix, after)
 }
 
 func TestStoppedCheckIsNoSuccess(t *testing.T) {
 	t.Parallel()
-	place, _ := folder(t)
+	target, _ := folder(t)
 	o := newOrigin(t)
 	for i := range 20 {
 		o.add(model.VideoID(fmt.Sprint("v", i)), 1000)
 	}
-	a := openArchive(t, answered{place}, nil)
+	a := openArchive(t, lateStore{target}, nil)
 	s := create(t, a, o)
 	ctx, stop := context.WithCancel(t.Context())
 	if c, err := a.Verify(ctx, s, false, false, func(backup.Progress) { stop() }); !errors.Is(err, context.Canceled) {

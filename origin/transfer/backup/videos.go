@@ -40,9 +40,9 @@ func (r *run) videos(ctx context.Context, first bool) error {
 	all, within := errgroup.WithContext(ctx)
 	all.SetLimit(workers)
 	for _, folder := range sortedKeys(ids) {
-		var there *place
+		var there *storedVideo
 		if first {
-			there = &place{}
+			there = &storedVideo{}
 			if there.parts, err = parts.take(dataFolder + folder); err == nil {
 				there.indexes, err = indexes.take(indexFolder + folder)
 			}
@@ -64,14 +64,14 @@ func (r *run) videos(ctx context.Context, first bool) error {
 	return cmp.Or(all.Wait(), err, stopped(ctx))
 }
 
-// place is what the archive has of a video.
-type place struct{ parts, indexes listing }
+// storedVideo is what the archive has of a video.
+type storedVideo struct{ parts, indexes listing }
 
 // isComplete reports whether nothing of a group is missing.
-func (p *place) isComplete(g Group) bool { return p.indexes[g.Index] > 0 && p.parts.isExactly(g) }
+func (p *storedVideo) isComplete(g Group) bool { return p.indexes[g.Index] > 0 && p.parts.isExactly(g) }
 
 // video copies the blocks of a video that the archive does not have. There is nil in the second pass.
-func (r *run) video(ctx context.Context, folder string, id model.VideoID, there *place) error {
+func (r *run) video(ctx context.Context, folder string, id model.VideoID, there *storedVideo) error {
 	hashes, err := r.src.Content.Hashes(ctx, id)
 	if err != nil {
 		return err

@@ -144,7 +144,7 @@ func (m *move) changedContent(ctx context.Context) (n int, err error) {
 	return n, nil
 }
 
-// video copies the blocks that a video does not have in the new place, and deletes others there.
+// video copies the blocks that a video does not have at the destination, and deletes others there.
 func (m *move) video(ctx context.Context, id model.VideoID) (int, error) {
 	missing, extra, err := m.from.Content.Difference(ctx, m.to.Content, id)
 	if err != nil {

@@ -23,7 +23,7 @@ const (
 	maxRounds, maxHolds = 50, 20
 	// maxLast is how many uploaded bytes are copied while writers wait.
 	maxLast = 16 << 20
-	// holdTime is how long writers wait at most, if the new place answers.
+	// holdTime is how long writers wait at most, if the destination answers.
 	holdTime = 5 * time.Second
 	// betweenHolds is the pause after writers have waited in vain.
 	betweenHolds = time.Second
@@ -45,7 +45,7 @@ type Origin struct {
 	Uploads      *upload.Server
 	// Title returns the title of a video, for messages.
 	Title func(model.VideoID) string
-	// Commit makes the move final: after a restart, the origin is in the new place. All writers wait meanwhile.
+	// Commit makes the move final: after a restart, the origin is at the destination. All writers wait meanwhile.
 	Commit func(Summary) error
 	Log    *zap.Logger
 }
@@ -79,7 +79,7 @@ type Summary struct {
 // move is a run of Move.
 type move struct {
 	from    Origin
-	to      *Place
+	to      *Destination
 	uploads *upload.Mover
 	report  func(Progress)
 	sent    atomic.Int64
@@ -98,7 +98,7 @@ func (o Origin) Size(ctx context.Context) (s Summary, err error) {
 }
 
 // Move moves an origin. After a failure, the origin is in use where it was.
-func Move(ctx context.Context, from Origin, to *Place, report func(Progress)) (Summary, error) {
+func Move(ctx context.Context, from Origin, to *Destination, report func(Progress)) (Summary, error) {
 	const op = "migrate.Move"
 	m := &move{from: from, to: to, uploads: from.Uploads.Mover(to.Objects), report: report}
 	sum, err := from.Size(ctx)
@@ -187,7 +187,7 @@ func (m *move) rounds(ctx context.Context) error {
 	return nil // the hold says whether it was enough
 }
 
-// hold runs fn while all writers wait. If it succeeds, they go on in the new place.
+// hold runs fn while all writers wait. If it succeeds, they go on at the destination.
 func (m *move) hold(ctx context.Context, fn func(context.Context) error) (done bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, holdTime)
 	defer cancel()

@@ -127,7 +127,7 @@ func (o *origin) target(t *testing.T) migrate.Target {
 	return migrate.Target{DatabaseFile: filepath.Join(o.conf.Node.DataDir, "../database"), ContentURL: filepath.Join(t.TempDir(), "content")}
 }
 
-func (o *origin) move(ctx context.Context, to migrate.Target) (*migrate.Place, migrate.Summary, error) {
+func (o *origin) move(ctx context.Context, to migrate.Target) (*migrate.Destination, migrate.Summary, error) {
 	return migrate.Run(ctx, o.conf, to, o.from, zap.NewNop(), func(migrate.Progress) {})
 }
 
@@ -169,14 +169,14 @@ func TestOriginMovesWhileItIsUsed(t *testing.T) {
 		}
 		written <- n
 	}()
-	place, sum, err := o.move(t.Context(), o.target(t))
+	dest, sum, err := o.move(t.Context(), o.target(t))
 	must(t, err)
-	defer place.Close()
+	defer dest.Close()
 	time.Sleep(50 * time.Millisecond) // the creator goes on
 	stop()
 	n := <-written
 	t.Logf("%+v, %d writes", sum, n)
-	got := all(t, place.Rows)
+	got := all(t, dest.Rows)
 	for k, v := range want {
 		if name, _, _ := strings.Cut(k, "\x00"); name == "receipt" {
 			if got[k] != "" {
@@ -191,11 +191,11 @@ func TestOriginMovesWhileItIsUsed(t *testing.T) {
 			t.Fatalf("write %d of %d is lost", i, n)
 		}
 	}
-	missing, extra, err := place.Content.Difference(t.Context(), o.from.Content, "v2")
-	if hashes, herr := place.Content.Hashes(t.Context(), "v2"); err != nil || herr != nil || len(missing)+len(extra) > 0 || len(hashes) != n*store.HashBytes {
+	missing, extra, err := dest.Content.Difference(t.Context(), o.from.Content, "v2")
+	if hashes, herr := dest.Content.Hashes(t.Context(), "v2"); err != nil || herr != nil || len(missing)+len(extra) > 0 || len(hashes) != n*store.HashBytes {
 		t.Errorf("%d blocks of %d, %v, %v", len(hashes)/store.HashBytes, n, err, herr)
 	}
-	again, err := upload.New(upload.Config{Dir: t.TempDir(), Copies: place.Objects}, silent{}, upload.NewMetrics(prometheus.NewRegistry()))
+	again, err := upload.New(upload.Config{Dir: t.TempDir(), Copies: dest.Objects}, silent{}, upload.NewMetrics(prometheus.NewRegistry()))
 	must(t, err)
 	for _, was := range o.from.Uploads.List() {
 		if is, err := again.Lookup(was.ID); err != nil || is.Offset != was.Offset || was.Offset < 5 && was.Size == 10 {
@@ -214,31 +214,31 @@ func TestStoppedMoveContinues(t *testing.T) {
 	o.stopAt(migrate.Rows, to)
 	must(t, o.rows.Bucket("key").Put([]byte("v2"), []byte("the origin works"))) // also after a failure
 	must(t, o.rows.Bucket("key").Delete([]byte("v1")))
-	place, sum, err := o.move(t.Context(), to)
+	dest, sum, err := o.move(t.Context(), to)
 	must(t, err)
-	defer place.Close()
+	defer dest.Close()
 	if sum.Sent != 0 {
 		t.Errorf("%d bytes were sent again", sum.Sent)
 	}
-	if has, err := place.Rows.Bucket("key").Has([]byte("v1")); has || err != nil {
+	if has, err := dest.Rows.Bucket("key").Has([]byte("v1")); has || err != nil {
 		t.Errorf("a deleted row is back: %v", err)
 	}
 }
 
-func TestPlaceOfAnotherOriginIsRefused(t *testing.T) {
+func TestDestinationOfAnotherOriginIsRefused(t *testing.T) {
 	server := pgtest.Start(t)
 	database := server.Database(t)
 	first := start(t, database)
 	to := first.target(t)
-	place, _, err := first.move(t.Context(), to)
+	dest, _, err := first.move(t.Context(), to)
 	must(t, err)
-	if _, err := migrate.Enter(place.Rows, first.conf.Node); err != nil {
+	if _, err := migrate.Enter(dest.Rows, first.conf.Node); err != nil {
 		t.Error(err)
 	}
-	if name, err := migrate.Former(place.Rows); name != "origin-1" || err != nil {
+	if name, err := migrate.Former(dest.Rows); name != "origin-1" || err != nil {
 		t.Errorf("the invitations of %q work, %v", name, err)
 	}
-	must(t, place.Close())
+	must(t, dest.Close())
 	second := start(t, database)
 	if _, _, err := second.move(t.Context(), second.target(t)); fault.KindOf(err) != fault.Conflict {
 		t.Errorf("a database with data: %v", err)

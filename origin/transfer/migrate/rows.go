@@ -86,7 +86,7 @@ func (m *move) allRows(ctx context.Context) (total int64, err error) {
 	return total, err
 }
 
-// copies reports whether a bucket is copied as rows. If the content moves, the new place makes its own rows of it, and
+// copies reports whether a bucket is copied as rows. If the content moves, the destination makes its own rows of it, and
 // the id to which the bucket belongs.
 func (m *move) copies(bucket string) bool {
 	ofContent := bucket == contentBucket || bucket == idBucket
@@ -153,7 +153,7 @@ func (m *move) write(put []kv.StoredRow, remove [][]byte) error {
 	return m.to.Rows.Remove(remove)
 }
 
-// equal fails if rows that were just copied differ from what the new place has.
+// equal fails if rows that were just copied differ from what the destination has.
 func equal(bucket string, here, there []kv.StoredRow) error {
 	if put, remove := difference(here, there); len(put)+len(remove) > 0 {
 		return fault.New("migrate.equal", fault.Corrupt, "%d rows of %q differ from their copies, which were just written", len(put)+len(remove), bucket)

@@ -41,22 +41,22 @@ type Status struct {
 	Error    string    `json:"error,omitempty"`
 }
 
-// asked is a target, and what closes when its move has begun.
-type asked struct {
+// moveRequest is a target and a channel that closes once the move has started.
+type moveRequest struct {
 	Target
 	begun chan struct{}
 }
 
-// ErrMoved ends Service.Run when the origin is in the new place. It must start again there.
+// ErrMoved ends Service.Run when the origin is at the destination. It must start again there.
 var ErrMoved = errors.New("the origin has moved to a shared database")
 
 // Service moves a running origin on request.
 type Service struct {
-	conf   conf.Config
-	origin Origin // without Commit
-	log    *zap.Logger
-	place  *Place // after the move; only Run writes it
-	asked  chan asked
+	conf     conf.Config
+	origin   Origin // without Commit
+	log      *zap.Logger
+	dest     *Destination // after the move; only Run writes it
+	requests chan moveRequest
 
 	mu     sync.Mutex // guards all below
 	status Status
@@ -65,7 +65,7 @@ type Service struct {
 
 // NewService makes a Service, which works while Run is running.
 func NewService(c conf.Config, o Origin, log *zap.Logger) *Service {
-	return &Service{conf: c, origin: o, log: log, asked: make(chan asked), status: Status{State: Idle}}
+	return &Service{conf: c, origin: o, log: log, requests: make(chan moveRequest), status: Status{State: Idle}}
 }
 
 // Run carries out what is asked for until ctx ends or the origin has moved.
@@ -74,7 +74,7 @@ func (s *Service) Run(ctx context.Context) error {
 		select {
 		case <-ctx.Done():
 			return nil
-		case to := <-s.asked:
+		case to := <-s.requests:
 			ctx, cancel := context.WithCancel(ctx)
 			s.set(func(st *Status) { *st, s.stop = Status{State: Moving}, cancel })
 			close(to.begun)
@@ -89,12 +89,12 @@ func (s *Service) Run(ctx context.Context) error {
 	}
 }
 
-// Place returns where the origin is, after Run has ended with ErrMoved.
-func (s *Service) Place() *Place { return s.place }
+// Destination returns where the origin is, after Run has ended with ErrMoved.
+func (s *Service) Destination() *Destination { return s.dest }
 
 func (s *Service) run(ctx context.Context, to Target) (Summary, error) {
-	place, sum, err := Run(ctx, s.conf, to, s.origin, s.log, func(p Progress) { s.set(func(st *Status) { st.Progress = &p }) })
-	s.place = place
+	dest, sum, err := Run(ctx, s.conf, to, s.origin, s.log, func(p Progress) { s.set(func(st *Status) { st.Progress = &p }) })
+	s.dest = dest
 	s.set(func(st *Status) {
 		s.stop = nil
 		*st = Status{State: Moving, Progress: &Progress{Step: Restart}} // State answers when the node has started again
@@ -114,23 +114,23 @@ func (s *Service) set(change func(*Status)) {
 	change(&s.status)
 }
 
-// Run moves an origin to a target, and returns the new place. C is the configuration before the move.
-func Run(ctx context.Context, c conf.Config, to Target, from Origin, log *zap.Logger, report func(Progress)) (*Place, Summary, error) {
-	place, err := prepare(ctx, c, to, log)
+// Run moves an origin to a target, and returns the destination. C is the configuration before the move.
+func Run(ctx context.Context, c conf.Config, to Target, from Origin, log *zap.Logger, report func(Progress)) (*Destination, Summary, error) {
+	dest, err := prepare(ctx, c, to, log)
 	if err != nil {
 		return nil, Summary{}, err
 	}
 	dir, keepContent := c.Node.DataDir, from.ContentMover == nil
 	state, err := begin(dir)
 	if err == nil {
-		err = place.check(ctx, state.ID, keepContent)
+		err = dest.check(ctx, state.ID, keepContent)
 	}
 	if err == nil {
 		state.Target = to
-		err = state.write(dir) // the id first, so that the next run knows the place
+		err = state.write(dir) // the id first, so that the next run knows the destination
 	}
 	if err == nil {
-		err = place.claim(ctx, state.ID, keepContent)
+		err = dest.claim(ctx, state.ID, keepContent)
 	}
 	var sum Summary
 	if err == nil {
@@ -144,16 +144,16 @@ func Run(ctx context.Context, c conf.Config, to Target, from Origin, log *zap.Lo
 			}
 			return err
 		}
-		sum, err = Move(ctx, from, place, report)
+		sum, err = Move(ctx, from, dest, report)
 	}
 	if err != nil {
-		return nil, sum, errors.Join(err, place.Close())
+		return nil, sum, errors.Join(err, dest.Close())
 	}
-	return place, sum, nil
+	return dest, sum, nil
 }
 
-// prepare opens the new place, if the origin can work with it.
-func prepare(ctx context.Context, c conf.Config, to Target, log *zap.Logger) (*Place, error) {
+// prepare opens the destination, if the origin can work with it.
+func prepare(ctx context.Context, c conf.Config, to Target, log *zap.Logger) (*Destination, error) {
 	const op = "migrate.prepare"
 	if was := c.Origin.Content.URL; was != "" && was != to.ContentURL {
 		return nil, fault.New(op, fault.Invalid, "the content of this origin is in %s already, and stays there: leave the bucket out, or name the same one", was)
@@ -167,19 +167,19 @@ func prepare(ctx context.Context, c conf.Config, to Target, log *zap.Logger) (*P
 
 // Check reports whether an origin could move to a target, and how much it has.
 func Check(ctx context.Context, c conf.Config, to Target, from Origin, log *zap.Logger) (sum Summary, err error) {
-	place, err := prepare(ctx, c, to, log)
+	dest, err := prepare(ctx, c, to, log)
 	if err != nil {
 		return sum, err
 	}
-	defer func() { err = errors.Join(err, place.Close()) }()
+	defer func() { err = errors.Join(err, dest.Close()) }()
 	state, err := ReadState(c.Node.DataDir)
 	if err != nil {
 		return sum, err
 	}
-	if err := place.check(ctx, state.ID, from.ContentMover == nil); err != nil {
+	if err := dest.check(ctx, state.ID, from.ContentMover == nil); err != nil {
 		return sum, err
 	}
-	if err := place.probe(ctx); err != nil {
+	if err := dest.probe(ctx); err != nil {
 		return sum, err
 	}
 	return from.Size(ctx)
@@ -206,7 +206,7 @@ func (s *Service) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		}
 		begun := make(chan struct{})
 		select {
-		case s.asked <- asked{in.Target, begun}:
+		case s.requests <- moveRequest{in.Target, begun}:
 			<-begun
 		case <-r.Context().Done():
 			return

@@ -20,7 +20,7 @@ const stateFile = "moved.json"
 // formerUploads is where the folder of the uploads is after the move.
 const formerUploads = "uploads-before-move"
 
-// Target names the settings of the new place.
+// Target names the settings of the destination.
 type Target struct {
 	DatabaseFile    string `json:"database_file"`
 	ContentURL      string `json:"content_url"`
@@ -28,7 +28,7 @@ type Target struct {
 	CAFile          string `json:"content_ca_file,omitempty"`
 }
 
-// Apply changes the settings of an origin to those of the new place.
+// Apply changes the settings of an origin to those of the destination.
 func (t Target) Apply(c *conf.Config) {
 	c.Origin.DatabaseFile = t.DatabaseFile
 	c.Origin.Content = conf.Content{URL: t.ContentURL, CredentialsFile: t.CredentialsFile, CAFile: t.CAFile}
@@ -40,11 +40,11 @@ type State struct {
 	Target  Target    `json:"target"` // which had no data of others
 	MovedAt time.Time `json:"moved_at,omitzero"`
 	Summary Summary   `json:"summary,omitzero"`
-	Started bool      `json:"started,omitempty"` // the origin has been in the new place
+	Started bool      `json:"started,omitempty"` // the origin has been at the destination
 	Format  int       `json:"format"`
 }
 
-// Moved reports whether the origin is in the new place.
+// Moved reports whether the origin is at the destination.
 func (s State) Moved() bool { return !s.MovedAt.IsZero() }
 
 // ReadState returns the state in a data folder, a zero one if there is none.

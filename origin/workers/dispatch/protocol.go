@@ -1,6 +1,6 @@
 // Package dispatch gives chunks to workers, which are machines that transcode for this origin (origin/workers/worker).
 //
-//	POST /chunks                  a worker waits for a chunk: Question, answered with a Task or 204
+//	POST /chunks                  a worker waits for a chunk: TaskRequest, answered with a Task or 204
 //	GET  /chunks/{lease}/source   the uploaded file, also in ranges
 //	POST /chunks/{lease}/report   Report; renews the lease. 404 tells the worker that nobody waits for the chunk
 //	PUT  /chunks/{lease}          the finished chunk, as encode.Send writes it
@@ -24,8 +24,8 @@ const (
 	MaxWait = 20 * time.Second
 )
 
-// Question asks for a chunk.
-type Question struct {
+// TaskRequest asks for a chunk.
+type TaskRequest struct {
 	Build string  `json:"build"`        // encode.Build of the worker
 	Room  int64   `json:"room"`         // largest source in bytes that it takes, besides those it works on
 	Wait  float64 `json:"wait_seconds"` // at most MaxWait

@@ -116,7 +116,7 @@ func (s *Service) Workers() []Worker {
 // ask answers POST /chunks once there is a chunk for the worker.
 func (s *Service) ask(w http.ResponseWriter, r *http.Request) error {
 	const op = "origin/workers/dispatch.ask"
-	var q Question
+	var q TaskRequest
 	if err := readJSON(w, r, &q); err != nil {
 		return err
 	}

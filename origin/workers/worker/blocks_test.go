@@ -66,7 +66,7 @@ func (u *upload) open(_ context.Context, want span[int64]) (io.ReadCloser, error
 
 func (u *upload) taken(t *testing.T) *source {
 	t.Helper()
-	s := newShelf(filepath.Join(t.TempDir(), "shelf"), 1<<30)
+	s := newSourceCache(filepath.Join(t.TempDir(), "cache"), 1<<30)
 	src, err := s.take("a", int64(len(u.data)))
 	if err != nil {
 		t.Fatal(err)
@@ -106,7 +106,7 @@ func TestDeletedSourceIsNotFilledUpWithZeros(t *testing.T) {
 		}
 	}
 	src.release()
-	src, err := src.shelf.take("a", src.bytes)
+	src, err := src.cache.take("a", src.bytes)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -44,7 +44,7 @@ func Client(conf *tls.Config) *http.Client {
 type calls struct{ http *http.Client }
 
 // ask waits for a chunk. The task is nil if there was none.
-func (c calls) ask(ctx context.Context, origin string, q dispatch.Question) (*dispatch.Task, error) {
+func (c calls) ask(ctx context.Context, origin string, q dispatch.TaskRequest) (*dispatch.Task, error) {
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(q.Wait*float64(time.Second))+callTimeout)
 	defer cancel()
 	resp, err := c.post(ctx, origin, "", q)

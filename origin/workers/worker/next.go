@@ -37,7 +37,7 @@ func (w *Worker) next(ctx context.Context, n int, build string) *task {
 	answered := false
 	for i := range asked {
 		origin := asked[(n+i)%len(asked)]
-		got, err := w.calls.ask(ctx, origin, dispatch.Question{Build: build, Room: w.shelf.room(), Wait: wait.Seconds()})
+		got, err := w.calls.ask(ctx, origin, dispatch.TaskRequest{Build: build, Room: w.cache.room(), Wait: wait.Seconds()})
 		if ctx.Err() != nil {
 			return nil
 		}

@@ -107,7 +107,7 @@ func (w *Worker) chunk(ctx context.Context, t *task, at *progress) error {
 	if !valid(t) {
 		return fault.New(op, fault.Internal, "the origin sent an invalid task")
 	}
-	src, err := w.shelf.take(t.Source, t.Bytes)
+	src, err := w.cache.take(t.Source, t.Bytes)
 	if err != nil {
 		return fault.Wrap(op, err)
 	}

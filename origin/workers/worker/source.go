@@ -18,14 +18,14 @@ import (
 // source is an uploaded file on this machine, or the blocks of it that were needed so far, with the chunks that were made
 // from it. After another origin took over, it may ask for them again.
 type source struct {
-	shelf    *shelf
+	cache    *sourceCache
 	dir      string
 	bytes    int64
 	block    int64         // size of a block
 	fetching chan struct{} // has an element while blocks are fetched
 	got      atomic.Int64  // bytes received
 
-	// shelf.mu guards all below.
+	// cache.mu guards all below.
 	users  int                   // runs that need it
 	idle   time.Time             // since when there are none
 	here   []bool                // blocks that are in the file
@@ -33,9 +33,9 @@ type source struct {
 	making map[int]chan struct{} // by number of the chunk; has an element while a run makes it
 }
 
-func newSource(s *shelf, dir string, bytes int64) *source {
+func newSource(s *sourceCache, dir string, bytes int64) *source {
 	block := blockSize(bytes)
-	return &source{shelf: s, dir: dir, bytes: bytes, block: block, fetching: make(chan struct{}, 1),
+	return &source{cache: s, dir: dir, bytes: bytes, block: block, fetching: make(chan struct{}, 1),
 		here: make([]bool, (bytes+block-1)/block), making: map[int]chan struct{}{}}
 }
 
@@ -56,8 +56,8 @@ func (s *source) lost() bool {
 }
 
 func (s *source) release() {
-	s.shelf.mu.Lock()
-	defer s.shelf.mu.Unlock()
+	s.cache.mu.Lock()
+	defer s.cache.mu.Unlock()
 	s.users--
 	s.idle = time.Now()
 }
@@ -65,13 +65,13 @@ func (s *source) release() {
 // begin waits until no other run makes a chunk: an origin that lost contact gives it again, and so does the next leader,
 // before the first run has noticed. The caller calls end after its run.
 func (s *source) begin(ctx context.Context, chunk int) (end func(), err error) {
-	s.shelf.mu.Lock()
+	s.cache.mu.Lock()
 	run := s.making[chunk]
 	if run == nil {
 		run = make(chan struct{}, 1)
 		s.making[chunk] = run
 	}
-	s.shelf.mu.Unlock()
+	s.cache.mu.Unlock()
 	select {
 	case run <- struct{}{}:
 		return func() { <-run }, nil
@@ -88,7 +88,7 @@ func (s *source) at(blocks span[int]) span[int64] {
 	return span[int64]{int64(blocks.from) * s.block, min(int64(blocks.to)*s.block, s.bytes)}
 }
 
-// stored returns the bytes on disk. The caller holds shelf.mu.
+// stored returns the bytes on disk. The caller holds cache.mu.
 func (s *source) stored() int64 {
 	sum := s.kept
 	for _, here := range s.here {
@@ -101,15 +101,15 @@ func (s *source) stored() int64 {
 
 // blocks returns which blocks are here.
 func (s *source) blocks() []bool {
-	s.shelf.mu.Lock()
-	defer s.shelf.mu.Unlock()
+	s.cache.mu.Lock()
+	defer s.cache.mu.Unlock()
 	return slices.Clone(s.here)
 }
 
 // missing returns the first blocks of a range that are not here, an empty range if all are.
 func (s *source) missing(want span[int]) span[int] {
-	s.shelf.mu.Lock()
-	defer s.shelf.mu.Unlock()
+	s.cache.mu.Lock()
+	defer s.cache.mu.Unlock()
 	for want.len() > 0 && s.here[want.from] {
 		want.from++
 	}
@@ -122,8 +122,8 @@ func (s *source) missing(want span[int]) span[int] {
 
 // arrived notes that bytes from the beginning of a block on are in the file. An incomplete block does not count.
 func (s *source) arrived(from int, bytes int64) {
-	s.shelf.mu.Lock()
-	defer s.shelf.mu.Unlock()
+	s.cache.mu.Lock()
+	defer s.cache.mu.Unlock()
 	end := int64(from)*s.block + bytes
 	for b := from; b < len(s.here) && s.at(span[int]{b, b + 1}).to <= end; b++ {
 		s.here[b] = true
@@ -174,8 +174,8 @@ func (s *source) fetch(ctx context.Context, want span[int], open opener) error {
 
 // keep counts a finished chunk, or deletes it if there is no space for it beside the source and its copy.
 func (s *source) keep(j encode.Job, bytes int64) {
-	s.shelf.mu.Lock()
-	defer s.shelf.mu.Unlock()
+	s.cache.mu.Lock()
+	defer s.cache.mu.Unlock()
 	if j.Plan.Source.Copied {
 		s.kept = s.bytes // the copy
 	}

@@ -49,7 +49,7 @@ type Worker struct {
 	origins func() []string
 	calls   calls
 	box     encode.Runner
-	shelf   *shelf
+	cache   *sourceCache
 	log     *zap.Logger
 	metrics *Metrics
 
@@ -77,8 +77,8 @@ func New(cfg Config, origins func() []string, client *http.Client, box encode.Ru
 	}
 	cfg.Whole = cmp.Or(cfg.Whole, minPartial)
 	w := &Worker{cfg: cfg, origins: origins, calls: calls{client}, box: box, log: log.Named("worker"), metrics: m,
-		shelf: newShelf(cfg.Dir, cfg.DiskBytes), silent: map[string]time.Time{}, encoders: map[encode.Config]*encode.Transcoder{}}
-	return w, fault.Wrap(op, w.shelf.empty())
+		cache: newSourceCache(cfg.Dir, cfg.DiskBytes), silent: map[string]time.Time{}, encoders: map[encode.Config]*encode.Transcoder{}}
+	return w, fault.Wrap(op, w.cache.empty())
 }
 
 // Run takes chunks until ctx ends, then gives back those under way and empties the folder.
@@ -97,14 +97,14 @@ func (w *Worker) Run(ctx context.Context) error {
 		slots.Go(func() { w.slot(ctx, n, build) })
 	}
 	slots.Wait()
-	return fault.Wrap(op, w.shelf.empty())
+	return fault.Wrap(op, w.cache.empty())
 }
 
 // slot makes one chunk after the other.
 func (w *Worker) slot(ctx context.Context, n int, build string) {
 	pauses := backoff.ExponentialBackOff{InitialInterval: minRest, Multiplier: 2, MaxInterval: maxRest}
 	for ctx.Err() == nil {
-		w.shelf.tidy()
+		w.cache.tidy()
 		t := w.next(ctx, n, build)
 		if t == nil {
 			continue

@@ -18,9 +18,9 @@ const (
 	keepFor = 10 * time.Minute
 )
 
-// shelf has the sources of the videos that this machine works on. Those in use are never deleted; the others are, the one
-// used longest ago first, when another needs their space.
-type shelf struct {
+// sourceCache holds the sources of the videos that this machine works on. When it needs space, it evicts the least
+// recently used source that is not in use.
+type sourceCache struct {
 	dir   string
 	limit int64
 
@@ -28,12 +28,12 @@ type shelf struct {
 	all map[string]*source
 }
 
-func newShelf(dir string, limit int64) *shelf {
-	return &shelf{dir: dir, limit: limit, all: map[string]*source{}}
+func newSourceCache(dir string, limit int64) *sourceCache {
+	return &sourceCache{dir: dir, limit: limit, all: map[string]*source{}}
 }
 
 // empty deletes everything.
-func (s *shelf) empty() error {
+func (s *sourceCache) empty() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	clear(s.all)
@@ -44,7 +44,7 @@ func (s *shelf) empty() error {
 }
 
 // room returns the size of the largest source that can be taken beside those in use.
-func (s *shelf) room() int64 {
+func (s *sourceCache) room() int64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return max(0, (s.limit-s.taken(true))/spread)
@@ -52,7 +52,7 @@ func (s *shelf) room() int64 {
 
 // taken returns the space that sources need. One in use may need its whole file, and as much again; the others need what they
 // have. If busy is true, taken counts only those in use.
-func (s *shelf) taken(busy bool) int64 {
+func (s *sourceCache) taken(busy bool) int64 {
 	sum := int64(0)
 	for _, src := range s.all {
 		switch {
@@ -66,7 +66,7 @@ func (s *shelf) taken(busy bool) int64 {
 }
 
 // take reserves the space for a source. The caller releases it.
-func (s *shelf) take(name string, bytes int64) (*source, error) {
+func (s *sourceCache) take(name string, bytes int64) (*source, error) {
 	const op = "origin/workers/worker.take"
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -90,7 +90,7 @@ func (s *shelf) take(name string, bytes int64) (*source, error) {
 }
 
 // drop deletes the source that was used longest ago, if that was before a time. It returns false if there is none.
-func (s *shelf) drop(before time.Time) bool {
+func (s *sourceCache) drop(before time.Time) bool {
 	oldest := ""
 	for name, src := range s.all {
 		if src.users == 0 && !src.idle.After(before) && (oldest == "" || src.idle.Before(s.all[oldest].idle)) {
@@ -106,7 +106,7 @@ func (s *shelf) drop(before time.Time) bool {
 }
 
 // tidy deletes sources that were not used for a while.
-func (s *shelf) tidy() {
+func (s *sourceCache) tidy() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for s.drop(time.Now().Add(-keepFor)) {

@@ -29,8 +29,8 @@ const claimTime = 15 * time.Second
 // Rows in the database: which move is filling it, and the name of the origin that has moved there.
 var markKey, formerKey = []byte("moving in"), []byte("former origin")
 
-// Place is a database and a bucket that an origin moves to. The origin leads the database.
-type Place struct {
+// Destination is a database and a bucket that an origin moves to. The origin leads the database.
+type Destination struct {
 	Engine  *postgres.Engine
 	Rows    *kv.DB
 	Objects objects.Store
@@ -42,40 +42,40 @@ type Place struct {
 	log     *zap.Logger
 }
 
-// Open connects to the place that the configuration names, and makes this origin its leader.
-func Open(ctx context.Context, c conf.Config, log *zap.Logger) (p *Place, err error) {
+// Open connects to the destination that the configuration names, and makes this origin its leader.
+func Open(ctx context.Context, c conf.Config, log *zap.Logger) (d *Destination, err error) {
 	const op = "migrate.Open"
 	url, err := textfile.ReadFile(c.Origin.DatabaseFile)
 	if err != nil {
 		return nil, fault.New(op, fault.Invalid, "the file with the connection string: %w", err)
 	}
 	at := c.Origin.Content
-	p = &Place{at: at, log: log}
-	p.Engine, err = postgres.Open(ctx, postgres.Config{URL: strings.TrimSpace(string(url)), Node: string(c.Node.Name),
+	d = &Destination{at: at, log: log}
+	d.Engine, err = postgres.Open(ctx, postgres.Config{URL: strings.TrimSpace(string(url)), Node: string(c.Node.Name),
 		Address: c.Cluster.Advertised(c.Cluster.PeerAddr), Log: log.Named("database")})
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
 	waiting, cancel := context.WithTimeout(ctx, claimTime)
 	defer cancel()
-	if err := p.Engine.Lead(waiting, nil); err != nil {
-		return nil, errors.Join(fault.New(op, fault.Conflict, "another origin uses the database: stop it until this one has moved (%s)", fault.Detail(err)), p.Engine.Close())
+	if err := d.Engine.Lead(waiting, nil); err != nil {
+		return nil, errors.Join(fault.New(op, fault.Conflict, "another origin uses the database: stop it until this one has moved (%s)", fault.Detail(err)), d.Engine.Close())
 	}
-	p.Rows = kv.UseEngine(p.Engine, log)
-	if p.Objects, err = objects.Open(objects.Config{URL: at.URL, CredentialsFile: at.CredentialsFile, CAFile: at.CAFile, Log: log}); err != nil {
-		return nil, errors.Join(fault.Wrap(op, err), p.Engine.Close())
+	d.Rows = kv.UseEngine(d.Engine, log)
+	if d.Objects, err = objects.Open(objects.Config{URL: at.URL, CredentialsFile: at.CredentialsFile, CAFile: at.CAFile, Log: log}); err != nil {
+		return nil, errors.Join(fault.Wrap(op, err), d.Engine.Close())
 	}
-	return p, nil
+	return d, nil
 }
 
 // Close disconnects, so that other origins can lead.
-func (p *Place) Close() error { return p.Engine.Close() }
+func (d *Destination) Close() error { return d.Engine.Close() }
 
 // check fails if there is data of anything but the move with an id. KeepContent says that the origin's content is in
 // the bucket already.
-func (p *Place) check(ctx context.Context, id string, keepContent bool) error {
+func (d *Destination) check(ctx context.Context, id string, keepContent bool) error {
 	const op = "migrate.check"
-	was, err := p.Rows.Bucket(sharedBucket).Get(markKey)
+	was, err := d.Rows.Bucket(sharedBucket).Get(markKey)
 	begun := err == nil && string(was) == id // by an earlier run
 	switch {
 	case err == nil && !begun:
@@ -83,7 +83,7 @@ func (p *Place) check(ctx context.Context, id string, keepContent bool) error {
 	case err != nil && fault.KindOf(err) != fault.NotFound:
 		return fault.Wrap(op, err)
 	case err != nil:
-		if err := p.checkNoRows(); err != nil {
+		if err := d.checkNoRows(); err != nil {
 			return err
 		}
 	}
@@ -91,20 +91,20 @@ func (p *Place) check(ctx context.Context, id string, keepContent bool) error {
 		return nil
 	}
 	if begun { // the bucket can be another one than in the earlier run
-		switch _, err := p.Objects.Head(ctx, store.OwnerObject); {
+		switch _, err := d.Objects.Head(ctx, store.OwnerObject); {
 		case err == nil:
-			return p.openContent(ctx)
+			return d.openContent(ctx)
 		case fault.KindOf(err) != fault.NotFound:
 			return fault.Wrap(op, err)
 		}
 	}
-	return p.checkNoObjects(ctx)
+	return d.checkNoObjects(ctx)
 }
 
 // checkNoRows fails if the database has data of other origins.
-func (p *Place) checkNoRows() error {
+func (d *Destination) checkNoRows() error {
 	const op = "migrate.checkNoRows"
-	names, err := p.Rows.Buckets()
+	names, err := d.Rows.Buckets()
 	if err != nil {
 		return fault.Wrap(op, err)
 	}
@@ -117,44 +117,44 @@ func (p *Place) checkNoRows() error {
 }
 
 // checkNoObjects fails if anything is in the bucket.
-func (p *Place) checkNoObjects(ctx context.Context) error {
+func (d *Destination) checkNoObjects(ctx context.Context) error {
 	const op = "migrate.checkNoObjects"
-	for o, err := range p.Objects.List(ctx, "", "") {
+	for o, err := range d.Objects.List(ctx, "", "") {
 		if err != nil {
 			return fault.Wrap(op, err)
 		}
-		return fault.New(op, fault.Conflict, "%s has data already, for example %q: name an empty bucket or folder, or another prefix in the bucket", p.Objects, o.Name)
+		return fault.New(op, fault.Conflict, "%s has data already, for example %q: name an empty bucket or folder, or another prefix in the bucket", d.Objects, o.Name)
 	}
 	return nil
 }
 
-// claim marks the place, which was checked, as being filled by a move.
-func (p *Place) claim(ctx context.Context, id string, keepContent bool) error {
-	if err := p.Rows.Bucket(sharedBucket).Put(markKey, []byte(id)); err != nil || keepContent {
+// claim marks the destination, which was checked, as being filled by a move.
+func (d *Destination) claim(ctx context.Context, id string, keepContent bool) error {
+	if err := d.Rows.Bucket(sharedBucket).Put(markKey, []byte(id)); err != nil || keepContent {
 		return fault.Wrap("migrate.claim", err)
 	}
-	return p.openContent(ctx)
+	return d.openContent(ctx)
 }
 
 // openContent makes the bucket belong to the database. It fails if it belongs to another one.
-func (p *Place) openContent(ctx context.Context) error {
+func (d *Destination) openContent(ctx context.Context) error {
 	const op = "migrate.openContent"
-	backend, _, err := store.OpenBucket(ctx, store.Bucket{Content: p.at, Rows: p.Rows, MustClaim: true, Log: p.log})
+	backend, _, err := store.OpenBucket(ctx, store.Bucket{Content: d.at, Rows: d.Rows, MustClaim: true, Log: d.log})
 	if err != nil {
 		return fault.Wrap(op, err)
 	}
-	p.Backend = backend
-	p.Content, err = store.New(store.Config{Verify: true}, backend, store.NewMetrics(prometheus.NewRegistry()))
+	d.Backend = backend
+	d.Content, err = store.New(store.Config{Verify: true}, backend, store.NewMetrics(prometheus.NewRegistry()))
 	return fault.Wrap(op, err)
 }
 
 // probe checks that objects can be stored and deleted.
-func (p *Place) probe(ctx context.Context) error {
+func (d *Destination) probe(ctx context.Context) error {
 	const name = "uploads/probe"
-	if err := p.Objects.Put(ctx, name, strings.NewReader("probe"), 5, nil); err != nil {
+	if err := d.Objects.Put(ctx, name, strings.NewReader("probe"), 5, nil); err != nil {
 		return err
 	}
-	return p.Objects.Delete(ctx, name)
+	return d.Objects.Delete(ctx, name)
 }
 
 // Enter is called whenever an origin begins to lead a database. It fails while a move fills it, and finishes the move

@@ -10,7 +10,7 @@ import (
 )
 
 func TestSourcesInUseStayWithinTheLimit(t *testing.T) {
-	s := newShelf(filepath.Join(t.TempDir(), "shelf"), 100*minBlock)
+	s := newSourceCache(filepath.Join(t.TempDir(), "cache"), 100*minBlock)
 	if err := s.empty(); err != nil {
 		t.Fatal(err)
 	}
@@ -52,7 +52,7 @@ func TestSourcesInUseStayWithinTheLimit(t *testing.T) {
 }
 
 func TestRunsOfAChunkWaitForEachOther(t *testing.T) {
-	s := newShelf(filepath.Join(t.TempDir(), "shelf"), 100)
+	s := newSourceCache(filepath.Join(t.TempDir(), "cache"), 100)
 	src, err := s.take("a", 20)
 	if err != nil {
 		t.Fatal(err)

@@ -66,9 +66,9 @@ func TestStoppedMoveDoesNotContinueInABucketOfOthers(t *testing.T) {
 			_, _, err = store.OpenBucket(t.Context(), store.Bucket{Content: conf.Content{URL: used.ContentURL}, Rows: other, Log: zap.NewNop()})
 			must(t, err)
 		}
-		place, err := objects.Open(objects.Config{URL: used.ContentURL})
+		dest, err := objects.Open(objects.Config{URL: used.ContentURL})
 		must(t, err)
-		must(t, place.Put(t.Context(), upload, strings.NewReader("{}"), 2, nil))
+		must(t, dest.Put(t.Context(), upload, strings.NewReader("{}"), 2, nil))
 		if _, err := migrate.Check(t.Context(), o.conf, used, o.from, zap.NewNop()); fault.KindOf(err) != fault.Conflict {
 			t.Errorf("owned %v: a dry run says %v", owned, err)
 		}
@@ -78,17 +78,17 @@ func TestStoppedMoveDoesNotContinueInABucketOfOthers(t *testing.T) {
 				must(t, p.Close())
 			}
 		}
-		if _, err := place.Head(t.Context(), upload); err != nil {
+		if _, err := dest.Head(t.Context(), upload); err != nil {
 			t.Errorf("owned %v: an upload of another origin is lost: %v", owned, err)
 		}
 		if s, err := migrate.ReadState(o.conf.Node.DataDir); err != nil || s.Target != to {
-			t.Errorf("the origin remembers the place %+v, %v", s.Target, err)
+			t.Errorf("the origin remembers the destination %+v, %v", s.Target, err)
 		}
 	}
-	place, _, err := o.move(t.Context(), to)
+	dest, _, err := o.move(t.Context(), to)
 	must(t, err)
-	defer place.Close()
-	belongs(t, to.ContentURL, place.Rows)
+	defer dest.Close()
+	belongs(t, to.ContentURL, dest.Rows)
 }
 
 func TestOriginWithABucketMovesItsRows(t *testing.T) {
@@ -101,10 +101,10 @@ func TestOriginWithABucketMovesItsRows(t *testing.T) {
 	_, err = o.from.Content.PutBlob(t.Context(), "v1", strings.NewReader(strings.Repeat("film", 5000)))
 	must(t, err)
 	o.from.ContentMover, o.conf.Origin.Content.URL = nil, to.ContentURL
-	place, _, err := o.move(t.Context(), to)
+	dest, _, err := o.move(t.Context(), to)
 	must(t, err)
-	defer place.Close()
-	belongs(t, to.ContentURL, place.Rows)
+	defer dest.Close()
+	belongs(t, to.ContentURL, dest.Rows)
 }
 
 func TestFailedMoveSaysWhatFailed(t *testing.T) {
@@ -137,11 +137,11 @@ func TestInterruptedComparisonOfAllRowsIsRepeated(t *testing.T) {
 	o := start(t, pgtest.Start(t).Database(t))
 	c := o.conf
 	o.target(t).Apply(&c)
-	place, err := migrate.Open(t.Context(), c, zap.NewNop())
+	dest, err := migrate.Open(t.Context(), c, zap.NewNop())
 	must(t, err)
-	defer place.Close()
+	defer dest.Close()
 	o.from.Databases = o.from.Databases[:1]
-	copyChanged := migrate.ChangedRows(o.from, place)
+	copyChanged := migrate.ChangedRows(o.from, dest)
 	ended, end := context.WithCancel(t.Context())
 	end()
 	if _, err := copyChanged(ended); err == nil {
@@ -149,7 +149,7 @@ func TestInterruptedComparisonOfAllRowsIsRepeated(t *testing.T) {
 	}
 	_, err = copyChanged(t.Context())
 	must(t, err)
-	if has, err := place.Rows.Bucket("key").Has([]byte("v1")); !has || err != nil {
+	if has, err := dest.Rows.Bucket("key").Has([]byte("v1")); !has || err != nil {
 		t.Errorf("a row was not copied: %v", err)
 	}
 }
