@@ -50,7 +50,7 @@ type Accounts struct {
 
 // Open reads the accounts in db, which must be opened with Sync.
 func Open(cfg Config, db *kv.DB) (*Accounts, error) {
-	const op = "account.Open"
+	const op = "origin/account.Open"
 	if db == nil {
 		return nil, fault.New(op, fault.Invalid, "the database is missing")
 	}
@@ -99,7 +99,7 @@ func (a *Accounts) findLocked(kind Kind, id string) (Entry, error) {
 	if e := a.entries[id]; e.Kind == kind && e.open(a.cfg.Now()) {
 		return e, nil
 	}
-	return Entry{}, fault.New("account.find", fault.NotFound, "no %s %.40q", kind, id)
+	return Entry{}, fault.New("origin/account.find", fault.NotFound, "no %s %.40q", kind, id)
 }
 
 // List returns the entries of a kind that have neither ended nor expired, the oldest first.
@@ -141,7 +141,7 @@ func (a *Accounts) add(e Entry) (Entry, error) {
 // makeRoom returns an error if there is no room for another entry. It may forget entries that ended
 // more than keepExpired ago. The caller holds mu.
 func (a *Accounts) makeRoom() error {
-	const op = "account.makeRoom"
+	const op = "origin/account.makeRoom"
 	if len(a.entries) < maxEntries {
 		return nil
 	}
@@ -149,7 +149,7 @@ func (a *Accounts) makeRoom() error {
 		return fault.Wrap(op, err)
 	}
 	if n := len(a.entries); n >= maxEntries {
-		return fault.New(op, fault.TooMany, "there are %d members, keys and invitations, limit %d; those that ended in the last %d days count too", n, maxEntries, int(keepExpired.Hours()/24))
+		return fault.New(op, fault.TooMany, "there are %d members, keys and invitations, limit %d, including those that ended in the last %d days", n, maxEntries, int(keepExpired.Hours()/24))
 	}
 	return nil
 }
@@ -177,7 +177,7 @@ func (a *Accounts) write(e Entry) (Entry, error) {
 
 // store writes an entry as it is. The caller holds mu.
 func (a *Accounts) store(e Entry) error {
-	const op = "account.store"
+	const op = "origin/account.store"
 	old, err := a.rows.Get([]byte(e.ID))
 	if err != nil && fault.KindOf(err) != fault.NotFound {
 		return fault.Wrap(op, err)
@@ -207,7 +207,7 @@ func (a *Accounts) used(e Entry) {
 	}
 	e.UsedAt = now.UnixMilli()
 	if err := a.store(e); err != nil {
-		a.cfg.Log.Warn("last use not written", zap.String("id", e.ID), zap.Error(err))
+		a.cfg.Log.Warn("last-used time not stored", zap.String("id", e.ID), zap.Error(err))
 	}
 }
 
@@ -222,5 +222,5 @@ func (a *Accounts) prune() error {
 			a.wake()
 		}
 	}
-	return fault.Wrap("account.prune", a.forget(func(e Entry) bool { return e.old(now) }))
+	return fault.Wrap("origin/account.prune", a.forget(func(e Entry) bool { return e.old(now) }))
 }

@@ -28,7 +28,7 @@ type NewKey struct {
 
 // AddKey makes an API key, and returns it with its secret.
 func (a *Accounts) AddKey(ctx context.Context, by Caller, k NewKey) (Entry, string, error) {
-	const op = "account.AddKey"
+	const op = "origin/account.AddKey"
 	if err := checkName(k.Name); err != nil {
 		return Entry{}, "", err
 	}
@@ -70,7 +70,7 @@ func (a *Accounts) AddKey(ctx context.Context, by Caller, k NewKey) (Entry, stri
 
 // mayGiveSite checks the site of a new key.
 func (c Caller) mayGiveSite(k NewKey) error {
-	const op = "account.mayGiveSite"
+	const op = "origin/account.mayGiveSite"
 	forViewers := slices.ContainsFunc(k.Scopes, func(s string) bool { return s == ViewersRead || s == ViewersWrite })
 	switch {
 	case forViewers && k.Site == "":
@@ -78,7 +78,7 @@ func (c Caller) mayGiveSite(k NewKey) error {
 	case !forViewers && k.Site != "":
 		return fault.At(op, fault.Invalid, "/site", "only for keys with %s or %s", ViewersRead, ViewersWrite)
 	case c.Site != "" && k.Site != "" && k.Site != c.Site:
-		return fault.At(op, fault.Forbidden, "/site", "%s acts for %s alone", c, c.Site)
+		return fault.At(op, fault.Forbidden, "/site", "%s is restricted to %s", c, c.Site)
 	}
 	return nil
 }
@@ -96,7 +96,7 @@ func (a *Accounts) ByKey(text string) (Caller, error) {
 	id, secret, ok := split(strings.TrimPrefix(strings.TrimPrefix(text, liveKey), testKey))
 	e, err := a.find(Key, id)
 	if !ok || err != nil || !sameHash(e.SecretHash, hash(secret)) {
-		return Caller{}, fault.New("account.ByKey", fault.Unauthorized, "this API key is unknown, has expired or was ended: make a new one (streamgate key create)")
+		return Caller{}, fault.New("origin/account.ByKey", fault.Unauthorized, "this API key is unknown, expired or revoked: create a new one (streamgate key create)")
 	}
 	a.used(e)
 	return e.Caller(), nil

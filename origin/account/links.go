@@ -28,7 +28,7 @@ type UploadLink struct {
 
 // AddLink stores an upload link, and returns it with its secret.
 func (a *Accounts) AddLink(l UploadLink, life time.Duration) (UploadLink, string, error) {
-	const op = "account.AddLink"
+	const op = "origin/account.AddLink"
 	life, err := LinkLife(life)
 	if err != nil {
 		return l, "", err
@@ -49,7 +49,7 @@ func LinkLife(wanted time.Duration) (time.Duration, error) {
 
 // Link returns the upload link with a secret. An unknown one is Unauthorized.
 func (a *Accounts) Link(secret string) (UploadLink, error) {
-	const op = "account.Link"
+	const op = "origin/account.Link"
 	unknown := fault.New(op, fault.Unauthorized, "this upload link is unknown or has expired: ask for a new one")
 	var l UploadLink
 	if !strings.HasPrefix(secret, uploadLink) || len(secret) != len(uploadLink)+secretChars {

@@ -24,7 +24,7 @@ const (
 
 // Invite makes an invitation, and returns it with its code.
 func (a *Accounts) Invite(ctx context.Context, by Caller, name string, role Role, life time.Duration) (Entry, string, error) {
-	const op = "account.Invite"
+	const op = "origin/account.Invite"
 	if err := checkName(name); err != nil {
 		return Entry{}, "", err
 	}
@@ -49,7 +49,7 @@ func (a *Accounts) Invite(ctx context.Context, by Caller, name string, role Role
 
 // Join makes the owner of a wallet a member. It needs the code of an invitation, which works once.
 func (a *Accounts) Join(ctx context.Context, code string, wallet model.Wallet) (Entry, error) {
-	const op = "account.Join"
+	const op = "origin/account.Join"
 	id, secret, ok := split(strings.TrimSpace(code))
 	a.mu.Lock()
 	i, err := a.findLocked(Invitation, id)
@@ -87,7 +87,7 @@ func (a *Accounts) MemberWith(wallet model.Wallet) (Entry, error) {
 	if e := a.byWallet(wallet); e.ID != "" {
 		return e, nil
 	}
-	return Entry{}, fault.New("account.MemberWith", fault.NotFound, "no member has this wallet")
+	return Entry{}, fault.New("origin/account.MemberWith", fault.NotFound, "no member has this wallet")
 }
 
 // byWallet returns the first member with a wallet. Two exist if two origins admitted the wallet at
@@ -129,7 +129,7 @@ func (a *Accounts) Remove(ctx context.Context, by Caller, kind Kind, id string) 
 
 // change changes an entry and those of the same wallet, unless no owner would be left.
 func (a *Accounts) change(ctx context.Context, by Caller, kind Kind, id string, do func(*Entry)) (Entry, error) {
-	const op = "account.change"
+	const op = "origin/account.change"
 	a.mu.Lock()
 	changed, err := a.changeLocked(by, kind, id, do)
 	if len(changed) > 0 {
@@ -144,7 +144,7 @@ func (a *Accounts) change(ctx context.Context, by Caller, kind Kind, id string, 
 }
 
 func (a *Accounts) changeLocked(by Caller, kind Kind, id string, do func(*Entry)) ([]Entry, error) {
-	const op = "account.change"
+	const op = "origin/account.change"
 	e, err := a.findLocked(kind, id)
 	if err != nil {
 		return nil, err
@@ -181,7 +181,7 @@ func (a *Accounts) changeLocked(by Caller, kind Kind, id string, do func(*Entry)
 
 // mayGive returns an error if the caller cannot do itself what a role may do.
 func (c Caller) mayGive(role Role) error {
-	const op = "account.mayGive"
+	const op = "origin/account.mayGive"
 	if !slices.Contains(Roles(), role) {
 		return fault.At(op, fault.Invalid, "/role", "%.40q: want owner, editor, analyst or operator", role)
 	}
@@ -191,7 +191,7 @@ func (c Caller) mayGive(role Role) error {
 func (c Caller) mayGiveScopes(field string, scopes []string) error {
 	for _, s := range scopes {
 		if !c.May(s) {
-			return fault.At("account.mayGive", fault.Forbidden, field, "it includes %s, which %s does not have", s, c)
+			return fault.At("origin/account.mayGive", fault.Forbidden, field, "it includes %s, which %s does not have", s, c)
 		}
 	}
 	return nil
@@ -200,7 +200,7 @@ func (c Caller) mayGiveScopes(field string, scopes []string) error {
 func checkName(name string) error {
 	printable := utf8.ValidString(name) && !strings.ContainsFunc(name, unicode.IsControl)
 	if !printable || strings.TrimSpace(name) == "" || utf8.RuneCountInString(name) > maxName {
-		return fault.At("account.checkName", fault.Invalid, "/name", "want a name of 1 to %d characters", maxName)
+		return fault.At("origin/account.checkName", fault.Invalid, "/name", "want a name of 1 to %d characters", maxName)
 	}
 	return nil
 }
@@ -211,7 +211,7 @@ func lifetime(d, usual, least, most time.Duration) (time.Duration, error) {
 		return usual, nil
 	}
 	if d < least || d > most {
-		return 0, fault.At("account.lifetime", fault.Invalid, "/expires_in", "%v: want %v to %v", d, least, most)
+		return 0, fault.At("origin/account.lifetime", fault.Invalid, "/expires_in", "%v: want %v to %v", d, least, most)
 	}
 	return d, nil
 }

@@ -41,18 +41,18 @@ func (a *Accounts) begin(s session) (string, error) {
 	s.BeganAt, s.Until = now, now.Add(SessionLife)
 	raw, err := json.Marshal(s)
 	if err != nil {
-		return "", fault.Wrap("account.begin", err)
+		return "", fault.Wrap("origin/account.begin", err)
 	}
 	cookie := newSecret()
-	return cookie, fault.Wrap("account.begin", a.sessions.PutTTL(hash(cookie), raw, SessionLife))
+	return cookie, fault.Wrap("origin/account.begin", a.sessions.PutTTL(hash(cookie), raw, SessionLife))
 }
 
 // BySession returns whose session a cookie is. Renewed means that the cookie must be sent again,
 // for another SessionLife. token is the hash of the current admin token. A session that has ended
 // is Unauthorized.
 func (a *Accounts) BySession(cookie string, token []byte) (who Caller, renewed bool, err error) {
-	const op = "account.BySession"
-	ended := fault.New(op, fault.Unauthorized, "you are not signed in, or not any more: sign in again")
+	const op = "origin/account.BySession"
+	ended := fault.New(op, fault.Unauthorized, "you are not signed in, or your login has ended: sign in again")
 	if len(cookie) != secretChars {
 		return who, false, ended
 	}
@@ -83,7 +83,7 @@ func (a *Accounts) BySession(cookie string, token []byte) (who Caller, renewed b
 func (a *Accounts) callerOf(s session, token []byte) (Caller, error) {
 	if s.Member == "" {
 		if !sameHash(s.Token, token) {
-			return Caller{}, fault.New("account.callerOf", fault.Unauthorized, "the admin token was replaced")
+			return Caller{}, fault.New("origin/account.callerOf", fault.Unauthorized, "the admin token was replaced")
 		}
 		who := AdminCaller()
 		who.Name = s.Name
@@ -122,7 +122,7 @@ func (a *Accounts) renew(cookie string, now time.Time) error {
 // SignOut ends a session.
 func (a *Accounts) SignOut(cookie string) error {
 	if err := a.sessions.Delete(hash(cookie)); err != nil {
-		return fault.Wrap("account.SignOut", err)
+		return fault.Wrap("origin/account.SignOut", err)
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -133,7 +133,7 @@ func (a *Accounts) SignOut(cookie string) error {
 // LoginLink makes a code that signs somebody in as the caller, once and within minutes. token is
 // the hash of the current admin token.
 func (a *Accounts) LoginLink(who Caller, token []byte) (code string, until time.Time, err error) {
-	const op = "account.LoginLink"
+	const op = "origin/account.LoginLink"
 	s := session{Member: who.ID, Name: who.Name, Until: a.cfg.Now().UTC().Truncate(time.Second).Add(linkLife)}
 	switch who.Kind {
 	case Admin:
@@ -141,7 +141,7 @@ func (a *Accounts) LoginLink(who Caller, token []byte) (code string, until time.
 	case Member:
 		s.Name = ""
 	default:
-		return "", until, fault.New(op, fault.Forbidden, "only the admin token and people can make login links")
+		return "", until, fault.New(op, fault.Forbidden, "only members and the admin token can create login links")
 	}
 	raw, err := json.Marshal(s)
 	if err != nil {
@@ -153,7 +153,7 @@ func (a *Accounts) LoginLink(who Caller, token []byte) (code string, until time.
 
 // UseLoginLink begins the session of a login link. name names the operator in the audit log.
 func (a *Accounts) UseLoginLink(code, name string, token []byte) (Caller, string, error) {
-	const op = "account.UseLoginLink"
+	const op = "origin/account.UseLoginLink"
 	var s session
 	if name != "" {
 		if err := checkName(name); err != nil {

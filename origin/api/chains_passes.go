@@ -37,7 +37,7 @@ func collectionOf(c passes.Collection) collectionBody {
 // whoPays returns an error that says what the operator must set up, unless somebody pays for passes.
 func (s *Server) whoPays() error {
 	if s.Passes == nil {
-		return fault.New("origin/api.whoPays", fault.Conflict, "nobody pays for passes here yet: the operator must set origin.claims.key_file and origin.claims.daily_limits. "+
+		return fault.New("origin/api.whoPays", fault.Conflict, "passes are not sponsored here: the operator must set origin.claims.key_file and origin.claims.daily_limits. "+
 			"You can also make passes with a key of your own: streamgate contract deploy access-pass")
 	}
 	return nil
@@ -114,7 +114,7 @@ func (s *Server) givenPasses(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if s.Passes == nil {
-		return fault.New("origin/api.givenPasses", fault.NotFound, "no passes were made at %s here", evm.Checksum(contract))
+		return fault.New("origin/api.givenPasses", fault.NotFound, "this origin did not deploy a collection at %s", evm.Checksum(contract))
 	}
 	c, gifts, err := s.Passes.Gifts(contract)
 	if err != nil {

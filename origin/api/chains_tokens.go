@@ -61,7 +61,7 @@ func indexQuery(r *http.Request, list string, params ...string) (model.IndexQuer
 	if b := in.Get("block"); b != "" {
 		n, err := strconv.ParseUint(b, 10, 63)
 		if err != nil {
-			return q, fault.At(op, fault.Invalid, "block", "want the number of a block")
+			return q, fault.At(op, fault.Invalid, "block", "want a block number")
 		}
 		q.Block = &n
 	}

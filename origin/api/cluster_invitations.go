@@ -50,7 +50,7 @@ func (s *Server) inviteNode(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if slices.Contains(in.Roles, model.OriginRole) && !Caller(r.Context()).May(account.PeopleWrite) {
-		return fault.At(op, fault.Forbidden, "/roles", "an origin has all keys and accounts, so only an owner can invite one")
+		return fault.At(op, fault.Forbidden, "/roles", "an origin holds all keys and accounts, so only an owner can invite one")
 	}
 	v := NodeInvite{Roles: in.Roles, Region: in.Region, Name: in.Name, Reusable: in.Reusable}
 	if in.ExpiresIn != "" {

@@ -40,7 +40,7 @@ func (s *Server) rotateKeys(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if in.Force && !in.Finish {
-		return fault.At("origin/api.rotateKeys", fault.Invalid, "/force", "force needs finish")
+		return fault.At("origin/api.rotateKeys", fault.Invalid, "/force", "force requires finish")
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), rotateTime)
 	defer cancel()

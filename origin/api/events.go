@@ -61,7 +61,7 @@ func eventQuery(r *http.Request) (q event.Query, err error) {
 	q.Video = model.VideoID(in.Get("video"))
 	for _, t := range strings.FieldsFunc(strings.Join(in["type"], ","), func(c rune) bool { return c == ',' }) {
 		if !slices.Contains(model.EventTypes, model.EventType(t)) {
-			return q, fault.At(op, fault.Invalid, "type", "%.40q is not a type of events; there are: %s", t, joinTypes())
+			return q, fault.At(op, fault.Invalid, "type", "%.40q is not an event type; valid types: %s", t, joinTypes())
 		}
 		q.Types = append(q.Types, model.EventType(t))
 	}
@@ -119,7 +119,7 @@ func (s *Server) streamEvents(w http.ResponseWriter, r *http.Request, q event.Qu
 	case s.streams <- struct{}{}:
 		defer func() { <-s.streams }()
 	default:
-		return fault.New(op, fault.TooMany, "%d event streams are open, which is the limit", cap(s.streams))
+		return fault.New(op, fault.TooMany, "the limit of %d open event streams is reached", cap(s.streams))
 	}
 	out := stream{w: w, rc: http.NewResponseController(w)}
 	if err := out.begin(at); err != nil {

@@ -57,7 +57,7 @@ func someFields(c schema.Call, next rest.Handler) rest.Handler {
 			return next(w, r)
 		}
 		if wantsStream(r) {
-			return fault.At("origin/api.someFields", fault.Invalid, schema.FieldsParam, "streams send whole events")
+			return fault.At("origin/api.someFields", fault.Invalid, schema.FieldsParam, "event streams do not support field selection")
 		}
 		fields, err := c.Fields(names)
 		if err != nil {

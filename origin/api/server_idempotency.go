@@ -106,7 +106,7 @@ func (s *Server) settle(ctx context.Context, key string, sum [32]byte, b *buffer
 		err = s.Replies.Settle(ctx, key, sum, reply)
 	}
 	if err != nil {
-		s.cfg.Log.Warn("answer not stored for its idempotency key", zap.String("request", obs.RequestID(ctx)), zap.Error(err))
+		s.cfg.Log.Warn("response not stored for its idempotency key", zap.String("request", obs.RequestID(ctx)), zap.Error(err))
 	}
 }
 

@@ -47,7 +47,7 @@ func (s *Server) batch(w http.ResponseWriter, r *http.Request) error {
 	case in.Patch == nil && in.Gate == nil && in.Publish == nil:
 		return fault.At(op, fault.Invalid, "/patch", "nothing to change: want patch, gate or publish")
 	case in.Patch != nil && in.Patch.Gate != nil:
-		return fault.At(op, fault.Invalid, "/patch/gate", "the gate belongs beside the patch, not into it")
+		return fault.At(op, fault.Invalid, "/patch/gate", "gate is a top-level field, not a field of patch")
 	}
 	var e model.VideoEdit
 	if in.Patch != nil {

@@ -72,7 +72,7 @@ func checkOffer(o model.Offer) error {
 	case o.URL == "" && len(o.Sales) == 0:
 		return fault.At(op, fault.Invalid, "/url", "give a url, sales or both; DELETE removes the offer")
 	case o.URL == "" && o.Words != "":
-		return fault.At(op, fault.Invalid, "/words", "words describe a url, which is missing")
+		return fault.At(op, fault.Invalid, "/words", "words requires a url")
 	case o.URL != "" && (err != nil || u.Scheme != "https" || u.Host == "" || u.User != nil || len(o.URL) > maxOfferURL):
 		return fault.At(op, fault.Invalid, "/url", "%.100q: want a URL that starts with https://, without a password, of at most %d bytes", o.URL, maxOfferURL)
 	case len([]rune(o.Words)) > maxOfferWords || strings.ContainsFunc(o.Words, func(r rune) bool { return !unicode.IsPrint(r) }):

@@ -48,7 +48,7 @@ func (s *Server) startPreview(w http.ResponseWriter, r *http.Request) error {
 	case v.Manifest == nil:
 		return fault.New(op, fault.Conflict, "the video is not ready yet: try again when it is")
 	case len(v.Gate) == 0:
-		return fault.New(op, fault.Conflict, "the video has no gate yet: say first who may watch")
+		return fault.New(op, fault.Conflict, "the video has no gate yet: choose who may watch first")
 	case in.As != model.AsHolder && gate.IsPublic(v.Gate):
 		return fault.At(op, fault.Conflict, "/as", "everybody may watch this video, so nobody is refused or cut off")
 	}

@@ -47,7 +47,7 @@ func (s *Server) events(w http.ResponseWriter, r *http.Request) error {
 	case s.streams <- struct{}{}:
 		defer func() { <-s.streams }()
 	default:
-		return fault.New("origin/api.events", fault.TooMany, "%d event streams are open, which is the limit", cap(s.streams))
+		return fault.New("origin/api.events", fault.TooMany, "the limit of %d open event streams is reached", cap(s.streams))
 	}
 	changes, err := s.Videos.Watch(r.Context(), id)
 	if err != nil {

@@ -59,7 +59,7 @@ func (c *Catalog) resumeAudit() error {
 
 // Append writes all lines durably, or none. Concurrent calls share an fsync.
 func (c *Catalog) Append(ctx context.Context, lines ...Line) error {
-	const op = "catalog.Append"
+	const op = "origin/catalog.Append"
 	if err := alive(ctx, op); err != nil {
 		return err
 	}
@@ -93,7 +93,7 @@ func (c *Catalog) Append(ctx context.Context, lines ...Line) error {
 
 // Lines returns a page of the audit log.
 func (c *Catalog) Lines(ctx context.Context, q LineQuery) (LinePage, error) {
-	const op = "catalog.Lines"
+	const op = "origin/catalog.Lines"
 	size, seen := pageSize(q.PageSize), 0
 	var page LinePage
 	from, err := readToken(op, q.PageToken)

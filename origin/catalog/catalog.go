@@ -63,7 +63,7 @@ type Catalog struct {
 
 // Open makes a catalog over db, which must be opened with Sync to be durable.
 func Open(cfg Config, db *kv.DB) (*Catalog, error) {
-	const op = "catalog.Open"
+	const op = "origin/catalog.Open"
 	if db == nil || cfg.FeedKeep < 0 || cfg.AuditKeep < 0 {
 		return nil, fault.New(op, fault.Invalid, "the database is missing or a limit is negative")
 	}
@@ -113,7 +113,7 @@ type row struct {
 
 // Create adds a video and returns it as stored, with Version 1. If the id exists, it fails with Conflict.
 func (c *Catalog) Create(ctx context.Context, v model.Video) (model.Video, error) {
-	const op = "catalog.Create"
+	const op = "origin/catalog.Create"
 	if v.ID == "" || len(v.ID) > maxIDLength {
 		return v, fault.At(op, fault.Invalid, "id", "video id %.80q: want 1 to %d characters", string(v.ID), maxIDLength)
 	}
@@ -144,7 +144,7 @@ func (c *Catalog) Create(ctx context.Context, v model.Video) (model.Video, error
 
 // Get returns a video, NotFound if there is none.
 func (c *Catalog) Get(ctx context.Context, id model.VideoID) (model.Video, error) {
-	const op = "catalog.Get"
+	const op = "origin/catalog.Get"
 	if err := alive(ctx, op); err != nil {
 		return model.Video{}, err
 	}
@@ -185,13 +185,13 @@ func (c *Catalog) Get(ctx context.Context, id model.VideoID) (model.Video, error
 }
 
 func noVideo(id model.VideoID) error {
-	return fault.New("catalog.getRow", fault.NotFound, "no video %.80q", string(id))
+	return fault.New("origin/catalog.getRow", fault.NotFound, "no video %.80q", string(id))
 }
 
 // Put replaces a video and returns it as stored, with the next Version. It fails with Conflict if v has an older Epoch or
 // another Version than the row, with NotFound if there is no such video. ID, Creator and CreatedAt never change.
 func (c *Catalog) Put(ctx context.Context, v model.Video) (model.Video, error) {
-	const op = "catalog.Put"
+	const op = "origin/catalog.Put"
 	return c.replace(ctx, op, v.ID, func(old model.Video) (model.Video, error) {
 		if v.Epoch < old.Epoch {
 			return v, fault.New(op, fault.Conflict, "video %s is at epoch %d, the write has %d", v.ID, old.Epoch, v.Epoch)
@@ -206,7 +206,7 @@ func (c *Catalog) Put(ctx context.Context, v model.Video) (model.Video, error) {
 // Claim makes the caller the owner of a video and returns the video. It increases the epoch, so that writes of previous
 // owners fail.
 func (c *Catalog) Claim(ctx context.Context, id model.VideoID) (model.Video, error) {
-	return c.replace(ctx, "catalog.Claim", id, func(old model.Video) (model.Video, error) {
+	return c.replace(ctx, "origin/catalog.Claim", id, func(old model.Video) (model.Video, error) {
 		old.Epoch++
 		return old, nil
 	})
@@ -246,7 +246,7 @@ func (c *Catalog) replace(ctx context.Context, op string, id model.VideoID,
 // Delete removes a video. An epoch older than the row's is Conflict. Deleting an unknown video is not an error, so a delete may
 // be repeated.
 func (c *Catalog) Delete(ctx context.Context, id model.VideoID, epoch uint64) error {
-	const op = "catalog.Delete"
+	const op = "origin/catalog.Delete"
 	if err := alive(ctx, op); err != nil {
 		return err
 	}
@@ -326,7 +326,7 @@ func (c *Catalog) getRow(t *kv.Txn, id model.VideoID) (row, error) {
 		return r, err
 	}
 	if err := json.Unmarshal(raw, &r); err != nil {
-		return r, fault.As("catalog.getRow", fault.Corrupt, err)
+		return r, fault.As("origin/catalog.getRow", fault.Corrupt, err)
 	}
 	r.raw, r.Playable = raw, r.playable()
 	return r, nil
@@ -351,12 +351,12 @@ func (c *Catalog) getManifest(t *kv.Txn, key []byte) (*model.Manifest, error) {
 		return nil, err
 	}
 	m := new(model.Manifest)
-	return m, fault.As("catalog.getManifest", fault.Corrupt, json.Unmarshal(raw, m))
+	return m, fault.As("origin/catalog.getManifest", fault.Corrupt, json.Unmarshal(raw, m))
 }
 
 // putRow replaces the row old, including its manifests, with v.
 func (c *Catalog) putRow(t *kv.Txn, old row, v model.Video) error {
-	const op = "catalog.putRow"
+	const op = "origin/catalog.putRow"
 	r := rowOf(v)
 	if err := c.putManifest(t, []byte(v.ID), old.HasManifest, old.Manifest, v.Manifest); err != nil {
 		return fault.Wrap(op, err)

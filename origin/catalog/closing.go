@@ -26,7 +26,7 @@ const (
 // KeepClosings stores closings until the sessions and logins would have ended anyway. They are on disk when it returns nil.
 // Storing one again is harmless.
 func (c *Catalog) KeepClosings(ctx context.Context, closings []model.Closing) error {
-	const op = "catalog.KeepClosings"
+	const op = "origin/catalog.KeepClosings"
 	if len(closings) == 0 || len(closings) > model.MaxClosings {
 		return fault.At(op, fault.Invalid, "/closings", "%d closings, want 1 to %d", len(closings), model.MaxClosings)
 	}
@@ -78,7 +78,7 @@ func (c *Catalog) SignedOut(id model.LoginID) (bool, error) { return c.signedOut
 // Closings returns the closings after a cursor. If the feed no longer has that position, it starts with the full list of
 // active closings.
 func (c *Catalog) Closings(ctx context.Context, after model.ClosingCursor) (model.ClosingPage, error) {
-	const op = "catalog.Closings"
+	const op = "origin/catalog.Closings"
 	if err := alive(ctx, op); err != nil {
 		return model.ClosingPage{}, err
 	}
@@ -103,7 +103,7 @@ func (c *Catalog) Closings(ctx context.Context, after model.ClosingCursor) (mode
 
 // listClosings returns a page of all active closings, sorted by id.
 func (c *Catalog) listClosings(at model.ClosingCursor) (model.ClosingPage, error) {
-	const op = "catalog.listClosings"
+	const op = "origin/catalog.listClosings"
 	page := model.ClosingPage{Next: at}
 	page.Next.From = ""
 	err := c.closed.Scan(nil, []byte(at.From), func(key, value []byte) (bool, error) {

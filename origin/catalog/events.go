@@ -77,7 +77,7 @@ func (c *Catalog) News() <-chan struct{} { return c.news }
 
 // Events returns up to limit events that were not dropped yet; those of a video in order.
 func (c *Catalog) Events(limit int) ([]model.Event, error) {
-	const op = "catalog.Events"
+	const op = "origin/catalog.Events"
 	var out []model.Event
 	err := c.happened.Scan(nil, nil, func(_, value []byte) (bool, error) {
 		var e model.Event
@@ -92,7 +92,7 @@ func (c *Catalog) Events(limit int) ([]model.Event, error) {
 
 // DropEvents deletes events that are stored elsewhere.
 func (c *Catalog) DropEvents(events []model.Event) error {
-	return fault.Wrap("catalog.DropEvents", c.db.Update(func(t *kv.Txn) error {
+	return fault.Wrap("origin/catalog.DropEvents", c.db.Update(func(t *kv.Txn) error {
 		for _, e := range events {
 			if err := t.Delete(c.happened, []byte(e.Key)); err != nil {
 				return err
@@ -109,5 +109,5 @@ func (c *Catalog) Title(id model.VideoID) (string, error) {
 	if e := c.index.byID[id]; e != nil {
 		return e.Title, nil
 	}
-	return "", fault.New("catalog.Title", fault.NotFound, "no video %.80q", string(id))
+	return "", fault.New("origin/catalog.Title", fault.NotFound, "no video %.80q", string(id))
 }

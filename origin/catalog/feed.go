@@ -90,7 +90,7 @@ func openFeed(bucket *kv.Bucket, keep uint64) (*Feed, error) {
 	if err == nil && f.generation == 0 {
 		f.generation, err = f.begin()
 	}
-	return f, fault.Wrap("catalog.openFeed", err)
+	return f, fault.Wrap("origin/catalog.openFeed", err)
 }
 
 // begin creates the generation of a new feed.
@@ -108,7 +108,7 @@ func seqKey(n uint64) []byte { return binary.BigEndian.AppendUint64(nil, n) }
 func (f *Feed) append(t *kv.Txn, c any) error {
 	payload, err := json.Marshal(c)
 	if err != nil {
-		return fault.Wrap("catalog.append", err)
+		return fault.Wrap("origin/catalog.append", err)
 	}
 	next := f.Last() + 1
 	if next > f.keep {
@@ -165,7 +165,7 @@ func (f *Feed) Read(after uint64, limit int) ([]Entry, error) {
 		out = append(out, Entry{Seq: n, Payload: append([]byte(nil), value...)})
 		return len(out) < limit, nil
 	})
-	return out, fault.Wrap("catalog.Read", err)
+	return out, fault.Wrap("origin/catalog.Read", err)
 }
 
 // grown reports whether more of a video is ready.

@@ -38,7 +38,7 @@ type reserved struct {
 // runs the request and then calls Settle or Release. Otherwise the reply is the stored answer. A key whose request is still
 // running is Conflict; a key that was used for another request is Unsupported.
 func (c *Catalog) Reserve(ctx context.Context, key string, fingerprint [32]byte) (*Reply, error) {
-	const op = "catalog.Reserve"
+	const op = "origin/catalog.Reserve"
 	if key == "" || len(key) > maxKeyLength {
 		return nil, fault.At(op, fault.Invalid, "Idempotency-Key", "the key must have 1 to %d characters", maxKeyLength)
 	}
@@ -77,9 +77,9 @@ func (c *Catalog) Reserve(ctx context.Context, key string, fingerprint [32]byte)
 
 // Settle stores the answer of a reserved key for a day.
 func (c *Catalog) Settle(_ context.Context, key string, fingerprint [32]byte, r Reply) error {
-	const op = "catalog.Settle"
+	const op = "origin/catalog.Settle"
 	if len(r.Body) > maxReplyBytes {
-		return fault.New(op, fault.TooLarge, "answer is %d bytes, limit %d", len(r.Body), maxReplyBytes)
+		return fault.New(op, fault.TooLarge, "response is %d bytes, limit %d", len(r.Body), maxReplyBytes)
 	}
 	raw, err := json.Marshal(reserved{Fingerprint: fingerprint, Reply: &r})
 	if err != nil {
@@ -90,5 +90,5 @@ func (c *Catalog) Settle(_ context.Context, key string, fingerprint [32]byte, r 
 
 // Release frees a reserved key whose request had no effect.
 func (c *Catalog) Release(_ context.Context, key string) error {
-	return fault.Wrap("catalog.Release", c.replies.Delete([]byte(key)))
+	return fault.Wrap("origin/catalog.Release", c.replies.Delete([]byte(key)))
 }

@@ -39,7 +39,7 @@ func (c *Catalog) Unfinished(ctx context.Context) ([]model.VideoID, error) {
 	return c.index.ids(func(e *entry) bool {
 		return e.State == model.Uploaded || e.State == model.Probed || e.State == model.Transcoding ||
 			(e.Pending || e.Replaces != nil) && (e.State == model.Packaged || e.State == model.Published)
-	}), alive(ctx, "catalog.Unfinished")
+	}), alive(ctx, "origin/catalog.Unfinished")
 }
 
 const (
@@ -78,7 +78,7 @@ type Page struct {
 
 // List returns a page of videos. A malformed page token is Invalid.
 func (c *Catalog) List(ctx context.Context, q ListQuery) (Page, error) {
-	const op = "catalog.List"
+	const op = "origin/catalog.List"
 	from, err := readToken(op, q.PageToken)
 	if err == nil {
 		err = alive(ctx, op)

@@ -18,7 +18,7 @@ const (
 // Consume marks a nonce as used. Of all callers in the cluster exactly one succeeds, all others get Conflict. An expired
 // nonce is Conflict too, because it may have been used and forgotten.
 func (c *Catalog) Consume(ctx context.Context, nonce string, expires time.Time) error {
-	const op = "catalog.Consume"
+	const op = "origin/catalog.Consume"
 	if len(nonce) < minNonce || len(nonce) > maxNonce || !alphanumeric(nonce) {
 		return fault.At(op, fault.Invalid, "nonce", "the nonce must have %d to %d letters and digits", minNonce, maxNonce)
 	}

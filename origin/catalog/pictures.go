@@ -30,7 +30,7 @@ type blurred struct {
 // Pictures returns the pictures of a video, NotFound if there is none. It reads only the beginning of the manifest, which
 // has megabytes for a long video.
 func (c *Catalog) Pictures(ctx context.Context, id model.VideoID) (p Pictures, err error) {
-	const op = "catalog.Pictures"
+	const op = "origin/catalog.Pictures"
 	if err := alive(ctx, op); err != nil {
 		return p, err
 	}
@@ -80,12 +80,12 @@ func head(manifest []byte) (length time.Duration, poster *model.Blob, err error)
 			err = d.Decode(&other)
 		}
 	}
-	return length, poster, fault.As("catalog.head", fault.Corrupt, err)
+	return length, poster, fault.As("origin/catalog.head", fault.Corrupt, err)
 }
 
 // PutBlurred stores which poster was made from a frame of a video. It is deleted with the video.
 func (c *Catalog) PutBlurred(ctx context.Context, id model.VideoID, frame string, poster model.Blob) error {
-	const op = "catalog.PutBlurred"
+	const op = "origin/catalog.PutBlurred"
 	if err := alive(ctx, op); err != nil {
 		return err
 	}

@@ -29,7 +29,7 @@ func (c *Catalog) putPrevious(t *kv.Txn, old row, v model.Video) error {
 	if m := old.Manifest; m != nil && has(v.Previous, m.Root) && !has(old.Previous, m.Root) {
 		raw, err := json.Marshal(m)
 		if err != nil {
-			return fault.Wrap("catalog.putPrevious", err)
+			return fault.Wrap("origin/catalog.putPrevious", err)
 		}
 		return t.Put(c.manifests, previousKey(v.ID, m.Root), raw)
 	}
@@ -48,9 +48,9 @@ func (c *Catalog) previous(ctx context.Context, v model.Video) (out []*model.Man
 			err = json.Unmarshal(raw, m)
 		}
 		if err != nil {
-			return nil, fault.Wrap("catalog.previous", err)
+			return nil, fault.Wrap("origin/catalog.previous", err)
 		}
 		out = append(out, m)
 	}
-	return out, alive(ctx, "catalog.previous")
+	return out, alive(ctx, "origin/catalog.previous")
 }

@@ -30,7 +30,7 @@ func beginningKey(id model.VideoID) []byte { return []byte(string(id) + "/beginn
 
 // Gate returns the gate of a published video, NotFound for any other. It does not read the manifest.
 func (c *Catalog) Gate(ctx context.Context, id model.VideoID) (json.RawMessage, error) {
-	const op = "catalog.Gate"
+	const op = "origin/catalog.Gate"
 	if err := alive(ctx, op); err != nil {
 		return nil, err
 	}
@@ -54,17 +54,17 @@ func (c *Catalog) Published(ctx context.Context, id model.VideoID) error {
 // Listed returns the published videos that the edges' home page lists, newest first, without manifests.
 func (c *Catalog) Listed(ctx context.Context) ([]model.Video, error) {
 	all, err := c.all(ctx, ListQuery{State: model.Published, Listed: true}, model.MaxListed)
-	return all, fault.Wrap("catalog.Listed", err)
+	return all, fault.Wrap("origin/catalog.Listed", err)
 }
 
 // Facts returns what edges may know about a published video, or one whose beginning is ready. NotFound for any other.
 func (c *Catalog) Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, error) {
 	v, err := c.Get(ctx, id)
 	if err != nil {
-		return model.PublicVideo{}, fault.Wrap("catalog.Facts", err)
+		return model.PublicVideo{}, fault.Wrap("origin/catalog.Facts", err)
 	}
 	if !v.Playable {
-		return model.PublicVideo{}, fault.New("catalog.Facts", fault.NotFound, "video %s is not published", id)
+		return model.PublicVideo{}, fault.New("origin/catalog.Facts", fault.NotFound, "video %s is not published", id)
 	}
 	if v.Manifest == nil {
 		v.Manifest = v.Beginning
@@ -74,11 +74,11 @@ func (c *Catalog) Facts(ctx context.Context, id model.VideoID) (model.PublicVide
 	}
 	common, err := c.CommonSites(ctx, v.Creator)
 	if err != nil {
-		return model.PublicVideo{}, fault.Wrap("catalog.Facts", err)
+		return model.PublicVideo{}, fault.Wrap("origin/catalog.Facts", err)
 	}
 	previous, err := c.previous(ctx, v)
 	if err != nil {
-		return model.PublicVideo{}, fault.Wrap("catalog.Facts", err)
+		return model.PublicVideo{}, fault.Wrap("origin/catalog.Facts", err)
 	}
 	return model.PublicVideo{ID: v.ID, Title: v.Title, Version: v.Version, Gate: v.Gate, Manifest: v.Manifest, Poster: v.Poster, Sites: site.Join(v.Sites, common), Offer: v.Offer,
 		Description: v.Description, Chapters: v.Chapters, Previous: previous}, nil

@@ -13,7 +13,7 @@ import (
 
 // PutSeries adds a series, or replaces the one with its id.
 func (c *Catalog) PutSeries(ctx context.Context, s model.Series) (model.Series, error) {
-	const op = "catalog.PutSeries"
+	const op = "origin/catalog.PutSeries"
 	if err := alive(ctx, op); err != nil {
 		return s, err
 	}
@@ -36,7 +36,7 @@ func (c *Catalog) PutSeries(ctx context.Context, s model.Series) (model.Series, 
 
 // GetSeries returns a series, NotFound if there is none.
 func (c *Catalog) GetSeries(ctx context.Context, id model.SeriesID) (s model.Series, err error) {
-	const op = "catalog.GetSeries"
+	const op = "origin/catalog.GetSeries"
 	if err := alive(ctx, op); err != nil {
 		return s, err
 	}
@@ -49,7 +49,7 @@ func (c *Catalog) GetSeries(ctx context.Context, id model.SeriesID) (s model.Ser
 
 // AllSeries returns all series, in the order of their ids.
 func (c *Catalog) AllSeries(ctx context.Context) (out []model.Series, err error) {
-	const op = "catalog.AllSeries"
+	const op = "origin/catalog.AllSeries"
 	err = c.series.Scan(nil, nil, func(_, raw []byte) (bool, error) {
 		var s model.Series
 		if err := json.Unmarshal(raw, &s); err != nil {
@@ -63,7 +63,7 @@ func (c *Catalog) AllSeries(ctx context.Context) (out []model.Series, err error)
 
 // DeleteSeries deletes a series. It is no error if there is none.
 func (c *Catalog) DeleteSeries(ctx context.Context, id model.SeriesID) error {
-	const op = "catalog.DeleteSeries"
+	const op = "origin/catalog.DeleteSeries"
 	if err := alive(ctx, op); err != nil {
 		return err
 	}

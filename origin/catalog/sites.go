@@ -13,7 +13,7 @@ import (
 
 // CommonSites returns the sites whose pages may show all videos of a creator.
 func (c *Catalog) CommonSites(ctx context.Context, creator string) ([]model.Site, error) {
-	const op = "catalog.CommonSites"
+	const op = "origin/catalog.CommonSites"
 	if err := alive(ctx, op); err != nil {
 		return nil, err
 	}
@@ -30,7 +30,7 @@ func (c *Catalog) CommonSites(ctx context.Context, creator string) ([]model.Site
 
 // Sites returns all sites whose pages may show a published video. It does not read the manifest.
 func (c *Catalog) Sites(ctx context.Context, id model.VideoID) ([]model.Site, error) {
-	const op = "catalog.Sites"
+	const op = "origin/catalog.Sites"
 	var r struct {
 		Creator string       `json:"creator"`
 		Sites   []model.Site `json:"sites"`
@@ -45,7 +45,7 @@ func (c *Catalog) Sites(ctx context.Context, id model.VideoID) ([]model.Site, er
 // SetCommonSites replaces the sites for all videos of a creator. One entry of the feed tells the
 // edges, in the same transaction.
 func (c *Catalog) SetCommonSites(ctx context.Context, creator string, sites []model.Site) error {
-	const op = "catalog.SetCommonSites"
+	const op = "origin/catalog.SetCommonSites"
 	before, err := c.CommonSites(ctx, creator)
 	if err != nil || slices.Equal(before, sites) {
 		return err

@@ -21,7 +21,7 @@ func textKey(video model.VideoID, revision string) []byte {
 // PutText stores the captions that a creator uploaded for a video. It returns the revision, which is the same for the same
 // text.
 func (c *Catalog) PutText(ctx context.Context, video model.VideoID, text []byte) (revision string, err error) {
-	const op = "catalog.PutText"
+	const op = "origin/catalog.PutText"
 	if len(text) > maxTextBytes {
 		return "", fault.New(op, fault.TooLarge, "the captions are %d bytes, limit %d", len(text), maxTextBytes)
 	}
@@ -35,7 +35,7 @@ func (c *Catalog) PutText(ctx context.Context, video model.VideoID, text []byte)
 
 // Text returns captions that PutText stored.
 func (c *Catalog) Text(ctx context.Context, video model.VideoID, revision string) ([]byte, error) {
-	const op = "catalog.Text"
+	const op = "origin/catalog.Text"
 	if err := alive(ctx, op); err != nil {
 		return nil, err
 	}
@@ -45,7 +45,7 @@ func (c *Catalog) Text(ctx context.Context, video model.VideoID, revision string
 
 // KeepTexts deletes all texts of a video but these revisions.
 func (c *Catalog) KeepTexts(ctx context.Context, video model.VideoID, revisions ...string) error {
-	const op = "catalog.KeepTexts"
+	const op = "origin/catalog.KeepTexts"
 	prefix := textKey(video, "")
 	var old [][]byte
 	err := c.texts.Scan(prefix, nil, func(key, _ []byte) (bool, error) {

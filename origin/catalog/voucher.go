@@ -16,7 +16,7 @@ const maxVoucherLife = 32 * 24 * time.Hour
 // KeepVoucher stores the signature with which a contract account signed in, until the login and its sessions have ended.
 // Storing it again is harmless.
 func (c *Catalog) KeepVoucher(ctx context.Context, v model.Voucher, until time.Time) error {
-	const op = "catalog.KeepVoucher"
+	const op = "origin/catalog.KeepVoucher"
 	if n := len(v.Signature); v.Chain == 0 || n == 0 || n > model.MaxSignatureBytes {
 		return fault.At(op, fault.Invalid, "voucher", "bad voucher: signature of %d bytes, chain %d", n, v.Chain)
 	}
@@ -37,7 +37,7 @@ func (c *Catalog) KeepVoucher(ctx context.Context, v model.Voucher, until time.T
 
 // Voucher returns a stored voucher, NotFound if it is unknown or expired.
 func (c *Catalog) Voucher(ctx context.Context, id model.VoucherID) (model.Voucher, error) {
-	const op = "catalog.Voucher"
+	const op = "origin/catalog.Voucher"
 	if err := alive(ctx, op); err != nil {
 		return model.Voucher{}, err
 	}

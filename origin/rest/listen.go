@@ -66,7 +66,7 @@ func Serve(ctx context.Context, l net.Listener, conf *tls.Config, h http.Handler
 	}
 	stopping()
 	if n := shutDown(srv, &open); n > 0 {
-		log.Warn("requests cut at shutdown", zap.Int64("requests", n))
+		log.Warn("requests aborted at shutdown", zap.Int64("requests", n))
 	}
 	cut()
 	_ = srv.Close() // an error of a connection that ends anyway

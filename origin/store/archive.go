@@ -49,7 +49,7 @@ func (s section) head() []byte {
 
 // Archive prepares a CAR of a folder and of some files by name. It does not read raw blocks.
 func (s *Store) Archive(ctx context.Context, tree string, files map[string][]byte) (*Archive, error) {
-	const op = "store.Archive"
+	const op = "origin/store.Archive"
 	content, err := parse(op, tree)
 	if err != nil {
 		return nil, err
@@ -118,7 +118,7 @@ func (a *Archive) block(ctx context.Context, c cid.Cid) ([]byte, error) {
 	}
 	b, err := a.store.reads.Get(ctx, c)
 	if err != nil {
-		return nil, fromIPLD("store.Archive", err)
+		return nil, fromIPLD("origin/store.Archive", err)
 	}
 	return b.RawData(), nil
 }

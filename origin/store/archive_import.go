@@ -44,7 +44,7 @@ func (i *ArchiveImport) Blocks() (all, known int) { return len(i.here), i.known 
 // ImportArchive reads a CAR with one root. It checks every block against its CID, and that the CAR has exactly the blocks below
 // the root. All blocks belong to owner until Drop, also after a failure.
 func (s *Store) ImportArchive(ctx context.Context, owner model.VideoID, r io.Reader) (*ArchiveImport, error) {
-	const op = "store.ImportArchive"
+	const op = "origin/store.ImportArchive"
 	if err := checkOwner(op, owner); err != nil {
 		return nil, err
 	}
@@ -93,7 +93,7 @@ func kindOfRead(err error) fault.Kind {
 
 // whole checks that the CAR has exactly the blocks that its root leads to.
 func (i *ArchiveImport) whole(ctx context.Context, root cid.Cid) error {
-	const op = "store.whole"
+	const op = "origin/store.whole"
 	all, err := walk(ctx, root, i.block)
 	if err != nil {
 		return err
@@ -108,7 +108,7 @@ func (i *ArchiveImport) whole(ctx context.Context, root cid.Cid) error {
 		}
 	}
 	if len(all) != len(i.here) {
-		return fault.New(op, fault.Invalid, "the CAR has %d blocks that are not below its root", len(i.here)-len(all))
+		return fault.New(op, fault.Invalid, "the CAR has %d blocks that are not reachable from its root", len(i.here)-len(all))
 	}
 	data, err := i.block(ctx, root)
 	if err != nil {
@@ -134,18 +134,18 @@ func (i *ArchiveImport) whole(ctx context.Context, root cid.Cid) error {
 // block returns a block of the CAR. Other blocks of the store are not available to it.
 func (i *ArchiveImport) block(ctx context.Context, c cid.Cid) ([]byte, error) {
 	if _, there := i.here[c]; !there {
-		return nil, fault.New("store.ImportArchive", fault.Invalid, "the CAR is incomplete: block %s is missing", c)
+		return nil, fault.New("origin/store.ImportArchive", fault.Invalid, "the CAR is incomplete: block %s is missing", c)
 	}
 	b, err := i.store.reads.Get(ctx, c)
 	if err != nil {
-		return nil, fromIPLD("store.ImportArchive", err)
+		return nil, fromIPLD("origin/store.ImportArchive", err)
 	}
 	return b.RawData(), nil
 }
 
 // File returns a file of the root folder, nil if there is none of this name.
 func (i *ArchiveImport) File(ctx context.Context, name string, limitBytes int64) ([]byte, error) {
-	const op = "store.File"
+	const op = "origin/store.File"
 	c, there := i.names[name]
 	if !there {
 		return nil, nil
@@ -172,7 +172,7 @@ func (i *ArchiveImport) File(ctx context.Context, name string, limitBytes int64)
 
 // Accept checks that the content folder has exactly these entries, and that each blob is as described.
 func (i *ArchiveImport) Accept(ctx context.Context, entries []Entry) (root string, err error) {
-	const op = "store.Accept"
+	const op = "origin/store.Accept"
 	for _, e := range entries {
 		if err := i.checkBlob(ctx, e.Blob); err != nil {
 			return "", fault.Wrap(op, fault.New(e.Path, fault.KindOf(err), "%w", err))
@@ -197,7 +197,7 @@ func (i *ArchiveImport) Accept(ctx context.Context, entries []Entry) (root strin
 
 // checkBlob compares a blob of the manifest with the blocks.
 func (i *ArchiveImport) checkBlob(ctx context.Context, b model.Blob) error {
-	const op = "store.checkBlob"
+	const op = "origin/store.checkBlob"
 	c, err := parse(op, b.CID)
 	if err != nil {
 		return err
@@ -242,7 +242,7 @@ func (i *ArchiveImport) checkBlob(ctx context.Context, b model.Blob) error {
 
 // AddHolder makes a video a holder of the accepted content, besides the import's owner. It may be repeated.
 func (i *ArchiveImport) AddHolder(ctx context.Context, to model.VideoID) error {
-	const op = "store.AddHolder"
+	const op = "origin/store.AddHolder"
 	if err := checkOwner(op, to); err != nil {
 		return err
 	}

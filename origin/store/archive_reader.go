@@ -53,7 +53,7 @@ func (r *ArchiveReader) Seek(offset int64, whence int) (int64, error) {
 		offset += r.a.Size
 	}
 	if offset < 0 {
-		return 0, fault.New("store.Seek", fault.Invalid, "offset %d is negative", offset)
+		return 0, fault.New("origin/store.Seek", fault.Invalid, "offset %d is negative", offset)
 	}
 	r.at = offset
 	return offset, nil
@@ -61,7 +61,7 @@ func (r *ArchiveReader) Seek(offset int64, whence int) (int64, error) {
 
 // load reads the part of the CAR at the current offset.
 func (r *ArchiveReader) load() error {
-	const op = "store.ArchiveReader"
+	const op = "origin/store.ArchiveReader"
 	if err := r.ctx.Err(); err != nil {
 		return fault.As(op, fault.Unavailable, err)
 	}

@@ -20,7 +20,7 @@ type RawBlock struct{ Hash, Data []byte }
 // Hashes returns the multihashes of a video's blocks, one after the other in ascending order. They
 // are the same as long as the video has the same content.
 func (s *Store) Hashes(ctx context.Context, owner model.VideoID) ([]byte, error) {
-	const op = "store.Hashes"
+	const op = "origin/store.Hashes"
 	prefix := heldBy(owner)
 	var out []byte
 	err := s.backend.Scan(prefix, nil, func(key, _ []byte) (bool, error) {
@@ -36,7 +36,7 @@ func (s *Store) Hashes(ctx context.Context, owner model.VideoID) ([]byte, error)
 // AppendBlock appends the data of a block to dst. It always checks the data, whatever Config.Verify says:
 // a damaged block is Corrupt, an unknown one NotFound.
 func (s *Store) AppendBlock(dst, hash []byte) ([]byte, error) {
-	const op = "store.AppendBlock"
+	const op = "origin/store.AppendBlock"
 	c := cid.NewCidV1(cid.Raw, multihash.Multihash(hash))
 	err := s.backend.View(blockKey(hash), func(v []byte) error {
 		if err := check(c, v); err != nil {
@@ -55,7 +55,7 @@ const putBytes = 1 << 20
 // PutBlocks stores blocks for a video. A block that does not match its hash is Corrupt. After a failure some
 // of them may be stored.
 func (s *Store) PutBlocks(ctx context.Context, owner model.VideoID, blocks []RawBlock) error {
-	const op = "store.PutBlocks"
+	const op = "origin/store.PutBlocks"
 	if err := checkOwner(op, owner); err != nil {
 		return err
 	}
@@ -83,7 +83,7 @@ func (s *Store) PutBlocks(ctx context.Context, owner model.VideoID, blocks []Raw
 
 func (s *Store) write(ctx context.Context, b Batch) error {
 	if err := ctx.Err(); err != nil {
-		return fault.As("store.write", fault.Unavailable, err)
+		return fault.As("origin/store.write", fault.Unavailable, err)
 	}
 	s.mu.RLock() // or a drop could delete a block that got a new holder
 	defer s.mu.RUnlock()

@@ -33,7 +33,7 @@ func heldKey(owner model.VideoID, hash []byte) []byte { return append(heldBy(own
 // Drop removes a video as a holder, and deletes the blocks that no other video holds. It returns the number of deleted
 // blocks. It may be repeated after a failure, and called for a video without blocks.
 func (s *Store) Drop(ctx context.Context, owner model.VideoID) (deleted int, err error) {
-	const op = "store.Drop"
+	const op = "origin/store.Drop"
 	if err := checkOwner(op, owner); err != nil {
 		return 0, err
 	}
@@ -57,7 +57,7 @@ func (s *Store) Drop(ctx context.Context, owner model.VideoID) (deleted int, err
 // Release is Drop for a single blob. It also releases blocks that the blob shares with other blobs of the same video, so
 // the caller must know that there are none.
 func (s *Store) Release(ctx context.Context, owner model.VideoID, b model.Blob) error {
-	const op = "store.Release"
+	const op = "origin/store.Release"
 	if err := checkOwner(op, owner); err != nil {
 		return err
 	}
@@ -123,7 +123,7 @@ const maxHolders = 256
 
 // Holders returns the videos that hold a block, none for an unknown block. A malformed CID is Invalid.
 func (s *Store) Holders(_ context.Context, text string) (owners []model.VideoID, err error) {
-	const op = "store.Holders"
+	const op = "origin/store.Holders"
 	c, err := parse(op, text)
 	if err != nil {
 		return nil, err
@@ -154,16 +154,16 @@ func (s *Store) Owners(ctx context.Context) ([]model.VideoID, error) {
 		for _, name := range names {
 			owners = append(owners, model.VideoID(name))
 		}
-		return owners, fault.Wrap("store.Owners", err)
+		return owners, fault.Wrap("origin/store.Owners", err)
 	}
 	var from []byte
 	for {
 		if err := ctx.Err(); err != nil {
-			return nil, fault.As("store.Owners", fault.Unavailable, err)
+			return nil, fault.As("origin/store.Owners", fault.Unavailable, err)
 		}
 		next, err := s.ownerFrom(from)
 		if err != nil {
-			return nil, fault.Wrap("store.Owners", err)
+			return nil, fault.Wrap("origin/store.Owners", err)
 		}
 		if next == "" {
 			return owners, nil
@@ -183,7 +183,7 @@ func (s *Store) ownerFrom(from []byte) (owner model.VideoID, err error) {
 				return false, nil
 			}
 		}
-		return false, fault.New("store.ownerFrom", fault.Corrupt, "bad key %q", key)
+		return false, fault.New("origin/store.ownerFrom", fault.Corrupt, "bad key %q", key)
 	})
 	return owner, err
 }

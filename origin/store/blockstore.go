@@ -78,10 +78,10 @@ func (a *adapter) View(_ context.Context, c cid.Cid, callback func([]byte) error
 func check(c cid.Cid, data []byte) error {
 	got, err := c.Prefix().Sum(data)
 	if err != nil {
-		return fault.As("store.check", fault.Corrupt, err)
+		return fault.As("origin/store.check", fault.Corrupt, err)
 	}
 	if !got.Equals(c) {
-		return fault.New("store.check", fault.Corrupt, "block %s has the data of %s", c, got)
+		return fault.New("origin/store.check", fault.Corrupt, "block %s has the data of %s", c, got)
 	}
 	return nil
 }
@@ -119,7 +119,7 @@ func (a *adapter) Put(ctx context.Context, b blocks.Block) error {
 // put implements Put, and returns whether the block existed. If it did, only the owner is added.
 func (a *adapter) put(ctx context.Context, b blocks.Block) (there bool, err error) {
 	if a.owner == "" {
-		return false, fault.New("store.Put", fault.Internal, "block %s has no owner", b.Cid())
+		return false, fault.New("origin/store.Put", fault.Internal, "block %s has no owner", b.Cid())
 	}
 	if err := ctx.Err(); err != nil {
 		return false, err
@@ -151,7 +151,7 @@ func (a *adapter) PutMany(ctx context.Context, bs []blocks.Block) error {
 
 // DeleteBlock always fails: a block is deleted when its last holder is dropped.
 func (a *adapter) DeleteBlock(_ context.Context, c cid.Cid) error {
-	return fault.New("store.DeleteBlock", fault.Unsupported, "block %s is deleted with its last holder", c)
+	return fault.New("origin/store.DeleteBlock", fault.Unsupported, "block %s can only be deleted by dropping its last holder", c)
 }
 
 // AllKeysChan lists all blocks as raw CIDs. The channel closes after the last one or when ctx ends.

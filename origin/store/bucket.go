@@ -42,7 +42,7 @@ func OpenBucket(ctx context.Context, b Bucket) (Objects, objects.Store, error) {
 		if k := fault.KindOf(err); b.MustClaim || k == fault.Conflict || k == fault.Unsupported {
 			return nil, nil, fault.Wrap(op, err)
 		}
-		b.Log.Warn("it is not known whether another database uses the bucket for content", zap.Error(err))
+		b.Log.Warn("could not check whether another database owns the content bucket", zap.Error(err))
 	}
 	return o, large, nil
 }

@@ -48,7 +48,7 @@ func (s *Store) Difference(ctx context.Context, to *Store, owner model.VideoID) 
 // CopyBlock copies a block of a video to another store, unless it is there, and compares what it reads there with
 // the hash. It returns the size of the block. One that is damaged here is Corrupt, a deleted one NotFound.
 func (s *Store) CopyBlock(ctx context.Context, to *Store, owner model.VideoID, hash []byte) (size int, sent bool, err error) {
-	const op = "store.CopyBlock"
+	const op = "origin/store.CopyBlock"
 	there, err := to.backend.Has(blockKey(hash))
 	if err != nil {
 		return 0, false, fault.Wrap(op, err)
@@ -72,7 +72,7 @@ func (s *Store) CopyBlock(ctx context.Context, to *Store, owner model.VideoID, h
 		return 0, false, fault.Wrap(op, err)
 	}
 	if _, err := to.checkBlock(hash); err != nil {
-		return 0, false, fault.New(op, fault.Unavailable, "a block cannot be read where it was stored: %w", err)
+		return 0, false, fault.New(op, fault.Unavailable, "a block cannot be read back after it was stored: %w", err)
 	}
 	return len(data), true, nil
 }
@@ -87,10 +87,10 @@ func (s *Store) checkBlock(hash []byte) (int, error) {
 func (s *Store) ReleaseBlocks(ctx context.Context, owner model.VideoID, hashes [][]byte) error {
 	for some := range slices.Chunk(hashes, dropBatch) {
 		if err := ctx.Err(); err != nil {
-			return fault.As("store.ReleaseBlocks", fault.Unavailable, err)
+			return fault.As("origin/store.ReleaseBlocks", fault.Unavailable, err)
 		}
 		if _, err := s.release(owner, some); err != nil {
-			return fault.Wrap("store.ReleaseBlocks", err)
+			return fault.Wrap("origin/store.ReleaseBlocks", err)
 		}
 	}
 	return nil

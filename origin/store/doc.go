@@ -5,7 +5,7 @@
 // per node. A blob of up to 1 MiB is a single raw block, for which any IPFS tool computes the same
 // CID. A larger blob is a UnixFS file whose leaves are fetched one by one.
 //
-// Every block belongs to the videos that stored it, its holders. Dropping a video deletes the
+// The videos that stored a block are its holders. Dropping a video deletes the
 // blocks that no other video holds. Writes are durable when a call returns. The store serves any
 // block to any caller; who may read a video is decided elsewhere.
 package store

@@ -29,7 +29,7 @@ type Entry struct {
 // PutTree makes a UnixFS folder from blobs in the store and returns the CID of its root, which does not depend on the order
 // of the entries. The folder's blocks are stored for the video, which must hold the blobs already.
 func (s *Store) PutTree(ctx context.Context, owner model.VideoID, entries []Entry) (root string, err error) {
-	const op = "store.PutTree"
+	const op = "origin/store.PutTree"
 	if err := checkOwner(op, owner); err != nil {
 		return "", err
 	}
@@ -58,7 +58,7 @@ type folder struct {
 
 // add adds a file at a path below the folder.
 func (f *folder) add(path []string, b model.Blob) error {
-	const op = "store.add"
+	const op = "origin/store.add"
 	name := path[0]
 	if name == "" || name == "." || name == ".." || len(path) > maxTreeDepth {
 		return fault.New(op, fault.Invalid, "bad path element %q", name)
@@ -126,17 +126,17 @@ func (t tree) put(ctx context.Context, f *folder) (ipld.Node, error) {
 // file returns the node for a link to a blob. It does not read raw blocks, of which a film has 20
 // GB: a link needs only CID and size.
 func (t tree) file(ctx context.Context, b model.Blob) (ipld.Node, error) {
-	c, err := parse("store.PutTree", b.CID)
+	c, err := parse("origin/store.PutTree", b.CID)
 	if err != nil {
 		return nil, err
 	}
 	if c.Type() != cid.Raw {
 		n, err := t.dag.Get(ctx, c)
-		return n, fromIPLD("store.PutTree", err)
+		return n, fromIPLD("origin/store.PutTree", err)
 	}
 	size, err := t.store.reads.GetSize(ctx, c)
 	if err != nil {
-		return nil, fromIPLD("store.PutTree", err)
+		return nil, fromIPLD("origin/store.PutTree", err)
 	}
 	raw, err := merkledag.NewRawNodeWPrefix(nil, builder())
 	if err != nil {

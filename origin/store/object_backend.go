@@ -97,12 +97,12 @@ func (o *objectBackend) View(key []byte, fn func(value []byte) error) error {
 	value, err := objects.ReadAll(ctx, o.objects, objectName(key), size)
 	if err != nil {
 		if k := fault.KindOf(err); k == fault.NotFound || k == fault.TooLarge { // the row exists, so this is damage
-			err = fault.As("store.View", fault.Corrupt, err)
+			err = fault.As("origin/store.View", fault.Corrupt, err)
 		}
 		return err
 	}
 	if int64(len(value)) != size {
-		return fault.New("store.View", fault.Corrupt, "%s has %d bytes, want %d", objectName(key), len(value), size)
+		return fault.New("origin/store.View", fault.Corrupt, "%s has %d bytes, want %d", objectName(key), len(value), size)
 	}
 	return fn(value)
 }
@@ -115,7 +115,7 @@ func parseRow(row []byte) (value []byte, size int64, err error) {
 	case len(row) == 9 && row[0] == asObject:
 		return nil, int64(binary.BigEndian.Uint64(row[1:])), nil
 	}
-	return nil, -1, fault.New("store.parseRow", fault.Corrupt, "a row of %d bytes is neither a value nor the size of an object", len(row))
+	return nil, -1, fault.New("origin/store.parseRow", fault.Corrupt, "a row of %d bytes is neither a value nor the size of an object", len(row))
 }
 
 // Has implements Backend.
@@ -185,7 +185,7 @@ func (o *objectBackend) removeObjects(ctx context.Context, keys [][]byte) error 
 		return nil
 	}
 	if err := o.objects.Delete(ctx, names...); err != nil {
-		o.log.Warn("deleted content is still in the bucket, and is deleted within a day", zap.Int("objects", len(names)), zap.Error(err))
+		o.log.Warn("deleted content is still in the bucket; cleanup retries within a day", zap.Int("objects", len(names)), zap.Error(err))
 	}
 	return nil
 }
@@ -210,7 +210,7 @@ func (o *objectBackend) Run(ctx context.Context) error {
 			return err
 		}
 		if err != nil && ctx.Err() == nil {
-			o.log.Warn("the bucket was not searched for content that nothing uses", zap.Error(err))
+			o.log.Warn("bucket not swept for unreferenced content", zap.Error(err))
 			next = sweepAgain
 		}
 		select {

@@ -58,7 +58,7 @@ func newOwner(db *kv.DB, rows Backend, large objects.Store, restoring bool) (*ow
 
 // claim makes the bucket belong to the database. It fails with Conflict if it belongs to another one.
 func (o *owner) claim(ctx context.Context) error {
-	const op = "store.claim"
+	const op = "origin/store.claim"
 	ctx, cancel := context.WithTimeout(ctx, claimTimeout)
 	defer cancel()
 	raw, err := objects.ReadAll(ctx, o.objects, OwnerObject, ownerBytes)
@@ -99,7 +99,7 @@ func (o *owner) checkUnowned(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		return fault.At("store.claim", fault.Conflict, "origin.content.url", "%s has content that this database does not know, such as %s: choose another bucket or prefix, or delete the content if no origin uses it", o.objects, object.Name)
+		return fault.At("origin/store.claim", fault.Conflict, "origin.content.url", "%s has content that this database does not know, such as %s: choose another bucket or prefix, or delete the content if no origin uses it", o.objects, object.Name)
 	}
 	return nil
 }

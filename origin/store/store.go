@@ -50,7 +50,7 @@ type Store struct {
 // New makes a store over a backend.
 func New(cfg Config, backend Backend, metrics *Metrics) (*Store, error) {
 	if backend == nil || metrics == nil {
-		return nil, fault.New("store.New", fault.Invalid, "backend or metrics are missing")
+		return nil, fault.New("origin/store.New", fault.Invalid, "backend or metrics are missing")
 	}
 	s := &Store{backend: backend, verify: cfg.Verify, metrics: metrics}
 	s.reads = blockstore.NewIdStore(&adapter{store: s})
@@ -65,7 +65,7 @@ func builder() cid.Prefix {
 // PutBlob stores the data of r for a video and returns its CIDs. It needs memory for about one leaf. After a failure the
 // blocks written so far belong to the video until Drop.
 func (s *Store) PutBlob(ctx context.Context, owner model.VideoID, r io.Reader) (model.Blob, error) {
-	const op = "store.PutBlob"
+	const op = "origin/store.PutBlob"
 	if err := checkOwner(op, owner); err != nil {
 		return model.Blob{}, err
 	}
@@ -118,7 +118,7 @@ func (r *recorder) AddMany(ctx context.Context, ns []ipld.Node) error {
 // Block returns a copy of a raw block. A malformed CID is Invalid, an unknown one NotFound, and with Config.Verify a
 // damaged block is Corrupt.
 func (s *Store) Block(ctx context.Context, text string) ([]byte, error) {
-	const op = "store.Block"
+	const op = "origin/store.Block"
 	c, err := parse(op, text)
 	if err != nil {
 		return nil, err
@@ -134,22 +134,22 @@ func (s *Store) Block(ctx context.Context, text string) ([]byte, error) {
 
 // Has reports whether the block exists. A malformed CID is Invalid.
 func (s *Store) Has(ctx context.Context, text string) (bool, error) {
-	c, err := parse("store.Has", text)
+	c, err := parse("origin/store.Has", text)
 	if err != nil {
 		return false, err
 	}
 	there, err := s.reads.Has(ctx, c)
-	return there, fault.Wrap("store.Has", err)
+	return there, fault.Wrap("origin/store.Has", err)
 }
 
 // Size returns a block's size in bytes without reading it. Its errors are those of Block.
 func (s *Store) Size(ctx context.Context, text string) (int64, error) {
-	c, err := parse("store.Size", text)
+	c, err := parse("origin/store.Size", text)
 	if err != nil {
 		return 0, err
 	}
 	n, err := s.reads.GetSize(ctx, c)
-	return int64(n), fromIPLD("store.Size", err)
+	return int64(n), fromIPLD("origin/store.Size", err)
 }
 
 // fromIPLD turns boxo's not-found error into a fault.

@@ -13,7 +13,7 @@ import (
 
 // Share makes a video a holder of all blocks of another one. It may be repeated after a failure.
 func (s *Store) Share(ctx context.Context, from, to model.VideoID) error {
-	const op = "store.Share"
+	const op = "origin/store.Share"
 	if err := checkOwner(op, to); err != nil {
 		return err
 	}
@@ -42,10 +42,10 @@ func (s *Store) Share(ctx context.Context, from, to model.VideoID) error {
 	}
 }
 
-// DropTree is Drop for the blocks of a folder, except those that are also below one of the folders, or are one of the
-// blobs, in keep. After a failure, blocks may stay until Drop.
+// DropTree releases a folder's blocks, except those reachable from the folders and blobs in keep. After a failure,
+// blocks may remain until Drop.
 func (s *Store) DropTree(ctx context.Context, owner model.VideoID, root string, keep ...string) (deleted int, err error) {
-	const op = "store.DropTree"
+	const op = "origin/store.DropTree"
 	if err := checkOwner(op, owner); err != nil {
 		return 0, err
 	}
@@ -87,14 +87,14 @@ func (s *Store) DropTree(ctx context.Context, owner model.VideoID, root string, 
 
 // below returns the CIDs of a blob or folder and of all blocks below it, parents first.
 func (s *Store) below(ctx context.Context, root string) ([]cid.Cid, error) {
-	c, err := parse("store.below", root)
+	c, err := parse("origin/store.below", root)
 	if err != nil {
 		return nil, err
 	}
 	all, err := walk(ctx, c, func(ctx context.Context, c cid.Cid) ([]byte, error) {
 		b, err := s.reads.Get(ctx, c)
 		if err != nil {
-			return nil, fromIPLD("store.below", err)
+			return nil, fromIPLD("origin/store.below", err)
 		}
 		return b.RawData(), nil
 	})

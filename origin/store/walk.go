@@ -20,7 +20,7 @@ type visitedBlock struct {
 // walk returns the root and all blocks below it, each once, parents first. It reads only nodes; the sizes of raw blocks come
 // from their links. get limits the number of blocks.
 func walk(ctx context.Context, root cid.Cid, get func(context.Context, cid.Cid) ([]byte, error)) ([]visitedBlock, error) {
-	const op = "store.walk"
+	const op = "origin/store.walk"
 	var out []visitedBlock
 	seen := map[cid.Cid]bool{root: true}
 	stack := []*ipld.Link{{Cid: root}}
@@ -60,14 +60,14 @@ func node(c cid.Cid, data []byte) (*merkledag.ProtoNode, error) {
 		return nil, err
 	}
 	n, err := merkledag.DecodeProtobuf(data)
-	return n, fault.As("store.node", fault.Invalid, err)
+	return n, fault.As("origin/store.node", fault.Invalid, err)
 }
 
 // ours rejects CIDs that do not match the store's profile (see the package comment).
 func ours(c cid.Cid) error {
 	p := c.Prefix()
 	if p.Version != 1 || p.MhType != multihash.SHA2_256 || p.MhLength != 32 || p.Codec != cid.Raw && p.Codec != cid.DagProtobuf {
-		return fault.New("store.ours", fault.Invalid, "block %s: want CIDv1, raw or dag-pb, sha2-256", c)
+		return fault.New("origin/store.ours", fault.Invalid, "block %s: want CIDv1, raw or dag-pb, sha2-256", c)
 	}
 	return nil
 }

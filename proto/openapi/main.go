@@ -1,5 +1,5 @@
-// Command openapi writes the OpenAPI document of the creators' API: proto/streamgate/api/v1 says what is
-// in it, and part.json adds what no rpc can be, such as tus, pages and streams. proto/generate.sh runs it.
+// Command openapi generates the OpenAPI document of the creators' API from proto/streamgate/api/v1. part.json adds
+// the routes that have no rpc, such as tus, pages and streams. proto/generate.sh runs it.
 package main
 
 import (

@@ -39,7 +39,7 @@ func CheckRequest(method, path string, query url.Values, mediaType string, body 
 		err = message(of, tidy(given), "")
 	}
 	if err != nil {
-		return fmt.Errorf("the body of %s is no %s: %w", route, of.Name(), err)
+		return fmt.Errorf("the body of %s is not a valid %s: %w", route, of.Name(), err)
 	}
 	return nil
 }

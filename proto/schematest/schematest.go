@@ -1,4 +1,4 @@
-// Package schematest checks requests and answers of the creators' API against its schema, proto/streamgate/api/v1.
+// Package schematest checks requests and responses of the creators' API against its schema, proto/streamgate/api/v1.
 // Only tests import it.
 package schematest
 
@@ -79,7 +79,7 @@ func Check(method, path string, status int, mediaType string, body []byte) error
 		return nil
 	}
 	if err := read(of, body); err != nil {
-		return fmt.Errorf("the answer to %s is no %s: %w", route, of.Name(), err)
+		return fmt.Errorf("the response to %s is not a valid %s: %w", route, of.Name(), err)
 	}
 	return nil
 }
@@ -101,7 +101,7 @@ func problem(route string, body []byte) error {
 		err = read(of, known)
 	}
 	if err != nil {
-		return fmt.Errorf("the error of %s is no Problem: %w", route, err)
+		return fmt.Errorf("the error of %s is not a valid Problem: %w", route, err)
 	}
 	return nil
 }
@@ -142,7 +142,7 @@ func decode(raw []byte) (v any, err error) {
 		return nil, err
 	}
 	if _, err := dec.Token(); !errors.Is(err, io.EOF) {
-		return nil, errors.New("there is more after the JSON")
+		return nil, errors.New("trailing data after the JSON")
 	}
 	return v, nil
 }

@@ -1,6 +1,6 @@
-// Package gatebuilder helps people who build a gate without JSON. It finds the contract that they mean, by its
-// address, its page at a marketplace or its name, and says in words whom a gate lets in.
+// Package gatebuilder helps creators build a gate without writing JSON. It finds a contract by its address, its
+// marketplace page or its name, and describes in words whom a gate admits.
 //
-// Nothing here is fetched from the web: links are only parsed, and a watcher reads the chain. Names come
-// from contracts that anybody may have written, so they are shown and never trusted.
+// It fetches nothing from the web: links are only parsed, and a watcher reads the chain. Names come from arbitrary
+// contracts, so they are displayed but never trusted.
 package gatebuilder

@@ -53,7 +53,7 @@ func problemOf(facts []model.ContractFacts, silent []string, found bool, chains 
 	}
 	switch {
 	case len(silent) > 0 && (!found || len(silent) < len(facts)):
-		return &Problem{"no-answer", strings.Join(silent, ", ") + " does not answer just now: try again in a moment"}
+		return &Problem{"no-answer", strings.Join(silent, ", ") + " is not responding: try again in a moment"}
 	case found:
 		return nil
 	case is(model.KindOther):

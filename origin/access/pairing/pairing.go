@@ -1,8 +1,8 @@
-// Package pairing keeps the pairings of screens and phones for all edges, so that both sides can use
-// different edges, and an edge can restart in between.
+// Package pairing stores the pairings of screens and phones for all edges, so that the two devices can use
+// different edges and an edge can restart during a pairing.
 //
-// Pairings are only in memory. They last for some minutes, anybody can request them, and a screen
-// asks for a new code if this origin forgets them.
+// Pairings are held in memory only. They expire after a few minutes and anybody can request one; if this origin
+// loses them, the screen asks for a new code.
 package pairing
 
 import (
@@ -68,9 +68,9 @@ func (r *Registry) Add(p model.Pairing) error {
 	case old != nil && r.now().Before(old.Until):
 		return fault.New(op, fault.Conflict, "the code is in use")
 	case len(r.pairings) >= maxPairings:
-		return fault.New(op, fault.TooMany, "too many screens wait for a phone: try again in some minutes")
+		return fault.New(op, fault.TooMany, "too many pairings are pending: try again in a few minutes")
 	case r.perNetwork[p.Screen.Network] >= maxPerNetwork:
-		return fault.New(op, fault.TooMany, "too many screens in your network wait for a phone: try again in some minutes")
+		return fault.New(op, fault.TooMany, "too many pairings are pending in your network: try again in a few minutes")
 	case old != nil:
 		r.remove(old)
 	}

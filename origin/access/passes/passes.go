@@ -1,8 +1,8 @@
-// Package passes makes collections of passes for creators who have none, and gives them to lists of people. The
-// operator's key signs and pays, within the daily budget that it also has for viewers (origin/access/sponsor).
+// Package passes deploys pass collections for creators who have none, and mints passes to lists of wallets. The
+// operator's key signs and pays, from the same daily budget as viewers' claims (origin/access/sponsor).
 //
-// Each pass has its number before it is minted, so no wallet gets a second one after a restart. What the budget of
-// a day does not cover continues by itself the next day.
+// Each pass is assigned its token id before it is minted, so a restart never mints a second one to a wallet. Work
+// that exceeds one day's budget resumes automatically the next day.
 package passes
 
 import (
@@ -113,7 +113,7 @@ func (s *Service) Create(ctx context.Context, n NewCollection) (Collection, erro
 	}
 	payer := s.cfg.Payers[n.Chain]
 	if payer == nil {
-		return Collection{}, fault.At(op, fault.Invalid, "/chain", "nobody pays for passes on chain %d here, only on %v", n.Chain, s.cfg.Chains)
+		return Collection{}, fault.At(op, fault.Invalid, "/chain", "passes are not sponsored on chain %d, only on %v", n.Chain, s.cfg.Chains)
 	}
 	c := &collection{Collection: Collection{Chain: n.Chain, Name: n.Name, Symbol: n.Symbol, Supply: n.Supply, State: Waiting, CreatedAt: time.Now().UTC().Truncate(time.Second), CreatedBy: n.By}}
 	if c.Symbol == "" {
@@ -127,7 +127,7 @@ func (s *Service) Create(ctx context.Context, n NewCollection) (Collection, erro
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(s.collections) >= maxCollections {
-		return Collection{}, fault.New(op, fault.TooMany, "%d collections, which is the limit", maxCollections)
+		return Collection{}, fault.New(op, fault.TooMany, "the limit of %d collections is reached", maxCollections)
 	}
 	if err := saveCollection(s.cfg.Store, c.Collection); err != nil {
 		return Collection{}, fault.Wrap(op, err)
@@ -159,10 +159,10 @@ func (s *Service) Give(contract model.Address, wallets []model.Wallet) (int, err
 	defer s.mu.Unlock()
 	c := s.collections[contract]
 	if c == nil {
-		return 0, fault.New(op, fault.NotFound, "no passes were made at %s here", evm.Checksum(contract))
+		return 0, fault.New(op, fault.NotFound, "this origin did not deploy a collection at %s", evm.Checksum(contract))
 	}
 	if c.State == Failed {
-		return 0, fault.New(op, fault.Conflict, "the contract could not be made: %s", c.Detail)
+		return 0, fault.New(op, fault.Conflict, "the contract could not be deployed: %s", c.Detail)
 	}
 	has := map[model.Wallet]bool{{}: true} // nobody has the key of the zero address
 	for _, g := range c.gifts {
@@ -208,7 +208,7 @@ func (s *Service) Gifts(contract model.Address) (Collection, []Gift, error) {
 	defer s.mu.Unlock()
 	c := s.collections[contract]
 	if c == nil {
-		return Collection{}, nil, fault.New("origin/access/passes.Gifts", fault.NotFound, "no passes were made at %s here", evm.Checksum(contract))
+		return Collection{}, nil, fault.New("origin/access/passes.Gifts", fault.NotFound, "this origin did not deploy a collection at %s", evm.Checksum(contract))
 	}
 	out := make([]Gift, len(c.gifts))
 	for i, g := range c.gifts {

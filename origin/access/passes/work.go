@@ -148,7 +148,7 @@ func after(was State, err error) (State, string) {
 	case err == nil:
 		return Done, ""
 	case strings.Contains(err.Error(), "insufficient funds"):
-		return was, "the operator's account has too few coins: ask the operator to send it some"
+		return was, "the operator's account has insufficient funds: ask the operator to top it up"
 	case kind == fault.Conflict, kind == fault.Invalid, kind == fault.Unsupported:
 		return Failed, fault.Public(err)
 	}

@@ -1,9 +1,9 @@
-// Package preview makes the grants with which members of a video's team see what viewers will see, without a
-// pass and before the video is published.
+// Package preview issues the grants that let a video's team see what viewers will see, without a pass and before
+// the video is published.
 //
-// A preview has a video id of its own, so that nothing counts it for the video. This origin knows which video it
-// stands for, in memory only: after a restart, the creator starts a new one. A grant ends after a few minutes, and
-// at once when its member leaves.
+// A preview has its own video id, so it does not count towards the video's figures. The mapping to the real video
+// is held in memory only: after a restart, the creator starts a new preview. A grant expires after a few minutes,
+// and ends immediately when its member leaves.
 package preview
 
 import (

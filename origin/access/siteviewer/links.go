@@ -78,7 +78,7 @@ func (v *Viewers) Add(ctx context.Context, site model.Site, account, by, message
 	l := Link{ID: s.ID, Site: site, Account: account, Wallet: s.Wallet, CreatedAt: now, ExpiresAt: s.Until, By: by, Login: []byte(s.Login), Voucher: s.Voucher}
 	err = v.DB.Update(func(t *kv.Txn) error {
 		if _, err := t.Get(v.ended, []byte(l.ID)); err == nil || fault.KindOf(err) != fault.NotFound {
-			return cmp.Or(err, fault.New(op, fault.Conflict, "this link was ended: ask for a new message"))
+			return cmp.Or(err, fault.New(op, fault.Conflict, "this link was revoked: request a new message"))
 		}
 		raw, err := t.Get(v.links, l.key())
 		if err == nil {

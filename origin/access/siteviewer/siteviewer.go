@@ -1,9 +1,9 @@
 // Package siteviewer lets customers' sites show gated videos to their own users. A viewer signs once to link a
 // wallet to an account at the site. From then on, the site's backend opens sessions for that account.
 //
-// The gate decides for the linked wallet as for any viewer, here and then at each block on the edge. A link
-// belongs to the site that the wallet's message names: no other site can use it. It ends on the day that the
-// message states, or when the site or the viewer ends it.
+// The gate applies to the linked wallet as to any viewer: it is checked here first, and then by the edge at each
+// block. Only the site named in the signed message can use a link. The link expires on the date in that message,
+// and the site or the viewer can revoke it earlier.
 package siteviewer
 
 import (

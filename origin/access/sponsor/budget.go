@@ -80,7 +80,7 @@ func (b *Budget) Take(chain model.ChainID, cost *big.Int) (Reservation, error) {
 		return Reservation{}, fault.Wrap(op, err)
 	}
 	if spent.Add(spent, cost); spent.Cmp(b.daily[chain]) > 0 {
-		return Reservation{}, fault.New(op, fault.TooMany, "what the operator pays in a day is used up: try again tomorrow, or send the transaction yourself")
+		return Reservation{}, fault.New(op, fault.TooMany, "the daily budget for sponsored claims is used up: try again tomorrow, or send the transaction yourself")
 	}
 	if err := b.store.PutTTL(key, spent.Bytes(), keepSpent); err != nil {
 		return Reservation{}, fault.Wrap(op, err)

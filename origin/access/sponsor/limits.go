@@ -36,11 +36,11 @@ func (l *limits) take(w model.Wallet, address string) error {
 	}
 	switch {
 	case l.counts[w.String()] >= l.perWallet:
-		return fault.New(op, fault.TooMany, "this wallet has had %d claims paid today: try again tomorrow, or send the transaction yourself", l.perWallet)
+		return fault.New(op, fault.TooMany, "this wallet has used its %d sponsored claims today: try again tomorrow, or send the transaction yourself", l.perWallet)
 	case l.counts[address] >= l.perAddress:
-		return fault.New(op, fault.TooMany, "%d claims from your network were paid today: try again tomorrow, or send the transaction yourself", l.perAddress)
+		return fault.New(op, fault.TooMany, "your network has used its %d sponsored claims today: try again tomorrow, or send the transaction yourself", l.perAddress)
 	case len(l.counts) >= maxCounted:
-		return fault.New(op, fault.TooMany, "too many viewers claim today: try again tomorrow, or send the transaction yourself")
+		return fault.New(op, fault.TooMany, "too many viewers have claimed today: try again tomorrow, or send the transaction yourself")
 	}
 	l.counts[w.String()]++
 	l.counts[address]++

@@ -1,10 +1,9 @@
-// Package sponsor pays for the claims of viewers without coins: the operator's key sends the transaction
-// that gets a wallet its free pass.
+// Package sponsor pays the gas for viewers who have no funds: the operator's key sends the transaction that claims
+// a wallet's free pass.
 //
-// Each day and chain has a budget, which survives a restart. What a transaction can cost at most is taken
-// from it before anything is signed; the rest is given back when the transaction is in a block. Wallets
-// and network addresses have limits of their own. The sale's contract checks that the wallet itself signed
-// the claim.
+// Each chain has a daily budget, which survives a restart. A transaction's maximum cost is reserved before
+// anything is signed, and the unused part is refunded once the transaction is mined. Wallets and network addresses
+// have their own rate limits. The sale contract verifies that the wallet itself signed the claim.
 package sponsor
 
 import (
@@ -117,7 +116,7 @@ func (s *Sponsor) Claim(ctx context.Context, video model.VideoID, c model.Signed
 	const op = "origin/access/sponsor.Claim"
 	payer := s.cfg.Payers[c.Chain]
 	if payer == nil {
-		return model.ClaimStatus{}, fault.New(op, fault.NotFound, "nobody pays for claims on chain %d here: send the transaction yourself", c.Chain)
+		return model.ClaimStatus{}, fault.New(op, fault.NotFound, "claims are not sponsored on chain %d: send the transaction yourself", c.Chain)
 	}
 	v, err := s.videos.Facts(ctx, video)
 	if err != nil {
@@ -129,7 +128,7 @@ func (s *Sponsor) Claim(ctx context.Context, video model.VideoID, c model.Signed
 	select {
 	case s.slots <- struct{}{}:
 	default:
-		return model.ClaimStatus{}, fault.New(op, fault.TooMany, "%d claims are under way: try again in a minute", maxUnderWay)
+		return model.ClaimStatus{}, fault.New(op, fault.TooMany, "%d claims are pending: try again in a minute", maxUnderWay)
 	}
 	if err := s.limits.take(c.Wallet, c.Client); err != nil {
 		<-s.slots
@@ -171,7 +170,7 @@ func (s *Sponsor) carryOut(ctx context.Context, payer Payer, c model.SignedClaim
 		}
 	}
 	s.states.Add(status.ID, status)
-	s.log.Info("claim carried out", zap.String("wallet", c.Wallet.Short()), zap.Uint64("chain", uint64(c.Chain)), zap.String("state", string(status.State)), zap.Uint64("block", block), zap.Error(err))
+	s.log.Info("claim completed", zap.String("wallet", c.Wallet.Short()), zap.Uint64("chain", uint64(c.Chain)), zap.String("state", string(status.State)), zap.Uint64("block", block), zap.Error(err))
 }
 
 // check looks at the sale before any money is reserved.

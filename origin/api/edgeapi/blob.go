@@ -63,7 +63,7 @@ func (s *Server) facts(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if v.Manifest != nil && v.Manifest.IsBeginning() && !r.URL.Query().Has("beginnings") {
-		return fault.New("origin/api/edgeapi.facts", fault.NotFound, "only the beginning of video %s is ready, which this edge cannot serve", id)
+		return fault.New("origin/api/edgeapi.facts", fault.NotFound, "video %s is only partly packaged, and this edge does not support early playback", id)
 	}
 	return rest.Send(w, http.StatusOK, v)
 }

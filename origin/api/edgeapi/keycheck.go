@@ -102,7 +102,7 @@ func (s *Server) checkProofs(ctx context.Context, req keyRequest, g gate, now ti
 		return fault.At(op, fault.Forbidden, "/login", "%s", fault.Detail(err))
 	}
 	if !who.Opens(req.Video) {
-		return fault.At(op, fault.Forbidden, "/login", "the login is for the video %q alone", who.Video)
+		return fault.At(op, fault.Forbidden, "/login", "the login is restricted to the video %q", who.Video)
 	}
 	if who.AtSite {
 		if sites, err := s.Facts.Sites(ctx, req.Video); err != nil || !site.HasHost(sites, who.Domain) {
@@ -135,7 +135,7 @@ func (s *Server) checkEdgeReceipt(req keyRequest, node model.NodeName) error {
 	rec := req.Receipt
 	switch {
 	case rec.Decision != model.Granted && rec.Decision != model.Restored:
-		return fault.At(op, fault.Forbidden, "/receipt/decision", "a receipt for %q gives no right to keys", rec.Decision)
+		return fault.At(op, fault.Forbidden, "/receipt/decision", "a receipt for %q does not grant access to keys", rec.Decision)
 	case rec.Video != req.Video:
 		return fault.At(op, fault.Forbidden, "/receipt/video", "the receipt is for another video")
 	case rec.Wallet != req.Wallet:

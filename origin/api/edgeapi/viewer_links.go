@@ -35,7 +35,7 @@ func (s *Server) viewerLinks(w http.ResponseWriter, r *http.Request) error {
 	case who.Video != "" || who.AtSite:
 		return fault.At(op, fault.Forbidden, "/login", "the login only opens videos: sign in on a page of this service")
 	case who.ByContract: // an edge could have made the login up
-		return fault.At(op, fault.Forbidden, "/login", "a contract account ends its links at the site where it made them")
+		return fault.At(op, fault.Forbidden, "/login", "a contract account must revoke a link at the site where it was created")
 	}
 	if q.End != "" {
 		if err := s.ViewerLinks.EndOf(r.Context(), q.Wallet, q.End); err != nil {

@@ -31,7 +31,7 @@ func (s *Server) call(ctx context.Context, c schema.Call, in *dynamicpb.Message)
 	}
 	out, err := message(c, w.header.Get("Content-Type"), w.body.Bytes())
 	if err != nil {
-		return nil, connect.NewError(connect.CodeInternal, fmt.Errorf("the answer of %s does not fit the schema: %w", c.Route(), err))
+		return nil, connect.NewError(connect.CodeInternal, fmt.Errorf("the response of %s does not match the schema: %w", c.Route(), err))
 	}
 	resp := connect.NewResponse(out)
 	copyHeaders(resp.Header(), w.header)
@@ -88,7 +88,7 @@ func (a *answer) WriteHeader(status int) {
 func (a *answer) Write(b []byte) (int, error) {
 	a.WriteHeader(http.StatusOK)
 	if a.full = a.full || a.body.Len()+len(b) > maxAnswer; a.full {
-		return 0, errors.New("the answer is too large for a message")
+		return 0, errors.New("the response is too large for a message")
 	}
 	return a.body.Write(b)
 }
@@ -112,7 +112,7 @@ func (a *answer) failed(c schema.Call) error {
 	case a.ctx.Err() != nil:
 		return connect.NewError(connect.CodeCanceled, errors.New("the client has canceled the call"))
 	case a.full:
-		return connect.NewError(connect.CodeResourceExhausted, fmt.Errorf("the answer is larger than %d bytes: ask for fewer items with page_size, or for fewer fields", maxAnswer))
+		return connect.NewError(connect.CodeResourceExhausted, fmt.Errorf("the response is larger than %d bytes: ask for fewer items with page_size, or for fewer fields", maxAnswer))
 	case a.status >= http.StatusMultipleChoices:
 		return statusOf(c, a)
 	}

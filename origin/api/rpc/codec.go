@@ -30,7 +30,7 @@ func (c codec) Name() string { return string(c) }
 func (codec) Marshal(v any) ([]byte, error) {
 	m, is := v.(proto.Message)
 	if !is {
-		return nil, fmt.Errorf("%T is no message", v)
+		return nil, fmt.Errorf("%T is not a message", v)
 	}
 	object, err := schema.Object(m)
 	if err != nil {
@@ -43,7 +43,7 @@ func (codec) Marshal(v any) ([]byte, error) {
 func (codec) Unmarshal(raw []byte, v any) error {
 	m, is := v.(proto.Message)
 	if !is {
-		return fmt.Errorf("%T is no message", v)
+		return fmt.Errorf("%T is not a message", v)
 	}
 	return protojson.Unmarshal(raw, m)
 }

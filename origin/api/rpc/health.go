@@ -28,7 +28,7 @@ func (s *Server) addHealth() {
 		case s.watches <- struct{}{}:
 			defer func() { <-s.watches }()
 		default:
-			_ = s.refusal.Write(w, r, connect.NewError(connect.CodeResourceExhausted, errors.New("too many clients watch the health: use Check"))) // the client may be gone
+			_ = s.refusal.Write(w, r, connect.NewError(connect.CodeResourceExhausted, errors.New("too many health watches are open: use Check"))) // the client may be gone
 			return
 		}
 		ctx, cancel := context.WithCancel(r.Context())

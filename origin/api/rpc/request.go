@@ -118,7 +118,7 @@ func takeMasks(m *dynamicpb.Message) url.Values {
 func inProcess(ctx context.Context, verb, path string, query url.Values, body content) (*http.Request, error) {
 	from, ok := ctx.Value(outerKey{}).(outer)
 	if !ok {
-		return nil, connect.NewError(connect.CodeInternal, errors.New("a call without its request"))
+		return nil, connect.NewError(connect.CodeInternal, errors.New("the call has no request message"))
 	}
 	plain, err := url.PathUnescape(path)
 	if err != nil {

@@ -86,7 +86,7 @@ func (e *events) send(event []byte) error {
 	}
 	m, err := message(e.call, "", data)
 	if err != nil {
-		return connect.NewError(connect.CodeInternal, fmt.Errorf("an event of %s does not fit the schema: %w", e.call.Route(), err))
+		return connect.NewError(connect.CodeInternal, fmt.Errorf("an event of %s does not match the schema: %w", e.call.Route(), err))
 	}
 	return e.out.Send(m)
 }

@@ -29,7 +29,7 @@ func (c Call) Fields(list string) (Fields, error) {
 	wanted := Fields{}
 	paths := strings.Split(list, ",")
 	if len(paths) > maxPaths {
-		return nil, fault.At("origin/api/schema.Fields", fault.Invalid, FieldsParam, "%d fields, at most %d", len(paths), maxPaths)
+		return nil, fault.At("origin/api/schema.Fields", fault.Invalid, FieldsParam, "%d fields, limit %d", len(paths), maxPaths)
 	}
 	for _, path := range paths {
 		names, err := c.split(path)
@@ -71,14 +71,14 @@ func (c Call) split(path string) ([]string, error) {
 	all := strings.Split(path, ".")
 	for i, name := range all {
 		if of == nil {
-			return nil, fault.At(op, fault.Invalid, FieldsParam, "%.80q: there are no fields below it", path)
+			return nil, fault.At(op, fault.Invalid, FieldsParam, "%.80q: the field has no subfields", path)
 		}
 		if httprule.IsWellKnown(of) {
 			break
 		}
 		f := of.Fields().ByName(protoreflect.Name(name))
 		if f == nil {
-			return nil, fault.At(op, fault.Invalid, FieldsParam, "unknown field %.80q; there are: %s", path, names(of))
+			return nil, fault.At(op, fault.Invalid, FieldsParam, "unknown field %.80q; valid fields: %s", path, names(of))
 		}
 		if of = f.Message(); f.IsMap() {
 			return strings.SplitN(path, ".", i+2), nil

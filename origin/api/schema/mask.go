@@ -27,7 +27,7 @@ func (c Call) Masked(mask string, body []byte) ([]byte, error) {
 		paths = fields
 	}
 	if len(paths) > maxPaths {
-		return nil, fault.At(op, fault.Invalid, MaskParam, "%d fields, at most %d", len(paths), maxPaths)
+		return nil, fault.At(op, fault.Invalid, MaskParam, "%d fields, limit %d", len(paths), maxPaths)
 	}
 	set := map[string]json.RawMessage{}
 	for name, v := range given {
@@ -43,7 +43,7 @@ func (c Call) Masked(mask string, body []byte) ([]byte, error) {
 	for _, path := range paths {
 		name, key, below := strings.Cut(path, ".")
 		if !slices.Contains(fields, name) {
-			return nil, fault.At(op, fault.Invalid, MaskParam, "unknown field %.80q; there are: %s", path, strings.Join(fields, ", "))
+			return nil, fault.At(op, fault.Invalid, MaskParam, "unknown field %.80q; valid fields: %s", path, strings.Join(fields, ", "))
 		}
 		f := c.body().Fields().ByName(protoreflect.Name(name))
 		if !below {
@@ -53,7 +53,7 @@ func (c Call) Masked(mask string, body []byte) ([]byte, error) {
 			continue
 		}
 		if !f.IsMap() {
-			return nil, fault.At(op, fault.Invalid, MaskParam, "%.80q: name %s, which is set whole", path, name)
+			return nil, fault.At(op, fault.Invalid, MaskParam, "%.80q: %s can only be set as a whole", path, name)
 		}
 		if keys[name] == nil {
 			keys[name] = map[string]json.RawMessage{}

@@ -1,5 +1,5 @@
-// Package schema reads the creators' API from its .proto files: which rpc stands for which route, and
-// which fields the messages have. Field masks for REST and gRPC rest on it.
+// Package schema reads the creators' API from its protobuf descriptors: which route each rpc maps to, and which
+// fields the messages have. It implements field masks for REST and gRPC.
 package schema
 
 import (
@@ -57,14 +57,14 @@ func read(m protoreflect.MethodDescriptor) (Call, error) {
 	in, out := m.Input().Fields(), m.Output().Fields()
 	for _, name := range c.Names() {
 		if f := in.ByName(protoreflect.Name(name)); f == nil || f.Kind() != protoreflect.StringKind {
-			return c, fault.New(op, fault.Invalid, "%s: the path has {%s}, which is no string field of %s", m.FullName(), name, m.Input().FullName())
+			return c, fault.New(op, fault.Invalid, "%s: the path has {%s}, which is not a string field of %s", m.FullName(), name, m.Input().FullName())
 		}
 	}
 	if c.Body != "" && c.Body != whole && in.ByName(protoreflect.Name(c.Body)) == nil {
-		return c, fault.New(op, fault.Invalid, "%s: the body %q is no field of %s", m.FullName(), c.Body, m.Input().FullName())
+		return c, fault.New(op, fault.Invalid, "%s: the body %q is not a field of %s", m.FullName(), c.Body, m.Input().FullName())
 	}
 	if c.Answer != "" && out.ByName(protoreflect.Name(c.Answer)) == nil {
-		return c, fault.New(op, fault.Invalid, "%s: the answer %q is no field of %s", m.FullName(), c.Answer, m.Output().FullName())
+		return c, fault.New(op, fault.Invalid, "%s: the response body %q is not a field of %s", m.FullName(), c.Answer, m.Output().FullName())
 	}
 	return c, nil
 }

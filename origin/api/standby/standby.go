@@ -1,5 +1,5 @@
-// Package standby lets each of several origins with one database answer every call of creators. One of
-// them leads; the others pass the calls on to it.
+// Package standby lets any of the origins that share a database accept creators' calls. One origin is the leader;
+// the others proxy calls to it.
 package standby
 
 import (
@@ -143,7 +143,7 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (p *Proxy) dial(ctx context.Context, network, _ string) (net.Conn, error) {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	last := errors.New("no origin leads")
+	last := errors.New("no origin is the leader")
 	for {
 		if leader, leading := p.current(); leader != "" {
 			d := net.Dialer{Timeout: dialTimeout}
@@ -166,9 +166,9 @@ func (p *Proxy) failed(w http.ResponseWriter, r *http.Request, err error) {
 		return // the client is gone
 	}
 	leader, _ := p.current()
-	p.log.Warn("call not passed on", zap.String("path", r.URL.Path), zap.String("leader", leader), zap.Error(err))
+	p.log.Warn("call not forwarded to the leader", zap.String("path", r.URL.Path), zap.String("leader", leader), zap.Error(err))
 	w.Header().Set("Retry-After", "2")
-	fault.WriteProblem(w, fault.ProblemOf(fault.New("origin/api/standby", fault.Unavailable, "the origin that leads did not answer; another one takes over soon: try again")))
+	fault.WriteProblem(w, fault.ProblemOf(fault.New("origin/api/standby", fault.Unavailable, "the leading origin did not respond, and another will take over shortly: try again")))
 }
 
 // Accept serves the calls that other origins pass on with api, and all other requests with next. IsOrigin
@@ -180,7 +180,7 @@ func Accept(api http.Handler, isOrigin func(*tls.ConnectionState) bool, next htt
 			return
 		}
 		if !isOrigin(r.TLS) {
-			fault.WriteProblem(w, fault.ProblemOf(fault.New("origin/api/standby.Accept", fault.Forbidden, "only origins pass on calls")))
+			fault.WriteProblem(w, fault.ProblemOf(fault.New("origin/api/standby.Accept", fault.Forbidden, "only origins may forward calls")))
 			return
 		}
 		client := r.Header.Get(clientHeader)

@@ -1,8 +1,8 @@
-// Package search finds texts by their words, in memory. It ignores accents and the case of letters,
-// finds words by how they begin, and forgives one typo in a word if nothing has the word as written.
+// Package search is an in-memory full-text index. It ignores case and accents, matches word prefixes, and
+// tolerates one typo in a word that has no match as written.
 //
-// An index has a list of texts for each word. A query compares each of its words with the whole
-// vocabulary, which takes a few milliseconds for the words of ten thousand descriptions.
+// The index maps each word to the texts that contain it. A query compares each of its words with the whole
+// vocabulary, which takes a few milliseconds for ten thousand descriptions.
 package search
 
 import (

@@ -1,6 +1,6 @@
-// Package series keeps videos together that belong together, such as the lessons of a course. A series can
-// have a gate, which is then the gate of all its videos: those that it has and those that join. A change
-// reaches all of them even if the origin is restarted in the middle.
+// Package series groups related videos, such as the lessons of a course. A series can have a gate, which applies
+// to all its videos, including those added later. A change of the gate reaches every video even if the origin
+// restarts midway.
 package series
 
 import (
@@ -83,7 +83,7 @@ func (s *Service) enforceAll(ctx context.Context) error {
 		}
 	}
 	if err != nil && ctx.Err() == nil {
-		s.log.Warn("not all videos have the gate of their series", zap.Error(err))
+		s.log.Warn("series gate not applied to all videos", zap.Error(err))
 	}
 	return err
 }
@@ -130,14 +130,14 @@ func (s *Service) Create(ctx context.Context, one model.Series) (model.Series, e
 // Change replaces a series, and gives its gate to all its videos. If that fails for some of them, Run
 // goes on with it, and the error says so.
 func (s *Service) Change(ctx context.Context, one model.Series) (model.Series, error) {
-	const op = "series.Change"
+	const op = "origin/catalog/series.Change"
 	one, err := s.PutSeries(ctx, one)
 	if err != nil {
 		return one, fault.Wrap(op, err)
 	}
 	if err := s.enforce(ctx, one); err != nil {
 		s.Recheck()
-		return one, fault.New(op, fault.Unavailable, "some videos do not have the new gate yet and get it soon: %w", err)
+		return one, fault.New(op, fault.Unavailable, "the new gate has not reached all videos yet and will be retried: %w", err)
 	}
 	return one, nil
 }
@@ -153,7 +153,7 @@ func (s *Service) Recheck() {
 
 // Delete deletes a series. Its videos stay, with their gates.
 func (s *Service) Delete(ctx context.Context, id model.SeriesID) error {
-	const op = "series.Delete"
+	const op = "origin/catalog/series.Delete"
 	if _, err := s.GetSeries(ctx, id); err != nil {
 		return fault.Wrap(op, err)
 	}
@@ -171,7 +171,7 @@ func (s *Service) Delete(ctx context.Context, id model.SeriesID) error {
 // Gate returns the gate that a video gets from a series, nil if it can have its own. An unknown series is
 // Invalid.
 func (s *Service) Gate(ctx context.Context, id model.SeriesID) (json.RawMessage, error) {
-	const op = "series.Gate"
+	const op = "origin/catalog/series.Gate"
 	if id == "" {
 		return nil, nil
 	}

@@ -1,5 +1,5 @@
-// Package activity counts who watches now and what was decided in the last day, from the stream of
-// events. It keeps everything in memory, and reads the stream again after a restart.
+// Package activity counts current viewers and the last day's gate decisions from the event stream. Its state is in
+// memory, and is rebuilt from the stream after a restart.
 package activity
 
 import (

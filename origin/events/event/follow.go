@@ -32,7 +32,7 @@ func (s *Stream) Follow(ctx context.Context, from Source) error {
 		}
 		var again <-chan time.Time
 		if err != nil {
-			s.cfg.Log.Warn("events of the catalog wait", zap.Error(err))
+			s.cfg.Log.Warn("catalog events not appended yet", zap.Error(err))
 			again = time.After(followPause)
 		} else if n > 0 {
 			continue

@@ -26,7 +26,7 @@ func (s *Stream) id(number uint64) string {
 func NumberOf(id string) (uint64, error) {
 	raw, err := idEncoding.DecodeString(id) // ignores line breaks
 	if err != nil || len(id) != idLength || len(raw) != 8+originBytes {
-		return 0, fault.New("origin/events/event.NumberOf", fault.Invalid, "%.40q is not the id of an event", id)
+		return 0, fault.New("origin/events/event.NumberOf", fault.Invalid, "%.40q is not an event id", id)
 	}
 	return binary.BigEndian.Uint64(raw), nil
 }

@@ -1,11 +1,11 @@
-// Package event is an origin's durable stream of events: what happened to its videos and their
-// viewers in the last 30 days. The API, webhooks and the activity page all read it.
+// Package event is an origin's durable event stream: what happened to its videos and their viewers in the last 30
+// days. The API, webhooks and the activity page all read it.
 //
-// Events come from edges (from_edges.go) and from the catalog (follow.go). Both keep an event until
-// Append has written it, and Append ignores an event whose key it has, so each is in the stream once.
+// Events come from edges (from_edges.go) and from the catalog (follow.go). Both retain an event until Append has
+// written it, and Append deduplicates by key, so each event is stored exactly once.
 //
-// The stream is in the order in which the origin got the events. An edge that was cut off for an hour
-// adds its events at the end, so a reader that continues after the last event it knows misses none.
+// Events are ordered by their arrival at the origin. An edge that was disconnected for an hour appends its events
+// at the end, so a reader that resumes after its last event misses none.
 package event
 
 import (

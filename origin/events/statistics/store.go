@@ -1,6 +1,5 @@
-// Package statistics keeps, for each video and day, which parts were watched, how soon playback started
-// and how often it stalled. It stores sums, and a sketch from which the number of different viewers can be
-// estimated, but neither wallets nor sessions.
+// Package statistics records, for each video and day, which parts were watched, the startup time and the number of
+// stalls. It stores totals and a sketch that estimates unique viewers, but no wallets or sessions.
 package statistics
 
 import (

@@ -96,9 +96,9 @@ func (h *Hooks) checkURL(text string) error {
 	case err != nil || u.Host == "" || len(text) > maxURL || u.Scheme != "https" && u.Scheme != "http":
 		return fault.At(op, fault.Invalid, "/url", "%.100q: want an address such as https://example.com/hooks", text)
 	case u.User != nil || u.Fragment != "":
-		return fault.At(op, fault.Invalid, "/url", "leave out the password and the part after #; receivers recognise requests by their signature")
+		return fault.At(op, fault.Invalid, "/url", "remove the password and the #fragment; receivers authenticate requests by their signature")
 	case u.Scheme == "http" && len(h.cfg.Networks) == 0:
-		return fault.At(op, fault.Invalid, "/url", "want https: events say which wallet watched what")
+		return fault.At(op, fault.Invalid, "/url", "want https: events reveal which wallet watched which video")
 	}
 	if ip, err := netip.ParseAddr(u.Hostname()); err == nil && !isPublic(ip) && !contains(h.cfg.Networks, ip.Unmap()) {
 		return fault.At(op, fault.Invalid, "/url", "%s is not a public address; the operator can allow its network in origin.webhook_networks", ip)

@@ -147,7 +147,7 @@ func (h *Hooks) Create(c Change) (w Webhook, secret string, err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if len(h.senders) >= maxWebhooks {
-		return w, "", fault.New(op, fault.TooMany, "there are %d webhooks, which is the limit: delete one", maxWebhooks)
+		return w, "", fault.New(op, fault.TooMany, "the limit of %d webhooks is reached: delete one", maxWebhooks)
 	}
 	s := &sender{hooks: h, record: r, keys: k, at: position{After: h.cfg.Events.Last()}, retries: map[string]Delivery{}, wake: make(chan struct{}, 1), gone: make(chan struct{})}
 	if err := s.save(); err != nil {
@@ -170,7 +170,7 @@ func (h *Hooks) apply(r *record, c Change) error {
 	if c.Types != nil {
 		for i, t := range *c.Types {
 			if !slices.Contains(model.EventTypes, t) {
-				return fault.At(op, fault.Invalid, "/types", "no. %d: %.40q is not a type of events", i+1, string(t))
+				return fault.At(op, fault.Invalid, "/types", "no. %d: %.40q is not an event type", i+1, string(t))
 			}
 		}
 		r.Types = slices.Compact(slices.Sorted(slices.Values(*c.Types)))

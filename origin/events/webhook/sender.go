@@ -275,7 +275,7 @@ func (s *sender) settle(after string, attempts []Delivery, results []result) err
 	}
 	if off != "" && s.record.Enabled { // its owner may have switched it off during the requests
 		s.record.Enabled, s.record.Reason = false, off
-		s.hooks.cfg.Log.Warn("webhook switched off", zap.String("webhook", s.record.ID), zap.String("reason", off))
+		s.hooks.cfg.Log.Warn("webhook disabled", zap.String("webhook", s.record.ID), zap.String("reason", off))
 	}
 	return s.save(attempts...)
 }

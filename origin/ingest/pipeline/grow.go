@@ -50,7 +50,7 @@ func (p *Pipeline) packRest(ctx context.Context, packer pack.Packer, v model.Vid
 		if fault.KindOf(err) != fault.NotFound {
 			return nil, err
 		}
-		p.Log.Warn("video is packed again from its beginning", zap.String("video", string(v.ID)), zap.Error(err))
+		p.Log.Warn("repackaging video from the start", zap.String("video", string(v.ID)), zap.Error(err))
 		if v.Beginning.Poster != nil { // j has none yet
 			v.Beginning = nil
 			j.Poster = p.poster(ctx, v)

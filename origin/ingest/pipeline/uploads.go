@@ -67,6 +67,6 @@ func (e *UploadEvents) Terminated(u upload.Info) {
 	ctx, cancel := context.WithTimeout(context.Background(), endTimeout)
 	defer cancel()
 	if _, err := e.Videos.UploadEnded(ctx, u.Video, u.ID); err != nil && fault.KindOf(err) != fault.NotFound {
-		e.Log.Warn("video did not record that its upload ended", zap.String("video", string(u.Video)), zap.Error(err))
+		e.Log.Warn("end of upload not recorded on the video", zap.String("video", string(u.Video)), zap.Error(err))
 	}
 }

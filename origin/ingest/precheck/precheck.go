@@ -48,7 +48,7 @@ type Checker struct {
 
 // New makes a checker. It empties the folder, where a crash may have left files.
 func New(cfg Config, prober Prober) (*Checker, error) {
-	const op = "precheck.New"
+	const op = "origin/ingest/precheck.New"
 	if cfg.Dir == "" || prober == nil || cfg.AtOnce < 0 {
 		return nil, fault.New(op, fault.Invalid, "Dir or prober is missing, or AtOnce is negative")
 	}
@@ -106,7 +106,7 @@ type Parts func() (offset int64, r io.Reader, err error)
 // Check checks a file of size bytes. If the file is not accepted, the error is the one that the
 // upload would get.
 func (c *Checker) Check(ctx context.Context, size int64, next Parts) (Answer, error) {
-	const op = "precheck.Check"
+	const op = "origin/ingest/precheck.Check"
 	if size <= 0 {
 		return Answer{}, fault.At(op, fault.Invalid, "size", "want the size of the file in bytes, at least 1")
 	}
@@ -117,7 +117,7 @@ func (c *Checker) Check(ctx context.Context, size int64, next Parts) (Answer, er
 	case c.slots <- struct{}{}:
 		defer func() { <-c.slots }()
 	default:
-		return Answer{}, fault.New(op, fault.TooMany, "%d files are being checked, which is the limit", cap(c.slots))
+		return Answer{}, fault.New(op, fault.TooMany, "the limit of %d concurrent file checks is reached", cap(c.slots))
 	}
 	f, err := os.CreateTemp(c.cfg.Dir, "")
 	if err != nil {
@@ -154,7 +154,7 @@ func (c *Checker) Check(ctx context.Context, size int64, next Parts) (Answer, er
 
 // receive writes the parts to their offsets.
 func receive(f *os.File, size int64, next Parts) (have ranges, err error) {
-	const op = "precheck.receive"
+	const op = "origin/ingest/precheck.receive"
 	for total, parts := int64(0), 0; ; parts++ {
 		offset, r, err := next()
 		if err == io.EOF { //nolint:errorlint // Parts promises io.EOF itself

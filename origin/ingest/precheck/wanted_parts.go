@@ -26,7 +26,7 @@ const (
 )
 
 // errHidden means that the index cannot be found before the upload.
-var errHidden = errors.New("too many boxes before the index, or too large a one")
+var errHidden = errors.New("the index is too large, or too many boxes precede it")
 
 // wanted returns the parts that are needed to check a file of size bytes. have are the parts
 // received so far, which may show that more are needed.

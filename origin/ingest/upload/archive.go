@@ -18,7 +18,7 @@ func (i Info) settled() bool { return i.Outcome != nil }
 // Hold returns a complete archive and locks it until release is called: nobody can delete it, and
 // it does not expire. For everyone but its creator the archive is NotFound.
 func (s *Server) Hold(ctx context.Context, id, creator string) (i Info, release func(), err error) {
-	const op = "upload.Hold"
+	const op = "origin/ingest/upload.Hold"
 	u := s.find(id)
 	if u == nil || !s.info(u).Archive || s.info(u).Creator != creator {
 		return Info{}, nil, fault.New(op, fault.NotFound, "no archive %.40q", id)
@@ -49,7 +49,7 @@ func (s *Server) Hold(ctx context.Context, id, creator string) (i Info, release 
 // Settle stores the outcome of an archive durably and deletes its bytes. The caller must have
 // locked the archive with Hold. The outcome stays until its creator deletes it or it expires.
 func (s *Server) Settle(id string, outcome json.RawMessage) error {
-	const op = "upload.Settle"
+	const op = "origin/ingest/upload.Settle"
 	u := s.find(id)
 	if u == nil || !u.rec.Archive || len(outcome) == 0 {
 		return fault.New(op, fault.NotFound, "no archive %.40q, or an empty outcome", id)

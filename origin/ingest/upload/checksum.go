@@ -21,7 +21,7 @@ type checksum struct {
 
 // parseChecksum reads `algorithm base64`. It returns nil if there is no header.
 func parseChecksum(header string) (*checksum, error) {
-	const op, field = "upload.parseChecksum", "Upload-Checksum"
+	const op, field = "origin/ingest/upload.parseChecksum", "Upload-Checksum"
 	if header == "" {
 		return nil, nil
 	}

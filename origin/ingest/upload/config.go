@@ -56,10 +56,10 @@ type Config struct {
 
 func (c *Config) fill() error {
 	if c.Dir == "" {
-		return fault.New("upload.New", fault.Invalid, "Dir is missing")
+		return fault.New("origin/ingest/upload.New", fault.Invalid, "Dir is missing")
 	}
 	if c.MaxBytes < 0 || c.QuotaBytes < 0 || c.MinFree < 0 || c.MaxUploads < 0 || c.Expiry < 0 || c.Idle < 0 || c.LockWait < 0 {
-		return fault.New("upload.New", fault.Invalid, "a limit is negative")
+		return fault.New("origin/ingest/upload.New", fault.Invalid, "a limit is negative")
 	}
 	orDefault(&c.Base, defaultBase)
 	orDefault(&c.MaxBytes, defaultMaxSize)

@@ -277,5 +277,5 @@ func (s *Server) fetchOne(ctx context.Context, u *upload) error {
 
 // errFetching says that an upload cannot be read yet.
 func errFetching(id string) error {
-	return fault.New("upload.fetch", fault.Unavailable, "the upload %s was received by another origin and is being fetched", id)
+	return fault.New("origin/ingest/upload.fetch", fault.Unavailable, "the upload %s was received by another origin and is being fetched", id)
 }

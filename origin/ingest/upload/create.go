@@ -38,7 +38,7 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request) error {
 		// A body that was cut short does not fail the creation: the upload exists, and
 		// Upload-Offset says how many bytes arrived.
 		if err := s.receive(r.Context(), u, b, sum); err != nil {
-			s.cfg.Log.Debug("first bytes cut short", zap.String("upload", rec.ID), zap.Error(err))
+			s.cfg.Log.Debug("body of upload creation interrupted", zap.String("upload", rec.ID), zap.Error(err))
 		}
 	}
 	w.Header().Set("Location", s.cfg.Base+"/"+rec.ID)
@@ -52,7 +52,7 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request) error {
 
 // newRecord reads and checks the headers of a creation.
 func (s *Server) newRecord(r *http.Request) (record, error) {
-	const op, field = "upload.newRecord", "Upload-Metadata"
+	const op, field = "origin/ingest/upload.newRecord", "Upload-Metadata"
 	if r.Header.Get("Upload-Defer-Length") != "" {
 		return record{}, fault.At(op, fault.Invalid, "Upload-Defer-Length", "deferred lengths are not supported: send Upload-Length")
 	}
@@ -72,7 +72,7 @@ func (s *Server) newRecord(r *http.Request) (record, error) {
 		return record{}, err
 	}
 	if m.filetype == ArchiveType && m.video != "" {
-		return record{}, fault.At(op, fault.Invalid, field, "an archive brings its own video: leave out `video`")
+		return record{}, fault.At(op, fault.Invalid, field, "an archive contains its own video: omit `video`")
 	}
 	return record{
 		Archive: m.filetype == ArchiveType, Fingerprint: m.fingerprint,
@@ -120,5 +120,5 @@ func (s *Server) store(ctx context.Context, u *upload) error {
 	if err != nil {
 		s.terminated(s.info(u))
 	}
-	return fault.Wrap("upload.store", err)
+	return fault.Wrap("origin/ingest/upload.store", err)
 }

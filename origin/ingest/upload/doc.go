@@ -2,9 +2,9 @@
 // and termination. A file is the source of a video or, by its media type, an archive (archive.go).
 //
 // Guarantees:
-//   - The length of the file on disk is the offset. It is synced before any client learns of it, so a killed server
-//     resumes where it was. Bytes whose checksum is not verified yet are marked and cut off after a crash.
-//   - An upload has one writer at a time. A new request for it stops the request that holds it, because the new one
+//   - The length of the file on disk is the offset. It is synced before it is reported to a client, so a killed server
+//     resumes where it was. Bytes whose checksum is not verified yet are marked and truncated after a crash.
+//   - An upload has one writer at a time. A new request interrupts the one that holds the lock, because the new one
 //     is most likely the same creator after a broken connection. If the old one does not stop in time, the answer
 //     is 423.
 //   - Each upload has its own folder and a random file name without an extension. Nothing that a creator sends

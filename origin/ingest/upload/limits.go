@@ -11,7 +11,7 @@ import (
 // checkSize returns an error for a file over the size limit.
 func (s *Server) checkSize(size int64) error {
 	if size > s.cfg.MaxBytes {
-		return fault.At("upload.checkSize", fault.TooLarge, "Upload-Length", "the file is %d bytes, limit %d: send a smaller file, or ask the operator to raise origin.max_upload_bytes", size, s.cfg.MaxBytes)
+		return fault.At("origin/ingest/upload.checkSize", fault.TooLarge, "Upload-Length", "the file is %d bytes, limit %d: send a smaller file, or ask the operator to raise origin.max_upload_bytes", size, s.cfg.MaxBytes)
 	}
 	return nil
 }
@@ -50,7 +50,7 @@ func (s *Server) reserve(u *upload) error {
 // checkLimits checks the number of uploads, the creator's quota and the free space of the disk. The caller holds mu.
 func (s *Server) checkLimits(rec record, free int64) error {
 	if len(s.uploads) >= s.cfg.MaxUploads {
-		return fault.New("upload.checkLimits", fault.TooMany, "this origin has %d uploads, which is the limit: try again later", len(s.uploads))
+		return fault.New("origin/ingest/upload.checkLimits", fault.TooMany, "this origin has reached its limit of %d uploads: try again later", len(s.uploads))
 	}
 	var promised, used int64
 	for _, o := range s.uploads {
@@ -80,7 +80,7 @@ func (s *Server) unreserve(u *upload) {
 func freeBytes(dir string) (int64, error) {
 	var s unix.Statfs_t
 	if err := unix.Statfs(dir, &s); err != nil {
-		return 0, fault.As("upload.freeBytes", fault.Unavailable, err)
+		return 0, fault.As("origin/ingest/upload.freeBytes", fault.Unavailable, err)
 	}
 	return int64(s.Bavail) * s.Bsize, nil
 }

@@ -23,7 +23,7 @@ type metadata struct {
 // parseMetadata reads Upload-Metadata: pairs `key base64` joined by commas (tus,
 // "Upload-Metadata"). Empty pairs are ignored, as in every list (RFC 9110, 5.6.1).
 func parseMetadata(header string) (metadata, error) {
-	const op, field = "upload.parseMetadata", "Upload-Metadata"
+	const op, field = "origin/ingest/upload.parseMetadata", "Upload-Metadata"
 	var m metadata
 	if len(header) > maxMetadataBytes {
 		return m, fault.At(op, fault.Invalid, field, "the header is longer than %d bytes", maxMetadataBytes)
@@ -56,14 +56,14 @@ func (m *metadata) checkFingerprint() error {
 		return nil
 	}
 	if m.filetype == ArchiveType {
-		return fault.At("upload.parseMetadata", fault.Invalid, "Upload-Metadata", "fingerprint: want 1 to %d letters, digits, '-', '_' or '.'", maxFingerprint)
+		return fault.At("origin/ingest/upload.parseMetadata", fault.Invalid, "Upload-Metadata", "fingerprint: want 1 to %d letters, digits, '-', '_' or '.'", maxFingerprint)
 	}
 	m.fingerprint = ""
 	return nil
 }
 
 func (m *metadata) set(key, value string) error {
-	const op = "upload.set"
+	const op = "origin/ingest/upload.set"
 	switch key {
 	case "filename", "name":
 		if m.filename == "" || key == "filename" { // some clients send both

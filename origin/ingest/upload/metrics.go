@@ -16,7 +16,7 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 		received: prometheus.NewCounter(prometheus.CounterOpts{
 			Name: "streamgate_upload_received_bytes_total", Help: "Bytes of uploads written to disk."}),
 		pending: prometheus.NewGauge(prometheus.GaugeOpts{
-			Name: "streamgate_upload_pending_bytes", Help: "Bytes still missing of unfinished uploads."}),
+			Name: "streamgate_upload_pending_bytes", Help: "Bytes that unfinished uploads have yet to send."}),
 		ended: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "streamgate_upload_ended_total", Help: "Uploads by outcome: completed, terminated, expired."}, []string{"outcome"}),
 		interrupted: prometheus.NewCounterVec(prometheus.CounterOpts{

@@ -34,7 +34,7 @@ func (s *Server) Mover(to objects.Store) *Mover {
 // Copy copies what is missing at the place, and deletes there what the server no longer has. It returns the bytes
 // that it sent.
 func (m *Mover) Copy(ctx context.Context) (bytes int64, err error) {
-	const op = "upload.Copy"
+	const op = "origin/ingest/upload.Copy"
 	there, err := m.to.list(ctx)
 	if err != nil {
 		return 0, fault.Wrap(op, err)
@@ -99,7 +99,7 @@ func (m *Mover) copyOne(ctx context.Context, u *upload, there *storedUpload) (n 
 		defer f.Close()
 		for at.offset < offset {
 			if err := ctx.Err(); err != nil {
-				return n, fault.As("upload.copyOne", fault.Unavailable, err)
+				return n, fault.As("origin/ingest/upload.copyOne", fault.Unavailable, err)
 			}
 			next := min(at.offset+syncEvery, offset)
 			if err := m.to.advance(f, id, at.offset, next); err != nil {
@@ -168,7 +168,7 @@ func equalBytes(a, b io.Reader) (bool, error) {
 // Check fails if an upload at the place differs from the server's in its record or its offset. Each byte was compared
 // when it was copied. The caller holds the writers.
 func (m *Mover) Check(ctx context.Context) error {
-	const op = "upload.Check"
+	const op = "origin/ingest/upload.Check"
 	there, err := m.to.list(ctx)
 	if err != nil {
 		return fault.Wrap(op, err)

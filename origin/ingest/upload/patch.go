@@ -13,7 +13,7 @@ import (
 
 // patch appends bytes at the offset (tus, "PATCH").
 func (s *Server) patch(w http.ResponseWriter, r *http.Request, id string) error {
-	const op = "upload.patch"
+	const op = "origin/ingest/upload.patch"
 	if r.Header.Get("Content-Type") != mediaType {
 		return errMediaType()
 	}
@@ -70,12 +70,12 @@ func (s *Server) receive(ctx context.Context, u *upload, b *body, sum *checksum)
 
 // interrupted counts an interrupted request by reason, and returns the error for the client.
 func (s *Server) interrupted(u *upload, err error) error {
-	reason, answer := "gone", fault.As("upload.receive", fault.Invalid, err)
+	reason, answer := "gone", fault.As("origin/ingest/upload.receive", fault.Invalid, err)
 	switch {
 	case errors.Is(err, errReplaced):
 		reason, answer = "replaced", refuse(http.StatusLocked, "upload-locked", "", errReplaced.Error())
 	case errors.Is(err, errShutdown):
-		reason, answer = "shutdown", fault.As("upload.receive", fault.Unavailable, err)
+		reason, answer = "shutdown", fault.As("origin/ingest/upload.receive", fault.Unavailable, err)
 	case errors.Is(err, errIdle):
 		reason, answer = "idle", refuse(http.StatusRequestTimeout, "upload-idle", "", errIdle.Error()+"; the bytes received are kept")
 	case errors.Is(err, errChecksum):
@@ -86,7 +86,7 @@ func (s *Server) interrupted(u *upload, err error) error {
 		reason, answer = "disk", err
 	}
 	s.metrics.interrupted.WithLabelValues(reason).Inc()
-	s.cfg.Log.Debug("upload cut short", zap.String("upload", u.rec.ID), zap.String("reason", reason),
+	s.cfg.Log.Debug("upload interrupted", zap.String("upload", u.rec.ID), zap.String("reason", reason),
 		zap.Int64("offset", u.offset.Load()), zap.Error(err))
 	return answer
 }

@@ -53,7 +53,7 @@ func errOffset(have, got int64) error {
 }
 
 func errTooLong(size int64) error {
-	return fault.At("upload.receive", fault.TooLarge, "Content-Length", "the body is longer than the rest of the upload, which has %d bytes in all", size)
+	return fault.At("origin/ingest/upload.receive", fault.TooLarge, "Content-Length", "the body is longer than the rest of the upload, which has %d bytes in all", size)
 }
 
 func errGone(why string) error {

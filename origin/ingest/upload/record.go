@@ -87,7 +87,7 @@ func parseRecord(id string, raw []byte) (r record, err error) {
 		return r, err
 	}
 	if r.ID != id || !tokenChars(r.File) {
-		return r, fault.New("upload.parseRecord", fault.Corrupt, "record of upload %.80q with file %.80q", r.ID, r.File)
+		return r, fault.New("origin/ingest/upload.parseRecord", fault.Corrupt, "record of upload %.80q with file %.80q", r.ID, r.File)
 	}
 	return r, formats.Check("upload "+r.ID, r.Format, formats.First)
 }

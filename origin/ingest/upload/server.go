@@ -77,7 +77,7 @@ func (u *upload) complete() bool { return u.offset.Load() == u.rec.Size }
 
 // New opens the folder and resumes the uploads in it.
 func New(cfg Config, events Events, metrics *Metrics) (*Server, error) {
-	const op = "upload.New"
+	const op = "origin/ingest/upload.New"
 	if err := cfg.fill(); err != nil {
 		return nil, err
 	}
@@ -123,7 +123,7 @@ func New(cfg Config, events Events, metrics *Metrics) (*Server, error) {
 func (s *Server) Lookup(id string) (Info, error) {
 	u := s.find(id)
 	if u == nil {
-		return Info{}, fault.New("upload.Lookup", fault.NotFound, "no upload %.40q", id)
+		return Info{}, fault.New("origin/ingest/upload.Lookup", fault.NotFound, "no upload %.40q", id)
 	}
 	return s.info(u), nil
 }
@@ -155,7 +155,7 @@ func (s *Server) List() []Info {
 // Remove deletes an upload that is no longer needed, because its video is packaged, deleted or has failed for good. An
 // unknown id is not an error. During a HoldAll, the upload is deleted later.
 func (s *Server) Remove(ctx context.Context, id string) error {
-	const op = "upload.Remove"
+	const op = "origin/ingest/upload.Remove"
 	u := s.find(id)
 	if u == nil || s.keep(id) {
 		return nil

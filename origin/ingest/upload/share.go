@@ -13,7 +13,7 @@ import (
 
 // Share copies the uploads in the folder of a stopped server to where servers with Config.Copies find them.
 func Share(ctx context.Context, dir string, to objects.Store) error {
-	const op = "upload.Share"
+	const op = "origin/ingest/upload.Share"
 	disk, err := openStaging(dir)
 	if err != nil {
 		return err
@@ -40,7 +40,7 @@ func Share(ctx context.Context, dir string, to objects.Store) error {
 // Fetch is the opposite of Share: it replaces what is in the folder of a stopped server by the uploads that servers with
 // Config.Copies would go on with.
 func Fetch(ctx context.Context, dir string, from objects.Store, log *zap.Logger) error {
-	const op = "upload.Fetch"
+	const op = "origin/ingest/upload.Fetch"
 	s, err := New(Config{Dir: dir, Copies: from, Log: log}, struct{ Events }{}, NewMetrics(prometheus.NewRegistry())) // it causes no events
 	if err != nil {
 		return fault.Wrap(op, err)

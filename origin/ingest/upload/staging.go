@@ -23,14 +23,14 @@ type staging struct {
 
 func openStaging(dir string) (*staging, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return nil, fault.As("upload.openStaging", fault.Unavailable, err)
+		return nil, fault.As("origin/ingest/upload.openStaging", fault.Unavailable, err)
 	}
 	abs, err := filepath.Abs(dir)
 	if err != nil {
-		return nil, fault.Wrap("upload.openStaging", err)
+		return nil, fault.Wrap("origin/ingest/upload.openStaging", err)
 	}
 	root, err := os.OpenRoot(abs)
-	return &staging{dir: abs, root: root}, fault.As("upload.openStaging", fault.Unavailable, err)
+	return &staging{dir: abs, root: root}, fault.As("origin/ingest/upload.openStaging", fault.Unavailable, err)
 }
 
 // randomName returns 26 letters and digits, 130 random bits.

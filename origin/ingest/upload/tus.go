@@ -25,7 +25,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.Set("Cache-Control", "no-store")
 	id, isOne := strings.CutPrefix(r.URL.Path, s.cfg.Base+"/")
 	if !isOne && r.URL.Path != s.cfg.Base {
-		s.fail(w, r, fault.New("upload.ServeHTTP", fault.NotFound, "no such path"))
+		s.fail(w, r, fault.New("origin/ingest/upload.ServeHTTP", fault.NotFound, "no such path"))
 		return
 	}
 	method := r.Method
@@ -74,7 +74,7 @@ func (s *Server) options(w http.ResponseWriter) {
 func (s *Server) findOwn(r *http.Request, id string) (*upload, error) {
 	u := s.find(id)
 	if u == nil || s.info(u).Creator != s.cfg.Creator(r.Context()) {
-		return nil, fault.New("upload.findOwn", fault.NotFound, "no such upload")
+		return nil, fault.New("origin/ingest/upload.findOwn", fault.NotFound, "no such upload")
 	}
 	return u, nil
 }
@@ -91,7 +91,7 @@ func (s *Server) lockUpload(r *http.Request, id string, stop func()) (*upload, e
 	}
 	switch {
 	case u.gone:
-		err = fault.New("upload.lockUpload", fault.NotFound, "no such upload")
+		err = fault.New("origin/ingest/upload.lockUpload", fault.NotFound, "no such upload")
 	case !u.complete() && s.cfg.Now().After(s.expires(u)):
 		err = errGone("the upload has expired")
 	default:
@@ -143,11 +143,11 @@ func (s *Server) delete(w http.ResponseWriter, r *http.Request, id string) error
 	}
 	defer u.lock.release()
 	if u.complete() && !u.rec.Archive {
-		return fault.New("upload.delete", fault.Conflict, "the upload is complete and belongs to its video: delete the video")
+		return fault.New("origin/ingest/upload.delete", fault.Conflict, "the upload is complete and belongs to its video: delete the video")
 	}
 	info := s.info(u)
 	if err := s.drop(u); err != nil {
-		return fault.As("upload.delete", fault.Internal, err)
+		return fault.As("origin/ingest/upload.delete", fault.Internal, err)
 	}
 	if !info.settled() {
 		s.metrics.ended.WithLabelValues("terminated").Inc()

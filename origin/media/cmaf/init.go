@@ -33,7 +33,7 @@ func ParseInit(b []byte) (Init, error) {
 	case p.out.Timescale == 0 || p.out.Codec == "" || p.out.Handler == "" || p.out.TrackID == 0:
 		err = corrupt("the track lacks its header, handler or sample entry")
 	}
-	return p.out, fault.Wrap("cmaf.ParseInit", err)
+	return p.out, fault.Wrap("origin/media/cmaf.ParseInit", err)
 }
 
 type initParser struct {

@@ -15,7 +15,7 @@ func Move(segment []byte, number uint32, start uint64) ([]byte, error) {
 	if err == nil && !m.moved {
 		err = corrupt("the segment has no decode time")
 	}
-	return out, fault.Wrap("cmaf.Move", err)
+	return out, fault.Wrap("origin/media/cmaf.Move", err)
 }
 
 type mover struct {

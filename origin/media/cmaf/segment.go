@@ -53,7 +53,7 @@ func (i Init) ParseSegment(b []byte) (Segment, error) {
 	case p.bytes != uint64(data):
 		err = corrupt("the samples are %d bytes, the data %d", p.bytes, data)
 	}
-	return p.out, fault.Wrap("cmaf.ParseSegment", err)
+	return p.out, fault.Wrap("origin/media/cmaf.ParseSegment", err)
 }
 
 type segmentParser struct {

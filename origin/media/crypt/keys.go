@@ -1,5 +1,5 @@
 // Package crypt stores the content keys with which segments are encrypted. Each key window of a video has one key for all
-// renditions. Keys leave an origin only sealed to another origin, or one by one to edges (origin/api/edgeapi).
+// renditions. Keys leave an origin only sealed for another origin, or individually to edges (origin/api/edgeapi).
 package crypt
 
 import (

@@ -150,7 +150,7 @@ func TestChunksWithDifferentInitSegmentsAreRejected(t *testing.T) {
 	if err := os.WriteFile(init, bytesOf, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := encode.Open(p, dir); err == nil || !strings.Contains(err.Error(), "another init segment") {
+	if _, err := encode.Open(p, dir); err == nil || !strings.Contains(err.Error(), "a different init segment") {
 		t.Error(err)
 	}
 }

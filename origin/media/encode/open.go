@@ -69,7 +69,7 @@ func (t *Track) join(next Track) error {
 		return err
 	}
 	if !bytes.Equal(a, b) {
-		return fault.New(op, fault.Internal, "%s has another init segment than the previous chunks", next.Name)
+		return fault.New(op, fault.Internal, "%s has a different init segment from the previous chunks", next.Name)
 	}
 	if end, at := t.Segments[len(t.Segments)-1].End(), next.Segments[0].Start; end != at {
 		return fault.New(op, fault.Internal, "%s continues at %d, want %d", next.Name, at, end)

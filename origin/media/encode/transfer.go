@@ -39,7 +39,7 @@ func Build(ctx context.Context, box Runner) (string, error) {
 		}
 	}
 	if len(out) == 1 {
-		return "", fault.New(op, fault.Unsupported, "ffmpeg does not name its libraries")
+		return "", fault.New(op, fault.Unsupported, "ffmpeg does not report its library versions")
 	}
 	return strings.Join(out, ", "), nil
 }
@@ -121,7 +121,7 @@ func receive(path string, r io.Reader) error {
 		return fault.As(op, fault.Unavailable, err)
 	}
 	if !bytes.Equal(sum.Sum(nil), head[8:]) {
-		return fault.New(op, fault.Corrupt, "%s has another sum than its sender computed", filepath.Base(path))
+		return fault.New(op, fault.Corrupt, "checksum of %s does not match the sender's", filepath.Base(path))
 	}
 	return nil
 }

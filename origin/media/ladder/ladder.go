@@ -49,7 +49,7 @@ type Config struct {
 
 // checked fills in the defaults and checks the limits.
 func (c Config) checked() (Config, error) {
-	const op = "ladder.Plan"
+	const op = "origin/media/ladder.Plan"
 	for _, f := range []struct {
 		name            string
 		v               *int
@@ -73,7 +73,7 @@ func (c Config) checked() (Config, error) {
 // Plan makes the plan for a source. It is Invalid if the configuration is out of its limits or the source could not have passed the
 // probe.
 func Plan(src model.Source, cfg Config) (model.Plan, error) {
-	const op = "ladder.Plan"
+	const op = "origin/media/ladder.Plan"
 	cfg, err := cfg.checked()
 	if err != nil {
 		return model.Plan{}, err

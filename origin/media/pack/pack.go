@@ -1,6 +1,6 @@
 // Package pack turns finished segments into a playable video: it encrypts them, stores them by CID and writes the HLS
 // playlists. The result is a manifest that names every file by its content. Captions and preview pictures are encrypted with
-// the same keys as the film, one file for each key window.
+// the same keys as the video, one file for each key window.
 //
 // Playlists have only relative URIs, so edges serve them unchanged: master.m3u8, {rendition}/index.m3u8,
 // {rendition}/init.mp4, {rendition}/{n}.m4s and key/{window}. Packing a video again gives the same manifest, because its
@@ -188,7 +188,7 @@ func (w *work) rendition(ctx context.Context, i int, t encode.Track) (model.Rend
 		return rc, err
 	}
 	if len(begun) > 0 && w.Begun.Renditions[i].Init.CID != rc.Init.CID {
-		return rc, fault.New(op, fault.NotFound, "the init segment differs from that of the beginning")
+		return rc, fault.New(op, fault.NotFound, "the init segment differs from the one packaged for early playback")
 	}
 	for n, s := range begun {
 		w.tree[fmt.Sprintf("%s/%d.m4s", t.Name, n)] = s.Blob

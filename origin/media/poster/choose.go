@@ -13,7 +13,7 @@ import (
 
 // Poster returns the poster that everyone can see, or could see if the video were published.
 func (p *Posters) Poster(ctx context.Context, id model.VideoID) ([]byte, error) {
-	const op = "poster.Poster"
+	const op = "origin/media/poster.Poster"
 	known, err := p.Catalog.Pictures(ctx, id)
 	if err != nil {
 		return nil, fault.Wrap(op, err)
@@ -43,7 +43,7 @@ func (p *Posters) ChoosePicture(ctx context.Context, id model.VideoID, picture [
 func (p *Posters) ChooseFrame(ctx context.Context, id model.VideoID, at time.Duration) error {
 	return p.choose(ctx, id, func(v model.Video) ([]byte, error) {
 		if v.Manifest == nil {
-			return nil, fault.New("poster.ChooseFrame", fault.Conflict, "the video is %s: choose a frame once it is packaged", v.State)
+			return nil, fault.New("origin/media/poster.ChooseFrame", fault.Conflict, "the video is %s: choose a frame once it is packaged", v.State)
 		}
 		return pack.Frame(ctx, p.Box, v.Manifest, p.Keys, at, p.read)
 	})
@@ -51,7 +51,7 @@ func (p *Posters) ChooseFrame(ctx context.Context, id model.VideoID, at time.Dur
 
 // Unchoose removes a creator's choice, so that the video has its automatic poster again.
 func (p *Posters) Unchoose(ctx context.Context, id model.VideoID) error {
-	const op = "poster.Unchoose"
+	const op = "origin/media/poster.Unchoose"
 	was, err := p.Catalog.Get(ctx, id)
 	if err != nil {
 		return fault.Wrap(op, err)
@@ -64,12 +64,12 @@ func (p *Posters) Unchoose(ctx context.Context, id model.VideoID) error {
 
 // choose makes a poster with draw, stores it and releases the previous one.
 func (p *Posters) choose(ctx context.Context, id model.VideoID, draw func(model.Video) ([]byte, error)) error {
-	const op = "poster.choose"
+	const op = "origin/media/poster.choose"
 	select {
 	case p.turns <- struct{}{}:
 		defer func() { <-p.turns }()
 	case <-ctx.Done():
-		return fault.New(op, fault.TooMany, "other posters are being made: try again later")
+		return fault.New(op, fault.TooMany, "too many posters are being rendered: try again later")
 	}
 	was, err := p.Catalog.Get(ctx, id)
 	if err != nil {

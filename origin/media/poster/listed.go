@@ -16,7 +16,7 @@ type listedEntry struct {
 // Listed returns the videos that the edges' home page lists, newest first, with the posters that
 // everybody may see. It reads only the videos that have changed since the last call.
 func (p *Posters) Listed(ctx context.Context) ([]model.ListedVideo, error) {
-	const op = "poster.Listed"
+	const op = "origin/media/poster.Listed"
 	all, err := p.Catalog.Listed(ctx)
 	if err != nil {
 		return nil, fault.Wrap(op, err)

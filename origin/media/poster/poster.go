@@ -1,9 +1,9 @@
-// Package poster chooses the public poster of a video: the one that its creator chose, else a
-// frame if the video is public, else a blurred frame that shows only its colours.
+// Package poster selects a video's public poster. The creator's own choice comes first. Without one, a public
+// video shows a frame, and a gated video a frame blurred down to its colours.
 //
-// Edges show the frame of a gated video only to viewers with access, and IPFS gateways ask which
-// blocks they must withhold. The blurred poster is made when an edge first asks for it, and stored
-// with the video.
+// Edges show the unblurred frame of a gated video only to viewers with access, and IPFS gateways ask this package
+// which blocks to withhold. The blurred poster is rendered when an edge first requests it, and stored with the
+// video.
 package poster
 
 import (
@@ -93,7 +93,7 @@ type frameBlocks struct {
 // New checks the parts and makes the posters of an origin.
 func New(parts Parts) (*Posters, error) {
 	if parts.Catalog == nil || parts.Blobs == nil || parts.Setter == nil || parts.Keys == nil || parts.Box == nil || parts.Log == nil {
-		return nil, fault.New("poster.New", fault.Invalid, "a field of Parts is missing")
+		return nil, fault.New("origin/media/poster.New", fault.Invalid, "a field of Parts is missing")
 	}
 	p := &Posters{Parts: parts, turns: make(chan struct{}, atOnce), listed: map[model.VideoID]listedEntry{}}
 	// lru.New only fails for a size below 1.
@@ -116,14 +116,14 @@ func (p *Posters) Sites(ctx context.Context, id model.VideoID) ([]model.Site, er
 func (p *Posters) Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, error) {
 	v, err := p.Catalog.Facts(ctx, id)
 	if err != nil {
-		return v, fault.Wrap("poster.Facts", err)
+		return v, fault.Wrap("origin/media/poster.Facts", err)
 	}
 	return p.withPictures(ctx, v), nil
 }
 
 // Unpublished is Facts for a video that is ready, whether it is published or not.
 func (p *Posters) Unpublished(ctx context.Context, id model.VideoID) (model.PublicVideo, error) {
-	const op = "poster.Unpublished"
+	const op = "origin/media/poster.Unpublished"
 	v, err := p.Catalog.Get(ctx, id)
 	if err != nil {
 		return model.PublicVideo{}, fault.Wrap(op, err)
@@ -200,7 +200,7 @@ func (p *Posters) read(ctx context.Context, b model.Blob) ([]byte, error) {
 
 // Withheld reports whether a block belongs to the frame of a gated video, which only viewers with access may see.
 func (p *Posters) Withheld(ctx context.Context, id model.VideoID, text string) (bool, error) {
-	const op = "poster.Withheld"
+	const op = "origin/media/poster.Withheld"
 	c, err := cid.Decode(text)
 	if err != nil {
 		return false, fault.As(op, fault.Invalid, err)

@@ -2,7 +2,7 @@
 // see of it.
 //
 // Uploads are untrusted. Demuxers and protocols are whitelisted and ffprobe runs in the sandbox,
-// so a playlist that poses as a film cannot open other files or servers. Every track that ffmpeg
+// so a playlist that poses as a video cannot open other files or servers. Every track that ffmpeg
 // can decode is accepted. Other tracks are left out, with a note to the creator. The whole file is
 // then demuxed once, because only its packets show the true length and frame rate.
 //

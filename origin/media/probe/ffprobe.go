@@ -48,11 +48,11 @@ func (p *Prober) codecs(ctx context.Context) (map[string]bool, error) {
 	}
 	out := &limitedBuffer{limit: maxCodecs}
 	if err := p.runner.Run(ctx, sandbox.Job{Tool: sandbox.FFprobe, Args: []string{"-v", "error", "-hide_banner", "-codecs"}, Stdout: out, Limits: sandbox.Limits{Wall: p.cfg.Wall}}); err != nil {
-		return nil, fault.Wrap("probe.codecs", err)
+		return nil, fault.Wrap("origin/media/probe.codecs", err)
 	}
 	able := readCodecs(string(out.buf))
 	if !able["h264"] {
-		return nil, fault.New("probe.codecs", fault.Unavailable, "ffmpeg cannot decode H.264, or its list of codecs has an unknown format")
+		return nil, fault.New("origin/media/probe.codecs", fault.Unavailable, "ffmpeg cannot decode H.264, or its list of codecs has an unknown format")
 	}
 	p.able = able
 	return able, nil

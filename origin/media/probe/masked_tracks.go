@@ -30,7 +30,7 @@ var notOpened = regexp.MustCompile(`Could not open codec for input stream (\d{1,
 // xHE-AAC. For MP4, MOV and Matroska, report then masks such tracks: ffprobe reads a sketch of the file, the header and
 // index alone, in which they have an unknown codec.
 func (p *Prober) report(ctx context.Context, path string) (report, error) {
-	const op = "probe.report"
+	const op = "origin/media/probe.report"
 	rep, err := p.list(ctx, path)
 	if trackNotOpened(err) < 0 {
 		return rep, err

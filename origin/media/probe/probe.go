@@ -11,7 +11,7 @@ import (
 	"github.com/streamgate/streamgate/origin/media/sandbox"
 )
 
-const op = "probe.Run"
+const op = "origin/media/probe.Run"
 
 // Runner runs ffmpeg and ffprobe isolated from the system; *sandbox.Box implements it.
 type Runner interface {
@@ -61,14 +61,14 @@ type Prober struct {
 // New makes a Prober.
 func New(cfg Config, r Runner) (*Prober, error) {
 	if r == nil {
-		return nil, fault.New("probe.New", fault.Invalid, "runner is missing")
+		return nil, fault.New("origin/media/probe.New", fault.Invalid, "runner is missing")
 	}
 	for v, otherwise := range map[*int]int{&cfg.MaxPixels: defaultPixels, &cfg.MaxAudio: defaultAudio, &cfg.MaxRate: defaultRate} {
 		if *v == 0 {
 			*v = otherwise
 		}
 		if *v < 0 {
-			return nil, fault.New("probe.New", fault.Invalid, "limit %d is negative", *v)
+			return nil, fault.New("origin/media/probe.New", fault.Invalid, "limit %d is negative", *v)
 		}
 	}
 	if cfg.MaxDuration == 0 {

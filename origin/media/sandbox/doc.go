@@ -6,7 +6,7 @@
 // when Run returns, and also when this process dies.
 //
 // The isolation comes from bubblewrap, which uses namespaces. Where namespaces are not allowed, as
-// in most containers, the program starts itself again (Enter), drops its capabilities, restricts
+// in most containers, the program re-executes itself (Enter), drops its capabilities, restricts
 // itself with Landlock and a system call filter, and then executes ffmpeg. If neither works, New
 // fails. docs/decisions/0035 has the reasons, docs/security.md compares both.
 package sandbox

@@ -84,7 +84,7 @@ type Job struct {
 }
 
 func (j Job) check() error {
-	const op = "sandbox.Run"
+	const op = "origin/media/sandbox.Run"
 	if j.Tool != FFmpeg && j.Tool != FFprobe {
 		return fault.New(op, fault.Invalid, "unknown tool %q", j.Tool)
 	}

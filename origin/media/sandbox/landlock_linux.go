@@ -48,7 +48,7 @@ func ruleset(version int) unix.LandlockRulesetAttr {
 func landlockVersion() (int, error) {
 	v, _, errno := unix.Syscall(unix.SYS_LANDLOCK_CREATE_RULESET, 0, 0, unix.LANDLOCK_CREATE_RULESET_VERSION)
 	if errno != 0 {
-		return 0, fmt.Errorf("ask the kernel for Landlock: %w", errno)
+		return 0, fmt.Errorf("query the kernel's Landlock version: %w", errno)
 	}
 	return int(v), nil
 }

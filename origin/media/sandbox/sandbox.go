@@ -39,7 +39,7 @@ type Box struct {
 // New finds the best isolation that this machine allows, and tests it with a run. It fails with Unavailable if there is none
 // or if ffmpeg or ffprobe is missing.
 func New(ctx context.Context, m *Metrics) (*Box, error) {
-	const op = "sandbox.New"
+	const op = "origin/media/sandbox.New"
 	if m == nil {
 		return nil, fault.New(op, fault.Invalid, "metrics are missing")
 	}
@@ -97,7 +97,7 @@ func (b *Box) Run(ctx context.Context, j Job) error {
 	start := time.Now()
 	cpu, err := b.run(ctx, j)
 	b.metrics.ran(j.Tool, cpu, time.Since(start), err)
-	return fault.Wrap("sandbox.Run", err)
+	return fault.Wrap("origin/media/sandbox.Run", err)
 }
 
 // Causes with which a run's context is cancelled.
@@ -117,14 +117,14 @@ func (b *Box) run(ctx context.Context, j Job) (cpu time.Duration, err error) {
 	defer wall.Stop()
 	cmd, err := b.command(inner, j)
 	if err != nil {
-		return 0, fault.Wrap("sandbox.command", err)
+		return 0, fault.Wrap("origin/media/sandbox.command", err)
 	}
 	said := &tail{}
 	cmd.Stdout, cmd.Stderr = j.Stdout, said
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 	cmd.WaitDelay = killAfter
 	if err := cmd.Start(); err != nil {
-		return 0, fault.As("sandbox.run", fault.Unavailable, err)
+		return 0, fault.As("origin/media/sandbox.run", fault.Unavailable, err)
 	}
 	watched := make(chan struct{})
 	go func() {
@@ -150,7 +150,7 @@ func (b *Box) run(ctx context.Context, j Job) (cpu time.Duration, err error) {
 
 // verdict returns the error for the way in which a run ended, nil for a success.
 func verdict(ctx context.Context, why, err error, j Job, cpu time.Duration, said string) error {
-	const op = "sandbox.run"
+	const op = "origin/media/sandbox.run"
 	if err == nil {
 		return nil
 	}

@@ -1,5 +1,5 @@
 // Package texttrack manages the captions of videos: creators upload, read, replace and remove them. It
-// stores their text as WebVTT; actors/video then has the video packaged with it, without transcoding.
+// stores their text as WebVTT; actors/video then repackages the video with it, without transcoding.
 package texttrack
 
 import (
@@ -57,7 +57,7 @@ type Change struct {
 
 // Add adds a text track to a video, which need not be ready yet.
 func (t Tracks) Add(ctx context.Context, id model.VideoID, ch Change) (model.Caption, error) {
-	const op = "texttrack.Add"
+	const op = "origin/media/texttrack.Add"
 	if _, err := t.Catalog.Get(ctx, id); err != nil {
 		return model.Caption{}, fault.Wrap(op, err)
 	}
@@ -70,7 +70,7 @@ func (t Tracks) Add(ctx context.Context, id model.VideoID, ch Change) (model.Cap
 
 // Set changes a text track.
 func (t Tracks) Set(ctx context.Context, id model.VideoID, captions string, ch Change) (model.Caption, error) {
-	const op = "texttrack.Set"
+	const op = "origin/media/texttrack.Set"
 	_, c, err := t.find(ctx, id, captions)
 	if err != nil {
 		return c, fault.Wrap(op, err)
@@ -91,7 +91,7 @@ func (t Tracks) Remove(ctx context.Context, id model.VideoID, captions string) e
 	if err == nil {
 		err = t.keep(ctx, v)
 	}
-	return fault.Wrap("texttrack.Remove", err)
+	return fault.Wrap("origin/media/texttrack.Remove", err)
 }
 
 // keep deletes the texts that a video does not use any more.
@@ -105,7 +105,7 @@ func (t Tracks) keep(ctx context.Context, v model.Video) error {
 
 // File returns a text track as a WebVTT file.
 func (t Tracks) File(ctx context.Context, id model.VideoID, captions string) ([]byte, error) {
-	const op = "texttrack.File"
+	const op = "origin/media/texttrack.File"
 	v, c, err := t.find(ctx, id, captions)
 	if err != nil {
 		return nil, fault.Wrap(op, err)
@@ -131,7 +131,7 @@ func (t Tracks) find(ctx context.Context, id model.VideoID, captions string) (mo
 	all := v.TextTracks()
 	i := slices.IndexFunc(all, func(c model.Caption) bool { return c.ID == captions })
 	if i < 0 {
-		return v, model.Caption{}, fault.New("texttrack.find", fault.NotFound, "the video has no captions %.40q", captions)
+		return v, model.Caption{}, fault.New("origin/media/texttrack.find", fault.NotFound, "the video has no captions %.40q", captions)
 	}
 	return v, all[i], nil
 }
@@ -150,7 +150,7 @@ func (t Tracks) read(ctx context.Context, b model.Blob) ([]byte, error) {
 
 // changed returns a track with a change, whose text is stored.
 func (t Tracks) changed(ctx context.Context, id model.VideoID, c model.Caption, ch Change) (model.Caption, error) {
-	const op = "texttrack.changed"
+	const op = "origin/media/texttrack.changed"
 	spoken := language.Und
 	if ch.Language != nil {
 		c.Language = ""

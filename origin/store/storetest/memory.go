@@ -21,7 +21,7 @@ func (m *Memory) View(key []byte, fn func([]byte) error) error {
 	v, ok := m.rows[string(key)]
 	m.mu.RUnlock()
 	if !ok {
-		return fault.New("storetest.View", fault.NotFound, "no key %q", key)
+		return fault.New("origin/store/storetest.View", fault.NotFound, "no key %q", key)
 	}
 	return fn(v)
 }

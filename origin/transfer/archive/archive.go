@@ -99,7 +99,7 @@ type Archiver struct {
 
 // New makes an archiver.
 func New(cfg Config, blobs *store.Store, keys *crypt.Keys, cat Catalog) (*Archiver, error) {
-	const op = "archive.New"
+	const op = "origin/transfer/archive.New"
 	if cfg.CheckTitle == nil || cfg.CheckGate == nil || blobs == nil || keys == nil || cat == nil {
 		return nil, fault.New(op, fault.Invalid, "a part is nil")
 	}
@@ -117,7 +117,7 @@ func (a *Archiver) Recipient() string { return a.keys.Recipient() }
 // Export prepares the archive of a packaged video. If withKeys is set, the keys are sealed to
 // recipient, which must be in Config.Recipients; empty stands for this origin.
 func (a *Archiver) Export(ctx context.Context, id model.VideoID, withKeys bool, recipient string) (*store.Archive, error) {
-	const op = "archive.Export"
+	const op = "origin/transfer/archive.Export"
 	v, err := a.cat.Get(ctx, id)
 	if err != nil {
 		return nil, fault.Wrap(op, err)
@@ -145,7 +145,7 @@ func (a *Archiver) claim(id model.VideoID) (release func(), err error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.importing[id] {
-		return nil, fault.New("archive.claim", fault.Conflict, "video %s is being imported already", id)
+		return nil, fault.New("origin/transfer/archive.claim", fault.Conflict, "video %s is already being imported", id)
 	}
 	a.importing[id] = true
 	return func() {

@@ -8,6 +8,6 @@
 // the playlists against the manifest and the keys against the segments. Until then the blocks belong to a temporary owner,
 // and a failure leaves nothing behind. Imported videos are not published.
 //
-// An archive arrives in one request (Archiver.Import) or in pieces, as an upload that the Inbox imports on request. An
+// An archive arrives in one request (Archiver.Import) or as a resumable upload that the Inbox imports on request. An
 // interrupted upload or import can be resumed: the upload stays until the import has ended.
 package archive

@@ -47,7 +47,7 @@ func (a *Archiver) Import(ctx context.Context, r io.Reader, creator string, asNe
 
 // take imports an archive under the id as, or under the archive's own id if as is empty.
 func (a *Archiver) take(ctx context.Context, r io.Reader, creator string, as model.VideoID) (Imported, error) {
-	const op = "archive.Import"
+	const op = "origin/transfer/archive.Import"
 	staging := "import-" + newID()
 	defer a.drop(ctx, staging)
 	in, err := a.blobs.ImportArchive(ctx, staging, r)
@@ -91,7 +91,7 @@ type importer struct {
 
 // read checks the archive. It changes nothing but the import's own blocks.
 func (r *importer) read(ctx context.Context) error {
-	const op = "archive.read"
+	const op = "origin/transfer/archive.read"
 	raw, err := r.in.File(ctx, videoFile, maxVideoFileBytes)
 	if err != nil {
 		return err
@@ -173,7 +173,7 @@ func (r *importer) blob(ctx context.Context, b model.Blob) ([]byte, error) {
 
 // settle creates the video or completes the one with the same content. The id must be claimed.
 func (r *importer) settle(ctx context.Context, creator string) (out Imported, err error) {
-	const op = "archive.settle"
+	const op = "origin/transfer/archive.settle"
 	m := r.video.Manifest
 	was, err := r.cat.Get(ctx, m.Video)
 	switch {

@@ -48,7 +48,7 @@ type attempt struct {
 // NewInbox makes an inbox, which calls took after each imported video.
 func NewInbox(a *Archiver, uploads Uploads, took func(), log *zap.Logger) (*Inbox, error) {
 	if a == nil || uploads == nil || took == nil || log == nil {
-		return nil, fault.New("archive.NewInbox", fault.Invalid, "an argument is nil")
+		return nil, fault.New("origin/transfer/archive.NewInbox", fault.Invalid, "an argument is nil")
 	}
 	i := &Inbox{archiver: a, uploads: uploads, took: took, log: log, attempts: map[string]*attempt{}}
 	i.ctx, i.cancel = context.WithCancel(context.Background())
@@ -69,10 +69,10 @@ func (i *Inbox) Run(ctx context.Context) error {
 // Start starts the import of a creator's complete archive. If began is true, ended is called once from another goroutine.
 // If the same import is already running, began is false and err is nil.
 func (i *Inbox) Start(ctx context.Context, id, creator string, asNew bool, ended func(model.VideoID, error)) (began bool, err error) {
-	const op = "archive.Start"
+	const op = "origin/transfer/archive.Start"
 	if a, err := i.Get(id, creator); err == nil && a.State == Importing {
 		if a.New != asNew {
-			return false, fault.New(op, fault.Conflict, "archive %s is being imported already, new=%v", id, a.New)
+			return false, fault.New(op, fault.Conflict, "archive %s is already being imported, new=%v", id, a.New)
 		}
 		return false, nil
 	}
@@ -111,7 +111,7 @@ func (i *Inbox) prune() {
 func (i *Inbox) run(info upload.Info, t *attempt, asNew bool) (Imported, error) {
 	f, err := os.Open(info.Path)
 	if err != nil {
-		return Imported{}, fault.As("archive.run", fault.Unavailable, err)
+		return Imported{}, fault.As("origin/transfer/archive.run", fault.Unavailable, err)
 	}
 	defer f.Close()
 	var as model.VideoID
@@ -177,7 +177,7 @@ func (c *counted) Read(p []byte) (int, error) {
 	n, err := c.f.Read(p)
 	c.t.checked.Add(int64(n))
 	if err != nil && err != io.EOF { //nolint:errorlint // io.Reader promises io.EOF itself
-		err = fault.As("archive.Read", fault.Unavailable, err)
+		err = fault.As("origin/transfer/archive.Read", fault.Unavailable, err)
 	}
 	return n, err
 }

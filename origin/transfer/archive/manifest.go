@@ -30,7 +30,7 @@ var (
 
 // checkManifest refuses a manifest that Pack would not write. The blobs are checked separately.
 func checkManifest(m *model.Manifest) error {
-	const op = "archive.checkManifest"
+	const op = "origin/transfer/archive.checkManifest"
 	if m == nil || !goodID.MatchString(string(m.Video)) {
 		return fault.New(op, fault.Invalid, "the archive has no manifest or no video id")
 	}
@@ -65,7 +65,7 @@ func checkManifest(m *model.Manifest) error {
 
 // checkExtras checks the captions and the preview pictures.
 func checkExtras(m *model.Manifest, names map[string]bool) error {
-	const op = "archive.checkExtras"
+	const op = "origin/transfer/archive.checkExtras"
 	if len(m.Captions) > maxRenditions || (m.Captioned != nil) != (len(m.Captions) > 0) {
 		return fault.New(op, fault.Invalid, "bad manifest: %d tracks of captions, or no playlist for them", len(m.Captions))
 	}
@@ -94,7 +94,7 @@ func goodWindows(m *model.Manifest, segments []model.Segment) bool {
 
 // tryKeys checks each key: it must decrypt the first segment of its window, in one rendition.
 func tryKeys(ctx context.Context, m *model.Manifest, keys [][crypt.KeyBytes]byte, read func(context.Context, model.Blob) ([]byte, error)) error {
-	const op = "archive.tryKeys"
+	const op = "origin/transfer/archive.tryKeys"
 	done := m.FirstWindow // the keys before it are not in use
 	for _, rc := range m.Renditions {
 		if done >= len(keys) {

@@ -24,7 +24,7 @@ func (a *Archiver) seal(ctx context.Context, m *model.Manifest, recipient string
 		recipient = self
 	}
 	if recipient != self && !slices.Contains(a.cfg.Recipients, recipient) {
-		return nil, fault.At("archive.seal", fault.Forbidden, "recipient", "keys can only be sealed to this origin (%s) and to those listed in origin.key_recipients", self)
+		return nil, fault.At("origin/transfer/archive.seal", fault.Forbidden, "recipient", "keys can only be sealed to this origin (%s) and to those listed in origin.key_recipients", self)
 	}
 	about := envelope{m.Video, m.Root, m.KeyWindows, recipient}
 	if sealed := a.envelopes.get(about); sealed != nil {

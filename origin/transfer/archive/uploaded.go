@@ -46,7 +46,7 @@ type outcome struct {
 
 // Get returns an archive that its creator has uploaded or is uploading.
 func (i *Inbox) Get(id, creator string) (Upload, error) {
-	const op = "archive.Get"
+	const op = "origin/transfer/archive.Get"
 	i.mu.Lock() // so that an import that ends now is seen either as running or as finished
 	defer i.mu.Unlock()
 	info, err := i.uploads.Lookup(id)
@@ -68,7 +68,7 @@ func (i *Inbox) List(creator string) ([]Upload, error) {
 		}
 		a, err := uploadOf(info, i.attempts[info.ID])
 		if err != nil {
-			return nil, fault.Wrap("archive.List", err)
+			return nil, fault.Wrap("origin/transfer/archive.List", err)
 		}
 		out = append(out, a)
 	}
@@ -85,7 +85,7 @@ func uploadOf(info upload.Info, t *attempt) (Upload, error) {
 	}
 	if info.Outcome != nil {
 		if err := json.Unmarshal(info.Outcome, &a.outcome); err != nil {
-			return a, fault.New("archive.uploadOf", fault.Internal, "outcome of upload %s: %w", info.ID, err)
+			return a, fault.New("origin/transfer/archive.uploadOf", fault.Internal, "outcome of upload %s: %w", info.ID, err)
 		}
 		a.Checked = info.Size
 	}

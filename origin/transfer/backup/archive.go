@@ -53,14 +53,14 @@ type wrapped struct {
 // CheckKey returns Invalid for the content of a key file that is too short.
 func CheckKey(key []byte) error {
 	if n := len(bytes.TrimSpace(key)); n < minKey {
-		return fault.New("backup.CheckKey", fault.Invalid, "the backup key has %d characters, want at least %d", n, minKey)
+		return fault.New("origin/transfer/backup.CheckKey", fault.Invalid, "the backup key has %d characters, want at least %d", n, minKey)
 	}
 	return nil
 }
 
 // Open opens an archive. With create it makes a new one if there is none; otherwise that is NotFound.
 func Open(ctx context.Context, cfg Config, create bool) (*Archive, error) {
-	const op = "backup.Open"
+	const op = "origin/transfer/backup.Open"
 	if err := CheckKey(cfg.Key); err != nil {
 		return nil, err
 	}
@@ -86,7 +86,7 @@ func Open(ctx context.Context, cfg Config, create bool) (*Archive, error) {
 }
 
 func (a *Archive) readKey(ctx context.Context, passphrase string) ([]byte, error) {
-	const op = "backup.readKey"
+	const op = "origin/transfer/backup.readKey"
 	b, err := objects.ReadAll(ctx, a.objects, keyObject, 4<<10)
 	if err != nil {
 		if fault.KindOf(err) == fault.NotFound {
@@ -102,7 +102,7 @@ func (a *Archive) readKey(ctx context.Context, passphrase string) ([]byte, error
 	r, err := age.Decrypt(bytes.NewReader(b), id)
 	if err != nil {
 		if mismatch := (*age.NoIdentityMatchError)(nil); errors.As(err, &mismatch) {
-			return nil, fault.New(op, fault.Invalid, "the key does not open the backups at %s: use the key file with which they were made", a.objects)
+			return nil, fault.New(op, fault.Invalid, "the key does not decrypt the backups at %s: use the key file that they were made with", a.objects)
 		}
 		return nil, fault.New(op, fault.Corrupt, "%s at %s: %v", keyObject, a.objects, err)
 	}
@@ -124,13 +124,13 @@ func (a *Archive) readKey(ctx context.Context, passphrase string) ([]byte, error
 
 // writeKey makes the archive's key. Nothing is written if there are backups that need another one.
 func (a *Archive) writeKey(ctx context.Context, passphrase string) error {
-	const op = "backup.writeKey"
+	const op = "origin/transfer/backup.writeKey"
 	for _, folder := range []string{snapshotFolder, dataFolder} {
 		for _, err := range a.objects.List(ctx, folder, "") {
 			if err != nil {
 				return err
 			}
-			return fault.New(op, fault.Conflict, "%s has backups, but the object %s, which opens them, is missing: bring it back, or use an empty folder", a.objects, keyObject)
+			return fault.New(op, fault.Conflict, "%s has backups, but the object %s, which is needed to decrypt them, is missing: restore it, or use an empty folder", a.objects, keyObject)
 		}
 	}
 	to, err := age.NewScryptRecipient(passphrase)
@@ -177,7 +177,7 @@ func (a *Archive) readJSON(ctx context.Context, name string, to any) error {
 		return err
 	}
 	if err := json.Unmarshal(b, to); err != nil {
-		return fault.New("backup.read", fault.Corrupt, "object %s: %v", name, err)
+		return fault.New("origin/transfer/backup.read", fault.Corrupt, "object %s: %v", name, err)
 	}
 	return nil
 }

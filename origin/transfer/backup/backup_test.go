@@ -225,7 +225,7 @@ func TestObjectsOfOthersAreRejected(t *testing.T) {
 	if c, err := a.Verify(t.Context(), s, true, false, quiet); err != nil || len(c.Problems) != 2 {
 		t.Errorf("%v, %v", c.Problems, err)
 	}
-	if _, err := backup.Open(t.Context(), backup.Config{Objects: target, Key: []byte("another key of an origin")}, true); fault.KindOf(err) != fault.Invalid || !strings.Contains(err.Error(), "does not open") {
+	if _, err := backup.Open(t.Context(), backup.Config{Objects: target, Key: []byte("another key of an origin")}, true); fault.KindOf(err) != fault.Invalid || !strings.Contains(err.Error(), "does not decrypt") {
 		t.Errorf("another key: %v", err)
 	}
 	if err := target.Delete(t.Context(), "key.age"); err != nil {

@@ -31,7 +31,7 @@ type run struct {
 // After an interruption, the next call sends only what is missing. Damaged blocks are left out, and
 // counted in their group.
 func (a *Archive) Create(ctx context.Context, src Source, report Report) (Snapshot, error) {
-	const op = "backup.Create"
+	const op = "origin/transfer/backup.Create"
 	r := &run{Archive: a, src: src, node: a.nodeFolder(src.Node), report: report, before: map[string]Group{}, groups: map[string]Group{}}
 	began := a.now()
 	if err := r.readBefore(ctx); err != nil {
@@ -86,7 +86,7 @@ func (r *run) readBefore(ctx context.Context) error {
 	last, err := r.Snapshot(ctx, ids[len(ids)-1])
 	if err != nil {
 		if fault.KindOf(err) == fault.Corrupt {
-			r.log.Warn("the last backup is damaged, so this one compares everything again", zap.Error(err))
+			r.log.Warn("last backup is damaged, comparing all data again", zap.Error(err))
 			return nil
 		}
 		return err
@@ -135,7 +135,7 @@ func (r *run) send(ctx context.Context, name string, body []byte, there bool) er
 		return stopped(ctx)
 	}
 	if len(body) > maxObject-sealBytes {
-		return fault.New("backup.send", fault.TooLarge, "%s has %d bytes, limit %d", name, len(body), maxObject)
+		return fault.New("origin/transfer/backup.send", fault.TooLarge, "%s has %d bytes, limit %d", name, len(body), maxObject)
 	}
 	object := r.seal.seal(name, body)
 	if err := r.put(ctx, name, object); err != nil {

@@ -1,11 +1,11 @@
-// Package backup copies a running origin into an encrypted archive in a folder or a bucket, checks
-// such archives, and restores an origin from them.
+// Package backup copies a running origin into an encrypted archive in a folder or a bucket, verifies such
+// archives, and restores an origin from them.
 //
-// An archive holds the backups of any number of origins. Each backup lists groups: the blocks of one
-// video, the rows of one database, or the node's files. The data of a group is in parts of some
-// megabytes, whose names are a keyed hash of their content, so a part that exists is never sent
-// again, also after an interruption. docs/formats.md describes the objects.
+// An archive holds the backups of any number of origins. Each backup lists groups: the blocks of one video, the
+// rows of one database, or the node's files. A group's data is split into parts of a few megabytes, named by a
+// keyed hash of their content, so an existing part is never uploaded again, even after an interruption.
+// docs/formats.md describes the objects.
 //
-// Whoever owns the folder or bucket sees the number, sizes and times of objects. They cannot read or
-// change one without being noticed, but they can delete objects.
+// The owner of the folder or bucket sees the number, sizes and times of objects, and can delete them. They cannot
+// read an object, and any tampering is detected.
 package backup

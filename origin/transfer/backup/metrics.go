@@ -16,11 +16,11 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 		last: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "streamgate_backup_last_success_timestamp_seconds", Help: "When the last complete backup ended, in seconds since 1970; 0 without any."}),
 		every: prometheus.NewGauge(prometheus.GaugeOpts{
-			Name: "streamgate_backup_interval_seconds", Help: "Time between two regular backups, 0 if there are none."}),
+			Name: "streamgate_backup_interval_seconds", Help: "Interval between scheduled backups, 0 if none are scheduled."}),
 		runs: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "streamgate_backup_runs_total", Help: "Backups by outcome: ok, failed."}, []string{"outcome"}),
 		sent: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "streamgate_backup_sent_bytes_total", Help: "Bytes sent to the place for backups."}),
+			Name: "streamgate_backup_sent_bytes_total", Help: "Bytes uploaded to the backup destination."}),
 	}
 	reg.MustRegister(m.last, m.every, m.runs, m.sent)
 	return m

@@ -51,7 +51,7 @@ func isEvent(bucket string) bool {
 
 // OpenPlace opens the archive that a configuration names. With create it makes a new one if there is none.
 func OpenPlace(ctx context.Context, c conf.Backup, create bool, log *zap.Logger) (*Archive, error) {
-	const op = "backup.OpenPlace"
+	const op = "origin/transfer/backup.OpenPlace"
 	key, err := textfile.ReadFile(c.KeyFile)
 	if err != nil {
 		return nil, fault.As(op, fault.Invalid, err)
@@ -68,7 +68,7 @@ func OpenPlace(ctx context.Context, c conf.Backup, create bool, log *zap.Logger)
 
 // CheckPlace returns an error if OpenPlace would fail because of the settings.
 func CheckPlace(c conf.Backup) error {
-	const op = "backup.CheckPlace"
+	const op = "origin/transfer/backup.CheckPlace"
 	if err := objects.Check(c.URL); err != nil {
 		return fault.New(op, fault.Invalid, "backup.url: %s", fault.Detail(err))
 	}

@@ -33,7 +33,7 @@ var madeAgain = []string{"db", "events", "blobs", "index", "cache", "work", "che
 // NodeFiles lists the files that a node needs besides its databases: its configuration with all
 // variables applied, the files that settings name, and those in its data folder.
 func NodeFiles(c conf.Config) ([]File, error) {
-	const op = "backup.NodeFiles"
+	const op = "origin/transfer/backup.NodeFiles"
 	var err error
 	if c.Node.DataDir, err = filepath.Abs(c.Node.DataDir); err != nil {
 		return nil, fault.Wrap(op, err)

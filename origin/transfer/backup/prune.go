@@ -19,7 +19,7 @@ const grace = 48 * time.Hour
 // objects that no other backup refers to. It returns the number of deleted backups. If it is interrupted, the next
 // call continues.
 func (a *Archive) Prune(ctx context.Context, node model.NodeName, keep time.Duration) (int, error) {
-	const op = "backup.Prune"
+	const op = "origin/transfer/backup.Prune"
 	ids, err := a.List(ctx, node)
 	if err != nil || len(ids) == 0 {
 		return 0, fault.Wrap(op, err)

@@ -26,7 +26,7 @@ type Target struct {
 // Restore copies a backup into an empty origin. It fails at the first object that is missing or damaged,
 // except with partly: then it leaves out the videos concerned and returns them as problems.
 func (a *Archive) Restore(ctx context.Context, s Snapshot, to Target, partly bool, report Report) ([]Problem, error) {
-	const op = "backup.Restore"
+	const op = "origin/transfer/backup.Restore"
 	p := &restoring{Archive: a, s: s, report: report, total: s.Bytes()}
 	for _, g := range s.Groups {
 		if g.Kind == Files {
@@ -92,7 +92,7 @@ func (r *restoring) files(ctx context.Context, g Group, to Target) error {
 	parts := i.Parts
 	for _, f := range i.Files {
 		if f.Parts > len(parts) {
-			return fault.New("backup.files", fault.Corrupt, "file %q has more parts than its index", f.Name)
+			return fault.New("origin/transfer/backup.files", fault.Corrupt, "file %q has more parts than its index", f.Name)
 		}
 		out, err := to.File(f)
 		if err != nil {

@@ -84,7 +84,7 @@ func readRows(part []byte) (out []kv.StoredRow, err error) {
 	field := func() []byte {
 		n, rerr := binary.ReadUvarint(rest)
 		if rerr != nil || n > uint64(rest.Len()) {
-			err = fault.New("backup.readRows", fault.Corrupt, "a part ends within a row")
+			err = fault.New("origin/transfer/backup.readRows", fault.Corrupt, "a part ends within a row")
 			return nil
 		}
 		return rest.Next(int(n))
@@ -94,7 +94,7 @@ func readRows(part []byte) (out []kv.StoredRow, err error) {
 		r.Format, _ = rest.ReadByte() // there is one
 		expires, rerr := binary.ReadUvarint(rest)
 		if rerr != nil {
-			return nil, fault.New("backup.readRows", fault.Corrupt, "a part ends within a row")
+			return nil, fault.New("origin/transfer/backup.readRows", fault.Corrupt, "a part ends within a row")
 		}
 		if expires != 0 {
 			r.Expires = time.Unix(int64(expires), 0)

@@ -99,7 +99,7 @@ func (s *sealer) seal(name string, body []byte) []byte {
 // open decrypts an object in place and returns its content. An object that this archive did not make,
 // or not under this name, is Corrupt.
 func (s *sealer) open(name string, object []byte) ([]byte, error) {
-	const op = "backup.open"
+	const op = "origin/transfer/backup.open"
 	if len(object) < sealBytes {
 		return nil, fault.New(op, fault.Corrupt, "object %s has only %d bytes", name, len(object))
 	}

@@ -84,7 +84,7 @@ func NewService(cfg ServiceConfig, m *Metrics) (*Service, error) {
 		if fault.KindOf(err) == fault.NotFound {
 			return s, nil
 		}
-		return nil, fault.Wrap("backup.NewService", err)
+		return nil, fault.Wrap("origin/transfer/backup.NewService", err)
 	}
 	var last Summary
 	if json.Unmarshal(raw, &last) == nil { // else it is as if there was none
@@ -192,7 +192,7 @@ func (s *Service) Check() []health.Reason {
 		return nil
 	}
 	return []health.Reason{{Code: "backup-too-old", Says: "there is no recent backup of this origin: " + st.Error, Warning: true,
-		Fix: "Correct the settings below backup, or the place for backups. 'streamgate backup create' tries again at once"}}
+		Fix: "Correct the backup settings or repair the destination. 'streamgate backup create' retries immediately"}}
 }
 
 // ServeHTTP answers GET with the Status. POST asks for a backup, which begins after the current one, and

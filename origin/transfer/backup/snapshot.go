@@ -103,7 +103,7 @@ func (a *Archive) idOf(node model.NodeName, began time.Time) string {
 func (a *Archive) List(ctx context.Context, node model.NodeName) (ids []string, err error) {
 	for o, err := range a.objects.List(ctx, snapshotFolder, "") {
 		if err != nil {
-			return nil, fault.Wrap("backup.List", err)
+			return nil, fault.Wrap("origin/transfer/backup.List", err)
 		}
 		_, id := cutFolder(o.Name)
 		if node == "" || strings.HasSuffix(id, "-"+a.nodeFolder(node)[:8]) {
@@ -116,7 +116,7 @@ func (a *Archive) List(ctx context.Context, node model.NodeName) (ids []string, 
 
 // Snapshot reads a backup.
 func (a *Archive) Snapshot(ctx context.Context, id string) (Snapshot, error) {
-	const op = "backup.Snapshot"
+	const op = "origin/transfer/backup.Snapshot"
 	var s Snapshot
 	if err := a.readJSON(ctx, snapshotFolder+id, &s); err != nil {
 		return s, fault.Wrap(op, err)
@@ -130,7 +130,7 @@ func (a *Archive) Snapshot(ctx context.Context, id string) (Snapshot, error) {
 // Find returns the newest backup, or the one whose id begins with a text. It fails if the archive has
 // backups of several nodes and neither a node nor an id is given.
 func (a *Archive) Find(ctx context.Context, node model.NodeName, id string) (Snapshot, error) {
-	const op = "backup.Find"
+	const op = "origin/transfer/backup.Find"
 	ids, err := a.List(ctx, node)
 	if err != nil {
 		return Snapshot{}, err

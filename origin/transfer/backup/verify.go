@@ -47,7 +47,7 @@ func (p Problem) String() string {
 // Verify checks that all objects of a backup exist and have the right size. With readAll it also reads
 // and authenticates each. With repair it deletes damaged objects, so that the next backup sends them again.
 func (a *Archive) Verify(ctx context.Context, s Snapshot, readAll, repair bool, report Report) (Check, error) {
-	const op = "backup.Verify"
+	const op = "origin/transfer/backup.Verify"
 	var c Check
 	groups := map[string]Group{}
 	for _, g := range s.Groups {

@@ -192,12 +192,12 @@ func (w *writer) blocks(ctx context.Context, hashes []byte) error {
 func readBlocks(part []byte) (out []store.RawBlock, err error) {
 	for len(part) > 0 {
 		if len(part) < store.HashBytes+4 {
-			return nil, fault.New("backup.readBlocks", fault.Corrupt, "a part ends within a block")
+			return nil, fault.New("origin/transfer/backup.readBlocks", fault.Corrupt, "a part ends within a block")
 		}
 		hash, rest := part[:store.HashBytes], part[store.HashBytes+4:]
 		n := int(binary.BigEndian.Uint32(part[store.HashBytes:]))
 		if n > len(rest) {
-			return nil, fault.New("backup.readBlocks", fault.Corrupt, "a part ends within a block")
+			return nil, fault.New("origin/transfer/backup.readBlocks", fault.Corrupt, "a part ends within a block")
 		}
 		out, part = append(out, store.RawBlock{Hash: hash, Data: rest[:n]}), rest[n:]
 	}

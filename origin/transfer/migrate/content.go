@@ -45,7 +45,7 @@ func (m *move) errDamaged(d *damaged) error {
 		}
 		names += "\n" + string(id) + " " + m.from.Title(id)
 	}
-	return fault.New("migrate.content", fault.Corrupt, "the origin cannot read all blocks of %d videos, so nothing has moved: replace their files or delete them, and try again:%s", len(d.all), names)
+	return fault.New("origin/transfer/migrate.content", fault.Corrupt, "the origin cannot read all blocks of %d videos, so nothing has moved: replace their files or delete them, and try again:%s", len(d.all), names)
 }
 
 // allContent copies and compares the blocks of all videos.

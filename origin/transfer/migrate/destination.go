@@ -44,10 +44,10 @@ type Destination struct {
 
 // Open connects to the destination that the configuration names, and makes this origin its leader.
 func Open(ctx context.Context, c conf.Config, log *zap.Logger) (d *Destination, err error) {
-	const op = "migrate.Open"
+	const op = "origin/transfer/migrate.Open"
 	url, err := textfile.ReadFile(c.Origin.DatabaseFile)
 	if err != nil {
-		return nil, fault.New(op, fault.Invalid, "the file with the connection string: %w", err)
+		return nil, fault.New(op, fault.Invalid, "read the connection string file: %w", err)
 	}
 	at := c.Origin.Content
 	d = &Destination{at: at, log: log}
@@ -74,7 +74,7 @@ func (d *Destination) Close() error { return d.Engine.Close() }
 // check fails if there is data of anything but the move with an id. KeepContent says that the origin's content is in
 // the bucket already.
 func (d *Destination) check(ctx context.Context, id string, keepContent bool) error {
-	const op = "migrate.check"
+	const op = "origin/transfer/migrate.check"
 	was, err := d.Rows.Bucket(sharedBucket).Get(markKey)
 	begun := err == nil && string(was) == id // by an earlier run
 	switch {
@@ -103,7 +103,7 @@ func (d *Destination) check(ctx context.Context, id string, keepContent bool) er
 
 // checkNoRows fails if the database has data of other origins.
 func (d *Destination) checkNoRows() error {
-	const op = "migrate.checkNoRows"
+	const op = "origin/transfer/migrate.checkNoRows"
 	names, err := d.Rows.Buckets()
 	if err != nil {
 		return fault.Wrap(op, err)
@@ -118,7 +118,7 @@ func (d *Destination) checkNoRows() error {
 
 // checkNoObjects fails if anything is in the bucket.
 func (d *Destination) checkNoObjects(ctx context.Context) error {
-	const op = "migrate.checkNoObjects"
+	const op = "origin/transfer/migrate.checkNoObjects"
 	for o, err := range d.Objects.List(ctx, "", "") {
 		if err != nil {
 			return fault.Wrap(op, err)
@@ -131,14 +131,14 @@ func (d *Destination) checkNoObjects(ctx context.Context) error {
 // claim marks the destination, which was checked, as being filled by a move.
 func (d *Destination) claim(ctx context.Context, id string, keepContent bool) error {
 	if err := d.Rows.Bucket(sharedBucket).Put(markKey, []byte(id)); err != nil || keepContent {
-		return fault.Wrap("migrate.claim", err)
+		return fault.Wrap("origin/transfer/migrate.claim", err)
 	}
 	return d.openContent(ctx)
 }
 
 // openContent makes the bucket belong to the database. It fails if it belongs to another one.
 func (d *Destination) openContent(ctx context.Context) error {
-	const op = "migrate.openContent"
+	const op = "origin/transfer/migrate.openContent"
 	backend, _, err := store.OpenBucket(ctx, store.Bucket{Content: d.at, Rows: d.Rows, MustClaim: true, Log: d.log})
 	if err != nil {
 		return fault.Wrap(op, err)
@@ -160,7 +160,7 @@ func (d *Destination) probe(ctx context.Context) error {
 // Enter is called whenever an origin begins to lead a database. It fails while a move fills it, and finishes the move
 // of this origin.
 func Enter(rows *kv.DB, n conf.Node) (State, error) {
-	const op = "migrate.Enter"
+	const op = "origin/transfer/migrate.Enter"
 	s, err := ReadState(n.DataDir)
 	if err != nil {
 		return s, err
@@ -195,7 +195,7 @@ func Enter(rows *kv.DB, n conf.Node) (State, error) {
 func Former(rows *kv.DB) (model.NodeName, error) {
 	name, err := rows.Bucket(sharedBucket).Get(formerKey)
 	if err != nil && fault.KindOf(err) != fault.NotFound {
-		return "", fault.Wrap("migrate.Former", err)
+		return "", fault.Wrap("origin/transfer/migrate.Former", err)
 	}
 	return model.NodeName(name), nil
 }

@@ -1,9 +1,9 @@
-// Package migrate moves an origin from its data folder to a PostgreSQL database and a bucket, which several
-// origins can share, while it is in use.
+// Package migrate moves a running origin from its data folder to a PostgreSQL database and a bucket, which several
+// origins can share.
 //
-// Move first copies everything and compares it, which can take long, and then what has changed meanwhile. For the
-// last changes it lets all writers wait. Once they are compared too, it calls Origin.Commit, and the writers go on in
-// the destination. If anything fails before that, the origin stays what it was. A later Move continues.
+// Move first copies and verifies everything, which can take a long time, and then catches up with the changes made
+// meanwhile. It pauses writes to copy and verify the last changes, calls Origin.Commit, and resumes writes at the
+// destination. A failure before the commit leaves the origin unchanged, and the next Move resumes the copy.
 //
-// Blocks are compared by their hashes, rows by all their bytes, and uploads by their bytes, record and offset.
+// Blocks are verified by their hashes, rows byte by byte, and uploads by their bytes, record and offset.
 package migrate

@@ -99,7 +99,7 @@ func (o Origin) Size(ctx context.Context) (s Summary, err error) {
 
 // Move moves an origin. After a failure, the origin is in use where it was.
 func Move(ctx context.Context, from Origin, to *Destination, report func(Progress)) (Summary, error) {
-	const op = "migrate.Move"
+	const op = "origin/transfer/migrate.Move"
 	m := &move{from: from, to: to, uploads: from.Uploads.Mover(to.Objects), report: report}
 	sum, err := from.Size(ctx)
 	if err != nil {
@@ -140,7 +140,7 @@ func (m *move) copyUploads(ctx context.Context) error {
 
 // finish copies changes until few are left, and the last ones while writers wait.
 func (m *move) finish(ctx context.Context, sum Summary) (Summary, error) {
-	const op = "migrate.finish"
+	const op = "origin/transfer/migrate.finish"
 	var err error
 	for range maxHolds {
 		if err := m.rounds(ctx); err != nil {
@@ -154,14 +154,14 @@ func (m *move) finish(ctx context.Context, sum Summary) (Summary, error) {
 		if fault.KindOf(err) != fault.Unavailable || ctx.Err() != nil {
 			break
 		}
-		m.from.Log.Warn("the last changes were not copied in time, and will be tried again", zap.Error(err))
+		m.from.Log.Warn("last changes not copied in time, retrying", zap.Error(err))
 		select {
 		case <-ctx.Done():
 		case <-time.After(betweenHolds):
 		}
 	}
 	if fault.KindOf(err) == fault.Unavailable && ctx.Err() == nil {
-		err = fault.New(op, fault.Unavailable, "the last changes could not be copied in time: try again when less is uploaded (%w)", err)
+		err = fault.New(op, fault.Unavailable, "the last changes could not be copied in time: try again when fewer uploads are running (%w)", err)
 	}
 	return sum, fault.Wrap(op, err)
 }
@@ -210,7 +210,7 @@ func (m *move) hold(ctx context.Context, fn func(context.Context) error) (done b
 	}
 	if err := fn(ctx); err != nil {
 		if ctx.Err() != nil { // not every error of a call that was interrupted says so
-			err = fault.As("migrate.hold", fault.Unavailable, err)
+			err = fault.As("origin/transfer/migrate.hold", fault.Unavailable, err)
 		}
 		return false, err
 	}
@@ -230,7 +230,7 @@ func (m *move) last(ctx context.Context, sum *Summary, began time.Time) error {
 		return err
 	}
 	if n := m.uploads.Pending(); n > maxLast {
-		return fault.New("migrate.last", fault.Unavailable, "creators have just uploaded %d bytes", n)
+		return fault.New("origin/transfer/migrate.last", fault.Unavailable, "creators have just uploaded %d bytes", n)
 	}
 	if err := m.copyUploads(ctx); err != nil {
 		return err

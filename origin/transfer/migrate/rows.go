@@ -97,7 +97,7 @@ func (m *move) copies(bucket string) bool {
 func (m *move) bucket(ctx context.Context, db *kv.DB, name string, before int64) (total int64, err error) {
 	for from, more := []byte(nil), true; more; {
 		if err := ctx.Err(); err != nil {
-			return total, fault.As("migrate.bucket", fault.Unavailable, err)
+			return total, fault.As("origin/transfer/migrate.bucket", fault.Unavailable, err)
 		}
 		here, next, err := db.Page(name, from, nil)
 		if err != nil {
@@ -156,14 +156,14 @@ func (m *move) write(put []kv.StoredRow, remove [][]byte) error {
 // equal fails if rows that were just copied differ from what the destination has.
 func equal(bucket string, here, there []kv.StoredRow) error {
 	if put, remove := difference(here, there); len(put)+len(remove) > 0 {
-		return fault.New("migrate.equal", fault.Corrupt, "%d rows of %q differ from their copies, which were just written", len(put)+len(remove), bucket)
+		return fault.New("origin/transfer/migrate.equal", fault.Corrupt, "%d rows of %q differ from their copies, which were just written", len(put)+len(remove), bucket)
 	}
 	return nil
 }
 
 // changedRows copies the rows that were written since the last call, and returns how many there were.
 func (m *move) changedRows(ctx context.Context) (n int, err error) {
-	const op = "migrate.changedRows"
+	const op = "origin/transfer/migrate.changedRows"
 	for _, db := range m.from.Databases {
 		keys, ok := db.Mover.Changed()
 		if m.anyRow = m.anyRow || !ok; m.anyRow {

@@ -84,7 +84,7 @@ func (s *Service) Run(ctx context.Context) error {
 				s.log.Info("the origin has moved", zap.Int("videos", sum.Videos), zap.Duration("writers_waited", sum.Held))
 				return ErrMoved
 			}
-			s.log.Warn("the origin has not moved, and goes on as before", zap.Error(err))
+			s.log.Warn("migration failed, the origin keeps its current storage", zap.Error(err))
 		}
 	}
 }
@@ -101,7 +101,7 @@ func (s *Service) run(ctx context.Context, to Target) (Summary, error) {
 		if err != nil {
 			*st = Status{State: Failed, Error: fault.Detail(err)}
 			if ctx.Err() != nil {
-				st.Error = "stopped; the next call continues"
+				st.Error = "stopped; run it again to resume"
 			}
 		}
 	})
@@ -154,7 +154,7 @@ func Run(ctx context.Context, c conf.Config, to Target, from Origin, log *zap.Lo
 
 // prepare opens the destination, if the origin can work with it.
 func prepare(ctx context.Context, c conf.Config, to Target, log *zap.Logger) (*Destination, error) {
-	const op = "migrate.prepare"
+	const op = "origin/transfer/migrate.prepare"
 	if was := c.Origin.Content.URL; was != "" && was != to.ContentURL {
 		return nil, fault.New(op, fault.Invalid, "the content of this origin is in %s already, and stays there: leave the bucket out, or name the same one", was)
 	}
@@ -197,7 +197,7 @@ func (s *Service) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case http.MethodPost:
 		var in Request
 		if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxRequest)).Decode(&in); err != nil {
-			fault.WriteProblem(w, fault.ProblemOf(fault.As("migrate.ServeHTTP", fault.Invalid, err)))
+			fault.WriteProblem(w, fault.ProblemOf(fault.As("origin/transfer/migrate.ServeHTTP", fault.Invalid, err)))
 			return
 		}
 		if in.DryRun {
@@ -224,7 +224,7 @@ func (s *Service) now() Status {
 
 func (s *Service) check(w http.ResponseWriter, r *http.Request, to Target) {
 	if s.now().State == Moving {
-		answer(w, Status{State: Failed, Error: "the origin is moving already"})
+		answer(w, Status{State: Failed, Error: "a migration is already running"})
 		return
 	}
 	sum, err := Check(r.Context(), s.conf, to, s.origin, s.log)

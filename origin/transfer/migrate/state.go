@@ -49,7 +49,7 @@ func (s State) Moved() bool { return !s.MovedAt.IsZero() }
 
 // ReadState returns the state in a data folder, a zero one if there is none.
 func ReadState(dataDir string) (s State, err error) {
-	const op = "migrate.ReadState"
+	const op = "origin/transfer/migrate.ReadState"
 	raw, err := os.ReadFile(filepath.Join(dataDir, stateFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return s, nil
@@ -67,7 +67,7 @@ func (s State) write(dataDir string) error {
 	s.Format = compat.First
 	raw, err := json.Marshal(s)
 	if err != nil {
-		return fault.Wrap("migrate.write", err)
+		return fault.Wrap("origin/transfer/migrate.write", err)
 	}
 	return conf.WriteSecret(filepath.Join(dataDir, stateFile), raw)
 }
@@ -79,7 +79,7 @@ func begin(dataDir string) (State, error) {
 		return s, err
 	}
 	if s.Moved() {
-		return s, fault.New("migrate.begin", fault.Conflict, "this origin has moved already, on %s", s.MovedAt.Format(time.DateTime))
+		return s, fault.New("origin/transfer/migrate.begin", fault.Conflict, "this origin already moved on %s", s.MovedAt.Format(time.DateTime))
 	}
 	if s.ID == "" {
 		s.ID = rand.Text()

@@ -41,7 +41,7 @@ func (o *offer) RunChunk(ctx context.Context, j encode.Job, progress func(encode
 	select {
 	case o.taken <- l:
 	case <-o.gone:
-		return fault.New(op, fault.Unavailable, "worker %s does not wait any more", o.worker)
+		return fault.New(op, fault.Unavailable, "worker %s has stopped waiting for a chunk", o.worker)
 	}
 	select {
 	case err := <-l.ended:

@@ -1,13 +1,13 @@
-// Package dispatch gives chunks to workers, which are machines that transcode for this origin (origin/workers/worker).
+// Package dispatch assigns chunks to workers, which are machines that transcode for this origin (origin/workers/worker).
 //
 //	POST /chunks                  a worker waits for a chunk: TaskRequest, answered with a Task or 204
 //	GET  /chunks/{lease}/source   the uploaded file, also in ranges
-//	POST /chunks/{lease}/report   Report; renews the lease. 404 tells the worker that nobody waits for the chunk
+//	POST /chunks/{lease}/report   Report; renews the lease. 404 tells the worker that the chunk is not needed
 //	PUT  /chunks/{lease}          the finished chunk, as encode.Send writes it
-//	POST /chunks/{lease}/failure  a fault.Problem: why there will be no chunk
+//	POST /chunks/{lease}/failure  a fault.Problem: why the chunk failed
 //
-// A worker that does not report for 12 s loses its chunk, which then runs elsewhere, and its result is refused.
-// Whoever runs chunks here (actors/transcode) decides which one a worker gets.
+// A worker that does not report for 12 s loses its lease: the chunk runs elsewhere, and a late result is rejected.
+// The scheduler (actors/transcode) decides which chunk a worker gets.
 package dispatch
 
 import (

@@ -124,7 +124,7 @@ func (s *Service) ask(w http.ResponseWriter, r *http.Request) error {
 		return fault.At(op, fault.Conflict, "build", "this worker has %q, the origin %q: install the same release of StreamGate and of ffmpeg on both", q.Build, s.cfg.Build)
 	}
 	if !s.enter() {
-		return fault.New(op, fault.TooMany, "%d slots of workers wait, which is the limit", maxWaiting)
+		return fault.New(op, fault.TooMany, "the limit of %d waiting worker slots is reached", maxWaiting)
 	}
 	defer s.leave()
 	worker := s.cfg.Name(r.TLS)

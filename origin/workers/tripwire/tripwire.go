@@ -1,7 +1,7 @@
-// Package tripwire notices when another process reads a file that it should not read yet.
+// Package tripwire detects when another process reads a file that it should not read yet.
 //
-// The kernel reports a read before the reader gets its bytes (inotify(7), IN_ACCESS), so none can be missed. Reads through a
-// mapping are not reported.
+// The kernel reports a read before the reader gets its bytes (inotify(7), IN_ACCESS), so none is missed. Reads
+// through mmap are not reported.
 package tripwire
 
 import (
@@ -54,7 +54,7 @@ func (f *Files) add(fd, number int, path string) error {
 		return err
 	}
 	if seen, err := f.read(); err != nil || seen != number {
-		return errors.Join(errors.New("reads of files go unnoticed here"), err)
+		return errors.Join(errors.New("file reads cannot be detected on this platform"), err)
 	}
 	return nil
 }
@@ -122,7 +122,7 @@ func (f *Files) read() (number int, err error) {
 				watch, what := int32(binary.NativeEndian.Uint32(e)), binary.NativeEndian.Uint32(e[4:])
 				file, known := f.number[watch]
 				if !known || what&unix.IN_ACCESS == 0 {
-					err = errors.New("the kernel dropped reports")
+					err = errors.New("the kernel dropped inotify events")
 					return
 				}
 				if number == None {

@@ -101,7 +101,7 @@ func (w *Worker) failed(err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.status.Err == nil || fault.KindOf(w.status.Err) != fault.KindOf(err) {
-		w.log.Warn("no origin gives chunks", zap.Error(err))
+		w.log.Warn("no origin is serving chunks", zap.Error(err))
 	}
 	w.status.Err = err
 }

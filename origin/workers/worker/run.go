@@ -59,7 +59,7 @@ func (w *Worker) run(ctx context.Context, t *task) error {
 		return nil
 	case lost || fault.KindOf(err) == fault.NotFound:
 		w.metrics.chunks.WithLabelValues("returned").Inc()
-		log.Info("origin no longer waits for the chunk")
+		log.Info("origin cancelled the chunk")
 		return nil
 	case ctx.Err() != nil:
 		err = fault.New("origin/workers/worker.run", fault.Unavailable, "the worker is stopping")
@@ -71,7 +71,7 @@ func (w *Worker) run(ctx context.Context, t *task) error {
 	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), goodbyeTime)
 	defer cancel()
 	if told := w.calls.fail(last, t, err); told != nil {
-		log.Info("origin did not hear why the chunk is missing", zap.Error(told)) // its lease ends soon
+		log.Info("chunk failure not reported to the origin", zap.Error(told)) // its lease ends soon
 	}
 	return err
 }

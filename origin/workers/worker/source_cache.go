@@ -83,7 +83,7 @@ func (s *sourceCache) take(name string, bytes int64) (*source, error) {
 	for s.taken(false) > s.limit {
 		if !s.drop(time.Now()) {
 			src.users--
-			return nil, fault.New(op, fault.Unavailable, "no room for a source of %d bytes", bytes)
+			return nil, fault.New(op, fault.Unavailable, "not enough disk space for a source of %d bytes", bytes)
 		}
 	}
 	return src, nil

@@ -1,8 +1,8 @@
-// Package worker transcodes chunks for origins, on a machine of its own. It only connects out, to the origins' ports for
-// nodes, and knows no secret of the cluster besides its certificate.
+// Package worker transcodes chunks for origins on a separate machine. It makes only outbound connections, to the
+// origins' node ports, and holds no cluster secret besides its certificate.
 //
-// Each slot asks the origins for a chunk, fetches the source, runs ffmpeg as an origin would (origin/media/encode), and sends the
-// segments. origin/workers/dispatch is the other side.
+// Each slot polls the origins for a chunk, fetches the source, runs ffmpeg as an origin would
+// (origin/media/encode), and uploads the segments. origin/workers/dispatch is the origin's side.
 package worker
 
 import (
