@@ -17,6 +17,10 @@ import (
 )
 
 func TestExportResumesAfterCutConnections(t *testing.T) {
+	if testing.Short() {
+		t.Skip("waits for the retry backoff of a large transfer")
+	}
+	t.Parallel()
 	w := open(t, cluster{})
 	car, size := w.film()
 	want, err := os.ReadFile(car)
@@ -49,6 +53,10 @@ func TestExportResumesAfterCutConnections(t *testing.T) {
 }
 
 func TestExportStartsOverIfTheVideoChanged(t *testing.T) {
+	if testing.Short() {
+		t.Skip("waits for the retry backoff of a large transfer")
+	}
+	t.Parallel()
 	w := open(t, cluster{})
 	_, size := w.film()
 	line, c := w.line()

@@ -97,6 +97,10 @@ func (w *origin) arrivals() (out []archive.Upload) {
 }
 
 func TestImportResumesAfterCutConnections(t *testing.T) {
+	if testing.Short() {
+		t.Skip("waits for the retry backoff of a large transfer")
+	}
+	t.Parallel()
 	from, to := open(t, cluster{}), open(t, cluster{})
 	car, size := from.film()
 	line, c := to.line()
@@ -132,6 +136,10 @@ func TestImportResumesAfterCutConnections(t *testing.T) {
 }
 
 func TestImportResumesWhenRunAgain(t *testing.T) {
+	if testing.Short() {
+		t.Skip("waits for the retry backoff of a large transfer")
+	}
+	t.Parallel()
 	from, to := open(t, cluster{}), open(t, cluster{})
 	car, size := from.film()
 	line, c := to.line()

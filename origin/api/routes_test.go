@@ -14,6 +14,7 @@ import (
 )
 
 func TestEveryRouteButHealthAndOpenAPINeedsTheToken(t *testing.T) {
+	t.Parallel()
 	w := open(t, cluster{})
 	raw, err := os.ReadFile("openapi.json")
 	must(t, err)

@@ -14,6 +14,9 @@ import (
 var example = regexp.MustCompile("(?s)```sh\n(.*?)```\n\n```(json|text)\n(.*?)```")
 
 func TestExamplesOfThePageWork(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs shell commands")
+	}
 	page, err := os.ReadFile("../../docs/api.md")
 	must(t, err)
 	w := open(t, cluster{})

@@ -237,6 +237,7 @@ func differ(at string, a, b any) string {
 
 // Both origins get the same requests, one over REST and one over gRPC.
 func TestRESTAndGRPCSayTheSame(t *testing.T) {
+	t.Parallel()
 	facts := cluster{nodes: []model.Node{{Name: "edge-1", Region: "fra", Roles: []model.Role{model.EdgeRole}}}, verdict: model.Verdict{Allowed: true, Rule: "public"}}
 	overHTTP, overGRPC := open(t, facts), open(t, facts)
 	calls, known := apiCalls(t), map[*origin]map[string]string{}

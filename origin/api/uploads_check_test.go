@@ -104,6 +104,9 @@ func TestFormatsAreListed(t *testing.T) {
 
 // The sample in docs/uploading.md, run as it is printed there.
 func TestSampleInUploadDocsWorks(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs Node")
+	}
 	if _, err := exec.LookPath("node"); err != nil {
 		t.Skip("Node is not installed")
 	}

@@ -87,6 +87,10 @@ func (c creator) remembered() int {
 }
 
 func TestKilledUploadResumes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("uploads 80 MB several times from child processes")
+	}
+	t.Parallel()
 	w := open(t, cluster{})
 	c := creator{origin: w, line: clienttest.NewLine(t, strings.TrimPrefix(w.url, "https://")), home: t.TempDir()}
 	film := make([]byte, 80<<20)

@@ -70,6 +70,10 @@ func (w *origin) stall(c *http.Client, path, part string) (io.Closer, <-chan int
 
 // A client that announces a body and sends none is answered and disconnected, on streaming routes too.
 func TestRefusedRequestFreesItsConnection(t *testing.T) {
+	if testing.Short() {
+		t.Skip("waits for the server to close each connection")
+	}
+	t.Parallel()
 	w := open(t, cluster{})
 	conf := w.newClient(false).Transport.(againstSchema).next.(*http.Transport).TLSClientConfig
 	for _, line := range []string{"PATCH /v1/uploads/x", "POST /v1/uploads", "POST /v1/uploads:check", "POST /v1/archives"} {

@@ -10,6 +10,10 @@ import (
 )
 
 func TestOfferIsCheckedStoredAndRemoved(t *testing.T) {
+	if testing.Short() {
+		t.Skip("the server retries a missing sale for about two seconds")
+	}
+	t.Parallel()
 	w := open(t, cluster{})
 	var v model.Video
 	w.want(201, &v, "POST", "/v1/videos", `{"title":"A film"}`)
@@ -49,6 +53,7 @@ func TestOfferIsCheckedStoredAndRemoved(t *testing.T) {
 }
 
 func TestSaleCanBeOfferedBeforeWatchersHaveReadItsBlock(t *testing.T) {
+	t.Parallel()
 	late := &atomic.Int32{}
 	late.Store(2)
 	w := open(t, cluster{late: late})
