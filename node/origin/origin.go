@@ -201,7 +201,7 @@ func (r *role) buildPipeline(ctx context.Context) error {
 		return err
 	}
 	events.Videos, events.Uploads = r.videos, r.uploads
-	if r.posters, err = poster.New(poster.Parts{Books: r.catalog, Blobs: r.store, Setter: r.videos, Keys: r.keys, Box: box, Log: r.Log}); err != nil {
+	if r.posters, err = poster.New(poster.Parts{Catalog: r.catalog, Blobs: r.store, Setter: r.videos, Keys: r.keys, Box: box, Log: r.Log}); err != nil {
 		return err
 	}
 	r.series = series.New(r.catalog, r.videos, r.Log)
