@@ -156,7 +156,7 @@ func (b *bench) crowd(ctx context.Context, edges []*fleettest.Node, title int) e
 		return err
 	}
 	rivals, failed = rivals-rivalsBefore, failed-failedBefore
-	fmt.Printf("%d viewers on %d edge(s) miss together, %d times: %.0f requests to the origin (%.0f because a node was slow, %.0f because a request failed); first bytes at the viewers are %v apart, median; load %.1f\n",
+	fmt.Printf("%d viewers on %d edge(s) miss together, %d times: %.0f requests to the origin (%.0f hedged, %.0f retried); first bytes at the viewers are %v apart, median; load %.1f\n",
 		b.o.together, len(edges), b.o.rounds, fetched, rivals, failed, apart[len(apart)/2].Round(time.Millisecond), fleettest.LoadAverage())
 	b.aim(fetched == float64(b.o.rounds), "%.0f fetches of %d segments over %d edges, with %.0f requests to a second node and %.0f failed requests", fetched, b.o.rounds, len(edges), rivals, failed)
 	return nil

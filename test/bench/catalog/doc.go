@@ -1,2 +1,2 @@
-// Package catalog measures an origin with 100,000 videos, in its own databases and in PostgreSQL: `make bench-catalog`.
+// Package catalog measures an origin with 100,000 videos, in its embedded database and in PostgreSQL: `make bench-catalog`.
 package catalog

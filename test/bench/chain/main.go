@@ -1,6 +1,6 @@
 // Command chain measures how fast nodes process a chain: `make bench-chain`.
 //
-// It starts a dev chain, transfers thousands of tokens, and measures indexing the past, processing
+// It starts a dev chain, transfers thousands of tokens, and measures the backfill, processing
 // a block with thousands of transfers, deciding many entitlements at a block in one call, and one
 // estimate from the index. Each figure is printed with the machine's load. The backfill is
 // compared with go-ethereum's client in the same run, which reads the same logs and discards them.

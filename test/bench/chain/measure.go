@@ -252,7 +252,7 @@ func (b *bench) estimates(context.Context) error {
 		said, _, err := e.Estimate(g, []model.Wallet{w}, nil)
 		took = append(took, time.Since(began))
 		if err != nil || said[0] != index.Likely {
-			return fmt.Errorf("guess %v of a holder: %w", said, err)
+			return fmt.Errorf("estimate %v for a holder: %w", said, err)
 		}
 	}
 	slices.Sort(took)

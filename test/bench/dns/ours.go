@@ -138,7 +138,7 @@ func changes(ctx context.Context, database string, edges int) error {
 	}
 	for _, m := range all {
 		if h := m.GetMetric()[0].GetHistogram(); h != nil {
-			fmt.Printf("\nMaking all answers takes %.1f ms (mean).", 1000*h.GetSampleSum()/float64(h.GetSampleCount()))
+			fmt.Printf("\nPrecomputing all answers takes %.1f ms (mean).", 1000*h.GetSampleSum()/float64(h.GetSampleCount()))
 		}
 	}
 	fmt.Printf("\nAnswers follow a change in the cluster after %.1f ms (median), %.1f ms (p95).\n", median(took), took[len(took)*95/100])

@@ -168,7 +168,7 @@ func counts(ctx context.Context, holders int64, rounds int) error {
 	if err != nil {
 		return err
 	}
-	fmt.Printf("%-60s %v\n", fmt.Sprintf("first count of a contract that no gate names, %d holders", first.Wallets), time.Since(began).Round(time.Millisecond))
+	fmt.Printf("%-60s %v\n", fmt.Sprintf("first count of a contract that is not indexed yet, %d holders", first.Wallets), time.Since(began).Round(time.Millisecond))
 	if time.Since(began) > most {
 		return fmt.Errorf("the first count took %v, more than %v", time.Since(began), most)
 	}
@@ -188,7 +188,7 @@ func counts(ctx context.Context, holders int64, rounds int) error {
 		if err != nil {
 			return err
 		}
-		fmt.Printf("%-60s median %v, slowest %v; the chain's own answers took %v\n", "  "+name, took[len(took)/2].Round(100*time.Microsecond), took[len(took)-1].Round(100*time.Microsecond), decided.Round(time.Millisecond))
+		fmt.Printf("%-60s median %v, slowest %v; querying the chain took %v\n", "  "+name, took[len(took)/2].Round(100*time.Microsecond), took[len(took)-1].Round(100*time.Microsecond), decided.Round(time.Millisecond))
 		if int64(n.Wallets) != admitted || !n.Exact || took[len(took)-1] > most {
 			return fmt.Errorf("%s: counted %d (exact: %v) in up to %v, the chain admits %d", name, n.Wallets, n.Exact, took[len(took)-1], admitted)
 		}
@@ -196,7 +196,7 @@ func counts(ctx context.Context, holders int64, rounds int) error {
 	return nil
 }
 
-// count counts. It fails if the holders have not been read yet, unless it is to wait for that.
+// count counts the wallets that pass a gate. It fails if the holders are not indexed yet, unless told to wait.
 func (c *collection) count(ctx context.Context, raw string, wait bool) (model.GateCount, error) {
 	for {
 		n, err := c.indexes.Count(ctx, json.RawMessage(raw))

@@ -1,11 +1,11 @@
-// Command studio measures what people wait for in the studio: `make bench-studio`.
+// Command studio measures the latency of the studio's pages and audience counts: `make bench-studio`.
 //
 // It starts a demo cluster whose origin has 10,000 videos and a million events (seed.go), opens each page in
 // Chromium to learn which calls it makes (pages.mjs), and repeats these calls for other videos (pages.go).
 //
 // Storing so many events takes some minutes; -data keeps them for the next run.
 //
-// Then it starts a dev chain with a collection that ten thousand wallets hold and that no gate has named, and counts
+// Then it starts a dev chain with a collection that ten thousand wallets hold and that is not indexed yet, and counts
 // who would pass a gate (counts.go). Each count must equal the decisions that a watcher makes about all holders at the
 // same block.
 package main

@@ -98,7 +98,7 @@ func throughOrigin(ctx context.Context, o options, work, file string) (u usage, 
 	return u, v.Plan, segments, errors.Join(err, kerr)
 }
 
-// publish lets everybody watch a video as soon as it can be played.
+// publish makes a video public as soon as it is playable.
 func publish(ctx context.Context, c *client.Client, id model.VideoID) error {
 	if err := c.Call(ctx, http.MethodPut, "/v1/videos/"+string(id)+"/gate", map[string]any{"public": true}, nil); err != nil {
 		return err

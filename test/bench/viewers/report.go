@@ -121,8 +121,8 @@ func (r *report) print(w io.Writer, o options) error {
 	if o.public {
 		fmt.Fprintln(w, "The video is public: no viewer is signed in, and all share one address.")
 	}
-	fmt.Fprintf(w, "%d requests, %d refused because the edge was full, %d other errors, %.0f sessions active at the end; load average at most %.1f\n", r.asked, r.full, failed, r.active, r.load)
-	fmt.Fprintf(w, "%d viewers got in, %d were still refused at the end; %d requests were sent again because the edge had ended their connection\n",
+	fmt.Fprintf(w, "%d requests, %d rejected at capacity, %d other errors, %.0f sessions active at the end; load average at most %.1f\n", r.asked, r.full, failed, r.active, r.load)
+	fmt.Fprintf(w, "%d viewers were admitted, %d were still rejected at the end; %d requests were retried because the edge had closed their connection\n",
 		r.watching, o.viewers-r.watching, r.repeated)
 	if int(r.active) < r.inside {
 		missed = append(missed, fmt.Errorf("%d viewers are watching, but %.0f sessions are active", r.inside, r.active))
