@@ -9,4 +9,4 @@ command -v ffmpeg >/dev/null || { echo "$name: ffmpeg is missing: apt-get instal
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 go build -o "$work/$name" "./test/bench/$name"
-TMPDIR=$work STREAMGATE_FLEET_ROOM=yes test/harness/netlab/isolate.sh "$work/$name" "$@"
+TMPDIR=$work test/harness/netlab/isolate.sh "$work/$name" "$@"

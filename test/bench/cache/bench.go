@@ -15,7 +15,10 @@ import (
 	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/internal/process/machine"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/fleet"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 // Aims of the benchmark.
@@ -28,23 +31,23 @@ const (
 // bench is the state of a run.
 type bench struct {
 	o       options
-	fleet   *fleettest.Fleet
+	fleet   *fleet.Fleet
 	library *library
-	wallet  *fleettest.Wallet
+	wallet  viewer.Wallet
 	memory  int64
 	missed  []string // aims that were missed
 }
 
 // playing replays traces on one edge.
 type playing struct {
-	edge     *fleettest.Node
-	sessions []*fleettest.Session
+	edge     *harness.Node
+	sessions []*fleet.Session
 }
 
 // open opens the sessions that replay the traces, each with its own address.
-func (b *bench) open(ctx context.Context, edge *fleettest.Node, video model.VideoID, from int) (playing, error) {
+func (b *bench) open(ctx context.Context, edge *harness.Node, video model.VideoID, from int) (playing, error) {
 	p := playing{edge: edge}
-	token, err := b.fleet.Client(from).Login(ctx, edge, b.wallet)
+	token, err := b.fleet.Client(from).Login(ctx, edge.Base, b.wallet)
 	if err != nil {
 		return p, err
 	}
@@ -58,18 +61,18 @@ func (b *bench) open(ctx context.Context, edge *fleettest.Node, video model.Vide
 	return p, nil
 }
 
-func (b *bench) session(ctx context.Context, number int, edge *fleettest.Node, video model.VideoID, token string) (*fleettest.Session, error) {
+func (b *bench) session(ctx context.Context, number int, edge *harness.Node, video model.VideoID, token string) (*fleet.Session, error) {
 	c := b.fleet.Client(number)
-	if err := c.Connect(ctx, edge); err != nil {
+	if err := fleet.Connect(ctx, c, edge); err != nil {
 		return nil, err
 	}
-	return c.Open(ctx, edge, video, b.wallet, token)
+	return fleet.Open(ctx, c, edge, token, video)
 }
 
 // traces replays both traces with and without a gate. The live trace starts with a cache full of
 // other segments.
 func (b *bench) traces(ctx context.Context) error {
-	fmt.Printf("%d titles of %d segments, %d MiB; memory %d MiB, no prefetch; load %.1f\n", b.o.titles, b.o.segments, b.library.total>>20, b.memory>>20, fleettest.LoadAverage())
+	fmt.Printf("%d titles of %d segments, %d MiB; memory %d MiB, no prefetch; load %.1f\n", b.o.titles, b.o.segments, b.library.total>>20, b.memory>>20, machine.Load())
 	gated, err := b.open(ctx, b.fleet.Edges()[0], gatedVideo, 0)
 	if err != nil {
 		return err
@@ -90,7 +93,7 @@ func (b *bench) traces(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("%s without a gate: %w", t.name, err)
 		}
-		fmt.Printf("%-10s %6d requests: hit %.2f %% with a gate, %.2f %% without; load %.1f\n", t.name, len(t.trace), with, without, fleettest.LoadAverage())
+		fmt.Printf("%-10s %6d requests: hit %.2f %% with a gate, %.2f %% without; load %.1f\n", t.name, len(t.trace), with, without, machine.Load())
 		b.aim(with-without < maxApart && without-with < maxApart, "%s: %.2f points apart, aim below %.1f", t.name, with-without, maxApart)
 		b.aim(t.name != "live" || with >= minLive, "live: %.2f %%, want %.0f", with, minLive)
 	}
@@ -119,10 +122,10 @@ func replay(ctx context.Context, trace []ask, by int, do func(ctx context.Contex
 
 // missesOf returns the number of look-ups that found nothing in memory and started a fetch. Disk
 // caches have the minimum size and do not count.
-func missesOf(ctx context.Context, edge *fleettest.Node) (float64, error) {
+func missesOf(ctx context.Context, edge *harness.Node) (float64, error) {
 	total := 0.0
 	for _, outcome := range []cache.Outcome{cache.Miss, cache.DiskHit} {
-		n, err := fleettest.Sum(ctx, []*fleettest.Node{edge}, fmt.Sprintf("streamgate_cache_lookups_total{outcome=%q}", outcome))
+		n, err := harness.Sum(ctx, []*harness.Node{edge}, fmt.Sprintf("streamgate_cache_lookups_total{outcome=%q}", outcome))
 		if err != nil {
 			return 0, err
 		}

@@ -12,7 +12,9 @@ import (
 
 	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/internal/process/machine"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/fleet"
 )
 
 // askedOfOrigin counts the blocks that the origin served.
@@ -84,7 +86,7 @@ func (b *bench) waiters(ctx context.Context) error {
 	}
 	slices.Sort(apart)
 	fmt.Printf("%d waiters of one fetch: the last one gets its first byte %v after the first one, median of %d; worst %v; 1 fetch each; load %.1f\n",
-		b.o.together, apart[len(apart)/2].Round(time.Microsecond), len(apart), apart[len(apart)-1].Round(time.Microsecond), fleettest.LoadAverage())
+		b.o.together, apart[len(apart)/2].Round(time.Microsecond), len(apart), apart[len(apart)-1].Round(time.Microsecond), machine.Load())
 	b.aim(apart[len(apart)/2] <= maxLastByte, "first bytes are %v apart in the cache, aim %v", apart[len(apart)/2], maxLastByte)
 	return nil
 }
@@ -108,12 +110,12 @@ func spread(at []time.Time) time.Duration {
 }
 
 // crowd does the same with real viewers over HTTP/2, spread over some edges.
-func (b *bench) crowd(ctx context.Context, edges []*fleettest.Node, title int) error {
-	token, err := b.fleet.Client(0).Login(ctx, edges[0], b.wallet)
+func (b *bench) crowd(ctx context.Context, edges []*harness.Node, title int) error {
+	token, err := b.fleet.Client(0).Login(ctx, edges[0].Base, b.wallet)
 	if err != nil {
 		return err
 	}
-	var sessions []*fleettest.Session
+	var sessions []*fleet.Session
 	for i := range max(b.o.together/perSession, 1) {
 		s, err := b.session(ctx, 1000+title%2*1000+i, edges[i%len(edges)], gatedVideo, token)
 		if err != nil {
@@ -128,7 +130,7 @@ func (b *bench) crowd(ctx context.Context, edges []*fleettest.Node, title int) e
 		return err
 	}
 	for round := range b.o.rounds {
-		before, err := fleettest.Sum(ctx, b.fleet.Nodes[:1], askedOfOrigin)
+		before, err := harness.Sum(ctx, b.fleet.Nodes[:1], askedOfOrigin)
 		if err != nil {
 			return err
 		}
@@ -143,7 +145,7 @@ func (b *bench) crowd(ctx context.Context, edges []*fleettest.Node, title int) e
 		if err := g.Wait(); err != nil {
 			return err
 		}
-		after, err := fleettest.Sum(ctx, b.fleet.Nodes[:1], askedOfOrigin)
+		after, err := harness.Sum(ctx, b.fleet.Nodes[:1], askedOfOrigin)
 		if err != nil {
 			return err
 		}
@@ -157,20 +159,20 @@ func (b *bench) crowd(ctx context.Context, edges []*fleettest.Node, title int) e
 	}
 	rivals, failed = rivals-rivalsBefore, failed-failedBefore
 	fmt.Printf("%d viewers on %d edge(s) miss together, %d times: %.0f requests to the origin (%.0f hedged, %.0f retried); first bytes at the viewers are %v apart, median; load %.1f\n",
-		b.o.together, len(edges), b.o.rounds, fetched, rivals, failed, apart[len(apart)/2].Round(time.Millisecond), fleettest.LoadAverage())
+		b.o.together, len(edges), b.o.rounds, fetched, rivals, failed, apart[len(apart)/2].Round(time.Millisecond), machine.Load())
 	b.aim(fetched == float64(b.o.rounds), "%.0f fetches of %d segments over %d edges, with %.0f requests to a second node and %.0f failed requests", fetched, b.o.rounds, len(edges), rivals, failed)
 	return nil
 }
 
 // twice counts the causes of repeated requests.
 func (b *bench) twice(ctx context.Context) (asked, failed float64, err error) {
-	if asked, err = fleettest.Sum(ctx, b.fleet.Edges(), rivals); err != nil {
+	if asked, err = harness.Sum(ctx, b.fleet.Edges(), rivals); err != nil {
 		return 0, 0, err
 	}
-	all, err := fleettest.Sum(ctx, b.fleet.Edges(), calls)
+	all, err := harness.Sum(ctx, b.fleet.Edges(), calls)
 	if err != nil {
 		return 0, 0, err
 	}
-	ok, err := fleettest.Sum(ctx, b.fleet.Edges(), good)
+	ok, err := harness.Sum(ctx, b.fleet.Edges(), good)
 	return asked, all - ok, err
 }

@@ -21,7 +21,7 @@ import (
 	"os/signal"
 	"syscall"
 
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleet"
 )
 
 type options struct {
@@ -59,14 +59,14 @@ func run(ctx context.Context, o options) (err error) {
 	if o.edges < 1 || o.viewers < 1 || o.titles < 8 || o.segments < o.rounds || o.skew <= 1 {
 		return errors.New("need at least one edge, one viewer, eight titles, a segment per round and a skew above 1")
 	}
-	wallets, err := fleettest.NewWallets(1)
+	wallets, err := fleet.NewWallets(1)
 	if err != nil {
 		return err
 	}
 	l := &library{}
 	memory := int64(o.titles*o.segments*o.bytes) / 10
 	say("starting %d edges, writing a catalog of %d MiB", 2+o.edges, 10*memory>>20)
-	f, err := fleettest.Start(ctx, fleettest.Config{Edges: 2 + o.edges, Region: func(edge int) string { return [...]string{"gated", "open", "crowd"}[min(edge, 2)] }, PerWallet: o.together, Bin: o.bin, Logs: o.logs,
+	f, err := fleet.Start(ctx, fleet.Config{Edges: 2 + o.edges, Region: func(edge int) string { return [...]string{"gated", "open", "crowd"}[min(edge, 2)] }, PerWallet: o.together, Bin: o.bin, Logs: o.logs,
 		MemoryBytes: memory, DiskBytes: 1 << 20, Prepare: l.prepare(o)}, wallets)
 	defer func() { err = errors.Join(err, f.Close()) }()
 	if err != nil {

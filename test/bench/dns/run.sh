@@ -8,7 +8,7 @@ work=$(mktemp -d)
 policy=/usr/sbin/policy-rc.d
 trap 'rm -rf "$work"; [ ! -e "$work.policy" ] || rm -f "$work.policy" $policy' EXIT
 packages=()
-for p in gdnsd knot knot-module-geoip dnsperf util-linux iproute2; do
+for p in gdnsd knot knot-module-geoip dnsperf util-linux iproute2 nftables; do
 	dpkg -s "$p" >/dev/null 2>&1 || packages+=("$p")
 done
 if [ ${#packages[@]} -gt 0 ]; then
@@ -19,5 +19,4 @@ if [ ${#packages[@]} -gt 0 ]; then
 	DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends -o DPkg::Lock::Timeout=300 "${packages[@]}" >/dev/null
 fi
 go build -o "$work/dns" ./test/bench/dns
-TMPDIR=$work unshare --mount --net --pid --fork --kill-child --mount-proc \
-	sh -c 'ip link set lo up && exec "$0" "$@"' "$work/dns" "$@"
+TMPDIR=$work test/harness/netlab/isolate.sh "$work/dns" "$@"

@@ -8,13 +8,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // cpu returns the user and system time of processes.
 func cpu(pids []int) (sum time.Duration, err error) {
 	for _, pid := range pids {
-		used, err := fleettest.CPU(pid)
+		used, err := harness.CPU(pid)
 		if err != nil {
 			return 0, err
 		}

@@ -32,6 +32,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/streamgate/streamgate/test/harness/netlab"
 )
 
 type options struct {
@@ -93,6 +95,9 @@ func helper(ctx context.Context, role string, args []string) error {
 }
 
 func run(ctx context.Context, o options) (err error) {
+	if err := netlab.Isolated(); err != nil {
+		return err
+	}
 	patterns, err := parsePatterns(o)
 	if err != nil {
 		return err

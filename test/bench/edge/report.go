@@ -8,7 +8,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/internal/process/machine"
 )
 
 // report holds the results.
@@ -24,7 +24,7 @@ type report struct {
 }
 
 func newReport(o options, b *bench) *report {
-	r := &report{o: o, begun: time.Now(), cells: map[place]*cell{}, idle: map[place]float64{}, load: fleettest.LoadAverage()}
+	r := &report{o: o, begun: time.Now(), cells: map[place]*cell{}, idle: map[place]float64{}, load: machine.Load()}
 	for _, c := range b.all {
 		r.names = append(r.names, c.name)
 	}

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/internal/process/machine"
 )
 
 // cell holds a contender's results for one object and number of connections.
@@ -42,7 +42,7 @@ func (b *bench) measure(ctx context.Context, r *report, p pattern) error {
 			continue
 		}
 		all = append(all, c)
-		o := order{Proto: c.proto, Bases: c.bases, CA: b.fleet.CAFile(), Conns: p.conns}
+		o := order{Proto: c.proto, Bases: c.bases, CA: b.fleet.CA, Conns: p.conns}
 		if p.line {
 			o.Line = i + 1
 		}
@@ -86,7 +86,7 @@ func (b *bench) measure(ctx context.Context, r *report, p pattern) error {
 	if gone := b.fleet.Died(); len(gone) > 0 {
 		return fmt.Errorf("nodes exited unexpectedly: %v", gone)
 	}
-	r.load = max(r.load, fleettest.LoadAverage())
+	r.load = max(r.load, machine.Load())
 	return ctx.Err()
 }
 

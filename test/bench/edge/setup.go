@@ -14,7 +14,8 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/test/harness"
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleet"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
@@ -57,8 +58,8 @@ type bench struct {
 	o       options
 	dir     string
 	self    string
-	fleet   *fleettest.Fleet
-	edge    *fleettest.Node
+	fleet   *fleet.Fleet
+	edge    *harness.Node
 	http3   bool // nginx has HTTP/3
 	servers []*harness.Process
 	all     []*contender
@@ -93,7 +94,7 @@ func setUp(ctx context.Context, o options) (b *bench, err error) {
 
 // startEdge starts a cluster with one edge and opens the sessions.
 func (b *bench) startEdge(ctx context.Context) error {
-	wallets, err := fleettest.NewWallets(1)
+	wallets, err := fleet.NewWallets(1)
 	if err != nil {
 		return err
 	}
@@ -106,7 +107,7 @@ func (b *bench) startEdge(ctx context.Context) error {
 	for name := range sizes {
 		segments[name] = content(name)
 	}
-	b.fleet, err = fleettest.Start(ctx, fleettest.Config{Edges: edges, Other: b.o.other, PerWallet: sessions, Bin: b.o.bin, Logs: b.o.logs, Segments: segments, MemoryBytes: cacheBytes}, wallets)
+	b.fleet, err = fleet.Start(ctx, fleet.Config{Edges: edges, Other: b.o.other, PerWallet: sessions, Bin: b.o.bin, Logs: b.o.logs, Segments: segments, MemoryBytes: cacheBytes}, wallets)
 	if err != nil {
 		return err
 	}
@@ -123,15 +124,19 @@ func (b *bench) startEdge(ctx context.Context) error {
 }
 
 // openSessions returns the base URLs of the sessions.
-func (b *bench) openSessions(ctx context.Context, edge *fleettest.Node, w *fleettest.Wallet) (bases []string, err error) {
+func (b *bench) openSessions(ctx context.Context, edge *harness.Node, w viewer.Wallet) (bases []string, err error) {
 	client := b.fleet.Client(0)
-	defer client.Close()
-	token, err := client.Login(ctx, edge, w)
+	defer client.HTTP.CloseIdleConnections()
+	token, err := client.Login(ctx, edge.Base, w)
 	if err != nil {
 		return nil, err
 	}
 	for range sessions {
-		s, err := client.OpenSoon(ctx, edge, b.fleet.Video, w, token)
+		var s viewer.Session
+		err := edge.Await(ctx, func(ctx context.Context) (err error) { // a new edge may reject viewers for a moment
+			s, err = client.Open(ctx, edge.Base, token, string(b.fleet.Video))
+			return err
+		})
 		if err != nil {
 			return nil, err
 		}
@@ -147,7 +152,7 @@ func (b *bench) startOthers(ctx context.Context) error {
 	if err := writeFiles(files); err != nil {
 		return err
 	}
-	cert, err := b.fleet.Certificate("edgebench")
+	cert, err := b.fleet.Authority.Public("edgebench", "127.0.0.1")
 	if err != nil {
 		return err
 	}

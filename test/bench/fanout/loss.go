@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleet"
 	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
@@ -31,7 +31,7 @@ type loss struct {
 
 // listener reads the event streams of sessions.
 type listener struct {
-	sessions []*fleettest.Session
+	sessions []*fleet.Session
 	events   chan event
 	stop     context.CancelFunc
 	failed   chan error
@@ -40,16 +40,16 @@ type listener struct {
 
 type event struct {
 	session int
-	fleettest.Event
+	fleet.Event
 }
 
 // listen returns when every session has reported that it is active.
-func listen(ctx context.Context, sessions []*fleettest.Session) (*listener, error) {
+func listen(ctx context.Context, sessions []*fleet.Session) (*listener, error) {
 	ctx, stop := context.WithCancel(ctx)
 	l := &listener{sessions: sessions, events: make(chan event, 16*len(sessions)), stop: stop, failed: make(chan error, len(sessions))}
 	for i, s := range sessions {
 		l.ended.Go(func() {
-			l.failed <- s.Follow(ctx, func(t fleettest.Event) {
+			l.failed <- s.Follow(ctx, func(t fleet.Event) {
 				select {
 				case l.events <- event{i, t}:
 				case <-ctx.Done():
@@ -96,7 +96,7 @@ type probe struct {
 	err    error
 }
 
-func untilRefused(ctx context.Context, s *fleettest.Session) (p probe) {
+func untilRefused(ctx context.Context, s *fleet.Session) (p probe) {
 	for {
 		status, err := s.Status(ctx, probed)
 		switch {
@@ -112,10 +112,10 @@ func untilRefused(ctx context.Context, s *fleettest.Session) (p probe) {
 }
 
 // lose takes a wallet's pass, measures the loss, and returns the pass.
-func (b *bench) lose(ctx context.Context, w *fleettest.Wallet) (l loss, err error) {
+func (b *bench) lose(ctx context.Context, w viewer.Wallet) (l loss, err error) {
 	ctx, cancel := context.WithTimeout(ctx, lossBound)
 	defer cancel()
-	sessions := b.sessions[w]
+	sessions := b.sessions[w.Address]
 	streams, err := listen(ctx, sessions)
 	defer streams.close()
 	if err != nil {
@@ -175,7 +175,7 @@ type bystander struct {
 }
 
 func (b *bench) standBy(ctx context.Context) (*bystander, error) {
-	streams, err := listen(ctx, b.sessions[b.singles[0]])
+	streams, err := listen(ctx, b.sessions[b.singles[0].Address])
 	return &bystander{streams: streams}, err
 }
 

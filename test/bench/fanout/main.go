@@ -30,7 +30,8 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/test/bench/stats"
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleet"
+	"github.com/streamgate/streamgate/test/harness/netlab"
 )
 
 type options struct {
@@ -73,27 +74,24 @@ func run(ctx context.Context, o options) (err error) {
 		}
 		shares = append(shares, n)
 	}
-	wallets, err := fleettest.NewWallets(perEdge + 1)
+	wallets, err := fleet.NewWallets(perEdge + 1)
 	if err != nil {
 		return err
 	}
 	say("starting %d edges, minting %d passes", o.edges, len(wallets))
-	f, err := fleettest.Start(ctx, fleettest.Config{Edges: o.edges, PerWallet: 2 * perEdge, Bin: o.bin, Logs: o.logs, Spans: o.spans}, wallets)
+	f, err := fleet.Start(ctx, fleet.Config{Edges: o.edges, PerWallet: 2 * perEdge, Bin: o.bin, Logs: o.logs, Spans: o.spans}, wallets)
 	defer func() { err = errors.Join(err, f.Close()) }()
 	if err != nil {
 		return err
 	}
-	b := &bench{fleet: f, singles: wallets[:perEdge], storm: wallets[perEdge], sessions: map[*fleettest.Wallet][]*fleettest.Session{}}
+	b := &bench{fleet: f, singles: wallets[:perEdge], storm: wallets[perEdge], sessions: map[string][]*fleet.Session{}}
 	r := &report{o: o, begun: time.Now(), load: stats.WatchLoad()}
 	defer r.load()
 	if err := b.open(ctx, r, perEdge); err != nil {
 		return err
 	}
 	for _, share := range shares {
-		if err := fleettest.Lose(share); err != nil {
-			return err
-		}
-		p, err := b.part(ctx, o, share)
+		p, err := b.withPacketLoss(ctx, o, share)
 		r.parts = append(r.parts, p)
 		if err != nil {
 			r.print(os.Stdout)
@@ -104,6 +102,19 @@ func run(ctx context.Context, o options) (err error) {
 		return fmt.Errorf("nodes exited unexpectedly: %v", gone)
 	}
 	return r.print(os.Stdout)
+}
+
+// withPacketLoss measures a part while the given percentage of UDP datagrams is dropped.
+func (b *bench) withPacketLoss(ctx context.Context, o options, percent int) (part, error) {
+	if percent == 0 {
+		return b.part(ctx, o, percent)
+	}
+	undo, err := netlab.Drop(netlab.Loopback.UDP(percent))
+	if err != nil {
+		return part{share: percent}, err
+	}
+	p, err := b.part(ctx, o, percent)
+	return p, errors.Join(err, undo())
 }
 
 // say prints progress to stderr. The table goes to stdout.

@@ -10,7 +10,9 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/fleet"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 const (
@@ -26,13 +28,13 @@ const (
 
 // bench is the state of the benchmark.
 type bench struct {
-	fleet    *fleettest.Fleet
-	singles  []*fleettest.Wallet // the first is the bystander, which keeps its pass
-	storm    *fleettest.Wallet
-	mu       sync.Mutex // guards sessions
-	sessions map[*fleettest.Wallet][]*fleettest.Session
+	fleet    *fleet.Fleet
+	singles  []viewer.Wallet // the first is the bystander, which keeps its pass
+	storm    viewer.Wallet
+	mu       sync.Mutex                  // guards sessions
+	sessions map[string][]*fleet.Session // by wallet address
 	standing *bystander
-	clients  []fleettest.Client
+	clients  []viewer.Client
 	again    atomic.Int64 // sessions that had to be requested again
 }
 
@@ -44,7 +46,7 @@ func (b *bench) isHome(i int) bool {
 }
 
 // client returns a client whose connections open at the first request.
-func (b *bench) client(n int) fleettest.Client {
+func (b *bench) client(n int) viewer.Client {
 	for len(b.clients) <= n {
 		b.clients = append(b.clients, b.fleet.Client(len(b.clients)))
 	}
@@ -53,8 +55,8 @@ func (b *bench) client(n int) fleettest.Client {
 
 // place is a session to open.
 type place struct {
-	edge   *fleettest.Node
-	wallet *fleettest.Wallet
+	edge   *harness.Node
+	wallet viewer.Wallet
 }
 
 // open opens all sessions and measures their memory.
@@ -87,7 +89,7 @@ func (b *bench) open(ctx context.Context, r *report, perEdge int) error {
 	// Open the connections first, so that they do not count as memory of the sessions.
 	for n := range perEdge/perConnection + 1 {
 		for _, e := range edges {
-			if err := b.client(n).Connect(ctx, e); err != nil {
+			if err := fleet.Connect(ctx, b.client(n), e); err != nil {
 				return err
 			}
 		}
@@ -117,8 +119,8 @@ func (b *bench) open(ctx context.Context, r *report, perEdge int) error {
 }
 
 // weigh returns the memory of all edges after a garbage collection.
-func (b *bench) weigh(ctx context.Context) (fleettest.Memory, error) {
-	var sum fleettest.Memory
+func (b *bench) weigh(ctx context.Context) (harness.Memory, error) {
+	var sum harness.Memory
 	for _, e := range b.fleet.Edges() {
 		m, err := e.Memory(ctx)
 		if err != nil {
@@ -132,37 +134,37 @@ func (b *bench) weigh(ctx context.Context) (fleettest.Memory, error) {
 // openAll opens sessions over as few connections as the edges allow. number is the number of the
 // first connection.
 func (b *bench) openAll(ctx context.Context, places []place, number int) error {
-	perEdge := map[*fleettest.Node]int{}
-	tokens := map[*fleettest.Wallet]string{}
+	perEdge := map[*harness.Node]int{}
+	tokens := map[string]string{}
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(openTogether)
 	for _, p := range places {
 		n := number + perEdge[p.edge]/perConnection
 		perEdge[p.edge]++
 		c := b.client(n)
-		token, ok := tokens[p.wallet]
+		token, ok := tokens[p.wallet.Address]
 		if !ok {
 			var err error
 			// Not at the wallet's own edge, because requests per address are limited.
 			at := b.fleet.Edges()[len(tokens)%len(b.fleet.Edges())]
-			if token, err = c.Login(ctx, at, p.wallet); err != nil {
+			if token, err = c.Login(ctx, at.Base, p.wallet); err != nil {
 				return errors.Join(fmt.Errorf("login: %w", err), group.Wait())
 			}
-			tokens[p.wallet] = token
+			tokens[p.wallet.Address] = token
 		}
 		group.Go(func() error {
-			s, err := c.Open(ctx, p.edge, b.fleet.Video, p.wallet, token)
+			s, err := fleet.Open(ctx, c, p.edge, token, b.fleet.Video)
 			for tries := 1; err != nil; tries++ {
 				if tries == openTries || ctx.Err() != nil {
 					return err
 				}
 				b.again.Add(1)
 				time.Sleep(openPause)
-				s, err = c.Open(ctx, p.edge, b.fleet.Video, p.wallet, token)
+				s, err = fleet.Open(ctx, c, p.edge, token, b.fleet.Video)
 			}
 			b.mu.Lock()
 			defer b.mu.Unlock()
-			b.sessions[p.wallet] = append(b.sessions[p.wallet], s)
+			b.sessions[p.wallet.Address] = append(b.sessions[p.wallet.Address], s)
 			return nil
 		})
 	}

@@ -11,7 +11,9 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/internal/process/machine"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/fleet"
 )
 
 // sweepTogether is the number of sessions checked at once after a storm.
@@ -62,7 +64,7 @@ func (b *bench) part(ctx context.Context, o options, share int) (p part, err err
 		} else {
 			p.every = append(p.every, l)
 		}
-		p.revoked += len(b.sessions[b.singles[at]])
+		p.revoked += len(b.sessions[b.singles[at].Address])
 	}
 	for i := range o.storms {
 		s, err := b.revokeMany(ctx)
@@ -106,13 +108,13 @@ func (b *bench) counts(ctx context.Context) (c counts, err error) {
 func (b *bench) revokeMany(ctx context.Context) (s storm, err error) {
 	ctx, cancel := context.WithTimeout(ctx, 4*lossBound)
 	defer cancel()
-	all := b.sessions[b.storm]
+	all := b.sessions[b.storm.Address]
 	s.sessions = len(all)
-	one := map[*fleettest.Node]*fleettest.Session{}
+	one := map[*harness.Node]*fleet.Session{}
 	for _, x := range all {
 		one[x.Edge] = x
 	}
-	var few []*fleettest.Session
+	var few []*fleet.Session
 	for _, x := range one {
 		few = append(few, x)
 	}
@@ -137,7 +139,7 @@ func (b *bench) revokeMany(ctx context.Context) (s storm, err error) {
 	if err := b.awaitRevoked(ctx, len(all)); err != nil {
 		return s, err
 	}
-	s.counted, s.load = time.Since(seen), fleettest.LoadAverage()
+	s.counted, s.load = time.Since(seen), machine.Load()
 	decided, missed, err := b.sweep(ctx, all)
 	if err != nil {
 		return s, err
@@ -152,11 +154,11 @@ func (b *bench) revokeMany(ctx context.Context) (s storm, err error) {
 // awaitRevoked waits until the given number of sessions is revoked.
 func (b *bench) awaitRevoked(ctx context.Context, want int) error {
 	for {
-		got, err := fleettest.Sum(ctx, b.fleet.Edges(), `streamgate_session_open{state="revoked"}`)
+		got, err := harness.Sum(ctx, b.fleet.Edges(), `streamgate_session_open{state="revoked"}`)
 		if err != nil {
 			return err
 		}
-		suspended, err := fleettest.Sum(ctx, b.fleet.Edges(), `streamgate_session_open{state="suspended"}`)
+		suspended, err := harness.Sum(ctx, b.fleet.Edges(), `streamgate_session_open{state="suspended"}`)
 		if err != nil {
 			return err
 		}
@@ -172,7 +174,7 @@ func (b *bench) awaitRevoked(ctx context.Context, want int) error {
 }
 
 // sweep requests a file of every session. Each must be refused with a receipt.
-func (b *bench) sweep(ctx context.Context, all []*fleettest.Session) (last time.Time, missed int, err error) {
+func (b *bench) sweep(ctx context.Context, all []*fleet.Session) (last time.Time, missed int, err error) {
 	var mu sync.Mutex // guards last and missed
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(sweepTogether)

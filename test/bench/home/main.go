@@ -18,7 +18,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/test/harness/fleet"
 )
 
 // aim is the p95 of the time until the page shows which videos the wallet unlocks.
@@ -51,17 +52,21 @@ func run(ctx context.Context, o options) (err error) {
 	if o.videos < 1 || o.videos > 500 || o.chains < 1 || o.chains > 50 || o.viewers < 2 || o.viewers > 1000 {
 		return errors.New("want 1 to 500 videos, 1 to 50 chains and 2 to 1000 viewers")
 	}
-	viewers, err := fleettest.NewWallets(o.viewers)
+	viewers, err := fleet.NewWallets(o.viewers)
 	if err != nil {
 		return err
 	}
 	say("starting %d chains, and minting passes", o.chains)
-	chains, err := startChains(ctx, o, viewers[0].Address)
+	holder, err := evm.ParseAddress(viewers[0].Address)
+	if err != nil {
+		return err
+	}
+	chains, err := startChains(ctx, o, holder)
 	defer func() { err = errors.Join(err, chains.close()) }()
 	if err != nil {
 		return err
 	}
-	f, err := fleettest.Start(ctx, fleettest.Config{Edges: 1, Bin: o.bin, Logs: o.logs, Chains: chains.settings(), Prepare: chains.list(o.videos)}, viewers)
+	f, err := fleet.Start(ctx, fleet.Config{Edges: 1, Bin: o.bin, Logs: o.logs, Chains: chains.settings(), Prepare: chains.list(o.videos)}, viewers)
 	defer func() { err = errors.Join(err, f.Close()) }()
 	if err != nil {
 		return err

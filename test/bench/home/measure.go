@@ -11,14 +11,16 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/internal/client"
+	"github.com/streamgate/streamgate/internal/process/machine"
 	"github.com/streamgate/streamgate/test/bench/stats"
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleet"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 // bench is the state of the benchmark.
 type bench struct {
 	o      options
-	fleet  *fleettest.Fleet
+	fleet  *fleet.Fleet
 	chains *chains
 
 	tokens []string // of the viewers; the first holds passes
@@ -28,12 +30,12 @@ type bench struct {
 	calls []int64         // requests to providers for each answer
 }
 
-func (b *bench) signIn(ctx context.Context, viewers []*fleettest.Wallet) error {
+func (b *bench) signIn(ctx context.Context, viewers []viewer.Wallet) error {
 	say("signing in %d viewers", len(viewers))
 	for i, w := range viewers {
 		c := b.fleet.Client(i)
-		token, err := c.Login(ctx, b.fleet.Edges()[0], w)
-		c.Close()
+		token, err := c.Login(ctx, b.fleet.Edges()[0].Base, w)
+		c.HTTP.CloseIdleConnections()
 		if err != nil {
 			return err
 		}
@@ -46,7 +48,7 @@ func (b *bench) signIn(ctx context.Context, viewers []*fleettest.Wallet) error {
 func (b *bench) ask(ctx context.Context) error {
 	say("asking the edge")
 	for i, token := range b.tokens[:len(b.tokens)/2] {
-		c, err := client.New(client.Config{Base: b.fleet.Edges()[0].Base, Token: token, CAFile: b.fleet.CAFile()})
+		c, err := client.New(client.Config{Base: b.fleet.Edges()[0].Base, Token: token, CAFile: b.fleet.CA})
 		if err != nil {
 			return err
 		}
@@ -107,7 +109,7 @@ func (b *bench) browse(ctx context.Context) error {
 
 func (b *bench) print() {
 	fmt.Printf("%d videos, %d chains, providers answer after %v, load average %.1f\n\n| ms | p50 | p95 | max |\n|---|---|---|---|\n",
-		b.o.videos, b.o.chains, b.o.delay, fleettest.LoadAverage())
+		b.o.videos, b.o.chains, b.o.delay, machine.Load())
 	for _, row := range []struct {
 		what string
 		took []time.Duration

@@ -25,7 +25,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleet"
 )
 
 type options struct {
@@ -63,12 +63,12 @@ func run(ctx context.Context, o options) (err error) {
 	if o.rights < 1 || o.edges < 1 || o.losses < 1 || o.rounds+o.gates < 1 || o.videos < 1 {
 		return errors.New("need at least one right, edge, loss, video and round")
 	}
-	losers, err := fleettest.NewWallets(losersAtOnce)
+	losers, err := fleet.NewWallets(losersAtOnce)
 	if err != nil {
 		return err
 	}
 	say("starting %d edges", o.edges)
-	f, err := fleettest.Start(ctx, fleettest.Config{Edges: o.edges, Bin: o.bin, Logs: o.logs, Crowds: o.videos,
+	f, err := fleet.Start(ctx, fleet.Config{Edges: o.edges, Bin: o.bin, Logs: o.logs, Crowds: o.videos,
 		Segments: map[string][]byte{"360p": make([]byte, 1024)}}, losers)
 	defer func() { err = errors.Join(err, f.Close()) }()
 	if err != nil {

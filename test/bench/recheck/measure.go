@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/internal/process/machine"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/fleet"
 )
 
 const (
@@ -57,7 +59,7 @@ func (b *bench) part(ctx context.Context, recheck time.Duration) (h part, err er
 	if err != nil {
 		return h, err
 	}
-	h.took, h.load = time.Since(begun), fleettest.LoadAverage()
+	h.took, h.load = time.Since(begun), machine.Load()
 	h.calls, h.rereads, h.failed = after.calls-before.calls, after.rereads-before.rereads, after.failed-before.failed
 	h.watcher, h.edges = after.watcher-before.watcher, after.edges-before.edges
 	say("recheck %v: %d losses in %v, %.0f rights rechecked with %.0f requests", recheck, len(h.refusals), h.took.Round(time.Second), h.rereads, h.calls)
@@ -78,7 +80,7 @@ func (b *bench) regate(ctx context.Context, recheck time.Duration) error {
 		if err != nil {
 			return err
 		}
-		if err := b.fleet.Gate(ctx, video, b.fleet.Chain.CrowdGate(recheck)); err != nil {
+		if err := b.fleet.SetGate(ctx, video, b.fleet.Chain.CrowdGate(recheck)); err != nil {
 			return err
 		}
 		for want := before + float64((b.o.rights+b.o.videos-1-i)/b.o.videos); ; {
@@ -98,7 +100,7 @@ func (b *bench) regate(ctx context.Context, recheck time.Duration) error {
 
 // decided returns the number of the edges' questions that were answered with a grant.
 func (b *bench) decided(ctx context.Context) (float64, error) {
-	return fleettest.Sum(ctx, b.fleet.Edges(), `streamgate_session_decisions_total{outcome="allowed"}`)
+	return harness.Sum(ctx, b.fleet.Edges(), `streamgate_session_decisions_total{outcome="allowed"}`)
 }
 
 // costs are totals since the start.
@@ -113,17 +115,17 @@ func (b *bench) costs(ctx context.Context) (h part, err error) {
 			h.calls += v
 		}
 	}
-	if h.rereads, err = fleettest.Sum(ctx, b.fleet.Edges(), "streamgate_session_rereads_total{"); err != nil {
+	if h.rereads, err = harness.Sum(ctx, b.fleet.Edges(), "streamgate_session_rereads_total{"); err != nil {
 		return h, err
 	}
-	if h.failed, err = fleettest.Sum(ctx, b.fleet.Edges(), `streamgate_session_rereads_total{outcome="failed"}`); err != nil {
+	if h.failed, err = harness.Sum(ctx, b.fleet.Edges(), `streamgate_session_rereads_total{outcome="failed"}`); err != nil {
 		return h, err
 	}
-	if h.watcher, err = fleettest.CPU(watcher.PID()); err != nil {
+	if h.watcher, err = harness.CPU(watcher.PID()); err != nil {
 		return h, err
 	}
 	for _, e := range b.fleet.Edges() {
-		used, err := fleettest.CPU(e.PID())
+		used, err := harness.CPU(e.PID())
 		if err != nil {
 			return h, err
 		}
@@ -133,12 +135,12 @@ func (b *bench) costs(ctx context.Context) (h part, err error) {
 }
 
 // lose takes a wallet's pass, measures the loss, and returns the pass.
-func (b *bench) lose(ctx context.Context, s *fleettest.Session) (time.Duration, error) {
+func (b *bench) lose(ctx context.Context, s loser) (time.Duration, error) {
 	ctx, cancel := context.WithTimeout(ctx, lossBound)
 	defer cancel()
 	states, failed := make(chan model.SessionInfo, 16), make(chan error, 1)
 	go func() { // ends with ctx
-		failed <- s.Follow(ctx, func(t fleettest.Event) {
+		failed <- s.Follow(ctx, func(t fleet.Event) {
 			select {
 			case states <- t.Info:
 			case <-ctx.Done():
@@ -162,7 +164,7 @@ func (b *bench) lose(ctx context.Context, s *fleettest.Session) (time.Duration, 
 	if _, err := await(model.Active); err != nil {
 		return 0, err
 	}
-	block, err := b.fleet.Chain.Take(ctx, s.Wallet)
+	block, err := b.fleet.Chain.Take(ctx, s.wallet)
 	if err != nil {
 		return 0, fmt.Errorf("transfer: %w", err)
 	}
@@ -177,7 +179,7 @@ func (b *bench) lose(ctx context.Context, s *fleettest.Session) (time.Duration, 
 	if info.Receipt == nil {
 		return 0, errors.New("revoked without a receipt")
 	}
-	if _, err := b.fleet.Chain.Give(ctx, s.Wallet); err != nil {
+	if _, err := b.fleet.Chain.Give(ctx, s.wallet); err != nil {
 		return 0, fmt.Errorf("transfer back: %w", err)
 	}
 	_, err = await(model.Active)

@@ -8,7 +8,9 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/fleet"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 const (
@@ -26,14 +28,20 @@ const (
 // bench is the state of the benchmark.
 type bench struct {
 	o      options
-	fleet  *fleettest.Fleet
-	losers []*fleettest.Session
+	fleet  *fleet.Fleet
+	losers []loser
 	gate   time.Duration // recheck interval of the crowd's gates
 }
 
+// loser is the session of a wallet that repeatedly loses its pass.
+type loser struct {
+	*fleet.Session
+	wallet viewer.Wallet
+}
+
 // open opens a session for each loser and for each wallet of the crowd.
-func (b *bench) open(ctx context.Context, losers []*fleettest.Wallet) error {
-	crowd, err := fleettest.NewWallets(b.o.rights)
+func (b *bench) open(ctx context.Context, losers []viewer.Wallet) error {
+	crowd, err := fleet.NewWallets(b.o.rights)
 	if err != nil {
 		return err
 	}
@@ -41,22 +49,22 @@ func (b *bench) open(ctx context.Context, losers []*fleettest.Wallet) error {
 	begun, edges := time.Now(), b.fleet.Edges()
 	for i, w := range losers {
 		c := b.fleet.Client(i)
-		token, err := c.Login(ctx, edges[i%len(edges)], w)
+		token, err := c.Login(ctx, edges[i%len(edges)].Base, w)
 		if err != nil {
 			return fmt.Errorf("login: %w", err)
 		}
-		s, err := c.Open(ctx, edges[i%len(edges)], b.fleet.Video, w, token)
+		s, err := fleet.Open(ctx, c, edges[i%len(edges)], token, b.fleet.Video)
 		if err != nil {
 			return err
 		}
-		b.losers = append(b.losers, s)
+		b.losers = append(b.losers, loser{s, w})
 	}
 	group, opening := errgroup.WithContext(ctx)
 	group.SetLimit(openTogether)
 	for first := 0; first < len(crowd); first += perClient {
 		group.Go(func() error {
 			c := b.fleet.Client(len(losers) + first/perClient)
-			defer c.Close()
+			defer c.HTTP.CloseIdleConnections()
 			for i, w := range crowd[first:min(first+perClient, len(crowd))] {
 				if err := b.enter(opening, c, edges[(first+i)%len(edges)], b.fleet.Crowds[(first+i)%b.o.videos], w); err != nil {
 					return err
@@ -72,12 +80,9 @@ func (b *bench) open(ctx context.Context, losers []*fleettest.Wallet) error {
 }
 
 // enter signs a wallet in and opens its session.
-func (b *bench) enter(ctx context.Context, c fleettest.Client, edge *fleettest.Node, video model.VideoID, w *fleettest.Wallet) error {
+func (b *bench) enter(ctx context.Context, c viewer.Client, edge *harness.Node, video model.VideoID, w viewer.Wallet) error {
 	for tries := 1; ; tries++ {
-		token, err := c.Login(ctx, edge, w)
-		if err == nil {
-			_, err = c.Open(ctx, edge, video, w, token)
-		}
+		_, err := c.Watch(ctx, edge.Base, w, string(video))
 		if err == nil || tries == openTries || ctx.Err() != nil {
 			return err
 		}

@@ -9,7 +9,8 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/internal/process/machine"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // lookEvery is how often the states of the edges' sessions are read.
@@ -45,7 +46,7 @@ func (b *bench) gates(ctx context.Context) error {
 				none = c.unserved.Round(time.Millisecond).String()
 			}
 			say("%s: all decided after %v", g.name, c.settled.Round(time.Millisecond))
-			fmt.Fprintf(tw, "%s\t%v\t%s\t%.0f\t%.1f\n", g.name, c.settled.Round(time.Millisecond), none, c.suspended, fleettest.LoadAverage())
+			fmt.Fprintf(tw, "%s\t%v\t%s\t%.0f\t%.1f\n", g.name, c.settled.Round(time.Millisecond), none, c.suspended, machine.Load())
 		}
 	}
 	return tw.Flush()
@@ -62,7 +63,7 @@ func (b *bench) change(ctx context.Context, gate json.RawMessage, state string) 
 	}
 	begun := time.Now()
 	for _, video := range b.fleet.Crowds {
-		if err := b.fleet.Gate(ctx, video, gate); err != nil {
+		if err := b.fleet.SetGate(ctx, video, gate); err != nil {
 			return c, err
 		}
 	}
@@ -94,7 +95,7 @@ func (b *bench) stand(ctx context.Context) (answered float64, in map[string]floa
 	}
 	in = map[string]float64{}
 	for _, s := range []string{"active", "suspended", "revoked"} {
-		if in[s], err = fleettest.Sum(ctx, b.fleet.Edges(), `streamgate_session_open{state="`+s+`"}`); err != nil {
+		if in[s], err = harness.Sum(ctx, b.fleet.Edges(), `streamgate_session_open{state="`+s+`"}`); err != nil {
 			return 0, nil, err
 		}
 	}
@@ -104,7 +105,7 @@ func (b *bench) stand(ctx context.Context) (answered float64, in map[string]floa
 // answers returns the number of answered questions of the edges' sessions.
 func (b *bench) answers(ctx context.Context) (sum float64, err error) {
 	for _, outcome := range []string{"allowed", "refused"} {
-		n, err := fleettest.Sum(ctx, b.fleet.Edges(), `streamgate_session_decisions_total{outcome="`+outcome+`"}`)
+		n, err := harness.Sum(ctx, b.fleet.Edges(), `streamgate_session_decisions_total{outcome="`+outcome+`"}`)
 		if err != nil {
 			return 0, err
 		}

@@ -23,7 +23,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/internal/process/machine"
+	"github.com/streamgate/streamgate/test/harness/netlab"
 )
 
 type options struct {
@@ -57,6 +58,9 @@ func main() {
 }
 
 func run(ctx context.Context, o options) (err error) {
+	if err := netlab.Isolated(); err != nil {
+		return err
+	}
 	if min(o.rounds, o.clips) < 1 || o.lecture < blockLength || o.film < time.Second {
 		return fmt.Errorf("want at least one round, a clip, a lecture of %v and a film of a second", blockLength)
 	}
@@ -66,7 +70,7 @@ func run(ctx context.Context, o options) (err error) {
 	if err := os.MkdirAll(o.dir, 0o755); err != nil {
 		return err
 	}
-	fmt.Printf("load average %.1f\n", fleettest.LoadAverage())
+	fmt.Printf("load average %.1f\n", machine.Load())
 	for _, s := range sources(o) {
 		if !strings.HasPrefix(s.name, o.only) {
 			continue

@@ -7,13 +7,14 @@ import (
 	"sync"
 	"time"
 
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/fleet"
 )
 
 // audience is the set of all viewers and their results.
 type audience struct {
 	o      options
-	fleet  *fleettest.Fleet
+	fleet  *fleet.Fleet
 	tokens []string
 	lines  *lines
 	report *report
@@ -52,7 +53,7 @@ func (a *audience) watch(ctx context.Context) (err error) {
 }
 
 // measure observes the processes while all viewers watch.
-func (a *audience) measure(ctx context.Context, edge *fleettest.Node) (err error) {
+func (a *audience) measure(ctx context.Context, edge *harness.Node) (err error) {
 	r := a.report
 	coming := make(chan error, 1)
 	if !until(ctx, r.from.Add(-min(a.o.join, profileFor))) {
@@ -76,7 +77,7 @@ func (a *audience) measure(ctx context.Context, edge *fleettest.Node) (err error
 	}
 	profiled := make(chan error, 1)
 	go func() { profiled <- a.profile(ctx, "watching") }()
-	if err := a.pause(ctx, edge.PID()); err != nil || !until(ctx, r.to) {
+	if err := a.pause(ctx, edge); err != nil || !until(ctx, r.to) {
 		return errors.Join(err, ctx.Err(), <-profiled)
 	}
 	if r.used, err = spent.end(); err != nil {

@@ -9,7 +9,7 @@ import (
 	"github.com/quic-go/quic-go"
 	"github.com/quic-go/quic-go/http3"
 
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleet"
 )
 
 // perLine is the number of viewers that share a socket, and an address if the video is gated.
@@ -28,8 +28,8 @@ type lines struct {
 	h3   *http3.Transport
 }
 
-func newLines(f *fleettest.Fleet, o options) (*lines, error) {
-	l := &lines{tls: http3.ConfigureTLSConfig(f.Trust()), h3: &http3.Transport{},
+func newLines(f *fleet.Fleet, o options) (*lines, error) {
+	l := &lines{tls: http3.ConfigureTLSConfig(f.TLS()), h3: &http3.Transport{},
 		// Responses are hardly larger than a packet, so path MTU discovery is switched off.
 		quic: &quic.Config{MaxIncomingStreams: -1, DisablePathMTUDiscovery: true}}
 	at, err := url.Parse(f.Edges()[0].Base)

@@ -21,7 +21,9 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/internal/process/machine"
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/test/harness/fleet"
+	"github.com/streamgate/streamgate/test/harness/netlab"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 type options struct {
@@ -73,6 +75,9 @@ func main() {
 }
 
 func run(ctx context.Context, o options) (err error) {
+	if err := netlab.Isolated(); err != nil {
+		return err
+	}
 	if o.viewers < 1 || o.wallets < 1 || o.segment < 1 || o.video < o.segment || o.push < 0 || o.push > 100 {
 		return errors.New("need at least one viewer and one wallet, segments of at least one second, and a percentage for push")
 	}
@@ -83,13 +88,13 @@ func run(ctx context.Context, o options) (err error) {
 	if o.public {
 		o.wallets = 1
 	}
-	wallets, err := fleettest.NewWallets(o.wallets)
+	wallets, err := fleet.NewWallets(o.wallets)
 	if err != nil {
 		return err
 	}
 	// The picture hardly moves, so that segments have only a few kilobytes.
-	sample := fleettest.Sample{Seconds: o.video, Segment: o.segment, Filter: "color=c=gray:size=256x144:rate=10"}
-	f, err := fleettest.Start(ctx, fleettest.Config{Edges: 1, PerWallet: o.viewers/o.wallets + 1, Bin: o.bin, Logs: o.logs, Sample: sample, Public: o.public}, wallets)
+	sample := fleet.Sample{Seconds: o.video, Segment: o.segment, Filter: "color=c=gray:size=256x144:rate=10"}
+	f, err := fleet.Start(ctx, fleet.Config{Edges: 1, PerWallet: o.viewers/o.wallets + 1, Bin: o.bin, Logs: o.logs, Sample: sample, Public: o.public}, wallets)
 	defer func() { err = errors.Join(err, f.Close()) }()
 	if err != nil {
 		return err
@@ -113,7 +118,7 @@ func run(ctx context.Context, o options) (err error) {
 }
 
 // logins signs all wallets in.
-func logins(ctx context.Context, f *fleettest.Fleet, wallets []*fleettest.Wallet) ([]string, error) {
+func logins(ctx context.Context, f *fleet.Fleet, wallets []viewer.Wallet) ([]string, error) {
 	say("%d wallets sign in", len(wallets))
 	tokens := make([]string, len(wallets))
 	group, ctx := errgroup.WithContext(ctx)
@@ -121,8 +126,8 @@ func logins(ctx context.Context, f *fleettest.Fleet, wallets []*fleettest.Wallet
 	for i, w := range wallets {
 		group.Go(func() (err error) {
 			c := f.Client(i)
-			defer c.Close()
-			tokens[i], err = c.Login(ctx, f.Edges()[0], w)
+			defer c.HTTP.CloseIdleConnections()
+			tokens[i], err = c.Login(ctx, f.Edges()[0].Base, w)
 			return err
 		})
 	}

@@ -3,8 +3,9 @@ package main
 import (
 	"context"
 	"fmt"
-	"syscall"
 	"time"
+
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // pauseAfter is how long all viewers watch before the edge is stopped.
@@ -12,16 +13,16 @@ const pauseAfter = 10 * time.Second
 
 // pause stops the edge for the time in options.pause, as the host of a virtual machine may do. The lines of
 // progress show how soon it catches up.
-func (a *audience) pause(ctx context.Context, pid int) error {
+func (a *audience) pause(ctx context.Context, edge *harness.Node) error {
 	if a.o.pause == 0 || !until(ctx, a.report.from.Add(pauseAfter)) {
 		return nil
 	}
 	say("pausing the edge for %v", a.o.pause)
-	if err := syscall.Kill(pid, syscall.SIGSTOP); err != nil {
+	if err := edge.Freeze(); err != nil {
 		return fmt.Errorf("stop the edge: %w", err)
 	}
 	until(ctx, time.Now().Add(a.o.pause))
-	if err := syscall.Kill(pid, syscall.SIGCONT); err != nil {
+	if err := edge.Thaw(); err != nil {
 		return fmt.Errorf("resume the edge: %w", err)
 	}
 	return nil

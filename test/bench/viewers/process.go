@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // processes are the measured processes.
@@ -34,7 +34,7 @@ func (a *audience) processes() *processes {
 func (p *processes) begin() (err error) {
 	p.at, p.was = time.Now(), make([]time.Duration, len(p.pids))
 	for i, pid := range p.pids {
-		if p.was[i], err = fleettest.CPU(pid); err != nil {
+		if p.was[i], err = harness.CPU(pid); err != nil {
 			return err
 		}
 	}
@@ -45,7 +45,7 @@ func (p *processes) end() ([]used, error) {
 	took := time.Since(p.at)
 	var out []used
 	for i, pid := range p.pids {
-		now, err := fleettest.CPU(pid)
+		now, err := harness.CPU(pid)
 		if err != nil {
 			return nil, err
 		}
@@ -80,7 +80,7 @@ func (a *audience) profile(ctx context.Context, when string) error {
 	go func() { // what was allocated meanwhile
 		ended <- edge.Profile(ctx, "allocs?seconds="+seconds(profileFor), filepath.Join(dir, when+"-"+edge.Name+"-allocs.pprof"), 2*profileFor)
 	}()
-	for _, n := range []*fleettest.Node{origin, edge} {
+	for _, n := range []*harness.Node{origin, edge} {
 		go func() {
 			ended <- n.Profile(ctx, "profile?seconds="+seconds(profileFor), filepath.Join(dir, when+"-"+n.Name+".pprof"), 2*profileFor)
 		}()

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // progressEvery is how often the benchmark prints its progress.
@@ -19,7 +19,7 @@ type period struct {
 
 // progress prints a line for each period until ctx ends: an average over the whole run would hide a
 // burst of arrivals.
-func (r *report) progress(ctx context.Context, edge *fleettest.Node) {
+func (r *report) progress(ctx context.Context, edge *harness.Node) {
 	begun := time.Now()
 	for until(ctx, time.Now().Add(progressEvery)) {
 		r.mu.Lock()

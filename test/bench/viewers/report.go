@@ -12,7 +12,8 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/streamgate/streamgate/test/harness/fleettest"
+	"github.com/streamgate/streamgate/internal/process/machine"
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // report collects the results.
@@ -33,7 +34,7 @@ type report struct {
 	rss      float64
 	load     float64
 
-	before, after     fleettest.Memory // of the edge
+	before, after     harness.Memory // of the edge
 	used              []used
 	sent              int64 // by all viewers, of any kind
 	drops             drops
@@ -93,7 +94,7 @@ func (r *report) repeat() {
 }
 
 // watch records the highest memory and load until the returned function is called.
-func (r *report) watch(ctx context.Context, edge *fleettest.Node) (end func()) {
+func (r *report) watch(ctx context.Context, edge *harness.Node) (end func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	var done sync.WaitGroup
 	done.Go(func() { r.progress(ctx, edge) })
@@ -101,7 +102,7 @@ func (r *report) watch(ctx context.Context, edge *fleettest.Node) (end func()) {
 		for until(ctx, time.Now().Add(time.Second)) {
 			rss, _ := edge.RSS() // 0 if it has ended, which is reported elsewhere
 			r.mu.Lock()
-			r.rss, r.load = max(r.rss, rss), max(r.load, fleettest.LoadAverage())
+			r.rss, r.load = max(r.rss, rss), max(r.load, machine.Load())
 			r.mu.Unlock()
 		}
 	})
