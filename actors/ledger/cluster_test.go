@@ -14,6 +14,8 @@ import (
 	"github.com/streamgate/streamgate/cluster/clustertest"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/netlab"
+	"github.com/streamgate/streamgate/test/harness/ports"
 )
 
 // testCluster is a watcher and an edge, each a process, with a proxy in between.
@@ -23,7 +25,7 @@ type testCluster struct {
 	edgeCfg    programConfig
 	watcher    *clustertest.Process
 	edge       *clustertest.Process
-	proxy      *clustertest.Proxy // carries the connections to the edge's actors
+	proxy      *netlab.Link // carries the connections to the edge's actors
 }
 
 func newCluster(t testing.TB) *testCluster {
@@ -33,19 +35,19 @@ func newCluster(t testing.TB) *testCluster {
 	}
 	cert := clustertest.Certificates(t)
 	dir := t.TempDir()
-	c := &testCluster{t: t, proxy: clustertest.NewProxy(t)}
+	block := ports.For(t)
+	bind := block.Addr(0)
+	c := &testCluster{t: t, proxy: netlab.NewLink(t, bind)}
 	roles := []model.Role{model.WatcherRole}
 	c.watcherCfg = programConfig{Dir: filepath.Join(dir, "watcher"), Node: clustertest.NodeConfig{
 		Self:  model.Node{Name: "watcher", Roles: roles, Chains: []model.ChainID{chain}},
-		Files: cert("watcher", roles...), Gossip: clustertest.FreeAddr(t), Bind: clustertest.FreeAddr(t),
+		Files: cert("watcher", roles...), Gossip: block.Addr(1), Bind: block.Addr(2),
 	}}
 	c.startWatcher()
-	bind := clustertest.FreeAddr(t)
-	c.proxy.SetTarget(bind)
 	edges := []model.Role{model.EdgeRole}
 	c.edgeCfg = programConfig{Dir: filepath.Join(dir, "edge"), Node: clustertest.NodeConfig{
 		Self: model.Node{Name: "edge", Roles: edges}, Files: cert("edge", edges...),
-		Seeds: []string{c.watcherCfg.Node.Gossip}, Bind: bind, Advertise: c.proxy.Addr(), Gossip: clustertest.FreeAddr(t),
+		Seeds: []string{c.watcherCfg.Node.Gossip}, Bind: bind, Advertise: c.proxy.Addr(), Gossip: block.Addr(3),
 	}}
 	c.startEdge()
 	return c
@@ -96,7 +98,7 @@ func TestChangesArriveInOrderOverABrokenLink(t *testing.T) {
 			c.proxy.Reset()
 		}
 		if i == 10 {
-			c.proxy.Cut()
+			c.proxy.Refuse()
 		}
 		if i == 12 {
 			c.proxy.Mend()

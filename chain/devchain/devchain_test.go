@@ -1,6 +1,7 @@
 package devchain_test
 
 import (
+	"cmp"
 	"context"
 	"crypto/ecdsa"
 	"math/big"
@@ -22,6 +23,7 @@ import (
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/ports"
 )
 
 // timeout is far longer than any step of these tests takes.
@@ -43,7 +45,7 @@ func begin(t *testing.T, cfg devchain.Config) *account {
 		t.Fatal(err)
 	}
 	w := &account{key: key, from: crypto.PubkeyToAddress(key.PublicKey)}
-	cfg.Addr, cfg.ChainID, cfg.Fund = "127.0.0.1:0", 31337, []model.Address{model.Address(w.from)}
+	cfg.Addr, cfg.ChainID, cfg.Fund = cmp.Or(cfg.Addr, "127.0.0.1:0"), 31337, []model.Address{model.Address(w.from)}
 	if w.Chain, err = devchain.Start(t.Context(), cfg); err != nil {
 		t.Fatal(err)
 	}
@@ -269,7 +271,7 @@ func TestWrongConfigIsRejected(t *testing.T) {
 }
 
 func TestCloseFreesThePortDespiteOpenConnections(t *testing.T) {
-	w := begin(t, devchain.Config{})
+	w := begin(t, devchain.Config{Addr: ports.Addr(t)})
 	w.heads(t)
 	over, err := ethclient.Dial(w.URL())
 	if err != nil {

@@ -9,16 +9,17 @@ import (
 
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 func TestTransactionRemovedByAReorgIsSentAgain(t *testing.T) {
 	k := key(t)
 	c := startChain(t, k, 31337, true)
-	wait, err := operator.ParseFinality("2")
+	finality, err := operator.ParseFinality("2")
 	if err != nil {
 		t.Fatal(err)
 	}
-	op := newOperator(t, c, k, operator.Options{Wait: wait, BumpAfter: 200 * time.Millisecond})
+	op := newOperator(t, c, k, operator.Options{Wait: finality, BumpAfter: 200 * time.Millisecond})
 	type result struct {
 		made operator.Deployment
 		err  error
@@ -37,14 +38,14 @@ func TestTransactionRemovedByAReorgIsSentAgain(t *testing.T) {
 		made, err := op.Create(context.WithoutCancel(t.Context()), operator.RegistryCode())
 		done <- result{made, err}
 	}()
-	until(t, "it is in the pool", func() bool { return pendingTip(t, c) != nil })
+	wait.Until(t, "it is in the pool", func() bool { return pendingTip(t, c) != nil })
 	commit()
 	commit()
 	if _, err := c.Fork(2); err != nil {
 		t.Fatal(err)
 	}
 	var r result
-	until(t, "it is final", func() bool {
+	wait.Until(t, "it is final", func() bool {
 		commit() // the transaction is missing unless it was sent again
 		select {
 		case r = <-done:

@@ -7,7 +7,9 @@ import (
 	"testing"
 
 	"github.com/ethereum/go-ethereum/common/hexutil"
+
 	"github.com/streamgate/streamgate/chain/operator"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 func TestTipFollowsLineaEstimateGas(t *testing.T) {
@@ -38,7 +40,7 @@ func TestTipFollowsLineaEstimateGas(t *testing.T) {
 			done := make(chan error, 1)
 			go func() { _, err := op.Create(t.Context(), operator.RegistryCode()); done <- err }()
 			var pays *big.Int
-			until(t, "it is in the pool", func() bool { pays = pendingTip(t, c); return pays != nil })
+			wait.Until(t, "it is in the pool", func() bool { pays = pendingTip(t, c); return pays != nil })
 			if (pays.Int64() == tip) != (name == "Linea") || asked != 1 {
 				t.Errorf("tip %v after %d estimates", pays, asked)
 			}

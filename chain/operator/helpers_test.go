@@ -13,6 +13,7 @@ import (
 
 	"github.com/ethereum/go-ethereum/common/hexutil"
 	"github.com/ethereum/go-ethereum/rpc"
+
 	"github.com/streamgate/streamgate/chain/devchain"
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/internal/model"
@@ -61,16 +62,6 @@ func pendingTip(t *testing.T, c *devchain.Chain) *big.Int {
 		}
 	}
 	return nil
-}
-
-// until polls until a condition is true.
-func until(t *testing.T, what string, done func() bool) {
-	t.Helper()
-	for end := time.Now().Add(20 * time.Second); !done(); time.Sleep(5 * time.Millisecond) {
-		if time.Now().After(end) {
-			t.Fatal("waited in vain until " + what)
-		}
-	}
 }
 
 func key(t *testing.T) operator.Key {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 func TestPendingTransactionIsReplacedUpToTheCap(t *testing.T) {
@@ -20,10 +21,10 @@ func TestPendingTransactionIsReplacedUpToTheCap(t *testing.T) {
 	done := make(chan error, 1)
 	go func() { _, err := op.Create(t.Context(), operator.RegistryCode()); done <- err }()
 	var first *big.Int
-	until(t, "it is in the pool", func() bool { first = pendingTip(t, c); return first != nil })
-	until(t, "it is replaced", func() bool { return pendingTip(t, c).Cmp(first) > 0 })
+	wait.Until(t, "it is in the pool", func() bool { first = pendingTip(t, c); return first != nil })
+	wait.Until(t, "it is replaced", func() bool { return pendingTip(t, c).Cmp(first) > 0 })
 	var last *big.Int
-	until(t, "its fees have reached the caps", func() bool {
+	wait.Until(t, "its fees have reached the caps", func() bool {
 		last = pendingTip(t, c)
 		return last.Int64()*113/100+1 > limit
 	})

@@ -18,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/cluster/membership"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/ports"
 )
 
 func TestMain(m *testing.M) {
@@ -97,7 +98,7 @@ func TestNodeWithoutAHostListensOverBothFamilies(t *testing.T) {
 			t.Skip("this machine lacks a family:", err)
 		}
 		probe.Close()
-		_, port, err := net.SplitHostPort(clustertest.FreeAddr(t))
+		_, port, err := net.SplitHostPort(ports.Addr(t))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -165,7 +166,7 @@ func TestNodesRejoinAfterAPartition(t *testing.T) {
 
 func TestViewIsEmptyBeforeTheFirstContact(t *testing.T) {
 	t.Parallel()
-	seed := clustertest.FreeAddr(t)
+	seed := ports.Addr(t)
 	b := clustertest.Start(t, "member", testConfig("b", seed))
 	if got := clustertest.Expect(b, "its first view", func(viewOutput) bool { return true }); got.Epoch != 0 || len(got.Names) != 0 {
 		t.Fatalf("before its first contact b has the view %+v", got)

@@ -1,6 +1,7 @@
 package dns
 
 import (
+	"context"
 	"encoding/base64"
 	"fmt"
 	"net"
@@ -9,11 +10,12 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/miekg/dns"
 
 	"github.com/streamgate/streamgate/internal/security/zonekey"
+	"github.com/streamgate/streamgate/test/harness/ports"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // These tests look at the zone with the programs that operators use. `make test-dns` installs them and
@@ -95,12 +97,7 @@ func TestToolUnboundValidates(t *testing.T) {
 	change := signedZone(t)
 	s, second := start(t, change), start(t, change)
 	at := func(s *testServer) string { return strings.Replace(s.addr, ":", "@", 1) }
-	free, err := net.ListenPacket("udp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	resolver := free.LocalAddr().String()
-	free.Close()
+	resolver := ports.Addr(t)
 	dir := t.TempDir()
 	config := filepath.Join(dir, "unbound.conf")
 	text := fmt.Sprintf(`server:
@@ -138,13 +135,11 @@ stub-zone:
 		m := question(name, qtype, edns(maxUDP, true))
 		m.RecursionDesired = true
 		var r *dns.Msg
-		for begin := time.Now(); time.Since(begin) < 20*time.Second; { // it may still be starting
-			if r, err = dns.Exchange(m, resolver); err == nil {
-				return r
-			}
-		}
-		t.Fatal(err)
-		return nil
+		wait.Eventually(t, "unbound answers", func(context.Context) (err error) { // it may still be starting
+			r, err = dns.Exchange(m, resolver)
+			return err
+		})
+		return r
 	}
 	for _, c := range []struct {
 		name  string

@@ -9,7 +9,6 @@ import (
 	"io"
 	"net/http"
 	"os"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -20,6 +19,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // testTimeout is far longer than anything that a test waits for.
@@ -149,11 +149,7 @@ func read(resp *http.Response, err error) (string, error) {
 // await polls until a condition holds.
 func (h *harness) await(condition func() bool) {
 	h.t.Helper()
-	for end := time.Now().Add(testTimeout); !condition(); runtime.Gosched() {
-		if time.Now().After(end) {
-			h.t.Fatal("timeout")
-		}
-	}
+	wait.Until(h.t, "await", condition)
 }
 
 // metric returns the value of a metric by name and labels.

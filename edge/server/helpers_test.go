@@ -10,7 +10,6 @@ import (
 	"io"
 	"net/http"
 	"os"
-	"runtime"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -31,6 +30,7 @@ import (
 	"github.com/streamgate/streamgate/internal/security/secret"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/origin/access/pairing"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // testTimeout is far longer than anything that a test waits for.
@@ -241,11 +241,7 @@ func (h *harness) warm(c *http.Client, path string) (got response) {
 // await polls until a condition holds.
 func (h *harness) await(condition func() bool) {
 	h.t.Helper()
-	for end := time.Now().Add(testTimeout); !condition(); runtime.Gosched() {
-		if time.Now().After(end) {
-			h.t.Fatal("timeout")
-		}
-	}
+	wait.Until(h.t, "await", condition)
 }
 
 // metric returns the value of a metric by name and labels, or the count of a histogram.

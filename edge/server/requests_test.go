@@ -14,15 +14,11 @@ import (
 	"github.com/quic-go/quic-go/http3"
 
 	"github.com/streamgate/streamgate/edge/server"
+	"github.com/streamgate/streamgate/test/harness/ports"
 )
 
 func TestHTTP3IsServedWhereAltSvcSays(t *testing.T) {
-	probe, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	addr := probe.Addr().String()
-	probe.Close()
+	addr := ports.Addr(t)
 	h := start(t, func(c *server.Config) { c.Addr, c.PublicURL = addr, "https://"+addr })
 	first := h.do(h.client("h2"), "GET", play("720p/0.m4s"), "")
 	altSvc := regexp.MustCompile(`^h3=":(\d+)"; ma=\d+$`).FindStringSubmatch(first.header.Get("Alt-Svc"))

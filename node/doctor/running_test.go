@@ -9,11 +9,12 @@ import (
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/obs"
+	"github.com/streamgate/streamgate/test/harness/ports"
 )
 
 // A running node uses its ports itself, so they are no fault.
 func TestPortsOfTheRunningNodeAreNoFault(t *testing.T) {
-	free, err := net.Listen("tcp", "127.0.0.1:0")
+	free, err := net.Listen("tcp", ports.Addr(t))
 	if err != nil {
 		t.Fatal(err)
 	}

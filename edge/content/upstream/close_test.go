@@ -14,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // The origin responds to requests for a single key, but not to batches.
@@ -40,7 +41,7 @@ func TestCloseRefusesRequestsForKeys(t *testing.T) {
 		}
 	}
 	begin(single)
-	await(t, "a single call", func() bool { return c.Calls() == single })
+	wait.Until(t, "a single call", func() bool { return c.Calls() == single })
 	begin(all - single)
 	<-reached
 	close(hold)
@@ -125,15 +126,6 @@ func TestCloseWaitsForCallsUnderWay(t *testing.T) {
 			t.Errorf("after the batch: closed %t, %d answers, %d calls", closed.Load(), answered.Load(), c.Calls())
 		}
 	})
-}
-
-func await(t *testing.T, what string, condition func() bool) {
-	t.Helper()
-	for end := time.Now().Add(time.Minute); !condition(); <-time.After(time.Millisecond) {
-		if time.Now().After(end) {
-			t.Fatalf("timeout: %s", what)
-		}
-	}
 }
 
 // Closing idle connections is not enough, because a busy one is not idle.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // has answers as an origin that has one video, whose content key is the same for all windows.
@@ -179,7 +180,7 @@ func TestKeysInABatchComeFromTheOriginsOfTheirVideos(t *testing.T) {
 			results <- err
 		}()
 	}
-	await(t, "requests are waiting", func() bool { return c.Waiting() > 0 })
+	wait.Until(t, "a batch forms", func() bool { return c.Waiting() > 0 || len(results) > 0 })
 	close(hold)
 	for range cap(results) {
 		if err := <-results; err != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // requestedKey is one of the keys in a batch.
@@ -57,9 +58,9 @@ func keyOrigin(t *testing.T, hold <-chan struct{}, batched *atomic.Int32, each f
 
 func accepted(k requestedKey) any { return map[string]any{"key": []byte(keyOf(k.Window))} }
 
-// request requests the keys of windows 0 to n-1 concurrently. When requests are waiting, it calls
-// then.
-func request(t *testing.T, c *upstream.Client, n int, then func()) (keys []string, errs []error) {
+// request requests the keys of windows 0 to n-1 concurrently. When a batch is forming or has
+// reached the origin, it calls then.
+func request(t *testing.T, c *upstream.Client, batched *atomic.Int32, n int, then func()) (keys []string, errs []error) {
 	t.Helper()
 	keys, errs = make([]string, n), make([]error, n)
 	var requests sync.WaitGroup
@@ -70,7 +71,7 @@ func request(t *testing.T, c *upstream.Client, n int, then func()) (keys []strin
 			keys[i], errs[i] = string(key), err
 		})
 	}
-	await(t, "requests are waiting", func() bool { return c.Waiting() > 0 })
+	wait.Until(t, "a batch forms", func() bool { return c.Waiting() > 0 || batched.Load() > 0 })
 	then()
 	requests.Wait()
 	return keys, errs
@@ -80,7 +81,7 @@ func TestKeysAreRequestedInBatches(t *testing.T) {
 	cluster, hold := newCluster(t), make(chan struct{})
 	var batched atomic.Int32
 	o := cluster.origin("origin-1", keyOrigin(t, hold, &batched, accepted))
-	keys, errs := request(t, cluster.client(), 300, func() { close(hold) })
+	keys, errs := request(t, cluster.client(), &batched, 300, func() { close(hold) })
 	for i := range keys {
 		if errs[i] != nil || keys[i] != keyOf(i) {
 			t.Errorf("%d: %q, %v", i, keys[i], errs[i])
@@ -111,7 +112,7 @@ func TestRefusedKeyDoesNotAffectOthersInABatch(t *testing.T) {
 	cluster.origin("origin-2", keyOrigin(t, hold, &second, accepted))
 	c := cluster.client()
 	c.SetAvoidTime(0) // otherwise, one Unavailable moves all later requests to the second origin
-	keys, errs := request(t, c, 40, func() { close(hold) })
+	keys, errs := request(t, c, &batched, 40, func() { close(hold) })
 	denied := 0
 	for i := range keys {
 		switch {
@@ -131,7 +132,7 @@ func TestCancelledRequestDoesNotAffectOthersInABatch(t *testing.T) {
 	var batched atomic.Int32
 	cluster.origin("origin-1", keyOrigin(t, hold, &batched, accepted))
 	c := cluster.client()
-	keys, errs := request(t, c, 20, func() {
+	keys, errs := request(t, c, &batched, 20, func() {
 		ctx, cancel := context.WithCancel(t.Context())
 		cancel()
 		if _, err := c.Key(obs.WithRequestID(ctx, "r99"), "v1", 99, &model.Grant{Session: "s99"}); fault.KindOf(err) != fault.Unavailable {

@@ -18,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // view is a view of the cluster that changes.
@@ -82,7 +83,7 @@ func TestRequestsWaitForAnOriginThatRestarts(t *testing.T) {
 			})
 		}
 	}
-	await(t, "all requests wait, but for the one that is sent now", func() bool { return c.Awaiting() >= waiting-1 })
+	wait.Until(t, "all requests wait, but for the one that is sent now", func() bool { return c.Awaiting() >= waiting-1 })
 	if _, err := c.Facts(t.Context(), "v1", true); fault.KindOf(err) != fault.Unavailable {
 		t.Errorf("a caller with older facts got %v", err)
 	}

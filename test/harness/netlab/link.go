@@ -9,11 +9,11 @@ import (
 
 // Link forwards TCP connections on loopback, and lets a test disturb them.
 type Link struct {
-	ln   net.Listener
-	open sync.WaitGroup
+	ln     net.Listener
+	target string
+	open   sync.WaitGroup
 
-	mu       sync.Mutex // guards all below
-	target   string
+	mu       sync.Mutex        // guards all below
 	conns    map[net.Conn]bool // false for those that Strand has cut for ever
 	delay    time.Duration     // of each packet
 	mended   chan struct{}     // closed while bytes pass
@@ -21,7 +21,7 @@ type Link struct {
 	ended    chan struct{}
 }
 
-// NewLink listens on a free port until the test ends. The target may be empty until SetTarget.
+// NewLink listens on a free port until the test ends.
 func NewLink(t testing.TB, target string) *Link {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
@@ -37,13 +37,6 @@ func NewLink(t testing.TB, target string) *Link {
 
 // Addr returns the address to dial.
 func (l *Link) Addr() string { return l.ln.Addr().String() }
-
-// SetTarget sets where new connections go.
-func (l *Link) SetTarget(addr string) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.target = addr
-}
 
 // Cut holds back all bytes until Mend, in both directions, and does not tell the two ends.
 func (l *Link) Cut() {
@@ -131,12 +124,12 @@ func (l *Link) accept() {
 
 func (l *Link) dial() (net.Conn, error) {
 	l.mu.Lock()
-	target, refusing := l.target, l.refusing
+	refusing := l.refusing
 	l.mu.Unlock()
 	if refusing {
 		return nil, net.ErrClosed
 	}
-	return net.Dial("tcp", target)
+	return net.Dial("tcp", l.target)
 }
 
 // pass copies what one end sends until either has closed.
