@@ -82,7 +82,7 @@ func TestMissingHelpersAreNamed(t *testing.T) {
 		says = append(says, l.Says())
 	}
 	all := strings.Join(says, "; ")
-	if !strings.Contains(all, "Multicall3 has other code") || strings.Contains(all, "CREATE2 deployer") {
+	if !strings.Contains(all, "Multicall3 does not have the expected bytecode") || strings.Contains(all, "CREATE2 deployer") {
 		t.Error(all)
 	}
 }
