@@ -19,7 +19,7 @@ type Records struct {
 
 // Exchange merges the entries of another origin and returns all entries.
 func (a *Accounts) Exchange(in Records) (Records, error) {
-	const op = "account.Exchange"
+	const op = "origin/account.Exchange"
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	changed := false

@@ -156,7 +156,7 @@ func (s *Server) replace(w http.ResponseWriter, r *http.Request) error {
 }
 
 // publish answers POST /v1/videos/{video}:publish and :unpublish.
-func (s *Server) publish(wish bool) rest.Handler {
+func (s *Server) publish(published bool) rest.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		id, err := rest.VideoID(r)
 		if err != nil {
@@ -171,7 +171,7 @@ func (s *Server) publish(wish bool) rest.Handler {
 				return err
 			}
 		}
-		v, err := s.Videos.SetPublish(r.Context(), id, wish)
+		v, err := s.Videos.SetPublish(r.Context(), id, published)
 		if err != nil {
 			return err
 		}

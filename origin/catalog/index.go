@@ -213,7 +213,7 @@ func (c *Catalog) Scheduled(now time.Time) (due []model.VideoID, next time.Time)
 	return due, next
 }
 
-// match is a video of a list and its place there.
+// match is a listed video and its sort key.
 type match struct {
 	id   model.VideoID
 	sort []byte // the list is in the order of these

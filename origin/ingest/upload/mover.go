@@ -26,12 +26,12 @@ type copyState struct {
 	cutBack int64 // upload.cutBack when the bytes were copied
 }
 
-// Mover makes a Mover to a place that may have a part of the uploads already.
+// Mover makes a Mover to a destination that may already have some of the uploads.
 func (s *Server) Mover(to objects.Store) *Mover {
 	return &Mover{server: s, to: &copies{to}, sent: map[string]copyState{}}
 }
 
-// Copy copies what is missing at the place, and deletes there what the server no longer has. It returns the bytes
+// Copy copies what is missing at the destination, and deletes there what the server no longer has. It returns the bytes
 // that it sent.
 func (m *Mover) Copy(ctx context.Context) (bytes int64, err error) {
 	const op = "origin/ingest/upload.Copy"
@@ -165,7 +165,7 @@ func equalBytes(a, b io.Reader) (bool, error) {
 	}
 }
 
-// Check fails if an upload at the place differs from the server's in its record or its offset. Each byte was compared
+// Check fails if an upload at the destination differs from the server's in its record or its offset. Each byte was compared
 // when it was copied. The caller holds the writers.
 func (m *Mover) Check(ctx context.Context) error {
 	const op = "origin/ingest/upload.Check"

@@ -24,7 +24,7 @@ const (
 	MaxWait = 20 * time.Second
 )
 
-// TaskRequest asks for a chunk.
+// TaskRequest is a worker's poll for a chunk.
 type TaskRequest struct {
 	Build string  `json:"build"`        // encode.Build of the worker
 	Room  int64   `json:"room"`         // largest source in bytes that it takes, besides those it works on
