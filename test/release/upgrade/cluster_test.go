@@ -1,56 +1,70 @@
 package upgrade
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
 
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
-// released is the commit that clusters are upgraded from.
-const released = "0865a91"
+// firstRelease is the commit of the first release, whose tokens and messages `cluster finish-upgrade` retires.
+const firstRelease = "0865a91"
+
+// watcherName is a watcher apart from the demo's origin, so that the two are upgraded one after another.
+const watcherName = "watcher-1"
 
 // build is a build of streamgate.
 type build struct{ name, path string }
 
-// builds returns the first release and the build under test.
+// from returns the commit that clusters are upgraded from.
+func from() string {
+	if commit := os.Getenv("FROM"); commit != "" && !strings.HasPrefix(commit, firstRelease) {
+		return commit
+	}
+	return firstRelease
+}
+
+// builds returns the older release and the build under test.
 func builds(t *testing.T) (was, now build) {
 	t.Helper()
+	tier.Slow(t)
+	released := from()
 	root, err := harness.Root()
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.CommandContext(t.Context(), filepath.Join(root, "test/release/upgrade/build.sh"), released)
-	cmd.Stderr = os.Stderr
-	out, err := cmd.Output()
+	out, _, err := harness.Program{Path: filepath.Join(root, "test/release/upgrade/build.sh")}.Run(t.Context(), released)
 	if err != nil {
-		t.Fatalf("build of %s: %v", released, err)
+		t.Fatal(err)
 	}
-	now = build{"new", cmp.Or(os.Getenv("STREAMGATE_BIN"), filepath.Join(root, "bin/streamgate"))}
+	now = build{"new", harness.Binary()}
 	if _, err := os.Stat(now.path); err != nil {
 		t.Fatalf("%v (run 'make build' first)", err)
 	}
-	return build{released, string(out[:len(out)-1])}, now
+	return build{released, strings.TrimSpace(out)}, now
 }
 
 // site is a cluster whose nodes run either build. Its supervisor starts whatever binary is at a
 // fixed path, like a service manager.
 type site struct {
-	*harness.Cluster
+	harness.Patient
 	was, now build
-	watcher  watcher
+	watcher  *harness.Node
 	dir      string // of that path
 	started  time.Time
 	gated    string // for holders of the demo's pass or of a season pass
@@ -61,7 +75,7 @@ type site struct {
 	nobody   harness.Wallet // never holds a pass
 }
 
-// start starts a cluster of the first release with a gated and a public video.
+// start starts a cluster of the release was with a gated and a public video.
 func start(t *testing.T, was, now build) *site {
 	t.Helper()
 	s := &site{was: was, now: now, dir: t.TempDir(), started: time.Now().UTC().Truncate(24 * time.Hour)}
@@ -72,10 +86,9 @@ func start(t *testing.T, was, now build) *site {
 	}
 	files := []string{filepath.Join(s.dir, "gated.mp4"), filepath.Join(s.dir, "public.mp4")}
 	for i, file := range files {
-		out, err := exec.CommandContext(t.Context(), "ffmpeg", "-hide_banner", "-nostdin", "-v", "error",
-			"-f", "lavfi", "-i", fmt.Sprintf("testsrc2=size=320x180:rate=%d:duration=12", 24+i), "-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", file).CombinedOutput()
-		if err != nil {
-			t.Fatalf("ffmpeg: %v: %s", err, out)
+		picture := fmt.Sprintf("testsrc2=size=320x180:rate=%d:duration=12", 24+i)
+		if err := harness.FFmpeg(t.Context(), "-f", "lavfi", "-i", picture, "-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", file); err != nil {
+			t.Fatal(err)
 		}
 	}
 	var err error
@@ -87,7 +100,9 @@ func start(t *testing.T, was, now build) *site {
 			t.Errorf("the cluster failed to stop: %v", err)
 		}
 	})
-	s.startWatcher(t)
+	s.watcher = s.AddNode(t, watcherName, "origin-1", model.WatcherRole)
+	s.Configure(t, "origin-1", func(c harness.Settings) { c["roles"] = []model.Role{model.OriginRole} })
+	s.run(t, "origin-1", was)
 	s.gated, s.public = s.Videos[0], s.Videos[1]
 	s.season, s.guest, s.nobody = newWallet(t, "season"), newWallet(t, "guest"), newWallet(t, "nobody")
 	s.gate(t, s.gated, fmt.Sprintf(`{"any":[{"erc721":{"chain":%[1]d,"contract":"%[2]s"}},{"erc721":{"chain":%[1]d,"contract":"%[3]s"}}],
@@ -114,16 +129,16 @@ func (s *site) settle(t *testing.T) {
 
 func newWallet(t *testing.T, name string) harness.Wallet {
 	t.Helper()
-	k, err := operator.NewKey()
+	w, err := viewer.NewWallet(name)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return harness.Wallet{Name: name, Address: evm.Checksum(k.Address()), Key: k.Hex()}
+	return w
 }
 
 func (s *site) gate(t *testing.T, video, rule string) {
 	t.Helper()
-	if err := s.Creator(t).Call(t.Context(), http.MethodPut, "/v1/videos/"+video+"/gate", json.RawMessage(rule), nil); err != nil {
+	if err := s.SetGate(t.Context(), model.VideoID(video), json.RawMessage(rule)); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -174,13 +189,13 @@ func (s *site) place(t *testing.T, b build) {
 
 // url returns a node's public URL.
 func (s *site) url(node string) string {
-	return map[string]string{"origin-1": s.Origin, "edge-1": s.Edges[0], "edge-2": s.Edges[1], watcherName: s.watcher.url}[node]
+	return map[string]string{"origin-1": s.Origin, "edge-1": s.Edges[0], "edge-2": s.Edges[1], watcherName: s.watcher.AdminURL}[node]
 }
 
 func (s *site) pid(t *testing.T, node string) int {
 	t.Helper()
 	if node == watcherName {
-		return int(s.watcher.pid.Load())
+		return s.watcher.PID()
 	}
 	return s.PID(t, node)
 }
@@ -191,17 +206,19 @@ func (s *site) run(t *testing.T, node string, b build) time.Duration {
 	s.place(t, b)
 	old := s.pid(t, node)
 	began := time.Now()
-	if err := syscall.Kill(old, syscall.SIGTERM); err != nil {
-		t.Fatalf("end %s: %v", node, err)
+	if node != watcherName {
+		s.Signal(t, node, syscall.SIGTERM)
+	} else if err := errors.Join(s.watcher.Stop(), s.watcher.Start()); err != nil {
+		t.Fatal(err)
 	}
 	harness.Eventually(t, node+" runs "+b.name, func(ctx context.Context) error {
+		if syscall.Kill(old, 0) == nil {
+			return fmt.Errorf("process %d still runs", old)
+		}
 		if err := s.Served(ctx, s.url(node)+"/readyz"); err != nil {
 			return err
 		}
 		pid := s.pid(t, node)
-		if pid == old {
-			return fmt.Errorf("still process %d", old)
-		}
 		placed, err := os.Stat(filepath.Join(s.dir, "streamgate"))
 		if err != nil {
 			return err

@@ -3,7 +3,6 @@ package upgrade
 import (
 	"context"
 	"crypto/sha256"
-	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
@@ -21,15 +20,16 @@ import (
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/pgtest"
 	"github.com/streamgate/streamgate/test/harness/s3test"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 // awayTime is how long viewers may wait while the origin starts again, for which edges wait that long. It takes a second or
 // two, and longer on a busy machine.
 const awayTime = 10 * time.Second
 
-// estate is what an origin of the first release has, besides what stored checks.
+// estate is what an origin has, besides what stored checks.
 type estate struct {
-	videos  map[string]string // JSON of every video, by id
+	videos  map[string]any    // JSON of every video, by id
 	content map[string]string // hash of all that viewers get of the published ones: keys, init segments and segments
 	archive string            // hash of an exported video
 }
@@ -71,7 +71,7 @@ func (s *site) fill(t *testing.T) {
 // inventory reads everything through the API, and plays all published videos.
 func (s *site) inventory(t *testing.T) (e estate) {
 	t.Helper()
-	e = estate{videos: map[string]string{}, content: map[string]string{}}
+	e = estate{videos: map[string]any{}, content: map[string]string{}}
 	var list struct {
 		Videos []struct {
 			ID    string           `json:"id"`
@@ -89,20 +89,16 @@ func (s *site) inventory(t *testing.T) (e estate) {
 		for _, changing := range []string{"epoch", "version", "updated_at"} {
 			delete(fields, changing)
 		}
-		text, err := json.MarshalIndent(fields, "", " ")
-		if err != nil {
-			t.Fatal(err)
-		}
-		e.videos[v.ID] = string(text)
+		e.videos[v.ID] = fields
 		if v.State == model.Published {
 			e.content[v.ID] = s.everything(t, v.ID)
 		}
 	}
 	file := filepath.Join(t.TempDir(), "film.car")
-	cmd := exec.CommandContext(t.Context(), s.now.path, "video", "export", s.gated, "-o", file, "--server", s.Origin, "--ca", s.CA)
-	cmd.Env = append(os.Environ(), "STREAMGATE_TOKEN="+s.AdminToken)
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("export: %v: %s", err, out)
+	cli := s.CLI()
+	cli.Path = s.now.path
+	if _, _, err := cli.Run(t.Context(), "video", "export", s.gated, "-o", file); err != nil {
+		t.Fatal(err)
 	}
 	f, err := os.Open(file)
 	if err != nil {
@@ -124,24 +120,26 @@ func (s *site) everything(t *testing.T, video string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	v := newViewer(s, "all", session)
 	sum := sha256.New()
-	fetch := func(path string) []byte {
-		body, err := v.get(t.Context(), v.play+path)
+	fetch := func(file string) []byte {
+		body, err := s.Viewer().Fetch(t.Context(), session.URL(file))
 		if err != nil {
-			t.Fatalf("%s of %s: %v", path, video, err)
+			t.Fatalf("%s of %s: %v", file, video, err)
 		}
 		return body
 	}
-	for _, rendition := range uris(fetch("master.m3u8")) { // playlists differ between releases and edges
+	for _, rendition := range viewer.URIs(fetch(viewer.Master)) { // playlists differ between releases and edges
 		if strings.HasPrefix(rendition, "https://") {
 			continue // the same at another edge
 		}
-		list := fetch(rendition)
-		folder := rendition[:strings.LastIndexByte(rendition, '/')+1]
-		for _, segment := range uris(list) {
-			_, _ = sum.Write(fetch(keyOf(list, segment))) // never fails
-			_, _ = sum.Write(fetch(folder + segment))
+		list, err := viewer.ParsePlaylist(rendition, fetch(rendition))
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, _ = sum.Write(fetch(list.Init)) // never fails
+		for _, segment := range list.Segments {
+			_, _ = sum.Write(fetch(segment.Key))
+			_, _ = sum.Write(fetch(segment.Path))
 		}
 	}
 	return fmt.Sprintf("%x", sum.Sum(nil))
@@ -183,7 +181,7 @@ func TestDataOfTheFirstReleaseMovesToASharedDatabase(t *testing.T) {
 	s := start(t, was, now)
 	s.fill(t)
 	stored := s.store(t)
-	before := s.inventoryOfFirstRelease(t)
+	before := s.published(t)
 	for _, node := range []string{"origin-1", watcherName, "edge-1", "edge-2"} {
 		s.run(t, node, now)
 	}
@@ -191,7 +189,7 @@ func TestDataOfTheFirstReleaseMovesToASharedDatabase(t *testing.T) {
 	embedded := s.inventory(t)
 	stored.check(t, s)
 	if diff := gocmp.Diff(before, embedded.content); diff != "" {
-		t.Errorf("viewers get other content than from the first release:\n%s", diff)
+		t.Errorf("viewers get other content than before the upgrade:\n%s", diff)
 	}
 	audience, newcomers := s.audience(t), s.newcomers(t)
 	s.run(t, "origin-1", now)
@@ -213,8 +211,8 @@ func TestDataOfTheFirstReleaseMovesToASharedDatabase(t *testing.T) {
 	}
 }
 
-// inventoryOfFirstRelease returns what viewers get from the first release.
-func (s *site) inventoryOfFirstRelease(t *testing.T) map[string]string {
+// published returns the hashes of what viewers get, by video.
+func (s *site) published(t *testing.T) map[string]string {
 	t.Helper()
 	return map[string]string{s.gated: s.everything(t, s.gated), s.public: s.everything(t, s.public)}
 }

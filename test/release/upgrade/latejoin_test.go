@@ -10,16 +10,15 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 // checkOver verifies that a page is told to start over instead of requesting keys in vain: at this
 // edge, its session has expired.
 func (p proofs) checkOver(t *testing.T, s *site, edge string) {
 	t.Helper()
-	_, path, _ := strings.Cut(strings.TrimPrefix(p.session.Events, "https://"), "/")
-	var info model.SessionInfo
 	harness.Eventually(t, "session of the released build has expired at "+edge, func(ctx context.Context) error {
-		err := s.API(t, edge, "").Call(ctx, http.MethodGet, "/"+strings.Replace(path, "/events?", "?", 1), nil, &info)
+		info, err := s.Viewer().Info(ctx, p.session.At(edge))
 		if fault.KindOf(err) == fault.Expired || err == nil && info.State == model.Expired {
 			return nil
 		}
@@ -29,6 +28,9 @@ func (p proofs) checkOver(t *testing.T, s *site, edge string) {
 
 // A forgotten machine starts in a cluster whose upgrade has finished.
 func TestEdgeOfTheFirstReleaseJoiningLateIsRefusedWithAReason(t *testing.T) {
+	if from() != firstRelease {
+		t.Skip("`cluster finish-upgrade` only locks out edges of the first release")
+	}
 	was, now := builds(t)
 	s := start(t, was, now)
 	late, other := s.Edges[1], s.Edges[0]
@@ -47,15 +49,15 @@ func TestEdgeOfTheFirstReleaseJoiningLateIsRefusedWithAReason(t *testing.T) {
 	fresh := s.proofs(t, other, s.season)
 	s.run(t, "edge-2", was)
 	s.settle(t)
-	if said := fresh.show(t, s, late)["ticket"]; said == nil || !strings.HasPrefix(said.Error(), "404") {
+	if said := fresh.show(t, s, late)["ticket"]; viewer.Status(said) != http.StatusNotFound {
 		t.Errorf("a ticket of the new build at an edge of the first release: %v", said)
 	}
 	p := s.proofs(t, late, s.season)
-	if said := p.show(t, s, late)["ticket"]; said == nil || !strings.HasPrefix(said.Error(), "403") || !strings.Contains(said.Error(), "cluster finish-upgrade") {
+	if said := p.show(t, s, late)["ticket"]; viewer.Status(said) != http.StatusForbidden || !strings.Contains(said.Error(), "cluster finish-upgrade") {
 		t.Errorf("a key at an edge of the first release: %v", said)
 	}
 	said := p.show(t, s, other)
-	if fault.KindOf(said["login"]) != fault.Unauthorized || said["ticket"] == nil || !strings.HasPrefix(said["ticket"].Error(), "401 session-expired") {
+	if fault.KindOf(said["login"]) != fault.Unauthorized || viewer.Status(said["ticket"]) != http.StatusUnauthorized || fault.KindOf(said["ticket"]) != fault.Expired {
 		t.Errorf("a session from an edge of the first release, at another edge: %v", said)
 	}
 	s.run(t, "edge-2", now)

@@ -1,27 +1,26 @@
 package upgrade
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"fmt"
 	"net/http"
-	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/streamgate/streamgate/origin/media/crypt"
-	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
 // arrivals is the time between two viewers who arrive at an edge for the same reason.
 const arrivals = 100 * time.Millisecond
 
-// newcomers are viewers who arrive all the time, and do what needs an origin. Nobody of them tries again.
+// newcomers are viewers who arrive all the time, and do what needs an origin. None of them retries.
 type newcomers struct {
-	site  *site
-	leave func()
+	site   *site
+	client viewer.Client
+	leave  func()
 
 	mu     sync.Mutex // guards the rest
 	seen   map[string]*waited
@@ -37,16 +36,19 @@ type waited struct {
 // newcomers lets viewers arrive at all edges until leave is called.
 func (s *site) newcomers(t *testing.T) *newcomers {
 	t.Helper()
-	n := &newcomers{site: s, seen: map[string]*waited{}}
+	n := &newcomers{site: s, client: s.Cluster.Viewer(), seen: map[string]*waited{}}
 	ctx, stop := context.WithCancel(t.Context())
 	var all sync.WaitGroup
 	for _, edge := range s.Edges {
 		login := s.Login(t, edge, s.guest)
 		for what, arrive := range map[string]func(context.Context) error{
 			"a new session with its first key": func(ctx context.Context) error { return n.watch(ctx, edge, login) },
-			"a login":                          func(ctx context.Context) error { return n.signIn(t, ctx, edge) },
+			"a login": func(ctx context.Context) error { // an origin must consume its nonce
+				_, err := n.client.Login(ctx, edge, s.guest)
+				return err
+			},
 			"a page of an unknown video": func(ctx context.Context) error {
-				return n.call(ctx, http.MethodGet, edge+"/v1/videos/unknown"+fmt.Sprint(time.Now().UnixNano()), "", nil, http.StatusNotFound, nil)
+				return n.client.Call(ctx, http.MethodGet, edge+"/v1/videos/unknown"+fmt.Sprint(time.Now().UnixNano()), "", nil, http.StatusNotFound, nil)
 			},
 		} {
 			all.Go(func() { n.repeat(ctx, what+" at "+edge, arrive) })
@@ -97,9 +99,7 @@ func (n *newcomers) check(t *testing.T, step string, limit time.Duration) {
 	defer n.mu.Unlock()
 	for what, w := range n.seen {
 		t.Logf("%s: %s: %d times, longest wait %v", step, what, w.count, w.longest.Round(time.Millisecond))
-		if w.longest > limit {
-			t.Errorf("%s: %s took %v, want at most %v", step, what, w.longest, limit)
-		}
+		tier.Within(t, step+": "+what, w.longest, limit)
 	}
 	for _, f := range n.failed {
 		t.Errorf("%s: %s", step, f)
@@ -109,55 +109,13 @@ func (n *newcomers) check(t *testing.T, step string, limit time.Duration) {
 
 // watch opens a session and gets the key that its player needs first.
 func (n *newcomers) watch(ctx context.Context, edge, login string) error {
-	var session harness.Session
-	if err := n.call(ctx, http.MethodPost, edge+"/v1/videos/"+n.site.gated+"/sessions", login, nil, http.StatusCreated, &session); err != nil {
+	session, err := n.client.Open(ctx, edge, login, n.site.gated)
+	if err != nil {
 		return fmt.Errorf("session: %w", err)
 	}
-	a, err := n.site.Get(ctx, strings.TrimSuffix(session.HLS, "master.m3u8")+"key/0")
-	if err == nil && (a.Status != http.StatusOK || len(a.Body) != crypt.KeyBytes) {
-		err = fmt.Errorf("key: %d %s: %s", a.Status, a.Problem, a.Detail)
-	}
-	return err
-}
-
-// signIn signs a wallet in, for which an origin must use up a nonce.
-func (n *newcomers) signIn(t *testing.T, ctx context.Context, edge string) error {
-	var ch harness.Challenge
-	in := map[string]any{"address": n.site.guest.Address, "chain_id": n.site.ChainID}
-	if err := n.call(ctx, http.MethodPost, edge+"/v1/auth/nonce", "", in, http.StatusOK, &ch); err != nil {
-		return fmt.Errorf("nonce: %w", err)
-	}
-	proof := map[string]string{"message": ch.Message, "signature": harness.Sign(t, n.site.guest, ch.Message)}
-	return n.call(ctx, http.MethodPost, edge+"/v1/auth/verify", "", proof, http.StatusOK, nil)
-}
-
-// call sends a request once.
-func (n *newcomers) call(ctx context.Context, method, url, token string, in any, want int, out any) error {
-	var body []byte
-	if in != nil {
-		var err error
-		if body, err = json.Marshal(in); err != nil {
-			return err
-		}
-	}
-	req, err := http.NewRequestWithContext(ctx, method, url, bytes.NewReader(body))
-	if err != nil {
-		return err
-	}
-	req.Header.Set("Content-Type", "application/json")
-	if token != "" {
-		req.Header.Set("Authorization", "Bearer "+token)
-	}
-	resp, err := n.site.HTTP().Do(req)
-	if err != nil {
-		return err
-	}
-	a, err := harness.ReadAnswer(resp)
-	if err == nil && a.Status != want {
-		err = fmt.Errorf("%d %s: %s", a.Status, a.Problem, a.Detail)
-	}
-	if err == nil && out != nil {
-		err = json.Unmarshal(a.Body, out)
+	key, err := n.client.Fetch(ctx, session.URL("key/0"))
+	if err == nil && len(key) != crypt.KeyBytes {
+		err = fmt.Errorf("key of %d bytes", len(key))
 	}
 	return err
 }

@@ -1,8 +1,8 @@
 package upgrade
 
 import (
+	"bytes"
 	"context"
-	"fmt"
 	"net/http"
 	"os/exec"
 	"strings"
@@ -31,24 +31,25 @@ func (s *site) proofs(t *testing.T, edge string, w harness.Wallet) proofs {
 	return p
 }
 
-// show presents them to an edge and to both builds. It returns the error of each, nil if accepted.
+// show presents the login and the ticket to an edge. It returns the error of each, nil if accepted.
 func (p proofs) show(t *testing.T, s *site, edge string) map[string]error {
 	t.Helper()
 	out := map[string]error{}
 	_, out["login"] = s.Open(t, edge, p.login, s.gated)
-	_, path, _ := strings.Cut(strings.TrimPrefix(p.session.HLS, "https://"), "/")
-	v := &viewer{site: s, play: edge + "/" + strings.TrimSuffix(path, "master.m3u8")}
-	out["ticket"] = v.segment(t.Context(), 0)
+	out["ticket"] = play(t.Context(), s.Viewer(), p.session.At(edge), 0)
+	return out
+}
+
+// checkReceipt verifies the receipt with the command line of both builds.
+func (p proofs) checkReceipt(t *testing.T, s *site, from string) {
+	t.Helper()
 	for _, b := range []build{s.was, s.now} {
 		cmd := exec.CommandContext(t.Context(), b.path, "session", "verify", "-", "--ca", s.CA)
-		cmd.Stdin = strings.NewReader(string(p.session.Receipt))
-		text, err := cmd.CombinedOutput()
-		if err != nil || !strings.HasPrefix(string(text), "valid: grant") {
-			err = fmt.Errorf("%v: %s", err, text)
+		cmd.Stdin = bytes.NewReader(p.session.Receipt)
+		if text, err := cmd.CombinedOutput(); err != nil || !strings.HasPrefix(string(text), "valid: grant") {
+			t.Errorf("receipt %s, to %s: %v: %s", from, b.name, err, text)
 		}
-		out["receipt, to "+b.name] = err
 	}
-	return out
 }
 
 // check verifies that the first proofs and new proofs of each edge are accepted at every edge, and
@@ -60,6 +61,7 @@ func (s *site) check(t *testing.T, kept proofs) {
 		given["of "+edge] = s.proofs(t, edge, s.guest)
 	}
 	for from, p := range given {
+		p.checkReceipt(t, s, from)
 		for _, edge := range s.Edges {
 			for what, err := range p.show(t, s, edge) {
 				if err != nil {
@@ -110,34 +112,18 @@ type intruder struct {
 func (i *intruder) run(ctx context.Context) {
 	play, file := i.ticket[:len(i.ticket)-len("/master.m3u8")], "/master.m3u8"
 	forged := play[:len(play)-8] + "AAAAAAAA" + file
+	client := i.site.Cluster.Viewer()
 	tick := time.NewTicker(pace)
 	defer tick.Stop()
 	for ctx.Err() == nil {
-		i.note(i.site.Served(ctx, forged), "a playlist")
-		i.note(i.open(ctx), "a session")
+		i.note(client.Served(ctx, forged), "a playlist")
+		_, err := client.Open(ctx, i.edge, i.token, i.site.gated)
+		i.note(err, "a session")
 		select {
 		case <-ctx.Done():
 		case <-tick.C:
 		}
 	}
-}
-
-// open returns nil if the edge opens a session.
-func (i *intruder) open(ctx context.Context) error {
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, i.edge+"/v1/videos/"+i.site.gated+"/sessions", nil)
-	if err != nil {
-		return err
-	}
-	req.Header.Set("Authorization", "Bearer "+i.token)
-	resp, err := i.site.HTTP().Do(req)
-	if err != nil {
-		return err
-	}
-	a, err := harness.ReadAnswer(resp)
-	if err == nil && a.Status >= http.StatusMultipleChoices {
-		err = fmt.Errorf("%d %s", a.Status, a.Problem)
-	}
-	return err
 }
 
 func (i *intruder) note(err error, what string) {

@@ -2,6 +2,7 @@ package upgrade
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"sync"
@@ -10,10 +11,10 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
-// slack is how much longer than the restart a viewer may wait for a new segment, because the
-// machine may be busy.
+// slack is how much longer than the restart a viewer may wait for a new segment.
 const slack = 15 * time.Second
 
 func TestUpgradeWithEdgesFirstDoesNotInterruptViewers(t *testing.T) {
@@ -24,7 +25,7 @@ func TestUpgradeWithTheOriginFirstDoesNotInterruptViewers(t *testing.T) {
 	upgrade(t, []string{"origin-1", watcherName, "edge-2", "edge-1"}, "edge-1")
 }
 
-// upgrade takes a cluster from the first release to the new build, node by node in the given
+// upgrade takes a cluster from the older release to the new build, node by node in the given
 // order, then moves one node back and forth. Everything is checked after each step.
 func upgrade(t *testing.T, order []string, back string) {
 	was, now := builds(t)
@@ -52,12 +53,16 @@ func upgrade(t *testing.T, order []string, back string) {
 	s.finish(t, kept)
 }
 
-// finish finishes the upgrade. Afterwards, tokens of the first release are refused, and new ones
-// are accepted everywhere.
+// finish finishes the upgrade. Afterwards, tokens of the first release are refused. Those of later
+// releases, and new ones, are accepted everywhere.
 func (s *site) finish(t *testing.T, kept proofs) {
 	t.Helper()
 	if err := s.Creator(t).Call(t.Context(), http.MethodPost, "/v1/cluster:finishUpgrade", nil, nil); err != nil {
 		t.Fatal(err)
+	}
+	if s.was.name != firstRelease {
+		s.check(t, kept)
+		return
 	}
 	for _, edge := range s.Edges {
 		harness.Eventually(t, edge+" knows that the upgrade is finished", func(ctx context.Context) error {
@@ -73,6 +78,7 @@ func (s *site) finish(t *testing.T, kept proofs) {
 		kept.checkOver(t, s, edge)
 	}
 	fresh := s.proofs(t, s.Edges[0], s.season)
+	fresh.checkReceipt(t, s, "issued after the upgrade")
 	for _, edge := range s.Edges {
 		for what, err := range fresh.show(t, s, edge) {
 			if err != nil {
@@ -86,7 +92,7 @@ func (s *site) finish(t *testing.T, kept proofs) {
 // audience are the viewers that watch, or try to, all the time.
 type audience struct {
 	leave     func()
-	viewers   []*viewer
+	viewers   []*player
 	intruders []*intruder
 }
 
@@ -102,7 +108,9 @@ func (s *site) audience(t *testing.T) *audience {
 		if err != nil {
 			t.Fatal(err)
 		}
-		a.viewers = append(a.viewers, newViewer(s, fmt.Sprintf("gated-%d", i+1), gated), newViewer(s, fmt.Sprintf("public-%d", i+1), public))
+		for name, session := range map[string]harness.Session{"gated": gated, "public": public} {
+			a.viewers = append(a.viewers, &player{site: s, name: fmt.Sprintf("%s-%d", name, i+1), session: session, edge: i, seen: time.Now()})
+		}
 		a.intruders = append(a.intruders, &intruder{site: s, edge: edge, token: s.Login(t, edge, s.nobody), ticket: gated.HLS})
 	}
 	ctx, stop := context.WithCancel(t.Context())
@@ -121,20 +129,31 @@ func (s *site) audience(t *testing.T) *audience {
 // check judges what the audience saw during a step in which a node was restarted.
 func (a *audience) check(t *testing.T, step string, away time.Duration) {
 	t.Helper()
+	over := time.Now()
 	for _, v := range a.viewers {
-		played, dark, refused, trouble := v.look()
-		t.Logf("%s: %s played %d segments, longest gap %v (%v); the node was down for %v", step, v.name, played, dark.Round(time.Millisecond), trouble, away.Round(time.Millisecond))
-		if dark > away+slack || played == 0 {
-			t.Errorf("%s: %s played %d segments with a gap of %v: %v", step, v.name, played, dark, trouble)
-		}
+		harness.Eventually(t, step+": "+v.name+" plays", func(context.Context) error {
+			if !v.playedSince(over) {
+				return errors.New("no new segment")
+			}
+			return nil
+		})
+		played, gap, refused, trouble := v.look()
+		t.Logf("%s: %s played %d segments, longest gap %v (%v); the node was down for %v", step, v.name, played, gap.Round(time.Millisecond), trouble, away.Round(time.Millisecond))
+		tier.Within(t, step+": the longest gap of "+v.name, gap, away+slack)
 		for _, r := range refused {
 			t.Errorf("%s: %s was refused: %s", step, v.name, r)
 		}
 	}
 	for _, i := range a.intruders {
-		tried, got := i.look()
-		if tried == 0 || len(got) > 0 {
-			t.Errorf("%s: the viewer without a pass tried %d times at %s and got %q", step, tried, i.edge, got)
-		}
+		harness.Eventually(t, step+": the viewer without a pass tries "+i.edge, func(context.Context) error {
+			tried, got := i.look()
+			if len(got) > 0 {
+				t.Errorf("%s: the viewer without a pass got %q at %s", step, got, i.edge)
+			}
+			if tried == 0 {
+				return errors.New("no attempt")
+			}
+			return nil
+		})
 	}
 }
