@@ -41,7 +41,7 @@ func (w *watched) fetch(t *testing.T, demo *site, url string) {
 
 func TestKilledEdgeServesOnlyCorrectBytes(t *testing.T) {
 	slow(t)
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	alice := demo.alice
 	s := demo.Watch(t, demo.Edges[1], alice)
 	var all []string
@@ -78,7 +78,7 @@ func TestKilledEdgeServesOnlyCorrectBytes(t *testing.T) {
 // chain has been out of sight for the gate's max_staleness.
 func TestCachedSegmentsPlayWithoutTheOrigin(t *testing.T) {
 	slow(t)
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	alice := demo.alice
 	const maxStaleness = 10 * time.Second
 	demo.gated(t, map[string]any{"erc721": map[string]any{"chain": demo.ChainID, "contract": demo.Contract}, "max_staleness": maxStaleness.String(), "recheck": "30s"})

@@ -6,9 +6,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"os"
-	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -24,18 +21,7 @@ import (
 // narrow limits edge-2 to 1 MiB per second.
 func (d *site) narrow(t *testing.T) {
 	t.Helper()
-	file := filepath.Join(d.Data, "edge-2.yaml")
-	before, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	line := regexp.MustCompile(`max_egress_bytes: \d+`)
-	if !line.Match(before) {
-		t.Fatalf("no max_egress_bytes in %s", file)
-	}
-	if err := os.WriteFile(file, line.ReplaceAll(before, []byte("max_egress_bytes: 1048576")), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	d.Configure(t, "edge-2", func(s harness.Settings) { s.Section("edge")["max_egress_bytes"] = 1 << 20 })
 	d.restart(t, "edge-2")
 	d.awaitReady(t)
 }
@@ -122,7 +108,7 @@ func (d *site) visit(t *testing.T, edge, token string) (harness.Session, error) 
 
 func TestFullEdgeRefusesNewViewersAndKeepsItsOwn(t *testing.T) {
 	slow(t)
-	demo := own(t, makeFilm(t, "640x360", 4)) // segments that are large enough to fill the edge
+	demo := own(t, harness.Film(t, "640x360", 4)) // segments that are large enough to fill the edge
 	demo.narrow(t)
 	alice := demo.alice
 	other, full := demo.Edges[0], demo.Edges[1]

@@ -32,7 +32,7 @@ func (d *site) wantClosed(t *testing.T, when string, s harness.Session) {
 
 func TestClosedSessionStaysClosedAfterRestarts(t *testing.T) {
 	slow(t)
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	alice := demo.alice
 	closed, kept := demo.Watch(t, demo.Edges[0], alice), demo.Watch(t, demo.Edges[0], alice)
 	if err := demo.Served(t.Context(), demo.elsewhere(closed.HLS)); err != nil {
@@ -56,7 +56,7 @@ func TestClosedSessionStaysClosedAfterRestarts(t *testing.T) {
 
 func TestSessionClosedWhileAnEdgeIsDownIsClosedThere(t *testing.T) {
 	slow(t)
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	alice := demo.alice
 	s := demo.Watch(t, demo.Edges[0], alice)
 	killed := demo.PID(t, "edge-2")
@@ -68,7 +68,7 @@ func TestSessionClosedWhileAnEdgeIsDownIsClosedThere(t *testing.T) {
 
 func TestClosingSurvivesAnEdgeRestartWhileNoOriginIsReachable(t *testing.T) {
 	slow(t)
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	alice := demo.alice
 	s := demo.Watch(t, demo.Edges[0], alice)
 	demo.Signal(t, "origin-1", syscall.SIGKILL)

@@ -40,7 +40,7 @@ func (d *site) nodes(ctx context.Context, t *testing.T) map[model.NodeName]nodeF
 
 func TestClusterStatusShowsTheStateOfEachNode(t *testing.T) {
 	slow(t)
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	harness.Eventually(t, "all nodes are healthy", func(ctx context.Context) error {
 		all := demo.nodes(ctx, t)
 		if len(all) != 3 {
@@ -100,7 +100,7 @@ func (d *site) moves(t *testing.T, s harness.Session) <-chan string {
 // longer see it.
 func TestSessionListNamesAMissingEdge(t *testing.T) {
 	slow(t)
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	resume := demo.freeze(t, "edge-2")
 	harness.Eventually(t, "edge-2 is away", func(ctx context.Context) error {
 		if n := demo.nodes(ctx, t)["edge-2"]; n.AwaySince == nil || !n.Has(model.EdgeRole) || n.Error == "" {
@@ -130,7 +130,7 @@ func TestSessionListNamesAMissingEdge(t *testing.T) {
 
 func TestDrainedEdgeMovesItsViewers(t *testing.T) {
 	slow(t)
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	alice := demo.alice
 	s := demo.Watch(t, demo.Edges[0], alice)
 	token := demo.Login(t, demo.Edges[0], alice)

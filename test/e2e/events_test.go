@@ -49,7 +49,7 @@ func (d *site) follow(t *testing.T) <-chan model.Event {
 // Each decision reaches the origin once, with its receipt, even if the origin is killed meanwhile.
 func TestDecisionsOfEdgesAreEventsOfTheOrigin(t *testing.T) {
 	slow(t)
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	alice, bob := demo.alice, demo.bob
 	live := demo.follow(t)
 	s := demo.Watch(t, demo.Edges[1], alice)

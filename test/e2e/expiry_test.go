@@ -69,7 +69,7 @@ func tooLate(by time.Duration) bool { return tier.Timed() && by > 10*time.Second
 
 func TestRentalEndsOnTimeWithoutAnEvent(t *testing.T) {
 	slow(t)
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	alice, bob := demo.alice, demo.bob
 	demo.gated(t, map[string]any{"erc4907_user": map[string]any{"chain": demo.ChainID, "contract": demo.Contract}})
 	until := demo.lend(t, alice, bob, 6*time.Second)
@@ -117,7 +117,7 @@ func TestRentalEndsOnTimeWithoutAnEvent(t *testing.T) {
 // on.
 func TestSubscriptionRenewalCancellationAndExpiry(t *testing.T) {
 	slow(t)
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	alice, bob := demo.alice, demo.bob
 	creator, holder := demo.acts(t, alice), demo.acts(t, bob)
 	pass, err := creator.DeployAccessPass(t.Context(), "Season", "SEASON")

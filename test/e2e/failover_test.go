@@ -58,7 +58,7 @@ func TestSessionContinuesAtAnotherEdge(t *testing.T) {
 const longestOutage = 15 * time.Second
 
 func TestRollingRestartDoesNotInterruptViewers(t *testing.T) {
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	s := demo.Watch(t, demo.Edges[0], demo.alice)
 	ctx, cancel := context.WithCancel(t.Context())
 	var served, retried atomic.Int64

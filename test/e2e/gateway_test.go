@@ -12,7 +12,6 @@ import (
 	"net/http"
 	"net/url"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -131,15 +130,8 @@ func TestPublicGatewayServesOnlyCiphertext(t *testing.T) {
 // creator runs a command with the creator's token and returns its output.
 func (d *site) creator(t *testing.T, args ...string) (string, error) {
 	t.Helper()
-	cmd := exec.CommandContext(t.Context(), d.Bin, append([]string{"--server", d.Origin, "--ca", d.CA}, args...)...)
-	cmd.Env = append(os.Environ(), "STREAMGATE_TOKEN="+d.AdminToken)
-	var errOut bytes.Buffer
-	cmd.Stderr = &errOut
-	out, err := cmd.Output()
-	if err != nil {
-		err = fmt.Errorf("%w: %s", err, errOut.String())
-	}
-	return strings.TrimSpace(string(out)), err
+	out, _, err := d.CLI().Run(t.Context(), args...)
+	return strings.TrimSpace(out), err
 }
 
 func TestVideoIsExportedAndImportedByCommandLine(t *testing.T) {
@@ -227,7 +219,7 @@ func TestImportResumesAfterTheOriginIsKilled(t *testing.T) {
 
 func TestInterruptedImportLeavesNoBlocksAndCanBeRepeated(t *testing.T) {
 	slow(t)
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	car := filepath.Join(t.TempDir(), "film.car")
 	if _, err := demo.creator(t, "video", "export", demo.Video, "-o", car, "--with-keys"); err != nil {
 		t.Fatal(err)

@@ -15,7 +15,7 @@ import (
 // A viewer opens a video as soon as its first chunk is there, and watches it to its end in the same session.
 func TestVideoPlaysWhileItsRestIsTranscoded(t *testing.T) {
 	slow(t)
-	demo := start(t, tinyFilm(t))
+	demo := start(t, harness.TinyFilm(t))
 	const seconds, rate = 64, 24 // videos of a minute or more begin with a short chunk
 	file := filepath.Join(t.TempDir(), "lecture.mp4")
 	if out, err := exec.Command("ffmpeg", "-v", "error", "-f", "lavfi", "-i", fmt.Sprintf("smptehdbars=s=1920x1080:r=%d:d=%d", rate, seconds), "-f", "lavfi", "-i", fmt.Sprintf("sine=d=%d", seconds),

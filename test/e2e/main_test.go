@@ -4,8 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"runtime"
 	"sync"
 	"testing"
@@ -86,18 +84,4 @@ func start(t *testing.T, films ...string) *site {
 	})
 	d.awaitReady(t)
 	return d
-}
-
-// tinyFilm makes a film of two segments, which a cluster publishes in about a second.
-func tinyFilm(t *testing.T) string { return makeFilm(t, "160x90", 4) }
-
-func makeFilm(t *testing.T, size string, seconds int) string {
-	t.Helper()
-	file := filepath.Join(t.TempDir(), "film.mp4")
-	out, err := exec.CommandContext(t.Context(), "ffmpeg", "-v", "error", "-f", "lavfi", "-i", fmt.Sprintf("testsrc2=s=%s:r=25:d=%d", size, seconds),
-		"-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", file).CombinedOutput()
-	if err != nil {
-		t.Fatalf("ffmpeg: %v: %s", err, out)
-	}
-	return file
 }

@@ -1,9 +1,10 @@
 package e2e
 
 import (
-	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/streamgate/streamgate/test/harness"
 )
 
 // scrape returns the metrics at a node's admin port.
@@ -20,17 +21,10 @@ func (d *site) scrape(t testing.TB, node string) string {
 func (d *site) metric(t *testing.T, node, name string) float64 {
 	t.Helper()
 	sum, found := 0.0, false
-	for line := range strings.Lines(d.scrape(t, node)) {
-		rest, ok := strings.CutPrefix(line, name)
-		if !ok || rest[0] != ' ' && rest[0] != '{' {
-			continue
+	for series, v := range harness.ParseMetrics([]byte(d.scrape(t, node))) {
+		if series == name || strings.HasPrefix(series, name+"{") {
+			sum, found = sum+v, true
 		}
-		fields := strings.Fields(rest)
-		v, err := strconv.ParseFloat(fields[len(fields)-1], 64)
-		if err != nil {
-			t.Fatalf("%s: %v", line, err)
-		}
-		sum, found = sum+v, true
 	}
 	if !found {
 		t.Fatalf("%s has no metric %s", node, name)

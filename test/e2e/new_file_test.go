@@ -73,7 +73,7 @@ func TestPublishedVideoGetsCaptionsChaptersAndANewFile(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	id, err := api.Upload(ctx, makeFilm(t, "160x90", 8), map[string]string{"title": "A film"}, nil)
+	id, err := api.Upload(ctx, harness.Film(t, "160x90", 8), map[string]string{"title": "A film"}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -126,7 +126,7 @@ func TestPublishedVideoGetsCaptionsChaptersAndANewFile(t *testing.T) {
 	if err := api.Call(ctx, "POST", at+":replace", nil, &to); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := api.Upload(ctx, makeFilm(t, "160x90", 4), to.Metadata, nil); err != nil {
+	if _, err := api.Upload(ctx, harness.Film(t, "160x90", 4), to.Metadata, nil); err != nil {
 		t.Fatal(err)
 	}
 	f = await("the edge has the new file", func(f facts) bool { return f.Duration < 5 })

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
 	"time"
@@ -20,7 +19,7 @@ import (
 // the same decisions: a grant, a loss, a return and a denial.
 func TestReplayOfReceiptsGivesTheSameDecisions(t *testing.T) {
 	slow(t)
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	began := time.Now()
 	alice, bob := demo.alice, demo.bob
 	s := demo.Watch(t, demo.Edges[0], alice)
@@ -42,15 +41,12 @@ func TestReplayOfReceiptsGivesTheSameDecisions(t *testing.T) {
 		}
 		return nil
 	})
-	cmd := exec.CommandContext(t.Context(), demo.Bin, "session", "replay", file, "--ca", demo.CA, "--json", "--rpc", fmt.Sprintf("%d=%s", demo.ChainID, demo.RPC))
-	cmd.Env = append(os.Environ(), "STREAMGATE_SERVER="+demo.Origin, "STREAMGATE_TOKEN="+demo.AdminToken)
-	cmd.Stderr = os.Stderr
-	out, err := cmd.Output()
+	out, _, err := demo.CLI().Run(t.Context(), "session", "replay", file, "--ca", demo.CA, "--json", "--rpc", fmt.Sprintf("%d=%s", demo.ChainID, demo.RPC))
 	var sum struct {
 		Receipts, Verified int
 		Outcomes           map[string]int
 	}
-	if err != nil || json.Unmarshal(out, &sum) != nil || sum.Receipts != lines || sum.Verified != lines || sum.Outcomes["equal"] < 4 || sum.Outcomes["differs"]+sum.Outcomes["orphaned"] > 0 {
+	if err != nil || json.Unmarshal([]byte(out), &sum) != nil || sum.Receipts != lines || sum.Verified != lines || sum.Outcomes["equal"] < 4 || sum.Outcomes["differs"]+sum.Outcomes["orphaned"] > 0 {
 		t.Fatalf("%d receipts: %v, %s", lines, err, out)
 	}
 }

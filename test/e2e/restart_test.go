@@ -13,7 +13,7 @@ import (
 )
 
 func TestKilledEdgeResumesItsSessions(t *testing.T) {
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	alice, bob := demo.alice, demo.bob
 	s := demo.Watch(t, demo.Edges[1], alice)
 	demo.kill(t, "edge-2")
@@ -30,7 +30,7 @@ func TestKilledEdgeResumesItsSessions(t *testing.T) {
 }
 
 func TestRevocationWhileTheWatcherIsDownTakesEffect(t *testing.T) {
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	alice, bob := demo.alice, demo.bob
 	s := demo.Watch(t, demo.Edges[0], alice)
 	demo.Signal(t, "origin-1", syscall.SIGKILL) // origin-1 is also the watcher
@@ -45,7 +45,7 @@ func TestRevocationWhileTheWatcherIsDownTakesEffect(t *testing.T) {
 
 func TestKilledOriginRepeatsOnlyUnfinishedChunks(t *testing.T) {
 	slow(t)
-	demo := start(t, tinyFilm(t))
+	demo := start(t, harness.TinyFilm(t))
 	file := filepath.Join(t.TempDir(), "long.mp4")
 	out, err := exec.CommandContext(t.Context(), "ffmpeg", "-v", "error", "-f", "lavfi", "-i", "testsrc2=size=320x180:rate=30:duration=240",
 		"-f", "lavfi", "-i", "sine=duration=240", "-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", "-c:a", "aac", file).CombinedOutput()

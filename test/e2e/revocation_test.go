@@ -76,7 +76,7 @@ func TestTransferCutsEveryEdgeAndReturnRestores(t *testing.T) {
 
 func TestEdgeWithoutTheChainSuspendsAndResumes(t *testing.T) {
 	slow(t)
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	demo.gated(t, map[string]any{"erc721": map[string]any{"chain": demo.ChainID, "contract": demo.Contract, "token_ids": []string{"1"}},
 		"max_staleness": "2s"})
 	alice := demo.alice

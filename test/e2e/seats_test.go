@@ -10,7 +10,7 @@ import (
 
 func TestOneSeatAllowsOneViewerInTheCluster(t *testing.T) {
 	slow(t)
-	demo := own(t, tinyFilm(t))
+	demo := own(t, harness.TinyFilm(t))
 	alice, bob := demo.alice, demo.bob
 	demo.gated(t, map[string]any{"erc721": map[string]any{"chain": demo.ChainID, "contract": demo.Contract, "token_ids": []string{"1"}}, "seats_per_token": 1})
 	logins := []string{demo.Login(t, demo.Edges[0], alice), demo.Login(t, demo.Edges[1], alice)}

@@ -7,18 +7,20 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/pgtest"
+	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/viewer"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
-// darkest is the longest time for which a viewer may get no key while the origin moves, on a busy machine.
+// darkest is the longest time for which a viewer may get no key while the origin moves.
 const darkest = 10 * time.Second
 
 // moved is what `migrate --json` prints.
@@ -32,7 +34,7 @@ type moved struct {
 // migrate runs the command, which must succeed.
 func (m *machine) migrate(database string, args ...string) (out moved) {
 	m.t.Helper()
-	text := m.must(append([]string{"migrate", "--config", filepath.Join(m.dir, "streamgate.yaml"), "--database-file", database, "--json"}, args...)...)
+	text := m.must(append([]string{"migrate", "--config", m.config(), "--database-file", database, "--json"}, args...)...)
 	if err := json.Unmarshal([]byte(text), &out); err != nil {
 		m.t.Fatalf("%v: %s", err, text)
 	}
@@ -50,43 +52,45 @@ func database(t *testing.T) string {
 }
 
 func TestOriginMovesWhileViewersWatch(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts a cluster")
-	}
+	tier.Slow(t)
 	db, content := database(t), filepath.Join(t.TempDir(), "content")
 	origin, c := found(t)
 	film := origin.publish(`{"any":[{"allow":["` + alice.Address + `"]}]}`)
-	edge := newMachine(t, 1)
-	edge.start(append(origin.invite("--region", "us-east"), "--data", edge.dir, "--ports", strconv.Itoa(edge.base), "--serve")...)
-	harness.Eventually(t, "the edge is ready", func(ctx context.Context) error { return get(ctx, c, edge.url(1)+"/readyz") })
+	edge := origin.add("--region", "us-east")
 	var session harness.Session
 	harness.Eventually(t, "alice watches", func(ctx context.Context) (err error) {
-		if session, err = c.Open(t, edge.url(1), c.Login(t, edge.url(1), alice), film); err == nil {
-			err = play(ctx, c, session.HLS, false)
+		if session, err = c.Open(t, edge.edgeURL(), c.Login(t, edge.edgeURL(), alice), film); err == nil {
+			err = play(ctx, c.Viewer(), session)
 		}
 		return err
 	})
 
 	ctx, stop := context.WithCancel(t.Context())
 	var busy sync.WaitGroup
+	defer func() { stop(); busy.Wait() }()
+	var played, changed atomic.Int64
 	busy.Go(func() { // a viewer
-		last, longest, played := time.Now(), time.Duration(0), 0
+		last, longest := time.Now(), time.Duration(0)
 		for ctx.Err() == nil {
-			err := play(ctx, c, session.HLS, false)
-			if err != nil && (strings.Contains(err.Error(), ": 401") || strings.Contains(err.Error(), ": 403")) {
+			err := play(ctx, c.Cluster.Viewer(), session)
+			if status := viewer.Status(err); status == http.StatusUnauthorized || status == http.StatusForbidden {
 				t.Errorf("the viewer was refused: %v", err)
 			}
 			if longest = max(longest, time.Since(last)); err == nil {
-				last, played = time.Now(), played+1
+				last = time.Now()
+				played.Add(1)
+			}
+			select { // four requests a round stay below the limit of 100 a second
+			case <-ctx.Done():
+			case <-time.After(50 * time.Millisecond):
 			}
 		}
-		if t.Logf("the viewer fetched playlists, key and segment %d times, and once waited for %v", played, longest); longest > darkest {
-			t.Errorf("the viewer waited for %v", longest)
-		}
+		t.Logf("the viewer fetched playlists, key and segment %d times, and once waited for %v", played.Load(), longest)
+		tier.Within(t, "the viewer's longest wait", longest, darkest)
 	})
 	title := ""
 	busy.Go(func() { // a creator
-		api, err := client.New(client.Config{Base: c.Origin, Token: c.AdminToken, CAFile: c.CA})
+		api, err := c.AdminClient()
 		if err != nil {
 			t.Error(err)
 			return
@@ -100,6 +104,7 @@ func TestOriginMovesWhileViewersWatch(t *testing.T) {
 				continue
 			}
 			title, longest = next, max(longest, time.Since(began))
+			changed.Add(1)
 		}
 		t.Logf("the creator made %d changes, and once waited for %v", n, longest)
 	})
@@ -112,13 +117,15 @@ func TestOriginMovesWhileViewersWatch(t *testing.T) {
 		t.Errorf("migrate prints %+v", out)
 	}
 	again := origin.migrate(db, "--content", content)
-	time.Sleep(2 * time.Second) // the viewer and the creator go on
+	const more = 20
+	wantPlayed, wantChanged := played.Load()+more, changed.Load()+more
+	wait.Until(t, "the viewer and the creator continue", func() bool { return played.Load() >= wantPlayed && changed.Load() >= wantChanged })
 	stop()
 	busy.Wait()
 	if again != out {
 		t.Errorf("once more: %+v", again)
 	}
-	if raw, err := os.ReadFile(filepath.Join(origin.dir, "streamgate.yaml")); err != nil || !strings.Contains(string(raw), content) {
+	if raw, err := os.ReadFile(origin.config()); err != nil || !strings.Contains(string(raw), content) {
 		t.Errorf("the configuration does not name the bucket: %v\n%s", err, raw)
 	}
 	if shown := origin.must("video", "show", film); !strings.Contains(shown, title) {
@@ -130,46 +137,29 @@ func TestOriginMovesWhileViewersWatch(t *testing.T) {
 		}
 	}
 	origin.stop()
-	origin.start("serve", "--config", filepath.Join(origin.dir, "streamgate.yaml"))
+	origin.serve()
 	origin.publishes(c, edge)
 }
 
 // publishes publishes another video, which must play at an edge.
-func (m *machine) publishes(c *harness.Cluster, edge *machine) {
+func (m *machine) publishes(c harness.Patient, edge *machine) {
 	m.t.Helper()
-	harness.Eventually(m.t, "the origin is ready", func(ctx context.Context) error { return get(ctx, c, m.url(0)+"/readyz") })
-	film := m.publish(`{"public":true}`)
-	harness.Eventually(m.t, "a new video plays", func(ctx context.Context) error {
-		s, err := c.Open(m.t, edge.url(1), "", film)
-		if err == nil {
-			err = play(ctx, c, s.HLS, false)
-		}
-		return err
-	})
+	m.awaitReady()
+	harness.Eventually(m.t, "a new video plays", watch(c, edge, "", m.publish(`{"public":true}`)))
 }
 
 func TestStoppedOriginMoves(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts a cluster")
-	}
+	tier.Slow(t)
 	t.Parallel()
 	db, content := database(t), filepath.Join(t.TempDir(), "content")
 	origin, c := found(t)
 	film := origin.publish(`{"public":true}`)
-	edge := newMachine(t, 1)
-	edge.start(append(origin.invite("--region", "us-east"), "--data", edge.dir, "--ports", strconv.Itoa(edge.base), "--serve")...)
-	harness.Eventually(t, "the edge is ready", func(ctx context.Context) error { return get(ctx, c, edge.url(1)+"/readyz") })
+	edge := origin.add("--region", "us-east")
 	origin.stop()
 	if out := origin.migrate(db, "--content", content); !out.Moved || out.Videos != 1 || out.Sent == 0 {
 		t.Errorf("migrate prints %+v", out)
 	}
-	origin.start("serve", "--config", filepath.Join(origin.dir, "streamgate.yaml"))
-	harness.Eventually(t, "the video plays", func(ctx context.Context) error {
-		s, err := c.Open(t, edge.url(1), "", film)
-		if err == nil {
-			err = play(ctx, c, s.HLS, false)
-		}
-		return err
-	})
+	origin.serve()
+	harness.Eventually(t, "the video plays", watch(c, edge, "", film))
 	origin.publishes(c, edge)
 }

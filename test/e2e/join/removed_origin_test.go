@@ -8,24 +8,14 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"strconv"
 	"testing"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
-
-// read returns a file of the machine's secrets.
-func (m *machine) read(name string) []byte {
-	m.t.Helper()
-	b, err := os.ReadFile(filepath.Join(m.dir, "secrets", name))
-	if err != nil {
-		m.t.Fatal(err)
-	}
-	return b
-}
 
 // forge makes a certificate for an invented edge with a stolen CA, and returns a client with it.
 func forge(t *testing.T, ca, key []byte) *http.Client {
@@ -58,38 +48,23 @@ func forge(t *testing.T, ca, key []byte) *http.Client {
 	}
 	conf := certs.Client()
 	conf.VerifyConnection = nil // the thief accepts any server
-	return &http.Client{Transport: &http.Transport{TLSClientConfig: conf, DisableKeepAlives: true}, Timeout: 5 * time.Second}
+	return &http.Client{Transport: &http.Transport{TLSClientConfig: conf, DisableKeepAlives: true}, Timeout: harness.HangBound}
 }
 
 func TestRemovedOriginTakesTheCAWithIt(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts a cluster")
-	}
+	tier.Slow(t)
 	t.Parallel()
 	origin, c := found(t)
 	video := origin.publish(`{"any":[{"allow":["` + alice.Address + `"]}]}`)
-	join := func(n int, args ...string) (*machine, func()) {
-		m := newMachine(t, n)
-		return m, m.start(append(origin.invite(args...), "--data", m.dir, "--ports", strconv.Itoa(m.base), "--serve")...)
-	}
-	edge, _ := join(2, "--name", "edge-1")
-	away, stop := join(3, "--name", "edge-2")
-	ready := func(url string) {
-		harness.Eventually(t, url+" is ready", func(ctx context.Context) error { return get(ctx, c, url+"/readyz") })
-	}
-	ready(edge.url(1))
-	ready(away.url(1))
-	worker, _ := join(4, "--roles", "worker")
-	harness.Eventually(t, "the worker is ready", worker.isReady)
-	token := c.Login(t, edge.url(1), alice)
-	if _, err := c.Open(t, edge.url(1), token, video); err != nil {
+	edge, away, worker := origin.add("--name", "edge-1"), origin.add("--name", "edge-2"), origin.add("--roles", "worker")
+	token := c.Login(t, edge.edgeURL(), alice)
+	if _, err := c.Open(t, edge.edgeURL(), token, video); err != nil {
 		t.Fatal(err)
 	}
-	thief, _ := join(1, "--roles", "origin", "--name", "origin-2")
-	ready(thief.url(0))
-	stop()
+	thief := origin.add("--roles", "origin", "--name", "origin-2")
+	away.stop()
 	ca, key := thief.read("ca.pem"), thief.read("ca.key")
-	peers := fmt.Sprintf("https://127.0.0.1:%d/facts/videos/%s", origin.base+12, video)
+	peers := "https://" + origin.ports.Addr(peerPort) + "/facts/videos/" + video
 	ask := func() error {
 		resp, err := forge(t, ca, key).Get(peers)
 		if err == nil {
@@ -121,7 +96,8 @@ func TestRemovedOriginTakesTheCAWithIt(t *testing.T) {
 			t.Errorf("%s accepts %d bytes of CAs", m.dir, len(now))
 		}
 	}
-	if _, err := c.Open(t, edge.url(1), token, video); err != nil {
+	origin.trustedBy(c)
+	if _, err := c.Open(t, edge.edgeURL(), token, video); err != nil {
 		t.Errorf("a viewer has to sign in again: %v", err)
 	}
 
@@ -130,12 +106,12 @@ func TestRemovedOriginTakesTheCAWithIt(t *testing.T) {
 		if bytes.Contains(worker.read("ca.pem"), bytes.TrimSpace(ca)) {
 			return fmt.Errorf("it accepts the old one")
 		}
-		return worker.isReady(ctx)
+		return worker.Ready(ctx)
 	})
 
-	away.start("serve", "--config", filepath.Join(away.dir, "streamgate.yaml"))
+	away.serve()
 	harness.Eventually(t, "the edge that was away serves viewers again", func(context.Context) error {
-		_, err := c.Open(t, away.url(1), token, video)
+		_, err := c.Open(t, away.edgeURL(), token, video)
 		return err
 	})
 	harness.Eventually(t, "it has dropped the old CA", func(context.Context) error {

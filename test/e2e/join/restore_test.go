@@ -6,13 +6,13 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/pgtest"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // bob is another well-known wallet of test chains.
@@ -23,24 +23,20 @@ type drill struct {
 	t            *testing.T
 	backups      []string // variables of the origin that say where they are
 	origin, edge *machine
-	c            *harness.Cluster
+	c            harness.Patient
 	film         string
 }
 
 // newDrill starts the cluster. Settings are variables of the origin, in the form NAME=VALUE.
 func newDrill(t *testing.T, settings ...string) *drill {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("starts a cluster")
-	}
+	tier.Slow(t)
 	key := filepath.Join(t.TempDir(), "backup.key")
 	d := &drill{t: t, backups: []string{"STREAMGATE_BACKUP_URL=" + t.TempDir(), "STREAMGATE_BACKUP_KEY_FILE=" + key, "STREAMGATE_BACKUP_EVERY=0"}}
-	newMachine(t, 0).must("backup", "key", key)
+	newMachine(t).must("backup", "key", key)
 	d.origin, d.c = found(t, slices.Concat(d.backups, settings)...)
 	d.film = d.origin.publish(`{"any":[{"allow":["` + alice.Address + `"]}]}`)
-	d.edge = newMachine(t, 1)
-	d.edge.start(append(d.origin.invite("--region", "us-east"), "--data", d.edge.dir, "--ports", strconv.Itoa(d.edge.base), "--serve")...)
-	harness.Eventually(t, "the edge is ready", func(ctx context.Context) error { return get(ctx, d.c, d.edge.url(1)+"/readyz") })
+	d.edge = d.origin.add("--region", "us-east")
 	return d
 }
 
@@ -48,13 +44,13 @@ func newDrill(t *testing.T, settings ...string) *drill {
 func (d *drill) play() {
 	d.t.Helper()
 	harness.Eventually(d.t, "a holder watches", func(ctx context.Context) error {
-		s, err := d.c.Open(d.t, d.edge.url(1), d.c.Login(d.t, d.edge.url(1), alice), d.film)
-		if err == nil {
-			err = play(ctx, d.c, s.HLS, false)
+		token, err := d.c.Viewer().Login(ctx, d.edge.edgeURL(), alice)
+		if err != nil {
+			return err
 		}
-		return err
+		return watch(d.c, d.edge, token, d.film)(ctx)
 	})
-	if _, err := d.c.Open(d.t, d.edge.url(1), d.c.Login(d.t, d.edge.url(1), bob), d.film); err == nil || fault.KindOf(err) != fault.Forbidden {
+	if _, err := d.c.Open(d.t, d.edge.edgeURL(), d.c.Login(d.t, d.edge.edgeURL(), bob), d.film); err == nil || fault.KindOf(err) != fault.Forbidden {
 		d.t.Errorf("a stranger: %v", err)
 	}
 }
@@ -66,7 +62,7 @@ func (d *drill) backUp() (videos int, sent int64) {
 		Videos int
 		Sent   int64
 	}
-	if out := d.origin.must("backup", "create", "--config", filepath.Join(d.origin.dir, "streamgate.yaml"), "--json"); json.Unmarshal([]byte(out), &made) != nil {
+	if out := d.origin.must("backup", "create", "--config", d.origin.config(), "--json"); json.Unmarshal([]byte(out), &made) != nil {
 		d.t.Errorf("backup create prints %s", out)
 	}
 	return made.Videos, made.Sent
@@ -80,18 +76,18 @@ func (d *drill) replace(variables []string, args ...string) {
 	if err := os.RemoveAll(d.origin.dir); err != nil {
 		d.t.Fatal(err)
 	}
-	d.origin = &machine{t: d.t, bin: d.origin.bin, dir: filepath.Join(d.t.TempDir(), "new"), base: d.origin.base, env: slices.Concat(os.Environ(), d.backups, variables)}
+	d.origin.dir, d.origin.program = filepath.Join(d.t.TempDir(), "new"), harness.Program{Env: slices.Concat(d.backups, variables)}
 	restore := append([]string{"backup", "restore", "--data", d.origin.dir}, args...)
 	d.origin.must(restore...)
 	if _, errs, err := d.origin.run(restore...); err == nil || !strings.Contains(errs, "nothing was changed") {
 		d.t.Errorf("restoring over a node: %v: %s", err, errs)
 	}
-	d.origin.start("serve", "--config", filepath.Join(d.origin.dir, "streamgate.yaml"))
+	d.origin.serve()
 	d.origin.commandsGoHere()
-	d.c.CA = filepath.Join(d.origin.dir, "secrets", "ca.pem")
-	harness.Eventually(d.t, "the restored origin is ready", func(ctx context.Context) error { return get(ctx, d.c, d.origin.url(0)+"/readyz") })
+	d.origin.trustedBy(d.c)
+	d.origin.awaitReady()
 	harness.Eventually(d.t, "the edge has found the restored origin", func(ctx context.Context) error {
-		err := d.c.API(d.t, d.edge.url(1), "").Call(ctx, "GET", "/v1/videos/unknown", nil, nil)
+		err := d.c.API(d.t, d.edge.edgeURL(), "").Call(ctx, "GET", "/v1/videos/unknown", nil, nil)
 		if fault.KindOf(err) == fault.NotFound {
 			return nil // says an origin
 		}
@@ -140,16 +136,12 @@ func shared(t *testing.T, server *pgtest.Server) []string {
 }
 
 func TestBackupsMoveBetweenSharedAndEmbeddedOrigins(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts a cluster")
-	}
+	tier.Slow(t)
 	t.Parallel()
 	server := pgtest.Start(t)
 	d := newDrill(t, shared(t, server)...)
 	// A watcher without a chain decides who is on a list. It has to be another origin.
-	watcher := newMachine(t, 2)
-	watcher.start(append(d.origin.invite("--roles", "origin,watcher", "--region", "us-east"), "--data", watcher.dir, "--ports", strconv.Itoa(watcher.base), "--serve")...)
-	harness.Eventually(t, "the watcher is ready", func(ctx context.Context) error { return get(ctx, d.c, watcher.url(0)+"/readyz") })
+	d.origin.add("--roles", "origin,watcher", "--region", "us-east")
 	d.play()
 	if videos, sent := d.backUp(); videos != 1 || sent == 0 {
 		t.Errorf("the backup has %d videos, and %d bytes were sent", videos, sent)

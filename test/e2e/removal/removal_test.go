@@ -7,8 +7,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -19,12 +17,13 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // thief has a node's certificate and keeps connections to the other nodes.
 type thief struct{ http *http.Client }
 
-func steal(t *testing.T, c *harness.Cluster, node string) thief {
+func steal(t *testing.T, c harness.Patient, node string) thief {
 	t.Helper()
 	base := filepath.Join(filepath.Dir(c.CA), node+"-node")
 	certs, err := tlsutil.Load(tlsutil.Files{Cert: base + ".pem", Key: base + ".key", CA: c.CA})
@@ -35,7 +34,7 @@ func steal(t *testing.T, c *harness.Cluster, node string) thief {
 	conf.ClientSessionCache = tls.NewLRUClientSessionCache(8)
 	tr := &http.Transport{TLSClientConfig: conf, ForceAttemptHTTP2: true}
 	t.Cleanup(tr.CloseIdleConnections)
-	return thief{&http.Client{Transport: tr, Timeout: 10 * time.Second}}
+	return thief{&http.Client{Transport: tr, Timeout: harness.HangBound}}
 }
 
 // asks returns the status of a request to a node, or the connection error.
@@ -52,14 +51,18 @@ func (s thief) asks(ctx context.Context, method, url string) (int, error) {
 }
 
 // plays requests a playlist repeatedly until stop is called, which returns the first failure.
-func plays(t *testing.T, c *harness.Cluster, url string) (stop func() error) {
+func plays(t *testing.T, c harness.Patient, url string) (stop func() error) {
 	ctx, cancel := context.WithCancel(t.Context())
 	failed := make(chan error, 1)
+	client := c.Viewer()
+	if tier.Timed() { // even a brief suspension counts
+		client = c.Cluster.Viewer()
+	}
 	go func() {
 		tick := time.NewTicker(50 * time.Millisecond)
 		defer tick.Stop()
 		for {
-			if err := c.Served(ctx, url); err != nil && ctx.Err() == nil {
+			if err := client.Served(ctx, url); err != nil && ctx.Err() == nil {
 				failed <- err
 				return
 			}
@@ -75,17 +78,10 @@ func plays(t *testing.T, c *harness.Cluster, url string) (stop func() error) {
 }
 
 // operator runs a command against a cluster.
-func operator(t *testing.T, c *harness.Cluster, args ...string) (string, error) {
+func operator(t *testing.T, c harness.Patient, args ...string) (string, error) {
 	t.Helper()
-	cmd := exec.CommandContext(t.Context(), c.Bin, args...)
-	cmd.Env = append(os.Environ(), "STREAMGATE_SERVER="+c.Origin, "STREAMGATE_CA="+c.CA, "STREAMGATE_TOKEN="+c.AdminToken)
-	var said strings.Builder
-	cmd.Stderr = &said
-	out, err := cmd.Output()
-	if err != nil {
-		err = fmt.Errorf("%w: %s", err, said.String())
-	}
-	return string(out), err
+	out, _, err := c.CLI().Run(t.Context(), args...)
+	return out, err
 }
 
 type nodeFacts struct {
@@ -94,23 +90,15 @@ type nodeFacts struct {
 }
 
 func TestRemovedNodesAreRefusedWhileOthersKeepServing(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts a cluster")
+	tier.Slow(t)
+	start := func(t *testing.T) harness.Patient {
+		return harness.Patient{Cluster: harness.Demo(t, harness.TinyFilm(t))}
 	}
-	c, err := harness.Start()
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		if err := c.Stop(); err != nil {
-			t.Error(err)
-		}
-	})
-	t.Run("secrets are replaced and nobody is signed out", func(t *testing.T) { replacesSecrets(t, c) })
-	t.Run("its certificate is refused", func(t *testing.T) { refusesCertificate(t, c) })
+	t.Run("secrets are replaced and nobody is signed out", func(t *testing.T) { replacesSecrets(t, start(t)) })
+	t.Run("its certificate is refused", func(t *testing.T) { refusesCertificate(t, start(t)) })
 }
 
-func refusesCertificate(t *testing.T, c *harness.Cluster) {
+func refusesCertificate(t *testing.T, c harness.Patient) {
 	alice := c.Wallet(t, "alice")
 	token := c.Login(t, c.Edges[1], alice)
 	if _, err := c.Open(t, c.Edges[1], token, c.Video); err != nil {
@@ -163,7 +151,7 @@ func refusesCertificate(t *testing.T, c *harness.Cluster) {
 			t.Errorf("the removed edge gets status %d from %s", got, d.url)
 		}
 	}
-	if s, err := c.Open(t, c.Edges[1], token, c.Video); err == nil && s.State == "active" {
+	if s, err := c.Cluster.Open(t, c.Edges[1], token, c.Video); err == nil && s.State == "active" {
 		t.Error("the removed edge accepts a viewer")
 	}
 	// After a restart it must not join again.

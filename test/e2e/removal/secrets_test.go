@@ -26,11 +26,11 @@ import (
 // remaining are the nodes that stay.
 var remaining = []string{"origin-1", "edge-1", "edge-2"}
 
-func secretFile(c *harness.Cluster, node string) string {
+func secretFile(c harness.Patient, node string) string {
 	return filepath.Join(filepath.Dir(c.CA), node+"-cluster.secret")
 }
 
-func secretsOf(t *testing.T, c *harness.Cluster, node string) []secret.Secret {
+func secretsOf(t *testing.T, c harness.Patient, node string) []secret.Secret {
 	t.Helper()
 	raw, err := os.ReadFile(secretFile(c, node))
 	if err != nil {
@@ -51,7 +51,7 @@ type captured struct {
 	tickets *ticket.Sealer
 }
 
-func capture(t *testing.T, c *harness.Cluster, token string, w harness.Wallet) captured {
+func capture(t *testing.T, c harness.Patient, token string, w harness.Wallet) captured {
 	t.Helper()
 	book, err := secret.Open(secretFile(c, "edge-3"))
 	if err != nil {
@@ -80,7 +80,7 @@ func capture(t *testing.T, c *harness.Cluster, token string, w harness.Wallet) c
 }
 
 // forge makes a token and a ticket that are dated now.
-func (x captured) forge(t *testing.T, c *harness.Cluster) (token, playlist string) {
+func (x captured) forge(t *testing.T, c harness.Patient) (token, playlist string) {
 	t.Helper()
 	token, _, err := x.tokens.Issue(x.viewer, time.Now())
 	if err != nil {
@@ -96,7 +96,7 @@ func (x captured) forge(t *testing.T, c *harness.Cluster) (token, playlist strin
 
 // wander signs viewers in at one edge and lets another one recognize them, until stop is called. No
 // edge may ask them to sign in again.
-func wander(t *testing.T, c *harness.Cluster, w harness.Wallet) (stop func() (int, error)) {
+func wander(t *testing.T, c harness.Patient, w harness.Wallet) (stop func() (int, error)) {
 	ctx, cancel := context.WithCancel(t.Context())
 	var n int
 	var failed error
@@ -117,8 +117,8 @@ func wander(t *testing.T, c *harness.Cluster, w harness.Wallet) (stop func() (in
 	return func() (int, error) { cancel(); done.Wait(); return n, failed }
 }
 
-func replacesSecrets(t *testing.T, c *harness.Cluster) {
-	addEdge(t, c, "edge-3")
+func replacesSecrets(t *testing.T, c harness.Patient) {
+	c.AddNode(t, "edge-3", "edge-2", model.EdgeRole)
 	alice, bob := c.Wallet(t, "alice"), c.Wallet(t, "bob")
 	token := c.Login(t, c.Edges[0], alice)
 	thief := capture(t, c, token, alice)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -13,31 +12,25 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // A viewer's token is sold while a response is under way. One trace has every step from the block
 // to the cut response and the refusal of the next request.
 func TestOneTraceLeadsFromTheBlockToTheRefusedByte(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts a cluster")
-	}
+	tier.Slow(t)
 	received := &traces{byID: map[string][]span{}}
 	server := httptest.NewServer(received)
-	defer server.Close()
+	t.Cleanup(server.Close)
 	t.Setenv("STREAMGATE_TRACE_ENDPOINT", server.URL) // the nodes inherit it
-	demo, err := harness.Start()
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() {
-		if err := demo.Stop(); err != nil {
-			t.Error(err)
-		}
-	}()
+	demo := harness.Patient{Cluster: harness.Demo(t)}
 
 	alice, bob := demo.Wallet(t, "alice"), demo.Wallet(t, "bob")
 	s := demo.Watch(t, demo.Edges[0], alice)
-	segment := s.HLS[:len(s.HLS)-len("master.m3u8")] + "720p/0.m4s"
+	segment := s.URL("720p/0.m4s")
+	if err := demo.Served(t.Context(), s.HLS); err != nil { // the slow reader does not wait for a session that opened suspended
+		t.Fatal(err)
+	}
 	begun, ended := make(chan struct{}, 1), make(chan error, 1)
 	go func() { // ends with the response
 		_, err := harness.Trickle{TLS: demo.TLS(), Window: 1 << 10, Every: 50 * time.Millisecond}.Get(t.Context(), segment, func(int) {
@@ -85,24 +78,19 @@ func TestOneTraceLeadsFromTheBlockToTheRefusedByte(t *testing.T) {
 	if trace[0].name != "chain block seen" || trace[0].parent != "" {
 		t.Errorf("the trace begins with %+v", trace[0])
 	}
-	saveMetrics(t, demo.Admin)
+	saveMetrics(t, demo.Cluster)
 }
 
 // saveMetrics writes what each node answers to Prometheus into the folder METRICS.
-func saveMetrics(t *testing.T, admin map[string]string) {
+func saveMetrics(t *testing.T, c *harness.Cluster) {
 	dir := os.Getenv("METRICS")
 	if dir == "" {
 		return
 	}
-	for node, url := range admin {
-		resp, err := http.Get(url + "/metrics")
+	for node, url := range c.Admin {
+		text, err := c.Viewer().Fetch(t.Context(), url+"/metrics")
 		if err != nil {
-			t.Fatal(err)
-		}
-		text, err := io.ReadAll(resp.Body)
-		resp.Body.Close()
-		if err != nil || resp.StatusCode != http.StatusOK {
-			t.Fatalf("%s: status %d, %v", node, resp.StatusCode, err)
+			t.Fatalf("%s: %v", node, err)
 		}
 		if err := os.WriteFile(filepath.Join(dir, node+".txt"), text, 0o644); err != nil {
 			t.Fatal(err)

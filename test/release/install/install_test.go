@@ -14,12 +14,11 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestInstalledProgramRunsTheDemoInAnEmptyFolder(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds the program and runs a cluster")
-	}
+	tier.Slow(t)
 	script, err := filepath.Abs("install.sh")
 	if err != nil {
 		t.Fatal(err)
@@ -42,7 +41,7 @@ func TestInstalledProgramRunsTheDemoInAnEmptyFolder(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Run("watch", func(t *testing.T) { watch(t, demo) })
+	t.Run("watch", func(t *testing.T) { watch(t, harness.Patient{Cluster: demo}) })
 	if err := demo.Stop(); err != nil {
 		t.Errorf("stop: %v", err)
 	}
@@ -62,34 +61,21 @@ func TestInstalledProgramRunsTheDemoInAnEmptyFolder(t *testing.T) {
 }
 
 // watch loads the watch page and, as alice, the first segment of the video.
-func watch(t *testing.T, demo *harness.Cluster) {
+func watch(t *testing.T, demo harness.Patient) {
 	t.Helper()
-	get := func(what, url, kind string) string {
-		t.Helper()
-		a, err := demo.Get(t.Context(), url)
-		if err != nil || a.Status != http.StatusOK || !strings.HasPrefix(a.Header.Get("Content-Type"), kind) {
-			t.Errorf("%s: status %d, %s, %v", what, a.Status, a.Header.Get("Content-Type"), err)
-		}
-		t.Logf("%s: %d bytes", what, len(a.Body))
-		return string(a.Body)
+	page, err := demo.Get(t.Context(), demo.Play)
+	if kind := page.Header.Get("Content-Type"); err != nil || page.Status != http.StatusOK || !strings.HasPrefix(kind, "text/html") {
+		t.Errorf("watch page: status %d, %s, %v", page.Status, kind, err)
 	}
-	if page := get("watch page", demo.Play, "text/html"); !strings.Contains(page, "/assets/") {
-		t.Errorf("the watch page names no script: %s", page)
+	if !strings.Contains(string(page.Body), "/assets/") {
+		t.Errorf("the watch page names no script: %s", page.Body)
 	}
 	session := demo.Watch(t, demo.Edges[0], demo.Wallet(t, "alice"))
-	rendition := next(session.HLS, get("playlist", session.HLS, ""))
-	segment := next(rendition, get("rendition", rendition, ""))
-	if len(get("first segment", segment, "")) == 0 {
-		t.Error("the first segment is empty")
+	list, err := demo.Viewer().Playlist(t.Context(), session)
+	if err == nil {
+		_, err = demo.Viewer().Play(t.Context(), session, list.Segments[0])
 	}
-}
-
-// next returns the first address in a playlist.
-func next(url, playlist string) string {
-	for line := range strings.Lines(playlist) {
-		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") {
-			return url[:strings.LastIndex(url, "/")+1] + line
-		}
+	if err != nil {
+		t.Error(err)
 	}
-	return url
 }
