@@ -208,7 +208,15 @@ func (b *bench) startOthers(ctx context.Context) error {
 // awaitOthers waits until all servers listen, and finds nginx's workers.
 func (b *bench) awaitOthers(ctx context.Context) error {
 	for _, addr := range []string{caddyAddr, nginxAddr, openAddr, ungatedAddr, caddyAuth, nginxAuth} {
-		if err := wait.For(ctx, addr, wait.Listening(addr)); err != nil {
+		err := wait.For(ctx, addr, func(ctx context.Context) error {
+			for _, server := range b.servers {
+				if err := server.Crashed(); err != nil {
+					return err
+				}
+			}
+			return wait.Listening(addr)(ctx)
+		})
+		if err != nil {
 			return fmt.Errorf("%w; see %s", err, b.o.logs)
 		}
 	}

@@ -49,8 +49,8 @@ func main() {
 }
 
 func run(ctx context.Context, o options) (err error) {
-	if o.videos < 1 || o.videos > 500 || o.chains < 1 || o.chains > 50 || o.viewers < 2 || o.viewers > 1000 {
-		return errors.New("want 1 to 500 videos, 1 to 50 chains and 2 to 1000 viewers")
+	if o.videos < 1 || o.videos > 500 || o.chains < 1 || o.chains > 50 || o.viewers < 3 || o.viewers > 1000 {
+		return errors.New("want 1 to 500 videos, 1 to 50 chains and 3 to 1000 viewers")
 	}
 	viewers, err := fleet.NewWallets(o.viewers)
 	if err != nil {
