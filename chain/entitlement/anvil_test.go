@@ -16,6 +16,7 @@ import (
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 const anvilBinary = "../../contracts/node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil"
@@ -41,6 +42,7 @@ type anvil struct {
 
 func startAnvil(t testing.TB, fund []model.Address) *anvil {
 	t.Helper()
+	tier.Slow(t)
 	ctx, cancel := context.WithCancel(context.Background())
 	cmd := exec.CommandContext(ctx, anvilBinary, "--port", "0", "--chain-id", "31337")
 	out, err := cmd.StdoutPipe()

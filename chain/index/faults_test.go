@@ -20,6 +20,7 @@ import (
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // limitedSource limits the range of log queries, as providers do, and can lose logs.
@@ -136,6 +137,7 @@ func TestHelperBackfills(t *testing.T) {
 }
 
 func TestBackfillContinuesAfterAKill(t *testing.T) {
+	tier.Slow(t)
 	w := newWorld(t)
 	w.deploy()
 	w.flockHistory(150, 40)

@@ -31,6 +31,7 @@ import (
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 const (
@@ -56,6 +57,7 @@ type live struct {
 }
 
 func TestJournalAgreesWithTheDevChain(t *testing.T) {
+	tier.Slow(t)
 	var fund []model.Address
 	keys := newKeys(t)
 	for _, k := range keys {
@@ -121,6 +123,7 @@ func newKeys(t *testing.T) []*ecdsa.PrivateKey {
 
 func startAnvil(t *testing.T) string {
 	t.Helper()
+	tier.Slow(t)
 	ctx, cancel := context.WithCancel(context.Background())
 	cmd := exec.CommandContext(ctx, anvilBinary, "--port", "0", "--chain-id", "31337")
 	out, err := cmd.StdoutPipe()

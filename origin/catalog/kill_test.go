@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // writerEnv makes the test binary write to the catalog in the folder that it names. It prints each acknowledged write until it
@@ -57,6 +58,7 @@ func write(dir string) error {
 }
 
 func TestAcknowledgedWritesSurviveKill9(t *testing.T) {
+	tier.Slow(t)
 	dir := t.TempDir()
 	var acknowledged []string
 	for round := range 3 {

@@ -34,6 +34,7 @@ func command(t *testing.T, args ...string) *exec.Cmd {
 }
 
 func TestSignalStopsTheChainDespiteOpenConnections(t *testing.T) {
+	tier.Slow(t)
 	cmd := command(t, "--addr", "127.0.0.1:0", "--chain-id", "4242", "--fund", "0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266")
 	out, err := cmd.StdoutPipe()
 	if err != nil {

@@ -30,6 +30,7 @@ import (
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 const (
@@ -88,6 +89,7 @@ func onDevChain(t testing.TB) *world {
 
 func onAnvil(t testing.TB) *world {
 	t.Helper()
+	tier.Slow(t)
 	if _, err := os.Stat(anvilBinary); err != nil {
 		t.Skip("anvil is not installed: make setup")
 	}

@@ -17,6 +17,7 @@ import (
 
 	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // filled runs a cache with n blobs on disk.
@@ -244,6 +245,7 @@ func TestHelperFillsUntilKilled(t *testing.T) {
 }
 
 func TestCacheIsIntactAfterAKill(t *testing.T) {
+	tier.Slow(t)
 	dir := t.TempDir()
 	last := 0
 	for round := range 3 {

@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/origin/media/probe"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
 	"github.com/streamgate/streamgate/test/harness/recording"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func checker(t *testing.T, prober precheck.Prober) *precheck.Checker {
@@ -28,6 +29,7 @@ func checker(t *testing.T, prober precheck.Prober) *precheck.Checker {
 
 func prober(t *testing.T) *probe.Prober {
 	t.Helper()
+	tier.Slow(t)
 	if _, err := exec.LookPath("ffmpeg"); err != nil {
 		t.Skip("ffmpeg is not installed")
 	}

@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // process runs the test binary as an upload server that can be killed.
@@ -24,6 +26,7 @@ type process struct {
 
 func spawn(t *testing.T, dir string) *process {
 	t.Helper()
+	tier.Slow(t)
 	cmd := exec.CommandContext(t.Context(), os.Args[0])
 	cmd.Env = append(os.Environ(), serverEnv+"="+dir)
 	cmd.Stderr = os.Stderr

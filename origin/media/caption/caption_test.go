@@ -13,6 +13,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestTextBecomesWebVTT(t *testing.T) {
@@ -139,6 +140,7 @@ func FuzzParse(f *testing.F) {
 
 // TestTracksOfRealFilesAreRead makes files with each codec. Their captions are the same.
 func TestTracksOfRealFilesAreRead(t *testing.T) {
+	tier.Slow(t)
 	if _, err := exec.LookPath("ffmpeg"); err != nil {
 		t.Skip("ffmpeg is not installed")
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/origin/media/probe"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
 	"github.com/streamgate/streamgate/test/harness/recording"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestMain(m *testing.M) {
@@ -39,6 +40,7 @@ var (
 
 func box(t *testing.T) *sandbox.Box {
 	t.Helper()
+	tier.Slow(t)
 	if _, err := exec.LookPath("ffmpeg"); err != nil {
 		t.Skip("ffmpeg is not installed")
 	}

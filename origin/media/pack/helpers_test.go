@@ -27,6 +27,7 @@ import (
 	"github.com/streamgate/streamgate/origin/media/probe"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
 	"github.com/streamgate/streamgate/origin/store"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestMain(m *testing.M) {
@@ -50,6 +51,7 @@ var isolated = sync.OnceValues(func() (*sandbox.Box, error) { return sandbox.New
 
 func newOrigin(t testing.TB) *origin {
 	t.Helper()
+	tier.Slow(t)
 	if _, err := exec.LookPath("ffmpeg"); err != nil {
 		t.Skip("ffmpeg is not installed")
 	}
@@ -135,6 +137,7 @@ func (h *origin) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 func made(t testing.TB, args ...string) string {
 	t.Helper()
+	tier.Slow(t)
 	path := filepath.Join(t.TempDir(), "source.mp4")
 	all := append([]string{"-hide_banner", "-nostdin", "-v", "error", "-y"}, append(args, path)...)
 	if out, err := exec.Command("ffmpeg", all...).CombinedOutput(); err != nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/origin/media/probe"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
 	"github.com/streamgate/streamgate/test/harness/recording"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestMain(m *testing.M) {
@@ -50,6 +51,7 @@ var usual = sync.OnceValues(func() (*probe.Prober, error) {
 // prober returns a prober with other limits or, unless the runner is nil, without the sandbox.
 func prober(t *testing.T, r probe.Runner, cfg probe.Config) *probe.Prober {
 	t.Helper()
+	tier.Slow(t)
 	if _, err := exec.LookPath("ffprobe"); err != nil {
 		t.Skip("ffmpeg is not installed")
 	}

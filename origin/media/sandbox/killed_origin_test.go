@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/origin/media/sandbox"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // A run is left behind only if the origin is killed at a certain short moment of its start. So the test starts many runs of a
@@ -91,6 +92,7 @@ func TestKilledOriginLeavesNoProcesses(t *testing.T) {
 
 func killOrigin(t *testing.T, out, how string) {
 	t.Helper()
+	tier.Slow(t)
 	cmd := exec.CommandContext(t.Context(), os.Args[0])
 	cmd.Env = append(os.Environ(), outVar+"="+out, howVar+"="+how)
 	cmd.Stderr = os.Stderr

@@ -18,6 +18,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // hang is the time limit for a run that should end much sooner.
@@ -47,6 +48,7 @@ var allWays = sync.OnceValues(func() (map[string]*sandbox.Box, error) { return w
 
 func boxes(t *testing.T) map[string]*sandbox.Box {
 	t.Helper()
+	tier.Slow(t)
 	if _, err := exec.LookPath("ffmpeg"); err != nil {
 		t.Skip("ffmpeg is not installed")
 	}

@@ -28,6 +28,7 @@ import (
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/workers/dispatch"
 	"github.com/streamgate/streamgate/origin/workers/worker"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestMain(m *testing.M) {
@@ -46,6 +47,7 @@ func must(t *testing.T, err error) {
 
 func made(t *testing.T, name, args string) string {
 	t.Helper()
+	tier.Slow(t)
 	path := filepath.Join(t.TempDir(), name)
 	all := append(strings.Fields("-hide_banner -nostdin -v error -y "+args), path)
 	if out, err := exec.Command("ffmpeg", all...).CombinedOutput(); err != nil {
@@ -93,6 +95,7 @@ func (r remote) RunChunk(ctx context.Context, v model.VideoID, p model.Plan, c m
 
 func start(t *testing.T, slots int) *origin {
 	t.Helper()
+	tier.Slow(t)
 	o := &origin{t: t, dir: t.TempDir(), sources: map[model.VideoID]string{}}
 	log := zaptest.NewLogger(t, zaptest.Level(zap.WarnLevel))
 	var err error

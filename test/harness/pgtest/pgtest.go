@@ -17,6 +17,7 @@ import (
 
 	"github.com/streamgate/streamgate/test/harness/netlab"
 	"github.com/streamgate/streamgate/test/harness/ports"
+	"github.com/streamgate/streamgate/test/harness/tier"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
@@ -42,6 +43,7 @@ func Start(t testing.TB) *Server {
 // StartOn is Start on a machine of the test.
 func StartOn(t testing.TB, m netlab.Host) *Server {
 	t.Helper()
+	tier.Slow(t)
 	s := newServer(t, m)
 	s.initialise(t)
 	if err := s.trust(m.Addr); err != nil {
