@@ -340,8 +340,8 @@ test-chaos: setup build ## 10 schedules of faults, and proof that the checker wo
 	test/faults/chaos/run.sh -n 10 -seed 1 -bite
 
 .PHONY: test-chaos-short
-test-chaos-short: setup build ## one schedule of faults
-	test/faults/chaos/run.sh -n 1 -seed 1
+test-chaos-short: setup build ## one schedule, with partitions, killed watchers and a reorg
+	test/faults/chaos/run.sh -n 1 -seed 8
 
 .PHONY: regions
 regions: build ## a cluster in five regions 20 to 150 ms apart: nearest edge, lost edges, a joining region; 3 minutes

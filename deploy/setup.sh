@@ -17,6 +17,11 @@ need prlimit util-linux
 if [ $for_demo = no ]; then
 	need chromium chromium
 	need make make
+	need git git
+	need curl curl
+	need pgrep procps
+	need gcc gcc # for the race detector
+	[ -e /usr/include/stdlib.h ] || packages+=(libc6-dev)
 	need ip iproute2
 	need nft nftables
 	need unshare util-linux

@@ -19,6 +19,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // Hang bounds every wait, so that a test fails instead of hanging.
@@ -113,6 +115,7 @@ type Process struct {
 // ends.
 func Start(t testing.TB, program string, config any) *Process {
 	t.Helper()
+	tier.Slow(t)
 	raw, err := json.Marshal(config)
 	if err != nil {
 		t.Fatal(err)

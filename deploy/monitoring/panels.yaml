@@ -74,7 +74,7 @@
           unit: s
           quantiles: streamgate_session_cut_seconds
         - title: How soon do responses stop?
-          about: From the end of a grant to the end of the response under way.
+          about: From the end of a grant to the end of the response in flight.
           unit: s
           quantiles: streamgate_edge_cut_seconds
         - title: How soon is the picture gone?
@@ -154,7 +154,7 @@
     - title: Gates and tokens
       panels:
         - title: Whom do gates admit?
-          about: Answers to questions of edges. "young" is a right that still lacks confirmations.
+          about: Responses to edges. "young" is a right that still lacks confirmations.
           unit: ops
           queries:
             - {expr: "sum by (outcome) (rate(streamgate_session_decisions_total[$__rate_interval]))", legend: "{{outcome}}"}
@@ -294,7 +294,7 @@
           queries:
             - {expr: "sum by (instance, transport) (streamgate_edge_connections)", legend: "{{instance}}: {{transport}}"}
         - title: Whose connections are refused?
-          about: '"full" is the edge''s own limit, "client" the limit of an address. Many QUIC retries are a flood from false addresses, or a crowd after an outage.'
+          about: '"full" is the edge''s own limit, "client" the limit of an address. Many QUIC retries are a flood from spoofed addresses, or a burst of viewers after an outage.'
           unit: ops
           queries:
             - {expr: "sum by (transport, reason) (rate(streamgate_edge_connections_refused_total[$__rate_interval]))", legend: "{{transport}}: {{reason}}"}
@@ -365,7 +365,7 @@
             - {expr: "sum by (outcome) (rate(streamgate_shelf_prefetched_total[$__rate_interval]))", legend: "{{outcome}}"}
             - {expr: "sum(streamgate_shelf_open)", legend: videos}
         - title: Do other nodes answer slowly?
-          about: Second requests because the first node was slow, and answers to other edges.
+          about: Hedged requests because the first node was slow, and responses to other edges.
           unit: ops
           queries:
             - {expr: "sum by (outcome) (rate(streamgate_fill_hedged_total[$__rate_interval]))", legend: "second request: {{outcome}}"}
@@ -377,7 +377,7 @@
           queries:
             - {expr: "sum by (type, rcode) (rate(streamgate_dns_queries_total[$__rate_interval]))", legend: "{{type}}: {{rcode}}"}
         - title: Is anybody flooding them?
-          about: Answers that were held back because a network got too many.
+          about: Responses withheld by the rate limit for each network.
           unit: ops
           queries:
             - {expr: "sum by (instance) (rate(streamgate_dns_rate_limited_total[$__rate_interval]))", legend: "{{instance}}"}
@@ -405,7 +405,7 @@
             - {expr: "sum by (reason) (rate(streamgate_cluster_messages_refused_total[$__rate_interval]))", legend: "{{reason}}"}
             - {expr: "sum(rate(streamgate_ledger_refused_total[$__rate_interval]))", legend: changes from a wrong sender}
         - title: Do nodes wait for each other?
-          about: Questions under way at the busiest node, and those refused above the limit of 1,024.
+          about: Requests in flight at the busiest node, and those rejected above the limit of 1,024.
           queries:
             - {expr: "max by (instance) (streamgate_cluster_questions)", legend: "{{instance}}"}
             - {expr: "sum(increase(streamgate_cluster_questions_refused_total[10m]))", legend: refused in 10 minutes}
@@ -540,7 +540,7 @@
     - title: Index of holders
       panels:
         - title: Is the index complete?
-          about: Progress of the contract whose past is least complete.
+          about: Backfill progress of the contract that is furthest behind.
           unit: percentunit
           queries:
             - {expr: "min by (chain, instance) (streamgate_index_backfill_ratio)", legend: "{{instance}}: chain {{chain}}"}

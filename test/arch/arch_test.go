@@ -35,6 +35,8 @@ var importRules = map[string][]string{
 	"actors":     {"cluster", "proto", "internal"},
 	"web":        {},
 
+	"cluster/clustertest": {"proto", "internal", "test/harness/tier"},
+
 	"origin/api/edgeapi": {"internal"},
 	"origin/api/rpc":     {"internal"},
 	"origin/api/schema":  {"internal"},
