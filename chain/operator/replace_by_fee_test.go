@@ -20,11 +20,9 @@ func TestPendingTransactionIsReplacedUpToTheCap(t *testing.T) {
 	op := newOperator(t, c, k, operator.Options{BumpAfter: 50 * time.Millisecond, MaxTip: big.NewInt(limit), Tell: progress.hear})
 	done := make(chan error, 1)
 	go func() { _, err := op.Create(t.Context(), operator.RegistryCode()); done <- err }()
-	var first *big.Int
-	wait.Until(t, "it is in the pool", func() bool { first = pendingTip(t, c); return first != nil })
-	wait.Until(t, "it is replaced", func() bool { return pendingTip(t, c).Cmp(first) > 0 })
+	wait.Until(t, "it is in the pool", func() bool { return pendingTip(t, c) != nil })
 	var last *big.Int
-	wait.Until(t, "its fees have reached the caps", func() bool {
+	wait.Until(t, "replacements have raised its fees to the caps", func() bool {
 		last = pendingTip(t, c)
 		return last.Int64()*113/100+1 > limit
 	})

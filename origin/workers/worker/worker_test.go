@@ -14,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/media/encode"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
+	"github.com/streamgate/streamgate/test/harness/netlab"
 )
 
 func TestChunksAreThoseOfTheOrigin(t *testing.T) {
@@ -97,18 +98,18 @@ func (h held) Run(ctx context.Context, j sandbox.Job) error {
 }
 
 func TestChunkOfALostWorkerRunsElsewhere(t *testing.T) {
-	for name, lose := range map[string]func(l *link, stop func()){
-		"stopped": func(_ *link, stop func()) { stop() },
-		"cut off": func(l *link, _ func()) { l.cut() },
-		"frozen":  func(l *link, _ func()) { l.freeze() },
+	for name, lose := range map[string]func(l *netlab.Link, stop func()){
+		"stopped": func(_ *netlab.Link, stop func()) { stop() },
+		"cut off": func(l *netlab.Link, _ func()) { l.Refuse() },
+		"frozen":  func(l *netlab.Link, _ func()) { l.Cut() },
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := start(t, 0)
 			path := made(t, "a.mp4", "-f lavfi -i testsrc2=s=256x144:r=30:d=4"+x264)
 			p := o.plan(path)
-			l := newLink(t, o.addr)
+			l := netlab.NewLink(t, o.addr)
 			release := make(chan struct{})
-			first, stop := o.work("worker-1", held{o.box, release}, l.addr)
+			first, stop := o.work("worker-1", held{o.box, release}, l.Addr())
 			begun := make(chan struct{}, 100)
 			ended := o.submit("v", path, p, func() { begun <- struct{}{} }, p.Chunks[0])
 			<-begun
@@ -118,7 +119,7 @@ func TestChunkOfALostWorkerRunsElsewhere(t *testing.T) {
 			if _, err := encode.Open(p, filepath.Join(o.dir, "v")); err != nil {
 				t.Error(err)
 			}
-			l.heal()
+			l.Mend()
 			close(release)
 			for first.Status().Chunks > 0 { // its late result is refused
 				time.Sleep(10 * time.Millisecond)
