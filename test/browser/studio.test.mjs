@@ -34,6 +34,7 @@ test('the operator signs in and opens the page of a video', main, async () => {
   await studio.page.getByRole('navigation', { name: 'Series' }).waitFor();
   await studio.page.locator(`.row h2 a[href*="${demo.video}"]`).click();
   await studio.heading('Share').waitFor();
+  await studio.page.screenshot({ path: await artifact('studio-video.png') });
   assert.deepEqual(studio.faults, []);
 });
 
