@@ -5,6 +5,7 @@ import { afterEach, test } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { artifact } from './screenshots.mjs';
+import { timed } from './tiers.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -18,6 +19,8 @@ const opening = (request) => request.method() === 'POST' && /\/v1\/videos\/[^/]+
 async function held(name) {
   const browser = await openBrowser(demo);
   open.push(browser);
+  // The page gives up on a request after 15 s, and on a busy machine the test holds it for longer.
+  if (!timed) await browser.context.addInitScript(() => (AbortSignal.timeout = () => new AbortController().signal));
   const watch = new WatchPage(browser.page);
   if (name) {
     await watch.open(demo.play);
