@@ -8,13 +8,13 @@ import (
 	"path/filepath"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/media/encode"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
 	"github.com/streamgate/streamgate/test/harness/netlab"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 func TestChunksAreThoseOfTheOrigin(t *testing.T) {
@@ -121,9 +121,7 @@ func TestChunkOfALostWorkerRunsElsewhere(t *testing.T) {
 			}
 			l.Mend()
 			close(release)
-			for first.Status().Chunks > 0 { // its late result is refused
-				time.Sleep(10 * time.Millisecond)
-			}
+			wait.Until(t, "its late result is refused", func() bool { return first.Status().Chunks == 0 })
 			if len(ended) != 0 {
 				t.Error("the chunk ended twice")
 			}
@@ -134,9 +132,7 @@ func TestChunkOfALostWorkerRunsElsewhere(t *testing.T) {
 func TestWorkerWithAnotherFFmpegGetsNothing(t *testing.T) {
 	o := start(t, 0)
 	w, _ := o.work("worker-1", other{o.box}, o.addr)
-	for w.Status().Err == nil {
-		time.Sleep(10 * time.Millisecond)
-	}
+	wait.Until(t, "the worker is refused", func() bool { return w.Status().Err != nil })
 	if err := w.Status().Err; fault.KindOf(err) != fault.Conflict {
 		t.Error(err)
 	}
