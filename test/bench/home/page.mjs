@@ -17,6 +17,7 @@ function observe() {
     document.addEventListener('DOMContentLoaded', () => {
       const look = () => document.body.dataset.state === 'signed-in' && requestAnimationFrame(() => done(performance.now()));
       new MutationObserver(look).observe(document.body, { attributeFilter: ['data-state'] });
+      look(); // the state may be set already
     });
   });
 }
