@@ -72,8 +72,12 @@ func TestRentalEndsOnTimeWithoutAnEvent(t *testing.T) {
 	demo := own(t, harness.TinyFilm(t))
 	alice, bob := demo.alice, demo.bob
 	demo.gated(t, map[string]any{"erc4907_user": map[string]any{"chain": demo.ChainID, "contract": demo.Contract}})
+	login := demo.Login(t, demo.Edges[0], bob) // before the rental's time runs
 	until := demo.lend(t, alice, bob, 6*time.Second)
-	s := demo.Watch(t, demo.Edges[0], bob)
+	s, err := demo.Open(t, demo.Edges[0], login, demo.Video)
+	if err != nil {
+		t.Fatal(err)
+	}
 	events := demo.Events(t, s)
 	if err := demo.Served(t.Context(), s.HLS); err != nil {
 		t.Fatal(err)
@@ -124,6 +128,8 @@ func TestSubscriptionRenewalCancellationAndExpiry(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	demo.gated(t, map[string]any{"erc5643": map[string]any{"chain": demo.ChainID, "contract": pass.String()}})
+	login := demo.Login(t, demo.Edges[0], bob) // before the subscription's time runs
 	const id = "7"
 	end := endIn(8 * time.Second)
 	block, err := creator.MintUntil(t.Context(), pass, holder.Address(), id, end)
@@ -145,8 +151,10 @@ func TestSubscriptionRenewalCancellationAndExpiry(t *testing.T) {
 		demo.seen(t, block.Number)
 		return at
 	}
-	demo.gated(t, map[string]any{"erc5643": map[string]any{"chain": demo.ChainID, "contract": pass.String()}})
-	s := demo.Watch(t, demo.Edges[0], bob)
+	s, err := demo.Open(t, demo.Edges[0], login, demo.Video)
+	if err != nil {
+		t.Fatal(err)
+	}
 	events := demo.Events(t, s)
 	second := renew(3 * time.Second)
 	awaitState(t, events, model.Active)
