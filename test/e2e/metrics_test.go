@@ -1,6 +1,8 @@
 package e2e
 
 import (
+	"context"
+	"errors"
 	"strings"
 	"testing"
 
@@ -35,15 +37,18 @@ func (d *site) metric(t *testing.T, node, name string) float64 {
 func TestEveryPartReportsMetrics(t *testing.T) {
 	demo := shared(t)
 	alice := demo.alice
-	demo.Watch(t, demo.Edges[0], alice)
+	demo.get(t, demo.Watch(t, demo.Edges[0], alice).At(demo.Edges[0]).HLS)
 	for node, names := range map[string][]string{
 		"origin-1": {"streamgate_build_info", "streamgate_origin_requests_total", "streamgate_decide_answer_seconds_count", "go_goroutines"},
 		"edge-1":   {"streamgate_build_info", "streamgate_edge_requests_total", "go_goroutines"},
 	} {
 		for _, name := range names {
-			if demo.metric(t, node, name) <= 0 {
-				t.Errorf("%s: %s is 0", node, name)
-			}
+			harness.Eventually(t, node+" counts "+name, func(context.Context) error { // a request is counted after its response
+				if demo.metric(t, node, name) <= 0 {
+					return errors.New("it is 0")
+				}
+				return nil
+			})
 		}
 	}
 }
