@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"testing"
 
-	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // A creator without a pass or coins makes passes, gives one to bob, and sees who would pass.
@@ -21,7 +21,7 @@ func TestCreatorMakesPassesAndCountsWhoWouldPass(t *testing.T) {
 	if err := c.Call(t.Context(), "POST", "/v1/passes/"+made.Contract+":give", map[string]any{"wallets": []string{bob.Address}}, nil); err != nil {
 		t.Fatal(err)
 	}
-	harness.Eventually(t, "bob has his pass", func(ctx context.Context) error {
+	wait.Eventually(t, "bob has his pass", func(ctx context.Context) error {
 		var list struct {
 			Wallets []struct{ Wallet, State, Detail string }
 		}
@@ -42,7 +42,7 @@ func TestCreatorMakesPassesAndCountsWhoWouldPass(t *testing.T) {
 		t.Errorf("%+v", found)
 	}
 	gate := map[string]any{"erc721": map[string]any{"chain": 31337, "contract": made.Contract}}
-	harness.Eventually(t, "bob is counted", func(ctx context.Context) error {
+	wait.Eventually(t, "bob is counted", func(ctx context.Context) error {
 		var n struct {
 			Wallets         int
 			Exact, Counting bool

@@ -16,6 +16,7 @@ import (
 
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // watched compares every response with its hash, which is the ETag.
@@ -66,10 +67,10 @@ func TestKilledEdgeServesOnlyCorrectBytes(t *testing.T) {
 	end := sync.OnceFunc(func() { close(stop); viewers.Wait() })
 	defer end()
 	for range 3 {
-		harness.Eventually(t, "load", atLeast(&w.right, w.right.Load()+200))
+		wait.Eventually(t, "load", atLeast(&w.right, w.right.Load()+200))
 		demo.kill(t, "edge-2")
 	}
-	harness.Eventually(t, "requests after the kills", atLeast(&w.right, w.right.Load()+200))
+	wait.Eventually(t, "requests after the kills", atLeast(&w.right, w.right.Load()+200))
 	end()
 	t.Logf("%d responses were correct, %d requests failed", w.right.Load(), w.broken.Load())
 }
@@ -102,11 +103,11 @@ func TestCachedSegmentsPlayWithoutTheOrigin(t *testing.T) {
 	if n := w.right.Load(); int(n) != len(all) && (tier.Timed() || time.Since(frozen) < maxStaleness/2) {
 		t.Errorf("%d of %d requests succeeded without an origin", n, len(all))
 	}
-	harness.Eventually(t, "end of max_staleness without a watcher", func(ctx context.Context) error {
+	wait.Eventually(t, "end of max_staleness without a watcher", func(ctx context.Context) error {
 		return demo.Refused(ctx, all[1], http.StatusServiceUnavailable, "chain-stale")
 	})
 	resume()
-	harness.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, all[1]) })
+	wait.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, all[1]) })
 }
 
 // atLeast waits until a counter has reached n.

@@ -16,6 +16,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // narrow limits edge-2 to 1 MiB per second.
@@ -118,7 +119,7 @@ func TestFullEdgeRefusesNewViewersAndKeepsItsOwn(t *testing.T) {
 	awaitState(t, events, "active")
 	stop := demo.press(t, demo.segments(t, mine))
 	words := "this edge is at capacity: use " + other
-	harness.Eventually(t, "the full edge refuses", func(context.Context) error {
+	wait.Eventually(t, "the full edge refuses", func(context.Context) error {
 		_, err := demo.visit(t, full, token)
 		if fault.KindOf(err) != fault.Unavailable || !strings.Contains(fault.Detail(err), words) {
 			return fmt.Errorf("got %v, want %q", err, words)
@@ -154,7 +155,7 @@ func TestFullEdgeRefusesNewViewersAndKeepsItsOwn(t *testing.T) {
 	if n := stop(); n == 0 {
 		t.Error("nothing was served: the test proves nothing")
 	}
-	harness.Eventually(t, "the edge accepts new viewers", func(context.Context) error {
+	wait.Eventually(t, "the edge accepts new viewers", func(context.Context) error {
 		if _, err := demo.visit(t, full, token); err != nil {
 			return err
 		}

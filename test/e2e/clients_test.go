@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 	"github.com/streamgate/streamgate/test/interop/clients"
 )
 
@@ -51,7 +51,7 @@ func (d *site) replay(t *testing.T, e clients.Exchange, values clients.Values, i
 	}
 	poll := time.NewTicker(200 * time.Millisecond)
 	defer poll.Stop()
-	for until := time.Now().Add(harness.HangBound); ; <-poll.C {
+	for until := time.Now().Add(wait.HangBound); ; <-poll.C {
 		faults = nil
 		req, err := http.NewRequestWithContext(t.Context(), e.Method, d.Origin+fill(e.Path), strings.NewReader(fill(string(e.Body))))
 		if err != nil {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // closeSession closes a session with the ticket alone, like the watch page.
@@ -40,7 +41,7 @@ func TestClosedSessionStaysClosedAfterRestarts(t *testing.T) {
 	}
 	demo.closeSession(t, closed)
 	began := time.Now()
-	harness.Eventually(t, "refusal at the other edge", func(ctx context.Context) error {
+	wait.Eventually(t, "refusal at the other edge", func(ctx context.Context) error {
 		return demo.Refused(ctx, demo.elsewhere(closed.HLS), http.StatusNotFound, "not-found")
 	})
 	t.Logf("the other edge refused after %v", time.Since(began))
@@ -50,7 +51,7 @@ func TestClosedSessionStaysClosedAfterRestarts(t *testing.T) {
 	demo.wantClosed(t, "after a restart of the edge that closed it", closed)
 	demo.kill(t, "origin-1")
 	demo.kill(t, "edge-2")
-	harness.Eventually(t, "kept session", func(ctx context.Context) error { return demo.Served(ctx, demo.elsewhere(kept.HLS)) })
+	wait.Eventually(t, "kept session", func(ctx context.Context) error { return demo.Served(ctx, demo.elsewhere(kept.HLS)) })
 	demo.wantClosed(t, "after a restart of the origin and the other edge", closed)
 }
 
@@ -75,7 +76,7 @@ func TestClosingSurvivesAnEdgeRestartWhileNoOriginIsReachable(t *testing.T) {
 	demo.closeSession(t, s)
 	demo.kill(t, "edge-1")
 	demo.awaitReady(t)
-	harness.Eventually(t, "refusal at the other edge", func(ctx context.Context) error {
+	wait.Eventually(t, "refusal at the other edge", func(ctx context.Context) error {
 		return demo.Refused(ctx, demo.elsewhere(s.HLS), http.StatusNotFound, "not-found")
 	})
 	demo.wantClosed(t, "after the edge has reported it", s)
@@ -98,7 +99,7 @@ func TestSigningOutEndsAllSessionsOfTheLogin(t *testing.T) {
 	}
 	for _, s := range []harness.Session{here, there} {
 		for _, url := range []string{s.HLS, demo.elsewhere(s.HLS)} { // edges learn of it one after another
-			harness.Eventually(t, "end of a session of the login", func(ctx context.Context) error {
+			wait.Eventually(t, "end of a session of the login", func(ctx context.Context) error {
 				return demo.Refused(ctx, url, http.StatusNotFound, "not-found")
 			})
 		}
@@ -117,7 +118,7 @@ func TestViewersWithoutLoginWatchAPublicVideoUntilItIsGated(t *testing.T) {
 	var all []harness.Session
 	t.Run("public", func(t *testing.T) { // the gate is restored at the end of this subtest
 		demo.gated(t, map[string]any{"public": true})
-		harness.Eventually(t, "the video is public", func(ctx context.Context) error {
+		wait.Eventually(t, "the video is public", func(ctx context.Context) error {
 			s, err := demo.Open(t, demo.Edges[0], "", demo.Video)
 			all = []harness.Session{s}
 			return err
@@ -137,7 +138,7 @@ func TestViewersWithoutLoginWatchAPublicVideoUntilItIsGated(t *testing.T) {
 		}
 	})
 	for _, url := range []string{all[0].HLS, demo.elsewhere(all[1].HLS)} {
-		harness.Eventually(t, "request to sign in", func(ctx context.Context) error {
+		wait.Eventually(t, "request to sign in", func(ctx context.Context) error {
 			return demo.Refused(ctx, url, http.StatusUnauthorized, "unauthorized")
 		})
 	}

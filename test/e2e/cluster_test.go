@@ -14,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 type nodeFacts struct {
@@ -41,7 +42,7 @@ func (d *site) nodes(ctx context.Context, t *testing.T) map[model.NodeName]nodeF
 func TestClusterStatusShowsTheStateOfEachNode(t *testing.T) {
 	slow(t)
 	demo := own(t, harness.TinyFilm(t))
-	harness.Eventually(t, "all nodes are healthy", func(ctx context.Context) error {
+	wait.Eventually(t, "all nodes are healthy", func(ctx context.Context) error {
 		all := demo.nodes(ctx, t)
 		if len(all) != 3 {
 			return fmt.Errorf("nodes %v", all)
@@ -63,7 +64,7 @@ func TestClusterStatusShowsTheStateOfEachNode(t *testing.T) {
 	if err := demo.Creator(t).Call(t.Context(), "POST", "/v1/nodes/nobody:drain", nil, nil); fault.KindOf(err) != fault.NotFound {
 		t.Errorf("draining an unknown node: %v", err)
 	}
-	harness.Eventually(t, "edge-2 answers again", func(ctx context.Context) error {
+	wait.Eventually(t, "edge-2 answers again", func(ctx context.Context) error {
 		if n := demo.nodes(ctx, t)["edge-2"]; n.Status == nil || !n.Status.Ready {
 			return fmt.Errorf("%+v %s", n.Status, n.Error)
 		}
@@ -102,7 +103,7 @@ func TestSessionListNamesAMissingEdge(t *testing.T) {
 	slow(t)
 	demo := own(t, harness.TinyFilm(t))
 	resume := demo.freeze(t, "edge-2")
-	harness.Eventually(t, "edge-2 is away", func(ctx context.Context) error {
+	wait.Eventually(t, "edge-2 is away", func(ctx context.Context) error {
 		if n := demo.nodes(ctx, t)["edge-2"]; n.AwaySince == nil || !n.Has(model.EdgeRole) || n.Error == "" {
 			return fmt.Errorf("%+v", n)
 		}
@@ -120,7 +121,7 @@ func TestSessionListNamesAMissingEdge(t *testing.T) {
 		t.Errorf("drained: %v", err)
 	}
 	resume()
-	harness.Eventually(t, "edge-2 is back", func(ctx context.Context) error {
+	wait.Eventually(t, "edge-2 is back", func(ctx context.Context) error {
 		if n := demo.nodes(ctx, t)["edge-2"]; n.Status == nil || n.AwaySince != nil {
 			return fmt.Errorf("%+v", n)
 		}
@@ -156,7 +157,7 @@ func TestDrainedEdgeMovesItsViewers(t *testing.T) {
 	if err := demo.Refused(t.Context(), demo.Edges[0]+"/readyz", http.StatusServiceUnavailable, ""); err != nil {
 		t.Error(err)
 	}
-	harness.Eventually(t, "the other nodes know", func(ctx context.Context) error {
+	wait.Eventually(t, "the other nodes know", func(ctx context.Context) error {
 		if n := demo.nodes(ctx, t)["edge-1"]; !n.Draining || n.Status == nil || !n.Status.Draining {
 			return fmt.Errorf("%+v", n)
 		}
@@ -165,5 +166,5 @@ func TestDrainedEdgeMovesItsViewers(t *testing.T) {
 	if err := demo.Creator(t).Call(t.Context(), "POST", "/v1/nodes/edge-1:undrain", nil, nil); err != nil {
 		t.Fatal(err)
 	}
-	harness.Eventually(t, "the edge accepts viewers", func(ctx context.Context) error { return demo.Served(ctx, demo.Edges[0]+"/readyz") })
+	wait.Eventually(t, "the edge accepts viewers", func(ctx context.Context) error { return demo.Served(ctx, demo.Edges[0]+"/readyz") })
 }

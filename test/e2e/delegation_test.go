@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // The vault (alice) holds the pass and never signs in. The hot wallet (bob) may watch while she
@@ -32,14 +33,14 @@ func TestDelegateWatchesUntilTheVaultRevokesTheDelegation(t *testing.T) {
 	}
 	let(true)
 	var s harness.Session
-	harness.Eventually(t, "session of the hot wallet", func(context.Context) (err error) {
+	wait.Eventually(t, "session of the hot wallet", func(context.Context) (err error) {
 		s, err = demo.Open(t, demo.Edges[0], token, demo.Video)
 		return err
 	})
 	there := demo.elsewhere(s.HLS)
 	// The other edge may not know the delegation yet, because each edge follows the chain by
 	// itself.
-	harness.Eventually(t, "another edge accepts the ticket", func(ctx context.Context) error { return demo.Served(ctx, there) })
+	wait.Eventually(t, "another edge accepts the ticket", func(ctx context.Context) error { return demo.Served(ctx, there) })
 	urls := []string{s.HLS, there}
 	events := []<-chan model.SessionInfo{demo.Events(t, s), demo.Events(t, harness.Session{Events: demo.elsewhere(s.Events)})}
 	ends := func(how string) {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // follow opens the origin's live stream of events.
@@ -56,7 +57,7 @@ func TestDecisionsOfEdgesAreEventsOfTheOrigin(t *testing.T) {
 	demo.transfer(t, alice, bob)
 	demo.transfer(t, bob, alice)
 	want := []model.EventType{model.AccessGranted, model.AccessRevoked, model.AccessRestored}
-	end := time.After(harness.HangBound)
+	end := time.After(wait.HangBound)
 	for len(want) > 0 {
 		select {
 		case e, open := <-live:
@@ -80,7 +81,7 @@ func TestDecisionsOfEdgesAreEventsOfTheOrigin(t *testing.T) {
 	}
 	demo.Signal(t, "origin-1", syscall.SIGKILL)
 	demo.Transfer(t, alice, bob)
-	harness.Eventually(t, "the revocation is an event", func(ctx context.Context) error {
+	wait.Eventually(t, "the revocation is an event", func(ctx context.Context) error {
 		var page struct{ Events []model.Event }
 		if err := demo.Creator(t).Call(ctx, "GET", "/v1/events?type=access.revoked&wallet="+alice.Address, nil, &page); err != nil {
 			return err

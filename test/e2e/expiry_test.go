@@ -14,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // endIn returns a chain time that is about d away, or more. The dev chain's clock may run ahead,
@@ -100,7 +101,7 @@ func TestRentalEndsOnTimeWithoutAnEvent(t *testing.T) {
 	// A new rental restores the session, also at an edge that was restarted meanwhile.
 	demo.kill(t, "edge-1")
 	until = demo.lend(t, alice, bob, 8*time.Second)
-	harness.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
+	wait.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
 	demo.kill(t, "edge-1")
 	pace := time.NewTicker(20 * time.Millisecond) // below the limit of 100 requests per second and session
 	defer pace.Stop()
@@ -109,7 +110,7 @@ func TestRentalEndsOnTimeWithoutAnEvent(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	harness.Eventually(t, "end", func(ctx context.Context) error { return demo.Refused(ctx, s.HLS, http.StatusForbidden, "right-lost") })
+	wait.Eventually(t, "end", func(ctx context.Context) error { return demo.Refused(ctx, s.HLS, http.StatusForbidden, "right-lost") })
 	if late := time.Since(until); tooLate(late) {
 		t.Errorf("ended %v late after a restart", late)
 	} else {
@@ -175,7 +176,7 @@ func TestSubscriptionRenewalCancellationAndExpiry(t *testing.T) {
 	last := renew(6 * time.Second)
 	awaitState(t, events, model.Active)
 	demo.Signal(t, "origin-1", syscall.SIGKILL) // origin-1 is also the watcher
-	harness.Eventually(t, "end", func(ctx context.Context) error {
+	wait.Eventually(t, "end", func(ctx context.Context) error {
 		err := demo.Cluster.Served(ctx, s.HLS) // without a watcher, the end is a suspension
 		if err == nil {
 			return errors.New("served")
@@ -190,6 +191,6 @@ func TestSubscriptionRenewalCancellationAndExpiry(t *testing.T) {
 	if tooLate(late) {
 		t.Errorf("ended %v late", late)
 	}
-	harness.Eventually(t, "origin", func(ctx context.Context) error { return demo.Served(ctx, demo.Origin+"/readyz") })
-	harness.Eventually(t, "refusal", func(ctx context.Context) error { return demo.Refused(ctx, s.HLS, http.StatusForbidden, "right-lost") })
+	wait.Eventually(t, "origin", func(ctx context.Context) error { return demo.Served(ctx, demo.Origin+"/readyz") })
+	wait.Eventually(t, "refusal", func(ctx context.Context) error { return demo.Refused(ctx, s.HLS, http.StatusForbidden, "right-lost") })
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // elsewhere returns the same URL at another edge.
@@ -29,7 +30,7 @@ func TestSessionContinuesAtAnotherEdge(t *testing.T) {
 	demo := shared(t)
 	alice, bob := demo.alice, demo.bob
 	var s harness.Session
-	harness.Eventually(t, "a session names the other edge", func(context.Context) error {
+	wait.Eventually(t, "a session names the other edge", func(context.Context) error {
 		if s = demo.Watch(t, demo.Edges[0], alice); len(s.Edges) != 1 || s.Edges[0] != demo.Edges[1] {
 			return fmt.Errorf("it names %v", s.Edges)
 		}
@@ -45,7 +46,7 @@ func TestSessionContinuesAtAnotherEdge(t *testing.T) {
 	demo.transfer(t, alice, bob)
 	awaitState(t, events, "revoked")
 	for _, url := range []string{s.HLS, there} {
-		harness.Eventually(t, "refusal", func(ctx context.Context) error {
+		wait.Eventually(t, "refusal", func(ctx context.Context) error {
 			return demo.Refused(ctx, url, http.StatusForbidden, "right-lost")
 		})
 	}
@@ -87,13 +88,13 @@ func TestRollingRestartDoesNotInterruptViewers(t *testing.T) {
 	stop := func() { cancel(); viewer.Wait() }
 	defer stop()
 	for _, node := range []string{"edge-1", "edge-2", "origin-1"} {
-		harness.Eventually(t, "the viewer is served before "+node+" restarts", atLeast(&served, served.Load()+2))
+		wait.Eventually(t, "the viewer is served before "+node+" restarts", atLeast(&served, served.Load()+2))
 		demo.restart(t, node)
 	}
-	harness.Eventually(t, "the viewer is served after the restarts", atLeast(&served, served.Load()+2))
+	wait.Eventually(t, "the viewer is served after the restarts", atLeast(&served, served.Load()+2))
 	stop()
 	for _, edge := range demo.Edges { // gossip announces the new origin
-		harness.Eventually(t, edge+" knows the origin", func(ctx context.Context) error {
+		wait.Eventually(t, edge+" knows the origin", func(ctx context.Context) error {
 			err := demo.API(t, edge, "").Call(ctx, "GET", "/v1/videos/nobodyknowsthis", nil, nil)
 			if fault.KindOf(err) == fault.NotFound { // answered by an origin
 				return nil

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/model/gate"
-	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // gated replaces the video's gate until the test ends.
@@ -36,7 +36,7 @@ func (d *site) setGate(t testing.TB, rule any) {
 		t.Fatal(err)
 	}
 	for _, edge := range d.Edges {
-		harness.Eventually(t, edge+" knows the gate", func(ctx context.Context) error {
+		wait.Eventually(t, edge+" knows the gate", func(ctx context.Context) error {
 			var facts struct {
 				Gate struct{ Rule json.RawMessage }
 			}

@@ -21,6 +21,7 @@ import (
 	"github.com/streamgate/streamgate/internal/client/clienttest"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // stranger sends a request without ticket or token.
@@ -61,7 +62,7 @@ func TestPublicGatewayServesOnlyCiphertext(t *testing.T) {
 	alice := demo.alice
 	s := demo.Watch(t, demo.Edges[0], alice)
 	var key []byte
-	harness.Eventually(t, "the first key", func(ctx context.Context) error {
+	wait.Eventually(t, "the first key", func(ctx context.Context) error {
 		a, err := demo.Get(ctx, strings.TrimSuffix(s.HLS, "master.m3u8")+"key/0")
 		if err != nil || a.Status != http.StatusOK {
 			return fmt.Errorf("%d, %w", a.Status, err)
@@ -156,13 +157,13 @@ func TestVideoIsExportedAndImportedByCommandLine(t *testing.T) {
 	alice := demo.alice
 	token := demo.Login(t, demo.Edges[0], alice)
 	var s harness.Session
-	harness.Eventually(t, "session of the copy", func(context.Context) (err error) {
+	wait.Eventually(t, "session of the copy", func(context.Context) (err error) {
 		s, err = demo.Open(t, demo.Edges[0], token, again)
 		return err
 	})
 	base := strings.TrimSuffix(s.HLS, "master.m3u8")
 	for _, path := range []string{"master.m3u8", demo.manifest(t).Renditions[0].Name + "/0.m4s", "key/0"} {
-		harness.Eventually(t, path+" of the copy", func(ctx context.Context) error { return demo.Served(ctx, base+path) })
+		wait.Eventually(t, path+" of the copy", func(ctx context.Context) error { return demo.Served(ctx, base+path) })
 	}
 	raw, err := os.ReadFile(car)
 	if err != nil {
@@ -205,7 +206,7 @@ func TestImportResumesAfterTheOriginIsKilled(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	harness.Eventually(t, "origin", func(ctx context.Context) error { return demo.Served(ctx, demo.Origin+"/readyz") })
+	wait.Eventually(t, "origin", func(ctx context.Context) error { return demo.Served(ctx, demo.Origin+"/readyz") })
 	// The restarted origin received only the rest.
 	taken := demo.metric(t, "origin-1", "streamgate_upload_received_bytes_total")
 	if taken <= 0 || taken >= float64(size) || line.Up() > size+size/2 {
@@ -250,7 +251,7 @@ func TestInterruptedImportLeavesNoBlocksAndCanBeRepeated(t *testing.T) {
 		t.Fatal(err)
 	}
 	// The archive's root directory comes first, and no other video has that block.
-	harness.Eventually(t, "blocks of the import on disk", func(context.Context) error {
+	wait.Eventually(t, "blocks of the import on disk", func(context.Context) error {
 		if now := demo.metric(t, "origin-1", "streamgate_store_written_bytes_total"); now <= before {
 			return fmt.Errorf("%v bytes, as before", now)
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // A viewer opens a video as soon as its first chunk is there, and watches it to its end in the same session.
@@ -35,7 +36,7 @@ func TestVideoPlaysWhileItsRestIsTranscoded(t *testing.T) {
 		t.Fatal(err)
 	}
 	var v model.Video
-	harness.Eventually(t, "the beginning is ready", func(ctx context.Context) error {
+	wait.Eventually(t, "the beginning is ready", func(ctx context.Context) error {
 		if err := api.Call(ctx, "GET", at, nil, &v); err != nil || v.Playable {
 			return err
 		}
@@ -46,7 +47,7 @@ func TestVideoPlaysWhileItsRestIsTranscoded(t *testing.T) {
 		Duration float64 `json:"duration_seconds"`
 		Ready    float64 `json:"ready_seconds"`
 	}
-	harness.Eventually(t, "an edge has it", func(ctx context.Context) error {
+	wait.Eventually(t, "an edge has it", func(ctx context.Context) error {
 		return demo.API(t, demo.Edges[0], "").Call(ctx, "GET", at, nil, &facts)
 	})
 	if err := api.Call(ctx, "GET", at, nil, &v); err != nil {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // The demo minted alice's pass before any gate named the contract.
@@ -31,7 +31,7 @@ func TestIndexListsHoldersAndHistory(t *testing.T) {
 		}
 		return out
 	}
-	harness.Eventually(t, "the pass's contract is indexed", func(context.Context) error {
+	wait.Eventually(t, "the pass's contract is indexed", func(context.Context) error {
 		all := ask("/v1/contracts").Contracts
 		for _, one := range all {
 			if strings.EqualFold(one.Contract, demo.Contract) && one.Index.State == "complete" && one.Index.Kind == "erc721" {
@@ -42,7 +42,7 @@ func TestIndexListsHoldersAndHistory(t *testing.T) {
 	})
 	q := "?" + url.Values{"chain": {"31337"}}.Encode()
 	at := "/v1/contracts/" + demo.Contract + "/holders"
-	harness.Eventually(t, "the index has the latest transfer", func(context.Context) error {
+	wait.Eventually(t, "the index has the latest transfer", func(context.Context) error {
 		held := map[string]string{}
 		for _, h := range ask(at + q).Holders {
 			held[strings.ToLower(h.Wallet)] = h.Amount

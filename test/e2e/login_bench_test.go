@@ -19,6 +19,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/process/machine"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // loginsAnAddress is how many logins an address may make in a row.
@@ -99,7 +100,7 @@ func BenchmarkOwnerChange(b *testing.B) {
 		map[string]any{"erc721": map[string]any{"chain": demo.ChainID, "contract": demo.Contract, "token_ids": []string{demo.TokenID}, "min": 1}}}})
 	hers := harness.Wallet{Address: wallet.Hex(), Key: alice.Key}
 	var s harness.Session
-	harness.Eventually(b, "session under the new gate", func(context.Context) (err error) {
+	wait.Eventually(b, "session under the new gate", func(context.Context) (err error) {
 		s, err = demo.Open(b, demo.Edges[0], demo.Login(b, demo.Edges[0], hers), demo.Video)
 		return err
 	})

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // scrape returns the metrics at a node's admin port.
@@ -43,7 +44,7 @@ func TestEveryPartReportsMetrics(t *testing.T) {
 		"edge-1":   {"streamgate_build_info", "streamgate_edge_requests_total", "go_goroutines"},
 	} {
 		for _, name := range names {
-			harness.Eventually(t, node+" counts "+name, func(context.Context) error { // a request is counted after its response
+			wait.Eventually(t, node+" counts "+name, func(context.Context) error { // a request is counted after its response
 				if demo.metric(t, node, name) <= 0 {
 					return errors.New("it is 0")
 				}

@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // The owners of an account approve its login on chain, one after another. The browser then has the
@@ -50,7 +51,7 @@ func TestOnChainApprovalByAllOwnersSignsIn(t *testing.T) {
 		t.Errorf("another browser with the same message: %v", err)
 	}
 	var token string
-	harness.Eventually(t, "login once both have signed", func(context.Context) (err error) {
+	wait.Eventually(t, "login once both have signed", func(context.Context) (err error) {
 		token, err = verify(demo.Edges[1], ch.Claim)
 		return err
 	})
@@ -58,7 +59,7 @@ func TestOnChainApprovalByAllOwnersSignsIn(t *testing.T) {
 		t.Errorf("the same login a second time: %v", err)
 	}
 	var s harness.Session
-	harness.Eventually(t, "session under the new gate", func(context.Context) (err error) {
+	wait.Eventually(t, "session under the new gate", func(context.Context) (err error) {
 		s, err = demo.Open(t, demo.Edges[0], token, demo.Video)
 		return err
 	})

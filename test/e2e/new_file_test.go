@@ -11,6 +11,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 var (
@@ -89,7 +90,7 @@ func TestPublishedVideoGetsCaptionsChaptersAndANewFile(t *testing.T) {
 	edge := demo.Edges[0]
 	await := func(what string, is func(facts) bool) (f facts) {
 		t.Helper()
-		harness.Eventually(t, what, func(ctx context.Context) error {
+		wait.Eventually(t, what, func(ctx context.Context) error {
 			f = facts{}
 			if err := demo.API(t, edge, "").Call(ctx, "GET", at, nil, &f); err != nil {
 				return err

@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/viewer"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 func TestFFmpegPlaysTheWholeVideo(t *testing.T) {
@@ -24,7 +25,7 @@ func TestFFmpegPlaysTheWholeVideo(t *testing.T) {
 	if err := demo.Served(t.Context(), s.HLS); err != nil { // ffmpeg does not wait for a session that opened suspended
 		t.Fatal(err)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), harness.HangBound)
+	ctx, cancel := context.WithTimeout(t.Context(), wait.HangBound)
 	defer cancel()
 	out, err := exec.CommandContext(ctx, "ffmpeg", "-hide_banner", "-nostdin", "-v", "error", "-ca_file", demo.CA, "-tls_verify", "1",
 		"-i", s.HLS, "-map", "0:v:0", "-map", "0:a:0", "-f", "null", "-progress", "pipe:1", "-").CombinedOutput()

@@ -14,6 +14,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // browser is one that keeps cookies.
@@ -31,7 +32,7 @@ func (d *site) newBrowser(t *testing.T) browser {
 	}
 	tr := &http.Transport{TLSClientConfig: d.TLS()}
 	t.Cleanup(tr.CloseIdleConnections)
-	return browser{d, t, &http.Client{Transport: tr, Jar: jar, Timeout: harness.HangBound}}
+	return browser{d, t, &http.Client{Transport: tr, Jar: jar, Timeout: wait.HangBound}}
 }
 
 func (b browser) send(method, url string) (int, []byte) {
@@ -84,7 +85,7 @@ func TestCreatorSeesWhatViewersSee(t *testing.T) {
 	if all := demo.sessionsOf(t, demo.Video); slices.Contains(all, s.Session) {
 		t.Errorf("the preview is counted as a viewer: %v", all)
 	}
-	events, late := demo.Events(t, s), time.After(harness.HangBound)
+	events, late := demo.Events(t, s), time.After(wait.HangBound)
 	for {
 		select {
 		case now := <-events:
@@ -115,7 +116,7 @@ func TestCreatorSeesAVideoBeforeItIsPublished(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, edge := range demo.Edges {
-			harness.Eventually(t, edge+" has the video again", func(ctx context.Context) error { return demo.Served(ctx, edge+"/v1/videos/"+demo.Video) })
+			wait.Eventually(t, edge+" has the video again", func(ctx context.Context) error { return demo.Served(ctx, edge+"/v1/videos/"+demo.Video) })
 		}
 	})
 	b := demo.newBrowser(t)

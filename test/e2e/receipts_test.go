@@ -13,6 +13,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // An edge lists its receipts of a day on the admin port. Replaying them from the chain alone gives
@@ -35,7 +36,7 @@ func TestReplayOfReceiptsGivesTheSameDecisions(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "day.log")
 	want := map[model.Decision]bool{model.Granted: true, model.Denied: true, model.Revoked: true, model.Restored: true}
 	lines := 0
-	harness.Eventually(t, "the edge has written all receipts", func(context.Context) error {
+	wait.Eventually(t, "the edge has written all receipts", func(context.Context) error {
 		if lines = demo.receiptsSince(t, began, file, func(r model.Receipt) { delete(want, r.Decision) }); len(want) > 0 {
 			return fmt.Errorf("missing: %v", want)
 		}

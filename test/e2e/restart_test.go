@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 func TestKilledEdgeResumesItsSessions(t *testing.T) {
@@ -26,7 +27,7 @@ func TestKilledEdgeResumesItsSessions(t *testing.T) {
 		t.Error(err)
 	}
 	demo.transfer(t, bob, alice)
-	harness.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
+	wait.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
 }
 
 func TestRevocationWhileTheWatcherIsDownTakesEffect(t *testing.T) {
@@ -35,12 +36,12 @@ func TestRevocationWhileTheWatcherIsDownTakesEffect(t *testing.T) {
 	s := demo.Watch(t, demo.Edges[0], alice)
 	demo.Signal(t, "origin-1", syscall.SIGKILL) // origin-1 is also the watcher
 	demo.Transfer(t, alice, bob)                // nobody sees this block in real time
-	harness.Eventually(t, "revocation", func(ctx context.Context) error {
+	wait.Eventually(t, "revocation", func(ctx context.Context) error {
 		return demo.Refused(ctx, s.HLS, http.StatusForbidden, "right-lost")
 	})
-	harness.Eventually(t, "origin", func(ctx context.Context) error { return demo.Served(ctx, demo.Origin+"/readyz") })
+	wait.Eventually(t, "origin", func(ctx context.Context) error { return demo.Served(ctx, demo.Origin+"/readyz") })
 	demo.transfer(t, bob, alice)
-	harness.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
+	wait.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
 }
 
 func TestKilledOriginRepeatsOnlyUnfinishedChunks(t *testing.T) {
@@ -66,7 +67,7 @@ func TestKilledOriginRepeatsOnlyUnfinishedChunks(t *testing.T) {
 		} `json:"plan"`
 	}
 	var before view
-	harness.Eventually(t, "some chunks but not all", func(ctx context.Context) error {
+	wait.Eventually(t, "some chunks but not all", func(ctx context.Context) error {
 		if err := api.Call(ctx, "GET", "/v1/videos/"+string(id), nil, &before); err != nil {
 			return err
 		}
@@ -80,7 +81,7 @@ func TestKilledOriginRepeatsOnlyUnfinishedChunks(t *testing.T) {
 	}
 	demo.kill(t, "origin-1")
 	var after view
-	harness.Eventually(t, "packaged", func(ctx context.Context) error {
+	wait.Eventually(t, "packaged", func(ctx context.Context) error {
 		if err := api.Call(ctx, "GET", "/v1/videos/"+string(id), nil, &after); err != nil {
 			return err
 		}

@@ -9,11 +9,12 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 func awaitState(t testing.TB, events <-chan model.SessionInfo, want model.SessionState) model.SessionInfo {
 	t.Helper()
-	end := time.After(harness.HangBound)
+	end := time.After(wait.HangBound)
 	for {
 		select {
 		case info, ok := <-events:
@@ -24,7 +25,7 @@ func awaitState(t testing.TB, events <-chan model.SessionInfo, want model.Sessio
 				return info
 			}
 		case <-end:
-			t.Fatalf("no state %q within %v", want, harness.HangBound)
+			t.Fatalf("no state %q within %v", want, wait.HangBound)
 		}
 	}
 }
@@ -81,11 +82,11 @@ func TestEdgeWithoutTheChainSuspendsAndResumes(t *testing.T) {
 		"max_staleness": "2s"})
 	alice := demo.alice
 	s := demo.Watch(t, demo.Edges[0], alice)
-	harness.Eventually(t, "session with the new gate", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
+	wait.Eventually(t, "session with the new gate", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
 	resume := demo.freeze(t, "devchain")
-	harness.Eventually(t, "suspension", func(ctx context.Context) error {
+	wait.Eventually(t, "suspension", func(ctx context.Context) error {
 		return demo.Refused(ctx, s.HLS, http.StatusServiceUnavailable, "chain-stale")
 	})
 	resume()
-	harness.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
+	wait.Eventually(t, "return", func(ctx context.Context) error { return demo.Served(ctx, s.HLS) })
 }

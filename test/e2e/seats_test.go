@@ -6,6 +6,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 func TestOneSeatAllowsOneViewerInTheCluster(t *testing.T) {
@@ -22,7 +23,7 @@ func TestOneSeatAllowsOneViewerInTheCluster(t *testing.T) {
 		}
 	}
 	// The same session at another edge still is one viewer.
-	harness.Eventually(t, "the session at the other edge", func(ctx context.Context) error { return demo.Served(ctx, demo.elsewhere(s.HLS)) })
+	wait.Eventually(t, "the session at the other edge", func(ctx context.Context) error { return demo.Served(ctx, demo.elsewhere(s.HLS)) })
 	demo.kill(t, "edge-1")
 	if err := demo.Served(t.Context(), demo.elsewhere(s.HLS)); err != nil {
 		t.Errorf("after the first edge was killed: %v", err)
@@ -33,14 +34,14 @@ func TestOneSeatAllowsOneViewerInTheCluster(t *testing.T) {
 		t.Fatal(err)
 	}
 	var again harness.Session
-	harness.Eventually(t, "a session once the seat is free", func(context.Context) (err error) {
+	wait.Eventually(t, "a session once the seat is free", func(context.Context) (err error) {
 		again, err = demo.Open(t, demo.Edges[0], logins[0], demo.Video)
 		return err
 	})
 	// Losing the pass frees it too: the seat belongs to the token.
 	demo.transfer(t, alice, bob)
 	token := demo.Login(t, demo.Edges[1], bob)
-	harness.Eventually(t, "the new holder's session", func(context.Context) error {
+	wait.Eventually(t, "the new holder's session", func(context.Context) error {
 		_, err := demo.Open(t, demo.Edges[1], token, demo.Video)
 		return err
 	})
@@ -61,7 +62,7 @@ func (d *site) restartedSeatOwnerEndsTheNewestSession(t *testing.T, login string
 	if err != nil {
 		t.Fatalf("a second session at an edge that knows of no other: %v", err)
 	}
-	harness.Eventually(t, "the second session loses its seat", func(ctx context.Context) error {
+	wait.Eventually(t, "the second session loses its seat", func(ctx context.Context) error {
 		return d.Refused(ctx, second.HLS, 403, "seats-taken")
 	})
 	if err := d.API(t, d.Edges[0], login).Call(t.Context(), "DELETE", "/v1/sessions/"+string(second.Session), nil, nil); err != nil {

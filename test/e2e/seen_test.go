@@ -7,13 +7,14 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // seen waits until every node knows a block. Its receipts are there some milliseconds earlier, and a
 // viewer who arrives in between is judged by the block before.
 func (d *site) seen(t testing.TB, block uint64) {
 	t.Helper()
-	harness.Eventually(t, fmt.Sprintf("all nodes know block %d", block), func(ctx context.Context) error {
+	wait.Eventually(t, fmt.Sprintf("all nodes know block %d", block), func(ctx context.Context) error {
 		var list struct {
 			Nodes []nodeFacts `json:"nodes"`
 		}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/viewer"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // site is a running demo.
@@ -45,11 +46,11 @@ func (d *site) stop() error {
 func (d *site) awaitReady(t testing.TB) {
 	t.Helper()
 	for node := range d.Admin {
-		harness.Eventually(t, node+" is ready", func(ctx context.Context) error { return d.Served(ctx, d.url(node)+"/readyz") })
+		wait.Eventually(t, node+" is ready", func(ctx context.Context) error { return d.Served(ctx, d.url(node)+"/readyz") })
 	}
 	for edge, other := range map[string]string{"edge-1": "edge-2", "edge-2": "edge-1"} {
 		usable := regexp.MustCompile(`streamgate_steering_edge_state\{edge="` + other + `",state="(up|recovering)"\} 1`)
-		harness.Eventually(t, edge+" sends viewers to "+other, func(context.Context) error {
+		wait.Eventually(t, edge+" sends viewers to "+other, func(context.Context) error {
 			if !usable.MatchString(d.scrape(t, edge)) {
 				return errors.New("it is neither up nor recovering")
 			}
@@ -85,7 +86,7 @@ func (d *site) replace(t *testing.T, node string, sig syscall.Signal) {
 // awaitSuccessor waits until the process old has ended and the node is ready again.
 func (d *site) awaitSuccessor(t *testing.T, node string, old int) {
 	t.Helper()
-	harness.Eventually(t, node+" has restarted", func(ctx context.Context) error {
+	wait.Eventually(t, node+" has restarted", func(ctx context.Context) error {
 		if syscall.Kill(old, 0) == nil {
 			return fmt.Errorf("process %d still runs", old)
 		}

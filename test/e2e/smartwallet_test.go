@@ -22,6 +22,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // ledger sends transactions of the demo's wallets.
@@ -73,7 +74,7 @@ func (l *ledger) mined(tx *types.Transaction) *types.Receipt {
 		l.t.Fatal(err)
 	}
 	var r *types.Receipt
-	harness.Eventually(l.t, "block of the transaction", func(ctx context.Context) (err error) {
+	wait.Eventually(l.t, "block of the transaction", func(ctx context.Context) (err error) {
 		r, err = l.client.TransactionReceipt(ctx, tx.Hash())
 		return err
 	})
@@ -185,7 +186,7 @@ func TestOwnerChangeOfASmartWalletEndsItsSessionsOnEveryEdge(t *testing.T) {
 	demo.let(t, wallet)
 	hers := harness.Wallet{Address: wallet.Hex(), Key: alice.Key} // the account is the wallet, the key is alice's
 	var s harness.Session
-	harness.Eventually(t, "session under the new gate", func(context.Context) (err error) {
+	wait.Eventually(t, "session under the new gate", func(context.Context) (err error) {
 		s, err = demo.Open(t, demo.Edges[0], demo.Login(t, demo.Edges[0], hers), demo.Video)
 		return err
 	})
@@ -248,7 +249,7 @@ func TestWalletThatIsNotYetDeployedSignsIn(t *testing.T) {
 	if _, err := demo.verify(t, demo.Edges[1], ch.Message, signature); fault.KindOf(err) != fault.Unauthorized {
 		t.Errorf("the same login a second time: %v", err)
 	}
-	harness.Eventually(t, "session under the new gate", func(context.Context) error {
+	wait.Eventually(t, "session under the new gate", func(context.Context) error {
 		_, err := demo.Open(t, demo.Edges[1], token, demo.Video)
 		return err
 	})

@@ -18,9 +18,6 @@ import (
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
-// HangBound limits how long a test waits before it counts as hanging.
-const HangBound = wait.HangBound
-
 // Cluster is what clients know of a cluster. The demo fills all fields. After filling them yourself, call Trust.
 type Cluster struct {
 	Ready      bool              `json:"ready"`
@@ -141,10 +138,4 @@ func (c *Cluster) Publish(ctx context.Context, file, title string, gate json.Raw
 		}
 		return nil
 	})
-}
-
-// Eventually is [wait.Eventually].
-func Eventually(t testing.TB, what string, ask func(context.Context) error) {
-	t.Helper()
-	wait.Eventually(t, what, ask)
 }

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // HoldTranscoding stops the origin's encoders where they are, so that a test can look at a video that is
@@ -26,7 +28,7 @@ func (c *Cluster) HoldTranscoding(t testing.TB) (release func()) {
 	}
 	t.Cleanup(release)
 	origin := c.PID(t, "origin-1")
-	Eventually(t, "an encoder runs", func(context.Context) error {
+	wait.Eventually(t, "an encoder runs", func(context.Context) error {
 		for _, pid := range descendants(origin) {
 			line, _ := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", pid))
 			if program, args, _ := bytes.Cut(line, []byte{0}); filepath.Base(string(program)) == "ffmpeg" && bytes.Contains(args, []byte("libx264")) && syscall.Kill(pid, syscall.SIGSTOP) == nil {

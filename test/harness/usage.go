@@ -48,14 +48,3 @@ func RSS(pid int) (float64, error) {
 	}
 	return 0, fmt.Errorf("process %d has no VmRSS", pid)
 }
-
-// LoadAverage returns the machine's load over the last minute.
-func LoadAverage() float64 {
-	b, err := os.ReadFile("/proc/loadavg")
-	if err != nil {
-		return 0 // reported as 0
-	}
-	first, _, _ := strings.Cut(string(b), " ")
-	v, _ := strconv.ParseFloat(first, 64)
-	return v
-}

@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/test/harness/viewer"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // Types of the viewer client that the methods of Cluster take and return.
@@ -27,7 +28,7 @@ func (c *Cluster) Viewer() viewer.Client { return viewer.Client{HTTP: c.HTTP(), 
 // has been killed. The caller closes its idle connections.
 func (c *Cluster) NewViewer() viewer.Client {
 	transport := &http.Transport{TLSClientConfig: c.TLS(), ForceAttemptHTTP2: true}
-	return viewer.Client{HTTP: &http.Client{Transport: transport, Timeout: HangBound}, ChainID: c.ChainID}
+	return viewer.Client{HTTP: &http.Client{Transport: transport, Timeout: wait.HangBound}, ChainID: c.ChainID}
 }
 
 // Challenge requests a message to sign.

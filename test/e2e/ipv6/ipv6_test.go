@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/netlab"
 	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 func TestVideoIsPublishedAndWatchedOverIPv6Alone(t *testing.T) {
@@ -35,7 +36,7 @@ func TestVideoIsPublishedAndWatchedOverIPv6Alone(t *testing.T) {
 		t.Fatal(err)
 	}
 	studio := d.Creator(t)
-	harness.Eventually(t, "the origin knows the edge", func(ctx context.Context) error {
+	wait.Eventually(t, "the origin knows the edge", func(ctx context.Context) error {
 		var seen json.RawMessage
 		if err := studio.Call(ctx, "GET", "/v1/nodes", nil, &seen); err != nil || !strings.Contains(string(seen), edge.Base) {
 			return fmt.Errorf("%s, %w", seen, err)
@@ -53,7 +54,7 @@ func TestVideoIsPublishedAndWatchedOverIPv6Alone(t *testing.T) {
 	if err := d.CLI().JSON(t.Context(), nil, "video", "publish", video.Video, "--json"); err != nil {
 		t.Fatal(err)
 	}
-	harness.Eventually(t, "the edge serves the video", func(ctx context.Context) error {
+	wait.Eventually(t, "the edge serves the video", func(ctx context.Context) error {
 		s, err := d.Viewer().Open(ctx, edge.Base, "", video.Video)
 		if err != nil {
 			return err

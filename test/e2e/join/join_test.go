@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // firstViewer is how soon after `join` a viewer must be served.
@@ -24,7 +25,7 @@ func TestRegionJoinsWithOneCommand(t *testing.T) {
 	edge := newMachine(t)
 	began := time.Now()
 	edge.start(edge.here(append(code, "--serve")...)...)
-	harness.Eventually(t, "the new edge serves a viewer", watch(c, edge, "", public))
+	wait.Eventually(t, "the new edge serves a viewer", watch(c, edge, "", public))
 	took := time.Since(began)
 	t.Logf("first viewer %.1f s after join", took.Seconds())
 	tier.Within(t, "serving the first viewer", took, firstViewer)
@@ -51,9 +52,9 @@ func TestRegionJoinsWithOneCommand(t *testing.T) {
 
 	// Viewers of the second edge can continue at the first, whose files nobody has changed.
 	late.start(late.here(append(code, "--region", "ap-south", "--serve")...)...)
-	harness.Eventually(t, "the second edge serves a viewer", watch(c, late, "", public))
+	wait.Eventually(t, "the second edge serves a viewer", watch(c, late, "", public))
 	token := c.Login(t, late.edgeURL(), alice)
-	harness.Eventually(t, "the first edge accepts a login at the second", watch(c, edge, token, listed))
+	wait.Eventually(t, "the first edge accepts a login at the second", watch(c, edge, token, listed))
 	if out := origin.must("cluster", "members"); !strings.Contains(out, "edge-2") || !strings.Contains(out, "ap-south") {
 		t.Errorf("members:\n%s", out)
 	}

@@ -58,7 +58,7 @@ func TestOriginMovesWhileViewersWatch(t *testing.T) {
 	film := origin.publish(`{"any":[{"allow":["` + alice.Address + `"]}]}`)
 	edge := origin.add("--region", "us-east")
 	var session harness.Session
-	harness.Eventually(t, "alice watches", func(ctx context.Context) (err error) {
+	wait.Eventually(t, "alice watches", func(ctx context.Context) (err error) {
 		if session, err = c.Open(t, edge.edgeURL(), c.Login(t, edge.edgeURL(), alice), film); err == nil {
 			err = play(ctx, c.Viewer(), session)
 		}
@@ -145,7 +145,7 @@ func TestOriginMovesWhileViewersWatch(t *testing.T) {
 func (m *machine) publishes(c harness.Patient, edge *machine) {
 	m.t.Helper()
 	m.awaitReady()
-	harness.Eventually(m.t, "a new video plays", watch(c, edge, "", m.publish(`{"public":true}`)))
+	wait.Eventually(m.t, "a new video plays", watch(c, edge, "", m.publish(`{"public":true}`)))
 }
 
 func TestStoppedOriginMoves(t *testing.T) {
@@ -160,6 +160,6 @@ func TestStoppedOriginMoves(t *testing.T) {
 		t.Errorf("migrate prints %+v", out)
 	}
 	origin.serve()
-	harness.Eventually(t, "the video plays", watch(c, edge, "", film))
+	wait.Eventually(t, "the video plays", watch(c, edge, "", film))
 	origin.publishes(c, edge)
 }

@@ -13,8 +13,8 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
-	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // forge makes a certificate for an invented edge with a stolen CA, and returns a client with it.
@@ -48,7 +48,7 @@ func forge(t *testing.T, ca, key []byte) *http.Client {
 	}
 	conf := certs.Client()
 	conf.VerifyConnection = nil // the thief accepts any server
-	return &http.Client{Transport: &http.Transport{TLSClientConfig: conf, DisableKeepAlives: true}, Timeout: harness.HangBound}
+	return &http.Client{Transport: &http.Transport{TLSClientConfig: conf, DisableKeepAlives: true}, Timeout: wait.HangBound}
 }
 
 func TestRemovedOriginTakesTheCAWithIt(t *testing.T) {
@@ -102,7 +102,7 @@ func TestRemovedOriginTakesTheCAWithIt(t *testing.T) {
 	}
 
 	// Nobody tells the worker, which is not a member of the cluster.
-	harness.Eventually(t, "the worker has a certificate of the new CA", func(ctx context.Context) error {
+	wait.Eventually(t, "the worker has a certificate of the new CA", func(ctx context.Context) error {
 		if bytes.Contains(worker.read("ca.pem"), bytes.TrimSpace(ca)) {
 			return fmt.Errorf("it accepts the old one")
 		}
@@ -110,11 +110,11 @@ func TestRemovedOriginTakesTheCAWithIt(t *testing.T) {
 	})
 
 	away.serve()
-	harness.Eventually(t, "the edge that was away serves viewers again", func(context.Context) error {
+	wait.Eventually(t, "the edge that was away serves viewers again", func(context.Context) error {
 		_, err := c.Open(t, away.edgeURL(), token, video)
 		return err
 	})
-	harness.Eventually(t, "it has dropped the old CA", func(context.Context) error {
+	wait.Eventually(t, "it has dropped the old CA", func(context.Context) error {
 		if bytes.Contains(away.read("ca.pem"), bytes.TrimSpace(ca)) {
 			return fmt.Errorf("not yet")
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/pgtest"
 	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // bob is another well-known wallet of test chains.
@@ -43,7 +44,7 @@ func newDrill(t *testing.T, settings ...string) *drill {
 // play checks that a holder watches and a stranger does not.
 func (d *drill) play() {
 	d.t.Helper()
-	harness.Eventually(d.t, "a holder watches", func(ctx context.Context) error {
+	wait.Eventually(d.t, "a holder watches", func(ctx context.Context) error {
 		token, err := d.c.Viewer().Login(ctx, d.edge.edgeURL(), alice)
 		if err != nil {
 			return err
@@ -86,7 +87,7 @@ func (d *drill) replace(variables []string, args ...string) {
 	d.origin.commandsGoHere()
 	d.origin.trustedBy(d.c)
 	d.origin.awaitReady()
-	harness.Eventually(d.t, "the edge has found the restored origin", func(ctx context.Context) error {
+	wait.Eventually(d.t, "the edge has found the restored origin", func(ctx context.Context) error {
 		err := d.c.API(d.t, d.edge.edgeURL(), "").Call(ctx, "GET", "/v1/videos/unknown", nil, nil)
 		if fault.KindOf(err) == fault.NotFound {
 			return nil // says an origin
@@ -101,7 +102,7 @@ func TestOriginIsRestoredFromItsBackup(t *testing.T) {
 	d.play()
 	d.origin.must("key", "create", "website", "--scopes", "videos:read")
 	denied := func() bool { return strings.Contains(d.origin.must("event", "list", "--json"), "access.denied") }
-	harness.Eventually(t, "the origin has the edge's events", func(context.Context) error {
+	wait.Eventually(t, "the origin has the edge's events", func(context.Context) error {
 		if !denied() {
 			return fault.New("test", fault.Unavailable, "no event")
 		}

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 func TestSecondOriginHasVideosOfItsOwn(t *testing.T) {
@@ -24,7 +24,7 @@ func TestSecondOriginHasVideosOfItsOwn(t *testing.T) {
 	second := first.add("--roles", "origin", "--region", "us-east")
 	second.commandsGoHere()
 	other, late := second.publish(public), second.publish(public)
-	harness.Eventually(t, "the edge serves a video of the second origin", watch(c, edge, "", other))
+	wait.Eventually(t, "the edge serves a video of the second origin", watch(c, edge, "", other))
 	if err := play(t.Context(), c.Viewer(), session); err != nil {
 		t.Errorf("the session from before the second origin: %v", err)
 	}
@@ -56,5 +56,5 @@ func TestSecondOriginHasVideosOfItsOwn(t *testing.T) {
 		t.Errorf("a video of the other origin: %v", err)
 	}
 	second.serve()
-	harness.Eventually(t, "its videos are back", watch(c, edge, "", late))
+	wait.Eventually(t, "its videos are back", watch(c, edge, "", late))
 }

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/tier"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
@@ -55,7 +54,7 @@ func TestWorkerJoinsWithoutSecretsOrPorts(t *testing.T) {
 		t.Errorf("members:\n%s", out)
 	}
 	origin.must("cluster", "remove", "worker-1")
-	harness.Eventually(t, "the removed worker says why it gets no chunks", func(ctx context.Context) error {
+	wait.Eventually(t, "the removed worker says why it gets no chunks", func(ctx context.Context) error {
 		a, err := c.Get(ctx, worker.AdminURL+"/readyz")
 		if err == nil && (a.Status != http.StatusServiceUnavailable || !strings.Contains(string(a.Body), "join again")) {
 			err = fmt.Errorf("%d %s", a.Status, a.Body)

@@ -18,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // thief has a node's certificate and keeps connections to the other nodes.
@@ -34,7 +35,7 @@ func steal(t *testing.T, c harness.Patient, node string) thief {
 	conf.ClientSessionCache = tls.NewLRUClientSessionCache(8)
 	tr := &http.Transport{TLSClientConfig: conf, ForceAttemptHTTP2: true}
 	t.Cleanup(tr.CloseIdleConnections)
-	return thief{&http.Client{Transport: tr, Timeout: harness.HangBound}}
+	return thief{&http.Client{Transport: tr, Timeout: wait.HangBound}}
 }
 
 // asks returns the status of a request to a node, or the connection error.
@@ -156,7 +157,7 @@ func refusesCertificate(t *testing.T, c harness.Patient) {
 	}
 	// After a restart it must not join again.
 	c.Signal(t, "edge-2", syscall.SIGKILL)
-	harness.Eventually(t, "edge-2 reports its removal", func(ctx context.Context) error {
+	wait.Eventually(t, "edge-2 reports its removal", func(ctx context.Context) error {
 		a, err := c.Get(ctx, c.Edges[1]+"/readyz")
 		if err == nil && !strings.Contains(string(a.Body), "removed") {
 			err = fmt.Errorf("%d %s", a.Status, a.Body)

@@ -24,7 +24,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/internal/process/machine"
 )
 
 type options struct {
@@ -111,7 +111,7 @@ func rounds(ctx context.Context, o options, lab lab, seed int64, n int, r *repor
 		}
 		r.add(out)
 		say("seed %d: %d faults, %d transfers, healed in %v, last byte after a loss %v, load %.1f", out.schedule.Seed, faults(out), out.count[transfer]+out.moved,
-			out.healed.Round(time.Millisecond), worst(out.hard).Round(time.Millisecond), harness.LoadAverage())
+			out.healed.Round(time.Millisecond), worst(out.hard).Round(time.Millisecond), machine.Load())
 		if len(out.violations) > 0 {
 			say("VIOLATIONS\n%s", out.story())
 			if err := keep(o, dir, out.schedule.Seed, out.story()); err != nil {

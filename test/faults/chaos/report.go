@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/internal/process/machine"
 )
 
 // report sums up all rounds.
@@ -46,7 +46,7 @@ func (r *report) add(o outcome) {
 	r.tally.add(o.tally)
 	r.calm, r.hard = append(r.calm, o.calm...), append(r.hard, o.hard...)
 	r.healed, r.whole = append(r.healed, o.healed), append(r.whole, o.whole)
-	r.loads = append(r.loads, harness.LoadAverage())
+	r.loads = append(r.loads, machine.Load())
 	r.restarts += o.count[kill] + o.count[restart] + 2*o.count[watchersGone]
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // A viewer's token is sold while a response is under way. One trace has every step from the block
@@ -58,7 +59,7 @@ func TestOneTraceLeadsFromTheBlockToTheRefusedByte(t *testing.T) {
 	steps := []string{"chain block seen", "chain gate decided", "ledger.carryOut", "cut", "response cut", "response refused"}
 	var id string
 	var trace []span
-	harness.Eventually(t, "the trace is complete", func(context.Context) error {
+	wait.Eventually(t, "the trace is complete", func(context.Context) error {
 		var missing []string
 		if id, trace, missing = received.with(steps...); len(missing) > 0 {
 			return fmt.Errorf("no trace has all steps. This one lacks %q:\n%s", missing, table(id, trace))

@@ -20,6 +20,7 @@ import (
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/tier"
 	"github.com/streamgate/streamgate/test/harness/viewer"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // firstRelease is the commit of the first release, whose tokens and messages `cluster finish-upgrade` retires.
@@ -117,7 +118,7 @@ func start(t *testing.T, was, now build) *site {
 func (s *site) settle(t *testing.T) {
 	t.Helper()
 	for _, edge := range s.Edges {
-		harness.Eventually(t, edge+" accepts viewers", func(context.Context) error {
+		wait.Eventually(t, edge+" accepts viewers", func(context.Context) error {
 			_, err := s.Open(t, edge, s.login, s.gated)
 			if err == nil {
 				_, err = s.Open(t, edge, "", s.public)
@@ -211,7 +212,7 @@ func (s *site) run(t *testing.T, node string, b build) time.Duration {
 	} else if err := errors.Join(s.watcher.Stop(), s.watcher.Start()); err != nil {
 		t.Fatal(err)
 	}
-	harness.Eventually(t, node+" runs "+b.name, func(ctx context.Context) error {
+	wait.Eventually(t, node+" runs "+b.name, func(ctx context.Context) error {
 		if syscall.Kill(old, 0) == nil {
 			return fmt.Errorf("process %d still runs", old)
 		}
@@ -238,7 +239,7 @@ func (s *site) run(t *testing.T, node string, b build) time.Duration {
 func (s *site) findOrigin(t *testing.T) {
 	t.Helper()
 	for _, edge := range s.Edges {
-		harness.Eventually(t, edge+" asks an origin", func(ctx context.Context) error {
+		wait.Eventually(t, edge+" asks an origin", func(ctx context.Context) error {
 			err := s.API(t, edge, "").Call(ctx, http.MethodGet, "/v1/videos/nobodyknowsthis", nil, nil)
 			if fault.KindOf(err) == fault.NotFound { // answered by an origin
 				return nil

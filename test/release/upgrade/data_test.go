@@ -11,7 +11,7 @@ import (
 
 	gocmp "github.com/google/go-cmp/cmp"
 
-	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // The new build opens all that the older release stored, and the older release still opens it afterwards.
@@ -80,7 +80,7 @@ func (s *site) fillStudio(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	harness.Eventually(t, "the captions are packaged", func(ctx context.Context) error {
+	wait.Eventually(t, "the captions are packaged", func(ctx context.Context) error {
 		var list struct {
 			Captions []struct{}
 			Pending  bool
@@ -102,7 +102,7 @@ func (s *site) records(t *testing.T) map[string]any {
 		"/v1/keys?": "keys", "/v1/series?": "series", "/v1/invitations?": "invitations", "/v1/webhooks?": "webhooks", "/v1/audit?": "lines",
 		"/v1/events?type=video.published&": "events", "/v1/events?type=access.granted&": "events", "/v1/videos/" + s.public + "/captions?": "captions",
 	} {
-		harness.Eventually(t, path+" lists something", func(ctx context.Context) error {
+		wait.Eventually(t, path+" lists something", func(ctx context.Context) error {
 			var page map[string]any
 			err := s.Creator(t).Call(ctx, http.MethodGet, path+"page_size=200", nil, &page)
 			if items, _ := page[field].([]any); err == nil && len(items) == 0 {

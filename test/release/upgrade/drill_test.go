@@ -17,10 +17,10 @@ import (
 	gocmp "github.com/google/go-cmp/cmp"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/pgtest"
 	"github.com/streamgate/streamgate/test/harness/s3test"
 	"github.com/streamgate/streamgate/test/harness/viewer"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // awayTime is how long viewers may wait while the origin starts again, for which edges wait that long. It takes a second or
@@ -57,7 +57,7 @@ func (s *site) fill(t *testing.T) {
 		model.Packaged: upload("draft.mp4", film, "Draft"),
 		model.Failed:   upload("broken.mp4", append(slices.Clone(film[:2000]), make([]byte, 5000)...), "Broken"),
 	} {
-		harness.Eventually(t, "a video is "+string(want), func(ctx context.Context) error {
+		wait.Eventually(t, "a video is "+string(want), func(ctx context.Context) error {
 			var v model.Video
 			err := c.Call(ctx, http.MethodGet, "/v1/videos/"+string(id), nil, &v)
 			if err == nil && v.State != want {

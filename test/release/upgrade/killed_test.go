@@ -16,6 +16,7 @@ import (
 
 	"github.com/streamgate/streamgate/origin/transfer/migrate"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 const (
@@ -131,7 +132,7 @@ func (s *site) awaitState(t *testing.T, is func(migrate.State) bool) {
 
 func look(t *testing.T, what string, there func(context.Context) (bool, error)) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), harness.HangBound)
+	ctx, cancel := context.WithTimeout(t.Context(), wait.HangBound)
 	defer cancel()
 	for tick := time.Tick(lookEvery); ; {
 		switch yes, err := there(ctx); {

@@ -9,15 +9,15 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/viewer"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // checkOver verifies that a page is told to start over instead of requesting keys in vain: at this
 // edge, its session has expired.
 func (p proofs) checkOver(t *testing.T, s *site, edge string) {
 	t.Helper()
-	harness.Eventually(t, "session of the released build has expired at "+edge, func(ctx context.Context) error {
+	wait.Eventually(t, "session of the released build has expired at "+edge, func(ctx context.Context) error {
 		info, err := s.Viewer().Info(ctx, p.session.At(edge))
 		if fault.KindOf(err) == fault.Expired || err == nil && info.State == model.Expired {
 			return nil

@@ -12,6 +12,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // proofs are the tokens that a node issued to a viewer for use elsewhere.
@@ -83,7 +84,7 @@ func (s *site) checkRevocation(t *testing.T) {
 	}
 	s.Transfer(t, alice, bob)
 	for _, a := range sessions {
-		harness.Eventually(t, "playback ends after the transfer", func(ctx context.Context) error {
+		wait.Eventually(t, "playback ends after the transfer", func(ctx context.Context) error {
 			return s.Refused(ctx, a.HLS, http.StatusForbidden, "right-lost")
 		})
 	}
@@ -95,7 +96,7 @@ func (s *site) checkRevocation(t *testing.T) {
 	}
 	s.Transfer(t, bob, alice)
 	for _, a := range sessions {
-		harness.Eventually(t, "playback resumes after the return", func(ctx context.Context) error { return s.Served(ctx, a.HLS) })
+		wait.Eventually(t, "playback resumes after the return", func(ctx context.Context) error { return s.Served(ctx, a.HLS) })
 	}
 }
 

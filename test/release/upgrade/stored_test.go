@@ -21,6 +21,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/receipt"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // stored is the data of the cluster before the first upgrade.
@@ -79,7 +80,7 @@ func (st *stored) finish(t *testing.T, s *site) {
 func (st *stored) finishFrom(t *testing.T, s *site, offset int) {
 	t.Helper()
 	s.tus(t, http.MethodPatch, st.upload, st.file[offset:], "Upload-Offset", strconv.Itoa(offset))
-	harness.Eventually(t, "the video of the upload is packaged", func(ctx context.Context) error {
+	wait.Eventually(t, "the video of the upload is packaged", func(ctx context.Context) error {
 		var p struct{ State, Reason string }
 		err := s.Creator(t).Call(ctx, http.MethodGet, "/v1/videos/"+st.video+"/progress", nil, &p)
 		if err == nil && p.State != string(model.Packaged) {
@@ -147,7 +148,7 @@ func (s *site) audit(t *testing.T) []json.RawMessage {
 func (s *site) receipts(t *testing.T, node string) string {
 	t.Helper()
 	var log strings.Builder
-	harness.Eventually(t, node+" has written a receipt", func(ctx context.Context) error {
+	wait.Eventually(t, node+" has written a receipt", func(ctx context.Context) error {
 		log.Reset()
 		for day, now := s.started, time.Now(); !day.After(now); day = day.AddDate(0, 0, 1) {
 			a, err := s.Get(ctx, s.Admin[node]+"/receipts?day="+day.UTC().Format(time.DateOnly))

@@ -12,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // slack is how much longer than the restart a viewer may wait for a new segment.
@@ -65,7 +66,7 @@ func (s *site) finish(t *testing.T, kept proofs) {
 		return
 	}
 	for _, edge := range s.Edges {
-		harness.Eventually(t, edge+" knows that the upgrade is finished", func(ctx context.Context) error {
+		wait.Eventually(t, edge+" knows that the upgrade is finished", func(ctx context.Context) error {
 			if _, err := s.Open(t, edge, kept.login, s.gated); fault.KindOf(err) != fault.Unauthorized {
 				return fmt.Errorf("a login of the first release: %v", err)
 			}
@@ -131,7 +132,7 @@ func (a *audience) check(t *testing.T, step string, away time.Duration) {
 	t.Helper()
 	over := time.Now()
 	for _, v := range a.viewers {
-		harness.Eventually(t, step+": "+v.name+" plays", func(context.Context) error {
+		wait.Eventually(t, step+": "+v.name+" plays", func(context.Context) error {
 			if !v.playedSince(over) {
 				return errors.New("no new segment")
 			}
@@ -145,7 +146,7 @@ func (a *audience) check(t *testing.T, step string, away time.Duration) {
 		}
 	}
 	for _, i := range a.intruders {
-		harness.Eventually(t, step+": the viewer without a pass tries "+i.edge, func(context.Context) error {
+		wait.Eventually(t, step+": the viewer without a pass tries "+i.edge, func(context.Context) error {
 			tried, got := i.look()
 			if len(got) > 0 {
 				t.Errorf("%s: the viewer without a pass got %q at %s", step, got, i.edge)
