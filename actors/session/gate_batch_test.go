@@ -7,10 +7,12 @@ import (
 
 	"github.com/streamgate/streamgate/actors/session"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // Half of the viewers do not pass the new gate.
 func TestSessionsAskAboutANewGateInBatches(t *testing.T) {
+	tier.Slow(t)
 	for name, released := range map[string]bool{"watchers with batches": false, "watchers of the previous release": true} {
 		t.Run(name, func(t *testing.T) {
 			viewers, questions := 3_000, 3_000/250+32

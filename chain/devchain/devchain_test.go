@@ -24,6 +24,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness/ports"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // timeout is far longer than any step of these tests takes.
@@ -113,6 +114,7 @@ func (w *account) mined(t *testing.T, heads <-chan *types.Header, hash common.Ha
 }
 
 func TestIdleChainSealsEmptyBlocks(t *testing.T) {
+	tier.Slow(t)
 	w := begin(t, devchain.Config{})
 	heads := w.heads(t)
 	first, second := next(t, heads), next(t, heads)
@@ -154,6 +156,7 @@ func TestBurstStaysCloseToTheClock(t *testing.T) {
 }
 
 func TestBurstHasNoEmptyBlocks(t *testing.T) {
+	tier.Slow(t)
 	w := begin(t, devchain.Config{MaxAhead: time.Hour})
 	heads := w.heads(t)
 	begun := w.mined(t, heads, w.send(t, &w.from, nil, 1, params.TxGas)).BlockNumber.Uint64()
@@ -180,6 +183,7 @@ func TestBurstHasNoEmptyBlocks(t *testing.T) {
 }
 
 func TestCommitIncludesEveryAcceptedTransaction(t *testing.T) {
+	tier.Slow(t)
 	w := begin(t, devchain.Config{Manual: true})
 	for round := range 50 {
 		var batch []rpc.BatchElem // no round trip between two transactions

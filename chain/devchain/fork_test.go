@@ -12,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/chain/devchain"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func commit(t *testing.T, w *account) model.BlockRef {
@@ -103,6 +104,7 @@ func TestCommitAndForkOverJSONRPC(t *testing.T) {
 // The test sends transactions, commits and forks at random, and compares the chain with a list of
 // the blocks that it should have.
 func TestRandomCommitsAndForksMatchAModel(t *testing.T) {
+	tier.Slow(t)
 	w := begin(t, devchain.Config{Manual: true})
 	rapid.Check(t, func(rt *rapid.T) {
 		base := w.Head()

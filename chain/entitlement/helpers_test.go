@@ -23,6 +23,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 const chainID = 31337
@@ -50,6 +52,7 @@ type world struct {
 
 // begin creates a world on the dev chain.
 func begin(t testing.TB) *world {
+	tier.Slow(t)
 	return beginOn(t, func(fund ...model.Address) ground {
 		c, err := devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: chainID, Fund: fund, MaxAhead: time.Hour})
 		if err != nil {

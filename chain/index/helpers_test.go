@@ -24,6 +24,7 @@ import (
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 const (
@@ -45,6 +46,7 @@ type world struct {
 
 func newWorld(t *testing.T) *world {
 	t.Helper()
+	tier.Slow(t)
 	w := &world{t: t, nonces: make([]uint64, wallets)}
 	var fund []model.Address
 	for range wallets {

@@ -17,11 +17,13 @@ import (
 	"github.com/streamgate/streamgate/chain/devchain"
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // startChain starts a dev chain with funds for one key.
 func startChain(t *testing.T, k operator.Key, id model.ChainID, manual bool) *devchain.Chain {
 	t.Helper()
+	tier.Slow(t)
 	c, err := devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: id, MaxAhead: time.Hour, Manual: manual, Fund: []model.Address{k.Address()}})
 	if err != nil {
 		t.Fatal(err)
@@ -76,6 +78,7 @@ func key(t *testing.T) operator.Key {
 // start runs a dev chain and returns an operator for each key.
 func start(t *testing.T, keys ...operator.Key) (*devchain.Chain, []*operator.Operator) {
 	t.Helper()
+	tier.Slow(t)
 	cfg := devchain.Config{Addr: "127.0.0.1:0", ChainID: 31337, MaxAhead: time.Hour}
 	for _, k := range keys {
 		cfg.Fund = append(cfg.Fund, k.Address())

@@ -8,6 +8,7 @@ import (
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestAccessPassIsDeployedMintedAndTransferred(t *testing.T) {
@@ -36,6 +37,7 @@ func TestAccessPassIsDeployedMintedAndTransferred(t *testing.T) {
 }
 
 func TestConcurrentTransactionsOfOneKeyAreAllMined(t *testing.T) {
+	tier.Slow(t)
 	_, ops := start(t, key(t))
 	pass, err := ops[0].DeployAccessPass(t.Context(), "Pass", "PASS")
 	if err != nil {

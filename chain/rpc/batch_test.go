@@ -16,6 +16,7 @@ import (
 
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/chain/rpc"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // limitedNode is a provider in front of a dev chain that accepts batches of at most `most` calls.
@@ -109,6 +110,7 @@ var refusals = map[string]func(http.ResponseWriter, []json.RawMessage, func([]js
 }
 
 func TestRefusedBatchIsSplitAtOnce(t *testing.T) {
+	tier.Slow(t)
 	w := begin(t, false)
 	for range 60 {
 		if _, err := w.chain.Commit(); err != nil {

@@ -17,6 +17,7 @@ import (
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // wasteful returns n as the owner of token n, except for tokens 1, 2 and 5: there it runs
@@ -116,6 +117,7 @@ func (p *toll) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 func TestReadsAllowForTheL1DataFee(t *testing.T) {
+	tier.Slow(t)
 	w := begin(t, false)
 	w.mint(t, "7")
 	old, hog := deploy(t, w, wasteful), deploy(t, w, greedy)

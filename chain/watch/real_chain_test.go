@@ -79,6 +79,7 @@ func TestJournalAgreesWithTheDevChain(t *testing.T) {
 }
 
 func TestJournalAgreesWithAnvil(t *testing.T) {
+	tier.Slow(t)
 	if _, err := os.Stat(anvilBinary); err != nil {
 		t.Skip("anvil is not installed: make setup")
 	}

@@ -65,6 +65,7 @@ func (h hung) Follow(context.Context, func(rpc.Header)) error {
 }
 
 func TestQuietChainStaysConfirmed(t *testing.T) {
+	tier.Slow(t)
 	const stuck, looks = 500 * time.Millisecond, 80
 	for name, knows := range map[string]bool{"one provider": false, "others know no newer block": true} {
 		t.Run(name, func(t *testing.T) {

@@ -16,9 +16,11 @@ import (
 	"github.com/streamgate/streamgate/chain/watch"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestJournalFollowsEveryReorgAndRestart(t *testing.T) {
+	tier.Slow(t)
 	rapid.Check(t, func(t *rapid.T) {
 		r := newRig(t)
 		contract := model.Address{0xcc}

@@ -17,6 +17,7 @@ import (
 	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // edge writes the files of an edge. If due is set, its certificates are to be renewed now.
@@ -112,6 +113,7 @@ func TestNodeGetsSecretsWhenItStarts(t *testing.T) {
 }
 
 func TestDueCertificatesAreRenewed(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	o := start(t, secrets(t), "origin-1")
 	_, code := invite(t, o, admission.Invite{})

@@ -13,9 +13,11 @@ import (
 	"github.com/quic-go/quic-go/http3"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestPortForViewersIsChecked(t *testing.T) {
+	tier.Slow(t)
 	var answer atomic.Int32
 	answer.Store(http.StatusOK)
 	h := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // sendOnCommand sends a message to the actor "ear" of another node for each command, which is the
@@ -44,6 +45,7 @@ func replaceFiles(t *testing.T, at, with tlsutil.Files) {
 
 // Existing connections are replaced, so the new certificate's roles apply without a restart.
 func TestRenewedCertificateAppliesToExistingConnections(t *testing.T) {
+	tier.Slow(t)
 	s := newTestNode(t)
 	dir := t.TempDir()
 	at := tlsutil.Files{Cert: filepath.Join(dir, "node.pem"), Key: filepath.Join(dir, "node.key"), CA: filepath.Join(dir, "ca.pem")}

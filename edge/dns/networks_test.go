@@ -9,6 +9,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/geoip"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // BenchmarkUpdate makes the answers for 10,000 places and 300,000 networks.
@@ -37,6 +38,7 @@ func hexOf(b []byte) string { return hex.EncodeToString(b) }
 // TestScopeIsTheWidestNetworkWithTheAnswer compares the tree with a search through the list of
 // networks, for random networks and random answers.
 func TestScopeIsTheWidestNetworkWithTheAnswer(t *testing.T) {
+	tier.Slow(t)
 	r := rand.New(rand.NewPCG(1, 2))
 	for range 200 {
 		var list networkList

@@ -13,6 +13,8 @@ import (
 
 	"github.com/quic-go/quic-go"
 	"github.com/quic-go/quic-go/http3"
+
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 const (
@@ -120,6 +122,7 @@ const (
 )
 
 func TestKeysAndPlaylistsOvertakeSegments(t *testing.T) {
+	tier.Slow(t)
 	for protocol, most := range map[string]int64{"h3": maxBeforeH3, "h2": maxBeforeH2} {
 		t.Run(protocol, func(t *testing.T) {
 			h := start(t)

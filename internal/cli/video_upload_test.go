@@ -10,11 +10,13 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/media/container"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // An origin without the check gets the file unchecked. While a proxy answers for an origin
 // that is down, the upload is retried.
 func TestUploadToAnOriginWithoutCheck(t *testing.T) {
+	tier.Slow(t)
 	file := filepath.Join(t.TempDir(), "film.mp4")
 	if err := os.WriteFile(file, []byte("bytes"), 0o600); err != nil {
 		t.Fatal(err)

@@ -7,9 +7,11 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestStampChangesWithTheFile(t *testing.T) {
+	tier.Slow(t)
 	name := filepath.Join(t.TempDir(), "f")
 	write := func(text string) {
 		t.Helper()

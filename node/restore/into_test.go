@@ -16,6 +16,7 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/origin/transfer/backup"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func quiet(cli.BackupProgress) {}
@@ -42,6 +43,7 @@ func emptyOrigin(t *testing.T) conf.Config {
 }
 
 func TestFailedRestoreNamesOnlyWhatItCreated(t *testing.T) {
+	tier.Slow(t)
 	c := emptyOrigin(t)
 	v := Verbs{Version: "v1"}
 	if _, err := v.stopped(t.Context(), c, quiet); err != nil {

@@ -14,12 +14,11 @@ import (
 
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestExportResumesAfterCutConnections(t *testing.T) {
-	if testing.Short() {
-		t.Skip("waits for the retry backoff of a large transfer")
-	}
+	tier.Slow(t)
 	t.Parallel()
 	w := open(t, cluster{})
 	car, size := w.film()
@@ -53,9 +52,7 @@ func TestExportResumesAfterCutConnections(t *testing.T) {
 }
 
 func TestExportStartsOverIfTheVideoChanged(t *testing.T) {
-	if testing.Short() {
-		t.Skip("waits for the retry backoff of a large transfer")
-	}
+	tier.Slow(t)
 	t.Parallel()
 	w := open(t, cluster{})
 	_, size := w.film()

@@ -22,6 +22,7 @@ import (
 	"github.com/streamgate/streamgate/origin/media/pack"
 	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/origin/transfer/archive"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // posterBytes makes an archive of several MB, more than fits into the buffers of a connection.
@@ -97,9 +98,7 @@ func (w *origin) arrivals() (out []archive.Upload) {
 }
 
 func TestImportResumesAfterCutConnections(t *testing.T) {
-	if testing.Short() {
-		t.Skip("waits for the retry backoff of a large transfer")
-	}
+	tier.Slow(t)
 	t.Parallel()
 	from, to := open(t, cluster{}), open(t, cluster{})
 	car, size := from.film()
@@ -136,9 +135,7 @@ func TestImportResumesAfterCutConnections(t *testing.T) {
 }
 
 func TestImportResumesWhenRunAgain(t *testing.T) {
-	if testing.Short() {
-		t.Skip("waits for the retry backoff of a large transfer")
-	}
+	tier.Slow(t)
 	t.Parallel()
 	from, to := open(t, cluster{}), open(t, cluster{})
 	car, size := from.film()

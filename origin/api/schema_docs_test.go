@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/streamgate/streamgate/test/harness/tier"
 	"github.com/streamgate/streamgate/test/interop/clients"
 )
 
@@ -14,9 +15,7 @@ import (
 var example = regexp.MustCompile("(?s)```sh\n(.*?)```\n\n```(json|text)\n(.*?)```")
 
 func TestExamplesOfThePageWork(t *testing.T) {
-	if testing.Short() {
-		t.Skip("runs shell commands")
-	}
+	tier.Slow(t)
 	page, err := os.ReadFile("../../docs/api.md")
 	must(t, err)
 	w := open(t, cluster{})

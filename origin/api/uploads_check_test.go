@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/internal/media/container"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/ingest/precheck"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // fakeProber replaces the probe: it accepts files that begin with the word film.
@@ -104,9 +105,7 @@ func TestFormatsAreListed(t *testing.T) {
 
 // The sample in docs/uploading.md, run as it is printed there.
 func TestSampleInUploadDocsWorks(t *testing.T) {
-	if testing.Short() {
-		t.Skip("runs Node")
-	}
+	tier.Slow(t)
 	if _, err := exec.LookPath("node"); err != nil {
 		t.Skip("Node is not installed")
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/client/clienttest"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // commandEnv makes the test binary run the command line, as a process of its own that a test can kill.
@@ -87,9 +88,7 @@ func (c creator) remembered() int {
 }
 
 func TestKilledUploadResumes(t *testing.T) {
-	if testing.Short() {
-		t.Skip("uploads 80 MB several times from child processes")
-	}
+	tier.Slow(t)
 	t.Parallel()
 	w := open(t, cluster{})
 	c := creator{origin: w, line: clienttest.NewLine(t, strings.TrimPrefix(w.url, "https://")), home: t.TempDir()}

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestShutdownKeepsReceivedUploadBytes(t *testing.T) {
@@ -70,9 +72,7 @@ func (w *origin) stall(c *http.Client, path, part string) (io.Closer, <-chan int
 
 // A client that announces a body and sends none is answered and disconnected, on streaming routes too.
 func TestRefusedRequestFreesItsConnection(t *testing.T) {
-	if testing.Short() {
-		t.Skip("waits for the server to close each connection")
-	}
+	tier.Slow(t)
 	t.Parallel()
 	w := open(t, cluster{})
 	conf := w.newClient(false).Transport.(againstSchema).next.(*http.Transport).TLSClientConfig

@@ -7,12 +7,11 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestOfferIsCheckedStoredAndRemoved(t *testing.T) {
-	if testing.Short() {
-		t.Skip("the server retries a missing sale for about two seconds")
-	}
+	tier.Slow(t)
 	t.Parallel()
 	w := open(t, cluster{})
 	var v model.Video

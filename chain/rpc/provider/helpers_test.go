@@ -23,6 +23,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model/evm"
 	words "github.com/streamgate/streamgate/internal/model/gate"
 	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 const (
@@ -65,6 +66,7 @@ func newHarness(t *testing.T, providers, quorum int, change ...func(*chains.Conf
 // newChainOnly is newHarness for a chain with any id, without a watcher.
 func newChainOnly(t *testing.T, id model.ChainID, providers int) *harness {
 	t.Helper()
+	tier.Slow(t)
 	key, err := operator.NewKey()
 	if err != nil {
 		t.Fatal(err)

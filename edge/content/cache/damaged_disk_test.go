@@ -74,6 +74,7 @@ func onlyDisk(dir string) cache.Config {
 }
 
 func TestDamagedFilesAreNeverServed(t *testing.T) {
+	tier.Slow(t)
 	random := rand.New(rand.NewPCG(1, 2))
 	damages := map[string]func(t *testing.T, b []byte) []byte{
 		"flipped bits": func(_ *testing.T, b []byte) []byte {
@@ -155,6 +156,7 @@ func TestIOErrorDoesNotKillTheProcess(t *testing.T) {
 }
 
 func TestHangingDiskIsNotUsed(t *testing.T) {
+	tier.Slow(t)
 	src, dir := &source{blocks: map[string][]byte{}}, t.TempDir()
 	c, blobs, stop := filled(t, src, onlyDisk(dir), 20)
 	defer stop()
@@ -170,6 +172,7 @@ func TestHangingDiskIsNotUsed(t *testing.T) {
 }
 
 func TestCacheWorksWhenTheDiskIsFull(t *testing.T) {
+	tier.Slow(t)
 	dir := t.TempDir()
 	if err := unix.Mount("tmpfs", dir, "tmpfs", 0, "size=48m"); err != nil {
 		t.Skipf("mounting a small disk: %v", err)

@@ -11,10 +11,12 @@ import (
 	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // A viewer reads the problem, an operator the log.
 func TestOnlyTheLogHasTheAddressOfAnOrigin(t *testing.T) {
+	tier.Slow(t)
 	for name, stop := range map[string]func(c *fakeCluster) (members, []string){
 		"down": func(c *fakeCluster) (members, []string) {
 			return members{{Name: "origin-1", PeerURL: "https://127.0.0.1:1", Roles: []model.Role{model.OriginRole}}}, nil

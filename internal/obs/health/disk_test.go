@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 const hang = 30 * time.Second
@@ -82,6 +84,7 @@ func TestFullDiskIsReportedAndRecovers(t *testing.T) {
 }
 
 func TestReadOnlyDiskIsReportedAndRecovers(t *testing.T) {
+	tier.Slow(t)
 	dir := mount(t)
 	d := watched(t, NewDisk(dir, 1<<20))
 	says(t, d, "")
@@ -112,6 +115,7 @@ func TestMissingFolderIsReported(t *testing.T) {
 
 // A hanging write is reported before it returns.
 func TestSlowDiskIsReportedWhileItHangs(t *testing.T) {
+	tier.Slow(t)
 	d := NewDisk(t.TempDir(), 1)
 	hangs, write := make(chan struct{}), d.write
 	d.try = func() error { <-hangs; return write() }

@@ -5,9 +5,12 @@ import (
 	"runtime"
 	"testing"
 	"time"
+
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestFollowerRestoresAllProcessors(t *testing.T) {
+	tier.Slow(t)
 	all := runtime.GOMAXPROCS(0)
 	if all == 1 || all != runtime.NumCPU() {
 		t.Skip("needs two processors, and all of them")

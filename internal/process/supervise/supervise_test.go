@@ -14,6 +14,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/process/supervise"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func config(t *testing.T, script string) supervise.Config {
@@ -33,6 +34,7 @@ func gone(t *testing.T, pid int) {
 }
 
 func TestContextEndKillsTheWholeProcessGroup(t *testing.T) {
+	tier.Slow(t)
 	cfg := config(t, `trap "" TERM; sleep 100 & echo $!; wait; wait`)
 	r, w, err := os.Pipe()
 	if err != nil {

@@ -15,6 +15,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // caller is a node that keeps its connection open.
@@ -201,6 +202,7 @@ func shortLived(t *testing.T, a *tlsutil.Authority, life time.Duration) (*tlsuti
 }
 
 func TestConnectionIsClosedWhenItsCertificateExpires(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	a := authority(t)
 	origin := node(t, a, "origin-1", model.OriginRole)

@@ -15,6 +15,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 const hang = 30 * time.Second
@@ -177,6 +178,7 @@ func TestPublicListenerReloadsItsCertificate(t *testing.T) {
 // A CA is replaced in three steps without an interruption: all nodes trust both CAs, then all get
 // certificates of the new one, then the old one is removed.
 func TestReplaceTheCA(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	old, next := authority(t), authority(t)
 	issue := func(a *tlsutil.Authority, name model.NodeName, r model.Role) tlsutil.Files {

@@ -9,6 +9,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/kv/kvtest"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func open(t *testing.T, dir string) *kv.DB {
@@ -21,6 +22,7 @@ func open(t *testing.T, dir string) *kv.DB {
 }
 
 func TestBadger(t *testing.T) {
+	tier.Slow(t)
 	for _, where := range []string{"disk", "memory"} {
 		t.Run(where, func(t *testing.T) {
 			kvtest.Run(t, func(t *testing.T) *kv.DB {
@@ -37,6 +39,7 @@ func TestBadger(t *testing.T) {
 }
 
 func TestMovable(t *testing.T) {
+	tier.Slow(t)
 	kvtest.Run(t, func(t *testing.T) *kv.DB {
 		db := open(t, t.TempDir())
 		t.Cleanup(func() { _ = db.Close() })

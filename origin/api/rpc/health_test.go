@@ -15,9 +15,11 @@ import (
 	"github.com/streamgate/streamgate/origin/api/rpc"
 	"github.com/streamgate/streamgate/origin/api/schema"
 	"github.com/streamgate/streamgate/origin/api/schema/librarytest"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestWatchersOfTheHealthLearnOfChanges(t *testing.T) {
+	tier.Slow(t)
 	var broken atomic.Bool
 	stopped, stop := context.WithCancel(t.Context())
 	defer stop()

@@ -15,6 +15,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/origin/api/standby"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // leader serves the calls that are passed on and answers with what it got.
@@ -106,6 +107,7 @@ func TestCallWaitsForTheNextLeader(t *testing.T) {
 }
 
 func TestLeaderIsFoundAmongOrigins(t *testing.T) {
+	tier.Slow(t)
 	p, front := proxy(t)
 	alone := httptest.NewTLSServer(http.NotFoundHandler()) // an origin with a database of its own
 	defer alone.Close()

@@ -23,9 +23,11 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/origin/transfer/backup"
 	"github.com/streamgate/streamgate/test/harness/s3test"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestRestoredOriginIsTheSame(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	target, _ := folder(t)
 	restoresEverything(t, target)
@@ -91,6 +93,7 @@ func restoresEverything(t *testing.T, target objects.Store) {
 }
 
 func TestNextBackupSendsOnlyWhatIsNew(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	target, _ := folder(t)
 	o := newOrigin(t)
@@ -110,6 +113,7 @@ func TestNextBackupSendsOnlyWhatIsNew(t *testing.T) {
 }
 
 func TestInterruptedBackupContinues(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	target, _ := folder(t)
 	o := newOrigin(t)
@@ -132,6 +136,7 @@ func TestInterruptedBackupContinues(t *testing.T) {
 }
 
 func TestExpiredBackupsAreDeletedWithWhatOnlyTheyHave(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	target, _ := folder(t)
 	o := newOrigin(t)
@@ -193,6 +198,7 @@ func TestContentIsInABackupOnce(t *testing.T) {
 }
 
 func TestBackupNeedsTheMasterKey(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	target, _ := folder(t)
 	o := newOrigin(t)
@@ -206,6 +212,7 @@ func TestBackupNeedsTheMasterKey(t *testing.T) {
 }
 
 func TestObjectsOfOthersAreRejected(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	target, dir := folder(t)
 	o := newOrigin(t)
@@ -256,6 +263,7 @@ func TestNothingReadableLeavesTheOrigin(t *testing.T) {
 }
 
 func TestRunningOriginMakesBackups(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	target, _ := folder(t)
 	o := newOrigin(t)

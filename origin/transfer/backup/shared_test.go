@@ -9,9 +9,11 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestSharedDatabaseIsRestoredIntoSeparateOnes(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	target, _ := folder(t)
 	o := newOrigin(t)
@@ -36,6 +38,7 @@ func TestSharedDatabaseIsRestoredIntoSeparateOnes(t *testing.T) {
 // A video can be packaged while a backup runs, and then its uploaded file is deleted. The backup has the video's row from
 // before, so it needs the file.
 func TestFilesOfCopiedRowsAreKept(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	target, _ := folder(t)
 	o := newOrigin(t)

@@ -15,9 +15,11 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/origin/transfer/backup"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestDamageIsFoundNamedAndRepaired(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	target, dir := folder(t)
 	o := newOrigin(t)
@@ -63,6 +65,7 @@ func TestDamageIsFoundNamedAndRepaired(t *testing.T) {
 }
 
 func TestBlocksDamagedAtTheOriginAreReportedUntilTheyAreRepaired(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	target, _ := folder(t)
 	o := newOrigin(t)
@@ -110,6 +113,7 @@ func (a lateStore) List(ctx context.Context, prefix, after string) iter.Seq2[obj
 }
 
 func TestStoppedCheckIsNoSuccess(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	target, _ := folder(t)
 	o := newOrigin(t)

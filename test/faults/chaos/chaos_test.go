@@ -52,12 +52,13 @@ func TestFaultsEndInTimeAndNeverOverlapInAProcess(t *testing.T) {
 }
 
 func TestCutsDropTheRightPackets(t *testing.T) {
-	in := drop([]string{"origin-1"}, []string{"edge-1", "edge-2"}, false)
-	if len(in) != 2 || in[0] != (rule{"edge-1", "in", "ip saddr " + addressOf("origin-1")}) {
+	l := lab{"origin-1": {Addr: "192.0.2.1"}, "edge-1": {Addr: "192.0.2.2"}, "edge-2": {Addr: "192.0.2.3"}}
+	in := l.drop([]string{"origin-1"}, []string{"edge-1", "edge-2"}, false)
+	if len(in) != 2 || in[0] != l["edge-1"].From(l["origin-1"]) {
 		t.Errorf("dropped on arrival: %v", in)
 	}
-	out := drop([]string{"origin-1"}, []string{"edge-1"}, true)
-	if len(out) != 1 || out[0] != (rule{"origin-1", "out", "ip daddr " + addressOf("edge-1")}) {
+	out := l.drop([]string{"origin-1"}, []string{"edge-1"}, true)
+	if len(out) != 1 || out[0] != l["origin-1"].To(l["edge-1"]) {
 		t.Errorf("dropped on departure: %v", out)
 	}
 }

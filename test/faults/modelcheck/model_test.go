@@ -6,12 +6,14 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/actors/session"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // most limits an exploration in a test. It detects hangs and leaves room for busy machines.
 const most = 5 * time.Minute
 
 func TestBoundHoldsInEveryOrderOfEvents(t *testing.T) {
+	tier.Slow(t)
 	for _, s := range sizes("small") {
 		f, r := try(t.Context(), s, right, most)
 		t.Log(s.Name, f)
@@ -25,6 +27,7 @@ func TestBoundHoldsInEveryOrderOfEvents(t *testing.T) {
 }
 
 func TestEveryFaultyVariantIsDetected(t *testing.T) {
+	tier.Slow(t)
 	for _, v := range wrongs() {
 		t.Run(v.what, func(t *testing.T) {
 			f, r := try(t.Context(), v.size, v.how, most)

@@ -5,9 +5,12 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 func TestRunsWithTheSameSeedAreEqual(t *testing.T) {
+	tier.Slow(t)
 	beginReal(t)
 	seeds := []uint64{7, 7, 8}
 	sums, errs := make([]sum, len(seeds)), make([]error, len(seeds))
@@ -39,6 +42,7 @@ func beginReal(t *testing.T) {
 // TestIgnoredReorgIsDetected switches off the handling of undone changes, which must give wrong
 // answers.
 func TestIgnoredReorgIsDetected(t *testing.T) {
+	tier.Slow(t)
 	beginReal(t)
 	var s sum
 	err := s.play(t.Context(), "geth", options{seed: 7, window: 8, bite: true}, chapter)
@@ -49,6 +53,7 @@ func TestIgnoredReorgIsDetected(t *testing.T) {
 
 // TestLogsOmittedByBothProvidersAreDetected shows what a quorum cannot prevent.
 func TestLogsOmittedByBothProvidersAreDetected(t *testing.T) {
+	tier.Slow(t)
 	beginReal(t)
 	var s sum
 	err := s.play(t.Context(), "geth", options{seed: 11, window: 8, fooled: true}, chapter)
@@ -60,6 +65,7 @@ func TestLogsOmittedByBothProvidersAreDetected(t *testing.T) {
 // TestMissingRechecksAreDetected switches off rechecks. Rights that end without an event must then
 // be reported.
 func TestMissingRechecksAreDetected(t *testing.T) {
+	tier.Slow(t)
 	beginReal(t)
 	var s sum
 	err := s.play(t.Context(), "geth", options{seed: 7, window: 8, deaf: true}, 120)
