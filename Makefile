@@ -95,8 +95,9 @@ test-units: ## check the systemd service; a second
 demo: setup-demo build ## run a whole cluster on this machine; FILES="a.mp4 b.mkv" DEMO_FLAGS=--json
 	@exec $(BIN)/streamgate demo $(DEMO_FLAGS) $(FILES)
 
-# `make lint` vets all packages, so the tests need not. Tests that call t.Parallel mostly wait.
-TEST := $(GO) test -vet=off -parallel 8
+# `make lint` vets all packages, so the tests need not. Many tests mostly wait, so several packages
+# share a core unless times are judged.
+TEST = $(GO) test -vet=off -parallel 8 $(if $(filter no,$(TIMED)),-p $(shell echo $$((2 * $$(nproc)))))
 
 # Packages with tests, except those that run whole clusters and have their own targets.
 TESTED = $(GO) list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(PKGS) | grep -v -e /test/e2e -e /test/release -e /test/interop/monitoring

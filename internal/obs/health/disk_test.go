@@ -125,7 +125,7 @@ func TestSlowDiskIsReportedWhileItHangs(t *testing.T) {
 	says(t, d, "")
 }
 
-func ExampleRanker_Report() {
+func ExampleRegistry_Report() {
 	b := &Registry{}
 	b.Add(func() []Reason {
 		return []Reason{{Code: "disk-full", Says: "/data has 3 of 1024 MiB free, want at least 256", Fix: "Free some space"}}
