@@ -41,6 +41,7 @@ type account struct {
 
 func begin(t *testing.T, cfg devchain.Config) *account {
 	t.Helper()
+	tier.Slow(t)
 	key, err := crypto.GenerateKey()
 	if err != nil {
 		t.Fatal(err)

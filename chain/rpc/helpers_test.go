@@ -20,6 +20,7 @@ import (
 	"github.com/streamgate/streamgate/chain/rpc/rpctest"
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // deploy deploys raw code.
@@ -59,6 +60,7 @@ type world struct {
 // begin starts a dev chain; bare makes the client read without a multicall.
 func begin(t *testing.T, bare bool) world {
 	t.Helper()
+	tier.Slow(t)
 	key, err := operator.NewKey()
 	if err != nil {
 		t.Fatal(err)

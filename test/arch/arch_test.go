@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -272,12 +273,25 @@ func TestNoInitFunctions(t *testing.T) {
 	}
 }
 
-// load parses every Go file of the module.
+// load returns every Go file of the module. The tests share the result and must not change it.
 func load(t *testing.T) []file {
 	t.Helper()
-	root, err := filepath.Abs("../..")
+	files, err := parseOnce()
 	if err != nil {
 		t.Fatal(err)
+	}
+	if len(files) < 20 {
+		t.Fatalf("found only %d Go files", len(files))
+	}
+	return files
+}
+
+var parseOnce = sync.OnceValues(parseModule)
+
+func parseModule() ([]file, error) {
+	root, err := filepath.Abs("../..")
+	if err != nil {
+		return nil, err
 	}
 	var out []file
 	err = filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
@@ -293,13 +307,7 @@ func load(t *testing.T) []file {
 		out = append(out, f)
 		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if len(out) < 20 {
-		t.Fatalf("found %d Go files below %s", len(out), root)
-	}
-	return out
+	return out, err
 }
 
 func parse(root, path string) (file, error) {

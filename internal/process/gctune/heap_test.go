@@ -62,13 +62,11 @@ var (
 	junk []byte
 )
 
-// cycles allocates garbage and returns how many collections it caused.
-func cycles(bytes int) uint64 {
-	from := metric("/gc/cycles/total:gc-cycles")
+// allocate makes garbage.
+func allocate(bytes int) {
 	for range bytes / (64 << 10) {
 		junk = make([]byte, 64<<10)
 	}
-	return metric("/gc/cycles/total:gc-cycles") - from
 }
 
 // await waits until ok accepts the heap size at which Go must have finished the next collection.
@@ -95,9 +93,10 @@ func tuned(t *testing.T) (tick, stop func()) {
 	before := debug.SetGCPercent(defaultPercent)
 	kept = make([]byte, live)
 	runtime.GC()
-	if n := cycles(64 * mib); n == 0 {
-		t.Fatal("no collection without a floor: the test shows nothing")
-	}
+	from := metric("/gc/cycles/total:gc-cycles")
+	allocate(64 * mib)
+	// Without a floor this starts a collection. It runs concurrently, and counts only when it has finished.
+	await(t, "no collection without a floor", func(uint64) bool { return metric("/gc/cycles/total:gc-cycles") > from })
 	runtime.GC()
 	ctx, cancel := context.WithCancel(t.Context())
 	ticks := make(chan time.Time)
@@ -113,11 +112,11 @@ func TestCollectionStartsShortlyBeforeTheFloor(t *testing.T) {
 	tick, _ := tuned(t)
 	for round := range 2 {
 		from, forced := metric("/gc/cycles/total:gc-cycles"), metric("/gc/cycles/forced:gc-cycles")
-		cycles(64 * mib)
+		allocate(64 * mib)
 		if tick(); metric("/gc/cycles/total:gc-cycles") != from {
 			t.Fatalf("round %d: a collection 32 MiB below the floor", round)
 		}
-		cycles(24 * mib)
+		allocate(24 * mib)
 		tick()
 		if all, own := metric("/gc/cycles/total:gc-cycles")-from, metric("/gc/cycles/forced:gc-cycles")-forced; all != 1 || own != 1 {
 			t.Fatalf("round %d, 8 MiB below the floor: %d collections, %d of them started early; want 1 and 1", round, all, own)
@@ -127,10 +126,10 @@ func TestCollectionStartsShortlyBeforeTheFloor(t *testing.T) {
 
 func TestCollectionOfGoIsNotRepeated(t *testing.T) {
 	tick, _ := tuned(t)
-	cycles(64 * mib)
+	allocate(64 * mib)
 	runtime.GC()
 	from := metric("/gc/cycles/total:gc-cycles")
-	cycles(24 * mib)
+	allocate(24 * mib)
 	if tick(); metric("/gc/cycles/total:gc-cycles") != from {
 		t.Error("memory that was already collected started another collection")
 	}
