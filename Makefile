@@ -23,11 +23,19 @@ export TIMED ?= yes
 check test test-short test-main test-browser-main test-reorg-short test-chaos-short: override TIMED = no
 
 # The three tiers (docs/testing.md).
+# Steps that use one core or mostly wait run two at a time. The Go tests use all cores and run alone.
+IN_PAIRS = --no-print-directory --jobs 2 --output-sync=target TIMED=no
 .PHONY: check test test-all
-check: setup lint check-proto test-short ## lint and the fast tests of every package; run it before each commit; 3 minutes
+check: setup web/node_modules/.installed ## lint and the fast tests of every package; run it before each commit; 3 minutes
+	@$(MAKE) $(IN_PAIRS) lint check-proto
+	@$(MAKE) --no-print-directory test-short
 	@echo "all checks passed"
 
-test: setup build lint check-generated test-go test-web test-contracts test-main test-browser-main test-reorg-short test-chaos-short ## all packages, web, contracts, the main job end to end and in a browser, short chaos and reorg runs; 12 minutes
+test: setup build web/node_modules/.installed ## all packages, web, contracts, the main job end to end and in a browser, short chaos and reorg runs; 12 minutes
+	contracts/install.sh
+	@$(MAKE) $(IN_PAIRS) lint check-generated
+	@$(MAKE) --no-print-directory TIMED=no test-go
+	@$(MAKE) $(IN_PAIRS) test-main test-web test-contracts test-browser-main test-chaos-short test-reorg-short
 	@echo "all tests passed"
 
 test-all: setup build lint test-units check-generated test-unit test-race test-web test-contracts test-tus test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-browser ## every suite that a release must pass, with time limits; needs an idle machine
@@ -357,12 +365,14 @@ SIZE ?= default
 soak: setup build ## VIEWERS=1000 who come and go for T=10m; fails if memory or goroutines grow
 	SOAK=$(or $(T),10m) VIEWERS=$(VIEWERS) $(GO) test -count=1 -timeout 0 -v ./test/faults/soak
 
-.PHONY: lint
-lint: web/node_modules/.installed ## check formatting, Go vet and staticcheck, TypeScript types and Biome
+.PHONY: lint lint-go lint-web
+lint: lint-go lint-web ## check formatting, Go vet and staticcheck, TypeScript types and Biome
+lint-go:
 	@out=$$(gofmt -l $$(git ls-files '*.go')); if [ -n "$$out" ]; then echo "not gofmt-ed:"; echo "$$out"; exit 1; fi
 	$(GO) vet $(PKGS)
 	$(GO) vet -tags edge .
 	$(GO) tool staticcheck $$($(GO) list $(PKGS) | grep -v /contracts/bindings)
+lint-web: web/node_modules/.installed
 	cd web && npm run --silent check
 
 .PHONY: check-proto
