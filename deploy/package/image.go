@@ -176,7 +176,6 @@ func configure(img v1.Image, o options, at time.Time) (v1.Image, error) {
 			"org.opencontainers.image.title":    o.name,
 			"org.opencontainers.image.version":  o.version,
 			"org.opencontainers.image.revision": o.revision,
-			"org.opencontainers.image.source":   "https://github.com/streamgate/streamgate",
 			"org.opencontainers.image.licenses": "Apache-2.0",
 		},
 	}

@@ -12,7 +12,6 @@ description: |
   A node of a StreamGate cluster: an origin that packages videos, an edge that
   serves them to viewers over HTTP/3, a watcher of the chain, a DNS server, or
   all of them. Start with "streamgate cluster init" or "streamgate join".
-homepage: https://github.com/streamgate/streamgate
 license: Apache-2.0
 
 contents:
