@@ -178,7 +178,13 @@ func (p *Process) Signal(s syscall.Signal) { _ = p.cmd.Process.Signal(s) }
 // the program passes to Say.
 func Expect[T any](p *Process, what string, match func(T) bool) T {
 	p.t.Helper()
-	deadline := time.After(Hang)
+	return ExpectWithin(p, Hang, what, match)
+}
+
+// ExpectWithin is Expect for events that the program itself may delay by half of Hang or more.
+func ExpectWithin[T any](p *Process, hang time.Duration, what string, match func(T) bool) T {
+	p.t.Helper()
+	deadline := time.After(hang)
 	for {
 		var line string
 		select {

@@ -263,7 +263,9 @@ func TestReturningNodeGetsTheNewKey(t *testing.T) {
 		t.Errorf("finishing would lock out e: %+v", got)
 	}
 	w.start("e") // with only the old key
-	w.sees("e", names...)
+	// If e is declared dead before the key arrives, it cannot read that and refute it. Its next chance
+	// comes when the others have forgotten it, after 30 s.
+	clustertest.ExpectWithin(w.nodes["e"], 5*clustertest.Hang, "a view of e", func(s output) bool { return slices.Equal(s.Sees, names) })
 	w.sees("w", names...)
 	clustertest.Expect(w.nodes["o"], "e", func(s output) bool { return slices.Equal(s.Sees, names) })
 	if got := w.order("finish", true); got.Rotated == nil || !got.Rotated.Finished {

@@ -67,6 +67,7 @@ type Client struct {
 
 	originLatency, peerLatency latency
 	minHedgeDelay              time.Duration // 0, except in tests on busy machines
+	extraTime                  time.Duration // added to each timeout; 0, except in those tests
 	budget                     budget
 	keys                       keyBatcher
 	closings                   sync.WaitGroup // calls started by KeepClosings
@@ -96,20 +97,20 @@ type httpClient struct {
 
 // renew makes the next call open a new connection. Calls under way continue. Closing idle
 // connections would not be enough, because a busy one is never idle.
-func (h *httpClient) renew() {
+func (h *httpClient) renew(extraTime time.Duration) {
 	if h.tls == nil {
 		return
 	}
-	if old := h.current.Swap(newHTTPClient(h.tls)); old != nil {
+	if old := h.current.Swap(newHTTPClient(h.tls, extraTime)); old != nil {
 		old.CloseIdleConnections()
 	}
 }
 
-func newHTTPClient(tls *tls.Config) *http.Client {
+func newHTTPClient(tls *tls.Config, extraTime time.Duration) *http.Client {
 	tr := &http.Transport{
-		DialContext:     (&net.Dialer{Timeout: dialTimeout}).DialContext,
-		TLSClientConfig: tls.Clone(), ForceAttemptHTTP2: true, TLSHandshakeTimeout: dialTimeout,
-		ResponseHeaderTimeout: attemptTimeout, IdleConnTimeout: 90 * time.Second,
+		DialContext:     (&net.Dialer{Timeout: dialTimeout + extraTime}).DialContext,
+		TLSClientConfig: tls.Clone(), ForceAttemptHTTP2: true, TLSHandshakeTimeout: dialTimeout + extraTime,
+		ResponseHeaderTimeout: attemptTimeout + extraTime, IdleConnTimeout: 90 * time.Second,
 		MaxIdleConnsPerHost: 4, DisableCompression: true,
 		HTTP2: &http.HTTP2Config{SendPingTimeout: 5 * time.Second, PingTimeout: 3 * time.Second},
 	}
@@ -128,8 +129,8 @@ func (c *Client) Close() {
 // Renew drops idle connections, so that the next ones use the current certificate and are made
 // only to nodes that are still trusted.
 func (c *Client) Renew() {
-	c.toOrigins.renew()
-	c.toEdges.renew()
+	c.toOrigins.renew(c.extraTime)
+	c.toEdges.renew(c.extraTime)
 }
 
 // withBeginnings tells an origin that this edge can also serve a video of which only the beginning is ready.
@@ -196,7 +197,7 @@ func (c *Client) ask(ctx context.Context, origin model.Node, method, path string
 }
 
 func (c *Client) askOnce(ctx context.Context, origin model.Node, method, path string, body []byte, read func(io.Reader) error) error {
-	ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
+	ctx, cancel := context.WithTimeout(ctx, attemptTimeout+c.extraTime)
 	defer cancel()
 	req, err := c.request(ctx, method, origin, path, body)
 	if err != nil {

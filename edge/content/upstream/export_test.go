@@ -6,6 +6,12 @@ import "time"
 // call may be under way.
 func (c *Client) SetMinHedgeDelay(d time.Duration) { c.minHedgeDelay = d }
 
+// ExtendTimeouts adds d to every timeout. No call may be under way.
+func (c *Client) ExtendTimeouts(d time.Duration) {
+	c.extraTime = d
+	c.Renew()
+}
+
 // SetAvoidTime sets how long a node that failed is avoided. No call may be under way.
 func (c *Client) SetAvoidTime(d time.Duration) { c.health.avoidTime = d }
 

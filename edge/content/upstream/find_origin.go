@@ -128,7 +128,7 @@ func originAway(op, format string, args ...any) error {
 // find calls ask for one origin after another until one has what is wanted: first the given one,
 // if it is in the cluster, then the others.
 func (c *Client) find(ctx context.Context, op string, first model.NodeName, ask func(context.Context, model.Node) error) error {
-	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	ctx, cancel := context.WithTimeout(ctx, callTimeout+c.extraTime)
 	defer cancel()
 	origins := c.origins.Origins()
 	c.videos.note(origins)

@@ -115,6 +115,7 @@ func (f *fakeCluster) client() *upstream.Client {
 	f.t.Helper()
 	c := f.impatientClient()
 	c.SetMinHedgeDelay(time.Minute)
+	c.ExtendTimeouts(time.Minute)
 	return c
 }
 

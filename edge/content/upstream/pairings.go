@@ -26,7 +26,7 @@ func (c *Client) AddPairing(ctx context.Context, p model.Pairing) error {
 	if len(origins) == 0 {
 		return noOrigin(op)
 	}
-	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	ctx, cancel := context.WithTimeout(ctx, callTimeout+c.extraTime)
 	defer cancel()
 	var others sync.WaitGroup
 	results := make([]error, len(origins))

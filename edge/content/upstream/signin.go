@@ -36,7 +36,7 @@ func (c *Client) consume(ctx context.Context, nonce string, expires time.Time) e
 	if err != nil {
 		return fault.Wrap(op, err)
 	}
-	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	ctx, cancel := context.WithTimeout(ctx, callTimeout+c.extraTime)
 	defer cancel()
 	use := func(origin model.Node) error {
 		begun := time.Now()
@@ -105,7 +105,7 @@ func (c *Client) keepVoucher(ctx context.Context, v model.Voucher, until time.Ti
 // Voucher fails with NotFound only if no origin has it.
 func (c *Client) Voucher(ctx context.Context, id model.VoucherID) (v model.Voucher, err error) {
 	const op = "edge/content/upstream.Voucher"
-	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	ctx, cancel := context.WithTimeout(ctx, callTimeout+c.extraTime)
 	defer cancel()
 	failed := noOrigin(op)
 	for i, origin := range c.byName() {

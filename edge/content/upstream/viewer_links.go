@@ -23,7 +23,7 @@ func (c *Client) ViewerLinks(ctx context.Context, v model.Viewer, end model.Logi
 	if len(origins) == 0 {
 		return nil, false, noOrigin(op)
 	}
-	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	ctx, cancel := context.WithTimeout(ctx, callTimeout+c.extraTime)
 	defer cancel()
 	var wg sync.WaitGroup
 	answers, errs := make([][]model.ViewerLink, len(origins)), make([]error, len(origins))
