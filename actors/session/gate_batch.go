@@ -30,7 +30,7 @@ const (
 type gateQueue struct {
 	mu        sync.Mutex            // guards what follows
 	byGate    map[string]*gateGroup // by the gate's JSON
-	turns     []*gateGroup          // the same lines, next one first
+	turns     []*gateGroup          // the same groups, next one first
 	questions int                   // under way
 	batches   int                   // how many of the questions are batches
 }

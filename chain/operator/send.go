@@ -182,7 +182,7 @@ func (o *Operator) prepare(ctx context.Context, to *common.Address, data []byte)
 	if limit := o.opts.MaxFee; limit != nil && head.BaseFee.Cmp(limit) > 0 {
 		return nil, fault.New(op, fault.Conflict, "the base fee of chain %d is %s, above the cap of %s: wait, or raise --max-fee", o.chain, Gwei(head.BaseFee), Gwei(limit))
 	}
-	// Twice the base fee suffices for five full blocks. Unused gas is not charged.
+	// Twice the base fee suffices for five full blocks. Only the actual base fee is charged.
 	tip = limitFee(tip, o.opts.MaxTip)
 	fee := limitFee(new(big.Int).Add(tip, new(big.Int).Mul(head.BaseFee, big.NewInt(2))), o.opts.MaxFee)
 	return &types.DynamicFeeTx{

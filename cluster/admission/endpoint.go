@@ -96,7 +96,7 @@ func (s *Service) TLS(nodes *tls.Config) *tls.Config {
 			return nodes.GetConfigForClient(hello)
 		}
 		if !s.joinEndpoint.handshakes.Allow() {
-			return nil, errors.New("too many concurrent join requests")
+			return nil, errors.New("too many join requests")
 		}
 		cert, err := s.joinEndpoint.certificate()
 		if err != nil {

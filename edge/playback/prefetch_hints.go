@@ -12,7 +12,7 @@ import (
 const hintSlots = 1 << 12
 
 // prefetchHints limits how often the prefetcher is told that a segment was served, to once a second.
-// The prefetcher prefetches the segments that follow, so one hint is as good as a thousand, and each is
+// It fetches the segments that follow, so one hint is as good as a thousand, and each is
 // a message to an actor. Two segments that share a slot may cause more hints.
 type prefetchHints struct {
 	seed  maphash.Seed

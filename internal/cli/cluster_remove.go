@@ -90,7 +90,7 @@ func (r removal) print(w io.Writer) {
 	if r.WasOrigin {
 		fmt.Fprintln(w, "it was an origin, so whoever has its disk may also have:\n"+
 			"  the admin token: replace it (origin.admin_token_file)\n"+
-			"  the master key and its videos: they can be decrypted permanently\n"+
+			"  the master key and its videos: they can always be decrypted\n"+
 			"  the key of the DNS zone: replace it and the DS record (dns.key_file)")
 	}
 }

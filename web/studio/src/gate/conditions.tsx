@@ -41,14 +41,14 @@ function Row({ c, found, wallets, set }: { c: Condition; found: Found | undefine
   const name = c.kind === 'allow' ? t('{n} people whom you named', { n: c.wallets.length }) : nameOf(found, c.contract);
   return (
     <div class="rule">
-      <p><Translations c={c} found={found} name={name} set={set} /></p>
+      <p><Sentence c={c} found={found} name={name} set={set} /></p>
       {wallets !== undefined && c.kind !== 'allow' && <span class="count">{t('{n} wallets', { n: wallets })}</span>}
       <button type="button" class="plain flush" aria-label={t('Remove {name}', { name })} onClick={() => set()}>{t('Remove')}</button>
     </div>
   );
 }
 
-function Translations({ c, found, name, set }: { c: Condition; found: Found | undefined; name: string; set: (now: Condition) => void }): JSX.Element {
+function Sentence({ c, found, name, set }: { c: Condition; found: Found | undefined; name: string; set: (now: Condition) => void }): JSX.Element {
   switch (c.kind) {
     case 'allow':
       return <>{t('or is one of')} <b>{name}</b></>;
