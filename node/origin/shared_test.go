@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/test/harness/pgtest"
+	"github.com/streamgate/streamgate/test/harness/ports"
 )
 
 func TestOnlyTheLeaderChangesObjects(t *testing.T) {
@@ -97,7 +98,7 @@ func TestOriginStandsByIfPostgreSQLFailsWhenItBeginsToLead(t *testing.T) {
 }
 
 func TestListenerThatWasKeptOpenCloses(t *testing.T) {
-	const addr = "127.0.0.1:0"
+	addr := ports.Addr(t)
 	var d listeners
 	first, err := d.listen(addr)
 	if err != nil {
@@ -105,6 +106,11 @@ func TestListenerThatWasKeptOpenCloses(t *testing.T) {
 	}
 	d.keepOpen()
 	first.Close()
+	waiting, err := net.Dial("tcp", addr)
+	if err != nil {
+		t.Fatalf("a connection between two listeners: %v", err)
+	}
+	defer waiting.Close()
 	next, err := d.listen(addr)
 	if err != nil || next.Addr().String() != first.Addr().String() {
 		t.Fatalf("the next listener is %v (%v), want that of %v", next, err, first.Addr())
