@@ -2,7 +2,7 @@
 # Checks deploy/helm/streamgate for each file in test/release/kubernetes/values and the one in
 # docs/kubernetes.md: lint, Kubernetes' schemas, and the answer of a real kube-apiserver to a dry
 # run. Builds the tools once, into test/artifacts/kubernetes; the API server takes most of the time.
-# QUICK=yes does without it.
+# It needs root; QUICK=yes does without it.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 kubernetes=v1.37.2
@@ -22,12 +22,7 @@ chart() { # COMMAND ARGUMENT...
 }
 
 work=$(mktemp -d)
-pids=()
-finish() {
-	[ ${#pids[@]} -eq 0 ] || { kill "${pids[@]}" 2>/dev/null || true; wait; }
-	rm -rf "$work"
-}
-trap finish EXIT
+trap 'rm -rf "$work"' EXIT
 
 # The values in the instructions for operators, too.
 sed -n "/^cat > values.yml/,/^END/{//d;p}" docs/kubernetes.md >"$work/instructions.yaml"
@@ -62,36 +57,10 @@ if [ ! -x "$tools/usr/bin/etcd" ]; then # taken out of its package, whose instal
 		dpkg-deb --fsys-tarfile etcd-server_*.deb | tar -x ./usr/bin/etcd && rm etcd-server_*.deb)
 fi
 
-free_port() { # FROM
-	local port=$1
-	while (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; do port=$((port + 1)); done
-	echo "$port"
-}
-store=$(free_port 23790)
-peers=$(free_port $((store + 1)))
-api=$(free_port 26443)
-"$tools/usr/bin/etcd" --data-dir "$work/etcd" --listen-client-urls "http://127.0.0.1:$store" --advertise-client-urls "http://127.0.0.1:$store" \
-	--listen-peer-urls "http://127.0.0.1:$peers" --initial-advertise-peer-urls "http://127.0.0.1:$peers" --initial-cluster "default=http://127.0.0.1:$peers" \
-	>"$work/etcd.log" 2>&1 &
-pids+=($!)
-openssl genrsa -out "$work/accounts.key" 2048 2>/dev/null
-token=$(openssl rand -hex 16)
-echo "$token,admin,admin,system:masters" >"$work/tokens.csv"
-"$tools/kube-apiserver" --etcd-servers "http://127.0.0.1:$store" --bind-address 127.0.0.1 --advertise-address 127.0.0.1 --endpoint-reconciler-type none --secure-port "$api" --cert-dir "$work/certs" \
-	--service-cluster-ip-range 10.96.0.0/16 --service-account-issuer https://localhost --service-account-signing-key-file "$work/accounts.key" \
-	--service-account-key-file "$work/accounts.key" --authorization-mode RBAC --token-auth-file "$work/tokens.csv" >"$work/api.log" 2>&1 &
-pids+=($!)
-kubectl() { "$tools/kubectl" --kubeconfig /dev/null --server "https://127.0.0.1:$api" --insecure-skip-tls-verify --token "$token" "$@"; }
-until kubectl get --raw /readyz >/dev/null 2>&1 && kubectl get namespace default >/dev/null 2>&1; do
-	if ! kill -0 "${pids[0]}" 2>/dev/null || ! kill -0 "${pids[1]}" 2>/dev/null || [ $SECONDS -gt 3000 ]; then
-		tail -n 20 "$work/etcd.log" "$work/api.log" >&2
-		exit 1
-	fi
-	sleep 0.3
-done
+mkdir "$work/rendered"
 for values in "${files[@]}"; do
 	name=$(basename "$values" .yaml)
-	echo "== dry run: $name"
-	chart template "$name" deploy/helm/streamgate -f "$values" --namespace default --set monitoring.podMonitor=false,monitoring.alerts=false,recommendations.enabled=false |
-		kubectl apply --server-side --dry-run=server --validate=strict -f -
+	chart template "$name" deploy/helm/streamgate -f "$values" --namespace default \
+		--set monitoring.podMonitor=false,monitoring.alerts=false,recommendations.enabled=false >"$work/rendered/$name.yaml"
 done
+test/harness/netlab/isolate.sh test/release/kubernetes/dry_run.sh "$tools" "$work" "$work"/rendered/*.yaml
