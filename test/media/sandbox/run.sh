@@ -11,7 +11,7 @@ cd "$(dirname "$0")/../../.."
 roots=${ROOTS:-bookworm trixie sid}
 # Tests by package. For origin/media/probe only hostile input, because clips differ between
 # ffmpeg releases.
-declare -A run=([sandbox]="" [probe]="TestHostileUploadsAreRefusedWithAReason|TestOnlyTheUploadedFileIsOpened")
+declare -A run=([sandbox]="" [probe]="TestHostileUploadsAreRefusedWithAReason|TestContainers/only_the_uploaded_file_is_opened")
 if [ -n "${QUICK:-}" ]; then
 	run=([sandbox]="TestCompromisedToolCannotHarmTheMachine|TestRunHasNoNetwork"
 		[probe]="TestHostileUploadsAreRefusedWithAReason/in_the_sandbox")
