@@ -77,7 +77,9 @@ test('a viewer can sign in meanwhile, and the late answer has no effect', async 
   if (answer.ok()) {
     // The late request was sent with alice's login, so its unused session must be closed.
     const { session } = await answer.json();
-    while (!closed.some((url) => url.includes(session))) await h.page.waitForEvent('request', (r) => r.method() === 'DELETE');
+    while (!closed.some((url) => url.includes(session))) {
+      await h.page.waitForEvent('request', (r) => r.method() === 'DELETE').catch(() => assert.fail(`session ${session} is open, closed were ${closed}`));
+    }
     await h.watch.awaitFrames(30);
   }
   const states = await h.page.evaluate((n) => window.observed.states.slice(n).map((s) => s.state), known);

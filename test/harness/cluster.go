@@ -133,6 +133,9 @@ func (c *Cluster) Publish(ctx context.Context, file, title string, gate json.Raw
 		if err := api.Call(ctx, http.MethodGet, path+"/progress", nil, &p); err != nil {
 			return err
 		}
+		if p.State == string(model.Failed) {
+			return fmt.Errorf("%w: %s", wait.ErrPermanent, p.Reason)
+		}
 		if p.State != string(model.Published) {
 			return fmt.Errorf("state %s %s", p.State, p.Reason)
 		}

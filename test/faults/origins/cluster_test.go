@@ -59,6 +59,7 @@ func start(t *testing.T) *site {
 	s.Origin = s.front.url()
 	content := s.bucket.Bucket(t)
 	for _, n := range s.Nodes {
+		s.require(os.RemoveAll(n.Log)) // LOGS may hold those of another run
 		s.require(s.Certify(n, n.Program.Host.Addr, netlab.Driver))
 		c := &n.Config
 		c.Chains, c.Origin.PublicURL, c.Origin.DatabaseFile = []conf.Chain{watched}, s.Origin, s.Path("database")

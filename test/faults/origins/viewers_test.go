@@ -12,10 +12,10 @@ import (
 	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
-// client returns a viewer client with its own connections.
+// client returns a viewer client with its own HTTP/1.1 connections.
 func (s *site) client() viewer.Client {
 	c := s.NewViewer()
-	c.HTTP.Timeout = 40 * time.Second
+	c.HTTP = &http.Client{Timeout: 40 * time.Second, Transport: &http.Transport{TLSClientConfig: s.TLS()}}
 	return c
 }
 

@@ -10,6 +10,7 @@ need() { # COMMAND PACKAGE
 }
 need unshare util-linux
 need ip iproute2
+need nft nftables
 need ping iputils-ping
 need unbound unbound
 need ffmpeg ffmpeg
