@@ -20,13 +20,11 @@ func TestScheduleDependsOnlyOnItsSeed(t *testing.T) {
 }
 
 func TestFaultsEndInTimeAndNeverOverlapInAProcess(t *testing.T) {
-	kinds := map[kind]int{}
 	rapid.Check(t, func(t *rapid.T) {
 		s := plan(rapid.Int64().Draw(t, "seed"))
 		hurt := map[string]bool{}
 		last := time.Duration(0)
 		for _, a := range s.Actions {
-			kinds[a.Kind]++
 			if a.At < last || a.At+a.For > stormEnd {
 				t.Fatalf("%s, after one at %v", a, last)
 			}
@@ -44,6 +42,15 @@ func TestFaultsEndInTimeAndNeverOverlapInAProcess(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestSchedulesContainEveryKindOfFault(t *testing.T) {
+	kinds := map[kind]int{}
+	for seed := range int64(100) {
+		for _, a := range plan(seed).Actions {
+			kinds[a.Kind]++
+		}
+	}
 	for _, k := range []kind{halves, oneWay, link, udpLoss, kill, restart, freeze, watchersGone, blind, blindAll, stall, slowChain, reorg, transfer, rename} {
 		if kinds[k] == 0 {
 			t.Errorf("no schedule contains %s", k)
