@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -114,6 +115,17 @@ func TestReadyLineHasTheDocumentedFields(t *testing.T) {
 	explain(&out, ready{Edges: []string{"https://localhost:8443"}, DNS: "127.0.0.1:8053", Zone: zone, Play: "https://localhost:8443/watch/x"}, "https://localhost:7443/#login=x", 0, "hash")
 	if !strings.Contains(out.String(), "https://localhost:8443/watch/x") || !strings.Contains(out.String(), "dig @127.0.0.1 -p 8053 watch.demo.test ") || strings.Contains(out.String(), "%!") {
 		t.Error(out.String())
+	}
+}
+
+func TestExportLineWorksInAShell(t *testing.T) {
+	var out bytes.Buffer
+	explain(&out, ready{Origin: "https://localhost:7443", CA: "/Ada's $files/ca.pem", AdminToken: "abc", Edges: []string{""}}, "", 0, "")
+	_, line, _ := strings.Cut(out.String(), "  export ")
+	line, _, _ = strings.Cut(line, "\n")
+	got, err := exec.CommandContext(t.Context(), "sh", "-c", line+`; echo "$STREAMGATE_SERVER|$STREAMGATE_CA|$STREAMGATE_TOKEN"`).Output()
+	if want := "https://localhost:7443|/Ada's $files/ca.pem|abc\n"; err != nil || string(got) != want {
+		t.Errorf("got %q, %v; want %q", got, err, want)
 	}
 }
 

@@ -100,6 +100,9 @@ Try it:
   3. Press "Send the pass to bob": the video stops, and the page says why.
   4. Send it back: the video goes on without a new sign-in.
 
+To use the command line with this cluster, paste this into another terminal:
+  export STREAMGATE_SERVER=%s STREAMGATE_CA=%s STREAMGATE_TOKEN=%s
+
 Browsers use HTTP/2 here. To see HTTP/3, start one that trusts the certificate:
   chromium --user-data-dir=%s --ignore-certificate-errors-spki-list=%s \
     --origin-to-force-quic-on=%s %s
@@ -109,6 +112,10 @@ The DNS server sends viewers to the edge of their region. Ask it for one in Amer
 
 Ctrl-C stops everything.
 `, took.Seconds(), studio, r.Play, r.AdminToken, r.Origin, r.RPC, r.TokenID, r.Contract, r.DNS, r.Zone, filepath.Join(r.Data, "logs"),
+		r.Origin, shellWord(r.CA), r.AdminToken,
 		filepath.Join(r.Data, "browser"), spki, strings.TrimPrefix(r.Edges[0], "https://"), r.Play,
 		r.DNS[strings.LastIndexByte(r.DNS, ':')+1:], r.Zone, americanNetwork)
 }
+
+// shellWord quotes text as one word of a POSIX shell.
+func shellWord(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }
