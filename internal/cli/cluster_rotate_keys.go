@@ -29,7 +29,7 @@ func clusterRotateKeysCmd(d Deps, api *apiFlags) *cobra.Command {
 		Long: `Give all nodes a new gossip key and a new cluster secret while they run. Viewers stay signed
 in. Nodes still accept the previous gossip key, so that a node that is down can rejoin. When
 all nodes are up, --finish removes the previous key. If the command is interrupted, run it again
-to continue.`,
+to continue. A cluster secret that is less than an hour old is kept.`,
 		Example: "  streamgate cluster rotate-keys\n  streamgate cluster rotate-keys --finish           # once all nodes are up\n" +
 			"  streamgate cluster rotate-keys --finish --force   # if the nodes that are down will not come back",
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -59,6 +59,9 @@ func (r keyRotation) print(w io.Writer) {
 		return
 	}
 	r.ClusterSecret.print(w)
+	if r.ClusterSecret != nil && r.ClusterSecret.Replaced {
+		fmt.Fprintln(w, "  if it was already replaced within the last hour, that secret was kept")
+	}
 	fmt.Fprintf(w, "%s encrypt with key %s and still accept the previous one\n", counted(len(r.Nodes), "node"), r.Key)
 	if len(r.Away) > 0 {
 		fmt.Fprintf(w, "down: %s; they get the new key when they are back\n", strings.Join(r.Away, ", "))

@@ -80,7 +80,7 @@ func (n gateCount) print(d Deps, asJSON bool) error {
 	if n.Everybody {
 		return nil
 	}
-	text := fmt.Sprintf("%d wallets would pass", n.Wallets)
+	text := counted(int(n.Wallets), "wallet") + " would pass"
 	if n.Reason != "" {
 		text += " (" + n.Reason + ")"
 	}

@@ -65,7 +65,7 @@ func (s *Server) listVideos(w http.ResponseWriter, r *http.Request) error {
 		Creator: creatorFilter(r.Context())}
 	switch {
 	case q.State != "" && !slices.Contains(states, q.State):
-		return fault.At(op, fault.Invalid, "state", "unknown state")
+		return fault.At(op, fault.Invalid, "state", "%.20q: want one of %v", string(q.State), states)
 	case q.Order != "" && !slices.Contains(catalog.Orders, q.Order):
 		return fault.At(op, fault.Invalid, "order", "%.20q: want one of %v", string(q.Order), catalog.Orders)
 	case len(q.Text) > maxSearch:
