@@ -19,6 +19,9 @@ import (
 func disturbed(faults *atomic.Int32) func(http.ResponseWriter, *http.Request, http.Handler) {
 	return func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		kind := rand.IntN(12)
+		if faults.Load() < 10 { // so that every run has enough faults
+			kind %= 6
+		}
 		if kind < 6 {
 			faults.Add(1)
 		}
