@@ -204,13 +204,19 @@ func (e *Engine) Run(ctx context.Context) error {
 	}
 }
 
+// clean deletes expired rows. Like every write, it fails once another node leads.
 func (e *Engine) clean(ctx context.Context) error {
 	for {
+		var deleted int64
 		within, cancel := context.WithTimeout(ctx, queryTimeout)
-		// If a row is renewed meanwhile, PostgreSQL checks only the outer condition again.
-		tag, err := e.connections.Load().all.Exec(within, `DELETE FROM streamgate_rows WHERE expires <= now() AND key IN (SELECT key FROM streamgate_rows WHERE expires <= now() LIMIT $1)`, cleanBatch)
+		err := e.fenced(within, "READ COMMITTED", func(t *txn) error {
+			// If a row is renewed meanwhile, PostgreSQL checks only the outer condition again.
+			tag, err := t.conn.Exec(within, `DELETE FROM streamgate_rows WHERE expires <= now() AND key IN (SELECT key FROM streamgate_rows WHERE expires <= now() LIMIT $1)`, cleanBatch)
+			deleted = tag.RowsAffected()
+			return err
+		})
 		cancel()
-		if err != nil || tag.RowsAffected() < cleanBatch {
+		if err != nil || deleted < cleanBatch {
 			return explain(err)
 		}
 	}

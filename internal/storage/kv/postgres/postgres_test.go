@@ -59,6 +59,9 @@ func TestNoNodeWritesToANewDatabaseBeforeItLeads(t *testing.T) {
 	if err := e.Check(t.Context()); err == nil {
 		t.Error("a node that does not lead passes the check")
 	}
+	if err := e.Clean(t.Context()); err == nil {
+		t.Error("a node that does not lead can delete expired rows")
+	}
 	if err := e.Lead(t.Context(), nil); err != nil || !e.Leads() {
 		t.Errorf("leads %v, %v", e.Leads(), err)
 	}

@@ -36,20 +36,26 @@ func (e *Engine) Update(fn func(kv.Writer) error) error {
 		return err
 	}
 	defer cancel()
-	err = e.begin(ctx, "BEGIN ISOLATION LEVEL SERIALIZABLE; "+e.lock("ROW SHARE")+"; SELECT epoch FROM streamgate_lease", func(t *txn) error {
+	err = e.fenced(ctx, "SERIALIZABLE", func(t *txn) error {
 		t.writes = map[string]*write{}
 		if err := fn(t); err != nil {
 			return err
 		}
 		return t.flush()
 	})
-	if errors.Is(err, errFenced) {
-		e.lose()
-		return errLost()
-	}
 	if isConflict(err) {
 		time.Sleep(rand.N(maxPause))
 		return kv.ErrConflict
+	}
+	return err
+}
+
+// fenced runs fn in a transaction that only the leader can begin, and that a takeover waits for.
+func (e *Engine) fenced(ctx context.Context, isolation string, fn func(*txn) error) error {
+	err := e.begin(ctx, "BEGIN ISOLATION LEVEL "+isolation+"; "+e.lock("ROW SHARE")+"; SELECT epoch FROM streamgate_lease", fn)
+	if errors.Is(err, errFenced) {
+		e.lose()
+		return errLost()
 	}
 	return err
 }
