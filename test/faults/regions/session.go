@@ -2,11 +2,14 @@ package main
 
 import (
 	"context"
+	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
 	"time"
 
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/viewer"
 )
@@ -24,7 +27,7 @@ func (v *player) open(ctx context.Context) error {
 			return fmt.Errorf("login: %w", refusal(err))
 		}
 	}
-	if v.current, err = v.client(2*deadAfter).Open(ctx, v.edge, v.token, v.video); err != nil {
+	if v.current, err = v.admitted(ctx); err != nil {
 		if viewer.Status(err) == http.StatusUnauthorized {
 			v.token = ""
 		}
@@ -44,6 +47,23 @@ func (v *player) open(ctx context.Context) error {
 	defer v.mu.Unlock()
 	v.tally.sessions++
 	return nil
+}
+
+// admitted opens a session. If the edge takes no new viewers, it tries those that the refusal names, as
+// the watch page does.
+func (v *player) admitted(ctx context.Context) (viewer.Session, error) {
+	c := v.client(2 * deadAfter)
+	s, err := c.Open(ctx, v.edge, v.token, v.video)
+	var p fault.Problem
+	if refused, ok := errors.AsType[*viewer.StatusError](err); !ok || json.Unmarshal(refused.Body, &p) != nil {
+		return s, err
+	}
+	for _, edge := range p.Edges {
+		if s, err = c.Open(ctx, edge, p.Token, v.video); err == nil {
+			break
+		}
+	}
+	return s, err
 }
 
 // client returns a client that uses the browser's connections, with a timeout for each request.
