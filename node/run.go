@@ -110,45 +110,58 @@ func takeRoles(ctx context.Context, c *conf.Config, log *zap.Logger, roles []Rol
 	return build, nil
 }
 
-func run(ctx context.Context, c conf.Config, log *zap.Logger, version string, roles []Role) error {
+// assemble builds the node and its roles. No service runs yet.
+func assemble(ctx context.Context, c conf.Config, log *zap.Logger, version string, roles []Role) (*node, error) {
 	if err := checkRoles(c.Roles, roles); err != nil {
-		return err
+		return nil, err
 	}
 	for _, r := range roles {
 		if r.Settings == nil || !c.Has(r.Name) {
 			continue
 		}
 		if err := r.Settings(&c); err != nil {
-			return fmt.Errorf("role %s: %w", r.Name, err)
+			return nil, fmt.Errorf("role %s: %w", r.Name, err)
 		}
 	}
 	build, err := takeRoles(ctx, &c, log, roles)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	base, parts, err := newBase(ctx, c, log, version)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	for _, build := range build {
 		p, err := build(ctx, base)
 		parts.Add(p)
-		if errors.Is(err, ErrChanged) {
+		if err != nil && (errors.Is(err, ErrChanged) || ctx.Err() != nil) {
 			parts.close(log)
 		}
 		if err != nil {
-			return err
+			return nil, err
 		}
 	}
 	n := &node{Base: base, parts: parts}
 	if err := n.addCommon(); err != nil {
-		return err
+		return nil, err
 	}
 	for _, check := range n.parts.Checks {
 		n.Health.Add(check)
 	}
+	return n, nil
+}
+
+func run(ctx context.Context, c conf.Config, log *zap.Logger, version string, roles []Role) error {
+	n, err := assemble(ctx, c, log, version, roles)
+	if err != nil && ctx.Err() != nil { // the error only reports the interruption
+		log.Info("node stopped while starting")
+		return nil
+	}
+	if err != nil {
+		return err
+	}
 	group := n.parts.group(log)
-	log.Info("node starting", zap.Any("roles", c.Roles), zap.String("region", c.Node.Region), zap.String("version", version))
+	log.Info("node starting", zap.Any("roles", n.Conf.Roles), zap.String("region", c.Node.Region), zap.String("version", version))
 	ctx, release := n.drainOnStop(ctx)
 	defer release()
 	return group.Run(ctx)

@@ -8,6 +8,7 @@ import (
 
 	"go.uber.org/zap"
 
+	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -19,6 +20,25 @@ func TestRoleThatWasNotBuiltIsRefused(t *testing.T) {
 	}
 	if err := checkRoles([]model.Role{model.EdgeRole, model.OriginRole}, built); fault.KindOf(err) != fault.Unsupported {
 		t.Errorf("origin on a build for edges: %v, want Unsupported", err)
+	}
+}
+
+func TestNodeThatIsStoppedWhileStartingEndsWithoutAnError(t *testing.T) {
+	c := conf.Config{Roles: []model.Role{model.OriginRole}}
+	broken := errors.New("cannot isolate ffmpeg")
+	for _, stopped := range []bool{false, true} {
+		ctx, stop := context.WithCancel(t.Context())
+		defer stop()
+		take := func(context.Context, conf.Config, *zap.Logger) (bool, error) {
+			if stopped {
+				stop()
+			}
+			return false, broken
+		}
+		err := run(ctx, c, zap.NewNop(), "test", []Role{{Name: model.OriginRole, Take: take}})
+		if stopped && err != nil || !stopped && !errors.Is(err, broken) {
+			t.Errorf("stopped %v: %v", stopped, err)
+		}
 	}
 }
 
