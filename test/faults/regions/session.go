@@ -55,7 +55,7 @@ func (v *player) admitted(ctx context.Context) (viewer.Session, error) {
 	c := v.client(2 * deadAfter)
 	s, err := c.Open(ctx, v.edge, v.token, v.video)
 	var p fault.Problem
-	if refused, ok := errors.AsType[*viewer.StatusError](err); !ok || json.Unmarshal(refused.Body, &p) != nil {
+	if refused, ok := errors.AsType[*viewer.StatusError](err); !ok || v.insists || json.Unmarshal(refused.Body, &p) != nil {
 		return s, err
 	}
 	for _, edge := range p.Edges {

@@ -100,6 +100,7 @@ func (w *world) showJoining(ctx context.Context) error {
 	}
 	row("the DNS servers answer with the new edge", answered.Sub(began))
 	s := w.newcomer(newPlace)
+	s.insists = true // the new edge may still be waiting for the chain's head
 	if err := w.sit(ctx, s); err != nil {
 		return err
 	}

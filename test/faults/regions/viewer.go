@@ -25,6 +25,7 @@ type player struct {
 	host     host
 	resolver netip.Addr
 	byHTTPS  bool // reads HTTPS records; otherwise only addresses
+	insists  bool // retries the edge that DNS names, although its refusal names others
 	video    string
 	wallet   *viewer.Wallet // nil for a public video
 	token    string         // of its login, kept as browsers keep the cookie
