@@ -14,7 +14,7 @@ import (
 
 func clusterMembersCmd(d Deps, api *apiFlags) *cobra.Command {
 	return &cobra.Command{Use: "members", Aliases: []string{"list"}, Args: cobra.NoArgs,
-		Short:   "List the nodes with role, region, load, version and their view of the cluster and chains",
+		Short: "List the nodes with role, region, load, version and their view of the cluster and chains",
 		Long: `List the nodes of the cluster. LOAD is the machine's load average, SESSIONS the number of open
 sessions, and VIEWERS says whether new viewers are sent to an edge. VIEW is how many nodes a node
 sees, and CHAINS the newest block that it knows of each chain.`,
