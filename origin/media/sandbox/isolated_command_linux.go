@@ -15,12 +15,17 @@ import (
 // environment is the whole environment of a run.
 var environment = []string{"PATH=/usr/local/bin:/usr/bin:/bin", "HOME=/tmp", "LC_ALL=C", "MALLOC_ARENA_MAX=" + heaps}
 
+// reaper is the first process inside bubblewrap. bubblewrap exits without waiting for its own first process, so the
+// kernel would not add the tool's CPU time to it; with --as-pid-1 it waits. The tool itself must not be that process,
+// because it could then clear its death signal and outlive the run.
+var reaper = []string{"/bin/sh", "-c", `"$@"; exit $?`, "sh"}
+
 // command prepares the process. The caller connects its pipes.
 func (b *Box) command(ctx context.Context, j Job) (*exec.Cmd, error) {
 	line := append([]string{b.tools[j.Tool]}, j.Args...)
 	attr := &syscall.SysProcAttr{Setsid: true, Pdeathsig: syscall.SIGKILL}
 	if b.how == Bubblewrap {
-		line = slices.Concat(j.Limits.prlimit(), wrap(j, line[0]), line)
+		line = slices.Concat(j.Limits.prlimit(), wrap(j, line[0]), reaper, line)
 		if inheritsCapabilities() {
 			line = append([]string{"setpriv", "--ambient-caps=-all"}, line...)
 		}
@@ -61,7 +66,7 @@ func inheritsCapabilities() bool {
 // wrap returns the bubblewrap command for an otherwise empty file system with /usr, the tool, the
 // source and the output folder.
 func wrap(j Job, tool string) []string {
-	line := []string{"bwrap", "--unshare-all", "--die-with-parent", "--new-session", "--clearenv", "--cap-drop", "ALL",
+	line := []string{"bwrap", "--unshare-all", "--as-pid-1", "--die-with-parent", "--new-session", "--clearenv", "--cap-drop", "ALL",
 		"--ro-bind", "/usr", "/usr", "--symlink", "usr/bin", "/bin", "--symlink", "usr/lib", "/lib",
 		"--symlink", "usr/lib64", "/lib64", "--ro-bind-try", "/etc/alternatives", "/etc/alternatives",
 		"--ro-bind-try", "/etc/ld.so.cache", "/etc/ld.so.cache", "--proc", "/proc", "--dev", "/dev", "--tmpfs", "/tmp",

@@ -121,7 +121,11 @@ func (b *Box) run(ctx context.Context, j Job) (cpu time.Duration, err error) {
 	}
 	said := &tail{}
 	cmd.Stdout, cmd.Stderr = j.Stdout, said
-	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
+	var beforeKill time.Duration // Wait returns after Cancel
+	cmd.Cancel = func() error {
+		beforeKill = cpuOfTree(cmd.Process.Pid) // a killed process does not collect the times of its children
+		return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL)
+	}
 	cmd.WaitDelay = killAfter
 	if err := cmd.Start(); err != nil {
 		return 0, fault.As("origin/media/sandbox.run", fault.Unavailable, err)
@@ -139,7 +143,7 @@ func (b *Box) run(ctx context.Context, j Job) (cpu time.Duration, err error) {
 	cancel(nil)
 	<-watched
 	if ps := cmd.ProcessState; ps != nil {
-		cpu = ps.UserTime() + ps.SystemTime()
+		cpu = max(ps.UserTime()+ps.SystemTime(), beforeKill)
 	}
 	text := said.String()
 	if j.Source != "" {
@@ -166,7 +170,7 @@ func verdict(ctx context.Context, why, err error, j Job, cpu time.Duration, said
 	} else {
 		f.Code = exit.ExitCode()
 		f.Limit = limitOf(exit)
-		if f.Limit == "" && cpu+time.Second >= j.Limits.CPU {
+		if f.Limit == "" && reached(cpu, j.Limits.CPU) {
 			f.Limit = "cpu" // ffmpeg catches SIGXCPU and exits with 255, or it was killed at the hard limit
 		}
 	}

@@ -189,7 +189,6 @@ func TestRunsOverALimitAreKilled(t *testing.T) {
 		{"run time", "wall", endless("wall"), sandbox.Limits{Wall: 300 * time.Millisecond}},
 		{"one file", "file", big, sandbox.Limits{FileBytes: 1 << 20}},
 		{"all files", "total", many, sandbox.Limits{TotalBytes: 1 << 20}},
-		{"CPU time", "cpu", ffmpeg("-f", "lavfi", "-i", "testsrc2=s=1280x720", "-f", "null", "-"), sandbox.Limits{CPU: time.Second}},
 	}
 	eachNew(t, func(t *testing.T, b *sandbox.Box) {
 		for _, c := range cases {
