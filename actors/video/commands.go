@@ -95,10 +95,7 @@ func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 	case uploadCompleted:
 		return uploaded(v, e.Upload)
 	case uploadEnded:
-		if v.State != model.Uploading || v.Upload != e.Upload {
-			return nil, nil
-		}
-		v.State, v.Upload = model.Created, ""
+		return withoutUpload(v, e.Upload), nil
 	}
 	return &v, nil
 }
@@ -156,4 +153,21 @@ func uploaded(v model.Video, upload string) (*model.Video, error) {
 	}
 	v.State, v.Upload = model.Uploaded, upload
 	return &v, nil
+}
+
+// withoutUpload gives up an unfinished upload, or the file of a failed video unless viewers can watch its beginning.
+// It returns nil if nothing changes.
+func withoutUpload(v model.Video, upload string) *model.Video {
+	switch {
+	case v.Upload != upload:
+		return nil
+	case v.State == model.Uploading:
+		v.State = model.Created
+	case v.State == model.Failed && !v.Playable:
+		v.Plan, v.Done, v.Beginning = nil, nil, nil
+	default:
+		return nil
+	}
+	v.Upload = ""
+	return &v
 }

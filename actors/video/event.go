@@ -39,9 +39,9 @@ type (
 	packProgressed  struct{ Done, Total int }
 	uploadMoved     struct{ Offset, Size int64 }
 	// ticked reports that the time given by State.nextTick has come; idleChecked comes every few
-	// seconds.
+	// seconds. If the origin is crowded, an actor without work retires at once.
 	ticked      struct{}
-	idleChecked struct{}
+	idleChecked struct{ Crowded bool }
 	// timeCame reports that it is time to publish the video.
 	timeCame struct{}
 )
@@ -63,7 +63,7 @@ type (
 	erase           struct{}
 	uploadStarted   struct{ Upload string }
 	uploadCompleted struct{ Upload string }
-	uploadEnded     struct{ Upload string } // before it was complete
+	uploadEnded     struct{ Upload string } // before it was complete, or after the video failed
 )
 
 func (loaded) event()          {}
@@ -143,7 +143,7 @@ type (
 		Chunks []model.Chunk
 	}
 	cancel struct{}
-	// tidy removes what a packaged video no longer needs, and remove everything of a deleted one.
+	// tidy removes the upload and the chunks that a video no longer needs, and remove everything of a deleted one.
 	tidy    struct{ Video model.Video }
 	remove  struct{ Video model.Video }
 	publish struct{ Progress model.Progress }

@@ -63,14 +63,21 @@ func (s *Videos) Retry(ctx context.Context, id model.VideoID) (model.Video, erro
 	return s.command(ctx, "actors/video.Retry", id, retry{})
 }
 
-// Delete deletes a video, and then its files. It fails with NotFound if there is none.
+// Delete deletes a video and ends its uploads. Its other files are removed in the background. It fails with NotFound
+// if there is no such video.
 func (s *Videos) Delete(ctx context.Context, id model.VideoID) error {
 	v, err := s.command(ctx, "actors/video.Delete", id, erase{})
-	if err == nil && v.Replacement != "" {
-		if err := s.Delete(ctx, v.Replacement); err != nil && fault.KindOf(err) != fault.NotFound {
-			return err
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), catalogTime)
+	defer cancel()
+	if v.Replacement != "" {
+		if err = s.Delete(ctx, v.Replacement); err != nil && fault.KindOf(err) == fault.NotFound {
+			err = nil
 		}
 	}
+	_ = s.ports.Janitor.EndUploads(ctx, id) // Janitor.Remove repeats it, and logs a failure
 	return err
 }
 
@@ -91,7 +98,7 @@ func (s *Videos) UploadCompleted(ctx context.Context, id model.VideoID, upload s
 	return s.command(ctx, "actors/video.UploadCompleted", id, uploadCompleted{upload})
 }
 
-// UploadEnded reports that an upload ended before it was complete.
+// UploadEnded reports that an upload ended before it was complete, or that a failed video is to give up its file.
 func (s *Videos) UploadEnded(ctx context.Context, id model.VideoID, upload string) (model.Video, error) {
 	return s.command(ctx, "actors/video.UploadEnded", id, uploadEnded{upload})
 }

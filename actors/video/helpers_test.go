@@ -32,7 +32,7 @@ type fakePorts struct {
 	packs             int
 	discarding        bool
 	tidied            []model.VideoID
-	removed           []model.VideoID
+	removed, ended    []model.VideoID
 	shared, forgotten []string
 }
 
@@ -211,6 +211,13 @@ func (h *fakePorts) Tidy(_ context.Context, v model.Video) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.tidied = append(h.tidied, v.ID)
+	return nil
+}
+
+func (h *fakePorts) EndUploads(_ context.Context, id model.VideoID) error {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.ended = append(h.ended, id)
 	return nil
 }
 

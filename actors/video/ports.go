@@ -54,7 +54,7 @@ type Packager interface {
 
 // Janitor decides which content is kept. All methods may be repeated.
 type Janitor interface {
-	// Tidy removes what a packaged video no longer needs: the upload and the chunks.
+	// Tidy removes the upload and the chunks of a video that is packaged, or has given up that file.
 	Tidy(ctx context.Context, v model.Video) error
 	// Share lets a video use the content that was packaged for another record.
 	Share(ctx context.Context, from, to model.VideoID) error
@@ -62,6 +62,8 @@ type Janitor interface {
 	Forget(ctx context.Context, v model.Video, roots []string) error
 	// Discard removes the beginning of a file that v had before the one that is uploaded now. It stops when ctx ends.
 	Discard(ctx context.Context, v model.Video, beginning *model.Manifest) error
+	// EndUploads ends the uploads of a video that was deleted from the catalog.
+	EndUploads(ctx context.Context, id model.VideoID) error
 	// Remove removes everything of a video that was deleted from the catalog.
 	Remove(ctx context.Context, v model.Video) error
 }

@@ -81,7 +81,7 @@ func (s *State) apply(now time.Time, e event) []effect {
 	case timeCame:
 		out = s.timeCame(now)
 	case idleChecked:
-		if s.isIdle(now) {
+		if s.isIdle(now, e.Crowded) {
 			return []effect{retire{}}
 		}
 		return nil
@@ -120,10 +120,10 @@ func (s *State) tick(now time.Time) []effect {
 	return nil
 }
 
-func (s *State) isIdle(now time.Time) bool {
+func (s *State) isIdle(now time.Time, crowded bool) bool {
 	switch s.v.State {
 	case model.Created, model.Uploading, model.Packaged, model.Published, model.Failed:
-		return s.draft == nil && !s.stepping && !s.growth.underWay && now.Sub(s.lastEvent) >= idleFor
+		return s.draft == nil && !s.stepping && !s.growth.underWay && (crowded || now.Sub(s.lastEvent) >= idleFor)
 	}
 	return false
 }
@@ -153,11 +153,15 @@ func (s *State) saved(now time.Time, v model.Video) []effect {
 		return []effect{answer{}, remove{s.v}, retire{Gone: true}}
 	}
 	gone, begun := forgotten(s.v.Previous, v.Previous), s.v.Beginning
+	before := s.v
 	s.v = v
 	var out []effect
 	if s.answerAfterSave {
 		s.answerAfterSave, s.draftBefore = false, nil
 		out = append(out, answer{})
+	}
+	if before.State == model.Failed && before.Upload != "" && before.Upload != v.Upload {
+		out = append(out, tidy{before})
 	}
 	if len(gone) > 0 {
 		out = append(out, forget{v, gone})

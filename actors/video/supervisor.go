@@ -19,6 +19,8 @@ const (
 	sweepEvery  = 10 * time.Second // how often idle actors are looked for
 	listEvery   = 30 * time.Second // how often unfinished videos without an actor are looked for
 	maxLive     = 10_000
+	// maxIdle is how many actors may wait for their next command, so that edits cannot crowd out videos with work.
+	maxIdle = maxLive / 2
 	// If a video's actor panics more often than this, it stays down until the next sweep.
 	maxPanics    = 3
 	panicsWithin = time.Minute
@@ -146,6 +148,9 @@ func (s *Videos) send(id model.VideoID, m any) (*actor.PID, error) {
 	}
 	if m != nil {
 		s.root.Send(pid, m)
+		if _, ok := m.(command); ok && len(s.pids) > maxIdle {
+			s.root.Send(pid, message{idleChecked{Crowded: true}})
+		}
 	}
 	return pid, nil
 }

@@ -38,7 +38,7 @@ func (s *Server) exportVideo(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	release, err := s.acquireArchiveSlot()
+	release, err := s.acquireArchiveSlot(r.Context())
 	if err != nil {
 		return err
 	}
@@ -66,7 +66,7 @@ func (s *Server) importVideo(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	release, err := s.acquireArchiveSlot()
+	release, err := s.acquireArchiveSlot(r.Context())
 	if err != nil {
 		return err
 	}
@@ -89,10 +89,14 @@ func (s *Server) recipient(w http.ResponseWriter, _ *http.Request) error {
 	return rest.Send(w, http.StatusOK, map[string]string{"recipient": s.Archive.Recipient()})
 }
 
-// acquireArchiveSlot claims one of the maxArchives slots, or answers 429.
-func (s *Server) acquireArchiveSlot() (release func(), err error) {
+// acquireArchiveSlot claims one of the maxArchives slots, or answers 429. Test keys leave half of them to the team.
+func (s *Server) acquireArchiveSlot(ctx context.Context) (release func(), err error) {
 	select {
 	case s.archives <- struct{}{}:
+		if IsTestKey(ctx) && len(s.archives) > maxArchives/2 {
+			<-s.archives
+			return nil, fault.New("origin/api.acquireArchiveSlot", fault.TooMany, "test keys can export only while fewer than %d exports and imports are running: try again later", maxArchives/2)
+		}
 		return func() { <-s.archives }, nil
 	default:
 		return nil, fault.New("origin/api.acquireArchiveSlot", fault.TooMany, "%d exports and imports are running: try again when one has finished", maxArchives)

@@ -57,7 +57,7 @@ func (s *Server) importArchive(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	release, err := s.acquireArchiveSlot()
+	release, err := s.acquireArchiveSlot(r.Context())
 	if err != nil {
 		return err
 	}

@@ -71,7 +71,7 @@ func (s *Server) once(h rest.Handler, of fingerprint) rest.Handler {
 		if err != nil {
 			return err
 		}
-		key = Caller(r.Context()).Actor() + "\n" + key
+		key = replyKey(r.Context(), key)
 		was, err := s.Replies.Reserve(r.Context(), key, sum)
 		if err != nil {
 			return err
@@ -88,6 +88,9 @@ func (s *Server) once(h rest.Handler, of fingerprint) rest.Handler {
 		return buf.flush()
 	}
 }
+
+// replyKey is the name under which the answer to a caller's Idempotency-Key is stored.
+func replyKey(ctx context.Context, key string) string { return Caller(ctx).Actor() + "\n" + key }
 
 // settle stores the answer of a request that succeeded. After a failure it frees the key for the next attempt.
 func (s *Server) settle(ctx context.Context, key string, sum [32]byte, b *buffered, failed error) {

@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/media/container"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
@@ -32,9 +33,23 @@ func (s *Server) uploads(w http.ResponseWriter, r *http.Request) error {
 	ctx, cancel := context.WithCancel(r.Context())
 	defer cancel()
 	defer context.AfterFunc(s.stop, cancel)()
-	s.Uploads.ServeHTTP(w, r.WithContext(ctx))
+	s.Uploads.ServeHTTP(w, r.WithContext(upload.WithSender(ctx, s.sender(r))))
 	return nil
 }
+
+// sender describes the caller for the tus server.
+func (s *Server) sender(r *http.Request) upload.Sender {
+	who := Caller(r.Context())
+	if who.Kind != account.Link {
+		return upload.Sender{Manager: !who.Test && who.May(account.VideosWrite)}
+	}
+	// In a creation, viaLink has named the link's video.
+	id, err := base64.StdEncoding.DecodeString(uploadMetadata(r, "video"))
+	return upload.Sender{Test: err == nil && len(id) > 0 && s.checkTestVideo(r.Context(), model.VideoID(id)) == nil}
+}
+
+// IsTestKey reports whether the caller of ctx is a test key.
+func IsTestKey(ctx context.Context) bool { return Caller(ctx).Test }
 
 // createUpload is uploads with an Idempotency-Key, which works for creations without bytes: a
 // client that missed the answer gets the same upload again.
@@ -57,5 +72,26 @@ func (s *Server) createUpload(w http.ResponseWriter, r *http.Request) error {
 	if r.ContentLength != 0 {
 		return s.uploads(w, r)
 	}
+	if key := r.Header.Get("Idempotency-Key"); key != "" && len(key) <= maxIdempotencyKey && Caller(r.Context()).Kind == account.Link {
+		return s.oncePerLink(w, r, key)
+	}
 	return s.once(s.uploads, uploadFingerprint)(w, r)
+}
+
+// oncePerLink is once with one stored answer for each link, so that a visitor cannot fill the database with keys.
+// Only the newest is of use, because each upload ends the one before.
+func (s *Server) oncePerLink(w http.ResponseWriter, r *http.Request, key string) error {
+	const slot = "newest"
+	r.Header.Set("Idempotency-Key", slot)
+	create := s.once(s.uploads, func(http.ResponseWriter, *http.Request) ([32]byte, error) {
+		return digest(key, r.Header.Get("Upload-Length"), r.Header.Get("Upload-Metadata")), nil
+	})
+	err := create(w, r)
+	if err == nil || fault.KindOf(err) != fault.Unsupported { // Unsupported: the answer is to another request
+		return err
+	}
+	if err := s.Replies.Release(r.Context(), replyKey(r.Context(), slot)); err != nil {
+		return err
+	}
+	return create(w, r)
 }

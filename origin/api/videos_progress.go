@@ -46,6 +46,9 @@ func (s *Server) events(w http.ResponseWriter, r *http.Request) error {
 	select {
 	case s.streams <- struct{}{}:
 		defer func() { <-s.streams }()
+		if limit := max(1, cap(s.streams)/2); IsTestKey(r.Context()) && len(s.streams) > limit { // the rest is for the team
+			return fault.New("origin/api.events", fault.TooMany, "test keys can open an event stream only while fewer than %d are open: try again later", limit)
+		}
 	default:
 		return fault.New("origin/api.events", fault.TooMany, "the limit of %d open event streams is reached", cap(s.streams))
 	}

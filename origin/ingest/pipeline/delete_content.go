@@ -2,7 +2,9 @@ package pipeline
 
 import (
 	"context"
+	"errors"
 	"os"
+	"time"
 
 	"go.uber.org/zap"
 
@@ -10,29 +12,59 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// Tidy removes the upload and the chunks of a packaged video.
+// removeTimeout is the time limit for removing what a step wrote after its video was deleted.
+const removeTimeout = time.Minute
+
+// Tidy removes the upload and the chunks of a video that is packaged, or has given up that file.
 func (p *Pipeline) Tidy(ctx context.Context, v model.Video) error {
-	if err := os.RemoveAll(p.chunks(v.ID)); err != nil {
-		return fault.As("origin/ingest/pipeline.Tidy", fault.Internal, err)
-	}
+	err := p.removeChunks(v.ID)
 	if v.Upload == "" {
-		return nil
+		return err
 	}
-	return p.Uploads.Remove(ctx, v.Upload)
+	return errors.Join(err, p.Uploads.Remove(ctx, v.Upload))
 }
 
-// Remove removes everything that is stored for a deleted video.
+func (p *Pipeline) removeChunks(id model.VideoID) error {
+	return fault.As("origin/ingest/pipeline.removeChunks", fault.Internal, os.RemoveAll(p.chunks(id)))
+}
+
+// EndUploads ends and removes all uploads of a deleted video.
+func (p *Pipeline) EndUploads(ctx context.Context, id model.VideoID) error {
+	return p.Uploads.RemoveAll(ctx, id)
+}
+
+// Remove removes everything that is stored for a deleted video. A part that fails does not hold up the others.
 func (p *Pipeline) Remove(ctx context.Context, v model.Video) error {
-	if err := p.Tidy(ctx, v); err != nil {
-		return err
+	uploads, chunks := p.EndUploads(ctx, v.ID), p.removeChunks(v.ID)
+	_, content := p.removeContent(ctx, v.ID)
+	return errors.Join(uploads, chunks, content)
+}
+
+// removeContent removes a deleted video's captions, keys and blobs. The blobs go last, because RemoveOrphans finds the
+// video by them.
+func (p *Pipeline) removeContent(ctx context.Context, id model.VideoID) (blobs int, err error) {
+	if err := errors.Join(p.Catalog.KeepTexts(ctx, id), p.Keys.Drop(ctx, id)); err != nil {
+		return 0, err
 	}
-	if _, err := p.Store.Drop(ctx, v.ID); err != nil {
-		return err
+	return p.Store.Drop(ctx, id)
+}
+
+// deleted reports whether the catalog has no such video. It needs no query.
+func (p *Pipeline) deleted(id model.VideoID) bool {
+	_, err := p.Catalog.Title(id)
+	return err != nil && fault.KindOf(err) == fault.NotFound
+}
+
+// removeLate follows a step that writes. If the video was deleted meanwhile, the step may have written after Remove.
+func (p *Pipeline) removeLate(ctx context.Context, id model.VideoID) {
+	if !p.deleted(id) {
+		return
 	}
-	if err := p.Catalog.KeepTexts(ctx, v.ID); err != nil {
-		return err
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), removeTimeout)
+	defer cancel()
+	if err := p.Remove(ctx, model.Video{ID: id}); err != nil {
+		p.Log.Warn("files of a deleted video not removed yet", zap.String("video", string(id)), zap.Error(err))
 	}
-	return p.Keys.Drop(ctx, v.ID)
 }
 
 // Share lets a video use the content that was packaged for another record.
@@ -86,10 +118,10 @@ func (p *Pipeline) RemoveOrphans(ctx context.Context) error {
 		return err
 	}
 	for _, id := range owners { // of all videos: Get would read their manifests, which are large
-		if _, err := p.Catalog.Title(id); err == nil || fault.KindOf(err) != fault.NotFound {
+		if !p.deleted(id) {
 			continue
 		}
-		dropped, err := p.Store.Drop(ctx, id)
+		dropped, err := p.removeContent(ctx, id)
 		if err != nil {
 			return err
 		}

@@ -15,6 +15,7 @@ import (
 // Grow packs what is finished from the beginning of a video, after what v.Beginning has, so that viewers can watch it
 // while the rest is transcoded.
 func (p *Pipeline) Grow(ctx context.Context, v model.Video) (*model.Manifest, error) {
+	defer p.removeLate(ctx, v.ID)
 	tracks, err := encode.OpenPart(*v.Plan, p.chunks(v.ID), begun(v), v.Plan.Ready(v.Done))
 	if err != nil {
 		return nil, err

@@ -12,6 +12,7 @@
 //
 // Each step can be repeated, so a video can resume after a crash. actors/video records the result of each step, and
 // decides together with actors/transcode when and where the next one runs. It also publishes the video.
+// Sweeper removes what a crash or a failed removal left behind.
 package pipeline
 
 import (
@@ -24,6 +25,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/media/caption"
 	"github.com/streamgate/streamgate/origin/media/encode"
@@ -36,6 +38,7 @@ import (
 type Catalog interface {
 	Get(ctx context.Context, id model.VideoID) (model.Video, error)
 	Title(id model.VideoID) (string, error)
+	List(ctx context.Context, q catalog.ListQuery) (catalog.Page, error)
 	// Text returns captions that a creator uploaded, and KeepTexts deletes all others of the video.
 	Text(ctx context.Context, id model.VideoID, revision string) ([]byte, error)
 	KeepTexts(ctx context.Context, id model.VideoID, revisions ...string) error
@@ -63,7 +66,10 @@ type Keys interface {
 type Uploads interface {
 	// Await returns an upload whose file can be read.
 	Await(ctx context.Context, id string) (upload.Info, error)
+	List() []upload.Info
+	Exists(id string) bool
 	Remove(ctx context.Context, id string) error
+	RemoveAll(ctx context.Context, video model.VideoID) error
 }
 
 // Prober checks uploaded files; *probe.Prober implements it.
@@ -134,6 +140,7 @@ func (p *Pipeline) Plan(src model.Source) (model.Plan, error) { return ladder.Pl
 
 // RunChunk encodes one chunk.
 func (p *Pipeline) RunChunk(ctx context.Context, id model.VideoID, plan model.Plan, c model.Chunk, progress func(done, total int)) error {
+	defer p.removeLate(ctx, id)
 	v, err := p.Catalog.Get(ctx, id)
 	if err != nil {
 		return err
@@ -156,6 +163,7 @@ func (p *Pipeline) On(t Transcoder) *Pipeline {
 // Pack encrypts the finished chunks of a video and stores them together with its captions and a poster. If these cannot be
 // made, the video has none.
 func (p *Pipeline) Pack(ctx context.Context, v model.Video, progress func(done, total int)) (*model.Manifest, error) {
+	defer p.removeLate(ctx, v.ID)
 	path, err := p.source(ctx, v)
 	if err != nil {
 		return nil, err

@@ -11,6 +11,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/ingest/pipeline"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/media/encode"
@@ -21,12 +22,22 @@ import (
 type origin struct {
 	pipeline.Store // methods that the tests do not call
 	pipeline.Keys
-	owners  []model.VideoID
-	haveKey bool
-	removed []string
+	owners    []model.VideoID
+	haveKey   bool
+	removed   []string
+	videos    map[model.VideoID]model.Video // more videos
+	uploads   []upload.Info
+	uploadErr error
 }
 
 func (o *origin) Get(_ context.Context, id model.VideoID) (model.Video, error) {
+	if v, ok := o.videos[id]; ok {
+		v.ID = id
+		return v, nil
+	}
+	if id == "unreadable" {
+		return model.Video{}, fault.New("catalog", fault.Unavailable, "the database does not answer")
+	}
 	if id != "a" {
 		return model.Video{}, fault.New("catalog", fault.NotFound, "no video %s", id)
 	}
@@ -35,6 +46,14 @@ func (o *origin) Get(_ context.Context, id model.VideoID) (model.Video, error) {
 func (o *origin) Title(id model.VideoID) (string, error) {
 	v, err := o.Get(context.Background(), id)
 	return v.Title, err
+}
+func (o *origin) List(_ context.Context, q catalog.ListQuery) (page catalog.Page, _ error) {
+	for id, v := range o.videos {
+		if v.ID = id; v.State == q.State {
+			page.Videos = append(page.Videos, v)
+		}
+	}
+	return page, nil
 }
 func (o *origin) Text(context.Context, model.VideoID, string) ([]byte, error) { return nil, nil }
 func (o *origin) KeepTexts(context.Context, model.VideoID, ...string) error   { return nil }
@@ -67,6 +86,13 @@ func (u uploads) Remove(_ context.Context, id string) error {
 	u.removed = append(u.removed, "upload "+id)
 	return nil
 }
+
+func (u uploads) RemoveAll(_ context.Context, id model.VideoID) error {
+	u.removed = append(u.removed, "uploads of "+string(id))
+	return u.uploadErr
+}
+func (u uploads) Exists(id string) bool { return id != "lost" }
+func (u uploads) List() []upload.Info   { return u.uploads }
 
 type ffmpeg struct{}
 
@@ -104,7 +130,7 @@ func TestRemovedVideoLeavesNothingBehind(t *testing.T) {
 	if _, err := os.Stat(filepath.Dir(chunks)); !os.IsNotExist(err) {
 		t.Errorf("chunks: %v", err)
 	}
-	if want := []string{"upload u", "content of b", "keys of b"}; !slices.Equal(o.removed[:3], want) {
+	if want := []string{"uploads of b", "keys of b", "content of b"}; !slices.Equal(o.removed[:3], want) {
 		t.Errorf("removed %v, want %v", o.removed, want)
 	}
 }
@@ -114,7 +140,7 @@ func TestOnlyContentWithoutAVideoIsAnOrphan(t *testing.T) {
 	if err := build(t, o).RemoveOrphans(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if want := []string{"content of b"}; !slices.Equal(o.removed, want) {
+	if want := []string{"keys of b", "content of b"}; !slices.Equal(o.removed, want) {
 		t.Errorf("removed %v, want %v", o.removed, want)
 	}
 }
@@ -149,7 +175,6 @@ func TestSourceWithoutAPictureShowsTheTitle(t *testing.T) {
 type recorder struct {
 	pipeline.Videos
 	title string
-	gone  bool
 }
 
 func (r *recorder) Create(_ context.Context, v model.Video) (model.Video, error) {
@@ -158,12 +183,6 @@ func (r *recorder) Create(_ context.Context, v model.Video) (model.Video, error)
 }
 func (r *recorder) UploadStarted(_ context.Context, id model.VideoID, _ string) (model.Video, error) {
 	return model.Video{ID: id}, nil
-}
-func (r *recorder) UploadCompleted(context.Context, model.VideoID, string) (model.Video, error) {
-	if r.gone {
-		return model.Video{}, fault.New("video", fault.NotFound, "deleted")
-	}
-	return model.Video{}, nil
 }
 
 func TestUploadWithoutAVideoMakesOne(t *testing.T) {
@@ -177,11 +196,16 @@ func TestUploadWithoutAVideoMakesOne(t *testing.T) {
 	}
 }
 
-func TestUploadOfADeletedVideoIsRemoved(t *testing.T) {
-	o := &origin{}
-	e := &pipeline.UploadEvents{Videos: &recorder{gone: true}, Uploads: uploads{o}, Log: zap.NewNop()}
-	if err := e.Completed(t.Context(), upload.Info{ID: "u", Video: "gone"}); err != nil || !slices.Equal(o.removed, []string{"upload u"}) {
-		t.Errorf("removed %v, %v", o.removed, err)
+func TestLinkTakesNoSecondFileAfterAFailure(t *testing.T) {
+	o := &origin{videos: map[model.VideoID]model.Video{"failed": {State: model.Failed}, "new": {State: model.Created}}}
+	e := &pipeline.UploadEvents{Videos: &recorder{}, Catalog: o, Log: zap.NewNop()}
+	if _, err := e.Created(t.Context(), upload.Info{Video: "failed", Creator: "link:1"}); fault.KindOf(err) != fault.Conflict {
+		t.Errorf("second file through a link: %v", err)
+	}
+	for _, u := range []upload.Info{{Video: "failed", Creator: "admin"}, {Video: "new", Creator: "link:1"}} {
+		if _, err := e.Created(t.Context(), u); err != nil {
+			t.Errorf("%s to %s: %v", u.Creator, u.Video, err)
+		}
 	}
 }
 

@@ -28,7 +28,7 @@ type Videos interface {
 // videos need each other, so the fields are set after both are made, before the server runs.
 type UploadEvents struct {
 	Videos  Videos
-	Uploads Uploads
+	Catalog Catalog
 	Log     *zap.Logger
 }
 
@@ -46,6 +46,15 @@ func (e *UploadEvents) Created(ctx context.Context, u upload.Info) (model.VideoI
 		}
 		id = v.ID
 	}
+	if u.ViaLink() {
+		v, err := e.Catalog.Get(ctx, id)
+		if err != nil {
+			return id, err
+		}
+		if v.State == model.Failed {
+			return id, fault.New("origin/ingest/pipeline.Created", fault.Conflict, "this link takes one file, and that file could not be used: ask for a new link")
+		}
+	}
 	_, err := e.Videos.UploadStarted(ctx, id, u.ID)
 	return id, err
 }
@@ -53,12 +62,9 @@ func (e *UploadEvents) Created(ctx context.Context, u upload.Info) (model.VideoI
 // Progress reports the number of bytes received.
 func (e *UploadEvents) Progress(u upload.Info) { e.Videos.UploadProgressed(u.Video, u.Offset, u.Size) }
 
-// Completed hands the upload to its video, or removes it if the video was deleted.
+// Completed hands the upload to its video.
 func (e *UploadEvents) Completed(ctx context.Context, u upload.Info) error {
 	_, err := e.Videos.UploadCompleted(ctx, u.Video, u.ID)
-	if err != nil && fault.KindOf(err) == fault.NotFound {
-		return e.Uploads.Remove(ctx, u.ID)
-	}
 	return err
 }
 

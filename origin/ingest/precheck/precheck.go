@@ -36,7 +36,9 @@ type Config struct {
 	// Room returns an error if a file of this size would not be accepted, whatever it contains. If
 	// Room is nil, there is no limit.
 	Room func(ctx context.Context, size int64) error
-	Log  *zap.Logger
+	// Guest reports whether the caller is outside the team, and so leaves half of the checks to it. It may be nil.
+	Guest func(ctx context.Context) bool
+	Log   *zap.Logger
 }
 
 // Checker checks files before they are uploaded. It is safe for concurrent use.
@@ -118,6 +120,9 @@ func (c *Checker) Check(ctx context.Context, size int64, next Parts) (Answer, er
 		defer func() { <-c.slots }()
 	default:
 		return Answer{}, fault.New(op, fault.TooMany, "the limit of %d concurrent file checks is reached", cap(c.slots))
+	}
+	if limit := max(1, cap(c.slots)/2); len(c.slots) > limit && c.cfg.Guest != nil && c.cfg.Guest(ctx) {
+		return Answer{}, fault.New(op, fault.TooMany, "test keys can start a file check only while fewer than %d are running: try again later", limit)
 	}
 	f, err := os.CreateTemp(c.cfg.Dir, "")
 	if err != nil {

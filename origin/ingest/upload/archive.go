@@ -28,7 +28,7 @@ func (s *Server) Hold(ctx context.Context, id, creator string) (i Info, release 
 	}
 	i = s.info(u)
 	switch {
-	case u.gone:
+	case s.endOf(u) != nil:
 		err = fault.New(op, fault.NotFound, "no archive %.40q", id)
 	case i.settled():
 		err = fault.New(op, fault.Conflict, "archive %s was already imported or refused", id)

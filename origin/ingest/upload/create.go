@@ -41,6 +41,9 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request) error {
 			s.cfg.Log.Debug("body of upload creation interrupted", zap.String("upload", rec.ID), zap.Error(err))
 		}
 	}
+	if e := s.endOf(u); e != nil && hasBody && !u.rec.Handed { // the offset would claim bytes that are deleted
+		return errGone(e.why)
+	}
 	w.Header().Set("Location", s.cfg.Base+"/"+rec.ID)
 	if hasBody {
 		w.Header().Set("Upload-Offset", strconv.FormatInt(u.offset.Load(), 10))
@@ -75,20 +78,25 @@ func (s *Server) newRecord(r *http.Request) (record, error) {
 		return record{}, fault.At(op, fault.Invalid, field, "an archive contains its own video: omit `video`")
 	}
 	return record{
-		Archive: m.filetype == ArchiveType, Fingerprint: m.fingerprint,
+		Archive: m.filetype == ArchiveType, Fingerprint: m.fingerprint, Test: senderOf(r.Context()).Test,
 		ID: randomName(), File: randomName(), Video: model.VideoID(m.video), Creator: s.cfg.Creator(r.Context()),
 		Size: size, Metadata: header, Title: m.title, Filename: m.filename, CreatedAt: s.cfg.Now().UTC().Round(0),
 	}, nil
 }
 
-// admit reserves space for an upload, finds its video and creates its file. It returns the upload locked.
+// admit reserves space for an upload, finds its video, ends that video's earlier upload and creates the file. It
+// returns the upload locked.
 func (s *Server) admit(ctx context.Context, rec record, stop func()) (*upload, error) {
 	u := &upload{lock: newLock(), rec: rec}
 	u.touched.Store(s.cfg.Now().UnixNano())
 	if !u.lock.take(ctx, s.cfg.LockWait, stop) {
 		return nil, errLocked() // only if ctx has ended: nobody else knows this lock
 	}
-	err := s.reserve(u)
+	done, err := s.awaitTurn(ctx, rec.Video)
+	if err == nil {
+		defer done()
+		err = s.reserve(u)
+	}
 	if err == nil {
 		if err = s.store(ctx, u); err == nil {
 			return u, nil
@@ -99,11 +107,44 @@ func (s *Server) admit(ctx context.Context, rec record, stop func()) (*upload, e
 	return nil, err
 }
 
-// store asks which video the upload belongs to, and creates its file.
-func (s *Server) store(ctx context.Context, u *upload) error {
+// awaitTurn serializes the creations for one video. Otherwise two of them could end each other.
+func (s *Server) awaitTurn(ctx context.Context, video model.VideoID) (done func(), err error) {
+	if video == "" {
+		return func() {}, nil
+	}
 	ctx, cancel := context.WithTimeout(ctx, eventTimeout)
 	defer cancel()
+	mine := make(chan struct{})
+	for {
+		s.mu.Lock()
+		other := s.turns[video]
+		if other == nil {
+			s.turns[video] = mine
+		}
+		s.mu.Unlock()
+		if other == nil {
+			return func() {
+				s.mu.Lock()
+				defer s.mu.Unlock()
+				delete(s.turns, video)
+				close(mine)
+			}, nil
+		}
+		select {
+		case <-other:
+		case <-ctx.Done():
+			return nil, refuse(http.StatusLocked, "upload-locked", "", "another upload for this video is being created: try again")
+		}
+	}
+}
+
+// store asks which video the upload belongs to, ends the video's earlier upload and creates the file.
+func (s *Server) store(ctx context.Context, u *upload) error {
+	// If the client disconnects, the video may still accept the upload.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), eventTimeout)
+	defer cancel()
 	if !u.rec.Archive {
+		named := u.rec // a new video has no earlier upload
 		video, err := s.events.Created(ctx, s.info(u))
 		if err != nil {
 			return err
@@ -111,6 +152,7 @@ func (s *Server) store(ctx context.Context, u *upload) error {
 		s.mu.Lock()
 		u.rec.Video = video
 		s.mu.Unlock()
+		s.notDeleted(s.end(ctx, superseded, named.replaces))
 	}
 	err := s.count(func() error {
 		err := s.disk.create(u.rec)

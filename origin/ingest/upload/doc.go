@@ -9,7 +9,10 @@
 //     is 423.
 //   - Each upload has its own folder and a random file name without an extension. Nothing that a creator sends
 //     becomes part of a path.
-//   - Events.Completed is called at least once for every completed upload of a video, also across a restart.
+//   - Events.Completed is called at least once for every completed upload of a video, also across a restart,
+//     unless the upload has ended before.
+//   - A video has one upload at a time: a new one ends the earlier one, even while that is being written (end.go).
+//   - Upload links and test keys get only a share of the slots and of the disk (guest.go).
 //
 // The package does not look at the content. The sandboxed probe does.
 package upload

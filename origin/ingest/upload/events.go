@@ -3,6 +3,7 @@ package upload
 import (
 	"context"
 
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -14,10 +15,11 @@ type Events interface {
 	Created(ctx context.Context, u Info) (model.VideoID, error)
 	// Progress is called at most twice a second for an upload. It must not block.
 	Progress(u Info)
-	// Completed hands over a finished upload. The server repeats the call until it returns nil,
-	// also after a restart, so it must be idempotent. The file stays until Server.Remove.
+	// Completed hands over a finished upload, whose file then stays until Server.Remove. NotFound or Conflict means
+	// that the video refuses it, and the server deletes it. After other errors the server repeats the call, also
+	// after a restart, so it must be idempotent.
 	Completed(ctx context.Context, u Info) error
-	// Terminated reports that an unfinished upload was deleted by its creator or expired.
+	// Terminated reports that an unfinished upload was cancelled or has expired. It may be repeated.
 	Terminated(u Info)
 }
 
@@ -35,7 +37,7 @@ func (s *Server) progress(u *upload) {
 
 // handOver calls Events.Completed for a complete upload until it succeeds. The caller holds the lock.
 func (s *Server) handOver(ctx context.Context, u *upload) error {
-	if u.gone || u.rec.Handed || !u.complete() {
+	if u.rec.Handed || !u.complete() || s.endOf(u) != nil {
 		return nil
 	}
 	if !u.whole() {
@@ -46,6 +48,9 @@ func (s *Server) handOver(ctx context.Context, u *upload) error {
 	defer cancel()
 	if !u.rec.Archive {
 		if err := s.events.Completed(ctx, s.info(u)); err != nil {
+			if k := fault.KindOf(err); k == fault.NotFound || k == fault.Conflict {
+				return s.endLocked(u, unwanted)
+			}
 			return err
 		}
 	}

@@ -3,16 +3,12 @@ package upload
 import (
 	"context"
 	"time"
-
-	"go.uber.org/zap"
-
-	"github.com/streamgate/streamgate/internal/fault"
 )
 
 // holdWait bounds how long HoldAll waits for files from other origins.
 const holdWait = 10 * time.Minute
 
-// HoldAll keeps the files of all uploads until release is called, although their videos may be packaged meanwhile:
+// HoldAll keeps the complete files of videos until release is called, although these may be packaged meanwhile:
 // Remove takes effect then. So a copy of the catalog can be followed by a copy of the files that it needs.
 // HoldAll waits until the files have all their bytes.
 func (s *Server) HoldAll(ctx context.Context) (release func(), err error) {
@@ -40,24 +36,17 @@ func (s *Server) HoldAll(ctx context.Context) (release func(), err error) {
 func (s *Server) release(ctx context.Context) {
 	s.mu.Lock()
 	s.holds--
-	var ids []string
-	if s.holds == 0 {
-		ids, s.held = s.held, nil
-	}
 	s.mu.Unlock()
-	for _, id := range ids {
-		if err := s.Remove(ctx, id); err != nil && ctx.Err() == nil {
-			s.cfg.Log.Warn("upload not deleted", zap.String("upload", id), zap.String("reason", fault.Detail(err)))
+	for _, u := range s.all() {
+		if ctx.Err() == nil && s.endOf(u) != nil {
+			s.notDeleted(s.reap(ctx, u))
 		}
 	}
 }
 
-// keep reports whether an upload is kept for now, and remembers to remove it.
-func (s *Server) keep(id string) bool {
+// onHold reports whether an upload that has ended is kept for now. Only the complete file of a video is.
+func (s *Server) onHold(u *upload) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.holds > 0 {
-		s.held = append(s.held, id)
-	}
-	return s.holds > 0
+	return s.holds > 0 && !u.rec.Archive && u.complete()
 }

@@ -39,6 +39,9 @@ func (s *Server) reserve(u *upload) error {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if err := s.checkLink(u.rec); err != nil {
+		return err
+	}
 	if err := s.checkLimits(u.rec, free); err != nil {
 		return err
 	}
@@ -47,33 +50,47 @@ func (s *Server) reserve(u *upload) error {
 	return nil
 }
 
-// checkLimits checks the number of uploads, the creator's quota and the free space of the disk. The caller holds mu.
+// checkLimits checks the number of uploads, the creator's quota, the free space of the disk and the share of guests.
+// An upload that the new one replaces does not count. The caller holds mu.
 func (s *Server) checkLimits(rec record, free int64) error {
-	if len(s.uploads) >= s.cfg.MaxUploads {
-		return fault.New("origin/ingest/upload.checkLimits", fault.TooMany, "this origin has reached its limit of %d uploads: try again later", len(s.uploads))
-	}
-	var promised, used int64
+	var slots, guestSlots int
+	var reserved, used, guestBytes int64
+	space, share := free-s.cfg.MinFree, rec.share() // space is for all uploads, with the bytes that they have
 	for _, o := range s.uploads {
-		promised += o.rec.room() - o.rec.onDisk(o.offset.Load())
+		space += o.rec.onDisk(o.offset.Load())
+		if rec.replaces(o) {
+			continue
+		}
+		slots++
+		reserved += o.rec.room()
 		if o.rec.Creator == rec.Creator {
 			used += o.rec.onDisk(o.rec.Size)
 		}
+		if o.rec.share() == share {
+			guestSlots++
+			guestBytes += o.rec.room()
+		}
 	}
-	if s.cfg.QuotaBytes > 0 && used+rec.Size > s.cfg.QuotaBytes {
+	switch {
+	case slots >= s.cfg.MaxUploads:
+		return fault.New("origin/ingest/upload.checkLimits", fault.TooMany, "this origin has reached its limit of %d uploads: try again later", s.cfg.MaxUploads)
+	case s.cfg.QuotaBytes > 0 && used+rec.Size > s.cfg.QuotaBytes:
 		return errQuota(s.cfg.QuotaBytes, used)
-	}
-	if free-promised-rec.room() < s.cfg.MinFree {
+	case reserved+rec.room() > space:
 		return errNoSpace(rec.Size)
+	case share != nil:
+		return share.check(rec, guestSlots, guestBytes, s.cfg.MaxUploads, space)
 	}
 	return nil
 }
 
-// unreserve undoes reserve.
+// unreserve undoes reserve. The caller holds the upload's lock.
 func (s *Server) unreserve(u *upload) {
+	u.gone = true
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.uploads, u.rec.ID)
-	s.metrics.pending.Sub(float64(u.rec.Size))
+	s.metrics.pending.Sub(float64(u.rec.Size - u.offset.Load()))
 }
 
 // freeBytes returns the disk space that an unprivileged process may still use.

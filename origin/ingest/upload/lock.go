@@ -43,6 +43,27 @@ func (l *lock) take(ctx context.Context, wait time.Duration, stop func()) bool {
 	}
 }
 
+// seize is take for an upload that has ended. It does not give way to a waiting request, which will find that the
+// upload has ended and release the lock.
+func (l *lock) seize(ctx context.Context, wait time.Duration) bool {
+	if l.try() {
+		return true
+	}
+	l.mu.Lock()
+	if l.stop != nil {
+		l.stop()
+	}
+	l.mu.Unlock()
+	ctx, cancel := context.WithTimeout(ctx, wait)
+	defer cancel()
+	select {
+	case l.held <- struct{}{}:
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
+
 // release frees the lock.
 func (l *lock) release() {
 	l.setStop(nil)

@@ -18,7 +18,7 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 		pending: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "streamgate_upload_pending_bytes", Help: "Bytes that unfinished uploads have yet to send."}),
 		ended: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "streamgate_upload_ended_total", Help: "Uploads by outcome: completed, terminated, expired."}, []string{"outcome"}),
+			Name: "streamgate_upload_ended_total", Help: "Uploads by outcome: completed, terminated, superseded, expired."}, []string{"outcome"}),
 		interrupted: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "streamgate_upload_interrupted_total", Help: "Upload requests that ended early, by reason: gone, idle, replaced, shutdown, disk, checksum, overrun."}, []string{"reason"}),
 	}

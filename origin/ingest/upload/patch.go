@@ -56,16 +56,21 @@ func (s *Server) receive(ctx context.Context, u *upload, b *body, sum *checksum)
 	defer b.end()
 	// Shutdown must not wait for a slow client.
 	defer context.AfterFunc(ctx, func() { b.stop(errShutdown) })()
+	if e := s.endOf(u); e != nil { // while it was being created
+		return errGone(e.why)
+	}
 	err := s.append(u, b, sum)
 	u.touched.Store(s.cfg.Now().UnixNano())
 	s.progress(u)
 	if err != nil {
-		return s.interrupted(u, err)
-	}
-	if err := s.handOver(ctx, u); err != nil {
+		err = s.interrupted(u, err)
+	} else if err := s.handOver(ctx, u); err != nil {
 		s.cfg.Log.Warn("completed upload not handed over yet", zap.String("upload", u.rec.ID), zap.Error(err))
 	}
-	return nil
+	if e := s.endOf(u); e != nil && !u.rec.Handed {
+		return errGone(e.why)
+	}
+	return err
 }
 
 // interrupted counts an interrupted request by reason, and returns the error for the client.

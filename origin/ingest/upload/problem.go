@@ -56,6 +56,14 @@ func errTooLong(size int64) error {
 	return fault.At("origin/ingest/upload.receive", fault.TooLarge, "Content-Length", "the body is longer than the rest of the upload, which has %d bytes in all", size)
 }
 
+func errNoUpload() error {
+	return fault.New("origin/ingest/upload.find", fault.NotFound, "no such upload")
+}
+
+func errComplete() error {
+	return fault.New("origin/ingest/upload.delete", fault.Conflict, "the upload is complete and belongs to its video: delete the video")
+}
+
 func errGone(why string) error {
 	return refuse(http.StatusGone, "upload-gone", "", why)
 }

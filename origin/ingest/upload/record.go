@@ -32,6 +32,7 @@ type record struct {
 	File      string        `json:"file"` // file name in the folder
 	CreatedAt time.Time     `json:"created_at"`
 	Handed    bool          `json:"handed,omitempty"` // Events.Completed has succeeded
+	Test      bool          `json:"test,omitempty"`   // through a link to a test video
 	// For archives only.
 	Archive     bool            `json:"archive,omitempty"`
 	Fingerprint string          `json:"fingerprint,omitempty"`
@@ -47,6 +48,11 @@ func (r record) room() int64 {
 		return 2 * r.onDisk(r.Size)
 	}
 	return r.Size
+}
+
+// replaces reports whether a new upload ends another one: a video has one at a time. The caller holds Server.mu.
+func (r record) replaces(o *upload) bool {
+	return r.Video != "" && o.rec.Video == r.Video && o.rec.ID != r.ID && o.ended == nil
 }
 
 // onDisk returns how many of n received bytes are still on disk.

@@ -25,6 +25,7 @@ type Info struct {
 	Offset    int64  // bytes on disk, equal to Size once the upload is complete
 	Path      string // of the file, empty once it is deleted
 	CreatedAt time.Time
+	Handed    bool // its video has accepted the complete file
 	// ExpiresAt is when the upload is deleted if nothing more happens. It applies only to archives
 	// and unfinished uploads.
 	ExpiresAt time.Time
@@ -43,9 +44,9 @@ type Server struct {
 	metrics *Metrics
 	mu      sync.Mutex // guards the rest
 	uploads map[string]*upload
-	holds   int                // calls of HoldAll that were not released
-	held    []string           // ids to remove then
-	writers writepause.Barrier // they wait there when a Mover switches to copies
+	holds   int                             // calls of HoldAll that were not released
+	turns   map[model.VideoID]chan struct{} // videos for which an upload is being created; closed when that ends
+	writers writepause.Barrier              // they wait there when a Mover switches to copies
 }
 
 // upload is one upload in memory.
@@ -53,6 +54,8 @@ type upload struct {
 	lock     *lock
 	rec      record        // written by the lock's holder while it has Server.mu; read with either
 	offset   atomic.Int64  // bytes on disk; written by the lock's holder
+	written  atomic.Int64  // bytes in the file, synced or not, if a request has written to it
+	ended    *ending       // why it is to be deleted, nil while it is not; guarded by Server.mu
 	cutBack  atomic.Int64  // how often the offset went back
 	touched  atomic.Int64  // when bytes last arrived, Unix nanoseconds
 	reported atomic.Int64  // when Progress was last called, Unix nanoseconds
@@ -88,7 +91,7 @@ func New(cfg Config, events Events, metrics *Metrics) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Server{cfg: cfg, disk: disk, events: events, metrics: metrics, uploads: map[string]*upload{}}
+	s := &Server{cfg: cfg, disk: disk, events: events, metrics: metrics, uploads: map[string]*upload{}, turns: map[model.VideoID]chan struct{}{}}
 	if cfg.Copies != nil {
 		disk.copies = &copies{cfg.Copies}
 		ctx, cancel := context.WithTimeout(context.Background(), copyTimeout)
@@ -128,6 +131,13 @@ func (s *Server) Lookup(id string) (Info, error) {
 	return s.info(u), nil
 }
 
+// Exists reports whether there is such an upload, or one is being created with this id.
+func (s *Server) Exists(id string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.uploads[id] != nil
+}
+
 // Await is Lookup for a file that is read at once. It waits until the file has been fetched from the origin that
 // received it.
 func (s *Server) Await(ctx context.Context, id string) (Info, error) {
@@ -141,8 +151,8 @@ func (s *Server) Await(ctx context.Context, id string) (Info, error) {
 	return s.Lookup(id)
 }
 
-// List returns all uploads, in no order. After a crash there may be some that their videos no longer need; the origin
-// removes them at start.
+// List returns all uploads, in no order. After a crash there may be some that their videos do not need; the caller
+// removes them.
 func (s *Server) List() []Info {
 	all := s.all()
 	infos := make([]Info, 0, len(all))
@@ -150,21 +160,6 @@ func (s *Server) List() []Info {
 		infos = append(infos, s.info(u))
 	}
 	return infos
-}
-
-// Remove deletes an upload that is no longer needed, because its video is packaged, deleted or has failed for good. An
-// unknown id is not an error. During a HoldAll, the upload is deleted later.
-func (s *Server) Remove(ctx context.Context, id string) error {
-	const op = "origin/ingest/upload.Remove"
-	u := s.find(id)
-	if u == nil || s.keep(id) {
-		return nil
-	}
-	if !u.lock.take(ctx, s.cfg.LockWait, nil) {
-		return fault.New(op, fault.Unavailable, "upload %s is being written", id)
-	}
-	defer u.lock.release()
-	return fault.As(op, fault.Unavailable, s.drop(u))
 }
 
 // find returns an upload whose creation has finished, else nil.
@@ -201,25 +196,7 @@ func (s *Server) info(u *upload) Info {
 	}
 	return Info{
 		ID: r.ID, Video: r.Video, Creator: r.Creator, Title: r.Title, Filename: r.Filename,
-		Size: r.Size, Offset: u.offset.Load(), Path: path, CreatedAt: r.CreatedAt, ExpiresAt: s.expires(u),
+		Size: r.Size, Offset: u.offset.Load(), Path: path, CreatedAt: r.CreatedAt, ExpiresAt: s.expires(u), Handed: r.Handed,
 		Archive: r.Archive, Fingerprint: r.Fingerprint, Outcome: r.Outcome,
 	}
-}
-
-// drop deletes an upload from disk and memory. The caller holds its lock.
-func (s *Server) drop(u *upload) error { return s.count(func() error { return s.dropNow(u) }) }
-
-func (s *Server) dropNow(u *upload) error {
-	if u.gone {
-		return nil
-	}
-	if err := s.disk.remove(u.rec.ID); err != nil {
-		return err
-	}
-	u.gone = true
-	s.metrics.pending.Sub(float64(u.rec.Size - u.offset.Load()))
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	delete(s.uploads, u.rec.ID)
-	return nil
 }

@@ -73,8 +73,8 @@ func (s *Server) options(w http.ResponseWriter) {
 // findOwn returns an upload of the requester. Other creators' uploads are NotFound.
 func (s *Server) findOwn(r *http.Request, id string) (*upload, error) {
 	u := s.find(id)
-	if u == nil || s.info(u).Creator != s.cfg.Creator(r.Context()) {
-		return nil, fault.New("origin/ingest/upload.findOwn", fault.NotFound, "no such upload")
+	if u == nil || s.endOf(u) != nil || s.info(u).Creator != s.cfg.Creator(r.Context()) {
+		return nil, errNoUpload()
 	}
 	return u, nil
 }
@@ -90,10 +90,10 @@ func (s *Server) lockUpload(r *http.Request, id string, stop func()) (*upload, e
 		return nil, errLocked()
 	}
 	switch {
-	case u.gone:
-		err = fault.New("origin/ingest/upload.lockUpload", fault.NotFound, "no such upload")
+	case s.endOf(u) != nil: // after take: whoever ends the upload later calls stop
+		err = errNoUpload()
 	case !u.complete() && s.cfg.Now().After(s.expires(u)):
-		err = errGone("the upload has expired")
+		err = errGone(expired.why)
 	default:
 		return u, nil
 	}
@@ -137,23 +137,45 @@ func nameVideo(w http.ResponseWriter, id model.VideoID) {
 
 // delete removes an unfinished upload or an archive (tus, "Termination").
 func (s *Server) delete(w http.ResponseWriter, r *http.Request, id string) error {
+	remove := s.deleteOwn
+	u := s.find(id)
+	if u != nil && senderOf(r.Context()).Manager && s.info(u).Creator != s.cfg.Creator(r.Context()) {
+		remove = s.deleteForeign
+	}
+	if err := remove(r, id); err != nil {
+		return err
+	}
+	if u != nil {
+		nameVideo(w, s.info(u).Video)
+	}
+	w.WriteHeader(http.StatusNoContent)
+	return nil
+}
+
+func (s *Server) deleteOwn(r *http.Request, id string) error {
 	u, err := s.lockUpload(r, id, nil)
 	if err != nil {
 		return err
 	}
 	defer u.lock.release()
 	if u.complete() && !u.rec.Archive {
-		return fault.New("origin/ingest/upload.delete", fault.Conflict, "the upload is complete and belongs to its video: delete the video")
+		return errComplete()
 	}
-	info := s.info(u)
-	if err := s.drop(u); err != nil {
-		return fault.As("origin/ingest/upload.delete", fault.Internal, err)
+	return fault.As("origin/ingest/upload.delete", fault.Internal, s.endLocked(u, cancelled))
+}
+
+// deleteForeign does not queue for the lock, which the upload's sender could keep busy.
+func (s *Server) deleteForeign(r *http.Request, id string) error {
+	refused := errNoUpload()
+	marked := s.mark(cancelled, func(u *upload) bool {
+		if u.rec.ID == id && u.ended == nil && u.complete() && !u.rec.Archive {
+			refused = errComplete()
+			return false
+		}
+		return u.rec.ID == id
+	})
+	if len(marked) == 0 {
+		return refused
 	}
-	if !info.settled() {
-		s.metrics.ended.WithLabelValues("terminated").Inc()
-	}
-	s.terminated(info)
-	nameVideo(w, info.Video)
-	w.WriteHeader(http.StatusNoContent)
-	return nil
+	return s.reap(r.Context(), marked...)
 }

@@ -56,6 +56,7 @@ func (s *Server) copy(f *os.File, u *upload, b *body, also io.Writer, commit boo
 		}
 		w, werr := f.WriteAt(buf[:k], from+n)
 		n += int64(w)
+		u.written.Store(from + n)
 		if werr != nil {
 			return n, werr
 		}
@@ -101,6 +102,7 @@ func (s *Server) advance(u *upload, offset int64) {
 func (s *Server) rollBack(f *os.File, u *upload, offset int64) error {
 	return s.count(func() error {
 		u.cutBack.Add(1)
+		u.written.Store(offset)
 		u.surplus = u.surplus || u.offset.Load() > offset
 		s.advance(u, offset) // first: what cannot be deleted now is deleted by the next request
 		if err := f.Truncate(offset); err != nil {
