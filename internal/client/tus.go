@@ -121,6 +121,20 @@ func (c *Client) create(ctx context.Context, size int64, meta map[string]string,
 	return location.String(), model.VideoID(resp.Header.Get(VideoHeader)), nil
 }
 
+// CancelUpload deletes an unfinished upload.
+func (c *Client) CancelUpload(ctx context.Context, id string) error {
+	req, err := c.request(ctx, http.MethodDelete, uploadsPath+url.PathEscape(id), nil)
+	if err != nil {
+		return err
+	}
+	req.Header.Set("Tus-Resumable", tusVersion)
+	resp, err := c.do(req)
+	if err != nil {
+		return err
+	}
+	return resp.Body.Close()
+}
+
 // sendPiece asks for the server's offset, sends one piece from there and returns the new
 // offset. An interrupted piece is no error if the server has more than known bytes, so that
 // retries start counting again after any progress.
