@@ -81,9 +81,9 @@ func (h *share) check(rec record, slots int, bytes int64, maxSlots int, space in
 	}
 	part := func(percent int64) int64 { return space / 100 * percent }
 	if left := min(part(h.percent)-bytes, part(h.each)); rec.room() > left {
-		return refuse(http.StatusInsufficientStorage, "insufficient-storage", "Upload-Length", fmt.Sprintf(
+		return &refusal{status: http.StatusInsufficientStorage, slug: "insufficient-storage", field: "Upload-Length", routine: true, detail: fmt.Sprintf(
 			"the upload needs %d bytes and %d are available, because %s may use %d%% of this origin's free disk space, and %d%% for one file: send a smaller file or try again later",
-			rec.room(), max(left, 0), h.name, h.percent, h.each))
+			rec.room(), max(left, 0), h.name, h.percent, h.each)}
 	}
 	return nil
 }

@@ -9,6 +9,9 @@ import (
 	"testing"
 	"time"
 
+	"go.uber.org/zap"
+	"go.uber.org/zap/zaptest/observer"
+
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 )
 
@@ -57,7 +60,8 @@ func TestGuestsGetOnlyAShareOfTheSlots(t *testing.T) {
 func TestGuestsGetOnlyAShareOfTheDisk(t *testing.T) {
 	var free atomic.Int64
 	free.Store(1100)
-	s := startSenders(t, upload.Config{MinFree: 100, Free: func() (int64, error) { return free.Load(), nil }})
+	errs, logged := observer.New(zap.ErrorLevel)
+	s := startSenders(t, upload.Config{Log: zap.New(errs), MinFree: 100, Free: func() (int64, error) { return free.Load(), nil }})
 	if _, body := s.want(507, "link:1", "v1", 251); !strings.Contains(body, "250 are available") {
 		t.Error(body)
 	}
@@ -68,6 +72,9 @@ func TestGuestsGetOnlyAShareOfTheDisk(t *testing.T) {
 	s.want(507, "link:3", "v3", 1)
 	s.want(507, "test", "t", 101)
 	s.want(201, "test", "t", 100)
+	if logged.Len() > 0 {
+		t.Errorf("guests caused errors in the log: %v", logged.All())
+	}
 	s.want(507, "admin", "a", 401)
 	s.want(201, "admin", "a", 400)
 }

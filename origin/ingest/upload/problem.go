@@ -15,10 +15,11 @@ import (
 
 // refusal is an error with an HTTP status that no fault.Kind has.
 type refusal struct {
-	status int
-	slug   string // of the problem type
-	field  string
-	detail string
+	status  int
+	slug    string // of the problem type
+	field   string
+	detail  string
+	routine bool // the operator need not act, although the status is that of a server error
 }
 
 // Error returns the problem's detail.
@@ -108,7 +109,7 @@ func (s *Server) fail(w http.ResponseWriter, r *http.Request, err error) {
 		p = ref.Problem()
 	}
 	p.Request = obs.RequestID(r.Context())
-	if p.Status >= http.StatusInternalServerError {
+	if p.Status >= http.StatusInternalServerError && (ref == nil || !ref.routine) {
 		s.cfg.Log.Error("upload request failed", zap.String("method", r.Method), zap.String("request", p.Request), zap.Error(err))
 	}
 	fault.WriteProblem(w, p)
