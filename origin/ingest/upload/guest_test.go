@@ -13,6 +13,7 @@ import (
 	"go.uber.org/zap/zaptest/observer"
 
 	"github.com/streamgate/streamgate/origin/ingest/upload"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // senders is a server to which different creators upload.
@@ -91,6 +92,8 @@ func TestLinkReplacesOnlyItsOwnUnfinishedUpload(t *testing.T) {
 }
 
 func TestTricklingDoesNotKeepAGuestsReservation(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
 	began := time.Now()
 	var ahead atomic.Int64
 	s := startSenders(t, upload.Config{Expiry: time.Hour, Now: func() time.Time { return began.Add(time.Duration(ahead.Load())) }})
