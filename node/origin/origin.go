@@ -200,7 +200,7 @@ func (r *role) buildPipeline(ctx context.Context) error {
 		Chunks: r.pool, Packager: r.pipeline, Janitor: r.pipeline}, r.Log, video.NewMetrics(r.Metrics)); err != nil {
 		return err
 	}
-	events.Videos, events.Uploads = r.videos, r.uploads
+	events.Videos, events.Catalog = r.videos, r.catalog
 	if r.posters, err = poster.New(poster.Parts{Catalog: r.catalog, Blobs: r.store, Setter: r.videos, Keys: r.keys, Box: box, Log: r.Log}); err != nil {
 		return err
 	}
@@ -210,5 +210,6 @@ func (r *role) buildPipeline(ctx context.Context) error {
 	r.parts.AddService("videos", r.videos.Run)
 	r.parts.AddService("contracts to index", r.trackGates)
 	r.parts.AddService("uploads", r.uploads.Run)
+	r.parts.AddService("leftovers of videos", (&pipeline.Sweeper{Pipeline: r.pipeline, Videos: r.videos}).Run)
 	return r.pipeline.RemoveOrphans(ctx)
 }

@@ -48,7 +48,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err != nil {
 		return err
 	}
-	checks, err := precheck.New(precheck.Config{Dir: filepath.Join(r.Conf.Node.DataDir, "checks"), Room: r.uploads.Room, Log: r.Log}, r.prober)
+	checks, err := precheck.New(precheck.Config{Dir: filepath.Join(r.Conf.Node.DataDir, "checks"), Room: r.uploads.Room, Guest: api.IsTestKey, Log: r.Log}, r.prober)
 	if err != nil {
 		return err
 	}
