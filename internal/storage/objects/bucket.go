@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
-	"errors"
 	"io"
 	"iter"
 	"net"
@@ -34,29 +33,17 @@ const slowest = 32 << 10
 // bucket stores objects on a server that speaks S3.
 type bucket struct {
 	location
-	client   *minio.Core
-	patience time.Duration
-	stall    time.Duration // stallTimeout, except in tests
-	log      *zap.Logger
-	trouble  atomic.Pointer[error] // of the last request, nil if the server answered it
+	client    *minio.Core
+	signer    string     // where the credentials come from
+	temporary *temporary // nil for credentials that are not refreshed
+	patience  time.Duration
+	stall     time.Duration // stallTimeout, except in tests
+	log       *zap.Logger
+	trouble   atomic.Pointer[error] // of the last request, nil if the server answered it
 }
 
 func openBucket(at location, cfg Config) (Store, error) {
 	const op = "internal/storage/objects.Open"
-	keys := credentials.NewEnvAWS()
-	if cfg.CredentialsFile != "" {
-		keys = credentials.NewFileAWSCredentials(cfg.CredentialsFile, "")
-	}
-	v, err := keys.GetWithContext(nil)
-	if err == nil && (v.AccessKeyID == "" || v.SecretAccessKey == "") {
-		err = errors.New("no access key")
-	}
-	if err != nil {
-		if cfg.CredentialsFile != "" {
-			return nil, fault.New(op, fault.Invalid, "%s: want a section [default] with aws_access_key_id and aws_secret_access_key (%v)", cfg.CredentialsFile, err)
-		}
-		return nil, fault.New(op, fault.Invalid, "no credentials for bucket %q: name a file with them, or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY", at.bucket)
-	}
 	transport := &http.Transport{
 		Proxy:                 http.ProxyFromEnvironment,
 		DialContext:           (&net.Dialer{Timeout: connectTimeout}).DialContext,
@@ -66,6 +53,7 @@ func openBucket(at location, cfg Config) (Store, error) {
 		MaxIdleConnsPerHost:   16,
 		DisableCompression:    true, // sizes and ranges are those of the stored bytes
 	}
+	issuer := transport.Clone() // of temporary credentials, which can have a public certificate or the bucket's CA
 	if cfg.CAFile != "" {
 		pem, err := os.ReadFile(cfg.CAFile)
 		if err != nil {
@@ -76,17 +64,27 @@ func openBucket(at location, cfg Config) (Store, error) {
 			return nil, fault.New(op, fault.Invalid, "%s has no certificate in PEM format", cfg.CAFile)
 		}
 		transport.TLSClientConfig = &tls.Config{RootCAs: pool, MinVersion: tls.VersionTLS12}
+		if system, err := x509.SystemCertPool(); err == nil && system.AppendCertsFromPEM(pem) {
+			pool = system
+		}
+		issuer.TLSClientConfig = &tls.Config{RootCAs: pool, MinVersion: tls.VersionTLS12}
+	}
+	keys, signer, err := credentialsFor(at, cfg, issuer)
+	if err != nil {
+		return nil, err
 	}
 	region := at.region
 	if region == "" && at.endpoint != "s3.amazonaws.com" {
 		region = "us-east-1" // what servers without regions expect in signatures
 	}
-	client, err := minio.NewCore(at.endpoint, &minio.Options{Creds: keys, Secure: at.secure, Region: region, Transport: transport,
+	client, err := minio.NewCore(at.endpoint, &minio.Options{Creds: credentials.New(keys), Secure: at.secure, Region: region, Transport: transport,
 		MaxRetries: 2}) // the second one is for buckets in another region; try repeats the rest
 	if err != nil {
 		return nil, fault.As(op, fault.Invalid, err)
 	}
-	return &bucket{location: at, client: client, patience: cfg.Patience, stall: stallTimeout, log: cfg.Log.Named("objects")}, nil
+	b := &bucket{location: at, client: client, signer: signer, patience: cfg.Patience, stall: stallTimeout, log: cfg.Log.Named("objects")}
+	b.temporary, _ = keys.(*temporary)
+	return b, nil
 }
 
 // String implements Store.
@@ -148,52 +146,6 @@ func (b *bucket) List(ctx context.Context, prefix, after string) iter.Seq2[Objec
 			}
 		}
 	}
-}
-
-// deleteBatch is how many objects S3 deletes in one request.
-const deleteBatch = 1000
-
-// Delete implements Store.
-func (b *bucket) Delete(ctx context.Context, names ...string) error {
-	const op = "internal/storage/objects.Delete"
-	for _, name := range names {
-		if err := checkName(op, name); err != nil {
-			return err
-		}
-	}
-	for len(names) > 0 {
-		batch := names[:min(len(names), deleteBatch)]
-		names = names[len(batch):]
-		_, err := try(ctx, b, op, func() (struct{}, error) { return struct{}{}, b.delete(ctx, batch) })
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (b *bucket) delete(ctx context.Context, names []string) error {
-	ctx, cancel := context.WithTimeout(ctx, answerTimeout)
-	defer cancel()
-	if len(names) == 1 {
-		return b.client.RemoveObject(ctx, b.bucket, b.prefix+names[0], minio.RemoveObjectOptions{})
-	}
-	results, err := b.client.RemoveObjectsWithIter(ctx, b.bucket, func(yield func(minio.ObjectInfo) bool) {
-		for _, name := range names {
-			if !yield(minio.ObjectInfo{Key: b.prefix + name}) {
-				return
-			}
-		}
-	}, minio.RemoveObjectsOptions{})
-	if err != nil {
-		return err
-	}
-	for r := range results {
-		if r.Err != nil && minio.ToErrorResponse(r.Err).Code != minio.NoSuchKey {
-			return r.Err
-		}
-	}
-	return ctx.Err()
 }
 
 // Get implements Store. If the connection breaks, the reader goes on with a new one.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/cenkalti/backoff/v5"
@@ -26,6 +27,9 @@ func try[T any](ctx context.Context, b *bucket, op string, fn func() (T, error))
 	pauses.InitialInterval, pauses.MaxInterval = firstPause, longestPause
 	return backoff.Retry(ctx, func() (T, error) {
 		v, err := fn()
+		if b.temporary != nil && b.temporary.renew(err) {
+			v, err = fn()
+		}
 		if err = b.fault(op, err); ctx.Err() == nil {
 			b.note(err)
 		}
@@ -44,7 +48,7 @@ func (b *bucket) note(err error) {
 	case fault.NotFound, fault.Conflict, fault.Corrupt:
 		err = nil // the server works
 	}
-	if err == nil {
+	if err == nil || errors.Is(err, errUndeletable) {
 		b.trouble.Store(nil)
 		return
 	}
@@ -67,7 +71,11 @@ func (b *bucket) fault(op string, err error) error {
 	if err == nil || errors.As(err, &known) {
 		return err
 	}
-	err = b.explain(err) // for operators: it names the server
+	return hidden(op, b.explain(err))
+}
+
+// hidden keeps the text of an error, which names servers and files, for operators.
+func hidden(op string, err error) error {
 	return fault.Hide(op, fault.KindOf(err), "the cluster's object store failed: try again", err)
 }
 
@@ -81,13 +89,16 @@ func (b *bucket) explain(err error) error {
 		}
 		return fault.New("", kind, "%s: %v", b, err)
 	}
+	if isLocked(e) {
+		return fault.New("", fault.Forbidden, "%s: a retention rule protects the object (%s: %s)", b, e.Code, e.Message)
+	}
 	switch e.Code {
 	case minio.NoSuchKey, "NotFound":
 		return fault.New("", fault.NotFound, "%s has no object %s", b, e.Key)
 	case minio.NoSuchBucket:
 		return fault.New("", fault.Invalid, "%s: the bucket does not exist: create it, or correct its name", b)
 	case "InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken", "InvalidToken":
-		return fault.New("", fault.Unauthorized, "%s rejects the credentials: check the access key and its secret (%s)", b, e.Code)
+		return fault.New("", fault.Unauthorized, "%s rejects the credentials from %s: check the access key and its secret, and that they have not expired (%s)", b, b.signer, e.Code)
 	case minio.AccessDenied, "AllAccessDisabled":
 		return fault.New("", fault.Forbidden, "%s: access denied: the key must be allowed to list the bucket and to read, write and delete objects (%s)", b, e.Message)
 	case "RequestTimeTooSkewed":
@@ -102,8 +113,19 @@ func (b *bucket) explain(err error) error {
 	kind := fault.Internal
 	switch {
 	case e.StatusCode == 0, e.StatusCode >= http.StatusInternalServerError, e.StatusCode == http.StatusTooManyRequests, e.StatusCode == http.StatusRequestTimeout,
-		e.Code == "SlowDown", e.Code == "RequestTimeout", e.Code == "InternalError":
+		isTransient(e.Code):
 		kind = fault.Unavailable
 	}
 	return fault.New("", kind, "%s: %s (%s)", b, e.Message, e.Code)
+}
+
+func isTransient(code string) bool {
+	return strings.HasPrefix(code, "SlowDown") || code == "RequestTimeout" || code == "InternalError" || code == "ServiceUnavailable" || code == "OperationAborted"
+}
+
+// isLocked reports whether a server refused to replace or delete an object because of its retention. Servers do not agree
+// on a code for that.
+func isLocked(e minio.ErrorResponse) bool {
+	return strings.HasPrefix(e.Code, "ObjectLocked") || e.Code == "RetentionPolicyNotMet" ||
+		strings.Contains(e.Message, "WORM protected") || strings.Contains(e.Message, "protected by object lock")
 }

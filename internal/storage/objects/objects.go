@@ -4,11 +4,12 @@
 // Writes are atomic, and every byte is checked against a hash in transit. Calls that fail because
 // the server is down, slow or busy are retried for up to Config.Patience. A Store is safe for
 // concurrent use.
+//
+// A bucket may have versions or Object Lock. Its credentials come from a file, or from a source that variables name.
 package objects
 
 import (
 	"context"
-	"crypto/sha256"
 	"io"
 	"iter"
 	"strings"
@@ -41,7 +42,8 @@ type Store interface {
 	// List yields the objects whose names begin with prefix and are greater than after, ordered by the
 	// bytes of their names. An error ends the list.
 	List(ctx context.Context, prefix, after string) iter.Seq2[Object, error]
-	// Delete deletes objects. It is no error if one does not exist.
+	// Delete deletes objects. It is no error if one does not exist. It fails with Forbidden if a retention rule or a
+	// missing permission protects some of them; a bucket then still deletes the others.
 	Delete(ctx context.Context, names ...string) error
 	// String names the location without credentials.
 	String() string
@@ -80,17 +82,6 @@ func checkName(op, name string) error {
 
 func strange(r rune) bool {
 	return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') && (r < '0' || r > '9') && !strings.ContainsRune("-_.=+", r)
-}
-
-// sumOf hashes size bytes of body. It fails with Corrupt if there are fewer, or if want is not nil
-// and differs.
-func sumOf(op, name string, body io.ReaderAt, size int64, want []byte) ([]byte, error) {
-	h := sha256.New()
-	n, err := io.Copy(h, io.NewSectionReader(body, 0, size))
-	if err != nil {
-		return nil, fault.Wrap(op, err)
-	}
-	return h.Sum(nil), checkSum(op, name, n, size, h.Sum(nil), want)
 }
 
 func checkSum(op, name string, n, size int64, got, want []byte) error {

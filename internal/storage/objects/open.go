@@ -26,9 +26,11 @@ type Config struct {
 	// CredentialsFile has the access key in the format of ~/.aws/credentials. If it is empty, the
 	// variables AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN are used.
 	CredentialsFile string
-	CAFile          string        // PEM, for a server with a private certificate
-	Patience        time.Duration // 0 for DefaultPatience
-	Log             *zap.Logger   // nil for none
+	// Env is the result of conf.AWSVariables. Without an access key, it names the source of temporary credentials.
+	Env      map[string]string
+	CAFile   string        // PEM, for a server with a private certificate
+	Patience time.Duration // 0 for DefaultPatience
+	Log      *zap.Logger   // nil for none
 }
 
 // location is a parsed Config.URL.

@@ -2,7 +2,10 @@ package objects
 
 import (
 	"context"
+	"crypto/md5"
+	"crypto/rand"
 	"crypto/sha256"
+	"encoding/base64"
 	"encoding/hex"
 	"io"
 	"time"
@@ -19,8 +22,25 @@ const (
 	maxParts  = 10_000
 )
 
-// Put implements Store. The server checks the SHA-256 sum of what it receives, because it is part of
-// the request's signature.
+// uploadTag is the metadata that tells which multipart upload made an object. An ETag cannot: its form depends on the server
+// and its encryption.
+const uploadTag = "Streamgate-Upload"
+
+// sums are the hashes of a request's body. The server checks both.
+type sums struct {
+	bytes  int64
+	sha256 []byte // part of the signature
+	md5    string // for Content-MD5, without which a bucket with Object Lock rejects the request
+}
+
+// digest hashes a body, and copies it to also.
+func digest(body *io.SectionReader, also io.Writer) (sums, error) {
+	strong, weak := sha256.New(), md5.New()
+	n, err := io.Copy(io.MultiWriter(strong, weak, also), io.NewSectionReader(body, 0, body.Size()))
+	return sums{n, strong.Sum(nil), base64.StdEncoding.EncodeToString(weak.Sum(nil))}, err
+}
+
+// Put implements Store.
 func (b *bucket) Put(ctx context.Context, name string, body io.ReaderAt, size int64, sum []byte) error {
 	const op = "internal/storage/objects.Put"
 	if err := checkName(op, name); err != nil {
@@ -29,14 +49,17 @@ func (b *bucket) Put(ctx context.Context, name string, body io.ReaderAt, size in
 	if size > partBytes {
 		return b.putParts(ctx, name, body, size, sum)
 	}
-	sum, err := sumOf(op, name, body, size, sum)
+	got, err := digest(io.NewSectionReader(body, 0, size), io.Discard)
 	if err != nil {
+		return fault.Wrap(op, err)
+	}
+	if err := checkSum(op, name, got.bytes, size, got.sha256, sum); err != nil {
 		return err
 	}
 	_, err = try(ctx, b, op, func() (minio.UploadInfo, error) {
 		ctx, cancel := context.WithTimeout(ctx, uploadTimeout(size))
 		defer cancel()
-		return b.client.PutObject(ctx, b.bucket, b.prefix+name, io.NewSectionReader(body, 0, size), size, "", hex.EncodeToString(sum),
+		return b.client.PutObject(ctx, b.bucket, b.prefix+name, io.NewSectionReader(body, 0, size), size, got.md5, hex.EncodeToString(got.sha256),
 			minio.PutObjectOptions{DisableContentSha256: true}) // or an http endpoint gets sums of chunks instead
 	})
 	return err
@@ -49,18 +72,16 @@ func uploadTimeout(size int64) time.Duration {
 // putParts sends a large object. A failed part is sent again without the others.
 func (b *bucket) putParts(ctx context.Context, name string, body io.ReaderAt, size int64, want []byte) (err error) {
 	const op = "internal/storage/objects.Put"
-	key := b.prefix + name
+	key, tag := b.prefix+name, rand.Text()
 	id, err := try(ctx, b, op, func() (string, error) {
-		return b.client.NewMultipartUpload(ctx, b.bucket, key, minio.PutObjectOptions{})
+		return b.client.NewMultipartUpload(ctx, b.bucket, key, minio.PutObjectOptions{UserMetadata: map[string]string{uploadTag: tag}})
 	})
 	if err != nil {
 		return err
 	}
 	defer func() {
-		if err != nil { // or the parts would cost money for ever
-			late, cancel := context.WithTimeout(context.WithoutCancel(ctx), answerTimeout)
-			defer cancel()
-			_ = b.client.AbortMultipartUpload(late, b.bucket, key, id)
+		if err != nil {
+			b.abort(ctx, key, id, answerTimeout)
 		}
 	}()
 	length := max(partBytes, (size/maxParts+1<<20)&^(1<<20-1))
@@ -69,20 +90,14 @@ func (b *bucket) putParts(ctx context.Context, name string, body io.ReaderAt, si
 	var read int64
 	for at := int64(0); at < size; at += length {
 		part := io.NewSectionReader(body, at, min(length, size-at))
-		h := sha256.New()
-		n, err := io.Copy(io.MultiWriter(h, whole), part)
+		got, err := digest(part, whole)
 		if err != nil {
 			return fault.Wrap(op, err)
 		}
-		if read += n; n < part.Size() {
+		if read += got.bytes; got.bytes < part.Size() {
 			return checkSum(op, name, read, size, nil, nil)
 		}
-		sent, err := try(ctx, b, op, func() (minio.ObjectPart, error) {
-			ctx, cancel := context.WithTimeout(ctx, uploadTimeout(n))
-			defer cancel()
-			return b.client.PutObjectPart(ctx, b.bucket, key, id, len(parts)+1, io.NewSectionReader(body, at, n), n,
-				minio.PutObjectPartOptions{Sha256Hex: hex.EncodeToString(h.Sum(nil)), DisableContentSha256: true})
-		})
+		sent, err := b.putPart(ctx, key, id, len(parts)+1, part, got)
 		if err != nil {
 			return err
 		}
@@ -94,11 +109,27 @@ func (b *bucket) putParts(ctx context.Context, name string, body io.ReaderAt, si
 	_, err = try(ctx, b, op, func() (minio.UploadInfo, error) {
 		info, err := b.client.CompleteMultipartUpload(ctx, b.bucket, key, id, parts, minio.PutObjectOptions{})
 		if err != nil && minio.ToErrorResponse(err).Code == "NoSuchUpload" { // perhaps only the answer was lost
-			if there, herr := b.client.StatObject(ctx, b.bucket, key, minio.StatObjectOptions{}); herr == nil && there.Size == size {
+			if there, herr := b.client.StatObject(ctx, b.bucket, key, minio.StatObjectOptions{}); herr == nil && there.Size == size && there.UserMetadata[uploadTag] == tag {
 				return info, nil
 			}
 		}
 		return info, err
 	})
 	return err
+}
+
+func (b *bucket) putPart(ctx context.Context, key, id string, number int, body *io.SectionReader, s sums) (minio.ObjectPart, error) {
+	return try(ctx, b, "internal/storage/objects.Put", func() (minio.ObjectPart, error) {
+		ctx, cancel := context.WithTimeout(ctx, uploadTimeout(s.bytes))
+		defer cancel()
+		return b.client.PutObjectPart(ctx, b.bucket, key, id, number, io.NewSectionReader(body, 0, s.bytes), s.bytes,
+			minio.PutObjectPartOptions{Md5Base64: s.md5, Sha256Hex: hex.EncodeToString(s.sha256), DisableContentSha256: true})
+	})
+}
+
+// abort discards the parts of an upload, even if ctx has ended. If that fails, only a lifecycle rule frees them.
+func (b *bucket) abort(ctx context.Context, key, id string, within time.Duration) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), within)
+	defer cancel()
+	_ = b.client.AbortMultipartUpload(ctx, b.bucket, key, id)
 }

@@ -1,4 +1,5 @@
-// Package s3test runs a real S3 server for tests, on a reserved port of loopback or on a machine of package netlab.
+// Package s3test runs a real S3 server for tests, on a reserved port of loopback or on a machine of package netlab. Fake is a
+// bucket in memory, for tests that must run without that server.
 package s3test
 
 import (
@@ -23,6 +24,7 @@ type Server struct {
 	machine     netlab.Host
 	Credentials string // file with its access key, for objects.Config
 	dir         string
+	versions    string // folder for old versions
 	port        int
 	program     string
 	cmd         *exec.Cmd
@@ -40,19 +42,28 @@ func Start(t testing.TB) *Server {
 // StartOn is Start on a machine of the test.
 func StartOn(t testing.TB, m netlab.Host) *Server {
 	t.Helper()
-	s := &Server{machine: m, dir: t.TempDir(), program: os.Getenv("S3_SERVER")}
+	s := &Server{machine: m, dir: t.TempDir(), versions: t.TempDir(), program: os.Getenv("S3_SERVER")}
 	if s.program == "" {
 		t.Skip("run it with make test-objects, or set S3_SERVER to the output of test/harness/s3test/install.sh")
 	}
-	s.Credentials = filepath.Join(t.TempDir(), "credentials")
-	if err := os.WriteFile(s.Credentials, []byte("[default]\naws_access_key_id = test\naws_secret_access_key = test-secret\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	s.Credentials = writeCredentials(t)
 	s.port = ports.For(t).Base
 	s.URL = fmt.Sprintf("http://%s:%d", m.Addr, s.port)
 	t.Cleanup(s.Stop)
 	s.Run(t)
 	return s
+}
+
+// The access key of Server and Fake.
+const accessKey, secretKey = "test", "test-secret"
+
+func writeCredentials(t testing.TB) string {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "credentials")
+	if err := os.WriteFile(file, []byte("[default]\naws_access_key_id = "+accessKey+"\naws_secret_access_key = "+secretKey+"\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return file
 }
 
 // Bucket creates an empty bucket and returns its address for objects.Config.
@@ -70,8 +81,8 @@ func (s *Server) Bucket(t testing.TB) string {
 func (s *Server) Run(t testing.TB) {
 	t.Helper()
 	s.log.Reset()
-	s.cmd = exec.Command(s.program, "--port", fmt.Sprintf("%s:%d", s.machine.Addr, s.port), "posix", s.dir)
-	s.cmd.Env = append(os.Environ(), "ROOT_ACCESS_KEY=test", "ROOT_SECRET_KEY=test-secret")
+	s.cmd = exec.Command(s.program, "--port", fmt.Sprintf("%s:%d", s.machine.Addr, s.port), "posix", "--versioning-dir", s.versions, s.dir)
+	s.cmd.Env = append(os.Environ(), "ROOT_ACCESS_KEY="+accessKey, "ROOT_SECRET_KEY="+secretKey)
 	s.cmd.Stdout, s.cmd.Stderr = &s.log, &s.log
 	s.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	if err := s.machine.Start(s.cmd); err != nil {
