@@ -137,12 +137,22 @@ func (r *run) send(ctx context.Context, name string, body []byte, there bool) er
 	if len(body) > maxObject-sealBytes {
 		return fault.New("origin/transfer/backup.send", fault.TooLarge, "%s has %d bytes, limit %d", name, len(body), maxObject)
 	}
-	object := r.seal.seal(name, body)
-	if err := r.put(ctx, name, object); err != nil {
-		return err
+	return r.store(ctx, name, r.seal.seal(name, body))
+}
+
+// store puts an object that is named by its content. A destination with a retention rule and no versions refuses to replace
+// it, which does no harm if the object there is intact.
+func (r *run) store(ctx context.Context, name string, object []byte) error {
+	err := r.put(ctx, name, object)
+	switch {
+	case err == nil:
+		r.sent.Add(int64(len(object)))
+	case fault.KindOf(err) == fault.Forbidden:
+		if _, unread := r.read(ctx, name); unread == nil {
+			return nil
+		}
 	}
-	r.sent.Add(int64(len(object)))
-	return nil
+	return err
 }
 
 // finish stores the index and adds the group to the backup.
@@ -152,10 +162,9 @@ func (w *writer) finish(ctx context.Context) error {
 		return err
 	}
 	_, w.group.Index = cutFolder(name)
-	if err := w.put(ctx, name, object); err != nil {
+	if err := w.store(ctx, name, object); err != nil {
 		return err
 	}
-	w.sent.Add(int64(len(object)))
 	w.run.add(w.folder, w.group)
 	return nil
 }

@@ -59,7 +59,7 @@ func OpenPlace(ctx context.Context, c conf.Backup, create bool, log *zap.Logger)
 	if err := CheckKey(key); err != nil {
 		return nil, fault.New(op, fault.Invalid, "%s: %s", c.KeyFile, fault.Detail(err))
 	}
-	target, err := objects.Open(objects.Config{URL: c.URL, CredentialsFile: c.CredentialsFile, CAFile: c.CAFile, Log: log})
+	target, err := objects.Open(objects.Config{URL: c.URL, CredentialsFile: c.CredentialsFile, CAFile: c.CAFile, Env: conf.AWSVariables(), Log: log})
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}

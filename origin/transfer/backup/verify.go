@@ -70,11 +70,15 @@ func (a *Archive) Verify(ctx context.Context, s Snapshot, readAll, repair bool, 
 			problem(g, object, "object "+object+" is missing")
 			return nil
 		case fault.Corrupt, fault.TooLarge:
-			problem(g, object, fault.Detail(err))
-			if repair {
-				return a.objects.Delete(ctx, object)
+			says := fault.Detail(err)
+			if err = nil; repair {
+				err = a.objects.Delete(ctx, object)
 			}
-			return nil
+			if fault.KindOf(err) == fault.Forbidden { // the other objects are still checked
+				says, err = says+"; it was not removed: "+fault.Detail(err), nil
+			}
+			problem(g, object, says)
+			return err
 		}
 		return err
 	}
