@@ -69,7 +69,9 @@ type Finding struct {
 	Check string `json:"check"`
 	OK    bool   `json:"ok"`
 	Says  string `json:"says"`
-	Fix   string `json:"mend,omitempty"` // how to fix it; empty if OK
+	Fix   string `json:"mend,omitempty"` // how to fix it; empty if OK without a warning
+	// Warning goes with OK: the node works, but Fix is advisable.
+	Warning bool `json:"warning,omitempty"`
 	// Next means that a new cluster always lacks it, and the steps after `cluster init` add it.
 	Next bool `json:"-"`
 }

@@ -15,8 +15,11 @@ func doctorCmd(d Deps) *cobra.Command {
 	var roles []string
 	var asJSON, delegation bool
 	cmd := &cobra.Command{
-		Use:     "doctor",
-		Short:   "Check what a node needs and say how to fix each problem",
+		Use:   "doctor",
+		Short: "Check what a node needs and say how to fix each problem",
+		Long: `Checks the configuration, the machine, ports, secrets, certificates and chains. On an origin it also
+connects to the shared database, and writes, reads and deletes a probe object in each bucket or
+folder. It is safe beside a running node. Warnings do not change the exit code.`,
 		Example: "  streamgate doctor --config node.yaml\n  streamgate doctor --config edge.yaml --roles edge --json\n  streamgate doctor --config node.yaml --delegation   # also look up the cluster's zone",
 		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -65,9 +68,11 @@ func printFindings(w io.Writer, findings []Finding) {
 		mark := "ok  "
 		if !f.OK {
 			mark = "FAIL"
+		} else if f.Warning {
+			mark = "warn"
 		}
 		fmt.Fprintf(w, "%s  %-22s %s\n", mark, f.Check, f.Says)
-		if !f.OK && f.Fix != "" {
+		if (!f.OK || f.Warning) && f.Fix != "" {
 			fmt.Fprintf(w, "      %-22s → %s\n", "", f.Fix)
 		}
 	}

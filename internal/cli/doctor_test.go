@@ -37,3 +37,11 @@ func TestDoctorSkipsChecksIfTheConfigurationCannotBeRead(t *testing.T) {
 		}
 	}
 }
+
+func TestDoctorShowsTheFixOfAWarning(t *testing.T) {
+	var out strings.Builder
+	printFindings(&out, []Finding{{Check: "content lifecycle", OK: true, Warning: true, Says: "no rule", Fix: "add one"}})
+	if got := strings.Join(strings.Fields(out.String()), " "); got != "warn content lifecycle no rule → add one" {
+		t.Errorf("printed %q", got)
+	}
+}

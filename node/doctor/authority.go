@@ -41,7 +41,7 @@ func checkAuthority(ctx context.Context, c conf.Config) cli.Finding {
 	case err != nil:
 		return bad(what, "check acme.directory, and that this machine may connect to it; for a private authority also acme.ca_file", "%v", err)
 	case needsAccount && c.ACME.KeyID == "":
-		return bad(what, "create an account there, and set acme.eab_key_id and acme.eab_hmac_file", "%s requires an account of its own", c.ACME.Directory)
+		return bad(what, "get an external account binding for this node from the authority, and set acme.eab_key_id and acme.eab_hmac_file", "%s requires an account of its own", c.ACME.Directory)
 	}
 	return good(what, "%s, for %s", c.ACME.Directory, strings.Join(c.PublicNames(), " and "))
 }

@@ -1,5 +1,5 @@
-// Package doctor checks that the machine and the chains meet the requirements of a node's configuration,
-// and suggests a fix for each problem. It changes nothing.
+// Package doctor checks that the machine, the storage and the chains meet the requirements of a node's configuration,
+// and suggests a fix for each problem. It changes nothing but a probe object of its own in each bucket.
 package doctor
 
 import (
@@ -63,4 +63,9 @@ func good(check, format string, args ...any) cli.Finding {
 // bad reports a fault; mend says how to fix it.
 func bad(check, mend, format string, args ...any) cli.Finding {
 	return cli.Finding{Check: check, Says: fmt.Sprintf(format, args...), Fix: mend}
+}
+
+// warn reports something that works, but should be changed.
+func warn(check, mend, format string, args ...any) cli.Finding {
+	return cli.Finding{Check: check, OK: true, Warning: true, Says: fmt.Sprintf(format, args...), Fix: mend}
 }

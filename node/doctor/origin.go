@@ -11,9 +11,10 @@ import (
 )
 
 func checkOrigin(ctx context.Context, c conf.Config) []cli.Finding {
-	return []cli.Finding{checkFFmpeg(ctx), checkFFprobe(), checkSandbox(ctx),
+	return append([]cli.Finding{checkFFmpeg(ctx), checkFFprobe(), checkSandbox(ctx),
 		checkSecret("admin token", c.Origin.AdminTokenFile), checkSecret("master key", c.Origin.MasterKeyFile),
-		checkPublicCertificate("origin certificate", c, c.Origin.TLS), checkPort("origin port", c.Origin.Addr, false)}
+		checkPublicCertificate("origin certificate", c, c.Origin.TLS), checkPort("origin port", c.Origin.Addr, false)},
+		checkStorage(ctx, c, answerWithin)...)
 }
 
 // checkWorker checks what transcoding needs.
