@@ -55,7 +55,7 @@ run the same command each time.`,
 				return err
 			}
 			if !transcodes(n.Roles) {
-				fmt.Fprint(d.Err, regionNote(n.Region, o.Location))
+				fmt.Fprint(d.Err, regionNote(n.Region, o.Location), n.bindingNote())
 			}
 			if err := n.sayJoin(d, asJSON, o); err != nil || !o.Serve {
 				return err
