@@ -34,6 +34,7 @@ origin:
   # to 7948. Default: the name of its Service, which only works inside.
   advertise: ""
   tlsSecret: ""                     # Secret of type kubernetes.io/tls. Default: a certificate of the cluster's own CA
+  serviceAccountName: ""            # an existing account for the origin alone, such as one with a role for a bucket
   storage: {size: 500Gi, className: ""}
   service: {type: ClusterIP, annotations: {}}
   resources:

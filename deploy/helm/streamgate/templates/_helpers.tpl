@@ -50,7 +50,7 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
 spec:
-  serviceAccountName: {{ include "streamgate.name" $root }}
+  serviceAccountName: {{ .of.serviceAccountName | default (include "streamgate.name" $root) }}
   automountServiceAccountToken: false
   enableServiceLinks: false # its variables would begin with STREAMGATE_ too
   terminationGracePeriodSeconds: {{ add $root.Values.drainSeconds 30 }}
