@@ -35,6 +35,7 @@ func (r *role) openContent(ctx context.Context) (store.Backend, error) {
 		return nil, err
 	}
 	watchBucket(&r.parts, bucket, r.Log)
+	r.watchLifecycle("content", c)
 	if r.rows != r.DB {
 		r.copies = leaderOnlyStore{bucket, r.leads}
 	}

@@ -90,7 +90,7 @@ func (s *shared) take(ctx context.Context, c conf.Config, log *zap.Logger) (bool
 		_ = s.engine.Close() // it has nothing to give back
 	}
 	at := c.Origin.Content
-	if s.content, err = objects.Open(objects.Config{URL: at.URL, CredentialsFile: at.CredentialsFile, CAFile: at.CAFile, Patience: time.Second}); err != nil {
+	if s.content, err = objects.Open(objects.Config{URL: at.URL, CredentialsFile: at.CredentialsFile, CAFile: at.CAFile, Env: conf.AWSVariables(), Patience: time.Second}); err != nil {
 		return false, fault.Wrap("origin.content", err)
 	}
 	s.engine, err = postgres.Open(ctx, postgres.Config{URL: strings.TrimSpace(string(url)), Node: string(c.Node.Name),

@@ -29,7 +29,7 @@ type Bucket struct {
 // before it deletes anything.
 func OpenBucket(ctx context.Context, b Bucket) (Objects, objects.Store, error) {
 	const op = "origin.content"
-	large, err := objects.Open(objects.Config{URL: b.URL, CredentialsFile: b.CredentialsFile, CAFile: b.CAFile, Patience: b.Patience, Log: b.Log})
+	large, err := objects.Open(objects.Config{URL: b.URL, CredentialsFile: b.CredentialsFile, CAFile: b.CAFile, Env: conf.AWSVariables(), Patience: b.Patience, Log: b.Log})
 	if err != nil {
 		return nil, nil, fault.Wrap(op, err)
 	}

@@ -62,7 +62,7 @@ func Open(ctx context.Context, c conf.Config, log *zap.Logger) (d *Destination, 
 		return nil, errors.Join(fault.New(op, fault.Conflict, "another origin uses the database: stop it until this one has moved (%s)", fault.Detail(err)), d.Engine.Close())
 	}
 	d.Rows = kv.UseEngine(d.Engine, log)
-	if d.Objects, err = objects.Open(objects.Config{URL: at.URL, CredentialsFile: at.CredentialsFile, CAFile: at.CAFile, Log: log}); err != nil {
+	if d.Objects, err = objects.Open(objects.Config{URL: at.URL, CredentialsFile: at.CredentialsFile, CAFile: at.CAFile, Env: conf.AWSVariables(), Log: log}); err != nil {
 		return nil, errors.Join(fault.Wrap(op, err), d.Engine.Close())
 	}
 	return d, nil
