@@ -78,7 +78,7 @@ func (a *shell) apply(c actor.Context, e event) {
 		}
 		if g, ok := e.(gateLoaded); ok {
 			g.OffSite = a.e.site != "" && !site.HasHost(g.Sites, a.e.site)
-			e = g
+			e = g.forFile(a.e.file)
 		}
 		a.carryOut(c, a.st.apply(time.Now(), e))
 		e = a.followUp

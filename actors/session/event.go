@@ -23,6 +23,8 @@ type (
 		Raw     json.RawMessage
 		Gate    *model.Gate // shared by all sessions of the video: read-only
 		Sites   []model.Site
+		File    int           // number of the current file, whose gate this is
+		Earlier []earlierGate // shared like Gate
 		// OffSite is true if the session plays on a page of a site that is not one of Sites.
 		OffSite bool
 	}

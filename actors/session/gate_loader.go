@@ -138,7 +138,8 @@ func (s *Service) gateOf(ctx context.Context, video model.VideoID) (gateLoaded, 
 	if err != nil {
 		return gateLoaded{}, err
 	}
-	if known, ok := s.gates.parsed.Get(video); ok && known.Version == v.Version && bytes.Equal(known.Raw, v.Gate) && slices.Equal(known.Sites, v.Sites) {
+	if known, ok := s.gates.parsed.Get(video); ok && known.Version == v.Version && bytes.Equal(known.Raw, v.Gate) && slices.Equal(known.Sites, v.Sites) &&
+		known.File == v.Manifest.Number() {
 		return known, nil
 	}
 	g, err := s.cfg.Gate(v.Gate)
@@ -146,7 +147,7 @@ func (s *Service) gateOf(ctx context.Context, video model.VideoID) (gateLoaded, 
 		// The catalog has accepted this gate, so the error is ours, not the viewer's.
 		return gateLoaded{}, fault.As("actors/session.gateOf", fault.Internal, err)
 	}
-	loaded := gateLoaded{Version: v.Version, Raw: v.Gate, Gate: &g, Sites: v.Sites}
+	loaded := gateLoaded{Version: v.Version, Raw: v.Gate, Gate: &g, Sites: v.Sites, File: v.Manifest.Number(), Earlier: s.earlierGates(&v)}
 	s.gates.parsed.Add(video, loaded)
 	return loaded, nil
 }

@@ -59,7 +59,7 @@ func (a *shell) publish(st status) {
 func (a *shell) storeGrant(st status) {
 	g := &model.Grant{
 		Session: a.e.id, Video: a.e.video, Wallet: a.e.wallet, State: st.State, ExpiresAt: a.st.expires,
-		Chains: st.Chains, MaxStaleness: st.MaxStaleness, Receipt: a.receipt, Site: a.e.site,
+		Chains: st.Chains, MaxStaleness: st.MaxStaleness, Receipt: a.receipt, Site: a.e.site, File: a.e.file,
 	}
 	if st.State == model.Active {
 		g.Login = a.e.login

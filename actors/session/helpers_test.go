@@ -44,6 +44,8 @@ type testEdge struct {
 	public           bool
 	sites            []model.Site // that may show the videos
 	removed          bool
+	file             int // number of the current file
+	earlier          []model.EarlierFile
 	decide           func(ctx context.Context) (model.Verdict, error) // nil: decided by holders
 	answer           func(w model.Wallet) model.Verdict               // nil: decided by holders
 	refusal          *model.Verdict                                   // refusal that came with the change
@@ -224,7 +226,11 @@ func (h *testEdge) Facts(_ context.Context, id model.VideoID) (model.PublicVideo
 	if h.public {
 		raw = json.RawMessage(`"public"`)
 	}
-	return model.PublicVideo{ID: id, Version: h.version, Gate: raw, Sites: h.sites}, nil
+	v := model.PublicVideo{ID: id, Version: h.version, Gate: raw, Sites: h.sites, Manifest: &model.Manifest{Cut: h.file}, Earlier: h.earlier}
+	for _, e := range h.earlier {
+		v.Previous = append(v.Previous, &model.Manifest{Cut: e.Number})
+	}
+	return v, nil
 }
 
 func (h *testEdge) Confirmed(model.ChainID) (time.Time, bool) {

@@ -17,6 +17,7 @@ import (
 type entry struct {
 	id      model.SessionID
 	video   model.VideoID
+	file    int // number of the video's file that the session began with
 	wallet  model.Wallet
 	voucher *voucher       // nil unless a contract account signed in
 	login   model.Login    // empty for guests

@@ -22,12 +22,16 @@ func (s *Service) Open(ctx context.Context, video model.VideoID, viewer model.Vi
 			return model.SessionInfo{}, "", fault.New(op, fault.Unauthorized, "this login was signed out: sign in again")
 		}
 	}
+	v, err := s.ports.Videos.Facts(ctx, video)
+	if err != nil {
+		return model.SessionInfo{}, "", fault.Wrap(op, err)
+	}
 	now := time.Now()
 	expires := now.Add(s.cfg.TTL)
 	if viewer.Preview != nil && viewer.Until.Before(expires) {
 		expires = viewer.Until
 	}
-	c := ticket.Claims{Session: model.NewSessionID(viewer.Login), Video: video, Wallet: viewer.Wallet,
+	c := ticket.Claims{Session: model.NewSessionID(viewer.Login).ForFile(v.Manifest.Number()), Video: video, Wallet: viewer.Wallet,
 		Voucher: viewer.Voucher, Login: viewer.Signed, Site: viewer.Site, Preview: viewer.Preview, Opened: now, Expires: expires}
 	e, err := s.start(ctx, c, "")
 	if err != nil {
@@ -43,8 +47,12 @@ func (s *Service) start(ctx context.Context, c ticket.Claims, t model.Ticket) (*
 	if err != nil {
 		return nil, err
 	}
+	file, err := s.fileOf(ctx, c.Session, c.Video, c.Opened)
+	if err != nil {
+		return nil, err
+	}
 	outcome := make(chan error, 1)
-	e, err := s.spawn(c, t, v, outcome)
+	e, err := s.spawn(c, t, file, v, outcome)
 	if err != nil {
 		return nil, err
 	}

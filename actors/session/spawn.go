@@ -12,10 +12,10 @@ import (
 )
 
 // spawn starts the actor and adds the session to the index, so that it misses no event from here on.
-func (s *Service) spawn(c ticket.Claims, t model.Ticket, v *voucher, outcome chan<- error) (*entry, error) {
+func (s *Service) spawn(c ticket.Claims, t model.Ticket, file int, v *voucher, outcome chan<- error) (*entry, error) {
 	const op = "actors/session.spawn"
 	e := &entry{
-		id: c.Session, video: c.Video, wallet: c.Wallet, voucher: v, login: c.Login, site: c.Site, preview: c.Preview, ticket: t, opened: c.Opened,
+		id: c.Session, video: c.Video, file: file, wallet: c.Wallet, voucher: v, login: c.Login, site: c.Site, preview: c.Preview, ticket: t, opened: c.Opened,
 	}
 	s.use(e)
 	jitter := time.Duration(e.id[0]) % 32 * retryMin / 32

@@ -122,6 +122,8 @@ func (s *State) apply(now time.Time, e event) []effect {
 	switch e := e.(type) {
 	case gateLoaded:
 		return s.useGate(now, e)
+	case fileMissing:
+		return s.fileMissing(now, e)
 	case decided:
 		return s.answer(now, e)
 	case decisionFailed:

@@ -33,15 +33,19 @@ type firstFile struct {
 // which every session may have, instead of their paths, and begins to fetch the first segments. Each
 // request that a page need not make saves milliseconds of a browser's main thread
 // (docs/decisions/0028).
-func (h *Handler) FirstFiles(ctx context.Context, video model.VideoID, at time.Duration, load bool) (paths []string, files map[string][]byte) {
+func (h *Handler) FirstFiles(ctx context.Context, video model.VideoID, session model.SessionID, at time.Duration, load bool) (paths []string, files map[string][]byte) {
 	v, err := h.Facts.Video(ctx, video)
 	if err != nil {
 		return nil, nil // players work without them
 	}
-	first := firstFiles(v.Manifest, at)
+	m, err := fileOf(v, session.File()) // it may have been replaced since the session was opened
+	if err != nil {
+		return nil, nil
+	}
+	first := firstFiles(m, at)
 	if load {
-		h.prefetch(ctx, v, first)
-		files = h.loadSmall(ctx, v, first)
+		h.prefetch(ctx, v, m, first)
+		files = h.loadSmall(ctx, v, m, first)
 	}
 	for _, f := range first {
 		if files[f.path] == nil {
@@ -88,21 +92,21 @@ func segmentAt(segments []model.Segment, at time.Duration) int {
 
 // prefetch begins to fetch the first segments into the cache. A fill without readers is stopped,
 // so players that never request them cost no more than prefetchTime.
-func (h *Handler) prefetch(ctx context.Context, v *model.PublicVideo, first []firstFile) {
+func (h *Handler) prefetch(ctx context.Context, v *model.PublicVideo, m *model.Manifest, first []firstFile) {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	time.AfterFunc(h.PrefetchTime, cancel)
 	for _, f := range first {
 		if f.object.kind != segmentObject {
 			continue
 		}
-		if found, _, ok := locate(v, f.object); ok {
+		if found, ok := locate(v, m, f.object); ok {
 			_, _, _ = h.Blobs.Open(ctx, *found.blob) // the player's own request reports errors
 		}
 	}
 }
 
 // loadSmall fetches the playlists and init segments in parallel.
-func (h *Handler) loadSmall(ctx context.Context, v *model.PublicVideo, first []firstFile) map[string][]byte {
+func (h *Handler) loadSmall(ctx context.Context, v *model.PublicVideo, m *model.Manifest, first []firstFile) map[string][]byte {
 	ctx, cancel := context.WithTimeout(ctx, h.FirstFilesTimeout)
 	defer cancel()
 	var (
@@ -114,7 +118,7 @@ func (h *Handler) loadSmall(ctx context.Context, v *model.PublicVideo, first []f
 		if f.object.kind == keyObject || f.object.kind == segmentObject {
 			continue // requested with the ticket, so that the grant is checked
 		}
-		found, m, ok := locate(v, f.object)
+		found, ok := locate(v, m, f.object)
 		if !ok || found.size() > maxFirstFile {
 			continue
 		}

@@ -171,8 +171,12 @@ func (a *answer) serve() (outcome string, err error) {
 	if err != nil {
 		return "", err
 	}
-	f, m, ok := locate(video, o)
-	if !ok && video.Manifest.Whole > 0 && (o.kind == segmentObject || o.kind == keyObject) {
+	m, err := fileOf(video, a.grant.File)
+	if err != nil {
+		return "", err
+	}
+	f, ok := locate(video, m, o)
+	if !ok && m.Whole > 0 && (o.kind == segmentObject || o.kind == keyObject) {
 		// The player may come from an edge that already knows more of this growing video.
 		return "", fault.New(op, fault.Unavailable, "this part of the video is not ready yet")
 	}
@@ -184,7 +188,7 @@ func (a *answer) serve() (outcome string, err error) {
 		a.countSegment(video.Manifest)
 	}
 	if o.kind == masterObject && wantsInitInSegments(a.r) {
-		f.blob = &video.Manifest.Master // with captions, GStreamer's playbin3 plays nothing
+		f.blob = &m.Master // with captions, GStreamer's playbin3 plays nothing
 	}
 
 	// Send.
@@ -192,7 +196,7 @@ func (a *answer) serve() (outcome string, err error) {
 	case o.kind == keyObject:
 		return a.sendKey(m)
 	case o.kind == steeringObject:
-		return a.sendSteering(ticket, video.Manifest)
+		return a.sendSteering(ticket, m)
 	case f.contentType == playlistType && f.size() <= maxPlaylistBytes:
 		return a.sendPlaylist(video, m, f)
 	case o.kind == segmentObject && needsPrefix(a.r, f.blob):

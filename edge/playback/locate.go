@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/edge/content/cache"
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -33,20 +34,21 @@ func (f file) size() int64 {
 	return f.blob.Size
 }
 
-// locate finds an object of a video, and the manifest that it belongs to. Viewers who began before the file of the video was
-// replaced finish the previous content, whose folders and keys have other names. It returns false if the video does not
-// have the object.
-func locate(v *model.PublicVideo, o object) (file, *model.Manifest, bool) {
-	f, ok := locateIn(v, v.Manifest, o)
-	for i := len(v.Previous) - 1; !ok && i >= 0; i-- {
-		if f, ok = locateIn(v, v.Previous[i], o); ok {
-			return f, v.Previous[i], true
-		}
+// fileOf returns the manifest of the one file that a session may read: the one with which it began.
+func fileOf(v *model.PublicVideo, number int) (*model.Manifest, error) {
+	const op = "edge/playback.fileOf"
+	m, _, ok := v.File(number)
+	switch {
+	case ok:
+		return m, nil
+	case number > v.Manifest.Number():
+		return nil, fault.New(op, fault.Unavailable, "this edge does not have the video's new file yet")
 	}
-	return f, v.Manifest, ok
+	return nil, fault.New(op, fault.Expired, "the video's file was replaced: open a new session")
 }
 
-func locateIn(v *model.PublicVideo, m *model.Manifest, o object) (file, bool) {
+// locate finds an object in one file of a video. It returns false if that file does not have the object.
+func locate(v *model.PublicVideo, m *model.Manifest, o object) (file, bool) {
 	switch o.kind {
 	case masterObject:
 		if m.Captioned != nil {
@@ -54,7 +56,7 @@ func locateIn(v *model.PublicVideo, m *model.Manifest, o object) (file, bool) {
 		}
 		return file{blob: &m.Master, contentType: playlistType}, true
 	case posterObject:
-		if v.Still != nil { // a frame of the video, which only its viewers may see
+		if v.Still != nil && m == v.Manifest { // a frame of the video, which only its viewers may see
 			return file{blob: v.Still, contentType: jpegType}, true
 		}
 		return file{blob: m.Poster, contentType: jpegType}, m.Poster != nil

@@ -105,7 +105,7 @@ func (s *Server) openSession(w http.ResponseWriter, r *http.Request) error {
 	if !video.IsPreview() { // a preview stays where its browser has a cookie
 		base, edges = s.beginAt(r, ticket, redirectKey{viewer.Wallet, video})
 	}
-	start, files := s.playback.FirstFiles(r.Context(), video, at, info.State == model.Active && r.URL.Query().Get("start") == wantFiles)
+	start, files := s.playback.FirstFiles(r.Context(), video, info.Session, at, info.State == model.Active && r.URL.Query().Get("start") == wantFiles)
 	login := s.signin.Renew(w, r)
 	w.Header().Set("Location", "/v1/sessions/"+string(info.Session))
 	reply.JSON(w, http.StatusCreated, openedSession{SessionInfo: info, HLS: base + playback.Prefix + string(ticket) + "/master.m3u8", Edges: edges,

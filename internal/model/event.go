@@ -15,6 +15,7 @@ const (
 	AccessRevoked  EventType = "access.revoked"
 	AccessRestored EventType = "access.restored"
 	ViewingEnded   EventType = "viewing.ended"
+	ViewingMoved   EventType = "viewing.moved" // an edge dropped an idle session that another edge still has
 
 	VideoCreated     EventType = "video.created"
 	VideoReady       EventType = "video.ready"
@@ -28,7 +29,7 @@ const (
 
 // EventTypes are all types, in the order of the documentation.
 var EventTypes = []EventType{
-	AccessGranted, AccessDenied, AccessRevoked, AccessRestored, ViewingEnded,
+	AccessGranted, AccessDenied, AccessRevoked, AccessRestored, ViewingEnded, ViewingMoved,
 	VideoCreated, UploadCompleted, VideoReady, VideoErrored, VideoPublished, VideoUnpublished, VideoDeleted, GateUpdated,
 }
 

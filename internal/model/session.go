@@ -55,4 +55,6 @@ type Grant struct {
 	Login Login
 	// Site is the host of the customer's page that plays the session, empty for the watch page.
 	Site string
+	// File is the number of the one file of the video that the session may read.
+	File int
 }

@@ -93,6 +93,8 @@ type PublicVideo struct {
 	Chapters    []Chapter `json:"chapters,omitempty"`
 	// Previous are the contents that the video had until its file was replaced, for viewers who had begun with them.
 	Previous []*Manifest `json:"previous,omitempty"`
+	// Earlier says who may finish each of Previous, oldest first. Older origins do not send it.
+	Earlier []EarlierFile `json:"earlier,omitempty"`
 	// Still is a frame of the video, only for those who may watch it.
 	Still *Blob `json:"still,omitempty"`
 	// Offer tells refused viewers where they get a pass.

@@ -3,6 +3,7 @@ package catalog
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -18,7 +19,7 @@ func playable(v model.Video) bool {
 func (r row) playable() bool {
 	switch r.State {
 	case model.Published:
-		return r.HasManifest
+		return r.HasManifest && r.Replaces == nil
 	case model.Transcoding, model.Failed:
 		return r.hasBeginning() && r.Publish && len(r.Gate) > 0 && r.Replaces == nil
 	}
@@ -28,21 +29,36 @@ func (r row) playable() bool {
 // beginningKey is the key of a video's Beginning, next to its manifest.
 func beginningKey(id model.VideoID) []byte { return []byte(string(id) + "/beginning") }
 
-// Gate returns the gate of a published video, NotFound for any other. It does not read the manifest.
-func (c *Catalog) Gate(ctx context.Context, id model.VideoID) (json.RawMessage, error) {
-	const op = "origin/catalog.Gate"
+// playableRow reads the row of a published video, NotFound for any other. It does not read the manifest.
+func (c *Catalog) playableRow(ctx context.Context, op string, id model.VideoID) (row, error) {
 	if err := alive(ctx, op); err != nil {
-		return nil, err
+		return row{}, err
 	}
 	var r row
 	err := c.videos.View([]byte(id), func(raw []byte) error { return json.Unmarshal(raw, &r) })
 	if err == nil && r.playable() {
-		return r.Gate, nil
+		return r, nil
 	}
 	if err == nil || fault.KindOf(err) == fault.NotFound {
-		return nil, fault.New(op, fault.NotFound, "video %.80q is not published", string(id))
+		return row{}, fault.New(op, fault.NotFound, "video %.80q is not published", string(id))
 	}
-	return nil, fault.Wrap(op, err)
+	return row{}, fault.Wrap(op, err)
+}
+
+// Gate returns the gate of a published video, NotFound for any other. It does not read the manifest.
+func (c *Catalog) Gate(ctx context.Context, id model.VideoID) (json.RawMessage, error) {
+	r, err := c.playableRow(ctx, "origin/catalog.Gate", id)
+	return r.Gate, err
+}
+
+// Revision returns a text that changes with every write to a published video, NotFound for any other. It does not read
+// the manifest, so it is a cheap way to validate what was derived from Facts.
+func (c *Catalog) Revision(ctx context.Context, id model.VideoID) (string, error) {
+	r, err := c.playableRow(ctx, "origin/catalog.Revision", id)
+	if err != nil {
+		return "", err
+	}
+	return fmt.Sprint(r.Version, "@", r.UpdatedAt.UnixNano()), nil // an import can reuse both id and version
 }
 
 // Published returns nil for a published video and NotFound for any other. It does not read the manifest.
@@ -51,7 +67,8 @@ func (c *Catalog) Published(ctx context.Context, id model.VideoID) error {
 	return err
 }
 
-// Listed returns the published videos that the edges' home page lists, newest first, without manifests.
+// Listed returns the published videos that the edges' home page lists, newest first, without manifests. Test
+// videos are never listed.
 func (c *Catalog) Listed(ctx context.Context) ([]model.Video, error) {
 	all, err := c.all(ctx, ListQuery{State: model.Published, Listed: true}, model.MaxListed)
 	return all, fault.Wrap("origin/catalog.Listed", err)
@@ -76,10 +93,10 @@ func (c *Catalog) Facts(ctx context.Context, id model.VideoID) (model.PublicVide
 	if err != nil {
 		return model.PublicVideo{}, fault.Wrap("origin/catalog.Facts", err)
 	}
-	previous, err := c.previous(ctx, v)
+	previous, earlier, err := c.previous(ctx, v)
 	if err != nil {
 		return model.PublicVideo{}, fault.Wrap("origin/catalog.Facts", err)
 	}
-	return model.PublicVideo{ID: v.ID, Title: v.Title, Version: v.Version, Gate: v.Gate, Manifest: v.Manifest, Poster: v.Poster, Sites: site.Join(v.Sites, common), Offer: v.Offer,
-		Description: v.Description, Chapters: v.Chapters, Previous: previous}, nil
+	return model.PublicVideo{ID: v.ID, Title: v.Title, Version: v.Version, Gate: v.Gate, Manifest: v.Manifest, Poster: v.Poster, Sites: site.Join(v.Sites, common), Offer: c.offerOf(v),
+		Description: v.Description, Chapters: v.Chapters, Previous: previous, Earlier: earlier}, nil
 }

@@ -35,6 +35,7 @@ type keyRequest struct {
 type keyProof struct {
 	Session model.SessionID `json:"session"`
 	Wallet  model.Wallet    `json:"wallet"`
+	File    int             `json:"file_number,omitempty"`
 	Login   []byte          `json:"login,omitempty"`
 	Proof   *model.Receipt  `json:"proof,omitempty"`
 	Receipt *model.Receipt  `json:"receipt,omitempty"`
@@ -53,7 +54,7 @@ func (c *Client) Key(ctx context.Context, video model.VideoID, window int, g *mo
 
 func (c *Client) keyOnce(ctx context.Context, video model.VideoID, window int, g *model.Grant) ([]byte, error) {
 	r := &keyRequest{Video: video, Window: window, RequestID: obs.RequestID(ctx),
-		keyProof: keyProof{Session: g.Session, Wallet: g.Wallet, Login: []byte(g.Login), Proof: g.Proof, Receipt: g.Receipt}}
+		keyProof: keyProof{Session: g.Session, Wallet: g.Wallet, File: g.File, Login: []byte(g.Login), Proof: g.Proof, Receipt: g.Receipt}}
 	now := time.Now()
 	if c.keys.enter(r, now) {
 		defer c.finishKeyCall()

@@ -41,6 +41,10 @@ func (k SessionKeys) Key(ctx context.Context, video model.VideoID, window int, g
 	kind := fault.KindOf(err)
 	refused := kind == fault.Forbidden
 	switch {
+	case kind == fault.Expired: // this edge missed that the session's file was dropped
+		k.Facts.Drop(video)
+		k.Sessions.GateMissed(video)
+		return nil, err
 	case kind == fault.Conflict, refused && g.Wallet.IsZero(): // this edge missed a change of the gate
 		k.Facts.Drop(video)
 		k.Sessions.GateMissed(video)

@@ -40,6 +40,7 @@ func TestRefusedKeyMakesTheSessionRecoverOrEnd(t *testing.T) {
 		"a login of the first release":          {fault.Forbidden, model.Grant{Wallet: who}, true, "login", fault.Expired},
 		"the edge does not know of the end yet": {fault.Forbidden, model.Grant{Wallet: who}, false, "", fault.Stale},
 		"a login at a domain of somebody else":  {fault.Forbidden, model.Grant{Wallet: who, Login: "l", Proof: proof}, true, "", fault.Forbidden},
+		"the file was dropped":                  {fault.Expired, model.Grant{}, true, "gate", fault.Expired},
 		"no origin answers":                     {fault.Unavailable, model.Grant{Wallet: who}, true, "", fault.Unavailable},
 	} {
 		var told toldSessions

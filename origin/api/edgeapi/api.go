@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
-	"encoding/json"
 	"net"
 	"net/http"
 	"slices"
@@ -28,8 +27,8 @@ type Blobs interface {
 // Facts reads what edges may know about published videos; *catalog.Catalog and *poster.Posters implement it.
 type Facts interface {
 	Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, error)
-	// Gate reads only the gate of a published video.
-	Gate(ctx context.Context, id model.VideoID) (json.RawMessage, error)
+	// Revision changes with every write to a published video, and is cheap to read. It fails with NotFound for any other.
+	Revision(ctx context.Context, id model.VideoID) (string, error)
 	// Sites reads only the sites whose pages may show the video.
 	Sites(ctx context.Context, id model.VideoID) ([]model.Site, error)
 }
@@ -137,6 +136,7 @@ type Server struct {
 	Parts
 	cfg     Config
 	reads   chan struct{} // has an element for each block in memory
+	files   *fileCache
 	handler http.Handler
 }
 
@@ -154,7 +154,7 @@ func New(cfg Config, parts Parts) (*Server, error) {
 	if cfg.Log == nil {
 		cfg.Log = zap.NewNop()
 	}
-	s := &Server{Parts: parts, cfg: cfg, reads: make(chan struct{}, blobReads)}
+	s := &Server{Parts: parts, cfg: cfg, reads: make(chan struct{}, blobReads), files: newFileCache()}
 	api := rest.API{Name: "peer", Log: cfg.Log, Metrics: parts.Requests}
 	s.handler = api.Wrap(api.Mux(s.routes()))
 	if cfg.Around != nil {

@@ -25,6 +25,8 @@ const maxKeys = 256
 type keyProof struct {
 	Session model.SessionID `json:"session"`
 	Wallet  model.Wallet    `json:"wallet"`
+	// File is the number of the file that the edge serves to the session; older edges do not send it.
+	File int `json:"file_number,omitempty"`
 	// Login is what the wallet signed in with. Proof, signed by a watcher, says that the gate lets it in.
 	Login []byte         `json:"login,omitempty"`
 	Proof *model.Receipt `json:"proof,omitempty"`
@@ -66,7 +68,7 @@ func (s *Server) key(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	node := s.cfg.Name(r.TLS)
-	key, err := s.release(r.Context(), req, node, s.readGate)
+	key, err := s.release(r.Context(), req, node, s.readFiles)
 	if err != nil {
 		return err
 	}
@@ -101,10 +103,10 @@ func (s *Server) keys(w http.ResponseWriter, r *http.Request) error {
 		Keys []keyAnswer `json:"keys"`
 	}{make([]keyAnswer, len(in.Keys))}
 	var lines []catalog.Line
-	gates := s.readGatesOnce()
+	read := s.readFilesOnce()
 	for i, req := range in.Keys {
 		req.Request = obs.TakeRequestID(req.Request)
-		key, err := s.release(r.Context(), req, node, gates)
+		key, err := s.release(r.Context(), req, node, read)
 		if err != nil {
 			problem := fault.ProblemOf(err)
 			out.Keys[i].Problem = &problem
@@ -122,12 +124,14 @@ func (s *Server) keys(w http.ResponseWriter, r *http.Request) error {
 }
 
 // release checks the right to a key and reads the key. It counts every outcome and logs refusals.
-func (s *Server) release(ctx context.Context, req keyRequest, node model.NodeName, gates gateReader) (key [16]byte, err error) {
+func (s *Server) release(ctx context.Context, req keyRequest, node model.NodeName, read fileReader) (key [16]byte, err error) {
 	video := req.Video
 	if video.IsPreview() {
-		video, err = s.checkPreview(req, time.Now())
+		if video, err = s.checkPreview(req, time.Now()); err == nil {
+			err = s.checkPreviewWindow(ctx, req)
+		}
 	} else {
-		err = s.check(ctx, req, node, gates)
+		err = s.check(ctx, req, node, read)
 	}
 	if err == nil {
 		key, err = s.Keys.Key(ctx, video, req.Window)

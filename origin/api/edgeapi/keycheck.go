@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/x509"
-	"encoding/json"
 	"errors"
 	"time"
 
@@ -18,56 +17,12 @@ import (
 // maxWindow is the limit for the number of a key window: 2^24 windows are two years of video.
 const maxWindow = 1 << 24
 
-// gate is what a key check needs to know about the gate of a published video.
-type gate struct {
-	public bool
-	digest string
-}
-
-// gateReader reads the gate in force of a published video, NotFound for any other video.
-type gateReader func(context.Context, model.VideoID) (gate, error)
-
-// readGate reads the gate from the catalog. An edge may not know yet that a gate was changed or a video
-// unpublished; the catalog always does.
-func (s *Server) readGate(ctx context.Context, id model.VideoID) (gate, error) {
-	const op = "origin/api/edgeapi.readGate"
-	raw, err := s.Facts.Gate(ctx, id)
-	if err != nil {
-		return gate{}, fault.Wrap(op, err)
-	}
-	var g struct {
-		Public bool `json:"public"`
-	}
-	if err := json.Unmarshal(raw, &g); err != nil {
-		return gate{}, fault.New(op, fault.Corrupt, "gate of video %q: %w", id, err)
-	}
-	digest, err := receipt.GateDigest(raw)
-	return gate{public: g.Public, digest: digest}, fault.Wrap(op, err)
-}
-
-// readGatesOnce reads each gate once for all keys of one request. Most are for the same video.
-func (s *Server) readGatesOnce() gateReader {
-	type result struct {
-		gate
-		err error
-	}
-	seen := map[model.VideoID]result{}
-	return func(ctx context.Context, id model.VideoID) (gate, error) {
-		r, ok := seen[id]
-		if !ok {
-			r.gate, r.err = s.readGate(ctx, id)
-			seen[id] = r
-		}
-		return r.gate, r.err
-	}
-}
-
 func noWindow() error {
 	return fault.New("origin/api/edgeapi.noWindow", fault.NotFound, "no such key window")
 }
 
 // check returns nil if the session may have the key.
-func (s *Server) check(ctx context.Context, req keyRequest, node model.NodeName, gates gateReader) error {
+func (s *Server) check(ctx context.Context, req keyRequest, node model.NodeName, read fileReader) error {
 	const op = "origin/api/edgeapi.check"
 	switch {
 	case req.Window < 0 || req.Window >= maxWindow:
@@ -78,10 +33,24 @@ func (s *Server) check(ctx context.Context, req keyRequest, node model.NodeName,
 	if closed, err := s.Closings.Closed(req.Session); err != nil || closed {
 		return cmp.Or(err, fault.New(op, fault.NotFound, "the session was closed"))
 	}
-	g, err := gates(ctx, req.Video)
-	switch {
-	case err != nil:
+	all, err := read(ctx, req.Video)
+	if err != nil {
 		return err
+	}
+	f, err := s.fileFor(req, all)
+	if err == nil {
+		err = s.checkGate(ctx, req, node, f.gate)
+	}
+	if err == nil {
+		s.noteFile(req, f)
+	}
+	return err
+}
+
+// checkGate returns nil if the gate admits the session.
+func (s *Server) checkGate(ctx context.Context, req keyRequest, node model.NodeName, g gate) error {
+	const op = "origin/api/edgeapi.checkGate"
+	switch {
 	case g.public:
 		return nil
 	case req.Proof != nil && len(req.Login) > 0:

@@ -22,7 +22,7 @@ func (p previews) Video(id model.VideoID) (model.VideoID, error) {
 
 func (p previews) Facts(_ context.Context, id model.VideoID) (model.PublicVideo, error) {
 	_, err := p.Video(id)
-	return model.PublicVideo{ID: id, Title: "unpublished"}, err
+	return model.PublicVideo{ID: id, Title: "unpublished", Manifest: &model.Manifest{FirstWindow: 2, KeyWindows: 4}}, err
 }
 
 func TestPreviewsGetKeysForTheGrantOfAnOrigin(t *testing.T) {
