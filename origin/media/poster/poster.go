@@ -9,14 +9,10 @@ package poster
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"io"
-	"slices"
 	"sync"
-	"time"
 
 	lru "github.com/hashicorp/golang-lru/v2"
-	"github.com/ipfs/go-cid"
 	"go.uber.org/zap"
 	"golang.org/x/sync/singleflight"
 
@@ -30,9 +26,6 @@ import (
 const (
 	// remembered is the number of videos whose posters are cached.
 	remembered = 4096
-	// frameFor is how long the blocks of a video's frame are cached. They change only if the video is deleted and
-	// another one imported under the same id.
-	frameFor = time.Minute
 	// atOnce is how many posters are made at a time: each is a run of ffmpeg.
 	atOnce = 2
 )
@@ -41,7 +34,7 @@ const (
 type Catalog interface {
 	Get(ctx context.Context, id model.VideoID) (model.Video, error)
 	Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, error)
-	Gate(ctx context.Context, id model.VideoID) (json.RawMessage, error)
+	Revision(ctx context.Context, id model.VideoID) (string, error)
 	Sites(ctx context.Context, id model.VideoID) ([]model.Site, error)
 	// Listed returns the videos of the home page, without manifests.
 	Listed(ctx context.Context) ([]model.Video, error)
@@ -55,6 +48,8 @@ type Blobs interface {
 	PutBlob(ctx context.Context, owner model.VideoID, r io.Reader) (model.Blob, error)
 	Release(ctx context.Context, owner model.VideoID, b model.Blob) error
 	Block(ctx context.Context, cid string) ([]byte, error)
+	// Tree lists the blocks of a folder, except those below the blobs for which skip returns true.
+	Tree(ctx context.Context, root string, skip func(cid string) bool) ([]string, error)
 }
 
 // Setter records the poster that a creator chose; *video.Videos implements it.
@@ -75,19 +70,13 @@ type Parts struct {
 // Posters chooses and makes posters. It is safe for concurrent use.
 type Posters struct {
 	Parts
-	blurred *lru.Cache[string, model.Blob]         // blurred posters by video and CID of the frame
-	frames  *lru.Cache[model.VideoID, frameBlocks] // blocks to withhold while a video is gated
+	blurred *lru.Cache[string, model.Blob]          // blurred posters by video and CID of the frame
+	public  *lru.Cache[model.VideoID, publicBlocks] // what gateways may serve
 	once    singleflight.Group
 	turns   chan struct{}
 
 	listing sync.Mutex // guards listed
 	listed  map[model.VideoID]listedEntry
-}
-
-// frameBlocks are the blocks of a video's frame.
-type frameBlocks struct {
-	hashes []string // multihashes, because several CIDs can name the same block
-	until  time.Time
 }
 
 // New checks the parts and makes the posters of an origin.
@@ -98,13 +87,13 @@ func New(parts Parts) (*Posters, error) {
 	p := &Posters{Parts: parts, turns: make(chan struct{}, atOnce), listed: map[model.VideoID]listedEntry{}}
 	// lru.New only fails for a size below 1.
 	p.blurred, _ = lru.New[string, model.Blob](remembered)
-	p.frames, _ = lru.New[model.VideoID, frameBlocks](remembered)
+	p.public, _ = lru.New[model.VideoID, publicBlocks](maxPublic)
 	return p, nil
 }
 
-// Gate implements origin/api/edgeapi.Facts.
-func (p *Posters) Gate(ctx context.Context, id model.VideoID) (json.RawMessage, error) {
-	return p.Catalog.Gate(ctx, id)
+// Revision implements origin/api/edgeapi.Facts.
+func (p *Posters) Revision(ctx context.Context, id model.VideoID) (string, error) {
+	return p.Catalog.Revision(ctx, id)
 }
 
 // Sites returns the sites whose pages may show a published video.
@@ -196,49 +185,4 @@ func (p *Posters) read(ctx context.Context, b model.Blob) ([]byte, error) {
 		out = append(out, data...)
 	}
 	return out, nil
-}
-
-// Withheld reports whether a block belongs to the frame of a gated video, which only viewers with access may see.
-func (p *Posters) Withheld(ctx context.Context, id model.VideoID, text string) (bool, error) {
-	const op = "origin/media/poster.Withheld"
-	c, err := cid.Decode(text)
-	if err != nil {
-		return false, fault.As(op, fault.Invalid, err)
-	}
-	hash := string(c.Hash())
-	known, ok := p.frames.Get(id)
-	if !ok || time.Now().After(known.until) {
-		v, err := p.Catalog.Facts(ctx, id)
-		if err != nil {
-			return false, fault.Wrap(op, err)
-		}
-		known = frameBlocks{hashes: hashesOf(v.Manifest.Poster), until: time.Now().Add(frameFor)}
-		for _, m := range v.Previous {
-			known.hashes = append(known.hashes, hashesOf(m.Poster)...)
-		}
-		if len(known.hashes) > 0 { // a video that is still transcoded gets its frame later
-			p.frames.Add(id, known)
-		}
-	}
-	if !slices.Contains(known.hashes, hash) {
-		return false, nil
-	}
-	v, err := p.Catalog.Facts(ctx, id)
-	if err != nil {
-		return false, fault.Wrap(op, err)
-	}
-	return !gate.IsPublic(v.Gate) && !slices.Contains(hashesOf(v.Poster), hash), nil
-}
-
-// hashesOf returns the multihashes of a blob's blocks.
-func hashesOf(b *model.Blob) (out []string) {
-	if b == nil {
-		return nil
-	}
-	for _, leaf := range slices.Concat(b.Leaves, []model.Leaf{{CID: b.CID}}) {
-		if c, err := cid.Decode(leaf.CID); err == nil { // always true for CIDs of the store
-			out = append(out, string(c.Hash()))
-		}
-	}
-	return out
 }

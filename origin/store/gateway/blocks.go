@@ -1,5 +1,5 @@
-// Package gateway decides which blocks the origin's IPFS gateway serves to everyone: those of
-// published videos, except the unencrypted frame of a gated video. Segments are encrypted.
+// Package gateway decides which blocks the origin's IPFS gateway serves to everyone: those of the
+// current files of published videos, except the unencrypted frame of a gated video. Segments are encrypted.
 package gateway
 
 import (
@@ -20,7 +20,7 @@ type Catalog interface {
 	Published(ctx context.Context, id model.VideoID) error
 }
 
-// Posters reports whether a block belongs to the frame of a gated video; *poster.Posters implements it.
+// Posters reports whether a block of a published video is not for everyone; *poster.Posters implements it.
 type Posters interface {
 	Withheld(ctx context.Context, id model.VideoID, cid string) (bool, error)
 }
