@@ -50,6 +50,9 @@ func (s *Server) putOffer(w http.ResponseWriter, r *http.Request) error {
 	if err := checkOffer(offer); err != nil {
 		return err
 	}
+	if err := s.checkTestOffer(r.Context(), id, offer.Sales); err != nil {
+		return err
+	}
 	warnings, err := s.checkSales(r.Context(), offer.Sales)
 	if err != nil {
 		return err

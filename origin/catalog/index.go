@@ -241,13 +241,12 @@ func (x *index) page(q ListQuery, from []byte, size int) (out []match, next []by
 		}
 		return out, nil, ""
 	}
-	r := x.texts.Find(q.Text)
-	meant = r.Meant
+	r := x.texts.Find(q.Text, func(number uint32) bool { return q.matches(x.byText[number]) })
+	if meant = r.Meant; q.Creator != "" {
+		meant = search.Fold(meant) // the index may have the word's capitals and accents from another creator's video
+	}
 	for number, inTitle := range r.Found {
 		e := x.byText[number]
-		if !q.matches(e) {
-			continue
-		}
 		place := q.Order.place(e)
 		if q.Order == "" { // videos with all words in the title come first
 			group := byte(1)
@@ -268,5 +267,5 @@ func (x *index) page(q ListQuery, from []byte, size int) (out []match, next []by
 
 func (q ListQuery) matches(e *entry) bool {
 	return e.Replaces == nil && cmp.Or(q.Creator, e.Creator) == e.Creator && cmp.Or(q.State, e.State) == e.State && cmp.Or(q.Series, e.Series) == e.Series &&
-		cmp.Or(q.ExternalID, e.ExternalID) == e.ExternalID && (!q.Listed || e.Listed)
+		cmp.Or(q.ExternalID, e.ExternalID) == e.ExternalID && (!q.Listed || e.Listed && e.Creator != TestCreator)
 }

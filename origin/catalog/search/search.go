@@ -80,13 +80,17 @@ type Result struct {
 	Meant string
 }
 
-// Find returns the texts that have all words of a query. A query without words finds nothing.
-func (x *Index) Find(query string) Result {
+// Find returns the texts that have all words of a query. A query without words finds nothing. Texts for which
+// visible returns false affect neither what is found nor how the query is corrected; nil stands for all texts.
+func (x *Index) Find(query string, visible func(number uint32) bool) Result {
+	if visible == nil {
+		visible = func(uint32) bool { return true }
+	}
 	var folded, given []string
 	var found []map[uint32]bool
 	missing := false // no text has one of the words
 	for f, shown := range words(query) {
-		in := x.startingWith(f)
+		in := x.startingWith(f, visible)
 		folded, given, found, missing = append(folded, f), append(given, shown), append(found, in), missing || len(in) == 0
 		if len(given) == maxWords {
 			break
@@ -101,8 +105,8 @@ func (x *Index) Find(query string) Result {
 		if missing && len(found[i]) > 0 {
 			continue
 		}
-		if w := x.closest(folded[i], common(except(found, i))); w != nil {
-			given[i], found[i] = w.shown, x.startingWith(w.folded)
+		if w := x.closest(folded[i], common(except(found, i)), visible); w != nil {
+			given[i], found[i] = w.shown, x.startingWith(w.folded, visible)
 			if !missing {
 				break
 			}
@@ -130,7 +134,7 @@ const maxWords = 16
 
 // startingWith returns the texts with a word that starts with some letters. In scripts without
 // spaces, what counts as a word here is a phrase, and the letters may be anywhere in it.
-func (x *Index) startingWith(letters string) map[uint32]bool {
+func (x *Index) startingWith(letters string, visible func(uint32) bool) map[uint32]bool {
 	out, matches := map[uint32]bool{}, strings.HasPrefix
 	if withoutSpaces(letters) {
 		matches = strings.Contains
@@ -138,7 +142,9 @@ func (x *Index) startingWith(letters string) map[uint32]bool {
 	for folded, w := range x.words {
 		if matches(folded, letters) {
 			for _, p := range w.in {
-				out[p>>1] = out[p>>1] || p&1 == 1
+				if visible(p >> 1) {
+					out[p>>1] = out[p>>1] || p&1 == 1
+				}
 			}
 		}
 	}
@@ -147,19 +153,16 @@ func (x *Index) startingWith(letters string) map[uint32]bool {
 
 // closest returns the word that is one typo away and in the most texts, nil if there is none. If
 // among is not nil, only these texts count.
-func (x *Index) closest(letters string, among map[uint32]bool) (best *word) {
+func (x *Index) closest(letters string, among map[uint32]bool, visible func(uint32) bool) (best *word) {
 	most := 0
 	for folded, w := range x.words {
 		if !isTypo(letters, folded) {
 			continue
 		}
-		n := len(w.in)
-		if among != nil {
-			n = 0
-			for _, p := range w.in {
-				if _, ok := among[p>>1]; ok {
-					n++
-				}
+		n := 0
+		for _, p := range w.in {
+			if _, ok := among[p>>1]; ok || among == nil && visible(p>>1) {
+				n++
 			}
 		}
 		if n > most || n > 0 && n == most && folded < best.folded { // the same word each time

@@ -50,12 +50,12 @@ func TestSearchForgivesAccentsCaseAndOneTypo(t *testing.T) {
 		"":               {},
 		"!?":             {},
 	} {
-		got := x.Find(query)
+		got := x.Find(query, nil)
 		if found := slices.Sorted(maps.Keys(got.Found)); !slices.Equal(found, want.found) || got.Meant != want.meant {
 			t.Errorf("%q: found %v, meant %q; want %v, %q", query, found, got.Meant, want.found, want.meant)
 		}
 	}
-	if got := x.Find("boat").Found; !got[1] || got[2] {
+	if got := x.Find("boat", nil).Found; !got[1] || got[2] {
 		t.Errorf("the boat is in the title of 1 only: %v", got)
 	}
 }
@@ -68,15 +68,15 @@ func TestRemovedTextLeavesNothing(t *testing.T) {
 			x.Add(uint32(i), text, "more "+text)
 		}
 		for i, text := range texts {
-			if _, ok := x.Find(text).Found[uint32(i)]; !ok {
+			if _, ok := x.Find(text, nil).Found[uint32(i)]; !ok {
 				t.Fatalf("%q does not find itself", text)
 			}
 			x.Remove(uint32(i))
-			if _, ok := x.Find(text).Found[uint32(i)]; ok {
+			if _, ok := x.Find(text, nil).Found[uint32(i)]; ok {
 				t.Fatalf("%q is found after it was removed", text)
 			}
 		}
-		if got := x.Find("more"); len(got.Found) > 0 {
+		if got := x.Find("more", nil); len(got.Found) > 0 {
 			t.Fatalf("found %v in an empty index", got)
 		}
 	})
@@ -89,10 +89,10 @@ func FuzzFind(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text, query string) {
 		x := search.New()
 		x.Add(1, text, query)
-		x.Find(query)
-		x.Find(text)
+		x.Find(query, nil)
+		x.Find(text, nil)
 		x.Remove(1)
-		if got := x.Find(text); len(got.Found) > 0 {
+		if got := x.Find(text, nil); len(got.Found) > 0 {
 			t.Errorf("%q is found after it was removed", text)
 		}
 	})
