@@ -88,6 +88,11 @@ func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 		v.Replacement = e.By.ID
 	case takeFile:
 		return replaced(v, e.Video, now)
+	case dropPrevious:
+		if len(v.Previous) == 0 {
+			return nil, nil
+		}
+		v.Previous = nil
 	case retry:
 		return retried(v)
 	case uploadStarted:

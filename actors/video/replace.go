@@ -52,6 +52,17 @@ func (s *Videos) Replace(ctx context.Context, id model.VideoID) (model.Video, er
 	return made, fault.Wrap(op, err)
 }
 
+// dropPrevious is the command of DropPrevious.
+type dropPrevious struct{}
+
+func (dropPrevious) event() {}
+
+// DropPrevious deletes the earlier files of a video at once, which ends their sessions. It does nothing if there are
+// none.
+func (s *Videos) DropPrevious(ctx context.Context, id model.VideoID) (model.Video, error) {
+	return s.command(ctx, "actors/video.DropPrevious", id, dropPrevious{})
+}
+
 // replacing describes the next content of a packaged video, whose files and keys have other names than the present ones.
 func replacing(v model.Video) model.Replaces {
 	return model.Replaces{Video: v.ID, Cut: max(1, v.Manifest.Cut) + 1, FirstWindow: v.Manifest.KeyWindows}

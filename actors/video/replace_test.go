@@ -1,6 +1,7 @@
 package video
 
 import (
+	"reflect"
 	"testing"
 	"time"
 
@@ -20,5 +21,20 @@ func TestReplacementForAnEarlierFileIsRefused(t *testing.T) {
 	s.v.Manifest = &model.Manifest{Cut: 2, FirstWindow: 4, KeyWindows: 9}
 	if _, err := s.changed(time.Time{}, start); fault.KindOf(err) != fault.Conflict {
 		t.Errorf("after another file: %v", err)
+	}
+}
+
+func TestDroppingEarlierFilesDeletesTheirContent(t *testing.T) {
+	s := newState(time.Time{})
+	s.v = model.Video{ID: "v", State: model.Published, Manifest: &model.Manifest{Root: "new"}, Previous: []model.OldCut{{Root: "a"}, {Root: "b"}}}
+	v, err := s.changed(time.Time{}, dropPrevious{})
+	if err != nil || v == nil {
+		t.Fatalf("%+v, %v", v, err)
+	}
+	if gone, _ := s.saved(time.Time{}, *v)[0].(forget); !reflect.DeepEqual(gone, forget{*v, []string{"a", "b"}}) {
+		t.Errorf("%+v", gone)
+	}
+	if again, err := s.changed(time.Time{}, dropPrevious{}); again != nil || err != nil {
+		t.Errorf("a second time: %+v, %v", again, err)
 	}
 }

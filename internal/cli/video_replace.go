@@ -15,8 +15,8 @@ func videoReplaceCmd(d Deps, api *apiFlags) *cobra.Command {
 	return &cobra.Command{
 		Use: "replace VIDEO FILE", Short: "Replace a video's file; its link and gate stay the same", Args: cobra.ExactArgs(2),
 		Long: `Upload a new file for a video. The old one stays until the new one is ready, and viewers
-who are watching it can finish. Chapters and captions stay if they fit the new file; 'streamgate
-video show' says which did not.`,
+who are watching it can finish, unless you run 'streamgate video drop-previous'. Chapters and
+captions stay if they fit the new file; 'streamgate video show' says which did not.`,
 		Example: "  streamgate video replace hd2k4... better.mp4",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return withAPI(api, func(c *client.Client) error {

@@ -71,6 +71,9 @@ func printVideo(w io.Writer, v model.Video) error {
 	if v.Replacement != "" {
 		line("new file", "streamgate video progress %s", v.Replacement)
 	}
+	for _, old := range v.Previous {
+		line("earlier file", "kept for its viewers until %s; to delete it now: streamgate video drop-previous %s", old.Until.Local().Format(time.DateTime+" MST"), v.ID)
+	}
 	if v.Replaced != nil {
 		for _, note := range v.Replaced.Notes {
 			line("note", "%s", note)

@@ -122,6 +122,10 @@ func (v videos) Replace(ctx context.Context, id model.VideoID) (model.Video, err
 	return v.role.videos.Replace(ctx, id)
 }
 
+func (v videos) DropPrevious(ctx context.Context, id model.VideoID) (model.Video, error) {
+	return v.linked(v.role.videos.DropPrevious(ctx, id))
+}
+
 func (v videos) Delete(ctx context.Context, id model.VideoID) error {
 	return v.role.videos.Delete(ctx, id)
 }

@@ -50,6 +50,7 @@ func (s *Server) putGate(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	warnings = append(warnings, s.replacementWarnings(r.Context(), v)...)
 	if len(warnings) == 0 {
 		return rest.Send(w, http.StatusOK, v.Gate)
 	}

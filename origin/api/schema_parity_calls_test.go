@@ -19,6 +19,7 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 		`{"videos":["made1","nobody"],"patch":{"listed":false},"publish":true}`},
 	{"VideoService.PublishVideo", "POST /v1/videos/made1:publish", ``, `{"video":"made1"}`},
 	{"VideoService.UnpublishVideo", "POST /v1/videos/made1:unpublish", ``, `{"video":"made1"}`},
+	{"VideoService.DropPreviousFiles", "POST /v1/videos/made1:dropPrevious", ``, `{"video":"made1"}`},
 	{"VideoService.ReplaceFile", "POST /v1/videos/made1:replace", ``, `{"video":"made1"}`},
 	{"VideoService.GetProgress", "GET /v1/videos/made1/progress", ``, `{"video":"made1"}`},
 	{"VideoService.WatchProgress", "GET /v1/videos/made1/events", ``, `{"video":"made1"}`},

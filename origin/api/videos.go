@@ -38,6 +38,8 @@ type Videos interface {
 	CommonSites(ctx context.Context, creator string) ([]model.Site, error)
 	// Replace returns the record to which a new file for the video is uploaded.
 	Replace(ctx context.Context, id model.VideoID) (model.Video, error)
+	// DropPrevious deletes the video's earlier files, which ends their sessions.
+	DropPrevious(ctx context.Context, id model.VideoID) (model.Video, error)
 	Delete(ctx context.Context, id model.VideoID) error
 	Progress(ctx context.Context, id model.VideoID) (model.Progress, error)
 	// Watch sends the progress now and at each change. A slow reader may miss some, but never the latest. The
@@ -155,8 +157,31 @@ func (s *Server) replace(w http.ResponseWriter, r *http.Request) error {
 	return rest.Send(w, http.StatusCreated, map[string]any{"video": made.ID, "upload": "/v1/uploads", "metadata": map[string]model.VideoID{"video": made.ID}})
 }
 
+// replacementWarnings warns a creator who sets a gate that may be meant for a file that is not ready yet.
+func (s *Server) replacementWarnings(ctx context.Context, v model.Video) []warning {
+	if v.Replacement == "" || !v.Playable {
+		return nil
+	}
+	if _, err := s.Videos.Get(ctx, v.Replacement); err != nil { // it was given up
+		return nil
+	}
+	return []warning{{Detail: "the video's new file is not ready yet: until it is, this gate applies to the old file"}}
+}
+
+// dropPrevious answers POST /v1/videos/{video}:dropPrevious.
+func (s *Server) dropPrevious(w http.ResponseWriter, r *http.Request) error {
+	return videoAction(s.Videos.DropPrevious)(w, r)
+}
+
 // publish answers POST /v1/videos/{video}:publish and :unpublish.
 func (s *Server) publish(published bool) rest.Handler {
+	return videoAction(func(ctx context.Context, id model.VideoID) (model.Video, error) {
+		return s.Videos.SetPublish(ctx, id, published)
+	})
+}
+
+// videoAction makes the handler of a change without parameters. It answers with the video.
+func videoAction(change func(context.Context, model.VideoID) (model.Video, error)) rest.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		id, err := rest.VideoID(r)
 		if err != nil {
@@ -171,7 +196,7 @@ func (s *Server) publish(published bool) rest.Handler {
 				return err
 			}
 		}
-		v, err := s.Videos.SetPublish(r.Context(), id, published)
+		v, err := change(r.Context(), id)
 		if err != nil {
 			return err
 		}

@@ -79,13 +79,15 @@ func TestPublishedVideoGetsCaptionsChaptersAndANewFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	at := "/v1/videos/" + string(id)
-	call("PUT", at+"/gate", map[string]any{"public": true})
+	alice, bob := demo.Wallet(t, "alice"), demo.Wallet(t, "bob")
+	call("PUT", at+"/gate", map[string]any{"allow": []any{alice.Address}})
 	call("POST", at+":publish", nil)
 	type facts struct {
 		Description string
 		Duration    float64 `json:"duration_seconds"`
 		Captions    []struct{ Language, Title, Playlist string }
 		Chapters    []struct{ Title string }
+		Gate        struct{ Rule struct{ Allow []string } }
 	}
 	edge := demo.Edges[0]
 	await := func(what string, is func(facts) bool) (f facts) {
@@ -103,7 +105,7 @@ func TestPublishedVideoGetsCaptionsChaptersAndANewFile(t *testing.T) {
 		return f
 	}
 	await("the video is published", func(f facts) bool { return f.Duration > 7 })
-	session, err := demo.Open(t, edge, "", string(id))
+	session, err := demo.Open(t, edge, demo.Login(t, edge, alice), string(id))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -134,6 +136,20 @@ func TestPublishedVideoGetsCaptionsChaptersAndANewFile(t *testing.T) {
 	if len(f.Chapters) != 1 || len(f.Captions) != 0 {
 		t.Errorf("the new file is half as long, but has %+v", f)
 	}
+	// The old file's viewer stays under its gate, while the new file opens to more viewers and then to all.
+	for _, next := range []struct {
+		gate    map[string]any
+		wallets int
+	}{{map[string]any{"allow": []any{alice.Address, bob.Address}}, 2}, {map[string]any{"public": true}, 0}} {
+		call("PUT", at+"/gate", next.gate)
+		await("the edge has the new gate", func(f facts) bool { return len(f.Gate.Rule.Allow) == next.wallets })
+		wait.Eventually(t, "the viewer gets a key of the old file", func(ctx context.Context) error {
+			if a, err := demo.Get(ctx, join(t, session.HLS, "key/0")); err != nil || a.Status != 200 {
+				return fmt.Errorf("%d %s, %v", a.Status, a.Detail, err)
+			}
+			return nil
+		})
+	}
 	if !bytes.Equal(viewer.start(t), before) {
 		t.Error("the viewer does not get the old file any more")
 	}
@@ -144,5 +160,29 @@ func TestPublishedVideoGetsCaptionsChaptersAndANewFile(t *testing.T) {
 	if now := demo.load(t, fresh); strings.Count(now.text, ".m4s") >= strings.Count(viewer.text, ".m4s") || len(now.start(t)) == 0 {
 		t.Errorf("a new viewer gets %s", now.text)
 	}
+	status := func(session harness.Session, path string) int {
+		t.Helper()
+		a, err := demo.Get(ctx, join(t, session.HLS, path))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return a.Status
+	}
+	folder := strings.TrimSuffix(variant.FindString(demo.get(t, session.HLS)), "index.m3u8")
+	moved := session
+	moved.HLS = strings.Replace(session.HLS, edge, demo.Edges[1], 1)
+	for _, path := range []string{folder + "index.m3u8", folder + "init.mp4", folder + "0.m4s", "key/0"} {
+		if newcomer, old := status(fresh, path), status(moved, path); newcomer != 404 || old != 200 {
+			t.Errorf("%s of the old file: %d for a new viewer, %d for its viewer at another edge", path, newcomer, old)
+		}
+	}
+	call("POST", at+":dropPrevious", nil)
+	wait.Eventually(t, "the old file's session expires", func(context.Context) error {
+		if here, there := status(session, folder+"0.m4s"), status(moved, folder+"0.m4s"); here != 401 || there != 401 {
+			return fmt.Errorf("status %d and %d", here, there)
+		}
+		return nil
+	})
+	demo.load(t, fresh).start(t)
 	call("DELETE", at, nil)
 }

@@ -36,10 +36,12 @@ export interface Video {
   /** The record in which another file for it is prepared. */
   replacement?: string;
   replaced?: { at: string; notes?: string[] };
+  /** Earlier files, which their viewers can finish. */
+  previous?: { until: string }[];
 }
 
 /** The members of Video. Without them, the answer has the list of all segments, which are megabytes for a long film. */
-const members = ['id', 'title', 'state', 'playable', 'reason', 'version', 'upload', 'source', 'manifest.duration', 'gate', 'publish', 'publish_at', 'listed', 'watch_url', 'description', 'chapters', 'series', 'replacement', 'replaced'];
+const members = ['id', 'title', 'state', 'playable', 'reason', 'version', 'upload', 'source', 'manifest.duration', 'gate', 'publish', 'publish_at', 'listed', 'watch_url', 'description', 'chapters', 'series', 'replacement', 'replaced', 'previous'];
 
 /** Where the API has a video, as far as the studio reads it. */
 export const videoPath = (id: string): string => `/v1/videos/${id}?fields=${members.join()}`;

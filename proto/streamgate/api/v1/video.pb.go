@@ -1432,6 +1432,50 @@ func (x *UnpublishVideoRequest) GetVideo() string {
 	return ""
 }
 
+type DropPreviousFilesRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Video         string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DropPreviousFilesRequest) Reset() {
+	*x = DropPreviousFilesRequest{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DropPreviousFilesRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DropPreviousFilesRequest) ProtoMessage() {}
+
+func (x *DropPreviousFilesRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DropPreviousFilesRequest.ProtoReflect.Descriptor instead.
+func (*DropPreviousFilesRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *DropPreviousFilesRequest) GetVideo() string {
+	if x != nil {
+		return x.Video
+	}
+	return ""
+}
+
 type ReplaceFileRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Video         string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
@@ -1441,7 +1485,7 @@ type ReplaceFileRequest struct {
 
 func (x *ReplaceFileRequest) Reset() {
 	*x = ReplaceFileRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1453,7 +1497,7 @@ func (x *ReplaceFileRequest) String() string {
 func (*ReplaceFileRequest) ProtoMessage() {}
 
 func (x *ReplaceFileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1466,7 +1510,7 @@ func (x *ReplaceFileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceFileRequest.ProtoReflect.Descriptor instead.
 func (*ReplaceFileRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{17}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ReplaceFileRequest) GetVideo() string {
@@ -1491,7 +1535,7 @@ type ReplaceFileResponse struct {
 
 func (x *ReplaceFileResponse) Reset() {
 	*x = ReplaceFileResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1503,7 +1547,7 @@ func (x *ReplaceFileResponse) String() string {
 func (*ReplaceFileResponse) ProtoMessage() {}
 
 func (x *ReplaceFileResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1516,7 +1560,7 @@ func (x *ReplaceFileResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceFileResponse.ProtoReflect.Descriptor instead.
 func (*ReplaceFileResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{18}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ReplaceFileResponse) GetVideo() string {
@@ -1550,7 +1594,7 @@ type GetProgressRequest struct {
 
 func (x *GetProgressRequest) Reset() {
 	*x = GetProgressRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1562,7 +1606,7 @@ func (x *GetProgressRequest) String() string {
 func (*GetProgressRequest) ProtoMessage() {}
 
 func (x *GetProgressRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1575,7 +1619,7 @@ func (x *GetProgressRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetProgressRequest.ProtoReflect.Descriptor instead.
 func (*GetProgressRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{19}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *GetProgressRequest) GetVideo() string {
@@ -1601,7 +1645,7 @@ type WatchProgressRequest struct {
 
 func (x *WatchProgressRequest) Reset() {
 	*x = WatchProgressRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1613,7 +1657,7 @@ func (x *WatchProgressRequest) String() string {
 func (*WatchProgressRequest) ProtoMessage() {}
 
 func (x *WatchProgressRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1626,7 +1670,7 @@ func (x *WatchProgressRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchProgressRequest.ProtoReflect.Descriptor instead.
 func (*WatchProgressRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{20}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *WatchProgressRequest) GetVideo() string {
@@ -1653,7 +1697,7 @@ type Progress struct {
 
 func (x *Progress) Reset() {
 	*x = Progress{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1665,7 +1709,7 @@ func (x *Progress) String() string {
 func (*Progress) ProtoMessage() {}
 
 func (x *Progress) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1678,7 +1722,7 @@ func (x *Progress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Progress.ProtoReflect.Descriptor instead.
 func (*Progress) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{21}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Progress) GetVideo() string {
@@ -1734,7 +1778,7 @@ type ListJobsRequest struct {
 
 func (x *ListJobsRequest) Reset() {
 	*x = ListJobsRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1746,7 +1790,7 @@ func (x *ListJobsRequest) String() string {
 func (*ListJobsRequest) ProtoMessage() {}
 
 func (x *ListJobsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1759,7 +1803,7 @@ func (x *ListJobsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListJobsRequest.ProtoReflect.Descriptor instead.
 func (*ListJobsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{22}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *ListJobsRequest) GetPageSize() int32 {
@@ -1795,7 +1839,7 @@ type ListJobsResponse struct {
 
 func (x *ListJobsResponse) Reset() {
 	*x = ListJobsResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1807,7 +1851,7 @@ func (x *ListJobsResponse) String() string {
 func (*ListJobsResponse) ProtoMessage() {}
 
 func (x *ListJobsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1820,7 +1864,7 @@ func (x *ListJobsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListJobsResponse.ProtoReflect.Descriptor instead.
 func (*ListJobsResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{23}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *ListJobsResponse) GetJobs() []*Job {
@@ -1859,7 +1903,7 @@ type Job struct {
 
 func (x *Job) Reset() {
 	*x = Job{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1871,7 +1915,7 @@ func (x *Job) String() string {
 func (*Job) ProtoMessage() {}
 
 func (x *Job) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1884,7 +1928,7 @@ func (x *Job) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Job.ProtoReflect.Descriptor instead.
 func (*Job) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{24}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Job) GetVideo() string {
@@ -1971,7 +2015,7 @@ type RunningChunk struct {
 
 func (x *RunningChunk) Reset() {
 	*x = RunningChunk{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1983,7 +2027,7 @@ func (x *RunningChunk) String() string {
 func (*RunningChunk) ProtoMessage() {}
 
 func (x *RunningChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1996,7 +2040,7 @@ func (x *RunningChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RunningChunk.ProtoReflect.Descriptor instead.
 func (*RunningChunk) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{25}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *RunningChunk) GetChunk() int32 {
@@ -2032,7 +2076,7 @@ type StartPreviewRequest struct {
 
 func (x *StartPreviewRequest) Reset() {
 	*x = StartPreviewRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2044,7 +2088,7 @@ func (x *StartPreviewRequest) String() string {
 func (*StartPreviewRequest) ProtoMessage() {}
 
 func (x *StartPreviewRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2057,7 +2101,7 @@ func (x *StartPreviewRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartPreviewRequest.ProtoReflect.Descriptor instead.
 func (*StartPreviewRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{26}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *StartPreviewRequest) GetVideo() string {
@@ -2085,7 +2129,7 @@ type Preview struct {
 
 func (x *Preview) Reset() {
 	*x = Preview{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2097,7 +2141,7 @@ func (x *Preview) String() string {
 func (*Preview) ProtoMessage() {}
 
 func (x *Preview) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2110,7 +2154,7 @@ func (x *Preview) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Preview.ProtoReflect.Descriptor instead.
 func (*Preview) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{27}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Preview) GetUrl() string {
@@ -2137,7 +2181,7 @@ type BatchUpdateVideosResponse_Result struct {
 
 func (x *BatchUpdateVideosResponse_Result) Reset() {
 	*x = BatchUpdateVideosResponse_Result{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[31]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2149,7 +2193,7 @@ func (x *BatchUpdateVideosResponse_Result) String() string {
 func (*BatchUpdateVideosResponse_Result) ProtoMessage() {}
 
 func (x *BatchUpdateVideosResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[31]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2372,6 +2416,9 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\aVideoIDR\x05video\"<\n" +
 	"\x15UnpublishVideoRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\x05video\"?\n" +
+	"\x18DropPreviousFilesRequest\x12#\n" +
+	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aVideoIDR\x05video\"9\n" +
 	"\x12ReplaceFileRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
@@ -2442,7 +2489,7 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\aPreview\x12\x10\n" +
 	"\x03url\x18\x01 \x01(\tR\x03url\x129\n" +
 	"\n" +
-	"expires_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt2\x85\r\n" +
+	"expires_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt2\x8e\x0e\n" +
 	"\fVideoService\x12m\n" +
 	"\n" +
 	"ListVideos\x12$.streamgate.api.v1.ListVideosRequest\x1a%.streamgate.api.v1.ListVideosResponse\"\x12\x82\xd3\xe4\x93\x02\f\x12\n" +
@@ -2456,7 +2503,8 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\vDeleteVideo\x12%.streamgate.api.v1.DeleteVideoRequest\x1a\x16.google.protobuf.Empty\"\x1a\x82\xd3\xe4\x93\x02\x14*\x12/v1/videos/{video}\x12w\n" +
 	"\fPublishVideo\x12&.streamgate.api.v1.PublishVideoRequest\x1a\x18.streamgate.api.v1.Video\"%\x82\xd3\xe4\x93\x02\x1f:\x01*\"\x1a/v1/videos/{video}:publish\x12}\n" +
 	"\x0eUnpublishVideo\x12(.streamgate.api.v1.UnpublishVideoRequest\x1a\x18.streamgate.api.v1.Video\"'\x82\xd3\xe4\x93\x02!:\x01*\"\x1c/v1/videos/{video}:unpublish\x12\x87\x01\n" +
-	"\vReplaceFile\x12%.streamgate.api.v1.ReplaceFileRequest\x1a&.streamgate.api.v1.ReplaceFileResponse\")\x8a\xe7\x18\x03\b\xc9\x01\x82\xd3\xe4\x93\x02\x1c\"\x1a/v1/videos/{video}:replace\x12v\n" +
+	"\vReplaceFile\x12%.streamgate.api.v1.ReplaceFileRequest\x1a&.streamgate.api.v1.ReplaceFileResponse\")\x8a\xe7\x18\x03\b\xc9\x01\x82\xd3\xe4\x93\x02\x1c\"\x1a/v1/videos/{video}:replace\x12\x86\x01\n" +
+	"\x11DropPreviousFiles\x12+.streamgate.api.v1.DropPreviousFilesRequest\x1a\x18.streamgate.api.v1.Video\"*\x82\xd3\xe4\x93\x02$:\x01*\"\x1f/v1/videos/{video}:dropPrevious\x12v\n" +
 	"\vGetProgress\x12%.streamgate.api.v1.GetProgressRequest\x1a\x1b.streamgate.api.v1.Progress\"#\x82\xd3\xe4\x93\x02\x1d\x12\x1b/v1/videos/{video}/progress\x12z\n" +
 	"\rWatchProgress\x12'.streamgate.api.v1.WatchProgressRequest\x1a\x1b.streamgate.api.v1.Progress\"!\x82\xd3\xe4\x93\x02\x1b\x12\x19/v1/videos/{video}/events0\x01\x12e\n" +
 	"\bListJobs\x12\".streamgate.api.v1.ListJobsRequest\x1a#.streamgate.api.v1.ListJobsResponse\"\x10\x82\xd3\xe4\x93\x02\n" +
@@ -2478,7 +2526,7 @@ func file_streamgate_api_v1_video_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_video_proto_rawDescData
 }
 
-var file_streamgate_api_v1_video_proto_msgTypes = make([]protoimpl.MessageInfo, 33)
+var file_streamgate_api_v1_video_proto_msgTypes = make([]protoimpl.MessageInfo, 34)
 var file_streamgate_api_v1_video_proto_goTypes = []any{
 	(*Video)(nil),                            // 0: streamgate.api.v1.Video
 	(*Chapter)(nil),                          // 1: streamgate.api.v1.Chapter
@@ -2497,76 +2545,77 @@ var file_streamgate_api_v1_video_proto_goTypes = []any{
 	(*DeleteVideoRequest)(nil),               // 14: streamgate.api.v1.DeleteVideoRequest
 	(*PublishVideoRequest)(nil),              // 15: streamgate.api.v1.PublishVideoRequest
 	(*UnpublishVideoRequest)(nil),            // 16: streamgate.api.v1.UnpublishVideoRequest
-	(*ReplaceFileRequest)(nil),               // 17: streamgate.api.v1.ReplaceFileRequest
-	(*ReplaceFileResponse)(nil),              // 18: streamgate.api.v1.ReplaceFileResponse
-	(*GetProgressRequest)(nil),               // 19: streamgate.api.v1.GetProgressRequest
-	(*WatchProgressRequest)(nil),             // 20: streamgate.api.v1.WatchProgressRequest
-	(*Progress)(nil),                         // 21: streamgate.api.v1.Progress
-	(*ListJobsRequest)(nil),                  // 22: streamgate.api.v1.ListJobsRequest
-	(*ListJobsResponse)(nil),                 // 23: streamgate.api.v1.ListJobsResponse
-	(*Job)(nil),                              // 24: streamgate.api.v1.Job
-	(*RunningChunk)(nil),                     // 25: streamgate.api.v1.RunningChunk
-	(*StartPreviewRequest)(nil),              // 26: streamgate.api.v1.StartPreviewRequest
-	(*Preview)(nil),                          // 27: streamgate.api.v1.Preview
-	nil,                                      // 28: streamgate.api.v1.Video.MetadataEntry
-	nil,                                      // 29: streamgate.api.v1.CreateVideoRequest.MetadataEntry
-	nil,                                      // 30: streamgate.api.v1.VideoChanges.MetadataEntry
-	(*BatchUpdateVideosResponse_Result)(nil), // 31: streamgate.api.v1.BatchUpdateVideosResponse.Result
-	nil,                                      // 32: streamgate.api.v1.ReplaceFileResponse.MetadataEntry
-	(*timestamppb.Timestamp)(nil),            // 33: google.protobuf.Timestamp
-	(*Source)(nil),                           // 34: streamgate.api.v1.Source
-	(*Plan)(nil),                             // 35: streamgate.api.v1.Plan
-	(*Manifest)(nil),                         // 36: streamgate.api.v1.Manifest
-	(*Gate)(nil),                             // 37: streamgate.api.v1.Gate
-	(*Blob)(nil),                             // 38: streamgate.api.v1.Blob
-	(*Offer)(nil),                            // 39: streamgate.api.v1.Offer
-	(*Warning)(nil),                          // 40: streamgate.api.v1.Warning
-	(*fieldmaskpb.FieldMask)(nil),            // 41: google.protobuf.FieldMask
-	(*Problem)(nil),                          // 42: streamgate.api.v1.Problem
-	(*emptypb.Empty)(nil),                    // 43: google.protobuf.Empty
+	(*DropPreviousFilesRequest)(nil),         // 17: streamgate.api.v1.DropPreviousFilesRequest
+	(*ReplaceFileRequest)(nil),               // 18: streamgate.api.v1.ReplaceFileRequest
+	(*ReplaceFileResponse)(nil),              // 19: streamgate.api.v1.ReplaceFileResponse
+	(*GetProgressRequest)(nil),               // 20: streamgate.api.v1.GetProgressRequest
+	(*WatchProgressRequest)(nil),             // 21: streamgate.api.v1.WatchProgressRequest
+	(*Progress)(nil),                         // 22: streamgate.api.v1.Progress
+	(*ListJobsRequest)(nil),                  // 23: streamgate.api.v1.ListJobsRequest
+	(*ListJobsResponse)(nil),                 // 24: streamgate.api.v1.ListJobsResponse
+	(*Job)(nil),                              // 25: streamgate.api.v1.Job
+	(*RunningChunk)(nil),                     // 26: streamgate.api.v1.RunningChunk
+	(*StartPreviewRequest)(nil),              // 27: streamgate.api.v1.StartPreviewRequest
+	(*Preview)(nil),                          // 28: streamgate.api.v1.Preview
+	nil,                                      // 29: streamgate.api.v1.Video.MetadataEntry
+	nil,                                      // 30: streamgate.api.v1.CreateVideoRequest.MetadataEntry
+	nil,                                      // 31: streamgate.api.v1.VideoChanges.MetadataEntry
+	(*BatchUpdateVideosResponse_Result)(nil), // 32: streamgate.api.v1.BatchUpdateVideosResponse.Result
+	nil,                                      // 33: streamgate.api.v1.ReplaceFileResponse.MetadataEntry
+	(*timestamppb.Timestamp)(nil),            // 34: google.protobuf.Timestamp
+	(*Source)(nil),                           // 35: streamgate.api.v1.Source
+	(*Plan)(nil),                             // 36: streamgate.api.v1.Plan
+	(*Manifest)(nil),                         // 37: streamgate.api.v1.Manifest
+	(*Gate)(nil),                             // 38: streamgate.api.v1.Gate
+	(*Blob)(nil),                             // 39: streamgate.api.v1.Blob
+	(*Offer)(nil),                            // 40: streamgate.api.v1.Offer
+	(*Warning)(nil),                          // 41: streamgate.api.v1.Warning
+	(*fieldmaskpb.FieldMask)(nil),            // 42: google.protobuf.FieldMask
+	(*Problem)(nil),                          // 43: streamgate.api.v1.Problem
+	(*emptypb.Empty)(nil),                    // 44: google.protobuf.Empty
 }
 var file_streamgate_api_v1_video_proto_depIdxs = []int32{
-	33, // 0: streamgate.api.v1.Video.created_at:type_name -> google.protobuf.Timestamp
-	33, // 1: streamgate.api.v1.Video.updated_at:type_name -> google.protobuf.Timestamp
-	34, // 2: streamgate.api.v1.Video.source:type_name -> streamgate.api.v1.Source
-	35, // 3: streamgate.api.v1.Video.plan:type_name -> streamgate.api.v1.Plan
-	36, // 4: streamgate.api.v1.Video.manifest:type_name -> streamgate.api.v1.Manifest
-	37, // 5: streamgate.api.v1.Video.gate:type_name -> streamgate.api.v1.Gate
-	38, // 6: streamgate.api.v1.Video.poster:type_name -> streamgate.api.v1.Blob
-	39, // 7: streamgate.api.v1.Video.offer:type_name -> streamgate.api.v1.Offer
+	34, // 0: streamgate.api.v1.Video.created_at:type_name -> google.protobuf.Timestamp
+	34, // 1: streamgate.api.v1.Video.updated_at:type_name -> google.protobuf.Timestamp
+	35, // 2: streamgate.api.v1.Video.source:type_name -> streamgate.api.v1.Source
+	36, // 3: streamgate.api.v1.Video.plan:type_name -> streamgate.api.v1.Plan
+	37, // 4: streamgate.api.v1.Video.manifest:type_name -> streamgate.api.v1.Manifest
+	38, // 5: streamgate.api.v1.Video.gate:type_name -> streamgate.api.v1.Gate
+	39, // 6: streamgate.api.v1.Video.poster:type_name -> streamgate.api.v1.Blob
+	40, // 7: streamgate.api.v1.Video.offer:type_name -> streamgate.api.v1.Offer
 	1,  // 8: streamgate.api.v1.Video.chapters:type_name -> streamgate.api.v1.Chapter
-	28, // 9: streamgate.api.v1.Video.metadata:type_name -> streamgate.api.v1.Video.MetadataEntry
-	33, // 10: streamgate.api.v1.Video.publish_at:type_name -> google.protobuf.Timestamp
+	29, // 9: streamgate.api.v1.Video.metadata:type_name -> streamgate.api.v1.Video.MetadataEntry
+	34, // 10: streamgate.api.v1.Video.publish_at:type_name -> google.protobuf.Timestamp
 	2,  // 11: streamgate.api.v1.Video.captions:type_name -> streamgate.api.v1.Captions
 	3,  // 12: streamgate.api.v1.Video.replaces:type_name -> streamgate.api.v1.Replaces
 	4,  // 13: streamgate.api.v1.Video.replaced:type_name -> streamgate.api.v1.Replaced
 	5,  // 14: streamgate.api.v1.Video.previous:type_name -> streamgate.api.v1.PreviousFile
-	40, // 15: streamgate.api.v1.Video.warnings:type_name -> streamgate.api.v1.Warning
-	33, // 16: streamgate.api.v1.Replaced.at:type_name -> google.protobuf.Timestamp
-	33, // 17: streamgate.api.v1.PreviousFile.until:type_name -> google.protobuf.Timestamp
-	41, // 18: streamgate.api.v1.ListVideosRequest.fields:type_name -> google.protobuf.FieldMask
+	41, // 15: streamgate.api.v1.Video.warnings:type_name -> streamgate.api.v1.Warning
+	34, // 16: streamgate.api.v1.Replaced.at:type_name -> google.protobuf.Timestamp
+	34, // 17: streamgate.api.v1.PreviousFile.until:type_name -> google.protobuf.Timestamp
+	42, // 18: streamgate.api.v1.ListVideosRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 19: streamgate.api.v1.ListVideosResponse.videos:type_name -> streamgate.api.v1.Video
-	37, // 20: streamgate.api.v1.CreateVideoRequest.gate:type_name -> streamgate.api.v1.Gate
+	38, // 20: streamgate.api.v1.CreateVideoRequest.gate:type_name -> streamgate.api.v1.Gate
 	1,  // 21: streamgate.api.v1.CreateVideoRequest.chapters:type_name -> streamgate.api.v1.Chapter
-	29, // 22: streamgate.api.v1.CreateVideoRequest.metadata:type_name -> streamgate.api.v1.CreateVideoRequest.MetadataEntry
-	33, // 23: streamgate.api.v1.CreateVideoRequest.publish_at:type_name -> google.protobuf.Timestamp
+	30, // 22: streamgate.api.v1.CreateVideoRequest.metadata:type_name -> streamgate.api.v1.CreateVideoRequest.MetadataEntry
+	34, // 23: streamgate.api.v1.CreateVideoRequest.publish_at:type_name -> google.protobuf.Timestamp
 	1,  // 24: streamgate.api.v1.VideoChanges.chapters:type_name -> streamgate.api.v1.Chapter
-	30, // 25: streamgate.api.v1.VideoChanges.metadata:type_name -> streamgate.api.v1.VideoChanges.MetadataEntry
-	33, // 26: streamgate.api.v1.VideoChanges.publish_at:type_name -> google.protobuf.Timestamp
+	31, // 25: streamgate.api.v1.VideoChanges.metadata:type_name -> streamgate.api.v1.VideoChanges.MetadataEntry
+	34, // 26: streamgate.api.v1.VideoChanges.publish_at:type_name -> google.protobuf.Timestamp
 	9,  // 27: streamgate.api.v1.BatchUpdateVideosRequest.patch:type_name -> streamgate.api.v1.VideoChanges
-	37, // 28: streamgate.api.v1.BatchUpdateVideosRequest.gate:type_name -> streamgate.api.v1.Gate
-	31, // 29: streamgate.api.v1.BatchUpdateVideosResponse.results:type_name -> streamgate.api.v1.BatchUpdateVideosResponse.Result
-	40, // 30: streamgate.api.v1.BatchUpdateVideosResponse.warnings:type_name -> streamgate.api.v1.Warning
-	41, // 31: streamgate.api.v1.GetVideoRequest.fields:type_name -> google.protobuf.FieldMask
+	38, // 28: streamgate.api.v1.BatchUpdateVideosRequest.gate:type_name -> streamgate.api.v1.Gate
+	32, // 29: streamgate.api.v1.BatchUpdateVideosResponse.results:type_name -> streamgate.api.v1.BatchUpdateVideosResponse.Result
+	41, // 30: streamgate.api.v1.BatchUpdateVideosResponse.warnings:type_name -> streamgate.api.v1.Warning
+	42, // 31: streamgate.api.v1.GetVideoRequest.fields:type_name -> google.protobuf.FieldMask
 	9,  // 32: streamgate.api.v1.UpdateVideoRequest.changes:type_name -> streamgate.api.v1.VideoChanges
-	41, // 33: streamgate.api.v1.UpdateVideoRequest.update_mask:type_name -> google.protobuf.FieldMask
-	32, // 34: streamgate.api.v1.ReplaceFileResponse.metadata:type_name -> streamgate.api.v1.ReplaceFileResponse.MetadataEntry
-	41, // 35: streamgate.api.v1.GetProgressRequest.fields:type_name -> google.protobuf.FieldMask
-	41, // 36: streamgate.api.v1.ListJobsRequest.fields:type_name -> google.protobuf.FieldMask
-	24, // 37: streamgate.api.v1.ListJobsResponse.jobs:type_name -> streamgate.api.v1.Job
-	25, // 38: streamgate.api.v1.Job.running:type_name -> streamgate.api.v1.RunningChunk
-	33, // 39: streamgate.api.v1.Preview.expires_at:type_name -> google.protobuf.Timestamp
-	42, // 40: streamgate.api.v1.BatchUpdateVideosResponse.Result.problem:type_name -> streamgate.api.v1.Problem
+	42, // 33: streamgate.api.v1.UpdateVideoRequest.update_mask:type_name -> google.protobuf.FieldMask
+	33, // 34: streamgate.api.v1.ReplaceFileResponse.metadata:type_name -> streamgate.api.v1.ReplaceFileResponse.MetadataEntry
+	42, // 35: streamgate.api.v1.GetProgressRequest.fields:type_name -> google.protobuf.FieldMask
+	42, // 36: streamgate.api.v1.ListJobsRequest.fields:type_name -> google.protobuf.FieldMask
+	25, // 37: streamgate.api.v1.ListJobsResponse.jobs:type_name -> streamgate.api.v1.Job
+	26, // 38: streamgate.api.v1.Job.running:type_name -> streamgate.api.v1.RunningChunk
+	34, // 39: streamgate.api.v1.Preview.expires_at:type_name -> google.protobuf.Timestamp
+	43, // 40: streamgate.api.v1.BatchUpdateVideosResponse.Result.problem:type_name -> streamgate.api.v1.Problem
 	6,  // 41: streamgate.api.v1.VideoService.ListVideos:input_type -> streamgate.api.v1.ListVideosRequest
 	8,  // 42: streamgate.api.v1.VideoService.CreateVideo:input_type -> streamgate.api.v1.CreateVideoRequest
 	10, // 43: streamgate.api.v1.VideoService.BatchUpdateVideos:input_type -> streamgate.api.v1.BatchUpdateVideosRequest
@@ -2575,26 +2624,28 @@ var file_streamgate_api_v1_video_proto_depIdxs = []int32{
 	14, // 46: streamgate.api.v1.VideoService.DeleteVideo:input_type -> streamgate.api.v1.DeleteVideoRequest
 	15, // 47: streamgate.api.v1.VideoService.PublishVideo:input_type -> streamgate.api.v1.PublishVideoRequest
 	16, // 48: streamgate.api.v1.VideoService.UnpublishVideo:input_type -> streamgate.api.v1.UnpublishVideoRequest
-	17, // 49: streamgate.api.v1.VideoService.ReplaceFile:input_type -> streamgate.api.v1.ReplaceFileRequest
-	19, // 50: streamgate.api.v1.VideoService.GetProgress:input_type -> streamgate.api.v1.GetProgressRequest
-	20, // 51: streamgate.api.v1.VideoService.WatchProgress:input_type -> streamgate.api.v1.WatchProgressRequest
-	22, // 52: streamgate.api.v1.VideoService.ListJobs:input_type -> streamgate.api.v1.ListJobsRequest
-	26, // 53: streamgate.api.v1.VideoService.StartPreview:input_type -> streamgate.api.v1.StartPreviewRequest
-	7,  // 54: streamgate.api.v1.VideoService.ListVideos:output_type -> streamgate.api.v1.ListVideosResponse
-	0,  // 55: streamgate.api.v1.VideoService.CreateVideo:output_type -> streamgate.api.v1.Video
-	11, // 56: streamgate.api.v1.VideoService.BatchUpdateVideos:output_type -> streamgate.api.v1.BatchUpdateVideosResponse
-	0,  // 57: streamgate.api.v1.VideoService.GetVideo:output_type -> streamgate.api.v1.Video
-	0,  // 58: streamgate.api.v1.VideoService.UpdateVideo:output_type -> streamgate.api.v1.Video
-	43, // 59: streamgate.api.v1.VideoService.DeleteVideo:output_type -> google.protobuf.Empty
-	0,  // 60: streamgate.api.v1.VideoService.PublishVideo:output_type -> streamgate.api.v1.Video
-	0,  // 61: streamgate.api.v1.VideoService.UnpublishVideo:output_type -> streamgate.api.v1.Video
-	18, // 62: streamgate.api.v1.VideoService.ReplaceFile:output_type -> streamgate.api.v1.ReplaceFileResponse
-	21, // 63: streamgate.api.v1.VideoService.GetProgress:output_type -> streamgate.api.v1.Progress
-	21, // 64: streamgate.api.v1.VideoService.WatchProgress:output_type -> streamgate.api.v1.Progress
-	23, // 65: streamgate.api.v1.VideoService.ListJobs:output_type -> streamgate.api.v1.ListJobsResponse
-	27, // 66: streamgate.api.v1.VideoService.StartPreview:output_type -> streamgate.api.v1.Preview
-	54, // [54:67] is the sub-list for method output_type
-	41, // [41:54] is the sub-list for method input_type
+	18, // 49: streamgate.api.v1.VideoService.ReplaceFile:input_type -> streamgate.api.v1.ReplaceFileRequest
+	17, // 50: streamgate.api.v1.VideoService.DropPreviousFiles:input_type -> streamgate.api.v1.DropPreviousFilesRequest
+	20, // 51: streamgate.api.v1.VideoService.GetProgress:input_type -> streamgate.api.v1.GetProgressRequest
+	21, // 52: streamgate.api.v1.VideoService.WatchProgress:input_type -> streamgate.api.v1.WatchProgressRequest
+	23, // 53: streamgate.api.v1.VideoService.ListJobs:input_type -> streamgate.api.v1.ListJobsRequest
+	27, // 54: streamgate.api.v1.VideoService.StartPreview:input_type -> streamgate.api.v1.StartPreviewRequest
+	7,  // 55: streamgate.api.v1.VideoService.ListVideos:output_type -> streamgate.api.v1.ListVideosResponse
+	0,  // 56: streamgate.api.v1.VideoService.CreateVideo:output_type -> streamgate.api.v1.Video
+	11, // 57: streamgate.api.v1.VideoService.BatchUpdateVideos:output_type -> streamgate.api.v1.BatchUpdateVideosResponse
+	0,  // 58: streamgate.api.v1.VideoService.GetVideo:output_type -> streamgate.api.v1.Video
+	0,  // 59: streamgate.api.v1.VideoService.UpdateVideo:output_type -> streamgate.api.v1.Video
+	44, // 60: streamgate.api.v1.VideoService.DeleteVideo:output_type -> google.protobuf.Empty
+	0,  // 61: streamgate.api.v1.VideoService.PublishVideo:output_type -> streamgate.api.v1.Video
+	0,  // 62: streamgate.api.v1.VideoService.UnpublishVideo:output_type -> streamgate.api.v1.Video
+	19, // 63: streamgate.api.v1.VideoService.ReplaceFile:output_type -> streamgate.api.v1.ReplaceFileResponse
+	0,  // 64: streamgate.api.v1.VideoService.DropPreviousFiles:output_type -> streamgate.api.v1.Video
+	22, // 65: streamgate.api.v1.VideoService.GetProgress:output_type -> streamgate.api.v1.Progress
+	22, // 66: streamgate.api.v1.VideoService.WatchProgress:output_type -> streamgate.api.v1.Progress
+	24, // 67: streamgate.api.v1.VideoService.ListJobs:output_type -> streamgate.api.v1.ListJobsResponse
+	28, // 68: streamgate.api.v1.VideoService.StartPreview:output_type -> streamgate.api.v1.Preview
+	55, // [55:69] is the sub-list for method output_type
+	41, // [41:55] is the sub-list for method input_type
 	41, // [41:41] is the sub-list for extension type_name
 	41, // [41:41] is the sub-list for extension extendee
 	0,  // [0:41] is the sub-list for field type_name
@@ -2615,16 +2666,16 @@ func file_streamgate_api_v1_video_proto_init() {
 	file_streamgate_api_v1_video_proto_msgTypes[7].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[9].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[10].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[21].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[23].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[31].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[22].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[24].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[32].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_video_proto_rawDesc), len(file_streamgate_api_v1_video_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   33,
+			NumMessages:   34,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -21,8 +21,26 @@ async function replace(video: string, file: File): Promise<undefined> {
   await send([file], { video: made.video, metadata: made.metadata });
 }
 
+/** Says how long the old file is kept, with a button that deletes it at once. */
+function Earlier({ video: v, save }: SectionProps): JSX.Element | null {
+  const until = v.previous?.at(-1)?.until;
+  if (!until) return null;
+  const drop = (): void => void save(() => call<Video>('POST', `/v1/videos/${v.id}:dropPrevious`, {}));
+  return (
+    <>
+      <p class="note up2">{t('The old file is kept until {when}, only for viewers who had started it.', { when: moment(until) })}</p>
+      <p class="up1"><ConfirmButton label={t('Delete the old file now')} question={t('Delete the old file for good? Its viewers switch to the new one.')} yes={t('Delete it')} does={drop} /></p>
+    </>
+  );
+}
+
+/** The controls for replacing the file. */
+export function Replace(part: SectionProps): JSX.Element {
+  return <><NextFile {...part} /><Earlier {...part} /></>;
+}
+
 /** A button for another file, or how far that file is. */
-export function Replace({ video: v, save, busy }: SectionProps): JSX.Element {
+function NextFile({ video: v, save, busy }: SectionProps): JSX.Element {
   const [gone, setGone] = useState('');
   const next = useLoad<Video>(v.replacement && v.replacement !== gone ? videoPath(v.replacement) : null, 2_000);
   const sending = useUploads().find((u) => u.video === v.replacement);

@@ -1,0 +1,67 @@
+package api_test
+
+import (
+	"context"
+	"encoding/json"
+	"strings"
+	"testing"
+
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+)
+
+func (v *videos) DropPrevious(ctx context.Context, id model.VideoID) (model.Video, error) {
+	m, err := v.cat.Get(ctx, id)
+	if err != nil {
+		return m, err
+	}
+	m.Previous = nil
+	return v.cat.Put(ctx, m)
+}
+
+func TestCreatorDropsEarlierFilesAndIsWarnedOfAnEarlyGate(t *testing.T) {
+	w := open(t, cluster{})
+	w.want(201, nil, "POST", "/v1/videos", `{"title":"The new file"}`)
+	_, err := w.catalog.Create(t.Context(), model.Video{ID: "film", State: model.Published, Manifest: &model.Manifest{Renditions: []model.RenditionContent{}}, Replacement: "made1", Previous: []model.OldCut{{Root: "old"}}})
+	must(t, err)
+	var v model.Video
+	if w.want(200, &v, "POST", "/v1/videos/film:dropPrevious", ""); v.ID != "film" || len(v.Previous) != 0 {
+		t.Errorf("%+v", v)
+	}
+	w.want(404, nil, "POST", "/v1/videos/none:dropPrevious", "")
+	warned := func() bool {
+		return strings.Contains(string(w.want(200, nil, "PUT", "/v1/videos/film/gate", `{"public":true}`).Bytes), "applies to the old file")
+	}
+	if !warned() {
+		t.Error("no warning while the new file is prepared")
+	}
+	if w.want(204, nil, "DELETE", "/v1/videos/made1", ""); warned() {
+		t.Error("a warning after the new file was given up")
+	}
+}
+
+func TestTestKeysLearnNothingOfLiveVideosAndSellOnlyOnTestNetworks(t *testing.T) {
+	w := open(t, cluster{})
+	w.want(201, nil, "POST", "/v1/videos", `{"title":"live secret"}`)
+	_, key := w.key(`{"name":"ci","scopes":["videos:write"],"test":true}`)
+	var test model.Video
+	must(t, json.Unmarshal(w.as(key, "POST", "/v1/videos", `{"title":"trial"}`).Bytes, &test))
+	if a := w.as(key, "GET", "/v1/videos?q=secrat", ""); a.StatusCode != 200 || strings.Contains(string(a.Bytes), "secret") {
+		t.Errorf("%s %s", a.Status, a.Bytes)
+	}
+	if a := w.as(key, "GET", "/v1/videos?q=triel", ""); !strings.Contains(string(a.Bytes), `"did_you_mean":"trial"`) {
+		t.Errorf("own video: %s", a.Bytes)
+	}
+	if live, none := w.as(key, "GET", "/v1/videos/made1", "").Problem(t), w.as(key, "GET", "/v1/videos/none", "").Problem(t); live.Detail != none.Detail {
+		t.Errorf("a live video is %q, an unknown one %q", live.Detail, none.Detail)
+	}
+	path, contract := "/v1/videos/"+string(test.ID)+"/offer", evm.Checksum(wallet)
+	offer := `{"sales":[{"chain":31337,"contract":"` + contract + `"},{"chain":1,"contract":"` + contract + `"}]}`
+	if a := w.as(key, "PUT", path, offer); a.StatusCode != 403 || a.Problem(t).Field != "/sales/1/chain" {
+		t.Errorf("a sale on a real network: %s %s", a.Status, a.Bytes)
+	}
+	w.want(403, nil, "PUT", path, offer) // not even by a member
+	if a := w.as(key, "PUT", path, `{"url":"https://shop.example"}`); a.StatusCode != 200 {
+		t.Errorf("an offer without sales: %s %s", a.Status, a.Bytes)
+	}
+}
