@@ -119,7 +119,7 @@ func (r *role) serveNodes(m *rest.Metrics) error {
 		TrustsEdges: func() bool { return !r.Trust.UpgradeFinished() }, Log: r.Log},
 		edgeapi.Parts{
 			Blobs: r.store, Facts: r.posters, Listing: r.posters, Keys: r.keys, Nonces: r.catalog, Vouchers: r.catalog,
-			Closings: r.catalog, Events: r.stream.events, Pairings: pairing.New(), Accounts: r.accounts, Audit: r.catalog,
+			Closings: r.catalog, Events: r.stream.activity.Intake(r.stream.events, r.edgeRunning), Pairings: pairing.New(), Accounts: r.accounts, Audit: r.catalog,
 			Requests: m, Metrics: edgeapi.NewMetrics(r.Metrics), Claims: claims, Previews: previews{r.previews, r}, ViewerLinks: r.viewers, Chunks: r.chunks,
 		})
 	if err != nil {

@@ -5,7 +5,6 @@ package activity
 import (
 	"container/heap"
 	"context"
-	"encoding/json"
 	"sync"
 	"time"
 
@@ -40,7 +39,10 @@ type Tracker struct {
 	now    func() time.Time
 	log    *zap.Logger
 
+	reading chan struct{} // has an element while the stream is read
+
 	mu       sync.Mutex // guards the rest
+	running  Running    // nil until there is an Intake
 	at       string     // id of the last event read
 	sessions map[model.SessionID]*viewing
 	ends     ends // of the sessions
@@ -54,8 +56,8 @@ type viewing struct {
 	video   model.VideoID
 	wallet  model.Wallet
 	since   time.Time
-	until   time.Time      // ends without an event if its edge is gone
-	node    model.NodeName // of the last grant
+	until   time.Time // ends without an event if its edge is gone
+	edges   []atEdge  // that have the session
 	watches bool
 }
 
@@ -83,7 +85,7 @@ func New(events Events, now func() time.Time, log *zap.Logger) *Tracker {
 	if now == nil {
 		now = time.Now
 	}
-	return &Tracker{events: events, now: now, log: log.Named("activity"), at: event.Before(now().Add(-MaxHours*time.Hour - longestSession)),
+	return &Tracker{events: events, now: now, reading: make(chan struct{}, 1), log: log.Named("activity"), at: event.Before(now().Add(-MaxHours*time.Hour - longestSession)),
 		sessions: map[model.SessionID]*viewing{}, videos: map[model.VideoID]*series{}, slots: map[int64]*slotTotal{}}
 }
 
@@ -111,7 +113,13 @@ func (t *Tracker) Run(ctx context.Context) error {
 
 // CatchUp reads all events that have arrived.
 func (t *Tracker) CatchUp(ctx context.Context) error {
-	filter := event.Filter{Types: []model.EventType{model.AccessGranted, model.AccessDenied, model.AccessRevoked, model.AccessRestored, model.ViewingEnded}}
+	select {
+	case t.reading <- struct{}{}:
+		defer func() { <-t.reading }()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	filter := event.Filter{Types: []model.EventType{model.AccessGranted, model.AccessDenied, model.AccessRevoked, model.AccessRestored, model.ViewingEnded, model.ViewingMoved}}
 	for ctx.Err() == nil {
 		t.mu.Lock()
 		at := t.at
@@ -181,6 +189,7 @@ func (t *Tracker) count(e model.Event) {
 	case model.AccessRevoked:
 		t.change(e.Video, e.Time, counts{revoked: 1}).title = e.Title
 		if s != nil {
+			s.arrive(e) // an edge can take over a session whose right is lost
 			t.watch(e.Session, s, false, e.Time)
 		}
 	case model.AccessGranted, model.AccessRestored:
@@ -199,25 +208,24 @@ func (t *Tracker) count(e model.Event) {
 			s = &viewing{video: e.Video, wallet: e.Wallet, since: e.Time}
 			t.sessions[e.Session] = s
 		}
-		s.node = e.Node
+		s.arrive(e)
 		if until := untilOf(e); !until.Equal(s.until) {
 			s.until = until
 			heap.Push(&t.ends, end{until, e.Session})
 		}
 		t.watch(e.Session, s, true, e.Time)
+	case model.ViewingMoved:
+		if s != nil {
+			s.leave(e.Node)
+		}
 	case model.ViewingEnded:
-		if s != nil && !goesOn(s, e) {
+		switch {
+		case s == nil:
+		case isIdle(e) && t.elsewhere(s, e.Node): // older origins record a move as an end
+			s.leave(e.Node)
+		default:
 			t.watch(e.Session, s, false, e.Time)
 			delete(t.sessions, e.Session)
 		}
 	}
-}
-
-// goesOn reports whether a viewer watches at another edge than the one that reports an unused session.
-func goesOn(s *viewing, e model.Event) bool {
-	if e.Node == s.node {
-		return false
-	}
-	var end model.ViewingData
-	return json.Unmarshal(e.Data, &end) == nil && end.Reason == model.Unused
 }
