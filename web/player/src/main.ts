@@ -56,10 +56,6 @@ store.listen((now, before) => {
   if (now.phase !== before.phase && now.phase !== 'active') showDetails();
 });
 setInterval(showDetails, detailsEvery);
-window.addEventListener('pagehide', () => session.closeOnUnload());
-window.addEventListener('pageshow', (e) => {
-  if (e.persisted) void session.open(false); // restored from the back/forward cache
-});
 void player.shown.then(async () => {
   if (!about.demo) return;
   const { startDemo } = await import('./demo');

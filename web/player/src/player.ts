@@ -66,6 +66,7 @@ export class Player {
   private again: ReturnType<typeof setTimeout> | undefined;
   private wait = againAfter;
   private position = 0;
+  private staysPaused = false;
   private first: number | undefined; // callback for the first frame
   private route: (url: string) => string = (url) => url;
   private master = '';
@@ -181,7 +182,7 @@ export class Player {
       // Safari plays HLS natively. The ticket in the path is all it needs.
       this.video.src = route(url);
       this.video.currentTime = this.position;
-      void this.video.play().catch(() => undefined);
+      this.autoplay();
       return;
     }
     const requests = new Requests(ahead, (c) => {
@@ -219,12 +220,22 @@ export class Player {
     });
     hls.on(Hls.Events.MANIFEST_PARSED, () => {
       this.limit();
-      // Browsers may block autoplay with sound. The viewer can then press play.
-      void this.video.play().catch(() => undefined);
+      this.autoplay();
     });
     hls.loadSource(url);
     hls.attachMedia(this.video);
     if ('ManagedMediaSource' in window) airPlay(this.video, url);
+  }
+
+  /** If the video is paused, it stays so after the next start. */
+  keepPaused(): void {
+    this.staysPaused = this.playing && this.video.paused;
+  }
+
+  private autoplay(): void {
+    // Browsers may block autoplay with sound. The viewer can then press play.
+    if (!this.staysPaused) void this.video.play().catch(() => undefined);
+    this.staysPaused = false;
   }
 
   /** Resolves when the first frame is on screen, or when none is expected. */

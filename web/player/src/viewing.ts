@@ -50,6 +50,7 @@ export class Viewing implements Parts {
     this.store.listen((now, before) => this.changed(now, before));
     this.showPhase(this.store.now);
     controls(this, this.off.signal);
+    this.followPage();
     this.player.resumeAt(stoppedAt(this.id));
     if (this.host.edge === location.origin) remember(this.id, this.screen.video, this.off.signal);
     const words = setTimeout(() => this.showWords(), Math.max(0, wordsWithin - (performance.now() - (this.host.early?.since ?? 0))));
@@ -71,6 +72,18 @@ export class Viewing implements Parts {
     if (this.store.now.phase === 'active') await shown;
     else if (this.about.facts?.poster) this.screen.showPoster(this.api.url(this.about.facts.poster));
     this.showWords();
+  }
+
+  /** Closes the session when the page or frame goes away, and opens another if the back/forward cache restores it. */
+  private followPage(): void {
+    if (this.host.handOver) return; // a sign-in window has no session
+    const { signal } = this.off;
+    const hide = (): void => {
+      this.player.keepPaused();
+      this.session.closeOnUnload();
+    };
+    window.addEventListener('pagehide', hide, { signal });
+    window.addEventListener('pageshow', (e) => e.persisted && void this.session.open(false), { signal });
   }
 
   /** The requests of a page of ours. */
@@ -145,7 +158,8 @@ export class Viewing implements Parts {
     const heard = performance.now();
     this.player.stop();
     if (now.phase === 'revoked' && before.phase === 'active' && session) this.player.cutOff(session.hls, heard);
-    if (now.reason === signIn) void this.api.video(this.id).then((facts) => this.know(facts), () => undefined); // the new gate names the chain to sign in on
+    // A new gate names the chain to sign in on, and the next session may be for a new file.
+    if (now.reason === signIn || now.phase === 'expired') void this.api.video(this.id).then((facts) => this.know(facts), () => undefined);
     this.offer(now);
   }
 

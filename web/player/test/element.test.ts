@@ -8,6 +8,7 @@ import { eventually } from './eventually';
 const edge = 'https://edge.example';
 const asked: { url: string; init: RequestInit }[] = [];
 const account = new Account(true);
+let opens: (() => Response) | undefined;
 let facts: () => Response | Promise<Response>;
 
 beforeAll(() => {
@@ -17,13 +18,16 @@ beforeAll(() => {
     asked.push({ url, init });
     if (url.endsWith('/healthz')) return new Response('ok');
     if (init.method === 'GET') return facts();
+    if (opens && init.method === 'POST') return opens();
     return Response.json({ type: 'x/unauthorized', detail: 'sign in' }, { status: 401 });
   });
   define({ host: () => ({ edge, account, foreign: true, link: () => location.href }), load: () => Viewing, cover });
 });
 
-afterEach(() => {
+afterEach(async () => {
   document.body.replaceChildren();
+  await Promise.resolve(); // the players end
+  opens = undefined;
   asked.length = 0;
 });
 
@@ -74,4 +78,31 @@ it('starts again with another video, and ends with the element', async () => {
   player.remove();
   await Promise.resolve();
   expect(player.viewing).toBeUndefined();
+});
+
+it('closes the sessions of all players with the page, and opens new ones when the page is restored', async () => {
+  const play = vi.spyOn(HTMLMediaElement.prototype, 'play').mockResolvedValue(undefined);
+  vi.stubGlobal('EventSource', class extends EventTarget { close(): void {} });
+  let n = 0;
+  facts = () => Response.json(video);
+  opens = () => Response.json({ session: `s${++n}`, state: 'active', hls: `${edge}/play/t/master.m3u8`, events: `${edge}/v1/sessions/s${n}/events?ticket=t` }, { status: 201 });
+  const all = [put({ video: 'v' }), put({ video: 'v' }), put({ video: 'v' }), put({ video: 'v' })];
+  await eventually(() => expect(all.flatMap((p) => p.heard)).toHaveLength(4));
+  const [playing, paused, removed] = all.map((p) => p.player); // the fourth is never started
+  for (const p of [playing, paused, removed]) p?.play();
+  await eventually(() => expect(play).toHaveBeenCalledTimes(3));
+  Object.defineProperty(playing?.viewing?.screen.video, 'paused', { value: false });
+  removed?.remove();
+  await Promise.resolve();
+
+  const closed = (): string[] => asked.filter((a) => a.init.method === 'DELETE' && a.init.keepalive).map((a) => new URL(a.url).pathname).sort();
+  window.dispatchEvent(new PageTransitionEvent('pageshow', { persisted: false }));
+  window.dispatchEvent(new PageTransitionEvent('pagehide', { persisted: true }));
+  expect(closed()).toEqual(['/v1/sessions/s1', '/v1/sessions/s2', '/v1/sessions/s3']);
+
+  play.mockClear();
+  window.dispatchEvent(new PageTransitionEvent('pageshow', { persisted: true }));
+  await eventually(() => expect([playing, paused].map((p) => p?.viewing?.player.playing)).toEqual([true, true]));
+  expect(n).toBe(5);
+  expect(play.mock.contexts).toEqual([playing?.viewing?.screen.video]);
 });
