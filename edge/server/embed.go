@@ -99,7 +99,10 @@ func (s *Server) oembed(w http.ResponseWriter, r *http.Request) error {
 	const op = "edge/server.oembed"
 	q := r.URL.Query()
 	if f := q.Get("format"); f != "" && f != "json" {
-		return fault.At(op, fault.Unsupported, "format", "only json is available")
+		p := fault.ProblemOf(fault.At(op, fault.Unsupported, "format", "only json is available"))
+		p.Status, p.Title = http.StatusNotImplemented, http.StatusText(http.StatusNotImplemented) // oEmbed 1.0, 2.3.5
+		reply.Problem(w, r, p)
+		return nil
 	}
 	page, err := url.Parse(q.Get("url"))
 	id, found := "", false
@@ -121,7 +124,8 @@ func (s *Server) oembed(w http.ResponseWriter, r *http.Request) error {
 		HTML: fmt.Sprintf(`<iframe src="%s/embed/%s" width="%d" height="%d" title="%s" frameborder="0" allow="autoplay; fullscreen; picture-in-picture" referrerpolicy="strict-origin-when-cross-origin"></iframe>`,
 			base, url.PathEscape(string(v.ID)), width, height, html.EscapeString(v.Title))}
 	if poster := s.publicPoster(v); poster != nil {
-		if w, h, err := s.posterSize(r.Context(), *poster); err == nil {
+		// The limits apply to the thumbnail too, which is optional (oEmbed 1.0, 2.3.4).
+		if w, h, err := s.posterSize(r.Context(), *poster); err == nil && w <= cmp.Or(sizeLimit(q, "maxwidth"), w) && h <= cmp.Or(sizeLimit(q, "maxheight"), h) {
 			out.Thumbnail, out.ThumbnailWidth, out.ThumbnailHeight = base+"/v1/videos/"+url.PathEscape(string(v.ID))+"/poster.jpg", w, h
 		}
 	}
@@ -159,18 +163,20 @@ func frameSize(m *model.Manifest, q url.Values) (width, height int) {
 			}
 		}
 	}
-	limit := func(name string) int {
-		n, err := strconv.Atoi(q.Get(name))
-		if err != nil || n < 1 {
-			return 0
-		}
-		return n
-	}
-	if most := limit("maxwidth"); most > 0 && most < width {
+	if most := sizeLimit(q, "maxwidth"); most > 0 && most < width {
 		width, height = most, max(1, height*most/width)
 	}
-	if most := cmp.Or(limit("maxheight"), frameWidth); most < height {
+	if most := cmp.Or(sizeLimit(q, "maxheight"), frameWidth); most < height {
 		width, height = max(1, width*most/height), most
 	}
 	return width, height
+}
+
+// sizeLimit returns a limit of an oEmbed request in pixels, 0 if there is none.
+func sizeLimit(q url.Values, name string) int {
+	n, err := strconv.Atoi(q.Get(name))
+	if err != nil || n < 1 {
+		return 0
+	}
+	return n
 }

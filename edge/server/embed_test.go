@@ -1,9 +1,12 @@
 package server_test
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
+	"image"
+	"image/jpeg"
 	"net/http"
 	"strings"
 	"testing"
@@ -169,9 +172,25 @@ func TestLinksToAVideoSayWhatItIs(t *testing.T) {
 		t.Errorf("status %d %s", described.status, described.body)
 	}
 	for query, status := range map[string]int{"url=https%3A%2F%2Fevil.example%2Fwatch%2Fv1": 404, "url=https%3A%2F%2Fedge.example%2Fwatch%2Fnone": 404, "": 404,
-		"format=xml&url=https%3A%2F%2Fedge.example%2Fwatch%2Fv1": 422} {
+		"format=xml&url=https%3A%2F%2Fedge.example%2Fwatch%2Fv1": 501} {
 		if got := h.do(c, "GET", "/oembed?"+query, ""); got.status != status {
 			t.Errorf("%q: status %d, want %d", query, got.status, status)
+		}
+	}
+}
+
+func TestOEmbedThumbnailRespectsTheLimits(t *testing.T) {
+	h, c := allowBlog(t)
+	var picture bytes.Buffer
+	if err := jpeg.Encode(&picture, image.NewGray(image.Rect(0, 0, 320, 180)), nil); err != nil {
+		t.Fatal(err)
+	}
+	poster := h.blob(picture.Bytes())
+	h.changeVideo(func(v *model.PublicVideo) { v.Poster = &poster })
+	for limits, want := range map[string]bool{"": true, "maxwidth=320&maxheight=180": true, "maxwidth=100": false, "maxheight=179": false} {
+		got := h.do(c, "GET", "/oembed?url=https%3A%2F%2Fedge.example%2Fwatch%2Fv1&"+limits, "")
+		if got.status != 200 || strings.Contains(got.body, "thumbnail") != want {
+			t.Errorf("%q: status %d %s, want a thumbnail: %t", limits, got.status, got.body, want)
 		}
 	}
 }
