@@ -14,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/actors/rotate/secrets"
 	"github.com/streamgate/streamgate/actors/transcode"
 	"github.com/streamgate/streamgate/actors/video"
+	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/security/receipt"
@@ -146,7 +147,7 @@ func (r *role) openStorage(ctx context.Context, engine *postgres.Engine) error {
 			return err
 		}
 	}
-	if r.catalog, err = catalog.Open(catalog.Config{}, r.rows); err != nil {
+	if r.catalog, err = catalog.Open(catalog.Config{IsTestChain: chains.IsTest}, r.rows); err != nil {
 		return err
 	}
 	r.parts.Feeds = append(r.parts.Feeds, ledger.Feed{Name: ledger.CatalogFeed, Journal: journal{r.catalog.Feed()}})

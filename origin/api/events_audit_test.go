@@ -27,6 +27,7 @@ var auditActions = map[string]string{
 	"DELETE /v1/videos/{video}/offer":                          "offer.remove",
 	"POST /v1/videos/{video}/previews":                         "preview.start",
 	"POST /v1/videos:batch":                                    "video.batch",
+	"POST /v1/videos/{video}:dropPrevious":                     "video.dropPrevious",
 	"POST /v1/videos/{video}:replace":                          "video.replace",
 	"POST /v1/videos/{video}/captions":                         "captions.add",
 	"PUT /v1/videos/{video}/captions/{captions}":               "captions.set",

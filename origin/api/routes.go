@@ -38,6 +38,7 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "POST /v1/videos/{video}:publish", Scope: account.VideosWrite, Handle: s.publish(true), Action: "video.publish"},
 		{Pattern: "POST /v1/videos/{video}:unpublish", Scope: account.VideosWrite, Handle: s.publish(false), Action: "video.unpublish"},
 		{Pattern: "POST /v1/videos/{video}:replace", Scope: account.VideosWrite, Handle: s.replace, Action: "video.replace"},
+		{Pattern: "POST /v1/videos/{video}:dropPrevious", Scope: account.VideosWrite, Handle: s.dropPrevious, Action: "video.dropPrevious"},
 		// videos_batch.go
 		{Pattern: "POST /v1/videos:batch", Scope: account.VideosWrite, Handle: s.batch, Action: "video.batch"},
 		// videos_captions.go

@@ -28,6 +28,8 @@ type Config struct {
 	FeedKeep int
 	// AuditKeep is how long audit lines are kept, 0 for forever.
 	AuditKeep time.Duration
+	// IsTestChain reports whether a chain's coins have no value. Nil means that no chain is a test network.
+	IsTestChain func(model.ChainID) bool
 	// Now is the clock for timestamps, nil for time.Now.
 	Now func() time.Time
 }

@@ -60,6 +60,7 @@ func samePublicFacts(a, b model.Video) bool {
 		slices.Equal(a.Sites, b.Sites) &&
 		reflect.DeepEqual(a.Poster, b.Poster) &&
 		reflect.DeepEqual(a.Offer, b.Offer) &&
+		len(a.Previous) == len(b.Previous) &&
 		reflect.DeepEqual(a.Manifest, b.Manifest)
 }
 

@@ -73,7 +73,7 @@ func (v *Viewers) Open(ctx context.Context, in SessionRequest) (Session, error) 
 	c := ticket.Claims{Video: in.Video, Site: in.Site.Host(), Opened: now, Expires: now.Add(life)}
 	r := model.Receipt{Decision: model.Granted, Rule: "public", Video: in.Video, DecidedAt: now}
 	if gate.IsPublic(facts.Gate) {
-		return v.session(c, r, "", edges)
+		return v.session(c, r, "", facts.Manifest.Number(), edges)
 	}
 	l, verdict, err := v.choose(ctx, in, facts)
 	if err != nil {
@@ -96,7 +96,7 @@ func (v *Viewers) Open(ctx context.Context, in SessionRequest) (Session, error) 
 	for _, b := range verdict.Blocks {
 		c.AtLeast = append(c.AtLeast, model.BlockRef{Chain: b.Chain, Number: b.Number})
 	}
-	return v.session(c, decided(r, l.Wallet, verdict), l.ID, edges)
+	return v.session(c, decided(r, l.Wallet, verdict), l.ID, facts.Manifest.Number(), edges)
 }
 
 // choose returns the first link whose wallet the gate lets in, the newest first. Otherwise, it returns the refusal of
@@ -131,9 +131,9 @@ func (v *Viewers) choose(ctx context.Context, in SessionRequest, facts model.Pub
 	return Link{}, first, v.refuse(ctx, in, facts, all[0].Wallet, first)
 }
 
-func (v *Viewers) session(c ticket.Claims, r model.Receipt, login model.LoginID, edges []model.EdgeChoice) (Session, error) {
+func (v *Viewers) session(c ticket.Claims, r model.Receipt, login model.LoginID, file int, edges []model.EdgeChoice) (Session, error) {
 	const op = "origin/access/siteviewer.session"
-	c.Session = model.NewSessionID(login)
+	c.Session = model.NewSessionID(login).ForFile(file)
 	t, err := v.Tickets.Seal(c)
 	if err != nil {
 		return Session{}, fault.Wrap(op, err)

@@ -693,8 +693,8 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"/v1/events0\x01\x12p\n" +
 	"\vEraseEvents\x12%.streamgate.api.v1.EraseEventsRequest\x1a&.streamgate.api.v1.EraseEventsResponse\"\x12\x82\xd3\xe4\x93\x02\f*\n" +
 	"/v1/events\x1a\n" +
-	"\x8a\xe7\x18\x06eventsB\x95\x02\x8a\xe7\x18\xd0\x01\n" +
-	"\tEventType\x1a\xc2\x01\x12\xbf\x01access.granted access.denied access.revoked access.restored viewing.ended video.created upload.completed video.ready video.errored video.published video.unpublished video.deleted gate.updatedZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
+	"\x8a\xe7\x18\x06eventsB\xa3\x02\x8a\xe7\x18\xde\x01\n" +
+	"\tEventType\x1a\xd0\x01\x12\xcd\x01access.granted access.denied access.revoked access.restored viewing.ended viewing.moved video.created upload.completed video.ready video.errored video.published video.unpublished video.deleted gate.updatedZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
 	file_streamgate_api_v1_event_proto_rawDescOnce sync.Once
