@@ -46,7 +46,7 @@ func RegistryCode() []byte { return common.FromHex(bindings.VideoRegistryMetaDat
 func (o *Operator) CreateAt(ctx context.Context, salt model.Hash, code []byte) (Deployment, error) {
 	const op = "chain/operator.CreateAt"
 	out := Deployment{Contract: AddressOf(salt, code)}
-	there, err := o.codeAt(ctx, common.Address(out.Contract))
+	there, err := o.settledCodeAt(ctx, common.Address(out.Contract))
 	if err != nil || len(there) > 0 {
 		out.There = len(there) > 0
 		return out, err
@@ -107,4 +107,22 @@ func (o *Operator) codeAt(ctx context.Context, at common.Address) ([]byte, error
 	defer cancel()
 	code, err := o.client.CodeAt(ctx, at, nil)
 	return code, callError("operator.codeAt", "code of "+at.Hex(), err)
+}
+
+// settledCodeAt is codeAt, but first waits for a pending transaction that deploys to the address.
+// A second deployment would revert and still be charged.
+func (o *Operator) settledCodeAt(ctx context.Context, at common.Address) (code []byte, err error) {
+	ctx, cancel := context.WithTimeout(ctx, mineTimeout)
+	defer cancel()
+	retryUntil(ctx, func() bool {
+		asked, cancel := context.WithTimeout(ctx, callTimeout)
+		defer cancel()
+		pending, _ := o.client.PendingCodeAt(asked, at) // not every provider has a pending state
+		if code, err = o.codeAt(ctx, at); err != nil || len(code) > 0 || len(pending) == 0 {
+			return true
+		}
+		err = fault.New("chain/operator.settledCodeAt", fault.Unavailable, "a transaction that deploys %s is pending: try again once it is mined", at.Hex())
+		return false
+	})
+	return code, err
 }

@@ -19,70 +19,92 @@ const (
 	maxMintGas   = 500_000   // some chains count the cost of their data as gas
 )
 
-// Payment has the callbacks of a transaction that this key pays for others.
+// Payment has the callbacks of a transaction that this key pays for others. Both are required.
 type Payment struct {
-	// Approve gets the highest cost in wei before anything is signed. If it returns an error, nothing is sent.
-	Approve func(cost *big.Int) error
-	// Sent gets the transaction's hash.
-	Sent func(model.Hash)
+	// Record gets each signed transaction, replacements too, and its highest cost in wei. It must
+	// store them durably, for Resume. If it returns an error, the transaction is not sent.
+	Record func(signed []byte, maxCost *big.Int) error
+	// Sent gets the hash of a transaction that the node has accepted.
+	Sent func(transaction string)
 }
 
-// pay sends a transaction, and returns what it cost in the end: zero if nothing was sent, and the highest cost if it
-// is unknown whether the transaction was mined.
-func (o *Operator) pay(ctx context.Context, op string, to common.Address, data []byte, maxGas uint64, p Payment) (*big.Int, *types.Receipt, error) {
-	spent := new(big.Int)
-	receipt, err := o.sendWith(ctx, &to, data, hooks{
-		approve: func(tx *types.DynamicFeeTx) error {
-			if tx.Gas > maxGas {
-				return fault.New(op, fault.Conflict, "the transaction needs %d gas, limit %d", tx.Gas, maxGas)
-			}
-			most := new(big.Int).Mul(tx.GasFeeCap, new(big.Int).SetUint64(tx.Gas))
-			if err := p.Approve(most); err != nil {
-				return err
-			}
-			spent = most
-			return nil
-		},
-		sent: func(tx *types.Transaction) { p.Sent(model.Hash(tx.Hash())) },
+// Outcome is what became of a payment. It is valid even if an error comes with it. The zero value
+// means that nothing was mined, and nothing that was recorded ever will be.
+type Outcome struct {
+	Pending     bool     // a recorded transaction may still be mined: call Resume
+	Cost        *big.Int // in wei; nil unless a transaction was mined
+	Transaction string
+	Block       uint64
+}
+
+// pay records a transaction, sends it and waits for its block. The error is Conflict only if the
+// contract refuses the call or it needs too much gas; a retry may fix any other.
+func (o *Operator) pay(ctx context.Context, op string, to common.Address, data []byte, maxGas uint64, p Payment) (Outcome, error) {
+	f := &follower{Operator: o, payment: p}
+	var final error
+	tx, err := o.submit(ctx, &to, data, func(ctx context.Context, tx *types.Transaction) error {
+		if tx.Gas() > maxGas {
+			final = fault.New(op, fault.Conflict, "the transaction needs %d gas, limit %d", tx.Gas(), maxGas)
+			return final
+		}
+		if err := f.record(tx); err != nil {
+			return err
+		}
+		if err := f.send(ctx, tx); isRejection(err) {
+			return callError(op, "sending", err)
+		}
+		return nil // the node has it, or may have it
 	})
-	if err != nil {
-		return spent, nil, fault.Wrap(op, err)
+	switch {
+	case err == nil:
+		return f.follow(ctx, attempts{tx})
+	case final == nil && fault.KindOf(err) == fault.Conflict && !mentions(err, "the contract refused", "revert"): // the node or its pool refused
+		return Outcome{}, fault.New(op, fault.Unavailable, "%s", fault.Detail(err))
 	}
-	if receipt.EffectiveGasPrice != nil {
-		spent = new(big.Int).Mul(receipt.EffectiveGasPrice, new(big.Int).SetUint64(receipt.GasUsed))
-	}
-	return spent, receipt, nil
+	return Outcome{}, fault.Wrap(op, err)
 }
 
-// PayForPasses deploys an AccessPass collection with this key as its admin, and returns what that cost. The address is
+// PayForPasses deploys an AccessPass collection with this key as its admin. The address is
 // AddressOf(salt, AccessPassCode(…)). If the collection exists, nothing is sent.
-func (o *Operator) PayForPasses(ctx context.Context, salt model.Hash, name, symbol string, p Payment) (*big.Int, error) {
+func (o *Operator) PayForPasses(ctx context.Context, salt model.Hash, name, symbol string, p Payment) (Outcome, error) {
 	const op = "chain/operator.PayForPasses"
 	code := AccessPassCode(name, symbol, o.Address())
-	there, err := o.codeAt(ctx, common.Address(AddressOf(salt, code)))
+	there, err := o.settledCodeAt(ctx, common.Address(AddressOf(salt, code)))
 	if err != nil || len(there) > 0 {
-		return new(big.Int), err
+		return Outcome{}, retryable(op, err)
 	}
 	if has, err := o.hasFactory(ctx); err != nil {
-		return new(big.Int), err
+		return Outcome{}, retryable(op, err)
 	} else if !has {
-		return new(big.Int), fault.New(op, fault.Unsupported, "chain %d has no CREATE2 deployer: choose another chain", o.chain)
+		return Outcome{}, fault.New(op, fault.Unsupported, "chain %d has no CREATE2 deployer: choose another chain", o.chain)
 	}
-	cost, _, err := o.pay(ctx, op, common.Address(chains.Factory()), append(salt[:], code...), maxDeployGas, p)
-	return cost, err
+	return o.pay(ctx, op, common.Address(chains.Factory()), append(salt[:], code...), maxDeployGas, p)
 }
 
-// PayForMint mints a pass for a wallet, and returns what that cost. The key needs the minter role.
-func (o *Operator) PayForMint(ctx context.Context, contract, to model.Address, id string, p Payment) (*big.Int, error) {
+// PayForMint mints a pass for a wallet. The key needs the minter role.
+func (o *Operator) PayForMint(ctx context.Context, contract, to model.Address, id string, p Payment) (Outcome, error) {
 	const op = "chain/operator.PayForMint"
 	n, err := tokenID(id)
 	if err != nil {
-		return new(big.Int), err
+		return Outcome{}, err
 	}
 	data, err := bindings.NewAccessPass().TryPackMint(common.Address(to), n)
 	if err != nil {
-		return new(big.Int), fault.As(op, fault.Invalid, err)
+		return Outcome{}, fault.As(op, fault.Invalid, err)
 	}
-	cost, _, err := o.pay(ctx, op, common.Address(contract), data, maxMintGas, p)
-	return cost, err
+	// After a reorg the contract may be missing, and a call to it would succeed without effect.
+	if code, err := o.codeAt(ctx, common.Address(contract)); err != nil {
+		return Outcome{}, retryable(op, err)
+	} else if len(code) == 0 {
+		return Outcome{}, fault.New(op, fault.Unavailable, "the contract %s is not on chain %d yet", common.Address(contract), o.chain)
+	}
+	return o.pay(ctx, op, common.Address(contract), data, maxMintGas, p)
+}
+
+// retryable marks a provider's failure to answer a read as Unavailable: it says nothing about the contract.
+func retryable(op string, err error) error {
+	if err == nil || fault.KindOf(err) == fault.Unavailable {
+		return err
+	}
+	return fault.New(op, fault.Unavailable, "%s", fault.Detail(err))
 }

@@ -3,6 +3,7 @@ package operator
 import (
 	"context"
 	"math/big"
+	"strconv"
 
 	"github.com/ethereum/go-ethereum/common"
 
@@ -62,19 +63,36 @@ func (o *Operator) Balance(ctx context.Context, account model.Address) (*big.Int
 // hundred thousand more for its signature.
 const maxClaimGas = 1_000_000
 
-// Claim carries out a claim that a wallet has signed, and pays for the transaction. It calls approve with
-// the highest cost in wei before it signs anything; if that returns an error, nothing is sent. Sent gets
-// the transaction's hash. The result is what the claim cost in the end: zero if nothing was sent, and the
-// highest cost if it is unknown whether the transaction was mined.
-func (o *Operator) Claim(ctx context.Context, c sale.Claim, approve func(cost *big.Int) error, sent func(model.Hash)) (*big.Int, model.BlockRef, error) {
+// Claim carries out a claim that a wallet has signed, and pays for the transaction.
+func (o *Operator) Claim(ctx context.Context, c sale.Claim, p Payment) (Outcome, error) {
 	const op = "chain/operator.Claim"
 	data, err := c.Data()
 	if err != nil {
-		return new(big.Int), model.BlockRef{}, fault.As(op, fault.Invalid, err)
+		return Outcome{}, fault.As(op, fault.Invalid, err)
 	}
-	cost, receipt, err := o.pay(ctx, op, common.Address(c.Sale.Contract), data, maxClaimGas, Payment{Approve: approve, Sent: sent})
-	if err != nil {
-		return cost, model.BlockRef{}, err
+	return o.pay(ctx, op, common.Address(c.Sale.Contract), data, maxClaimGas, p)
+}
+
+// maxEqualSales limits the sales with the same terms that DeploySale looks through.
+const maxEqualSales = 1000
+
+// DeploySale deploys the creation code of a sale. If a sale with the same terms exists that has
+// neither sold a pass nor ended, it returns that one, so repeating an interrupted call deploys
+// nothing. A chain without the CREATE2 deployer gets a new sale each time.
+func (o *Operator) DeploySale(ctx context.Context, code []byte) (Deployment, error) {
+	if has, err := o.hasFactory(ctx); err != nil {
+		return Deployment{}, err
+	} else if !has {
+		return o.Create(ctx, code)
 	}
-	return cost, o.blockOf(ctx, receipt), nil
+	for n := range maxEqualSales {
+		d, err := o.CreateAt(ctx, Salt("sale "+strconv.Itoa(n)), code)
+		if err != nil || !d.There {
+			return d, err
+		}
+		if s, err := o.Sale(ctx, d.Contract, model.Wallet{}); err != nil || s.Sold == 0 && !s.Ended {
+			return d, err
+		}
+	}
+	return Deployment{}, fault.New("chain/operator.DeploySale", fault.TooMany, "%d sales have these terms: change one, such as --first-id", maxEqualSales)
 }

@@ -22,14 +22,16 @@ var errFeeCaps = errors.New("its fees have reached the caps: raise --max-fee and
 // attempts are the transactions with one nonce: only one of them is mined.
 type attempts []*types.Transaction
 
+// replacer sends a replacement for the newest attempt.
+type replacer func(context.Context, attempts) (*types.Transaction, error)
+
 // awaitWithReplacements waits until a transaction or one of its replacements is mined. If that
 // takes too long, the fees are too low, so it sends a replacement, up to the fee caps.
-func (o *Operator) awaitWithReplacements(ctx context.Context, tx *types.Transaction) (*types.Transaction, *types.Receipt, error) {
-	all := attempts{tx}
+func (o *Operator) awaitWithReplacements(ctx context.Context, all attempts, replace replacer, pending func(context.Context, attempts) error) (*types.Transaction, *types.Receipt, error) {
 	var held error // why the newest one was not replaced
 	for {
 		waiting, cancel := context.WithTimeout(ctx, o.opts.BumpAfter)
-		in, receipt, err := o.awaitReceipt(waiting, all)
+		in, receipt, err := o.awaitReceipt(waiting, all, pending)
 		late := waiting.Err() != nil && ctx.Err() == nil
 		cancel()
 		if err != nil && !late && held != nil {
@@ -40,7 +42,7 @@ func (o *Operator) awaitWithReplacements(ctx context.Context, tx *types.Transact
 		}
 		before := held
 		var next *types.Transaction
-		if next, held = o.replace(ctx, all[len(all)-1]); held == nil {
+		if next, held = replace(ctx, all); held == nil {
 			all = append(all, next)
 			o.reportSent(next, "not mined yet, sent again as")
 		} else if before == nil && errors.Is(held, errFeeCaps) {
@@ -52,25 +54,28 @@ func (o *Operator) awaitWithReplacements(ctx context.Context, tx *types.Transact
 // replace sends a transaction again with higher fees. It fails if the caps forbid that, or if the
 // node refuses the replacement. An earlier transaction may then be mined already, or will be when
 // the base fee falls.
-func (o *Operator) replace(ctx context.Context, tx *types.Transaction) (*types.Transaction, error) {
-	const op = "chain/operator.replace"
-	tip, fee := replacementFee(tx.GasTipCap(), o.opts.MaxTip), replacementFee(tx.GasFeeCap(), o.opts.MaxFee)
-	if tip == nil || fee == nil || tip.Cmp(fee) > 0 {
-		return nil, fault.As(op, fault.Conflict, errFeeCaps)
-	}
+func (o *Operator) replace(ctx context.Context, all attempts) (*types.Transaction, error) {
 	ctx, cancel := context.WithTimeout(ctx, signTimeout)
 	defer cancel()
-	next := types.NewTx(&types.DynamicFeeTx{ChainID: tx.ChainId(), Nonce: tx.Nonce(), To: tx.To(), Data: tx.Data(), Value: tx.Value(),
-		Gas: tx.Gas(), GasTipCap: tip, GasFeeCap: fee})
-	signed, err := o.signer.SignTx(ctx, o.chain, next)
+	signed, err := o.signReplacement(ctx, all[len(all)-1])
 	if err != nil {
 		return nil, err
 	}
 	if err := o.client.SendTransaction(ctx, signed); err != nil {
-		return nil, callError(op, "replacing", err)
+		return nil, callError("chain/operator.replace", "replacing", err)
 	}
 	o.nonces.sent(signed.Nonce(), time.Now())
 	return signed, nil
+}
+
+// signReplacement signs a transaction again with higher fees.
+func (o *Operator) signReplacement(ctx context.Context, tx *types.Transaction) (*types.Transaction, error) {
+	tip, fee := replacementFee(tx.GasTipCap(), o.opts.MaxTip), replacementFee(tx.GasFeeCap(), o.opts.MaxFee)
+	if tip == nil || fee == nil || tip.Cmp(fee) > 0 {
+		return nil, fault.As("chain/operator.replace", fault.Conflict, errFeeCaps)
+	}
+	return o.signer.SignTx(ctx, o.chain, types.NewTx(&types.DynamicFeeTx{ChainID: tx.ChainId(), Nonce: tx.Nonce(), To: tx.To(), Data: tx.Data(),
+		Value: tx.Value(), Gas: tx.Gas(), GasTipCap: tip, GasFeeCap: fee}))
 }
 
 // replacementFee returns a fee that is high enough for a replacement; nil if it exceeds the cap.

@@ -64,27 +64,13 @@ func retryUntil(ctx context.Context, try func() bool) {
 // send signs a transaction, submits it, and waits until it is mined and as final as requested. to
 // is nil to create a contract.
 func (o *Operator) send(ctx context.Context, to *common.Address, data []byte) (*types.Receipt, error) {
-	return o.sendWith(ctx, to, data, hooks{})
-}
-
-// hooks are called for one transaction. Both may be nil.
-type hooks struct {
-	approve func(*types.DynamicFeeTx) error // before it is signed; an error stops it
-	sent    func(*types.Transaction)        // once the node has it
-}
-
-// sendWith is send with hooks.
-func (o *Operator) sendWith(ctx context.Context, to *common.Address, data []byte, h hooks) (*types.Receipt, error) {
-	tx, err := o.submit(ctx, to, data, h.approve)
+	tx, err := o.submit(ctx, to, data, o.broadcast)
 	if err != nil {
 		return nil, err
 	}
-	if h.sent != nil {
-		h.sent(tx)
-	}
 	defer o.nonces.mined(tx.Nonce()) // or the wait ended: then the node knows the nonce
 	waiting, cancel := context.WithTimeout(ctx, mineTimeout)
-	tx, receipt, err := o.awaitWithReplacements(waiting, tx)
+	tx, receipt, err := o.awaitWithReplacements(waiting, attempts{tx}, o.replace, nil)
 	cancel()
 	if err != nil {
 		return nil, err
@@ -116,8 +102,13 @@ func (o *Operator) reverted(ctx context.Context, tx *types.Transaction, receipt 
 	return fault.New(op, fault.Conflict, "%s", what)
 }
 
-// submit prepares and signs a transaction and sends it to the node, one at a time.
-func (o *Operator) submit(ctx context.Context, to *common.Address, data []byte, approve func(*types.DynamicFeeTx) error) (*types.Transaction, error) {
+// broadcast sends a signed transaction to the node.
+func (o *Operator) broadcast(ctx context.Context, tx *types.Transaction) error {
+	return callError("chain/operator.submit", "sending", o.client.SendTransaction(ctx, tx))
+}
+
+// submit prepares and signs a transaction and hands it to send, one at a time.
+func (o *Operator) submit(ctx context.Context, to *common.Address, data []byte, send func(context.Context, *types.Transaction) error) (*types.Transaction, error) {
 	const op = "chain/operator.submit"
 	select {
 	case o.sending <- struct{}{}:
@@ -135,17 +126,12 @@ func (o *Operator) submit(ctx context.Context, to *common.Address, data []byte, 
 	if o.opts.DryRun {
 		return nil, o.dryRun(tx)
 	}
-	if approve != nil {
-		if err := approve(tx); err != nil {
-			return nil, err
-		}
-	}
 	signed, err := o.signer.SignTx(ctx, o.chain, types.NewTx(tx))
 	if err != nil {
 		return nil, err
 	}
-	if err := o.client.SendTransaction(ctx, signed); err != nil {
-		return nil, callError(op, "sending", err)
+	if err := send(ctx, signed); err != nil {
+		return nil, err
 	}
 	o.nonces.sent(signed.Nonce(), time.Now())
 	o.reportSent(signed, "sent")
@@ -192,8 +178,9 @@ func (o *Operator) prepare(ctx context.Context, to *common.Address, data []byte)
 }
 
 // awaitReceipt polls for the receipt of any of several transactions with the same nonce, at
-// growing intervals: a dev chain has it in milliseconds, a public one in seconds.
-func (o *Operator) awaitReceipt(ctx context.Context, all attempts) (*types.Transaction, *types.Receipt, error) {
+// growing intervals: a dev chain has it in milliseconds, a public one in seconds. Unless it is nil,
+// pending is called whenever the node has no receipt, and its error ends the wait.
+func (o *Operator) awaitReceipt(ctx context.Context, all attempts, pending func(context.Context, attempts) error) (*types.Transaction, *types.Receipt, error) {
 	const op = "chain/operator.awaitReceipt"
 	newest := all[len(all)-1].Hash()
 	pauses, failures := backoff.ExponentialBackOff{InitialInterval: minPoll, Multiplier: 1.5, MaxInterval: maxPoll}, 0
@@ -206,6 +193,11 @@ func (o *Operator) awaitReceipt(ctx context.Context, all attempts) (*types.Trans
 			}
 			if !errors.Is(err, ethereum.NotFound) {
 				failed = err
+			}
+		}
+		if failed == nil && pending != nil {
+			if err := pending(ctx, all); err != nil {
+				return nil, nil, err
 			}
 		}
 		if failures++; failed == nil {

@@ -2,6 +2,7 @@ package contract
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/streamgate/streamgate/chain/operator"
@@ -32,21 +33,31 @@ func (Verbs) Sell(ctx context.Context, d cli.TxOptions, what cli.Sell) (cli.TxRe
 	if err != nil {
 		return cli.TxResult{}, err
 	}
-	made, err := op.Create(ctx, code)
+	made, err := op.DeploySale(ctx, code)
 	if err == nil {
-		made.Block, err = op.GrantRole(ctx, what.Pass, "minter", made.Contract)
-		if err != nil {
+		if err = allowMinting(ctx, op, what.Pass, &made); err != nil && !d.DryRun {
 			err = fault.New("node/contract.Sell", fault.KindOf(err), "the sale is at %s, but it may not mint passes: %s", evm.Checksum(made.Contract), fault.Detail(err))
 		}
 	}
-	out, err := planned(cli.TxResult{Chain: op.Chain(), Contract: evm.Checksum(made.Contract), Transaction: op.mined}, err)
-	if out.Plan != nil {
+	out, err := planned(cli.TxResult{Chain: op.Chain(), Contract: evm.Checksum(made.Contract), There: made.There && op.mined == "", Transaction: op.mined}, err)
+	if out.Plan != nil && made.Contract.IsZero() {
 		out.Contract = out.Plan.To
 	}
 	if made.Block.Number > 0 {
 		out.Block = &made.Block
 	}
 	return out, err
+}
+
+// allowMinting grants a sale the minter role, unless an earlier run did.
+func allowMinting(ctx context.Context, op *account, pass model.Address, made *operator.Deployment) (err error) {
+	if made.There {
+		if v, err := op.Verify(ctx, pass, made.Contract); err == nil && slices.Contains(v.Roles, "minter") {
+			return nil
+		}
+	}
+	made.Block, err = op.GrantRole(ctx, pass, "minter", made.Contract)
+	return err
 }
 
 // Sale implements cli.Contracts.

@@ -23,7 +23,8 @@ func (c cluster) Sales(ctx context.Context, refs []model.SaleRef, w model.Wallet
 }
 
 // PrepareSale returns the transactions that make a sale: its deployment, and the role that lets it
-// mint. A random salt gives each sale an address of its own, which is known in advance.
+// mint. A random salt gives each sale an address of its own, which is known in advance. A retry with
+// the same idempotency key gets the same address, so the sale is deployed once.
 func (c cluster) PrepareSale(_ context.Context, s api.NewSale) (api.PreparedSale, error) {
 	const op = "node/origin.PrepareSale"
 	price, ok := new(big.Int).SetString(s.PriceWei, 10)
@@ -38,6 +39,9 @@ func (c cluster) PrepareSale(_ context.Context, s api.NewSale) (api.PreparedSale
 	}
 	var salt model.Hash
 	_, _ = rand.Read(salt[:]) // never returns an error
+	if s.Key != "" {
+		salt = evm.Keccak256([]byte(s.Key))
+	}
 	contract := operator.AddressOf(salt, code)
 	grant, err := operator.GrantRoleData("minter", contract)
 	if err != nil {

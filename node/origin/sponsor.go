@@ -2,7 +2,6 @@ package origin
 
 import (
 	"context"
-	"math/big"
 	"strings"
 	"sync"
 
@@ -36,12 +35,17 @@ func (r *role) buildPayers() error {
 	if err != nil {
 		return err
 	}
+	chains := map[model.ChainID]sponsor.Resumer{}
 	for _, chain := range r.Conf.Chains {
 		if limits[chain.ID] != nil {
-			r.payers = append(r.payers, &payer{key: key, urls: chain.RPC, chain: chain.ID})
+			p := &payer{key: key, urls: chain.RPC, chain: chain.ID}
+			r.payers, chains[chain.ID] = append(r.payers, p), p
 		}
 	}
-	r.budget, err = sponsor.NewBudget(r.rows.Bucket("sponsor"), limits)
+	if len(chains) == 0 {
+		return nil
+	}
+	r.ledger, err = sponsor.NewLedger(sponsor.LedgerConfig{Store: sponsor.Bucket{Bucket: r.rows.Bucket("sponsor")}, Chains: chains, Daily: limits, Log: r.Log})
 	return err
 }
 
@@ -55,11 +59,12 @@ func (r *role) buildSponsor() (edgeapi.Claims, error) {
 		payers[p.chain] = p
 	}
 	c := r.Conf.Origin.Claims
-	s, err := sponsor.New(sponsor.Config{Payers: payers, Budget: r.budget, PerWallet: c.PerWallet, PerAddress: c.PerAddress}, r.catalog, r.Log)
+	s, err := sponsor.New(sponsor.Config{Payers: payers, Ledger: r.ledger, PerWallet: c.PerWallet, PerAddress: c.PerAddress}, r.catalog, r.Log)
 	if err != nil {
 		return nil, err
 	}
 	r.parts.AddService("sponsored claims", s.Run)
+	r.parts.AddService("open payments", r.ledger.Run)
 	return s, nil
 }
 
@@ -68,7 +73,7 @@ func (r *role) buildPasses() (api.Passes, error) {
 	if len(r.payers) == 0 {
 		return nil, nil
 	}
-	cfg := passes.Config{Payers: map[model.ChainID]passes.Payer{}, Budget: r.budget, Store: r.rows.Bucket("passes"), Log: r.Log}
+	cfg := passes.Config{Payers: map[model.ChainID]passes.Payer{}, Ledger: r.ledger, Store: r.rows.Bucket("passes"), Log: r.Log}
 	for _, p := range r.payers {
 		cfg.Payers[p.chain] = passPayer{p}
 		cfg.Chains = append(cfg.Chains, p.chain)
@@ -144,14 +149,31 @@ func (p *payer) Sale(ctx context.Context, contract, wallet model.Address) (model
 	return o.Sale(ctx, contract, wallet)
 }
 
-// Pay sends the transaction of a claim.
-func (p *payer) Pay(ctx context.Context, c model.SignedClaim, approve func(*big.Int) error, sent func(string)) (*big.Int, uint64, error) {
+// send runs a payment on the connection.
+func (p *payer) send(ctx context.Context, pay func(*operator.Operator) (operator.Outcome, error)) (sponsor.Outcome, error) {
 	o, err := p.connect(ctx)
 	if err != nil {
-		return new(big.Int), 0, err
+		return sponsor.Outcome{}, err
 	}
-	cost, block, err := o.Claim(ctx, sale.Claim{Sale: c.SaleRef, Wallet: c.Wallet, Deadline: c.Deadline, Signature: c.Signature}, approve, func(h model.Hash) { sent(h.String()) })
-	return cost, block.Number, err
+	out, err := pay(o)
+	return sponsor.Outcome(out), err
+}
+
+// Pay sends the transaction of a claim.
+func (p *payer) Pay(ctx context.Context, c model.SignedClaim, pay sponsor.Payment) (sponsor.Outcome, error) {
+	return p.send(ctx, func(o *operator.Operator) (operator.Outcome, error) {
+		return o.Claim(ctx, sale.Claim{Sale: c.SaleRef, Wallet: c.Wallet, Deadline: c.Deadline, Signature: c.Signature}, operator.Payment(pay))
+	})
+}
+
+// Resume finishes a recorded payment.
+func (p *payer) Resume(ctx context.Context, signed [][]byte, pay sponsor.Payment) (sponsor.Outcome, error) {
+	o, err := p.connect(ctx)
+	if err != nil {
+		return sponsor.Outcome{Pending: true}, err
+	}
+	out, err := o.Resume(ctx, signed, operator.Payment(pay))
+	return sponsor.Outcome(out), err
 }
 
 // passPayer implements origin/access/passes.Payer for one chain.
@@ -163,32 +185,24 @@ func (p passPayer) AddressOf(ctx context.Context, salt model.Hash, name, symbol 
 }
 
 // Deploy makes a collection unless it exists.
-func (p passPayer) Deploy(ctx context.Context, salt model.Hash, name, symbol string, approve func(*big.Int) error, sent func(string)) (*big.Int, error) {
-	o, err := p.connect(ctx)
-	if err != nil {
-		return new(big.Int), err
-	}
-	return o.PayForPasses(ctx, salt, name, symbol, payment(approve, sent))
+func (p passPayer) Deploy(ctx context.Context, salt model.Hash, name, symbol string, pay sponsor.Payment) (sponsor.Outcome, error) {
+	return p.send(ctx, func(o *operator.Operator) (operator.Outcome, error) {
+		return o.PayForPasses(ctx, salt, name, symbol, operator.Payment(pay))
+	})
 }
 
 // Mint mints a pass for a wallet.
-func (p passPayer) Mint(ctx context.Context, contract model.Address, to model.Wallet, id string, approve func(*big.Int) error, sent func(string)) (*big.Int, error) {
-	o, err := p.connect(ctx)
-	if err != nil {
-		return new(big.Int), err
-	}
-	return o.PayForMint(ctx, contract, to, id, payment(approve, sent))
+func (p passPayer) Mint(ctx context.Context, contract model.Address, to model.Wallet, id string, pay sponsor.Payment) (sponsor.Outcome, error) {
+	return p.send(ctx, func(o *operator.Operator) (operator.Outcome, error) {
+		return o.PayForMint(ctx, contract, to, id, operator.Payment(pay))
+	})
 }
 
-// OwnerOf returns who has a pass.
-func (p passPayer) OwnerOf(ctx context.Context, contract model.Address, id string) (model.Address, error) {
+// Recipient returns the wallet that a pass was minted to.
+func (p passPayer) Recipient(ctx context.Context, contract model.Address, id string) (model.Wallet, error) {
 	o, err := p.connect(ctx)
 	if err != nil {
-		return model.Address{}, err
+		return model.Wallet{}, err
 	}
-	return o.OwnerOf(ctx, contract, id)
-}
-
-func payment(approve func(*big.Int) error, sent func(string)) operator.Payment {
-	return operator.Payment{Approve: approve, Sent: func(h model.Hash) { sent(h.String()) }}
+	return o.Recipient(ctx, contract, id)
 }

@@ -71,7 +71,8 @@ func (s *Server) createPasses(w http.ResponseWriter, r *http.Request) error {
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return err
 	}
-	c, err := s.Passes.Create(r.Context(), passes.NewCollection{Name: in.Name, Symbol: in.Symbol, Supply: in.Supply, Chain: in.Chain, By: Caller(r.Context()).Actor()})
+	c, err := s.Passes.Create(r.Context(), passes.NewCollection{Name: in.Name, Symbol: in.Symbol, Supply: in.Supply, Chain: in.Chain, By: Caller(r.Context()).Actor(),
+		Key: r.Header.Get("Idempotency-Key")})
 	if err != nil {
 		return err
 	}

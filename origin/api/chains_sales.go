@@ -30,6 +30,7 @@ type NewSale struct {
 	Ends         time.Time
 	LastsSeconds int64
 	FirstID      uint64
+	Key          string // the caller and its idempotency key; empty without a key
 }
 
 // PreparedSale is where a sale will be, and the transactions that make it, in order.
@@ -68,6 +69,9 @@ func (s *Server) prepareSale(w http.ResponseWriter, r *http.Request) error {
 	}
 	if sale.Creator, err = evm.ParseAddress(in.Creator); err != nil {
 		return below("/creator", err)
+	}
+	if key := r.Header.Get("Idempotency-Key"); key != "" {
+		sale.Key = Caller(r.Context()).Actor() + "\n" + key
 	}
 	made, err := s.Cluster.PrepareSale(r.Context(), sale)
 	if err != nil {

@@ -1,14 +1,13 @@
 // Package passes deploys pass collections for creators who have none, and mints passes to lists of wallets. The
 // operator's key signs and pays, from the same daily budget as viewers' claims (origin/access/sponsor).
 //
-// Each pass is assigned its token id before it is minted, so a restart never mints a second one to a wallet. Work
-// that exceeds one day's budget resumes automatically the next day.
+// Each pass is assigned its token id before it is minted and keeps it through retries, so a wallet never gets a second
+// one. The sponsor's Ledger pays for each transaction once. Work that exceeds one day's budget resumes the next day.
 package passes
 
 import (
 	"context"
 	"crypto/rand"
-	"math/big"
 	"slices"
 	"strings"
 	"sync"
@@ -30,25 +29,27 @@ const (
 	MaxWallets = 1_000
 	maxName    = 60 // characters
 	maxSymbol  = 11
+	// retryWindow is how long an identical request without an idempotency key counts as a retry.
+	retryWindow = 10 * time.Minute
 )
 
-// Payer sends the transactions of one chain with the operator's key. approve gets the highest cost in wei before
-// anything is signed, and sent the transaction's hash. The results are what it cost in the end.
+// Payer sends the transactions of one chain with the operator's key. Errors of the kinds Conflict, Invalid and
+// Unsupported are final.
 type Payer interface {
 	// AddressOf returns where Deploy puts a collection.
 	AddressOf(ctx context.Context, salt model.Hash, name, symbol string) (model.Address, error)
 	// Deploy does nothing if the collection exists.
-	Deploy(ctx context.Context, salt model.Hash, name, symbol string, approve func(*big.Int) error, sent func(string)) (*big.Int, error)
-	Mint(ctx context.Context, contract model.Address, to model.Wallet, id string, approve func(*big.Int) error, sent func(string)) (*big.Int, error)
-	// OwnerOf fails with Conflict if there is no such pass.
-	OwnerOf(ctx context.Context, contract model.Address, id string) (model.Address, error)
+	Deploy(ctx context.Context, salt model.Hash, name, symbol string, p sponsor.Payment) (sponsor.Outcome, error)
+	Mint(ctx context.Context, contract model.Address, to model.Wallet, id string, p sponsor.Payment) (sponsor.Outcome, error)
+	// Recipient returns the wallet that a pass was minted to, zero if it was never minted.
+	Recipient(ctx context.Context, contract model.Address, id string) (model.Wallet, error)
 }
 
 // Config configures a Service. All fields are required.
 type Config struct {
 	Payers map[model.ChainID]Payer
 	Chains []model.ChainID // those with a payer, the preferred one first
-	Budget *sponsor.Budget
+	Ledger *sponsor.Ledger
 	Store  Store
 	Log    *zap.Logger
 }
@@ -68,15 +69,23 @@ type collection struct {
 	gifts []*Gift
 }
 
-// New reads what is under way. The caller must run the Service.
+// New reads what is under way. The caller must run the Service and the Ledger.
 func New(cfg Config) (*Service, error) {
 	const op = "origin/access/passes.New"
-	if len(cfg.Chains) == 0 || len(cfg.Payers) != len(cfg.Chains) || cfg.Budget == nil || cfg.Store == nil || cfg.Log == nil {
+	if len(cfg.Chains) == 0 || len(cfg.Payers) != len(cfg.Chains) || cfg.Ledger == nil || cfg.Store == nil || cfg.Log == nil {
 		return nil, fault.New(op, fault.Invalid, "a field of Config is missing")
 	}
 	cfg.Log = cfg.Log.Named("passes")
 	all, err := load(cfg.Store)
-	return &Service{cfg: cfg, wake: make(chan struct{}, 1), collections: all}, fault.Wrap(op, err)
+	if err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+	for _, c := range all {
+		c.recheckConflicts()
+	}
+	s := &Service{cfg: cfg, wake: make(chan struct{}, 1), collections: all}
+	cfg.Ledger.OnUndone(s.reopen)
+	return s, nil
 }
 
 // Chains lists the chains on which passes can be made, the preferred one first.
@@ -88,6 +97,7 @@ type NewCollection struct {
 	Supply       uint64 // the most passes there will be; 0 for no limit
 	Chain        model.ChainID
 	By           string // who asked
+	Key          string // the request's idempotency key, if it has one
 }
 
 func badInName(r rune) bool { return !unicode.IsPrint(r) || r == '"' || r == '\\' }
@@ -96,7 +106,7 @@ func badInSymbol(r rune) bool {
 	return r > unicode.MaxASCII || !unicode.IsLetter(r) && !unicode.IsDigit(r)
 }
 
-// Create starts to deploy a collection. Its address is known at once.
+// Create starts to deploy a collection. Its address is known at once. A retry returns the same collection.
 func (s *Service) Create(ctx context.Context, n NewCollection) (Collection, error) {
 	const op = "origin/access/passes.Create"
 	n.Name = strings.Join(strings.Fields(n.Name), " ")
@@ -119,6 +129,9 @@ func (s *Service) Create(ctx context.Context, n NewCollection) (Collection, erro
 	if c.Symbol == "" {
 		c.Symbol = symbolOf(n.Name)
 	}
+	if n.Key != "" {
+		c.request = evm.Keccak256([]byte(n.Key))
+	}
 	_, _ = rand.Read(c.Salt[:]) // never returns an error
 	var err error
 	if c.Contract, err = payer.AddressOf(ctx, c.Salt, c.Name, c.Symbol); err != nil {
@@ -126,6 +139,11 @@ func (s *Service) Create(ctx context.Context, n NewCollection) (Collection, erro
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	for _, earlier := range s.collections {
+		if c.repeats(earlier) {
+			return earlier.summary(), nil
+		}
+	}
 	if len(s.collections) >= maxCollections {
 		return Collection{}, fault.New(op, fault.TooMany, "the limit of %d collections is reached", maxCollections)
 	}
@@ -135,6 +153,19 @@ func (s *Service) Create(ctx context.Context, n NewCollection) (Collection, erro
 	s.collections[c.Contract] = c
 	s.notify()
 	return c.Collection, nil
+}
+
+// repeats reports whether c is a retry of the request that made an earlier collection. The key is stored with the
+// collection, because the API's stored reply is lost if the origin dies right after Create.
+func (c *collection) repeats(earlier *collection) bool {
+	if c.request != earlier.request || c.CreatedBy != earlier.CreatedBy || c.Chain != earlier.Chain || c.Name != earlier.Name ||
+		c.Symbol != earlier.Symbol || c.Supply != earlier.Supply || earlier.State == Failed {
+		return false
+	}
+	if c.request != (model.Hash{}) {
+		return true
+	}
+	return len(earlier.gifts) == 0 && (earlier.State != Done || c.CreatedAt.Sub(earlier.CreatedAt) < retryWindow)
 }
 
 // symbolOf makes a symbol from the first letters of a name.
@@ -152,7 +183,7 @@ func symbolOf(name string) string {
 }
 
 // Give begins to give a pass to each wallet. It leaves out those that were given one already, and returns how many
-// will get one.
+// will get one. A failed gift is retried under its number, unless that was minted to another wallet.
 func (s *Service) Give(contract model.Address, wallets []model.Wallet) (int, error) {
 	const op = "origin/access/passes.Give"
 	s.mu.Lock()
@@ -165,29 +196,47 @@ func (s *Service) Give(contract model.Address, wallets []model.Wallet) (int, err
 		return 0, fault.New(op, fault.Conflict, "the contract could not be deployed: %s", c.Detail)
 	}
 	has := map[model.Wallet]bool{{}: true} // nobody has the key of the zero address
+	failed := map[model.Wallet]*Gift{}
 	for _, g := range c.gifts {
-		has[g.Wallet] = has[g.Wallet] || g.State != Failed
+		if g.State != Failed {
+			has[g.Wallet] = true
+		} else if !g.taken {
+			failed[g.Wallet] = g
+		}
 	}
-	var fresh []*Gift
+	var giving []*Gift
+	last := len(c.gifts)
 	for _, w := range wallets {
-		if !has[w] {
-			has[w] = true
-			fresh = append(fresh, &Gift{Wallet: w, Number: len(c.gifts) + len(fresh) + 1, State: Waiting})
+		if has[w] {
+			continue
+		}
+		has[w] = true
+		if g := failed[w]; g != nil {
+			giving = append(giving, &Gift{Wallet: w, Number: g.Number, State: Waiting, doubtful: true})
+		} else {
+			last++
+			giving = append(giving, &Gift{Wallet: w, Number: last, State: Waiting})
 		}
 	}
 	most := maxGiven
 	if c.Supply > 0 {
 		most = int(c.Supply)
 	}
-	if left := most - len(c.gifts); len(fresh) > left {
-		return 0, fault.At(op, fault.Conflict, "/wallets", "%d more wallets, but only %d passes are left", len(fresh), left)
+	if last > most {
+		return 0, fault.At(op, fault.Conflict, "/wallets", "%d more wallets, but only %d passes are left", last-len(c.gifts), most-len(c.gifts))
 	}
-	if err := saveGifts(s.cfg.Store, contract, fresh...); err != nil {
+	if err := saveGifts(s.cfg.Store, contract, giving...); err != nil {
 		return 0, fault.Wrap(op, err)
 	}
-	c.gifts = append(c.gifts, fresh...)
+	for _, g := range giving {
+		if g.Number <= len(c.gifts) {
+			*c.gifts[g.Number-1] = *g
+		} else {
+			c.gifts = append(c.gifts, g)
+		}
+	}
 	s.notify()
-	return len(fresh), nil
+	return len(giving), nil
 }
 
 // List returns all collections, newest first.

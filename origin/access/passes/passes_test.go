@@ -28,72 +28,66 @@ type chain struct {
 	down     bool
 	lost     bool // transactions are mined, but nobody hears of it
 	refuses  bool
-	late     bool   // transactions are only mined when the next one is sent, which then fails
+	late     bool   // transactions are only mined after the wait for them has ended
 	pending  func() // the late one
+	sent     int
 }
 
 func (c *chain) AddressOf(_ context.Context, salt model.Hash, _, _ string) (model.Address, error) {
 	return model.Address(salt[:20]), nil
 }
 
-func (c *chain) send(approve func(*big.Int) error, sent func(string), do func()) (*big.Int, error) {
-	c.mu.Lock()
-	down, lost, refuses := c.down, c.lost, c.refuses
-	c.mu.Unlock()
-	if refuses {
-		return new(big.Int), fault.New("test", fault.Unsupported, "no deployer")
-	}
-	if down {
-		return new(big.Int), fault.New("test", fault.Unavailable, "no provider answers")
-	}
-	if err := approve(big.NewInt(10)); err != nil {
-		return new(big.Int), err
-	}
-	sent("0xaa")
+var mined = sponsor.Outcome{Cost: big.NewInt(4), Transaction: "0xaa", Block: 1}
+
+func (c *chain) send(p sponsor.Payment, do func()) (sponsor.Outcome, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.late && c.pending == nil {
+	if c.refuses {
+		return sponsor.Outcome{}, fault.New("test", fault.Unsupported, "no deployer")
+	}
+	if c.down {
+		return sponsor.Outcome{}, fault.New("test", fault.Unavailable, "no provider answers")
+	}
+	if err := p.Record([]byte("signed"), big.NewInt(10)); err != nil {
+		return sponsor.Outcome{}, err
+	}
+	p.Sent("0xaa")
+	if c.sent++; c.late {
 		c.pending = do
-		return big.NewInt(10), fault.New("test", fault.Unavailable, "not mined yet")
-	} else if c.late {
+	} else {
+		do()
+	}
+	if c.late || c.lost {
+		return sponsor.Outcome{Pending: true}, fault.New("test", fault.Unavailable, "not mined yet")
+	}
+	return mined, nil
+}
+
+func (c *chain) Resume(context.Context, [][]byte, sponsor.Payment) (sponsor.Outcome, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.pending != nil {
 		c.pending()
 		c.pending = nil
-		return big.NewInt(4), fault.New("test", fault.Conflict, "it exists")
 	}
-	do()
-	if lost {
-		return big.NewInt(10), fault.New("test", fault.Unavailable, "not mined yet")
-	}
-	return big.NewInt(4), nil
+	return mined, nil
 }
 
-func (c *chain) Deploy(_ context.Context, _ model.Hash, _, _ string, approve func(*big.Int) error, sent func(string)) (*big.Int, error) {
-	c.mu.Lock()
-	there := c.late && c.deployed > 0
-	c.mu.Unlock()
-	if there {
-		return new(big.Int), nil
-	}
-	return c.send(approve, sent, func() { c.deployed++ })
+func (c *chain) Deploy(_ context.Context, _ model.Hash, _, _ string, p sponsor.Payment) (sponsor.Outcome, error) {
+	return c.send(p, func() { c.deployed++ })
 }
 
-func (c *chain) Mint(_ context.Context, _ model.Address, to model.Wallet, id string, approve func(*big.Int) error, sent func(string)) (*big.Int, error) {
-	c.mu.Lock()
-	_, taken := c.owners[id]
-	c.mu.Unlock()
-	if taken {
-		return new(big.Int), fault.New("test", fault.Conflict, "token %s exists", id)
+func (c *chain) Mint(ctx context.Context, at model.Address, to model.Wallet, id string, p sponsor.Payment) (sponsor.Outcome, error) {
+	if owner, _ := c.Recipient(ctx, at, id); !owner.IsZero() {
+		return sponsor.Outcome{}, fault.New("test", fault.Conflict, "token %s exists", id)
 	}
-	return c.send(approve, sent, func() { c.owners[id] = to })
+	return c.send(p, func() { c.owners[id] = to })
 }
 
-func (c *chain) OwnerOf(_ context.Context, _ model.Address, id string) (model.Address, error) {
+func (c *chain) Recipient(_ context.Context, _ model.Address, id string) (model.Wallet, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if w, ok := c.owners[id]; ok {
-		return w, nil
-	}
-	return model.Address{}, fault.New("test", fault.Conflict, "no such token")
+	return c.owners[id], nil
 }
 
 // rows is a store in memory, for passes and for the budget.
@@ -118,8 +112,15 @@ func (r *rows) PutAll(keys, values [][]byte) error {
 	return nil
 }
 
-func (r *rows) PutTTL(key, value []byte, _ time.Duration) error {
-	return r.Put(append([]byte("budget "), key...), value)
+func (r *rows) Write(changes map[string][]byte) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for key, value := range changes {
+		if r.all["budget "+key] = value; value == nil {
+			delete(r.all, "budget "+key)
+		}
+	}
+	return nil
 }
 
 func (r *rows) Get(key []byte) ([]byte, error) {
@@ -131,14 +132,15 @@ func (r *rows) Get(key []byte) ([]byte, error) {
 	return nil, fault.New("test", fault.NotFound, "no such row")
 }
 
-func (r *rows) Scan(_, _ []byte, fn func(key, value []byte) (bool, error)) error {
+func (r *rows) Scan(prefix, _ []byte, fn func(key, value []byte) (bool, error)) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, k := range slices.Sorted(maps.Keys(r.all)) {
-		if strings.HasPrefix(k, "budget ") {
+		key, ofLedger := strings.CutPrefix(k, "budget ")
+		if ofLedger != (prefix != nil) || !strings.HasPrefix(key, string(prefix)) { // only the Ledger scans a prefix
 			continue
 		}
-		if more, err := fn([]byte(k), r.all[k]); err != nil || !more {
+		if more, err := fn([]byte(key), r.all[k]); err != nil || !more {
 			return err
 		}
 	}
@@ -148,11 +150,11 @@ func (r *rows) Scan(_, _ []byte, fn func(key, value []byte) (bool, error)) error
 // run runs a Service until stop is called.
 func run(t *testing.T, c *chain, db *rows, daily int64) (s *passes.Service, stop func()) {
 	t.Helper()
-	budget, err := sponsor.NewBudget(db, map[model.ChainID]*big.Int{5: big.NewInt(daily)})
+	ledger, err := sponsor.NewLedger(sponsor.LedgerConfig{Store: db, Chains: map[model.ChainID]sponsor.Resumer{5: c}, Daily: map[model.ChainID]*big.Int{5: big.NewInt(daily)}, Log: zap.NewNop()})
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err = passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{5: c}, Chains: []model.ChainID{5}, Budget: budget, Store: db, Log: zap.NewNop()})
+	s, err = passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{5: c}, Chains: []model.ChainID{5}, Ledger: ledger, Store: db, Log: zap.NewNop()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -215,7 +217,7 @@ func TestPassesAreGivenOnceWithinTheBudget(t *testing.T) {
 	})
 }
 
-// A transaction may get into a block after the wait for it has ended. The next one is then refused.
+// A transaction may get into a block after the wait for it has ended.
 func TestLateTransactionsCount(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := &chain{owners: map[string]model.Wallet{}, late: true}
@@ -229,7 +231,7 @@ func TestLateTransactionsCount(t *testing.T) {
 			t.Errorf("giving %d, %v", n, err)
 		}
 		time.Sleep(time.Hour)
-		if now := s.List()[0]; now.State != passes.Done || now.Given.Done != 1 || c.deployed != 1 {
+		if now := s.List()[0]; now.State != passes.Done || now.Given.Done != 1 || c.deployed != 1 || c.sent != 2 {
 			t.Errorf("%+v, %d deployed", now, c.deployed)
 		}
 	})
@@ -261,4 +263,89 @@ func TestNamesOfPassesAreChecked(t *testing.T) {
 	if _, err := s.Give(model.Address{9}, crowd(0, 1)); fault.KindOf(err) != fault.NotFound {
 		t.Errorf("another contract: %v", err)
 	}
+}
+
+func TestGiftLooksWhoHasItsNumberBeforeItFails(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		wallets, db := crowd(0, 2), &rows{all: map[string][]byte{}}
+		c := &chain{owners: map[string]model.Wallet{"1": wallets[0], "2": {9}}}
+		s, stop := run(t, c, db, 1000)
+		made, _ := s.Create(t.Context(), passes.NewCollection{Name: "Crew"})
+		_, _ = s.Give(made.Contract, wallets)
+		synctest.Wait()
+		if _, gifts, _ := s.Gifts(made.Contract); gifts[0].State != passes.Done || gifts[1].State != passes.Failed {
+			t.Errorf("%+v", gifts)
+		}
+		stop()
+		s, stop = run(t, c, db, 1000)
+		defer stop()
+		if n, err := s.Give(made.Contract, wallets); n != 1 || err != nil {
+			t.Errorf("giving again: %d, %v", n, err)
+		}
+		synctest.Wait()
+		if len(c.owners) != 3 || c.owners["3"] != wallets[1] {
+			t.Errorf("%v", c.owners)
+		}
+	})
+}
+
+func TestFailedGiftIsRetriedUnderItsNumber(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := &chain{owners: map[string]model.Wallet{}}
+		s, stop := run(t, c, &rows{all: map[string][]byte{}}, 1000)
+		defer stop()
+		made, _ := s.Create(t.Context(), passes.NewCollection{Name: "Crew", Supply: 1})
+		for _, refuses := range []bool{true, false} {
+			synctest.Wait()
+			c.refuses = refuses
+			if n, err := s.Give(made.Contract, crowd(0, 1)); n != 1 || err != nil {
+				t.Errorf("giving %d, %v", n, err)
+			}
+		}
+		synctest.Wait()
+		if got := s.List()[0].Given; got != (passes.Given{Done: 1}) || len(c.owners) != 1 {
+			t.Errorf("%+v, %v", got, c.owners)
+		}
+	})
+}
+
+func TestGiftThatAnOlderReleaseMarkedAsFailedIsFound(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		contract, wallet := model.Address{7}, model.Wallet{1}
+		db := &rows{all: map[string][]byte{
+			string(contract[:]):                      fmt.Appendf(nil, `{"contract":%q,"chain":5,"state":"done"}`, contract),
+			string(contract[:]) + "\x00\x00\x00\x01": fmt.Appendf(nil, `{"wallet":%q,"token_id":1,"state":"failed","detail":"the token exists already (ERC721InvalidSender(sender 0x0))"}`, wallet),
+		}}
+		c := &chain{owners: map[string]model.Wallet{"1": wallet}}
+		s, stop := run(t, c, db, 1000)
+		defer stop()
+		synctest.Wait()
+		if n, _ := s.Give(contract, []model.Wallet{wallet}); n != 0 || s.List()[0].Given != (passes.Given{Done: 1}) || c.sent != 0 {
+			t.Errorf("giving %d; %+v", n, s.List())
+		}
+	})
+}
+
+func TestRetriedRequestDeploysOneCollection(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, db := &chain{owners: map[string]model.Wallet{}}, &rows{all: map[string][]byte{}}
+		create := func(key string) model.Address { // each in a new process
+			s, stop := run(t, c, db, 1000)
+			defer stop()
+			made, err := s.Create(t.Context(), passes.NewCollection{Name: "Crew", By: "ann", Key: key})
+			if err != nil {
+				t.Fatal(err)
+			}
+			synctest.Wait()
+			return made.Contract
+		}
+		plain, keyed := create(""), create("a")
+		if create("") != plain || create("a") != keyed || create("b") == keyed || c.deployed != 3 {
+			t.Errorf("%d collections for three different requests", c.deployed)
+		}
+		time.Sleep(time.Hour)
+		if create("a") != keyed || create("") == plain {
+			t.Error("after an hour, only a request with the same key is a retry")
+		}
+	})
 }

@@ -34,6 +34,8 @@ type Collection struct {
 	CreatedBy   string        `json:"created_by"`
 	Given       Given         `json:"given"`
 	Salt        model.Hash    `json:"salt"`
+
+	request model.Hash // of the idempotency key; zero without one
 }
 
 // Given counts the passes of a collection.
@@ -50,6 +52,20 @@ type Gift struct {
 	State       State        `json:"state"`
 	Detail      string       `json:"detail,omitempty"` // why it waits or failed
 	Transaction string       `json:"transaction,omitempty"`
+
+	taken    bool // it failed because its number was minted to another wallet
+	doubtful bool // it may have been minted already; not stored
+}
+
+// storedCollection and storedGift add the fields that the API does not show.
+type storedCollection struct {
+	Collection
+	Request model.Hash `json:"request,omitzero"`
+}
+
+type storedGift struct {
+	Gift
+	Taken bool `json:"taken,omitempty"`
 }
 
 // Store keeps collections and gifts; a *kv.Bucket is one.
@@ -63,7 +79,7 @@ type Store interface {
 
 func saveCollection(s Store, c Collection) error {
 	c.Given = Given{} // counted from the gifts
-	raw, err := json.Marshal(c)
+	raw, err := json.Marshal(storedCollection{c, c.request})
 	if err != nil {
 		return err
 	}
@@ -73,7 +89,7 @@ func saveCollection(s Store, c Collection) error {
 func saveGifts(s Store, contract model.Address, gifts ...*Gift) error {
 	keys, values := make([][]byte, len(gifts)), make([][]byte, len(gifts))
 	for i, g := range gifts {
-		raw, err := json.Marshal(g)
+		raw, err := json.Marshal(storedGift{*g, g.taken})
 		if err != nil {
 			return err
 		}
@@ -92,15 +108,18 @@ func load(s Store) (map[model.Address]*collection, error) {
 			return false, fault.New(op, fault.Corrupt, "key of %d bytes", len(key))
 		}
 		if len(key) == len(at) {
-			c := &collection{}
-			out[at] = c
-			return true, fault.As(op, fault.Corrupt, json.Unmarshal(value, &c.Collection))
+			var c storedCollection
+			err := json.Unmarshal(value, &c)
+			c.request = c.Request
+			out[at] = &collection{Collection: c.Collection}
+			return true, fault.As(op, fault.Corrupt, err)
 		}
-		c, g := out[at], &Gift{}
+		c, g := out[at], &storedGift{}
 		if err := json.Unmarshal(value, g); err != nil || c == nil || g.Number != len(c.gifts)+1 {
 			return false, fault.New(op, fault.Corrupt, "gift %d of %s: %v", g.Number, at, err)
 		}
-		c.gifts = append(c.gifts, g)
+		g.taken, g.doubtful = g.Taken, true // the database may be a restored backup
+		c.gifts = append(c.gifts, &g.Gift)
 		return true, nil
 	})
 	return out, err

@@ -1,11 +1,12 @@
 package passes
 
 import (
+	"cmp"
 	"context"
-	"math/big"
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"go.uber.org/zap"
@@ -44,15 +45,14 @@ func (s *Service) Run(ctx context.Context) error {
 	}
 }
 
-// work carries out what waits on a chain. It stops at the first obstacle that concerns all, such as an empty budget.
+// work carries out what waits on a chain. After an obstacle that concerns all, such as an empty budget, it starts no more gifts.
 func (s *Service) work(ctx context.Context, chain model.ChainID, payer Payer) {
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
 	var gifts sync.WaitGroup
 	defer gifts.Wait()
+	var blocked, progress atomic.Bool
 	places := make(chan struct{}, atOnce)
 	for _, c := range s.open(chain) {
-		if c.State != Done && !s.deploy(ctx, payer, c) {
+		if !s.deploy(ctx, payer, c) {
 			continue
 		}
 		for _, g := range s.waiting(c) {
@@ -61,13 +61,22 @@ func (s *Service) work(ctx context.Context, chain model.ChainID, payer Payer) {
 			case <-ctx.Done():
 				return
 			}
+			if blocked.Load() {
+				<-places
+				break
+			}
 			gifts.Go(func() {
 				defer func() { <-places }()
-				if !s.give(ctx, payer, c, g) {
-					stop()
+				if s.give(ctx, payer, c, g) {
+					progress.Store(true)
+				} else {
+					blocked.Store(true)
 				}
 			})
 		}
+	}
+	if gifts.Wait(); blocked.Load() && progress.Load() {
+		s.notify() // the finished ones have returned most of their reservations
 	}
 }
 
@@ -94,78 +103,134 @@ func (s *Service) waiting(c *collection) (out []*Gift) {
 	return out
 }
 
-// deploy makes a collection. It returns false if its passes must wait.
+// jobKey names the deployment (number 0) or a gift of a collection in the Ledger.
+func jobKey(contract model.Address, number int) string {
+	return "pass/" + contract.String() + "/" + strconv.Itoa(number)
+}
+
+// deploy makes a collection, unless that is done. It returns false if its passes must wait.
 func (s *Service) deploy(ctx context.Context, payer Payer, c *collection) bool {
-	late := c.State == Sent // an earlier transaction may still get into a block
-	err := s.pay(c.Chain, func(approve func(*big.Int) error) (*big.Int, error) {
-		return payer.Deploy(ctx, c.Salt, c.Name, c.Symbol, approve, func(tx string) {
-			s.change(c, nil, func() { c.State, c.Transaction = Sent, tx })
-		})
+	s.mu.Lock()
+	was := c.State
+	s.mu.Unlock()
+	if was == Done {
+		return true
+	}
+	out, err := s.cfg.Ledger.Pay(ctx, sponsor.Job{Key: jobKey(c.Contract, 0), Chain: c.Chain}, func(tx string) {
+		s.change(c, nil, func() { c.State, c.Transaction = Sent, tx })
+	}, func(p sponsor.Payment) (sponsor.Outcome, error) {
+		return payer.Deploy(ctx, c.Salt, c.Name, c.Symbol, p)
 	})
 	if err != nil && ctx.Err() != nil {
 		return false // it stays as it is
 	}
-	s.change(c, nil, func() {
-		if c.State, c.Detail = after(c.State, err); c.State == Failed && late {
-			c.State = Waiting // the next attempt finds out whether the earlier transaction made it
-		}
-	})
-	s.cfg.Log.Info("deployment of passes", zap.Stringer("contract", c.Contract), zap.Uint64("chain", uint64(c.Chain)), zap.String("state", string(c.State)), zap.Error(err))
+	state, detail := after(out, err)
+	if state == Failed && was == Sent {
+		state = Waiting // the next attempt finds out whether an earlier transaction made it
+	}
+	s.change(c, nil, func() { c.State, c.Detail, c.Transaction = state, detail, cmp.Or(out.Transaction, c.Transaction) })
+	s.cfg.Log.Info("deployment of passes", zap.Stringer("contract", c.Contract), zap.Uint64("chain", uint64(c.Chain)), zap.String("state", string(state)), zap.Error(err))
 	return err == nil
 }
 
 // give mints a pass. It returns false if the others need not be tried now.
 func (s *Service) give(ctx context.Context, payer Payer, c *collection, g *Gift) bool {
+	const op = "origin/access/passes.give"
+	s.mu.Lock()
+	doubtful := g.doubtful
+	s.mu.Unlock()
 	id := strconv.Itoa(g.Number)
-	late := g.State == Sent // before a restart, or the wait for its block was too long
-	minted := func() bool {
-		owner, err := payer.OwnerOf(ctx, c.Contract, id)
-		return err == nil && !owner.IsZero()
-	}
-	if late && minted() {
-		s.change(c, g, func() { g.State, g.Detail = Done, "" })
-		return true
-	}
-	err := s.pay(c.Chain, func(approve func(*big.Int) error) (*big.Int, error) {
-		return payer.Mint(ctx, c.Contract, g.Wallet, id, approve, func(tx string) {
-			s.change(c, g, func() { g.State, g.Transaction, g.Detail = Sent, tx, "" })
-		})
+	var recipient model.Wallet
+	out, err := s.cfg.Ledger.Pay(ctx, sponsor.Job{Key: jobKey(c.Contract, g.Number), Chain: c.Chain}, func(tx string) {
+		s.change(c, g, func() { g.State, g.Transaction, g.Detail = Sent, tx, "" })
+	}, func(p sponsor.Payment) (_ sponsor.Outcome, err error) {
+		if doubtful { // the contract would mint a burnt pass again
+			if recipient, err = payer.Recipient(ctx, c.Contract, id); err != nil || !recipient.IsZero() {
+				return sponsor.Outcome{}, err
+			}
+		}
+		return payer.Mint(ctx, c.Contract, g.Wallet, id, p)
 	})
+	if state, _ := after(out, err); state == Failed {
+		var unknown error
+		if recipient, unknown = payer.Recipient(ctx, c.Contract, id); unknown != nil {
+			err = fault.As(op, fault.Unavailable, unknown)
+		}
+	}
+	taken := !recipient.IsZero() && recipient != g.Wallet
+	if taken {
+		err = fault.New(op, fault.Conflict, "pass %d was minted to another wallet: give again to use the next number", g.Number)
+	} else if !recipient.IsZero() {
+		err = nil
+	}
 	if err != nil && ctx.Err() != nil {
 		return false // it stays as it is
 	}
-	if err != nil && late && minted() {
-		err = nil // the earlier transaction got into a block meanwhile
-	}
-	s.change(c, g, func() { g.State, g.Detail = after(g.State, err) })
-	return err == nil || g.State == Failed
+	state, detail := after(out, err)
+	s.change(c, g, func() {
+		g.State, g.Detail, g.Transaction = state, detail, cmp.Or(out.Transaction, g.Transaction)
+		g.taken, g.doubtful = taken, true
+	})
+	return state == Done || state == Failed
 }
 
-// after returns the state after an attempt: what the chain refuses fails for good, anything else stays as it was and is
-// tried again.
-func after(was State, err error) (State, string) {
+// after returns the state after an attempt: what the contract refuses fails, and anything else is tried again.
+func after(out sponsor.Outcome, err error) (State, string) {
+	state := Waiting
+	if out.Pending {
+		state = Sent
+	}
 	switch kind := fault.KindOf(err); {
 	case err == nil:
 		return Done, ""
-	case strings.Contains(err.Error(), "insufficient funds"):
-		return was, "the operator's account has insufficient funds: ask the operator to top it up"
-	case kind == fault.Conflict, kind == fault.Invalid, kind == fault.Unsupported:
+	case strings.Contains(err.Error(), "insufficient funds"), strings.Contains(err.Error(), "exceeds allowance"):
+		return state, "the operator's account has insufficient funds: ask the operator to top it up"
+	case !out.Pending && (kind == fault.Conflict || kind == fault.Invalid || kind == fault.Unsupported):
 		return Failed, fault.Public(err)
 	}
-	return was, fault.Public(err)
+	return state, fault.Public(err)
 }
 
-// pay sets aside what a transaction costs at most, and gives the rest back.
-func (s *Service) pay(chain model.ChainID, send func(approve func(*big.Int) error) (*big.Int, error)) error {
-	var r sponsor.Reservation
-	cost, err := send(func(most *big.Int) (err error) {
-		r, err = s.cfg.Budget.Take(chain, most)
-		return err
-	})
-	if settled := s.cfg.Budget.Settle(r, cost); settled != nil {
-		s.cfg.Log.Error("budget not updated", zap.Uint64("chain", uint64(chain)), zap.Error(settled))
+// reopen makes a deployment or a gift wait again, because its transaction had no effect. It ignores the
+// Ledger's other jobs.
+func (s *Service) reopen(key string) error {
+	parts := strings.Split(key, "/")
+	var contract model.Address
+	if len(parts) != 3 || parts[0] != "pass" || contract.UnmarshalText([]byte(parts[1])) != nil {
+		return nil
 	}
-	return err
+	number, err := strconv.Atoi(parts[2])
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c := s.collections[contract]
+	if err != nil || c == nil || number < 0 || number > len(c.gifts) {
+		return nil
+	}
+	defer s.notify()
+	if number == 0 {
+		c.State, c.Transaction = Waiting, ""
+		return saveCollection(s.cfg.Store, c.Collection)
+	}
+	g := c.gifts[number-1]
+	if g.State == Failed {
+		return nil // the wallet may have been given another number since
+	}
+	g.State, g.Transaction, g.doubtful = Waiting, "", true
+	return saveGifts(s.cfg.Store, contract, g)
+}
+
+// recheckConflicts reopens the gifts that failed on an existing token without anybody looking who has it, as
+// an older release leaves them. It skips wallets that were given another pass.
+func (c *collection) recheckConflicts() {
+	has := map[model.Wallet]bool{}
+	for _, g := range c.gifts {
+		has[g.Wallet] = has[g.Wallet] || g.State != Failed
+	}
+	for _, g := range c.gifts {
+		if g.State == Failed && !has[g.Wallet] && strings.Contains(g.Detail, "ERC721InvalidSender") {
+			g.State, g.Detail, has[g.Wallet] = Waiting, "", true
+		}
+	}
 }
 
 // change changes a collection or one of its gifts, and stores it.

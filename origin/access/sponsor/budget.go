@@ -1,106 +1,100 @@
 package sponsor
 
 import (
+	"encoding/json"
 	"math/big"
 	"strconv"
-	"sync"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// keepSpent is how long a day's sum is kept.
-const keepSpent = 72 * time.Hour
+// claimsPct is the share of a day's budget that viewers' claims can use. The rest is left for the
+// team's deployments and gifts.
+const claimsPct = 75
 
-// Store keeps what was spent; a *kv.Bucket is one. Get fails with fault.NotFound for an unknown key.
-type Store interface {
-	Get(key []byte) ([]byte, error)
-	PutTTL(key, value []byte, ttl time.Duration) error
+func today() string { return time.Now().UTC().Format(time.DateOnly) }
+
+// sum is a row that adds up a day's spending in wei.
+type sum struct {
+	key   string
+	limit *big.Int
 }
 
-// Budget is what may be spent on each chain in a day (UTC). Each change is on disk before it counts, so
-// a crash can only make the budget smaller.
-type Budget struct {
-	store Store
-	daily map[model.ChainID]*big.Int
-
-	mu sync.Mutex // held while a sum is read and written
-}
-
-// NewBudget makes the budget of the operator's key, which all who spend its money share. daily is the limit of each
-// chain in wei.
-func NewBudget(s Store, daily map[model.ChainID]*big.Int) (*Budget, error) {
-	for chain, most := range daily {
-		if most == nil || most.Sign() <= 0 {
-			return nil, fault.New("origin/access/sponsor.NewBudget", fault.Invalid, "chain %d has no daily limit", chain)
-		}
+// sums returns the sums that a payment counts towards.
+func (l *Ledger) sums(chain model.ChainID, day string, claim bool) []sum {
+	all := sum{day + "/" + strconv.FormatUint(uint64(chain), 10), l.cfg.Daily[chain]}
+	if !claim {
+		return []sum{all}
 	}
-	return &Budget{store: s, daily: daily}, nil
+	share := new(big.Int).Mul(all.limit, big.NewInt(claimsPct))
+	return []sum{all, {all.key + "/claims", share.Div(share, big.NewInt(100))}}
 }
 
-// Reservation is the money set aside for a transaction.
-type Reservation struct {
-	key  []byte
-	cost *big.Int
-}
-
-func (b *Budget) key(chain model.ChainID) []byte {
-	return []byte(time.Now().UTC().Format(time.DateOnly) + "/" + strconv.FormatUint(uint64(chain), 10))
-}
-
-// spent reads a day's sum. Needs mu.
-func (b *Budget) spent(key []byte) (*big.Int, error) {
-	raw, err := b.store.Get(key)
+func (l *Ledger) spent(s sum) (*big.Int, error) {
+	raw, err := l.cfg.Store.Get([]byte(s.key))
 	if fault.KindOf(err) == fault.NotFound {
 		return new(big.Int), nil
 	}
-	if err != nil {
-		return nil, err
-	}
-	return new(big.Int).SetBytes(raw), nil
+	return new(big.Int).SetBytes(raw), err
 }
 
-// Left reports whether anything is left today.
-func (b *Budget) Left(chain model.ChainID) bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	spent, err := b.spent(b.key(chain))
-	return err == nil && spent.Cmp(b.daily[chain]) < 0
+// leftForClaims reports whether viewers' claims have any budget left today.
+func (l *Ledger) leftForClaims(chain model.ChainID) bool {
+	for _, s := range l.sums(chain, today(), true) {
+		if spent, err := l.spent(s); err != nil || spent.Cmp(s.limit) >= 0 {
+			return false
+		}
+	}
+	return true
 }
 
-// Take sets money aside, or fails with TooMany if today's budget does not suffice.
-func (b *Budget) Take(chain model.ChainID, cost *big.Int) (Reservation, error) {
-	const op = "origin/access/sponsor.Take"
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	key := b.key(chain)
-	spent, err := b.spent(key)
-	if err != nil {
-		return Reservation{}, fault.Wrap(op, err)
-	}
-	if spent.Add(spent, cost); spent.Cmp(b.daily[chain]) > 0 {
-		return Reservation{}, fault.New(op, fault.TooMany, "the daily budget for sponsored claims is used up: try again tomorrow, or send the transaction yourself")
-	}
-	if err := b.store.PutTTL(key, spent.Bytes(), keepSpent); err != nil {
-		return Reservation{}, fault.Wrap(op, err)
-	}
-	return Reservation{key, cost}, nil
-}
+// write is what book does with a record.
+type write int
 
-// Settle replaces the highest cost by the real one.
-func (b *Budget) Settle(r Reservation, cost *big.Int) error {
-	if r.key == nil {
-		return nil // nothing was set aside
+const (
+	reserve write = iota // store it, if the budget allows
+	settle               // store it
+	remove               // delete it
+)
+
+// book changes the amount that a record counts for. The record and the day's sums are written in one
+// transaction, so a crash neither leaks a reservation nor refunds it twice.
+func (l *Ledger) book(key string, r *record, amount *big.Int, how write) error {
+	const op = "origin/access/sponsor.book"
+	l.booking.Lock()
+	defer l.booking.Unlock()
+	rows := map[string][]byte{recordPrefix + key: nil}
+	change := new(big.Int).Sub(amount, r.Booked)
+	for _, s := range l.sums(r.Chain, r.Day, r.Claim != "") {
+		spent, err := l.spent(s)
+		if err != nil {
+			return fault.As(op, fault.Unavailable, err)
+		}
+		if spent.Add(spent, change); spent.Sign() < 0 {
+			spent.SetInt64(0)
+		}
+		if how == reserve && change.Sign() > 0 && spent.Cmp(s.limit) > 0 {
+			if r.Claim == "" {
+				return fault.New(op, fault.TooMany, "the operator's daily budget is used up: this continues tomorrow")
+			}
+			return fault.New(op, fault.TooMany, "the daily budget for sponsored claims is used up: try again tomorrow, or send the transaction yourself")
+		}
+		rows[s.key] = append([]byte{0}, spent.Bytes()...) // never nil
 	}
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	spent, err := b.spent(r.key)
-	if err != nil {
-		return err
+	next := *r
+	next.Booked = amount
+	if how != remove {
+		raw, err := json.Marshal(next)
+		if err != nil {
+			return fault.Wrap(op, err)
+		}
+		rows[recordPrefix+key] = raw
 	}
-	if spent.Add(spent.Sub(spent, r.cost), cost); spent.Sign() < 0 {
-		spent.SetInt64(0)
+	if err := l.cfg.Store.Write(rows); err != nil {
+		return fault.As(op, fault.Unavailable, err)
 	}
-	return b.store.PutTTL(r.key, spent.Bytes(), keepSpent)
+	*r = next
+	return nil
 }

@@ -12,14 +12,24 @@ import (
 // paid, because the counts would be wrong. The budget is used up long before.
 const maxCounted = 100_000
 
+// Failed claims cost calls to the provider but no money. They have a limit of their own, with a short window, so
+// that viewers can claim soon after the cause is fixed.
+const (
+	failureWindow      = 5 * time.Minute
+	failuresPerWallet  = 10
+	failuresPerAddress = 100
+)
+
 // limits counts the claims of a day by wallet and by network address. They are in memory only, so that no
 // address is stored.
 type limits struct {
 	perWallet, perAddress int
 
-	mu     sync.Mutex // guards the rest
-	day    string
-	counts map[string]int
+	mu       sync.Mutex // guards the rest
+	day      string
+	counts   map[string]int
+	window   time.Time // when the counting of failures began
+	failures map[string]int
 }
 
 func newLimits(perWallet, perAddress int) *limits {
@@ -31,10 +41,15 @@ func (l *limits) take(w model.Wallet, address string) error {
 	const op = "origin/access/sponsor.take"
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if day := time.Now().UTC().Format(time.DateOnly); day != l.day {
+	if day := today(); day != l.day {
 		l.day, l.counts = day, map[string]int{}
 	}
+	if time.Since(l.window) >= failureWindow {
+		l.window, l.failures = time.Now(), map[string]int{}
+	}
 	switch {
+	case l.failures[w.String()] >= failuresPerWallet, l.failures[address] >= failuresPerAddress, len(l.failures) >= maxCounted:
+		return fault.New(op, fault.TooMany, "too many claims have failed: try again in %.0f minutes, or send the transaction yourself", failureWindow.Minutes())
 	case l.counts[w.String()] >= l.perWallet:
 		return fault.New(op, fault.TooMany, "this wallet has used its %d sponsored claims today: try again tomorrow, or send the transaction yourself", l.perWallet)
 	case l.counts[address] >= l.perAddress:
@@ -47,13 +62,14 @@ func (l *limits) take(w model.Wallet, address string) error {
 	return nil
 }
 
-// giveBack uncounts a claim that was not sent.
-func (l *limits) giveBack(w model.Wallet, address string) {
+// fail moves a claim that cost nothing from the day's count to the failures.
+func (l *limits) fail(w model.Wallet, address string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, k := range []string{w.String(), address} {
-		if l.counts[k] > 0 {
-			l.counts[k]--
+		l.failures[k]++
+		if l.counts[k]--; l.counts[k] <= 0 {
+			delete(l.counts, k) // or failed claims would fill maxCounted
 		}
 	}
 }

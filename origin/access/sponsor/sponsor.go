@@ -1,16 +1,18 @@
 // Package sponsor pays the gas for viewers who have no funds: the operator's key sends the transaction that claims
 // a wallet's free pass.
 //
-// Each chain has a daily budget, which survives a restart. A transaction's maximum cost is reserved before
-// anything is signed, and the unused part is refunded once the transaction is mined. Wallets and network addresses
-// have their own rate limits. The sale contract verifies that the wallet itself signed the claim.
+// All that the key pays for goes through the Ledger, which pays for each job once and keeps each chain's daily budget.
+// A transaction's maximum cost is reserved before it is sent, and replaced by the real cost once that is known.
+// Wallets and network addresses have their own rate limits. The sale contract verifies that the wallet itself signed
+// the claim.
 package sponsor
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/base32"
-	"math/big"
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -21,6 +23,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 const (
@@ -37,10 +40,8 @@ type Payer interface {
 	// Sale returns the state of a sale for a wallet, with the wallet's coins. It fails with NotFound if
 	// the contract is not exactly a sale of this release.
 	Sale(ctx context.Context, sale, wallet model.Address) (model.Sale, error)
-	// Pay sends the transaction of a claim and waits until it is in a block. It calls approve with the
-	// highest cost in wei before it signs; sent is called once the chain has the transaction. The result
-	// is what it cost in the end.
-	Pay(ctx context.Context, c model.SignedClaim, approve func(cost *big.Int) error, sent func(transaction string)) (cost *big.Int, block uint64, err error)
+	// Pay sends the transaction of a claim and waits until it is in a block.
+	Pay(ctx context.Context, c model.SignedClaim, p Payment) (Outcome, error)
 }
 
 // Videos returns the public facts of a video, NotFound if it is not published.
@@ -51,7 +52,7 @@ type Videos interface {
 // Config configures a Sponsor.
 type Config struct {
 	Payers map[model.ChainID]Payer
-	Budget *Budget
+	Ledger *Ledger
 	// PerWallet and PerAddress are how many claims a wallet and a network address get in a day.
 	PerWallet, PerAddress int
 }
@@ -62,11 +63,19 @@ type Sponsor struct {
 	videos Videos
 	limits *limits
 	log    *zap.Logger
-	slots  chan struct{} // has an element for each claim under way
 	states *lru.Cache[string, model.ClaimStatus]
 	tasks  sync.WaitGroup
 	life   context.Context // ends the claims under way
 	end    context.CancelFunc
+
+	mu       sync.Mutex          // guards underWay
+	underWay map[claimant]string // ids of the claims that are not finished
+}
+
+// claimant is a wallet at a sale. It has one claim under way at a time.
+type claimant struct {
+	sale   model.SaleRef
+	wallet model.Wallet
 }
 
 // New makes a Sponsor. The caller must run it.
@@ -76,7 +85,7 @@ func New(cfg Config, v Videos, log *zap.Logger) (*Sponsor, error) {
 		return nil, fault.New(op, fault.Invalid, "want at least one payer, and limits of at least 1")
 	}
 	for chain := range cfg.Payers {
-		if cfg.Budget == nil || cfg.Budget.daily[chain] == nil {
+		if cfg.Ledger == nil || cfg.Ledger.cfg.Chains[chain] == nil {
 			return nil, fault.New(op, fault.Invalid, "chain %d has no daily limit", chain)
 		}
 	}
@@ -85,13 +94,13 @@ func New(cfg Config, v Videos, log *zap.Logger) (*Sponsor, error) {
 		return nil, fault.Wrap(op, err)
 	}
 	out := &Sponsor{cfg: cfg, videos: v, limits: newLimits(cfg.PerWallet, cfg.PerAddress),
-		log: log.Named("sponsor"), slots: make(chan struct{}, maxUnderWay), states: states}
+		log: log.Named("sponsor"), underWay: map[claimant]string{}, states: states}
 	out.life, out.end = context.WithCancel(context.Background())
 	return out, nil
 }
 
-// Run waits until ctx ends, then stops waiting for transactions. Those that were sent may still get into
-// a block; they stay in the budget at their highest cost.
+// Run waits until ctx ends, then stops waiting for transactions. The Ledger of the next process
+// finishes them.
 func (s *Sponsor) Run(ctx context.Context) error {
 	<-ctx.Done()
 	s.end()
@@ -102,7 +111,7 @@ func (s *Sponsor) Run(ctx context.Context) error {
 // Chains lists the chains on which there is money left today.
 func (s *Sponsor) Chains() (out []model.ChainID) {
 	for chain := range s.cfg.Payers {
-		if s.cfg.Budget.Left(chain) {
+		if s.cfg.Ledger.leftForClaims(chain) {
 			out = append(out, chain)
 		}
 	}
@@ -111,7 +120,7 @@ func (s *Sponsor) Chains() (out []model.ChainID) {
 }
 
 // Claim starts to carry out a claim for a video. It fails at once if the sale does not belong to the video,
-// or a limit is reached.
+// or a limit is reached. A wallet that repeats its claim meanwhile gets the state of the first one.
 func (s *Sponsor) Claim(ctx context.Context, video model.VideoID, c model.SignedClaim) (model.ClaimStatus, error) {
 	const op = "origin/access/sponsor.Claim"
 	payer := s.cfg.Payers[c.Chain]
@@ -125,19 +134,21 @@ func (s *Sponsor) Claim(ctx context.Context, video model.VideoID, c model.Signed
 	if v.Offer == nil || !slices.Contains(v.Offer.Sales, c.SaleRef) {
 		return model.ClaimStatus{}, fault.At(op, fault.Invalid, "/contract", "the video does not offer this sale")
 	}
-	select {
-	case s.slots <- struct{}{}:
-	default:
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if id, repeated := s.underWay[claimant{c.SaleRef, c.Wallet}]; repeated {
+		return s.Status(id)
+	}
+	if len(s.underWay) >= maxUnderWay {
 		return model.ClaimStatus{}, fault.New(op, fault.TooMany, "%d claims are pending: try again in a minute", maxUnderWay)
 	}
 	if err := s.limits.take(c.Wallet, c.Client); err != nil {
-		<-s.slots
 		return model.ClaimStatus{}, fault.Wrap(op, err)
 	}
 	status := model.ClaimStatus{ID: newID(), State: model.ClaimWaiting}
+	s.underWay[claimant{c.SaleRef, c.Wallet}] = status.ID
 	s.states.Add(status.ID, status)
 	s.tasks.Go(func() {
-		defer func() { <-s.slots }()
 		ctx, cancel := context.WithTimeout(s.life, claimTime)
 		defer cancel()
 		s.carryOut(ctx, payer, c, status)
@@ -147,51 +158,63 @@ func (s *Sponsor) Claim(ctx context.Context, video model.VideoID, c model.Signed
 
 // carryOut pays for a claim and keeps its state up to date.
 func (s *Sponsor) carryOut(ctx context.Context, payer Payer, c model.SignedClaim, status model.ClaimStatus) {
-	err := s.check(ctx, payer, c)
-	var block uint64
+	taken, err := s.check(ctx, payer, c)
+	var out Outcome
 	if err == nil {
-		var r Reservation
-		var cost *big.Int
-		cost, block, err = payer.Pay(ctx, c, func(most *big.Int) (err error) {
-			r, err = s.cfg.Budget.Take(c.Chain, most)
-			return err
-		}, func(transaction string) {
+		// A wallet can sign any number of claims for its next pass, but only one of them can succeed.
+		job := Job{Key: fmt.Sprintf("claim/%d/%s/%s/%d", c.Chain, c.Contract, c.Wallet, taken), Chain: c.Chain, Claim: status.ID}
+		out, err = s.cfg.Ledger.Pay(ctx, job, func(transaction string) {
 			status.State, status.Transaction = model.ClaimSent, transaction
 			s.states.Add(status.ID, status)
-		})
-		if settled := s.cfg.Budget.Settle(r, cost); settled != nil {
-			s.log.Error("budget not updated", zap.Uint64("chain", uint64(c.Chain)), zap.Error(settled))
+		}, func(p Payment) (Outcome, error) { return payer.Pay(ctx, c, p) })
+	}
+	status.State, status.Block, status.Transaction = model.ClaimDone, out.Block, cmp.Or(out.Transaction, status.Transaction)
+	if err != nil {
+		status.State, status.Block, status.Detail = model.ClaimFailed, 0, fault.Public(err)
+		if !out.Pending && out.Cost == nil {
+			s.limits.fail(c.Wallet, c.Client)
 		}
 	}
-	if status.State, status.Block = model.ClaimDone, block; err != nil {
-		status.State, status.Detail = model.ClaimFailed, fault.Public(err)
-		if status.Transaction == "" { // it cost nothing
-			s.limits.giveBack(c.Wallet, c.Client)
-		}
-	}
+	s.mu.Lock()
 	s.states.Add(status.ID, status)
-	s.log.Info("claim completed", zap.String("wallet", c.Wallet.Short()), zap.Uint64("chain", uint64(c.Chain)), zap.String("state", string(status.State)), zap.Uint64("block", block), zap.Error(err))
+	delete(s.underWay, claimant{c.SaleRef, c.Wallet})
+	s.mu.Unlock()
+	s.log.Info("claim completed", zap.String("wallet", c.Wallet.Short()), zap.Uint64("chain", uint64(c.Chain)), zap.String("state", string(status.State)), zap.Uint64("block", out.Block),
+		zap.String("reason", shorten(err, c.Wallet)))
 }
 
-// check looks at the sale before any money is reserved.
-func (s *Sponsor) check(ctx context.Context, payer Payer, c model.SignedClaim) error {
+// shorten returns the text of an error with a wallet in its short form, as logs show wallets. Contracts name it when they refuse.
+func shorten(err error, w model.Wallet) string {
+	if err == nil {
+		return ""
+	}
+	return strings.NewReplacer(w.String(), w.Short(), evm.Checksum(w), w.Short()).Replace(err.Error())
+}
+
+// check looks at the sale before any money is reserved, and returns how many passes the wallet has taken.
+func (s *Sponsor) check(ctx context.Context, payer Payer, c model.SignedClaim) (uint32, error) {
 	const op = "origin/access/sponsor.check"
 	sale, err := payer.Sale(ctx, c.Contract, c.Wallet)
 	switch {
 	case err != nil:
-		return err
+		return 0, err
 	case sale.Price != "0":
-		return fault.New(op, fault.Conflict, "the passes are not free: buy one with your wallet")
+		return 0, fault.New(op, fault.Conflict, "the passes are not free: buy one with your wallet")
 	case !sale.Open:
-		return fault.New(op, fault.Conflict, "no pass is left for this wallet")
+		return 0, fault.New(op, fault.Conflict, "no pass is left for this wallet")
 	}
-	return nil
+	return sale.Taken, nil
 }
 
 // Status returns the state of a claim, NotFound if it is unknown.
 func (s *Sponsor) Status(id string) (model.ClaimStatus, error) {
-	status, ok := s.states.Get(id)
-	if !ok {
+	status, known := s.states.Get(id)
+	if !known || status.State == model.ClaimFailed { // it may have outlived the process, or the wait for its block
+		if recorded, ok := s.cfg.Ledger.claim(id); ok && (!known || recorded.State == model.ClaimDone) {
+			return recorded, nil
+		}
+	}
+	if !known {
 		return status, fault.New("origin/access/sponsor.Status", fault.NotFound, "no such claim")
 	}
 	return status, nil

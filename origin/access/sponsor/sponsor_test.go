@@ -21,9 +21,12 @@ var sale = model.SaleRef{Chain: 5, Contract: model.Address{7}}
 
 // fakes is a published video with a sale, and a chain on which a claim costs up to 10 wei and in the end 4.
 type fakes struct {
-	state model.Sale
-	err   error
-	paid  int
+	state  model.Sale
+	err    error
+	paid   int
+	reject bool          // the node rejects the signed transaction
+	silent bool          // nobody hears what becomes of it
+	hold   chan struct{} // unless nil, the block waits for it
 }
 
 func (w *fakes) Facts(_ context.Context, id model.VideoID) (model.PublicVideo, error) {
@@ -37,25 +40,43 @@ func (w *fakes) Sale(context.Context, model.Address, model.Address) (model.Sale,
 	return w.state, nil
 }
 
-func (w *fakes) Pay(_ context.Context, _ model.SignedClaim, approve func(*big.Int) error, sent func(string)) (*big.Int, uint64, error) {
+func (w *fakes) Pay(ctx context.Context, _ model.SignedClaim, p sponsor.Payment) (sponsor.Outcome, error) {
 	if w.err != nil {
-		return new(big.Int), 0, w.err
+		return sponsor.Outcome{}, w.err
 	}
-	if err := approve(big.NewInt(10)); err != nil {
-		return new(big.Int), 0, err
+	if err := p.Record([]byte("signed"), big.NewInt(10)); err != nil {
+		return sponsor.Outcome{}, err
 	}
-	sent("0xaa")
+	if w.reject {
+		return sponsor.Outcome{}, fault.New("test", fault.Unavailable, "insufficient funds")
+	}
+	p.Sent("0xaa")
 	w.paid++
-	return big.NewInt(4), 9, nil
+	if w.hold != nil {
+		<-w.hold
+	}
+	return w.Resume(ctx, nil, p)
+}
+
+func (w *fakes) Resume(context.Context, [][]byte, sponsor.Payment) (sponsor.Outcome, error) {
+	if w.silent {
+		return sponsor.Outcome{Pending: true}, fault.New("test", fault.Unavailable, "not mined yet")
+	}
+	return sponsor.Outcome{Cost: big.NewInt(4), Transaction: "0xaa", Block: 9}, nil
+}
+
+func newLedger(t *testing.T, w *fakes, store sponsor.Store, daily int64) *sponsor.Ledger {
+	t.Helper()
+	l, err := sponsor.NewLedger(sponsor.LedgerConfig{Store: store, Chains: map[model.ChainID]sponsor.Resumer{5: w}, Daily: map[model.ChainID]*big.Int{5: big.NewInt(daily)}, Log: zap.NewNop()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return l
 }
 
 func begin(t *testing.T, w *fakes, store sponsor.Store, daily int64, perWallet, perAddress int) *sponsor.Sponsor {
 	t.Helper()
-	budget, err := sponsor.NewBudget(store, map[model.ChainID]*big.Int{5: big.NewInt(daily)})
-	if err != nil {
-		t.Fatal(err)
-	}
-	s, err := sponsor.New(sponsor.Config{Payers: map[model.ChainID]sponsor.Payer{5: w}, Budget: budget, PerWallet: perWallet, PerAddress: perAddress}, w, zap.NewNop())
+	s, err := sponsor.New(sponsor.Config{Payers: map[model.ChainID]sponsor.Payer{5: w}, Ledger: newLedger(t, w, store, daily), PerWallet: perWallet, PerAddress: perAddress}, w, zap.NewNop())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,9 +93,29 @@ func (r rows) Get(key []byte) ([]byte, error) {
 	return nil, fault.New("test", fault.NotFound, "no such row")
 }
 
-func (r rows) PutTTL(key, value []byte, _ time.Duration) error {
-	r[string(key)] = value
+func (r rows) Scan(prefix, _ []byte, fn func(key, value []byte) (bool, error)) error {
+	for key, value := range r {
+		if strings.HasPrefix(key, string(prefix)) {
+			if _, err := fn([]byte(key), value); err != nil {
+				return err
+			}
+		}
+	}
 	return nil
+}
+
+func (r rows) Write(changes map[string][]byte) error {
+	for key, value := range changes {
+		if r[key] = value; value == nil {
+			delete(r, key)
+		}
+	}
+	return nil
+}
+
+// spent returns what is booked for today.
+func (r rows) spent() int64 {
+	return new(big.Int).SetBytes(r[time.Now().UTC().Format(time.DateOnly)+"/5"]).Int64()
 }
 
 // finish claims for a wallet from an address and returns the final state.
@@ -92,13 +133,13 @@ func TestTheBudgetOfADayIsNeverExceeded(t *testing.T) {
 	store := rows{}
 	synctest.Test(t, func(t *testing.T) {
 		w := &fakes{state: model.Sale{Price: "0", Open: true}}
-		s := begin(t, w, store, 20, 1, 100)
+		s := begin(t, w, store, 27, 1, 100)
 		for i := range byte(5) {
 			c, err := finish(t, s, i+1, "a")
 			if err != nil {
 				t.Fatal(err)
 			}
-			// Each may cost 10 and costs 4: after three, 12 are spent, and 8 are not enough for another.
+			// Claims get 20 of the 27. Each may cost 10 and costs 4: after three, 12 are spent, and 8 are not enough for another.
 			if want := map[bool]model.ClaimState{true: model.ClaimDone, false: model.ClaimFailed}[i < 3]; c.State != want {
 				t.Errorf("claim %d: %+v, want %s", i+1, c, want)
 			}
@@ -106,7 +147,7 @@ func TestTheBudgetOfADayIsNeverExceeded(t *testing.T) {
 		if w.paid != 3 {
 			t.Errorf("paid %d times", w.paid)
 		}
-		if c, _ := finish(t, begin(t, w, store, 20, 1, 100), 9, "a"); c.State != model.ClaimFailed || !strings.Contains(c.Detail, "tomorrow") {
+		if c, _ := finish(t, begin(t, w, store, 27, 1, 100), 9, "a"); c.State != model.ClaimFailed || !strings.Contains(c.Detail, "tomorrow") {
 			t.Errorf("after a restart: %+v", c)
 		}
 		time.Sleep(24 * time.Hour)
@@ -162,6 +203,102 @@ func TestOnlyFreePassesOfTheVideoArePaidFor(t *testing.T) {
 		}
 		if w.paid != 0 {
 			t.Errorf("paid %d times", w.paid)
+		}
+	})
+}
+
+func TestRejectedClaimsReturnTheirReservationAndHaveTheirOwnLimit(t *testing.T) {
+	store := rows{}
+	synctest.Test(t, func(t *testing.T) {
+		w := &fakes{state: model.Sale{Price: "0", Open: true}, reject: true}
+		s := begin(t, w, store, 20, 2, 10)
+		failed := 0
+		for range 460 {
+			if c, err := finish(t, s, 1, "a"); err == nil && c.State == model.ClaimFailed {
+				failed++
+			} else if fault.KindOf(err) != fault.TooMany {
+				t.Fatalf("%+v, %v", c, err)
+			}
+		}
+		if failed != 10 || store.spent() != 0 {
+			t.Errorf("%d claims were tried and %d wei are booked, want 10 and 0", failed, store.spent())
+		}
+		for wallet := byte(2); wallet < 200; wallet++ {
+			if _, err := finish(t, s, wallet, "a"); err == nil {
+				failed++
+			}
+		}
+		if failed != 100 {
+			t.Errorf("%d claims of one address were tried, want 100", failed)
+		}
+		w.reject = false
+		if c, err := finish(t, s, 250, "b"); c.State != model.ClaimDone {
+			t.Errorf("another viewer after the top-up: %+v, %v", c, err)
+		}
+		time.Sleep(5 * time.Minute)
+		if c, err := finish(t, s, 1, "a"); c.State != model.ClaimDone || store.spent() != 8 {
+			t.Errorf("the first viewer, later: %+v, %v; %d wei booked", c, err, store.spent())
+		}
+	})
+}
+
+func TestClaimsLeaveAQuarterOfTheBudgetToTheTeam(t *testing.T) {
+	store := rows{}
+	synctest.Test(t, func(t *testing.T) {
+		w := &fakes{state: model.Sale{Price: "0", Open: true}}
+		s := begin(t, w, store, 100, 1, 100)
+		for i := range byte(30) {
+			_, _ = finish(t, s, i+1, "a")
+		}
+		if store.spent() != 68 { // another reservation of 10 would exceed 75
+			t.Errorf("claims spent %d of 100", store.spent())
+		}
+		l, gifts := newLedger(t, w, store, 100), 0
+		for i := range 30 {
+			if _, err := l.Pay(t.Context(), sponsor.Job{Key: string(rune('a' + i)), Chain: 5}, func(string) {}, func(p sponsor.Payment) (sponsor.Outcome, error) {
+				return w.Pay(t.Context(), model.SignedClaim{}, p)
+			}); err == nil {
+				gifts++
+			}
+		}
+		if gifts != 6 || store.spent() != 92 {
+			t.Errorf("%d gifts, %d spent", gifts, store.spent())
+		}
+	})
+}
+
+func TestUnknownOutcomeKeepsItsReservationUntilItIsKnown(t *testing.T) {
+	store := rows{}
+	synctest.Test(t, func(t *testing.T) {
+		w := &fakes{state: model.Sale{Price: "0", Open: true}, silent: true}
+		first, _ := finish(t, begin(t, w, store, 100, 9, 9), 1, "a")
+		s := begin(t, w, store, 100, 9, 9)
+		if c, err := s.Status(first.ID); err != nil || c.State != model.ClaimSent {
+			t.Errorf("after a restart: %+v, %v", c, err)
+		}
+		if _, err := finish(t, s, 1, "a"); err != nil || w.paid != 1 || store.spent() != 10 {
+			t.Errorf("claiming again: %d transactions, %d wei booked, %v", w.paid, store.spent(), err)
+		}
+		w.silent = false
+		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Hour)
+		defer cancel()
+		if err := newLedger(t, w, store, 100).Run(ctx); err != nil || store.spent() != 4 || len(store) != 2 {
+			t.Errorf("%d wei booked and %d rows left, want 4 and the two sums; %v", store.spent(), len(store), err)
+		}
+	})
+}
+
+func TestRepeatedClaimJoinsTheOneUnderWay(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := &fakes{state: model.Sale{Price: "0", Open: true}, hold: make(chan struct{})}
+		s := begin(t, w, rows{}, 100, 1, 1)
+		claim := model.SignedClaim{SaleRef: sale, Wallet: model.Wallet{1}, Client: "a"}
+		first, _ := s.Claim(t.Context(), film, claim)
+		second, err := s.Claim(t.Context(), film, claim)
+		close(w.hold)
+		synctest.Wait()
+		if err != nil || first.ID != second.ID || w.paid != 1 {
+			t.Errorf("%+v, %+v, %v; paid %d times", first, second, err, w.paid)
 		}
 	})
 }
