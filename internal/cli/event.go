@@ -21,7 +21,7 @@ func eventCmd(d Deps, api *apiFlags) *cobra.Command {
 	parent := &cobra.Command{Use: "event", Short: "Show who was admitted, refused or cut off, and what happened to videos",
 		Example: "  streamgate event list --type access.denied,access.revoked --limit 20\n  streamgate event follow"}
 	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
-	parent.AddCommand(eventListCmd(d, api), eventFollowCmd(d, api))
+	parent.AddCommand(eventListCmd(d, api), eventFollowCmd(d, api), eventEraseCmd(d, api))
 	return parent
 }
 

@@ -32,3 +32,22 @@ func TestSecretOfAWebhookIsShownOnce(t *testing.T) {
 		t.Errorf("%d %q %q", code, out, errs)
 	}
 }
+
+func TestErasingContinuesUntilItIsFinished(t *testing.T) {
+	calls := 0
+	code, out, errs := call(t, func(w http.ResponseWriter, r *http.Request) {
+		if r.Method != http.MethodDelete || r.URL.Query().Get("wallet") != two {
+			t.Errorf("%s %s", r.Method, r.URL)
+		}
+		if calls++; calls == 1 {
+			w.Header().Set("Content-Type", "application/problem+json")
+			w.WriteHeader(http.StatusServiceUnavailable)
+			fmt.Fprint(w, `{"type":"/problems/unavailable","status":503,"detail":"the erasure is not finished: repeat the request to continue it"}`)
+			return
+		}
+		fmt.Fprint(w, `{"deleted":3,"audit_lines":11,"viewer_links":1}`)
+	}, "event", "erase", two)
+	if code != ExitDone || out != "events deleted: 3, audit lines changed: 11, links ended: 1\n" {
+		t.Errorf("%d %q %q", code, out, errs)
+	}
+}

@@ -56,6 +56,7 @@ func (r *role) openEvents(master []byte) error {
 	}
 	r.parts.AddService("events", s.events.Run)
 	r.parts.AddService("events of the catalog", func(ctx context.Context) error { return s.events.Follow(ctx, r.catalog) })
+	r.parts.AddService("expired closings", func(ctx context.Context) error { return r.catalog.AnonymizeClosings(ctx, r.Log) })
 	r.parts.AddService("activity", s.activity.Run)
 	r.parts.AddService("webhooks", s.webhooks.Run)
 	return nil

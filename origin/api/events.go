@@ -163,18 +163,3 @@ func (s *Server) streamEvents(w http.ResponseWriter, r *http.Request, q event.Qu
 func (s stream) message(id string, v any) error {
 	return s.write(fmt.Sprintf("id: %s\n", id), v)
 }
-
-// eraseEvents answers DELETE /v1/events?wallet=.
-func (s *Server) eraseEvents(w http.ResponseWriter, r *http.Request) error {
-	const op = "origin/api.eraseEvents"
-	text := r.URL.Query().Get("wallet")
-	var who model.Wallet
-	if err := who.UnmarshalText([]byte(text)); err != nil || len(r.URL.Query()) > 1 {
-		return fault.At(op, fault.Invalid, "wallet", "%.60q: want 0x and 40 hex digits, and no other parameter", text)
-	}
-	n, err := s.Events.Erase(r.Context(), who)
-	if err != nil {
-		return err
-	}
-	return rest.Send(w, http.StatusOK, map[string]int{"deleted": n})
-}

@@ -12,6 +12,8 @@ import (
 type Activity interface {
 	// Activity returns the counts of the last hours, of one video or of all.
 	Activity(video model.VideoID, hours int) activity.Answer
+	// Erase forgets the wallet of its current viewings.
+	Erase(w model.Wallet)
 }
 
 // activity answers GET /v1/activity?video=&hours=.

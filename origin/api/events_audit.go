@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/rest"
@@ -20,20 +21,36 @@ type Auditor interface {
 	// Append writes all lines or none of them.
 	Append(ctx context.Context, lines ...catalog.Line) error
 	Lines(ctx context.Context, q catalog.LineQuery) (catalog.LinePage, error)
+	// EraseWallet removes a wallet from the log and the catalog's other records, and returns the number of lines
+	// that it changed. It continues where resume says and updates it, so that a call that ran out of time can be repeated.
+	EraseWallet(ctx context.Context, w model.Wallet, resume *catalog.Erasure) (int, error)
 }
 
-// audit answers GET /v1/audit?video=&action=, newest first.
+// audit answers GET /v1/audit?video=&action=&wallet=, newest first. Only callers with sessions:read see who watched.
 func (s *Server) audit(w http.ResponseWriter, r *http.Request) error {
-	size, token, err := pageQuery(r, "video", "action")
+	const op = "origin/api.audit"
+	size, token, err := pageQuery(r, "video", "action", "wallet")
 	if err != nil {
 		return err
 	}
-	q := r.URL.Query()
-	page, err := s.Audit.Lines(r.Context(), catalog.LineQuery{
-		PageSize: size, PageToken: token, Video: model.VideoID(q.Get("video")), Action: q.Get("action"),
-	})
+	in, who := r.URL.Query(), Caller(r.Context())
+	q := catalog.LineQuery{PageSize: size, PageToken: token, Video: model.VideoID(in.Get("video")), Action: in.Get("action")}
+	if text := in.Get("wallet"); text != "" {
+		if !who.May(account.SessionsRead) {
+			return fault.At(op, fault.Forbidden, "wallet", "%s may not filter by wallet: it needs the scope %s", who, account.SessionsRead)
+		}
+		if q.Wallet, err = anyCaseWallet(text); err != nil {
+			return err
+		}
+	}
+	page, err := s.Audit.Lines(r.Context(), q)
 	if err != nil {
 		return err
+	}
+	if !who.May(account.SessionsRead) {
+		for i, l := range page.Lines {
+			page.Lines[i] = l.WithoutViewer()
+		}
 	}
 	return sendList(w, "lines", page.Lines, page.Next)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/binary"
 	"encoding/json"
+	"strings"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -35,12 +36,33 @@ type Line struct {
 	Detail  json.RawMessage `json:"detail,omitempty"`
 }
 
+// WithoutViewer returns the line without what identifies a viewer: the wallet, the session, and the account and
+// link at a customer's site.
+func (l Line) WithoutViewer() Line {
+	l.Wallet, l.Session = "", ""
+	var detail map[string]json.RawMessage
+	if json.Unmarshal(l.Detail, &detail) != nil {
+		return l
+	}
+	n := len(detail)
+	if _, linked := detail["external_id"]; linked && strings.HasPrefix(l.Action, "viewer") {
+		for _, name := range []string{"external_id", "link", "session"} {
+			delete(detail, name)
+		}
+	}
+	if delete(detail, "wallet"); len(detail) < n {
+		l.Detail, _ = json.Marshal(detail) // it was decoded from JSON
+	}
+	return l
+}
+
 // LineQuery requests a page of audit lines, newest first. Empty filters match all lines.
 type LineQuery struct {
 	PageSize  int
 	PageToken string
 	Video     model.VideoID
 	Action    string
+	Wallet    model.Wallet // lines that name it anywhere
 }
 
 // LinePage is a page of audit lines. Next is empty on the last page.
@@ -96,6 +118,7 @@ func (c *Catalog) Lines(ctx context.Context, q LineQuery) (LinePage, error) {
 	const op = "origin/catalog.Lines"
 	size, seen := pageSize(q.PageSize), 0
 	var page LinePage
+	wallet := digitsOf(q.Wallet)
 	from, err := readToken(op, q.PageToken)
 	if err != nil {
 		return page, err
@@ -106,6 +129,9 @@ func (c *Catalog) Lines(ctx context.Context, q LineQuery) (LinePage, error) {
 			return false, nil
 		}
 		seen++
+		if !q.Wallet.IsZero() && !wallet.in(value) {
+			return true, alive(ctx, op)
+		}
 		var l Line
 		if err := json.Unmarshal(value, &l); err != nil {
 			return false, fault.As(op, fault.Corrupt, err)

@@ -51,6 +51,10 @@ func (s *Stream) write(events []model.Event) error {
 		next = s.size // set on every run, because a transaction may run again
 		clear(added)
 		for _, e := range events {
+			e, keep := s.afterErasure(e)
+			if !keep {
+				continue
+			}
 			switch _, err := t.Get(s.keys, []byte(e.Key)); {
 			case err == nil:
 				continue

@@ -57,12 +57,13 @@ type Stream struct {
 	index  *kv.Bucket // list, ^number -> nothing
 	keys   *kv.Bucket // key of an event -> its number
 	certs  *kv.Bucket // hash -> certificate, see certificates.go
-	state  *kv.Bucket // see size
+	state  *kv.Bucket // see size and tombstone
 
-	writing sync.Mutex // held while events are written or deleted; guards size and known
+	writing sync.Mutex // held while events are written or deleted; guards size, known and erased
 	size    size
 	origin  [originBytes]byte
-	known   map[string]bool // certificates on disk
+	known   map[string]bool         // certificates on disk
+	erased  map[tombstone]time.Time // see erase.go
 
 	mu      sync.Mutex // guards the rest
 	last    uint64     // number of the newest event
@@ -108,6 +109,9 @@ func Open(cfg Config) (*Stream, error) {
 		err = nil
 	}
 	if err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+	if err := s.loadErased(); err != nil {
 		return nil, fault.Wrap(op, err)
 	}
 	if len(s.size.Origin) != originBytes {

@@ -254,3 +254,26 @@ func TestEdgesReportOnlyTheirOwnDecisions(t *testing.T) {
 		t.Errorf("too many events: %v", err)
 	}
 }
+
+func TestLateEventsOfAnErasedWalletAreDropped(t *testing.T) {
+	db, err := kv.Open(kv.Config{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close()
+	now, wallet := time.Now(), model.Wallet{7}
+	cfg := event.Config{Now: func() time.Time { return now }}
+	if _, err := open(t, db, cfg).Erase(t.Context(), wallet); err != nil {
+		t.Fatal(err)
+	}
+	s := open(t, db, cfg) // after a restart
+	_, err = s.Report(t.Context(), "edge-1", []model.Event{
+		{Key: "late", Type: model.AccessGranted, Time: now.Add(-time.Hour), Video: "v", Wallet: wallet},
+		{Key: "end", Type: model.ViewingEnded, Time: now.Add(time.Minute), Video: "v", Wallet: wallet, Data: json.RawMessage(`{"seconds":3660}`)},
+		{Key: "new", Type: model.AccessDenied, Time: now.Add(time.Hour), Video: "v", Wallet: wallet},
+	})
+	got := all(t, s, event.Query{})
+	if err != nil || len(got) != 2 || got[0].Type != model.AccessDenied || got[0].Wallet != wallet || got[1].Type != model.ViewingEnded || !got[1].Wallet.IsZero() {
+		t.Errorf("%+v, %v", got, err)
+	}
+}

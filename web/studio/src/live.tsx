@@ -9,6 +9,7 @@ import { t } from './lang';
 import { Day } from './live/day';
 import { access, type Activity, useEvents } from './live/events';
 import { Entry } from './live/entry';
+import { Erase } from './live/erase';
 import type { Video } from './types';
 import { to } from './route';
 import { useLoad } from './use';
@@ -32,7 +33,7 @@ export function Live(): JSX.Element {
   }, [newest, activity.reload]);
   if (events.error && !events.all) return <Failed error={events.error} again={events.reload} />;
   if (!events.all || (!a && !activity.error)) return <><div class="head"><div><h1>{t('Live')}</h1></div></div><Skeleton /></>;
-  if (events.all.length === 0 && !type && !a?.watching) return <Quiet />;
+  if (events.all.length === 0 && !type && !a?.watching) return <><Quiet /><Erase key="erase" /></>;
   return (
     <>
       <div class="head">
@@ -67,6 +68,7 @@ export function Live(): JSX.Element {
           </aside>
         )}
       </div>
+      <Erase key="erase" erased={events.reload} />
     </>
   );
 }

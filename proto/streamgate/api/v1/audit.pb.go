@@ -35,10 +35,12 @@ type AuditLine struct {
 	// Of a member, a key or an upload link.
 	Name *string `protobuf:"bytes,4,opt,name=name,proto3,oneof" json:"name,omitempty"`
 	// Such as video.create.
-	Action  string  `protobuf:"bytes,5,opt,name=action,proto3" json:"action,omitempty"`
-	Video   *string `protobuf:"bytes,6,opt,name=video,proto3,oneof" json:"video,omitempty"`
+	Action string  `protobuf:"bytes,5,opt,name=action,proto3" json:"action,omitempty"`
+	Video  *string `protobuf:"bytes,6,opt,name=video,proto3,oneof" json:"video,omitempty"`
+	// Only shown with sessions:read.
 	Session *string `protobuf:"bytes,7,opt,name=session,proto3,oneof" json:"session,omitempty"`
-	Wallet  *string `protobuf:"bytes,8,opt,name=wallet,proto3,oneof" json:"wallet,omitempty"`
+	// Only shown with sessions:read.
+	Wallet *string `protobuf:"bytes,8,opt,name=wallet,proto3,oneof" json:"wallet,omitempty"`
 	// done, or the kind of the error.
 	Outcome   string  `protobuf:"bytes,9,opt,name=outcome,proto3" json:"outcome,omitempty"`
 	RequestId *string `protobuf:"bytes,10,opt,name=request_id,json=requestId,proto3,oneof" json:"request_id,omitempty"`
@@ -156,12 +158,14 @@ func (x *AuditLine) GetDetail() *structpb.Struct {
 }
 
 type ListAuditRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Video         string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
-	Action        string                 `protobuf:"bytes,2,opt,name=action,proto3" json:"action,omitempty"`
-	PageSize      int32                  `protobuf:"varint,3,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
-	PageToken     string                 `protobuf:"bytes,4,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
-	Fields        *fieldmaskpb.FieldMask `protobuf:"bytes,5,opt,name=fields,proto3" json:"fields,omitempty"`
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Video     string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	Action    string                 `protobuf:"bytes,2,opt,name=action,proto3" json:"action,omitempty"`
+	PageSize  int32                  `protobuf:"varint,3,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
+	PageToken string                 `protobuf:"bytes,4,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	Fields    *fieldmaskpb.FieldMask `protobuf:"bytes,5,opt,name=fields,proto3" json:"fields,omitempty"`
+	// Only lines that name this wallet. Needs sessions:read.
+	Wallet        string `protobuf:"bytes,6,opt,name=wallet,proto3" json:"wallet,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -229,6 +233,13 @@ func (x *ListAuditRequest) GetFields() *fieldmaskpb.FieldMask {
 		return x.Fields
 	}
 	return nil
+}
+
+func (x *ListAuditRequest) GetWallet() string {
+	if x != nil {
+		return x.Wallet
+	}
+	return ""
 }
 
 // A page of audit lines.
@@ -310,7 +321,7 @@ const file_streamgate_api_v1_audit_proto_rawDesc = "" +
 	"\b_sessionB\t\n" +
 	"\a_walletB\r\n" +
 	"\v_request_idB\t\n" +
-	"\a_detail\"\xdf\x01\n" +
+	"\a_detail\"\x86\x02\n" +
 	"\x10ListAuditRequest\x12\x14\n" +
 	"\x05video\x18\x01 \x01(\tR\x05video\x12\x16\n" +
 	"\x06action\x18\x02 \x01(\tR\x06action\x12+\n" +
@@ -321,7 +332,9 @@ const file_streamgate_api_v1_audit_proto_rawDesc = "" +
 	"page_token\x18\x04 \x01(\tB\x0f\x8a\xe7\x18\v\n" +
 	"\tPageTokenR\tpageToken\x12@\n" +
 	"\x06fields\x18\x05 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
-	"\x06FieldsR\x06fields\"\x88\x01\n" +
+	"\x06FieldsR\x06fields\x12%\n" +
+	"\x06wallet\x18\x06 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\x06wallet\"\x88\x01\n" +
 	"\x11ListAuditResponse\x122\n" +
 	"\x05lines\x18\x01 \x03(\v2\x1c.streamgate.api.v1.AuditLineR\x05lines\x12+\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tH\x00R\rnextPageToken\x88\x01\x01B\x12\n" +

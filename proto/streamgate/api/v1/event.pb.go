@@ -552,10 +552,15 @@ func (x *EraseEventsRequest) GetWallet() string {
 	return ""
 }
 
-// How many events there were.
+// What was erased.
 type EraseEventsResponse struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Deleted       int64                  `protobuf:"varint,1,opt,name=deleted,proto3" json:"deleted,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Events that were deleted.
+	Deleted int64 `protobuf:"varint,1,opt,name=deleted,proto3" json:"deleted,omitempty"`
+	// Audit lines from which the wallet was removed.
+	AuditLines *int64 `protobuf:"varint,2,opt,name=audit_lines,json=auditLines,proto3,oneof" json:"audit_lines,omitempty"`
+	// Links to accounts at sites that were ended.
+	ViewerLinks   *int64 `protobuf:"varint,3,opt,name=viewer_links,json=viewerLinks,proto3,oneof" json:"viewer_links,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -593,6 +598,20 @@ func (*EraseEventsResponse) Descriptor() ([]byte, []int) {
 func (x *EraseEventsResponse) GetDeleted() int64 {
 	if x != nil {
 		return x.Deleted
+	}
+	return 0
+}
+
+func (x *EraseEventsResponse) GetAuditLines() int64 {
+	if x != nil && x.AuditLines != nil {
+		return *x.AuditLines
+	}
+	return 0
+}
+
+func (x *EraseEventsResponse) GetViewerLinks() int64 {
+	if x != nil && x.ViewerLinks != nil {
+		return *x.ViewerLinks
 	}
 	return 0
 }
@@ -682,9 +701,14 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"\x05since\x18\x04 \x01(\tR\x05since\"?\n" +
 	"\x12EraseEventsRequest\x12)\n" +
 	"\x06wallet\x18\x01 \x01(\tB\x11\xe2A\x01\x02\x8a\xe7\x18\t\n" +
-	"\aAddressR\x06wallet\"/\n" +
+	"\aAddressR\x06wallet\"\x9e\x01\n" +
 	"\x13EraseEventsResponse\x12\x18\n" +
-	"\adeleted\x18\x01 \x01(\x03R\adeleted2\xe1\x02\n" +
+	"\adeleted\x18\x01 \x01(\x03R\adeleted\x12$\n" +
+	"\vaudit_lines\x18\x02 \x01(\x03H\x00R\n" +
+	"auditLines\x88\x01\x01\x12&\n" +
+	"\fviewer_links\x18\x03 \x01(\x03H\x01R\vviewerLinks\x88\x01\x01B\x0e\n" +
+	"\f_audit_linesB\x0f\n" +
+	"\r_viewer_links2\xe1\x02\n" +
 	"\fEventService\x12m\n" +
 	"\n" +
 	"ListEvents\x12$.streamgate.api.v1.ListEventsRequest\x1a%.streamgate.api.v1.ListEventsResponse\"\x12\x82\xd3\xe4\x93\x02\f\x12\n" +
@@ -751,6 +775,7 @@ func file_streamgate_api_v1_event_proto_init() {
 	file_streamgate_api_v1_event_proto_msgTypes[0].OneofWrappers = []any{}
 	file_streamgate_api_v1_event_proto_msgTypes[1].OneofWrappers = []any{}
 	file_streamgate_api_v1_event_proto_msgTypes[3].OneofWrappers = []any{}
+	file_streamgate_api_v1_event_proto_msgTypes[6].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
