@@ -70,7 +70,7 @@ type role struct {
 	replacer    *secrets.Replacer   // replaces the cluster's secret
 	authorities *authority.Replacer // replaces the CA; nil without its key
 	payers      []*payer            // the operator's key on each chain that it pays on
-	budget      *sponsor.Budget     // of that key
+	ledger      *sponsor.Ledger     // budget and open payments of that key
 	passes      *passes.Service     // that were made for creators; nil if nobody pays for them
 	previews    *preview.Previews   // what members see as viewers will
 	indexes     *holders.Client     // asks watchers who holds which tokens

@@ -106,7 +106,7 @@ func accounts(t *testing.T) *account.Accounts {
 	return a
 }
 
-type noAudit struct{}
+type noAudit struct{ Auditor }
 
 func (noAudit) Append(context.Context, ...catalog.Line) error { return nil }
 func (noAudit) Lines(context.Context, catalog.LineQuery) (catalog.LinePage, error) {

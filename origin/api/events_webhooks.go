@@ -10,6 +10,7 @@ import (
 
 // Webhooks sends events to other servers; *webhook.Hooks implements it.
 type Webhooks interface {
+	walletEraser
 	// Create also returns the secret, which cannot be read again.
 	Create(c webhook.Change) (w webhook.Webhook, secret string, err error)
 	List() []webhook.Webhook

@@ -122,6 +122,7 @@ type Server struct {
 	ended    context.CancelFunc
 	calls    map[string]schema.Call // by route
 	handler  http.Handler
+	erasures erasures
 }
 
 // New checks the configuration and creates the API.
