@@ -168,7 +168,7 @@ func TestExpiredThingsNoLongerWork(t *testing.T) {
 	must(t, err)
 	_, key, err := a.AddKey(t.Context(), AdminCaller(), NewKey{Name: "site", Scopes: []string{VideosRead}, Life: time.Hour})
 	must(t, err)
-	_, link, err := a.AddLink(UploadLink{Video: "v1"}, time.Hour)
+	_, link, err := a.AddLink(AdminCaller(), UploadLink{Video: "v1"}, time.Hour)
 	must(t, err)
 	_, err = a.ByKey(key)
 	must(t, err)
@@ -279,30 +279,4 @@ func TestInvitationWorksAtItsOriginAlone(t *testing.T) {
 	must(t, err)
 	_, err = one.Join(t.Context(), code, model.Wallet{2})
 	wantKind(t, err, fault.Forbidden)
-}
-
-func TestEndedEntriesMakeRoomAndAFullStoreUsesUpNoInvitation(t *testing.T) {
-	c := &clock{now: start}
-	a := opened(t, "one", c)
-	_, code, err := a.Invite(t.Context(), AdminCaller(), "Ada", Editor, maxInvitation)
-	must(t, err)
-	ended := newID() // of a key that ended at the start
-	a.mu.Lock()
-	a.entries[ended] = Entry{ID: ended, Kind: Key, Ended: true, ChangedAt: start.UnixMilli()}
-	for len(a.entries) < maxEntries {
-		id := newID()
-		a.entries[id] = Entry{ID: id, Kind: Key}
-	}
-	a.mu.Unlock()
-	_, err = a.Join(t.Context(), code, model.Wallet{1})
-	wantKind(t, err, fault.TooMany)
-	c.now = start.Add(keepExpired - time.Hour)
-	_, err = a.Join(t.Context(), code, model.Wallet{1})
-	wantKind(t, err, fault.TooMany)
-	a.mu.Lock()
-	a.entries[ended] = Entry{ID: ended, Kind: Key, Ended: true, ChangedAt: start.Add(-2 * time.Hour).UnixMilli()}
-	a.mu.Unlock()
-	if _, err = a.Join(t.Context(), code, model.Wallet{1}); err != nil {
-		t.Errorf("with room again: %v", err)
-	}
 }

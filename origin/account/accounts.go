@@ -16,12 +16,8 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
-const (
-	// maxEntries bounds the entries, which all are in memory and are exchanged whole.
-	maxEntries = 10_000
-	// useEvery is how often the last use of an entry is written.
-	useEvery = 5 * time.Minute
-)
+// useEvery is how often the last use of an entry is written.
+const useEvery = 5 * time.Minute
 
 // Config configures the Accounts.
 type Config struct {
@@ -40,12 +36,17 @@ type Accounts struct {
 	sessions *kv.Bucket // hash of the cookie -> session
 	codes    *kv.Bucket // hash of a login link's code -> session to begin
 	links    *kv.Bucket // hash of an upload link -> link
+	state    *kv.Bucket // horizonKey -> horizon
 
 	mu         sync.RWMutex // guards all below, and keeps writes in order
 	entries    map[string]Entry
 	changed    chan struct{}
+	lapses     chan struct{}
 	replicator exchange.Replicator[Records]
 	pruned     time.Time
+	// horizon is the newest CreatedAt among the ended entries that were forgotten. An unknown entry from before it
+	// may be one of them, so it is not accepted from another origin.
+	horizon time.Time
 }
 
 // Open reads the accounts in db, which must be opened with Sync.
@@ -61,8 +62,11 @@ func Open(cfg Config, db *kv.DB) (*Accounts, error) {
 		cfg.Log = zap.NewNop()
 	}
 	a := &Accounts{cfg: cfg, db: db, rows: db.Bucket("account_entries"), sessions: db.Bucket("account_sessions"), codes: db.Bucket("account_codes"),
-		links: db.Bucket("account_links"), entries: map[string]Entry{}, changed: make(chan struct{})}
+		links: db.Bucket("account_links"), state: db.Bucket("account_state"), entries: map[string]Entry{}, changed: make(chan struct{}), lapses: make(chan struct{})}
 	a.Connect(exchange.NoPeers())
+	if err := a.readHorizon(); err != nil {
+		return nil, fault.Wrap(op, err)
+	}
 	err := a.rows.Scan(nil, nil, func(key, value []byte) (bool, error) {
 		var e Entry
 		if err := json.Unmarshal(value, &e); err != nil {
@@ -96,10 +100,15 @@ func (a *Accounts) find(kind Kind, id string) (Entry, error) {
 }
 
 func (a *Accounts) findLocked(kind Kind, id string) (Entry, error) {
-	if e := a.entries[id]; e.Kind == kind && e.open(a.cfg.Now()) {
+	if e := a.entries[id]; e.Kind == kind && a.works(e, a.cfg.Now()) {
 		return e, nil
 	}
 	return Entry{}, fault.New("origin/account.find", fault.NotFound, "no %s %.40q", kind, id)
+}
+
+// works reports whether an entry is open and, if it is an invitation, its maker still backs it. The caller holds mu.
+func (a *Accounts) works(e Entry, now time.Time) bool {
+	return e.open(now) && (e.Kind != Invitation || a.standing(e.Maker(), e.need()) == valid)
 }
 
 // List returns the entries of a kind that have neither ended nor expired, the oldest first.
@@ -113,7 +122,7 @@ func (a *Accounts) listLocked(kind Kind) []Entry {
 	var out []Entry
 	now := a.cfg.Now()
 	for _, e := range a.entries {
-		if e.Kind == kind && e.open(now) {
+		if e.Kind == kind && a.works(e, now) {
 			out = append(out, e)
 		}
 	}
@@ -138,39 +147,10 @@ func (a *Accounts) add(e Entry) (Entry, error) {
 	return e, err
 }
 
-// makeRoom returns an error if there is no room for another entry. It may forget entries that ended
-// more than keepExpired ago. The caller holds mu.
-func (a *Accounts) makeRoom() error {
-	const op = "origin/account.makeRoom"
-	if len(a.entries) < maxEntries {
-		return nil
-	}
-	if err := a.forget(func(e Entry) bool { return e.Ended && a.cfg.Now().Sub(time.UnixMilli(e.ChangedAt)) > keepExpired }); err != nil {
-		return fault.Wrap(op, err)
-	}
-	if n := len(a.entries); n >= maxEntries {
-		return fault.New(op, fault.TooMany, "there are %d members, keys and invitations, limit %d, including those that ended in the last %d days", n, maxEntries, int(keepExpired.Hours()/24))
-	}
-	return nil
-}
-
-// forget removes entries. The caller holds mu.
-func (a *Accounts) forget(which func(Entry) bool) error {
-	for id, e := range a.entries {
-		if !which(e) {
-			continue
-		}
-		if err := a.rows.Delete([]byte(id)); err != nil {
-			return err
-		}
-		delete(a.entries, id)
-	}
-	return nil
-}
-
 // write stores a changed entry. The caller holds mu.
 func (a *Accounts) write(e Entry) (Entry, error) {
 	e.ChangedAt = max(a.cfg.Now().UnixMilli(), a.entries[e.ID].ChangedAt+1)
+	e.noteLosses(a.entries[e.ID])
 	err := a.store(e)
 	return e, err
 }
@@ -202,25 +182,11 @@ func (a *Accounts) used(e Entry) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	e = a.entries[e.ID]
-	if now.Sub(e.LastUsed()) < useEvery {
+	if e.ID == "" || now.Sub(e.LastUsed()) < useEvery {
 		return
 	}
 	e.UsedAt = now.UnixMilli()
 	if err := a.store(e); err != nil {
 		a.cfg.Log.Warn("last-used time not stored", zap.String("id", e.ID), zap.Error(err))
 	}
-}
-
-// prune forgets old entries. It closes the channel of Changed if one has expired since the last call.
-func (a *Accounts) prune() error {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	last, now := a.pruned, a.cfg.Now()
-	a.pruned = now
-	for _, e := range a.entries {
-		if e.open(last) && !e.open(now) {
-			a.wake()
-		}
-	}
-	return fault.Wrap("origin/account.prune", a.forget(func(e Entry) bool { return e.old(now) }))
 }

@@ -2,6 +2,7 @@ package account
 
 import (
 	"slices"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -84,6 +85,11 @@ type Caller struct {
 	Test bool `json:"test"`
 	// Site is the only site whose viewers a key may act for. Keys with the scopes viewers:* have one.
 	Site model.Site `json:"site,omitempty"`
+	// ExpiresAt is when a key expires, zero for never. Nothing that it makes lasts longer.
+	ExpiresAt time.Time `json:"-"`
+
+	epoch    int64    // as in Maker
+	withheld []string // scopes that a restricted key may use but not pass on
 }
 
 // AdminCaller is the caller with the admin token.

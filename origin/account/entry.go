@@ -1,6 +1,7 @@
 package account
 
 import (
+	"cmp"
 	"encoding/json"
 	"time"
 
@@ -14,8 +15,7 @@ const Invitation Kind = "invitation"
 const (
 	// keepExpired is how long an entry is kept after it has expired.
 	keepExpired = 30 * 24 * time.Hour
-	// keepEnded is how long origins remember that an entry was ended, or keepExpired if they are short of
-	// room. An origin that was away for longer would bring it back.
+	// keepEnded is how long origins remember that an entry was ended, within the limit of maxClosed.
 	keepEnded = 400 * 24 * time.Hour
 )
 
@@ -38,6 +38,7 @@ type Entry struct {
 	Ended      bool           `json:"ended,omitempty"` // removed or used, for good
 	// UsedAt is when the entry was last used, in Unix milliseconds. It may be useEvery too early.
 	UsedAt int64 `json:"used_at_unix_millis,omitempty"`
+	Lineage
 }
 
 // merge returns what two origins agree on. An ended entry stays ended, otherwise the last change
@@ -55,20 +56,33 @@ func (e Entry) merge(o Entry) Entry {
 	case o.ChangedAt > e.ChangedAt, o.ChangedAt == e.ChangedAt && o.text() > e.text():
 		won = o
 	}
-	won.UsedAt = max(e.UsedAt, o.UsedAt)
+	won.UsedAt, won.Lineage = max(e.UsedAt, o.UsedAt), e.Lineage.merge(o.Lineage)
+	won.noteLosses(e) // an origin of the previous release records none
 	return won
 }
 
+// text returns the fields that are merged as a whole.
 func (e Entry) text() string {
-	e.UsedAt = 0
+	e.UsedAt, e.Lineage = 0, Lineage{}
 	raw, _ := json.Marshal(e) // has only strings, numbers and times
 	return string(raw)
 }
 
 // open reports whether the entry has neither ended nor expired.
 func (e Entry) open(now time.Time) bool {
-	return e.ID != "" && !e.Ended && (e.ExpiresAt.IsZero() || now.Before(e.ExpiresAt))
+	return e.ID != "" && !e.Ended && !e.expired(now)
 }
+
+func (e Entry) expired(now time.Time) bool { return !e.ExpiresAt.IsZero() && !now.Before(e.ExpiresAt) }
+
+// Maker returns who made the entry. Without an epoch, the time of creation stands in, which has the same unit.
+func (e Entry) Maker() Maker { return Maker{By: e.By, Epoch: cmp.Or(e.Epoch, e.CreatedAt.UnixMilli())} }
+
+// need returns what an invitation needs of its maker.
+func (e Entry) need() Need { return toGive(e.Role.Scopes()) }
+
+// toGive is what it takes to give scopes to a member or a key.
+func toGive(scopes []string) Need { return ToAdmit(append([]string{PeopleWrite}, scopes...)...) }
 
 // old reports whether the entry can be forgotten.
 func (e Entry) old(now time.Time) bool {
@@ -85,9 +99,9 @@ func (e Entry) LastUsed() time.Time {
 
 // Caller returns the caller that a member or a key is.
 func (e Entry) Caller() Caller {
-	c := Caller{Kind: e.Kind, ID: e.ID, Name: e.Name, Role: e.Role, Scopes: e.Scopes, Test: e.Test, Site: e.Site}
+	c := Caller{Kind: e.Kind, ID: e.ID, Name: e.Name, Role: e.Role, Scopes: e.Scopes, Test: e.Test, Site: e.Site, ExpiresAt: e.ExpiresAt}
 	if e.Kind == Member {
-		c.Scopes, c.Wallet = e.Role.Scopes(), evm.Checksum(e.Wallet)
+		c.Scopes, c.Wallet, c.epoch = e.Role.Scopes(), evm.Checksum(e.Wallet), e.ChangedAt
 	}
 	return c
 }

@@ -43,7 +43,7 @@ func (a *Accounts) AddKey(ctx context.Context, by Caller, k NewKey) (Entry, stri
 			return Entry{}, "", fault.At(op, fault.Invalid, "/scopes", "a test key cannot have %s, only %s", s, strings.Join(testScopes(), ", "))
 		}
 	}
-	if err := cmp.Or(by.mayGiveScopes("/scopes", k.Scopes), by.mayGiveSite(k)); err != nil {
+	if err := cmp.Or(by.MayAdmit("/scopes", toGive(k.Scopes).Scopes...), by.mayGiveSite(k)); err != nil {
 		return Entry{}, "", err
 	}
 	e := Entry{Kind: Key, Name: k.Name, Scopes: slices.Compact(slices.Sorted(slices.Values(k.Scopes))), Test: k.Test, Site: k.Site, By: by.Actor()}
@@ -52,11 +52,10 @@ func (a *Accounts) AddKey(ctx context.Context, by Caller, k NewKey) (Entry, stri
 	} else if life > 0 {
 		e.ExpiresAt = a.cfg.Now().UTC().Truncate(time.Second).Add(life)
 	}
+	e.ExpiresAt = by.Cap(e.ExpiresAt)
 	secret := newSecret()
 	e.SecretHash = hash(secret)
-	a.mu.Lock()
-	e, err := a.add(e)
-	a.mu.Unlock()
+	e, err := a.addKey(by, e)
 	if err != nil {
 		return Entry{}, "", fault.Wrap(op, err)
 	}
@@ -66,6 +65,19 @@ func (a *Accounts) AddKey(ctx context.Context, by Caller, k NewKey) (Entry, stri
 		prefix = testKey
 	}
 	return e, prefix + e.ID + secret, nil
+}
+
+// addKey stores a key below its maker.
+func (a *Accounts) addKey(by Caller, e Entry) (Entry, error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if err := a.stillMay(by, toGive(e.Scopes)); err != nil {
+		return e, err
+	}
+	if e.Ancestors = a.ancestorsFor(by); len(e.Ancestors) > maxAncestors {
+		return e, fault.New("origin/account.addKey", fault.TooMany, "%s is the last of %d keys that each created the next: use an earlier one, or revoke those that were replaced", by, maxAncestors)
+	}
+	return a.add(e)
 }
 
 // mayGiveSite checks the site of a new key.
@@ -99,5 +111,7 @@ func (a *Accounts) ByKey(text string) (Caller, error) {
 		return Caller{}, fault.New("origin/account.ByKey", fault.Unauthorized, "this API key is unknown, expired or revoked: create a new one (streamgate key create)")
 	}
 	a.used(e)
-	return e.Caller(), nil
+	a.mu.RLock()
+	defer a.mu.RUnlock()
+	return a.keyCaller(e), nil
 }

@@ -1,6 +1,7 @@
 package account
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -28,17 +29,21 @@ func (a *Accounts) Invite(ctx context.Context, by Caller, name string, role Role
 	if err := checkName(name); err != nil {
 		return Entry{}, "", err
 	}
-	if err := by.mayGive(role); err != nil {
+	need := toGive(role.Scopes())
+	if err := cmp.Or(by.mayGive(role), by.MayAdmit("/role", need.Scopes...)); err != nil {
 		return Entry{}, "", err
 	}
 	life, err := lifetime(life, defaultInvitation, minInvitation, maxInvitation)
 	if err != nil {
 		return Entry{}, "", err
 	}
-	a.mu.Lock()
 	secret := newSecret()
-	e, err := a.add(Entry{Kind: Invitation, Name: name, Role: role, SecretHash: hash(secret), Origin: a.cfg.Self, By: by.Actor(),
-		ExpiresAt: a.cfg.Now().UTC().Truncate(time.Second).Add(life)})
+	e := Entry{Kind: Invitation, Name: name, Role: role, SecretHash: hash(secret), Origin: a.cfg.Self, By: by.Actor(),
+		Lineage: Lineage{Epoch: by.epoch}, ExpiresAt: by.Cap(a.cfg.Now().UTC().Truncate(time.Second).Add(life))}
+	a.mu.Lock()
+	if err = a.stillMay(by, need); err == nil {
+		e, err = a.add(e)
+	}
 	a.mu.Unlock()
 	if err != nil {
 		return Entry{}, "", fault.Wrap(op, err)
@@ -56,7 +61,7 @@ func (a *Accounts) Join(ctx context.Context, code string, wallet model.Wallet) (
 	var member Entry
 	switch {
 	case !ok || err != nil || !sameHash(i.SecretHash, hash(secret)):
-		err = fault.New(op, fault.Forbidden, "this invitation is unknown, has expired or was used: ask for a new one")
+		err = fault.New(op, fault.Forbidden, "this invitation is unknown, has expired, or was used or revoked: ask for a new one")
 	case i.Origin != a.cfg.Self && i.Origin != a.cfg.Former: // only one origin can tell that it was not used yet
 		err = fault.New(op, fault.Conflict, "this invitation works at the origin %s: open its link again", i.Origin)
 	default:
@@ -64,10 +69,7 @@ func (a *Accounts) Join(ctx context.Context, code string, wallet model.Wallet) (
 			err = fault.New(op, fault.Conflict, "this wallet belongs to %s, who is a member already: sign in without the invitation, or choose another wallet", was.Name)
 			break
 		}
-		if err = a.makeRoom(); err != nil {
-			break // the invitation stays valid
-		}
-		i.Ended = true
+		i.Ended = true // which makes room for the member
 		if i, err = a.write(i); err == nil {
 			member, err = a.add(Entry{Kind: Member, Name: i.Name, Role: i.Role, Wallet: wallet, By: i.By})
 		}
@@ -107,12 +109,14 @@ func (a *Accounts) ChangeMember(ctx context.Context, by Caller, id string, name 
 			return Entry{}, err
 		}
 	}
+	var need Need
 	if role != nil {
-		if err := by.mayGive(*role); err != nil {
+		need = toGive(role.Scopes())
+		if err := cmp.Or(by.mayGive(*role), by.MayAdmit("/role", need.Scopes...)); err != nil {
 			return Entry{}, err
 		}
 	}
-	return a.change(ctx, by, Member, id, func(e *Entry) {
+	return a.change(ctx, by, need, Member, id, func(e *Entry) {
 		if name != nil {
 			e.Name = *name
 		}
@@ -122,18 +126,20 @@ func (a *Accounts) ChangeMember(ctx context.Context, by Caller, id string, name 
 	})
 }
 
-// Remove ends a member, a key or an invitation for good.
+// Remove ends a member, a key or an invitation for good. The grants that it made lapse.
 func (a *Accounts) Remove(ctx context.Context, by Caller, kind Kind, id string) (Entry, error) {
-	return a.change(ctx, by, kind, id, func(e *Entry) { e.Ended = true })
+	return a.change(ctx, by, Need{}, kind, id, func(e *Entry) { e.Ended, e.EndedBy = true, by.Actor() })
 }
 
 // change changes an entry and those of the same wallet, unless no owner would be left.
-func (a *Accounts) change(ctx context.Context, by Caller, kind Kind, id string, do func(*Entry)) (Entry, error) {
+func (a *Accounts) change(ctx context.Context, by Caller, need Need, kind Kind, id string, do func(*Entry)) (Entry, error) {
 	const op = "origin/account.change"
 	a.mu.Lock()
-	changed, err := a.changeLocked(by, kind, id, do)
+	changed, err := a.changeLocked(by, need, kind, id, do)
 	if len(changed) > 0 {
-		a.wake()
+		settled, serr := a.settle()
+		changed, err = append(changed, settled...), cmp.Or(err, serr)
+		a.announceLapses()
 	}
 	a.mu.Unlock()
 	a.share(ctx, changed...)
@@ -143,10 +149,10 @@ func (a *Accounts) change(ctx context.Context, by Caller, kind Kind, id string, 
 	return changed[0], nil
 }
 
-func (a *Accounts) changeLocked(by Caller, kind Kind, id string, do func(*Entry)) ([]Entry, error) {
+func (a *Accounts) changeLocked(by Caller, need Need, kind Kind, id string, do func(*Entry)) ([]Entry, error) {
 	const op = "origin/account.change"
 	e, err := a.findLocked(kind, id)
-	if err != nil {
+	if err = cmp.Or(err, a.stillMay(by, need)); err != nil {
 		return nil, err
 	}
 	if kind != Key { // whoever may manage people may end any key

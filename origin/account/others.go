@@ -1,7 +1,9 @@
 package account
 
 import (
+	"cmp"
 	"context"
+	"reflect"
 
 	"go.uber.org/zap"
 
@@ -17,41 +19,56 @@ type Records struct {
 	Entries []Entry `json:"entries"`
 }
 
-// Exchange merges the entries of another origin and returns all entries.
+// Exchange merges the entries of another origin and returns its own, except those that have merely expired.
 func (a *Accounts) Exchange(in Records) (Records, error) {
 	const op = "origin/account.Exchange"
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	changed := false
-	for _, e := range in.Entries {
-		was, known := a.entries[e.ID]
-		if e.ID == "" || e.old(a.cfg.Now()) {
-			continue
-		}
-		if !known {
-			if err := a.makeRoom(); err != nil && e.Ended {
-				continue // nothing to end here
-			} else if err != nil {
-				return Records{}, fault.Wrap(op, err)
-			}
-		}
-		now := was.merge(e)
-		if known && now.UsedAt == was.UsedAt && now.text() == was.text() {
-			continue
-		}
-		if err := a.store(now); err != nil {
-			return Records{}, err
-		}
-		changed = changed || now.text() != was.text()
-	}
+	changed, err := a.mergeAll(in.Entries)
 	if changed {
-		a.wake()
+		_, serr := a.settle()
+		err = cmp.Or(err, serr)
+		a.announceLapses()
 	}
-	out := Records{Entries: make([]Entry, 0, len(a.entries))}
+	if err != nil {
+		return Records{}, fault.Wrap(op, err)
+	}
+	out, now := Records{Entries: make([]Entry, 0, len(a.entries))}, a.cfg.Now()
 	for _, e := range a.entries {
-		out.Entries = append(out.Entries, e)
+		if e.Ended || !e.expired(now) {
+			out.Entries = append(out.Entries, e)
+		}
 	}
 	return out, nil
+}
+
+// mergeAll stores what is new in entries, and reports whether that is more than times of use. Lack of room for one
+// entry does not keep the others, which may be revocations, from being merged. The caller holds mu.
+func (a *Accounts) mergeAll(entries []Entry) (changed bool, err error) {
+	now, room := a.cfg.Now(), maxOpen-a.countOpen()
+	for _, e := range entries {
+		was, known := a.entries[e.ID]
+		forgotten := !known && !a.horizon.IsZero() && !e.CreatedAt.After(a.horizon)
+		if e.ID == "" || forgotten || !known && (e.old(now) || e.expired(now)) {
+			continue
+		}
+		if !known && e.open(now) {
+			if room--; room < 0 {
+				err = errFull()
+				continue
+			}
+		}
+		next := was.merge(e)
+		same := known && next.text() == was.text() && reflect.DeepEqual(next.Lineage, was.Lineage)
+		if same && next.UsedAt == was.UsedAt {
+			continue
+		}
+		if err := a.store(next); err != nil {
+			return changed, err
+		}
+		changed = changed || !same
+	}
+	return changed, err
 }
 
 // share sends changed entries to the other origins, so that they count everywhere when it returns.

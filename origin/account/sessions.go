@@ -28,6 +28,7 @@ type session struct {
 	Token   []byte    `json:"token_sha256,omitempty"`
 	BeganAt time.Time `json:"began_at"`
 	Until   time.Time `json:"until"`
+	Epoch   int64     `json:"maker_epoch,omitempty"` // of a login link, as in Maker
 }
 
 // SignIn begins a session of a member. The result is the secret for the cookie.
@@ -134,7 +135,8 @@ func (a *Accounts) SignOut(cookie string) error {
 // the hash of the current admin token.
 func (a *Accounts) LoginLink(who Caller, token []byte) (code string, until time.Time, err error) {
 	const op = "origin/account.LoginLink"
-	s := session{Member: who.ID, Name: who.Name, Until: a.cfg.Now().UTC().Truncate(time.Second).Add(linkLife)}
+	now := a.cfg.Now().UTC().Truncate(time.Second)
+	s := session{Member: who.ID, Name: who.Name, Epoch: who.epoch, BeganAt: now, Until: now.Add(linkLife)}
 	switch who.Kind {
 	case Admin:
 		s.Token = token
@@ -177,8 +179,8 @@ func (a *Accounts) UseLoginLink(code, name string, token []byte) (Caller, string
 	if err != nil && fault.KindOf(err) != fault.NotFound && fault.KindOf(err) != fault.Unauthorized {
 		return Caller{}, "", fault.Wrap(op, err)
 	}
-	if err != nil || !a.cfg.Now().Before(s.Until) {
-		return Caller{}, "", fault.New(op, fault.Forbidden, "this login link has expired or was used: make a new one (streamgate studio)")
+	if err != nil || !a.cfg.Now().Before(s.Until) || !a.Valid(s.maker(), toLogIn()) {
+		return Caller{}, "", fault.New(op, fault.Forbidden, "this login link has expired, or was used or revoked: make a new one (streamgate studio)")
 	}
 	if s.Member == "" && name != "" {
 		s.Name, who.Name = name, name
