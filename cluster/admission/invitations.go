@@ -36,6 +36,9 @@ type Invitation struct {
 	Revoked    bool           `json:"revoked,omitempty"`
 	// Reusable lets any number of machines join, which only transcode.
 	Reusable bool `json:"reusable,omitempty"`
+	// By and Epoch identify its maker for Config.Backed. Invitations of the previous release have neither.
+	By    string `json:"created_by,omitempty"`
+	Epoch int64  `json:"maker_epoch,omitempty"`
 
 	Used Claim          `json:"used"`           // never set if it is reusable
 	Node model.NodeName `json:"node,omitempty"` // that used it
@@ -54,6 +57,8 @@ func (i Invitation) State(now time.Time) string {
 	return "open"
 }
 
+func (i Invitation) open(now time.Time) bool { return i.State(now) == "open" }
+
 func (i Invitation) merge(o Invitation) Invitation {
 	if i.ID == "" {
 		return o
@@ -63,6 +68,9 @@ func (i Invitation) merge(o Invitation) Invitation {
 		i.Used, i.Node = o.Used, o.Node
 	}
 	i.Revoked = revoked
+	if i.By == "" { // origins of the previous release drop the maker
+		i.By, i.Epoch = o.By, o.Epoch
+	}
 	return i
 }
 
@@ -75,6 +83,9 @@ type Invite struct {
 	// Reusable makes a code for any number of machines that only transcode. The others get secrets, so
 	// each of them needs its own code.
 	Reusable bool
+	By       string // as in Invitation
+	Epoch    int64
+	NotAfter time.Time // when its maker expires, zero for never
 }
 
 func (v *Invite) check() error {
@@ -124,8 +135,12 @@ func newInvitation(v Invite, now time.Time) (Invitation, []byte) {
 	secret := random[idBytes:]
 	hash := sha256.Sum256(secret)
 	now = now.UTC().Truncate(time.Second)
+	expires := now.Add(v.TTL)
+	if !v.NotAfter.IsZero() && v.NotAfter.Before(expires) {
+		expires = v.NotAfter
+	}
 	return Invitation{ID: hex.EncodeToString(random[:idBytes]), SecretHash: hash[:], Roles: v.Roles, Region: v.Region, Name: v.Name, Reusable: v.Reusable,
-		CreatedAt: now, ExpiresAt: now.Add(v.TTL)}, secret
+		By: v.By, Epoch: v.Epoch, CreatedAt: now, ExpiresAt: expires}, secret
 }
 
 // admits checks that a machine with this secret and key may use the invitation. The machine that
@@ -137,13 +152,17 @@ func (i Invitation) admits(secret []byte, key string, now time.Time) error {
 	case subtle.ConstantTimeCompare(hash[:], i.SecretHash) != 1:
 		return errUnknownCode(op)
 	case i.Revoked:
-		return fault.New(op, fault.Forbidden, "this code was revoked: ask for a new one (streamgate cluster invite)")
+		return errRevokedCode(op)
 	case i.Used.At != 0 && i.Used.Key != key && !i.Reusable:
 		return fault.New(op, fault.Forbidden, "this code was already used, by %s: each machine needs its own (streamgate cluster invite)", i.Node)
 	case !now.Before(i.ExpiresAt):
 		return fault.New(op, fault.Forbidden, "this code expired at %s: ask for a new one (streamgate cluster invite)", i.ExpiresAt.Format(time.DateTime+" MST"))
 	}
 	return nil
+}
+
+func errRevokedCode(op string) error {
+	return fault.New(op, fault.Forbidden, "this code was revoked: ask for a new one (streamgate cluster invite)")
 }
 
 // errUnknownCode does not say whether the id or the secret is wrong.

@@ -2,6 +2,7 @@ package admission
 
 import (
 	"crypto/sha256"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -46,6 +47,54 @@ func TestInvitationsAreMergedInAnyOrder(t *testing.T) {
 		}
 		if got.Used != want.Used || got.Node != want.Node || !got.Revoked {
 			t.Errorf("order %d: %+v", n, got)
+		}
+	}
+}
+
+func TestInvitationKeepsItsMakerAndDoesNotOutlastIt(t *testing.T) {
+	now := time.Now()
+	end := now.Add(time.Minute)
+	i, _ := newInvitation(Invite{TTL: time.Hour, By: "key:k", Epoch: 7, NotAfter: end}, now)
+	relayed := i // by an origin of the previous release
+	relayed.By, relayed.Epoch = "", 0
+	for _, got := range []Invitation{i.merge(relayed), relayed.merge(i)} {
+		if got.By != "key:k" || got.Epoch != 7 || !got.ExpiresAt.Equal(end) {
+			t.Errorf("%+v", got)
+		}
+	}
+	if n := (Node{Name: "e", InvitedBy: "key:k"}).merge(Node{Name: "e", IssuedAt: 1}); n.InvitedBy != "key:k" || n.IssuedAt != 1 {
+		t.Errorf("%+v", n)
+	}
+}
+
+// noDisk is a Store that keeps nothing.
+type noDisk struct{}
+
+func (noDisk) Put(_, _ []byte) error                                     { return nil }
+func (noDisk) Delete([]byte) error                                       { return nil }
+func (noDisk) Scan(_, _ []byte, _ func(_, _ []byte) (bool, error)) error { return nil }
+
+func TestOnlyOpenInvitationsCountTowardsTheLimit(t *testing.T) {
+	now := time.Now()
+	for name, c := range map[string]struct {
+		count int
+		like  Invitation
+		fits  bool
+	}{
+		"open":    {maxInvitations, Invitation{ExpiresAt: now.Add(time.Hour)}, false},
+		"revoked": {maxInvitations, Invitation{ExpiresAt: now.Add(time.Hour), Revoked: true}, true},
+		"expired": {maxInvitationRecords, Invitation{ExpiresAt: now.Add(-time.Hour)}, true},
+	} {
+		r, err := OpenRegistry(noDisk{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for n := range c.count {
+			r.invitations[strconv.Itoa(n)] = c.like
+		}
+		i, _ := newInvitation(Invite{TTL: time.Hour}, now)
+		if err := r.add(i); (err == nil) != c.fits {
+			t.Errorf("%s: %v", name, err)
 		}
 	}
 }

@@ -37,7 +37,7 @@ func (s *Service) Invite(ctx context.Context, v Invite) (Invitation, Code, error
 		return Invitation{}, Code{}, fault.As(op, fault.Unavailable, err)
 	}
 	i, secret := newInvitation(v, time.Now())
-	if _, err := s.registry.Merge(Records{Invitations: []Invitation{i}}); err != nil {
+	if err := s.registry.add(i); err != nil {
 		return Invitation{}, Code{}, fault.Wrap(op, err)
 	}
 	if err := s.replicator.Share(ctx, Records{Invitations: []Invitation{i}}); err != nil {
@@ -51,6 +51,12 @@ func (s *Service) Invitations() []Invitation {
 	out := s.registry.All().Invitations
 	sortNewestFirst(out)
 	return out
+}
+
+// Nodes lists the admitted nodes that were not removed and can still connect.
+func (s *Service) Nodes() []Node {
+	now := time.Now().UnixMilli()
+	return slices.DeleteFunc(s.registry.All().Nodes, func(n Node) bool { return s.removed(n) || n.ExpiresAt <= now })
 }
 
 // Revoke ends an invitation. A node that has used it stays in the cluster.
@@ -87,6 +93,9 @@ func (s *Service) join(ctx context.Context, from netip.Addr, in Request) (b Bund
 	key := hashKey(csr.RawSubjectPublicKeyInfo)
 	if err := i.admits(in.Join.Secret, key, time.Now()); err != nil {
 		return b, err
+	}
+	if i.Used.At == 0 && s.Backed != nil && !s.Backed(i) {
+		return b, errRevokedCode(op)
 	}
 	if err := in.Join.canBe(i.Roles); err != nil { // before the code is used up
 		return b, err
@@ -185,7 +194,7 @@ func (s *Service) newNode(i Invitation, key string, in *Join) (n Node, here bool
 // named applies what the invitation fixes, and finds a free name.
 func (s *Service) named(i Invitation, in *Join) (Node, error) {
 	const op = "cluster/admission.named"
-	n := Node{Name: in.Name, Roles: i.Roles, Region: in.Region, Temporary: i.Reusable}
+	n := Node{Name: in.Name, Roles: i.Roles, Region: in.Region, Temporary: i.Reusable, InvitedBy: i.By}
 	switch {
 	case i.Name != "" && n.Name != "" && n.Name != i.Name:
 		return n, fault.At(op, fault.Invalid, "name", "the code is for a node named %q, not %.80q", i.Name, n.Name)

@@ -15,7 +15,10 @@ import (
 // Limits of the registry, which is small enough to be sent whole.
 const (
 	maxNodes       = 4096
-	maxInvitations = 1024
+	maxInvitations = 1024 // that are open
+	// maxInvitationRecords includes used and revoked invitations, which are kept until they expire so that no origin
+	// brings them back.
+	maxInvitationRecords = 8192
 	// maxTemporary limits the temporary nodes among them, so that the holder of a reusable code cannot fill
 	// the registry.
 	maxTemporary = 3000
@@ -57,6 +60,8 @@ type Node struct {
 	Temporary bool `json:"temporary,omitempty"`
 	// Term counts how often the name was given to a new machine after its node was removed.
 	Term int `json:"term,omitempty"`
+	// InvitedBy is the maker of the invitation with which it joined.
+	InvitedBy string `json:"invited_by,omitempty"`
 
 	IssuedAt  int64    `json:"issued_at_unix_millis"`  // the newest certificate
 	ExpiresAt int64    `json:"expires_at_unix_millis"` // the newest certificate
@@ -85,9 +90,12 @@ func (n Node) merge(o Node) Node {
 			return n
 		}
 		return o
-	case o.IssuedAt > n.IssuedAt:
-		return o
 	}
+	by := max(n.InvitedBy, o.InvitedBy) // origins of the previous release drop it
+	if o.IssuedAt > n.IssuedAt {
+		n = o
+	}
+	n.InvitedBy = by
 	return n
 }
 
@@ -196,6 +204,26 @@ func (r *Registry) Invitation(id string) (Invitation, bool) {
 	return i, ok
 }
 
+// add stores a new invitation. Only open ones count towards maxInvitations.
+func (r *Registry) add(i Invitation) error {
+	all, open := r.All().Invitations, 0
+	for _, other := range all {
+		if other.open(i.CreatedAt) {
+			open++
+		}
+	}
+	if open >= maxInvitations {
+		return fault.New("cluster/admission.add", fault.TooMany, "%d invitations are open, limit %d: revoke some, or wait until they expire", open, maxInvitations)
+	}
+	if len(all) >= maxInvitationRecords {
+		if err := r.Prune(i.CreatedAt.Add(keepInvitations)); err != nil { // all that have expired
+			return err
+		}
+	}
+	_, err := r.Merge(Records{Invitations: []Invitation{i}})
+	return err
+}
+
 // Merge adds records, and returns their merged versions when they are on disk.
 func (r *Registry) Merge(in Records) (Records, error) {
 	const op = "cluster/admission.Merge"
@@ -218,8 +246,12 @@ func (r *Registry) Merge(in Records) (Records, error) {
 			continue // another origin has not pruned it yet
 		}
 		was, known := r.invitations[i.ID]
-		if i.ID == "" || !known && len(r.invitations) >= maxInvitations {
-			return out, fault.New(op, fault.TooMany, "there are %d invitations, limit %d: revoke some, or wait until they expire", len(r.invitations), maxInvitations)
+		full := !known && len(r.invitations) >= maxInvitationRecords
+		if full && !time.Now().Before(i.ExpiresAt) {
+			continue
+		}
+		if i.ID == "" || full {
+			return out, fault.New(op, fault.TooMany, "%d invitations, including used and revoked ones, have not expired, which is the limit: wait until some expire", len(r.invitations))
 		}
 		now := was.merge(i)
 		if err := r.keep("invitation/"+i.ID, was, now); err != nil {

@@ -54,7 +54,7 @@ type Cluster interface {
 	Changed() <-chan struct{}
 }
 
-// Config configures a Service. All fields but Zone, Chains, Networks, Authority and Life are required.
+// Config configures a Service. All fields but Zone, Chains, Networks, Authority, Backed and Life are required.
 type Config struct {
 	Self   Node // this origin
 	Zone   string
@@ -67,7 +67,9 @@ type Config struct {
 	Certs *tlsutil.Certs
 	// Audit records who was admitted, under an action such as node.join.
 	Audit func(ctx context.Context, action string, node model.NodeName, err error) error
-	Log   *zap.Logger
+	// Backed reports whether the maker of an invitation may still invite such a node. Nil accepts all.
+	Backed func(Invitation) bool
+	Log    *zap.Logger
 	// Life is the lifetime of certificates, 0 for CertificateLife.
 	Life time.Duration
 }
@@ -111,7 +113,7 @@ func NewService(cfg Config, s Store, c Cluster) (*Service, error) {
 func (s *Service) registerSelf() error {
 	leaf, now := s.Certs.Current().Leaf, s.Self
 	if was, ok := s.registry.Node(now.Name); ok && !s.removed(was) {
-		now.Claimed, now.Term = was.Claimed, was.Term
+		now.Claimed, now.Term, now.InvitedBy = was.Claimed, was.Term, was.InvitedBy
 	} else if ok {
 		now.Term = was.Term + 1
 	}
