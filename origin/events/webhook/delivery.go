@@ -116,17 +116,18 @@ func (s *sender) attempt(ctx context.Context, e model.Event) result {
 	if err != nil {
 		return result{err: err}
 	}
-	s.mu.Lock()
-	to := s.record.URL
-	s.mu.Unlock()
+	now := s.hooks.cfg.Now()
+	to, signatures, err := s.sign(e.ID, now, body)
+	if err != nil {
+		return result{err: err}
+	}
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, to, bytes.NewReader(body))
 	if err != nil {
 		return result{err: err}
 	}
-	now := s.hooks.cfg.Now()
 	for name, value := range map[string]string{
 		"Content-Type": "application/json", "User-Agent": "StreamGate-Webhooks/1",
-		"Webhook-Id": e.ID, "Webhook-Timestamp": strconv.FormatInt(now.Unix(), 10), "Webhook-Signature": s.keys.sign(e.ID, now, body),
+		"Webhook-Id": e.ID, "Webhook-Timestamp": strconv.FormatInt(now.Unix(), 10), "Webhook-Signature": signatures,
 	} {
 		req.Header.Set(name, value)
 	}

@@ -52,6 +52,12 @@ type Webhook struct {
 	Reason      string            `json:"reason,omitempty"` // why it was switched off
 	PublicKey   string            `json:"public_key"`       // for ed25519 signatures
 	CreatedAt   time.Time         `json:"created_at"`
+	// CreatedBy is who decided where which events go. It is empty for webhooks of the previous release.
+	CreatedBy string `json:"created_by,omitempty"`
+	// ExpiresAt is when the key that made it expires. The webhook is disabled then.
+	ExpiresAt time.Time `json:"expires_at,omitzero"`
+	// PreviousSecretExpiresAt is until when requests are also signed with a replaced secret.
+	PreviousSecretExpiresAt time.Time `json:"previous_secret_expires_at,omitzero"`
 }
 
 // Change is what a PATCH changes. Nil fields stay as they are.
@@ -60,12 +66,33 @@ type Change struct {
 	Types       *[]model.EventType `json:"types"`
 	Description *string            `json:"description"`
 	Enabled     *bool              `json:"enabled"`
+	By          Author             `json:"-"`
+}
+
+// Author is who makes a Change. An author who creates, redirects or renews a webhook, or adds types to it,
+// becomes its maker.
+type Author struct {
+	Actor     string
+	ExpiresAt time.Time // zero for never
+	// Allow may refuse the change; nil allows all. For a new webhook, was has no URL.
+	Allow func(was, next Webhook) error
+}
+
+// Extends reports whether the webhook goes to another address than an earlier version, or gets other events too.
+func (w Webhook) Extends(was Webhook) bool {
+	added := slices.ContainsFunc(w.Types, func(t model.EventType) bool { return !slices.Contains(was.Types, t) })
+	return w.URL != was.URL || len(was.Types) > 0 && (added || len(w.Types) == 0)
+}
+
+func (w Webhook) expired(now time.Time) bool {
+	return !w.ExpiresAt.IsZero() && !now.Before(w.ExpiresAt)
 }
 
 // record is a webhook as stored.
 type record struct {
 	Webhook
-	Sealed []byte `json:"sealed"` // its keys
+	Sealed   []byte           `json:"sealed"`                     // its keys
+	Replaced []replacedSecret `json:"replaced_secrets,omitempty"` // oldest first
 }
 
 // Hooks are the webhooks of an origin. Safe for concurrent use.
@@ -161,6 +188,7 @@ func (h *Hooks) Create(c Change) (w Webhook, secret string, err error) {
 // apply changes a record after checking the new values.
 func (h *Hooks) apply(r *record, c Change) error {
 	const op = "origin/events/webhook.apply"
+	was := r.Webhook
 	if c.URL != nil {
 		if err := h.checkURL(*c.URL); err != nil {
 			return err
@@ -187,6 +215,12 @@ func (h *Hooks) apply(r *record, c Change) error {
 	if c.Enabled != nil {
 		r.Enabled, r.Reason = *c.Enabled, ""
 	}
+	if r.Extends(was) || r.Enabled && was.expired(h.cfg.Now()) {
+		r.CreatedBy, r.ExpiresAt = c.By.Actor, c.By.ExpiresAt
+	}
+	if c.By.Allow != nil {
+		return c.By.Allow(was, r.Webhook)
+	}
 	return nil
 }
 
@@ -198,6 +232,7 @@ func (h *Hooks) Change(id string, c Change) (Webhook, error) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.expire()
 	next := s.record
 	if err := h.apply(&next, c); err != nil {
 		return Webhook{}, err

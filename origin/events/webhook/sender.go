@@ -52,7 +52,6 @@ type position struct {
 // sender sends the events of one webhook.
 type sender struct {
 	hooks *Hooks
-	keys  keys
 	wake  chan struct{} // capacity 1
 	gone  chan struct{} // closed when the webhook is deleted
 
@@ -60,6 +59,7 @@ type sender struct {
 
 	mu      sync.Mutex // guards the rest; not held during requests
 	record  record
+	keys    keys
 	at      position
 	retries map[string]Delivery // events to send again, by id
 	deleted bool
@@ -95,7 +95,23 @@ func (h *Hooks) newSender(r record) (*sender, error) {
 func (s *sender) show() Webhook {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.expire()
 	return s.record.Webhook
+}
+
+// expire disables the webhook if its time is up, and drops replaced secrets whose time is. The next save stores
+// that. The caller holds s.mu.
+func (s *sender) expire() {
+	r, now := &s.record, s.hooks.cfg.Now()
+	if r.Enabled && r.expired(now) {
+		r.Enabled, r.Reason = false, "the API key that created it has expired"
+	}
+	for len(r.Replaced) > 0 && !now.Before(r.Replaced[0].Until) {
+		r.Replaced = r.Replaced[1:]
+	}
+	if len(r.Replaced) == 0 {
+		r.PreviousSecretExpiresAt = time.Time{}
+	}
 }
 
 // save stores the webhook and deliveries that have changed. The caller holds s.mu, or is the only one
@@ -165,6 +181,7 @@ func (s *sender) idle() bool {
 func (s *sender) work(ctx context.Context) (next time.Time, err error) {
 	now := s.hooks.cfg.Now()
 	s.mu.Lock()
+	s.expire()
 	at, on, room := s.at, s.record.Enabled, maxRetries-len(s.retries)
 	filter := event.Filter{Types: s.record.Types}
 	due, later := s.due(now)

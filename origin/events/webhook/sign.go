@@ -32,10 +32,15 @@ func (k keys) public() string {
 	return "whpk_" + base64.StdEncoding.EncodeToString(k.private().Public().(ed25519.PublicKey))
 }
 
-// sign returns the value of the header webhook-signature: an HMAC (v1) and an ed25519 signature (v1a).
-func (k keys) sign(id string, at time.Time, body []byte) string {
+// sign returns the value of the header webhook-signature: an HMAC (v1) with the secret, one with each replaced
+// secret, and an ed25519 signature (v1a).
+func (k keys) sign(id string, at time.Time, body []byte, replaced [][]byte) string {
 	text := append([]byte(id+"."+strconv.FormatInt(at.Unix(), 10)+"."), body...)
-	mac := hmac.New(sha256.New, k[:hmacBytes])
-	mac.Write(text)
-	return "v1," + base64.StdEncoding.EncodeToString(mac.Sum(nil)) + " v1a," + base64.StdEncoding.EncodeToString(ed25519.Sign(k.private(), text))
+	var out string
+	for _, secret := range append([][]byte{k[:hmacBytes]}, replaced...) {
+		mac := hmac.New(sha256.New, secret)
+		mac.Write(text)
+		out += "v1," + base64.StdEncoding.EncodeToString(mac.Sum(nil)) + " "
+	}
+	return out + "v1a," + base64.StdEncoding.EncodeToString(ed25519.Sign(k.private(), text))
 }
