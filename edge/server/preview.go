@@ -54,7 +54,11 @@ func (s *Server) grant(text string, id model.VideoID) (model.Receipt, error) {
 	if s.Previews == nil || text == "" {
 		return model.Receipt{}, fault.New("edge/server.grant", fault.Forbidden, "this preview has expired, or belongs to another browser: start a new one")
 	}
-	return s.Previews.Grant(text, id)
+	g, err := s.Previews.Grant(text, id)
+	if err == nil && s.Sessions.SignedOut(receipt.PreviewLogin(g)) {
+		return model.Receipt{}, fault.New("edge/server.grant", fault.Forbidden, "this preview was ended, or its video was deleted")
+	}
+	return g, err
 }
 
 // hasGrant reports whether a browser may see a preview.

@@ -70,3 +70,22 @@ func TestPreviewsOpenOnceInTheBrowserThatAsked(t *testing.T) {
 		t.Error("a stranger has a grant")
 	}
 }
+
+func TestEndedPreviewServesNothing(t *testing.T) {
+	h := start(t)
+	c := h.client("h2")
+	id := model.PreviewID("abc")
+	g := *h.grant.Load()
+	g.Video = id
+	h.grant.Store(&g)
+	cookie, video := "streamgate_"+string(id)+"=holder.", "/v1/videos/"+string(id)
+	if got := h.do(c, "GET", video, "", "Cookie", cookie); got.status != 200 {
+		t.Fatalf("before: %d %s", got.status, got.body)
+	}
+	h.signedOut.Store(&model.Viewer{Login: receipt.PreviewLogin(model.Receipt{Signature: "holder."})})
+	for path, want := range map[string]int{video: 403, video + "/poster.jpg": 403, "/embed/" + string(id): 403, "/play/" + ticket + "/master.m3u8": 404} {
+		if got := h.do(c, "GET", path, "", "Cookie", cookie); got.status != want {
+			t.Errorf("%s: %d, want %d", path, got.status, want)
+		}
+	}
+}

@@ -1,15 +1,16 @@
 // Package preview issues the grants that let a video's team see what viewers will see, without a pass and before
 // the video is published.
 //
-// A preview has its own video id, so it does not count towards the video's figures. The mapping to the real video
-// is held in memory only: after a restart, the creator starts a new preview. A grant expires after a few minutes,
-// and ends immediately when its member leaves.
+// A preview has its own video id, so it does not count towards the video's figures. A grant expires after a few
+// minutes. Until then it is on disk, so that it can be ended on every edge even after a restart.
 package preview
 
 import (
 	"context"
 	"crypto/rand"
 	"encoding/base32"
+	"encoding/json"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -18,6 +19,8 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/receipt"
+	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/origin/account"
 )
 
 const (
@@ -38,29 +41,58 @@ type Closings interface {
 	KeepClosings(ctx context.Context, closings []model.Closing) error
 }
 
+// Preview is an open preview, as stored.
+type Preview struct {
+	ID    model.VideoID `json:"id"`
+	Video model.VideoID `json:"video"` // that it shows
+	account.Maker
+	CreatedAt time.Time `json:"created_at"`
+	ExpiresAt time.Time `json:"expires_at"`
+	// Login and Wallet identify its sessions.
+	Login  model.LoginID `json:"login"`
+	Wallet model.Wallet  `json:"wallet"`
+}
+
 // Previews has the previews of this origin. Safe for concurrent use.
 type Previews struct {
 	signer   Signer
 	closings Closings
+	rows     *kv.Bucket // id -> Preview
 
 	mu  sync.Mutex // guards all
-	all map[model.VideoID]model.Receipt
+	all map[model.VideoID]Preview
 }
 
-// New makes an empty set of previews.
-func New(s Signer, c Closings) *Previews {
-	return &Previews{signer: s, closings: c, all: map[model.VideoID]model.Receipt{}}
+// Open reads the previews in db.
+func Open(db *kv.DB, s Signer, c Closings) (*Previews, error) {
+	const op = "origin/access/preview.Open"
+	p := &Previews{signer: s, closings: c, rows: db.Bucket("previews"), all: map[model.VideoID]Preview{}}
+	err := p.rows.Scan(nil, nil, func(_, value []byte) (bool, error) {
+		var one Preview
+		if err := json.Unmarshal(value, &one); err != nil {
+			return false, fault.As(op, fault.Corrupt, err)
+		}
+		p.all[one.ID] = one
+		return true, nil
+	})
+	return p, fault.Wrap(op, err)
 }
 
-// Make signs the grant of a new preview.
-func (p *Previews) Make(g model.PreviewGrant) (model.Receipt, error) {
+// Make signs the grant of a new preview, which does not outlast the caller.
+func (p *Previews) Make(by account.Caller, g model.PreviewGrant) (model.Receipt, error) {
 	const op = "origin/access/preview.Make"
 	var random [16]byte
 	var wallet model.Wallet
 	_, _ = rand.Read(random[:]) // never returns an error
 	_, _ = rand.Read(wallet[:]) // nobody has its key, and it holds nothing
 	id := model.PreviewID(strings.ToLower(base32.StdEncoding.WithPadding(base32.NoPadding).EncodeToString(random[:])))
-	r, err := p.signer.SignPreview(id, wallet, g, time.Now().Add(TTL))
+	now := time.Now().UTC()
+	r, err := p.signer.SignPreview(id, wallet, g, by.Cap(now.Add(TTL)))
+	if err != nil {
+		return r, fault.Wrap(op, err)
+	}
+	made := Preview{ID: id, Video: g.Video, Maker: by.Maker(), CreatedAt: now, ExpiresAt: r.GoodUntil, Login: receipt.PreviewLogin(r), Wallet: wallet}
+	raw, err := json.Marshal(made)
 	if err != nil {
 		return r, fault.Wrap(op, err)
 	}
@@ -68,54 +100,71 @@ func (p *Previews) Make(g model.PreviewGrant) (model.Receipt, error) {
 	defer p.mu.Unlock()
 	p.forgetOld()
 	mine := 0
-	for _, r := range p.all {
-		if r.Preview.Member == g.Member {
+	for _, other := range p.all {
+		if other.By == made.By {
 			mine++
 		}
 	}
 	if mine >= maxPerMember || len(p.all) >= maxPreviews {
 		return r, fault.New(op, fault.TooMany, "too many previews are open: try again in %v", TTL)
 	}
-	p.all[id] = r
+	if err := p.rows.PutTTL([]byte(id), raw, TTL); err != nil {
+		return r, fault.Wrap(op, err)
+	}
+	p.all[id] = made
 	return r, nil
 }
 
 // forgetOld removes previews that are over. Needs mu.
 func (p *Previews) forgetOld() {
 	now := time.Now()
-	for id, r := range p.all {
-		if !now.Before(r.GoodUntil) {
-			delete(p.all, id)
-		}
-	}
+	maps.DeleteFunc(p.all, func(_ model.VideoID, one Preview) bool { return !now.Before(one.ExpiresAt) })
+}
+
+// List returns the open previews, in no order.
+func (p *Previews) List() []Preview {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.forgetOld()
+	return slices.Collect(maps.Values(p.all))
 }
 
 // Video returns the video that a preview shows, NotFound if it is over.
 func (p *Previews) Video(id model.VideoID) (model.VideoID, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	r, ok := p.all[id]
-	if !ok || !time.Now().Before(r.GoodUntil) {
+	one, ok := p.all[id]
+	if !ok || !time.Now().Before(one.ExpiresAt) {
 		return "", fault.New("origin/access/preview.Video", fault.NotFound, "this preview has expired: start a new one")
 	}
-	return r.Preview.Video, nil
+	return one.Video, nil
 }
 
-// End ends the previews of members who are gone, on every edge.
-func (p *Previews) End(ctx context.Context, gone func(member string) bool) error {
-	var over []model.Closing
-	p.mu.Lock()
-	for id, r := range p.all {
-		if gone(r.Preview.Member) {
-			over = append(over, model.Closing{ID: string(receipt.PreviewLogin(r)), Wallet: r.Wallet, Until: r.GoodUntil.Add(time.Hour)})
-			delete(p.all, id)
+// End ends the selected previews on every edge. Those that it fails to end stay listed for the next attempt.
+func (p *Previews) End(ctx context.Context, selected func(Preview) bool) error {
+	const op = "origin/access/preview.End"
+	over := slices.DeleteFunc(p.List(), func(one Preview) bool { return !selected(one) })
+	for batch := range slices.Chunk(over, model.MaxClosings) {
+		closings := make([]model.Closing, len(batch))
+		for i, one := range batch {
+			closings[i] = model.Closing{ID: string(one.Login), Wallet: one.Wallet, Until: one.ExpiresAt.Add(time.Hour)}
 		}
-	}
-	p.mu.Unlock()
-	for some := range slices.Chunk(over, model.MaxClosings) {
-		if err := p.closings.KeepClosings(ctx, some); err != nil {
-			return fault.Wrap("origin/access/preview.End", err)
+		if err := p.closings.KeepClosings(ctx, closings); err != nil {
+			return fault.Wrap(op, err)
+		}
+		for _, one := range batch {
+			if err := p.rows.Delete([]byte(one.ID)); err != nil {
+				return fault.Wrap(op, err)
+			}
+			p.mu.Lock()
+			delete(p.all, one.ID)
+			p.mu.Unlock()
 		}
 	}
 	return nil
+}
+
+// EndOf ends the previews of a video.
+func (p *Previews) EndOf(ctx context.Context, video model.VideoID) error {
+	return p.End(ctx, func(one Preview) bool { return one.Video == video })
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model/gate"
 	"github.com/streamgate/streamgate/internal/net/site"
 	"github.com/streamgate/streamgate/internal/security/ticket"
+	"github.com/streamgate/streamgate/origin/account"
 )
 
 const (
@@ -30,8 +31,9 @@ type SessionRequest struct {
 	Site    model.Site
 	Account string
 	Video   model.VideoID
-	Client  netip.Addr    // where the viewer is; may be invalid
-	Life    time.Duration // 0 for an hour
+	Client  netip.Addr     // where the viewer is; may be invalid
+	Life    time.Duration  // 0 for an hour
+	By      account.Caller // the session does not outlast it
 }
 
 // Session is an open session. HLS and Events have the ticket, so a player needs nothing else.
@@ -70,10 +72,10 @@ func (v *Viewers) Open(ctx context.Context, in SessionRequest) (Session, error) 
 		return Session{}, fault.New(op, fault.Unavailable, "no edge is in the cluster")
 	}
 	now := v.Now()
-	c := ticket.Claims{Video: in.Video, Site: in.Site.Host(), Opened: now, Expires: now.Add(life)}
+	c := ticket.Claims{Video: in.Video, Site: in.Site.Host(), Opened: now, Expires: in.By.Cap(now.Add(life))}
 	r := model.Receipt{Decision: model.Granted, Rule: "public", Video: in.Video, DecidedAt: now}
 	if gate.IsPublic(facts.Gate) {
-		return v.session(c, r, "", facts.Manifest.Number(), edges)
+		return v.session(in, c, r, "", facts.Manifest.Number(), edges)
 	}
 	l, verdict, err := v.choose(ctx, in, facts)
 	if err != nil {
@@ -96,7 +98,7 @@ func (v *Viewers) Open(ctx context.Context, in SessionRequest) (Session, error) 
 	for _, b := range verdict.Blocks {
 		c.AtLeast = append(c.AtLeast, model.BlockRef{Chain: b.Chain, Number: b.Number})
 	}
-	return v.session(c, decided(r, l.Wallet, verdict), l.ID, facts.Manifest.Number(), edges)
+	return v.session(in, c, decided(r, l.Wallet, verdict), l.ID, facts.Manifest.Number(), edges)
 }
 
 // choose returns the first link whose wallet the gate lets in, the newest first. Otherwise, it returns the refusal of
@@ -131,7 +133,7 @@ func (v *Viewers) choose(ctx context.Context, in SessionRequest, facts model.Pub
 	return Link{}, first, v.refuse(ctx, in, facts, all[0].Wallet, first)
 }
 
-func (v *Viewers) session(c ticket.Claims, r model.Receipt, login model.LoginID, file int, edges []model.EdgeChoice) (Session, error) {
+func (v *Viewers) session(in SessionRequest, c ticket.Claims, r model.Receipt, login model.LoginID, file int, edges []model.EdgeChoice) (Session, error) {
 	const op = "origin/access/siteviewer.session"
 	c.Session = model.NewSessionID(login).ForFile(file)
 	t, err := v.Tickets.Seal(c)
@@ -139,6 +141,10 @@ func (v *Viewers) session(c ticket.Claims, r model.Receipt, login model.LoginID,
 		return Session{}, fault.Wrap(op, err)
 	}
 	if r, err = v.Receipts.Sign(r); err != nil {
+		return Session{}, fault.Wrap(op, err)
+	}
+	err = v.keep(Opened{ID: c.Session, Site: in.Site, Account: in.Account, Video: c.Video, Maker: in.By.Maker(), CreatedAt: c.Opened.UTC(), ExpiresAt: c.Expires.UTC()})
+	if err != nil {
 		return Session{}, fault.Wrap(op, err)
 	}
 	base := edges[0].URL

@@ -114,6 +114,7 @@ type Viewers struct {
 	ids    *kv.Bucket // id -> key in links
 	ended  *kv.Bucket // id of an ended link, while its message could be used again
 	wallet *kv.Bucket // wallet, id -> key in links
+	opened *kv.Bucket // session id -> Opened
 	recent *lru.Cache[refused, time.Time]
 }
 
@@ -129,5 +130,5 @@ func New(cfg Config) (*Viewers, error) {
 	}
 	recent, err := lru.New[refused, time.Time](maxRecent)
 	return &Viewers{Config: cfg, links: cfg.DB.Bucket("viewer_links"), ids: cfg.DB.Bucket("viewer_link_ids"), ended: cfg.DB.Bucket("viewer_links_ended"),
-		wallet: cfg.DB.Bucket("viewer_link_wallets"), recent: recent}, fault.Wrap(op, err)
+		wallet: cfg.DB.Bucket("viewer_link_wallets"), opened: cfg.DB.Bucket("viewer_sessions"), recent: recent}, fault.Wrap(op, err)
 }
