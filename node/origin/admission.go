@@ -52,12 +52,17 @@ func (r *role) buildAdmission() (err error) {
 		Files: admission.Files{CA: c.TLS.CA, CAKey: c.CAKey, GossipKeys: c.GossipKey, ClusterSecrets: c.Secret,
 			AdminToken: r.Conf.Origin.AdminTokenFile, Former: admission.FormerFile(c.TLS.Cert), ZoneKey: r.Conf.DNS.KeyFile},
 		Networks: r.Conf.DNS.Networks, Authority: authority,
-		Certs: r.Certs, Audit: r.auditNode, Log: r.Log}, r.rows.Bucket("admission"), nodes{r})
+		Certs: r.Certs, Audit: r.auditNode, Backed: r.backsNode, Log: r.Log}, r.rows.Bucket("admission"), nodes{r})
 	if err != nil {
 		return err
 	}
 	r.parts.AddService("admission", r.admission.Run)
 	return nil
+}
+
+// backsNode reports whether the maker of an invitation may still invite such a node.
+func (r *role) backsNode(i admission.Invitation) bool {
+	return r.accounts.Valid(presentInvitation(i).Maker(), api.ToInviteNode(i.Roles))
 }
 
 // auditNode writes a line about a node that joined or renewed its certificate.
@@ -136,7 +141,18 @@ func (c cluster) RevokeInvitation(ctx context.Context, id string) (api.NodeInvit
 	return presentInvitation(i), err
 }
 
+// Admitted lists the admitted nodes.
+func (c cluster) Admitted() (out []api.AdmittedNode) {
+	if c.admission == nil {
+		return nil
+	}
+	for _, n := range c.admission.Nodes() {
+		out = append(out, api.AdmittedNode{Name: n.Name, Roles: n.Roles, InvitedBy: n.InvitedBy, JoinedAt: time.UnixMilli(n.Claimed.At).UTC()})
+	}
+	return out
+}
+
 func presentInvitation(i admission.Invitation) api.NodeInvitation {
 	return api.NodeInvitation{ID: i.ID, State: i.State(time.Now()), Roles: i.Roles, Region: i.Region,
-		Name: i.Name, CreatedAt: i.CreatedAt, ExpiresAt: i.ExpiresAt, Node: i.Node, Reusable: i.Reusable}
+		Name: i.Name, CreatedAt: i.CreatedAt, ExpiresAt: i.ExpiresAt, Node: i.Node, Reusable: i.Reusable, CreatedBy: i.By, Epoch: i.Epoch}
 }

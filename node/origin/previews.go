@@ -1,12 +1,10 @@
 package origin
 
 import (
+	"cmp"
 	"context"
 	"net/netip"
 	"net/url"
-	"slices"
-
-	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -23,17 +21,21 @@ type previews struct {
 }
 
 // StartPreview makes a grant, and a link to the nearest edge that hands it over.
-func (p previews) StartPreview(ctx context.Context, g model.PreviewGrant, client netip.Addr) (api.Preview, error) {
+func (p previews) StartPreview(ctx context.Context, by account.Caller, g model.PreviewGrant, client netip.Addr) (api.Preview, error) {
 	edges := p.role.edgesFor(ctx, client)
 	if len(edges) == 0 {
 		return api.Preview{}, fault.New("node/origin.StartPreview", fault.Unavailable, "no edge is in the cluster: start one to see the video")
 	}
-	r, err := p.Make(g)
+	r, err := p.Make(by, g)
 	if err != nil {
 		return api.Preview{}, err
 	}
+	// A deletion since the request began may have missed this preview.
+	if _, err := p.role.catalog.Get(ctx, g.Video); err != nil {
+		return api.Preview{}, cmp.Or(p.End(context.WithoutCancel(ctx), func(one preview.Preview) bool { return one.ID == r.Video }), err)
+	}
 	text, err := receipt.PackPreview(r)
-	return api.Preview{URL: edges[0].URL + "/watch/" + string(r.Video) + "?grant=" + url.QueryEscape(text), ExpiresAt: r.GoodUntil}, err
+	return api.Preview{ID: r.Video, URL: edges[0].URL + "/watch/" + string(r.Video) + "?grant=" + url.QueryEscape(text), ExpiresAt: r.GoodUntil}, err
 }
 
 // Facts returns the facts of the video that a preview shows, published or not. No other site may show it.
@@ -45,25 +47,4 @@ func (p previews) Facts(ctx context.Context, id model.VideoID) (model.PublicVide
 	v, err := p.role.posters.Unpublished(ctx, video)
 	v.ID, v.Sites = id, nil
 	return v, err
-}
-
-// endPreviews ends the previews of members and keys that were removed, at any origin, or may no longer change
-// videos.
-func (r *role) endPreviews(ctx context.Context) error {
-	for {
-		changed := r.accounts.Changed()
-		may := map[string]bool{account.AdminCaller().Actor(): true}
-		for _, e := range slices.Concat(r.accounts.List(account.Member), r.accounts.List(account.Key)) {
-			who := e.Caller()
-			may[who.Actor()] = who.May(account.VideosWrite)
-		}
-		if err := r.previews.End(ctx, func(member string) bool { return !may[member] }); err != nil && ctx.Err() == nil {
-			r.Log.Error("previews of removed members were not closed on all edges", zap.Error(err))
-		}
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-changed:
-		}
-	}
 }

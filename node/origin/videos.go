@@ -127,7 +127,14 @@ func (v videos) DropPrevious(ctx context.Context, id model.VideoID) (model.Video
 }
 
 func (v videos) Delete(ctx context.Context, id model.VideoID) error {
-	return v.role.videos.Delete(ctx, id)
+	// Previews end before the deletion, so that a crash leaves none, and after it, for those that began meanwhile.
+	if err := v.role.previews.EndOf(ctx, id); err != nil {
+		return err
+	}
+	if err := v.role.videos.Delete(ctx, id); err != nil {
+		return err
+	}
+	return v.role.previews.EndOf(context.WithoutCancel(ctx), id)
 }
 
 func (v videos) Progress(ctx context.Context, id model.VideoID) (model.Progress, error) {

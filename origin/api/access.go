@@ -31,8 +31,8 @@ func (s *Server) protectFor(r rest.Route, authenticate authenticator) rest.Handl
 			}
 			return err
 		}
-		if !who.May(r.Scope) {
-			return fault.New("origin/api.protect", fault.Forbidden, "%s may not do this: it needs the scope %s", who, r.Scope)
+		if err := needScope(who, r.Scope); err != nil {
+			return err
 		}
 		if who.Test {
 			if err := s.checkTest(r, req); err != nil {
@@ -47,6 +47,14 @@ func (s *Server) protectFor(r rest.Route, authenticate authenticator) rest.Handl
 		}
 		return inner(w, req.WithContext(ctx))
 	}
+}
+
+// needScope fails with Forbidden unless the caller has a scope.
+func needScope(who account.Caller, scope string) error {
+	if !who.May(scope) {
+		return fault.New("origin/api.protect", fault.Forbidden, "%s may not do this: it needs the scope %s", who, scope)
+	}
+	return nil
 }
 
 // authenticator returns who makes a request. It may renew the cookie.

@@ -43,6 +43,8 @@ type Cluster interface {
 	Invitations(ctx context.Context) ([]NodeInvitation, error)
 	// RevokeInvitation ends an invitation. A node that has used it stays in the cluster.
 	RevokeInvitation(ctx context.Context, id string) (NodeInvitation, error)
+	// Admitted lists the nodes that origins have admitted and that can still connect.
+	Admitted() []AdmittedNode
 	// FinishUpgrade permanently ends support for nodes of the first release. Unless force is set,
 	// it fails with Conflict while there may still be such nodes, and names them.
 	FinishUpgrade(ctx context.Context, force bool) (Confirmation, error)

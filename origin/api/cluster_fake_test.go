@@ -15,6 +15,7 @@ import (
 
 // cluster is an api.Cluster that answers from its fields.
 type cluster struct {
+	codes   *nodeCodes // nil for fixed answers
 	nodes   []model.Node
 	verdict model.Verdict
 	faults  []model.GateFault // what watchers find wrong with every gate
@@ -100,14 +101,25 @@ func (c cluster) Invite(_ context.Context, v api.NodeInvite) (api.NodeInvitation
 	if len(v.Roles) == 0 {
 		return api.NodeInvitation{}, fault.At("test", fault.Invalid, "roles", "missing")
 	}
+	if c.codes != nil {
+		return c.codes.add(v), nil
+	}
 	return api.NodeInvitation{ID: "i1", State: "open", Roles: v.Roles, Region: v.Region, ExpiresAt: time.Unix(0, 0).Add(v.TTL), Code: "sgjoin"}, nil
 }
 
 func (c cluster) Invitations(context.Context) ([]api.NodeInvitation, error) {
+	if c.codes != nil {
+		return c.codes.list(), nil
+	}
 	return []api.NodeInvitation{{ID: "i1", State: "used", Roles: []model.Role{model.EdgeRole}, Node: "edge-1"}}, nil
 }
 
+func (cluster) Admitted() []api.AdmittedNode { return nil }
+
 func (c cluster) RevokeInvitation(_ context.Context, id string) (api.NodeInvitation, error) {
+	if c.codes != nil {
+		return c.codes.revoke(id), nil
+	}
 	if id != "i1" {
 		return api.NodeInvitation{}, fault.New("test", fault.NotFound, "no invitation %q", id)
 	}

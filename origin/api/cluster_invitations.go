@@ -3,6 +3,8 @@ package api
 import (
 	"net/http"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -23,6 +25,41 @@ type NodeInvitation struct {
 	Node      model.NodeName `json:"node,omitempty"` // that used it
 	Code      string         `json:"code,omitempty"` // only in the answer to its creation
 	Reusable  bool           `json:"reusable"`
+	CreatedBy string         `json:"created_by,omitempty"`
+	Epoch     int64          `json:"-"` // as in account.Maker
+}
+
+// Maker returns who made the invitation.
+func (i NodeInvitation) Maker() account.Maker { return account.Maker{By: i.CreatedBy, Epoch: i.Epoch} }
+
+// AdmittedNode is a node that an origin has admitted.
+type AdmittedNode struct {
+	Name      model.NodeName
+	Roles     []model.Role
+	InvitedBy string // empty if unknown
+	JoinedAt  time.Time
+}
+
+// ToInviteNode returns what it takes to invite a node with these roles. An origin gets the admin token, so it takes
+// as much as inviting an owner.
+func ToInviteNode(roles []model.Role) account.Need {
+	if slices.Contains(roles, model.OriginRole) {
+		return account.ToAdmit(account.Owner.Scopes()...)
+	}
+	return account.ToAdmit(account.NodesWrite)
+}
+
+// joinNames writes a list with commas.
+func joinNames[T ~string](names []T) string {
+	out := make([]string, len(names))
+	for i, n := range names {
+		out[i] = string(n)
+	}
+	return strings.Join(out, ",")
+}
+
+func noteNodeInvitation(r *http.Request, i NodeInvitation) {
+	noteDetail(r, map[string]string{"invitation": i.ID, "roles": joinNames(i.Roles), "reusable": strconv.FormatBool(i.Reusable)})
 }
 
 // NodeInvite says what a new invitation allows.
@@ -33,6 +70,9 @@ type NodeInvite struct {
 	TTL    time.Duration // 0 for the default
 	// Reusable lets any number of machines use the code, which only transcode.
 	Reusable bool
+	By       string // By and Epoch are its account.Maker
+	Epoch    int64
+	NotAfter time.Time // when its maker expires, zero for never
 }
 
 // inviteNode answers POST /v1/node_invitations {roles, region, name, expires_in, reusable}.
@@ -49,10 +89,14 @@ func (s *Server) inviteNode(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if slices.Contains(in.Roles, model.OriginRole) && !Caller(r.Context()).May(account.PeopleWrite) {
-		return fault.At(op, fault.Forbidden, "/roles", "an origin holds all keys and accounts, so only an owner can invite one")
+	who, scopes := Caller(r.Context()), ToInviteNode(in.Roles).Scopes
+	if slices.ContainsFunc(scopes, func(scope string) bool { return !who.May(scope) }) {
+		return fault.At(op, fault.Forbidden, "/roles", "an origin holds all keys and accounts, so only an owner, or a key with all scopes, can invite one")
 	}
-	v := NodeInvite{Roles: in.Roles, Region: in.Region, Name: in.Name, Reusable: in.Reusable}
+	if err := who.MayAdmit("/roles", scopes...); err != nil {
+		return err
+	}
+	v := NodeInvite{Roles: in.Roles, Region: in.Region, Name: in.Name, Reusable: in.Reusable, By: who.Actor(), Epoch: who.Maker().Epoch, NotAfter: who.ExpiresAt}
 	if in.ExpiresIn != "" {
 		if v.TTL, err = time.ParseDuration(in.ExpiresIn); err != nil || v.TTL <= 0 {
 			return fault.At(op, fault.Invalid, "/expires_in", "%.40q: want a duration, such as 1h", in.ExpiresIn)
@@ -62,6 +106,7 @@ func (s *Server) inviteNode(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	noteNodeInvitation(r, out)
 	return rest.Send(w, http.StatusCreated, out)
 }
 
@@ -80,5 +125,6 @@ func (s *Server) revokeNodeInvitation(w http.ResponseWriter, r *http.Request) er
 	if err != nil {
 		return err
 	}
+	noteNodeInvitation(r, out)
 	return rest.Send(w, http.StatusOK, out)
 }

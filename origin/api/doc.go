@@ -12,7 +12,7 @@
 //	archives*  export and import of videos
 //	gates*     a video's gate; explaining, deciding, describing and counting; contract lookup
 //	chains*    chains, contracts, holders, tokens, passes, sales
-//	people*    login, members, invitations, API keys
+//	people*    login, members, invitations, API keys; the list of everything that grants access
 //	viewers*   wallet links and sessions for viewers on customers' sites
 //	cluster*   nodes, node invitations, DNS, jobs, gossip keys, upgrades
 //	events*    the event stream, activity, webhooks, the audit log

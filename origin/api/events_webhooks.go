@@ -3,7 +3,12 @@ package api
 import (
 	"context"
 	"net/http"
+	"net/url"
+	"slices"
+	"strings"
 
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/events/webhook"
 	"github.com/streamgate/streamgate/origin/rest"
 )
@@ -17,27 +22,100 @@ type Webhooks interface {
 	Get(id string) (webhook.Webhook, error)
 	Change(id string, c webhook.Change) (webhook.Webhook, error)
 	Delete(id string) error
+	// RotateSecret returns the new secret. The old one signs too, for a day.
+	RotateSecret(id string) (w webhook.Webhook, secret string, err error)
 	Deliveries(id string, size int, token string) (page []webhook.Delivery, next string, err error)
 	// Resend and Test send an event now and return the receiver's answer.
 	Resend(ctx context.Context, id, event string) (webhook.Delivery, error)
 	Test(ctx context.Context, id string) (webhook.Delivery, error)
 }
 
-// createWebhook answers POST /v1/webhooks. Only this answer has the secret.
+// webhookWithSecret is the answer that creates a secret, which cannot be read again.
+type webhookWithSecret struct {
+	webhook.Webhook
+	Secret string `json:"secret"`
+}
+
+// mayReadEvents fails unless the caller may read the events that a webhook gets. sessions:read covers all events,
+// and videos:read those that are only about videos.
+func mayReadEvents(who account.Caller, h webhook.Webhook) error {
+	aboutViewers := len(h.Types) == 0 || slices.ContainsFunc(h.Types, func(t model.EventType) bool {
+		subject, _, _ := strings.Cut(string(t), ".")
+		return !slices.Contains([]string{"video", "upload", "gate"}, subject)
+	})
+	if aboutViewers || who.May(account.SessionsRead) {
+		return needScope(who, account.SessionsRead)
+	}
+	return needScope(who, account.VideosRead)
+}
+
+// webhookAuthor returns the caller as the author of a change.
+func webhookAuthor(r *http.Request) webhook.Author {
+	who := Caller(r.Context())
+	return webhook.Author{Actor: who.Actor(), ExpiresAt: who.ExpiresAt, Allow: func(was, next webhook.Webhook) error {
+		noteWebhook(r, next)
+		if was.URL != "" {
+			if err := mayReadEvents(who, was); err != nil {
+				return err
+			}
+		}
+		if next.Extends(was) || next.Enabled && !was.Enabled {
+			if err := who.MayAdmit("", account.PeopleWrite); err != nil {
+				return err
+			}
+		}
+		return mayReadEvents(who, next)
+	}}
+}
+
+// noteWebhook adds a webhook to the audit line. Its address has no user or query, which often hold credentials.
+func noteWebhook(r *http.Request, h webhook.Webhook) {
+	detail := map[string]string{"webhook": h.ID, "types": joinNames(h.Types)}
+	if u, err := url.Parse(h.URL); err == nil {
+		detail["url"] = (&url.URL{Scheme: u.Scheme, Host: u.Host, Path: u.Path}).String()
+	}
+	noteDetail(r, detail)
+}
+
+// readableWebhook returns the id of the request's webhook if the caller may read its events.
+func (s *Server) readableWebhook(r *http.Request) (string, error) {
+	h, err := s.Webhooks.Get(r.PathValue("webhook"))
+	if err != nil {
+		return "", err
+	}
+	noteWebhook(r, h)
+	return h.ID, mayReadEvents(Caller(r.Context()), h)
+}
+
+// createWebhook answers POST /v1/webhooks.
 func (s *Server) createWebhook(w http.ResponseWriter, r *http.Request) error {
 	var in webhook.Change
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return err
 	}
+	in.By = webhookAuthor(r)
 	made, secret, err := s.Webhooks.Create(in)
 	if err != nil {
 		return err
 	}
 	w.Header().Set("Location", "/v1/webhooks/"+made.ID)
-	return rest.Send(w, http.StatusCreated, struct {
-		webhook.Webhook
-		Secret string `json:"secret"`
-	}{made, secret})
+	return rest.Send(w, http.StatusCreated, webhookWithSecret{made, secret})
+}
+
+// rotateWebhookSecret answers POST /v1/webhooks/{webhook}:rotateSecret.
+func (s *Server) rotateWebhookSecret(w http.ResponseWriter, r *http.Request) error {
+	id, err := s.readableWebhook(r)
+	if err == nil {
+		err = Caller(r.Context()).MayAdmit("", account.PeopleWrite) // the secret lets its holder forge events
+	}
+	if err != nil {
+		return err
+	}
+	h, secret, err := s.Webhooks.RotateSecret(id)
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, webhookWithSecret{h, secret})
 }
 
 func (s *Server) webhooks(w http.ResponseWriter, r *http.Request) error {
@@ -57,6 +135,7 @@ func (s *Server) patchWebhook(w http.ResponseWriter, r *http.Request) error {
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return err
 	}
+	in.By = webhookAuthor(r)
 	h, err := s.Webhooks.Change(r.PathValue("webhook"), in)
 	if err != nil {
 		return err
@@ -65,6 +144,9 @@ func (s *Server) patchWebhook(w http.ResponseWriter, r *http.Request) error {
 }
 
 func (s *Server) deleteWebhook(w http.ResponseWriter, r *http.Request) error {
+	if h, err := s.Webhooks.Get(r.PathValue("webhook")); err == nil {
+		noteWebhook(r, h)
+	}
 	return noContent(w, s.Webhooks.Delete(r.PathValue("webhook")))
 }
 
@@ -74,7 +156,11 @@ func (s *Server) deliveries(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	page, next, err := s.Webhooks.Deliveries(r.PathValue("webhook"), size, token)
+	id, err := s.readableWebhook(r)
+	if err != nil {
+		return err
+	}
+	page, next, err := s.Webhooks.Deliveries(id, size, token)
 	if err != nil {
 		return err
 	}
@@ -82,7 +168,11 @@ func (s *Server) deliveries(w http.ResponseWriter, r *http.Request) error {
 }
 
 func (s *Server) resendDelivery(w http.ResponseWriter, r *http.Request) error {
-	d, err := s.Webhooks.Resend(r.Context(), r.PathValue("webhook"), r.PathValue("delivery"))
+	id, err := s.readableWebhook(r)
+	if err != nil {
+		return err
+	}
+	d, err := s.Webhooks.Resend(r.Context(), id, r.PathValue("delivery"))
 	if err != nil {
 		return err
 	}
@@ -90,7 +180,11 @@ func (s *Server) resendDelivery(w http.ResponseWriter, r *http.Request) error {
 }
 
 func (s *Server) testWebhook(w http.ResponseWriter, r *http.Request) error {
-	d, err := s.Webhooks.Test(r.Context(), r.PathValue("webhook"))
+	id, err := s.readableWebhook(r)
+	if err != nil {
+		return err
+	}
+	d, err := s.Webhooks.Test(r.Context(), id)
 	if err != nil {
 		return err
 	}

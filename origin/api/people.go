@@ -92,6 +92,10 @@ func (s *Server) patchMember(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	noteDetail(r, map[string]string{"member": e.ID, "member_name": e.Name, "role": string(e.Role)})
+	if in.Role != nil {
+		s.endLapsedNow(r.Context())
+		linkGrants(w, e)
+	}
 	return rest.Send(w, http.StatusOK, presentMember(e))
 }
 
@@ -127,6 +131,10 @@ func (s *Server) remove(kind account.Kind) rest.Handler {
 			return err
 		}
 		noteDetail(r, map[string]string{string(kind): e.ID, string(kind) + "_name": e.Name})
+		if kind != account.Invitation {
+			s.endLapsedNow(r.Context())
+			linkGrants(w, e)
+		}
 		w.WriteHeader(http.StatusNoContent)
 		return nil
 	}

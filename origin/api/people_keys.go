@@ -22,16 +22,17 @@ type key struct {
 	CreatedBy  string     `json:"created_by"`
 	ExpiresAt  *time.Time `json:"expires_at"`   // null for never
 	LastUsedAt *time.Time `json:"last_used_at"` // null for never
+	Restricted bool       `json:"restricted,omitempty"`
 }
 
-func presentKey(e account.Entry) key {
+func (s *Server) presentKey(e account.Entry) key {
 	return key{ID: e.ID, Name: e.Name, Scopes: e.Scopes, Test: e.Test, Site: e.Site, CreatedAt: e.CreatedAt, CreatedBy: e.By,
-		ExpiresAt: orNull(e.ExpiresAt), LastUsedAt: orNull(e.LastUsed())}
+		ExpiresAt: orNull(e.ExpiresAt), LastUsedAt: orNull(e.LastUsed()), Restricted: s.Accounts.Restricted(e)}
 }
 
 // keys answers GET /v1/keys with the keys that work.
 func (s *Server) keys(w http.ResponseWriter, r *http.Request) error {
-	return listEntries(w, r, "keys", s.Accounts.List(account.Key), presentKey)
+	return listEntries(w, r, "keys", s.Accounts.List(account.Key), s.presentKey)
 }
 
 // createKey answers POST /v1/keys {name, scopes, expires_in?, test?}.
@@ -60,8 +61,8 @@ func (s *Server) createKey(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	noteDetail(r, map[string]string{"key": e.ID, "key_name": e.Name})
-	out := presentKey(e)
+	noteDetail(r, map[string]string{"key": e.ID, "key_name": e.Name, "scopes": joinNames(e.Scopes)})
+	out := s.presentKey(e)
 	out.Secret = secret
 	return rest.Send(w, http.StatusCreated, out)
 }

@@ -123,7 +123,8 @@ func (s *Server) loginByLink(w http.ResponseWriter, r *http.Request) error {
 
 // signedIn writes the audit line, sets the cookie, and answers with the caller.
 func (s *Server) signedIn(w http.ResponseWriter, r *http.Request, who account.Caller, cookie, action string) error {
-	done := s.audited(action, func(w http.ResponseWriter, _ *http.Request) error {
+	done := s.audited(action, func(w http.ResponseWriter, r *http.Request) error {
+		noteDetail(r, map[string]string{"studio_session": account.LoginID(cookie)})
 		http.SetCookie(w, sessionCookie(cookie))
 		return rest.Send(w, http.StatusOK, who)
 	})
@@ -165,10 +166,13 @@ func (s *Server) makeLoginLink(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	id := account.LoginID(code)
+	noteDetail(r, map[string]string{"login_link": id})
 	return rest.Send(w, http.StatusCreated, struct {
+		ID        string    `json:"id"`
 		URL       string    `json:"url"`
 		ExpiresAt time.Time `json:"expires_at"`
-	}{s.pageURL(r) + "#login=" + code, until})
+	}{id, s.pageURL(r) + "#login=" + code, until})
 }
 
 // pageURL is the address of the studio.

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"context"
 	"encoding/base64"
 	"encoding/json"
 	"net/http"
@@ -23,6 +24,13 @@ const (
 	// uploadsPath is the path of the tus server.
 	uploadsPath = "/v1/uploads"
 )
+
+// Uploads is the tus server; *upload.Server implements it.
+type Uploads interface {
+	http.Handler
+	// Cancel ends a video's unfinished uploads by one creator.
+	Cancel(ctx context.Context, video model.VideoID, creator string) error
+}
 
 // makeUploadLink answers POST /v1/upload_links {title, gate?, max_bytes?, expires_in?, origin?}. It
 // creates the video, to which the link then sends the file.
@@ -71,16 +79,18 @@ func (s *Server) makeUploadLink(w http.ResponseWriter, r *http.Request) error {
 	}
 	noteVideo(r, v.ID)
 	link.Video = v.ID
-	link, secret, err := s.Accounts.AddLink(link, life)
+	link, secret, err := s.Accounts.AddLink(Caller(r.Context()), link, life)
 	if err != nil {
 		return err
 	}
+	noteDetail(r, map[string]string{"upload_link": link.ID, "site": link.Site})
 	return rest.Send(w, http.StatusCreated, struct {
+		ID        string        `json:"id"`
 		URL       string        `json:"url"`
 		Video     model.VideoID `json:"video"`
 		ExpiresAt time.Time     `json:"expires_at"`
 		Warnings  []warning     `json:"warnings,omitempty"`
-	}{strings.TrimSuffix(s.pageURL(r), "/") + uploadsPath + "?" + linkParam + "=" + secret, v.ID, link.Until, warnings})
+	}{link.ID, strings.TrimSuffix(s.pageURL(r), "/") + uploadsPath + "?" + linkParam + "=" + secret, v.ID, link.Until, warnings})
 }
 
 // viaLink applies the rules of an upload link to a creation: the video and the size are fixed, and

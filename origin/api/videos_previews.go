@@ -10,6 +10,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/gate"
 	"github.com/streamgate/streamgate/internal/security/receipt"
+	"github.com/streamgate/streamgate/origin/access/preview"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
@@ -17,13 +19,17 @@ import (
 type Previews interface {
 	// StartPreview returns the link to a preview at an edge near the client. It fails with Unavailable if no edge can
 	// show it.
-	StartPreview(ctx context.Context, g model.PreviewGrant, client netip.Addr) (Preview, error)
+	StartPreview(ctx context.Context, by account.Caller, g model.PreviewGrant, client netip.Addr) (Preview, error)
+	List() []preview.Preview
+	// End ends the selected previews on every edge.
+	End(ctx context.Context, selected func(preview.Preview) bool) error
 }
 
 // Preview is the link to a preview. It works once, in the browser that asked for it.
 type Preview struct {
-	URL       string    `json:"url"`
-	ExpiresAt time.Time `json:"expires_at"` // of the preview itself
+	ID        model.VideoID `json:"id"`
+	URL       string        `json:"url"`
+	ExpiresAt time.Time     `json:"expires_at"` // of the preview itself
 }
 
 // startPreview answers POST /v1/videos/{video}/previews {as}.
@@ -53,9 +59,13 @@ func (s *Server) startPreview(w http.ResponseWriter, r *http.Request) error {
 		return fault.At(op, fault.Conflict, "/as", "everybody may watch this video, so nobody is refused or cut off")
 	}
 	client, _ := netip.ParseAddrPort(r.RemoteAddr) // without it, any edge will do
-	p, err := s.Previews.StartPreview(r.Context(), model.PreviewGrant{Video: id, Member: Caller(r.Context()).Actor(), As: in.As, Browser: receipt.BrowserOf(r.Header)}, client.Addr())
+	p, err := s.Previews.StartPreview(r.Context(), Caller(r.Context()), model.PreviewGrant{Video: id, Member: Caller(r.Context()).Actor(), As: in.As, Browser: receipt.BrowserOf(r.Header)}, client.Addr())
+	if err == nil {
+		err = s.confirm(r.Context(), account.VideosWrite)
+	}
 	if err != nil {
 		return err
 	}
+	noteDetail(r, map[string]string{"preview": string(p.ID)})
 	return rest.Send(w, http.StatusCreated, p)
 }

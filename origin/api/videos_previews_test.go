@@ -4,16 +4,31 @@ import (
 	"context"
 	"net/netip"
 	"testing"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/origin/access/preview"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/api"
 )
 
 // previewer is an api.Previews whose links name what was asked for.
-type previewer struct{}
+type previewer struct{ *preview.Previews }
 
-func (previewer) StartPreview(_ context.Context, g model.PreviewGrant, _ netip.Addr) (api.Preview, error) {
-	return api.Preview{URL: "https://edge/" + string(g.Video) + "/" + string(g.As) + "/" + g.Member + "/" + g.Browser}, nil
+func (p previewer) StartPreview(_ context.Context, by account.Caller, g model.PreviewGrant, _ netip.Addr) (api.Preview, error) {
+	r, err := p.Make(by, g)
+	return api.Preview{ID: r.Video, ExpiresAt: r.GoodUntil, URL: "https://edge/" + string(g.Video) + "/" + string(g.As) + "/" + g.Member + "/" + g.Browser}, err
+}
+
+func (previewer) SignPreview(id model.VideoID, _ model.Wallet, _ model.PreviewGrant, until time.Time) (model.Receipt, error) {
+	return model.Receipt{Video: id, GoodUntil: until, Signature: string(id)}, nil
+}
+
+func (w *origin) previews(db *kv.DB) previewer {
+	p, err := preview.Open(db, previewer{}, w.catalog)
+	must(w.t, err)
+	return previewer{p}
 }
 
 func TestPreviewsNeedAReadyVideoWithAGate(t *testing.T) {

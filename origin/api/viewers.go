@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/net/site"
 	"github.com/streamgate/streamgate/internal/obs"
 	"github.com/streamgate/streamgate/origin/access/siteviewer"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
@@ -172,7 +173,7 @@ func (s *Server) openViewerSession(w http.ResponseWriter, r *http.Request) error
 	if err != nil {
 		return err
 	}
-	visit := siteviewer.SessionRequest{Site: at, Account: in.ExternalID, Video: in.Video}
+	visit := siteviewer.SessionRequest{Site: at, Account: in.ExternalID, Video: in.Video, By: Caller(r.Context())}
 	if visit.Life, err = lifetime(in.ExpiresIn); err != nil {
 		return err
 	}
@@ -185,6 +186,9 @@ func (s *Server) openViewerSession(w http.ResponseWriter, r *http.Request) error
 		p.Request = obs.RequestID(r.Context())
 		fault.WriteProblemWith(w, p.Status, p)
 		return nil
+	}
+	if err == nil {
+		err = s.confirm(r.Context(), account.ViewersWrite)
 	}
 	if err != nil {
 		return err

@@ -40,7 +40,9 @@ type NodeInvitation struct {
 	// Code for `streamgate join`. Only in the answer to the request that made the invitation.
 	Code *string `protobuf:"bytes,9,opt,name=code,proto3,oneof" json:"code,omitempty"`
 	// Any number of machines can use the code.
-	Reusable      bool `protobuf:"varint,10,opt,name=reusable,proto3" json:"reusable,omitempty"`
+	Reusable bool `protobuf:"varint,10,opt,name=reusable,proto3" json:"reusable,omitempty"`
+	// Who created it, in the form of actor in the audit log.
+	CreatedBy     *string `protobuf:"bytes,11,opt,name=created_by,json=createdBy,proto3,oneof" json:"created_by,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -143,6 +145,13 @@ func (x *NodeInvitation) GetReusable() bool {
 		return x.Reusable
 	}
 	return false
+}
+
+func (x *NodeInvitation) GetCreatedBy() string {
+	if x != nil && x.CreatedBy != nil {
+		return *x.CreatedBy
+	}
+	return ""
 }
 
 // A node that has not applied a change yet.
@@ -1029,7 +1038,7 @@ var File_streamgate_api_v1_cluster_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_cluster_proto_rawDesc = "" +
 	"\n" +
-	"\x1fstreamgate/api/v1/cluster.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x9d\x03\n" +
+	"\x1fstreamgate/api/v1/cluster.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xd0\x03\n" +
 	"\x0eNodeInvitation\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x125\n" +
 	"\x05state\x18\x02 \x01(\tB\x1f\x8a\xe7\x18\x1b\x12\x19open used revoked expiredR\x05state\x12$\n" +
@@ -1045,11 +1054,14 @@ const file_streamgate_api_v1_cluster_proto_rawDesc = "" +
 	"\x04node\x18\b \x01(\tH\x02R\x04node\x88\x01\x01\x12\x17\n" +
 	"\x04code\x18\t \x01(\tH\x03R\x04code\x88\x01\x01\x12\x1a\n" +
 	"\breusable\x18\n" +
-	" \x01(\bR\breusableB\t\n" +
+	" \x01(\bR\breusable\x12\"\n" +
+	"\n" +
+	"created_by\x18\v \x01(\tH\x04R\tcreatedBy\x88\x01\x01B\t\n" +
 	"\a_regionB\a\n" +
 	"\x05_nameB\a\n" +
 	"\x05_nodeB\a\n" +
-	"\x05_code\"9\n" +
+	"\x05_codeB\r\n" +
+	"\v_created_by\"9\n" +
 	"\vPendingNode\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\tR\x04node\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\"f\n" +

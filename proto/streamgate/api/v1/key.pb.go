@@ -43,7 +43,9 @@ type Key struct {
 	// Accurate to 5 minutes. Null if never.
 	LastUsedAt *timestamppb.Timestamp `protobuf:"bytes,9,opt,name=last_used_at,json=lastUsedAt,proto3" json:"last_used_at,omitempty"`
 	// The site whose viewers the key acts for.
-	Site          *string `protobuf:"bytes,10,opt,name=site,proto3,oneof" json:"site,omitempty"`
+	Site *string `protobuf:"bytes,10,opt,name=site,proto3,oneof" json:"site,omitempty"`
+	// True if it cannot let people or machines in, because whoever made it was removed, demoted or revoked.
+	Restricted    *bool `protobuf:"varint,11,opt,name=restricted,proto3,oneof" json:"restricted,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -146,6 +148,13 @@ func (x *Key) GetSite() string {
 		return *x.Site
 	}
 	return ""
+}
+
+func (x *Key) GetRestricted() bool {
+	if x != nil && x.Restricted != nil {
+		return *x.Restricted
+	}
+	return false
 }
 
 type ListKeysRequest struct {
@@ -266,7 +275,7 @@ type CreateKeyRequest struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Name   string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	Scopes []string               `protobuf:"bytes,2,rep,name=scopes,proto3" json:"scopes,omitempty"`
-	// Never if missing.
+	// Never if missing. A key that expires cannot make one that lasts longer.
 	ExpiresIn string `protobuf:"bytes,3,opt,name=expires_in,json=expiresIn,proto3" json:"expires_in,omitempty"`
 	// Make a test key.
 	Test bool `protobuf:"varint,4,opt,name=test,proto3" json:"test,omitempty"`
@@ -389,7 +398,7 @@ var File_streamgate_api_v1_key_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_key_proto_rawDesc = "" +
 	"\n" +
-	"\x1bstreamgate/api/v1/key.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x8f\x03\n" +
+	"\x1bstreamgate/api/v1/key.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xc3\x03\n" +
 	"\x03Key\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1b\n" +
@@ -406,9 +415,13 @@ const file_streamgate_api_v1_key_proto_rawDesc = "" +
 	"\flast_used_at\x18\t \x01(\v2\x1a.google.protobuf.TimestampB\x06\x8a\xe7\x18\x02p\x01R\n" +
 	"lastUsedAt\x12\x17\n" +
 	"\x04site\x18\n" +
-	" \x01(\tH\x01R\x04site\x88\x01\x01B\t\n" +
+	" \x01(\tH\x01R\x04site\x88\x01\x01\x12#\n" +
+	"\n" +
+	"restricted\x18\v \x01(\bH\x02R\n" +
+	"restricted\x88\x01\x01B\t\n" +
 	"\a_secretB\a\n" +
-	"\x05_site\"\xb0\x01\n" +
+	"\x05_siteB\r\n" +
+	"\v_restricted\"\xb0\x01\n" +
 	"\x0fListKeysRequest\x12+\n" +
 	"\tpage_size\x18\x01 \x01(\x05B\x0e\x8a\xe7\x18\n" +
 	"\n" +
@@ -433,13 +446,14 @@ const file_streamgate_api_v1_key_proto_rawDesc = "" +
 	"\x04test\x18\x04 \x01(\bR\x04test\x12\x12\n" +
 	"\x04site\x18\x05 \x01(\tR\x04site\"!\n" +
 	"\rEndKeyRequest\x12\x10\n" +
-	"\x03key\x18\x01 \x01(\tR\x03key2\xfa\x02\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key2\xa4\x03\n" +
 	"\n" +
 	"KeyService\x12e\n" +
 	"\bListKeys\x12\".streamgate.api.v1.ListKeysRequest\x1a#.streamgate.api.v1.ListKeysResponse\"\x10\x82\xd3\xe4\x93\x02\n" +
 	"\x12\b/v1/keys\x12\x80\x01\n" +
-	"\tCreateKey\x12#.streamgate.api.v1.CreateKeyRequest\x1a\x16.streamgate.api.v1.Key\"6\x8a\xe7\x18\x1f\b\xc9\x01\x12\x18The key with its secret. \x01\x82\xd3\xe4\x93\x02\r:\x01*\"\b/v1/keys\x12x\n" +
-	"\x06EndKey\x12 .streamgate.api.v1.EndKeyRequest\x1a\x16.google.protobuf.Empty\"4\x8a\xe7\x18\x1a\x12\x18The key no longer works.\x82\xd3\xe4\x93\x02\x10*\x0e/v1/keys/{key}\x1a\b\x8a\xe7\x18\x04keysB\xf8\x01\x8a\xe7\x18\xb3\x01\n" +
+	"\tCreateKey\x12#.streamgate.api.v1.CreateKeyRequest\x1a\x16.streamgate.api.v1.Key\"6\x8a\xe7\x18\x1f\b\xc9\x01\x12\x18The key with its secret. \x01\x82\xd3\xe4\x93\x02\r:\x01*\"\b/v1/keys\x12\xa1\x01\n" +
+	"\x06EndKey\x12 .streamgate.api.v1.EndKeyRequest\x1a\x16.google.protobuf.Empty\"]\x8a\xe7\x18C\x12\x18The key no longer works.*'\n" +
+	"\x04Link\x12\x1fURL of the list of what remains\x82\xd3\xe4\x93\x02\x10*\x0e/v1/keys/{key}\x1a\b\x8a\xe7\x18\x04keysB\xf8\x01\x8a\xe7\x18\xb3\x01\n" +
 	"\x05Scope\x12*A scope that ends in :write includes :read\x1a~\x12|videos:read videos:write sessions:read people:read people:write nodes:read nodes:write audit:read viewers:read viewers:writeZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (

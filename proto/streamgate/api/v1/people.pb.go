@@ -896,6 +896,7 @@ type LoginLink struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Url           string                 `protobuf:"bytes,1,opt,name=url,proto3" json:"url,omitempty"`
 	ExpiresAt     *timestamppb.Timestamp `protobuf:"bytes,2,opt,name=expires_at,json=expiresAt,proto3" json:"expires_at,omitempty"`
+	Id            string                 `protobuf:"bytes,3,opt,name=id,proto3" json:"id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -942,6 +943,13 @@ func (x *LoginLink) GetExpiresAt() *timestamppb.Timestamp {
 		return x.ExpiresAt
 	}
 	return nil
+}
+
+func (x *LoginLink) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
 }
 
 var File_streamgate_api_v1_people_proto protoreflect.FileDescriptor
@@ -1053,17 +1061,19 @@ const file_streamgate_api_v1_people_proto_rawDesc = "" +
 	"\n" +
 	"invitation\x18\x01 \x01(\tR\n" +
 	"invitation\"\x18\n" +
-	"\x16CreateLoginLinkRequest\"X\n" +
+	"\x16CreateLoginLinkRequest\"h\n" +
 	"\tLoginLink\x12\x10\n" +
 	"\x03url\x18\x01 \x01(\tR\x03url\x129\n" +
 	"\n" +
-	"expires_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt2\xda\b\n" +
+	"expires_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt\x12\x0e\n" +
+	"\x02id\x18\x03 \x01(\tR\x02id2\x83\t\n" +
 	"\rPeopleService\x12k\n" +
 	"\tGetCaller\x12#.streamgate.api.v1.GetCallerRequest\x1a\x19.streamgate.api.v1.Caller\"\x1e\x8a\xe7\x18\b\x1a\x06whoami\x82\xd3\xe4\x93\x02\f\x12\n" +
 	"/v1/whoami\x12q\n" +
 	"\vListMembers\x12%.streamgate.api.v1.ListMembersRequest\x1a&.streamgate.api.v1.ListMembersResponse\"\x13\x82\xd3\xe4\x93\x02\r\x12\v/v1/members\x12x\n" +
-	"\fUpdateMember\x12&.streamgate.api.v1.UpdateMemberRequest\x1a\x19.streamgate.api.v1.Member\"%\x82\xd3\xe4\x93\x02\x1f:\achanges2\x14/v1/members/{member}\x12\x96\x01\n" +
-	"\fRemoveMember\x12&.streamgate.api.v1.RemoveMemberRequest\x1a\x16.google.protobuf.Empty\"F\x8a\xe7\x18&\x12$The member is signed out everywhere.\x82\xd3\xe4\x93\x02\x16*\x14/v1/members/{member}\x12\x81\x01\n" +
+	"\fUpdateMember\x12&.streamgate.api.v1.UpdateMemberRequest\x1a\x19.streamgate.api.v1.Member\"%\x82\xd3\xe4\x93\x02\x1f:\achanges2\x14/v1/members/{member}\x12\xbf\x01\n" +
+	"\fRemoveMember\x12&.streamgate.api.v1.RemoveMemberRequest\x1a\x16.google.protobuf.Empty\"o\x8a\xe7\x18O\x12$The member is signed out everywhere.*'\n" +
+	"\x04Link\x12\x1fURL of the list of what remains\x82\xd3\xe4\x93\x02\x16*\x14/v1/members/{member}\x12\x81\x01\n" +
 	"\x0fListInvitations\x12).streamgate.api.v1.ListInvitationsRequest\x1a*.streamgate.api.v1.ListInvitationsResponse\"\x17\x82\xd3\xe4\x93\x02\x11\x12\x0f/v1/invitations\x12\xa0\x01\n" +
 	"\x10CreateInvitation\x12*.streamgate.api.v1.CreateInvitationRequest\x1a\x1d.streamgate.api.v1.Invitation\"A\x8a\xe7\x18#\b\xc9\x01\x12\x1cThe invitation with its URL. \x01\x82\xd3\xe4\x93\x02\x14:\x01*\"\x0f/v1/invitations\x12\xa1\x01\n" +
 	"\x10RevokeInvitation\x12*.streamgate.api.v1.RevokeInvitationRequest\x1a\x16.google.protobuf.Empty\"I\x8a\xe7\x18!\x12\x1fThe invitation no longer works.\x82\xd3\xe4\x93\x02\x1e*\x1c/v1/invitations/{invitation}\x12\x7f\n" +

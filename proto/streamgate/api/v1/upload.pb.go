@@ -227,6 +227,7 @@ type UploadLink struct {
 	Video         string                 `protobuf:"bytes,2,opt,name=video,proto3" json:"video,omitempty"`
 	ExpiresAt     *timestamppb.Timestamp `protobuf:"bytes,3,opt,name=expires_at,json=expiresAt,proto3" json:"expires_at,omitempty"`
 	Warnings      []*Warning             `protobuf:"bytes,4,rep,name=warnings,proto3" json:"warnings,omitempty"`
+	Id            string                 `protobuf:"bytes,5,opt,name=id,proto3" json:"id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -287,6 +288,13 @@ func (x *UploadLink) GetWarnings() []*Warning {
 		return x.Warnings
 	}
 	return nil
+}
+
+func (x *UploadLink) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
 }
 
 // Whether a file will be accepted.
@@ -651,14 +659,15 @@ const file_streamgate_api_v1_upload_proto_rawDesc = "" +
 	"expires_in\x18\x04 \x01(\tB\x0e\x8a\xe7\x18\n" +
 	"\n" +
 	"\bDurationR\texpiresIn\x12\x16\n" +
-	"\x06origin\x18\x05 \x01(\tR\x06origin\"\xaf\x01\n" +
+	"\x06origin\x18\x05 \x01(\tR\x06origin\"\xbf\x01\n" +
 	"\n" +
 	"UploadLink\x12\x10\n" +
 	"\x03url\x18\x01 \x01(\tR\x03url\x12\x14\n" +
 	"\x05video\x18\x02 \x01(\tR\x05video\x129\n" +
 	"\n" +
 	"expires_at\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt\x12>\n" +
-	"\bwarnings\x18\x04 \x03(\v2\x1a.streamgate.api.v1.WarningB\x06\x8a\xe7\x18\x02h\x01R\bwarnings\"\xa0\x05\n" +
+	"\bwarnings\x18\x04 \x03(\v2\x1a.streamgate.api.v1.WarningB\x06\x8a\xe7\x18\x02h\x01R\bwarnings\x12\x0e\n" +
+	"\x02id\x18\x05 \x01(\tR\x02id\"\xa0\x05\n" +
 	"\x05Check\x12.\n" +
 	"\x05state\x18\x01 \x01(\tB\x18\x8a\xe7\x18\x14\x12\x12more taken unknownR\x05state\x12:\n" +
 	"\x04want\x18\x02 \x03(\v2\x1e.streamgate.api.v1.Check.RangeB\x06\x8a\xe7\x18\x02h\x01R\x04want\x129\n" +

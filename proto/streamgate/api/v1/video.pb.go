@@ -2123,6 +2123,7 @@ type Preview struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Url           string                 `protobuf:"bytes,1,opt,name=url,proto3" json:"url,omitempty"`
 	ExpiresAt     *timestamppb.Timestamp `protobuf:"bytes,2,opt,name=expires_at,json=expiresAt,proto3" json:"expires_at,omitempty"`
+	Id            string                 `protobuf:"bytes,3,opt,name=id,proto3" json:"id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2169,6 +2170,13 @@ func (x *Preview) GetExpiresAt() *timestamppb.Timestamp {
 		return x.ExpiresAt
 	}
 	return nil
+}
+
+func (x *Preview) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
 }
 
 type BatchUpdateVideosResponse_Result struct {
@@ -2485,11 +2493,12 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x13StartPreviewRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aVideoIDR\x05video\x124\n" +
-	"\x02as\x18\x02 \x01(\tB$\x8a\xe7\x18 \x12\x14holder stranger soldZ\b\"holder\"R\x02as\"V\n" +
+	"\x02as\x18\x02 \x01(\tB$\x8a\xe7\x18 \x12\x14holder stranger soldZ\b\"holder\"R\x02as\"f\n" +
 	"\aPreview\x12\x10\n" +
 	"\x03url\x18\x01 \x01(\tR\x03url\x129\n" +
 	"\n" +
-	"expires_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt2\x8e\x0e\n" +
+	"expires_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt\x12\x0e\n" +
+	"\x02id\x18\x03 \x01(\tR\x02id2\x8e\x0e\n" +
 	"\fVideoService\x12m\n" +
 	"\n" +
 	"ListVideos\x12$.streamgate.api.v1.ListVideosRequest\x1a%.streamgate.api.v1.ListVideosResponse\"\x12\x82\xd3\xe4\x93\x02\f\x12\n" +

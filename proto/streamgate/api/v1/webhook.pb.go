@@ -39,10 +39,16 @@ type Webhook struct {
 	// For ed25519 signatures (v1a).
 	PublicKey string                 `protobuf:"bytes,7,opt,name=public_key,json=publicKey,proto3" json:"public_key,omitempty"`
 	CreatedAt *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=created_at,json=createdAt,proto3" json:"created_at,omitempty"`
-	// For the signatures. Only in the answer that creates the webhook.
-	Secret        *string `protobuf:"bytes,9,opt,name=secret,proto3,oneof" json:"secret,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	// For the signatures. Only in the answer that creates the webhook or replaces the secret.
+	Secret *string `protobuf:"bytes,9,opt,name=secret,proto3,oneof" json:"secret,omitempty"`
+	// Who created it, or last changed its URL or added types, in the form of actor in the audit log.
+	CreatedBy *string `protobuf:"bytes,10,opt,name=created_by,json=createdBy,proto3,oneof" json:"created_by,omitempty"`
+	// When the key that created it expires. It is switched off then.
+	ExpiresAt *timestamppb.Timestamp `protobuf:"bytes,11,opt,name=expires_at,json=expiresAt,proto3,oneof" json:"expires_at,omitempty"`
+	// Until when requests are also signed with the previous secret.
+	PreviousSecretExpiresAt *timestamppb.Timestamp `protobuf:"bytes,12,opt,name=previous_secret_expires_at,json=previousSecretExpiresAt,proto3,oneof" json:"previous_secret_expires_at,omitempty"`
+	unknownFields           protoimpl.UnknownFields
+	sizeCache               protoimpl.SizeCache
 }
 
 func (x *Webhook) Reset() {
@@ -136,6 +142,27 @@ func (x *Webhook) GetSecret() string {
 		return *x.Secret
 	}
 	return ""
+}
+
+func (x *Webhook) GetCreatedBy() string {
+	if x != nil && x.CreatedBy != nil {
+		return *x.CreatedBy
+	}
+	return ""
+}
+
+func (x *Webhook) GetExpiresAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.ExpiresAt
+	}
+	return nil
+}
+
+func (x *Webhook) GetPreviousSecretExpiresAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.PreviousSecretExpiresAt
+	}
+	return nil
 }
 
 // An event that was sent to a webhook.
@@ -684,6 +711,50 @@ func (x *DeleteWebhookRequest) GetWebhook() string {
 	return ""
 }
 
+type RotateWebhookSecretRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Webhook       string                 `protobuf:"bytes,1,opt,name=webhook,proto3" json:"webhook,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RotateWebhookSecretRequest) Reset() {
+	*x = RotateWebhookSecretRequest{}
+	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RotateWebhookSecretRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RotateWebhookSecretRequest) ProtoMessage() {}
+
+func (x *RotateWebhookSecretRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RotateWebhookSecretRequest.ProtoReflect.Descriptor instead.
+func (*RotateWebhookSecretRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_webhook_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *RotateWebhookSecretRequest) GetWebhook() string {
+	if x != nil {
+		return x.Webhook
+	}
+	return ""
+}
+
 type TestWebhookRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Webhook       string                 `protobuf:"bytes,1,opt,name=webhook,proto3" json:"webhook,omitempty"`
@@ -693,7 +764,7 @@ type TestWebhookRequest struct {
 
 func (x *TestWebhookRequest) Reset() {
 	*x = TestWebhookRequest{}
-	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -705,7 +776,7 @@ func (x *TestWebhookRequest) String() string {
 func (*TestWebhookRequest) ProtoMessage() {}
 
 func (x *TestWebhookRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -718,7 +789,7 @@ func (x *TestWebhookRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TestWebhookRequest.ProtoReflect.Descriptor instead.
 func (*TestWebhookRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_webhook_proto_rawDescGZIP(), []int{9}
+	return file_streamgate_api_v1_webhook_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *TestWebhookRequest) GetWebhook() string {
@@ -740,7 +811,7 @@ type ListDeliveriesRequest struct {
 
 func (x *ListDeliveriesRequest) Reset() {
 	*x = ListDeliveriesRequest{}
-	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -752,7 +823,7 @@ func (x *ListDeliveriesRequest) String() string {
 func (*ListDeliveriesRequest) ProtoMessage() {}
 
 func (x *ListDeliveriesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -765,7 +836,7 @@ func (x *ListDeliveriesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDeliveriesRequest.ProtoReflect.Descriptor instead.
 func (*ListDeliveriesRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_webhook_proto_rawDescGZIP(), []int{10}
+	return file_streamgate_api_v1_webhook_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ListDeliveriesRequest) GetWebhook() string {
@@ -808,7 +879,7 @@ type ListDeliveriesResponse struct {
 
 func (x *ListDeliveriesResponse) Reset() {
 	*x = ListDeliveriesResponse{}
-	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -820,7 +891,7 @@ func (x *ListDeliveriesResponse) String() string {
 func (*ListDeliveriesResponse) ProtoMessage() {}
 
 func (x *ListDeliveriesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -833,7 +904,7 @@ func (x *ListDeliveriesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDeliveriesResponse.ProtoReflect.Descriptor instead.
 func (*ListDeliveriesResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_webhook_proto_rawDescGZIP(), []int{11}
+	return file_streamgate_api_v1_webhook_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ListDeliveriesResponse) GetDeliveries() []*Delivery {
@@ -861,7 +932,7 @@ type ResendDeliveryRequest struct {
 
 func (x *ResendDeliveryRequest) Reset() {
 	*x = ResendDeliveryRequest{}
-	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -873,7 +944,7 @@ func (x *ResendDeliveryRequest) String() string {
 func (*ResendDeliveryRequest) ProtoMessage() {}
 
 func (x *ResendDeliveryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_webhook_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -886,7 +957,7 @@ func (x *ResendDeliveryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResendDeliveryRequest.ProtoReflect.Descriptor instead.
 func (*ResendDeliveryRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_webhook_proto_rawDescGZIP(), []int{12}
+	return file_streamgate_api_v1_webhook_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ResendDeliveryRequest) GetWebhook() string {
@@ -907,7 +978,7 @@ var File_streamgate_api_v1_webhook_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_webhook_proto_rawDesc = "" +
 	"\n" +
-	"\x1fstreamgate/api/v1/webhook.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xd8\x02\n" +
+	"\x1fstreamgate/api/v1/webhook.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xd7\x04\n" +
 	"\aWebhook\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x1b\n" +
 	"\x03url\x18\x02 \x01(\tB\t\x8a\xe7\x18\x05\x1a\x03uriR\x03url\x12%\n" +
@@ -920,10 +991,19 @@ const file_streamgate_api_v1_webhook_proto_rawDesc = "" +
 	"public_key\x18\a \x01(\tR\tpublicKey\x129\n" +
 	"\n" +
 	"created_at\x18\b \x01(\v2\x1a.google.protobuf.TimestampR\tcreatedAt\x12\x1b\n" +
-	"\x06secret\x18\t \x01(\tH\x02R\x06secret\x88\x01\x01B\x0e\n" +
+	"\x06secret\x18\t \x01(\tH\x02R\x06secret\x88\x01\x01\x12\"\n" +
+	"\n" +
+	"created_by\x18\n" +
+	" \x01(\tH\x03R\tcreatedBy\x88\x01\x01\x12>\n" +
+	"\n" +
+	"expires_at\x18\v \x01(\v2\x1a.google.protobuf.TimestampH\x04R\texpiresAt\x88\x01\x01\x12\\\n" +
+	"\x1aprevious_secret_expires_at\x18\f \x01(\v2\x1a.google.protobuf.TimestampH\x05R\x17previousSecretExpiresAt\x88\x01\x01B\x0e\n" +
 	"\f_descriptionB\t\n" +
 	"\a_reasonB\t\n" +
-	"\a_secret\"\xec\x03\n" +
+	"\a_secretB\r\n" +
+	"\v_created_byB\r\n" +
+	"\v_expires_atB\x1d\n" +
+	"\x1b_previous_secret_expires_at\"\xec\x03\n" +
 	"\bDelivery\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x19\n" +
@@ -988,6 +1068,8 @@ const file_streamgate_api_v1_webhook_proto_rawDesc = "" +
 	"\n" +
 	"\b_enabled\"0\n" +
 	"\x14DeleteWebhookRequest\x12\x18\n" +
+	"\awebhook\x18\x01 \x01(\tR\awebhook\"6\n" +
+	"\x1aRotateWebhookSecretRequest\x12\x18\n" +
 	"\awebhook\x18\x01 \x01(\tR\awebhook\".\n" +
 	"\x12TestWebhookRequest\x12\x18\n" +
 	"\awebhook\x18\x01 \x01(\tR\awebhook\"\xd0\x01\n" +
@@ -1009,7 +1091,8 @@ const file_streamgate_api_v1_webhook_proto_rawDesc = "" +
 	"\x10_next_page_token\"M\n" +
 	"\x15ResendDeliveryRequest\x12\x18\n" +
 	"\awebhook\x18\x01 \x01(\tR\awebhook\x12\x1a\n" +
-	"\bdelivery\x18\x02 \x01(\tR\bdelivery2\x80\t\n" +
+	"\bdelivery\x18\x02 \x01(\tR\bdelivery2\xb8\n" +
+	"\n" +
 	"\x0eWebhookService\x12u\n" +
 	"\fListWebhooks\x12&.streamgate.api.v1.ListWebhooksRequest\x1a'.streamgate.api.v1.ListWebhooksResponse\"\x14\x82\xd3\xe4\x93\x02\x0e\x12\f/v1/webhooks\x12\xe5\x01\n" +
 	"\rCreateWebhook\x12'.streamgate.api.v1.CreateWebhookRequest\x1a\x1a.streamgate.api.v1.Webhook\"\x8e\x01\x8a\xe7\x18s\b\xc9\x01\x12LThe webhook, with the secret for its signatures, which cannot be read again. \x01*\x1e\n" +
@@ -1017,7 +1100,8 @@ const file_streamgate_api_v1_webhook_proto_rawDesc = "" +
 	"\n" +
 	"GetWebhook\x12$.streamgate.api.v1.GetWebhookRequest\x1a\x1a.streamgate.api.v1.Webhook\"\x1e\x82\xd3\xe4\x93\x02\x18\x12\x16/v1/webhooks/{webhook}\x12}\n" +
 	"\rUpdateWebhook\x12'.streamgate.api.v1.UpdateWebhookRequest\x1a\x1a.streamgate.api.v1.Webhook\"'\x82\xd3\xe4\x93\x02!:\achanges2\x16/v1/webhooks/{webhook}\x12p\n" +
-	"\rDeleteWebhook\x12'.streamgate.api.v1.DeleteWebhookRequest\x1a\x16.google.protobuf.Empty\"\x1e\x82\xd3\xe4\x93\x02\x18*\x16/v1/webhooks/{webhook}\x12v\n" +
+	"\rDeleteWebhook\x12'.streamgate.api.v1.DeleteWebhookRequest\x1a\x16.google.protobuf.Empty\"\x1e\x82\xd3\xe4\x93\x02\x18*\x16/v1/webhooks/{webhook}\x12\xb5\x01\n" +
+	"\x13RotateWebhookSecret\x12-.streamgate.api.v1.RotateWebhookSecretRequest\x1a\x1a.streamgate.api.v1.Webhook\"S\x8a\xe7\x18$\x12 The webhook with its new secret. \x01\x82\xd3\xe4\x93\x02%\"#/v1/webhooks/{webhook}:rotateSecret\x12v\n" +
 	"\vTestWebhook\x12%.streamgate.api.v1.TestWebhookRequest\x1a\x1b.streamgate.api.v1.Delivery\"#\x82\xd3\xe4\x93\x02\x1d\"\x1b/v1/webhooks/{webhook}:test\x12\x90\x01\n" +
 	"\x0eListDeliveries\x12(.streamgate.api.v1.ListDeliveriesRequest\x1a).streamgate.api.v1.ListDeliveriesResponse\")\x82\xd3\xe4\x93\x02#\x12!/v1/webhooks/{webhook}/deliveries\x12\x94\x01\n" +
 	"\x0eResendDelivery\x12(.streamgate.api.v1.ResendDeliveryRequest\x1a\x1b.streamgate.api.v1.Delivery\";\x82\xd3\xe4\x93\x025\"3/v1/webhooks/{webhook}/deliveries/{delivery}:resend\x1a\f\x8a\xe7\x18\bwebhooksB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
@@ -1034,58 +1118,63 @@ func file_streamgate_api_v1_webhook_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_webhook_proto_rawDescData
 }
 
-var file_streamgate_api_v1_webhook_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
+var file_streamgate_api_v1_webhook_proto_msgTypes = make([]protoimpl.MessageInfo, 14)
 var file_streamgate_api_v1_webhook_proto_goTypes = []any{
-	(*Webhook)(nil),                // 0: streamgate.api.v1.Webhook
-	(*Delivery)(nil),               // 1: streamgate.api.v1.Delivery
-	(*ListWebhooksRequest)(nil),    // 2: streamgate.api.v1.ListWebhooksRequest
-	(*ListWebhooksResponse)(nil),   // 3: streamgate.api.v1.ListWebhooksResponse
-	(*CreateWebhookRequest)(nil),   // 4: streamgate.api.v1.CreateWebhookRequest
-	(*GetWebhookRequest)(nil),      // 5: streamgate.api.v1.GetWebhookRequest
-	(*UpdateWebhookRequest)(nil),   // 6: streamgate.api.v1.UpdateWebhookRequest
-	(*WebhookChanges)(nil),         // 7: streamgate.api.v1.WebhookChanges
-	(*DeleteWebhookRequest)(nil),   // 8: streamgate.api.v1.DeleteWebhookRequest
-	(*TestWebhookRequest)(nil),     // 9: streamgate.api.v1.TestWebhookRequest
-	(*ListDeliveriesRequest)(nil),  // 10: streamgate.api.v1.ListDeliveriesRequest
-	(*ListDeliveriesResponse)(nil), // 11: streamgate.api.v1.ListDeliveriesResponse
-	(*ResendDeliveryRequest)(nil),  // 12: streamgate.api.v1.ResendDeliveryRequest
-	(*timestamppb.Timestamp)(nil),  // 13: google.protobuf.Timestamp
-	(*fieldmaskpb.FieldMask)(nil),  // 14: google.protobuf.FieldMask
-	(*emptypb.Empty)(nil),          // 15: google.protobuf.Empty
+	(*Webhook)(nil),                    // 0: streamgate.api.v1.Webhook
+	(*Delivery)(nil),                   // 1: streamgate.api.v1.Delivery
+	(*ListWebhooksRequest)(nil),        // 2: streamgate.api.v1.ListWebhooksRequest
+	(*ListWebhooksResponse)(nil),       // 3: streamgate.api.v1.ListWebhooksResponse
+	(*CreateWebhookRequest)(nil),       // 4: streamgate.api.v1.CreateWebhookRequest
+	(*GetWebhookRequest)(nil),          // 5: streamgate.api.v1.GetWebhookRequest
+	(*UpdateWebhookRequest)(nil),       // 6: streamgate.api.v1.UpdateWebhookRequest
+	(*WebhookChanges)(nil),             // 7: streamgate.api.v1.WebhookChanges
+	(*DeleteWebhookRequest)(nil),       // 8: streamgate.api.v1.DeleteWebhookRequest
+	(*RotateWebhookSecretRequest)(nil), // 9: streamgate.api.v1.RotateWebhookSecretRequest
+	(*TestWebhookRequest)(nil),         // 10: streamgate.api.v1.TestWebhookRequest
+	(*ListDeliveriesRequest)(nil),      // 11: streamgate.api.v1.ListDeliveriesRequest
+	(*ListDeliveriesResponse)(nil),     // 12: streamgate.api.v1.ListDeliveriesResponse
+	(*ResendDeliveryRequest)(nil),      // 13: streamgate.api.v1.ResendDeliveryRequest
+	(*timestamppb.Timestamp)(nil),      // 14: google.protobuf.Timestamp
+	(*fieldmaskpb.FieldMask)(nil),      // 15: google.protobuf.FieldMask
+	(*emptypb.Empty)(nil),              // 16: google.protobuf.Empty
 }
 var file_streamgate_api_v1_webhook_proto_depIdxs = []int32{
-	13, // 0: streamgate.api.v1.Webhook.created_at:type_name -> google.protobuf.Timestamp
-	13, // 1: streamgate.api.v1.Delivery.first_at:type_name -> google.protobuf.Timestamp
-	13, // 2: streamgate.api.v1.Delivery.last_at:type_name -> google.protobuf.Timestamp
-	13, // 3: streamgate.api.v1.Delivery.next_at:type_name -> google.protobuf.Timestamp
-	14, // 4: streamgate.api.v1.ListWebhooksRequest.fields:type_name -> google.protobuf.FieldMask
-	0,  // 5: streamgate.api.v1.ListWebhooksResponse.webhooks:type_name -> streamgate.api.v1.Webhook
-	14, // 6: streamgate.api.v1.GetWebhookRequest.fields:type_name -> google.protobuf.FieldMask
-	7,  // 7: streamgate.api.v1.UpdateWebhookRequest.changes:type_name -> streamgate.api.v1.WebhookChanges
-	14, // 8: streamgate.api.v1.UpdateWebhookRequest.update_mask:type_name -> google.protobuf.FieldMask
-	14, // 9: streamgate.api.v1.ListDeliveriesRequest.fields:type_name -> google.protobuf.FieldMask
-	1,  // 10: streamgate.api.v1.ListDeliveriesResponse.deliveries:type_name -> streamgate.api.v1.Delivery
-	2,  // 11: streamgate.api.v1.WebhookService.ListWebhooks:input_type -> streamgate.api.v1.ListWebhooksRequest
-	4,  // 12: streamgate.api.v1.WebhookService.CreateWebhook:input_type -> streamgate.api.v1.CreateWebhookRequest
-	5,  // 13: streamgate.api.v1.WebhookService.GetWebhook:input_type -> streamgate.api.v1.GetWebhookRequest
-	6,  // 14: streamgate.api.v1.WebhookService.UpdateWebhook:input_type -> streamgate.api.v1.UpdateWebhookRequest
-	8,  // 15: streamgate.api.v1.WebhookService.DeleteWebhook:input_type -> streamgate.api.v1.DeleteWebhookRequest
-	9,  // 16: streamgate.api.v1.WebhookService.TestWebhook:input_type -> streamgate.api.v1.TestWebhookRequest
-	10, // 17: streamgate.api.v1.WebhookService.ListDeliveries:input_type -> streamgate.api.v1.ListDeliveriesRequest
-	12, // 18: streamgate.api.v1.WebhookService.ResendDelivery:input_type -> streamgate.api.v1.ResendDeliveryRequest
-	3,  // 19: streamgate.api.v1.WebhookService.ListWebhooks:output_type -> streamgate.api.v1.ListWebhooksResponse
-	0,  // 20: streamgate.api.v1.WebhookService.CreateWebhook:output_type -> streamgate.api.v1.Webhook
-	0,  // 21: streamgate.api.v1.WebhookService.GetWebhook:output_type -> streamgate.api.v1.Webhook
-	0,  // 22: streamgate.api.v1.WebhookService.UpdateWebhook:output_type -> streamgate.api.v1.Webhook
-	15, // 23: streamgate.api.v1.WebhookService.DeleteWebhook:output_type -> google.protobuf.Empty
-	1,  // 24: streamgate.api.v1.WebhookService.TestWebhook:output_type -> streamgate.api.v1.Delivery
-	11, // 25: streamgate.api.v1.WebhookService.ListDeliveries:output_type -> streamgate.api.v1.ListDeliveriesResponse
-	1,  // 26: streamgate.api.v1.WebhookService.ResendDelivery:output_type -> streamgate.api.v1.Delivery
-	19, // [19:27] is the sub-list for method output_type
-	11, // [11:19] is the sub-list for method input_type
-	11, // [11:11] is the sub-list for extension type_name
-	11, // [11:11] is the sub-list for extension extendee
-	0,  // [0:11] is the sub-list for field type_name
+	14, // 0: streamgate.api.v1.Webhook.created_at:type_name -> google.protobuf.Timestamp
+	14, // 1: streamgate.api.v1.Webhook.expires_at:type_name -> google.protobuf.Timestamp
+	14, // 2: streamgate.api.v1.Webhook.previous_secret_expires_at:type_name -> google.protobuf.Timestamp
+	14, // 3: streamgate.api.v1.Delivery.first_at:type_name -> google.protobuf.Timestamp
+	14, // 4: streamgate.api.v1.Delivery.last_at:type_name -> google.protobuf.Timestamp
+	14, // 5: streamgate.api.v1.Delivery.next_at:type_name -> google.protobuf.Timestamp
+	15, // 6: streamgate.api.v1.ListWebhooksRequest.fields:type_name -> google.protobuf.FieldMask
+	0,  // 7: streamgate.api.v1.ListWebhooksResponse.webhooks:type_name -> streamgate.api.v1.Webhook
+	15, // 8: streamgate.api.v1.GetWebhookRequest.fields:type_name -> google.protobuf.FieldMask
+	7,  // 9: streamgate.api.v1.UpdateWebhookRequest.changes:type_name -> streamgate.api.v1.WebhookChanges
+	15, // 10: streamgate.api.v1.UpdateWebhookRequest.update_mask:type_name -> google.protobuf.FieldMask
+	15, // 11: streamgate.api.v1.ListDeliveriesRequest.fields:type_name -> google.protobuf.FieldMask
+	1,  // 12: streamgate.api.v1.ListDeliveriesResponse.deliveries:type_name -> streamgate.api.v1.Delivery
+	2,  // 13: streamgate.api.v1.WebhookService.ListWebhooks:input_type -> streamgate.api.v1.ListWebhooksRequest
+	4,  // 14: streamgate.api.v1.WebhookService.CreateWebhook:input_type -> streamgate.api.v1.CreateWebhookRequest
+	5,  // 15: streamgate.api.v1.WebhookService.GetWebhook:input_type -> streamgate.api.v1.GetWebhookRequest
+	6,  // 16: streamgate.api.v1.WebhookService.UpdateWebhook:input_type -> streamgate.api.v1.UpdateWebhookRequest
+	8,  // 17: streamgate.api.v1.WebhookService.DeleteWebhook:input_type -> streamgate.api.v1.DeleteWebhookRequest
+	9,  // 18: streamgate.api.v1.WebhookService.RotateWebhookSecret:input_type -> streamgate.api.v1.RotateWebhookSecretRequest
+	10, // 19: streamgate.api.v1.WebhookService.TestWebhook:input_type -> streamgate.api.v1.TestWebhookRequest
+	11, // 20: streamgate.api.v1.WebhookService.ListDeliveries:input_type -> streamgate.api.v1.ListDeliveriesRequest
+	13, // 21: streamgate.api.v1.WebhookService.ResendDelivery:input_type -> streamgate.api.v1.ResendDeliveryRequest
+	3,  // 22: streamgate.api.v1.WebhookService.ListWebhooks:output_type -> streamgate.api.v1.ListWebhooksResponse
+	0,  // 23: streamgate.api.v1.WebhookService.CreateWebhook:output_type -> streamgate.api.v1.Webhook
+	0,  // 24: streamgate.api.v1.WebhookService.GetWebhook:output_type -> streamgate.api.v1.Webhook
+	0,  // 25: streamgate.api.v1.WebhookService.UpdateWebhook:output_type -> streamgate.api.v1.Webhook
+	16, // 26: streamgate.api.v1.WebhookService.DeleteWebhook:output_type -> google.protobuf.Empty
+	0,  // 27: streamgate.api.v1.WebhookService.RotateWebhookSecret:output_type -> streamgate.api.v1.Webhook
+	1,  // 28: streamgate.api.v1.WebhookService.TestWebhook:output_type -> streamgate.api.v1.Delivery
+	12, // 29: streamgate.api.v1.WebhookService.ListDeliveries:output_type -> streamgate.api.v1.ListDeliveriesResponse
+	1,  // 30: streamgate.api.v1.WebhookService.ResendDelivery:output_type -> streamgate.api.v1.Delivery
+	22, // [22:31] is the sub-list for method output_type
+	13, // [13:22] is the sub-list for method input_type
+	13, // [13:13] is the sub-list for extension type_name
+	13, // [13:13] is the sub-list for extension extendee
+	0,  // [0:13] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_webhook_proto_init() }
@@ -1099,14 +1188,14 @@ func file_streamgate_api_v1_webhook_proto_init() {
 	file_streamgate_api_v1_webhook_proto_msgTypes[3].OneofWrappers = []any{}
 	file_streamgate_api_v1_webhook_proto_msgTypes[4].OneofWrappers = []any{}
 	file_streamgate_api_v1_webhook_proto_msgTypes[7].OneofWrappers = []any{}
-	file_streamgate_api_v1_webhook_proto_msgTypes[11].OneofWrappers = []any{}
+	file_streamgate_api_v1_webhook_proto_msgTypes[12].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_webhook_proto_rawDesc), len(file_streamgate_api_v1_webhook_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   13,
+			NumMessages:   14,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -1,0 +1,295 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"encoding/base64"
+	"errors"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+const (
+	// lapseTime bounds how long a request waits for lapsed grants to be ended. EndLapsed finishes the rest.
+	lapseTime = 10 * time.Second
+	// lapseRetry is the pause after lapsed grants could not be ended.
+	lapseRetry = 5 * time.Second
+)
+
+// grant is anything that gives access, in answers.
+type grant struct {
+	Kind       string        `json:"kind"`
+	ID         string        `json:"id"`
+	Name       string        `json:"name,omitempty"`
+	CreatedBy  string        `json:"created_by,omitempty"`
+	CreatedAt  time.Time     `json:"created_at,omitzero"`
+	ExpiresAt  time.Time     `json:"expires_at,omitzero"`
+	Video      model.VideoID `json:"video,omitempty"`
+	Site       model.Site    `json:"site,omitempty"`
+	Restricted bool          `json:"restricted,omitempty"` // of a key
+
+	epoch int64         // as in account.Maker
+	need  *account.Need // nil if it outlasts its maker
+}
+
+// backedBy returns the grant, tied to its maker.
+func (g grant) backedBy(m account.Maker, n account.Need) grant {
+	g.CreatedBy, g.epoch, g.need = m.By, m.Epoch, &n
+	return g
+}
+
+func (g grant) maker() account.Maker { return account.Maker{By: g.CreatedBy, Epoch: g.epoch} }
+
+// eachGrant calls fn for the grants of a kind that work, and that the caller may see.
+func (s *Server) eachGrant(ctx context.Context, k grantKind, fn func(grant)) error {
+	own := Caller(ctx).Site
+	return k.each(ctx, func(g grant) {
+		if (g.need == nil || s.Accounts.Valid(g.maker(), *g.need)) && (!k.bySite || own == "" || g.Site == own) {
+			g.Kind = k.name
+			fn(g)
+		}
+	})
+}
+
+// madeBy returns a filter for the grants that an actor made, itself or through keys. An empty actor matches all.
+func (s *Server) madeBy(field, actor string) (func(grant) bool, error) {
+	kind, id, _ := strings.Cut(actor, ":")
+	switch {
+	case actor == "":
+		return func(grant) bool { return true }, nil
+	case actor != string(account.Admin) && (id == "" || kind != string(account.Member) && kind != string(account.Key)):
+		return nil, fault.At("origin/api.madeBy", fault.Invalid, field, "%.40q: want member:ID, key:ID or admin", actor)
+	}
+	through := s.Accounts.Through(actor)
+	return func(g grant) bool { return through[g.CreatedBy] }, nil
+}
+
+// kindNamed returns a kind of grants.
+func (s *Server) kindNamed(name string) (grantKind, error) {
+	var names []string
+	for _, k := range s.grantKinds() {
+		if k.name == name {
+			return k, nil
+		}
+		names = append(names, k.name)
+	}
+	return grantKind{}, fault.At("origin/api.kindNamed", fault.Invalid, "kind", "%.40q is not one of %s", name, strings.Join(names, ", "))
+}
+
+// kindsToList returns the kinds in a list with commas, or all that the caller may read, sorted by name.
+func (s *Server) kindsToList(who account.Caller, list string) ([]grantKind, error) {
+	kinds := slices.DeleteFunc(s.grantKinds(), func(k grantKind) bool { return !who.May(k.read) })
+	if list != "" {
+		names := strings.Split(list, ",")
+		for _, name := range names {
+			k, err := s.kindNamed(name)
+			if err == nil {
+				err = needScope(who, k.read)
+			}
+			if err != nil {
+				return nil, err
+			}
+		}
+		kinds = slices.DeleteFunc(kinds, func(k grantKind) bool { return !slices.Contains(names, k.name) })
+	}
+	slices.SortFunc(kinds, func(a, b grantKind) int { return cmp.Compare(a.name, b.name) })
+	return kinds, nil
+}
+
+// grants answers GET /v1/grants?created_by=&kind=, sorted by kind and id.
+func (s *Server) grants(w http.ResponseWriter, r *http.Request) error {
+	size, token, err := pageQuery(r, "created_by", "kind")
+	if err != nil {
+		return err
+	}
+	kinds, err := s.kindsToList(Caller(r.Context()), r.URL.Query().Get("kind"))
+	if err != nil {
+		return err
+	}
+	wanted, err := s.madeBy("created_by", r.URL.Query().Get("created_by"))
+	if err != nil {
+		return err
+	}
+	after, _ := base64.RawURLEncoding.DecodeString(token) // pageOf refuses a bad token
+	afterKind, _, _ := strings.Cut(string(after), " ")
+	key := func(g grant) string { return g.Kind + " " + g.ID }
+	var first []grant // sorted; one more than a page shows that another follows
+	for _, k := range kinds {
+		if k.name < afterKind || len(first) > size {
+			continue
+		}
+		err := s.eachGrant(r.Context(), k, func(g grant) {
+			if wanted(g) && key(g) > string(after) {
+				at, _ := slices.BinarySearchFunc(first, key(g), func(g grant, to string) int { return cmp.Compare(key(g), to) })
+				first = slices.Insert(first, at, g)
+				first = first[:min(len(first), size+1)]
+			}
+		})
+		if err != nil {
+			return err
+		}
+	}
+	page, next, err := pageOf(first, size, token, key)
+	if err != nil {
+		return err
+	}
+	return sendList(w, "grants", page, next)
+}
+
+// endGrant answers DELETE /v1/grants/{kind}/{grant}.
+func (s *Server) endGrant(w http.ResponseWriter, r *http.Request) error {
+	const op = "origin/api.endGrant"
+	k, err := s.kindNamed(r.PathValue("kind"))
+	if err != nil {
+		return err
+	}
+	if k.end == nil {
+		return fault.At(op, fault.Invalid, "kind", "to remove a %[1]s, call DELETE /v1/%[1]ss/{%[1]s}", k.name)
+	}
+	if err := needScope(Caller(r.Context()), k.write); err != nil {
+		return err
+	}
+	var found []grant
+	err = s.eachGrant(r.Context(), k, func(g grant) {
+		if g.ID == r.PathValue("grant") {
+			found = append(found, g)
+		}
+	})
+	if err != nil {
+		return err
+	}
+	if len(found) == 0 {
+		return fault.New(op, fault.NotFound, "no %s %.80q", k.name, r.PathValue("grant"))
+	}
+	noteVideo(r, found[0].Video)
+	noteDetail(r, map[string]string{"kind": k.name, "grant": found[0].ID, "created_by": found[0].CreatedBy})
+	return noContent(w, k.end(r.Context(), found))
+}
+
+// revokeGrants answers POST /v1/grants:revoke {created_by}. It spares the calling key, so that a key can clean up
+// after the one that it replaces.
+func (s *Server) revokeGrants(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		CreatedBy string `json:"created_by"`
+	}
+	if err := rest.ReadJSON(w, r, &in); err != nil {
+		return err
+	}
+	if !strings.Contains(in.CreatedBy, ":") {
+		return fault.At("origin/api.revokeGrants", fault.Invalid, "/created_by", "%.40q: want member:ID or key:ID", in.CreatedBy)
+	}
+	wanted, err := s.madeBy("/created_by", in.CreatedBy)
+	if err != nil {
+		return err
+	}
+	who := Caller(r.Context())
+	var ended []grant
+	var failed error
+	for _, k := range s.grantKinds() {
+		if k.end == nil || k.ofViewer || !who.May(k.write) {
+			continue
+		}
+		var some []grant
+		err := s.eachGrant(r.Context(), k, func(g grant) {
+			if wanted(g) && g.Kind+":"+g.ID != who.Actor() {
+				some = append(some, g)
+			}
+		})
+		if err == nil && len(some) > 0 {
+			err = k.end(r.Context(), some)
+		}
+		if failed = cmp.Or(failed, err); err == nil {
+			ended = append(ended, some...)
+		}
+	}
+	detail := map[string]string{"created_by": in.CreatedBy, "ended": strconv.Itoa(len(ended))}
+	shown := ended[:min(len(ended), catalog.MaxPage)]
+	for _, g := range shown {
+		detail[g.Kind] = strings.TrimPrefix(detail[g.Kind]+","+g.ID, ",")
+	}
+	noteDetail(r, detail)
+	if failed != nil {
+		return failed
+	}
+	return rest.Send(w, http.StatusOK, map[string]any{"ended": listed(shown), "ended_count": len(ended)})
+}
+
+// EndLapsed ends the grants whose makers were removed or demoted, until ctx ends. It catches up on changes at other
+// origins, and on those that a crash interrupted.
+func (s *Server) EndLapsed(ctx context.Context) error {
+	for {
+		lapses := s.Accounts.Lapses()
+		var retry <-chan time.Time
+		if !s.endLapsed(ctx) {
+			retry = time.After(lapseRetry)
+		}
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-lapses:
+		case <-retry:
+		}
+	}
+}
+
+// endLapsed ends all lapsed grants, and reports whether it succeeded. It may run concurrently with itself.
+func (s *Server) endLapsed(ctx context.Context) bool {
+	var errs []error
+	for _, k := range s.grantKinds() {
+		if !k.lapses {
+			continue
+		}
+		var lapsed []grant
+		err := k.each(ctx, func(g grant) {
+			if s.Accounts.Lapsed(g.maker(), *g.need) {
+				lapsed = append(lapsed, g)
+			}
+		})
+		if err == nil && len(lapsed) > 0 {
+			if err = k.end(ctx, lapsed); err == nil {
+				s.cfg.Log.Info("grants of a removed or demoted maker ended", zap.String("kind", k.name), zap.Int("count", len(lapsed)))
+			}
+		}
+		errs = append(errs, err)
+	}
+	err := errors.Join(errs...)
+	if err != nil && !errors.Is(ctx.Err(), context.Canceled) {
+		s.cfg.Log.Warn("grants of a removed or demoted maker not ended yet", zap.Error(err))
+	}
+	return err == nil
+}
+
+// endLapsedNow is endLapsed for a request that has made grants lapse. It goes on if the client leaves.
+func (s *Server) endLapsedNow(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), lapseTime)
+	defer cancel()
+	s.endLapsed(ctx)
+}
+
+// confirm is called after storing a grant that edges accept without asking the origin. If the caller lost the scope
+// meanwhile, the removal may have missed the grant, so confirm ends it and fails.
+func (s *Server) confirm(ctx context.Context, scope string) error {
+	who := Caller(ctx)
+	if s.Accounts.Valid(who.Maker(), account.ToUse(scope)) {
+		return nil
+	}
+	s.endLapsedNow(ctx)
+	return fault.New("origin/api.confirm", fault.Forbidden, "%s lost the scope %s during the request", who, scope)
+}
+
+// linkGrants points an answer to the list of what a member or key has made.
+func linkGrants(w http.ResponseWriter, e account.Entry) {
+	w.Header().Set("Link", "</v1/grants?created_by="+url.QueryEscape(e.Caller().Actor())+`>; rel="related"`)
+}
