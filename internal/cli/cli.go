@@ -113,7 +113,7 @@ Results go to stdout, logs to stderr. Exit codes: 0 done, 1 failed, 2 wrong usag
 	root.AddCommand(serveCmd(d), ifBuilt(d.Demo != nil, demoCmd(d)), ifBuilt(d.DevChain != nil, devChainCmd(d)), doctorCmd(d), versionCmd(d), joinCmd(d))
 	api := &apiFlags{environ: d.Environ, system: conf.SystemFile}
 	api.register(root)
-	root.AddCommand(studioCmd(d, api), memberCmd(d, api), keyCmd(d, api), videoCmd(d, api), captionsCmd(d, api), seriesCmd(d, api), gateCmd(d, api), sessionCmd(d, api), chainCmd(d, api),
+	root.AddCommand(studioCmd(d, api), memberCmd(d, api), keyCmd(d, api), grantCmd(d, api), videoCmd(d, api), captionsCmd(d, api), seriesCmd(d, api), gateCmd(d, api), sessionCmd(d, api), chainCmd(d, api),
 		clusterCmd(d, api), dnsCmd(d, api), contractCmd(d, api), tokenCmd(d, api), passesCmd(d, api),
 		eventCmd(d, api), webhookCmd(d, api), viewerCmd(d, api), ifBuilt(d.Backups != nil, backupCmd(d, api)), ifBuilt(d.Migrations != nil, migrateCmd(d, api)))
 	for _, c := range root.Commands() {

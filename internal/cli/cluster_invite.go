@@ -23,6 +23,7 @@ type nodeInvitation struct {
 	Node      string    `json:"node,omitempty"`
 	Code      string    `json:"code,omitempty"`
 	Reusable  bool      `json:"reusable"`
+	CreatedBy string    `json:"created_by,omitempty"`
 }
 
 func clusterInviteCmd(d Deps, api *apiFlags) *cobra.Command {
@@ -80,7 +81,7 @@ func transcodes(roles []string) bool { return slices.Equal(roles, []string{strin
 func clusterInvitationsCmd(d Deps, api *apiFlags) *cobra.Command {
 	return listCmd(d, api, &cobra.Command{Use: "invitations", Short: "List the invitations, with the node that used each", Args: cobra.NoArgs,
 		Example: "  streamgate cluster invitations\n  streamgate cluster uninvite 5f0c21ab9e"},
-		"/v1/node_invitations", "node_invitations", "id", "state", "roles", "region", "expires_at", "node")
+		"/v1/node_invitations", "node_invitations", "id", "state", "roles", "region", "expires_at", "node", "created_by")
 }
 
 func clusterUninviteCmd(d Deps, api *apiFlags) *cobra.Command {

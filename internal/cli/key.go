@@ -29,8 +29,11 @@ func keyCmd(d Deps, api *apiFlags) *cobra.Command {
 	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
 	parent.AddCommand(keyCreateCmd(d, api),
 		listCmd(d, api, &cobra.Command{Use: "list", Short: "List the keys, with their last use", Args: cobra.NoArgs, Example: "  streamgate key list"},
-			"/v1/keys", "keys", "id", "name", "scopes", "test", "expires_at", "last_used_at"),
-		removeCmd(api, "end KEY", "Revoke a key: it stops working immediately", "  streamgate key end c2vk5n7qtu   # an id that 'streamgate key list' shows", "/v1/keys/%s"))
+			"/v1/keys", "keys", "id", "name", "scopes", "test", "expires_at", "last_used_at", "created_by", "restricted"),
+		removeMakerCmd(d, api, &cobra.Command{Use: "end KEY", Short: "Revoke a key: it stops working immediately",
+			Long: `Revoke a key. Its invitations, links, node codes, previews and viewer sessions end. Keys and
+webhooks that it created keep working unless you pass --cascade, as you should for a stolen key.`,
+			Example: "  streamgate key end c2vk5n7qtu   # an id that 'streamgate key list' shows\n  streamgate key end c2vk5n7qtu --cascade"}, "key"))
 	return parent
 }
 
@@ -69,6 +72,9 @@ networks.`,
 			}
 			if api.json {
 				return printJSON(d.Out, out)
+			}
+			if out.ExpiresAt != nil {
+				fmt.Fprintf(d.Err, "It expires at %s.\n", out.ExpiresAt.Local().Format("15:04 on January 2, 2006"))
 			}
 			fmt.Fprintf(d.Err, "Key %s. Store its secret now, it is not shown again:\n", out.ID)
 			_, err = fmt.Fprintln(d.Out, out.Secret)

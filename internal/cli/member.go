@@ -34,8 +34,11 @@ func memberCmd(d Deps, api *apiFlags) *cobra.Command {
 		listCmd(d, api, &cobra.Command{Use: "list", Short: "List the members", Args: cobra.NoArgs, Example: "  streamgate member list"},
 			"/v1/members", "members", "id", "name", "role", "wallet", "last_seen_at"),
 		listCmd(d, api, &cobra.Command{Use: "invitations", Short: "List the invitations that nobody has used yet", Args: cobra.NoArgs, Example: "  streamgate member invitations"},
-			"/v1/invitations", "invitations", "id", "name", "role", "expires_at"),
-		removeCmd(api, "remove MEMBER", "Remove a member, who is signed out everywhere", "  streamgate member remove c2vk5n7qtu   # an id that 'streamgate member list' shows", "/v1/members/%s"),
+			"/v1/invitations", "invitations", "id", "name", "role", "expires_at", "created_by"),
+		removeMakerCmd(d, api, &cobra.Command{Use: "remove MEMBER", Short: "Remove a member, who is signed out everywhere",
+			Long: `Remove a member. Their invitations, links, node codes, previews and sessions end. Their keys and
+webhooks keep working unless you pass --cascade; the command lists what remains.`,
+			Example: "  streamgate member remove c2vk5n7qtu   # an id that 'streamgate member list' shows\n  streamgate member remove c2vk5n7qtu --cascade"}, "member"),
 		removeCmd(api, "uninvite INVITATION", "Revoke an invitation", "  streamgate member uninvite c2vk5n7qtu", "/v1/invitations/%s"))
 	return parent
 }
@@ -82,9 +85,16 @@ func memberSetCmd(d Deps, api *apiFlags) *cobra.Command {
 			if len(in) == 0 {
 				return usagef("nothing to change: set --role or --name")
 			}
-			var out person
+			var out struct {
+				person
+				Remaining []map[string]any `json:"remaining,omitempty"`
+			}
 			err := withAPI(api, func(c *client.Client) error {
-				return c.Call(cmd.Context(), "PATCH", client.Path("/v1/members/%s", args[0]), in, &out)
+				err := c.Call(cmd.Context(), "PATCH", client.Path("/v1/members/%s", args[0]), in, &out)
+				if err == nil && role != "" && role != "owner" {
+					out.Remaining, err = remainingGrants(cmd.Context(), c, "member:"+out.ID)
+				}
+				return err
 			})
 			if err != nil {
 				return err
@@ -92,8 +102,10 @@ func memberSetCmd(d Deps, api *apiFlags) *cobra.Command {
 			if api.json {
 				return printJSON(d.Out, out)
 			}
-			_, err = fmt.Fprintf(d.Out, "%s is now an %s\n", printable(out.Name), out.Role)
-			return err
+			if _, err := fmt.Fprintf(d.Out, "%s is now an %s\n", printable(out.Name), out.Role); err != nil {
+				return err
+			}
+			return printRemaining(d, "member:"+out.ID, out.Remaining)
 		}}
 	roleFlag(cmd, &role, "")
 	cmd.Flags().StringVar(&name, "name", "", "new `NAME`")

@@ -31,6 +31,7 @@ endpoint. Whoever has the link can send the file, and can neither read nor publi
 				in["gate"] = json.RawMessage(rule)
 			}
 			var out struct {
+				ID        string    `json:"id,omitempty"`
 				URL       string    `json:"url"`
 				Video     string    `json:"video"`
 				ExpiresAt time.Time `json:"expires_at"`

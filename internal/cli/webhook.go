@@ -15,10 +15,10 @@ func webhookCmd(d Deps, api *apiFlags) *cobra.Command {
 	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
 	parent.AddCommand(
 		listCmd(d, api, &cobra.Command{Use: "list", Short: "List the webhooks", Args: cobra.NoArgs, Example: "  streamgate webhook list"},
-			"/v1/webhooks", "webhooks", "id", "url", "types", "enabled", "reason"),
+			"/v1/webhooks", "webhooks", "id", "url", "types", "enabled", "reason", "created_by"),
 		listCmd(d, api, &cobra.Command{Use: "deliveries WEBHOOK", Short: "List what was sent to a webhook, the newest events first", Args: cobra.ExactArgs(1), Example: "  streamgate webhook deliveries 02k4… --limit 20"},
 			"/v1/webhooks/%s/deliveries", "deliveries", "id", "type", "state", "attempts", "status", "error"),
-		webhookCreateCmd(d, api), webhookTestCmd(d, api),
+		webhookCreateCmd(d, api), webhookTestCmd(d, api), webhookRotateCmd(d, api),
 		removeCmd(api, "delete WEBHOOK", "Delete a webhook", "  streamgate webhook delete 02k4…", "/v1/webhooks/%s"))
 	return parent
 }
@@ -61,6 +61,25 @@ func webhookTestCmd(d Deps, api *apiFlags) *cobra.Command {
 					return printJSON(d.Out, result)
 				}
 				return printTable(d.Out, []map[string]any{result}, []string{"state", "status", "took_ms", "error"})
+			})
+		}}
+}
+
+func webhookRotateCmd(d Deps, api *apiFlags) *cobra.Command {
+	return &cobra.Command{Use: "rotate-secret WEBHOOK", Short: "Replace the secret of a webhook; both secrets sign for a day", Args: cobra.ExactArgs(1),
+		Example: "  streamgate webhook rotate-secret 02k4…",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return withAPI(api, func(c *client.Client) error {
+				var hook map[string]any
+				if err := c.Call(cmd.Context(), "POST", client.Path("/v1/webhooks/%s:rotateSecret", args[0]), nil, &hook); err != nil {
+					return err
+				}
+				if api.json {
+					return printJSON(d.Out, hook)
+				}
+				fmt.Fprintf(d.Err, "Give your server this secret before %s, when the old one stops signing. It is not shown again:\n", cell(hook["previous_secret_expires_at"]))
+				_, err := fmt.Fprintln(d.Out, cell(hook["secret"]))
+				return err
 			})
 		}}
 }
