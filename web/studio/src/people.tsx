@@ -6,8 +6,9 @@ import { call } from './api';
 import { Skeleton, Copy, Failed, Fault, ConfirmButton } from './bits';
 import { relative } from './format';
 import { t } from './lang';
-import { Keys } from './people/keys';
-import { Messages } from './people/messages';
+import { CreatedBy, LinksAndSessions, type Maker } from './people/grants';
+import { type Key, Keys } from './people/keys';
+import { type Hook, Messages } from './people/messages';
 import type { Me } from './types';
 import { useAct, useLoad } from './use';
 import { useMay } from './who';
@@ -49,13 +50,26 @@ function roleName(role: string): string {
 export function People({ me }: { me: Me }): JSX.Element {
   const members = useLoad<{ members: Member[] }>('/v1/members');
   const invitations = useLoad<{ invitations: Invitation[] }>('/v1/invitations');
+  const keys = useLoad<{ keys: Key[] }>('/v1/keys');
+  const hooks = useLoad<{ webhooks: Hook[] }>('/v1/webhooks');
+  const [version, setVersion] = useState(0);
+  const [maker, setMaker] = useState<Maker>(); // whose grants are shown
   const may = useMay('people:write');
   const act = useAct();
   if (members.error && !members.data) return <Failed error={members.error} again={members.reload} />;
-  const change = (method: string, path: string, body?: unknown): void => void act.run(() => call(method, path, body)).then(() => {
-    members.reload();
-    invitations.reload();
-  });
+  // A removal or demotion can change every list of the page.
+  const changed = (): void => {
+    for (const list of [members, invitations, keys, hooks]) list.reload();
+    setVersion((n) => n + 1);
+  };
+  const change = (method: string, path: string, body?: unknown, of?: Maker): void => void act.run(async () => {
+    await call(method, path, body);
+    if (of) setMaker(of);
+  }).then(changed);
+  const makerOf = (m: Member): Maker => ({ actor: `member:${m.id}`, name: m.name || short(m.wallet) });
+  const makers = [{ actor: 'admin', name: t('the admin token') }, ...(members.data?.members.map(makerOf) ?? []), ...(keys.data?.keys.map((k) => ({ actor: `key:${k.id}`, name: k.name })) ?? []), ...(maker ? [maker] : [])];
+  const shared = { may, version, changed, nameOf: (actor: string) => makers.find((m) => m.actor === actor)?.name };
+  const created = (kind: string): JSX.Element | undefined => (maker?.actor.startsWith(kind) ? <CreatedBy key={maker.actor} maker={maker} close={() => setMaker(undefined)} {...shared} /> : undefined);
   return (
     <>
       <div class="head"><div><h1>{t('People and programs')}</h1><p>{t('Who may do what in this studio. Viewers are not here: their pass is their key.')}</p></div></div>
@@ -64,15 +78,16 @@ export function People({ me }: { me: Me }): JSX.Element {
         <div>
           {may && <Invite invited={invitations.reload} />}
           <Fault error={act.error} />
+          {created('member:')}
           {!members.data ? <Skeleton rows={2} /> : (
             <div class="sheet">
               {members.data.members.map((m) => (
                 <article class="entry" key={m.id}>
-                  <div><h3>{m.name || short(m.wallet)} {m.id === me.id && <span class="soft">{t('(you)')}</span>}</h3><p class="note"><span class="mono">{short(m.wallet)}</span>{m.last_seen_at && `, ${t('last here {when}', { when: relative(m.last_seen_at) })}`}</p></div>
+                  <div><h3>{m.name || short(m.wallet)} {m.id === me.id && <span class="soft">{t('(you)')}</span>}</h3><p class="note"><span class="mono">{short(m.wallet)}</span>{m.last_seen_at && `, ${t('last here {when}', { when: relative(m.last_seen_at) })}`}</p><button type="button" class="plain flush" onClick={() => setMaker(makerOf(m))}>{t('Show what they created')}</button></div>
                   {may && m.id !== me.id
-                    ? <select aria-label={t('Role of {name}', { name: m.name || short(m.wallet) })} value={m.role} onChange={(e) => change('PATCH', `/v1/members/${m.id}`, { role: e.currentTarget.value })}>{roles.map((r) => <option key={r} value={r}>{roleName(r)}</option>)}</select>
+                    ? <select aria-label={t('Role of {name}', { name: m.name || short(m.wallet) })} value={m.role} onChange={(e) => change('PATCH', `/v1/members/${m.id}`, { role: e.currentTarget.value }, e.currentTarget.value === 'owner' ? undefined : makerOf(m))}>{roles.map((r) => <option key={r} value={r}>{roleName(r)}</option>)}</select>
                     : <p>{roleName(m.role)}</p>}
-                  {may && m.id !== me.id && <ConfirmButton class="plain" label={t('Remove')} question={t('Remove {name}? They are signed out at once.', { name: m.name || short(m.wallet) })} yes={t('Remove')} does={() => change('DELETE', `/v1/members/${m.id}`)} />}
+                  {may && m.id !== me.id && <ConfirmButton class="plain" label={t('Remove')} question={t('Remove {name}? They are signed out at once, and their invitations and links end.', { name: m.name || short(m.wallet) })} yes={t('Remove')} does={() => change('DELETE', `/v1/members/${m.id}`, undefined, makerOf(m))} />}
                 </article>
               ))}
               {invitations.data?.invitations.map((i) => (
@@ -87,8 +102,9 @@ export function People({ me }: { me: Me }): JSX.Element {
           )}
         </div>
       </section>
-      <Keys may={may} />
-      <Messages may={may} />
+      <Keys may={may} keys={keys} ended={(key) => { setMaker(key); changed(); }}>{created('key:')}</Keys>
+      <Messages may={may} hooks={hooks} />
+      <LinksAndSessions {...shared} />
     </>
   );
 }

@@ -1,13 +1,14 @@
 // Keys with which programs call the API.
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { call } from '../api';
 import { Copy, Fault, ConfirmButton } from '../bits';
 import { day, list, relative } from '../format';
 import { t } from '../lang';
-import { useAct, useLoad } from '../use';
+import { type Loaded, useAct } from '../use';
+import type { Maker } from './grants';
 
-interface Key {
+export interface Key {
   id: string;
   name: string;
   secret?: string;
@@ -17,6 +18,7 @@ interface Key {
   site?: string;
   expires_at?: string | null;
   last_used_at?: string | null;
+  restricted?: boolean;
 }
 
 const scopes = ['videos:read', 'videos:write', 'sessions:read', 'people:read', 'people:write', 'nodes:read', 'nodes:write', 'audit:read', 'viewers:read', 'viewers:write'];
@@ -50,12 +52,14 @@ function can(scope: string): string {
 
 const lives: [string, () => string][] = [['720h', () => t('a month')], ['4320h', () => t('half a year')], ['8760h', () => t('a year')], ['', () => t('until you end it')]];
 
-export function Keys({ may }: { may: boolean }): JSX.Element {
-  const keys = useLoad<{ keys: Key[] }>('/v1/keys');
+export function Keys({ may, keys, ended, children }: { may: boolean; keys: Loaded<{ keys: Key[] }>; ended: (key: Maker) => void; children?: ComponentChildren }): JSX.Element {
   const [making, setMaking] = useState(false);
   const [made, setMade] = useState<Key>();
   const act = useAct();
-  const end = (id: string): void => void act.run(() => call('DELETE', `/v1/keys/${id}`)).then(keys.reload);
+  const end = (k: Key): void => void act.run(async () => {
+    await call('DELETE', `/v1/keys/${k.id}`);
+    ended({ actor: `key:${k.id}`, name: k.name });
+  }).then(keys.reload);
   const all = keys.data?.keys ?? [];
   return (
     <section class="topic">
@@ -72,13 +76,14 @@ export function Keys({ may }: { may: boolean }): JSX.Element {
           </div>
         )}
         <Fault error={act.error ?? keys.error} />
+        {children}
         {all.length === 0 ? <p class="soft">{keys.data && t('There are no keys.')}</p> : (
           <div class="sheet">
             {all.map((k) => (
               <article class="entry" key={k.id}>
-                <div><h3>{k.name}{k.test && <span class="soft"> ({t('for tests')})</span>}</h3><p>{t('May {what}', { what: list(k.scopes.map(can)) })}{k.site && ` (${k.site})`}</p><p class="note">{k.last_used_at ? t('Used {when}', { when: relative(k.last_used_at) }) : t('Never used')}</p></div>
+                <div><h3>{k.name}{k.test && <span class="soft"> ({t('for tests')})</span>}</h3><p>{t('May {what}', { what: list(k.scopes.map(can)) })}{k.site && ` (${k.site})`}</p><p class="note">{k.last_used_at ? t('Used {when}', { when: relative(k.last_used_at) }) : t('Never used')}</p>{k.restricted && <p class="note">{t('Restricted: whoever created it lost access, so it cannot let others in.')}</p>}</div>
                 <p>{k.expires_at ? t('Ends {day}', { day: day(k.expires_at) }) : t('Has no end')}</p>
-                {may && <ConfirmButton label={t('End it now')} question={t('End “{name}”? Programs that use it stop working.', { name: k.name })} yes={t('End it')} does={() => end(k.id)} />}
+                {may && <ConfirmButton label={t('End it now')} question={t('End “{name}”? Programs that use it stop working.', { name: k.name })} yes={t('End it')} does={() => end(k)} />}
               </article>
             ))}
           </div>

@@ -4,11 +4,11 @@ import { useState } from 'preact/hooks';
 import { call } from '../api';
 import { Copy, Fault, Ring, ConfirmButton } from '../bits';
 import { sentence } from '../errors';
-import { time } from '../format';
+import { relative, time } from '../format';
 import { t } from '../lang';
-import { useAct, useLoad } from '../use';
+import { type Loaded, useAct, useLoad } from '../use';
 
-interface Hook {
+export interface Hook {
   id: string;
   url: string;
   secret?: string;
@@ -16,6 +16,7 @@ interface Hook {
   description?: string;
   enabled: boolean;
   reason?: string; // why it was switched off
+  previous_secret_expires_at?: string;
 }
 
 interface Delivery {
@@ -38,8 +39,7 @@ const choices: [string, string[], () => string][] = [
 
 const about = (h: Hook): string => choices.find(([, types]) => types.toSorted().join() === (h.types ?? []).toSorted().join())?.[2]() ?? (h.types ?? []).join(', ');
 
-export function Messages({ may }: { may: boolean }): JSX.Element {
-  const hooks = useLoad<{ webhooks: Hook[] }>('/v1/webhooks');
+export function Messages({ may, hooks }: { may: boolean; hooks: Loaded<{ webhooks: Hook[] }> }): JSX.Element {
   const [adding, setAdding] = useState(false);
   const [made, setMade] = useState<Hook>();
   const all = hooks.data?.webhooks ?? [];
@@ -53,7 +53,7 @@ export function Messages({ may }: { may: boolean }): JSX.Element {
       <div>
         {adding && <Add done={(h) => { setAdding(false); if (h) setMade(h); hooks.reload(); }} />}
         {made?.secret && <div class="notice lower" role="status"><div><b>{t('The secret for {url}', { url: made.url })}</b><p>{t('Your site checks with it that a message is from this studio. It is shown this once.')}</p><Copy main text={made.secret} of={made.url} /></div></div>}
-        {all.length === 0 ? <p class="soft">{hooks.data && t('Your site gets no messages.')}</p> : <div class="sheet">{all.map((h) => <Row key={h.id} hook={h} may={may} reload={hooks.reload} />)}</div>}
+        {all.length === 0 ? <p class="soft">{hooks.data && t('Your site gets no messages.')}</p> : <div class="sheet">{all.map((h) => <Row key={h.id} hook={h} may={may} reload={hooks.reload} rotated={setMade} />)}</div>}
         <Fault error={hooks.error} />
       </div>
     </section>
@@ -85,16 +85,23 @@ function Outcome({ of: d }: { of: Delivery }): JSX.Element {
   return <span class="stop"><Ring is="cut" /> {why} {d.next_at && t('Next try at {time}.', { time: time(d.next_at) })}</span>;
 }
 
-function Row({ hook: h, may, reload }: { hook: Hook; may: boolean; reload: () => void }): JSX.Element {
+function Row({ hook: h, may, reload, rotated }: { hook: Hook; may: boolean; reload: () => void; rotated: (hook: Hook) => void }): JSX.Element {
   const path = `/v1/webhooks/${h.id}`;
   const sent = useLoad<{ deliveries: Delivery[] }>(`${path}/deliveries?page_size=5`, 10_000);
   const act = useAct();
   const post = (to: string): void => void act.run(() => call('POST', to, {})).then(sent.reload);
+  const rotate = (): void => void act.run(async () => rotated(await call<Hook>('POST', `${path}:rotateSecret`, {}))).then(reload);
   const [test, setTest] = useState<Delivery>(); // is not in the log
   const all = [...(test ? [test] : []), ...(sent.data?.deliveries ?? [])];
   return (
     <article class="entry">
-      <div><h3 class="mono">{h.url.replace(/^https:\/\//, '')}</h3><p>{about(h)}</p>{!h.enabled && <p class="stop">{t('Switched off.')} {h.reason}</p>}</div>
+      <div>
+        <h3 class="mono">{h.url.replace(/^https:\/\//, '')}</h3>
+        <p>{about(h)}</p>
+        {!h.enabled && <p class="stop">{t('Switched off.')} {h.reason}</p>}
+        {h.previous_secret_expires_at && <p class="note">{t('The previous secret expires {when}.', { when: relative(h.previous_secret_expires_at) })}</p>}
+        {may && <ConfirmButton class="plain flush" label={t('Replace secret')} question={t('Replace the secret? The current one keeps working for a day.')} yes={t('Replace secret')} does={rotate} />}
+      </div>
       {may ? <button type="button" disabled={act.busy} onClick={() => void act.run(async () => setTest(await call<Delivery>('POST', `${path}:test`, {})))}>{t('Send a test')}</button> : <span />}
       {may && <ConfirmButton class="plain" label={t('Remove')} question={t('Remove this address? It gets no more messages.')} yes={t('Remove')} does={() => void act.run(() => call('DELETE', path)).then(reload)} />}
       {all.length > 0 && (
