@@ -114,12 +114,14 @@ func build(ctx context.Context, b *node.Base, s *shared) (node.Parts, error) {
 		return r.parts, err
 	}
 	r.parts.OnStop("connections of the operator's key", r.closePayers)
-	r.previews = preview.New(r.signer, r.catalog)
-	r.parts.AddService("preview cleanup", r.endPreviews)
+	if r.previews, err = preview.Open(r.rows, r.signer, r.catalog); err != nil {
+		return r.parts, err
+	}
 	metrics := rest.NewMetrics(b.Metrics)
 	if err := r.serveCreators(metrics); err != nil {
 		return r.parts, err
 	}
+	r.parts.AddService("revocation of lapsed grants", r.creators.EndLapsed)
 	if err := r.serveNodes(metrics); err != nil {
 		return r.parts, err
 	}

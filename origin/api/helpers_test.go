@@ -245,11 +245,11 @@ func open(t *testing.T, cl cluster) *origin {
 	must(t, err)
 	w.ca, err = tlsutil.NewAuthority(t.TempDir())
 	must(t, err)
-	w.serve(rest.NewMetrics(reg), cl)
+	w.serve(db, rest.NewMetrics(reg), cl)
 	return w
 }
 
-func (w *origin) serve(m *rest.Metrics, cl cluster) {
+func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 	t := w.t
 	files, err := w.ca.Public("origin", "127.0.0.1")
 	must(t, err)
@@ -262,12 +262,12 @@ func (w *origin) serve(m *rest.Metrics, cl cluster) {
 		IsTestChain: func(id model.ChainID) bool { return id == 31337 },
 		Limits:      api.Limits{Bytes: 64 << 30, Duration: 6 * time.Hour, Pixels: 8192 * 4608},
 	}, api.Parts{Videos: w.videos, Posters: w.posters, Captions: texttrack.Tracks{Catalog: w.catalog, Setter: w.videos, Blobs: w.store, Keys: w.secrets},
-		Series: series.New(w.catalog, w.videos, zap.NewNop()), Cluster: cl, Builder: finder{}, Previews: previewer{}, Passes: fakePasses{}, Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics, Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{}, Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
+		Series: series.New(w.catalog, w.videos, zap.NewNop()), Cluster: cl, Builder: finder{}, Previews: w.previews(db), Passes: fakePasses{}, Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics, Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{}, Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
 	must(t, err)
 	w.url = "https://" + l.Addr().String()
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup
-	for _, run := range []func(context.Context) error{server.Run, w.inbox.Run, w.activity.Run, w.webhooks.Run, func(ctx context.Context) error { return w.events.Follow(ctx, w.catalog) }} {
+	for _, run := range []func(context.Context) error{server.Run, server.EndLapsed, w.inbox.Run, w.activity.Run, w.webhooks.Run, func(ctx context.Context) error { return w.events.Follow(ctx, w.catalog) }} {
 		wg.Go(func() {
 			if err := run(ctx); err != nil {
 				t.Error(err)

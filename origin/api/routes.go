@@ -141,6 +141,10 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "POST /v1/invitations", Scope: account.PeopleWrite, Handle: s.invite, Action: "member.invite", Secret: true},
 		{Pattern: "DELETE /v1/invitations/{invitation}", Scope: account.PeopleWrite, Handle: s.remove(account.Invitation), Action: "member.uninvite"},
 		{Pattern: "DELETE /v1/keys/{key}", Scope: account.PeopleWrite, Handle: s.remove(account.Key), Action: "key.end"},
+		// people_grants.go, where each kind of grants has its scopes
+		{Pattern: "GET /v1/grants", Scope: account.SignedIn, Handle: s.grants},
+		{Pattern: "DELETE /v1/grants/{kind}/{grant}", Scope: account.SignedIn, Handle: s.endGrant, Action: "grant.end"},
+		{Pattern: "POST /v1/grants:revoke", Scope: account.PeopleWrite, Handle: s.revokeGrants, Action: "grant.revoke"},
 		// people_keys.go
 		{Pattern: "GET /v1/keys", Scope: account.PeopleRead, Handle: s.keys},
 		{Pattern: "POST /v1/keys", Scope: account.PeopleWrite, Handle: s.createKey, Action: "key.create", Secret: true},
@@ -189,6 +193,7 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "GET /v1/webhooks/{webhook}", Scope: account.PeopleRead, Handle: s.webhook},
 		{Pattern: "PATCH /v1/webhooks/{webhook}", Scope: account.PeopleWrite, Handle: s.patchWebhook, Action: "webhook.update"},
 		{Pattern: "DELETE /v1/webhooks/{webhook}", Scope: account.PeopleWrite, Handle: s.deleteWebhook, Action: "webhook.delete"},
+		{Pattern: "POST /v1/webhooks/{webhook}:rotateSecret", Scope: account.PeopleWrite, Handle: s.rotateWebhookSecret, Action: "webhook.rotateSecret", Secret: true},
 		{Pattern: "POST /v1/webhooks/{webhook}:test", Scope: account.PeopleWrite, Handle: s.testWebhook, Action: "webhook.test"},
 		{Pattern: "GET /v1/webhooks/{webhook}/deliveries", Scope: account.PeopleRead, Handle: s.deliveries},
 		{Pattern: "POST /v1/webhooks/{webhook}/deliveries/{delivery}:resend", Scope: account.PeopleWrite, Handle: s.resendDelivery, Action: "webhook.resend"},

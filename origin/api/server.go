@@ -76,7 +76,7 @@ type Parts struct {
 	Wallets  Wallets
 	Events   Events
 	Replies  Replies
-	Uploads  http.Handler // *upload.Server, for /v1/uploads
+	Uploads  Uploads
 	Checks   Checks
 	Archive  Archive
 	Inbox    Inbox

@@ -15,6 +15,7 @@ const (
 // buckets has all buckets of the databases "db" and "events". A test fails if one is missing.
 var buckets = map[string]bool{
 	"account_codes": ofOrigin, "account_entries": ofOrigin, "account_links": ofOrigin, "account_sessions": ofOrigin,
+	"account_state": ofOrigin, "previews": ofOrigin, "viewer_sessions": ofOrigin,
 	"admission":     ofOrigin,
 	"catalog_audit": ofOrigin, "catalog_captions": ofOrigin, "catalog_closed": ofOrigin, "catalog_closings": ofOrigin,
 	"catalog_events": ofOrigin, "catalog_feed": ofOrigin, "catalog_manifests": ofOrigin, "catalog_nonces": ofOrigin,
