@@ -17,7 +17,7 @@ const maxEraseCalls = 1000
 func eventEraseCmd(d Deps, api *apiFlags) *cobra.Command {
 	return &cobra.Command{Use: "erase WALLET", Short: "Erase a wallet from this origin's events, audit log and links", Args: cobra.ExactArgs(1),
 		Long: `Delete a wallet's events, remove it from the audit log, and end its links to accounts at sites.
-This cannot be undone. It needs the scopes people:write and sessions:read. If the cluster has
+This cannot be undone. It needs the scope people:write. If the cluster has
 independent origins, run it against each of them.`,
 		Example: "  streamgate event erase 0xf39F...2266",
 		RunE: func(cmd *cobra.Command, args []string) error {

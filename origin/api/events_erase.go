@@ -11,7 +11,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 )
@@ -55,9 +54,6 @@ func anyCaseWallet(text string) (w model.Wallet, err error) {
 // Neither the answer nor the audit line names the wallet.
 func (s *Server) eraseEvents(w http.ResponseWriter, r *http.Request) error {
 	const op = "origin/api.eraseEvents"
-	if who := Caller(r.Context()); !who.May(account.SessionsRead) { // the answer shows whether the wallet has watched
-		return fault.New(op, fault.Forbidden, "%s may not do this: it needs the scope %s", who, account.SessionsRead)
-	}
 	query := r.URL.Query()
 	wallet, err := anyCaseWallet(query.Get("wallet"))
 	if err != nil {

@@ -52,7 +52,7 @@ func TestErasedWalletIsInNoAnswer(t *testing.T) {
 	}
 }
 
-func TestWalletsInTheAuditLogAndErasingNeedSessionsRead(t *testing.T) {
+func TestWalletsInTheAuditLogNeedSessionsRead(t *testing.T) {
 	w := open(t, cluster{})
 	w.watched()
 	_, without := w.key(`{"name":"a","scopes":["audit:read","people:write"]}`)
@@ -63,10 +63,11 @@ func TestWalletsInTheAuditLogAndErasingNeedSessionsRead(t *testing.T) {
 	if len(page.Lines) != 5 || names(a.Bytes) || strings.Contains(string(a.Bytes), "ada-at-club") || !names(w.as(with, "GET", "/v1/audit", "").Bytes) {
 		t.Errorf("%s", a.Bytes)
 	}
-	for _, call := range []string{"GET /v1/audit", "DELETE /v1/events"} {
-		method, path, _ := strings.Cut(call+"?wallet="+wallet.String(), " ")
-		if refused, allowed := w.as(without, method, path, ""), w.as(with, method, path, ""); refused.StatusCode != 403 || allowed.StatusCode != 200 {
-			t.Errorf("%s: %s without the scope, %s with it", call, refused.Status, allowed.Status)
-		}
+	query := "?wallet=" + wallet.String()
+	if refused, allowed := w.as(without, "GET", "/v1/audit"+query, ""), w.as(with, "GET", "/v1/audit"+query, ""); refused.StatusCode != 403 || allowed.StatusCode != 200 {
+		t.Errorf("the filter by wallet: %s without the scope, %s with it", refused.Status, allowed.Status)
+	}
+	if erased := w.as(without, "DELETE", "/v1/events"+query, ""); erased.StatusCode != 200 || names(erased.Bytes) {
+		t.Errorf("erasing with people:write alone: %s %s", erased.Status, erased.Bytes)
 	}
 }

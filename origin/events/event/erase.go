@@ -67,7 +67,7 @@ func (s *Stream) afterErasure(e model.Event) (_ model.Event, keep bool) {
 	if !erased {
 		return e, true
 	}
-	if e.Type != model.ViewingEnded {
+	if e.Type != model.ViewingEnded && e.Type != model.ViewingMoved {
 		return e, e.Time.After(at)
 	}
 	var end model.ViewingData
