@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"encoding/binary"
 	"encoding/json"
+	"errors"
 	"reflect"
 	"slices"
 	"sync"
@@ -100,6 +101,14 @@ func (f *Feed) begin() (uint64, error) {
 	_, _ = rand.Read(g[:]) // never returns an error
 	g[7] |= 1              // 0 means none
 	return binary.BigEndian.Uint64(g[:]), f.bucket.Put(generationKey, g[:])
+}
+
+// ResetFeeds gives the feeds of a catalog that is not open new generations, so that edges reload everything. A database
+// that has lost commits reuses the numbers of entries and the versions of videos.
+func ResetFeeds(db *kv.DB) error {
+	return fault.Wrap("origin/catalog.ResetFeeds", db.Update(func(t *kv.Txn) error {
+		return errors.Join(t.Delete(db.Bucket("catalog_feed"), generationKey), t.Delete(db.Bucket("catalog_closings"), generationKey))
+	}))
 }
 
 func seqKey(n uint64) []byte { return binary.BigEndian.AppendUint64(nil, n) }

@@ -143,3 +143,23 @@ func TestFeedIsCompleteUnderConcurrentWrites(t *testing.T) {
 	}
 	<-done
 }
+
+func TestResetFeedsMakesEdgesReload(t *testing.T) {
+	db := database(t, "")
+	defer db.Close()
+	generations := func() (videos, closings uint64) {
+		c := over(t, catalog.Config{}, db)
+		page, err := c.Closings(t.Context(), model.ClosingCursor{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return c.Feed().Generation(), page.Next.Generation
+	}
+	videos, closings := generations()
+	if err := catalog.ResetFeeds(db); err != nil {
+		t.Fatal(err)
+	}
+	if v, c := generations(); v == videos || c == closings || v == 0 || c == 0 {
+		t.Errorf("generations %d and %d, before %d and %d", v, c, videos, closings)
+	}
+}

@@ -146,7 +146,7 @@ type folderLister interface {
 func (s *Store) Owners(ctx context.Context) ([]model.VideoID, error) {
 	var owners []model.VideoID
 	rows := s.backend
-	if o, ok := rows.(*objectBackend); ok {
+	if o, ok := rows.(*Objects); ok {
 		rows = o.rows
 	}
 	if f, ok := rows.(folderLister); ok {

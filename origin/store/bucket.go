@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/conf"
@@ -12,37 +13,104 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/objects"
 )
 
+// contentBucket has the rows of content that is in a bucket.
+const contentBucket = "content"
+
 // Bucket is a bucket, or a folder, for the content of videos.
 type Bucket struct {
 	conf.Content
 	Rows     *kv.DB        // lists the content
+	Commits  *Commits      // of Rows; nil for a caller that does not Run
+	Trust    Trust         // in Rows, if it is behind
 	Patience time.Duration // how long a request is repeated, 0 for objects.DefaultPatience
 	// Restoring takes over content without an owner, which is otherwise that of another database.
 	Restoring bool
 	// MustClaim fails also if it cannot be found out now whether the bucket belongs to another database.
 	MustClaim bool
+	Metrics   *Metrics // may be nil
 	Log       *zap.Logger
 }
 
 // OpenBucket opens the content in a bucket, and the bucket itself for other uses. It fails with Conflict if the bucket
-// belongs to another database. If that cannot be found out now, it fails with MustClaim. Otherwise Objects.Run checks it
-// before it deletes anything.
-func OpenBucket(ctx context.Context, b Bucket) (Objects, objects.Store, error) {
-	const op = "origin.content"
-	large, err := objects.Open(objects.Config{URL: b.URL, CredentialsFile: b.CredentialsFile, CAFile: b.CAFile, Env: conf.AWSVariables(), Patience: b.Patience, Log: b.Log})
+// belongs to another database, or to a later state of this one. If that cannot be found out now, it fails with MustClaim.
+// Otherwise Objects.Run checks it before it deletes anything.
+func OpenBucket(ctx context.Context, b Bucket) (*Objects, objects.Store, error) {
+	p, err := b.place()
 	if err != nil {
-		return nil, nil, fault.Wrap(op, err)
+		return nil, nil, err
 	}
-	rows := NewKV(b.Rows, "content")
-	o := &objectBackend{rows: rows, objects: large, log: b.Log}
-	if o.owner, err = newOwner(b.Rows, rows, large, b.Restoring); err != nil {
-		return nil, nil, fault.Wrap(op, err)
+	o := b.over(p)
+	if err := o.History.open(ctx, b.MustClaim); err != nil {
+		return nil, nil, fault.Wrap("origin.content", err)
 	}
-	if err := o.owner.claim(ctx); err != nil {
-		if k := fault.KindOf(err); b.MustClaim || k == fault.Conflict || k == fault.Unsupported {
-			return nil, nil, fault.Wrap(op, err)
-		}
-		b.Log.Warn("could not check whether another database owns the content bucket", zap.Error(err))
+	return o, p.Store, nil
+}
+
+func (b Bucket) place() (bucketPlace, error) {
+	large, err := objects.Open(objects.Config{URL: b.URL, CredentialsFile: b.CredentialsFile, CAFile: b.CAFile, Env: conf.AWSVariables(), Patience: b.Patience, Log: b.Log})
+	return bucketPlace{Store: large, db: b.Rows, restoring: b.Restoring}, fault.Wrap("origin.content", err)
+}
+
+func (b Bucket) over(p bucketPlace) *Objects {
+	if b.Metrics == nil {
+		b.Metrics = NewMetrics(prometheus.NewRegistry())
 	}
-	return o, large, nil
+	return &Objects{History: newHistory(b.Rows, "marks", p, b.Commits, b.Trust, b.Log), db: b.Rows, content: b.Rows.Bucket(contentBucket),
+		rows: NewKV(b.Rows, contentBucket), objects: p.Store, pause: purgePause, metrics: b.Metrics, log: b.Log}
+}
+
+// Status is how a database relates to its content.
+type Status struct {
+	Behind bool  // the content was used with a later state of the database
+	Hold   *Hold // nil if none is in force
+}
+
+func (h *History) status(ctx context.Context) (Status, error) {
+	ctx, cancel := context.WithTimeout(ctx, syncTimeout)
+	defer cancel()
+	c, err := h.compare(ctx)
+	return Status{Behind: c.behind, Hold: h.Held()}, fault.Wrap("origin/store.Inspect", err)
+}
+
+// Inspect compares a database with a bucket, and changes neither. It fails with Conflict if the bucket belongs to
+// another database.
+func Inspect(ctx context.Context, b Bucket) (Status, error) {
+	p, err := b.place()
+	if err != nil {
+		return Status{}, err
+	}
+	return b.over(p).History.status(ctx)
+}
+
+// Survey counts the blocks of a bucket that the database does not know. It lists all of them, and changes nothing.
+func Survey(ctx context.Context, b Bucket) (Swept, error) {
+	p, err := b.place()
+	if err != nil {
+		return Swept{}, err
+	}
+	return b.over(p).survey(ctx, nil)
+}
+
+// ReleaseHold ends the hold on a bucket and returns it, nil if there was none. It does not use b.Rows.
+func ReleaseHold(ctx context.Context, b Bucket) (*Hold, error) {
+	p, err := b.place()
+	if err != nil {
+		return nil, err
+	}
+	return release(ctx, p, time.Now())
+}
+
+// CheckUnused fails with Conflict if a new database could not use a bucket. It does not use b.Rows.
+func CheckUnused(ctx context.Context, b Bucket) error {
+	p, err := b.place()
+	if err != nil {
+		return err
+	}
+	switch owner, err := readRecord[ownerRecord](ctx, p, OwnerObject); {
+	case err != nil:
+		return err
+	case owner != nil:
+		return p.errOtherDatabase()
+	}
+	return p.checkNoBlocks(ctx)
 }

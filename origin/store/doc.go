@@ -8,4 +8,7 @@
 // The videos that stored a block are its holders. Dropping a video deletes the
 // blocks that no other video holds. Writes are durable when a call returns. The store serves any
 // block to any caller; who may read a video is decided elsewhere.
+//
+// A database can be behind its content: a restored dump, a branch, a promoted standby. History detects that, and
+// objects leave a bucket only a day after their last reference, and never during a Hold.
 package store

@@ -13,6 +13,7 @@ import (
 type Metrics struct {
 	stored  prometheus.Counter
 	deleted prometheus.Counter
+	purged  prometheus.Counter
 	reads   *prometheus.CounterVec
 }
 
@@ -23,10 +24,12 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 			Name: "streamgate_store_written_bytes_total", Help: "Bytes of new blocks written."}),
 		deleted: prometheus.NewCounter(prometheus.CounterOpts{
 			Name: "streamgate_store_deleted_blocks_total", Help: "Blocks deleted with the last video that held them."}),
+		purged: prometheus.NewCounter(prometheus.CounterOpts{
+			Name: "streamgate_store_deleted_objects_total", Help: "Objects deleted from the bucket, a day after they were last referenced."}),
 		reads: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "streamgate_store_reads_total", Help: "Blocks requested, by outcome: hit, miss, corrupt, error."}, []string{"outcome"}),
 	}
-	reg.MustRegister(m.stored, m.deleted, m.reads)
+	reg.MustRegister(m.stored, m.deleted, m.purged, m.reads)
 	return m
 }
 

@@ -12,24 +12,17 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/objects"
 )
 
 const (
 	// inlineBytes is the size up to which a value is in its row. Larger ones are objects.
 	inlineBytes = 4 << 10
-	// putsAtOnce and deletesAtOnce are how many objects a batch stores at the same time, and deletes in
-	// one request.
-	putsAtOnce, deletesAtOnce = 8, 1000
+	// putsAtOnce is how many objects a batch stores at the same time.
+	putsAtOnce = 8
 	// readTimeout bounds the read of a value, writeTimeout a batch.
 	readTimeout, writeTimeout = 30 * time.Second, 5 * time.Minute
-	// unusedAfter is the age at which an object without a row counts as left over. Its row is written
-	// right after it.
-	unusedAfter = 24 * time.Hour
-	// sweepEvery is how often Run looks for such objects.
-	sweepEvery = 24 * time.Hour
-	// sweepAgain is the pause after a failure.
-	sweepAgain = 10 * time.Minute
 )
 
 // The first byte of a row says where the value is.
@@ -38,24 +31,19 @@ const (
 	asObject = 1 // in an object; the size follows
 )
 
-// objectBackend keeps rows in another Backend, and large values as objects.
-type objectBackend struct {
-	rows    Backend
+// Objects is a Backend that keeps large values as objects, and the rest as rows. A deleted object stays in the bucket
+// until Run purges it.
+type Objects struct {
+	History *History
+
+	db      *kv.DB
+	content *kv.Bucket // has the rows
+	rows    Backend    // over content
 	objects objects.Store
+	pause   time.Duration // between two requests that delete objects
+	metrics *Metrics
 	log     *zap.Logger
-	owner   *owner       // nil if nobody else can use the objects
-	mu      sync.RWMutex // locked for reading by writes, and for writing while objects are deleted
-}
-
-// Objects is a Backend that keeps large values as objects. Run deletes objects that a crash left behind.
-type Objects interface {
-	Backend
-	Run(ctx context.Context) error
-}
-
-// NewObjects makes a backend from rows and a place for large values. Nothing else may use the rows.
-func NewObjects(rows Backend, large objects.Store, log *zap.Logger) Objects {
-	return &objectBackend{rows: rows, objects: large, log: log}
+	mu      sync.RWMutex // locked for reading by writes, and for writing while objects are found unreferenced or deleted
 }
 
 const objectPrefix = "blocks/"
@@ -79,7 +67,7 @@ func keyOf(name string) []byte {
 }
 
 // View implements Backend.
-func (o *objectBackend) View(key []byte, fn func(value []byte) error) error {
+func (o *Objects) View(key []byte, fn func(value []byte) error) error {
 	size := int64(-1)
 	err := o.rows.View(key, func(row []byte) error {
 		var value []byte
@@ -119,10 +107,10 @@ func parseRow(row []byte) (value []byte, size int64, err error) {
 }
 
 // Has implements Backend.
-func (o *objectBackend) Has(key []byte) (bool, error) { return o.rows.Has(key) }
+func (o *Objects) Has(key []byte) (bool, error) { return o.rows.Has(key) }
 
 // Size implements Backend.
-func (o *objectBackend) Size(key []byte) (n int64, err error) {
+func (o *Objects) Size(key []byte) (n int64, err error) {
 	err = o.rows.View(key, func(row []byte) error {
 		value, size, err := parseRow(row)
 		if n = size; size < 0 {
@@ -133,20 +121,10 @@ func (o *objectBackend) Size(key []byte) (n int64, err error) {
 	return n, err
 }
 
-// Write implements Backend. Objects are stored before their rows, and deleted after them, so that each row
-// has its object.
-func (o *objectBackend) Write(b Batch) error {
+// Write implements Backend. Objects are stored before their rows. A deleted row leaves a tombstone for its object.
+func (o *Objects) Write(b Batch) error {
 	ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 	defer cancel()
-	if err := o.put(ctx, b); err != nil || len(b.Delete) == 0 {
-		return err
-	}
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	return o.removeObjects(ctx, b.Delete)
-}
-
-func (o *objectBackend) put(ctx context.Context, b Batch) error {
 	o.mu.RLock()
 	defer o.mu.RUnlock()
 	rows := Batch{Put: make([]Pair, len(b.Put)), Delete: b.Delete}
@@ -165,97 +143,44 @@ func (o *objectBackend) put(ctx context.Context, b Batch) error {
 	if err := puts.Wait(); err != nil {
 		return err
 	}
+	err := o.read(b.Delete, func(i int, row []byte) {
+		if len(row) > 0 && row[0] == asObject {
+			rows.Put = append(rows.Put, o.tombstone(objectName(b.Delete[i])))
+		}
+	})
+	if err != nil {
+		return err
+	}
 	return o.rows.Write(rows)
 }
 
-// removeObjects deletes the objects of keys that have no row. If that fails, Run deletes them later. The
-// caller holds o.mu.
-func (o *objectBackend) removeObjects(ctx context.Context, keys [][]byte) error {
-	var names []string
-	for _, key := range keys {
-		has, err := o.rows.Has(key)
-		if err != nil {
-			return err
-		}
-		if !has && bytes.HasPrefix(key, []byte(blockPrefix)) {
-			names = append(names, objectName(key))
-		}
-	}
-	if len(names) == 0 {
+// read calls fn with those rows that exist, and the places of their keys. It makes one query.
+func (o *Objects) read(keys [][]byte, fn func(i int, row []byte)) error {
+	if len(keys) == 0 {
 		return nil
 	}
-	if err := o.objects.Delete(ctx, names...); err != nil {
-		o.log.Warn("deleted content is still in the bucket; cleanup retries within a day", zap.Int("objects", len(names)), zap.Error(err))
+	refs := make([]kv.Ref, len(keys))
+	for i, key := range keys {
+		refs[i] = kv.Ref{Bucket: o.content, Key: key}
 	}
-	return nil
+	return o.db.Read(refs, func(i int, row []byte, err error) error {
+		if err == nil {
+			fn(i, row)
+		}
+		return err
+	})
 }
 
 // Scan implements Backend.
-func (o *objectBackend) Scan(prefix, from []byte, fn func(key, value []byte) (bool, error)) error {
+func (o *Objects) Scan(prefix, from []byte, fn func(key, value []byte) (bool, error)) error {
 	return o.rows.Scan(prefix, from, func(key, row []byte) (bool, error) {
+		if bytes.HasPrefix(key, []byte(tombstonePrefix)) {
+			return true, nil
+		}
 		value, _, err := parseRow(row)
 		if err != nil {
 			return false, err
 		}
 		return fn(key, value)
 	})
-}
-
-// Run deletes objects without a row once a day, until ctx ends. It fails if the bucket belongs to another database.
-func (o *objectBackend) Run(ctx context.Context) error {
-	for {
-		next := sweepEvery
-		err := o.sweep(ctx, time.Now().Add(-unusedAfter))
-		if fault.KindOf(err) == fault.Conflict {
-			return err
-		}
-		if err != nil && ctx.Err() == nil {
-			o.log.Warn("bucket not swept for unreferenced content", zap.Error(err))
-			next = sweepAgain
-		}
-		select {
-		case <-time.After(next):
-		case <-ctx.Done():
-			return nil
-		}
-	}
-}
-
-// sweep deletes objects without a row that were stored before a time.
-func (o *objectBackend) sweep(ctx context.Context, before time.Time) error {
-	if o.owner != nil {
-		if err := o.owner.claim(ctx); err != nil {
-			return err
-		}
-	}
-	var unused [][]byte
-	remove := func() error {
-		o.mu.Lock()
-		defer o.mu.Unlock()
-		err := o.removeObjects(ctx, unused) // looks again, now that nobody writes
-		unused = unused[:0]
-		return err
-	}
-	for object, err := range o.objects.List(ctx, objectPrefix, "") {
-		if err != nil {
-			return err
-		}
-		key := keyOf(object.Name)
-		if key == nil || !object.Modified.Before(before) {
-			continue
-		}
-		has, err := o.rows.Has(key)
-		if err != nil {
-			return err
-		}
-		if has {
-			continue
-		}
-		if unused = append(unused, key); len(unused) == deletesAtOnce {
-			if err := remove(); err != nil {
-				return err
-			}
-		}
-	}
-	return remove()
 }

@@ -39,7 +39,7 @@ func copyOf(t *testing.T, db *kv.DB) *kv.DB {
 
 func TestBucketBelongsToOneDatabase(t *testing.T) {
 	dir, mine, other := t.TempDir(), database(t), database(t)
-	open := func(db *kv.DB, restoring bool) (store.Objects, objects.Store, error) {
+	open := func(db *kv.DB, restoring bool) (*store.Objects, objects.Store, error) {
 		return store.OpenBucket(t.Context(), store.Bucket{Content: conf.Content{URL: dir}, Rows: db, Restoring: restoring, Log: zap.NewNop()})
 	}
 	backend, place, err := open(mine, false)
