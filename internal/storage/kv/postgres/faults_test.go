@@ -272,3 +272,18 @@ func TestFullDiskOfPostgresLosesNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestLostTakeoverDoesNotMakeTwoLeaders(t *testing.T) {
+	t.Parallel()
+	server := pgtest.Start(t)
+	first, _ := open(t, server.URL, "origin-1", time.Hour)
+	defer first.Close()
+	if out, err := server.Query(t, "UPDATE streamgate_lease SET epoch = 1, until = '-infinity'"); err != nil { // as before the takeover
+		t.Fatalf("%v: %s", err, out)
+	}
+	second, _ := open(t, server.URL, "origin-2", time.Hour)
+	defer second.Close()
+	if err := first.Bucket("b").Put([]byte("k"), nil); err == nil {
+		t.Error("both nodes write")
+	}
+}

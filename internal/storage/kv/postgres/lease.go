@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"math/rand/v2"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -15,6 +16,9 @@ const (
 	defaultLease = 5 * time.Second
 	// askEvery is how often Lead asks whether the lease is free.
 	askEvery = 250 * time.Millisecond
+	// maxEpochStep bounds the random step to the next epoch. With steps of one, a database that has lost a takeover
+	// would give the leader's epoch to a second node.
+	maxEpochStep = 1 << 30
 )
 
 // Leader is the node that holds the lease.
@@ -95,22 +99,20 @@ func (e *Engine) take(ctx context.Context) (now Leader, own int64, err error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
-	err = pgx.BeginFunc(ctx, e.connections.Load().lease, func(t pgx.Tx) error {
-		if _, err := t.Exec(ctx, e.lock("EXCLUSIVE")); err != nil {
-			return err
-		}
+	err = pgx.BeginTxFunc(ctx, e.connections.Load().lease, pgx.TxOptions{BeginQuery: "BEGIN; " + e.lock("EXCLUSIVE")}, func(t pgx.Tx) error {
 		if err := read(ctx, t); err != nil || taken {
 			return err
 		}
+		own = epoch + 1 + rand.Int64N(maxEpochStep) //nolint:gosec // only has to differ
 		e.holdFrom(time.Now())
 		// now() is when the transaction began, and the lock can take longer than a lease.
-		_, err := t.Exec(ctx, `UPDATE streamgate_lease SET epoch = $1, node = $2, address = $3, until = clock_timestamp() + $4::interval`, epoch+1, e.cfg.Node, e.cfg.Address, e.cfg.LeaseTime)
+		_, err := t.Exec(ctx, `UPDATE streamgate_lease SET epoch = $1, node = $2, address = $3, until = clock_timestamp() + $4::interval`, own, e.cfg.Node, e.cfg.Address, e.cfg.LeaseTime)
 		return err
 	})
 	if err != nil || taken {
 		return now, 0, err
 	}
-	return Leader{e.cfg.Node, e.cfg.Address}, epoch + 1, nil
+	return Leader{e.cfg.Node, e.cfg.Address}, own, nil
 }
 
 // may reports whether this node can do the work of the leader. It gives up after the time of a lease, because this node
