@@ -60,7 +60,9 @@ type (
 		Removed bool
 	}
 	// videoChangesMissed reports that this edge may have missed a change of the video.
-	videoChangesMissed struct{}
+	videoChangesMissed struct {
+		AnyVersion bool // the next gate may have a lower version
+	}
 	// chainWentStale reports that a chain's head was last confirmed more than Limit ago, and
 	// chainRecovered that it was confirmed since. Both are ignored unless Limit is the current
 	// gate's.

@@ -22,10 +22,14 @@ func (s *Service) CatalogChanged(video model.VideoID, version uint64, removed bo
 }
 
 // CatalogGap reports that changes of videos may have been missed. The gates of all videos with
-// sessions are loaded again.
+// sessions are loaded again. Their versions may have gone back, if the origin's database has.
 func (s *Service) CatalogGap() {
+	s.gates.forgetVersions()
 	for _, video := range s.index.watchedVideos() {
-		s.GateMissed(video)
+		for _, e := range s.index.ofVideo(video) {
+			s.send(e, videoChangesMissed{AnyVersion: true})
+		}
+		s.loadGate(video, 0)
 	}
 }
 

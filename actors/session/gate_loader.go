@@ -54,6 +54,16 @@ func (l *gateLoader) announced(v model.VideoID) uint64 {
 	return version
 }
 
+// forgetVersions accepts any version from now on, as long as it is read after this call.
+func (l *gateLoader) forgetVersions() {
+	l.announcedVersions.Purge()
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for v, before := range l.wanted {
+		l.wanted[v] = gateRequest{calls: before.calls + 1}
+	}
+}
+
 // want asks for a version. It returns true if the caller must start a goroutine that loads it.
 func (l *gateLoader) want(v model.VideoID, version uint64) bool {
 	l.mu.Lock()

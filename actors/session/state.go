@@ -141,6 +141,9 @@ func (s *State) apply(now time.Time, e event) []effect {
 	case videoChanged:
 		return s.videoChanged(now, e)
 	case videoChangesMissed:
+		if e.AnyVersion {
+			s.version, s.newestVersion = 0, 0
+		}
 		s.gateInDoubt = true
 		s.awaitGate(now)
 		return nil
