@@ -11,35 +11,40 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/objects"
 	"github.com/streamgate/streamgate/node"
+	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/store"
 )
 
 // contentPatience is how long a request to the bucket is repeated. Edges ask again, and steps of the pipeline too.
 const contentPatience = 20 * time.Second
 
-// openContent opens the storage for video content: a database of this node, or a bucket.
-func (r *role) openContent(ctx context.Context) (store.Backend, error) {
+// openContent opens the storage for video content: a database of this node, or a bucket. It fails if the origin's
+// database is behind it.
+func (r *role) openContent(ctx context.Context, metrics *store.Metrics) (store.Backend, error) {
 	c := r.Conf.Origin.Content
-	if c.URL == "" {
-		return r.localContent()
-	}
 	if r.rows == r.DB {
-		if local, err := r.localContent(); err != nil {
+		blobs, err := r.OpenDB(&r.parts, "blobs", kv.Config{Sync: true}) // apart from db, because it is far larger
+		if err != nil {
 			return nil, err
-		} else if err := isEmpty(local); err != nil {
+		}
+		if c.URL == "" {
+			return r.localContent(ctx, blobs)
+		}
+		if err := isEmpty(store.NewKV(blobs, "blob")); err != nil {
 			return nil, fault.Wrap("node/origin.openContent", err)
 		}
 	}
-	backend, bucket, err := store.OpenBucket(ctx, store.Bucket{Content: c, Rows: r.rows, Patience: contentPatience, Log: r.Log})
+	backend, bucket, err := store.OpenBucket(ctx, store.Bucket{Content: c, Rows: r.rows, Commits: r.history.commits, Trust: r.migration.shared.trust(),
+		Patience: contentPatience, Metrics: metrics, Log: r.Log})
 	if err != nil {
 		return nil, err
 	}
 	watchBucket(&r.parts, bucket, r.Log)
 	r.watchLifecycle("content", c)
 	if r.rows != r.DB {
-		r.copies = leaderOnlyStore{bucket, r.leads}
+		r.copies = leaderOnlyStore{backend.Uploads(), r.leads}
 	}
-	r.parts.AddService("garbage collection of content", backend.Run)
+	r.keepHistory(backend.History, backend.Run)
 	return backend, nil
 }
 
@@ -81,11 +86,12 @@ func watchBucket(parts *node.Parts, s objects.Store, log *zap.Logger) {
 	})
 }
 
-func (r *role) localContent() (store.Backend, error) {
-	blobs, err := r.OpenDB(&r.parts, "blobs", kv.Config{Sync: true}) // apart from db, because it is far larger
+func (r *role) localContent(ctx context.Context, blobs *kv.DB) (store.Backend, error) {
+	h, err := store.Local{Rows: r.history.own, Blobs: blobs, Commits: r.history.commits, Exists: catalog.Exists(r.rows), Log: r.Log}.Open(ctx)
 	if err != nil {
 		return nil, err
 	}
+	r.keepHistory(h, h.Run)
 	r.migration.blobs = blobs.Bucket("blob")
 	return store.NewKV(blobs, "blob"), nil
 }

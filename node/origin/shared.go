@@ -28,6 +28,7 @@ import (
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/origin/api/standby"
 	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/origin/transfer/migrate"
 )
 
@@ -40,6 +41,8 @@ type shared struct {
 	content   objects.Store    // to see whether this node could lead
 	listeners listeners        // while this node moves to a shared database
 	tools     tools            // kept for the same time
+
+	current atomic.Bool // this process has seen the database match the bucket
 }
 
 // Role returns the origin role.
@@ -139,6 +142,7 @@ func (s *shared) standBy(_ context.Context, b *node.Base) (node.Parts, error) {
 	}
 	parts.AddCheck(func() []health.Reason { return databaseTrouble(s.engine.Trouble()) })
 	watchBucket(&parts, s.content, b.Log)
+	parts.AddService("check of the database", func(ctx context.Context) error { return s.awaitCurrent(ctx, b) })
 	parts.AddService("leader without the database", func(ctx context.Context) error {
 		look := time.NewTicker(successorEvery)
 		defer look.Stop()
@@ -214,7 +218,8 @@ func (s *independentOrigins) replaced(leads bool, origins []model.Node, self mod
 
 // openDatabase opens the database that the engine leads, and ends the node when another one takes over.
 func (r *role) openDatabase(e *postgres.Engine, master []byte) error {
-	db := kv.UseEngine(e, r.Log)
+	r.history.commits = store.NewCommits(true, ofOrigin)
+	db := kv.UseEngine(observedServer{e, r.history.commits}, r.Log)
 	r.leads = e.Check
 	r.parts.OnStop("database", db.Close)
 	r.parts.AddService("database maintenance", db.Run)
@@ -237,8 +242,12 @@ func (r *role) openDatabase(e *postgres.Engine, master []byte) error {
 	})
 	r.parts.AddCheck(func() []health.Reason { return databaseTrouble(cmp.Or(e.Trouble(), db.WriteError())) })
 	r.rows = db
-	state, err := migrate.Enter(db, r.Conf.Node)
+	state, err := migrate.ReadState(r.Conf.Node.DataDir)
 	if err != nil {
+		return err
+	}
+	r.history.resumed = !state.Moved() || state.Started
+	if state, err = migrate.Enter(db, r.Conf.Node); err != nil {
 		return err
 	}
 	if r.migration.former, err = migrate.Former(db); err != nil {

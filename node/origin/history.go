@@ -1,0 +1,148 @@
+package origin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/obs/health"
+	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
+	"github.com/streamgate/streamgate/node"
+	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/ingest/pipeline"
+	"github.com/streamgate/streamgate/origin/store"
+)
+
+// history holds what keeps a database that is behind from deleting content or misleading edges.
+type history struct {
+	*store.History
+	commits *store.Commits
+	own     *kv.DB // the node's database, which stays behind in a migration
+	// resumed says that another origin may have led the shared database, and lost commits that edges have seen.
+	resumed bool
+}
+
+// ofOrigin reports whether a bucket has data of the origin, and not of other roles on its node.
+func ofOrigin(bucket string) bool {
+	return !strings.HasPrefix(bucket, "chain_") && !slices.Contains([]string{"closing_untold", "cursor", "event_outbox", "publisher", "receipt"}, bucket)
+}
+
+// observedServer is a shared database whose commits are observed.
+type observedServer struct {
+	*postgres.Engine
+	commits *store.Commits
+}
+
+// Update implements kv.Engine.
+func (o observedServer) Update(fn func(kv.Writer) error) error { return o.commits.Update(o.Engine, fn) }
+
+// observedMover is an embedded database whose commits are observed.
+type observedMover struct {
+	*kv.Mover
+	commits *store.Commits
+}
+
+// Update implements kv.Engine.
+func (o observedMover) Update(fn func(kv.Writer) error) error { return o.commits.Update(o.Mover, fn) }
+
+// useEmbedded makes the node's database that of the origin: it can migrate, and its commits are observed.
+func (r *role) useEmbedded() {
+	r.history.own, r.history.commits = r.DB, store.NewCommits(false, ofOrigin)
+	r.DB, r.migration.rows = r.DB.Movable()
+	var engine *kv.Mover
+	r.DB, engine = r.DB.Movable() // unlike kv.UseEngine, this keeps the checks of the disk
+	engine.MoveTo(observedMover{r.migration.rows, r.history.commits})
+}
+
+// keepHistory adds the service that runs a History, and reports its hold.
+func (r *role) keepHistory(h *store.History, run func(context.Context) error) {
+	r.history.History = h
+	r.parts.AddCheck(func() []health.Reason { return holdWarning(h.Held()) })
+	r.parts.AddService("garbage collection of content", func(ctx context.Context) error {
+		err := run(ctx)
+		if h.Checked() {
+			r.migration.shared.current.Store(true)
+		}
+		if errors.Is(err, store.ErrWentBack) {
+			return fmt.Errorf("%w: %w", err, node.ErrChanged)
+		}
+		return err
+	})
+}
+
+// holdWarning explains a hold to operators. The origin stays ready.
+func holdWarning(h *store.Hold) []health.Reason {
+	if h == nil {
+		return nil
+	}
+	return []health.Reason{{Code: "deletion-held", Warning: true, Says: fmt.Sprintf("no content has been deleted since %s: %s", h.Since.Format(time.RFC3339), h.Reason),
+		Fix: "Go back to the newer database, or repeat the lost changes and run 'streamgate storage release' (docs/runbooks/older-database.md)"}}
+}
+
+// openCatalog opens the catalog. If positions in its feeds may be reused, edges reload everything.
+func (r *role) openCatalog() (err error) {
+	if r.history.resumed || r.history.Held() != nil {
+		if err := catalog.ResetFeeds(r.rows); err != nil {
+			return err
+		}
+	}
+	r.catalog, err = catalog.Open(catalog.Config{}, r.rows)
+	return err
+}
+
+// removeOrphans removes the content of videos that the catalog lacks. In a data folder that is final, so it waits for a start
+// without a hold.
+func (r *role) removeOrphans(ctx context.Context) error {
+	if r.Conf.Origin.Content.URL == "" && !r.history.MayDelete() {
+		return nil
+	}
+	return r.pipeline.RemoveOrphans(ctx)
+}
+
+// markingPackager advances the mark before a video counts as packaged, so that no database without the video is accepted.
+type markingPackager struct {
+	*pipeline.Pipeline
+	history *store.History
+}
+
+// Pack implements actors/video.Packager.
+func (p markingPackager) Pack(ctx context.Context, v model.Video, progress func(done, total int)) (*model.Manifest, error) {
+	m, err := p.Pipeline.Pack(ctx, v, progress)
+	if err != nil {
+		return nil, err
+	}
+	return m, fault.As("node/origin.Pack", fault.Unavailable, p.history.Sync(ctx))
+}
+
+// trust says what to do if the database is behind the bucket.
+func (s *shared) trust() store.Trust {
+	if s.current.Load() {
+		return store.Follow
+	}
+	return store.Refuse
+}
+
+// awaitCurrent lets a standby note that its database is up to date. If it is behind when this node takes over, it has
+// then lost commits, and is not some older copy that the node was started with.
+func (s *shared) awaitCurrent(ctx context.Context, b *node.Base) error {
+	at := store.Bucket{Content: b.Conf.Origin.Content, Rows: kv.UseEngine(s.engine, b.Log), Patience: time.Second, Log: b.Log}
+	for !s.current.Load() && ctx.Err() == nil {
+		if status, err := store.Inspect(ctx, at); err == nil && !status.Behind {
+			s.current.Store(true)
+			b.Log.Info("the database matches the bucket")
+			break
+		}
+		select {
+		case <-time.After(bucketEvery):
+		case <-ctx.Done():
+		}
+	}
+	<-ctx.Done()
+	return nil
+}
