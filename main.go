@@ -52,6 +52,7 @@ func main() {
 		d.Init, d.Join, d.StartService = setup.Init, setup.Join, setup.StartService
 		d.Replayer = replay.Open
 		d.Contracts = contract.Verbs{}
+		d.Storage = restore.Verbs{}
 		d.Migrations = migrate.Verbs{}
 		d.Backups = restore.Verbs{Version: d.Build.Version, Environ: d.Environ}
 	})

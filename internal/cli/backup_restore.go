@@ -113,7 +113,8 @@ PostgreSQL database and the bucket to restore into: docs/runbooks/restore.md has
 				err = printJSON(d.Out, r)
 			} else {
 				printProblems(d.Out, r.Problems, 0)
-				_, err = fmt.Fprintf(d.Out, "%s is restored as of %s: %d videos.\nStart it with: streamgate serve --config %s\n", r.Backup.Node, r.Backup.Ended, r.Backup.Videos, r.Config)
+				_, err = fmt.Fprintf(d.Out, "%s is restored as of %s: %d videos.\nStart it with: streamgate serve --config %s\n"+
+					"Members, keys, invitations, webhooks, videos and gates are as they were then: repeat later removals and changes (docs/runbooks/restore.md).\n", r.Backup.Node, r.Backup.Ended, r.Backup.Videos, r.Config)
 			}
 			if err == nil && len(r.Problems) > 0 {
 				err = errIncomplete

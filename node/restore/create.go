@@ -149,7 +149,7 @@ func (v Verbs) stopped(ctx context.Context, c conf.Config, watch func(cli.Backup
 	}
 	source := backup.NodeSource(c, v.Version, backup.Databases{DB: d.db, Events: d.events}, content, videos.Title)
 	s, err := a.Create(ctx, source, to(watch))
-	if err == nil && c.Backup.Keep > 0 {
+	if err == nil && c.Backup.Keep > 0 && d.history.MayDelete() {
 		_, err = a.Prune(ctx, source.Node, c.Backup.Keep)
 	}
 	return cli.Backup(s.Summary()), err

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"path/filepath"
-	"strings"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"go.uber.org/zap"
@@ -13,15 +12,16 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/process/chown"
 	"github.com/streamgate/streamgate/internal/storage/kv"
-	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
 	"github.com/streamgate/streamgate/internal/storage/objects"
-	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/store"
 )
 
 // data is what a stopped origin has stored: in its data folder, or in PostgreSQL and a bucket.
 type data struct {
-	db, events *kv.DB // the same one in PostgreSQL
+	db, events *kv.DB         // the same one in PostgreSQL
+	blobs      *kv.DB         // nil until content has opened it
+	history    *store.History // likewise
 	open       []*kv.DB
 	conf       conf.Config
 	log        *zap.Logger
@@ -49,13 +49,9 @@ func openData(ctx context.Context, c conf.Config, log *zap.Logger) (d data, err 
 // lead opens the database that origins share. None of them runs until it is closed.
 func lead(ctx context.Context, c conf.Config, log *zap.Logger) (*kv.DB, error) {
 	const op = "node/restore.lead"
-	url, err := textfile.ReadFile(c.Origin.DatabaseFile)
+	engine, err := openEngine(ctx, c, log)
 	if err != nil {
-		return nil, fault.As("origin.database_file", fault.Invalid, err)
-	}
-	engine, err := postgres.Open(ctx, postgres.Config{URL: strings.TrimSpace(string(url)), Node: string(c.Node.Name), Log: log})
-	if err != nil {
-		return nil, fault.Wrap("origin.database_file", err)
+		return nil, err
 	}
 	now, leads, err := engine.TryLead(ctx)
 	if err == nil && !leads {
@@ -76,26 +72,30 @@ func (d *data) local(name string) (*kv.DB, error) {
 	return db, err
 }
 
-// content opens the content of videos, and the bucket that has it, if there is one: b says how. Call it after the rows are
-// restored.
-func (d *data) content(ctx context.Context, b store.Bucket) (*store.Store, objects.Store, error) {
+// content opens the content of videos: b says how. Call it after the rows are restored. If the content is in a bucket,
+// it also returns the place for copies of uploads.
+func (d *data) content(ctx context.Context, b store.Bucket) (_ *store.Store, uploads objects.Store, err error) {
 	var blocks store.Backend
-	var bucket objects.Store
 	if c := d.conf.Origin.Content; c.URL != "" {
-		var err error
 		b.Content, b.Rows, b.Log = c, d.db, d.log
-		if blocks, bucket, err = store.OpenBucket(ctx, b); err != nil {
-			return nil, nil, err
-		}
-	} else {
-		blobs, err := d.local("blobs")
+		backend, _, err := store.OpenBucket(ctx, b)
 		if err != nil {
 			return nil, nil, err
 		}
-		blocks = store.NewKV(blobs, "blob")
+		blocks, uploads, d.history = backend, backend.Uploads(), backend.History
+	} else {
+		if d.blobs == nil {
+			if d.blobs, err = d.local("blobs"); err != nil {
+				return nil, nil, err
+			}
+		}
+		if d.history, err = (store.Local{Rows: d.db, Blobs: d.blobs, Trust: b.Trust, Exists: catalog.Exists(d.db), Log: d.log}).Open(ctx); err != nil {
+			return nil, nil, err
+		}
+		blocks = store.NewKV(d.blobs, "blob")
 	}
 	s, err := store.New(store.Config{Verify: true}, blocks, store.NewMetrics(prometheus.NewRegistry()))
-	return s, bucket, err
+	return s, uploads, err
 }
 
 // giveBack gives what root has made in some folders to the owner of each.

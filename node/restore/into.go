@@ -239,6 +239,11 @@ func (n *node) readConfig() (err error) {
 // database implements backup.Target.
 func (n *node) database(name string) (*kv.DB, error) {
 	if n.data.db == nil {
+		if at := n.conf.Origin.Content; n.dir != "" && at.URL != "" { // a copy needs a bucket of its own
+			if err := store.CheckUnused(n.ctx, store.Bucket{Content: at, Log: n.log}); err != nil {
+				return nil, err
+			}
+		}
 		d, err := openData(n.ctx, n.conf, n.log)
 		if err == nil && n.conf.Origin.DatabaseFile != "" {
 			err = isEmpty(d.db)
@@ -274,8 +279,34 @@ func (n *node) content() (out *store.Store, err error) {
 			return nil, err
 		}
 	}
-	out, n.bucket, err = n.data.content(n.ctx, store.Bucket{Restoring: !copied, MustClaim: true})
+	out, n.bucket, err = n.data.content(n.ctx, store.Bucket{Restoring: !copied, Trust: store.Adopt, MustClaim: true})
+	if err != nil && n.conf.Origin.DatabaseFile != "" { // only the rows said which bucket is theirs
+		if cerr := clearRows(n.data.db); cerr != nil {
+			return nil, errors.Join(err, cerr)
+		}
+		n.data.db = nil
+	}
 	return out, err
+}
+
+// clearRows empties a database that was empty before the restore, so that the next attempt can use it.
+func clearRows(db *kv.DB) error {
+	buckets, err := db.Buckets()
+	for err == nil && len(buckets) > 0 {
+		var rows []kv.StoredRow
+		var next []byte
+		if rows, next, err = db.Page(buckets[0], nil, nil); err != nil {
+			break
+		}
+		keys := make([][]byte, len(rows))
+		for i, r := range rows {
+			keys[i] = r.Key
+		}
+		if err = db.Remove(keys); next == nil {
+			buckets = buckets[1:]
+		}
+	}
+	return err
 }
 
 // finish writes the configuration, and gives the files to the service.

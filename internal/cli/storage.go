@@ -1,0 +1,132 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// Storage compares the database of an origin on this machine with its content.
+type Storage interface {
+	Status(ctx context.Context, c conf.Config) (StorageStatus, error)
+	// Adopt lets a database that is behind use the content, and reports whether it was behind.
+	Adopt(ctx context.Context, c conf.Config) (bool, error)
+	// Release ends the hold on deletion and returns it, nil if there was none.
+	Release(ctx context.Context, c conf.Config) (*DeletionHold, error)
+}
+
+// StorageStatus is the result of `storage status`.
+type StorageStatus struct {
+	Behind bool          `json:"behind"`
+	Hold   *DeletionHold `json:"hold,omitempty"`
+	Bucket *BucketSurvey `json:"bucket,omitempty"` // nil if the content is in the data folder
+}
+
+// DeletionHold says why an origin deletes no content.
+type DeletionHold struct {
+	Reason string    `json:"reason"`
+	Since  time.Time `json:"since"`
+}
+
+// BucketSurvey counts the objects with content, and those that the database does not know.
+type BucketSurvey struct {
+	Objects      int   `json:"objects"`
+	Unknown      int   `json:"unknown_objects"`
+	UnknownBytes int64 `json:"unknown_bytes"`
+}
+
+func (s StorageStatus) text() string {
+	lines := []string{"database: matches the content", "deletion: not on hold"}
+	if s.Behind {
+		lines[0] = "database: behind the content, so origins refuse it. Use the current one, or run 'streamgate storage adopt'"
+	}
+	if s.Hold != nil {
+		lines[1] = fmt.Sprintf("deletion: on hold since %s: %s", s.Hold.Since.Format(time.RFC3339), s.Hold.Reason)
+	}
+	if b := s.Bucket; b != nil {
+		lines = append(lines, fmt.Sprintf("bucket:   %d objects, of which the database does not know %d (%s)", b.Objects, b.Unknown, amount(b.UnknownBytes)))
+	}
+	return strings.Join(lines, "\n")
+}
+
+func storageCmd(d Deps, api *apiFlags) *cobra.Command {
+	var file string
+	parent := &cobra.Command{Use: "storage", Short: "Check an origin's database against its content, and bring back an older one",
+		Long: `An origin refuses a database that is behind its content, such as a restored dump, because it would
+delete the newer videos. Run these commands on an origin's machine. An origin without PostgreSQL
+must be stopped. docs/runbooks/older-database.md has the steps.`,
+		Example: "  streamgate storage status\n  streamgate storage adopt\n  streamgate storage release"}
+	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	add := func(cmd *cobra.Command, run func(context.Context, conf.Config) (result any, text string, err error)) {
+		cmd.Args = cobra.NoArgs
+		cmd.Flags().StringVar(&file, "config", "", "configuration `FILE` of the origin (default: "+conf.SystemFile+")")
+		cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+			c, err := originConfig(d, file)
+			if err != nil {
+				return err
+			}
+			result, text, err := run(cmd.Context(), c)
+			if err != nil {
+				return err
+			}
+			if api.json {
+				return printJSON(d.Out, result)
+			}
+			_, err = fmt.Fprintln(d.Out, text)
+			return err
+		}
+		parent.AddCommand(cmd)
+	}
+	add(&cobra.Command{Use: "status", Short: "Show whether the database is behind, and what it does not know",
+		Long:    "Show whether the database is behind the content, whether deletion is on hold, and how many objects\nof the bucket the database does not know. The command lists the whole bucket, and changes nothing.",
+		Example: "  streamgate storage status\n  streamgate storage status --config ./origin/streamgate.yaml --json"},
+		func(ctx context.Context, c conf.Config) (any, string, error) {
+			s, err := d.Storage.Status(ctx, c)
+			return s, s.text(), err
+		})
+	add(&cobra.Command{Use: "adopt", Short: "Continue with a database that is behind",
+		Long:    "Continue with the configured database although it is behind the content. Stop all origins first.\nNothing is deleted until 'streamgate storage release', so you can adopt the newer database again.",
+		Example: "  streamgate storage adopt"},
+		func(ctx context.Context, c conf.Config) (any, string, error) {
+			adopted, err := d.Storage.Adopt(ctx, c)
+			text := "The database is not behind the content. Nothing was changed."
+			if adopted {
+				text = "Origins accept this database. Start them, and repeat the changes that it lacks.\nNo content is deleted until you run 'streamgate storage release'."
+			}
+			return map[string]bool{"adopted": adopted}, text, err
+		})
+	add(&cobra.Command{Use: "release", Short: "End the hold on deletion: give up the content that the database does not know",
+		Long:    "End the hold on deletion. Content that the database does not know is then deleted: from a bucket\nafter a day, from a data folder at the next start. 'streamgate storage status' shows how much that is.",
+		Example: "  streamgate storage release"},
+		func(ctx context.Context, c conf.Config) (any, string, error) {
+			hold, err := d.Storage.Release(ctx, c)
+			text := "Deletion is not on hold. Nothing was changed."
+			if hold != nil {
+				text = "The hold has ended. Content that the database does not know will be deleted."
+			}
+			return map[string]bool{"released": hold != nil}, text, err
+		})
+	return parent
+}
+
+// originConfig loads the configuration of an origin from a file, by default that of this machine's service.
+func originConfig(d Deps, file string) (conf.Config, error) {
+	path := systemConfig(file)
+	if path == "" {
+		return conf.Config{}, usagef("pass the origin's configuration with --config: %s does not exist", conf.SystemFile)
+	}
+	c, err := loadConfig(d, path, nil)
+	if err != nil {
+		return c, usageError{err}
+	}
+	if !c.Has(model.OriginRole) {
+		return c, usagef("%s is not the configuration of an origin: run the command on an origin's machine", path)
+	}
+	return c, nil
+}
