@@ -32,14 +32,15 @@ type site struct {
 const origins = 3
 
 // start starts three origins, an edge and a worker. LOGS names a directory that keeps their logs.
-func start(t *testing.T) *site {
+// Through returns the connection string for the origins.
+func start(t *testing.T, through func(*pgtest.Server) string) *site {
 	t.Helper()
 	s := &site{Deployment: harness.Deploy(t), t: t}
 	s.Logs = cmp.Or(os.Getenv("LOGS"), s.Logs)
 	s.require(netlab.Start())
 	s.engines = [2]netlab.Host{s.machine("database", 31), s.machine("bucket", 32)}
 	s.database, s.bucket = pgtest.StartOn(t, s.engines[0]), s3test.StartOn(t, s.engines[1])
-	s.require(os.WriteFile(s.Path("database"), []byte(s.database.URL+"\n"), 0o600))
+	s.require(os.WriteFile(s.Path("database"), []byte(through(s.database)+"\n"), 0o600))
 	add := func(name string, roles ...model.Role) {
 		_, err := s.Add(name, s.machine(name, 11+len(s.Nodes)), roles...)
 		s.require(err)

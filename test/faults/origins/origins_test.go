@@ -18,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/netlab"
+	"github.com/streamgate/streamgate/test/harness/pgtest"
 	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
@@ -72,11 +73,19 @@ END $$ LANGUAGE plpgsql;
 CREATE TRIGGER test_writer AFTER INSERT OR UPDATE OR DELETE ON streamgate_rows FOR EACH STATEMENT EXECUTE FUNCTION test_writer();`
 
 func TestOriginsSurviveFaults(t *testing.T) {
+	surviveFaults(t, func(s *pgtest.Server) string { return s.URL })
+}
+
+func TestOriginsSurviveFaultsBehindPgBouncer(t *testing.T) {
+	surviveFaults(t, func(s *pgtest.Server) string { return s.NewPooler(t).URL })
+}
+
+func surviveFaults(t *testing.T, through func(*pgtest.Server) string) {
 	if netlab.Isolated() != nil {
 		t.Skip("run it with make test-origins")
 	}
 	random := rand.New(rand.NewPCG(seed(t), 0)) //nolint:gosec // a schedule
-	s := start(t)
+	s := start(t, through)
 	if out, err := s.database.Query(t, oneWriter); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
