@@ -211,6 +211,7 @@
           queries:
             - {expr: "sum by (outcome) (rate(streamgate_store_reads_total[$__rate_interval]))", legend: "read: {{outcome}}"}
             - {expr: "sum(rate(streamgate_store_deleted_blocks_total[$__rate_interval]))", legend: deleted}
+            - {expr: "sum(rate(streamgate_store_deleted_objects_total[$__rate_interval]))", legend: deleted from the bucket}
         - title: How old is the last backup?
           about: Of each origin that makes backups.
           unit: s

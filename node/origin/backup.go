@@ -29,7 +29,7 @@ func (r *role) buildBackups() error {
 	source.Hold = r.uploads.HoldAll
 	s, err := backup.NewService(backup.ServiceConfig{
 		Open:   func(ctx context.Context) (*backup.Archive, error) { return backup.OpenPlace(ctx, c, true, log) },
-		Source: source, Every: c.Every, Keep: c.Keep, State: r.rows.Bucket("backup"), Log: log,
+		Source: source, Every: c.Every, Keep: c.Keep, MayPrune: r.history.MayDelete, State: r.rows.Bucket("backup"), Log: log,
 	}, backup.NewMetrics(r.Metrics))
 	if err != nil {
 		return err

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs/health"
@@ -92,7 +93,7 @@ func (r *role) openCatalog() (err error) {
 			return err
 		}
 	}
-	r.catalog, err = catalog.Open(catalog.Config{}, r.rows)
+	r.catalog, err = catalog.Open(catalog.Config{IsTestChain: chains.IsTest}, r.rows)
 	return err
 }
 

@@ -14,7 +14,6 @@ import (
 	"github.com/streamgate/streamgate/actors/rotate/secrets"
 	"github.com/streamgate/streamgate/actors/transcode"
 	"github.com/streamgate/streamgate/actors/video"
-	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/security/receipt"
@@ -63,6 +62,7 @@ type role struct {
 	posters   *poster.Posters
 	stream    stream
 	migration migration
+	history   history
 	series    *series.Service
 
 	nodes       *operate.Client     // asks nodes for their status
@@ -142,26 +142,27 @@ func (r *role) openStorage(ctx context.Context, engine *postgres.Engine) error {
 		return err
 	}
 	if engine == nil {
-		r.DB, r.migration.rows = r.DB.Movable()
+		r.useEmbedded()
 	}
 	if r.rows = r.DB; engine != nil {
 		if err := r.openDatabase(engine, master); err != nil {
 			return err
 		}
 	}
-	if r.catalog, err = catalog.Open(catalog.Config{IsTestChain: chains.IsTest}, r.rows); err != nil {
-		return err
-	}
-	r.parts.Feeds = append(r.parts.Feeds, ledger.Feed{Name: ledger.CatalogFeed, Journal: journal{r.catalog.Feed()}})
-	blobs, err := r.openContent(ctx)
+	metrics := store.NewMetrics(r.Metrics)
+	blobs, err := r.openContent(ctx, metrics) // first, so that a database that it refuses stays unchanged
 	if err != nil {
 		return err
 	}
+	if err := r.openCatalog(); err != nil {
+		return err
+	}
+	r.parts.Feeds = append(r.parts.Feeds, ledger.Feed{Name: ledger.CatalogFeed, Journal: journal{r.catalog.Feed()}})
 	if r.Conf.Origin.Content.URL == "" {
 		r.migration.content = store.NewMover(blobs)
 		blobs = r.migration.content
 	}
-	if r.store, err = store.New(store.Config{Verify: true}, blobs, store.NewMetrics(r.Metrics)); err != nil {
+	if r.store, err = store.New(store.Config{Verify: true}, blobs, metrics); err != nil {
 		return err
 	}
 	if r.keys, err = crypt.NewKeys(r.rows.Bucket("key"), master); err != nil {
@@ -200,7 +201,7 @@ func (r *role) buildPipeline(ctx context.Context) error {
 	}
 	// This origin owns all videos of its catalog, which no other origin has.
 	if r.videos, err = video.New(r.Kit.System, video.Ports{Catalog: r.catalog, Prober: r.pipeline, Planner: r.pipeline,
-		Chunks: r.pool, Packager: r.pipeline, Janitor: r.pipeline}, r.Log, video.NewMetrics(r.Metrics)); err != nil {
+		Chunks: r.pool, Packager: markingPackager{r.pipeline, r.history.History}, Janitor: r.pipeline}, r.Log, video.NewMetrics(r.Metrics)); err != nil {
 		return err
 	}
 	events.Videos, events.Catalog = r.videos, r.catalog
@@ -213,6 +214,7 @@ func (r *role) buildPipeline(ctx context.Context) error {
 	r.parts.AddService("videos", r.videos.Run)
 	r.parts.AddService("contracts to index", r.trackGates)
 	r.parts.AddService("uploads", r.uploads.Run)
-	r.parts.AddService("leftovers of videos", (&pipeline.Sweeper{Pipeline: r.pipeline, Videos: r.videos}).Run)
-	return r.pipeline.RemoveOrphans(ctx)
+	sweeper := &pipeline.Sweeper{Pipeline: r.pipeline, Videos: r.videos, Paused: func() bool { return !r.history.MayDelete() }}
+	r.parts.AddService("leftovers of videos", sweeper.Run)
+	return r.removeOrphans(ctx)
 }

@@ -85,7 +85,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 			Videos: videos{r}, Posters: r.posters,
 			Captions: texttrack.Tracks{Catalog: r.catalog, Setter: r.videos, Blobs: r.store, Keys: r.keys},
 			Series:   seriesOfVideos{r.series, r.gateChanged}, Cluster: cluster{r}, Builder: finder,
-			Previews: previews{r.previews, r}, Audit: r.catalog, Events: r.stream.events, Activity: r.stream.activity,
+			Previews: previews{r.previews, r}, Audit: changeLog{r.catalog, r.Log}, Events: r.stream.events, Activity: r.stream.activity,
 			Statistics: r.stream.statistics, Webhooks: r.stream.webhooks, Viewers: r.viewers, Accounts: r.accounts, Wallets: members,
 			Replies: r.catalog, Uploads: r.uploads, Checks: checks, Archive: importer{archiver, r.gateChanged},
 			Inbox: inbox, Metrics: m, Gateway: ipfs, Studio: pages, Client: web.ClientPackage(), Passes: forCreators,

@@ -23,6 +23,9 @@ const (
 
 // ServiceConfig configures a Service.
 type ServiceConfig struct {
+	// MayPrune, if not nil, returns false while the database may be behind: expired backups can have what it lacks.
+	MayPrune func() bool
+
 	Open   func(context.Context) (*Archive, error)
 	Source Source
 	Every  time.Duration // 0 for backups on request alone
@@ -163,7 +166,7 @@ func (s *Service) create(ctx context.Context) (*Summary, error) {
 	if err == nil {
 		err = s.cfg.State.Put(lastKey, raw)
 	}
-	if err == nil && s.cfg.Keep > 0 {
+	if err == nil && s.cfg.Keep > 0 && (s.cfg.MayPrune == nil || s.cfg.MayPrune()) {
 		var n int
 		if n, err = a.Prune(ctx, s.cfg.Source.Node, s.cfg.Keep); n > 0 {
 			s.cfg.Log.Info("expired backups deleted", zap.Int("backups", n))
