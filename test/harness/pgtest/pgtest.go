@@ -107,6 +107,20 @@ func (s *Server) Query(t testing.TB, sql string) ([]byte, error) {
 	return s.command(t, "psql", "-X", "-A", "-t", "-v", "ON_ERROR_STOP=1", "-h", s.dir, "-p", strconv.Itoa(s.Port), "-U", "test", "-d", "postgres", "-c", sql).CombinedOutput()
 }
 
+// Copy copies a database into an empty one with pg_dump and psql. Both are URLs of a server on loopback.
+func (s *Server) Copy(t testing.TB, from, to string) {
+	t.Helper()
+	dump, err := s.command(t, "pg_dump", from).Output()
+	if err != nil {
+		t.Fatalf("pg_dump: %v", err)
+	}
+	load := s.command(t, "psql", "-X", "-q", "-v", "ON_ERROR_STOP=1", to)
+	load.Stdin = bytes.NewReader(dump)
+	if out, err := load.CombinedOutput(); err != nil {
+		t.Fatalf("psql: %v\n%s", err, out)
+	}
+}
+
 func account(t testing.TB, name string) *syscall.Credential {
 	t.Helper()
 	u, err := user.Lookup(name)
@@ -118,15 +132,17 @@ func account(t testing.TB, name string) *syscall.Credential {
 	return &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}
 }
 
-// command finds a program of PostgreSQL. Debian does not put servers into PATH.
+// command finds a program of PostgreSQL or PgBouncer. Debian does not put servers into PATH.
 func (s *Server) command(t testing.TB, name string, args ...string) *exec.Cmd {
 	t.Helper()
 	path, err := exec.LookPath(name)
-	if found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/" + name); err != nil && len(found) > 0 {
-		path, err = found[len(found)-1], nil
+	for _, folder := range []string{"/usr/lib/postgresql/*/bin/", "/usr/sbin/"} {
+		if found, _ := filepath.Glob(folder + name); err != nil && len(found) > 0 {
+			path, err = found[len(found)-1], nil
+		}
 	}
 	if err != nil {
-		t.Fatalf("PostgreSQL is missing: run deploy/setup.sh (%v)", err)
+		t.Fatalf("%s is missing: run deploy/setup.sh (%v)", name, err)
 	}
 	cmd := exec.Command(path, args...)
 	cmd.Dir, cmd.SysProcAttr = s.dir, &syscall.SysProcAttr{Credential: s.as, Pdeathsig: syscall.SIGINT}

@@ -2,9 +2,35 @@ package postgres
 
 import (
 	"context"
+	"strings"
 
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
+
+	"github.com/streamgate/streamgate/internal/fault"
 )
+
+// configure parses a connection string. Name is what pg_stat_activity shows after "streamgate".
+func configure(url, name string) (*pgxpool.Config, error) {
+	conf, err := pgxpool.ParseConfig(url)
+	if err != nil {
+		return nil, fault.New("internal/storage/kv/postgres.configure", fault.Invalid, "the connection string of PostgreSQL is malformed: %s", malformed(err))
+	}
+	c := conf.ConnConfig
+	if c.ConnectTimeout == 0 {
+		c.ConnectTimeout = connectTimeout
+	}
+	if len(c.Fallbacks) > 0 && c.ValidateConnect == nil {
+		c.ValidateConnect = pgconn.ValidateConnectTargetSessionAttrsReadWrite // of several servers, the one that takes writes
+	}
+	if !strings.Contains(url, "default_query_exec_mode") {
+		// Unnamed statements, whose types this side remembers: one round trip each, like prepared ones.
+		c.DefaultQueryExecMode = pgx.QueryExecModeCacheDescribe
+	}
+	c.RuntimeParams["application_name"] = "streamgate " + name // poolers reject most other parameters
+	return conf, nil
+}
 
 // connections are the open connections to PostgreSQL.
 type connections struct {

@@ -16,3 +16,9 @@ func (e *Engine) StopRenewing() {
 	e.stop()
 	e.renewal.Wait()
 }
+
+// SetIdleTimeout sets how long the server lets a reading transaction wait for this process.
+func (e *Engine) SetIdleTimeout(d time.Duration) { e.idle = d }
+
+// CreateViews creates the views if they are missing, as Run does.
+func (e *Engine) CreateViews(ctx context.Context) error { return e.createViews(ctx) }

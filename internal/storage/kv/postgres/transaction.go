@@ -26,7 +26,7 @@ func (e *Engine) View(fn func(kv.Reader) error) error {
 		return err
 	}
 	defer cancel()
-	return e.begin(ctx, "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT "+anyEpoch, func(t *txn) error { return fn(t) })
+	return e.begin(ctx, "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; "+limitIdle(e.idle)+"; SELECT "+anyEpoch, func(t *txn) error { return fn(t) })
 }
 
 // Update implements kv.Engine. It sends the writes together when fn has returned.
@@ -58,6 +58,12 @@ func (e *Engine) fenced(ctx context.Context, isolation string, fn func(*txn) err
 		return errLost()
 	}
 	return err
+}
+
+// limitIdle returns the command that makes PostgreSQL end a transaction, and so release its locks and its snapshot,
+// if this process freezes in it.
+func limitIdle(d time.Duration) string {
+	return "SET LOCAL idle_in_transaction_session_timeout = " + strconv.FormatInt(d.Milliseconds(), 10)
 }
 
 // anyEpoch is the answer for transactions that need no lease.
