@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node"
+	"github.com/streamgate/streamgate/origin/api/standby"
 	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/origin/transfer/migrate"
 )
@@ -68,10 +69,11 @@ func hasMoved(c conf.Config, parts *node.Parts) error {
 	return err
 }
 
-// listeners has the listeners of an origin. While the node starts again in a shared database, connections wait there.
+// listeners has the listeners of an origin. While the node starts again as the leader, connections wait there.
 type listeners struct {
 	open map[string]net.Listener // by address
 	kept map[string]*os.File
+	held *standby.Server // of the time as a standby, until the new role has answered its calls
 }
 
 // listen listens at an address, or reuses a listener that was kept open.

@@ -131,6 +131,7 @@ func (r *role) serveNodes(m *rest.Metrics) error {
 		both.Go(func() error { return s.Run(ctx) })
 		return both.Wait()
 	})
+	r.answerHeldCalls(ln.Addr())
 	r.parts.AddService("chunks for workers", r.chunks.Run)
 	return nil
 }

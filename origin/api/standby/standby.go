@@ -1,5 +1,5 @@
 // Package standby lets any of the origins that share a database accept creators' calls. One origin is the leader;
-// the others proxy calls to it.
+// the others proxy calls to it. One that becomes the leader passes the calls that it holds to its own new role.
 package standby
 
 import (
@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"go.uber.org/zap"
@@ -36,9 +37,10 @@ type Proxy struct {
 	log       *zap.Logger
 	transport *http.Transport
 	handler   http.Handler
+	open      atomic.Int64 // calls
 
 	stopped context.Context // ends with Stop
-	Stop    func()          // ends the calls under way, because this node begins to lead
+	Stop    func()          // ends the calls under way
 
 	mu      sync.Mutex      // guards all below
 	leader  string          // address, empty until one is known
@@ -63,7 +65,7 @@ func New(conf *tls.Config, log *zap.Logger) *Proxy {
 	p := &Proxy{log: log}
 	p.stopped, p.Stop = context.WithCancel(context.Background())
 	p.leading, p.retire = context.WithCancel(p.stopped)
-	p.transport = &http.Transport{TLSClientConfig: conf, DialContext: p.dial, TLSHandshakeTimeout: dialTimeout, MaxIdleConnsPerHost: 32, IdleConnTimeout: time.Minute}
+	p.transport = &http.Transport{TLSClientConfig: conf, DialTLSContext: p.dial, MaxIdleConnsPerHost: 32, IdleConnTimeout: time.Minute}
 	p.handler = &httputil.ReverseProxy{
 		Transport:     p.transport,
 		FlushInterval: -1, // events are sent at once
@@ -81,7 +83,7 @@ func New(conf *tls.Config, log *zap.Logger) *Proxy {
 	return p
 }
 
-// Lead sets the address of the node that leads. Calls that another one has not answered fail.
+// Lead sets the address of the node that leads, empty if none serves yet. Calls that were sent to another one fail.
 func (p *Proxy) Lead(address string) {
 	p.mu.Lock()
 	if p.leader == address {
@@ -132,6 +134,8 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		_, _ = w.Write([]byte("ok\n")) // the client may be gone
 		return
 	}
+	p.open.Add(1)
+	defer p.open.Add(-1)
 	ctx, cancel := context.WithCancel(r.Context())
 	defer cancel()
 	defer context.AfterFunc(p.stopped, cancel)()
@@ -146,8 +150,7 @@ func (p *Proxy) dial(ctx context.Context, network, _ string) (net.Conn, error) {
 	last := errors.New("no origin is the leader")
 	for {
 		if leader, leading := p.current(); leader != "" {
-			d := net.Dialer{Timeout: dialTimeout}
-			conn, err := d.DialContext(ctx, network, leader)
+			conn, err := p.connect(ctx, leading, network, leader)
 			if err == nil {
 				return link{conn, context.AfterFunc(leading, func() { _ = conn.Close() })}, nil
 			}
@@ -157,8 +160,19 @@ func (p *Proxy) dial(ctx context.Context, network, _ string) (net.Conn, error) {
 		case <-time.After(retryEvery):
 		case <-ctx.Done():
 			return nil, last
+		case <-p.stopped.Done():
+			return nil, last
 		}
 	}
+}
+
+// connect makes one attempt, which ends when another node leads. It includes the handshake, because the kernel of a frozen
+// leader still accepts connections.
+func (p *Proxy) connect(ctx, leading context.Context, network, leader string) (net.Conn, error) {
+	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
+	defer cancel()
+	defer context.AfterFunc(leading, cancel)()
+	return (&tls.Dialer{Config: p.transport.TLSClientConfig}).DialContext(ctx, network, leader)
 }
 
 func (p *Proxy) failed(w http.ResponseWriter, r *http.Request, err error) {

@@ -1,6 +1,7 @@
 package standby_test
 
 import (
+	"context"
 	"crypto/tls"
 	"fmt"
 	"io"
@@ -16,6 +17,7 @@ import (
 
 	"github.com/streamgate/streamgate/origin/api/standby"
 	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // leader serves the calls that are passed on and answers with what it got.
@@ -147,7 +149,7 @@ func TestCallsOfAFrozenLeaderEndWithTheNextOne(t *testing.T) {
 	}
 }
 
-func TestWaitingCallsEndWhenThisNodeLeads(t *testing.T) {
+func TestWaitingCallsEndWhenThisNodeStops(t *testing.T) {
 	p, front := proxy(t)
 	answered := make(chan int, 1)
 	go func() {
@@ -157,6 +159,83 @@ func TestWaitingCallsEndWhenThisNodeLeads(t *testing.T) {
 	p.Stop()
 	if status := <-answered; status != http.StatusServiceUnavailable {
 		t.Errorf("status %d, want 503", status)
+	}
+}
+
+func TestCallOutlastsAHandshakeWithAFrozenLeader(t *testing.T) {
+	p, front := proxy(t)
+	frozen, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer frozen.Close()
+	p.Lead(frozen.Addr().String())
+	answered := make(chan string, 1)
+	go func() {
+		_, got := call(t, front, "/v1/x", "kept")
+		answered <- got
+	}()
+	silent, err := frozen.Accept()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer silent.Close()
+	p.Lead(address(leader(t, "next", true)))
+	if got := <-answered; !strings.HasPrefix(got, `next POST /v1/x  "kept"`) {
+		t.Error(got)
+	}
+}
+
+func TestHeldCallsReachTheNewRoleOfTheirNode(t *testing.T) {
+	own := leader(t, "own", true)
+	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	file, err := ln.(*net.TCPListener).File()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer file.Close()
+	next, err := net.FileListener(file) // of the new role
+	if err != nil {
+		t.Fatal(err)
+	}
+	role := &httptest.Server{Listener: next, Config: &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, "role") })}}
+	defer role.Close()
+	p := standby.New(&tls.Config{InsecureSkipVerify: true}, zap.NewNop()) //nolint:gosec // certificates are the caller's matter
+	server := p.Serve(t.Context(), ln, own.TLS)
+	post := func() string {
+		resp, err := own.Client().Post("https://"+ln.Addr().String()+"/v1/x", "text/plain", strings.NewReader("held"))
+		if err != nil {
+			return err.Error()
+		}
+		defer resp.Body.Close()
+		body, _ := io.ReadAll(resp.Body) // the test compares it
+		return string(body)
+	}
+	answered := make(chan string, 3)
+	for range cap(answered) {
+		go func() { answered <- post() }()
+	}
+	wait.Eventually(t, "the calls are held", func(context.Context) error {
+		if n := p.Open(); n < cap(answered) {
+			return fmt.Errorf("%d calls", n)
+		}
+		return nil
+	})
+	if err := server.HandOver(t.Context(), address(own)); err != nil {
+		t.Error(err)
+	}
+	for range cap(answered) {
+		if got := <-answered; !strings.HasPrefix(got, `own POST /v1/x  "held" 127.0.0.1`) {
+			t.Error(got)
+		}
+	}
+	own.Client().CloseIdleConnections()
+	role.StartTLS()
+	if got := post(); got != "role" {
+		t.Errorf("a call after the handover: %s", got)
 	}
 }
 
