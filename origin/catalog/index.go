@@ -9,12 +9,11 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/catalog/search"
 )
 
 // index has what lists filter and sort by, in memory, so that a page reads only its own rows. It is
-// built when the catalog is opened, and follows each write.
+// built when the catalog is opened (index_load.go), and follows each write.
 type index struct {
 	mu     sync.RWMutex // guards the rest
 	byID   map[model.VideoID]*entry
@@ -22,7 +21,8 @@ type index struct {
 	others map[Order][]*entry // the same videos in other orders
 	texts  *search.Index
 	byText map[uint32]*entry
-	last   uint32 // number of the newest text
+	last   uint32   // number of the newest text
+	unread []*entry // loaded, and perhaps not in texts yet
 	gates  map[string]json.RawMessage
 }
 
@@ -30,7 +30,7 @@ type index struct {
 type entry struct {
 	indexed
 	key    []byte // orderKey
-	text   uint32 // its number in index.texts
+	text   uint32 // its number in index.texts, 0 if it is not there
 	sorted string // the title as lists sort it
 }
 
@@ -58,48 +58,6 @@ func indexedOf(v model.Video) indexed {
 		ExternalID: v.ExternalID, PublishAt: v.PublishAt, Previous: v.Previous, Replaces: v.Replaces, Gate: v.Gate, Pending: v.CaptionsPending, CreatedAt: v.CreatedAt, UpdatedAt: v.UpdatedAt}
 }
 
-// indexedTogether is how many rows openIndex reads at a time.
-const indexedTogether = 1000
-
-// openIndex reads all rows. A row that this release cannot read is in the lists too, so that they
-// report it.
-func (c *Catalog) openIndex() error {
-	x := &index{byID: map[model.VideoID]*entry{}, texts: search.New(), byText: map[uint32]*entry{}, gates: map[string]json.RawMessage{}}
-	var keys [][]byte
-	err := c.order.ScanAll(func(key, _ []byte) (bool, error) {
-		keys = append(keys, bytes.Clone(key))
-		return true, nil
-	})
-	if err != nil {
-		return err
-	}
-	for some := range slices.Chunk(keys, indexedTogether) {
-		refs, rows := make([]kv.Ref, len(some)), make([]*indexed, len(some))
-		for i, key := range some {
-			refs[i] = kv.Ref{Bucket: c.videos, Key: key[8:]}
-		}
-		err := c.db.Read(refs, func(i int, raw []byte, err error) error {
-			rows[i] = &indexed{}
-			if err == nil {
-				_ = json.Unmarshal(raw, rows[i]) // lists report it
-			}
-			return nil
-		})
-		if err != nil {
-			return err
-		}
-		for i, v := range rows {
-			if v != nil {
-				v.ID = model.VideoID(some[i][8:])
-				x.put(some[i], *v)
-			}
-		}
-	}
-	x.sortAll()
-	c.index = x
-	return nil
-}
-
 // put adds or replaces a video. Key is its orderKey, which never changes.
 func (x *index) put(key []byte, v indexed) {
 	x.mu.Lock()
@@ -121,10 +79,15 @@ func (x *index) put(key []byte, v indexed) {
 		return
 	}
 	x.forget(e)
-	e.indexed, e.sorted = v, cutKey(search.Fold(v.Title))
+	e.indexed, e.sorted = v, sortedTitle(v.Title)
+	x.remember(e)
+}
+
+// remember adds the text of an entry.
+func (x *index) remember(e *entry) {
 	x.last++
 	e.text, x.byText[x.last] = x.last, e
-	x.texts.Add(e.text, v.Title, v.Description)
+	x.texts.Add(e.text, e.Title, e.Description)
 }
 
 // shared returns one copy of each gate, because many videos have the same one. The caller holds x.mu.
@@ -201,6 +164,22 @@ func (c *Catalog) Gated() (out []Gated) {
 	return out
 }
 
+// MissingGate returns those of the series that have a gate, and a video with another one. It reads nothing from disk.
+func (c *Catalog) MissingGate(all []model.Series) []model.Series {
+	gates, missing := map[model.SeriesID]json.RawMessage{}, map[model.SeriesID]bool{}
+	for _, s := range all {
+		gates[s.ID] = s.Gate
+	}
+	c.index.mu.RLock()
+	defer c.index.mu.RUnlock()
+	for _, e := range c.index.newest {
+		if gate := gates[e.Series]; len(gate) > 0 && e.Replaces == nil && !bytes.Equal(gate, e.Gate) {
+			missing[e.Series] = true
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(s model.Series) bool { return !missing[s.ID] })
+}
+
 // Scheduled returns the videos for which something is due (model.Video.NextTime), and the next time after now, zero if there is none.
 func (c *Catalog) Scheduled(now time.Time) (due []model.VideoID, next time.Time) {
 	due = c.index.ids(func(e *entry) bool {
@@ -222,6 +201,8 @@ type match struct {
 // page returns the videos of a page and the place of the next one, nil at the end of the list.
 // Meant is the corrected query if only that found something.
 func (x *index) page(q ListQuery, from []byte, size int) (out []match, next []byte, meant string) {
+	for q.Text != "" && x.readTexts() { // a search needs all of them
+	}
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	if q.Text == "" {

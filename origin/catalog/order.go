@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/catalog/search"
 )
 
 // Order is the order of a list of videos.
@@ -25,7 +27,11 @@ var Orders = []Order{Newest, Oldest, ByTitle, Updated}
 // maxSortedTitle is how much of a title counts for the order, in bytes.
 const maxSortedTitle = 80
 
-func cutKey(title string) string { return strings.Clone(title[:min(len(title), maxSortedTitle)]) }
+// sortedTitle returns a title as lists sort it.
+func sortedTitle(title string) string {
+	folded := search.Fold(title)
+	return strings.Clone(folded[:min(len(folded), maxSortedTitle)])
+}
 
 // place returns the key by which a list in this order sorts a video.
 func (o Order) place(e *entry) []byte {
@@ -72,7 +78,7 @@ func (o Order) sort(list []*entry) []*entry {
 	return out
 }
 
-// enter adds an entry to all lists but newest. While the index is built there are none, and sortAll makes them.
+// enter adds an entry to all lists but newest.
 func (x *index) enter(e *entry) {
 	for o, list := range x.others {
 		x.others[o] = slices.Insert(list, o.find(list, o.place(e)), e)
@@ -90,8 +96,14 @@ func (x *index) leave(e *entry) {
 
 // sortAll makes these lists.
 func (x *index) sortAll() {
+	lists := make([][]*entry, len(Orders)-1)
+	var sorts sync.WaitGroup
+	for i, o := range Orders[1:] {
+		sorts.Go(func() { lists[i] = o.sort(x.newest) })
+	}
+	sorts.Wait()
 	x.others = map[Order][]*entry{}
-	for _, o := range Orders[1:] {
-		x.others[o] = o.sort(x.newest)
+	for i, o := range Orders[1:] {
+		x.others[o] = lists[i]
 	}
 }

@@ -35,6 +35,8 @@ type Store interface {
 	DeleteSeries(ctx context.Context, id model.SeriesID) error
 	// InSeries returns the videos of a series, without manifests.
 	InSeries(ctx context.Context, id model.SeriesID) ([]model.Video, error)
+	// MissingGate returns those of the series that have a gate, and a video with another one.
+	MissingGate(all []model.Series) []model.Series
 }
 
 // Videos changes videos; *video.Videos implements it.
@@ -77,7 +79,7 @@ func (s *Service) Run(ctx context.Context) error {
 
 func (s *Service) enforceAll(ctx context.Context) error {
 	all, err := s.AllSeries(ctx)
-	for _, one := range all {
+	for _, one := range s.MissingGate(all) {
 		if err == nil {
 			err = s.enforce(ctx, one)
 		}

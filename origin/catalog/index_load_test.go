@@ -1,0 +1,107 @@
+package catalog
+
+import (
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"slices"
+	"testing"
+
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
+)
+
+var rowsWithPlans = map[string]string{
+	`{"id":"a","source":{"audio":[{}]},"plan":{"source":{},"chunks":[{"audio":"}\"]"}]},"listed":true}`: `{"id":"a","source":{},"plan":{},"listed":true}`,
+	`{"id":"a","title":"\\\",\"plan\":{","gate":{"any":[],"plan":{"x":1}}}`:                             `{"id":"a","title":"\\\",\"plan\":{","gate":{"any":[],"plan":{"x":1}}}`,
+	`{"id":"a","plan":null,"previous":[{}]}`:                                                            `{"id":"a","plan":null,"previous":[{}]}`,
+	`{"id":"a","plan":{"chunks":["\`:                                                                    `{"id":"a","plan":{"chunks":["\`,
+}
+
+func TestOnlyPlanAndSourceAreSkipped(t *testing.T) {
+	for raw, want := range rowsWithPlans {
+		if got := string(withoutPlan(nil, []byte(raw))); got != want {
+			t.Errorf("%s becomes %s, want %s", raw, got, want)
+		}
+	}
+}
+
+func FuzzRowWithoutPlanIsIndexedAlike(f *testing.F) {
+	for raw := range rowsWithPlans {
+		f.Add([]byte(raw))
+	}
+	f.Fuzz(func(t *testing.T, raw []byte) {
+		var want, got indexed
+		short := withoutPlan(nil, raw)
+		if json.Unmarshal(raw, &want) != nil {
+			return
+		}
+		if err := json.Unmarshal(short, &got); err != nil || !reflect.DeepEqual(got, want) {
+			t.Errorf("%s is indexed as %+v (%v), want %+v", raw, got, err, want)
+		}
+	})
+}
+
+// reopened stores videos and returns their catalog after a restart.
+func reopened(t *testing.T, videos []model.Video) *Catalog {
+	t.Helper()
+	db, err := kv.Open(kv.Config{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = db.Close() })
+	c, err := Open(Config{}, db)
+	for _, v := range videos {
+		if err == nil {
+			_, err = c.Create(t.Context(), v)
+		}
+	}
+	if err == nil {
+		c, err = Open(Config{}, db)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return c
+}
+
+func TestSearchSeesWritesThatPrecedeTheIndexingOfTexts(t *testing.T) {
+	videos := make([]model.Video, textsTogether+10)
+	for i := range videos {
+		videos[i] = model.Video{ID: model.VideoID(fmt.Sprint("v", i)), Title: "lesson", Plan: &model.Plan{}}
+	}
+	c := reopened(t, videos)
+	renamed, err := c.Get(t.Context(), "v0")
+	if renamed.Title = "concert"; err == nil {
+		_, err = c.Put(t.Context(), renamed)
+	}
+	if err == nil {
+		_, err = c.Claim(t.Context(), "v1") // its text stays
+	}
+	if err == nil {
+		err = c.Delete(t.Context(), "v2", 0)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	for text, want := range map[string]int{"lesson": len(videos) - 2, "concert": 1} {
+		if found, _, _ := c.index.page(ListQuery{Text: text}, nil, len(videos)); len(found) != want {
+			t.Errorf("%q finds %d videos, want %d", text, len(found), want)
+		}
+	}
+}
+
+func TestOnlySeriesWithAStrayVideoMissTheirGate(t *testing.T) {
+	public, closed := json.RawMessage(`{"public":true}`), json.RawMessage(`{"allow":[]}`)
+	c := reopened(t, []model.Video{
+		{ID: "a", Series: "whole", Gate: public}, {ID: "b", Series: "stray", Gate: closed}, {ID: "c", Series: "stray", Gate: public},
+		{ID: "d", Series: "ungated", Gate: public}, {ID: "e", Series: "new"}, {ID: "f"},
+	})
+	var got []model.SeriesID
+	for _, s := range c.MissingGate([]model.Series{{ID: "whole", Gate: public}, {ID: "stray", Gate: closed}, {ID: "ungated"}, {ID: "new", Gate: public}, {ID: "empty", Gate: public}}) {
+		got = append(got, s.ID)
+	}
+	if !slices.Equal(got, []model.SeriesID{"stray", "new"}) {
+		t.Error(got)
+	}
+}
