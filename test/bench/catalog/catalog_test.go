@@ -32,7 +32,7 @@ var operations = []string{"a page of 50 videos, newest first", "a page of 50 vid
 // ask performs an operation for the nth time.
 type ask func(ctx context.Context, n int) error
 
-// BenchmarkCatalog prints a table. It runs once, with -benchtime 1x.
+// BenchmarkCatalog prints two tables. It runs once, with -benchtime 1x.
 func BenchmarkCatalog(b *testing.B) {
 	l := newLibrary(*videos)
 	server := pgtest.Start(b)
@@ -46,7 +46,9 @@ func BenchmarkCatalog(b *testing.B) {
 		fmt.Fprintf(os.Stderr, "catalog: %s after %v\n", what, time.Since(began).Round(time.Second))
 	}
 	step("embedded origin filled", l.fill(b.Context(), s.Path("embedded"), s.master))
-	step("PostgreSQL filled", share(b.Context(), s.Path("embedded"), shared))
+	step("PostgreSQL filled", l.share(b.Context(), s.Path("embedded"), shared, s.Path("content")))
+	_, err := connect(b, shared).Exec(b.Context(), "VACUUM ANALYZE") // or autovacuum would run during a measurement
+	step("PostgreSQL vacuumed", err)
 	db := l.plain(b, plain)
 	step("tables for plain SQL filled", nil)
 	fmt.Printf("%s, %d videos, load average %.1f\n\n", time.Now().UTC().Format("2006-01-02 15:04"), l.videos, machine.Load())
@@ -71,6 +73,7 @@ func BenchmarkCatalog(b *testing.B) {
 		fmt.Println()
 	}
 	fmt.Printf("| start of the origin | %s | – |\n", strings.Join(starts, " | "))
+	s.printTakeover(b, l, server, shared)
 }
 
 func measure(b *testing.B, l *library, all []ask) (out []time.Duration) {

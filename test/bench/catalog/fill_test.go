@@ -2,10 +2,13 @@ package catalog
 
 import (
 	"context"
+	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -20,6 +23,7 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/media/crypt"
+	"github.com/streamgate/streamgate/origin/media/ladder"
 )
 
 // library makes the same videos for all databases.
@@ -69,10 +73,16 @@ func (l *library) fill(ctx context.Context, dir string, master []byte) (err erro
 	if err != nil {
 		return err
 	}
+	source := model.Source{Demuxer: "mov", Width: 1920, Height: 1080, Duration: 10 * time.Minute, FrameNum: 30, FrameDen: 1, VideoCodec: "h264",
+		Audio: []model.AudioSource{{Language: "eng", Channels: 2, Codec: "aac"}}, SizeBytes: 600 << 20}
+	plan, err := ladder.Plan(source, ladder.Config{}) // most of a real video's row
+	if err != nil {
+		return err
+	}
 	for n := range l.videos {
 		now = now.Add(time.Minute)
 		v := model.Video{ID: id(n), Title: l.text(5), Description: l.text(20), Creator: "admin", State: model.Published, Publish: true,
-			Gate: json.RawMessage(`{"public":true}`), Manifest: manifest(id(n))}
+			Gate: json.RawMessage(`{"public":true}`), Manifest: manifest(id(n)), Source: &source, Plan: &plan}
 		if waits(n) {
 			v.State, v.Publish = model.Packaged, false
 		}
@@ -110,8 +120,26 @@ func manifest(video model.VideoID) *model.Manifest {
 	return m
 }
 
-// share copies the rows of the embedded origin into PostgreSQL.
-func share(ctx context.Context, dir, url string) (err error) {
+// blocks gives each video one block, as origin/store keeps it in a bucket: three rows, which it returns, and an object in
+// the folder content. The objects are empty, because nobody plays them.
+func (l *library) blocks(content string) (rows []kv.StoredRow, err error) {
+	for n := range l.videos {
+		sum := sha256.Sum256([]byte(id(n)))
+		hash, video := "\x12\x20"+string(sum[:]), string(id(n))
+		for key, value := range map[string]string{"b/" + hash: "\x01\x00\x00\x00\x00\x00\x00\x00\x00", "m/" + hash + video: "\x00", "o/" + video + "/" + hash: "\x00"} {
+			rows = append(rows, kv.StoredRow{Key: []byte("content\x00" + key), Value: []byte(value), Format: 1})
+		}
+		name := hex.EncodeToString([]byte("b/" + hash))
+		folder := filepath.Join(content, "blocks", name[len(name)-2:])
+		if err := errors.Join(os.MkdirAll(folder, 0o700), os.WriteFile(filepath.Join(folder, name), nil, 0o600)); err != nil {
+			return nil, err
+		}
+	}
+	return rows, nil
+}
+
+// share copies the rows of the embedded origin into PostgreSQL, and adds blocks.
+func (l *library) share(ctx context.Context, dir, url, content string) (err error) {
 	from, err := kv.Open(kv.Config{Dir: filepath.Join(dir, "db")})
 	if err != nil {
 		return err
@@ -137,17 +165,32 @@ func share(ctx context.Context, dir, url string) (err error) {
 		rows, size = rows[:0], 0
 		return err
 	})
-	return errors.Join(err, to.Import(rows))
+	if err != nil {
+		return err
+	}
+	blocks, err := l.blocks(content)
+	return errors.Join(err, to.Import(append(rows, blocks...)))
+}
+
+func connect(t testing.TB, url string) *pgx.Conn {
+	t.Helper()
+	db, err := pgx.Connect(t.Context(), url)
+	must(t, err)
+	t.Cleanup(func() { _ = db.Close(context.Background()) })
+	return db
+}
+
+func must(t testing.TB, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
 }
 
 // plain stores the same videos in tables of their own, with an index for each question.
 func (l *library) plain(b *testing.B, url string) *pgx.Conn {
 	b.Helper()
-	db, err := pgx.Connect(b.Context(), url)
-	if err != nil {
-		b.Fatal(err)
-	}
-	b.Cleanup(func() { _ = db.Close(context.Background()) })
+	db := connect(b, url)
 	exec := func(sql string) {
 		if _, err := db.Exec(b.Context(), sql); err != nil {
 			b.Fatal(err)
@@ -157,7 +200,7 @@ func (l *library) plain(b *testing.B, url string) *pgx.Conn {
 	exec(`CREATE TABLE content_key (video text, n int, key bytea, PRIMARY KEY (video, n))`)
 	exec(`CREATE TABLE audit (n bigserial PRIMARY KEY, video text, at timestamptz)`)
 	at := time.Now()
-	_, err = db.CopyFrom(b.Context(), pgx.Identifier{"video"}, []string{"id", "title", "description", "creator", "state", "gate", "version", "created_at"}, pgx.CopyFromSlice(l.videos, func(n int) ([]any, error) {
+	_, err := db.CopyFrom(b.Context(), pgx.Identifier{"video"}, []string{"id", "title", "description", "creator", "state", "gate", "version", "created_at"}, pgx.CopyFromSlice(l.videos, func(n int) ([]any, error) {
 		state := "published"
 		if waits(n) {
 			state = "packaged"

@@ -31,26 +31,20 @@ type site struct {
 	edge   *http.Client // with the certificate of an edge
 }
 
-func newSite(b *testing.B) *site {
+func newSite(b testing.TB) *site {
 	b.Helper()
-	check := func(err error) {
-		b.Helper()
-		if err != nil {
-			b.Fatal(err)
-		}
-	}
 	s := &site{Deployment: harness.Deploy(b)}
 	var err error
 	s.origin, err = s.Add("origin-1", netlab.Loopback, model.OriginRole)
-	check(err)
+	must(b, err)
 	text, err := os.ReadFile(s.origin.Config.Origin.MasterKeyFile)
-	check(err)
+	must(b, err)
 	s.master, err = hex.DecodeString(strings.TrimSpace(string(text)))
-	check(err)
+	must(b, err)
 	files, err := s.Authority.Node("edge-1", []model.Role{model.EdgeRole})
-	check(err)
+	must(b, err)
 	certs, err := tlsutil.Load(files)
-	check(err)
+	must(b, err)
 	s.edge = &http.Client{Transport: &http.Transport{TLSClientConfig: certs.ClientOf(model.OriginRole), ForceAttemptHTTP2: true}}
 	b.Cleanup(s.edge.CloseIdleConnections)
 	return s
