@@ -26,6 +26,9 @@ import (
 // firstRelease is the commit of the first release, whose tokens and messages `cluster finish-upgrade` retires.
 const firstRelease = "0865a91"
 
+// previousRelease is the commit of the release that a node can roll back to.
+const previousRelease = "e36438ba"
+
 // watcherName is a watcher apart from the demo's origin, so that the two are upgraded one after another.
 const watcherName = "watcher-1"
 
@@ -44,20 +47,25 @@ func from() string {
 func builds(t *testing.T) (was, now build) {
 	t.Helper()
 	tier.Slow(t)
-	released := from()
-	root, err := harness.Root()
-	if err != nil {
-		t.Fatal(err)
-	}
-	out, _, err := harness.Program{Path: filepath.Join(root, "test/release/upgrade/build.sh")}.Run(t.Context(), released)
-	if err != nil {
-		t.Fatal(err)
-	}
 	now = build{"new", harness.Binary()}
 	if _, err := os.Stat(now.path); err != nil {
 		t.Fatalf("%v (run 'make build' first)", err)
 	}
-	return build{released, strings.TrimSpace(out)}, now
+	return release(t, from()), now
+}
+
+// release returns the build of a commit.
+func release(t *testing.T, commit string) build {
+	t.Helper()
+	root, err := harness.Root()
+	if err != nil {
+		t.Fatal(err)
+	}
+	out, _, err := harness.Program{Path: filepath.Join(root, "test/release/upgrade/build.sh")}.Run(t.Context(), commit)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return build{commit, strings.TrimSpace(out)}
 }
 
 // site is a cluster whose nodes run either build. Its supervisor starts whatever binary is at a

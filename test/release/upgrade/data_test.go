@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"net/url"
 	"slices"
 	"testing"
 
@@ -21,6 +22,26 @@ func TestStoredDataOpensWhole(t *testing.T) {
 		t.Skip("the first release has no series, keys, webhooks or events; `make upgrade-drill` compares its data")
 	}
 	s := start(t, was, now)
+	check, finish := s.everyKind(t)
+	s.upgradeAll(t)
+	check(now)
+	finish()
+	s.run(t, "origin-1", was)
+	check(was)
+}
+
+// upgradeAll restarts all nodes with the new build.
+func (s *site) upgradeAll(t *testing.T) {
+	t.Helper()
+	for _, node := range []string{"origin-1", watcherName, "edge-1", "edge-2"} {
+		s.run(t, node, s.now)
+	}
+}
+
+// everyKind stores data of each kind that the previous release has. Check verifies it with the build that the origin
+// runs, and finish completes an upload that was begun.
+func (s *site) everyKind(t *testing.T) (check func(build), finish func()) {
+	t.Helper()
 	s.fill(t)
 	key := s.fillStudio(t)
 	closed := s.Watch(t, s.Edges[0], s.season)
@@ -32,7 +53,7 @@ func TestStoredDataOpensWhole(t *testing.T) {
 	if len(before.videos) < 5 || len(before.content) != 2 {
 		t.Fatalf("%d videos, %d of them published", len(before.videos), len(before.content))
 	}
-	check := func(b build) {
+	check = func(b build) {
 		t.Helper()
 		s.settle(t)
 		after := s.inventory(t)
@@ -52,14 +73,11 @@ func TestStoredDataOpensWhole(t *testing.T) {
 			}
 		}
 	}
-	for _, node := range []string{"origin-1", watcherName, "edge-1", "edge-2"} {
-		s.run(t, node, now)
+	return check, func() {
+		t.Helper()
+		stored.finish(t, s)
+		delete(before.videos, stored.video)
 	}
-	check(now)
-	stored.finish(t, s)
-	delete(before.videos, stored.video)
-	s.run(t, "origin-1", was)
-	check(was)
 }
 
 // fillStudio stores a record of each kind that creators make, and returns the secret of an API key.
@@ -103,13 +121,22 @@ func (s *site) records(t *testing.T) map[string]any {
 		"/v1/events?type=video.published&": "events", "/v1/events?type=access.granted&": "events", "/v1/videos/" + s.public + "/captions?": "captions",
 	} {
 		wait.Eventually(t, path+" lists something", func(ctx context.Context) error {
-			var page map[string]any
-			err := s.Creator(t).Call(ctx, http.MethodGet, path+"page_size=200", nil, &page)
-			if items, _ := page[field].([]any); err == nil && len(items) == 0 {
-				err = fmt.Errorf("no %s in %v", field, page)
+			var all []any
+			for next, first := "", true; first || next != ""; first = false {
+				var page map[string]any
+				if err := s.Creator(t).Call(ctx, http.MethodGet, path+"page_size=200&page_token="+url.QueryEscape(next), nil, &page); err != nil {
+					return err
+				}
+				items, _ := page[field].([]any)
+				all = append(all, items...)
+				if next, _ = page["next_page_token"].(string); len(items) == 0 {
+					break
+				}
 			}
-			out[path] = page[field]
-			return err
+			if out[path] = all; len(all) == 0 {
+				return fmt.Errorf("no %s", field)
+			}
+			return nil
 		})
 	}
 	return out

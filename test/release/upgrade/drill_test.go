@@ -162,10 +162,10 @@ func (s *site) moveArgs(t *testing.T, by time.Duration) []string {
 	return []string{"migrate", "--config", filepath.Join(s.Data, "origin-1.yaml"), "--database-file", database, "--content", bucket, "--credentials-file", server.Credentials}
 }
 
-// migrate moves the origin to a shared database.
-func (s *site) migrate(t *testing.T) {
+// migrate moves the origin to a shared database, with the build that it runs.
+func (s *site) migrate(t *testing.T, b build) {
 	t.Helper()
-	out, err := exec.CommandContext(t.Context(), s.now.path, s.moveArgs(t, 0)...).CombinedOutput()
+	out, err := exec.CommandContext(t.Context(), b.path, s.moveArgs(t, 0)...).CombinedOutput()
 	if err != nil {
 		t.Fatalf("migrate: %v: %s", err, out)
 	}
@@ -173,19 +173,37 @@ func (s *site) migrate(t *testing.T) {
 	s.findOrigin(t)
 }
 
-func TestDataOfTheFirstReleaseMovesToASharedDatabase(t *testing.T) {
+// drill skips a test outside of `make upgrade-drill`, and returns the previous release and the build under test.
+func drill(t *testing.T) (previous, now build) {
+	t.Helper()
 	if os.Getenv("DRILL") == "" {
 		t.Skip("run it with make upgrade-drill")
 	}
-	was, now := builds(t)
-	s := start(t, was, now)
+	_, now = builds(t)
+	return release(t, previousRelease), now
+}
+
+func TestDataOfTheFirstReleaseMovesToASharedDatabase(t *testing.T) {
+	previous, now := drill(t)
+	s := start(t, release(t, firstRelease), now)
 	s.fill(t)
 	stored := s.store(t)
 	before := s.published(t)
-	for _, node := range []string{"origin-1", watcherName, "edge-1", "edge-2"} {
-		s.run(t, node, now)
+	s.upgradeAll(t)
+	team := s.team(t, now) // the first release has none
+	rollBack := func() {
+		t.Helper()
+		s.run(t, "origin-1", previous)
+		s.settle(t)
+		stored.check(t, s)
+		team.check(t, previous)
+		if diff := gocmp.Diff(before, s.published(t)); diff != "" {
+			t.Errorf("%s serves other content:\n%s", previous.name, diff)
+		}
+		s.run(t, "origin-1", now)
+		s.settle(t)
 	}
-	s.settle(t)
+	rollBack()
 	embedded := s.inventory(t)
 	stored.check(t, s)
 	if diff := gocmp.Diff(before, embedded.content); diff != "" {
@@ -194,7 +212,7 @@ func TestDataOfTheFirstReleaseMovesToASharedDatabase(t *testing.T) {
 	audience, newcomers := s.audience(t), s.newcomers(t)
 	s.run(t, "origin-1", now)
 	newcomers.check(t, "restart", awayTime)
-	s.migrate(t)
+	s.migrate(t, now)
 	newcomers.leave()
 	newcomers.check(t, "migrate", awayTime)
 	s.settle(t)
@@ -204,11 +222,62 @@ func TestDataOfTheFirstReleaseMovesToASharedDatabase(t *testing.T) {
 	if diff := gocmp.Diff(embedded, shared, gocmp.AllowUnexported(estate{})); diff != "" {
 		t.Errorf("after the move:\n%s", diff)
 	}
-	stored.finish(t, s)
 	audience.leave()
+	team.check(t, now)
+	rollBack()
+	stored.finish(t, s)
 	if len(shared.videos) < 5 || len(shared.content) != 2 {
 		t.Errorf("%d videos, %d of them published", len(shared.videos), len(shared.content))
 	}
+}
+
+func TestDataOfThePreviousReleaseMovesToASharedDatabase(t *testing.T) {
+	previous, now := drill(t)
+	s := start(t, previous, now)
+	check, finish := s.everyKind(t)
+	team := s.team(t, previous)
+	run := func(b build) {
+		t.Helper()
+		s.run(t, "origin-1", b)
+		check(b)
+		team.check(t, b)
+	}
+	s.upgradeAll(t)
+	check(now)
+	team.check(t, now)
+	run(previous)
+	s.run(t, "origin-1", now)
+	s.migrate(t, now)
+	check(now)
+	team.check(t, now)
+	run(previous)
+	run(now)
+	finish()
+}
+
+func TestDatabaseThatThePreviousReleaseCreatedOpensWhole(t *testing.T) {
+	previous, now := drill(t)
+	s := start(t, previous, now)
+	s.migrate(t, previous)
+	s.settle(t)
+	check, finish := s.everyKind(t)
+	team := s.team(t, previous)
+	s.upgradeAll(t)
+	check(now)
+	team.check(t, now)
+	database, err := os.ReadFile(filepath.Join(s.dir, "database"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	out, err := exec.CommandContext(t.Context(), "psql", "-XAtc", `SELECT DISTINCT v.state FROM streamgate_videos v
+		JOIN streamgate_events e ON e.video = v.id JOIN streamgate_audit a ON a.video = v.id WHERE v.id = '`+s.gated+`'`, string(database)).CombinedOutput()
+	if err != nil || string(out) != "published\n" {
+		t.Errorf("the SQL views show %q, %v", out, err)
+	}
+	finish()
+	s.run(t, "origin-1", previous)
+	check(previous)
+	team.check(t, previous)
 }
 
 // published returns the hashes of what viewers get, by video.

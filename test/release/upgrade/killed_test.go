@@ -30,10 +30,7 @@ const (
 )
 
 func TestKilledMoveLosesNothingAndGoesOn(t *testing.T) {
-	if os.Getenv("DRILL") == "" {
-		t.Skip("run it with make upgrade-drill")
-	}
-	_, now := builds(t)
+	_, now := drill(t)
 	s := start(t, now, now)
 	before := s.inventory(t)
 	args := s.moveArgs(t, slowly)
