@@ -93,6 +93,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err != nil {
 		return err
 	}
+	r.parts.AddService("search index", r.catalog.IndexTexts)
 	r.Log.Info("origin listening", zap.String("addr", ln.Addr().String()), zap.String("url", c.PublicURL))
 	return nil
 }
