@@ -32,6 +32,14 @@ const (
 // Serve answers requests on l until ctx ends, then closes l and gives open requests graceTime to finish.
 // It calls stopping before it waits, so that the caller can end its streams.
 func Serve(ctx context.Context, l net.Listener, conf *tls.Config, h http.Handler, stopping func(), log *zap.Logger) error {
+	return ServeWithGrace(ctx, l, conf, h, func() time.Duration {
+		stopping()
+		return graceTime
+	}, log)
+}
+
+// ServeWithGrace is Serve for a caller whose stopping says how long open requests may take.
+func ServeWithGrace(ctx context.Context, l net.Listener, conf *tls.Config, h http.Handler, stopping func() time.Duration, log *zap.Logger) error {
 	const op = "origin/rest.Serve"
 	base, cut := context.WithCancel(context.WithoutCancel(ctx))
 	defer cut()
@@ -64,8 +72,7 @@ func Serve(ctx context.Context, l net.Listener, conf *tls.Config, h http.Handler
 		return fault.As(op, fault.Unavailable, err)
 	case <-ctx.Done():
 	}
-	stopping()
-	if n := shutDown(srv, &open); n > 0 {
+	if n := shutDown(srv, &open, stopping()); n > 0 {
 		log.Warn("requests aborted at shutdown", zap.Int64("requests", n))
 	}
 	cut()
@@ -77,8 +84,8 @@ func Serve(ctx context.Context, l net.Listener, conf *tls.Config, h http.Handler
 }
 
 // shutDown closes the listener, gives requests time to finish, and returns how many have not.
-func shutDown(srv *http.Server, open *atomic.Int64) (left int64) {
-	grace, done := context.WithTimeout(context.Background(), graceTime)
+func shutDown(srv *http.Server, open *atomic.Int64, within time.Duration) (left int64) {
+	grace, done := context.WithTimeout(context.Background(), within)
 	defer done()
 	closed := make(chan struct{})
 	go func() { // ends when done is called

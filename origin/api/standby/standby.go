@@ -12,7 +12,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"go.uber.org/zap"
@@ -37,7 +36,6 @@ type Proxy struct {
 	log       *zap.Logger
 	transport *http.Transport
 	handler   http.Handler
-	open      atomic.Int64 // calls
 
 	stopped context.Context // ends with Stop
 	Stop    func()          // ends the calls under way
@@ -134,8 +132,6 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		_, _ = w.Write([]byte("ok\n")) // the client may be gone
 		return
 	}
-	p.open.Add(1)
-	defer p.open.Add(-1)
 	ctx, cancel := context.WithCancel(r.Context())
 	defer cancel()
 	defer context.AfterFunc(p.stopped, cancel)()

@@ -1,7 +1,6 @@
 package standby_test
 
 import (
-	"context"
 	"crypto/tls"
 	"fmt"
 	"io"
@@ -10,6 +9,7 @@ import (
 	"net/http/httptest"
 	"net/http/httptrace"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -17,7 +17,6 @@ import (
 
 	"github.com/streamgate/streamgate/origin/api/standby"
 	"github.com/streamgate/streamgate/test/harness/tier"
-	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // leader serves the calls that are passed on and answers with what it got.
@@ -204,7 +203,11 @@ func TestHeldCallsReachTheNewRoleOfTheirNode(t *testing.T) {
 	role := &httptest.Server{Listener: next, Config: &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, "role") })}}
 	defer role.Close()
 	p := standby.New(&tls.Config{InsecureSkipVerify: true}, zap.NewNop()) //nolint:gosec // certificates are the caller's matter
-	server := p.Serve(t.Context(), ln, own.TLS)
+	held := make(chan struct{})
+	refused := sync.OnceFunc(func() { close(held) })
+	ctx := httptrace.WithClientTrace(t.Context(), &httptrace.ClientTrace{ConnectDone: func(_, _ string, _ error) { refused() }})
+	p.Lead(unreachable)
+	server := p.Serve(ctx, ln, own.TLS)
 	post := func() string {
 		resp, err := own.Client().Post("https://"+ln.Addr().String()+"/v1/x", "text/plain", strings.NewReader("held"))
 		if err != nil {
@@ -214,23 +217,14 @@ func TestHeldCallsReachTheNewRoleOfTheirNode(t *testing.T) {
 		body, _ := io.ReadAll(resp.Body) // the test compares it
 		return string(body)
 	}
-	answered := make(chan string, 3)
-	for range cap(answered) {
-		go func() { answered <- post() }()
-	}
-	wait.Eventually(t, "the calls are held", func(context.Context) error {
-		if n := p.Open(); n < cap(answered) {
-			return fmt.Errorf("%d calls", n)
-		}
-		return nil
-	})
+	answered := make(chan string, 1)
+	go func() { answered <- post() }()
+	<-held
 	if err := server.HandOver(t.Context(), address(own)); err != nil {
 		t.Error(err)
 	}
-	for range cap(answered) {
-		if got := <-answered; !strings.HasPrefix(got, `own POST /v1/x  "held" 127.0.0.1`) {
-			t.Error(got)
-		}
+	if got := <-answered; !strings.HasPrefix(got, `own POST /v1/x  "held" 127.0.0.1`) {
+		t.Error(got)
 	}
 	own.Client().CloseIdleConnections()
 	role.StartTLS()
