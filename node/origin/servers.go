@@ -3,6 +3,7 @@ package origin
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"path/filepath"
 	"strings"
@@ -18,6 +19,7 @@ import (
 	"github.com/streamgate/streamgate/internal/security/receipt"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/origin/access/pairing"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/api/edgeapi"
@@ -93,8 +95,16 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err != nil {
 		return err
 	}
-	r.parts.AddService("search index", r.catalog.IndexTexts)
+	r.parts.AddService("index of videos", r.loadIndex)
 	r.Log.Info("origin listening", zap.String("addr", ln.Addr().String()), zap.String("url", c.PublicURL))
+	return nil
+}
+
+// loadIndex finishes the catalog's index while the origin serves. If the database fails meanwhile, the role starts again.
+func (r *role) loadIndex(ctx context.Context) error {
+	if err := r.catalog.Run(ctx); err != nil {
+		return fmt.Errorf("%w: %w", err, node.ErrChanged)
+	}
 	return nil
 }
 

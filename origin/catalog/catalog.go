@@ -32,6 +32,8 @@ type Config struct {
 	IsTestChain func(model.ChainID) bool
 	// Now is the clock for timestamps, nil for time.Now.
 	Now func() time.Time
+	// Background lets Open return before the index is loaded. Lists and writes wait for it, and Run must run.
+	Background bool
 }
 
 // Catalog is the catalog of one origin. It is safe for concurrent use. The caller closes the database.

@@ -15,6 +15,7 @@ import (
 // index has what lists filter and sort by, in memory, so that a page reads only its own rows. It is
 // built when the catalog is opened (index_load.go), and follows each write.
 type index struct {
+	loading
 	mu     sync.RWMutex // guards the rest
 	byID   map[model.VideoID]*entry
 	newest []*entry           // by key

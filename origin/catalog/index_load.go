@@ -4,56 +4,109 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"maps"
 	"slices"
+	"sync/atomic"
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/catalog/search"
 )
 
-// Edges wait while a new leader loads the index, so it reads in parallel, skips what it does not need, and leaves the words
-// for searches until it serves (decision 64).
+// Edges wait while a new leader starts, so it first reads only which videos exist. It loads their rows in parallel while it
+// already serves look-ups, and indexes the words for searches last (decision 64).
 const (
 	// indexedTogether is how many rows one query reads.
 	indexedTogether = 1000
-	// readers is how many queries run at a time: the smallest default pool of PostgreSQL connections.
-	readers = 4
+	// readers is how many queries run at a time. The smallest default pool has one more connection, for look-ups.
+	readers = 3
 	// textsTogether is how many texts are indexed under one lock, which takes a few milliseconds.
 	textsTogether = 200
 )
 
-// openIndex reads all rows. A row that this release cannot read is in the lists too, so that they
+// loading is the state of an index whose rows are being read. Its lock is held meanwhile, so all that use it wait.
+type loading struct {
+	known  atomic.Pointer[map[model.VideoID]*entry] // the videos, for Has; nil afterwards
+	stop   func()
+	loaded chan struct{}
+	err    error // set before loaded closes; the lists are then incomplete
+}
+
+// openIndex reads all rows, or begins to. A row that this release cannot read is in the lists too, so that they
 // report it.
 func (c *Catalog) openIndex() error {
-	var all []*entry
+	x := &index{byID: map[model.VideoID]*entry{}, texts: search.New(), byText: map[uint32]*entry{}, gates: map[string]json.RawMessage{}}
 	err := c.order.ScanAll(func(key, _ []byte) (bool, error) {
-		all = append(all, &entry{key: bytes.Clone(key)})
+		e := &entry{key: bytes.Clone(key)}
+		x.newest, x.byID[model.VideoID(key[8:])] = append(x.newest, e), e
 		return true, nil
 	})
 	if err != nil {
 		return err
 	}
-	reads, failed := errgroup.WithContext(context.Background())
+	known := maps.Clone(x.byID)
+	x.known.Store(&known)
+	ctx, stop := context.WithCancel(context.Background())
+	c.index, x.stop, x.loaded = x, stop, make(chan struct{})
+	x.mu.Lock()
+	go func() { // Open or Run waits for it
+		defer close(x.loaded)
+		defer x.mu.Unlock()
+		defer stop()
+		x.finish(c.loadAll(ctx, x.newest))
+	}()
+	if c.cfg.Background {
+		return nil
+	}
+	return x.wait()
+}
+
+// wait waits until the rows are loaded, and returns why they are not.
+func (x *index) wait() error {
+	<-x.loaded
+	return x.err
+}
+
+func (c *Catalog) loadAll(ctx context.Context, all []*entry) error {
+	const op = "origin/catalog.loadAll"
+	reads, ctx := errgroup.WithContext(ctx)
 	reads.SetLimit(readers)
 	for some := range slices.Chunk(all, indexedTogether) {
-		if failed.Err() == nil {
-			reads.Go(func() error { return c.load(some) })
-		}
+		reads.Go(func() error {
+			if err := alive(ctx, op); err != nil {
+				return err
+			}
+			return c.load(some)
+		})
 	}
-	if err := reads.Wait(); err != nil {
-		return err
+	return fault.Wrap(op, reads.Wait())
+}
+
+// finish makes the lists from the loaded entries. The caller holds x.mu.
+func (x *index) finish(err error) {
+	if x.err = err; err == nil {
+		maps.DeleteFunc(x.byID, func(_ model.VideoID, e *entry) bool { return e.ID == "" }) // without a row
 	}
-	all = slices.DeleteFunc(all, func(e *entry) bool { return e.ID == "" }) // without a row
-	x := &index{byID: make(map[model.VideoID]*entry, len(all)), newest: all, unread: slices.Clone(all),
-		texts: search.New(), byText: map[uint32]*entry{}, gates: map[string]json.RawMessage{}}
-	for _, e := range all {
-		x.byID[e.ID], e.Gate = e, x.shared(e.Gate)
+	x.newest = slices.DeleteFunc(x.newest, func(e *entry) bool { return e.ID == "" })
+	for _, e := range x.newest {
+		e.Gate = x.shared(e.Gate)
 	}
+	x.unread = slices.Clone(x.newest)
 	x.sortAll()
-	c.index = x
-	return nil
+	x.known.Store(nil)
+}
+
+// Has reports whether a video exists. It reads nothing from disk, and does not wait for the index to load.
+func (c *Catalog) Has(id model.VideoID) bool {
+	if known := c.index.known.Load(); known != nil {
+		return (*known)[id] != nil
+	}
+	c.index.mu.RLock()
+	defer c.index.mu.RUnlock()
+	return c.index.byID[id] != nil
 }
 
 // load fills in entries that have only their keys.
@@ -99,9 +152,13 @@ func withoutPlan(dst, raw []byte) []byte {
 	return append(dst, raw[from:]...)
 }
 
-// IndexTexts indexes the titles and descriptions that were loaded, and then waits until ctx ends. Without it, the first
-// search does that.
-func (c *Catalog) IndexTexts(ctx context.Context) error {
+// Run waits for the index to load, indexes its titles and descriptions, which the first search would do otherwise, and
+// returns when ctx ends. If it fails, lists fail too: open the catalog again.
+func (c *Catalog) Run(ctx context.Context) error {
+	defer context.AfterFunc(ctx, c.index.stop)()
+	if err := c.index.wait(); err != nil && ctx.Err() == nil {
+		return err
+	}
 	for ctx.Err() == nil && c.index.readTexts() {
 	}
 	<-ctx.Done()

@@ -2,10 +2,13 @@ package catalog
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
 	"testing"
+
+	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
@@ -87,6 +90,82 @@ func TestSearchSeesWritesThatPrecedeTheIndexingOfTexts(t *testing.T) {
 	for text, want := range map[string]int{"lesson": len(videos) - 2, "concert": 1} {
 		if found, _, _ := c.index.page(ListQuery{Text: text}, nil, len(videos)); len(found) != want {
 			t.Errorf("%q finds %d videos, want %d", text, len(found), want)
+		}
+	}
+}
+
+// oneVideo is an engine with one video, whose index is read when the test sends the outcome.
+type oneVideo struct {
+	kv.Engine // only for reads
+	outcome   chan error
+}
+
+type storedRow struct {
+	kv.Row
+	key, value string
+}
+
+func (r storedRow) Key() []byte                       { return []byte(r.key) }
+func (r storedRow) Format() byte                      { return 1 }
+func (r storedRow) Value(fn func([]byte) error) error { return fn([]byte(r.value)) }
+
+// orderRows are the rows of catalog_order.
+type orderRows struct {
+	kv.Reader
+	read bool
+}
+
+func (o *orderRows) Rows([]byte, bool) kv.Rows { return o }
+func (o *orderRows) Seek([]byte)               {}
+func (o *orderRows) Next()                     { o.read = true }
+func (o *orderRows) Err() error                { return nil }
+func (o *orderRows) Close()                    {}
+
+func (o *orderRows) Row() kv.Row {
+	if o.read {
+		return nil
+	}
+	return storedRow{key: "catalog_order\x0012345678v"}
+}
+
+func (e oneVideo) ViewAll(fn func(kv.Reader) error) error { return fn(&orderRows{}) }
+
+func (e oneVideo) ViewRows(keys [][]byte, fn func(int, kv.Row) error) error {
+	if len(keys) == 0 {
+		return nil
+	}
+	if len(keys) == 1 { // Get reads three
+		if err := <-e.outcome; err != nil {
+			return err
+		}
+	}
+	return fn(0, storedRow{key: string(keys[0]), value: `{"id":"v","title":"lesson","state":"packaged"}`})
+}
+
+func TestLookUpsAreServedWhileTheIndexLoads(t *testing.T) {
+	for _, outcome := range []error{nil, errors.New("the database is gone")} {
+		engine := oneVideo{outcome: make(chan error)}
+		db := kv.UseEngine(engine, zap.NewNop())
+		c := &Catalog{cfg: Config{Background: true}, db: db, videos: db.Bucket("catalog_videos"), manifests: db.Bucket("catalog_manifests"), order: db.Bucket("catalog_order")}
+		if err := c.openIndex(); err != nil {
+			t.Fatal(err)
+		}
+		if v, err := c.Get(t.Context(), "v"); err != nil || v.Title != "lesson" || !c.Has("v") || c.Has("other") {
+			t.Errorf("before the index: %+v, %v, has it %t, has another %t", v, err, c.Has("v"), c.Has("other"))
+		}
+		go func() {
+			engine.outcome <- outcome
+			close(engine.outcome)
+		}()
+		page, err := c.List(t.Context(), ListQuery{State: model.Packaged})
+		if !errors.Is(err, outcome) || outcome == nil && len(page.Videos) != 1 {
+			t.Errorf("the list has %d videos and error %v, want error %v", len(page.Videos), err, outcome)
+		}
+		if _, err := c.Title("v"); err != nil || !c.Has("v") { // or its content would be deleted
+			t.Errorf("after a load with error %v, the video is missing: %v", outcome, err)
+		}
+		if outcome != nil && !errors.Is(c.Run(t.Context()), outcome) {
+			t.Error("Run does not report the failure")
 		}
 	}
 }
