@@ -47,8 +47,7 @@ func BenchmarkCatalog(b *testing.B) {
 	}
 	step("embedded origin filled", l.fill(b.Context(), s.Path("embedded"), s.master))
 	step("PostgreSQL filled", l.share(b.Context(), s.Path("embedded"), shared, s.Path("content")))
-	_, err := connect(b, shared).Exec(b.Context(), "VACUUM ANALYZE") // or autovacuum would run during a measurement
-	step("PostgreSQL vacuumed", err)
+	vacuum(b, connect(b, shared))
 	db := l.plain(b, plain)
 	step("tables for plain SQL filled", nil)
 	fmt.Printf("%s, %d videos, load average %.1f\n\n", time.Now().UTC().Format("2006-01-02 15:04"), l.videos, machine.Load())
@@ -58,6 +57,7 @@ func BenchmarkCatalog(b *testing.B) {
 	for _, o := range []struct{ name, database string }{{"embedded", ""}, {"shared", shared}} {
 		took, creator := s.start(b, o.name, o.database)
 		starts = append(starts, fmt.Sprintf("%.1f s", took.Seconds()))
+		must(b, search(b.Context(), creator))
 		columns = append(columns, measure(b, l, s.asks(creator, l)))
 		if err := s.origin.Stop(); err != nil {
 			b.Fatal(err)
@@ -74,6 +74,11 @@ func BenchmarkCatalog(b *testing.B) {
 	}
 	fmt.Printf("| start of the origin | %s | – |\n", strings.Join(starts, " | "))
 	s.printTakeover(b, l, server, shared)
+}
+
+// search returns when an origin has indexed its texts, which is the last step of its start.
+func search(ctx context.Context, creator *client.Client) error {
+	return creator.Call(ctx, "GET", "/v1/videos?q=anything", nil, nil)
 }
 
 func measure(b *testing.B, l *library, all []ask) (out []time.Duration) {

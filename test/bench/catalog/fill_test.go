@@ -73,16 +73,10 @@ func (l *library) fill(ctx context.Context, dir string, master []byte) (err erro
 	if err != nil {
 		return err
 	}
-	source := model.Source{Demuxer: "mov", Width: 1920, Height: 1080, Duration: 10 * time.Minute, FrameNum: 30, FrameDen: 1, VideoCodec: "h264",
-		Audio: []model.AudioSource{{Language: "eng", Channels: 2, Codec: "aac"}}, SizeBytes: 600 << 20}
-	plan, err := ladder.Plan(source, ladder.Config{}) // most of a real video's row
-	if err != nil {
-		return err
-	}
 	for n := range l.videos {
 		now = now.Add(time.Minute)
 		v := model.Video{ID: id(n), Title: l.text(5), Description: l.text(20), Creator: "admin", State: model.Published, Publish: true,
-			Gate: json.RawMessage(`{"public":true}`), Manifest: manifest(id(n)), Source: &source, Plan: &plan}
+			Gate: json.RawMessage(`{"public":true}`), Manifest: manifest(id(n))}
 		if waits(n) {
 			v.State, v.Publish = model.Packaged, false
 		}
@@ -170,6 +164,29 @@ func (l *library) share(ctx context.Context, dir, url, content string) (err erro
 	}
 	blocks, err := l.blocks(content)
 	return errors.Join(err, to.Import(append(rows, blocks...)))
+}
+
+// addPlans gives each video the source and the plan of ten minutes of 1080p, which are most of what a new leader reads.
+func addPlans(b *testing.B, db *pgx.Conn) {
+	b.Helper()
+	source := model.Source{Demuxer: "mov", Width: 1920, Height: 1080, Duration: 10 * time.Minute, FrameNum: 30, FrameDen: 1, VideoCodec: "h264",
+		Audio: []model.AudioSource{{Language: "eng", Channels: 2, Codec: "aac"}}, SizeBytes: 600 << 20}
+	plan, err := ladder.Plan(source, ladder.Config{})
+	must(b, err)
+	fields, err := json.Marshal(map[string]any{"source": source, "plan": plan})
+	must(b, err)
+	fields[0] = ',' // in place of the row's last brace
+	_, err = db.Exec(b.Context(), `UPDATE streamgate_rows SET value = substring(value FOR length(value) - 1) || $1::bytea
+		WHERE key >= 'catalog_videos\000'::bytea AND key < 'catalog_videos\001'::bytea`, fields)
+	must(b, err)
+	vacuum(b, db)
+}
+
+// vacuum keeps autovacuum from running during a measurement.
+func vacuum(b *testing.B, db *pgx.Conn) {
+	b.Helper()
+	_, err := db.Exec(b.Context(), "VACUUM ANALYZE")
+	must(b, err)
 }
 
 func connect(t testing.TB, url string) *pgx.Conn {

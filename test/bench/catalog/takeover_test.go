@@ -58,9 +58,10 @@ func TestTakeoverAnswersAHeldCallAfterFewQueries(t *testing.T) {
 	must(t, l.share(t.Context(), s.Path("embedded"), server.URL, s.Path("content")))
 	standby := s.pair(t, server.URL, meter)
 	s.origin.Kill()
+	admin := connect(t, server.URL)
 	must(t, wait.For(t.Context(), "the leader's connections are closed", func(ctx context.Context) error {
 		var open int
-		err := connect(t, server.URL).QueryRow(ctx, `SELECT count(*) FROM pg_stat_activity WHERE application_name = 'streamgate origin-1'`).Scan(&open)
+		err := admin.QueryRow(ctx, `SELECT count(*) FROM pg_stat_activity WHERE application_name = 'streamgate origin-1'`).Scan(&open)
 		if err == nil && open > 0 {
 			err = fmt.Errorf("%d are open", open)
 		}
@@ -77,7 +78,7 @@ func TestTakeoverAnswersAHeldCallAfterFewQueries(t *testing.T) {
 	}()
 	<-sent
 	before := meter.Queries()
-	_, err := connect(t, server.URL).Exec(t.Context(), `UPDATE streamgate_lease SET until = now() WHERE node = 'origin-1'`) // instead of waiting for it
+	_, err := admin.Exec(t.Context(), `UPDATE streamgate_lease SET until = now() WHERE node = 'origin-1'`) // instead of waiting for it
 	must(t, errors.Join(err, <-answered))
 	if queries := meter.Queries() - before; len(page.Videos) != 50 || queries > mostQueries {
 		t.Errorf("%d videos after %d queries, want 50 after at most %d", len(page.Videos), queries, mostQueries)
@@ -87,6 +88,7 @@ func TestTakeoverAnswersAHeldCallAfterFewQueries(t *testing.T) {
 // printTakeover kills the leader just after it has renewed its lease, which is the worst moment, and prints how long the
 // standby takes to answer and to sweep the bucket.
 func (s *site) printTakeover(b *testing.B, l *library, server *pgtest.Server, url string) {
+	addPlans(b, connect(b, url))
 	meter := server.NewMeter(b, distance)
 	standby := s.pair(b, url, meter)
 	edge, err := s.Add("edge-1", netlab.Loopback, model.EdgeRole)
@@ -97,7 +99,7 @@ func (s *site) printTakeover(b *testing.B, l *library, server *pgtest.Server, ur
 	}
 	creator := s.API(b, standby.Base, s.AdminToken)
 	must(b, wait.For(b.Context(), "the edge answers", atEdge))
-	must(b, creator.Call(b.Context(), "GET", "/v1/videos?q=settled", nil, nil)) // so the leader's own start is over
+	must(b, search(b.Context(), creator))
 	sweepOf(b, s.origin)
 
 	far := connect(b, meter.Through(url))
@@ -127,7 +129,7 @@ func (s *site) printTakeover(b *testing.B, l *library, server *pgtest.Server, ur
 	all.Wait()
 	must(b, errors.Join(errs...))
 	queries, whole := meter.Queries()-before, max(took[0], took[1])
-	must(b, creator.Call(b.Context(), "GET", "/v1/videos?q=settled", nil, nil))
+	must(b, search(b.Context(), creator))
 	searches, lease := time.Since(killed), leaseEnds.Sub(killed)
 
 	fmt.Printf("\n| %.1f ms to PostgreSQL | seconds | queries | limit, seconds | ratio |\n|---|---|---|---|---|\n", trip.Seconds()*1000)
