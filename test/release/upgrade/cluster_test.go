@@ -111,6 +111,9 @@ func start(t *testing.T, was, now build) *site {
 	})
 	s.watcher = s.AddNode(t, watcherName, "origin-1", model.WatcherRole)
 	s.Configure(t, "origin-1", func(c harness.Settings) { c["roles"] = []model.Role{model.OriginRole} })
+	if was.name != firstRelease {
+		s.allowWebhooks(t)
+	}
 	s.run(t, "origin-1", was)
 	s.gated, s.public = s.Videos[0], s.Videos[1]
 	s.season, s.guest, s.nobody = newWallet(t, "season"), newWallet(t, "guest"), newWallet(t, "nobody")

@@ -86,7 +86,7 @@ func (s *site) inventory(t *testing.T) (e estate) {
 		if err := s.Creator(t).Call(t.Context(), http.MethodGet, "/v1/videos/"+v.ID, nil, &fields); err != nil {
 			t.Fatal(err)
 		}
-		for _, changing := range []string{"epoch", "version", "updated_at"} {
+		for _, changing := range []string{"epoch", "version", "updated_at", "watch_url"} { // the URL is missing until the origin sees an edge
 			delete(fields, changing)
 		}
 		e.videos[v.ID] = fields
@@ -189,8 +189,9 @@ func TestDataOfTheFirstReleaseMovesToASharedDatabase(t *testing.T) {
 	s.fill(t)
 	stored := s.store(t)
 	before := s.published(t)
+	s.allowWebhooks(t)
 	s.upgradeAll(t)
-	team := s.team(t, now) // the first release has none
+	team := s.team(t) // the first release has none
 	rollBack := func() {
 		t.Helper()
 		s.run(t, "origin-1", previous)
@@ -235,7 +236,7 @@ func TestDataOfThePreviousReleaseMovesToASharedDatabase(t *testing.T) {
 	previous, now := drill(t)
 	s := start(t, previous, now)
 	check, finish := s.everyKind(t)
-	team := s.team(t, previous)
+	team := s.team(t)
 	run := func(b build) {
 		t.Helper()
 		s.run(t, "origin-1", b)
@@ -261,7 +262,7 @@ func TestDatabaseThatThePreviousReleaseCreatedOpensWhole(t *testing.T) {
 	s.migrate(t, previous)
 	s.settle(t)
 	check, finish := s.everyKind(t)
-	team := s.team(t, previous)
+	team := s.team(t)
 	s.upgradeAll(t)
 	check(now)
 	team.check(t, now)

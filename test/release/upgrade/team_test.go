@@ -39,11 +39,15 @@ type team struct {
 	delivered string     // all bodies with a valid signature
 }
 
-// team creates one, after a restart of the origin with a build and with the right to call a webhook on this machine.
-func (s *site) team(t *testing.T, b build) *team {
+// allowWebhooks lets the origin call this machine after its next start. The first release rejects the setting.
+func (s *site) allowWebhooks(t *testing.T) {
 	t.Helper()
 	s.Configure(t, "origin-1", func(c harness.Settings) { c.Section("origin")["webhook_networks"] = []string{"127.0.0.1/32"} })
-	s.run(t, "origin-1", b)
+}
+
+// team creates one with the build that the origin runs.
+func (s *site) team(t *testing.T) *team {
+	t.Helper()
 	m := &team{site: s}
 	receiver := httptest.NewServer(http.HandlerFunc(m.receive))
 	t.Cleanup(receiver.Close)
