@@ -172,8 +172,8 @@ test-upgrade-previous: build ## the same from release e36438ba
 	FROM=e36438ba $(GO) test -vet=off -timeout 20m -count=1 ./test/release/upgrade
 
 .PHONY: upgrade-drill
-upgrade-drill: build ## data of the first release in this one, embedded and after `streamgate migrate`, which is also killed at every step; 2 minutes
-	S3_SERVER="$$(test/harness/s3test/install.sh)" DRILL=1 $(GO) test -timeout 15m -count=1 -v -run 'TestDataOfTheFirstRelease|TestKilledMove' ./test/release/upgrade
+upgrade-drill: build ## data of both releases in this one and back in e36438ba, embedded and in PostgreSQL; `streamgate migrate`, killed at every step; 5 minutes
+	S3_SERVER="$$(test/harness/s3test/install.sh)" DRILL=1 $(GO) test -timeout 30m -count=1 -v -run 'TestDataOfThe|TestDatabaseThat|TestKilledMove' ./test/release/upgrade
 
 .PHONY: test-browser
 test-browser: setup build web/node_modules/.installed ## test the watch page in Chromium; screenshots in test/artifacts
@@ -296,7 +296,7 @@ bench-chain: setup build ## speed of backfill, large blocks, entitlements, login
 	$(GO) test ./test/e2e -run '^$$' -bench Owner -benchtime 30x -timeout 10m
 
 .PHONY: bench-catalog
-bench-catalog: setup build ## lists, search, publishing and keys with 100,000 videos, in the origin's own database and in PostgreSQL; FLAGS="-videos 10000"
+bench-catalog: setup build ## lists, search, publishing and keys with 100,000 videos, in the origin's own database and in PostgreSQL; a takeover and a sweep; FLAGS="-videos 10000"
 	$(GO) test ./test/bench/catalog -run '^$$' -bench Catalog -benchtime 1x -timeout 20m -args $(FLAGS)
 
 .PHONY: bench-studio bench-events

@@ -32,6 +32,7 @@ if [ $for_demo = no ]; then
 			echo 'create_main_cluster = false' > /etc/postgresql-common/createcluster.conf
 		fi
 	fi
+	[ -x /usr/sbin/pgbouncer ] || packages+=(pgbouncer)
 fi
 
 if [ ${#packages[@]} -gt 0 ]; then
@@ -43,6 +44,9 @@ if [ ${#packages[@]} -gt 0 ]; then
 	echo "installing Debian packages: ${packages[*]}" >&2
 	apt-get update -qq
 	DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends -o Dpkg::Options::=--force-confold "${packages[@]}" >/dev/null
+	if [[ " ${packages[*]} " == *" pgbouncer "* ]]; then # its package starts a daemon, and tests start their own
+		systemctl disable --now pgbouncer >/dev/null 2>&1 || service pgbouncer stop >/dev/null 2>&1 || true
+	fi
 fi
 
 tools=(go)

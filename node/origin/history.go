@@ -93,7 +93,7 @@ func (r *role) openCatalog() (err error) {
 			return err
 		}
 	}
-	r.catalog, err = catalog.Open(catalog.Config{IsTestChain: chains.IsTest}, r.rows)
+	r.catalog, err = catalog.Open(catalog.Config{IsTestChain: chains.IsTest, Background: r.rows != r.DB}, r.rows)
 	return err
 }
 

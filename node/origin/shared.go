@@ -27,7 +27,6 @@ import (
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/origin/api/standby"
-	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/origin/transfer/migrate"
 )
@@ -118,7 +117,7 @@ func (s *shared) reachesContent(ctx context.Context) bool {
 }
 
 // standBy builds what an origin does that does not lead.
-func (s *shared) standBy(_ context.Context, b *node.Base) (node.Parts, error) {
+func (s *shared) standBy(process context.Context, b *node.Base) (node.Parts, error) {
 	var parts node.Parts
 	c := b.Conf.Origin
 	certs, err := b.PublicTLS(&parts, "origin certificate", c.TLS)
@@ -130,9 +129,8 @@ func (s *shared) standBy(_ context.Context, b *node.Base) (node.Parts, error) {
 		return parts, fault.As("origin.addr", fault.Unavailable, err)
 	}
 	proxy := standby.New(b.Certs.ClientOf(model.OriginRole), b.Log.Named("standby"))
-	parts.AddService("forwarding to the leader", func(ctx context.Context) error {
-		return rest.Serve(ctx, ln, certs, proxy, proxy.Stop, b.Log)
-	})
+	s.forward(process, &parts, ln, certs, proxy)
+	s.prepareTools(&parts, b.Log)
 	if err := hasMoved(b.Conf, &parts); err != nil {
 		return parts, err
 	}

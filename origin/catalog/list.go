@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"encoding/binary"
@@ -81,7 +82,7 @@ func (c *Catalog) List(ctx context.Context, q ListQuery) (Page, error) {
 	const op = "origin/catalog.List"
 	from, err := readToken(op, q.PageToken)
 	if err == nil {
-		err = alive(ctx, op)
+		err = cmp.Or(c.index.wait(), alive(ctx, op))
 	}
 	if err != nil {
 		return Page{}, err

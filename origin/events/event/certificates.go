@@ -53,11 +53,24 @@ func (s *Stream) restore(data json.RawMessage) json.RawMessage {
 	}
 	start += len(certField)
 	end := start + 1 + hashLength
-	cert, err := s.certs.Get(data[start+1 : end])
+	cert, err := s.certificate(data[start+1 : end])
 	if err != nil {
 		return data
 	}
 	out := make([]byte, 0, len(data)+len(cert))
 	out = append(append(out, data[:start]...), cert...)
 	return append(out, data[end:]...)
+}
+
+// certificate returns a stored certificate, and reads it only once: a new leader replays two days of events, which
+// have a few certificates for each edge.
+func (s *Stream) certificate(hash []byte) ([]byte, error) {
+	if cert, ok := s.cached.Load(string(hash)); ok {
+		return cert.([]byte), nil
+	}
+	cert, err := s.certs.Get(hash)
+	if err == nil {
+		s.cached.Store(string(hash), cert)
+	}
+	return cert, err
 }

@@ -58,6 +58,7 @@ type Stream struct {
 	keys   *kv.Bucket // key of an event -> its number
 	certs  *kv.Bucket // hash -> certificate, see certificates.go
 	state  *kv.Bucket // see size and tombstone
+	cached sync.Map   // hash -> []byte: the certificates that were read
 
 	writing sync.Mutex // held while events are written or deleted; guards size, known and erased
 	size    size

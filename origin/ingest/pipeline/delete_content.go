@@ -49,15 +49,9 @@ func (p *Pipeline) removeContent(ctx context.Context, id model.VideoID) (blobs i
 	return p.Store.Drop(ctx, id)
 }
 
-// deleted reports whether the catalog has no such video. It needs no query.
-func (p *Pipeline) deleted(id model.VideoID) bool {
-	_, err := p.Catalog.Title(id)
-	return err != nil && fault.KindOf(err) == fault.NotFound
-}
-
 // removeLate follows a step that writes. If the video was deleted meanwhile, the step may have written after Remove.
 func (p *Pipeline) removeLate(ctx context.Context, id model.VideoID) {
-	if !p.deleted(id) {
+	if p.Catalog.Has(id) {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), removeTimeout)
@@ -118,7 +112,7 @@ func (p *Pipeline) RemoveOrphans(ctx context.Context) error {
 		return err
 	}
 	for _, id := range owners { // of all videos: Get would read their manifests, which are large
-		if !p.deleted(id) {
+		if p.Catalog.Has(id) {
 			continue
 		}
 		dropped, err := p.removeContent(ctx, id)

@@ -37,7 +37,7 @@ import (
 // Catalog reads videos, NotFound for a deleted one; *catalog.Catalog implements it.
 type Catalog interface {
 	Get(ctx context.Context, id model.VideoID) (model.Video, error)
-	Title(id model.VideoID) (string, error)
+	Has(id model.VideoID) bool
 	List(ctx context.Context, q catalog.ListQuery) (catalog.Page, error)
 	// Text returns captions that a creator uploaded, and KeepTexts deletes all others of the video.
 	Text(ctx context.Context, id model.VideoID, revision string) ([]byte, error)

@@ -43,9 +43,9 @@ func (o *origin) Get(_ context.Context, id model.VideoID) (model.Video, error) {
 	}
 	return model.Video{ID: id, Manifest: &model.Manifest{KeyWindows: 1}}, nil
 }
-func (o *origin) Title(id model.VideoID) (string, error) {
-	v, err := o.Get(context.Background(), id)
-	return v.Title, err
+func (o *origin) Has(id model.VideoID) bool {
+	_, err := o.Get(context.Background(), id)
+	return err == nil
 }
 func (o *origin) List(_ context.Context, q catalog.ListQuery) (page catalog.Page, _ error) {
 	for id, v := range o.videos {

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"go.uber.org/zap"
+	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/storage/objects"
@@ -31,6 +32,8 @@ const (
 	copyTimeout = 2 * time.Minute
 	// maxRecord limits the size of a record: metadata has at most 8 KiB.
 	maxRecord = 64 << 10
+	// recordsAtOnce is how many records a new leader reads at the same time, while edges wait for it.
+	recordsAtOnce = 16
 	// fetchesAtOnce is how many uploads are fetched at the same time.
 	fetchesAtOnce = 4
 	// fetchAgain is the pause after a failure.
@@ -169,25 +172,29 @@ func (s *Server) restore(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	reads, ctx := errgroup.WithContext(ctx)
+	reads.SetLimit(recordsAtOnce)
 	for id, f := range all {
-		if !f.record { // left from a crash
-			if err := s.disk.copies.forget(id, false); err != nil {
+		reads.Go(func() error {
+			if !f.record { // left from a crash
+				return s.disk.copies.forget(id, false)
+			}
+			u, err := s.restoreOne(ctx, id, f)
+			if fault.KindOf(err) == fault.Unavailable { // clients would be told that their uploads are gone
 				return err
 			}
-			continue
-		}
-		u, err := s.restoreOne(ctx, id, f)
-		if fault.KindOf(err) == fault.Unavailable { // clients would be told that their uploads are gone
-			return err
-		}
-		if err != nil {
-			s.cfg.Log.Error("upload not resumed", zap.String("upload", id), zap.Error(err))
-			continue
-		}
-		s.uploads[id] = u
-		s.metrics.pending.Add(float64(u.rec.Size - u.offset.Load()))
+			if err != nil {
+				s.cfg.Log.Error("upload not resumed", zap.String("upload", id), zap.Error(err))
+				return nil
+			}
+			s.mu.Lock()
+			defer s.mu.Unlock()
+			s.uploads[id] = u
+			s.metrics.pending.Add(float64(u.rec.Size - u.offset.Load()))
+			return nil
+		})
 	}
-	return nil
+	return reads.Wait()
 }
 
 func (s *Server) restoreOne(ctx context.Context, id string, f *storedUpload) (*upload, error) {
