@@ -9,15 +9,21 @@ import (
 	"strings"
 	"time"
 
+	"go.uber.org/zap"
+
 	"github.com/streamgate/streamgate/internal/cli"
+	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/origin/store"
 )
 
-// checkDatabase checks the PostgreSQL database that a file names. It changes nothing and takes no lease.
-func checkDatabase(ctx context.Context, file string) []cli.Finding {
+// checkDatabase checks an origin's PostgreSQL database. It changes no row and takes no lease.
+func checkDatabase(ctx context.Context, c conf.Config, within time.Duration) []cli.Finding {
 	const what = "database"
+	file := c.Origin.DatabaseFile
 	url, err := textfile.ReadFile(file)
 	if err != nil {
 		return []cli.Finding{bad(what, "write the connection string into the file that origin.database_file names, and let the node's user read it", "%v", err)}
@@ -35,6 +41,9 @@ func checkDatabase(ctx context.Context, file string) []cli.Finding {
 			state = "its tables are made when the node starts"
 		}
 		out = append(out, good(what, "PostgreSQL %s, round trip %v, %s", r.Version, r.RoundTrip.Round(10*time.Microsecond), state))
+		if r.Tables && c.Origin.Content.URL != "" {
+			out = append(out, checkCurrent(ctx, c, strings.TrimSpace(string(url)), within)...)
+		}
 	}
 	for _, p := range r.Problems {
 		report := warn
@@ -44,4 +53,30 @@ func checkDatabase(ctx context.Context, file string) []cli.Finding {
 		out = append(out, report(what, p.Fix, "%s", p.Says))
 	}
 	return out
+}
+
+// checkCurrent reports whether the database is behind its content. It is silent if either cannot be read, which
+// their own checks report.
+func checkCurrent(ctx context.Context, c conf.Config, url string, within time.Duration) []cli.Finding {
+	const what, runbook = "database state", " (docs/runbooks/older-database.md)"
+	ctx, cancel := context.WithTimeout(ctx, within)
+	defer cancel()
+	engine, err := postgres.Open(ctx, postgres.Config{URL: url, Node: "doctor", Log: zap.NewNop()})
+	if err != nil {
+		return nil
+	}
+	rows := kv.UseEngine(engine, zap.NewNop())
+	defer rows.Close()
+	s, err := store.Inspect(ctx, store.Bucket{Content: c.Origin.Content, Rows: rows, Patience: time.Nanosecond, Log: zap.NewNop()})
+	switch {
+	case err != nil && fault.KindOf(err) == fault.Conflict:
+		return []cli.Finding{bad(what, "name this database's own content in origin.content.url", "%s", fault.Detail(err))}
+	case err != nil:
+		return nil
+	case s.Behind:
+		return []cli.Finding{bad(what, "use the current database, or run 'streamgate storage adopt'"+runbook, "the database is behind its content, so origins refuse it")}
+	case s.Hold != nil:
+		return []cli.Finding{warn(what, "decide, then run 'streamgate storage release'"+runbook, "deletion is on hold: %s", s.Hold.Reason)}
+	}
+	return []cli.Finding{good(what, "the database matches its content")}
 }

@@ -22,7 +22,7 @@ func checkStorage(ctx context.Context, c conf.Config, within time.Duration) []cl
 	var database, content, backups []cli.Finding
 	var all sync.WaitGroup
 	if c.Origin.DatabaseFile != "" {
-		all.Go(func() { database = checkDatabase(ctx, c.Origin.DatabaseFile) })
+		all.Go(func() { database = checkDatabase(ctx, c, within) })
 	}
 	if c.Origin.Content.URL != "" {
 		all.Go(func() {

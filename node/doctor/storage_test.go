@@ -11,8 +11,13 @@ import (
 	"testing"
 	"time"
 
+	"go.uber.org/zap"
+
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
+	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/test/harness/pgtest"
 	"github.com/streamgate/streamgate/test/harness/s3test"
 	"github.com/streamgate/streamgate/test/harness/tier"
@@ -120,6 +125,7 @@ func TestDatabaseIsChecked(t *testing.T) {
 	server := pgtest.Start(t)
 	// A busy machine can add a warning about the round trip.
 	expect(t, check(server.URL)[:1], "database ok", "tables are made when the node starts")
+	checkState(t, c, server.Database(t))
 	if out, err := server.Query(t, "CREATE ROLE guest LOGIN; REVOKE CREATE ON SCHEMA public FROM PUBLIC"); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
@@ -130,4 +136,26 @@ func TestDatabaseIsChecked(t *testing.T) {
 	if expect(t, got, "database FAIL", "that the server runs"); strings.Contains(fmt.Sprint(got), "s3cr3t") {
 		t.Errorf("the password is shown: %+v", got)
 	}
+}
+
+// checkState compares an empty database with its content, and then with content that a later state of it has used.
+func checkState(t *testing.T, c conf.Config, url string) {
+	c.Origin.Content.URL = t.TempDir()
+	engine, err := postgres.Open(t.Context(), postgres.Config{URL: url, Node: "origin-1", Log: zap.NewNop()})
+	if err == nil {
+		err = engine.Lead(t.Context(), nil)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	rows := kv.UseEngine(engine, zap.NewNop())
+	defer rows.Close()
+	if _, _, err := store.OpenBucket(t.Context(), store.Bucket{Content: c.Origin.Content, Rows: rows, MustClaim: true, Log: zap.NewNop()}); err != nil {
+		t.Fatal(err)
+	}
+	expect(t, checkCurrent(t.Context(), c, url, time.Minute), "database state ok", "matches")
+	if err := rows.Bucket("database").Delete([]byte("marks")); err != nil {
+		t.Fatal(err)
+	}
+	expect(t, checkCurrent(t.Context(), c, url, time.Minute), "database state FAIL", "storage adopt")
 }
