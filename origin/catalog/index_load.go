@@ -64,6 +64,9 @@ func (c *Catalog) openIndex() error {
 	return x.wait()
 }
 
+// Loaded returns a channel that closes when the index has stopped loading. Work that can wait should, because calls do.
+func (c *Catalog) Loaded() <-chan struct{} { return c.index.loaded }
+
 // wait waits until the rows are loaded, and returns why they are not.
 func (x *index) wait() error {
 	<-x.loaded
