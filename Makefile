@@ -31,14 +31,14 @@ check: setup web/node_modules/.installed ## lint and the fast tests of every pac
 	@$(MAKE) --no-print-directory test-short
 	@echo "all checks passed"
 
-test: setup build web/node_modules/.installed ## all packages, web, contracts, the main job end to end and in a browser, short chaos and reorg runs; 12 minutes
+test: setup build web/node_modules/.installed ## all packages, web, contracts, the main job end to end and in a browser, short chaos, reorg and API model runs; 12 minutes
 	contracts/install.sh
 	@$(MAKE) $(IN_PAIRS) lint check-generated
 	@$(MAKE) --no-print-directory TIMED=no test-go
-	@$(MAKE) $(IN_PAIRS) test-main test-web test-contracts test-browser-main test-chaos-short test-reorg-short
+	@$(MAKE) $(IN_PAIRS) test-main test-web test-contracts test-browser-main test-chaos-short test-reorg-short test-api-model
 	@echo "all tests passed"
 
-test-all: setup build lint test-units check-generated test-unit test-race test-web test-contracts test-tus test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-browser ## every suite that a release must pass, with time limits; needs an idle machine
+test-all: setup build lint test-units check-generated test-unit test-race test-web test-contracts test-tus test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-api-model test-browser ## every suite that a release must pass, with time limits; needs an idle machine
 	@echo "all tests passed"
 
 .PHONY: setup
@@ -108,7 +108,7 @@ demo: setup-demo build ## run a whole cluster on this machine; FILES="a.mp4 b.mk
 TEST = $(GO) test -vet=off -parallel 8 $(if $(filter no,$(TIMED)),-p $(shell echo $$((2 * $$(nproc)))))
 
 # Packages with tests, except those that run whole clusters and have their own targets.
-TESTED = $(GO) list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(PKGS) | grep -v -e /test/e2e -e /test/release -e /test/interop/monitoring
+TESTED = $(GO) list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(PKGS) | grep -v -e /test/e2e -e /test/release -e /test/interop/monitoring -e /test/faults/apimodel
 RACE ?= ./internal/storage/kv ./internal/process/lifecycle ./actors/... ./cluster/... ./edge/... ./origin/catalog ./origin/events/event ./origin/events/webhook
 
 .PHONY: test-short
@@ -360,6 +360,15 @@ regions: build ## a cluster in five regions 20 to 150 ms apart: nearest edge, lo
 model: ## check the cut-off bound for every order of events; SIZE=small, default or large
 	$(GO) run ./test/faults/modelcheck -size $(SIZE) $(MODEL_FLAGS)
 SIZE ?= default
+
+.PHONY: test-api-model
+test-api-model: setup build ## one random sequence of API calls and restarts, compared with a model; SEED=n for another; 15 seconds
+	$(GO) test -vet=off -count=1 -v ./test/faults/apimodel $(if $(filter file,$(origin SEED)),,-seed $(SEED))
+
+.PHONY: api-model
+api-model: setup build ## N such sequences of STEPS=1500, starting with SEED; FLAGS=-keep-going
+	$(GO) test -vet=off -count=1 -timeout 0 -v -run TestCluster ./test/faults/apimodel -seed $(SEED) -runs $(N) -steps $(STEPS) $(FLAGS)
+STEPS ?= 1500
 
 .PHONY: soak
 soak: setup build ## VIEWERS=1000 who come and go for T=10m; fails if memory or goroutines grow
