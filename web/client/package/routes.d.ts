@@ -31,6 +31,8 @@ export type Name =
   | 'deleteWebhook'
   | 'describeGate'
   | 'drainNode'
+  | 'dropPreviousFiles'
+  | 'endGrant'
   | 'endKey'
   | 'endViewerLink'
   | 'eraseEvents'
@@ -73,6 +75,7 @@ export type Name =
   | 'listContracts'
   | 'listDeliveries'
   | 'listEvents'
+  | 'listGrants'
   | 'listHolderHistory'
   | 'listHolders'
   | 'listInvitations'
@@ -108,9 +111,11 @@ export type Name =
   | 'replaceFile'
   | 'resendDelivery'
   | 'resetPoster'
+  | 'revokeGrants'
   | 'revokeInvitation'
   | 'revokeNodeInvitation'
   | 'rotateGossipKey'
+  | 'rotateWebhookSecret'
   | 'setCaptions'
   | 'setNodeWeight'
   | 'setPoster'
@@ -132,6 +137,7 @@ export interface Lists {
   listContracts: 'contracts';
   listDeliveries: 'deliveries';
   listEvents: 'events';
+  listGrants: 'grants';
   listHolderHistory: 'history';
   listHolders: 'holders';
   listInvitations: 'invitations';

@@ -377,7 +377,7 @@ export interface paths {
         get: operations["listEvents"];
         put?: never;
         post?: never;
-        /** Delete all events of a wallet */
+        /** Erase a wallet from this origin: its events and links, and its address in the audit log. After 503, call again to continue */
         delete: operations["eraseEvents"];
         options?: never;
         head?: never;
@@ -496,6 +496,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/grants": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List what gives access
+         * @description The list has the kinds that the caller's scopes cover. With created_by, it shows what a removal will affect, and afterwards what remains.
+         */
+        get: operations["listGrants"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/grants/{kind}/{grant}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * End one grant
+         * @description It needs the write scope of the kind. Members and nodes are removed with their own calls.
+         */
+        delete: operations["endGrant"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/grants:revoke": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * End everything that a member or key made, including keys and webhooks
+         * @description Members, nodes, linked wallets and the calling key stay, as do kinds for which the caller lacks the write scope.
+         */
+        post: operations["revokeGrants"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/keys": {
         parameters: {
             query?: never;
@@ -527,7 +587,10 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** End an API key */
+        /**
+         * End an API key
+         * @description Its invitations, links, node codes, previews and viewer sessions end. Its keys and webhooks remain; GET /v1/grants lists them.
+         */
         delete: operations["endKey"];
         options?: never;
         head?: never;
@@ -742,13 +805,16 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** Remove a member */
+        /**
+         * Remove a member
+         * @description Their invitations, links, node codes, previews and sessions end. Their keys and webhooks remain; GET /v1/grants lists them.
+         */
         delete: operations["removeMember"];
         options?: never;
         head?: never;
         /**
          * Change a member
-         * @description Nobody can give a role with more rights than their own. The last owner keeps that role.
+         * @description Nobody can give a role with more rights than their own. The last owner keeps that role. A demotion ends the invitations, links, node codes, previews and viewer sessions that the new role could not make.
          */
         patch: operations["updateMember"];
         trace?: never;
@@ -1098,9 +1164,29 @@ export interface paths {
         put?: never;
         /**
          * Replace the file of a video, which keeps its link and gate
-         * @description The old file stays until the new one is ready. Viewers who have begun finish the old one.
+         * @description The old file stays until the new one is ready. Sessions that began with the old one can finish it; no other session gets it.
          */
         post: operations["replaceFile"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/videos/{video}:dropPrevious": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Delete the files that a video had before its file was replaced
+         * @description Their sessions expire at once, and players continue with the current file.
+         */
+        post: operations["dropPreviousFiles"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1301,7 +1387,10 @@ export interface paths {
         /** List webhooks */
         get: operations["listWebhooks"];
         put?: never;
-        /** Send events to a server from now on */
+        /**
+         * Send events to a server from now on
+         * @description The caller needs sessions:read, or videos:read if all types are about videos.
+         */
         post: operations["createWebhook"];
         delete?: never;
         options?: never;
@@ -1326,6 +1415,26 @@ export interface paths {
         head?: never;
         /** Change a webhook, or switch it on or off */
         patch: operations["updateWebhook"];
+        trace?: never;
+    };
+    "/v1/webhooks/{webhook}:rotateSecret": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Replace the secret of a webhook
+         * @description For a day, requests are signed with both secrets. The new one cannot be read again, so an Idempotency-Key has no effect.
+         */
+        post: operations["rotateWebhookSecret"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
         trace?: never;
     };
     "/v1/webhooks/{webhook}:test": {
@@ -1757,10 +1866,14 @@ export interface components {
             /** @description Use the gate of this video, instead of gate. */
             video?: string;
         };
+        RevokeGrantsRequest: {
+            /** @description member:ID or key:ID, also of one that was removed. */
+            created_by: string;
+        };
         CreateKeyRequest: {
             name: string;
             scopes: components["schemas"]["Scope"][];
-            /** @description Never if missing. */
+            /** @description Never if missing. A key that expires cannot make one that lasts longer. */
             expires_in?: components["schemas"]["Duration"];
             /** @description Make a test key. */
             test?: boolean;
@@ -1870,6 +1983,7 @@ export interface components {
         };
         PublishVideoRequest: Record<string, unknown>;
         UnpublishVideoRequest: Record<string, unknown>;
+        DropPreviousFilesRequest: Record<string, unknown>;
         StartPreviewRequest: {
             /**
              * @description Whom the preview imitates: somebody with a pass, somebody without one, or somebody who sells it. sold plays for ten seconds and is then cut off, as when a viewer sells the pass.
@@ -1973,7 +2087,9 @@ export interface components {
             /** @description Such as video.create. */
             action: string;
             video?: string;
+            /** @description Only shown with sessions:read. */
             session?: string;
+            /** @description Only shown with sessions:read. */
             wallet?: string;
             /** @description done, or the kind of the error. */
             outcome: string;
@@ -2109,6 +2225,8 @@ export interface components {
             code?: string;
             /** @description Any number of machines can use the code. */
             reusable: boolean;
+            /** @description Who created it, in the form of actor in the audit log. */
+            created_by?: string;
         };
         /** @description A node that has not applied a change yet. */
         PendingNode: {
@@ -2405,7 +2523,7 @@ export interface components {
             next_page_token?: string;
         };
         /** @enum {string} */
-        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | "viewing.ended" | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated";
+        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | "viewing.ended" | "viewing.moved" | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated";
         /** @description Something that happened to a video or a viewer. */
         Event: {
             /** @description Ids sort by the time at which the origin got the event. */
@@ -2458,9 +2576,14 @@ export interface components {
             /** @description Missing on the last page. */
             next_page_token?: string;
         };
-        /** @description How many events there were. */
+        /** @description What was erased. */
         EraseEventsResponse: {
+            /** @description Events that were deleted. */
             deleted: number;
+            /** @description Audit lines from which the wallet was removed. */
+            audit_lines?: number;
+            /** @description Links to accounts at sites that were ended. */
+            viewer_links?: number;
         };
         /** @description Why a wallet may or may not watch. */
         Explanation: {
@@ -2695,6 +2818,39 @@ export interface components {
                 name?: string;
             }[];
         };
+        /** @description Something that gives access. */
+        Grant: {
+            /** @enum {string} */
+            kind: "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | "preview" | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
+            id: string;
+            /** @description A name or title, a webhook's URL, a node's roles, or a viewer's external_id. */
+            name?: string;
+            /** @description Who made it, in the form of actor in the audit log. Missing if an earlier release did not record that. */
+            created_by?: string;
+            /** Format: date-time */
+            created_at?: string;
+            /**
+             * Format: date-time
+             * @description Missing for never.
+             */
+            expires_at?: string;
+            video?: string;
+            site?: string;
+            /** @description As in Key. */
+            restricted?: boolean;
+        };
+        /** @description A page of grants, sorted by kind and id. */
+        ListGrantsResponse: {
+            grants: components["schemas"]["Grant"][];
+            /** @description Missing on the last page. */
+            next_page_token?: string;
+        };
+        /** @description What was ended. */
+        RevokeGrantsResponse: {
+            /** @description The first 200. */
+            ended: components["schemas"]["Grant"][];
+            ended_count: number;
+        };
         /**
          * @description A scope that ends in :write includes :read
          * @enum {string}
@@ -2725,6 +2881,8 @@ export interface components {
             last_used_at: string | null;
             /** @description The site whose viewers the key acts for. */
             site?: string;
+            /** @description True if it cannot let people or machines in, because whoever made it was removed, demoted or revoked. */
+            restricted?: boolean;
         };
         /** @description A page of keys. */
         ListKeysResponse: {
@@ -2989,6 +3147,7 @@ export interface components {
             url: string;
             /** Format: date-time */
             expires_at: string;
+            id: string;
         };
         /** @description The signed record of a decision. `streamgate session verify` checks one offline. */
         Receipt: {
@@ -3165,6 +3324,7 @@ export interface components {
             /** Format: date-time */
             expires_at: string;
             warnings?: components["schemas"]["Warning"][];
+            id: string;
         };
         /** @description Whether a file will be accepted. */
         Check: {
@@ -3412,6 +3572,7 @@ export interface components {
             url: string;
             /** Format: date-time */
             expires_at: string;
+            id: string;
         };
         /** @description What was found in the file of a video. */
         Source: {
@@ -3765,8 +3926,20 @@ export interface components {
             public_key: string;
             /** Format: date-time */
             created_at: string;
-            /** @description For the signatures. Only in the answer that creates the webhook. */
+            /** @description For the signatures. Only in the answer that creates the webhook or replaces the secret. */
             secret?: string;
+            /** @description Who created it, or last changed its URL or added types, in the form of actor in the audit log. */
+            created_by?: string;
+            /**
+             * Format: date-time
+             * @description When the key that created it expires. It is switched off then.
+             */
+            expires_at?: string;
+            /**
+             * Format: date-time
+             * @description Until when requests are also signed with the previous secret.
+             */
+            previous_secret_expires_at?: string;
         };
         /** @description An event that was sent to a webhook. */
         Delivery: {
@@ -3994,6 +4167,8 @@ export interface operations {
                 page_size?: components["schemas"]["PageSize"];
                 page_token?: components["schemas"]["PageToken"];
                 fields?: components["schemas"]["Fields"];
+                /** @description Only lines that name this wallet. Needs sessions:read. */
+                wallet?: components["schemas"]["Address"];
             };
             header?: never;
             path?: never;
@@ -4607,7 +4782,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description How many events there were. */
+            /** @description What was erased. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4799,6 +4974,89 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    listGrants: {
+        parameters: {
+            query?: {
+                /** @description Only what this actor made, itself or through its keys: member:ID, key:ID or admin. */
+                created_by?: string;
+                /** @description Only these kinds, separated by commas. */
+                kind?: string;
+                page_size?: components["schemas"]["PageSize"];
+                page_token?: components["schemas"]["PageToken"];
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of grants, sorted by kind and id. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListGrantsResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    endGrant: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                kind: string;
+                /** @description Id of the grant. */
+                grant: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The grant no longer works. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    revokeGrants: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RevokeGrantsRequest"];
+            };
+        };
+        responses: {
+            /** @description What was ended. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RevokeGrantsResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     listKeys: {
         parameters: {
             query?: {
@@ -4866,6 +5124,8 @@ export interface operations {
             /** @description The key no longer works. */
             204: {
                 headers: {
+                    /** @description URL of the list of what remains */
+                    Link?: string;
                     [name: string]: unknown;
                 };
                 content?: never;
@@ -5241,6 +5501,8 @@ export interface operations {
             /** @description The member is signed out everywhere. */
             204: {
                 headers: {
+                    /** @description URL of the list of what remains */
+                    Link?: string;
                     [name: string]: unknown;
                 };
                 content?: never;
@@ -6140,6 +6402,36 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    dropPreviousFiles: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["DropPreviousFilesRequest"];
+            };
+        };
+        responses: {
+            /** @description A video, from its upload on. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Video"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     getProgress: {
         parameters: {
             query?: {
@@ -6585,6 +6877,29 @@ export interface operations {
         };
         responses: {
             /** @description A server that gets events. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Webhook"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    rotateWebhookSecret: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                webhook: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The webhook with its new secret. */
             200: {
                 headers: {
                     [name: string]: unknown;
