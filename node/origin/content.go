@@ -44,7 +44,10 @@ func (r *role) openContent(ctx context.Context, metrics *store.Metrics) (store.B
 	if r.rows != r.DB {
 		r.copies = leaderOnlyStore{backend.Uploads(), r.leads}
 	}
-	r.keepHistory(backend.History, backend.Run)
+	r.keepHistory(backend.History, func(ctx context.Context) error {
+		backend.CollectAfter = r.catalog.Loaded() // a sweep would slow down a takeover
+		return backend.Run(ctx)
+	})
 	return backend, nil
 }
 

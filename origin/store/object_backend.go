@@ -35,6 +35,8 @@ const (
 // until Run purges it.
 type Objects struct {
 	History *History
+	// CollectAfter, unless it is nil, delays the first sweep and purge until it closes. Set it before Run.
+	CollectAfter <-chan struct{}
 
 	db      *kv.DB
 	content *kv.Bucket // has the rows

@@ -44,6 +44,13 @@ func (o *Objects) Run(ctx context.Context) error {
 }
 
 func (o *Objects) collect(ctx context.Context) error {
+	if o.CollectAfter != nil {
+		select {
+		case <-o.CollectAfter:
+		case <-ctx.Done():
+			return nil
+		}
+	}
 	sweep := func(ctx context.Context) error {
 		_, err := o.Sweep(ctx)
 		return err
