@@ -59,7 +59,7 @@ func webhookAuthor(r *http.Request) webhook.Author {
 				return err
 			}
 		}
-		if next.Extends(was) || next.Enabled && !was.Enabled {
+		if next.Extends(was) || next.Enabled && !was.Enabled || !next.ExpiresAt.Equal(was.ExpiresAt) {
 			if err := who.MayAdmit("", account.PeopleWrite); err != nil {
 				return err
 			}

@@ -52,7 +52,7 @@ type Webhook struct {
 	Reason      string            `json:"reason,omitempty"` // why it was switched off
 	PublicKey   string            `json:"public_key"`       // for ed25519 signatures
 	CreatedAt   time.Time         `json:"created_at"`
-	// CreatedBy is who decided where which events go. It is empty for webhooks of the previous release.
+	// CreatedBy is who chose its address, or renewed it. It is empty for webhooks of the previous release.
 	CreatedBy string `json:"created_by,omitempty"`
 	// ExpiresAt is when the key that made it expires. The webhook is disabled then.
 	ExpiresAt time.Time `json:"expires_at,omitzero"`
@@ -69,8 +69,7 @@ type Change struct {
 	By          Author             `json:"-"`
 }
 
-// Author is who makes a Change. An author who creates, redirects or renews a webhook, or adds types to it,
-// becomes its maker.
+// Author is who makes a Change. An author who creates, redirects or renews a webhook becomes its maker.
 type Author struct {
 	Actor     string
 	ExpiresAt time.Time // zero for never
@@ -87,6 +86,9 @@ func (w Webhook) Extends(was Webhook) bool {
 func (w Webhook) expired(now time.Time) bool {
 	return !w.ExpiresAt.IsZero() && !now.Before(w.ExpiresAt)
 }
+
+// outlasts reports whether the first expiry is later than the second. Zero stands for never.
+func outlasts(a, b time.Time) bool { return !b.IsZero() && (a.IsZero() || a.After(b)) }
 
 // record is a webhook as stored.
 type record struct {
@@ -215,8 +217,11 @@ func (h *Hooks) apply(r *record, c Change) error {
 	if c.Enabled != nil {
 		r.Enabled, r.Reason = *c.Enabled, ""
 	}
-	if r.Extends(was) || r.Enabled && was.expired(h.cfg.Now()) {
+	switch renewed := c.Enabled != nil && r.Enabled && outlasts(c.By.ExpiresAt, was.ExpiresAt); {
+	case r.URL != was.URL || renewed:
 		r.CreatedBy, r.ExpiresAt = c.By.Actor, c.By.ExpiresAt
+	case r.Extends(was) && outlasts(was.ExpiresAt, c.By.ExpiresAt):
+		return fault.At(op, fault.Forbidden, "/types", "this key expires before the webhook, so it cannot add types: use another key, or create another webhook")
 	}
 	if c.By.Allow != nil {
 		return c.By.Allow(was, r.Webhook)

@@ -92,3 +92,20 @@ func TestWebhookExpiresWithItsMakerUntilSomebodyRenewsIt(t *testing.T) {
 		t.Errorf("renewed: %+v, %v, %d events", w, err, len(r.got))
 	}
 }
+
+func TestWebhookCanBeRenewedBeforeItExpires(t *testing.T) {
+	h, on := newFixture(t, loopback), true
+	until := func(d time.Duration) webhook.Author {
+		return webhook.Author{Actor: "key:" + d.String(), ExpiresAt: begin.Add(d)}
+	}
+	w, _, err := h.Create(webhook.Change{URL: &newReceiver(t, h.clock).url, By: until(time.Hour)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range [][2]time.Duration{{time.Minute, time.Hour}, {2 * time.Hour, 2 * time.Hour}} {
+		w, err = h.Change(w.ID, webhook.Change{Enabled: &on, By: until(c[0])})
+		if want := until(c[1]); err != nil || w.CreatedBy != want.Actor || !w.ExpiresAt.Equal(want.ExpiresAt) {
+			t.Errorf("enabled by a key that lasts %v: %+v, %v", c[0], w, err)
+		}
+	}
+}
