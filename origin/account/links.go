@@ -73,7 +73,7 @@ func (a *Accounts) Link(secret string) (UploadLink, error) {
 
 // Caller returns the caller that an upload link is.
 func (l UploadLink) Caller() Caller {
-	return Caller{Kind: Link, ID: l.ID, Name: l.Name, Scopes: []string{Upload}}
+	return Caller{Kind: Link, ID: l.ID, Name: l.Name, Scopes: []string{Upload}, ExpiresAt: l.Until}
 }
 
 // Need returns what the link needs of its maker.

@@ -45,7 +45,7 @@ func (s *Server) sender(r *http.Request) upload.Sender {
 	}
 	// In a creation, viaLink has named the link's video.
 	id, err := base64.StdEncoding.DecodeString(uploadMetadata(r, "video"))
-	return upload.Sender{Test: err == nil && len(id) > 0 && s.checkTestVideo(r.Context(), model.VideoID(id)) == nil}
+	return upload.Sender{Until: who.ExpiresAt, Test: err == nil && len(id) > 0 && s.checkTestVideo(r.Context(), model.VideoID(id)) == nil}
 }
 
 // IsTestKey reports whether the caller of ctx is a test key.

@@ -27,6 +27,7 @@ type Sweeper struct {
 	Pipeline *Pipeline
 	Videos   interface {
 		Delete(ctx context.Context, id model.VideoID) error
+		UploadCompleted(ctx context.Context, id model.VideoID, upload string) (model.Video, error)
 		UploadEnded(ctx context.Context, id model.VideoID, upload string) (model.Video, error)
 	}
 	// Paused reports that nothing may be deleted on the catalog's word for now. It may be nil.
@@ -51,10 +52,10 @@ func (s *Sweeper) Run(ctx context.Context) error {
 
 // Sweep does one round of Run. It leaves alone what belongs to a video that cannot be read.
 func (s *Sweeper) Sweep(ctx context.Context, now time.Time) error {
+	errs := []error{s.handOverAgain(ctx)}
 	if s.Paused != nil && s.Paused() {
-		return nil
+		return fault.Wrap("origin/ingest/pipeline.Sweep", errs[0])
 	}
-	var errs []error
 	// An upload is listed after its video has named it. So a video that is read later and names another has given it up.
 	for _, u := range s.Pipeline.Uploads.List() {
 		if !u.Archive && ctx.Err() == nil {
@@ -68,6 +69,21 @@ func (s *Sweeper) Sweep(ctx context.Context, now time.Time) error {
 		}
 	}
 	return fault.Wrap("origin/ingest/pipeline.Sweep", errors.Join(append(errs, err, s.sweepVideos(ctx))...))
+}
+
+// handOverAgain moves on videos that still wait for a file which they have accepted: their database has gone back.
+func (s *Sweeper) handOverAgain(ctx context.Context) (failed error) {
+	for _, u := range s.Pipeline.Uploads.List() {
+		if !u.Handed || u.Archive || ctx.Err() != nil {
+			continue
+		}
+		v, err := s.video(ctx, u.Video)
+		if err == nil && v.State == model.Uploading && v.Upload == u.ID {
+			_, err = s.Videos.UploadCompleted(ctx, u.Video, u.ID)
+		}
+		failed = errors.Join(failed, err)
+	}
+	return failed
 }
 
 // sweepVideos resets videos that wait for an upload which a crash kept from being stored.

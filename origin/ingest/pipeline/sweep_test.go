@@ -23,6 +23,11 @@ func (a actors) Delete(_ context.Context, id model.VideoID) error {
 	return nil
 }
 
+func (a actors) UploadCompleted(_ context.Context, id model.VideoID, upload string) (model.Video, error) {
+	a.videos[id] = model.Video{State: model.Uploaded, Upload: upload}
+	return a.videos[id], nil
+}
+
 func (a actors) UploadEnded(_ context.Context, id model.VideoID, _ string) (model.Video, error) {
 	a.removed = append(a.removed, "file of "+string(id))
 	return model.Video{}, nil
@@ -85,6 +90,15 @@ func TestSweepResetsAVideoWhoseUploadWasNeverStored(t *testing.T) {
 	o := &origin{videos: map[model.VideoID]model.Video{"v": {State: model.Uploading, Upload: "lost"}, "w": {State: model.Uploading, Upload: "u"}}}
 	if err := (&pipeline.Sweeper{Pipeline: build(t, o), Videos: actors{o}}).Sweep(t.Context(), time.Now()); err != nil || !slices.Equal(o.removed, []string{"file of v"}) {
 		t.Errorf("removed %q, %v", o.removed, err)
+	}
+}
+
+func TestSweepHandsOverAFileThatAnOlderDatabaseStillWaitsFor(t *testing.T) {
+	o := &origin{videos: map[model.VideoID]model.Video{"v": {State: model.Uploading, Upload: "u"}, "w": {State: model.Uploading, Upload: "running"}},
+		uploads: []upload.Info{{ID: "u", Video: "v", Size: 1, Offset: 1, Handed: true}, {ID: "running", Video: "w", Size: 1}}}
+	err := (&pipeline.Sweeper{Pipeline: build(t, o), Videos: actors{o}, Paused: func() bool { return true }}).Sweep(t.Context(), time.Now())
+	if err != nil || o.videos["v"].State != model.Uploaded || o.videos["w"].State != model.Uploading {
+		t.Errorf("%s and %s, %v", o.videos["v"].State, o.videos["w"].State, err)
 	}
 }
 

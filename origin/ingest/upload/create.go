@@ -78,7 +78,7 @@ func (s *Server) newRecord(r *http.Request) (record, error) {
 		return record{}, fault.At(op, fault.Invalid, field, "an archive contains its own video: omit `video`")
 	}
 	return record{
-		Archive: m.filetype == ArchiveType, Fingerprint: m.fingerprint, Test: senderOf(r.Context()).Test,
+		Archive: m.filetype == ArchiveType, Fingerprint: m.fingerprint, Test: senderOf(r.Context()).Test, Until: senderOf(r.Context()).Until,
 		ID: randomName(), File: randomName(), Video: model.VideoID(m.video), Creator: s.cfg.Creator(r.Context()),
 		Size: size, Metadata: header, Title: m.title, Filename: m.filename, CreatedAt: s.cfg.Now().UTC().Round(0),
 	}, nil

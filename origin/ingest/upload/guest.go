@@ -40,6 +40,8 @@ var (
 type Sender struct {
 	Test    bool // the upload counts towards the share of test keys, although it comes through a link
 	Manager bool // may delete the uploads of other creators
+	// Until is when the sender's link expires, after which nobody can resume its upload.
+	Until time.Time
 }
 
 type senderKey struct{}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -118,4 +119,23 @@ func TestTricklingDoesNotKeepAGuestsReservation(t *testing.T) {
 	if got := status(t, answer); got != http.StatusGone {
 		t.Errorf("the open request got %d", got)
 	}
+}
+
+func TestUploadExpiresWithItsLink(t *testing.T) {
+	began := time.Now()
+	var ahead atomic.Int64
+	s := startSenders(t, upload.Config{Expiry: 24 * time.Hour, Now: func() time.Time { return began.Add(time.Duration(ahead.Load())) }})
+	team, _ := s.want(201, "admin", "v", 1)
+	h := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		s.server.ServeHTTP(w, r.WithContext(upload.WithSender(r.Context(), upload.Sender{Until: began.Add(time.Hour)})))
+	}))
+	defer h.Close()
+	s.url = h.URL
+	link, _ := s.want(201, "link:1", "w", 1)
+	ahead.Store(int64(59 * time.Minute))
+	s.server.Sweep(t.Context())
+	s.has(team, link)
+	ahead.Store(int64(61 * time.Minute))
+	s.server.Sweep(t.Context())
+	s.has(team)
 }

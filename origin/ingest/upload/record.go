@@ -33,6 +33,7 @@ type record struct {
 	CreatedAt time.Time     `json:"created_at"`
 	Handed    bool          `json:"handed,omitempty"` // Events.Completed has succeeded
 	Test      bool          `json:"test,omitempty"`   // through a link to a test video
+	Until     time.Time     `json:"until,omitzero"`   // when its link expires
 	// For archives only.
 	Archive     bool            `json:"archive,omitempty"`
 	Fingerprint string          `json:"fingerprint,omitempty"`

@@ -64,9 +64,11 @@ func (s *Server) sweep(ctx context.Context, u *upload) {
 
 // expires returns when an archive or an unfinished upload is deleted if no more bytes arrive.
 func (s *Server) expires(u *upload) time.Time {
-	idle := time.Unix(0, u.touched.Load()).Add(s.cfg.Expiry)
-	if at := s.deadline(u); !at.IsZero() && at.Before(idle) {
-		return at
+	first := time.Unix(0, u.touched.Load()).Add(s.cfg.Expiry)
+	for _, at := range []time.Time{s.deadline(u), s.recordOf(u).Until} {
+		if !at.IsZero() && at.Before(first) {
+			first = at
+		}
 	}
-	return idle
+	return first
 }
