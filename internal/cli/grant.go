@@ -62,7 +62,8 @@ func (r revoked) print(d Deps) error {
 func grantRevokeCmd(d Deps, api *apiFlags) *cobra.Command {
 	return &cobra.Command{Use: "revoke ACTOR", Short: "Revoke everything that a member or key created, including keys and webhooks", Args: cobra.ExactArgs(1),
 		Long: `Revoke everything that a member or key created, itself or through its keys. This also works after
-its removal. Members and nodes that it invited stay, as do wallets that viewers linked.`,
+its removal. Members and nodes that it invited stay, as do wallets that viewers linked. The key
+that runs this command stays too, with what it created. After replacing the admin token, use "admin".`,
 		Example: "  streamgate grant revoke member:c2vk5n7qtu\n  streamgate grant revoke key:x7q2m4kd5a",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return withAPI(api, func(c *client.Client) error {

@@ -178,8 +178,8 @@ func (s *Server) endGrant(w http.ResponseWriter, r *http.Request) error {
 	return noContent(w, k.end(r.Context(), found))
 }
 
-// revokeGrants answers POST /v1/grants:revoke {created_by}. It spares the calling key, so that a key can clean up
-// after the one that it replaces.
+// revokeGrants answers POST /v1/grants:revoke {created_by}. It spares the calling key and its grants, so that a key can
+// clean up after the one that it replaces.
 func (s *Server) revokeGrants(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		CreatedBy string `json:"created_by"`
@@ -187,14 +187,18 @@ func (s *Server) revokeGrants(w http.ResponseWriter, r *http.Request) error {
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return err
 	}
-	if !strings.Contains(in.CreatedBy, ":") {
-		return fault.At("origin/api.revokeGrants", fault.Invalid, "/created_by", "%.40q: want member:ID or key:ID", in.CreatedBy)
+	if in.CreatedBy == "" {
+		return fault.At("origin/api.revokeGrants", fault.Invalid, "/created_by", "missing, want member:ID, key:ID or admin")
 	}
 	wanted, err := s.madeBy("/created_by", in.CreatedBy)
 	if err != nil {
 		return err
 	}
 	who := Caller(r.Context())
+	var spared map[string]bool
+	if who.Kind == account.Key && who.Actor() != in.CreatedBy && wanted(grant{CreatedBy: who.Actor()}) {
+		spared = s.Accounts.Through(who.Actor())
+	}
 	var ended []grant
 	var failed error
 	for _, k := range s.grantKinds() {
@@ -203,7 +207,7 @@ func (s *Server) revokeGrants(w http.ResponseWriter, r *http.Request) error {
 		}
 		var some []grant
 		err := s.eachGrant(r.Context(), k, func(g grant) {
-			if wanted(g) && g.Kind+":"+g.ID != who.Actor() {
+			if wanted(g) && !spared[g.CreatedBy] && g.Kind+":"+g.ID != who.Actor() {
 				some = append(some, g)
 			}
 		})

@@ -234,22 +234,50 @@ func TestEachGrantCanBeEndedSinglyWithItsScope(t *testing.T) {
 	w.want(400, nil, "DELETE", "/v1/grants/member/"+id, "")
 	w.want(400, nil, "GET", "/v1/grants?kind=keys", "")
 	w.want(400, nil, "GET", "/v1/grants?created_by="+id, "")
-	w.want(400, nil, "POST", "/v1/grants:revoke", `{"created_by":"admin"}`)
+	w.want(400, nil, "POST", "/v1/grants:revoke", `{}`)
+	_, auditor := w.key(`{"name":"auditor","scopes":["audit:read"]}`)
+	for _, g := range all {
+		if named := strings.Contains(string(w.as(auditor, "GET", "/v1/audit", "").Bytes), g.ID); named && strings.HasPrefix(g.Kind, "viewer_") {
+			t.Errorf("the audit log shows the %s without sessions:read", g.Kind)
+		}
+	}
+}
+
+func TestSuccessorOfAKeyKeepsItsOwnGrantsWhenItCleansUp(t *testing.T) {
+	w, _, _, cookie := withOwners(t)
+	old := w.by(cookie, 201, "POST", "/v1/keys", fullKey(""))
+	next := w.makeAll(old.bearer())["key"]
+	w.makeAll(next.bearer())
+	w.by(next.bearer(), 204, "DELETE", "/v1/keys/"+old.ID, "")
+	w.by(next.bearer(), 200, "POST", "/v1/grants:revoke", `{"created_by":"key:`+old.ID+`"}`)
+	w.wantKinds("key:"+old.ID, "invitation key key node_invitation preview upload_link viewer_session webhook")
+}
+
+func TestWhatTheAdminTokenMadeIsRevokedInOneCall(t *testing.T) {
+	w, _, _, cookie := withOwners(t)
+	id, key := w.key(fullKey(""))
+	w.makeAll(key)
+	w.invite("Eve", "owner")
+	w.by(cookie, 200, "POST", "/v1/grants:revoke", `{"created_by":"admin"}`)
+	w.wantKinds("admin", "member member")
+	w.wantKinds("key:"+id, "")
 }
 
 func TestWebhooksNeedTheScopesOfTheirEvents(t *testing.T) {
 	w := open(t, cluster{})
 	_, people := w.key(`{"name":"hr","scopes":["people:write"]}`)
-	_, videos := w.key(`{"name":"cms","scopes":["people:write","videos:read"]}`)
-	id, sessions := w.key(`{"name":"crm","scopes":["people:write","sessions:read"]}`)
+	id, videos := w.key(`{"name":"cms","scopes":["people:write","videos:read"]}`)
+	_, sessions := w.key(`{"name":"crm","scopes":["people:write","sessions:read"]}`)
 	const ofVideos = `{"url":"https://127.0.0.1:1/hook","types":["video.ready"]}`
 	w.by(people, 403, "POST", "/v1/webhooks", ofVideos)
 	w.by(videos, 403, "POST", "/v1/webhooks", hookBody)
 	w.by(videos, 403, "POST", "/v1/webhooks", `{"url":"https://127.0.0.1:1/hook"}`)
 	own := "/v1/webhooks/" + w.by(videos, 201, "POST", "/v1/webhooks", ofVideos).ID
 	w.by(videos, 403, "PATCH", own, `{"types":["viewing.ended"]}`)
+	_, brief := w.key(`{"name":"ci","scopes":["people:write","sessions:read"],"expires_in":"1h"}`)
+	w.by(brief, 403, "PATCH", own, `{"types":[]}`)
 	if h := w.by(sessions, 200, "PATCH", own, `{"types":[]}`); h.CreatedBy != "key:"+id {
-		t.Errorf("after adding types it belongs to %q", h.CreatedBy)
+		t.Errorf("after another key added types it belongs to %q", h.CreatedBy)
 	}
 	for _, c := range [][3]string{{"PATCH", "", ofVideos}, {"POST", ":test"}, {"POST", ":rotateSecret"}, {"GET", "/deliveries"}, {"POST", "/deliveries/d:resend"}} {
 		w.by(videos, 403, c[0], own+c[1], c[2])

@@ -50,6 +50,10 @@ func (l Line) WithoutViewer() Line {
 			delete(detail, name)
 		}
 	}
+	if strings.HasPrefix(string(detail["kind"]), `"viewer_`) { // one grant was ended
+		delete(detail, "grant")
+	}
+	delete(detail, "viewer_session")
 	if delete(detail, "wallet"); len(detail) < n {
 		l.Detail, _ = json.Marshal(detail) // it was decoded from JSON
 	}

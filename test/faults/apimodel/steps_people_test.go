@@ -232,7 +232,8 @@ func (w *world) revokeAll() *step {
 		return c.call(by, want, "POST /v1/grants:revoke", object{"created_by": maker.actor()}, nil)
 	}, "%v revokes what %v made", by, maker)
 	for _, g := range w.grants {
-		if want.ok() && !g.ended && g.kind != member && g != by && g.madeThrough(maker) {
+		spared := g == by || by.kind == apiKey && by.madeThrough(maker) && g.madeThrough(by)
+		if want.ok() && !g.ended && g.kind != member && !spared && g.madeThrough(maker) {
 			w.end(g, by)
 			s.text += ", ending " + g.name
 		}
