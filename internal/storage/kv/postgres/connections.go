@@ -78,8 +78,15 @@ func (e *Engine) acquire(ctx context.Context) (*pgxpool.Conn, error) {
 	for {
 		from := e.connections.Load()
 		c, err := from.all.Acquire(ctx)
-		if err == nil || ctx.Err() != nil || e.connections.Load() == from {
-			return c, err
+		if err == nil {
+			if err = e.locate(ctx, c); err == nil {
+				return c, nil
+			}
+			c.Release()
+			return nil, err
+		}
+		if ctx.Err() != nil || e.connections.Load() == from {
+			return nil, err
 		}
 	}
 }

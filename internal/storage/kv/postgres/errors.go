@@ -2,8 +2,10 @@ package postgres
 
 import (
 	"cmp"
+	"crypto/tls"
 	"errors"
 	"fmt"
+	"net"
 	"slices"
 	"strings"
 
@@ -43,6 +45,12 @@ const ofPooler = "08P01"
 // poolerRefusal says what to do if a pooler's message is about the settings. It is empty for other messages, such as
 // that the server is down or that the pool is full.
 func poolerRefusal(message string) string {
+	if strings.Contains(message, `" does not exist`) { // PostgreSQL's answer to the pooler's login
+		if strings.Contains(message, `role "`) {
+			return "the user does not exist in PostgreSQL: create it, or check the connection string"
+		}
+		return "the database does not exist: create it, or check the connection string and the pooler's [databases]"
+	}
 	for _, c := range [][2]string{
 		{"authentication failed", "the pooler rejects the user or the password: check the connection string and the pooler's auth_file"},
 		{"no such user", "the pooler does not know the user: add it to the pooler's auth_file"},
@@ -58,6 +66,25 @@ func poolerRefusal(message string) string {
 	return ""
 }
 
+// unreached names the cause of an error that PostgreSQL did not report itself.
+func unreached(err error) string {
+	var certificate *tls.CertificateVerificationError
+	var name *net.DNSError
+	var network net.Error
+	switch {
+	case errors.Is(err, pgconn.ErrReadOnlyConnection):
+		return "no server of the connection string accepts writes"
+	case errors.As(err, &certificate):
+		return "the certificate of PostgreSQL is not trusted: check the host name and sslrootcert in the connection string"
+	case errors.As(err, &name) && name.IsNotFound:
+		return "the host name of PostgreSQL is unknown: check the connection string"
+	// pgx has no type for this error. With sslmode=prefer, it also precedes the failure of the attempt without TLS.
+	case strings.HasSuffix(err.Error(), "server refused TLS connection") && !errors.As(err, &network):
+		return "the server does not offer TLS: enable it in PostgreSQL or its pooler, or change sslmode in the connection string"
+	}
+	return "PostgreSQL does not answer"
+}
+
 // explain turns errors of PostgreSQL into faults that say what to do.
 func explain(err error) error {
 	var f *fault.Error
@@ -69,10 +96,7 @@ func explain(err error) error {
 	}
 	var pg *pgconn.PgError
 	if !errors.As(err, &pg) {
-		if errors.Is(err, pgconn.ErrReadOnlyConnection) {
-			return failed("no server of the connection string accepts writes")
-		}
-		return failed("PostgreSQL does not answer")
+		return failed(unreached(err))
 	}
 	const prepared = "a pooler does not keep prepared statements: remove default_query_exec_mode from the connection string"
 	advice := map[string]string{
@@ -80,6 +104,8 @@ func explain(err error) error {
 		"53300":  "PostgreSQL has no free connection: raise max_connections",
 		readOnly: "this PostgreSQL server is read-only, such as a standby: name the primary, or all servers, in the connection string",
 		"28P01":  "PostgreSQL rejects the password: check the connection string",
+		"28000":  "PostgreSQL rejects the user: check that it exists, and that pg_hba.conf admits it from this machine with this sslmode",
+		noSchema: "the PostgreSQL user may use no schema of its search_path: create the schema, or grant USAGE and CREATE on it",
 		"42501":  "the PostgreSQL user lacks permission: it must own the database's tables, or be allowed to create them (GRANT CREATE ON SCHEMA public)",
 		"57P03":  "PostgreSQL is starting or stopping",
 		"3D000":  "the database does not exist: create it, or check the connection string",

@@ -1,7 +1,9 @@
 package postgres
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -12,7 +14,7 @@ import (
 )
 
 const (
-	// inspectTimeout bounds Inspect.
+	// inspectTimeout bounds Inspect, apart from watching the lease.
 	inspectTimeout = 5 * time.Second
 	// oldestVersion is PostgreSQL 13, as server_version_num has it.
 	oldestVersion = 130000
@@ -20,6 +22,8 @@ const (
 	farAway = 5 * time.Millisecond
 	// pings is how often Inspect measures the round trip.
 	pings = 5
+	// renewalWithin is how long Inspect watches a lease: two of the leader's intervals.
+	renewalWithin = 2 * defaultLease / 5
 )
 
 // Report says whether an origin can use a database.
@@ -28,6 +32,7 @@ type Report struct {
 	RoundTrip time.Duration // the shortest of a few
 	Tables    bool          // StreamGate's tables exist
 	Leader    string        // the node that holds the lease, empty if none does
+	Renewed   bool          // Leader renewed the lease meanwhile; a restored dump or a killed origin leaves one that nobody renews
 	Problems  []Problem
 }
 
@@ -61,42 +66,67 @@ func Inspect(ctx context.Context, url string) (r Report, err error) {
 	if err != nil {
 		return r, fault.Wrap(op, err)
 	}
-	ctx, cancel := context.WithTimeout(ctx, inspectTimeout)
+	within, cancel := context.WithTimeout(ctx, inspectTimeout)
 	defer cancel()
-	c, err := pgx.ConnectConfig(ctx, conf.ConnConfig)
+	c, err := pgx.ConnectConfig(within, conf.ConnConfig)
 	if err != nil {
 		return r, fault.Wrap(op, explain(err))
 	}
-	defer c.Close(ctx)
-	err = r.read(ctx, c)
+	defer c.Close(within)
+	f, err := r.read(within, c)
+	if err == nil && r.Tables && f.owns {
+		err = r.watchLease(ctx, c, f.schema)
+	}
 	return r, fault.Wrap(op, explain(err))
 }
 
-func (r *Report) read(ctx context.Context, c *pgx.Conn) error {
-	var f facts
+func (r *Report) read(ctx context.Context, c *pgx.Conn) (f facts, err error) {
+	schema, err := findSchema(ctx, c.PgConn())
+	if err != nil {
+		return f, err
+	}
+	begin := "BEGIN; " + limitIdle(inspectTimeout) + "; SET LOCAL search_path TO " + cmp.Or(schema, "''")
 	// In a transaction, which a pooler in statement mode refuses.
-	err := pgx.BeginTxFunc(ctx, c, pgx.TxOptions{BeginQuery: "BEGIN; " + limitIdle(inspectTimeout)}, func(t pgx.Tx) error {
+	err = pgx.BeginTxFunc(ctx, c, pgx.TxOptions{BeginQuery: begin}, func(t pgx.Tx) error {
 		return t.QueryRow(ctx, factsQuery).Scan(&r.Version, &f.version, &f.user, &f.schema, &f.readOnly, &f.mayCreate, &f.views, &f.tables, &f.owns)
 	})
 	if err != nil {
-		return err
+		return f, err
 	}
 	r.Version, _, _ = strings.Cut(r.Version, " ")
-	if r.Tables = f.tables == 2; r.Tables && f.owns {
-		if err := c.QueryRow(ctx, `SELECT coalesce((SELECT node FROM streamgate_lease WHERE until > now()), '')`).Scan(&r.Leader); err != nil {
-			return err
-		}
-	}
+	r.Tables = f.tables == 2
 	r.RoundTrip = inspectTimeout
 	for range pings {
 		sent := time.Now()
 		if err := c.Ping(ctx); err != nil {
-			return err
+			return f, err
 		}
 		r.RoundTrip = min(r.RoundTrip, time.Since(sent))
 	}
 	r.judge(f)
-	return nil
+	return f, nil
+}
+
+// watchLease reads the lease until it is free or has been renewed, for at most renewalWithin.
+func (r *Report) watchLease(ctx context.Context, c *pgx.Conn, schema string) error {
+	ctx, cancel := context.WithTimeout(ctx, renewalWithin+inspectTimeout)
+	defer cancel()
+	var first time.Time
+	for end := time.Now().Add(renewalWithin); ; time.Sleep(askEvery) {
+		last := time.Now().After(end)
+		var until time.Time
+		err := c.QueryRow(ctx, `SELECT node, until FROM `+schema+`.streamgate_lease WHERE until > now()`).Scan(&r.Leader, &until)
+		if errors.Is(err, pgx.ErrNoRows) {
+			r.Leader = ""
+			return nil
+		}
+		if first.IsZero() {
+			first = until
+		}
+		if r.Renewed = !until.Equal(first); err != nil || r.Renewed || last {
+			return err
+		}
+	}
 }
 
 // judge lists the problems.
@@ -114,7 +144,7 @@ func (r *Report) judge(f facts) {
 		add(true, "user "+f.user+" may use no schema of its search_path", "as the database's owner, run: GRANT USAGE, CREATE ON SCHEMA public TO "+f.user)
 	case !f.owns:
 		add(true, "user "+f.user+" may not read and write StreamGate's tables",
-			fmt.Sprintf("as a superuser, run: ALTER TABLE streamgate_rows OWNER TO %[1]s; ALTER TABLE streamgate_lease OWNER TO %[1]s", f.user))
+			fmt.Sprintf("as a superuser, run: ALTER TABLE %[2]s.streamgate_rows OWNER TO %[1]s; ALTER TABLE %[2]s.streamgate_lease OWNER TO %[1]s", f.user, f.schema))
 	case !r.Tables && !f.mayCreate:
 		add(true, "user "+f.user+" may not create tables in schema "+f.schema, grant)
 	case !f.views && !f.mayCreate:

@@ -1,6 +1,8 @@
 package postgres_test
 
 import (
+	"context"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -8,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
 	"github.com/streamgate/streamgate/test/harness/pgtest"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 func TestInspectSaysHowToMendADatabase(t *testing.T) {
@@ -47,7 +50,7 @@ func TestInspectSaysHowToMendADatabase(t *testing.T) {
 	inspect(url+"&default_transaction_read_only=on", "read-only", true)
 	inspect(server.NewMeter(t, 6*time.Millisecond).Through(url), "round trip", false)
 	first, _ := open(t, url, "origin-1", time.Hour)
-	if r := inspect(url, "", false); !r.Tables || r.Leader != "origin-1" {
+	if r := inspect(url, "", false); !r.Tables || r.Leader != "origin-1" || r.Renewed { // like the lease in a restored dump
 		t.Errorf("%+v", r)
 	}
 	if err := first.Close(); err != nil {
@@ -72,4 +75,33 @@ func TestInspectSaysHowToMendADatabase(t *testing.T) {
 	if fault.KindOf(err) != fault.Unavailable || !strings.Contains(fault.Detail(err), "create it") || strings.Contains(err.Error(), "hidden") {
 		t.Errorf("a missing database: %v", err)
 	}
+}
+
+func TestInspectBeginsWithTheCause(t *testing.T) {
+	t.Parallel()
+	server := pgtest.Start(t)
+	pooler := server.NewPooler(t)
+	for url, want := range map[string]string{
+		strings.Replace(pooler.URL, "/postgres?", "/missing?", 1): "the database does not exist",
+		strings.Replace(pooler.URL, "=disable", "=require", 1):    "the server does not offer TLS",
+		strings.Replace(server.URL, "=disable", "=require", 1):    "the server does not offer TLS",
+		as("nobody", server.URL):                                  "PostgreSQL rejects the user",
+	} {
+		if _, err := postgres.Inspect(t.Context(), url); err == nil || !strings.HasPrefix(fault.Detail(err), want) {
+			t.Errorf("%s: %q, want %q", url, fault.Detail(err), want)
+		}
+	}
+}
+
+func TestInspectSeesALeaderRenew(t *testing.T) {
+	t.Parallel()
+	server := pgtest.Start(t)
+	db, _ := open(t, server.URL, "origin-1", 0)
+	defer db.Close()
+	wait.Eventually(t, "a renewal is seen", func(ctx context.Context) error {
+		if r, err := postgres.Inspect(ctx, server.URL); err != nil || r.Leader != "origin-1" || !r.Renewed {
+			return fmt.Errorf("%+v, %w", r, err)
+		}
+		return nil
+	})
 }

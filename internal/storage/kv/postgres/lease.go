@@ -91,7 +91,7 @@ func (e *Engine) take(ctx context.Context) (now Leader, own int64, err error) {
 	) error {
 		ctx, cancel := context.WithTimeout(ctx, e.cfg.LeaseTime/2)
 		defer cancel()
-		return from.QueryRow(ctx, `SELECT epoch, node, address, until > now() FROM streamgate_lease`).Scan(&epoch, &now.Node, &now.Address, &taken)
+		return from.QueryRow(ctx, e.qualify(`SELECT epoch, node, address, until > now() FROM {schema}.streamgate_lease`)).Scan(&epoch, &now.Node, &now.Address, &taken)
 	}
 	err = read(ctx, e.connections.Load().lease) // without the lock, which the leader's writes would wait for
 	if err != nil || taken || e.justBack() || !e.may(ctx) {
@@ -99,14 +99,14 @@ func (e *Engine) take(ctx context.Context) (now Leader, own int64, err error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
-	err = pgx.BeginTxFunc(ctx, e.connections.Load().lease, pgx.TxOptions{BeginQuery: "BEGIN; " + e.lock("EXCLUSIVE")}, func(t pgx.Tx) error {
+	err = pgx.BeginTxFunc(ctx, e.connections.Load().lease, pgx.TxOptions{BeginQuery: "BEGIN; " + e.qualify(e.lock("EXCLUSIVE"))}, func(t pgx.Tx) error {
 		if err := read(ctx, t); err != nil || taken {
 			return err
 		}
 		own = epoch + 1 + rand.Int64N(maxEpochStep) //nolint:gosec // only has to differ
 		e.holdFrom(time.Now())
 		// now() is when the transaction began, and the lock can take longer than a lease.
-		_, err := t.Exec(ctx, `UPDATE streamgate_lease SET epoch = $1, node = $2, address = $3, until = clock_timestamp() + $4::interval`, own, e.cfg.Node, e.cfg.Address, e.cfg.LeaseTime)
+		_, err := t.Exec(ctx, e.qualify(`UPDATE {schema}.streamgate_lease SET epoch = $1, node = $2, address = $3, until = clock_timestamp() + $4::interval`), own, e.cfg.Node, e.cfg.Address, e.cfg.LeaseTime)
 		return err
 	})
 	if err != nil || taken {
@@ -126,7 +126,7 @@ func (e *Engine) may(ctx context.Context) bool {
 // lock returns the commands that lock the table of the lease in a transaction. If this process freezes, PostgreSQL
 // ends the transaction after the time of a lease, so that another node need not wait for it.
 func (e *Engine) lock(mode string) string {
-	return fmt.Sprintf("SET LOCAL idle_in_transaction_session_timeout = %d; LOCK TABLE streamgate_lease IN %s MODE", e.cfg.LeaseTime.Milliseconds(), mode)
+	return fmt.Sprintf("SET LOCAL idle_in_transaction_session_timeout = %d; LOCK TABLE {schema}.streamgate_lease IN %s MODE", e.cfg.LeaseTime.Milliseconds(), mode)
 }
 
 // keep renews the lease until ctx ends or another node has it.
@@ -152,7 +152,7 @@ func (e *Engine) renew(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, e.cfg.LeaseTime/2) // which leaves time for a second attempt
 	defer cancel()
 	sent := time.Now()
-	tag, err := e.connections.Load().lease.Exec(ctx, `UPDATE streamgate_lease SET until = now() + $2::interval WHERE epoch = $1`, e.epoch.Load(), e.cfg.LeaseTime)
+	tag, err := e.connections.Load().lease.Exec(ctx, e.qualify(`UPDATE {schema}.streamgate_lease SET until = now() + $2::interval WHERE epoch = $1`), e.epoch.Load(), e.cfg.LeaseTime)
 	switch {
 	case err != nil:
 		return err
@@ -179,7 +179,7 @@ func (e *Engine) Check(ctx context.Context) error {
 	}
 	defer c.Release()
 	var epoch int64
-	if err := c.QueryRow(within, `SELECT epoch FROM streamgate_lease`).Scan(&epoch); err != nil {
+	if err := c.QueryRow(within, e.qualify(`SELECT epoch FROM {schema}.streamgate_lease`)).Scan(&epoch); err != nil {
 		return explain(err)
 	}
 	if epoch != e.epoch.Load() {
@@ -194,7 +194,7 @@ func (e *Engine) release(ctx context.Context) error {
 		e.epoch.Store(0)
 		return nil
 	}
-	_, err := e.connections.Load().lease.Exec(ctx, `UPDATE streamgate_lease SET until = '-infinity' WHERE epoch = $1`, e.epoch.Swap(0))
+	_, err := e.connections.Load().lease.Exec(ctx, e.qualify(`UPDATE {schema}.streamgate_lease SET until = '-infinity' WHERE epoch = $1`), e.epoch.Swap(0))
 	return explain(err)
 }
 

@@ -32,9 +32,9 @@ func (e *Engine) ViewRows(keys [][]byte, fn func(i int, r kv.Row) error) error {
 	if len(keys) == 0 {
 		return nil
 	}
-	query, argument := `SELECT 1::bigint, key, format, expires, value FROM streamgate_rows WHERE key = $1 AND `+unexpired, any(keys[0])
+	query, argument := `SELECT 1::bigint, key, format, expires, value FROM {schema}.streamgate_rows WHERE key = $1 AND `+unexpired, any(keys[0])
 	if len(keys) > 1 {
-		query, argument = `SELECT k.n, r.key, format, expires, value FROM unnest($1::bytea[]) WITH ORDINALITY AS k (key, n) JOIN streamgate_rows r ON r.key = k.key WHERE `+unexpired, keys
+		query, argument = `SELECT k.n, r.key, format, expires, value FROM unnest($1::bytea[]) WITH ORDINALITY AS k (key, n) JOIN {schema}.streamgate_rows r ON r.key = k.key WHERE `+unexpired, keys
 	}
 	return e.query(query, func(rows pgx.Rows) error {
 		var n int
@@ -50,9 +50,9 @@ func (e *Engine) ViewRows(keys [][]byte, fn func(i int, r kv.Row) error) error {
 // ViewFolders implements kv.Engine. PostgreSQL jumps from folder to folder itself.
 func (e *Engine) ViewFolders(prefix []byte, fn func(name []byte)) error {
 	const query = `WITH RECURSIVE folder (key) AS (
-		(SELECT r.key FROM streamgate_rows r WHERE r.key >= $1 AND ($2::bytea IS NULL OR r.key < $2) ORDER BY r.key LIMIT 1)
+		(SELECT r.key FROM {schema}.streamgate_rows r WHERE r.key >= $1 AND ($2::bytea IS NULL OR r.key < $2) ORDER BY r.key LIMIT 1)
 		UNION ALL
-		SELECT (SELECT r.key FROM streamgate_rows r
+		SELECT (SELECT r.key FROM {schema}.streamgate_rows r
 			WHERE r.key >= CASE position('\x2f'::bytea IN substring(f.key FROM length($1) + 1))
 				WHEN 0 THEN f.key || '\x00'::bytea
 				ELSE substring(f.key FOR length($1) + position('\x2f'::bytea IN substring(f.key FROM length($1) + 1)) - 1) || '\x30'::bytea END
@@ -83,7 +83,7 @@ func (e *Engine) query(query string, fn func(pgx.Rows) error, args ...any) error
 		return explain(err)
 	}
 	defer c.Release()
-	rows, err := c.Query(ctx, query, args...)
+	rows, err := c.Query(ctx, e.qualify(query), args...)
 	if err != nil {
 		return explain(err)
 	}

@@ -5,7 +5,8 @@
 // Others wait in Lead.
 //
 // Nothing outlives a transaction on the server: no setting, lock or prepared statement. So a pooler
-// such as PgBouncer may give each transaction another connection.
+// such as PgBouncer may give each transaction another connection. Other clients do leave settings
+// on such connections, so queries name the schema and do not depend on the search_path.
 package postgres
 
 import (
@@ -56,10 +57,11 @@ type Engine struct {
 	conf        *pgxpool.Config
 	connections atomic.Pointer[connections]
 
-	tables atomic.Bool   // they exist
-	views  atomic.Bool   // they exist
-	epoch  atomic.Int64  // of the lease; 0, which no lease has, before this node leads
-	lost   chan struct{} // closes when the lease is lost
+	schema atomic.Pointer[string] // of the tables, quoted; nil until PostgreSQL has answered
+	tables atomic.Bool            // they exist
+	views  atomic.Bool            // they exist
+	epoch  atomic.Int64           // of the lease; 0, which no lease has, before this node leads
+	lost   chan struct{}          // closes when the lease is lost
 	losing sync.Once
 	answer answer
 	limit  time.Duration // of a query: queryTimeout, except in tests
@@ -119,7 +121,7 @@ func (e *Engine) clean(ctx context.Context) error {
 		within, cancel := context.WithTimeout(ctx, queryTimeout)
 		err := e.fenced(within, "READ COMMITTED", func(t *txn) error {
 			// If a row is renewed meanwhile, PostgreSQL checks only the outer condition again.
-			tag, err := t.conn.Exec(within, `DELETE FROM streamgate_rows WHERE expires <= now() AND key IN (SELECT key FROM streamgate_rows WHERE expires <= now() LIMIT $1)`, cleanBatch)
+			tag, err := t.conn.Exec(within, e.qualify(`DELETE FROM {schema}.streamgate_rows WHERE expires <= now() AND key IN (SELECT key FROM {schema}.streamgate_rows WHERE expires <= now() LIMIT $1)`), cleanBatch)
 			deleted = tag.RowsAffected()
 			return err
 		})

@@ -41,7 +41,7 @@ func (r *row) Value(fn func([]byte) error) error {
 	if r.value == nil && r.size > 0 {
 		ctx, cancel := r.txn.query()
 		defer cancel()
-		err := r.txn.conn.QueryRow(ctx, `SELECT value FROM streamgate_rows WHERE key = $1`, r.key).Scan(&r.value)
+		err := r.txn.conn.QueryRow(ctx, r.txn.qualify(`SELECT value FROM {schema}.streamgate_rows WHERE key = $1`), r.key).Scan(&r.value)
 		if err != nil {
 			return raw(err)
 		}
@@ -101,11 +101,11 @@ func (r *rows) read(from []byte, inclusive bool) {
 	if r.values || r.size == firstPage {
 		what = "value"
 	}
-	query := `SELECT key, format, octet_length(value), expires, ` + what + ` FROM streamgate_rows
+	query := `SELECT key, format, octet_length(value), expires, ` + what + ` FROM {schema}.streamgate_rows
 		WHERE key ` + compare + ` $1 AND ($2::bytea IS NULL OR key < $2) AND (expires IS NULL OR expires > now()) ORDER BY key LIMIT $3`
 	ctx, cancel := r.txn.query()
 	defer cancel()
-	found, err := r.txn.conn.Query(ctx, query, from, r.end, r.size)
+	found, err := r.txn.conn.Query(ctx, r.txn.qualify(query), from, r.end, r.size)
 	if err != nil {
 		r.err = raw(err)
 		return

@@ -76,7 +76,8 @@ func (e *Engine) createViews(ctx context.Context) error {
 	return err
 }
 
-// define runs commands in one message. That makes them one transaction, which never waits for this process.
+// define runs commands in one message. That makes them one transaction, which never waits for this process. Names in
+// them belong to the schema of the tables.
 func (e *Engine) define(ctx context.Context, commands string) error {
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
@@ -85,5 +86,8 @@ func (e *Engine) define(ctx context.Context, commands string) error {
 		return err
 	}
 	defer c.Release()
-	return c.Conn().PgConn().Exec(ctx, `SET TRANSACTION ISOLATION LEVEL READ COMMITTED;`+commands).Close()
+	if err := e.locate(ctx, c); err != nil {
+		return err
+	}
+	return c.Conn().PgConn().Exec(ctx, e.qualify(`SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL search_path TO {schema};`)+commands).Close()
 }

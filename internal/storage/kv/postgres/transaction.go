@@ -52,7 +52,7 @@ func (e *Engine) Update(fn func(kv.Writer) error) error {
 
 // fenced runs fn in a transaction that only the leader can begin, and that a takeover waits for.
 func (e *Engine) fenced(ctx context.Context, isolation string, fn func(*txn) error) error {
-	err := e.begin(ctx, "BEGIN ISOLATION LEVEL "+isolation+"; "+e.lock("ROW SHARE")+"; SELECT epoch FROM streamgate_lease", fn)
+	err := e.begin(ctx, "BEGIN ISOLATION LEVEL "+isolation+"; "+e.lock("ROW SHARE")+"; SELECT epoch FROM {schema}.streamgate_lease", fn)
 	if errors.Is(err, errFenced) {
 		e.lose()
 		return errLost()
@@ -72,7 +72,7 @@ const anyEpoch = "-1"
 // begin runs fn in a transaction. The command begins it and ends with a query, which takes the snapshot
 // and returns the epoch of the lease, or anyEpoch. Errors of fn itself stay as they are.
 func (e *Engine) begin(ctx context.Context, command string, fn func(*txn) error) error {
-	t := &txn{ctx: ctx, limit: e.limit}
+	t := &txn{ctx: ctx, limit: e.limit, qualify: e.qualify}
 	within, cancel := t.query()
 	c, err := e.acquire(within)
 	cancel()
@@ -81,7 +81,7 @@ func (e *Engine) begin(ctx context.Context, command string, fn func(*txn) error)
 	}
 	defer c.Release() // which closes it if the transaction has not ended
 	t.conn = c.Conn()
-	results, err := t.exec(command)
+	results, err := t.exec(e.qualify(command))
 	if err != nil {
 		return raw(err)
 	}
@@ -105,10 +105,11 @@ func isConflict(err error) bool {
 
 // txn is a kv.Writer.
 type txn struct {
-	ctx    context.Context
-	limit  time.Duration // of a query
-	conn   *pgx.Conn
-	writes map[string]*write // by key; nil for a Reader
+	ctx     context.Context
+	limit   time.Duration // of a query
+	conn    *pgx.Conn
+	qualify func(query string) string
+	writes  map[string]*write // by key; nil for a Reader
 }
 
 // query returns the context of one query. That of the transaction can last for hours, and a server that is cut off
@@ -143,7 +144,7 @@ func (t *txn) Get(key []byte) (kv.Row, error) {
 	ctx, cancel := t.query()
 	defer cancel()
 	r := &row{key: key}
-	err := t.conn.QueryRow(ctx, `SELECT format, expires, value FROM streamgate_rows WHERE key = $1 AND (expires IS NULL OR expires > now())`, key).Scan(&r.format, &r.until, &r.value)
+	err := t.conn.QueryRow(ctx, t.qualify(`SELECT format, expires, value FROM {schema}.streamgate_rows WHERE key = $1 AND (expires IS NULL OR expires > now())`), key).Scan(&r.format, &r.until, &r.value)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return nil, fault.New(op, fault.NotFound, "no such row")
 	}
@@ -191,11 +192,11 @@ func (t *txn) flush() error {
 	}
 	b := &pgx.Batch{}
 	if len(keys) > 0 {
-		b.Queue(`INSERT INTO streamgate_rows (key, format, value, expires) SELECT * FROM unnest($1::bytea[], $2::smallint[], $3::bytea[], $4::timestamptz[])
-			ON CONFLICT (key) DO UPDATE SET format = excluded.format, value = excluded.value, expires = excluded.expires`, keys, formats, values, expires)
+		b.Queue(t.qualify(`INSERT INTO {schema}.streamgate_rows (key, format, value, expires) SELECT * FROM unnest($1::bytea[], $2::smallint[], $3::bytea[], $4::timestamptz[])
+			ON CONFLICT (key) DO UPDATE SET format = excluded.format, value = excluded.value, expires = excluded.expires`), keys, formats, values, expires)
 	}
 	if len(deleted) > 0 {
-		b.Queue(`DELETE FROM streamgate_rows WHERE key = ANY($1::bytea[])`, deleted)
+		b.Queue(t.qualify(`DELETE FROM {schema}.streamgate_rows WHERE key = ANY($1::bytea[])`), deleted)
 	}
 	return raw(t.conn.SendBatch(t.ctx, b).Close())
 }
