@@ -35,14 +35,21 @@ func checkDatabase(ctx context.Context, c conf.Config, within time.Duration) []c
 	var out []cli.Finding
 	if !slices.ContainsFunc(r.Problems, func(p postgres.Problem) bool { return p.Fatal }) {
 		state := "no origin leads"
-		if r.Leader != "" {
+		switch {
+		case r.Renewed:
 			state = fmt.Sprintf("%s leads", r.Leader)
-		} else if !r.Tables {
+		case r.Leader != "":
+			state = fmt.Sprintf("no origin renews the lease, which names %s until it expires", r.Leader)
+		case !r.Tables:
 			state = "its tables are made when the node starts"
 		}
 		out = append(out, good(what, "PostgreSQL %s, round trip %v, %s", r.Version, r.RoundTrip.Round(10*time.Microsecond), state))
-		if r.Tables && c.Origin.Content.URL != "" {
+		switch {
+		case c.Origin.Content.URL == "":
+		case r.Tables:
 			out = append(out, checkCurrent(ctx, c, strings.TrimSpace(string(url)), within)...)
+		default:
+			out = append(out, checkUnused(ctx, c.Origin.Content, within)...)
 		}
 	}
 	for _, p := range r.Problems {
@@ -53,6 +60,22 @@ func checkDatabase(ctx context.Context, c conf.Config, within time.Duration) []c
 		out = append(out, report(what, p.Fix, "%s", p.Says))
 	}
 	return out
+}
+
+// checkUnused reports content that an empty database cannot use. It is silent if the content cannot be read, which its
+// own check reports.
+func checkUnused(ctx context.Context, at conf.Content, within time.Duration) []cli.Finding {
+	if (location{Content: at}).isMissingFolder() {
+		return nil // opening it would create it
+	}
+	ctx, cancel := context.WithTimeout(ctx, within)
+	defer cancel()
+	err := store.CheckUnused(ctx, store.Bucket{Content: at, Patience: time.Nanosecond, Log: zap.NewNop()})
+	if err == nil || fault.KindOf(err) != fault.Conflict {
+		return nil
+	}
+	return []cli.Finding{bad("database state", "name the content's own database in origin.database_file, restore that database, or set origin.content.url to an unused location",
+		"the database is empty, but its content is not: %s", fault.Detail(err))}
 }
 
 // checkCurrent reports whether the database is behind its content. It is silent if either cannot be read, which

@@ -4,6 +4,8 @@ package doctor
 
 import (
 	"context"
+	"net/url"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -49,12 +51,25 @@ type location struct {
 
 func (l location) isFolder() bool { return filepath.IsAbs(l.URL) || strings.HasPrefix(l.URL, "file:") }
 
+// isMissingFolder reports whether it is a folder that does not exist yet.
+func (l location) isMissingFolder() bool {
+	if !l.isFolder() {
+		return false
+	}
+	dir := l.URL
+	if u, err := url.Parse(dir); err == nil && u.Scheme == "file" {
+		dir = u.Path
+	}
+	_, err := os.Stat(dir)
+	return os.IsNotExist(err)
+}
+
 func (l location) check(ctx context.Context, within time.Duration) []cli.Finding {
 	what := l.use + " bucket"
 	if l.isFolder() {
 		what = l.use + " folder"
 	}
-	r, err := objects.Probe(ctx, objects.Config{URL: l.URL, CredentialsFile: l.CredentialsFile, CAFile: l.CAFile, Env: conf.AWSVariables()}, within)
+	r, err := objects.Probe(ctx, objects.Config{URL: l.URL, CredentialsFile: l.CredentialsFile, CAFile: l.CAFile, Env: conf.AWSVariables(), Backups: l.use == "backup"}, within)
 	var f cli.Finding
 	switch {
 	case err != nil:

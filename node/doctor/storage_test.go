@@ -84,6 +84,23 @@ func TestBucketsAreProbed(t *testing.T) {
 	}
 }
 
+func TestSuggestedRuleKeepsBackupsLonger(t *testing.T) {
+	bucket := s3test.NewFake(t, s3test.Settings{Lock: true})
+	got := checkStorage(t.Context(), bothIn(bucket.URL, bucket.Credentials), time.Minute)
+	expect(t, got[:2], "content bucket ok, content lifecycle warn", `"NoncurrentDays":7}`)
+	expect(t, got[2:], "backup bucket ok, backup lifecycle warn", `"NoncurrentDays":30}`)
+}
+
+func TestEmptyDatabaseLeavesFoldersAlone(t *testing.T) {
+	dir := t.TempDir()
+	for _, url := range []string{dir, dir + "/new", "file://" + dir + "/new"} {
+		expect(t, checkUnused(t.Context(), conf.Content{URL: url}, time.Minute), "", "")
+	}
+	if left, err := os.ReadDir(dir); err != nil || len(left) > 0 {
+		t.Errorf("left: %v, %v", left, err)
+	}
+}
+
 func TestSilentBucketEndsTheCheck(t *testing.T) {
 	bucket := s3test.NewFake(t, s3test.Settings{Intercept: func(_ http.ResponseWriter, r *http.Request) bool {
 		<-r.Context().Done()
@@ -125,7 +142,7 @@ func TestDatabaseIsChecked(t *testing.T) {
 	server := pgtest.Start(t)
 	// A busy machine can add a warning about the round trip.
 	expect(t, check(server.URL)[:1], "database ok", "tables are made when the node starts")
-	checkState(t, c, server.Database(t))
+	checkState(t, c, server.Database(t), server.URL)
 	if out, err := server.Query(t, "CREATE ROLE guest LOGIN; REVOKE CREATE ON SCHEMA public FROM PUBLIC"); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
@@ -139,7 +156,8 @@ func TestDatabaseIsChecked(t *testing.T) {
 }
 
 // checkState compares an empty database with its content, and then with content that a later state of it has used.
-func checkState(t *testing.T, c conf.Config, url string) {
+// The database at empty has no tables, and cannot use that content.
+func checkState(t *testing.T, c conf.Config, url, empty string) {
 	c.Origin.Content.URL = t.TempDir()
 	engine, err := postgres.Open(t.Context(), postgres.Config{URL: url, Node: "origin-1", Log: zap.NewNop()})
 	if err == nil {
@@ -154,6 +172,12 @@ func checkState(t *testing.T, c conf.Config, url string) {
 		t.Fatal(err)
 	}
 	expect(t, checkCurrent(t.Context(), c, url, time.Minute), "database state ok", "matches")
+	other := c
+	other.Origin.DatabaseFile = filepath.Join(t.TempDir(), "database")
+	if err := os.WriteFile(other.Origin.DatabaseFile, []byte(empty), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	expect(t, checkDatabase(t.Context(), other, time.Minute)[:2], "database ok, database state FAIL", "the database is empty")
 	if err := rows.Bucket("database").Delete([]byte("marks")); err != nil {
 		t.Fatal(err)
 	}

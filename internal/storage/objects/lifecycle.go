@@ -16,8 +16,11 @@ import (
 const reviewEvery = 24 * time.Hour
 
 // suggestedRule is the lifecycle rule for a prefix, as docs/buckets.md explains it.
-const suggestedRule = `{"ID":"streamgate","Status":"Enabled","Filter":{"Prefix":%q},"NoncurrentVersionExpiration":{"NoncurrentDays":7},` +
+const suggestedRule = `{"ID":"streamgate","Status":"Enabled","Filter":{"Prefix":%q},"NoncurrentVersionExpiration":{"NoncurrentDays":%d},` +
 	`"Expiration":{"ExpiredObjectDeleteMarker":true},"AbortIncompleteMultipartUpload":{"DaysAfterInitiation":1}}`
+
+// contentUndoDays and backupUndoDays are how long the suggested rule keeps deleted objects.
+const contentUndoDays, backupUndoDays = 7, 30
 
 // Warning is a setting of a bucket that an operator should change.
 type Warning struct {
@@ -49,7 +52,7 @@ func logWarnings(ctx context.Context, cfg Config) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, answerTimeout)
 	defer cancel()
-	for _, w := range b.review(ctx, b.hasVersions(ctx)) {
+	for _, w := range b.review(ctx, b.hasVersions(ctx), cfg.Backups) {
 		b.log.Warn("bucket needs other lifecycle rules", zap.String("reason", w.Says), zap.String("fix", w.Fix))
 	}
 }
@@ -71,8 +74,12 @@ func (b *bucket) hasVersions(ctx context.Context) bool {
 }
 
 // review compares the bucket's lifecycle rules with what the objects below its prefix need.
-func (b *bucket) review(ctx context.Context, versions bool) (out []Warning) {
-	add := "add this lifecycle rule (docs/buckets.md): " + fmt.Sprintf(suggestedRule, b.prefix)
+func (b *bucket) review(ctx context.Context, versions, backups bool) (out []Warning) {
+	days := contentUndoDays
+	if backups {
+		days = backupUndoDays
+	}
+	add := "add this lifecycle rule (docs/buckets.md): " + fmt.Sprintf(suggestedRule, b.prefix, days)
 	config, err := b.client.GetBucketLifecycle(ctx, b.bucket)
 	switch code := minio.ToErrorResponse(err).Code; {
 	case err == nil:

@@ -31,6 +31,7 @@ type Config struct {
 	CAFile   string        // PEM, for a server with a private certificate
 	Patience time.Duration // 0 for DefaultPatience
 	Log      *zap.Logger   // nil for none
+	Backups  bool          // it holds backups, for which a suggested lifecycle rule keeps old versions longer
 }
 
 // location is a parsed Config.URL.

@@ -51,16 +51,17 @@ func Probe(ctx context.Context, cfg Config, within time.Duration) (Report, error
 	if err != nil {
 		return Report{}, err
 	}
-	p := &probe{bucket: s.(*bucket), within: within, name: probePrefix + strings.ToLower(rand.Text())}
+	p := &probe{bucket: s.(*bucket), within: within, backups: cfg.Backups, name: probePrefix + strings.ToLower(rand.Text())}
 	return p.run(ctx)
 }
 
 // probe checks one bucket.
 type probe struct {
 	*bucket
-	within time.Duration
-	name   string
-	old    []string // left by checks that were interrupted, or could not delete
+	within  time.Duration
+	backups bool
+	name    string
+	old     []string // left by checks that were interrupted, or could not delete
 }
 
 func (p *probe) run(ctx context.Context) (r Report, err error) {
@@ -71,7 +72,7 @@ func (p *probe) run(ctx context.Context) (r Report, err error) {
 	var retention string
 	_ = p.step(ctx, "read the settings", func(ctx context.Context) error { // the key need not be allowed to
 		versions, retention = p.hasVersions(ctx), p.defaultRetention(ctx)
-		r.Warnings = p.review(ctx, versions)
+		r.Warnings = p.review(ctx, versions, p.backups)
 		return nil
 	})
 	r.Says = fmt.Sprintf("%s, credentials from %s", p.bucket, p.signer)
