@@ -32,6 +32,7 @@ func stopped(ctx context.Context, c conf.Config, to migrate.Target, dryRun bool,
 	if err != nil {
 		return st, err
 	}
+	log = log.WithOptions(zap.AddStacktrace(zap.DPanicLevel))
 	defer func() {
 		dirs := []string{c.Node.DataDir}
 		// A folder that was refused has files of others.
@@ -87,6 +88,10 @@ func open(ctx context.Context, c conf.Config, log *zap.Logger) (*data, error) {
 	blobs := d.databases[2]
 	var backend store.Backend
 	if at := c.Origin.Content; at.URL == "" {
+		var err error
+		if d.origin.History, err = (store.Local{Rows: d.databases[0], Blobs: blobs, Exists: catalog.Exists(rows), Log: log}).Open(ctx); err != nil {
+			return d, err
+		}
 		d.origin.ContentMover = store.NewMover(store.NewKV(blobs, "blob"))
 		d.origin.ContentBytes = func() (sum int64, err error) {
 			err = blobs.Bucket("blob").Sizes(func(_ []byte, size int64) { sum += size })

@@ -90,7 +90,8 @@ func watchBucket(parts *node.Parts, s objects.Store, log *zap.Logger) {
 }
 
 func (r *role) localContent(ctx context.Context, blobs *kv.DB) (store.Backend, error) {
-	h, err := store.Local{Rows: r.history.own, Blobs: blobs, Commits: r.history.commits, Exists: catalog.Exists(r.rows), Log: r.Log}.Open(ctx)
+	r.history.local = &store.Local{Rows: r.history.own, Blobs: blobs, Commits: r.history.commits, Exists: catalog.Exists(r.rows), Log: r.Log}
+	h, err := r.history.local.Open(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"go.uber.org/zap"
+
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -24,7 +26,8 @@ import (
 type history struct {
 	*store.History
 	commits *store.Commits
-	own     *kv.DB // the node's database, which stays behind in a migration
+	own     *kv.DB       // the node's database, which stays behind in a migration
+	local   *store.Local // nil if the content is in a bucket
 	// resumed says that another origin may have led the shared database, and lost commits that edges have seen.
 	resumed bool
 }
@@ -83,7 +86,7 @@ func holdWarning(h *store.Hold) []health.Reason {
 		return nil
 	}
 	return []health.Reason{{Code: "deletion-held", Warning: true, Says: fmt.Sprintf("no content has been deleted since %s: %s", h.Since.Format(time.RFC3339), h.Reason),
-		Fix: "Go back to the newer database, or repeat the lost changes and run 'streamgate storage release' (docs/runbooks/older-database.md)"}}
+		Fix: "If this is the database to keep, repeat any changes that it lacks and run 'streamgate storage release'. Otherwise switch to the right one (docs/runbooks/older-database.md)"}}
 }
 
 // openCatalog opens the catalog. If positions in its feeds may be reused, edges reload everything.
@@ -119,6 +122,22 @@ func (p markingPackager) Pack(ctx context.Context, v model.Video, progress func(
 		return nil, err
 	}
 	return m, fault.As("node/origin.Pack", fault.Unavailable, p.history.Sync(ctx))
+}
+
+// recordingCatalog records each deletion first, so that the next start can tell what it left from a newer video.
+type recordingCatalog struct {
+	*catalog.Catalog
+	local *store.Local // nil if the content is in a bucket
+}
+
+// Delete implements actors/video.Catalog.
+func (c recordingCatalog) Delete(ctx context.Context, id model.VideoID, epoch uint64) error {
+	if c.local != nil {
+		if err := c.local.Deleting(id); err != nil { // a deletion must be able to free a full disk
+			c.local.Log.Warn("deletion not recorded; a crash during it would put deletion on hold", zap.String("video", string(id)), zap.Error(err))
+		}
+	}
+	return c.Catalog.Delete(ctx, id, epoch)
 }
 
 // trust says what to do if the database is behind the bucket.

@@ -40,6 +40,7 @@ func OpenBucket(ctx context.Context, b Bucket) (*Objects, objects.Store, error) 
 		return nil, nil, err
 	}
 	o := b.over(p)
+	o.History.firstCheck = o.noteGap
 	if err := o.History.open(ctx, b.MustClaim); err != nil {
 		return nil, nil, fault.Wrap("origin.content", err)
 	}
@@ -89,6 +90,36 @@ func Survey(ctx context.Context, b Bucket) (Swept, error) {
 		return Swept{}, err
 	}
 	return b.over(p).survey(ctx, nil)
+}
+
+// Pending is the objects of a bucket that await deletion.
+type Pending struct {
+	Objects     int
+	First, Last time.Time // when they become due, unless deletion is on hold
+}
+
+// CountPending reads the tombstones of a bucket, and changes nothing.
+func CountPending(ctx context.Context, b Bucket) (out Pending, err error) {
+	p, err := b.place()
+	if err != nil {
+		return out, err
+	}
+	hold, err := readRecord[Hold](ctx, p, holdObject)
+	if err != nil {
+		return out, err
+	}
+	err = b.over(p).rows.Scan([]byte(tombstonePrefix), nil, func(_, row []byte) (bool, error) {
+		if at, ok := dueAt(row, hold); ok {
+			if out.Objects++; out.Objects == 1 || at.Before(out.First) {
+				out.First = at
+			}
+			if at.After(out.Last) {
+				out.Last = at
+			}
+		}
+		return true, ctx.Err()
+	})
+	return out, fault.Wrap("origin/store.CountPending", err)
 }
 
 // ReleaseHold ends the hold on a bucket and returns it, nil if there was none. It does not use b.Rows.

@@ -41,16 +41,23 @@ type History struct {
 	commits *Commits
 	now     func() time.Time
 	log     *zap.Logger
+	serving bool // the caller is an origin, and not a command
+	// firstCheck looks for what older releases stored without a mark. It is part of the first sync that accepts the database.
+	firstCheck func(context.Context, comparison) error
+
+	freshening sync.Mutex                // held during freshen
+	advanced   atomic.Pointer[time.Time] // when the mark was last written, or freshen tried to
 
 	hold    atomic.Pointer[Hold] // the last one, nil if there was none
 	checked atomic.Bool          // the database has matched the content since it was opened
 	lost    atomic.Bool          // it has lost commits since then
 	marked  atomic.Uint64        // how many changes the content's mark covers
 
-	turn       chan struct{} // capacity 1; has an element during a sync, and guards the next three fields
+	turn       chan struct{} // capacity 1; has an element during a sync, and guards the next four fields
 	adopt      string        // the reason for a hold if the database is behind; empty to refuse it
 	unmarked   bool          // the content has no mark, and gets none until a sweep has found it plausible
 	sweptClean bool
+	announced  time.Time // Since of the last hold that was logged
 
 	mu       sync.Mutex // guards count and verified; held while the row is written
 	count    uint64     // of the row, as last committed
@@ -62,6 +69,7 @@ type marksRow struct {
 	Marks []string `json:"marks,omitempty"` // oldest first
 	Count uint64   `json:"count"`           // of the row's writes
 	Lost  bool     `json:"lost,omitempty"`  // commits were lost, and the hold is not stored yet
+	Gaps  []gap    `json:"gaps,omitempty"`  // that no sweep has checked yet
 }
 
 // Trust says what to do with a database that is behind its content.
@@ -77,10 +85,11 @@ const (
 )
 
 func newHistory(db *kv.DB, key string, p place, commits *Commits, trust Trust, log *zap.Logger) *History {
-	if commits == nil {
+	serving := commits != nil
+	if !serving {
 		commits = &Commits{}
 	}
-	return &History{db: db, rows: db.Bucket(databaseBucket), key: []byte(key), place: p, commits: commits, now: time.Now, log: log,
+	return &History{db: db, rows: db.Bucket(databaseBucket), key: []byte(key), place: p, commits: commits, now: time.Now, log: log, serving: serving,
 		turn: make(chan struct{}, 1), adopt: map[Trust]string{Follow: whyLost, Adopt: whyAdopted}[trust]}
 }
 
@@ -162,9 +171,15 @@ func (h *History) sync(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	h.announce()
 	diverged := c.behind || c.row.Lost
 	if diverged {
 		if err := h.accept(ctx, c.row); err != nil {
+			return err
+		}
+	}
+	if !h.Checked() && h.firstCheck != nil {
+		if err := h.firstCheck(ctx, c); err != nil {
 			return err
 		}
 	}
@@ -190,8 +205,8 @@ func (h *History) sync(ctx context.Context) error {
 // accept puts deletion on hold for a database that is behind, or refuses it.
 func (h *History) accept(ctx context.Context, row marksRow) error {
 	if h.adopt == "" && !row.Lost {
-		return fault.New("origin/store.Sync", fault.Conflict, "the database is behind the content at %s: it is an older copy, a branch, or a standby that missed commits. "+
-			"Nothing was changed or deleted. Start the origin with the current database, or run 'streamgate storage adopt' to continue with this one (docs/runbooks/older-database.md)", h.place)
+		return fault.New("origin/store.Sync", fault.Conflict, "the database is behind the content at %s: it is an older copy, a branch or a standby that missed commits, or another copy has used the content since. "+
+			"Nothing was changed or deleted. Start the origin with the database that used the content last, or run 'streamgate storage adopt' to continue with this one (docs/runbooks/older-database.md)", h.place)
 	}
 	if err := h.update(nil); err != nil { // fails on a former leader, which must not decide this
 		return err
@@ -229,7 +244,12 @@ func (h *History) advance(ctx context.Context, c comparison) error {
 	if err != nil {
 		return err
 	}
-	return writeRecord(ctx, h.place, OwnerObject, owner)
+	now := time.Now()
+	if err := writeRecord(ctx, h.place, OwnerObject, owner); err != nil {
+		return err
+	}
+	h.advanced.Store(&now)
+	return nil
 }
 
 // update writes the row, after a change if that is not nil. It notices if an earlier write of the row is gone.

@@ -13,7 +13,7 @@ const holdObject = "hold"
 // Reasons for a hold.
 const (
 	whyLost    = "the database lost commits"
-	whyAdopted = "an older copy of the database replaced a newer one"
+	whyAdopted = "the database was replaced with another copy of it"
 	whyRival   = "another copy of the database has used the content"
 )
 
@@ -54,8 +54,22 @@ func (h *History) suspend(ctx context.Context, reason string) error {
 		return err
 	}
 	h.hold.Store(hold)
-	h.log.Error("deletion of content is on hold until an operator decides; see docs/runbooks/older-database.md", zap.String("reason", reason))
+	h.announce()
 	return nil
+}
+
+// announce logs the hold in force once, whoever has set it. Commands print it themselves. The caller has h.turn.
+func (h *History) announce() {
+	hold := h.Held()
+	if hold == nil {
+		h.announced = time.Time{}
+		return
+	}
+	if h.serving && !hold.Since.Equal(h.announced) {
+		h.announced = hold.Since
+		h.log.WithOptions(zap.AddStacktrace(zap.DPanicLevel)).Error("deletion of content is on hold until an operator decides; see docs/runbooks/older-database.md",
+			zap.String("reason", hold.Reason), zap.Time("since", hold.Since))
+	}
 }
 
 // release ends a hold and returns it, nil if none was in force.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/binary"
 	"encoding/hex"
+	"slices"
 	"sync"
 	"time"
 
@@ -127,6 +128,9 @@ func (o *Objects) Size(key []byte) (n int64, err error) {
 func (o *Objects) Write(b Batch) error {
 	ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 	defer cancel()
+	if slices.ContainsFunc(b.Put, func(p Pair) bool { return len(p.Value) > inlineBytes }) {
+		o.History.freshen(ctx)
+	}
 	o.mu.RLock()
 	defer o.mu.RUnlock()
 	rows := Batch{Put: make([]Pair, len(b.Put)), Delete: b.Delete}

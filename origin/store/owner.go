@@ -151,7 +151,7 @@ func (b bucketPlace) checkNoBlocks(ctx context.Context) error {
 	if err != nil || name == "" {
 		return err
 	}
-	return fault.At("origin/store.claim", fault.Conflict, "origin.content.url", "%s has content that this database does not know, such as %s: choose another bucket or prefix, or delete the content if no origin uses it", b.Store, name)
+	return fault.At("origin/store.claim", fault.Conflict, "origin.content.url", "%s has content that this database does not know, such as %s: use the database that it belongs to, or choose another bucket or prefix", b.Store, name)
 }
 
 func (b bucketPlace) needsSweep(ctx context.Context) (bool, error) {

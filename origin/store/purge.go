@@ -137,10 +137,21 @@ func (o *Objects) appendDue(names []string, from []byte) (_ []string, next []byt
 	return names, next, err
 }
 
-// due reports whether a tombstone is old enough. The delay starts again when a hold ends.
+// due reports whether a tombstone is old enough.
 func (o *Objects) due(row []byte) bool {
-	before := o.History.now().Add(-purgeAfter)
-	return len(row) == 9 && time.Unix(int64(binary.BigEndian.Uint64(row[1:])), 0).Before(before) && o.History.hold.Load().released().Before(before)
+	at, ok := dueAt(row, o.History.hold.Load())
+	return ok && at.Before(o.History.now())
+}
+
+// dueAt returns when the object of a tombstone may be deleted. The delay starts again when a hold ends.
+func dueAt(row []byte, last *Hold) (at time.Time, ok bool) {
+	if len(row) != 9 {
+		return at, false
+	}
+	if at = time.Unix(int64(binary.BigEndian.Uint64(row[1:])), 0); at.Before(last.released()) {
+		at = last.released()
+	}
+	return at.Add(purgeAfter).UTC(), true
 }
 
 // remove deletes objects and their tombstones. It keeps the objects that were stored again meanwhile.

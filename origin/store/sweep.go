@@ -28,22 +28,30 @@ type Swept struct {
 }
 
 // Sweep gives tombstones to strays: objects that the database does not know. If they are implausibly many, it puts
-// deletion on hold instead. In a bucket without a mark nothing else vouches for the database, so one is too many.
+// deletion on hold instead. In a bucket without a mark, or in a gap, nothing else vouches for the database, so one is
+// too many.
 func (o *Objects) Sweep(ctx context.Context) (Swept, error) {
 	const op = "origin/store.Sweep"
 	began, h := time.Now(), o.History
 	if err := h.Sync(ctx); err != nil || !h.MayDelete() {
 		return Swept{}, fault.Wrap(op, err)
 	}
+	row, err := parseMarks(h.rows.Get(h.key))
+	if err != nil {
+		return Swept{}, fault.Wrap(op, err)
+	}
 	approved := h.hold.Load().released().Add(clockSlack) // an operator has given up what was there by then
 	var suspects []string
-	suspected := 0
+	suspected, unvouched := 0, false
 	s, err := o.survey(ctx, func(strays []objects.Object) error {
 		var names []string
 		for _, stray := range strays {
 			if stray.Modified.Before(approved) {
 				names = append(names, stray.Name)
-			} else if suspected++; suspected <= manyStrays {
+				continue
+			}
+			unvouched = unvouched || inGap(row.Gaps, stray.Modified)
+			if suspected++; suspected <= manyStrays {
 				suspects = append(suspects, stray.Name)
 			}
 		}
@@ -53,10 +61,14 @@ func (o *Objects) Sweep(ctx context.Context) (Swept, error) {
 		return s, fault.Wrap(op, err)
 	}
 	err = h.syncAnd(ctx, func(ctx context.Context) error {
-		if suspected > manyStrays || suspected > putsAtOnce && suspected*strayShare > s.Objects || suspected > 0 && h.unmarked {
+		if suspected > manyStrays || suspected > putsAtOnce && suspected*strayShare > s.Objects || suspected > 0 && h.unmarked || unvouched {
 			return h.suspend(ctx, fmt.Sprintf("the database does not know %d of the bucket's %d objects, so it may be an older copy", suspected, s.Objects))
 		}
-		if err := o.bury(suspects); err != nil || !h.unmarked {
+		err := o.bury(suspects)
+		if err == nil && len(row.Gaps) > 0 {
+			err = h.update(func(r *marksRow) { r.Gaps = nil })
+		}
+		if err != nil || !h.unmarked {
 			return err
 		}
 		h.sweptClean = true

@@ -48,7 +48,7 @@ func (a *Archiver) Import(ctx context.Context, r io.Reader, creator string, asNe
 // take imports an archive under the id as, or under the archive's own id if as is empty.
 func (a *Archiver) take(ctx context.Context, r io.Reader, creator string, as model.VideoID) (Imported, error) {
 	const op = "origin/transfer/archive.Import"
-	staging := "import-" + newID()
+	staging := store.ImportOwner + newID()
 	defer a.drop(ctx, staging)
 	in, err := a.blobs.ImportArchive(ctx, staging, r)
 	if err != nil {

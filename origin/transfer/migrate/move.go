@@ -43,6 +43,8 @@ type Origin struct {
 	ContentMover *store.Mover
 	ContentBytes func() (int64, error) // about, for the progress; nil if nothing has to be copied
 	Uploads      *upload.Server
+	// History is that of Content. It may be nil if the blocks are in a bucket already.
+	History *store.History
 	// Title returns the title of a video, for messages.
 	Title func(model.VideoID) string
 	// Commit makes the move final: after a restart, the origin is at the destination. All writers wait meanwhile.
@@ -95,6 +97,23 @@ func (o Origin) Size(ctx context.Context) (s Summary, err error) {
 	}
 	s.Videos, s.Uploads = len(ids), len(o.Uploads.List())
 	return s, err
+}
+
+// checkHistory fails if the database may be behind the content in the data folder. A hold would stay there, and the
+// destination would delete what it protects. The hold of a bucket stays in force.
+func (o Origin) checkHistory(ctx context.Context) error {
+	const op = "origin/transfer/migrate.checkHistory"
+	if o.ContentMover == nil {
+		return nil
+	}
+	if err := o.History.Sync(ctx); err != nil {
+		return fault.Wrap(op, err)
+	}
+	if hold := o.History.Held(); hold != nil {
+		return fault.New(op, fault.Conflict, "nothing has moved, because deletion is on hold: %s. Stop the origin, and go back to the newer database or run "+
+			"'streamgate storage release'. Then migrate again (docs/runbooks/older-database.md)", hold.Reason)
+	}
+	return nil
 }
 
 // Move moves an origin. After a failure, the origin is in use where it was.

@@ -79,8 +79,10 @@ func start(t *testing.T, database string) *origin {
 	must(t, err)
 	uploads, err := upload.New(upload.Config{Dir: filepath.Join(o.conf.Node.DataDir, "uploads"), MinFree: 1}, silent{}, upload.NewMetrics(prometheus.NewRegistry()))
 	must(t, err)
+	history, err := store.Local{Rows: o.rows, Blobs: blobs, Log: zap.NewNop()}.Open(t.Context())
+	must(t, err)
 	o.from = migrate.Origin{Databases: []migrate.Database{{DB: o.rows, Mover: rows}, {DB: o.events, Mover: events}}, Content: content, ContentMover: mover,
-		Uploads: uploads, Title: func(model.VideoID) string { return "Film" }}
+		History: history, Uploads: uploads, Title: func(model.VideoID) string { return "Film" }}
 
 	for i := range 5000 {
 		must(t, o.rows.Import([]kv.StoredRow{{Key: fmt.Appendf(nil, "catalog_videos\x00%04d", i), Value: []byte("video")}}))
@@ -145,6 +147,7 @@ func all(t *testing.T, db *kv.DB) map[string]string {
 func TestOriginMovesWhileItIsUsed(t *testing.T) {
 	o := start(t, pgtest.Start(t).Database(t))
 	want := all(t, o.rows)
+	delete(want, "database\x00marks of blobs") // they stay with the data folder
 	for k, v := range all(t, o.events) {
 		want[k] = v
 	}

@@ -116,6 +116,9 @@ func (s *Service) set(change func(*Status)) {
 
 // Run moves an origin to a target, and returns the destination. C is the configuration before the move.
 func Run(ctx context.Context, c conf.Config, to Target, from Origin, log *zap.Logger, report func(Progress)) (*Destination, Summary, error) {
+	if err := from.checkHistory(ctx); err != nil {
+		return nil, Summary{}, err
+	}
 	dest, err := prepare(ctx, c, to, log)
 	if err != nil {
 		return nil, Summary{}, err
@@ -167,6 +170,9 @@ func prepare(ctx context.Context, c conf.Config, to Target, log *zap.Logger) (*D
 
 // Check reports whether an origin could move to a target, and how much it has.
 func Check(ctx context.Context, c conf.Config, to Target, from Origin, log *zap.Logger) (sum Summary, err error) {
+	if err := from.checkHistory(ctx); err != nil {
+		return sum, err
+	}
 	dest, err := prepare(ctx, c, to, log)
 	if err != nil {
 		return sum, err
