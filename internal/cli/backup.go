@@ -81,6 +81,9 @@ type Restored struct {
 	Backup   Backup          `json:"backup"`
 	Config   string          `json:"config"`
 	Problems []BackupProblem `json:"problems"`
+	Hold     *DeletionHold   `json:"hold,omitempty"`
+	// BackupsOff says that backup.url was left out, because the node is a copy.
+	BackupsOff bool `json:"backups_off,omitempty"`
 }
 
 func backupCmd(d Deps, api *apiFlags) *cobra.Command {

@@ -84,6 +84,18 @@ The next backup sends missing objects again. For damaged ones use --remove-damag
 	return cmd
 }
 
+func (r Restored) text() string {
+	text := fmt.Sprintf("%s is restored as of %s: %d videos.\nStart it with: streamgate serve --config %s\n"+
+		"Members, keys, invitations, webhooks, videos and gates are as they were then: repeat later removals and changes (docs/runbooks/restore.md).\n", r.Backup.Node, r.Backup.Ended, r.Backup.Videos, r.Config)
+	if r.Hold != nil {
+		text += "Deletion is on hold, because the bucket may have newer content. It lasts until you run 'streamgate storage release' (docs/runbooks/older-database.md).\n"
+	}
+	if r.BackupsOff {
+		text += "This copy makes no backups. If it replaces the original, set backup.url in its configuration.\n"
+	}
+	return text
+}
+
 func backupRestoreCmd(d Deps, api *apiFlags) *cobra.Command {
 	var p locationFlags
 	var o RestoreOptions
@@ -113,8 +125,7 @@ PostgreSQL database and the bucket to restore into: docs/runbooks/restore.md has
 				err = printJSON(d.Out, r)
 			} else {
 				printProblems(d.Out, r.Problems, 0)
-				_, err = fmt.Fprintf(d.Out, "%s is restored as of %s: %d videos.\nStart it with: streamgate serve --config %s\n"+
-					"Members, keys, invitations, webhooks, videos and gates are as they were then: repeat later removals and changes (docs/runbooks/restore.md).\n", r.Backup.Node, r.Backup.Ended, r.Backup.Videos, r.Config)
+				_, err = fmt.Fprint(d.Out, r.text())
 			}
 			if err == nil && len(r.Problems) > 0 {
 				err = errIncomplete
@@ -124,7 +135,7 @@ PostgreSQL database and the bucket to restore into: docs/runbooks/restore.md has
 	p.register(cmd)
 	f := cmd.Flags()
 	f.StringVar(&o.Node, "node", "", "restore the node `NAME`, if there are backups of several")
-	f.StringVar(&o.DataDir, "data", "", "new `DIR` for all files (default: the service's directories)")
+	f.StringVar(&o.DataDir, "data", "", "restore a copy into the new `DIR`, without backups or the origin's bucket (default: the service's directories)")
 	f.BoolVar(&o.Embedded, "embedded", false, "keep everything in the data folder, even if the origin had PostgreSQL and a bucket")
 	f.BoolVar(&o.Partly, "partly", false, "leave out videos whose backup is damaged")
 	return cmd

@@ -39,18 +39,29 @@ type BucketSurvey struct {
 	Objects      int   `json:"objects"`
 	Unknown      int   `json:"unknown_objects"`
 	UnknownBytes int64 `json:"unknown_bytes"`
+	// Pending objects await deletion. They become due between FirstDue and LastDue, which are zero during a hold.
+	Pending  int       `json:"pending_objects"`
+	FirstDue time.Time `json:"first_due,omitzero"`
+	LastDue  time.Time `json:"last_due,omitzero"`
 }
 
 func (s StorageStatus) text() string {
 	lines := []string{"database: matches the content", "deletion: not on hold"}
 	if s.Behind {
-		lines[0] = "database: behind the content, so origins refuse it. Use the current one, or run 'streamgate storage adopt'"
+		lines[0] = "database: behind the content, which another copy of the database used last. Origins refuse this one until you run 'streamgate storage adopt'"
 	}
 	if s.Hold != nil {
 		lines[1] = fmt.Sprintf("deletion: on hold since %s: %s", s.Hold.Since.Format(time.RFC3339), s.Hold.Reason)
 	}
 	if b := s.Bucket; b != nil {
 		lines = append(lines, fmt.Sprintf("bucket:   %d objects, of which the database does not know %d (%s)", b.Objects, b.Unknown, amount(b.UnknownBytes)))
+		if b.Pending > 0 {
+			when := "at least a day after the hold ends"
+			if s.Hold == nil {
+				when = fmt.Sprintf("due from %s to %s", b.FirstDue.Format(time.RFC3339), b.LastDue.Format(time.RFC3339))
+			}
+			lines = append(lines, fmt.Sprintf("pending:  %d objects await deletion, %s", b.Pending, when))
+		}
 	}
 	return strings.Join(lines, "\n")
 }
@@ -84,7 +95,7 @@ must be stopped. docs/runbooks/older-database.md has the steps.`,
 		parent.AddCommand(cmd)
 	}
 	add(&cobra.Command{Use: "status", Short: "Show whether the database is behind, and what it does not know",
-		Long:    "Show whether the database is behind the content, whether deletion is on hold, and how many objects\nof the bucket the database does not know. The command lists the whole bucket, and changes nothing.",
+		Long:    "Show whether the database is behind the content, whether deletion is on hold, and how many objects\nof the bucket the database does not know or has queued for deletion. The command lists the whole\nbucket, and changes nothing.",
 		Example: "  streamgate storage status\n  streamgate storage status --config ./origin/streamgate.yaml --json"},
 		func(ctx context.Context, c conf.Config) (any, string, error) {
 			s, err := d.Storage.Status(ctx, c)
@@ -97,7 +108,7 @@ must be stopped. docs/runbooks/older-database.md has the steps.`,
 			adopted, err := d.Storage.Adopt(ctx, c)
 			text := "The database is not behind the content. Nothing was changed."
 			if adopted {
-				text = "Origins accept this database. Start them, and repeat the changes that it lacks.\nNo content is deleted until you run 'streamgate storage release'."
+				text = "Origins accept this database. Start them. If it is the older copy, repeat the changes that it lacks.\nNo content is deleted until you run 'streamgate storage release'."
 			}
 			return map[string]bool{"adopted": adopted}, text, err
 		})
@@ -108,7 +119,7 @@ must be stopped. docs/runbooks/older-database.md has the steps.`,
 			hold, err := d.Storage.Release(ctx, c)
 			text := "Deletion is not on hold. Nothing was changed."
 			if hold != nil {
-				text = "The hold has ended. Content that the database does not know will be deleted."
+				text = "The hold has ended. Content that the database does not know will be deleted: from a bucket after a day, from a data folder at the next start."
 			}
 			return map[string]bool{"released": hold != nil}, text, err
 		})

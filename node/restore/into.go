@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"os/user"
@@ -43,7 +42,7 @@ func (v Verbs) Restore(ctx context.Context, from conf.Backup, o cli.RestoreOptio
 	if err != nil {
 		return r, err
 	}
-	n := &node{ctx: ctx, environ: v.Environ, config: conf.SystemFile, embedded: o.Embedded, log: log}
+	n := &node{ctx: ctx, environ: v.Environ, config: conf.SystemFile, embedded: o.Embedded, from: from, log: log}
 	if o.DataDir != "" {
 		if n.dir, err = filepath.Abs(o.DataDir); err != nil {
 			return r, err
@@ -64,7 +63,8 @@ func (v Verbs) Restore(ctx context.Context, from conf.Backup, o cli.RestoreOptio
 		}
 		return r, err
 	}
-	r = cli.Restored{Backup: cli.Backup(s.Summary()), Config: n.config, Problems: problems(missing)}
+	r = cli.Restored{Backup: cli.Backup(s.Summary()), Config: n.config, Problems: problems(missing), BackupsOff: n.backupsOff,
+		Hold: statusOf(store.Status{Hold: n.data.history.Held()}).Hold}
 	r.Backup.Node = string(n.conf.Node.Name) // those of origins that share a database have no node
 	return r, nil
 }
@@ -75,6 +75,7 @@ type node struct {
 	dir      string          // for all files; empty for the places that they had
 	config   string          // file
 	embedded bool            // everything is in the data folder
+	from     conf.Backup     // with the files that the operator has passed
 	environ  []string
 	log      *zap.Logger
 
@@ -85,6 +86,10 @@ type node struct {
 	bucket objects.Store   // with the content; nil if it is in the data folder
 	files  []string        // and new folders, outside the data folder
 	theirs map[string]bool // settings of files that variables name
+	kept   []string        // files that existed
+
+	newBucket  bool // it had no content before
+	backupsOff bool // the original has backups, and this copy has none
 }
 
 // created lists what an unfinished restore leaves behind.
@@ -96,7 +101,7 @@ func (n *node) created() []string {
 	if n.conf.Origin.DatabaseFile != "" && n.data.db != nil {
 		out = append(out, "the tables of the PostgreSQL database")
 	}
-	if n.bucket != nil {
+	if n.bucket != nil && n.newBucket {
 		out = append(out, "the content of "+n.bucket.String())
 	}
 	return out
@@ -125,77 +130,6 @@ func empty(dir string) error {
 	return nil
 }
 
-// inMemory is a file that is read when it is closed.
-type inMemory struct {
-	*bytes.Buffer
-	done func() error
-}
-
-// Close implements io.Closer.
-func (m inMemory) Close() error { return m.done() }
-
-// file implements backup.Target. The configuration comes first.
-func (n *node) file(f backup.File) (io.WriteCloser, error) {
-	const op = "node/restore.file"
-	if f.Name == backup.ConfigFile {
-		return inMemory{&n.yaml, n.readConfig}, nil
-	}
-	if n.root == nil {
-		return nil, fault.New(op, fault.Corrupt, "the backup does not begin with a configuration, but with %q", f.Name)
-	}
-	if name, is := strings.CutPrefix(f.Name, backup.DataFiles); is {
-		if err := n.root.MkdirAll(filepath.Dir(name), 0o700); err != nil {
-			return nil, err
-		}
-		return n.root.OpenFile(name, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
-	}
-	if name, is := strings.CutPrefix(f.Name, backup.SecretFiles); is && filepath.Base(name) == name {
-		return n.create(filepath.Join(filepath.Dir(n.conf.Cluster.TLS.Cert), name))
-	}
-	setting := backup.Paths(&n.conf)[f.Setting]
-	if setting == nil {
-		return nil, fault.New(op, fault.Unsupported, "this release does not know the setting %q of a file: use the release that made the backup", f.Setting)
-	}
-	path := *setting
-	if path == "" || n.theirs[f.Setting] && exists(path) {
-		return inMemory{&bytes.Buffer{}, func() error { return nil }}, nil // the restored node does not need it
-	}
-	if n.dir != "" && !n.theirs[f.Setting] {
-		path = filepath.Join(n.dir, "secrets", filepath.Base(*setting))
-		if exists(path) { // files of the same name in different folders
-			path = filepath.Join(n.dir, "secrets", f.Setting)
-		}
-		before := *setting
-		for _, p := range backup.Paths(&n.conf) {
-			if *p == before {
-				*p = path
-			}
-		}
-	}
-	return n.create(path)
-}
-
-// create creates a file outside the data folder.
-func (n *node) create(path string) (io.WriteCloser, error) {
-	if dir := filepath.Dir(path); !exists(dir) {
-		if err := os.MkdirAll(dir, 0o700); err != nil {
-			return nil, err
-		}
-		n.files = append(n.files, dir)
-	}
-	f, err := os.OpenFile(path, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
-	if err != nil {
-		return nil, err
-	}
-	n.files = append(n.files, path)
-	return f, nil
-}
-
-func exists(path string) bool {
-	_, err := os.Stat(path)
-	return err == nil
-}
-
 // readConfig reads the configuration, applies the variables and creates the data folder.
 func (n *node) readConfig() (err error) {
 	n.conf = conf.Default()
@@ -219,6 +153,7 @@ func (n *node) readConfig() (err error) {
 		return fault.New("node/restore.readConfig", fault.Invalid, "--embedded and the variables for a database or a bucket contradict each other")
 	}
 	if n.dir != "" {
+		n.backupsOff = n.conf.Backup.URL != ""
 		n.conf.Node.DataDir, n.conf.Backup.URL = filepath.Join(n.dir, "data"), ""
 	}
 	if n.conf.Origin.DatabaseFile != "" { // say now what finish would say after the database is full
@@ -239,10 +174,8 @@ func (n *node) readConfig() (err error) {
 // database implements backup.Target.
 func (n *node) database(name string) (*kv.DB, error) {
 	if n.data.db == nil {
-		if at := n.conf.Origin.Content; n.dir != "" && at.URL != "" { // a copy needs a bucket of its own
-			if err := store.CheckUnused(n.ctx, store.Bucket{Content: at, Log: n.log}); err != nil {
-				return nil, err
-			}
+		if err := n.checkBucket(); err != nil {
+			return nil, err
 		}
 		d, err := openData(n.ctx, n.conf, n.log)
 		if err == nil && n.conf.Origin.DatabaseFile != "" {
@@ -260,6 +193,23 @@ func (n *node) database(name string) (*kv.DB, error) {
 		return n.data.events, nil
 	}
 	return nil, fault.New("node/restore.database", fault.Unsupported, "this release has no database %q: use the release that made the backup", name)
+}
+
+// checkBucket notes whether the bucket is in use. A copy needs one of its own, because the original may go on.
+func (n *node) checkBucket() error {
+	at := n.conf.Origin.Content
+	if at.URL == "" {
+		return nil
+	}
+	err := store.CheckUnused(n.ctx, store.Bucket{Content: at, Log: n.log})
+	if n.newBucket = err == nil; n.newBucket || n.dir == "" {
+		return nil
+	}
+	if fault.KindOf(err) != fault.Conflict {
+		return err
+	}
+	return fault.At("node/restore.checkBucket", fault.Conflict, "origin.content.url", "--data restores a copy, which cannot share the bucket of an origin. The bucket is unchanged: leave it as it is. "+
+		"To replace the origin, stop all origins and run the command without --data. To try the backup, set STREAMGATE_ORIGIN_CONTENT_URL to an empty bucket or prefix")
 }
 
 // isEmpty fails if a database has data.
@@ -355,6 +305,15 @@ func (n *node) handOver() error {
 	}
 	for _, path := range append(n.files, n.conf.Node.DataDir) {
 		if err := os.Lchown(path, uid, gid); err != nil {
+			return err
+		}
+	}
+	for _, path := range n.kept {
+		info, err := os.Stat(path)
+		if err == nil && info.Mode().Perm()&0o004 == 0 { // a public file, such as the system's CAs, keeps its owner
+			err = os.Chown(path, uid, -1)
+		}
+		if err != nil {
 			return err
 		}
 	}

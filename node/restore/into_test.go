@@ -140,8 +140,59 @@ func TestFilesThatVariablesNameAreKept(t *testing.T) {
 	if got, err := os.ReadFile(path); string(got) != "the master key" {
 		t.Errorf("the file has %q, %v", got, err)
 	}
-	if _, err := n.file(backup.File{Setting: "backup.key_file"}); err == nil || strings.Contains(strings.Join(n.created(), " "), c.Backup.KeyFile) {
-		t.Errorf("a file that exists: %v, to be deleted: %q", err, n.created())
+}
+
+func TestExistingFileIsKeptIfItIsIdenticalOrWasPassed(t *testing.T) {
+	path := file(t, "in place")
+	for _, c := range []struct {
+		setting, text string
+		from          conf.Backup
+		kept          bool
+	}{
+		{"origin.master_key_file", "in place", conf.Backup{}, true},
+		{"origin.master_key_file", "other", conf.Backup{KeyFile: path}, false},
+		{"backup.key_file", "other", conf.Backup{KeyFile: file(t, "in place")}, false},
+		{"backup.key_file", "other", conf.Backup{KeyFile: path}, true},
+		{"backup.ca_file", "other", conf.Backup{CAFile: path}, true},
+		{"backup.credentials_file", "other", conf.Backup{CredentialsFile: path}, true},
+		{"origin.content.credentials_file", "other", conf.Backup{CredentialsFile: path}, true},
+	} {
+		n := &node{from: c.from, root: &os.Root{}}
+		*backup.Paths(&n.conf)[c.setting] = path
+		w, err := n.file(backup.File{Setting: c.setting})
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, _ = w.Write([]byte(c.text))
+		err = w.Close()
+		if now, _ := os.ReadFile(path); (err == nil) != c.kept || (len(n.kept) == 1) != c.kept || string(now) != "in place" || len(n.files) > 0 {
+			t.Errorf("%+v: %v; the file has %q, to be deleted: %q", c, err, now, n.files)
+		}
+	}
+}
+
+func TestFailedRestoreNeverAdvisesDeletingABucketInUse(t *testing.T) {
+	c := emptyOrigin(t)
+	c.Origin.Content.URL = t.TempDir()
+	for _, wasEmpty := range []bool{true, false} {
+		db, err := kv.Open(kv.Config{CacheBytes: 1 << 20})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer db.Close()
+		if err := db.Bucket("database").Put([]byte("id"), []byte("mine")); err != nil {
+			t.Fatal(err)
+		}
+		n := &node{ctx: t.Context(), conf: c, log: zap.NewNop(), data: data{db: db, conf: c, log: zap.NewNop()}}
+		if err := n.checkBucket(); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := n.content(); err != nil {
+			t.Fatal(err)
+		}
+		if strings.Contains(strings.Join(n.created(), " "), "the content of") != wasEmpty || (n.data.history.Held() == nil) != wasEmpty {
+			t.Errorf("empty bucket %t: to be deleted: %q, hold %v", wasEmpty, n.created(), n.data.history.Held())
+		}
 	}
 }
 

@@ -31,7 +31,14 @@ func open(ctx context.Context, from conf.Backup, create bool) (*backup.Archive, 
 	return backup.OpenPlace(ctx, from, create, log)
 }
 
-func logger() (*zap.Logger, error) { return obs.NewLogger("console", "warn") }
+// logger returns a logger for the terminal, without stack traces.
+func logger() (*zap.Logger, error) {
+	log, err := obs.NewLogger("console", "warn")
+	if err != nil {
+		return nil, err
+	}
+	return log.WithOptions(zap.AddStacktrace(zap.DPanicLevel)), nil
+}
 
 // List implements cli.Backups.
 func (Verbs) List(ctx context.Context, from conf.Backup, node string) ([]cli.Backup, error) {

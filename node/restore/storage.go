@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
@@ -17,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/origin/transfer/migrate"
 )
@@ -37,7 +39,14 @@ func (Verbs) Status(ctx context.Context, c conf.Config) (out cli.StorageStatus, 
 			return err
 		}
 		swept, err := store.Survey(ctx, d.bucket())
-		out.Bucket = &cli.BucketSurvey{Objects: swept.Objects, Unknown: swept.Unreferenced, UnknownBytes: swept.Bytes}
+		if err != nil {
+			return err
+		}
+		pending, err := store.CountPending(ctx, d.bucket())
+		out.Bucket = &cli.BucketSurvey{Objects: swept.Objects, Unknown: swept.Unreferenced, UnknownBytes: swept.Bytes, Pending: pending.Objects}
+		if s.Hold == nil {
+			out.Bucket.FirstDue, out.Bucket.LastDue = pending.First, pending.Last
+		}
 		return err
 	})
 	return out, err
@@ -46,6 +55,9 @@ func (Verbs) Status(ctx context.Context, c conf.Config) (out cli.StorageStatus, 
 // Adopt implements cli.Storage.
 func (Verbs) Adopt(ctx context.Context, c conf.Config) (adopted bool, err error) {
 	err = withStorage(c, func(d *data) error {
+		if d.conf.Origin.DatabaseFile != "" && isRunning(ctx, d.conf) { // it may use another database, whose lease says nothing here
+			return fault.New("node/restore.Adopt", fault.Conflict, "an origin is running at %s (admin.addr): stop all origins first", d.conf.Admin.Addr)
+		}
 		if err := d.openRows(ctx, true); err != nil {
 			return err
 		}
@@ -65,6 +77,20 @@ func (Verbs) Adopt(ctx context.Context, c conf.Config) (adopted bool, err error)
 	return adopted, err
 }
 
+// isRunning reports whether the node of this machine answers.
+func isRunning(ctx context.Context, c conf.Config) bool {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+localAddress(c.Admin.Addr)+"/readyz", nil)
+	if err != nil {
+		return false
+	}
+	resp, err := (&http.Client{Timeout: 2 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}}).Do(req)
+	if err != nil {
+		return false
+	}
+	_ = resp.Body.Close() // any answer will do
+	return true
+}
+
 // Release implements cli.Storage.
 func (Verbs) Release(ctx context.Context, c conf.Config) (ended *cli.DeletionHold, err error) {
 	err = withStorage(c, func(d *data) (err error) {
@@ -72,7 +98,7 @@ func (Verbs) Release(ctx context.Context, c conf.Config) (ended *cli.DeletionHol
 		if d.conf.Origin.Content.URL != "" {
 			hold, err = store.ReleaseHold(ctx, d.bucket())
 		} else if err = d.openRows(ctx, false); err == nil {
-			hold, err = store.Local{Blobs: d.blobs}.ReleaseHold(ctx)
+			hold, err = store.Local{Rows: d.db, Blobs: d.blobs, Exists: catalog.Exists(d.db)}.ReleaseHold(ctx)
 		}
 		ended = statusOf(store.Status{Hold: hold}).Hold
 		return err

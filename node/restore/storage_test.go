@@ -1,6 +1,8 @@
 package restore
 
 import (
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -73,7 +75,30 @@ func TestCopyIsRefusedBeforeItFillsADatabase(t *testing.T) {
 	to := t.TempDir()
 	_, err := v.Restore(t.Context(), c.Backup, cli.RestoreOptions{DataDir: to}, quiet)
 	if _, missing := os.Stat(filepath.Join(to, "data", "db")); fault.KindOf(err) != fault.Conflict || missing == nil {
-		t.Errorf("%v; the database: %v", err, missing)
+		t.Fatalf("%v; the database: %v", err, missing)
+	}
+	if text := err.Error(); !strings.Contains(text, "without --data") || strings.Contains(text, "delete the") {
+		t.Errorf("the advice: %s", text)
+	}
+}
+
+func TestAdoptIsRefusedBesideARunningOrigin(t *testing.T) {
+	running := httptest.NewServer(http.NotFoundHandler())
+	defer running.Close()
+	c := emptyOrigin(t)
+	c.Admin.Addr, c.Origin.DatabaseFile = running.Listener.Addr().String(), filepath.Join(t.TempDir(), "missing")
+	if _, err := (Verbs{}).Adopt(t.Context(), c); err == nil || !strings.Contains(err.Error(), "an origin is running") {
+		t.Errorf("adopt: %v", err)
+	}
+}
+
+func TestCommandsLogNoStackTraces(t *testing.T) {
+	log, err := logger()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if stack := log.Check(zap.ErrorLevel, "failed").Stack; stack != "" {
+		t.Errorf("an error has the stack %s", stack)
 	}
 }
 
