@@ -33,3 +33,31 @@ func TestCancelUploadDeletesTheUnfinishedUploadOfAVideoOrItsReplacement(t *testi
 		}
 	}
 }
+
+func TestCancelledUploadStopsAndSaysSo(t *testing.T) {
+	file := saved(t, "film.mp4", "bytes")
+	for refused, want := range map[string]string{
+		http.MethodPatch: "film.mp4: the upload was cancelled: run the same command again to start over\n",
+		http.MethodHead:  "film.mp4: the upload was cancelled or replaced, or has expired: run the same command again to start over\n",
+	} {
+		created := 0
+		code, _, errs := call(t, func(w http.ResponseWriter, r *http.Request) {
+			switch {
+			case r.Method == http.MethodPost:
+				created++
+				w.Header().Set("Location", "/v1/uploads/a")
+			case r.Method == http.MethodPatch:
+				w.Header().Set("Content-Type", "application/problem+json")
+				w.WriteHeader(http.StatusGone)
+				_, _ = io.WriteString(w, `{"status":410,"detail":"the upload was cancelled"}`)
+			case r.Method == refused:
+				w.WriteHeader(http.StatusNotFound)
+			default:
+				w.Header().Set("Upload-Offset", "2")
+			}
+		}, "video", "upload", file, "--no-check")
+		if code != ExitFailed || created != 1 || !strings.Contains(errs, want) || strings.Contains(errs, "retrying") {
+			t.Errorf("%s refused: exit %d, %d uploads: %s", refused, code, created, errs)
+		}
+	}
+}

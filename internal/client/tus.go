@@ -83,6 +83,9 @@ func (c *Client) sendAll(ctx context.Context, location string, f io.ReaderAt, of
 			next, err := c.sendPiece(ctx, location, f, offset, size, w)
 			return next, retryable(err, fault.Conflict)
 		})
+		if err != nil && fault.KindOf(err) == fault.NotFound {
+			return offset, err // the origin has deleted the bytes, so their number is of no use
+		}
 		if err != nil {
 			return offset, fmt.Errorf("at byte %d of %d: %w", offset, size, err)
 		}
@@ -151,7 +154,7 @@ func (c *Client) sendPiece(ctx context.Context, location string, f io.ReaderAt, 
 		return offset, nil
 	}
 	if err := c.patch(ctx, location, io.NewSectionReader(f, offset, n), offset, size, w); err != nil {
-		if offset > known && ctx.Err() == nil {
+		if offset > known && ctx.Err() == nil && fault.KindOf(err) != fault.NotFound {
 			return offset, nil
 		}
 		return 0, err
@@ -169,6 +172,9 @@ func (c *Client) offset(ctx context.Context, location string) (n int64, until ti
 	req.Header.Set("Tus-Resumable", tusVersion)
 	resp, err := c.do(req)
 	if err != nil {
+		if fault.KindOf(err) == fault.NotFound { // the answer to HEAD has no body with a reason
+			err = fault.New("internal/client.offset", fault.NotFound, "the upload was cancelled or replaced, or has expired")
+		}
 		return 0, until, err
 	}
 	resp.Body.Close()

@@ -27,7 +27,7 @@ func (c *Client) sendRest(ctx context.Context, location string, f io.ReaderAt, o
 		got, text := c.received(ctx, location, got, size)
 		return got, fault.New(op, fault.Unavailable, "stopped; %s: run the same command again to send the rest", text)
 	case k == fault.NotFound:
-		return got, fault.New(op, k, "the origin has deleted this upload: run the same command again to start over (%w)", err)
+		return got, fault.New(op, k, "%w: run the same command again to start over", err)
 	case k == fault.Unavailable || k == fault.Internal || k == fault.TooMany || k == fault.Conflict:
 		got, text := c.received(ctx, location, got, size)
 		return got, fault.New(op, k, "interrupted; %s: run the same command again to send the rest (%w)", text, err)

@@ -56,6 +56,24 @@ func TestNewUploadEndsTheEarlierOneWhileItIsWritten(t *testing.T) {
 	}
 }
 
+func TestWriterOfAnUploadThatItsCreatorCancelsGets410(t *testing.T) {
+	ev := &events{}
+	s := start(t, upload.Config{}, ev)
+	up := s.create(10, to("v")...)
+	_, answer := s.stalled(up, 0, 10, "0123")
+	s.onDisk(up, 4)
+	if res := s.do("DELETE", up, ""); res.StatusCode != http.StatusNoContent {
+		t.Fatal(res.Status)
+	}
+	if got := status(t, answer); got != http.StatusGone {
+		t.Errorf("the writer got %d", got)
+	}
+	s.has()
+	if got := ev.all(); got[len(got)-1] != "terminated v" {
+		t.Errorf("events %q", got)
+	}
+}
+
 func TestNewUploadGetsTheSlotAndSpaceOfTheEarlierOne(t *testing.T) {
 	s := start(t, upload.Config{MaxUploads: 1, QuotaBytes: 100, Free: func() (int64, error) { return 100, nil }}, &events{})
 	s.create(100, to("v")...)

@@ -58,7 +58,7 @@ func errTooLong(size int64) error {
 }
 
 func errNoUpload() error {
-	return fault.New("origin/ingest/upload.find", fault.NotFound, "no such upload")
+	return fault.New("origin/ingest/upload.find", fault.NotFound, "no such upload: it may have been cancelled or replaced, or have expired")
 }
 
 func errComplete() error {

@@ -152,9 +152,19 @@ func (s *Server) delete(w http.ResponseWriter, r *http.Request, id string) error
 	return nil
 }
 
+// deleteOwn marks an unfinished upload before it stops the writer. A writer that only lost the lock would get 423, which
+// clients retry.
 func (s *Server) deleteOwn(r *http.Request, id string) error {
-	u, err := s.lockUpload(r, id, nil)
+	u, err := s.findOwn(r, id)
 	if err != nil {
+		return err
+	}
+	if !s.cfg.Now().After(s.expires(u)) {
+		if marked := s.mark(cancelled, func(o *upload) bool { return o == u && !u.complete() }); len(marked) > 0 {
+			return s.reap(r.Context(), marked...)
+		}
+	}
+	if u, err = s.lockUpload(r, id, nil); err != nil {
 		return err
 	}
 	defer u.lock.release()
