@@ -26,12 +26,17 @@ func eventsOf(old, now model.Video) []model.EventType {
 	}
 	add(old.ID == "", model.VideoCreated)
 	add(became(model.Uploaded), model.UploadCompleted)
-	add(isReady(now.State) && !isReady(old.State), model.VideoReady)
+	add(isReady(now.State) && !isReady(old.State) || gotNewFile(old, now), model.VideoReady)
 	add(became(model.Failed), model.VideoErrored)
 	add(old.ID != "" && !bytes.Equal(old.Gate, now.Gate), model.GateUpdated)
 	add(became(model.Published), model.VideoPublished)
 	add(old.State == model.Published && now.State != model.Published, model.VideoUnpublished)
 	return out
+}
+
+// gotNewFile reports whether the file of a video was replaced between two versions.
+func gotNewFile(old, now model.Video) bool {
+	return old.ID != "" && now.Replaced != nil && (old.Replaced == nil || !old.Replaced.At.Equal(now.Replaced.At))
 }
 
 // putEvents stores what happened to a video, in the transaction of its change.
@@ -41,6 +46,9 @@ func (c *Catalog) putEvents(t *kv.Txn, old, now model.Video) error {
 		if now.Reason != "" {
 			data["reason"] = now.Reason
 		}
+		if what == model.VideoReady && gotNewFile(old, now) {
+			data["replaced"] = true
+		}
 		if err := c.putEvent(t, now, what, now.UpdatedAt, data); err != nil {
 			return err
 		}
@@ -49,6 +57,9 @@ func (c *Catalog) putEvents(t *kv.Txn, old, now model.Video) error {
 }
 
 func (c *Catalog) putDeleted(t *kv.Txn, v model.Video) error {
+	if v.Replaces != nil {
+		return nil // it prepared a file for another video, which stays
+	}
 	v.Version++
 	return c.putEvent(t, v, model.VideoDeleted, c.cfg.Now().UTC().Round(0), map[string]any{"state": v.State})
 }

@@ -167,7 +167,9 @@ type EventData struct {
 	// viewing.ended: how long the session was open.
 	Seconds *float64 `protobuf:"fixed64,11,opt,name=seconds,proto3,oneof" json:"seconds,omitempty"`
 	// Other types: the video's state.
-	State         *string `protobuf:"bytes,12,opt,name=state,proto3,oneof" json:"state,omitempty"`
+	State *string `protobuf:"bytes,12,opt,name=state,proto3,oneof" json:"state,omitempty"`
+	// video.ready: true if a new file has replaced the video's earlier one.
+	Replaced      *bool `protobuf:"varint,13,opt,name=replaced,proto3,oneof" json:"replaced,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -284,6 +286,13 @@ func (x *EventData) GetState() string {
 		return *x.State
 	}
 	return ""
+}
+
+func (x *EventData) GetReplaced() bool {
+	if x != nil && x.Replaced != nil {
+		return *x.Replaced
+	}
+	return false
 }
 
 type ListEventsRequest struct {
@@ -642,7 +651,7 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"\a_walletB\t\n" +
 	"\a_regionB\a\n" +
 	"\x05_nodeB\a\n" +
-	"\x05_data\"\xda\x04\n" +
+	"\x05_data\"\x88\x05\n" +
 	"\tEventData\x12\x17\n" +
 	"\x04rule\x18\x01 \x01(\tH\x00R\x04rule\x88\x01\x01\x12\x1f\n" +
 	"\bsentence\x18\x02 \x01(\tH\x01R\bsentence\x88\x01\x01\x12\x1e\n" +
@@ -660,7 +669,8 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	" \x01(\tH\tR\x06reason\x88\x01\x01\x12\x1d\n" +
 	"\aseconds\x18\v \x01(\x01H\n" +
 	"R\aseconds\x88\x01\x01\x12\x19\n" +
-	"\x05state\x18\f \x01(\tH\vR\x05state\x88\x01\x01B\a\n" +
+	"\x05state\x18\f \x01(\tH\vR\x05state\x88\x01\x01\x12\x1f\n" +
+	"\breplaced\x18\r \x01(\bH\fR\breplaced\x88\x01\x01B\a\n" +
 	"\x05_ruleB\v\n" +
 	"\t_sentenceB\v\n" +
 	"\t_chain_idB\x0f\n" +
@@ -676,7 +686,8 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"\a_reasonB\n" +
 	"\n" +
 	"\b_secondsB\b\n" +
-	"\x06_state\"\x8a\x02\n" +
+	"\x06_stateB\v\n" +
+	"\t_replaced\"\x8a\x02\n" +
 	"\x11ListEventsRequest\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x14\n" +
 	"\x05video\x18\x02 \x01(\tR\x05video\x12\x16\n" +

@@ -325,7 +325,7 @@ func (x *EndGrantRequest) GetGrant() string {
 
 type RevokeGrantsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// member:ID or key:ID, also of one that was removed.
+	// member:ID or key:ID, also of one that was removed, or admin.
 	CreatedBy     string `protobuf:"bytes,1,opt,name=created_by,json=createdBy,proto3" json:"created_by,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
