@@ -33,8 +33,10 @@ func (s *Videos) Replace(ctx context.Context, id model.VideoID) (model.Video, er
 	switch {
 	case err != nil:
 		return v, fault.Wrap(op, err)
+	case v.Manifest == nil && (v.State == model.Created || v.State == model.Uploading || v.State == model.Failed):
+		return v, fault.New(op, fault.Conflict, "the video is %s and has no file to replace: upload one with the video's id as `video` in Upload-Metadata", v.State)
 	case v.Manifest == nil || v.Replaces != nil:
-		return v, fault.New(op, fault.Conflict, "the video is %s and has no file to replace: upload one to it", v.State)
+		return v, fault.New(op, fault.Conflict, "the video is %s: wait until its file is ready, then replace it", v.State)
 	}
 	if v.Replacement != "" {
 		if err := s.Delete(ctx, v.Replacement); err != nil && fault.KindOf(err) != fault.NotFound {

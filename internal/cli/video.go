@@ -17,7 +17,7 @@ func videoCmd(d Deps, api *apiFlags) *cobra.Command {
 		videoSummaryCmd(d, api, "show", "Show a video's state and details", "GET", "/v1/videos/%s"),
 		videoSummaryCmd(d, api, "publish", "Make a video available to viewers who pass its gate", "POST", "/v1/videos/%s:publish"),
 		videoSummaryCmd(d, api, "unpublish", "Take a video offline and end its sessions", "POST", "/v1/videos/%s:unpublish"),
-		videoSummaryCmd(d, api, "drop-previous", "Delete the files that were replaced, and end their sessions", "POST", "/v1/videos/%s:dropPrevious"),
+		videoDropPreviousCmd(d, api),
 		&cobra.Command{Use: "delete VIDEO", Short: "Delete a video and all its files", Example: "  streamgate video delete hd2k4...", Args: cobra.ExactArgs(1),
 			RunE: func(cmd *cobra.Command, args []string) error {
 				return withAPI(api, func(c *client.Client) error {

@@ -13,7 +13,7 @@ import (
 func videoCancelUploadCmd(d Deps, api *apiFlags) *cobra.Command {
 	return &cobra.Command{Use: "cancel-upload VIDEO", Short: "Cancel a video's unfinished upload", Args: cobra.ExactArgs(1),
 		Long: `Cancel the unfinished upload of a video or of its replacement file, whoever is sending it. This frees its
-slot and its disk space. The video stays, and accepts another upload.`,
+slot and its disk space. The video stays: give it a file with 'streamgate video replace'.`,
 		Example: "  streamgate video cancel-upload hd2k4...",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return withAPI(api, func(c *client.Client) error {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"time"
@@ -8,7 +9,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/client"
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/title"
+	"github.com/streamgate/streamgate/internal/model"
 )
 
 func videoReplaceCmd(d Deps, api *apiFlags) *cobra.Command {
@@ -16,20 +19,21 @@ func videoReplaceCmd(d Deps, api *apiFlags) *cobra.Command {
 		Use: "replace VIDEO FILE", Short: "Replace a video's file; its link and gate stay the same", Args: cobra.ExactArgs(2),
 		Long: `Upload a new file for a video. The old one stays until the new one is ready, and viewers
 who are watching it can finish, unless you run 'streamgate video drop-previous'. Chapters and
-captions stay if they fit the new file; 'streamgate video show' says which did not.`,
+captions stay if they fit the new file; 'streamgate video show' says which did not.
+A poster that you chose stays too, even if it is a frame of the old file.
+
+A video that has no file, or one that failed, gets FILE as its first. This ends its
+unfinished upload.`,
 		Example: "  streamgate video replace hd2k4... better.mp4",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return withAPI(api, func(c *client.Client) error {
-				var to struct {
-					Video    string            `json:"video"`
-					Metadata map[string]string `json:"metadata"`
-				}
-				if err := c.Call(cmd.Context(), http.MethodPost, client.Path("/v1/videos/%s:replace", args[0]), nil, &to); err != nil {
+				to, err := findUploadTarget(cmd.Context(), c, args[0])
+				if err != nil {
 					return err
 				}
 				to.Metadata["filename"] = title.FileName(args[1])
 				m := newMeter(d.Err)
-				_, err := c.Upload(cmd.Context(), args[1], to.Metadata, m.watch("sent", time.Minute).Moved)
+				_, err = c.Upload(cmd.Context(), args[1], to.Metadata, m.watch("sent", time.Minute).Moved)
 				m.end()
 				if err != nil {
 					return err
@@ -37,8 +41,55 @@ captions stay if they fit the new file; 'streamgate video show' says which did n
 				if api.json {
 					return printJSON(d.Out, map[string]string{"video": to.Video})
 				}
-				fmt.Fprintf(d.Err, "The new file replaces the old one when it is ready. Follow its progress: streamgate video progress %s\n", to.Video)
+				next := "The new file replaces the old one when it is ready."
+				if to.Video == args[0] {
+					next = "The video has its file."
+				}
+				fmt.Fprintf(d.Err, "%s Follow its progress: streamgate video progress %s\n", next, to.Video)
 				return nil
 			})
 		}}
+}
+
+// uploadTarget is the record that receives a file, and the metadata with which an upload names it.
+type uploadTarget struct {
+	Video    string            `json:"video"`
+	Metadata map[string]string `json:"metadata"`
+}
+
+// findUploadTarget starts a replacement. For a video without a usable file it returns the video itself.
+func findUploadTarget(ctx context.Context, c *client.Client, id string) (to uploadTarget, err error) {
+	err = c.Call(ctx, http.MethodPost, client.Path("/v1/videos/%s:replace", id), nil, &to)
+	if err == nil || fault.KindOf(err) != fault.Conflict {
+		return to, err
+	}
+	var v model.Video
+	if err := c.Call(ctx, http.MethodGet, client.Path("/v1/videos/%s", id), nil, &v); err != nil {
+		return to, err
+	}
+	if v.State != model.Created && v.State != model.Uploading && v.State != model.Failed {
+		return to, err
+	}
+	return uploadTarget{Video: id, Metadata: map[string]string{"video": id}}, nil
+}
+
+func videoDropPreviousCmd(d Deps, api *apiFlags) *cobra.Command {
+	cmd := videoSummaryCmd(d, api, "drop-previous", "Delete the files that were replaced, and end their sessions", "POST", "/v1/videos/%s:dropPrevious")
+	cmd.Long = `Delete the files that were replaced, and end their sessions. A poster that you chose stays,
+even if it is a frame of a deleted file: change it with 'streamgate video poster'.`
+	drop := cmd.RunE
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		var before model.Video
+		unread := withAPI(api, func(c *client.Client) error { // a key may lack videos:read
+			return c.Call(cmd.Context(), http.MethodGet, client.Path("/v1/videos/%s", args[0]), nil, &before)
+		})
+		if err := drop(cmd, args); err != nil {
+			return err
+		}
+		if unread == nil && len(before.Previous) == 0 {
+			fmt.Fprintf(d.Err, "Nothing to delete: video %s has no earlier file.\n", args[0])
+		}
+		return nil
+	}
+	return cmd
 }
