@@ -38,7 +38,10 @@ export async function upload(file: Source, o: Upload): Promise<string> {
       onAfterResponse(_, answer) {
         video = answer.getHeader('StreamGate-Video') || video;
       },
-      onUploadUrlAvailable: () => job.url && o.onStart?.(job.url),
+      onUploadUrlAvailable() {
+        job.options.endpoint = null; // otherwise tus creates another upload, and video, after this one was cancelled
+        if (job.url) o.onStart?.(job.url);
+      },
       onProgress: (sent, size) => o.onProgress?.(sent, size),
       onSuccess: () => done(video),
       onError: (e) => fail((e instanceof tus.DetailedError && problemOf(e.originalResponse)) || e),
@@ -58,6 +61,9 @@ export async function upload(file: Source, o: Upload): Promise<string> {
 }
 
 function problemOf(answer: { getStatus(): number; getBody(): string } | null): Problem | undefined {
+  if (answer && !answer.getBody() && [404, 410].includes(answer.getStatus())) { // the answer to HEAD has no body
+    return new Problem({ type: 'not-found', title: 'Not Found', status: answer.getStatus(), detail: 'the upload was cancelled or replaced, or has expired' });
+  }
   try {
     return answer ? new Problem(JSON.parse(answer.getBody()) as ProblemBody) : undefined;
   } catch {

@@ -22,12 +22,12 @@ export const onSignedOut = (then: () => void): void => {
 };
 
 /** Sends a request with a JSON body, or with a file, and returns the JSON of the answer. A cookie says who asks, or `token`. */
-export async function call<T>(method: string, path: string, body?: unknown, { signal, token }: { signal?: AbortSignal; token?: string } = {}): Promise<T> {
+export async function call<T>(method: string, path: string, body?: unknown, { signal, token, headers }: { signal?: AbortSignal; token?: string; headers?: Record<string, string> } = {}): Promise<T> {
   const file = body instanceof Blob;
   const late = AbortSignal.timeout(file ? 20 * within : within);
   const resp = await fetch(path, {
     method,
-    headers: { ...(token && { Authorization: `Bearer ${token}` }), ...(body !== undefined && !file && { 'Content-Type': 'application/json' }) },
+    headers: { ...headers, ...(token && { Authorization: `Bearer ${token}` }), ...(body !== undefined && !file && { 'Content-Type': 'application/json' }) },
     body: body === undefined ? null : file ? body : JSON.stringify(body),
     cache: 'no-store',
     signal: signal ? AbortSignal.any([signal, late]) : late,

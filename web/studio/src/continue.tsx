@@ -20,7 +20,7 @@ export function Continue({ video: v }: { video: Video }): JSX.Element {
     const resp = await fetch(url, { method: 'HEAD', headers: { 'Tus-Resumable': '1.0.0' } });
     const size = Number(resp.headers.get('Upload-Length'));
     if (resp.ok && size !== file.size) throw new Error(t('This is another file: {found} instead of {wanted}. Choose the one that you began with.', { found: bytes(file.size), wanted: bytes(size) }));
-    await send([file], resp.ok ? { video: v.id, url } : { video: v.id, metadata: { video: v.id } });
+    await send([file], { video: v.id, metadata: { video: v.id }, ...(resp.ok && { url }) });
   };
   return (
     <>

@@ -14,7 +14,7 @@ import { Row } from './row';
 import { inWork } from './status';
 import { Welcome } from './steps';
 import type { Series, Video } from './types';
-import { send, useUploads } from './uploads';
+import { running, send, useUploads } from './uploads';
 import { useAct, useLoad } from './use';
 import { useMay } from './who';
 
@@ -42,9 +42,9 @@ export function Library({ series, children }: { series?: Series; children?: Comp
   const page = useLoad<Page>(`/v1/videos?page_size=${size}${filter}`, busy ? 2_000 : 15_000);
   const activity = useLoad<Activity>(useMay('sessions:read') ? '/v1/activity' : null, 15_000).data;
   const videos = page.data?.videos;
-  const known = uploads.filter((u) => u.video).length;
+  const known = uploads.filter((u) => u.video).map((u) => `${u.video} ${running(u)}`).join();
   useEffect(() => {
-    if (known > 0) page.reload(); // a new upload has made a new video
+    if (known) page.reload(); // an upload has made a new video, or has ended
   }, [known, page.reload]);
   useEffect(() => setBusy(videos?.some(inWork) ?? false), [videos]);
   if (page.error && !videos) return <Failed error={page.error} again={page.reload} />;

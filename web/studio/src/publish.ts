@@ -22,6 +22,15 @@ export async function remove(id: string): Promise<void> {
   });
 }
 
+/** Cancels the unfinished upload of a video, from this tab or from anywhere else. The video stays. */
+export async function cancelUpload(v: Video): Promise<void> {
+  await cancel(v.id);
+  if (!v.upload) return;
+  await call('DELETE', `/v1/uploads/${v.upload}`, undefined, { headers: { 'Tus-Resumable': '1.0.0' } }).catch((e: unknown) => {
+    if (!absent(e)) throw e;
+  });
+}
+
 /** The code that shows a video on another page. */
 export function embedCode(v: Video): string {
   const edge = v.watch_url ? new URL(v.watch_url).origin : '';

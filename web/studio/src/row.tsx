@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { clock } from '../../player/src/clock';
 import { Fault } from './bits';
+import { CancelUpload } from './cancelupload';
 import { Continue } from './continue';
 import { Sentence } from './gate/sentence';
 import { number } from './format';
@@ -58,6 +59,7 @@ export function Row({ video: v, sending, reload, now, pick }: Props): JSX.Elemen
       <div>
         <h2><a href={to('video', v.id)}>{v.title}</a></h2>
         <p class="may">{v.gate ? <Sentence gate={v.gate} /> : t('Nobody may watch yet')}</p>
+        <CancelUpload video={v} done={reload} />
         {pick && <label class="pick-row"><input type="checkbox" checked={pick.picked} onChange={(e) => pick.set(e.currentTarget.checked)} /><span class="unseen">{t('Choose {title}', { title: v.title })}</span></label>}
       </div>
       <Says status={status}>{next()}</Says>

@@ -24,16 +24,22 @@ const preparing: Video['state'][] = ['uploaded', 'probed', 'transcoding'];
 /** Whether the video will soon have another state by itself. */
 export const inWork = (v: Video): boolean => preparing.includes(v.state) || (waiting.includes(v.state) && !!v.upload);
 
+/** Whether the page of a video must poll it: a file can arrive at any time. */
+export const changing = (v: Video): boolean => v.state === 'created' || inWork(v);
+
 /** Whether viewers can watch once the video is published. */
 export const prepared = (v: Video): boolean => v.state === 'packaged' || v.state === 'published';
 
 /** How far the origin is with preparing a video. There is nothing to ask while this tab uploads it. */
 export function useProgress(v: Video | undefined, sending?: ActiveUpload): Progress | undefined {
-  return useLoad<Progress>(v && inWork(v) && (!sending || sending.state === 'done') ? `/v1/videos/${v.id}/progress` : null, 1_500).data;
+  return useLoad<Progress>(v && inWork(v) && (!sending || sending.state === 'done' || sending.state === 'cancelled') ? `/v1/videos/${v.id}/progress` : null, 1_500).data;
 }
 
 /** Says how far a video is. `sending` is its upload in this tab. */
 export function statusOf(v: Video, p?: Progress, sending?: ActiveUpload): Status {
+  if (sending?.state === 'cancelled') {
+    return waiting.includes(v.state) ? { sign: 'cut', title: t('Upload cancelled'), note: sending.reason, wants: 'file' } : statusOf(v, p); // another file has arrived
+  }
   if (sending && sending.state !== 'done') return sendingStatus(sending);
   if (waiting.includes(v.state) && !sending) {
     return v.upload

@@ -3,6 +3,8 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { absent } from './api';
 import { EmptyState, Copy, Failed, Fault, Ring, type RingState } from './bits';
+import { CancelUpload } from './cancelupload';
+import { Continue } from './continue';
 import { Choose, DropAnywhere } from './files';
 import { bytes } from './format';
 import { ChooseWho } from './gate/choose';
@@ -11,10 +13,11 @@ import { GivePasses } from './gate/newpass';
 import { t } from './lang';
 import { publish, setGate } from './publish';
 import { go, to } from './route';
-import { inWork, prepared, type Status, statusOf, useProgress } from './status';
+import { changing, prepared, type Status, statusOf, useProgress } from './status';
 import { type Gate, type Video, videoPath } from './types';
-import { send, useUploads } from './uploads';
+import { running, send, useUploads } from './uploads';
 import { useAct, useLoad } from './use';
+import { OldFileWarning } from './video/replace';
 
 function Step({ n, title, children, sign = '', done, later }: { n: number; title: string; children?: ComponentChildren; sign?: RingState; done?: number; later?: boolean }): JSX.Element {
   return (
@@ -58,7 +61,7 @@ export function Steps({ id }: { id: string }): JSX.Element {
   const progress = useProgress(v, sending);
   const act = useAct();
   useEffect(() => {
-    if (v) setBusy(inWork(v) || (!!v.gate && v.publish && v.state !== 'published'));
+    if (v) setBusy(changing(v) || (!!v.gate && v.publish && v.state !== 'published'));
   }, [v]);
   if (video.error && !v) return absent(video.error) ? <EmptyState sign="no" title={t('There is no video here')} buttons={<a class="button main" href={to('videos')}>{t('All videos')}</a>} /> : <Failed error={video.error} again={video.reload} />;
   if (!v) return <div aria-busy="true" />;
@@ -67,14 +70,17 @@ export function Steps({ id }: { id: string }): JSX.Element {
     await setGate(id, gate);
     video.set(await publish(id));
   });
-  if (v.gate && v.publish) return <Ready video={v} gate={v.gate} status={status} />;
+  const fileButtons = <>{status.wants === 'file' && <div class="up1"><Continue video={v} /></div>}<CancelUpload video={v} done={video.reload} /></>;
+  if (v.gate && v.publish) return <Ready video={v} gate={v.gate} status={status}>{fileButtons}</Ready>;
   return (
     <div class="first">
-      <div class="head"><div><h1>{t('Who may watch?')}</h1>{!prepared(v) && v.state !== 'failed' && <p>{sending && sending.state !== 'done' ? t('Your video goes on uploading meanwhile.') : t('Your video is being prepared meanwhile.')}</p>}</div></div>
+      <div class="head"><div><h1>{t('Who may watch?')}</h1>{!prepared(v) && status.wants !== 'file' && <p>{sending && running(sending) ? t('Your video goes on uploading meanwhile.') : t('Your video is being prepared meanwhile.')}</p>}</div></div>
       <Step n={1} title={v.title} sign={status.sign === 'idle' ? 'in' : status.sign} {...(status.done !== undefined && { done: status.done })}>
         <p class="soft" role="status">{status.title}{status.note && !status.wants && `. ${status.note}`}</p>
+        {fileButtons}
       </Step>
       <Step n={2} title={t('Say who may watch')}>
+        <OldFileWarning video={v} />
         <ChooseWho busy={act.busy} chosen={choose} />
         <Fault error={act.error} />
       </Step>
@@ -84,7 +90,7 @@ export function Steps({ id }: { id: string }): JSX.Element {
 }
 
 /** The end: the link to take along. */
-function Ready({ video: v, gate, status }: { video: Video; gate: Gate; status: Status }): JSX.Element {
+function Ready({ video: v, gate, status, children }: { video: Video; gate: Gate; status: Status; children: ComponentChildren }): JSX.Element {
   const open = gate.public === true;
   const [arrived, setArrived] = useState(0);
   const count = useCount(open ? undefined : gate, arrived);
@@ -94,7 +100,8 @@ function Ready({ video: v, gate, status }: { video: Video; gate: Gate; status: S
     <div class="first">
       <div class="head"><div><h1>{t('Your link is ready')}</h1><p>{who}</p></div></div>
       {v.watch_url ? <Copy main text={v.watch_url} label={t('Copy the link')} of={v.title} /> : <p class="soft">{t('There will be a link as soon as a region plays your videos.')}</p>}
-      {v.state !== 'published' && <p class="up2" role="status"><Ring is={status.sign} {...(status.done !== undefined && { done: status.done })} /> {v.state === 'failed' ? `${status.title}. ${status.note}` : live ? t('It opens already, and the rest follows. {status}.', { status: status.title }) : t('You can send it now. It opens as soon as the first seconds are prepared. {status}.', { status: status.title })}</p>}
+      {v.state !== 'published' && <p class="up2" role="status"><Ring is={status.sign} {...(status.done !== undefined && { done: status.done })} /> {status.wants === 'file' ? `${status.title}. ${status.note}` : live ? t('It opens already, and the rest follows. {status}.', { status: status.title }) : t('You can send it now. It opens as soon as the first seconds are prepared. {status}.', { status: status.title })}</p>}
+      {children}
       {!open && <GivePasses gate={gate} arrived={setArrived} />}
       <div class="up2 buttons">
         {live && v.watch_url && <a class="button" href={v.watch_url} target="_blank" rel="noreferrer">{t('See it as a stranger does')}</a>}

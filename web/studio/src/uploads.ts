@@ -10,7 +10,7 @@ export interface ActiveUpload {
   name: string;
   size: number;
   sent: number;
-  state: 'waiting' | 'sending' | 'interrupted' | 'done' | 'failed';
+  state: 'waiting' | 'sending' | 'interrupted' | 'done' | 'failed' | 'cancelled';
   /** The video that the file becomes, empty until the origin has answered. */
   video: string;
   /** What is left, in seconds. */
@@ -24,6 +24,9 @@ interface Job extends ActiveUpload {
   began: number; // when and where this attempt began, to know the speed
   from: number;
 }
+
+/** Whether the file is still being sent, or waits for that. */
+export const running = (u: ActiveUpload): boolean => u.state === 'waiting' || u.state === 'sending' || u.state === 'interrupted';
 
 const atOnce = 3;
 const again = 5_000; // ms until an interrupted upload is tried again
@@ -72,8 +75,10 @@ export function send(files: Iterable<File>, into: UploadTarget = {}): Promise<st
 }
 
 function add(file: File, into: UploadTarget): Promise<string> {
-  const same = jobs.find((j) => j.file.name === file.name && j.size === file.size && j.file.lastModified === file.lastModified && j.state !== 'done' && j.state !== 'failed');
+  const same = jobs.find((j) => j.file.name === file.name && j.size === file.size && j.file.lastModified === file.lastModified && running(j));
   if (same?.video) return Promise.resolve(same.video);
+  const ended = jobs.findIndex((j) => j.video === into.video && !running(j)); // pages show a video's first job
+  if (ended >= 0) jobs.splice(ended, 1);
   return new Promise((known, failed) => {
     const job: Job = { file, name: file.name, size: file.size, sent: 0, state: 'waiting', video: into.video ?? '', left: 0, reason: '', began: 0, from: 0, upload: undefined as never };
     job.upload = new Upload(file, options(job, into, known, failed));
@@ -90,6 +95,9 @@ function options(job: Job, into: UploadTarget, known: (video: string) => void, f
     metadata: { filename: job.name, ...into.metadata },
     retryDelays: [0, 1_000, 3_000, 5_000],
     removeFingerprintOnSuccess: true,
+    onUploadUrlAvailable() {
+      job.upload.options.endpoint = null; // otherwise tus creates another upload, and video, when it cannot resume this one
+    },
     onAfterResponse(_, res) {
       const video = res.getHeader('StreamGate-Video');
       if (!video || job.video) return;
@@ -112,9 +120,10 @@ function options(job: Job, into: UploadTarget, known: (video: string) => void, f
     onError(e) {
       const status = e instanceof DetailedError ? (e.originalResponse?.getStatus() ?? 0) : 0;
       if (status >= 400 && status < 500 && status !== 409 && status !== 423 && status !== 429) {
-        job.reason = refusal(e as DetailedError);
+        const gone = !!job.upload.url && (status === 404 || status === 410);
+        job.reason = refusal(e as DetailedError) ?? (gone ? t('The upload was cancelled or replaced, or has expired.') : t('The studio did not take this file.'));
         failed(new Error(job.reason));
-        end(job, 'failed');
+        end(job, gone ? 'cancelled' : 'failed');
         return;
       }
       job.state = 'interrupted';
@@ -125,16 +134,16 @@ function options(job: Job, into: UploadTarget, known: (video: string) => void, f
   };
 }
 
-/** The origin's reason, which is problem+json. */
-function refusal(e: DetailedError): string {
+/** The origin's reason, which is problem+json. The answer to HEAD has none. */
+function refusal(e: DetailedError): string | undefined {
   try {
     return words(new Error((JSON.parse(e.originalResponse?.getBody() ?? '') as { detail: string }).detail));
   } catch {
-    return t('The studio did not take this file.');
+    return undefined;
   }
 }
 
-function end(job: Job, state: 'done' | 'failed'): void {
+function end(job: Job, state: 'done' | 'failed' | 'cancelled'): void {
   job.state = state;
   tell();
   next();
@@ -177,5 +186,5 @@ export async function cancel(video: string): Promise<void> {
 
 // Leaving the page interrupts uploads, so the browser asks first.
 addEventListener('beforeunload', (e) => {
-  if (jobs.some((j) => j.state !== 'done' && j.state !== 'failed')) e.preventDefault();
+  if (jobs.some(running)) e.preventDefault();
 });

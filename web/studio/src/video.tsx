@@ -3,13 +3,14 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { absent } from './api';
 import { EmptyState, Skeleton, Failed, Fault, Ring } from './bits';
+import { CancelUpload } from './cancelupload';
 import { Continue } from './continue';
 import { time } from './format';
 import { GatePage } from './gate/page';
 import { t } from './lang';
 import { setGate } from './publish';
 import { to } from './route';
-import { inWork, prepared, statusOf, useProgress } from './status';
+import { changing, prepared, statusOf, useProgress } from './status';
 import { type Video, videoPath } from './types';
 import { useUploads } from './uploads';
 import { useAct, useLoad } from './use';
@@ -20,6 +21,7 @@ import { TheFile } from './video/file';
 import { PosterChoice } from './video/posterchoice';
 import { Preview } from './video/preview';
 import { Publishing } from './video/publishing';
+import { OldFileWarning } from './video/replace';
 import type { SectionProps } from './video/section';
 import { Share } from './video/share';
 import { About } from './video/about';
@@ -32,7 +34,7 @@ export function VideoPage({ id, part }: { id: string; part: string }): JSX.Eleme
   const video = useLoad<Video>(videoPath(id), busy ? 2_000 : 0);
   const v = video.data;
   useEffect(() => {
-    if (v) setBusy(inWork(v) || (v.publish && v.state === 'packaged' && !!v.gate));
+    if (v) setBusy(changing(v) || (v.publish && v.state === 'packaged' && !!v.gate));
   }, [v]);
   useEffect(() => {
     if (v) document.title = `${v.title} · StreamGate`;
@@ -45,7 +47,7 @@ export function VideoPage({ id, part }: { id: string; part: string }): JSX.Eleme
     return <EmptyState sign="no" title={t('There is no video here')} buttons={<a class="button main" href={to('videos')}>{t('All videos')}</a>}>{t('It was deleted, or the link is not complete.')}</EmptyState>;
   }
   if (!v) return <Skeleton rows={3} />;
-  if (part === 'gate') return <GatePage of={v.title} back={to('video', id)} gate={v.gate} store={(gate) => setGate(id, gate).then(video.reload)} />;
+  if (part === 'gate') return <GatePage of={v.title} back={to('video', id)} gate={v.gate} warning={<OldFileWarning video={v} />} store={(gate) => setGate(id, gate).then(video.reload)} />;
   return <Page video={v} set={video.set} reload={video.reload} />;
 }
 
@@ -74,7 +76,7 @@ function Page({ video: v, set, reload }: { video: Video; set: (v: Video) => void
       </div>
       <Fault error={act.error} />
       <div class="two video">
-        {prepared(v) ? <Preview {...part} /> : <Preparing video={v} />}
+        {prepared(v) ? <Preview {...part} /> : <Preparing video={v} reload={reload} />}
         <aside class="side stack">
           {may && <Publishing {...part} />}
           <WhoMayWatch {...part} />
@@ -94,7 +96,7 @@ function Page({ video: v, set, reload }: { video: Video; set: (v: Video) => void
 }
 
 /** Stands where the picture will be. */
-function Preparing({ video: v }: { video: Video }): JSX.Element {
+function Preparing({ video: v, reload }: { video: Video; reload: () => void }): JSX.Element {
   const sending = useUploads().find((u) => u.video === v.id);
   const s = statusOf(v, useProgress(v, sending), sending);
   return (
@@ -107,6 +109,7 @@ function Preparing({ video: v }: { video: Video }): JSX.Element {
           {s.wants === 'file' && <div class="buttons"><Continue video={v} /></div>}
         </div>
       </div>
+      <CancelUpload video={v} done={reload} />
     </section>
   );
 }

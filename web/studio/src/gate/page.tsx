@@ -14,14 +14,15 @@ import { FindPass } from './find';
 import { People } from './people';
 import { type Condition, condition, read, type Rules, write } from './rules';
 
-/** Edits who may watch a video, or all videos of a series. `of` is its title, and `back` its page. */
-export function GatePage({ of, back, gate: stored, store }: { of: string; back: string; gate: Gate | undefined; store: (gate: Gate) => Promise<unknown> }): JSX.Element {
+/** Edits who may watch a video, or all videos of a series. `of` is its title, and `back` its page. `warning` is shown above the rule. */
+export function GatePage({ of, back, gate: stored, warning, store }: { of: string; back: string; gate: Gate | undefined; warning?: JSX.Element; store: (gate: Gate) => Promise<unknown> }): JSX.Element {
   const act = useAct();
   const save = (gate: Gate): Promise<boolean> => act.run(() => store(gate));
   const rules = stored && read(stored);
   return (
     <>
       <p class="trail alone"><a href={to('videos')}>{t('Videos')}</a> / <a href={back}>{of}</a></p>
+      {warning}
       {!stored ? (
         <div class="first">
           <div class="head"><div><h1>{t('Who may watch?')}</h1></div></div>

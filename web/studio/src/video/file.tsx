@@ -14,7 +14,7 @@ import { Replace } from './replace';
 
 export function TheFile(part: SectionProps): JSX.Element {
   const { video: v, save } = part;
-  const sending = useUploads().find((u) => u.video === v.id && u.state !== 'done');
+  const sending = useUploads().find((u) => u.video === v.id && u.state === 'failed');
   const facts = [duration(v) > 0 && clock(duration(v)), v.source && `${v.source.width} × ${v.source.height}`, v.source && bytes(v.source.size_bytes)].filter(Boolean).join(', ');
   const end = (): void => void save(async () => {
     await remove(v.id);

@@ -29,8 +29,19 @@ function Earlier({ video: v, save }: SectionProps): JSX.Element | null {
   return (
     <>
       <p class="note up2">{t('The old file is kept until {when}, only for viewers who had started it.', { when: moment(until) })}</p>
-      <p class="up1"><ConfirmButton label={t('Delete the old file now')} question={t('Delete the old file for good? Its viewers switch to the new one.')} yes={t('Delete it')} does={drop} /></p>
+      <p class="up1"><ConfirmButton label={t('Delete the old file now')} question={t('Delete the old file for good? Its viewers switch to the new one. A poster that you took from it stays until you choose another.')} yes={t('Delete it')} does={drop} /></p>
     </>
+  );
+}
+
+/** Warns that a gate applies to the old file while the new one is not ready. */
+export function OldFileWarning({ video: v }: { video: Video }): JSX.Element | null {
+  const next = useLoad<Video>(v.replacement ? videoPath(v.replacement) : null, 2_000);
+  if (!next.data || absent(next.error)) return null; // the record is deleted when the file is ready or given up
+  return (
+    <Notice bad sign="cut" title={t('The new file is not ready yet')}>
+      {t('What you save here applies to the old file at once. If you open the video to more people, they can watch the old file.')}
+    </Notice>
   );
 }
 
@@ -59,7 +70,7 @@ function NextFile({ video: v, save, busy }: SectionProps): JSX.Element {
       <>
         {v.replaced && <p class="note up1">{t('New since {when}.', { when: moment(v.replaced.at) })} {v.replaced.notes?.map(sentence).join(' ')}</p>}
         <p class="up2"><Choose chosen={([f]) => f && !busy && void save(() => replace(v.id, f))}>{t('Replace the file')}</Choose></p>
-        <p class="note up1">{t('The link, the rule and the title stay. Whoever is watching can finish the old file.')}</p>
+        <p class="note up1">{t('The link, the rule, the title and a poster that you chose stay, even one from the old file. Whoever is watching can finish the old file.')}</p>
       </>
     );
   }
