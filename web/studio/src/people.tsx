@@ -3,10 +3,10 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { short } from '../../player/src/short';
 import { call } from './api';
-import { Skeleton, Copy, Failed, Fault, ConfirmButton } from './bits';
+import { Skeleton, Copy, Failed, Fault, Confirm, ConfirmButton } from './bits';
 import { relative } from './format';
 import { t } from './lang';
-import { CreatedBy, LinksAndSessions, type Maker } from './people/grants';
+import { CreatedBy, LinksAndSessions, type Maker, useCreators } from './people/grants';
 import { type Key, Keys } from './people/keys';
 import { type Hook, Messages } from './people/messages';
 import type { Me } from './types';
@@ -29,6 +29,8 @@ interface Invitation {
   expires_at: string;
 }
 
+type Section = 'people' | 'keys' | 'webhooks';
+
 const roles = ['owner', 'editor', 'analyst', 'operator'];
 
 /** A role, and what one may do with it. */
@@ -46,6 +48,11 @@ function roleName(role: string): string {
   return role;
 }
 
+function roleQuestion(name: string, role: string): string {
+  if (role === 'owner') return t('Make {name} an owner? Owners can do everything, including removing you.', { name });
+  return t('Change the role of {name} to “{role}”? Any of their invitations and links that this role cannot create end for good. Their keys and webhooks keep working.', { name, role: roleName(role) });
+}
+
 /** The page "People". */
 export function People({ me }: { me: Me }): JSX.Element {
   const members = useLoad<{ members: Member[] }>('/v1/members');
@@ -54,8 +61,16 @@ export function People({ me }: { me: Me }): JSX.Element {
   const hooks = useLoad<{ webhooks: Hook[] }>('/v1/webhooks');
   const [version, setVersion] = useState(0);
   const [maker, setMaker] = useState<Maker>(); // whose grants are shown
+  const [section, setSection] = useState<Section>('people'); // and where
   const may = useMay('people:write');
   const act = useAct();
+  const [role, setRole] = useState<{ of: string; to: string }>(); // chosen, but not confirmed yet
+  const show = (at: Section) => (of: Maker): void => {
+    setMaker(of);
+    setSection(at);
+  };
+  const keyCreator = useCreators('key', keys.data, show('keys'));
+  const hookCreator = useCreators('webhook', hooks.data, show('webhooks'));
   if (members.error && !members.data) return <Failed error={members.error} again={members.reload} />;
   // A removal or demotion can change every list of the page.
   const changed = (): void => {
@@ -64,12 +79,11 @@ export function People({ me }: { me: Me }): JSX.Element {
   };
   const change = (method: string, path: string, body?: unknown, of?: Maker): void => void act.run(async () => {
     await call(method, path, body);
-    if (of) setMaker(of);
+    if (of) show('people')(of);
   }).then(changed);
   const makerOf = (m: Member): Maker => ({ actor: `member:${m.id}`, name: m.name || short(m.wallet) });
-  const makers = [{ actor: 'admin', name: t('the admin token') }, ...(members.data?.members.map(makerOf) ?? []), ...(keys.data?.keys.map((k) => ({ actor: `key:${k.id}`, name: k.name })) ?? []), ...(maker ? [maker] : [])];
-  const shared = { may, version, changed, nameOf: (actor: string) => makers.find((m) => m.actor === actor)?.name };
-  const created = (kind: string): JSX.Element | undefined => (maker?.actor.startsWith(kind) ? <CreatedBy key={maker.actor} maker={maker} close={() => setMaker(undefined)} {...shared} /> : undefined);
+  const shared = { may, version, changed };
+  const created = (at: Section): JSX.Element | undefined => (maker && at === section ? <CreatedBy key={maker.actor} maker={maker} close={() => setMaker(undefined)} {...shared} /> : undefined);
   return (
     <>
       <div class="head"><div><h1>{t('People and programs')}</h1><p>{t('Who may do what in this studio. Viewers are not here: their pass is their key.')}</p></div></div>
@@ -78,16 +92,17 @@ export function People({ me }: { me: Me }): JSX.Element {
         <div>
           {may && <Invite invited={invitations.reload} />}
           <Fault error={act.error} />
-          {created('member:')}
+          {created('people')}
           {!members.data ? <Skeleton rows={2} /> : (
             <div class="sheet">
               {members.data.members.map((m) => (
                 <article class="entry" key={m.id}>
-                  <div><h3>{m.name || short(m.wallet)} {m.id === me.id && <span class="soft">{t('(you)')}</span>}</h3><p class="note"><span class="mono">{short(m.wallet)}</span>{m.last_seen_at && `, ${t('last here {when}', { when: relative(m.last_seen_at) })}`}</p><button type="button" class="plain flush" onClick={() => setMaker(makerOf(m))}>{t('Show what they created')}</button></div>
+                  <div><h3>{m.name || short(m.wallet)} {m.id === me.id && <span class="soft">{t('(you)')}</span>}</h3><p class="note"><span class="mono">{short(m.wallet)}</span>{m.last_seen_at && `, ${t('last here {when}', { when: relative(m.last_seen_at) })}`}</p><button type="button" class="plain flush" onClick={() => show('people')(makerOf(m))}>{t('Show what they created')}</button></div>
                   {may && m.id !== me.id
-                    ? <select aria-label={t('Role of {name}', { name: m.name || short(m.wallet) })} value={m.role} onChange={(e) => change('PATCH', `/v1/members/${m.id}`, { role: e.currentTarget.value }, e.currentTarget.value === 'owner' ? undefined : makerOf(m))}>{roles.map((r) => <option key={r} value={r}>{roleName(r)}</option>)}</select>
+                    ? <select aria-label={t('Role of {name}', { name: m.name || short(m.wallet) })} value={role?.of === m.id ? role.to : m.role} onChange={(e) => setRole({ of: m.id, to: e.currentTarget.value })}>{roles.map((r) => <option key={r} value={r}>{roleName(r)}</option>)}</select>
                     : <p>{roleName(m.role)}</p>}
-                  {may && m.id !== me.id && <ConfirmButton class="plain" label={t('Remove')} question={t('Remove {name}? They are signed out at once, and their invitations and links end.', { name: m.name || short(m.wallet) })} yes={t('Remove')} does={() => change('DELETE', `/v1/members/${m.id}`, undefined, makerOf(m))} />}
+                  {may && m.id !== me.id && <ConfirmButton class="plain" label={t('Remove')} question={t('Remove {name}? They lose access at once, and their invitations and links end. Their keys and webhooks keep working until you revoke them.', { name: m.name || short(m.wallet) })} yes={t('Remove')} does={() => change('DELETE', `/v1/members/${m.id}`, undefined, makerOf(m))} />}
+                  {role?.of === m.id && role.to !== m.role && <Confirm question={roleQuestion(makerOf(m).name, role.to)} yes={t('Change role')} close={() => setRole(undefined)} does={() => change('PATCH', `/v1/members/${m.id}`, { role: role.to }, role.to === 'owner' ? undefined : makerOf(m))} />}
                 </article>
               ))}
               {invitations.data?.invitations.map((i) => (
@@ -102,8 +117,8 @@ export function People({ me }: { me: Me }): JSX.Element {
           )}
         </div>
       </section>
-      <Keys may={may} keys={keys} ended={(key) => { setMaker(key); changed(); }}>{created('key:')}</Keys>
-      <Messages may={may} hooks={hooks} />
+      <Keys may={may} keys={keys} creator={keyCreator} ended={(key) => { show('keys')(key); changed(); }}>{created('keys')}</Keys>
+      <Messages may={may} hooks={hooks} creator={hookCreator}>{created('webhooks')}</Messages>
       <LinksAndSessions {...shared} />
     </>
   );

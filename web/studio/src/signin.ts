@@ -23,6 +23,9 @@ export async function byToken(token: string): Promise<void> {
   await byLink(decodeURIComponent(new URL(url).hash.replace('#login=', '')));
 }
 
+/** Fails if the invitation does not work. */
+export const checkInvitation = (invitation: string): Promise<void> => call('POST', '/v1/login/invitation', { invitation });
+
 /** Signs in with a wallet; an invitation makes its owner a member. */
 export async function byWallet(wallet: Wallet, invitation?: string): Promise<void> {
   const address = await wallet.address();

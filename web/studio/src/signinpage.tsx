@@ -8,7 +8,7 @@ import { Problem } from './api';
 import { Ring } from './bits';
 import { words } from './errors';
 import { t } from './lang';
-import { byToken, byWallet, wallets } from './signin';
+import { byToken, byWallet, checkInvitation, wallets } from './signin';
 import { useAct } from './use';
 
 /** Why signing in with a wallet failed, in words. */
@@ -20,11 +20,21 @@ function why(e: unknown): string {
   return words(e);
 }
 
+const hasEnded = (e: unknown): boolean => e instanceof Problem && e.field === '/invitation';
+
 /** Offers the ways to sign in. `problem` says why a link did not work. */
 export function SignInPage({ invitation, problem, entered }: { invitation?: string | undefined; problem?: string | undefined; entered: () => void }): JSX.Element {
   const [all, setAll] = useState<Wallet[]>([]);
   const [token, setToken] = useState('');
+  const [state, setState] = useState<'checking' | 'open' | 'ended'>(invitation ? 'checking' : 'open');
   const act = useAct();
+  useEffect(() => {
+    // Signing in reports any other error.
+    if (invitation) checkInvitation(invitation).then(() => setState('open'), (e) => setState(hasEnded(e) ? 'ended' : 'open'));
+  }, [invitation]);
+  useEffect(() => {
+    if (hasEnded(act.error)) setState('ended');
+  }, [act.error]);
   useEffect(() => {
     const off = new AbortController();
     wallets(setAll, off.signal);
@@ -33,17 +43,20 @@ export function SignInPage({ invitation, problem, entered }: { invitation?: stri
   const enter = async (how: () => Promise<void>): Promise<void> => {
     if (await act.run(how)) entered();
   };
+  if (state === 'checking') return <main id="main" aria-busy="true" />;
+  const ended = state === 'ended';
   return (
     <main class="signin" id="main">
       <p class="brand"><Ring is="" class="mark" />StreamGate</p>
       <section class="panel">
-        <h1>{invitation ? t('You are invited to this studio') : t('Sign in to your studio')}</h1>
+        <h1>{ended ? t('This invitation has ended') : invitation ? t('You are invited to this studio') : t('Sign in to your studio')}</h1>
+        {ended && <p class="up1" role="alert">{t('It has expired, or was used or revoked. Ask an owner for a new one. If you are already a member, sign in below.')}</p>}
         <p class="soft up1">{all.length > 0 ? t('Choose a wallet and sign a message. It costs nothing and moves nothing.') : t('Open this page in a browser that has your wallet.')}</p>
         {problem && !act.error && <p class="stop up1" role="alert">{problem}</p>}
-        {act.error !== undefined && <p class="stop up1" role="alert">{why(act.error)}</p>}
+        {act.error !== undefined && !hasEnded(act.error) && <p class="stop up1" role="alert">{why(act.error)}</p>}
         <div class="enter up2">
           {all.map((w, i) => (
-            <button type="button" key={w.id} class={i === 0 ? 'main' : ''} disabled={act.busy} onClick={() => void enter(() => byWallet(w, invitation))}>
+            <button type="button" key={w.id} class={i === 0 ? 'main' : ''} disabled={act.busy} onClick={() => void enter(() => byWallet(w, ended ? undefined : invitation))}>
               {w.icon && <img src={w.icon} alt="" width="24" height="24" />}
               {w.name}{w.account && ` (${short(w.account)})`}
             </button>

@@ -1,7 +1,7 @@
 // What members and keys have created, and what remains of it after they lose access.
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { call } from '../api';
+import { absent, call } from '../api';
 import { ConfirmButton, Fault } from '../bits';
 import { relative } from '../format';
 import { t } from '../lang';
@@ -12,6 +12,8 @@ interface Grant {
   id: string;
   name?: string;
   created_by?: string;
+  creator_name?: string;
+  creator_status?: 'ended' | 'restricted';
   expires_at?: string;
 }
 
@@ -61,13 +63,38 @@ const temporary = 'login_link,node_invitation,preview,studio_session,upload_link
 const revocable = (g: Grant): boolean => g.kind !== 'member' && g.kind !== 'node';
 
 /** Loads grants, again whenever `version` changes. */
-function useGrants(query: string, version: number): { page: Page | undefined; error: unknown } {
-  const { data, error, reload } = useLoad<Page>(`/v1/grants?page_size=200&${query}`);
+function useGrants(query: string, version: unknown, size = 200): { page: Page | undefined; error: unknown } {
+  const { data, error, reload } = useLoad<Page>(`/v1/grants?page_size=${size}&${query}`);
   const [first] = useState(version);
   useEffect(() => {
     if (version !== first) reload();
   }, [version, first, reload]);
-  return { page: data, error };
+  // The origin forgets those who left long ago, once their last grant has ended.
+  return absent(error) ? { page: { grants: [] }, error: undefined } : { page: data, error };
+}
+
+const creatorName = (g: Grant): string => (g.created_by === 'admin' ? t('the admin token') : g.creator_name || (g.created_by ?? ''));
+
+function Creator({ of: g }: { of: Grant }): JSX.Element | null {
+  if (!g.created_by) return null;
+  const name = creatorName(g);
+  if (g.creator_status === 'restricted') return <p class="note stop">{t('Created by {name}, a restricted key', { name })}</p>;
+  if (g.creator_status !== 'ended') return <p class="note">{t('Created by {name}', { name })}</p>;
+  return <p class="note stop">{g.created_by.startsWith('key:') ? t('Created by {name}, a key that has ended', { name }) : t('Created by {name}, who was removed', { name })}</p>;
+}
+
+/** Returns a function that shows who created a key or webhook of `list`. `show` opens what remains of a creator who has left. */
+export function useCreators(kind: 'key' | 'webhook', list: unknown, show: (maker: Maker) => void): (id: string) => JSX.Element | undefined {
+  const { page } = useGrants(`kind=${kind}`, list);
+  return (id) => {
+    const g = page?.grants.find((each) => each.id === id);
+    return g && (
+      <>
+        <Creator of={g} />
+        {g.creator_status === 'ended' && <p><button type="button" class="plain flush" onClick={() => show({ actor: g.created_by ?? '', name: creatorName(g) })}>{t('Show what they created')}</button></p>}
+      </>
+    );
+  };
 }
 
 interface Shared {
@@ -75,11 +102,9 @@ interface Shared {
   /** Grows with each change on the page. */
   version: number;
   changed: () => void;
-  /** The name of a member or key, if the page knows it. */
-  nameOf: (actor: string) => string | undefined;
 }
 
-function Rows({ page, may, changed, nameOf }: Shared & { page: Page }): JSX.Element {
+function Rows({ page, may, changed }: Shared & { page: Page }): JSX.Element {
   const act = useAct();
   const revoke = (g: Grant): void => void act.run(() => call('DELETE', `/v1/grants/${g.kind}/${encodeURIComponent(g.id)}`)).then(changed);
   return (
@@ -90,7 +115,7 @@ function Rows({ page, may, changed, nameOf }: Shared & { page: Page }): JSX.Elem
           <article class="entry" key={`${g.kind} ${g.id}`}>
             <div>
               <h3>{kindName(g.kind)}{(g.kind === 'node' || g.name) && <span class="soft"> {g.kind === 'node' ? g.id : g.name}</span>}</h3>
-              {g.created_by && <p class="note">{t('Created by {name}', { name: nameOf(g.created_by) ?? g.created_by })}</p>}
+              <Creator of={g} />
             </div>
             <p>{g.expires_at && t('Expires {when}', { when: relative(g.expires_at) })}</p>
             {may && revocable(g) && <ConfirmButton class="plain" label={t('Revoke')} question={t('Revoke it? It stops working at once.')} yes={t('Revoke')} does={() => revoke(g)} />}
@@ -105,17 +130,23 @@ function Rows({ page, may, changed, nameOf }: Shared & { page: Page }): JSX.Elem
 /** What still works of the things that a member or key created, with one step to revoke it. */
 export function CreatedBy({ maker, close, ...shared }: Shared & { maker: Maker; close: () => void }): JSX.Element {
   const { page, error } = useGrants(`kind=invitation,key,member,node,viewer_session,webhook,${temporary}&created_by=${encodeURIComponent(maker.actor)}`, shared.version);
+  // Linked wallets can be many, so they are only mentioned.
+  const links = useGrants(`kind=viewer_link&created_by=${encodeURIComponent(maker.actor)}`, shared.version, 1);
+  const linked = links.page?.grants.length;
+  const question = page?.grants.every(revocable) ? t('Revoke everything in this list?') : t('Revoke all but members and nodes?');
+  const inUse = page?.grants.some((g) => g.kind === 'key' || g.kind === 'webhook');
   const act = useAct();
   const revokeAll = (): void => void act.run(() => call('POST', '/v1/grants:revoke', { created_by: maker.actor })).then(shared.changed);
   return (
     <div class="panel lower stack" role="status">
-      <b>{page?.grants.length === 0 ? t('Nothing that {name} created still gives access.', { name: maker.name }) : t('Created by {name} and still working', { name: maker.name })}</b>
+      <b>{page?.grants.length === 0 && linked === 0 ? t('Nothing that {name} created still gives access.', { name: maker.name }) : t('Created by {name} and still working', { name: maker.name })}</b>
       {page && page.grants.length > 0 && <Rows page={page} {...shared} />}
+      {Boolean(linked) && <p>{t('Wallets that viewers linked on your site stay linked, because the viewers signed for them. This command lists them:')} <code>streamgate grant list --kind viewer_link --created-by {maker.actor}</code></p>}
       <div class="buttons">
-        {shared.may && page?.grants.some(revocable) && <ConfirmButton label={t('Revoke all')} question={t('Revoke all but members and nodes? Programs that use these keys or webhooks stop working.')} yes={t('Revoke all')} does={revokeAll} />}
+        {shared.may && page?.grants.some(revocable) && <ConfirmButton label={t('Revoke all')} question={inUse ? `${question} ${t('Programs that use these keys or webhooks stop working.')}` : question} yes={t('Revoke all')} does={revokeAll} />}
         <button type="button" class="plain" onClick={close}>{t('Close')}</button>
       </div>
-      <Fault error={act.error ?? error} />
+      <Fault error={act.error ?? error ?? links.error} />
     </div>
   );
 }

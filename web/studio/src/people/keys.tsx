@@ -52,7 +52,7 @@ function can(scope: string): string {
 
 const lives: [string, () => string][] = [['720h', () => t('a month')], ['4320h', () => t('half a year')], ['8760h', () => t('a year')], ['', () => t('until you end it')]];
 
-export function Keys({ may, keys, ended, children }: { may: boolean; keys: Loaded<{ keys: Key[] }>; ended: (key: Maker) => void; children?: ComponentChildren }): JSX.Element {
+export function Keys({ may, keys, creator, ended, children }: { may: boolean; keys: Loaded<{ keys: Key[] }>; creator: (id: string) => ComponentChildren; ended: (key: Maker) => void; children?: ComponentChildren }): JSX.Element {
   const [making, setMaking] = useState(false);
   const [made, setMade] = useState<Key>();
   const act = useAct();
@@ -81,7 +81,7 @@ export function Keys({ may, keys, ended, children }: { may: boolean; keys: Loade
           <div class="sheet">
             {all.map((k) => (
               <article class="entry" key={k.id}>
-                <div><h3>{k.name}{k.test && <span class="soft"> ({t('for tests')})</span>}</h3><p>{t('May {what}', { what: list(k.scopes.map(can)) })}{k.site && ` (${k.site})`}</p><p class="note">{k.last_used_at ? t('Used {when}', { when: relative(k.last_used_at) }) : t('Never used')}</p>{k.restricted && <p class="note">{t('Restricted: whoever created it lost access, so it cannot let others in.')}</p>}</div>
+                <div><h3>{k.name}{k.test && <span class="soft"> ({t('for tests')})</span>}</h3><p>{t('May {what}', { what: list(k.scopes.map(can)) })}{k.site && ` (${k.site})`}</p><p class="note">{k.last_used_at ? t('Used {when}', { when: relative(k.last_used_at) }) : t('Never used')}</p>{creator(k.id)}{k.restricted && <p class="note">{t('Restricted, because its creator was removed, demoted or revoked. It keeps working, but cannot invite anybody or create keys or webhooks. End it if its holder should not have this access.')}</p>}</div>
                 <p>{k.expires_at ? t('Ends {day}', { day: day(k.expires_at) }) : t('Has no end')}</p>
                 {may && <ConfirmButton label={t('End it now')} question={t('End “{name}”? Programs that use it stop working.', { name: k.name })} yes={t('End it')} does={() => end(k)} />}
               </article>

@@ -1,5 +1,5 @@
 // Messages that the studio sends to the creator's own site when something happens.
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { call } from '../api';
 import { Copy, Fault, Ring, ConfirmButton } from '../bits';
@@ -39,7 +39,7 @@ const choices: [string, string[], () => string][] = [
 
 const about = (h: Hook): string => choices.find(([, types]) => types.toSorted().join() === (h.types ?? []).toSorted().join())?.[2]() ?? (h.types ?? []).join(', ');
 
-export function Messages({ may, hooks }: { may: boolean; hooks: Loaded<{ webhooks: Hook[] }> }): JSX.Element {
+export function Messages({ may, hooks, creator, children }: { may: boolean; hooks: Loaded<{ webhooks: Hook[] }>; creator: (id: string) => ComponentChildren; children?: ComponentChildren }): JSX.Element {
   const [adding, setAdding] = useState(false);
   const [made, setMade] = useState<Hook>();
   const all = hooks.data?.webhooks ?? [];
@@ -53,7 +53,8 @@ export function Messages({ may, hooks }: { may: boolean; hooks: Loaded<{ webhook
       <div>
         {adding && <Add done={(h) => { setAdding(false); if (h) setMade(h); hooks.reload(); }} />}
         {made?.secret && <div class="notice lower" role="status"><div><b>{t('The secret for {url}', { url: made.url })}</b><p>{t('Your site checks with it that a message is from this studio. It is shown this once.')}</p><Copy main text={made.secret} of={made.url} /></div></div>}
-        {all.length === 0 ? <p class="soft">{hooks.data && t('Your site gets no messages.')}</p> : <div class="sheet">{all.map((h) => <Row key={h.id} hook={h} may={may} reload={hooks.reload} rotated={setMade} />)}</div>}
+        {children}
+        {all.length === 0 ? <p class="soft">{hooks.data && t('Your site gets no messages.')}</p> : <div class="sheet">{all.map((h) => <Row key={h.id} hook={h} creator={creator(h.id)} may={may} reload={hooks.reload} rotated={setMade} />)}</div>}
         <Fault error={hooks.error} />
       </div>
     </section>
@@ -85,7 +86,7 @@ function Outcome({ of: d }: { of: Delivery }): JSX.Element {
   return <span class="stop"><Ring is="cut" /> {why} {d.next_at && t('Next try at {time}.', { time: time(d.next_at) })}</span>;
 }
 
-function Row({ hook: h, may, reload, rotated }: { hook: Hook; may: boolean; reload: () => void; rotated: (hook: Hook) => void }): JSX.Element {
+function Row({ hook: h, creator, may, reload, rotated }: { hook: Hook; creator: ComponentChildren; may: boolean; reload: () => void; rotated: (hook: Hook) => void }): JSX.Element {
   const path = `/v1/webhooks/${h.id}`;
   const sent = useLoad<{ deliveries: Delivery[] }>(`${path}/deliveries?page_size=5`, 10_000);
   const act = useAct();
@@ -98,6 +99,7 @@ function Row({ hook: h, may, reload, rotated }: { hook: Hook; may: boolean; relo
       <div>
         <h3 class="mono">{h.url.replace(/^https:\/\//, '')}</h3>
         <p>{about(h)}</p>
+        {creator}
         {!h.enabled && <p class="stop">{t('Switched off.')} {h.reason}</p>}
         {h.previous_secret_expires_at && <p class="note">{t('The previous secret expires {when}.', { when: relative(h.previous_secret_expires_at) })}</p>}
         {may && <ConfirmButton class="plain flush" label={t('Replace secret')} question={t('Replace the secret? The current one keeps working for a day.')} yes={t('Replace secret')} does={rotate} />}

@@ -1,0 +1,84 @@
+import { type ComponentChild, h, render } from 'preact';
+import { act } from 'preact/test-utils';
+import { afterEach, expect, it, vi } from 'vitest';
+import { eventually } from '../../player/test/eventually';
+import { Erase } from '../src/live/erase';
+import { People } from '../src/people';
+import { SignInPage } from '../src/signinpage';
+import type { Me } from '../src/types';
+import { Who } from '../src/who';
+
+const me: Me = { kind: 'member', id: 'me', scopes: ['people:read', 'people:write'] };
+const page = document.body;
+
+/** Renders against a fake origin, and returns the list of changes that it receives. */
+function open(what: ComponentChild, answer: (url: URL) => unknown): string[] {
+  const changes: string[] = [];
+  vi.stubGlobal('fetch', async (path: string, { method, body }: RequestInit) => {
+    if (method !== 'GET') changes.push(`${method} ${path} ${body}`);
+    const out = answer(new URL(path, 'https://origin.example'));
+    return out instanceof Response ? out : Response.json(out);
+  });
+  void act(() => render(h(Who.Provider, { value: me }, what), page));
+  return changes;
+}
+
+const shows = (text: string): Promise<unknown> => eventually(() => expect(page.textContent).toContain(text));
+const click = (label: string): Promise<void> => act(() => [...page.querySelectorAll('button')].find((b) => b.textContent === label)?.click());
+const enter = (selector: string, value: string, event: string): Promise<void> => act(() => {
+  const field = page.querySelector(selector) as HTMLInputElement;
+  field.value = value;
+  field.dispatchEvent(new Event(event, { bubbles: true }));
+});
+const empty = { members: [], invitations: [], keys: [], webhooks: [], deliveries: [], grants: [] };
+
+afterEach(() => {
+  render(null, page);
+  vi.unstubAllGlobals();
+});
+
+it('a role changes only after a confirmation', async () => {
+  const changes = open(h(People, { me }), () => ({ ...empty, members: [{ id: 'leo', name: 'Leo', wallet: '0x00', role: 'owner' }] }));
+  await shows('Leo');
+  await enter('.entry select', 'editor', 'change');
+  await shows('end for good');
+  await click('Leave it');
+  expect([changes, page.querySelector<HTMLSelectElement>('.entry select')?.value]).toEqual([[], 'owner']);
+  await enter('.entry select', 'editor', 'change');
+  await click('Change role');
+  expect(changes).toEqual(['PATCH /v1/members/leo {"role":"editor"}']);
+});
+
+it('a webhook shows that its creator has left, and linked wallets are not left out', async () => {
+  let grants = [{ kind: 'webhook', id: 'w', created_by: 'member:leo', creator_name: 'Leo', creator_status: 'ended' }];
+  open(h(People, { me }), (url) => {
+    if (url.pathname === '/v1/grants:revoke') grants = [];
+    const kinds = url.searchParams.get('kind')?.split(',') ?? [];
+    return { ...empty, webhooks: grants.map(({ id }) => ({ id, url: 'https://leo.example', enabled: true })), grants: [...grants, { kind: 'viewer_link', id: 'l' }].filter((g) => kinds.includes(g.kind)) };
+  });
+  await shows('Created by Leo, who was removed');
+  await click('Show what they created');
+  await shows('Revoke all');
+  await click('Revoke all');
+  await shows('Revoke everything in this list?');
+  await click('Revoke all');
+  await eventually(() => expect(page.textContent).not.toContain('Revoke all'));
+  await shows('stay linked');
+  expect(page.textContent).not.toContain('Nothing that Leo created');
+});
+
+it.each([[403, 'This invitation has ended'], [503, 'You are invited']])('an invitation is checked before signing: %i', async (status, title) => {
+  open(h(SignInPage, { invitation: 'code', entered: () => undefined }), () => Response.json(status === 403 ? { field: '/invitation' } : {}, { status }));
+  await shows(title);
+});
+
+it('erasing asks for the full address, and says where the wallet stays', async () => {
+  open(h(Erase, { erased: () => undefined }), () => ({}));
+  await click('Erase a viewer’s data');
+  await enter('input', '0xf39f…2266', 'input');
+  await shows('Enter the full address');
+  await enter('input', `0x${'a'.repeat(40)}`, 'input');
+  await click('Erase');
+  await click('Erase');
+  await shows('Allow lists keep it');
+});
