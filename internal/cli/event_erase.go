@@ -19,7 +19,7 @@ func eventEraseCmd(d Deps, api *apiFlags) *cobra.Command {
 		Long: `Delete a wallet's events, remove it from the audit log, and end its links to accounts at sites.
 This cannot be undone. It needs the scope people:write. If the cluster has
 independent origins, run it against each of them.`,
-		Example: "  streamgate event erase 0xf39F...2266",
+		Example: "  streamgate event erase 0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return withAPI(api, func(c *client.Client) (err error) {
 				var done struct {
@@ -40,6 +40,7 @@ independent origins, run it against each of them.`,
 				if api.json {
 					return printJSON(d.Out, done)
 				}
+				fmt.Fprintln(d.Err, "Allow lists keep the wallet until you edit their gates, and running sessions until they end.")
 				_, err = fmt.Fprintf(d.Out, "events deleted: %d, audit lines changed: %d, links ended: %d\n", done.Events, done.AuditLines, done.ViewerLinks)
 				return err
 			})

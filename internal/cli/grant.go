@@ -11,7 +11,9 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-func grantColumns() []string { return []string{"kind", "id", "name", "created_by", "expires_at"} }
+func grantColumns() []string {
+	return []string{"kind", "id", "name", "video", "created_by", "expires_at"}
+}
 
 func grantCmd(d Deps, api *apiFlags) *cobra.Command {
 	parent := &cobra.Command{Use: "grant", Short: "List and revoke everything that gives access: links, sessions, keys, webhooks and more",
@@ -132,6 +134,7 @@ func removeMakerCmd(d Deps, api *apiFlags, cmd *cobra.Command, kind string) *cob
 			if api.json {
 				return printJSON(d.Out, out)
 			}
+			fmt.Fprintf(d.Err, "Removed %s.\n", printable(actor))
 			if err := out.print(d); err != nil {
 				return err
 			}

@@ -66,20 +66,27 @@ func webhookTestCmd(d Deps, api *apiFlags) *cobra.Command {
 }
 
 func webhookRotateCmd(d Deps, api *apiFlags) *cobra.Command {
-	return &cobra.Command{Use: "rotate-secret WEBHOOK", Short: "Replace the secret of a webhook; both secrets sign for a day", Args: cobra.ExactArgs(1),
-		Example: "  streamgate webhook rotate-secret 02k4…",
+	var expire bool
+	cmd := &cobra.Command{Use: "rotate-secret WEBHOOK", Short: "Replace the secret of a webhook; both secrets sign for a day", Args: cobra.ExactArgs(1),
+		Example: "  streamgate webhook rotate-secret 02k4…\n  streamgate webhook rotate-secret 02k4… --expire-previous   # after a leak",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return withAPI(api, func(c *client.Client) error {
 				var hook map[string]any
-				if err := c.Call(cmd.Context(), "POST", client.Path("/v1/webhooks/%s:rotateSecret", args[0]), nil, &hook); err != nil {
+				if err := c.Call(cmd.Context(), "POST", client.Path("/v1/webhooks/%s:rotateSecret", args[0]), map[string]bool{"expire_previous": expire}, &hook); err != nil {
 					return err
 				}
 				if api.json {
 					return printJSON(d.Out, hook)
 				}
-				fmt.Fprintf(d.Err, "Give your server this secret before %s, when the old one stops signing. It is not shown again:\n", cell(hook["previous_secret_expires_at"]))
+				if until := hook["previous_secret_expires_at"]; until != nil {
+					fmt.Fprintf(d.Err, "Give your server this secret before %s, when the old one stops signing. It is not shown again:\n", cell(until))
+				} else {
+					fmt.Fprintln(d.Err, "The earlier secrets have stopped signing. Replace them on your server with this one. It is not shown again:")
+				}
 				_, err := fmt.Fprintln(d.Out, cell(hook["secret"]))
 				return err
 			})
 		}}
+	cmd.Flags().BoolVar(&expire, "expire-previous", false, "stop signing with all earlier secrets at once")
+	return cmd
 }

@@ -115,6 +115,18 @@ func (a *Accounts) stillMay(by Caller, n Need) error {
 	return nil
 }
 
+// Actor returns the entry of a member or key, and whether it still works. The entry is zero if this origin has never
+// heard of the actor, or has forgotten it.
+func (a *Accounts) Actor(name string) (e Entry, works bool) {
+	a.mu.RLock()
+	defer a.mu.RUnlock()
+	e, known := a.actor(name)
+	if !known {
+		return Entry{}, false
+	}
+	return e, e.open(a.cfg.Now())
+}
+
 // actor returns the entry of a member or key, also if it has ended. The caller holds mu.
 func (a *Accounts) actor(name string) (Entry, bool) {
 	kind, id, _ := strings.Cut(name, ":")

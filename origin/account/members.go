@@ -55,20 +55,15 @@ func (a *Accounts) Invite(ctx context.Context, by Caller, name string, role Role
 // Join makes the owner of a wallet a member. It needs the code of an invitation, which works once.
 func (a *Accounts) Join(ctx context.Context, code string, wallet model.Wallet) (Entry, error) {
 	const op = "origin/account.Join"
-	id, secret, ok := split(strings.TrimSpace(code))
 	a.mu.Lock()
-	i, err := a.findLocked(Invitation, id)
+	i, err := a.invitation(code)
 	var member Entry
-	switch {
-	case !ok || err != nil || !sameHash(i.SecretHash, hash(secret)):
-		err = fault.New(op, fault.Forbidden, "this invitation is unknown, has expired, or was used or revoked: ask for a new one")
-	case i.Origin != a.cfg.Self && i.Origin != a.cfg.Former: // only one origin can tell that it was not used yet
-		err = fault.New(op, fault.Conflict, "this invitation works at the origin %s: open its link again", i.Origin)
-	default:
+	if err == nil {
 		if was := a.byWallet(wallet); was.ID != "" {
 			err = fault.New(op, fault.Conflict, "this wallet belongs to %s, who is a member already: sign in without the invitation, or choose another wallet", was.Name)
-			break
 		}
+	}
+	if err == nil {
 		i.Ended = true // which makes room for the member
 		if i, err = a.write(i); err == nil {
 			member, err = a.add(Entry{Kind: Member, Name: i.Name, Role: i.Role, Wallet: wallet, By: i.By})
@@ -80,6 +75,28 @@ func (a *Accounts) Join(ctx context.Context, code string, wallet model.Wallet) (
 	}
 	a.share(ctx, i, member)
 	return member, nil
+}
+
+// CheckInvitation fails as Join does if the code does not work here. It does not use the code up.
+func (a *Accounts) CheckInvitation(code string) error {
+	a.mu.RLock()
+	defer a.mu.RUnlock()
+	_, err := a.invitation(code)
+	return err
+}
+
+// invitation returns the open invitation with a code. The caller holds mu.
+func (a *Accounts) invitation(code string) (Entry, error) {
+	const op = "origin/account.invitation"
+	id, secret, ok := split(strings.TrimSpace(code))
+	i, err := a.findLocked(Invitation, id)
+	switch {
+	case !ok || err != nil || !sameHash(i.SecretHash, hash(secret)):
+		return Entry{}, fault.At(op, fault.Forbidden, "/invitation", "this invitation is unknown, has expired, or was used or revoked: ask for a new one")
+	case i.Origin != a.cfg.Self && i.Origin != a.cfg.Former: // only one origin can tell that it was not used yet
+		return Entry{}, fault.New(op, fault.Conflict, "this invitation works at the origin %s: open its link again", i.Origin)
+	}
+	return i, nil
 }
 
 // MemberWith returns the member with a wallet, NotFound if there is none.

@@ -72,7 +72,7 @@ var auditActions = map[string]string{
 
 // unaudited are routes that change nothing, only add bytes to an upload, or are only audited when
 // somebody has signed in, or may watch.
-var unaudited = []string{"POST /v1/login/nonce", "POST /v1/login/verify", "POST /v1/login/link", "POST /v1/logout",
+var unaudited = []string{"POST /v1/login/nonce", "POST /v1/login/verify", "POST /v1/login/invitation", "POST /v1/login/link", "POST /v1/logout",
 	"POST /v1/gates:explain", "POST /v1/gates:decide", "POST /v1/gates:estimate", "POST /v1/gates:count", "POST /v1/gates:describe", "POST /v1/uploads:check", "POST /v1/sales:prepare", "POST /v1/viewer_links:prepare", "POST /v1/viewer_sessions",
 	"PATCH /v1/uploads/{upload}", "POST /v1/uploads/{upload}"}
 

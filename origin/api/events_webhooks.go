@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/events/webhook"
 	"github.com/streamgate/streamgate/origin/rest"
@@ -22,8 +23,8 @@ type Webhooks interface {
 	Get(id string) (webhook.Webhook, error)
 	Change(id string, c webhook.Change) (webhook.Webhook, error)
 	Delete(id string) error
-	// RotateSecret returns the new secret. The old one signs too, for a day.
-	RotateSecret(id string) (w webhook.Webhook, secret string, err error)
+	// RotateSecret returns the new secret. The old one signs too, for a day, unless expirePrevious is set.
+	RotateSecret(id string, expirePrevious bool) (w webhook.Webhook, secret string, err error)
 	Deliveries(id string, size int, token string) (page []webhook.Delivery, next string, err error)
 	// Resend and Test send an event now and return the receiver's answer.
 	Resend(ctx context.Context, id, event string) (webhook.Delivery, error)
@@ -102,7 +103,7 @@ func (s *Server) createWebhook(w http.ResponseWriter, r *http.Request) error {
 	return rest.Send(w, http.StatusCreated, webhookWithSecret{made, secret})
 }
 
-// rotateWebhookSecret answers POST /v1/webhooks/{webhook}:rotateSecret.
+// rotateWebhookSecret answers POST /v1/webhooks/{webhook}:rotateSecret {expire_previous?}. The body is optional.
 func (s *Server) rotateWebhookSecret(w http.ResponseWriter, r *http.Request) error {
 	id, err := s.readableWebhook(r)
 	if err == nil {
@@ -111,7 +112,17 @@ func (s *Server) rotateWebhookSecret(w http.ResponseWriter, r *http.Request) err
 	if err != nil {
 		return err
 	}
-	h, secret, err := s.Webhooks.RotateSecret(id)
+	var in struct {
+		ExpirePrevious bool `json:"expire_previous"`
+	}
+	raw, err := rest.ReadBody(w, r)
+	if err == nil && len(raw) > 0 {
+		err = textfile.Decode(raw, &in)
+	}
+	if err != nil {
+		return err
+	}
+	h, secret, err := s.Webhooks.RotateSecret(id, in.ExpirePrevious)
 	if err != nil {
 		return err
 	}

@@ -39,6 +39,9 @@ type grant struct {
 	Video      model.VideoID `json:"video,omitempty"`
 	Site       model.Site    `json:"site,omitempty"`
 	Restricted bool          `json:"restricted,omitempty"` // of a key
+	// For callers with people:read:
+	CreatorName   string `json:"creator_name,omitempty"`
+	CreatorStatus string `json:"creator_status,omitempty"`
 
 	epoch int64         // as in account.Maker
 	need  *account.Need // nil if it outlasts its maker
@@ -57,14 +60,14 @@ func (s *Server) eachGrant(ctx context.Context, k grantKind, fn func(grant)) err
 	own := Caller(ctx).Site
 	return k.each(ctx, func(g grant) {
 		if (g.need == nil || s.Accounts.Valid(g.maker(), *g.need)) && (!k.bySite || own == "" || g.Site == own) {
-			g.Kind = k.name
+			g.Kind, g.CreatedAt, g.ExpiresAt = k.name, g.CreatedAt.UTC().Truncate(time.Second), g.ExpiresAt.UTC().Truncate(time.Second)
 			fn(g)
 		}
 	})
 }
 
 // madeBy returns a filter for the grants that an actor made, itself or through keys. An empty actor matches all.
-func (s *Server) madeBy(field, actor string) (func(grant) bool, error) {
+func (s *Server) madeBy(ctx context.Context, field, actor string) (func(grant) bool, error) {
 	kind, id, _ := strings.Cut(actor, ":")
 	switch {
 	case actor == "":
@@ -73,7 +76,35 @@ func (s *Server) madeBy(field, actor string) (func(grant) bool, error) {
 		return nil, fault.At("origin/api.madeBy", fault.Invalid, field, "%.40q: want member:ID, key:ID or admin", actor)
 	}
 	through := s.Accounts.Through(actor)
-	return func(g grant) bool { return through[g.CreatedBy] }, nil
+	wanted := func(g grant) bool { return through[g.CreatedBy] }
+	if e, _ := s.Accounts.Actor(actor); e.ID != "" || actor == string(account.Admin) {
+		return wanted, nil
+	}
+	// Grants can outlast the record of their maker.
+	for _, k := range s.grantKinds() {
+		if !Caller(ctx).May(k.read) {
+			continue
+		}
+		found := false
+		if err := s.eachGrant(ctx, k, func(g grant) { found = found || wanted(g) }); err != nil || found {
+			return wanted, err
+		}
+	}
+	return nil, fault.At("origin/api.madeBy", fault.NotFound, field, "no %s %.40q, and no grant created by it: check the id", kind, id)
+}
+
+// describeCreator adds the name of the member or key that made a grant, and whether it has lost access.
+func (s *Server) describeCreator(g *grant) {
+	if g.CreatedBy == "" || g.CreatedBy == string(account.Admin) {
+		return
+	}
+	e, works := s.Accounts.Actor(g.CreatedBy)
+	g.CreatorName = e.Name
+	if !works {
+		g.CreatorStatus = "ended"
+	} else if s.Accounts.Restricted(e) {
+		g.CreatorStatus = "restricted"
+	}
 }
 
 // kindNamed returns a kind of grants.
@@ -118,7 +149,7 @@ func (s *Server) grants(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	wanted, err := s.madeBy("created_by", r.URL.Query().Get("created_by"))
+	wanted, err := s.madeBy(r.Context(), "created_by", r.URL.Query().Get("created_by"))
 	if err != nil {
 		return err
 	}
@@ -144,6 +175,11 @@ func (s *Server) grants(w http.ResponseWriter, r *http.Request) error {
 	page, next, err := pageOf(first, size, token, key)
 	if err != nil {
 		return err
+	}
+	if Caller(r.Context()).May(account.PeopleRead) {
+		for i := range page {
+			s.describeCreator(&page[i])
+		}
 	}
 	return sendList(w, "grants", page, next)
 }
@@ -190,7 +226,7 @@ func (s *Server) revokeGrants(w http.ResponseWriter, r *http.Request) error {
 	if in.CreatedBy == "" {
 		return fault.At("origin/api.revokeGrants", fault.Invalid, "/created_by", "missing, want member:ID, key:ID or admin")
 	}
-	wanted, err := s.madeBy("/created_by", in.CreatedBy)
+	wanted, err := s.madeBy(r.Context(), "/created_by", in.CreatedBy)
 	if err != nil {
 		return err
 	}

@@ -51,6 +51,8 @@ type made struct {
 	Kind, ID, URL, Secret, Session string
 	CreatedBy                      string    `json:"created_by"`
 	ExpiresAt                      time.Time `json:"expires_at"`
+	CreatorName                    string    `json:"creator_name"`
+	CreatorStatus                  string    `json:"creator_status"`
 	Restricted                     bool
 }
 

@@ -38,6 +38,7 @@ func (s *Server) loginRoutes() []rest.Route {
 	return []rest.Route{
 		{Pattern: "POST /v1/login/nonce", Handle: s.loginNonce},
 		{Pattern: "POST /v1/login/verify", Handle: s.loginVerify},
+		{Pattern: "POST /v1/login/invitation", Handle: s.checkInvitation},
 		{Pattern: "POST /v1/login/link", Handle: s.loginByLink},
 		{Pattern: "POST /v1/logout", Handle: s.logout},
 	}
@@ -100,6 +101,21 @@ func (s *Server) loginVerify(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	return s.signedIn(w, r, member.Caller(), cookie, action)
+}
+
+// checkInvitation answers POST /v1/login/invitation {invitation}, so that a page can check the code before it asks
+// for a signature.
+func (s *Server) checkInvitation(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		Invitation string `json:"invitation"`
+	}
+	if err := refuseForeignPage(r); err != nil {
+		return err
+	}
+	if err := rest.ReadJSON(w, r, &in); err != nil {
+		return err
+	}
+	return noContent(w, s.Accounts.CheckInvitation(in.Invitation))
 }
 
 // loginByLink answers POST /v1/login/link {code, name?}.

@@ -95,6 +95,7 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 	{"WebhookService.GetWebhook", "GET /v1/webhooks/{CreateWebhook.id}", ``, `{"webhook":"{CreateWebhook.id}"}`},
 	{"WebhookService.UpdateWebhook", "PATCH /v1/webhooks/{CreateWebhook.id}?update_mask=enabled,types", `{}`, `{"webhook":"{CreateWebhook.id}","changes":{},"update_mask":"enabled,types"}`},
 	{"WebhookService.RotateWebhookSecret", "POST /v1/webhooks/{CreateWebhook.id}:rotateSecret", ``, `{"webhook":"{CreateWebhook.id}"}`},
+	{"WebhookService.RotateWebhookSecret", "POST /v1/webhooks/{CreateWebhook.id}:rotateSecret", `{"expire_previous":true}`, `{"webhook":"{CreateWebhook.id}","expire_previous":true}`},
 	{"WebhookService.TestWebhook", "POST /v1/webhooks/{CreateWebhook.id}:test", ``, `{"webhook":"{CreateWebhook.id}"}`},
 	{"WebhookService.ListDeliveries", "GET /v1/webhooks/{CreateWebhook.id}/deliveries", ``, `{"webhook":"{CreateWebhook.id}"}`},
 	{"WebhookService.ResendDelivery", "POST /v1/webhooks/{CreateWebhook.id}/deliveries/none:resend", ``, `{"webhook":"{CreateWebhook.id}","delivery":"none"}`},

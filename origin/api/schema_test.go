@@ -106,6 +106,8 @@ func TestEveryCallAnswersAsItsSchemaSays(t *testing.T) {
 		v.Manifest = &model.Manifest{Duration: time.Hour, Renditions: []model.RenditionContent{}}
 	})
 	must(t, err)
+	author, _ := w.key(`{"name":"author","scopes":["videos:read"]}`)
+	call("GrantService.RevokeGrants", "/v1/grants:revoke", `{"created_by":"key:`+author+`"}`)
 	call("VideoService.GetVideo", at, "")
 	call("VideoService.StartPreview", at+"/previews", "{}")
 	call("PosterService.SetPoster", at+"/poster", string(painted(color.White)), "Content-Type", "image/jpeg")

@@ -23,8 +23,9 @@ type replacedSecret struct {
 }
 
 // RotateSecret gives a webhook a new HMAC secret, and returns it. Requests carry signatures of both secrets for
-// a day. The ed25519 key stays, because its private part never leaves the origin.
-func (h *Hooks) RotateSecret(id string) (w Webhook, secret string, err error) {
+// a day, unless expirePrevious drops all earlier secrets at once. The ed25519 key stays, because its private part
+// never leaves the origin.
+func (h *Hooks) RotateSecret(id string, expirePrevious bool) (w Webhook, secret string, err error) {
 	const op = "origin/events/webhook.RotateSecret"
 	s, err := h.find(id)
 	if err != nil {
@@ -34,14 +35,17 @@ func (h *Hooks) RotateSecret(id string) (w Webhook, secret string, err error) {
 	defer s.mu.Unlock()
 	s.expire()
 	old := s.record
-	if len(old.Replaced) >= maxReplaced {
-		return w, "", fault.New(op, fault.TooMany, "the secret was replaced %d times within a day, which is the limit: try again after %s",
+	if len(old.Replaced) >= maxReplaced && !expirePrevious {
+		return w, "", fault.New(op, fault.TooMany, "the secret was replaced %d times within a day, which is the limit: try again after %s, or expire the previous secrets",
 			maxReplaced, old.Replaced[0].Until.Format(time.RFC3339))
 	}
 	next := keys(slices.Concat(crypt.Random(hmacBytes), []byte(s.keys[hmacBytes:])))
 	until := h.cfg.Now().UTC().Truncate(time.Second).Add(overlap)
 	s.record.Replaced = append(slices.Clone(old.Replaced), replacedSecret{h.cfg.Secrets.Seal(s.keys[:hmacBytes], "webhook "+id), until})
 	s.record.Sealed, s.record.PreviousSecretExpiresAt = h.cfg.Secrets.Seal(next, "webhook "+id), until
+	if expirePrevious {
+		s.record.Replaced, s.record.PreviousSecretExpiresAt = nil, time.Time{}
+	}
 	if err := s.save(); err != nil {
 		s.record = old
 		return w, "", fault.Wrap(op, err)

@@ -32,7 +32,7 @@ func TestReplacedSecretSignsForADay(t *testing.T) {
 	secrets := []string{first}
 	rotate := func() {
 		t.Helper()
-		w, secret, err := h.RotateSecret(hook.ID)
+		w, secret, err := h.RotateSecret(hook.ID, false)
 		if err != nil || w.PublicKey != hook.PublicKey || !w.PreviousSecretExpiresAt.Equal(h.clock().Add(24*time.Hour)) || slices.Contains(secrets, secret) {
 			t.Fatalf("%+v, %v", w, err)
 		}
@@ -65,9 +65,18 @@ func TestReplacedSecretSignsForADay(t *testing.T) {
 	for range 5 {
 		rotate()
 	}
-	if _, _, err := h.RotateSecret(hook.ID); fault.KindOf(err) != fault.TooMany {
+	if _, _, err := h.RotateSecret(hook.ID, false); fault.KindOf(err) != fault.TooMany {
 		t.Errorf("sixth rotation in a day: %v", err)
 	}
+	w, last, err := h.RotateSecret(hook.ID, true)
+	if err != nil || !w.PreviousSecretExpiresAt.IsZero() {
+		t.Fatalf("expiring the previous secrets: %+v, %v", w, err)
+	}
+	only := append(make([]bool, len(secrets)), true)
+	secrets = append(secrets, last)
+	wantSigning(only...)
+	h.restart(loopback)
+	wantSigning(only...)
 }
 
 func TestWebhookExpiresWithItsMakerUntilSomebodyRenewsIt(t *testing.T) {

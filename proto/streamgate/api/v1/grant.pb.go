@@ -40,7 +40,11 @@ type Grant struct {
 	Video     *string                `protobuf:"bytes,7,opt,name=video,proto3,oneof" json:"video,omitempty"`
 	Site      *string                `protobuf:"bytes,8,opt,name=site,proto3,oneof" json:"site,omitempty"`
 	// As in Key.
-	Restricted    *bool `protobuf:"varint,9,opt,name=restricted,proto3,oneof" json:"restricted,omitempty"`
+	Restricted *bool `protobuf:"varint,9,opt,name=restricted,proto3,oneof" json:"restricted,omitempty"`
+	// The name of the member or key in created_by. Only in lists, for callers with people:read.
+	CreatorName *string `protobuf:"bytes,10,opt,name=creator_name,json=creatorName,proto3,oneof" json:"creator_name,omitempty"`
+	// Set if that member or key has lost access, or is a restricted key. Only in lists, for callers with people:read.
+	CreatorStatus *string `protobuf:"bytes,11,opt,name=creator_status,json=creatorStatus,proto3,oneof" json:"creator_status,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -138,9 +142,23 @@ func (x *Grant) GetRestricted() bool {
 	return false
 }
 
+func (x *Grant) GetCreatorName() string {
+	if x != nil && x.CreatorName != nil {
+		return *x.CreatorName
+	}
+	return ""
+}
+
+func (x *Grant) GetCreatorStatus() string {
+	if x != nil && x.CreatorStatus != nil {
+		return *x.CreatorStatus
+	}
+	return ""
+}
+
 type ListGrantsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Only what this actor made, itself or through its keys: member:ID, key:ID or admin.
+	// Only what this actor made, itself or through its keys: member:ID, key:ID or admin. An unknown one is not found.
 	CreatedBy string `protobuf:"bytes,1,opt,name=created_by,json=createdBy,proto3" json:"created_by,omitempty"`
 	// Only these kinds, separated by commas.
 	Kind          string                 `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"`
@@ -426,7 +444,7 @@ var File_streamgate_api_v1_grant_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_grant_proto_rawDesc = "" +
 	"\n" +
-	"\x1dstreamgate/api/v1/grant.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x9e\x04\n" +
+	"\x1dstreamgate/api/v1/grant.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xae\x05\n" +
 	"\x05Grant\x12\x96\x01\n" +
 	"\x04kind\x18\x01 \x01(\tB\x81\x01\x8a\xe7\x18}\x12{invitation key login_link member node node_invitation preview studio_session upload_link viewer_link viewer_session webhookR\x04kind\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x17\n" +
@@ -441,14 +459,19 @@ const file_streamgate_api_v1_grant_proto_rawDesc = "" +
 	"\x04site\x18\b \x01(\tH\x05R\x04site\x88\x01\x01\x12#\n" +
 	"\n" +
 	"restricted\x18\t \x01(\bH\x06R\n" +
-	"restricted\x88\x01\x01B\a\n" +
+	"restricted\x88\x01\x01\x12&\n" +
+	"\fcreator_name\x18\n" +
+	" \x01(\tH\aR\vcreatorName\x88\x01\x01\x12B\n" +
+	"\x0ecreator_status\x18\v \x01(\tB\x16\x8a\xe7\x18\x12\x12\x10ended restrictedH\bR\rcreatorStatus\x88\x01\x01B\a\n" +
 	"\x05_nameB\r\n" +
 	"\v_created_byB\r\n" +
 	"\v_created_atB\r\n" +
 	"\v_expires_atB\b\n" +
 	"\x06_videoB\a\n" +
 	"\x05_siteB\r\n" +
-	"\v_restricted\"\xe5\x01\n" +
+	"\v_restrictedB\x0f\n" +
+	"\r_creator_nameB\x11\n" +
+	"\x0f_creator_status\"\xe5\x01\n" +
 	"\x11ListGrantsRequest\x12\x1d\n" +
 	"\n" +
 	"created_by\x18\x01 \x01(\tR\tcreatedBy\x12\x12\n" +

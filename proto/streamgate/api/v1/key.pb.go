@@ -44,7 +44,8 @@ type Key struct {
 	LastUsedAt *timestamppb.Timestamp `protobuf:"bytes,9,opt,name=last_used_at,json=lastUsedAt,proto3" json:"last_used_at,omitempty"`
 	// The site whose viewers the key acts for.
 	Site *string `protobuf:"bytes,10,opt,name=site,proto3,oneof" json:"site,omitempty"`
-	// True if it cannot let people or machines in, because whoever made it was removed, demoted or revoked.
+	// True if it cannot invite people or nodes, or create keys or webhooks, because
+	// whoever made it was removed, demoted or revoked.
 	Restricted    *bool `protobuf:"varint,11,opt,name=restricted,proto3,oneof" json:"restricted,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -712,10 +712,12 @@ func (x *DeleteWebhookRequest) GetWebhook() string {
 }
 
 type RotateWebhookSecretRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Webhook       string                 `protobuf:"bytes,1,opt,name=webhook,proto3" json:"webhook,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Webhook string                 `protobuf:"bytes,1,opt,name=webhook,proto3" json:"webhook,omitempty"`
+	// Stop signing with all earlier secrets at once, for example after a leak.
+	ExpirePrevious bool `protobuf:"varint,2,opt,name=expire_previous,json=expirePrevious,proto3" json:"expire_previous,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *RotateWebhookSecretRequest) Reset() {
@@ -753,6 +755,13 @@ func (x *RotateWebhookSecretRequest) GetWebhook() string {
 		return x.Webhook
 	}
 	return ""
+}
+
+func (x *RotateWebhookSecretRequest) GetExpirePrevious() bool {
+	if x != nil {
+		return x.ExpirePrevious
+	}
+	return false
 }
 
 type TestWebhookRequest struct {
@@ -1068,9 +1077,10 @@ const file_streamgate_api_v1_webhook_proto_rawDesc = "" +
 	"\n" +
 	"\b_enabled\"0\n" +
 	"\x14DeleteWebhookRequest\x12\x18\n" +
-	"\awebhook\x18\x01 \x01(\tR\awebhook\"6\n" +
+	"\awebhook\x18\x01 \x01(\tR\awebhook\"_\n" +
 	"\x1aRotateWebhookSecretRequest\x12\x18\n" +
-	"\awebhook\x18\x01 \x01(\tR\awebhook\".\n" +
+	"\awebhook\x18\x01 \x01(\tR\awebhook\x12'\n" +
+	"\x0fexpire_previous\x18\x02 \x01(\bR\x0eexpirePrevious\".\n" +
 	"\x12TestWebhookRequest\x12\x18\n" +
 	"\awebhook\x18\x01 \x01(\tR\awebhook\"\xd0\x01\n" +
 	"\x15ListDeliveriesRequest\x12\x18\n" +
@@ -1091,7 +1101,7 @@ const file_streamgate_api_v1_webhook_proto_rawDesc = "" +
 	"\x10_next_page_token\"M\n" +
 	"\x15ResendDeliveryRequest\x12\x18\n" +
 	"\awebhook\x18\x01 \x01(\tR\awebhook\x12\x1a\n" +
-	"\bdelivery\x18\x02 \x01(\tR\bdelivery2\xb8\n" +
+	"\bdelivery\x18\x02 \x01(\tR\bdelivery2\xbb\n" +
 	"\n" +
 	"\x0eWebhookService\x12u\n" +
 	"\fListWebhooks\x12&.streamgate.api.v1.ListWebhooksRequest\x1a'.streamgate.api.v1.ListWebhooksResponse\"\x14\x82\xd3\xe4\x93\x02\x0e\x12\f/v1/webhooks\x12\xe5\x01\n" +
@@ -1100,8 +1110,8 @@ const file_streamgate_api_v1_webhook_proto_rawDesc = "" +
 	"\n" +
 	"GetWebhook\x12$.streamgate.api.v1.GetWebhookRequest\x1a\x1a.streamgate.api.v1.Webhook\"\x1e\x82\xd3\xe4\x93\x02\x18\x12\x16/v1/webhooks/{webhook}\x12}\n" +
 	"\rUpdateWebhook\x12'.streamgate.api.v1.UpdateWebhookRequest\x1a\x1a.streamgate.api.v1.Webhook\"'\x82\xd3\xe4\x93\x02!:\achanges2\x16/v1/webhooks/{webhook}\x12p\n" +
-	"\rDeleteWebhook\x12'.streamgate.api.v1.DeleteWebhookRequest\x1a\x16.google.protobuf.Empty\"\x1e\x82\xd3\xe4\x93\x02\x18*\x16/v1/webhooks/{webhook}\x12\xb5\x01\n" +
-	"\x13RotateWebhookSecret\x12-.streamgate.api.v1.RotateWebhookSecretRequest\x1a\x1a.streamgate.api.v1.Webhook\"S\x8a\xe7\x18$\x12 The webhook with its new secret. \x01\x82\xd3\xe4\x93\x02%\"#/v1/webhooks/{webhook}:rotateSecret\x12v\n" +
+	"\rDeleteWebhook\x12'.streamgate.api.v1.DeleteWebhookRequest\x1a\x16.google.protobuf.Empty\"\x1e\x82\xd3\xe4\x93\x02\x18*\x16/v1/webhooks/{webhook}\x12\xb8\x01\n" +
+	"\x13RotateWebhookSecret\x12-.streamgate.api.v1.RotateWebhookSecretRequest\x1a\x1a.streamgate.api.v1.Webhook\"V\x8a\xe7\x18$\x12 The webhook with its new secret. \x01\x82\xd3\xe4\x93\x02(:\x01*\"#/v1/webhooks/{webhook}:rotateSecret\x12v\n" +
 	"\vTestWebhook\x12%.streamgate.api.v1.TestWebhookRequest\x1a\x1b.streamgate.api.v1.Delivery\"#\x82\xd3\xe4\x93\x02\x1d\"\x1b/v1/webhooks/{webhook}:test\x12\x90\x01\n" +
 	"\x0eListDeliveries\x12(.streamgate.api.v1.ListDeliveriesRequest\x1a).streamgate.api.v1.ListDeliveriesResponse\")\x82\xd3\xe4\x93\x02#\x12!/v1/webhooks/{webhook}/deliveries\x12\x94\x01\n" +
 	"\x0eResendDelivery\x12(.streamgate.api.v1.ResendDeliveryRequest\x1a\x1b.streamgate.api.v1.Delivery\";\x82\xd3\xe4\x93\x025\"3/v1/webhooks/{webhook}/deliveries/{delivery}:resend\x1a\f\x8a\xe7\x18\bwebhooksB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
