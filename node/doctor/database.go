@@ -97,7 +97,7 @@ func checkCurrent(ctx context.Context, c conf.Config, url string, within time.Du
 	case err != nil:
 		return nil
 	case s.Behind:
-		return []cli.Finding{bad(what, "use the current database, or run 'streamgate storage adopt'"+runbook, "the database is behind its content, so origins refuse it")}
+		return []cli.Finding{bad(what, "use the database that used the content last, or run 'streamgate storage adopt'"+runbook, "the database is behind its content, so origins refuse it")}
 	case s.Hold != nil:
 		return []cli.Finding{warn(what, "decide, then run 'streamgate storage release'"+runbook, "deletion is on hold: %s", s.Hold.Reason)}
 	}
