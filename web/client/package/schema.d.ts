@@ -1706,6 +1706,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/login/invitation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Check an invitation without using it
+         * @description An invitation that is unknown or has ended gets 403 with the field `/invitation`.
+         */
+        post: operations["checkInvitation"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/login/verify": {
         parameters: {
             query?: never;
@@ -1867,7 +1887,7 @@ export interface components {
             video?: string;
         };
         RevokeGrantsRequest: {
-            /** @description member:ID or key:ID, also of one that was removed. */
+            /** @description member:ID or key:ID, also of one that was removed, or admin. */
             created_by: string;
         };
         CreateKeyRequest: {
@@ -2030,6 +2050,10 @@ export interface components {
             description?: string;
             /** @default true */
             enabled: boolean;
+        };
+        RotateWebhookSecretRequest: {
+            /** @description Stop signing with all earlier secrets at once, for example after a leak. */
+            expire_previous?: boolean;
         };
         /** @description An uploaded archive. It is listed until its creator deletes the upload or it expires. */
         Archive: {
@@ -2569,6 +2593,8 @@ export interface components {
             seconds?: number;
             /** @description Other types: the video's state. */
             state?: string;
+            /** @description video.ready: true if a new file has replaced the video's earlier one. */
+            replaced?: boolean;
         };
         /** @description A page of events. */
         ListEventsResponse: {
@@ -2838,6 +2864,13 @@ export interface components {
             site?: string;
             /** @description As in Key. */
             restricted?: boolean;
+            /** @description The name of the member or key in created_by. Only in lists, for callers with people:read. */
+            creator_name?: string;
+            /**
+             * @description Set if that member or key has lost access, or is a restricted key. Only in lists, for callers with people:read.
+             * @enum {string}
+             */
+            creator_status?: "ended" | "restricted";
         };
         /** @description A page of grants, sorted by kind and id. */
         ListGrantsResponse: {
@@ -2881,7 +2914,7 @@ export interface components {
             last_used_at: string | null;
             /** @description The site whose viewers the key acts for. */
             site?: string;
-            /** @description True if it cannot let people or machines in, because whoever made it was removed, demoted or revoked. */
+            /** @description True if it cannot invite people or nodes, or create keys or webhooks, because whoever made it was removed, demoted or revoked. */
             restricted?: boolean;
         };
         /** @description A page of keys. */
@@ -4977,7 +5010,7 @@ export interface operations {
     listGrants: {
         parameters: {
             query?: {
-                /** @description Only what this actor made, itself or through its keys: member:ID, key:ID or admin. */
+                /** @description Only what this actor made, itself or through its keys: member:ID, key:ID or admin. An unknown one is not found. */
                 created_by?: string;
                 /** @description Only these kinds, separated by commas. */
                 kind?: string;
@@ -6897,7 +6930,11 @@ export interface operations {
             };
             cookie?: never;
         };
-        requestBody?: never;
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RotateWebhookSecretRequest"];
+            };
+        };
         responses: {
             /** @description The webhook with its new secret. */
             200: {
@@ -7447,6 +7484,32 @@ export interface operations {
                         claim?: string;
                     };
                 };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    checkInvitation: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description the code after `#invitation=` in its URL */
+                    invitation: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The invitation works. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             default: components["responses"]["Problem"];
         };

@@ -16,7 +16,11 @@ export async function upload(file, o) {
             onAfterResponse(_, answer) {
                 video = answer.getHeader('StreamGate-Video') || video;
             },
-            onUploadUrlAvailable: () => job.url && o.onStart?.(job.url),
+            onUploadUrlAvailable() {
+                job.options.endpoint = null; // otherwise tus creates another upload, and video, after this one was cancelled
+                if (job.url)
+                    o.onStart?.(job.url);
+            },
             onProgress: (sent, size) => o.onProgress?.(sent, size),
             onSuccess: () => done(video),
             onError: (e) => fail((e instanceof tus.DetailedError && problemOf(e.originalResponse)) || e),
@@ -37,6 +41,9 @@ export async function upload(file, o) {
     }).finally(() => o.signal?.removeEventListener('abort', stop));
 }
 function problemOf(answer) {
+    if (answer && !answer.getBody() && [404, 410].includes(answer.getStatus())) { // the answer to HEAD has no body
+        return new Problem({ type: 'not-found', title: 'Not Found', status: answer.getStatus(), detail: 'the upload was cancelled or replaced, or has expired' });
+    }
     try {
         return answer ? new Problem(JSON.parse(answer.getBody())) : undefined;
     }
