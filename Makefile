@@ -320,7 +320,7 @@ reorg: ## N=10000 random operations and reorgs on geth and anvil; SEED=s, CHAINS
 CHAINS ?= geth,anvil
 
 .PHONY: test-origins
-test-origins: setup build ## three origins, PostgreSQL and a bucket on machines of their own, which are killed, frozen and cut off under creators and viewers, also behind PgBouncer; a stale copy and a lossy failover; 12 minutes; SEED=7, RUN=Failover
+test-origins: setup build ## three origins, PostgreSQL and a bucket on machines of their own, which are killed, frozen and cut off under creators and viewers, also behind PgBouncer; a stale copy and a lossy failover; 9 minutes; SEED=7, RUN=Failover
 	test/faults/origins/run.sh
 
 .PHONY: test-reorg
