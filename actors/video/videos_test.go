@@ -312,9 +312,11 @@ func TestNewFileTakesThePlaceOfTheOldOne(t *testing.T) {
 		if len(v.Chapters) != 1 || len(v.TextTracks()) != 0 || v.Replaced == nil || len(v.Replaced.Notes) != 3 {
 			t.Errorf("chapters %v, captions %v, notes %+v", v.Chapters, v.TextTracks(), v.Replaced)
 		}
+		h.mu.Lock() // a timer of the video fires later
 		if len(h.rows) != 1 || !slices.Contains(h.removed, first.ID) || !slices.Contains(h.removed, made.ID) || !slices.Equal(h.shared, []string{string(made.ID) + " with v"}) {
 			t.Errorf("%d records, removed %v, shared %v", len(h.rows), h.removed, h.shared)
 		}
+		h.mu.Unlock()
 		time.Sleep(24 * time.Hour)
 		synctest.Wait()
 		if v := h.row("v"); len(v.Previous) != 0 || !slices.Equal(h.forgotten, []string{"old"}) {
