@@ -12,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/media/encode"
 	"github.com/streamgate/streamgate/origin/workers/worker"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // meter counts the bytes of sources that a worker receives.
@@ -44,7 +45,7 @@ const picture = "-f lavfi -i testsrc2=s=256x144:r=25:d=30,noise=alls=12:allf=t "
 
 func TestPartsOfASourceGiveTheSameChunks(t *testing.T) {
 	o := start(t, 0)
-	for _, c := range []struct{ name, file, args string }{
+	for i, c := range []struct{ name, file, args string }{
 		{"index at the end, late sound", "a.mp4", picture + "-itsoffset 1.7 -f lavfi -i sine=d=27" + x264 + "-bf 3 -g 60 -c:a aac"},
 		{"index at the beginning", "a.mov", picture + "-c:v mjpeg -q:v 8 -movflags +faststart"},
 		{"open GOPs", "a.mkv", picture + "-f lavfi -i sine=d=30" + x264 + "-x264-params open-gop=1:bframes=3:b-adapt=0:keyint=50 -c:a libopus"},
@@ -52,6 +53,7 @@ func TestPartsOfASourceGiveTheSameChunks(t *testing.T) {
 		{"edit list", "b.mp4", "-ss 3.3 -i " + made(t, "a.mp4", picture+x264+"-g 100") + " -c copy"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
+			tier.Variant(t, i)
 			path := made(t, c.file, c.args)
 			p := o.plan(path)
 			info, err := os.Stat(path)

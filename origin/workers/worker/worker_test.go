@@ -14,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/origin/media/encode"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
 	"github.com/streamgate/streamgate/test/harness/netlab"
+	"github.com/streamgate/streamgate/test/harness/tier"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
@@ -28,6 +29,7 @@ func TestChunksAreThoseOfTheOrigin(t *testing.T) {
 	}
 	for i, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
+			tier.Variant(t, i)
 			path := made(t, c.file, c.args)
 			p := o.plan(path)
 			if i == 2 && !p.Source.Copied {

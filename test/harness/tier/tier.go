@@ -30,6 +30,14 @@ func OnlyTimed(t testing.TB) {
 	}
 }
 
+// Variant leaves case i of a costly table to `make test-all`, unless it is the first.
+func Variant(t testing.TB, i int) {
+	t.Helper()
+	if i > 0 && !Timed() {
+		t.Skip("a costly variant; `make test-all` runs it")
+	}
+}
+
 // Within fails the test if this run judges times and something took longer than its limit.
 func Within(t testing.TB, what string, took, limit time.Duration) {
 	t.Helper()
