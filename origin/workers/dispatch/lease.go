@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -60,7 +61,8 @@ type lease struct {
 	job      encode.Job
 	progress func(encode.Progress)
 	expiry   *time.Timer
-	ended    chan error // gets the first reason for the end
+	ended    chan error  // gets the first reason for the end
+	over     atomic.Bool // set by end, so that requests are refused before the lease is closed
 
 	ctx    context.Context // ends with the lease
 	cancel context.CancelFunc
@@ -98,6 +100,7 @@ func (s *Service) close(l *lease) {
 
 // end ends the lease for a reason, nil if the chunk is stored. Only the first one counts.
 func (l *lease) end(err error) {
+	l.over.Store(true)
 	select {
 	case l.ended <- err:
 	default:

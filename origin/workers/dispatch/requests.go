@@ -26,7 +26,7 @@ func (s *Service) leased(h func(http.ResponseWriter, *http.Request, *lease) erro
 		worker := s.cfg.Name(r.TLS)
 		s.mu.Lock()
 		l := s.leases[r.PathValue("lease")]
-		if l == nil || l.worker != worker {
+		if l == nil || l.worker != worker || l.over.Load() {
 			s.mu.Unlock()
 			return fault.New("origin/workers/dispatch.leased", fault.NotFound, "this lease has ended")
 		}

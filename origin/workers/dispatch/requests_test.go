@@ -192,3 +192,20 @@ func TestStoredChunkIsNotReceivedAgain(t *testing.T) {
 		t.Error("the second result deleted the first")
 	}
 }
+
+// RunChunk closes a lease a moment after it has ended.
+func TestEndedLeaseIsRefusedBeforeItIsClosed(t *testing.T) {
+	s := service(t, struct{ encode.Runner }{})
+	l := s.open("worker-1", encode.Job{}, func(encode.Progress) {})
+	defer s.close(l)
+	report := func() error {
+		req := httptest.NewRequest(http.MethodPost, "/", strings.NewReader("{}"))
+		req.SetPathValue("lease", l.id)
+		return s.leased(s.report)(httptest.NewRecorder(), req)
+	}
+	must(t, report())
+	l.end(fault.New("test", fault.Corrupt, "wrong chunk"))
+	if err := report(); err == nil || fault.KindOf(err) != fault.NotFound {
+		t.Errorf("report after the end: %v", err)
+	}
+}
