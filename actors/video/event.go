@@ -143,8 +143,9 @@ type (
 		Chunks []model.Chunk
 	}
 	cancel struct{}
-	// tidy removes the upload and the chunks that a video no longer needs, and remove everything of a deleted one.
-	tidy    struct{ Video model.Video }
+	// tidy removes the upload and the chunks that a video does not need.
+	tidy struct{ Video model.Video }
+	// remove removes everything of a deleted video.
 	remove  struct{ Video model.Video }
 	publish struct{ Progress model.Progress }
 	answer  struct{ Err error }

@@ -30,7 +30,7 @@ type Sweeper struct {
 		UploadCompleted(ctx context.Context, id model.VideoID, upload string) (model.Video, error)
 		UploadEnded(ctx context.Context, id model.VideoID, upload string) (model.Video, error)
 	}
-	// Paused reports that nothing may be deleted on the catalog's word for now. It may be nil.
+	// Paused reports whether deletion is suspended because the catalog may be behind. It may be nil.
 	Paused func() bool
 }
 

@@ -44,7 +44,7 @@ func (s *Server) release(ctx context.Context) {
 	}
 }
 
-// onHold reports whether an upload that has ended is kept for now. Only the complete file of a video is.
+// onHold reports whether HoldAll keeps an upload that has ended. It keeps only the complete files of videos.
 func (s *Server) onHold(u *upload) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
