@@ -151,6 +151,8 @@ type Origin struct {
 	// WebhookNetworks are private networks, as 10.0.0.0/8, to which webhooks may send events.
 	WebhookNetworks []string `yaml:"webhook_networks" env:"WEBHOOK_NETWORKS"`
 	Claims          Claims   `yaml:"claims" envPrefix:"CLAIMS_"`
+	// TrustedProxies may name a creator's address in X-Forwarded-For.
+	TrustedProxies Proxies `yaml:"trusted_proxies,omitempty" env:"TRUSTED_PROXIES"`
 }
 
 // Content says where an origin keeps the content of videos.
@@ -185,6 +187,12 @@ type Edge struct {
 	LoginMaxTTL time.Duration `yaml:"login_max_ttl" env:"LOGIN_MAX_TTL"`
 	// MaxPerWallet limits a wallet's sessions on this edge; one more closes the oldest.
 	MaxPerWallet int `yaml:"sessions_per_wallet" env:"SESSIONS_PER_WALLET"`
+
+	// TrustedProxies may name a viewer's address in X-Forwarded-For. With ProxyProtocol, they must
+	// begin each connection with a PROXY header.
+	TrustedProxies Proxies `yaml:"trusted_proxies,omitempty" env:"TRUSTED_PROXIES"`
+	ProxyProtocol  bool    `yaml:"proxy_protocol,omitempty" env:"PROXY_PROTOCOL"`
+	HTTP3          bool    `yaml:"http3" env:"HTTP3"` // false opens no UDP port
 
 	// PerClient limits the connections of one IP address, for TCP and for QUIC; 0 for a share
 	// of the free ones.

@@ -40,7 +40,7 @@ func defaultFor(memory uint64) Config {
 		Origin: Origin{Addr: ":7443", MaxUploadBytes: 64 << 30, QuotaBytes: 256 << 30, UploadTTL: 24 * time.Hour, LoginTTL: 30 * 24 * time.Hour,
 			Workers: workers, Preset: "veryfast", MaxHeight: 1080, Segment: 2, Claims: Claims{PerWallet: 2, PerAddress: 10}},
 		Edge: Edge{Addr: ":8443", SessionTTL: time.Hour, LoginTTL: 12 * time.Hour, LoginMaxTTL: 7 * 24 * time.Hour, MaxPerWallet: 16, MemoryBytes: cache,
-			DiskBytes: 16 << 30, Prefetch: 3, Weight: 100},
+			DiskBytes: 16 << 30, Prefetch: 3, Weight: 100, HTTP3: true},
 		Worker:  Worker{Slots: slotsFor(memory, runtime.GOMAXPROCS(0))},
 		Site:    Site{Home: true, WalletConnect: WalletConnect{RelayURL: publicRelay}},
 		ACME:    ACME{HTTPAddr: ":80"},

@@ -41,6 +41,9 @@ func trim(v reflect.Value) {
 		if list, ok := v.Addr().Interface().(*[]string); ok {
 			*list = slices.DeleteFunc(*list, func(s string) bool { return s == "" })
 		}
+		if list, ok := v.Addr().Interface().(*Proxies); ok {
+			*list = slices.DeleteFunc(*list, func(s string) bool { return s == "" })
+		}
 		if roles, ok := v.Addr().Interface().(*[]model.Role); ok {
 			*roles = slices.DeleteFunc(*roles, func(r model.Role) bool { return r == "" })
 		}

@@ -203,6 +203,7 @@ func (v *validator) pair(cert, key, path string) {
 
 func (v *validator) origin(o Origin) {
 	v.addr(o.Addr, "origin.addr")
+	v.proxies(o.TrustedProxies, "origin.trusted_proxies")
 	v.url(o.PublicURL, "origin.public_url", "https")
 	v.file(o.AdminTokenFile, "origin.admin_token_file")
 	v.file(o.MasterKeyFile, "origin.master_key_file")
@@ -216,6 +217,8 @@ func (v *validator) origin(o Origin) {
 
 func (v *validator) edge(e Edge) {
 	v.addr(e.Addr, "edge.addr")
+	v.proxies(e.TrustedProxies, "edge.trusted_proxies")
+	v.require(!e.ProxyProtocol || len(e.TrustedProxies) > 0, "edge.trusted_proxies", "missing, want the addresses of the balancers that send the header of edge.proxy_protocol")
 	v.url(e.PublicURL, "edge.public_url", "https")
 	v.require(len(e.Domains) > 0, "edge.domains", "missing, want the domains in the viewers' address bar, such as watch.example.org")
 	v.require(e.SessionTTL >= time.Second && e.SessionTTL <= 24*time.Hour, "edge.session_ttl", "%v: want 1s to 24h", e.SessionTTL)
