@@ -87,6 +87,7 @@ var confined = map[string][]string{
 	"github.com/oschwald/maxminddb-golang": {"internal/net/geoip"},
 	"github.com/libp2p":                    {}, // boxo's gateway links parts of it; we use none
 	"github.com/prometheus/client_golang":  {"internal", "cluster", "chain", "origin", "edge", "actors", "node"},
+	"github.com/pires/go-proxyproto":       {"internal/net/forwarded"},
 	"github.com/miekg/dns":                 {"edge/dns"},
 	"github.com/jackc/pgx":                 {"internal/storage/kv/postgres"},
 	"github.com/minio/minio-go":            {"internal/storage/objects"},

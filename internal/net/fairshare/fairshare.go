@@ -19,6 +19,9 @@ var (
 	ErrGreedy = errors.New("this address has used up its share")
 )
 
+// proxies stands for all trusted proxies. Client never returns it.
+var proxies = netip.PrefixFrom(netip.IPv4Unspecified(), 0)
+
 // Slots counts the slots in use, in total and for each client. Safe for concurrent use.
 type Slots struct {
 	total     int
@@ -41,7 +44,7 @@ func (p *Slots) Enter(from netip.Prefix) error {
 	switch {
 	case p.taken >= p.total:
 		return ErrFull
-	case p.client[from] >= p.allowed():
+	case from != proxies && p.client[from] >= p.allowed():
 		return ErrGreedy
 	}
 	p.taken++
