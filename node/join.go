@@ -75,6 +75,7 @@ func describe(c *conf.Config, watched []chains.Chain, version, actorAddr string,
 	}
 	if c.Has(model.EdgeRole) {
 		n.PublicURL = c.Edge.PublicURL // also on an origin: viewers are sent here
+		n.NoHTTP3 = !c.Edge.HTTP3
 	}
 	if c.Has(model.WatcherRole) {
 		for _, chain := range watched {

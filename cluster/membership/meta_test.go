@@ -62,3 +62,15 @@ func TestMetadataSaysWhetherANodeTakesViewers(t *testing.T) {
 		}
 	}
 }
+
+func TestEdgeAnnouncesThatHTTP3IsOff(t *testing.T) {
+	for _, off := range []bool{false, true} {
+		b, err := encodeMeta(model.Node{Name: "a", Roles: []model.Role{model.EdgeRole}, Incarnation: 7, ActorAddr: "h:1", NoHTTP3: off})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if n, err := decodeMeta("a", b); err != nil || n.NoHTTP3 != off {
+			t.Errorf("want %v: %+v, %v", off, n, err)
+		}
+	}
+}

@@ -26,8 +26,8 @@ const (
 	maxAnswer    = 200 // bytes
 )
 
-// check asks an edge over HTTP/2 and over HTTP/3, at the port for viewers, whether it is ready. Each check
-// makes new connections, as a new viewer does.
+// check asks an edge at the port for viewers whether it is ready, over HTTP/2 and, if it offers that,
+// HTTP/3. Each check makes new connections, as a new viewer does.
 func check(ctx context.Context, n model.Node) result {
 	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
 	defer cancel()
@@ -66,6 +66,9 @@ func check(ctx context.Context, n model.Node) result {
 			}
 		}
 		return why
+	}
+	if n.NoHTTP3 {
+		return result{fault: ask(overTCP)}
 	}
 	http3 := make(chan string, 1)
 	go func() { http3 <- ask(overQUIC) }()

@@ -59,3 +59,11 @@ func TestPortForViewersIsChecked(t *testing.T) {
 		t.Errorf("closed: %+v", r)
 	}
 }
+
+func TestEdgeWithoutHTTP3IsHealthyOverTCP(t *testing.T) {
+	s := httptest.NewTLSServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
+	defer s.Close()
+	if r := check(t.Context(), model.Node{Name: "edge", PublicURL: s.URL, NoHTTP3: true}); r.http3 != "" {
+		t.Errorf("got %+v", r)
+	}
+}

@@ -22,6 +22,7 @@ const (
 type site struct {
 	name   string // of the node, in the zone
 	port   uint16
+	http3  bool
 	v4, v6 []netip.Addr
 }
 
@@ -49,7 +50,7 @@ func newChooser(origin string, s *steering.Snapshot) *chooser {
 	v4, v6 := 0, 0
 	for i, n := range s.Edges() {
 		c.places[n.Name] = int16(i)
-		e := site{name: string(n.Name) + "." + origin, port: port(n)}
+		e := site{name: string(n.Name) + "." + origin, port: port(n), http3: !n.NoHTTP3}
 		for _, a := range addresses(n) {
 			if a.Is4() {
 				e.v4 = append(e.v4, a)
@@ -178,10 +179,11 @@ func (c *chosen) https(name string, ttl uint32) []dns.RR {
 		}
 	}
 	for i, s := range edges {
-		out = append(out, https(name, ttl, uint16(i+1), s.name, s.port, slices.Concat(s.v4, s.v6)))
+		out = append(out, https(name, ttl, uint16(i+1), s.name, s.port, s.http3, slices.Concat(s.v4, s.v6)))
 	}
 	if len(edges) > 0 && !slices.ContainsFunc(edges, func(s *site) bool { return s.port != edges[0].port }) {
-		out = append(out, https(name, ttl, uint16(len(edges)+1), ".", edges[0].port, nil))
+		http3 := !slices.ContainsFunc(edges, func(s *site) bool { return !s.http3 })
+		out = append(out, https(name, ttl, uint16(len(edges)+1), ".", edges[0].port, http3, nil))
 	}
 	return out
 }

@@ -58,11 +58,11 @@ func newZone(c *Config, nodes []model.Node, serial uint32) *zone {
 		}
 		z.addAddresses(name, addresses(n), nodeTTL)
 		if n.Has(model.EdgeRole) {
-			z.add(https(name, nodeTTL, 1, ".", port(n), addresses(n)))
-			z.addPort(name, port(n))
-			z.addPort(z.below(watchName), port(n))
+			z.add(https(name, nodeTTL, 1, ".", port(n), !n.NoHTTP3, addresses(n)))
+			z.addPort(name, port(n), !n.NoHTTP3)
+			z.addPort(z.below(watchName), port(n), allHTTP3(nodes, n, false))
 			if host(n) == strings.TrimSuffix(z.origin, ".") {
-				z.addOwn(n)
+				z.addOwn(n, allHTTP3(nodes, n, true))
 			}
 		}
 	}
@@ -126,7 +126,7 @@ func (z *zone) addAddresses(name string, all []netip.Addr, ttl uint32) {
 
 // addOwn gives the zone itself the addresses of an edge whose public URL names it. Other edges have no
 // certificate for it (docs/decisions/0045-no-address-for-the-zone.md).
-func (z *zone) addOwn(n model.Node) {
+func (z *zone) addOwn(n model.Node, http3 bool) {
 	for _, a := range addresses(n) {
 		r := address(z.origin, nodeTTL, a)
 		if !slices.ContainsFunc(z.records[z.origin][r.Header().Rrtype], func(o dns.RR) bool { return dns.IsDuplicate(o, r) }) {
@@ -134,16 +134,24 @@ func (z *zone) addOwn(n model.Node) {
 		}
 	}
 	if z.records[z.origin][dns.TypeHTTPS] == nil {
-		z.add(https(z.origin, nodeTTL, 1, ".", port(n), nil))
+		z.add(https(z.origin, nodeTTL, 1, ".", port(n), http3, nil))
 	}
-	z.addPort(z.origin, port(n))
+	z.addPort(z.origin, port(n), http3)
+}
+
+// allHTTP3 reports whether all edges that share a name with n offer HTTP/3: those with its port, and
+// with sameHost only those with its host too.
+func allHTTP3(nodes []model.Node, n model.Node, sameHost bool) bool {
+	return !slices.ContainsFunc(nodes, func(o model.Node) bool {
+		return o.NoHTTP3 && port(o) == port(n) && (!sameHost || host(o) == host(n))
+	})
 }
 
 // addPort adds the record that browsers ask for if a URL has a port (RFC 9460, 9.1).
-func (z *zone) addPort(name string, port uint16) {
+func (z *zone) addPort(name string, port uint16, http3 bool) {
 	owner := "_" + strconv.Itoa(int(port)) + "._https." + name
 	if port != defaultPort && z.records[owner] == nil {
-		z.add(https(owner, nodeTTL, 1, name, port, nil))
+		z.add(https(owner, nodeTTL, 1, name, port, http3, nil))
 	}
 }
 
@@ -184,10 +192,14 @@ func escapeText(b []byte) string {
 // defaultPort is that of https URLs.
 const defaultPort = 443
 
-// https tells browsers that they can begin with HTTP/3, on which port and, as hints, where.
-func https(name string, ttl uint32, priority uint16, target string, port uint16, hints []netip.Addr) dns.RR {
+// https tells browsers whether they can begin with HTTP/3, on which port and, as hints, where.
+func https(name string, ttl uint32, priority uint16, target string, port uint16, http3 bool, hints []netip.Addr) dns.RR {
+	protocols := []string{"h2"}
+	if http3 {
+		protocols = []string{"h3", "h2"}
+	}
 	r := &dns.HTTPS{SVCB: dns.SVCB{Hdr: header(name, dns.TypeHTTPS, ttl), Priority: priority, Target: target,
-		Value: []dns.SVCBKeyValue{&dns.SVCBAlpn{Alpn: []string{"h3", "h2"}}}}}
+		Value: []dns.SVCBKeyValue{&dns.SVCBAlpn{Alpn: protocols}}}}
 	if port != defaultPort {
 		r.Value = append(r.Value, &dns.SVCBPort{Port: port})
 	}

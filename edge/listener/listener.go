@@ -15,7 +15,7 @@ import (
 
 	"github.com/streamgate/streamgate/edge/listener/packets"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/net/fairshare"
+	"github.com/streamgate/streamgate/internal/net/forwarded"
 	"github.com/streamgate/streamgate/internal/process/processors"
 )
 
@@ -43,6 +43,11 @@ type Config struct {
 	// PerClient is how many connections an IPv4 address or IPv6 /64 may have, over TCP and over
 	// QUIC each; 0 for a share of the free slots.
 	PerClient int
+	// Proxies may name the viewer in X-Forwarded-For. With ProxyProtocol, they must send a PROXY header.
+	Proxies       forwarded.Proxies
+	ProxyProtocol bool
+	// NoHTTP3 leaves the UDP port closed.
+	NoHTTP3 bool
 	// ResetKey signs QUIC stateless resets. It must stay the same after a restart. If it is nil,
 	// no resets are sent.
 	ResetKey *[32]byte
@@ -67,7 +72,7 @@ type Config struct {
 type Listener struct {
 	Config
 	tcp   net.Listener
-	udp   *net.UDPConn
+	udp   *net.UDPConn // nil with NoHTTP3
 	waits packets.Waits
 }
 
@@ -77,6 +82,9 @@ func New(cfg Config) (*Listener, error) {
 	l := &Listener{Config: cfg}
 	if err := l.bind(); err != nil {
 		return nil, fault.As(op, fault.Unavailable, err)
+	}
+	if cfg.NoHTTP3 {
+		return l, nil
 	}
 	u, err := tune(l.udp, cfg.NoGSO)
 	if err != nil {
@@ -100,7 +108,7 @@ func (l *Listener) bind() error {
 	tcp := net.ListenConfig{Control: limitUnsent}
 	tcp.SetMultipathTCP(false) // connections would not inherit the option that limitUnsent sets
 	for range 20 {
-		if l.tcp, err = tcp.Listen(context.Background(), "tcp", net.JoinHostPort(host, port)); err != nil {
+		if l.tcp, err = tcp.Listen(context.Background(), "tcp", net.JoinHostPort(host, port)); err != nil || l.NoHTTP3 {
 			return err
 		}
 		var udp net.PacketConn
@@ -131,40 +139,49 @@ func (l *Listener) Serve(ctx context.Context, h http.Handler) error {
 	// requests under way can finish.
 	serving, stop := context.WithCancel(context.Background())
 	defer stop()
+	h = l.behindProxies(h)
 	h12 := &http.Server{
 		Handler: h, TLSConfig: secureTLS(l.TLS), ReadHeaderTimeout: readHeaderTimeout, IdleTimeout: idleTimeout,
 		MaxHeaderBytes: maxHeaderBytes, BaseContext: func(net.Listener) context.Context { return serving },
-		ConnContext: withWriteSlots,
+		ConnContext: l.withWriteSlots,
 		ErrorLog:    zap.NewStdLog(l.Log.WithOptions(zap.IncreaseLevel(zap.ErrorLevel))), // clients cause failed handshakes, so they are not logged as errors
 		// WriteByteTimeout drops a connection whose client takes no byte at all, because a reset
 		// of its streams would not arrive.
 		HTTP2: &http.HTTP2Config{MaxConcurrentStreams: maxStreams, SendPingTimeout: pingAfter, PingTimeout: pingTimeout, WriteByteTimeout: pingTimeout,
 			MaxReadFrameSize: maxFrame, MaxReceiveBufferPerStream: http2Window, MaxReceiveBufferPerConnection: connectionWindow},
 	}
-	threads := processors.NewFollower()
-	transport, quicListener, err := l.listenQUIC(threads.Turn)
-	if err != nil {
-		return fault.As(op, fault.Unavailable, err)
-	}
-	idle := &idleCloser{timeout: cmp.Or(l.HTTP3IdleTimeout, http3IdleTimeout)}
-	h3 := &http3.Server{Handler: noteActivity(h), ConnContext: idle.connContext, MaxHeaderBytes: maxHeaderBytes, ReadHeaderTimeout: cmp.Or(l.HeaderTimeout, readHeaderTimeout)}
 	ended := make(chan error, 2)
 	var servers sync.WaitGroup
-	servers.Go(func() {
-		ended <- h12.ServeTLS(batchingListener{fairshare.Listen(l.tcp, newConnections("tcp", l.PerClient, l.Metrics))}, "", "")
-	})
-	servers.Go(func() { ended <- h3.ServeListener(quicListener) })
-	if !l.FixedProcessors {
-		servers.Go(func() { threads.Run(serving) })
+	all, stopAccepting, closeUDP := []server{h12}, func() {}, func() {}
+	if !l.NoHTTP3 {
+		threads := processors.NewFollower()
+		transport, quicListener, err := l.listenQUIC(threads.Turn)
+		if err != nil {
+			return fault.As(op, fault.Unavailable, err)
+		}
+		idle := &idleCloser{timeout: cmp.Or(l.HTTP3IdleTimeout, http3IdleTimeout)}
+		h3 := &http3.Server{Handler: noteActivity(h), ConnContext: idle.connContext, MaxHeaderBytes: maxHeaderBytes, ReadHeaderTimeout: cmp.Or(l.HeaderTimeout, readHeaderTimeout)}
+		all = append(all, h3)
+		stopAccepting = func() { _ = quicListener.Close() }
+		closeUDP = func() { _, _ = transport.Close(), transport.Conn.Close() }
+		servers.Go(func() { ended <- h3.ServeListener(quicListener) })
+		if !l.FixedProcessors {
+			servers.Go(func() { threads.Run(serving) })
+		}
 	}
+	servers.Go(func() {
+		ln := l.acceptTCP()
+		defer ln.Close() // ServeTLS leaves it open if it cannot start
+		ended <- h12.ServeTLS(ln, "", "")
+	})
+	var err error
 	select {
 	case <-ctx.Done():
 	case err = <-ended:
 	}
-	_ = quicListener.Close()
-	l.shutDown(&servers, h12, h3, stop)
-	_ = transport.Close()
-	_ = transport.Conn.Close()
+	stopAccepting()
+	l.shutDown(&servers, all, stop)
+	closeUDP()
 	servers.Wait()
 	if ctx.Err() != nil {
 		return nil

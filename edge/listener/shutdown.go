@@ -3,12 +3,10 @@ package listener
 import (
 	"cmp"
 	"context"
-	"net/http"
 	"sync"
 	"sync/atomic"
 	"time"
 
-	"github.com/quic-go/quic-go/http3"
 	"go.uber.org/zap"
 )
 
@@ -20,17 +18,24 @@ const (
 	flushTime = 500 * time.Millisecond
 )
 
+// server is that of HTTP/1.1 and HTTP/2, or that of HTTP/3.
+type server interface {
+	Shutdown(context.Context) error
+	Close() error
+}
+
 // shutDown stops the servers, first gracefully (GOAWAY, no new requests), then by force. It calls
 // cancel to end the requests that are still under way.
-func (l *Listener) shutDown(servers *sync.WaitGroup, h12 *http.Server, h3 *http3.Server, cancel func()) {
+func (l *Listener) shutDown(servers *sync.WaitGroup, all []server, cancel func()) {
 	timeout := cmp.Or(l.StopTimeout, stopTimeout)
 	ctx, done := context.WithTimeout(context.Background(), timeout+flushTime)
 	defer done()
 	l.Stopping()
 	// Shutdown fails only when ctx ends. The servers are then closed below.
 	var graceful sync.WaitGroup
-	graceful.Go(func() { _ = h12.Shutdown(ctx) })
-	graceful.Go(func() { _ = h3.Shutdown(ctx) })
+	for _, s := range all {
+		graceful.Go(func() { _ = s.Shutdown(ctx) })
+	}
 	servers.Go(func() { graceful.Wait(); done() })
 	handlers, handlersDone := context.WithTimeout(ctx, timeout)
 	l.Requests.wait(handlers)
@@ -39,8 +44,9 @@ func (l *Listener) shutDown(servers *sync.WaitGroup, h12 *http.Server, h3 *http3
 	time.AfterFunc(flushTime, done)
 	<-ctx.Done()
 	cancel()
-	_ = h12.Close()
-	_ = h3.Close()
+	for _, s := range all {
+		_ = s.Close()
+	}
 	forced, forcedDone := context.WithTimeout(context.Background(), timeout)
 	defer forcedDone()
 	if !l.Requests.wait(forced) {

@@ -24,8 +24,12 @@ type WriteSlots chan struct{}
 
 type writeSlotsKey struct{}
 
-// withWriteSlots gives each TCP connection its own slots.
-func withWriteSlots(ctx context.Context, _ net.Conn) context.Context {
+// withWriteSlots gives each TCP connection its own slots. That of a proxy gets none, because its
+// slow viewers would delay the others.
+func (l *Listener) withWriteSlots(ctx context.Context, c net.Conn) context.Context {
+	if l.Proxies.Trusts(c.RemoteAddr().String()) {
+		return ctx
+	}
 	return context.WithValue(ctx, writeSlotsKey{}, make(WriteSlots, maxWriters))
 }
 

@@ -47,7 +47,7 @@ func (s *Server) middleware(next http.Handler) http.Handler {
 		if s.hsts {
 			h["Strict-Transport-Security"] = oneYear
 		}
-		if r.ProtoMajor < 3 {
+		if r.ProtoMajor < 3 && !s.cfg.NoHTTP3 {
 			h["Alt-Svc"] = s.altSvc
 		}
 		// This must come before a cut can set a deadline in the past, because the later call wins.

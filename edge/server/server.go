@@ -6,6 +6,7 @@ import (
 	"crypto/tls"
 	"fmt"
 	"net/http"
+	"net/netip"
 	"net/url"
 	"slices"
 	"sync"
@@ -49,6 +50,11 @@ type Config struct {
 	// PerClient is how many connections an IPv4 address or IPv6 /64 may have, over TCP and over
 	// QUIC each; 0 for a share of the free slots.
 	PerClient int
+	// Proxies may name the viewer in X-Forwarded-For. With ProxyProtocol, they must send a PROXY header.
+	Proxies       []netip.Prefix
+	ProxyProtocol bool
+	// NoHTTP3 leaves the UDP port closed, and omits Alt-Svc.
+	NoHTTP3 bool
 	// PerSession is how many requests a second a session may make under /play; 0 for the default.
 	PerSession int
 	// PerWallet is how many sessions a wallet may have; 0 for the default. The wallet's limit of
@@ -102,6 +108,7 @@ func New(cfg Config, parts Parts) (*Server, error) {
 		return nil, fault.Wrap(op, err)
 	}
 	s.listener, err = listener.New(listener.Config{Addr: cfg.Addr, TLS: cfg.TLS, PerClient: cfg.PerClient, ResetKey: cfg.ResetKey, NoGSO: cfg.NoGSO, FixedProcessors: cfg.FixedProcessors,
+		Proxies: cfg.Proxies, ProxyProtocol: cfg.ProxyProtocol, NoHTTP3: cfg.NoHTTP3,
 		Requests: s.requests, Stopping: s.stop, Metrics: s.Metrics.listener, Log: s.Log, StopTimeout: cfg.stopTimeout})
 	if err != nil {
 		return nil, fault.Wrap(op, err)

@@ -61,6 +61,7 @@ type Node struct {
 	Public      []netip.Addr `json:"-"`
 	Weight      int          `json:"-"` // of an edge: share of the viewers that would get it, in percent
 	CertifiedAt int64        `json:"-"` // when the node was admitted, in Unix seconds; 0 if unknown
+	NoHTTP3     bool         `json:"-"` // of an edge: it serves viewers over TCP only
 }
 
 // AcceptsViewers reports whether the node accepts new viewers.

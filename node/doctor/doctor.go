@@ -30,13 +30,17 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 	}
 	if c.Has(model.OriginRole) {
 		out = append(out, checkOrigin(ctx, c)...)
+		out = append(out, checkProxies("origin", c.Origin.TrustedProxies, c.Origin.PublicURL)...)
 	}
 	if c.Has(model.OriginRole) || c.Has(model.EdgeRole) {
 		out = append(out, checkPort("peer port", c.Cluster.PeerAddr, false))
 	}
 	if c.Has(model.EdgeRole) {
-		out = append(out, checkPublicCertificate("edge certificate", c, c.Edge.TLS), checkPort("edge port", c.Edge.Addr, true))
-		out = append(out, checkUDP()...)
+		out = append(out, checkPublicCertificate("edge certificate", c, c.Edge.TLS), checkPort("edge port", c.Edge.Addr, c.Edge.HTTP3))
+		out = append(out, checkProxies("edge", c.Edge.TrustedProxies, c.Edge.PublicURL)...)
+		if c.Edge.HTTP3 {
+			out = append(out, checkUDP()...)
+		}
 	}
 	if c.Has(model.WorkerRole) {
 		out = append(out, checkWorker(ctx)...)

@@ -79,7 +79,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	}
 	longest, pixels := r.prober.Limits()
 	r.creators, err = api.New(api.Config{Listener: ln, TLS: tls, Token: strings.TrimSpace(string(token)),
-		Origins: c.AllowedOrigins, ReadGate: func(raw json.RawMessage) (json.RawMessage, error) { return gate.Read(raw, r.Gates) }, Ready: r.Health.Ready,
+		Proxies: c.TrustedProxies.Networks(), Origins: c.AllowedOrigins, ReadGate: func(raw json.RawMessage) (json.RawMessage, error) { return gate.Read(raw, r.Gates) }, Ready: r.Health.Ready,
 		CheckTestGate: r.checkTestGate, IsTestChain: chains.IsTest, PublicURL: strings.TrimSuffix(c.PublicURL, "/"),
 		Limits:          api.Limits{Bytes: c.MaxUploadBytes, Duration: longest, Pixels: pixels},
 		MaxArchiveBytes: c.QuotaBytes, Log: r.Log},

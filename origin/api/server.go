@@ -14,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/fairshare"
+	"github.com/streamgate/streamgate/internal/net/forwarded"
 	"github.com/streamgate/streamgate/origin/access/siteviewer"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/api/rpc"
@@ -41,6 +42,8 @@ type Config struct {
 	TLS      *tls.Config  // cloned
 	Token    string       // the bearer token
 	Origins  []string     // pages that may call the API (CORS), for example https://studio.example
+	// Proxies may name the client in X-Forwarded-For, on Listener only.
+	Proxies forwarded.Proxies
 	// ReadGate checks a gate as a creator wrote it and returns it as it is stored. Its errors have
 	// JSON pointers into the creator's JSON.
 	ReadGate func(json.RawMessage) (json.RawMessage, error)
@@ -174,5 +177,7 @@ func (s *Server) Handler() http.Handler { return s.handler }
 
 // Run serves until ctx ends, then gives open requests a few seconds to finish.
 func (s *Server) Run(ctx context.Context) error {
-	return rest.Serve(ctx, fairshare.Listen(s.cfg.Listener, fairshare.New(maxConnections, 0)), s.cfg.TLS, s.handler, s.ended, s.cfg.Log)
+	ln := fairshare.ListenBehind(s.cfg.Listener, fairshare.New(maxConnections, 0), s.cfg.Proxies.Trusts)
+	h := s.cfg.Proxies.Handler(s.handler, s.handler, "origin.trusted_proxies", s.cfg.Log)
+	return rest.Serve(ctx, ln, s.cfg.TLS, h, s.ended, s.cfg.Log)
 }

@@ -34,7 +34,7 @@ func (p *Proxy) Serve(ctx context.Context, ln net.Listener, certs *tls.Config) *
 	go func() { // Close waits for it
 		defer close(s.done)
 		defer p.Stop()
-		s.err = rest.ServeWithGrace(ctx, ln, certs, p, func() time.Duration {
+		s.err = rest.ServeWithGrace(ctx, ln, certs, p.Trusted.Handler(p, p, "origin.trusted_proxies", p.log), func() time.Duration {
 			if s.draining.Load() {
 				return drainTime
 			}

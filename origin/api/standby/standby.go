@@ -17,6 +17,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/net/forwarded"
 )
 
 const (
@@ -33,6 +34,9 @@ const (
 
 // Proxy passes calls on. Make it with New. Safe for concurrent use.
 type Proxy struct {
+	// Trusted are the proxies in front of this node, which may name the client. Set it before Serve.
+	Trusted forwarded.Proxies
+
 	log       *zap.Logger
 	transport *http.Transport
 	handler   http.Handler

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/http/httptrace"
+	"net/netip"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -238,5 +239,27 @@ func TestOnlyOriginsPassOnCalls(t *testing.T) {
 	p.Lead(address(leader(t, "leader", false)))
 	if status, got := call(t, front, "/v1/x", ""); status != http.StatusForbidden {
 		t.Errorf("%d %s", status, got)
+	}
+}
+
+func TestLeaderLearnsTheClientBehindATrustedProxy(t *testing.T) {
+	first := leader(t, "first", true)
+	p := standby.New(&tls.Config{InsecureSkipVerify: true}, zap.NewNop()) //nolint:gosec // certificates are the caller's matter
+	p.Trusted = []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}
+	p.Lead(address(first))
+	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer p.Serve(t.Context(), ln, first.TLS).Close()
+	r := httptest.NewRequest("GET", "https://"+ln.Addr().String()+"/v1/videos", nil)
+	r.Header.Set("X-Forwarded-For", "203.0.113.7")
+	resp, err := first.Client().Transport.RoundTrip(r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer resp.Body.Close()
+	if got, err := io.ReadAll(resp.Body); err != nil || !strings.Contains(string(got), " 203.0.113.7 ") {
+		t.Errorf("%s, %v", got, err)
 	}
 }

@@ -54,8 +54,10 @@ type NodeMeta struct {
 	// When the node's certificate was issued, in Unix seconds: distinguishes a removed node from a new
 	// machine with the same name.
 	CertifiedUnixSeconds int64 `protobuf:"varint,15,opt,name=certified_unix_seconds,json=certifiedUnixSeconds,proto3" json:"certified_unix_seconds,omitempty"`
-	unknownFields        protoimpl.UnknownFields
-	sizeCache            protoimpl.SizeCache
+	// The edge serves viewers over TCP only.
+	NoHttp3       bool `protobuf:"varint,16,opt,name=no_http3,json=noHttp3,proto3" json:"no_http3,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *NodeMeta) Reset() {
@@ -193,11 +195,18 @@ func (x *NodeMeta) GetCertifiedUnixSeconds() int64 {
 	return 0
 }
 
+func (x *NodeMeta) GetNoHttp3() bool {
+	if x != nil {
+		return x.NoHttp3
+	}
+	return false
+}
+
 var File_streamgate_v1_node_proto protoreflect.FileDescriptor
 
 const file_streamgate_v1_node_proto_rawDesc = "" +
 	"\n" +
-	"\x18streamgate/v1/node.proto\x12\rstreamgate.v1\"\xdb\x03\n" +
+	"\x18streamgate/v1/node.proto\x12\rstreamgate.v1\"\xf6\x03\n" +
 	"\bNodeMeta\x12\x16\n" +
 	"\x06region\x18\x01 \x01(\tR\x06region\x12\x14\n" +
 	"\x05roles\x18\x02 \x03(\tR\x05roles\x12 \n" +
@@ -216,7 +225,8 @@ const file_streamgate_v1_node_proto_rawDesc = "" +
 	"\tlongitude\x18\f \x01(\x11R\tlongitude\x12)\n" +
 	"\x10public_addresses\x18\r \x03(\fR\x0fpublicAddresses\x12)\n" +
 	"\x10weight_reduction\x18\x0e \x01(\rR\x0fweightReduction\x124\n" +
-	"\x16certified_unix_seconds\x18\x0f \x01(\x03R\x14certifiedUnixSecondsBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
+	"\x16certified_unix_seconds\x18\x0f \x01(\x03R\x14certifiedUnixSeconds\x12\x19\n" +
+	"\bno_http3\x18\x10 \x01(\bR\anoHttp3BCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
 
 var (
 	file_streamgate_v1_node_proto_rawDescOnce sync.Once

@@ -1,0 +1,34 @@
+package listener
+
+import (
+	"net"
+	"net/http"
+
+	"github.com/streamgate/streamgate/internal/net/fairshare"
+	"github.com/streamgate/streamgate/internal/net/forwarded"
+)
+
+// acceptTCP returns the listener below TLS. The PROXY header is read first, so that the limit on
+// connections applies to the viewer.
+func (l *Listener) acceptTCP() net.Listener {
+	ln := l.tcp
+	if l.ProxyProtocol {
+		ln = l.Proxies.Listen(ln, l.Log)
+	}
+	ln = fairshare.ListenBehind(ln, newConnections("tcp", l.PerClient, l.Metrics), l.Proxies.Trusts)
+	return batchingListener{forwarded.WarnOfHeaders(ln, l.Log)}
+}
+
+// behindProxies gives h the viewer's address for requests from trusted proxies. A proxy that speaks
+// HTTP/1.1 holds a connection for each request, so these count as connections of the viewer.
+// Otherwise one viewer could take them all.
+func (l *Listener) behindProxies(h http.Handler) http.Handler {
+	limited := fairshare.Handler(fairshare.New(maxConnections, l.PerClient), h)
+	return l.Proxies.Handler(h, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.ProtoMajor == 1 {
+			limited.ServeHTTP(w, r)
+			return
+		}
+		h.ServeHTTP(w, r)
+	}), "edge.trusted_proxies", l.Log)
+}
