@@ -187,7 +187,12 @@ func (c *Client) do(req *http.Request) (*http.Response, error) {
 	}
 	defer resp.Body.Close()
 	err = fault.FromResponse(req.Method+" "+req.URL.Path, resp)
-	if resp.StatusCode >= http.StatusBadGateway && resp.Header.Get("Content-Type") != "application/problem+json" {
+	switch {
+	case resp.Header.Get("Content-Type") == "application/problem+json":
+	case resp.StatusCode == http.StatusRequestEntityTooLarge:
+		err = fault.New("internal/client.Call", fault.TooLarge, "a proxy in front of %s refused the request as too large: raise its limit on request bodies (client_max_body_size in nginx) to at least %d MiB",
+			req.URL.Host, (max(req.ContentLength, patchBytes)+1<<20-1)>>20)
+	case resp.StatusCode >= http.StatusBadGateway:
 		err = fault.As("internal/client.Call", fault.Unavailable, err) // a proxy answers for a server that is down
 	}
 	return nil, err

@@ -121,6 +121,9 @@ func (c *Client) create(ctx context.Context, size int64, meta map[string]string,
 	if err != nil || location.Path == "" || location.Host != hostOf(c.base) {
 		return "", "", fault.New("internal/client.create", fault.Unavailable, "upload location %q is not on %s", resp.Header.Get("Location"), c.base)
 	}
+	if strings.HasPrefix(location.Path, uploadsPath) { // the origin does not know a proxy's path prefix
+		return c.base + location.RequestURI(), model.VideoID(resp.Header.Get(VideoHeader)), nil
+	}
 	return location.String(), model.VideoID(resp.Header.Get(VideoHeader)), nil
 }
 

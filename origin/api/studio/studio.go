@@ -54,6 +54,9 @@ func New(files fs.FS) (*Pages, error) {
 
 // Page sends the page. It is the same for everybody, and shows data only to members.
 func (p *Pages) Page(w http.ResponseWriter, r *http.Request) error {
+	if strings.Trim(r.Header.Get("X-Forwarded-Prefix"), "/") != "" { // the page would not find its files
+		return fault.New("origin/api/studio.Page", fault.Invalid, "the studio is not supported below a path: give the origin a host name or port of its own in the proxy")
+	}
 	h := w.Header()
 	h.Set("Content-Security-Policy", policy)
 	h.Set("Cross-Origin-Opener-Policy", "same-origin-allow-popups") // wallets open windows of their own

@@ -83,3 +83,11 @@ func TestMissingPagesAreReported(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+func TestStudioBelowAPathIsRefused(t *testing.T) {
+	r := httptest.NewRequest("GET", "/", nil)
+	r.Header.Set("X-Forwarded-Prefix", "/video")
+	if err := pages(t).Page(httptest.NewRecorder(), r); fault.KindOf(err) != fault.Invalid || !strings.Contains(err.Error(), "below a path") {
+		t.Errorf("got %v", err)
+	}
+}

@@ -1,4 +1,5 @@
 // Calls the API of the origin that served this page.
+import { t } from './lang';
 
 /** An answer that says why a request failed. */
 export class Problem extends Error {
@@ -12,6 +13,13 @@ export class Problem extends Error {
     super(detail);
   }
 }
+
+/** The most that one request of an upload carries, because proxies limit request bodies. */
+export const partBytes = 32 << 20;
+
+/** Explains a 413 that is not the origin's. */
+export const proxyLimit = (): string =>
+  t('A proxy in front of the studio limits the size of requests. Ask the operator to raise its limit to at least {size} MiB (client_max_body_size in nginx).', { size: partBytes >> 20 });
 
 const within = 30_000; // ms
 
@@ -43,6 +51,7 @@ export async function call<T>(method: string, path: string, body?: unknown, { si
 
 async function problemOf(resp: Response): Promise<Problem> {
   const p = ((await resp.json().catch(() => ({}))) ?? {}) as Record<string, unknown>;
+  if (resp.status === 413 && !p.detail) p.detail = proxyLimit();
   return new Problem(resp.status, String(p.type ?? '').split('/').pop() ?? '', String(p.detail ?? p.title ?? resp.statusText), String(p.field ?? ''));
 }
 

@@ -2,6 +2,7 @@
 // what has arrived, and choosing the same file again continues it.
 import { DetailedError, Upload, type UploadOptions } from 'tus-js-client';
 import { useEffect, useState } from 'preact/hooks';
+import { partBytes, proxyLimit } from './api';
 import { words } from './errors';
 import { t } from './lang';
 
@@ -93,6 +94,7 @@ function options(job: Job, into: UploadTarget, known: (video: string) => void, f
     endpoint: `${location.origin}/v1/uploads`,
     uploadUrl: into.url ?? null,
     metadata: { filename: job.name, ...into.metadata },
+    chunkSize: partBytes,
     retryDelays: [0, 1_000, 3_000, 5_000],
     removeFingerprintOnSuccess: true,
     onUploadUrlAvailable() {
@@ -121,7 +123,7 @@ function options(job: Job, into: UploadTarget, known: (video: string) => void, f
       const status = e instanceof DetailedError ? (e.originalResponse?.getStatus() ?? 0) : 0;
       if (status >= 400 && status < 500 && status !== 409 && status !== 423 && status !== 429) {
         const gone = !!job.upload.url && (status === 404 || status === 410);
-        job.reason = refusal(e as DetailedError) ?? (gone ? t('The upload was cancelled or replaced, or has expired.') : t('The studio did not take this file.'));
+        job.reason = refusal(e as DetailedError) ?? (status === 413 ? proxyLimit() : gone ? t('The upload was cancelled or replaced, or has expired.') : t('The studio did not take this file.'));
         failed(new Error(job.reason));
         end(job, gone ? 'cancelled' : 'failed');
         return;
@@ -137,7 +139,8 @@ function options(job: Job, into: UploadTarget, known: (video: string) => void, f
 /** The origin's reason, which is problem+json. The answer to HEAD has none. */
 function refusal(e: DetailedError): string | undefined {
   try {
-    return words(new Error((JSON.parse(e.originalResponse?.getBody() ?? '') as { detail: string }).detail));
+    const { detail } = JSON.parse(e.originalResponse?.getBody() ?? '') as { detail?: string };
+    return detail ? words(new Error(detail)) : undefined; // a proxy may answer with JSON of its own
   } catch {
     return undefined;
   }
