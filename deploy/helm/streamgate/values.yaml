@@ -62,9 +62,10 @@ edge:
   kind: StatefulSet
   replicas: 2                       # of a StatefulSet without autoscaling
   tlsSecret: ""                     # Secret of type kubernetes.io/tls. Default: a certificate of the cluster's own CA
+  http3: true                       # false for a load balancer or proxy that passes only TCP
   hostPath: /var/lib/streamgate-edge   # of a DaemonSet: folder for keys and cache on each machine
   storage: {size: 50Gi, className: ""}   # of a StatefulSet: keys and segment cache
-  service: {annotations: {}}        # load balancer of a StatefulSet; it must support UDP and TCP on one port
+  service: {annotations: {}}        # load balancer of a StatefulSet; with http3, it must support UDP and TCP on one port
   resources:
     requests: {cpu: "1", memory: 2Gi}
     limits: {memory: 4Gi}

@@ -1,5 +1,7 @@
 {{- $name := include "streamgate.name" . }}
 {{- $daemon := eq .Values.edge.kind "DaemonSet" }}
+{{- /* After an upgrade with --reuse-values, the value can be missing. */}}
+{{- $http3 := ne (toString .Values.edge.http3) "false" }}
 apiVersion: apps/v1
 kind: {{ .Values.edge.kind }}
 metadata:
@@ -42,7 +44,12 @@ spec:
     {{- $mounts = append $mounts (dict "name" "tls" "mountPath" "/run/streamgate/tls" "readOnly" true) }}
     {{- $volumes = append $volumes (dict "name" "tls" "secret" (dict "secretName" .)) }}
     {{- end }}
-    {{- $ports := list (merge (dict "name" "viewers") $viewers) (merge (dict "name" "viewers-udp" "protocol" "UDP") $viewers) }}
+    {{- $ports := list (merge (dict "name" "viewers") $viewers) }}
+    {{- if $http3 }}
+    {{- $ports = append $ports (merge (dict "name" "viewers-udp" "protocol" "UDP") $viewers) }}
+    {{- else }}
+    {{- $env = append $env (dict "name" "STREAMGATE_EDGE_HTTP3" "value" "false") }}
+    {{- end }}
     {{- with include "streamgate.chainsSecret" . }}
     {{- $args = append $args "--chains=/run/streamgate/chains/public.yaml" }}
     {{- $mounts = append $mounts (dict "name" "chains" "mountPath" "/run/streamgate/chains" "readOnly" true) }}
@@ -70,5 +77,7 @@ spec:
     app.kubernetes.io/component: edge
   ports:
     - {name: viewers, port: 443, targetPort: viewers}
+    {{- if $http3 }}
     - {name: viewers-udp, port: 443, targetPort: viewers-udp, protocol: UDP}
+    {{- end }}
   {{- end }}
