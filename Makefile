@@ -38,7 +38,7 @@ test: setup build web/node_modules/.installed ## all packages, web, contracts, t
 	@$(MAKE) $(IN_PAIRS) test-main test-web test-contracts test-browser-main test-chaos-short test-reorg-short test-api-model
 	@echo "all tests passed"
 
-test-all: setup build lint test-units check-generated test-unit test-race test-web test-contracts test-tus test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-api-model test-browser ## every suite that a release must pass, with time limits; needs an idle machine
+test-all: setup build lint test-units check-generated test-unit test-race test-web test-contracts test-tus test-proxy test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-api-model test-browser ## every suite that a release must pass, with time limits; needs an idle machine
 	@echo "all tests passed"
 
 .PHONY: setup
@@ -108,7 +108,7 @@ demo: setup-demo build ## run a whole cluster on this machine; FILES="a.mp4 b.mk
 TEST = $(GO) test -vet=off -parallel 8 $(if $(filter no,$(TIMED)),-p $(shell echo $$((2 * $$(nproc)))))
 
 # Packages with tests, except those that run whole clusters and have their own targets.
-TESTED = $(GO) list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(PKGS) | grep -v -e /test/e2e -e /test/release -e /test/interop/monitoring -e /test/faults/apimodel
+TESTED = $(GO) list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(PKGS) | grep -v -e /test/e2e -e /test/release -e /test/interop/monitoring -e /test/interop/proxy -e /test/faults/apimodel
 RACE ?= ./internal/storage/kv ./internal/process/lifecycle ./actors/... ./cluster/... ./edge/... ./origin/catalog ./origin/events/event ./origin/events/webhook
 
 .PHONY: test-short
@@ -218,6 +218,10 @@ test-files: setup ## transcode recordings of all kinds and measure the result; F
 .PHONY: test-files-short
 test-files-short: setup ## the most telling recordings; a minute
 	$(GO) run ./test/media/files -short
+
+.PHONY: test-proxy
+test-proxy: setup build ## a cluster behind nginx and HAProxy, configured as in docs/proxies.md
+	$(TEST) -count=1 -v ./test/interop/proxy
 
 .PHONY: test-dns
 test-dns: ## check the DNS server with dig, delv and a validating unbound

@@ -33,6 +33,8 @@ if [ $for_demo = no ]; then
 		fi
 	fi
 	[ -x /usr/sbin/pgbouncer ] || packages+=(pgbouncer)
+	[ -x /usr/sbin/nginx ] || packages+=(nginx)
+	[ -x /usr/sbin/haproxy ] || packages+=(haproxy)
 fi
 
 if [ ${#packages[@]} -gt 0 ]; then
