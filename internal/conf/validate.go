@@ -228,6 +228,7 @@ func (v *validator) edge(e Edge) {
 	v.require(e.PerClient >= 0, "edge.connections_per_address", "%d: want at least 1, or 0 for the default", e.PerClient)
 	v.require(e.PerSession >= 0, "edge.requests_per_session", "%d: want at least 1, or 0 for the default", e.PerSession)
 	v.require(e.MaxEgress == 0 || e.MaxEgress >= 1<<20, "edge.max_egress_bytes", "%d: want at least 1 MiB a second, or 0 for no limit", e.MaxEgress)
+	v.segmentURL(e.SegmentURL)
 	v.require(e.MemoryBytes >= minCache, "edge.memory_bytes", "%d: want at least 1 MiB", e.MemoryBytes)
 	v.require(e.DiskBytes >= 1<<20, "edge.disk_bytes", "%d: want at least 1 MiB", e.DiskBytes)
 	v.require(e.Weight >= 0 && e.Weight <= 100, "edge.weight", "%d: want 0 to 100", e.Weight)
