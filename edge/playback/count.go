@@ -2,6 +2,7 @@ package playback
 
 import (
 	"net/http"
+	"sort"
 
 	"github.com/streamgate/streamgate/edge/reports/cmcd"
 	"github.com/streamgate/streamgate/internal/model"
@@ -28,5 +29,25 @@ func (a *answer) countSegment(m *model.Manifest) {
 	}
 	if r := m.Rendition(a.object.rendition); r != nil && r.Kind == model.VideoRendition {
 		a.Audience.Segment(a.grant.Video, a.object.number, len(r.Segments))
+	}
+}
+
+// countWindow counts the segments that a key opens. It replaces countSegment for a file whose segments
+// come from a CDN. A window counts once for a session, because some players request its key for each rendition.
+func (a *answer) countWindow(m *model.Manifest) {
+	window := a.object.number
+	if a.r.Method != http.MethodGet || !a.rates.firstUse(a.grant.Session, window-m.FirstWindow) {
+		return
+	}
+	for i := range m.Renditions {
+		if m.Renditions[i].Kind != model.VideoRendition {
+			continue
+		}
+		segments := m.Renditions[i].Segments
+		n := sort.Search(len(segments), func(n int) bool { return segments[n].Window >= window })
+		for ; n < len(segments) && segments[n].Window == window; n++ {
+			a.Audience.Segment(a.grant.Video, n, len(segments))
+		}
+		return
 	}
 }

@@ -8,4 +8,6 @@
 //
 // When the grant ends, the response in progress is cut, even if it is waiting for a viewer who has
 // stopped reading.
+//
+// With a CDN, playlists name the media segments there, and Pull serves them to it without a ticket.
 package playback

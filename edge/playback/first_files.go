@@ -32,7 +32,7 @@ type firstFile struct {
 // this time of the video. With load, it returns the contents of small playlists and init segments,
 // which every session may have, instead of their paths, and begins to fetch the first segments. Each
 // request that a page need not make saves milliseconds of a browser's main thread
-// (docs/decisions/0028).
+// (docs/decisions/0028). Segments at a CDN are listed by their URLs.
 func (h *Handler) FirstFiles(ctx context.Context, video model.VideoID, session model.SessionID, at time.Duration, load bool) (paths []string, files map[string][]byte) {
 	v, err := h.Facts.Video(ctx, video)
 	if err != nil {
@@ -48,7 +48,10 @@ func (h *Handler) FirstFiles(ctx context.Context, video model.VideoID, session m
 		files = h.loadSmall(ctx, v, m, first)
 	}
 	for _, f := range first {
-		if files[f.path] == nil {
+		switch o := f.object; {
+		case o.kind == segmentObject && h.usesCDN(video, m):
+			paths = append(paths, h.cdnURL(video, m.Rendition(o.rendition), o.number))
+		case files[f.path] == nil:
 			paths = append(paths, f.path)
 		}
 	}
@@ -124,8 +127,8 @@ func (h *Handler) loadSmall(ctx context.Context, v *model.PublicVideo, m *model.
 		}
 		fetching.Go(func() {
 			b, err := h.load(ctx, v, m, f.object, found)
-			if err != nil {
-				return // the player's own request reports it
+			if err != nil || len(b) > maxFirstFile { // the URLs of a CDN make a playlist longer
+				return // the player requests it
 			}
 			mu.Lock()
 			defer mu.Unlock()
@@ -142,7 +145,7 @@ func (h *Handler) load(ctx context.Context, v *model.PublicVideo, m *model.Manif
 		if err != nil {
 			return nil, err
 		}
-		return text.Plain, nil
+		return h.forCDN(v.ID, m, o, text, false).Plain, nil
 	}
 	obj, _, err := h.open(ctx, v.ID, o, f.blob)
 	if err != nil {

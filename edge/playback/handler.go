@@ -88,6 +88,9 @@ type Config struct {
 	Metrics  *Metrics
 	Log      *zap.Logger
 
+	// SegmentURL is the URL of a CDN that pulls from SegmentPrefix, without a final slash; empty for none.
+	SegmentURL string
+
 	PerSession int // requests a second of one session
 	PerWallet  int // sessions of one wallet; they share a limit of content keys
 
@@ -106,6 +109,8 @@ type Handler struct {
 	hints     *prefetchHints
 	clock     clock
 	moved     atomic.Int64 // when this edge last redirected a player, in Unix nanoseconds
+
+	cdnPlaylists *cdnPlaylists
 }
 
 // New makes a Handler.
@@ -113,7 +118,8 @@ func New(cfg Config) *Handler {
 	cfg.FirstFilesTimeout = cmp.Or(cfg.FirstFilesTimeout, firstFilesTimeout)
 	cfg.PrefetchTime = cmp.Or(cfg.PrefetchTime, prefetchTime)
 	return &Handler{Config: cfg, keyLimits: keylimit.NewTable(cmp.Or(cfg.PerWallet, defaultPerWallet)), rates: newSessionRates(cmp.Or(cfg.PerSession, defaultPerSession)),
-		playlists: newPlaylists(), prefixes: newPrefixKeys(), headers: newFileHeaders(), hints: newPrefetchHints()}
+		playlists: newPlaylists(), prefixes: newPrefixKeys(), headers: newFileHeaders(), hints: newPrefetchHints(),
+		cdnPlaylists: newCDNPlaylists(maxCDNPlaylistBytes)}
 }
 
 // ServeHTTP handles a request of a player.
@@ -184,7 +190,7 @@ func (a *answer) serve() (outcome string, err error) {
 		return "", fault.New(op, fault.NotFound, "this video has no such file")
 	}
 
-	if o.kind == segmentObject {
+	if o.kind == segmentObject && !a.usesCDN(a.grant.Video, m) {
 		a.countSegment(video.Manifest)
 	}
 	if o.kind == masterObject && wantsInitInSegments(a.r) {
@@ -194,7 +200,11 @@ func (a *answer) serve() (outcome string, err error) {
 	// Send.
 	switch {
 	case o.kind == keyObject:
-		return a.sendKey(m)
+		outcome, err = a.sendKey(m)
+		if err == nil && m == video.Manifest && a.usesCDN(a.grant.Video, m) {
+			a.countWindow(m)
+		}
+		return outcome, err
 	case o.kind == steeringObject:
 		return a.sendSteering(ticket, m)
 	case f.contentType == playlistType && f.size() <= maxPlaylistBytes:

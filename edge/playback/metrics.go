@@ -31,7 +31,7 @@ var protocols = [...]string{"h1", "h2", "h3"}
 func NewMetrics(reg prometheus.Registerer) *Metrics {
 	m := &Metrics{
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "streamgate_edge_requests_total",
-			Help: "Requests under /play by protocol, object and outcome: hit, disk, miss, collapsed, not-modified, cut (the right was lost), left (the viewer closed the connection), or the kind of refusal."},
+			Help: "Requests under /play and /segments by protocol, object and outcome: hit, disk, miss, collapsed, not-modified, cut (the right was lost), left (the viewer closed the connection), or the kind of refusal."},
 			[]string{"proto", "object", "outcome"}),
 		sent: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "streamgate_edge_sent_bytes_total",
 			Help: "Bytes of media sent."}, []string{"proto"}),
@@ -61,6 +61,11 @@ func (m *Metrics) request(r *http.Request, k objectKind, outcome string) {
 		return
 	}
 	m.requests.WithLabelValues(listener.Protocol(r), k.String(), outcome).Inc()
+}
+
+// pulled counts a request of a CDN.
+func (m *Metrics) pulled(r *http.Request, outcome string) {
+	m.requests.WithLabelValues(listener.Protocol(r), "cdn", outcome).Inc()
 }
 
 func (m *Metrics) bytes(r *http.Request, n int64) { m.sentBy[protocolIndex(r)].Add(float64(n)) }

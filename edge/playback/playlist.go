@@ -42,11 +42,13 @@ func (a *answer) sendPlaylist(v *model.PublicVideo, m *model.Manifest, f file) (
 	if err != nil {
 		return "", err
 	}
-	switch {
-	case wantsInitInSegments(a.r):
+	if wantsInitInSegments(a.r) {
 		text = a.withInitInSegments(text)
-	case a.object.kind == masterObject && wantsPathways(a.r) && !a.grant.Video.IsPreview():
-		text = a.withPathways(text)
+	} else {
+		text = a.forCDN(a.grant.Video, m, a.object, text, wantsDirect(a.r))
+		if a.object.kind == masterObject && wantsPathways(a.r) && !a.grant.Video.IsPreview() {
+			text = a.withPathways(text)
+		}
 	}
 	if err := a.Check(); err != nil { // fetching may have taken long
 		return "", err

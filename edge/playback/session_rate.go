@@ -2,6 +2,7 @@ package playback
 
 import (
 	"hash/maphash"
+	"math/big"
 	"sync"
 	"time"
 
@@ -46,6 +47,8 @@ type rateShard struct {
 type sessionRate struct {
 	limit *rate.Limiter
 	used  time.Time
+	// windows has a bit for each key window that was counted for the statistics.
+	windows big.Int
 }
 
 func newSessionRates(aSecond int) *sessionRates {
@@ -71,6 +74,21 @@ func (r *sessionRates) allow(id model.SessionID, now time.Time) bool {
 	}
 	e.used = now
 	return e.limit.AllowN(now, 1)
+}
+
+// firstUse reports whether a session gets the key of a window for the first time. The first window
+// of its file is 0.
+func (r *sessionRates) firstUse(id model.SessionID, window int) bool {
+	s := &r.shards[maphash.String(r.seed, string(id))%rateShards]
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	e := s.sessions[id]
+	if e == nil { // swept while the request waited
+		return true
+	}
+	first := e.windows.Bit(window) == 0
+	e.windows.SetBit(&e.windows, window, 1)
+	return first
 }
 
 // sweep removes idle sessions. The caller holds s.mu. The next sweep follows when the shard has

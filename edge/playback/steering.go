@@ -73,7 +73,7 @@ func (a *answer) sendSteering(t model.Ticket, m *model.Manifest) (outcome string
 	}
 	if !query.Has(listedQuery) {
 		for _, e := range clones {
-			out.Clones = append(out.Clones, pathwayClone{localPathwayID, pathwayID(e), playlistsAt(e+path, m)})
+			out.Clones = append(out.Clones, pathwayClone{localPathwayID, pathwayID(e), playlistsAt(e+path, a.playlistQuery(m), m)})
 		}
 	}
 	out.Priority = []string{us}
@@ -111,10 +111,10 @@ func pathwayID(edge string) string {
 }
 
 // playlistsAt lists the addresses of a video's playlists below base.
-func playlistsAt(base string, m *model.Manifest) uriReplacement {
+func playlistsAt(base, query string, m *model.Manifest) uriReplacement {
 	r := uriReplacement{Variants: map[string]string{}, Renditions: map[string]string{}}
 	for _, rc := range m.Renditions {
-		to := base + rc.Name + "/index.m3u8"
+		to := base + rc.Name + "/index.m3u8" + query
 		if rc.Kind == model.AudioRendition {
 			r.Renditions[rc.Name] = to
 		} else {

@@ -31,12 +31,15 @@ const (
 	oembedAge               = 3600 // seconds that a site may keep the answer
 )
 
-// pageEdges lists the edges that a page may call. At a name that edges share, such as watch.ZONE,
+// pageEdges lists the edges and the CDN that a page may call. At a name that edges share, such as watch.ZONE,
 // this edge's own URL is another site too.
 func (s *Server) pageEdges(r *http.Request) []string {
 	edges := append([]string{s.cfg.PublicURL}, s.Siblings.All()...)
 	if shared := s.sharedURL(r); shared != "" {
 		edges = append(edges, shared)
+	}
+	if cdn := s.cdnOrigin(); cdn != "" {
+		edges = append(edges, cdn)
 	}
 	return edges
 }

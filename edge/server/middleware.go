@@ -93,7 +93,7 @@ func replayable(r *http.Request) bool {
 	if r.URL.Path == "/" {
 		return true
 	}
-	for _, prefix := range []string{"/watch/", "/embed", "/oembed", "/assets/", "/v1/videos", "/healthz", "/readyz"} {
+	for _, prefix := range []string{"/watch/", "/embed", "/oembed", "/assets/", "/v1/videos", "/healthz", "/readyz", playback.SegmentPrefix} {
 		if strings.HasPrefix(r.URL.Path, prefix) {
 			return true
 		}

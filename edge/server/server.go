@@ -9,6 +9,7 @@ import (
 	"net/netip"
 	"net/url"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -44,6 +45,8 @@ type Config struct {
 	Zone        string   // the cluster's DNS zone, in which edges share a name; empty without any
 	Origins     []string // of pages on other sites that may call this edge (CORS)
 	Demo        *Demo    // nil outside of the demo
+	// SegmentURL is the URL of a CDN at which playlists name the segments; empty for none.
+	SegmentURL string
 	// Look is how the pages look. New sets its NoHome.
 	Look      watchpage.Look
 	PingEvery time.Duration
@@ -157,7 +160,7 @@ func newServer(cfg Config, parts Parts) (*Server, error) {
 	s.playback = playback.New(playback.Config{Sessions: s.Sessions, Views: s.Views, Facts: s.Facts, Keys: s.Keys, Blobs: s.Blobs, Prefetcher: s.Prefetcher,
 		Edges: s.Siblings, Draining: s.Drain.Draining, BaseURL: s.baseURL, UnderWay: s.requests.Count, Stopping: s.stopping,
 		HasGrant: s.hasGrant, CMCD: s.Metrics.cmcd, Audience: s.Audience, Metrics: s.Metrics.playback, Log: s.Log, PerSession: cfg.PerSession, PerWallet: cfg.PerWallet,
-		FirstFilesTimeout: cfg.firstFilesTimeout, PrefetchTime: cfg.prefetchTime})
+		SegmentURL: strings.TrimSuffix(cfg.SegmentURL, "/"), FirstFilesTimeout: cfg.firstFilesTimeout, PrefetchTime: cfg.prefetchTime})
 	s.handler = s.routes()
 	return s, nil
 }

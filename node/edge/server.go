@@ -74,7 +74,7 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 			return fault.As("site.logo_file", fault.Invalid, err)
 		}
 	}
-	s, err := server.New(server.Config{Look: look, Addr: c.Addr, TLS: tls, Node: r.Conf.Node.Name, PublicURL: c.PublicURL,
+	s, err := server.New(server.Config{Look: look, SegmentURL: c.SegmentURL, Addr: c.Addr, TLS: tls, Node: r.Conf.Node.Name, PublicURL: c.PublicURL,
 		Domains: c.Domains, MoreDomains: r.MoreDomains(), Zone: r.Conf.Cluster.Zone, Origins: c.AllowedOrigins, Demo: demo, ResetKey: resetKey, PerClient: c.PerClient, PerSession: c.PerSession,
 		Proxies: c.TrustedProxies.Networks(), ProxyProtocol: c.ProxyProtocol, NoHTTP3: !c.HTTP3,
 		PerWallet: c.MaxPerWallet, NoGSO: conf.GSODisabled(), FixedProcessors: conf.ProcessorsSet()}, parts)

@@ -126,7 +126,7 @@ func hashes(inline *regexp.Regexp, page []byte) string {
 }
 
 // Page sends the watch page, which reads the video's id from its own URL. Edges are the public
-// URLs of the other edges. Preview is what links to the video show, nil if that is not known.
+// URLs of the edges and the CDN. Preview is what links to the video show, nil if that is not known.
 func (s *Site) Page(w http.ResponseWriter, r *http.Request, edges []string, preview *Preview) error {
 	p := s.watch
 	if preview != nil && s.previews != nil {
