@@ -8,6 +8,8 @@ import type { Fragment } from 'hls.js';
 const type = 'application/cmcd';
 /** A custom key: the time from the revocation event to the last frame. */
 const cutoffKey = 'com.streamgate-cutoff';
+/** In ms. An edge takes a session for idle after a minute without requests. */
+const heartbeatEvery = 20_000;
 
 /** The player states of CMCD and their codes. */
 const states = { starting: 's', playing: 'p', seeking: 'k', rebuffering: 'r', paused: 'a', ended: 'e', failed: 'f' } as const;
@@ -38,6 +40,7 @@ export function withCmcd(url: string, said: string): string {
 /** Reports the states of a video element until stop(). */
 export class PlaybackReports {
   private state = '';
+  private heartbeat = performance.now();
   private moved = false; // whether playback has started
   private waiting: string[] | undefined = [];
   private readonly off = new AbortController();
@@ -64,6 +67,14 @@ export class PlaybackReports {
       this.waiting = undefined;
       if (lines.length > 0) void send(this.to(), lines.join(''));
     });
+  }
+
+  /** Keeps the session from going idle while segments come from a CDN, and the player has their keys already. */
+  stillWatching(): void {
+    const now = performance.now();
+    if (now - this.heartbeat < heartbeatEvery) return;
+    this.heartbeat = now;
+    this.tell('e=t');
   }
 
   /** Reports a fatal error. */

@@ -2,6 +2,7 @@
 import Hls, { type ErrorData, type FragmentLoaderContext, type HlsConfig, type Loader, type LoaderContext } from 'hls.js';
 import { type Prefetched, withoutOtherEdges } from './prefetch';
 import { retryAfter } from './api';
+import { atEdge, isAtCdn } from './cdn';
 import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from './cmcd';
 import { Requests } from './loader';
 import { isSlow, keep, savesData } from './settings';
@@ -69,6 +70,8 @@ export class Player {
   private staysPaused = false;
   private first: number | undefined; // callback for the first frame
   private route: (url: string) => string = (url) => url;
+  /** Set once a segment from the CDN has failed. From then on, segments come from the edge. */
+  private cdnFailed = false;
   private master = '';
   private source: MediaSource | undefined;
   /** The length of the video in seconds, once it is known. */
@@ -186,7 +189,11 @@ export class Player {
       return;
     }
     const requests = new Requests(ahead, (c) => {
-      if (this.hls && 'frag' in c && !('keyInfo' in c)) c.url = withCmcd(c.url, cmcdOf(this.hls, (c as FragmentLoaderContext).frag));
+      if (!this.hls || !('frag' in c) || 'keyInfo' in c) return;
+      if (this.cdnFailed) c.url = atEdge(c.url, this.master);
+      // A query could make the CDN miss its cache.
+      if (isAtCdn(c.url)) this.reports?.stillWatching();
+      else c.url = withCmcd(c.url, cmcdOf(this.hls, (c as FragmentLoaderContext).frag));
     });
     this.requests = requests;
     const Own = Hls.DefaultConfig.loader;
@@ -304,6 +311,11 @@ export class Player {
     const status = data.response?.code ?? 0;
     if (data.fatal) this.reports?.failed(data.details);
     if (data.fatal && data.type === Hls.ErrorTypes.NETWORK_ERROR) this.later(retryAfterOf(data));
+    const segmentFailed = data.details === Hls.ErrorDetails.FRAG_LOAD_ERROR || data.details === Hls.ErrorDetails.FRAG_LOAD_TIMEOUT;
+    if (segmentFailed && !this.cdnFailed && isAtCdn(data.frag?.url ?? '')) {
+      this.cdnFailed = true; // this says nothing about the edge or the session
+      return;
+    }
     if (status === 401 || status === 403 || status === 404 || status === 503) {
       this.trouble.refused(status);
       return;
