@@ -108,7 +108,7 @@ demo: setup-demo build ## run a whole cluster on this machine; FILES="a.mp4 b.mk
 TEST = $(GO) test -vet=off -parallel 8 $(if $(filter no,$(TIMED)),-p $(shell echo $$((2 * $$(nproc)))))
 
 # Packages with tests, except those that run whole clusters and have their own targets.
-TESTED = $(GO) list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(PKGS) | grep -v -e /test/e2e -e /test/release -e /test/interop/monitoring -e /test/interop/proxy -e /test/faults/apimodel
+TESTED = $(GO) list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(PKGS) | grep -v -e /test/e2e -e /test/release -e /test/interop/monitoring -e /test/interop/proxy -e /test/interop/cdn -e /test/faults/apimodel
 RACE ?= ./internal/storage/kv ./internal/process/lifecycle ./actors/... ./cluster/... ./edge/... ./origin/catalog ./origin/events/event ./origin/events/webhook
 
 .PHONY: test-short
@@ -190,6 +190,10 @@ test-browser-quick: setup build web/node_modules/.installed ## the same without 
 .PHONY: test-players
 test-players: setup build ## play a gated video in VLC, GStreamer, ffmpeg, mpv, hls.js, Shaka and video.js; ONLY=vlc,shaka
 	test/interop/players/run.sh
+
+.PHONY: test-cdn
+test-cdn: setup build ## play a gated video through nginx as a CDN; needs nginx
+	$(TEST) -count=1 -v ./test/interop/cdn
 
 .PHONY: test-contracts
 test-contracts: ## fuzz and invariant tests of the contracts with forge, and their gas usage
