@@ -38,7 +38,7 @@ test: setup build web/node_modules/.installed ## all packages, web, contracts, t
 	@$(MAKE) $(IN_PAIRS) test-main test-web test-contracts test-browser-main test-chaos-short test-reorg-short test-api-model
 	@echo "all tests passed"
 
-test-all: setup build lint test-units check-generated test-unit test-race test-web test-contracts test-tus test-proxy test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-api-model test-browser ## every suite that a release must pass, with time limits; needs an idle machine
+test-all: setup build lint test-units check-generated test-unit test-race test-web test-contracts test-tus test-proxy test-cdn test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-api-model test-browser ## every suite that a release must pass, with time limits; needs an idle machine
 	@echo "all tests passed"
 
 .PHONY: setup
@@ -48,6 +48,10 @@ setup: ## install the Debian and npm packages for building and testing
 .PHONY: setup-demo
 setup-demo:
 	@deploy/setup.sh demo
+
+.PHONY: setup-proxies
+setup-proxies:
+	@deploy/setup.sh proxies
 
 .PHONY: web
 web: ## rebuild the watch page if its sources have changed; web/dist is committed
@@ -192,7 +196,7 @@ test-players: setup build ## play a gated video in VLC, GStreamer, ffmpeg, mpv, 
 	test/interop/players/run.sh
 
 .PHONY: test-cdn
-test-cdn: setup build ## play a gated video through nginx as a CDN; needs nginx
+test-cdn: setup-proxies build ## play a gated video through nginx as a CDN
 	$(TEST) -count=1 -v ./test/interop/cdn
 
 .PHONY: test-contracts
@@ -224,7 +228,7 @@ test-files-short: setup ## the most telling recordings; a minute
 	$(GO) run ./test/media/files -short
 
 .PHONY: test-proxy
-test-proxy: setup build ## a cluster behind nginx and HAProxy, configured as in docs/proxies.md
+test-proxy: setup-proxies build ## a cluster behind nginx and HAProxy, configured as in docs/proxies.md
 	$(TEST) -count=1 -v ./test/interop/proxy
 
 .PHONY: test-dns

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Installs the Debian packages that this repository needs and are missing, and prints
-# their names: with "demo" what `make demo` needs, otherwise what the tests need too.
+# their names: with "demo" what `make demo` needs, otherwise what the tests need too;
+# with "proxies" also nginx and HAProxy.
 set -euo pipefail
 for_demo=no
 [ "${1-}" = demo ] && for_demo=yes
@@ -33,6 +34,8 @@ if [ $for_demo = no ]; then
 		fi
 	fi
 	[ -x /usr/sbin/pgbouncer ] || packages+=(pgbouncer)
+fi
+if [ "${1-}" = proxies ]; then
 	[ -x /usr/sbin/nginx ] || packages+=(nginx)
 	[ -x /usr/sbin/haproxy ] || packages+=(haproxy)
 fi
@@ -46,9 +49,11 @@ if [ ${#packages[@]} -gt 0 ]; then
 	echo "installing Debian packages: ${packages[*]}" >&2
 	apt-get update -qq
 	DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends -o Dpkg::Options::=--force-confold "${packages[@]}" >/dev/null
-	if [[ " ${packages[*]} " == *" pgbouncer "* ]]; then # its package starts a daemon, and tests start their own
-		systemctl disable --now pgbouncer >/dev/null 2>&1 || service pgbouncer stop >/dev/null 2>&1 || true
-	fi
+	for daemon in pgbouncer nginx haproxy; do # their packages start them, and tests start their own
+		if [[ " ${packages[*]} " == *" $daemon "* ]]; then
+			systemctl disable --now $daemon >/dev/null 2>&1 || service $daemon stop >/dev/null 2>&1 || true
+		fi
+	done
 fi
 
 tools=(go)

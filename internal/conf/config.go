@@ -204,7 +204,7 @@ type Edge struct {
 	MaxEgress int64 `yaml:"max_egress_bytes" env:"MAX_EGRESS_BYTES"`
 
 	// SegmentURL is the URL of a CDN at which playlists name the encrypted segments; empty for none.
-	SegmentURL string `yaml:"segment_url" env:"SEGMENT_URL"`
+	SegmentURL string `yaml:"segment_url,omitempty" env:"SEGMENT_URL"`
 
 	MemoryBytes int64  `yaml:"memory_bytes" env:"MEMORY_BYTES"` // segment cache in memory
 	DiskBytes   int64  `yaml:"disk_bytes" env:"DISK_BYTES"`     // segment cache on disk
