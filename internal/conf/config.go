@@ -153,6 +153,8 @@ type Origin struct {
 	Claims          Claims   `yaml:"claims" envPrefix:"CLAIMS_"`
 	// TrustedProxies may name a creator's address in X-Forwarded-For.
 	TrustedProxies Proxies `yaml:"trusted_proxies,omitempty" env:"TRUSTED_PROXIES"`
+	// AuditKeep is how long audit lines are kept. It is omitted while unset, because older releases reject it.
+	AuditKeep Retention `yaml:"audit_keep,omitempty" env:"AUDIT_KEEP"`
 }
 
 // Content says where an origin keeps the content of videos.

@@ -213,6 +213,7 @@ func (v *validator) origin(o Origin) {
 	v.require(o.MaxHeight >= 144 && o.MaxHeight <= 2160, "origin.max_height", "%d: want 144 to 2160", o.MaxHeight)
 	v.require(o.LoginTTL >= time.Minute && o.LoginTTL <= 32*24*time.Hour, "origin.login_ttl", "%v: want 1m to 768h", o.LoginTTL)
 	v.require(o.UploadTTL >= time.Minute, "origin.upload_ttl", "%v: want at least 1m", o.UploadTTL)
+	v.retention(o.AuditKeep, "origin.audit_keep")
 }
 
 func (v *validator) edge(e Edge) {
