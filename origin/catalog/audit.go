@@ -9,7 +9,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 const (
@@ -75,6 +74,8 @@ type LinePage struct {
 	Next  string
 }
 
+func lineKey(number uint64) []byte { return binary.BigEndian.AppendUint64(nil, ^number) }
+
 // resumeAudit finds the number of the last line.
 func (c *Catalog) resumeAudit() error {
 	return c.lines.Scan(nil, nil, func(key, _ []byte) (bool, error) {
@@ -100,21 +101,9 @@ func (c *Catalog) Append(ctx context.Context, lines ...Line) error {
 		if len(raw) > maxLineBytes {
 			return fault.New(op, fault.TooLarge, "audit line is %d bytes, limit %d", len(raw), maxLineBytes)
 		}
-		keys[i], raws[i] = binary.BigEndian.AppendUint64(nil, ^l.Number), raw
+		keys[i], raws[i] = lineKey(l.Number), raw
 	}
-	err := c.db.Update(func(t *kv.Txn) error {
-		for i, key := range keys {
-			put := func() error { return t.Put(c.lines, key, raws[i]) }
-			if c.cfg.AuditKeep > 0 {
-				put = func() error { return t.PutTTL(c.lines, key, raws[i], c.cfg.AuditKeep) }
-			}
-			if err := put(); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
-	return fault.Wrap(op, err)
+	return fault.Wrap(op, c.lines.PutAll(keys, raws))
 }
 
 // Lines returns a page of the audit log.

@@ -90,6 +90,8 @@ func (c *Catalog) editRows(ctx context.Context, bucket string, from, until []byt
 }
 
 func (c *Catalog) editPage(bucket string, from, until []byte, edit rowEdit) (changed int, next []byte, err error) {
+	c.editing.Lock()
+	defer c.editing.Unlock()
 	rows, next, err := c.db.Page(bucket, from, until)
 	if err != nil {
 		return 0, nil, err

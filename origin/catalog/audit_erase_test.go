@@ -30,7 +30,7 @@ func (c *countdown) Err() error {
 func TestErasureContinuesAndLeavesTheWalletInNoRow(t *testing.T) {
 	db := database(t, "")
 	defer db.Close()
-	c, ctx := over(t, catalog.Config{AuditKeep: time.Hour}, db), t.Context()
+	c, ctx := over(t, catalog.Config{}, db), t.Context()
 	check := func(err error) {
 		t.Helper()
 		if err != nil {
@@ -64,7 +64,7 @@ func TestErasureContinuesAndLeavesTheWalletInNoRow(t *testing.T) {
 	kept := 0
 	check(db.Export(func(string) bool { return false }, func(r kv.StoredRow) error {
 		text := bytes.ToLower(slices.Concat(r.Key, r.Value))
-		if bytes.Contains(text, []byte(wallet.String())) || bytes.Contains(text, []byte("ada@example")) || r.Bucket() == "catalog_audit" && r.Expires.IsZero() {
+		if bytes.Contains(text, []byte(wallet.String())) || bytes.Contains(text, []byte("ada@example")) || r.Bucket() == "catalog_replies" && r.Expires.IsZero() {
 			t.Errorf("%q: %s", r.Key, r.Value)
 		}
 		kept += bytes.Count(text, []byte(other.String()))

@@ -22,20 +22,6 @@ const (
 	maxIDLength = 64
 )
 
-// Config of a Catalog.
-type Config struct {
-	// FeedKeep is the number of feed entries to keep, 0 for 100,000.
-	FeedKeep int
-	// AuditKeep is how long audit lines are kept, 0 for forever.
-	AuditKeep time.Duration
-	// IsTestChain reports whether a chain's coins have no value. Nil means that no chain is a test network.
-	IsTestChain func(model.ChainID) bool
-	// Now is the clock for timestamps, nil for time.Now.
-	Now func() time.Time
-	// Background lets Open return before the index is loaded. Lists and writes wait for it, and Run must run.
-	Background bool
-}
-
 // Catalog is the catalog of one origin. It is safe for concurrent use. The caller closes the database.
 type Catalog struct {
 	cfg       Config
@@ -56,6 +42,9 @@ type Catalog struct {
 	lineNo    atomic.Uint64
 	mu        sync.Mutex // held while a row is written, so that feed entries are numbered in order
 
+	editing sync.Mutex // held while stored rows are edited or trimmed, so that an erasure restores no trimmed line
+	trimmed uint64     // TrimAudit resumes above this number; lines that it skipped wait for a restart
+
 	happened *kv.Bucket    // video, version, type -> event
 	news     chan struct{} // capacity 1; has a value when there may be new events
 
@@ -68,11 +57,14 @@ type Catalog struct {
 // Open makes a catalog over db, which must be opened with Sync to be durable.
 func Open(cfg Config, db *kv.DB) (*Catalog, error) {
 	const op = "origin/catalog.Open"
-	if db == nil || cfg.FeedKeep < 0 || cfg.AuditKeep < 0 {
+	if db == nil || cfg.FeedKeep < 0 || cfg.MaxRecords < 0 {
 		return nil, fault.New(op, fault.Invalid, "the database is missing or a limit is negative")
 	}
 	if cfg.FeedKeep == 0 {
 		cfg.FeedKeep = defaultFeedKeep
+	}
+	if cfg.MaxRecords == 0 {
+		cfg.MaxRecords = defaultMaxRecords
 	}
 	if cfg.Now == nil {
 		cfg.Now = time.Now
@@ -122,6 +114,9 @@ func (c *Catalog) Create(ctx context.Context, v model.Video) (model.Video, error
 		return v, fault.At(op, fault.Invalid, "id", "video id %.80q: want 1 to %d characters", string(v.ID), maxIDLength)
 	}
 	if err := alive(ctx, op); err != nil {
+		return v, err
+	}
+	if err := c.roomForVideo(v); err != nil {
 		return v, err
 	}
 	v.Version = 1

@@ -19,6 +19,9 @@ func (c *Catalog) PutSeries(ctx context.Context, s model.Series) (model.Series, 
 	}
 	s.UpdatedAt = c.cfg.Now().UTC().Round(0)
 	if s.CreatedAt.IsZero() {
+		if err := c.roomIn(c.series, "series: delete some first"); err != nil {
+			return s, err
+		}
 		s.CreatedAt = s.UpdatedAt
 	}
 	return s, fault.Wrap(op, c.db.Update(func(t *kv.Txn) error {

@@ -50,11 +50,20 @@ func (c *Catalog) SetCommonSites(ctx context.Context, creator string, sites []mo
 	if err != nil || slices.Equal(before, sites) {
 		return err
 	}
+	if len(before) == 0 {
+		if err := c.roomIn(c.sites, "creators with common sites: set the sites of each video instead"); err != nil {
+			return err
+		}
+	}
 	raw, err := json.Marshal(sites)
 	if err != nil {
 		return fault.As(op, fault.Internal, err)
 	}
 	return fault.Wrap(op, c.write(func(t *kv.Txn) (*change, error) {
-		return &change{Video: model.AllVideos, What: "sites"}, t.Put(c.sites, []byte(creator), raw)
+		changed := &change{Video: model.AllVideos, What: "sites"}
+		if len(sites) == 0 {
+			return changed, t.Delete(c.sites, []byte(creator))
+		}
+		return changed, t.Put(c.sites, []byte(creator), raw)
 	}, func() {}))
 }

@@ -1,0 +1,21 @@
+package catalog
+
+import (
+	"time"
+
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// Config of a Catalog.
+type Config struct {
+	// FeedKeep is the number of feed entries to keep, 0 for 100,000.
+	FeedKeep int
+	// MaxRecords limits the videos, the series and the creators with common sites, 0 for 1,000,000 of each.
+	MaxRecords int
+	// IsTestChain reports whether a chain's coins have no value. Nil means that no chain is a test network.
+	IsTestChain func(model.ChainID) bool
+	// Now is the clock for timestamps, nil for time.Now.
+	Now func() time.Time
+	// Background lets Open return before the index is loaded. Lists and writes wait for it, and Run must run.
+	Background bool
+}
