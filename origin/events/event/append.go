@@ -44,23 +44,20 @@ func (s *Stream) Append(ctx context.Context, events ...model.Event) error {
 	return nil
 }
 
-// write writes events in one transaction. The caller holds s.writing.
+// write writes events in one transaction, with the same number of queries for any number of them. The caller holds s.writing.
 func (s *Stream) write(events []model.Event) error {
+	events, err := s.unseen(events)
+	if err != nil || len(events) == 0 {
+		return err
+	}
 	next, added := s.size, map[string]bool{}
-	err := s.cfg.DB.Update(func(t *kv.Txn) error {
+	err = s.cfg.DB.Update(func(t *kv.Txn) error {
 		next = s.size // set on every run, because a transaction may run again
 		clear(added)
+		if err := s.checkUnseen(t, events[0]); err != nil {
+			return err
+		}
 		for _, e := range events {
-			e, keep := s.afterErasure(e)
-			if !keep {
-				continue
-			}
-			switch _, err := t.Get(s.keys, []byte(e.Key)); {
-			case err == nil:
-				continue
-			case fault.KindOf(err) != fault.NotFound:
-				return err
-			}
 			next.Last = max(next.Last+1, firstSince(s.cfg.Now()))
 			e.ID = ""
 			var err error
@@ -77,9 +74,6 @@ func (s *Stream) write(events []model.Event) error {
 				return err
 			}
 		}
-		if next.Last == s.size.Last {
-			return nil
-		}
 		raw, err := json.Marshal(next)
 		if err != nil {
 			return err
@@ -90,11 +84,46 @@ func (s *Stream) write(events []model.Event) error {
 		return err
 	}
 	for hash := range added {
-		s.known[hash] = true
+		s.known[hash] = s.cfg.Now()
 	}
-	if next.Last != s.size.Last {
-		s.size = next
-		s.advance(next.Last)
+	s.size = next
+	s.advance(next.Last)
+	return nil
+}
+
+// unseen returns the events that are to be stored: those of no erased wallet whose keys are new. It reads all keys in
+// one query. The caller holds s.writing.
+func (s *Stream) unseen(events []model.Event) ([]model.Event, error) {
+	refs := make([]kv.Ref, len(events))
+	for i, e := range events {
+		refs[i] = kv.Ref{Bucket: s.keys, Key: []byte(e.Key)}
+	}
+	seen := map[string]bool{}
+	err := s.cfg.DB.Read(refs, func(i int, _ []byte, err error) error {
+		seen[events[i].Key] = true
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	var out []model.Event
+	for _, e := range events {
+		if e, keep := s.afterErasure(e); keep && !seen[e.Key] {
+			seen[e.Key] = true
+			out = append(out, e)
+		}
+	}
+	return out, nil
+}
+
+// checkUnseen fails if an event was stored after unseen looked for it. An earlier attempt at the same batch can time
+// out and still commit; the sender then retries.
+func (s *Stream) checkUnseen(t *kv.Txn, e model.Event) error {
+	switch _, err := t.Get(s.keys, []byte(e.Key)); {
+	case err == nil:
+		return fault.New("origin/events/event.write", fault.Unavailable, "an earlier attempt stored event %q meanwhile: send the batch again", e.Key)
+	case fault.KindOf(err) != fault.NotFound:
+		return err
 	}
 	return nil
 }

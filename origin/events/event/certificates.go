@@ -5,6 +5,9 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"maps"
+	"slices"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/storage/kv"
 )
@@ -17,7 +20,44 @@ var (
 	hashMark  = []byte(`"certificate":"#`) // no base64 begins like this
 )
 
-const hashLength = 24
+const (
+	hashLength = 24
+	// certRenewal is how often a certificate that is in use is stored again, which postpones its expiry.
+	certRenewal = 24 * time.Hour
+)
+
+// certLife makes a certificate outlast the last event that names it.
+func (s *Stream) certLife() time.Duration { return s.cfg.Keep + 2*certRenewal }
+
+// expireCertificates drops unused certificates from memory, and sets an expiry on those that an older release stored
+// without one. It does so once in each certRenewal.
+func (s *Stream) expireCertificates() error {
+	s.writing.Lock()
+	defer s.writing.Unlock()
+	now := s.cfg.Now()
+	if now.Sub(s.swept) < certRenewal {
+		return nil
+	}
+	maps.DeleteFunc(s.known, func(_ string, at time.Time) bool { return now.Sub(at) > certRenewal })
+	s.cached.Clear()
+	for from := []byte(nil); ; {
+		rows, next, err := s.cfg.DB.Page("event_certificate", from, nil)
+		if err != nil {
+			return err
+		}
+		rows = slices.DeleteFunc(rows, func(r kv.StoredRow) bool { return !r.Expires.IsZero() })
+		for i := range rows {
+			rows[i].Expires = time.Now().Add(s.certLife()) // the database's clock, as in PutTTL
+		}
+		if err := s.cfg.DB.Import(rows); err != nil {
+			return err
+		}
+		if from = next; next == nil {
+			s.swept = now
+			return nil
+		}
+	}
+}
 
 // shorten replaces the certificate in the data of an event by its hash. Added has the certificates
 // that this transaction stores.
@@ -34,8 +74,8 @@ func (s *Stream) shorten(t *kv.Txn, data json.RawMessage, added map[string]bool)
 	cert := data[start : start+length]
 	sum := sha256.Sum256(cert)
 	hash := hex.EncodeToString(sum[:hashLength/2])
-	if !s.known[hash] && !added[hash] {
-		if err := t.Put(s.certs, []byte(hash), bytes.Clone(cert)); err != nil {
+	if s.cfg.Now().Sub(s.known[hash]) > certRenewal && !added[hash] {
+		if err := t.PutTTL(s.certs, []byte(hash), bytes.Clone(cert), s.certLife()); err != nil {
 			return nil, err
 		}
 		added[hash] = true

@@ -60,10 +60,11 @@ type Stream struct {
 	state  *kv.Bucket // see size and tombstone
 	cached sync.Map   // hash -> []byte: the certificates that were read
 
-	writing sync.Mutex // held while events are written or deleted; guards size, known and erased
+	writing sync.Mutex // held while events are written or deleted; guards size, known, swept and erased
 	size    size
 	origin  [originBytes]byte
-	known   map[string]bool         // certificates on disk
+	known   map[string]time.Time    // when each certificate was last stored
+	swept   time.Time               // last run of expireCertificates
 	erased  map[tombstone]time.Time // see erase.go
 
 	mu      sync.Mutex // guards the rest
@@ -101,7 +102,7 @@ func Open(cfg Config) (*Stream, error) {
 	}
 	cfg.Log = cfg.Log.Named("event")
 	s := &Stream{cfg: cfg, events: cfg.DB.Bucket("event"), index: cfg.DB.Bucket("event_index"), keys: cfg.DB.Bucket("event_key"),
-		certs: cfg.DB.Bucket("event_certificate"), state: cfg.DB.Bucket("event_state"), known: map[string]bool{}, changed: make(chan struct{})}
+		certs: cfg.DB.Bucket("event_certificate"), state: cfg.DB.Bucket("event_state"), known: map[string]time.Time{}, changed: make(chan struct{})}
 	raw, err := s.state.Get(sizeKey)
 	switch {
 	case err == nil:

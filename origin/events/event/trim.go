@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/binary"
 	"encoding/json"
+	"slices"
 	"time"
 
 	"go.uber.org/zap"
@@ -39,6 +40,9 @@ func (s *Stream) Run(ctx context.Context) error {
 func (s *Stream) Trim(ctx context.Context) error {
 	for ctx.Err() == nil {
 		n, err := s.trim()
+		if err == nil && n < trimBatch {
+			err = s.expireCertificates()
+		}
 		if err != nil || n < trimBatch {
 			return fault.Wrap("origin/events/event.Trim", err)
 		}
@@ -72,14 +76,21 @@ func (s *Stream) delete(numbers []uint64) (deleted int, err error) {
 	if len(numbers) == 0 {
 		return 0, nil
 	}
+	refs, raws := make([]kv.Ref, len(numbers)), map[uint64][]byte{}
+	for i, n := range numbers {
+		refs[i] = kv.Ref{Bucket: s.events, Key: numberKey(n)}
+	}
+	err = s.cfg.DB.Read(refs, func(i int, raw []byte, err error) error {
+		raws[numbers[i]] = slices.Clone(raw)
+		return err
+	})
+	if err != nil {
+		return 0, err
+	}
 	var next size
 	err = s.cfg.DB.Update(func(t *kv.Txn) error {
 		next = s.size // set on every run, because a transaction may run again
-		for _, n := range numbers {
-			raw, err := t.Get(s.events, numberKey(n))
-			if err != nil {
-				return err
-			}
+		for n, raw := range raws {
 			next.Events--
 			next.Bytes -= rowBytes(raw)
 			if err := s.remove(t, n, raw); err != nil {
@@ -96,7 +107,7 @@ func (s *Stream) delete(numbers []uint64) (deleted int, err error) {
 		return 0, err
 	}
 	s.size = next
-	return len(numbers), nil
+	return len(raws), nil
 }
 
 // remove deletes an event from all buckets.

@@ -4,6 +4,7 @@ package statistics
 
 import (
 	"encoding/json"
+	"slices"
 	"sync"
 	"time"
 
@@ -55,37 +56,23 @@ func (s *Store) Count(events []model.Event) error {
 	const op = "origin/events/statistics.Count"
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	reports, changed, err := s.tally(events)
+	if err != nil || len(changed) == 0 {
+		return fault.Wrap(op, err)
+	}
 	return fault.Wrap(op, s.db.Update(func(t *kv.Txn) error {
-		changed := map[string]*day{}
-		for _, e := range events {
-			if e.Type != model.ViewingCounted && e.Type != model.AccessGranted {
-				continue
+		if len(reports) > 0 { // an earlier attempt at the same batch can time out and still commit
+			switch _, err := t.Get(s.keys, []byte(reports[0])); {
+			case err == nil:
+				return fault.New(op, fault.Unavailable, "an earlier attempt counted report %q meanwhile: send the batch again", reports[0])
+			case fault.KindOf(err) != fault.NotFound:
+				return err
 			}
-			if e.Type == model.ViewingCounted {
-				switch _, err := t.Get(s.keys, []byte(e.Key)); {
-				case err == nil:
-					continue
-				case fault.KindOf(err) != fault.NotFound:
-					return err
-				}
-				if err := t.PutTTL(s.keys, []byte(e.Key), nil, keepKeys); err != nil {
-					return err
-				}
+		}
+		for _, key := range reports {
+			if err := t.PutTTL(s.keys, []byte(key), nil, keepKeys); err != nil {
+				return err
 			}
-			at := e.Time
-			if now := s.now(); at.After(now) {
-				at = now
-			}
-			key := dayKey(e.Video, at)
-			d := changed[key]
-			if d == nil {
-				var err error
-				if d, err = s.read(t, key); err != nil {
-					return err
-				}
-				changed[key] = d
-			}
-			d.add(e)
 		}
 		for key, d := range changed {
 			raw, err := json.Marshal(d)
@@ -100,16 +87,56 @@ func (s *Store) Count(events []model.Event) error {
 	}))
 }
 
-func (s *Store) read(t *kv.Txn, key string) (*day, error) {
-	d := &day{}
-	raw, err := t.Get(s.days, []byte(key))
-	if err != nil && fault.KindOf(err) == fault.NotFound {
-		return d, nil
+// tally returns the keys of the reports that were not counted before, and the days that the events change. It reads
+// what it needs in one query. The caller holds s.mu.
+func (s *Store) tally(events []model.Event) (reports []string, changed map[string]*day, err error) {
+	const op = "origin/events/statistics.tally"
+	now := s.now()
+	keyOf := func(e model.Event) string {
+		if e.Time.After(now) {
+			return dayKey(e.Video, now)
+		}
+		return dayKey(e.Video, e.Time)
 	}
+	events = slices.DeleteFunc(slices.Clone(events), func(e model.Event) bool { return e.Type != model.ViewingCounted && e.Type != model.AccessGranted })
+	var refs []kv.Ref
+	days, counted := map[string]*day{}, map[string]bool{}
+	for _, e := range events {
+		if key := keyOf(e); days[key] == nil {
+			days[key] = &day{}
+			refs = append(refs, kv.Ref{Bucket: s.days, Key: []byte(key)})
+		}
+		if e.Type == model.ViewingCounted {
+			refs = append(refs, kv.Ref{Bucket: s.keys, Key: []byte(e.Key)})
+		}
+	}
+	err = s.db.Read(refs, func(i int, raw []byte, err error) error {
+		switch key := string(refs[i].Key); {
+		case err != nil:
+			return err
+		case refs[i].Bucket == s.keys:
+			counted[key] = true
+			return nil
+		default:
+			return fault.As(op, fault.Corrupt, json.Unmarshal(raw, days[key]))
+		}
+	})
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return d, fault.As("origin/events/statistics.read", fault.Corrupt, json.Unmarshal(raw, d))
+	changed = map[string]*day{}
+	for _, e := range events {
+		if e.Type == model.ViewingCounted {
+			if counted[e.Key] {
+				continue
+			}
+			counted[e.Key], reports = true, append(reports, e.Key)
+		}
+		key := keyOf(e)
+		changed[key] = days[key]
+		days[key].add(e)
+	}
+	return reports, changed, nil
 }
 
 // add adds a report, or the viewer of a grant.
