@@ -84,6 +84,9 @@ type Welcome struct {
 	Authority Authority `json:"authority,omitzero"`
 	// AdminToken lets creators use the same token at every origin. Only origins get it.
 	AdminToken string `json:"admin_token,omitempty"`
+	// AuditKeep is the setting origin.audit_keep. A new origin inherits it, also when it is unset, because it may
+	// come to share a database whose lines nobody chose to delete.
+	AuditKeep string `json:"audit_keep,omitempty"`
 }
 
 // Authority has the settings "acme" that all nodes share.

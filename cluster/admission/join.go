@@ -292,7 +292,7 @@ func (s *Service) welcome(ctx context.Context, n Node, from netip.Addr, in Reque
 		return b, nil
 	}
 	b.Welcome = &Welcome{Name: n.Name, Region: n.Region, Roles: n.Roles, Zone: s.Zone, PublicURL: in.PublicURL,
-		OriginURL: to.originURL, Address: to.address, Networks: s.Networks, Authority: s.Authority}
+		OriginURL: to.originURL, Address: to.address, Networks: s.Networks, Authority: s.Authority, AuditKeep: s.AuditKeep}
 	if b.Welcome.Chains, err = chainsFor(s.registry.All().Chains, n.Roles); err != nil {
 		return b, fault.Wrap(op, err)
 	}

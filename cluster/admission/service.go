@@ -65,6 +65,8 @@ type Config struct {
 	Files     Files
 	// Certs has this origin's certificate, to call the other origins.
 	Certs *tlsutil.Certs
+	// AuditKeep is the setting origin.audit_keep, for origins that join.
+	AuditKeep string
 	// Audit records who was admitted, under an action such as node.join.
 	Audit func(ctx context.Context, action string, node model.NodeName, err error) error
 	// Backed reports whether the maker of an invitation may still invite such a node. Nil accepts all.

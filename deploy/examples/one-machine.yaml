@@ -35,6 +35,7 @@ origin:
   master_key_file: /etc/streamgate/master.key   # encrypts content keys: without a backup you can lose all videos
   # The same list as edge.domains. Without it, logins made at other sites can get keys too.
   login_domains: [watch.example.org]
+  audit_keep: 2160h                 # audit lines are deleted after 90 days; or: forever
   #login_ttl: 720h                  # how long a viewer can get keys after signing in
   #allowed_origins: []              # sites whose pages may call this API (CORS)
   #webhook_networks: []             # private networks, such as 10.0.0.0/8, to which webhooks may send events

@@ -161,7 +161,7 @@ func (d *demo) writeConfig(p process) (string, error) {
 		c.Edge.AllowedOrigins = append(c.Edge.AllowedOrigins, e.url())
 	}
 	c.Edge.Domains = append(c.Edge.Domains, "*."+zone)
-	c.Origin.LoginDomains = c.Edge.Domains
+	c.Origin.LoginDomains, c.Origin.AuditKeep = c.Edge.Domains, conf.DefaultAuditKeep
 	c.Edge.DemoFile = s.path("demo.json")
 	b, err := conf.Write(c)
 	if err != nil {

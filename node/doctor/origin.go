@@ -13,8 +13,19 @@ import (
 func checkOrigin(ctx context.Context, c conf.Config) []cli.Finding {
 	return append([]cli.Finding{checkFFmpeg(ctx), checkFFprobe(), checkSandbox(ctx),
 		checkSecret("admin token", c.Origin.AdminTokenFile), checkSecret("master key", c.Origin.MasterKeyFile),
-		checkPublicCertificate("origin certificate", c, c.Origin.TLS), checkPort("origin port", c.Origin.Addr, false)},
+		checkPublicCertificate("origin certificate", c, c.Origin.TLS), checkPort("origin port", c.Origin.Addr, false), checkAudit(c.Origin.AuditKeep)},
 		checkStorage(ctx, c, answerWithin)...)
+}
+
+// checkAudit warns unless the operator has chosen how long audit lines are kept.
+func checkAudit(keep conf.Retention) cli.Finding {
+	switch {
+	case keep == "":
+		return warn("audit log", conf.AuditKeepAdvice, "grows without limit, because origin.audit_keep is not set")
+	case keep.Duration() == 0:
+		return good("audit log", "kept forever")
+	}
+	return good("audit log", "kept for %s", keep)
 }
 
 // checkWorker checks what transcoding needs.

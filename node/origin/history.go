@@ -97,6 +97,9 @@ func (r *role) openCatalog() (err error) {
 		}
 	}
 	r.catalog, err = catalog.Open(catalog.Config{IsTestChain: chains.IsTest, Background: r.rows != r.DB}, r.rows)
+	if err == nil {
+		r.limitAudit()
+	}
 	return err
 }
 

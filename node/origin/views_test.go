@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -16,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/events/event"
+	"github.com/streamgate/streamgate/origin/events/statistics"
 	"github.com/streamgate/streamgate/test/harness/pgtest"
 )
 
@@ -72,6 +75,63 @@ func TestWhatAnOriginWritesInPostgreSQL(t *testing.T) {
 		got, _, err := stream.After("", event.Filter{}, len(events))
 		if queries := meter.Queries() - before; err != nil || len(got) != len(events) || string(got[0].Data) != string(events[0].Data) || queries > 20 {
 			t.Errorf("%d events in %d queries, %v", len(got), queries, err)
+		}
+	})
+
+	// queries returns the least that do takes in a few runs: the first use of a statement asks for its types, and an
+	// idle connection is tested.
+	queries := func(prepare, do func()) int {
+		least := math.MaxInt
+		for range 3 {
+			prepare()
+			before := meter.Queries()
+			do()
+			least = min(least, meter.Queries()-before)
+		}
+		return least
+	}
+
+	t.Run("events are written and deleted in batches", func(t *testing.T) {
+		s, err := event.Open(event.Config{DB: db, Now: now, Counts: statistics.New(db, now), Title: func(context.Context, model.VideoID) (string, error) { return "", nil }})
+		must(err)
+		viewer, batches := model.Wallet{1}, 0
+		report := func(size int) {
+			batches++
+			batch := make([]model.Event, size)
+			for i := range batch {
+				batch[i] = model.Event{Key: fmt.Sprint(batches, "/", i), Type: []model.EventType{model.AccessGranted, model.ViewingCounted}[i%2], Time: at.Add(time.Hour),
+					Video: model.VideoID(fmt.Sprint("v", i)), Wallet: viewer, Data: json.RawMessage(`{"segments":[1]}`)}
+			}
+			_, err := s.Report(ctx, "edge-1", batch)
+			must(err)
+		}
+		few, many := queries(func() {}, func() { report(2) }), queries(func() {}, func() { report(model.MaxEvents) })
+		if many != few || many > 10 {
+			t.Errorf("2 events take %d queries and %d take %d, want 10 for each", few, model.MaxEvents, many)
+		}
+		deleted := 0
+		n := queries(func() { report(100) }, func() {
+			deleted, err = s.Erase(ctx, viewer)
+			must(err)
+		})
+		if deleted != 50 || n > 15 {
+			t.Errorf("%d events deleted in %d queries, want 50 in at most 15", deleted, n)
+		}
+	})
+
+	t.Run("old audit lines are deleted in batches", func(t *testing.T) {
+		deleted := 0
+		n := queries(func() {
+			must(c.Append(ctx, slices.Repeat([]catalog.Line{line}, 99)...))
+			at = at.Add(2 * time.Hour)
+			must(c.Append(ctx, line))
+		}, func() {
+			deleted, err = c.TrimAudit(ctx, time.Hour, "node/origin-1", func() bool { return true })
+			must(err)
+		})
+		left, err := server.Query(t, "SELECT count(*) FROM streamgate_audit")
+		if err != nil || strings.TrimSpace(string(left)) != "1" || deleted != 100 || n > 10 {
+			t.Errorf("%d lines deleted in %d queries, %s left: %v", deleted, n, left, err)
 		}
 	})
 }

@@ -91,7 +91,7 @@ func firstConfig(f Files, o cli.InitOptions) (conf.Config, error) {
 	if err != nil {
 		return c, fault.At(op, fault.Invalid, "--public-url", "%s", fault.Detail(err))
 	}
-	c.Origin.LoginDomains = domains(domain, zone)
+	c.Origin.LoginDomains, c.Origin.AuditKeep = domains(domain, zone), conf.DefaultAuditKeep
 	if zone != "" {
 		c.DNS.KeyFile = f.secret("zone.key")
 	}

@@ -177,6 +177,7 @@ func (f Files) joinedConfig(b admission.Bundle, o cli.JoinOptions, p ports) (con
 	}
 	if c.Has(model.OriginRole) {
 		c.Origin.PublicURL, c.Origin.LoginDomains = w.OriginURL, domains(domain, w.Zone)
+		c.Origin.AuditKeep = conf.Retention(w.AuditKeep)
 	}
 	c.DNS.Networks = w.Networks
 	if a := w.Authority; c.Has(model.EdgeRole) || c.Has(model.OriginRole) {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
@@ -42,6 +43,9 @@ func TestInitMakesAWorkingConfiguration(t *testing.T) {
 	}
 	if want := []model.Role{model.OriginRole, model.WatcherRole, model.DNSRole}; !slices.Equal(c.Roles, want) {
 		t.Errorf("roles %v, want %v", c.Roles, want)
+	}
+	if c.Origin.AuditKeep != conf.DefaultAuditKeep {
+		t.Errorf("origin.audit_keep is %q", c.Origin.AuditKeep)
 	}
 	if c.Log.Level != "debug" || c.DNS.Addr != ":20002" || c.Chains[0].RPC[0] != "https://eth.example/key" || !slices.Equal(c.Origin.LoginDomains, []string{"*.video.example"}) {
 		t.Errorf("configuration %+v", c)
@@ -137,5 +141,19 @@ func TestDNSServerUsesItsOwnAddressIfThePortIsTaken(t *testing.T) {
 	other.Close()
 	if got := dnsHost(port, own("127.0.0.2")); got != "" {
 		t.Errorf("free: got %q", got)
+	}
+}
+
+func TestJoiningOriginInheritsAuditRetention(t *testing.T) {
+	f, err := FilesIn(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, keep := range []conf.Retention{conf.DefaultAuditKeep, "forever", ""} {
+		b := admission.Bundle{Seeds: []string{"127.0.0.1:7946"}, Origins: []string{"127.0.0.1:7948"}, Welcome: &admission.Welcome{Name: "origin-2", Region: "eu",
+			Roles: []model.Role{model.OriginRole}, Address: "127.0.0.1", PublicURL: "https://localhost:20000", OriginURL: "https://localhost:20000", AuditKeep: string(keep)}}
+		if c, err := f.joinedConfig(b, cli.JoinOptions{}, portsFrom(20000)); err != nil || c.Origin.AuditKeep != keep {
+			t.Errorf("got %q, want %q: %v", c.Origin.AuditKeep, keep, err)
+		}
 	}
 }
