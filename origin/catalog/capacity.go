@@ -1,6 +1,8 @@
 package catalog
 
 import (
+	"sync"
+
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
@@ -20,12 +22,28 @@ func (c *Catalog) roomForVideo(v model.Video) error {
 	return c.room(len(c.index.byID), "videos: delete some, or add an origin")
 }
 
-// roomIn fails with TooMany if a bucket is full. What names its records, and says what to do.
+// counts has upper bounds for the numbers of records in buckets.
+type counts struct {
+	mu     sync.Mutex
+	atMost map[*kv.Bucket]int
+}
+
+// roomIn makes room for one record, or fails with TooMany if a bucket is full. What names its records, and says what to
+// do. It counts them only the first time, and when the bucket may be full.
 func (c *Catalog) roomIn(b *kv.Bucket, what string) error {
-	n := 0
-	if err := b.Sizes(func([]byte, int64) { n++ }); err != nil {
-		return fault.Wrap("origin/catalog.roomIn", err)
+	c.counts.mu.Lock()
+	defer c.counts.mu.Unlock()
+	n, counted := c.counts.atMost[b]
+	if !counted || n >= c.cfg.MaxRecords {
+		n = 0
+		if err := b.Sizes(func([]byte, int64) { n++ }); err != nil {
+			return fault.Wrap("origin/catalog.roomIn", err)
+		}
 	}
+	if c.counts.atMost == nil {
+		c.counts.atMost = map[*kv.Bucket]int{}
+	}
+	c.counts.atMost[b] = n + 1
 	return c.room(n, what)
 }
 

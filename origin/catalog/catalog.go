@@ -42,6 +42,7 @@ type Catalog struct {
 	lineNo    atomic.Uint64
 	mu        sync.Mutex // held while a row is written, so that feed entries are numbered in order
 
+	counts  counts
 	editing sync.Mutex // held while stored rows are edited or trimmed, so that an erasure restores no trimmed line
 	trimmed uint64     // TrimAudit resumes above this number; lines that it skipped wait for a restart
 
