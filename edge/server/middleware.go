@@ -47,7 +47,7 @@ func (s *Server) middleware(next http.Handler) http.Handler {
 		if s.hsts {
 			h["Strict-Transport-Security"] = oneYear
 		}
-		if r.ProtoMajor < 3 {
+		if r.ProtoMajor < 3 && !s.cfg.NoHTTP3 {
 			h["Alt-Svc"] = s.altSvc
 		}
 		// This must come before a cut can set a deadline in the past, because the later call wins.
@@ -93,7 +93,7 @@ func replayable(r *http.Request) bool {
 	if r.URL.Path == "/" {
 		return true
 	}
-	for _, prefix := range []string{"/watch/", "/embed", "/oembed", "/assets/", "/v1/videos", "/healthz", "/readyz"} {
+	for _, prefix := range []string{"/watch/", "/embed", "/oembed", "/assets/", "/v1/videos", "/healthz", "/readyz", playback.SegmentPrefix} {
 		if strings.HasPrefix(r.URL.Path, prefix) {
 			return true
 		}

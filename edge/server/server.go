@@ -6,8 +6,10 @@ import (
 	"crypto/tls"
 	"fmt"
 	"net/http"
+	"net/netip"
 	"net/url"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -43,12 +45,19 @@ type Config struct {
 	Zone        string   // the cluster's DNS zone, in which edges share a name; empty without any
 	Origins     []string // of pages on other sites that may call this edge (CORS)
 	Demo        *Demo    // nil outside of the demo
+	// SegmentURL is the URL of a CDN at which playlists name the segments; empty for none.
+	SegmentURL string
 	// Look is how the pages look. New sets its NoHome.
 	Look      watchpage.Look
 	PingEvery time.Duration
 	// PerClient is how many connections an IPv4 address or IPv6 /64 may have, over TCP and over
 	// QUIC each; 0 for a share of the free slots.
 	PerClient int
+	// Proxies may name the viewer in X-Forwarded-For. With ProxyProtocol, they must send a PROXY header.
+	Proxies       []netip.Prefix
+	ProxyProtocol bool
+	// NoHTTP3 leaves the UDP port closed, and omits Alt-Svc.
+	NoHTTP3 bool
 	// PerSession is how many requests a second a session may make under /play; 0 for the default.
 	PerSession int
 	// PerWallet is how many sessions a wallet may have; 0 for the default. The wallet's limit of
@@ -102,6 +111,7 @@ func New(cfg Config, parts Parts) (*Server, error) {
 		return nil, fault.Wrap(op, err)
 	}
 	s.listener, err = listener.New(listener.Config{Addr: cfg.Addr, TLS: cfg.TLS, PerClient: cfg.PerClient, ResetKey: cfg.ResetKey, NoGSO: cfg.NoGSO, FixedProcessors: cfg.FixedProcessors,
+		Proxies: cfg.Proxies, ProxyProtocol: cfg.ProxyProtocol, NoHTTP3: cfg.NoHTTP3,
 		Requests: s.requests, Stopping: s.stop, Metrics: s.Metrics.listener, Log: s.Log, StopTimeout: cfg.stopTimeout})
 	if err != nil {
 		return nil, fault.Wrap(op, err)
@@ -150,7 +160,7 @@ func newServer(cfg Config, parts Parts) (*Server, error) {
 	s.playback = playback.New(playback.Config{Sessions: s.Sessions, Views: s.Views, Facts: s.Facts, Keys: s.Keys, Blobs: s.Blobs, Prefetcher: s.Prefetcher,
 		Edges: s.Siblings, Draining: s.Drain.Draining, BaseURL: s.baseURL, UnderWay: s.requests.Count, Stopping: s.stopping,
 		HasGrant: s.hasGrant, CMCD: s.Metrics.cmcd, Audience: s.Audience, Metrics: s.Metrics.playback, Log: s.Log, PerSession: cfg.PerSession, PerWallet: cfg.PerWallet,
-		FirstFilesTimeout: cfg.firstFilesTimeout, PrefetchTime: cfg.prefetchTime})
+		SegmentURL: strings.TrimSuffix(cfg.SegmentURL, "/"), FirstFilesTimeout: cfg.firstFilesTimeout, PrefetchTime: cfg.prefetchTime})
 	s.handler = s.routes()
 	return s, nil
 }

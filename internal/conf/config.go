@@ -151,6 +151,10 @@ type Origin struct {
 	// WebhookNetworks are private networks, as 10.0.0.0/8, to which webhooks may send events.
 	WebhookNetworks []string `yaml:"webhook_networks" env:"WEBHOOK_NETWORKS"`
 	Claims          Claims   `yaml:"claims" envPrefix:"CLAIMS_"`
+	// TrustedProxies may name a creator's address in X-Forwarded-For.
+	TrustedProxies Proxies `yaml:"trusted_proxies,omitempty" env:"TRUSTED_PROXIES"`
+	// AuditKeep is how long audit lines are kept. It is omitted while unset, because older releases reject it.
+	AuditKeep Retention `yaml:"audit_keep,omitempty" env:"AUDIT_KEEP"`
 }
 
 // Content says where an origin keeps the content of videos.
@@ -186,6 +190,12 @@ type Edge struct {
 	// MaxPerWallet limits a wallet's sessions on this edge; one more closes the oldest.
 	MaxPerWallet int `yaml:"sessions_per_wallet" env:"SESSIONS_PER_WALLET"`
 
+	// TrustedProxies may name a viewer's address in X-Forwarded-For. With ProxyProtocol, they must
+	// begin each connection with a PROXY header.
+	TrustedProxies Proxies `yaml:"trusted_proxies,omitempty" env:"TRUSTED_PROXIES"`
+	ProxyProtocol  bool    `yaml:"proxy_protocol,omitempty" env:"PROXY_PROTOCOL"`
+	HTTP3          bool    `yaml:"http3" env:"HTTP3"` // false opens no UDP port
+
 	// PerClient limits the connections of one IP address, for TCP and for QUIC; 0 for a share
 	// of the free ones.
 	PerClient int `yaml:"connections_per_address" env:"CONNECTIONS_PER_ADDRESS"`
@@ -194,6 +204,9 @@ type Edge struct {
 	// MaxEgress is the capacity of the network link in bytes a second. Close to it, new
 	// viewers are sent to other edges. 0 for no limit.
 	MaxEgress int64 `yaml:"max_egress_bytes" env:"MAX_EGRESS_BYTES"`
+
+	// SegmentURL is the URL of a CDN at which playlists name the encrypted segments; empty for none.
+	SegmentURL string `yaml:"segment_url,omitempty" env:"SEGMENT_URL"`
 
 	MemoryBytes int64  `yaml:"memory_bytes" env:"MEMORY_BYTES"` // segment cache in memory
 	DiskBytes   int64  `yaml:"disk_bytes" env:"DISK_BYTES"`     // segment cache on disk

@@ -203,6 +203,7 @@ func (v *validator) pair(cert, key, path string) {
 
 func (v *validator) origin(o Origin) {
 	v.addr(o.Addr, "origin.addr")
+	v.proxies(o.TrustedProxies, "origin.trusted_proxies")
 	v.url(o.PublicURL, "origin.public_url", "https")
 	v.file(o.AdminTokenFile, "origin.admin_token_file")
 	v.file(o.MasterKeyFile, "origin.master_key_file")
@@ -212,10 +213,13 @@ func (v *validator) origin(o Origin) {
 	v.require(o.MaxHeight >= 144 && o.MaxHeight <= 2160, "origin.max_height", "%d: want 144 to 2160", o.MaxHeight)
 	v.require(o.LoginTTL >= time.Minute && o.LoginTTL <= 32*24*time.Hour, "origin.login_ttl", "%v: want 1m to 768h", o.LoginTTL)
 	v.require(o.UploadTTL >= time.Minute, "origin.upload_ttl", "%v: want at least 1m", o.UploadTTL)
+	v.retention(o.AuditKeep, "origin.audit_keep")
 }
 
 func (v *validator) edge(e Edge) {
 	v.addr(e.Addr, "edge.addr")
+	v.proxies(e.TrustedProxies, "edge.trusted_proxies")
+	v.require(!e.ProxyProtocol || len(e.TrustedProxies) > 0, "edge.trusted_proxies", "missing, want the addresses of the balancers that send the header of edge.proxy_protocol")
 	v.url(e.PublicURL, "edge.public_url", "https")
 	v.require(len(e.Domains) > 0, "edge.domains", "missing, want the domains in the viewers' address bar, such as watch.example.org")
 	v.require(e.SessionTTL >= time.Second && e.SessionTTL <= 24*time.Hour, "edge.session_ttl", "%v: want 1s to 24h", e.SessionTTL)
@@ -225,6 +229,7 @@ func (v *validator) edge(e Edge) {
 	v.require(e.PerClient >= 0, "edge.connections_per_address", "%d: want at least 1, or 0 for the default", e.PerClient)
 	v.require(e.PerSession >= 0, "edge.requests_per_session", "%d: want at least 1, or 0 for the default", e.PerSession)
 	v.require(e.MaxEgress == 0 || e.MaxEgress >= 1<<20, "edge.max_egress_bytes", "%d: want at least 1 MiB a second, or 0 for no limit", e.MaxEgress)
+	v.segmentURL(e.SegmentURL)
 	v.require(e.MemoryBytes >= minCache, "edge.memory_bytes", "%d: want at least 1 MiB", e.MemoryBytes)
 	v.require(e.DiskBytes >= 1<<20, "edge.disk_bytes", "%d: want at least 1 MiB", e.DiskBytes)
 	v.require(e.Weight >= 0 && e.Weight <= 100, "edge.weight", "%d: want 0 to 100", e.Weight)
