@@ -1,19 +1,31 @@
 package kv
 
 import (
+	"fmt"
+
 	"golang.org/x/sys/unix"
 
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-// DefaultReserve is the free disk space below which nothing is written. Badger writes through
-// memory maps, so a full disk would kill the process with SIGBUS. Flushes and compactions after a
+// DefaultReserve is the free disk space below which only writes with a Priority succeed. Badger writes
+// through memory maps, so a full disk would kill the process with SIGBUS. Flushes and compactions after a
 // commit need space too.
 const DefaultReserve = 256 << 20
 
 // deleteShare is the part of the reserve that deleting requires. Deletes write little, and must
 // work below the reserve because they free space.
 const deleteShare = 4
+
+// Priority says how much of the reserve a transaction may use when the disk is full.
+type Priority int
+
+// The priorities. Each leaves room for the next, and the last leaves room for deletes.
+const (
+	Normal   Priority = iota // none of the reserve
+	High                     // the first quarter
+	Critical                 // the first half
+)
 
 // Free returns the free bytes on the disk of dir.
 func Free(dir string) (int64, error) {
@@ -34,7 +46,8 @@ func (db *DB) checkSpace(op string, need int64) error {
 		return fault.Wrap(op, err)
 	}
 	if free < need {
-		return fault.New(op, fault.Unavailable, "disk of %q is full: %d MiB free, want at least %d MiB", db.dir, free>>20, need>>20)
+		return fault.Hide(op, fault.Unavailable, "the server's disk is full: try again later",
+			fmt.Errorf("disk of %q is full: %d MiB free, want at least %d MiB", db.dir, free>>20, need>>20))
 	}
 	return nil
 }

@@ -132,3 +132,31 @@ func TestErrorsOfTransactionFunctionsAreNotWriteErrors(t *testing.T) {
 		t.Errorf("WriteError is %v, want nil", err)
 	}
 }
+
+func TestPrioritiesShareTheReserve(t *testing.T) {
+	dir := smallDisk(t, 96)
+	db, err := kv.Open(kv.Config{Dir: filepath.Join(dir, "db"), Reserve: 40 << 20})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close()
+	for freeMiB, lowest := range map[int64]kv.Priority{35: kv.High, 25: kv.Critical, 15: kv.Critical + 1} {
+		undo := fill(t, dir, freeMiB<<20)
+		for p := kv.Normal; p <= kv.Critical; p++ {
+			err := db.Update(func(tx *kv.Txn) error {
+				tx.SetPriority(p)
+				return tx.Put(db.Bucket("b"), []byte("k"), nil)
+			})
+			if (err == nil) != (p >= lowest) {
+				t.Errorf("%d MiB free, priority %d: %v", freeMiB, p, err)
+			}
+			if err != nil && (fault.Public(err) != "the server's disk is full: try again later" || !strings.Contains(fault.Detail(err), dir)) {
+				t.Errorf("callers read %q, operators %q", fault.Public(err), fault.Detail(err))
+			}
+		}
+		if db.WriteError() == nil {
+			t.Errorf("%d MiB free: a write from the reserve cleared WriteError", freeMiB)
+		}
+		undo()
+	}
+}

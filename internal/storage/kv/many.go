@@ -26,6 +26,11 @@ func (db *DB) Read(refs []Ref, fn func(i int, value []byte, err error) error) er
 	}))
 }
 
+// Read is Read of the bucket's database.
+func (b *Bucket) Read(refs []Ref, fn func(i int, value []byte, err error) error) error {
+	return b.db.Read(refs, fn)
+}
+
 // Folders returns the different names between a prefix and the next slash in the keys of the bucket, in ascending order.
 // It reads one row for each.
 func (b *Bucket) Folders(prefix []byte) ([]string, error) {

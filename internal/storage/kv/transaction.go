@@ -33,6 +33,7 @@ func (db *DB) Update(fn func(*Txn) error) error {
 			return fault.Wrap("internal/storage/kv.Update", err)
 		case t.own != nil:
 			return fault.Wrap("internal/storage/kv.Update", err)
+		case err == nil && t.priority != Normal: // other writes may still fail
 		case t.puts || t.deletes || t.txn == nil: // nil if the transaction did not begin
 			db.noteWrite(err)
 		}
@@ -47,14 +48,19 @@ func (b *Bucket) Update(fn func(*Txn) error) error { return b.db.Update(fn) }
 type Txn struct {
 	txn           Writer
 	puts, deletes bool
+	priority      Priority
 	own           error // returned by fn
 }
+
+// SetPriority lets the transaction use a part of the reserve. It is for small writes that playback or
+// the end of access depends on.
+func (t *Txn) SetPriority(p Priority) { t.priority = p }
 
 // needs returns how much free disk space the transaction requires.
 func (t *Txn) needs(reserve int64) int64 {
 	switch {
 	case t.puts:
-		return reserve
+		return reserve - int64(t.priority)*(reserve/deleteShare)
 	case t.deletes:
 		return reserve / deleteShare
 	}
