@@ -183,6 +183,8 @@ type Edge struct {
 	// LoginMaxTTL is how long after the wallet signed a login may end that is renewed while the
 	// viewer watches; 0 for no renewals.
 	LoginMaxTTL time.Duration `yaml:"login_max_ttl" env:"LOGIN_MAX_TTL"`
+	// OriginGrace is how long leased content keys are served while no origin is alive; 0 for no leases.
+	OriginGrace time.Duration `yaml:"origin_grace" env:"ORIGIN_GRACE"`
 	// MaxPerWallet limits a wallet's sessions on this edge; one more closes the oldest.
 	MaxPerWallet int `yaml:"sessions_per_wallet" env:"SESSIONS_PER_WALLET"`
 

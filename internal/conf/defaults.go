@@ -39,7 +39,7 @@ func defaultFor(memory uint64) Config {
 		Trace:   Trace{Ratio: 1},
 		Origin: Origin{Addr: ":7443", MaxUploadBytes: 64 << 30, QuotaBytes: 256 << 30, UploadTTL: 24 * time.Hour, LoginTTL: 30 * 24 * time.Hour,
 			Workers: workers, Preset: "veryfast", MaxHeight: 1080, Segment: 2, Claims: Claims{PerWallet: 2, PerAddress: 10}},
-		Edge: Edge{Addr: ":8443", SessionTTL: time.Hour, LoginTTL: 12 * time.Hour, LoginMaxTTL: 7 * 24 * time.Hour, MaxPerWallet: 16, MemoryBytes: cache,
+		Edge: Edge{Addr: ":8443", SessionTTL: time.Hour, OriginGrace: 15 * time.Minute, LoginTTL: 12 * time.Hour, LoginMaxTTL: 7 * 24 * time.Hour, MaxPerWallet: 16, MemoryBytes: cache,
 			DiskBytes: 16 << 30, Prefetch: 3, Weight: 100},
 		Worker:  Worker{Slots: slotsFor(memory, runtime.GOMAXPROCS(0))},
 		Site:    Site{Home: true, WalletConnect: WalletConnect{RelayURL: publicRelay}},
