@@ -85,6 +85,11 @@ func (c *Catalog) resumeAudit() error {
 
 // Append writes all lines durably, or none. Concurrent calls share an fsync.
 func (c *Catalog) Append(ctx context.Context, lines ...Line) error {
+	return c.AppendWith(ctx, kv.Normal, lines...)
+}
+
+// AppendWith is Append for lines that may use the disk's reserve.
+func (c *Catalog) AppendWith(ctx context.Context, p kv.Priority, lines ...Line) error {
 	const op = "origin/catalog.Append"
 	if err := alive(ctx, op); err != nil {
 		return err
@@ -103,6 +108,7 @@ func (c *Catalog) Append(ctx context.Context, lines ...Line) error {
 		keys[i], raws[i] = binary.BigEndian.AppendUint64(nil, ^l.Number), raw
 	}
 	err := c.db.Update(func(t *kv.Txn) error {
+		t.SetPriority(p)
 		for i, key := range keys {
 			put := func() error { return t.Put(c.lines, key, raws[i]) }
 			if c.cfg.AuditKeep > 0 {

@@ -42,6 +42,7 @@ func (c *Catalog) KeepClosings(ctx context.Context, closings []model.Closing) er
 	c.closingMu.Lock()
 	defer c.closingMu.Unlock()
 	err := c.db.Update(func(t *kv.Txn) error {
+		t.SetPriority(kv.Critical) // playback continues on a full disk, so sign-outs must reach the edges
 		for _, cl := range closings {
 			if cl.IsLogin() {
 				if err := t.PutTTL(c.signedOut, []byte(cl.ID), nil, signedOutFor); err != nil {
@@ -74,6 +75,27 @@ func (c *Catalog) Closed(id model.SessionID) (bool, error) { return c.closed.Has
 
 // SignedOut reports whether a login was signed out within signedOutFor.
 func (c *Catalog) SignedOut(id model.LoginID) (bool, error) { return c.signedOut.Has([]byte(id)) }
+
+// Ended returns the ids of those sessions that were closed and those logins that were signed out, in one read.
+func (c *Catalog) Ended(sessions []model.SessionID, logins []model.LoginID) (map[model.SessionID]bool, map[model.LoginID]bool, error) {
+	refs := make([]kv.Ref, 0, len(sessions)+len(logins))
+	for _, id := range sessions {
+		refs = append(refs, kv.Ref{Bucket: c.closed, Key: []byte(id)})
+	}
+	for _, id := range logins {
+		refs = append(refs, kv.Ref{Bucket: c.signedOut, Key: []byte(id)})
+	}
+	closed, signedOut := map[model.SessionID]bool{}, map[model.LoginID]bool{}
+	err := c.db.Read(refs, func(i int, _ []byte, _ error) error { // a row of any format counts
+		if i < len(sessions) {
+			closed[sessions[i]] = true
+		} else {
+			signedOut[logins[i-len(sessions)]] = true
+		}
+		return nil
+	})
+	return closed, signedOut, fault.Wrap("origin/catalog.Ended", err)
+}
 
 // Closings returns the closings after a cursor. If the feed no longer has that position, it starts with the full list of
 // active closings.

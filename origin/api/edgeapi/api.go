@@ -4,6 +4,8 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
+	"errors"
+	"io/fs"
 	"net"
 	"net/http"
 	"slices"
@@ -13,8 +15,10 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
@@ -38,10 +42,10 @@ type Listing interface {
 	Listed(ctx context.Context) ([]model.ListedVideo, error)
 }
 
-// Keys reads the content key of a key window, NotFound if there is none. It is called only after the right to
-// the key was checked.
+// Keys reads content keys with one query; *crypt.Keys implements it. It is called only after the right to
+// the keys was checked.
 type Keys interface {
-	Key(ctx context.Context, video model.VideoID, window int) ([16]byte, error)
+	Read(ctx context.Context, windows []crypt.Window) ([]crypt.Result, error)
 }
 
 // Nonces marks login nonces as used; *catalog.Catalog implements it.
@@ -58,8 +62,7 @@ type Vouchers interface {
 // Closings stores which sessions were closed and which logins were signed out; *catalog.Catalog implements it.
 type Closings interface {
 	KeepClosings(ctx context.Context, closings []model.Closing) error
-	Closed(id model.SessionID) (bool, error)
-	SignedOut(id model.LoginID) (bool, error)
+	Ended(sessions []model.SessionID, logins []model.LoginID) (map[model.SessionID]bool, map[model.LoginID]bool, error)
 	Closings(ctx context.Context, after model.ClosingCursor) (model.ClosingPage, error)
 	AwaitClosings(ctx context.Context, after model.ClosingCursor, within time.Duration)
 }
@@ -78,7 +81,7 @@ type Events interface {
 
 // Auditor writes the audit log, all lines of a call or none; *catalog.Catalog implements it.
 type Auditor interface {
-	Append(ctx context.Context, lines ...catalog.Line) error
+	AppendWith(ctx context.Context, p kv.Priority, lines ...catalog.Line) error
 }
 
 // Config configures the API. All fields but Around, LoginTTL and Log are required.
@@ -175,6 +178,7 @@ func (s *Server) routes() []rest.Route {
 		{Pattern: "GET /facts/listed", Handle: s.listed},
 		{Pattern: "POST /keys/{video}/{window}", Handle: s.edgesOnly(s.key)},
 		{Pattern: "POST /keys", Handle: s.edgesOnly(s.keys)},
+		{Pattern: "POST /leases", Handle: s.edgesOnly(s.lease)},
 		{Pattern: "POST /nonces/{nonce}", Handle: s.edgesOnly(s.nonce)},
 		{Pattern: "PUT /vouchers/{voucher}", Handle: s.edgesOnly(s.putVoucher)},
 		{Pattern: "GET /vouchers/{voucher}", Handle: s.edgesOnly(s.getVoucher)},
@@ -194,7 +198,7 @@ func (s *Server) routes() []rest.Route {
 		routes = append(routes, rest.Route{Pattern: "POST /viewer_links", Handle: s.edgesOnly(s.viewerLinks)})
 	}
 	for i := range routes {
-		routes[i].Handle = notForWorkers(routes[i].Handle)
+		routes[i].Handle = notForWorkers(s.hidingPaths(routes[i].Handle))
 	}
 	routes = append(routes, rest.Route{Pattern: "GET /healthz", Quiet: true, Handle: func(w http.ResponseWriter, _ *http.Request) error {
 		return rest.SendText(w, http.StatusOK, "ok")
@@ -209,5 +213,17 @@ func (s *Server) edgesOnly(h rest.Handler) rest.Handler {
 			return fault.New("origin/api/edgeapi.edgesOnly", fault.Forbidden, "only edges may request this")
 		}
 		return h(w, r)
+	}
+}
+
+// hidingPaths keeps the names of this origin's files out of answers, which edges pass on to viewers. It logs them instead.
+func (s *Server) hidingPaths(h rest.Handler) rest.Handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		err := h(w, r)
+		if _, ok := errors.AsType[*fs.PathError](err); !ok || fault.KindOf(err) == fault.Internal { // internal errors have no detail
+			return err
+		}
+		s.cfg.Log.Warn("file access failed", zap.String("route", r.Pattern), zap.Error(err))
+		return fault.Hide("origin/api/edgeapi.hidingPaths", fault.KindOf(err), "the server cannot access its storage: try again later", err)
 	}
 }

@@ -22,6 +22,7 @@ const (
 
 // file is what a key check needs to know about one file of a published video.
 type file struct {
+	revision   string // of the video
 	number     int
 	first, end int // its key windows are first … end-1
 	gate       gate
@@ -60,11 +61,8 @@ func newFileCache() *fileCache {
 	return &fileCache{videos: videos, unbound: unbound}
 }
 
-// fileReader reads the files of a published video, the current one first. It fails with NotFound for any other video.
-type fileReader func(context.Context, model.VideoID) ([]file, error)
-
-// readFiles reads the files from the catalog. An edge may not know yet that a gate was changed, a file dropped or a video
-// unpublished; the catalog always does.
+// readFiles reads the files of a published video, the current one first, and fails with NotFound for any other video. An
+// edge may not know yet that a gate was changed, a file dropped or a video unpublished; the catalog always does.
 func (s *Server) readFiles(ctx context.Context, id model.VideoID) ([]file, error) {
 	const op = "origin/api/edgeapi.readFiles"
 	revision, err := s.Facts.Revision(ctx, id)
@@ -79,7 +77,7 @@ func (s *Server) readFiles(ctx context.Context, id model.VideoID) ([]file, error
 		if err != nil {
 			return nil, err
 		}
-		all, err := filesOf(&v)
+		all, err := filesOf(&v, revision)
 		if err == nil {
 			s.files.videos.Add(id, files{revision, all})
 		}
@@ -91,7 +89,7 @@ func (s *Server) readFiles(ctx context.Context, id model.VideoID) ([]file, error
 	return all.([]file), nil
 }
 
-func filesOf(v *model.PublicVideo) (out []file, err error) {
+func filesOf(v *model.PublicVideo, revision string) (out []file, err error) {
 	for _, m := range append([]*model.Manifest{v.Manifest}, v.Previous...) {
 		_, raw, _ := v.File(m.Number())
 		var g struct {
@@ -104,26 +102,9 @@ func filesOf(v *model.PublicVideo) (out []file, err error) {
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, file{number: m.Number(), first: m.FirstWindow, end: m.KeyWindows, gate: gate{public: g.Public, digest: digest}})
+		out = append(out, file{revision: revision, number: m.Number(), first: m.FirstWindow, end: m.KeyWindows, gate: gate{public: g.Public, digest: digest}})
 	}
 	return out, nil
-}
-
-// readFilesOnce reads each video once for all keys of one request. Most are for the same video.
-func (s *Server) readFilesOnce() fileReader {
-	type result struct {
-		all []file
-		err error
-	}
-	seen := map[model.VideoID]result{}
-	return func(ctx context.Context, id model.VideoID) ([]file, error) {
-		r, ok := seen[id]
-		if !ok {
-			r.all, r.err = s.readFiles(ctx, id)
-			seen[id] = r
-		}
-		return r.all, r.err
-	}
 }
 
 // fileFor returns the file that a requested key belongs to. It fails with Expired if that is an earlier file that the
@@ -169,8 +150,8 @@ func replaced() error {
 }
 
 // checkPreviewWindow returns nil if a key belongs to the current file of the video that a preview shows.
-func (s *Server) checkPreviewWindow(ctx context.Context, req keyRequest) error {
-	v, err := s.Previews.Facts(ctx, req.Video)
+func checkPreviewWindow(req keyRequest, known *lookups) error {
+	v, err := known.preview(req.Video)
 	switch {
 	case err != nil:
 		return fault.Wrap("origin/api/edgeapi.checkPreviewWindow", err)

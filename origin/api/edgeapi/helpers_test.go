@@ -24,6 +24,7 @@ import (
 	"github.com/streamgate/streamgate/origin/api/edgeapi"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/events/event"
+	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/store"
 	"github.com/streamgate/streamgate/origin/store/storetest"
@@ -46,7 +47,10 @@ type origin struct {
 	store    *store.Store
 	ca       *tlsutil.Authority
 	url      string
-	upgraded atomic.Bool // no node of the first release is left
+	upgraded atomic.Bool           // no node of the first release is left
+	queries  atomic.Int32          // by key checks
+	lowest   atomic.Int32          // the lowest kv.Priority for which the disk has room
+	broken   atomic.Pointer[error] // of the catalog
 }
 
 func start(t *testing.T) *origin {
@@ -71,6 +75,7 @@ func start(t *testing.T) *origin {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
 	logins := login.NewChecker(login.Config{Domains: []string{"watch.example"}, Sites: true})
+	counted := countedCatalog{o.catalog, o}
 	server, err := edgeapi.New(edgeapi.Config{
 		Listener: l, TLS: certs.Server(), Name: tlsutil.PeerName,
 		IsEdge:   func(s *tls.ConnectionState) bool { return tlsutil.PeerHas(s, model.EdgeRole) },
@@ -79,7 +84,7 @@ func start(t *testing.T) *origin {
 			return logins.Check(l, who, time.Now())
 		},
 		TrustsEdges: func() bool { return !o.upgraded.Load() },
-	}, edgeapi.Parts{Blobs: o.store, Facts: o.catalog, Listing: listing{o.catalog}, Keys: keys{}, Nonces: o.catalog, Vouchers: o.catalog, Closings: o.catalog, Events: o.events, Pairings: pairing.New(), Accounts: o.accounts, Audit: o.catalog,
+	}, edgeapi.Parts{Blobs: o.store, Facts: counted, Listing: listing{o.catalog}, Keys: keys{&o.queries}, Nonces: o.catalog, Vouchers: o.catalog, Closings: counted, Events: o.events, Pairings: pairing.New(), Accounts: o.accounts, Audit: counted,
 		Requests: rest.NewMetrics(reg), Metrics: edgeapi.NewMetrics(reg), Previews: previews{thePreview}, ViewerLinks: links{map[model.Wallet]bool{}}, Chunks: chunks{}})
 	must(t, err)
 	o.url = "https://" + l.Addr().String()
@@ -123,14 +128,54 @@ func (o *origin) publish() {
 	must(o.t, err)
 }
 
-// keys is a key store with one key.
-type keys struct{}
+// keys is a key store with one key of v1, and all keys of the video film. It counts its queries.
+type keys struct{ queries *atomic.Int32 }
 
-func (keys) Key(_ context.Context, id model.VideoID, window int) (k [16]byte, err error) {
-	if id != "v1" || window != 3 {
-		return k, fault.New("test", fault.NotFound, "no key %d", window)
+func (k keys) Read(_ context.Context, windows []crypt.Window) (out []crypt.Result, _ error) {
+	k.queries.Add(1)
+	for _, w := range windows {
+		switch {
+		case w.Video == "film":
+			out = append(out, crypt.Result{Key: [16]byte{byte(w.Number), byte(w.Number >> 8)}})
+		case w.Video != "v1" || w.Number != 3:
+			out = append(out, crypt.Result{Err: fault.New("test", fault.NotFound, "no key %d", w.Number)})
+		default:
+			out = append(out, crypt.Result{Key: [16]byte([]byte("0123456789abcdef"))})
+		}
 	}
-	return [16]byte([]byte("0123456789abcdef")), nil
+	return out, nil
+}
+
+// countedCatalog counts the queries of key checks, and can fail them.
+type countedCatalog struct {
+	*catalog.Catalog
+	o *origin
+}
+
+func (c countedCatalog) Revision(ctx context.Context, id model.VideoID) (string, error) {
+	c.o.queries.Add(1)
+	if err := c.o.broken.Load(); err != nil {
+		return "", *err
+	}
+	return c.Catalog.Revision(ctx, id)
+}
+
+func (c countedCatalog) Sites(ctx context.Context, id model.VideoID) ([]model.Site, error) {
+	c.o.queries.Add(1)
+	return c.Catalog.Sites(ctx, id)
+}
+
+func (c countedCatalog) Ended(s []model.SessionID, l []model.LoginID) (map[model.SessionID]bool, map[model.LoginID]bool, error) {
+	c.o.queries.Add(1)
+	return c.Catalog.Ended(s, l)
+}
+
+func (c countedCatalog) AppendWith(ctx context.Context, p kv.Priority, lines ...catalog.Line) error {
+	c.o.queries.Add(1)
+	if p < kv.Priority(c.o.lowest.Load()) {
+		return fault.New("test", fault.Unavailable, "the disk is full")
+	}
+	return c.Catalog.AppendWith(ctx, p, lines...)
 }
 
 func must(t *testing.T, err error) {

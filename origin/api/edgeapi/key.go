@@ -12,8 +12,10 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
@@ -68,13 +70,14 @@ func (s *Server) key(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	node := s.cfg.Name(r.TLS)
-	key, err := s.release(r.Context(), req, node, s.readFiles)
+	found, err := s.release(r.Context(), []keyRequest{req}, node)
 	if err != nil {
 		return err
 	}
-	if err := s.Audit.Append(r.Context(), auditLine(req, node)); err != nil {
-		return fault.Wrap("origin/api/edgeapi.key", err)
+	if found[0].Err != nil {
+		return found[0].Err
 	}
+	key := found[0].Key
 	w.Header().Set("Content-Type", "application/octet-stream")
 	w.Header().Set("Content-Length", strconv.Itoa(len(key)))
 	_, _ = w.Write(key[:]) // fails only if the edge has left
@@ -98,64 +101,93 @@ func (s *Server) keys(w http.ResponseWriter, r *http.Request) error {
 	if len(in.Keys) == 0 || len(in.Keys) > maxKeys {
 		return fault.At(op, fault.Invalid, "/keys", "%d keys, want 1 to %d", len(in.Keys), maxKeys)
 	}
-	node := s.cfg.Name(r.TLS)
+	for i := range in.Keys {
+		in.Keys[i].Request = obs.TakeRequestID(in.Keys[i].Request)
+	}
+	found, err := s.release(r.Context(), in.Keys, s.cfg.Name(r.TLS))
+	if err != nil {
+		return err
+	}
 	out := struct {
 		Keys []keyAnswer `json:"keys"`
-	}{make([]keyAnswer, len(in.Keys))}
-	var lines []catalog.Line
-	read := s.readFilesOnce()
-	for i, req := range in.Keys {
-		req.Request = obs.TakeRequestID(req.Request)
-		key, err := s.release(r.Context(), req, node, read)
-		if err != nil {
-			problem := fault.ProblemOf(err)
+	}{make([]keyAnswer, len(found))}
+	for i, f := range found {
+		if f.Err != nil {
+			problem := fault.ProblemOf(f.Err)
 			out.Keys[i].Problem = &problem
-			continue
-		}
-		out.Keys[i].Key = key[:]
-		lines = append(lines, auditLine(req, node))
-	}
-	if len(lines) > 0 {
-		if err := s.Audit.Append(r.Context(), lines...); err != nil {
-			return fault.Wrap(op, err)
+		} else {
+			out.Keys[i].Key = f.Key[:]
 		}
 	}
 	return rest.Send(w, http.StatusOK, out)
 }
 
-// release checks the right to a key and reads the key. It counts every outcome and logs refusals.
-func (s *Server) release(ctx context.Context, req keyRequest, node model.NodeName, read fileReader) (key [16]byte, err error) {
-	video := req.Video
-	if video.IsPreview() {
-		if video, err = s.checkPreview(req, time.Now()); err == nil {
-			err = s.checkPreviewWindow(ctx, req)
+// release checks the right to each key, reads those that may leave, and audits them. The number of queries depends only on
+// the number of videos.
+func (s *Server) release(ctx context.Context, reqs []keyRequest, node model.NodeName) ([]crypt.Result, error) {
+	const op = "origin/api/edgeapi.release"
+	out := make([]crypt.Result, len(reqs))
+	known := s.lookUp(ctx, reqs...)
+	var wanted []crypt.Window
+	places := map[crypt.Window][]int{} // in reqs
+	for i, req := range reqs {
+		w := crypt.Window{Video: req.Video, Number: req.Window}
+		if !req.Video.IsPreview() {
+			out[i].Err = s.check(req, node, known)
+		} else if w.Video, out[i].Err = s.checkPreview(req, known, time.Now()); out[i].Err == nil {
+			out[i].Err = checkPreviewWindow(req, known)
 		}
-	} else {
-		err = s.check(ctx, req, node, read)
+		if out[i].Err != nil {
+			continue
+		}
+		if places[w] == nil {
+			wanted = append(wanted, w)
+		}
+		places[w] = append(places[w], i)
 	}
-	if err == nil {
-		key, err = s.Keys.Key(ctx, video, req.Window)
+	found, err := s.Keys.Read(ctx, wanted)
+	for n, w := range wanted {
+		for _, i := range places[w] {
+			if out[i].Err = err; err == nil {
+				out[i] = found[n]
+			}
+		}
 	}
+	var lines []catalog.Line
+	for i, req := range reqs {
+		s.note(req, node, out[i].Err)
+		if out[i].Err == nil {
+			lines = append(lines, auditLine("key.release", req, node, map[string]any{"window": req.Window}))
+		}
+	}
+	if len(lines) > 0 {
+		if err := s.Audit.AppendWith(ctx, kv.High, lines...); err != nil {
+			return nil, fault.Wrap(op, err)
+		}
+	}
+	return out, nil
+}
+
+// note counts the outcome of a request for a key or a lease, and logs a refusal.
+func (s *Server) note(req keyRequest, node model.NodeName, err error) {
 	s.Metrics.keyRequest(err)
 	if err != nil {
 		// Refusals are not in the audit log: a faulty edge that repeats a bad request must not fill the disk.
 		s.cfg.Log.Warn("content key refused", zap.String("video", string(req.Video)), zap.String("peer", string(node)),
 			zap.String("request", req.Request), zap.Error(err))
 	}
-	return key, err
 }
 
-// auditLine records who got a key, and at which block the right to it was read.
-func auditLine(req keyRequest, node model.NodeName) catalog.Line {
+// auditLine records who got keys, and at which block the right to them was read. It adds to facts.
+func auditLine(action string, req keyRequest, node model.NodeName, facts map[string]any) catalog.Line {
 	rec := req.Receipt
 	if req.Proof != nil {
 		rec = *req.Proof
 	}
-	detail, _ := json.Marshal(map[string]any{ // plain values always marshal
-		"window": req.Window, "chain_id": rec.ChainID, "block_number": rec.BlockNumber, "block_hash": rec.BlockHash,
-	})
+	facts["chain_id"], facts["block_number"], facts["block_hash"] = rec.ChainID, rec.BlockNumber, rec.BlockHash
+	detail, _ := json.Marshal(facts) // plain values always marshal
 	return catalog.Line{
-		Actor: "node/" + string(node), Action: "key.release", Video: req.Video, Session: req.Session, Wallet: req.Wallet.String(),
+		Actor: "node/" + string(node), Action: action, Video: req.Video, Session: req.Session, Wallet: req.Wallet.String(),
 		Outcome: "done", Request: req.Request, Detail: detail,
 	}
 }

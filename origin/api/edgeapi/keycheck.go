@@ -2,7 +2,6 @@ package edgeapi
 
 import (
 	"cmp"
-	"context"
 	"crypto/x509"
 	"errors"
 	"time"
@@ -22,24 +21,10 @@ func noWindow() error {
 }
 
 // check returns nil if the session may have the key.
-func (s *Server) check(ctx context.Context, req keyRequest, node model.NodeName, read fileReader) error {
-	const op = "origin/api/edgeapi.check"
-	switch {
-	case req.Window < 0 || req.Window >= maxWindow:
-		return noWindow()
-	case req.Session == "" || len(req.Session) > rest.MaxID:
-		return fault.At(op, fault.Invalid, "/session", "want a session id")
-	}
-	if closed, err := s.Closings.Closed(req.Session); err != nil || closed {
-		return cmp.Or(err, fault.New(op, fault.NotFound, "the session was closed"))
-	}
-	all, err := read(ctx, req.Video)
-	if err != nil {
-		return err
-	}
-	f, err := s.fileFor(req, all)
+func (s *Server) check(req keyRequest, node model.NodeName, known *lookups) error {
+	f, err := s.openFile(req, known)
 	if err == nil {
-		err = s.checkGate(ctx, req, node, f.gate)
+		err = s.checkGate(req, node, f.gate, known)
 	}
 	if err == nil {
 		s.noteFile(req, f)
@@ -47,14 +32,33 @@ func (s *Server) check(ctx context.Context, req keyRequest, node model.NodeName,
 	return err
 }
 
+// openFile returns the file that has the requested window, if the session is open and may read that file.
+func (s *Server) openFile(req keyRequest, known *lookups) (file, error) {
+	const op = "origin/api/edgeapi.openFile"
+	switch {
+	case req.Window < 0 || req.Window >= maxWindow:
+		return file{}, noWindow()
+	case req.Session == "" || len(req.Session) > rest.MaxID:
+		return file{}, fault.At(op, fault.Invalid, "/session", "want a session id")
+	}
+	if err := known.checkOpen(req.Session); err != nil {
+		return file{}, err
+	}
+	all, err := known.files(req.Video)
+	if err != nil {
+		return file{}, err
+	}
+	return s.fileFor(req, all)
+}
+
 // checkGate returns nil if the gate admits the session.
-func (s *Server) checkGate(ctx context.Context, req keyRequest, node model.NodeName, g gate) error {
+func (s *Server) checkGate(req keyRequest, node model.NodeName, g gate, known *lookups) error {
 	const op = "origin/api/edgeapi.checkGate"
 	switch {
 	case g.public:
 		return nil
 	case req.Proof != nil && len(req.Login) > 0:
-		return s.checkProofs(ctx, req, g, time.Now())
+		return s.checkProofs(req, g, known, time.Now())
 	case s.cfg.TrustsEdges():
 		return s.checkEdgeReceipt(req, node)
 	}
@@ -64,7 +68,7 @@ func (s *Server) checkGate(ctx context.Context, req keyRequest, node model.NodeN
 // checkProofs checks the two proofs that an edge cannot make itself: the login, signed by the wallet, and the
 // right, signed by a watcher that read the gate in force. So a compromised edge gets only the keys that its own
 // viewers may have.
-func (s *Server) checkProofs(ctx context.Context, req keyRequest, g gate, now time.Time) error {
+func (s *Server) checkProofs(req keyRequest, g gate, known *lookups, now time.Time) error {
 	const op = "origin/api/edgeapi.checkProofs"
 	who, err := s.cfg.CheckLogin(model.Login(req.Login), req.Wallet)
 	if err != nil {
@@ -74,12 +78,12 @@ func (s *Server) checkProofs(ctx context.Context, req keyRequest, g gate, now ti
 		return fault.At(op, fault.Forbidden, "/login", "the login is restricted to the video %q", who.Video)
 	}
 	if who.AtSite {
-		if sites, err := s.Facts.Sites(ctx, req.Video); err != nil || !site.HasHost(sites, who.Domain) {
+		if sites, err := known.sites(req.Video); err != nil || !site.HasHost(sites, who.Domain) {
 			return cmp.Or(err, fault.At(op, fault.Forbidden, "/login", "the login is for pages of %s, which may not show this video", who.Domain))
 		}
 	}
-	if out, err := s.Closings.SignedOut(who.ID()); err != nil || out {
-		return cmp.Or(err, fault.At(op, fault.Unauthorized, "/login", "this login was signed out: sign in again"))
+	if known.signedOut[who.ID()] {
+		return fault.At(op, fault.Unauthorized, "/login", "this login was signed out: sign in again")
 	}
 	signer, err := s.cfg.SignerOf(*req.Proof)
 	var replaced x509.UnknownAuthorityError

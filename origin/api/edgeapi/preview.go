@@ -1,7 +1,6 @@
 package edgeapi
 
 import (
-	"cmp"
 	"context"
 	"time"
 
@@ -23,7 +22,7 @@ type Previews interface {
 // checkPreview returns the video whose key a preview may have. In place of a watcher's proof it needs the grant
 // that this origin signed, for one browser and a few minutes. It is the only way to a key without a right that
 // was read from a chain.
-func (s *Server) checkPreview(req keyRequest, now time.Time) (model.VideoID, error) {
+func (s *Server) checkPreview(req keyRequest, known *lookups, now time.Time) (model.VideoID, error) {
 	const op = "origin/api/edgeapi.checkPreview"
 	switch {
 	case s.Previews == nil:
@@ -41,8 +40,8 @@ func (s *Server) checkPreview(req keyRequest, now time.Time) (model.VideoID, err
 	if err != nil {
 		return "", fault.Wrap(op, err)
 	}
-	if closed, err := s.Closings.Closed(req.Session); err != nil || closed {
-		return "", cmp.Or(err, fault.New(op, fault.NotFound, "the session was closed"))
+	if err := known.checkOpen(req.Session); err != nil {
+		return "", err
 	}
 	by, err := s.cfg.SignerOf(*req.Proof)
 	if err != nil {

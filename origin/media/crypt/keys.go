@@ -1,5 +1,5 @@
 // Package crypt stores the content keys with which segments are encrypted. Each key window of a video has one key for all
-// renditions. Keys leave an origin only sealed for another origin, or individually to edges (origin/api/edgeapi).
+// renditions. Keys leave an origin only sealed for another origin, or to edges that prove a right to them (origin/api/edgeapi).
 package crypt
 
 import (
@@ -91,22 +91,53 @@ func (k *Keys) make(t *kv.Txn, video model.VideoID, first, after int) error {
 
 // Key returns the content key of a window. It is NotFound if there is none, Corrupt if the row is damaged or the master key is
 // wrong.
-func (k *Keys) Key(_ context.Context, video model.VideoID, window int) ([KeyBytes]byte, error) {
-	const op = "origin/media/crypt.Key"
-	var key [KeyBytes]byte
-	id := row(video, window)
-	sealed, err := k.bucket.Get(id)
+func (k *Keys) Key(ctx context.Context, video model.VideoID, window int) ([KeyBytes]byte, error) {
+	found, err := k.Read(ctx, []Window{{video, window}})
 	if err != nil {
-		if fault.KindOf(err) == fault.NotFound {
-			err = fault.New(op, fault.NotFound, "video %s has no key window %d", video, window)
+		return [KeyBytes]byte{}, err
+	}
+	return found[0].Key, found[0].Err
+}
+
+// Window names a key window of a video.
+type Window struct {
+	Video  model.VideoID
+	Number int
+}
+
+// Result is the content key of a window, or the error that Key returns for it.
+type Result struct {
+	Key [KeyBytes]byte
+	Err error
+}
+
+// Read returns the content keys of several windows, in their order, with one query.
+func (k *Keys) Read(_ context.Context, windows []Window) ([]Result, error) {
+	const op = "origin/media/crypt.Read"
+	refs := make([]kv.Ref, len(windows))
+	for i, w := range windows {
+		refs[i] = kv.Ref{Bucket: k.bucket, Key: row(w.Video, w.Number)}
+	}
+	out, found := make([]Result, len(windows)), make([]bool, len(windows))
+	err := k.bucket.Read(refs, func(i int, sealed []byte, err error) error {
+		if found[i] = true; err != nil {
+			out[i].Err = fault.Wrap(op, err)
+		} else if plain, err := k.wrap.Open(sealed, string(refs[i].Key)); err != nil || len(plain) != KeyBytes {
+			out[i].Err = fault.New(op, fault.Corrupt, "key of video %s window %d cannot be decrypted: is this the right master key?", windows[i].Video, windows[i].Number)
+		} else {
+			out[i].Key = [KeyBytes]byte(plain)
 		}
-		return key, err
+		return nil
+	})
+	if err != nil {
+		return nil, fault.Wrap(op, err)
 	}
-	plain, err := k.wrap.Open(sealed, string(id))
-	if err != nil || len(plain) != KeyBytes {
-		return key, fault.New(op, fault.Corrupt, "key of video %s window %d cannot be decrypted: is this the right master key?", video, window)
+	for i, w := range windows {
+		if !found[i] {
+			out[i].Err = fault.New(op, fault.NotFound, "video %s has no key window %d", w.Video, w.Number)
+		}
 	}
-	return [KeyBytes]byte(plain), nil
+	return out, nil
 }
 
 // Drop deletes a video's keys. Its segments can never be decrypted again.
