@@ -7,13 +7,16 @@ import (
 	"strings"
 	"time"
 
+	"github.com/streamgate/streamgate/actors/session"
 	"github.com/streamgate/streamgate/edge/content/cache"
+	"github.com/streamgate/streamgate/edge/content/lease"
 	"github.com/streamgate/streamgate/edge/content/metadata"
 	"github.com/streamgate/streamgate/edge/content/peer"
 	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/edge/pages/home"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/receipt"
 )
 
 // connect builds the client for origins and other edges.
@@ -45,6 +48,23 @@ func (r *role) connect() (err error) {
 		return r.renewConnections(ctx)
 	})
 	return nil
+}
+
+// contentKeys builds the source of the sessions' content keys: leases, unless edge.origin_grace is 0.
+func (r *role) contentKeys(sessions *session.Service) upstream.SessionKeys {
+	keys := upstream.SessionKeys{Keys: r.upstream, Sessions: sessions, Facts: r.videos, Upgraded: r.Trust.UpgradeFinished}
+	if r.Conf.Edge.OriginGrace == 0 {
+		return keys
+	}
+	offline := func() bool { return len(r.Neighbours.Origins()) == 0 }
+	leases := lease.New(lease.Config{
+		Grace: r.Conf.Edge.OriginGrace, Offline: offline, SignIn: r.logins.SignIn, Log: r.Log,
+		InGrace:  offline,
+		SignerOf: receipt.TrustedSigner(receipt.NewVerifier(r.Certs.Pool), r.Trust.Trusted),
+	}, r.upstream, r.videos, sessions)
+	r.parts.AddService("key leases", leases.Run)
+	keys.Keys = leases
+	return keys
 }
 
 // standsBy reports whether the node with an address for other nodes is in the cluster without the role origin.

@@ -41,6 +41,10 @@ type keyProof struct {
 	Receipt *model.Receipt  `json:"receipt,omitempty"`
 }
 
+func proofOf(g *model.Grant) keyProof {
+	return keyProof{Session: g.Session, Wallet: g.Wallet, File: g.File, Login: []byte(g.Login), Proof: g.Proof, Receipt: g.Receipt}
+}
+
 // Key gets the content key of a window for a session. The origin writes the proof to its audit
 // log. Key fails with Stale if the proof is too old, and with Conflict if the gate has changed. It
 // waits for an origin that may be starting again.
@@ -53,8 +57,7 @@ func (c *Client) Key(ctx context.Context, video model.VideoID, window int, g *mo
 }
 
 func (c *Client) keyOnce(ctx context.Context, video model.VideoID, window int, g *model.Grant) ([]byte, error) {
-	r := &keyRequest{Video: video, Window: window, RequestID: obs.RequestID(ctx),
-		keyProof: keyProof{Session: g.Session, Wallet: g.Wallet, File: g.File, Login: []byte(g.Login), Proof: g.Proof, Receipt: g.Receipt}}
+	r := &keyRequest{Video: video, Window: window, RequestID: obs.RequestID(ctx), keyProof: proofOf(g)}
 	now := time.Now()
 	if c.keys.enter(r, now) {
 		defer c.finishKeyCall()

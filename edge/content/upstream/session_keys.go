@@ -2,12 +2,13 @@ package upstream
 
 import (
 	"context"
+	"net/http"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// KeySource gets content keys from origins. A *Client implements it.
+// KeySource gets content keys from origins or from leases. A *Client implements it.
 type KeySource interface {
 	Key(ctx context.Context, video model.VideoID, window int, g *model.Grant) ([]byte, error)
 }
@@ -56,6 +57,8 @@ func (k SessionKeys) Key(ctx context.Context, video model.VideoID, window int, g
 		k.Sessions.LoginEnded(g.Session)
 		return nil, fault.As(op, fault.Expired, err)
 	case refused && g.Login == "": // the origin knows that the upgrade is finished, this edge does not yet
+	case fault.HTTPStatus(kind) >= http.StatusInternalServerError: // older origins name their paths and free space
+		return nil, fault.Hide(op, kind, "the video's keys are not available at the moment: try again later", err)
 	default:
 		return nil, err
 	}
