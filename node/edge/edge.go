@@ -75,7 +75,7 @@ func Build(_ context.Context, b *node.Base) (node.Parts, error) {
 	}
 	err = r.serveViewers(server.Parts{
 		Sessions: &countedSessions{Service: sessions, videos: prefetcher}, Views: chainViews, Facts: r.videos,
-		Keys:  upstream.SessionKeys{Keys: r.upstream, Sessions: sessions, Facts: r.videos, Upgraded: b.Trust.UpgradeFinished},
+		Keys:  r.contentKeys(sessions),
 		Blobs: segments, Prefetcher: prefetcher, Nonces: r.upstream, Vouchers: vouchers{b.Watchers, r.upstream, b.Conf.Edge.SessionTTL}, Gateway: gateway,
 		Pairings: r.upstream, Rights: rights{b.Watchers, r.videos}, Country: b.Places.Country,
 		LongestLogin: func() time.Duration { return min(b.Conf.Edge.LoginMaxTTL, closings.LoginTTL()-b.Conf.Edge.SessionTTL) },
