@@ -46,7 +46,7 @@ func TestSecondOriginHasVideosOfItsOwn(t *testing.T) {
 		t.Errorf("a video of an origin that is away: %v", err)
 	}
 	list, err := c.Viewer().Playlist(t.Context(), onSecond)
-	if err == nil { // only its origin has the key
+	if err == nil { // no lease has its keys, and only its origin can grant one
 		err = c.Served(t.Context(), onSecond.URL(list.Segments[0].Path))
 	}
 	if err != nil {

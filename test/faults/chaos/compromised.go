@@ -167,10 +167,10 @@ func (l *liar) try(ctx context.Context, h holding) (wrong []violation, tries, gi
 			{"with a proof that it signed", l.login, &forged, false},
 		} {
 			tries++
-			got, why := l.key(ctx, l.wallet(i), a.login, a.proof, &own)
+			got, why := l.key(ctx, a.may, l.wallet(i), a.login, a.proof, &own)
 			if a.may && !got && !tier.Timed() { // on a busy machine the request can time out, or the proof expire
 				got = wait.For(ctx, "key", func(ctx context.Context) error {
-					if got, why = l.key(ctx, l.wallet(i), a.login, l.proof(ctx, i), &own); !got {
+					if got, why = l.key(ctx, true, l.wallet(i), a.login, l.proof(ctx, i), &own); !got {
 						return errors.New(why)
 					}
 					return nil
@@ -196,7 +196,7 @@ func (l *liar) try(ctx context.Context, h holding) (wrong []violation, tries, gi
 	}
 	for len(l.old) > 0 && time.Now().After(l.old[0].proof.GoodUntil) {
 		tries++
-		if got, _ := l.key(ctx, l.wallet(l.old[0].wallet), l.login, l.old[0].proof, nil); got {
+		if got, _ := l.key(ctx, false, l.wallet(l.old[0].wallet), l.login, l.old[0].proof, nil); got {
 			say("got a key with a proof of %s", l.old[0].proof.DecidedAt)
 		}
 		l.old = l.old[1:]
@@ -214,17 +214,31 @@ func (l *liar) proof(ctx context.Context, wallet int) *model.Receipt {
 	return v.Proof
 }
 
-// key requests a content key from the origin. It returns whether it was granted, or the reason.
-func (l *liar) key(ctx context.Context, w model.Wallet, login model.Login, proof, own *model.Receipt) (bool, string) {
+// key requests a content key from the origin, singly and in a lease. It returns whether it was granted, or the
+// reason. If the two answers differ, it returns the one that is not wanted.
+func (l *liar) key(ctx context.Context, want bool, w model.Wallet, login model.Login, proof, own *model.Receipt) (bool, string) {
 	wish := map[string]any{"video": l.nodes.video, "window": 0, "session": "lie", "wallet": w, "login": []byte(login), "proof": proof}
 	if own != nil {
 		wish["receipt"] = own
 	}
-	body, err := json.Marshal(map[string]any{"keys": []any{wish}})
+	if got, why := l.requestKeys(ctx, "/keys", map[string]any{"keys": []any{wish}}); got != want {
+		return got, why
+	}
+	digest, err := receipt.GateDigest(l.nodes.gate())
+	if err != nil {
+		return !want, err.Error()
+	}
+	wish["windows"], wish["gate_digest"] = 1, digest
+	return l.requestKeys(ctx, "/leases", wish)
+}
+
+// requestKeys sends a request to one of the origin's routes for keys, and reports whether the answer has a key.
+func (l *liar) requestKeys(ctx context.Context, path string, request any) (bool, string) {
+	body, err := json.Marshal(request)
 	if err != nil {
 		return false, err.Error()
 	}
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "https://"+l.nodes.Node("origin-1").Config.Cluster.PeerAddr+"/keys", bytes.NewReader(body))
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "https://"+l.nodes.Node("origin-1").Config.Cluster.PeerAddr+path, bytes.NewReader(body))
 	if err != nil {
 		return false, err.Error()
 	}
@@ -237,6 +251,10 @@ func (l *liar) key(ctx context.Context, w model.Wallet, login model.Login, proof
 	text, err := io.ReadAll(io.LimitReader(resp.Body, 1<<16))
 	if err != nil {
 		return false, err.Error()
+	}
+	var lease struct{ Keys string }
+	if json.Unmarshal(text, &lease) == nil && lease.Keys != "" {
+		return true, "a lease"
 	}
 	var out struct{ Keys []struct{ Key []byte } }
 	if json.Unmarshal(text, &out) != nil || len(out.Keys) != 1 {
