@@ -9,6 +9,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 const (
@@ -86,6 +87,11 @@ func (c *Catalog) resumeAudit() error {
 
 // Append writes all lines durably, or none. Concurrent calls share an fsync.
 func (c *Catalog) Append(ctx context.Context, lines ...Line) error {
+	return c.AppendWith(ctx, kv.Normal, lines...)
+}
+
+// AppendWith is Append for lines that may use the disk's reserve.
+func (c *Catalog) AppendWith(ctx context.Context, p kv.Priority, lines ...Line) error {
 	const op = "origin/catalog.Append"
 	if err := alive(ctx, op); err != nil {
 		return err
@@ -103,7 +109,16 @@ func (c *Catalog) Append(ctx context.Context, lines ...Line) error {
 		}
 		keys[i], raws[i] = lineKey(l.Number), raw
 	}
-	return fault.Wrap(op, c.lines.PutAll(keys, raws))
+	err := c.db.Update(func(t *kv.Txn) error {
+		t.SetPriority(p)
+		for i, key := range keys {
+			if err := t.Put(c.lines, key, raws[i]); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	return fault.Wrap(op, err)
 }
 
 // Lines returns a page of the audit log.
