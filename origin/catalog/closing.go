@@ -14,6 +14,8 @@ const (
 	// closingFeedKeep is how many entries the feed of closings keeps, each with up to
 	// model.MaxClosings. An edge that is further behind reads the whole list.
 	closingFeedKeep = 10_000
+	// closingsPerRead is how many entries of that feed are read at once.
+	closingsPerRead = 16
 	// maxClosingLife is the longest time that a closing is kept: a login and a session after it.
 	maxClosingLife = maxVoucherLife
 	// signedOutFor is how long keys are refused for a login that was signed out, because a compromised edge may
@@ -84,21 +86,37 @@ func (c *Catalog) Closings(ctx context.Context, after model.ClosingCursor) (mode
 	}
 	if after.Generation != c.closings.Generation() || after.Seq > c.closings.Last() {
 		// Closings added while the list is read follow from the feed.
-		after = model.ClosingCursor{Generation: c.closings.Generation(), Seq: c.closings.Last()}
-		return c.listClosings(after)
+		return c.listClosings(c.LastClosing())
 	}
 	if after.From != "" {
 		return c.listClosings(after)
 	}
-	entries, err := c.closings.Read(after.Seq, 1)
-	if err != nil || len(entries) == 0 {
-		return model.ClosingPage{Next: after}, fault.Wrap(op, err)
+	// A page takes as many entries as fit, so that a distant edge keeps up with a busy cluster.
+	page := model.ClosingPage{Next: after}
+	for {
+		entries, err := c.closings.Read(page.Next.Seq, closingsPerRead)
+		if err != nil || len(entries) == 0 {
+			return page, fault.Wrap(op, err)
+		}
+		if entries[0].Seq != page.Next.Seq+1 { // trimmed
+			return c.listClosings(c.LastClosing())
+		}
+		for _, e := range entries {
+			var closings []model.Closing
+			if err := json.Unmarshal(e.Payload, &closings); err != nil {
+				return model.ClosingPage{}, fault.As(op, fault.Corrupt, err)
+			}
+			if len(page.Closings) > 0 && len(page.Closings)+len(closings) > model.MaxClosings {
+				return page, nil
+			}
+			page.Closings, page.Next.Seq = append(page.Closings, closings...), e.Seq
+		}
 	}
-	if entries[0].Seq != after.Seq+1 { // trimmed
-		return c.listClosings(model.ClosingCursor{Generation: after.Generation, Seq: c.closings.Last()})
-	}
-	page := model.ClosingPage{Next: model.ClosingCursor{Generation: after.Generation, Seq: entries[0].Seq}}
-	return page, fault.As(op, fault.Corrupt, json.Unmarshal(entries[0].Payload, &page.Closings))
+}
+
+// LastClosing returns the cursor of an edge that has read all closings.
+func (c *Catalog) LastClosing() model.ClosingCursor {
+	return model.ClosingCursor{Generation: c.closings.Generation(), Seq: c.closings.Last()}
 }
 
 // listClosings returns a page of all active closings, sorted by id.

@@ -89,3 +89,28 @@ func TestBadClosingsAreRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestAPageHoldsAsManyClosingsAsFit(t *testing.T) {
+	c := open(t, catalog.Config{})
+	at := c.LastClosing()
+	const single = 20
+	for i := range single + 1 {
+		batch := closingsOf(i, i+1)
+		if i == single {
+			batch = closingsOf(i, i+model.MaxClosings)
+		}
+		if err := c.KeepClosings(t.Context(), batch); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, want := range []int{single, model.MaxClosings, 0} {
+		page, err := c.Closings(t.Context(), at)
+		if err != nil || len(page.Closings) != want {
+			t.Fatalf("page of %d closings, %v; want %d", len(page.Closings), err, want)
+		}
+		at = page.Next
+	}
+	if at != c.LastClosing() {
+		t.Errorf("cursor %+v after the last page, want %+v", at, c.LastClosing())
+	}
+}
