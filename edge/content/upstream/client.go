@@ -11,6 +11,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -64,6 +65,7 @@ type Client struct {
 	videos       *videoOrigins
 	firstRelease firstRelease
 	restarts     *restarts
+	vouchers     voucherCache
 
 	originLatency, peerLatency latency
 	minHedgeDelay              time.Duration // 0, except in tests on busy machines
@@ -80,6 +82,7 @@ func New(cfg Config, origins Origins, peers Peers, m *Metrics) (*Client, error) 
 	}
 	c := &Client{toOrigins: httpClient{tls: cfg.Origin}, origins: origins, peers: peers, metrics: m, videos: newVideoOrigins(cfg), restarts: newRestarts(cfg.Left),
 		health: nodeHealth{avoidTime: avoidTime, log: cmp.Or(cfg.Log, zap.NewNop())}}
+	c.vouchers = newVoucherCache()
 	if peers != nil {
 		c.toEdges.tls = cfg.Edge
 	}
@@ -252,5 +255,9 @@ func (c *Client) do(t target, req *http.Request) (*http.Response, error) {
 		return resp, nil
 	}
 	defer resp.Body.Close()
-	return nil, fault.FromResponse(t.String(), resp)
+	err = fault.FromResponse(t.String(), resp)
+	if resp.StatusCode >= http.StatusInternalServerError && strings.HasPrefix(fault.Detail(err), "disk of ") { // older origins name their folder
+		err = fault.Hide("edge/content/upstream.do", fault.KindOf(err), "the server's disk is full: try again later", err)
+	}
+	return nil, err
 }

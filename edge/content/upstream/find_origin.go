@@ -47,6 +47,9 @@ func (v *videoOrigins) of(id model.VideoID) model.NodeName {
 	return name
 }
 
+// OriginOf returns the origin that had a video when it was last asked, or "" if none is known.
+func (c *Client) OriginOf(id model.VideoID) model.NodeName { return c.videos.of(id) }
+
 // note records the origins that are in the cluster now.
 func (v *videoOrigins) note(origins []model.Node) {
 	v.mu.Lock()

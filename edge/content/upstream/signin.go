@@ -82,7 +82,11 @@ func (c *Client) byName() []model.Node {
 // KeepVoucher stores the voucher of a contract account's login for all edges. It is kept by the
 // origin that used up the login's nonce. KeepVoucher waits like Consume.
 func (c *Client) KeepVoucher(ctx context.Context, v model.Voucher, until time.Time) error {
-	return c.await(ctx, &c.restarts.requests, func() error { return c.keepVoucher(ctx, v, until) })
+	err := c.await(ctx, &c.restarts.requests, func() error { return c.keepVoucher(ctx, v, until) })
+	if err == nil {
+		c.vouchers.Add(v.ID(), v)
+	}
+	return err
 }
 
 func (c *Client) keepVoucher(ctx context.Context, v model.Voucher, until time.Time) error {
@@ -101,9 +105,8 @@ func (c *Client) keepVoucher(ctx context.Context, v model.Voucher, until time.Ti
 	return fault.Wrap(op, err)
 }
 
-// Voucher gets a voucher that an edge stored. One origin has it, most likely the first by name.
-// Voucher fails with NotFound only if no origin has it.
-func (c *Client) Voucher(ctx context.Context, id model.VoucherID) (v model.Voucher, err error) {
+// fetchVoucher gets a voucher from the origin that has it, most likely the first by name.
+func (c *Client) fetchVoucher(ctx context.Context, id model.VoucherID) (v model.Voucher, err error) {
 	const op = "edge/content/upstream.Voucher"
 	ctx, cancel := context.WithTimeout(ctx, callTimeout+c.extraTime)
 	defer cancel()

@@ -4,7 +4,10 @@ import (
 	"bytes"
 	"encoding/json"
 	"net/http"
+	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -38,5 +41,42 @@ func TestVoucherIsFoundAtAnyOrigin(t *testing.T) {
 		if c.want == fault.Internal && (err != nil || got.ID() != v.ID()) || c.want != fault.Internal && fault.KindOf(err) != c.want {
 			t.Errorf("%s: %+v, %v", name, got, err)
 		}
+	}
+}
+
+func TestKnownVoucherOutlastsAnOutageButNotItsEnd(t *testing.T) {
+	v := model.Voucher{Chain: 1, Wallet: model.Wallet{1}, Hash: model.Hash{2}, Signature: []byte("signature")}
+	var respond atomic.Value
+	cluster := newCluster(t)
+	cluster.origin("origin-1", func(rw http.ResponseWriter, r *http.Request) { respond.Load().(http.HandlerFunc)(rw, r) })
+	client := cluster.client()
+	for _, step := range []struct {
+		name    string
+		origin  http.HandlerFunc
+		wantErr bool
+	}{
+		{"outage before the edge has seen it", refuses(fault.Unavailable), true},
+		{"the origin sends it", func(rw http.ResponseWriter, _ *http.Request) { _ = json.NewEncoder(rw).Encode(v) }, false},
+		{"outage", refuses(fault.Unavailable), false},
+		{"the login has ended", refuses(fault.NotFound), true},
+		{"outage after its end", refuses(fault.Unavailable), true},
+	} {
+		respond.Store(step.origin)
+		if got, err := client.Voucher(t.Context(), v.ID()); (err != nil) != step.wantErr || err == nil && got.ID() != v.ID() {
+			t.Errorf("%s: %+v, %v", step.name, got, err)
+		}
+	}
+}
+
+func TestViewersDoNotLearnTheFolderOfAFullOrigin(t *testing.T) {
+	cluster := newCluster(t)
+	cluster.origin("origin-1", func(rw http.ResponseWriter, _ *http.Request) {
+		rw.Header().Set("Content-Type", "application/problem+json")
+		rw.WriteHeader(http.StatusServiceUnavailable)
+		_ = json.NewEncoder(rw).Encode(fault.ProblemOf(fault.New("kv", fault.Unavailable, "disk of /srv/data has 3 MiB free")))
+	})
+	err := cluster.client().Consume(t.Context(), "nonce", time.Now())
+	if got := fault.ProblemOf(err).Detail; strings.Contains(got, "/srv") || !strings.Contains(got, "disk is full") {
+		t.Errorf("viewers read %q", got)
 	}
 }
