@@ -2,10 +2,10 @@
 // playlist needs no origin. An entry is dropped when the catalog reports a change. The result of a
 // look-up that was in flight at that moment is neither cached nor shared with later callers.
 //
-// When no origin responds, expired entries are served. Only the first caller then waits for an
-// origin, so an outage does not stop viewers of videos that the edge knows. Gates stay correct:
-// sessions learn of changes from the same feed that drops entries here, and a dropped entry is
-// never served again.
+// When no origin responds at once, expired entries are served while they are refreshed, so an outage
+// does not delay viewers of videos that the edge knows. Gates stay correct: sessions learn of changes
+// from the same feed that drops entries here, a dropped entry is never served again, and a Guard
+// withholds entries while the edge is behind on that feed.
 package metadata
 
 import (
@@ -30,6 +30,8 @@ const (
 	videoTTL = 5 * time.Minute
 	// retryAfter is the time between two attempts to refresh an expired entry.
 	retryAfter = 5 * time.Second
+	// refreshWait is how long callers wait for the refresh of an expired entry before they get the entry itself.
+	refreshWait = 200 * time.Millisecond
 	// missingTTL protects the origins from a flood of requests for an unknown id.
 	missingTTL = 2 * time.Second
 )
@@ -39,6 +41,10 @@ const (
 type Loader interface {
 	Facts(ctx context.Context, id model.VideoID, older bool) (*model.PublicVideo, error)
 }
+
+// Guard returns an error if the facts of a video may be too outdated to serve. It is called for every request of a
+// viewer, and must not block.
+type Guard func(*model.PublicVideo) error
 
 // entry is what is known about an id.
 type entry struct {
@@ -51,6 +57,7 @@ type entry struct {
 // Facts is the cache. Safe for concurrent use.
 type Facts struct {
 	loader Loader
+	guard  Guard // may be nil
 	once   singleflight.Group
 
 	mu       sync.Mutex // guards the rest
@@ -70,9 +77,23 @@ func New(loader Loader) *Facts {
 	return f
 }
 
-// Video returns a published video, or fails with NotFound. The result is shared: do not modify it.
+// SetGuard sets the Guard. Call it before Video.
+func (f *Facts) SetGuard(g Guard) { f.guard = g }
+
+// Video returns a published video, or fails with NotFound or the Guard's error. The result is shared: do not modify it.
 func (f *Facts) Video(ctx context.Context, id model.VideoID) (*model.PublicVideo, error) {
 	const op = "edge/content/metadata.Video"
+	v, err := f.lookUp(ctx, op, id)
+	if err != nil || f.guard == nil {
+		return v, err
+	}
+	if err := f.guard(v); err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+	return v, nil
+}
+
+func (f *Facts) lookUp(ctx context.Context, op string, id model.VideoID) (*model.PublicVideo, error) {
 	e, epoch := f.get(id)
 	if e != nil && time.Now().Before(e.expires) {
 		return e.result(op, id)
@@ -84,15 +105,42 @@ func (f *Facts) Video(ctx context.Context, id model.VideoID) (*model.PublicVideo
 	if e != nil && e.stale {
 		return e.result(op, id)
 	}
-	select {
-	case r := <-ch:
-		if r.Err != nil {
-			return nil, fault.Wrap(op, r.Err)
-		}
-		return r.Val.(*entry).result(op, id)
-	case <-ctx.Done():
-		return nil, fault.As(op, fault.Unavailable, ctx.Err())
+	var slow <-chan time.Time // nil: never
+	if e != nil && e.video != nil {
+		slow = time.After(refreshWait)
 	}
+	for {
+		select {
+		case r := <-ch:
+			if r.Err != nil {
+				return nil, fault.Wrap(op, r.Err)
+			}
+			return r.Val.(*entry).result(op, id)
+		case <-slow:
+			if v := f.markStale(id); v != nil {
+				return v, nil
+			}
+		case <-ctx.Done():
+			return nil, fault.As(op, fault.Unavailable, ctx.Err())
+		}
+	}
+}
+
+// markStale returns a video whose refresh is slow, and spares later callers the wait. It returns nil if the video was
+// dropped meanwhile.
+func (f *Facts) markStale(id model.VideoID) *model.PublicVideo {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	old, ok := f.known.Peek(id)
+	if !ok {
+		return nil
+	}
+	if !time.Now().Before(old.expires) {
+		e := *old
+		e.stale = true
+		f.add(id, &e)
+	}
+	return old.video
 }
 
 func (e *entry) result(op string, id model.VideoID) (*model.PublicVideo, error) {
