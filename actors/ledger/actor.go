@@ -127,8 +127,23 @@ func (a *shell) apply(e event) {
 	for _, ef := range a.state.Apply(time.Now(), e) {
 		a.carryOut(ef)
 	}
+	a.noteCatalog(e)
 	now := time.Now()
 	a.timer.Reset(a.state.nextTick(now).Sub(now))
+}
+
+// noteCatalog tells Config.Origins how far a catalog has been read, once its changes have been reported.
+func (a *shell) noteCatalog(e event) {
+	var from model.NodeName
+	switch e := e.(type) {
+	case pushed:
+		from = e.From
+	case pulled:
+		from = e.From
+	}
+	if n, o := a.state.nodes[from], a.l.cfg.Origins; o != nil && n != nil && n.feeds[CatalogFeed] != nil {
+		o.CatalogRead(time.Now(), from, n.feeds[CatalogFeed].Cursor())
+	}
 }
 
 func (a *shell) carryOut(ef effect) {
@@ -228,6 +243,9 @@ func (l *Ledger) pull(ctx context.Context, ef sendPull) (pages []fanout.Batch, a
 	r, ok := got.(*v1.FeedPullReply)
 	if !ok {
 		return nil, asked, fault.New(op, fault.Unsupported, "unexpected answer %T", got)
+	}
+	if l.cfg.Origins != nil {
+		l.cfg.Origins.Observe(sightingsOf(r.GetOrigins(), asked)...)
 	}
 	for _, p := range r.GetPages() {
 		b, err := batchOf(p)

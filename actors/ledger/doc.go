@@ -14,6 +14,10 @@
 // Publisher runs on watchers and origins. It pushes each journal to every edge in the view, and
 // answers pulls.
 //
+// Answers also say how far each origin's catalog and closings have come: origins report themselves,
+// and watchers pass that on. Origins compares it with what the edge has read, which tells an edge that
+// is cut off from a live origin from one whose origin is down.
+//
 // How a change of ownership gets from a watcher's journal to the sessions of an edge:
 //
 //	Publisher.wakeSenders       publisher.go        sees a new entry in the journal

@@ -60,6 +60,9 @@ type Config struct {
 	// reported. It returns an error if they are malformed. It must not block. If nil, they are ignored,
 	// and sessions ask watchers instead.
 	TakeRefusals func([]*v1.Foretold) error
+	// Origins is told how far the origins' feeds have come, and how far this edge has read their catalogs. It may
+	// be nil.
+	Origins *Origins
 }
 
 // Ledger follows the feeds on behalf of an edge. Safe for concurrent use.

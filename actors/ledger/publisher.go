@@ -32,6 +32,7 @@ type Publisher struct {
 	log     *zap.Logger
 	metrics *fanout.Metrics
 	sources map[string]*feedSource
+	seen    sightings
 
 	mu        sync.Mutex // guards followers
 	followers map[model.NodeName]*follower
@@ -97,6 +98,8 @@ func (p *Publisher) Run(ctx context.Context) error {
 	for _, s := range p.sources {
 		tasks.Start(func() { p.wakeSenders(ctx, s) })
 	}
+	tasks.Start(func() { p.sampleOwnFeeds(ctx) })
+	tasks.Start(func() { p.pollOrigins(ctx, tasks) })
 	members := p.asker.Members()
 	for ctx.Err() == nil {
 		changed := members.Changed()
@@ -217,7 +220,7 @@ func (p *Publisher) answerPull(ctx context.Context, from model.NodeName, m *v1.F
 		return nil, err
 	}
 	self := p.asker.Members().Self().Incarnation
-	out := &v1.FeedPullReply{}
+	out := &v1.FeedPullReply{Origins: p.seen.toWire(time.Now())}
 	room := codec.MaxBodyBytes / 2
 	for _, wire := range m.GetCursors() {
 		s := p.sources[wire.GetFeed()]

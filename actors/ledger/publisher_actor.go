@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"context"
+	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
 	"go.uber.org/zap"
@@ -17,7 +18,7 @@ import (
 // refused asks again.
 const maxPullsAnswered = 64
 
-// publisherActor receives the pulls and acknowledgements of edges.
+// publisherActor receives the pulls and acknowledgements of edges, and the polls of watchers.
 type publisherActor struct {
 	p     *Publisher
 	ctx   context.Context // of Run
@@ -34,6 +35,10 @@ func (d *publisherActor) Receive(c actor.Context) {
 	}
 	r, ok := ask.Receive(c)
 	if !ok {
+		return
+	}
+	if m, ok := r.Message.(*v1.FeedPull); ok && len(m.GetCursors())+len(m.GetContracts()) == 0 && r.From.Has(model.WatcherRole) {
+		r.Answer(&v1.FeedPullReply{Origins: d.p.seen.toWire(time.Now())})
 		return
 	}
 	if !r.From.Has(model.EdgeRole) {

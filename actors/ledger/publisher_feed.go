@@ -76,6 +76,8 @@ type Feed struct {
 	// sessions. It must return within milliseconds. Both results may be empty. Nil for the
 	// catalog.
 	RefuseInAdvance func(ctx context.Context, changes []model.OwnershipChange) (refusals []*v1.Foretold, first []model.NodeName)
+	// Closings returns the newest entry of the origin's feed of closed sessions and sign-outs. Nil for chains.
+	Closings func() Mark
 }
 
 // maxCached bounds the newest entries that stay encoded in memory, so that many followers cost one read

@@ -24,3 +24,11 @@ func (j journal) Read(after uint64, limit int) ([]ledger.Entry, error) {
 	}
 	return out, nil
 }
+
+// catalogFeed returns the feed that this origin publishes.
+func (r *role) catalogFeed() ledger.Feed {
+	return ledger.Feed{Name: ledger.CatalogFeed, Journal: journal{r.catalog.Feed()}, Closings: func() ledger.Mark {
+		at := r.catalog.LastClosing()
+		return ledger.Mark{Generation: at.Generation, Seq: at.Seq}
+	}}
+}

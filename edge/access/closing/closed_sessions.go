@@ -32,6 +32,7 @@ type Registry struct {
 	origins  Origins
 	cluster  Cluster
 	sessions Sessions
+	progress func(model.NodeName, model.ClosingCursor)
 	db       *kv.DB
 	stored   *kv.Bucket // pending closings by id
 	log      *zap.Logger
@@ -63,7 +64,8 @@ func New(origins Origins, cluster Cluster, db *kv.DB, log *zap.Logger) (*Registr
 		return nil, fault.New(op, fault.Invalid, "origins, cluster, database and log are required")
 	}
 	b := &Registry{origins: origins, cluster: cluster, db: db, stored: db.Bucket("closing_untold"), log: log.Named("closing"), seed: maphash.MakeSeed(), limit: maxKnown,
-		known: map[uint64]int64{}, read: map[model.NodeName]bool{}, logins: map[model.NodeName]time.Duration{}, readMore: make(chan struct{}), wake: make(chan struct{}, 1)}
+		progress: func(model.NodeName, model.ClosingCursor) {},
+		known:    map[uint64]int64{}, read: map[model.NodeName]bool{}, logins: map[model.NodeName]time.Duration{}, readMore: make(chan struct{}), wake: make(chan struct{}, 1)}
 	err := b.stored.Scan(nil, nil, func(_, value []byte) (bool, error) {
 		var c model.Closing
 		if err := json.Unmarshal(value, &c); err != nil {
@@ -78,6 +80,10 @@ func New(origins Origins, cluster Cluster, db *kv.DB, log *zap.Logger) (*Registr
 
 // Serve sets the sessions that closings end. Call it before Run.
 func (b *Registry) Serve(s Sessions) { b.sessions = s }
+
+// OnProgress sets a function that is called whenever an origin's closings up to a cursor have taken effect. It must
+// not block. Call OnProgress before Run.
+func (b *Registry) OnProgress(f func(origin model.NodeName, at model.ClosingCursor)) { b.progress = f }
 
 func (b *Registry) key(id string) uint64 { return maphash.String(b.seed, id) }
 

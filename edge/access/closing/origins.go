@@ -111,6 +111,7 @@ func (b *Registry) follow(ctx context.Context, origin model.Node) {
 			b.setLoginTTL(origin.Name, time.Duration(page.LoginSeconds)*time.Second)
 			if cursor = page.Next; cursor.From == "" { // end of the list; new closings follow
 				b.markRead(origin.Name)
+				b.progress(origin.Name, cursor)
 			}
 			pauses = backoffFrom(firstPause)
 			continue

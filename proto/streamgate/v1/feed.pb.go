@@ -468,7 +468,8 @@ func (x *FeedContracts) GetContracts() [][]byte {
 	return nil
 }
 
-// FeedPull asks a publisher for the entries after the cursors.
+// FeedPull asks a publisher for the entries after the cursors. Watchers send it to origins without cursors, to get
+// their OriginSighting.
 type FeedPull struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Cursors []*FeedCursor          `protobuf:"bytes,1,rep,name=cursors,proto3" json:"cursors,omitempty"`
@@ -524,8 +525,10 @@ func (x *FeedPull) GetContracts() []*FeedContracts {
 
 // FeedPullReply has one batch for each cursor whose feed the publisher has.
 type FeedPullReply struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Pages         []*FeedBatch           `protobuf:"bytes,1,rep,name=pages,proto3" json:"pages,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Pages []*FeedBatch           `protobuf:"bytes,1,rep,name=pages,proto3" json:"pages,omitempty"`
+	// An origin reports itself, and a watcher every origin that has answered it.
+	Origins       []*OriginSighting `protobuf:"bytes,2,rep,name=origins,proto3" json:"origins,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -565,6 +568,117 @@ func (x *FeedPullReply) GetPages() []*FeedBatch {
 		return x.Pages
 	}
 	return nil
+}
+
+func (x *FeedPullReply) GetOrigins() []*OriginSighting {
+	if x != nil {
+		return x.Origins
+	}
+	return nil
+}
+
+// OriginSighting says how far an origin's feeds had come at a moment when it was alive.
+type OriginSighting struct {
+	state             protoimpl.MessageState `protogen:"open.v1"`
+	Origin            string                 `protobuf:"bytes,1,opt,name=origin,proto3" json:"origin,omitempty"`
+	Incarnation       uint64                 `protobuf:"fixed64,2,opt,name=incarnation,proto3" json:"incarnation,omitempty"`
+	CatalogGeneration uint64                 `protobuf:"fixed64,3,opt,name=catalog_generation,json=catalogGeneration,proto3" json:"catalog_generation,omitempty"`
+	CatalogSeq        uint64                 `protobuf:"varint,4,opt,name=catalog_seq,json=catalogSeq,proto3" json:"catalog_seq,omitempty"`
+	// The feed of closed sessions and sign-outs.
+	ClosingsGeneration uint64 `protobuf:"fixed64,5,opt,name=closings_generation,json=closingsGeneration,proto3" json:"closings_generation,omitempty"`
+	ClosingsSeq        uint64 `protobuf:"varint,6,opt,name=closings_seq,json=closingsSeq,proto3" json:"closings_seq,omitempty"`
+	// The time since that moment, by the sender's monotonic clock.
+	AgeMs uint64 `protobuf:"varint,7,opt,name=age_ms,json=ageMs,proto3" json:"age_ms,omitempty"`
+	// How long the origin had been running at that moment.
+	UptimeMs      uint64 `protobuf:"varint,8,opt,name=uptime_ms,json=uptimeMs,proto3" json:"uptime_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *OriginSighting) Reset() {
+	*x = OriginSighting{}
+	mi := &file_streamgate_v1_feed_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *OriginSighting) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*OriginSighting) ProtoMessage() {}
+
+func (x *OriginSighting) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_v1_feed_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use OriginSighting.ProtoReflect.Descriptor instead.
+func (*OriginSighting) Descriptor() ([]byte, []int) {
+	return file_streamgate_v1_feed_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *OriginSighting) GetOrigin() string {
+	if x != nil {
+		return x.Origin
+	}
+	return ""
+}
+
+func (x *OriginSighting) GetIncarnation() uint64 {
+	if x != nil {
+		return x.Incarnation
+	}
+	return 0
+}
+
+func (x *OriginSighting) GetCatalogGeneration() uint64 {
+	if x != nil {
+		return x.CatalogGeneration
+	}
+	return 0
+}
+
+func (x *OriginSighting) GetCatalogSeq() uint64 {
+	if x != nil {
+		return x.CatalogSeq
+	}
+	return 0
+}
+
+func (x *OriginSighting) GetClosingsGeneration() uint64 {
+	if x != nil {
+		return x.ClosingsGeneration
+	}
+	return 0
+}
+
+func (x *OriginSighting) GetClosingsSeq() uint64 {
+	if x != nil {
+		return x.ClosingsSeq
+	}
+	return 0
+}
+
+func (x *OriginSighting) GetAgeMs() uint64 {
+	if x != nil {
+		return x.AgeMs
+	}
+	return 0
+}
+
+func (x *OriginSighting) GetUptimeMs() uint64 {
+	if x != nil {
+		return x.UptimeMs
+	}
+	return 0
 }
 
 var File_streamgate_v1_feed_proto protoreflect.FileDescriptor
@@ -614,9 +728,20 @@ const file_streamgate_v1_feed_proto_rawDesc = "" +
 	"\tcontracts\x18\x02 \x03(\fR\tcontracts\"{\n" +
 	"\bFeedPull\x123\n" +
 	"\acursors\x18\x01 \x03(\v2\x19.streamgate.v1.FeedCursorR\acursors\x12:\n" +
-	"\tcontracts\x18\x02 \x03(\v2\x1c.streamgate.v1.FeedContractsR\tcontracts\"?\n" +
+	"\tcontracts\x18\x02 \x03(\v2\x1c.streamgate.v1.FeedContractsR\tcontracts\"x\n" +
 	"\rFeedPullReply\x12.\n" +
-	"\x05pages\x18\x01 \x03(\v2\x18.streamgate.v1.FeedBatchR\x05pagesBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
+	"\x05pages\x18\x01 \x03(\v2\x18.streamgate.v1.FeedBatchR\x05pages\x127\n" +
+	"\aorigins\x18\x02 \x03(\v2\x1d.streamgate.v1.OriginSightingR\aorigins\"\xa2\x02\n" +
+	"\x0eOriginSighting\x12\x16\n" +
+	"\x06origin\x18\x01 \x01(\tR\x06origin\x12 \n" +
+	"\vincarnation\x18\x02 \x01(\x06R\vincarnation\x12-\n" +
+	"\x12catalog_generation\x18\x03 \x01(\x06R\x11catalogGeneration\x12\x1f\n" +
+	"\vcatalog_seq\x18\x04 \x01(\x04R\n" +
+	"catalogSeq\x12/\n" +
+	"\x13closings_generation\x18\x05 \x01(\x06R\x12closingsGeneration\x12!\n" +
+	"\fclosings_seq\x18\x06 \x01(\x04R\vclosingsSeq\x12\x15\n" +
+	"\x06age_ms\x18\a \x01(\x04R\x05ageMs\x12\x1b\n" +
+	"\tuptime_ms\x18\b \x01(\x04R\buptimeMsBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
 
 var (
 	file_streamgate_v1_feed_proto_rawDescOnce sync.Once
@@ -630,32 +755,34 @@ func file_streamgate_v1_feed_proto_rawDescGZIP() []byte {
 	return file_streamgate_v1_feed_proto_rawDescData
 }
 
-var file_streamgate_v1_feed_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
+var file_streamgate_v1_feed_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
 var file_streamgate_v1_feed_proto_goTypes = []any{
-	(*FeedEntry)(nil),     // 0: streamgate.v1.FeedEntry
-	(*FeedBatch)(nil),     // 1: streamgate.v1.FeedBatch
-	(*FeedPush)(nil),      // 2: streamgate.v1.FeedPush
-	(*FeedAck)(nil),       // 3: streamgate.v1.FeedAck
-	(*FeedCursor)(nil),    // 4: streamgate.v1.FeedCursor
-	(*FeedContracts)(nil), // 5: streamgate.v1.FeedContracts
-	(*FeedPull)(nil),      // 6: streamgate.v1.FeedPull
-	(*FeedPullReply)(nil), // 7: streamgate.v1.FeedPullReply
-	(*ChainView)(nil),     // 8: streamgate.v1.ChainView
-	(*Foretold)(nil),      // 9: streamgate.v1.Foretold
+	(*FeedEntry)(nil),      // 0: streamgate.v1.FeedEntry
+	(*FeedBatch)(nil),      // 1: streamgate.v1.FeedBatch
+	(*FeedPush)(nil),       // 2: streamgate.v1.FeedPush
+	(*FeedAck)(nil),        // 3: streamgate.v1.FeedAck
+	(*FeedCursor)(nil),     // 4: streamgate.v1.FeedCursor
+	(*FeedContracts)(nil),  // 5: streamgate.v1.FeedContracts
+	(*FeedPull)(nil),       // 6: streamgate.v1.FeedPull
+	(*FeedPullReply)(nil),  // 7: streamgate.v1.FeedPullReply
+	(*OriginSighting)(nil), // 8: streamgate.v1.OriginSighting
+	(*ChainView)(nil),      // 9: streamgate.v1.ChainView
+	(*Foretold)(nil),       // 10: streamgate.v1.Foretold
 }
 var file_streamgate_v1_feed_proto_depIdxs = []int32{
-	0, // 0: streamgate.v1.FeedBatch.entries:type_name -> streamgate.v1.FeedEntry
-	8, // 1: streamgate.v1.FeedBatch.view:type_name -> streamgate.v1.ChainView
-	1, // 2: streamgate.v1.FeedPush.batch:type_name -> streamgate.v1.FeedBatch
-	9, // 3: streamgate.v1.FeedPush.foretold:type_name -> streamgate.v1.Foretold
-	4, // 4: streamgate.v1.FeedPull.cursors:type_name -> streamgate.v1.FeedCursor
-	5, // 5: streamgate.v1.FeedPull.contracts:type_name -> streamgate.v1.FeedContracts
-	1, // 6: streamgate.v1.FeedPullReply.pages:type_name -> streamgate.v1.FeedBatch
-	7, // [7:7] is the sub-list for method output_type
-	7, // [7:7] is the sub-list for method input_type
-	7, // [7:7] is the sub-list for extension type_name
-	7, // [7:7] is the sub-list for extension extendee
-	0, // [0:7] is the sub-list for field type_name
+	0,  // 0: streamgate.v1.FeedBatch.entries:type_name -> streamgate.v1.FeedEntry
+	9,  // 1: streamgate.v1.FeedBatch.view:type_name -> streamgate.v1.ChainView
+	1,  // 2: streamgate.v1.FeedPush.batch:type_name -> streamgate.v1.FeedBatch
+	10, // 3: streamgate.v1.FeedPush.foretold:type_name -> streamgate.v1.Foretold
+	4,  // 4: streamgate.v1.FeedPull.cursors:type_name -> streamgate.v1.FeedCursor
+	5,  // 5: streamgate.v1.FeedPull.contracts:type_name -> streamgate.v1.FeedContracts
+	1,  // 6: streamgate.v1.FeedPullReply.pages:type_name -> streamgate.v1.FeedBatch
+	8,  // 7: streamgate.v1.FeedPullReply.origins:type_name -> streamgate.v1.OriginSighting
+	8,  // [8:8] is the sub-list for method output_type
+	8,  // [8:8] is the sub-list for method input_type
+	8,  // [8:8] is the sub-list for extension type_name
+	8,  // [8:8] is the sub-list for extension extendee
+	0,  // [0:8] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_v1_feed_proto_init() }
@@ -671,7 +798,7 @@ func file_streamgate_v1_feed_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_v1_feed_proto_rawDesc), len(file_streamgate_v1_feed_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   8,
+			NumMessages:   9,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
