@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 
 	"github.com/streamgate/streamgate/actors/admin/operate"
-	"github.com/streamgate/streamgate/actors/ledger"
 	"github.com/streamgate/streamgate/actors/query/holders"
 	"github.com/streamgate/streamgate/actors/rotate/authority"
 	"github.com/streamgate/streamgate/actors/rotate/keyring"
@@ -157,7 +156,7 @@ func (r *role) openStorage(ctx context.Context, engine *postgres.Engine) error {
 	if err := r.openCatalog(); err != nil {
 		return err
 	}
-	r.parts.Feeds = append(r.parts.Feeds, ledger.Feed{Name: ledger.CatalogFeed, Journal: journal{r.catalog.Feed()}})
+	r.parts.Feeds = append(r.parts.Feeds, r.catalogFeed())
 	if r.Conf.Origin.Content.URL == "" {
 		r.migration.content = store.NewMover(blobs)
 		blobs = r.migration.content
