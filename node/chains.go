@@ -1,6 +1,7 @@
 package node
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -15,6 +16,13 @@ const (
 	// that is longer. Edges ask for the head every second.
 	staleAfter = 10 * time.Second
 	stalePolls = 3
+)
+
+// Codes of the reasons for a stale chain.
+const (
+	chainNotSeen = "chain-not-seen"
+	chainStale   = "chain-stale"
+	noWatcher    = "no-watcher"
 )
 
 // ChainView is how this node sees a chain: it watches the chain itself, or asks watchers.
@@ -66,6 +74,16 @@ func chainReasons(views []ChainView, watchers []model.Node) []health.Reason {
 	return out
 }
 
+// ReadyWithoutChains returns nil if a node with these reasons is ready, or would be if its chains were not stale.
+func ReadyWithoutChains(reasons []health.Reason) error {
+	for _, r := range reasons {
+		if !r.Warning && r.Code != chainNotSeen && r.Code != chainStale && r.Code != noWatcher {
+			return errors.New("not ready: " + r.Code)
+		}
+	}
+	return nil
+}
+
 // reason says why a chain is stale and who can fix it: the provider, one of the watchers in the
 // cluster, or the operator if there is no watcher.
 func (v ChainView) reason(age time.Duration, watchers []model.Node) health.Reason {
@@ -74,15 +92,15 @@ func (v ChainView) reason(age time.Duration, watchers []model.Node) health.Reaso
 		since = "for " + age.Round(time.Second).String()
 	}
 	if v.Watches {
-		return health.Reason{Code: "chain-not-seen", Says: fmt.Sprintf("this watcher has not seen the head of %v %s", v.Chain, since),
+		return health.Reason{Code: chainNotSeen, Says: fmt.Sprintf("this watcher has not seen the head of %v %s", v.Chain, since),
 			Fix: "Check the providers in chains[].rpc: are they up, in sync, and reachable from this node"}
 	}
 	for _, w := range watchers {
 		if slices.Contains(w.Chains, v.Chain.ID) {
-			return health.Reason{Code: "chain-stale", Says: fmt.Sprintf("no watcher has confirmed the head of %v %s", v.Chain, since),
+			return health.Reason{Code: chainStale, Says: fmt.Sprintf("no watcher has confirmed the head of %v %s", v.Chain, since),
 				Fix: fmt.Sprintf("Check the chain's watchers, for example with 'streamgate cluster why %s'", w.Name)}
 		}
 	}
-	return health.Reason{Code: "no-watcher", Says: fmt.Sprintf("the cluster has no watcher of %v", v.Chain),
+	return health.Reason{Code: noWatcher, Says: fmt.Sprintf("the cluster has no watcher of %v", v.Chain),
 		Fix: "Start one. If one is running, 'streamgate cluster members' shows whether it has joined"}
 }

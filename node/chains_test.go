@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/obs/health"
 )
 
 func TestChainIsStaleAfterThreePollsAndTenSeconds(t *testing.T) {
@@ -39,6 +40,10 @@ func TestStaleChainReasonDependsOnWhoCanFixIt(t *testing.T) {
 	} {
 		if got := c.view.reason(time.Minute, c.watchers); got.Code != code {
 			t.Errorf("%s: got %+v", code, got)
+		}
+		reasons := []health.Reason{{Code: code}, {Code: "no-origin", Warning: true}}
+		if ReadyWithoutChains(reasons) != nil || ReadyWithoutChains(append(reasons, health.Reason{Code: "disk-full"})) == nil {
+			t.Errorf("%s: videos that need no chain must be served, unless the node has another problem", code)
 		}
 	}
 }

@@ -49,6 +49,8 @@ type harness struct {
 	blobs  *cache.Cache
 	waits  atomic.Int32 // requests of screens that waited for a phone
 
+	originLost atomic.Bool
+
 	waiting        *waiting.Registry
 	newCertificate func()
 	stop           context.CancelFunc
@@ -77,7 +79,8 @@ func start(t testing.TB, configure ...func(*server.Config)) *harness {
 		Gate:  func(b json.RawMessage) (model.Gate, error) { return gate.Parse(b, gate.Known{}) },
 		Words: gate.Describe, Ready: h.Ready, Siblings: &h.others, Drain: &h.drain, Load: &h.load, Home: h.home,
 		Page:    fstest.MapFS{"index.html": {Data: []byte("<html><title>StreamGate</title>")}, "assets/a.js": {Data: []byte("x")}, "embed.js": {Data: []byte("e")}, "frame.html": {Data: []byte("<html>")}},
-		Metrics: server.NewMetrics(h.reg), Log: zap.New(h.log), Refusals: h, Claims: h, Waiting: h.waiting, Previews: grants{}})
+		Metrics: server.NewMetrics(h.reg), Log: zap.New(h.log), Refusals: h, Claims: h, Waiting: h.waiting, Previews: grants{},
+		ReadyWithoutChains: h.readyWithoutChains, Warnings: h.warnings})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -36,12 +36,16 @@ type Parts struct {
 	Gate       func(json.RawMessage) (model.Gate, error) // parses a gate
 	Words      func(model.Gate) string                   // describes a gate to viewers
 	Ready      func() error                              // nil if the node can serve viewers
-	Siblings   Siblings
-	Drain      Drain
-	Load       Load
-	Page       fs.FS // index.html and assets/ of the watch page
-	Metrics    *Metrics
-	Log        *zap.Logger
+	// ReadyWithoutChains is Ready for videos whose gate reads no chain. Nil means the same as Ready.
+	ReadyWithoutChains func() error
+	// Warnings returns the codes that /readyz shows to anybody while the edge is ready. It may be nil.
+	Warnings func() []string
+	Siblings Siblings
+	Drain    Drain
+	Load     Load
+	Page     fs.FS // index.html and assets/ of the watch page
+	Metrics  *Metrics
+	Log      *zap.Logger
 	// Home has the videos that the home page lists. Nil turns the page off.
 	Home Home
 	// Gateway serves content by CID to anybody. It is optional.

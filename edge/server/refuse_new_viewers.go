@@ -13,11 +13,30 @@ import (
 
 // closedToNewViewers returns the reason why this edge takes no new viewers, or "" if it takes
 // them. Existing sessions continue.
-func (s *Server) closedToNewViewers() (reason string) {
+func (s *Server) closedToNewViewers() (reason string) { return s.closedUnless(s.Ready) }
+
+// closedToViewersOf is closedToNewViewers for one video. A gate that reads no chain, such as a public one, needs no
+// watcher.
+func (s *Server) closedToViewersOf(r *http.Request, video model.VideoID) (reason string) {
+	reason = s.closedToNewViewers()
+	if reason == "" || s.ReadyWithoutChains == nil || s.closedUnless(s.ReadyWithoutChains) != "" {
+		return reason
+	}
+	v, err := s.Facts.Video(r.Context(), video)
+	if err != nil {
+		return reason
+	}
+	if g, err := s.Gate(v.Gate); err != nil || len(g.Chains()) > 0 {
+		return reason
+	}
+	return ""
+}
+
+func (s *Server) closedUnless(ready func() error) (reason string) {
 	if s.Drain.Draining() {
 		return "this edge is draining"
 	}
-	if err := s.Ready(); err != nil {
+	if err := ready(); err != nil {
 		return "this edge is not accepting new viewers (" + fault.Detail(err) + ")"
 	}
 	if s.Load.Full() {

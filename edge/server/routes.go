@@ -143,6 +143,12 @@ func (s *Server) readyz(w http.ResponseWriter, _ *http.Request) error {
 		reply.Text(w, http.StatusServiceUnavailable, fault.Detail(err))
 		return nil
 	}
-	reply.Text(w, http.StatusOK, "ready")
+	text := "ready"
+	if s.Warnings != nil {
+		for _, code := range s.Warnings() {
+			text += "\nsoon: " + code
+		}
+	}
+	reply.Text(w, http.StatusOK, text)
 	return nil
 }

@@ -70,7 +70,7 @@ func (s *Server) openSession(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if reason := s.closedToNewViewers(); reason != "" {
+	if reason := s.closedToViewersOf(r, video); reason != "" {
 		s.Metrics.opened("refused")
 		s.refuseNewViewer(w, r, reason, viewer, video)
 		return nil

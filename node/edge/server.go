@@ -49,6 +49,8 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	}
 	parts.Login = signIn{issuer}
 	parts.Gate, parts.Words, parts.Ready = r.ParseGate, gate.Describe, r.Health.Ready
+	parts.ReadyWithoutChains = func() error { return node.ReadyWithoutChains(r.Health.Reasons()) }
+	parts.Warnings = func() []string { return originWarnings(r.Health.Reasons()) }
 	parts.Siblings, parts.Drain = others{r.Neighbours, r.OtherEdges()}, r.Drain
 	parts.Page, parts.Log, parts.Metrics = web.Dist(), r.Log, server.NewMetrics(r.Metrics)
 	if r.Conf.Site.Home {
