@@ -49,6 +49,7 @@ func run(ctx context.Context, size, only string, traces bool, most time.Duration
 		}
 		ok = ok && f.Wrong == "" && !f.Cut
 	}
+	ok = runOutage(size, only, traces) && ok
 	if only != "" {
 		return ok
 	}
