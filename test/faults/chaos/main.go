@@ -38,6 +38,7 @@ type options struct {
 	bite      bool
 	show      bool
 	logLevel  string
+	outage    time.Duration
 }
 
 func (o options) program() string { return filepath.Join(o.bin, "streamgate") }
@@ -55,6 +56,7 @@ func main() {
 	flag.BoolVar(&o.bite, "bite", false, "also check against a bound of zero, which must find violations: this tests the checker")
 	flag.BoolVar(&o.show, "show", false, "print the schedules and exit")
 	flag.StringVar(&o.logLevel, "log-level", "info", "log level of the nodes")
+	flag.DurationVar(&o.outage, "outage", 0, "run the scenario of a lost origin in place of schedules, with the origin away for this long")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -75,6 +77,9 @@ func run(ctx context.Context, o options) error {
 	lab, err := newLab()
 	if err != nil {
 		return fmt.Errorf("lab: %w", err)
+	}
+	if o.outage > 0 {
+		return loseOrigin(ctx, o, lab)
 	}
 	r := &report{begun: time.Now(), count: map[kind]int{}}
 	for done := 0; done < o.rounds && err == nil; done += o.fresh {
