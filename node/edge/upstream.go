@@ -59,7 +59,6 @@ func (r *role) contentKeys(sessions *session.Service) upstream.SessionKeys {
 	offline := func() bool { return len(r.Neighbours.Origins()) == 0 }
 	leases := lease.New(lease.Config{
 		Grace: r.Conf.Edge.OriginGrace, Offline: offline, SignIn: r.logins.SignIn, Log: r.Log,
-		InGrace:  offline,
 		SignerOf: receipt.TrustedSigner(receipt.NewVerifier(r.Certs.Pool), r.Trust.Trusted),
 	}, r.upstream, r.videos, sessions)
 	r.parts.AddService("key leases", leases.Run)
