@@ -44,7 +44,8 @@ type shell struct {
 	cutTook     time.Duration     // from the change that ended the newest grant until the cut
 
 	cancelQuestion context.CancelFunc      // nil while none is under way
-	grantCtx       context.Context         // of the active grant
+	announcement   *time.Timer             // ends the hold for an announced transfer; nil without one
+	grantCtx       *grantContext           // of the active grant
 	cancelGrant    context.CancelCauseFunc // nil while no grant is active
 }
 
@@ -86,6 +87,7 @@ func (a *shell) apply(c actor.Context, e event) {
 	if a.cancelGrant != nil && a.e.preview == nil && a.e.grant.Load().Proof != a.st.evidence.Proof {
 		a.storeGrant(a.st.published) // nothing changes for the viewer, but origins want a recent proof
 	}
+	a.updateHold()
 	if !a.st.asking {
 		a.endQuestion() // frees its context
 	}

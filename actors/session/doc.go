@@ -23,7 +23,8 @@
 //
 //	Service.OwnershipChanged   ownership_change.go   finds the affected sessions (affected.go)
 //	State.ownershipChanged     ownership_change.go   decides to ask a watcher
-//	shell.ask                  ask_watcher.go        asks, or uses a refusal that came with the change
+//	State.holdForChange        hold.go               holds responses if the evidence names the token
+//	shell.ask                  ask_watcher.go        asks, or uses a refusal that a watcher pushed
 //	State.refused              grant_or_revoke.go    checks that the answer counts
 //	State.loseRight            grant_or_revoke.go    orders: cut, sign a receipt, publish
 //	shell.cut                  grant.go              stores the new grant, ends the old one's context

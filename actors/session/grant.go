@@ -65,7 +65,8 @@ func (a *shell) storeGrant(st status) {
 		g.Login = a.e.login
 		g.Proof = cmp.Or(a.e.preview, a.st.evidence.Proof)
 		if a.cancelGrant == nil {
-			a.grantCtx, a.cancelGrant = context.WithCancelCause(context.Background())
+			a.grantCtx = &grantContext{}
+			a.grantCtx.Context, a.cancelGrant = context.WithCancelCause(context.Background())
 		}
 		g.Context = a.grantCtx
 		a.cutSpan = trace.SpanContext{}
@@ -80,6 +81,7 @@ func (a *shell) storeGrant(st status) {
 	if st.State != model.Active && a.cancelGrant != nil {
 		a.cancelGrant(context.Cause(g.Context))
 		a.cancelGrant = nil
+		a.grantCtx.setHeld(false)
 	}
 }
 

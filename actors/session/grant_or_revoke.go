@@ -67,6 +67,7 @@ func (s *State) questionFailed(now time.Time, k fault.Kind) []effect {
 // questionAnswered ends the question, and the suspension if its delay was the cause.
 func (s *State) questionAnswered(seq uint64) {
 	s.asking, s.newGate = false, false
+	s.endHold(heldAsking)
 	s.answered = seq
 	s.failures = 0
 	s.retryAt = time.Time{}

@@ -57,6 +57,14 @@ func (c Core) Moved(now time.Time, m model.OwnershipChange, seen time.Time, o Or
 	c.apply(now, tokenMoved{Change: m, ReceivedAt: now, Confirmed: seen}, o)
 }
 
+// Announced reports a transfer that is in no journal yet.
+func (c Core) Announced(now time.Time, m model.OwnershipChange, o Orders) {
+	c.apply(now, transferAnnounced{m}, o)
+}
+
+// AnnouncementExpired reports that the hold for an announced transfer has lasted long enough.
+func (c Core) AnnouncementExpired(now time.Time, o Orders) { c.apply(now, announcementExpired{}, o) }
+
 // Advanced reports a new head. Call it only if Waits is true.
 func (c Core) Advanced(now time.Time, b model.BlockRef, o Orders) {
 	c.apply(now, headAdvanced{Block: b}, o)
@@ -83,6 +91,9 @@ func (c Core) Ticked(now time.Time, o Orders) {
 
 // Active reports whether the viewer may watch.
 func (c Core) Active() bool { return c.state.published.State == model.Active }
+
+// Holding reports whether responses wait for a verdict.
+func (c Core) Holding() bool { return c.state.holding() }
 
 // Waits reports whether the session must be notified of the next head.
 func (c Core) Waits() bool { return c.state.wantsHead() }

@@ -24,6 +24,7 @@ func (s *Service) OwnershipChanged(ctx context.Context, c model.OwnershipChange)
 func (s *State) ownershipChanged(now time.Time, e tokenMoved) []effect {
 	c := e.Change
 	s.noteReceivedToken(c)
+	s.holdForChange(c)
 	switch {
 	case c.Undone:
 		s.lowerFloor(c.Block)

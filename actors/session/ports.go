@@ -14,7 +14,7 @@ import (
 // waits or fails. All methods may be called concurrently and must return when ctx ends.
 type Decider interface {
 	Decide(ctx context.Context, gate json.RawMessage, wallet model.Wallet, atLeast []model.BlockRef) (model.Verdict, error)
-	// AdvanceRefusal returns a refusal that a watcher sent along with the ownership change, if there is one.
+	// AdvanceRefusal returns a refusal that a watcher sent because of an ownership change, if there is one.
 	// It must not block.
 	AdvanceRefusal(gate json.RawMessage, wallet model.Wallet, atLeast []model.BlockRef) (model.Verdict, bool)
 	// DecideVouched is Decide for a contract account, whose contract must still accept the login's

@@ -74,6 +74,7 @@ type State struct {
 	preview     bool // an origin's grant lets it play, whatever the gate says
 	rechecking  bool // the question is a routine recheck, whose answer may take longer
 	right       right
+	hold        holdState
 
 	raw           json.RawMessage // the current gate as JSON
 	gate          *model.Gate     // shared by all sessions of the video: read-only
@@ -136,6 +137,10 @@ func (s *State) apply(now time.Time, e event) []effect {
 		return s.questionFailed(now, fault.Internal)
 	case tokenMoved:
 		return s.ownershipChanged(now, e)
+	case transferAnnounced:
+		s.holdForAnnouncement(e.Change)
+	case announcementExpired:
+		s.endHold(heldAnnounced)
 	case headAdvanced:
 		return s.headAdvanced(now, e.Block)
 	case videoChanged:

@@ -39,7 +39,8 @@ type Stream struct{ s *http3.Stream }
 
 // Guard decides whether a response may go on while it is being written.
 type Guard interface {
-	// Check is called about every 64 KiB. An error ends the response.
+	// Check is called about every 64 KiB. It must not block. An error ends the response, unless it
+	// is a Paused.
 	Check() error
 	// Deadline is when the viewer must have read a response of the given size.
 	Deadline(size int64) time.Time
@@ -48,6 +49,15 @@ type Guard interface {
 	// response at once.
 	OnCut(interrupt func())
 }
+
+// Paused is the error with which a Guard pauses a response.
+type Paused struct {
+	// Wait returns nil when the response may go on, and an error if it must end.
+	Wait func() error
+}
+
+// Error implements error.
+func (Paused) Error() string { return "the response is paused" }
 
 // SentObserver is implemented by response writers that need to know what a Stream sent in their
 // place.
@@ -115,12 +125,21 @@ func (s Stream) send(h http.Header, status int, own *Fields, body []byte, g Guar
 	if err != nil {
 		return 0, err
 	}
-	l := limiter{guard: g}
-	n, err := q.WriteWithLimit(body[lead:], l.allow)
-	if l.err != nil {
-		err = l.err
+	for sent := lead; ; {
+		l := limiter{guard: g}
+		n, err := q.WriteWithLimit(body[sent:], l.allow)
+		sent += n
+		if l.err == nil {
+			return int64(sent), err
+		}
+		pause, ok := errors.AsType[Paused](l.err)
+		if !ok {
+			return int64(sent), l.err
+		}
+		if err := pause.Wait(); err != nil {
+			return int64(sent), err
+		}
 	}
-	return int64(lead + n), err
 }
 
 // Close ends a complete response.

@@ -94,7 +94,7 @@ func (a *answer) copy(obj cache.Object, from, to int64, source cache.Outcome) er
 // sendStream sends a whole response over HTTP/3 in as few writes as possible.
 func (a *answer) sendStream(status int, own *listener.Fields, body []byte) error {
 	own.Add("Date", a.clock.date(time.Now()))
-	n, err := a.stream.Send(a.w, status, own, body, a)
+	n, err := a.stream.Send(a.w, status, own, body, streamGuard{a})
 	a.Metrics.bytes(a.r, n)
 	return err
 }

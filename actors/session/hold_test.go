@@ -1,0 +1,114 @@
+package session_test
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/streamgate/streamgate/actors/session"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+func pass(id string) model.TokenRef { return model.TokenRef{Chain: 1, Contract: contract, ID: id} }
+
+// withEvidence runs a test with a session of alice whose evidence names a token. Later answers wait
+// until h.hold is closed.
+func withEvidence(t *testing.T, id string, f func(t *testing.T, h *testEdge, g *model.Grant)) {
+	withEdge(t, session.Config{}, func(t *testing.T, h *testEdge) {
+		h.set(func() {
+			h.answer = func(w model.Wallet) model.Verdict {
+				return model.Verdict{Allowed: h.holders[w], Tokens: []model.TokenRef{pass(id)}, Blocks: []model.BlockRef{block(h.head)}}
+			}
+		})
+		_, ticket := h.open(t, "v", alice)
+		h.set(func() { h.hold = make(chan struct{}) })
+		defer close(h.hold)
+		f(t, h, h.Grant(ticket))
+	})
+}
+
+func isHeld(g *model.Grant) bool {
+	synctest.Wait()
+	return g.Context.(interface{ Held() <-chan struct{} }).Held() != nil
+}
+
+func TestSaleOfTheNamedTokenHoldsResponsesUntilTheVerdict(t *testing.T) {
+	for name, secondToken := range map[string]bool{"only token": false, "second token": true} {
+		t.Run(name, func(t *testing.T) {
+			withEvidence(t, "1", func(t *testing.T, h *testEdge, g *model.Grant) {
+				h.set(func() { h.head, h.holders[alice] = 11, secondToken })
+				h.OwnershipChanged(t.Context(), model.OwnershipChange{Block: block(11), Token: pass("1"), From: alice, To: bob})
+				if !isHeld(g) {
+					t.Fatal("responses are not held")
+				}
+				wantState(t, h.state(t, g.Session), model.Active, "")
+				h.hold <- struct{}{}
+				if isHeld(g) || (g.Context.Err() == nil) != secondToken {
+					t.Errorf("after the verdict: held %t, grant ended with %v", isHeld(g), g.Context.Err())
+				}
+			})
+		})
+	}
+}
+
+func TestHoldWithoutAVerdictEndsInSuspension(t *testing.T) {
+	withEvidence(t, "1", func(t *testing.T, h *testEdge, g *model.Grant) {
+		h.transfer(alice, bob)
+		time.Sleep(600 * time.Millisecond) // fake time
+		wantState(t, h.state(t, g.Session), model.Suspended, "chain-stale")
+		if isHeld(g) || g.Context.Err() == nil {
+			t.Error("held responses were not ended")
+		}
+	})
+}
+
+func TestOtherChangesHoldNothing(t *testing.T) {
+	for name, c := range map[string]struct {
+		evidence string
+		change   model.OwnershipChange
+	}{
+		"a gift":                          {"1", model.OwnershipChange{Block: block(11), Token: pass("2"), From: bob, To: alice}},
+		"another token":                   {"1", model.OwnershipChange{Block: block(11), Token: pass("2"), From: alice, To: bob}},
+		"to oneself":                      {"1", model.OwnershipChange{Block: block(11), Token: pass("1"), From: alice, To: alice}},
+		"older than the evidence":         {"1", model.OwnershipChange{Block: block(9), Token: pass("1"), From: alice, To: bob}},
+		"ERC-1155 of amount zero":         {"", model.OwnershipChange{Block: block(11), Token: pass("1"), From: alice, To: bob}},
+		"ERC-20 in an ERC-721's contract": {"0", model.OwnershipChange{Block: block(11), Token: pass("0"), From: alice, To: bob}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			withEvidence(t, c.evidence, func(t *testing.T, h *testEdge, g *model.Grant) {
+				if h.OwnershipChanged(t.Context(), c.change); isHeld(g) {
+					t.Error("responses are held")
+				}
+			})
+		})
+	}
+}
+
+func TestAnnouncedTransferThatNeverHappensOnlyDelays(t *testing.T) {
+	withEvidence(t, "1", func(t *testing.T, h *testEdge, g *model.Grant) {
+		if h.TransferAnnounced(model.OwnershipChange{Block: block(11), Token: pass("1"), From: alice, To: bob}); !isHeld(g) {
+			t.Fatal("responses are not held")
+		}
+		time.Sleep(600 * time.Millisecond) // fake time
+		if isHeld(g) || g.Context.Err() != nil {
+			t.Error("responses do not continue")
+		}
+		wantState(t, h.state(t, g.Session), model.Active, "")
+	})
+}
+
+func TestAnnouncedHoldLastsUntilTheVerdictOnceTheChangeArrives(t *testing.T) {
+	withEvidence(t, "0", func(t *testing.T, h *testEdge, g *model.Grant) {
+		c := model.OwnershipChange{Block: block(11), Token: pass("0"), From: alice, To: bob}
+		h.TransferAnnounced(c)
+		time.Sleep(400 * time.Millisecond) // fake time
+		h.set(func() { h.head = 11 })
+		h.OwnershipChanged(t.Context(), c)
+		if time.Sleep(400 * time.Millisecond); !isHeld(g) {
+			t.Fatal("the hold ended before the verdict")
+		}
+		if h.hold <- struct{}{}; isHeld(g) || g.Context.Err() != nil {
+			t.Error("responses do not continue")
+		}
+	})
+}
