@@ -144,6 +144,15 @@ func TestFollowAnnouncesNewHeads(t *testing.T) {
 	}
 }
 
+func TestFollowLogsFailsWithoutAConnection(t *testing.T) {
+	w := begin(t, false)
+	_ = w.chain.Close()
+	err := w.client.FollowLogs(t.Context(), rpc.Filter{Contracts: []model.Address{{1}}}, func([]rpc.Log) {})
+	if fault.KindOf(err) != fault.Unavailable {
+		t.Fatal(err)
+	}
+}
+
 func TestFollowFailsWhenTheConnectionEnds(t *testing.T) {
 	w := begin(t, false)
 	subscribed := make(chan struct{}, 16)

@@ -65,12 +65,56 @@ func (w *Watcher) prefetchedLogs(blocks []model.Hash, version uint64) ([][]rpc.L
 // applyAnnounced adds an announced block if it follows our tip, before the provider is
 // asked for its head. Readers get its events one round trip earlier. If the head turns out to be
 // another block, this one is undone like in any reorg. Only the provider's answer confirms the
-// view.
-func (w *Watcher) applyAnnounced(ctx context.Context, n Node, announced rpc.Header) {
+// view. The result tells whether the block was added.
+func (w *Watcher) applyAnnounced(ctx context.Context, n Node, announced rpc.Header) bool {
 	if w.canonical.empty() || !extends(w.canonical.tip(), []rpc.Header{announced}) {
-		return
+		return false
 	}
-	if err := w.moveTip(ctx, n, 0, []rpc.Header{announced}, time.Now()); err != nil {
+	err := w.moveTip(ctx, n, 0, []rpc.Header{announced}, time.Now())
+	if err != nil {
 		w.log.Debug("announced block not applied", zap.Error(err)) // sync asks for the head next
 	}
+	return err == nil
+}
+
+// takeAnnounced handles the newest announcement, if there is one, and reports whether the tip moved.
+func (w *Watcher) takeAnnounced(ctx context.Context, n Node) (moved bool) {
+	announced := w.announced.Swap(nil)
+	if announced == nil {
+		return false
+	}
+	w.stopLogPrefetch()
+	w.prefetchLogs(ctx, n, announced.Hash)
+	return w.applyAnnounced(ctx, n, *announced)
+}
+
+// latest asks for the head and returns when it asked. With giveWay, a block that is announced
+// meanwhile is applied without waiting for the answer. That answer may then be outdated, so latest
+// asks again.
+func (w *Watcher) latest(ctx context.Context, n Node, giveWay bool) (head rpc.Header, at time.Time, err error) {
+	at = time.Now()
+	answered := make(chan struct{})
+	go func() {
+		defer close(answered)
+		head, err = n.Latest(ctx)
+	}()
+	woken := false
+	for waiting := giveWay; waiting; {
+		select {
+		case <-answered:
+			waiting = false
+		case <-w.wake:
+			woken = true
+			if w.takeAnnounced(ctx, n) {
+				if <-answered; err == nil {
+					return w.latest(ctx, n, false)
+				}
+			}
+		}
+	}
+	<-answered
+	if woken {
+		w.CheckHead() // the request was sent before the wake-up, so it does not satisfy it
+	}
+	return head, at, err
 }

@@ -27,6 +27,7 @@ type fakeChain struct {
 	dark      bool   // every call fails
 	maxRange  uint64 // of LogsIn; longer ranges fail
 	follower  map[int]func(rpc.Header)
+	pushed    chan []rpc.Log // to the logs subscription
 	next      int
 	before    func(method string)
 	reads     atomic.Int64 // contract calls
@@ -49,7 +50,7 @@ type token struct {
 var errDark = errors.New("provider does not answer")
 
 func newFakeChain() *fakeChain {
-	f := &fakeChain{blocks: map[model.Hash]fakeBlock{}, maxRange: 1 << 60, follower: map[int]func(rpc.Header){}}
+	f := &fakeChain{blocks: map[model.Hash]fakeBlock{}, maxRange: 1 << 60, pushed: make(chan []rpc.Log), follower: map[int]func(rpc.Header){}}
 	f.add(fakeBlock{owners: map[token]model.Address{}})
 	return f
 }

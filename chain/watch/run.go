@@ -78,6 +78,11 @@ func (w *Watcher) followHead(ctx context.Context, n Node) error {
 	w.node.Store(&n)
 	defer w.node.Store(nil)
 	w.log.Info("provider connected", zap.String("peer", n.Host()))
+	var logs sync.WaitGroup
+	defer logs.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	logs.Go(func() { w.followLogs(ctx, n) })
 	d := w.subscribeHeads(ctx, n)
 	defer func() { d.stop() }()
 	defer w.stopLogRecheck()
@@ -101,7 +106,7 @@ func (w *Watcher) followHead(ctx context.Context, n Node) error {
 		}
 		before := w.state.Load().movedAt
 		wait, _ := w.state.Load().pace.intervals(w.chain)
-		if err := w.sync(ctx, n); err != nil {
+		if err := w.sync(rpc.WithPriority(ctx), n); err != nil {
 			if failures++; failures >= maxFailures || isGone(err) {
 				return err
 			}

@@ -27,14 +27,11 @@ var errBehind = errors.New("provider reported an older block as the head")
 
 // sync brings the window up to the provider's head and confirms it.
 func (w *Watcher) sync(ctx context.Context, n Node) error {
-	if announced := w.announced.Swap(nil); announced != nil {
-		w.prefetchLogs(ctx, n, announced.Hash)
-		defer w.stopLogPrefetch()
-		w.applyAnnounced(ctx, n, *announced)
-	}
-	for range maxSteps {
-		at := time.Now()
-		head, err := n.Latest(ctx)
+	defer w.stopLogPrefetch()
+	w.takeAnnounced(ctx, n)
+	for i := range maxSteps {
+		// Only the first request gives way to announcements, or a fast chain would never be confirmed.
+		head, at, err := w.latest(ctx, n, i == 0)
 		if err != nil {
 			return err
 		}

@@ -77,6 +77,10 @@ func (w *Watcher) addToFilter(contracts []model.Address) error {
 	}
 	w.contracts = next
 	w.version++
+	select {
+	case w.filterChanged <- struct{}{}:
+	default:
+	}
 	return nil
 }
 

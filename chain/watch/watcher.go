@@ -71,6 +71,9 @@ type Watcher struct {
 
 	announced atomic.Pointer[rpc.Header] // the newest block announced, nil once it was handled
 
+	transfers     chan []model.OwnershipChange // see Announced
+	filterChanged chan struct{}                // holds a token when the logs subscription lacks contracts
+
 	watchSlot chan struct{} // held by the Watch call that reads past blocks
 
 	mu          sync.Mutex // guards canonical, contracts, version, headChanged and every commit
@@ -122,6 +125,7 @@ func New(cfg Config, db *kv.DB, log *zap.Logger, m *Metrics) (*Watcher, error) {
 	}
 	w := &Watcher{cfg: cfg, expected: expects, reader: r, received: tokens, logCache: kept, chain: cfg.Chain, store: s, log: log.Named("watch").With(zap.Uint64("chain", uint64(cfg.Chain.ID))),
 		metrics: m, tracer: otel.Tracer("streamgate/chain/watch"), wake: make(chan struct{}, 1), watchSlot: make(chan struct{}, 1), headChanged: make(chan struct{}),
+		transfers: make(chan []model.OwnershipChange, maxAnnouncedBatches), filterChanged: make(chan struct{}, 1),
 		canonical: canonical{blocks: blocks, window: cfg.Chain.Window}, contracts: map[model.Address]bool{}, version: 1}
 	for _, c := range contracts {
 		w.contracts[c] = true

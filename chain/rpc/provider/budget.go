@@ -2,6 +2,7 @@ package provider
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"golang.org/x/time/rate"
@@ -16,15 +17,18 @@ const (
 	burstSeconds = 2
 	// minBurst allows a full batch at any rate.
 	minBurst = 50
+	// headShare is the share of the bucket that only calls with priority may use.
+	headShare = 0.2
 	// budgetWarning is the used share of a day's calls from which Check warns.
 	budgetWarning = 0.8
 )
 
 // budget limits the calls to a provider: a token bucket per second, a counter per day. Only the
-// bucket is safe for concurrent use.
+// bucket and wait are safe for concurrent use.
 type budget struct {
 	limits model.CallBudget
 	bucket *rate.Limiter // nil for no limit
+	turn   chan struct{} // held by the call without priority that gets the next tokens
 	day    int64         // days since 1970 in UTC, as providers count
 	used   uint64        // calls of that day
 }
@@ -32,6 +36,7 @@ type budget struct {
 func newBudget(b model.CallBudget) budget {
 	out := budget{limits: b}
 	if b.PerSecond > 0 {
+		out.turn = make(chan struct{}, 1)
 		out.bucket = rate.NewLimiter(rate.Limit(b.PerSecond), max(minBurst, int(burstSeconds*b.PerSecond)))
 	}
 	return out
@@ -62,14 +67,57 @@ func (b *budget) ratio() float64 {
 	return float64(b.used) / float64(b.limits.PerDay)
 }
 
-// wait waits until the bucket has n calls; it fails at once if that would take longer than ctx
-// allows.
-func wait(ctx context.Context, bucket *rate.Limiter, n int) error {
-	if bucket == nil {
+// wait waits until the bucket has n calls, or fails when ctx does not allow that. Calls with priority
+// wait only for each other.
+func (b *budget) wait(ctx context.Context, n int) (err error) {
+	if b.bucket == nil {
 		return nil
 	}
-	if err := bucket.WaitN(ctx, min(n, bucket.Burst())); err != nil {
+	if n = min(n, b.bucket.Burst()); rpc.HasPriority(ctx) {
+		err = b.bucket.WaitN(ctx, n)
+	} else {
+		err = b.waitForSurplus(ctx, n)
+	}
+	if err != nil {
 		return fault.As("chain/rpc/provider.wait", fault.TooMany, rpc.Refused(err))
 	}
 	return nil
+}
+
+// waitForSurplus takes n tokens once that leaves headShare in the bucket, or the bucket is full. It
+// reserves none in advance, because calls with priority would queue behind the reservation.
+func (b *budget) waitForSurplus(ctx context.Context, n int) error {
+	select {
+	case b.turn <- struct{}{}:
+		defer func() { <-b.turn }()
+	case <-ctx.Done():
+		return noSurplus(ctx)
+	}
+	size := float64(b.bucket.Burst())
+	for {
+		missing := min(float64(n)+headShare*size, size) - b.bucket.Tokens()
+		if missing <= 0 && b.bucket.AllowN(time.Now(), n) {
+			return nil
+		}
+		pause := max(time.Duration(missing/b.limits.PerSecond*float64(time.Second)), time.Millisecond)
+		if end, ok := ctx.Deadline(); ok && time.Until(end) < pause {
+			return errOverRate
+		}
+		select {
+		case <-time.After(pause):
+		case <-ctx.Done():
+			return noSurplus(ctx)
+		}
+	}
+}
+
+var errOverRate = errors.New("the budget's per_second allows no call before the deadline")
+
+// noSurplus is the error of a call whose context ended while it waited. A deadline that passes here
+// must not look like a slow provider.
+func noSurplus(ctx context.Context) error {
+	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		return errOverRate
+	}
+	return ctx.Err()
 }

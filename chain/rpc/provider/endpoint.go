@@ -67,10 +67,9 @@ func (s *endpoint) Begin(ctx context.Context, calls int) error {
 		s.mu.Unlock()
 		return fault.As(op, fault.TooMany, rpc.Refused(errors.New("daily call budget of "+s.provider.Host()+" is used up")))
 	}
-	bucket := s.budget.bucket
 	s.mu.Unlock()
 	s.metrics.calls.WithLabelValues(label(s.chain.ID), s.provider.Host()).Add(float64(calls))
-	err := wait(ctx, bucket, calls)
+	err := s.budget.wait(ctx, calls)
 	if err != nil {
 		s.End(context.Canceled) // no call was made: this says nothing about the provider
 	}

@@ -1,0 +1,77 @@
+package provider
+
+import (
+	"context"
+	"sync"
+
+	"github.com/streamgate/streamgate/chain/rpc"
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// maxUnmatchedLogs bounds the logs that only one provider of a quorum has announced.
+const maxUnmatchedLogs = 4096
+
+// logFollower is a Client that can subscribe to logs, as rpc.Client can.
+type logFollower interface {
+	FollowLogs(ctx context.Context, f rpc.Filter, ring func([]rpc.Log)) error
+}
+
+// FollowLogs announces logs until a subscription ends; with a quorum, those that both providers
+// announce. See rpc.Client.FollowLogs.
+func (c *Conn) FollowLogs(ctx context.Context, f rpc.Filter, ring func([]rpc.Log)) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	var agreed logAgreement
+	_, err := askAll(c, func(l member) (struct{}, error) {
+		defer cancel()
+		client, ok := l.Client.(logFollower)
+		if !ok {
+			return struct{}{}, fault.New("chain/rpc/provider.FollowLogs", fault.Unsupported, "provider %s cannot subscribe to logs", l.Host())
+		}
+		return struct{}{}, client.FollowLogs(ctx, f, func(logs []rpc.Log) {
+			if len(c.members) > 1 {
+				logs = agreed.add(l.endpoint.index, logs)
+			}
+			if len(logs) > 0 {
+				ring(logs)
+			}
+		})
+	})
+	return err
+}
+
+// logAgreement matches the logs that the providers of a quorum announce. Safe for concurrent use.
+type logAgreement struct {
+	mu        sync.Mutex // guards unmatched
+	unmatched map[logPlace]announcedLog
+}
+
+type logPlace struct {
+	block model.Hash
+	index uint32
+}
+
+type announcedLog struct {
+	provider int
+	log      rpc.Log
+}
+
+// add returns those of a provider's logs that the other one has announced too.
+func (a *logAgreement) add(provider int, logs []rpc.Log) (agreed []rpc.Log) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.unmatched == nil || len(a.unmatched) >= maxUnmatchedLogs {
+		a.unmatched = map[logPlace]announcedLog{}
+	}
+	for _, l := range logs {
+		at := logPlace{l.BlockHash, l.Index}
+		if other, ok := a.unmatched[at]; ok && other.provider != provider && sameLogs([]rpc.Log{other.log}, []rpc.Log{l}) {
+			agreed = append(agreed, l)
+			delete(a.unmatched, at)
+		} else {
+			a.unmatched[at] = announcedLog{provider, l}
+		}
+	}
+	return agreed
+}
