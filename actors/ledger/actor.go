@@ -93,6 +93,14 @@ func (a *shell) receivePush(c actor.Context) {
 			a.l.log.Warn("invalid refusals in a push", zap.String("peer", string(r.From.Name)), zap.Error(err))
 		}
 	}
+	if b.Feed == announcedFeed && a.l.cfg.TransferAnnounced != nil && r.From.Has(model.WatcherRole) {
+		for _, c := range ownershipChanges(b.Entries) {
+			a.l.cfg.TransferAnnounced(c)
+		}
+	}
+	if b.Feed == announcedFeed || b.Feed == "" {
+		return // no part of a journal
+	}
 	from := r.From.Name
 	if r.From.Local() {
 		from = a.l.asker.Members().Self().Name

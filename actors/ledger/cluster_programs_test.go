@@ -23,6 +23,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/proto/codec"
+	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
 )
 
 func TestMain(m *testing.M) {
@@ -160,7 +161,7 @@ func start(raw []byte) (*clustertest.Node, *kv.DB, kit.Kit, error) {
 	return n, db, k, nil
 }
 
-// watcher publishes a chain's feed and takes the commands "append 3", "stale" and "recover".
+// watcher publishes a chain's feed and takes the commands "append 3", "announce", "decide", "stale" and "recover".
 func watcher(ctx context.Context, raw []byte) error {
 	n, db, k, err := start(raw)
 	if err != nil {
@@ -170,7 +171,17 @@ func watcher(ctx context.Context, raw []byte) error {
 	if err != nil {
 		return err
 	}
-	feed := ledger.Feed{Name: ledger.ChainFeed(chain), Journal: j, View: j.View, Moved: j.Changed,
+	announced, decided := make(chan []model.OwnershipChange, 1), make(chan struct{})
+	feed := ledger.Feed{Announced: announced,
+		Affected: func([]model.OwnershipChange) []model.NodeName { return []model.NodeName{"edge", "gone"} },
+		RefuseInAdvance: func(ctx context.Context, _ []model.OwnershipChange) []*v1.Foretold {
+			select {
+			case <-decided:
+			case <-ctx.Done():
+			}
+			return []*v1.Foretold{{}}
+		},
+		Name: ledger.ChainFeed(chain), Journal: j, View: j.View, Moved: j.Changed,
 		Watch: func(context.Context, []model.Address) error { return nil }}
 	p, err := ledger.NewPublisher([]ledger.Feed{feed}, k, n.Asker, db.Bucket("publisher"), zap.NewNop(), fanout.NewMetrics(prometheus.NewRegistry()))
 	if err != nil {
@@ -178,7 +189,14 @@ func watcher(ctx context.Context, raw []byte) error {
 	}
 	commands := clustertest.RunCommands(func(_ context.Context, command string) error {
 		word, arg, _ := strings.Cut(command, " ")
-		if word != "append" {
+		switch word {
+		case "announce":
+			announced <- []model.OwnershipChange{change(j.Last() + 1)}
+			return nil
+		case "decide":
+			close(decided)
+			return nil
+		case "stale", "recover":
 			j.setStale(word == "stale")
 			return nil
 		}
@@ -236,7 +254,11 @@ func edge(ctx context.Context, raw []byte) error {
 	if err != nil {
 		return err
 	}
-	l, err := ledger.New(ledger.Config{}, k, n.Asker, cursorLog{db.Bucket("ledger")}, sessionsLog{}, zap.NewNop(), ledger.NewMetrics(prometheus.NewRegistry()))
+	cfg := ledger.Config{
+		TakeRefusals:      func([]*v1.Foretold) error { say("refusals", 0); return nil },
+		TransferAnnounced: func(c model.OwnershipChange) { say("announced", c.Block.Number) },
+	}
+	l, err := ledger.New(cfg, k, n.Asker, cursorLog{db.Bucket("ledger")}, sessionsLog{}, zap.NewNop(), ledger.NewMetrics(prometheus.NewRegistry()))
 	if err != nil {
 		return err
 	}

@@ -107,6 +107,20 @@ func TestChangesArriveInOrderOverABrokenLink(t *testing.T) {
 	c.expectChanges(1, 500)
 }
 
+func TestAnnouncementChangeAndRefusalsArriveEachWhenReady(t *testing.T) {
+	c := newCluster(t)
+	c.expect("recovered")
+	c.watcher.Send("append 1") // the refusals are not ready
+	c.expectChanges(1, 1)
+	c.watcher.Send("decide")
+	c.watcher.Send("append 1")
+	c.expect("refusals")
+	c.watcher.Send("announce")
+	if got := c.expect("announced"); got.Block != 3 {
+		t.Errorf("block %d was announced, want 3", got.Block)
+	}
+}
+
 func TestEdgeContinuesAfterThePublisherRestarts(t *testing.T) {
 	c := newCluster(t)
 	c.expect("recovered")

@@ -56,10 +56,12 @@ type Config struct {
 	// StaleAfter is the age of a confirmation at which ChainWentStale is reported: 3 pulls. Gates have
 	// limits of their own, which the sessions check.
 	StaleAfter time.Duration
-	// TakeRefusals receives the refusals that a watcher sends along with a push, before the changes are
-	// reported. It returns an error if they are malformed. It must not block. If nil, they are ignored,
-	// and sessions ask watchers instead.
+	// TakeRefusals receives the refusals that a watcher pushes, before or after the changes that cause
+	// them. It returns an error if they are malformed. It must not block. If nil, they are ignored.
 	TakeRefusals func([]*v1.Foretold) error
+	// TransferAnnounced receives ERC-721 transfers that a watcher's provider announced, and that may
+	// never reach a journal. It must not block. If nil, they are ignored.
+	TransferAnnounced func(model.OwnershipChange)
 }
 
 // Ledger follows the feeds on behalf of an edge. Safe for concurrent use.

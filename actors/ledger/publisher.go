@@ -96,6 +96,9 @@ func (p *Publisher) Run(ctx context.Context) error {
 	}
 	for _, s := range p.sources {
 		tasks.Start(func() { p.wakeSenders(ctx, s) })
+		if s.feed.Announced != nil && s.feed.Affected != nil {
+			tasks.Start(func() { p.forwardAnnounced(ctx, s.feed) })
+		}
 	}
 	members := p.asker.Members()
 	for ctx.Err() == nil {
@@ -163,15 +166,17 @@ func (p *Publisher) setFollowers(ctx context.Context, t *task.Set, edges []model
 }
 
 func (p *Publisher) newFollower(ctx context.Context, t *task.Set, n model.Node) (*follower, error) {
+	running := ctx // refusals are for several followers, so they outlive this one
 	ctx, cancel := context.WithCancel(ctx)
 	f := &follower{node: n, senders: map[string]*fanout.Sender{}, cancel: cancel}
 	for name, s := range p.sources {
 		sender, err := fanout.NewSender(fanout.SenderConfig{
 			Feed: name, Incarnation: p.asker.Members().Self().Incarnation,
 			Send: func(ctx context.Context, b fanout.Batch) {
-				r := s.pushOrder(ctx, b)
-				r.await(ctx, n.Name)
-				p.push(ctx, n, b, r.refusals)
+				s.pushOrder(b, func(changes []model.OwnershipChange, edges []model.NodeName) {
+					t.Start(func() { p.sendRefusals(codec.Traced(running, b.Entries[0].Trace, ""), s, changes, edges) })
+				}).await(ctx, n.Name)
+				p.push(ctx, n, b)
 			},
 		}, s, p.log, p.metrics)
 		if err != nil {
@@ -187,11 +192,11 @@ func (p *Publisher) newFollower(ctx context.Context, t *task.Set, n model.Node) 
 }
 
 // push sends a batch in the trace of its first entry.
-func (p *Publisher) push(ctx context.Context, n model.Node, b fanout.Batch, refusals []*v1.Foretold) {
+func (p *Publisher) push(ctx context.Context, n model.Node, b fanout.Batch) {
 	if len(b.Entries) > 0 {
 		ctx = codec.Traced(ctx, b.Entries[0].Trace, "")
 	}
-	if err := p.asker.Tell(ctx, n, kit.Ledger, &v1.FeedPush{Batch: batchToWire(b), Foretold: refusals}); err != nil {
+	if err := p.asker.Tell(ctx, n, kit.Ledger, &v1.FeedPush{Batch: batchToWire(b)}); err != nil {
 		p.log.Error("batch not sent", zap.String("peer", string(n.Name)), zap.String("feed", b.Feed), zap.Error(err))
 	}
 }

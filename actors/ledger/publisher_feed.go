@@ -71,11 +71,14 @@ type Feed struct {
 	// Watch makes the journal include all changes of these contracts from View's head on. It may be
 	// called concurrently and must return when ctx ends. Nil for the catalog.
 	Watch func(ctx context.Context, contracts []model.Address) error
-	// RefuseInAdvance returns the refusals that edges would otherwise ask for because of these
-	// changes, and the edges that get the changes first because they may end some of their
-	// sessions. It must return within milliseconds. Both results may be empty. Nil for the
-	// catalog.
-	RefuseInAdvance func(ctx context.Context, changes []model.OwnershipChange) (refusals []*v1.Foretold, first []model.NodeName)
+	// Affected returns the edges with sessions that these changes may end. They get the changes
+	// first. It must not block. RefuseInAdvance returns the refusals that these edges would otherwise
+	// wait for; the changes do not wait for it. Set both or neither.
+	Affected        func(changes []model.OwnershipChange) []model.NodeName
+	RefuseInAdvance func(ctx context.Context, changes []model.OwnershipChange) []*v1.Foretold
+	// Announced delivers ERC-721 transfers that are not in the journal yet, for the affected edges. It
+	// may be nil.
+	Announced <-chan []model.OwnershipChange
 }
 
 // maxCached bounds the newest entries that stay encoded in memory, so that many followers cost one read
@@ -90,7 +93,8 @@ type feedSource struct {
 	mu     sync.Mutex // guards recent
 	recent []fanout.Entry
 
-	ordering    singleflight.Group // identical batches share a call of RefuseInAdvance
+	deciding    chan struct{}      // one slot for each call of RefuseInAdvance under way
+	ordering    singleflight.Group // identical batches share a pushOrder
 	orders      *lru.Cache[string, *pushOrder]
 	latestOrder atomic.Pointer[pushOrder] // nil before the first
 }
@@ -100,12 +104,13 @@ const maxOrders = 32
 
 func newFeedSource(f Feed, generation func() uint64) *feedSource {
 	orders, _ := lru.New[string, *pushOrder](maxOrders) // only fails for sizes below 1
-	return &feedSource{feed: f, generation: generation, orders: orders}
+	return &feedSource{feed: f, generation: generation, orders: orders, deciding: make(chan struct{}, maxAdvanceBatches)}
 }
 
-// pushOrder returns the order for a batch. It is computed once for all followers.
-func (s *feedSource) pushOrder(ctx context.Context, b fanout.Batch) *pushOrder {
-	if s.feed.RefuseInAdvance == nil || len(b.Entries) == 0 {
+// pushOrder returns the order for a batch. It is computed once for all followers, and refuse is then
+// called if the batch affects any edge. refuse must not block.
+func (s *feedSource) pushOrder(b fanout.Batch, refuse func([]model.OwnershipChange, []model.NodeName)) *pushOrder {
+	if s.feed.Affected == nil || len(b.Entries) == 0 {
 		return noOrder
 	}
 	key := fmt.Sprint(b.Generation, " ", b.After, " ", len(b.Entries))
@@ -113,14 +118,15 @@ func (s *feedSource) pushOrder(ctx context.Context, b fanout.Batch) *pushOrder {
 		return got
 	}
 	got, _, _ := s.ordering.Do(key, func() (any, error) {
-		var changes []model.OwnershipChange
-		for _, e := range b.Entries {
-			if c, err := codec.DecodeChange(e.Payload); err == nil && c.Ownership != nil {
-				changes = append(changes, *c.Ownership)
-			}
+		if got, ok := s.orders.Get(key); ok { // another follower has just finished
+			return got, nil
 		}
-		refusals, first := s.feed.RefuseInAdvance(codec.Traced(ctx, b.Entries[0].Trace, ""), changes)
-		r := newPushOrder(refusals, first, b)
+		changes := ownershipChanges(b.Entries)
+		first := s.feed.Affected(changes)
+		if len(first) > 0 {
+			refuse(changes, first)
+		}
+		r := newPushOrder(first, b)
 		s.latestOrder.Store(r)
 		s.orders.Add(key, r)
 		return r, nil

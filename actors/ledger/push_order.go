@@ -7,7 +7,6 @@ import (
 
 	"github.com/streamgate/streamgate/cluster/fanout"
 	"github.com/streamgate/streamgate/internal/model"
-	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
 )
 
 // maxHeadStart bounds how long the other edges wait for those whose sessions may end.
@@ -17,7 +16,6 @@ const maxHeadStart = 5 * time.Millisecond
 // come first, so that the others do not delay them when CPU or bandwidth is short. Safe for
 // concurrent use.
 type pushOrder struct {
-	refusals   []*v1.Foretold // sent along with the batch
 	generation uint64
 	upTo       uint64 // last entry of the batch
 
@@ -27,10 +25,10 @@ type pushOrder struct {
 }
 
 // noOrder lets all edges get a batch at once.
-var noOrder = newPushOrder(nil, nil, fanout.Batch{})
+var noOrder = newPushOrder(nil, fanout.Batch{})
 
-func newPushOrder(refusals []*v1.Foretold, first []model.NodeName, b fanout.Batch) *pushOrder {
-	r := &pushOrder{refusals: refusals, generation: b.Generation, upTo: b.After + uint64(len(b.Entries)), first: map[model.NodeName]bool{}, firstDone: make(chan struct{})}
+func newPushOrder(first []model.NodeName, b fanout.Batch) *pushOrder {
+	r := &pushOrder{generation: b.Generation, upTo: b.After + uint64(len(b.Entries)), first: map[model.NodeName]bool{}, firstDone: make(chan struct{})}
 	for _, name := range first {
 		r.first[name] = true
 	}

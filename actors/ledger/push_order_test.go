@@ -23,7 +23,7 @@ func awaitTurn(ctx context.Context, r *pushOrder, edge model.NodeName) <-chan ti
 func TestEdgesWithAffectedSessionsAreServedFirst(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		batch := fanout.Batch{Generation: 7, After: 3, Entries: make([]fanout.Entry, 2)}
-		r := newPushOrder(nil, []model.NodeName{"north", "south", "north"}, batch)
+		r := newPushOrder([]model.NodeName{"north", "south", "north"}, batch)
 		if took := <-awaitTurn(t.Context(), r, "north"); took != 0 {
 			t.Errorf("north waited %v", took)
 		}
@@ -57,7 +57,7 @@ func TestEdgesWithAffectedSessionsAreServedFirst(t *testing.T) {
 
 func TestSilentEdgeDelaysOthersOnlyBriefly(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r := newPushOrder(nil, []model.NodeName{"gone"}, fanout.Batch{Generation: 1, Entries: make([]fanout.Entry, 1)})
+		r := newPushOrder([]model.NodeName{"gone"}, fanout.Batch{Generation: 1, Entries: make([]fanout.Entry, 1)})
 		if took := <-awaitTurn(t.Context(), r, "west"); took != maxHeadStart {
 			t.Errorf("west waited %v", took)
 		}

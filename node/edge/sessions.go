@@ -49,7 +49,7 @@ func (r *role) buildSessions() (*session.Service, *ledger.Ledger, *closing.Regis
 	if err != nil {
 		return nil, nil, nil, err
 	}
-	changes, err := ledger.New(ledger.Config{TakeRefusals: r.Watchers.TakeRefusals}, r.Kit, r.Asker, r.DB.Bucket("cursor"),
+	changes, err := ledger.New(ledger.Config{TakeRefusals: r.Watchers.TakeRefusals, TransferAnnounced: sessions.TransferAnnounced}, r.Kit, r.Asker, r.DB.Bucket("cursor"),
 		changeListener{sessions, sessions, r.videos, r.waiting, r.home}, r.Log, ledger.NewMetrics(r.Metrics))
 	if err != nil {
 		return nil, nil, nil, err

@@ -20,17 +20,12 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/receipt"
 	"github.com/streamgate/streamgate/node"
-	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
 )
 
 // Build builds the watcher role.
 func Build(_ context.Context, b *node.Base) (node.Parts, error) {
 	var parts node.Parts
-	var answers *decide.Service // built last, because it needs the watchers
-	refuseInAdvance := func(ctx context.Context, changes []model.OwnershipChange) ([]*v1.Foretold, []model.NodeName) {
-		return answers.RefuseInAdvance(ctx, changes)
-	}
-	watchers, err := follow(b, &parts, refuseInAdvance)
+	watchers, err := follow(b, &parts)
 	if err != nil {
 		return parts, err
 	}
@@ -61,15 +56,17 @@ func Build(_ context.Context, b *node.Base) (node.Parts, error) {
 		return parts, err
 	}
 	decider := &verdict.Decider{Parse: b.ParseGate, Reader: reader, Signer: signer, Logins: logins, Index: indexes}
-	answers = decide.NewService(b.Kit, decider, b.Log, decide.NewMetrics(b.Metrics))
+	answers := decide.NewService(b.Kit, decider, b.Log, decide.NewMetrics(b.Metrics))
+	for i := range parts.Feeds {
+		parts.Feeds[i].Affected, parts.Feeds[i].RefuseInAdvance = answers.Affected, answers.RefuseInAdvance
+	}
 	parts.AddService("decide", answers.Run)
 	parts.AddService("refusal details", decide.NewDescribeService(b.Kit, decider).Run)
 	return parts, nil
 }
 
-// follow builds the watcher of each chain, with its providers and its gas prices. RefuseInAdvance
-// decides for the wallets that a change concerns, so that edges get the decision with the change.
-func follow(b *node.Base, parts *node.Parts, refuseInAdvance func(context.Context, []model.OwnershipChange) ([]*v1.Foretold, []model.NodeName)) ([]*watch.Watcher, error) {
+// follow builds the watcher of each chain, with its providers and its gas prices.
+func follow(b *node.Base, parts *node.Parts) ([]*watch.Watcher, error) {
 	calls, pools, watches, prices := rpc.NewMetrics(b.Metrics), provider.NewMetrics(b.Metrics), watch.NewMetrics(b.Metrics), gas.NewMetrics(b.Metrics)
 	var out []*watch.Watcher
 	for _, c := range b.Chains {
@@ -86,7 +83,7 @@ func follow(b *node.Base, parts *node.Parts, refuseInAdvance func(context.Contex
 		out = append(out, w)
 		parts.AddService("watcher of "+c.String(), w.Run)
 		parts.Feeds = append(parts.Feeds, ledger.Feed{Name: ledger.ChainFeed(c.ID), Journal: journal{w.Journal()}, View: w.View, Moved: w.HeadChanged,
-			Watch: func(ctx context.Context, contracts []model.Address) error { return w.Watch(ctx, contracts...) }, RefuseInAdvance: refuseInAdvance})
+			Watch: func(ctx context.Context, contracts []model.Address) error { return w.Watch(ctx, contracts...) }, Announced: w.Announced()})
 		price, err := gas.New(gas.Config{Chain: c, Dial: func(ctx context.Context, p chains.Provider) (gas.Source, error) { return pool.Dial(ctx, p) }}, b.Log, prices)
 		if err != nil {
 			return nil, err

@@ -20,7 +20,8 @@ import (
 
 // Advance refusals save a round trip when a token is sold. The watcher remembers what edges asked
 // recently. When it reports a change of ownership, it decides again for the wallets that lost
-// tokens, and sends the refusals along with the change, so edges need not ask.
+// tokens, and pushes the refusals as soon as it has them. An edge takes such a refusal as the answer
+// to its question, whether that is still to be sent or under way.
 
 const (
 	// maxRecentWallets bounds the wallets whose questions a watcher remembers, and
@@ -32,9 +33,8 @@ const (
 	maxRecentGateBytes = 1 << 10
 	// maxLosers bounds the wallets for which one batch of changes is decided in advance.
 	maxLosers = 256
-	// advanceRefusalTimeout bounds how long changes wait for their refusals. A question by the edge would
-	// take about as long.
-	advanceRefusalTimeout = 10 * time.Millisecond
+	// advanceRefusalTimeout bounds the advance decisions about one batch. Edges wait no longer for an answer.
+	advanceRefusalTimeout = 500 * time.Millisecond
 	// maxAdvanceDecisions bounds the advance decisions under way.
 	maxAdvanceDecisions = 16
 	// maxRefusals bounds the refusals of one push, and maxKeptRefusals those that an edge keeps.
@@ -69,8 +69,22 @@ func plain(m *v1.DecideRequest) *v1.DecideRequest {
 
 // remember notes an answered question and the edge that asked it.
 func (r *recentQuestions) remember(m *v1.DecideRequest, edge model.NodeName) {
-	wallet, err := codec.AddressOf(m.GetWallet())
-	if err != nil || len(m.GetGateJson()) > maxRecentGateBytes {
+	if wallet, err := codec.AddressOf(m.GetWallet()); err == nil {
+		r.rememberFor(wallet, m, edge)
+	}
+}
+
+// rememberVerdict is remember, and also notes the question for the vault that has the verdict's tokens.
+func (r *recentQuestions) rememberVerdict(m *v1.DecideRequest, v model.Verdict, edge model.NodeName) {
+	r.remember(m, edge)
+	if !v.Holder.IsZero() {
+		r.rememberFor(v.Holder, m, edge)
+	}
+}
+
+// rememberFor notes that transfers from a wallet may change the answer to a question.
+func (r *recentQuestions) rememberFor(wallet model.Wallet, m *v1.DecideRequest, edge model.NodeName) {
+	if len(m.GetGateJson()) > maxRecentGateBytes {
 		return
 	}
 	newest := recentQuestion{question: plain(m), askers: []model.NodeName{edge}}
@@ -90,22 +104,33 @@ func (r *recentQuestions) remember(m *v1.DecideRequest, edge model.NodeName) {
 	r.byWallet.Add(wallet, all[:min(len(all), maxRecentPerWallet)])
 }
 
+// Affected returns the edges that recently asked about the wallets that lose tokens by these changes.
+// It does not block.
+func (s *Service) Affected(changes []model.OwnershipChange) (edges []model.NodeName) {
+	_, losers := losersOf(changes)
+	for _, q := range s.recent.about(losers) {
+		edges = append(edges, q.askers...)
+	}
+	slices.Sort(edges)
+	return slices.Compact(edges)
+}
+
+func (r *recentQuestions) about(wallets map[model.Wallet]bool) (all []recentQuestion) {
+	for w := range wallets {
+		list, _ := r.byWallet.Get(w)
+		all = append(all, list...)
+	}
+	return all
+}
+
 // RefuseInAdvance decides again for the wallets that lose tokens by these changes of a chain, if
-// edges asked about them recently. It returns the refusals, which must be sent along with the
-// changes, and the edges that asked, whose sessions may end. It takes some milliseconds at most,
-// and skips what it cannot decide in that time: the edges then ask as usual.
-func (s *Service) RefuseInAdvance(ctx context.Context, changes []model.OwnershipChange) (refusals []*v1.Foretold, edges []model.NodeName) {
+// edges asked about them recently, and returns the refusals. It skips what it cannot decide within
+// half a second.
+func (s *Service) RefuseInAdvance(ctx context.Context, changes []model.OwnershipChange) []*v1.Foretold {
 	ctx, cancel := context.WithTimeout(ctx, advanceRefusalTimeout)
 	defer cancel()
 	newest, losers := losersOf(changes)
-	var all []recentQuestion
-	for w := range losers {
-		list, _ := s.recent.byWallet.Get(w)
-		for _, q := range list {
-			edges = append(edges, q.askers...)
-		}
-		all = append(all, list...)
-	}
+	all := s.recent.about(losers)
 	out := make([]*v1.Foretold, len(all))
 	var group errgroup.Group
 	group.SetLimit(maxAdvanceDecisions)
@@ -120,7 +145,7 @@ func (s *Service) RefuseInAdvance(ctx context.Context, changes []model.Ownership
 		})
 	}
 	_ = group.Wait() // never fails
-	return slices.DeleteFunc(out, func(f *v1.Foretold) bool { return f == nil }), edges
+	return slices.DeleteFunc(out, func(f *v1.Foretold) bool { return f == nil })
 }
 
 // losersOf returns the newest block of the changes and the wallets that may lose a right: senders,
@@ -161,15 +186,66 @@ func digest(m *v1.DecideRequest) []byte {
 // Safe for concurrent use.
 type advanceRefusals struct {
 	byQuestion *lru.Cache[string, model.Verdict]
+
+	mu      sync.Mutex                        // guards waiting; held while byQuestion grows
+	waiting map[string]map[*openQuestion]bool // by digest
+}
+
+// openQuestion is a question under way, which a refusal can answer.
+type openQuestion struct {
+	atLeast []model.BlockRef
+	refusal *model.Verdict // guarded by advanceRefusals.mu
+	cancel  context.CancelFunc
+}
+
+// offer answers the question with a refusal, if that is based on the question's blocks.
+func (q *openQuestion) offer(v model.Verdict) {
+	if isBasedOnAll(v, q.atLeast) {
+		q.refusal = &v
+		q.cancel()
+	}
+}
+
+// await calls cancel as soon as a refusal answers the question. The caller must call done, which returns
+// that refusal, or nil.
+func (r *advanceRefusals) await(m *v1.DecideRequest, atLeast []model.BlockRef, cancel context.CancelFunc) (done func() *model.Verdict) {
+	key := string(digest(&v1.DecideRequest{GateJson: m.GetGateJson(), Wallet: m.GetWallet()}))
+	q := &openQuestion{atLeast: atLeast, cancel: cancel}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.waiting[key] == nil {
+		r.waiting[key] = map[*openQuestion]bool{}
+	}
+	r.waiting[key][q] = true
+	if v, ok := r.byQuestion.Get(key); ok {
+		q.offer(v)
+	}
+	return func() *model.Verdict {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		if delete(r.waiting[key], q); len(r.waiting[key]) == 0 {
+			delete(r.waiting, key)
+		}
+		return q.refusal
+	}
+}
+
+func (r *advanceRefusals) add(key string, v model.Verdict) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.byQuestion.Add(key, v)
+	for q := range r.waiting[key] {
+		q.offer(v)
+	}
 }
 
 func newAdvanceRefusals() *advanceRefusals {
 	by, _ := lru.New[string, model.Verdict](maxKeptRefusals) // only fails for sizes below 1
-	return &advanceRefusals{by}
+	return &advanceRefusals{byQuestion: by, waiting: map[string]map[*openQuestion]bool{}}
 }
 
-// TakeRefusals takes the refusals that a watcher sent along with its changes. Call it before the changes are
-// reported to sessions, and only for authenticated watchers. It does not block.
+// TakeRefusals takes the refusals that a watcher pushed. They also answer questions under way. Call it
+// only for authenticated watchers. It does not block.
 func (c *Client) TakeRefusals(list []*v1.Foretold) error {
 	const op = "actors/query/decide.TakeRefusals"
 	if len(list) > maxRefusals {
@@ -184,7 +260,7 @@ func (c *Client) TakeRefusals(list []*v1.Foretold) error {
 			return fault.Wrap(op, err)
 		}
 		if isRefusal(v) {
-			c.refusals.byQuestion.Add(string(f.GetQuestion()), v)
+			c.refusals.add(string(f.GetQuestion()), v)
 		}
 	}
 	return nil
@@ -197,7 +273,11 @@ func (c *Client) AdvanceRefusal(gate json.RawMessage, wallet model.Wallet, atLea
 		return model.Verdict{}, false
 	}
 	v, ok := c.refusals.byQuestion.Get(string(digest(&v1.DecideRequest{GateJson: gate, Wallet: wallet[:]})))
-	return v, ok && !slices.ContainsFunc(atLeast, func(b model.BlockRef) bool { return !isBasedOn(v, b) })
+	return v, ok && isBasedOnAll(v, atLeast)
+}
+
+func isBasedOnAll(v model.Verdict, blocks []model.BlockRef) bool {
+	return len(blocks) > 0 && !slices.ContainsFunc(blocks, func(b model.BlockRef) bool { return !isBasedOn(v, b) })
 }
 
 func isBasedOn(v model.Verdict, block model.BlockRef) bool {

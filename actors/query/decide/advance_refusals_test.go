@@ -128,7 +128,7 @@ func (h *watcherAndEdge) decide(t *testing.T, w model.Wallet) model.Verdict {
 
 func (h *watcherAndEdge) changeWithRefusals(t *testing.T, c ...model.OwnershipChange) []*v1.Foretold {
 	t.Helper()
-	refusals, _ := h.service.RefuseInAdvance(t.Context(), c)
+	refusals := h.service.RefuseInAdvance(t.Context(), c)
 	if err := h.client.TakeRefusals(refusals); err != nil {
 		t.Fatal(err)
 	}
@@ -161,11 +161,11 @@ func TestEdgesThatAskedAreNamedWithTheTransfer(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	_, edges := h.service.RefuseInAdvance(t.Context(), []model.OwnershipChange{h.mine(alice, bob)})
+	edges := h.service.Affected([]model.OwnershipChange{h.mine(alice, bob)})
 	if slices.Sort(edges); !slices.Equal(edges, []model.NodeName{"north", "south"}) {
 		t.Errorf("edges %v", edges)
 	}
-	if _, edges := h.service.RefuseInAdvance(t.Context(), []model.OwnershipChange{h.mine(bob, alice)}); len(edges) != 0 {
+	if edges := h.service.Affected([]model.OwnershipChange{h.mine(bob, alice)}); len(edges) != 0 {
 		t.Errorf("edges %v, but none asked about bob", edges)
 	}
 }
@@ -203,7 +203,7 @@ func TestOnlyDefiniteRefusalsAreSentInAdvance(t *testing.T) {
 	}
 }
 
-func TestChangesDoNotWaitForSlowDecisions(t *testing.T) {
+func TestSlowAdvanceDecisionsAreGivenUp(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := newWatcherAndEdge()
 		h.mine(model.Wallet{}, alice)
@@ -213,6 +213,49 @@ func TestChangesDoNotWaitForSlowDecisions(t *testing.T) {
 			t.Errorf("%v", refusals)
 		}
 	})
+}
+
+func TestLateRefusalAnswersTheQuestionUnderWay(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h := newWatcherAndEdge()
+		h.mine(model.Wallet{}, alice)
+		h.decide(t, alice)
+		sold := h.mine(alice, bob)
+		outdated := h.service.RefuseInAdvance(t.Context(), []model.OwnershipChange{sold})
+		h.mine(bob, alice)
+		refusals := h.service.RefuseInAdvance(t.Context(), []model.OwnershipChange{h.mine(alice, bob)})
+		h.slow = true
+		answer := make(chan model.Verdict, 1)
+		go func() {
+			v, _ := h.client.Decide(t.Context(), gateJSON, alice, []model.BlockRef{h.head})
+			answer <- v
+		}()
+		for i, list := range [][]*v1.Foretold{outdated, refusals} {
+			synctest.Wait()
+			if err := h.client.TakeRefusals(list); err != nil {
+				t.Fatal(err)
+			}
+			if synctest.Wait(); len(answer) != i {
+				t.Fatalf("push %d: %d answers", i, len(answer))
+			}
+		}
+		if v := <-answer; v.Allowed || v.Block() != h.head || len(h.client.refusals.waiting) != 0 {
+			t.Errorf("%+v, with %d questions still waiting", v, len(h.client.refusals.waiting))
+		}
+	})
+}
+
+func TestSaleByAVaultAffectsTheEdgesOfItsDelegate(t *testing.T) {
+	h, vault := newWatcherAndEdge(), model.Wallet{0x7a}
+	h.service.recent.rememberVerdict(&v1.DecideRequest{GateJson: gateJSON, Wallet: alice[:]}, model.Verdict{Holder: vault}, "north")
+	sold := h.mine(vault, bob)
+	if edges := h.service.Affected([]model.OwnershipChange{sold}); !slices.Equal(edges, []model.NodeName{"north"}) {
+		t.Errorf("edges %v", edges)
+	}
+	h.changeWithRefusals(t, sold)
+	if _, ok := h.client.AdvanceRefusal(gateJSON, alice, []model.BlockRef{h.head}); !ok {
+		t.Error("the delegate is not refused in advance")
+	}
 }
 
 func TestInvalidRefusalsAreRejected(t *testing.T) {

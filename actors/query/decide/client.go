@@ -86,6 +86,7 @@ func (c *Client) decide(ctx context.Context, gate json.RawMessage, wallet model.
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.cfg.Patience)
 	defer cancel()
+	refused := c.refusals.await(m, atLeast, cancel)
 	v, err := hedged(ctx, c.cfg.Hedge, watchers, func(ctx context.Context, n model.Node) (model.Verdict, error) {
 		r, err := ask.Typed[*v1.DecideReply](ctx, c.asker, n, kit.Decide, question)
 		if err != nil {
@@ -97,6 +98,9 @@ func (c *Client) decide(ctx context.Context, gate json.RawMessage, wallet model.
 		}
 		return v, err
 	})
+	if refusal := refused(); refusal != nil && err != nil {
+		return *refusal, nil
+	}
 	switch fault.KindOf(err) {
 	case fault.Invalid, fault.Unsupported, fault.TooLarge:
 		return v, fault.Wrap(op, err)
