@@ -16,11 +16,12 @@ func sizes(name string) []Size {
 	resets := with(loss, "a journal starts a new generation", func(s *Size) { s.Resets = 1 })
 	crash := with(loss, "the edge crashes", func(s *Size) { s.T, s.Crashes, s.Opens, s.Gradual = 1, 1, 1, false })
 	silent := with(quick, "a right ends without an event", func(s *Size) { s.Blocks, s.Silent, s.R, s.Gradual = 0, 1, 2, false })
+	named := with(quick, "the named token is sold, and sales are announced", func(s *Size) { s.Named, s.Gradual = true, false })
 	switch name {
 	case "small":
 		return []Size{quick, silent}
 	case "default":
-		return []Size{loss, ignorant, panics, resets, crash, silent}
+		return []Size{loss, ignorant, panics, resets, crash, silent, named}
 	case "large":
 		return []Size{
 			with(loss, "a watcher dies", func(s *Size) { s.Stops = 1 }),
@@ -66,6 +67,7 @@ func wrongs() []struct {
 		{oldAnswerGrants, "the answer to an earlier question grants, whatever its block", with(func(s *Size) { s.Split = true })},
 		{headFirst, "a watcher shows a head before its journal has the entries", with(func(s *Size) { s.Gradual = true })},
 		{headForgotten, "a question does not name the latest known block", with(func(s *Size) { s.Crashes, s.Opens = 1, 1 })},
+		{tokenUnnamed, "the verdict does not name the token, so its sale holds nothing", with(func(s *Size) { s.Named = true })},
 		{neverReread, "rights are not rechecked without an event", silent},
 		{rereadFromArrival, "a recheck counts from its answer instead of from the last confirmation of the chain", silent},
 		{wallClock, "the edge measures time with the wall clock, which may go back", with(func(s *Size) { s.Jumps = 1 })},

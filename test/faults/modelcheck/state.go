@@ -122,6 +122,8 @@ type Size struct {
 	Split bool
 	// Gradual lets a watcher do other things, or die, between storing a block and showing it.
 	Gradual bool
+	// Named makes the evidence name the token, and lets providers announce sales.
+	Named bool
 	// Pushes makes watchers push.
 	Pushes bool
 	// Ignorant makes the second watcher follow the contract only after it was asked about it.
@@ -146,6 +148,7 @@ const (
 	wallClock                  // the edge uses a clock that jumps
 	ageIgnored                 // the age reported by the watcher is not subtracted
 	headForgotten              // a question does not name the latest known block
+	tokenUnnamed               // the verdict does not name the token
 	neverReread                // rights are not rechecked without an event
 	rereadFromArrival          // a recheck counts from its answer
 )

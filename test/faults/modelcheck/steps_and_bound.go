@@ -93,6 +93,9 @@ func (m *rig) Wrong(w world) string {
 	if w.lost > max(m.size.T, m.size.R) {
 		return fmt.Sprintf("served %d ticks after the right ended without an event, T is %d, recheck is %d", w.lost, m.size.T, m.size.R)
 	}
+	if wrong := m.unheld(w); wrong != "" {
+		return wrong
+	}
 	if w.told > m.size.Patience-1 {
 		return fmt.Sprintf("served %d ticks after the edge was told of the loss, patience is %d", w.told, m.size.Patience)
 	}
@@ -111,6 +114,7 @@ func (m *rig) Steps(w world, take func(step, world)) {
 		m.hearing(w, i, take)
 	}
 	m.deliver(w, take)
+	m.announcing(w, take)
 	for j, q := range w.q {
 		if q.phase == 0 {
 			continue

@@ -30,6 +30,8 @@ const (
 	heardLate
 	unheard
 	came
+	announced
+	announcementExpired
 	told
 	unanswered
 	openedOne
@@ -74,6 +76,10 @@ func (m *rig) say(s step, w world) string {
 		out = "the pull from watcher " + who + " fails"
 	case came:
 		out = "a push of watcher " + who + " comes"
+	case announced:
+		out = "a provider announces a sale in the next block"
+	case announcementExpired:
+		out = "the hold for an announced sale expires"
 	case told:
 		out = "the answer to " + place(s.a) + " question arrives"
 	case unanswered:

@@ -26,6 +26,8 @@ const (
 	passed             // a tick
 	moved
 	missed
+	saleAnnounced
+	announcementOver
 	advanced
 	seen
 	answeredBy
@@ -120,6 +122,10 @@ func (m *rig) sessionStep(e sessionEvent) sessionResult {
 		c.Moved(zero, m.t.change(entry{e.a, e.b != 0}), last, l)
 	case missed:
 		c.Missed(zero, last, l)
+	case saleAnnounced:
+		c.Announced(zero, model.OwnershipChange{Block: model.BlockRef{Chain: chainID, Number: uint64(e.a)}, Token: pass(), From: holder, To: other}, l)
+	case announcementOver:
+		c.AnnouncementExpired(zero, l)
 	case advanced:
 		c.Advanced(zero, m.t.refOf(e.a), l)
 	case seen:
@@ -130,6 +136,9 @@ func (m *rig) sessionStep(e sessionEvent) sessionResult {
 			atLeast = []model.BlockRef{m.t.refOf(e.d)}
 		}
 		seq, v := uint64(e.a), model.Verdict{Allowed: e.c != 0, Blocks: []model.BlockRef{m.t.ref(e.b)}}
+		if v.Allowed && m.size.Named && m.broken != tokenUnnamed {
+			v.Tokens = []model.TokenRef{pass()}
+		}
 		if m.broken == oldAnswerGrants {
 			seq, v.Blocks = field(reflect.ValueOf(&c).Elem(), "state", "seq").Uint(), nil
 		}
