@@ -1,5 +1,12 @@
 // Command cutoff measures the cut-off: how long after a transfer's block a viewer still gets
-// content. A demo serves other viewers as load. alice repeatedly sends the pass to bob and gets it
+// content.
+//
+// By default, relays add a round trip P to the provider and E between the watcher and two edges. It
+// measures the sale of a token that the gate names and of one that it only counts, and prints each
+// beside the limit that the distance sets.
+//
+// With -page, there are no distances, and a demo serves other viewers as load.
+// alice repeatedly sends the pass to bob and gets it
 // back, and each loss is measured in three places at once:
 //
 //   - Refusal: until every edge refuses, over HTTP/2 and HTTP/3;
@@ -39,6 +46,8 @@ type options struct {
 	rate      float64
 	json      bool
 	admit     int
+	sales     int
+	page      bool
 }
 
 func main() {
@@ -48,7 +57,12 @@ func main() {
 	flag.Float64Var(&o.rate, "rate", 1, "segments of 2 s that each of them downloads per second")
 	flag.BoolVar(&o.json, "json", false, "print one JSON object with all losses")
 	flag.IntVar(&o.admit, "admit", 0, "instead measure this many admissions: the time from the arrival of the pass to the first frame")
+	flag.IntVar(&o.sales, "sales", 50, "sales to measure for each case and distance")
+	flag.BoolVar(&o.page, "page", false, "instead measure the last byte and the last frame on loopback; implied by -transfers, -sessions and -rate")
 	flag.Parse()
+	flag.Visit(func(f *flag.Flag) {
+		o.page = o.page || f.Name == "transfers" || f.Name == "sessions" || f.Name == "rate"
+	})
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if err := run(ctx, o); err != nil {
@@ -58,8 +72,11 @@ func main() {
 }
 
 func run(ctx context.Context, o options) (err error) {
-	if o.transfers < 1 || o.sessions < 0 || o.rate <= 0 {
+	if o.transfers < 1 || o.sales < 1 || o.sessions < 0 || o.rate <= 0 {
 		return errors.New("need at least one transfer, no negative number of sessions, and a rate above 0")
+	}
+	if !o.page && o.admit == 0 {
+		return measureDistances(ctx, o, os.Stdout)
 	}
 	if err := os.Setenv(maxAheadEnv, "1h"); err != nil {
 		return err

@@ -33,11 +33,12 @@ func get(ctx context.Context, rt http.RoundTripper, url string) (status int, byt
 
 // refusal is the result of polling.
 type refusal struct {
-	at     time.Time // headers of the first refusal after the last success
-	status int       // status of that refusal
-	gap    time.Duration
-	polls  int
-	resets int // requests that were reset before the headers
+	at      time.Time // headers of the first refusal after the last success
+	stopped time.Time // when the first request after the last success was sent; it may have been held
+	status  int       // status of that refusal
+	gap     time.Duration
+	polls   int
+	resets  int // requests that were reset before the headers
 }
 
 // untilRefused requests a small file until the status is 403. If the edge first refuses with
@@ -46,6 +47,9 @@ func untilRefused(ctx context.Context, rt http.RoundTripper, url string) (refusa
 	var r refusal
 	served := time.Now()
 	for {
+		if r.stopped.IsZero() {
+			r.stopped = time.Now()
+		}
 		status, _, at, err := get(ctx, rt, url)
 		r.polls++
 		switch {
@@ -55,7 +59,7 @@ func untilRefused(ctx context.Context, rt http.RoundTripper, url string) (refusa
 				return r, fmt.Errorf("poll %d: %w", r.polls, err)
 			}
 		case status == http.StatusOK:
-			r.at, served = time.Time{}, at
+			r.at, r.stopped, served = time.Time{}, time.Time{}, at
 		case r.at.IsZero():
 			r.at, r.status, r.gap = at, status, at.Sub(served)
 		}

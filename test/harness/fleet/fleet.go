@@ -36,6 +36,8 @@ type Config struct {
 	Prefetch               int   // segments that an edge prefetches
 	// Region, if set, returns the region of an edge, counted from 0.
 	Region func(edge int) string
+	// Configure, if set, may change each node before it starts.
+	Configure func(*harness.Node) error
 	// Other, if set, is a directory with another build of streamgate, which the last edge runs.
 	Other string
 	// Prepare, if set, fills the origin's databases before the start and returns the video to
@@ -144,6 +146,11 @@ func (f *Fleet) add(name string, roles ...model.Role) (*harness.Node, error) {
 	c.Edge.MaxPerWallet = cmp.Or(f.cfg.PerWallet, c.Edge.MaxPerWallet)
 	if f.cfg.Prepare != nil {
 		c.Edge.Prefetch = f.cfg.Prefetch
+	}
+	if f.cfg.Configure != nil {
+		if err := f.cfg.Configure(n); err != nil {
+			return nil, err
+		}
 	}
 	return n, os.WriteFile(n.Log, nil, 0o644) // the log of another run may be there
 }

@@ -1,0 +1,229 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/streamgate/streamgate/test/bench/stats"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/fleet"
+	"github.com/streamgate/streamgate/test/harness/wait"
+)
+
+const (
+	// relayHost is the loopback address that nodes advertise. Their relays listen there.
+	relayHost = "127.0.0.2"
+	// The aims are this many ms above the limit that the distance sets.
+	aimAboveP50, aimAboveP99 = 25.0, 75.0
+	// settle lets the round trips that follow a grant end before the next sale.
+	settle = 300 * time.Millisecond
+)
+
+// distance holds the round trips in ms: P to the provider, and E between watcher and edge.
+type distance struct{ P, E float64 }
+
+// distanceRow is the result of one case at one distance, in ms after the block's announcement reached
+// the watcher.
+type distanceRow struct {
+	Case    string  `json:"case"`
+	P       float64 `json:"provider_round_trip_ms"`
+	E       float64 `json:"edge_round_trip_ms"`
+	Limit   float64 `json:"limit_ms"`
+	Stopped figures `json:"stopped_ms"` // the last edge serves nothing more
+	Refused figures `json:"refused_ms"` // the last edge answers 403
+	Met     bool    `json:"met"`
+}
+
+// farFleet is a fleet with relays in front of its provider and between its nodes.
+type farFleet struct {
+	*fleet.Fleet
+	provider, nodes line
+	seller          harness.Wallet
+}
+
+// measureDistances measures both cases at each distance.
+func measureDistances(ctx context.Context, o options, out io.Writer) (err error) {
+	wallets, err := fleet.NewWallets(1)
+	if err != nil {
+		return err
+	}
+	logs, err := os.MkdirTemp("", "cutoff-logs-")
+	if err != nil {
+		return err
+	}
+	f := &farFleet{seller: wallets[0]}
+	ctx, cancel := context.WithCancel(ctx)
+	defer func() {
+		err = errors.Join(err, f.Close())
+		cancel()
+		f.provider.running.Wait()
+		f.nodes.running.Wait()
+		if err != nil {
+			err = fmt.Errorf("%w (logs are in %s)", err, logs)
+		} else {
+			err = os.RemoveAll(logs)
+		}
+	}()
+	say("starting a watcher and two edges behind relays")
+	f.Fleet, err = fleet.Start(ctx, fleet.Config{Edges: 2, PerWallet: 64, Bin: filepath.Dir(harness.Binary()), Logs: logs,
+		Configure: func(n *harness.Node) error { return f.addRelays(ctx, n) }}, wallets)
+	if err != nil {
+		return err
+	}
+	var rows []distanceRow
+	for _, named := range []bool{true, false} {
+		some, err := f.measureCase(ctx, named, o.sales)
+		if err != nil {
+			return err
+		}
+		rows = append(rows, some...)
+	}
+	if o.json {
+		return json.NewEncoder(out).Encode(rows)
+	}
+	return printDistances(out, rows, o.sales)
+}
+
+// addRelays makes other nodes reach a node, and the node its provider, through relays.
+func (f *farFleet) addRelays(ctx context.Context, n *harness.Node) error {
+	c := &n.Config.Cluster
+	c.AdvertiseHost = relayHost
+	for _, addr := range []string{c.GossipAddr, c.ActorAddr, c.PeerAddr} {
+		if _, err := f.nodes.relayTCP(ctx, c.Advertised(addr), addr); err != nil {
+			return err
+		}
+	}
+	if err := f.nodes.relayUDP(ctx, c.Advertised(c.GossipAddr), c.GossipAddr); err != nil {
+		return err
+	}
+	chain := &n.Config.Chains[0]
+	addr, err := f.provider.relayTCP(ctx, net.JoinHostPort("127.0.0.1", "0"), strings.TrimPrefix(chain.RPC[0], "http://"))
+	chain.RPC = []string{"http://" + addr}
+	return err
+}
+
+func (f *farFleet) setDistance(d distance) {
+	f.provider.roundTrip.Store(int64(d.P * float64(time.Millisecond)))
+	f.nodes.roundTrip.Store(int64(d.E * float64(time.Millisecond)))
+}
+
+// measureCase measures sales under a gate that names the seller's token, or one that counts tokens.
+func (f *farFleet) measureCase(ctx context.Context, named bool, sales int) (rows []distanceRow, err error) {
+	f.setDistance(distance{})
+	gate, name := f.Chain.PassGate(), "counted token"
+	if named {
+		gate, name = bytes.Replace(gate, []byte(`"min"`), []byte(`"token_ids":["`+f.seller.Holds[0]+`"],"min"`), 1), "named token"
+	}
+	if err := f.SetGate(ctx, f.Video, gate); err != nil {
+		return nil, err
+	}
+	probes, err := f.openProbes(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, d := range []distance{{0, 0}, {60, 150}, {60, 300}} {
+		say("%s, P = %.0f ms, E = %.0f ms", name, d.P, d.E)
+		f.setDistance(d)
+		var stopped, refused []float64
+		for range sales {
+			s, r, err := f.sell(ctx, probes)
+			if err != nil {
+				return nil, fmt.Errorf("%s at %+v: %w", name, d, err)
+			}
+			// Our own subscription has no relay, so the watcher gets the block half a round trip later.
+			stopped, refused = append(stopped, s-d.P/2), append(refused, r-d.P/2)
+		}
+		row := distanceRow{Case: name, P: d.P, E: d.E, Limit: d.E / 2, Stopped: summarise(stopped), Refused: summarise(refused)}
+		if !named {
+			row.Limit += d.P
+		}
+		row.Met = row.Stopped.P50 <= row.Limit+aimAboveP50 && row.Stopped.P99 <= row.Limit+aimAboveP99
+		rows = append(rows, row)
+	}
+	return rows, nil
+}
+
+// openProbes opens a session of the seller at each edge for each protocol.
+func (f *farFleet) openProbes(ctx context.Context) (probes []*probe, err error) {
+	f.Cluster.Video = string(f.Video)
+	for i, edge := range f.Edges() {
+		for _, proto := range protocols() {
+			s, err := watch(ctx, f.Cluster, edge.Base, f.seller)
+			if err != nil {
+				return nil, err
+			}
+			probes = append(probes, &probe{edge: i, proto: proto, session: s, poll: connection(proto, f.TLS(), 0)})
+		}
+	}
+	return probes, nil
+}
+
+// sell takes the seller's token and gives it back. It returns the ms from the block until the last probe
+// was served nothing more, and until it was refused.
+func (f *farFleet) sell(ctx context.Context, probes []*probe) (stopped, refused float64, err error) {
+	const file = "master.m3u8"
+	ctx, cancel := context.WithTimeout(ctx, lossBound)
+	defer cancel()
+	refusals := make([]refusal, len(probes))
+	for _, p := range probes {
+		if err := wait.Within(ctx, regainBound, "the seller's session", func(ctx context.Context) error {
+			status, _, _, err := get(ctx, p.poll, p.session.URL(file))
+			if err == nil && status != http.StatusOK {
+				err = fmt.Errorf("status %d", status)
+			}
+			return err
+		}); err != nil {
+			return 0, 0, err
+		}
+	}
+	time.Sleep(settle)
+	group, polling := errgroup.WithContext(ctx)
+	for i, p := range probes {
+		group.Go(func() (err error) {
+			refusals[i], err = untilRefused(polling, p.poll, p.session.URL(file))
+			return err
+		})
+	}
+	var seen time.Time
+	group.Go(func() error {
+		block, err := f.Chain.Take(polling, f.seller)
+		if err == nil {
+			seen, err = f.Chain.Heads.At(polling, block.Number)
+		}
+		return err
+	})
+	if err := group.Wait(); err != nil {
+		return 0, 0, err
+	}
+	var stops, answers []float64
+	for _, r := range refusals {
+		stops, answers = append(stops, stats.Millis(r.stopped.Sub(seen))), append(answers, stats.Millis(r.at.Sub(seen)))
+	}
+	_, err = f.Chain.Give(ctx, f.seller)
+	return slices.Max(stops), slices.Max(answers), err
+}
+
+func printDistances(w io.Writer, rows []distanceRow, sales int) error {
+	fmt.Fprintf(w, "%d sales a row, in ms from the block's announcement at the watcher until the last edge serves nothing more\n\n", sales)
+	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', tabwriter.AlignRight)
+	fmt.Fprintln(t, "case\tP\tE\tlimit\tp50\taim\tp99\taim\tmet\t403 p50\t")
+	for _, r := range rows {
+		fmt.Fprintf(t, "%s\t%.0f\t%.0f\t%.0f\t%.1f\t%.0f\t%.1f\t%.0f\t%t\t%.1f\t\n", r.Case, r.P, r.E, r.Limit,
+			r.Stopped.P50, r.Limit+aimAboveP50, r.Stopped.P99, r.Limit+aimAboveP99, r.Met, r.Refused.P50)
+	}
+	return t.Flush()
+}
