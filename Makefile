@@ -248,7 +248,7 @@ test-acme: setup build ## public certificates from Pebble for a cluster of real 
 	test/interop/acme/run.sh
 
 .PHONY: bench-cutoff
-bench-cutoff: setup build ## time from a transfer to the refusal, the last byte and the last frame; FLAGS="-admit 40": how fast they are let in
+bench-cutoff: setup build ## time from a sale to the cut-off, at real distances; FLAGS=-page: to the last frame; FLAGS="-admit 40": how fast viewers are let in
 	test/bench/cutoff/run.sh $(FLAGS)
 
 .PHONY: bench-fanout
