@@ -34,10 +34,12 @@ func TestSessionsWaitForTheAnnouncedGate(t *testing.T) {
 	withEdge(t, session.Config{}, func(t *testing.T, h *testEdge) {
 		info, _ := h.open(t, "v", alice)
 		h.CatalogChanged("v", 2, false) // the catalog still returns version 1
-		time.Sleep(501 * time.Millisecond)
+		time.Sleep(10*time.Second - time.Millisecond)
+		wantState(t, h.state(t, info.Session), model.Active, "")
+		time.Sleep(time.Millisecond)
 		wantState(t, h.state(t, info.Session), model.Suspended, "chain-stale")
 		h.set(func() { h.version = 2 })
-		time.Sleep(time.Second)
+		time.Sleep(5 * time.Second)
 		wantState(t, h.state(t, info.Session), model.Active, "")
 		// A new session does not open by an outdated gate.
 		h.set(func() { h.version = 1 })

@@ -62,6 +62,7 @@ type (
 	// videoChangesMissed reports that this edge may have missed a change of the video.
 	videoChangesMissed struct {
 		AnyVersion bool // the next gate may have a lower version
+		OnlySites  bool // the creator's sites have changed, and nothing else was missed
 	}
 	// chainWentStale reports that a chain's head was last confirmed more than Limit ago, and
 	// chainRecovered that it was confirmed since. Both are ignored unless Limit is the current

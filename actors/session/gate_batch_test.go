@@ -42,7 +42,7 @@ func TestSessionsAskAboutANewGateInBatches(t *testing.T) {
 					if i%2 == 0 {
 						wantState(t, h.state(t, id), model.Active, "")
 					} else {
-						wantState(t, h.state(t, id), model.RevokedState, "right-lost")
+						wantState(t, h.state(t, id), model.RevokedState, "gate-changed")
 					}
 				}
 				if took := time.Since(begun); took > 0 {
@@ -62,7 +62,7 @@ func TestSingleViewerAsksAboutANewGateAtOnce(t *testing.T) {
 		asked, begun := h.questions(alice), time.Now()
 		h.set(func() { h.holders[alice] = false })
 		h.changeGate("v", false)
-		wantState(t, h.state(t, info.Session), model.RevokedState, "right-lost")
+		wantState(t, h.state(t, info.Session), model.RevokedState, "gate-changed")
 		if n, many, took := h.questions(alice)-asked, h.takeBatches(), time.Since(begun); n != 1 || len(many) > 0 || took > 0 {
 			t.Errorf("%d questions and %d batches after %v, want 1, 0 and 0s", n, len(many), took)
 		}

@@ -8,7 +8,7 @@ import (
 )
 
 // CatalogChanged reports that a video has a newer version in the catalog, or was removed. Its
-// sessions are decided again by the new gate, or end if the video was removed. If Videos.Facts
+// sessions are decided again if the gate has changed, or end if the video was removed. If Videos.Facts
 // answers from a cache, drop the video there first.
 func (s *Service) CatalogChanged(video model.VideoID, version uint64, removed bool) {
 	s.gates.announce(video, version)
@@ -40,7 +40,7 @@ func (s *Service) SitesChanged() {
 		embedded := false
 		for _, e := range s.index.ofVideo(video) {
 			if e.site != "" {
-				s.send(e, videoChangesMissed{})
+				s.send(e, videoChangesMissed{OnlySites: true})
 				embedded = true
 			}
 		}
@@ -59,17 +59,35 @@ func (s *Service) GateMissed(video model.VideoID) {
 	s.loadGate(video, 0)
 }
 
-// useGate makes a loaded gate the current one and asks a watcher for a decision.
+// useGate makes a loaded gate the current one. It asks a watcher for a decision, unless the edit left the gate as it is.
 func (s *State) useGate(now time.Time, e gateLoaded) []effect {
 	if e.Version < s.newestVersion || s.hasGate && e.Version <= s.version && !s.gateInDoubt {
 		return nil // outdated, or the current one
 	}
-	if s.hasGate && !bytes.Equal(s.raw, e.Raw) {
+	sameGate := bytes.Equal(s.raw, e.Raw)
+	if s.hasGate && !sameGate {
 		s.gateChanged = true
 	}
-	s.gateInDoubt, s.newGate, s.offSite = false, !s.opening(), e.OffSite
+	stands := s.answerStands && sameGate && s.offSite == e.OffSite
+	s.answerStands, s.gateInDoubt, s.offSite = false, false, e.OffSite
 	s.hasGate, s.version, s.newestVersion, s.raw, s.gate = true, e.Version, e.Version, e.Raw, e.Gate
+	if stands {
+		return s.keepAnswer(now)
+	}
+	s.newGate = !s.opening()
+	s.suspendBy(now.Add(s.gatePatience())) // the new gate may allow less time
 	return append([]effect{followGate{*e.Gate}}, s.ask(now, s.right == held)...)
+}
+
+// keepAnswer ends the wait for a gate that turned out to be the same, and resumes the routine rechecks.
+func (s *State) keepAnswer(now time.Time) []effect {
+	s.suspendAt = time.Time{}
+	if s.right == held && len(s.evidence.Blocks) > 0 && now.Sub(s.asOf) >= s.recheckWithin()/2 {
+		s.rechecking = true
+		return s.recheck() // it fell due during the wait, or the wait cancelled it
+	}
+	s.scheduleRecheck(now)
+	return nil
 }
 
 // videoChanged ends the session if the video was removed. Otherwise the session waits for the
@@ -81,14 +99,38 @@ func (s *State) videoChanged(now time.Time, e videoChanged) []effect {
 	if e.Version <= s.newestVersion {
 		return nil
 	}
-	s.newestVersion = e.Version
+	inDoubt := s.opening() || s.unconfirmed || !s.suspendAt.IsZero() && !s.rechecking
 	s.awaitGate(now)
+	s.newestVersion = e.Version
+	if !inDoubt { // otherwise the deadline stays, so repeated edits cannot postpone it
+		s.patient, s.suspendAt = true, now.Add(s.gatePatience())
+		if s.right == held && len(s.evidence.Blocks) > 0 {
+			s.suspendBy(s.asOf.Add(s.maxAnswerAge()))
+		}
+	}
+	return nil
+}
+
+// videoChangesMissed waits for the gate, which may have changed some time ago.
+func (s *State) videoChangesMissed(now time.Time, e videoChangesMissed) []effect {
+	s.awaitGate(now)
+	if e.AnyVersion {
+		s.version, s.newestVersion = 0, 0
+	}
+	s.gateInDoubt = true
+	if !e.OnlySites {
+		s.answerStands = false
+		s.hurry(now)
+	}
 	return nil
 }
 
 // awaitGate drops the question under way: its answer is about the previous gate and must not
 // grant. The next question follows once the gate is loaded.
 func (s *State) awaitGate(now time.Time) {
+	if !s.gateInDoubt && s.newestVersion <= s.version { // not waiting yet
+		s.answerStands = !s.opening() && !s.unconfirmed && !s.retryPending() && (!s.asking || s.rechecking)
+	}
 	s.seq++
 	s.asking = false
 	s.retryAt = time.Time{}

@@ -2,6 +2,7 @@ package session_test
 
 import (
 	"context"
+	"fmt"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -63,7 +64,10 @@ func TestConcurrentOpeningsOfGuestsAreNotLimited(t *testing.T) {
 // changeGate changes the gate of all videos and reports it for one.
 func (h *testEdge) changeGate(video model.VideoID, public bool) {
 	var version uint64
-	h.set(func() { h.public = public; h.version++; version = h.version })
+	h.set(func() {
+		h.version++
+		h.public, h.gate, version = public, fmt.Sprintf(`{"edit":%d}`, h.version), h.version
+	})
 	h.CatalogChanged(video, version, false)
 	synctest.Wait()
 }

@@ -1,6 +1,7 @@
 package session_test
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"log/slog"
@@ -42,6 +43,7 @@ type testEdge struct {
 	confirmed        time.Time
 	version          uint64
 	public           bool
+	gate             string       // JSON of a gate that is not public
 	sites            []model.Site // that may show the videos
 	removed          bool
 	file             int // number of the current file
@@ -222,7 +224,7 @@ func (h *testEdge) Facts(_ context.Context, id model.VideoID) (model.PublicVideo
 	if h.removed || id == "none" {
 		return model.PublicVideo{}, fault.New("test", fault.NotFound, "no video %q", id)
 	}
-	raw := json.RawMessage(`{}`)
+	raw := json.RawMessage(cmp.Or(h.gate, `{}`))
 	if h.public {
 		raw = json.RawMessage(`"public"`)
 	}

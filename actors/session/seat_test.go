@@ -159,8 +159,8 @@ func TestGateWithoutSeatLimitFreesTheSeats(t *testing.T) {
 	withEdge(t, session.Config{}, func(t *testing.T, h *testEdge) {
 		h.set(func() { h.seats = 1 })
 		info, _ := h.open(t, "v", alice)
-		h.set(func() { h.seats, h.version = 0, 2 })
-		h.CatalogChanged("v", 2, false)
+		h.set(func() { h.seats = 0 })
+		h.changeGate("v", false)
 		wantState(t, h.state(t, info.Session), model.Active, "")
 		h.wantSeats(t, 0, "left")
 	})

@@ -75,6 +75,9 @@ type State struct {
 	rechecking  bool // the question is a routine recheck, whose answer may take longer
 	right       right
 
+	answerStands bool // while the gate is being loaded: no question is needed if it is the same
+	patient      bool // suspendAt is the longer deadline after an edit
+
 	raw           json.RawMessage // the current gate as JSON
 	gate          *model.Gate     // shared by all sessions of the video: read-only
 	version       uint64          // the gate's catalog version
@@ -119,6 +122,7 @@ func (s *State) apply(now time.Time, e event) []effect {
 	if s.over() {
 		return nil
 	}
+	s.noteDuringEdit(now, e)
 	switch e := e.(type) {
 	case gateLoaded:
 		return s.useGate(now, e)
@@ -128,6 +132,10 @@ func (s *State) apply(now time.Time, e event) []effect {
 		return s.answer(now, e)
 	case decisionFailed:
 		if e.Seq != s.seq || !s.asking {
+			return nil
+		}
+		if s.patient && now.Before(s.suspendAt) {
+			s.retryAboutGate(now)
 			return nil
 		}
 		return s.questionFailed(now, e.Kind)
@@ -141,12 +149,7 @@ func (s *State) apply(now time.Time, e event) []effect {
 	case videoChanged:
 		return s.videoChanged(now, e)
 	case videoChangesMissed:
-		if e.AnyVersion {
-			s.version, s.newestVersion = 0, 0
-		}
-		s.gateInDoubt = true
-		s.awaitGate(now)
-		return nil
+		return s.videoChangesMissed(now, e)
 	case chainWentStale:
 		return s.setChainStale(now, e.Chain, e.Limit, true)
 	case chainRecovered:
@@ -154,6 +157,9 @@ func (s *State) apply(now time.Time, e event) []effect {
 	case voucherChanged:
 		return s.voucherChanged(now, e)
 	case changesMissed:
+		if s.patient {
+			return s.ask(now, false) // stays in the batches
+		}
 		return s.askAboutChange(now, false, e.Confirmed)
 	case passSold:
 		return s.passSold(now, e)
