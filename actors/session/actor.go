@@ -72,6 +72,8 @@ func (a *shell) apply(c actor.Context, e event) {
 			a.s.metrics.answered(e.Verdict, e.Recheck)
 		case decisionFailed:
 			a.s.metrics.failed(e.Recheck)
+		case ticked:
+			a.renew(c, time.Now())
 		case tokenMoved:
 			a.span = e.Span
 			a.movedAt = e.ReceivedAt.UnixNano()
@@ -89,7 +91,7 @@ func (a *shell) apply(c actor.Context, e event) {
 	if !a.st.asking {
 		a.endQuestion() // frees its context
 	}
-	if at := a.st.nextTick(); !at.Equal(a.alarmAt) {
+	if at := a.nextAlarm(time.Now()); !at.Equal(a.alarmAt) {
 		a.alarmAt = at
 		a.alarm.Reset(time.Until(at))
 	}

@@ -33,6 +33,9 @@ func (s *Service) Adopt(ctx context.Context, t model.Ticket) (g *model.Grant, fi
 	if err != nil {
 		return nil, false, fault.Wrap(op, err)
 	}
+	if g := s.grantOfRenewed(c, t); g != nil {
+		return g, false, nil
+	}
 	if !time.Now().Before(c.Expires) {
 		return nil, false, fault.New(op, fault.Expired, "the session has expired: open a new one")
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/ticket"
 )
 
 // Close ends a session on every edge. Closing it again is no error. It returns nil once the closing
@@ -16,7 +17,7 @@ func (s *Service) Close(id model.SessionID) error {
 	if err != nil {
 		return err
 	}
-	return fault.Wrap(op, s.ports.Closings.Close(model.Closing{ID: string(id), Wallet: e.wallet, Until: e.grant.Load().ExpiresAt}))
+	return fault.Wrap(op, s.ports.Closings.Close(model.Closing{ID: string(id), Wallet: e.wallet, Until: s.closedUntil(id, e.grant.Load().ExpiresAt)}))
 }
 
 // CloseTicket is Close for a caller who has the session's ticket. The session need not be on this edge.
@@ -28,10 +29,10 @@ func (s *Service) CloseTicket(id model.SessionID, t model.Ticket) error {
 		return fault.Wrap(op, err)
 	case c.Session != id:
 		return fault.New(op, fault.NotFound, "no such session")
-	case !time.Now().Before(c.Expires):
-		return nil // already expired
+	case !time.Now().Before(c.Expires.Add(ticket.RenewableFor(id))):
+		return nil // already expired, whatever the renewals
 	}
-	return fault.Wrap(op, s.ports.Closings.Close(model.Closing{ID: string(id), Wallet: c.Wallet, Until: c.Expires}))
+	return fault.Wrap(op, s.ports.Closings.Close(model.Closing{ID: string(id), Wallet: c.Wallet, Until: s.closedUntil(id, c.Expires)}))
 }
 
 // CloseAs is Close for a viewer who is signed in. A session on another edge counts as theirs if this
@@ -43,7 +44,7 @@ func (s *Service) CloseAs(id model.SessionID, v model.Viewer) error {
 	case err == nil && e.wallet == v.Wallet && !v.Wallet.IsZero():
 		return s.Close(id)
 	case err != nil && v.Login != "" && id.Login() == v.Login:
-		return fault.Wrap(op, s.ports.Closings.Close(model.Closing{ID: string(id), Wallet: v.Wallet, Until: time.Now().Add(s.cfg.TTL)}))
+		return fault.Wrap(op, s.ports.Closings.Close(model.Closing{ID: string(id), Wallet: v.Wallet, Until: s.closedUntil(id, time.Now().Add(s.cfg.TTL))}))
 	}
 	return fault.New(op, fault.NotFound, "no such session")
 }

@@ -13,7 +13,10 @@
 //   - when a session stops being active, the new Grant is stored before the old Grant's
 //     Context ends, so a handler that was cut always finds the reason;
 //   - a suspended or revoked session becomes active again when its right is confirmed. Only
-//     expiry and closing are final.
+//     expiry and closing are final;
+//   - a session in use is renewed in place while its login lasts (renew.go);
+//   - an edit that leaves the gate as it is asks no watcher. A new gate has more time than
+//     Config.Patience (gate_patience.go).
 //
 // Service is the API. State is the pure core, and shell the actor around it. Request handlers call
 // Service.Grant for every segment: one look-up in a sharded map and one atomic load, no mailbox,

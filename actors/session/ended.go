@@ -1,6 +1,9 @@
 package session
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // forgetEvery is how often ended sessions are forgotten.
 const forgetEvery = time.Second
@@ -35,7 +38,7 @@ func (s *Service) forgetEnded(now time.Time) {
 
 // remove removes a session from memory.
 func (s *Service) remove(e *entry) {
-	s.tickets.remove(e.ticket)
+	s.removeTickets(e)
 	s.index.remove(e)
 	if info := e.info.Load(); info != nil {
 		s.metrics.moved(info.State, "")
@@ -51,6 +54,15 @@ func (x *index) keep(k endedSession) (oldest *entry) {
 		return nil
 	}
 	return x.takeKept(1)[0]
+}
+
+// unkeep removes an ended session from kept. It returns false if it was not there.
+func (x *index) unkeep(e *entry) bool {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	before := len(x.kept)
+	x.kept = slices.DeleteFunc(x.kept, func(k endedSession) bool { return k.e == e })
+	return len(x.kept) < before
 }
 
 // takeForgotten removes the ended sessions from kept that are due, and returns them.

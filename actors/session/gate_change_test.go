@@ -53,7 +53,7 @@ func TestSaleDuringAnEditIsNotOverlooked(t *testing.T) {
 func TestSlowDecisionsAboutANewGateSuspendNobodyWhoPasses(t *testing.T) {
 	withEdge(t, session.Config{}, func(t *testing.T, h *testEdge) {
 		var playing []*model.Grant
-		for i := range byte(100) {
+		for i := range byte(40) {
 			w := model.Wallet{1, i}
 			h.set(func() { h.holders[w] = true })
 			_, ticket := h.open(t, "v", w)

@@ -24,7 +24,7 @@ func (s *State) noteDuringEdit(now time.Time, e event) {
 		s.patient = false // the wait is over
 	}
 	switch e := e.(type) {
-	case gateLoaded, videoChanged, videoChangesMissed, chainWentStale, chainRecovered, decisionFailed:
+	case gateLoaded, videoChanged, videoChangesMissed, chainWentStale, chainRecovered, decisionFailed, renewed:
 	case decided:
 		s.answerStands = s.answerStands && e.Verdict.Allowed
 	case ticked, headAdvanced:

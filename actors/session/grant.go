@@ -46,10 +46,10 @@ func (a *shell) publish(st status) {
 	}
 	a.s.metrics.moved(from, st.State)
 	if a.st.over() {
-		a.reportEnd(st.Reason)
+		a.reportEnd(a.endReason(st))
 		a.s.index.end(a.e)
 		if a.st.closedForGood() {
-			a.s.ports.Closings.Note(model.Closing{ID: string(a.e.id), Wallet: a.e.wallet, Until: a.st.expires})
+			a.s.ports.Closings.Note(model.Closing{ID: string(a.e.id), Wallet: a.e.wallet, Until: a.s.closedUntil(a.e.id, a.st.expires)})
 		}
 	}
 }
@@ -58,7 +58,7 @@ func (a *shell) publish(st status) {
 // ends the old one's context, so that a handler that is cut finds the reason.
 func (a *shell) storeGrant(st status) {
 	g := &model.Grant{
-		Session: a.e.id, Video: a.e.video, Wallet: a.e.wallet, State: st.State, ExpiresAt: a.st.expires,
+		Session: a.e.id, Video: a.e.video, Wallet: a.e.wallet, State: st.State, ExpiresAt: a.st.grantExpiry(),
 		Chains: st.Chains, MaxStaleness: st.MaxStaleness, Receipt: a.receipt, Site: a.e.site, File: a.e.file,
 	}
 	if st.State == model.Active {

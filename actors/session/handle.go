@@ -44,7 +44,7 @@ type Config struct {
 	// Gate parses and validates a gate's JSON.
 	Gate func(json.RawMessage) (model.Gate, error)
 
-	TTL          time.Duration // of a session; 1 h
+	TTL          time.Duration // of a session, from its opening or latest renewal; 1 h
 	Linger       time.Duration // how long the reason is kept why a session ended; 10 min, or TTL if that is less
 	Patience     time.Duration // how long a new decision may take before the session is suspended; 500 ms
 	Attempt      time.Duration // how long one question to a watcher may take; 2 s

@@ -27,14 +27,16 @@ type entry struct {
 	opened  time.Time
 	pid     atomic.Pointer[actor.PID] // set before the entry is shared; nil once the session has ended
 
-	grant atomic.Pointer[model.Grant]
-	info  atomic.Pointer[model.SessionInfo]
-	used  atomic.Int64 // when the viewer last used it, in Service.ticks
+	grant  atomic.Pointer[model.Grant]
+	info   atomic.Pointer[model.SessionInfo]
+	newest atomic.Pointer[model.Ticket] // of the latest renewal on this edge; nil before the first
+	used   atomic.Int64                 // when the viewer last used it, in Service.ticks
 
 	mu          sync.Mutex // guards what follows
 	subscribers map[chan model.SessionInfo]struct{}
-	over        bool   // ended or removed: info is final
-	atEnd       func() // runs when over becomes true
+	aliases     []model.Ticket // other tickets of the session that are in the table, oldest first
+	over        bool           // ended or removed: info is final
+	atEnd       func()         // runs when over becomes true
 	isRemoved   bool
 	removedCh   chan struct{} // closed when isRemoved becomes true; nil until somebody waits
 

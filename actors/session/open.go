@@ -31,7 +31,7 @@ func (s *Service) Open(ctx context.Context, video model.VideoID, viewer model.Vi
 	if viewer.Preview != nil && viewer.Until.Before(expires) {
 		expires = viewer.Until
 	}
-	c := ticket.Claims{Session: model.NewSessionID(viewer.Login).ForFile(v.Manifest.Number()), Video: video, Wallet: viewer.Wallet,
+	c := ticket.Claims{Session: newSessionID(now, viewer, v.Manifest.Number()), Video: video, Wallet: viewer.Wallet,
 		Voucher: viewer.Voucher, Login: viewer.Signed, Site: viewer.Site, Preview: viewer.Preview, Opened: now, Expires: expires}
 	e, err := s.start(ctx, c, "")
 	if err != nil {

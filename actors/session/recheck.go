@@ -52,7 +52,7 @@ func (s *State) scheduleRecheck(now time.Time) {
 		at = half // this answer was late already
 	}
 	s.retryAt, s.rechecking = time.Time{}, false
-	if at.Before(s.expires) {
+	if at.Before(s.expires) || s.renewable {
 		s.retryAt, s.rechecking = at, true
 	}
 }

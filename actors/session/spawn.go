@@ -20,7 +20,7 @@ func (s *Service) spawn(c ticket.Claims, t model.Ticket, file int, v *voucher, o
 	s.use(e)
 	jitter := time.Duration(e.id[0]) % 32 * retryMin / 32
 	a := &shell{s: s, e: e, outcome: outcome, st: newState(time.Now(), c.Video, c.Wallet, time.Until(c.Expires), &s.pace, jitter)}
-	a.st.adopted, a.st.preview = t != "", c.Preview != nil
+	a.st.adopted, a.st.preview, a.st.renewable = t != "", c.Preview != nil, isRenewable(c.Session)
 	for _, b := range c.AtLeast {
 		a.st.raiseFloor(b)
 	}

@@ -75,6 +75,7 @@ type State struct {
 	rechecking  bool // the question is a routine recheck, whose answer may take longer
 	right       right
 
+	renewable    bool // its end may move
 	answerStands bool // while the gate is being loaded: no question is needed if it is the same
 	patient      bool // suspendAt is the longer deadline after an edit
 
@@ -174,6 +175,9 @@ func (s *State) apply(now time.Time, e event) []effect {
 		return append(s.finish(now, model.Closed, reasonUnused, "the session was idle"), forget{})
 	case closed:
 		return s.finish(now, model.Closed, reasonClosed, e.Detail)
+	case renewed:
+		s.expires = e.Until
+		return []effect{publish{s.published}}
 	case ticked:
 		return s.tick(now)
 	}

@@ -79,6 +79,9 @@ type Config struct {
 	// HasGrant reports whether the browser that makes a request may see a preview. Others may not, even with
 	// its ticket.
 	HasGrant func(*http.Request, model.VideoID) bool
+	// NewestTicket returns the ticket of the latest renewal of t's session, or t. Other edges accept only tickets
+	// that have not expired. Nil if sessions are not renewed.
+	NewestTicket func(t model.Ticket) model.Ticket
 	// UnderWay returns how many requests the edge is serving.
 	UnderWay func() int
 	// Stopping is done when the edge stops, which ends all waits for keys.
@@ -141,7 +144,7 @@ func (a *answer) serve() (outcome string, err error) {
 		return "", nil
 	}
 	if edge := a.redirectTo(ticket); edge != "" {
-		reply.Redirect(a.w, a.r, edge)
+		reply.Redirect(a.w, a.withNewestTicket(ticket), edge)
 		return "moved", nil
 	}
 

@@ -83,7 +83,8 @@ func (a *answer) sendSteering(t model.Ticket, m *model.Manifest) (outcome string
 	if moved {
 		out.Priority = append(out.Priority, localPathwayID)
 	}
-	if len(others) > 0 && (a.Draining() || isTurn(t, time.Now()) && len(a.Edges.Better(a.r.RemoteAddr)) > 0) {
+	// After a renewal, the player's pathways have an outdated ticket, so only redirects move it.
+	if len(others) > 0 && a.newest(t) == t && (a.Draining() || isTurn(t, time.Now()) && len(a.Edges.Better(a.r.RemoteAddr)) > 0) {
 		out.Priority = append(out.Priority[1:], us)
 		out.Reload = others[0] + path + "steering" + suffix // that edge decides from now on
 	}

@@ -37,6 +37,8 @@ var (
 
 // fakes has all collaborators of a server, with one video, one session and one viewer.
 type fakes struct {
+	renewed atomic.Pointer[model.Ticket] // of the session's latest renewal
+
 	t testing.TB
 
 	// Sessions.

@@ -27,6 +27,11 @@ type moveEvent struct {
 	Edges []string `json:"edges"`
 }
 
+// ticketEvent gives a page the ticket of a renewal, which it needs at other edges.
+type ticketEvent struct {
+	Ticket model.Ticket `json:"ticket"`
+}
+
 // pingEvent shows a page that the edge is alive, and the latest block that it has seen.
 type pingEvent struct {
 	Block uint64    `json:"block_number"`
@@ -36,7 +41,8 @@ type pingEvent struct {
 // events pushes a session's state as server-sent events: `state` at once and after each change,
 // and `ping` at regular intervals. The stream of a revoked session stays open, so that the page
 // learns when the right to watch returns. When this edge drains or stops, `move` names another
-// edge, where the session's paths are also valid.
+// edge, where the session's paths are also valid. After a renewal, `ticket` precedes the state, if the
+// request has a ticket.
 func (s *Server) events(w http.ResponseWriter, r *http.Request) error {
 	id, err := s.ownSession(r)
 	if err != nil {
@@ -68,6 +74,8 @@ func (s *Server) push(r *http.Request, out *eventStream, id model.SessionID, sta
 	tick := time.NewTicker(s.cfg.PingEvery)
 	defer tick.Stop()
 	moved, key := false, cmp.Or(r.URL.Query().Get("ticket"), string(id))
+	first := model.Ticket(r.URL.Query().Get("ticket"))
+	known := first
 	for {
 		drainChanged := s.Drain.Changed()
 		if s.Drain.Draining() && !moved {
@@ -84,7 +92,15 @@ func (s *Server) push(r *http.Request, out *eventStream, id model.SessionID, sta
 			_ = s.sendMove(out, r.RemoteAddr, key) // the client may be gone
 			return
 		case info, ok := <-states:
-			if !ok || out.event("state", info) != nil {
+			if !ok {
+				return
+			}
+			if t := s.Sessions.NewestTicket(first); t != known && info.State != model.Expired && info.State != model.Closed {
+				if known = t; out.event("ticket", ticketEvent{t}) != nil {
+					return
+				}
+			}
+			if out.event("state", info) != nil {
 				return
 			}
 			s.Metrics.pushed.Inc()

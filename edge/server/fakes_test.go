@@ -27,6 +27,8 @@ import (
 // fakes has the collaborators of a server with one session and one segment. The embedded
 // interfaces are nil, because these tests call only the methods below.
 type fakes struct {
+	renewed atomic.Pointer[model.Ticket] // of the session's latest renewal
+
 	Sessions
 	playback.Keys
 	Messages
@@ -43,6 +45,7 @@ type fakes struct {
 func (f *fakes) Crowded() bool                             { return false }
 func (f *fakes) SignedOut(model.LoginID) bool              { return false }
 func (f *fakes) Grant(model.Ticket) *model.Grant           { return f.grant }
+func (f *fakes) NewestTicket(t model.Ticket) model.Ticket  { return t }
 func (f *fakes) Better(string) []string                    { return nil }
 func (f *fakes) ForViewers(string) []string                { return nil }
 func (f *fakes) ForSession(string, string) []string        { return nil }

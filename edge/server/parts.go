@@ -89,6 +89,8 @@ type Sessions interface {
 	// Open fails with a *Denied when the gate denies the viewer.
 	Open(ctx context.Context, video model.VideoID, viewer model.Viewer) (model.SessionInfo, model.Ticket, error)
 	Info(id model.SessionID) (model.SessionInfo, error)
+	// NewestTicket returns the ticket of the latest renewal of t's session, or t.
+	NewestTicket(t model.Ticket) model.Ticket
 	Wallet(id model.SessionID) (model.Wallet, error)
 	// CloseAs and CloseTicket close a session for good on all edges. CloseAs fails with NotFound
 	// if the session belongs to another wallet.

@@ -150,7 +150,7 @@ func newServer(cfg Config, parts Parts) (*Server, error) {
 	s.playback = playback.New(playback.Config{Sessions: s.Sessions, Views: s.Views, Facts: s.Facts, Keys: s.Keys, Blobs: s.Blobs, Prefetcher: s.Prefetcher,
 		Edges: s.Siblings, Draining: s.Drain.Draining, BaseURL: s.baseURL, UnderWay: s.requests.Count, Stopping: s.stopping,
 		HasGrant: s.hasGrant, CMCD: s.Metrics.cmcd, Audience: s.Audience, Metrics: s.Metrics.playback, Log: s.Log, PerSession: cfg.PerSession, PerWallet: cfg.PerWallet,
-		FirstFilesTimeout: cfg.firstFilesTimeout, PrefetchTime: cfg.prefetchTime})
+		NewestTicket: s.Sessions.NewestTicket, FirstFilesTimeout: cfg.firstFilesTimeout, PrefetchTime: cfg.prefetchTime})
 	s.handler = s.routes()
 	return s, nil
 }

@@ -54,6 +54,35 @@ func (s *Service) Renew(w http.ResponseWriter, r *http.Request) *Renewed {
 	return &Renewed{Token: token, ExpiresAt: expires.UTC()}
 }
 
+// LoginEnd returns when the login of a request's viewer ends, once Renew has been called.
+func (s *Service) LoginEnd(r *http.Request, v model.Viewer) time.Time {
+	token, err := s.token(r, cookieName)
+	if err != nil {
+		return v.Until
+	}
+	now := time.Now()
+	of, signedIn, current, err := s.Tokens.read(token, now)
+	if err != nil || of.Login != v.Login || !current {
+		return v.Until
+	}
+	var longest time.Duration
+	if s.Longest != nil {
+		longest = s.Longest()
+	}
+	return loginEnd(v, signedIn, now, s.Tokens.ttl, longest)
+}
+
+// loginEnd is LoginEnd for a token of the newest secret. A token of Elsewhere ends long before its login does.
+func loginEnd(v model.Viewer, signedIn, now time.Time, ttl, longest time.Duration) time.Time {
+	if until, due := renewal(v, signedIn, now, ttl, longest); due {
+		return until
+	}
+	if first := signedIn.Add(ttl); v.Video != "" && first.After(v.Until) {
+		return first
+	}
+	return v.Until
+}
+
 // hasCookieOf reports whether a request with a bearer token also has the cookie of the same login, as
 // from the page on which the viewer signed in.
 func (s *Service) hasCookieOf(r *http.Request, login model.LoginID) bool {

@@ -4,7 +4,7 @@
 //
 // A ticket is AES-256-GCM over Claims with a key from the cluster's secret, so only the cluster can
 // create or read one. Anybody with a ticket can watch as long as the session and the right last.
-// Never log it.
+// A renewal seals a new ticket with a later expiry. Never log a ticket.
 package ticket
 
 import (

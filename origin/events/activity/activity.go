@@ -12,6 +12,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/ticket"
 	"github.com/streamgate/streamgate/origin/events/event"
 )
 
@@ -56,8 +57,9 @@ type viewing struct {
 	video   model.VideoID
 	wallet  model.Wallet
 	since   time.Time
-	until   time.Time // ends without an event if its edge is gone
-	edges   []atEdge  // that have the session
+	until   time.Time     // ends without an event if its edge is gone
+	renewal time.Duration // how much later than until it may end; renewals have no event
+	edges   []atEdge      // that have the session
 	watches bool
 }
 
@@ -210,7 +212,7 @@ func (t *Tracker) count(e model.Event) {
 		}
 		s.arrive(e)
 		if until := untilOf(e); !until.Equal(s.until) {
-			s.until = until
+			s.until, s.renewal = until, ticket.RenewableFor(e.Session)
 			heap.Push(&t.ends, end{until, e.Session})
 		}
 		t.watch(e.Session, s, true, e.Time)

@@ -8,6 +8,9 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
+// renewalStep is how often the edge of a renewed session is checked for being alive.
+const renewalStep = 10 * time.Minute
+
 // end is when a session ends without an event. Sessions that were prolonged have several.
 type end struct {
 	at      time.Time
@@ -38,7 +41,13 @@ func (t *Tracker) sweep() {
 	now := t.now()
 	for len(t.ends) > 0 && !t.ends[0].at.After(now) {
 		e := heap.Pop(&t.ends).(end)
-		if s := t.sessions[e.session]; s != nil && !s.until.After(now) {
+		switch s := t.sessions[e.session]; {
+		case s == nil || s.until.After(now):
+		case s.renewal > 0 && t.elsewhere(s, ""): // a running edge has it and will report its end
+			step := min(s.renewal, renewalStep)
+			s.until, s.renewal = s.until.Add(step), s.renewal-step
+			heap.Push(&t.ends, end{s.until, e.session})
+		default:
 			t.watch(e.session, s, false, s.until)
 			delete(t.sessions, e.session)
 		}

@@ -44,6 +44,7 @@ func (o *open) Open(context.Context, model.VideoID, model.Viewer) (model.Session
 func (o *open) Info(model.SessionID) (model.SessionInfo, error) {
 	return model.SessionInfo{}, errNothing
 }
+func (o *open) NewestTicket(t model.Ticket) model.Ticket        { return t }
 func (o *open) Wallet(model.SessionID) (model.Wallet, error)    { return model.Wallet{}, errNothing }
 func (o *open) CloseAs(model.SessionID, model.Viewer) error     { return errNothing }
 func (o *open) CloseTicket(model.SessionID, model.Ticket) error { return errNothing }
