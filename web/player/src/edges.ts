@@ -5,6 +5,8 @@
 export class Route {
   private readonly edges: string[];
   private at = 0;
+  /** The ticket of the session's latest renewal. Other edges reject the first one once it has expired. */
+  ticket = '';
 
   /** `url` is any URL of the session, `others` are alternative edges. */
   constructor(url: string, others: readonly string[] = []) {
@@ -17,10 +19,12 @@ export class Route {
     return this.edges[this.at] ?? '';
   }
 
-  /** Points a URL to the edge in use. URLs of other servers stay unchanged. */
+  /** Points a URL to the edge in use, with the newest ticket. URLs of other servers stay unchanged. */
   here(url: string): string {
     const u = new URL(url);
-    return this.edges.includes(u.origin) ? this.edge + u.pathname + u.search : url;
+    if (!this.edges.includes(u.origin)) return url;
+    const path = u.pathname + u.search;
+    return this.edge + (this.ticket ? path.replace(/(^\/play\/|[?&]ticket=)[^/&]+/, (_, before: string) => before + this.ticket) : path);
   }
 
   /** Switches to the given edge. Returns false if it is already in use. */

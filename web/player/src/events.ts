@@ -10,6 +10,8 @@ export const quiet = 6_500;
 export interface StreamListener {
   state(info: SessionInfo): void;
   ping(block: number): void;
+  /** The session was renewed. */
+  ticket(ticket: string): void;
   silent(): void;
   /** An event is overdue. */
   quiet(): void;
@@ -41,6 +43,9 @@ export class EventStream {
       this.feed();
       const { block_number } = JSON.parse((e as MessageEvent<string>).data) as { block_number?: number };
       this.heard.ping(block_number ?? 0);
+    });
+    this.source.addEventListener('ticket', (e) => {
+      this.heard.ticket((JSON.parse((e as MessageEvent<string>).data) as { ticket: string }).ticket);
     });
     this.source.addEventListener('move', (e) => {
       this.heard.move((JSON.parse((e as MessageEvent<string>).data) as { to: string }).to);

@@ -1,4 +1,5 @@
-// The viewer's session: opens it, moves it to another edge when needed, and renews it.
+// The viewer's session: opens it, moves it to another edge when needed, and replaces it when it has expired.
+// The edge renews a session that is in use.
 import type { Prefetched } from './prefetch';
 import { type Opened, Problem, type Refusal } from './api';
 import { Route } from './edges';
@@ -6,6 +7,7 @@ import { words } from './errors';
 import { EventStream } from './events';
 import type { Startup } from './startup';
 import { seatsTaken } from './state';
+import { successorDue, successorOf } from './successor';
 import type { Parts } from './parts';
 
 const answerWithin = 1_000; // ms to open a session before the page offers to sign in meanwhile
@@ -28,6 +30,7 @@ export class Session {
   private ahead: Prefetched | undefined; // files of the first session, until it plays
   private route: Route | undefined;
   private push: EventStream | undefined;
+  private handover: ReturnType<typeof setTimeout> | undefined; // to the successor of a site's session
   private asking = false;
   private openings = 0; // counts openings: only the latest one's response is used
   private wait = renewAfter;
@@ -130,7 +133,31 @@ export class Session {
     this.route = new Route(session.events, session.edges);
     this.on.opened(session);
     this.parts.store.send({ type: 'session', info: session }); // start the picture first: it takes longest
-    if (this.opened === session) this.follow(session);
+    if (this.opened !== session) return;
+    this.follow(session);
+    this.planSuccessor(session);
+  }
+
+  private planSuccessor(session: Opened): void {
+    if (this.parts.host.backend) this.handover = setTimeout(() => void this.succeed(session), successorDue(session));
+  }
+
+  /** Continues playback with a new session of the site's backend. The old one expires by itself. */
+  private async succeed(old: Opened): Promise<void> {
+    const { api, player, store } = this.parts;
+    if (player.native || store.now.phase !== 'active') return; // native playback cannot change its address
+    const next = await successorOf(old, api);
+    if (!next) return;
+    if (this.opened !== old || !this.route) {
+      api.closeOnUnload(next.events);
+      return;
+    }
+    this.opened = next;
+    this.route.to(next.events);
+    this.route.ticket = new URL(next.events).searchParams.get('ticket') ?? '';
+    this.push?.close();
+    this.follow(next);
+    this.planSuccessor(next);
   }
 
   private follow(session: Opened): void {
@@ -142,6 +169,9 @@ export class Session {
       ping: (block) => {
         this.parts.store.send({ type: 'ping', block });
         if (this.parts.store.now.phase === 'lost') void this.ask();
+      },
+      ticket: (ticket) => {
+        if (this.opened === session && this.route) this.route.ticket = ticket;
       },
       silent: () => {
         this.parts.store.send({ type: 'silent' });
@@ -242,6 +272,7 @@ export class Session {
 
   leave(): void {
     this.openings++;
+    clearTimeout(this.handover);
     this.push?.close();
     this.push = undefined;
     this.opened = undefined;

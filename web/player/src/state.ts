@@ -18,7 +18,7 @@ export type Phase =
   | 'denied' // the wallet does not satisfy the gate
   | 'claiming' // a pass is on its way
   | 'full' // all seats of the token are taken: wait
-  | 'expired' // renewing
+  | 'expired' // opening a new session
   | 'closed'
   | 'lost' // no event from the edge
   | 'failed';

@@ -20,6 +20,14 @@ describe('the edges of a session', () => {
     expect(r.here(events)).toBe(events);
   });
 
+  it('takes the ticket of a renewal to the next edge', () => {
+    const r = new Route(events, ['https://edge-2:8443']);
+    r.ticket = 'new';
+    r.next();
+    expect(r.here(events)).toBe('https://edge-2:8443/v1/sessions/s/events?ticket=new');
+    expect(r.here('https://edge-1:8443/play/t/key/3?speed=2')).toBe('https://edge-2:8443/play/new/key/3?speed=2');
+  });
+
   it('does not change URLs of other servers', () => {
     const r = new Route(events, ['https://edge-2:8443']);
     r.next();

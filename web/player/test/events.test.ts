@@ -18,7 +18,7 @@ describe('the event stream', () => {
 
   const build = () => {
     const source = new FakeSource();
-    const heard = { state: vi.fn(), ping: vi.fn(), silent: vi.fn(), quiet: vi.fn(), move: vi.fn(), cut: vi.fn(), gone: vi.fn() };
+    const heard = { state: vi.fn(), ping: vi.fn(), ticket: vi.fn(), silent: vi.fn(), quiet: vi.fn(), move: vi.fn(), cut: vi.fn(), gone: vi.fn() };
     const push = new EventStream('/events', heard, () => source as unknown as EventSource);
     return { source, heard, push };
   };
@@ -33,6 +33,12 @@ describe('the event stream', () => {
     expect(heard.quiet).toHaveBeenCalledTimes(10);
     vi.advanceTimersByTime(silence);
     expect(heard.silent).toHaveBeenCalledOnce();
+  });
+
+  it('delivers the ticket of a renewal', () => {
+    const { source, heard } = build();
+    source.say('ticket', { ticket: 'new' });
+    expect(heard.ticket).toHaveBeenCalledWith('new');
   });
 
   it('delivers states', () => {

@@ -1,0 +1,27 @@
+// Edges do not renew a session that a site's backend opened, because the site decides how long its viewers may watch.
+// So the player asks the backend for a successor shortly before the end.
+import type { Api, Opened } from './api';
+
+const maxLead = 30_000; // ms
+
+/** After how many ms a session needs its successor. It goes by the server's times, because the viewer's clock may be wrong. */
+export function successorDue({ expires_at, receipt }: Opened): number {
+  const life = Date.parse(expires_at) - (receipt ? Date.parse(receipt.decided_at) : Date.now());
+  return life - Math.min(maxLead, life / 4);
+}
+
+/** The part of a session's id that names its file (docs/formats.md). */
+const fileOf = ({ session }: Opened): string => (session[12] === '9' ? session.slice(13, 16) : '');
+
+/** Opens a session that can take over from `old` in the middle of playback. Returns nothing if there is none. */
+export async function successorOf(old: Opened, api: Pick<Api, 'open' | 'info' | 'closeOnUnload'>): Promise<Opened | undefined> {
+  let next: Opened | undefined;
+  try {
+    next = await api.open(old.video);
+    if (Date.parse(next.expires_at) > Date.parse(old.expires_at) && fileOf(next) === fileOf(old) && (await api.info(next.events)).state === 'active') return next;
+  } catch {
+    // The old session plays to its end. Opening the next one then shows the reason.
+  }
+  if (next) api.closeOnUnload(next.events);
+  return undefined;
+}

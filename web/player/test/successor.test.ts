@@ -1,0 +1,36 @@
+import { describe, expect, it, vi } from 'vitest';
+import type { Opened, State } from '../src/api';
+import { successorDue, successorOf } from '../src/successor';
+
+const session = (file: string, ends: string): Opened =>
+  ({ session: `aaaaaaaaaaaa9${file}bbbbbbbbbb`, video: 'v', events: `events-${ends}`, expires_at: `2026-01-01T${ends}:00Z`, receipt: { decided_at: '2026-01-01T12:00:00Z' } }) as Opened;
+const old = session('001', '13:00');
+const backend = (next: Opened, state: State = 'active') => ({ open: async () => next, info: async () => ({ ...next, state }), closeOnUnload: vi.fn() });
+
+describe('the successor of a session that a site opened', () => {
+  it('is due shortly before the end', () => {
+    expect(successorDue(old)).toBe(3_570_000);
+    expect(successorDue(session('001', '12:01'))).toBe(45_000);
+  });
+
+  it('takes over if it is active and has the same file', async () => {
+    const next = session('001', '14:00');
+    const api = backend(next);
+    expect(await successorOf(old, api)).toBe(next);
+    expect(api.closeOnUnload).not.toHaveBeenCalled();
+  });
+
+  it.each([
+    ['has another file', session('002', '14:00'), 'active'],
+    ['ends no later', session('001', '13:00'), 'active'],
+    ['has no seat', session('001', '14:00'), 'revoked'],
+  ] as const)('is closed if it %s', async (_, next, state) => {
+    const api = backend(next, state);
+    expect(await successorOf(old, api)).toBeUndefined();
+    expect(api.closeOnUnload).toHaveBeenCalledWith(next.events);
+  });
+
+  it('does not disturb playback if the site refuses', async () => {
+    expect(await successorOf(old, { ...backend(old), open: () => Promise.reject(new Error('signed out')) })).toBeUndefined();
+  });
+});
