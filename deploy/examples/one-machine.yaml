@@ -55,7 +55,7 @@ edge:
   # Host names of all edges, where viewers sign in; with the port unless it is 443. Use the same list on all edges.
   domains: [watch.example.org]
   #allowed_origins: []              # sites whose pages may play videos (CORS)
-  #session_ttl: 1h                  # length of a session; then the player opens a new one
+  #session_ttl: 1h                  # length of a session; renewed while it is in use
   #login_ttl: 12h                   # length of a login; it is renewed while the viewer watches
   #login_max_ttl: 168h              # longest time from signing until the viewer signs in again
 
