@@ -14,7 +14,10 @@ const withMain = ['revocation.test.mjs', 'embed.test.mjs', 'studio.test.mjs'];
 const slow = ['growing.test.mjs', 'newcreator.test.mjs', 'steering.test.mjs', 'walletconnect.test.mjs'];
 
 // These kill, freeze or drain nodes, so each gets a fresh demo. Nothing runs beside them, because some look for stalls.
-const disruptive = ['drain.test.mjs', 'failover.test.mjs', 'growing.test.mjs', 'pairing.test.mjs', 'steering.test.mjs', 'walletconnect.test.mjs'];
+const disruptive = ['drain.test.mjs', 'failover.test.mjs', 'growing.test.mjs', 'pairing.test.mjs', 'renewal.test.mjs', 'steering.test.mjs', 'walletconnect.test.mjs'];
+
+// The settings of a file's own demo.
+const variables = { 'renewal.test.mjs': { STREAMGATE_EDGE_SESSION_TTL: '4s' } };
 
 const parallel = main.only ? 1 : 2; // test files that run at the same time; each mostly waits for frames and blocks
 
@@ -40,7 +43,7 @@ async function run(names, { shared }) {
   const running = [];
   const started = await Promise.allSettled(
     Array.from({ length: Math.min(parallel, names.length) }, async () => {
-      const demo = await startDemo();
+      const demo = await startDemo([], variables[basename(names[0])]);
       running.push(demo);
       const browser = await startBrowser({ ...demo.facts, rules: [siteRule], flags: [cookieFlag] });
       running.push(browser);
