@@ -76,6 +76,10 @@ type State struct {
 	right       right
 	hold        holdState
 
+	renewable    bool // its end may move
+	answerStands bool // while the gate is being loaded: no question is needed if it is the same
+	patient      bool // suspendAt is the longer deadline after an edit
+
 	raw           json.RawMessage // the current gate as JSON
 	gate          *model.Gate     // shared by all sessions of the video: read-only
 	version       uint64          // the gate's catalog version
@@ -120,6 +124,7 @@ func (s *State) apply(now time.Time, e event) []effect {
 	if s.over() {
 		return nil
 	}
+	s.noteDuringEdit(now, e)
 	switch e := e.(type) {
 	case gateLoaded:
 		return s.useGate(now, e)
@@ -129,6 +134,10 @@ func (s *State) apply(now time.Time, e event) []effect {
 		return s.answer(now, e)
 	case decisionFailed:
 		if e.Seq != s.seq || !s.asking {
+			return nil
+		}
+		if s.patient && now.Before(s.suspendAt) {
+			s.retryAboutGate(now)
 			return nil
 		}
 		return s.questionFailed(now, e.Kind)
@@ -146,12 +155,7 @@ func (s *State) apply(now time.Time, e event) []effect {
 	case videoChanged:
 		return s.videoChanged(now, e)
 	case videoChangesMissed:
-		if e.AnyVersion {
-			s.version, s.newestVersion = 0, 0
-		}
-		s.gateInDoubt = true
-		s.awaitGate(now)
-		return nil
+		return s.videoChangesMissed(now, e)
 	case chainWentStale:
 		return s.setChainStale(now, e.Chain, e.Limit, true)
 	case chainRecovered:
@@ -159,6 +163,9 @@ func (s *State) apply(now time.Time, e event) []effect {
 	case voucherChanged:
 		return s.voucherChanged(now, e)
 	case changesMissed:
+		if s.patient {
+			return s.ask(now, false) // stays in the batches
+		}
 		return s.askAboutChange(now, false, e.Confirmed)
 	case passSold:
 		return s.passSold(now, e)
@@ -173,6 +180,9 @@ func (s *State) apply(now time.Time, e event) []effect {
 		return append(s.finish(now, model.Closed, reasonUnused, "the session was idle"), forget{})
 	case closed:
 		return s.finish(now, model.Closed, reasonClosed, e.Detail)
+	case renewed:
+		s.expires = e.Until
+		return []effect{publish{s.published}}
 	case ticked:
 		return s.tick(now)
 	}
