@@ -91,6 +91,25 @@ func TestWhatAnOriginWritesInPostgreSQL(t *testing.T) {
 		return least
 	}
 
+	t.Run("events are listed in batches", func(t *testing.T) {
+		for name, tc := range map[string]struct {
+			filter event.Filter
+			most   int
+		}{
+			"all":           {event.Filter{}, 8},
+			"three filters": {event.Filter{Types: []model.EventType{model.AccessGranted, model.AccessDenied}, Video: "v1", Wallet: events[0].Wallet}, 20},
+		} {
+			var page event.Page
+			n := queries(func() {}, func() {
+				page, err = stream.List(ctx, event.Query{Filter: tc.filter, PageSize: 99})
+				must(err)
+			})
+			if len(page.Events) != 99 || page.Next == "" || n > tc.most {
+				t.Errorf("%s: %d events in %d queries, want 99 in at most %d, and a next page", name, len(page.Events), n, tc.most)
+			}
+		}
+	})
+
 	t.Run("events are written and deleted in batches", func(t *testing.T) {
 		s, err := event.Open(event.Config{DB: db, Now: now, Counts: statistics.New(db, now), Title: func(context.Context, model.VideoID) (string, error) { return "", nil }})
 		must(err)

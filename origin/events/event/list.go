@@ -19,9 +19,11 @@ const (
 	defaultPage = 50
 	// MaxPage is the largest page. Larger requests are reduced to it.
 	MaxPage = 200
-	// maxSteps limits the index rows that one page reads. A combination of filters with few matches then
+	// maxExamined limits the events that one page reads. A combination of filters with few matches then
 	// gives a short page with a token to continue.
-	maxSteps = 5000
+	maxExamined = 5000
+	// listBatch is how many events are read at once when the first batch has not filled the page.
+	listBatch = 500
 )
 
 // Filter selects events. Empty fields match all events.
@@ -98,7 +100,7 @@ func (f Filter) lists() [][]list {
 	return out
 }
 
-// List returns a page of events. A malformed page token is Invalid.
+// List returns a page of events, which it reads in batches. A malformed page token is Invalid.
 func (s *Stream) List(ctx context.Context, q Query) (Page, error) {
 	const op = "origin/events/event.List"
 	newest, oldest := uint64(math.MaxUint64), firstSince(q.Since)
@@ -121,77 +123,117 @@ func (s *Stream) List(ctx context.Context, q Query) (Page, error) {
 		size = min(q.PageSize, MaxPage)
 	}
 	var page Page
-	err := s.cfg.DB.Snapshot(func(sn *kv.Snapshot) error {
-		index, rows, lists := sn.Cursor(s.index), sn.Cursor(s.events), q.lists()
-		for steps := 0; ; newest-- {
-			n, found, err := intersect(index, lists, newest, &steps)
-			if err != nil || !found || n < oldest {
-				return err
-			}
-			newest = n
-			if len(page.Events) == size || steps >= maxSteps || ctx.Err() != nil {
-				page.Next = base64.RawURLEncoding.EncodeToString(numberKey(n))
-				return ctx.Err()
-			}
-			e, err := s.read(rows, n)
-			if err != nil {
-				return err
-			}
-			if q.Matches(e) && !e.Time.Before(q.Since) {
-				page.Events = append(page.Events, e)
-			}
+	// The first batch fills the page if all its events match; one more shows whether there is a next page.
+	for batch, examined := size+1, 0; page.Next == "" && newest >= oldest; batch = listBatch {
+		if err := ctx.Err(); err != nil {
+			return Page{}, fault.Wrap(op, err)
 		}
-	})
-	for i := range page.Events {
-		page.Events[i].Data = s.restore(page.Events[i].Data)
-	}
-	return page, fault.Wrap(op, err)
-}
-
-// intersect returns the newest event, not newer than a number, that is in all lists. After maxSteps it
-// returns an event that need not be.
-func intersect(c *kv.Cursor, lists [][]list, from uint64, steps *int) (number uint64, found bool, err error) {
-	for agreed := 0; agreed < len(lists); {
-		for _, union := range lists {
-			n, found, err := newestOf(c, union, from)
-			*steps++
-			if err != nil || !found {
-				return 0, false, err
-			}
-			if n == from {
-				agreed++
-			} else {
-				agreed = 1
-			}
-			if from = n; agreed >= len(lists) || *steps >= maxSteps {
-				return from, true, nil
-			}
+		if examined >= maxExamined {
+			page.Next = pageToken(newest)
+			break
 		}
-	}
-	return from, true, nil
-}
-
-// newestOf returns the newest event of any of the lists that is not newer than from.
-func newestOf(c *kv.Cursor, union []list, from uint64) (number uint64, found bool, err error) {
-	for _, l := range union {
-		key, _, err := c.Seek(l[:], l.at(from))
+		numbers, more, err := s.candidates(q.lists(), newest, oldest, batch)
+		if err == nil {
+			err = s.fill(&page, q, size, numbers)
+		}
 		if err != nil {
-			return 0, false, err
+			return Page{}, fault.Wrap(op, err)
 		}
-		if key != nil {
-			number, found = max(number, ^binary.BigEndian.Uint64(key[8:])), true
+		if !more {
+			break
 		}
+		newest, examined = numbers[len(numbers)-1]-1, examined+len(numbers)
 	}
-	return number, found, nil
+	return page, nil
 }
 
-// read reads an event. Its certificate is still shortened.
-func (s *Stream) read(rows *kv.Cursor, number uint64) (model.Event, error) {
-	key, raw, err := rows.Seek(numberKey(number), numberKey(number))
-	if err != nil || key == nil {
-		return model.Event{}, err
+func pageToken(newest uint64) string { return base64.RawURLEncoding.EncodeToString(numberKey(newest)) }
+
+// candidates returns up to limit events from newest down to oldest, and whether more may follow. They come from the
+// sparsest of the lists, so they include every event in their range that is in all lists.
+func (s *Stream) candidates(lists [][]list, newest, oldest uint64, limit int) (numbers []uint64, more bool, err error) {
+	err = s.index.Cursor(func(c *kv.Cursor) error {
+		for _, union := range lists {
+			found, err := newestOf(c, union, newest, oldest, limit)
+			if err != nil || len(found) < limit {
+				numbers, more = found, false
+				return err
+			}
+			if !more || found[limit-1] < numbers[limit-1] {
+				numbers, more = found, true
+			}
+			newest = found[0] // no newer event is in all lists
+		}
+		return nil
+	})
+	return numbers, more, err
+}
+
+// newestOf returns up to limit events of any of the lists, from newest down to oldest.
+func newestOf(c *kv.Cursor, union []list, newest, oldest uint64, limit int) (numbers []uint64, err error) {
+	for _, l := range union {
+		key, _, err := c.Seek(l[:], l.at(newest))
+		for read := 1; key != nil; read++ {
+			n := ^binary.BigEndian.Uint64(key[8:])
+			if n < oldest {
+				break
+			}
+			if numbers = append(numbers, n); read == limit {
+				break
+			}
+			key, _, err = c.Next(l[:])
+		}
+		if err != nil {
+			return nil, err
+		}
 	}
-	return s.decode(number, raw)
+	slices.Sort(numbers)
+	slices.Reverse(numbers)
+	numbers = slices.Compact(numbers) // a filter may name a type twice
+	return numbers[:min(len(numbers), limit)], nil
+}
+
+// fill reads events in one query, and adds those that match to the page. The first that does not fit begins the next page.
+func (s *Stream) fill(page *Page, q Query, size int, numbers []uint64) error {
+	raws, err := s.read(numbers)
+	if err != nil {
+		return err
+	}
+	for _, n := range numbers {
+		raw, ok := raws[n]
+		if !ok { // deleted since the index was read
+			continue
+		}
+		e, err := s.decode(n, raw)
+		switch {
+		case err != nil:
+			return err
+		case !q.Matches(e) || e.Time.Before(q.Since):
+		case len(page.Events) == size:
+			page.Next = pageToken(n)
+			return nil
+		default:
+			e.Data = s.restore(e.Data)
+			page.Events = append(page.Events, e)
+		}
+	}
+	return nil
+}
+
+// read returns the stored form of those events that exist, by number. It makes one query.
+func (s *Stream) read(numbers []uint64) (map[uint64][]byte, error) {
+	if len(numbers) == 0 {
+		return nil, nil
+	}
+	refs, raws := make([]kv.Ref, len(numbers)), map[uint64][]byte{}
+	for i, n := range numbers {
+		refs[i] = kv.Ref{Bucket: s.events, Key: numberKey(n)}
+	}
+	err := s.cfg.DB.Read(refs, func(i int, raw []byte, err error) error {
+		raws[numbers[i]] = slices.Clone(raw)
+		return err
+	})
+	return raws, err
 }
 
 func (s *Stream) decode(number uint64, raw []byte) (e model.Event, err error) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/events/event"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // clock is a clock that a test sets.
@@ -76,6 +78,7 @@ func TestPagesHaveEachMatchingEventOnceNewestFirst(t *testing.T) {
 	for name, f := range map[string]event.Filter{
 		"all": {}, "type": {Types: []model.EventType{model.AccessDenied}}, "two types": {Types: []model.EventType{model.AccessDenied, model.AccessRevoked}},
 		"video": {Video: "v3"}, "wallet": {Wallet: model.Wallet{2, 1}}, "no match": {Video: "other"},
+		"a type twice": {Types: []model.EventType{model.AccessDenied, model.AccessDenied}}, "video and wallet": {Video: "v3", Wallet: model.Wallet{2, 1}},
 		"all three": {Types: []model.EventType{model.AccessRevoked}, Video: "v4", Wallet: model.Wallet{3, 1}},
 	} {
 		got := all(t, s, event.Query{Filter: f, PageSize: 7})
@@ -103,6 +106,31 @@ func TestPagesHaveEachMatchingEventOnceNewestFirst(t *testing.T) {
 	}
 	if _, err := s.List(t.Context(), event.Query{PageToken: "?"}); fault.KindOf(err) != fault.Invalid {
 		t.Errorf("a bad page token: %v", err)
+	}
+}
+
+func TestFiltersWithFewMatchesGiveAShortPageThatContinues(t *testing.T) {
+	tier.Slow(t)
+	s := open(t, nil, event.Config{})
+	events := make([]model.Event, 11_000) // the two lists alternate, and share only the first and the last event
+	for i := range events {
+		events[i] = model.Event{Key: fmt.Sprint(i), Type: model.AccessGranted, Video: "v1"}
+		if i%2 == 1 {
+			events[i].Type, events[i].Video = model.AccessDenied, ""
+		}
+	}
+	events[0].Type, events[len(events)-1].Video = model.AccessDenied, "v1"
+	for batch := range slices.Chunk(events, 1000) {
+		if err := s.Append(t.Context(), batch...); err != nil {
+			t.Fatal(err)
+		}
+	}
+	q := event.Query{Filter: event.Filter{Types: []model.EventType{model.AccessDenied}, Video: "v1"}}
+	if p, err := s.List(t.Context(), q); err != nil || len(p.Events) != 1 || p.Next == "" {
+		t.Errorf("the first page has %d events and the token %q: %v", len(p.Events), p.Next, err)
+	}
+	if got := all(t, s, q); len(got) != 2 {
+		t.Errorf("%d events, want 2", len(got))
 	}
 }
 

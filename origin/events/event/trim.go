@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/binary"
 	"encoding/json"
-	"slices"
 	"time"
 
 	"go.uber.org/zap"
@@ -76,14 +75,7 @@ func (s *Stream) delete(numbers []uint64) (deleted int, err error) {
 	if len(numbers) == 0 {
 		return 0, nil
 	}
-	refs, raws := make([]kv.Ref, len(numbers)), map[uint64][]byte{}
-	for i, n := range numbers {
-		refs[i] = kv.Ref{Bucket: s.events, Key: numberKey(n)}
-	}
-	err = s.cfg.DB.Read(refs, func(i int, raw []byte, err error) error {
-		raws[numbers[i]] = slices.Clone(raw)
-		return err
-	})
+	raws, err := s.read(numbers)
 	if err != nil {
 		return 0, err
 	}
