@@ -42,12 +42,12 @@ func configure(t *testing.T, node *harness.Node, n int, front string) {
 		"watch.example.org", front, "studio.example.org", front)), &node.Config))
 }
 
-// startNginx serves the edge and the origin at their public URLs.
-func startNginx(t *testing.T, edge, origin conf.Config) {
+// startNginx serves the edge and the origin at their public URLs. Replace has pairs of strings that change the example.
+func startNginx(t *testing.T, edge, origin conf.Config, replace ...string) {
 	t.Helper()
 	dir, fronts := t.TempDir(), []string{host(edge.Edge.PublicURL), host(origin.Origin.PublicURL)}
-	servers := example(t, "nginx", 0, "127.0.0.1:8443", edge.Edge.Addr, "127.0.0.1:7443", origin.Origin.Addr,
-		"/etc/ssl/streamgate.pem", edge.Edge.TLS.Cert, "/etc/ssl/streamgate.key", edge.Edge.TLS.Key)
+	servers := example(t, "nginx", 0, append(replace, "127.0.0.1:8443", edge.Edge.Addr, "127.0.0.1:7443", origin.Origin.Addr,
+		"/etc/ssl/streamgate.pem", edge.Edge.TLS.Cert, "/etc/ssl/streamgate.key", edge.Edge.TLS.Key)...)
 	for _, front := range fronts {
 		servers = strings.Replace(servers, "listen 443", "listen "+front, 1)
 	}
