@@ -8,6 +8,7 @@ import (
 	"path"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/ports"
@@ -21,6 +22,7 @@ func TestGatedVideoPlaysThroughNginx(t *testing.T) {
 	ctx, addr, film := t.Context(), ports.Addr(t), harness.Film(t, "160x90", 8)
 	cdn := "https://" + addr
 	t.Setenv("STREAMGATE_EDGE_SEGMENT_URL", cdn) // the nodes inherit it
+	t.Setenv("STREAMGATE_EDGE_SESSION_TTL", "8s")
 	demo := harness.Patient{Cluster: harness.Demo(t, film)}
 	accessLog := startNginx(t, demo.Cluster, addr)
 	must := func(err error) {
@@ -31,6 +33,9 @@ func TestGatedVideoPlaysThroughNginx(t *testing.T) {
 	}
 	alice, bob := demo.Wallet(t, "alice"), demo.Wallet(t, "bob")
 	seller := demo.Watch(t, demo.Edges[0], alice)
+	demo.Events(t, seller) // an open event stream counts as use, so the session is renewed
+	first, err := demo.Viewer().Info(ctx, seller)
+	must(err)
 	must(demo.Served(ctx, seller.HLS))
 	renditions, err := demo.Viewer().Renditions(ctx, seller)
 	must(err)
@@ -65,11 +70,22 @@ func TestGatedVideoPlaysThroughNginx(t *testing.T) {
 	}
 	watch(seller, "MISS")
 
+	// A renewal changes no URL at the CDN, and the first address still gets keys.
+	wait.Until(t, "the first ticket has expired", func() bool { return time.Now().After(first.ExpiresAt) })
+	if renewed, err := demo.Viewer().Info(ctx, seller); err != nil || !renewed.ExpiresAt.After(first.ExpiresAt) {
+		t.Fatalf("the session was not renewed: it is %s until %s: %v", renewed.State, renewed.ExpiresAt, err)
+	}
+	if again, err := demo.Viewer().Fetch(ctx, seller.URL(renditions[0])); err != nil || string(again) != string(playlist) {
+		t.Errorf("the playlist after a renewal: %v\n%s\nwant:\n%s", err, again, playlist)
+	}
+	watch(seller, "HIT")
+
 	// After a sale, the seller gets ciphertext but no picture. The buyer costs the edges no segment.
 	demo.Transfer(t, alice, bob)
 	wait.Eventually(t, "the seller gets no key", func(ctx context.Context) error {
 		return demo.Refused(ctx, seller.URL("key/1"), http.StatusForbidden, "right-lost")
 	})
+	must(demo.Refused(ctx, seller.URL("key/0"), http.StatusForbidden, "right-lost"))
 	if got, err := play(seller); got != 0 || err == nil {
 		t.Errorf("the seller decoded %d frames: %v", got, err)
 	}
@@ -82,6 +98,7 @@ func TestGatedVideoPlaysThroughNginx(t *testing.T) {
 		buyer, err = demo.Viewer().Watch(ctx, demo.Edges[0], bob, demo.Video)
 		return err
 	})
+	demo.Events(t, buyer)
 	must(demo.Served(ctx, buyer.HLS))
 	if log := watch(buyer, "HIT"); strings.Contains(log, "MISS") {
 		t.Errorf("the second viewer missed the cache:\n%s", log)
