@@ -2,6 +2,7 @@ package origin
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"go.uber.org/zap"
@@ -59,6 +60,10 @@ func bucketTrouble(err error) []health.Reason {
 	if err == nil {
 		return nil
 	}
+	if errors.Is(err, objects.ErrFull) { // reads work, so the origin stays in service
+		return []health.Reason{{Code: "bucket-full", Warning: true, Says: fault.Detail(err),
+			Fix: "Raise the quota of origin.content.url at its provider. Published videos still play; uploads fail until then"}}
+	}
 	return []health.Reason{{Code: "bucket-failing", Says: fault.Detail(err),
 		Fix: "Check the server of origin.content.url and the network path to it. Viewers can still watch what edges have cached; the node recovers on its own"}}
 }
@@ -76,6 +81,9 @@ func watchBucket(parts *node.Parts, s objects.Store, log *zap.Logger) {
 			case <-tick.C:
 			}
 			err := objects.Trouble(s)
+			if errors.Is(err, objects.ErrFull) {
+				err = nil // the server answers
+			}
 			switch {
 			case err != nil && !failed:
 				log.Error("the bucket is unavailable; no video can be stored until it recovers", zap.Error(err))

@@ -39,7 +39,8 @@ type bucket struct {
 	patience  time.Duration
 	stall     time.Duration // stallTimeout, except in tests
 	log       *zap.Logger
-	trouble   atomic.Pointer[error] // of the last request, nil if the server answered it
+	trouble   atomic.Pointer[error]   // of the last request, nil if the server answered it
+	full      atomic.Pointer[refusal] // the last one
 }
 
 func openBucket(at location, cfg Config) (Store, error) {

@@ -21,6 +21,13 @@ const (
 	longestPause = 15 * time.Second
 )
 
+// fullFor is how long a bucket counts as full after a refusal. Requests that succeed do not end that: reads and small
+// writes can work in a full bucket.
+const fullFor = 15 * time.Minute
+
+// ErrFull says that a bucket has reached the quota set at its provider. Such a request is not retried.
+var ErrFull = errors.New("the bucket has reached its quota")
+
 // try calls fn until it succeeds, fails for good, or the bucket's patience is over.
 func try[T any](ctx context.Context, b *bucket, op string, fn func() (T, error)) (T, error) {
 	pauses := backoff.NewExponentialBackOff()
@@ -33,7 +40,7 @@ func try[T any](ctx context.Context, b *bucket, op string, fn func() (T, error))
 		if err = b.fault(op, err); ctx.Err() == nil {
 			b.note(err)
 		}
-		if err != nil && (fault.KindOf(err) != fault.Unavailable || ctx.Err() != nil) {
+		if err != nil && (fault.KindOf(err) != fault.Unavailable || errors.Is(err, ErrFull) || ctx.Err() != nil) {
 			return v, backoff.Permanent(err)
 		}
 		return v, err
@@ -42,8 +49,18 @@ func try[T any](ctx context.Context, b *bucket, op string, fn func() (T, error))
 	}))
 }
 
+// refusal is a write that exceeded the bucket's quota.
+type refusal struct {
+	err error
+	at  time.Time
+}
+
 // note keeps the outcome of a request for Trouble.
 func (b *bucket) note(err error) {
+	if errors.Is(err, ErrFull) {
+		b.full.Store(&refusal{err, time.Now()})
+		err = nil // the server works
+	}
 	switch fault.KindOf(err) {
 	case fault.NotFound, fault.Conflict, fault.Corrupt:
 		err = nil // the server works
@@ -55,11 +72,15 @@ func (b *bucket) note(err error) {
 	b.trouble.Store(&err)
 }
 
-// Trouble returns why the last request to a bucket failed, nil if the server answered it. A folder has no trouble.
+// Trouble returns why the last request to a bucket failed. If the server answered it, that is nil, or ErrFull for a while
+// after a write exceeded the quota. A folder has no trouble.
 func Trouble(s Store) error {
 	if b, ok := s.(*bucket); ok {
 		if err := b.trouble.Load(); err != nil {
 			return *err
+		}
+		if r := b.full.Load(); r != nil && time.Since(r.at) < fullFor {
+			return r.err
 		}
 	}
 	return nil
@@ -76,6 +97,9 @@ func (b *bucket) fault(op string, err error) error {
 
 // hidden keeps the text of an error, which names servers and files, for operators.
 func hidden(op string, err error) error {
+	if errors.Is(err, ErrFull) {
+		return fault.Hide(op, fault.KindOf(err), "the cluster's object store is full: ask the operator to raise its quota", err)
+	}
 	return fault.Hide(op, fault.KindOf(err), "the cluster's object store failed: try again", err)
 }
 
@@ -91,6 +115,9 @@ func (b *bucket) explain(err error) error {
 	}
 	if isLocked(e) {
 		return fault.New("", fault.Forbidden, "%s: a retention rule protects the object (%s: %s)", b, e.Code, e.Message)
+	}
+	if isOverQuota(e) {
+		return fault.New("", fault.Unavailable, "%s: %w: raise it at the provider (%s: %s)", b, ErrFull, e.Code, e.Message)
 	}
 	switch e.Code {
 	case minio.NoSuchKey, "NotFound":
@@ -121,6 +148,12 @@ func (b *bucket) explain(err error) error {
 
 func isTransient(code string) bool {
 	return strings.HasPrefix(code, "SlowDown") || code == "RequestTimeout" || code == "InternalError" || code == "ServiceUnavailable" || code == "OperationAborted"
+}
+
+// isOverQuota recognizes the refusals of Ceph (QuotaExceeded), MinIO (XMinioAdminBucketQuotaExceeded) and Backblaze B2,
+// which has no code of its own for it.
+func isOverQuota(e minio.ErrorResponse) bool {
+	return strings.HasSuffix(e.Code, "QuotaExceeded") || strings.Contains(e.Message, "storage cap exceeded")
 }
 
 // isLocked reports whether a server refused to replace or delete an object because of its retention. Servers do not agree
