@@ -31,7 +31,7 @@ func (p subject) amount(out *answer, c claim, s *factView, least *big.Int, balan
 		return nil, false
 	}
 	n := new(big.Int).SetBytes(res.Data)
-	if n.Cmp(least) < 0 {
+	if n.Cmp(least) < 0 || p.exhaustive {
 		for _, at := range p.accountsOf(s, out.chain, c.who) {
 			w, is := p.ownedBy(s, at, c.who)
 			out.addPath(w)

@@ -16,8 +16,9 @@ type readPoint struct {
 	source          source
 	head, confirmed model.BlockRef
 	chainTime       time.Time
-	pinned          string // the chain's name, if the caller chose the block; otherwise empty
-	allowFailures   bool   // a failed read counts as a fact, unless all reads fail
+	pinned          string          // the chain's name, if the caller chose the block; otherwise empty
+	allowFailures   bool            // a failed read counts as a fact, unless all reads fail
+	collections     []model.Address // contracts that are known to be no ERC-20 tokens
 }
 
 // headPoints waits for the heads of a gate's chains and returns where to read each chain.

@@ -5,11 +5,11 @@ import (
 	"sync"
 	"time"
 
+	lru "github.com/hashicorp/golang-lru/v2"
 	"go.opentelemetry.io/otel"
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/trace"
 
-	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/chain/watch"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -19,14 +19,15 @@ const (
 	// retryInterval is the pause before another attempt when a chain does not have the needed
 	// block yet. A new head ends it early.
 	retryInterval = 50 * time.Millisecond
-	// maxExpectedHolders bounds the other wallets for whose changes the watcher prefetches calls.
-	maxExpectedHolders = 8
+	// maxCollections bounds the contracts that are remembered to be no ERC-20 tokens.
+	maxCollections = 16_384
 )
 
 // Decider decides gates on watched chains. Safe for concurrent use.
 type Decider struct {
-	watchers map[model.ChainID]*watch.Watcher
-	tracer   trace.Tracer
+	watchers    map[model.ChainID]*watch.Watcher
+	tracer      trace.Tracer
+	collections *lru.Cache[read, struct{}] // by collectionKey; see noteCollections
 
 	mu      sync.Mutex               // guards everything below
 	unnamed map[model.TokenRef]bool  // contracts that no gate names; see watchUnnamed
@@ -36,6 +37,7 @@ type Decider struct {
 // New creates a decider from running watchers, one per chain.
 func New(watchers ...*watch.Watcher) (*Decider, error) {
 	d := &Decider{watchers: map[model.ChainID]*watch.Watcher{}, unnamed: map[model.TokenRef]bool{}, batches: map[string]*recheckBatch{}, tracer: otel.Tracer("streamgate/chain/entitlement")}
+	d.collections, _ = lru.New[read, struct{}](maxCollections) // only fails for sizes below 1
 	for _, w := range watchers {
 		id := w.Chain().ID
 		if d.watchers[id] != nil {
@@ -43,6 +45,7 @@ func New(watchers ...*watch.Watcher) (*Decider, error) {
 		}
 		d.watchers[id] = w
 	}
+	watch.Link(watchers...)
 	return d, nil
 }
 
@@ -102,16 +105,45 @@ func (d *Decider) watcher(c model.ChainID) (*watch.Watcher, error) {
 	return nil, fault.New("chain/entitlement", fault.Stale, "chain %d is not watched by this node", c)
 }
 
-// evaluate applies a gate at the chains' heads, and retries if a reorg interferes.
-func (d *Decider) evaluate(ctx context.Context, g model.Gate, w model.Wallet, atLeast []model.BlockRef) (evaluation, error) {
+// evaluate applies a gate at the chains' heads. A confirmed block below a watcher's window takes
+// two more round trips, which a refusal does not need, so the heads are then tried alone first.
+func (d *Decider) evaluate(ctx context.Context, g model.Gate, w model.Wallet, atLeast []model.BlockRef) (e evaluation, err error) {
+	deep := d.confirmsBelowWindow(g)
+	if deep {
+		headsOnly := g
+		headsOnly.Confirmations = nil
+		e, err = d.evaluateWithRetries(ctx, headsOnly, w, atLeast)
+	}
+	if !deep || err == nil && e.now.Allowed {
+		e, err = d.evaluateWithRetries(ctx, g, w, atLeast)
+	}
+	if err == nil {
+		d.expectCalls(g, w, e)
+	}
+	return e, err
+}
+
+func (d *Decider) confirmsBelowWindow(g model.Gate) bool {
+	for c, back := range g.Confirmations {
+		if w := d.watchers[c]; w != nil && back > 0 && back >= uint64(len(w.Window())) {
+			return true
+		}
+	}
+	return false
+}
+
+// evaluateWithRetries starts again if a reorg interferes.
+func (d *Decider) evaluateWithRetries(ctx context.Context, g model.Gate, w model.Wallet, atLeast []model.BlockRef) (evaluation, error) {
 	for {
 		points, err := d.headPoints(ctx, g, atLeast)
 		if err != nil {
 			return evaluation{}, err
 		}
+		for i, p := range points {
+			points[i].collections = d.knownCollections(g, p.head.Chain)
+		}
 		out, err := evaluateAt(ctx, g, w, points)
 		if err == nil {
-			d.expectCalls(g, w, out)
 			return out, nil
 		}
 		if fault.KindOf(err) != fault.Stale || ctx.Err() != nil {
@@ -121,28 +153,6 @@ func (d *Decider) evaluate(ctx context.Context, g model.Gate, w model.Wallet, at
 		case <-ctx.Done():
 			return evaluation{}, err
 		case <-time.After(retryInterval):
-		}
-	}
-}
-
-// expectCalls tells the watchers which calls this decision made. They repeat the calls as soon as a
-// block changes the holdings of the wallet or of a wallet linked to it, because edges then ask for a new
-// decision.
-func (d *Decider) expectCalls(g model.Gate, w model.Wallet, e evaluation) {
-	for _, at := range e.points {
-		watcher, err := d.watcher(at.head.Chain)
-		if err != nil {
-			continue // headPoints has checked it
-		}
-		var calls []rpc.Call
-		for _, r := range e.facts.lookedUp {
-			if r.chain == at.head.Chain && r.isCall() {
-				calls = append(calls, r.call(model.Hash{}))
-			}
-		}
-		watcher.Expect(w, g.Confirmations[at.head.Chain], calls)
-		for _, h := range e.now.holders[:min(len(e.now.holders), maxExpectedHolders)] {
-			watcher.Expect(h, g.Confirmations[at.head.Chain], calls)
 		}
 	}
 }

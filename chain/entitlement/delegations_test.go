@@ -231,3 +231,12 @@ func FuzzDecodeDelegations(f *testing.F) {
 		}
 	})
 }
+
+// Edges pause a viewer when the token of the evidence moves, so a stranger must not get to choose it.
+func TestOwnHoldingsAreTheEvidenceBeforeDelegatedOnes(t *testing.T) {
+	p, f := delegating(all(vault, bob))
+	a := evalRule(model.Rule{Any: []model.Rule{tokens(1), tokens(1, "3")}}, p, newFactView(f))
+	if !a.parts[0].Allowed || !a.Allowed || !a.Holder.IsZero() || a.Tokens[0].ID != "3" {
+		t.Errorf("%+v", a)
+	}
+}

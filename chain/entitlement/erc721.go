@@ -109,7 +109,7 @@ func (p subject) held(out *answer, t model.ERC721Rule, ids []string, who model.W
 			others = append(others, id)
 		}
 	}
-	if uint64(len(held)) >= t.Min || p.bound == nil {
+	if uint64(len(held)) >= t.Min && !p.exhaustive || p.bound == nil {
 		return held
 	}
 	p.accountsOf(s, t.Chain, who) // so that ownedBy knows the accounts that the gate names

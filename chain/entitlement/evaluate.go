@@ -55,6 +55,10 @@ func evaluateAll(ctx context.Context, rights []Right, points []readPoint) ([]eva
 	atHead, atConfirmed := facts{}, facts{}
 	for _, p := range points {
 		atHead[timeKey(p.head.Chain)], atConfirmed[timeKey(p.head.Chain)] = timeFact(p.chainTime), timeFact(p.confirmed.Time)
+		for _, c := range p.collections {
+			key := collectionKey(p.head.Chain, c)
+			atHead[key], atConfirmed[key] = rpc.Result{}, rpc.Result{}
+		}
 	}
 	out := make([]evaluation, len(rights))
 	open := make([]int, len(rights)) // rights that lack facts

@@ -12,11 +12,12 @@ import (
 type kind uint8
 
 const (
-	callRead     kind = iota // a contract call
-	largeRead                // a contract call whose cost anybody can raise for one wallet
-	codeRead                 // the code of the account that contract is
-	receivedRead             // the tokens of contract that the wallet in data ever received
-	timeRead                 // the chain's time
+	callRead       kind = iota // a contract call
+	largeRead                  // a contract call whose cost anybody can raise for one wallet
+	codeRead                   // the code of the account that contract is
+	receivedRead               // the tokens of contract that the wallet in data ever received
+	timeRead                   // the chain's time
+	collectionRead             // present if contract is known to be no ERC-20 token
 )
 
 // read is one thing to read from a chain; facts are the results at one block per chain.

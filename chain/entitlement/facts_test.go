@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/chain/rpc"
+	"github.com/streamgate/streamgate/internal/model"
 )
 
 // Contracts written by hand may return more than a word, or less.
@@ -34,6 +35,23 @@ func TestFirstWordOfAResultCounts(t *testing.T) {
 		}
 		if s := (read{1, pass, balanceOf(alice), callRead}).describeResult(tc.balance); tc.has && s != "2" || !tc.has && !strings.ContainsAny(s, "0b") {
 			t.Errorf("%s: described as %q", name, s)
+		}
+	}
+}
+
+func TestCollectionIsForgottenWhenItAnswersAllowance(t *testing.T) {
+	d, err := New()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for want, answer := range []rpc.Result{1: {Reverted: true}, 0: number(0)} {
+		for _, res := range []rpc.Result{{Reverted: true}, answer} {
+			s := newFactView(facts{{1, pass, allowanceOf(pass), callRead}: res})
+			evalRule(tokens(1), subject{wallet: alice}, s)
+			d.noteCollections(s)
+		}
+		if got := d.knownCollections(model.Gate{Rule: tokens(1)}, 1); len(got) != want {
+			t.Errorf("after the answer %+v, the known collections are %v", answer, got)
 		}
 	}
 }

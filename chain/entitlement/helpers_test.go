@@ -51,7 +51,7 @@ type world struct {
 }
 
 // begin creates a world on the dev chain.
-func begin(t testing.TB) *world {
+func begin(t testing.TB, configure ...func(*watch.Config)) *world {
 	tier.Slow(t)
 	return beginOn(t, func(fund ...model.Address) ground {
 		c, err := devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: chainID, Fund: fund, MaxAhead: time.Hour})
@@ -59,11 +59,11 @@ func begin(t testing.TB) *world {
 			t.Fatal(err)
 		}
 		return c
-	})
+	}, configure...)
 }
 
 // beginOn creates a world on a chain that funds these addresses.
-func beginOn(t testing.TB, start func(fund ...model.Address) ground) *world {
+func beginOn(t testing.TB, start func(fund ...model.Address) ground, configure ...func(*watch.Config)) *world {
 	t.Helper()
 	alice, err := operator.NewKey()
 	if err != nil {
@@ -95,7 +95,11 @@ func beginOn(t testing.TB, start func(fund ...model.Address) ground) *world {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w.watcher, err = watch.New(watch.Config{Chain: c, Dial: watch.Dialer(c, rpc.NewMetrics(w.calls))}, db, zap.NewNop(), watch.NewMetrics(prometheus.NewRegistry()))
+	cfg := watch.Config{Chain: c, Dial: watch.Dialer(c, rpc.NewMetrics(w.calls))}
+	for _, f := range configure {
+		f(&cfg)
+	}
+	w.watcher, err = watch.New(cfg, db, zap.NewNop(), watch.NewMetrics(prometheus.NewRegistry()))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -55,6 +55,8 @@ type subject struct {
 	wallet    model.Wallet
 	delegates *model.Delegates
 	bound     *model.Bound
+	// exhaustive also looks at vaults and token-bound accounts if the wallet's own holdings suffice.
+	exhaustive bool
 }
 
 // evalRule applies a rule to the known facts. Its only side effect is that s records which facts
@@ -69,7 +71,7 @@ func evalRule(r model.Rule, p subject, s *factView) answer {
 		return evalAllow(r.Allow, p.wallet)
 	}
 	own := evalClaim(r, claim{who: p.wallet}, p, s)
-	if p.delegates == nil || own.Allowed && own.expiry.at.IsZero() {
+	if p.delegates == nil || own.Allowed && own.expiry.at.IsZero() && !p.exhaustive {
 		return own
 	}
 	return p.evalVaults(r, own, s)
@@ -130,11 +132,14 @@ func evalParts(rules []model.Rule, p subject, s *factView) (out answer) {
 }
 
 // evalAny is satisfied by the first satisfied branch; otherwise it lists what is wrong with each.
+// Branches that need no vault come first: anybody can delegate to a wallet, and could otherwise
+// pause its viewer by moving the delegated token.
 func evalAny(r model.Rule, p subject, s *factView) answer {
 	out := evalParts(r.Any, p, s)
 	var rules, reasons []string
+	own := slices.ContainsFunc(out.parts, func(a answer) bool { return a.Allowed && a.Holder.IsZero() })
 	for _, a := range out.parts {
-		if a.Allowed {
+		if a.Allowed && (a.Holder.IsZero() || !own) {
 			out.Rule, out.Allowed, out.Reason, out.Tokens, out.Holder = a.Rule, true, a.Reason, a.Tokens, a.Holder
 			out.chain, out.expiry = a.chain, latestExpiry(out.parts)
 			return out

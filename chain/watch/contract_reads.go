@@ -16,14 +16,20 @@ const (
 	// readWorkers is the number of batches sent at a time. Reads that arrive meanwhile form the
 	// next batch, so a busy watcher makes few large calls.
 	readWorkers = 2
+	// prefetchWorkers send only expected calls, so that a cut-off does not wait for the reads of
+	// arriving viewers. The logs of a block may arrive in several bursts.
+	prefetchWorkers = 4
 	// maxBatch bounds the reads of one batch, maxQueue those that wait for one.
 	maxBatch = 1_000
 	maxQueue = 20_000
 	// maxCachedReads is the number of results that are cached. What a contract returns at a block
 	// hash never changes.
 	maxCachedReads = 16_384
-	// maxCachedBytes is the longest result that is cached.
-	maxCachedBytes = 1_024
+	// maxCachedBytes is the longest of these results. A few longer ones, such as lists of
+	// delegations, are cached separately: 16 MB at most.
+	maxCachedBytes     = 1_024
+	maxCachedLongReads = 256
+	maxCachedLongBytes = 64 << 10
 )
 
 // readKey identifies a call.
@@ -42,18 +48,23 @@ type pendingRead struct {
 	result   rpc.Result
 }
 
+// readQueue holds the reads that wait for one group of workers.
+type readQueue struct {
+	work  chan struct{}  // holds a token per worker at most
+	reads []*pendingRead // guarded by reader.mu
+}
+
 // reader batches the reads of many callers and caches the results.
 //
 // Some nodes (anvil) answer a call at the head's hash with the state of the next block if that
 // block arrives meanwhile. So a result read at the head is dropped when the head changes, and read
 // again once its block has a child.
 type reader struct {
-	work  chan struct{} // holds a token per worker at most
-	cache *lru.Cache[readKey, rpc.Result]
+	cache, longCache      *lru.Cache[readKey, rpc.Result]
+	requested, prefetched readQueue
 
 	mu       sync.Mutex // guards everything below
 	pending  map[readKey]*pendingRead
-	queue    []*pendingRead
 	tip      model.Hash
 	below    map[model.Hash]bool // blocks of the window that have a child
 	tipReads []readKey           // cached results whose block was the tip, or unknown
@@ -61,7 +72,9 @@ type reader struct {
 
 func newReader() (*reader, error) {
 	known, err := lru.New[readKey, rpc.Result](maxCachedReads)
-	return &reader{work: make(chan struct{}, readWorkers), cache: known, pending: map[readKey]*pendingRead{}}, err
+	long, _ := lru.New[readKey, rpc.Result](maxCachedLongReads) // only fails for sizes below 1
+	return &reader{cache: known, longCache: long, pending: map[readKey]*pendingRead{},
+		requested: readQueue{work: make(chan struct{}, readWorkers)}, prefetched: readQueue{work: make(chan struct{}, prefetchWorkers)}}, err
 }
 
 // Read calls contracts at the hashes of canonical blocks. Concurrent callers share batches and
@@ -72,7 +85,7 @@ func (w *Watcher) Read(ctx context.Context, calls []rpc.Call) ([]rpc.Result, err
 	const op = "chain/watch.Read"
 	out := make([]rpc.Result, len(calls))
 	waiting := make([]*pendingRead, len(calls))
-	if err := w.reader.enqueue(calls, out, waiting); err != nil {
+	if err := w.reader.enqueue(&w.reader.requested, calls, out, waiting); err != nil {
 		return nil, fault.Wrap(op, err)
 	}
 	for i, r := range waiting {
@@ -97,15 +110,19 @@ func (w *Watcher) ReadApart(ctx context.Context, calls []rpc.Call) ([]rpc.Result
 }
 
 // enqueue fills in cached results, and joins or queues a read for the rest.
-func (r *reader) enqueue(calls []rpc.Call, out []rpc.Result, waiting []*pendingRead) error {
+func (r *reader) enqueue(q *readQueue, calls []rpc.Call, out []rpc.Result, waiting []*pendingRead) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if len(r.queue)+len(calls) > maxQueue {
-		return fault.New("chain/watch.enqueue", fault.Unavailable, "read queue is full: %d waiting, limit %d", len(r.queue), maxQueue)
+	if len(q.reads)+len(calls) > maxQueue {
+		return fault.New("chain/watch.enqueue", fault.Unavailable, "read queue is full: %d waiting, limit %d", len(q.reads), maxQueue)
 	}
 	for i, c := range calls {
 		k := readKey{c.Block, c.To, string(c.Data), c.Gas}
-		if known, ok := r.cache.Get(k); ok {
+		known, ok := r.cache.Get(k)
+		if !ok {
+			known, ok = r.longCache.Get(k)
+		}
+		if ok {
 			out[i] = known
 			continue
 		}
@@ -113,34 +130,34 @@ func (r *reader) enqueue(calls []rpc.Call, out []rpc.Result, waiting []*pendingR
 		if settled := r.below[k.block]; !ok || settled && !one.belowTip {
 			one = &pendingRead{key: k, belowTip: settled, done: make(chan struct{})}
 			r.pending[k] = one
-			r.queue = append(r.queue, one)
+			q.reads = append(q.reads, one)
 		}
 		waiting[i] = one
 	}
-	r.wake()
+	q.wake()
 	return nil
 }
 
-// wake starts a worker if reads are waiting. Needs r.mu.
-func (r *reader) wake() {
-	if len(r.queue) == 0 {
+// wake starts a worker if reads are waiting. Needs reader.mu.
+func (q *readQueue) wake() {
+	if len(q.reads) == 0 {
 		return
 	}
 	select {
-	case r.work <- struct{}{}:
+	case q.work <- struct{}{}:
 	default:
 	}
 }
 
 // readWorker sends batches until ctx ends. Run starts several.
-func (w *Watcher) readWorker(ctx context.Context) {
+func (w *Watcher) readWorker(ctx context.Context, q *readQueue) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case <-w.reader.work:
+		case <-q.work:
 		}
-		batch := w.reader.take()
+		batch := w.reader.take(q)
 		if len(batch) == 0 {
 			continue
 		}
@@ -161,13 +178,13 @@ func (w *Watcher) ask(ctx context.Context, calls []rpc.Call) ([]rpc.Result, erro
 	return n.Read(ctx, calls)
 }
 
-func (r *reader) take() []*pendingRead {
+func (r *reader) take(q *readQueue) []*pendingRead {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	n := min(len(r.queue), maxBatch)
-	batch := r.queue[:n:n]
-	r.queue = r.queue[n:]
-	r.wake()
+	n := min(len(q.reads), maxBatch)
+	batch := q.reads[:n:n]
+	q.reads = q.reads[n:]
+	q.wake()
 	return batch
 }
 
@@ -181,7 +198,7 @@ func (r *reader) finish(batch []*pendingRead, results []rpc.Result, err error) {
 			one.result = rpc.Result{Err: fault.As("chain/watch.read", fault.Stale, err)}
 		default:
 			one.result = results[i]
-			if one.result.Err == nil && len(one.result.Data) <= maxCachedBytes {
+			if one.result.Err == nil && len(one.result.Data) <= maxCachedLongBytes {
 				r.remember(one)
 			}
 		}
@@ -200,6 +217,10 @@ func (r *reader) remember(one *pendingRead) {
 		return
 	default:
 		r.tipReads = append(r.tipReads, one.key)
+	}
+	if len(one.result.Data) > maxCachedBytes {
+		r.longCache.Add(one.key, one.result)
+		return
 	}
 	r.cache.Add(one.key, one.result)
 }
@@ -221,6 +242,7 @@ func (r *reader) setWindow(window []rpc.Header) {
 			return false
 		}
 		r.cache.Remove(k)
+		r.longCache.Remove(k)
 		return true
 	})
 }

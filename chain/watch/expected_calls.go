@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// maxExpectedWallets is the number of wallets whose calls are remembered, the most recently
+	// maxExpectedWallets is the number of wallets and tokens whose calls are remembered, the most recently
 	// decided ones. They take a few MB.
 	maxExpectedWallets = 16_384
 	// maxExpectedCalls bounds the calls of one wallet. The rest are read on request.
@@ -28,14 +28,30 @@ type expectedCall struct {
 	back uint64
 }
 
-// expectations holds the expected calls of each wallet. Safe for concurrent use.
-type expectations = lru.Cache[model.Wallet, []expectedCall]
+// trigger is a wallet or a token whose changes start calls.
+type trigger struct {
+	wallet model.Wallet
+	token  model.TokenRef
+}
+
+// expectations holds the expected calls of each trigger. Safe for concurrent use.
+type expectations = lru.Cache[trigger, []expectedCall]
 
 // Expect notes which calls a decision about a wallet makes, at the head and `back` blocks below
 // it. When a block changes what the wallet holds, the edges are notified and decide again, so the
 // watcher makes these calls at once. It is a hint only: other calls are made on request.
 func (w *Watcher) Expect(wallet model.Wallet, back uint64, calls []rpc.Call) {
-	before, _ := w.expected.Get(wallet)
+	w.expect(trigger{wallet: wallet}, back, calls)
+}
+
+// ExpectForToken is Expect for any event of a token. The events that end a rental or a subscription
+// do not name the wallet that loses it.
+func (w *Watcher) ExpectForToken(token model.TokenRef, back uint64, calls []rpc.Call) {
+	w.expect(trigger{token: token}, back, calls)
+}
+
+func (w *Watcher) expect(t trigger, back uint64, calls []rpc.Call) {
+	before, _ := w.expected.Get(t)
 	var fresh []expectedCall
 	for _, c := range calls {
 		e := expectedCall{c.To, string(c.Data), c.Gas, back}
@@ -47,31 +63,54 @@ func (w *Watcher) Expect(wallet model.Wallet, back uint64, calls []rpc.Call) {
 		return
 	}
 	all := append(fresh, before...) // a new slice: the old one is shared
-	w.expected.Add(wallet, all[:min(len(all), maxExpectedCalls)])
+	w.expected.Add(t, all[:min(len(all), maxExpectedCalls)])
 }
 
-// prefetchCalls makes the expected calls of the wallets in these changes. window is the chain's
-// newest part.
+// Link makes each watcher also start the others' expected calls, at their heads, for gates that read
+// several chains.
+func Link(watchers ...*Watcher) {
+	for _, w := range watchers {
+		others := slices.DeleteFunc(slices.Clone(watchers), func(o *Watcher) bool { return o == w })
+		w.linked.Store(&others)
+	}
+}
+
+// prefetchCalls makes the expected calls of the wallets and tokens in these changes. window is the
+// chain's newest part.
 func (w *Watcher) prefetchCalls(window []rpc.Header, changed []block) {
-	seen := map[model.Wallet]bool{{}: true} // the zero address mints and burns
-	var calls []rpc.Call
+	seen := map[trigger]bool{{}: true} // the zero address mints and burns
+	var triggers []trigger
 	for _, b := range changed {
 		for _, c := range b.changes {
-			for _, wallet := range []model.Wallet{c.From, c.To} {
-				if seen[wallet] || len(calls) >= maxPrefetchedCalls {
-					continue
+			for _, t := range []trigger{{wallet: c.From}, {wallet: c.To}, {token: c.Token}} {
+				if !seen[t] && w.expected.Contains(t) {
+					seen[t], triggers = true, append(triggers, t)
 				}
-				seen[wallet] = true
-				list, _ := w.expected.Get(wallet)
-				calls = append(calls, callsAt(window, list)...)
 			}
 		}
+	}
+	w.prefetchFor(window, triggers)
+	if others := w.linked.Load(); others != nil {
+		for _, o := range *others {
+			o.prefetchFor(o.Window(), triggers)
+		}
+	}
+}
+
+func (w *Watcher) prefetchFor(window []rpc.Header, triggers []trigger) {
+	var calls []rpc.Call
+	for _, t := range triggers {
+		if len(calls) >= maxPrefetchedCalls {
+			break
+		}
+		list, _ := w.expected.Get(t)
+		calls = append(calls, callsAt(window, list)...)
 	}
 	if len(calls) == 0 {
 		return
 	}
 	// Nobody waits for the results. If the queue is full, they are read on request.
-	_ = w.reader.enqueue(calls, make([]rpc.Result, len(calls)), make([]*pendingRead, len(calls)))
+	_ = w.reader.enqueue(&w.reader.prefetched, calls, make([]rpc.Result, len(calls)), make([]*pendingRead, len(calls)))
 }
 
 // callsAt makes the expected calls at the newest block of the window and at those below it that

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/chain/rpc"
+	"github.com/streamgate/streamgate/chain/watch"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -82,4 +83,33 @@ func TestExpectedCallsAreRepeatedAfterAReorg(t *testing.T) {
 	if err != nil || got[0].Err != nil || r.fake.reads.Load() != 2 {
 		t.Fatalf("%+v, %v after %d reads", got, err, r.fake.reads.Load())
 	}
+}
+
+func TestChangeStartsTheExpectedCallsOnLinkedChains(t *testing.T) {
+	holder, call := addr(8), rpc.Call{To: addr(1), Data: []byte("balance of 8")}
+	here, pass := expecting(t, holder, 0, call)
+	there, _ := expecting(t, holder, 0, call)
+	watch.Link(here.watcher, there.watcher)
+	here.fake.mine(move{pass, addr(9)})
+	there.readsReach(1)
+}
+
+func TestExpectedCallsDoNotWaitForOtherReads(t *testing.T) {
+	r, pass := expecting(t, addr(8), 0, rpc.Call{To: addr(1), Data: []byte("balance of 8")})
+	sent, answer := make(chan struct{}, 3), make(chan struct{})
+	defer close(answer)
+	r.fake.mu.Lock()
+	r.fake.before = func(method string) {
+		if method == "read" {
+			sent <- struct{}{}
+			<-answer
+		}
+	}
+	r.fake.mu.Unlock()
+	for i := range byte(2) { // one for each worker
+		go func() { _, _ = r.watcher.Read(t.Context(), []rpc.Call{{To: addr(2), Data: []byte{i}}}) }()
+		<-sent
+	}
+	r.fake.mine(move{pass, addr(9)})
+	<-sent
 }

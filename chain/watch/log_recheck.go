@@ -106,6 +106,7 @@ func (w *Watcher) applyLogRecheck() error {
 		}
 	}
 	if len(out.rows) > 0 {
+		w.lateEvents.Add(1)
 		if err := w.store.commit(out); err != nil {
 			return err
 		}

@@ -35,6 +35,10 @@ type receivedTokens struct {
 	generation uint64
 	upTo       uint64
 	ids        []string
+	// complete is the newest block up to which the window's changes agree with ids; zero if they do
+	// not. It holds while Watcher.lateEvents stays the same.
+	complete   model.Hash
+	lateEvents uint64
 }
 
 func newReceivedCache() (*lru.Cache[receivedKey, receivedTokens], error) {
@@ -67,6 +71,12 @@ func (w *Watcher) ReceivedTokens(ctx context.Context, contract model.Address, wa
 	known, _ := w.received.Get(key)
 	if known.generation != view.Generation {
 		known = receivedTokens{generation: view.Generation}
+	}
+	if !known.complete.IsZero() {
+		if now := w.compareWithWindow(key, known); !now.complete.IsZero() {
+			w.received.Add(key, now)
+			return now.ids, nil
+		}
 	}
 	if w.seed != nil {
 		if ids, upTo, ok := w.seed(contract, wallet); ok && upTo > known.upTo {
@@ -104,9 +114,43 @@ func (w *Watcher) ReceivedTokens(ctx context.Context, contract model.Address, wa
 		from = to + 1
 	}
 	ids = slices.Clone(ids[max(0, len(ids)-maxReceived):])
-	w.received.Add(key, receivedTokens{generation: known.generation, upTo: view.Head.Number, ids: ids})
 	if ids == nil {
 		ids = []string{} // empty, not unknown
 	}
+	w.received.Add(key, w.compareWithWindow(key, receivedTokens{generation: known.generation, upTo: view.Head.Number, ids: ids}))
 	return ids, nil
+}
+
+// compareWithWindow extends a list to the tip if the contract is watched, and the window gives the
+// wallet no token that the list lacks. That saves most decisions a request for logs. Otherwise the
+// result's complete is zero.
+func (w *Watcher) compareWithWindow(key receivedKey, known receivedTokens) receivedTokens {
+	since := known.complete
+	known.complete = model.Hash{}
+	if !(*w.ready.Load())[key.contract] {
+		return known
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	blocks, late := w.canonical.blocks, w.lateEvents.Load()
+	if known.generation != w.store.journal.Generation() || known.upTo < blocks[0].Number {
+		return known
+	}
+	if !since.IsZero() {
+		at := w.canonical.indexOf(since)
+		if at < 0 || late != known.lateEvents {
+			return known
+		}
+		blocks = blocks[at+1:]
+	}
+	for _, b := range blocks {
+		for _, c := range b.changes {
+			if c.Token.Contract == key.contract && (c.Vague() || c.To == key.wallet && !slices.Contains(known.ids, c.Token.ID)) {
+				return known
+			}
+		}
+	}
+	tip := w.canonical.tip()
+	known.upTo, known.complete, known.lateEvents = tip.Number, tip.Hash, late
+	return known
 }

@@ -115,3 +115,28 @@ func TestReceivedTokensKeepTheNewest(t *testing.T) {
 	r.fake.mine(moves...)
 	r.given(t, want...)
 }
+
+func TestReceivedTokensOfAWatchedContractNeedLogsOnlyAfterAGain(t *testing.T) {
+	r, _ := giving(t)
+	r.settle()
+	r.watch(season)
+	r.fake.mine(move{token{season, 1}, tenant})
+	r.given(t, "1")
+	limit := func(n uint64) {
+		r.fake.mu.Lock()
+		defer r.fake.mu.Unlock()
+		r.fake.maxRange = n
+	}
+	limit(0) // any request for a range fails
+	for range 2 * window {
+		r.fake.mine(move{token{season, 1}, landlord})
+		r.given(t, "1")
+	}
+	limit(1 << 60)
+	r.lend(2)
+	r.given(t, "1", "2")
+	r.fake.fork(1)
+	r.lend(3)
+	r.fake.mine()
+	r.given(t, "1", "2", "3")
+}

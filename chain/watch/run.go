@@ -35,7 +35,10 @@ func (w *Watcher) Run(ctx context.Context) error {
 	var workers sync.WaitGroup
 	defer workers.Wait()
 	for range readWorkers {
-		workers.Go(func() { w.readWorker(ctx) })
+		workers.Go(func() { w.readWorker(ctx, &w.reader.requested) })
+	}
+	for range prefetchWorkers {
+		workers.Go(func() { w.readWorker(ctx, &w.reader.prefetched) })
 	}
 	pauses := jitteredBackoff(firstPause, maxPause)
 	for i := 0; ctx.Err() == nil; i++ {

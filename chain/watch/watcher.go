@@ -69,6 +69,9 @@ type Watcher struct {
 	state atomic.Pointer[state]
 	ready atomic.Pointer[map[model.Address]bool] // contracts whose events the whole window has; copied on write
 
+	linked     atomic.Pointer[[]*Watcher] // of other chains; see Link
+	lateEvents atomic.Uint64              // how often a second read of logs found changes that the first had missed
+
 	announced atomic.Pointer[rpc.Header] // the newest block announced, nil once it was handled
 
 	transfers     chan []model.OwnershipChange // see Announced
@@ -119,7 +122,7 @@ func New(cfg Config, db *kv.DB, log *zap.Logger, m *Metrics) (*Watcher, error) {
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
-	expects, err := lru.New[model.Wallet, []expectedCall](maxExpectedWallets)
+	expects, err := lru.New[trigger, []expectedCall](maxExpectedWallets)
 	if err != nil {
 		return nil, fault.As(op, fault.Internal, err)
 	}

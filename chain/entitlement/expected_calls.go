@@ -1,0 +1,52 @@
+package entitlement
+
+import (
+	"slices"
+
+	"github.com/streamgate/streamgate/chain/rpc"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// maxExpectedHolders bounds the other wallets for whose changes the watcher prefetches calls.
+const maxExpectedHolders = 8
+
+// expectCalls tells the watchers which calls the next decision will make. They make the calls as soon
+// as a block changes the holdings of the wallet or of a wallet linked to it, or the rental or
+// subscription that the right rests on, because edges then ask for a new decision.
+func (d *Decider) expectCalls(g model.Gate, w model.Wallet, e evaluation) {
+	d.noteCollections(e.facts)
+	next := e.facts
+	if g.Delegates != nil || g.Bound != nil { // after a loss, vaults and accounts matter too
+		next = newFactView(e.facts.facts)
+		evalRule(g.Rule, subject{wallet: w, delegates: g.Delegates, bound: g.Bound, exhaustive: true}, next)
+	}
+	for _, at := range e.points {
+		chain := at.head.Chain
+		watcher, err := d.watcher(chain)
+		if err != nil {
+			continue // headPoints has checked it
+		}
+		calls, back := d.callsOf(next, chain), g.Confirmations[chain]
+		watcher.Expect(w, back, calls)
+		for _, h := range e.now.holders[:min(len(e.now.holders), maxExpectedHolders)] {
+			watcher.Expect(h, back, calls)
+		}
+		for _, t := range e.now.Tokens {
+			if slices.Contains(e.now.watch, t) {
+				watcher.ExpectForToken(t, back, calls)
+			}
+		}
+	}
+}
+
+// callsOf lists the calls that an evaluation looked up on a chain, except those that tell a known
+// collection from an ERC-20 token.
+func (d *Decider) callsOf(s *factView, chain model.ChainID) (calls []rpc.Call) {
+	for _, r := range s.lookedUp {
+		needless := (r.isAllowance() || r.data == supportsERC721) && d.collections.Contains(collectionKey(r.chain, r.contract))
+		if r.chain == chain && r.isCall() && !needless {
+			calls = append(calls, r.call(model.Hash{}))
+		}
+	}
+	return calls
+}
