@@ -27,18 +27,29 @@ const (
 	// bandKM is the width of the distance bands whose watchers count as equally near: a round trip of
 	// about 5 ms.
 	bandKM = 500
+	// otherRegion exceeds the band of any distance.
+	otherRegion = 100
 )
 
-// remoteness ranks a node by its distance from self. Nodes of unknown distance come last.
+// remoteness ranks a node by its distance from self. Distance also counts within a region, because
+// nodes that name none share the default one. Of the other regions, nodes of unknown distance come last.
 func remoteness(self, n model.Node) int {
+	known := self.Location.Known() && n.Location.Known()
 	switch {
 	case n.Name == self.Name:
-		return -2
-	case n.Region == self.Region:
 		return -1
-	case !self.Location.Known() || !n.Location.Known():
-		return math.MaxInt
+	case n.Region == self.Region && known:
+		return band(self, n)
+	case n.Region == self.Region:
+		return 0
+	case known:
+		return otherRegion + band(self, n)
 	}
+	return math.MaxInt
+}
+
+// band returns the distance between two nodes in units of bandKM.
+func band(self, n model.Node) int {
 	const radians = math.Pi / 180
 	sinA, cosA := math.Sincos(self.Location.Latitude * radians)
 	sinB, cosB := math.Sincos(n.Location.Latitude * radians)

@@ -32,3 +32,15 @@ func TestNearestWatchersComeFirstAndShareTheKeys(t *testing.T) {
 		t.Errorf("asked first: %v, want both watchers of the region", first)
 	}
 }
+
+func TestLocationDecidesAmongWatchersOfOneRegion(t *testing.T) {
+	node := func(name model.NodeName, role model.Role, lon float64) model.Node {
+		return model.Node{Name: name, Region: "local", Roles: []model.Role{role}, Location: model.Location{Latitude: 45, Longitude: lon}}
+	}
+	nodes := []model.Node{node("edge", model.EdgeRole, 5), node("far", model.WatcherRole, -70), node("near", model.WatcherRole, 9)}
+	for key := range 32 {
+		if first := placement.Watchers(nodes, "edge", nil, fmt.Sprint(key))[0].Name; first != "near" {
+			t.Fatalf("%s is asked first", first)
+		}
+	}
+}

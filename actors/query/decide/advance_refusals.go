@@ -31,6 +31,8 @@ const (
 	maxRecentPerWallet = 4
 	maxAskers          = 64
 	maxRecentGateBytes = 1 << 10
+	// maxRecentHolders bounds the other wallets for which a question is remembered.
+	maxRecentHolders = 8
 	// maxLosers bounds the wallets for which one batch of changes is decided in advance.
 	maxLosers = 256
 	// advanceRefusalTimeout bounds the advance decisions about one batch. Edges wait no longer for an answer.
@@ -44,20 +46,27 @@ const (
 
 // recentQuestions holds the questions that a watcher answered last. Safe for concurrent use.
 type recentQuestions struct {
-	mu       sync.Mutex                                 // held while a list is replaced
-	byWallet *lru.Cache[model.Wallet, []recentQuestion] // the lists are read-only
+	mu      sync.Mutex                          // held while a list is replaced
+	byLoser *lru.Cache[loser, []recentQuestion] // the lists are read-only
+}
+
+// loser is a wallet or a token whose changes may end a right. The events that end a rental or a
+// subscription name only the token.
+type loser struct {
+	wallet model.Wallet
+	token  model.TokenRef
 }
 
 // recentQuestion is a question in its plain form, and the edges that asked it: they have sessions
 // that depend on the answer.
 type recentQuestion struct {
-	question *v1.DecideRequest
+	question *v1.DecideRequest // nil if the gate is too large to keep; the askers are still affected
 	askers   []model.NodeName
 }
 
 func newRecentQuestions() *recentQuestions {
-	by, _ := lru.New[model.Wallet, []recentQuestion](maxRecentWallets) // only fails for sizes below 1
-	return &recentQuestions{byWallet: by}
+	by, _ := lru.New[loser, []recentQuestion](maxRecentWallets) // only fails for sizes below 1
+	return &recentQuestions{byLoser: by}
 }
 
 // plain returns a question without the fields that differ each time it is asked.
@@ -67,30 +76,40 @@ func plain(m *v1.DecideRequest) *v1.DecideRequest {
 	return m
 }
 
-// remember notes an answered question and the edge that asked it.
-func (r *recentQuestions) remember(m *v1.DecideRequest, edge model.NodeName) {
-	if wallet, err := codec.AddressOf(m.GetWallet()); err == nil {
-		r.rememberFor(wallet, m, edge)
-	}
-}
-
-// rememberVerdict is remember, and also notes the question for the vault that has the verdict's tokens.
-func (r *recentQuestions) rememberVerdict(m *v1.DecideRequest, v model.Verdict, edge model.NodeName) {
-	r.remember(m, edge)
-	if !v.Holder.IsZero() {
-		r.rememberFor(v.Holder, m, edge)
-	}
-}
-
-// rememberFor notes that transfers from a wallet may change the answer to a question.
-func (r *recentQuestions) rememberFor(wallet model.Wallet, m *v1.DecideRequest, edge model.NodeName) {
-	if len(m.GetGateJson()) > maxRecentGateBytes {
+// remember notes an answered question and the edge that asked it: for its wallet, for the vaults and
+// accounts that a right rests on, and for its rental or subscription.
+func (r *recentQuestions) remember(m *v1.DecideRequest, v model.Verdict, edge model.NodeName) {
+	wallet, err := codec.AddressOf(m.GetWallet())
+	if err != nil {
 		return
 	}
-	newest := recentQuestion{question: plain(m), askers: []model.NodeName{edge}}
+	var question *v1.DecideRequest
+	if len(m.GetGateJson()) <= maxRecentGateBytes {
+		question = plain(m)
+	}
+	r.rememberFor(loser{wallet: wallet}, question, edge)
+	if !v.Holder.IsZero() {
+		r.rememberFor(loser{wallet: v.Holder}, question, edge)
+	}
+	if !v.Allowed {
+		return
+	}
+	for _, h := range v.Holders[:min(len(v.Holders), maxRecentHolders)] {
+		r.rememberFor(loser{wallet: h}, question, edge)
+	}
+	for _, t := range v.Tokens {
+		if slices.Contains(v.Watch, t) {
+			r.rememberFor(loser{token: t}, question, edge)
+		}
+	}
+}
+
+// rememberFor notes that the changes of a wallet or token may change the answer to a question.
+func (r *recentQuestions) rememberFor(l loser, question *v1.DecideRequest, edge model.NodeName) {
+	newest := recentQuestion{question: question, askers: []model.NodeName{edge}}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	before, _ := r.byWallet.Get(wallet)
+	before, _ := r.byLoser.Get(l)
 	at := slices.IndexFunc(before, func(o recentQuestion) bool { return proto.Equal(o.question, newest.question) })
 	if at >= 0 {
 		if slices.Contains(before[at].askers, edge) {
@@ -101,24 +120,33 @@ func (r *recentQuestions) rememberFor(wallet model.Wallet, m *v1.DecideRequest, 
 		before = slices.Delete(slices.Clone(before), at, at+1)
 	}
 	all := append([]recentQuestion{newest}, before...)
-	r.byWallet.Add(wallet, all[:min(len(all), maxRecentPerWallet)])
+	r.byLoser.Add(l, all[:min(len(all), maxRecentPerWallet)])
 }
 
 // Affected returns the edges that recently asked about the wallets that lose tokens by these changes.
 // It does not block.
 func (s *Service) Affected(changes []model.OwnershipChange) (edges []model.NodeName) {
-	_, losers := losersOf(changes)
-	for _, q := range s.recent.about(losers) {
+	for _, q := range s.recent.about(changes) {
 		edges = append(edges, q.askers...)
 	}
 	slices.Sort(edges)
 	return slices.Compact(edges)
 }
 
-func (r *recentQuestions) about(wallets map[model.Wallet]bool) (all []recentQuestion) {
-	for w := range wallets {
-		list, _ := r.byWallet.Get(w)
-		all = append(all, list...)
+// about returns the questions that these changes may give another answer: those about senders, about
+// receivers of transfers that a reorg undid, and about the tokens.
+func (r *recentQuestions) about(changes []model.OwnershipChange) (all []recentQuestion) {
+	found := map[loser]bool{{}: true} // the zero address mints
+	for _, c := range changes {
+		wallet := c.From
+		if c.Undone {
+			wallet = c.To
+		}
+		for _, l := range []loser{{wallet: wallet}, {token: c.Token}} {
+			if list, ok := r.byLoser.Get(l); ok && !found[l] && len(found) <= maxLosers {
+				found[l], all = true, append(all, list...)
+			}
+		}
 	}
 	return all
 }
@@ -129,17 +157,22 @@ func (r *recentQuestions) about(wallets map[model.Wallet]bool) (all []recentQues
 func (s *Service) RefuseInAdvance(ctx context.Context, changes []model.OwnershipChange) []*v1.Foretold {
 	ctx, cancel := context.WithTimeout(ctx, advanceRefusalTimeout)
 	defer cancel()
-	newest, losers := losersOf(changes)
-	all := s.recent.about(losers)
+	newest, all := newestBlock(changes), s.recent.about(changes)
 	out := make([]*v1.Foretold, len(all))
 	var group errgroup.Group
 	group.SetLimit(maxAdvanceDecisions)
+	started := map[string]bool{}
 	for i, q := range all {
+		key := digest(q.question)
+		if q.question == nil || started[string(key)] {
+			continue
+		}
+		started[string(key)] = true
 		group.Go(func() error {
 			m := proto.CloneOf(q.question)
 			m.MinBlocks = []*v1.BlockRef{codec.BlockRef(newest)}
 			if v, err := s.decide(ctx, m); err == nil && isRefusal(v) {
-				out[i] = &v1.Foretold{Question: digest(q.question), Reply: codec.Verdict(v)}
+				out[i] = &v1.Foretold{Question: key, Reply: codec.Verdict(v)}
 			}
 			return nil
 		})
@@ -148,23 +181,13 @@ func (s *Service) RefuseInAdvance(ctx context.Context, changes []model.Ownership
 	return slices.DeleteFunc(out, func(f *v1.Foretold) bool { return f == nil })
 }
 
-// losersOf returns the newest block of the changes and the wallets that may lose a right: senders,
-// and receivers of transfers that a reorg undid.
-func losersOf(changes []model.OwnershipChange) (newest model.BlockRef, losers map[model.Wallet]bool) {
-	losers = map[model.Wallet]bool{}
+func newestBlock(changes []model.OwnershipChange) (newest model.BlockRef) {
 	for _, c := range changes {
 		if c.Block.Number >= newest.Number {
 			newest = c.Block
 		}
-		loser := c.From
-		if c.Undone {
-			loser = c.To
-		}
-		if !loser.IsZero() && len(losers) < maxLosers {
-			losers[loser] = true
-		}
 	}
-	return newest, losers
+	return newest
 }
 
 // isRefusal reports whether a verdict is a definite no. Other verdicts are not sent in advance,

@@ -247,7 +247,7 @@ func TestLateRefusalAnswersTheQuestionUnderWay(t *testing.T) {
 
 func TestSaleByAVaultAffectsTheEdgesOfItsDelegate(t *testing.T) {
 	h, vault := newWatcherAndEdge(), model.Wallet{0x7a}
-	h.service.recent.rememberVerdict(&v1.DecideRequest{GateJson: gateJSON, Wallet: alice[:]}, model.Verdict{Holder: vault}, "north")
+	h.service.recent.remember(&v1.DecideRequest{GateJson: gateJSON, Wallet: alice[:]}, model.Verdict{Holder: vault}, "north")
 	sold := h.mine(vault, bob)
 	if edges := h.service.Affected([]model.OwnershipChange{sold}); !slices.Equal(edges, []model.NodeName{"north"}) {
 		t.Errorf("edges %v", edges)
@@ -255,6 +255,30 @@ func TestSaleByAVaultAffectsTheEdgesOfItsDelegate(t *testing.T) {
 	h.changeWithRefusals(t, sold)
 	if _, ok := h.client.AdvanceRefusal(gateJSON, alice, []model.BlockRef{h.head}); !ok {
 		t.Error("the delegate is not refused in advance")
+	}
+}
+
+func TestChangesAffectTheEdgesWhoseRightsRestOnThem(t *testing.T) {
+	token, account := model.TokenRef{Chain: 1, Contract: model.Address{0xc0}, ID: "7"}, model.Wallet{0x7a}
+	var crowd []model.OwnershipChange
+	for i := range 2 * maxLosers {
+		crowd = append(crowd, model.OwnershipChange{From: model.Wallet{0xee, byte(i), byte(i >> 8)}})
+	}
+	for name, c := range map[string]struct {
+		gate    []byte
+		verdict model.Verdict
+		changes []model.OwnershipChange
+	}{
+		"an event that names only the token": {gateJSON, model.Verdict{Allowed: true, Tokens: []model.TokenRef{token}, Watch: []model.TokenRef{token}}, []model.OwnershipChange{{Token: token}}},
+		"a sale by a token-bound account":    {gateJSON, model.Verdict{Allowed: true, Holders: []model.Wallet{account}}, []model.OwnershipChange{{From: account}}},
+		"a large gate":                       {make([]byte, maxRecentGateBytes+1), model.Verdict{}, []model.OwnershipChange{{From: alice}}},
+		"a sale after those of strangers":    {gateJSON, model.Verdict{}, append(crowd, model.OwnershipChange{From: alice})},
+	} {
+		h := newWatcherAndEdge()
+		h.service.recent.remember(&v1.DecideRequest{GateJson: c.gate, Wallet: alice[:]}, c.verdict, "north")
+		if edges := h.service.Affected(c.changes); !slices.Equal(edges, []model.NodeName{"north"}) {
+			t.Errorf("%s: edges %v", name, edges)
+		}
 	}
 }
 

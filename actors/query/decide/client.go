@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	lru "github.com/hashicorp/golang-lru/v2"
@@ -50,6 +52,7 @@ type Client struct {
 	viewer   Viewer
 	refusals *advanceRefusals
 	certs    *lru.Cache[string, string] // of watchers, shared by proofs
+	slow     slowWatchers
 }
 
 // NewClient makes a Client.
@@ -80,17 +83,22 @@ func (c *Client) decide(ctx context.Context, gate json.RawMessage, wallet model.
 	if voucher != nil {
 		question, also = &v1.VouchedDecideRequest{Question: m, Voucher: codec.Voucher(*voucher)}, voucher.Chain
 	}
-	watchers, err := c.watchersFor(gate, also, wallet)
+	watchers, chains, err := c.watchersAndChains(gate, also, wallet)
 	if err != nil {
 		return model.Verdict{}, fault.Wrap(op, err)
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.cfg.Patience)
 	defer cancel()
 	refused := c.refusals.await(m, atLeast, cancel)
+	began := time.Now()
+	var firstAnswered atomic.Bool
 	v, err := hedged(ctx, c.cfg.Hedge, watchers, func(ctx context.Context, n model.Node) (model.Verdict, error) {
 		r, err := ask.Typed[*v1.DecideReply](ctx, c.asker, n, kit.Decide, question)
 		if err != nil {
 			return model.Verdict{}, err
+		}
+		if n.Name == watchers[0].Name {
+			firstAnswered.Store(true)
 		}
 		v, err := codec.VerdictOf(r)
 		if v.Proof != nil {
@@ -100,6 +108,9 @@ func (c *Client) decide(ctx context.Context, gate json.RawMessage, wallet model.
 	})
 	if refusal := refused(); refusal != nil && err != nil {
 		return *refusal, nil
+	}
+	if len(watchers) > 1 && !firstAnswered.Load() && time.Since(began) >= c.cfg.Hedge && !errors.Is(ctx.Err(), context.Canceled) {
+		c.slow.note(watchers[0].Name, chains)
 	}
 	switch fault.KindOf(err) {
 	case fault.Invalid, fault.Unsupported, fault.TooLarge:
@@ -119,22 +130,29 @@ func (c *Client) shared(cert string) string {
 
 // watchersFor lists the watchers of all chains that a gate reads, and of one more unless it is 0.
 func (c *Client) watchersFor(gate json.RawMessage, also model.ChainID, wallet model.Wallet) ([]model.Node, error) {
+	watchers, _, err := c.watchersAndChains(gate, also, wallet)
+	return watchers, err
+}
+
+func (c *Client) watchersAndChains(gate json.RawMessage, also model.ChainID, wallet model.Wallet) ([]model.Node, []model.ChainID, error) {
 	chains, err := chainsOf(gate)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if also != 0 && !slices.Contains(chains, also) {
 		chains = append(chains, also)
 	}
 	watchers := c.watchers(chains, wallet)
 	if len(watchers) == 0 {
-		return nil, fault.New("actors/query/decide.watchersFor", fault.Stale, "no live node watches chains %v", chains)
+		return nil, nil, fault.New("actors/query/decide.watchersFor", fault.Stale, "no live node watches chains %v", chains)
 	}
-	return watchers, nil
+	return watchers, chains, nil
 }
 
 func (c *Client) watchers(chains []model.ChainID, wallet model.Wallet) []model.Node {
-	return placement.Watchers(c.viewer.View().Nodes, c.viewer.Self().Name, chains, wallet.String())
+	watchers := placement.Watchers(c.viewer.View().Nodes, c.viewer.Self().Name, chains, wallet.String())
+	c.slow.moveLast(watchers, chains)
+	return watchers
 }
 
 func millis(d time.Duration) uint32 { return uint32(d.Milliseconds()) }

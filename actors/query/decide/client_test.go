@@ -186,3 +186,31 @@ func FuzzChainsOfGate(f *testing.F) {
 		}
 	})
 }
+
+// The hedge and the way to the far watcher together take longer than a decision may.
+func TestNearWatcherThatHangsIsAskedLastForAWhile(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		far := watcher("far", 1, 137)
+		far.Region = "overseas"
+		w := &fakeCluster{self: "edge", nodes: []model.Node{{Name: "edge"}, watcher("near", 1, 137), far}, answers: answers{
+			"near": notAnswering,
+			"far": func(ctx context.Context, m proto.Message) (proto.Message, error) {
+				time.Sleep(360 * time.Millisecond) // fake time
+				return allowing("far")(ctx, m)
+			}}}
+		c := decide.NewClient(decide.ClientConfig{}, w, w)
+		if _, err := c.Decide(t.Context(), []byte(gate), model.Wallet{1}, nil); fault.KindOf(err) != fault.Stale {
+			t.Fatalf("first question: %v", err)
+		}
+		if v, err := c.Decide(t.Context(), []byte(gate), model.Wallet{2}, nil); err != nil || v.Rule != "far" {
+			t.Fatalf("second question: %+v, %v", v, err)
+		}
+		time.Sleep(10 * time.Second)
+		synctest.Wait()
+		w.answers["near"] = allowing("near")
+		before := len(w.askedNodes())
+		if v, err := c.Decide(t.Context(), []byte(gate), model.Wallet{3}, nil); err != nil || v.Rule != "near" || len(w.askedNodes()) != before+1 {
+			t.Errorf("after its recovery: %+v, %v, asked %v", v, err, w.askedNodes())
+		}
+	})
+}

@@ -123,7 +123,7 @@ func (s *Service) replyMany(rights []model.Right, verdicts []*model.Verdict, edg
 				v.Proof, out.Certificate, proof.Certificate = &proof, proof.Certificate, ""
 			}
 			one.Verdict = codec.Verdict(*v)
-			s.recent.remember(&v1.DecideRequest{GateJson: rights[i].Gate, Wallet: rights[i].Wallet[:]}, edge)
+			s.recent.remember(&v1.DecideRequest{GateJson: rights[i].Gate, Wallet: rights[i].Wallet[:]}, *v, edge)
 		}
 		if size += proto.Size(one); size > maxReplyBytes {
 			one.Verdict = nil

@@ -148,7 +148,7 @@ func (s *Service) answerDecide(ctx context.Context, m *v1.DecideRequest, edge mo
 	if err != nil {
 		return nil, err
 	}
-	s.recent.rememberVerdict(m, v, edge)
+	s.recent.remember(m, v, edge)
 	return codec.Verdict(v), nil
 }
 
@@ -187,7 +187,7 @@ func (s *Service) answerVouched(ctx context.Context, m *v1.VouchedDecideRequest,
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
-	s.recent.rememberVerdict(q, v, edge)
+	s.recent.remember(q, v, edge)
 	return codec.Verdict(v), nil
 }
 
