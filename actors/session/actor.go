@@ -45,6 +45,7 @@ type shell struct {
 
 	cancelQuestion context.CancelFunc      // nil while none is under way
 	announcement   *time.Timer             // ends the hold for an announced transfer; nil without one
+	announced      *model.OwnershipChange  // that transfer
 	grantCtx       *grantContext           // of the active grant
 	cancelGrant    context.CancelCauseFunc // nil while no grant is active
 }
@@ -75,6 +76,10 @@ func (a *shell) apply(c actor.Context, e event) {
 			a.s.metrics.failed(e.Recheck)
 		case ticked:
 			a.renew(c, time.Now())
+		case transferAnnounced:
+			if a.st.hold != heldAnnounced {
+				a.announced = &e.Change
+			}
 		case tokenMoved:
 			a.span = e.Span
 			a.movedAt = e.ReceivedAt.UnixNano()
@@ -199,6 +204,7 @@ func (a *shell) freeSeat() {
 // once, also after a panic: the session is then closed and the player opens a new one.
 func (a *shell) cleanUp() {
 	a.alarm.Stop()
+	a.stopAnnouncement()
 	a.endQuestion()
 	if a.cancelGrant != nil {
 		a.storeGrant(status{State: model.Closed, Reason: reasonClosed})

@@ -25,6 +25,7 @@ func (s *State) noteDuringEdit(now time.Time, e event) {
 	}
 	switch e := e.(type) {
 	case gateLoaded, videoChanged, videoChangesMissed, chainWentStale, chainRecovered, decisionFailed, renewed:
+	case transferAnnounced, announcementExpired: // they only hold responses; a real transfer follows as tokenMoved
 	case decided:
 		s.answerStands = s.answerStands && e.Verdict.Allowed
 	case ticked, headAdvanced:

@@ -120,14 +120,23 @@ func (c *grantContext) setHeld(held bool) {
 
 // updateHold shows the hold to request handlers, and limits the time of an announced one.
 func (a *shell) updateHold() {
+	if a.st.hold == heldAnnounced && !a.st.takesEvidence(*a.announced) { // a newer verdict has settled it
+		a.st.endHold(heldAnnounced)
+	}
 	if a.grantCtx != nil {
 		a.grantCtx.setHeld(a.st.holding())
 	}
 	switch announced := a.st.hold == heldAnnounced; {
 	case announced && a.announcement == nil:
 		a.announcement = time.AfterFunc(a.s.cfg.Patience, func() { a.s.send(a.e, announcementExpired{}) })
-	case !announced && a.announcement != nil:
-		a.announcement.Stop()
-		a.announcement = nil
+	case !announced:
+		a.stopAnnouncement()
 	}
+}
+
+func (a *shell) stopAnnouncement() {
+	if a.announcement != nil {
+		a.announcement.Stop()
+	}
+	a.announcement, a.announced = nil, nil
 }

@@ -112,3 +112,85 @@ func TestAnnouncedHoldLastsUntilTheVerdictOnceTheChangeArrives(t *testing.T) {
 		}
 	})
 }
+
+var sale = model.OwnershipChange{Block: block(11), Token: pass("1"), From: alice, To: bob}
+
+// The verdict may come from another watcher, or belong to another change of the same block.
+func TestVerdictAtTheAnnouncedBlockEndsTheHold(t *testing.T) {
+	withEvidence(t, "1", func(t *testing.T, h *testEdge, g *model.Grant) {
+		h.TransferAnnounced(sale)
+		h.set(func() { h.head = 11 })
+		h.OwnershipChanged(t.Context(), model.OwnershipChange{Block: block(11), Token: pass("2"), From: bob, To: alice})
+		if !isHeld(g) {
+			t.Fatal("responses are not held")
+		}
+		if h.hold <- struct{}{}; isHeld(g) || g.Context.Err() != nil {
+			t.Error("responses do not continue")
+		}
+	})
+}
+
+func TestAnnouncementDuringAnEditSuspendsNobody(t *testing.T) {
+	for name, c := range map[string]model.OwnershipChange{"a gift": {Block: block(11), Token: pass("2"), From: bob, To: alice}, "a sale that is never mined": sale} {
+		t.Run(name, func(t *testing.T) {
+			withEvidence(t, "1", func(t *testing.T, h *testEdge, g *model.Grant) {
+				h.CatalogChanged("v", 2, false) // the catalog still returns version 1
+				h.TransferAnnounced(c)
+				time.Sleep(2 * time.Second) // fake time
+				h.set(func() { h.version = 2 })
+				time.Sleep(2 * time.Second)
+				if isHeld(g) || g.Context.Err() != nil || h.questions(alice) != 1 {
+					t.Errorf("held %t, grant ended with %v, %d questions", isHeld(g), g.Context.Err(), h.questions(alice))
+				}
+			})
+		})
+	}
+}
+
+func TestEditNeitherEndsNorProlongsAHold(t *testing.T) {
+	for name, editFirst := range map[string]bool{"edit, then sale": true, "sale, then edit": false} {
+		t.Run(name, func(t *testing.T) {
+			withEvidence(t, "1", func(t *testing.T, h *testEdge, g *model.Grant) {
+				if editFirst {
+					h.changeGate("v", false)
+					synctest.Wait()
+				}
+				h.transfer(alice, bob)
+				h.changeGate("v", false)
+				if time.Sleep(400 * time.Millisecond); !isHeld(g) { // fake time
+					t.Fatal("responses are not held")
+				}
+				time.Sleep(100 * time.Millisecond)
+				wantState(t, h.state(t, g.Session), model.Suspended, "chain-stale")
+			})
+		})
+	}
+}
+
+func TestVideoThatBecomesPublicReleasesAHold(t *testing.T) {
+	withEvidence(t, "1", func(t *testing.T, h *testEdge, g *model.Grant) {
+		h.transfer(alice, bob)
+		if h.changeGate("v", true); isHeld(g) || g.Context.Err() != nil {
+			t.Error("responses do not continue")
+		}
+	})
+}
+
+func TestHoldOutlastsARenewal(t *testing.T) {
+	withEdge(t, shortTTL, func(t *testing.T, h *testEdge) {
+		h.set(func() {
+			h.answer = func(model.Wallet) model.Verdict {
+				return model.Verdict{Allowed: true, Tokens: []model.TokenRef{pass("1")}, Blocks: []model.BlockRef{block(h.head)}}
+			}
+		})
+		info, ticket := h.openFor(t, time.Hour)
+		h.play(ticket, 5*time.Second)
+		time.Sleep(800 * time.Millisecond) // fake time; the renewal is due after 6 s
+		h.Grant(ticket)
+		h.TransferAnnounced(sale)
+		time.Sleep(400 * time.Millisecond)
+		if renewed := h.state(t, info.Session).ExpiresAt.After(info.ExpiresAt); !renewed || !isHeld(h.Grant(ticket)) {
+			t.Errorf("renewed %t, held %t", renewed, isHeld(h.Grant(ticket)))
+		}
+	})
+}
