@@ -203,7 +203,7 @@ func (a *answer) serve() (outcome string, err error) {
 	// Send.
 	switch {
 	case o.kind == keyObject:
-		outcome, err = a.sendKey(m)
+		outcome, err = a.sendKey(m, begun)
 		if err == nil && m == video.Manifest && a.usesCDN(a.grant.Video, m) {
 			a.countWindow(m)
 		}

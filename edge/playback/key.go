@@ -17,7 +17,7 @@ const (
 
 // sendKey sends the content key of a window: at once if playback has come that far, after a short
 // wait if the request is early, and not at all if the wait would be too long.
-func (a *answer) sendKey(m *model.Manifest) (outcome string, err error) {
+func (a *answer) sendKey(m *model.Manifest, begun time.Time) (outcome string, err error) {
 	h := a.w.Header()
 	h.Set("Content-Type", keyType)
 	h.Set("Cache-Control", "no-store")
@@ -52,6 +52,7 @@ func (a *answer) sendKey(m *model.Manifest) (outcome string, err error) {
 	if a.ctx.Err() != nil { // the grant ended, or the viewer left
 		return "", http.ErrAbortHandler
 	}
+	timeKey(h, time.Since(begun))
 	return outcome, a.sendUrgent(http.StatusOK, key) // checks the grant again: the origin may have taken long
 }
 

@@ -30,6 +30,11 @@ func timeCache(h http.Header, source cache.Outcome, took time.Duration) {
 	h[serverTiming] = append(h[serverTiming], entry)
 }
 
+// timeKey adds the time from the request until its key was ready, including a wait for the key's turn or for an origin.
+func timeKey(h http.Header, took time.Duration) {
+	h[serverTiming] = append(h[serverTiming], timingEntry("key", "", took))
+}
+
 // timingEntry formats an entry in milliseconds, down to the microsecond.
 func timingEntry(name, desc string, took time.Duration) string {
 	var buf [64]byte

@@ -31,6 +31,16 @@ func TestEarlyKeyIsHeldAndThenSent(t *testing.T) {
 	}
 }
 
+func TestServerTimingShowsTheTimeOfAKey(t *testing.T) {
+	h := start(t)
+	got := h.do(h.client("h3"), "GET", play("key/0"), "")
+	var decide, key float64
+	timing := strings.Join(got.header.Values("Server-Timing"), ", ")
+	if _, err := fmt.Sscanf(timing, "decide;dur=%f, key;dur=%f", &decide, &key); err != nil || key < decide {
+		t.Errorf("status %d, Server-Timing %q: %v", got.status, timing, err)
+	}
+}
+
 func TestKeyFarAheadIsRefused(t *testing.T) {
 	h := start(t)
 	h.keyWindows(1000, 72*time.Second)
