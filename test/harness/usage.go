@@ -1,37 +1,26 @@
 package harness
 
 import (
-	"bytes"
 	"fmt"
 	"os"
 	"strconv"
 	"strings"
 	"time"
-)
 
-// tick is the unit of /proc/<pid>/stat: USER_HZ, 100 on every Linux.
-const tick = 10 * time.Millisecond
+	"golang.org/x/sys/unix"
+)
 
 // RSS returns the resident set size of the process in bytes.
 func (p *Process) RSS() (float64, error) { return RSS(p.PID()) }
 
-// CPU returns the user and system time of a process.
+// CPU returns the user and system time of a process, from the scheduler's clock, which counts nanoseconds.
 func CPU(pid int) (time.Duration, error) {
-	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
-	if err != nil {
-		return 0, err
+	const schedulerClock = 2 // the ID below is that of clock_getcpuclockid(3) on Linux
+	var t unix.Timespec
+	if err := unix.ClockGettime(int32(^pid<<3|schedulerClock), &t); err != nil {
+		return 0, fmt.Errorf("CPU time of process %d: %w", pid, err)
 	}
-	// The program's name is in parentheses and may contain any character.
-	fields := bytes.Fields(b[bytes.LastIndexByte(b, ')')+1:])
-	sum := time.Duration(0)
-	for _, i := range []int{11, 12} { // utime and stime, the 14th and 15th
-		n, err := strconv.ParseInt(string(fields[i]), 10, 64)
-		if err != nil {
-			return 0, err
-		}
-		sum += time.Duration(n) * tick
-	}
-	return sum, nil
+	return time.Duration(t.Nano()), nil
 }
 
 // RSS returns the resident set size of a process in bytes.

@@ -1,4 +1,4 @@
-// Package fleet is the deployment that benchmarks share: a dev chain, an origin that is also the watcher, any
+// Package fleet is the deployment that benchmarks share: a dev chain, an origin, a watcher, any
 // number of edges, and a published video for the holders of a pass.
 package fleet
 
@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"time"
 
@@ -34,6 +35,8 @@ type Config struct {
 
 	MemoryBytes, DiskBytes int64 // size of an edge's segment cache, 0 for 32 MiB and 1 GiB
 	Prefetch               int   // segments that an edge prefetches
+	// SeparateWatcher runs the watcher as its own node, Fleet.Watcher. Otherwise the origin has that role too.
+	SeparateWatcher bool
 	// Region, if set, returns the region of an edge, counted from 0.
 	Region func(edge int) string
 	// Configure, if set, may change each node before it starts.
@@ -66,9 +69,10 @@ type Sample struct {
 // Fleet is a set of running nodes. The origin is the first of Nodes.
 type Fleet struct {
 	*harness.Deployment
-	Chain  *Chain
-	Video  model.VideoID
-	Crowds []model.VideoID // see Config.Crowds
+	Chain   *Chain
+	Watcher *harness.Node
+	Video   model.VideoID
+	Crowds  []model.VideoID // see Config.Crowds
 
 	cfg Config
 }
@@ -109,8 +113,13 @@ func Start(ctx context.Context, cfg Config, wallets []harness.Wallet) (f *Fleet,
 	return f, f.publish(ctx)
 }
 
-func (f *Fleet) addNodes() error {
-	if _, err := f.add("origin-1", model.OriginRole, model.WatcherRole); err != nil {
+func (f *Fleet) addNodes() (err error) {
+	if !f.cfg.SeparateWatcher {
+		f.Watcher, err = f.add("origin-1", model.OriginRole, model.WatcherRole)
+	} else if _, err = f.add("origin-1", model.OriginRole); err == nil {
+		f.Watcher, err = f.add("watcher-1", model.WatcherRole)
+	}
+	if err != nil {
 		return err
 	}
 	for i := range f.cfg.Edges {
@@ -158,8 +167,8 @@ func (f *Fleet) add(name string, roles ...model.Role) (*harness.Node, error) {
 // publish uploads and publishes a small video through the public API.
 func (f *Fleet) publish(ctx context.Context) (err error) {
 	file := f.Path("sample.mp4")
-	picture := cmp.Or(f.cfg.Sample.Filter, "testsrc2=size=640x360:rate=30") + ":duration=" + strconv.Itoa(cmp.Or(f.cfg.Sample.Seconds, 6))
-	if err := harness.FFmpeg(ctx, "-f", "lavfi", "-i", picture, "-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", file); err != nil {
+	picture, seconds := cmp.Or(f.cfg.Sample.Filter, "testsrc2=size=640x360:rate=30"), strconv.Itoa(cmp.Or(f.cfg.Sample.Seconds, 6))
+	if err := harness.FFmpeg(ctx, "-f", "lavfi", "-i", picture, "-t", seconds, "-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", file); err != nil {
 		return err
 	}
 	gate := f.Chain.PassGate()
@@ -171,7 +180,7 @@ func (f *Fleet) publish(ctx context.Context) (err error) {
 }
 
 // Edges returns the nodes that serve viewers.
-func (f *Fleet) Edges() []*harness.Node { return f.Nodes[1:] }
+func (f *Fleet) Edges() []*harness.Node { return f.Nodes[slices.Index(f.Nodes, f.Watcher)+1:] }
 
 // Client returns the HTTP/2 client of one viewer. Numbers up to 60,000 give distinct loopback addresses, because
 // edges limit requests per address.

@@ -38,8 +38,8 @@ func (s Session) At(edge string) Session {
 	return s
 }
 
-// resource returns the URL of the session itself, with its ticket.
-func (s Session) resource() string { return strings.Replace(s.Events, "/events?", "?", 1) }
+// Resource returns the URL of the session itself, with its ticket.
+func (s Session) Resource() string { return strings.Replace(s.Events, "/events?", "?", 1) }
 
 // SessionsURL returns the URL at which an edge opens sessions of a video.
 func SessionsURL(edge, video string) string { return edge + "/v1/videos/" + video + "/sessions" }
@@ -62,13 +62,13 @@ func (c Client) Watch(ctx context.Context, edge string, w Wallet, video string) 
 
 // Close ends a session, authorized by its ticket.
 func (c Client) Close(ctx context.Context, s Session) error {
-	return c.Call(ctx, http.MethodDelete, s.resource(), "", nil, http.StatusNoContent, nil)
+	return c.Call(ctx, http.MethodDelete, s.Resource(), "", nil, http.StatusNoContent, nil)
 }
 
 // Info returns the state of a session.
 func (c Client) Info(ctx context.Context, s Session) (model.SessionInfo, error) {
 	var info model.SessionInfo
-	err := c.Call(ctx, http.MethodGet, s.resource(), "", nil, http.StatusOK, &info)
+	err := c.Call(ctx, http.MethodGet, s.Resource(), "", nil, http.StatusOK, &info)
 	return info, err
 }
 
