@@ -23,7 +23,7 @@ import (
 const (
 	dataFrame    = 0x0 // RFC 9114, 7.2.1
 	headersFrame = 0x1
-	maxAnswer    = 1 << 20
+	maxAnswer    = 16 << 20
 )
 
 // line is a viewer's connection.
@@ -40,12 +40,17 @@ func (l *line) endedByEdge() bool {
 	return unknown || ok && closed.Remote
 }
 
-// ask sends a GET and reads the whole response into a buffer. It returns the size of the body, or
-// an error if the status is not 200.
-func (l *line) ask(authority, path string, into *bytes.Buffer) (int, error) {
+// answer is what counts of a response.
+type answer struct {
+	size    int           // of the body
+	handler time.Duration // the edge's own time for a key; 0 if it does not tell
+}
+
+// ask sends a GET and reads the whole response into a buffer. It returns an error if the status is not 200.
+func (l *line) ask(authority, path string, into *bytes.Buffer) (answer, error) {
 	str, err := l.quic.OpenStream()
 	if err != nil {
-		return 0, err
+		return answer{}, err
 	}
 	_ = str.SetDeadline(time.Now().Add(patience)) // never fails
 	into.Reset()
@@ -62,7 +67,7 @@ func (l *line) ask(authority, path string, into *bytes.Buffer) (int, error) {
 	if err != nil {
 		str.CancelRead(quic.StreamErrorCode(http3.ErrCodeRequestCanceled))
 		str.CancelWrite(quic.StreamErrorCode(http3.ErrCodeRequestCanceled))
-		return 0, err
+		return answer{}, err
 	}
 	return readAnswer(into.Bytes())
 }
@@ -82,79 +87,82 @@ func appendRequest(to *bytes.Buffer, authority, path string) {
 }
 
 // readAnswer parses a response: a HEADERS frame and DATA frames.
-func readAnswer(b []byte) (body int, err error) {
+func readAnswer(b []byte) (got answer, err error) {
 	status, text := 0, ""
 	for len(b) > 0 {
 		kind, n, err := quicvarint.Parse(b)
 		if err != nil {
-			return 0, err
+			return answer{}, err
 		}
 		b = b[n:]
 		size, n, err := quicvarint.Parse(b)
 		if err != nil {
-			return 0, err
+			return answer{}, err
 		}
 		if b = b[n:]; size > uint64(len(b)) {
-			return 0, errors.New("truncated frame")
+			return answer{}, errors.New("truncated frame")
 		}
 		frame := b[:size]
 		b = b[size:]
 		switch {
 		case kind == headersFrame && status == 0:
-			if status, err = readStatus(frame); err != nil {
-				return 0, err
+			if status, got.handler, err = readFields(frame); err != nil {
+				return answer{}, err
 			}
 		case kind == dataFrame && status != 0:
-			if body += len(frame); status != http.StatusOK && text == "" {
+			if got.size += len(frame); status != http.StatusOK && text == "" {
 				text = string(frame[:min(len(frame), 200)])
 			}
 		}
 	}
 	if status != http.StatusOK {
-		return 0, fmt.Errorf("status %d: %s", status, text)
+		return answer{}, fmt.Errorf("status %d: %s", status, text)
 	}
-	return body, nil
+	return got, nil
 }
 
-// readStatus returns the status, which comes first. The other fields are decoded too, as a client
-// would.
-func readStatus(fields []byte) (status int, err error) {
+// readFields returns the status, and the time for a key from Server-Timing.
+func readFields(fields []byte) (status int, key time.Duration, err error) {
 	next := qpack.NewDecoder().Decode(fields)
 	for {
 		f, err := next()
-		if errors.Is(err, io.EOF) {
-			return status, nil
+		switch {
+		case errors.Is(err, io.EOF):
+			return status, key, nil
+		case err != nil:
+		case f.Name == ":status":
+			status, err = strconv.Atoi(f.Value)
+		case f.Name == "server-timing":
+			if _, millis, ok := strings.Cut(f.Value, "key;dur="); ok {
+				key, err = time.ParseDuration(millis + "ms")
+			}
 		}
 		if err != nil {
-			return 0, err
-		}
-		if f.Name == ":status" {
-			if status, err = strconv.Atoi(f.Value); err != nil {
-				return 0, err
-			}
+			return 0, 0, err
 		}
 	}
 }
 
-// fetch requests a key or a segment, and connects first if necessary.
-func (v *player) fetch(ctx context.Context, object, path string) {
+// fetch requests a key or a segment, and connects first if necessary. It reports whether that succeeded.
+func (v *player) fetch(ctx context.Context, object, path string) bool {
 	within, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	reused := !v.isOffline()
 	if !reused && !v.connect(within, ctx) {
-		return
+		return false
 	}
 	into := buffers.Get().(*bytes.Buffer)
 	defer buffers.Put(into)
 	authority, folder, _ := strings.Cut(strings.TrimPrefix(v.play, "https://"), "/")
 	into.Reset()
 	begun := time.Now()
-	n, err := v.conn.ask(authority, "/"+folder+path, into)
+	got, err := v.conn.ask(authority, "/"+folder+path, into)
 	if err != nil && reused && into.Len() == 0 && v.repeats(within, ctx) {
-		n, err = v.conn.ask(authority, "/"+folder+path, into)
+		got, err = v.conn.ask(authority, "/"+folder+path, into)
 	}
 	if ctx.Err() != nil {
-		return // end of the run
+		return false // end of the run
 	}
-	v.report.add(object, begun, n, err)
+	v.report.add(object, begun, got, err)
+	return err == nil
 }

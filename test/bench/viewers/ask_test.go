@@ -7,6 +7,7 @@ import (
 	"maps"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/quic-go/qpack"
 	"github.com/quic-go/quic-go/quicvarint"
@@ -73,9 +74,17 @@ func TestResponseIsParsedIntoStatusAndBody(t *testing.T) {
 		"truncated":         {bytes.Join([][]byte{status("200"), body[:9]}, nil), 0, "truncated"},
 		"empty":             {nil, 0, "status 0"},
 	} {
-		size, err := readAnswer(tc.answer)
-		if size != tc.size || (err == nil) != (tc.says == "") || err != nil && !strings.Contains(err.Error(), tc.says) {
-			t.Errorf("%s: %d bytes, %v", name, size, err)
+		got, err := readAnswer(tc.answer)
+		if got.size != tc.size || (err == nil) != (tc.says == "") || err != nil && !strings.Contains(err.Error(), tc.says) {
+			t.Errorf("%s: %d bytes, %v", name, got.size, err)
 		}
+	}
+}
+
+func TestTimeOfAKeyIsReadFromServerTiming(t *testing.T) {
+	got, err := readAnswer(frame(headersFrame, block(t, qpack.HeaderField{Name: ":status", Value: "200"},
+		qpack.HeaderField{Name: "server-timing", Value: "decide;dur=0.002"}, qpack.HeaderField{Name: "server-timing", Value: "key;dur=0.125"})))
+	if err != nil || got.handler != 125*time.Microsecond {
+		t.Errorf("%v, %v", got.handler, err)
 	}
 }

@@ -15,6 +15,9 @@ import (
 // perLine is the number of viewers that share a socket, and an address if the video is gated.
 const perLine = 500
 
+// perFastLine replaces perLine with real segments, whose packets would overflow a socket's buffer.
+const perFastLine = 20
+
 // idBytes is the length of the viewers' connection IDs. With quic-go's four, two viewers who share a socket may
 // pick the same.
 const idBytes = 8
@@ -30,7 +33,7 @@ type lines struct {
 
 func newLines(f *fleet.Fleet, o options) (*lines, error) {
 	l := &lines{tls: http3.ConfigureTLSConfig(f.TLS()), h3: &http3.Transport{},
-		// Responses are hardly larger than a packet, so path MTU discovery is switched off.
+		// Requests are smaller than a packet, so the viewers need no path MTU discovery.
 		quic: &quic.Config{MaxIncomingStreams: -1, DisablePathMTUDiscovery: true}}
 	at, err := url.Parse(f.Edges()[0].Base)
 	if err != nil {
@@ -40,7 +43,11 @@ func newLines(f *fleet.Fleet, o options) (*lines, error) {
 	if l.to, err = net.ResolveUDPAddr("udp4", at.Host); err != nil {
 		return l, err
 	}
-	for i := range (o.viewers + perLine - 1) / perLine {
+	share := perLine
+	if o.bitrate > 0 {
+		share = perFastLine
+	}
+	for i := range (o.viewers + share - 1) / share {
 		from := net.IPv4(127, 1+byte(i/250), byte(i%250)+1, 2)
 		if o.public {
 			from = net.IPv4(127, 1, 1, 2)

@@ -1,8 +1,10 @@
-// Command viewers measures one edge with thousands of viewers over HTTP/3. Each has its own
-// connection and session and behaves like an HLS player: playlists and an init segment, then a
-// segment per segment length and a key per key window, in a loop. Segments have only a few
-// kilobytes, so that two cores suffice for edge and viewers: the benchmark measures how many
-// viewers an edge serves, not how many bytes.
+// Command viewers measures an edge, its origin and a separate watcher while viewers watch over
+// HTTP/3. Each has its own connection and session and behaves like an HLS player: playlists and an
+// init segment, then segments and keys whenever its buffer has room, in a loop.
+//
+// By default, segments have only a few kilobytes, so that the edge admits thousands of viewers. The
+// cluster is measured idle, with all of them, and with a tenth of them. With -bitrate, segments have
+// a real size, and the benchmark finds the audience that plays without stalls.
 //
 // It needs its own network namespace: start it with test/bench/run.sh.
 package main
@@ -20,6 +22,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/process/machine"
 	"github.com/streamgate/streamgate/test/harness/fleet"
 	"github.com/streamgate/streamgate/test/harness/netlab"
@@ -29,6 +32,8 @@ import (
 type options struct {
 	viewers, wallets int
 	join, run, pause time.Duration
+	idle             time.Duration
+	bitrate          bitrate
 	segment, video   int // seconds
 	push             int // percent
 	public           bool
@@ -36,28 +41,28 @@ type options struct {
 	bin, logs        string
 }
 
-// Aims of the benchmark.
-const (
-	aimLate = 50 * time.Millisecond
-	aimRSS  = 2 << 30
-)
-
 // memoryShare delays this program's garbage collection until it uses one part in this many of the
 // machine's memory, to leave the CPUs to the edge.
 const memoryShare = 2
+
+// sessionsPerDevice is how many sessions a wallet must be allowed for each of its viewers to get keys at full pace
+// (edge/playback/keylimit).
+const sessionsPerDevice = 4
 
 // loginTogether is the number of wallets that sign in at once.
 const loginTogether = 8
 
 func main() {
 	var o options
-	flag.IntVar(&o.viewers, "n", 10_000, "viewers")
+	flag.IntVar(&o.viewers, "n", 10_000, "viewers who try to get in")
 	flag.IntVar(&o.wallets, "wallets", 500, "wallets shared by the viewers, each with a pass")
-	flag.DurationVar(&o.join, "join", 2*time.Minute, "time over which the viewers arrive")
-	flag.DurationVar(&o.run, "run", time.Minute, "time that all of them watch")
+	flag.DurationVar(&o.join, "join", 80*time.Second, "time over which the viewers arrive")
+	flag.DurationVar(&o.run, "run", time.Minute, "length of a measurement with viewers; whole minutes cover whole periods of lease renewals and statistics")
+	flag.DurationVar(&o.idle, "idle", 15*time.Second, "length of the measurement without viewers")
+	flag.Var(&o.bitrate, "bitrate", "bit rate of the video, such as 3M or 800k; without it, segments have about 2 KB")
 	flag.DurationVar(&o.pause, "pause", 0, "stop the edge for this long, 10 s after all viewers have arrived, to see how it catches up")
-	flag.IntVar(&o.segment, "segment", 6, "length of a segment in seconds, 1 to 6")
-	flag.IntVar(&o.video, "video", 120, "length of the video in seconds")
+	flag.IntVar(&o.segment, "segment", conf.Default().Origin.Segment, "length of a segment in seconds, 1 to 6")
+	flag.IntVar(&o.video, "video", 0, "length of the video in seconds (default 120, with -bitrate 40)")
 	flag.IntVar(&o.push, "push", 0, "percentage of viewers with an event stream")
 	flag.BoolVar(&o.public, "public", false, "use a public video: viewers without a login, all from one address, with the edge's default limits")
 	flag.StringVar(&o.profile, "profile", "", "directory for CPU and heap profiles; profiling affects the results")
@@ -78,6 +83,10 @@ func run(ctx context.Context, o options) (err error) {
 	if err := netlab.Isolated(); err != nil {
 		return err
 	}
+	o.fitBitrate()
+	if o.run <= 0 || o.idle <= 0 || o.join < 0 {
+		return errors.New("-run and -idle must be positive, and -join must not be negative")
+	}
 	if o.viewers < 1 || o.wallets < 1 || o.segment < 1 || o.video < o.segment || o.push < 0 || o.push > 100 {
 		return errors.New("need at least one viewer and one wallet, segments of at least one second, and a percentage for push")
 	}
@@ -92,26 +101,24 @@ func run(ctx context.Context, o options) (err error) {
 	if err != nil {
 		return err
 	}
-	// The picture hardly moves, so that segments have only a few kilobytes.
-	sample := fleet.Sample{Seconds: o.video, Segment: o.segment, Filter: "color=c=gray:size=256x144:rate=10"}
-	f, err := fleet.Start(ctx, fleet.Config{Edges: 1, PerWallet: o.viewers/o.wallets + 1, Bin: o.bin, Logs: o.logs, Sample: sample, Public: o.public}, wallets)
-	defer func() { err = errors.Join(err, f.Close()) }()
+	sample, rendition, err := o.sample()
 	if err != nil {
 		return err
 	}
-	tokens := []string{""}
-	if !o.public {
-		if tokens, err = logins(ctx, f, wallets); err != nil {
-			return err
-		}
+	say("starting the cluster and publishing a video of %d s", o.video)
+	f, err := fleet.Start(ctx, fleet.Config{Edges: 1, SeparateWatcher: true, PerWallet: sessionsPerDevice * (o.viewers/o.wallets + 1), Bin: o.bin, Logs: o.logs,
+		MemoryBytes: conf.Default().Edge.MemoryBytes, Sample: sample, Public: o.public}, wallets)
+	defer func() { err = errors.Join(err, f.Close()) }()
+	if err != nil {
+		return err
 	}
 	lines, err := newLines(f, o)
 	defer lines.close()
 	if err != nil {
 		return err
 	}
-	a := &audience{o: o, fleet: f, tokens: tokens, lines: lines, report: newReport()}
-	if err := a.watch(ctx); err != nil {
+	a := &audience{o: o, fleet: f, edge: f.Edges()[0], rendition: rendition + "/index.m3u8", tokens: []string{""}, lines: lines, report: newReport()}
+	if err := a.watch(ctx, wallets); err != nil {
 		return err
 	}
 	return a.report.print(os.Stdout, o)

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/quic-go/quic-go"
 	"github.com/quic-go/quic-go/http3"
 
 	"github.com/streamgate/streamgate/internal/model"
@@ -21,71 +22,100 @@ const patience = 20 * time.Second
 // player is one simulated viewer. It has its own request path, which times every request and reconnects as
 // browsers do.
 type player struct {
-	number  int
-	lines   *lines
-	base    string
-	video   model.VideoID
-	token   string
-	segment time.Duration
-	push    bool
-	report  *report
-	conn    *line
-	play    string
-	refused string // Retry-After of the last response
-	retry   retry
-	pushing sync.WaitGroup
+	number    int
+	lines     *lines
+	base      string
+	video     model.VideoID
+	token     string
+	rendition string // path of its playlist
+	push      bool
+	report    *report
+	conn      *line
+	play      string
+	session   string // URL that closes it
+	buffer    buffer
+	refused   string // Retry-After of the last response
+	retry     retry
+	pushing   sync.WaitGroup
 }
 
 func (a *audience) player(i int) *player {
-	return &player{number: i, lines: a.lines, base: a.fleet.Edges()[0].Base, video: a.fleet.Video, token: a.tokens[i%len(a.tokens)],
-		segment: time.Duration(a.o.segment) * time.Second, push: i%100 < a.o.push, report: a.report}
+	return &player{number: i, lines: a.lines, base: a.edge.Base, video: a.fleet.Video, token: a.tokens[i%len(a.tokens)],
+		rendition: a.rendition, push: i%100 < a.o.push, report: a.report}
+}
+
+// enter opens a session. After a refusal it retries, until arrivals ends.
+func (v *player) enter(ctx, arrivals context.Context) bool {
+	for !v.open(ctx) {
+		if !until(arrivals, time.Now().Add(v.retry.after(v.refused))) {
+			return false
+		}
+	}
+	return true
 }
 
 // watch plays the video in a loop until ctx ends.
 func (v *player) watch(ctx context.Context) {
-	defer v.pushing.Wait()
-	for !v.open(ctx) {
-		if !until(ctx, time.Now().Add(v.retry.after(v.refused))) {
-			return
-		}
-	}
-	next := time.Now()
 	for ctx.Err() == nil {
 		if playlist, ok := v.playlist(ctx); ok {
 			v.get(ctx, "init", playlist.Init)
-			v.segments(ctx, playlist, &next)
-		} else if next = next.Add(v.segment); !until(ctx, next) {
-			return
+			v.segments(ctx, playlist)
+		} else {
+			until(ctx, time.Now().Add(firstDelay))
 		}
 	}
 }
 
-// playlist loads the playlist of the smallest rendition. A failure has been recorded.
+// playlist loads the playlists. A failed request has been recorded.
 func (v *player) playlist(ctx context.Context) (viewer.Playlist, bool) {
-	master, ok := v.get(ctx, "manifest", viewer.Master)
-	all := viewer.URIs(master)
-	if !ok || len(all) == 0 {
+	if _, ok := v.get(ctx, "manifest", viewer.Master); !ok {
 		return viewer.Playlist{}, false
 	}
-	smallest := all[len(all)-1]
-	text, ok := v.get(ctx, "manifest", smallest)
-	playlist, err := viewer.ParsePlaylist(smallest, text)
+	text, ok := v.get(ctx, "manifest", v.rendition)
+	playlist, err := viewer.ParsePlaylist(v.rendition, text)
 	return playlist, ok && err == nil
 }
 
-// segments requests the keys and segments of a playlist when they are due.
-func (v *player) segments(ctx context.Context, playlist viewer.Playlist, next *time.Time) {
+// segments requests the keys and segments of a playlist whenever the buffer has room.
+func (v *player) segments(ctx context.Context, playlist viewer.Playlist) {
 	key := ""
 	for _, s := range playlist.Segments {
-		if s.Key != key {
-			key = s.Key
-			v.fetch(ctx, "key", key)
+		begun := time.Now()
+		for s.Key != key && !v.fetch(ctx, "key", s.Key) || !v.fetch(ctx, "segment", s.Path) {
+			if !until(ctx, time.Now().Add(firstDelay)) {
+				return
+			}
 		}
-		v.fetch(ctx, "segment", s.Path)
-		if *next = next.Add(v.segment); !until(ctx, *next) {
+		key = s.Key
+		now := time.Now()
+		v.report.played(now.Sub(begun) > s.Duration, v.buffer.add(now, s.Duration))
+		if !until(ctx, v.buffer.room()) {
 			return
 		}
 	}
+}
+
+// leave closes the session. It retries, because an edge limits how fast an address closes sessions.
+func (v *player) leave(ctx context.Context) {
+	const attempts = 10
+	v.retry = retry{}
+	for range attempts {
+		req, err := http.NewRequestWithContext(ctx, http.MethodDelete, v.session, nil)
+		if err != nil {
+			return
+		}
+		if _, ok := v.do(req, "closing", http.StatusNoContent); ok || !until(ctx, time.Now().Add(v.retry.after(v.refused))) {
+			return
+		}
+	}
+}
+
+// disconnect closes the connection, which would otherwise cost the edge memory until its idle timeout.
+func (v *player) disconnect() {
+	if v.conn != nil {
+		_ = v.conn.quic.CloseWithError(quic.ApplicationErrorCode(http3.ErrCodeNoError), "") // it may have ended already
+	}
+	v.pushing.Wait()
 }
 
 // open opens the viewer's session over its own connection.
@@ -99,7 +129,7 @@ func (v *player) open(ctx context.Context) bool {
 	if !ok || json.Unmarshal(b, &s) != nil {
 		return false
 	}
-	v.play = s.URL("")
+	v.play, v.session = s.URL(""), s.Resource()
 	if v.push {
 		conn := v.conn.ClientConn
 		v.pushing.Go(func() { follow(ctx, conn, s.Events, v.report) })
@@ -145,7 +175,7 @@ func (v *player) do(req *http.Request, object string, want int) (body []byte, ok
 	if req.Context().Err() != nil {
 		return nil, false // end of the run
 	}
-	v.report.add(object, begun, into.Len(), err)
+	v.report.add(object, begun, answer{size: into.Len()}, err)
 	if object == "manifest" || object == "session" {
 		body = bytes.Clone(into.Bytes())
 	}
@@ -173,7 +203,7 @@ func (v *player) connect(ctx, whole context.Context) bool {
 	if whole.Err() != nil {
 		return false // end of the run
 	}
-	v.report.add("connection", begun, 0, err)
+	v.report.add("connection", begun, answer{}, err)
 	if err == nil {
 		v.conn = conn
 	}
@@ -196,6 +226,6 @@ func follow(ctx context.Context, conn *http3.ClientConn, events string, r *repor
 		resp.Body.Close()
 	}
 	if ctx.Err() == nil {
-		r.add("push", begun, 0, fmt.Errorf("ended: %w", err))
+		r.add("push", begun, answer{}, fmt.Errorf("ended: %w", err))
 	}
 }

@@ -12,48 +12,6 @@ import (
 	"github.com/streamgate/streamgate/test/harness"
 )
 
-// processes are the measured processes.
-type processes struct {
-	names []string
-	pids  []int
-	at    time.Time
-	was   []time.Duration
-}
-
-// used returns the CPUs that a process used.
-type used struct {
-	name  string
-	cores float64
-}
-
-func (a *audience) processes() *processes {
-	origin, edge := a.fleet.Nodes[0], a.fleet.Edges()[0]
-	return &processes{names: []string{"edge", "origin", "dev chain", "viewers"}, pids: []int{edge.PID(), origin.PID(), a.fleet.Chain.PID(), os.Getpid()}}
-}
-
-func (p *processes) begin() (err error) {
-	p.at, p.was = time.Now(), make([]time.Duration, len(p.pids))
-	for i, pid := range p.pids {
-		if p.was[i], err = harness.CPU(pid); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (p *processes) end() ([]used, error) {
-	took := time.Since(p.at)
-	var out []used
-	for i, pid := range p.pids {
-		now, err := harness.CPU(pid)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, used{p.names[i], float64(now-p.was[i]) / float64(took)})
-	}
-	return out, nil
-}
-
 // profileFor is the duration of CPU profiles.
 const profileFor = 15 * time.Second
 

@@ -2,14 +2,9 @@ package main
 
 import (
 	"context"
-	"errors"
-	"fmt"
-	"io"
 	"regexp"
-	"slices"
 	"strings"
 	"sync"
-	"text/tabwriter"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/process/machine"
@@ -18,11 +13,9 @@ import (
 
 // report collects the results.
 type report struct {
-	from, to time.Time // requests that start in between count for the latencies
-
 	mu     sync.Mutex // guards the fields below
-	took   map[string][]time.Duration
-	bytes  map[string]int64
+	whole  *requests  // the connections, sessions and refusals of the whole run
+	window *requests  // of the measurement under way; nil between measurements
 	errors map[string]int
 	asked  int
 	full   int // refusals because the edge was full
@@ -31,21 +24,41 @@ type report struct {
 	// watching counts the viewers who have a session.
 	watching int
 	now      period
+	recent   playback // since the last call of behind
 	rss      float64
 	load     float64
 
-	before, after     harness.Memory // of the edge
-	used              []used
-	sent              int64 // by all viewers, of any kind
+	// Only audience.watch writes the rest.
+	idle, all, tenth  *window // tenth is nil with -bitrate
+	signIns, arrivals batch
+	offered, admitted int
+	before, after     [roles]harness.Memory // without viewers, and with all
 	drops             drops
-	connections, busy float64
-	active            float64 // sessions
-	inside            int     // viewers who watched just before active was read
 }
 
-func newReport() *report {
-	return &report{took: map[string][]time.Duration{}, bytes: map[string]int64{}, errors: map[string]int{}}
+// requests are successful requests, by object.
+type requests struct {
+	took  map[string][]time.Duration
+	bytes map[string]int64
+	playback
 }
+
+// keyHandler is the object under which the edge's own times for keys are recorded.
+const keyHandler = "key, in the handler"
+
+func newRequests() *requests {
+	return &requests{took: map[string][]time.Duration{}, bytes: map[string]int64{}}
+}
+
+func (q *requests) add(object string, took time.Duration, got answer) {
+	q.took[object] = append(q.took[object], took)
+	q.bytes[object] += int64(got.size)
+	if got.handler > 0 {
+		q.took[keyHandler] = append(q.took[keyHandler], got.handler)
+	}
+}
+
+func newReport() *report { return &report{whole: newRequests(), errors: map[string]int{}} }
 
 // maxKinds limits the number of distinct errors.
 const maxKinds = 10
@@ -55,7 +68,7 @@ var mark = regexp.MustCompile(`"request_id":"[0-9a-f]*"?|/keys/[^"]*|\n`)
 
 // add records a request. Connections and new sessions always count, because they are made before
 // all viewers have arrived.
-func (r *report) add(object string, begun time.Time, size int, err error) {
+func (r *report) add(object string, begun time.Time, got answer, err error) {
 	took := time.Since(begun)
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -64,13 +77,17 @@ func (r *report) add(object string, begun time.Time, size int, err error) {
 	case err != nil && strings.Contains(err.Error(), "this edge is at capacity"):
 		r.full++
 		r.now.full++
-		r.took["refusal"] = append(r.took["refusal"], took)
+		r.whole.add("refusal", took, answer{})
+		return
+	case err != nil && object == "closing" && strings.Contains(err.Error(), "status 429"): // it is retried
 		return
 	case err != nil:
 		r.now.failed++
 	case object == "session":
 		r.watching++
 		r.now.opened++
+	case object == "closing":
+		r.watching--
 	case object == "manifest" || object == "key":
 		r.now.late = append(r.now.late, took)
 	}
@@ -81,10 +98,51 @@ func (r *report) add(object string, begun time.Time, size int, err error) {
 			what = "others"
 		}
 		r.errors[what]++
-	case object == "connection" || object == "session" || begun.After(r.from) && begun.Before(r.to):
-		r.took[object] = append(r.took[object], took)
-		r.bytes[object] += int64(size)
+	case object == "connection" || object == "session":
+		r.whole.add(object, took, got)
+	case r.window != nil:
+		r.window.add(object, took, got)
 	}
+}
+
+// played records a segment that a viewer has added to its buffer.
+func (r *report) played(slow, stalled bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.recent.add(slow, stalled)
+	if r.window != nil {
+		r.window.playback.add(slow, stalled)
+	}
+}
+
+// behind reports whether the viewers have fallen behind since the last call.
+func (r *report) behind() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	was := r.recent
+	r.recent = playback{}
+	return !was.smooth()
+}
+
+// record directs requests to q from now on; nil ends that.
+func (r *report) record(q *requests) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.window = q
+}
+
+// stalled reports whether a viewer has stalled in the measurement under way.
+func (r *report) stalled() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.window.stalls > 0
+}
+
+// viewers returns how many viewers have a session.
+func (r *report) viewers() int {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.watching
 }
 
 func (r *report) repeat() {
@@ -107,59 +165,4 @@ func (r *report) watch(ctx context.Context, edge *harness.Node) (end func()) {
 		}
 	})
 	return func() { cancel(); done.Wait() }
-}
-
-// print prints the results. It returns an error if an aim was missed.
-func (r *report) print(w io.Writer, o options) error {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	failed, missed := 0, []error(nil)
-	for what, n := range r.errors {
-		failed += n
-		missed = append(missed, fmt.Errorf("%d times %s", n, what))
-	}
-	fmt.Fprintf(w, "%d viewers over HTTP/3 on one edge, segments of %d s, %d%% with an event stream; %.0f connections at the end\n", o.viewers, o.segment, o.push, r.connections)
-	if o.public {
-		fmt.Fprintln(w, "The video is public: no viewer is signed in, and all share one address.")
-	}
-	fmt.Fprintf(w, "%d requests, %d rejected at capacity, %d other errors, %.0f sessions active at the end; load average at most %.1f\n", r.asked, r.full, failed, r.active, r.load)
-	fmt.Fprintf(w, "%d viewers were admitted, %d were still rejected at the end; %d requests were retried because the edge had closed their connection\n",
-		r.watching, o.viewers-r.watching, r.repeated)
-	if int(r.active) < r.inside {
-		missed = append(missed, fmt.Errorf("%d viewers are watching, but %.0f sessions are active", r.inside, r.active))
-	}
-	counted := 0
-	tw := tabwriter.NewWriter(w, 0, 8, 2, ' ', 0)
-	fmt.Fprintln(tw, "OBJECT\tREQUESTS\tMEAN BYTES\tP50\tP95\tP99\tMAX")
-	for _, object := range []string{"connection", "session", "refusal", "manifest", "init", "key", "segment"} {
-		t := r.took[object]
-		if len(t) == 0 {
-			continue
-		}
-		if object != "connection" && object != "session" && object != "refusal" {
-			counted += len(t)
-		}
-		slices.Sort(t)
-		at := func(p int) time.Duration { return t[(len(t)-1)*p/100].Round(100 * time.Microsecond) }
-		fmt.Fprintf(tw, "%s\t%d\t%d\t%v\t%v\t%v\t%v\n", object, len(t), r.bytes[object]/int64(len(t)), at(50), at(95), at(99), at(100))
-		if (object == "manifest" || object == "key") && at(95) > aimLate {
-			missed = append(missed, fmt.Errorf("p95 of %s is %v, aim %v", object, at(95), aimLate))
-		}
-	}
-	_ = tw.Flush()
-	perSecond := float64(counted) / o.run.Seconds()
-	fmt.Fprintf(w, "While all watched: %.0f requests/s; CPUs used:", perSecond)
-	for _, u := range r.used {
-		fmt.Fprintf(w, " %s %.2f,", u.name, u.cores)
-	}
-	fmt.Fprintf(w, " the edge reports a load of %.0f%%\n", r.busy*100)
-	fmt.Fprintf(w, "%.1f datagrams per request in both directions; during the whole run, the edge's socket dropped %d because it was full, and those of the viewers %d\n",
-		float64(r.sent)/float64(max(1, counted)), r.drops.edge, r.drops.viewers)
-	each := func(after, before float64) float64 { return (after - before) / float64(o.viewers) / 1024 }
-	fmt.Fprintf(w, "Memory of the edge: RSS at most %.0f MiB; after a garbage collection %.0f MiB (before the first viewer %.0f); per viewer: %.1f KiB of heap, %.1f of stacks, %.1f of RSS\n",
-		r.rss/(1<<20), r.after.RSS/(1<<20), r.before.RSS/(1<<20), each(r.after.Live, r.before.Live), each(r.after.Stack, r.before.Stack), each(r.rss, r.before.RSS))
-	if r.rss > aimRSS {
-		missed = append(missed, fmt.Errorf("RSS is %.2f GiB, aim %d", r.rss/(1<<30), aimRSS>>30))
-	}
-	return errors.Join(missed...)
 }
