@@ -1,10 +1,11 @@
 // Command edge measures the cost of serving gated content: CPU seconds of the server processes,
-// from /proc, for our edge and for common alternatives.
+// for our edge and for common alternatives.
 //
 //   - gated: a node with the edge role, as in production, with sessions of a wallet that
 //     holds a pass on a dev chain. Its other work (following the chain and the cluster)
 //     is included.
-//   - other: the same with another build of streamgate (-other DIR).
+//   - other: the same with another build of streamgate (-other DIR). run.sh passes the previous
+//     release, and names the contender after its commit.
 //   - ungated: the edge's server and cache in a process of this program, where every
 //     ticket is valid and no session ends. The difference to gated is the cost of gating.
 //   - caddy: Caddy with forward_auth; nginx: nginx with auth_request. Both ask the same
@@ -38,6 +39,7 @@ import (
 
 type options struct {
 	bin, other, logs     string
+	otherName            string
 	caddy, nginx, ngtcp2 string
 	contenders, sizes    string
 	conns, lines         string
@@ -55,6 +57,7 @@ func main() {
 	var o options
 	flag.StringVar(&o.bin, "bin", "bin", "directory of the binaries")
 	flag.StringVar(&o.other, "other", "", "directory with another build of streamgate, to compare with")
+	flag.StringVar(&o.otherName, "other-name", "other", "name of that build in the tables; -only also accepts \"other\"")
 	flag.StringVar(&o.logs, "logs", "test/artifacts/bench-edge", "directory for the logs of all processes")
 	flag.StringVar(&o.caddy, "caddy", "caddy", "path of caddy")
 	flag.StringVar(&o.nginx, "nginx", "nginx", "path of nginx; 1.25 or newer for HTTP/3")

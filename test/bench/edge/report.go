@@ -65,6 +65,9 @@ func (r *report) ratio(p place, other string) spread {
 // peers are the contenders that a contender is compared with.
 var peers = map[string][]string{"gated": {"other", "nginx", "ngtcp2", "bare", "caddy", "ungated"}, "gated-h2": {"other-h2", "nginx-h2", "nginx-open-h2"}}
 
+// noWorse is the highest ratio to another build that counts as equal. Smaller differences are within the noise of a run.
+const noWorse = 1.05
+
 // aims are the highest allowed ratios of our cost to another contender's.
 var aims = []struct {
 	ours, of   string
@@ -72,6 +75,8 @@ var aims = []struct {
 	small      float64 // with small objects
 	upTo       int     // connections
 }{
+	{"gated", "other", noWorse, noWorse, noWorse, 2000},
+	{"gated-h2", "other-h2", 0, noWorse, noWorse, 2000},
 	{"gated", "nginx", 1, 1.1, 0.9, 200},
 	{"gated-h2", "nginx-open-h2", 0, 1.05, 0, 200},
 	{"gated", "ungated", 0, 1.03, 1.03, 2000},
@@ -82,7 +87,7 @@ func (r *report) print(w io.Writer) {
 	r.printLoops(w)
 	for _, p := range r.order {
 		if c := r.cells[p]; c.errors > 0 {
-			fmt.Fprintf(w, "%v, %s: %d errors, such as %s\n", p, p.name, c.errors, c.failure)
+			fmt.Fprintf(w, "%v, %s: %d errors, such as %s\n", p, r.o.label(p.name), c.errors, c.failure)
 		}
 	}
 	fmt.Fprintf(w, "\n%d rounds; on loopback, %v each with at most %d concurrent requests; %d CPUs shared by all processes; load average up to %.1f; %v\n",
@@ -102,7 +107,7 @@ func (p place) String() string {
 func (r *report) ratios(p place) (out string) {
 	for _, peer := range peers[p.name] {
 		if s := r.ratio(p, peer); s.median > 0 {
-			out += fmt.Sprintf("%.2f (%.2f–%.2f) × %s  ", s.median, s.low, s.high, peer)
+			out += fmt.Sprintf("%.2f (%.2f–%.2f) × %s  ", s.median, s.low, s.high, r.o.label(peer))
 		}
 	}
 	return out
@@ -121,7 +126,7 @@ func (r *report) printLines(w io.Writer) {
 			fmt.Fprintln(t, "object\tviewers\tcontender\tCPU s/GB\trounds\tms per object\tp95\tlost\tpackets per answer\tlate\terrors\t"+ratioTitle)
 		}
 		c := r.cells[p]
-		fmt.Fprintf(t, "%s\t%d\t%s\t%.2f\t%.2f–%.2f\t%.0f\t%.0f\t%.2f %%\t%.1f\t%v\t%d\t%s\n", p.size, p.conns, p.name, r.cost(p), slices.Min(c.costs), slices.Max(c.costs),
+		fmt.Fprintf(t, "%s\t%d\t%s\t%.2f\t%.2f–%.2f\t%.0f\t%.0f\t%.2f %%\t%.1f\t%v\t%d\t%s\n", p.size, p.conns, r.o.label(p.name), r.cost(p), slices.Min(c.costs), slices.Max(c.costs),
 			quantile(c.waits, 0.5), quantile(c.waits, 0.95), 100*float64(c.lost)/float64(max(c.packets, 1)), float64(c.packets)/float64(max(c.answers, 1)),
 			c.late.Round(time.Millisecond), c.errors, r.ratios(p))
 	}
@@ -136,7 +141,7 @@ func (r *report) printLoops(w io.Writer) {
 			continue
 		}
 		c := r.cells[p]
-		fmt.Fprintf(t, "%s%s\t%d\t%s\t%.3f\t%.3f–%.3f\t%.0f\t%.0f\t%d\t%s\n", title, p.size, p.conns, p.name, r.cost(p), slices.Min(c.costs), slices.Max(c.costs),
+		fmt.Fprintf(t, "%s%s\t%d\t%s\t%.3f\t%.3f–%.3f\t%.0f\t%.0f\t%d\t%s\n", title, p.size, p.conns, r.o.label(p.name), r.cost(p), slices.Min(c.costs), slices.Max(c.costs),
 			float64(c.bytes)/1e6/c.took.Seconds(), float64(c.requests)/c.took.Seconds(), c.errors, r.ratios(p))
 		title = ""
 	}
@@ -146,7 +151,7 @@ func (r *report) printLoops(w io.Writer) {
 func (r *report) printIdle(w io.Writer) {
 	fmt.Fprint(w, "idle with open connections, CPU ms per second:")
 	for _, p := range r.idlers {
-		fmt.Fprintf(w, "  %s over %d %.1f", p.name, p.conns, 1000*r.idle[p])
+		fmt.Fprintf(w, "  %s over %d %.1f", r.o.label(p.name), p.conns, 1000*r.idle[p])
 	}
 	fmt.Fprintln(w)
 }
@@ -165,7 +170,7 @@ func (r *report) printAims(w io.Writer) {
 			if p.name != a.ours || most == 0 || s.median == 0 || p.conns > a.upTo && !p.line {
 				continue
 			}
-			fmt.Fprintf(w, "aim: %s at most %.2f × %s, %v: %.2f (%.2f–%.2f), %s%s\n", a.ours, most, a.of, p, s.median, s.low, s.high, s.verdict(most), r.speeds(p, a.of))
+			fmt.Fprintf(w, "aim: %s at most %.2f × %s, %v: %.2f (%.2f–%.2f), %s%s\n", a.ours, most, r.o.label(a.of), p, s.median, s.low, s.high, s.verdict(most), r.speeds(p, a.of))
 		}
 	}
 }

@@ -1,48 +1,63 @@
 #!/usr/bin/env bash
 # Installs Caddy, and an nginx with HTTP/3, if they are missing, and runs the benchmark. NGINX names
 # another nginx. PLAIN=yes measures bin/streamgate instead of the program as it is in the packages.
+# AGAINST names the commit that is measured beside it, and is built in the same way; empty for none.
+# ALONE=yes compares only these two, and needs neither nginx nor Caddy.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 tools=$PWD/test/artifacts/tools
 mkdir -p "$tools"
 has_http3() { "$1" -V 2>&1 | grep -q -- --with-http_v3_module; }
 
-# Debian 12's nginx has no HTTP/3. A newer one runs here with its own libraries. Debian 13's 1.26 is the
-# second choice: it sends faster than a line of 20 Mbit/s, so that the line loses an eighth of the packets.
-nginx=${NGINX:-$(command -v nginx || true)}
-peer=()
-if [ -z "${NGINX:-}" ] && { [ -z "$nginx" ] || ! has_http3 "$nginx"; }; then
-	for suite in sid trixie; do
-		root=$PWD/test/artifacts/bench-edge/$suite
-		test/harness/rootfs/make.sh $suite "$root" nginx || continue
-		nginx=$tools/nginx-http3
-		printf '#!/bin/sh\nexec %q --library-path %q %q "$@"\n' "$root/lib64/ld-linux-x86-64.so.2" "$root/usr/lib/x86_64-linux-gnu" "$root/usr/sbin/nginx" >"$nginx"
-		chmod +x "$nginx"
-		if has_http3 "$nginx"; then
-			break
-		fi
-	done
-fi
-install() { # install PACKAGE...
-	echo "bench-edge: installing Debian packages: $*" >&2
-	apt-get update -qq
-	# Do not start nginx as a service.
-	RUNLEVEL=1 DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" >/dev/null
+against=${AGAINST-e36438ba}
+flags=()
+
+# prepare_others installs the other servers, and adds their flags.
+prepare_others() {
+	# Debian 12's nginx has no HTTP/3. A newer one runs here with its own libraries. Debian 13's 1.26 is the
+	# second choice: it sends faster than a line of 20 Mbit/s, so that the line loses an eighth of the packets.
+	nginx=${NGINX:-$(command -v nginx || true)}
+	peer=()
+	if [ -z "${NGINX:-}" ] && { [ -z "$nginx" ] || ! has_http3 "$nginx"; }; then
+		for suite in sid trixie; do
+			root=$PWD/test/artifacts/bench-edge/$suite
+			test/harness/rootfs/make.sh $suite "$root" nginx || continue
+			nginx=$tools/nginx-http3
+			printf '#!/bin/sh\nexec %q --library-path %q %q "$@"\n' "$root/lib64/ld-linux-x86-64.so.2" "$root/usr/lib/x86_64-linux-gnu" "$root/usr/sbin/nginx" >"$nginx"
+			chmod +x "$nginx"
+			if has_http3 "$nginx"; then
+				break
+			fi
+		done
+	fi
+	install() { # install PACKAGE...
+		echo "bench-edge: installing Debian packages: $*" >&2
+		apt-get update -qq
+		# Do not start nginx as a service.
+		RUNLEVEL=1 DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" >/dev/null
+	}
+	if [ -z "$nginx" ]; then
+		install nginx
+		nginx=$(command -v nginx)
+	fi
+	if ! has_http3 "$nginx"; then
+		echo "bench-edge: $nginx has no HTTP/3, so ngtcp2's example server takes its place there, without a gate; NGINX=PATH names another nginx" >&2
+		command -v gtlsserver >/dev/null || install ngtcp2-server
+		peer=(-ngtcp2 "$(command -v gtlsserver)")
+	fi
+	if [ ! -x "$tools/caddy" ]; then
+		echo "bench-edge: building Caddy (some minutes, once)" >&2
+		(cd /tmp && GOBIN=$tools go install github.com/caddyserver/caddy/v2/cmd/caddy@latest)
+	fi
+	echo "bench-edge: $("$nginx" -v 2>&1), Caddy $("$tools/caddy" version)" >&2
+	flags+=(-caddy "$tools/caddy" -nginx "$nginx" "${peer[@]}")
 }
-if [ -z "$nginx" ]; then
-	install nginx
-	nginx=$(command -v nginx)
+if [ -n "${ALONE:-}" ]; then
+	flags+=(-only gated,other)
+else
+	prepare_others
 fi
-if ! has_http3 "$nginx"; then
-	echo "bench-edge: $nginx has no HTTP/3, so ngtcp2's example server takes its place there, without a gate; NGINX=PATH names another nginx" >&2
-	command -v gtlsserver >/dev/null || install ngtcp2-server
-	peer=(-ngtcp2 "$(command -v gtlsserver)")
-fi
-if [ ! -x "$tools/caddy" ]; then
-	echo "bench-edge: building Caddy (some minutes, once)" >&2
-	(cd /tmp && GOBIN=$tools go install github.com/caddyserver/caddy/v2/cmd/caddy@latest)
-fi
-program=()
+variant=
 if [ -z "${PLAIN:-}" ]; then
 	# As in deploy/package/build.sh. It applies to the benchmark too, which contains the other servers in Go.
 	export CGO_ENABLED=0 GOFLAGS="${GOFLAGS:-} -trimpath -pgo=deploy/package/edge.pgo"
@@ -50,7 +65,13 @@ if [ -z "${PLAIN:-}" ]; then
 	packaged=test/artifacts/packaged
 	go build -o $packaged/streamgate .
 	cp bin/streamgate-devchain $packaged/
-	program=(-bin $packaged)
+	flags+=(-bin $packaged)
+	variant=packaged
 fi
-echo "bench-edge: $("$nginx" -v 2>&1), Caddy $("$tools/caddy" version), $(go list -m github.com/quic-go/quic-go), $(go version)" >&2
-exec test/bench/run.sh edge -caddy "$tools/caddy" -nginx "$nginx" "${peer[@]}" "${program[@]}" "$@"
+if [ -n "$against" ] && [[ ! " $*" =~ \ --?other[\ =] ]]; then
+	echo "bench-edge: building $against (some minutes, once); AGAINST= skips this" >&2
+	old=$(test/release/upgrade/build.sh "$against" $variant)
+	flags+=(-other "$(dirname "$old")" -other-name "$against")
+fi
+echo "bench-edge: $(go list -m github.com/quic-go/quic-go), $(go version)" >&2
+exec test/bench/run.sh edge "${flags[@]}" "$@"

@@ -77,13 +77,12 @@ func setUp(ctx context.Context, o options) (b *bench, err error) {
 	if err := b.startEdge(ctx); err != nil {
 		return b, err
 	}
-	if err := b.startOthers(ctx); err != nil {
-		return b, err
+	if o.wants("nginx", "nginx-h2", "nginx-open-h2", "ngtcp2", "bare", "caddy", "ungated") {
+		if err := b.startOthers(ctx); err != nil {
+			return b, err
+		}
 	}
-	if o.contenders != "" {
-		only := strings.Split(o.contenders, ",")
-		b.all = slices.DeleteFunc(b.all, func(c *contender) bool { return !slices.Contains(only, c.name) })
-	}
+	b.all = slices.DeleteFunc(b.all, func(c *contender) bool { return !o.wants(c.name) })
 	for _, c := range b.all {
 		if err := b.startLoad(c); err != nil {
 			return b, err
@@ -92,22 +91,31 @@ func setUp(ctx context.Context, o options) (b *bench, err error) {
 	return b, nil
 }
 
+// label returns a contender's name in the tables.
+func (o options) label(name string) string { return strings.Replace(name, "other", o.otherName, 1) }
+
+// wants reports whether -only selects one of some contenders.
+func (o options) wants(names ...string) bool {
+	only := strings.Split(o.contenders, ",")
+	return o.contenders == "" || slices.ContainsFunc(names, func(name string) bool { return slices.Contains(only, name) || slices.Contains(only, o.label(name)) })
+}
+
 // startEdge starts a cluster with one edge and opens the sessions.
 func (b *bench) startEdge(ctx context.Context) error {
 	wallets, err := fleet.NewWallets(1)
 	if err != nil {
 		return err
 	}
-	edges := 1
-	if b.o.other != "" {
-		edges = 2
+	edges, other := 1, ""
+	if b.o.other != "" && b.o.wants("other", "other-h2") {
+		edges, other = 2, b.o.other
 	}
 	say("starting a dev chain, an origin and %d edge(s)", edges)
 	segments := map[string][]byte{}
 	for name := range sizes {
 		segments[name] = content(name)
 	}
-	b.fleet, err = fleet.Start(ctx, fleet.Config{Edges: edges, Other: b.o.other, PerWallet: sessions, Bin: b.o.bin, Logs: b.o.logs, Segments: segments, MemoryBytes: cacheBytes}, wallets)
+	b.fleet, err = fleet.Start(ctx, fleet.Config{Edges: edges, Other: other, PerWallet: sessions, Bin: b.o.bin, Logs: b.o.logs, Segments: segments, MemoryBytes: cacheBytes}, wallets)
 	if err != nil {
 		return err
 	}
