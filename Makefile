@@ -285,12 +285,16 @@ bench-home: setup build web/node_modules/.installed ## time until the home page 
 	test/bench/run.sh home $(FLAGS)
 
 .PHONY: bench-edge
-bench-edge: setup build ## CPU time per byte, compared with nginx, Caddy and bare quic-go; quick: PLAIN=yes FLAGS="-only gated,nginx -lines 1m:200 -conns 200 -rounds 1"
+bench-edge: setup build ## CPU time per byte, compared with release e36438ba, nginx, Caddy and bare quic-go; quick: PLAIN=yes FLAGS="-only gated,nginx -lines 1m:200 -conns 200 -rounds 1"
 	test/bench/edge/run.sh $(FLAGS)
+
+.PHONY: bench-edge-previous
+bench-edge-previous: setup build ## the same against release e36438ba alone, in 3 minutes; AGAINST=COMMIT, FLAGS
+	ALONE=yes PLAIN=yes test/bench/edge/run.sh -lines= -conns 200 -sizes 1m,200k,2k -rounds 30 -each 600ms $(FLAGS)
 
 .PHONY: bench-viewers
 bench-viewers: N = 10000
-bench-viewers: setup build ## N=10000 viewers over HTTP/3 at one edge; FLAGS=-public for viewers without a login
+bench-viewers: setup build ## cost of as many viewers as one edge admits, up to N=10000, at edge, origin and watcher; FLAGS="-bitrate 3M" for real segments, FLAGS=-public for viewers without a login
 	test/bench/run.sh viewers -n $(N) $(FLAGS)
 
 .PHONY: bench-dns
