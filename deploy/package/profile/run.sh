@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-PLAIN=yes test/bench/edge/run.sh -only gated,gated-h2 -conns 200 -each 10s -rounds 1 -profile "$work"
+AGAINST= ALONE=yes PLAIN=yes test/bench/edge/run.sh -only gated,gated-h2 -conns 200 -each 10s -rounds 1 -profile "$work"
 rm "$work"/*-heap.pprof
 go run -C deploy/package ./profile "$work"/gated-*.pprof >"$work/edge.pgo"
 mv "$work/edge.pgo" deploy/package/edge.pgo
