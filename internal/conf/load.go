@@ -97,9 +97,6 @@ func Parse(b []byte, c *Config) error {
 	return nil
 }
 
-// Write encodes c as YAML.
-func Write(c Config) ([]byte, error) { return yaml.Marshal(c) }
-
 // GSODisabled reports whether the operator has disabled UDP segmentation offload (GSO)
 // with the variable of quic-go.
 func GSODisabled() bool {

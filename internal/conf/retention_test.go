@@ -30,10 +30,3 @@ func TestAuditKeepIsADurationOrForever(t *testing.T) {
 		}
 	}
 }
-
-// Older releases reject settings that they do not know.
-func TestUnsetAuditKeepIsNotWritten(t *testing.T) {
-	if b, err := conf.Write(conf.Default()); err != nil || strings.Contains(string(b), "audit_keep") {
-		t.Errorf("%v\n%s", err, b)
-	}
-}

@@ -177,11 +177,7 @@ func (d *Deployment) Start(ctx context.Context) error {
 
 // Launch writes a node's configuration file and starts the node, without waiting for it.
 func (d *Deployment) Launch(n *Node) error {
-	write := conf.Write
-	if n.Program.Path != d.Bin { // an older release rejects the settings that it does not know
-		write = conf.WriteChanged
-	}
-	b, err := write(d.complete(n))
+	b, err := conf.Write(d.complete(n))
 	if err != nil {
 		return err
 	}

@@ -31,3 +31,20 @@ func TestWriteChangedLeavesOutDefaults(t *testing.T) {
 		t.Errorf("the file has defaults:\n%s", text)
 	}
 }
+
+// Older releases reject settings that they do not know.
+func TestNewSettingsAreWrittenOnlyIfSet(t *testing.T) {
+	set := conf.Default()
+	set.Origin.AuditKeep, set.Edge.HTTP3, set.Edge.OriginGrace, set.Edge.SegmentURL = "forever", false, 0, "https://cdn.example"
+	for want, c := range map[bool]conf.Config{false: conf.Default(), true: set} {
+		b, err := conf.Write(c)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, name := range []string{"audit_keep", "http3", "origin_grace", "segment_url"} {
+			if got := strings.Contains(string(b), name+":"); got != want {
+				t.Errorf("%s is written: %v, want %v", name, got, want)
+			}
+		}
+	}
+}
