@@ -136,6 +136,8 @@ func (a *shell) apply(e event) {
 		a.carryOut(ef)
 	}
 	a.noteCatalog(e)
+	confirmed := a.state.catalogConfirmed()
+	a.l.catalogAt.Store(&confirmed)
 	now := time.Now()
 	a.timer.Reset(a.state.nextTick(now).Sub(now))
 }

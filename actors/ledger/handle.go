@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"context"
+	"sync/atomic"
 	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
@@ -77,6 +78,8 @@ type Ledger struct {
 	log      *zap.Logger
 	metrics  *Metrics
 	views    views
+
+	catalogAt atomic.Pointer[time.Time] // only the actor writes it
 }
 
 // New makes a Ledger. No chain is confirmed until Run is running.

@@ -50,6 +50,9 @@ func (s *State) pulled(now time.Time, e pulled) []effect {
 			}
 		}
 		out = append(out, s.takeBatch(e.From, n, page, res)...)
+		if res.Current && page.Feed == CatalogFeed {
+			n.catalogAt = e.Asked
+		}
 		if res.Current && page.View != nil {
 			out = append(out, s.noteAnswer(chainOf(page.Feed), e.From, page.View.Head)...)
 			out = append(out, s.confirmIfCovered(now, e.From, n, page, n.named[page.Feed], e.Asked)...)

@@ -37,6 +37,7 @@ type node struct {
 	pullAgain   bool   // pull once more right after it
 	due         time.Time
 	named       map[string][]model.Address // contracts in the pull under way, by feed
+	catalogAt   time.Time                  // all changes of its catalog before this moment were reported
 }
 
 // chain is what is known of a chain.
