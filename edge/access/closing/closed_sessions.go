@@ -22,6 +22,9 @@ const (
 	maxPending = 100_000
 	// originTimeout is how long Close waits until an origin also has the closing.
 	originTimeout = time.Second
+	// minExtension is by how much a closing must outlast a known one to be sent again. Older releases close a session only
+	// until the ticket that they see expires, although it may have been renewed.
+	minExtension = time.Minute
 )
 
 // Sessions ends the session or login of a closing. Ended must not block.
@@ -154,13 +157,13 @@ func (b *Registry) add(c model.Closing) (*pending, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	k := b.key(c.ID)
-	switch _, known := b.known[k]; {
-	case known:
+	switch until, known := b.known[k]; {
+	case known && c.Until.Add(-minExtension).Unix() < until:
 		if i := slices.IndexFunc(b.pending, func(p *pending) bool { return p.ID == c.ID }); i >= 0 {
 			return b.pending[i], nil
 		}
 		return nil, nil
-	case len(b.known) >= b.limit || len(b.pending) >= maxPending:
+	case !known && len(b.known) >= b.limit || len(b.pending) >= maxPending:
 		return nil, fault.New("edge/access/closing.add", fault.TooMany, "the session is closed on this edge only: too many closed sessions (%d, %d of them not yet sent to an origin)", len(b.known), len(b.pending))
 	}
 	b.known[k] = c.Until.Unix() + 1
@@ -202,7 +205,7 @@ func (b *Registry) learn(closings []model.Closing) {
 		k := b.key(c.ID)
 		_, known := b.known[k]
 		if known || len(b.known) < 2*b.limit { // leaves room for the closings of other edges when this one is at its limit
-			b.known[k] = c.Until.Unix() + 1
+			b.known[k] = max(b.known[k], c.Until.Unix()+1)
 		} else {
 			b.dropped++
 		}

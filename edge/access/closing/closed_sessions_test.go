@@ -146,3 +146,27 @@ func TestRegistryHasALimitAndReportsWhenItIsHalfFull(t *testing.T) {
 		t.Error("the limit for closings by other edges is not twice as high")
 	}
 }
+
+func TestLongerClosingOfAClosedSessionIsSent(t *testing.T) {
+	o := newOrigin()
+	a := o.startEdge(t, nil)
+	c := session("one")
+	first := c.Until
+	for _, more := range []time.Duration{0, time.Second, time.Hour} {
+		c.Until = first.Add(more)
+		if err := a.Close(c); err != nil {
+			t.Fatal(err)
+		}
+	}
+	var sent []model.Closing
+	for cursor := (model.ClosingCursor{}); len(sent) < 2; {
+		page, err := o.Closings(t.Context(), model.Node{}, cursor)
+		if err != nil {
+			t.Fatal(err)
+		}
+		sent, cursor = append(sent, page.Closings...), page.Next
+	}
+	if len(sent) != 2 || !sent[1].Until.Equal(c.Until) {
+		t.Errorf("the origin has %v, want the first closing and the longest", sent)
+	}
+}
