@@ -26,3 +26,11 @@ func TestLoginEndIncludesADueRenewal(t *testing.T) {
 		}
 	}
 }
+
+func TestLoginEndOfAContractAccountExcludesADueRenewal(t *testing.T) {
+	now := time.Now()
+	v := model.Viewer{Voucher: model.VoucherID{1}, Until: now.Add(time.Hour)}
+	if got := loginEnd(v, now.Add(-11*time.Hour), now, 12*time.Hour, 168*time.Hour); !got.Equal(v.Until) {
+		t.Errorf("ends in %v, want 1h", got.Sub(now))
+	}
+}

@@ -74,7 +74,7 @@ func (s *Service) LoginEnd(r *http.Request, v model.Viewer) time.Time {
 
 // loginEnd is LoginEnd for a token of the newest secret. A token of Elsewhere ends long before its login does.
 func loginEnd(v model.Viewer, signedIn, now time.Time, ttl, longest time.Duration) time.Time {
-	if until, due := renewal(v, signedIn, now, ttl, longest); due {
+	if until, due := renewal(v, signedIn, now, ttl, longest); due && v.Voucher.IsZero() { // extending a voucher may fail
 		return until
 	}
 	if first := signedIn.Add(ttl); v.Video != "" && first.After(v.Until) {
