@@ -90,6 +90,7 @@ func (a *shell) apply(c actor.Context, e event) {
 		a.storeGrant(a.st.published) // nothing changes for the viewer, but origins want a recent proof
 	}
 	a.updateHold()
+	a.e.setAwaitsGate(a.st.awaitsGate())
 	if !a.st.asking {
 		a.endQuestion() // frees its context
 	}
@@ -183,7 +184,7 @@ func (a *shell) followTokens(ef followTokens) {
 	a.s.index.followTokens(a.e, ef.Tokens, ef.Holders)
 	missed := slices.ContainsFunc(ef.Blocks, func(b model.BlockRef) bool { return a.s.ports.Views.Head(b.Chain).Number > b.Number })
 	if missed && len(ef.Tokens)+len(ef.Holders) > 0 {
-		a.s.send(a.e, changesMissed{})
+		a.s.send(a.e, changesMissed{Unwatched: true, Confirmed: a.st.asOf})
 	}
 }
 

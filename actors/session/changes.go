@@ -4,14 +4,14 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// ChangesMissed reports that changes of these contracts (nil: of all contracts of the chain) may
-// have been missed. The sessions that depend on them are decided again.
+// ChangesMissed reports that changes may have been missed: of these contracts, which a watcher has just begun to
+// watch, or of all contracts of the chain if they are nil. The sessions that depend on them are decided again.
 func (s *Service) ChangesMissed(chain model.ChainID, contracts []model.Address) {
 	es := s.index.readingChain(chain)
 	if contracts != nil {
 		es = s.index.readingContracts(chain, contracts)
 	}
-	m := changesMissed{Confirmed: s.confirmedAt(chain)}
+	m := changesMissed{Unwatched: contracts != nil, Confirmed: s.confirmedAt(chain)}
 	for _, e := range es {
 		s.send(e, m)
 	}

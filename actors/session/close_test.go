@@ -20,8 +20,9 @@ type closings struct {
 
 	mu          sync.Mutex // guards what follows
 	known       map[string]bool
-	unavailable error // returned by Await
-	crowded     bool  // returned by Crowded
+	unavailable error     // returned by Await
+	crowded     bool      // returned by Crowded
+	longest     time.Time // of all closings
 }
 
 func (c *closings) Await(context.Context) error {
@@ -57,6 +58,9 @@ func (c *closings) learn(cl model.Closing) {
 	c.mu.Lock()
 	again := c.known[cl.ID]
 	c.known[cl.ID] = true
+	if cl.Until.After(c.longest) {
+		c.longest = cl.Until
+	}
 	c.mu.Unlock()
 	if !again {
 		c.sessions.Ended(cl)

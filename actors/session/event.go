@@ -27,6 +27,7 @@ type (
 		Earlier []earlierGate // shared like Gate
 		// OffSite is true if the session plays on a page of a site that is not one of Sites.
 		OffSite bool
+		Since   time.Time // any change was made after this moment; zero for just now
 	}
 	// decided is a watcher's answer.
 	decided struct {
@@ -58,11 +59,13 @@ type (
 	videoChanged struct {
 		Version uint64
 		Removed bool
+		Since   time.Time // as in gateLoaded
 	}
 	// videoChangesMissed reports that this edge may have missed a change of the video.
 	videoChangesMissed struct {
-		AnyVersion bool // the next gate may have a lower version
-		OnlySites  bool // the creator's sites have changed, and nothing else was missed
+		AnyVersion bool      // the feed has a gap: the next gate may have a lower version
+		OnlySites  bool      // the creator's sites have changed, and nothing else was missed
+		Since      time.Time // as in gateLoaded
 	}
 	// chainWentStale reports that a chain's head was last confirmed more than Limit ago, and
 	// chainRecovered that it was confirmed since. Both are ignored unless Limit is the current
@@ -84,6 +87,7 @@ type (
 	}
 	// changesMissed reports that this edge may have missed changes that affect the session.
 	changesMissed struct {
+		Unwatched bool      // only because the session's contracts or tokens were not followed yet
 		Confirmed time.Time // when the chain's head was last confirmed before that; zero if never
 	}
 	// passSold ends what lets a preview play: from now on, the gate decides.

@@ -21,7 +21,7 @@ const (
 	// maxGateBatches bounds the batches under way, because a watcher with more of them would
 	// answer all of them late.
 	maxGateBatches = 4
-	// gateBatchTimeout bounds a batch. Its sessions are suspended long before; giving up
+	// gateBatchTimeout bounds a batch. Its sessions are suspended by then; giving up
 	// earlier and asking again would only make all of them wait longer.
 	gateBatchTimeout = 10 * time.Second
 )

@@ -12,12 +12,12 @@ import (
 // answers from a cache, drop the video there first.
 func (s *Service) CatalogChanged(video model.VideoID, version uint64, removed bool) {
 	s.gates.announce(video, version)
-	es := s.index.ofVideo(video)
+	es, since := s.index.ofVideo(video), s.changedSince()
 	for _, e := range es {
-		s.send(e, videoChanged{Version: version, Removed: removed})
+		s.send(e, videoChanged{Version: version, Removed: removed, Since: since})
 	}
 	if !removed && len(es) > 0 {
-		s.loadGate(video, version)
+		s.loadGate(video, version, since)
 	}
 }
 
@@ -25,27 +25,29 @@ func (s *Service) CatalogChanged(video model.VideoID, version uint64, removed bo
 // sessions are loaded again. Their versions may have gone back, if the origin's database has.
 func (s *Service) CatalogGap() {
 	s.gates.forgetVersions()
+	since := s.changedSince()
 	for _, video := range s.index.watchedVideos() {
 		for _, e := range s.index.ofVideo(video) {
 			s.send(e, videoChangesMissed{AnyVersion: true})
 		}
-		s.loadGate(video, 0)
+		s.loadGate(video, 0, since)
 	}
 }
 
 // SitesChanged reports that a creator's list of sites for all videos has changed. It concerns only
 // the sessions on such sites.
 func (s *Service) SitesChanged() {
+	since := s.changedSince()
 	for _, video := range s.index.watchedVideos() {
 		embedded := false
 		for _, e := range s.index.ofVideo(video) {
 			if e.site != "" {
-				s.send(e, videoChangesMissed{OnlySites: true})
+				s.send(e, videoChangesMissed{OnlySites: true, Since: since})
 				embedded = true
 			}
 		}
 		if embedded {
-			s.loadGate(video, 0)
+			s.loadGate(video, 0, since)
 		}
 	}
 }
@@ -53,10 +55,19 @@ func (s *Service) SitesChanged() {
 // GateMissed reports that an origin noticed that this edge missed a change of a video's gate. The
 // gate is loaded again.
 func (s *Service) GateMissed(video model.VideoID) {
+	since := s.changedSince()
 	for _, e := range s.index.ofVideo(video) {
-		s.send(e, videoChangesMissed{})
+		s.send(e, videoChangesMissed{Since: since})
 	}
-	s.loadGate(video, 0)
+	s.loadGate(video, 0, since)
+}
+
+// changedSince returns a moment before the change that is being reported.
+func (s *Service) changedSince() time.Time {
+	if at := s.cfg.CatalogConfirmed(); !at.IsZero() {
+		return at
+	}
+	return time.Now().Add(-unknownAge)
 }
 
 // useGate makes a loaded gate the current one. It asks a watcher for a decision, unless the edit left the gate as it is.
@@ -64,7 +75,7 @@ func (s *State) useGate(now time.Time, e gateLoaded) []effect {
 	if e.Version < s.newestVersion || s.hasGate && e.Version <= s.version && !s.gateInDoubt {
 		return nil // outdated, or the current one
 	}
-	sameGate := bytes.Equal(s.raw, e.Raw)
+	sameGate, before := bytes.Equal(s.raw, e.Raw), s.gate
 	if s.hasGate && !sameGate {
 		s.gateChanged = true
 	}
@@ -75,8 +86,13 @@ func (s *State) useGate(now time.Time, e gateLoaded) []effect {
 		return s.keepAnswer(now)
 	}
 	s.newGate = !s.opening()
-	s.suspendBy(now.Add(s.gatePatience())) // the new gate may allow less time
-	return append([]effect{followGate{*e.Gate}}, s.ask(now, s.right == held)...)
+	out := append([]effect{followGate{*e.Gate}}, s.ask(now, s.right == held)...)
+	if sameGate || s.opening() {
+		return out
+	}
+	s.suspendBy(changeDeadline(now, e.Since, before)) // after a gap, only this shows that there was a change
+	s.suspendBy(changeDeadline(now, e.Since, s.gate))
+	return append(s.suspendIfDue(now), out...)
 }
 
 // keepAnswer ends the wait for a gate that turned out to be the same, and resumes the routine rechecks.
@@ -99,30 +115,37 @@ func (s *State) videoChanged(now time.Time, e videoChanged) []effect {
 	if e.Version <= s.newestVersion {
 		return nil
 	}
-	inDoubt := s.opening() || s.unconfirmed || !s.suspendAt.IsZero() && !s.rechecking
-	s.awaitGate(now)
+	out := s.awaitEdit(now, e.Since)
 	s.newestVersion = e.Version
-	if !inDoubt { // otherwise the deadline stays, so repeated edits cannot postpone it
-		s.patient, s.suspendAt = true, now.Add(s.gatePatience())
-		if s.right == held && len(s.evidence.Blocks) > 0 {
-			s.suspendBy(s.asOf.Add(s.maxAnswerAge()))
-		}
-	}
-	return nil
+	return out
 }
 
 // videoChangesMissed waits for the gate, which may have changed some time ago.
-func (s *State) videoChangesMissed(now time.Time, e videoChangesMissed) []effect {
-	s.awaitGate(now)
+func (s *State) videoChangesMissed(now time.Time, e videoChangesMissed) (out []effect) {
 	if e.AnyVersion {
+		s.awaitGate(now)
+		s.hurry(now)
 		s.version, s.newestVersion = 0, 0
+	} else {
+		out = s.awaitEdit(now, e.Since)
 	}
 	s.gateInDoubt = true
-	if !e.OnlySites {
-		s.answerStands = false
-		s.hurry(now)
+	s.answerStands = s.answerStands && e.OnlySites
+	return out
+}
+
+// awaitEdit waits for the gate after an edit that was made after since.
+func (s *State) awaitEdit(now, since time.Time) []effect {
+	inDoubt := s.inDoubt()
+	s.awaitGate(now)
+	if s.opening() {
+		return nil
 	}
-	return nil
+	if !inDoubt { // otherwise the deadline stays, so repeated edits cannot postpone it
+		s.bePatient(now)
+	}
+	s.suspendBy(changeDeadline(now, since, s.gate))
+	return s.suspendIfDue(now)
 }
 
 // awaitGate drops the question under way: its answer is about the previous gate and must not

@@ -36,6 +36,7 @@ type gateLoader struct {
 type gateRequest struct {
 	version uint64
 	calls   int
+	since   time.Time // the changes that caused the calls were made after this moment
 }
 
 func newGateLoader() (*gateLoader, error) {
@@ -60,16 +61,19 @@ func (l *gateLoader) forgetVersions() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for v, before := range l.wanted {
-		l.wanted[v] = gateRequest{calls: before.calls + 1}
+		l.wanted[v] = gateRequest{calls: before.calls + 1, since: before.since}
 	}
 }
 
 // want asks for a version. It returns true if the caller must start a goroutine that loads it.
-func (l *gateLoader) want(v model.VideoID, version uint64) bool {
+func (l *gateLoader) want(v model.VideoID, version uint64, since time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	before, running := l.wanted[v]
-	l.wanted[v] = gateRequest{version: max(before.version, version), calls: before.calls + 1}
+	if running && before.since.Before(since) {
+		since = before.since
+	}
+	l.wanted[v] = gateRequest{version: max(before.version, version), calls: before.calls + 1, since: since}
 	return !running
 }
 
@@ -98,9 +102,9 @@ func (l *gateLoader) drop(v model.VideoID) {
 }
 
 // loadGate sends the gate of this version or a later one to all sessions of a video. It repeats until
-// it succeeds; the sessions are suspended meanwhile.
-func (s *Service) loadGate(video model.VideoID, version uint64) {
-	if !s.gates.want(video, version) {
+// it succeeds; the sessions are suspended if that takes too long.
+func (s *Service) loadGate(video model.VideoID, version uint64, since time.Time) {
+	if !s.gates.want(video, version, since) {
 		return
 	}
 	if !s.tasks.Start(func() { s.keepLoadingGate(video) }) {
@@ -124,6 +128,7 @@ func (s *Service) keepLoadingGate(video model.VideoID) {
 			}
 			return
 		case err == nil && s.gates.done(video, loaded.Version, asked):
+			loaded.Since = asked.since
 			for _, e := range es {
 				s.send(e, loaded)
 			}

@@ -1,20 +1,67 @@
 package session
 
-import "time"
+import (
+	"cmp"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/model"
+)
 
 // After an edit, all sessions of a video wait for its gate and, if that has changed, for a decision. With a distant
-// origin or thousands of viewers, this takes longer than Config.Patience. So they play on for up to gatePatience, unless
-// something else casts doubt on the right meanwhile.
+// origin or thousands of viewers, this takes longer than Config.Patience. So they play on until max_staleness has passed
+// since the edit, unless something else casts doubt on the right meanwhile.
 
-// maxGatePatience bounds the wait however much staleness a gate allows. A batch may take this long.
-const maxGatePatience = gateBatchTimeout
+const (
+	// maxGatePatience bounds the wait however much staleness a gate allows. A batch may take this long.
+	maxGatePatience = gateBatchTimeout
+	// unknownAge is assumed of a change that could be of any age. It exceeds every max_staleness.
+	unknownAge = 24 * time.Hour
+)
 
-// gatePatience is half of max_staleness, which leaves the other half for the edit to reach this edge.
-func (s *State) gatePatience() time.Duration {
-	if s.gate.Public {
-		return maxGatePatience
+// changeDeadline is when a session must have been decided again after a change that was made after since, which is zero
+// for just now.
+func changeDeadline(now, since time.Time, g *model.Gate) time.Time {
+	if since.IsZero() {
+		since = now
 	}
-	return max(s.timing.Patience, min(s.gate.MaxStaleness/2, maxGatePatience))
+	return since.Add(cmp.Or(g.MaxStaleness, maxGatePatience))
+}
+
+// inDoubt reports whether the session lacks an answer, other than that of a routine recheck.
+func (s *State) inDoubt() bool {
+	return s.opening() || s.unconfirmed || !s.suspendAt.IsZero() && !s.rechecking
+}
+
+// bePatient starts the longer wait.
+func (s *State) bePatient(now time.Time) {
+	s.patient, s.rechecking, s.suspendAt = true, false, now.Add(maxGatePatience)
+	if s.right == held && len(s.evidence.Blocks) > 0 {
+		s.suspendBy(s.asOf.Add(s.maxAnswerAge()))
+	}
+}
+
+// changesMissed asks again. A gate that names a new contract, or a new watcher, makes the whole audience ask although
+// nothing is known to have happened, so those questions go in batches too.
+func (s *State) changesMissed(now time.Time, e changesMissed) []effect {
+	if e.Unwatched && !e.Confirmed.IsZero() && s.right == held && !s.inDoubt() {
+		s.bePatient(now)
+		s.newGate = true
+	}
+	if !s.patient {
+		return s.askAboutChange(now, false, e.Confirmed)
+	}
+	out := s.ask(now, false)
+	s.suspendBy(changeDeadline(now, e.Confirmed, s.gate))
+	return append(s.suspendIfDue(now), out...)
+}
+
+// suspendIfDue suspends the session if its deadline has passed, without waiting for the next tick.
+func (s *State) suspendIfDue(now time.Time) []effect {
+	if s.suspendAt.IsZero() || now.Before(s.suspendAt) {
+		return nil
+	}
+	s.unconfirmed, s.suspendAt, s.answerStands = true, time.Time{}, false
+	return s.settle(now)
 }
 
 // noteDuringEdit updates the wait for a gate before an event is applied. Events that are not listed count as a
@@ -31,9 +78,6 @@ func (s *State) noteDuringEdit(now time.Time, e event) {
 		s.answerStands = false
 	case changesMissed: // also follows a gate that names a new contract
 		s.answerStands = false
-		if !e.Confirmed.IsZero() && e.Confirmed.Add(s.gate.MaxStaleness).Before(s.suspendAt) {
-			s.hurry(now)
-		}
 	default:
 		s.answerStands = false
 		s.hurry(now)

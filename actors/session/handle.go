@@ -43,6 +43,12 @@ type Config struct {
 	Node model.NodeName
 	// Gate parses and validates a gate's JSON.
 	Gate func(json.RawMessage) (model.Gate, error)
+	// CatalogConfirmed returns a moment before every change of the catalog that is being reported or still unreported, zero
+	// if it knows none. OriginSilence returns for how long no origin has answered. They must not block. Nil means no delay.
+	CatalogConfirmed func() time.Time
+	OriginSilence    func() time.Duration
+	// OriginGrace is how long videos play while no origin answers.
+	OriginGrace time.Duration
 
 	TTL          time.Duration // of a session, from its opening or latest renewal; 1 h
 	Linger       time.Duration // how long the reason is kept why a session ended; 10 min, or TTL if that is less
@@ -66,6 +72,12 @@ func (c Config) withDefaults() Config {
 	set(&c.Attempt, defaultAttempt)
 	set(&c.OpenWithin, defaultOpenWithin)
 	set(&c.Unused, defaultUnused)
+	if c.CatalogConfirmed == nil {
+		c.CatalogConfirmed = time.Now
+	}
+	if c.OriginSilence == nil {
+		c.OriginSilence = func() time.Duration { return 0 }
+	}
 	if c.MaxPerWallet == 0 {
 		c.MaxPerWallet = defaultMaxPerWallet
 	}

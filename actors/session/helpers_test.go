@@ -69,6 +69,9 @@ type testEdge struct {
 	claimants        []model.Wallet // wallets for which seats were claimed
 	delegates        *model.Delegates
 	closings         *closings
+	staleness        time.Duration // of gates that are not public
+	catalogAge       time.Duration // since the catalog was last confirmed; negative for never
+	silence          time.Duration // of the origins
 }
 
 func block(n uint64) model.BlockRef {
@@ -88,8 +91,20 @@ func newEdge(t testing.TB, cfg session.Config) *testEdge {
 		}
 		return model.Gate{
 			Rule:         model.Rule{ERC721: &model.ERC721Rule{Chain: 1, Contract: contract, Min: 1}},
-			MaxStaleness: 30 * time.Second, SeatsPerToken: h.seats, Delegates: h.delegates,
+			MaxStaleness: cmp.Or(h.staleness, 30*time.Second), SeatsPerToken: h.seats, Delegates: h.delegates,
 		}, nil
+	}
+	cfg.CatalogConfirmed = func() (at time.Time) {
+		h.set(func() {
+			if h.catalogAge >= 0 {
+				at = time.Now().Add(-h.catalogAge)
+			}
+		})
+		return at
+	}
+	cfg.OriginSilence = func() (d time.Duration) {
+		h.set(func() { d = h.silence })
+		return d
 	}
 	system := actor.NewActorSystem(actor.WithLoggerFactory(func(*actor.ActorSystem) *slog.Logger { return slog.New(slog.DiscardHandler) }))
 	s, err := session.New(cfg, system, session.Ports{Decider: h, Videos: h, Views: h, Signer: h, Audit: h, Tickets: sealer(t), Seats: h, Vouchers: h, Closings: h.closings, Hurry: func() {}},

@@ -30,7 +30,10 @@ type entry struct {
 	grant  atomic.Pointer[model.Grant]
 	info   atomic.Pointer[model.SessionInfo]
 	newest atomic.Pointer[model.Ticket] // of the latest renewal on this edge; nil before the first
-	used   atomic.Int64                 // when the viewer last used it, in Service.ticks
+
+	gateDecided atomic.Pointer[chan struct{}] // nil unless the session awaits its gate; closed when that ends
+
+	used atomic.Int64 // when the viewer last used it, in Service.ticks
 
 	mu          sync.Mutex // guards what follows
 	subscribers map[chan model.SessionInfo]struct{}

@@ -74,7 +74,7 @@ func (s *Service) awaitAdmission(ctx context.Context, e *entry, outcome <-chan e
 		// The gate may have changed after it was read, and the change may have been announced
 		// before this session was in the index. The outdated gate must not admit it.
 		s.send(e, videoChanged{Version: newest})
-		s.loadGate(e.video, newest)
+		s.loadGate(e.video, newest, s.changedSince())
 	} else {
 		s.send(e, loaded)
 	}

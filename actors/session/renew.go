@@ -10,7 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/security/ticket"
 )
 
-// A session that is in use is renewed in place, in the last quarter of its time. It keeps its id, seat, file and
+// A session that is in use is renewed in place, in the last quarter of its term. It keeps its id, seat, file and
 // grant context, and its first ticket stays valid on this edge, so players need not take part. Other edges go by the
 // expiry in the ticket, so each renewal also seals a new one.
 
@@ -20,9 +20,13 @@ const (
 	// renewalSlack is how much later than the session the grants of a renewable one expire. A response keeps the
 	// grant that it began with and must survive a renewal. The actor ends the grant on time.
 	renewalSlack = time.Minute
-	// closingMargin covers edges that go on renewing a closed session because no origin can tell them. It exceeds the
-	// default of edge.origin_grace.
-	closingMargin = 20 * time.Minute
+	// maxTerm bounds what one renewal adds. A closing must outlast the tickets of every edge, whatever its Config.TTL.
+	maxTerm = time.Hour
+	// minSilence is how long sessions are renewed while no origin answers, unless Config.OriginGrace is longer. It exceeds
+	// the default grace by more than a lease's term.
+	minSilence = 20 * time.Minute
+	// graceMargin is added to a longer grace, which begins when a lease's term ends.
+	graceMargin = 5 * time.Minute
 )
 
 // renewed reports that the session has a later end.
@@ -53,13 +57,22 @@ func (s *State) grantExpiry() time.Time {
 	return s.expires
 }
 
+// term is how long a session lasts after a renewal.
+func (s *Service) term() time.Duration { return min(s.cfg.TTL, maxTerm) }
+
+// maxSilence is how long sessions are renewed while no origin answers, and so none could report that they were closed.
+func (s *Service) maxSilence() time.Duration { return max(minSilence, s.cfg.OriginGrace+graceMargin) }
+
+// lastEnd is the end beyond which no renewal extends the session: that of its login, or ticket.MaxRenewal.
+func (e *entry) lastEnd() time.Time { return e.opened.Add(ticket.RenewableFor(e.id)) }
+
 // nextAlarm is when the next ticked event is due, for the State or for a renewal.
 func (a *shell) nextAlarm(now time.Time) time.Time {
 	tick := a.st.nextTick()
 	if !a.st.renewable {
 		return tick
 	}
-	lead := a.s.cfg.TTL / 4
+	lead := a.s.term() / 4
 	at, step := a.st.expires.Add(-lead), max(lead/renewalTries, 1)
 	if !now.Before(at) {
 		at = at.Add((now.Sub(at)/step + 1) * step)
@@ -70,30 +83,34 @@ func (a *shell) nextAlarm(now time.Time) time.Time {
 	return at
 }
 
-// inUse reports whether the viewer made a request within the last quarter of Config.TTL.
+// inUse reports whether the viewer made a request within the last quarter of a term.
 func (a *shell) inUse() bool {
-	return a.s.ticks.Load()-a.e.used.Load() <= int64(a.s.cfg.TTL/4/tickEvery)
+	return a.s.ticks.Load()-a.e.used.Load() <= int64(a.s.term()/4/tickEvery)
 }
 
 // mayRenew reports whether a renewal is due and allowed.
 func (a *shell) mayRenew(now time.Time) bool {
 	st := a.st
 	return st.renewable && a.admitted && !st.over() && st.right == held && a.e.grant.Load().State == st.published.State &&
-		!now.Before(st.expires.Add(-a.s.cfg.TTL/4)) && now.Before(st.grantExpiry()) &&
-		now.Before(a.e.opened.Add(ticket.RenewableFor(a.e.id))) && a.inUse() && !a.s.wasClosed(a.e.id)
+		!now.Before(st.expires.Add(-a.s.term()/4)) && now.Before(st.grantExpiry()) &&
+		st.expires.Before(a.e.lastEnd()) && now.Before(a.e.lastEnd()) && a.inUse() &&
+		a.s.cfg.OriginSilence() < a.s.maxSilence() && !a.s.wasClosed(a.e.id)
 }
 
-// renew extends the session by Config.TTL if that is due. The right needs no new decision: it is followed all the time.
+// renew extends the session by a term if that is due. The right needs no new decision: it is followed all the time.
 func (a *shell) renew(c actor.Context, now time.Time) {
 	if !a.mayRenew(now) {
 		return
 	}
-	// Opening checks the login again. A ticket of a retired secret is not renewed: a removed node could have made it.
+	// Opening checks the login again. A ticket of a retired secret is not renewed, because a removed node could have
+	// made it from a login that it saw. A guest's gives nothing that is not public.
 	claims, err := a.s.ports.Tickets.Open(a.e.newestTicket())
-	if err != nil || claims.Old != nil {
+	if err != nil || claims.Old != nil && !claims.Wallet.IsZero() {
 		return
 	}
-	claims.Expires = now.Add(a.s.cfg.TTL)
+	if claims.Expires = now.Add(a.s.term()); claims.Expires.After(a.e.lastEnd()) {
+		claims.Expires = a.e.lastEnd()
+	}
 	if len(a.st.evidence.Blocks) > 0 {
 		claims.AtLeast = a.st.evidence.Blocks
 	}
@@ -118,7 +135,7 @@ func (a *shell) endReason(st status) string {
 // closedUntil is how long the closing of a session must be remembered: until all of its tickets have expired,
 // including those that another edge sealed.
 func (s *Service) closedUntil(id model.SessionID, expires time.Time) time.Time {
-	if latest := time.Now().Add(s.cfg.TTL + closingMargin); isRenewable(id) && latest.After(expires) {
+	if latest := time.Now().Add(maxTerm + s.maxSilence()); isRenewable(id) && latest.After(expires) {
 		return latest
 	}
 	return expires

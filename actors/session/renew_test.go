@@ -68,7 +68,7 @@ func TestRenewalsEnd(t *testing.T) {
 		reason        string // in the event
 	}{
 		"when the session is idle": {time.Hour, 10 * time.Second, model.Unused},
-		"with the login":           {time.Minute, 61 * time.Second, "session-expired"},
+		"with the login":           {time.Minute, 60 * time.Second, "session-expired"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			withEdge(t, shortTTL, func(t *testing.T, h *testEdge) {
@@ -84,6 +84,85 @@ func TestRenewalsEnd(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestRenewalsDoNotOutlastTheLogin(t *testing.T) {
+	withEdge(t, shortTTL, func(t *testing.T, h *testEdge) {
+		info, first := h.openFor(t, time.Minute)
+		h.play(first, 59*time.Second)
+		wantState(t, h.state(t, info.Session), model.Active, "")
+		if c, err := sealer(t).Open(h.NewestTicket(first)); err != nil || time.Until(c.Expires) != time.Second {
+			t.Errorf("the newest ticket expires in %v, want 1s: %v", time.Until(c.Expires), err)
+		}
+		h.play(first, time.Second)
+		wantState(t, h.state(t, info.Session), model.Expired, "session-expired")
+	})
+}
+
+func TestRenewalsWithoutAnOriginEndAfterTheGrace(t *testing.T) {
+	for name, tc := range map[string]struct {
+		grace, silence time.Duration
+		want           model.SessionState
+	}{
+		"within the default grace": {15 * time.Minute, 17 * time.Minute, model.Active},
+		"after it":                 {15 * time.Minute, 20 * time.Minute, model.Expired},
+		"within a long grace":      {2 * time.Hour, 2 * time.Hour, model.Active},
+	} {
+		t.Run(name, func(t *testing.T) {
+			cfg := shortTTL
+			cfg.OriginGrace = tc.grace
+			withEdge(t, cfg, func(t *testing.T, h *testEdge) {
+				info, first := h.openFor(t, time.Hour)
+				h.set(func() { h.silence = tc.silence })
+				h.play(first, 10*time.Second)
+				if got := h.state(t, info.Session).State; got != tc.want {
+					t.Errorf("session is %s, want %s", got, tc.want)
+				}
+			})
+		})
+	}
+}
+
+// Another edge, whose TTL is longer, may renew the session by an hour for 20 minutes before it learns of the closing.
+func TestClosingOutlastsEveryTicket(t *testing.T) {
+	for name, end := range map[string]func(*testEdge, model.SessionID, model.Ticket) error{
+		"by its id":                   func(h *testEdge, id model.SessionID, _ model.Ticket) error { return h.Close(id) },
+		"by its expired first ticket": (*testEdge).CloseTicket,
+		"on an edge of an old release": func(h *testEdge, id model.SessionID, _ model.Ticket) error {
+			return h.closings.Close(model.Closing{ID: string(id), Wallet: alice, Until: time.Now().Add(time.Second)})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			withEdge(t, shortTTL, func(t *testing.T, h *testEdge) {
+				info, first := h.openFor(t, 12*time.Hour)
+				h.play(first, 10*time.Second)
+				if err := end(h, info.Session, first); err != nil {
+					t.Fatal(err)
+				}
+				wantState(t, h.state(t, info.Session), model.Closed, "closed")
+				h.closings.mu.Lock()
+				defer h.closings.mu.Unlock()
+				if got := time.Until(h.closings.longest); got != 80*time.Minute {
+					t.Errorf("closed for %v, want 1h20m", got)
+				}
+			})
+		})
+	}
+}
+
+func TestRenewalAddsAtMostAnHour(t *testing.T) {
+	withEdge(t, session.Config{TTL: 24 * time.Hour}, func(t *testing.T, h *testEdge) {
+		id := ticket.Renewable(model.NewSessionID(""), ticket.MaxRenewal)
+		given, err := sealer(t).Seal(ticket.Claims{Session: id, Video: "v", Wallet: alice, Opened: time.Now(), Expires: time.Now().Add(15*time.Minute + time.Second)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		h.adopt(t, given)
+		h.play(given, time.Second)
+		if got := time.Until(h.state(t, id).ExpiresAt); got != time.Hour {
+			t.Errorf("expires in %v, want 1h", got)
+		}
+	})
 }
 
 func TestSessionThatASiteOpenedIsNotRenewed(t *testing.T) {

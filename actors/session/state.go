@@ -163,10 +163,7 @@ func (s *State) apply(now time.Time, e event) []effect {
 	case voucherChanged:
 		return s.voucherChanged(now, e)
 	case changesMissed:
-		if s.patient {
-			return s.ask(now, false) // stays in the batches
-		}
-		return s.askAboutChange(now, false, e.Confirmed)
+		return s.changesMissed(now, e)
 	case passSold:
 		return s.passSold(now, e)
 	case seatLost:

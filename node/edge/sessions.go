@@ -43,14 +43,18 @@ func (r *role) buildSessions() (*session.Service, *ledger.Ledger, *closing.Regis
 	}
 	tokenSeats := seats.New(r.Kit, r.Asker, r.Log, seats.NewMetrics(r.Metrics))
 	chainViews := &deferredViews{} // the sessions and the ledger need each other
-	sessions, err := session.New(session.Config{Node: r.Conf.Node.Name, TTL: r.Conf.Edge.SessionTTL, MaxPerWallet: r.Conf.Edge.MaxPerWallet, Gate: r.ParseGate}, r.Kit.System,
+	origins := r.followOrigins(closings)
+	cfg := session.Config{Node: r.Conf.Node.Name, TTL: r.Conf.Edge.SessionTTL, MaxPerWallet: r.Conf.Edge.MaxPerWallet, Gate: r.ParseGate,
+		CatalogConfirmed: func() time.Time { return chainViews.CatalogConfirmed() },
+		OriginSilence:    func() time.Duration { return origins.Status(time.Now(), 0).Silent }, OriginGrace: r.Conf.Edge.OriginGrace}
+	sessions, err := session.New(cfg, r.Kit.System,
 		session.Ports{Decider: r.Watchers, Videos: publicVideos{r.videos}, Views: chainViews, Signer: signer, Audit: decisions, Tickets: login.NewTickets(sealer, r.logins),
 			Seats: tokenSeats, Vouchers: r.upstream, Closings: closings, Hurry: processors.Hurry}, r.Log, session.NewMetrics(r.Metrics))
 	if err != nil {
 		return nil, nil, nil, err
 	}
 	changes, err := ledger.New(ledger.Config{TakeRefusals: r.Watchers.TakeRefusals, TransferAnnounced: sessions.TransferAnnounced,
-		Origins: r.followOrigins(closings)}, r.Kit, r.Asker, cursorStore{r.DB.Bucket("cursor")},
+		Origins: origins}, r.Kit, r.Asker, cursorStore{r.DB.Bucket("cursor")},
 		changeListener{sessions, sessions, r.videos, r.waiting, r.home}, r.Log, ledger.NewMetrics(r.Metrics))
 	if err != nil {
 		return nil, nil, nil, err

@@ -52,7 +52,7 @@ func (r *role) connect() (err error) {
 
 // contentKeys builds the source of the sessions' content keys: leases, unless edge.origin_grace is 0.
 func (r *role) contentKeys(sessions *session.Service) upstream.SessionKeys {
-	keys := upstream.SessionKeys{Keys: r.upstream, Sessions: sessions, Facts: r.videos, Upgraded: r.Trust.UpgradeFinished}
+	keys := upstream.SessionKeys{Keys: r.upstream, Sessions: sessions, Facts: r.videos, Upgraded: r.Trust.UpgradeFinished, AwaitGate: sessions.AwaitGate}
 	if r.Conf.Edge.OriginGrace == 0 {
 		return keys
 	}

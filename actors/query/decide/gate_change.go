@@ -18,7 +18,7 @@ const (
 	// maxGateChanges bounds the RegateRequests that a watcher works on; others wait. A wallet that
 	// loses a token meanwhile must not wait behind a crowd of viewers.
 	maxGateChanges = 4
-	// gateChangeTimeout bounds one request. Its sessions are suspended long before; giving up
+	// gateChangeTimeout bounds one request. Its sessions are suspended by then; giving up
 	// earlier and asking again would only make all of them wait longer.
 	gateChangeTimeout = maxTimeout
 )

@@ -29,13 +29,31 @@ type SessionKeys struct {
 	// Upgraded reports whether the upgrade from the first release is finished. Until then,
 	// origins accept keys for logins without a signature.
 	Upgraded func() bool
+	// AwaitGate returns the session's latest grant, once it has been decided by the current gate. Nil means the
+	// request's grant.
+	AwaitGate func(context.Context, *model.Grant) (*model.Grant, error)
 }
 
 // Key gets the content key of a window for a grant. It fails with Stale when the player
 // should retry and with Expired when it should open a new session.
 func (k SessionKeys) Key(ctx context.Context, video model.VideoID, window int, g *model.Grant) ([]byte, error) {
 	const op = "edge/content/upstream.SessionKeys"
+	g, err := k.latest(ctx, g)
+	if err != nil {
+		return nil, fault.Wrap(op, err)
+	}
 	key, err := k.Keys.Key(ctx, video, window, k.needed(g))
+	if fault.KindOf(err) == fault.Conflict {
+		// The gate changed during the request. If the session knows, GateMissed would only make all others ask again.
+		latest, ended := k.latest(ctx, g)
+		if ended != nil {
+			return nil, fault.Wrap(op, ended)
+		}
+		if latest.Proof != g.Proof {
+			g = latest
+			key, err = k.Keys.Key(ctx, video, window, k.needed(g))
+		}
+	}
 	if err == nil {
 		return key, nil
 	}
@@ -63,6 +81,13 @@ func (k SessionKeys) Key(ctx context.Context, video model.VideoID, window int, g
 		return nil, err
 	}
 	return nil, fault.As(op, fault.Stale, err)
+}
+
+func (k SessionKeys) latest(ctx context.Context, g *model.Grant) (*model.Grant, error) {
+	if k.AwaitGate == nil {
+		return g, nil
+	}
+	return k.AwaitGate(ctx, g)
 }
 
 // needed returns a grant without the edge's own receipt if no origin would read it. The receipt would be half

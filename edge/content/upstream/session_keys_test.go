@@ -81,3 +81,40 @@ func TestOwnReceiptIsSentOnlyIfAnOriginMayNeedIt(t *testing.T) {
 		}
 	}
 }
+
+// gated is an origin that gives keys for one proof only.
+type gated struct{ proof *model.Receipt }
+
+func (o gated) Key(_ context.Context, _ model.VideoID, _ int, g *model.Grant) ([]byte, error) {
+	if g.Proof != o.proof {
+		return nil, fault.New("origin", fault.Conflict, "the gate has changed")
+	}
+	return []byte("key"), nil
+}
+
+func TestKeyIsRequestedWithTheProofOfTheNewGate(t *testing.T) {
+	before, after := &model.Grant{Proof: &model.Receipt{}}, &model.Grant{Proof: &model.Receipt{}}
+	for name, c := range map[string]struct {
+		latest []*model.Grant // at each look; nil for a lost right
+		told   toldSessions
+		player fault.Kind
+	}{
+		"the session was decided again":       {latest: []*model.Grant{after}},
+		"the gate changes during the request": {latest: []*model.Grant{before, after}},
+		"the new gate refuses the viewer":     {[]*model.Grant{before, nil}, "", fault.Revoked},
+		"the edge missed the change":          {[]*model.Grant{before, before}, "gate", fault.Stale},
+	} {
+		var told toldSessions
+		keys := upstream.SessionKeys{Keys: gated{after.Proof}, Sessions: &told, Facts: &told}
+		keys.AwaitGate = func(context.Context, *model.Grant) (g *model.Grant, err error) {
+			if g, c.latest = c.latest[0], c.latest[1:]; g == nil {
+				err = fault.New("session", fault.Revoked, "the right was lost")
+			}
+			return g, err
+		}
+		key, err := keys.Key(t.Context(), "v", 0, before)
+		if told != c.told || (key == nil) != (c.player != 0) || err != nil && fault.KindOf(err) != c.player {
+			t.Errorf("%s: sessions were told %q, want %q; the player gets %q, %v", name, told, c.told, key, err)
+		}
+	}
+}
