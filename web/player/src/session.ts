@@ -1,13 +1,13 @@
 // The viewer's session: opens it, moves it to another edge when needed, and replaces it when it has expired.
 // The edge renews a session that is in use.
 import type { Prefetched } from './prefetch';
-import { type Opened, Problem, type Refusal } from './api';
+import { type Opened, Problem, type Refusal, type SessionInfo } from './api';
 import { Route } from './edges';
 import { words } from './errors';
 import { EventStream } from './events';
 import type { Startup } from './startup';
 import { seatsTaken } from './state';
-import { successorDue, successorOf } from './successor';
+import { Handover, successorOf } from './successor';
 import type { Parts } from './parts';
 
 const answerWithin = 1_000; // ms to open a session before the page offers to sign in meanwhile
@@ -30,7 +30,8 @@ export class Session {
   private ahead: Prefetched | undefined; // files of the first session, until it plays
   private route: Route | undefined;
   private push: EventStream | undefined;
-  private handover: ReturnType<typeof setTimeout> | undefined; // to the successor of a site's session
+  private handover: Handover | undefined;
+  private succeeded: Opened | undefined; // the session whose successor is being opened
   private asking = false;
   private openings = 0; // counts openings: only the latest one's response is used
   private wait = renewAfter;
@@ -139,15 +140,28 @@ export class Session {
   }
 
   private planSuccessor(session: Opened): void {
-    if (this.parts.host.backend) this.handover = setTimeout(() => void this.succeed(session), successorDue(session));
+    this.handover?.cancel();
+    this.handover = new Handover(session, !this.parts.host.backend, (latest) => void this.succeed(session, latest));
   }
 
-  /** Continues playback with a new session of the site's backend. The old one expires by itself. */
-  private async succeed(old: Opened): Promise<void> {
+  /** Shows the session's state. */
+  private note(session: Opened, info: SessionInfo): void {
+    this.handover?.endsAt(info.expires_at);
+    // If the wallet is at its limit of sessions, opening the successor may close this one.
+    if (info.state !== 'closed' || this.succeeded !== session) this.parts.store.send({ type: 'session', info });
+  }
+
+  /** Continues playback with a new session. The old one, whose current end is in `latest`, expires by itself. */
+  private async succeed(old: Opened, latest: Opened): Promise<void> {
     const { api, player, store } = this.parts;
     if (player.native || store.now.phase !== 'active') return; // native playback cannot change its address
-    const next = await successorOf(old, api);
-    if (!next) return;
+    this.succeeded = old;
+    const next = await successorOf(latest, api);
+    this.succeeded = undefined;
+    if (!next) {
+      if (this.opened === old) void this.ask();
+      return;
+    }
     if (this.opened !== old || !this.route) {
       api.closeOnUnload(next.events);
       return;
@@ -164,7 +178,7 @@ export class Session {
     const push: EventStream = new EventStream(this.route?.here(session.events) ?? session.events, {
       state: (info) => {
         this.hops = 0;
-        this.parts.store.send({ type: 'session', info });
+        this.note(session, info);
       },
       ping: (block) => {
         this.parts.store.send({ type: 'ping', block });
@@ -245,9 +259,9 @@ export class Session {
     this.asking = true;
     try {
       const info = await this.parts.api.info(route.here(session.events));
-      if (this.opened === session) this.parts.store.send({ type: 'session', info });
+      if (this.opened === session) this.note(session, info);
     } catch (e) {
-      if (this.opened !== session) return;
+      if (this.opened !== session || this.succeeded === session) return;
       // Session unknown: open a new one. No answer: continue at another edge.
       if (e instanceof Problem && (e.status === 404 || e.status === 401)) await this.open(false);
       else if (!(e instanceof Problem)) await this.hop(session, route);
@@ -272,7 +286,7 @@ export class Session {
 
   leave(): void {
     this.openings++;
-    clearTimeout(this.handover);
+    this.handover?.cancel();
     this.push?.close();
     this.push = undefined;
     this.opened = undefined;

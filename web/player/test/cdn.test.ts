@@ -1,6 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { atEdge, isAtCdn } from '../src/cdn';
 import { PlaybackReports } from '../src/cmcd';
+import { Route } from '../src/edges';
 
 const session = 'https://edge.example/play/secret/';
 
@@ -13,6 +14,15 @@ it('finds a segment of the CDN at the edge', () => {
   const url = 'https://cdn.example/films/segments/v1/720p-2/17/bafkrei.m4s';
   expect(isAtCdn(url)).toBe(true);
   expect(atEdge(url, `${session}master.m3u8`)).toBe(`${session}720p-2/17.m4s`);
+});
+
+it('gives the renewed ticket to the edge in use, and none to the CDN', () => {
+  const url = 'https://cdn.example/segments/v1/720p/17/bafkrei.m4s';
+  const route = new Route(session, ['https://other.example']);
+  route.ticket = 'renewed';
+  route.next();
+  expect(route.here(url)).toBe(url);
+  expect(route.here(atEdge(url, `${session}master.m3u8`))).toBe('https://other.example/play/renewed/720p/17.m4s');
 });
 
 it('leaves the files of the edge alone', () => {

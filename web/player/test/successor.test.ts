@@ -1,6 +1,6 @@
-import { describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Opened, State } from '../src/api';
-import { successorDue, successorOf } from '../src/successor';
+import { Handover, successorDue, successorOf } from '../src/successor';
 
 const session = (file: string, ends: string): Opened =>
   ({ session: `aaaaaaaaaaaa9${file}bbbbbbbbbb`, video: 'v', events: `events-${ends}`, expires_at: `2026-01-01T${ends}:00Z`, receipt: { decided_at: '2026-01-01T12:00:00Z' } }) as Opened;
@@ -32,5 +32,33 @@ describe('the successor of a session that a site opened', () => {
 
   it('does not disturb playback if the site refuses', async () => {
     expect(await successorOf(old, { ...backend(old), open: () => Promise.reject(new Error('signed out')) })).toBeUndefined();
+  });
+});
+
+describe('the handover', () => {
+  afterEach(() => vi.useRealTimers());
+
+  it('is postponed by each renewal', () => {
+    vi.useFakeTimers();
+    const due = vi.fn();
+    const handover = new Handover(old, true, due);
+    vi.advanceTimersByTime(2_700_000);
+    handover.endsAt('2026-01-01T13:45:00Z');
+    handover.endsAt(old.expires_at); // an outdated state
+    vi.advanceTimersByTime(3_569_999);
+    expect(due).not.toHaveBeenCalled();
+    vi.advanceTimersByTime(1);
+    expect(due.mock.calls).toEqual([[{ ...old, expires_at: '2026-01-01T13:45:00Z' }]]);
+  });
+
+  it.each([
+    [true, 0],
+    [false, 1],
+  ])('of a short session does not race its renewal (renewable: %s)', (renewable, calls) => {
+    vi.useFakeTimers();
+    const due = vi.fn();
+    new Handover(session('001', '12:01'), renewable, due).endsAt('2026-01-01T12:02:00Z');
+    vi.runAllTimers();
+    expect(due).toHaveBeenCalledTimes(calls);
   });
 });
