@@ -7,7 +7,7 @@ import { words } from './errors';
 import { EventStream } from './events';
 import type { Startup } from './startup';
 import { seatsTaken } from './state';
-import { Handover, successorOf } from './successor';
+import { type Handover, planHandover, successorOf } from './successor';
 import type { Parts } from './parts';
 
 const answerWithin = 1_000; // ms to open a session before the page offers to sign in meanwhile
@@ -31,7 +31,7 @@ export class Session {
   private route: Route | undefined;
   private push: EventStream | undefined;
   private handover: Handover | undefined;
-  private succeeded: Opened | undefined; // the session whose successor is being opened
+  private succeeding = false; // a successor is being opened
   private asking = false;
   private openings = 0; // counts openings: only the latest one's response is used
   private wait = renewAfter;
@@ -140,28 +140,25 @@ export class Session {
   }
 
   private planSuccessor(session: Opened): void {
-    this.handover?.cancel();
-    this.handover = new Handover(session, !this.parts.host.backend, (latest) => void this.succeed(session, latest));
+    this.handover?.();
+    this.handover = planHandover(session, !this.parts.host.backend, () => void this.succeed(session));
   }
 
   /** Shows the session's state. */
-  private note(session: Opened, info: SessionInfo): void {
-    this.handover?.endsAt(info.expires_at);
+  private note(info: SessionInfo): void {
+    this.handover?.(info.expires_at);
     // If the wallet is at its limit of sessions, opening the successor may close this one.
-    if (info.state !== 'closed' || this.succeeded !== session) this.parts.store.send({ type: 'session', info });
+    if (info.state !== 'closed' || !this.succeeding) this.parts.store.send({ type: 'session', info });
   }
 
-  /** Continues playback with a new session. The old one, whose current end is in `latest`, expires by itself. */
-  private async succeed(old: Opened, latest: Opened): Promise<void> {
+  /** Continues playback with a new session. The old one expires by itself. */
+  private async succeed(old: Opened): Promise<void> {
     const { api, player, store } = this.parts;
     if (player.native || store.now.phase !== 'active') return; // native playback cannot change its address
-    this.succeeded = old;
-    const next = await successorOf(latest, api);
-    this.succeeded = undefined;
-    if (!next) {
-      if (this.opened === old) void this.ask();
-      return;
-    }
+    this.succeeding = true;
+    const next = await successorOf(old, api);
+    this.succeeding = false;
+    if (!next) return this.ask();
     if (this.opened !== old || !this.route) {
       api.closeOnUnload(next.events);
       return;
@@ -178,7 +175,7 @@ export class Session {
     const push: EventStream = new EventStream(this.route?.here(session.events) ?? session.events, {
       state: (info) => {
         this.hops = 0;
-        this.note(session, info);
+        this.note(info);
       },
       ping: (block) => {
         this.parts.store.send({ type: 'ping', block });
@@ -259,9 +256,9 @@ export class Session {
     this.asking = true;
     try {
       const info = await this.parts.api.info(route.here(session.events));
-      if (this.opened === session) this.note(session, info);
+      if (this.opened === session) this.note(info);
     } catch (e) {
-      if (this.opened !== session || this.succeeded === session) return;
+      if (this.opened !== session || this.succeeding) return;
       // Session unknown: open a new one. No answer: continue at another edge.
       if (e instanceof Problem && (e.status === 404 || e.status === 401)) await this.open(false);
       else if (!(e instanceof Problem)) await this.hop(session, route);
@@ -286,7 +283,7 @@ export class Session {
 
   leave(): void {
     this.openings++;
-    this.handover?.cancel();
+    this.handover?.();
     this.push?.close();
     this.push = undefined;
     this.opened = undefined;

@@ -12,38 +12,24 @@ export function successorDue({ expires_at, receipt }: Opened): number {
   return life - Math.min(maxLead, life / 4);
 }
 
-/** Calls `due` when a session needs its successor. Each renewal postpones that. */
-export class Handover {
-  private timer: ReturnType<typeof setTimeout> | undefined;
-  private at: number; // by performance.now()
+/** Takes the session's current end, which each renewal postpones. Without one, it cancels the handover. */
+export type Handover = (expiresAt?: string) => void;
 
-  constructor(
-    private session: Opened,
-    renewable: boolean,
-    private readonly due: (session: Opened) => void,
-  ) {
-    const wait = successorDue(session);
-    this.at = renewable && wait + maxLead < minRenewedLife ? Number.NaN : performance.now() + wait;
-    this.plan();
-  }
-
-  /** Takes the session's current end. */
-  endsAt(expires_at: string): void {
-    const more = Date.parse(expires_at) - Date.parse(this.session.expires_at);
-    if (!(more > 0)) return;
-    this.session = { ...this.session, expires_at };
-    this.at += more;
-    this.plan();
-  }
-
-  cancel(): void {
-    clearTimeout(this.timer);
-  }
-
-  private plan(): void {
-    this.cancel();
-    if (!Number.isNaN(this.at)) this.timer = setTimeout(() => this.due(this.session), this.at - performance.now());
-  }
+/** Calls `due` when a session needs its successor. It keeps the session's `expires_at` up to date. */
+export function planHandover(session: Opened, renewable: boolean, due: () => void): Handover | undefined {
+  const wait = successorDue(session);
+  if (renewable && wait < minRenewedLife - maxLead) return;
+  let at = performance.now() + wait;
+  let timer = setTimeout(due, wait);
+  return (end = '') => {
+    const more = Date.parse(end) - Date.parse(session.expires_at);
+    if (more <= 0) return;
+    clearTimeout(timer);
+    if (!end) return;
+    at += more;
+    session.expires_at = end;
+    timer = setTimeout(due, at - performance.now());
+  };
 }
 
 /** The part of a session's id that names its file (docs/formats.md). */

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Opened, State } from '../src/api';
-import { Handover, successorDue, successorOf } from '../src/successor';
+import { planHandover, successorDue, successorOf } from '../src/successor';
 
 const session = (file: string, ends: string): Opened =>
   ({ session: `aaaaaaaaaaaa9${file}bbbbbbbbbb`, video: 'v', events: `events-${ends}`, expires_at: `2026-01-01T${ends}:00Z`, receipt: { decided_at: '2026-01-01T12:00:00Z' } }) as Opened;
@@ -41,14 +41,22 @@ describe('the handover', () => {
   it('is postponed by each renewal', () => {
     vi.useFakeTimers();
     const due = vi.fn();
-    const handover = new Handover(old, true, due);
+    const renewed = { ...old };
+    const handover = planHandover(renewed, true, due);
     vi.advanceTimersByTime(2_700_000);
-    handover.endsAt('2026-01-01T13:45:00Z');
-    handover.endsAt(old.expires_at); // an outdated state
+    handover?.('2026-01-01T13:45:00Z');
+    handover?.(old.expires_at); // an outdated state
     vi.advanceTimersByTime(3_569_999);
     expect(due).not.toHaveBeenCalled();
     vi.advanceTimersByTime(1);
-    expect(due.mock.calls).toEqual([[{ ...old, expires_at: '2026-01-01T13:45:00Z' }]]);
+    expect(due).toHaveBeenCalledOnce();
+    expect(renewed.expires_at).toBe('2026-01-01T13:45:00Z');
+  });
+
+  it('can be cancelled', () => {
+    vi.useFakeTimers();
+    planHandover(old, true, vi.fn())?.();
+    expect(vi.getTimerCount()).toBe(0);
   });
 
   it.each([
@@ -57,7 +65,7 @@ describe('the handover', () => {
   ])('of a short session does not race its renewal (renewable: %s)', (renewable, calls) => {
     vi.useFakeTimers();
     const due = vi.fn();
-    new Handover(session('001', '12:01'), renewable, due).endsAt('2026-01-01T12:02:00Z');
+    planHandover(session('001', '12:01'), renewable, due)?.('2026-01-01T12:02:00Z');
     vi.runAllTimers();
     expect(due).toHaveBeenCalledTimes(calls);
   });
