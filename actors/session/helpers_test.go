@@ -71,6 +71,7 @@ type testEdge struct {
 	closings         *closings
 	staleness        time.Duration // of gates that are not public
 	catalogAge       time.Duration // since the catalog was last confirmed; negative for never
+	rotated          bool          // all tickets are of a retired secret
 	silence          time.Duration // of the origins
 }
 
@@ -107,7 +108,7 @@ func newEdge(t testing.TB, cfg session.Config) *testEdge {
 		return d
 	}
 	system := actor.NewActorSystem(actor.WithLoggerFactory(func(*actor.ActorSystem) *slog.Logger { return slog.New(slog.DiscardHandler) }))
-	s, err := session.New(cfg, system, session.Ports{Decider: h, Videos: h, Views: h, Signer: h, Audit: h, Tickets: sealer(t), Seats: h, Vouchers: h, Closings: h.closings, Hurry: func() {}},
+	s, err := session.New(cfg, system, session.Ports{Decider: h, Videos: h, Views: h, Signer: h, Audit: h, Tickets: rotating{sealer(t), h}, Seats: h, Vouchers: h, Closings: h.closings, Hurry: func() {}},
 		zap.NewNop(), session.NewMetrics(prometheus.NewRegistry()))
 	if err != nil {
 		t.Fatal(err)
@@ -128,6 +129,22 @@ func sealer(t testing.TB) *ticket.Sealer {
 		t.Fatal(err)
 	}
 	return s
+}
+
+// rotating opens tickets as an edge does whose secret may have been rotated.
+type rotating struct {
+	*ticket.Sealer
+	h *testEdge
+}
+
+func (r rotating) Open(t model.Ticket) (ticket.Claims, error) {
+	c, err := r.Sealer.Open(t)
+	r.h.set(func() {
+		if r.h.rotated {
+			c.Old = &secret.Key{}
+		}
+	})
+	return c, err
 }
 
 func (h *testEdge) stop() {

@@ -165,6 +165,21 @@ func TestRenewalAddsAtMostAnHour(t *testing.T) {
 	})
 }
 
+func TestOnlyGuestsAreRenewedAfterARotationOfTheSecret(t *testing.T) {
+	withEdge(t, session.Config{TTL: 8 * time.Second}, func(t *testing.T, h *testEdge) {
+		h.set(func() { h.public = true })
+		signedIn, first := h.openFor(t, time.Hour)
+		guest, second := h.open(t, "v", guestWallet)
+		h.set(func() { h.rotated = true })
+		for range 5 {
+			h.play(first, time.Second)
+			h.play(second, time.Second)
+		}
+		wantState(t, h.state(t, guest.Session), model.Active, "")
+		wantState(t, h.state(t, signedIn.Session), model.Expired, "session-expired")
+	})
+}
+
 func TestSessionThatASiteOpenedIsNotRenewed(t *testing.T) {
 	withEdge(t, shortTTL, func(t *testing.T, h *testEdge) {
 		id := model.NewSessionID("")
