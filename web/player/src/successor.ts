@@ -1,13 +1,35 @@
-// Edges do not renew a session that a site's backend opened, because the site decides how long its viewers may watch.
-// So the player asks the backend for a successor shortly before the end.
+// Edges do not renew a session that a site's backend opened, because the site decides how long its viewers may watch,
+// and they renew others only up to a limit. So the player opens a successor shortly before the end.
 import type { Api, Opened } from './api';
 
 const maxLead = 30_000; // ms
+/** An edge renews a session in its last quarter. That of a shorter one is too close to maxLead to wait for the renewal. */
+const minRenewedLife = 8 * maxLead;
 
 /** After how many ms a session needs its successor. It goes by the server's times, because the viewer's clock may be wrong. */
 export function successorDue({ expires_at, receipt }: Opened): number {
   const life = Date.parse(expires_at) - (receipt ? Date.parse(receipt.decided_at) : Date.now());
   return life - Math.min(maxLead, life / 4);
+}
+
+/** Takes the session's current end, which each renewal postpones. Without one, it cancels the handover. */
+export type Handover = (expiresAt?: string) => void;
+
+/** Calls `due` when a session needs its successor. It keeps the session's `expires_at` up to date. */
+export function planHandover(session: Opened, renewable: boolean, due: () => void): Handover | undefined {
+  const wait = successorDue(session);
+  if (renewable && wait < minRenewedLife - maxLead) return;
+  let at = performance.now() + wait;
+  let timer = setTimeout(due, wait);
+  return (end = '') => {
+    const more = Date.parse(end) - Date.parse(session.expires_at);
+    if (more <= 0) return;
+    clearTimeout(timer);
+    if (!end) return;
+    at += more;
+    session.expires_at = end;
+    timer = setTimeout(due, at - performance.now());
+  };
 }
 
 /** The part of a session's id that names its file (docs/formats.md). */
