@@ -253,7 +253,7 @@ func (l *Ledger) pull(ctx context.Context, ef sendPull) (pages []fanout.Batch, a
 		return nil, asked, fault.New(op, fault.Unsupported, "unexpected answer %T", got)
 	}
 	if l.cfg.Origins != nil {
-		l.cfg.Origins.Observe(sightingsOf(r.GetOrigins(), asked)...)
+		l.cfg.Origins.observeAnswer(n, asked, sightingsOf(r.GetOrigins(), asked))
 	}
 	for _, p := range r.GetPages() {
 		b, err := batchOf(p)

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -9,7 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// MinLag is the shortest limit for Origins.Behind that an edge can keep. A sighting takes up to 2 s to arrive, so a
+// MinLag is the shortest limit for Origins.Behind that an edge can keep. A sighting takes over 2 s to arrive, so a
 // shorter one would stop edges that are merely far away.
 const MinLag = 3 * time.Second
 
@@ -21,13 +22,14 @@ type Origins struct {
 
 	mu      sync.Mutex // guards the rest
 	origins map[model.NodeName]*followed
-	reached time.Time // when an origin last sent a batch
+	reached time.Time // when any origin last answered
 }
 
 // followed is what an edge knows of one origin.
 type followed struct {
-	lag  Lag
-	read Position
+	lag   Lag
+	read  Position
+	heard time.Time // when it last answered this edge itself
 }
 
 // NewOrigins returns the Origins of an edge that starts now.
@@ -45,14 +47,50 @@ func (o *Origins) Observe(sightings ...Sighting) {
 // CatalogRead reports that an origin has sent a batch, and that its catalog's changes up to a cursor have taken effect.
 func (o *Origins) CatalogRead(now time.Time, origin model.NodeName, c fanout.Cursor) {
 	o.update(origin, func(f *followed) {
-		o.reached = now
+		o.reached, f.heard = now, now
 		f.read.Incarnation, f.read.Catalog = c.Incarnation, Mark{c.Generation, c.Seq}
 	})
 }
 
-// ClosingsRead reports that an origin's closings up to a cursor have taken effect.
-func (o *Origins) ClosingsRead(origin model.NodeName, c model.ClosingCursor) {
-	o.update(origin, func(f *followed) { f.read.Closings = Mark{c.Generation, c.Seq} })
+// ClosingsRead reports that an origin has answered, and that its closings up to a cursor have taken effect.
+func (o *Origins) ClosingsRead(now time.Time, origin model.NodeName, c model.ClosingCursor) {
+	o.update(origin, func(f *followed) {
+		o.reached, f.heard = now, now
+		f.read.Closings = Mark{c.Generation, c.Seq}
+	})
+}
+
+// observeAnswer takes the sightings in a publisher's answer to a pull that was sent at asked.
+func (o *Origins) observeAnswer(from model.Node, asked time.Time, sightings []Sighting) {
+	o.Observe(sightings...)
+	if !from.Has(model.OriginRole) || slices.ContainsFunc(sightings, func(s Sighting) bool { return s.Origin == from.Name }) {
+		return
+	}
+	// The origin has just started, or was rolled back to a release that reports no position and checks each key itself.
+	// In that case nothing would ever replace the last sighting of its previous process.
+	o.update(from.Name, func(f *followed) {
+		if asked.After(f.lag.Current) && asked.After(f.lag.newest.At) {
+			f.lag = Lag{Current: asked}
+		}
+	})
+}
+
+// Heard returns when an origin, or one that shares its database, last answered this edge. Sightings do not count. For
+// an origin that never has, or an empty name, it returns when any origin last did.
+func (o *Origins) Heard(origin model.NodeName) time.Time {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	own := o.origins[origin]
+	if own == nil || own.heard.IsZero() {
+		return o.reached
+	}
+	last := own.heard
+	for _, f := range o.origins {
+		if g := f.read.Closings.Generation; g != 0 && g == own.read.Closings.Generation && f.heard.After(last) {
+			last = f.heard
+		}
+	}
+	return last
 }
 
 // update calls change with o.mu held.
@@ -90,10 +128,14 @@ func (o *Origins) Lagging() bool { return o.lagging.Load() }
 func (o *Origins) Behind(now time.Time, origin model.NodeName) (by time.Duration) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	own := o.origins[origin]
 	for _, f := range o.origins {
-		by = max(by, f.lag.Behind(now))
+		// The last sighting of an origin that is gone for good must not stop other videos during a later outage.
+		if own == nil || !own.lag.Current.After(f.lag.newest.At) {
+			by = max(by, f.lag.Behind(now))
+		}
 	}
-	if own := o.origins[origin]; own != nil {
+	if own != nil {
 		return min(by, now.Sub(own.lag.Current))
 	}
 	return by

@@ -25,7 +25,7 @@ func position(catalog, closings uint64) Position {
 
 func (r lagRig) read(origin model.NodeName, p Position) {
 	r.CatalogRead(second(0), origin, fanout.Cursor{Generation: p.Catalog.Generation, Incarnation: p.Incarnation, Seq: p.Catalog.Seq})
-	r.ClosingsRead(origin, model.ClosingCursor{Generation: p.Closings.Generation, Seq: p.Closings.Seq})
+	r.ClosingsRead(second(0), origin, model.ClosingCursor{Generation: p.Closings.Generation, Seq: p.Closings.Seq})
 }
 
 func (r lagRig) see(origin model.NodeName, at int, p Position) {
@@ -93,9 +93,34 @@ func TestEdgeIsBehindOnlyIfAnOriginHasMore(t *testing.T) {
 			r.see("a", 11, position(6, 5))
 			r.read("b", other)
 			r.see("b", 99, other)
+			r.expect("b", 100, 0)
+			r.see("a", 100, position(6, 5))
 			r.expect("b", 100, 1)
 			r.expect("a", 100, 90)
 			r.expect("", 100, 90)
+		},
+		"an independent origin is gone for good, and later the other one is down": func(r lagRig) {
+			other := Position{3, Mark{8, 1}, Mark{8, 1}}
+			r.see("a", 11, position(6, 5))
+			r.read("b", other)
+			r.see("b", 99, other)
+			r.expect("b", 900, 0)
+			r.see("a", 200, position(6, 6)) // it was alive after all, and may have a sign-out
+			r.expect("b", 900, 801)
+		},
+		"the origin is rolled back to a release without sightings": func(r lagRig) {
+			r.see("a", 11, position(6, 5))
+			r.observeAnswer(model.Node{Name: "w", Roles: []model.Role{model.WatcherRole}}, second(20), nil)
+			r.expect("a", 20, 10)
+			r.read("a", Position{2, Mark{7, 9}, Mark{7, 5}})
+			r.observeAnswer(model.Node{Name: "a", Roles: []model.Role{model.OriginRole}}, second(30), nil)
+			r.see("a", 11, position(6, 5)) // a watcher repeats it
+			r.expect("a", 900, 0)
+		},
+		"an origin's own sighting counts": func(r lagRig) {
+			r.observeAnswer(model.Node{Name: "a", Roles: []model.Role{model.OriginRole}}, second(12),
+				[]Sighting{{Origin: "a", Position: position(5, 6), At: second(11)}})
+			r.expect("a", 20, 10)
 		},
 		"a shared origin takes over": func(r lagRig) {
 			leader := Position{3, Mark{8, 6}, Mark{7, 5}}
@@ -122,5 +147,18 @@ func TestSightingsAgeOnTheirWay(t *testing.T) {
 	want := Sighting{Origin: "a", Position: Position{1, Mark{2, 3}, Mark{4, 5}}, At: second(497), Started: second(491)}
 	if got := sightingsOf(wire, second(500)); len(got) != 1 || got[0] != want { // the edge's clock differs
 		t.Errorf("got %+v, want only %+v", got, want)
+	}
+}
+
+func TestOnlyAnOriginOrItsSuccessorEndsItsSilence(t *testing.T) {
+	r := lagRig{NewOrigins(second(0)), t}
+	r.ClosingsRead(second(10), "former leader", model.ClosingCursor{Generation: 7})
+	r.ClosingsRead(second(20), "leader", model.ClosingCursor{Generation: 7})
+	r.CatalogRead(second(30), "independent", fanout.Cursor{Generation: 8})
+	r.see("leader", 40, position(0, 0))
+	for origin, want := range map[model.NodeName]int{"former leader": 20, "leader": 20, "independent": 30, "": 30} {
+		if got := r.Heard(origin); got != second(want) {
+			t.Errorf("origin %q was heard at %v, want %d s", origin, got.Sub(second(0)), want)
+		}
 	}
 }

@@ -73,21 +73,25 @@ func sightingsOf(wire []*v1.OriginSighting, asked time.Time) (out []Sighting) {
 	return out
 }
 
-// sampleOwnFeeds keeps the sighting of this node up to date, if it is an origin. Each sample is published one interval
-// late, when connected edges have its entries. Otherwise an origin that crashes right after a sign-out could leave
-// edges behind, and so stopped, for the whole outage.
+// sampleOwnFeeds keeps the sighting of this node up to date, if it is an origin. Each sample is published two intervals
+// late, when even distant edges have its entries: they need up to a round trip to ask for the next closings. Otherwise
+// an origin that crashes right after a sign-out could leave edges behind, and so stopped, for the whole outage.
 func (p *Publisher) sampleOwnFeeds(ctx context.Context) {
 	catalog := p.sources[CatalogFeed]
 	if catalog == nil || catalog.feed.Closings == nil {
 		return
 	}
 	self, started := p.asker.Members().Self(), time.Now()
+	var previous Sighting
 	for {
-		at := time.Now()
-		position := Position{self.Incarnation, Mark{catalog.Generation(), catalog.Last()}, catalog.feed.Closings()}
+		sample := Sighting{Origin: self.Name, At: time.Now(), Started: started}
+		sample.Position = Position{self.Incarnation, Mark{catalog.Generation(), catalog.Last()}, catalog.feed.Closings()}
 		select {
 		case <-time.After(sightEvery):
-			p.seen.add(Sighting{Origin: self.Name, Position: position, At: at, Started: started})
+			if previous.Origin != "" {
+				p.seen.add(previous)
+			}
+			previous = sample
 		case <-ctx.Done():
 			return
 		}

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/streamgate/streamgate/actors/ledger"
 	"github.com/streamgate/streamgate/actors/prefetch"
 	"github.com/streamgate/streamgate/chain/login"
 	"github.com/streamgate/streamgate/edge/access/waiting"
@@ -33,6 +34,7 @@ type role struct {
 	parts    node.Parts
 	upstream *upstream.Client // fetches from origins and other edges
 	videos   *metadata.Facts  // caches the metadata of published videos
+	origins  *ledger.Origins  // knows when origins last answered, and whether this edge is behind them
 	home     *home.Home       // knows what the home page lists
 	logins   login.Policy     // decides whose login is accepted
 	audience *audience.Counter

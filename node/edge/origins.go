@@ -31,13 +31,34 @@ const (
 	behindOrigin = "behind-origin"
 )
 
-// followOrigins makes the edge stop serving videos while it is behind a live origin, and reports that in /readyz.
+// followOrigins makes the edge stop serving videos while it is behind a live origin or past the grace, and reports that in /readyz.
 func (r *role) followOrigins(closings *closing.Registry) *ledger.Origins {
 	origins := ledger.NewOrigins(time.Now())
-	closings.OnProgress(origins.ClosingsRead)
-	r.videos.SetGuard(lagGuard(origins, r.upstream.OriginOf, r.ParseGate))
+	r.origins = origins
+	closings.OnProgress(func(origin model.NodeName, at model.ClosingCursor) { origins.ClosingsRead(time.Now(), origin, at) })
+	r.videos.SetGuard(graceGuard(r.Conf.Edge.OriginGrace, r.heardOf, lagGuard(origins, r.upstream.OriginOf, r.ParseGate)))
 	r.parts.AddCheck(func() []health.Reason { return originReasons(origins.Status(time.Now(), originSilence)) })
 	return origins
+}
+
+// heardOf returns when the origin of a video last answered this edge.
+func (r *role) heardOf(video model.VideoID) time.Time {
+	return r.origins.Heard(r.upstream.OriginOf(video))
+}
+
+// graceGuard withholds a video once its origin has been silent for the grace: the video may have been unpublished, and
+// viewers may have keys for further segments. Without a grace, each key needs an origin anyway.
+func graceGuard(grace time.Duration, heard func(model.VideoID) time.Time, next metadata.Guard) metadata.Guard {
+	if grace == 0 {
+		return next
+	}
+	limit := max(grace, ledger.MinLag) // origins are silent between two polls
+	return func(v *model.PublicVideo) error {
+		if time.Since(heard(v.ID)) > limit {
+			return fault.New("node/edge.graceGuard", fault.Unavailable, "the server that has this video is offline: try again later")
+		}
+		return next(v)
+	}
 }
 
 // lagGuard withholds a video once the edge may have lacked a change for longer than its gate's max_staleness.
@@ -80,14 +101,4 @@ func originReasons(s ledger.OriginStatus) (out []health.Reason) {
 			Fix:  fmt.Sprintf("Check the network between this edge and %s. The edge catches up on its own", s.Ahead)})
 	}
 	return out
-}
-
-// originWarnings returns the codes of originReasons among a node's reasons. The others are only for the admin port.
-func originWarnings(reasons []health.Reason) (codes []string) {
-	for _, r := range reasons {
-		if r.Code == noOrigin || r.Code == behindOrigin {
-			codes = append(codes, r.Code)
-		}
-	}
-	return codes
 }

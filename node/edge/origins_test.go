@@ -65,3 +65,21 @@ func TestReadinessReportsTheContactWithOrigins(t *testing.T) {
 		}
 	}
 }
+
+func TestNothingOfAVideoIsServedAfterTheGrace(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		for _, c := range []struct {
+			grace, silent time.Duration
+			served        bool
+		}{
+			{time.Minute, time.Minute, true}, {time.Minute, time.Minute + 1, false},
+			{time.Second, 2 * time.Second, true}, {time.Second, 4 * time.Second, false}, {0, time.Hour, true},
+		} {
+			heard := func(model.VideoID) time.Time { return time.Now().Add(-c.silent) }
+			err := graceGuard(c.grace, heard, func(*model.PublicVideo) error { return nil })(&model.PublicVideo{})
+			if (err == nil) != c.served || err != nil && fault.KindOf(err) != fault.Unavailable {
+				t.Errorf("grace %v, silent for %v: %v", c.grace, c.silent, err)
+			}
+		}
+	})
+}

@@ -14,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/edge/server"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/gate"
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/web"
@@ -48,9 +49,10 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 		return err
 	}
 	parts.Login = signIn{issuer}
-	parts.Gate, parts.Words, parts.Ready = r.ParseGate, gate.Describe, r.Health.Ready
-	parts.ReadyWithoutChains = func() error { return node.ReadyWithoutChains(r.Health.Reasons()) }
-	parts.Warnings = func() []string { return originWarnings(r.Health.Reasons()) }
+	parts.Gate, parts.Words = r.ParseGate, gate.Describe
+	readiness := viewerReadiness{r.Health.Reasons, r.Conf.Has(model.OriginRole)}
+	parts.Ready, parts.Warnings = readiness.ready, readiness.warnings
+	parts.ReadyWithoutChains = func() error { return node.ReadyWithoutChains(readiness.problems()) }
 	parts.Siblings, parts.Drain = others{r.Neighbours, r.OtherEdges()}, r.Drain
 	parts.Page, parts.Log, parts.Metrics = web.Dist(), r.Log, server.NewMetrics(r.Metrics)
 	if r.Conf.Site.Home {

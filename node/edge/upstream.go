@@ -56,9 +56,8 @@ func (r *role) contentKeys(sessions *session.Service) upstream.SessionKeys {
 	if r.Conf.Edge.OriginGrace == 0 {
 		return keys
 	}
-	offline := func() bool { return len(r.Neighbours.Origins()) == 0 }
 	leases := lease.New(lease.Config{
-		Grace: r.Conf.Edge.OriginGrace, Offline: offline, SignIn: r.logins.SignIn, Log: r.Log,
+		Grace: r.Conf.Edge.OriginGrace, Heard: r.heardOf, SignIn: r.logins.SignIn, Log: r.Log,
 		SignerOf: receipt.TrustedSigner(receipt.NewVerifier(r.Certs.Pool), r.Trust.Trusted),
 	}, r.upstream, r.videos, sessions)
 	r.parts.AddService("key leases", leases.Run)

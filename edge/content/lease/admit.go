@@ -37,17 +37,17 @@ func (s *Store) admit(v *model.PublicVideo, at scope, g *model.Grant, now time.T
 	return who, receipt.CheckProof(*g.Proof, signer, g.Wallet, at.gate.digest, now)
 }
 
-// acceptsLogin applies the settings of the lease's origin to a login. An origin may accept fewer
-// domains than this edge, so it is asked once about each, unless it does not answer. The caller
-// holds s.mu.
-func (s *Store) acceptsLogin(l *lease, who model.SignIn, now time.Time) bool {
-	switch {
-	case who.Wallet.IsZero(): // the video is public
-		return true
-	case who.Ends.IsZero() && l.loginTTL > 0 && now.After(who.At.Add(l.loginTTL)):
-		return false
-	}
-	return l.domains[who.Domain] || l.warned || s.cfg.Offline()
+// outlived reports whether a login is older than the lease's origin allows. The caller holds Store.mu.
+func (l *lease) outlived(who model.SignIn, now time.Time) bool {
+	return !who.Wallet.IsZero() && who.Ends.IsZero() && l.loginTTL > 0 && now.After(who.At.Add(l.loginTTL))
+}
+
+// knowsDomain reports whether no origin needs to be asked about a login's domain. An origin may accept fewer
+// domains than this edge, so it is asked once about each, unless it does not answer.
+func (s *Store) knowsDomain(l *lease, who model.SignIn) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return who.Wallet.IsZero() || l.domains[who.Domain] || l.warned
 }
 
 // gate is what the checks need to know about a gate.

@@ -1,6 +1,7 @@
 package lease_test
 
 import (
+	"cmp"
 	"context"
 	"crypto/x509"
 	"crypto/x509/pkix"
@@ -39,20 +40,23 @@ type world struct {
 	logins          map[model.Login]model.SignIn
 	refuses         map[model.SessionID]bool
 	leaseErr        error
-	down, inView    bool // the origin does not answer; it is in the cluster nevertheless
+	down            time.Time // since when the origin does not answer; zero while it does
+	frozen          bool      // requests then time out instead of failing at once
 	leases, singles int
 }
 
 // run runs a test in a bubble, with a video of 100 windows.
-func run(t *testing.T, gate string, test func(w *world)) {
+func run(t *testing.T, gate string, test func(w *world)) { runWith(t, gate, grace, test) }
+
+func runWith(t *testing.T, gate string, grace time.Duration, test func(w *world)) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{t: t, video: &model.PublicVideo{ID: "v", Gate: json.RawMessage(gate), Manifest: &model.Manifest{KeyWindows: 100}},
 			grants: map[model.SessionID]*model.Grant{}, logins: map[model.Login]model.SignIn{}, refuses: map[model.SessionID]bool{}}
-		offline := func() (is bool) {
-			w.with(func() { is = w.down && !w.inView })
-			return is
+		heard := func(model.VideoID) (at time.Time) {
+			w.with(func() { at = cmp.Or(w.down, time.Now()) })
+			return at
 		}
-		w.Store = lease.New(lease.Config{Grace: grace, Offline: offline, InGrace: offline,
+		w.Store = lease.New(lease.Config{Grace: grace, Heard: heard,
 			SignIn: func(l model.Login, _ model.Wallet) (who model.SignIn, _ error) {
 				w.with(func() { who = w.logins[l] })
 				return who, nil
@@ -82,6 +86,18 @@ func (w *world) with(do func()) {
 func (w *world) pass(d time.Duration) {
 	<-time.After(d)
 	synctest.Wait()
+}
+
+// loseOrigin makes the origin stop answering.
+func (w *world) loseOrigin(frozen bool) { w.with(func() { w.down, w.frozen = time.Now(), frozen }) }
+
+// playsWithin is plays with a limit on the wait.
+func (w *world) playsWithin(d time.Duration, g *model.Grant, window int) {
+	w.t.Helper()
+	begun := time.Now()
+	if w.plays(g, window); time.Since(begun) > d {
+		w.t.Fatalf("session %s waited %v, want at most %v", g.Session, time.Since(begun), d)
+	}
 }
 
 // edit publishes a new version of the video.
@@ -156,14 +172,26 @@ func (w *world) CurrentGrant(id model.SessionID) *model.Grant {
 
 type origin struct{ w *world }
 
-func (o origin) Lease(_ context.Context, r lease.Request) (lease.Terms, error) {
+// hang waits as long as a client does for a frozen origin.
+func (o origin) hang(ctx context.Context) {
+	var frozen bool
+	if o.w.with(func() { frozen = o.w.frozen }); frozen {
+		select {
+		case <-time.After(10 * time.Second):
+		case <-ctx.Done():
+		}
+	}
+}
+
+func (o origin) Lease(ctx context.Context, r lease.Request) (lease.Terms, error) {
+	o.hang(ctx)
 	<-time.After(time.Millisecond) // so that a crowd arrives during the call
 	w := o.w
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.leases++
 	switch {
-	case w.down:
+	case !w.down.IsZero():
 		return lease.Terms{}, errDown
 	case w.leaseErr != nil:
 		return lease.Terms{}, w.leaseErr
@@ -178,13 +206,14 @@ func (o origin) Lease(_ context.Context, r lease.Request) (lease.Terms, error) {
 	return t, nil
 }
 
-func (o origin) Key(_ context.Context, _ model.VideoID, window int, g *model.Grant) ([]byte, error) {
+func (o origin) Key(ctx context.Context, _ model.VideoID, window int, g *model.Grant) ([]byte, error) {
+	o.hang(ctx)
 	w := o.w
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.singles++
 	switch {
-	case w.down:
+	case !w.down.IsZero():
 		return nil, errDown
 	case w.refuses[g.Session]:
 		return nil, errRefused

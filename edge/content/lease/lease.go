@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"time"
 
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -39,12 +40,15 @@ func (s *Store) scopeOf(v *model.PublicVideo, file, window int) (scope, bool) {
 }
 
 // standing is what origins last said about a session.
-type standing bool
+type standing struct {
+	refused bool      // until an origin gives it a single key
+	proof   time.Time // the end of its proof, if only that was stale
+}
 
-const (
-	admitted standing = true
-	refused  standing = false // until an origin gives it a single key
-)
+// excludes reports whether the refusal applies to a grant. A new proof replaces a stale one without an origin.
+func (s standing) excludes(g *model.Grant) bool {
+	return s.refused && (s.proof.IsZero() || s.proof.Equal(goodUntil(g)))
+}
 
 // lease is the state of a scope. Store.mu guards all fields but scope.
 type lease struct {
@@ -52,13 +56,14 @@ type lease struct {
 	keys     []byte // nil while no origin has granted them
 	revision string
 	loginTTL time.Duration
-	ends     time.Time // of the term
+	begins   time.Time // of the term
+	ends     time.Time
 	renewAt  time.Time
 	paused   time.Time // no lease is requested until then
 
 	pending    *call
-	unanswered bool // no origin has answered since the latest call began
-	warned     bool // about that
+	unanswered time.Time // when the first call began that no origin has answered; zero if the latest was answered
+	warned     bool      // about that
 	dropped    bool
 
 	viewers map[model.SessionID]standing // the sessions that have requested a key
@@ -77,10 +82,19 @@ func (l *lease) key(window int) []byte {
 
 // accepted records that an origin has accepted a session and its login.
 func (l *lease) accepted(id model.SessionID, who model.SignIn) {
-	l.viewers[id] = admitted
+	l.viewers[id] = standing{}
 	if len(l.domains) < maxDomains {
 		l.domains[who.Domain] = true
 	}
+}
+
+// refuse records that an origin has refused a session.
+func (l *lease) refuse(g *model.Grant, err error) {
+	s := standing{refused: true}
+	if fault.KindOf(err) == fault.Stale {
+		s.proof = goodUntil(g)
+	}
+	l.viewers[g.Session] = s
 }
 
 // forget erases the keys.

@@ -39,7 +39,10 @@ func (s *Store) call(ctx context.Context, l *lease, g *model.Grant, who model.Si
 		return l.pending
 	}
 	c, revision := &call{done: make(chan struct{})}, l.revision
-	l.pending, l.unanswered = c, true
+	l.pending = c
+	if l.unanswered.IsZero() {
+		l.unanswered = time.Now()
+	}
 	s.tasks.Go(func() {
 		defer close(c.done)
 		ctx, cancel := context.WithCancel(context.WithoutCancel(ctx)) // others wait for it when this viewer has left
@@ -51,7 +54,7 @@ func (s *Store) call(ctx context.Context, l *lease, g *model.Grant, who model.Si
 		defer s.mu.Unlock()
 		c.err, l.pending = err, nil
 		if err != nil {
-			s.failed(l, g.Session, err)
+			s.failed(l, g, err)
 		} else if !l.dropped {
 			s.granted(l, terms, begun)
 			l.accepted(g.Session, who)
@@ -67,16 +70,16 @@ func (s *Store) granted(l *lease, t Terms, begun time.Time) {
 		l.keys, l.revision = t.Keys, t.Revision
 	}
 	term := min(t.Term, s.cfg.Grace) // a short grace must not be hidden by a long term
-	l.ends, l.renewAt, l.loginTTL = begun.Add(term), begun.Add(term/2), t.LoginTTL
-	l.unanswered, l.warned = false, false
+	l.begins, l.ends, l.renewAt, l.loginTTL = begun, begun.Add(term), begun.Add(term/2), t.LoginTTL
+	l.unanswered, l.warned = time.Time{}, false
 }
 
 // failed handles the error of a call. The caller holds s.mu.
-func (s *Store) failed(l *lease, id model.SessionID, err error) {
-	switch kind := fault.KindOf(err); {
+func (s *Store) failed(l *lease, g *model.Grant, err error) {
+	switch {
 	case ofSession(err):
-		l.viewers[id] = refused
-	case kind == fault.Unavailable, kind == fault.Internal, kind == fault.TooMany:
+		l.refuse(g, err)
+	case noAnswer(err):
 		if !l.warned && l.keys != nil && s.life.Err() == nil {
 			s.cfg.Log.Warn("key lease not renewed: retrying", zap.String("video", string(l.video)), zap.Error(err))
 		}
@@ -86,7 +89,7 @@ func (s *Store) failed(l *lease, id model.SessionID, err error) {
 		l.forget()
 		l.paused = time.Now().Add(refusalPause)
 	}
-	l.unanswered, l.warned = false, false
+	l.unanswered, l.warned = time.Time{}, false
 }
 
 // keep maintains a lease until it is not needed, and then drops it.
@@ -124,12 +127,12 @@ func (s *Store) maintain(l *lease) bool {
 	}
 	s.mu.Lock()
 	now := time.Now()
-	if l.keys != nil && now.After(l.ends.Add(s.cfg.Grace)) {
+	if l.keys != nil && !now.Before(s.graceEnds(l)) {
 		s.cfg.Log.Warn("key lease expired", zap.String("video", string(l.video)))
 		l.forget()
 	}
 	// Keys that were dropped during an outage could not be fetched again for the next viewer.
-	if s.anyViewer(l) || l.keys != nil && s.cfg.Offline() {
+	if s.anyViewer(l) || l.keys != nil && s.silent(l.video, now) {
 		l.watched = now
 	}
 	needed := now.Sub(l.watched) < linger
@@ -148,7 +151,7 @@ func (s *Store) anyViewer(l *lease) bool {
 		switch g := s.sessions.CurrentGrant(id); {
 		case over(g):
 			delete(l.viewers, id)
-		case standing == admitted && g.State != model.RevokedState:
+		case !standing.excludes(g) && g.State != model.RevokedState:
 			return true
 		}
 	}
@@ -171,7 +174,7 @@ func (s *Store) renew(l *lease, v *model.PublicVideo) {
 		switch g := s.sessions.CurrentGrant(id); {
 		case over(g):
 			ended = append(ended, id)
-		case standing == refused || g.State != model.Active:
+		case standing.excludes(g) || g.State != model.Active:
 		case best == nil || goodUntil(g).After(goodUntil(best)):
 			best = g
 		}

@@ -57,14 +57,12 @@ type Sessions interface {
 	CurrentGrant(id model.SessionID) *model.Grant
 }
 
-// Config configures a Store. All fields but InGrace and Log are required. The functions must not block.
+// Config configures a Store. All fields but Log are required. The functions must not block.
 type Config struct {
-	// Grace is how long a lease outlasts its term if no origin answers the renewal.
+	// Grace is how long keys are served after the video's origin has stopped answering.
 	Grace time.Duration
-	// InGrace reports whether the grace may be used at the moment. Nil means always.
-	InGrace func() bool
-	// Offline reports whether the cluster has no origin.
-	Offline func() bool
+	// Heard returns when the origin of a video last answered this edge, which asks it about once a second.
+	Heard func(model.VideoID) time.Time
 	// SignIn verifies a login, and SignerOf the signature of a proof.
 	SignIn   func(model.Login, model.Wallet) (model.SignIn, error)
 	SignerOf func(model.Receipt) (*x509.Certificate, error)
@@ -121,8 +119,11 @@ func (s *Store) Key(ctx context.Context, video model.VideoID, window int, g *mod
 		return s.origins.Key(ctx, video, window, g)
 	}
 	who, err := s.admit(v, at, g, time.Now())
-	if fault.KindOf(err) == fault.Stale && s.cfg.Offline() { // a watcher can renew the proof
-		return nil, err
+	if fault.KindOf(err) == fault.Stale {
+		if key, answered, refusal := s.secondOpinion(ctx, video, window, g); answered {
+			return key, refusal
+		}
+		return nil, err // a watcher can renew the proof
 	}
 	if err != nil {
 		return s.origins.Key(ctx, video, window, g)
@@ -131,19 +132,42 @@ func (s *Store) Key(ctx context.Context, video model.VideoID, window int, g *mod
 	if l == nil {
 		return s.origins.Key(ctx, video, window, g)
 	}
-	if key, err := s.leased(ctx, l, window, g, who); key != nil || err != nil {
-		return key, fault.Wrap(op, err)
+	key, err := s.leased(ctx, l, window, g, who)
+	switch {
+	case err != nil:
+		return nil, fault.Wrap(op, err)
+	case key == nil:
+		key, err = s.origins.Key(ctx, video, window, g)
+	case s.knowsDomain(l, who):
+		return key, nil
+	default:
+		single, answered, refusal := s.secondOpinion(ctx, video, window, g)
+		if !answered {
+			return key, nil
+		}
+		key, err = single, refusal
 	}
-	key, err := s.origins.Key(ctx, video, window, g)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
 	case err == nil:
 		l.accepted(g.Session, who)
 	case ofSession(err):
-		l.viewers[g.Session] = refused
+		l.refuse(g, err)
 	}
 	return key, err
+}
+
+// secondOpinion requests a single key in a case that the edge can also decide alone, so it does not wait for an origin
+// that is away.
+func (s *Store) secondOpinion(ctx context.Context, video model.VideoID, window int, g *model.Grant) (key []byte, answered bool, err error) {
+	if s.silent(video, time.Now()) {
+		return nil, false, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, opinionWait)
+	defer cancel()
+	key, err = s.origins.Key(ctx, video, window, g)
+	return key, err == nil || !noAnswer(err) && ctx.Err() == nil, err
 }
 
 // join adds a session to the viewers of a lease, which it creates if needed. It returns nil if there is no room.
@@ -160,7 +184,7 @@ func (s *Store) join(at scope, id model.SessionID) *lease {
 		s.tasks.Go(func() { s.keep(l) })
 	}
 	if _, ok := l.viewers[id]; !ok {
-		l.viewers[id] = admitted
+		l.viewers[id] = standing{}
 	}
 	l.watched = time.Now()
 	return l
@@ -174,11 +198,11 @@ func (s *Store) leased(ctx context.Context, l *lease, window int, g *model.Grant
 		now := time.Now()
 		key := l.key(window)
 		switch {
-		case l.viewers[g.Session] == refused:
+		case l.viewers[g.Session].excludes(g):
 			s.mu.Unlock()
 			return nil, nil
 		case key != nil && s.inForce(l, now):
-			if !s.acceptsLogin(l, who, now) {
+			if l.outlived(who, now) {
 				key = nil
 			}
 			s.mu.Unlock()
@@ -188,12 +212,18 @@ func (s *Store) leased(ctx context.Context, l *lease, window int, g *model.Grant
 			return nil, nil
 		}
 		c := s.call(ctx, l, g, who)
+		var slow <-chan time.Time            // nil: never
+		if key != nil && s.inForce(l, now) { // unless the call ends the grace
+			slow = time.After(renewalWait)
+		}
 		s.mu.Unlock()
 		if c == nil {
 			return nil, nil
 		}
 		select {
 		case <-c.done:
+		case <-slow:
+			continue
 		case <-ctx.Done():
 			return nil, fault.As("edge/content/lease.leased", fault.Unavailable, ctx.Err())
 		}
@@ -206,14 +236,6 @@ func (s *Store) leased(ctx context.Context, l *lease, window int, g *model.Grant
 			}
 		}
 	}
-}
-
-// inForce reports whether a lease is within its term or its grace. The caller holds s.mu.
-func (s *Store) inForce(l *lease, now time.Time) bool {
-	if now.Before(l.ends) {
-		return true
-	}
-	return now.Before(l.ends.Add(s.cfg.Grace)) && (l.unanswered || s.cfg.Offline()) && (s.cfg.InGrace == nil || s.cfg.InGrace())
 }
 
 // ofSession reports whether an origin refused one session, and may accept others.

@@ -30,37 +30,6 @@ func TestWorkOfTheOriginDoesNotGrowWithViewers(t *testing.T) {
 	}
 }
 
-func TestViewersSeekAndArriveDuringTheGrace(t *testing.T) {
-	for _, gate := range []string{public, gated} {
-		run(t, gate, func(w *world) {
-			first := w.open("first")
-			w.plays(first, 0)
-			w.pass(29 * time.Second) // just before the renewal
-			w.with(func() { w.down = true })
-			w.pass(grace)
-			w.plays(first, 99)
-			w.plays(w.open("new", func(_ *model.Grant, who *model.SignIn) { who.Domain = "www.watch.example" }), 50)
-			w.pass(term)
-			w.fails(first, fault.Unavailable)
-			w.wantLeases(0)
-			w.with(func() { w.down = false })
-			w.plays(first, 1)
-		})
-	}
-}
-
-func TestLeaseEndsWithItsTermIfTheGraceDoesNotApply(t *testing.T) {
-	run(t, public, func(w *world) {
-		g := w.open("s")
-		w.plays(g, 0)
-		w.with(func() { w.down, w.inView = true, true })
-		w.pass(term - time.Second)
-		w.plays(g, 1)
-		w.pass(time.Second)
-		w.fails(g, fault.Unavailable)
-	})
-}
-
 func TestKeysAreDroppedWhenTheyAreNotNeeded(t *testing.T) {
 	inState := func(s model.SessionState) func(*world) {
 		return func(w *world) { w.open("s", func(g *model.Grant, _ *model.SignIn) { g.State = s }) }
@@ -76,7 +45,8 @@ func TestKeysAreDroppedWhenTheyAreNotNeeded(t *testing.T) {
 		"the viewer left":  {inState(model.Closed), 31 * time.Second, 0},
 		"the right's loss": {inState(model.RevokedState), 31 * time.Second, 0},
 		"left in an outage": {func(w *world) {
-			w.with(func() { w.down = true; clear(w.grants) })
+			w.loseOrigin(false)
+			w.with(func() { clear(w.grants) })
 		}, 10 * time.Minute, 1},
 		"unpublished": {func(w *world) { w.with(func() { w.video = nil }) }, time.Second, 0},
 		"a new gate":  {func(w *world) { w.edit(func(v *model.PublicVideo) { v.Gate = json.RawMessage(public) }) }, time.Second, 0},
@@ -133,7 +103,7 @@ func TestExpiredProofIsStaleDuringAnOutage(t *testing.T) {
 	run(t, gated, func(w *world) {
 		g := w.open("s", func(g *model.Grant, _ *model.SignIn) { g.Proof.GoodUntil = time.Now().Add(term) })
 		w.plays(g, 0)
-		w.with(func() { w.down = true })
+		w.loseOrigin(false)
 		w.pass(term + time.Second)
 		w.fails(g, fault.Stale)
 		w.plays(w.open("s"), 1)
