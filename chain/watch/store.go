@@ -97,6 +97,7 @@ func (s *store) commit(w update) error {
 	var ends []uint64
 	var dropped int
 	err := s.db.Update(func(t *kv.Txn) error {
+		t.SetPriority(kv.Critical) // an unconfirmed chain suspends all its sessions; the journal and the window are bounded
 		for _, b := range w.remove {
 			if err := s.deleteBlock(t, b); err != nil {
 				return err
@@ -150,6 +151,7 @@ func (s *store) deleteBlock(t *kv.Txn, b block) error {
 // addContracts records that the window's blocks hold the events of these contracts.
 func (s *store) addContracts(contracts []model.Address, touched []block) error {
 	err := s.db.Update(func(t *kv.Txn) error {
+		t.SetPriority(kv.Critical) // no edge accepts a confirmation that lacks one of its contracts
 		for _, b := range touched {
 			if err := s.putBlock(t, b); err != nil {
 				return err
