@@ -1,6 +1,7 @@
 package signin
 
 import (
+	"context"
 	"net/http"
 	"time"
 
@@ -11,6 +12,10 @@ import (
 
 // elsewhereTTL is how long a viewer whom a full edge turned away can open the video at another one.
 const elsewhereTTL = time.Minute
+
+// extendWait is how long a new session waits for an origin to extend a voucher. If none does, a later session renews the
+// login.
+const extendWait = time.Second
 
 // Renewed is a login with a new end. A page that uses cookies already has it.
 type Renewed struct {
@@ -38,7 +43,9 @@ func (s *Service) Renew(w http.ResponseWriter, r *http.Request) *Renewed {
 		return nil
 	}
 	if !v.Voucher.IsZero() {
-		if err := s.Vouchers.Extend(r.Context(), v.Voucher, until); err != nil {
+		ctx, cancel := context.WithTimeout(r.Context(), extendWait)
+		defer cancel()
+		if err := s.Vouchers.Extend(ctx, v.Voucher, until); err != nil {
 			s.Log.Warn("login not renewed", zap.String("wallet", v.Wallet.Short()), zap.Error(err))
 			return nil
 		}

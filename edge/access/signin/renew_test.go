@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"go.uber.org/zap"
@@ -178,4 +179,25 @@ func TestTokenForOneVideoIsNoLogin(t *testing.T) {
 	if got := s.Elsewhere(model.Viewer{}, "v1"); got != "" {
 		t.Errorf("somebody who is not signed in got %q", got)
 	}
+}
+
+// silentVouchers is an origin that does not answer.
+type silentVouchers struct{ Vouchers }
+
+func (silentVouchers) Extend(ctx context.Context, _ model.VoucherID, _ time.Time) error {
+	<-ctx.Done()
+	return ctx.Err()
+}
+
+func TestSessionOfAContractAccountDoesNotWaitForAnOriginToRenewItsLogin(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		begun := time.Now()
+		signedIn := begun.Add(-8 * time.Hour)
+		s := service(t, signedIn, strings.Repeat("a1", 32))
+		s.Vouchers = silentVouchers{}
+		token, _, err := s.Tokens.Issue(model.Viewer{Wallet: model.Wallet{1}, Voucher: model.VoucherID{2}, Signed: "login"}, signedIn)
+		if got, _ := renew(s, token, true); err != nil || got != nil || time.Since(begun) != extendWait {
+			t.Errorf("renewed %+v after %v: %v", got, time.Since(begun), err)
+		}
+	})
 }
