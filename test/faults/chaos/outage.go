@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/streamgate/streamgate/test/harness/netlab"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
@@ -166,14 +168,19 @@ func (w world) outlastOrigin(ctx context.Context) error {
 	w.crowd.take()
 	origin := w.nodes.Node(nodeNames()[0])
 	origin.Kill()
-	if err := errors.Join(w.keepPlaying(ctx, w.o.outage/2), w.awaitReadyz(ctx, "no-origin")); err != nil {
-		return err
-	}
-	if _, err := w.chain.assign(ctx, []int{0, 1, 2, buyer}, 0); err != nil {
-		return err
-	}
-	late, _ := w.settle(ctx, time.Now())
-	if err := errors.Join(asError(late), w.admit(ctx, token), w.keepPlaying(ctx, w.o.outage/2)); err != nil {
+	away, during := errgroup.WithContext(ctx)
+	away.Go(func() error { return w.keepPlaying(during, w.o.outage) })
+	away.Go(func() error {
+		if err := errors.Join(sleep(during, w.o.outage/2), w.awaitReadyz(during, "no-origin")); err != nil {
+			return err
+		}
+		if _, err := w.chain.assign(during, []int{0, 1, 2, buyer}, 0); err != nil {
+			return err
+		}
+		late, _ := w.settle(during, time.Now())
+		return errors.Join(asError(late), w.admit(during, token))
+	})
+	if err := away.Wait(); err != nil {
 		return err
 	}
 	// The origin's return must not interrupt anybody either.
