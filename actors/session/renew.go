@@ -23,9 +23,9 @@ const (
 	// maxTerm bounds what one renewal adds. A closing must outlast the tickets of every edge, whatever its Config.TTL.
 	maxTerm = time.Hour
 	// minSilence is how long sessions are renewed while no origin answers, unless Config.OriginGrace is longer. It exceeds
-	// the default grace by more than a lease's term.
+	// the default grace by graceMargin.
 	minSilence = 20 * time.Minute
-	// graceMargin is added to a longer grace, which begins when a lease's term ends.
+	// graceMargin is added to a longer grace, so that no session expires before its keys do.
 	graceMargin = 5 * time.Minute
 )
 
