@@ -323,8 +323,9 @@ bench-events: override FLAGS += -only pages
 bench-events: bench-studio ## only the pages of bench-studio
 
 .PHONY: chaos
-chaos: setup build ## N random schedules of faults, starting with SEED, on six nodes; FLAGS
+chaos: setup build ## N random schedules of faults, starting with SEED, on six nodes; FLAGS. Without these, also five minutes without an origin
 	test/faults/chaos/run.sh -n $(N) -seed $(SEED) $(FLAGS)
+	$(if $(FLAGS)$(filter-out file,$(origin N) $(origin SEED)),,test/faults/chaos/run.sh -outage 5m)
 N    ?= 10
 SEED ?= 1
 
@@ -361,8 +362,9 @@ fuzz: ## run every fuzz target for T=60s; ONLY=chain/login/siwe for some of them
 	$(GO) run ./test/faults/fuzz -t $(or $(T),60s) -only '$(or $(ONLY),.)'
 
 .PHONY: test-chaos
-test-chaos: setup build ## 10 schedules of faults, and proof that the checker works; 2 minutes
+test-chaos: setup build ## 10 schedules of faults, proof that the checker works, and a lost origin; 3 minutes
 	test/faults/chaos/run.sh -n 10 -seed 1 -bite
+	test/faults/chaos/run.sh -outage 20s
 
 .PHONY: test-chaos-short
 test-chaos-short: setup build ## one schedule, with partitions, killed watchers and a reorg
