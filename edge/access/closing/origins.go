@@ -23,6 +23,9 @@ const (
 	// cluster but does not respond. After that, the edge continues without the list.
 	listTimeout = 10 * time.Second
 	sendTimeout = 5 * time.Second
+	// readInterval is the least time between two requests that return a few closings. Without it, every viewer who
+	// leaves would cost the origin a request from every edge. It must stay well below actors/ledger.MinLag.
+	readInterval = 500 * time.Millisecond
 	// purgeInterval is the time between removals of expired closings.
 	purgeInterval = time.Minute
 )
@@ -102,6 +105,7 @@ func (b *Registry) follow(ctx context.Context, origin model.Node) {
 	var cursor model.ClosingCursor
 	begun, pauses := time.Now(), backoffFrom(firstPause)
 	for ctx.Err() == nil {
+		asked := time.Now()
 		page, err := b.origins.Closings(ctx, origin, cursor)
 		switch {
 		case ctx.Err() != nil:
@@ -114,6 +118,9 @@ func (b *Registry) follow(ctx context.Context, origin model.Node) {
 				b.progress(origin.Name, cursor)
 			}
 			pauses = backoffFrom(firstPause)
+			if n := len(page.Closings); cursor.From == "" && n > 0 && n < model.MaxClosings/2 { // more may wait behind a long page
+				pause(ctx, readInterval-time.Since(asked))
+			}
 			continue
 		case fault.KindOf(err) == fault.NotFound: // an origin of the first release
 			b.markRead(origin.Name)
@@ -121,10 +128,15 @@ func (b *Registry) follow(ctx context.Context, origin model.Node) {
 		case time.Since(begun) > listTimeout && b.markRead(origin.Name):
 			log.Warn("origin does not respond: continuing without its closed sessions", zap.Error(err))
 		}
-		select {
-		case <-time.After(pauses.NextBackOff()):
-		case <-ctx.Done():
-		}
+		pause(ctx, pauses.NextBackOff())
+	}
+}
+
+// pause waits for d, or until ctx ends.
+func pause(ctx context.Context, d time.Duration) {
+	select {
+	case <-time.After(d):
+	case <-ctx.Done():
 	}
 }
 
