@@ -10,6 +10,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/process/groupcommit"
 	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 )
@@ -53,6 +54,8 @@ type Catalog struct {
 	signedOut *kv.Bucket // login -> nothing
 	closings  *Feed
 	closingMu sync.Mutex // like mu, for closings
+
+	closingWrites *groupcommit.Writer[model.Closing] // of all edges
 }
 
 // Open makes a catalog over db, which must be opened with Sync to be durable.
@@ -81,6 +84,7 @@ func Open(cfg Config, db *kv.DB) (*Catalog, error) {
 		return nil, fault.Wrap(op, err)
 	}
 	c.happened, c.news = db.Bucket("catalog_events"), make(chan struct{}, 1)
+	c.closingWrites = groupcommit.New(model.MaxClosings, c.writeClosings)
 	c.closed, c.signedOut = db.Bucket("catalog_closed"), db.Bucket("catalog_signed_out")
 	if c.closings, err = openFeed(db.Bucket("catalog_closings"), closingFeedKeep); err != nil {
 		return nil, fault.Wrap(op, err)

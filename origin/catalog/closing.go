@@ -41,6 +41,12 @@ func (c *Catalog) KeepClosings(ctx context.Context, closings []model.Closing) er
 	if err := alive(ctx, op); err != nil {
 		return err
 	}
+	return fault.Wrap(op, c.closingWrites.Write(closings))
+}
+
+// writeClosings stores the closings of one or more edges as one entry of the feed.
+func (c *Catalog) writeClosings(closings []model.Closing) error {
+	now := c.cfg.Now()
 	c.closingMu.Lock()
 	defer c.closingMu.Unlock()
 	err := c.db.Update(func(t *kv.Txn) error {
@@ -66,7 +72,7 @@ func (c *Catalog) KeepClosings(ctx context.Context, closings []model.Closing) er
 		return c.closings.append(t, closings)
 	})
 	if err != nil {
-		return fault.Wrap(op, err)
+		return err
 	}
 	c.closings.advance()
 	return nil

@@ -2,6 +2,7 @@ package catalog_test
 
 import (
 	"fmt"
+	"sync"
 	"testing"
 	"time"
 
@@ -112,5 +113,23 @@ func TestAPageHoldsAsManyClosingsAsFit(t *testing.T) {
 	}
 	if at != c.LastClosing() {
 		t.Errorf("cursor %+v after the last page, want %+v", at, c.LastClosing())
+	}
+}
+
+func TestConcurrentClosingsAreAllInTheFeed(t *testing.T) {
+	c := open(t, catalog.Config{})
+	at := c.LastClosing()
+	const edges = 50
+	var sent sync.WaitGroup
+	for i := range edges {
+		sent.Go(func() {
+			if err := c.KeepClosings(t.Context(), closingsOf(2*i, 2*i+2)); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	sent.Wait()
+	if seen, _ := readClosings(t, c, at); len(seen) != 2*edges {
+		t.Errorf("the feed has %d closings, want %d", len(seen), 2*edges)
 	}
 }

@@ -21,8 +21,8 @@ const (
 func (s *Stream) Append(ctx context.Context, events ...model.Event) error {
 	const op = "origin/events/event.Append"
 	for _, e := range events {
-		if e.Key == "" || len(e.Key) > 128 || e.Type == "" || len(e.Data) > maxData {
-			return fault.New(op, fault.Invalid, "event %.40q: key of %d bytes, data of %d, limit %d", string(e.Type), len(e.Key), len(e.Data), maxData)
+		if err := validate(op, e); err != nil {
+			return err
 		}
 	}
 	s.writing.Lock()
@@ -40,6 +40,13 @@ func (s *Stream) Append(ctx context.Context, events ...model.Event) error {
 			return fault.Wrap(op, err)
 		}
 		events = events[n:]
+	}
+	return nil
+}
+
+func validate(op string, e model.Event) error {
+	if e.Key == "" || len(e.Key) > 128 || e.Type == "" || len(e.Data) > maxData {
+		return fault.New(op, fault.Invalid, "event %.40q: key of %d bytes, data of %d, limit %d", string(e.Type), len(e.Key), len(e.Data), maxData)
 	}
 	return nil
 }

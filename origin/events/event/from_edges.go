@@ -40,16 +40,28 @@ func (s *Stream) Report(ctx context.Context, edge model.NodeName, events []model
 			}
 			titles[e.Video] = title
 		}
+		if e.Type != model.ViewingCounted { // which is not appended
+			if err := validate(op, e); err != nil {
+				return nil, err
+			}
+		}
 		e.Title, e.Node = title, edge
 		own = append(own, e)
 	}
+	if err := ctx.Err(); err != nil {
+		return nil, fault.As(op, fault.Unavailable, err)
+	}
+	return unknown, fault.Wrap(op, s.reports.Write(own))
+}
+
+// keepReported counts and appends the events of one or more edges. It goes on if one of them has stopped waiting.
+func (s *Stream) keepReported(events []model.Event) error {
 	if s.cfg.Counts != nil {
-		if err := s.cfg.Counts.Count(own); err != nil {
-			return nil, fault.Wrap(op, err)
+		if err := s.cfg.Counts.Count(events); err != nil {
+			return err
 		}
 	}
-	own = slices.DeleteFunc(own, func(e model.Event) bool { return e.Type == model.ViewingCounted })
-	return unknown, fault.Wrap(op, s.Append(ctx, own...))
+	return s.Append(context.Background(), slices.DeleteFunc(events, func(e model.Event) bool { return e.Type == model.ViewingCounted })...)
 }
 
 // ofEdges reports whether edges report events of a type. Edges of a later release may have more types.

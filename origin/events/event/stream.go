@@ -20,6 +20,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/process/groupcommit"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
@@ -59,6 +60,8 @@ type Stream struct {
 	certs  *kv.Bucket // hash -> certificate, see certificates.go
 	state  *kv.Bucket // see size and tombstone
 	cached sync.Map   // hash -> []byte: the certificates that were read
+
+	reports *groupcommit.Writer[model.Event] // of all edges
 
 	writing sync.Mutex // held while events are written or deleted; guards size, known, swept and erased
 	size    size
@@ -103,6 +106,7 @@ func Open(cfg Config) (*Stream, error) {
 	cfg.Log = cfg.Log.Named("event")
 	s := &Stream{cfg: cfg, events: cfg.DB.Bucket("event"), index: cfg.DB.Bucket("event_index"), keys: cfg.DB.Bucket("event_key"),
 		certs: cfg.DB.Bucket("event_certificate"), state: cfg.DB.Bucket("event_state"), known: map[string]time.Time{}, changed: make(chan struct{})}
+	s.reports = groupcommit.New(model.MaxEvents, s.keepReported)
 	raw, err := s.state.Get(sizeKey)
 	switch {
 	case err == nil:
