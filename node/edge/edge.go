@@ -36,12 +36,19 @@ type role struct {
 	home     *home.Home       // knows what the home page lists
 	logins   login.Policy     // decides whose login is accepted
 	audience *audience.Counter
-	waiting  *waiting.Registry // where refused viewers wait for a pass
+	waiting  *waiting.Registry  // where refused viewers wait for a pass
+	headless func(server.Parts) // if not nil, it replaces the server for viewers
 }
 
 // Build builds the edge role.
-func Build(_ context.Context, b *node.Base) (node.Parts, error) {
-	r := &role{Base: b, audience: audience.New(), waiting: waiting.New(),
+func Build(_ context.Context, b *node.Base) (node.Parts, error) { return build(b, nil) }
+
+// BuildHeadless builds an edge without a server for viewers, and passes what that server would call to use. Other nodes
+// cannot tell it from any other edge, so a benchmark can run many of them in one process.
+func BuildHeadless(b *node.Base, use func(server.Parts)) (node.Parts, error) { return build(b, use) }
+
+func build(b *node.Base, headless func(server.Parts)) (node.Parts, error) {
+	r := &role{Base: b, headless: headless, audience: audience.New(), waiting: waiting.New(),
 		logins: login.NewPolicy(login.Config{Domains: b.Conf.Edge.Domains, More: b.MoreDomains(), Sites: true}, b.Trust.UpgradeFinished)}
 	if floor := gctune.Floor(machine.Memory()); floor > 0 && !conf.GCTuned() {
 		r.parts.AddService("heap floor", func(ctx context.Context) error { return gctune.Run(ctx, floor) })

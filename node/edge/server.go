@@ -56,6 +56,10 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	if r.Conf.Site.Home {
 		parts.Home = r.home
 	}
+	if r.headless != nil {
+		r.headless(parts)
+		return nil
+	}
 	load := overload.NewLoad(c.MaxEgress)
 	parts.Load = load
 	tls, err := r.PublicTLS(&r.parts, "edge certificate", c.TLS)
