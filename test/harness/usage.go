@@ -16,7 +16,13 @@ const tick = 10 * time.Millisecond
 func (p *Process) RSS() (float64, error) { return RSS(p.PID()) }
 
 // CPU returns the user and system time of a process.
-func CPU(pid int) (time.Duration, error) {
+func CPU(pid int) (time.Duration, error) { return times(pid, 11, 12) } // utime and stime, the 14th and 15th
+
+// CPUWithChildren adds the time of the children that have ended.
+func CPUWithChildren(pid int) (time.Duration, error) { return times(pid, 11, 12, 13, 14) }
+
+// times adds up fields of /proc/<pid>/stat, counted from the one after the program's name.
+func times(pid int, numbers ...int) (time.Duration, error) {
 	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {
 		return 0, err
@@ -24,7 +30,7 @@ func CPU(pid int) (time.Duration, error) {
 	// The program's name is in parentheses and may contain any character.
 	fields := bytes.Fields(b[bytes.LastIndexByte(b, ')')+1:])
 	sum := time.Duration(0)
-	for _, i := range []int{11, 12} { // utime and stime, the 14th and 15th
+	for _, i := range numbers {
 		n, err := strconv.ParseInt(string(fields[i]), 10, 64)
 		if err != nil {
 			return 0, err

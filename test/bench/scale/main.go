@@ -1,0 +1,96 @@
+// Command scale measures what edges and their viewers cost one origin and one watcher, with the embedded database and
+// with PostgreSQL 2 ms away. It measures a tenth of the edges and sessions, and then grows the same cluster to all of them.
+//
+// Origin, watcher, chain and PostgreSQL are real processes. The edges run in this process, each with its own certificate,
+// ports and database, and with all of the edge's code except the server for viewers. Simulated viewers call what that
+// server would call, so origin and watcher get the requests of real edges at their real rates.
+//
+// It needs its own namespaces: start it with test/bench/run.sh.
+package main
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"runtime/debug"
+	"testing"
+	"time"
+)
+
+// databaseRoundTrip is the distance to PostgreSQL.
+const databaseRoundTrip = 2 * time.Millisecond
+
+type options struct {
+	edges, sessions int
+	wallets, videos int
+	recheck, stay   time.Duration
+	window          time.Duration
+	only            string
+	bin, logs       string
+	profile         bool
+}
+
+// perWallet returns the number of sessions that a wallet opens while the cluster fills.
+func (o options) perWallet() int {
+	if o.wallets == 0 {
+		return 5
+	}
+	return max(o.sessions/o.wallets, 1)
+}
+
+func main() {
+	var o options
+	flag.IntVar(&o.edges, "edges", 100, "simulated edges, at least 2")
+	flag.IntVar(&o.sessions, "sessions", 100_000, "sessions on all edges together")
+	flag.IntVar(&o.wallets, "wallets", 0, "distinct wallets, each on one edge; 0 for a fifth of the sessions, because two cores cannot recheck more beside 100 edges")
+	flag.IntVar(&o.videos, "videos", 20, "videos of 30 minutes, which viewers choose by Zipf's law")
+	flag.DurationVar(&o.recheck, "recheck", 30*time.Second, "recheck interval of the videos' gates")
+	flag.DurationVar(&o.stay, "stay", 30*time.Minute, "how long a viewer stays, which sets the rate of arrivals")
+	flag.DurationVar(&o.window, "window", 30*time.Second, "length of each measurement; the default spans one renewal of each lease and two rechecks")
+	flag.StringVar(&o.only, "only", "", "embedded or postgresql, instead of both")
+	flag.StringVar(&o.bin, "bin", "bin", "directory of the binaries")
+	flag.StringVar(&o.logs, "logs", "test/artifacts/scale", "directory for the logs of origin, watcher and chain")
+	flag.BoolVar(&o.profile, "profile", false, "save CPU profiles of the last measurement next to the logs")
+	// The edges share two cores with what is measured, so they trade memory for fewer garbage collections.
+	debug.SetGCPercent(300)
+	// The harness starts PostgreSQL only for a test. Main also parses the flags.
+	all := func(string, string) (bool, error) { return true, nil }
+	testing.Main(all, []testing.InternalTest{{Name: "scale", F: func(t *testing.T) { run(t, o) }}}, nil, nil)
+}
+
+func run(t *testing.T, o options) {
+	if o.edges < 2 || o.sessions < 10*o.edges || o.videos < 1 || o.wallets < 0 || o.window <= maxLate || o.stay < o.window || o.recheck < time.Second {
+		t.Fatal("need at least 2 edges, 10 sessions for each, a video, a -recheck of 1s, a -window above 2s, and a -stay of one window")
+	}
+	if o.only != "" && o.only != embedded && o.only != postgresql {
+		t.Fatalf("-only %q: want %s or %s", o.only, embedded, postgresql)
+	}
+	printSetup(os.Stdout, o)
+	for _, database := range []string{embedded, postgresql} {
+		if o.only == "" || o.only == database {
+			t.Run(database, func(t *testing.T) { measure(t, o, database).print(os.Stdout) })
+		}
+	}
+}
+
+// measure grows a new cluster in three steps, and measures after each.
+func measure(t *testing.T, o options, database string) *result {
+	c := startCluster(t, o, database)
+	r := &result{database: database, perWallet: o.perWallet()}
+	c.addEdges(max(o.edges/10, 1))
+	r.tenth.filled = c.fill(o.sessions / 10)
+	r.tenth.watching, r.tenth.arriving = c.watch(), c.arrive(false)
+	c.addEdges(o.edges)
+	r.moreEdges = c.watch()
+	r.full.filled = c.fill(o.sessions)
+	r.full.watching, r.full.arriving = c.watch(), c.arrive(o.profile)
+	c.check(c.allStillWatch())
+	c.stopEdges()
+	c.countRows()
+	return r
+}
+
+// say prints progress to stderr. The tables go to stdout.
+func say(format string, args ...any) {
+	fmt.Fprintf(os.Stderr, time.Now().Format(time.TimeOnly)+" scale: "+format+"\n", args...)
+}
