@@ -293,6 +293,10 @@ bench-viewers: N = 10000
 bench-viewers: setup build ## N=10000 viewers over HTTP/3 at one edge; FLAGS=-public for viewers without a login
 	test/bench/run.sh viewers -n $(N) $(FLAGS)
 
+.PHONY: bench-scale
+bench-scale: setup build ## cost of 100 simulated edges with 100,000 sessions at one origin and one watcher, embedded and with PostgreSQL; FLAGS="-edges 10 -sessions 10000"
+	test/bench/run.sh scale $(FLAGS)
+
 .PHONY: bench-dns
 bench-dns: ## CPU time of a DNS query, compared with gdnsd and Knot; FLAGS="-rounds 2"
 	test/bench/dns/run.sh $(FLAGS)
