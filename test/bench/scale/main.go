@@ -42,8 +42,8 @@ func main() {
 	var o options
 	flag.IntVar(&o.edges, "edges", 100, "simulated edges, at least 2")
 	flag.IntVar(&o.sessions, "sessions", 100_000, "sessions on all edges together")
-	flag.IntVar(&o.wallets, "wallets", 0, "distinct wallets, each on one edge; 0 for a fifth of the sessions, because two cores cannot recheck more beside 100 edges")
-	flag.IntVar(&o.videos, "videos", 20, "videos of 30 minutes, which viewers choose by Zipf's law")
+	flag.IntVar(&o.wallets, "wallets", 0, "distinct wallets, each on one edge; 0 for a fifth of the sessions, to leave two cores time for 100 edges")
+	flag.IntVar(&o.videos, "videos", 20, "videos of 10 minutes, which viewers choose by Zipf's law")
 	flag.DurationVar(&o.recheck, "recheck", 30*time.Second, "recheck interval of the videos' gates")
 	flag.DurationVar(&o.stay, "stay", 30*time.Minute, "how long a viewer stays, which sets the rate of arrivals")
 	flag.DurationVar(&o.window, "window", 30*time.Second, "length of each measurement; the default spans one renewal of each lease and two rechecks")

@@ -18,10 +18,10 @@ import (
 	"github.com/streamgate/streamgate/origin/media/crypt"
 )
 
-// Each video has 30 minutes in the default segments and key windows.
+// Each video has 10 minutes in the default segments and key windows.
 const (
 	segmentTime       = 2 * time.Second
-	segments          = 900
+	segments          = 300
 	segmentsPerWindow = 2
 )
 

@@ -20,7 +20,7 @@ import (
 
 const (
 	// fillTogether is how many sessions are opened at once while the cluster fills.
-	fillTogether = 64
+	fillTogether = 40
 	// Filling uses all processor time, so an answer can be late. The viewer then tries again, as the watch page does.
 	fillTries = 5
 	fillPause = time.Second
@@ -170,19 +170,22 @@ func (c *cluster) fill(total int) float64 {
 	for i, e := range c.edges {
 		have[i] = len(e.sessions())
 	}
-	begun := time.Now()
+	var w window
+	c.check(w.before.readCPU(c))
 	group, ctx := errgroup.WithContext(c.ctx)
 	group.SetLimit(max(fillTogether/c.o.perWallet(), 1))
 	for left := missing; left > 0 && ctx.Err() == nil; {
 		i, n, sessions := slices.Index(have, slices.Min(have)), c.arrived, min(c.o.perWallet(), left)
 		have[i], left, c.arrived = have[i]+sessions, left-sessions, n+1
 		group.Go(func() error { return c.arrival(ctx, c.edges[i], n, sessions, false) })
-		if left > 0 && left%10_000 < sessions {
-			say("%d more sessions to open", left)
+		if left >= sessions && left%max(missing/4, 1000) < sessions {
+			w.after = counters{}
+			c.check(w.after.readCPU(c))
+			say("%d more sessions to open; %s", left, w.usage())
 		}
 	}
 	c.check(group.Wait())
-	rate := float64(missing) / time.Since(begun).Seconds()
+	rate := float64(missing) / time.Since(w.before.at).Seconds()
 	say("%d sessions are open, %.0f a second, after %d retries", total, rate, c.retries.Swap(0))
 	return rate
 }

@@ -41,7 +41,9 @@ type window struct {
 
 // watch measures while all viewers keep watching.
 func (c *cluster) watch() *window {
-	c.check(wait.For(c.ctx, "the origin has all events", func(context.Context) error { return c.backlogBelow(time.Second) }))
+	begun := time.Now()
+	sleep(c.ctx, time.Second) // until the last decisions are on the edges' disks
+	c.check(wait.For(c.ctx, "the origin has all earlier events", func(context.Context) error { return c.backlogBelow(time.Since(begun) / 2) }))
 	return c.measure(0, c.snapshot(), false)
 }
 
@@ -67,8 +69,7 @@ func (c *cluster) measure(arrivals int, stored *snapshot, profile bool) *window 
 	var err error
 	w.memory, err = c.memory()
 	c.check(err)
-	say("%d edges, %d sessions, %d arrivals: cores of origin %.2f, watcher %.2f, PostgreSQL %.2f, chain %.2f, edges %.2f", w.edges, w.sessions, arrivals,
-		w.cores(origin), w.cores(watcher), w.cores(database), w.cores(chain), w.cores(edges))
+	say("%d edges, %d sessions, %d arrivals; %s", w.edges, w.sessions, arrivals, w.usage())
 	c.check(errors.Join(w.judge(c.o), c.backlogBelow(maxBacklog), c.allStillWatch()))
 	w.storedAfter = c.snapshot()
 	return w
@@ -152,6 +153,11 @@ func (w *window) seconds() float64 { return w.after.at.Sub(w.before.at).Seconds(
 // cores returns how many cores a process used.
 func (w *window) cores(p process) float64 {
 	return (w.after.cpu[p] - w.before.cpu[p]).Seconds() / w.seconds()
+}
+
+func (w *window) usage() string {
+	return fmt.Sprintf("cores of origin %.2f, watcher %.2f, PostgreSQL %.2f, chain %.2f, edges %.2f",
+		w.cores(origin), w.cores(watcher), w.cores(database), w.cores(chain), w.cores(edges))
 }
 
 // rate returns how fast a counter grew, per second.
