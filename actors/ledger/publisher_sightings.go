@@ -18,6 +18,8 @@ import (
 const (
 	// sightEvery is the time between an origin's samples of its feeds, and between a watcher's polls of an origin.
 	sightEvery = 250 * time.Millisecond
+	// sightDelay is how old a sample is when it is published.
+	sightDelay = 3 * sightEvery
 	// pollTimeout bounds a poll, so that a lost one does not hide a live origin for long.
 	pollTimeout = time.Second
 	// maxOrigins bounds the origins that a node keeps track of. Above it, the one not seen for longest is forgotten.
@@ -73,25 +75,25 @@ func sightingsOf(wire []*v1.OriginSighting, asked time.Time) (out []Sighting) {
 	return out
 }
 
-// sampleOwnFeeds keeps the sighting of this node up to date, if it is an origin. Each sample is published two intervals
-// late, when even distant edges have its entries: they need up to a round trip to ask for the next closings. Otherwise
-// an origin that crashes right after a sign-out could leave edges behind, and so stopped, for the whole outage.
+// sampleOwnFeeds keeps the sighting of this node up to date, if it is an origin. Each sample is published sightDelay
+// late, when even distant edges have its entries: they need a pause and a round trip to ask for the next closings.
+// Otherwise an origin that crashes right after a sign-out could leave edges behind, and so stopped, for the whole outage.
 func (p *Publisher) sampleOwnFeeds(ctx context.Context) {
 	catalog := p.sources[CatalogFeed]
 	if catalog == nil || catalog.feed.Closings == nil {
 		return
 	}
 	self, started := p.asker.Members().Self(), time.Now()
-	var previous Sighting
+	var waiting []Sighting
 	for {
 		sample := Sighting{Origin: self.Name, At: time.Now(), Started: started}
 		sample.Position = Position{self.Incarnation, Mark{catalog.Generation(), catalog.Last()}, catalog.feed.Closings()}
 		select {
 		case <-time.After(sightEvery):
-			if previous.Origin != "" {
-				p.seen.add(previous)
+			if waiting = append(waiting, sample); len(waiting) == int(sightDelay/sightEvery) {
+				p.seen.add(waiting[0])
+				waiting = slices.Delete(waiting, 0, 1)
 			}
-			previous = sample
 		case <-ctx.Done():
 			return
 		}

@@ -112,10 +112,10 @@ func (d *Decider) evaluate(ctx context.Context, g model.Gate, w model.Wallet, at
 	if deep {
 		headsOnly := g
 		headsOnly.Confirmations = nil
-		e, err = d.evaluateWithRetries(ctx, headsOnly, w, atLeast)
+		e, err = d.evaluateWithRetries(ctx, headsOnly, w, atLeast, fewestReads)
 	}
 	if !deep || err == nil && e.now.Allowed {
-		e, err = d.evaluateWithRetries(ctx, g, w, atLeast)
+		e, err = d.evaluateWithRetries(ctx, g, w, atLeast, fewestReads)
 	}
 	if err == nil {
 		d.expectCalls(g, w, e)
@@ -132,15 +132,25 @@ func (d *Decider) confirmsBelowWindow(g model.Gate) bool {
 	return false
 }
 
+// thoroughness says whether an evaluation may skip the reads whose results are known from other blocks.
+type thoroughness bool
+
+const (
+	fewestReads thoroughness = false
+	allReads    thoroughness = true // an explanation lists them
+)
+
 // evaluateWithRetries starts again if a reorg interferes.
-func (d *Decider) evaluateWithRetries(ctx context.Context, g model.Gate, w model.Wallet, atLeast []model.BlockRef) (evaluation, error) {
+func (d *Decider) evaluateWithRetries(ctx context.Context, g model.Gate, w model.Wallet, atLeast []model.BlockRef, how thoroughness) (evaluation, error) {
 	for {
 		points, err := d.headPoints(ctx, g, atLeast)
 		if err != nil {
 			return evaluation{}, err
 		}
 		for i, p := range points {
-			points[i].collections = d.knownCollections(g, p.head.Chain)
+			if how == fewestReads {
+				points[i].collections = d.knownCollections(g, p.head.Chain)
+			}
 		}
 		out, err := evaluateAt(ctx, g, w, points)
 		if err == nil {

@@ -151,3 +151,14 @@ func TestExplainOfAPublicGateReadsNothing(t *testing.T) {
 		t.Errorf("the zero address: %v", err)
 	}
 }
+
+// Decisions skip the calls that tell a known collection from an ERC-20 token.
+func TestExplainListsTheReadsThatDecisionsSkip(t *testing.T) {
+	w := begin(t)
+	g := w.rule(0)
+	w.decide(t, g, w.bob)
+	e, err := w.explain(t, g, w.bob)
+	if err != nil || !slices.ContainsFunc(e.Reads, func(r model.ChainRead) bool { return r.Call == "allowance" }) {
+		t.Errorf("reads %+v, error %v", e.Reads, err)
+	}
+}

@@ -1,6 +1,7 @@
 package harness
 
 import (
+	"bytes"
 	"fmt"
 	"os"
 	"strconv"
@@ -21,6 +22,26 @@ func CPU(pid int) (time.Duration, error) {
 		return 0, fmt.Errorf("CPU time of process %d: %w", pid, err)
 	}
 	return time.Duration(t.Nano()), nil
+}
+
+// CPUWithChildren returns the time of a process and of its children that have ended.
+func CPUWithChildren(pid int) (time.Duration, error) {
+	const tick = 10 * time.Millisecond
+	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
+	if err != nil {
+		return 0, err
+	}
+	// The program's name is in parentheses and may contain any character.
+	fields := bytes.Fields(b[bytes.LastIndexByte(b, ')')+1:])
+	sum := time.Duration(0)
+	for _, field := range fields[11:15] { // utime, stime, cutime and cstime
+		n, err := strconv.ParseInt(string(field), 10, 64)
+		if err != nil {
+			return 0, err
+		}
+		sum += time.Duration(n) * tick
+	}
+	return sum, nil
 }
 
 // RSS returns the resident set size of a process in bytes.
