@@ -2,6 +2,7 @@ package admission
 
 import (
 	"slices"
+	"time"
 
 	"go.yaml.in/yaml/v3"
 
@@ -45,4 +46,17 @@ func chainsFor(text string, roles []model.Role) (string, error) {
 		return "", err
 	}
 	return FormatChains(chains)
+}
+
+// chainsDate returns the date of an origin's chains, given that of the known ones; the latest win. An origin that is no
+// watcher may list only the chains on which it pays for claims, so its dates count up from 1970 and never beat a watcher's.
+func chainsDate(known int64, watches bool) int64 {
+	const counted = 1 << 32 // 50 days
+	switch {
+	case watches:
+		return time.Now().UnixMilli()
+	case known < counted:
+		return known + 1
+	}
+	return 0
 }

@@ -54,11 +54,13 @@ type Cluster interface {
 	Changed() <-chan struct{}
 }
 
-// Config configures a Service. All fields but Zone, Chains, Networks, Authority, Backed and Life are required.
+// Config configures a Service. All fields but Zone, Chains, Watches, Networks, Authority, Backed and Life are required.
 type Config struct {
 	Self   Node // this origin
 	Zone   string
 	Chains string // the setting "chains" as YAML, if this origin knows the providers' URLs
+	// Watches is true if this origin is also a watcher. The Chains of such an origin take precedence.
+	Watches bool
 	// Networks is the setting dns.networks, which new nodes get, as they do Authority.
 	Networks  []string
 	Authority Authority
@@ -125,8 +127,8 @@ func (s *Service) registerSelf() error {
 	now.ExpiresAt = leaf.NotAfter.UnixMilli()
 	now.IssuedAt = time.Now().UnixMilli() // newer than the record that the others have
 	in := Records{Nodes: []Node{now}}
-	if s.Chains != "" && s.registry.All().Chains != s.Chains {
-		in.Chains, in.ChainsSetAt = s.Chains, time.Now().UnixMilli()
+	if known := s.registry.All(); s.Chains != "" && known.Chains != s.Chains {
+		in.Chains, in.ChainsSetAt = s.Chains, chainsDate(known.ChainsSetAt, s.Watches)
 	}
 	_, err := s.registry.Merge(in)
 	return err

@@ -1,8 +1,8 @@
 package edge
 
 import (
+	"context"
 	"encoding/json"
-	"fmt"
 	"time"
 
 	lru "github.com/hashicorp/golang-lru/v2"
@@ -15,29 +15,19 @@ import (
 	"github.com/streamgate/streamgate/internal/obs/health"
 )
 
-const (
-	// originSilence is how long no origin may answer before /readyz warns. Edges ask every second.
-	originSilence = 5 * time.Second
-	// unreadyLag is how far an edge that reaches no origin may fall behind before it is not ready, so that viewers are
-	// steered elsewhere. It is the default max_staleness.
-	unreadyLag = 30 * time.Second
-	// maxLimits bounds the cached limits of gates.
-	maxLimits = 4096
-)
-
-// Codes in /readyz.
-const (
-	noOrigin     = "no-origin"
-	behindOrigin = "behind-origin"
-)
+// maxLimits bounds the cached limits of gates.
+const maxLimits = 4096
 
 // followOrigins makes the edge stop serving videos while it is behind a live origin or past the grace, and reports that in /readyz.
 func (r *role) followOrigins(closings *closing.Registry) *ledger.Origins {
 	origins := ledger.NewOrigins(time.Now())
 	r.origins = origins
 	closings.OnProgress(func(origin model.NodeName, at model.ClosingCursor) { origins.ClosingsRead(time.Now(), origin, at) })
-	r.videos.SetGuard(graceGuard(r.Conf.Edge.OriginGrace, r.heardOf, lagGuard(origins, r.upstream.OriginOf, r.ParseGate)))
-	r.parts.AddCheck(func() []health.Reason { return originReasons(origins.Status(time.Now(), originSilence)) })
+	grace := r.Conf.Edge.OriginGrace
+	r.videos.SetGuard(graceGuard(grace, r.heardOf, lagGuard(origins, r.upstream.OriginOf, r.ParseGate)))
+	status := func() ledger.OriginStatus { return origins.Status(time.Now(), originSilence) }
+	r.parts.AddCheck(func() []health.Reason { return originReasons(status(), grace) })
+	r.parts.AddService("outage log", func(ctx context.Context) error { return logOutages(ctx, status, grace, r.Log) })
 	return origins
 }
 
@@ -85,20 +75,4 @@ func lagGuard(origins *ledger.Origins, originOf func(model.VideoID) model.NodeNa
 		}
 		return nil
 	}
-}
-
-// originReasons reports an edge that reaches no origin, or is behind one.
-func originReasons(s ledger.OriginStatus) (out []health.Reason) {
-	silent := s.Silent > originSilence
-	if silent {
-		out = append(out, health.Reason{Code: noOrigin, Warning: true,
-			Says: fmt.Sprintf("no origin has answered for %s: only videos that this edge has cached and leased can play, for edge.origin_grace", s.Silent.Round(time.Second)),
-			Fix:  "Check that an origin is running and that this edge reaches it"})
-	}
-	if s.Behind > ledger.MinLag {
-		out = append(out, health.Reason{Code: behindOrigin, Warning: !silent || s.Behind <= unreadyLag,
-			Says: fmt.Sprintf("origin %s is running, but this edge is up to %s behind its changes: videos stop after their gate's max_staleness", s.Ahead, s.Behind.Round(time.Second)),
-			Fix:  fmt.Sprintf("Check the network between this edge and %s. The edge catches up on its own", s.Ahead)})
-	}
-	return out
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/cluster/membership"
+	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/textfile"
@@ -23,7 +24,8 @@ func (r *role) buildAdmission() (err error) {
 		return nil
 	}
 	chains := ""
-	if r.Conf.Has(model.WatcherRole) { // the others have no addresses of providers
+	watches := r.Conf.Has(model.WatcherRole)
+	if watches || !slices.ContainsFunc(r.Conf.Chains, func(c conf.Chain) bool { return len(c.RPC) == 0 }) { // it knows the providers
 		if chains, err = admission.FormatChains(r.Conf.Chains); err != nil {
 			return err
 		}
@@ -48,7 +50,7 @@ func (r *role) buildAdmission() (err error) {
 			self.Hosts = append(self.Hosts, host)
 		}
 	}
-	r.admission, err = admission.NewService(admission.Config{Self: self, Zone: c.Zone, Chains: chains,
+	r.admission, err = admission.NewService(admission.Config{Self: self, Zone: c.Zone, Chains: chains, Watches: watches,
 		Files: admission.Files{CA: c.TLS.CA, CAKey: c.CAKey, GossipKeys: c.GossipKey, ClusterSecrets: c.Secret,
 			AdminToken: r.Conf.Origin.AdminTokenFile, Former: admission.FormerFile(c.TLS.Cert), ZoneKey: r.Conf.DNS.KeyFile},
 		Networks: r.Conf.DNS.Networks, Authority: authority, AuditKeep: string(r.Conf.Origin.AuditKeep),
