@@ -61,3 +61,18 @@ func TestErrorsNameTheVariable(t *testing.T) {
 		}
 	}
 }
+
+func TestYAMLErrorsDescribeNamedTypes(t *testing.T) {
+	for text, want := range map[string]string{
+		"edge: {trusted_proxies: 127.0.0.1}": "found value `127.0.0.1`, want a list",
+		"node: {name: [a]}":                  "found a list, want text",
+		"roles: [[edge]]":                    "found a list, want text",
+		"origin: {audit_keep: [1h]}":         "want a duration, such as 2160h, or forever",
+		"chains: [{confirmations: many}]":    "want a whole number",
+		"edge: {tls: a.pem}":                 "want named settings",
+	} {
+		if err := conf.Parse([]byte(text), new(conf.Config)); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v, want %q", text, err, want)
+		}
+	}
+}

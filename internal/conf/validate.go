@@ -222,6 +222,10 @@ func (v *validator) edge(e Edge) {
 	v.require(!e.ProxyProtocol || len(e.TrustedProxies) > 0, "edge.trusted_proxies", "missing, want the addresses of the balancers that send the header of edge.proxy_protocol")
 	v.url(e.PublicURL, "edge.public_url", "https")
 	v.require(len(e.Domains) > 0, "edge.domains", "missing, want the domains in the viewers' address bar, such as watch.example.org")
+	for _, d := range e.Domains {
+		err := CheckDomain(d)
+		v.require(err == nil, "edge.domains", "%v", err)
+	}
 	v.require(e.SessionTTL >= time.Second && e.SessionTTL <= 24*time.Hour, "edge.session_ttl", "%v: want 1s to 24h", e.SessionTTL)
 	v.require(e.LoginTTL >= time.Minute && e.LoginTTL <= 30*24*time.Hour, "edge.login_ttl", "%v: want 1m to 720h", e.LoginTTL)
 	v.require(e.LoginMaxTTL >= 0 && e.LoginMaxTTL <= 30*24*time.Hour, "edge.login_max_ttl", "%v: want up to 720h, or 0 for no renewals", e.LoginMaxTTL)

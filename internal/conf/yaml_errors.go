@@ -1,8 +1,10 @@
 package conf
 
 import (
+	"reflect"
 	"regexp"
 	"strings"
+	"time"
 )
 
 var (
@@ -35,21 +37,45 @@ func yamlKind(tag string) string {
 	return "value"
 }
 
-// expected describes the values of a Go type.
-func expected(kind string) string {
-	switch {
-	case kind == "time.Duration":
+// expected describes the values of the Go type with that name.
+func expected(name string) string {
+	t := findType(reflect.TypeFor[Config](), strings.TrimPrefix(name, "*"))
+	if t == nil {
+		return "another kind of value"
+	}
+	switch v := reflect.Zero(t); {
+	case t == reflect.TypeFor[time.Duration]():
 		return "a duration, such as 30s"
-	case kind == "bool":
+	case t == reflect.TypeFor[Retention]():
+		return "a duration, such as 2160h, or forever"
+	case v.Kind() == reflect.Bool:
 		return "true or false"
-	case strings.HasPrefix(kind, "int"), strings.HasPrefix(kind, "uint"), strings.HasPrefix(kind, "model.ChainID"):
+	case v.CanInt(), v.CanUint():
 		return "a whole number"
-	case strings.HasPrefix(kind, "float"):
+	case v.CanFloat():
 		return "a number"
-	case strings.HasPrefix(kind, "[]"):
+	case v.Kind() == reflect.Slice:
 		return "a list, such as [a, b]"
-	case kind == "string":
+	case v.Kind() == reflect.String:
 		return "text"
 	}
 	return "named settings"
+}
+
+// findType returns the type with that name among t and the types of its settings, or nil.
+func findType(t reflect.Type, name string) reflect.Type {
+	if t.String() == name {
+		return t
+	}
+	switch t.Kind() {
+	case reflect.Pointer, reflect.Slice:
+		return findType(t.Elem(), name)
+	case reflect.Struct:
+		for i := range t.NumField() {
+			if found := findType(t.Field(i).Type, name); found != nil {
+				return found
+			}
+		}
+	}
+	return nil
 }
