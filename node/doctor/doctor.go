@@ -31,6 +31,7 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 	if c.Has(model.OriginRole) {
 		out = append(out, checkOrigin(ctx, c)...)
 		out = append(out, checkProxies("origin", c.Origin.TrustedProxies, c.Origin.PublicURL)...)
+		out = append(out, checkLoginDomains(c.Origin.LoginDomains)...)
 	}
 	if c.Has(model.OriginRole) || c.Has(model.EdgeRole) {
 		out = append(out, checkPort("peer port", c.Cluster.PeerAddr, false))
@@ -38,6 +39,7 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 	if c.Has(model.EdgeRole) {
 		out = append(out, checkPublicCertificate("edge certificate", c, c.Edge.TLS), checkPort("edge port", c.Edge.Addr, c.Edge.HTTP3))
 		out = append(out, checkProxies("edge", c.Edge.TrustedProxies, c.Edge.PublicURL)...)
+		out = append(out, checkEdgeAddresses(c)...)
 		if c.Edge.HTTP3 {
 			out = append(out, checkUDP()...)
 		}
