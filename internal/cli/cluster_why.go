@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -36,7 +37,7 @@ func printWhy(w io.Writer, n clusterNode) {
 		fmt.Fprintf(w, "%s is ready\n", n.Name)
 	}
 	if s := n.Steering; s != nil && (s.State != "up" || s.Reason != "") {
-		fmt.Fprintf(w, "new viewers: %s: %s\n", s.State, printable(s.Reason))
+		fmt.Fprintf(w, "new viewers: %s: %s\n", s.State, printable(steeringReason(n)))
 	}
 	for _, r := range n.Status.Reasons {
 		fmt.Fprintf(w, "%s: %s\n", r.Part, r.Reason)
@@ -44,4 +45,21 @@ func printWhy(w io.Writer, n clusterNode) {
 	for _, r := range n.Status.Warnings {
 		fmt.Fprintf(w, "soon, %s: %s\n", r.Part, r.Reason)
 	}
+}
+
+// steeringReason expands the reason of a failed health check, "OBSERVERS: ERROR", which by itself reads
+// as a fault of the observers.
+func steeringReason(n clusterNode) string {
+	for _, r := range n.Steering.Reports {
+		observers, rest, found := strings.Cut(n.Steering.Reason, ": "+r.Reason)
+		if !found {
+			continue
+		}
+		verb := "could not reach"
+		if strings.HasPrefix(strings.TrimPrefix(r.Reason, "HTTP/3: "), "not ready") { // the edge answered
+			verb = "checked"
+		}
+		return fmt.Sprintf("%s %s the edge's public URL %s: %s%s", observers, verb, n.PublicURL, r.Reason, rest)
+	}
+	return n.Steering.Reason
 }
