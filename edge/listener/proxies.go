@@ -16,7 +16,7 @@ func (l *Listener) acceptTCP() net.Listener {
 		ln = l.Proxies.Listen(ln, l.Log)
 	}
 	ln = fairshare.ListenBehind(ln, newConnections("tcp", l.PerClient, l.Metrics), l.Proxies.Trusts)
-	return batchingListener{forwarded.WarnOfHeaders(ln, l.Log)}
+	return batchingListener{forwarded.WarnOfHeaders(ln, l.ProxyProtocol, l.Log)}
 }
 
 // behindProxies gives h the viewer's address for requests from trusted proxies. A proxy that speaks

@@ -149,7 +149,7 @@ func TestTrustedProxyMustSendAHeader(t *testing.T) {
 
 func TestHeaderOfAStrangerIsNotInterpreted(t *testing.T) {
 	ln, logs := listen(t, func(ln net.Listener, log *zap.Logger) net.Listener {
-		return WarnOfHeaders(trusted[:1].Listen(ln, log), log)
+		return WarnOfHeaders(trusted[:1].Listen(ln, log), true, log)
 	})
 	for _, h := range headers {
 		c := send(t, ln, h.header)
@@ -160,5 +160,16 @@ func TestHeaderOfAStrangerIsNotInterpreted(t *testing.T) {
 	}
 	if logs.Len() != 1 {
 		t.Errorf("want one hint: %v", logs.All())
+	}
+}
+
+func TestHintNamesOnlyTheMissingSettings(t *testing.T) {
+	for _, enabled := range []bool{false, true} {
+		ln, logs := listen(t, func(ln net.Listener, log *zap.Logger) net.Listener { return WarnOfHeaders(ln, enabled, log) })
+		send(t, ln, headers[0].header).Close()
+		receive(t, ln)
+		if logs.FilterMessageSnippet("edge.trusted_proxies").Len() != 1 || (logs.FilterMessageSnippet("edge.proxy_protocol").Len() == 0) != enabled {
+			t.Errorf("proxy_protocol %v: %v", enabled, logs.All())
+		}
 	}
 }

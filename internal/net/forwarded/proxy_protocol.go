@@ -149,15 +149,20 @@ func (c *proxiedConn) Read(b []byte) (int, error) { return c.in.Read(b) }
 func (c *proxiedConn) RemoteAddr() net.Addr       { return c.remote }
 
 // WarnOfHeaders logs the first connection that begins with a PROXY header where TLS is expected.
-// The failed handshake would otherwise leave no trace.
-func WarnOfHeaders(ln net.Listener, log *zap.Logger) net.Listener {
-	return &warningListener{Listener: ln, log: log}
+// The failed handshake would otherwise leave no trace. Enabled is the value of edge.proxy_protocol.
+func WarnOfHeaders(ln net.Listener, enabled bool, log *zap.Logger) net.Listener {
+	message := "unexpected PROXY header: if it is from your balancer, set edge.proxy_protocol and add the address to edge.trusted_proxies"
+	if enabled {
+		message = "PROXY header from an untrusted peer: if it is your balancer, add its address to edge.trusted_proxies"
+	}
+	return &warningListener{Listener: ln, log: log, message: message}
 }
 
 type warningListener struct {
 	net.Listener
-	log  *zap.Logger
-	hint sync.Once
+	log     *zap.Logger
+	message string
+	hint    sync.Once
 }
 
 func (l *warningListener) Accept() (net.Conn, error) {
@@ -178,8 +183,7 @@ func (c *warningConn) Read(b []byte) (int, error) {
 	n, err := c.Conn.Read(b)
 	if !c.begun && (bytes.HasPrefix(b[:n], proxyproto.SIGV2) || bytes.HasPrefix(b[:n], proxyproto.SIGV1)) {
 		c.from.hint.Do(func() {
-			c.from.log.Warn("unexpected PROXY header: if it is from your balancer, set edge.proxy_protocol and add the address to edge.trusted_proxies",
-				zap.Stringer("peer", c.RemoteAddr()))
+			c.from.log.Warn(c.from.message, zap.Stringer("peer", c.RemoteAddr()))
 		})
 	}
 	c.begun = true
