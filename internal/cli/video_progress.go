@@ -21,11 +21,61 @@ const (
 )
 
 func videoProgressCmd(d Deps, api *apiFlags) *cobra.Command {
-	return &cobra.Command{Use: "progress VIDEO", Short: "Show the progress of a video until it is packaged or has failed", Args: cobra.ExactArgs(1),
-		Example: "  streamgate video progress hd2k4...",
+	var newFile bool
+	cmd := &cobra.Command{Use: "progress VIDEO", Short: "Show the progress of a video until it is packaged or has failed", Args: cobra.ExactArgs(1),
+		Example: "  streamgate video progress hd2k4...\n  streamgate video progress hd2k4... --new-file",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error { return showProgress(cmd.Context(), c, model.VideoID(args[0]), d.Out) })
+			return withAPI(api, func(c *client.Client) error {
+				ctx, id := cmd.Context(), model.VideoID(args[0])
+				var v model.Video
+				err := c.Call(ctx, "GET", client.Path("/v1/videos/%s", args[0]), nil, &v)
+				switch {
+				case err == nil && v.Replaces != nil:
+					return followReplacement(ctx, c, v.Replaces.Video, id, d.Out)
+				case !newFile: // showProgress retries or reports what caused err
+					return showProgress(ctx, c, id, d.Out)
+				case err != nil:
+					return err
+				case v.Replacement != "":
+					return followReplacement(ctx, c, id, v.Replacement, d.Out)
+				case v.Replaced == nil:
+					return fmt.Errorf("video %s has no new file: upload one with 'streamgate video replace'", id)
+				}
+				fmt.Fprintf(d.Out, hasNewFile, id)
+				return nil
+			})
 		}}
+	cmd.Flags().BoolVar(&newFile, "new-file", false, "follow the file from 'video replace' until it has replaced the old one")
+	return cmd
+}
+
+const hasNewFile = "Video %s has its new file.\n"
+
+// followReplacement polls until a video has the file of a replacement. The origin deletes the replacement's
+// record both when it succeeds and when it is canceled, so only the video tells the outcome.
+func followReplacement(ctx context.Context, c *client.Client, video, replacement model.VideoID, w io.Writer) error {
+	for stages := w; ; stages = io.Discard {
+		err := showProgress(ctx, c, replacement, stages)
+		gone := err != nil && fault.KindOf(err) == fault.NotFound
+		if err != nil && !gone {
+			return err
+		}
+		var v model.Video
+		switch err := c.Call(ctx, "GET", client.Path("/v1/videos/%s", string(video)), nil, &v); {
+		case err != nil:
+			return err
+		case v.Replacement == "" && v.Replaced != nil:
+			fmt.Fprintf(w, hasNewFile, video)
+			return nil
+		case gone:
+			return fmt.Errorf("the new file of video %s was canceled or superseded: see 'streamgate video show %s'", video, video)
+		}
+		select { // the file is packaged, but the video does not have it yet
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(progressPoll):
+		}
+	}
 }
 
 // progress is the answer of GET /v1/videos/{video}/progress.
@@ -66,6 +116,7 @@ func showProgress(ctx context.Context, c *client.Client, id model.VideoID, w io.
 				return nil
 			}
 		case fault.KindOf(err) != fault.Unavailable || time.Since(answered) > maxSilence:
+			m.newLine()
 			return err
 		}
 		select {

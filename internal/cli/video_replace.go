@@ -41,11 +41,11 @@ unfinished upload.`,
 				if api.json {
 					return printJSON(d.Out, map[string]string{"video": to.Video})
 				}
-				next := "The new file replaces the old one when it is ready."
+				next, flag := "The new file replaces the old one when it is ready.", " --new-file"
 				if to.Video == args[0] {
-					next = "The video has its file."
+					next, flag = "The video has its file.", ""
 				}
-				fmt.Fprintf(d.Err, "%s Follow its progress: streamgate video progress %s\n", next, to.Video)
+				fmt.Fprintf(d.Err, "%s Follow its progress: streamgate video progress %s%s\n", next, args[0], flag)
 				return nil
 			})
 		}}

@@ -69,7 +69,7 @@ func printVideo(w io.Writer, v model.Video) error {
 		}
 	}
 	if v.Replacement != "" {
-		line("new file", "streamgate video progress %s", v.Replacement)
+		line("new file", "streamgate video progress %s --new-file", v.ID)
 	}
 	for _, old := range v.Previous {
 		line("earlier file", "kept for its viewers until %s; to delete it now: streamgate video drop-previous %s", old.Until.Local().Format(time.DateTime+" MST"), v.ID)
