@@ -345,15 +345,6 @@ export class Api {
     return this.call('POST', this.backend || `/v1/videos/${encodeURIComponent(video)}/sessions?wait=20`, undefined, waitTimeout);
   }
 
-  /** Asks the operator to pay for a free pass. */
-  async claim(video: string, signed: { chain: number; contract: string; deadline: string; signature: string }): Promise<ClaimStatus> {
-    return this.call('POST', `/v1/videos/${encodeURIComponent(video)}/claims`, signed);
-  }
-
-  async claimStatus(video: string, id: string): Promise<ClaimStatus> {
-    return this.call('GET', `/v1/videos/${encodeURIComponent(video)}/claims/${encodeURIComponent(id)}`);
-  }
-
   /** The state of a session. The URL of its events carries the ticket. */
   async info(events: string): Promise<SessionInfo> {
     return this.call('GET', events.replace('/events?', '?'), undefined, askTimeout);

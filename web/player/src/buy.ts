@@ -40,7 +40,7 @@ async function claim(p: Parts, sale: SaleOffer, wallet: Wallet, account: string)
   asks(p, wallet);
   const signature = (await wallet.request?.('eth_signTypedData_v4', [account, JSON.stringify(sale.claim.typed_data)])) as string;
   onItsWay(p);
-  let status = await p.api.claim(p.id, { chain: sale.chain, contract: sale.contract, deadline: sale.claim.deadline, signature });
+  let status = await p.api.call<ClaimStatus>('POST', claimsOf(p.id), { chain: sale.chain, contract: sale.contract, deadline: sale.claim.deadline, signature });
   for (const end = Date.now() + askFor; Date.now() < end && p.store.now.phase === 'claiming'; ) {
     if (status.state === 'failed') throw new Error(said(status.detail ?? '', t('The claim failed.')));
     if (status.state === 'done') return;
@@ -51,7 +51,7 @@ async function claim(p: Parts, sale: SaleOffer, wallet: Wallet, account: string)
 
 async function again(p: Parts, status: ClaimStatus): Promise<ClaimStatus> {
   try {
-    return await p.api.claimStatus(p.id, status.id);
+    return await p.api.call<ClaimStatus>('GET', `${claimsOf(p.id)}/${encodeURIComponent(status.id)}`);
   } catch (e) {
     if (e instanceof Problem && e.status === 404) throw e;
     return status; // asked again soon
@@ -79,4 +79,9 @@ function asks(p: Parts, { name }: Wallet): void {
 function onItsWay(p: Parts): void {
   p.store.send({ type: 'claiming', wallet: '' });
   p.screen.showChoices([]);
+}
+
+/** The path at which the operator is asked to pay for free passes. */
+function claimsOf(video: string): string {
+  return `/v1/videos/${encodeURIComponent(video)}/claims`;
 }

@@ -3,9 +3,10 @@
 import type { VideoFacts } from './api';
 import { clock } from './clock';
 import { el, make } from './dom';
-import { t } from './lang';
+import { say, t } from './lang';
 import * as page from './page';
 import type { Parts } from './parts';
+import type { Store } from './state';
 
 let described: VideoFacts | undefined;
 
@@ -27,7 +28,23 @@ function describe(facts: VideoFacts, video: HTMLVideoElement): void {
   if (about.childElementCount > 0) el('rule').after(about);
 }
 
+function showFacts(rows: [string, string][]): void {
+  el('facts').replaceChildren(...rows.flatMap(([name, value]) => [make('dt', {}, say(name)), make('dd', {}, value || '–')]));
+}
+
+/** Offers the latest receipt as a download. */
+function showReceipt(store: Store): void {
+  const b = el<HTMLButtonElement>('receipt');
+  b.hidden = !store.now.receipt;
+  b.onclick = () => {
+    const href = URL.createObjectURL(new Blob([JSON.stringify(store.now.receipt, null, 2)], { type: 'application/json' }));
+    make('a', { href, download: 'receipt.json' }).click();
+    URL.revokeObjectURL(href);
+  };
+}
+
 export function showDetails({ store, player, screen, about }: Parts): void {
+  showReceipt(store);
   if (!page.hasWords()) return;
   if (about.facts && about.facts !== described) describe(about.facts, screen.video);
   const { now: p } = store;
@@ -35,7 +52,7 @@ export function showDetails({ store, player, screen, about }: Parts): void {
   const requests = performance.getEntriesByType('resource') as PerformanceResourceTiming[];
   const last = requests.filter((r) => r.name.includes('/play/')).at(-1)?.nextHopProtocol ?? '';
   const ahead = video.buffered.length > 0 ? Math.max(0, video.buffered.end(video.buffered.length - 1) - video.currentTime) : 0;
-  page.showFacts([
+  showFacts([
     ['State', p.reason && p.reason !== p.phase ? `${p.phase} (${p.reason})` : p.phase],
     ['Edge', p.node],
     ['Block seen', p.block ? String(p.block) : ''],

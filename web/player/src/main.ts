@@ -52,7 +52,6 @@ const { store, session, about } = viewing;
 const details = player.shown.then(() => import('./details')); // after the first frame
 const showDetails = (): void => void details.then((m) => m.showDetails(viewing));
 store.listen((now, before) => {
-  page.showReceipt(now.receipt);
   if (now.phase !== before.phase && now.phase !== 'active') showDetails();
 });
 setInterval(showDetails, detailsEvery);

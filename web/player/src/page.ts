@@ -1,6 +1,6 @@
 // The watch page around the player: title, rule, account, renditions and details.
 import type { VideoFacts } from './api';
-import { el, make } from './dom';
+import { el } from './dom';
 import { say, t, translate } from './lang';
 import { ruleWords } from './rule';
 
@@ -21,19 +21,4 @@ export function showVideo(v: VideoFacts): void {
 export function showWho(text: string): void {
   el('who').textContent = say(text);
   el('sign-out').hidden = !text;
-}
-
-export function showFacts(rows: [string, string][]): void {
-  el('facts').replaceChildren(...rows.flatMap(([name, value]) => [make('dt', {}, say(name)), make('dd', {}, value || '–')]));
-}
-
-/** Offers the latest receipt as a download. */
-export function showReceipt(receipt: unknown): void {
-  const b = el<HTMLButtonElement>('receipt');
-  b.hidden = !receipt;
-  b.onclick = () => {
-    const href = URL.createObjectURL(new Blob([JSON.stringify(receipt, null, 2)], { type: 'application/json' }));
-    make('a', { href, download: 'receipt.json' }).click();
-    URL.revokeObjectURL(href);
-  };
 }

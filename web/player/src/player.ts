@@ -316,6 +316,7 @@ export class Player {
       this.cdnFailed = true; // this says nothing about the edge or the session
       return;
     }
+    if (status === 503) this.video.dispatchEvent(new Event('unavailable')); // for bar/outage.ts
     if (status === 401 || status === 403 || status === 404 || status === 503) {
       this.trouble.refused(status);
       return;

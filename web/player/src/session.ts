@@ -148,7 +148,11 @@ export class Session {
   private note(info: SessionInfo): void {
     this.handover?.(info.expires_at);
     // If the wallet is at its limit of sessions, opening the successor may close this one.
-    if (info.state !== 'closed' || !this.succeeding) this.parts.store.send({ type: 'session', info });
+    if (info.state === 'closed') {
+      if (this.succeeding) return;
+      this.leave(); // it never becomes active again, so there is nothing to follow
+    }
+    this.parts.store.send({ type: 'session', info });
   }
 
   /** Continues playback with a new session. The old one expires by itself. */
@@ -166,12 +170,13 @@ export class Session {
     this.opened = next;
     this.route.to(next.events);
     this.route.ticket = new URL(next.events).searchParams.get('ticket') ?? '';
-    this.push?.close();
     this.follow(next);
     this.planSuccessor(next);
   }
 
+  /** Opens the session's event stream, in place of any other. */
   private follow(session: Opened): void {
+    this.push?.close();
     const push: EventStream = new EventStream(this.route?.here(session.events) ?? session.events, {
       state: (info) => {
         this.hops = 0;
@@ -189,7 +194,6 @@ export class Session {
         if (this.opened !== session) return;
         // A stream can be dead without an error. Reopen it and ask for the state, so that
         // the page notices when the right returns.
-        this.push?.close();
         this.follow(session);
         void this.ask();
       },
@@ -206,15 +210,12 @@ export class Session {
   /** Reopens a refused event stream if the session is still open. */
   private again(session: Opened, push: EventStream): void {
     setTimeout(() => {
-      if (this.opened !== session || this.push !== push) return;
-      push.close();
-      this.follow(session);
+      if (this.opened === session && this.push === push) this.follow(session);
     }, againAfter);
   }
 
   /** Continues the session at the edge that the route names now. */
   private goOn(session: Opened): void {
-    this.push?.close();
     this.follow(session);
     this.parts.player.retry();
   }

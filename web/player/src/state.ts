@@ -60,6 +60,9 @@ export const offSite = 'site-not-allowed';
 /** Reason when a public video became gated and the viewer has no login. */
 export const signIn = 'sign-in';
 
+/** Detail of a session that was closed because its video was unpublished or deleted. */
+export const removed = 'the video was removed';
+
 /** Reason when no pass could be claimed or bought. The detail says why. */
 export const notClaimed = 'not-claimed';
 

@@ -5,6 +5,8 @@ import type { Api, Opened } from './api';
 const maxLead = 30_000; // ms
 /** An edge renews a session in its last quarter. That of a shorter one is too close to maxLead to wait for the renewal. */
 const minRenewedLife = 8 * maxLead;
+/** A life is measured from the receipt, so it is slightly shorter than edge.session_ttl. */
+const lifeTolerance = 5_000; // ms
 
 /** After how many ms a session needs its successor. It goes by the server's times, because the viewer's clock may be wrong. */
 export function successorDue({ expires_at, receipt }: Opened): number {
@@ -18,7 +20,7 @@ export type Handover = (expiresAt?: string) => void;
 /** Calls `due` when a session needs its successor. It keeps the session's `expires_at` up to date. */
 export function planHandover(session: Opened, renewable: boolean, due: () => void): Handover | undefined {
   const wait = successorDue(session);
-  if (renewable && wait < minRenewedLife - maxLead) return;
+  if (renewable && wait < minRenewedLife - lifeTolerance - maxLead) return;
   let at = performance.now() + wait;
   let timer = setTimeout(due, wait);
   return (end = '') => {

@@ -12,7 +12,7 @@ import { remember, stoppedAt } from './seen';
 import { Session } from './session';
 import { forgetVisits } from './settings';
 import type { PageStartup } from './startup';
-import { offSite, type Page, signIn, Store } from './state';
+import { offSite, type Page, removed, signIn, Store } from './state';
 
 const wordsWithin = 1_000; // ms after the navigation: text appears by then, even without a picture
 
@@ -60,14 +60,13 @@ export class Viewing implements Parts {
     void opened.then(early?.draw); // the player has started, or there is a message to show
     const shown = opened.then(() => this.player.shows());
     void shown.then(early?.facts); // the facts load after the first frame
-    if (!(await this.learn())) {
+    if (!(await this.learn(early))) {
       await Promise.race([opened, unanswered]);
       this.session.leave();
       this.store.send({ type: 'failed', detail: this.fault });
+      this.learnLater();
       return;
     }
-    this.login.start(this.off.signal);
-    this.api.onLogin(() => this.api.signedIn && this.store.now.phase === 'signed-out' && void this.session.open(false), this.off.signal); // in another player
     await Promise.race([opened, unanswered]);
     if (this.store.now.phase === 'active') await shown;
     else if (this.about.facts?.poster) this.screen.showPoster(this.api.url(this.about.facts.poster));
@@ -94,18 +93,32 @@ export class Viewing implements Parts {
 
   private fault = '';
 
-  /** Loads what the player must know about the video. Returns false, and sets `fault`, if that fails. */
-  private async learn(): Promise<boolean> {
-    const early = this.ours;
+  /** Loads what the player must know about the video, and starts the login. Returns false, and sets `fault`, if that fails. */
+  private async learn(early?: PageStartup): Promise<boolean> {
     try {
-      const [facts, demo] = await Promise.all([this.known ?? this.api.video(this.id, early?.video), early ? this.api.demo(early.demo) : null]);
-      this.about.demo = demo;
+      const demo = this.ours && this.api.demo(early?.demo).then((config) => (this.about.demo = config));
+      const [facts] = await Promise.all([this.known ?? this.api.video(this.id, early?.video), demo]);
       this.know(facts);
-      return true;
     } catch (e) {
       this.fault = e instanceof Problem && e.status === 404 ? t('This video does not exist.') : words(e);
       return false;
     }
+    this.login.start(this.off.signal);
+    this.api.onLogin(() => this.api.signedIn && this.store.now.phase === 'signed-out' && void this.session.open(false), this.off.signal); // in another player
+    return true;
+  }
+
+  /** Loads the facts again once the edge has answered a request for a session. */
+  private learnLater(): void {
+    let wanted = true;
+    this.store.listen(async ({ phase }) => {
+      if (!wanted || ['failed', 'opening', 'unanswered'].includes(phase)) return;
+      wanted = false;
+      if (await this.learn()) return;
+      wanted = true;
+      // A video plays without its facts, but nobody can sign in without them.
+      if (!this.session.now) this.store.send({ type: 'failed', detail: this.fault });
+    });
   }
 
   private know(facts: VideoFacts): void {
@@ -178,7 +191,8 @@ export class Viewing implements Parts {
       case 'closed':
         // Closed by the viewer, or by the limit of sessions per wallet: reopening it
         // automatically would close another one.
-        if (now.reason === 'closed') retry('Watch here');
+        if (now.detail === removed) retry('Try again');
+        else if (now.reason === 'closed') retry('Watch here');
         else void this.session.open(false);
         break;
       case 'full':

@@ -53,6 +53,17 @@ describe('the handover', () => {
     expect(renewed.expires_at).toBe('2026-01-01T13:45:00Z');
   });
 
+  it.each([
+    ['12:00:00.900', true], // edge.session_ttl is 4m
+    ['12:00:10.000', false],
+  ])('of a session that ends at 12:04 and was decided at %s is planned: %s', (decided, planned) => {
+    vi.useFakeTimers();
+    const due = vi.fn();
+    planHandover({ ...session('001', '12:04'), receipt: { decided_at: `2026-01-01T${decided}Z` } } as Opened, true, due);
+    vi.runAllTimers();
+    expect(due).toHaveBeenCalledTimes(planned ? 1 : 0);
+  });
+
   it('can be cancelled', () => {
     vi.useFakeTimers();
     planHandover(old, true, vi.fn())?.();

@@ -11,6 +11,7 @@ import { CaptionTracks, firstTrack, languageOf } from './captions';
 import { SidecarReader } from './sidecar';
 import { fullScreen } from './fullscreen';
 import { check, list, Menu } from './menu';
+import { outageNotice } from './outage';
 import { Seekbar } from './seekbar';
 import { airPlayButton, pictureInPicture } from './screens';
 import { change, tool } from './tools';
@@ -76,7 +77,7 @@ export function startBar(parts: Parts, signal: AbortSignal): void {
     make('div', { class: 'row' }, play, sound, volume, seekbar.time, seekbar.rest, make('span', { class: 'gap' }), captions, gear, ...pictureInPicture(video, signal), ...airPlayButton(video, signal),
       tool('full', t('Full screen'), 'full-screen', () => void fullScreen(frame, video))),
   );
-  frame.append(bar, menu.element);
+  frame.append(outageNotice(video, signal), bar, menu.element);
   video.controls = false;
   hideWhenIdle(frame, video, () => menu.open || player.waits, signal);
   pointer(frame, video, signal);
