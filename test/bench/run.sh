@@ -7,6 +7,7 @@ name=$1
 shift
 command -v ffmpeg >/dev/null || { echo "$name: ffmpeg is missing: apt-get install ffmpeg" >&2; exit 1; }
 work=$(mktemp -d)
+chmod 711 "$work" # PostgreSQL runs as another user
 trap 'rm -rf "$work"' EXIT
 go build -o "$work/$name" "./test/bench/$name"
 TMPDIR=$work test/harness/netlab/isolate.sh "$work/$name" "$@"

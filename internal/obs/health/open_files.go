@@ -37,17 +37,12 @@ func (f *Files) Run(ctx context.Context) error {
 }
 
 func (f *Files) look() {
-	dir, err := os.Open("/proc/self/fd")
-	if err != nil {
-		return // no /proc, so the check is disabled
-	}
-	defer dir.Close()
-	names, err := dir.Readdirnames(-1)
+	open, err := countOpenFiles()
 	var lim unix.Rlimit
 	if err != nil || unix.Getrlimit(unix.RLIMIT_NOFILE, &lim) != nil {
-		return
+		return // no /proc, so the check is disabled
 	}
-	f.open.Store(int64(len(names) - 1)) // without dir itself
+	f.open.Store(open)
 	f.limit.Store(int64(min(lim.Cur, 1<<40)))
 }
 
@@ -59,4 +54,19 @@ func (f *Files) Check() []Reason {
 	}
 	return []Reason{{Code: "files-near-limit", Says: fmt.Sprintf("%d files and sockets are open, limit %d", open, limit),
 		Fix: "Raise the limit (LimitNOFILE, ulimit -n) or add edges"}}
+}
+
+// countOpenFiles returns the number of the process's file descriptors.
+func countOpenFiles() (int64, error) {
+	const fds = "/proc/self/fd"
+	if info, err := os.Stat(fds); err == nil && info.Size() > 0 { // since Linux 6.2, the size is the count
+		return info.Size(), nil
+	}
+	dir, err := os.Open(fds)
+	if err != nil {
+		return 0, err
+	}
+	defer dir.Close()
+	names, err := dir.Readdirnames(-1)
+	return int64(len(names) - 1), err // without dir itself
 }

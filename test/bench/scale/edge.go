@@ -47,8 +47,11 @@ func (e *edge) build(_ context.Context, b *node.Base) (node.Parts, error) {
 	if err != nil {
 		return p, err
 	}
-	// These tune the whole process.
-	p.Services = slices.DeleteFunc(p.Services, func(s node.Service) bool { return s.Name == "heap floor" || s.Name == "huge pages" })
+	// The first two tune the whole process. Seats connect every edge to every other, which is too much for one machine and
+	// costs origin and watcher nothing.
+	p.Services = slices.DeleteFunc(p.Services, func(s node.Service) bool {
+		return slices.Contains([]string{"heap floor", "huge pages", "seats"}, s.Name)
+	})
 	i := slices.IndexFunc(p.Services, func(s node.Service) bool { return s.Name == "statistics" })
 	if i < 0 {
 		return p, errors.New(`the edge has no service "statistics"`)
