@@ -27,7 +27,6 @@ import (
 // fakes has the collaborators of a server with one session and one segment. The embedded
 // interfaces are nil, because these tests call only the methods below.
 type fakes struct {
-
 	Sessions
 	playback.Keys
 	Messages
