@@ -2,6 +2,7 @@ package watch
 
 import (
 	"context"
+	"sync"
 	"time"
 
 	"go.uber.org/zap"
@@ -62,35 +63,72 @@ func (w *Watcher) prefetchedLogs(blocks []model.Hash, version uint64) ([][]rpc.L
 	return [][]rpc.Log{a.logs}, a.err == nil
 }
 
-// applyAnnounced adds an announced block if it follows our tip, before the provider is
-// asked for its head. Readers get its events one round trip earlier. If the head turns out to be
-// another block, this one is undone like in any reorg. Only the provider's answer confirms the
-// view. The result tells whether the block was added.
-func (w *Watcher) applyAnnounced(ctx context.Context, n Node, announced rpc.Header) bool {
-	if w.canonical.empty() || !extends(w.canonical.tip(), []rpc.Header{announced}) {
+// announcements holds the blocks that were announced and not yet handled, oldest first. Safe for
+// concurrent use.
+type announcements struct {
+	mu     sync.Mutex
+	blocks []rpc.Header
+}
+
+// add keeps the newest stepBlocks blocks. If the main loop is further behind, it asks for the head.
+func (a *announcements) add(h rpc.Header) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.blocks = append(a.blocks[max(0, len(a.blocks)+1-stepBlocks):], h)
+}
+
+func (a *announcements) take() (blocks []rpc.Header) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	blocks, a.blocks = a.blocks, nil
+	return blocks
+}
+
+// branchAbove returns the announced blocks that lead from tip to the newest of them, or nil if they
+// do not.
+func branchAbove(tip rpc.Header, announced []rpc.Header) (branch []rpc.Header) {
+	for _, h := range announced {
+		if extends(tip, []rpc.Header{h}) {
+			branch, tip = append(branch, h), h
+		}
+	}
+	if tip.Hash != announced[len(announced)-1].Hash {
+		return nil
+	}
+	return branch
+}
+
+// takeAnnounced adds the announced blocks if they follow our tip, before the provider is asked for its
+// head, and reports whether the tip moved. Readers get their events one round trip earlier. If the head
+// turns out to be another block, they are undone like in any reorg. Only the provider's answer confirms
+// the view.
+func (w *Watcher) takeAnnounced(ctx context.Context, n Node) (moved bool) {
+	announced := w.announced.take()
+	if len(announced) == 0 {
 		return false
 	}
-	err := w.moveTip(ctx, n, 0, []rpc.Header{announced}, time.Now())
+	var branch []rpc.Header
+	if !w.canonical.empty() {
+		branch = branchAbove(w.canonical.tip(), announced)
+	}
+	w.stopLogPrefetch()
+	if len(branch) <= 1 { // the logs of several blocks are read together
+		w.prefetchLogs(ctx, n, announced[len(announced)-1].Hash)
+	}
+	if len(branch) == 0 {
+		return false
+	}
+	err := w.moveTip(ctx, n, 0, branch, time.Now())
 	if err != nil {
-		w.log.Debug("announced block not applied", zap.Error(err)) // sync asks for the head next
+		w.log.Debug("announced blocks not applied", zap.Error(err)) // sync asks for the head next
 	}
 	return err == nil
 }
 
-// takeAnnounced handles the newest announcement, if there is one, and reports whether the tip moved.
-func (w *Watcher) takeAnnounced(ctx context.Context, n Node) (moved bool) {
-	announced := w.announced.Swap(nil)
-	if announced == nil {
-		return false
-	}
-	w.stopLogPrefetch()
-	w.prefetchLogs(ctx, n, announced.Hash)
-	return w.applyAnnounced(ctx, n, *announced)
-}
-
-// latest asks for the head and returns when it asked. With giveWay, a block that is announced
-// meanwhile is applied without waiting for the answer. That answer may then be outdated, so latest
-// asks again.
+// latest asks for the head and returns when it asked. With giveWay, blocks that are announced meanwhile
+// are applied without waiting for the answer. If the answer is the tip that they followed, or one of
+// them, we have all that the provider had, and latest returns our tip. Any other answer may be outdated,
+// so latest asks again.
 func (w *Watcher) latest(ctx context.Context, n Node, giveWay bool) (head rpc.Header, at time.Time, err error) {
 	at = time.Now()
 	answered := make(chan struct{})
@@ -98,23 +136,30 @@ func (w *Watcher) latest(ctx context.Context, n Node, giveWay bool) (head rpc.He
 		defer close(answered)
 		head, err = n.Latest(ctx)
 	}()
-	woken := false
+	var tipWhenAsked uint64
+	if !w.canonical.empty() {
+		tipWhenAsked = w.canonical.tip().Number
+	}
+	woken, moved := false, false
 	for waiting := giveWay; waiting; {
 		select {
 		case <-answered:
 			waiting = false
 		case <-w.wake:
 			woken = true
-			if w.takeAnnounced(ctx, n) {
-				if <-answered; err == nil {
-					return w.latest(ctx, n, false)
-				}
-			}
+			moved = w.takeAnnounced(ctx, n) || moved
 		}
 	}
 	<-answered
 	if woken {
 		w.CheckHead() // the request was sent before the wake-up, so it does not satisfy it
 	}
-	return head, at, err
+	switch {
+	case err != nil || !moved:
+		return head, at, err
+	case head.Number >= tipWhenAsked && w.canonical.indexOf(head.Hash) >= 0:
+		return w.canonical.tip(), at, nil
+	default:
+		return w.latest(ctx, n, false)
+	}
 }

@@ -3,6 +3,7 @@ package watch_test
 import (
 	"context"
 	"runtime"
+	"sync"
 	"testing"
 	"time"
 
@@ -41,11 +42,9 @@ func TestAnnouncedLogStartsReadsButChangesNoJournal(t *testing.T) {
 	}
 }
 
-func TestAnnouncedBlockDoesNotWaitForAHeadRequest(t *testing.T) {
-	r, pass := expecting(t, addr(8), 0)
-	last := r.watcher.Journal().Last()
+// holdHeadRequests makes the provider answer no request for the head, and returns when one is waiting.
+func holdHeadRequests(r *rig) (release func()) {
 	asked, answer := make(chan struct{}, 1), make(chan struct{})
-	defer close(answer)
 	for since := time.Now(); time.Since(since) <= r.watcher.View().Age; { // until the sync of the last block has ended
 		runtime.Gosched()
 	}
@@ -61,8 +60,44 @@ func TestAnnouncedBlockDoesNotWaitForAHeadRequest(t *testing.T) {
 	}
 	r.fake.mu.Unlock()
 	<-asked
+	return func() { close(answer) }
+}
+
+func TestAnnouncedBlocksDoNotWaitForAHeadRequest(t *testing.T) {
+	r, pass := expecting(t, addr(8), 0)
+	last := r.watcher.Journal().Last()
+	defer holdHeadRequests(r)()
+	for i := range 3 {
+		r.fake.mine() // in a burst with the next block, or just before it
+		r.fake.mine(move{pass, addr(9 + i)})
+		if c := next(t, r.watcher.Journal(), last+uint64(i)); c.To != addr(9+i) {
+			t.Errorf("journal entry %d is %+v", i, c)
+		}
+	}
+}
+
+func TestOvertakenHeadRequestDelaysNoLaterBlock(t *testing.T) {
+	r, pass := expecting(t, addr(8), 0)
+	last, old := r.watcher.Journal().Last(), r.fake.head().Header
+	release := holdHeadRequests(r)
+	r.fake.insist(&old)
 	r.fake.mine(move{pass, addr(9)})
-	if c := next(t, r.watcher.Journal(), last); c.To != addr(9) {
+	next(t, r.watcher.Journal(), last)
+	asked, never := make(chan struct{}), make(chan struct{})
+	defer close(never)
+	var once sync.Once
+	r.fake.mu.Lock()
+	r.fake.before = func(method string) {
+		if method == "latest" {
+			once.Do(func() { close(asked) })
+			<-never
+		}
+	}
+	r.fake.mu.Unlock()
+	release()
+	<-asked
+	r.fake.mine(move{pass, addr(10)}) // waits for ever if the watcher repeats its request instead
+	if c := next(t, r.watcher.Journal(), last+1); c.To != addr(10) {
 		t.Errorf("journal entry %+v", c)
 	}
 }

@@ -34,7 +34,7 @@ func (d *headFeed) listen(ctx context.Context, n Node, w *Watcher) {
 		err := n.Follow(ctx, func(announced rpc.Header) {
 			d.silent.Store(false)
 			if !announced.Hash.IsZero() {
-				w.announced.Store(&announced)
+				w.announced.add(announced)
 			}
 			w.CheckHead()
 		})

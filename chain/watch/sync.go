@@ -30,7 +30,7 @@ func (w *Watcher) sync(ctx context.Context, n Node) error {
 	defer w.stopLogPrefetch()
 	w.takeAnnounced(ctx, n)
 	for i := range maxSteps {
-		// Only the first request gives way to announcements, or a fast chain would never be confirmed.
+		// Later requests belong to a catch-up or a reorg, which announcements would only interrupt.
 		head, at, err := w.latest(ctx, n, i == 0)
 		if err != nil {
 			return err

@@ -72,7 +72,7 @@ type Watcher struct {
 	linked     atomic.Pointer[[]*Watcher] // of other chains; see Link
 	lateEvents atomic.Uint64              // how often a second read of logs found changes that the first had missed
 
-	announced atomic.Pointer[rpc.Header] // the newest block announced, nil once it was handled
+	announced announcements
 
 	transfers     chan []model.OwnershipChange // see Announced
 	filterChanged chan struct{}                // holds a token when the logs subscription lacks contracts
