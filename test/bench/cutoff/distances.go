@@ -18,6 +18,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/bench/stats"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/fleet"
@@ -29,6 +30,8 @@ const (
 	relayHost = "127.0.0.2"
 	// The aims are this many ms above the limit that the distance sets.
 	aimAboveP50, aimAboveP99 = 25.0, 75.0
+	// overtakenWithin is the ms beyond P that the watcher needs to get the results of its reads.
+	overtakenWithin = 10.0
 	// settle lets the round trips that follow a grant end before the next sale.
 	settle = 300 * time.Millisecond
 )
@@ -46,7 +49,14 @@ type distanceRow struct {
 	Stopped figures `json:"stopped_ms"` // the last edge serves nothing more
 	Refused figures `json:"refused_ms"` // the last edge answers 403
 	Met     bool    `json:"met"`
+	// Overtaken holds the times of the sales whose block got a child within P. The watcher repeats their reads.
+	Overtaken []float64 `json:"overtaken_ms"`
+	OthersP99 float64   `json:"others_p99_ms"`
 }
+
+// sale holds the ms from a sale's block until the last probe was served nothing more, until it was refused,
+// and until the next block.
+type sale struct{ stopped, refused, nextBlock float64 }
 
 // farFleet is a fleet with relays in front of its provider and between its nodes.
 type farFleet struct {
@@ -138,16 +148,23 @@ func (f *farFleet) measureCase(ctx context.Context, named bool, sales int) (rows
 	for _, d := range []distance{{0, 0}, {60, 150}, {60, 300}} {
 		say("%s, P = %.0f ms, E = %.0f ms", name, d.P, d.E)
 		f.setDistance(d)
-		var stopped, refused []float64
+		var stopped, refused, overtaken, others []float64
 		for range sales {
-			s, r, err := f.sell(ctx, probes)
+			s, err := f.sell(ctx, probes)
 			if err != nil {
 				return nil, fmt.Errorf("%s at %+v: %w", name, d, err)
 			}
 			// Our own subscription has no relay, so the watcher gets the block half a round trip later.
-			stopped, refused = append(stopped, s-d.P/2), append(refused, r-d.P/2)
+			took := s.stopped - d.P/2
+			stopped, refused = append(stopped, took), append(refused, s.refused-d.P/2)
+			if s.nextBlock <= d.P+overtakenWithin {
+				overtaken = append(overtaken, took)
+			} else {
+				others = append(others, took)
+			}
 		}
-		row := distanceRow{Case: name, P: d.P, E: d.E, Limit: d.E / 2, Stopped: summarise(stopped), Refused: summarise(refused)}
+		row := distanceRow{Case: name, P: d.P, E: d.E, Limit: d.E / 2, Stopped: summarise(stopped), Refused: summarise(refused),
+			Overtaken: overtaken, OthersP99: summarise(others).P99}
 		if !named {
 			row.Limit += d.P
 		}
@@ -172,9 +189,8 @@ func (f *farFleet) openProbes(ctx context.Context) (probes []*probe, err error) 
 	return probes, nil
 }
 
-// sell takes the seller's token and gives it back. It returns the ms from the block until the last probe
-// was served nothing more, and until it was refused.
-func (f *farFleet) sell(ctx context.Context, probes []*probe) (stopped, refused float64, err error) {
+// sell takes the seller's token and gives it back.
+func (f *farFleet) sell(ctx context.Context, probes []*probe) (sale, error) {
 	const file = "master.m3u8"
 	ctx, cancel := context.WithTimeout(ctx, lossBound)
 	defer cancel()
@@ -187,7 +203,7 @@ func (f *farFleet) sell(ctx context.Context, probes []*probe) (stopped, refused 
 			}
 			return err
 		}); err != nil {
-			return 0, 0, err
+			return sale{}, err
 		}
 	}
 	time.Sleep(settle)
@@ -199,31 +215,35 @@ func (f *farFleet) sell(ctx context.Context, probes []*probe) (stopped, refused 
 		})
 	}
 	var seen time.Time
-	group.Go(func() error {
-		block, err := f.Chain.Take(polling, f.seller)
+	var block model.BlockRef
+	group.Go(func() (err error) {
+		block, err = f.Chain.Take(polling, f.seller)
 		if err == nil {
 			seen, err = f.Chain.Heads.At(polling, block.Number)
 		}
 		return err
 	})
 	if err := group.Wait(); err != nil {
-		return 0, 0, err
+		return sale{}, err
 	}
 	var stops, answers []float64
 	for _, r := range refusals {
 		stops, answers = append(stops, stats.Millis(r.stopped.Sub(seen))), append(answers, stats.Millis(r.at.Sub(seen)))
 	}
-	_, err = f.Chain.Give(ctx, f.seller)
-	return slices.Max(stops), slices.Max(answers), err
+	if _, err := f.Chain.Give(ctx, f.seller); err != nil {
+		return sale{}, err
+	}
+	next, err := f.Chain.Heads.At(ctx, block.Number+1)
+	return sale{slices.Max(stops), slices.Max(answers), stats.Millis(next.Sub(seen))}, err
 }
 
 func printDistances(w io.Writer, rows []distanceRow, sales int) error {
 	fmt.Fprintf(w, "%d sales a row, in ms from the block's announcement at the watcher until the last edge serves nothing more\n\n", sales)
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintln(t, "case\tP\tE\tlimit\tp50\taim\tp99\taim\tmet\t403 p50\t")
+	fmt.Fprintln(t, "case\tP\tE\tlimit\tp50\taim\tp99\taim\tmet\t403 p50\tovertaken\tp99 of the others\t")
 	for _, r := range rows {
-		fmt.Fprintf(t, "%s\t%.0f\t%.0f\t%.0f\t%.1f\t%.0f\t%.1f\t%.0f\t%t\t%.1f\t\n", r.Case, r.P, r.E, r.Limit,
-			r.Stopped.P50, r.Limit+aimAboveP50, r.Stopped.P99, r.Limit+aimAboveP99, r.Met, r.Refused.P50)
+		fmt.Fprintf(t, "%s\t%.0f\t%.0f\t%.0f\t%.1f\t%.0f\t%.1f\t%.0f\t%t\t%.1f\t%.0f\t%.1f\t\n", r.Case, r.P, r.E, r.Limit,
+			r.Stopped.P50, r.Limit+aimAboveP50, r.Stopped.P99, r.Limit+aimAboveP99, r.Met, r.Refused.P50, r.Overtaken, r.OthersP99)
 	}
 	return t.Flush()
 }
