@@ -59,7 +59,8 @@ type cluster struct {
 func (c *cluster) check(err error) {
 	c.t.Helper()
 	if err = errors.Join(context.Cause(c.ctx), err); err != nil {
-		c.t.Fatal(err)
+		say("failed: %v", err) // the test prints it only after stopping 100 edges
+		c.t.FailNow()
 	}
 }
 

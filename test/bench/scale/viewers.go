@@ -164,7 +164,8 @@ func (c *cluster) sessions() (total int) {
 	return total
 }
 
-// fill opens sessions until there are total of them, evenly spread, and returns how many it opened a second.
+// fill opens sessions until there are total of them, evenly spread, and returns how many it opened a second. It fills one
+// edge after another, which is cheaper, because that edge then batches its requests.
 func (c *cluster) fill(total int) float64 {
 	have, missing := make([]int, len(c.edges)), total-c.sessions()
 	for i, e := range c.edges {
@@ -175,7 +176,8 @@ func (c *cluster) fill(total int) float64 {
 	group, ctx := errgroup.WithContext(c.ctx)
 	group.SetLimit(max(fillTogether/c.o.perWallet(), 1))
 	for left := missing; left > 0 && ctx.Err() == nil; {
-		i, n, sessions := slices.Index(have, slices.Min(have)), c.arrived, min(c.o.perWallet(), left)
+		i := slices.IndexFunc(have, func(n int) bool { return n*len(have) < total })
+		n, sessions := c.arrived, min(c.o.perWallet(), left)
 		have[i], left, c.arrived = have[i]+sessions, left-sessions, n+1
 		group.Go(func() error { return c.arrival(ctx, c.edges[i], n, sessions, false) })
 		if left >= sessions && left%max(missing/4, 1000) < sessions {
