@@ -103,7 +103,10 @@ func (e *edge) backlog() (age time.Duration, err error) {
 }
 
 // work counts what edges have asked of origin and watcher.
-type work struct{ rechecks, failed float64 }
+type work struct {
+	rechecks float64
+	failed   map[string]float64 // by metric and outcome
+}
 
 // addWork adds the edge's counters to w.
 func (e *edge) addWork(w *work) error {
@@ -120,7 +123,7 @@ func (e *edge) addWork(w *work) error {
 				case rechecks && outcome != "failed":
 					w.rechecks += m.GetCounter().GetValue()
 				case outcome != "ok":
-					w.failed += m.GetCounter().GetValue()
+					w.failed[f.GetName()+" "+outcome] += m.GetCounter().GetValue()
 				}
 			}
 		}

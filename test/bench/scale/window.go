@@ -70,7 +70,11 @@ func (c *cluster) measure(arrivals int, stored *snapshot, profile bool) *window 
 	w.memory, err = c.memory()
 	c.check(err)
 	say("%d edges, %d sessions, %d arrivals; %s", w.edges, w.sessions, arrivals, w.usage())
-	c.check(errors.Join(w.judge(c.o), c.backlogBelow(maxBacklog), c.allStillWatch()))
+	if err := w.judge(c.o); err != nil { // the other measurements are still of use
+		say("failed: %v", err)
+		c.t.Fail()
+	}
+	c.check(errors.Join(c.backlogBelow(maxBacklog), c.allStillWatch()))
 	w.storedAfter = c.snapshot()
 	return w
 }
@@ -78,9 +82,15 @@ func (c *cluster) measure(arrivals int, stored *snapshot, profile bool) *window 
 // judge fails if requests failed, or if the edges did less than real ones would.
 func (w *window) judge(o options) error {
 	due := float64(w.sessions) * (o.window - maxLate).Seconds() / (o.recheck / 2).Seconds()
+	failed := map[string]float64{}
+	for kind, n := range w.after.failed {
+		if n > w.before.failed[kind] {
+			failed[kind] = n - w.before.failed[kind]
+		}
+	}
 	switch done := w.after.rechecks - w.before.rechecks; {
-	case w.after.failed > w.before.failed:
-		return fmt.Errorf("%.0f requests to the origin or rechecks failed", w.after.failed-w.before.failed)
+	case len(failed) > 0:
+		return fmt.Errorf("requests to the origin or rechecks failed: %v", failed)
 	case w.seconds() > (o.window + maxLate).Seconds():
 		return fmt.Errorf("the edges fell behind: a window of %v took %.1f s", o.window, w.seconds())
 	case done < due:
@@ -108,11 +118,14 @@ func (c *cluster) countWork(n *counters) error {
 	if err != nil {
 		return err
 	}
+	n.failed = map[string]float64{}
 	for name, v := range atOrigin {
 		if !strings.HasPrefix(name, `streamgate_origin_requests_total{door="peer"`) {
 			continue
 		}
-		n.requests += v
+		if n.requests += v; !strings.Contains(name, `status="2`) {
+			n.failed[name] = v
+		}
 		if strings.Contains(name, "/leases") {
 			n.leases += v
 		}
