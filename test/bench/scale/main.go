@@ -12,13 +12,18 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"runtime"
 	"runtime/debug"
 	"testing"
 	"time"
 )
 
-// databaseRoundTrip is the distance to PostgreSQL.
-const databaseRoundTrip = 2 * time.Millisecond
+const (
+	// databaseRoundTrip is the distance to PostgreSQL.
+	databaseRoundTrip = 2 * time.Millisecond
+	// memoryLimit is the heap at which the edges collect garbage even during a measurement.
+	memoryLimit = 16 << 30
+)
 
 type options struct {
 	edges, sessions int
@@ -53,6 +58,7 @@ func main() {
 	flag.BoolVar(&o.profile, "profile", false, "save CPU profiles of the last measurement next to the logs")
 	// The edges share two cores with what is measured, so they trade memory for fewer garbage collections.
 	debug.SetGCPercent(300)
+	debug.SetMemoryLimit(memoryLimit)
 	// The harness starts PostgreSQL only for a test. Main also parses the flags.
 	all := func(string, string) (bool, error) { return true, nil }
 	testing.Main(all, []testing.InternalTest{{Name: "scale", F: func(t *testing.T) { run(t, o) }}}, nil, nil)
@@ -79,15 +85,23 @@ func measure(t *testing.T, o options, database string) *result {
 	r := &result{database: database, perWallet: o.perWallet()}
 	c.addEdges(max(o.edges/10, 1))
 	r.tenth.filled = c.fill(o.sessions / 10)
-	r.tenth.watching, r.tenth.arriving = c.watch(), c.arrive(false)
+	withoutCollections(func() { r.tenth.watching, r.tenth.arriving = c.watch(), c.arrive(false) })
 	c.addEdges(o.edges)
-	r.moreEdges = c.watch()
+	withoutCollections(func() { r.moreEdges = c.watch() })
 	r.full.filled = c.fill(o.sessions)
-	r.full.watching, r.full.arriving = c.watch(), c.arrive(o.profile)
+	withoutCollections(func() { r.full.watching, r.full.arriving = c.watch(), c.arrive(o.profile) })
 	c.check(c.allStillWatch())
 	c.stopEdges()
 	c.countRows()
 	return r
+}
+
+// withoutCollections collects this process's garbage, and then none until measure returns. A collection of the heap that
+// 100 edges share stalls them all for seconds, which would not happen to separate edges.
+func withoutCollections(measure func()) {
+	defer debug.SetGCPercent(debug.SetGCPercent(-1))
+	runtime.GC()
+	measure()
 }
 
 // say prints progress to stderr. The tables go to stdout.

@@ -21,6 +21,8 @@ const (
 	maxBacklog = 5 * time.Second
 	// maxLate is how long after a window its last arrivals and rechecks may be answered. Edges gather rechecks for a second.
 	maxLate = 2 * time.Second
+	// calmDown lets the last decisions reach the edges' disks, and the requests end that a garbage collection held up.
+	calmDown = 5 * time.Second
 )
 
 // counters are totals since the start.
@@ -42,7 +44,7 @@ type window struct {
 // watch measures while all viewers keep watching.
 func (c *cluster) watch() *window {
 	begun := time.Now()
-	sleep(c.ctx, time.Second) // until the last decisions are on the edges' disks
+	sleep(c.ctx, calmDown)
 	c.check(wait.For(c.ctx, "the origin has all earlier events", func(context.Context) error { return c.backlogBelow(time.Since(begun) / 2) }))
 	return c.measure(0, c.snapshot(), false)
 }
