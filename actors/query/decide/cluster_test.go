@@ -52,7 +52,10 @@ func printViews(n *clustertest.Node) func(context.Context) error {
 
 // fakeDecider allows wallets that begin with 1, does not answer for those that begin with 2, and has
 // not reached block 100.
-type fakeDecider struct{ open, most atomic.Int64 }
+type fakeDecider struct {
+	open, most atomic.Int64
+	crowd      gathering
+}
 
 func (d *fakeDecider) Decide(ctx context.Context, gate json.RawMessage, w model.Wallet, atLeast []model.BlockRef) (model.Verdict, error) {
 	if n := d.open.Add(1); n > d.most.Load() {
@@ -111,7 +114,7 @@ func watcherNode(ctx context.Context, raw []byte) error {
 	if err != nil {
 		return err
 	}
-	decider := &fakeDecider{}
+	decider := &fakeDecider{crowd: gathering{complete: make(chan struct{})}}
 	s := decide.NewService(k, decider, zap.NewNop(), decide.NewMetrics(prometheus.NewRegistry()))
 	commands := clustertest.RunCommands(func(ctx context.Context, command string) error {
 		out := output{Done: command, Most: decider.most.Load()}
@@ -150,7 +153,7 @@ func (b fakeSessions) SessionsOf(_ context.Context, v model.VideoID, limit int) 
 	return out, nil
 }
 
-// edgeNode runs a node that asks questions. Commands: "list VIDEO LIMIT", "vouch SIGNATURE",
+// edgeNode runs a node that asks questions. Commands: "list VIDEO LIMIT", "vouch SIGNATURE", "crowd",
 // "flood N", which lasts until the next question is answered, and the verbs of askOne as
 // "VERB BYTE BLOCK".
 func edgeNode(ctx context.Context, raw []byte) error {
@@ -169,6 +172,8 @@ func edgeNode(ctx context.Context, raw []byte) error {
 			clustertest.Say(output{Done: "list", Listing: decide.Sessions(ctx, n.Asker, n.Members, model.VideoID(video), limit)})
 		case "vouch":
 			clustertest.Say(checkLogin(ctx, client, rest))
+		case "crowd":
+			clustertest.Say(recheckTogether(ctx, client))
 		case "flood":
 			var count int
 			_, _ = fmt.Sscan(rest, &count) // written by the test

@@ -20,9 +20,10 @@ const (
 	// maxReplyBytes bounds the verdicts in a reply, so that it fits into a message. The edge asks
 	// singly about those left out.
 	maxReplyBytes = 400 << 10
-	// maxRechecks bounds the requests under way on a watcher, so that viewers who wait are not
-	// delayed.
-	maxRechecks = 32
+	// maxRechecks bounds the requests under way on a watcher, and maxRecheckedRights their rights. Each edge sends about
+	// one request a second, which waits for those of others to join it.
+	maxRechecks        = 1_024
+	maxRecheckedRights = 32 * maxRechecks
 	// recheckTimeout is how long one watcher may take. No change was reported, so there is no hurry.
 	recheckTimeout = 3 * time.Second
 )
@@ -96,12 +97,11 @@ func (s *Service) answerRecheck(ctx context.Context, m *v1.RecheckRequest, edge 
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
-	select {
-	case s.rechecks <- struct{}{}:
-		defer func() { <-s.rechecks }()
-	default:
-		return nil, fault.New(op, fault.Unavailable, "watcher is at its limit of %d concurrent rechecks", maxRechecks)
+	weight := int64(max(len(rights), maxRecheckedRights/maxRechecks))
+	if !s.rechecks.TryAcquire(weight) {
+		return nil, fault.New(op, fault.Unavailable, "watcher is at its limit of %d concurrent rechecks with %d rights", maxRechecks, maxRecheckedRights)
 	}
+	defer s.rechecks.Release(weight)
 	ctx, cancel := context.WithTimeout(ctx, timeoutOf(m))
 	defer cancel()
 	verdicts, err := s.decider.Recheck(ctx, rights, blocks)

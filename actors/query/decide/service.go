@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"go.uber.org/zap"
+	"golang.org/x/sync/semaphore"
 	"google.golang.org/protobuf/proto"
 
 	"github.com/streamgate/streamgate/actors/kit"
@@ -17,7 +18,7 @@ import (
 )
 
 const (
-	// maxQuestions bounds the questions under way on a watcher. Others are refused at once, and
+	// maxQuestions bounds the questions under way on a watcher, apart from rechecks. Others are refused at once, and
 	// the edge asks another watcher.
 	maxQuestions = 256
 	maxGateBytes = 64 << 10
@@ -65,9 +66,10 @@ type Service struct {
 	metrics *Metrics
 	recent  *recentQuestions
 
+	rechecks *semaphore.Weighted // in rights
 	// One slot for each question of a kind under way.
+	questions   chan struct{}
 	forCreators chan struct{}
-	rechecks    chan struct{}
 	gateChanges chan struct{}
 	lists       chan struct{}
 }
@@ -76,14 +78,14 @@ type Service struct {
 func NewService(k kit.Kit, d Decider, log *zap.Logger, m *Metrics) *Service {
 	return &Service{
 		kit: k, decider: d, log: log.Named("decide"), metrics: m, recent: newRecentQuestions(),
-		forCreators: make(chan struct{}, maxCreatorQuestions), rechecks: make(chan struct{}, maxRechecks), gateChanges: make(chan struct{}, maxGateChanges),
-		lists: make(chan struct{}, maxGateLists),
+		forCreators: make(chan struct{}, maxCreatorQuestions), questions: make(chan struct{}, maxQuestions), gateChanges: make(chan struct{}, maxGateChanges),
+		lists: make(chan struct{}, maxGateLists), rechecks: semaphore.NewWeighted(maxRecheckedRights),
 	}
 }
 
 // Run answers until ctx ends.
 func (s *Service) Run(ctx context.Context) error {
-	return kit.Serve(ctx, s.kit, kit.Decide, maxQuestions, func(ctx context.Context, r *ask.Request) {
+	return kit.Serve(ctx, s.kit, kit.Decide, maxQuestions+maxRechecks, func(ctx context.Context, r *ask.Request) {
 		const op = "actors/query/decide.Run"
 		if role := askedBy(r.Message); role != "" && !r.From.Has(role) {
 			r.Forbid(op)
@@ -117,13 +119,20 @@ func askedBy(m proto.Message) model.Role {
 
 // answer returns nil for an unknown question.
 func (s *Service) answer(ctx context.Context, r *ask.Request) (proto.Message, error) {
+	if m, ok := r.Message.(*v1.RecheckRequest); ok { // must leave the slots to viewers who wait
+		return s.answerRecheck(ctx, m, r.From.Name)
+	}
+	select {
+	case s.questions <- struct{}{}:
+		defer func() { <-s.questions }()
+	default:
+		return nil, fault.New("actors/query/decide.answer", fault.Unavailable, "watcher is at its limit of %d concurrent questions", maxQuestions)
+	}
 	switch m := r.Message.(type) {
 	case *v1.DecideRequest:
 		return s.answerDecide(ctx, m, r.From.Name)
 	case *v1.VouchedDecideRequest:
 		return s.answerVouched(ctx, m, r.From.Name)
-	case *v1.RecheckRequest:
-		return s.answerRecheck(ctx, m, r.From.Name)
 	case *v1.RegateRequest:
 		return s.answerGateChange(ctx, m, r.From.Name)
 	case *v1.ManyGatesRequest:
