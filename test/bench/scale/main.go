@@ -22,7 +22,7 @@ const (
 	// databaseRoundTrip is the distance to PostgreSQL.
 	databaseRoundTrip = 2 * time.Millisecond
 	// memoryLimit is the heap at which the edges collect garbage even during a measurement.
-	memoryLimit = 16 << 30
+	memoryLimit = 18 << 30
 )
 
 type options struct {

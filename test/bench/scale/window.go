@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"runtime/pprof"
 	"strings"
 	"time"
@@ -36,6 +37,7 @@ type counters struct {
 // window is one measurement.
 type window struct {
 	edges, sessions, arrivals int
+	retries                   int64 // of arrivals
 	before, after             counters
 	memory                    [processes]float64 // bytes, at the end
 	storedBefore, storedAfter *snapshot
@@ -59,6 +61,7 @@ func (c *cluster) measure(arrivals int, stored *snapshot, profile bool) *window 
 	w := &window{edges: len(c.edges), sessions: c.sessions(), arrivals: arrivals, storedBefore: stored}
 	c.check(c.countWork(&w.before))
 	c.check(w.before.readCPU(c))
+	collected := collections()
 	var group errgroup.Group
 	group.Go(func() error { return c.turnOver(arrivals) })
 	if profile {
@@ -71,7 +74,8 @@ func (c *cluster) measure(arrivals int, stored *snapshot, profile bool) *window 
 	var err error
 	w.memory, err = c.memory()
 	c.check(err)
-	say("%d edges, %d sessions, %d arrivals; %s", w.edges, w.sessions, arrivals, w.usage())
+	w.retries = c.retries.Swap(0)
+	say("%d edges, %d sessions, %d arrivals with %d retries, %d collections; %s", w.edges, w.sessions, arrivals, w.retries, collections()-collected, w.usage())
 	if err := w.judge(c.o); err != nil { // the other measurements are still of use
 		say("failed: %v", err)
 		c.t.Fail()
@@ -79,6 +83,13 @@ func (c *cluster) measure(arrivals int, stored *snapshot, profile bool) *window 
 	c.check(errors.Join(c.backlogBelow(maxBacklog), c.allStillWatch()))
 	w.storedAfter = c.snapshot()
 	return w
+}
+
+// collections counts this process's garbage collections.
+func collections() int64 {
+	var s debug.GCStats
+	debug.ReadGCStats(&s)
+	return s.NumGC
 }
 
 // judge fails if requests failed, or if the edges did less than real ones would.
