@@ -111,6 +111,9 @@ func TestOnlyEdgesAskForRechecks(t *testing.T) {
 
 // Recheck answers only for wallets that begin with 1.
 func (o *fakeDecider) Recheck(ctx context.Context, rights []model.Right, atLeast []model.BlockRef) ([]*model.Verdict, error) {
+	if rights[0].Wallet[0] == crowdWallet {
+		return make([]*model.Verdict, len(rights)), o.crowd.join(ctx)
+	}
 	out := make([]*model.Verdict, len(rights))
 	for i, r := range rights {
 		if r.Wallet[0] != 1 {
