@@ -50,7 +50,7 @@ func main() {
 	flag.IntVar(&o.wallets, "wallets", 0, "distinct wallets, each on one edge; 0 for a fifth of the sessions, to leave two cores time for 100 edges")
 	flag.IntVar(&o.videos, "videos", 20, "videos of 10 minutes, which viewers choose by Zipf's law")
 	flag.DurationVar(&o.recheck, "recheck", 2*time.Minute, "recheck interval of the videos' gates; with a gate's default of 30s, 100 edges need more than two cores")
-	flag.DurationVar(&o.stay, "stay", 30*time.Minute, "how long a viewer stays, which sets the rate of arrivals")
+	flag.DurationVar(&o.stay, "stay", 2*time.Hour, "how long a viewer stays, which sets the rate of arrivals; with 30m, 100,000 sessions need more than two cores")
 	flag.DurationVar(&o.window, "window", time.Minute, "length of each measurement; the default spans one renewal of each lease and one read of each right")
 	flag.StringVar(&o.only, "only", "", "embedded or postgresql, instead of both")
 	flag.StringVar(&o.bin, "bin", "bin", "directory of the binaries")

@@ -196,13 +196,13 @@ func (c *cluster) fill(total int) float64 {
 // arrives, and returns when all are served.
 func (c *cluster) turnOver(viewers int) error {
 	begun := time.Now()
-	group, ctx := errgroup.WithContext(c.ctx)
-	for i := 0; i < viewers && sleep(ctx, time.Until(begun.Add(c.o.window*time.Duration(i)/time.Duration(viewers)))); i++ {
+	var group errgroup.Group
+	for i := 0; i < viewers && sleep(c.ctx, time.Until(begun.Add(c.o.window*time.Duration(i)/time.Duration(viewers)))); i++ {
 		n := c.arrived
 		c.arrived++
 		e := c.edges[n%len(c.edges)]
 		group.Go(func() error {
-			if err := c.arrival(ctx, e, n, 1, true); err != nil {
+			if err := c.arrival(c.ctx, e, n, 1, true); err != nil {
 				return err
 			}
 			return e.leave()

@@ -68,7 +68,7 @@ func (c *cluster) measure(arrivals int, stored *snapshot, profile bool) *window 
 		c.profile(&group)
 	}
 	sleep(c.ctx, c.o.window)
-	c.check(group.Wait())
+	failed := group.Wait()
 	c.check(w.after.readCPU(c))
 	c.check(c.countWork(&w.after))
 	var err error
@@ -76,7 +76,7 @@ func (c *cluster) measure(arrivals int, stored *snapshot, profile bool) *window 
 	c.check(err)
 	w.retries = c.retries.Swap(0)
 	say("%d edges, %d sessions, %d arrivals with %d retries, %d collections; %s", w.edges, w.sessions, arrivals, w.retries, collections()-collected, w.usage())
-	if err := w.judge(c.o); err != nil { // the other measurements are still of use
+	if err := errors.Join(failed, w.judge(c.o)); err != nil { // the other measurements are still of use
 		say("failed: %v", err)
 		c.t.Fail()
 	}
