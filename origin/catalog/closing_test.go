@@ -133,3 +133,29 @@ func TestConcurrentClosingsAreAllInTheFeed(t *testing.T) {
 		t.Errorf("the feed has %d closings, want %d", len(seen), 2*edges)
 	}
 }
+
+func TestOnlyEdgesThatAreFarBehindReadClosingsFromTheDatabase(t *testing.T) {
+	db := database(t, t.TempDir())
+	c := over(t, catalog.Config{}, db)
+	const entries, inMemory = 260, 256
+	var cursors []model.ClosingCursor
+	for i := range entries {
+		cursors = append(cursors, c.LastClosing())
+		if err := c.KeepClosings(t.Context(), closingsOf(i, i+1)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	check := func(behind int) {
+		t.Helper()
+		seen, at := readClosings(t, c, cursors[entries-behind])
+		if oldest := closingsOf(entries-behind, entries)[0].ID; len(seen) != behind || !seen[oldest] || at != c.LastClosing() {
+			t.Errorf("%d entries behind: read %d closings up to %+v, want all from %s", behind, len(seen), at, oldest)
+		}
+	}
+	check(inMemory + 1)
+	if err := db.Close(); err != nil {
+		t.Fatal(err)
+	}
+	check(inMemory)
+	check(1)
+}

@@ -15,8 +15,13 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
-// maxRead is the limit of entries in one Read.
-const maxRead = 1000
+const (
+	// maxRead is the limit of entries in one Read.
+	maxRead = 1000
+	// maxRecent is how many of the newest entries stay in memory. Every edge reads each entry, and those that keep up
+	// cause no query.
+	maxRecent = 256
+)
 
 // Entry is one entry of the feed. Seq starts at 1 and increases by 1. Payload is
 // JSON: {"video":"…","version":7,"what":"published|gate|grown|removed"}.
@@ -70,8 +75,10 @@ type Feed struct {
 	bucket     *kv.Bucket
 	generation uint64
 	keep       uint64
-	mu         sync.Mutex // guards last, changed
+	mu         sync.Mutex // guards the rest
 	last       uint64
+	recent     []Entry // ends with last; its elements never change
+	appended   []byte  // the payload that advance makes visible
 	changed    chan struct{}
 }
 
@@ -120,7 +127,10 @@ func (f *Feed) append(t *kv.Txn, c any) error {
 	if err != nil {
 		return fault.Wrap("origin/catalog.append", err)
 	}
-	next := f.Last() + 1
+	f.mu.Lock()
+	next := f.last + 1
+	f.appended = payload
+	f.mu.Unlock()
 	if next > f.keep {
 		if err := t.Delete(f.bucket, seqKey(next-f.keep)); err != nil {
 			return err
@@ -134,6 +144,8 @@ func (f *Feed) advance() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.last++
+	f.recent = append(f.recent, Entry{Seq: f.last, Payload: f.appended})
+	f.recent = f.recent[max(0, len(f.recent)-int(min(f.keep, maxRecent))):]
 	close(f.changed)
 	f.changed = make(chan struct{})
 }
@@ -157,14 +169,21 @@ func (f *Feed) Changed() <-chan struct{} {
 func (f *Feed) Generation() uint64 { return f.generation }
 
 // Read returns up to limit entries after the number `after`, in order. If the first one is not after+1, older entries were
-// trimmed. Then, or if its cursor is after Last, a reader may have missed changes and must load everything again.
+// trimmed. Then, or if its cursor is after Last, a reader may have missed changes and must load everything again. The
+// payloads are read-only.
 func (f *Feed) Read(after uint64, limit int) ([]Entry, error) {
-	last := f.Last()
+	f.mu.Lock()
+	last, recent := f.last, f.recent
+	f.mu.Unlock()
 	if after >= last {
 		return nil, nil
 	}
 	if limit <= 0 || limit > maxRead {
 		limit = maxRead
+	}
+	if missing := last - after; missing <= uint64(len(recent)) {
+		recent = recent[len(recent)-int(missing):]
+		return slices.Clone(recent[:min(len(recent), limit)]), nil
 	}
 	var out []Entry
 	err := f.bucket.Scan(nil, seqKey(after+1), func(key, value []byte) (bool, error) {
