@@ -47,7 +47,7 @@ type cluster struct {
 	videos          []model.VideoID
 	edges           []*edge
 	arrived         int          // wallets so far
-	retries         atomic.Int64 // of sessions that were answered too late
+	retries         atomic.Int64 // while the cluster fills
 	snapshots       []*snapshot
 
 	ctx   context.Context // of the edges and the sales

@@ -69,7 +69,6 @@ func (r *result) printSizes(out io.Writer) {
 	}
 	rows = append(rows,
 		row{"arrivals/s", func(w *window) float64 { return float64(w.arrivals) / w.seconds() }},
-		row{"… retries after a late answer, in all", func(w *window) float64 { return float64(w.retries) }},
 		row{"HTTP requests/s at the origin", rate(func(n counters) float64 { return n.requests })},
 		row{"… for leases", rate(func(n counters) float64 { return n.leases })},
 		row{"… for single keys", rate(func(n counters) float64 { return n.singleKeys })},

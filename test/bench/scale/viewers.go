@@ -21,7 +21,7 @@ import (
 const (
 	// fillTogether is how many sessions are opened at once while the cluster fills.
 	fillTogether = 40
-	// With all processors busy, an answer can be late. The viewer then tries again, as the watch page does.
+	// Filling uses all processor time, so an answer can be late. The viewer then tries again, as the watch page does.
 	fillTries = 5
 	fillPause = time.Second
 	// zipfExponent makes the first of 20 videos 27 times as popular as the last.
@@ -52,7 +52,7 @@ func (c *cluster) arrival(ctx context.Context, e *edge, n, sessions int, newLogi
 		s := &session{video: c.videos[videos.Uint64()], segment: random.IntN(segments)}
 		group.Go(func() error {
 			err := e.open(ctx, who, s)
-			for tries := 1; err != nil && isLate(err) && tries < fillTries && sleep(ctx, fillPause); tries++ {
+			for tries := 1; !newLogin && err != nil && isLate(err) && tries < fillTries && sleep(ctx, fillPause); tries++ {
 				c.retries.Add(1)
 				err = e.open(ctx, who, s)
 			}

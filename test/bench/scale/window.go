@@ -22,7 +22,7 @@ const (
 	maxBacklog = 5 * time.Second
 	// maxLate is how long after a window its last arrivals and rechecks may be answered. Edges gather rechecks for a second.
 	maxLate = 2 * time.Second
-	// calmDown lets the last decisions reach the edges' disks, and the requests end that a garbage collection held up.
+	// calmDown is the pause before a measurement, in which the edges store their decisions and catch up after a garbage collection.
 	calmDown = 5 * time.Second
 )
 
@@ -37,7 +37,6 @@ type counters struct {
 // window is one measurement.
 type window struct {
 	edges, sessions, arrivals int
-	retries                   int64 // of arrivals
 	before, after             counters
 	memory                    [processes]float64 // bytes, at the end
 	storedBefore, storedAfter *snapshot
@@ -74,8 +73,7 @@ func (c *cluster) measure(arrivals int, stored *snapshot, profile bool) *window 
 	var err error
 	w.memory, err = c.memory()
 	c.check(err)
-	w.retries = c.retries.Swap(0)
-	say("%d edges, %d sessions, %d arrivals with %d retries, %d collections; %s", w.edges, w.sessions, arrivals, w.retries, collections()-collected, w.usage())
+	say("%d edges, %d sessions, %d arrivals, %d collections; %s", w.edges, w.sessions, arrivals, collections()-collected, w.usage())
 	if err := errors.Join(failed, w.judge(c.o)); err != nil { // the other measurements are still of use
 		say("failed: %v", err)
 		c.t.Fail()
