@@ -12,6 +12,7 @@ import (
 
 	"github.com/streamgate/streamgate/actors/admin/operate"
 	"github.com/streamgate/streamgate/actors/admin/trust"
+	"github.com/streamgate/streamgate/actors/admin/verdict"
 	"github.com/streamgate/streamgate/actors/kit"
 	"github.com/streamgate/streamgate/actors/query/decide"
 	"github.com/streamgate/streamgate/actors/rotate/authority"
@@ -41,7 +42,8 @@ type Base struct {
 	Log     *zap.Logger
 	Metrics *prometheus.Registry
 	Health  *health.Registry
-	Drain   *operate.Switch // on while viewers are sent to other edges
+	Drain   *operate.Switch   // on while viewers are sent to other edges
+	Trial   *verdict.Standing // whether this release may serve viewers
 
 	Certs *tlsutil.Certs // the node's certificate and the cluster's CA
 	Trust *trust.Store   // which nodes were removed
@@ -73,7 +75,8 @@ type Base struct {
 // newBase opens the node's data and sets up its cluster membership. The services that it returns start
 // before those of the roles.
 func newBase(ctx context.Context, c conf.Config, log *zap.Logger, version string) (*Base, Parts, error) {
-	b := &Base{Conf: c, Version: version, Log: log, Metrics: obs.NewRegistry(version), Health: &health.Registry{}, Drain: operate.NewSwitch(), started: time.Now()}
+	b := &Base{Conf: c, Version: version, Log: log, Metrics: obs.NewRegistry(version), Health: &health.Registry{}, Drain: operate.NewSwitch(),
+		Trial: verdict.NewStanding(model.TrialProven), started: time.Now()}
 	var parts Parts
 	if err := os.MkdirAll(c.Node.DataDir, 0o700); err != nil {
 		return nil, parts, err

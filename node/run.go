@@ -185,6 +185,11 @@ func (n *node) addCommon() error {
 			return err
 		}
 	}
+	for _, add := range []func() error{n.addTrial, n.addReleases, n.addOrders} {
+		if err := add(); err != nil {
+			return err
+		}
+	}
 	admin, err := obs.NewAdmin(n.Conf.Admin.Addr, n.Metrics, n.Health.Report)
 	if err != nil {
 		return fault.As("admin", fault.Unavailable, err)

@@ -45,6 +45,9 @@ type Node struct {
 	// DrainOnStop is how long the node, when it is told to stop, first moves its viewers to other
 	// edges.
 	DrainOnStop time.Duration `yaml:"drain_on_stop" env:"DRAIN_ON_STOP"`
+	// StagedUpgrades keeps a newly installed release from running until a rollout starts it. It is omitted while unset,
+	// because older releases reject it.
+	StagedUpgrades bool `yaml:"staged_upgrades,omitempty" env:"STAGED_UPGRADES"`
 	// MinFreeBytes of the data folder's disk are never filled, because databases need
 	// space to compact. 0 for the default.
 	MinFreeBytes int64 `yaml:"min_free_bytes" env:"MIN_FREE_BYTES"`

@@ -62,6 +62,7 @@ type Node struct {
 	Weight      int          `json:"-"` // of an edge: share of the viewers that would get it, in percent
 	CertifiedAt int64        `json:"-"` // when the node was admitted, in Unix seconds; 0 if unknown
 	NoHTTP3     bool         `json:"-"` // of an edge: it serves viewers over TCP only
+	Trial       TrialStage   `json:"-"` // empty for a release that knows no trials
 }
 
 // AcceptsViewers reports whether the node accepts new viewers.

@@ -13,12 +13,13 @@ import (
 type Switch struct {
 	on atomic.Bool
 
-	mu      sync.Mutex // guards changed
+	mu      sync.Mutex // guards the rest
+	causes  map[string]bool
 	changed chan struct{}
 }
 
 // NewSwitch makes a Switch that is off.
-func NewSwitch() *Switch { return &Switch{changed: make(chan struct{})} }
+func NewSwitch() *Switch { return &Switch{causes: map[string]bool{}, changed: make(chan struct{})} }
 
 // Draining reports whether this node is sending its viewers away.
 func (s *Switch) Draining() bool { return s.on.Load() }
@@ -31,11 +32,17 @@ func (s *Switch) Changed() <-chan struct{} {
 	return s.changed
 }
 
-// Set turns draining on or off.
-func (s *Switch) Set(draining bool) {
+// Set turns an operator's drain on or off.
+func (s *Switch) Set(draining bool) { s.SetFor("operator", draining) }
+
+// SetFor adds or removes one cause of draining. The node drains while it has any.
+func (s *Switch) SetFor(cause string, on bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.on.Swap(draining) != draining {
+	if delete(s.causes, cause); on {
+		s.causes[cause] = true
+	}
+	if draining := len(s.causes) > 0; s.on.Swap(draining) != draining {
 		close(s.changed)
 		s.changed = make(chan struct{})
 	}
