@@ -99,6 +99,11 @@ test-packages: web ## install, start, upgrade and remove every package and image
 test-deploy: ## follow docs/deploy.md word for word on three fresh machines, up to an upgrade under viewers; 10 minutes
 	test/release/deploy/run.sh
 
+.PHONY: test-rollouts
+test-rollouts: setup build web/node_modules/.installed ## good and bad releases by canary and blue-green, under browsers and ffmpeg; 20 minutes; RUN=Bad
+	test/browser/install.sh
+	$(GO) test -vet=off -count=1 -timeout 60m -v -run '$(RUN)' ./test/release/rollouts
+
 .PHONY: test-units
 test-units: ## check the systemd service; a second
 	deploy/systemd/check.sh

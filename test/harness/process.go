@@ -90,6 +90,9 @@ func (p *Process) PID() int {
 	return p.run.process.Pid
 }
 
+// Descendants returns the IDs of the processes that it has started, and of theirs.
+func (p *Process) Descendants() []int { return descendants(p.PID()) }
+
 // Signal sends a signal. It does nothing after Stop or Kill, so that faults can overlap.
 func (p *Process) Signal(sig syscall.Signal) error {
 	p.mu.Lock()

@@ -1,0 +1,166 @@
+package rollouts
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"os/exec"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/streamgate/streamgate/test/bench/browser"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
+)
+
+// ffmpegBuffer is how late a frame may be. ffmpeg buffers nothing; players that are built on it keep a segment or more.
+const ffmpegBuffer = 2 * time.Second
+
+// audience is a browser and an ffmpeg at each serving edge. ffmpeg follows redirects, but keeps asking its first edge.
+type audience struct {
+	browsers *browser.Script
+	ffmpegs  []*ffmpeg
+}
+
+// watch starts the audience and waits until everybody sees the film.
+func (s *site) watch(t *testing.T) *audience {
+	t.Helper()
+	a, edges := &audience{}, s.Edges()[:servingEdges]
+	var film []string
+	if err := readFrames(t.Context(), s.open(t, edges[0], s.viewers[0]).HLS, func(frame string) { film = append(film, frame) }); err != nil {
+		t.Fatal(err)
+	}
+	if len(film) != filmSeconds*frameRate {
+		t.Fatalf("the film has %d frames, want %d", len(film), filmSeconds*frameRate)
+	}
+	var err error
+	a.browsers, err = browser.Start(context.WithoutCancel(t.Context()), "test/browser/audience.mjs", map[string]any{
+		"ca": s.CA, "edges": s.Cluster.Edges, "chain_id": harness.ChainID, "video": s.Video, "wallets": s.viewers[servingEdges : 2*servingEdges]})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(a.browsers.Close)
+	if err := a.browsers.Do(map[string]any{"do": "play"}, &struct{}{}); err != nil {
+		t.Fatal(err)
+	}
+	for i, e := range edges {
+		a.ffmpegs = append(a.ffmpegs, startFFmpeg(t, e.Name, s.open(t, e, s.viewers[i]).HLS, film))
+	}
+	a.check(t, false)
+	return a
+}
+
+// check waits until everybody has seen more of the film, and checks what they saw since the last check. Nobody may
+// have got a wrong frame or missed one. If smooth is set, nobody may have stalled.
+func (a *audience) check(t *testing.T, smooth bool) {
+	t.Helper()
+	var seen struct {
+		Viewers []struct {
+			Protocol string
+			Frames   int
+			Stalls   []string
+			Failures []string
+		}
+	}
+	if err := a.browsers.Do(map[string]any{"do": "report"}, &seen); err != nil {
+		t.Fatal(err)
+	}
+	for i, v := range seen.Viewers {
+		t.Logf("browser %d (%s): %d frames, %d stalls", i+1, v.Protocol, v.Frames, len(v.Stalls))
+		if len(v.Failures) > 0 || smooth && tier.Timed() && len(v.Stalls) > 0 {
+			t.Errorf("browser %d (%s): stalls %v, failures %v", i+1, v.Protocol, v.Stalls, v.Failures)
+		}
+	}
+	for _, f := range a.ffmpegs {
+		frames, late := f.report(t)
+		t.Logf("ffmpeg at %s: %d frames, at most %v late", f.edge, frames, late.Round(time.Millisecond))
+		if smooth {
+			tier.Within(t, "the latest frame of ffmpeg at "+f.edge, late, ffmpegBuffer)
+		}
+	}
+}
+
+// ffmpeg plays the film at its normal speed and compares each frame.
+type ffmpeg struct {
+	edge string
+
+	mu     sync.Mutex // guards the rest
+	frames int
+	late   time.Duration // the most since the last report
+	err    error
+}
+
+func startFFmpeg(t *testing.T, edge, url string, film []string) *ffmpeg {
+	f := &ffmpeg{edge: edge}
+	var playing sync.WaitGroup
+	t.Cleanup(playing.Wait) // the test's context ends first
+	playing.Go(func() {
+		var began time.Time
+		err := readFrames(t.Context(), url, func(frame string) {
+			f.mu.Lock()
+			defer f.mu.Unlock()
+			if f.frames == 0 {
+				began = time.Now()
+			}
+			if f.err == nil && (f.frames >= len(film) || frame != film[f.frames]) {
+				f.err = fmt.Errorf("frame %d is wrong or missing: got %s", f.frames, frame)
+			}
+			f.late = max(f.late, time.Since(began)-time.Duration(f.frames)*time.Second/frameRate)
+			f.frames++
+		}, "-re")
+		f.mu.Lock()
+		defer f.mu.Unlock()
+		if f.err == nil {
+			f.err = fmt.Errorf("ended after %d frames: %w", f.frames, err)
+		}
+	})
+	return f
+}
+
+// report waits for two more segments, so that the edge has answered since the call.
+func (f *ffmpeg) report(t *testing.T) (frames int, late time.Duration) {
+	t.Helper()
+	want := 0
+	wait.Eventually(t, "ffmpeg at "+f.edge, func(context.Context) error {
+		f.mu.Lock()
+		defer f.mu.Unlock()
+		if want == 0 {
+			want = f.frames + 4*frameRate
+		}
+		if f.err != nil {
+			return fmt.Errorf("%w: %w", wait.ErrPermanent, f.err)
+		}
+		if f.frames < want {
+			return fmt.Errorf("it is at frame %d", f.frames)
+		}
+		frames, late, f.late = f.frames, f.late, 0
+		return nil
+	})
+	return frames, late
+}
+
+// readFrames calls each with the time, size and checksum of every frame that ffmpeg reads from a playlist.
+func readFrames(ctx context.Context, url string, each func(frame string), options ...string) error {
+	cmd := exec.CommandContext(ctx, "ffmpeg", append(options, "-nostdin", "-v", "warning", "-i", url, "-map", "0:v:0", "-c", "copy", "-flush_packets", "1", "-f", "framecrc", "-")...)
+	var stderr strings.Builder
+	cmd.Stderr = &stderr
+	out, err := cmd.StdoutPipe()
+	if err != nil {
+		return err
+	}
+	if err := cmd.Start(); err != nil {
+		return err
+	}
+	for lines := bufio.NewScanner(out); lines.Scan(); {
+		if !strings.HasPrefix(lines.Text(), "#") {
+			each(lines.Text())
+		}
+	}
+	if err := cmd.Wait(); err != nil {
+		return fmt.Errorf("ffmpeg: %w: %s", err, stderr.String())
+	}
+	return nil
+}
