@@ -19,7 +19,7 @@ func (s *Server) withCDNRoute(next http.Handler) http.Handler {
 		return next
 	}
 	mux := http.NewServeMux()
-	mux.Handle("GET /segments/{video}/{rendition}/{number}/{file}", s.answering(s.limited(overload.VideoRequest, s.playback.Pull)))
+	mux.Handle("GET /segments/{video}/{rendition}/{number}/{file}", s.whileInService(s.answering(s.limited(overload.VideoRequest, s.playback.Pull))))
 	mux.Handle("/", s.answering(func(w http.ResponseWriter, r *http.Request) error { return unrouted(mux, w, r) }))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !strings.HasPrefix(r.URL.Path, playback.SegmentPrefix) {

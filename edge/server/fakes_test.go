@@ -63,6 +63,11 @@ func (f *fakes) Fetch(_ context.Context, _ model.Blob, _ int, w cache.Sink) erro
 	return w.Prove()
 }
 
+func (f *fakes) Handler(string) http.Handler { return nil }
+func (f *fakes) Trial() (model.Trial, <-chan struct{}) {
+	return model.Trial{Stage: model.TrialProven}, nil
+}
+
 // fakeLoad is a load in percent.
 type fakeLoad struct {
 	atomic.Int64
@@ -124,7 +129,7 @@ func withSegment(tb testing.TB, configure func(*Config, *Parts)) (*Server, *http
 	parts := Parts{Sessions: f, Views: f, Facts: f, Keys: f, Blobs: c, Prefetcher: f, Login: f, Nonces: f, Vouchers: f, Tokens: &signin.Tokens{}, Pairings: f, Rights: f,
 		Gate:  func(json.RawMessage) (model.Gate, error) { return model.Gate{}, nil },
 		Words: func(model.Gate) string { return "" }, Ready: func() error { return nil },
-		Siblings: f, Drain: f, Load: &fakeLoad{}, Page: fstest.MapFS{}, Metrics: NewMetrics(prometheus.NewRegistry()), Log: zap.NewNop()}
+		Standing: f, Plays: f, Siblings: f, Drain: f, Load: &fakeLoad{}, Page: fstest.MapFS{}, Metrics: NewMetrics(prometheus.NewRegistry()), Log: zap.NewNop()}
 	if configure != nil {
 		configure(&cfg, &parts)
 	}
@@ -132,5 +137,6 @@ func withSegment(tb testing.TB, configure func(*Config, *Parts)) (*Server, *http
 	if err != nil {
 		tb.Fatal(err)
 	}
+	s.inService.Store(true) // as Run does
 	return s, httptest.NewRequest(http.MethodGet, "https://edge/play/the-ticket/720p/0.m4s", nil)
 }

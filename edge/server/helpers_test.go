@@ -20,6 +20,7 @@ import (
 	"github.com/quic-go/quic-go/http3"
 	"go.uber.org/zap"
 
+	"github.com/streamgate/streamgate/actors/admin/verdict"
 	"github.com/streamgate/streamgate/edge/access/signin"
 	"github.com/streamgate/streamgate/edge/access/waiting"
 	"github.com/streamgate/streamgate/edge/content/cache"
@@ -51,6 +52,7 @@ type harness struct {
 
 	originLost atomic.Bool
 
+	standing       *standing
 	waiting        *waiting.Registry
 	newCertificate func()
 	stop           context.CancelFunc
@@ -62,6 +64,7 @@ func start(t testing.TB, configure ...func(*server.Config)) *harness {
 	t.Helper()
 	h := &harness{fakes: newFakes(t), t: t, pool: x509.NewCertPool(), reg: prometheus.NewRegistry(), log: newLogRecorder(t), waiting: waiting.New()}
 	h.home = &listing{h: h}
+	h.standing = &standing{Standing: verdict.NewStanding(model.TrialProven)}
 	cfg := server.Config{Addr: "127.0.0.1:0", TLS: h.certificate(), Node: "edge-1", PublicURL: "https://edge.example",
 		Domains: []string{"watch.example"}, Origins: []string{"https://page.example"}, PingEvery: 20 * time.Millisecond}
 	for _, c := range configure {
@@ -79,7 +82,7 @@ func start(t testing.TB, configure ...func(*server.Config)) *harness {
 		Gate:  func(b json.RawMessage) (model.Gate, error) { return gate.Parse(b, gate.Known{}) },
 		Words: gate.Describe, Ready: h.Ready, Siblings: &h.others, Drain: &h.drain, Load: &h.load, Home: h.home,
 		Page:    fstest.MapFS{"index.html": {Data: []byte("<html><title>StreamGate</title>")}, "assets/a.js": {Data: []byte("x")}, "embed.js": {Data: []byte("e")}, "frame.html": {Data: []byte("<html>")}},
-		Metrics: server.NewMetrics(h.reg), Log: zap.New(h.log), Refusals: h, Claims: h, Waiting: h.waiting, Previews: grants{},
+		Metrics: server.NewMetrics(h.reg), Log: zap.New(h.log), Refusals: h, Claims: h, Waiting: h.waiting, Previews: grants{}, Standing: h.standing,
 		ReadyWithoutChains: h.readyWithoutChains, Warnings: h.warnings})
 	if err != nil {
 		t.Fatal(err)

@@ -57,6 +57,10 @@ type Parts struct {
 	Waiting  *waiting.Registry
 	// Audience counts what is watched, for statistics. It is optional.
 	Audience *audience.Counter
+	// Standing keeps viewers from a release that has not passed its trial. Without it, they are always served.
+	Standing Standing
+	// Plays serves trial plays. It is optional.
+	Plays TrialPlays
 	// Previews checks the grants of previews. Without it, there are none.
 	Previews Previews
 	// Links has the sites at which viewers have linked their wallets. It is optional.

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/streamgate/streamgate/edge/access/pairing"
@@ -72,7 +73,7 @@ type Config struct {
 	FixedProcessors bool
 
 	// Set by tests; 0 for the defaults.
-	firstFilesTimeout, prefetchTime, stopTimeout time.Duration
+	firstFilesTimeout, prefetchTime, stopTimeout, verdictWait time.Duration
 }
 
 // Server serves viewers. Make it with New, then call Run once.
@@ -91,6 +92,9 @@ type Server struct {
 
 	altSvc []string
 	hsts   bool
+
+	inService   atomic.Bool // false also until Run has read the Standing
+	connections listener.OpenConnections
 
 	requests *listener.Requests // under way
 	slots    *fairshare.Slots   // shared fairly among client addresses
@@ -161,7 +165,7 @@ func newServer(cfg Config, parts Parts) (*Server, error) {
 		Edges: s.Siblings, Draining: s.Drain.Draining, BaseURL: s.baseURL, UnderWay: s.requests.Count, Stopping: s.stopping,
 		HasGrant: s.hasGrant, CMCD: s.Metrics.cmcd, Audience: s.Audience, Metrics: s.Metrics.playback, Log: s.Log, PerSession: cfg.PerSession, PerWallet: cfg.PerWallet,
 		SegmentURL: strings.TrimSuffix(cfg.SegmentURL, "/"), NewestTicket: s.Sessions.NewestTicket, FirstFilesTimeout: cfg.firstFilesTimeout, PrefetchTime: cfg.prefetchTime})
-	s.handler = s.routes()
+	s.handler = s.withTrialPlays(s.routes())
 	return s, nil
 }
 
@@ -184,6 +188,9 @@ func (s *Server) Run(ctx context.Context) error {
 		s.Load.Run(background, s.Metrics.playback.SentBytes, s.listener.LatePackets, s.Metrics.setLoad)
 	})
 	tasks.Go(func() { s.rememberEdges(background) })
+	if s.Standing != nil {
+		tasks.Go(func() { s.followStanding(background) })
+	}
 	err := s.listener.Serve(ctx, s.handler)
 	stop()
 	tasks.Wait()

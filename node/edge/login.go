@@ -12,7 +12,18 @@ import (
 	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/edge/server"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/secret"
 )
+
+// addSignIn sets the parts that sign viewers in at the given domains.
+func addSignIn(parts *server.Parts, keys func(purpose string) *secret.Keys, logins login.Policy, ttl time.Duration, domains []string, more func() []string) (err error) {
+	if parts.Tokens, err = signin.NewTokens(keys("viewer token"), ttl, logins.Check); err != nil {
+		return err
+	}
+	issuer, err := siwe.New(siwe.Config{Keys: keys("login nonce"), Domains: domains, More: more})
+	parts.Login = signIn{issuer}
+	return err
+}
 
 // signIn implements edge/access/signin.Messages with the messages of Sign-In with Ethereum (EIP-4361).
 type signIn struct{ issuer *siwe.Issuer }

@@ -1,14 +1,13 @@
 package edge
 
 import (
+	"context"
 	"os"
 
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/cluster/placement"
 	"github.com/streamgate/streamgate/cluster/steering"
-	"github.com/streamgate/streamgate/edge/access/signin"
 	"github.com/streamgate/streamgate/edge/overload"
 	"github.com/streamgate/streamgate/edge/pages/watchpage"
 	"github.com/streamgate/streamgate/edge/server"
@@ -39,16 +38,9 @@ func (r *role) walletConnect() watchpage.WalletConnect {
 // serveViewers builds the public server from the given parts and from what only it needs.
 func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	c := r.Conf.Edge
-	tokens, err := signin.NewTokens(r.Secrets.Keys("viewer token"), c.LoginTTL, r.logins.Check)
-	if err != nil {
+	if err := addSignIn(&parts, r.Secrets.Keys, r.logins, c.LoginTTL, c.Domains, r.MoreDomains()); err != nil {
 		return err
 	}
-	parts.Tokens = tokens
-	issuer, err := siwe.New(siwe.Config{Keys: r.Secrets.Keys("login nonce"), Domains: c.Domains, More: r.MoreDomains()})
-	if err != nil {
-		return err
-	}
-	parts.Login = signIn{issuer}
 	parts.Gate, parts.Words = r.ParseGate, gate.Describe
 	readiness := viewerReadiness{r.Health.Reasons, r.Conf.Has(model.OriginRole)}
 	parts.Ready, parts.Warnings = readiness.ready, readiness.warnings
@@ -64,6 +56,8 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	}
 	load := overload.NewLoad(c.MaxEgress)
 	parts.Load = load
+	plays := newTrialPlays(r.Conf, r.Kit, r.Log)
+	parts.Standing, parts.Plays = r.Trial, plays
 	tls, err := r.PublicTLS(&r.parts, "edge certificate", c.TLS)
 	if err != nil {
 		return err
@@ -89,6 +83,7 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	if err != nil {
 		return err
 	}
+	r.parts.AddService("trial plays", func(ctx context.Context) error { return plays.run(ctx, s.Addr()) })
 	r.parts.AddService("server for viewers", s.Run)
 	r.parts.Viewers = &node.Viewers{Sessions: sessions, Requests: s.Requests, Moved: s.Moved, Load: load}
 	r.Log.Info("edge listening", zap.String("addr", s.Addr()), zap.String("url", c.PublicURL))

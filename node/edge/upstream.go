@@ -17,6 +17,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/receipt"
+	"github.com/streamgate/streamgate/node"
 )
 
 // connect builds the client for origins and other edges.
@@ -50,17 +51,22 @@ func (r *role) connect() (err error) {
 	return nil
 }
 
-// contentKeys builds the source of the sessions' content keys: leases, unless edge.origin_grace is 0.
+// contentKeys builds the source of the sessions' content keys.
 func (r *role) contentKeys(sessions *session.Service) upstream.SessionKeys {
-	keys := upstream.SessionKeys{Keys: r.upstream, Sessions: sessions, Facts: r.videos, Upgraded: r.Trust.UpgradeFinished, AwaitGate: sessions.AwaitGate}
-	if r.Conf.Edge.OriginGrace == 0 {
-		return keys
-	}
-	leases := lease.New(lease.Config{
+	return newContentKeys(&r.parts, lease.Config{
 		Grace: r.Conf.Edge.OriginGrace, Heard: r.heardOf, SignIn: r.logins.SignIn, Log: r.Log,
 		SignerOf: receipt.TrustedSigner(receipt.NewVerifier(r.Certs.Pool), r.Trust.Trusted),
-	}, r.upstream, r.videos, sessions)
-	r.parts.AddService("key leases", leases.Run)
+	}, r.upstream, r.videos, sessions, r.Trust.UpgradeFinished)
+}
+
+// newContentKeys builds a source of content keys: leases, unless the grace is 0.
+func newContentKeys(p *node.Parts, cfg lease.Config, origins lease.Origins, videos *metadata.Facts, sessions *session.Service, upgraded func() bool) upstream.SessionKeys {
+	keys := upstream.SessionKeys{Keys: origins, Sessions: sessions, Facts: videos, Upgraded: upgraded, AwaitGate: sessions.AwaitGate}
+	if cfg.Grace == 0 {
+		return keys
+	}
+	leases := lease.New(cfg, origins, videos, sessions)
+	p.AddService("key leases", leases.Run)
 	keys.Keys = leases
 	return keys
 }
