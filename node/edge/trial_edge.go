@@ -97,7 +97,7 @@ func buildTrialEdge(c conf.Config, system *actor.ActorSystem, log *zap.Logger, s
 	services.AddService("cache", segments.Run)
 	closings := &trialClosings{}
 	// Only the observer's timeout applies, so that it can tell a slow answer from an error.
-	cfg := session.Config{Node: trialNode, Gate: parse, TTL: 2 * passTTL, Linger: time.Second, MaxPerEdge: 4 * maxPlays,
+	cfg := session.Config{Node: trialNode, Gate: parse, TTL: 2 * passTTL, Linger: time.Second, MaxPerEdge: 2 * maxPlays,
 		Patience: passTTL, Attempt: passTTL, OpenWithin: passTTL}
 	sessions, err := session.New(cfg, system,
 		session.Ports{Decider: decide.NewClient(decide.ClientConfig{Patience: passTTL}, chain, chain), Videos: publicVideos{videos}, Views: chain, Signer: signer,

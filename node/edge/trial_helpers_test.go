@@ -109,6 +109,11 @@ func (e *triedEdge) Ask(ctx context.Context, _ model.Node, _ string, m proto.Mes
 	return e.plays.answer(ctx, m, e.server.Addr())
 }
 
+func (e *triedEdge) Tell(ctx context.Context, n model.Node, name string, m proto.Message) error {
+	_, err := e.Ask(ctx, n, name, m)
+	return err
+}
+
 func (e *triedEdge) Members() ask.Members     { return e }
 func (e *triedEdge) Self() model.Node         { return e.node }
 func (e *triedEdge) Changed() <-chan struct{} { return nil }

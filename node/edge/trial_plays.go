@@ -21,7 +21,7 @@ import (
 
 const (
 	// maxPlays limits the plays that have begun and have neither ended nor expired. An observer has a few at a time.
-	maxPlays = 256
+	maxPlays = 1024
 	// passTTL exceeds a play in which every answer is slow.
 	passTTL = time.Minute
 	// maxPlayRequests limits the observers' concurrent requests. None of them waits for anything.

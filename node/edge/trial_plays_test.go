@@ -193,6 +193,21 @@ func problems(requests []model.TrialRequest) (out []string) {
 	return out
 }
 
+func TestPlayAtAHungEdgeFailsOnceAndFreesItsSlot(t *testing.T) {
+	e := startTriedEdge(t, nil)
+	e.begin(t, model.Wallet{1})
+	e.fault = func(http.Handler) http.Handler {
+		return http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() })
+	}
+	got := problems(trialplay.New(e).WithPatience(50*time.Millisecond, 0).Play(t.Context(), e.node))
+	if len(got) != 2 || !strings.HasSuffix(got[0], ": no answer within 50ms") || !strings.HasSuffix(got[1], ": no answer within 50ms") {
+		t.Errorf("problems %q, want a timeout for each protocol", got)
+	}
+	if n := len(e.plays.passes); n != 1 {
+		t.Errorf("%d passes are left, want only the test's own", n)
+	}
+}
+
 // deaf passes no change of ownership on to the sessions.
 type deaf struct{ chainListener }
 

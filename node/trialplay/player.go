@@ -26,6 +26,7 @@ const Timeout = 2 * time.Second
 // Asker reaches the nodes of the cluster; an *ask.Asker is one.
 type Asker interface {
 	Ask(ctx context.Context, node model.Node, name string, m proto.Message) (proto.Message, error)
+	Tell(ctx context.Context, node model.Node, name string, m proto.Message) error
 	Members() ask.Members
 }
 

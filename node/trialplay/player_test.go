@@ -27,6 +27,8 @@ func (n node) Ask(ctx context.Context, _ model.Node, _ string, m proto.Message) 
 	return n(ctx, m)
 }
 
+func (node) Tell(context.Context, model.Node, string, proto.Message) error { return nil }
+
 func (node) Members() ask.Members { return nil }
 
 func TestWatcherMustDecideAnAllowList(t *testing.T) {

@@ -53,11 +53,8 @@ func (v *viewer) play() {
 		return
 	}
 	begun := v.begin(holder.Address())
-	if begun == nil {
-		return
-	}
 	defer v.end()
-	if !v.connect(begun) {
+	if begun == nil || !v.connect(begun) {
 		return
 	}
 	defer v.edge.close()
@@ -92,20 +89,19 @@ func (v *viewer) http(step, what string, do func(context.Context) error) bool {
 func (v *viewer) begin(w model.Wallet) (reply *v1.BeginPlayReply) {
 	if !v.try("begin", "", "start of a play", func(ctx context.Context) (err error) {
 		reply, err = ask.Typed[*v1.BeginPlayReply](ctx, v.player.asker, v.target, trialvideo.Actor, &v1.BeginPlayRequest{Wallet: w[:]})
+		v.pass = reply.GetPass()
 		return err
 	}) {
 		return nil
 	}
-	v.pass = reply.GetPass()
 	return reply
 }
 
-// end frees the play's slot at the edge. If that fails or is skipped, the play expires there.
+// end frees the play's slot at the edge, also after a timeout. If the message is lost, the play expires there.
 func (v *viewer) end() {
-	_, _ = v.timed(func(ctx context.Context) error {
-		_, err := v.player.asker.Ask(ctx, v.target, trialvideo.Actor, &v1.EndPlayRequest{Pass: v.pass})
-		return err
-	})
+	if v.pass != "" {
+		_ = v.player.asker.Tell(context.WithoutCancel(v.ctx), v.target, trialvideo.Actor, &v1.EndPlayRequest{Pass: v.pass})
+	}
 }
 
 func (v *viewer) connect(begun *v1.BeginPlayReply) bool {
