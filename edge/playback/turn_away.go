@@ -2,7 +2,6 @@ package playback
 
 import (
 	"net/http"
-	"time"
 
 	"github.com/streamgate/streamgate/edge/reply"
 )
@@ -17,7 +16,6 @@ func (h *Handler) TurnAway(w http.ResponseWriter, r *http.Request, edge string, 
 		a.finish("", err)
 		return
 	}
-	h.moved.Store(time.Now().UnixNano())
 	reply.Redirect(w, a.withNewestTicket(ticket), edge)
 	a.finish("moved", nil)
 }
