@@ -5,8 +5,7 @@ cd "$(dirname "$0")"
 command -v systemd-analyze >/dev/null || { echo "systemd-analyze is not installed, so streamgate.service is not checked" >&2; exit 0; }
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-# The program need not be installed here.
-sed 's#^ExecStart=/usr/bin/streamgate#ExecStart=/bin/true#' streamgate.service >"$work/streamgate.service"
+cp streamgate.service "$work/"
 # An invalid value is only printed, so any output is a failure.
 complaints=$(systemd-analyze verify "$work/streamgate.service" 2>&1) || true
 [ -z "$complaints" ] || { echo "$complaints" >&2; exit 1; }

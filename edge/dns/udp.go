@@ -1,10 +1,10 @@
 package dns
 
 import (
-	"context"
 	"errors"
 	"net"
 	"runtime"
+	"strconv"
 	"syscall"
 	"time"
 
@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/process/handover"
 )
 
 // socketBuffer holds the queries of some milliseconds. The kernel may allow less.
@@ -37,16 +38,16 @@ func (s *Server) listen() (err error) {
 		}
 	}()
 	// The port for TCP is not shared, so a second server on it fails here.
-	if s.tcp, err = net.Listen("tcp", s.Addr); err != nil {
+	if s.tcp, err = handover.Listen("dns tcp", net.ListenConfig{}, s.Addr); err != nil {
 		return fault.At(op, fault.Unavailable, "dns.addr", "%w", err)
 	}
-	for range runtime.GOMAXPROCS(0) {
-		conn, err := reuse.ListenPacket(context.Background(), "udp", s.tcp.Addr().String())
+	for i := range runtime.GOMAXPROCS(0) {
+		conn, err := handover.ListenUDP("dns udp "+strconv.Itoa(i), reuse, s.tcp.Addr().String())
 		if err != nil {
 			return fault.At(op, fault.Unavailable, "dns.addr", "%w", err)
 		}
-		s.udp = append(s.udp, conn.(*net.UDPConn))
-		if err := s.prepare(conn.(*net.UDPConn)); err != nil {
+		s.udp = append(s.udp, conn)
+		if err := s.prepare(conn); err != nil {
 			return fault.As(op, fault.Unavailable, err)
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/streamgate/streamgate/edge/listener/packets"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/net/forwarded"
+	"github.com/streamgate/streamgate/internal/process/handover"
 	"github.com/streamgate/streamgate/internal/process/processors"
 )
 
@@ -108,13 +109,11 @@ func (l *Listener) bind() error {
 	tcp := net.ListenConfig{Control: limitUnsent}
 	tcp.SetMultipathTCP(false) // connections would not inherit the option that limitUnsent sets
 	for range 20 {
-		if l.tcp, err = tcp.Listen(context.Background(), "tcp", net.JoinHostPort(host, port)); err != nil || l.NoHTTP3 {
+		if l.tcp, err = handover.Listen("edge tcp", tcp, net.JoinHostPort(host, port)); err != nil || l.NoHTTP3 {
 			return err
 		}
-		var udp net.PacketConn
-		udp, err = net.ListenPacket("udp", net.JoinHostPort(host, strconv.Itoa(l.tcp.Addr().(*net.TCPAddr).Port)))
+		l.udp, err = handover.ListenUDP("edge udp", net.ListenConfig{}, net.JoinHostPort(host, strconv.Itoa(l.tcp.Addr().(*net.TCPAddr).Port)))
 		if err == nil {
-			l.udp = udp.(*net.UDPConn)
 			return nil
 		}
 		l.tcp.Close()

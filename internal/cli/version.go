@@ -7,6 +7,9 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/compat"
 )
 
 // Build says which version of the program this is. Commit and Date are empty if the
@@ -17,6 +20,8 @@ type Build struct {
 	Date     string `json:"date,omitempty"`     // of the commit, RFC 3339
 	Modified bool   `json:"modified,omitempty"` // built with changes that are not in the commit
 	Go       string `json:"go"`
+	// Formats let a node tell whether it could go back after running this program.
+	Formats model.Formats `json:"formats"`
 }
 
 // pseudoVersion ends with the time and the first digits of a commit:
@@ -26,7 +31,8 @@ var pseudoVersion = regexp.MustCompile(`[-.](\d{14})-([0-9a-f]{12})(?:\+|$)`)
 // NewBuild combines the version that the linker set, empty for none, with what Go
 // recorded: the state of the repository, or the version that `go install` downloaded.
 func NewBuild(version string, info *debug.BuildInfo) Build {
-	b := Build{Version: version, Go: info.GoVersion}
+	b := Build{Version: version, Go: info.GoVersion,
+		Formats: model.Formats{Reads: compat.Reads, Writes: compat.Writes, WritesAfterCommit: compat.WritesAfterCommit}}
 	if b.Version == "" {
 		b.Version = info.Main.Version
 	}

@@ -4,7 +4,9 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"net"
 	"net/http"
+	"os"
 	"path/filepath"
 	"strings"
 
@@ -16,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/gate"
+	"github.com/streamgate/streamgate/internal/process/handover"
 	"github.com/streamgate/streamgate/internal/security/receipt"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/textfile"
@@ -42,7 +45,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err != nil {
 		return err
 	}
-	ln, err := r.migration.shared.listeners.listen(c.Addr)
+	ln, err := r.migration.shared.listeners.listenPublic(c.Addr)
 	if err != nil {
 		return fault.As("origin.addr", fault.Unavailable, err)
 	}
@@ -79,7 +82,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	}
 	longest, pixels := r.prober.Limits()
 	r.creators, err = api.New(api.Config{Listener: ln, TLS: tls, Token: strings.TrimSpace(string(token)),
-		Proxies: c.TrustedProxies.Networks(), Origins: c.AllowedOrigins, ReadGate: func(raw json.RawMessage) (json.RawMessage, error) { return gate.Read(raw, r.Gates) }, Ready: r.Health.Ready,
+		Proxies: c.TrustedProxies.Networks(), Origins: c.AllowedOrigins, ReadGate: r.readGate, Ready: r.Health.Ready,
 		CheckTestGate: r.checkTestGate, IsTestChain: chains.IsTest, PublicURL: strings.TrimSuffix(c.PublicURL, "/"),
 		Limits:          api.Limits{Bytes: c.MaxUploadBytes, Duration: longest, Pixels: pixels},
 		MaxArchiveBytes: c.QuotaBytes, Log: r.Log},
@@ -98,6 +101,35 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	r.parts.AddService("index of videos", r.loadIndex)
 	r.Log.Info("origin listening", zap.String("addr", ln.Addr().String()), zap.String("url", c.PublicURL))
 	return nil
+}
+
+// readGate checks a creator's gate and returns it as it is stored.
+func (r *role) readGate(raw json.RawMessage) (json.RawMessage, error) {
+	raw, err := gate.Read(raw, r.Gates)
+	if err != nil {
+		return nil, err
+	}
+	return raw, gate.Storable(raw)
+}
+
+// listenPublic is listen for origin.addr, which also stays open while the node switches its release.
+func (d *listeners) listenPublic(addr string) (net.Listener, error) {
+	const name = "origin tcp"
+	if d.kept[addr] == nil {
+		f, err := handover.TakeSocket(name, addr)
+		if err != nil {
+			return nil, err
+		}
+		if d.kept == nil {
+			d.kept = map[string]*os.File{}
+		}
+		d.kept[addr] = f
+	}
+	ln, err := d.listen(addr)
+	if err != nil {
+		return nil, err
+	}
+	return ln, handover.KeepSocket(name, addr, ln.(*net.TCPListener))
 }
 
 // loadIndex finishes the catalog's index while the origin serves. If the database fails meanwhile, the role starts again.

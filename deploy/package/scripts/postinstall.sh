@@ -20,5 +20,12 @@ fi
 /usr/lib/systemd/systemd-sysctl --prefix=net.core.rmem_max --prefix=net.core.wmem_max 2>/dev/null ||
 	/lib/systemd/systemd-sysctl --prefix=net.core.rmem_max --prefix=net.core.wmem_max 2>/dev/null || true
 systemctl daemon-reload
+# With node.staged_upgrades in effect, the service's main process has this file open and stages the new program.
+pid=$(systemctl show --property=MainPID --value streamgate.service) || pid=0
+if readlink "/proc/${pid:-0}"/fd/* 2>/dev/null | grep -q '/releases/lock$'; then
+	echo "streamgate: this release is staged, and the node keeps running the current one."
+	echo "Install it on all nodes, then run on an origin: streamgate cluster rollout start"
+	exit 0
+fi
 # After an upgrade, a running node drains and starts again with the new program.
 systemctl try-restart streamgate.service

@@ -5,5 +5,9 @@ set -e
 if [ "$1" = purge ]; then
 	rm -rf /etc/streamgate /var/lib/streamgate
 fi
+# Staged programs go with the package, so that a later installation runs its own. rm follows no link here.
+case "$1" in
+remove | 0) rm -rf /var/lib/streamgate/releases ;;
+esac
 [ -d /run/systemd/system ] || exit 0
 systemctl daemon-reload

@@ -22,7 +22,8 @@ func (db *DB) Bucket(name string) *Bucket {
 }
 
 // WithFormat returns the same bucket for a caller that writes rows of a format and reads all
-// formats up to it. Reading a row of a newer format fails with Unsupported.
+// formats up to it. Reading a row of a newer format fails with Unsupported. Writing fails with
+// Conflict unless the format is compat.Enabled.
 func (b *Bucket) WithFormat(format byte) *Bucket {
 	return &Bucket{db: b.db, prefix: b.prefix, format: format}
 }

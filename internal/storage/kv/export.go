@@ -73,9 +73,8 @@ func (db *DB) Import(rows []StoredRow) error {
 			}
 		}
 		err := db.Update(func(t *Txn) error {
-			t.puts = true
 			for _, r := range rows[:n] {
-				if err := t.txn.Put(r.Key, r.Value, r.Format, r.Expires); err != nil {
+				if err := t.putRow(r.Key, r.Value, r.Format, r.Expires); err != nil {
 					return err
 				}
 			}

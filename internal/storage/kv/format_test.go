@@ -8,6 +8,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
@@ -85,5 +86,33 @@ func TestRowsWithoutAFormatHaveTheFirst(t *testing.T) {
 	})
 	if err != nil {
 		t.Error(err)
+	}
+}
+
+func TestNewerFormatsAreNotWrittenBeforeTheCommit(t *testing.T) {
+	db := open(t, t.TempDir())
+	defer db.Close()
+	defer compat.Hold(0)
+	const next = compat.Writes + 1
+	rows, key := db.Bucket("rows"), []byte("k")
+	for name, put := range map[string]func() error{
+		"put":     func() error { return rows.WithFormat(next).Put(key, nil) },
+		"put ttl": func() error { return rows.WithFormat(next).PutTTL(key, nil, time.Hour) },
+		"import":  func() error { return db.Import([]kv.StoredRow{{Key: []byte("rows\x00k"), Format: next}}) },
+	} {
+		compat.Hold(compat.Writes)
+		if err := rows.Put(key, []byte("old")); err != nil {
+			t.Fatal(err)
+		}
+		if err := put(); fault.KindOf(err) != fault.Conflict || !strings.Contains(err.Error(), "rollout commit") {
+			t.Errorf("%s before the commit: %v", name, err)
+		}
+		if got, err := rows.Get(key); string(got) != "old" {
+			t.Errorf("%s changed the row to %q: %v", name, got, err)
+		}
+		compat.Hold(0)
+		if err := put(); err != nil {
+			t.Errorf("%s after the commit: %v", name, err)
+		}
 	}
 }

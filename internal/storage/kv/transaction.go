@@ -3,9 +3,11 @@ package kv
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/storage/compat"
 )
 
 // conflictTries bounds how often Update repeats a transaction after a write conflict. Only
@@ -96,8 +98,17 @@ func (t *Txn) put(b *Bucket, key, value []byte, expires time.Time) error {
 	if most := b.db.maxValue; most > 0 && len(value) >= most {
 		return fault.New("internal/storage/kv.Put", fault.TooLarge, "value is %d bytes, limit %d in memory", len(value), most)
 	}
+	return fault.Wrap("internal/storage/kv.Put", t.putRow(b.key(key), value, b.format, expires))
+}
+
+// putRow writes every row, and refuses formats that are not switched on.
+func (t *Txn) putRow(key, value []byte, format byte, expires time.Time) error {
+	if !compat.Enabled(int(format)) {
+		bucket, _, _ := bytes.Cut(key, []byte{0})
+		return compat.ErrHeld(fmt.Sprintf("format %d of %q", format, bucket))
+	}
 	t.puts = true
-	return fault.Wrap("internal/storage/kv.Put", t.txn.Put(b.key(key), value, b.format, expires))
+	return t.txn.Put(key, value, format, expires)
 }
 
 // Delete removes a key. It is no error if the key is missing.

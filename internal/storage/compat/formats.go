@@ -1,0 +1,37 @@
+package compat
+
+import (
+	"sync/atomic"
+
+	"github.com/streamgate/streamgate/internal/fault"
+)
+
+// The data formats of this release. One number covers everything that nodes store: 1 is that of the first
+// release. A new format of a row or a file takes the number of the data format that introduces it.
+const (
+	Reads             = 2 // the newest that it can read
+	Writes            = 2 // from its first start
+	WritesAfterCommit = 2 // once its rollout is committed, or at once without node.staged_upgrades
+)
+
+// hold belongs to the process, so that no database or file can be opened without it.
+var hold atomic.Int64
+
+// Hold keeps formats newer than the given one off in this process, while its release can still be undone.
+// 0 switches all on.
+func Hold(format int) { hold.Store(int64(format)) }
+
+// Held reports whether this process runs a release that can still be undone.
+func Held() bool { return hold.Load() != 0 }
+
+// Enabled reports whether a format may be written. Code with a new format writes the old one until then.
+func Enabled(format int) bool {
+	newest := hold.Load()
+	return newest == 0 || int64(format) <= newest
+}
+
+// ErrHeld returns the Conflict for something that stays off until the commit. What names it in the message.
+func ErrHeld(what string) error {
+	return fault.New("internal/storage/compat.Hold", fault.Conflict,
+		"%s stays off until the rollout is committed, because the previous release cannot read it: run 'streamgate cluster rollout commit'", what)
+}

@@ -1,0 +1,92 @@
+package parent
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/process/handover"
+)
+
+const (
+	tickInterval = 100 * time.Millisecond
+	// verdictLimit puts a release that never passes out of service within 10 s of its start.
+	verdictLimit = 9 * time.Second
+	// restartLimit is for a release that has passed before: after a reboot, disks and networks are slow.
+	restartLimit = 2 * time.Minute
+	silenceLimit = 5 * handover.BeatInterval
+	// switchLimit lets a node finish its responses; revertLimit is for a release that is known to be bad.
+	switchLimit = 15 * time.Second
+	revertLimit = 3 * time.Second
+	// maxCredit limits how much of an earlier wait for a CPU is set off against later time.
+	maxCredit = time.Second
+)
+
+// stopwatch measures the time that a process could use: without its waits for a CPU, and without periods in which
+// the parent did not run either. It runs at a tenth of the real speed or more, so spinning threads cannot stop it.
+type stopwatch struct {
+	now    time.Duration
+	waited time.Duration // at the last tick
+	credit time.Duration // the kernel counts a wait only when it ends
+}
+
+// tick advances the time. Waited is the process's total wait for a CPU.
+func (s *stopwatch) tick(waited time.Duration) {
+	s.credit = min(s.credit+max(waited-s.waited, 0), maxCredit)
+	s.waited = waited
+	starved := min(s.credit, tickInterval*9/10)
+	s.credit -= starved
+	s.now += tickInterval - starved
+}
+
+// watchdog decides when to give up on a release that is not committed. Times are those of its stopwatch.
+type watchdog struct {
+	limit   time.Duration // for the verdict
+	used    time.Duration // of limit
+	last    time.Duration
+	heard   bool
+	heardAt time.Duration
+	started bool
+	trial   handover.Trial
+}
+
+func newWatchdog(st *state) watchdog {
+	w := watchdog{limit: max(verdictLimit, 3*st.StartTook)}
+	if st.Passed {
+		w.limit = max(w.limit, restartLimit)
+	}
+	return w
+}
+
+// hear notes a message of the node.
+func (w *watchdog) hear(now time.Duration, m handover.Message) {
+	w.heard, w.heardAt = true, now
+	switch m.Kind {
+	case handover.Started:
+		w.started = true
+	case handover.Beat:
+		w.trial = m.Trial
+	}
+}
+
+// judge returns why the release is bad, empty if it is not. Hung means that it would not stop on request.
+func (w *watchdog) judge(now time.Duration) (reason string, hung bool) {
+	if w.trial.Passed {
+		w.used = 0 // a node that changes its roles starts again
+	} else if !w.trial.Inconclusive {
+		w.used += now - w.last
+	}
+	w.last = now
+	switch {
+	case w.trial.Failed:
+		return "it failed its trial: " + w.trial.Reason, false
+	case w.heard && now-w.heardAt >= silenceLimit:
+		return fmt.Sprintf("it hung: no heartbeat for %v", silenceLimit), true
+	case w.used < w.limit:
+		return "", false
+	case !w.started:
+		return fmt.Sprintf("it hung: it did not start within %v", w.limit.Round(time.Second)), true
+	case w.trial.Reason != "":
+		return fmt.Sprintf("it did not pass its trial within %v: %s", w.limit.Round(time.Second), w.trial.Reason), true
+	}
+	return fmt.Sprintf("it did not pass its trial within %v", w.limit.Round(time.Second)), true
+}
