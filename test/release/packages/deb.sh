@@ -3,7 +3,7 @@
 make_root
 cp "$cache/dist/streamgate_${old}_$arch.deb" "$cache/dist/streamgate_${new}_$arch.deb" "$work/root/test/"
 boot
-install_deb() { inside apt-get install -qq -y --no-install-recommends "/test/streamgate_$1_$arch.deb" >"$work/apt" 2>&1 || { cat "$work/apt"; fail "installing $1"; }; }
+install_deb() { inside apt-get install -qq -y --allow-downgrades --no-install-recommends "/test/streamgate_$1_$arch.deb" >"$work/apt" 2>&1 || { cat "$work/apt"; fail "installing $1"; }; }
 stat_is() { [ "$(inside stat -c '%a %U %G' "$1")" = "$2" ] || fail "$1 is $(inside stat -c '%a %U %G' "$1"), want $2"; }
 
 install_deb $old
@@ -83,3 +83,5 @@ for path in /etc/streamgate /var/lib/streamgate /usr/bin/streamgate; do
 done
 ok "purged"
 halt
+
+. test/release/packages/deb_releases.sh
