@@ -10,7 +10,6 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/process/handover"
-	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // never is a tick at which no deadline passes.
@@ -50,7 +49,7 @@ func TestASwitchKeepsThePortAndHoldsFormatsUntilTheCommit(t *testing.T) {
 
 func TestBadReleasesAreUndoneWithTheReason(t *testing.T) {
 	failed := handover.Message{Kind: handover.Beat, Trial: handover.Trial{Failed: true, Reason: "wrong bytes"}}
-	for i, c := range []struct {
+	for _, c := range []struct {
 		name, serve string
 		then        handover.Message
 		tick        time.Duration
@@ -63,7 +62,6 @@ func TestBadReleasesAreUndoneWithTheReason(t *testing.T) {
 		{name: "panics later", then: handover.Message{Kind: "crash"}, tick: never, want: "it ended with exit status 2: panic: boom"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			tier.Variant(t, i)
 			r := newRig(t, c.tick)
 			r.install(release{version: "2", serve: c.serve})
 			r.store.note(func(st *state) { st.StartTook = 0 }) // it depends on the tick
@@ -83,7 +81,6 @@ func TestBadReleasesAreUndoneWithTheReason(t *testing.T) {
 }
 
 func TestAnUncommittedReleaseSurvivesARestartWithItsFallback(t *testing.T) {
-	tier.Slow(t)
 	r := newRig(t, never)
 	r.switchTo(release{version: "2"})
 	r.awaitVersion("2")
