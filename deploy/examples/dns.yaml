@@ -4,7 +4,7 @@
 #   streamgate serve --config dns.yaml
 #
 # Lines like "#name: value" show optional settings with their defaults. To change one, remove the #.
-# Sizes are in bytes. Write times like 30s, 5m or 12h. docs/configuration.md lists all settings.
+# Write sizes like 512MiB or 1.5GB, and times like 30s or 12h. docs/configuration.md lists all settings.
 
 roles: [dns]
 
@@ -13,7 +13,7 @@ node:
   region: eu-west                   # nodes and viewers prefer nodes of the same region
   public_addresses: [203.0.113.5]   # where resolvers reach this server. Edges need this setting too
   #data_dir: /var/lib/streamgate
-  #min_free_bytes: 268435456        # free space to keep on that disk (256 MiB)
+  #min_free_bytes: 256MiB           # free space to keep on that disk
 
 cluster:
   zone: video.example.org           # the domain to answer for; the same on all nodes

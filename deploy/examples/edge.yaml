@@ -4,7 +4,7 @@
 #   streamgate serve --config edge.yaml
 #
 # Lines like "#name: value" show optional settings with their defaults. To change one, remove the #.
-# Sizes are in bytes. Write times like 30s, 5m or 12h. docs/configuration.md lists all settings.
+# Write sizes like 512MiB or 1.5GB, and times like 30s or 12h. docs/configuration.md lists all settings.
 
 roles: [edge]
 
@@ -14,7 +14,7 @@ node:
   #public_addresses: []             # IP addresses for viewers and creators, if the cluster has DNS servers
   #drain_on_stop: 0s                # when the node is told to stop, time to move its viewers to other edges
   #data_dir: /var/lib/streamgate
-  #min_free_bytes: 268435456        # free space to keep on that disk (256 MiB)
+  #min_free_bytes: 256MiB           # free space to keep on that disk
 
 cluster:
   gossip_addr: "[::]:7946"          # membership, UDP and TCP
@@ -46,10 +46,10 @@ edge:
   #sessions_per_wallet: 16          # on this edge; opening another one closes the oldest
   #requests_per_session: 0          # requests a second; 0 means 100
   #connections_per_address: 0       # 0 means a quarter of the free slots
-  #max_egress_bytes: 0              # capacity of the network connection in bytes a second; 0 means no limit
+  #max_egress_bytes: 0              # capacity of the network connection (such as 1Gbit/s); 0 means no limit
 
-  #memory_bytes: 536870912          # segment cache in memory (512 MiB, at most a quarter of the memory)
-  #disk_bytes: 17179869184          # segment cache on disk (16 GiB)
+  #memory_bytes: 512MiB             # segment cache in memory; by default at most a quarter of the memory
+  #disk_bytes: 16GiB                # segment cache on disk
   #prefetch: 3                      # segments fetched ahead of the viewers
 
 site:                               # the pages for viewers; the same on all edges
@@ -69,7 +69,7 @@ chains:                             # chains that gates can use; list the same o
 
 gateway:
   #enabled: false                   # lets anybody fetch encrypted content by its CID
-  #bytes_per_second: 16777216       # bandwidth of all its responses (16 MiB)
+  #bytes_per_second: 16MiB          # bandwidth of all its responses
 
 admin:
   #addr: 127.0.0.1:9090             # metrics, health, pprof and receipts: keep it private

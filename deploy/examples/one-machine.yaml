@@ -5,7 +5,7 @@
 #
 # Lines like "#name: value" show optional settings with their defaults. To change one, remove the #.
 # Below "chains", such lines are examples instead of defaults.
-# Sizes are in bytes. Write times like 30s, 5m or 12h. docs/configuration.md lists all settings.
+# Write sizes like 512MiB or 1.5GB, and times like 30s or 12h. docs/configuration.md lists all settings.
 
 roles: [origin, edge, watcher]
 
@@ -14,8 +14,8 @@ node:
   region: eu-west                   # nodes and viewers prefer nodes of the same region
   #drain_on_stop: 0s                # when the node is told to stop, time to move its viewers to other edges
   #data_dir: /var/lib/streamgate
-  #min_free_bytes: 268435456        # free space to keep on that disk (256 MiB)
-  #index_bytes: 4294967296          # size of the index of token holders, for each chain (4 GiB)
+  #min_free_bytes: 256MiB           # free space to keep on that disk
+  #index_bytes: 4GiB                # size of the index of token holders, for each chain
 
 cluster:
   bootstrap: true                   # this is the first and only node
@@ -40,8 +40,8 @@ origin:
   #allowed_origins: []              # sites whose pages may call this API (CORS)
   #webhook_networks: []             # private networks, such as 10.0.0.0/8, to which webhooks may send events
 
-  #max_upload_bytes: 68719476736    # largest upload (64 GiB)
-  #quota_bytes: 274877906944        # total size of a creator's uploads (256 GiB)
+  #max_upload_bytes: 64GiB          # largest upload
+  #quota_bytes: 256GiB              # total size of a creator's uploads
   #upload_ttl: 24h                  # incomplete uploads are deleted after this time
 
   #workers: 2                       # concurrent ffmpeg runs; 1 if there is less than 2 GiB of memory
@@ -64,10 +64,10 @@ edge:
   #sessions_per_wallet: 16          # on this edge; opening another one closes the oldest
   #requests_per_session: 0          # requests a second; 0 means 100
   #connections_per_address: 0       # 0 means a quarter of the free slots
-  #max_egress_bytes: 0              # capacity of the network connection in bytes a second; 0 means no limit
+  #max_egress_bytes: 0              # capacity of the network connection (such as 1Gbit/s); 0 means no limit
 
-  #memory_bytes: 536870912          # segment cache in memory (512 MiB, at most a quarter of the memory)
-  #disk_bytes: 17179869184          # segment cache on disk (16 GiB)
+  #memory_bytes: 512MiB             # segment cache in memory; by default at most a quarter of the memory
+  #disk_bytes: 16GiB                # segment cache on disk
   #prefetch: 3                      # segments fetched ahead of the viewers
 
 acme:
@@ -92,7 +92,7 @@ chains:                             # chains that gates can use; list the same o
 
 gateway:
   #enabled: false                   # lets anybody fetch encrypted content by its CID
-  #bytes_per_second: 16777216       # bandwidth of all its responses (16 MiB)
+  #bytes_per_second: 16MiB          # bandwidth of all its responses
 
 admin:
   #addr: 127.0.0.1:9090             # metrics, health, pprof and receipts: keep it private

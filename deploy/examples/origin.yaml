@@ -4,7 +4,7 @@
 #   streamgate serve --config origin.yaml
 #
 # Lines like "#name: value" show optional settings with their defaults. To change one, remove the #.
-# Sizes are in bytes. Write times like 30s, 5m or 12h. docs/configuration.md lists all settings.
+# Write sizes like 512MiB or 1.5GB, and times like 30s or 12h. docs/configuration.md lists all settings.
 
 roles: [origin]
 
@@ -13,7 +13,7 @@ node:
   region: eu-west                   # nodes and viewers prefer nodes of the same region
   #public_addresses: []             # IP addresses for viewers and creators, if the cluster has DNS servers
   #data_dir: /var/lib/streamgate
-  #min_free_bytes: 268435456        # free space to keep on that disk (256 MiB)
+  #min_free_bytes: 256MiB           # free space to keep on that disk
 
 cluster:
   gossip_addr: "[::]:7946"          # membership, UDP and TCP
@@ -44,8 +44,8 @@ origin:
   #allowed_origins: []              # sites whose pages may call this API (CORS)
   #webhook_networks: []             # private networks, such as 10.0.0.0/8, to which webhooks may send events
 
-  #max_upload_bytes: 68719476736    # largest upload (64 GiB)
-  #quota_bytes: 274877906944        # total size of a creator's uploads (256 GiB)
+  #max_upload_bytes: 64GiB          # largest upload
+  #quota_bytes: 256GiB              # total size of a creator's uploads
   #upload_ttl: 24h                  # incomplete uploads are deleted after this time
 
   #workers: 2                       # concurrent ffmpeg runs; 1 if there is less than 2 GiB of memory
@@ -63,7 +63,7 @@ chains:                             # chains that gates can use; list the same o
 
 gateway:
   #enabled: false                   # lets anybody fetch encrypted content by its CID
-  #bytes_per_second: 16777216       # bandwidth of all its responses (16 MiB)
+  #bytes_per_second: 16MiB          # bandwidth of all its responses
 
 admin:
   #addr: 127.0.0.1:9090             # metrics, health, pprof and receipts: keep it private

@@ -5,7 +5,7 @@
 #
 # Lines like "#name: value" show optional settings with their defaults. To change one, remove the #.
 # Below "chains", such lines are examples instead of defaults.
-# Sizes are in bytes. Write times like 30s, 5m or 12h. docs/configuration.md lists all settings.
+# Write sizes like 512MiB or 1.5GB, and times like 30s or 12h. docs/configuration.md lists all settings.
 
 roles: [watcher]
 
@@ -13,8 +13,8 @@ node:
   name: watcher-1                   # a-z 0-9 -; the name in the node's certificate. Do not change it later
   region: eu-west                   # nodes and viewers prefer nodes of the same region
   #data_dir: /var/lib/streamgate
-  #min_free_bytes: 268435456        # free space to keep on that disk (256 MiB)
-  #index_bytes: 4294967296          # size of the index of token holders, for each chain (4 GiB)
+  #min_free_bytes: 256MiB           # free space to keep on that disk
+  #index_bytes: 4GiB                # size of the index of token holders, for each chain
 
 cluster:
   gossip_addr: "[::]:7946"          # membership, UDP and TCP

@@ -33,7 +33,8 @@ func TestDocsListExactlyTheSettings(t *testing.T) {
 		t.Fatal(err)
 	}
 	documented := map[string]bool{}
-	for line := range strings.Lines(string(b)) {
+	_, tables, _ := strings.Cut(string(b), "## All settings")
+	for line := range strings.Lines(tables) {
 		if cell, _, ok := strings.Cut(strings.TrimPrefix(line, "|"), "|"); ok && strings.HasPrefix(line, "| `") {
 			for _, p := range strings.Fields(cell) {
 				documented[strings.Trim(p, "`")] = true

@@ -1,17 +1,11 @@
 package conf
 
 import (
-	"bytes"
 	"cmp"
-	"errors"
-	"io"
 	"os"
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/caarlos0/env/v11"
-	"go.yaml.in/yaml/v3"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -23,9 +17,6 @@ const maxConfigBytes = 1 << 20
 
 // SystemFile is the configuration of the node that runs as a service of this machine.
 const SystemFile = "/etc/streamgate/streamgate.yaml"
-
-// EnvPrefix is the prefix of all variables: STREAMGATE_EDGE_ADDR sets edge.addr.
-const EnvPrefix = "STREAMGATE_"
 
 // Load starts with the defaults, applies the file (none if path is empty), the variables in
 // environ and roles (nil to keep those so far), and validates the result. If the file or a
@@ -50,32 +41,6 @@ func Load(path string, environ []string, roles []model.Role) (Config, error) {
 	return c, c.Validate()
 }
 
-// applyVariables applies the environment to c. An error names the variable.
-func applyVariables(environ []string, c *Config) error {
-	read := func(some []string, c *Config) error {
-		return env.ParseWithOptions(c, env.Options{Prefix: EnvPrefix, Environment: env.ToMap(some)})
-	}
-	err := read(environ, c)
-	if err == nil {
-		return nil
-	}
-	for _, one := range environ {
-		var wrong env.ParseError
-		if scratch := Default(); errors.As(read([]string{one}, &scratch), &wrong) {
-			name, value, _ := strings.Cut(one, "=")
-			return fault.New("internal/conf.applyVariables", fault.Invalid, "%s: found %q, want %s", name, value, expected(wrong.Type.String()))
-		}
-	}
-	return fault.As("internal/conf.applyVariables", fault.Invalid, err)
-}
-
-// ApplyVariables applies the variables in environ to c, as Load does.
-func ApplyVariables(environ []string, c *Config) error {
-	err := applyVariables(environ, c)
-	c.normalize()
-	return fault.Wrap("internal/conf.ApplyVariables", err)
-}
-
 func readFile(path string, c *Config) error {
 	b, err := textfile.File(path, maxConfigBytes)
 	if err != nil {
@@ -83,16 +48,6 @@ func readFile(path string, c *Config) error {
 	}
 	if err := Parse(b, c); err != nil {
 		return fault.New("internal/conf.Load", fault.Invalid, "%s: %w", path, err)
-	}
-	return nil
-}
-
-// Parse applies YAML to c. An unknown key is an error with its line.
-func Parse(b []byte, c *Config) error {
-	dec := yaml.NewDecoder(bytes.NewReader(b))
-	dec.KnownFields(true)
-	if err := dec.Decode(c); err != nil && !errors.Is(err, io.EOF) {
-		return fault.New("internal/conf.Parse", fault.Invalid, "%s", yamlMessage(err))
 	}
 	return nil
 }

@@ -37,6 +37,8 @@ func TestYAMLErrorsNameLineAndExpectedValue(t *testing.T) {
 		"block_time: 1s|window: [1]":           "found a list, want a whole number",
 		"roles: [watcher]|roles: {watcher: 1}": "found settings, want a list",
 		"cluster:\n  boot|cluster:\n\tboot":    "perhaps a tab",
+		"bootstrap: true|bootstrap:\u00a0true": "line 5 has a no-break space",
+		"roles:|```yaml\nroles:":               "remove the Markdown fence in line 3",
 		"roles:|Roles:":                        "line 3: unknown setting Roles",
 		"roles:|my roles:":                     "line 3: unknown setting my roles",
 	} {
@@ -74,5 +76,13 @@ func TestYAMLErrorsDescribeNamedTypes(t *testing.T) {
 		if err := conf.Parse([]byte(text), new(conf.Config)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %q", text, err, want)
 		}
+	}
+}
+
+func TestNumbersAndBooleansMayBeQuoted(t *testing.T) {
+	var c conf.Config
+	err := conf.Parse([]byte(`{edge: {weight: "10", http3: "true"}, trace: {ratio: '0.5'}, chains: [{id: "8453", confirmations: "2"}]}`), &c)
+	if err != nil || c.Edge.Weight != 10 || !c.Edge.HTTP3 || c.Trace.Ratio != 0.5 || c.Chains[0].ID != 8453 || *c.Chains[0].Confirmations != 2 {
+		t.Errorf("%+v, %v", c, err)
 	}
 }

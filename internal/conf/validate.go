@@ -52,6 +52,7 @@ func (c *Config) Validate() error {
 	}
 	v.worker(c)
 	v.addr(c.Admin.Addr, "admin.addr")
+	v.require(c.Log.Format == "json" || c.Log.Format == "console", "log.format", "%q: want json or console", c.Log.Format)
 	v.require(c.Trace.Ratio >= 0 && c.Trace.Ratio <= 1, "trace.ratio", "%v: want 0 to 1", c.Trace.Ratio)
 	if c.Has(model.OriginRole) {
 		v.origin(c.Origin)

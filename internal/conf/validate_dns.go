@@ -46,3 +46,7 @@ func (v *validator) public(c *Config, tls KeyPair, path string) {
 	}
 	v.pair(tls.Cert, tls.Key, path)
 }
+
+// ZoneHeader is in an origin's answer to GET /healthz at cluster.peer_addr. It has cluster.zone with a final dot, so
+// just the dot if there is no zone. Older releases leave it out.
+const ZoneHeader = "Streamgate-Zone"

@@ -1,30 +1,41 @@
 package conf
 
 import (
+	"fmt"
 	"reflect"
 	"regexp"
 	"strings"
 	"time"
 )
 
-var (
-	unknownField = regexp.MustCompile(`field (.+) not found in type \S+`)
-	wrongType    = regexp.MustCompile("cannot unmarshal !!(\\w+)( `[^`]*`)? into (\\S+)")
-)
+var wrongType = regexp.MustCompile("cannot unmarshal !!(\\w+)( `[^`]*`)? into (\\S+)")
 
 // yamlMessage rewrites an error of the YAML library without the names of Go types.
 func yamlMessage(err error) string {
 	text := strings.TrimPrefix(err.Error(), "yaml: ")
 	text = strings.TrimPrefix(text, "unmarshal errors:\n  ")
-	text = unknownField.ReplaceAllString(text, "unknown setting $1")
 	text = wrongType.ReplaceAllStringFunc(text, func(s string) string {
 		m := wrongType.FindStringSubmatch(s)
 		return "found " + yamlKind(m[1]) + m[2] + ", want " + expected(m[3])
 	})
-	if strings.Contains(text, "found character that cannot start any token") {
-		text += " (perhaps a tab: YAML is indented with spaces)"
-	}
 	return text
+}
+
+// syntaxHint names what editors and copying from web pages leave in a file that is not valid YAML. It is empty if
+// there is nothing of the kind.
+func syntaxHint(file string) string {
+	for i, line := range strings.Split(file, "\n") {
+		line, _, _ = strings.Cut(line, "#")
+		switch {
+		case strings.HasPrefix(line, "```"):
+			return fmt.Sprintf(" (remove the Markdown fence in line %d)", i+1)
+		case strings.HasPrefix(strings.TrimLeft(line, " "), "\t") && strings.TrimSpace(line) != "":
+			return fmt.Sprintf(" (perhaps a tab in line %d: YAML is indented with spaces)", i+1)
+		case strings.HasPrefix(strings.TrimLeft(line, " "), "\u00a0") || strings.Contains(line, ":\u00a0"):
+			return fmt.Sprintf(" (line %d has a no-break space: replace it with a normal one)", i+1)
+		}
+	}
+	return ""
 }
 
 func yamlKind(tag string) string {
