@@ -8,6 +8,8 @@ import (
 	"slices"
 
 	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/conf"
 )
 
 func doctorCmd(d Deps) *cobra.Command {
@@ -17,7 +19,8 @@ func doctorCmd(d Deps) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "doctor",
 		Short: "Check what a node needs and say how to fix each problem",
-		Long: `Checks the configuration, the machine, ports, secrets, certificates and chains. On an origin it also
+		Long: `Checks the configuration, the machine, ports, secrets, certificates and chains. It tries the seeds
+and the origins, and compares their clock and zone with this node's. On an origin it also
 connects to the shared database, and writes, reads and deletes a probe object in each bucket or
 folder. It is safe beside a running node. Warnings do not change the exit code.`,
 		Example: "  streamgate doctor --config node.yaml\n  streamgate doctor --config edge.yaml --roles edge --json\n  streamgate doctor --config node.yaml --delegation   # also look up the cluster's zone",
@@ -25,6 +28,9 @@ folder. It is safe beside a running node. Warnings do not change the exit code.`
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c, err := loadConfig(d, file, roles)
 			findings := []Finding{configFinding(file, err)}
+			for _, w := range conf.UnknownVariables(d.Environ) {
+				findings = append(findings, Finding{Check: "variables", OK: true, Warning: true, Says: w, Fix: "correct or unset it"})
+			}
 			if reflect.ValueOf(c).IsZero() { // the file cannot be read, so there is nothing to check
 				findings[0].Fix = "correct the file or the STREAMGATE_* variables, then run doctor again for the other checks"
 			} else {

@@ -17,10 +17,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-// maxClockDifference is how far a chain's time may differ from this machine's, besides
-// a few blocks.
-const maxClockDifference = 30 * time.Second
-
 func checkChains(ctx context.Context, all []conf.Chain) (out []cli.Finding) {
 	for _, c := range all {
 		out = append(out, checkChain(ctx, c)...)

@@ -1,10 +1,15 @@
-//go:build !edge
-
 package doctor
 
 import (
 	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"net"
 	"net/http"
+	"slices"
+	"strings"
+	"sync"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/cli"
@@ -13,32 +18,53 @@ import (
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
-// checkOutside checks a node that only connects to the origins.
-func checkOutside(ctx context.Context, c conf.Config) []cli.Finding {
-	out := []cli.Finding{checkLog(c), checkDataFolder(c.Node.DataDir), checkClock(),
-		checkCertificate("node certificate", c.Cluster.TLS.Cert, c.Cluster.TLS.Key, c.Cluster.TLS.CA), checkPort("admin port", c.Admin.Addr, false)}
-	out = append(append(out, checkWorker(ctx)...), askOrigins(ctx, c.Cluster)...)
-	if isRunning(ctx, c) {
-		ownPorts(out)
+// checkContact tries the origins and the seeds.
+func checkContact(ctx context.Context, c conf.Config) []cli.Finding {
+	var origins, seeds []cli.Finding
+	var wg sync.WaitGroup
+	// Without a certificate no origin answers, and checkCertificate reports why.
+	if certs, err := tlsutil.Load(tlsutil.Files{Cert: c.Cluster.TLS.Cert, Key: c.Cluster.TLS.Key, CA: c.Cluster.TLS.CA}); err == nil {
+		wg.Go(func() {
+			ask := func(addr string) []cli.Finding { return askOrigin(ctx, c, certs, addr) }
+			if c.Has(model.OriginRole) {
+				origins = tryAll(others(c.Cluster.Origins, c.Cluster, c.Cluster.PeerAddr), false, ask)
+			} else {
+				origins = tryAll(c.Cluster.Origins, true, ask)
+			}
+		})
 	}
-	return out
+	if !model.OnlyTranscodes(c.Roles) {
+		seeds = tryAll(others(c.Cluster.Seeds, c.Cluster, c.Cluster.GossipAddr), !c.Cluster.Bootstrap,
+			func(addr string) []cli.Finding { return []cli.Finding{trySeed(ctx, addr)} })
+	}
+	wg.Wait()
+	return append(origins, seeds...)
 }
 
-// askOrigins checks that origins answer this node's certificate, and compares their clocks with this
-// one.
-func askOrigins(ctx context.Context, c conf.Cluster) []cli.Finding {
-	certs, err := tlsutil.Load(tlsutil.Files{Cert: c.TLS.Cert, Key: c.TLS.Key, CA: c.TLS.CA})
-	if err != nil {
-		return nil // checkCertificate reports it
-	}
-	var out []cli.Finding
-	for _, addr := range c.Origins {
-		out = append(out, askOrigin(ctx, certs, addr)...)
-	}
-	return out
+// others returns the addresses that are not this node's own listener.
+func others(addrs []string, c conf.Cluster, own string) []string {
+	return slices.DeleteFunc(slices.Clone(addrs), func(a string) bool { return a == own || a == c.Advertised(own) })
 }
 
-func askOrigin(ctx context.Context, certs *tlsutil.Certs, addr string) []cli.Finding {
+// tryAll tries addresses concurrently. The first finding of try says whether the address answers. One that does not is
+// only a warning if another one does, or if the node does not need any.
+func tryAll(addrs []string, needsOne bool, try func(addr string) []cli.Finding) []cli.Finding {
+	all := make([][]cli.Finding, len(addrs))
+	var wg sync.WaitGroup
+	for i, addr := range addrs {
+		wg.Go(func() { all[i] = try(addr) })
+	}
+	wg.Wait()
+	if !needsOne || slices.ContainsFunc(all, func(f []cli.Finding) bool { return f[0].OK }) {
+		for _, f := range all {
+			f[0].OK, f[0].Warning = true, !f[0].OK
+		}
+	}
+	return slices.Concat(all...)
+}
+
+// askOrigin checks that an origin accepts this node's certificate, and compares its clock and zone with this node's.
+func askOrigin(ctx context.Context, c conf.Config, certs *tlsutil.Certs, addr string) []cli.Finding {
 	const what = "origin"
 	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
@@ -47,16 +73,55 @@ func askOrigin(ctx context.Context, certs *tlsutil.Certs, addr string) []cli.Fin
 		return []cli.Finding{bad(what, "correct cluster.origins", "%v", err)}
 	}
 	resp, err := (&http.Transport{TLSClientConfig: certs.ClientOf(model.OriginRole), DisableKeepAlives: true}).RoundTrip(req) // without a proxy
+	if invalid := (x509.CertificateInvalidError{}); errors.As(err, &invalid) && invalid.Reason == x509.Expired {
+		return []cli.Finding{bad(what, fixClock, "the certificate of %s is not valid at %s: this machine's clock is probably wrong", addr, time.Now().UTC().Format(time.RFC3339))}
+	}
 	if err != nil {
-		return []cli.Finding{bad(what, "check that this machine reaches the address over TCP. If an operator removed this node, join again with a new code", "%s: %v", addr, err)}
+		return []cli.Finding{bad(what, "check that cluster.origins has the origin's cluster.peer_addr, that the origin runs, and that this machine reaches it over TCP. "+
+			"If an operator removed this node, join again with a new code", "%s: %v", addr, err)}
 	}
 	resp.Body.Close()
 	out := []cli.Finding{good(what, "%s answers", addr)}
 	if at, err := http.ParseTime(resp.Header.Get("Date")); err == nil {
 		if off := time.Since(at).Round(time.Second); off.Abs() > maxClockDifference {
-			out = append(out, bad("clock of the origin", "let chrony or systemd-timesyncd synchronise the clocks: certificates depend on them",
-				"this machine's clock differs by %v from that of %s", off, addr))
+			out = append(out, bad("clock of the origin", fixClock, "this machine's clock differs by %v from that of %s", off, addr))
 		}
 	}
+	if zone := resp.Header.Get(conf.ZoneHeader); zone != "" && !model.OnlyTranscodes(c.Roles) {
+		out = append(out, compareZones(c.Cluster.Zone, strings.TrimSuffix(zone, "."), addr)...)
+	}
 	return out
+}
+
+func compareZones(own, origins, addr string) []cli.Finding {
+	const what = "zone"
+	switch {
+	case own == "" && origins == "":
+		return nil
+	case own == origins:
+		return []cli.Finding{good(what, "%s, as at %s", own, addr)}
+	case origins == "":
+		return []cli.Finding{warn(what, "set the same cluster.zone on all nodes", "cluster.zone is %s, but the origin at %s has none", own, addr)}
+	case own == "":
+		return []cli.Finding{warn(what, "set cluster.zone to "+origins, "cluster.zone is not set, but the origin at %s has %s", addr, origins)}
+	}
+	return []cli.Finding{bad(what, "set cluster.zone to "+origins, "cluster.zone is %s, but the origin at %s has %s", own, addr, origins)}
+}
+
+// trySeed checks that a seed accepts connections. Gossip is the only one of a node's ports for other nodes that does
+// not speak TLS, so a handshake finds a seed with the wrong port.
+func trySeed(ctx context.Context, addr string) cli.Finding {
+	const what = "seed"
+	ctx, cancel := context.WithTimeout(ctx, answerWithin)
+	defer cancel()
+	conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", addr)
+	if err != nil {
+		return bad(what, "check that cluster.seeds has the cluster.gossip_addr of a running node, and that this machine reaches it over TCP and UDP", "%s: %v", addr, err)
+	}
+	defer conn.Close()
+	err = tls.Client(conn, &tls.Config{ServerName: tlsutil.NodeServerName, RootCAs: x509.NewCertPool()}).HandshakeContext(ctx)
+	if _, hasCertificate := errors.AsType[*tls.CertificateVerificationError](err); hasCertificate {
+		return bad(what, "in cluster.seeds, use the port of that node's cluster.gossip_addr (by default 7946)", "%s is not a gossip port: it answers with TLS", addr)
+	}
+	return good(what, "%s accepts connections", addr)
 }

@@ -22,7 +22,7 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 		return checkOutside(ctx, c)
 	}
 	out := []cli.Finding{
-		checkLog(c), checkDataFolder(c.Node.DataDir), checkClock(),
+		checkLog(c), checkDataFolder(c.Node), checkClock(c.Cluster.TLS),
 		checkSecret("gossip key", c.Cluster.GossipKey), checkSecret("cluster secret", c.Cluster.Secret),
 		checkCertificate("node certificate", c.Cluster.TLS.Cert, c.Cluster.TLS.Key, c.Cluster.TLS.CA),
 		checkPort("gossip port", c.Cluster.GossipAddr, true), checkAdvertisedAddress(ctx, c.Cluster),
@@ -56,6 +56,18 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 	if c.Has(model.WatcherRole) {
 		out = append(out, checkChains(ctx, c.Chains)...)
 	}
+	out = append(out, checkContact(ctx, c)...)
+	if isRunning(ctx, c) {
+		ownPorts(out)
+	}
+	return out
+}
+
+// checkOutside checks a node that only connects to the origins.
+func checkOutside(ctx context.Context, c conf.Config) []cli.Finding {
+	out := []cli.Finding{checkLog(c), checkDataFolder(c.Node), checkClock(c.Cluster.TLS),
+		checkCertificate("node certificate", c.Cluster.TLS.Cert, c.Cluster.TLS.Key, c.Cluster.TLS.CA), checkPort("admin port", c.Admin.Addr, false)}
+	out = append(append(out, checkWorker(ctx)...), checkContact(ctx, c)...)
 	if isRunning(ctx, c) {
 		ownPorts(out)
 	}

@@ -18,8 +18,6 @@ func checkOrigin(context.Context, conf.Config) []cli.Finding {
 	return []cli.Finding{bad("origin role", useFull, missing)}
 }
 
-func checkOutside(ctx context.Context, _ conf.Config) []cli.Finding { return checkWorker(ctx) }
-
 func checkWorker(context.Context) []cli.Finding {
 	return []cli.Finding{bad("worker role", useFull, missing)}
 }

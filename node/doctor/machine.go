@@ -12,9 +12,18 @@ import (
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/obs"
+	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
 
-const minFreeBytes = 10 << 30
+const (
+	// advisedFreeBytes leaves room for some videos, or a useful cache.
+	advisedFreeBytes = 10 << 30
+	// maxClockDifference is how far the time of an origin may differ from this machine's. A chain's time may differ by
+	// a few blocks more.
+	maxClockDifference = 30 * time.Second
+
+	fixClock = "check the date, and let chrony or systemd-timesyncd synchronise the clocks of all machines"
+)
 
 func checkLog(c conf.Config) cli.Finding {
 	if _, err := obs.NewLogger(c.Log.Format, c.Log.Level); err != nil {
@@ -23,8 +32,9 @@ func checkLog(c conf.Config) cli.Finding {
 	return good("log", "%s, level %s", c.Log.Format, c.Log.Level)
 }
 
-func checkDataFolder(dir string) cli.Finding {
+func checkDataFolder(n conf.Node) cli.Finding {
 	const what = "data folder"
+	dir := n.DataDir
 	const writable = unix.W_OK | unix.X_OK
 	exists, note := dir, ""
 	for parent := filepath.Dir(dir); exists != parent; parent = filepath.Dir(parent) { // until the root
@@ -43,23 +53,38 @@ func checkDataFolder(dir string) cli.Finding {
 	if err := unix.Statfs(exists, &st); err != nil {
 		return bad(what, "check the disk", "%v", err)
 	}
-	free := int64(st.Bavail) * st.Bsize
-	if free < minFreeBytes {
-		return bad(what, "free some space, or set node.data_dir to a folder on a larger disk", "%s has %d GiB free, minimum %d", dir, free>>30, minFreeBytes>>30)
-	}
-	return good(what, "%s, %d GiB free%s", dir, free>>30, note)
+	f := judgeSpace(what, n, int64(st.Bavail)*st.Bsize)
+	f.Says += note
+	return f
 }
 
-// checkClock asks the kernel whether the clock is synchronised. Gates do not depend on
-// that, but certificates and logins do.
-func checkClock() cli.Finding {
+// judgeSpace fails only where the node would refuse to write.
+func judgeSpace(what string, n conf.Node, free int64) cli.Finding {
+	const fix = "free some space, or set node.data_dir to a folder on a larger disk"
+	has, reserve := conf.FormatSize(free), conf.FormatSize(n.MinFreeBytes)
+	switch {
+	case free < n.MinFreeBytes:
+		return bad(what, fix, "%s has %s free; the node writes nothing below %s (node.min_free_bytes)", n.DataDir, has, reserve)
+	case free < advisedFreeBytes || free/2 < n.MinFreeBytes: // uploads stop at twice the reserve
+		return warn(what, fix, "%s has only %s free; the node stops writing below %s (node.min_free_bytes)", n.DataDir, has, reserve)
+	}
+	return good(what, "%s, %s free", n.DataDir, has)
+}
+
+// checkClock compares the clock with the node's certificate, and asks the kernel whether it is synchronised. Gates do
+// not depend on it, but certificates and logins do.
+func checkClock(node conf.TLS) cli.Finding {
+	_, err := tlsutil.Load(tlsutil.Files{Cert: node.Cert, Key: node.Key, CA: node.CA})
+	if early, is := errors.AsType[*tlsutil.NotYetValidError](err); is {
+		return bad("clock", fixClock, "this machine's clock is probably wrong: the node certificate begins only in %v", early.Begins.Sub(early.Now).Round(time.Second))
+	}
 	var tx unix.Timex
 	state, err := unix.Adjtimex(&tx)
 	if err != nil {
 		return bad("clock", "run as a user who may read the clock's state", "%v", err)
 	}
 	if state == unix.TIME_ERROR {
-		return good("clock", "not synchronised: gates do not depend on it, but certificates and logs do; chrony or systemd-timesyncd synchronises it")
+		return warn("clock", fixClock, "not synchronised: gates do not depend on it, but certificates and logins do")
 	}
 	return good("clock", "synchronised, within %v", time.Duration(tx.Maxerror)*time.Microsecond)
 }

@@ -81,11 +81,11 @@ func checkUDP() []cli.Finding {
 	}
 	out := []cli.Finding{good(buffers, "%s to receive, %s to send", mib(u.ReceiveBytes), mib(u.SendBytes))}
 	if u.ReceiveBytes < listener.WantedUDPBuffer || u.SendBytes < listener.WantedUDPBuffer {
-		out[0] = bad(buffers, fmt.Sprintf("sysctl -w net.core.rmem_max=%d net.core.wmem_max=%d, and the same in /etc/sysctl.d", listener.WantedUDPBuffer, listener.WantedUDPBuffer),
+		out[0] = warn(buffers, fmt.Sprintf("sysctl -w net.core.rmem_max=%d net.core.wmem_max=%d, and the same in /etc/sysctl.d", listener.WantedUDPBuffer, listener.WantedUDPBuffer),
 			"%s to receive, %s to send; many viewers over HTTP/3 need %s each", mib(u.ReceiveBytes), mib(u.SendBytes), mib(listener.WantedUDPBuffer))
 	}
 	if !u.GSO {
-		return append(out, bad(gso, "use Linux 5 or newer, and unset QUIC_GO_DISABLE_GSO", "not available: HTTP/3 costs several times as much CPU"))
+		return append(out, warn(gso, "use Linux 5 or newer, and unset QUIC_GO_DISABLE_GSO", "not available: HTTP/3 costs several times as much CPU"))
 	}
 	return append(out, good(gso, "the kernel sends several datagrams per call"))
 }

@@ -4,6 +4,7 @@ package doctor
 
 import (
 	"context"
+	"slices"
 
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
@@ -11,10 +12,18 @@ import (
 )
 
 func checkOrigin(ctx context.Context, c conf.Config) []cli.Finding {
-	return append([]cli.Finding{checkFFmpeg(ctx), checkFFprobe(), checkSandbox(ctx),
+	return slices.Concat([]cli.Finding{checkFFmpeg(ctx), checkFFprobe(), checkSandbox(ctx),
 		checkSecret("admin token", c.Origin.AdminTokenFile), checkSecret("master key", c.Origin.MasterKeyFile),
 		checkPublicCertificate("origin certificate", c, c.Origin.TLS), checkPort("origin port", c.Origin.Addr, false), checkAudit(c.Origin.AuditKeep)},
-		checkStorage(ctx, c, answerWithin)...)
+		checkStorage(ctx, c, answerWithin), checkBackupsOn(c.Backup))
+}
+
+// checkBackupsOn warns of an origin without backups. checkStorage checks the place of those that are on.
+func checkBackupsOn(b conf.Backup) []cli.Finding {
+	if b.URL != "" {
+		return nil
+	}
+	return []cli.Finding{warn("backups", "set backup.url and backup.key_file (docs/runbooks/restore.md)", "backups are off")}
 }
 
 // checkAudit warns unless the operator has chosen how long audit lines are kept.

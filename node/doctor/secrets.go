@@ -1,6 +1,7 @@
 package doctor
 
 import (
+	"errors"
 	"os"
 	"time"
 
@@ -29,10 +30,19 @@ func checkSecret(what, file string) cli.Finding {
 
 func checkCertificate(what, cert, key, ca string) cli.Finding {
 	certs, err := tlsutil.Load(tlsutil.Files{Cert: cert, Key: key, CA: ca})
+	if err == nil && time.Now().Before(certs.Current().Leaf.NotBefore) { // Load checks that only with a CA
+		err = &tlsutil.NotYetValidError{Begins: certs.Current().Leaf.NotBefore, Now: time.Now()}
+	}
+	if early, is := errors.AsType[*tlsutil.NotYetValidError](err); is {
+		return bad(what, fixClock, "%s is %v", cert, early)
+	}
 	if err != nil {
 		return bad(what, "configure a PEM certificate, its key and, for the node certificate, the CA", "%v", err)
 	}
 	until := certs.Expires()
+	if now := time.Now(); now.After(until) {
+		return bad(what, "renew it or, if today is not "+now.Format(time.DateOnly)+", correct this machine's clock", "%s expired on %s", cert, until.Format(time.DateOnly))
+	}
 	if time.Until(until) < health.RenewBefore(certs.Lifetime()) {
 		return bad(what, "renew it; a running node loads the new files by itself", "%s expires on %s", cert, until.Format(time.DateOnly))
 	}

@@ -32,10 +32,12 @@ type Files struct{ Cert, Key, CA string }
 // Certs is a certificate with the CAs of other nodes. While Run runs, it reloads changed files, and
 // closes connections to Server from nodes that are not trusted any longer. Safe for concurrent use.
 type Certs struct {
-	files []Files // the first that exist are used
+	files atomic.Pointer[[]Files] // the first that exist are used
 	now   atomic.Pointer[loaded]
 	trust Trust
 	peers peers
+
+	reloading sync.Mutex // held while files are read, so that older ones never replace newer ones
 
 	mu      sync.Mutex // guards the two below
 	trouble error
@@ -53,7 +55,9 @@ type loaded struct {
 // Load reads the files. Files.CA may be empty for the certificate of a public listener. The others
 // are used, in this order, while the certificate file of f does not exist.
 func Load(f Files, others ...Files) (*Certs, error) {
-	c := &Certs{files: append([]Files{f}, others...), changed: make(chan struct{}), trust: trustAll{}, peers: peers{all: map[net.Conn]peer{}}}
+	c := &Certs{changed: make(chan struct{}), trust: trustAll{}, peers: peers{all: map[net.Conn]peer{}}}
+	files := append([]Files{f}, others...)
+	c.files.Store(&files)
 	first, err := c.read(nil)
 	if err != nil {
 		return nil, err
@@ -112,12 +116,13 @@ func (c *Certs) read(was *loaded) (*loaded, error) {
 
 // present returns the first files whose certificate exists, the last ones if none does.
 func (c *Certs) present() Files {
-	for _, f := range c.files[:len(c.files)-1] {
+	files := *c.files.Load()
+	for _, f := range files[:len(files)-1] {
 		if _, err := os.Stat(f.Cert); err == nil {
 			return f
 		}
 	}
-	return c.files[len(c.files)-1]
+	return files[len(files)-1]
 }
 
 // stamp identifies the present content of the files.
@@ -136,9 +141,21 @@ func (l *loaded) checkIssuer() error {
 	if now := time.Now(); now.Before(day) {
 		day = now
 	}
+	if begins := l.cert.Leaf.NotBefore; day.Before(begins) {
+		return &NotYetValidError{Begins: begins, Now: day}
+	}
 	_, err := l.cert.Leaf.Verify(x509.VerifyOptions{Roots: l.pool, Intermediates: intermediates(l.cert), CurrentTime: day,
 		KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageAny}})
 	return err
+}
+
+// NotYetValidError is a certificate that begins in the future. CAs backdate certificates, so the clock is the likely cause.
+type NotYetValidError struct{ Begins, Now time.Time }
+
+// Error names both times.
+func (e *NotYetValidError) Error() string {
+	return fmt.Sprintf("not valid before %s, but the time here is %s: this machine's clock is probably wrong",
+		e.Begins.UTC().Format(time.RFC3339), e.Now.UTC().Format(time.RFC3339))
 }
 
 func intermediates(c *tls.Certificate) *x509.CertPool {
@@ -177,6 +194,8 @@ func (c *Certs) Run(ctx context.Context) error {
 }
 
 func (c *Certs) reload() {
+	c.reloading.Lock()
+	defer c.reloading.Unlock()
 	was := c.now.Load()
 	next, err := c.read(was)
 	c.mu.Lock()
@@ -195,6 +214,12 @@ func (c *Certs) reload() {
 func (c *Certs) Reload() error {
 	c.reload()
 	return c.WriteError()
+}
+
+// Use switches to other files. If they cannot be used, it returns why, and the old certificate stays in use.
+func (c *Certs) Use(f Files) error {
+	c.files.Store(&[]Files{f})
+	return c.Reload()
 }
 
 // Changed returns a channel that is closed when new files are loaded.
