@@ -6,6 +6,8 @@
 // one another. This package imports no role, so a binary links only the roles that its main package
 // names.
 //
+// SIGHUP reloads the configuration (reload.go).
+//
 // With node.drain_on_stop, a node first moves its viewers to other edges (drain_on_stop.go).
 //
 // A node joins the cluster in join.go, announces in announce.go that it is draining or at
@@ -59,14 +61,29 @@ type node struct {
 // Run runs a node until ctx ends or one of its services fails. Roles are the ones in this
 // binary, in start order; the configuration selects some of them.
 func Run(ctx context.Context, c conf.Config, version string, roles []Role) error {
-	log, err := obs.NewLogger(c.Log.Format, c.Log.Level)
+	first, err := obs.ParseLevel(c.Log.Level)
+	if err != nil {
+		return err
+	}
+	level := zap.NewAtomicLevelAt(first)
+	log, err := obs.NewLoggerAt(c.Log.Format, level)
 	if err != nil {
 		return err
 	}
 	log = log.With(zap.String("node", string(c.Node.Name)))
 	defer log.Sync() // fails if stderr is a terminal
+	source := conf.SourceOf(ctx)
+	for _, w := range source.Warnings {
+		log.Warn("unknown variable", zap.String("reason", w))
+	}
+	settings := newReloader(c, source, log, level)
+	unlock, err := lockData(c.Node)
+	if err != nil {
+		return err
+	}
+	defer unlock()
 	for {
-		err = run(ctx, c, log, version, roles)
+		err = run(ctx, settings, log, version, roles)
 		switch {
 		case errors.Is(err, ErrChanged) && ctx.Err() == nil:
 			log.Info("node restarting", zap.Error(err))
@@ -111,7 +128,8 @@ func takeRoles(ctx context.Context, c *conf.Config, log *zap.Logger, roles []Rol
 }
 
 // assemble builds the node and its roles. No service runs yet.
-func assemble(ctx context.Context, c conf.Config, log *zap.Logger, version string, roles []Role) (*node, error) {
+func assemble(ctx context.Context, settings *reloader, log *zap.Logger, version string, roles []Role) (*node, error) {
+	c := settings.current()
 	if err := checkRoles(c.Roles, roles); err != nil {
 		return nil, err
 	}
@@ -142,6 +160,7 @@ func assemble(ctx context.Context, c conf.Config, log *zap.Logger, version strin
 		}
 	}
 	n := &node{Base: base, parts: parts}
+	n.addReload(settings)
 	if err := n.addCommon(); err != nil {
 		return nil, err
 	}
@@ -151,8 +170,8 @@ func assemble(ctx context.Context, c conf.Config, log *zap.Logger, version strin
 	return n, nil
 }
 
-func run(ctx context.Context, c conf.Config, log *zap.Logger, version string, roles []Role) error {
-	n, err := assemble(ctx, c, log, version, roles)
+func run(ctx context.Context, settings *reloader, log *zap.Logger, version string, roles []Role) error {
+	n, err := assemble(ctx, settings, log, version, roles)
 	if err != nil && ctx.Err() != nil { // the error only reports the interruption
 		log.Info("node stopped while starting")
 		return nil
@@ -161,7 +180,7 @@ func run(ctx context.Context, c conf.Config, log *zap.Logger, version string, ro
 		return err
 	}
 	group := n.parts.group(log)
-	log.Info("node starting", zap.Any("roles", n.Conf.Roles), zap.String("region", c.Node.Region), zap.String("version", version))
+	log.Info("node starting", zap.Any("roles", n.Conf.Roles), zap.String("region", n.Conf.Node.Region), zap.String("version", version))
 	ctx, release := n.drainOnStop(ctx)
 	defer release()
 	return group.Run(ctx)

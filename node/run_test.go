@@ -35,7 +35,7 @@ func TestNodeThatIsStoppedWhileStartingEndsWithoutAnError(t *testing.T) {
 			}
 			return false, broken
 		}
-		err := run(ctx, c, zap.NewNop(), "test", []Role{{Name: model.OriginRole, Take: take}})
+		err := run(ctx, &reloader{running: c}, zap.NewNop(), "test", []Role{{Name: model.OriginRole, Take: take}})
 		if stopped && err != nil || !stopped && !errors.Is(err, broken) {
 			t.Errorf("stopped %v: %v", stopped, err)
 		}

@@ -24,6 +24,8 @@ func message(err error) string {
 	}
 	if advice := originAdvice(err); advice != "" {
 		text += ": " + advice
+	} else if errors.Is(err, syscall.EADDRINUSE) {
+		text += ": stop the program or node that uses this port, or choose another one"
 	}
 	return text
 }

@@ -12,12 +12,26 @@ import (
 // NewLogger makes the logger of the process, which writes to stderr. Format is json or console;
 // level is a zap level name.
 func NewLogger(format, level string) (*zap.Logger, error) {
-	lvl, err := zapcore.ParseLevel(level)
+	lvl, err := ParseLevel(level)
 	if err != nil {
-		return nil, fmt.Errorf("log level %q: want debug, info, warn or error", level)
+		return nil, err
 	}
+	return NewLoggerAt(format, zap.NewAtomicLevelAt(lvl))
+}
+
+// ParseLevel returns the level with a name.
+func ParseLevel(name string) (zapcore.Level, error) {
+	level, err := zapcore.ParseLevel(name)
+	if err != nil {
+		return level, fmt.Errorf("log level %q: want debug, info, warn or error", name)
+	}
+	return level, nil
+}
+
+// NewLoggerAt is NewLogger with a level that the caller can change later.
+func NewLoggerAt(format string, level zap.AtomicLevel) (*zap.Logger, error) {
 	cfg := zap.NewProductionConfig()
-	cfg.Level = zap.NewAtomicLevelAt(lvl)
+	cfg.Level = level
 	cfg.Sampling = nil // every line counts, such as those about lost rights
 	cfg.DisableCaller = true
 	cfg.EncoderConfig.TimeKey = "time"

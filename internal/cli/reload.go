@@ -1,0 +1,54 @@
+package cli
+
+import (
+	"fmt"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"syscall"
+
+	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/conf"
+)
+
+// prepare runs before every command. It warns of unknown variables, and makes SIGHUP a request to reload if the command
+// runs a node. Other commands still end with their terminal.
+func prepare(d Deps, cmd *cobra.Command) {
+	warnings := conf.UnknownVariables(d.Environ)
+	switch {
+	case cmd.Name() == "serve" || flagText(cmd, "serve") == "true":
+		reload := make(chan os.Signal, 1)
+		signal.Notify(reload, syscall.SIGHUP) // until the process ends, so also while the node stops
+		cmd.SetContext(conf.WithSource(cmd.Context(), conf.Source{Read: func() (conf.Config, error) { return reread(d, cmd) }, Reload: reload, Warnings: warnings}))
+	case cmd.Name() == "doctor" || cmd.Name() == cobra.ShellCompRequestCmd: // doctor lists them itself
+	default:
+		for _, w := range warnings {
+			fmt.Fprintln(d.Err, "Warning:", w)
+		}
+	}
+}
+
+// reread reads the configuration of the node that cmd runs: `serve`, `cluster init --serve` or `join --serve`.
+func reread(d Deps, cmd *cobra.Command) (conf.Config, error) {
+	file := conf.SystemFile
+	if cmd.Name() == "serve" {
+		file = flagText(cmd, "config")
+	} else if dir := flagText(cmd, "data"); dir != "" {
+		file = filepath.Join(dir, "streamgate.yaml")
+	}
+	roles, _ := cmd.Flags().GetStringSlice("roles") // none if the command has no such flag
+	c, err := loadConfig(d, file, roles)
+	if chains := flagText(cmd, "chains"); err == nil && chains != "" {
+		err = replaceChains(&c, chains)
+	}
+	return c, err
+}
+
+// flagText returns the value of a flag, empty if the command has none of that name.
+func flagText(cmd *cobra.Command, name string) string {
+	if f := cmd.Flags().Lookup(name); f != nil {
+		return f.Value.String()
+	}
+	return ""
+}
