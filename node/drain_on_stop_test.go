@@ -11,6 +11,7 @@ func TestStoppingNodeWaitsForItsViewers(t *testing.T) {
 	const limit = 2 * time.Minute
 	never := func() time.Time { return time.Time{} }
 	yes := func() bool { return true }
+	no := func() bool { return false }
 	count := func(n int) func() int { return func() int { return n } }
 	for _, c := range []struct {
 		name  string
@@ -33,8 +34,15 @@ func TestStoppingNodeWaitsForItsViewers(t *testing.T) {
 		{"at most for the limit", func(time.Time) lastViewers {
 			return lastViewers{viewers: &Viewers{Sessions: count(1), Requests: count(1), Moved: never}, elsewhere: yes}
 		}, limit},
+		{"until a load balancer has had time to notice", func(time.Time) lastViewers {
+			return lastViewers{viewers: &Viewers{Sessions: count(0), Requests: count(0), Moved: never}, elsewhere: no, balanced: yes}
+		}, playerPause},
+		{"until a load balancer sends no more players", func(start time.Time) lastViewers {
+			moved := func() time.Time { return start.Add(min(time.Since(start), 30*time.Second)) }
+			return lastViewers{viewers: &Viewers{Sessions: count(1), Requests: count(0), Moved: moved}, elsewhere: no, balanced: yes}
+		}, 30*time.Second + playerPause},
 		{"not if there is no other edge", func(time.Time) lastViewers {
-			return lastViewers{viewers: &Viewers{Sessions: count(1), Requests: count(1), Moved: never}, elsewhere: func() bool { return false }}
+			return lastViewers{viewers: &Viewers{Sessions: count(1), Requests: count(1), Moved: never}, elsewhere: no}
 		}, 0},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -42,7 +50,11 @@ func TestStoppingNodeWaitsForItsViewers(t *testing.T) {
 				ctx, cancel := context.WithTimeout(t.Context(), limit)
 				defer cancel()
 				start := time.Now()
-				reason := c.last(start).wait(ctx)
+				l := c.last(start)
+				if l.balanced == nil {
+					l.balanced = no
+				}
+				reason := l.wait(ctx, start)
 				if took := time.Since(start); took < c.waits || took > c.waits+viewersPoll {
 					t.Errorf("stopped after %v (%s), want %v", took, reason, c.waits)
 				}

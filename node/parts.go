@@ -48,9 +48,14 @@ func (s Service) addTo(g *lifecycle.Group) {
 type Viewers struct {
 	Sessions func() int
 	Requests func() int // in progress
-	// Moved returns when this node, while it was draining, last sent a player to another edge.
+	// Moved returns when this node, while it was draining, last got a request from a player.
 	Moved func() time.Time
-	Load  Load
+	// Players returns how many players made such a request within a time.
+	Players func(within time.Duration) int
+	// Reconnect with true asks all clients to open new connections, and does so in each response until it is called with
+	// false.
+	Reconnect func(ask bool)
+	Load      Load
 }
 
 // Load is how much of an edge's capacity is in use. Safe for concurrent use.

@@ -18,6 +18,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"go.uber.org/zap"
 
@@ -53,7 +54,8 @@ var ErrChanged = errors.New("the node is changing its roles")
 // node is a node with the parts of all its roles.
 type node struct {
 	*Base
-	parts Parts
+	parts   Parts
+	weights weights
 }
 
 // Run runs a node until ctx ends or one of its services fails. Roles are the ones in this
@@ -162,7 +164,7 @@ func run(ctx context.Context, c conf.Config, log *zap.Logger, version string, ro
 	}
 	group := n.parts.group(log)
 	log.Info("node starting", zap.Any("roles", n.Conf.Roles), zap.String("region", c.Node.Region), zap.String("version", version))
-	ctx, release := n.drainOnStop(ctx)
+	ctx, release := n.drainOnStop(ctx, func() time.Duration { return n.Conf.Node.DrainOnStop })
 	defer release()
 	return group.Run(ctx)
 }
@@ -230,7 +232,7 @@ func (n *node) addMember() error {
 	p.AddService("gossip keys", keyring.NewService(n.Kit, n.Members, n.Log).Run)
 	p.AddService("status and drain", operate.NewService(n.Kit, n.status, n.Drain, n.Log).With(func(r *ask.Request) bool {
 		return n.TrustSync.Answer(r) || n.SecretsService.Answer(r) || n.Authorities.Answer(r)
-	}).WithWeight(n.weightSwitch()).Run)
+	}).WithWeight(n.weightSwitch()).WithProgress(n.drainProgress).Run)
 	p.AddService("replacement of certificates", func(ctx context.Context) error { return operate.ServeReplacements(ctx, n.Kit, n.replaceCertificate) })
 	p.AddService("trust", n.TrustSync.Run)
 	p.AddService("drain when removed", n.drainWhenRemoved)

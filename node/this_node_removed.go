@@ -6,9 +6,11 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"sync"
 
 	"go.uber.org/zap"
 
+	"github.com/streamgate/streamgate/actors/admin/operate"
 	"github.com/streamgate/streamgate/actors/admin/trust"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs/health"
@@ -43,7 +45,7 @@ func (b *Base) drainWhenRemoved(ctx context.Context) error {
 		changed := b.Trust.Changed()
 		if b.removed() {
 			b.Log.Error("this node was removed from the cluster", zap.Time("certificate_from", b.Certs.Current().Leaf.NotBefore))
-			b.Drain.Set(true)
+			b.Drain.SetFor(operate.Removed, true)
 			b.retirePublicCertificate(ctx)
 		}
 		select {
@@ -51,5 +53,35 @@ func (b *Base) drainWhenRemoved(ctx context.Context) error {
 			return nil
 		case <-changed:
 		}
+	}
+}
+
+// UntilRemoved returns a service that stops run once this node is removed, and then idles.
+func (b *Base) UntilRemoved(run func(context.Context) error) func(context.Context) error {
+	return until(b.removed, b.Trust.Changed, run)
+}
+
+// until stops run once is holds, which it checks after each change.
+func until(is func() bool, changes func() <-chan struct{}, run func(context.Context) error) func(context.Context) error {
+	return func(ctx context.Context) error {
+		running, stop := context.WithCancel(ctx)
+		var watch sync.WaitGroup
+		defer watch.Wait()
+		defer stop()
+		watch.Go(func() {
+			defer stop()
+			for changed := changes(); !is(); changed = changes() {
+				select {
+				case <-running.Done():
+					return
+				case <-changed:
+				}
+			}
+		})
+		if err := run(running); err != nil || running.Err() == nil {
+			return err
+		}
+		<-ctx.Done()
+		return nil
 	}
 }

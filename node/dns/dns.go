@@ -31,7 +31,8 @@ func Build(_ context.Context, b *node.Base) (node.Parts, error) {
 		return parts, err
 	}
 	parts.Resolve = server.Addresses
-	parts.AddService("dns", server.Run)
+	// A removed server learns of no change, so resolvers must turn to the others.
+	parts.AddService("dns", b.UntilRemoved(server.Run))
 	parts.AddCheck(server.Check)
 	parts.AddService("challenges", challenge.NewService(challenge.Config{Self: b.Members.Self(), Zone: b.Conf.Cluster.Zone}, b.Kit, challenges, b.Log).Run)
 	return parts, nil

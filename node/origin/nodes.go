@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/actors/admin/operate"
+	"github.com/streamgate/streamgate/actors/admin/trust"
 	"github.com/streamgate/streamgate/cluster/membership"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -20,9 +21,10 @@ func (c cluster) Nodes(ctx context.Context) ([]api.NodeFacts, error) {
 		out = append(out, c.present(a))
 	}
 	out = append(out, c.connectedWorkers()...)
-	for _, g := range c.Members.Absent() {
-		if !slices.ContainsFunc(out, func(n api.NodeFacts) bool { return n.Name == g.Name }) { // it may have left after it answered
-			out = append(out, absent(g))
+	for _, name := range c.missing() {
+		listed := slices.ContainsFunc(out, func(n api.NodeFacts) bool { return n.Name == name }) // it may have left after it answered
+		if n, ok := c.absent(name); ok && !listed {
+			out = append(out, n)
 		}
 	}
 	return out, nil
@@ -42,15 +44,62 @@ func (c cluster) Node(ctx context.Context, name model.NodeName) (api.NodeFacts, 
 	return c.present(a), err
 }
 
-// Drain starts or ends the draining of a node.
+// Drain starts or ends the draining of a node, which may be away.
 func (c cluster) Drain(ctx context.Context, name model.NodeName, drain bool) error {
-	err := c.nodes.Drain(ctx, name, drain)
-	if err != nil {
-		if n, ok := c.absent(name); ok {
-			return fault.New("node/origin.Drain", fault.Unavailable, "%s is %s", name, n.Error)
+	if _, err := c.member("node/origin.Drain", name); err != nil {
+		return err
+	}
+	return c.TrustSync.Drain(ctx, name, drain)
+}
+
+// member returns a node that can take orders.
+func (c cluster) member(op string, name model.NodeName) (model.Node, error) {
+	n, ok := c.known(name)
+	switch {
+	case !ok:
+		return n, fault.New(op, fault.NotFound, "no node %q in the cluster", name)
+	case model.OnlyTranscodes(n.Roles):
+		return n, fault.New(op, fault.NotFound, "no node %q among those that can have viewers: it only transcodes", name)
+	}
+	return n, nil
+}
+
+// known returns what this origin knows of a node that was not removed. Of one that has been away since before this
+// origin started, that is at most its roles.
+func (c cluster) known(name model.NodeName) (model.Node, bool) {
+	if n, ok := c.Members.View().Node(name); ok {
+		return n, true
+	}
+	if g, ok := c.gone(name); ok {
+		return g.Node, true
+	}
+	for _, a := range c.Admitted() {
+		if a.Name == name {
+			return model.Node{Name: name, Roles: a.Roles, Region: c.admission.Region(name)}, true
 		}
 	}
-	return err
+	if c.isWorker(name) {
+		return model.Node{Name: name, Roles: []model.Role{model.WorkerRole}}, true
+	}
+	return model.Node{Name: name}, c.everOrdered(name)
+}
+
+func (c cluster) everOrdered(name model.NodeName) bool {
+	record := c.Trust.Record()
+	return record.Drains[name].At != 0 || record.Weights[name].At != 0
+}
+
+// orders returns what the cluster holds for a node, nil for nothing.
+func (c cluster) orders(name model.NodeName) *api.NodeOrders {
+	record := c.Trust.Record()
+	out := api.NodeOrders{Drain: record.Drains[name].Active()}
+	if w := record.Weights[name]; w.Active() {
+		out.Weight = &w.Percent
+	}
+	if out == (api.NodeOrders{}) {
+		return nil
+	}
+	return &out
 }
 
 // ReplaceCertificate gets a node a public certificate with a new key and has the old one revoked.
@@ -59,7 +108,8 @@ func (c cluster) ReplaceCertificate(ctx context.Context, name model.NodeName) er
 }
 
 func (c cluster) present(a operate.Answer) api.NodeFacts {
-	return api.NodeFacts{Node: a.Node, Status: a.Status, Error: a.Error, Steering: c.edgeSteering(a.Name), Place: placeOf(a.Node)}
+	return api.NodeFacts{Node: a.Node, Status: a.Status, Error: a.Error, Steering: c.edgeSteering(a.Name), Place: placeOf(a.Node),
+		TrialStage: a.Trial, Orders: c.orders(a.Name), Drain: (*api.DrainProgress)(a.Drain), ClockOffset: a.ClockOffset}
 }
 
 // placeOf returns where a node is: where its operator says, else where its region is.
@@ -74,16 +124,43 @@ func placeOf(n model.Node) *api.Location {
 	return &api.Location{Latitude: at.Latitude, Longitude: at.Longitude}
 }
 
-func absent(g membership.Gone) api.NodeFacts {
-	since := g.Since.UTC().Truncate(time.Second)
-	return api.NodeFacts{Node: g.Node, Error: "away since " + since.Format(time.RFC3339), AwaySince: &since, Place: placeOf(g.Node)}
-}
-
-func (c cluster) absent(name model.NodeName) (api.NodeFacts, bool) {
+// missing names the nodes that left, and those for which the cluster holds an order.
+func (c cluster) missing() []model.NodeName {
+	var out []model.NodeName
 	for _, g := range c.Members.Absent() {
-		if g.Name == name {
-			return absent(g), true
+		out = append(out, g.Name)
+	}
+	record := c.Trust.Record()
+	for _, orders := range []trust.Orders{record.Drains, record.Weights} {
+		for name, o := range orders {
+			if o.Active() {
+				out = append(out, name)
+			}
 		}
 	}
-	return api.NodeFacts{}, false
+	return out
+}
+
+func (c cluster) gone(name model.NodeName) (membership.Gone, bool) {
+	for _, g := range c.Members.Absent() {
+		if g.Name == name {
+			return g, true
+		}
+	}
+	return membership.Gone{}, false
+}
+
+// absent describes a node that left, or that has had an order and has not been seen since this origin started.
+func (c cluster) absent(name model.NodeName) (api.NodeFacts, bool) {
+	g, left := c.gone(name)
+	when := "since"
+	if !left {
+		if _, here := c.Members.View().Node(name); here || !c.everOrdered(name) {
+			return api.NodeFacts{}, false
+		}
+		g.Node, _ = c.known(name)
+		g.Since, when = time.UnixMilli(int64(c.Members.Self().Incarnation)), "since before"
+	}
+	since := g.Since.UTC().Truncate(time.Second)
+	return api.NodeFacts{Node: g.Node, Error: "away " + when + " " + since.Format(time.RFC3339), AwaySince: &since, Place: placeOf(g.Node), Orders: c.orders(name)}, true
 }

@@ -1,6 +1,7 @@
 package origin
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -14,12 +15,23 @@ import (
 // RemoveNode makes all nodes refuse the certificate of a node, and replaces the secrets that the
 // removed node knows. Calling it again continues where it was interrupted.
 func (c cluster) RemoveNode(ctx context.Context, name model.NodeName, force bool) (api.Removal, error) {
-	gone, outcome, err := c.TrustSync.Remove(ctx, name, force || c.isWorker(name)) // which gossip does not know
+	n, known := c.known(name) // gossip knows no workers, and no node that left before this origin started
+	if model.OnlyTranscodes(n.Roles) && (c.admission == nil || !c.admission.OnlyTranscodes(name)) {
+		n.Roles = nil // a certificate that was made by hand may have more roles
+	}
+	gone, outcome, err := c.TrustSync.Remove(ctx, name, n.Roles, force || known)
 	if err != nil {
 		return api.Removal{}, err
 	}
 	removed := time.UnixMilli(gone.At).UTC()
 	out := api.Removal{Node: name, RemovedAt: removed, Confirmation: confirmation(outcome), GossipKeyReplaced: true, WasOrigin: gone.Origin}
+	if gone.NameServer {
+		out.StaleRecords = delegation(n, cmp.Or(c.Conf.Cluster.Zone, "ZONE"))
+	}
+	if gone.Worker {
+		out.WasWorker, out.ClusterSecret = true, api.SecretReplacement{Replaced: true, Pending: pending(nil), Unsaved: pending(nil)}
+		return out, nil
+	}
 	var both sync.WaitGroup
 	both.Go(func() {
 		var returns func(model.NodeName) bool
@@ -36,6 +48,23 @@ func (c cluster) RemoveNode(ctx context.Context, name model.NodeName, force bool
 		out.CA = c.replaceCA(ctx, removed)
 	}
 	return out, nil
+}
+
+// delegation lists the records by which the parent zone names a DNS server.
+func delegation(n model.Node, zone string) []string {
+	host := string(n.Name) + "." + zone + "."
+	out := []string{zone + ". NS " + host}
+	for _, a := range n.Public {
+		kind := "A"
+		if a.Unmap().Is6() {
+			kind = "AAAA"
+		}
+		out = append(out, host+" "+kind+" "+a.Unmap().String())
+	}
+	if len(n.Public) == 0 {
+		out = append(out, host+" A", host+" AAAA")
+	}
+	return out
 }
 
 // replaceCA replaces the CA after an origin was removed, which knew its key.

@@ -24,13 +24,17 @@ func (c cluster) ExplainDNS(ctx context.Context, client netip.Addr) model.Steeri
 	return out
 }
 
-// SetWeight sets the share of the nearby viewers that an edge gets.
+// SetWeight sets the share of the nearby viewers that an edge gets. The edge may be away.
 func (c cluster) SetWeight(ctx context.Context, name model.NodeName, percent int) error {
-	err := c.nodes.SetWeight(ctx, name, percent)
-	if n, ok := c.absent(name); err != nil && ok {
-		return fault.New("node/origin.SetWeight", fault.Unavailable, "%s is %s", name, n.Error)
+	const op = "node/origin.SetWeight"
+	n, err := c.member(op, name)
+	if err != nil {
+		return err
 	}
-	return err
+	if len(n.Roles) > 0 && !n.Has(model.EdgeRole) {
+		return fault.New(op, fault.Conflict, "%s is not an edge, so it has no weight", name)
+	}
+	return c.TrustSync.SetWeight(ctx, name, percent)
 }
 
 // edgeSteering returns what the cluster thinks of an edge, nil for another node.

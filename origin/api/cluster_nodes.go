@@ -23,6 +23,25 @@ type NodeFacts struct {
 	AwaySince *time.Time `json:"away_since,omitempty"`
 	// Place is where the node is, nil if that is unknown.
 	Place *Location `json:"place,omitempty"`
+	// TrialStage is empty for a release without trials.
+	TrialStage model.TrialStage `json:"trial,omitempty"`
+	Orders     *NodeOrders      `json:"orders,omitempty"`
+	Drain      *DrainProgress   `json:"drain,omitempty"` // nil unless the node is draining
+	// ClockOffset is how far the node's clock is ahead of this origin's.
+	ClockOffset time.Duration `json:"clock_offset_ns,omitempty"`
+}
+
+// NodeOrders are the orders that the cluster holds for a node.
+type NodeOrders struct {
+	Drain  bool `json:"drain"`
+	Weight *int `json:"weight,omitempty"` // that the node has not received yet
+}
+
+// DrainProgress says whether the viewers of a draining node have left.
+type DrainProgress struct {
+	Players int    `json:"players"` // that have made a request in the last ten seconds
+	Done    bool   `json:"done"`    // waiting longer would help no viewer
+	Reason  string `json:"reason"`  // why it is done, or what it waits for
 }
 
 // Location is a position on Earth, in degrees.
@@ -115,6 +134,10 @@ type Removal struct {
 	// WasOrigin says that the node also knew the master key and the API's token, which only the
 	// operator can replace.
 	WasOrigin bool `json:"was_origin"`
+	// WasWorker says that the node knew no gossip key and no secret. Nothing was replaced, and both count as safe.
+	WasWorker bool `json:"was_worker,omitempty"`
+	// StaleRecords are the NS and glue records of a DNS server, which the operator must delete in the parent zone.
+	StaleRecords []string `json:"stale_records,omitempty"`
 }
 
 // SecretReplacement is how far a new secret of the cluster has got. Viewers stay signed in.

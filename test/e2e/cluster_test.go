@@ -117,12 +117,12 @@ func TestSessionListNamesAMissingEdge(t *testing.T) {
 	if err := demo.Creator(t).Call(t.Context(), "GET", "/v1/nodes/edge-2", nil, &one); err != nil || one.AwaySince == nil {
 		t.Errorf("%+v, %v", one, err)
 	}
-	if err := demo.Creator(t).Call(t.Context(), "POST", "/v1/nodes/edge-2:drain", nil, nil); fault.KindOf(err) != fault.Unavailable {
-		t.Errorf("drained: %v", err)
+	if err := demo.Creator(t).Call(t.Context(), "POST", "/v1/nodes/edge-2:drain", nil, nil); err != nil {
+		t.Errorf("draining a node that is away: %v", err)
 	}
 	resume()
-	wait.Eventually(t, "edge-2 is back", func(ctx context.Context) error {
-		if n := demo.nodes(ctx, t)["edge-2"]; n.Status == nil || n.AwaySince != nil {
+	wait.Eventually(t, "edge-2 is back, and draining", func(ctx context.Context) error {
+		if n := demo.nodes(ctx, t)["edge-2"]; n.Status == nil || n.AwaySince != nil || !n.Status.Draining {
 			return fmt.Errorf("%+v", n)
 		}
 		return nil

@@ -2,10 +2,9 @@ package operate
 
 import (
 	"context"
+	"math"
 	"sync"
 	"time"
-
-	"google.golang.org/protobuf/proto"
 
 	"github.com/streamgate/streamgate/actors/kit"
 	"github.com/streamgate/streamgate/cluster/ask"
@@ -28,6 +27,10 @@ type Answer struct {
 	model.Node
 	Status *model.NodeStatus `json:"status"` // nil if the node did not answer
 	Error  string            `json:"error,omitempty"`
+	// Drain is nil unless the node is draining and reports its progress.
+	Drain *Progress `json:"drain,omitempty"`
+	// ClockOffset is how far the node's clock is ahead of this one's; 0 if unknown.
+	ClockOffset time.Duration `json:"clock_offset_ns,omitempty"`
 }
 
 // All asks every node in the view and returns the answers by node name.
@@ -54,7 +57,7 @@ func (c *Client) One(ctx context.Context, name model.NodeName) (Answer, error) {
 func (c *Client) status(ctx context.Context, n model.Node) Answer {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	a := Answer{Node: n}
+	a, sent := Answer{Node: n}, time.Now()
 	r, err := ask.Typed[*v1.StatusReply](ctx, c.asker, n, kit.Operate, &v1.StatusRequest{})
 	if err != nil {
 		a.Error = fault.Detail(err)
@@ -67,26 +70,20 @@ func (c *Client) status(ctx context.Context, n model.Node) Answer {
 		return a
 	}
 	a.Status = &s
+	if p := r.GetDrain(); p != nil {
+		a.Drain = &Progress{Players: int(min(p.GetPlayers(), math.MaxInt32)), Done: p.GetDone(), Reason: clip(p.GetReason())}
+	}
+	if now := r.GetNowUnixNanos(); now != 0 {
+		a.ClockOffset = clockOffset(time.Unix(0, now), sent, time.Now())
+	}
 	return a
 }
 
-// SetWeight sets the share of the nearby viewers that an edge gets, in percent.
-func (c *Client) SetWeight(ctx context.Context, name model.NodeName, percent int) error {
-	return c.change(ctx, "actors/admin/operate.SetWeight", name, &v1.WeightRequest{Percent: uint32(percent)})
-}
-
-// Drain turns a node's draining on or off.
-func (c *Client) Drain(ctx context.Context, name model.NodeName, drain bool) error {
-	return c.change(ctx, "actors/admin/operate.Drain", name, &v1.DrainRequest{Drain: drain})
-}
-
-func (c *Client) change(ctx context.Context, op string, name model.NodeName, m proto.Message) error {
-	n, ok := c.asker.Members().View().Node(name)
-	if !ok {
-		return fault.New(op, fault.NotFound, "no node %q in the cluster", name)
+// clockOffset returns how far a clock is ahead that showed remote between sent and received, in whole seconds. It
+// counts only what the round trip cannot explain.
+func clockOffset(remote, sent, received time.Time) time.Duration {
+	if remote.After(received) {
+		return remote.Sub(received).Round(time.Second)
 	}
-	ctx, cancel := context.WithTimeout(ctx, askTimeout)
-	defer cancel()
-	_, err := c.asker.Ask(ctx, n, kit.Operate, m)
-	return fault.Wrap(op, err)
+	return min(remote.Sub(sent), 0).Round(time.Second)
 }

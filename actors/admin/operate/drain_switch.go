@@ -1,12 +1,21 @@
 // Package operate serves operators: it reports the status of nodes and makes them drain.
 //
 // Every node runs a Service, and an origin's Client asks all of them. A node that does not answer is
-// listed with the error. The parts of a node follow its drain Switch, which is off after a restart.
+// listed with the error. The parts of a node follow its drain Switch, which is on while any cause holds.
 package operate
 
 import (
 	"sync"
 	"sync/atomic"
+	"time"
+)
+
+// Causes of a drain, for SetFor.
+const (
+	ByOperator = "operator"
+	Stopping   = "stopping"
+	Removed    = "removed"
+	OnTrial    = "trial"
 )
 
 // Switch says whether this node is draining. Safe for concurrent use.
@@ -15,6 +24,7 @@ type Switch struct {
 
 	mu      sync.Mutex // guards the rest
 	causes  map[string]bool
+	since   time.Time
 	changed chan struct{}
 }
 
@@ -33,7 +43,7 @@ func (s *Switch) Changed() <-chan struct{} {
 }
 
 // Set turns an operator's drain on or off.
-func (s *Switch) Set(draining bool) { s.SetFor("operator", draining) }
+func (s *Switch) Set(draining bool) { s.SetFor(ByOperator, draining) }
 
 // SetFor adds or removes one cause of draining. The node drains while it has any.
 func (s *Switch) SetFor(cause string, on bool) {
@@ -43,7 +53,36 @@ func (s *Switch) SetFor(cause string, on bool) {
 		s.causes[cause] = true
 	}
 	if draining := len(s.causes) > 0; s.on.Swap(draining) != draining {
+		s.since = time.Now()
 		close(s.changed)
 		s.changed = make(chan struct{})
 	}
+}
+
+// Has reports whether the node drains for this cause.
+func (s *Switch) Has(cause string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.causes[cause]
+}
+
+// Only reports whether the node drains for this cause and no other.
+func (s *Switch) Only(cause string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.causes[cause] && len(s.causes) == 1
+}
+
+// Since returns when Draining last changed.
+func (s *Switch) Since() time.Time {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.since
+}
+
+// Progress says whether the viewers of a draining node have left.
+type Progress struct {
+	Players int    `json:"players"` // that have made a request lately
+	Done    bool   `json:"done"`    // waiting longer would help no viewer
+	Reason  string `json:"reason"`  // why it is done, or what it waits for
 }

@@ -2,6 +2,7 @@ package operate
 
 import (
 	"context"
+	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
 	"go.uber.org/zap"
@@ -21,6 +22,8 @@ type Service struct {
 	log    *zap.Logger
 	extra  func(*ask.Request) bool
 	weight func(percent int) error // nil for a node without viewers
+	// progress is nil for a node that does not report it.
+	progress func() Progress
 }
 
 // NewService makes a Service, which answers while Run is running. Its actor calls report, which must
@@ -39,6 +42,12 @@ func (s *Service) With(f func(*ask.Request) bool) *Service {
 // WithWeight lets operators change the weight of this edge. Set must not block. Call WithWeight before Run.
 func (s *Service) WithWeight(set func(percent int) error) *Service {
 	s.weight = set
+	return s
+}
+
+// WithProgress reports how far a drain is. Progress must not block. Call WithProgress before Run.
+func (s *Service) WithProgress(progress func() Progress) *Service {
+	s.progress = progress
 	return s
 }
 
@@ -69,8 +78,14 @@ func (s *Service) receive(c actor.Context) {
 	}
 	switch m := r.Message.(type) {
 	case *v1.StatusRequest:
-		r.Answer(toWire(s.report()))
-	case *v1.DrainRequest:
+		out := toWire(s.report())
+		if s.progress != nil && out.GetDraining() {
+			p := s.progress()
+			out.Drain = &v1.DrainProgress{Players: uint64(p.Players), Done: p.Done, Reason: p.Reason}
+		}
+		out.NowUnixNanos = time.Now().UnixNano()
+		r.Answer(out)
+	case *v1.DrainRequest: // this and the weight come from origins of older releases; others use actors/admin/trust
 		s.log.Info("drain state changed by an operator", zap.Bool("drain", m.GetDrain()), zap.String("peer", string(r.From.Name)))
 		s.drain.Set(m.GetDrain())
 		r.Answer(&v1.DrainReply{})

@@ -36,6 +36,7 @@ type config struct {
 	Record   string // path of its record
 	Fresh    bool
 	Released bool // behaves like the first release
+	Previous bool // keeps no orders, like the release after it
 }
 
 // output is a line that a node prints: its view and record after each change, or the result of a
@@ -49,6 +50,7 @@ type output struct {
 	Outcome trust.Outcome
 	Kind    string // of an error
 	Words   string
+	Told    string // an order that the node has applied
 }
 
 func node(ctx context.Context, raw []byte) error {
@@ -74,7 +76,21 @@ func node(ctx context.Context, raw []byte) error {
 	services := []func(context.Context) error{keyring.NewService(k, n.Members, log).Run}
 	if cfg.Released {
 		status.With(func(r *ask.Request) bool { r.Refuse("test"); return true })
+	} else if cfg.Previous {
+		status.WithWeight(func(percent int) error { return printer{}.KeepWeight(percent, false) }).With(func(r *ask.Request) bool {
+			if m, ok := r.Message.(*v1.DrainRequest); ok {
+				printer{}.Drain(m.GetDrain())
+			}
+			_, ok := r.Message.(*v1.TrustRequest)
+			if ok {
+				r.Answer(&v1.TrustReply{Record: &v1.TrustRecord{}})
+			}
+			return ok
+		})
 	} else {
+		if err := sync.Follow(printer{}); err != nil {
+			return err
+		}
 		status.With(sync.Answer)
 		services = append(services, sync.Run)
 	}
@@ -121,17 +137,23 @@ func (p testNode) runCommand(ctx context.Context, command string) error {
 	return nil
 }
 
-// do carries out "remove NODE [force]", "end [force]", "ask NODE" and "forge NODE". The last one sends
-// a record that removes the origin, which only origins may do.
+// do carries out "remove NODE [force]", "end [force]", "drain NODE", "undrain NODE", "weight NODE", "stopping",
+// "ask NODE" and "forge NODE". The last one sends a record that removes the origin, which only origins may do.
 func (p testNode) do(ctx context.Context, order []string) (out trust.Outcome, err error) {
 	last := order[len(order)-1]
 	switch order[0] {
 	case "remove":
 		var gone trust.Removal
-		if gone, out, err = p.sync.Remove(ctx, model.NodeName(order[1]), last == "force"); err == nil {
+		if gone, out, err = p.sync.Remove(ctx, model.NodeName(order[1]), nil, last == "force"); err == nil {
 			_, err = p.rotator.Replace(ctx, gone.At, nil)
 		}
 		return out, err
+	case "drain", "undrain":
+		return out, p.sync.Drain(ctx, model.NodeName(last), order[0] == "drain")
+	case "weight":
+		return out, p.sync.SetWeight(ctx, model.NodeName(last), 10)
+	case "stopping":
+		return out, p.sync.Stopping(ctx)
 	case "end":
 		return p.sync.EndLegacy(ctx, last == "force")
 	}

@@ -1,7 +1,8 @@
-// Package trust replicates the cluster's trust record: which nodes were removed, and whether the upgrade
-// from the first release, which has no such record, is finished.
+// Package trust replicates the cluster's trust record: which nodes were removed, whether the upgrade from the first
+// release, which has no such record, is finished, and the drains and weights that operators have ordered.
 //
-// The record only grows, so copies can be merged in any order. Every node keeps one in a Store on disk.
-// Only origins change the record and send it: an origin sends each change to all nodes, and retries
-// until they acknowledge it. A starting node fetches it from the origins.
+// Copies can be merged in any order: removals only grow, and the later of two orders wins. Every node keeps one in a
+// Store on disk. Only origins change the record and send it: an origin sends each change to all nodes, and retries
+// until they acknowledge it. A starting node fetches it from the origins. If none answers, it takes other nodes' word
+// for its own orders until one does.
 package trust

@@ -42,8 +42,9 @@ type Store struct {
 
 	mu      sync.Mutex // guards writing, and what follows
 	changed chan struct{}
-	saved   bool   // the current record is on disk
-	onDisk  []byte // content of the file, including fields of later releases; empty if there is none
+	ordered chan struct{} // like changed, but also for orders
+	saved   bool          // the current record is on disk
+	onDisk  []byte        // content of the file, including fields of later releases; empty if there is none
 }
 
 // knownRecord is the record at one moment.
@@ -63,7 +64,7 @@ type file struct {
 // would trust removed nodes.
 func Open(cfg Config) (*Store, error) {
 	const op = "actors/admin/trust.Open"
-	b := &Store{file: cfg.File, changed: make(chan struct{})}
+	b := &Store{file: cfg.File, changed: make(chan struct{}), ordered: make(chan struct{})}
 	raw, err := readFile(cfg.File)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -146,12 +147,19 @@ func (b *Store) UpgradeFinished() bool {
 	return !p.known || p.Record.LegacyEnded
 }
 
-// Changed returns a channel that is closed when the record grows. Call it before reading the record, or
-// you may miss a change in between.
+// Changed returns a channel that is closed when the record changes, apart from its orders. Call it before reading
+// the record, or you may miss a change in between.
 func (b *Store) Changed() <-chan struct{} {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.changed
+}
+
+// anyChange is Changed for the whole record.
+func (b *Store) anyChange() <-chan struct{} {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.ordered
 }
 
 // learn merges a record from an origin. It takes effect at once, and is on disk when learn returns nil.
@@ -167,6 +175,10 @@ func (b *Store) learn(r Record) error {
 	if !was.known || !next.Equal(was.Record) {
 		b.current.Store(&knownRecord{Record: next, known: true})
 		b.saved = false
+		close(b.ordered)
+		b.ordered = make(chan struct{})
+	}
+	if !was.known || !next.sameTrust(was.Record) {
 		close(b.changed)
 		b.changed = make(chan struct{})
 	}

@@ -20,10 +20,19 @@ func anyRecord(t *rapid.T, label string) Record {
 	return Record{
 		Removed: rapid.MapOfN(rapid.SampledFrom([]model.NodeName{"edge-1", "edge-2", "watch-1"}),
 			rapid.Custom(func(t *rapid.T) Removal {
-				return Removal{At: rapid.Int64Range(1, 4).Draw(t, "at"), Incarnation: rapid.Uint64Range(0, 4).Draw(t, "incarnation"), Origin: rapid.Bool().Draw(t, "origin")}
+				return Removal{At: rapid.Int64Range(1, 4).Draw(t, "at"), Incarnation: rapid.Uint64Range(0, 4).Draw(t, "incarnation"), Origin: rapid.Bool().Draw(t, "origin"),
+					NameServer: rapid.Bool().Draw(t, "dns"), Worker: rapid.Bool().Draw(t, "worker")}
 			}), 0, 3).Draw(t, label),
 		LegacyEnded: rapid.Bool().Draw(t, label+" ended"),
-	}
+		Drains:      anyOrders(t, label+" drains"), Weights: anyOrders(t, label+" weights"),
+	}.Merge(Record{}) // which drops the orders of removed nodes
+}
+
+func anyOrders(t *rapid.T, label string) Orders {
+	return rapid.MapOfN(rapid.SampledFrom([]model.NodeName{"edge-1", "edge-2"}), rapid.Custom(func(t *rapid.T) Order {
+		return Order{At: rapid.Int64Range(1, 5).Draw(t, "at"), Percent: rapid.IntRange(0, 1).Draw(t, "percent"),
+			Incarnation: rapid.Uint64Range(0, 1).Draw(t, "incarnation"), Done: rapid.Bool().Draw(t, "done")}
+	}), 0, 2).Draw(t, label)
 }
 
 func TestMergeIsCommutativeAssociativeAndIdempotent(t *testing.T) {

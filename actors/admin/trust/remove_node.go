@@ -39,8 +39,8 @@ type Outcome struct {
 
 // Remove shuts a node out of the cluster and returns its Removal. It fails with Conflict for this node
 // itself and, unless force is set, with NotFound for a name that this origin has not seen. Calling it
-// again returns which nodes have confirmed by now.
-func (s *Sync) Remove(ctx context.Context, name model.NodeName, force bool) (Removal, Outcome, error) {
+// again returns which nodes have confirmed by now. Roles are those of a node that gossip does not know; nil if unknown.
+func (s *Sync) Remove(ctx context.Context, name model.NodeName, roles []model.Role, force bool) (Removal, Outcome, error) {
 	const op = "actors/admin/trust.Remove"
 	s.changing.Lock()
 	defer s.changing.Unlock()
@@ -54,12 +54,19 @@ func (s *Sync) Remove(ctx context.Context, name model.NodeName, force bool) (Rem
 		if !here {
 			n = s.absent(name)
 		}
+		if len(n.Roles) == 0 {
+			n.Roles = roles
+		}
 		at := max(now, removal.At)
 		// The clock of the origin that admitted the node may be ahead of this one.
 		if admitted := n.CertifiedAt * 1000; admitted > at && admitted <= now+maxClockSkew.Milliseconds() {
 			at = admitted
 		}
-		removal = Removal{At: at, Incarnation: max(uint64(now), n.Incarnation, removal.Incarnation), Origin: n.Has(model.OriginRole)}
+		removal.At, removal.Incarnation = at, max(uint64(now), n.Incarnation, removal.Incarnation)
+		if len(n.Roles) > 0 { // otherwise a former removal knows better
+			removal.Origin, removal.NameServer = n.Has(model.OriginRole), n.Has(model.DNSRole)
+		}
+		removal.Worker = model.OnlyTranscodes(n.Roles)
 		next := s.store.base().Merge(Record{Removed: map[model.NodeName]Removal{name: removal}})
 		if here {
 			s.notifyRemoved(ctx, n, next)
@@ -105,7 +112,7 @@ func (s *Sync) removable(op string, name model.NodeName, force bool) error {
 func (s *Sync) notifyRemoved(ctx context.Context, n model.Node, next Record) {
 	ctx, cancel := context.WithTimeout(ctx, notifyTimeout)
 	defer cancel()
-	if _, err := s.exchange(ctx, n, &next); err != nil {
+	if _, _, err := s.exchange(ctx, n, &next); err != nil {
 		s.log.Debug("removed node not notified", zap.String("peer", string(n.Name)), zap.Error(err))
 	}
 }
@@ -192,7 +199,7 @@ func (s *Sync) outcome() Outcome {
 		}
 	}
 	for _, name := range s.members.Away() {
-		if p := s.lastOf(name); !p.confirmedBefore || p.err != nil || !p.record.Equal(record) {
+		if p := s.lastOf(name); !p.confirmedBefore || p.err != nil || !p.record.sameTrust(record) {
 			out.Pending = append(out.Pending, Unconfirmed{name, away})
 		}
 	}

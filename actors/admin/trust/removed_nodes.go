@@ -1,6 +1,7 @@
 package trust
 
 import (
+	"cmp"
 	"crypto/x509"
 	"maps"
 	"slices"
@@ -27,17 +28,22 @@ type Removal struct {
 	Incarnation uint64 `json:"incarnation"`
 	// Origin says that the node was an origin, which knows more secrets than others.
 	Origin bool `json:"origin,omitempty"`
+	// NameServer says that the node was a DNS server, which the parent zone names.
+	NameServer bool `json:"name_server,omitempty"`
+	// Worker says that the node only transcoded, so it knew no secret of the cluster.
+	Worker bool `json:"worker,omitempty"`
 }
 
 // merge returns the union of two removals of the same name. The later one says what the node was.
 func (a Removal) merge(b Removal) Removal {
-	origin := a.Origin
+	out := a
 	if b.At > a.At {
-		origin = b.Origin
+		out = b
 	} else if b.At == a.At {
-		origin = a.Origin || b.Origin
+		out.Origin, out.NameServer, out.Worker = a.Origin || b.Origin, a.NameServer || b.NameServer, a.Worker || b.Worker
 	}
-	return Removal{At: max(a.At, b.At), Incarnation: max(a.Incarnation, b.Incarnation), Origin: origin}
+	out.Incarnation = max(a.Incarnation, b.Incarnation)
+	return out
 }
 
 // Record is the trust state that all nodes share. It is immutable: Merge makes a new one.
@@ -45,6 +51,9 @@ type Record struct {
 	Removed map[model.NodeName]Removal `json:"removed,omitempty"`
 	// LegacyEnded says that the upgrade from the first release, which has no record, is finished.
 	LegacyEnded bool `json:"legacy_ended"`
+	// Drains and Weights are what operators have ordered.
+	Drains  Orders `json:"drains,omitempty"`
+	Weights Orders `json:"weights,omitempty"`
 }
 
 // Merge returns the union of both records. It is commutative, associative and idempotent.
@@ -56,11 +65,17 @@ func (r Record) Merge(o Record) Record {
 	for name, b := range o.Removed {
 		out.Removed[name] = out.Removed[name].merge(b)
 	}
+	out.Drains, out.Weights = r.Drains.merge(o.Drains, out.Removed), r.Weights.merge(o.Weights, out.Removed)
 	return out
 }
 
 // Equal reports whether both records are the same.
 func (r Record) Equal(o Record) bool {
+	return r.sameTrust(o) && maps.Equal(r.Drains, o.Drains) && maps.Equal(r.Weights, o.Weights)
+}
+
+// sameTrust is Equal apart from the orders.
+func (r Record) sameTrust(o Record) bool {
 	return r.LegacyEnded == o.LegacyEnded && maps.Equal(r.Removed, o.Removed)
 }
 
@@ -91,20 +106,21 @@ func (r Record) check() error {
 			return fault.New(op, fault.Invalid, "name of a removed node has %d bytes, want 1 to %d", len(name), maxNameBytes)
 		}
 	}
-	return nil
+	return cmp.Or(r.Drains.check(), r.Weights.check())
 }
 
 func toWire(r Record) *v1.TrustRecord {
-	m := &v1.TrustRecord{LegacyEnded: r.LegacyEnded}
+	m := &v1.TrustRecord{LegacyEnded: r.LegacyEnded, Drains: r.Drains.toWire(), Weights: r.Weights.toWire()}
 	for _, name := range slices.Sorted(maps.Keys(r.Removed)) {
 		removal := r.Removed[name]
-		m.Removed = append(m.Removed, &v1.RemovedNode{Name: string(name), AtUnixMillis: removal.At, Incarnation: removal.Incarnation, Origin: removal.Origin})
+		m.Removed = append(m.Removed, &v1.RemovedNode{Name: string(name), AtUnixMillis: removal.At, Incarnation: removal.Incarnation, Origin: removal.Origin,
+			NameServer: removal.NameServer, Worker: removal.Worker})
 	}
 	return m
 }
 
 func fromWire(m *v1.TrustRecord) (Record, error) {
-	r := Record{LegacyEnded: m.GetLegacyEnded()}
+	r := Record{LegacyEnded: m.GetLegacyEnded(), Drains: ordersFromWire(m.GetDrains()), Weights: ordersFromWire(m.GetWeights())}
 	if n := len(m.GetRemoved()); n > 0 {
 		r.Removed = make(map[model.NodeName]Removal, min(n, maxRemoved))
 	}
@@ -112,7 +128,8 @@ func fromWire(m *v1.TrustRecord) (Record, error) {
 		return Record{}, fault.New("actors/admin/trust.fromWire", fault.TooLarge, "trust record has %d removed nodes, limit %d", len(m.GetRemoved()), maxRemoved)
 	}
 	for _, n := range m.GetRemoved() {
-		r.Removed[model.NodeName(n.GetName())] = Removal{At: n.GetAtUnixMillis(), Incarnation: n.GetIncarnation(), Origin: n.GetOrigin()}
+		r.Removed[model.NodeName(n.GetName())] = Removal{At: n.GetAtUnixMillis(), Incarnation: n.GetIncarnation(), Origin: n.GetOrigin(),
+			NameServer: n.GetNameServer(), Worker: n.GetWorker()}
 	}
 	return r, r.check()
 }

@@ -3,6 +3,7 @@ package trust
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"go.uber.org/zap"
@@ -42,6 +43,11 @@ type Sync struct {
 	log     *zap.Logger
 
 	changing sync.Mutex // held while an operator changes the record
+	ordering sync.Mutex // held while an order is dated and stored
+	relaying sync.Mutex // keeps the requests to older releases in order
+
+	own   following
+	asked atomic.Bool
 
 	mu    sync.Mutex // guards peers
 	peers map[model.NodeName]peer
@@ -53,6 +59,7 @@ type peer struct {
 	record          Record
 	err             error // why it has not confirmed the record, nil if it has
 	confirmedBefore bool  // it has confirmed some record, so it runs this release or a later one
+	needsRequests   bool  // its release ignores the orders in the record
 }
 
 // NewSync makes a Sync, which works while Run is running.
@@ -65,6 +72,12 @@ func NewSync(b *Store, a *ask.Asker, m Members, log *zap.Logger) *Sync {
 // Unsupported.
 func (s *Sync) Answer(r *ask.Request) bool {
 	const op = "actors/admin/trust.Answer"
+	// An origin of an older release ends a drain by this request alone, which operate answers.
+	if m, ok := r.Message.(*v1.DrainRequest); ok && !m.GetDrain() && r.From.Has(model.OriginRole) {
+		if err := s.endDrain(); err != nil {
+			s.log.Warn("end of the drain not saved", zap.Error(err))
+		}
+	}
 	m, ok := r.Message.(*v1.TrustRequest)
 	if !ok {
 		return false
@@ -76,6 +89,7 @@ func (s *Sync) Answer(r *ask.Request) bool {
 		}
 		told, err := fromWire(m.Record)
 		if err == nil {
+			s.dropHearsay()
 			err = s.learn(told, r.From.Name)
 		}
 		if err != nil {
@@ -84,7 +98,13 @@ func (s *Sync) Answer(r *ask.Request) bool {
 			return true
 		}
 	}
-	out := &v1.TrustReply{}
+	if o := m.GetEndedDrain(); o != nil && s.store.Known() {
+		own := Record{Drains: ordersFromWire([]*v1.Order{o})}
+		if err := s.learn(s.store.Record().finishedBy(r.From.Name, own), r.From.Name); err != nil {
+			s.log.Warn("end of a drain not saved", zap.String("peer", string(r.From.Name)), zap.Error(err))
+		}
+	}
+	out := &v1.TrustReply{FollowsOrders: true}
 	if s.store.Known() {
 		out.Record = toWire(s.store.Record())
 	}
@@ -95,8 +115,11 @@ func (s *Sync) Answer(r *ask.Request) bool {
 func (s *Sync) learn(r Record, from model.NodeName) error {
 	was := s.store.Record()
 	err := s.store.learn(r)
-	if now := s.store.Record(); !now.Equal(was) {
+	if now := s.store.Record(); !now.sameTrust(was) {
 		s.log.Info("trust record changed", zap.String("peer", string(from)), zap.Int("removed", len(now.Removed)), zap.Bool("legacy_ended", now.LegacyEnded))
+	}
+	if failed := s.follow(); failed != nil { // retried with the next record
+		s.log.Warn("orders not applied", zap.Error(failed))
 	}
 	return err
 }
@@ -106,10 +129,16 @@ func (s *Sync) Run(ctx context.Context) error {
 	origin := s.members.Self().Has(model.OriginRole)
 	received := false // the record of another origin
 	for {
-		view, changed := s.members.Changed(), s.store.Changed()
-		current := true
+		view, changed := s.members.Changed(), s.store.anyChange()
+		joined, current := s.members.View().Epoch > 0, true
 		if !received {
 			received, current = s.askOrigins(ctx)
+		}
+		if joined && !s.asked.Load() {
+			if !received {
+				s.askWitnesses(ctx)
+			}
+			s.asked.Store(true)
 		}
 		if origin && s.store.Known() {
 			current = s.sendToAll(ctx)
@@ -139,13 +168,14 @@ func (s *Sync) askOrigins(ctx context.Context) (received, settled bool) {
 	origins := s.others(model.OriginRole)
 	firstRelease := 0
 	for _, n := range origins {
-		r, err := s.exchange(ctx, n, nil)
+		r, _, err := s.exchange(ctx, n, nil)
 		switch {
 		case isOlderRelease(err):
 			firstRelease++
 		case err != nil:
 			s.log.Debug("origin did not send its trust record", zap.String("peer", string(n.Name)), zap.Error(err))
 		case r != nil:
+			s.dropHearsay()
 			if err := s.learn(*r, n.Name); err != nil {
 				s.log.Warn("trust record not accepted", zap.String("peer", string(n.Name)), zap.Error(err))
 				continue
@@ -186,7 +216,7 @@ func (s *Sync) sendToAll(ctx context.Context) bool {
 		if s.confirmed(n, record) == nil {
 			continue
 		}
-		wg.Go(func() { s.send(ctx, n, record) })
+		wg.Go(func() { _ = s.send(ctx, n, record) }) // confirmed has the error
 	}
 	wg.Wait()
 	for _, n := range all {
@@ -198,23 +228,35 @@ func (s *Sync) sendToAll(ctx context.Context) bool {
 }
 
 // send sends the record to a node and notes the result. If the node is an origin, its own record is
-// merged here.
-func (s *Sync) send(ctx context.Context, n model.Node, record Record) {
-	got, err := s.exchange(ctx, n, &record)
-	if err == nil && got != nil && n.Has(model.OriginRole) {
-		err = s.learn(*got, n.Name)
+// merged here; from any other, only which of its orders it has finished.
+func (s *Sync) send(ctx context.Context, n model.Node, record Record) error {
+	got, follows, err := s.exchange(ctx, n, &record)
+	if err == nil && got != nil {
+		news := *got
+		if !n.Has(model.OriginRole) {
+			news = s.store.Record().finishedBy(n.Name, news)
+		}
+		err = s.learn(news, n.Name)
+	}
+	needsRequests := err == nil && !follows || isOlderRelease(err)
+	if needsRequests {
+		if failed := s.relay(ctx, n); failed != nil && !isOlderRelease(failed) {
+			err = failed
+		}
 	}
 	if err != nil {
 		s.log.Debug("trust record not confirmed", zap.String("peer", string(n.Name)), zap.Error(err))
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.peers[n.Name] = peer{n.Incarnation, record, err, err == nil || s.peers[n.Name].confirmedBefore && !isOlderRelease(err)}
+	was := s.peers[n.Name]
+	s.peers[n.Name] = peer{n.Incarnation, record, err, err == nil || was.confirmedBefore && !isOlderRelease(err), needsRequests || err != nil && was.needsRequests}
+	return err
 }
 
-// exchange sends a node the record, or only asks if record is nil. It returns the node's record,
-// nil if it has none. It fails with Unsupported if the node runs the first release.
-func (s *Sync) exchange(ctx context.Context, n model.Node, record *Record) (*Record, error) {
+// exchange sends a node the record, or only asks if record is nil. It returns the node's record, nil if it has none,
+// and whether the node follows the orders in it. It fails with Unsupported if the node runs the first release.
+func (s *Sync) exchange(ctx context.Context, n model.Node, record *Record) (_ *Record, follows bool, _ error) {
 	const op = "actors/admin/trust.exchange"
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
@@ -224,17 +266,17 @@ func (s *Sync) exchange(ctx context.Context, n model.Node, record *Record) (*Rec
 	}
 	got, err := s.asker.Ask(ctx, n, kit.Operate, q)
 	if err != nil {
-		return nil, fault.Wrap(op, err)
+		return nil, false, fault.Wrap(op, err)
 	}
 	m, ok := got.(*v1.TrustReply)
 	if !ok {
-		return nil, fault.New(op, fault.Invalid, "node %q answered with %T, want a TrustReply", n.Name, got)
+		return nil, false, fault.New(op, fault.Invalid, "node %q answered with %T, want a TrustReply", n.Name, got)
 	}
 	if m.Record == nil {
-		return nil, nil
+		return nil, m.GetFollowsOrders(), nil
 	}
 	r, err := fromWire(m.Record)
-	return &r, fault.Wrap(op, err)
+	return &r, m.GetFollowsOrders(), fault.Wrap(op, err)
 }
 
 // isOlderRelease reports whether an error is the answer of a node of the first release.

@@ -79,7 +79,11 @@ type StatusReply struct {
 	// Viewers' requests and push streams under way.
 	Requests uint64 `protobuf:"varint,14,opt,name=requests,proto3" json:"requests,omitempty"`
 	// Why the node may soon stop being ready.
-	Warnings      []*NotReady `protobuf:"bytes,15,rep,name=warnings,proto3" json:"warnings,omitempty"`
+	Warnings []*NotReady `protobuf:"bytes,15,rep,name=warnings,proto3" json:"warnings,omitempty"`
+	// The node's wall clock.
+	NowUnixNanos int64 `protobuf:"varint,16,opt,name=now_unix_nanos,json=nowUnixNanos,proto3" json:"now_unix_nanos,omitempty"`
+	// Only while the node is draining.
+	Drain         *DrainProgress `protobuf:"bytes,17,opt,name=drain,proto3" json:"drain,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -219,6 +223,84 @@ func (x *StatusReply) GetWarnings() []*NotReady {
 	return nil
 }
 
+func (x *StatusReply) GetNowUnixNanos() int64 {
+	if x != nil {
+		return x.NowUnixNanos
+	}
+	return 0
+}
+
+func (x *StatusReply) GetDrain() *DrainProgress {
+	if x != nil {
+		return x.Drain
+	}
+	return nil
+}
+
+// DrainProgress says whether the viewers of a draining node have left.
+type DrainProgress struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Players that made a request in the last ten seconds.
+	Players uint64 `protobuf:"varint,1,opt,name=players,proto3" json:"players,omitempty"`
+	// Waiting longer would help no viewer.
+	Done bool `protobuf:"varint,2,opt,name=done,proto3" json:"done,omitempty"`
+	// Why it is done, or what it waits for, as text for people.
+	Reason        string `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DrainProgress) Reset() {
+	*x = DrainProgress{}
+	mi := &file_streamgate_v1_operate_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DrainProgress) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DrainProgress) ProtoMessage() {}
+
+func (x *DrainProgress) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_v1_operate_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DrainProgress.ProtoReflect.Descriptor instead.
+func (*DrainProgress) Descriptor() ([]byte, []int) {
+	return file_streamgate_v1_operate_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *DrainProgress) GetPlayers() uint64 {
+	if x != nil {
+		return x.Players
+	}
+	return 0
+}
+
+func (x *DrainProgress) GetDone() bool {
+	if x != nil {
+		return x.Done
+	}
+	return false
+}
+
+func (x *DrainProgress) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
 // NotReady is one reason why a node is not ready.
 type NotReady struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -232,7 +314,7 @@ type NotReady struct {
 
 func (x *NotReady) Reset() {
 	*x = NotReady{}
-	mi := &file_streamgate_v1_operate_proto_msgTypes[2]
+	mi := &file_streamgate_v1_operate_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -244,7 +326,7 @@ func (x *NotReady) String() string {
 func (*NotReady) ProtoMessage() {}
 
 func (x *NotReady) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_v1_operate_proto_msgTypes[2]
+	mi := &file_streamgate_v1_operate_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -257,7 +339,7 @@ func (x *NotReady) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NotReady.ProtoReflect.Descriptor instead.
 func (*NotReady) Descriptor() ([]byte, []int) {
-	return file_streamgate_v1_operate_proto_rawDescGZIP(), []int{2}
+	return file_streamgate_v1_operate_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *NotReady) GetPart() string {
@@ -294,7 +376,7 @@ type ChainStatus struct {
 
 func (x *ChainStatus) Reset() {
 	*x = ChainStatus{}
-	mi := &file_streamgate_v1_operate_proto_msgTypes[3]
+	mi := &file_streamgate_v1_operate_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -306,7 +388,7 @@ func (x *ChainStatus) String() string {
 func (*ChainStatus) ProtoMessage() {}
 
 func (x *ChainStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_v1_operate_proto_msgTypes[3]
+	mi := &file_streamgate_v1_operate_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -319,7 +401,7 @@ func (x *ChainStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChainStatus.ProtoReflect.Descriptor instead.
 func (*ChainStatus) Descriptor() ([]byte, []int) {
-	return file_streamgate_v1_operate_proto_rawDescGZIP(), []int{3}
+	return file_streamgate_v1_operate_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *ChainStatus) GetChain() uint64 {
@@ -403,7 +485,7 @@ type ProviderStatus struct {
 
 func (x *ProviderStatus) Reset() {
 	*x = ProviderStatus{}
-	mi := &file_streamgate_v1_operate_proto_msgTypes[4]
+	mi := &file_streamgate_v1_operate_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -415,7 +497,7 @@ func (x *ProviderStatus) String() string {
 func (*ProviderStatus) ProtoMessage() {}
 
 func (x *ProviderStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_v1_operate_proto_msgTypes[4]
+	mi := &file_streamgate_v1_operate_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -428,7 +510,7 @@ func (x *ProviderStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProviderStatus.ProtoReflect.Descriptor instead.
 func (*ProviderStatus) Descriptor() ([]byte, []int) {
-	return file_streamgate_v1_operate_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_v1_operate_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *ProviderStatus) GetHost() string {
@@ -559,7 +641,7 @@ type GasStatus struct {
 
 func (x *GasStatus) Reset() {
 	*x = GasStatus{}
-	mi := &file_streamgate_v1_operate_proto_msgTypes[5]
+	mi := &file_streamgate_v1_operate_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -571,7 +653,7 @@ func (x *GasStatus) String() string {
 func (*GasStatus) ProtoMessage() {}
 
 func (x *GasStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_v1_operate_proto_msgTypes[5]
+	mi := &file_streamgate_v1_operate_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -584,7 +666,7 @@ func (x *GasStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GasStatus.ProtoReflect.Descriptor instead.
 func (*GasStatus) Descriptor() ([]byte, []int) {
-	return file_streamgate_v1_operate_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_v1_operate_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *GasStatus) GetBlock() uint64 {
@@ -681,7 +763,7 @@ type DrainRequest struct {
 
 func (x *DrainRequest) Reset() {
 	*x = DrainRequest{}
-	mi := &file_streamgate_v1_operate_proto_msgTypes[6]
+	mi := &file_streamgate_v1_operate_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -693,7 +775,7 @@ func (x *DrainRequest) String() string {
 func (*DrainRequest) ProtoMessage() {}
 
 func (x *DrainRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_v1_operate_proto_msgTypes[6]
+	mi := &file_streamgate_v1_operate_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -706,7 +788,7 @@ func (x *DrainRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainRequest.ProtoReflect.Descriptor instead.
 func (*DrainRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_v1_operate_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_v1_operate_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *DrainRequest) GetDrain() bool {
@@ -725,7 +807,7 @@ type DrainReply struct {
 
 func (x *DrainReply) Reset() {
 	*x = DrainReply{}
-	mi := &file_streamgate_v1_operate_proto_msgTypes[7]
+	mi := &file_streamgate_v1_operate_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -737,7 +819,7 @@ func (x *DrainReply) String() string {
 func (*DrainReply) ProtoMessage() {}
 
 func (x *DrainReply) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_v1_operate_proto_msgTypes[7]
+	mi := &file_streamgate_v1_operate_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -750,7 +832,7 @@ func (x *DrainReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainReply.ProtoReflect.Descriptor instead.
 func (*DrainReply) Descriptor() ([]byte, []int) {
-	return file_streamgate_v1_operate_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_v1_operate_proto_rawDescGZIP(), []int{8}
 }
 
 var File_streamgate_v1_operate_proto protoreflect.FileDescriptor
@@ -758,7 +840,7 @@ var File_streamgate_v1_operate_proto protoreflect.FileDescriptor
 const file_streamgate_v1_operate_proto_rawDesc = "" +
 	"\n" +
 	"\x1bstreamgate/v1/operate.proto\x12\rstreamgate.v1\x1a\x1estreamgate/v1/revocation.proto\"\x0f\n" +
-	"\rStatusRequest\"\x99\x04\n" +
+	"\rStatusRequest\"\xf3\x04\n" +
 	"\vStatusReply\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12!\n" +
 	"\fuptime_nanos\x18\x02 \x01(\x03R\vuptimeNanos\x121\n" +
@@ -779,7 +861,13 @@ const file_streamgate_v1_operate_proto_rawDesc = "" +
 	"goroutines\x18\r \x01(\rR\n" +
 	"goroutines\x12\x1a\n" +
 	"\brequests\x18\x0e \x01(\x04R\brequests\x123\n" +
-	"\bwarnings\x18\x0f \x03(\v2\x17.streamgate.v1.NotReadyR\bwarnings\"6\n" +
+	"\bwarnings\x18\x0f \x03(\v2\x17.streamgate.v1.NotReadyR\bwarnings\x12$\n" +
+	"\x0enow_unix_nanos\x18\x10 \x01(\x03R\fnowUnixNanos\x122\n" +
+	"\x05drain\x18\x11 \x01(\v2\x1c.streamgate.v1.DrainProgressR\x05drain\"U\n" +
+	"\rDrainProgress\x12\x18\n" +
+	"\aplayers\x18\x01 \x01(\x04R\aplayers\x12\x12\n" +
+	"\x04done\x18\x02 \x01(\bR\x04done\x12\x16\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\"6\n" +
 	"\bNotReady\x12\x12\n" +
 	"\x04part\x18\x01 \x01(\tR\x04part\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\"\xb6\x02\n" +
@@ -844,30 +932,32 @@ func file_streamgate_v1_operate_proto_rawDescGZIP() []byte {
 	return file_streamgate_v1_operate_proto_rawDescData
 }
 
-var file_streamgate_v1_operate_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
+var file_streamgate_v1_operate_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
 var file_streamgate_v1_operate_proto_goTypes = []any{
 	(*StatusRequest)(nil),  // 0: streamgate.v1.StatusRequest
 	(*StatusReply)(nil),    // 1: streamgate.v1.StatusReply
-	(*NotReady)(nil),       // 2: streamgate.v1.NotReady
-	(*ChainStatus)(nil),    // 3: streamgate.v1.ChainStatus
-	(*ProviderStatus)(nil), // 4: streamgate.v1.ProviderStatus
-	(*GasStatus)(nil),      // 5: streamgate.v1.GasStatus
-	(*DrainRequest)(nil),   // 6: streamgate.v1.DrainRequest
-	(*DrainReply)(nil),     // 7: streamgate.v1.DrainReply
-	(*BlockRef)(nil),       // 8: streamgate.v1.BlockRef
+	(*DrainProgress)(nil),  // 2: streamgate.v1.DrainProgress
+	(*NotReady)(nil),       // 3: streamgate.v1.NotReady
+	(*ChainStatus)(nil),    // 4: streamgate.v1.ChainStatus
+	(*ProviderStatus)(nil), // 5: streamgate.v1.ProviderStatus
+	(*GasStatus)(nil),      // 6: streamgate.v1.GasStatus
+	(*DrainRequest)(nil),   // 7: streamgate.v1.DrainRequest
+	(*DrainReply)(nil),     // 8: streamgate.v1.DrainReply
+	(*BlockRef)(nil),       // 9: streamgate.v1.BlockRef
 }
 var file_streamgate_v1_operate_proto_depIdxs = []int32{
-	2, // 0: streamgate.v1.StatusReply.reasons:type_name -> streamgate.v1.NotReady
-	3, // 1: streamgate.v1.StatusReply.chains:type_name -> streamgate.v1.ChainStatus
-	2, // 2: streamgate.v1.StatusReply.warnings:type_name -> streamgate.v1.NotReady
-	8, // 3: streamgate.v1.ChainStatus.head:type_name -> streamgate.v1.BlockRef
-	5, // 4: streamgate.v1.ChainStatus.gas:type_name -> streamgate.v1.GasStatus
-	4, // 5: streamgate.v1.ChainStatus.providers:type_name -> streamgate.v1.ProviderStatus
-	6, // [6:6] is the sub-list for method output_type
-	6, // [6:6] is the sub-list for method input_type
-	6, // [6:6] is the sub-list for extension type_name
-	6, // [6:6] is the sub-list for extension extendee
-	0, // [0:6] is the sub-list for field type_name
+	3, // 0: streamgate.v1.StatusReply.reasons:type_name -> streamgate.v1.NotReady
+	4, // 1: streamgate.v1.StatusReply.chains:type_name -> streamgate.v1.ChainStatus
+	3, // 2: streamgate.v1.StatusReply.warnings:type_name -> streamgate.v1.NotReady
+	2, // 3: streamgate.v1.StatusReply.drain:type_name -> streamgate.v1.DrainProgress
+	9, // 4: streamgate.v1.ChainStatus.head:type_name -> streamgate.v1.BlockRef
+	6, // 5: streamgate.v1.ChainStatus.gas:type_name -> streamgate.v1.GasStatus
+	5, // 6: streamgate.v1.ChainStatus.providers:type_name -> streamgate.v1.ProviderStatus
+	7, // [7:7] is the sub-list for method output_type
+	7, // [7:7] is the sub-list for method input_type
+	7, // [7:7] is the sub-list for extension type_name
+	7, // [7:7] is the sub-list for extension extendee
+	0, // [0:7] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_v1_operate_proto_init() }
@@ -876,14 +966,14 @@ func file_streamgate_v1_operate_proto_init() {
 		return
 	}
 	file_streamgate_v1_revocation_proto_init()
-	file_streamgate_v1_operate_proto_msgTypes[5].OneofWrappers = []any{}
+	file_streamgate_v1_operate_proto_msgTypes[6].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_v1_operate_proto_rawDesc), len(file_streamgate_v1_operate_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   8,
+			NumMessages:   9,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -24,8 +24,10 @@ const (
 // TrustRequest sends a node the record of trust, or asks for it if the record is missing. Only origins
 // may send a record. The node merges it into its own and answers.
 type TrustRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Record        *TrustRecord           `protobuf:"bytes,1,opt,name=record,proto3" json:"record,omitempty"`
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Record *TrustRecord           `protobuf:"bytes,1,opt,name=record,proto3" json:"record,omitempty"`
+	// The sender's own drain, which ends because the sender is stopping.
+	EndedDrain    *Order `protobuf:"bytes,2,opt,name=ended_drain,json=endedDrain,proto3" json:"ended_drain,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -67,10 +69,19 @@ func (x *TrustRequest) GetRecord() *TrustRecord {
 	return nil
 }
 
+func (x *TrustRequest) GetEndedDrain() *Order {
+	if x != nil {
+		return x.EndedDrain
+	}
+	return nil
+}
+
 // TrustReply is the node's own record after the merge. The node has already written it to disk.
 type TrustReply struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Record        *TrustRecord           `protobuf:"bytes,1,opt,name=record,proto3" json:"record,omitempty"`
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Record *TrustRecord           `protobuf:"bytes,1,opt,name=record,proto3" json:"record,omitempty"`
+	// The node applies its own orders in the record. Otherwise it needs a DrainRequest or a WeightRequest.
+	FollowsOrders bool `protobuf:"varint,2,opt,name=follows_orders,json=followsOrders,proto3" json:"follows_orders,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -112,12 +123,21 @@ func (x *TrustReply) GetRecord() *TrustRecord {
 	return nil
 }
 
+func (x *TrustReply) GetFollowsOrders() bool {
+	if x != nil {
+		return x.FollowsOrders
+	}
+	return false
+}
+
 // TrustRecord only grows: merging two records gives the same result in any order.
 type TrustRecord struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Removed []*RemovedNode         `protobuf:"bytes,1,rep,name=removed,proto3" json:"removed,omitempty"`
 	// The upgrade from the release without this record is complete.
-	LegacyEnded   bool `protobuf:"varint,2,opt,name=legacy_ended,json=legacyEnded,proto3" json:"legacy_ended,omitempty"`
+	LegacyEnded   bool     `protobuf:"varint,2,opt,name=legacy_ended,json=legacyEnded,proto3" json:"legacy_ended,omitempty"`
+	Drains        []*Order `protobuf:"bytes,3,rep,name=drains,proto3" json:"drains,omitempty"`
+	Weights       []*Order `protobuf:"bytes,4,rep,name=weights,proto3" json:"weights,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -166,6 +186,100 @@ func (x *TrustRecord) GetLegacyEnded() bool {
 	return false
 }
 
+func (x *TrustRecord) GetDrains() []*Order {
+	if x != nil {
+		return x.Drains
+	}
+	return nil
+}
+
+func (x *TrustRecord) GetWeights() []*Order {
+	if x != nil {
+		return x.Weights
+	}
+	return nil
+}
+
+// Order is an operator's latest drain or weight for a node.
+type Order struct {
+	state        protoimpl.MessageState `protogen:"open.v1"`
+	Node         string                 `protobuf:"bytes,1,opt,name=node,proto3" json:"node,omitempty"`
+	AtUnixMillis int64                  `protobuf:"varint,2,opt,name=at_unix_millis,json=atUnixMillis,proto3" json:"at_unix_millis,omitempty"`
+	// Of a weight.
+	Percent uint32 `protobuf:"varint,3,opt,name=percent,proto3" json:"percent,omitempty"`
+	// Of a drain: the process whose orderly stop ends it; 0 for none.
+	Incarnation uint64 `protobuf:"varint,4,opt,name=incarnation,proto3" json:"incarnation,omitempty"`
+	// The drain has ended, or the node has stored the weight.
+	Done          bool `protobuf:"varint,5,opt,name=done,proto3" json:"done,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Order) Reset() {
+	*x = Order{}
+	mi := &file_streamgate_v1_trust_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Order) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Order) ProtoMessage() {}
+
+func (x *Order) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_v1_trust_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Order.ProtoReflect.Descriptor instead.
+func (*Order) Descriptor() ([]byte, []int) {
+	return file_streamgate_v1_trust_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *Order) GetNode() string {
+	if x != nil {
+		return x.Node
+	}
+	return ""
+}
+
+func (x *Order) GetAtUnixMillis() int64 {
+	if x != nil {
+		return x.AtUnixMillis
+	}
+	return 0
+}
+
+func (x *Order) GetPercent() uint32 {
+	if x != nil {
+		return x.Percent
+	}
+	return 0
+}
+
+func (x *Order) GetIncarnation() uint64 {
+	if x != nil {
+		return x.Incarnation
+	}
+	return 0
+}
+
+func (x *Order) GetDone() bool {
+	if x != nil {
+		return x.Done
+	}
+	return false
+}
+
 // RemovedNode is a node whose certificates are no longer accepted.
 type RemovedNode struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -175,14 +289,18 @@ type RemovedNode struct {
 	// The newest incarnation of the node that was removed.
 	Incarnation uint64 `protobuf:"varint,3,opt,name=incarnation,proto3" json:"incarnation,omitempty"`
 	// The node was an origin.
-	Origin        bool `protobuf:"varint,4,opt,name=origin,proto3" json:"origin,omitempty"`
+	Origin bool `protobuf:"varint,4,opt,name=origin,proto3" json:"origin,omitempty"`
+	// The node was a DNS server.
+	NameServer bool `protobuf:"varint,5,opt,name=name_server,json=nameServer,proto3" json:"name_server,omitempty"`
+	// The node only transcoded, so it knew no secret of the cluster.
+	Worker        bool `protobuf:"varint,6,opt,name=worker,proto3" json:"worker,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *RemovedNode) Reset() {
 	*x = RemovedNode{}
-	mi := &file_streamgate_v1_trust_proto_msgTypes[3]
+	mi := &file_streamgate_v1_trust_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -194,7 +312,7 @@ func (x *RemovedNode) String() string {
 func (*RemovedNode) ProtoMessage() {}
 
 func (x *RemovedNode) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_v1_trust_proto_msgTypes[3]
+	mi := &file_streamgate_v1_trust_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -207,7 +325,7 @@ func (x *RemovedNode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemovedNode.ProtoReflect.Descriptor instead.
 func (*RemovedNode) Descriptor() ([]byte, []int) {
-	return file_streamgate_v1_trust_proto_rawDescGZIP(), []int{3}
+	return file_streamgate_v1_trust_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *RemovedNode) GetName() string {
@@ -238,24 +356,52 @@ func (x *RemovedNode) GetOrigin() bool {
 	return false
 }
 
+func (x *RemovedNode) GetNameServer() bool {
+	if x != nil {
+		return x.NameServer
+	}
+	return false
+}
+
+func (x *RemovedNode) GetWorker() bool {
+	if x != nil {
+		return x.Worker
+	}
+	return false
+}
+
 var File_streamgate_v1_trust_proto protoreflect.FileDescriptor
 
 const file_streamgate_v1_trust_proto_rawDesc = "" +
 	"\n" +
-	"\x19streamgate/v1/trust.proto\x12\rstreamgate.v1\"B\n" +
+	"\x19streamgate/v1/trust.proto\x12\rstreamgate.v1\"y\n" +
 	"\fTrustRequest\x122\n" +
-	"\x06record\x18\x01 \x01(\v2\x1a.streamgate.v1.TrustRecordR\x06record\"@\n" +
+	"\x06record\x18\x01 \x01(\v2\x1a.streamgate.v1.TrustRecordR\x06record\x125\n" +
+	"\vended_drain\x18\x02 \x01(\v2\x14.streamgate.v1.OrderR\n" +
+	"endedDrain\"g\n" +
 	"\n" +
 	"TrustReply\x122\n" +
-	"\x06record\x18\x01 \x01(\v2\x1a.streamgate.v1.TrustRecordR\x06record\"f\n" +
+	"\x06record\x18\x01 \x01(\v2\x1a.streamgate.v1.TrustRecordR\x06record\x12%\n" +
+	"\x0efollows_orders\x18\x02 \x01(\bR\rfollowsOrders\"\xc4\x01\n" +
 	"\vTrustRecord\x124\n" +
 	"\aremoved\x18\x01 \x03(\v2\x1a.streamgate.v1.RemovedNodeR\aremoved\x12!\n" +
-	"\flegacy_ended\x18\x02 \x01(\bR\vlegacyEnded\"\x81\x01\n" +
+	"\flegacy_ended\x18\x02 \x01(\bR\vlegacyEnded\x12,\n" +
+	"\x06drains\x18\x03 \x03(\v2\x14.streamgate.v1.OrderR\x06drains\x12.\n" +
+	"\aweights\x18\x04 \x03(\v2\x14.streamgate.v1.OrderR\aweights\"\x91\x01\n" +
+	"\x05Order\x12\x12\n" +
+	"\x04node\x18\x01 \x01(\tR\x04node\x12$\n" +
+	"\x0eat_unix_millis\x18\x02 \x01(\x03R\fatUnixMillis\x12\x18\n" +
+	"\apercent\x18\x03 \x01(\rR\apercent\x12 \n" +
+	"\vincarnation\x18\x04 \x01(\x04R\vincarnation\x12\x12\n" +
+	"\x04done\x18\x05 \x01(\bR\x04done\"\xba\x01\n" +
 	"\vRemovedNode\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12$\n" +
 	"\x0eat_unix_millis\x18\x02 \x01(\x03R\fatUnixMillis\x12 \n" +
 	"\vincarnation\x18\x03 \x01(\x04R\vincarnation\x12\x16\n" +
-	"\x06origin\x18\x04 \x01(\bR\x06originBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
+	"\x06origin\x18\x04 \x01(\bR\x06origin\x12\x1f\n" +
+	"\vname_server\x18\x05 \x01(\bR\n" +
+	"nameServer\x12\x16\n" +
+	"\x06worker\x18\x06 \x01(\bR\x06workerBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
 
 var (
 	file_streamgate_v1_trust_proto_rawDescOnce sync.Once
@@ -269,22 +415,26 @@ func file_streamgate_v1_trust_proto_rawDescGZIP() []byte {
 	return file_streamgate_v1_trust_proto_rawDescData
 }
 
-var file_streamgate_v1_trust_proto_msgTypes = make([]protoimpl.MessageInfo, 4)
+var file_streamgate_v1_trust_proto_msgTypes = make([]protoimpl.MessageInfo, 5)
 var file_streamgate_v1_trust_proto_goTypes = []any{
 	(*TrustRequest)(nil), // 0: streamgate.v1.TrustRequest
 	(*TrustReply)(nil),   // 1: streamgate.v1.TrustReply
 	(*TrustRecord)(nil),  // 2: streamgate.v1.TrustRecord
-	(*RemovedNode)(nil),  // 3: streamgate.v1.RemovedNode
+	(*Order)(nil),        // 3: streamgate.v1.Order
+	(*RemovedNode)(nil),  // 4: streamgate.v1.RemovedNode
 }
 var file_streamgate_v1_trust_proto_depIdxs = []int32{
 	2, // 0: streamgate.v1.TrustRequest.record:type_name -> streamgate.v1.TrustRecord
-	2, // 1: streamgate.v1.TrustReply.record:type_name -> streamgate.v1.TrustRecord
-	3, // 2: streamgate.v1.TrustRecord.removed:type_name -> streamgate.v1.RemovedNode
-	3, // [3:3] is the sub-list for method output_type
-	3, // [3:3] is the sub-list for method input_type
-	3, // [3:3] is the sub-list for extension type_name
-	3, // [3:3] is the sub-list for extension extendee
-	0, // [0:3] is the sub-list for field type_name
+	3, // 1: streamgate.v1.TrustRequest.ended_drain:type_name -> streamgate.v1.Order
+	2, // 2: streamgate.v1.TrustReply.record:type_name -> streamgate.v1.TrustRecord
+	4, // 3: streamgate.v1.TrustRecord.removed:type_name -> streamgate.v1.RemovedNode
+	3, // 4: streamgate.v1.TrustRecord.drains:type_name -> streamgate.v1.Order
+	3, // 5: streamgate.v1.TrustRecord.weights:type_name -> streamgate.v1.Order
+	6, // [6:6] is the sub-list for method output_type
+	6, // [6:6] is the sub-list for method input_type
+	6, // [6:6] is the sub-list for extension type_name
+	6, // [6:6] is the sub-list for extension extendee
+	0, // [0:6] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_v1_trust_proto_init() }
@@ -298,7 +448,7 @@ func file_streamgate_v1_trust_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_v1_trust_proto_rawDesc), len(file_streamgate_v1_trust_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   4,
+			NumMessages:   5,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -55,7 +55,15 @@ type Node struct {
 	// When the node left the cluster. It is listed until it returns or is removed.
 	AwaySince *timestamppb.Timestamp `protobuf:"bytes,15,opt,name=away_since,json=awaySince,proto3,oneof" json:"away_since,omitempty"`
 	// Where the node is: node.location of its configuration, else the place of its region. Missing if neither is known.
-	Place         *Place `protobuf:"bytes,16,opt,name=place,proto3,oneof" json:"place,omitempty"`
+	Place *Place `protobuf:"bytes,16,opt,name=place,proto3,oneof" json:"place,omitempty"`
+	// How far the node's release has proved itself. Missing for a release without trials.
+	Trial *string `protobuf:"bytes,17,opt,name=trial,proto3,oneof" json:"trial,omitempty"`
+	// What the cluster holds for the node. Missing if there is nothing.
+	Orders *NodeOrders `protobuf:"bytes,18,opt,name=orders,proto3,oneof" json:"orders,omitempty"`
+	// Only while the node is draining, and not from older releases.
+	Drain *DrainProgress `protobuf:"bytes,19,opt,name=drain,proto3,oneof" json:"drain,omitempty"`
+	// How far the node's clock is ahead of this origin's. Missing below a second, and if unknown.
+	ClockOffsetNs *int64 `protobuf:"varint,20,opt,name=clock_offset_ns,json=clockOffsetNs,proto3,oneof" json:"clock_offset_ns,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -202,6 +210,153 @@ func (x *Node) GetPlace() *Place {
 	return nil
 }
 
+func (x *Node) GetTrial() string {
+	if x != nil && x.Trial != nil {
+		return *x.Trial
+	}
+	return ""
+}
+
+func (x *Node) GetOrders() *NodeOrders {
+	if x != nil {
+		return x.Orders
+	}
+	return nil
+}
+
+func (x *Node) GetDrain() *DrainProgress {
+	if x != nil {
+		return x.Drain
+	}
+	return nil
+}
+
+func (x *Node) GetClockOffsetNs() int64 {
+	if x != nil && x.ClockOffsetNs != nil {
+		return *x.ClockOffsetNs
+	}
+	return 0
+}
+
+// The orders that the cluster holds for a node, also while the node is away.
+type NodeOrders struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// An operator has drained the node.
+	Drain bool `protobuf:"varint,1,opt,name=drain,proto3" json:"drain,omitempty"`
+	// A weight that the node has not received yet, in percent.
+	Weight        *int32 `protobuf:"varint,2,opt,name=weight,proto3,oneof" json:"weight,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NodeOrders) Reset() {
+	*x = NodeOrders{}
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NodeOrders) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NodeOrders) ProtoMessage() {}
+
+func (x *NodeOrders) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NodeOrders.ProtoReflect.Descriptor instead.
+func (*NodeOrders) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *NodeOrders) GetDrain() bool {
+	if x != nil {
+		return x.Drain
+	}
+	return false
+}
+
+func (x *NodeOrders) GetWeight() int32 {
+	if x != nil && x.Weight != nil {
+		return *x.Weight
+	}
+	return 0
+}
+
+// Whether the viewers of a draining node have left.
+type DrainProgress struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Players that made a request to the node in the last ten seconds.
+	Players int32 `protobuf:"varint,1,opt,name=players,proto3" json:"players,omitempty"`
+	// Waiting longer would help no viewer: they have left, or no other edge can take them.
+	Done bool `protobuf:"varint,2,opt,name=done,proto3" json:"done,omitempty"`
+	// Why it is done, or what it waits for.
+	Reason        string `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DrainProgress) Reset() {
+	*x = DrainProgress{}
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DrainProgress) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DrainProgress) ProtoMessage() {}
+
+func (x *DrainProgress) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DrainProgress.ProtoReflect.Descriptor instead.
+func (*DrainProgress) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *DrainProgress) GetPlayers() int32 {
+	if x != nil {
+		return x.Players
+	}
+	return 0
+}
+
+func (x *DrainProgress) GetDone() bool {
+	if x != nil {
+		return x.Done
+	}
+	return false
+}
+
+func (x *DrainProgress) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
 // A place on the globe.
 type Place struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -215,7 +370,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -227,7 +382,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -240,7 +395,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{1}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Place) GetLatitude() float64 {
@@ -288,7 +443,7 @@ type NodeStatus struct {
 
 func (x *NodeStatus) Reset() {
 	*x = NodeStatus{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -300,7 +455,7 @@ func (x *NodeStatus) String() string {
 func (*NodeStatus) ProtoMessage() {}
 
 func (x *NodeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -313,7 +468,7 @@ func (x *NodeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus.ProtoReflect.Descriptor instead.
 func (*NodeStatus) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{2}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *NodeStatus) GetVersion() string {
@@ -443,7 +598,7 @@ type EdgeSteering struct {
 
 func (x *EdgeSteering) Reset() {
 	*x = EdgeSteering{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -455,7 +610,7 @@ func (x *EdgeSteering) String() string {
 func (*EdgeSteering) ProtoMessage() {}
 
 func (x *EdgeSteering) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -468,7 +623,7 @@ func (x *EdgeSteering) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeSteering.ProtoReflect.Descriptor instead.
 func (*EdgeSteering) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{3}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *EdgeSteering) GetState() string {
@@ -516,14 +671,18 @@ type Removal struct {
 	// Only for an origin.
 	Ca *SecretReplacement `protobuf:"bytes,8,opt,name=ca,proto3,oneof" json:"ca,omitempty"`
 	// The node also knew the master key and the API's token, which only the operator can replace.
-	WasOrigin     bool `protobuf:"varint,9,opt,name=was_origin,json=wasOrigin,proto3" json:"was_origin,omitempty"`
+	WasOrigin bool `protobuf:"varint,9,opt,name=was_origin,json=wasOrigin,proto3" json:"was_origin,omitempty"`
+	// The node only transcoded. It knew no gossip key and no secret, so nothing was replaced, and both count as safe.
+	WasWorker *bool `protobuf:"varint,10,opt,name=was_worker,json=wasWorker,proto3,oneof" json:"was_worker,omitempty"`
+	// Only for a DNS server: its NS and glue records, which the operator must delete in the parent zone.
+	StaleRecords  []string `protobuf:"bytes,11,rep,name=stale_records,json=staleRecords,proto3" json:"stale_records,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Removal) Reset() {
 	*x = Removal{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -535,7 +694,7 @@ func (x *Removal) String() string {
 func (*Removal) ProtoMessage() {}
 
 func (x *Removal) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -548,7 +707,7 @@ func (x *Removal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Removal.ProtoReflect.Descriptor instead.
 func (*Removal) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Removal) GetNode() string {
@@ -614,6 +773,20 @@ func (x *Removal) GetWasOrigin() bool {
 	return false
 }
 
+func (x *Removal) GetWasWorker() bool {
+	if x != nil && x.WasWorker != nil {
+		return *x.WasWorker
+	}
+	return false
+}
+
+func (x *Removal) GetStaleRecords() []string {
+	if x != nil {
+		return x.StaleRecords
+	}
+	return nil
+}
+
 type ListNodesRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	PageSize      int32                  `protobuf:"varint,1,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
@@ -625,7 +798,7 @@ type ListNodesRequest struct {
 
 func (x *ListNodesRequest) Reset() {
 	*x = ListNodesRequest{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -637,7 +810,7 @@ func (x *ListNodesRequest) String() string {
 func (*ListNodesRequest) ProtoMessage() {}
 
 func (x *ListNodesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -650,7 +823,7 @@ func (x *ListNodesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListNodesRequest.ProtoReflect.Descriptor instead.
 func (*ListNodesRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ListNodesRequest) GetPageSize() int32 {
@@ -686,7 +859,7 @@ type ListNodesResponse struct {
 
 func (x *ListNodesResponse) Reset() {
 	*x = ListNodesResponse{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -698,7 +871,7 @@ func (x *ListNodesResponse) String() string {
 func (*ListNodesResponse) ProtoMessage() {}
 
 func (x *ListNodesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -711,7 +884,7 @@ func (x *ListNodesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListNodesResponse.ProtoReflect.Descriptor instead.
 func (*ListNodesResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ListNodesResponse) GetNodes() []*Node {
@@ -739,7 +912,7 @@ type GetNodeRequest struct {
 
 func (x *GetNodeRequest) Reset() {
 	*x = GetNodeRequest{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -751,7 +924,7 @@ func (x *GetNodeRequest) String() string {
 func (*GetNodeRequest) ProtoMessage() {}
 
 func (x *GetNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -764,7 +937,7 @@ func (x *GetNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetNodeRequest.ProtoReflect.Descriptor instead.
 func (*GetNodeRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *GetNodeRequest) GetNode() string {
@@ -793,7 +966,7 @@ type RemoveNodeRequest struct {
 
 func (x *RemoveNodeRequest) Reset() {
 	*x = RemoveNodeRequest{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -805,7 +978,7 @@ func (x *RemoveNodeRequest) String() string {
 func (*RemoveNodeRequest) ProtoMessage() {}
 
 func (x *RemoveNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -818,7 +991,7 @@ func (x *RemoveNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveNodeRequest.ProtoReflect.Descriptor instead.
 func (*RemoveNodeRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *RemoveNodeRequest) GetNode() string {
@@ -845,7 +1018,7 @@ type DrainNodeRequest struct {
 
 func (x *DrainNodeRequest) Reset() {
 	*x = DrainNodeRequest{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -857,7 +1030,7 @@ func (x *DrainNodeRequest) String() string {
 func (*DrainNodeRequest) ProtoMessage() {}
 
 func (x *DrainNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -870,7 +1043,7 @@ func (x *DrainNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainNodeRequest.ProtoReflect.Descriptor instead.
 func (*DrainNodeRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{9}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *DrainNodeRequest) GetNode() string {
@@ -890,7 +1063,7 @@ type UndrainNodeRequest struct {
 
 func (x *UndrainNodeRequest) Reset() {
 	*x = UndrainNodeRequest{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -902,7 +1075,7 @@ func (x *UndrainNodeRequest) String() string {
 func (*UndrainNodeRequest) ProtoMessage() {}
 
 func (x *UndrainNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -915,7 +1088,7 @@ func (x *UndrainNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UndrainNodeRequest.ProtoReflect.Descriptor instead.
 func (*UndrainNodeRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{10}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *UndrainNodeRequest) GetNode() string {
@@ -936,7 +1109,7 @@ type SetNodeWeightRequest struct {
 
 func (x *SetNodeWeightRequest) Reset() {
 	*x = SetNodeWeightRequest{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -948,7 +1121,7 @@ func (x *SetNodeWeightRequest) String() string {
 func (*SetNodeWeightRequest) ProtoMessage() {}
 
 func (x *SetNodeWeightRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -961,7 +1134,7 @@ func (x *SetNodeWeightRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetNodeWeightRequest.ProtoReflect.Descriptor instead.
 func (*SetNodeWeightRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{11}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *SetNodeWeightRequest) GetNode() string {
@@ -988,7 +1161,7 @@ type ReplaceCertificateRequest struct {
 
 func (x *ReplaceCertificateRequest) Reset() {
 	*x = ReplaceCertificateRequest{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1000,7 +1173,7 @@ func (x *ReplaceCertificateRequest) String() string {
 func (*ReplaceCertificateRequest) ProtoMessage() {}
 
 func (x *ReplaceCertificateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1013,7 +1186,7 @@ func (x *ReplaceCertificateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceCertificateRequest.ProtoReflect.Descriptor instead.
 func (*ReplaceCertificateRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{12}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *ReplaceCertificateRequest) GetNode() string {
@@ -1035,7 +1208,7 @@ type NodeStatus_Reason struct {
 
 func (x *NodeStatus_Reason) Reset() {
 	*x = NodeStatus_Reason{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1047,7 +1220,7 @@ func (x *NodeStatus_Reason) String() string {
 func (*NodeStatus_Reason) ProtoMessage() {}
 
 func (x *NodeStatus_Reason) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1060,7 +1233,7 @@ func (x *NodeStatus_Reason) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus_Reason.ProtoReflect.Descriptor instead.
 func (*NodeStatus_Reason) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{2, 0}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{4, 0}
 }
 
 func (x *NodeStatus_Reason) GetPart() string {
@@ -1097,7 +1270,7 @@ type NodeStatus_Chain struct {
 
 func (x *NodeStatus_Chain) Reset() {
 	*x = NodeStatus_Chain{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1109,7 +1282,7 @@ func (x *NodeStatus_Chain) String() string {
 func (*NodeStatus_Chain) ProtoMessage() {}
 
 func (x *NodeStatus_Chain) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1122,7 +1295,7 @@ func (x *NodeStatus_Chain) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus_Chain.ProtoReflect.Descriptor instead.
 func (*NodeStatus_Chain) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{2, 1}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{4, 1}
 }
 
 func (x *NodeStatus_Chain) GetChain() uint64 {
@@ -1194,7 +1367,7 @@ type EdgeSteering_Report struct {
 
 func (x *EdgeSteering_Report) Reset() {
 	*x = EdgeSteering_Report{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1206,7 +1379,7 @@ func (x *EdgeSteering_Report) String() string {
 func (*EdgeSteering_Report) ProtoMessage() {}
 
 func (x *EdgeSteering_Report) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1219,7 +1392,7 @@ func (x *EdgeSteering_Report) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EdgeSteering_Report.ProtoReflect.Descriptor instead.
 func (*EdgeSteering_Report) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{3, 0}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{5, 0}
 }
 
 func (x *EdgeSteering_Report) GetNode() string {
@@ -1254,7 +1427,7 @@ var File_streamgate_api_v1_node_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_node_proto_rawDesc = "" +
 	"\n" +
-	"\x1cstreamgate/api/v1/node.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1dstreamgate/api/v1/chain.proto\x1a\x1fstreamgate/api/v1/cluster.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xf6\x04\n" +
+	"\x1cstreamgate/api/v1/node.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1dstreamgate/api/v1/chain.proto\x1a\x1fstreamgate/api/v1/cluster.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x8e\a\n" +
 	"\x04Node\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06region\x18\x02 \x01(\tR\x06region\x12$\n" +
@@ -1277,11 +1450,28 @@ const file_streamgate_api_v1_node_proto_rawDesc = "" +
 	"\bsteering\x18\x0e \x01(\v2\x1f.streamgate.api.v1.EdgeSteeringH\x01R\bsteering\x88\x01\x01\x12>\n" +
 	"\n" +
 	"away_since\x18\x0f \x01(\v2\x1a.google.protobuf.TimestampH\x02R\tawaySince\x88\x01\x01\x123\n" +
-	"\x05place\x18\x10 \x01(\v2\x18.streamgate.api.v1.PlaceH\x03R\x05place\x88\x01\x01B\b\n" +
+	"\x05place\x18\x10 \x01(\v2\x18.streamgate.api.v1.PlaceH\x03R\x05place\x88\x01\x01\x12=\n" +
+	"\x05trial\x18\x11 \x01(\tB\"\x8a\xe7\x18\x1e\x12\x1cwaiting passed proven failedH\x04R\x05trial\x88\x01\x01\x12:\n" +
+	"\x06orders\x18\x12 \x01(\v2\x1d.streamgate.api.v1.NodeOrdersH\x05R\x06orders\x88\x01\x01\x12;\n" +
+	"\x05drain\x18\x13 \x01(\v2 .streamgate.api.v1.DrainProgressH\x06R\x05drain\x88\x01\x01\x12+\n" +
+	"\x0fclock_offset_ns\x18\x14 \x01(\x03H\aR\rclockOffsetNs\x88\x01\x01B\b\n" +
 	"\x06_errorB\v\n" +
 	"\t_steeringB\r\n" +
 	"\v_away_sinceB\b\n" +
-	"\x06_place\"A\n" +
+	"\x06_placeB\b\n" +
+	"\x06_trialB\t\n" +
+	"\a_ordersB\b\n" +
+	"\x06_drainB\x12\n" +
+	"\x10_clock_offset_ns\"J\n" +
+	"\n" +
+	"NodeOrders\x12\x14\n" +
+	"\x05drain\x18\x01 \x01(\bR\x05drain\x12\x1b\n" +
+	"\x06weight\x18\x02 \x01(\x05H\x00R\x06weight\x88\x01\x01B\t\n" +
+	"\a_weight\"U\n" +
+	"\rDrainProgress\x12\x18\n" +
+	"\aplayers\x18\x01 \x01(\x05R\aplayers\x12\x12\n" +
+	"\x04done\x18\x02 \x01(\bR\x04done\x12\x16\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\"A\n" +
 	"\x05Place\x12\x1a\n" +
 	"\blatitude\x18\x01 \x01(\x01R\blatitude\x12\x1c\n" +
 	"\tlongitude\x18\x02 \x01(\x01R\tlongitude\"\xfe\a\n" +
@@ -1335,7 +1525,7 @@ const file_streamgate_api_v1_node_proto_rawDesc = "" +
 	"\x04down\x18\x02 \x01(\bR\x04down\x12\x16\n" +
 	"\x06reason\x18\x03 \x01(\tR\x06reason\x120\n" +
 	"\x05since\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampR\x05sinceB\t\n" +
-	"\a_reason\"\xd5\x03\n" +
+	"\a_reason\"\xb5\x04\n" +
 	"\aRemoval\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\tR\x04node\x129\n" +
 	"\n" +
@@ -1347,9 +1537,14 @@ const file_streamgate_api_v1_node_proto_rawDesc = "" +
 	"\x0ecluster_secret\x18\a \x01(\v2$.streamgate.api.v1.SecretReplacementR\rclusterSecret\x129\n" +
 	"\x02ca\x18\b \x01(\v2$.streamgate.api.v1.SecretReplacementH\x01R\x02ca\x88\x01\x01\x12\x1d\n" +
 	"\n" +
-	"was_origin\x18\t \x01(\bR\twasOriginB\x14\n" +
+	"was_origin\x18\t \x01(\bR\twasOrigin\x12\"\n" +
+	"\n" +
+	"was_worker\x18\n" +
+	" \x01(\bH\x02R\twasWorker\x88\x01\x01\x12+\n" +
+	"\rstale_records\x18\v \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\fstaleRecordsB\x14\n" +
 	"\x12_gossip_key_reasonB\x05\n" +
-	"\x03_ca\"\xb1\x01\n" +
+	"\x03_caB\r\n" +
+	"\v_was_worker\"\xb1\x01\n" +
 	"\x10ListNodesRequest\x12+\n" +
 	"\tpage_size\x18\x01 \x01(\x05B\x0e\x8a\xe7\x18\n" +
 	"\n" +
@@ -1403,71 +1598,75 @@ func file_streamgate_api_v1_node_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_node_proto_rawDescData
 }
 
-var file_streamgate_api_v1_node_proto_msgTypes = make([]protoimpl.MessageInfo, 16)
+var file_streamgate_api_v1_node_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
 var file_streamgate_api_v1_node_proto_goTypes = []any{
 	(*Node)(nil),                      // 0: streamgate.api.v1.Node
-	(*Place)(nil),                     // 1: streamgate.api.v1.Place
-	(*NodeStatus)(nil),                // 2: streamgate.api.v1.NodeStatus
-	(*EdgeSteering)(nil),              // 3: streamgate.api.v1.EdgeSteering
-	(*Removal)(nil),                   // 4: streamgate.api.v1.Removal
-	(*ListNodesRequest)(nil),          // 5: streamgate.api.v1.ListNodesRequest
-	(*ListNodesResponse)(nil),         // 6: streamgate.api.v1.ListNodesResponse
-	(*GetNodeRequest)(nil),            // 7: streamgate.api.v1.GetNodeRequest
-	(*RemoveNodeRequest)(nil),         // 8: streamgate.api.v1.RemoveNodeRequest
-	(*DrainNodeRequest)(nil),          // 9: streamgate.api.v1.DrainNodeRequest
-	(*UndrainNodeRequest)(nil),        // 10: streamgate.api.v1.UndrainNodeRequest
-	(*SetNodeWeightRequest)(nil),      // 11: streamgate.api.v1.SetNodeWeightRequest
-	(*ReplaceCertificateRequest)(nil), // 12: streamgate.api.v1.ReplaceCertificateRequest
-	(*NodeStatus_Reason)(nil),         // 13: streamgate.api.v1.NodeStatus.Reason
-	(*NodeStatus_Chain)(nil),          // 14: streamgate.api.v1.NodeStatus.Chain
-	(*EdgeSteering_Report)(nil),       // 15: streamgate.api.v1.EdgeSteering.Report
-	(*timestamppb.Timestamp)(nil),     // 16: google.protobuf.Timestamp
-	(*PendingNode)(nil),               // 17: streamgate.api.v1.PendingNode
-	(*SecretReplacement)(nil),         // 18: streamgate.api.v1.SecretReplacement
-	(*fieldmaskpb.FieldMask)(nil),     // 19: google.protobuf.FieldMask
-	(*Block)(nil),                     // 20: streamgate.api.v1.Block
-	(*Gas)(nil),                       // 21: streamgate.api.v1.Gas
-	(*Provider)(nil),                  // 22: streamgate.api.v1.Provider
+	(*NodeOrders)(nil),                // 1: streamgate.api.v1.NodeOrders
+	(*DrainProgress)(nil),             // 2: streamgate.api.v1.DrainProgress
+	(*Place)(nil),                     // 3: streamgate.api.v1.Place
+	(*NodeStatus)(nil),                // 4: streamgate.api.v1.NodeStatus
+	(*EdgeSteering)(nil),              // 5: streamgate.api.v1.EdgeSteering
+	(*Removal)(nil),                   // 6: streamgate.api.v1.Removal
+	(*ListNodesRequest)(nil),          // 7: streamgate.api.v1.ListNodesRequest
+	(*ListNodesResponse)(nil),         // 8: streamgate.api.v1.ListNodesResponse
+	(*GetNodeRequest)(nil),            // 9: streamgate.api.v1.GetNodeRequest
+	(*RemoveNodeRequest)(nil),         // 10: streamgate.api.v1.RemoveNodeRequest
+	(*DrainNodeRequest)(nil),          // 11: streamgate.api.v1.DrainNodeRequest
+	(*UndrainNodeRequest)(nil),        // 12: streamgate.api.v1.UndrainNodeRequest
+	(*SetNodeWeightRequest)(nil),      // 13: streamgate.api.v1.SetNodeWeightRequest
+	(*ReplaceCertificateRequest)(nil), // 14: streamgate.api.v1.ReplaceCertificateRequest
+	(*NodeStatus_Reason)(nil),         // 15: streamgate.api.v1.NodeStatus.Reason
+	(*NodeStatus_Chain)(nil),          // 16: streamgate.api.v1.NodeStatus.Chain
+	(*EdgeSteering_Report)(nil),       // 17: streamgate.api.v1.EdgeSteering.Report
+	(*timestamppb.Timestamp)(nil),     // 18: google.protobuf.Timestamp
+	(*PendingNode)(nil),               // 19: streamgate.api.v1.PendingNode
+	(*SecretReplacement)(nil),         // 20: streamgate.api.v1.SecretReplacement
+	(*fieldmaskpb.FieldMask)(nil),     // 21: google.protobuf.FieldMask
+	(*Block)(nil),                     // 22: streamgate.api.v1.Block
+	(*Gas)(nil),                       // 23: streamgate.api.v1.Gas
+	(*Provider)(nil),                  // 24: streamgate.api.v1.Provider
 }
 var file_streamgate_api_v1_node_proto_depIdxs = []int32{
-	2,  // 0: streamgate.api.v1.Node.status:type_name -> streamgate.api.v1.NodeStatus
-	3,  // 1: streamgate.api.v1.Node.steering:type_name -> streamgate.api.v1.EdgeSteering
-	16, // 2: streamgate.api.v1.Node.away_since:type_name -> google.protobuf.Timestamp
-	1,  // 3: streamgate.api.v1.Node.place:type_name -> streamgate.api.v1.Place
-	13, // 4: streamgate.api.v1.NodeStatus.reasons:type_name -> streamgate.api.v1.NodeStatus.Reason
-	13, // 5: streamgate.api.v1.NodeStatus.warnings:type_name -> streamgate.api.v1.NodeStatus.Reason
-	14, // 6: streamgate.api.v1.NodeStatus.chains:type_name -> streamgate.api.v1.NodeStatus.Chain
-	15, // 7: streamgate.api.v1.EdgeSteering.reports:type_name -> streamgate.api.v1.EdgeSteering.Report
-	16, // 8: streamgate.api.v1.Removal.removed_at:type_name -> google.protobuf.Timestamp
-	17, // 9: streamgate.api.v1.Removal.pending:type_name -> streamgate.api.v1.PendingNode
-	18, // 10: streamgate.api.v1.Removal.cluster_secret:type_name -> streamgate.api.v1.SecretReplacement
-	18, // 11: streamgate.api.v1.Removal.ca:type_name -> streamgate.api.v1.SecretReplacement
-	19, // 12: streamgate.api.v1.ListNodesRequest.fields:type_name -> google.protobuf.FieldMask
-	0,  // 13: streamgate.api.v1.ListNodesResponse.nodes:type_name -> streamgate.api.v1.Node
-	19, // 14: streamgate.api.v1.GetNodeRequest.fields:type_name -> google.protobuf.FieldMask
-	20, // 15: streamgate.api.v1.NodeStatus.Chain.head:type_name -> streamgate.api.v1.Block
-	21, // 16: streamgate.api.v1.NodeStatus.Chain.gas:type_name -> streamgate.api.v1.Gas
-	22, // 17: streamgate.api.v1.NodeStatus.Chain.providers:type_name -> streamgate.api.v1.Provider
-	16, // 18: streamgate.api.v1.EdgeSteering.Report.since:type_name -> google.protobuf.Timestamp
-	5,  // 19: streamgate.api.v1.NodeService.ListNodes:input_type -> streamgate.api.v1.ListNodesRequest
-	7,  // 20: streamgate.api.v1.NodeService.GetNode:input_type -> streamgate.api.v1.GetNodeRequest
-	8,  // 21: streamgate.api.v1.NodeService.RemoveNode:input_type -> streamgate.api.v1.RemoveNodeRequest
-	9,  // 22: streamgate.api.v1.NodeService.DrainNode:input_type -> streamgate.api.v1.DrainNodeRequest
-	10, // 23: streamgate.api.v1.NodeService.UndrainNode:input_type -> streamgate.api.v1.UndrainNodeRequest
-	11, // 24: streamgate.api.v1.NodeService.SetNodeWeight:input_type -> streamgate.api.v1.SetNodeWeightRequest
-	12, // 25: streamgate.api.v1.NodeService.ReplaceCertificate:input_type -> streamgate.api.v1.ReplaceCertificateRequest
-	6,  // 26: streamgate.api.v1.NodeService.ListNodes:output_type -> streamgate.api.v1.ListNodesResponse
-	0,  // 27: streamgate.api.v1.NodeService.GetNode:output_type -> streamgate.api.v1.Node
-	4,  // 28: streamgate.api.v1.NodeService.RemoveNode:output_type -> streamgate.api.v1.Removal
-	0,  // 29: streamgate.api.v1.NodeService.DrainNode:output_type -> streamgate.api.v1.Node
-	0,  // 30: streamgate.api.v1.NodeService.UndrainNode:output_type -> streamgate.api.v1.Node
-	0,  // 31: streamgate.api.v1.NodeService.SetNodeWeight:output_type -> streamgate.api.v1.Node
-	0,  // 32: streamgate.api.v1.NodeService.ReplaceCertificate:output_type -> streamgate.api.v1.Node
-	26, // [26:33] is the sub-list for method output_type
-	19, // [19:26] is the sub-list for method input_type
-	19, // [19:19] is the sub-list for extension type_name
-	19, // [19:19] is the sub-list for extension extendee
-	0,  // [0:19] is the sub-list for field type_name
+	4,  // 0: streamgate.api.v1.Node.status:type_name -> streamgate.api.v1.NodeStatus
+	5,  // 1: streamgate.api.v1.Node.steering:type_name -> streamgate.api.v1.EdgeSteering
+	18, // 2: streamgate.api.v1.Node.away_since:type_name -> google.protobuf.Timestamp
+	3,  // 3: streamgate.api.v1.Node.place:type_name -> streamgate.api.v1.Place
+	1,  // 4: streamgate.api.v1.Node.orders:type_name -> streamgate.api.v1.NodeOrders
+	2,  // 5: streamgate.api.v1.Node.drain:type_name -> streamgate.api.v1.DrainProgress
+	15, // 6: streamgate.api.v1.NodeStatus.reasons:type_name -> streamgate.api.v1.NodeStatus.Reason
+	15, // 7: streamgate.api.v1.NodeStatus.warnings:type_name -> streamgate.api.v1.NodeStatus.Reason
+	16, // 8: streamgate.api.v1.NodeStatus.chains:type_name -> streamgate.api.v1.NodeStatus.Chain
+	17, // 9: streamgate.api.v1.EdgeSteering.reports:type_name -> streamgate.api.v1.EdgeSteering.Report
+	18, // 10: streamgate.api.v1.Removal.removed_at:type_name -> google.protobuf.Timestamp
+	19, // 11: streamgate.api.v1.Removal.pending:type_name -> streamgate.api.v1.PendingNode
+	20, // 12: streamgate.api.v1.Removal.cluster_secret:type_name -> streamgate.api.v1.SecretReplacement
+	20, // 13: streamgate.api.v1.Removal.ca:type_name -> streamgate.api.v1.SecretReplacement
+	21, // 14: streamgate.api.v1.ListNodesRequest.fields:type_name -> google.protobuf.FieldMask
+	0,  // 15: streamgate.api.v1.ListNodesResponse.nodes:type_name -> streamgate.api.v1.Node
+	21, // 16: streamgate.api.v1.GetNodeRequest.fields:type_name -> google.protobuf.FieldMask
+	22, // 17: streamgate.api.v1.NodeStatus.Chain.head:type_name -> streamgate.api.v1.Block
+	23, // 18: streamgate.api.v1.NodeStatus.Chain.gas:type_name -> streamgate.api.v1.Gas
+	24, // 19: streamgate.api.v1.NodeStatus.Chain.providers:type_name -> streamgate.api.v1.Provider
+	18, // 20: streamgate.api.v1.EdgeSteering.Report.since:type_name -> google.protobuf.Timestamp
+	7,  // 21: streamgate.api.v1.NodeService.ListNodes:input_type -> streamgate.api.v1.ListNodesRequest
+	9,  // 22: streamgate.api.v1.NodeService.GetNode:input_type -> streamgate.api.v1.GetNodeRequest
+	10, // 23: streamgate.api.v1.NodeService.RemoveNode:input_type -> streamgate.api.v1.RemoveNodeRequest
+	11, // 24: streamgate.api.v1.NodeService.DrainNode:input_type -> streamgate.api.v1.DrainNodeRequest
+	12, // 25: streamgate.api.v1.NodeService.UndrainNode:input_type -> streamgate.api.v1.UndrainNodeRequest
+	13, // 26: streamgate.api.v1.NodeService.SetNodeWeight:input_type -> streamgate.api.v1.SetNodeWeightRequest
+	14, // 27: streamgate.api.v1.NodeService.ReplaceCertificate:input_type -> streamgate.api.v1.ReplaceCertificateRequest
+	8,  // 28: streamgate.api.v1.NodeService.ListNodes:output_type -> streamgate.api.v1.ListNodesResponse
+	0,  // 29: streamgate.api.v1.NodeService.GetNode:output_type -> streamgate.api.v1.Node
+	6,  // 30: streamgate.api.v1.NodeService.RemoveNode:output_type -> streamgate.api.v1.Removal
+	0,  // 31: streamgate.api.v1.NodeService.DrainNode:output_type -> streamgate.api.v1.Node
+	0,  // 32: streamgate.api.v1.NodeService.UndrainNode:output_type -> streamgate.api.v1.Node
+	0,  // 33: streamgate.api.v1.NodeService.SetNodeWeight:output_type -> streamgate.api.v1.Node
+	0,  // 34: streamgate.api.v1.NodeService.ReplaceCertificate:output_type -> streamgate.api.v1.Node
+	28, // [28:35] is the sub-list for method output_type
+	21, // [21:28] is the sub-list for method input_type
+	21, // [21:21] is the sub-list for extension type_name
+	21, // [21:21] is the sub-list for extension extendee
+	0,  // [0:21] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_node_proto_init() }
@@ -1480,18 +1679,19 @@ func file_streamgate_api_v1_node_proto_init() {
 	file_streamgate_api_v1_common_proto_init()
 	file_streamgate_api_v1_options_proto_init()
 	file_streamgate_api_v1_node_proto_msgTypes[0].OneofWrappers = []any{}
-	file_streamgate_api_v1_node_proto_msgTypes[3].OneofWrappers = []any{}
-	file_streamgate_api_v1_node_proto_msgTypes[4].OneofWrappers = []any{}
+	file_streamgate_api_v1_node_proto_msgTypes[1].OneofWrappers = []any{}
+	file_streamgate_api_v1_node_proto_msgTypes[5].OneofWrappers = []any{}
 	file_streamgate_api_v1_node_proto_msgTypes[6].OneofWrappers = []any{}
-	file_streamgate_api_v1_node_proto_msgTypes[11].OneofWrappers = []any{}
-	file_streamgate_api_v1_node_proto_msgTypes[14].OneofWrappers = []any{}
+	file_streamgate_api_v1_node_proto_msgTypes[8].OneofWrappers = []any{}
+	file_streamgate_api_v1_node_proto_msgTypes[13].OneofWrappers = []any{}
+	file_streamgate_api_v1_node_proto_msgTypes[16].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_node_proto_rawDesc), len(file_streamgate_api_v1_node_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   16,
+			NumMessages:   18,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
