@@ -41,7 +41,7 @@ config=$work/volumes/edge/streamgate.yaml
 sed -i 's/^edge:$/&\n    weight: 40\n    prefetch: 5/' "$config"
 send HUP edge
 await 60 "the reload" grep -q 'need a restart.*edge.prefetch' "$work/edge.log"
-await 60 "the new weight" edge_is '.weight == 40'
+await 60 "the new weight" edge_is '.steering.weight == 40'
 plays || fail "the video does not play after SIGHUP"
 ok "SIGHUP applied a setting, and named one that needs a restart"
 
