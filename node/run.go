@@ -6,6 +6,8 @@
 // one another. This package imports no role, so a binary links only the roles that its main package
 // names.
 //
+// SIGHUP reloads the configuration (reload.go).
+//
 // With node.drain_on_stop, a node first moves its viewers to other edges (drain_on_stop.go).
 //
 // A node joins the cluster in join.go, announces in announce.go that it is draining or at
@@ -18,6 +20,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"go.uber.org/zap"
 
@@ -53,20 +56,36 @@ var ErrChanged = errors.New("the node is changing its roles")
 // node is a node with the parts of all its roles.
 type node struct {
 	*Base
-	parts Parts
+	parts   Parts
+	weights weights
 }
 
 // Run runs a node until ctx ends or one of its services fails. Roles are the ones in this
 // binary, in start order; the configuration selects some of them.
 func Run(ctx context.Context, c conf.Config, version string, roles []Role) error {
-	log, err := obs.NewLogger(c.Log.Format, c.Log.Level)
+	first, err := obs.ParseLevel(c.Log.Level)
+	if err != nil {
+		return err
+	}
+	level := zap.NewAtomicLevelAt(first)
+	log, err := obs.NewLoggerAt(c.Log.Format, level)
 	if err != nil {
 		return err
 	}
 	log = log.With(zap.String("node", string(c.Node.Name)))
 	defer log.Sync() // fails if stderr is a terminal
+	source := conf.SourceOf(ctx)
+	for _, w := range source.Warnings {
+		log.Warn("unknown variable", zap.String("reason", w))
+	}
+	settings := newReloader(c, source, log, level)
+	unlock, err := lockData(c.Node)
+	if err != nil {
+		return err
+	}
+	defer unlock()
 	for {
-		err = run(ctx, c, log, version, roles)
+		err = run(ctx, settings, log, version, roles)
 		switch {
 		case errors.Is(err, ErrChanged) && ctx.Err() == nil:
 			log.Info("node restarting", zap.Error(err))
@@ -111,7 +130,8 @@ func takeRoles(ctx context.Context, c *conf.Config, log *zap.Logger, roles []Rol
 }
 
 // assemble builds the node and its roles. No service runs yet.
-func assemble(ctx context.Context, c conf.Config, log *zap.Logger, version string, roles []Role) (*node, error) {
+func assemble(ctx context.Context, settings *reloader, log *zap.Logger, version string, roles []Role) (*node, error) {
+	c := settings.current()
 	if err := checkRoles(c.Roles, roles); err != nil {
 		return nil, err
 	}
@@ -142,6 +162,7 @@ func assemble(ctx context.Context, c conf.Config, log *zap.Logger, version strin
 		}
 	}
 	n := &node{Base: base, parts: parts}
+	n.addReload(settings)
 	if err := n.addCommon(); err != nil {
 		return nil, err
 	}
@@ -151,8 +172,8 @@ func assemble(ctx context.Context, c conf.Config, log *zap.Logger, version strin
 	return n, nil
 }
 
-func run(ctx context.Context, c conf.Config, log *zap.Logger, version string, roles []Role) error {
-	n, err := assemble(ctx, c, log, version, roles)
+func run(ctx context.Context, settings *reloader, log *zap.Logger, version string, roles []Role) error {
+	n, err := assemble(ctx, settings, log, version, roles)
 	if err != nil && ctx.Err() != nil { // the error only reports the interruption
 		log.Info("node stopped while starting")
 		return nil
@@ -161,8 +182,8 @@ func run(ctx context.Context, c conf.Config, log *zap.Logger, version string, ro
 		return err
 	}
 	group := n.parts.group(log)
-	log.Info("node starting", zap.Any("roles", n.Conf.Roles), zap.String("region", c.Node.Region), zap.String("version", version))
-	ctx, release := n.drainOnStop(ctx)
+	log.Info("node starting", zap.Any("roles", n.Conf.Roles), zap.String("region", n.Conf.Node.Region), zap.String("version", version))
+	ctx, release := n.drainOnStop(ctx, func() time.Duration { return settings.current().Node.DrainOnStop })
 	defer release()
 	return group.Run(ctx)
 }
@@ -230,7 +251,7 @@ func (n *node) addMember() error {
 	p.AddService("gossip keys", keyring.NewService(n.Kit, n.Members, n.Log).Run)
 	p.AddService("status and drain", operate.NewService(n.Kit, n.status, n.Drain, n.Log).With(func(r *ask.Request) bool {
 		return n.TrustSync.Answer(r) || n.SecretsService.Answer(r) || n.Authorities.Answer(r)
-	}).WithWeight(n.weightSwitch()).Run)
+	}).WithWeight(n.weightSwitch()).WithProgress(n.drainProgress).Run)
 	p.AddService("replacement of certificates", func(ctx context.Context) error { return operate.ServeReplacements(ctx, n.Kit, n.replaceCertificate) })
 	p.AddService("trust", n.TrustSync.Run)
 	p.AddService("drain when removed", n.drainWhenRemoved)
