@@ -106,6 +106,12 @@ func (m *Members) SetWeight(percent int) error {
 	return m.announce("cluster/membership.SetWeight", func(self *model.Node) { self.Weight = min(max(percent, 0), fullWeight) })
 }
 
+// SetTrial tells other nodes how far this node's release has proved itself. A trial is a cause of draining, so the same
+// update carries what draining returns at that moment.
+func (m *Members) SetTrial(stage model.TrialStage, draining func() bool) error {
+	return m.announce("cluster/membership.SetTrial", func(self *model.Node) { self.Trial, self.Draining = stage, draining() })
+}
+
 func (m *Members) announce(op string, change func(*model.Node)) error {
 	m.announcing.Lock()
 	defer m.announcing.Unlock()

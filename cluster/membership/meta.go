@@ -24,7 +24,7 @@ func encodeMeta(n model.Node) ([]byte, error) {
 	m := &v1.NodeMeta{
 		Region: n.Region, Incarnation: n.Incarnation,
 		ActorAddr: n.ActorAddr, PeerUrl: n.PeerURL, PublicUrl: n.PublicURL, Version: n.Version, Draining: n.Draining, Busy: uint32(n.Busy),
-		CertifiedUnixSeconds: n.CertifiedAt, WeightReduction: uint32(fullWeight - n.Weight), NoHttp3: n.NoHTTP3,
+		CertifiedUnixSeconds: n.CertifiedAt, WeightReduction: uint32(fullWeight - n.Weight), NoHttp3: n.NoHTTP3, Trial: string(n.Trial),
 		Latitude: hundredths(n.Location.Latitude), Longitude: hundredths(n.Location.Longitude),
 	}
 	for _, a := range n.Public {
@@ -62,6 +62,7 @@ func decodeMeta(name model.NodeName, b []byte) (model.Node, error) {
 		Name: name, Region: m.GetRegion(), Incarnation: m.GetIncarnation(),
 		ActorAddr: m.GetActorAddr(), PeerURL: m.GetPeerUrl(), PublicURL: m.GetPublicUrl(), Version: m.GetVersion(), Draining: m.GetDraining(), Busy: int(min(m.GetBusy(), maxBusy)),
 		CertifiedAt: m.GetCertifiedUnixSeconds(), Weight: fullWeight - int(min(m.GetWeightReduction(), fullWeight)), NoHTTP3: m.GetNoHttp3(),
+		Trial:    model.TrialStage(m.GetTrial()),
 		Location: model.Location{Latitude: float64(m.GetLatitude()) / 100, Longitude: float64(m.GetLongitude()) / 100},
 	}
 	for _, b := range m.GetPublicAddresses() {

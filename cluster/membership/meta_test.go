@@ -74,3 +74,17 @@ func TestEdgeAnnouncesThatHTTP3IsOff(t *testing.T) {
 		}
 	}
 }
+
+func TestStageOfATrialReachesTheView(t *testing.T) {
+	b, err := encodeMeta(model.Node{Name: "a", Trial: model.TrialPassed})
+	if err != nil {
+		t.Fatal(err)
+	}
+	n, err := decodeMeta("a", b)
+	if err != nil || n.Trial != model.TrialPassed {
+		t.Fatalf("stage %q, %v", n.Trial, err)
+	}
+	if sameNodes([]model.Node{n}, []model.Node{{Name: "a", Trial: model.TrialProven}}) {
+		t.Error("a new stage makes no new view")
+	}
+}

@@ -15,14 +15,13 @@ import (
 	"github.com/quic-go/quic-go"
 	"github.com/quic-go/quic-go/http3"
 
+	"github.com/streamgate/streamgate/cluster/steering"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
 const (
 	// checkTimeout bounds a check. A viewer who waits longer for an edge is better served by another.
 	checkTimeout = 1500 * time.Millisecond
-	// maxAddresses is how many addresses of an edge are checked.
-	maxAddresses = 4
 	maxAnswer    = 200 // bytes
 )
 
@@ -32,25 +31,15 @@ func check(ctx context.Context, n model.Node) result {
 	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
 	defer cancel()
 	target, err := url.Parse(n.PublicURL)
-	if err != nil || target.Hostname() == "" {
+	addresses := steering.Addresses(n)
+	if err != nil || len(addresses) == 0 {
 		return result{fault: "invalid public URL"}
-	}
-	port := target.Port()
-	if port == "" {
-		port = "443"
-	}
-	var addresses []string
-	for _, a := range n.Public[:min(len(n.Public), maxAddresses)] {
-		addresses = append(addresses, a.String())
-	}
-	if len(addresses) == 0 {
-		addresses = []string{target.Hostname()}
 	}
 	ask := func(over func(address string, c *tls.Config) http.RoundTripper) string {
 		answers := make(chan string, len(addresses))
 		for _, a := range addresses {
 			go func() { // ends with ctx
-				tr := over(net.JoinHostPort(a, port), &tls.Config{
+				tr := over(a, &tls.Config{
 					ServerName: target.Hostname(),
 					// The check sends no secret. Whether viewers trust the certificate is not known here: it
 					// may be that of a private authority.
@@ -110,7 +99,7 @@ func ready(ctx context.Context, tr http.RoundTripper, target *url.URL) string {
 		return ""
 	}
 	text, _ := io.ReadAll(io.LimitReader(a.Body, maxAnswer)) // the status is enough
-	return strings.TrimSpace("not ready: " + string(text))
+	return strings.TrimSpace("not ready: " + strings.TrimPrefix(string(text), "not ready: "))
 }
 
 // words says briefly what a network error means.
@@ -120,6 +109,8 @@ func words(err error) string {
 	switch {
 	case errors.Is(err, syscall.ECONNREFUSED):
 		return "connection refused"
+	case errors.Is(err, syscall.EHOSTUNREACH), errors.Is(err, syscall.ENETUNREACH):
+		return "no route to host"
 	case errors.As(err, &dns):
 		return "its name " + dns.Name + " is not resolved"
 	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &timeout) && timeout.Timeout():

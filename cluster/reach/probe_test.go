@@ -25,7 +25,7 @@ func TestPortForViewersIsChecked(t *testing.T) {
 			t.Errorf("%s %s", r.Proto, r.URL)
 		}
 		w.WriteHeader(int(answer.Load()))
-		_, _ = io.WriteString(w, "the clock is wrong")
+		_, _ = io.WriteString(w, "not ready: the clock is wrong")
 	})
 	s := httptest.NewUnstartedServer(h)
 	s.EnableHTTP2 = true

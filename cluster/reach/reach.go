@@ -96,7 +96,11 @@ func (o *Observer) Run(ctx context.Context) error {
 func (o *Observer) follow(ctx context.Context, name model.NodeName) {
 	for {
 		wait := interval
-		if n, ok := o.members.View().Node(name); ok && !n.Draining { // a draining edge is not ready
+		switch n, ok := o.members.View().Node(name); {
+		case !ok:
+		case n.Draining: // it is not ready, but may be in a moment, when it has passed its trial
+			wait = again
+		default:
 			r := o.check(ctx, n)
 			if ctx.Err() != nil {
 				return

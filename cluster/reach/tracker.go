@@ -40,6 +40,7 @@ type tracker struct {
 
 type tracked struct {
 	incarnation   uint64
+	version       string
 	checked       bool // since it started
 	worked        bool // since it started
 	returning     bool // it has worked before it was away
@@ -57,7 +58,8 @@ func (e *tracked) starting() bool { return !e.worked && e.fails < startChecks }
 
 func newTracker() *tracker { return &tracker{edges: map[model.NodeName]*tracked{}} }
 
-// view notes which edges are in the cluster. One that has returned or restarted is recovering.
+// view notes which edges are in the cluster. One that has returned or restarted is recovering, unless it was
+// switched to another release: that gets no viewers until it has passed a trial.
 func (t *tracker) view(edges []model.Node, now time.Time) {
 	if t.started.IsZero() && len(edges) > 0 {
 		t.started = now
@@ -68,9 +70,10 @@ func (t *tracker) view(edges []model.Node, now time.Time) {
 		e, known := t.edges[n.Name]
 		switch {
 		case !known && len(t.edges) < maxEdges:
-			t.edges[n.Name] = &tracked{incarnation: n.Incarnation}
+			t.edges[n.Name] = &tracked{incarnation: n.Incarnation, version: n.Version}
 		case known && (e.incarnation != n.Incarnation || !e.left.IsZero()):
-			*e = tracked{incarnation: n.Incarnation, returning: e.worked || e.returning}
+			planned := n.Version != e.version && n.Trial != ""
+			*e = tracked{incarnation: n.Incarnation, version: n.Version, returning: (e.worked || e.returning) && !planned}
 			if e.returning {
 				e.recovered = now
 			}

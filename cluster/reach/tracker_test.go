@@ -10,7 +10,8 @@ import (
 )
 
 // TestOpinionsFollowChecks runs scripts: "a+" is a check of edge a that succeeds, "a-" one that fails, "a~"
-// one that fails over HTTP/3 alone; "here a b" sets the edges in the cluster, "restart a" restarts one.
+// one that fails over HTTP/3 alone; "here a b" sets the edges in the cluster, "restart a" restarts one,
+// "upgrade a" does so with another release.
 // "= text" is what the observer then says: edges that are down, edges without HTTP/3 with ~, recovering
 // ones with ^.
 func TestOpinionsFollowChecks(t *testing.T) {
@@ -24,17 +25,18 @@ func TestOpinionsFollowChecks(t *testing.T) {
 		"HTTP/3 alone":            "here a b; a+ b+; a~ a~ =; a~ = ~a; a+ =",
 		"left and returned":       "here a b; a+ b+; here b =; here a b; a+ = a^",
 		"restarted":               "here a b; a+ b+; restart a; a+ = a^",
+		"upgraded":                "here a b; a+ b+; upgrade a; a+ =; restart a; a+ = a^",
 		"new edges do not return": "here a b; a+ b+; here a b c; c+ =",
 		"this node is cut off":    "here a b c; a+ b+ c+; a- a- a- = a; b- b- b- = a b; c- c- c- = alone a b; b+ = a b c; b+ b+ c+ c+ c+ = a b^ c^",
 		"nothing checked yet":     "here a b; a+ = silent",
 	} {
 		tr, now := newTracker(), time.Unix(1e9, 0)
-		incarnation := map[string]uint64{}
+		incarnation, version := map[string]uint64{}, map[string]string{}
 		var here []model.Node
 		view := func(names []string) {
 			here = nil
 			for _, n := range names {
-				here = append(here, model.Node{Name: model.NodeName(n), Incarnation: incarnation[n]})
+				here = append(here, model.Node{Name: model.NodeName(n), Incarnation: incarnation[n], Version: version[n], Trial: model.TrialProven})
 			}
 			tr.view(here, now)
 		}
@@ -46,6 +48,9 @@ func TestOpinionsFollowChecks(t *testing.T) {
 			case len(words) > 0 && words[0] == "here":
 				names = words[1:]
 				view(names)
+			case len(words) > 0 && words[0] == "upgrade":
+				version[words[1]] += "+"
+				fallthrough
 			case len(words) > 0 && words[0] == "restart":
 				incarnation[words[1]]++
 				view(names)

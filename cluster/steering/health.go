@@ -2,6 +2,8 @@ package steering
 
 import (
 	"cmp"
+	"net"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -24,6 +26,7 @@ type Observation struct {
 // Health combines the observers' reports on an edge.
 type Health struct {
 	Down         bool
+	FailedTrial  bool          // it is down because an observer has found its release bad
 	NoHTTP3      bool          // it answers over HTTP/2 alone
 	Since        time.Time     // zero if no observer has trouble with it
 	Observations []Observation // of the observers that have
@@ -57,6 +60,50 @@ type Report struct {
 	Alone bool
 }
 
+// maxAddresses is how many addresses of an edge are checked.
+const maxAddresses = 4
+
+// Addresses lists the host:port at which observers check an edge, none if its public URL is invalid.
+func Addresses(n model.Node) (out []string) {
+	u, err := url.Parse(n.PublicURL)
+	if err != nil || u.Hostname() == "" {
+		return nil
+	}
+	port := cmp.Or(u.Port(), "443")
+	for _, a := range n.Public[:min(len(n.Public), maxAddresses)] {
+		out = append(out, net.JoinHostPort(a.String(), port))
+	}
+	if len(out) == 0 {
+		return []string{net.JoinHostPort(u.Hostname(), port)}
+	}
+	return out
+}
+
+// locate adds the addresses that were tried to the reason of a failed check. They would take too much room in a note.
+func locate(reason string, n model.Node) string {
+	if strings.Contains(reason, "not ready") { // the edge has answered
+		return strings.Replace(reason, "not ready: not ready", "not ready", 1) // as older observers put it
+	}
+	if tried := Addresses(n); len(tried) > 0 {
+		return reason + " at " + strings.Join(tried, " and ")
+	}
+	return reason
+}
+
+// failedTrial returns the health of an edge that has failed its trial. One observer's word is enough, because it has
+// compared the edge with another one. It returns false for other edges.
+func failedTrial(n model.Node, verdicts []Report) (Health, bool) {
+	for _, r := range verdicts {
+		for _, o := range r.Observations {
+			if o.Edge == n.Name && o.Incarnation == n.Incarnation && o.Down {
+				o.Observer, o.Reason = r.Observer, "failed its trial: "+o.Reason
+				return Health{Down: true, FailedTrial: true, Since: o.Since, Observations: []Observation{o}}, true
+			}
+		}
+	}
+	return Health{}, false
+}
+
 // merge combines the reports about an edge. It is down only if all observers say so: one of them may have
 // a fault in its own network. Observers do not judge edges on their own node.
 func merge(n model.Node, reports []Report) (h Health, recovered time.Time) {
@@ -77,7 +124,7 @@ func merge(n model.Node, reports []Report) (h Health, recovered time.Time) {
 			if o.Reason == "" {
 				continue
 			}
-			o.Observer = r.Observer
+			o.Observer, o.Reason = r.Observer, locate(o.Reason, n)
 			h.Observations = append(h.Observations, o)
 			if !o.Down {
 				noHTTP3++

@@ -45,7 +45,7 @@ func healthPenalty(h Health) float64 {
 
 func classOf(e Edge) class {
 	switch {
-	case e.PublicURL == "":
+	case e.PublicURL == "" || e.Health.FailedTrial || e.Trial == model.TrialFailed:
 		return down
 	case e.Draining: // it is not ready, which the observers may have noticed
 		return leaving
@@ -78,6 +78,12 @@ func (e Edge) State() (State, string) {
 	switch {
 	case e.PublicURL == "":
 		return Down, "it has no public URL"
+	case e.Health.FailedTrial:
+		return Down, e.Health.String()
+	case e.Trial == model.TrialFailed:
+		return Down, "its release has failed its trial"
+	case e.Draining && e.Trial == model.TrialWaiting:
+		return Draining, "its new release is on trial"
 	case e.Draining:
 		return Draining, "it is draining"
 	case e.Health.Down:
@@ -134,6 +140,16 @@ type EdgeState struct {
 	Reason string // why it is not up, or what is wrong although it is; may be empty
 	Weight int
 	Health Health
+}
+
+// InService lists the edges that take viewers, by name, including those that are full or have no weight.
+func (s *Snapshot) InService() (out []model.Node) {
+	for _, e := range s.edges {
+		if e.class < leaving {
+			out = append(out, e.Node)
+		}
+	}
+	return out
 }
 
 // States lists the states of all edges by name.

@@ -133,19 +133,16 @@ func logChanges(log *zap.Logger, was, is *Snapshot) {
 // holds b.mu.
 func (b *Ranker) review(now time.Time) bool {
 	b.view = b.members.View()
-	var reports []Report
-	if b.notes != nil {
-		for name, note := range b.notes.Notes(Topic) {
-			reports = append(reports, decode(name, note))
-		}
-		slices.SortFunc(reports, func(a, b Report) int { return strings.Compare(string(a.Observer), string(b.Observer)) })
-	}
+	reports, verdicts := b.reports(Topic), b.reports(TrialTopic)
 	var edges []Edge
 	for _, n := range b.view.Nodes {
 		if !n.Has(model.EdgeRole) {
 			continue
 		}
 		health, recovered := merge(n, reports)
+		if h, ok := failedTrial(n, verdicts); ok {
+			health = h
+		}
 		edges = append(edges, Edge{Node: n, Health: health, Recovered: progress(recovered, now)})
 	}
 	if b.snapshot != nil && slices.EqualFunc(b.edges, edges, same) {
@@ -153,6 +150,18 @@ func (b *Ranker) review(now time.Time) bool {
 	}
 	b.edges, b.snapshot = edges, Of(edges)
 	return true
+}
+
+// reports returns the observers' notes on a topic, by observer.
+func (b *Ranker) reports(topic string) (out []Report) {
+	if b.notes == nil {
+		return nil
+	}
+	for name, note := range b.notes.Notes(topic) {
+		out = append(out, decode(name, note))
+	}
+	slices.SortFunc(out, func(a, b Report) int { return strings.Compare(string(a.Observer), string(b.Observer)) })
+	return out
 }
 
 // progress is how far an edge is back, in steps, from 0 to 1.
@@ -169,5 +178,5 @@ func progress(recovered, now time.Time) float64 {
 func same(a, b Edge) bool {
 	return a.Name == b.Name && a.Incarnation == b.Incarnation && a.PublicURL == b.PublicURL && a.Location == b.Location && a.Region == b.Region &&
 		slices.Equal(a.Public, b.Public) && a.Weight == b.Weight && a.Draining == b.Draining && loadPenalty(a.Busy) == loadPenalty(b.Busy) &&
-		a.Recovered == b.Recovered && a.Health.String() == b.Health.String()
+		a.Trial == b.Trial && a.Recovered == b.Recovered && a.Health.String() == b.Health.String()
 }

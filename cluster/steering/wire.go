@@ -12,6 +12,9 @@ import (
 // Topic is the topic of the notes (cluster/membership) that have a Report.
 const Topic = "edges"
 
+// TrialTopic is the topic of the notes whose Report lists the edges that have failed their trial.
+const TrialTopic = "trials"
+
 const (
 	// maxReason clips the text of an observation, so that about ten fit into a note.
 	maxReason = 80

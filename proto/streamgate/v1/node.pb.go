@@ -55,7 +55,9 @@ type NodeMeta struct {
 	// machine with the same name.
 	CertifiedUnixSeconds int64 `protobuf:"varint,15,opt,name=certified_unix_seconds,json=certifiedUnixSeconds,proto3" json:"certified_unix_seconds,omitempty"`
 	// The edge serves viewers over TCP only.
-	NoHttp3       bool `protobuf:"varint,16,opt,name=no_http3,json=noHttp3,proto3" json:"no_http3,omitempty"`
+	NoHttp3 bool `protobuf:"varint,16,opt,name=no_http3,json=noHttp3,proto3" json:"no_http3,omitempty"`
+	// How far the release has proved itself: waiting, passed, proven or failed. Empty for a release without trials.
+	Trial         string `protobuf:"bytes,17,opt,name=trial,proto3" json:"trial,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -202,11 +204,18 @@ func (x *NodeMeta) GetNoHttp3() bool {
 	return false
 }
 
+func (x *NodeMeta) GetTrial() string {
+	if x != nil {
+		return x.Trial
+	}
+	return ""
+}
+
 var File_streamgate_v1_node_proto protoreflect.FileDescriptor
 
 const file_streamgate_v1_node_proto_rawDesc = "" +
 	"\n" +
-	"\x18streamgate/v1/node.proto\x12\rstreamgate.v1\"\xf6\x03\n" +
+	"\x18streamgate/v1/node.proto\x12\rstreamgate.v1\"\x8c\x04\n" +
 	"\bNodeMeta\x12\x16\n" +
 	"\x06region\x18\x01 \x01(\tR\x06region\x12\x14\n" +
 	"\x05roles\x18\x02 \x03(\tR\x05roles\x12 \n" +
@@ -226,7 +235,8 @@ const file_streamgate_v1_node_proto_rawDesc = "" +
 	"\x10public_addresses\x18\r \x03(\fR\x0fpublicAddresses\x12)\n" +
 	"\x10weight_reduction\x18\x0e \x01(\rR\x0fweightReduction\x124\n" +
 	"\x16certified_unix_seconds\x18\x0f \x01(\x03R\x14certifiedUnixSeconds\x12\x19\n" +
-	"\bno_http3\x18\x10 \x01(\bR\anoHttp3BCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
+	"\bno_http3\x18\x10 \x01(\bR\anoHttp3\x12\x14\n" +
+	"\x05trial\x18\x11 \x01(\tR\x05trialBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
 
 var (
 	file_streamgate_v1_node_proto_rawDescOnce sync.Once
