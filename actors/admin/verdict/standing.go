@@ -1,4 +1,3 @@
-// Package verdict decides whether a node's new release may serve viewers.
 package verdict
 
 import (
