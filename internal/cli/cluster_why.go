@@ -30,36 +30,56 @@ func clusterWhyCmd(d Deps, api *apiFlags) *cobra.Command {
 
 func printWhy(w io.Writer, n clusterNode) {
 	if n.Status == nil {
-		fmt.Fprintf(w, "%s does not answer: %s\ncheck that its process runs and that the origin can reach its actor port\n", n.Name, n.Error)
-		return
+		fmt.Fprintf(w, "%s does not answer: %s\nif it has just started, try again in a few seconds; otherwise check that its process runs and that the origin can reach its actor port\n", n.Name, n.Error)
 	}
-	if n.Status.Ready {
+	s := n.Steering
+	switch {
+	case n.Status == nil || !n.Status.Ready:
+	case s != nil && s.State == "down":
+		fmt.Fprintf(w, "%s is ready, but gets no viewers\n", n.Name)
+	default:
 		fmt.Fprintf(w, "%s is ready\n", n.Name)
 	}
-	if s := n.Steering; s != nil && (s.State != "up" || s.Reason != "") {
-		fmt.Fprintf(w, "new viewers: %s: %s\n", s.State, printable(steeringReason(n)))
+	if s != nil && (s.State != "up" || s.Reason != "") {
+		reason, advice := steeringReason(n)
+		fmt.Fprintf(w, "new viewers: %s: %s\n", s.State, printable(reason))
+		if advice != "" && n.Status != nil { // the process runs, so the fault is on the way to it
+			fmt.Fprintln(w, advice)
+		}
+	}
+	if n.Status == nil {
+		return
 	}
 	for _, r := range n.Status.Reasons {
-		fmt.Fprintf(w, "%s: %s\n", r.Part, r.Reason)
+		fmt.Fprintf(w, "%s: %s\n", r.Part, printable(r.Reason))
 	}
 	for _, r := range n.Status.Warnings {
-		fmt.Fprintf(w, "soon, %s: %s\n", r.Part, r.Reason)
+		fmt.Fprintf(w, "soon, %s: %s\n", r.Part, printable(r.Reason))
 	}
 }
 
 // steeringReason expands the reason of a failed health check, "OBSERVERS: ERROR", which by itself reads
-// as a fault of the observers.
-func steeringReason(n clusterNode) string {
+// as a fault of the observers. If they could not reach the edge, it also says what to check.
+func steeringReason(n clusterNode) (reason, advice string) {
 	for _, r := range n.Steering.Reports {
 		observers, rest, found := strings.Cut(n.Steering.Reason, ": "+r.Reason)
 		if !found {
 			continue
 		}
-		verb := "could not reach"
-		if strings.HasPrefix(strings.TrimPrefix(r.Reason, "HTTP/3: "), "not ready") { // the edge answered
-			verb = "checked"
+		if problem, tried := strings.CutPrefix(r.Reason, "failed its trial: "); tried {
+			return fmt.Sprintf("%s found that its release fails the trial: %s%s", observers, problem, rest), ""
 		}
-		return fmt.Sprintf("%s %s the edge's public URL %s: %s%s", observers, verb, n.PublicURL, r.Reason, rest)
+		problem, overUDP := strings.CutPrefix(r.Reason, "HTTP/3: ")
+		verb := "could not reach"
+		switch {
+		case strings.HasPrefix(problem, "not ready"): // the edge answered
+			verb = "checked"
+		case overUDP:
+			advice = "check that firewalls and port forwards pass UDP on that port, or set edge.http3 to false"
+		default:
+			advice = "check that node.public_addresses and edge.public_url are right, and that firewalls and port forwards pass TCP and UDP on that port to edge.addr"
+		}
+		return fmt.Sprintf("%s %s the edge's public URL %s: %s%s", observers, verb, n.PublicURL, r.Reason, rest), advice
 	}
-	return n.Steering.Reason
+	return n.Steering.Reason, ""
 }
