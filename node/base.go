@@ -68,7 +68,8 @@ type Base struct {
 	Watchers   *decide.Client       // asks watchers who may watch
 	TrustSync  *trust.Sync          // shares Trust with the other nodes
 
-	public  *publicCert // nil without an ACME authority
+	passed  *verdict.Record // which versions have passed on this node
+	public  *publicCert     // nil without an ACME authority
 	started time.Time
 }
 
@@ -86,7 +87,7 @@ func newBase(ctx context.Context, c conf.Config, log *zap.Logger, version string
 	}
 	steps := []func(*Parts) error{b.watchMachine, b.openTrust, b.openAuthorities, b.askOrigins, b.loadNodeCertificate}
 	if !model.OnlyTranscodes(c.Roles) {
-		steps = append(steps, b.openSecrets, b.openData, b.readChains, b.join, b.steer)
+		steps = append(steps, b.openTrial, b.openSecrets, b.openData, b.readChains, b.join, b.steer)
 	}
 	for _, step := range steps {
 		if err := step(&parts); err != nil {

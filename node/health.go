@@ -7,6 +7,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/obs"
 	"github.com/streamgate/streamgate/internal/obs/health"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/storage/kv"
@@ -82,16 +84,30 @@ func storeCheck(name string, db *kv.DB) health.Check {
 	}
 }
 
-// clusterCheck reports that this node has not joined the cluster, or is draining.
+// clusterCheck reports that this node has not joined the cluster.
 func (b *Base) clusterCheck() []health.Reason {
-	var out []health.Reason
-	if b.Members.View().Epoch == 0 {
-		out = append(out, health.Reason{Code: "cluster", Says: "this node has not joined the cluster yet",
-			Fix: "Check cluster.seeds and that UDP and TCP reach them. If gossip keys were rotated while the node was offline, copy the gossip key file of another node"})
+	if b.Members.View().Epoch > 0 {
+		return nil
 	}
-	if b.Drain.Draining() {
-		out = append(out, health.Reason{Code: "draining", Says: "this node is draining",
-			Fix: fmt.Sprintf("To stop draining, run 'streamgate cluster undrain %s' or restart the node", b.Conf.Node.Name)})
+	return []health.Reason{{Code: "cluster", Says: "this node has not joined the cluster yet",
+		Fix: "Check cluster.seeds and that UDP and TCP reach them. If gossip keys were rotated while the node was offline, copy the gossip key file of another node"}}
+}
+
+// chainCauses returns the codes of a chain that is stale.
+func chainCauses() []string { return []string{chainNotSeen, chainStale, noWatcher} }
+
+// outsideCauses returns the codes of the problems that say nothing about the release that a node runs: they come from chains,
+// other nodes, storage, the machine or an operator.
+func outsideCauses() []string {
+	return append(chainCauses(), "cluster", "draining", "worker", "behind-origin", "database-failing", "bucket-failing", "store-failing",
+		"disk-full", "disk-failing", "disk-slow", "clock-jumped", "files-near-limit", "certificate-expired", "certificate-temporary")
+}
+
+// reportRoles adds the readiness for probes that take a node out of a load balancer. A fault that all nodes of a role share
+// must not do that, or nothing would be left to serve what still works.
+func (b *Base) reportRoles(admin *obs.Admin) {
+	for role, except := range map[model.Role][]string{model.EdgeRole: chainCauses(),
+		model.OriginRole: outsideCauses(), model.WatcherRole: outsideCauses(), model.DNSRole: outsideCauses()} {
+		admin.ReportRole(string(role), func() (bool, string) { return b.Health.ReportExcept(except) })
 	}
-	return out
 }

@@ -36,6 +36,8 @@ func (b *Base) join(p *Parts) error {
 	if self.Weight, err = b.weight(); err != nil {
 		return err
 	}
+	trial, _ := b.Trial.Trial()
+	self.Trial, self.Draining = trial.Stage, b.Drain.Draining()
 	b.Members, err = membership.New(membership.Config{
 		Self: self, Trust: b.Trust, Label: "streamgate",
 		Profile: membership.Profile(c.Profile), Bind: c.GossipAddr, Advertise: c.Advertised(c.GossipAddr),

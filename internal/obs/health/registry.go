@@ -6,6 +6,7 @@
 package health
 
 import (
+	"slices"
 	"strings"
 	"sync"
 )
@@ -61,12 +62,15 @@ func (b *Registry) Ready() error {
 }
 
 // Report writes all problems and warnings for the operator, one on each line.
-func (b *Registry) Report() (ready bool, text string) {
+func (b *Registry) Report() (ready bool, text string) { return b.ReportExcept(nil) }
+
+// ReportExcept is Report, but the problems with these codes count as warnings.
+func (b *Registry) ReportExcept(codes []string) (ready bool, text string) {
 	ready = true
 	var lines strings.Builder
 	for _, r := range b.Reasons() {
 		soon := ""
-		if r.Warning {
+		if r.Warning = r.Warning || slices.Contains(codes, r.Code); r.Warning {
 			soon = "soon: "
 		}
 		ready = ready && r.Warning
