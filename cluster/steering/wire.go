@@ -61,7 +61,7 @@ func decode(from model.NodeName, note []byte) Report {
 // clip also removes what is not UTF-8, which protobuf rejects.
 func clip(s string) string {
 	if len(s) > maxReason {
-		s = s[:maxReason]
+		s = s[:maxReason-len("...")] + "..."
 	}
 	return string([]rune(s))
 }

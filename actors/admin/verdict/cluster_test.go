@@ -34,6 +34,9 @@ type cluster struct {
 	random  *rand.Rand
 }
 
+// slowSteps is how long the requests before a hang take on a busy machine.
+const slowSteps = 1500 * time.Millisecond
+
 // faults are what is wrong with a node or its surroundings.
 type faults struct {
 	failing                float64 // share of the requests
@@ -41,6 +44,7 @@ type faults struct {
 	mute                   bool // its port for viewers answers nothing
 	deaf                   bool // it answers no other node
 	noUDP                  bool // from other nodes
+	slowBeforeHang         bool // it waits for a processor only while it has work
 	starved, spinning      bool
 	unready, checkProblem  string
 	viewerErrorsEachSecond uint64
@@ -54,6 +58,8 @@ type fakeNode struct {
 	candidate *Candidate
 	observer  *Observer
 	trial     model.Trial
+	playBegan time.Time
+	worked    time.Duration          // before that
 	playedBy  map[model.NodeName]int // requests
 }
 
@@ -147,6 +153,9 @@ func (n *fakeNode) cpu() (ran, waited time.Duration) {
 	if f.starved {
 		waited = time.Since(n.began)
 	}
+	if f.slowBeforeHang {
+		n.with(func() { waited = n.worked + min(time.Since(n.playBegan), slowSteps) })
+	}
 	return ran, waited
 }
 
@@ -195,6 +204,10 @@ func (n *fakeNode) Play(ctx context.Context, target model.Node) (out []model.Tri
 			}
 		}
 		to.playedBy[n.self.Name] += len(out)
+		if to.slowBeforeHang {
+			took += slowSteps
+			to.worked, to.playBegan = to.worked+min(time.Since(to.playBegan), slowSteps), time.Now()
+		}
 	})
 	if !pause(ctx, took) {
 		return nil

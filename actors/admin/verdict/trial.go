@@ -28,13 +28,13 @@ const (
 	remindEvery = 2 * time.Second
 )
 
-// vitals are what a node says about itself. Times and counts are totals.
+// vitals are what a node says about itself.
 type vitals struct {
 	stage   model.TrialStage
 	wrong   bool
-	starved time.Duration
+	starved time.Duration // recently
 	full    bool
-	viewers Counts
+	viewers Counts // totals
 }
 
 // comparison is the evidence from an edge in service.
@@ -54,12 +54,13 @@ type trial struct {
 	tell func(context.Context, verdict) (vitals, error)
 	// found gets each verdict, even if the candidate does not.
 	found func(verdict)
-	// starved returns for how long this process has lacked CPU time.
+	// starved returns for how long this process has lacked CPU time recently.
 	starved func() time.Duration
 	// turns limits the rounds of all trials on this node. It may be nil.
 	turns chan struct{}
 
 	started   time.Time
+	begun     bool // the first round is over
 	last      vitals
 	heard     bool            // last is valid
 	comparing chan comparison // nil unless a comparison is under way
@@ -155,18 +156,22 @@ func (t *trial) round(ctx context.Context, plays int) (r round, ok bool) {
 		t.comparing = result
 		t.running.Go(func() { result <- t.compare(ctx, plays) })
 	}
-	starved := t.starved()
 	r.requests = together(ctx, plays, t.play)
-	starved = t.starved() - starved
+	starved := t.starved()
 	if time.Since(t.started) < startUp && slices.ContainsFunc(r.requests, hasProblem) && !slices.ContainsFunc(r.requests, isWrong) {
 		r.requests = nil
 	}
+	// Requests between nodes can get lost just after a restart, while the transport reconnects.
+	if !t.begun && !slices.ContainsFunc(r.requests, func(q model.TrialRequest) bool { return q.Step != "begin" || q.Problem == "" }) {
+		r.requests = nil
+	}
+	t.begun = true
 	now, err := t.tell(ctx, verdict{})
 	if r.unresponsive = err != nil; err == nil {
 		if t.heard {
 			r.viewers = now.viewers.since(t.last.viewers)
 		}
-		if now.starved-t.last.starved >= slowFrom {
+		if now.starved >= starvedFrom {
 			r.starved = "the node's machine is too busy"
 		}
 		r.full, t.last, t.heard = now.full, now, true
@@ -176,7 +181,7 @@ func (t *trial) round(ctx context.Context, plays int) (r round, ok bool) {
 		c := <-t.comparing
 		r.baseline, r.baselineViewers, t.comparing = c.requests, c.viewers, nil
 	}
-	if r.starved == "" && starved >= slowFrom && len(r.baseline) == 0 {
+	if r.starved == "" && starved >= starvedFrom && len(r.baseline) == 0 {
 		r.starved = "the observer's machine is too busy"
 	}
 	return r, ctx.Err() == nil

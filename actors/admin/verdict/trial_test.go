@@ -63,6 +63,13 @@ func TestBadReleaseIsFoundWithinEightSeconds(t *testing.T) {
 	}
 }
 
+func TestBusyMachineDoesNotHideAHang(t *testing.T) {
+	inCluster(t, func(c *cluster) {
+		c.old()
+		c.start("new", model.EdgeRole, "2", faults{hangs: true, slowBeforeHang: true}).after(8*second, "failed", true)
+	})
+}
+
 func TestGoodReleaseIsNotBlamedForItsSurroundings(t *testing.T) {
 	for name, f := range map[string]struct{ candidate, baseline, observer faults }{
 		"its machine is busy":    {candidate: faults{hangs: true, starved: true}},

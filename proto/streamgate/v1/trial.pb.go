@@ -103,12 +103,12 @@ func (x *VerdictRequest) GetWrong() bool {
 	return false
 }
 
-// VerdictReply has what an observer cannot see from outside. Times and counts are totals of the process.
+// VerdictReply has what an observer cannot see from outside. Counts are totals of the process.
 type VerdictReply struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Stage string                 `protobuf:"bytes,1,opt,name=stage,proto3" json:"stage,omitempty"`
 	Wrong bool                   `protobuf:"varint,2,opt,name=wrong,proto3" json:"wrong,omitempty"`
-	// How long the process lacked CPU time during its trial.
+	// How long the process lacked CPU time in the last two seconds.
 	StarvedNanos int64 `protobuf:"varint,3,opt,name=starved_nanos,json=starvedNanos,proto3" json:"starved_nanos,omitempty"`
 	// Real viewers have filled the edge to capacity.
 	Full           bool   `protobuf:"varint,4,opt,name=full,proto3" json:"full,omitempty"`
