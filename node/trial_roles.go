@@ -113,7 +113,7 @@ func askAPI(ctx context.Context, address, publicURL, token string) error {
 		case http.StatusOK:
 			return fmt.Errorf("%w: it admitted a caller without a token", errWrong)
 		default:
-			return fmt.Errorf("GET /v1/whoami got status %d, want %d", answer.StatusCode, want)
+			return fmt.Errorf("/v1/whoami got status %d, want %d", answer.StatusCode, want)
 		}
 	}
 	return nil
