@@ -49,7 +49,8 @@ type uriReplacement struct {
 	Renditions map[string]string `json:"PER-RENDITION-URIS,omitempty"`
 }
 
-// sendSteering tells a player which edge to prefer: this one or, if this one drains or is busy, another.
+// sendSteering tells a player which edge to prefer: this one or, if this one drains, is busy or has the weight 0,
+// another.
 // All edges use the same pathway ids for each other, so that a player keeps what it has learned.
 // Only the local pathway stands for a different edge at each of them.
 func (a *answer) sendSteering(t model.Ticket, m *model.Manifest) (outcome string, err error) {
@@ -84,12 +85,23 @@ func (a *answer) sendSteering(t model.Ticket, m *model.Manifest) (outcome string
 		out.Priority = append(out.Priority, localPathwayID)
 	}
 	// After a renewal, the player's pathways have an outdated ticket, so only redirects move it.
-	if len(others) > 0 && a.newest(t) == t && (a.Draining() || isTurn(t, time.Now()) && len(a.Edges.Better(a.r.RemoteAddr)) > 0) {
+	if len(others) > 0 && a.newest(t) == t && (a.Draining() || a.spare() || isTurn(t, time.Now()) && len(a.Edges.Better(a.r.RemoteAddr)) > 0) {
 		out.Priority = append(out.Priority[1:], us)
 		out.Reload = others[0] + path + "steering" + suffix // that edge decides from now on
 	}
 	reply.JSONAs(a.w, http.StatusOK, steeringType, out)
 	return "ok", nil
+}
+
+// Spare is implemented by Edges that know this edge's weight.
+type Spare interface {
+	// Spare reports whether this edge has the weight 0 while another one takes new viewers.
+	Spare() bool
+}
+
+func (h *Handler) spare() bool {
+	s, ok := h.Edges.(Spare)
+	return ok && s.Spare()
 }
 
 // isTurn spreads the players that should move to a better edge over the next movingTurns times that they

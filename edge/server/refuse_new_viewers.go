@@ -5,11 +5,28 @@ import (
 	"strconv"
 
 	"github.com/streamgate/streamgate/edge/listener"
+	"github.com/streamgate/streamgate/edge/playback"
 	"github.com/streamgate/streamgate/edge/reply"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/domain"
 )
+
+// Handover says whether other edges can take the viewers of this one. Siblings that implement it make weights and load
+// balancers count. Safe for concurrent use.
+type Handover interface {
+	playback.Spare
+	// Balanced reports whether an edge in service has the same public URL, so that a load balancer can lead viewers there.
+	Balanced() bool
+	// Lingering reports whether this edge is about to stop, but admits the viewers that its load balancer still sends.
+	Lingering() bool
+}
+
+// spare reports whether this edge has the weight 0 while another one takes new viewers.
+func (s *Server) spare() bool {
+	h, ok := s.Siblings.(Handover)
+	return ok && h.Spare()
+}
 
 // closedToNewViewers returns the reason why this edge takes no new viewers, or "" if it takes
 // them. Existing sessions continue.
@@ -33,11 +50,16 @@ func (s *Server) closedToViewersOf(r *http.Request, video model.VideoID) (reason
 }
 
 func (s *Server) closedUnless(ready func() error) (reason string) {
-	if s.Drain.Draining() {
+	switch h, ok := s.Siblings.(Handover); {
+	case ok && h.Lingering(): // it reports not ready only to the balancer
+	case s.Drain.Draining():
 		return "this edge is draining"
-	}
-	if err := ready(); err != nil {
-		return "this edge is not accepting new viewers (" + fault.Detail(err) + ")"
+	case ok && h.Spare():
+		return "this edge has the weight 0"
+	default:
+		if err := ready(); err != nil {
+			return "this edge is not accepting new viewers (" + fault.Detail(err) + ")"
+		}
 	}
 	if s.Load.Full() {
 		return "this edge is at capacity"
@@ -55,6 +77,11 @@ func (s *Server) refuseNewViewer(w http.ResponseWriter, r *http.Request, reason 
 	advice := ", and no other edge is available: try again soon"
 	if len(edges) > 0 {
 		advice = ": use " + edges[0]
+	} else if h, ok := s.Siblings.(Handover); ok && h.Balanced() {
+		advice = ": try again, to reach another edge at this address"
+		if r.ProtoMajor < 3 {
+			w.Header().Set("Connection", "close")
+		}
 	}
 	p := fault.ProblemOf(fault.New("edge/server", fault.Unavailable, "%s%s", reason, advice))
 	if p.Edges = edges; len(edges) > 0 {
@@ -67,7 +94,7 @@ func (s *Server) refuseNewViewer(w http.ResponseWriter, r *http.Request, reason 
 }
 
 // watchPage sends the watch page, or redirects to that of another edge while this one is
-// draining or at capacity. At a name that edges share, such as watch.ZONE, it sends the page all the
+// draining, at capacity or at the weight 0. At a name that edges share, such as watch.ZONE, it sends the page all the
 // same: the viewer's login belongs to that name, and the page opens its session at another edge.
 func (s *Server) watchPage(w http.ResponseWriter, r *http.Request) error {
 	if r.URL.Query().Has(grantQuery) && model.VideoID(r.PathValue("video")).IsPreview() {
@@ -78,7 +105,7 @@ func (s *Server) watchPage(w http.ResponseWriter, r *http.Request) error {
 		}
 		return err
 	}
-	if (s.Drain.Draining() || s.Load.Full()) && !s.isShared(r.Host) && !s.signin.HasCookie(r) {
+	if (s.Drain.Draining() || s.Load.Full() || s.spare()) && !s.isShared(r.Host) && !s.signin.HasCookie(r) {
 		if edges := s.otherEdges(r); len(edges) > 0 {
 			reply.Redirect(w, r, edges[0])
 			return nil

@@ -12,27 +12,38 @@ import (
 
 const (
 	drainPoll = 500 * time.Millisecond
-	// drainedPolls is how many polls in a row must see no request.
-	drainedPolls = 3
+	// playerPause is the longest time between two requests of a player that is watching.
+	playerPause = 10 * time.Second
 )
+
+// drainProgress says whether the viewers of a draining node have left.
+type drainProgress struct {
+	Players int    `json:"players"`
+	Done    bool   `json:"done"`
+	Reason  string `json:"reason"`
+}
 
 func clusterDrainCmd(d Deps, api *apiFlags) *cobra.Command {
 	var wait time.Duration
 	cmd := &cobra.Command{Use: "drain NODE", Short: "Move a node's viewers to other edges and send it no new ones", Args: cobra.ExactArgs(1),
-		Example: "  streamgate cluster drain edge-1\n  streamgate cluster drain edge-1 --wait 2m   # return when no request is in progress",
+		Long: `Move a node's viewers to other edges and send it no new ones.
+
+The drain lasts until undrain, or until the node's next orderly restart. If the node crashes, or
+is down when you drain it, only undrain ends the drain.`,
+		Example: "  streamgate cluster drain edge-1\n  streamgate cluster drain edge-1 --wait 2m   # return when its players have left",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return withAPI(api, func(c *client.Client) error {
 				n, err := postNode(cmd.Context(), c, args[0], "drain")
-				if err == nil && wait > 0 {
+				if err == nil && wait > 0 && n.AwaySince == nil {
 					n, err = awaitDrained(cmd.Context(), d, c, args[0], wait)
 				}
 				if err != nil {
 					return err
 				}
-				return printNode(d, api, n, "is draining")
+				return printOrder(d, api, n, "is draining", "it drains when it returns, until 'streamgate cluster undrain "+args[0]+"'")
 			})
 		}}
-	cmd.Flags().DurationVar(&wait, "wait", 0, "wait up to this long until no viewer's request is in progress on the node")
+	cmd.Flags().DurationVar(&wait, "wait", 0, "wait up to this long until no player has made a request for 10 s and the node's DNS answers have expired")
 	return cmd
 }
 
@@ -45,16 +56,31 @@ func clusterUndrainCmd(d Deps, api *apiFlags) *cobra.Command {
 				if err != nil {
 					return err
 				}
-				return printNode(d, api, n, "accepts viewers again")
+				state := "accepts viewers again"
+				if s := n.Status; s != nil && s.Draining {
+					state = "keeps draining for another reason: see 'streamgate cluster why " + args[0] + "'"
+				}
+				return printOrder(d, api, n, state, "it accepts viewers when it returns")
 			})
 		}}
 }
 
-func postNode(ctx context.Context, c *client.Client, node, verb string) (n clusterNode, err error) {
+func postNode(ctx context.Context, c *client.Client, node, verb string) (n listedNode, err error) {
 	return n, c.Call(ctx, "POST", client.Path("/v1/nodes/%s:%s", node, verb), nil, &n)
 }
 
-func printNode(d Deps, api *apiFlags, n clusterNode, state string) error {
+// printOrder prints the result of an order: now for a node that has it, later for one that does not answer.
+func printOrder(d Deps, api *apiFlags, n listedNode, now, later string) error {
+	switch {
+	case n.AwaySince != nil:
+		now = "is away; " + later
+	case n.Status == nil:
+		now = "does not answer; " + later
+	}
+	return printNode(d, api, n, now)
+}
+
+func printNode(d Deps, api *apiFlags, n listedNode, state string) error {
 	if api.json {
 		return printJSON(d.Out, n)
 	}
@@ -62,34 +88,67 @@ func printNode(d Deps, api *apiFlags, n clusterNode, state string) error {
 	return nil
 }
 
-// awaitDrained polls until no viewer's request is in progress.
-func awaitDrained(ctx context.Context, d Deps, c *client.Client, node string, timeout time.Duration) (clusterNode, error) {
+// awaitDrained polls until waiting longer would help no viewer.
+func awaitDrained(ctx context.Context, d Deps, c *client.Client, node string, timeout time.Duration) (listedNode, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	tick := time.NewTicker(drainPoll)
 	defer tick.Stop()
-	idlePolls, requests := 0, -1
+	said, players, busy := "", 0, time.Now()
 	for {
-		n, err := getNode(ctx, c, node)
-		if err == nil && n.Status != nil {
-			if n.Status.Requests != requests {
-				requests = n.Status.Requests
-				fmt.Fprintf(d.Err, "%s: %s in progress\n", node, counted(requests, "request"))
+		var n listedNode
+		err := c.Call(ctx, "GET", client.Path("/v1/nodes/%s", node), nil, &n)
+		if err == nil && n.AwaySince != nil {
+			return n, nil
+		}
+		if s := n.Status; err == nil && s != nil {
+			if !s.Draining && (n.Orders == nil || !n.Orders.Drain) {
+				return n, fmt.Errorf("%s has stopped draining: it was undrained or restarted", node)
 			}
-			if idlePolls++; requests > 0 {
-				idlePolls = 0
+			if s.Requests > 0 {
+				busy = time.Now()
 			}
-			if idlePolls >= drainedPolls {
+			p := n.progress(time.Since(busy))
+			if line := p.describe(s.Requests); line != said {
+				said, players = line, p.Players
+				fmt.Fprintf(d.Err, "%s: %s\n", node, line)
+			}
+			if p.Done {
 				return n, nil
 			}
 		}
 		select {
 		case <-ctx.Done():
-			if requests < 0 {
+			switch {
+			case said == "":
 				return n, fmt.Errorf("%s did not answer within %v; it keeps draining", node, timeout)
+			case players > 0:
+				said += ". Players such as ffmpeg never change edges: wait until they finish, or restart the node within a second"
 			}
-			return n, fmt.Errorf("%s still has %s in progress after %v; it keeps draining", node, counted(requests, "request"), timeout)
+			return n, fmt.Errorf("%s keeps draining after %v: %s", node, timeout, said)
 		case <-tick.C:
 		}
 	}
+}
+
+// progress returns how far a node's drain is. Older releases report only their requests in progress, of which none was
+// seen for the time idle.
+func (n listedNode) progress(idle time.Duration) drainProgress {
+	switch {
+	case n.Drain != nil:
+		return *n.Drain
+	case !n.Status.Draining:
+		return drainProgress{Reason: "it has not received the order yet"}
+	case idle >= playerPause || n.Status.Sessions == 0 && idle >= 2*drainPoll:
+		return drainProgress{Done: true, Reason: "its release does not count players, so some may still return"}
+	}
+	return drainProgress{Reason: "players may come back for their next segment"}
+}
+
+func (p drainProgress) describe(requests int) string {
+	counts := counted(requests, "request") + " in progress"
+	if p.Players > 0 {
+		counts = counted(p.Players, "player") + " still returning, " + counts
+	}
+	return counts + "; " + p.Reason
 }

@@ -1,8 +1,10 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"io"
+	"strconv"
 	"strings"
 	"time"
 
@@ -12,16 +14,35 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
+// clockTolerance is the difference between two nodes' clocks from which an operator is warned.
+const clockTolerance = 5 * time.Second
+
+// listedNode is a clusterNode with what the cluster holds for it. Origins of older releases send only AwaySince.
+type listedNode struct {
+	clusterNode
+	AwaySince   *time.Time       `json:"away_since,omitempty"`
+	TrialStage  model.TrialStage `json:"trial,omitempty"`
+	Orders      *nodeOrders      `json:"orders,omitempty"`
+	Drain       *drainProgress   `json:"drain,omitempty"`
+	ClockOffset time.Duration    `json:"clock_offset_ns,omitempty"`
+}
+
+type nodeOrders struct {
+	Drain  bool `json:"drain"`
+	Weight *int `json:"weight,omitempty"` // that the node has not received yet
+}
+
 func clusterMembersCmd(d Deps, api *apiFlags) *cobra.Command {
 	return &cobra.Command{Use: "members", Aliases: []string{"list"}, Args: cobra.NoArgs,
 		Short: "List the nodes with role, region, load, version and their view of the cluster and chains",
-		Long: `List the nodes of the cluster. LOAD is the machine's load average, SESSIONS the number of open
-sessions, and VIEWERS says whether new viewers are sent to an edge. VIEW is how many nodes a node
-sees, and CHAINS the newest block that it knows of each chain.`,
+		Long: `List the nodes of the cluster. LOAD is how much of an edge's capacity is in use, as steering sees
+it, SESSIONS the number of open sessions, and VIEWERS says whether new viewers are sent to an edge.
+WEIGHT is its share of the nearby viewers, and TRIAL how far a node's release has proved itself.
+VIEW is how many nodes a node sees, and CHAINS the newest block that it knows of each chain.`,
 		Example: "  streamgate cluster members\n  streamgate cluster members --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return withAPI(api, func(c *client.Client) error {
-				all, err := client.All[clusterNode](cmd.Context(), c, client.Query{Path: "/v1/nodes", Name: "nodes"})
+				all, err := client.All[listedNode](cmd.Context(), c, client.Query{Path: "/v1/nodes", Name: "nodes"})
 				if err != nil {
 					return err
 				}
@@ -29,16 +50,20 @@ sees, and CHAINS the newest block that it knows of each chain.`,
 					return printJSON(d.Out, asPage("nodes", all))
 				}
 				tw := newTable(d.Out)
-				fmt.Fprintln(tw, "NODE\tROLES\tREGION\tSTATE\tLOAD\tSESSIONS\tVIEWERS\tVERSION\tVIEW\tCHAINS")
+				fmt.Fprintln(tw, "NODE\tROLES\tREGION\tSTATE\tLOAD\tSESSIONS\tVIEWERS\tVERSION\tWEIGHT\tTRIAL\tVIEW\tCHAINS")
 				for _, n := range all.Entries {
 					printMember(tw, n)
 				}
-				return tw.Flush()
+				if err := tw.Flush(); err != nil {
+					return err
+				}
+				warnOfClocks(d.Err, all.Entries)
+				return nil
 			})
 		}}
 }
 
-func printMember(w io.Writer, n clusterNode) {
+func printMember(w io.Writer, n listedNode) {
 	roles := make([]string, len(n.Roles))
 	for i, r := range n.Roles {
 		roles[i] = string(r)
@@ -46,26 +71,61 @@ func printMember(w io.Writer, n clusterNode) {
 	front := fmt.Sprintf("%s\t%s\t%s", n.Name, strings.Join(roles, ","), n.Region)
 	s := n.Status
 	if s == nil {
-		fmt.Fprintf(w, "%s\tno answer: %s\t\t\t%s\t%s\t\t\n", front, n.Error, newViewers(n.Steering), n.Version)
+		viewers := newViewers(n.Steering)
+		if n.Orders != nil && n.Orders.Drain {
+			viewers = "draining"
+		}
+		fmt.Fprintf(w, "%s\tno answer: %s\t\t\t%s\t%s\t%s\t\t\t\n", front, n.Error, viewers, n.Version, n.weight())
 		return
 	}
 	if model.OnlyTranscodes(n.Roles) { // it reports nothing else
-		fmt.Fprintf(w, "%s\tconnected\t\t\t-\t\t\t\n", front)
+		fmt.Fprintf(w, "%s\tconnected\t\t\t-\t\t\t\t\t\n", front)
 		return
 	}
 	state := "ready"
 	switch {
+	case n.TrialStage == model.TrialFailed:
+		state = "failed its trial"
+	case n.TrialStage == model.TrialWaiting:
+		state = "on trial"
 	case s.Draining:
 		state = "draining"
-	case !s.Ready:
+	case len(s.Reasons) > 0:
 		state = "not ready: " + s.Reasons[0].Part
 	}
 	var chains []string
 	for _, c := range s.Chains {
 		chains = append(chains, fmt.Sprintf("%d at %d, %s", c.Chain, c.Head.Number, seenAgo(c.Age)))
 	}
-	fmt.Fprintf(w, "%s\t%s\t%.2f\t%d\t%s\t%s\t%d nodes for %s\t%s\n", front, state, s.Load, s.Sessions, newViewers(n.Steering), s.Version, s.ViewNodes,
-		s.ViewAge.Round(time.Second), strings.Join(chains, "; "))
+	load := "-"
+	if n.Has(model.EdgeRole) {
+		load = fmt.Sprintf("%d%%", n.Busy)
+	}
+	fmt.Fprintf(w, "%s\t%s\t%s\t%d\t%s\t%s\t%s\t%s\t%d nodes for %s\t%s\n", front, state, load, s.Sessions, newViewers(n.Steering), s.Version,
+		n.weight(), cmp.Or(string(n.TrialStage), "-"), s.ViewNodes, s.ViewAge.Round(time.Second), strings.Join(chains, "; "))
+}
+
+// weight returns the weight that an edge has, or gets when it returns.
+func (n listedNode) weight() string {
+	switch {
+	case n.Orders != nil && n.Orders.Weight != nil:
+		return strconv.Itoa(*n.Orders.Weight)
+	case n.Steering != nil:
+		return strconv.Itoa(n.Steering.Weight)
+	}
+	return "-"
+}
+
+func warnOfClocks(w io.Writer, nodes []listedNode) {
+	for _, n := range nodes {
+		how := "ahead of"
+		if n.ClockOffset < 0 {
+			how = "behind"
+		}
+		if off := n.ClockOffset.Abs(); off >= clockTolerance {
+			fmt.Fprintf(w, "warning: the clock of %s is %v %s this origin's, so certificates and logins may be refused: synchronise both (timedatectl set-ntp true)\n", n.Name, off, how)
+		}
+	}
 }
 
 // newViewers says whether DNS servers and other edges send viewers to an edge.

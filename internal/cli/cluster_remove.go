@@ -40,6 +40,8 @@ type removal struct {
 	ClusterSecret     *secretReplacement `json:"cluster_secret,omitempty"`
 	CA                *secretReplacement `json:"ca,omitempty"`
 	WasOrigin         bool               `json:"was_origin"`
+	WasWorker         bool               `json:"was_worker,omitempty"`
+	StaleRecords      []string           `json:"stale_records,omitempty"`
 }
 
 func clusterRemoveCmd(d Deps, api *apiFlags) *cobra.Command {
@@ -48,7 +50,8 @@ func clusterRemoveCmd(d Deps, api *apiFlags) *cobra.Command {
 		Long: `Remove a node from the cluster. All other nodes reject its certificate, close their
 connections to it, and get a new gossip key and a new cluster secret. Viewers stay signed in.
 After the removal of an origin, nodes that joined with an invitation also get certificates from
-a new CA.
+a new CA. A worker has no secrets, so its removal replaces none. For a DNS server, the command
+lists the records to delete in the parent zone.
 
 Nodes that have not confirmed this are told again until they do; run the command again to see
 which are left. Afterwards, another machine can join under the same name.`,
@@ -78,6 +81,11 @@ which are left. Afterwards, another machine can join under the same name.`,
 func (r removal) print(w io.Writer) {
 	fmt.Fprintf(w, "%s is removed\n", r.Node)
 	r.confirmation.print(w)
+	if r.WasWorker {
+		fmt.Fprintln(w, "it was a worker and had no secrets of the cluster, so none was changed\n"+
+			"if it joined with a reusable code, revoke that too: streamgate cluster uninvite ID")
+		return
+	}
 	if r.GossipKeyReplaced {
 		fmt.Fprintln(w, "the gossip key is replaced")
 	} else {
@@ -92,5 +100,9 @@ func (r removal) print(w io.Writer) {
 			"  the admin token: replace it (origin.admin_token_file)\n"+
 			"  the master key and its videos: they can always be decrypted\n"+
 			"  the key of the DNS zone: replace it and the DS record (dns.key_file)")
+	}
+	if len(r.StaleRecords) > 0 {
+		fmt.Fprintf(w, "it was a DNS server: delete its NS and glue records at your registrar or in the parent zone:\n  %s\n", strings.Join(r.StaleRecords, "\n  "))
+		fmt.Fprintln(w, "if it was offline, it has not learned of its removal and may still answer: stop it")
 	}
 }

@@ -15,9 +15,11 @@ func clusterWeightCmd(d Deps, api *apiFlags) *cobra.Command {
 		Long: `Set the share of the nearby viewers that an edge gets.
 
 Edges at the same location share viewers in proportion to their weights. If these add up to less
-than 100, edges elsewhere get the rest. An edge with the weight 0 gets no new viewers, but keeps
-those that it has, unlike with drain. The weight is kept when the node restarts, until
-edge.weight in its configuration changes.`,
+than 100, edges elsewhere get the rest. An edge with the weight 0 admits no new viewers while
+another edge can, and steers its players there. Unlike a drain, it redirects no request, so players
+that cannot change edges stay.
+
+The edge may be down. The weight lasts until you change it, or edge.weight in its configuration.`,
 		Example: "  streamgate cluster weight edge-3 10   # try a new release with a few viewers\n  streamgate cluster weight edge-3 100",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			percent, err := strconv.Atoi(strings.TrimSuffix(args[1], "%"))
@@ -25,11 +27,11 @@ edge.weight in its configuration changes.`,
 				return usagef("%q: want a share from 0 to 100 percent", args[1])
 			}
 			return withAPI(api, func(c *client.Client) error {
-				var n clusterNode
+				var n listedNode
 				if err := c.Call(cmd.Context(), "POST", client.Path("/v1/nodes/%s:setWeight", args[0]), map[string]int{"percent": percent}, &n); err != nil {
 					return err
 				}
-				return printNode(d, api, n, fmt.Sprintf("has the weight %d %%", percent))
+				return printOrder(d, api, n, fmt.Sprintf("has the weight %d %%", percent), fmt.Sprintf("it gets the weight %d %% when it returns", percent))
 			})
 		}}
 }
