@@ -53,7 +53,11 @@ func TestWorkerJoinsWithoutSecretsOrPorts(t *testing.T) {
 	if out := origin.must("cluster", "members"); !strings.Contains(out, "worker-1") {
 		t.Errorf("members:\n%s", out)
 	}
-	origin.must("cluster", "remove", "worker-1")
+	secrets := func() string { return string(origin.read("gossip.key")) + string(origin.read("cluster.secret")) }
+	before := secrets()
+	if out := origin.must("cluster", "remove", "worker-1"); secrets() != before || !strings.Contains(out, "none was changed") {
+		t.Errorf("secrets replaced: %v\n%s", secrets() != before, out)
+	}
 	wait.Eventually(t, "the removed worker says why it gets no chunks", func(ctx context.Context) error {
 		a, err := c.Get(ctx, worker.AdminURL+"/readyz")
 		if err == nil && (a.Status != http.StatusServiceUnavailable || !strings.Contains(string(a.Body), "join again")) {
