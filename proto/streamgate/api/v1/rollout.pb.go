@@ -797,9 +797,10 @@ func (x *Rollout_Node) GetReason() string {
 
 // A release that a rollout can start.
 type NodeReleases_Staged struct {
-	state    protoimpl.MessageState `protogen:"open.v1"`
-	Version  string                 `protobuf:"bytes,1,opt,name=version,proto3" json:"version,omitempty"`
-	StagedAt *timestamppb.Timestamp `protobuf:"bytes,2,opt,name=staged_at,json=stagedAt,proto3" json:"staged_at,omitempty"`
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Version string                 `protobuf:"bytes,1,opt,name=version,proto3" json:"version,omitempty"`
+	// Missing for the release that the last commit replaced.
+	StagedAt *timestamppb.Timestamp `protobuf:"bytes,2,opt,name=staged_at,json=stagedAt,proto3,oneof" json:"staged_at,omitempty"`
 	// Why the node refuses to run it.
 	Problem       *string `protobuf:"bytes,3,opt,name=problem,proto3,oneof" json:"problem,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -892,7 +893,7 @@ const file_streamgate_api_v1_rollout_proto_rawDesc = "" +
 	"\x06reason\x18\b \x01(\tH\x00R\x06reason\x88\x01\x01B\t\n" +
 	"\a_reasonB\t\n" +
 	"\a_reasonB\x0e\n" +
-	"\f_failed_node\"\x97\x03\n" +
+	"\f_failed_node\"\xaa\x03\n" +
 	"\fNodeReleases\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\tR\x04node\x12$\n" +
 	"\x05roles\x18\x02 \x03(\tB\x0e\x8a\xe7\x18\n" +
@@ -902,11 +903,13 @@ const file_streamgate_api_v1_rollout_proto_rawDesc = "" +
 	"\arunning\x18\x04 \x01(\tR\arunning\x12\x1c\n" +
 	"\tcommitted\x18\x05 \x01(\tR\tcommitted\x12>\n" +
 	"\x06staged\x18\x06 \x03(\v2&.streamgate.api.v1.NodeReleases.StagedR\x06staged\x12\x19\n" +
-	"\x05error\x18\a \x01(\tH\x00R\x05error\x88\x01\x01\x1a\x86\x01\n" +
+	"\x05error\x18\a \x01(\tH\x00R\x05error\x88\x01\x01\x1a\x99\x01\n" +
 	"\x06Staged\x12\x18\n" +
-	"\aversion\x18\x01 \x01(\tR\aversion\x127\n" +
-	"\tstaged_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\bstagedAt\x12\x1d\n" +
-	"\aproblem\x18\x03 \x01(\tH\x00R\aproblem\x88\x01\x01B\n" +
+	"\aversion\x18\x01 \x01(\tR\aversion\x12<\n" +
+	"\tstaged_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampH\x00R\bstagedAt\x88\x01\x01\x12\x1d\n" +
+	"\aproblem\x18\x03 \x01(\tH\x01R\aproblem\x88\x01\x01B\f\n" +
+	"\n" +
+	"_staged_atB\n" +
 	"\n" +
 	"\b_problemB\b\n" +
 	"\x06_error\"\xb4\x01\n" +
