@@ -19,12 +19,12 @@ type clusterNode struct {
 }
 
 func clusterCmd(d Deps, api *apiFlags) *cobra.Command {
-	parent := &cobra.Command{Use: "cluster", Short: "Create a cluster, and invite, list, drain and remove its nodes",
+	parent := &cobra.Command{Use: "cluster", Short: "Create a cluster, and invite, list, drain, upgrade and remove its nodes",
 		Example: "  streamgate cluster init\n  streamgate cluster invite --roles edge --region us-east\n  streamgate cluster members\n  streamgate cluster why edge-1"}
 	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
 	parent.AddCommand(ifBuilt(d.Init != nil, clusterInitCmd(d, api)), clusterInviteCmd(d, api), clusterInvitationsCmd(d, api), clusterUninviteCmd(d, api))
 	parent.AddCommand(clusterMembersCmd(d, api), clusterWhyCmd(d, api), clusterDrainCmd(d, api), clusterUndrainCmd(d, api), clusterWeightCmd(d, api),
-		clusterRemoveCmd(d, api), clusterReplaceCertificateCmd(d, api), clusterRotateKeysCmd(d, api), clusterFinishUpgradeCmd(d, api))
+		clusterRemoveCmd(d, api), clusterReplaceCertificateCmd(d, api), clusterRotateKeysCmd(d, api), clusterRolloutCmd(d, api), clusterFinishUpgradeCmd(d, api))
 	return parent
 }
 
