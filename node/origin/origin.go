@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/streamgate/streamgate/actors/admin/operate"
+	"github.com/streamgate/streamgate/actors/admin/rollout"
 	"github.com/streamgate/streamgate/actors/query/holders"
 	"github.com/streamgate/streamgate/actors/rotate/authority"
 	"github.com/streamgate/streamgate/actors/rotate/keyring"
@@ -65,6 +66,7 @@ type role struct {
 	series    *series.Service
 
 	nodes       *operate.Client     // asks nodes for their status
+	rollouts    *rollout.Runner     // upgrades them
 	gossipKeys  *keyring.Rotator    // replaces the keys that gossip is encrypted with
 	replacer    *secrets.Replacer   // replaces the cluster's secret
 	authorities *authority.Replacer // replaces the CA; nil without its key
@@ -122,6 +124,9 @@ func build(ctx context.Context, b *node.Base, s *shared) (node.Parts, error) {
 	}
 	r.parts.AddService("revocation of lapsed grants", r.creators.EndLapsed)
 	if err := r.serveNodes(metrics); err != nil {
+		return r.parts, err
+	}
+	if err := r.buildRollouts(); err != nil {
 		return r.parts, err
 	}
 	if err := r.buildBackups(); err != nil {

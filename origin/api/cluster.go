@@ -10,6 +10,7 @@ import (
 
 // Cluster answers operators' questions about all nodes. It returns whole lists, in any order; the API sorts and pages them.
 type Cluster interface {
+	Rollouts() Rollouts
 	Sessions(ctx context.Context, video model.VideoID) (Sessions, error)
 	Chains(ctx context.Context) ([]Chain, error)
 	Contracts(ctx context.Context) ([]Contract, error)

@@ -160,7 +160,7 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "POST /v1/viewer_sessions", Scope: account.ViewersWrite, Handle: s.openViewerSession},
 
 		// cluster_dns.go
-		{Pattern: "POST /v1/nodes/{node}:setWeight", Scope: account.NodesWrite, Handle: s.setWeight, Action: "node.setWeight"},
+		{Pattern: "POST /v1/nodes/{node}:setWeight", Scope: account.NodesWrite, Handle: s.overriding(WeightSet, s.setWeight), Action: "node.setWeight"},
 		{Pattern: "GET /v1/dns:explain", Scope: account.NodesRead, Handle: s.explainDNS},
 		// cluster_invitations.go
 		{Pattern: "GET /v1/node_invitations", Scope: account.NodesRead, Handle: s.nodeInvitations},
@@ -174,9 +174,16 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "GET /v1/nodes", Scope: account.NodesRead, Handle: s.nodes},
 		{Pattern: "GET /v1/nodes/{node}", Scope: account.NodesRead, Handle: s.node},
 		{Pattern: "DELETE /v1/nodes/{node}", Scope: account.NodesWrite, Handle: s.removeNode, Action: "node.remove"},
-		{Pattern: "POST /v1/nodes/{node}:drain", Scope: account.NodesWrite, Handle: s.drain(true), Action: "node.drain"},
-		{Pattern: "POST /v1/nodes/{node}:undrain", Scope: account.NodesWrite, Handle: s.drain(false), Action: "node.undrain"},
+		{Pattern: "POST /v1/nodes/{node}:drain", Scope: account.NodesWrite, Handle: s.overriding(Drained, s.drain(true)), Action: "node.drain"},
+		{Pattern: "POST /v1/nodes/{node}:undrain", Scope: account.NodesWrite, Handle: s.overriding(Undrained, s.drain(false)), Action: "node.undrain"},
 		{Pattern: "POST /v1/nodes/{node}:replaceCertificate", Scope: account.NodesWrite, Handle: s.replaceCertificate, Action: "node.replaceCertificate"},
+		// cluster_rollouts.go
+		{Pattern: "GET /v1/releases", Scope: account.NodesRead, Handle: s.releases},
+		{Pattern: "GET /v1/rollouts", Scope: account.NodesRead, Handle: s.rollouts},
+		{Pattern: "POST /v1/rollouts", Scope: account.NodesWrite, Handle: s.startRollout, Action: "rollout.start"},
+		{Pattern: "GET /v1/rollouts/{rollout}", Scope: account.NodesRead, Handle: s.rollout},
+		{Pattern: "POST /v1/rollouts/{rollout}:undo", Scope: account.NodesWrite, Handle: s.undoRollout, Action: "rollout.undo"},
+		{Pattern: "POST /v1/rollouts/{rollout}:commit", Scope: account.NodesWrite, Handle: s.commitRollout, Action: "rollout.commit"},
 		// cluster_upgrade.go
 		{Pattern: "POST /v1/cluster:finishUpgrade", Scope: account.NodesWrite, Handle: s.finishUpgrade, Action: "cluster.finishUpgrade"},
 

@@ -147,6 +147,12 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 	{"ClusterService.RotateGossipKey", "POST /v1/cluster:rotateGossipKey", `{}`, `{}`},
 	{"ClusterService.FinishUpgrade", "POST /v1/cluster:finishUpgrade", `{"force":true}`, `{"force":true}`},
 	{"ClusterService.ExplainDNS", "GET /v1/dns:explain?client=127.0.0.1", ``, `{"client":"127.0.0.1"}`},
+	{"RolloutService.ListReleases", "GET /v1/releases", ``, `{}`},
+	{"RolloutService.ListRollouts", "GET /v1/rollouts?page_size=1", ``, `{"page_size":1}`},
+	{"RolloutService.StartRollout", "POST /v1/rollouts", `{"strategy":"blue-green","version":"1.3","soak":"1m"}`, `{"strategy":"blue-green","version":"1.3","soak":"1m"}`},
+	{"RolloutService.GetRollout", "GET /v1/rollouts/latest", ``, `{"rollout":"latest"}`},
+	{"RolloutService.UndoRollout", "POST /v1/rollouts/latest:undo", ``, `{"rollout":"latest"}`},
+	{"RolloutService.CommitRollout", "POST /v1/rollouts/9:commit", ``, `{"rollout":"9"}`},
 	{"AuditService.ListAudit", "GET /v1/audit?action=video.create", ``, `{"action":"video.create"}`},
 	{"VideoService.DeleteVideo", "DELETE /v1/videos/made1", ``, `{"video":"made1"}`},
 }

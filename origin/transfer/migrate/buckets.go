@@ -27,6 +27,7 @@ var buckets = map[string]bool{
 	"backup": ofOrigin,
 	"key":    ofOrigin,
 	"passes": ofOrigin, "sponsor": ofOrigin,
+	"rollout":    ofOrigin,
 	"statistics": ofOrigin, "statistics_key": ofOrigin,
 	"viewer_link_ids": ofOrigin, "viewer_link_wallets": ofOrigin, "viewer_links": ofOrigin, "viewer_links_ended": ofOrigin,
 	"webhook": ofOrigin, "webhook_delivery": ofOrigin, "webhook_position": ofOrigin,
