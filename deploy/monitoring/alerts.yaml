@@ -1,14 +1,180 @@
-# Alerts for Prometheus. Load this file with rule_files (see prometheus.yaml).
+# Recording rules and alerts for Prometheus. Load this file with rule_files (see prometheus.yaml).
 #
 # severity: critical means that viewers or creators are affected now; warning can wait until
-# somebody is at work. alerts_test.yaml has a test of each alert.
+# somebody is at work. The files *_test.yaml test each rule.
 groups:
+  # docs/availability.md explains these figures. The label sli is "requests" or "plays".
+  - name: streamgate-availability
+    interval: 30s
+    rules:
+      - record: cluster:streamgate_objective:ratio
+        expr: vector(0.9995)
+
+      # A node's counters restart together, so rate() is valid on their sum. The sum also reveals the
+      # first failures of a kind, which rate() misses on a series that begins with them.
+      - record: instance:streamgate_sli_events:total
+        labels: {sli: requests}
+        expr: |
+          sum by (instance, region) (
+            streamgate_edge_requests_total{outcome!~"left|cut|right-lost|session-expired|seats-taken|forbidden|unauthorized|not-found|invalid|conflict|too-many|too-large|unsupported"}
+              or streamgate_edge_sessions_opened_total{outcome=~"ok|internal|unavailable|corrupt|chain-stale|crowded"})
+      - record: instance:streamgate_sli_errors:total
+        labels: {sli: requests}
+        expr: |
+          sum by (instance, region) (
+            streamgate_edge_requests_total{outcome=~"internal|unavailable|corrupt|chain-stale|failed"}
+              or streamgate_edge_sessions_opened_total{outcome=~"internal|unavailable|corrupt|chain-stale|crowded"})
+            or 0 * sum by (instance, region) (instance:streamgate_sli_events:total{sli="requests"})
+      - record: instance:streamgate_sli_events:total
+        labels: {sli: plays}
+        expr: sum by (instance, region) (streamgate_trial_plays_total)
+      - record: instance:streamgate_sli_errors:total
+        labels: {sli: plays}
+        expr: |
+          sum by (instance, region) (streamgate_trial_plays_total{outcome="bad"})
+            or 0 * sum by (instance, region) (streamgate_trial_plays_total)
+
+      # 1 while no member of the cluster reports metrics, whether its targets are down or gone.
+      - record: cluster:streamgate_silent:bool
+        expr: |
+          0 * group(streamgate_cluster_nodes)
+            or group(last_over_time(streamgate_cluster_nodes[1d]))
+            or 1 - max(up{job="streamgate"})
+
+      # At a burn rate of 1, the error budget lasts exactly 30 days. There is none without traffic.
+      - record: sli:streamgate_burn_rate:5m
+        expr: |
+          sum by (sli) (rate(instance:streamgate_sli_errors:total[5m]))
+            / (sum by (sli) (rate(instance:streamgate_sli_events:total[5m])) > 0)
+            / (1 - scalar(cluster:streamgate_objective:ratio))
+      - record: sli:streamgate_burn_rate:30m
+        expr: |
+          sum by (sli) (rate(instance:streamgate_sli_errors:total[30m]))
+            / (sum by (sli) (rate(instance:streamgate_sli_events:total[30m])) > 0)
+            / (1 - scalar(cluster:streamgate_objective:ratio))
+      - record: sli:streamgate_burn_rate:1h
+        expr: |
+          sum by (sli) (rate(instance:streamgate_sli_errors:total[1h]))
+            / (sum by (sli) (rate(instance:streamgate_sli_events:total[1h])) > 0)
+            / (1 - scalar(cluster:streamgate_objective:ratio))
+      - record: sli:streamgate_burn_rate:6h
+        expr: |
+          sum by (sli) (rate(instance:streamgate_sli_errors:total[6h]))
+            / (sum by (sli) (rate(instance:streamgate_sli_events:total[6h])) > 0)
+            / (1 - scalar(cluster:streamgate_objective:ratio))
+
+      # The short window ends an alert soon after the fault. The minimum of 10 failures keeps a
+      # single one from raising it when there is little traffic.
+      - alert: StreamGateErrorBudgetFastBurn
+        expr: |
+          sli:streamgate_burn_rate:1h > 14.4 and sli:streamgate_burn_rate:5m > 14.4
+            and sum by (sli) (increase(instance:streamgate_sli_errors:total[1h])) >= 10
+        labels: {severity: critical}
+        annotations:
+          summary: 'Failed {{ $labels.sli }} burn the error budget at {{ $value | printf "%.0f" }} times the sustainable rate'
+          description: At this rate, the budget for 30 days lasts two days at most.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/error-budget.md
+      - alert: StreamGateErrorBudgetSlowBurn
+        expr: |
+          sli:streamgate_burn_rate:6h > 6 and sli:streamgate_burn_rate:30m > 6
+            and sum by (sli) (increase(instance:streamgate_sli_errors:total[6h])) >= 10
+        labels: {severity: warning}
+        annotations:
+          summary: 'Failed {{ $labels.sli }} burn the error budget at {{ $value | printf "%.0f" }} times the sustainable rate'
+          description: At this rate, the budget for 30 days lasts five days at most.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/error-budget.md
+
+      # These two read the view of the surviving nodes, because dead ones report nothing.
+      - alert: StreamGateNoEdge
+        expr: |
+          max(streamgate_cluster_nodes{role="edge"}) == 0
+            or (group(streamgate_steering_edge_state) unless group(streamgate_steering_edge_state{state=~"up|recovering|full"} == 1))
+            or cluster:streamgate_silent:bool == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: No edge accepts viewers
+          description: Every edge is down, unreachable, draining, on trial or at weight 0, or Prometheus reaches no node.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/no-edge.md
+      - alert: StreamGateNoOrigin
+        # The second case is an origin that is still a member but answers no edge.
+        expr: |
+          max(streamgate_cluster_nodes{role="origin"}) == 0
+            or count(streamgate_node_problem{code="no-origin"} == 1) >= count(streamgate_edge_busy_ratio)
+            or cluster:streamgate_silent:bool == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: No origin responds
+          description: Nobody can sign in or publish. Cached videos stop playing after edge.origin_grace, 15 minutes by default.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/origin-lost.md
+
+  # These read 30 days of samples, so they run less often.
+  - name: streamgate-error-budget
+    interval: 2m
+    rules:
+      - record: sli:streamgate_errors:ratio30d
+        expr: |
+          sum by (sli) (increase(instance:streamgate_sli_errors:total[30d]))
+            / (sum by (sli) (increase(instance:streamgate_sli_events:total[30d])) > 0)
+      # While the whole cluster is down, no node counts bad plays, so that time is deducted here.
+      - record: sli:streamgate_availability:ratio30d
+        expr: |
+          (1 - sli:streamgate_errors:ratio30d{sli="plays"}) * (1 - scalar(avg_over_time(cluster:streamgate_silent:bool[30d]) or vector(0)))
+            or 1 - sli:streamgate_errors:ratio30d
+      - record: sli:streamgate_error_budget_remaining:ratio30d
+        expr: 1 - (1 - sli:streamgate_availability:ratio30d) / (1 - scalar(cluster:streamgate_objective:ratio))
+
+  - name: streamgate-rollouts
+    rules:
+      - alert: StreamGateTrialFailed
+        expr: max by (instance) (streamgate_trial_stage{stage="failed"}) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "The release on {{ $labels.instance }} failed its trial"
+          description: The node is out of service until it runs a release that passes.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/rollout-fails.md#a-trial-failed
+      - alert: StreamGateRolloutUndone
+        # The state stays until the next rollout, so the alert is limited to an hour. A rollout can
+        # begin and be undone between two scrapes; then only the counter shows it.
+        expr: |
+          max(streamgate_rollout_state{state=~"undoing|undone"}) == 1 and (
+            group(max_over_time(streamgate_rollout_state{state!="undone"}[1h]) == 1)
+              or group(increase(streamgate_rollout_reverts_total[1h]) > 0))
+        labels: {severity: warning}
+        annotations:
+          summary: A rollout was undone
+          description: "'streamgate cluster rollout status' names the node and the reason."
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/rollout-fails.md#a-rollout-was-undone
+      - alert: StreamGateRolloutStuck
+        expr: |
+          max(streamgate_rollout_state{state=~"running|paused|undoing"}) == 1
+            unless (max(streamgate_rollout_state{state="running"}) == 1
+              and max(max_over_time(streamgate_rollout_nodes{state="soaking"}[2m])) > 0)
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: A rollout is stuck
+          description: "'streamgate cluster rollout status' says what it is waiting for."
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/rollout-fails.md#a-rollout-is-stuck
+      - alert: StreamGateRolloutUncommitted
+        # max_over_time bridges a restart of the origin.
+        expr: max(max_over_time(streamgate_rollout_state{state="done"}[5m])) == 1
+        for: 1d
+        labels: {severity: warning}
+        annotations:
+          summary: A finished rollout has not been committed for a day
+          description: New formats and gate rules stay off, and no other rollout can start.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/rollout-fails.md#a-rollout-is-not-committed
+
+  # A condition on the last 2 minutes keeps an alert from starting after a short fault is over.
   - name: streamgate-viewers
     rules:
       - alert: StreamGateViewersRejected
         expr: |
-          sum by (region) (rate(streamgate_edge_sessions_opened_total{outcome!~"ok|denied"}[5m]))
+          sum by (region) (rate(streamgate_edge_sessions_opened_total{outcome!~"ok|denied|forbidden|unauthorized|seats-taken|not-found|invalid"}[5m]))
             / sum by (region) (rate(streamgate_edge_sessions_opened_total[5m])) > 0.05
+            and sum by (region) (rate(streamgate_edge_sessions_opened_total{outcome!~"ok|denied|forbidden|unauthorized|seats-taken|not-found|invalid"}[2m])) > 0
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -19,6 +185,8 @@ groups:
         expr: |
           sum by (region) (rate(streamgate_edge_requests_total{outcome=~"internal|unavailable|corrupt|failed|chain-stale"}[5m]))
             / sum by (region) (rate(streamgate_edge_requests_total[5m])) > 0.01
+            and sum by (region) (rate(streamgate_edge_requests_total{outcome=~"internal|unavailable|corrupt|failed|chain-stale"}[2m]))
+              / sum by (region) (rate(streamgate_edge_requests_total[2m])) > 0.01
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -29,6 +197,7 @@ groups:
         expr: |
           60 * sum by (region) (rate(streamgate_viewer_stalls_total[10m]))
             / (sum by (region) (streamgate_session_open{state="active"}) >= 10) > 0.5
+            and sum by (region) (rate(streamgate_viewer_stalls_total[2m])) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
@@ -115,8 +284,27 @@ groups:
           summary: "{{ $labels.instance }} is not ready: {{ $labels.code }}"
           description: It accepts no new viewers.
           runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/node-not-ready.md
+      - alert: StreamGateEdgeUnreachable
+        # An edge that knows that it is not ready has an alert of its own.
+        expr: |
+          max by (edge) (streamgate_steering_edge_state{state="down"}) == 1
+            unless on (edge) label_replace(streamgate_node_ready == 0, "edge", "$1", "instance", "(.+)")
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.edge }} cannot be reached at its public address"
+          description: It is running, but gets no viewers.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/no-edge.md#an-edge-is-unreachable
+      - alert: StreamGateEdgeWithoutOrigin
+        expr: max by (instance) (streamgate_node_problem{code="no-origin"}) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} reaches no origin"
+          description: Its cached videos stop playing after edge.origin_grace at the latest.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/origin-lost.md
       - alert: StreamGateNodeWarning
-        expr: max by (instance, code) (streamgate_node_problem{severity="warning", code!~"busy|gas-dear|disk-low"}) == 1
+        expr: max by (instance, code) (streamgate_node_problem{severity="warning", code!~"busy|gas-dear|disk-low|backups-off|no-origin"}) == 1
         for: 1h
         labels: {severity: warning}
         annotations:
@@ -128,7 +316,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The disk of {{ $labels.instance }} is almost full"
+          summary: "The disk of {{ $labels.instance }} is {{ if eq $labels.code \"disk-low\" }}almost {{ end }}full"
           description: With less than node.min_free_bytes, the node writes nothing and accepts no new viewers.
           runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/disk-full.md
       - alert: StreamGateCertificateExpires
@@ -172,12 +360,24 @@ groups:
         expr: |
           sum by (instance) (rate(streamgate_origin_requests_total{status=~"5.."}[5m]))
             / sum by (instance) (rate(streamgate_origin_requests_total[5m])) > 0.05
+            and sum by (instance) (rate(streamgate_origin_requests_total{status=~"5.."}[2m])) > 0
         for: 5m
         labels: {severity: critical}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.instance }} fail"
           description: This affects creators, and edges that need segments or keys.
           runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/origin-fails.md
+      - alert: StreamGateOriginFull
+        # Only origins have the two metrics after "and".
+        expr: |
+          max by (instance, code) (streamgate_node_problem{code=~"disk-full|bucket-full"}) == 1
+            and on (instance) (streamgate_upload_pending_bytes or streamgate_origin_requests_total)
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "The origin {{ $labels.instance }} is out of space: {{ $labels.code }}"
+          description: Uploads fail. With a full disk, logins and edits fail too, and playback stops once the reserve is used up.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/disk-full.md#an-origin-is-full
       - alert: StreamGateTranscodingStuck
         expr: |
           sum by (instance) (streamgate_transcode_jobs{state="waiting"}) > 0
@@ -207,3 +407,11 @@ groups:
           summary: "{{ $labels.instance }} has no recent backup"
           description: Regular backups fail. If its disk is lost, newer videos are lost too.
           runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/restore.md#the-last-backup-is-too-old
+      - alert: StreamGateBackupsOff
+        expr: max by (instance) (streamgate_node_problem{code="backups-off"}) == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has videos, but backups are off"
+          description: If its storage is lost, so are its videos and their keys.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/restore.md#turn-backups-on

@@ -312,3 +312,79 @@ tests:
         eval_time: 62m
         exp_samples:
           - {labels: 'ALERTS{alertname="StreamGateStoreCorrupt", alertstate="firing", instance="origin-1", severity="critical"}', value: 1}
+
+  - name: an edge is unreachable; another is down because it is not ready
+    interval: 1m
+    input_series:
+      - {series: 'streamgate_steering_edge_state{instance="origin-1", edge="edge-1", state="down"}', values: "1x30"}
+      - {series: 'streamgate_steering_edge_state{instance="origin-1", edge="edge-2", state="down"}', values: "1x30"}
+      - {series: 'streamgate_steering_edge_state{instance="origin-1", edge="edge-3", state="down"}', values: "0x30"}
+      - {series: 'streamgate_node_ready{instance="edge-1"}', values: "1x30"}
+      - {series: 'streamgate_node_ready{instance="edge-2"}', values: "0x30"}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="StreamGateEdgeUnreachable", alertstate="firing"}', eval_time: 4m, exp_samples: []}
+      - expr: 'ALERTS{alertname="StreamGateEdgeUnreachable", alertstate="firing"}'
+        eval_time: 6m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="StreamGateEdgeUnreachable", alertstate="firing", edge="edge-1", severity="warning"}', value: 1}
+
+  - name: the disks of an origin and an edge fill up, and then a bucket
+    interval: 1m
+    input_series:
+      - {series: 'streamgate_node_problem{instance="origin-1", code="disk-low", severity="warning"}', values: "1x9 stale"}
+      - {series: 'streamgate_node_problem{instance="origin-1", code="disk-full", severity="not-ready"}', values: "_x10 1x20"}
+      - {series: 'streamgate_node_problem{instance="edge-1", code="disk-full", severity="not-ready"}', values: "1x30"}
+      - {series: 'streamgate_node_problem{instance="origin-2", code="bucket-full", severity="warning"}', values: "_x20 1x10"}
+      - {series: 'streamgate_upload_pending_bytes{instance="origin-1"}', values: "0x30"}
+      - {series: 'streamgate_upload_pending_bytes{instance="origin-2"}', values: "0x30"}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="StreamGateOriginFull", alertstate="firing"}', eval_time: 9m, exp_samples: []}
+      - expr: 'ALERTS{alertname="StreamGateOriginFull", alertstate="firing"}'
+        eval_time: 11m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="StreamGateOriginFull", alertstate="firing", instance="origin-1", code="disk-full", severity="critical"}', value: 1}
+      - expr: 'ALERTS{alertname="StreamGateOriginFull", alertstate="firing"}'
+        eval_time: 21m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="StreamGateOriginFull", alertstate="firing", instance="origin-1", code="disk-full", severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="StreamGateOriginFull", alertstate="firing", instance="origin-2", code="bucket-full", severity="critical"}', value: 1}
+    alert_rule_test:
+      - alertname: StreamGateDiskFull
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {instance: origin-1, code: disk-low, severity: warning}
+            exp_annotations:
+              summary: The disk of origin-1 is almost full
+              description: With less than node.min_free_bytes, the node writes nothing and accepts no new viewers.
+              runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/disk-full.md
+          - exp_labels: {instance: edge-1, code: disk-full, severity: warning}
+            exp_annotations:
+              summary: The disk of edge-1 is full
+              description: With less than node.min_free_bytes, the node writes nothing and accepts no new viewers.
+              runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/disk-full.md
+
+  - name: an origin has videos and no backups
+    interval: 1m
+    input_series:
+      - {series: 'streamgate_node_problem{instance="origin-1", code="backups-off", severity="warning"}', values: "1x90"}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="StreamGateBackupsOff", alertstate="firing"}', eval_time: 59m, exp_samples: []}
+      - expr: 'ALERTS{alertname="StreamGateBackupsOff", alertstate="firing"}'
+        eval_time: 61m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="StreamGateBackupsOff", alertstate="firing", instance="origin-1", severity="warning"}', value: 1}
+      - {expr: 'ALERTS{alertname="StreamGateNodeWarning", alertstate="firing"}', eval_time: 90m, exp_samples: []}
+
+  - name: short faults raise no alert after they are over
+    interval: 1m
+    input_series:
+      - {series: 'streamgate_origin_requests_total{instance="origin-1", status="200"}', values: "0+100x40"}
+      - {series: 'streamgate_origin_requests_total{instance="origin-1", status="503"}', values: "0x9 100 200x29"}
+      - {series: 'streamgate_edge_requests_total{instance="edge-1", region="eu", proto="h3", object="segment", outcome="hit"}', values: "0+100x40"}
+      - {series: 'streamgate_edge_requests_total{instance="edge-1", region="eu", proto="h3", object="segment", outcome="unavailable"}', values: "0x9 100 200x29"}
+      - {series: 'streamgate_edge_sessions_opened_total{instance="edge-1", region="eu", outcome="ok"}', values: "0+100x40"}
+      - {series: 'streamgate_edge_sessions_opened_total{instance="edge-1", region="eu", outcome="unavailable"}', values: "0x9 100 200x29"}
+      - {series: 'streamgate_viewer_stalls_total{instance="edge-1", region="eu"}', values: "0x9 200+200x7 1600x22"}
+      - {series: 'streamgate_session_open{instance="edge-1", region="eu", state="active"}', values: "20x40"}
+    promql_expr_test:
+      - {expr: 'max_over_time(ALERTS{alertname=~"StreamGate(OriginFails|PlaybackFails|ViewersRejected|PlaybackStalls)", alertstate="firing"}[40m])', eval_time: 40m, exp_samples: []}

@@ -3,7 +3,7 @@
 # The title of a panel is the question that it answers; `about` says how to read the answer. Every
 # metric of StreamGate has a panel here or an alert in alerts.yaml. `quantiles` shows the median,
 # the 95th and the 99th percentile of a histogram. `make dashboards` adds the dashboard's filters
-# for region and node to each query.
+# for region and node to each query, except to figures that alerts.yaml records for the whole cluster.
 
 - uid: streamgate-viewers
   title: "StreamGate: viewers"
@@ -569,3 +569,97 @@
           queries:
             - {expr: "sum by (chain) (rate(streamgate_index_logs_total[$__rate_interval]))", legend: "chain {{chain}}: events"}
             - {expr: "sum by (chain) (rate(streamgate_index_undone_blocks_total[$__rate_interval]))", legend: "chain {{chain}}: blocks undone"}
+
+- uid: streamgate-availability
+  title: "StreamGate: availability"
+  about: Does the service meet its objective, and how much of the error budget is left?
+  rows:
+    - title: The last 30 days
+      panels:
+        - title: How available was the service?
+          about: Good requests of entitled viewers, and good trial plays. Both cover the whole cluster, and at most Prometheus's retention.
+          kind: figure
+          unit: percentunit
+          decimals: 3
+          queries:
+            - {expr: "sli:streamgate_availability:ratio30d", legend: "{{sli}}"}
+            - {expr: "cluster:streamgate_objective:ratio", legend: objective}
+        - title: How much of the error budget is left?
+          about: Below 0, the objective is missed.
+          kind: figure
+          unit: percentunit
+          queries:
+            - {expr: "sli:streamgate_error_budget_remaining:ratio30d", legend: "{{sli}}"}
+        - title: How many days do these figures cover?
+          about: Fewer than 30 in a new cluster. If it stays at 15, raise Prometheus's --storage.tsdb.retention.time to 35d.
+          kind: figure
+          queries:
+            - {expr: "(time() - min_over_time(timestamp(cluster:streamgate_objective:ratio)[30d:10m])) / 86400", legend: days}
+    - title: Spending the budget
+      panels:
+        - title: When was the budget spent?
+          about: Used share of the error budget. A failure leaves it after 30 days.
+          unit: percentunit
+          queries:
+            - {expr: "1 - sli:streamgate_error_budget_remaining:ratio30d", legend: "{{sli}}"}
+        - title: How fast does the budget burn?
+          about: At 1, it lasts exactly 30 days. Alerts begin at 14.4 over an hour, and at 6 over six hours.
+          queries:
+            - {expr: "sli:streamgate_burn_rate:5m", legend: "{{sli}}: 5 minutes"}
+            - {expr: "sli:streamgate_burn_rate:1h", legend: "{{sli}}: 1 hour"}
+            - {expr: "sli:streamgate_burn_rate:6h", legend: "{{sli}}: 6 hours"}
+        - title: Where do requests fail?
+          about: Failed requests of entitled viewers, by edge.
+          unit: reqps
+          queries:
+            - {expr: 'sum by (instance) (rate(instance:streamgate_sli_errors:total{sli="requests"}[5m]))', legend: "{{instance}}"}
+        - title: Do trial plays succeed?
+          about: Routine plays, by the node that played. If only one node has bad ones, suspect its network.
+          unit: ops
+          queries:
+            - {expr: "sum by (instance, outcome) (rate(streamgate_trial_plays_total[$__rate_interval]))", legend: "{{instance}}: {{outcome}}"}
+
+- uid: streamgate-rollouts
+  title: "StreamGate: rollouts"
+  about: How far is the new release, and does it work?
+  rows:
+    - title: Progress
+      panels:
+        - title: What is the state of the rollout?
+          about: "'streamgate cluster rollout status' says why it is paused or was undone."
+          kind: timeline
+          queries:
+            - {expr: "max by (state) (streamgate_rollout_state) > 0", legend: "{{state}}"}
+        - title: How far have the nodes come?
+          about: Nodes of the latest rollout, by state. "soaking" nodes serve viewers and are watched before the next step.
+          queries:
+            - {expr: "max by (state) (streamgate_rollout_nodes)", legend: "{{state}}"}
+        - title: Which release does each node run?
+          kind: timeline
+          queries:
+            - {expr: "max by (instance, version) (streamgate_build_info)", legend: "{{instance}}: {{version}}"}
+    - title: Verdicts
+      panels:
+        - title: Which nodes are on trial?
+          about: Edges that are "waiting" or "failed" get no viewers. Nodes with a proven release are left out.
+          kind: timeline
+          queries:
+            - {expr: 'max by (instance, stage) (streamgate_trial_stage{stage!="proven"}) > 0', legend: "{{instance}}: {{stage}}"}
+        - title: Which step of the trial fails?
+          about: '"wrong" is an answer that no load explains: a wrong byte, a wrong admission or a missed cut-off.'
+          unit: reqps
+          queries:
+            - {expr: 'sum by (step, proto, outcome) (rate(streamgate_trial_requests_total{outcome!="good"}[$__rate_interval]))', legend: "{{step}} {{proto}}: {{outcome}}"}
+            - {expr: 'sum(rate(streamgate_trial_requests_total{outcome="good"}[$__rate_interval]))', legend: good}
+        - title: Do viewers fare worse on the new release?
+          about: Failed share of entitled viewers' requests, by the release of the edge.
+          unit: percentunit
+          queries:
+            - expr: |
+                sum by (version) (rate(instance:streamgate_sli_errors:total{sli="requests"}[2m]) * on (instance) group_left (version) topk by (instance) (1, streamgate_build_info))
+                  / (sum by (version) (rate(instance:streamgate_sli_events:total{sli="requests"}[2m]) * on (instance) group_left (version) topk by (instance) (1, streamgate_build_info)) > 0)
+              legend: "{{version}}"
+        - title: Did nodes go back to the previous release?
+          about: Reversals in the last hour.
+          queries:
+            - {expr: "sum by (instance) (increase(streamgate_rollout_reverts_total[1h]))", legend: "{{instance}}"}

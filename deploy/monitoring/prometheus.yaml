@@ -3,6 +3,9 @@
 #
 # The metrics are on the admin port (admin.addr), which must stay private: let it listen on an
 # address that only Prometheus can reach.
+#
+# Start Prometheus with --storage.tsdb.retention.time=35d: availability is measured over 30 days,
+# and the default keeps 15.
 global:
   scrape_interval: 15s
 

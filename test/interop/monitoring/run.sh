@@ -7,7 +7,7 @@ cd "$(dirname "$0")/../../.."
 
 promtool=$(test/interop/monitoring/promtool.sh)
 "$promtool" check config deploy/monitoring/prometheus.yaml
-"$promtool" test rules deploy/monitoring/alerts_test.yaml
+"$promtool" test rules deploy/monitoring/*_test.yaml
 
 if [ -z "${QUICK-}" ]; then
 	METRICS=$PWD/test/artifacts/metrics

@@ -12,6 +12,7 @@ import (
 	"github.com/grafana/grafana-foundation-sdk/go/common"
 	"github.com/grafana/grafana-foundation-sdk/go/dashboard"
 	"github.com/grafana/grafana-foundation-sdk/go/prometheus"
+	"github.com/grafana/grafana-foundation-sdk/go/stat"
 	"github.com/grafana/grafana-foundation-sdk/go/statetimeline"
 	"github.com/grafana/grafana-foundation-sdk/go/timeseries"
 	"go.yaml.in/yaml/v3"
@@ -32,8 +33,9 @@ type board struct {
 type panel struct {
 	Title     string  `yaml:"title"`
 	About     string  `yaml:"about"`
-	Unit      string  `yaml:"unit"` // as Grafana names it; a plain number without it
-	Kind      string  `yaml:"kind"` // timeline, or a graph without it
+	Unit      string  `yaml:"unit"`     // as Grafana names it; a plain number without it
+	Kind      string  `yaml:"kind"`     // timeline or figure; a graph without it
+	Decimals  float64 `yaml:"decimals"` // of a figure
 	Queries   []query `yaml:"queries"`
 	Quantiles string  `yaml:"quantiles"` // name of a histogram, instead of queries
 }
@@ -113,19 +115,28 @@ func (p panel) build(id uint32) (cog.Builder[dashboard.Panel], error) {
 		if err != nil {
 			return nil, err
 		}
-		targets = append(targets, prometheus.NewDataqueryBuilder().RefId(string(rune('A'+i))).Datasource(datasource()).Expr(expr).LegendFormat(q.Legend).Range())
+		target := prometheus.NewDataqueryBuilder().RefId(string(rune('A' + i))).Datasource(datasource()).Expr(expr).LegendFormat(q.Legend).Range()
+		if p.Kind == "figure" {
+			target = target.Instant()
+		}
+		targets = append(targets, target)
 	}
 	legend := common.NewVizLegendOptionsBuilder().ShowLegend(true).DisplayMode(common.LegendDisplayModeList).Placement(common.LegendPlacementBottom)
 	switch p.Kind {
 	case "timeline":
 		return statetimeline.NewPanelBuilder().Id(id).Title(p.Title).Description(p.About).Datasource(datasource()).Targets(targets).
 			Height(panelHeight).Span(panelWidth).Legend(legend), nil
+	case "figure":
+		return stat.NewPanelBuilder().Id(id).Title(p.Title).Description(p.About).Datasource(datasource()).Targets(targets).
+			Height(panelHeight).Span(panelWidth).Unit(cmp.Or(p.Unit, "short")).Decimals(p.Decimals).
+			TextMode(common.BigValueTextModeValueAndName).ColorMode(common.BigValueColorModeNone).GraphMode(common.BigValueGraphModeNone).
+			ReduceOptions(common.NewReduceDataOptionsBuilder().Calcs([]string{"lastNotNull"})), nil
 	case "":
 		return timeseries.NewPanelBuilder().Id(id).Title(p.Title).Description(p.About).Datasource(datasource()).Targets(targets).
 			Height(panelHeight).Span(panelWidth).Unit(cmp.Or(p.Unit, "short")).Min(0).FillOpacity(10).
 			Tooltip(common.NewVizTooltipOptionsBuilder().Mode(common.TooltipDisplayModeMulti).Sort(common.SortOrderDescending)).Legend(legend), nil
 	}
-	return nil, fmt.Errorf("there is no kind %q of panels: use timeline, or leave it out", p.Kind)
+	return nil, fmt.Errorf("there is no kind %q of panels: use timeline or figure, or leave it out", p.Kind)
 }
 
 // Grafana's grid is 24 columns wide.

@@ -25,13 +25,16 @@ func parse(expr string) (parser.Expr, error) {
 	return parser.NewParser(parser.Options{}).ParseExpr(strings.ReplaceAll(expr, rateInterval, standIn))
 }
 
-// filtered adds the dashboard's filters to every metric of a query.
+// filtered adds the dashboard's filters to every metric of a query that has their labels.
 func filtered(expr string) (string, error) {
 	e, err := parse(expr)
 	if err != nil {
 		return "", fmt.Errorf("%s: %w", expr, err)
 	}
 	for _, s := range selectors(e) {
+		if clusterWide(s.Name) {
+			continue
+		}
 		for _, name := range []string{"region", "instance"} {
 			s.LabelMatchers = append(s.LabelMatchers, labels.MustNewMatcher(labels.MatchRegexp, name, "$"+name))
 		}
@@ -69,7 +72,10 @@ func (c *catalogue) faults(expr string) (used []string, faults []string) {
 			continue
 		}
 		used = append(used, m.name)
-		has := slices.Concat(m.labels, targetLabels)
+		has := m.labels
+		if !clusterWide(m.name) {
+			has = slices.Concat(has, targetLabels)
+		}
 		for _, l := range has {
 			known[l] = true
 		}

@@ -11,9 +11,9 @@ import (
 	"github.com/grafana/grafana-foundation-sdk/go/cog"
 	"github.com/grafana/grafana-foundation-sdk/go/dashboard"
 	"github.com/grafana/grafana-foundation-sdk/go/prometheus"
+	"github.com/grafana/grafana-foundation-sdk/go/stat"
 	"github.com/grafana/grafana-foundation-sdk/go/statetimeline"
 	"github.com/grafana/grafana-foundation-sdk/go/timeseries"
-	"go.yaml.in/yaml/v3"
 )
 
 // sourceOfAll reads the catalogue of metrics from the source.
@@ -46,6 +46,7 @@ func boards(t *testing.T) []board {
 func refusedByGrafana(text []byte) string {
 	kinds := cog.NewRuntime()
 	kinds.RegisterDataqueryVariant(prometheus.VariantConfig())
+	kinds.RegisterPanelcfgVariant(stat.VariantConfig())
 	kinds.RegisterPanelcfgVariant(timeseries.VariantConfig())
 	kinds.RegisterPanelcfgVariant(statetimeline.VariantConfig())
 	if err := new(dashboard.Dashboard).UnmarshalJSONStrict(text); err != nil {
@@ -54,35 +55,18 @@ func refusedByGrafana(text []byte) string {
 	return ""
 }
 
-type alert struct {
-	Alert       string            `yaml:"alert"`
-	Expr        string            `yaml:"expr"`
-	Labels      map[string]string `yaml:"labels"`
-	Annotations map[string]string `yaml:"annotations"`
-}
-
-func alerts(t *testing.T) (out []alert) {
+func rules(t *testing.T) []rule {
 	t.Helper()
-	var file struct {
-		Groups []struct {
-			Rules []alert `yaml:"rules"`
-		} `yaml:"groups"`
+	all, err := readRules(filepath.Join(monitoring, "alerts.yaml"))
+	if err != nil || len(all) < 10 {
+		t.Fatalf("%d rules, %v", len(all), err)
 	}
-	text, err := os.ReadFile(filepath.Join(monitoring, "alerts.yaml"))
-	if err == nil {
-		err = yaml.Unmarshal(text, &file)
-	}
-	for _, g := range file.Groups {
-		out = append(out, g.Rules...)
-	}
-	if err != nil || len(out) < 10 {
-		t.Fatalf("%d alerts, %v", len(out), err)
-	}
-	return out
+	return all
 }
 
 func TestQueriesNameMetricsThatExistAndEachMetricHasAUse(t *testing.T) {
 	c, uses := sourceOfAll(t), map[string]bool{}
+	c.addRecorded(rules(t))
 	check := func(where, expr string) {
 		used, faults := c.faults(expr)
 		for _, name := range used {
@@ -104,11 +88,11 @@ func TestQueriesNameMetricsThatExistAndEachMetricHasAUse(t *testing.T) {
 			}
 		}
 	}
-	for _, a := range alerts(t) {
-		check(a.Alert, a.Expr)
+	for _, r := range rules(t) {
+		check(r.Alert+r.Record, r.Expr)
 	}
 	for name := range c.metrics {
-		if strings.HasPrefix(name, "streamgate_") && !uses[name] {
+		if strings.Contains(name, "streamgate_") && !uses[name] {
 			t.Errorf("%s has no use: add a panel to deploy/monitoring/panels.yaml and run 'make dashboards', or add an alert", name)
 		}
 	}
@@ -116,7 +100,9 @@ func TestQueriesNameMetricsThatExistAndEachMetricHasAUse(t *testing.T) {
 
 func TestWrongQueriesAreFound(t *testing.T) {
 	c := sourceOfAll(t)
+	c.addRecorded(rules(t))
 	for _, expr := range []string{
+		`sli:streamgate_burn_rate:2h`, `sli:streamgate_burn_rate:1h{region="eu"}`,
 		`sum(`, `streamgate_session_opne`, `streamgate_session_open{status="active"}`, `streamgate_session_open{state=~"active|halted"}`,
 		`sum by (wallet) (streamgate_session_open)`, `streamgate_edge_cut_seconds`, `rate(streamgate_edge_cut_seconds_total[5m])`,
 	} {
@@ -126,6 +112,13 @@ func TestWrongQueriesAreFound(t *testing.T) {
 	}
 	if _, faults := c.faults(`sum by (region, state) (streamgate_session_open{state=~"active|suspended"})`); len(faults) > 0 {
 		t.Error(faults)
+	}
+}
+
+func TestFiltersLeaveClusterWideFiguresAlone(t *testing.T) {
+	got, err := filtered(`sli:streamgate_burn_rate:1h or instance:streamgate_sli_errors:total`)
+	if want := `sli:streamgate_burn_rate:1h or instance:streamgate_sli_errors:total{instance=~"$instance",region=~"$region"}`; err != nil || got != want {
+		t.Errorf("got %s, %v", got, err)
 	}
 }
 
@@ -159,13 +152,24 @@ func TestDashboardsAreUpToDateAndAcceptedByGrafana(t *testing.T) {
 
 func TestEachAlertHasATestAndARunbook(t *testing.T) {
 	const pages = "https://github.com/streamgate/streamgate/blob/main/"
-	tests, err := os.ReadFile(filepath.Join(monitoring, "alerts_test.yaml"))
+	files, err := filepath.Glob(filepath.Join(monitoring, "*_test.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, a := range alerts(t) {
+	var tests []byte
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		tests = append(tests, text...)
+	}
+	for _, a := range rules(t) {
+		if a.Alert == "" {
+			continue
+		}
 		if !strings.Contains(string(tests), `{labels: 'ALERTS{alertname="`+a.Alert+`"`) {
-			t.Errorf("%s: alerts_test.yaml does not show that it is raised", a.Alert)
+			t.Errorf("%s: no *_test.yaml shows that it is raised", a.Alert)
 		}
 		if s := a.Labels["severity"]; s != "critical" && s != "warning" {
 			t.Errorf("%s has the severity %q: use critical or warning", a.Alert, s)
