@@ -82,7 +82,7 @@ type Restored struct {
 	Config   string          `json:"config"`
 	Problems []BackupProblem `json:"problems"`
 	Hold     *DeletionHold   `json:"hold,omitempty"`
-	// BackupsOff says that backup.url was left out, because the node is a copy.
+	// BackupsOff says that the node has no backup.url, as is the case for every copy.
 	BackupsOff bool `json:"backups_off,omitempty"`
 }
 

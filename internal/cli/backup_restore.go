@@ -91,7 +91,7 @@ func (r Restored) text() string {
 		text += "Deletion is on hold, because the bucket may have newer content. It lasts until you run 'streamgate storage release' (docs/runbooks/older-database.md).\n"
 	}
 	if r.BackupsOff {
-		text += "This copy makes no backups. If it replaces the original, set backup.url in its configuration.\n"
+		text += "Its backups are off. Unless it is only a test copy, set backup.url in its configuration.\n"
 	}
 	return text
 }

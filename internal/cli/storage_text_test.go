@@ -13,6 +13,7 @@ func TestStorageAndRestoreSayWhatIsLeftToDo(t *testing.T) {
 		"after the hold ends":        StorageStatus{Hold: &DeletionHold{}, Bucket: &BucketSurvey{Pending: 3}}.text(),
 		"streamgate storage release": Restored{Hold: &DeletionHold{}}.text(),
 		"set backup.url":             Restored{BackupsOff: true}.text(),
+		"backups are off":            Restored{BackupsOff: true}.text(),
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q lacks %q", got, want)

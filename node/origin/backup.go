@@ -10,6 +10,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/obs/health"
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/origin/transfer/backup"
@@ -19,6 +20,7 @@ import (
 func (r *role) buildBackups() error {
 	c := r.Conf.Backup
 	if c.URL == "" {
+		r.parts.AddCheck(r.withoutBackups)
 		return nil
 	}
 	if err := backup.CheckPlace(c); err != nil {
@@ -39,6 +41,15 @@ func (r *role) buildBackups() error {
 	r.watchLifecycle("backups", conf.Content{URL: c.URL, CredentialsFile: c.CredentialsFile, CAFile: c.CAFile})
 	r.parts.Backups, err = withToken(r.Conf, s)
 	return err
+}
+
+// withoutBackups warns once an origin that makes no backups has videos to lose.
+func (r *role) withoutBackups() []health.Reason {
+	if r.catalog.Empty() {
+		return nil
+	}
+	return []health.Reason{{Code: "backups-off", Warning: true, Says: "this origin has videos, but backups are off",
+		Fix: "Set backup.url and backup.key_file (docs/runbooks/restore.md)"}}
 }
 
 // backupsOf answers on an origin that stands by: the one that leads makes the backups.

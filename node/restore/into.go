@@ -63,7 +63,7 @@ func (v Verbs) Restore(ctx context.Context, from conf.Backup, o cli.RestoreOptio
 		}
 		return r, err
 	}
-	r = cli.Restored{Backup: cli.Backup(s.Summary()), Config: n.config, Problems: problems(missing), BackupsOff: n.backupsOff,
+	r = cli.Restored{Backup: cli.Backup(s.Summary()), Config: n.config, Problems: problems(missing), BackupsOff: n.conf.Backup.URL == "",
 		Hold: statusOf(store.Status{Hold: n.data.history.Held()}).Hold}
 	r.Backup.Node = string(n.conf.Node.Name) // those of origins that share a database have no node
 	return r, nil
@@ -88,8 +88,7 @@ type node struct {
 	theirs map[string]bool // settings of files that variables name
 	kept   []string        // files that existed
 
-	newBucket  bool // it had no content before
-	backupsOff bool // the original has backups, and this copy has none
+	newBucket bool // it had no content before
 }
 
 // created lists what an unfinished restore leaves behind.
@@ -153,7 +152,6 @@ func (n *node) readConfig() (err error) {
 		return fault.New("node/restore.readConfig", fault.Invalid, "--embedded and the variables for a database or a bucket contradict each other")
 	}
 	if n.dir != "" {
-		n.backupsOff = n.conf.Backup.URL != ""
 		n.conf.Node.DataDir, n.conf.Backup.URL = filepath.Join(n.dir, "data"), ""
 	}
 	if n.conf.Origin.DatabaseFile != "" { // say now what finish would say after the database is full
