@@ -7,7 +7,7 @@ import { assertAccessible, assertNoSidewaysScrolling, prepareAxe } from './acces
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { artifact } from './screenshots.mjs';
-import { makeFilm, StudioPage } from './studiopage.mjs';
+import { looks, makeFilm, StudioPage } from './studiopage.mjs';
 import { main } from './tiers.mjs';
 import { WatchPage } from './watchpage.mjs';
 
@@ -103,11 +103,6 @@ test('an upload goes on after its tab was closed', async () => {
   await rm(dirname(long), { recursive: true });
 });
 
-const looks = {
-  light: { colorScheme: 'light' },
-  dark: { colorScheme: 'dark' },
-  phone: { colorScheme: 'light', viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true },
-};
 for (const [look, context] of Object.entries(looks)) {
   test(`all pages are accessible and fit: ${look}`, async () => {
     const { studio } = await signedIn(context);

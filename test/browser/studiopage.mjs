@@ -7,6 +7,13 @@ import { promisify } from 'node:util';
 
 const hangBound = 60_000;
 
+/** The browser contexts in which each page must be accessible and fit. */
+export const looks = {
+  light: { colorScheme: 'light' },
+  dark: { colorScheme: 'dark' },
+  phone: { colorScheme: 'light', viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true },
+};
+
 /** Makes a short film with sound. Its name becomes the title of the video. */
 export async function makeFilm(name, seconds = 8) {
   const path = join(await mkdtemp(join(tmpdir(), 'streamgate-film-')), `${name}.mp4`);

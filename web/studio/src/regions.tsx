@@ -6,13 +6,14 @@ import { EmptyState, Skeleton, Copy, Failed, Fault, Notice, Ring } from './bits'
 import { bytes, list, relative } from './format';
 import { t } from './lang';
 import { RegionMap } from './regions/map';
-import { type Node, spots, stateOf, work } from './regions/node';
+import { drained, type Node, spots, stateOf, work } from './regions/node';
+import { Release } from './regions/rollout';
 import { useAct, useLoad } from './use';
 import { useMay } from './who';
 
 /** The page "Regions". */
 export function Regions(): JSX.Element {
-  const nodes = useLoad<{ nodes: Node[] }>('/v1/nodes', 5_000);
+  const nodes = useLoad<{ nodes: Node[] }>('/v1/nodes?page_size=200', 5_000);
   const may = useMay('nodes:write');
   if (nodes.error && !nodes.data) return <Failed error={nodes.error} again={nodes.reload} />;
   if (!nodes.data) return <><div class="head"><div><h1>{t('Regions')}</h1></div></div><Skeleton /></>;
@@ -29,6 +30,7 @@ export function Regions(): JSX.Element {
   return (
     <>
       <div class="head"><div><h1>{t('Regions')}</h1><p>{t('Videos play from the region nearest to the viewer.')} {t('{n} of {all} are playing.', { n: playing.length, all: edges.length })} {bad.length > 0 && <b>{t('Look at {names}.', { names: list(bad) })}</b>}</p></div></div>
+      <Release may={may} />
       {places.length > 0 && <RegionMap spots={places} open={show} />}
       {edges.length === 0
         ? <EmptyState sign="idle" title={t('No region plays your videos yet')}>{t('Add one below. Until then, links do not work.')}</EmptyState>
@@ -47,14 +49,15 @@ function Region({ node: n, may, reload }: { node: Node; may: boolean; reload: ()
   const edge = n.roles.includes('edge');
   return (
     <article class="region" id={`node-${n.name}`} tabIndex={-1}>
-      <div><h2>{n.region || n.name}</h2><p class="note">{n.name}</p></div>
+      <div><h2>{n.region || n.name}</h2><p class="note">{n.name}{n.version && ` · ${n.version}`}</p></div>
       <p class="state"><Ring is={s.sign} /><span>{s.title}</span>{s.note && <small>{s.note}</small>}</p>
       <div class="load">
         {edge ? t('{n} viewers', { n: n.status?.sessions ?? 0 }) : work(n.roles)}
+        {n.steering && n.steering.weight < 100 && ` · ${t('weight {n}', { n: n.steering.weight })}`}
         {edge && n.status && <Bar percent={n.busy ?? 0} />}
         {n.status && <span class="note">{edge && `${t('{n} % busy', { n: n.busy ?? 0 })} · `}{t('{size} of disk free', { size: bytes(n.status.disk_free_bytes) })}</span>}
       </div>
-      {may && (n.draining
+      {may && (drained(n)
         ? <button type="button" disabled={act.busy} onClick={() => drain('undrain')}>{t('Take back')}</button>
         : <button type="button" disabled={act.busy || asked} aria-label={t('Drain {name}', { name: n.name })} onClick={() => setAsked(true)}>{t('Drain')}</button>)}
       {asked && (

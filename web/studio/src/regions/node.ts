@@ -9,12 +9,15 @@ export interface Node {
   region: string;
   roles: string[];
   draining: boolean;
+  version?: string;
+  trial?: 'waiting' | 'passed' | 'proven' | 'failed';
+  orders?: { drain: boolean }; // kept by the cluster, also while the node is away
   busy?: number; // percent of its capacity
   place?: { latitude: number; longitude: number };
   error?: string;
   away_since?: string;
   status?: { ready: boolean; reasons?: { part: string; reason: string }[]; warnings?: { part: string; reason: string }[]; sessions: number; disk_free_bytes: number };
-  steering?: { state: string; reason?: string };
+  steering?: { state: string; reason?: string; weight: number };
 }
 
 export interface State {
@@ -30,12 +33,19 @@ const said = (reasons: { reason: string }[] | undefined): string => (reasons ?? 
 /** Says how a node is, and what it lacks. */
 export function stateOf(n: Node): State {
   if (n.away_since || (n.error && !n.status)) return { sign: 'cut', bad: true, title: t('Does not answer'), note: n.away_since ? t('Since {when}.', { when: moment(n.away_since) }) : sentence(n.error ?? '') };
+  // An edge on trial drains too, but no operator can take it back.
+  if (n.trial === 'failed') return { sign: 'cut', bad: true, title: t('Its release failed the trial'), note: said(n.status?.reasons) };
+  if (n.trial === 'waiting') return { sign: 'turn', title: t('On trial'), note: t('Its new release must prove itself before it gets viewers.') };
   if (n.draining) return { sign: 'turn', title: t('Draining'), note: n.status?.sessions ? t('Takes nobody new. The last {n} move by themselves.', { n: n.status.sessions }) : t('Takes nobody new. It is empty.') };
   if (n.status && !n.status.ready) return { sign: 'cut', bad: true, title: t('Not ready'), note: said(n.status.reasons) };
   if (n.steering?.state === 'full') return { sign: 'idle', title: t('Full'), note: t('New viewers go to other regions.') };
   if (n.steering?.state === 'down') return { sign: 'cut', bad: true, title: t('Viewers cannot reach it'), note: sentence(n.steering.reason ?? '') };
-  return { sign: 'in', title: t('Ready'), note: said(n.status?.warnings) };
+  if (n.steering?.state === 'weight-0') return { sign: 'idle', title: t('Standing by'), note: t('With a weight of 0, it gets no new viewers.') };
+  return { sign: 'in', title: n.trial === 'passed' ? t('Ready, trial passed') : t('Ready'), note: said(n.status?.warnings) };
 }
+
+/** Whether an operator has drained a node, as opposed to its trial. */
+export const drained = (n: Node): boolean => n.orders?.drain === true || (n.draining && n.trial !== 'waiting' && n.trial !== 'failed');
 
 const gravity: RingState[] = ['cut', 'turn', 'idle', 'in'];
 
