@@ -89,8 +89,8 @@ func (d *joinEndpoint) certificate() (*tls.Certificate, error) {
 func (s *Service) TLS(nodes *tls.Config) *tls.Config {
 	out := nodes.Clone()
 	out.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
-		if hello.ServerName == ReturnServerName && s.joinEndpoint.handshakes.Allow() {
-			return s.returning()
+		if isReturning(hello.ServerName) && s.joinEndpoint.handshakes.Allow() {
+			return s.returning(hello.ServerName)
 		}
 		if hello.ServerName != JoinServerName {
 			return nodes.GetConfigForClient(hello)
@@ -126,7 +126,7 @@ func (s *Service) Handler(next http.Handler) http.Handler {
 	join.Handle("POST /admission/join", answer(maxJoinBody, s.joinRequest, s.Log))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
-		case r.TLS != nil && r.TLS.ServerName == ReturnServerName:
+		case r.TLS != nil && isReturning(r.TLS.ServerName):
 			w.Header().Set("Connection", "close")
 			back.ServeHTTP(w, r)
 		case r.TLS == nil || len(r.TLS.VerifiedChains) == 0: // whoever has no certificate gets no further

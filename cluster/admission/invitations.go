@@ -34,7 +34,7 @@ type Invitation struct {
 	CreatedAt  time.Time      `json:"created_at"`
 	ExpiresAt  time.Time      `json:"expires_at"`
 	Revoked    bool           `json:"revoked,omitempty"`
-	// Reusable lets any number of machines join, which only transcode.
+	// Reusable lets any number of workers or edges join.
 	Reusable bool `json:"reusable,omitempty"`
 	// By and Epoch identify its maker for Config.Backed. Invitations of the previous release have neither.
 	By    string `json:"created_by,omitempty"`
@@ -80,8 +80,7 @@ type Invite struct {
 	Region string
 	Name   model.NodeName
 	TTL    time.Duration // 0 for an hour
-	// Reusable makes a code for any number of machines that only transcode. The others get secrets, so
-	// each of them needs its own code.
+	// Reusable makes a code for any number of workers or edges, the roles that autoscalers add.
 	Reusable bool
 	By       string // as in Invitation
 	Epoch    int64
@@ -115,8 +114,8 @@ func (v *Invite) check() error {
 	longest := maxTTL
 	if v.Reusable {
 		longest = maxReusableTTL
-		if !model.OnlyTranscodes(v.Roles) {
-			return fault.At(op, fault.Invalid, "reusable", "only codes for machines with the single role worker can be reusable, because other nodes get secrets of the cluster")
+		if !model.OnlyTranscodes(v.Roles) && !onlyEdge(v.Roles) {
+			return fault.At(op, fault.Invalid, "reusable", "only codes for the single role worker or edge can be reusable, because other nodes decide who may watch or where viewers go")
 		}
 		if v.Name != "" {
 			return fault.At(op, fault.Invalid, "name", "several machines will use the code, so they choose their names")

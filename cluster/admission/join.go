@@ -48,6 +48,7 @@ func (s *Service) Invite(ctx context.Context, v Invite) (Invitation, Code, error
 
 // Invitations lists the invitations, the newest first.
 func (s *Service) Invitations() []Invitation {
+	s.logUnrevoked(s.revokeExposedCodes())
 	out := s.registry.All().Invitations
 	sortNewestFirst(out)
 	return out
@@ -86,6 +87,9 @@ func (s *Service) join(ctx context.Context, from netip.Addr, in Request) (b Bund
 	}
 	s.joining.Lock()
 	defer s.joining.Unlock()
+	if err := s.revokeExposedCodes(); err != nil { // before a new node can replace the record of a removed one
+		return b, err
+	}
 	i, ok := s.registry.Invitation(in.Join.Invitation)
 	if !ok {
 		return b, errUnknownCode(op)
@@ -167,7 +171,7 @@ func (s *Service) claim(ctx context.Context, i Invitation, n Node) error {
 func (s *Service) newNode(i Invitation, key string, in *Join) (n Node, here bool, err error) {
 	const op = "cluster/admission.newNode"
 	if i.Reusable {
-		if was, ok := s.registry.temporaryWith(key); ok {
+		if was, ok := s.registry.temporaryWith(key, i.Roles); ok {
 			i.Used, i.Node = was.Claimed, was.Name
 		}
 	}
@@ -209,10 +213,14 @@ func (s *Service) named(i Invitation, in *Join) (Node, error) {
 	if i.Region != "" {
 		n.Region = i.Region
 	}
-	for next := 1; n.Name == ""; next++ {
-		if name := model.NodeName(fmt.Sprintf("%s-%d", mainRole(i.Roles), next)); !s.taken(name) {
-			n.Name = name
-		}
+	if i.Reusable && onlyEdge(i.Roles) {
+		n.Code = i.ID
+	}
+	if n.Name == "" {
+		n.Name = s.freeName(mainRole(i.Roles))
+	}
+	if s.Zone != "" && n.Name == conf.OriginLabel && !hasRole(n.Roles, model.OriginRole) {
+		return n, fault.At(op, fault.Conflict, "name", "%q is the name of the origins in the zone %s: choose another name", n.Name, s.Zone)
 	}
 	if s.Zone != "" && n.Name == conf.WatchLabel {
 		return n, fault.At(op, fault.Conflict, "name", "%q is the name of all edges in the zone %s: choose another name", n.Name, s.Zone)
@@ -229,6 +237,21 @@ func (s *Service) named(i Invitation, in *Join) (Node, error) {
 		return n, fault.New(op, fault.TooLarge, "%d machines have joined with reusable codes, which is the limit: wait until the certificate of one expires", maxTemporary)
 	}
 	return n, nil
+}
+
+// freeName returns the first free name for a role. While the registry has room, it skips the names of edges
+// that may wake up.
+func (s *Service) freeName(role model.Role) model.NodeName {
+	var codes []Invitation
+	if s.registry.temporaries() < maxReservedNames {
+		codes = s.edgeCodes()
+	}
+	for next := 1; ; next++ {
+		name := model.NodeName(fmt.Sprintf("%s-%d", role, next))
+		if was, _ := s.registry.Node(name); !s.taken(name) && !s.mayWake(was, codes) {
+			return name
+		}
+	}
 }
 
 // taken reports whether a name belongs to a node that was not removed and can still connect.

@@ -58,6 +58,8 @@ type Node struct {
 	// Temporary nodes joined with a reusable code. They often never return, so their certificates and names
 	// expire sooner.
 	Temporary bool `json:"temporary,omitempty"`
+	// Code is the id of the reusable invitation with which an edge joined.
+	Code string `json:"code,omitempty"`
 	// Term counts how often the name was given to a new machine after its node was removed.
 	Term int `json:"term,omitempty"`
 	// InvitedBy is the maker of the invitation with which it joined.
@@ -91,11 +93,11 @@ func (n Node) merge(o Node) Node {
 		}
 		return o
 	}
-	by := max(n.InvitedBy, o.InvitedBy) // origins of the previous release drop it
+	by, code := max(n.InvitedBy, o.InvitedBy), max(n.Code, o.Code) // origins of the previous release drop them
 	if o.IssuedAt > n.IssuedAt {
 		n = o
 	}
-	n.InvitedBy = by
+	n.InvitedBy, n.Code = by, code
 	return n
 }
 
@@ -170,13 +172,13 @@ func (r *Registry) Node(name model.NodeName) (Node, bool) {
 	return n, ok
 }
 
-// temporaryWith returns the temporary node that joined with a key. Others had codes of their own, and a reusable code must not
-// give away their secrets.
-func (r *Registry) temporaryWith(key string) (Node, bool) {
+// temporaryWith returns the temporary node that joined with a key, for these roles. A reusable code must not give away
+// the secrets of any other node.
+func (r *Registry) temporaryWith(key string, roles []model.Role) (Node, bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, n := range r.nodes {
-		if n.Temporary && n.Claimed.Key == key {
+		if n.Temporary && n.Claimed.Key == key && slices.Equal(n.Roles, roles) {
 			return n, true
 		}
 	}

@@ -198,6 +198,9 @@ func (k *Renewer) due(f tlsutil.Files) (time.Time, error) {
 			return issued.Add(otherCA), nil // the CA was replaced
 		}
 	}
+	if host, _, err := PublicHost(k.PublicURL); err == nil && k.CAKey != "" && f != k.Node && pair.Leaf.VerifyHostname(host) != nil {
+		return issued.Add(otherCA), nil // an origin has a new public URL
+	}
 	return issued.Add(time.Duration(float64(pair.Leaf.NotAfter.Sub(issued)) * k.part)), nil
 }
 
@@ -236,7 +239,7 @@ func (k *Renewer) Fetch(ctx context.Context, starting bool) (err error) {
 		in.PublicCertificate, stagger = public.request, askCertificate
 	}
 	b, err := askAny(ctx, certs, k.addresses(starting), in, stagger, "")
-	if err != nil { // the CA may have been replaced while this node was away
+	if err != nil { // while this node was away, the CA may have been replaced or its certificate may have expired
 		if again, p, rerr := k.comeBack(ctx, certs, in); rerr == nil {
 			b, node, err = again, p, nil
 		}
@@ -247,8 +250,8 @@ func (k *Renewer) Fetch(ctx context.Context, starting bool) (err error) {
 	return fault.Wrap(op, k.apply(b, node, public, starting))
 }
 
-// comeBack asks for the bundle as a node whose CA was replaced while it was offline. It accepts both CAs
-// until it has its new certificate.
+// comeBack asks for the bundle as a node whose certificate expired, or whose CA was replaced, while it was offline.
+// It accepts both CAs until it has its new certificate.
 func (k *Renewer) comeBack(ctx context.Context, certs *tlsutil.Certs, in Request) (Bundle, *pending, error) {
 	const op = "cluster/admission.comeBack"
 	p, err := requestFor(k.Node)
@@ -256,6 +259,12 @@ func (k *Renewer) comeBack(ctx context.Context, certs *tlsutil.Certs, in Request
 		return Bundle{}, nil, err
 	}
 	in.Certificate, in.PublicCertificate = p.request, nil
+	if time.Now().After(certs.Expires()) {
+		if b, err := askAny(ctx, certs, k.addresses(true), in, askCertificate, wakeServerName); err == nil {
+			k.Log.Info("readmitted after the node certificate expired")
+			return b, &p, nil
+		}
+	}
 	b, err := askAny(ctx, certs, k.addresses(true), in, askSecrets, ReturnServerName)
 	if err != nil {
 		return b, nil, err

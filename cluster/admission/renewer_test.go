@@ -61,16 +61,17 @@ func edge(t *testing.T, o *origin, due bool) admission.RenewerConfig {
 // aged signs a certificate again as if it were issued two hours ago, and expired in half an hour.
 func aged(t *testing.T, o *origin, cert []byte) []byte {
 	t.Helper()
+	return validFor(t, o, leafOf(t, string(cert)), 2*time.Hour, 30*time.Minute)
+}
+
+// validFor signs a certificate again, with another age and remaining life.
+func validFor(t *testing.T, o *origin, leaf *x509.Certificate, age, left time.Duration) []byte {
+	t.Helper()
 	ca, err := tls.LoadX509KeyPair(o.files.CA, o.files.CAKey)
 	if err != nil {
 		t.Fatal(err)
 	}
-	all, err := tlsutil.SplitPEM(cert)
-	if err != nil {
-		t.Fatal(err)
-	}
-	leaf := all[0]
-	leaf.NotBefore, leaf.NotAfter = time.Now().Add(-2*time.Hour), time.Now().Add(30*time.Minute)
+	leaf.NotBefore, leaf.NotAfter = time.Now().Add(-age), time.Now().Add(left)
 	der, err := x509.CreateCertificate(rand.Reader, leaf, ca.Leaf, leaf.PublicKey, ca.PrivateKey)
 	if err != nil {
 		t.Fatal(err)

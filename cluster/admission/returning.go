@@ -20,6 +20,14 @@ import (
 // key that the registry knows, and gets no further than its bundle.
 const ReturnServerName = "return.streamgate.internal"
 
+// wakeServerName is ReturnServerName for edges whose certificate has expired. They know the current CA.
+const wakeServerName = "wake.streamgate.internal"
+
+// isReturning reports whether a TLS server name is that of nodes without a valid certificate.
+func isReturning(serverName string) bool {
+	return serverName == ReturnServerName || serverName == wakeServerName
+}
+
 // maxKeys is how many keys of a node the registry remembers. The answer with its newest certificate may
 // have been lost.
 const maxKeys = 3
@@ -51,11 +59,14 @@ func keepFormer(node tlsutil.Files, next []byte) error {
 	return conf.WriteSecret(FormerFile(node.Cert), cert)
 }
 
-// returning is the configuration for connections to ReturnServerName.
-func (s *Service) returning() (*tls.Config, error) {
-	pair, err := tls.LoadX509KeyPair(s.Files.Former, s.Files.Former)
-	if err != nil {
-		return nil, fault.As("cluster/admission.returning", fault.Unavailable, err)
+// returning is the configuration for connections to ReturnServerName or wakeServerName.
+func (s *Service) returning(serverName string) (*tls.Config, error) {
+	pair := *s.Certs.Current()
+	if serverName == ReturnServerName {
+		var err error
+		if pair, err = tls.LoadX509KeyPair(s.Files.Former, s.Files.Former); err != nil {
+			return nil, fault.As("cluster/admission.returning", fault.Unavailable, err)
+		}
 	}
 	return &tls.Config{MinVersion: tls.VersionTLS13, Certificates: []tls.Certificate{pair}, NextProtos: []string{"http/1.1"}, SessionTicketsDisabled: true,
 		ClientAuth: tls.RequireAnyClientCert, VerifyConnection: func(c tls.ConnectionState) error {
@@ -70,13 +81,16 @@ func (s *Service) owner(leaf *x509.Certificate) (Node, error) {
 	const op = "cluster/admission.owner"
 	n, ok := s.registry.Node(model.NodeName(leaf.Subject.CommonName))
 	key := keyID(leaf)
-	if !ok || s.removed(n) || time.Now().UnixMilli() >= n.ExpiresAt || n.Claimed.Key != key && !slices.Contains(n.Keys, key) {
+	if !ok || s.removed(n) || n.Claimed.Key != key && !slices.Contains(n.Keys, key) {
 		return Node{}, fault.New(op, fault.Forbidden, "no node %.80q of this cluster has this key: it needs a new invitation", leaf.Subject.CommonName)
+	}
+	if time.Now().UnixMilli() >= n.ExpiresAt && !s.mayWake(n, s.edgeCodes()) {
+		return Node{}, fault.New(op, fault.Forbidden, "the certificate of %s has expired, and no reusable code for edges covers it: it needs a new invitation", n.Name)
 	}
 	return n, nil
 }
 
-// readmit answers a node that was offline while the CA was replaced.
+// readmit answers a node that was offline while the CA was replaced or its certificate expired.
 func (s *Service) readmit(r *http.Request, in Request) (Bundle, error) {
 	n, err := s.owner(r.TLS.PeerCertificates[0])
 	if err != nil {

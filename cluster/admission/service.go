@@ -351,7 +351,8 @@ func (s *Service) Domains() []string {
 	}
 	var out []string
 	for _, n := range s.registry.All().Nodes {
-		if n.Domain != "" && !s.removed(n) {
+		gone := n.Temporary && n.ExpiresAt <= time.Now().UnixMilli() // its address may be somebody else's
+		if n.Domain != "" && !s.removed(n) && !gone {
 			out = append(out, n.Domain)
 		}
 	}

@@ -34,6 +34,7 @@ func (s *Service) exchange(in Records) (Records, error) {
 // Run keeps the registries of all origins the same until ctx ends.
 func (s *Service) Run(ctx context.Context) error {
 	return s.replicator.Run(ctx, func() {
+		s.logUnrevoked(s.revokeExposedCodes())
 		if err := s.registry.Prune(time.Now()); err != nil {
 			s.Log.Warn("old invitations not deleted", zap.Error(err))
 		}

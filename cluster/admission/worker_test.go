@@ -132,11 +132,12 @@ func TestReusableCodeAdmitsWorkersUntilItIsRevoked(t *testing.T) {
 	}
 }
 
-func TestOnlyCodesForWorkersAreReusable(t *testing.T) {
+func TestOnlyCodesForWorkersAndEdgesAreReusable(t *testing.T) {
 	t.Parallel()
 	o := start(t, secrets(t), "origin-1")
 	for name, v := range map[string]admission.Invite{
-		"edge":                 {Roles: []model.Role{model.EdgeRole}, Reusable: true},
+		"watcher":              {Roles: []model.Role{model.WatcherRole}, Reusable: true},
+		"edge with DNS":        {Roles: []model.Role{model.EdgeRole, model.DNSRole}, Reusable: true},
 		"edge that transcodes": {Roles: []model.Role{model.EdgeRole, model.WorkerRole}, Reusable: true},
 		"with a name":          {Roles: workers(), Name: "worker-7", Reusable: true},
 		"for ever":             {Roles: workers(), TTL: 9000 * time.Hour, Reusable: true},
@@ -153,7 +154,7 @@ func TestReusableCodeDoesNotGiveAnEdgeItsSecretsAgain(t *testing.T) {
 	t.Parallel()
 	o := start(t, secrets(t), "origin-1")
 	in := machine(t)
-	for _, v := range []admission.Invite{{Roles: []model.Role{model.EdgeRole}}, {Roles: workers(), Reusable: true}} {
+	for _, v := range []admission.Invite{{Roles: []model.Role{model.EdgeRole}}, {Roles: []model.Role{model.EdgeRole}, Reusable: true}, {Roles: workers(), Reusable: true}} {
 		_, code := invite(t, o, v)
 		b, err := admission.Enter(t.Context(), code, in)
 		if err != nil {
@@ -162,7 +163,7 @@ func TestReusableCodeDoesNotGiveAnEdgeItsSecretsAgain(t *testing.T) {
 		if !slices.Equal(b.Welcome.Roles, v.Roles) {
 			t.Errorf("a code for %v admits %s as %v", v.Roles, b.Welcome.Name, b.Welcome.Roles)
 		}
-		if v.Reusable {
+		if model.OnlyTranscodes(v.Roles) {
 			noSecrets(t, b)
 		}
 	}
