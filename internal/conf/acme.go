@@ -12,6 +12,9 @@ import (
 // WatchLabel is the label, below the cluster's zone, of the name that leads viewers to the best edges.
 const WatchLabel = "watch"
 
+// OriginLabel is the label, below the cluster's zone, of the name that origins can share.
+const OriginLabel = "origin"
+
 // Values of ACME.Challenge.
 const (
 	dnsChallenge  = "dns"
@@ -31,8 +34,8 @@ func (c *Config) ACMEChallenge() string {
 }
 
 // PublicNames returns the names of the node's public certificate. With the DNS challenge these are
-// the node's name in the cluster's zone and, for an edge, the name that all edges share. With the
-// others they are the hosts of its URLs, because the authority has to reach this very node.
+// the node's name in the cluster's zone and the name that all edges share or, if its URL has it, the one that
+// origins share. With the others they are the hosts of its URLs, because the authority has to reach this very node.
 func (c *Config) PublicNames() []string {
 	var names []string
 	if c.ACMEChallenge() == dnsChallenge {
@@ -40,15 +43,23 @@ func (c *Config) PublicNames() []string {
 		if c.Has(model.EdgeRole) {
 			names = append(names, WatchLabel+"."+c.Cluster.Zone)
 		}
+		if shared := OriginLabel + "." + c.Cluster.Zone; hostOf(c.Origin.PublicURL) == shared && c.certifiedOrigin() && !slices.Contains(names, shared) {
+			names = append(names, shared)
+		}
 		return names
 	}
 	if c.Has(model.EdgeRole) {
 		names = append(names, hostOf(c.Edge.PublicURL))
 	}
-	if host := hostOf(c.Origin.PublicURL); c.Has(model.OriginRole) && !slices.Contains(names, host) {
+	if host := hostOf(c.Origin.PublicURL); c.certifiedOrigin() && !slices.Contains(names, host) {
 		names = append(names, host)
 	}
 	return names
+}
+
+// certifiedOrigin reports whether the node serves creators. A standby does, although it runs without the role.
+func (c *Config) certifiedOrigin() bool {
+	return c.Has(model.OriginRole) || c.Origin.DatabaseFile != ""
 }
 
 // hostOf returns the host of a URL in lower case, empty if there is none.
@@ -72,16 +83,17 @@ func (v *validator) acme(c *Config) {
 	if challenge == httpChallenge {
 		v.addr(a.HTTPAddr, "acme.http_addr")
 	}
-	check := func(address, path string) {
+	check := func(address, path, shared string) {
 		host := hostOf(address)
 		_, err := netip.ParseAddr(host)
 		v.require(err != nil && strings.Contains(host, "."), path, "%q: want a URL with a domain, because authorities issue no certificate for this one", address)
-		v.require(slices.Contains(names, host), path, "%q: the node's certificate is for %s: use one of these names, or acme.challenge: tls-alpn", address, strings.Join(names, " and "))
+		v.require(slices.Contains(names, host), path, "%q: the node's certificate is for %s: use one of these names, the shared name %s.%s, or acme.challenge: tls-alpn",
+			address, strings.Join(names, " and "), shared, c.Cluster.Zone)
 	}
 	if c.Has(model.EdgeRole) {
-		check(c.Edge.PublicURL, "edge.public_url")
+		check(c.Edge.PublicURL, "edge.public_url", WatchLabel)
 	}
 	if c.Has(model.OriginRole) {
-		check(c.Origin.PublicURL, "origin.public_url")
+		check(c.Origin.PublicURL, "origin.public_url", OriginLabel)
 	}
 }

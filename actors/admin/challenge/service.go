@@ -73,13 +73,13 @@ func (s *Service) answer(_ context.Context, r *ask.Request) {
 		r.Refuse(op)
 		return
 	}
-	node, isEdge := r.From.Name, r.From.Has(model.EdgeRole)
+	node, has := r.From.Name, func(role model.Role) bool { return r.From.Has(role) }
 	if r.From.Local() {
-		node, isEdge = s.Self.Name, s.Self.Has(model.EdgeRole)
+		node, has = s.Self.Name, s.Self.Has
 	}
 	name := strings.ToLower(m.GetName())
 	switch {
-	case !mayProve(name, s.Zone, node, isEdge):
+	case !mayProve(name, s.Zone, node, has):
 		s.log.Warn("rejected a challenge record for another node's name", zap.String("peer", string(node)), zap.String("name", clip(name)))
 		r.Fail(fault.New(op, fault.Forbidden, "node %q may not prove control of %q", node, clip(strings.TrimPrefix(name, prefix))))
 		return
