@@ -22,7 +22,8 @@ server for that domain, which sends viewers to the nearest edge.
 
 STREAMGATE_* variables set other settings, which are kept in the configuration. The command
 does not change a cluster that exists. With --data and --serve, it starts the node that it made
-before, with the chains in --chains, so a container can run the same command each time.`,
+before, with the chains in --chains, so a container can run the same command each time. Flags
+that have changed since then are applied or refused.`,
 		Example: "  streamgate cluster init --region eu-west\n  streamgate cluster init --region eu-west --domain video.example.org --chains chains.yaml\n" +
 			"  streamgate cluster init --data ./origin --ports 20000 --advertise 127.0.0.1 --serve   # to try it",
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -30,6 +31,10 @@ before, with the chains in --chains, so a container can run the same command eac
 				return err
 			}
 			o.Environ = d.Environ
+			d, err := withChangedFlags(d, cmd, o.NodeOptions, o.Zone)
+			if err != nil {
+				return err
+			}
 			if served, err := serveExisting(cmd.Context(), d, o.NodeOptions, o.Chains); served || err != nil {
 				return err
 			}

@@ -37,11 +37,14 @@ fixes the roles of the new node, and its region and name if you set them. Whoeve
 can become that node, so treat it like a password.
 
 Machines with the single role worker transcode for the origins. They get no secrets and need no
-open ports. For them, --reusable makes a code for any number of machines, such as those that an
-autoscaler starts.`,
+open ports.
+
+For workers or edges, --reusable makes a code for any number of machines, such as those that an
+autoscaler starts. While a reusable code for edges is open, edges in its region are also readmitted
+after their certificate has expired. Removing an edge that joined with the code revokes it.`,
 		Example: "  streamgate cluster invite --roles edge --region us-east\n  streamgate cluster invite --roles origin,watcher --ttl 24h --name origin-2\n" +
 			"  streamgate cluster invite --roles worker\n  streamgate cluster invite --roles worker --reusable --ttl 8760h\n" +
-			"  streamgate cluster invitations",
+			"  streamgate cluster invite --roles edge --region us-east --reusable --ttl 8760h\n  streamgate cluster invitations",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			in := map[string]any{"roles": roles, "region": region, "name": name, "expires_in": ttl.String()}
 			if reusable { // origins of older releases do not know it
@@ -71,7 +74,7 @@ autoscaler starts.`,
 	f.StringVar(&region, "region", "", "region of the new node, such as us-east (default: chosen when it joins)")
 	f.StringVar(&name, "name", "", "`NAME` of the new node (default: chosen when it joins)")
 	f.DurationVar(&ttl, "ttl", time.Hour, "how long the code is valid")
-	f.BoolVar(&reusable, "reusable", false, "let any number of machines use the code; only with --roles worker")
+	f.BoolVar(&reusable, "reusable", false, "let any number of machines use the code; only with --roles worker or --roles edge")
 	return cmd
 }
 

@@ -1,9 +1,11 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -19,7 +21,7 @@ const slowJoin = 5 * time.Second
 func joinCmd(d Deps) *cobra.Command {
 	var o JoinOptions
 	var asJSON bool
-	var codeFile, chains string
+	var codeFiles []string
 	cmd := &cobra.Command{Use: "join [CODE]", Short: "Make this machine a node of a cluster",
 		Long: `Make this machine a node of a cluster, with a code that 'streamgate cluster invite' printed on
 an origin. Without CODE it is read from standard input. The machine makes its keys itself, gets
@@ -29,18 +31,21 @@ code on the same machine.
 
 STREAMGATE_* variables set other settings, which are kept in the configuration. With --data and
 --serve, the command starts the node that it made before and needs no code, so a container can
-run the same command each time.`,
+run the same command each time. Flags that have changed since then are applied or refused.`,
 		Example: "  streamgate join sgjoin…\n  streamgate join sgjoin… --name edge-fra --public-url https://fra.example.org\n  streamgate join sgjoin… --data ~/worker --serve   # until Ctrl-C, without root\n  streamgate join --serve < code.txt",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := o.check(); err != nil {
 				return err
 			}
 			o.Environ = d.Environ
-			if served, err := serveExisting(cmd.Context(), d, o.NodeOptions, chains); served || err != nil {
+			d, err := withChangedFlags(d, cmd, o.NodeOptions, "")
+			if err != nil {
 				return err
 			}
-			var err error
-			if o.Code, err = readCode(cmd.InOrStdin(), codeFile, args); err != nil {
+			if served, err := serveExisting(cmd.Context(), d, o.NodeOptions, o.Chains); served || err != nil {
+				return err
+			}
+			if o.Code, err = readCode(cmd.InOrStdin(), lastExisting(codeFiles), args); err != nil {
 				return err
 			}
 			slow := time.AfterFunc(slowJoin, func() {
@@ -60,21 +65,27 @@ run the same command each time.`,
 			if err := n.sayJoin(d, asJSON, o); err != nil || !o.Serve {
 				return err
 			}
-			if chains != "" {
-				if err := replaceChains(&n.Conf, chains); err != nil {
-					return usageError{err}
-				}
-			}
 			return d.Serve(cmd.Context(), n.Conf)
 		}}
 	o.register(cmd)
 	f := cmd.Flags()
 	f.StringVar(&o.Name, "name", "", "`NAME` of this node; it cannot be changed later (default: the next free one, such as edge-2)")
 	f.StringVar(&o.Region, "region", "", "region of this node, if the code leaves it open")
-	f.StringVar(&codeFile, "code-file", "", "`FILE` with the code")
-	f.StringVar(&chains, "chains", "", "with --serve: `FILE` with the chains that gates can use, instead of those that the origin sends")
+	f.StringArrayVar(&codeFiles, "code-file", nil, "`FILE` with the code; if repeated, the last one that exists")
+	f.StringVar(&o.Chains, "chains", "", "`FILE` with the chains that gates can use, instead of those that the origin sends")
 	f.BoolVar(&asJSON, "json", false, "print JSON")
 	return cmd
+}
+
+// lastExisting returns the last of the files that exists or, if none does, the last one.
+func lastExisting(files []string) (last string) {
+	for _, file := range slices.Backward(files) {
+		if _, err := os.Stat(file); err == nil {
+			return file
+		}
+		last = cmp.Or(last, file)
+	}
+	return last
 }
 
 // readCode returns the code from the command line, a file, or standard input.

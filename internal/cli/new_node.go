@@ -37,8 +37,9 @@ type InitOptions struct {
 // JoinOptions are the flags and the code of `join`.
 type JoinOptions struct {
 	NodeOptions
-	Code  string
-	Built []model.Role // that this program has
+	Code   string
+	Chains string       // file; empty for those that the origin sends
+	Built  []model.Role // that this program has
 }
 
 // NewNode is a node that was made.

@@ -43,7 +43,14 @@ func Init(_ context.Context, o cli.InitOptions) (cli.NewNode, error) {
 	if err := f.writeSecrets(secrets); err != nil {
 		return cli.NewNode{}, err
 	}
-	if err := f.writeConfig(c); err != nil {
+	stored := c
+	if variablesRecur(o.NodeOptions) {
+		o.Environ = nil
+		if stored, err = firstConfig(f, o); err != nil {
+			return cli.NewNode{}, err
+		}
+	}
+	if err := f.writeConfig(stored); err != nil {
 		return cli.NewNode{}, err
 	}
 	return f.describe(c)

@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/streamgate/streamgate/cluster/admission"
@@ -37,6 +38,16 @@ func Join(ctx context.Context, o cli.JoinOptions) (cli.NewNode, error) {
 	}
 	if err := f.checkNew(); err != nil {
 		return cli.NewNode{}, err
+	}
+	local, err := checkOptions(o) // before the code is used up
+	if err != nil {
+		return cli.NewNode{}, err
+	}
+	// The leader of shared origins may be one that the code does not list.
+	for _, origin := range local.Cluster.Origins {
+		if !slices.Contains(code.Origins, origin) {
+			code.Origins = append(code.Origins, origin)
+		}
 	}
 	if err := f.makeFolders(); err != nil {
 		return cli.NewNode{}, err
@@ -68,13 +79,33 @@ func Join(ctx context.Context, o cli.JoinOptions) (cli.NewNode, error) {
 	if err != nil {
 		return cli.NewNode{}, err
 	}
-	if err := f.writeConfig(c); err != nil {
+	stored := c
+	if variablesRecur(o.NodeOptions) {
+		o.Environ = nil
+		if stored, err = f.joinedConfig(b, o, p); err != nil {
+			return cli.NewNode{}, err
+		}
+	}
+	if err := f.writeConfig(stored); err != nil {
 		return cli.NewNode{}, err
 	}
 	if err := os.Remove(f.secret(joinKeys)); err != nil {
 		return cli.NewNode{}, err
 	}
 	return f.describe(c)
+}
+
+// checkOptions finds the mistakes that do not depend on the origin's answer, and returns the settings of the flags and
+// variables.
+func checkOptions(o cli.JoinOptions) (conf.Config, error) {
+	c := conf.Default()
+	if _, err := readChains(o.Chains); err != nil {
+		return c, err
+	}
+	if _, err := model.ParseLocation(o.Location); err != nil && o.Location != "" {
+		return c, fmt.Errorf("--location: %w", err)
+	}
+	return c, addOptions(&c, o.NodeOptions)
 }
 
 // joinKeys returns the keys of the node and of its public listener, and keeps them in a file until
@@ -189,7 +220,12 @@ func (f Files) joinedConfig(b admission.Bundle, o cli.JoinOptions, p ports) (con
 	if w.ZoneKey != "" {
 		c.DNS.KeyFile = f.secret("zone.key")
 	}
-	if c.Chains, err = admission.ParseChains(w.Chains); err != nil {
+	if o.Chains != "" {
+		c.Chains, err = readChains(o.Chains)
+	} else {
+		c.Chains, err = admission.ParseChains(w.Chains)
+	}
+	if err != nil {
 		return c, err
 	}
 	return c, apply(&c, o.NodeOptions)

@@ -122,6 +122,19 @@ func portsFrom(base int) ports {
 
 // apply adds the settings of the flags and variables, and checks the result.
 func apply(c *conf.Config, o cli.NodeOptions) error {
+	if err := addOptions(c, o); err != nil {
+		return err
+	}
+	return c.Validate()
+}
+
+// variablesRecur reports whether the node runs in a Kubernetes pod, which gets its variables at each start. They are not
+// stored then, or removing one from the pod would have no effect.
+func variablesRecur(o cli.NodeOptions) bool {
+	return o.Serve && o.DataDir != "" && slices.ContainsFunc(o.Environ, func(v string) bool { return strings.HasPrefix(v, "KUBERNETES_SERVICE_HOST=") })
+}
+
+func addOptions(c *conf.Config, o cli.NodeOptions) error {
 	if len(o.PublicAddresses) > 0 {
 		c.Node.PublicAddresses = o.PublicAddresses
 	}
@@ -139,10 +152,7 @@ func apply(c *conf.Config, o cli.NodeOptions) error {
 		}
 		c.DNS.GeoIPFiles = append(c.DNS.GeoIPFiles, path)
 	}
-	if err := conf.ApplyVariables(o.Environ, c); err != nil {
-		return err
-	}
-	return c.Validate()
+	return conf.ApplyVariables(o.Environ, c)
 }
 
 // hiddenFromService reports whether a file is in a folder that streamgate.service does not see.

@@ -157,3 +157,44 @@ func TestJoiningOriginInheritsAuditRetention(t *testing.T) {
 		}
 	}
 }
+
+func TestPodDoesNotStoreItsVariables(t *testing.T) {
+	n, err := Init(t.Context(), cli.InitOptions{NodeOptions: cli.NodeOptions{DataDir: t.TempDir(), Name: "origin-1", Region: "eu", Advertise: "203.0.113.7",
+		Serve: true, Environ: []string{"KUBERNETES_SERVICE_HOST=10.96.0.1", "STREAMGATE_LOG_LEVEL=debug"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	stored, err := conf.Load(n.Config, nil, nil)
+	if err != nil || n.Conf.Log.Level != "debug" || stored.Log.Level != "info" {
+		t.Errorf("runs with %q, stored %q: %v", n.Conf.Log.Level, stored.Log.Level, err)
+	}
+}
+
+func TestJoinFindsMistakesBeforeItUsesTheCode(t *testing.T) {
+	code := admission.Code{Invitation: "0102030405", Secret: make([]byte, 20), Origins: []string{"127.0.0.1:1"}}.String()
+	for says, set := range map[string]func(*cli.JoinOptions){
+		"--chains":               func(o *cli.JoinOptions) { o.Chains = write(t, "wrong.yaml", "chain: 1") },
+		"--geoip":                func(o *cli.JoinOptions) { o.GeoIPFiles = []string{"/nowhere.mmdb"} },
+		"--location":             func(o *cli.JoinOptions) { o.Location = "north" },
+		"STREAMGATE_EDGE_WEIGHT": func(o *cli.JoinOptions) { o.Environ = []string{"STREAMGATE_EDGE_WEIGHT=heavy"} },
+	} {
+		o := cli.JoinOptions{NodeOptions: cli.NodeOptions{DataDir: t.TempDir()}, Code: code}
+		set(&o)
+		if _, err := Join(t.Context(), o); err == nil || !strings.Contains(err.Error(), says) {
+			t.Errorf("got %v, want %q", err, says)
+		}
+	}
+}
+
+func TestJoinStoresTheChainsOfItsFlag(t *testing.T) {
+	f, err := FilesIn(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	b := admission.Bundle{Seeds: []string{"127.0.0.1:7946"}, Origins: []string{"127.0.0.1:7948"}, Welcome: &admission.Welcome{Name: "edge-1", Region: "eu",
+		Roles: []model.Role{model.EdgeRole}, Address: "127.0.0.1", PublicURL: "https://localhost:20001"}}
+	c, err := f.joinedConfig(b, cli.JoinOptions{Chains: write(t, "chains.yaml", "chains: [{id: 10}]")}, portsFrom(20000))
+	if err != nil || len(c.Chains) != 1 || c.Chains[0].ID != 10 {
+		t.Errorf("chains %+v: %v", c.Chains, err)
+	}
+}
