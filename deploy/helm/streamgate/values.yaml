@@ -4,7 +4,7 @@ image:
   registry: ""                      # such as registry.example.org/video; empty for the cluster's default
   origin: streamgate-origin         # all roles, with ffmpeg
   edge: streamgate-edge             # edges only
-  tag: ""                           # default: the chart's appVersion
+  tag: ""                           # default: the chart's appVersion. Each role's imageTag overrides it
   pullPolicy: IfNotPresent
   pullSecrets: []                   # names of Secrets
 
@@ -21,14 +21,44 @@ chains: []
 # Instead: name of a Secret with the keys chains.yaml, and public.yaml without providers, for edges.
 chainsSecret: ""
 
-# Secret with a code for each watcher and edge. `helm install` prints the commands that make it.
+# Secret with a code for each pod, or a reusable one for edges under the key "edges". `helm install`
+# prints the commands that make it.
 joinSecret: ""                      # default: NAME-join
 
 drainSeconds: 120                   # how long a stopping edge moves its viewers to other edges
 
+upgrade:
+  # A hook Job replaces the pods one at a time: edges, then watchers, then origins. With false, all
+  # roles roll at once; use it where Helm's hooks do not run.
+  ordered: true
+  minReadySeconds: 20               # how long a new pod must stay ready before the next is replaced
+  podTimeoutSeconds: 300            # how long it may take to become ready
+  imageTag: ""                      # of the Job. Default: image.tag
+
+# Public certificates for origins and edges (docs/certificates.md).
+acme:
+  directory: ""                     # such as https://acme-v02.api.letsencrypt.org/directory
+  email: ""
+  eabKeyId: ""                      # external account binding
+  eabSecret: ""                     # Secret with its key under "hmac"
+
+backup:
+  url: ""                           # such as s3://BUCKET/PREFIX?region=eu-west-1
+  keySecret: ""                     # Secret with the key "backup.key"
+  credentialsSecret: ""             # Secret with the key "credentials", in the format of ~/.aws/credentials
+  caSecret: ""                      # Secret with the key "ca.crt", for a bucket with a private CA
+
 # The origin: receives uploads, transcodes them, and provides edges with content and keys. It is the
 # cluster's first node, and also a watcher.
 origin:
+  replicas: 1                       # more need databaseSecret, masterKeySecret and content.url
+  imageTag: ""
+  databaseSecret: ""                # Secret with a PostgreSQL connection string under "url"
+  masterKeySecret: ""               # Secret with the key "master.key". Default: made on the origin's volume
+  content:                          # where videos are stored. Default: on the origin's volume
+    url: ""
+    credentialsSecret: ""           # as for backups
+    caSecret: ""
   publicUrl: ""                     # for creators. Default: https://origin.ZONE:7443
   # Name or address at which nodes outside of this Kubernetes cluster reach the origin's ports 7946
   # to 7948. Default: the name of its Service, which only works inside.
@@ -36,22 +66,38 @@ origin:
   tlsSecret: ""                     # Secret of type kubernetes.io/tls. Default: a certificate of the cluster's own CA
   serviceAccountName: ""            # an existing account for the origin alone, such as one with a role for a bucket
   storage: {size: 500Gi, className: ""}
-  service: {type: ClusterIP, annotations: {}}
+  service:
+    type: ClusterIP
+    loadBalancerClass: ""
+    dns: true                       # false leaves out port 53, and with it UDP
+    annotations: {}
   resources:
     requests: {cpu: "2", memory: 4Gi}
     limits: {memory: 8Gi}
   env: {}                           # more settings, such as STREAMGATE_ORIGIN_WORKERS: "4"
+  envFrom: []
+  extraVolumes: []
+  extraVolumeMounts: []
   nodeSelector: {}
   tolerations: []
 
 # Watchers follow the chains. With one here and one in the origin, either can fail.
 watcher:
   replicas: 1
+  imageTag: ""
+  # Makes the watchers DNS servers, which origins with a shared database cannot be. Invite them with
+  # the roles watcher,dns.
+  dns:
+    enabled: false
+    service: {type: LoadBalancer, loadBalancerClass: "", annotations: {}}
   storage: {size: 20Gi, className: ""}
   resources:
     requests: {cpu: 250m, memory: 512Mi}
     limits: {memory: 2Gi}
   env: {}
+  envFrom: []
+  extraVolumes: []
+  extraVolumeMounts: []
   nodeSelector: {}
   tolerations: []
 
@@ -61,30 +107,46 @@ edge:
   # StatefulSet: edges behind a load balancer, which can be scaled automatically.
   kind: StatefulSet
   replicas: 2                       # of a StatefulSet without autoscaling
+  imageTag: ""
+  # A second StatefulSet of edges, for a canary or blue-green. With autoscaling, replicas is its minimum.
+  green: {replicas: 0, imageTag: ""}
+  serving: blue                     # which edges get viewers: blue (the first StatefulSet), green or both
+  deregisterSeconds: 0              # pause before a pod drains, for slow load balancers; needs Kubernetes 1.30
   tlsSecret: ""                     # Secret of type kubernetes.io/tls. Default: a certificate of the cluster's own CA
   http3: true                       # false for a load balancer or proxy that passes only TCP
   hostPath: /var/lib/streamgate-edge   # of a DaemonSet: folder for keys and cache on each machine
   storage: {size: 50Gi, className: ""}   # of a StatefulSet: keys and segment cache
-  service: {annotations: {}}        # load balancer of a StatefulSet; with http3, it must support UDP and TCP on one port
+  service:                          # of a StatefulSet
+    type: LoadBalancer
+    loadBalancerClass: ""
+    sessionAffinity: ClientIP       # keeps a viewer at one edge, over UDP and TCP; or None
+    externalTrafficPolicy: Local    # keeps the viewers' addresses, which limits need; or Cluster
+    separateUdp: false              # a second Service for UDP, which must get the same address
+    annotations: {}
   resources:
     requests: {cpu: "1", memory: 2Gi}
     limits: {memory: 4Gi}
   env: {}                           # more settings, such as STREAMGATE_EDGE_MAX_EGRESS_BYTES: "1250000000"
+  envFrom: []
+  extraVolumes: []
+  extraVolumeMounts: []
   nodeSelector: {}
   tolerations: []
   autoscaling:                      # of a StatefulSet
     enabled: false
     minReplicas: 2
     maxReplicas: 10
+    # Targets for each edge; 0 turns one off. The last two need a metrics adapter (docs/kubernetes.md).
     cpuPercent: 60                  # of the requested processors
-    # Viewers for each edge. Needs the metric streamgate_viewers from an adapter (docs/kubernetes.md);
-    # 0 scales by processor alone.
+    memoryPercent: 0                # of the requested memory
     viewers: 0
+    requestsPerSecond: 0
 
 # Workers transcode for the origin. They have no secrets and no volumes, so they can come and go
 # (docs/workers.md).
 worker:
   replicas: 0                       # without autoscaling
+  imageTag: ""
   # Secret with the key "code": a reusable code for workers. `helm install` prints the command that
   # makes it.
   codeSecret: ""                    # default: NAME-workers
@@ -93,6 +155,9 @@ worker:
     requests: {cpu: "4", memory: 4Gi}
     limits: {memory: 4Gi}
   env: {}                           # more settings, such as STREAMGATE_WORKER_SLOTS: "4"
+  envFrom: []
+  extraVolumes: []
+  extraVolumeMounts: []
   nodeSelector: {}
   tolerations: []
   autoscaling:
@@ -118,8 +183,11 @@ monitoring:
   dashboards: false                 # ConfigMaps with the label grafana_dashboard, for Grafana's sidecar
   labels: {}                        # of these objects, if your Prometheus selects by label
 
-# Recommendations for resources, without changing pods. Needs the Vertical Pod Autoscaler.
-recommendations: {enabled: false}
+# Resource requests from the Vertical Pod Autoscaler, which must be installed.
+recommendations:
+  enabled: false
+  updateMode: "Off"                 # only recommends. Initial, Recreate and InPlaceOrRecreate apply them
+  edgeResources: [memory]           # what it may change on edges; none that edge.autoscaling uses
 
 serviceAccount: {annotations: {}}
 podAnnotations: {}

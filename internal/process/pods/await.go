@@ -80,9 +80,9 @@ func (r *run) read(ctx context.Context) (obstacle, error) {
 }
 
 func (r *run) failure(format string, args ...any) error {
-	next := "Check the pod's log, then run 'helm rollback', or 'helm upgrade' to continue"
+	next := "No further pod was replaced. Check the pod's log, then run 'helm rollback', or 'helm upgrade' to continue"
 	if r.Rollback {
 		next = "Check the pod's log, then repeat the rollback"
 	}
-	return fault.New(op, fault.Conflict, "%s\nNo further pod was replaced. %s", fmt.Sprintf(format, args...), next)
+	return fault.New(op, fault.Conflict, "%s\n%s", fmt.Sprintf(format, args...), next)
 }

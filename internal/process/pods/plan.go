@@ -7,6 +7,7 @@ package pods
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -131,35 +132,37 @@ func (r *run) rollback(ctx context.Context) error {
 	if err := r.delete(ctx, replaced); err != nil {
 		return err
 	}
-	for _, name := range slices.Backward(r.Workloads) {
-		for {
-			err := r.await(ctx, func() (obstacle, error) {
-				w := r.state[name]
-				if w.Updated < w.Desired {
-					return daemonObstacle(name, w), nil
+	var errs []error
+	for _, name := range slices.Backward(r.Workloads) { // one that cannot recover must not keep the others on the bad image
+		errs = append(errs, r.restore(ctx, name, replaced))
+	}
+	return errors.Join(errs...)
+}
+
+// restore replaces the pods of a workload, each after those that were replaced before it are ready.
+func (r *run) restore(ctx context.Context, name string, replaced []Pod) error {
+	for {
+		err := r.await(ctx, func() (obstacle, error) {
+			w := r.state[name]
+			if w.Updated < w.Desired {
+				return daemonObstacle(name, w), nil
+			}
+			for _, p := range w.Pods {
+				if !p.ready() && slices.ContainsFunc(replaced, func(o Pod) bool { return o.Name == p.Name }) {
+					return podObstacle(w, p), nil
 				}
-				for _, p := range w.Pods {
-					ours := slices.ContainsFunc(replaced, func(o Pod) bool { return o.Name == p.Name })
-					if ours && !p.ready() {
-						return podObstacle(w, p), nil
-					}
-				}
-				return obstacle{}, nil
-			})
-			if err != nil {
-				return err
 			}
-			next := r.outdated(name)
-			if len(next) == 0 {
-				break
-			}
-			replaced = append(replaced, next[0])
-			if err := r.delete(ctx, next[:1]); err != nil {
-				return err
-			}
+			return obstacle{}, nil
+		})
+		next := r.outdated(name)
+		if err != nil || len(next) == 0 {
+			return err
+		}
+		replaced = append(slices.Clip(replaced), next[0])
+		if err := r.delete(ctx, next[:1]); err != nil {
+			return err
 		}
 	}
-	return nil
 }
 
 // outdated lists the pods to replace: those that are not ready, then the others, each from the highest ordinal.

@@ -107,6 +107,7 @@ func TestOrderOfReplacement(t *testing.T) {
 		"switch away from broken edges": {cluster: "g=bad>bad e=1>1", idle: "g"},
 		"rollback":                      {cluster: "e=2,2>1 w=2>1 o=2>1", rollback: true, want: "o0 w0 e1 e0"},
 		"rollback of failing pods":      {cluster: "e=2,bad,bad>1 o=bad>1", rollback: true, want: "e2 +e1 +o0 e0"},
+		"rollback past a failing role":  {cluster: "e=2>1 w=2>bad", rollback: true, want: "w0 e0", fails: "pod w0"},
 		"rollback that fails":           {cluster: "e=2,2>bad", rollback: true, want: "e1", fails: "repeat the rollback"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -1,3 +1,5 @@
+{{/* After an upgrade with --reuse-values, newer values are missing. The templates repeat their defaults with dig. */}}
+
 {{- define "streamgate.name" -}}
 {{- if contains "streamgate" .Release.Name }}{{ .Release.Name | trunc 40 | trimSuffix "-" }}{{ else }}{{ printf "%s-streamgate" (.Release.Name | trunc 29 | trimSuffix "-") }}{{ end }}
 {{- end }}
@@ -31,125 +33,58 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
 {{ .Values.origin.advertise | default (printf "%s-origin-0.%s-nodes.%s.svc" (include "streamgate.name" .) (include "streamgate.name" .) .Release.Namespace) }}
 {{- end }}
 
-{{/*
-The pod of a node. Takes a dict: root, component (origin, watcher, edge or worker), of (its values), image,
-and as YAML args, env, ports, volumes, mounts. With daemon, the node uses the machine's ports.
+{{/* Takes a dict: root, name, and tag ("" for image.tag). */}}
+{{- define "streamgate.image" -}}
+{{ with .root.Values.image.registry }}{{ . }}/{{ end }}{{ .name }}:{{ include "streamgate.tag" . }}
+{{- end }}
 
-The folder /var/lib/streamgate has the node's keys, its configuration and its data. The first start
-makes them, later ones use them.
-*/}}
-{{- define "streamgate.pod" -}}
-{{- $root := .root -}}
-metadata:
-  labels:
-    {{- include "streamgate.labels" $root | nindent 4 }}
+{{- define "streamgate.tag" -}}
+{{ .tag | default .root.Values.image.tag | default .root.Chart.AppVersion }}
+{{- end }}
+
+{{/* Not empty if the hook replaces the pods of StatefulSets. */}}
+{{- define "streamgate.ordered" -}}
+{{ if dig "upgrade" "ordered" true .Values.AsMap }}yes{{ end }}
+{{- end }}
+
+{{/* The number of origins beside the first. */}}
+{{- define "streamgate.standbys" -}}
+{{ sub (dig "replicas" 1 .Values.origin | int) 1 }}
+{{- end }}
+
+{{/* The sets of edges as YAML, by component. */}}
+{{- define "streamgate.edges" -}}
+{{- $edge := .Values.edge }}{{ $auto := $edge.autoscaling }}
+{{- $serving := dig "serving" "blue" $edge }}{{ $green := dig "green" "replicas" 0 $edge | int }}
+{{- $scaled := and $auto.enabled (ne $edge.kind "DaemonSet") }}
+{{- $sets := dict "edge" (dict "tag" $edge.imageTag "replicas" $edge.replicas "scaled" $scaled "min" $auto.minReplicas "max" $auto.maxReplicas "idle" (eq $serving "green")) }}
+{{- if $green }}
+{{- /* A canary does not grow. */}}
+{{- $max := eq $serving "both" | ternary $green (max $green $auto.maxReplicas) }}
+{{- $_ := set $sets "edge-green" (dict "tag" $edge.green.imageTag "replicas" $green "scaled" $scaled "min" $green "max" $max "idle" (eq $serving "blue")) }}
+{{- end }}
+{{- toYaml $sets }}
+{{- end }}
+
+{{/* The fields of a StatefulSet, up to its template. Takes a dict: root, suffix (of its name) and component. */}}
+{{- define "streamgate.statefulSet" -}}
+{{- $name := include "streamgate.name" .root -}}
+{{- /* The policy is immutable, so a StatefulSet keeps the one that it was created with. */ -}}
+{{- $live := lookup "apps/v1" "StatefulSet" .root.Release.Namespace (printf "%s-%s" $name .suffix) -}}
+serviceName: {{ $name }}-nodes
+podManagementPolicy: {{ dig "spec" "podManagementPolicy" "Parallel" $live }}
+minReadySeconds: {{ dig "upgrade" "minReadySeconds" 20 .root.Values.AsMap }}
+{{- if include "streamgate.ordered" .root }}
+updateStrategy: {type: OnDelete, rollingUpdate: null}
+{{- else }}
+updateStrategy: {type: RollingUpdate}
+{{- end }}
+selector:
+  matchLabels:
+    {{- include "streamgate.selector" .root | nindent 4 }}
     app.kubernetes.io/component: {{ .component }}
-  annotations:
-    checksum/chains: {{ $root.Values.chains | toJson | sha256sum }}
-    {{- with $root.Values.podAnnotations }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
-spec:
-  serviceAccountName: {{ .of.serviceAccountName | default (include "streamgate.name" $root) }}
-  automountServiceAccountToken: false
-  enableServiceLinks: false # its variables would begin with STREAMGATE_ too
-  terminationGracePeriodSeconds: {{ add $root.Values.drainSeconds 30 }}
-  securityContext:
-    {{- if .daemon }}
-    runAsUser: 0 # owns the folder on the machine; it has no capabilities
-    {{- else }}
-    runAsNonRoot: true
-    runAsUser: 65532
-    runAsGroup: 65532
-    fsGroup: 65532
-    fsGroupChangePolicy: OnRootMismatch
-    {{- end }}
-    {{- if eq .component "edge" }}
-    sysctls: # port 443 without a capability
-      - {name: net.ipv4.ip_unprivileged_port_start, value: "0"}
-    {{- end }}
-    seccompProfile: {type: RuntimeDefault}
-  {{- with $root.Values.image.pullSecrets }}
-  imagePullSecrets:
-    {{- range . }}
-    - name: {{ . }}
-    {{- end }}
-  {{- end }}
-  {{- with .of.nodeSelector }}
-  nodeSelector: {{- toYaml . | nindent 4 }}
-  {{- end }}
-  {{- with .of.tolerations }}
-  tolerations: {{- toYaml . | nindent 4 }}
-  {{- end }}
-  {{- if ne .component "origin" }}
-  topologySpreadConstraints:
-    - maxSkew: 1
-      topologyKey: kubernetes.io/hostname
-      whenUnsatisfiable: ScheduleAnyway
-      labelSelector:
-        matchLabels:
-          {{- include "streamgate.selector" $root | nindent 10 }}
-          app.kubernetes.io/component: {{ .component }}
-  {{- end }}
-  containers:
-    - name: streamgate
-      image: "{{ with $root.Values.image.registry }}{{ . }}/{{ end }}{{ .image }}:{{ $root.Values.image.tag | default $root.Chart.AppVersion }}"
-      imagePullPolicy: {{ $root.Values.image.pullPolicy }}
-      command: [/usr/bin/streamgate]
-      args: {{- .args | nindent 8 }}
-      env:
-        - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-        - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-        - {name: MACHINE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
-        - {name: STREAMGATE_ADMIN_ADDR, value: ":9090"}
-        - {name: STREAMGATE_NODE_DRAIN_ON_STOP, value: "{{ $root.Values.drainSeconds }}s"}
-        {{- with .env }}
-        {{- . | nindent 8 }}
-        {{- end }}
-        {{- range $name, $value := .of.env }}
-        - {name: {{ $name }}, value: {{ $value | quote }}}
-        {{- end }}
-      ports:
-        {{- if ne .component "worker" }}
-        - {name: gossip, containerPort: 7946{{ if .daemon }}, hostPort: 7946{{ end }}}
-        - {name: gossip-udp, containerPort: 7946, protocol: UDP{{ if .daemon }}, hostPort: 7946{{ end }}}
-        - {name: actors, containerPort: 7947{{ if .daemon }}, hostPort: 7947{{ end }}}
-        - {name: peers, containerPort: 7948{{ if .daemon }}, hostPort: 7948{{ end }}}
-        {{- end }}
-        - {name: admin, containerPort: 9090}
-        {{- with .ports }}
-        {{- . | nindent 8 }}
-        {{- end }}
-      # A node that is not ready gets no new viewers, but goes on serving. Its cause is usually
-      # outside, such as a stale chain, so a restart would only hurt: /healthz does not look at it.
-      startupProbe:
-        httpGet: {path: /healthz, port: admin}
-        periodSeconds: 2
-        failureThreshold: 150
-      livenessProbe:
-        httpGet: {path: /healthz, port: admin}
-        periodSeconds: 10
-        timeoutSeconds: 5
-        failureThreshold: 6
-      readinessProbe:
-        httpGet: {path: /readyz, port: admin}
-        periodSeconds: 5
-        timeoutSeconds: 3
-      securityContext:
-        allowPrivilegeEscalation: false
-        readOnlyRootFilesystem: true
-        capabilities: {drop: [ALL]}
-      resources: {{- toYaml .of.resources | nindent 8 }}
-      volumeMounts:
-        - {name: data, mountPath: /var/lib/streamgate}
-        - {name: tmp, mountPath: /tmp}
-        {{- with .mounts }}
-        {{- . | nindent 8 }}
-        {{- end }}
-  volumes:
-    - {name: tmp, emptyDir: {}}
-    {{- with .volumes }}
-    {{- . | nindent 4 }}
+    {{- if eq .suffix "standby" }}
+    streamgate/standby: "true"
     {{- end }}
 {{- end }}
 

@@ -40,7 +40,7 @@ metadata:
 spec:
   podSelector:
     matchLabels: {{- include "streamgate.selector" . | nindent 6 }}
-    matchExpressions: [{key: app.kubernetes.io/component, operator: In, values: [origin, edge]}]
+    matchExpressions: [{key: app.kubernetes.io/component, operator: In, values: [origin, edge, edge-green{{ if dig "dns" "enabled" false .Values.watcher }}, watcher{{ end }}]}]
   policyTypes: [Ingress]
   ingress:
     - ports: # for everybody; pods without such a port are not affected

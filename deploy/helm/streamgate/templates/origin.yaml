@@ -1,43 +1,55 @@
 {{- $name := include "streamgate.name" . }}
 {{- $chains := include "streamgate.chainsSecret" . }}
+{{- $origin := .Values.origin }}{{ $url := include "streamgate.originUrl" . }}
+{{- $content := $origin.content | default dict }}{{ $backup := .Values.backup | default dict }}
+{{- /* The first origin makes the cluster, and the others join it. Any of them can be the leader. */}}
+{{- range $suffix, $replicas := dict "origin" 1 "standby" (include "streamgate.standbys" . | int) }}
+{{- if $replicas }}
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ $name }}-origin
-  labels: {{- include "streamgate.labels" . | nindent 4 }}
+  name: {{ $name }}-{{ $suffix }}
+  labels: {{- include "streamgate.labels" $ | nindent 4 }}
 spec:
-  # Each origin stores its own videos, so more of them are not replicas.
-  replicas: 1
-  serviceName: {{ $name }}-nodes
-  selector:
-    matchLabels:
-      {{- include "streamgate.selector" . | nindent 6 }}
-      app.kubernetes.io/component: origin
+  replicas: {{ $replicas }}
+  {{- include "streamgate.statefulSet" (dict "root" $ "suffix" $suffix "component" "origin") | nindent 2 }}
   template:
-    {{- $args := list "cluster" "init" "--serve" "--data=/var/lib/streamgate" "--name=$(POD_NAME)" (printf "--region=%s" .Values.region) (printf "--public-url=%s" (include "streamgate.originUrl" .)) (printf "--domain=%s" .Values.zone) (printf "--advertise=%s" (include "streamgate.originHost" .)) }}
-    {{- if $chains }}{{ $args = append $args "--chains=/run/streamgate/chains/chains.yaml" }}{{ end }}
-    {{- $env := list (dict "name" "STREAMGATE_ORIGIN_ADDR" "value" ":7443") (dict "name" "STREAMGATE_DNS_ADDR" "value" ":8053") }}
-    {{- /* For `kubectl exec ... streamgate` */}}
-    {{- $env = append $env (dict "name" "STREAMGATE_TOKEN_FILE" "value" "/var/lib/streamgate/secrets/admin.token") }}
-    {{- if .Values.origin.tlsSecret }}
-    {{- $env = append $env (dict "name" "STREAMGATE_SERVER" "value" (include "streamgate.originUrl" .)) }}
+    {{- $pod := dict "root" $ "role" "origin" "of" $origin "image" $.Values.image.origin "tag" $origin.imageTag "secrets" dict }}
+    {{- $args := list "--serve" "--data=/var/lib/streamgate" "--name=$(POD_NAME)" (printf "--public-url=%s" $url) }}
+    {{- if eq $suffix "origin" }}
+    {{- $_ := set $pod "args" (concat (list "cluster" "init") $args (list (printf "--region=%s" $.Values.region) (printf "--domain=%s" $.Values.zone) (printf "--advertise=%s" (include "streamgate.originHost" $)))) }}
     {{- else }}
-    {{- $env = concat $env (list (dict "name" "STREAMGATE_SERVER" "value" "https://localhost:7443") (dict "name" "STREAMGATE_CA" "value" "/var/lib/streamgate/secrets/ca.pem")) }}
+    {{- $_ := set $pod "args" (concat (list "join") $args (list "--code-file=/run/streamgate/codes/$(POD_NAME)" (printf "--advertise=$(POD_NAME).%s-nodes.%s.svc" $name $.Release.Namespace))) }}
+    {{- $_ := set $pod.secrets "codes" (dict "secretName" (include "streamgate.joinSecret" $) "optional" true) }}
+    {{- $_ := set $pod "labels" (dict "streamgate/standby" "true") }}
     {{- end }}
-    {{- $mounts := list }}{{ $volumes := list }}
-    {{- if $chains }}
-    {{- $mounts = append $mounts (dict "name" "chains" "mountPath" "/run/streamgate/chains" "readOnly" true) }}
-    {{- $volumes = append $volumes (dict "name" "chains" "secret" (dict "secretName" $chains)) }}
+    {{- $env := dict "STREAMGATE_ORIGIN_ADDR" ":7443" "STREAMGATE_DNS_ADDR" ":8053" "STREAMGATE_ORIGIN_CONTENT_URL" $content.url "STREAMGATE_BACKUP_URL" $backup.url }}
+    {{- /* For `kubectl exec ... streamgate` */}}
+    {{- $_ := set $env "STREAMGATE_TOKEN_FILE" "/var/lib/streamgate/secrets/admin.token" }}
+    {{- $_ := merge $env ($origin.tlsSecret | empty | ternary (dict "STREAMGATE_SERVER" "https://localhost:7443" "STREAMGATE_CA" "/var/lib/streamgate/secrets/ca.pem") (dict "STREAMGATE_SERVER" $url)) }}
+    {{- /* An origin with a shared database cannot be a DNS server. */}}
+    {{- if $origin.databaseSecret }}{{ $_ := set $env "STREAMGATE_ROLES" "origin,watcher" }}{{ end }}
+    {{- $_ := set $pod "env" $env }}
+    {{- range list
+      (list "tls" $origin.tlsSecret (dict "STREAMGATE_ORIGIN_TLS_CERT" "tls.crt" "STREAMGATE_ORIGIN_TLS_KEY" "tls.key"))
+      (list "database" $origin.databaseSecret (dict "STREAMGATE_ORIGIN_DATABASE_FILE" "url"))
+      (list "master-key" $origin.masterKeySecret (dict "STREAMGATE_ORIGIN_MASTER_KEY_FILE" "master.key"))
+      (list "content" $content.credentialsSecret (dict "STREAMGATE_ORIGIN_CONTENT_CREDENTIALS_FILE" "credentials"))
+      (list "content-ca" $content.caSecret (dict "STREAMGATE_ORIGIN_CONTENT_CA_FILE" "ca.crt"))
+      (list "backup-key" $backup.keySecret (dict "STREAMGATE_BACKUP_KEY_FILE" "backup.key"))
+      (list "backup" $backup.credentialsSecret (dict "STREAMGATE_BACKUP_CREDENTIALS_FILE" "credentials"))
+      (list "backup-ca" $backup.caSecret (dict "STREAMGATE_BACKUP_CA_FILE" "ca.crt")) }}
+    {{- include "streamgate.mountSecret" (dict "pod" $pod "name" (index . 0) "secret" (index . 1) "files" (index . 2)) }}
     {{- end }}
-    {{- with .Values.origin.tlsSecret }}
-    {{- $env = concat $env (list (dict "name" "STREAMGATE_ORIGIN_TLS_CERT" "value" "/run/streamgate/tls/tls.crt") (dict "name" "STREAMGATE_ORIGIN_TLS_KEY" "value" "/run/streamgate/tls/tls.key")) }}
-    {{- $mounts = append $mounts (dict "name" "tls" "mountPath" "/run/streamgate/tls" "readOnly" true) }}
-    {{- $volumes = append $volumes (dict "name" "tls" "secret" (dict "secretName" .)) }}
-    {{- end }}
-    {{- $ports := list (dict "name" "creators" "containerPort" 7443) (dict "name" "dns" "containerPort" 8053) (dict "name" "dns-udp" "containerPort" 8053 "protocol" "UDP") }}
-    {{- include "streamgate.pod" (dict "root" . "component" "origin" "of" .Values.origin "image" .Values.image.origin "args" (toYaml $args) "env" (toYaml $env) "ports" (toYaml $ports) "mounts" ($mounts | empty | ternary "" (toYaml $mounts)) "volumes" ($volumes | empty | ternary "" (toYaml $volumes))) | nindent 4 }}
+    {{- include "streamgate.mountChains" (dict "pod" $pod "file" "chains.yaml") }}
+    {{- include "streamgate.acme" $pod }}
+    {{- $_ := set $pod "ports" (list (dict "name" "creators" "containerPort" 7443) (dict "name" "dns" "containerPort" 8053) (dict "name" "dns-udp" "containerPort" 8053 "protocol" "UDP")) }}
+    {{- include "streamgate.pod" $pod | nindent 4 }}
   volumeClaimTemplates:
-    {{- include "streamgate.claim" .Values.origin.storage | nindent 4 }}
+    {{- include "streamgate.claim" $origin.storage | nindent 4 }}
+{{- end }}
+{{- end }}
 ---
 apiVersion: v1
 kind: Service
@@ -48,14 +60,19 @@ metadata:
   annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
 spec:
-  type: {{ .Values.origin.service.type }}
+  type: {{ $origin.service.type }}
+  {{- with $origin.service.loadBalancerClass }}
+  loadBalancerClass: {{ . }}
+  {{- end }}
   selector:
     {{- include "streamgate.selector" . | nindent 4 }}
     app.kubernetes.io/component: origin
   ports:
     - {name: creators, port: 7443, targetPort: creators}
+    {{- if and (dig "dns" true $origin.service) (not $origin.databaseSecret) }}
     - {name: dns, port: 53, targetPort: dns}
     - {name: dns-udp, port: 53, targetPort: dns-udp, protocol: UDP}
+    {{- end }}
     {{- if .Values.origin.advertise }}
     - {name: gossip, port: 7946, targetPort: gossip}
     - {name: gossip-udp, port: 7946, targetPort: gossip-udp, protocol: UDP}

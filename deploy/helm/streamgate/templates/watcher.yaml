@@ -1,28 +1,49 @@
 {{- if .Values.watcher.replicas }}
 {{- $name := include "streamgate.name" . }}
+{{- $watcher := .Values.watcher }}{{ $dns := dig "dns" "enabled" false $watcher }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $name }}-watcher
   labels: {{- include "streamgate.labels" . | nindent 4 }}
 spec:
-  replicas: {{ .Values.watcher.replicas }}
-  serviceName: {{ $name }}-nodes
-  selector:
-    matchLabels:
-      {{- include "streamgate.selector" . | nindent 6 }}
-      app.kubernetes.io/component: watcher
+  replicas: {{ $watcher.replicas }}
+  {{- include "streamgate.statefulSet" (dict "root" . "suffix" "watcher" "component" "watcher") | nindent 2 }}
   template:
-    {{- $args := list "join" "--serve" "--data=/var/lib/streamgate" "--code-file=/run/streamgate/codes/$(POD_NAME)" "--advertise=$(POD_IP)" }}
-    {{- $env := list (dict "name" "STREAMGATE_CLUSTER_ADVERTISE_HOST" "value" "$(POD_IP)") }}
-    {{- $mounts := list (dict "name" "codes" "mountPath" "/run/streamgate/codes" "readOnly" true) }}
-    {{- $volumes := list (dict "name" "codes" "secret" (dict "secretName" (include "streamgate.joinSecret" .) "optional" true)) }}
-    {{- with include "streamgate.chainsSecret" . }}
-    {{- $args = append $args "--chains=/run/streamgate/chains/chains.yaml" }}
-    {{- $mounts = append $mounts (dict "name" "chains" "mountPath" "/run/streamgate/chains" "readOnly" true) }}
-    {{- $volumes = append $volumes (dict "name" "chains" "secret" (dict "secretName" . "items" (list (dict "key" "chains.yaml" "path" "chains.yaml")))) }}
+    {{- $pod := dict "root" . "role" "watcher" "of" $watcher "image" .Values.image.origin "tag" $watcher.imageTag }}
+    {{- $_ := set $pod "args" (list "join" "--serve" "--data=/var/lib/streamgate" "--code-file=/run/streamgate/codes/$(POD_NAME)" "--advertise=$(POD_IP)") }}
+    {{- $_ := set $pod "env" (dict "STREAMGATE_CLUSTER_ADVERTISE_HOST" "$(POD_IP)") }}
+    {{- $_ := set $pod "secrets" (dict "codes" (dict "secretName" (include "streamgate.joinSecret" .) "optional" true)) }}
+    {{- if $dns }}
+    {{- $_ := set $pod.env "STREAMGATE_DNS_ADDR" ":8053" }}
+    {{- $_ := set $pod "ports" (list (dict "name" "dns" "containerPort" 8053) (dict "name" "dns-udp" "containerPort" 8053 "protocol" "UDP")) }}
     {{- end }}
-    {{- include "streamgate.pod" (dict "root" . "component" "watcher" "of" .Values.watcher "image" .Values.image.origin "args" (toYaml $args) "env" (toYaml $env) "mounts" (toYaml $mounts) "volumes" (toYaml $volumes)) | nindent 4 }}
+    {{- include "streamgate.mountChains" (dict "pod" $pod "file" "chains.yaml") }}
+    {{- include "streamgate.pod" $pod | nindent 4 }}
   volumeClaimTemplates:
-    {{- include "streamgate.claim" .Values.watcher.storage | nindent 4 }}
+    {{- include "streamgate.claim" $watcher.storage | nindent 4 }}
+{{- if $dns }}
+{{- $service := $watcher.dns.service | default dict }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-dns
+  labels: {{- include "streamgate.labels" . | nindent 4 }}
+  {{- with $service.annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  type: {{ $service.type | default "LoadBalancer" }}
+  {{- with $service.loadBalancerClass }}
+  loadBalancerClass: {{ . }}
+  {{- end }}
+  publishNotReadyAddresses: true # a stale chain makes a watcher unready, but it still answers for the zone
+  selector:
+    {{- include "streamgate.selector" . | nindent 4 }}
+    app.kubernetes.io/component: watcher
+  ports:
+    - {name: dns, port: 53, targetPort: dns}
+    - {name: dns-udp, port: 53, targetPort: dns-udp, protocol: UDP}
+{{- end }}
 {{- end }}

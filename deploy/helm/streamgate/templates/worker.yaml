@@ -10,6 +10,9 @@ spec:
   {{- if not $worker.autoscaling.enabled }}
   replicas: {{ $worker.replicas }}
   {{- end }}
+  minReadySeconds: {{ dig "upgrade" "minReadySeconds" 20 .Values.AsMap }}
+  strategy: # a worker stops only after its replacement has proved ready
+    rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
   selector:
     matchLabels:
       {{- include "streamgate.selector" . | nindent 6 }}
@@ -18,11 +21,10 @@ spec:
     {{- /* Each pod is a new node, which joins with the same code. */}}
     {{- $args := list "join" "--serve" "--data=/var/lib/streamgate" "--code-file=/run/streamgate/codes/code" (printf "--region=%s" .Values.region) }}
     {{- /* A tenth of the folder is for logs and what ffmpeg writes. */}}
-    {{- $env := list (dict "name" "STREAMGATE_WORKER_DISK_BYTES" "value" (mul $worker.diskGiB 966367641 | toString)) }}
-    {{- $mounts := list (dict "name" "codes" "mountPath" "/run/streamgate/codes" "readOnly" true) }}
+    {{- $env := dict "STREAMGATE_WORKER_DISK_BYTES" (mul $worker.diskGiB 966367641 | toString) }}
     {{- $codes := dict "secretName" ($worker.codeSecret | default (printf "%s-workers" $name)) "optional" true }}
-    {{- $volumes := list (dict "name" "codes" "secret" $codes) (dict "name" "data" "emptyDir" (dict "sizeLimit" (printf "%dGi" (int $worker.diskGiB)))) }}
-    {{- include "streamgate.pod" (dict "root" . "component" "worker" "of" $worker "image" .Values.image.origin "args" (toYaml $args) "env" (toYaml $env) "mounts" (toYaml $mounts) "volumes" (toYaml $volumes)) | nindent 4 }}
+    {{- $data := dict "emptyDir" (dict "sizeLimit" (printf "%dGi" (int $worker.diskGiB))) }}
+    {{- include "streamgate.pod" (dict "root" . "role" "worker" "of" $worker "image" .Values.image.origin "tag" $worker.imageTag "args" $args "env" $env "secrets" (dict "codes" $codes) "data" $data) | nindent 4 }}
 {{- end }}
 {{- if $worker.autoscaling.enabled }}
 ---
