@@ -104,6 +104,10 @@ test-rollouts: setup build web/node_modules/.installed ## good and bad releases 
 	test/browser/install.sh
 	$(GO) test -vet=off -count=1 -timeout 60m -v -run '$(RUN)' ./test/release/rollouts
 
+.PHONY: test-compose
+test-compose: web ## validate the Compose file, and run its commands in the images' root file systems
+	test/release/compose/run.sh
+
 .PHONY: test-units
 test-units: ## check the systemd service; a second
 	deploy/systemd/check.sh
@@ -253,7 +257,7 @@ test-monitoring-quick: ## test alerts and dashboards without a cluster
 	QUICK=yes test/interop/monitoring/run.sh
 
 .PHONY: test-kubernetes
-test-kubernetes: ## check the Helm chart, also with a real kube-apiserver; its first run builds that in 5 to 10 minutes
+test-kubernetes: ## upgrade, roll back and scale the Helm chart with Kubernetes' real control plane; needs root and micromamba
 	test/release/kubernetes/run.sh
 
 .PHONY: test-gateway

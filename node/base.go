@@ -71,6 +71,8 @@ type Base struct {
 	passed  *verdict.Record // which versions have passed on this node
 	public  *publicCert     // nil without an ACME authority
 	started time.Time
+
+	reloadable []Reloadable
 }
 
 // newBase opens the node's data and sets up its cluster membership. The services that it returns start
@@ -148,6 +150,7 @@ func (b *Base) LoadCertificate(p *Parts, name string, f tlsutil.Files) (*tlsutil
 		return nil, err
 	}
 	p.AddService(name, certs.Run)
+	b.OnReload(reloadableCertificate(name, certs))
 	p.AddCheck(health.CertCheck(name, certs))
 	b.Metrics.MustRegister(expiry(name, certs))
 	return certs, nil

@@ -215,6 +215,7 @@ func (n *node) addCommon() error {
 	if err != nil {
 		return fault.As("admin", fault.Unavailable, err)
 	}
+	n.reportRoles(admin)
 	if p.Receipts != nil {
 		admin.Serve("GET /receipts", p.Receipts)
 	}

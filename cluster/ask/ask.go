@@ -94,7 +94,7 @@ func (a *Asker) Ask(ctx context.Context, node model.Node, name string, m proto.M
 		case got := <-r.answer:
 			return unpack(got, node, name)
 		case <-ctx.Done():
-			return nil, fault.New(op, fault.Unavailable, "no answer from %q on node %q: %w", name, node.Name, context.Cause(ctx))
+			return nil, fault.New(op+" "+name, fault.Unavailable, "node %q did not answer in time; it may be restarting or overloaded: %w", node.Name, context.Cause(ctx))
 		case <-changed:
 		}
 	}
@@ -152,7 +152,7 @@ func unpack(got any, node model.Node, name string) (proto.Message, error) {
 	case uncertified:
 		return nil, fault.New(op, fault.Unavailable, "node %q has no certificate for the roles %v that it claims", node.Name, node.Roles)
 	case *actor.DeadLetterResponse:
-		return nil, fault.New(op, fault.Unavailable, "no actor %q on node %q", name, node.Name)
+		return nil, fault.New(op+" "+name, fault.Unavailable, "node %q did not accept the request; it may be starting or stopping", node.Name)
 	}
 	return nil, fault.New(op, fault.Internal, "unexpected answer %T", got)
 }

@@ -220,7 +220,7 @@ func TestMissingActorIsReportedAtOnce(t *testing.T) {
 func TestQuestionEndsWithItsContext(t *testing.T) {
 	a, _ := startPair(t)
 	a.Send("ask b mute 50ms")
-	if got := nextAnswer(a); got.Kind != "unavailable" || !strings.Contains(got.Answer, "no answer") {
+	if got := nextAnswer(a); got.Kind != "unavailable" || !strings.Contains(got.Answer, "did not answer in time") {
 		t.Errorf("got %+v", got)
 	}
 }

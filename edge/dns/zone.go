@@ -20,6 +20,9 @@ import (
 // watchName is the name at which viewers reach the best edges.
 const watchName = "watch"
 
+// originName is the name of the origins whose public URL has it.
+const originName = "origin"
+
 const (
 	// nodeTTL lets resolvers learn within minutes that a node has another address.
 	nodeTTL = 300
@@ -57,6 +60,9 @@ func newZone(c *Config, nodes []model.Node, serial uint32) *zone {
 			servers = append(servers, name)
 		}
 		z.addAddresses(name, addresses(n), nodeTTL)
+		if shared := z.below(originName); n.Has(model.OriginRole) && name != shared && host(n)+"." == shared {
+			z.addDistinct(shared, addresses(n), seconds(c.TTL))
+		}
 		if n.Has(model.EdgeRole) {
 			z.add(https(name, nodeTTL, 1, ".", port(n), !n.NoHTTP3, addresses(n)))
 			z.addPort(name, port(n), !n.NoHTTP3)
@@ -124,15 +130,20 @@ func (z *zone) addAddresses(name string, all []netip.Addr, ttl uint32) {
 	}
 }
 
-// addOwn gives the zone itself the addresses of an edge whose public URL names it. Other edges have no
-// certificate for it (docs/decisions/0045-no-address-for-the-zone.md).
-func (z *zone) addOwn(n model.Node, http3 bool) {
-	for _, a := range addresses(n) {
-		r := address(z.origin, nodeTTL, a)
-		if !slices.ContainsFunc(z.records[z.origin][r.Header().Rrtype], func(o dns.RR) bool { return dns.IsDuplicate(o, r) }) {
+// addDistinct adds the addresses that a name does not have yet.
+func (z *zone) addDistinct(name string, all []netip.Addr, ttl uint32) {
+	for _, a := range all {
+		r := address(name, ttl, a)
+		if !slices.ContainsFunc(z.records[name][r.Header().Rrtype], func(o dns.RR) bool { return dns.IsDuplicate(o, r) }) {
 			z.add(r)
 		}
 	}
+}
+
+// addOwn gives the zone itself the addresses of an edge whose public URL names it. Other edges have no
+// certificate for it (docs/decisions/0045-no-address-for-the-zone.md).
+func (z *zone) addOwn(n model.Node, http3 bool) {
+	z.addDistinct(z.origin, addresses(n), nodeTTL)
 	if z.records[z.origin][dns.TypeHTTPS] == nil {
 		z.add(https(z.origin, nodeTTL, 1, ".", port(n), http3, nil))
 	}

@@ -58,6 +58,10 @@ type Config struct {
 	FixedProcessors bool
 	// Requests counts the requests under way. The handler must call its Enter and Leave.
 	Requests *Requests
+	// Open is told of each connection. It is optional.
+	Open *OpenConnections
+	// Reconnects asks clients to open new connections; nil if nobody does.
+	Reconnects *Reconnects
 	// Stopping is called when Serve begins to stop. It must end the requests that do not end
 	// by themselves, such as push streams.
 	Stopping func()
@@ -139,11 +143,12 @@ func (l *Listener) Serve(ctx context.Context, h http.Handler) error {
 	serving, stop := context.WithCancel(context.Background())
 	defer stop()
 	h = l.behindProxies(h)
+	reconnects := cmp.Or(l.Reconnects, &Reconnects{})
 	h12 := &http.Server{
-		Handler: h, TLSConfig: secureTLS(l.TLS), ReadHeaderTimeout: readHeaderTimeout, IdleTimeout: idleTimeout,
+		Handler: reconnects.overTCP(h), TLSConfig: secureTLS(l.TLS), ReadHeaderTimeout: readHeaderTimeout, IdleTimeout: idleTimeout,
 		MaxHeaderBytes: maxHeaderBytes, BaseContext: func(net.Listener) context.Context { return serving },
-		ConnContext: l.withWriteSlots,
-		ErrorLog:    zap.NewStdLog(l.Log.WithOptions(zap.IncreaseLevel(zap.ErrorLevel))), // clients cause failed handshakes, so they are not logged as errors
+		ConnContext: l.withWriteSlots, ConnState: l.Open.noteTCP,
+		ErrorLog: zap.NewStdLog(l.Log.WithOptions(zap.IncreaseLevel(zap.ErrorLevel))), // clients cause failed handshakes, so they are not logged as errors
 		// WriteByteTimeout drops a connection whose client takes no byte at all, because a reset
 		// of its streams would not arrive.
 		HTTP2: &http.HTTP2Config{MaxConcurrentStreams: maxStreams, SendPingTimeout: pingAfter, PingTimeout: pingTimeout, WriteByteTimeout: pingTimeout,
@@ -159,7 +164,9 @@ func (l *Listener) Serve(ctx context.Context, h http.Handler) error {
 			return fault.As(op, fault.Unavailable, err)
 		}
 		idle := &idleCloser{timeout: cmp.Or(l.HTTP3IdleTimeout, http3IdleTimeout)}
-		h3 := &http3.Server{Handler: noteActivity(h), ConnContext: idle.connContext, MaxHeaderBytes: maxHeaderBytes, ReadHeaderTimeout: cmp.Or(l.HeaderTimeout, readHeaderTimeout)}
+		h3 := reconnects.overQUIC(func() *http3.Server {
+			return &http3.Server{Handler: noteActivity(h), ConnContext: l.Open.notingQUIC(idle.connContext), MaxHeaderBytes: maxHeaderBytes, ReadHeaderTimeout: cmp.Or(l.HeaderTimeout, readHeaderTimeout)}
+		})
 		all = append(all, h3)
 		stopAccepting = func() { _ = quicListener.Close() }
 		closeUDP = func() { _, _ = transport.Close(), transport.Conn.Close() }

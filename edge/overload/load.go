@@ -3,6 +3,7 @@ package overload
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/process/sharedtick"
@@ -57,7 +58,7 @@ const (
 // sent. Other processes count only as far as they delay this one. It also decides how fast new viewers
 // are let in. Safe for concurrent use. Until Run runs, the edge is never full.
 type Load struct {
-	maxEgress int64 // bytes a second; 0 for no limit
+	maxEgress atomic.Int64 // bytes a second; 0 for no limit
 	pace      *pace
 
 	mu       sync.Mutex // guards the rest
@@ -72,8 +73,13 @@ type Load struct {
 
 // NewLoad returns a Load for a network bandwidth in bytes a second; 0 means no limit.
 func NewLoad(maxEgress int64) *Load {
-	return &Load{maxEgress: maxEgress, changed: make(chan struct{}), pace: newPace()}
+	l := &Load{changed: make(chan struct{}), pace: newPace()}
+	l.SetMaxEgress(maxEgress)
+	return l
 }
+
+// SetMaxEgress changes the bandwidth of NewLoad.
+func (l *Load) SetMaxEgress(bytes int64) { l.maxEgress.Store(bytes) }
 
 // Enter lets a new viewer in. If many arrive while processors or watchers are busy, it waits for a
 // moment. It returns false if that is not enough, or if ctx ends: the viewer should go to
@@ -120,8 +126,8 @@ func (l *Load) Changed() <-chan struct{} {
 // sample adds the usage of a period.
 func (l *Load) sample(period time.Duration, u usage) {
 	used := u.load(period)
-	if l.maxEgress > 0 {
-		used = max(used, float64(u.sent)/period.Seconds()/float64(l.maxEgress)/fullEgress)
+	if limit := l.maxEgress.Load(); limit > 0 {
+		used = max(used, float64(u.sent)/period.Seconds()/float64(limit)/fullEgress)
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"sync/atomic"
 	"time"
 
 	"go.uber.org/zap"
@@ -111,7 +110,7 @@ type Handler struct {
 	headers   *fileHeaders
 	hints     *prefetchHints
 	clock     clock
-	moved     atomic.Int64 // when this edge last redirected a player, in Unix nanoseconds
+	returning returningPlayers
 
 	cdnPlaylists *cdnPlaylists
 }
@@ -237,19 +236,19 @@ func (a *answer) redirectTo(t model.Ticket) string {
 	if !a.Draining() || a.object.kind == steeringObject || a.object.kind == reportObject {
 		return ""
 	}
+	a.returning.note(t, time.Now())
 	if edges := a.Edges.ForSession(a.r.RemoteAddr, string(t)); len(edges) > 0 {
-		a.moved.Store(time.Now().UnixNano())
 		return edges[0]
 	}
 	return ""
 }
 
-// Moved returns when this edge last redirected a player, the zero time if it never did.
-func (h *Handler) Moved() time.Time {
-	if at := h.moved.Load(); at != 0 {
-		return time.Unix(0, at)
-	}
-	return time.Time{}
+// Moved returns when a player last made a request while this edge was draining, the zero time if none did.
+func (h *Handler) Moved() time.Time { return h.returning.latest() }
+
+// Players returns how many players made such a request within a time, which may be up to a minute.
+func (h *Handler) Players(within time.Duration) int {
+	return h.returning.since(time.Now().Add(-within))
 }
 
 // disallows returns the methods that are allowed if method is not among them, and otherwise "".

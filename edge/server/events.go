@@ -75,10 +75,10 @@ func (s *Server) push(r *http.Request, out *eventStream, id model.SessionID, sta
 	defer tick.Stop()
 	moved, key := false, cmp.Or(r.URL.Query().Get("ticket"), string(id))
 	first := model.Ticket(r.URL.Query().Get("ticket"))
-	known := first
+	known, reconnect := first, s.reconnects.Asked()
 	for {
 		drainChanged := s.Drain.Changed()
-		if s.Drain.Draining() && !moved {
+		if !moved && (s.Drain.Draining() || s.spare()) {
 			moved = true
 			if s.sendMove(out, r.RemoteAddr, key) != nil {
 				return
@@ -86,6 +86,8 @@ func (s *Server) push(r *http.Request, out *eventStream, id model.SessionID, sta
 		}
 		select {
 		case <-drainChanged:
+		case <-reconnect:
+			return
 		case <-r.Context().Done():
 			return
 		case <-s.stopping.Done():

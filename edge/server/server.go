@@ -90,6 +90,8 @@ type Server struct {
 	past     pastEdges
 	better   betterEdges
 
+	reconnects listener.Reconnects
+
 	altSvc []string
 	hsts   bool
 
@@ -114,9 +116,9 @@ func New(cfg Config, parts Parts) (*Server, error) {
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
-	s.listener, err = listener.New(listener.Config{Addr: cfg.Addr, TLS: cfg.TLS, PerClient: cfg.PerClient, ResetKey: cfg.ResetKey, NoGSO: cfg.NoGSO, FixedProcessors: cfg.FixedProcessors,
+	s.listener, err = listener.New(listener.Config{Open: &s.connections, Addr: cfg.Addr, TLS: cfg.TLS, PerClient: cfg.PerClient, ResetKey: cfg.ResetKey, NoGSO: cfg.NoGSO, FixedProcessors: cfg.FixedProcessors,
 		Proxies: cfg.Proxies, ProxyProtocol: cfg.ProxyProtocol, NoHTTP3: cfg.NoHTTP3,
-		Requests: s.requests, Stopping: s.stop, Metrics: s.Metrics.listener, Log: s.Log, StopTimeout: cfg.stopTimeout})
+		Requests: s.requests, Reconnects: &s.reconnects, Stopping: s.stop, Metrics: s.Metrics.listener, Log: s.Log, StopTimeout: cfg.stopTimeout})
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
@@ -175,8 +177,14 @@ func (s *Server) Addr() string { return s.listener.Address() }
 // Requests returns how many requests are under way, including push streams.
 func (s *Server) Requests() int { return s.requests.Count() }
 
-// Moved returns when this edge last redirected a player because it is draining.
+// Moved returns when a player last made a request while this edge was draining.
 func (s *Server) Moved() time.Time { return s.playback.Moved() }
+
+// Players returns how many players made such a request within a time.
+func (s *Server) Players(within time.Duration) int { return s.playback.Players(within) }
+
+// Reconnect with true asks clients to open new connections and ends push streams; see listener.Reconnects.
+func (s *Server) Reconnect(ask bool) { s.reconnects.Ask(ask) }
 
 // Run serves until ctx ends. Then it accepts no more requests, ends push streams and waits for
 // keys at once, and gives segments under way two seconds to finish.

@@ -111,8 +111,9 @@ Results go to stdout, logs to stderr. Exit codes: 0 done, 1 failed, 2 wrong usag
 		SilenceErrors: true,
 	}
 	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return usageError{flagMessage(err)} })
+	root.PersistentPreRun = func(cmd *cobra.Command, _ []string) { prepare(d, cmd) }
 	root.CompletionOptions.HiddenDefaultCmd = true
-	root.AddCommand(serveCmd(d), ifBuilt(d.Demo != nil, demoCmd(d)), ifBuilt(d.DevChain != nil, devChainCmd(d)), doctorCmd(d), versionCmd(d), joinCmd(d))
+	root.AddCommand(serveCmd(d), ifBuilt(d.Demo != nil, demoCmd(d)), ifBuilt(d.DevChain != nil, devChainCmd(d)), doctorCmd(d), versionCmd(d), joinCmd(d), replacePodsCmd(d))
 	api := &apiFlags{environ: d.Environ, system: conf.SystemFile}
 	api.register(root)
 	root.AddCommand(studioCmd(d, api), memberCmd(d, api), keyCmd(d, api), grantCmd(d, api), videoCmd(d, api), captionsCmd(d, api), seriesCmd(d, api), gateCmd(d, api), sessionCmd(d, api), chainCmd(d, api),

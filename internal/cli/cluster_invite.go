@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/client"
+	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -28,7 +29,7 @@ type nodeInvitation struct {
 
 func clusterInviteCmd(d Deps, api *apiFlags) *cobra.Command {
 	var roles []string
-	var region, name string
+	var region, name, codeFile string
 	var ttl time.Duration
 	var reusable bool
 	cmd := &cobra.Command{Use: "invite", Short: "Invite another machine: print the command that makes it a node", Args: cobra.NoArgs,
@@ -58,8 +59,18 @@ after their certificate has expired. Removing an edge that joined with the code 
 			if !transcodes(roles) {
 				fmt.Fprint(d.Err, regionNote(region, ""))
 			}
+			if codeFile != "" {
+				if err := conf.WriteSecret(codeFile, []byte(out.Code+"\n")); err != nil {
+					return fmt.Errorf("--code-file: %w (the unused invitation is %s)", err, out.ID)
+				}
+				out.Code = ""
+			}
 			if api.json {
 				return printJSON(d.Out, out)
+			}
+			if codeFile != "" {
+				_, err = fmt.Fprintf(d.Out, "the code of invitation %s is in %s\n", out.ID, codeFile)
+				return err
 			}
 			who, until := "the new machine", "15:04 on January 2"
 			if out.Reusable {
@@ -73,6 +84,7 @@ after their certificate has expired. Removing an edge that joined with the code 
 	f.StringSliceVar(&roles, "roles", []string{"edge"}, "roles of the new node: any of "+model.RoleNames())
 	f.StringVar(&region, "region", "", "region of the new node, such as us-east (default: chosen when it joins)")
 	f.StringVar(&name, "name", "", "`NAME` of the new node (default: chosen when it joins)")
+	f.StringVar(&codeFile, "code-file", "", "write the code to `FILE`, for 'join --code-file', instead of printing it")
 	f.DurationVar(&ttl, "ttl", time.Hour, "how long the code is valid")
 	f.BoolVar(&reusable, "reusable", false, "let any number of machines use the code; only with --roles worker or --roles edge")
 	return cmd

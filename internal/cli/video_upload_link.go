@@ -8,16 +8,17 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/client"
+	"github.com/streamgate/streamgate/internal/conf"
 )
 
 func videoUploadLinkCmd(d Deps, api *apiFlags) *cobra.Command {
 	var gateFile, site string
-	var maxBytes int64
+	var maxBytes conf.Size
 	var ttl time.Duration
 	cmd := &cobra.Command{Use: "upload-link TITLE", Short: "Create a link with which a browser uploads one video", Args: cobra.ExactArgs(1),
 		Long: `Create a link for one upload. A web page gives it to a tus client, such as tus-js-client, as the
 endpoint. Whoever has the link can send the file, and can neither read nor publish anything.`,
-		Example: "  streamgate video upload-link 'From a fan' --gate gate.json\n  streamgate video upload-link 'Entry 12' --site https://contest.example --max-bytes 2000000000 --ttl 1h",
+		Example: "  streamgate video upload-link 'From a fan' --gate gate.json\n  streamgate video upload-link 'Entry 12' --site https://contest.example --max-bytes 2GB --ttl 1h",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in := map[string]any{"title": args[0], "expires_in": ttl.String(), "origin": site}
 			if maxBytes != 0 {
@@ -50,7 +51,7 @@ endpoint. Whoever has the link can send the file, and can neither read nor publi
 	f := cmd.Flags()
 	f.StringVar(&gateFile, "gate", "", "`FILE` with the gate of the video")
 	f.StringVar(&site, "site", "", "the only site whose pages may use the link, such as https://example.org")
-	f.Int64Var(&maxBytes, "max-bytes", 0, "largest file in `BYTES` (default: the origin's limit)")
+	f.Var(&maxBytes, "max-bytes", "`SIZE` of the largest file, such as 500MB or 2GiB (default: the origin's limit)")
 	f.DurationVar(&ttl, "ttl", 24*time.Hour, "how long the link is valid")
 	return cmd
 }

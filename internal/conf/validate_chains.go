@@ -27,8 +27,8 @@ func (v *validator) chains(c *Config) {
 			v.providers(ch, path)
 		}
 	}
-	// On an origin, a watcher without a chain decides gates that only list wallets.
-	v.require(!c.Has(model.WatcherRole) || len(c.Chains) > 0 || c.Has(model.OriginRole), "chains", "missing, a watcher needs at least one chain")
+	// A watcher without a chain decides gates that only list wallets: on an origin, or invited to a cluster that has none.
+	v.require(!c.Has(model.WatcherRole) || len(c.Chains) > 0 || c.Has(model.OriginRole) || len(c.Cluster.Origins) > 0, "chains", "missing, a watcher needs at least one chain")
 }
 
 // chain checks the settings of a chain that every node uses.

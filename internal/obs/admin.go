@@ -17,6 +17,7 @@ type Admin struct {
 	listener net.Listener
 	server   *http.Server
 	mux      *http.ServeMux
+	roles    map[string]func() (bool, string)
 }
 
 // NewAdmin listens on addr. Report returns whether the node is ready, with the reasons and
@@ -26,7 +27,7 @@ func NewAdmin(addr string, reg *prometheus.Registry, report func() (ready bool, 
 	if err != nil {
 		return nil, err
 	}
-	mux := http.NewServeMux()
+	mux, roles := http.NewServeMux(), map[string]func() (bool, string){}
 	mux.Handle("GET /metrics", promhttp.HandlerFor(reg, promhttp.HandlerOpts{EnableOpenMetrics: true, Timeout: 10 * time.Second}))
 	mux.HandleFunc("GET /debug/pprof/", pprof.Index)
 	mux.HandleFunc("GET /debug/pprof/cmdline", pprof.Cmdline)
@@ -34,8 +35,11 @@ func NewAdmin(addr string, reg *prometheus.Registry, report func() (ready bool, 
 	mux.HandleFunc("GET /debug/pprof/symbol", pprof.Symbol)
 	mux.HandleFunc("GET /debug/pprof/trace", pprof.Trace)
 	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { writeText(w, http.StatusOK, "ok") })
-	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, _ *http.Request) {
-		status := http.StatusOK
+	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, r *http.Request) {
+		status, report := http.StatusOK, report
+		if ofRole := roles[r.URL.Query().Get("role")]; ofRole != nil {
+			report = ofRole
+		}
 		ready, text := report()
 		if !ready {
 			status = http.StatusServiceUnavailable
@@ -43,11 +47,19 @@ func NewAdmin(addr string, reg *prometheus.Registry, report func() (ready bool, 
 		writeText(w, status, text)
 	})
 	// There is no write timeout, because a profile may take any time.
-	return &Admin{ln, &http.Server{Handler: mux, ReadHeaderTimeout: 5 * time.Second, IdleTimeout: time.Minute}, mux}, nil
+	return &Admin{ln, &http.Server{Handler: mux, ReadHeaderTimeout: 5 * time.Second, IdleTimeout: time.Minute}, mux, roles}, nil
 }
+
+// Addr returns the address on which it listens.
+func (a *Admin) Addr() string { return a.listener.Addr().String() }
 
 // Serve adds a handler. Call it before Run.
 func (a *Admin) Serve(pattern string, h http.Handler) { a.mux.Handle(pattern, h) }
+
+// ReportRole sets the report for GET /readyz?role=ROLE. Call it before Run.
+func (a *Admin) ReportRole(role string, report func() (ready bool, text string)) {
+	a.roles[role] = report
+}
 
 // Run serves until ctx ends.
 func (a *Admin) Run(ctx context.Context) error {

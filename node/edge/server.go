@@ -23,7 +23,10 @@ import (
 type others struct {
 	placement.Neighbours
 	steering.Others
+	node.Handover
 }
+
+var _ server.Handover = others{}
 
 // walletConnect returns what the pages need to connect wallets of other devices.
 func (r *role) walletConnect() watchpage.WalletConnect {
@@ -45,7 +48,7 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	readiness := viewerReadiness{r.Health.Reasons, r.Conf.Has(model.OriginRole)}
 	parts.Ready, parts.Warnings = readiness.ready, readiness.warnings
 	parts.ReadyWithoutChains = func() error { return node.ReadyWithoutChains(readiness.problems()) }
-	parts.Siblings, parts.Drain = others{r.Neighbours, r.OtherEdges()}, r.Drain
+	parts.Siblings, parts.Drain = others{r.Neighbours, r.OtherEdges(), r.Handover()}, r.Drain
 	parts.Page, parts.Log, parts.Metrics = web.Dist(), r.Log, server.NewMetrics(r.Metrics)
 	if r.Conf.Site.Home {
 		parts.Home = r.home
@@ -58,6 +61,10 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	parts.Load = load
 	plays := newTrialPlays(r.Conf, r.Kit, r.Log)
 	parts.Standing, parts.Plays = r.Trial, plays
+
+	r.OnReload(node.Reloadable{Settings: []string{"edge.max_egress_bytes"}, Prepare: func(c conf.Config) (func() error, error) {
+		return func() error { load.SetMaxEgress(c.Edge.MaxEgress); return nil }, nil
+	}})
 	tls, err := r.PublicTLS(&r.parts, "edge certificate", c.TLS)
 	if err != nil {
 		return err
@@ -85,7 +92,7 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	}
 	r.parts.AddService("trial plays", func(ctx context.Context) error { return plays.run(ctx, s.Addr()) })
 	r.parts.AddService("server for viewers", s.Run)
-	r.parts.Viewers = &node.Viewers{Sessions: sessions, Requests: s.Requests, Moved: s.Moved, Load: load}
+	r.parts.Viewers = &node.Viewers{Sessions: sessions, Requests: s.Requests, Moved: s.Moved, Players: s.Players, Reconnect: s.Reconnect, Load: load}
 	r.Log.Info("edge listening", zap.String("addr", s.Addr()), zap.String("url", c.PublicURL))
 	return nil
 }

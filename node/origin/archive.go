@@ -5,13 +5,19 @@ import (
 	"encoding/json"
 	"io"
 
+	"github.com/streamgate/streamgate/internal/model/gate"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/transfer/archive"
 )
 
 // buildArchive builds the export and import of videos.
 func (r *role) buildArchive() (*archive.Archiver, *archive.Inbox, error) {
-	check := func(raw json.RawMessage) error { _, err := r.ParseGate(raw); return err }
+	check := func(raw json.RawMessage) error {
+		if _, err := r.ParseGate(raw); err != nil {
+			return err
+		}
+		return gate.Storable(raw)
+	}
 	archiver, err := archive.New(archive.Config{Recipients: r.Conf.Origin.KeyRecipients, CheckTitle: api.CheckTitle, CheckGate: check}, r.store, r.keys, r.catalog)
 	if err != nil {
 		return nil, nil, err

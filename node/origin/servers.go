@@ -157,7 +157,7 @@ func (r *role) serveNodes(m *rest.Metrics) error {
 		return err
 	}
 	logins := login.NewPolicy(accepted, r.Trust.UpgradeFinished)
-	s, err := edgeapi.New(edgeapi.Config{Listener: ln, TLS: certs, Around: func(h http.Handler) http.Handler { return around(r.passedOn(h)) }, Name: tlsutil.PeerName, IsEdge: tlsutil.IsEdge,
+	s, err := edgeapi.New(edgeapi.Config{Listener: ln, TLS: certs, Around: func(h http.Handler) http.Handler { return withZone(r.Conf.Cluster.Zone, around(r.passedOn(h))) }, Name: tlsutil.PeerName, IsEdge: tlsutil.IsEdge,
 		SignerOf: receipt.TrustedSigner(receipt.NewVerifier(r.Certs.Pool), r.Trust.Trusted), CheckLogin: logins.SignIn, LoginTTL: r.Conf.Origin.LoginTTL,
 		TrustsEdges: func() bool { return !r.Trust.UpgradeFinished() }, Log: r.Log},
 		edgeapi.Parts{

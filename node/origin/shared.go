@@ -124,7 +124,7 @@ func (s *shared) standBy(process context.Context, b *node.Base) (node.Parts, err
 	if err != nil {
 		return parts, err
 	}
-	ln, err := s.listeners.listen(c.Addr)
+	ln, err := s.listeners.listenPublic(c.Addr)
 	if err != nil {
 		return parts, fault.As("origin.addr", fault.Unavailable, err)
 	}

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -45,12 +46,13 @@ var importRules = map[string][]string{
 	"origin/api/studio":  {"internal"},
 
 	".":             {"node", "internal", "origin/media/sandbox"},
-	"node":          {"actors", "chain/chains", "cluster", "internal"},
+	"node":          {"actors", "chain/chains", "cluster", "internal", "node/trialplay"},
 	"node/watcher":  {"actors", "chain", "internal", "node", "proto"},
 	"node/origin":   {"actors", "chain/chains", "chain/login", "!chain/login/erc1271", "chain/operator", "cluster", "internal", "node", "origin", "web"},
-	"node/edge":     {"actors", "chain/login", "!chain/login/erc1271", "cluster/placement", "cluster/steering", "edge", "internal", "node", "proto", "web"},
+	"node/edge":     {"actors", "chain/login", "!chain/login/erc1271", "cluster/ask", "cluster/membership", "cluster/placement", "cluster/steering", "edge", "internal", "node", "proto", "web"},
 	"node/dns":      {"actors/admin/challenge", "cluster/steering", "edge/dns", "internal", "node"},
 	"node/worker":   {"internal", "node", "origin/media/encode", "origin/media/sandbox", "origin/workers/worker"},
+	"node/parent":   {"internal", "node"},
 	"node/demo":     {"chain", "internal"},
 	"node/doctor":   {"chain", "edge/listener", "internal", "origin/media/sandbox", "origin/store"},
 	"node/replay":   {"chain", "internal"},
@@ -58,6 +60,8 @@ var importRules = map[string][]string{
 	"node/restore":  {"internal", "origin"},
 	"node/setup":    {"cluster/admission", "internal"},
 	"node/contract": {"chain", "internal"},
+
+	"node/trialplay": {"actors/kit", "chain/login/sig", "cluster/ask", "internal", "proto"},
 }
 
 // allowed returns the rule for a folder.
@@ -81,7 +85,7 @@ var confined = map[string][]string{
 	"github.com/asynkron/protoactor-go":    {"actors", "cluster", "node"},
 	"github.com/dgraph-io/badger":          {"internal/storage/kv"},
 	"github.com/ethereum/go-ethereum":      {"chain", "contracts"},
-	"github.com/quic-go/quic-go":           {"cluster/reach", "edge/listener"},
+	"github.com/quic-go/quic-go":           {"cluster/reach", "edge/listener", "node/trialplay"},
 	"github.com/ipfs/boxo":                 {"origin/store", "!origin/store/gateway", "internal/net/ipfsgateway"},
 	"github.com/ipld/go-car":               {"origin/store", "!origin/store/gateway"},
 	"github.com/oschwald/maxminddb-golang": {"internal/net/geoip"},
@@ -107,11 +111,11 @@ type file struct {
 }
 
 // mayImport reports whether a folder may import another of ours. The folders below node may import
-// node, but not one another.
+// node, but not one another. Node imports only those that its rule names.
 func mayImport(dir, ours string) bool {
 	top, _, _ := strings.Cut(dir, "/")
 	if top == "node" {
-		return within(ours, allowed(dir)) && !strings.HasPrefix(ours, "node/")
+		return within(ours, allowed(dir)) && (!strings.HasPrefix(ours, "node/") || slices.Contains(allowed(dir), ours))
 	}
 	return within(ours, append([]string{top}, allowed(dir)...))
 }

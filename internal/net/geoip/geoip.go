@@ -32,11 +32,10 @@ type Config struct {
 
 // DB finds places. Safe for concurrent use.
 type DB struct {
-	networks []Network // larger ones first
-
-	mu      sync.RWMutex // guards the rest
-	files   []*file      // never changed in place
-	changed chan struct{}
+	mu       sync.RWMutex // guards the rest
+	networks []Network    // larger ones first; never changed in place
+	files    []*file      // never changed in place
+	changed  chan struct{}
 }
 
 // Open reads the databases. It fails if one of them is damaged or has no places.
@@ -67,7 +66,7 @@ func (d *DB) Lookup(a netip.Addr) (Place, netip.Prefix) {
 	var place Place
 	around, _ := a.Prefix(0) // never fails
 	found := false
-	for _, n := range slices.Backward(d.networks) {
+	for _, n := range slices.Backward(d.configured()) {
 		if n.Prefix.Contains(a) {
 			place, around, found = n.Place, n.Prefix, true
 			break
@@ -102,7 +101,7 @@ func (d *DB) Country(a netip.Addr) string {
 
 // without returns the largest part of p around a that has no smaller networks of the configuration in it.
 func (d *DB) without(a netip.Addr, p netip.Prefix) netip.Prefix {
-	for _, n := range d.networks {
+	for _, n := range d.configured() {
 		for n.Prefix.Bits() > p.Bits() && p.Overlaps(n.Prefix) {
 			if n.Prefix.Contains(a) {
 				break
@@ -125,7 +124,7 @@ func (d *DB) All() iter.Seq2[netip.Prefix, Place] {
 				}
 			}
 		}
-		for _, n := range d.networks {
+		for _, n := range d.configured() {
 			if !yield(n.Prefix, n.Place) {
 				return
 			}
@@ -146,7 +145,7 @@ func (d *DB) uncovered(before []*file, f *file) iter.Seq2[netip.Prefix, Place] {
 
 // covers reports whether something that takes precedence knows all of p.
 func (d *DB) covers(files []*file, p netip.Prefix) bool {
-	for _, n := range d.networks {
+	for _, n := range d.configured() {
 		if n.Prefix.Bits() <= p.Bits() && n.Prefix.Overlaps(p) {
 			return true
 		}
@@ -163,6 +162,12 @@ func (d *DB) current() []*file {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
 	return d.files
+}
+
+func (d *DB) configured() []Network {
+	d.mu.RLock()
+	defer d.mu.RUnlock()
+	return d.networks
 }
 
 // unmapped converts a prefix of IPv4 addresses in IPv6 to IPv4.

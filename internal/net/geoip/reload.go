@@ -38,7 +38,8 @@ func (d *DB) Run(ctx context.Context, log *zap.Logger) error {
 }
 
 func (d *DB) reload(log *zap.Logger, damaged map[string]time.Time) {
-	files := slices.Clone(d.current())
+	was := d.current()
+	files := slices.Clone(was)
 	replaced := false
 	for i, f := range files {
 		info, err := os.Stat(f.path)
@@ -59,7 +60,23 @@ func (d *DB) reload(log *zap.Logger, damaged map[string]time.Time) {
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.files = files
+	if slices.Equal(d.files, was) { // else Replace came in between
+		d.files = files
+		d.notify()
+	}
+}
+
+// Replace makes d use the networks and files of another DB.
+func (d *DB) Replace(with *DB) {
+	networks, files := with.configured(), with.current()
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.networks, d.files = networks, files
+	d.notify()
+}
+
+// notify closes the channel of Changed. The caller holds d.mu.
+func (d *DB) notify() {
 	close(d.changed)
 	d.changed = make(chan struct{})
 }
