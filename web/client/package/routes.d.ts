@@ -15,6 +15,7 @@ export type Name =
   | 'addCaptions'
   | 'changeSeries'
   | 'changeVideos'
+  | 'commitRollout'
   | 'countGate'
   | 'createInvitation'
   | 'createKey'
@@ -54,6 +55,7 @@ export type Name =
   | 'getPoster'
   | 'getProgress'
   | 'getRecipient'
+  | 'getRollout'
   | 'getSale'
   | 'getSeries'
   | 'getSites'
@@ -85,6 +87,8 @@ export type Name =
   | 'listNodeInvitations'
   | 'listNodes'
   | 'listPasses'
+  | 'listReleases'
+  | 'listRollouts'
   | 'listSeries'
   | 'listSessions'
   | 'listTokenHistory'
@@ -120,7 +124,9 @@ export type Name =
   | 'setNodeWeight'
   | 'setPoster'
   | 'startPreview'
+  | 'startRollout'
   | 'testWebhook'
+  | 'undoRollout'
   | 'undrainNode'
   | 'unpublishVideo'
   | 'updateMember'
@@ -147,6 +153,8 @@ export interface Lists {
   listNodeInvitations: 'node_invitations';
   listNodes: 'nodes';
   listPasses: 'passes';
+  listReleases: 'releases';
+  listRollouts: 'rollouts';
   listSeries: 'series';
   listSessions: 'sessions';
   listTokenHistory: 'history';

@@ -644,7 +644,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Drain a node: send its viewers to other edges */
+        /**
+         * Drain a node: send its viewers to other edges
+         * @description The cluster keeps the drain, also through a crash. An orderly restart ends it, unless the node has been down since the request. A node that is away drains when it returns.
+         */
         post: operations["drainNode"];
         delete?: never;
         options?: never;
@@ -678,7 +681,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Set the share of the nearby viewers that an edge gets */
+        /**
+         * Set the share of the nearby viewers that an edge gets
+         * @description An edge that is away gets the weight when it returns.
+         */
         post: operations["setNodeWeight"];
         delete?: never;
         options?: never;
@@ -891,6 +897,101 @@ export interface paths {
         post?: never;
         /** Go back to the automatic poster */
         delete: operations["resetPoster"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/releases": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List what each node runs and has staged */
+        get: operations["listReleases"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/rollouts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the last 20 rollouts, newest first */
+        get: operations["listRollouts"];
+        put?: never;
+        /**
+         * Start a rollout of a staged release
+         * @description The rollout continues in the background, and undoes itself if the release is bad. The answer is 409 if the cluster is not ready for it, with each node and its remedy.
+         */
+        post: operations["startRollout"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/rollouts/{rollout}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a rollout and its progress */
+        get: operations["getRollout"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/rollouts/{rollout}:undo": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Undo a rollout: return all nodes to their previous release
+         * @description The undo continues in the background. The answer is 409 once any node has been told to commit.
+         */
+        post: operations["undoRollout"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/rollouts/{rollout}:commit": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Commit a rollout that is done
+         * @description This switches on the release's new stored formats and gate rules, and cannot be undone. The commit continues in the background.
+         */
+        post: operations["commitRollout"];
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -1922,6 +2023,17 @@ export interface components {
             expires_in?: components["schemas"]["Duration"];
         };
         CreateLoginLinkRequest: Record<string, unknown>;
+        StartRolloutRequest: {
+            /**
+             * @description Canary if missing.
+             * @enum {string}
+             */
+            strategy?: "canary" | "blue-green";
+            /** @description The newest release that is staged on all nodes, if missing. */
+            version?: string;
+            /** @description How long each step of edges is watched, from 0s to 24h. 30s if missing. */
+            soak?: components["schemas"]["Duration"];
+        };
         PrepareSaleRequest: {
             chain: number;
             /** @description The contract whose passes will be sold. */
@@ -2957,6 +3069,33 @@ export interface components {
             away_since?: string;
             /** @description Where the node is: node.location of its configuration, else the place of its region. Missing if neither is known. */
             place?: components["schemas"]["Place"];
+            /**
+             * @description How far the node's release has proved itself. Missing for a release without trials.
+             * @enum {string}
+             */
+            trial?: "waiting" | "passed" | "proven" | "failed";
+            /** @description What the cluster holds for the node. Missing if there is nothing. */
+            orders?: components["schemas"]["NodeOrders"];
+            /** @description Only while the node is draining, and not from older releases. */
+            drain?: components["schemas"]["DrainProgress"];
+            /** @description How far the node's clock is ahead of this origin's. Missing below a second, and if unknown. */
+            clock_offset_ns?: number;
+        };
+        /** @description The orders that the cluster holds for a node, also while the node is away. */
+        NodeOrders: {
+            /** @description An operator has drained the node. */
+            drain: boolean;
+            /** @description A weight that the node has not received yet, in percent. */
+            weight?: number;
+        };
+        /** @description Whether the viewers of a draining node have left. */
+        DrainProgress: {
+            /** @description Players that made a request to the node in the last ten seconds. */
+            players: number;
+            /** @description Waiting longer would help no viewer: they have left, or no other edge can take them. */
+            done: boolean;
+            /** @description Why it is done, or what it waits for. */
+            reason: string;
         };
         /** @description A place on the globe. */
         Place: {
@@ -3047,6 +3186,10 @@ export interface components {
             ca?: components["schemas"]["SecretReplacement"];
             /** @description The node also knew the master key and the API's token, which only the operator can replace. */
             was_origin: boolean;
+            /** @description The node only transcoded. It knew no gossip key and no secret, so nothing was replaced, and both count as safe. */
+            was_worker?: boolean;
+            /** @description Only for a DNS server: its NS and glue records, which the operator must delete in the parent zone. */
+            stale_records?: string[];
         };
         /** @description A page of nodes. */
         ListNodesResponse: {
@@ -3221,6 +3364,92 @@ export interface components {
             as: "holder" | "stranger" | "sold";
             /** @description Hash of what the browser says about itself. */
             browser?: string;
+        };
+        /** @description The upgrade of all nodes to one release. */
+        Rollout: {
+            id: string;
+            /** @description The release that is rolled out. */
+            version: string;
+            /** @enum {string} */
+            strategy: "canary" | "blue-green";
+            /**
+             * @description A paused rollout continues on its own. One that is done awaits a commit or an undo. Only undone and committed are final.
+             * @enum {string}
+             */
+            state: "running" | "paused" | "done" | "undoing" | "undone" | "committing" | "committed";
+            /** @description Why it is paused or was undone, or what delays its commit. */
+            reason?: string;
+            /** @description The node on which the release failed. Missing if an operator undid the rollout. */
+            failed_node?: string;
+            /** @description How long each step of edges is watched. The canary is watched twice as long. */
+            soak: components["schemas"]["Duration"];
+            /** @description The origin that runs it. */
+            origin: string;
+            /** Format: date-time */
+            started_at: string;
+            /**
+             * Format: date-time
+             * @description When it entered this state.
+             */
+            since: string;
+            /** @description In the order of their steps. */
+            nodes: {
+                name: string;
+                region: string;
+                roles: components["schemas"]["NodeRole"][];
+                /** @description Nodes with the same step are switched together. Steps count from 1. */
+                step: number;
+                /**
+                 * @description A retired edge has handed its viewers to a spare, and runs the previous release until the commit.
+                 * @enum {string}
+                 */
+                state: "pending" | "switching" | "trial" | "soaking" | "done" | "retired" | "undoing" | "undone" | "committed";
+                /** @description The release that it ran before. */
+                previous_version: string;
+                /**
+                 * Format: date-time
+                 * @description When it entered this state.
+                 */
+                since: string;
+                /** @description What it is waiting for, or why the release failed on it. */
+                reason?: string;
+            }[];
+        };
+        /** @description The releases on a node's disk. */
+        NodeReleases: {
+            node: string;
+            roles: components["schemas"]["NodeRole"][];
+            /** @description The node has node.staged_upgrades. */
+            staged_upgrades: boolean;
+            /** @description The release that it runs. Empty if unknown. */
+            running: string;
+            /** @description The release that it falls back to. Empty if unknown. */
+            committed: string;
+            /** @description Newest first. */
+            staged: {
+                version: string;
+                /**
+                 * Format: date-time
+                 * @description Missing for the release that the last commit replaced.
+                 */
+                staged_at?: string;
+                /** @description Why the node refuses to run it. */
+                problem?: string;
+            }[];
+            /** @description Why the node did not answer. */
+            error?: string;
+        };
+        /** @description A page of nodes with their releases. */
+        ListReleasesResponse: {
+            releases: components["schemas"]["NodeReleases"][];
+            /** @description Missing on the last page. */
+            next_page_token?: string;
+        };
+        /** @description A page of rollouts. */
+        ListRolloutsResponse: {
+            rollouts: components["schemas"]["Rollout"][];
+            /** @description Missing on the last page. */
+            next_page_token?: string;
         };
         /** @description Where refused viewers get a pass. */
         Offer: {
@@ -5752,6 +5981,164 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listReleases: {
+        parameters: {
+            query?: {
+                page_size?: components["schemas"]["PageSize"];
+                page_token?: components["schemas"]["PageToken"];
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of nodes with their releases. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListReleasesResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listRollouts: {
+        parameters: {
+            query?: {
+                page_size?: components["schemas"]["PageSize"];
+                page_token?: components["schemas"]["PageToken"];
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of rollouts. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListRolloutsResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    startRollout: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["StartRolloutRequest"];
+            };
+        };
+        responses: {
+            /** @description The upgrade of all nodes to one release. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Rollout"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getRollout: {
+        parameters: {
+            query?: {
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path: {
+                /** @description Id of the rollout, or latest. */
+                rollout: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The upgrade of all nodes to one release. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Rollout"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    undoRollout: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description Id of the rollout, or latest. */
+                rollout: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The upgrade of all nodes to one release. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Rollout"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    commitRollout: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                /** @description Id of the rollout, or latest. */
+                rollout: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The upgrade of all nodes to one release. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Rollout"];
+                };
             };
             default: components["responses"]["Problem"];
         };
