@@ -14,6 +14,7 @@ it('offers the most recently staged release, and names the nodes that lack or re
 
 it('does not offer the previous release after a commit', () => {
   expect(stagedOf([node('a', 'v2', ['v1', 1])], [committed])).toBeUndefined();
+  expect(stagedOf([{ node: 'a', committed: 'v2', staged: [{ version: 'v1' }] }], [])).toBeUndefined();
   expect(stagedOf([node('a', 'v2', ['v3', 5], ['v1', 1])], [committed])?.version).toBe('v3');
 });
 

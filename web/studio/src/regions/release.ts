@@ -25,7 +25,7 @@ export interface Rollout {
 export interface NodeReleases {
   node: string;
   committed: string;
-  staged: { version: string; staged_at: string; problem?: string }[];
+  staged: { version: string; staged_at?: string; problem?: string }[]; // staged_at is missing for the release that the last commit replaced
 }
 
 /** A release that waits for a rollout. */
@@ -44,9 +44,9 @@ export const ended = (r: Rollout): boolean => r.state === 'undone' || r.state ==
 export function stagedOf(nodes: NodeReleases[], rollouts: Rollout[]): Staged | undefined {
   const last = rollouts.find((r) => r.state === 'committed');
   const version = nodes
-    .flatMap((n) => n.staged.filter((s) => s.version !== n.committed))
-    .filter((s) => !last || s.version === last.version || Date.parse(s.staged_at) > Date.parse(last.started_at))
-    .sort((a, b) => Date.parse(b.staged_at) - Date.parse(a.staged_at))[0]?.version;
+    .flatMap((n) => n.staged.flatMap((s) => (s.staged_at && s.version !== n.committed ? [{ version: s.version, at: Date.parse(s.staged_at) }] : [])))
+    .filter((s) => !last || s.version === last.version || s.at > Date.parse(last.started_at))
+    .sort((a, b) => b.at - a.at)[0]?.version;
   if (version === undefined) return undefined;
   return {
     version,
