@@ -29,6 +29,11 @@ git archive $released deploy/helm deploy/monitoring | tar -x -C "$work"
 for version in 1.0.0 2.0.0; do
 	go build -ldflags "-s -w -X main.version=$version" -o "$work/$version" .
 done
+# A release that starts and says that it is ready, but never cuts a viewer off.
+source=$PWD/actors/session/ownership_change.go
+sed '/^func (s \*Service) OwnershipChanged(/a return' "$source" >"$work/defect.go"
+echo "{\"Replace\": {\"$source\": \"$work/defect.go\"}}" >"$work/overlay.json"
+go build -overlay "$work/overlay.json" -ldflags "-s -w -X main.version=3.0.0" -o "$work/3.0.0" .
 go test -c -o "$work/test" ./test/release/kubernetes
 cd test/release/kubernetes
 TMPDIR=$work ../../harness/netlab/isolate.sh "$work/test" -test.v -test.timeout 30m -test.parallel 4 "${@/#-/-test.}"

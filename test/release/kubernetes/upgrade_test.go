@@ -45,7 +45,7 @@ func TestImageThatFailsAfterItWasReadyStopsAtTheFirstPod(t *testing.T) {
 
 func TestBadOriginIsRolledBackWithEveryPod(t *testing.T) {
 	eachHelm(t, func(t *testing.T, r *release) {
-		r.install(chart, quick)
+		r.install(chart, quick+",edge.service.type=ClusterIP") // Helm 3 would wait for a load balancer
 		r.awaitAll("1.0.0")
 		flag := "--rollback-on-failure"
 		if strings.HasSuffix(t.Name(), "3") {
@@ -62,7 +62,11 @@ func TestUpgradeFromTheReleasedChart(t *testing.T) {
 	eachHelm(t, func(t *testing.T, r *release) {
 		r.install(built("deploy/helm/streamgate"), "drainSeconds=60")
 		r.awaitAll("1.0.0")
-		r.must(r.upgrade("image.tag=2.0.0," + quick))
+		var flags []string
+		if strings.HasSuffix(t.Name(), "4") { // server-side apply cannot remove the defaults of the former update strategy
+			flags = []string{"--server-side=false"}
+		}
+		r.must(r.upgrade("image.tag=2.0.0,"+quick, flags...))
 		r.wantStarted("edge-1:2.0.0 edge-0:2.0.0 watcher-0:2.0.0 origin-0:2.0.0")
 		r.wantFailure(r.upgrade("origin.imageTag=bad"), "pod streamgate-origin-0")
 		r.must(r.do("rollback", releaseName))
