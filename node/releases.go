@@ -3,6 +3,8 @@ package node
 import (
 	"context"
 
+	"github.com/prometheus/client_golang/prometheus"
+
 	"github.com/streamgate/streamgate/actors/admin/release"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -30,9 +32,14 @@ type releases struct {
 }
 
 func (r releases) report(ctx context.Context) error {
-	if _, err := r.parent.Ask(ctx, handover.Message{Kind: handover.Started}); err != nil && ctx.Err() == nil {
+	started, err := r.parent.Ask(ctx, handover.Message{Kind: handover.Started})
+	if err != nil && ctx.Err() == nil {
 		return err
 	}
+	// Each reversal starts a new process, so the parent keeps the count.
+	r.Metrics.MustRegister(prometheus.NewCounterFunc(prometheus.CounterOpts{
+		Name: "streamgate_rollout_reverts_total", Help: "Times that this node went back to its committed release on its own.",
+	}, func() float64 { return float64(started.Reverts) }))
 	for {
 		t, changed := r.Trial.Trial()
 		r.parent.Report(handover.Trial{Passed: t.Stage.InService(), Failed: t.Stage == model.TrialFailed, Inconclusive: t.Inconclusive, Reason: t.Reason})

@@ -166,6 +166,7 @@ func (c *child) handle(ctx context.Context, m received) {
 		}
 	case handover.Started:
 		c.sockets.dropUnused()
+		answer.Reverts = c.store.get().Reverts
 		if first && c.isCommitted() {
 			c.store.note(func(st *state) { st.StartTook = c.clock.now })
 		}

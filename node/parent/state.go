@@ -21,6 +21,7 @@ type state struct {
 	// DataFormat is the newest format that the node's data may have.
 	DataFormat int                `json:"data_format"`
 	Reverted   *handover.Reversal `json:"reverted,omitempty"`
+	Reverts    int                `json:"reverts,omitempty"` // how often the node has gone back on its own
 	// StartTook is how long the committed release needed for its last start.
 	StartTook time.Duration `json:"start_took_nanos,omitempty"`
 	// Installed identifies the installed file that was staged last.

@@ -85,6 +85,7 @@ func (c *child) giveUp(reason string) {
 		}
 		st.revert()
 		st.Reverted = &handover.Reversal{Version: c.Version, Reason: reason, At: time.Now().UTC()}
+		st.Reverts++
 		c.log.Error("release undone", zap.String("version", c.Version), zap.String("committed", st.byID(st.Committed).Version), zap.String("reason", reason))
 	})
 }

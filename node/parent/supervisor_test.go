@@ -76,6 +76,9 @@ func TestBadReleasesAreUndoneWithTheReason(t *testing.T) {
 			if s := r.state(); s.Committed != "1" || s.Reverted.Version != "2" || !strings.HasPrefix(s.Reverted.Reason, c.want) {
 				t.Errorf("got %+v, %+v, want %q", s, s.Reverted, c.want)
 			}
+			if n := r.store.get().Reverts; n != 1 {
+				t.Errorf("%d reversals were counted, want 1", n)
+			}
 		})
 	}
 }

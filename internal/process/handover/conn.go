@@ -22,7 +22,7 @@ const (
 	Hello   = "hello"   // request: the answer has Hold
 	Take    = "take"    // request: the answer carries the socket for Name and Addr, if the parent has it
 	Keep    = "keep"    // request: carries the socket for Name and Addr
-	Started = "started" // request: the node has opened all its sockets, so the parent closes the others
+	Started = "started" // request: the node has opened all its sockets, so the parent closes the others; the answer has Reverts
 	State   = "state"   // request: the answer has Releases
 	Switch  = "switch"  // request: Name is the version
 	Revert  = "revert"  // request
@@ -48,6 +48,7 @@ type Message struct {
 	Addr string `json:"addr,omitempty"`
 	// Hold is the newest data format that the node may write; 0 for no limit.
 	Hold     int       `json:"hold,omitempty"`
+	Reverts  int       `json:"reverts,omitempty"` // how often the parent has undone a release
 	Trial    Trial     `json:"trial,omitzero"`
 	Releases *Releases `json:"releases,omitempty"`
 	Error    string    `json:"error,omitempty"`

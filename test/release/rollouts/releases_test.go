@@ -23,7 +23,7 @@ type defect struct{ name, file, after, statement string }
 // defects are compiled in together, and the linker switches one on, so that all bad releases share one compilation.
 var defects = []defect{
 	{"exits", "node/run.go", "group := n.parts.group(log)", `panic("broken release")`},
-	{"origin-exits", "node/run.go", "group := n.parts.group(log)", `if c.Has(model.OriginRole) { panic("broken origin") }`},
+	{"origin-exits", "node/run.go", "group := n.parts.group(log)", `if n.Conf.Has(model.OriginRole) { panic("broken origin") }`},
 	{"hangs-at-start", "node/run.go", "group := n.parts.group(log)", `hang()`},
 	{"hangs", "edge/playback/handler.go", "func (a *answer) serve()", `hang()`},
 	{"fails-a-tenth", "edge/playback/handler.go", "func (a *answer) serve()", `if oneInTen() { return "", fault.New("defect", fault.Internal, "broken release") }`},

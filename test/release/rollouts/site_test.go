@@ -2,10 +2,12 @@ package rollouts
 
 import (
 	"context"
+	"debug/buildinfo"
 	"fmt"
 	"net/http"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
@@ -114,12 +116,15 @@ func versionOf(ctx context.Context, n *harness.Node) (string, error) {
 
 // runs reports whether a node's process runs a version, whether or not it answers.
 func runs(n *harness.Node, version string) bool {
-	want, err := os.Stat(filepath.Join(n.Config.Node.DataDir, "releases", version, "streamgate"))
-	return err == nil && slices.ContainsFunc(n.Descendants(), func(pid int) bool {
-		program, err := os.Stat(fmt.Sprintf("/proc/%d/exe", pid))
-		cmdline, _ := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", pid)) // it may have ended
-		args := strings.Split(string(cmdline), "\x00")
-		return err == nil && os.SameFile(program, want) && slices.Contains(args, "serve") && !slices.Contains(args, "--check")
+	return slices.ContainsFunc(n.Descendants(), func(pid int) bool {
+		environ, _ := os.ReadFile(fmt.Sprintf("/proc/%d/environ", pid)) // it may have ended
+		if !slices.Contains(strings.Split(string(environ), "\x00"), "STREAMGATE_PARENT=child") { // not a check of the program
+			return false
+		}
+		program, err := buildinfo.ReadFile(fmt.Sprintf("/proc/%d/exe", pid))
+		return err == nil && slices.ContainsFunc(program.Settings, func(s debug.BuildSetting) bool {
+			return s.Key == "-ldflags" && slices.Contains(strings.Fields(s.Value), "main.version="+version)
+		})
 	})
 }
 
