@@ -29,13 +29,7 @@ type audience struct {
 func (s *site) watch(t *testing.T) *audience {
 	t.Helper()
 	a, edges := &audience{}, s.Edges()[:servingEdges]
-	var film []string
-	if err := readFrames(t.Context(), s.open(t, edges[0], s.viewers[0]).HLS, func(frame string) { film = append(film, frame) }); err != nil {
-		t.Fatal(err)
-	}
-	if len(film) != filmSeconds*frameRate {
-		t.Fatalf("the film has %d frames, want %d", len(film), filmSeconds*frameRate)
-	}
+	film := &film{}
 	var err error
 	a.browsers, err = browser.Start(context.WithoutCancel(t.Context()), "test/browser/audience.mjs", map[string]any{
 		"ca": s.CA, "edges": s.Cluster.Edges, "chain_id": harness.ChainID, "video": s.Video, "wallets": s.viewers[servingEdges : 2*servingEdges]})
@@ -83,6 +77,29 @@ func (a *audience) check(t *testing.T, smooth bool) {
 	}
 }
 
+// film has each frame as the first ffmpeg saw it. Edges pace keys, so it cannot be read ahead.
+type film struct {
+	mu     sync.Mutex // guards frames
+	frames []string
+}
+
+// check returns an error if a frame has the wrong time, or differs from what another edge has sent.
+func (f *film) check(number int, frame string) error {
+	var dts, pts, duration int
+	if _, err := fmt.Sscanf(frame, "0, %d, %d, %d,", &dts, &pts, &duration); err != nil || pts != number*duration {
+		return fmt.Errorf("frame %d is missing: got %s", number, frame)
+	}
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if number == len(f.frames) {
+		f.frames = append(f.frames, frame)
+	}
+	if frame != f.frames[number] {
+		return fmt.Errorf("frame %d is %s here, and %s at another edge", number, frame, f.frames[number])
+	}
+	return nil
+}
+
 // ffmpeg plays the film at its normal speed and compares each frame.
 type ffmpeg struct {
 	edge string
@@ -93,7 +110,7 @@ type ffmpeg struct {
 	err    error
 }
 
-func startFFmpeg(t *testing.T, edge, url string, film []string) *ffmpeg {
+func startFFmpeg(t *testing.T, edge, url string, film *film) *ffmpeg {
 	f := &ffmpeg{edge: edge}
 	var playing sync.WaitGroup
 	t.Cleanup(playing.Wait) // the test's context ends first
@@ -105,12 +122,12 @@ func startFFmpeg(t *testing.T, edge, url string, film []string) *ffmpeg {
 			if f.frames == 0 {
 				began = time.Now()
 			}
-			if f.err == nil && (f.frames >= len(film) || frame != film[f.frames]) {
-				f.err = fmt.Errorf("frame %d is wrong or missing: got %s", f.frames, frame)
+			if f.err == nil {
+				f.err = film.check(f.frames, frame)
 			}
 			f.late = max(f.late, time.Since(began)-time.Duration(f.frames)*time.Second/frameRate)
 			f.frames++
-		}, "-re")
+		})
 		f.mu.Lock()
 		defer f.mu.Unlock()
 		if f.err == nil {
@@ -143,8 +160,8 @@ func (f *ffmpeg) report(t *testing.T) (frames int, late time.Duration) {
 }
 
 // readFrames calls each with the time, size and checksum of every frame that ffmpeg reads from a playlist.
-func readFrames(ctx context.Context, url string, each func(frame string), options ...string) error {
-	cmd := exec.CommandContext(ctx, "ffmpeg", append(options, "-nostdin", "-v", "warning", "-i", url, "-map", "0:v:0", "-c", "copy", "-flush_packets", "1", "-f", "framecrc", "-")...)
+func readFrames(ctx context.Context, url string, each func(frame string)) error {
+	cmd := exec.CommandContext(ctx, "ffmpeg", "-nostdin", "-v", "warning", "-re", "-i", url, "-map", "0:v:0", "-c", "copy", "-flush_packets", "1", "-f", "framecrc", "-")
 	var stderr strings.Builder
 	cmd.Stderr = &stderr
 	out, err := cmd.StdoutPipe()
