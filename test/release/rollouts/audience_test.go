@@ -79,18 +79,23 @@ func (a *audience) check(t *testing.T, smooth bool) {
 
 // film has each frame as the first ffmpeg saw it. Edges pace keys, so it cannot be read ahead.
 type film struct {
-	mu     sync.Mutex // guards frames
+	mu     sync.Mutex // guards the rest
 	frames []string
+	start  int // decoding time of the first
 }
 
 // check returns an error if a frame has the wrong time, or differs from what another edge has sent.
 func (f *film) check(number int, frame string) error {
-	var dts, pts, duration int
-	if _, err := fmt.Sscanf(frame, "0, %d, %d, %d,", &dts, &pts, &duration); err != nil || pts != number*duration {
-		return fmt.Errorf("frame %d is missing: got %s", number, frame)
-	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	var dts, pts, duration int
+	_, err := fmt.Sscanf(frame, "0, %d, %d, %d,", &dts, &pts, &duration)
+	if len(f.frames) == 0 {
+		f.start = dts
+	}
+	if err != nil || dts != f.start+number*duration {
+		return fmt.Errorf("frame %d is missing: got %s", number, frame)
+	}
 	if number == len(f.frames) {
 		f.frames = append(f.frames, frame)
 	}

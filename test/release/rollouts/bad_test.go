@@ -2,7 +2,6 @@ package rollouts
 
 import (
 	"context"
-	"fmt"
 	"regexp"
 	"sync"
 	"testing"
@@ -32,7 +31,7 @@ func TestBadReleasesAreUndone(t *testing.T) {
 	}
 	releases := make([]release, len(cases))
 	for i, c := range cases {
-		releases[i] = buildWith(t, fmt.Sprintf("2.%d.0", i), c.defect)
+		releases[i] = buildWith(t, c.defect)
 	}
 	newerFormat := buildWithNewerFormat(t, "3.0.0")
 	s := startSite(t, 0)

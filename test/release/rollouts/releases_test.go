@@ -1,8 +1,10 @@
 package rollouts
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
+	"log"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -20,7 +22,7 @@ type release struct{ version, path string }
 // defect is a statement that is inserted into a source file, after the line that contains `after`.
 type defect struct{ name, file, after, statement string }
 
-// defects are compiled in together, and the linker switches one on, so that all bad releases share one compilation.
+// defects are compiled in together, and the version switches one on, so that all bad releases share one build.
 var defects = []defect{
 	{"exits", "node/run.go", "group := n.parts.group(log)", `panic("broken release")`},
 	{"origin-exits", "node/run.go", "group := n.parts.group(log)", `if n.Conf.Has(model.OriginRole) { panic("broken origin") }`},
@@ -39,10 +41,13 @@ const defectSupport = `package %s
 import (
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"time"
 )
 
-var activeDefect string
+var defectiveVersion string
+
+func hasDefect(name string) bool { return strings.Contains(defectiveVersion, "-"+name+"+") }
 
 func hang()          { time.Sleep(time.Hour) }
 func oneInTen() bool { return rand.N(10) == 0 }
@@ -56,10 +61,25 @@ func corrupt(p []byte) []byte {
 }
 `
 
-// build builds this source as a version, with further arguments for the linker and for the go command.
+// built has a folder for each version that has been built.
+var built string
+
+func TestMain(m *testing.M) {
+	var err error
+	if built, err = os.MkdirTemp("", "releases"); err != nil {
+		log.Fatal(err)
+	}
+	defer os.RemoveAll(built)
+	m.Run()
+}
+
+// build builds this source as a version, once, with further arguments for the linker and for the go command.
 func build(t *testing.T, version, linker string, args ...string) release {
 	t.Helper()
-	r := release{version, filepath.Join(t.TempDir(), "streamgate")}
+	r := release{version, filepath.Join(built, version, "streamgate")}
+	if _, err := os.Stat(r.path); err == nil {
+		return r
+	}
 	args = append([]string{"build", "-C", root(t), "-o", r.path, "-ldflags", "-s -w -X main.version=" + version + " " + linker}, args...)
 	if _, _, err := (harness.Program{Path: "go"}).Run(t.Context(), append(args, ".")...); err != nil {
 		t.Fatal(err)
@@ -68,8 +88,9 @@ func build(t *testing.T, version, linker string, args ...string) release {
 }
 
 // buildWith builds a version that has a defect.
-func buildWith(t *testing.T, version, name string) release {
+func buildWith(t *testing.T, name string) release {
 	t.Helper()
+	const placeholder = "2.0.0-name-of-the-defect" // replaced in the program, because linking is slow
 	sources, linker := map[string]string{}, ""
 	for _, d := range defects {
 		if sources[d.file] == "" {
@@ -84,12 +105,21 @@ func buildWith(t *testing.T, version, name string) release {
 			t.Fatalf("defect %s: %s does not contain %q", d.name, d.file, d.after)
 		}
 		line, rest, _ := strings.Cut(rest, "\n")
-		sources[d.file] = fmt.Sprintf("%s%s%s\nif activeDefect == %q { %s }\n%s", before, d.after, line, d.name, d.statement, rest)
+		sources[d.file] = fmt.Sprintf("%s%s%s\nif hasDefect(%q) { %s }\n%s", before, d.after, line, d.name, d.statement, rest)
 		dir := filepath.Dir(d.file)
 		sources[dir+"/defect.go"] = fmt.Sprintf(defectSupport, filepath.Base(dir))
-		linker += " -X " + module + dir + ".activeDefect=" + name
+		linker += " -X " + module + dir + ".defectiveVersion=" + placeholder
 	}
-	return build(t, version, linker, "-overlay", writeOverlay(t, sources))
+	program, err := os.ReadFile(build(t, placeholder, linker, "-overlay", writeOverlay(t, sources)).path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	version := ("2.0.0-" + name + "+" + strings.Repeat("0", len(placeholder)))[:len(placeholder)]
+	r := release{version, filepath.Join(t.TempDir(), "streamgate")}
+	if err := os.WriteFile(r.path, bytes.ReplaceAll(program, []byte(placeholder), []byte(version)), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	return r
 }
 
 // buildWithNewerFormat builds a version that writes, from its start, a format that this source cannot read.

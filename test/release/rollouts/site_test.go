@@ -117,7 +117,7 @@ func versionOf(ctx context.Context, n *harness.Node) (string, error) {
 // runs reports whether a node's process runs a version, whether or not it answers.
 func runs(n *harness.Node, version string) bool {
 	return slices.ContainsFunc(n.Descendants(), func(pid int) bool {
-		environ, _ := os.ReadFile(fmt.Sprintf("/proc/%d/environ", pid)) // it may have ended
+		environ, _ := os.ReadFile(fmt.Sprintf("/proc/%d/environ", pid))                          // it may have ended
 		if !slices.Contains(strings.Split(string(environ), "\x00"), "STREAMGATE_PARENT=child") { // not a check of the program
 			return false
 		}
