@@ -14,6 +14,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/process/handover"
 )
 
@@ -33,6 +34,7 @@ var validVersion = regexp.MustCompile(`^[!-~]{1,128}$`)
 type command struct {
 	args    []string
 	environ []string
+	read    func() (conf.Config, error) // reads the configuration that they name; may be nil
 }
 
 // start starts a program in a process group of its own, which ends with the program or with this process. Prepare

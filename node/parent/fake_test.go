@@ -144,7 +144,8 @@ func (r *rig) start() {
 	r.must(os.RemoveAll(r.file("address")))
 	// Without atexit_sleep_ms, the race detector delays every exit by a second.
 	env := append(os.Environ(), "DIR="+r.dir, "FAKE_ADDRESS="+r.file("address"), "GORACE=atexit_sleep_ms=0")
-	sup := newSupervisor(s, command{args: []string{"serve"}, environ: env}, r.file("installed"), zap.NewNop())
+	read := func() (conf.Config, error) { return conf.Load(r.file("config"), nil, nil) }
+	sup := newSupervisor(s, command{args: []string{"serve"}, environ: env, read: read}, r.file("installed"), zap.NewNop())
 	sup.stderr, sup.tick = io.Discard, r.tick
 	signals, ended := make(chan os.Signal, 1), make(chan error, 1)
 	go func() { ended <- sup.run(signals) }()

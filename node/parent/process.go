@@ -141,7 +141,7 @@ func (p Process) serveAsParent(ctx context.Context, c conf.Config, dir string, a
 	if ctx.Err() != nil { // a signal came before that
 		return nil
 	}
-	command := command{args: args, environ: p.Environ}
+	command := command{args: args, environ: p.Environ, read: conf.SourceOf(ctx).Read}
 	return fault.Wrap(op, newSupervisor(s, command, installed, log).run(signals))
 }
 

@@ -6,10 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"reflect"
 	"syscall"
 	"time"
 
 	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/conf"
 )
 
 const (
@@ -30,6 +33,13 @@ type stager struct {
 	wanted    chan chan struct{} // requests to look at once
 	retryAt   time.Time          // zero unless the last attempt should be repeated
 	recheckAt time.Time
+	checked   *settings // what recheck saw last
+}
+
+// settings is the configuration as the parent reads it. It only tells of changes: each release judges for itself.
+type settings struct {
+	config conf.Config
+	err    string
 }
 
 // run stages programs until ctx ends.
@@ -100,9 +110,9 @@ func (s *stager) scan(ctx context.Context, retry bool) {
 	if known := s.store.get().byID(id); known != nil && !known.Unusable {
 		p = *known
 	} else if err != nil {
-		err = fmt.Errorf("it could not be copied: %w", err)
-	} else {
-		p.Release, err = s.command.describe(ctx, s.store.path(id))
+		err = fmt.Errorf("%s could not be copied: %w", s.installed, err)
+	} else if p.Release, err = s.command.describe(ctx, s.store.path(id)); err != nil {
+		err = fmt.Errorf("%w. Replace %s with a working release, or with the running one", err, s.installed)
 	}
 	if ctx.Err() != nil {
 		return
@@ -126,7 +136,11 @@ func (s *stager) add(p program, file string) (added bool) {
 		same := st.byVersion(p.Version)
 		if added = same == nil || !st.inUse(*same); added {
 			st.stage(p)
-		} else if same.ID != p.ID {
+			return
+		}
+		rebuilt := same.ID != p.ID
+		st.withdraw(p)
+		if rebuilt {
 			s.log.Warn("installed program not staged, because another build of its version is in use: give it a version of its own", zap.String("version", p.Version))
 		}
 	})
@@ -145,18 +159,34 @@ func (s *stager) report(ctx context.Context, p program) {
 	}
 }
 
-// recheck gives programs with a problem another try, because the operator may have corrected the configuration.
+// recheck checks all programs again if the configuration has changed. Those with a problem get another try anyway,
+// because its cause may be in another file.
 func (s *stager) recheck(ctx context.Context) {
-	if time.Now().Before(s.recheckAt) {
+	changed := s.reconfigured()
+	if !changed && time.Now().Before(s.recheckAt) {
 		return
 	}
 	st := s.store.get()
 	for _, p := range st.Programs {
-		if p.Problem != "" && !p.Unusable && !st.inUse(p) {
+		if (changed || p.Problem != "") && !p.Unusable && !st.inUse(p) {
 			s.check(ctx, p)
 			s.recheckAt = time.Now().Add(pollInterval)
 		}
 	}
+}
+
+// reconfigured reports whether the configuration may have changed since the last call.
+func (s *stager) reconfigured() bool {
+	if s.command.read == nil {
+		return false
+	}
+	c, err := s.command.read()
+	was, now := s.checked, &settings{config: c}
+	if err != nil {
+		now.err = err.Error()
+	}
+	s.checked = now
+	return !reflect.DeepEqual(was, now)
 }
 
 // check stores and returns a program's problem with the configuration, empty if it has none.

@@ -28,7 +28,8 @@ type state struct {
 	Installed string `json:"installed,omitempty"`
 }
 
-// program is a release in the folder that its ID names. Its StagedAt is zero if it was committed before.
+// program is a release in the folder that its ID names. Its StagedAt is zero if a commit has replaced it, or it was
+// withdrawn: then only a rollout that names it runs it.
 type program struct {
 	ID string `json:"id"` // from the hash of its bytes
 	handover.Release
@@ -87,6 +88,15 @@ func (s *state) stage(p program) {
 		return staged >= maxStaged
 	})
 	s.Programs = slices.Insert(s.Programs, 0, p)
+}
+
+// withdraw is for a release in use that was installed again, which takes back the installations before it.
+func (s *state) withdraw(installed program) {
+	s.Programs = slices.DeleteFunc(s.Programs, func(p program) bool { return p.Unusable })
+	for i := range s.Programs {
+		s.Programs[i].StagedAt = time.Time{}
+	}
+	s.byVersion(installed.Version).StagedAt = installed.StagedAt
 }
 
 func (s *state) switchTo(p program) {
