@@ -2,6 +2,7 @@ package rollout
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
@@ -32,7 +33,7 @@ func (s Survey) member(name model.NodeName) Member {
 }
 
 // staged returns when each version was last staged, and how many nodes have it. A release that a commit has
-// replaced has no time.
+// replaced, or that was withdrawn, has no time and does not count.
 func (s Survey) staged() (at map[string]time.Time, holders map[string]int) {
 	at, holders = map[string]time.Time{}, map[string]int{}
 	for _, m := range s.Members {
@@ -41,13 +42,39 @@ func (s Survey) staged() (at map[string]time.Time, holders map[string]int) {
 		}
 		holders[m.Releases.Running]++
 		for _, r := range m.Releases.Staged {
-			holders[r.Version]++
+			if !r.StagedAt.IsZero() {
+				holders[r.Version]++
+			}
 			if r.StagedAt.After(at[r.Version]) {
 				at[r.Version] = r.StagedAt
 			}
 		}
 	}
 	return at, holders
+}
+
+// refusedByAll reports whether some nodes have a version, and all of those refuse it.
+func (s Survey) refusedByAll(version string) bool {
+	return slices.ContainsFunc(s.Members, func(m Member) bool { return m.release(version) != nil }) && !s.accepted(version)
+}
+
+// accepted reports whether any node runs a version, or could.
+func (s Survey) accepted(version string) bool {
+	return slices.ContainsFunc(s.Members, func(m Member) bool {
+		r := m.release(version)
+		return m.runs(version) || r != nil && r.Problem == ""
+	})
+}
+
+// release returns a staged release, nil if the node has none with that version.
+func (m Member) release(version string) *model.Release {
+	if m.Releases == nil {
+		return nil
+	}
+	if i := slices.IndexFunc(m.Releases.Staged, func(r model.Release) bool { return r.Version == version }); i >= 0 {
+		return &m.Releases.Staged[i]
+	}
+	return nil
 }
 
 // serves reports whether the node is an edge that gets new viewers.
@@ -88,12 +115,25 @@ func (m Member) obstacle(version string) string {
 	case r.Running != r.Committed:
 		return "runs " + r.Running + " from another rollout that is not committed: commit or undo that one. If it is lost, start it again with --version " + r.Running
 	}
-	i := slices.IndexFunc(r.Staged, func(s model.Release) bool { return s.Version == version })
-	switch {
-	case i >= 0 && r.Staged[i].Problem != "":
-		return "refuses " + version + ": " + r.Staged[i].Problem
-	case i < 0 && version != "":
-		return "has not staged " + version + ": install it there"
+	switch staged := m.release(version); {
+	case staged != nil && staged.Problem != "":
+		return "refuses " + version + ": " + staged.Problem
+	case staged == nil && version != "":
+		return "has not staged " + version + ": install it there" + alternatives(r.Staged)
 	}
 	return ""
+}
+
+// alternatives names the releases that a node could run, for an operator who has mistyped a version.
+func alternatives(staged []model.Release) string {
+	var versions []string
+	for _, r := range staged {
+		if r.Problem == "" {
+			versions = append(versions, r.Version)
+		}
+	}
+	if len(versions) == 0 {
+		return ""
+	}
+	return " (it has " + strings.Join(versions, ", ") + ")"
 }

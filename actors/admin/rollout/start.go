@@ -27,7 +27,7 @@ const (
 // Request is an operator's order to start a rollout.
 type Request struct {
 	Strategy Strategy
-	Version  string // empty for the newest release that is staged on all nodes
+	Version  string // empty for the most recently staged release that all nodes have
 	Soak     time.Duration
 }
 
@@ -56,16 +56,25 @@ func NewPlan(now time.Time, q Request, s Survey, history []*Plan) (*Plan, error)
 	stagedAt, _ := s.staged()
 	p.StagedAt = stagedAt[p.Version]
 	obstacles := map[model.NodeName]string{}
+	broken := s.refusedByAll(p.Version)
 	for _, m := range s.Members {
-		if why := m.obstacle(p.Version); why != "" {
+		switch why, r := m.obstacle(p.Version), m.release(p.Version); {
+		case broken && r == nil && m.obstacle("") == "": // installing it there would not help
+		case why != "":
 			obstacles[m.Name] = why
+		case q.Version == "" && r != nil && r.StagedAt.IsZero():
+			obstacles[m.Name] = "has " + p.Version + " only as a previous release: install it there, or name it with --version"
 		}
 	}
 	switch {
 	case len(obstacles) > 0:
 		return nil, fault.New(op, fault.Conflict, "the rollout cannot start:\n  %s", strings.Join(named(obstacles), "\n  "))
 	case p.Version == "":
-		return nil, fault.New(op, fault.Conflict, "no new release is staged: install it on every node first, or name a version")
+		other := "name one with --version"
+		if i := slices.IndexFunc(history, func(p *Plan) bool { return p.State == Committed }); i >= 0 && s.accepted(history[i].replaced()) {
+			other = goBackTo(history[i].replaced())
+		}
+		return nil, fault.New(op, fault.Conflict, "no new release is staged: install it on every node first, or %s", other)
 	case !slices.ContainsFunc(s.Members, func(m Member) bool { return !m.runs(p.Version) || m.canRevert(p.Version) }):
 		return nil, fault.New(op, fault.Conflict, "all nodes already run %s", p.Version)
 	}

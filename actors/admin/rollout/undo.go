@@ -14,11 +14,32 @@ const readyTime = 10 * time.Second
 func (p *Plan) Undo(now time.Time, by string) error {
 	switch {
 	case p.Sealed:
-		return fault.New("actors/admin/rollout.Undo", fault.Conflict, "the rollout of %s is %s and cannot be undone: roll out another release", p.Version, p.State)
+		remedy := "roll out another release"
+		if old := p.replaced(); old != "" {
+			remedy += ", or " + goBackTo(old)
+		}
+		if p.State == Committing {
+			remedy = "wait for the commit, then " + remedy
+		}
+		return fault.New("actors/admin/rollout.Undo", fault.Conflict, "the rollout of %s is %s and cannot be undone: %s", p.Version, p.State, remedy)
 	case p.State != Undoing && p.State != Undone:
 		p.beginUndo(now, by+" requested the undo")
 	}
 	return nil
+}
+
+// replaced returns the release that the first upgraded node ran before, empty if there is none.
+func (p *Plan) replaced() string {
+	for _, n := range p.Nodes {
+		if n.Previous != "" && n.Previous != p.Version {
+			return n.Previous
+		}
+	}
+	return ""
+}
+
+func goBackTo(version string) string {
+	return "go back with 'streamgate cluster rollout start --version " + version + "'"
 }
 
 func (p *Plan) beginUndo(now time.Time, cause string) {
