@@ -29,7 +29,9 @@ func clusterDrainCmd(d Deps, api *apiFlags) *cobra.Command {
 		Long: `Move a node's viewers to other edges and send it no new ones.
 
 The drain lasts until undrain, or until the node's next orderly restart. If the node crashes, or
-is down when you drain it, only undrain ends the drain.`,
+is down when you drain it, only undrain ends the drain.
+
+--wait returns at once if no other edge can take the viewers, who then stay on this one.`,
 		Example: "  streamgate cluster drain edge-1\n  streamgate cluster drain edge-1 --wait 2m   # return when its players have left",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return withAPI(api, func(c *client.Client) error {

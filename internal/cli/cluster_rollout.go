@@ -46,14 +46,14 @@ is bad and the rollout is undone.`,
 			return nil
 		}}
 	cmd.Flags().StringVar(&order.Strategy, "strategy", "canary", "canary or blue-green")
-	cmd.Flags().StringVar(&order.Version, "version", "", "the release; by default the newest that is staged on all nodes")
+	cmd.Flags().StringVar(&order.Version, "version", "", "the release; by default the most recently staged one that all nodes have")
 	cmd.Flags().DurationVar(&soak, "soak", 30*time.Second, "how long each step of edges is watched; the canary is watched twice as long")
 	return ordersRollout(d, api, cmd, "/v1/rollouts", &order, rolloutDone)
 }
 
 func rolloutUndoCmd(d Deps, api *apiFlags) *cobra.Command {
 	return ordersRollout(d, api, &cobra.Command{Use: "undo", Short: "Return all nodes to their previous release", Args: cobra.NoArgs,
-		Long:    "Return all nodes to their previous release, in reverse order. This works during a rollout and\nafter it, until it is committed.",
+		Long:    "Return all nodes to their previous release, in reverse order. This works during a rollout and\nafter it, until it is committed. After that, go back with 'start --version OLD'.",
 		Example: "  streamgate cluster rollout undo"}, "/v1/rollouts/latest:undo", nil, rolloutUndone)
 }
 

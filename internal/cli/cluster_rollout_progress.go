@@ -81,6 +81,10 @@ func (r rollout) summary() string {
 // awaitRollout follows a rollout and prints how it ends. It fails if the rollout is undone, unless that is the goal.
 func awaitRollout(ctx context.Context, d Deps, api *apiFlags, c *client.Client, r rollout, goal string) error {
 	shown := map[string]string{}
+	if goal != rolloutDone { // the states from before an undo or a commit would read as its progress
+		printProgress(io.Discard, r, shown)
+		delete(shown, "")
+	}
 	for pause := rolloutPoll / 32; !r.over() && r.State != goal; pause = min(2*pause, rolloutPoll) {
 		printProgress(d.Err, r, shown)
 		var err error
@@ -145,6 +149,9 @@ func printRollout(d Deps, api *apiFlags, r rollout) error {
 	fmt.Fprintln(tw, "STEP\tNODE\tROLES\tREGION\tFROM\tSTATE")
 	for _, n := range r.Nodes {
 		state := n.State
+		if state == "pending" && (r.State == "undoing" || r.State == rolloutUndone) {
+			state = "unchanged"
+		}
 		if n.Reason != "" {
 			state += ": " + n.Reason
 		}

@@ -52,7 +52,7 @@ func TestRolloutCommandsFollowTheRolloutToItsEnd(t *testing.T) {
 		{"start --strategy rolling", "", "", 2, "", "want canary or blue-green"},
 		{"start --version=", "", "", 2, "", "--version is empty"},
 		{"start --soak -1s", "", "", 2, "", "want 0s to 24h"},
-		{"undo", "undoing undone", "POST /v1/rollouts/latest:undo", 0, "is undone", "edge-1: trial"},
+		{"undo", "undoing undone", "POST /v1/rollouts/latest:undo", 0, "is undone", "is undoing"},
 		{"commit", "committing committed", "POST /v1/rollouts/latest:commit", 0, "is committed", ""},
 		{"commit", "committing undone:exits", "POST /v1/rollouts/latest:commit", 1, "", "is undone: exits"},
 		{"status", "paused:away", "GET /v1/rollouts/latest", 0, "is paused: away", ""},
@@ -63,6 +63,24 @@ func TestRolloutCommandsFollowTheRolloutToItsEnd(t *testing.T) {
 		code, out, errs := call(t, rolloutOrigin(&request, strings.Fields(tc.states)...), strings.Fields("cluster rollout "+tc.args)...)
 		if code != tc.code || request != tc.request || !strings.Contains(out, tc.out) || !strings.Contains(errs, tc.errs) {
 			t.Errorf("%s through %s: exit code %d after %s\n%s%s", tc.args, tc.states, code, request, out, errs)
+		}
+	}
+}
+
+func TestUndoAndCommitPrintOnlyChanges(t *testing.T) {
+	for order, states := range map[string][]string{"undo": {"undoing", "undone"}, "commit": {"committing", "committed"}} {
+		var calls atomic.Int32
+		origin := func(w http.ResponseWriter, _ *http.Request) {
+			i := min(int(calls.Add(1))-1, 2)
+			fmt.Fprintf(w, `{"id":"7","state":%q,"nodes":[{"name":"edge-1","state":%q},{"name":"edge-2","state":"pending"}]}`,
+				states[i/2], []string{"done", states[0], states[1]}[i])
+		}
+		_, out, errs := call(t, origin, "cluster", "rollout", order)
+		if strings.Contains(errs, "edge-1: done") || !strings.Contains(errs, "edge-1: "+states[0]) || strings.Contains(out, "unchanged") != (order == "undo") {
+			t.Errorf("%s:\n%s%s", order, errs, out)
+		}
+		if _, out, _ = call(t, origin, "cluster", "rollout", order, "--json"); !strings.Contains(out, `"pending"`) {
+			t.Errorf("%s --json: %s", order, out)
 		}
 	}
 }

@@ -40,7 +40,9 @@ func printWhy(w io.Writer, n clusterNode) {
 	default:
 		fmt.Fprintf(w, "%s is ready\n", n.Name)
 	}
-	if s != nil && (s.State != "up" || s.Reason != "") {
+	if s != nil && s.Reason == "it is "+s.State {
+		fmt.Fprintf(w, "new viewers: none, because %s\n", printable(s.Reason))
+	} else if s != nil && (s.State != "up" || s.Reason != "") {
 		reason, advice := steeringReason(n)
 		fmt.Fprintf(w, "new viewers: %s: %s\n", s.State, printable(reason))
 		if advice != "" && n.Status != nil { // the process runs, so the fault is on the way to it
@@ -54,7 +56,7 @@ func printWhy(w io.Writer, n clusterNode) {
 		fmt.Fprintf(w, "%s: %s\n", r.Part, printable(r.Reason))
 	}
 	for _, r := range n.Status.Warnings {
-		fmt.Fprintf(w, "soon, %s: %s\n", r.Part, printable(r.Reason))
+		fmt.Fprintf(w, "warning, %s: %s\n", r.Part, printable(r.Reason))
 	}
 }
 

@@ -25,3 +25,18 @@ func TestWhySaysWhoCouldNotReachTheEdge(t *testing.T) {
 		}
 	}
 }
+
+func TestWhyWordsDrainsAndWarnings(t *testing.T) {
+	var out strings.Builder
+	printWhy(&out, clusterNode{Status: &model.NodeStatus{Warnings: []model.NotReady{{Part: "reload-failed", Reason: "a typo"}}},
+		Steering: &model.EdgeSteering{State: "draining", Reason: "it is draining"}})
+	if want := "new viewers: none, because it is draining\nwarning, reload-failed: a typo\n"; out.String() != want {
+		t.Errorf("got %q, want %q", out.String(), want)
+	}
+}
+
+func TestDrainHelpSaysWhenWaitReturnsAtOnce(t *testing.T) {
+	if _, out, _ := call(t, rolloutOrigin(new(string), "none"), "cluster", "drain", "--help"); !strings.Contains(out, "--wait returns at once if no other edge") {
+		t.Error(out)
+	}
+}
