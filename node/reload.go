@@ -12,6 +12,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/obs/health"
 )
 
@@ -46,6 +47,7 @@ type reloader struct {
 }
 
 func newReloader(c conf.Config, source conf.Source, log *zap.Logger, level zap.AtomicLevel) *reloader {
+	log = log.WithOptions(zap.AddStacktrace(zap.DPanicLevel)) // its errors are mistakes in files, not in the program
 	r := &reloader{source: source, log: log, level: level, read: c, running: c}
 	if source.Read != nil {
 		if read, err := source.Read(); err == nil {
@@ -80,7 +82,7 @@ func (r *reloader) reload(parts []Reloadable) {
 			continue
 		}
 		if err := p.Refresh(); err != nil {
-			r.log.Error("files not reloaded; the old ones stay in use", zap.Error(err))
+			r.log.Error("files not reloaded; the old ones stay in use", zap.String("error", plain(err)))
 		}
 	}
 	applied, pending, err := r.apply(parts)
@@ -90,7 +92,7 @@ func (r *reloader) reload(parts []Reloadable) {
 	}
 	r.mu.Unlock()
 	if err != nil {
-		r.log.Error("configuration not reloaded; the old one stays in effect", zap.Error(err))
+		r.log.Error("configuration not reloaded; the old one stays in effect", zap.String("error", plain(err)))
 		return
 	}
 	// Only names are logged, because a value such as an RPC URL can contain a secret.
@@ -98,6 +100,17 @@ func (r *reloader) reload(parts []Reloadable) {
 	if len(pending) > 0 {
 		r.log.Warn("changed settings need a restart", zap.Strings("settings", pending))
 	}
+}
+
+// plain returns the text of an error without its operations. Unlike fault.Detail, it keeps the file and the setting.
+func plain(err error) string {
+	text := err.Error()
+	for e := (*fault.Error)(nil); errors.As(err, &e); err = e.Err {
+		if e.Op != "" {
+			text = strings.ReplaceAll(text, e.Op+": ", "")
+		}
+	}
+	return text
 }
 
 // quotedURL matches a value in an error that may be a URL with a key or a password.
@@ -108,7 +121,7 @@ var quotedURL = regexp.MustCompile(`"[^"\s]*[/@?][^"]*"`)
 func (r *reloader) apply(parts []Reloadable) (applied, pending []string, err error) {
 	read, err := r.source.Read()
 	if err != nil {
-		return nil, nil, errors.New(quotedURL.ReplaceAllString(err.Error(), `"…"`))
+		return nil, nil, errors.New(quotedURL.ReplaceAllString(plain(err), `"…"`))
 	}
 	changed, next := conf.Changed(r.read, read), r.current()
 	next.Adopt(read, changed...)
@@ -129,7 +142,7 @@ func (r *reloader) apply(parts []Reloadable) (applied, pending []string, err err
 	}
 	for _, s := range steps {
 		if err := s.apply(); err != nil {
-			r.log.Error("settings not applied", zap.Strings("settings", s.settings), zap.Error(err))
+			r.log.Error("settings not applied", zap.Strings("settings", s.settings), zap.String("error", plain(err)))
 			continue
 		}
 		applied = append(applied, s.settings...)

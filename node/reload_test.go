@@ -31,7 +31,7 @@ func newReloadFixture() *reloadFixture {
 	f := &reloadFixture{file: conf.Default(), logs: logs}
 	running := f.file
 	running.Gateway.Enabled = true // by a flag, which is no change
-	f.reloader = newReloader(running, conf.Source{Read: func() (conf.Config, error) { return f.file, f.err }}, zap.New(core), zap.NewAtomicLevel())
+	f.reloader = newReloader(running, conf.Source{Read: func() (conf.Config, error) { return f.file, f.err }}, zap.New(core, zap.AddStacktrace(zap.ErrorLevel)), zap.NewAtomicLevel())
 	return f
 }
 
@@ -90,6 +90,20 @@ func TestInvalidConfigurationChangesNothing(t *testing.T) {
 			t.Fatalf("%s, corrected: %s%q, region %q", name, log, codes, region())
 		}
 		<-changed
+	}
+}
+
+func TestATypoIsLoggedAsPlainText(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "streamgate.yaml")
+	if err := os.WriteFile(file, []byte("log: {levle: warn}"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	f := newReloadFixture()
+	_, f.err = conf.Load(file, nil, nil)
+	f.reload(nil)
+	e := f.logs.All()[0]
+	if text := fmt.Sprint(e.ContextMap()["error"]); !strings.HasPrefix(text, file+": line 1") || e.Stack != "" {
+		t.Errorf("%s\n%s", text, e.Stack)
 	}
 }
 
