@@ -6,7 +6,7 @@ import { EmptyState, Skeleton, Copy, Failed, Fault, Notice, Ring } from './bits'
 import { bytes, list, relative } from './format';
 import { t } from './lang';
 import { RegionMap } from './regions/map';
-import { drained, type Node, spots, stateOf, work } from './regions/node';
+import { drained, type Node, spots, standsBy, stateOf, work } from './regions/node';
 import { Release } from './regions/rollout';
 import { useAct, useLoad } from './use';
 import { useMay } from './who';
@@ -19,7 +19,8 @@ export function Regions(): JSX.Element {
   if (!nodes.data) return <><div class="head"><div><h1>{t('Regions')}</h1></div></div><Skeleton /></>;
   const edges = nodes.data.nodes.filter((n) => n.roles.includes('edge'));
   const others = nodes.data.nodes.filter((n) => !n.roles.includes('edge'));
-  const playing = edges.filter((n) => !stateOf(n).bad);
+  const spares = edges.filter(standsBy).length;
+  const playing = edges.filter((n) => !stateOf(n).bad && !standsBy(n));
   const bad = nodes.data.nodes.filter((n) => stateOf(n).bad).map((n) => n.name);
   const places = spots(edges);
   const show = (node: string): void => {
@@ -29,7 +30,7 @@ export function Regions(): JSX.Element {
   };
   return (
     <>
-      <div class="head"><div><h1>{t('Regions')}</h1><p>{t('Videos play from the region nearest to the viewer.')} {t('{n} of {all} are playing.', { n: playing.length, all: edges.length })} {bad.length > 0 && <b>{t('Look at {names}.', { names: list(bad) })}</b>}</p></div></div>
+      <div class="head"><div><h1>{t('Regions')}</h1><p>{t('Videos play from the region nearest to the viewer.')} {t('{n} of {all} are playing.', { n: playing.length, all: edges.length - spares })} {spares > 0 && `${t('{n} spares are standing by.', { n: spares })} `}{bad.length > 0 && <b>{t('Look at {names}.', { names: list(bad) })}</b>}</p></div></div>
       <Release may={may} />
       {places.length > 0 && <RegionMap spots={places} open={show} />}
       {edges.length === 0
@@ -58,7 +59,7 @@ function Region({ node: n, may, reload }: { node: Node; may: boolean; reload: ()
         {n.status && <span class="note">{edge && `${t('{n} % busy', { n: n.busy ?? 0 })} · `}{t('{size} of disk free', { size: bytes(n.status.disk_free_bytes) })}</span>}
       </div>
       {may && (drained(n)
-        ? <button type="button" disabled={act.busy} onClick={() => drain('undrain')}>{t('Take back')}</button>
+        ? <button type="button" disabled={act.busy} onClick={() => drain('undrain')}>{t('Undrain')}</button>
         : <button type="button" disabled={act.busy || asked} aria-label={t('Drain {name}', { name: n.name })} onClick={() => setAsked(true)}>{t('Drain')}</button>)}
       {asked && (
         <Notice sign="idle" title={t('Drain {name}?', { name: n.name })} buttons={<><button type="button" class="main" disabled={act.busy} onClick={() => drain('drain')}>{t('Drain it')}</button><button type="button" onClick={() => setAsked(false)}>{t('Leave it')}</button></>}>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { dots, onMap } from '../src/regions/land';
 import { sides } from '../src/regions/map';
-import { type Node, spots } from '../src/regions/node';
+import { type Node, spots, standsBy } from '../src/regions/node';
 
 const frankfurt = { latitude: 50.1, longitude: 8.7 };
 const node = (name: string, region: string, more: Partial<Node> = {}): Node => ({ name, region, roles: ['edge'], draining: false, place: frankfurt, status: { ready: true, sessions: 3, disk_free_bytes: 1 }, ...more });
@@ -21,6 +21,15 @@ it('places are on land, and those at the edge of the map stay on it', () => {
 it('a region is as well as its worst node', () => {
   const all = spots([node('a', 'fra'), node('b', 'fra', { draining: true }), node('c', 'nowhere', { place: undefined as never })]);
   expect(all).toEqual([{ name: 'fra', place: frankfurt, sign: 'turn', viewers: 6, trouble: 'Draining', first: 'b' }]);
+});
+
+it('a spare counts only in a region without other edges, or if it has a fault', () => {
+  const spare = node('s', 'fra', { steering: { state: 'weight-0', weight: 0 } });
+  const away = { ...spare, away_since: '2030-01-01T00:00:00Z' };
+  expect([spare, away, node('a', 'fra')].map(standsBy)).toEqual([true, false, false]);
+  expect(spots([spare, node('a', 'fra')])).toMatchObject([{ sign: 'in', trouble: '', first: 'a' }]);
+  expect(spots([spare])).toMatchObject([{ sign: 'idle', trouble: 'Standing by' }]);
+  expect(spots([away, node('a', 'fra')])).toMatchObject([{ sign: 'cut', first: 's' }]);
 });
 
 it('labels cover neither each other nor a ring', () => {

@@ -18,6 +18,14 @@ it('does not offer the previous release after a commit', () => {
   expect(stagedOf([node('a', 'v2', ['v3', 5], ['v1', 1])], [committed])?.version).toBe('v3');
 });
 
+it('never advises to spread a program that no node accepts', () => {
+  expect(stagedOf([node('a', 'v1', ['unknown-1', 1, 'it does not start']), node('b', 'v1')], [])).toEqual({ version: 'unknown-1', missing: [], problems: [{ node: 'a', problem: 'it does not start' }] });
+});
+
+it('does not offer a release that a node has withdrawn', () => {
+  expect(stagedOf([node('a', 'v2', ['v1', 5]), { node: 'b', committed: 'v2', staged: [{ version: 'v1' }] }], [committed])?.missing).toEqual(['b']);
+});
+
 it('tells a trial and a spare edge from a drain', () => {
   const edge: Node = { name: 'a', region: 'eu', roles: ['edge'], draining: false };
   const status = { ready: false, sessions: 0, disk_free_bytes: 0, reasons: [{ part: 'trial', reason: 'segment 1 had wrong bytes' }] };

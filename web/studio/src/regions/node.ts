@@ -33,7 +33,7 @@ const said = (reasons: { reason: string }[] | undefined): string => (reasons ?? 
 /** Says how a node is, and what it lacks. */
 export function stateOf(n: Node): State {
   if (n.away_since || (n.error && !n.status)) return { sign: 'cut', bad: true, title: t('Does not answer'), note: n.away_since ? t('Since {when}.', { when: moment(n.away_since) }) : sentence(n.error ?? '') };
-  // An edge on trial drains too, but no operator can take it back.
+  // An edge on trial drains too, but no operator can undrain it.
   if (n.trial === 'failed') return { sign: 'cut', bad: true, title: t('Its release failed the trial'), note: said(n.status?.reasons) };
   if (n.trial === 'waiting') return { sign: 'turn', title: t('On trial'), note: t('Its new release must prove itself before it gets viewers.') };
   if (n.draining) return { sign: 'turn', title: t('Draining'), note: n.status?.sessions ? t('Takes nobody new. The last {n} move by themselves.', { n: n.status.sessions }) : t('Takes nobody new. It is empty.') };
@@ -46,6 +46,9 @@ export function stateOf(n: Node): State {
 
 /** Whether an operator has drained a node, as opposed to its trial. */
 export const drained = (n: Node): boolean => n.orders?.drain === true || (n.draining && n.trial !== 'waiting' && n.trial !== 'failed');
+
+/** Whether an edge is a spare: it has the weight 0, and nothing else keeps viewers from it. */
+export const standsBy = (n: Node): boolean => n.steering?.state === 'weight-0' && stateOf(n).sign === 'idle';
 
 const gravity: RingState[] = ['cut', 'turn', 'idle', 'in'];
 
@@ -65,7 +68,8 @@ export function spots(nodes: Node[]): Marker[] {
   const all = new Map<string, Node[]>();
   for (const n of nodes) if (n.place) all.set(n.region || n.name, [...(all.get(n.region || n.name) ?? []), n]);
   return [...all].flatMap(([name, some]) => {
-    const worst = some.map((n) => ({ n, state: stateOf(n) })).sort((a, b) => gravity.indexOf(a.state.sign) - gravity.indexOf(b.state.sign))[0];
+    const counted = some.every(standsBy) ? some : some.filter((n) => !standsBy(n));
+    const worst = counted.map((n) => ({ n, state: stateOf(n) })).sort((a, b) => gravity.indexOf(a.state.sign) - gravity.indexOf(b.state.sign))[0];
     if (!worst?.n.place) return [];
     const viewers = some.reduce((sum, n) => sum + (n.status?.sessions ?? 0), 0);
     return [{ name, place: worst.n.place, sign: worst.state.sign, viewers, trouble: worst.state.sign === 'in' ? '' : worst.state.title, first: worst.n.name }];

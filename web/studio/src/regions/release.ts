@@ -25,13 +25,13 @@ export interface Rollout {
 export interface NodeReleases {
   node: string;
   committed: string;
-  staged: { version: string; staged_at?: string; problem?: string }[]; // staged_at is missing for the release that the last commit replaced
+  staged: { version: string; staged_at?: string; problem?: string }[]; // staged_at is missing for the release that the last commit replaced, and for a withdrawn one
 }
 
 /** A release that waits for a rollout. */
 export interface Staged {
   version: string;
-  /** The nodes that neither run it nor have it staged. */
+  /** The nodes that neither run it nor have it staged. Empty while no node accepts it: the file may be damaged. */
   missing: string[];
   /** The nodes that refuse to run it. */
   problems: { node: string; problem: string }[];
@@ -48,9 +48,10 @@ export function stagedOf(nodes: NodeReleases[], rollouts: Rollout[]): Staged | u
     .filter((s) => !last || s.version === last.version || s.at > Date.parse(last.started_at))
     .sort((a, b) => b.at - a.at)[0]?.version;
   if (version === undefined) return undefined;
+  const accepted = nodes.some((n) => n.committed === version || n.staged.some((s) => s.version === version && !s.problem));
   return {
     version,
-    missing: nodes.filter((n) => n.committed !== version && !n.staged.some((s) => s.version === version)).map((n) => n.node),
+    missing: nodes.filter((n) => accepted && n.committed !== version && !n.staged.some((s) => s.version === version && s.staged_at)).map((n) => n.node),
     problems: nodes.flatMap((n) => n.staged.flatMap((s) => (s.version === version && s.problem ? [{ node: n.node, problem: s.problem }] : []))),
   };
 }
