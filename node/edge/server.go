@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/gate"
+	"github.com/streamgate/streamgate/internal/process/handover"
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/web"
 )
@@ -91,7 +92,12 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 		return err
 	}
 	r.parts.AddService("trial plays", func(ctx context.Context) error { return plays.run(ctx, s.Addr()) })
-	r.parts.AddService("server for viewers", s.Run)
+	r.parts.AddService("server for viewers", func(ctx context.Context) error {
+		if handover.Current() != nil { // connections have been waiting during the restart
+			awaitJoin(ctx, r.Members)
+		}
+		return s.Run(ctx)
+	})
 	r.parts.Viewers = &node.Viewers{Sessions: sessions, Requests: s.Requests, Moved: s.Moved, Players: s.Players, Reconnect: s.Reconnect, Load: load}
 	r.Log.Info("edge listening", zap.String("addr", s.Addr()), zap.String("url", c.PublicURL))
 	return nil

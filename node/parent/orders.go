@@ -26,7 +26,9 @@ func (c *child) answer(ctx context.Context, m handover.Message) {
 	switch m.Kind {
 	case handover.State:
 		c.refresh(ctx)
-		a.Releases = c.store.get().releases(c.program)
+		st := c.store.get()
+		a.Releases = st.releases(c.program)
+		a.Releases.Staged = append(c.stager.pending(st), a.Releases.Staged...)
 	case handover.Switch:
 		err = c.switchTo(ctx, m.Name)
 	case handover.Revert:

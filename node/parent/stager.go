@@ -13,6 +13,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/process/handover"
 )
 
 const (
@@ -20,8 +21,6 @@ const (
 	pollInterval = time.Second
 	// retryInterval is the pause after a failure that may pass, such as a full disk.
 	retryInterval = 30 * time.Second
-	// unchecked is the problem of a program until it has checked the configuration.
-	unchecked = "it is still being checked; try again in a moment"
 )
 
 // stager copies the installed program into the store whenever it changes.
@@ -80,6 +79,14 @@ func (s *stager) refresh(ctx context.Context) {
 	}
 }
 
+// pending returns an entry for an installed program that is still being copied, so that no rollout overlooks it.
+func (s *stager) pending(st *state) []handover.Release {
+	if file := identify(s.installed); file == "" || file == st.Installed {
+		return nil
+	}
+	return []handover.Release{{Version: "unknown", StagedAt: time.Now().UTC(), Problem: handover.Unchecked}}
+}
+
 // identify returns a text that changes with a file, empty if there is none. Packages set the modification time,
 // so it uses the time of the last change of the inode.
 func identify(file string) string {
@@ -120,7 +127,7 @@ func (s *stager) scan(ctx context.Context, retry bool) {
 	if again || errors.Is(err, context.DeadlineExceeded) {
 		s.retryAt = time.Now().Add(retryInterval)
 	}
-	p.Version, p.StagedAt, p.Problem = cmp.Or(p.Version, "unknown-"+p.ID), time.Now().UTC(), unchecked
+	p.Version, p.StagedAt, p.Problem = cmp.Or(p.Version, "unknown-"+p.ID), time.Now().UTC(), handover.Unchecked
 	if err != nil {
 		p.Unusable, p.Problem = true, err.Error()
 	}

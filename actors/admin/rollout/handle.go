@@ -2,6 +2,7 @@ package rollout
 
 import (
 	"context"
+	"slices"
 	"strconv"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/process/handover"
 )
 
 // Latest stands for the id of the newest rollout.
@@ -45,8 +47,7 @@ func (r *Runner) Start(ctx context.Context, q Request) (*Plan, error) {
 		}
 		return nil, fault.New(op, fault.Conflict, "the rollout of %s is %s: %s", p.Version, p.State, next)
 	}
-	s := r.Survey(ctx)
-	p, err := NewPlan(time.Now().UTC(), q, s, r.History())
+	p, err := NewPlan(time.Now().UTC(), q, r.surveyStaged(ctx), r.History())
 	if err != nil {
 		return nil, err
 	}
@@ -57,6 +58,24 @@ func (r *Runner) Start(ctx context.Context, q Request) (*Plan, error) {
 	defer r.acting.Unlock()
 	defer r.poke()
 	return p, r.save(p)
+}
+
+// surveyStaged is Survey once the nodes have staged what was installed a moment ago, or after stagingTime.
+func (r *Runner) surveyStaged(ctx context.Context) Survey {
+	staging := func(m Member) bool {
+		return m.Releases != nil && slices.ContainsFunc(m.Releases.Staged, func(s model.Release) bool { return s.Problem == handover.Unchecked })
+	}
+	for until := time.Now().Add(stagingTime); ; {
+		s := r.Survey(ctx)
+		if !slices.ContainsFunc(s.Members, staging) || time.Now().After(until) {
+			return s
+		}
+		select {
+		case <-ctx.Done():
+			return s
+		case <-time.After(time.Second):
+		}
+	}
 }
 
 // Undo starts to undo a rollout, as Plan.Undo does.

@@ -21,6 +21,8 @@ const (
 	idleEvery  = time.Second
 	// surveyTime keeps a node that hangs from slowing a rollout down.
 	surveyTime = 2 * time.Second
+	// stagingTime is how long Start waits for nodes to stage a program. With one more survey, it is within the API's limit.
+	stagingTime = 15 * time.Second
 	// orderTime bounds an effect, which writes a small file.
 	orderTime = 5 * time.Second
 )

@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/actors/admin/rollout"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/process/handover"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
@@ -157,6 +158,18 @@ func TestHistoryKeepsTwentyRollouts(t *testing.T) {
 		}
 		if _, err := o.Get("2"); fault.KindOf(err) != fault.NotFound {
 			t.Errorf("rollout 2: %v", err)
+		}
+	})
+}
+
+func TestStartWaitsForANodeThatIsStillStaging(t *testing.T) {
+	withOrigin(t, func(t *testing.T, o *origin) {
+		slow := o.world.machines["edge-2"]
+		staged := slow.Staged
+		slow.Staged = []model.Release{{Version: "unknown", StagedAt: time.Now(), Problem: handover.Unchecked}}
+		time.AfterFunc(5*time.Second, func() { _ = o.world.locked(func() { slow.Staged = staged }) })
+		if p, err := o.Start(t.Context(), quickly); err != nil || p.Version != "v2" {
+			t.Errorf("got %+v, %v, want a rollout of v2", p, err)
 		}
 	})
 }

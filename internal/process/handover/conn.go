@@ -63,6 +63,9 @@ type Trial struct {
 	Reason       string `json:"reason,omitempty"`
 }
 
+// Unchecked is the problem of a program until the parent has copied and checked it.
+const Unchecked = "it is still being checked; try again in a moment"
+
 // Releases are the programs that the parent has.
 type Releases struct {
 	Running   string    `json:"running"`

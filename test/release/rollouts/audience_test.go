@@ -4,7 +4,9 @@ import (
 	"bufio"
 	"context"
 	"fmt"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
@@ -41,7 +43,7 @@ func (s *site) watch(t *testing.T) *audience {
 		t.Fatal(err)
 	}
 	for i, e := range edges {
-		a.ffmpegs = append(a.ffmpegs, startFFmpeg(t, e.Name, s.open(t, e, s.viewers[i]).HLS, film))
+		a.ffmpegs = append(a.ffmpegs, startFFmpeg(t, e.Name, s.open(t, e, s.viewers[i]).HLS, filepath.Join(s.Logs, "ffmpeg-"+e.Name+".log"), film))
 	}
 	a.check(t, false)
 	return a
@@ -115,13 +117,13 @@ type ffmpeg struct {
 	err    error
 }
 
-func startFFmpeg(t *testing.T, edge, url string, film *film) *ffmpeg {
+func startFFmpeg(t *testing.T, edge, url, log string, film *film) *ffmpeg {
 	f := &ffmpeg{edge: edge}
 	var playing sync.WaitGroup
 	t.Cleanup(playing.Wait) // the test's context ends first
 	playing.Go(func() {
 		var began time.Time
-		err := readFrames(t.Context(), url, func(frame string) {
+		err := readFrames(t.Context(), url, log, func(frame string) {
 			f.mu.Lock()
 			defer f.mu.Unlock()
 			if f.frames == 0 {
@@ -165,10 +167,14 @@ func (f *ffmpeg) report(t *testing.T) (frames int, late time.Duration) {
 }
 
 // readFrames calls each with the time, size and checksum of every frame that ffmpeg reads from a playlist.
-func readFrames(ctx context.Context, url string, each func(frame string)) error {
+func readFrames(ctx context.Context, url, log string, each func(frame string)) error {
 	cmd := exec.CommandContext(ctx, "ffmpeg", "-nostdin", "-v", "warning", "-re", "-i", url, "-map", "0:v:0", "-c", "copy", "-flush_packets", "1", "-f", "framecrc", "-")
-	var stderr strings.Builder
-	cmd.Stderr = &stderr
+	stderr, err := os.Create(log)
+	if err != nil {
+		return err
+	}
+	defer stderr.Close()
+	cmd.Stderr = stderr
 	out, err := cmd.StdoutPipe()
 	if err != nil {
 		return err
@@ -182,7 +188,7 @@ func readFrames(ctx context.Context, url string, each func(frame string)) error 
 		}
 	}
 	if err := cmd.Wait(); err != nil {
-		return fmt.Errorf("ffmpeg: %w: %s", err, stderr.String())
+		return fmt.Errorf("ffmpeg: %w; see %s", err, log)
 	}
 	return nil
 }
