@@ -2029,7 +2029,7 @@ export interface components {
              * @enum {string}
              */
             strategy?: "canary" | "blue-green";
-            /** @description The newest release that is staged on all nodes, if missing. */
+            /** @description The default is the most recently staged release that all nodes have. */
             version?: string;
             /** @description How long each step of edges is watched, from 0s to 24h. 30s if missing. */
             soak?: components["schemas"]["Duration"];

@@ -540,7 +540,7 @@ type StartRolloutRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Canary if missing.
 	Strategy string `protobuf:"bytes,1,opt,name=strategy,proto3" json:"strategy,omitempty"`
-	// The newest release that is staged on all nodes, if missing.
+	// The default is the most recently staged release that all nodes have.
 	Version string `protobuf:"bytes,2,opt,name=version,proto3" json:"version,omitempty"`
 	// How long each step of edges is watched, from 0s to 24h. 30s if missing.
 	Soak          string `protobuf:"bytes,3,opt,name=soak,proto3" json:"soak,omitempty"`
