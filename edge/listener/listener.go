@@ -144,10 +144,11 @@ func (l *Listener) Serve(ctx context.Context, h http.Handler) error {
 	defer stop()
 	h = l.behindProxies(h)
 	reconnects := cmp.Or(l.Reconnects, &Reconnects{})
+	unused := &unusedConnections{count: NewRequests()}
 	h12 := &http.Server{
 		Handler: reconnects.overTCP(h), TLSConfig: secureTLS(l.TLS), ReadHeaderTimeout: readHeaderTimeout, IdleTimeout: idleTimeout,
 		MaxHeaderBytes: maxHeaderBytes, BaseContext: func(net.Listener) context.Context { return serving },
-		ConnContext: l.withWriteSlots, ConnState: l.Open.noteTCP,
+		ConnContext: l.withWriteSlots, ConnState: func(c net.Conn, s http.ConnState) { l.Open.noteTCP(c, s); unused.note(c, s) },
 		ErrorLog: zap.NewStdLog(l.Log.WithOptions(zap.IncreaseLevel(zap.ErrorLevel))), // clients cause failed handshakes, so they are not logged as errors
 		// WriteByteTimeout drops a connection whose client takes no byte at all, because a reset
 		// of its streams would not arrive.
@@ -175,8 +176,9 @@ func (l *Listener) Serve(ctx context.Context, h http.Handler) error {
 			servers.Go(func() { threads.Run(serving) })
 		}
 	}
+	ln, accepted := l.acceptTCP(), make(chan struct{})
 	servers.Go(func() {
-		ln := l.acceptTCP()
+		defer close(accepted)
 		defer ln.Close() // ServeTLS leaves it open if it cannot start
 		ended <- h12.ServeTLS(ln, "", "")
 	})
@@ -186,6 +188,10 @@ func (l *Listener) Serve(ctx context.Context, h http.Handler) error {
 	case err = <-ended:
 	}
 	stopAccepting()
+	_ = ln.Close() // ServeTLS may have done so
+	<-accepted
+	l.Stopping()
+	unused.wait(cmp.Or(l.StopTimeout, firstRequestTime))
 	l.shutDown(&servers, all, stop)
 	closeUDP()
 	servers.Wait()

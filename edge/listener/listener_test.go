@@ -1,6 +1,7 @@
 package listener
 
 import (
+	"bufio"
 	"crypto/tls"
 	"io"
 	"net"
@@ -126,6 +127,28 @@ func TestStoppingSendsGoAwayAndLetsRequestsFinish(t *testing.T) {
 				t.Error(got)
 			}
 		})
+	}
+}
+
+func TestStoppingAnswersAConnectionThatItHasAccepted(t *testing.T) {
+	h := serve(t, func(c *Config) { c.StopTimeout = time.Minute })
+	r := h.request("/slow")
+	conn, err := tls.Dial("tcp", r.URL.Host, h.tls("http/1.1"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close()
+	h.stop()
+	h.await(func() bool {
+		other, err := net.Dial("tcp", r.URL.Host)
+		return err != nil || other.Close() != nil
+	})
+	close(h.proceed)
+	if err := r.Write(conn); err != nil {
+		t.Fatal(err)
+	}
+	if body, err := read(http.ReadResponse(bufio.NewReader(conn), r)); body != "finished" {
+		t.Errorf("got %q, %v", body, err)
 	}
 }
 

@@ -30,7 +30,6 @@ func (l *Listener) shutDown(servers *sync.WaitGroup, all []server, cancel func()
 	timeout := cmp.Or(l.StopTimeout, stopTimeout)
 	ctx, done := context.WithTimeout(context.Background(), timeout+flushTime)
 	defer done()
-	l.Stopping()
 	// Shutdown fails only when ctx ends. The servers are then closed below.
 	var graceful sync.WaitGroup
 	for _, s := range all {
