@@ -94,7 +94,7 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	r.parts.AddService("trial plays", func(ctx context.Context) error { return plays.run(ctx, s.Addr()) })
 	r.parts.AddService("server for viewers", func(ctx context.Context) error {
 		if handover.Current() != nil { // connections have been waiting during the restart
-			awaitJoin(ctx, r.Members)
+			awaitCluster(ctx, func() bool { return r.canAnswer(parts.Views) })
 		}
 		return s.Run(ctx)
 	})
