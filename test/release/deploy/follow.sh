@@ -1,7 +1,11 @@
 #!/usr/bin/env bash
-# Started by run.sh in namespaces of its own: three machines, and the steps of docs/deploy.md.
+# follow.sh WAY FIRST NEXT, started by run.sh in namespaces of its own: three machines follow docs/deploy.md
+# with the package FIRST, and upgrade to the package NEXT by "hand" or by "rollout".
 set -euo pipefail
+way=$1 first_deb=$2 next_deb=$3
+top=$shared/${shared##*/}-$way # also names the control groups
 work=$top
+mkdir "$top"
 . test/release/packages/machine.sh
 . test/release/deploy/page.sh
 . test/release/deploy/internet.sh
@@ -27,7 +31,7 @@ in_group() {
 new_machine() {
 	use "$1"
 	mkdir -p "$work"
-	ln -f "$top/film.mp4" "$work/film.mp4"
+	ln -f "$shared/film.mp4" "$work/film.mp4"
 	BASE=$cache/debian make_root
 	local etc=$work/root/etc
 	cat "$roots" >>"$etc/ssl/certs/ca-certificates.crt"
@@ -78,3 +82,5 @@ new_machine 3 "${resolvers[1]}"
 ok "three fresh machines"
 
 . test/release/deploy/steps.sh
+. test/release/deploy/upgrade.sh
+"upgrade_by_$way"

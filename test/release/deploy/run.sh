@@ -1,9 +1,15 @@
 #!/usr/bin/env bash
 # Follows docs/deploy.md word for word on three machines: fresh Debian 12 systems in network
 # namespaces of their own. Needs root on Debian. REUSE=yes installs the packages of the last run.
+# Arguments choose one way to upgrade: "hand" goes from the previous release to the last commit and
+# back, and "rollout" from one build of the last commit to another.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 [ "$(id -u)" -eq 0 ] || { echo "test-deploy: needs root to start systems with systemd" >&2; exit 1; }
+ways=${*:-hand rollout}
+for way in $ways; do
+	[[ $way = hand || $way = rollout ]] || { echo "test-deploy: no way to upgrade \"$way\": want hand or rollout" >&2; exit 2; }
+done
 missing=()
 for need in systemd-nspawn:systemd-container mmdebstrap:mmdebstrap ffmpeg:ffmpeg ip:iproute2 unbound:unbound dig:bind9-dnsutils dnssec-signzone:bind9-utils nft:nftables; do
 	command -v "${need%:*}" >/dev/null || missing+=("${need#*:}")
@@ -24,12 +30,12 @@ if [ ! -e "$cache/debian" ]; then
 		bookworm "$cache/debian.tmp" http://deb.debian.org/debian
 	mv "$cache/debian.tmp" "$cache/debian"
 fi
-top=$(mktemp -d)
-work=$top
+shared=$(mktemp -d)
+work=$shared
 # Everything else ends with the namespaces.
-trap 'rm -rf "$top"; find /sys/fs/cgroup -depth -path "*/${top##*/}-*" -type d -exec rmdir {} + 2>/dev/null || true' EXIT
+trap 'rm -rf "$shared"; find /sys/fs/cgroup -depth -path "*/${shared##*/}-*" -type d -exec rmdir {} + 2>/dev/null || true' EXIT
 PEBBLE=$(test/interop/acme/pebble.sh)
-export PEBBLE top cache
+export PEBBLE shared cache
 . test/release/packages/machine.sh
 . test/release/deploy/page.sh
 
@@ -39,14 +45,23 @@ if [ -z "${REUSE:-}" ]; then
 	build=$(block '1. Install' 1)
 	next=$(grep '^make' <<<"$build" | sed 's/1\.2\.0/1.3.0/')
 	git clone --quiet . "$cache/streamgate"
-	(cd "$cache/streamgate" && bash -euo pipefail -c "$build; $next") >"$top/build" 2>&1 || { cat "$top/build"; fail "building the packages"; }
+	(cd "$cache/streamgate" && bash -euo pipefail -c "$build; $next") >"$shared/build" 2>&1 || { cat "$shared/build"; fail "building the packages"; }
 	mv "$cache/streamgate/dist" "$cache/"
 	rm -rf "$cache/streamgate"
 else
 	block '1. Install' 1 >/dev/null
 fi
-go run ./test/harness/geoip/cmd "$top/city.mmdb" 192.0.2.0/24=50.11,8.68 203.0.113.0/24=50.11,8.68 198.51.100.0/24=38.91,-77.04
-ffmpeg -v error -f lavfi -i testsrc2=s=160x90:r=25:d=20 -f lavfi -i sine=d=20 -c:v libx264 -preset ultrafast -c:a aac "$top/film.mp4"
+go run ./test/harness/geoip/cmd "$shared/city.mmdb" 192.0.2.0/24=50.11,8.68 203.0.113.0/24=50.11,8.68 198.51.100.0/24=38.91,-77.04
+ffmpeg -v error -f lavfi -i testsrc2=s=160x90:r=25:d=20 -f lavfi -i sine=d=20 -c:v libx264 -preset ultrafast -c:a aac "$shared/film.mp4"
 
-unshare --mount --net --pid --fork --kill-child --mount-proc bash -euc '
-	mkdir -p /run/netns /etc/netns && mount -t tmpfs tmpfs /run/netns && mount -t tmpfs tmpfs /etc/netns && exec test/release/deploy/follow.sh'
+for way in $ways; do
+	start=$SECONDS
+	echo "== upgrade by $way"
+	first=$cache/dist/streamgate_1.2.0_$arch.deb
+	[ "$way" != hand ] || first=$(test/release/packages/previous.sh e36438ba 1.2.0)
+	unshare --mount --net --pid --fork --kill-child --mount-proc bash -euc '
+		mkdir -p /run/netns /etc/netns && mount -t tmpfs tmpfs /run/netns && mount -t tmpfs tmpfs /etc/netns && exec "$0" "$@"' \
+		test/release/deploy/follow.sh "$way" "$first" "$cache/dist/streamgate_1.3.0_$arch.deb"
+	echo "== upgrade by $way: ok, $((SECONDS - start)) s"
+done
+[ $# -gt 0 ] || all_blocks_used

@@ -1,12 +1,12 @@
-# Sourced by follow.sh: what an operator does who reads docs/deploy.md.
+# Sourced by follow.sh: what an operator does who reads docs/deploy.md, up to the upgrade.
 # shellcheck shell=bash disable=SC2154
 watch=https://watch.video.example.org
 
 install=$(block '1. Install' 2)
 for n in 1 2 3; do
-	cp "$cache"/dist/*.deb "$top/$n/root/root/"
+	cp "$first_deb" "$next_deb" "$top/$n/root/root/"
 	on $n "$install" >/dev/null
-	cp "$top/city.mmdb" "$top/$n/root/var/lib/streamgate/"
+	cp "$shared/city.mmdb" "$top/$n/root/var/lib/streamgate/"
 done
 ok "1. installed"
 
@@ -41,7 +41,7 @@ watch_host=${watch#https://}
 [ "$(nearest viewer-2)" = "$(address 3)" ] || fail "a viewer near Virginia gets $(nearest viewer-2)"
 ok "5. all nodes are ready; each viewer's resolver answers with the nearest edge"
 
-cp "$top/film.mp4" "$top/1/root/root/"
+cp "$shared/film.mp4" "$top/1/root/root/"
 on 1 "$(block '6. Publish a video' 1 -e '/^streamgate video publish/d')" >"$top/uploaded"
 video=$(awk 'NR == 1 { print $1 }' "$top/uploaded")
 on 1 "$(block '6. Publish a video' 1 -e '/^streamgate video publish/!d' -e "s/VIDEO/$video/")" >"$top/published"
@@ -51,19 +51,3 @@ for n in 1 2; do
 	await 60 "viewer $n" grep -qs "^[5-9] https://edge-$n.video.example.org" "$top/viewer-$n/played"
 done
 ok "6. published; a viewer in each region plays it from the nearest edge"
-
-upgrade=$(block '7. Upgrade' 1)
-for n in 1 2 3; do
-	start=$SECONDS
-	on $n "$upgrade" >/dev/null
-	await 120 "${nodes[$n]} after its upgrade" is_ready "${nodes[$n]}" 1.3.0
-	ok "7. ${nodes[$n]} is upgraded: $((SECONDS - start)) s"
-done
-for n in 1 2; do
-	played=$(cut -d' ' -f1 "$top/viewer-$n/played")
-	await 30 "viewer $n to go on" eval '[ "$(cut -d" " -f1 "$top/viewer-$n/played")" -gt $((played + 3)) ]'
-	touch "$top/viewer-$n/stop"
-	[ ! -s "$top/viewer-$n/failed" ] || fail "viewer $n lost requests: $(cat "$top/viewer-$n/failed")"
-	ok "viewer $n: segments and last edge: $(cat "$top/viewer-$n/played"); no failed request"
-done
-all_blocks_used
