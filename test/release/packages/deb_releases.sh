@@ -31,7 +31,7 @@ inside /bin/sh -c "kill $before"
 await 180 "a restart after a clean exit" eval '[[ $(main_pid) != @(0|$before) ]]'
 ok "a reload keeps the process, and a clean exit restarts it"
 
-inside sed -i 's/^node:$/&\n  staged_upgrades: true/' $config
+inside sed -i 's/^node:$/&\n    staged_upgrades: true/' $config
 inside systemctl restart streamgate
 runs $old
 before=$(main_pid)
