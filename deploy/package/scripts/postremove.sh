@@ -5,9 +5,13 @@ set -e
 if [ "$1" = purge ]; then
 	rm -rf /etc/streamgate /var/lib/streamgate
 fi
-# Staged programs go with the package, so that a later installation runs its own. rm follows no link here.
+# Staged programs go with the package, so that a later installation runs its own. The service's user
+# deletes them, because it could have replaced "data" with a link.
 case "$1" in
-remove | 0) rm -rf /var/lib/streamgate/releases ;;
+remove | 0)
+	chroot --userspec=streamgate:streamgate / rm -rf /var/lib/streamgate/data/releases /var/lib/streamgate/releases ||
+		echo "streamgate: delete the folder \"releases\" in node.data_dir before you install the package again" >&2
+	;;
 esac
 [ -d /run/systemd/system ] || exit 0
 systemctl daemon-reload

@@ -37,7 +37,7 @@ upgrade_by_hand() {
 }
 
 upgrade_by_rollout() {
-	local section='8. Or upgrade with a rollout' commands n start
+	local section='8. Or upgrade with a rollout' commands n start version
 	commands=$(block "$section" 1)
 	one_at_a_time "$commands" 1.2.0 "8. turned on staged upgrades on"
 
@@ -55,7 +55,8 @@ upgrade_by_rollout() {
 
 	on 1 "$(block "$section" 4)" >/dev/null
 	for n in 1 2 3; do
-		on $n "runuser -u streamgate /var/lib/streamgate/releases/committed/streamgate version" | grep -qF 1.3.0 || fail "${nodes[$n]} has not committed the release"
+		version=$(on $n "runuser -u streamgate /var/lib/streamgate/data/releases/committed/streamgate version")
+		[[ $version = *1.3.0* ]] || fail "${nodes[$n]} has committed $version"
 	done
 	ok "8. committed"
 	viewers_play

@@ -3,7 +3,7 @@
 make_root
 cp "$previous_deb" "$cache/dist/streamgate_${old}_$arch.deb" "$cache/dist/streamgate_${new}_$arch.deb" "$work/root/test/"
 boot
-config=/etc/streamgate/streamgate.yaml
+config=/etc/streamgate/streamgate.yaml releases=/var/lib/streamgate/data/releases
 ready() { inside curl --silent --fail --cacert /var/lib/streamgate/secrets/ca.pem https://127.0.0.1:7443/readyz; }
 main_pid() { inside systemctl show -P MainPID streamgate; }
 # runs VERSION: waits until the node is ready with that version, and checks that it has its video.
@@ -50,13 +50,21 @@ await 180 "the service with a broken program installed" ready
 inside dpkg --install "/test/streamgate_${new}_$arch.deb" >/dev/null || fail "repairing the installation"
 runs $new
 inside streamgate cluster rollout commit >"$work/rollout" 2>&1 || fail "the commit: $(cat "$work/rollout")"
-await 180 "the commit" eval "inside runuser -u streamgate /var/lib/streamgate/releases/committed/streamgate version | grep -qF $new"
+await 180 "the commit" eval "inside runuser -u streamgate $releases/committed/streamgate version | grep -qF $new"
 ok "the service starts with a broken /usr/bin/streamgate, and $new is committed"
+
+inside apt-get remove -qq -y streamgate >/dev/null 2>&1 || fail "removing"
+! inside test -e $releases || fail "staged releases are left after the removal"
+install_deb $old
+inside systemctl enable --quiet --now streamgate
+runs $old
+inside test -e $releases/committed || fail "the node does not stage upgrades"
+ok "after a removal, the node runs the release that is installed next"
 
 inside sed -i '/staged_upgrades/d' $config
 inside systemctl restart streamgate
-runs $new
-! inside test -e /var/lib/streamgate/releases || fail "staged releases are left with the setting off"
+runs $old
+! inside test -e $releases || fail "staged releases are left with the setting off"
 install_deb $previous
 runs $previous
 ok "without the setting, back to $previous"
