@@ -96,7 +96,7 @@ test-packages: web ## install, start, upgrade and remove every package and image
 	test/release/packages/run.sh $(FLAGS)
 
 .PHONY: test-deploy
-test-deploy: ## follow docs/deploy.md word for word on three fresh machines, up to an upgrade under viewers; 10 minutes
+test-deploy: ## follow docs/deploy.md word for word: from the previous release and back, and through a rollout; 10 minutes plus builds
 	test/release/deploy/run.sh
 
 .PHONY: test-rollouts

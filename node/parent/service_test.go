@@ -21,6 +21,7 @@ func TestTheServiceStartsTheCommittedReleaseIfThereIsOne(t *testing.T) {
 	for _, c := range []struct{ program, startedAs string }{
 		{installed, ""},
 		{filepath.Join(dir, "releases", committedLink, programFile), asCommitted + installed},
+		{filepath.Join(dir, "data", "releases", committedLink, programFile), asCommitted + installed}, // as init and join set node.data_dir
 	} {
 		if err := os.MkdirAll(filepath.Dir(c.program), 0o700); err != nil {
 			t.Fatal(err)

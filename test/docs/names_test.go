@@ -79,6 +79,7 @@ func unknownSettings(p page) (faults []string) {
 		maps.Copy(known, chartValues())
 	}
 	variables := []string{"STREAMGATE_TOKEN", "STREAMGATE_TOKEN_FILE", "STREAMGATE_SERVER", "STREAMGATE_CA"} // of the command line
+	variables = append(variables, "STREAMGATE_PARENT")                                                       // of node/parent
 	for _, v := range known {
 		variables = append(variables, v)
 	}
