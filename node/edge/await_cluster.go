@@ -2,10 +2,8 @@ package edge
 
 import (
 	"context"
-	"slices"
 	"time"
 
-	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/edge/playback"
 )
 
@@ -19,8 +17,12 @@ const (
 // knows every chain's head or is on trial, when it sends players elsewhere.
 func (r *role) canAnswer(views playback.Views) bool {
 	trial, _ := r.Trial.Trial()
-	unseen := func(c chains.Chain) bool { _, seen := views.Confirmed(c.ID); return !seen }
-	return r.Members.View().Epoch > 0 && (!trial.Stage.InService() || !slices.ContainsFunc(r.Chains, unseen))
+	for _, c := range r.Chains {
+		if _, seen := views.Confirmed(c.ID); !seen && trial.Stage.InService() {
+			return false
+		}
+	}
+	return r.Members.View().Epoch > 0
 }
 
 // awaitCluster returns when canAnswer is true, after clusterWait, or when ctx ends. Connections wait meanwhile, which is

@@ -26,18 +26,57 @@ type checked struct {
 
 func (c checked) MayStart(context.Context) error { return c.check() }
 
+func TestMain(m *testing.M) {
+	clustertest.Main(m, map[string]clustertest.Program{"second origin": secondOrigin})
+}
+
+type checkAnswer struct {
+	Checked bool
+	Kind    fault.Kind
+	Error   string
+}
+
+// secondOrigin asks the first at each command whether a rollout may start.
+func secondOrigin(ctx context.Context, config []byte) error {
+	n, _, err := kittest.StartNode(config)
+	if err != nil {
+		return err
+	}
+	return n.Run(ctx, clustertest.RunCommands(func(ctx context.Context, _ string) error {
+		for changed := n.Members.Changed(); len(n.Members.View().Nodes) < 2; changed = n.Members.Changed() {
+			select {
+			case <-changed:
+			case <-ctx.Done():
+				return nil
+			}
+		}
+		a := checkAnswer{Checked: true}
+		if err := rollout.CheckOrigins(ctx, n.Asker); err != nil {
+			a.Kind, a.Error = fault.KindOf(err), err.Error()
+		}
+		clustertest.Say(a)
+		return nil
+	}))
+}
+
 func TestIndependentOriginsRunOneRolloutAtATime(t *testing.T) {
 	tier.Slow(t)
 	certify := clustertest.Certificates(t)
-	start := func(name model.NodeName, seeds ...string) *clustertest.Node {
-		n, err := clustertest.StartNode(clustertest.NodeConfig{Self: model.Node{Name: name, Roles: []model.Role{model.OriginRole}}, Files: certify(name, model.OriginRole), Seeds: seeds})
-		must(t, err)
-		return n
+	config := func(name model.NodeName, seeds ...string) clustertest.NodeConfig {
+		return clustertest.NodeConfig{Self: model.Node{Name: name, Roles: []model.Role{model.OriginRole}}, Files: certify(name, model.OriginRole), Seeds: seeds}
 	}
-	first := start("origin")
-	second := start("origin-b", first.Members.Addr())
+	first, err := clustertest.StartNode(config("origin"))
+	must(t, err)
+	second := clustertest.Start(t, "second origin", config("origin-b", first.Members.Addr()))
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	secondMayStart := func() error { return rollout.CheckOrigins(ctx, second.Asker) }
+	secondMayStart := func() error {
+		second.Send("check")
+		a := clustertest.Expect(second, "its answer", func(a checkAnswer) bool { return a.Checked })
+		if a.Error == "" {
+			return nil
+		}
+		return fault.New("second origin", a.Kind, "%s", a.Error)
+	}
 
 	db, err := kv.Open(kv.Config{Log: zap.NewNop()})
 	must(t, err)
@@ -56,14 +95,6 @@ func TestIndependentOriginsRunOneRolloutAtATime(t *testing.T) {
 			return r.Serve(ctx, kittest.Kit(first.Transport.System(), zap.NewNop()))
 		})
 	})
-	running.Go(func() { _ = second.Run(ctx) })
-	for changed := second.Members.Changed(); len(second.Members.View().Nodes) < 2; changed = second.Members.Changed() {
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			t.Fatal("the origins do not see each other")
-		}
-	}
 	for err = secondMayStart(); fault.KindOf(err) == fault.Unavailable && ctx.Err() == nil; { // until the actor runs
 		err = secondMayStart()
 	}
