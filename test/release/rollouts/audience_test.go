@@ -3,6 +3,7 @@ package rollouts
 import (
 	"bufio"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -138,7 +139,7 @@ func startFFmpeg(t *testing.T, edge, url, log string, film *film) *ffmpeg {
 		f.mu.Lock()
 		defer f.mu.Unlock()
 		if f.err == nil {
-			f.err = fmt.Errorf("ended after %d frames: %w", f.frames, err)
+			f.err = errors.Join(fmt.Errorf("ended after %d frames; see %s", f.frames, log), err)
 		}
 	})
 	return f
@@ -188,7 +189,7 @@ func readFrames(ctx context.Context, url, log string, each func(frame string)) e
 		}
 	}
 	if err := cmd.Wait(); err != nil {
-		return fmt.Errorf("ffmpeg: %w; see %s", err, log)
+		return fmt.Errorf("ffmpeg: %w", err)
 	}
 	return nil
 }

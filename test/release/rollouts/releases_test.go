@@ -47,7 +47,7 @@ import (
 
 var defectiveVersion string
 
-func hasDefect(name string) bool { return strings.Contains(defectiveVersion, "-"+name+"+") }
+func hasDefect(name string) bool { return strings.HasPrefix(defectiveVersion, "2.0.0-"+name+"+") }
 
 func hang()          { time.Sleep(time.Hour) }
 func oneInTen() bool { return rand.N(10) == 0 }
