@@ -100,7 +100,7 @@ test-deploy: ## follow docs/deploy.md word for word: from the previous release a
 	test/release/deploy/run.sh
 
 .PHONY: test-rollouts
-test-rollouts: setup build web/node_modules/.installed ## good and bad releases by canary and blue-green, under browsers and ffmpeg; 20 minutes; RUN=Bad
+test-rollouts: setup build web/node_modules/.installed ## good and bad releases by canary and blue-green, under browsers and ffmpeg; needs an idle machine; RUN=Bad
 	test/browser/install.sh
 	$(GO) test -vet=off -count=1 -timeout 60m -v -run '$(RUN)' ./test/release/rollouts
 

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// firstRequestTime is how long a stopping listener waits for the first request on a connection that it has accepted.
+// firstRequestTime is how long a stopping listener waits for an accepted connection to finish its first request.
 const firstRequestTime = time.Second
 
 // unusedConnections has the TCP connections that have had no response yet. http.Server.Shutdown would close them without

@@ -90,7 +90,7 @@ func build(t *testing.T, version, linker string, args ...string) release {
 // buildWith builds a version that has a defect.
 func buildWith(t *testing.T, name string) release {
 	t.Helper()
-	const placeholder = "2.0.0-name-of-the-defect" // replaced in the program, because linking is slow
+	const linkedVersion = "2.0.0-name-of-the-defect" // patched in the binary, which is faster than a link for each defect
 	sources, linker := map[string]string{}, ""
 	for _, d := range defects {
 		if sources[d.file] == "" {
@@ -108,15 +108,15 @@ func buildWith(t *testing.T, name string) release {
 		sources[d.file] = fmt.Sprintf("%s%s%s\nif hasDefect(%q) { %s }\n%s", before, d.after, line, d.name, d.statement, rest)
 		dir := filepath.Dir(d.file)
 		sources[dir+"/defect.go"] = fmt.Sprintf(defectSupport, filepath.Base(dir))
-		linker += " -X " + module + dir + ".defectiveVersion=" + placeholder
+		linker += " -X " + module + dir + ".defectiveVersion=" + linkedVersion
 	}
-	program, err := os.ReadFile(build(t, placeholder, linker, "-overlay", writeOverlay(t, sources)).path)
+	program, err := os.ReadFile(build(t, linkedVersion, linker, "-overlay", writeOverlay(t, sources)).path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	version := ("2.0.0-" + name + "+" + strings.Repeat("0", len(placeholder)))[:len(placeholder)]
+	version := ("2.0.0-" + name + "+" + strings.Repeat("0", len(linkedVersion)))[:len(linkedVersion)]
 	r := release{version, filepath.Join(t.TempDir(), "streamgate")}
-	if err := os.WriteFile(r.path, bytes.ReplaceAll(program, []byte(placeholder), []byte(version)), 0o755); err != nil {
+	if err := os.WriteFile(r.path, bytes.ReplaceAll(program, []byte(linkedVersion), []byte(version)), 0o755); err != nil {
 		t.Fatal(err)
 	}
 	return r
