@@ -1,7 +1,6 @@
 package transport
 
 import (
-	"context"
 	"time"
 
 	"github.com/asynkron/protoactor-go/remote"
@@ -55,22 +54,9 @@ func remoteConfig(cfg Config, host string, port int, g guard) *remote.Config {
 				Backoff:           backoff.Config{BaseDelay: 100 * time.Millisecond, Multiplier: 1.6, Jitter: 0.2, MaxDelay: time.Second},
 			}),
 			grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxFrameBytes), grpc.MaxCallSendMsgSize(maxFrameBytes)),
-			grpc.WithStreamInterceptor(waitForConnection),
+			grpc.WithStreamInterceptor(openStream),
 		),
 	)
 	c.MaxRetryCount = 1
 	return c
-}
-
-// waitForConnection opens a stream once the connection is up, waiting for at most connectTimeout.
-func waitForConnection(ctx context.Context, desc *grpc.StreamDesc, cc *grpc.ClientConn, method string, open grpc.Streamer, opts ...grpc.CallOption) (grpc.ClientStream, error) {
-	ctx, cancel := context.WithCancel(ctx)
-	timeout := time.AfterFunc(connectTimeout, cancel)
-	s, err := open(ctx, desc, cc, method, append(opts, grpc.WaitForReady(true))...)
-	if err != nil {
-		cancel()
-		return nil, err
-	}
-	timeout.Stop() // if it has fired, the stream ends at once and is opened again
-	return s, nil
 }
