@@ -16,9 +16,12 @@ const (
 	silenceLimit = 5 * handover.BeatInterval
 	// switchLimit lets a node finish its responses; revertLimit is for a release that is known to be bad.
 	switchLimit = 15 * time.Second
-	revertLimit = 3 * time.Second
+	revertLimit = time.Second
 	// maxCredit limits how much of an earlier wait for a CPU is set off against later time.
 	maxCredit = time.Second
+	// starvedFrom is how much of the last second a process must have waited for its waits to count. One that hangs waits
+	// too, whenever a timer wakes it, but less.
+	starvedFrom = 500 * time.Millisecond
 )
 
 // stopwatch measures the time that a process could use: without its waits for a CPU, and without periods in which
@@ -26,16 +29,20 @@ const (
 type stopwatch struct {
 	now    time.Duration
 	waited time.Duration // at the last tick
+	recent time.Duration // a moving sum of the waits of about a second
 	credit time.Duration // the kernel counts a wait only when it ends
 }
 
 // tick advances the time. Waited is the process's total wait for a CPU.
 func (s *stopwatch) tick(waited time.Duration) {
-	s.credit = min(s.credit+max(waited-s.waited, 0), maxCredit)
-	s.waited = waited
-	starved := min(s.credit, tickInterval*9/10)
-	s.credit -= starved
-	s.now += tickInterval - starved
+	more := max(waited-s.waited, 0)
+	s.waited, s.recent, s.credit = waited, s.recent*9/10+more, min(s.credit+more, maxCredit)
+	s.now += tickInterval
+	if s.recent >= starvedFrom {
+		starved := min(s.credit, tickInterval*9/10)
+		s.credit -= starved
+		s.now -= starved
+	}
 }
 
 // watchdog decides when to give up on a release that is not committed. Times are those of its stopwatch.
