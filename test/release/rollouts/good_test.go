@@ -107,11 +107,11 @@ func TestGoodReleaseSurvivesAnOriginsOutage(t *testing.T) {
 		return canary != nil
 	})
 	origin.Kill()
-	awaitVersion(t, goodVersion, canary)
-	for range 5 { // 20 s of the film, twice the time that a release has for its trial
+	awaitPassed(t, goodVersion, canary) // it stays drained until the origin returns
+	for range 5 {                       // 20 s of the film, twice the time that a release has for its trial
 		a.check(t, false)
 	}
-	awaitVersion(t, goodVersion, canary)
+	awaitPassed(t, goodVersion, canary)
 
 	if err := origin.Start(); err != nil {
 		t.Fatal(err)

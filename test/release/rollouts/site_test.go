@@ -3,6 +3,7 @@ package rollouts
 import (
 	"context"
 	"debug/buildinfo"
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -22,7 +23,7 @@ import (
 const (
 	firstVersion = "1.0.0"
 	servingEdges = 3
-	filmSeconds  = 480 // longer than any test
+	filmSeconds  = 600 // longer than any test
 	frameRate    = 10
 	// rolloutBound only detects a command that hangs.
 	rolloutBound = 10 * time.Minute
@@ -143,6 +144,21 @@ func awaitVersion(t *testing.T, want string, nodes ...*harness.Node) {
 			return n.Ready(ctx)
 		})
 	}
+}
+
+// awaitPassed waits until a node runs a version that has passed its trial there.
+func awaitPassed(t *testing.T, want string, n *harness.Node) {
+	t.Helper()
+	wait.Eventually(t, want+" passes at "+n.Name, func(ctx context.Context) error {
+		if got, err := versionOf(ctx, n); err != nil || got != want {
+			return errors.Join(fmt.Errorf("it runs %q", got), err)
+		}
+		m, err := n.Metrics(ctx)
+		if err == nil && m.Sum(`streamgate_trial_stage{stage="passed"}`)+m.Sum(`streamgate_trial_stage{stage="proven"}`) != 1 {
+			err = errors.New("it is on trial, or has failed")
+		}
+		return err
+	})
 }
 
 // catalog returns what creators have stored, as the API serves it.
