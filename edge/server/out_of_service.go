@@ -23,13 +23,13 @@ type Standing interface {
 	Trial() (model.Trial, <-chan struct{})
 }
 
-// followStanding keeps s.inService up to date until ctx ends. When the trial fails, it closes all connections, which cuts
-// the responses under way and lets a balancer choose another edge.
+// followStanding keeps s.inService up to date until ctx ends. When a release in service fails, it closes all connections,
+// which cuts the responses under way and lets a balancer choose another edge.
 func (s *Server) followStanding(ctx context.Context) {
 	for was := model.TrialStage(""); ; {
 		trial, changed := s.Standing.Trial()
 		s.inService.Store(trial.Stage.InService())
-		if trial.Stage == model.TrialFailed && was != model.TrialFailed {
+		if trial.Stage == model.TrialFailed && was.InService() { // any other sends only redirects and refusals, which must arrive
 			s.connections.CloseAll()
 		}
 		was = trial.Stage

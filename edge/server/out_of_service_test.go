@@ -64,6 +64,7 @@ func TestViewersWithoutAnotherEdgeWaitForTheVerdict(t *testing.T) {
 		want int
 	}{
 		"passed":          {func(h *harness) { h.standing.Set(model.Trial{Stage: model.TrialPassed}) }, 200},
+		"failed":          {func(h *harness) { h.standing.Set(model.Trial{Stage: model.TrialFailed}) }, 503},
 		"an edge returns": {func(h *harness) { h.others.set([]string{"https://other.example"}, nil, nil) }, 307},
 		"the edge stops":  {func(h *harness) { h.stop() }, 503},
 	} {
