@@ -6,12 +6,12 @@ import (
 	"errors"
 	"net"
 	"net/http"
-	"sync/atomic"
 	"time"
 
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/net/graceful"
 )
 
 // Limits of a listener. It has no general write timeout: streams and uploads set their own deadlines, all
@@ -22,11 +22,6 @@ const (
 	headerBytes = 32 << 10
 	// graceTime is how long requests may take to finish at shutdown; the whole process has 5 s.
 	graceTime = 3 * time.Second
-	// farewellTime is how long connections without a request stay open at shutdown, so that clients learn that they must
-	// send the next one elsewhere. It is a round trip to the other side of the world. net/http would take a second.
-	farewellTime = 300 * time.Millisecond
-	// countEvery is how often the open requests are counted at shutdown.
-	countEvery = 10 * time.Millisecond
 )
 
 // Serve answers requests on l until ctx ends, then closes l and gives open requests graceTime to finish.
@@ -47,13 +42,8 @@ func ServeWithGrace(ctx context.Context, l net.Listener, conf *tls.Config, h htt
 	if err != nil {
 		return fault.Wrap(op, err)
 	}
-	var open atomic.Int64 // requests
 	srv := &http.Server{
-		Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			open.Add(1)
-			defer open.Add(-1)
-			h.ServeHTTP(w, r)
-		}), TLSConfig: conf.Clone(),
+		Handler: h, TLSConfig: conf.Clone(),
 		ReadHeaderTimeout: headerTime, IdleTimeout: idleTime, MaxHeaderBytes: headerBytes,
 		BaseContext: func(net.Listener) context.Context { return base },
 		ErrorLog:    errorLog,
@@ -64,6 +54,7 @@ func ServeWithGrace(ctx context.Context, l net.Listener, conf *tls.Config, h htt
 			SendPingTimeout: 15 * time.Second, PingTimeout: 10 * time.Second, WriteByteTimeout: RequestTime,
 		},
 	}
+	shutDown := graceful.Counting(srv)
 	failed := make(chan error, 1)
 	go func() { failed <- srv.ServeTLS(l, "", "") }()
 	select {
@@ -72,7 +63,7 @@ func ServeWithGrace(ctx context.Context, l net.Listener, conf *tls.Config, h htt
 		return fault.As(op, fault.Unavailable, err)
 	case <-ctx.Done():
 	}
-	if n := shutDown(srv, &open, stopping()); n > 0 {
+	if n := shutDown(stopping()); n > 0 {
 		log.Warn("requests aborted at shutdown", zap.Int64("requests", n))
 	}
 	cut()
@@ -81,30 +72,4 @@ func ServeWithGrace(ctx context.Context, l net.Listener, conf *tls.Config, h htt
 		return fault.As(op, fault.Unavailable, err)
 	}
 	return nil
-}
-
-// shutDown closes the listener, gives requests time to finish, and returns how many have not.
-func shutDown(srv *http.Server, open *atomic.Int64, within time.Duration) (left int64) {
-	grace, done := context.WithTimeout(context.Background(), within)
-	defer done()
-	closed := make(chan struct{})
-	go func() { // ends when done is called
-		defer close(closed)
-		_ = srv.Shutdown(grace) // fails only because of done
-	}()
-	defer func() { done(); <-closed }()
-	count := time.NewTicker(countEvery)
-	defer count.Stop()
-	for quiet := time.Now(); ; {
-		select {
-		case <-closed:
-			return open.Load()
-		case now := <-count.C:
-			if open.Load() > 0 {
-				quiet = now
-			} else if now.Sub(quiet) >= farewellTime {
-				return 0
-			}
-		}
-	}
 }

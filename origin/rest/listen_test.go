@@ -12,6 +12,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/graceful"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/origin/rest"
 )
@@ -38,7 +39,7 @@ func TestRequestsUnderWayAreAnsweredWhenTheServerStops(t *testing.T) {
 		close(began)
 		<-stopping
 		select { // longer than idle connections may stay
-		case <-time.After(2 * rest.FarewellTime):
+		case <-time.After(2 * graceful.FarewellTime):
 			_, _ = io.WriteString(w, "done")
 		case <-t.Context().Done():
 		}

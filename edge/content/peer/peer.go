@@ -21,6 +21,7 @@ import (
 	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/graceful"
 	"github.com/streamgate/streamgate/internal/obs"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
@@ -76,6 +77,7 @@ func (p *Peer) Run(ctx context.Context) error {
 	srv := &http.Server{Handler: mux, TLSConfig: p.TLS.Clone(), ReadHeaderTimeout: headerTimeout, WriteTimeout: requestTimeout, IdleTimeout: idleTimeout,
 		MaxHeaderBytes: maxHeaderBytes, ErrorLog: debugLog,
 		HTTP2: &http.HTTP2Config{MaxConcurrentStreams: maxStreams, SendPingTimeout: 15 * time.Second, PingTimeout: 10 * time.Second}}
+	shutDown := graceful.Counting(srv)
 	failed := make(chan error, 1)
 	go func() { failed <- srv.ServeTLS(p.Listener, "", "") }()
 	select {
@@ -83,11 +85,8 @@ func (p *Peer) Run(ctx context.Context) error {
 		return fault.As(op, fault.Unavailable, err)
 	case <-ctx.Done():
 	}
-	stopping, done := context.WithTimeout(context.WithoutCancel(ctx), stopTimeout)
-	defer done()
-	if srv.Shutdown(stopping) != nil {
-		_ = srv.Close() // the other edges request the rest elsewhere
-	}
+	shutDown(stopTimeout)
+	_ = srv.Close() // the other edges request the rest elsewhere
 	if err := <-failed; !errors.Is(err, http.ErrServerClosed) {
 		return fault.As(op, fault.Unavailable, err)
 	}

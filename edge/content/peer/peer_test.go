@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"crypto/sha256"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -102,16 +103,22 @@ func newCache(t *testing.T, src cache.Source) *cache.Cache {
 // serve serves the blobs of a cache to other edges.
 func (n nodes) serve(c *cache.Cache) (url string) {
 	n.t.Helper()
+	p, url := n.newPeer(c)
+	run(n.t, p.Run)
+	return url
+}
+
+func (n nodes) newPeer(c *cache.Cache) (p *peer.Peer, url string) {
+	n.t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		n.t.Fatal(err)
 	}
-	p, err := peer.New(peer.Config{Listener: ln, TLS: n.certs("edge-1", model.EdgeRole).Server(), Blobs: c, Metrics: peer.NewMetrics(prometheus.NewRegistry()), Log: zap.NewNop()})
+	p, err = peer.New(peer.Config{Listener: ln, TLS: n.certs("edge-1", model.EdgeRole).Server(), Blobs: c, Metrics: peer.NewMetrics(prometheus.NewRegistry()), Log: zap.NewNop()})
 	if err != nil {
 		n.t.Fatal(err)
 	}
-	run(n.t, p.Run)
-	return "https://" + ln.Addr().String()
+	return p, "https://" + ln.Addr().String()
 }
 
 func newNodes(t *testing.T) nodes {
@@ -238,6 +245,28 @@ func TestOnlyEdgesAreServed(t *testing.T) {
 		if status, _ := get(t, n.certs("other", role), path, "bytes=10-19"); status != http.StatusForbidden {
 			t.Errorf("a node with the role %s: %d", role, status)
 		}
+	}
+}
+
+func TestStoppingFinishesAResponseUnderWay(t *testing.T) {
+	n, src := newNodes(t), &origin{rest: make(chan struct{})}
+	p, url := n.newPeer(newCache(t, src))
+	serving, stop := context.WithCancel(t.Context())
+	run(t, func(context.Context) error { return p.Run(serving) })
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, url+upstream.SegmentPath(blob(t)), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	req.Header.Set("Range", fmt.Sprintf("bytes=0-%d", len(data)-1))
+	resp, err := (&http.Transport{TLSClientConfig: n.certs("edge-2", model.EdgeRole).ClientOf(model.EdgeRole), ForceAttemptHTTP2: true}).RoundTrip(req)
+	stop()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer resp.Body.Close()
+	close(src.rest)
+	if got, err := io.ReadAll(resp.Body); err != nil || !bytes.Equal(got, data) {
+		t.Errorf("got %d of %d bytes: %v", len(got), len(data), err)
 	}
 }
 

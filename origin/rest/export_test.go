@@ -1,4 +1,0 @@
-package rest
-
-// FarewellTime is how long connections without a request stay open at shutdown.
-const FarewellTime = farewellTime
