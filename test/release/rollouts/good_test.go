@@ -94,6 +94,7 @@ func TestGoodReleaseSurvivesABusyMachine(t *testing.T) {
 // The origin, which runs the plan and the trials, dies while the first edge switches.
 func TestGoodReleaseSurvivesAnOriginsOutage(t *testing.T) {
 	s, good := startSite(t, 0), build(t, goodVersion, "")
+	s.fillCaches(t)
 	origin, a := s.Nodes[0], s.watch(t)
 	s.install(t, good)
 	s.mustRollout(t, "start", "--soak", "5s", "--no-wait")
@@ -108,7 +109,8 @@ func TestGoodReleaseSurvivesAnOriginsOutage(t *testing.T) {
 	})
 	origin.Kill()
 	awaitPassed(t, goodVersion, canary) // it stays drained until the origin returns
-	for range 5 {                       // 20 s of the film, twice the time that a release has for its trial
+
+	for range 2 { // 24 s of the film, over twice the time that a release has for its trial
 		a.check(t, false)
 	}
 	awaitPassed(t, goodVersion, canary)

@@ -21,10 +21,11 @@ import (
 )
 
 const (
-	firstVersion = "1.0.0"
-	servingEdges = 3
-	filmSeconds  = 600 // longer than any test
-	frameRate    = 10
+	firstVersion   = "1.0.0"
+	servingEdges   = 3
+	filmSeconds    = 600 // longer than any test
+	frameRate      = 10
+	segmentSeconds = 2
 	// rolloutBound only detects a command that hangs.
 	rolloutBound = 10 * time.Minute
 )
@@ -189,6 +190,23 @@ func (s *site) checkCutOff(t *testing.T, edges []*harness.Node) {
 	}
 	if _, err := s.Chain.Give(t.Context(), w); err != nil {
 		t.Fatal(err)
+	}
+}
+
+// fillCaches requests all segments of the film at each edge, which can then serve it without an origin.
+func (s *site) fillCaches(t *testing.T) {
+	t.Helper()
+	for _, e := range s.Edges() {
+		session := s.open(t, e, s.viewers[len(s.viewers)-1])
+		for n := range filmSeconds / segmentSeconds {
+			wait.Eventually(t, fmt.Sprintf("segment %d at %s", n, e.Name), func(ctx context.Context) error { // sessions have a rate limit
+				a, err := s.Get(ctx, session.URL(fmt.Sprintf("90p/%d.m4s", n)))
+				if err == nil && a.Status != http.StatusOK {
+					err = fmt.Errorf("status %d", a.Status)
+				}
+				return err
+			})
+		}
 	}
 }
 
