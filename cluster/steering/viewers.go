@@ -50,6 +50,9 @@ type Others struct {
 // Around returns the Others of an edge.
 func Around(self model.Node, b *Ranker, p Places) Others { return Others{self, b, p} }
 
+// Changed returns a channel that is closed when the lists may have changed.
+func (o Others) Changed() <-chan struct{} { return o.ranker.Changed() }
+
 // ForViewers lists the public URLs of the other edges that take a new viewer, best first. Client is the
 // viewer's host:port. The order of equally good edges depends on it, with the port, so that viewers who
 // share an address are spread.

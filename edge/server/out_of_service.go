@@ -104,7 +104,7 @@ func (s *Server) edgeInService(r *http.Request) string {
 
 // turnAway sends a viewer to another edge, or refuses the request if edge is empty.
 func (s *Server) turnAway(w http.ResponseWriter, r *http.Request, edge string) {
-	const reason = "this edge's release has not passed its trial"
+	const reason = "this edge is starting, or its release has not passed its trial"
 	err := fault.New("edge/server", fault.Unavailable, "%s: try again soon", reason)
 	if r.ProtoMajor < 3 {
 		w.Header().Set("Connection", "close") // a balancer may choose another edge next time

@@ -5,35 +5,57 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/edge/playback"
+	"github.com/streamgate/streamgate/edge/server"
+	"github.com/streamgate/streamgate/internal/model"
 )
 
 const (
-	// clusterWait is how long an edge that cannot reach its cluster or a chain delays its port.
+	// clusterWait is how long an edge that cannot reach its cluster or a chain holds viewers back.
 	clusterWait = 3 * time.Second
 	clusterPoll = 10 * time.Millisecond
 )
 
-// canAnswer reports whether a starting edge has more than a refusal for a player: it has joined its cluster, and either
-// knows every chain's head or is on trial, when it sends players elsewhere.
-func (r *role) canAnswer(views playback.Views) bool {
-	trial, _ := r.Trial.Trial()
+// canDecide reports whether a starting edge has joined its cluster and knows every chain's head.
+func (r *role) canDecide(views playback.Views) bool {
 	for _, c := range r.Chains {
-		if _, seen := views.Confirmed(c.ID); !seen && trial.Stage.InService() {
+		if _, seen := views.Confirmed(c.ID); !seen {
 			return false
 		}
 	}
 	return r.Members.View().Epoch > 0
 }
 
-// awaitCluster returns when canAnswer is true, after clusterWait, or when ctx ends. Connections wait meanwhile, which is
-// better than a refusal: ffmpeg skips a segment that is refused.
-func awaitCluster(ctx context.Context, canAnswer func() bool) {
-	ctx, cancel := context.WithTimeout(ctx, clusterWait)
-	defer cancel()
-	for tick := time.Tick(clusterPoll); !canAnswer() && ctx.Err() == nil; {
-		select {
-		case <-tick:
-		case <-ctx.Done():
+// startingEdge keeps an edge out of service, as a trial does, until it can decide who may watch. Players are redirected or
+// wait meanwhile, which is better than a refusal: ffmpeg skips a segment that is refused.
+type startingEdge struct {
+	server.Standing
+	started chan struct{}
+}
+
+// Trial implements server.Standing.
+func (s startingEdge) Trial() (model.Trial, <-chan struct{}) {
+	trial, changed := s.Standing.Trial()
+	select {
+	case <-s.started:
+	default:
+		if trial.Stage.InService() {
+			return model.Trial{Stage: model.TrialWaiting}, s.started
 		}
 	}
+	return trial, changed
+}
+
+// run ends the start when canDecide is true, or after clusterWait. It returns when ctx ends.
+func (s startingEdge) run(ctx context.Context, canDecide func() bool) error {
+	waiting, cancel := context.WithTimeout(ctx, clusterWait)
+	defer cancel()
+	for tick := time.Tick(clusterPoll); !canDecide() && waiting.Err() == nil; {
+		select {
+		case <-tick:
+		case <-waiting.Done():
+		}
+	}
+	close(s.started)
+	<-ctx.Done()
+	return nil
 }

@@ -29,6 +29,9 @@ type others struct {
 
 var _ server.Handover = others{}
 
+// Changed follows the ranking, which changes after the view of the cluster.
+func (o others) Changed() <-chan struct{} { return o.Others.Changed() }
+
 // walletConnect returns what the pages need to connect wallets of other devices.
 func (r *role) walletConnect() watchpage.WalletConnect {
 	set := r.Conf.Site.WalletConnect
@@ -62,6 +65,13 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	parts.Load = load
 	plays := newTrialPlays(r.Conf, r.Kit, r.Log)
 	parts.Standing, parts.Plays = r.Trial, plays
+	if handover.Current() != nil { // players have been waiting during the restart
+		s := startingEdge{r.Trial, make(chan struct{})}
+		parts.Standing = s
+		r.parts.AddService("wait for the cluster", func(ctx context.Context) error {
+			return s.run(ctx, func() bool { return r.canDecide(parts.Views) })
+		})
+	}
 
 	r.OnReload(node.Reloadable{Settings: []string{"edge.max_egress_bytes"}, Prepare: func(c conf.Config) (func() error, error) {
 		return func() error { load.SetMaxEgress(c.Edge.MaxEgress); return nil }, nil
@@ -92,12 +102,7 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 		return err
 	}
 	r.parts.AddService("trial plays", func(ctx context.Context) error { return plays.run(ctx, s.Addr()) })
-	r.parts.AddService("server for viewers", func(ctx context.Context) error {
-		if handover.Current() != nil { // connections have been waiting during the restart
-			awaitCluster(ctx, func() bool { return r.canAnswer(parts.Views) })
-		}
-		return s.Run(ctx)
-	})
+	r.parts.AddService("server for viewers", s.Run)
 	r.parts.Viewers = &node.Viewers{Sessions: sessions, Requests: s.Requests, Moved: s.Moved, Players: s.Players, Reconnect: s.Reconnect, Load: load}
 	r.Log.Info("edge listening", zap.String("addr", s.Addr()), zap.String("url", c.PublicURL))
 	return nil
