@@ -1,6 +1,7 @@
 package rollout
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -30,16 +31,17 @@ func (p *Plan) planBlueGreen(s Survey) (lacking []string) {
 	return lacking
 }
 
-// planLast puts some nodes into one step after all others.
+// planLast puts some edges into steps after all others. They are the way back, so they must not all restart at once.
 func (p *Plan) planLast(self model.NodeName, match func(*Node) bool) {
 	const unplanned = -1
 	for _, n := range p.where(match) {
 		n.Step = unplanned
 	}
 	p.planOthers(self)
-	last := p.lastStep() + 1
-	for _, n := range p.where(match) {
-		n.Step = last
+	first, edges := p.lastStep()+1, p.where(match)
+	slices.SortStableFunc(edges, func(a, b *Node) int { return cmp.Compare(a.Region, b.Region) })
+	for i, n := range edges {
+		n.Step = first + i%edgeSteps
 	}
 }
 
