@@ -14,7 +14,8 @@ import (
 // arrive here again, because the balancer has not noticed yet, are asked the next time.
 const reconnectEvery = 5 * time.Second
 
-// Handover says whether other edges can take the viewers of this one. Safe for concurrent use.
+// Handover says whether other edges can take the viewers of this one. It ignores the health checks of edges with the same
+// URL, because a load balancer may have passed those to this edge, which is not ready. Safe for concurrent use.
 type Handover struct {
 	self  func() model.Node // as the cluster sees it
 	edges func() *steering.Snapshot
@@ -38,7 +39,13 @@ func (h Handover) anyOther(match func(steering.Choice) bool) bool {
 
 // Spare reports whether this edge has the weight 0 while another one takes new viewers.
 func (h Handover) Spare() bool {
-	return h.self().Weight <= 0 && h.anyOther(func(c steering.Choice) bool { return c.Usable && c.Node.PublicURL != "" })
+	self := h.self()
+	return self.Weight <= 0 && h.anyOther(func(c steering.Choice) bool {
+		if c.Node.PublicURL == self.PublicURL {
+			return c.Node.AcceptsViewers() && c.Node.Weight > 0
+		}
+		return c.Usable && c.Node.PublicURL != ""
+	})
 }
 
 // Balanced reports whether an edge in service has the same public URL as this one, so that a load balancer can lead
@@ -47,7 +54,7 @@ func (h Handover) Balanced() bool {
 	self := h.self()
 	return h.anyOther(func(c steering.Choice) bool {
 		// An edge with the weight 0 reports ready only if no other one can.
-		return c.Node.PublicURL == self.PublicURL && c.Reachable && c.Node.TakesOverSessions() && (c.Node.Weight > 0 || self.Weight > 0)
+		return c.Node.PublicURL == self.PublicURL && c.Node.TakesOverSessions() && (c.Node.Weight > 0 || self.Weight > 0)
 	})
 }
 

@@ -50,6 +50,17 @@ func TestHandoverDependsOnWeightsAndAddresses(t *testing.T) {
 	}
 }
 
+func TestHealthChecksOfASharedAddressDoNotEndAHandover(t *testing.T) {
+	self := model.Node{Name: "a", Roles: []model.Role{model.EdgeRole}, PublicURL: "https://watch.example"}
+	for url, want := range map[string]bool{self.PublicURL: true, "https://b.example": false} {
+		other := steering.Edge{Node: model.Node{Name: "b", Roles: self.Roles, PublicURL: url, Weight: 100}, Health: steering.Health{Down: true}}
+		h := Handover{self: func() model.Node { return self }, edges: func() *steering.Snapshot { return steering.Of([]steering.Edge{{Node: self}, other}) }}
+		if h.Spare() != want || h.Balanced() != want {
+			t.Errorf("beside an edge at %s that is reported down: spare %v, balanced %v", url, h.Spare(), h.Balanced())
+		}
+	}
+}
+
 func TestOnlyAnOperatorsDrainAdvisesUndrain(t *testing.T) {
 	for causes, want := range map[string]string{
 		"": "", "trial": "", "removed": "", "removed operator": "",
