@@ -48,9 +48,12 @@ func TestBadReleaseIsFoundWithinEightSeconds(t *testing.T) {
 					if when != "alone" {
 						c.old()
 					}
-					n := c.start("new", model.EdgeRole, "2", f)
+					first := f
 					if when == "after it has passed" {
-						n.set(faults{})
+						first = faults{}
+					}
+					n := c.start("new", model.EdgeRole, "2", first)
+					if when == "after it has passed" {
 						n.after(10*second, "passed", false)
 						n.set(f)
 					}
