@@ -83,9 +83,9 @@ func (a *shell) nextAlarm(now time.Time) time.Time {
 	return at
 }
 
-// inUse reports whether the viewer made a request within the last quarter of a term.
+// inUse reports whether the viewer follows the session, or made a request within the last quarter of a term.
 func (a *shell) inUse() bool {
-	return a.s.ticks.Load()-a.e.used.Load() <= int64(a.s.term()/4/tickEvery)
+	return a.s.ticks.Load()-a.e.used.Load() <= int64(a.s.term()/4/tickEvery) || a.e.hasSubscribers()
 }
 
 // mayRenew reports whether a renewal is due and allowed.

@@ -62,6 +62,22 @@ func TestSessionInUseIsRenewedInPlace(t *testing.T) {
 	})
 }
 
+// A page that has buffered the rest of the video makes no request.
+func TestSessionWithAnEventStreamIsRenewed(t *testing.T) {
+	withEdge(t, shortTTL, func(t *testing.T, h *testEdge) {
+		info, _ := h.openFor(t, time.Hour)
+		_, unsubscribe, err := h.Subscribe(info.Session)
+		if err != nil {
+			t.Fatal(err)
+		}
+		h.play("another ticket", 3*shortTTL.TTL)
+		wantState(t, h.state(t, info.Session), model.Active, "")
+		unsubscribe()
+		h.play("another ticket", 2*shortTTL.TTL)
+		wantState(t, h.state(t, info.Session), model.Expired, "session-expired")
+	})
+}
+
 func TestRenewalsEnd(t *testing.T) {
 	for name, tc := range map[string]struct {
 		login, played time.Duration

@@ -42,6 +42,12 @@ func (e *entry) subscribe() (<-chan model.SessionInfo, func(), error) {
 	return ch, func() { e.unsubscribe(ch) }, nil
 }
 
+func (e *entry) hasSubscribers() bool {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	return len(e.subscribers) > 0
+}
+
 func (e *entry) unsubscribe(ch chan model.SessionInfo) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
