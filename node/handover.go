@@ -14,8 +14,8 @@ import (
 // arrive here again, because the balancer has not noticed yet, are asked the next time.
 const reconnectEvery = 5 * time.Second
 
-// Handover says whether other edges can take the viewers of this one. It ignores the health checks of edges with the same
-// URL, because a load balancer may have passed those to this edge, which is not ready. Safe for concurrent use.
+// Handover says whether other edges can take the viewers of this one. It ignores health checks of edges that share its URL:
+// the load balancer may have routed such a check to this edge instead. Safe for concurrent use.
 type Handover struct {
 	self  func() model.Node // as the cluster sees it
 	edges func() *steering.Snapshot

@@ -22,12 +22,12 @@ func openStream(ctx context.Context, desc *grpc.StreamDesc, cc *grpc.ClientConn,
 	return &outgoingStream{ClientStream: s}, nil
 }
 
-// outgoingStream ends without an error if this node has closed it. After an error, the library closes whichever
-// stream leads to the peer by then. That is the successor of a closed one, whose error would close the next, and so on.
+// outgoingStream reports io.EOF instead of an error once this node has closed it. The library reacts to an error by
+// closing the peer's current stream, so an error from a replaced stream would start a reconnect loop.
 type outgoingStream struct {
 	grpc.ClientStream
 	closed atomic.Bool
-	broken atomic.Bool // the library closes such a stream, but replaces it only after an error from RecvMsg
+	broken atomic.Bool // a send failed: RecvMsg must report that, or the library never reconnects
 }
 
 func (s *outgoingStream) SendMsg(m any) error {

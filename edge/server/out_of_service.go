@@ -29,7 +29,7 @@ func (s *Server) followStanding(ctx context.Context) {
 	for was := model.TrialStage(""); ; {
 		trial, changed := s.Standing.Trial()
 		s.inService.Store(trial.Stage.InService())
-		if trial.Stage == model.TrialFailed && was.InService() { // any other sends only redirects and refusals, which must arrive
+		if trial.Stage == model.TrialFailed && was.InService() { // otherwise it has sent no video, and its redirects must arrive
 			s.connections.CloseAll()
 		}
 		was = trial.Stage

@@ -17,8 +17,8 @@ const (
 	countEvery = 10 * time.Millisecond
 )
 
-// Counting makes srv count its requests, so call it before srv serves. ShutDown closes the listeners, gives requests
-// time to finish, and returns how many have not. The caller then closes srv.
+// Counting wraps srv's handler to count requests, so call it before srv serves. The returned function closes the
+// listeners, waits for open requests, and returns how many did not finish in time. The caller then closes srv.
 func Counting(srv *http.Server) (shutDown func(within time.Duration) (left int64)) {
 	var open atomic.Int64
 	h := srv.Handler

@@ -110,7 +110,7 @@ func TestGoodReleaseSurvivesAnOriginsOutage(t *testing.T) {
 	origin.Kill()
 	awaitPassed(t, goodVersion, canary) // it stays drained until the origin returns
 
-	for range 2 { // 24 s of the film, over twice the time that a release has for its trial
+	for range 5 { // a minute of the film, far longer than a release has for its trial
 		a.check(t, false)
 	}
 	awaitPassed(t, goodVersion, canary)
