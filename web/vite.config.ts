@@ -7,7 +7,7 @@ import hls from 'hls.js/package.json' with { type: 'json' };
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 
 /**
- * Inserts the small script that sends the first requests (inline.ts, homeinline.ts) into the page, where it
+ * Inserts the small script that sends the first requests (inline.ts in watch/ and home/) into the page, where it
  * runs before anything else has loaded. It is not a module and shares no code with the page's.
  */
 function inline(script: string): Plugin {
@@ -76,7 +76,7 @@ function leaveOut(): Plugin {
       const from = importer?.startsWith(sources) ? importer.slice(sources.length) : '';
       if (!absent[from]?.includes(source)) return null;
       left.add(`${from} ${source}`);
-      return here(`player/src/omitted/${{ 'config.ts': 'controller', 'crypt/decrypter.ts': 'aes' }[from] ?? 'container'}.ts`);
+      return here(`player/src/playback/omitted/${{ 'config.ts': 'controller', 'crypt/decrypter.ts': 'aes' }[from] ?? 'container'}.ts`);
     },
     buildEnd(error) {
       const all = Object.entries(absent).flatMap(([from, sources]) => sources.map((s) => `${from} ${s}`));
@@ -123,16 +123,19 @@ function framePage(): Plugin {
  * be further requests before the first frame.
  */
 const pages: Record<string, { input: string[]; plugins: Plugin[] }> = {
-  production: { input: ['index.html'], plugins: [inline('inline.ts'), leaveOut()] },
-  home: { input: ['home.html'], plugins: [inline('homeinline.ts')] },
-  embed: { input: ['src/embed.ts'], plugins: [leaveOut(), nameOfCode(), framePage()] },
+  production: { input: ['index.html'], plugins: [inline('watch/inline.ts'), leaveOut()] },
+  home: { input: ['home.html'], plugins: [inline('home/inline.ts')] },
+  embed: { input: ['src/embed/embed.ts'], plugins: [leaveOut(), nameOfCode(), framePage()] },
 };
 
 /**
  * What chunks that are loaded later share with the start. Left alone, the bundler makes a file for each combination of chunks
  * that share a module, and the start waits for all of them.
  */
-const base = { name: 'base', test: /preload-helper|\/src\/(account|api|dom|errors|lang|short|translator|walleterror|words)\.ts|lang\/en\.json/ };
+const base = {
+  name: 'base',
+  test: /preload-helper|player\/src\/(\w+\/)?(account|api|dom|errors|lang|short|translator|walleterror|words)\.ts|lang\/en\.json/,
+};
 
 /** Other sites load embed.js, so its name stays the same, and it finds its chunks from its own address. */
 const embed = {

@@ -61,8 +61,8 @@ test('the watch page shows edits, stays signed in, and follows the pass', async 
   await watch.signInAs('alice');
   await loop(watch.page);
   await watch.awaitFrames(5);
-  await recolour(t, watch.page, 'player/src/style.css', '#title');
-  await recolour(t, watch.page, 'player/src/player.css', 'video'); // inside the player, so the page reloads
+  await recolour(t, watch.page, 'player/src/watch/watch.css', '#title');
+  await recolour(t, watch.page, 'player/src/ui/screen.css', 'video'); // inside the player, so the page reloads
   await loop(watch.page);
   await watch.awaitFrames(5);
   await watch.sendPassTo('bob');

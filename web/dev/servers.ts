@@ -26,7 +26,7 @@ const asAtAnEdge: Plugin = {
   name: 'as-at-an-edge',
   transformIndexHtml(html, { path, originalUrl }) {
     if (originalUrl?.startsWith('/series/')) return html.replace('<body ', '<body data-page="series" ');
-    const src = { '/index.html': '/src/inline.ts', '/home.html': '/src/homeinline.ts' }[path];
+    const src = { '/index.html': '/src/watch/inline.ts', '/home.html': '/src/home/inline.ts' }[path];
     return src ? [{ tag: 'script', attrs: { type: 'module', src }, injectTo: 'head' }] : [];
   },
 };

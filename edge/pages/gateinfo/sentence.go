@@ -10,7 +10,7 @@ import (
 const maxIDDigits = 12
 
 // Sentence says who may watch, such as "For holders of the Workshop Pass", without a full stop. It is plain
-// text. web/player/src/rule.ts makes the same sentence for pages, and testdata/sentences.json tests both.
+// text. web/player/src/pass/rule.ts makes the same sentence for pages, and testdata/sentences.json tests both.
 func (l Language) Sentence(n Needs) string {
 	switch {
 	case n.Kind == kindPublic:

@@ -2,7 +2,7 @@ package main
 
 import "time"
 
-// bufferLength is how far the watch page loads ahead (web/player/src/player.ts).
+// bufferLength is how far the watch page loads ahead (web/player/src/playback/player.ts).
 const bufferLength = 10 * time.Second
 
 // buffer is a player's buffer. Playback starts with the first segment, and resumes with the next one after a stall.

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Delays of the watch page between attempts to open a session (web/player/src/session.ts).
+// Delays of the watch page between attempts to open a session (web/player/src/session/session.ts).
 const (
 	firstDelay = time.Second
 	maxDelay   = 15 * time.Second

@@ -1,8 +1,8 @@
 // The element <streamgate-player video="ID">, with its events, methods and attributes. docs/watching.md describes them.
-import type { VideoFacts } from './api';
+import type { VideoFacts } from './api/api';
 import { t } from './lang';
 import type { HostEvents, Host } from './host';
-import { Screen } from './screen';
+import { Screen } from './ui/screen';
 import type { Phase } from './state';
 import type { Viewing } from './viewing';
 

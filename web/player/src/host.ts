@@ -1,6 +1,6 @@
 // The page that hosts a player: the watch page, a frame, or a page of another site.
-import type { Api, ApiOptions, VideoFacts } from './api';
-import type { PageStartup, Startup } from './startup';
+import type { Api, ApiOptions, VideoFacts } from './api/api';
+import type { PageStartup, Startup } from './session/startup';
 import type { Page } from './state';
 
 /** What a player tells the page around it. */

@@ -2,7 +2,7 @@
 // lang/*.json, one file for each language. docs/translating.md explains them.
 import type german from './lang/de.json';
 import english from './lang/en.json';
-import { Translator, type Translations } from './translator';
+import { Translator, type Translations } from './text/translator';
 
 /** A sentence that is translated. */
 export type Sentence = keyof typeof german;

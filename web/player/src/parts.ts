@@ -1,10 +1,10 @@
 // What the modules of one player share. viewing.ts creates the parts and connects them.
-import type { Api, DemoConfig, VideoFacts } from './api';
+import type { Api, DemoConfig, VideoFacts } from './api/api';
 import type { Host } from './host';
-import type { Player } from './player';
-import type { Screen } from './screen';
+import type { Player } from './playback/player';
+import type { Screen } from './ui/screen';
 import type { Store } from './state';
-import type { Wallet } from './wallets';
+import type { Wallet } from './signin/wallets';
 
 /** What the player knows about the video. Its gate names the chain to sign in on. */
 export interface About {

@@ -1,7 +1,7 @@
 // The state of the page: one value, changed by events, with listeners.
 // Pure: no DOM, no network.
-import type { Receipt, Refusal, SessionInfo, Transfer } from './api';
-import type { WalletErrorReason } from './walleterror';
+import type { Receipt, Refusal, SessionInfo, Transfer } from './api/api';
+import type { WalletErrorReason } from './signin/walleterror';
 
 export type Phase =
   | 'loading'

@@ -1,17 +1,17 @@
 // One player at work: connects session, login, video and screen, and reacts to changes of state.
-import { Api, type Opened, Problem, type VideoFacts } from './api';
-import { addBar, controls } from './controls';
-import { words } from './errors';
+import { Api, type Opened, Problem, type VideoFacts } from './api/api';
+import { addBar, controls } from './bar/controls';
+import { words } from './api/errors';
 import { spoken, t, translated } from './lang';
-import { Login } from './login';
+import { Login } from './signin/login';
 import type { Host, Notify } from './host';
 import type { About, Parts } from './parts';
-import { Player } from './player';
-import type { Screen } from './screen';
-import { remember, stoppedAt } from './seen';
-import { Session } from './session';
-import { forgetVisits } from './settings';
-import type { PageStartup } from './startup';
+import { Player } from './playback/player';
+import type { Screen } from './ui/screen';
+import { remember, stoppedAt } from './playback/seen';
+import { Session } from './session/session';
+import { forgetVisits } from './playback/settings';
+import type { PageStartup } from './session/startup';
 import { gateChanged, offSite, type Page, removed, signIn, Store } from './state';
 
 const wordsWithin = 1_000; // ms after the navigation: text appears by then, even without a picture
@@ -122,7 +122,7 @@ export class Viewing implements Parts {
 
   /** Counts down to an announced video, or says that there is none, and starts when there is one. */
   private awaitVideo(): void {
-    this.absent ??= import('./absent')
+    this.absent ??= import('./upcoming/absent')
       .then(async (m) => {
         this.showWords();
         const facts = await m.whenWatchable(this.screen, this.api, this.id, !!this.ours);
@@ -151,7 +151,7 @@ export class Viewing implements Parts {
 
   /** Loads the card, which explains each state. */
   private loadCard(): Promise<void> {
-    this.card ??= import('./card').then(
+    this.card ??= import('./card/card').then(
       ({ Card }) => void (this.off.signal.aborted || this.screen.use(new Card(this, !!this.ours))),
       () => (this.card = undefined), // tried again in the next state
     );

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { Account } from '../src/account';
-import { Api, Problem, problemOf } from '../src/api';
-import { discover } from '../src/wallets';
+import { Account } from '../src/api/account';
+import { Api, Problem, problemOf } from '../src/api/api';
+import { discover } from '../src/signin/wallets';
 
 const json = (status: number, body: unknown, type = 'application/json') => new Response(JSON.stringify(body), { status, headers: { 'content-type': type } });
 

@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Captions } from '../src/api';
+import type { Captions } from '../src/api/api';
 import { cuesOf, firstTrack, languageOf } from '../src/bar/captions';
 import { SidecarReader, filesOf } from '../src/bar/sidecar';
-import { clock } from '../src/clock';
-import type { Player } from '../src/player';
-import { isSlow, keep, savesData, settings } from '../src/settings';
+import { clock } from '../src/text/clock';
+import type { Player } from '../src/playback/player';
+import { isSlow, keep, savesData, settings } from '../src/playback/settings';
 
 beforeEach(() => localStorage.clear());
 

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { atEdge, isAtCdn } from '../src/cdn';
-import { PlaybackReports } from '../src/cmcd';
-import { Route } from '../src/edges';
+import { atEdge, isAtCdn } from '../src/playback/cdn';
+import { PlaybackReports } from '../src/playback/cmcd';
+import { Route } from '../src/session/edges';
 
 const session = 'https://edge.example/play/secret/';
 

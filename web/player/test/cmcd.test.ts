@@ -1,6 +1,6 @@
 import type { Fragment } from 'hls.js';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from '../src/cmcd';
+import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from '../src/playback/cmcd';
 import { eventually } from './eventually';
 
 const master = 'https://edge.example/play/secret/master.m3u8';

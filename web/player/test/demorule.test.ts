@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readRule } from '../src/demorule';
+import { readRule } from '../src/demo/rule';
 
 const pass = (contract: string, more = {}) => ({ erc721: { chain: 5, contract, ...more } });
 

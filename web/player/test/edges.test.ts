@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Route } from '../src/edges';
+import { Route } from '../src/session/edges';
 
 const events = 'https://edge-1:8443/v1/sessions/s/events?ticket=t';
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { Account } from '../src/account';
-import { cover } from '../src/cover';
+import { Account } from '../src/api/account';
+import { cover } from '../src/embed/cover';
 import { define, type StreamgatePlayer } from '../src/element';
 import { Viewing } from '../src/viewing';
 import { eventually } from './eventually';

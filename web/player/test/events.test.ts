@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { EventStream, silence } from '../src/events';
+import { EventStream, silence } from '../src/session/events';
 
 class FakeSource extends EventTarget {
   readyState = 1;

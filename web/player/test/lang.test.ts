@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { expect, it } from 'vitest';
-import { choose } from '../src/translator';
+import { choose } from '../src/text/translator';
 
 type Entry = string | Record<string, string>;
 const src = join(__dirname, '../src');
@@ -37,7 +37,7 @@ for (const file of languages) {
 
 /** Names that are the same in every language, a reason that only wallet apps read, and files that only the demo uses. */
 const names = /^(BNB Chain|\w+ Wallet|User disconnected\.)$/;
-const ofDemo = /^demo|^omitted/;
+const ofDemo = /^demo|\/omitted\//;
 
 /** The texts of a file that read like English sentences or labels: they begin with a capital letter and have several words. */
 function english(file: string): string[] {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { fileName } from '../src/bar/download';
-import { piecesOf } from '../src/description';
-import { linkedAt, secondsOf } from '../src/moment';
-import { Player } from '../src/player';
+import { piecesOf } from '../src/text/description';
+import { linkedAt, secondsOf } from '../src/text/moment';
+import { Player } from '../src/playback/player';
 
 describe('a link to a moment', () => {
   it('has its time in any of the usual forms', () => {

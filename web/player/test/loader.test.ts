@@ -1,7 +1,7 @@
 import type { Loader, LoaderCallbacks, LoaderConfiguration, LoaderContext } from 'hls.js';
 import { describe, expect, it, vi } from 'vitest';
-import type { Prefetched, Fetched } from '../src/prefetch';
-import { Requests } from '../src/loader';
+import type { Prefetched, Fetched } from '../src/playback/prefetch';
+import { Requests } from '../src/playback/loader';
 import { eventually } from './eventually';
 
 /** A request as the browser would make it, in the test's hands. */

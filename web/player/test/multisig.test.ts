@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { Api } from '../src/api';
-import { begin, collect, explain, lookEvery, type Pending, pending } from '../src/multisig';
-import type { Wallet } from '../src/wallets';
+import { Api } from '../src/api/api';
+import { begin, collect, explain, lookEvery, type Pending, pending } from '../src/signin/multisig';
+import type { Wallet } from '../src/signin/wallets';
 
 const account = { address: '0x5FbDB2315678afecb367f032d93F642f64180aa3', chain: 5, needs: 2 };
 const until = '2026-12-19T10:00:00Z';

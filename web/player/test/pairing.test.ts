@@ -1,10 +1,10 @@
 import { generate } from 'lean-qr';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { Api } from '../src/api';
-import { qrCode } from '../src/qr';
-import { keep, opened } from '../src/screens';
-import { deviceText } from '../src/codetexts';
-import { isTV, moveFocus } from '../src/tv';
+import { Api } from '../src/api/api';
+import { qrCode } from '../src/ui/qr';
+import { keep, opened } from '../src/pairing/screens';
+import { deviceText } from '../src/pairing/codetexts';
+import { isTV, moveFocus } from '../src/ui/tv';
 
 const tv = 'Mozilla/5.0 (SMART-TV; LINUX; Tizen 8.0) AppleWebKit/537.36 (KHTML, like Gecko) Version/8.0 TV Safari/537.36';
 const iPhone = 'Mozilla/5.0 (iPhone; CPU iPhone OS 18_5 like Mac OS X) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.5 Mobile/15E148 Safari/604.1';

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import type { Api } from '../src/api';
-import { handOver, SignInWindow } from '../src/popup';
+import type { Api } from '../src/api/api';
+import { handOver, SignInWindow } from '../src/embed/popup';
 import { eventually } from './eventually';
 
 afterEach(() => vi.unstubAllGlobals());

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { Prefetched } from '../src/prefetch';
+import { Prefetched } from '../src/playback/prefetch';
 
 const hls = 'https://edge/play/t/master.m3u8';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { redirectTarget } from '../src/redirect';
+import { redirectTarget } from '../src/watch/redirect';
 
 const here = new URL('https://edge-1:8443/watch/v1?x=1');
 

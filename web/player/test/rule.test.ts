@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
-import type { Refusal, Requirement } from '../src/api';
-import type { Needs } from '../src/rule';
+import type { Refusal, Requirement } from '../src/api/api';
+import type { Needs } from '../src/pass/rule';
 import { blank } from '../src/state';
-import { textOf } from '../src/texts';
+import { textOf } from '../src/card/texts';
 
 const json = (path: string) => JSON.parse(readFileSync(join(__dirname, path), 'utf8'));
 const edge = '../../../edge/pages/gateinfo';
@@ -19,7 +19,7 @@ for (const language of readdirSync(join(__dirname, '../src/lang')).map((f) => f.
     vi.spyOn(navigator, 'languages', 'get').mockReturnValue([language]);
     await import(`../src/lang/${language}.json`); // a slow first load would leave the page in English
     await (await import('../src/lang')).translated();
-    const { audienceText } = await import('../src/rule');
+    const { audienceText } = await import('../src/pass/rule');
     for (const { needs, says } of cases.filter((c) => c.says[language]))
       expect(audienceText({ words: '', needs })).toBe(says[language]);
     if (language === 'en') return;

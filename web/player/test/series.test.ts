@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { whenWatchable } from '../src/absent';
-import { Api } from '../src/api';
-import { offerNext } from '../src/episode';
+import { whenWatchable } from '../src/upcoming/absent';
+import { Api } from '../src/api/api';
+import { offerNext } from '../src/series/episode';
 import type { Parts } from '../src/parts';
-import { Screen } from '../src/screen';
-import type { Seen } from '../src/seen';
-import { type Episode, progressOf } from '../src/serieslist';
-import { countdownText, nextLook, startsText } from '../src/starts';
+import { Screen } from '../src/ui/screen';
+import type { Seen } from '../src/playback/seen';
+import { type Episode, progressOf } from '../src/series/list';
+import { countdownText, nextLook, startsText } from '../src/upcoming/starts';
 import { Store } from '../src/state';
 
 afterEach(() => {

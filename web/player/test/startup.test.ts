@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { videoIdOf } from '../src/startup';
+import { videoIdOf } from '../src/session/startup';
 
 test('the video ID is the last path segment, whatever it contains', () => {
   const ids = {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { SessionInfo, State } from '../src/api';
+import type { SessionInfo, State } from '../src/api/api';
 import { blank, reduce, Store } from '../src/state';
-import { textOf } from '../src/texts';
+import { textOf } from '../src/card/texts';
 
 const info = (state: State, more: Partial<SessionInfo> = {}): SessionInfo => ({
   session: 's', video: 'v', state, node: 'edge-1', block_number: 7, expires_at: '', ...more,

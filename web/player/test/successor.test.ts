@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { Opened, State } from '../src/api';
-import { planHandover, successorDue, successorOf } from '../src/successor';
+import type { Opened, State } from '../src/api/api';
+import { planHandover, successorDue, successorOf } from '../src/session/successor';
 
 const session = (file: string, ends: string): Opened =>
   ({ session: `aaaaaaaaaaaa9${file}bbbbbbbbbb`, video: 'v', events: `events-${ends}`, expires_at: `2026-01-01T${ends}:00Z`, receipt: { decided_at: '2026-01-01T12:00:00Z' } }) as Opened;

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { outageNotice } from '../src/bar/outage';
 import type { Host } from '../src/host';
-import { Player } from '../src/player';
-import { Screen } from '../src/screen';
+import { Player } from '../src/playback/player';
+import { Screen } from '../src/ui/screen';
 import { Viewing } from '../src/viewing';
 
-vi.mock('../src/controls', () => ({ controls: vi.fn(), addBar: vi.fn() }));
+vi.mock('../src/bar/controls', () => ({ controls: vi.fn(), addBar: vi.fn() }));
 
 class Stream extends EventTarget {
   static all: Stream[] = [];

@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { words } from '../src/errors';
+import { words } from '../src/api/errors';
 import { blank, reduce, type Unsigned } from '../src/state';
-import { textOf } from '../src/texts';
-import { isPhone, walletApps } from '../src/walletapps';
-import { WalletError, type WalletErrorReason } from '../src/walleterror';
-import { injected } from '../src/wallets';
+import { textOf } from '../src/card/texts';
+import { isPhone, walletApps } from '../src/signin/walletapps';
+import { WalletError, type WalletErrorReason } from '../src/signin/walleterror';
+import { injected } from '../src/signin/wallets';
 
 const first = '0xcd3B766CCDd6AE721141F452C550Ca635964ce71';
 const second = '0xAB5801a7D398351b8bE11C439e05C5B3259aeC9B';

@@ -1,7 +1,7 @@
 // The name of whoever is signed in, and the menu behind it.
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { short } from '../../player/src/short';
+import { short } from '../../player/src/text/short';
 import { t } from './lang';
 import { signOut } from './signin';
 import type { Me } from './types';

@@ -1,7 +1,7 @@
 // What the gates do, as it happens: who watches, who was refused or cut off, and the proof.
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { short } from '../../player/src/short';
+import { short } from '../../player/src/text/short';
 import { EmptyState, Skeleton, Copy, Failed, Notice, Ring } from './bits';
 import { list } from './format';
 import { useNames } from './gate/names';

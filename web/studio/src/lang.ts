@@ -1,5 +1,5 @@
 // The words of the studio in the creator's language. lang/*.json has one file for each, as in the player.
-import { Translator, type Translations } from '../../player/src/translator';
+import { Translator, type Translations } from '../../player/src/text/translator';
 import english from './lang/en.json';
 
 const translator = new Translator(english, import.meta.glob<Translations>(['./lang/*.json', '!./lang/en.json'], { import: 'default' }));

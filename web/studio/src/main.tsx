@@ -1,5 +1,5 @@
 // The studio: the pages on which creators upload videos, say who may watch them, and see it work.
-import '../../player/src/colours.css';
+import '../../player/src/ui/colours.css';
 import './css/base.css';
 import './css/studio.css';
 import { render } from 'preact';

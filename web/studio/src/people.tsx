@@ -1,7 +1,7 @@
 // Who and what may change something here.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { short } from '../../player/src/short';
+import { short } from '../../player/src/text/short';
 import { call } from './api';
 import { Skeleton, Copy, Failed, Fault, Confirm, ConfirmButton } from './bits';
 import { relative } from './format';

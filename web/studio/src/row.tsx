@@ -1,7 +1,7 @@
 // One video in the list.
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { clock } from '../../player/src/clock';
+import { clock } from '../../player/src/text/clock';
 import { Fault } from './bits';
 import { CancelUpload } from './cancelupload';
 import { Continue } from './continue';

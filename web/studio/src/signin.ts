@@ -1,5 +1,5 @@
 // Signing in: by a link that works once, with a wallet, or with the operator's token.
-import { discover, injected, type Wallet } from '../../player/src/wallets';
+import { discover, injected, type Wallet } from '../../player/src/signin/wallets';
 import { call } from './api';
 import type { Me } from './types';
 

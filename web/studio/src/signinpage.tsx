@@ -1,9 +1,9 @@
 // The page of those who are not signed in.
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { short } from '../../player/src/short';
-import type { Wallet } from '../../player/src/wallets';
-import { WalletError } from '../../player/src/walleterror';
+import { short } from '../../player/src/text/short';
+import type { Wallet } from '../../player/src/signin/wallets';
+import { WalletError } from '../../player/src/signin/walleterror';
 import { Problem } from './api';
 import { Copy, Ring } from './bits';
 import { words } from './errors';

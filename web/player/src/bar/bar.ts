@@ -1,12 +1,12 @@
 // The control bar of the player. It is loaded after the first frame; until then, and if it cannot be loaded, the browser's own
 // controls are there.
-import { make } from '../dom';
+import { make } from '../ui/dom';
 import { spoken, t } from '../lang';
-import { addStyle } from '../screen';
-import { keep, savesData, settings } from '../settings';
-import type { Captions } from '../api';
+import { addStyle } from '../ui/screen';
+import { keep, savesData, settings } from '../playback/settings';
+import type { Captions } from '../api/api';
 import type { Parts } from '../parts';
-import { copyLink, isPreview } from '../sharing';
+import { copyLink, isPreview } from './sharing';
 import css from './bar.css?inline';
 import { CaptionTracks, firstTrack, languageOf } from './captions';
 import { downloadButton } from './download';
@@ -96,7 +96,7 @@ export function startBar(parts: Parts, signal: AbortSignal): void {
   video.controls = false;
   hideWhenIdle(frame, video, () => menu.open || player.waits, signal);
   pointer(frame, video, signal);
-  if (about.facts?.in_series) void import('../episode').then((m) => m.offerNext(parts, signal), () => undefined);
+  if (about.facts?.in_series) void import('../series/episode').then((m) => m.offerNext(parts, signal), () => undefined);
 
   // The choices of the last visit.
   const { speed, volume: loud, muted } = settings();

@@ -1,6 +1,6 @@
 // Shows captions while hls.js plays: it was built without them, because few videos have some. The browser draws them.
-import type { Captions } from '../api';
-import { settings } from '../settings';
+import type { Captions } from '../api/api';
+import { settings } from '../playback/settings';
 import type { SidecarReader, SidecarFile } from './sidecar';
 
 /** Parses WebVTT as the origin writes it. */

@@ -1,6 +1,6 @@
 // Saves a text track as a WebVTT file. The edge sends it only while the viewer may watch.
-import type { Captions } from '../api';
-import { make } from '../dom';
+import type { Captions } from '../api/api';
+import { make } from '../ui/dom';
 import { t } from '../lang';
 import type { Parts } from '../parts';
 

@@ -1,5 +1,5 @@
 // The menu of the control bar. Its lists are the browser's own, which fit every device.
-import { make } from '../dom';
+import { make } from '../ui/dom';
 import { t } from '../lang';
 
 export interface Choices {

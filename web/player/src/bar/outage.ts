@@ -1,5 +1,5 @@
 // Explains a picture that stands still because the edge answers 503, for example while it reaches no origin.
-import { make } from '../dom';
+import { make } from '../ui/dom';
 import { t } from '../lang';
 
 /** A single refusal is usually over before anybody has read about it. */

@@ -1,6 +1,6 @@
 // Preview pictures for seeking. A picture of what was watched appears at once. For any other moment the key is requested only
 // if the pointer rests there, because the edge limits how many keys a viewer gets ahead of playback.
-import type { Sprites } from '../api';
+import type { Sprites } from '../api/api';
 import type { SidecarReader, SidecarFile } from './sidecar';
 
 const restsFor = 250; // ms

@@ -1,10 +1,10 @@
 // The position in the video: a range input with a mark at each chapter, the time, and a preview of where the pointer is.
-import type { Chapter } from '../api';
-import { clock } from '../clock';
-import { make } from '../dom';
+import type { Chapter } from '../api/api';
+import { clock } from '../text/clock';
+import { make } from '../ui/dom';
 import { t } from '../lang';
-import type { Player } from '../player';
-import type { Sprites } from '../api';
+import type { Player } from '../playback/player';
+import type { Sprites } from '../api/api';
 import type { SidecarReader } from './sidecar';
 import { Previews } from './previews';
 

@@ -1,6 +1,6 @@
 // Reads a session's sidecar files, which hls.js does not load: captions and preview pictures. There is one for each
 // key window, encrypted like the video.
-import type { Player } from '../player';
+import type { Player } from '../playback/player';
 
 /** A file of a playlist. */
 export interface SidecarFile {

@@ -1,5 +1,5 @@
 // The buttons of the control bar, with symbols that are drawn in a square of 24.
-import { make } from '../dom';
+import { make } from '../ui/dom';
 
 const paths = {
   play: 'M7 4v16l13-8z',

@@ -1,5 +1,5 @@
 // Wallet apps that a phone opens with a code of WalletConnect.
-import type { App } from '../walletapps';
+import type { App } from '../signin/walletapps';
 
 const pages = { MetaMask: 'link.metamask.io', 'Trust Wallet': 'link.trustwallet.com', Rainbow: 'rnbwapp.com', Zerion: 'wallet.zerion.io' };
 

@@ -1,9 +1,9 @@
 // What WalletConnect shows over the page: a code to scan, or on a phone the apps that can open it.
-import { type Choice, button } from '../choice';
-import { make } from '../dom';
+import { type Choice, button } from '../ui/choice';
+import { make } from '../ui/dom';
 import { spoken, t } from '../lang';
-import { qrCode } from '../qr';
-import { isPhone } from '../walletapps';
+import { qrCode } from '../ui/qr';
+import { isPhone } from '../signin/walletapps';
 import { appsFor } from './apps';
 import css from './dialog.css?inline';
 

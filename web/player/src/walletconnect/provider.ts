@@ -1,7 +1,7 @@
 // WalletConnect as a wallet of the page (EIP-1193). A connection lasts until the viewer has signed in; on the
 // watch page until the video plays, because a refused viewer may get a pass with the same wallet.
 import { t, translated } from '../lang';
-import { isPhone } from '../walletapps';
+import { isPhone } from '../signin/walletapps';
 import { type Connection, Expired, invite, type Settings, Unreachable } from './connection';
 import { Dialog } from './dialog';
 

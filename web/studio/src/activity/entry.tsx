@@ -1,7 +1,7 @@
 // One decision, with its proof.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { short } from '../../../player/src/short';
+import { short } from '../../../player/src/text/short';
 import type { RingState } from '../bits';
 import { Ring } from '../bits';
 import { day, number, time } from '../format';

@@ -1,5 +1,5 @@
 // Decisions as the list shows them: one line for one thing that happened to a viewer, in everyday words.
-import { short } from '../../../player/src/short';
+import { short } from '../../../player/src/text/short';
 import { sentence } from '../errors';
 import { t } from '../lang';
 import type { AccessEvent } from './events';

@@ -1,7 +1,7 @@
 // How far a video was watched, and how well it played.
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { clock } from '../../../player/src/clock';
+import { clock } from '../../../player/src/text/clock';
 import { number, percent } from '../format';
 import { t } from '../lang';
 import { duration, type Video } from '../types';

@@ -1,7 +1,7 @@
 // Finds a pass by its address, its page at a marketplace, or its name.
 import type { ComponentChildren, JSX } from 'preact';
 import { useId, useRef, useState } from 'preact/hooks';
-import { short } from '../../../player/src/short';
+import { short } from '../../../player/src/text/short';
 import { Fault, Ring } from '../bits';
 import { sentence } from '../errors';
 import { t } from '../lang';

@@ -1,6 +1,6 @@
 // What contracts are called. A gate only has their addresses.
 import { useEffect, useState } from 'preact/hooks';
-import { short } from '../../../player/src/short';
+import { short } from '../../../player/src/text/short';
 import { call } from '../api';
 import { useLoad } from '../use';
 

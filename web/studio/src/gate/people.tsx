@@ -1,7 +1,7 @@
 // Takes a list of wallets, pasted or from a file, and shows what was read before anything is saved.
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { short } from '../../../player/src/short';
+import { short } from '../../../player/src/text/short';
 import { Fault } from '../bits';
 import { Choose } from '../files';
 import { t } from '../lang';

@@ -1,7 +1,7 @@
 // The description and the chapters, as the watch page shows them below the picture.
 import type { JSX } from 'preact';
-import { clock } from '../../../player/src/clock';
-import { outward, piecesOf } from '../../../player/src/description';
+import { clock } from '../../../player/src/text/clock';
+import { outward, piecesOf } from '../../../player/src/text/description';
 import { t } from '../lang';
 import { duration, type Video } from '../types';
 

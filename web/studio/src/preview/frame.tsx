@@ -1,7 +1,7 @@
 // A preview in a frame of an edge: the player that viewers get.
 import type { JSX, RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { ToStudio } from '../../../player/src/previewmessages';
+import type { ToStudio } from '../../../player/src/preview/messages';
 import { call } from '../api';
 import { Fault, Ring } from '../bits';
 import '../css/preview.css';

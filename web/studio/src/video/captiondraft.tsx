@@ -1,7 +1,7 @@
 // A file of captions before it is saved: its language, its first captions as the origin reads them, and what was left out.
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { clock } from '../../../player/src/clock';
+import { clock } from '../../../player/src/text/clock';
 import { call } from '../api';
 import { Fault } from '../bits';
 import { spoken, t } from '../lang';

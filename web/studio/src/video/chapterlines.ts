@@ -1,5 +1,5 @@
 // The lines of the chapter editor, and what is wrong with them.
-import { clock } from '../../../player/src/clock';
+import { clock } from '../../../player/src/text/clock';
 import { t } from '../lang';
 import type { Chapter } from '../types';
 

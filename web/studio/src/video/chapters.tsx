@@ -2,7 +2,7 @@
 import '../css/chapters.css';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { clock } from '../../../player/src/clock';
+import { clock } from '../../../player/src/text/clock';
 import { useAutosave } from '../autosave';
 import { t } from '../lang';
 import { usePlayhead } from '../playhead';

@@ -1,6 +1,6 @@
 // The file behind a video, and the end of both.
 import type { JSX } from 'preact';
-import { clock } from '../../../player/src/clock';
+import { clock } from '../../../player/src/text/clock';
 import { ConfirmButton } from '../bits';
 import { bytes } from '../format';
 import { t } from '../lang';

@@ -2,7 +2,7 @@
 import '../css/thumbnail.css';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { clock } from '../../../player/src/clock';
+import { clock } from '../../../player/src/text/clock';
 import { call } from '../api';
 import { Choose } from '../files';
 import { t } from '../lang';

@@ -1,7 +1,7 @@
 // The video as others will see it: as a holder, as a stranger, and as somebody who has just sold the pass.
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { ToPreview } from '../../../player/src/previewmessages';
+import type { ToPreview } from '../../../player/src/preview/messages';
 import { Fault } from '../bits';
 import { t } from '../lang';
 import { setPlayhead } from '../playhead';

@@ -1,7 +1,7 @@
 // Chooses the new file for a video, and says first what it means for captions and chapters.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { clock } from '../../../player/src/clock';
+import { clock } from '../../../player/src/text/clock';
 import { call } from '../api';
 import { Fault, focus } from '../bits';
 import { Choose } from '../files';

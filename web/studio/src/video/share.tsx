@@ -1,8 +1,8 @@
 // The link, and all that another site needs to show the video.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { clock } from '../../../player/src/clock';
-import { secondsOf } from '../../../player/src/moment';
+import { clock } from '../../../player/src/text/clock';
+import { secondsOf } from '../../../player/src/text/moment';
 import { Copy } from '../bits';
 import '../css/share.css';
 import { moment } from '../format';

@@ -1,0 +1,57 @@
+// What a viewer who was refused or cut off can do: get a free pass or one for sale, visit the creator's page, or use
+// another account.
+import type { Offer, SaleOffer } from '../api/api';
+import type { Choice } from '../ui/choice';
+import { words } from '../api/errors';
+import { t } from '../lang';
+import { coinOf, isFree, linkWords, saleWords } from '../pass/offertexts';
+import type { Parts } from '../parts';
+import { WalletError } from '../signin/walleterror';
+
+/** The link to the creator's page, if there is one. */
+export function linkAction(link: Offer['link']): Choice[] {
+  return link ? [{ label: linkWords(link), action: 'offer', href: link.url, newTab: true, run: () => undefined }] : [];
+}
+
+/** The ways to a pass after a refusal, the most direct one first. */
+export function passActions(p: Parts): Choice[] {
+  const { sales = [], link } = p.store.now.refusal ?? {};
+  const open = sales.filter((s) => s.open).map((s, i) => ({ label: saleWords(s), action: i ? `get-pass:${i}` : 'get-pass', run: () => void getPass(p, s) }));
+  return [...open, ...linkAction(link)];
+}
+
+/** The video starts by itself when a pass arrives. Checking again helps if the server could not wait for that. */
+export const checkAgain = (p: Parts): Choice => ({ label: 'Check again', action: 'check-again', run: () => void p.session.open(false) });
+
+/** The buttons after a cut-off. Both end the session, which would otherwise wait for the pass to return. */
+export function cutOffActions(p: Parts): Choice[] {
+  const { offer } = p.about.facts ?? {};
+  const leave = (then: () => unknown) => (): void => {
+    p.session.closeOnUnload();
+    then();
+  };
+  const sale = { label: 'Get another pass', action: 'another-pass', run: leave(() => p.session.open(false)) }; // the refusal has the sale for this wallet
+  const [pass] = offer?.sales?.some((s) => s.open) ? [sale] : linkAction(offer?.link);
+  return [...(pass ? [{ ...pass, main: true }] : []), { label: 'Try another account', action: 'another-account', run: leave(() => p.store.send({ type: 'signed-out' })) }];
+}
+
+/** Gets a pass with the viewer's wallet. The session opens by itself when the pass has arrived. */
+async function getPass(p: Parts, sale: SaleOffer): Promise<void> {
+  p.store.send({ type: 'claiming', wallet: t('your wallet') }); // at once, so that a second press cannot buy a second pass
+  try {
+    const { buy } = await import('../pass/buy'); // few viewers need it
+    await buy(p, sale, p.store.now.refusal?.wallet ?? '');
+  } catch (e) {
+    if (!['denied', 'claiming'].includes(p.store.now.phase)) return; // the pass has arrived, or the viewer has moved on
+    p.store.send({ type: 'not-claimed', detail: failureText(e, sale), cause: e instanceof WalletError ? e.message : '' });
+    p.login.offer();
+  }
+}
+
+/** Why there is no pass, in our words. Those of the wallet go under Details. */
+export function failureText(e: unknown, sale: SaleOffer): string {
+  if (!(e instanceof WalletError) || e.why === 'declined') return words(e);
+  if (!/insufficient|not enough|exceeds (the )?balance/i.test(e.message)) return t('Your wallet could not complete the request. Try again.');
+  const coin = { coin: coinOf(sale.chain) };
+  return isFree(sale) ? t('This wallet does not have enough {coin} for the network fee. Add some, and try again.', coin) : t('This wallet does not have enough {coin} for the price and the network fee. Add some, and try again.', coin);
+}

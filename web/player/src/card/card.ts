@@ -1,0 +1,93 @@
+// The card in place of the video: why it does not play, and what to do. A viewer who may watch does not need it for
+// the first frame, so it is loaded after that. Until then, screen.ts shows a plain message.
+import css from './card.css?inline';
+import { button, type Choice } from '../ui/choice';
+import { timeOfDay } from './cutofftexts';
+import { make } from '../ui/dom';
+import { t } from '../lang';
+import { type MoreChoices, Panels } from './panels';
+import type { Parts } from '../parts';
+import { proofRows, rowsOf, saveAction } from './proof';
+import { checkAgain, cutOffActions, passActions } from './actions';
+import { requirements } from './requirements';
+import { audienceText } from '../pass/rule';
+import { signInChoices, teaser } from './signin';
+import { offSite, type Page } from '../state';
+import { textOf } from './texts';
+import { isTV } from '../ui/tv';
+
+export class Card {
+  private readonly teaser = make('div', { id: 'overlay-teaser', part: 'teaser' });
+  private readonly rules = make('ul', { id: 'overlay-rules', part: 'rules' });
+  private readonly more = make('details', { id: 'overlay-more' });
+  private readonly proof = make('details', { id: 'overlay-proof' });
+  private readonly panels: Panels | undefined;
+  private at: number; // where the video is, or stopped
+
+  /** On the watch page, panels around the player take what is folded into the card elsewhere. */
+  constructor(
+    private readonly parts: Parts,
+    private readonly watchPage: boolean,
+  ) {
+    const { video, overlay, actions } = parts.screen;
+    parts.screen.style(css);
+    overlay.prepend(this.teaser);
+    actions.before(this.rules);
+    actions.after(make('div', { class: 'folds' }, this.more, this.proof));
+    if (watchPage && !isTV()) this.panels = new Panels();
+    this.at = video.currentTime;
+    video.addEventListener('timeupdate', () => (this.at = video.currentTime || this.at)); // a stopped player is at 0
+    timeOfDay(); // the first call is slow, and must not delay a cut-off
+  }
+
+  /** Shows a state. Returns the card's own words and buttons. */
+  draw(p: Page, choices: Choice[]): { title: string; text: string; choices: Choice[] } {
+    const gate = this.parts.about.facts?.gate;
+    const needs = gate?.needs;
+    const audience = gate ? t('{sentence}.', { sentence: audienceText(gate) }) : '';
+    const cutOff = p.phase === 'revoked' && p.reason !== offSite;
+    const refused = p.phase === 'denied' ? this.arrange(choices) : undefined;
+    this.teaser.replaceChildren(...(p.phase === 'signed-out' ? teaser(this.parts) : []));
+
+    if (refused) this.panels?.refused(p, needs, refused.more);
+    else if (cutOff) this.panels?.cutOff(p, needs);
+    else this.panels?.clear();
+
+    const folded = !this.panels && !isTV();
+    const rules = folded ? requirements(p) : [];
+    this.rules.replaceChildren(...(rules.length > 1 ? rules : [])); // the heading says it all for a single one
+    fold(this.more, t('More options'), folded && refused ? [row(Object.values(refused.more).flat())] : []);
+    fold(
+      this.proof,
+      t('Details'),
+      folded && (refused || cutOff) ? [make('dl', {}, ...rowsOf(proofRows(p, needs))), row(saveAction(p))] : [],
+    );
+
+    let shown = choices;
+    if (refused)
+      shown = [...refused.main, ...(isTV() ? Object.values(refused.more).flat() : [])]; // a remote control cannot unfold
+    else if (cutOff) shown = cutOffActions(this.parts);
+    else if (p.phase === 'signed-out') shown = signInChoices(choices, this.watchPage);
+    return { ...textOf(p, { audience, at: this.at, ...(needs && { needs }) }), choices: shown };
+  }
+
+  /** Picks the one button of a refusal: a way to a pass, or else another account. */
+  private arrange(signIn: Choice[]): { main: Choice[]; more: MoreChoices } {
+    const passes = passActions(this.parts);
+    const accounts = signIn.map((c) => ({ ...c, main: false }));
+    const first = this.parts.store.now.refusal?.pending ? undefined : (passes.shift() ?? accounts.shift());
+    return {
+      main: first ? [{ ...first, main: true }] : [],
+      more: { passes, accounts, check: [checkAgain(this.parts)] },
+    };
+  }
+}
+
+const row = (choices: Choice[]): HTMLElement => make('div', { class: 'choices' }, ...choices.map(button));
+
+/** Fills a fold, or hides it if there is nothing to put in. */
+function fold(details: HTMLDetailsElement, summary: string, content: HTMLElement[]): void {
+  details.hidden = content.length === 0;
+  details.open &&= !details.hidden;
+  details.replaceChildren(...(details.hidden ? [] : [make('summary', {}, summary), ...content]));
+}

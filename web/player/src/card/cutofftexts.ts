@@ -1,0 +1,70 @@
+// What a viewer reads whose video has stopped because the right to watch it ended.
+import type { Transfer } from '../api/api';
+import { clock } from '../text/clock';
+import { spoken, t } from '../lang';
+import { type Needs, shortId } from '../pass/rule';
+import { gateChanged, offSite, type Page } from '../state';
+import { together } from '../text/words';
+
+/** What the texts know besides the state. */
+export interface Context {
+  /** The sentence about who may watch, with its full stop. */
+  audience?: string;
+  needs?: Needs;
+  /** Where the video stopped, in seconds. */
+  at?: number;
+}
+
+export function revokedText(p: Page, { audience = '', needs, at = 0 }: Context): { title: string; text: string } {
+  if (p.reason === offSite)
+    return {
+      title: t('This site may no longer show the video'),
+      text: t('Its creator has taken the site off the list. You can still watch on the video’s own page.'),
+    };
+  const position = { position: clock(at) };
+  if (p.reason === gateChanged)
+    return {
+      title: t('The creator changed who may watch'),
+      text: together(
+        t('This wallet does not meet the new rule.'),
+        audience,
+        t('Once this wallet may watch again, the video continues from {position}.', position),
+      ),
+    };
+  if (p.transfer) {
+    const left = t('{pass} left this wallet at {time}, so the video stopped.', {
+      pass: movedText(p.transfer, needs),
+      time: timeOfDay(p.receipt?.decided_at),
+    });
+    return {
+      title: t('Your pass has moved on'),
+      text: together(left, t('If it comes back, the video continues from {position}.', position)),
+    };
+  }
+  const kind = needs?.kind;
+  const title =
+    kind === 'subscription'
+      ? t('Your subscription has ended')
+      : kind === 'rental'
+        ? t('Your rental has ended')
+        : t('You no longer hold the pass');
+  return {
+    title,
+    text: together(audience, t('Once this wallet may watch again, the video continues from {position}.', position)),
+  };
+}
+
+/** The rules of a summary that name a contract. */
+export const leavesOf = (n: Needs | undefined): Needs[] => n?.of?.flatMap(leavesOf) ?? (n?.contract ? [n] : []);
+
+/** What has left the wallet, such as "Workshop Pass no. 212". */
+export function movedText({ chain, contract, token_id }: Transfer, needs: Needs | undefined): string {
+  const name =
+    leavesOf(needs).find((n) => n.chain === chain && n.contract?.toLowerCase() === contract.toLowerCase())?.name ||
+    t('Your pass');
+  return token_id ? t('{name} no. {id}', { name, id: shortId(token_id) }) : name;
+}
+
+/** A time as on the viewer's clock; the present one by default. */
+export const timeOfDay = (time?: string): string =>
+  new Date(time ?? Date.now()).toLocaleTimeString(spoken(), { timeStyle: 'short' });

@@ -1,0 +1,107 @@
+// The panels around the player of the watch page, after a refusal or a cut-off.
+import { button, type Choice } from '../ui/choice';
+import { movedText } from './cutofftexts';
+import { make } from '../ui/dom';
+import { spoken, t } from '../lang';
+import css from './panels.css?inline';
+import { proofRows, rowsOf, saveAction } from './proof';
+import { requirements } from './requirements';
+import type { Needs } from '../pass/rule';
+import { addStyle } from '../ui/screen';
+import type { Page } from '../state';
+
+/** The buttons that the card of a refusal has no room for. */
+export interface MoreChoices {
+  passes: Choice[];
+  accounts: Choice[];
+  check: Choice[];
+}
+
+const panel = (title: string, ...content: Node[]): HTMLElement =>
+  make('section', { class: 'panel' }, make('h2', {}, title), ...content);
+const hint = (text: string): HTMLElement => make('p', {}, text);
+const buttons = (choices: Choice[]): HTMLElement =>
+  make('div', { class: 'buttons' }, ...choices.map((c) => button({ ...c, main: false })));
+
+export class Panels {
+  private readonly below = make('div', { id: 'why', class: 'stopped' });
+  private readonly beside = make('div', { id: 'what-now', class: 'stopped' });
+  private readonly details = make('details'); // stays open when the panels are drawn again
+
+  constructor() {
+    addStyle(document, css);
+    document.querySelector('.under')?.after(this.below);
+    document.getElementById('demo')?.after(this.beside); // so that the demo's buttons stay in place
+  }
+
+  clear(): void {
+    this.show([], []);
+  }
+
+  refused(p: Page, needs: Needs | undefined, { passes, accounts, check }: MoreChoices): void {
+    const holds = panel(
+      t('What this wallet holds'),
+      make('ul', { id: 'holds' }, ...requirements(p)),
+      buttons([...check, ...saveAction(p)]),
+      this.detailsOf(p, needs),
+    );
+    const beside = [];
+    if (passes.length > 0) beside.push(panel(t('Other ways to get a pass'), buttons(passes)));
+    if (accounts.length > 0)
+      beside.push(
+        panel(
+          t('Is it in another account?'),
+          hint(t('Many people keep their passes apart. Switch the account in your wallet, or choose another wallet.')),
+          buttons(accounts),
+        ),
+      );
+    this.show([holds], beside);
+  }
+
+  cutOff(p: Page, needs: Needs | undefined): void {
+    const { receipt, transfer } = p;
+    const facts = rowsOf([
+      [t('What moved'), transfer && movedText(transfer, needs)],
+      [
+        t('When'),
+        receipt && new Date(receipt.decided_at).toLocaleString(spoken(), { dateStyle: 'long', timeStyle: 'medium' }),
+      ],
+      [
+        t('Video stopped'),
+        transfer && t('{ms} ms after the server saw the transfer', { ms: Math.ceil(transfer.took_ms) }),
+      ],
+    ]);
+    const proof = panel(
+      t('The proof'),
+      hint(t('The server signed this decision. Anybody can check it, even years from now.')),
+      make('dl', {}, ...facts),
+      buttons(saveAction(p)),
+      this.detailsOf(p, needs),
+    );
+    const beside = [
+      panel(
+        t('Did you sell it or give it away?'),
+        hint(t('Then all is as it should be. Videos that your other passes open still play.')),
+      ),
+      panel(
+        t('It was not you?'),
+        hint(
+          t(
+            'Then somebody else may be able to use your wallet. Create a new wallet, and move your remaining passes and coins there first.',
+          ),
+        ),
+      ),
+    ];
+    this.show([proof], transfer ? beside : []);
+  }
+
+  private detailsOf(p: Page, needs: Needs | undefined): HTMLElement {
+    this.details.replaceChildren(make('summary', {}, t('Details')), make('dl', {}, ...rowsOf(proofRows(p, needs))));
+    return this.details;
+  }
+
+  private show(below: HTMLElement[], beside: HTMLElement[]): void {
+    this.below.replaceChildren(...below);
+    this.beside.replaceChildren(...beside);
+  }
+}

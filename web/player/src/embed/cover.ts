@@ -1,0 +1,112 @@
+// What a player on another site shows until its viewer wants to watch: poster, title, rule and one
+// button. The code that plays is loaded when somebody is about to press it.
+import { Api, Problem, type VideoFacts } from '../api/api';
+import css from './cover.css?inline';
+import { make } from '../ui/dom';
+import type { Options, StreamgatePlayer } from '../element';
+import { words } from '../api/errors';
+import { spoken, t, translated } from '../lang';
+import type { Host } from '../host';
+import { offerText } from '../pass/offertexts';
+import { audienceText } from '../pass/rule';
+import { addStyle, type Screen } from '../ui/screen';
+import { openEarly, type Startup } from '../session/startup';
+
+/** Loads the code that plays. */
+export const load = (): Promise<typeof import('../viewing').Viewing> => import('../viewing').then((m) => m.Viewing);
+
+/** Its file. The build puts the name here (vite.config.ts). */
+const file = '__viewing__';
+
+/** Fetches that code without running it. */
+function fetchCode(): void {
+  document.head.append(make('link', { rel: 'modulepreload', href: new URL(file, import.meta.url).href, crossorigin: '' }));
+}
+
+/**
+ * With `autoplay`, the code runs after this many ms, or when the session is open. Sooner, it would keep the browser from
+ * requesting the first files.
+ */
+const runWithin = 200;
+
+/** Shows the cover, or starts at once with the attribute `autoplay`. */
+export const cover: NonNullable<Options['cover']> = (player, host, screen, start) => {
+  if (player.shadowRoot) addStyle(player.shadowRoot, css);
+  void show(player, host, screen, start);
+};
+
+async function show(player: StreamgatePlayer, host: Host, screen: Screen, start: (host: Host, facts: VideoFacts) => void, early?: Startup): Promise<void> {
+  const id = player.getAttribute('video') ?? '';
+  const api = new Api(host.edge, host, id);
+  const want = (): void => {
+    early ??= openEarly(id, api.url(api.sessions(id)), api.headers(), host.start);
+  };
+  player.begin = want; // play() was called before the cover is there
+  if (player.hasAttribute('autoplay')) {
+    want();
+    fetchCode();
+  }
+  const awaitVideo = async (): Promise<void> => {
+    const { whenWatchable } = await import('../upcoming/absent');
+    if ((await whenWatchable(screen, api, id, false)) && player.begin === want) await show(player, host, screen, start);
+  };
+  let facts: VideoFacts;
+  try {
+    const known = api.video(id);
+    if (early) await Promise.race([early.ahead, new Promise((done) => setTimeout(done, runWithin))]).catch(() => undefined);
+    else await translated();
+    facts = await known;
+    if (facts.upcoming) return await awaitVideo();
+  } catch (e) {
+    if (player.begin !== want) return; // it shows another video now
+    if (e instanceof Problem && e.status === 404) return awaitVideo();
+    await translated();
+    screen.showFault(await reason(e, host.edge), () => void show(player, host, screen, start, early));
+    return;
+  }
+  if (player.begin !== want) return;
+  const begin = (): void => {
+    want();
+    start({ ...host, ...(early && { early }) }, facts);
+  };
+  if (early) begin();
+  else {
+    player.begin = begin;
+    const isPublic = (facts.gate.rule as { public?: boolean } | undefined)?.public === true;
+    showCover(screen, facts, facts.poster ? api.url(facts.poster) : '', isPublic || api.signedIn, () => player.begin?.());
+    const rename = (named: VideoFacts): void => {
+      facts = named;
+      screen.frame.querySelector('#cover div')?.replaceChildren(...coverText(named, isPublic || api.signedIn));
+    };
+    if (facts.gate.pending) void api.named(id).then(rename, () => undefined);
+  }
+  player.announce('ready');
+}
+
+/** Shows title and rule on the poster, with one button, until the next phase. A press anywhere calls `run`. */
+function showCover(screen: Screen, facts: VideoFacts, poster: string, mayWatch: boolean, run: () => void): void {
+  screen.frame.dataset.state = 'waiting';
+  screen.frame.lang = spoken();
+  screen.overlay.hidden = true;
+  screen.video.poster = poster;
+  const main = make('button', { type: 'button', class: 'main', part: 'button main-button', 'data-action': 'play' }, mayWatch ? t('Play') : t('Sign in to watch'));
+  const shown = make('div', { id: 'cover', part: 'cover' }, make('div', {}, ...coverText(facts, mayWatch)), main);
+  for (const about of ['pointerenter', 'focusin']) shown.addEventListener(about, () => void load().catch(() => undefined), { once: true }); // a failure is reported when the player starts
+  shown.addEventListener('click', run, { once: true });
+  screen.frame.append(shown);
+}
+
+/** The title, who may watch, and what a pass costs or where to get one. */
+function coverText({ title, gate, offer }: VideoFacts, mayWatch: boolean): HTMLElement[] {
+  const how = mayWatch ? '' : offerText(offer) || (offer?.link && t('Get a pass at {host}', { host: offer.link.host }));
+  return [make('b', {}, title), make('span', {}, audienceText(gate)), ...(how ? [make('span', {}, how)] : [])];
+}
+
+/** Why the facts did not load. The browser hides the answer from sites that the creator does not allow. */
+async function reason(e: unknown, edge: string): Promise<string> {
+  if (!(e instanceof TypeError) || edge === location.origin) return words(e);
+  return fetch(`${edge}/healthz`, { mode: 'no-cors', credentials: 'omit' }).then(
+    () => t('This video may not be shown on {site}. Its creator can allow the site.', { site: location.origin }),
+    () => words(e),
+  );
+}

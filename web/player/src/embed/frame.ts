@@ -1,0 +1,53 @@
+// The page for frames, https://EDGE/embed/ID, and the window in which their viewers sign in.
+import { Account } from '../api/account';
+import { cover, load } from './cover';
+import { define, type StreamgatePlayer } from '../element';
+import { t, translated } from '../lang';
+import type { HostEvents, Host, Notify } from '../host';
+import { linkedAt } from '../text/moment';
+import { handOver, SignInWindow } from './popup';
+import type { Screen } from '../ui/screen';
+import { videoIdOf } from '../session/startup';
+
+const [, , id = '', window_] = location.pathname.split('/');
+const start = linkedAt(location);
+const watch = `${location.origin}/watch/${id}${start ? `?t=${start}` : ''}`;
+const framed = window.parent !== window;
+/** A preview is only framed by the studio, and has its login in a cookie. */
+const inStudio = framed && id.startsWith('preview-');
+
+/** The origin of the page around the frame. Firefox tells it only as the referrer. */
+function around(): string {
+  const { ancestorOrigins } = location as { ancestorOrigins?: DOMStringList };
+  if (ancestorOrigins?.[0]) return ancestorOrigins[0];
+  return URL.canParse(document.referrer) ? new URL(document.referrer).origin : '';
+}
+
+function host(): Host {
+  const tell: Notify = (what, detail) => {
+    if (what === 'facts') document.title = (detail as HostEvents['facts']).title;
+  };
+  const here = { edge: location.origin, link: () => watch, start, tell };
+  if (window_) return { ...here, handOver: (api) => handOver(api, location.hash.slice(1), watch) };
+  if (!framed) return here;
+  let next = new SignInWindow(`/embed/${id}/sign-in`);
+  const signIn: Host['signIn'] = (api) => {
+    const now = next;
+    next = new SignInWindow(`/embed/${id}/sign-in`);
+    return now.signIn(api);
+  };
+  if (inStudio) return { ...here, signIn };
+  return { ...here, account: new Account(true), site: around(), signIn };
+}
+
+/** Starts the player of the page. */
+export function startFrame(): void {
+  const player = document.querySelector<StreamgatePlayer>('streamgate-player');
+  player?.setAttribute('video', videoIdOf(`/${id}`));
+  if (new URLSearchParams(location.search).has('autoplay')) player?.setAttribute('autoplay', '');
+  // Without the site, the edge could not end the session when the creator takes the site off the list.
+  const hidden = framed && !window_ && !inStudio && !around();
+  const sayHidden = (screen: Screen): void => void translated().then(() => screen.showFault(t('The page around this player hides its address. Its owner can mend that: the frame needs referrerpolicy="strict-origin-when-cross-origin".')));
+  define({ host, load, ...(!window_ && { cover: hidden ? (_, __, screen) => sayHidden(screen) : cover }) });
+  if (inStudio && player) void import('../preview/preview').then((m) => m.followStudio(player));
+}

@@ -1,0 +1,3 @@
+import { askEarly } from './startup';
+
+window.asked = askEarly();

@@ -1,3 +1,0 @@
-import { askEarly } from './homestart';
-
-window.asked = askEarly();

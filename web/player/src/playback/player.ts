@@ -1,0 +1,360 @@
+// Plays a session with hls.js in one video element. stop() removes the picture at once.
+import Hls, { type ErrorData, type FragmentLoaderContext, type HlsConfig, type Loader, type LoaderContext } from 'hls.js';
+import { type Prefetched, withoutOtherEdges } from './prefetch';
+import { retryAfter } from '../api/api';
+import { atEdge, isAtCdn } from './cdn';
+import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from './cmcd';
+import { Requests } from './loader';
+import { isSlow, keep, savesData } from './settings';
+
+/**
+ * The buffer is short, because a viewer who loses the right could still watch what is buffered.
+ * The edge holds key requests until the key is due, so a slow key response is not an error.
+ */
+export const config: Partial<HlsConfig> = {
+  // Unused features: level caps by player size and by dropped frames, ID3.
+  capLevelController: undefined as unknown as HlsConfig['capLevelController'],
+  fpsController: undefined as unknown as HlsConfig['fpsController'],
+  id3TrackController: undefined as unknown as HlsConfig['id3TrackController'],
+  // The page detects draining and dead edges sooner and directs each request itself (`route`).
+  // Content steering would interfere with that.
+  contentSteeringController: undefined as unknown as HlsConfig['contentSteeringController'],
+  // Use prefetched segments (prefetch.ts) at once instead of at the next tick of hls.js, up to
+  // 100 ms after the element is ready.
+  startFragPrefetch: true,
+  maxBufferLength: 10,
+  maxMaxBufferLength: 10,
+  backBufferLength: 30,
+  // A dead edge does not answer. Time out while the buffer still lasts, so that another edge can
+  // take over.
+  fragLoadPolicy: {
+    default: {
+      maxTimeToFirstByteMs: 4_000,
+      maxLoadTimeMs: 30_000,
+      timeoutRetry: { maxNumRetry: 6, retryDelayMs: 0, maxRetryDelayMs: 1_000 },
+      errorRetry: { maxNumRetry: 8, retryDelayMs: 300, maxRetryDelayMs: 2_000 },
+    },
+  },
+  keyLoadPolicy: { default: { maxTimeToFirstByteMs: 35_000, maxLoadTimeMs: 40_000, timeoutRetry: null, errorRetry: null } },
+};
+
+/** The tallest rendition for viewers who save data. */
+const savingHeight = 480;
+
+/** First and longest delay before loading resumes after a fatal network error. It doubles each time. */
+const againAfter = 500; // ms
+const againMax = 8_000;
+
+/** The Retry-After of a failed request, in ms. */
+function retryAfterOf({ networkDetails: n }: Pick<ErrorData, 'networkDetails'>): number {
+  return n instanceof XMLHttpRequest ? retryAfter(n.getResponseHeader('Retry-After')) : 0;
+}
+
+/** Less urgent work waits at most this long for the first frame, which a hidden tab may never draw. */
+const pictureWithin = 10_000; // ms
+
+export interface PlaybackErrors {
+  /** The edge refused a request: check the session's state. */
+  refused(status: number): void;
+  /** Playback failed for another reason. */
+  broken(what: string): void;
+}
+
+export class Player {
+  private hls: Hls | undefined;
+  private requests = new Requests();
+  private reports: PlaybackReports | undefined;
+  private again: ReturnType<typeof setTimeout> | undefined;
+  private wait = againAfter;
+  private position = 0;
+  private linked = 0; // where a link says to start
+  private staysPaused = false;
+  private first: number | undefined; // callback for the first frame
+  private route: (url: string) => string = (url) => url;
+  /** Set once a segment from the CDN has failed. From then on, segments come from the edge. */
+  private cdnFailed = false;
+  private master = '';
+  private source: MediaSource | undefined;
+  /** The length of the video in seconds, once it is known. */
+  private whole = 0;
+  /** While the rest of the video is being prepared: how many seconds are ready. */
+  ready: number | undefined;
+  private held = false; // loads nothing, because the viewer is beyond what is ready
+  /** The content keys that playback has needed so far, by key window. */
+  readonly keys = new Map<number, Uint8Array>();
+
+  constructor(
+    private readonly video: HTMLVideoElement,
+    private readonly trouble: PlaybackErrors,
+  ) {
+    video.addEventListener('seeking', () => this.hold());
+  }
+
+  get playing(): boolean {
+    return this.hls !== undefined || this.video.hasAttribute('src');
+  }
+
+  /** Whether the browser plays HLS itself, and shows captions itself. */
+  get native(): boolean {
+    return this.hls === undefined && this.playing;
+  }
+
+  /** The address of a file of the session at the edge in use. */
+  url(path: string): string {
+    return this.route(new URL(path, this.master).href);
+  }
+
+  /** Starts where a link says, or else where the viewer stopped. Both are in seconds. */
+  resumeAt(stopped: number, linked?: number): void {
+    this.position = linked ?? stopped;
+    this.linked = linked ?? 0;
+  }
+
+  /** The length of the video, of which only the beginning may be ready. The element corrects its duration by a few frames as it loads. */
+  get length(): number {
+    const { duration } = this.video; // Safari says Infinity
+    const otherFile = Number.isFinite(duration) && Math.abs(duration - this.whole) > 2;
+    return otherFile ? duration : this.whole || duration;
+  }
+
+  /** Whether the viewer waits for a part that is not ready yet. Playback goes on there. */
+  get waits(): boolean {
+    return this.ready !== undefined && this.video.currentTime > this.ready - 0.5;
+  }
+
+  /** Loads nothing while the viewer is beyond what is ready. hls.js would load the last segment again and again. */
+  private hold(): void {
+    const beyond = this.ready !== undefined && this.video.currentTime >= this.ready;
+    if (beyond === this.held) return;
+    this.held = beyond;
+    if (beyond) this.hls?.pauseBuffering();
+    else this.hls?.resumeBuffering();
+  }
+
+  /** Says how long the video is, before its rest is ready. */
+  lasts(seconds: number): void {
+    this.whole = seconds;
+    this.lengthen();
+  }
+
+  /** Makes the element as long as the video. hls.js only knows what is ready. */
+  private lengthen(): void {
+    const { source, whole, ready } = this;
+    if (ready === undefined || source?.readyState !== 'open' || !(source.duration < whole)) return;
+    if ([...source.sourceBuffers].some((b) => b.updating)) return; // done after the next segment
+    source.duration = whole;
+  }
+
+  /** Limits the rendition for viewers who save data, as long as it is chosen automatically. */
+  limit(): void {
+    const { hls } = this;
+    if (!hls) return;
+    const small = hls.levels.filter((l) => l.height <= savingHeight);
+    hls.autoLevelCapping = savesData() ? Math.max(0, small.length - 1) : -1; // levels are in the order of their bit rate
+  }
+
+  /** The selected level; -1 for automatic. */
+  get chosen(): number {
+    return !this.hls || this.hls.autoLevelEnabled ? -1 : this.hls.nextLevel;
+  }
+
+  /** The available heights, highest first, with their hls.js index. */
+  levels(): { index: number; height: number }[] {
+    return (this.hls?.levels ?? []).map((l, index) => ({ index, height: l.height })).sort((a, b) => b.height - a.height);
+  }
+
+  /** Selects a level; -1 for automatic. */
+  choose(index: number): void {
+    if (this.hls) this.hls.nextLevel = index;
+  }
+
+  /** The rendition on screen. */
+  shown(): string {
+    const level = this.hls?.levels[this.hls.currentLevel];
+    return level ? `${level.height}p` : '';
+  }
+
+  /**
+   * Starts where playback last stopped. `route` maps each URL to the edge in use, `ahead` holds
+   * prefetched files.
+   */
+  start(url: string, route: (url: string) => string, ahead?: Prefetched): void {
+    this.stop();
+    this.route = route;
+    this.master = url;
+    const wished = performance.now();
+    this.first = this.video.requestVideoFrameCallback?.(() => started(this.route(url), performance.now() - wished));
+    if (!Hls.isSupported()) {
+      // Safari plays HLS natively. The ticket in the path is all it needs.
+      this.video.src = route(url);
+      this.video.currentTime = this.position;
+      this.autoplay();
+      return;
+    }
+    const requests = new Requests(ahead, (c) => {
+      if (!this.hls || !('frag' in c) || 'keyInfo' in c) return;
+      if (this.cdnFailed) c.url = atEdge(c.url, this.master);
+      // A query could make the CDN miss its cache.
+      if (isAtCdn(c.url)) this.reports?.stillWatching();
+      else c.url = withCmcd(c.url, cmcdOf(this.hls, (c as FragmentLoaderContext).frag));
+    });
+    this.requests = requests;
+    const Own = Hls.DefaultConfig.loader;
+    const hls = new Hls({
+      ...config,
+      // biome-ignore lint/complexity/useArrowFunction: hls.js calls it with new.
+      loader: function (c: HlsConfig): Loader<LoaderContext> {
+        return requests.loader(() => new Own(c));
+      } as unknown as HlsConfig['loader'],
+      xhrSetup: (xhr, to) => xhr.open('GET', withSpeed(withoutOtherEdges(this.route(to)), this.video.playbackRate), true),
+      ...((savesData() || isSlow()) && { startLevel: 0 }),
+      startPosition: this.position > 0 ? this.position : -1,
+    });
+    this.hls = hls;
+    // Without it, hls.js does not move viewers back to the end of what is ready, as in a live stream.
+    Object.defineProperty(hls, 'liveSyncPosition', { value: null });
+    this.reports = new PlaybackReports(this.video, () => this.route(target(url)), this.picture());
+    hls.on(Hls.Events.ERROR, (_, data) => this.error(data));
+    hls.on(Hls.Events.FRAG_LOADED, () => (this.wait = againAfter));
+    hls.on(Hls.Events.MEDIA_ATTACHED, (_, { mediaSource }) => (this.source = mediaSource));
+    hls.on(Hls.Events.LEVEL_LOADED, (_, { details }) => {
+      this.ready = details.live ? details.edge : undefined;
+      if (!details.live && this.position >= details.edge) {
+        this.position = this.linked = 0; // the link is wrong, or the file was replaced by a shorter one
+        hls.startLoad(0);
+      }
+      this.lengthen();
+      this.hold();
+      this.video.dispatchEvent(new Event('progress')); // for the control bar
+    });
+    hls.on(Hls.Events.BUFFER_APPENDED, () => this.lengthen());
+    hls.on(Hls.Events.KEY_LOADED, (_, { frag: { decryptdata: d } }) => {
+      const window = Number(/\/key\/(\d+)$/.exec(d?.uri ?? '')?.[1]);
+      if (d?.key && window >= 0) this.keys.set(window, new Uint8Array(d.key));
+    });
+    hls.on(Hls.Events.MANIFEST_PARSED, () => {
+      this.limit();
+      this.autoplay();
+    });
+    hls.loadSource(url);
+    hls.attachMedia(this.video);
+    if ('ManagedMediaSource' in window) airPlay(this.video, url);
+  }
+
+  /** If the video is paused, it stays so after the next start. */
+  keepPaused(): void {
+    this.staysPaused = this.playing && this.video.paused;
+  }
+
+  private autoplay(): void {
+    // Browsers may block autoplay with sound. The viewer can then press play.
+    if (!this.staysPaused) void this.video.play().catch(() => undefined);
+    this.staysPaused = false;
+  }
+
+  /** Resolves when the first frame is on screen, or when none is expected. */
+  async shows(): Promise<void> {
+    if (this.playing) await this.picture();
+  }
+
+  private async picture(): Promise<void> {
+    const { video } = this;
+    if (!('requestVideoFrameCallback' in video)) return;
+    await new Promise<unknown>((done) => {
+      video.requestVideoFrameCallback(done);
+      for (const event of ['emptied', 'error']) video.addEventListener(event, done, { once: true });
+      setTimeout(done, pictureWithin);
+    });
+  }
+
+  /** Removes the picture: no decoded frame stays in the element. */
+  stop(): void {
+    if (!this.playing) return;
+    // If it stops in the last second, playback restarts from the beginning.
+    const at = this.video.currentTime;
+    if (at > 0) this.position = this.length - at > 1 ? at : 0;
+    this.video.pause();
+    clearTimeout(this.again);
+    if (this.first !== undefined) this.video.cancelVideoFrameCallback(this.first);
+    this.reports?.stop();
+    if (this.hls?.bandwidthEstimate) keep({ line: Math.round(this.hls.bandwidthEstimate) });
+    this.hls?.destroy();
+    this.hls = this.source = this.ready = undefined;
+    this.held = false;
+    this.keys.clear();
+    for (const s of this.video.querySelectorAll('source')) s.remove();
+    this.video.removeAttribute('src');
+    this.video.load();
+  }
+
+  /** Reports how long after `heard` (performance.now()) the picture was gone. */
+  cutOff(url: string, heard: number): void {
+    // After two frames the change has been painted.
+    requestAnimationFrame(() => requestAnimationFrame(() => cutOff(this.route(url), performance.now() - heard)));
+  }
+
+  /** Resets the position, because another viewer starts at the beginning, or where the link says. */
+  forget(): void {
+    this.position = this.linked;
+  }
+
+  /** Repeats all open requests at the edge that `route` names now. */
+  retry(): void {
+    this.requests.renew();
+  }
+
+  /** Resumes loading after a delay: hls.js stops after a fatal error, but the session is still valid. */
+  private later(after: number): void {
+    const { hls } = this;
+    clearTimeout(this.again);
+    this.again = setTimeout(() => {
+      if (hls?.levels.length) hls.startLoad();
+      else if (hls?.url) hls.loadSource(hls.url);
+    }, Math.max(after, this.wait));
+    this.wait = Math.min(2 * this.wait, againMax);
+  }
+
+  private error(data: ErrorData): void {
+    const status = data.response?.code ?? 0;
+    if (data.fatal) this.reports?.failed(data.details);
+    if (data.fatal && data.type === Hls.ErrorTypes.NETWORK_ERROR) this.later(retryAfterOf(data));
+    const segmentFailed = data.details === Hls.ErrorDetails.FRAG_LOAD_ERROR || data.details === Hls.ErrorDetails.FRAG_LOAD_TIMEOUT;
+    if (segmentFailed && !this.cdnFailed && isAtCdn(data.frag?.url ?? '')) {
+      this.cdnFailed = true; // this says nothing about the edge or the session
+      return;
+    }
+    if (status === 503) this.video.dispatchEvent(new Event('unavailable')); // for bar/outage.ts
+    if (status === 401 || status === 403 || status === 404 || status === 503) {
+      this.trouble.refused(status);
+      return;
+    }
+    if (!data.fatal) {
+      if (data.type === Hls.ErrorTypes.NETWORK_ERROR) this.trouble.refused(0);
+      return;
+    }
+    if (data.type === Hls.ErrorTypes.NETWORK_ERROR) {
+      this.trouble.refused(0);
+    } else if (data.type === Hls.ErrorTypes.MEDIA_ERROR) {
+      this.hls?.recoverMediaError();
+    } else {
+      this.trouble.broken(data.details);
+    }
+  }
+}
+
+/** Tells the edge how fast the viewer plays, so that keys are due in time. */
+function withSpeed(url: string, speed: number): string {
+  return speed > 1 && /\/key\/\d+$/.test(url) ? `${url}?speed=${speed}` : url;
+}
+
+/**
+ * Adds a second source next to the one of hls.js, which an Apple TV cannot play. It requests the playlist from the edge, so
+ * the cut-off holds there too.
+ */
+function airPlay(video: HTMLVideoElement, url: string): void {
+  const source = document.createElement('source');
+  source.type = 'application/vnd.apple.mpegurl';
+  source.src = url;
+  video.append(source);
+  video.disableRemotePlayback = false;
+}

@@ -1,0 +1,78 @@
+// Requests that speed up the start. An inline script sends them while the player's script is
+// still loading: first the session with its first files, then, after the first frame, the facts
+// that the page's text needs.
+import { Prefetched } from '../playback/prefetch';
+import { type Opened, request } from '../api/api';
+import { stoppedAt } from '../playback/seen';
+
+/** The facts are requested at the latest this long after the navigation: text is shown at 1 s. */
+const factsWithin = 800; // ms
+
+/** The video ID in the page's path. A path that is not valid UTF-8 is kept as it is; the edge answers 404. */
+export function videoIdOf(path: string): string {
+  const id = path.split('/').filter(Boolean).at(-1) ?? '';
+  try {
+    return decodeURIComponent(id);
+  } catch {
+    return id;
+  }
+}
+
+/** Responses that are on their way. Each is read once. */
+export interface Startup {
+  /** A session, opened with the login cookie. */
+  session: Promise<Response>;
+  /** Its first files: included in the response or requested right after it. */
+  ahead: Promise<Prefetched>;
+  /** When the viewer began to wait, by performance.now(). */
+  since: number;
+}
+
+/** The startup of a page of ours. */
+export interface PageStartup extends Startup {
+  video: Promise<Response>;
+  demo: Promise<Response>;
+  /** Where the link says to start, in seconds. */
+  start: number | undefined;
+  /** Sends the requests for video and demo. */
+  facts: () => void;
+}
+
+declare global {
+  interface Window {
+    early?: PageStartup;
+  }
+}
+
+/** Opens a session, with the files that a player needs first at `at` seconds. `url` opens sessions of the video. */
+export function openEarly(video: string, url: string, headers: Record<string, string> = {}, at = stoppedAt(video)): Startup {
+  const since = performance.now();
+  const session = request('POST', `${url}${url.includes('?') ? '&' : '?'}start=files${at ? `&at=${at}` : ''}`, headers);
+  const ahead = follow(session, since);
+  for (const p of [session, ahead]) p.catch(() => undefined); // reported where it is awaited
+  return { session, ahead, since };
+}
+
+export function begin(start?: number): PageStartup {
+  const video = videoIdOf(location.pathname);
+  const id = encodeURIComponent(video);
+  let facts = (): void => undefined;
+  const due = new Promise<void>((done) => (facts = done));
+  setTimeout(facts, Math.max(0, factsWithin - performance.now()));
+  const { session, ahead } = openEarly(video, `/v1/videos/${id}/sessions`, {}, start);
+  ahead.then((a) => a.any || facts(), facts); // without files there will be no picture to wait for
+  const after = (path: string): Promise<Response> => due.then(() => request('GET', path));
+  const early = { video: after(`/v1/videos/${id}`), demo: after('/demo/config.json') };
+  for (const p of Object.values(early)) p.catch(() => undefined); // reported where it is awaited
+  return { session, ahead, since: 0, start, ...early, facts };
+}
+
+async function follow(session: Promise<Response>, begun: number): Promise<Prefetched> {
+  const resp = await session;
+  const answered = performance.now();
+  if (!resp.ok) return new Prefetched('', []);
+  const { state, hls, start, files } = (await resp.clone().json()) as Opened;
+  const ahead = new Prefetched(state === 'active' ? hls : '', start ?? []);
+  ahead.put(hls, files ?? {}, { begun, answered, done: performance.now() });
+  return ahead;
+}

@@ -1,0 +1,244 @@
+// Signing in with one of the browser's wallets, and signing out.
+import { t } from '../lang';
+import { type Opened, Problem } from '../api/api';
+import { words } from '../api/errors';
+import * as owners from './multisig';
+import type { Host } from '../host';
+import type { Choice } from '../ui/screen';
+import { short } from '../text/short';
+import type { Unsigned } from '../state';
+import type { Parts } from '../parts';
+import { isPhone } from './walletapps';
+import { WalletError } from './walleterror';
+import { demoWallets, discover, injected, type Wallet } from './wallets';
+import { otherWays } from './ways';
+
+/** The account to sign in with: `as`, or one in place of `other`. By default, the wallet's first one. */
+interface AccountChoice {
+  other?: string;
+  as?: string;
+}
+
+export class Login {
+  private readonly demo: Wallet[] = [];
+  private readonly announced: Wallet[] = [];
+  private unannounced: Wallet | undefined; // offered only if no wallet announces itself
+  private wallet: Wallet | undefined; // that signed in
+  private account = ''; // that signed in
+  private attempts = 0; // only the latest one's answer is used
+  private signing = new AbortController(); // aborts the wait for the owners of a contract account
+
+  /** `tell` learns who is signed in; an empty text stands for nobody. */
+  constructor(
+    private readonly parts: Parts,
+    private readonly tell: (who: string) => void,
+  ) {}
+
+  /** Discovers wallets until `off`, and offers them if the player is waiting for one. */
+  start(off: AbortSignal): void {
+    const { about, store } = this.parts;
+    if (about.demo) this.demo.push(...demoWallets(about.demo));
+    const offer = (): void => {
+      this.unannounced ??= injected();
+      const p = owners.pending();
+      if (['signed-out', 'unanswered', 'denied'].includes(store.now.phase)) this.offer();
+      else if (p && store.now.phase === 'signing') this.offerOwners(p);
+    };
+    discover((w) => {
+      this.announced.push(w);
+      offer();
+    }, off);
+    window.addEventListener('ethereum#initialized', offer, { signal: off }); // wallets that load after the page
+    offer();
+  }
+
+  private get wallets(): Wallet[] {
+    const unannounced = this.announced.length === 0 && this.unannounced ? [this.unannounced] : [];
+    return [...this.demo, ...this.announced, ...unannounced];
+  }
+
+  /** Shows the ways to sign in. */
+  offer(): void {
+    const { about, store, screen, host } = this.parts;
+    if (!about.facts) return; // start() offers once the facts have loaded
+    const { wallets } = this;
+    if (host.signIn) {
+      store.send({ type: 'ways', ways: 'window' });
+      const label = store.now.phase === 'denied' ? 'Use another account' : 'Sign in';
+      screen.showChoices([{ label, action: 'window', main: true, run: () => void this.inWindow(host.signIn) }, ...otherWays(this.parts, 1)]);
+      return;
+    }
+    const apps = isPhone() && wallets.every((w) => w.id === 'walletconnect'); // which is not in this browser
+    store.send({ type: 'ways', ways: apps ? 'apps' : wallets.length === 0 ? 'none' : host.backend ? 'link' : 'wallets' });
+    const here = wallets.flatMap((w) => this.choice(w)).map((c, i) => ({ ...c, main: !apps && i === 0 })); // one next thing to do
+    const others = otherWays(this.parts, apps ? 0 : wallets.length);
+    screen.showChoices(apps ? [...others, ...here] : [...here, ...others]);
+  }
+
+  /** The button of a wallet. After a refusal, the same wallet can only help with another account. */
+  private choice(w: Wallet): Choice[] {
+    const button = { action: `wallet:${w.id}`, icon: w.icon };
+    if (this.parts.store.now.phase !== 'denied' || w !== this.wallet) return [{ ...button, label: this.demo.includes(w) ? t('Sign in as {name}', { name: w.name }) : w.name, run: () => void this.signIn(w) }];
+    return w.asks ? [{ ...button, label: t('Try another account of {wallet}', { wallet: w.name }), run: () => void this.signIn(w, { other: this.account }) }] : [];
+  }
+
+  /** The wallet that has an account. After a visit to another page, it must be found again. */
+  async walletOf(account: string): Promise<Wallet | undefined> {
+    if (this.wallet && (!this.account || same(this.account, account))) return this.wallet;
+    const demo = this.demo.find((w) => w.account && same(w.account, account));
+    const found = demo ?? this.wallets.find((w) => w.asks);
+    if (found && !demo && !same(await found.address(), account)) throw new Error(t('Switch {wallet} to the account {account}, with which you signed in.', { wallet: found.name, account: short(account) }));
+    return found;
+  }
+
+  /** Called when a session opens, which may be by the cookie of another page's login. */
+  opened(session: Opened): void {
+    if (!this.wallet && session.receipt && !isAnonymous(session.receipt.wallet)) this.tell('Signed in');
+  }
+
+  /** Called when the edge requires a login. Resumes a pending contract-account login. */
+  wanted(): void {
+    const p = owners.pending();
+    if (p) void this.collect(p);
+    else this.parts.store.send({ type: 'signed-out' });
+  }
+
+  /** Signs in with a window of the edge, for a frame. */
+  private async inWindow(signIn: Host['signIn']): Promise<void> {
+    const { api, session, store, screen, host } = this.parts;
+    const attempt = ++this.attempts;
+    const signing = signIn?.(api); // at once: browsers open windows only during a press
+    store.send({ type: 'asking', wallet: '' });
+    screen.showChoices([this.chooseAgain('Open it again')]);
+    try {
+      await signing;
+    } catch (e) {
+      if (this.attempts !== attempt) return;
+      store.send({ type: 'failed', detail: words(e) });
+      screen.showChoices([this.chooseAgain('Try again', true), { label: 'Watch on its own page', action: 'watch', href: host.link(), run: () => undefined }]);
+      return;
+    }
+    this.tell('Signed in');
+    await session.open(false);
+  }
+
+  /** Signs in with a wallet. */
+  private async signIn(w: Wallet, which: AccountChoice = {}): Promise<void> {
+    const { other, as } = which;
+    const attempt = ++this.attempts;
+    const late = (): boolean => this.attempts !== attempt;
+    this.parts.session.leave();
+    this.parts.player.forget();
+    this.parts.store.send(w.asks ? { type: 'asking', wallet: w.name } : { type: 'opening' });
+    if (w.asks) this.parts.screen.showChoices([this.chooseAgain()]);
+    let address = as ?? '';
+    try {
+      address ||= await w.address(other);
+      if (late()) return;
+      if (address.toLowerCase() === other?.toLowerCase()) {
+        this.unsigned(w, { why: 'same-account', wallet: w.name, asked: address }, which);
+        return;
+      }
+      const account = await w.contract?.(address);
+      if (late()) return;
+      if (account) return await this.collect(await owners.begin(this.parts.api, account), w);
+      const challenge = await this.parts.api.challenge(address, (await w.chain?.()) ?? this.chain(), false);
+      const signature = await w.sign(challenge.message, address);
+      if (late()) return;
+      await this.parts.api.verify(challenge, signature);
+    } catch (e) {
+      if (!late()) this.failed(w, e, address, which);
+      return;
+    }
+    if (late()) return;
+    this.account = address;
+    await this.signedIn(w);
+  }
+
+  private failed(w: Wallet, e: unknown, asked: string, which: AccountChoice): void {
+    if (e instanceof WalletError) {
+      this.unsigned(w, { why: e.why, wallet: w.name, detail: e.message }, which);
+    } else if (e instanceof Problem && e.signer && w.asks) {
+      this.unsigned(w, { why: 'other-account', wallet: w.name, asked, signed: e.signer }, { as: asked });
+    } else {
+      this.parts.store.send({ type: 'failed', detail: words(e) });
+      this.parts.screen.showChoices([this.chooseAgain('Choose a wallet', true)]);
+    }
+  }
+
+  /** Says why the wallet did not sign, and offers the ways on. */
+  private unsigned(w: Wallet, unsigned: Unsigned, again: AccountChoice): void {
+    this.parts.store.send({ type: 'unsigned', unsigned });
+    const { why, asked = '', signed } = unsigned;
+    const choices: Choice[] = [];
+    if (signed) choices.push({ label: t('Go on as {account}', { account: short(signed) }), action: 'go-on', main: true, run: () => void this.signIn(w, { as: signed }) });
+    if (why !== 'unsupported') choices.push({ label: signed ? t('Ask {account} again', { account: short(asked) }) : 'Ask again', action: 'ask-again', main: !signed, run: () => void this.signIn(w, again) });
+    this.parts.screen.showChoices([...choices, this.chooseAgain()]);
+  }
+
+  private chooseAgain(label = 'Use another wallet', main = false): Choice {
+    const run = (): void => {
+      this.attempts++;
+      this.parts.store.send({ type: 'signed-out' });
+    };
+    return { label, action: 'sign-in', main, run };
+  }
+
+  private async signedIn(w: Wallet | undefined): Promise<void> {
+    this.wallet = w;
+    this.tell(w?.name ?? 'Signed in');
+    await this.parts.session.open(false);
+  }
+
+  /** Waits until the owners of a contract account have signed. Asks the wallet, if given, for their signatures. */
+  private async collect(p: owners.Pending, w?: Wallet): Promise<void> {
+    this.signing.abort();
+    this.signing = new AbortController();
+    const { signal } = this.signing;
+    const say = (problem = ''): void => this.parts.store.send({ type: 'signing', detail: problem + owners.explain(p) });
+    say();
+    this.offerOwners(p);
+    try {
+      await owners.collect(this.parts.api, p, w, signal, (e) => say(`${words(e)} `));
+    } catch (e) {
+      if (!signal.aborted) this.parts.store.send({ type: 'failed', detail: words(e) });
+      return;
+    }
+    this.account = p.address;
+    await this.signedIn(w);
+  }
+
+  private offerOwners(p: owners.Pending): void {
+    const other = (): void => {
+      this.signing.abort();
+      this.parts.store.send({ type: 'signed-out' });
+    };
+    this.parts.screen.showChoices(owners.choices(this.wallets, (w) => void this.collect(p, w), other));
+  }
+
+  /** Ends the login and the session. */
+  async signOut(): Promise<void> {
+    const old = this.parts.session.events;
+    this.parts.session.leave();
+    if (old) await this.parts.api.close(old).catch(() => undefined); // otherwise it expires
+    await this.parts.api.signOut().catch(() => undefined);
+    this.wallet = undefined;
+    this.tell('');
+    this.parts.store.send({ type: 'signed-out' });
+  }
+
+  /** The chain to sign in on: the first one in the gate. */
+  private chain(): number {
+    const found = /"chain":\s*(\d+)/.exec(JSON.stringify(this.parts.about.facts?.gate.rule ?? {}));
+    return Number(found?.[1] ?? this.parts.about.demo?.chain_id ?? 1);
+  }
+}
+
+function same(a: string, b: string): boolean {
+  return a.toLowerCase() === b.toLowerCase();
+}
+
+/** Whether a receipt's wallet is the zero address, which stands for viewers without a login. */
+function isAnonymous(wallet: string): boolean {
+  return /^0x0*$/.test(wallet);
+}

@@ -1,0 +1,30 @@
+// Buttons, and links that look like them.
+import { make } from './dom';
+import { say } from '../lang';
+
+export interface Choice {
+  label: string;
+  action: string;
+  icon?: string;
+  main?: boolean;
+  /** A remark at the end of the button. */
+  note?: string;
+  /** Makes it a link, which a phone can open in an app. */
+  href?: string;
+  newTab?: boolean; // for a link to another site
+  run: () => void;
+}
+
+/** A button, or a link that looks like one. */
+export function button(c: Choice): HTMLButtonElement | HTMLAnchorElement {
+  const tab: Record<string, string> = c.newTab || window.parent !== window ? { target: '_blank', rel: 'noopener' } : {};
+  const b = c.href ? make('a', { href: c.href, ...tab }) : make('button', { type: 'button' });
+  b.dataset.action = c.action;
+  if (c.note) b.dataset.note = c.note;
+  b.className = c.main ? 'main button' : 'button';
+  b.setAttribute('part', c.main ? 'button main-button' : 'button');
+  if (c.icon) b.append(make('img', { src: c.icon, alt: '' })); // a data: URL, never markup
+  b.append(say(c.label));
+  b.addEventListener('click', c.run);
+  return b;
+}
