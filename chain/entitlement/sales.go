@@ -1,19 +1,12 @@
 package entitlement
 
 import (
-	"bytes"
 	"context"
-	"math/big"
-	"strings"
-	"unicode"
 
 	"github.com/streamgate/streamgate/chain/operator/sale"
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/internal/model"
 )
-
-// maxNameRunes is the longest name of a contract that is shown to viewers.
-const maxNameRunes = 60
 
 // Calls without arguments that describe a token.
 const (
@@ -67,27 +60,4 @@ func (d *Decider) nameSales(ctx context.Context, points []readPoint, h model.Ref
 		readDetails(ctx, points, wanted)
 	}
 	return out
-}
-
-// shownText decodes a name or symbol, for people: an ABI string, or the 32 bytes that tokens from
-// before the standard return. The text comes from a contract that anybody may have written, so only
-// printable characters stay.
-func shownText(b []byte) string {
-	text := bytes.TrimRight(b, "\x00")
-	if isBytes(b) {
-		n := new(big.Int).SetBytes(b[word : 2*word]).Int64()
-		text = b[2*word : 2*word+n]
-	} else if len(b) != word {
-		return ""
-	}
-	s := strings.Join(strings.Fields(strings.Map(func(r rune) rune {
-		if !unicode.IsPrint(r) && !unicode.IsSpace(r) || r == unicode.ReplacementChar || unicode.Is(unicode.Other_Default_Ignorable_Code_Point, r) {
-			return -1
-		}
-		return r
-	}, strings.ToValidUTF8(string(text), ""))), " ")
-	if runes := []rune(s); len(runes) > maxNameRunes {
-		s = string(runes[:maxNameRunes-1]) + "…"
-	}
-	return s
 }

@@ -105,6 +105,22 @@ func TestNamesAreReadOnceAndOutliveAnOutage(t *testing.T) {
 	})
 }
 
+func TestAContractWithoutANameIsReadLessAndLessOften(t *testing.T) {
+	withCache(t, func(t *testing.T, c *Cache, w *watcher) {
+		w.silent.Store(true)
+		for range time.Hour / unnamedTTL {
+			wantSentence(t, c, passRule(1), "For pass holders")
+			time.Sleep(unnamedTTL)
+		}
+		if n := w.reads.Load(); n != 8 {
+			t.Errorf("%d reads in an hour, want 8", n)
+		}
+		w.silent.Store(false)
+		time.Sleep(nameTTL)
+		wantSentence(t, c, passRule(1), "For holders of the Pass 1")
+	})
+}
+
 func TestAnOldSaleIsNotShown(t *testing.T) {
 	withCache(t, func(t *testing.T, c *Cache, w *watcher) {
 		refs := []model.SaleRef{{Chain: 1, Contract: model.Address{7}}}

@@ -24,6 +24,7 @@ const (
 	// roundTimeout keeps a chain that does not answer from delaying later lookups for long.
 	roundTimeout = 5 * time.Second
 	// unnamedTTL is for addresses without a name: a contract may yet be deployed there, or the chain did not answer.
+	// It doubles up to nameTTL, because many contracts never have one.
 	unnamedTTL = 15 * time.Second
 )
 
@@ -86,10 +87,11 @@ func (c *Cache) readNames(ctx context.Context, refs []model.TokenRef) {
 			c.names.put(ref, got, nameTTL)
 			continue
 		}
-		if before, _ := c.names.entries.Peek(ref); before.value.named() { // a watcher leaves out what it could not read
+		before, _ := c.names.entries.Peek(ref)
+		if before.value.named() { // a watcher leaves out what it could not read
 			got = before.value
 		}
-		c.names.put(ref, got, unnamedTTL)
+		c.names.put(ref, got, min(max(2*before.ttl, unnamedTTL), nameTTL))
 	}
 }
 

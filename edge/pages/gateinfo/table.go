@@ -16,10 +16,11 @@ const (
 // entry is the latest answer for a key.
 type entry[V any] struct {
 	value  V
-	read   time.Time // zero if there is no answer yet
-	due    time.Time // from then on, a lookup queues the key again
-	queued bool      // or being read
-	failed bool      // the latest read
+	read   time.Time     // zero if there is no answer yet
+	ttl    time.Duration // of the answer
+	due    time.Time     // from then on, a lookup queues the key again
+	queued bool          // or being read
+	failed bool          // the latest read
 }
 
 // table is a cache with a queue of the keys to read. Cache.mu guards it.
@@ -51,7 +52,7 @@ func (t *table[K, V]) get(key K, wake chan<- struct{}) entry[V] {
 
 func (t *table[K, V]) put(key K, value V, ttl time.Duration) {
 	now := time.Now()
-	t.entries.Add(key, entry[V]{value: value, read: now, due: now.Add(ttl)})
+	t.entries.Add(key, entry[V]{value: value, read: now, ttl: ttl, due: now.Add(ttl)})
 }
 
 // fail keeps the previous answer.
