@@ -89,6 +89,7 @@ export type Event =
   | { type: 'claiming'; wallet: string } // `wallet` must still be asked
   | { type: 'not-claimed'; detail: string; cause?: string }
   | { type: 'full'; detail: string; satisfy: string; receipt: Receipt | undefined }
+  | { type: 'removed' } // the video was there when the page loaded
   | { type: 'failed'; detail: string };
 
 function phaseOf(info: SessionInfo): Phase {
@@ -131,6 +132,8 @@ export function reduce(p: Page, e: Event): Page {
       return { ...p, phase: 'denied', wallet: '', reason: notClaimed, detail: e.detail, satisfy: '', cause: e.cause ?? '' };
     case 'full':
       return { ...p, phase: 'full', reason: seatsTaken, detail: e.detail, satisfy: e.satisfy, receipt: e.receipt };
+    case 'removed':
+      return { ...blank, phase: 'closed', reason: 'closed', detail: removed };
     case 'failed':
       return { ...p, phase: 'failed', reason: 'failed', detail: e.detail };
     case 'session':

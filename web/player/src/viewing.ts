@@ -1,5 +1,5 @@
 // One player at work: connects session, login, video and screen, and reacts to changes of state.
-import { Api, type Opened, Problem, type VideoFacts } from './api/api';
+import { Api, Problem, type VideoFacts } from './api/api';
 import { addBar, controls } from './bar/controls';
 import { words } from './api/errors';
 import { spoken, t, translated } from './lang';
@@ -44,7 +44,13 @@ export class Viewing implements Parts {
       refused: () => void this.session.ask(),
       broken: (what) => this.store.send({ type: 'failed', detail: t('The video cannot be played ({what}).', { what }) }),
     });
-    this.session = new Session(this, { opened: (s: Opened) => this.login.opened(s), signedOut: () => this.login.wanted(), absent: () => this.awaitVideo(), prepare: () => Promise.race([this.loadCard(), new Promise((done) => setTimeout(done, cardWithin))]) });
+    const explainable = (): Promise<unknown> => Promise.all([this.loadCard(), translated()]);
+    this.session = new Session(this, {
+      decided: (account) => this.login.recognized(account),
+      signedOut: () => this.login.wanted(),
+      absent: () => this.awaitVideo(),
+      prepare: () => Promise.race([explainable(), new Promise((done) => setTimeout(done, cardWithin))]),
+    });
     this.login = new Login(this, (who) => {
       if (!who) forgetVisits();
       tell('account', who);
@@ -182,6 +188,7 @@ export class Viewing implements Parts {
         this.speaks = true;
         if (this.about.facts) this.know(this.about.facts);
         this.screen.draw();
+        if (['signed-out', 'unanswered', 'denied'].includes(this.store.now.phase)) this.login.offer();
       }
       this.screen.showWords();
       this.tell('words', undefined);

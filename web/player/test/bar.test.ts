@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Captions } from '../src/api/api';
-import { cuesOf, firstTrack, languageOf } from '../src/bar/captions';
+import { cuesOf, firstTrack } from '../src/bar/captions';
+import { languageOf } from '../src/text/language';
 import { SidecarReader, filesOf } from '../src/bar/sidecar';
 import { clock } from '../src/text/clock';
 import type { Player } from '../src/playback/player';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { arrange, type Listed, type Opening } from '../src/home/list';
 import { finished, remember, seen } from '../src/playback/seen';
 
-const video = (id: string, open = false): Listed => ({ id, title: id, duration_seconds: 600, created_at: '2026-12-02T10:00:00Z', gate: { public: open, words: 'hold a token of 0x5FbDB2315678afecb367f032d93F642f64180aa3 on chain 1', needs: { kind: 'pass', name: 'Workshop Pass' } } });
+const video = (id: string, open = false): Listed => ({ id, title: id, duration_seconds: 600, created_at: '2026-12-02T10:00:00Z', gate: { public: open, words: 'hold a token of 0x5FbDB2315678afecb367f032d93F642f64180aa3 on chain 1', needs: open ? { kind: 'public' } : { kind: 'pass', name: 'Workshop Pass' } } });
 const all = [video('a'), video('b'), video('c', true), video('d')];
 const never = (): undefined => undefined;
 const titles = (lists: { title: string; tiles: { video: Listed }[] }[]): string[] => lists.map((l) => `${l.title}: ${l.tiles.map((t) => t.video.id).join(' ')}`);
@@ -19,7 +19,7 @@ describe('home page', () => {
   it('says what the wallet opens, and with which passes', () => {
     const page = arrange(all, { wallet: '0x1', videos: [opening('a', 'yes', '871'), opening('b', 'no'), opening('c', 'yes'), opening('d', 'unknown')] }, never);
     expect(page.title).toBe('Your wallet opens 2 videos');
-    expect(page.text).toBe('Of 4 here, with your pass 871.');
+    expect(page.text).toBe('Of 4 here. You have access through Workshop Pass no. 871.');
     expect(titles(page.lists)).toEqual(['Open to you: a c', 'Being checked: d', 'With another pass: b']);
   });
 

@@ -49,6 +49,15 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
+it('a button keeps the focus when the card is drawn again', () => {
+  const root = document.body.appendChild(document.createElement('div')).attachShadow({ mode: 'open' });
+  const screen = new Screen(root);
+  screen.showChoices(['a', 'b'].map((action) => ({ label: action, action, run: () => undefined })));
+  screen.actions.querySelectorAll('button')[1]?.focus();
+  screen.draw();
+  expect(root.activeElement?.textContent).toBe('b');
+});
+
 it.each([
   ['the video was removed', 'Check again'],
   ['another session took its place', 'Watch here'],

@@ -75,7 +75,6 @@ export interface VideoFacts {
   /** It is announced: absent.ts counts down to it. */
   upcoming?: boolean;
   poster?: string;
-  renditions?: { kind: string; language?: string }[];
   captions?: Captions[];
   sprites?: Sprites;
   gate: GateFacts & { rule: unknown; contracts: string[] };
@@ -153,8 +152,8 @@ const askTimeout = 3_000;
 
 /** Sends a request with the options that all API calls share. */
 export async function request(method: string, url: string, headers: Record<string, string> = {}, body?: string, within = callTimeout): Promise<Response> {
-  // These two are often refused, which browsers would log as an error. At another origin, the header would cost a preflight.
-  const quiet = /^\/(demo\/|v1\/videos\/[^/]+\/sessions)/.test(url.replace(location.origin, ''));
+  // These are often refused, which browsers would log as an error. At another origin, the header would cost a preflight.
+  const quiet = /^\/(demo\/|v1\/videos:opened|v1\/videos\/[^/]+\/sessions)/.test(url.replace(location.origin, ''));
   const resp = await fetch(url, { method, headers: quiet ? { ...headers, 'Suppress-Status': '1' } : headers, body: body ?? null, credentials: 'same-origin', cache: 'no-store', signal: AbortSignal.timeout(within) });
   const status = Number(resp.headers.get('Suppressed-Status'));
   return status ? new Response(await resp.text(), { status, headers: resp.headers }) : resp;

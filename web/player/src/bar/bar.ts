@@ -6,9 +6,11 @@ import { addStyle } from '../ui/screen';
 import { keep, savesData, settings } from '../playback/settings';
 import type { Captions } from '../api/api';
 import type { Parts } from '../parts';
-import { copyLink, isPreview } from './sharing';
+import { inViewersLanguage, languageOf } from '../text/language';
+import { isPreview } from '../preview/id';
+import { copyLink } from './sharing';
 import css from './bar.css?inline';
-import { CaptionTracks, firstTrack, languageOf } from './captions';
+import { CaptionTracks, firstTrack } from './captions';
 import { downloadButton } from './download';
 import { SidecarReader } from './sidecar';
 import { fullScreen } from './fullscreen';
@@ -17,6 +19,7 @@ import { outageNotice } from './outage';
 import { Seekbar } from './seekbar';
 import { airPlayButton, pictureInPicture } from './screens';
 import { change, tool } from './tools';
+import { audioName, captionName } from './tracknames';
 import { hideWhenIdle, pointer } from './visible';
 
 const speeds = [0.5, 0.75, 1, 1.25, 1.5, 1.75, 2];
@@ -69,12 +72,30 @@ export function startBar(parts: Parts, signal: AbortSignal): void {
   const captions = tool('captions', t('Captions'), 'captions', () => chooseCaptions(tracks.shown >= 0 ? -1 : nextTrack(tracks.all)));
   captions.hidden = tracks.all.length === 0;
 
+  const { audio } = player;
+  const chooseAudio = (value: string): void => {
+    const automatic = tracks.shown === firstTrack(tracks.all, audio.language);
+    audio.choose(Number(value));
+    if (!automatic) return;
+    showCaptions(firstTrack(tracks.all, audio.language)); // forced captions go with the spoken language
+    menu.select('captions', String(tracks.shown));
+  };
+  const audioList = (): HTMLElement =>
+    list({
+      label: t('Audio track'),
+      id: 'audio',
+      value: String(audio.playing),
+      options: audio.all.map((track, i) => [String(i), audioName(track, i)]),
+      choose: chooseAudio,
+    });
+
   const gear = tool('settings', t('Settings'), 'settings', () => undefined);
   const menu = new Menu(gear, () => [
     list({ label: t('Speed'), id: 'speed', value: String(video.playbackRate), options: speeds.map((s) => [String(s), s === 1 ? t('Normal') : `${new Intl.NumberFormat(spoken()).format(s)}×`]), choose: (v) => setSpeed(video, Number(v)) }),
     ...(player.levels().length > 1
       ? [list({ label: t('Quality'), id: 'quality', value: String(player.chosen), options: [['-1', t('Automatic')], ...player.levels().map((l): [string, string] => [String(l.index), `${l.height}p`])], choose: (v) => player.choose(Number(v)) })]
       : []),
+    ...(audio.all.length > 1 ? [audioList()] : []),
     ...(tracks.all.length > 0
       ? [list({ label: t('Captions'), id: 'captions', value: String(tracks.shown), options: [['-1', t('None')], ...tracks.all.map((c, i): [string, string] => [String(i), captionName(c)])], choose: (v) => chooseCaptions(Number(v)) })]
       : []),
@@ -104,10 +125,10 @@ export function startBar(parts: Parts, signal: AbortSignal): void {
   if (loud !== undefined) video.volume = loud;
   if (muted) video.muted = true;
   const begin = (): void => {
-    const { sprites, captions: all = [], renditions = [], chapters = [] } = about.facts ?? {};
+    const { sprites, captions: all = [], chapters = [] } = about.facts ?? {};
     seekbar.mark(chapters);
     if (sprites && !savesData()) seekbar.use(sprites);
-    showCaptions(tracks.shown >= 0 ? tracks.shown : firstTrack(all.length === tracks.all.length ? all : [], renditions.find((r) => r.kind === 'audio')?.language));
+    showCaptions(tracks.shown >= 0 ? tracks.shown : firstTrack(all.length === tracks.all.length ? all : [], audio.language));
   };
   store.listen((now, before) => {
     if (signal.aborted || now.phase === before.phase) return;
@@ -132,14 +153,6 @@ export function setSpeed(video: HTMLVideoElement, speed: number): void {
 
 /** The track that the captions button turns on: in the viewer's language, or else the first. */
 function nextTrack(all: Captions[]): number {
-  const wanted = [settings().captions, ...navigator.languages.map(languageOf)].filter(Boolean);
-  const found = wanted.map((w) => all.findIndex((c) => !c.forced && languageOf(c.language) === w)).find((i) => i >= 0);
-  return found ?? Math.max(0, all.findIndex((c) => !c.forced));
-}
-
-/** The name of a track: its title, or else its language in the viewer's words. */
-function captionName({ title, language }: Captions): string {
-  const code = languageOf(language);
-  const name = code && code !== 'und' ? (new Intl.DisplayNames([spoken()], { type: 'language' }).of(new Intl.Locale(language ?? code).baseName) ?? code) : '';
-  return title || (name && name[0]?.toLocaleUpperCase(spoken()) + name.slice(1)) || t('Captions');
+  const found = inViewersLanguage(all.map((c) => (c.forced ? '' : c.language)), settings().captions);
+  return found >= 0 ? found : Math.max(0, all.findIndex((c) => !c.forced));
 }

@@ -1,6 +1,7 @@
 // Shows captions while hls.js plays: it was built without them, because few videos have some. The browser draws them.
 import type { Captions } from '../api/api';
 import { settings } from '../playback/settings';
+import { languageOf } from '../text/language';
 import type { SidecarReader, SidecarFile } from './sidecar';
 
 /** Parses WebVTT as the origin writes it. */
@@ -12,19 +13,10 @@ export function cuesOf(text: string): { from: number; to: number; top: boolean; 
   });
 }
 
-/** The language of a code such as ger, deu, de or de-AT: de. */
-export function languageOf(code = ''): string {
-  try {
-    return new Intl.Locale(code).language;
-  } catch {
-    return '';
-  }
-}
-
 /** The track to begin with: the one that the viewer chose last, or else one that everybody needs; -1 for none. */
 export function firstTrack(all: Captions[], spoken = ''): number {
   const { captions } = settings();
-  if (captions) return all.findIndex((c) => !c.forced && languageOf(c.language) === captions);
+  if (captions) return all.findIndex((c) => !c.forced && languageOf(c.language) === languageOf(captions));
   return all.findIndex((c) => c.forced && languageOf(c.language) === languageOf(spoken));
 }
 

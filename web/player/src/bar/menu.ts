@@ -61,6 +61,12 @@ export class Menu {
     return this.element.open;
   }
 
+  /** Updates a list of the open menu. */
+  select(id: string, value: string): void {
+    const list = this.choices.querySelector<HTMLSelectElement>(`#${id}`);
+    if (list) list.value = value;
+  }
+
   toggle(open: boolean): void {
     const { element } = this;
     if (open === this.open) return;

@@ -5,9 +5,6 @@ import type { Parts } from '../parts';
 
 const confirmFor = 2_000; // ms
 
-/** Whether an id is that of a preview, whose link opens nothing in another browser. */
-export const isPreview = (id: string): boolean => id.startsWith('preview-');
-
 /** A button that copies the link to the watch page, and a field that shows the link if the browser refuses that. */
 export function copyLink({ id, api, screen }: Parts, atCurrentTime: boolean): HTMLElement[] {
   const label = atCurrentTime ? t('Copy link at current time') : t('Copy link');

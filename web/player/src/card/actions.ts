@@ -32,7 +32,8 @@ export function cutOffActions(p: Parts): Choice[] {
   };
   const sale = { label: 'Get another pass', action: 'another-pass', run: leave(() => p.session.open(false)) }; // the refusal has the sale for this wallet
   const [pass] = offer?.sales?.some((s) => s.open) ? [sale] : linkAction(offer?.link);
-  return [...(pass ? [{ ...pass, main: true }] : []), { label: 'Try another account', action: 'another-account', run: leave(() => p.store.send({ type: 'signed-out' })) }];
+  const account = { label: 'Try another account', action: 'another-account', run: leave(() => p.store.send({ type: 'signed-out' })) };
+  return (pass ? [pass, account] : [account]).map((c, i) => ({ ...c, main: i === 0 }));
 }
 
 /** Gets a pass with the viewer's wallet. The session opens by itself when the pass has arrived. */

@@ -2,7 +2,7 @@
 import type { Transfer } from '../api/api';
 import { clock } from '../text/clock';
 import { spoken, t } from '../lang';
-import { type Needs, shortId } from '../pass/rule';
+import { type Needs, numbered } from '../pass/rule';
 import { gateChanged, offSite, type Page } from '../state';
 import { together } from '../text/words';
 
@@ -62,7 +62,7 @@ export function movedText({ chain, contract, token_id }: Transfer, needs: Needs 
   const name =
     leavesOf(needs).find((n) => n.chain === chain && n.contract?.toLowerCase() === contract.toLowerCase())?.name ||
     t('Your pass');
-  return token_id ? t('{name} no. {id}', { name, id: shortId(token_id) }) : name;
+  return token_id ? numbered(name, token_id) : name;
 }
 
 /** A time as on the viewer's clock; the present one by default. */

@@ -35,7 +35,8 @@ export class Passes {
 
   /** The name of a contract, or its short address if it has none. */
   async name(address: Address): Promise<string> {
-    const letters = [...(await this.reader.readContract({ address, abi, functionName: 'name' }).catch(() => '')).trim()];
+    const name = await this.reader.readContract({ address, abi, functionName: 'name' }).catch(() => '');
+    const letters = [...name.replace(/\p{Bidi_Control}/gu, '').trim()];
     return letters.length > maxName ? `${letters.slice(0, maxName).join('')}…` : letters.join('') || short(address);
   }
 

@@ -5,6 +5,7 @@ import { define, type StreamgatePlayer } from '../element';
 import { t, translated } from '../lang';
 import type { HostEvents, Host, Notify } from '../host';
 import { linkedAt } from '../text/moment';
+import { isPreview } from '../preview/id';
 import { handOver, SignInWindow } from './popup';
 import type { Screen } from '../ui/screen';
 import { videoIdOf } from '../session/startup';
@@ -14,7 +15,7 @@ const start = linkedAt(location);
 const watch = `${location.origin}/watch/${id}${start ? `?t=${start}` : ''}`;
 const framed = window.parent !== window;
 /** A preview is only framed by the studio, and has its login in a cookie. */
-const inStudio = framed && id.startsWith('preview-');
+const inStudio = framed && isPreview(id);
 
 /** The origin of the page around the frame. Firefox tells it only as the referrer. */
 function around(): string {

@@ -1,6 +1,6 @@
 // What the home page shows for what is known. Pure: no DOM, no network.
 import { finished, type Seen } from '../playback/seen';
-import { audienceText, type GateFacts } from '../pass/rule';
+import { audienceText, type GateFacts, numbered } from '../pass/rule';
 import { home } from './texts';
 import { seriesPath } from '../series/list';
 import { together } from '../text/words';
@@ -82,8 +82,15 @@ function arranged(videos: Listed[], viewer: Viewer, seenAt: (id: string) => Seen
   ].filter((l) => l.tiles.length > 0);
   if (viewer === 'nobody') return { state: 'signed-out', ...home.signedOut(videos.length, closed.length), goOn, series, lists, signIn: closed.length > 0 };
   if (viewer === 'stale') return { state: 'stale', ...home.stale(), goOn, series, lists };
-  const tokens = new Set(viewer.videos.flatMap((o) => (o.opens === 'yes' ? (o.tokens ?? []) : [])));
-  return { state: 'signed-in', ...home.opens(open.length, videos.length, [...tokens]), goOn, series, lists, signIn: open.length === 0 };
+  const passes = new Set(open.flatMap(({ video }) => passNames(video.gate, openings.get(video.id)?.tokens)));
+  return { state: 'signed-in', ...home.opens(open.length, videos.length, [...passes]), goOn, series, lists, signIn: open.length === 0 };
+}
+
+/** The passes that open a video. None if its rule has several parts, because the ids do not say which they belong to. */
+function passNames({ needs }: GateFacts, ids: string[] = []): string[] {
+  const name = needs?.name;
+  if (!name) return [];
+  return ids.length > 0 ? ids.map((id) => numbered(name, id)) : [name];
 }
 
 /** Groups episodes in their order. The series with the newest video comes first. */

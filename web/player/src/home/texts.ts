@@ -20,15 +20,14 @@ export const home = {
     title: t('{n} videos', { n: all }),
     text: closed > 0 ? t('Sign in to see which of them your wallet opens. That costs nothing and moves nothing.') : t('They are open to everybody.'),
   }),
-  opens: (open: number, all: number, tokens: string[]) => {
+  opens: (open: number, all: number, passes: string[]) => {
     if (open === 0) return { title: t('Your wallet opens nothing here yet'), text: t('Below each video is what it takes. If your pass is in another wallet, sign in with that one.') };
-    const some = tokens.slice(0, 3).join(', ');
-    const names = tokens.length > 3 ? t('{names} and others', { names: some }) : some;
-    const n = tokens.length;
-    const text =
-      open === all
-        ? n > 0 ? t('That is everything here with your passes {names}.', { n, names }) : t('That is everything here.')
-        : n > 0 ? t('Of {all} here, with your passes {names}.', { n, all, names }) : t('Of {all} here.', { all });
+    const some = passes.slice(0, 3).join(', ');
+    const names = passes.length > 3 ? t('{names} and others', { names: some }) : some;
+    const text = together(
+      open === all ? t('That is everything here.') : t('Of {all} here.', { all }),
+      names && t('You have access through {names}.', { names }),
+    );
     return { title: t('Your wallet opens {n} videos', { n: open }), text };
   },
   stale: () => ({ title: t('Your passes cannot be read right now'), text: t('The server does not hear from the blockchain. The page tries again every few seconds.') }),

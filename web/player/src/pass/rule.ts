@@ -68,6 +68,9 @@ const join = (joint: Parameters<typeof t>[0], parts: string[]): string => parts.
 /** Some collections use hashes as ids. */
 export const shortId = (id: string): string => (id.length > 12 ? `${id.slice(0, 6)}…${id.slice(-4)}` : id);
 
+/** Such as "Workshop Pass no. 212". */
+export const numbered = (name: string, id: string): string => t('{name} no. {id}', { name, id: shortId(id) });
+
 /** A decimal number as the language writes it, with all its digits. */
 export function decimal(text: string): string {
   const [whole = '0', fraction] = text.split('.');

@@ -2,6 +2,7 @@
 import Hls, { type ErrorData, type FragmentLoaderContext, type HlsConfig, type Loader, type LoaderContext } from 'hls.js';
 import { type Prefetched, withoutOtherEdges } from './prefetch';
 import { retryAfter } from '../api/api';
+import { AudioTracks } from './audio';
 import { atEdge, isAtCdn } from './cdn';
 import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from './cmcd';
 import { Requests } from './loader';
@@ -82,6 +83,7 @@ export class Player {
   private held = false; // loads nothing, because the viewer is beyond what is ready
   /** The content keys that playback has needed so far, by key window. */
   readonly keys = new Map<number, Uint8Array>();
+  readonly audio = new AudioTracks();
 
   constructor(
     private readonly video: HTMLVideoElement,
@@ -227,6 +229,7 @@ export class Player {
       this.hold();
       this.video.dispatchEvent(new Event('progress')); // for the control bar
     });
+    hls.on(Hls.Events.AUDIO_TRACKS_UPDATED, () => this.audio.start(hls));
     hls.on(Hls.Events.BUFFER_APPENDED, () => this.lengthen());
     hls.on(Hls.Events.KEY_LOADED, (_, { frag: { decryptdata: d } }) => {
       const window = Number(/\/key\/(\d+)$/.exec(d?.uri ?? '')?.[1]);
@@ -278,6 +281,7 @@ export class Player {
     if (this.first !== undefined) this.video.cancelVideoFrameCallback(this.first);
     this.reports?.stop();
     if (this.hls?.bandwidthEstimate) keep({ line: Math.round(this.hls.bandwidthEstimate) });
+    this.audio.stop();
     this.hls?.destroy();
     this.hls = this.source = this.ready = undefined;
     this.held = false;

@@ -1,5 +1,6 @@
 // How far the viewer has watched each video. Only this browser knows it: the player writes it, and the
 // home page reads it.
+import { isPreview } from '../preview/id';
 
 /** A place in a video: seconds, of its whole length, and when it was written (ms since 1970). */
 export interface Seen {
@@ -28,7 +29,7 @@ const every = 5_000; // ms
 
 /** Writes where the viewer is, until `off`. */
 export function remember(video: string, element: HTMLVideoElement, off: AbortSignal, store: Pick<Storage, 'setItem'> | undefined = storage()): void {
-  if (video.startsWith('preview-')) return; // its id is never used again
+  if (isPreview(video)) return; // its id is never used again
   let written = 0;
   const write = (): void => {
     const { currentTime, duration } = element;

@@ -4,6 +4,8 @@ export interface Settings {
   speed: number;
   volume: number;
   muted: boolean;
+  /** The language of the audio track. */
+  audio: string;
   /** The language of the captions, empty for none. */
   captions: string;
   /** Whether to save data. If the viewer has not chosen, the browser's setting counts. */

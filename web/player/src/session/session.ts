@@ -2,6 +2,7 @@
 // The edge renews a session that is in use.
 import type { Prefetched } from '../playback/prefetch';
 import { type Opened, Problem, type Refusal, type SessionInfo } from '../api/api';
+import { isPreview } from '../preview/id';
 import { Route } from './edges';
 import { words } from '../api/errors';
 import { EventStream } from './events';
@@ -21,7 +22,7 @@ const hopMax = 5_000;
 const signsIn = (p: Problem): boolean => p.status === 401 || p.kind === 'not-linked';
 
 export interface Events {
-  opened: (session: Opened) => void;
+  decided: (account?: string) => void; // the gate let this account in, or refused it
   signedOut: () => void; // the edge requires a login
   absent: () => void; // the video is not published
   /** Resolves when the page can explain a refusal, or has waited long enough. */
@@ -77,6 +78,7 @@ export class Session {
         return;
       } catch (e) {
         if (this.openings !== openings || (e instanceof Problem && signsIn(e))) return;
+        if (this.isRemoved(e)) return this.refused(e);
         if (e instanceof Problem && e.kind === 'denied') this.deniedAgain(e);
       }
       // The server waited before it refused. One that does not, or has trouble, gets pauses.
@@ -137,7 +139,7 @@ export class Session {
     this.ahead = ahead;
     this.wait = renewAfter;
     this.route = new Route(session.events, session.edges);
-    this.on.opened(session);
+    this.on.decided(session.receipt?.wallet);
     this.parts.store.send({ type: 'session', info: session }); // start the picture first: it takes longest
     if (this.opened !== session) return;
     this.follow(session);
@@ -225,6 +227,11 @@ export class Session {
     this.parts.player.retry();
   }
 
+  /** Whether the video is gone. A preview that is not found has only expired. */
+  private isRemoved(e: unknown): boolean {
+    return e instanceof Problem && e.kind === 'not-found' && !isPreview(this.parts.id);
+  }
+
   private refused(e: unknown): void {
     if (!(e instanceof Problem)) {
       this.parts.store.send({ type: 'failed', detail: words(e) });
@@ -234,10 +241,13 @@ export class Session {
       if (e.shared) this.parts.host.shared?.(e.shared);
       this.on.signedOut();
     } else if (e.kind === 'denied') {
+      this.on.decided(e.refusal?.wallet);
       this.parts.store.send({ type: 'denied', detail: e.message, satisfy: e.satisfy, receipt: e.receipt, refusal: e.refusal });
       void this.awaitPass(this.openings);
     } else if (e.status === 404 && !this.parts.about.facts) {
       this.on.absent();
+    } else if (this.isRemoved(e)) {
+      this.parts.store.send({ type: 'removed' });
     } else if (e.kind === seatsTaken) {
       this.parts.store.send({ type: 'full', detail: e.message, satisfy: e.satisfy, receipt: e.receipt });
       this.later();

@@ -1,6 +1,7 @@
 // Requests that speed up the start. An inline script sends them while the player's script is
 // still loading: first the session with its first files, then, after the first frame, the facts
 // that the page's text needs.
+import { withViewersAudio } from '../playback/audio';
 import { Prefetched } from '../playback/prefetch';
 import { type Opened, request } from '../api/api';
 import { stoppedAt } from '../playback/seen';
@@ -72,7 +73,8 @@ async function follow(session: Promise<Response>, begun: number): Promise<Prefet
   const answered = performance.now();
   if (!resp.ok) return new Prefetched('', []);
   const { state, hls, start, files } = (await resp.clone().json()) as Opened;
-  const ahead = new Prefetched(state === 'active' ? hls : '', start ?? []);
+  const paths = withViewersAudio(start ?? [], atob(files?.['master.m3u8'] ?? ''));
+  const ahead = new Prefetched(state === 'active' ? hls : '', paths);
   ahead.put(hls, files ?? {}, { begun, answered, done: performance.now() });
   return ahead;
 }

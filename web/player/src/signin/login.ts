@@ -1,6 +1,6 @@
 // Signing in with one of the browser's wallets, and signing out.
 import { t } from '../lang';
-import { type Opened, Problem } from '../api/api';
+import { Problem } from '../api/api';
 import { words } from '../api/errors';
 import * as owners from './multisig';
 import type { Host } from '../host';
@@ -38,6 +38,7 @@ export class Login {
   start(off: AbortSignal): void {
     const { about, store } = this.parts;
     if (about.demo) this.demo.push(...demoWallets(about.demo));
+    this.recognized(this.account);
     const offer = (): void => {
       this.unannounced ??= injected();
       const p = owners.pending();
@@ -78,7 +79,7 @@ export class Login {
   /** The button of a wallet. After a refusal, the same wallet can only help with another account. */
   private choice(w: Wallet): Choice[] {
     const button = { action: `wallet:${w.id}`, icon: w.icon };
-    if (this.parts.store.now.phase !== 'denied' || w !== this.wallet) return [{ ...button, label: this.demo.includes(w) ? t('Sign in as {name}', { name: w.name }) : w.name, run: () => void this.signIn(w) }];
+    if (this.parts.store.now.phase !== 'denied' || !this.hasSignedIn(w)) return [{ ...button, label: this.demo.includes(w) ? t('Sign in as {name}', { name: w.name }) : w.name, run: () => void this.signIn(w) }];
     return w.asks ? [{ ...button, label: t('Try another account of {wallet}', { wallet: w.name }), run: () => void this.signIn(w, { other: this.account }) }] : [];
   }
 
@@ -91,9 +92,16 @@ export class Login {
     return found;
   }
 
-  /** Called when a session opens, which may be by the cookie of another page's login. */
-  opened(session: Opened): void {
-    if (!this.wallet && session.receipt && !isAnonymous(session.receipt.wallet)) this.tell('Signed in');
+  /** Called with the account that the edge let in or refused. Its login may be from an earlier page. */
+  recognized(account = ''): void {
+    if (this.wallet || !account || isAnonymous(account)) return;
+    this.account = account;
+    this.tell(this.demo.find((w) => this.hasSignedIn(w))?.name ?? 'Signed in');
+  }
+
+  /** Whether a wallet made the login. After a reload, any wallet that does not tell its account may have. */
+  private hasSignedIn(w: Wallet): boolean {
+    return this.wallet ? w === this.wallet : !w.account || same(w.account, this.account);
   }
 
   /** Called when the edge requires a login. Resumes a pending contract-account login. */
@@ -223,6 +231,7 @@ export class Login {
     if (old) await this.parts.api.close(old).catch(() => undefined); // otherwise it expires
     await this.parts.api.signOut().catch(() => undefined);
     this.wallet = undefined;
+    this.account = '';
     this.tell('');
     this.parts.store.send({ type: 'signed-out' });
   }

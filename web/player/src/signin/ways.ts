@@ -11,7 +11,7 @@ const getWallet: Choice = { label: 'Get a wallet', action: 'get-wallet', href: '
 /** The buttons after those of the wallets. `wallets` is how many there are. */
 export function otherWays(p: Parts, wallets: number): Choice[] {
   if (wallets > 0) return phone(p);
-  if (isPhone()) return [...apps(p), ...phone(p)];
+  if (isPhone()) return [...apps(p), ...phone(p), getWallet];
   if (isTV() && p.id && p.store.now.phase === 'signed-out') showCode(p); // a television has no wallet
   return [...phone(p, true), copyLink(p), getWallet, { label: 'Search again', action: 'discover', run: () => window.dispatchEvent(new Event('eip6963:requestProvider')) }];
 }

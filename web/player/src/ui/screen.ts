@@ -86,7 +86,10 @@ export class Screen {
     // Screen readers announce each change.
     if (this.title.textContent !== title) this.title.textContent = title;
     if (this.text.textContent !== text) this.text.textContent = text;
-    this.actions.replaceChildren(...choices.map(button));
+    const focused = this.root.activeElement?.getAttribute('data-action');
+    const buttons = choices.map(button);
+    this.actions.replaceChildren(...buttons);
+    buttons.find((b) => b.dataset.action === focused)?.focus({ preventScroll: true });
   }
 
   /** Shows the phase in the overlay and in the attribute that the style reads. */

@@ -7,7 +7,8 @@ import { el, make } from '../ui/dom';
 import { t } from '../lang';
 import { linkedAt } from '../text/moment';
 import type { Parts } from '../parts';
-import { copyLink, isPreview } from '../bar/sharing';
+import { isPreview } from '../preview/id';
+import { copyLink } from '../bar/sharing';
 
 let shown: VideoFacts | undefined;
 
