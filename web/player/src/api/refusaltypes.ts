@@ -45,6 +45,7 @@ export interface SaleOffer extends PublicSale {
 
 /** What the server says about a refusal by the gate. */
 export interface Refusal {
+  rule?: string; // that failed; `site` if the video may not be shown here
   wallet?: string;
   block_number?: number;
   pending?: boolean;

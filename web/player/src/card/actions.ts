@@ -15,9 +15,22 @@ export function linkAction(link: Offer['link']): Choice[] {
 
 /** The ways to a pass after a refusal, the most direct one first. */
 export function passActions(p: Parts): Choice[] {
-  const { sales = [], link } = p.store.now.refusal ?? {};
+  const { sales, link } = p.store.now.refusal ?? {};
+  if (!sales) return [...undescribedSale(p), ...linkAction(link)];
   const open = sales.filter((s) => s.open).map((s, i) => ({ label: saleWords(s), action: i ? `get-pass:${i}` : 'get-pass', run: () => void getPass(p, s) }));
   return [...open, ...linkAction(link)];
+}
+
+/**
+ * The way to a sale that the refusal leaves out. A site's backend never describes sales, so its viewers buy on the
+ * watch page. An edge leaves them out if the chain was slow, and is asked again.
+ */
+function undescribedSale(p: Parts): Choice[] {
+  const sale = p.about.facts?.offer?.sales?.find((s) => s.open);
+  if (!sale) return [];
+  const choice = { label: saleWords(sale), action: 'find-sale' };
+  if (!p.host.backend) return [{ ...choice, run: () => void p.session.open(false) }];
+  return [{ ...choice, href: p.api.url(`/watch/${encodeURIComponent(p.id)}`), newTab: true, run: () => undefined }];
 }
 
 /** The video starts by itself when a pass arrives. Checking again helps if the server could not wait for that. */

@@ -9,6 +9,7 @@ import { type MoreChoices, Panels } from './panels';
 import type { Parts } from '../parts';
 import { proofRows, rowsOf, saveAction } from './proof';
 import { checkAgain, cutOffActions, passActions } from './actions';
+import { withListRule } from './refusaltexts';
 import { requirements } from './requirements';
 import { audienceText } from '../pass/rule';
 import { signInChoices, teaser } from './signin';
@@ -41,9 +42,10 @@ export class Card {
   }
 
   /** Shows a state. Returns the card's own words and buttons. */
-  draw(p: Page, choices: Choice[]): { title: string; text: string; choices: Choice[] } {
+  draw(state: Page, choices: Choice[]): { title: string; text: string; choices: Choice[] } {
     const gate = this.parts.about.facts?.gate;
     const needs = gate?.needs;
+    const p = withListRule(state, needs);
     const audience = gate ? t('{sentence}.', { sentence: audienceText(gate) }) : '';
     const cutOff = p.phase === 'revoked' && p.reason !== offSite;
     const refused = p.phase === 'denied' ? this.arrange(choices) : undefined;

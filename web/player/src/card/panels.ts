@@ -40,7 +40,7 @@ export class Panels {
 
   refused(p: Page, needs: Needs | undefined, { passes, accounts, check }: MoreChoices): void {
     const holds = panel(
-      t('What this wallet holds'),
+      p.refusal?.rules ? t('What this wallet holds') : t('The proof'),
       make('ul', { id: 'holds' }, ...requirements(p)),
       buttons([...check, ...saveAction(p)]),
       this.detailsOf(p, needs),

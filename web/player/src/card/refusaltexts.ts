@@ -2,9 +2,15 @@
 import type { Refusal, Requirement, SaleOffer } from '../api/api';
 import { spoken, t } from '../lang';
 import { isFree, units } from '../pass/offertexts';
-import { shortId } from '../pass/rule';
+import { type Needs, shortId } from '../pass/rule';
 import { notClaimed, type Page } from '../state';
 import { together } from '../text/words';
+
+/** Completes a refusal by a list of wallets. The edge describes only rules for which a watcher reads a chain. */
+export function withListRule(p: Page, needs: Needs | undefined): Page {
+  if (!p.refusal || p.refusal.rules || p.refusal.rule === 'site' || needs?.kind !== 'list') return p;
+  return { ...p, refusal: { ...p.refusal, rules: [{ rule: 'allow', enough: false }] } };
+}
 
 /** Why the gate refuses this wallet, and what the viewer can do now. `audience` is the sentence about who may watch. */
 export function deniedText(p: Page, audience: string): { title: string; text: string } {

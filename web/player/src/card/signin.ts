@@ -5,15 +5,22 @@ import { t } from '../lang';
 import { isFree, linkWords, offerText } from '../pass/offertexts';
 import type { Parts } from '../parts';
 import { audienceText } from '../pass/rule';
+import { clock } from '../text/clock';
 
 const lastWay = 'streamgate:wallet';
 
-/** The poster, with what opens the video. */
+/** The poster and the title, with what opens the video. */
 export function teaser({ about: { facts }, api }: Parts): HTMLElement[] {
   if (!facts) return [];
   const { link, sales } = facts.offer ?? {};
   const sale = sales?.find((s) => s.open);
-  const words = make('div', {}, make('b', {}, audienceText(facts.gate)));
+  const video = make(
+    'p',
+    { class: 'video' },
+    make('bdi', {}, facts.title),
+    make('span', {}, clock(facts.duration_seconds)),
+  );
+  const words = make('div', {}, video, make('b', {}, audienceText(facts.gate)));
   if (sale)
     words.append(
       make('p', { class: 'price' }, offerText(facts.offer)),
