@@ -34,7 +34,9 @@ export interface Host extends ApiOptions {
   /** Called when a session has opened. */
   opened?(): void;
   /** Signs in with a window of the edge. Set in frames, where wallets do not work. */
-  signIn?(api: Api): Promise<void>;
+  signIn?(api: Api, insteadOf: string): Promise<void>;
+  /** In that window: the account that the viewer wants to replace, if any. */
+  insteadOf?: string;
   /** Runs instead of playback, in that window. */
   handOver?(api: Api): Promise<void>;
 }

@@ -29,13 +29,16 @@ function host(): Host {
     if (what === 'facts') document.title = (detail as HostEvents['facts']).title;
   };
   const here = { edge: location.origin, link: () => watch, start, tell };
-  if (window_) return { ...here, handOver: (api) => handOver(api, location.hash.slice(1), watch) };
+  if (window_) {
+    const [challenge = '', insteadOf = ''] = location.hash.slice(1).split(',');
+    return { ...here, insteadOf, handOver: (api) => handOver(api, challenge, watch) };
+  }
   if (!framed) return here;
   let next = new SignInWindow(`/embed/${id}/sign-in`);
-  const signIn: Host['signIn'] = (api) => {
+  const signIn: Host['signIn'] = (api, insteadOf) => {
     const now = next;
     next = new SignInWindow(`/embed/${id}/sign-in`);
-    return now.signIn(api);
+    return now.signIn(api, insteadOf);
   };
   if (inStudio) return { ...here, signIn };
   return { ...here, account: new Account(true), site: around(), signIn };

@@ -16,9 +16,10 @@ export class SignInWindow {
     void crypto.subtle.digest('SHA-256', new TextEncoder().encode(this.secret)).then((sum) => (this.challenge = text(new Uint8Array(sum))));
   }
 
-  /** Opens the window and signs in. */
-  async signIn(api: Api): Promise<void> {
-    const opened = window.open(`${this.url}#${this.challenge}`, '_blank', 'popup,width=480,height=720');
+  /** Opens the window and signs in, with another account than `insteadOf`. */
+  async signIn(api: Api, insteadOf = ''): Promise<void> {
+    const fragment = insteadOf ? `${this.challenge},${insteadOf}` : this.challenge;
+    const opened = window.open(`${this.url}#${fragment}`, '_blank', 'popup,width=480,height=720');
     if (!opened) throw new Error(t('The browser did not open a window. Allow windows for this page, or watch the video on its own page.'));
     await api.useCode(await codeFrom(opened), this.secret);
   }

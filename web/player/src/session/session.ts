@@ -103,6 +103,7 @@ export class Session {
     if (!quietly) this.parts.store.send({ type: 'opening' });
     const { host } = this.parts;
     if (host.handOver) {
+      if (host.insteadOf && !this.parts.api.signedIn) return this.on.signedOut(); // the cookie is the old account's
       await host.handOver(this.parts.api).catch((e: unknown) => this.refused(e));
       return;
     }

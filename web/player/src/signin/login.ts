@@ -79,8 +79,15 @@ export class Login {
   /** The button of a wallet. After a refusal, the same wallet can only help with another account. */
   private choice(w: Wallet): Choice[] {
     const button = { action: `wallet:${w.id}`, icon: w.icon };
-    if (this.parts.store.now.phase !== 'denied' || !this.hasSignedIn(w)) return [{ ...button, label: this.demo.includes(w) ? t('Sign in as {name}', { name: w.name }) : w.name, run: () => void this.signIn(w) }];
-    return w.asks ? [{ ...button, label: t('Try another account of {wallet}', { wallet: w.name }), run: () => void this.signIn(w, { other: this.account }) }] : [];
+    const refused = this.parts.store.now.phase === 'denied' && this.hasSignedIn(w);
+    const other = refused ? this.account : this.parts.host.insteadOf;
+    if (other && w.asks) {
+      const label = t('Try another account of {wallet}', { wallet: w.name });
+      return [{ ...button, label, run: () => void this.signIn(w, { other }) }];
+    }
+    if (refused && !w.asks) return [];
+    const label = this.demo.includes(w) ? t('Sign in as {name}', { name: w.name }) : w.name;
+    return [{ ...button, label, run: () => void this.signIn(w) }];
   }
 
   /** The wallet that has an account. After a visit to another page, it must be found again. */
@@ -115,7 +122,7 @@ export class Login {
   private async inWindow(signIn: Host['signIn']): Promise<void> {
     const { api, session, store, screen, host } = this.parts;
     const attempt = ++this.attempts;
-    const signing = signIn?.(api); // at once: browsers open windows only during a press
+    const signing = signIn?.(api, api.signedIn ? this.account : ''); // at once: browsers open windows only during a press
     store.send({ type: 'asking', wallet: '' });
     screen.showChoices([this.chooseAgain('Open it again')]);
     try {
