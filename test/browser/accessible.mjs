@@ -17,12 +17,21 @@ export async function prepareAxe(context) {
  * the page and its state in the message. Shadow roots are included.
  */
 export async function assertAccessible(page, where) {
-  const found = await page.evaluate(async () => {
+  const grave = (await violationsOf(page)).filter((v) => v.wcag || v.impact === 'serious' || v.impact === 'critical');
+  assert.deepEqual(grave, [], `${where}: ${JSON.stringify(grave)}`);
+}
+
+/** Fails for anything that axe finds, however minor. */
+export async function assertNoAxeFindings(page, where) {
+  const found = await violationsOf(page);
+  assert.deepEqual(found, [], `${where}: ${JSON.stringify(found)}`);
+}
+
+function violationsOf(page) {
+  return page.evaluate(async () => {
     const { violations } = await window.axe.run(document, { runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] });
     return violations.map((v) => ({ id: v.id, impact: v.impact, help: v.help, wcag: !v.tags.includes('best-practice'), nodes: v.nodes.map((n) => n.target.join(' ')) }));
   });
-  const grave = found.filter((v) => v.wcag || v.impact === 'serious' || v.impact === 'critical');
-  assert.deepEqual(grave, [], `${where}: ${JSON.stringify(grave)}`);
 }
 
 /** Fails if the page is wider than the window. */

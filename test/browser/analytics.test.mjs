@@ -96,7 +96,9 @@ test('the pages agree on who watched, who waited and who was cut off', async (t)
   await page.getByRole('link', { name: title }).waitFor();
   assert.deepEqual((await cells('Top videos', title)).slice(0, 2), ['1', '2']);
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: 'Export CSV: Top videos' }).click()]);
-  const csv = await readFile(await download.path(), 'utf8');
+  const saved = await artifact('top-videos.csv');
+  await download.saveAs(saved);
+  const csv = await readFile(saved, 'utf8');
   assert.ok(csv.startsWith('\ufefftitle,video,viewers,plays,watch_seconds\r\n') && csv.includes(`\r\n"'=1+1, ""<b>explained</b>""","${id}",1,2,`), csv);
   await look(page, 'analytics');
 

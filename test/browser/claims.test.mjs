@@ -9,11 +9,12 @@ import { dirname, join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { assertAccessible, assertNoSidewaysScrolling, prepareAxe } from './accessible.mjs';
+import { assertAccessible, prepareAxe } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { openVisitor, pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
 import { changeSites } from './edges.mjs';
+import { review } from './review.mjs';
 import { artifact } from './screenshots.mjs';
 import { loop, WatchPage } from './watchpage.mjs';
 
@@ -125,24 +126,6 @@ async function refused(key, context) {
   await viewer.watch.press('wallet:mock');
   await viewer.watch.awaitState('denied');
   return viewer;
-}
-
-const desktop = { width: 1280, height: 900 };
-const looks = { phone: ['light', { width: 375, height: 812 }], dark: ['dark', desktop], light: ['light', desktop] };
-
-/** Checks a page in each look: it has one main button, and no address or block outside Details. */
-async function review(page, name, mainButton) {
-  for (const [look, [colorScheme, viewport]] of Object.entries(looks)) {
-    const where = `${name}-${look}`;
-    await page.emulateMedia({ colorScheme });
-    await page.setViewportSize(viewport);
-    await page.screenshot({ path: await artifact(`${where}.png`), fullPage: true });
-    assert.deepEqual(await page.locator('.main:visible').allInnerTexts(), [mainButton], where);
-    assert.doesNotMatch(`${await page.locator('body').innerText()} ${await page.locator('#overlay').innerText()}`, /0x[0-9a-f]|block \d|chain \d/i, where);
-    assert.ok(await page.locator('#overlay').evaluate((e) => e.scrollHeight <= e.clientHeight + 1), `${where}: a part of the card is hidden`);
-    await assertNoSidewaysScrolling(page, where);
-    await assertAccessible(page, where);
-  }
 }
 
 test('a wallet without coins claims a free pass, and the video starts by itself', async () => {

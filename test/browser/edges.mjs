@@ -109,9 +109,12 @@ export async function metrics(demo, prefix) {
 export const changeSites = (demo, how, site) => command(demo, ['video', 'sites', demo.video, how, site]);
 
 /** Uploads a film that is to be published with this gate. Returns its id. */
-export function upload(demo, film, gate) {
-  const id = JSON.parse(command(demo, ['video', 'upload', film, '--json'])).video;
+export function upload(demo, film, gate, ...flags) {
+  const id = command(demo, ['video', 'upload', film, ...flags]).trim();
   command(demo, ['gate', 'set', id, '-'], gate);
   command(demo, ['video', 'publish', id]);
   return id;
 }
+
+/** The same, but returns when the video is published. */
+export const publish = (demo, film, gate) => upload(demo, film, gate, '--wait');

@@ -156,7 +156,6 @@ test('a frame signs in with a window, and stops when the pass is sent away', asy
   await popup.locator('[data-action="wallet:wallet"]').waitFor();
   await popup.reload(); // axe was loaded into the blank page before, whose window the browser kept
   await popup.locator('[data-action="wallet:wallet"]').waitFor();
-  await popup.getByRole('button', { name: 'Sign in as alice' }).waitFor(); // so that the demo can be tried without a wallet
   await check(popup, 'frame-window');
   const closed = popup.waitForEvent('close');
   await popup.locator('[data-action="wallet:wallet"]').click();

@@ -73,10 +73,10 @@ test('a television plays after the phone has signed, and stops when the phone sa
   await mobile.screenshot({ path: await artifact('link-code.png') });
   await Promise.all([assertAccessible(page), assertAccessible(mobile)]);
   await type('BBB 111');
-  await read('No screen shows this code now');
+  await read('No screen shows this code.');
   await mobile.reload();
   await type('AAA111'); // no code has vowels
-  await read('No screen shows this code now');
+  await read('No screen shows this code.');
   await type(`${code.slice(0, 3)} ${code.slice(3)}`.toLowerCase());
   await read('Play this on another screen?');
   assert.match(await mobile.locator('main').innerText(), /a Samsung television[\s\S]*the same as this device[\s\S]*Go on only if you see this screen/);

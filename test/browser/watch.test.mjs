@@ -3,17 +3,17 @@ import assert from 'node:assert/strict';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { after, test } from 'node:test';
-import { assertAccessible, assertNoSidewaysScrolling, prepareAxe } from './accessible.mjs';
+import { assertNoAxeFindings, assertNoSidewaysScrolling, prepareAxe } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
-import { command, upload } from './edges.mjs';
+import { command, publish } from './edges.mjs';
 import { artifact } from './screenshots.mjs';
 import { makeFilm } from './studiopage.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
 const film = await makeFilm('Three oars', 24);
-const video = upload(demo, film, JSON.stringify({ allow: [demo.wallets.find((w) => w.name === 'alice').address] }));
+const video = publish(demo, film, JSON.stringify({ allow: [demo.wallets.find((w) => w.name === 'alice').address] }));
 const link = `${demo.edges[0]}/watch/${video}`;
 const captions = 'WEBVTT\n\n00:00:01.000 --> 00:00:10.000\nOne plank\n\n00:00:22.000 --> 00:00:23.000\nThree oars\n';
 const browser = await openBrowser({ ...demo, context: { permissions: ['clipboard-read', 'clipboard-write'] } });
@@ -41,10 +41,6 @@ async function pauseAt(seconds) {
 test('a link to a moment outlasts the sign-in', async () => {
   const [chapters, vtt] = ['chapters.txt', 'oars.vtt'].map((name) => join(dirname(film), name));
   await Promise.all([writeFile(chapters, '0:00 The plank\n0:06 The blade\n0:18 <b>Oil</b>\n'), writeFile(vtt, captions)]);
-  for (let tries = 0; JSON.parse(command(demo, ['video', 'show', video, '--json'])).state !== 'published'; tries++) {
-    assert.ok(tries < 600, 'the video is not published');
-    await page.waitForTimeout(250);
-  }
   command(demo, ['captions', 'add', video, vtt, '--language', 'en']);
   command(demo, ['video', 'set', video, '--chapters', chapters, '--description', 'Plans (https://boats.example/oar_(wood)). <img src=x>\nThe blade is at 0:07.']);
   await watch.open(`${link}#t=0m17s`);
@@ -77,7 +73,7 @@ test('chapters, links and times can be pressed, and the moment can be copied', a
   for (const colorScheme of ['dark', 'light']) {
     await page.emulateMedia({ colorScheme });
     await page.screenshot({ path: await artifact(`watch-${colorScheme}.png`), fullPage: true });
-    await assertAccessible(page, colorScheme);
+    await assertNoAxeFindings(page, colorScheme);
   }
   await watch.press('big-play');
   await page.locator('#big-play').waitFor({ state: 'hidden' });
@@ -111,7 +107,7 @@ test('on a phone, the player and its settings are in sight', async () => {
     await watch.press('settings');
     await page.screenshot({ path: await artifact(`watch-${name}-settings.png`) });
     assert.ok(await inSight('#menu'), `the settings, ${name}`);
-    await assertAccessible(page, name);
+    await assertNoAxeFindings(page, name);
     await watch.press('close-settings');
   }
 });
