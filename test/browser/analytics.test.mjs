@@ -108,7 +108,7 @@ test('the pages agree on who watched, who waited and who was cut off', async (t)
   await lines('denied').waitFor();
   assert.equal((await api(page, 'GET', `/v1/events?video=${id}&type=access.denied`)).events.length, 1);
   await bob.page.close();
-  await api(page, 'PUT', `/v1/videos/${id}/gate`, allow(demo.wallets[1]));
+  await api(page, 'PUT', `/v1/videos/${id}/gate`, allow({ address: demo.contract })); // not bob, whose request may still wait
   await lines('revoked').getByText('The rule changed.').waitFor();
   await page.getByText('because the rule changed.').waitFor();
   const { today, watching, curve } = await api(page, 'GET', `/v1/activity?video=${id}`);

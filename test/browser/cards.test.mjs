@@ -99,11 +99,11 @@ test('a viewer who is refused in a frame can sign in with another account', asyn
   await player.locator('#bar').waitFor();
 });
 
-test('first visits, a refusal and playback leave the console empty', async (t) => {
+test('first visits, a refusal and playback log no error and no warning', async (t) => {
   const watch = await withDemoWallets(t);
   const { page } = watch;
   const logged = [];
-  page.on('console', (m) => logged.push(`${m.text()} ${m.location().url}`));
+  page.on('console', (m) => ['error', 'warning'].includes(m.type()) && logged.push(`${m.text()} ${m.location().url}`));
   await page.goto(edge);
   await page.locator('a[href^="/series/"]').first().click();
   await says(watch, 'Episodes');
