@@ -1,5 +1,5 @@
 // Which page the address names: /#/video/ID/gate is ['video', 'ID', 'gate'].
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { mayLeave } from './unsaved';
 
 const parts = (): string[] => location.hash.replace(/^#\/?/, '').split('/').filter(Boolean).map(decodeURIComponent);
@@ -20,7 +20,8 @@ export function go(address: string, instead = false): void {
 /** The parts of the address, renewed when it changes. */
 export function useRoute(): string[] {
   const [route, setRoute] = useState(parts);
-  useEffect(() => {
+  // A plain effect would listen only after the first paint, and miss a change before it.
+  useLayoutEffect(() => {
     const off = new AbortController();
     // A link asks before it is followed, which leaves the history as it is.
     addEventListener('click', (e) => {
