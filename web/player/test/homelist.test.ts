@@ -2,7 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { arrange, type Listed, type Opening } from '../src/home/list';
 import { finished, remember, seen } from '../src/playback/seen';
 
-const video = (id: string, open = false): Listed => ({ id, title: id, duration_seconds: 600, created_at: '2026-12-02T10:00:00Z', gate: { public: open, words: 'hold a token of 0x5FbDB2315678afecb367f032d93F642f64180aa3 on chain 1', needs: open ? { kind: 'public' } : { kind: 'pass', name: 'Workshop Pass' } } });
+const video = (id: string, open = false): Listed => ({
+  id,
+  title: id,
+  duration_seconds: 600,
+  created_at: '2026-12-02T10:00:00Z',
+  gate: {
+    public: open,
+    words: 'hold a token of 0x5FbDB2315678afecb367f032d93F642f64180aa3 on chain 1',
+    needs: open ? { kind: 'public' } : { kind: 'pass', name: 'Workshop Pass' },
+  },
+});
 const all = [video('a'), video('b'), video('c', true), video('d')];
 const never = (): undefined => undefined;
 const titles = (lists: { title: string; tiles: { video: Listed }[] }[]): string[] => lists.map((l) => `${l.title}: ${l.tiles.map((t) => t.video.id).join(' ')}`);

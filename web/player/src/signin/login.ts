@@ -106,7 +106,7 @@ export class Login {
     this.tell(this.demo.find((w) => this.hasSignedIn(w))?.name ?? 'Signed in');
   }
 
-  /** Whether a wallet made the login. After a reload, any wallet that does not tell its account may have. */
+  /** Whether a wallet made the login. After a reload, this is assumed of every wallet whose account is unknown. */
   private hasSignedIn(w: Wallet): boolean {
     return this.wallet ? w === this.wallet : !w.account || same(w.account, this.account);
   }
