@@ -15,7 +15,7 @@ export const cookieFlag = '--test-third-party-cookie-phaseout';
 /** The site has a style of its own, which must not reach into the player. */
 const style = 'html{font-size:62.5%}body{background:#fff;color:#222b33;font:1.9rem/1.65 Georgia,serif;max-width:70rem;margin:2rem auto}button{border:9px dotted red!important}iframe{border:0;width:100%;aspect-ratio:16/9}';
 
-/** The lines that docs/watching.md asks for, and nothing else. */
+/** The lines that docs/embedding.md asks for, and nothing else. */
 const policy = (edges) => {
   const all = edges.join(' ');
   return `default-src 'none'; style-src 'nonce-blog'; script-src ${all} 'nonce-blog'; connect-src ${all}; img-src ${all} data:; media-src ${all} blob:; frame-src ${all}; require-trusted-types-for 'script'`;

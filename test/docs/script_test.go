@@ -12,12 +12,12 @@ import (
 	"testing"
 )
 
-// The script of docs/watching.md signs a viewer in and opens a session, as it is printed there.
+// The script of docs/embedding.md signs a viewer in and opens a session, as it is printed there.
 func TestScriptForOwnPagesWatches(t *testing.T) {
 	if _, err := exec.LookPath("node"); err != nil {
 		t.Skip("Node is not installed")
 	}
-	text, err := os.ReadFile(filepath.Join(root, "docs/watching.md"))
+	text, err := os.ReadFile(filepath.Join(root, "docs/embedding.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
