@@ -86,7 +86,7 @@ build-edge: web ## build bin/streamgate-edge, which has only the edge role
 	$(GO) build -tags edge -ldflags '$(LDFLAGS)' -o $(BIN)/streamgate-edge .
 
 .PHONY: package
-package: web ## build packages, tarballs and container images into dist/; ARCH=amd64, VERSION=1.2.0, ONLY=deb,rpm,tar,edge,origin
+package: web ## build packages, tarballs and container images into dist/; ARCH=amd64, VERSION=0.4.0, ONLY=deb,rpm,tar,edge,origin
 	ARCH='$(ARCH)' VERSION='$(if $(filter command line environment,$(origin VERSION)),$(VERSION))' ONLY='$(ONLY)' deploy/package/build.sh
 
 .PHONY: profile
@@ -185,12 +185,12 @@ test-objects: ## test objects and backups with a real S3 server; its first run b
 	S3_SERVER="$$(test/harness/s3test/install.sh)" $(GO) test -count=1 -v ./internal/storage/objects ./origin/transfer/backup
 
 .PHONY: test-upgrade
-test-upgrade: build ## upgrade a cluster of each of the two older releases node by node under load
+test-upgrade: build ## upgrade a cluster of releases 0.1 and 0.2 node by node under load
 	FROM=0865a91 $(GO) test -vet=off -timeout 20m -count=1 ./test/release/upgrade
 	FROM=e36438ba $(GO) test -vet=off -timeout 20m -count=1 ./test/release/upgrade
 
 .PHONY: test-upgrade-previous
-test-upgrade-previous: build ## the same from the previous release, e75aa8b0
+test-upgrade-previous: build ## the same from the previous release, 0.3
 	FROM=e75aa8b0 $(GO) test -vet=off -timeout 20m -count=1 ./test/release/upgrade
 
 .PHONY: upgrade-drill
@@ -305,11 +305,11 @@ bench-home: setup build web/node_modules/.installed ## time until the home page 
 	test/bench/run.sh home $(FLAGS)
 
 .PHONY: bench-edge
-bench-edge: setup build ## CPU time per byte, compared with release e36438ba, nginx, Caddy and bare quic-go; quick: PLAIN=yes FLAGS="-only gated,nginx -lines 1m:200 -conns 200 -rounds 1"
+bench-edge: setup build ## CPU time per byte, compared with release 0.2, nginx, Caddy and bare quic-go; quick: PLAIN=yes FLAGS="-only gated,nginx -lines 1m:200 -conns 200 -rounds 1"
 	test/bench/edge/run.sh $(FLAGS)
 
 .PHONY: bench-edge-previous
-bench-edge-previous: setup build ## the same against release e36438ba alone, in 3 minutes; AGAINST=COMMIT, FLAGS
+bench-edge-previous: setup build ## the same against release 0.2 alone, in 3 minutes; AGAINST=COMMIT, FLAGS
 	ALONE=yes PLAIN=yes test/bench/edge/run.sh -lines= -conns 200 -sizes 1m,200k,2k -rounds 30 -each 600ms $(FLAGS)
 
 .PHONY: bench-viewers
@@ -439,7 +439,7 @@ check-generated: check-proto ## check that committed generated code is up to dat
 	contracts/check.sh
 	web/check.sh
 	web/client/check.sh
-	$(GO) test -vet=off ./origin/api -run TestGenerated
+	$(GO) test -vet=off ./origin/api ./internal/cli -run TestGenerated
 
 .PHONY: generate
 generate: ## renew all generated files; this also resolves their merge conflicts
@@ -448,7 +448,7 @@ generate: ## renew all generated files; this also resolves their merge conflicts
 	web/client/build.sh
 	rm -f web/dist/.built
 	@$(MAKE) --no-print-directory web dashboards
-	$(GO) test -vet=off ./origin/api -run TestGenerated -rewrite
+	$(GO) test -vet=off ./origin/api ./internal/cli -run TestGenerated -rewrite
 
 .PHONY: clean
 clean: ## remove build results

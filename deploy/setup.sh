@@ -17,6 +17,7 @@ need prlimit util-linux
 [ -e /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf ] || packages+=(fonts-dejavu-core)
 if [ $for_demo = no ]; then
 	need chromium chromium
+	need python3 python3
 	need make make
 	need git git
 	need curl curl

@@ -118,5 +118,9 @@ func (n *NewNode) sayJoin(d Deps, asJSON bool, o JoinOptions) error {
 	if transcodes(n.Roles) {
 		return n.say(d, asJSON, "%s transcodes for this cluster: up to %d chunks at a time. It needs no open ports.\n%s\n", n.Name, n.Conf.Worker.Slots, first)
 	}
-	return n.say(d, asJSON, "%s is in the cluster (%s, region %s).\n%s%s\n", n.Name, strings.Join(n.Roles, ", "), n.Region, where, first)
+	facts := strings.Join(n.Roles, ", ")
+	if n.Region != "" {
+		facts += ", region " + n.Region
+	}
+	return n.say(d, asJSON, "%s is in the cluster (%s).\n%s%s\n", n.Name, facts, where, first)
 }

@@ -82,3 +82,15 @@ func TestFlagsWithoutEffectGetAWarning(t *testing.T) {
 		}
 	}
 }
+
+func TestJoinNamesARegionOnlyIfThereIsOne(t *testing.T) {
+	for region, want := range map[string]string{"": "(edge).", "us-east": "(edge, region us-east)."} {
+		var out bytes.Buffer
+		Run(t.Context(), Deps{Out: &out, Err: &out, Join: func(context.Context, JoinOptions) (NewNode, error) {
+			return NewNode{Name: "n", Roles: []string{"edge"}, Region: region, Config: "c"}, nil
+		}}, []string{"join", "sgjoinabc"})
+		if !strings.Contains(out.String(), "n is in the cluster "+want) {
+			t.Errorf("region %q: %s", region, &out)
+		}
+	}
+}

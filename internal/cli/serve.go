@@ -50,6 +50,7 @@ func loadConfig(d Deps, file string, roles []string) (conf.Config, error) {
 
 // devChainCmd runs the blockchain of the demo, which starts it as a child process.
 func devChainCmd(d Deps) *cobra.Command {
-	return &cobra.Command{Use: "devchain", Short: "Run a test blockchain on loopback", Hidden: true, DisableFlagParsing: true,
-		RunE: func(cmd *cobra.Command, args []string) error { return txError(d.DevChain(cmd.Context(), args)) }}
+	return &cobra.Command{Use: "devchain", Short: "Run a test blockchain on loopback", DisableFlagParsing: true,
+		Example: "  streamgate devchain --data chain --fund 0xf39F…2266\n  streamgate devchain --help   # all flags",
+		RunE:    func(cmd *cobra.Command, args []string) error { return txError(d.DevChain(cmd.Context(), args)) }}
 }

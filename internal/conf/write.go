@@ -8,7 +8,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-// Write encodes c as YAML. Release e36438ba rejects settings that it does not know, so those are left out while they
+// Write encodes c as YAML. Release 0.2 rejects settings that it does not know, so those are left out while they
 // have their defaults.
 func Write(c Config) ([]byte, error) {
 	const op = "internal/conf.Write"

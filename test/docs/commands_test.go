@@ -11,6 +11,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/streamgate/streamgate/chain/devchain"
 	"github.com/streamgate/streamgate/internal/cli"
 )
 
@@ -21,9 +22,9 @@ type command struct {
 }
 
 var (
-	helpFlag  = regexp.MustCompile(`(?m)^ +(?:-\w, )?(--[a-z-]+)`)
+	helpFlag  = regexp.MustCompile(`(?m)^ +(?:-\w, )?--?([a-z-]+)`)
 	helpVerb  = regexp.MustCompile(`(?m)^  ([a-z-]+) `)
-	program   = regexp.MustCompile(`(?:^|[\s(/])streamgate( [^|;&>#)]*)?`)
+	program   = regexp.MustCompile(`(?:^|[\s(]|bin/|\./)streamgate( [^|;&>#)]*)?`)
 	makeIt    = regexp.MustCompile(`(?:^|[;&] *)make ([a-z][a-z-]*[a-z])(?:\s|$)`)
 	target    = regexp.MustCompile(`(?m)^([a-z][a-z-]*):`)
 	plainWord = regexp.MustCompile(`^[a-z][a-z-]*$`)
@@ -34,7 +35,11 @@ var tree = sync.OnceValue(func() *command { return ask() })
 
 func ask(path ...string) *command {
 	var out bytes.Buffer
-	cli.Run(context.Background(), cli.Deps{Out: &out, Err: &out}, append(slices.Clone(path), "--help"))
+	devChain := func(ctx context.Context, args []string) error {
+		out.WriteString("\nFlags:\n") // it prints its own help, with single dashes
+		return devchain.Command(ctx, "devchain", args, nil, &out, &out)
+	}
+	cli.Run(context.Background(), cli.Deps{Out: &out, Err: &out, DevChain: devChain}, append(slices.Clone(path), "--help"))
 	c := &command{verbs: map[string]*command{}}
 	usage, list, _ := strings.Cut(out.String(), "Available Commands:\n")
 	list, flags, ok := strings.Cut(list, "\n\n")
@@ -42,7 +47,7 @@ func ask(path ...string) *command {
 		_, flags, _ = strings.Cut(usage, "\nFlags:\n")
 	}
 	for _, m := range helpFlag.FindAllStringSubmatch(flags, -1) {
-		c.flags = append(c.flags, m[1])
+		c.flags = append(c.flags, "--"+m[1])
 	}
 	for _, m := range helpVerb.FindAllStringSubmatch(list, -1) {
 		if m[1] != "help" {
@@ -71,7 +76,7 @@ func typed(words []string) string {
 		switch {
 		case ok:
 			c, name = next, name+" "+w
-		case strings.HasPrefix(flag, "--") && !c.has(flag) && flag != "--version":
+		case strings.HasPrefix(flag, "--") && !c.has(flag) && flag != "--version" && flag != "--help":
 			return name + " has no flag " + flag
 		case len(c.verbs) > 0 && plainWord.MatchString(w) && (i == 0 || !strings.HasPrefix(words[i-1], "--")): // not the value of a flag
 			return name + " has no command " + w

@@ -62,7 +62,7 @@ func (s *Server) checkGate(req keyRequest, node model.NodeName, g gate, known *l
 	case s.cfg.TrustsEdges():
 		return s.checkEdgeReceipt(req, node)
 	}
-	return fault.New(op, fault.Forbidden, "a key needs the wallet's login and a watcher's proof that the gate lets it in. Edges of the first release send neither and get no keys after `cluster finish-upgrade`")
+	return fault.New(op, fault.Forbidden, "a key needs the wallet's login and a watcher's proof that the gate lets it in. Edges of release 0.1 send neither and get no keys after `cluster finish-upgrade`")
 }
 
 // checkProofs checks the two proofs that an edge cannot make itself: the login, signed by the wallet, and the
@@ -102,7 +102,7 @@ func (s *Server) checkProofs(req keyRequest, g gate, known *lookups, now time.Ti
 	return nil
 }
 
-// checkEdgeReceipt accepts an edge's own receipt, the only proof that edges of the first release send.
+// checkEdgeReceipt accepts an edge's own receipt, the only proof that edges of release 0.1 send.
 func (s *Server) checkEdgeReceipt(req keyRequest, node model.NodeName) error {
 	const op = "origin/api/edgeapi.checkEdgeReceipt"
 	rec := req.Receipt

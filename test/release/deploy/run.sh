@@ -43,7 +43,7 @@ if [ -z "${REUSE:-}" ]; then
 	echo "building two releases of the last commit"
 	rm -rf "$cache/streamgate" "$cache/dist"
 	build=$(block '1. Install' 1)
-	next=$(grep '^make' <<<"$build" | sed 's/1\.2\.0/1.3.0/')
+	next=$(grep '^make' <<<"$build" | sed 's/0\.4\.0/0.5.0/')
 	git clone --quiet . "$cache/streamgate"
 	(cd "$cache/streamgate" && bash -euo pipefail -c "$build; $next") >"$shared/build" 2>&1 || { cat "$shared/build"; fail "building the packages"; }
 	mv "$cache/streamgate/dist" "$cache/"
@@ -57,11 +57,11 @@ ffmpeg -v error -f lavfi -i testsrc2=s=160x90:r=25:d=20 -f lavfi -i sine=d=20 -c
 for way in $ways; do
 	start=$SECONDS
 	echo "== upgrade by $way"
-	first=$cache/dist/streamgate_1.2.0_$arch.deb
-	[ "$way" != hand ] || first=$(test/release/packages/previous.sh e75aa8b0 1.2.0)
+	first=$cache/dist/streamgate_0.4.0_$arch.deb
+	[ "$way" != hand ] || first=$(test/release/packages/previous.sh e75aa8b0 0.4.0)
 	unshare --mount --net --pid --fork --kill-child --mount-proc bash -euc '
 		mkdir -p /run/netns /etc/netns && mount -t tmpfs tmpfs /run/netns && mount -t tmpfs tmpfs /etc/netns && exec "$0" "$@"' \
-		test/release/deploy/follow.sh "$way" "$first" "$cache/dist/streamgate_1.3.0_$arch.deb"
+		test/release/deploy/follow.sh "$way" "$first" "$cache/dist/streamgate_0.5.0_$arch.deb"
 	echo "== upgrade by $way: ok, $((SECONDS - start)) s"
 done
 [ $# -gt 0 ] || all_blocks_used

@@ -268,8 +268,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * End support for nodes of the first release
-         * @description This cannot be undone. Nodes of the first release get no more content keys, and their logins are refused. The answer is 409 with their names while such nodes, or nodes that do not answer, are in the cluster.
+         * End support for nodes of release 0.1
+         * @description This cannot be undone. Nodes of release 0.1 get no more content keys, and their logins are refused. The answer is 409 with their names while such nodes, or nodes that do not answer, are in the cluster.
          */
         post: operations["finishUpgrade"];
         delete?: never;

@@ -1,4 +1,4 @@
-// The element <streamgate-player video="ID">, with its events, methods and attributes. docs/watching.md describes them.
+// The element <streamgate-player video="ID">, with its events, methods and attributes. docs/embedding.md describes them.
 import type { VideoFacts } from './api/api';
 import { t } from './lang';
 import type { HostEvents, Host } from './host';
