@@ -12,9 +12,9 @@ func clusterFinishUpgradeCmd(d Deps, api *apiFlags) *cobra.Command {
 	var order struct {
 		Force bool `json:"force"`
 	}
-	cmd := &cobra.Command{Use: "finish-upgrade", Short: "Finish an upgrade from the previous release; this cannot be undone", Args: cobra.NoArgs,
-		Long: `Finish an upgrade once all nodes run the new release. This cannot be undone: nodes of the
-previous release get no more content keys, and viewers who signed in through them have to
+	cmd := &cobra.Command{Use: "finish-upgrade", Short: "Finish an upgrade from release 0.1; this cannot be undone", Args: cobra.NoArgs,
+		Long: `Finish an upgrade once all nodes run the new release. This cannot be undone: nodes of
+release 0.1 get no more content keys, and viewers who signed in through them have to
 sign in again. If there are still such nodes, or nodes that do not answer, the command
 names them and changes nothing.`,
 		Example: "  streamgate cluster finish-upgrade\n  streamgate cluster finish-upgrade --force   # if the nodes that it named will not come back",
@@ -27,11 +27,11 @@ names them and changes nothing.`,
 				if api.json {
 					return printJSON(d.Out, out)
 				}
-				fmt.Fprintln(d.Out, "the upgrade is finished: nodes of the previous release get no content keys, and logins through them are rejected")
+				fmt.Fprintln(d.Out, "the upgrade is finished: nodes of release 0.1 get no content keys, and logins through them are rejected")
 				out.print(d.Out)
 				return nil
 			})
 		}}
-	cmd.Flags().BoolVar(&order.Force, "force", false, "finish even if some nodes run the previous release or do not answer")
+	cmd.Flags().BoolVar(&order.Force, "force", false, "finish even if some nodes run release 0.1 or do not answer")
 	return cmd
 }
