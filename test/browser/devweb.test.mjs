@@ -23,7 +23,8 @@ before(async () => {
   await symlink(join(web, 'node_modules'), join(copy, 'node_modules'));
   const env = { ...process.env, STREAMGATE_BIN: program };
   const { base } = await reservePorts();
-  server = spawn(join(copy, 'dev/run.sh'), ['--ports', String(base)], { env, stdio: ['pipe', 'pipe', 'inherit'] });
+  const flags = ['--ports', String(base), '--episodes', '1']; // others would be transcoded while edits are timed
+  server = spawn(join(copy, 'dev/run.sh'), flags, { env, stdio: ['pipe', 'pipe', 'inherit'] });
   closed = once(server, 'close');
   await new Promise((ready, fail) => {
     server.stdout.on('data', (text) => {
