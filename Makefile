@@ -165,7 +165,12 @@ test-integration: build ## end-to-end tests with one process per node
 
 .PHONY: test-main
 test-main: build ## the main job end to end: upload, play, revoke, restore, fail over
-	$(GO) test -vet=off -short -timeout 10m -count=1 ./test/e2e
+	$(GO) test -vet=off -short -timeout 10m -count=1 ./test/e2e ./test/e2e/live
+
+.PHONY: test-live
+test-live: build ## live shows: encoders, players, faults and the recording
+	$(GO) test -vet=off -timeout 20m -count=1 ./test/e2e/live
+	test/browser/run.sh live.test.mjs
 
 .PHONY: test-install
 test-install: ## install the last commit with `go install` and run its demo in an empty directory; 2 minutes

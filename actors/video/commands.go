@@ -49,7 +49,15 @@ func (s *State) abandon() []effect {
 // changed returns the record after a command, nil if it would not change.
 func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 	v := s.next()
+	switch e.(type) {
+	case addCaptions, startReplacing, uploadStarted, uploadCompleted:
+		if err := notDuringShow(v); err != nil {
+			return nil, err
+		}
+	}
 	switch e := e.(type) {
+	case setShow:
+		return withShow(v, e, now)
 	case erase:
 		return &v, nil
 	case edit:

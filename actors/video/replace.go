@@ -28,6 +28,8 @@ func (s *Videos) Replace(ctx context.Context, id model.VideoID) (model.Video, er
 	switch {
 	case err != nil:
 		return v, fault.Wrap(op, err)
+	case v.Show.Open():
+		return v, notDuringShow(v)
 	case v.Manifest == nil && (v.State == model.Created || v.State == model.Uploading || v.State == model.Failed):
 		return v, fault.New(op, fault.Conflict, "the video is %s and has no file to replace: upload one with the video's id as `video` in Upload-Metadata", v.State)
 	case v.Manifest == nil || v.Replaces != nil:

@@ -232,6 +232,24 @@
           unit: Bps
           queries:
             - {expr: "sum by (instance) (rate(streamgate_gateway_sent_bytes_total[$__rate_interval]))", legend: "{{instance}}"}
+    - title: Live shows
+      panels:
+        - title: How many shows are there?
+          queries:
+            - {expr: "sum by (state) (streamgate_origin_shows)", legend: "{{state}}"}
+        - title: How much do encoders send?
+          unit: bps
+          queries:
+            - {expr: "8 * sum by (node) (rate(streamgate_origin_show_received_bytes_total[$__rate_interval]))", legend: "{{node}}"}
+        - title: How many people watch shows?
+          queries:
+            - {expr: "sum(streamgate_origin_show_viewers)", legend: "viewers"}
+        - title: Do streams have problems?
+          about: The studio and `streamgate live show` have the details.
+          queries:
+            - {expr: "sum(streamgate_origin_show_warnings)", legend: "warnings"}
+            - {expr: "sum by (reason) (increase(streamgate_origin_show_refusals_total[5m]))", legend: "refused: {{reason}}"}
+            - {expr: "sum(increase(streamgate_origin_show_renditions_lost_total[5m]))", legend: "small renditions lost"}
 
 - uid: streamgate-nodes
   title: "StreamGate: nodes"

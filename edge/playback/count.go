@@ -27,8 +27,10 @@ func (a *answer) countSegment(m *model.Manifest) {
 	if a.grant.Video.IsPreview() || a.r.Method != http.MethodGet || !wantsWhole(a.r) {
 		return
 	}
-	if r := m.Rendition(a.object.rendition); r != nil && r.Kind == model.VideoRendition {
-		a.Audience.Segment(a.grant.Video, a.object.number, len(r.Segments))
+	if r := m.Rendition(a.object.rendition); r != nil && (r.Kind == model.VideoRendition || m.IsShow()) {
+		if !m.Live { // retention needs the whole length
+			a.Audience.Segment(a.grant.Video, a.object.number, len(r.Segments))
+		}
 		if a.object.number < len(r.Segments) {
 			a.Audience.Watched(a.grant.Video, model.DeviceOf(a.r.UserAgent()), r.Segments[a.object.number].Duration)
 		}

@@ -30,7 +30,7 @@ func responseTime(size int64, underWay int) time.Duration {
 
 // Deadline is when a response of the given size must be complete.
 func (a *answer) Deadline(size int64) time.Time {
-	return time.Now().Add(responseTime(size, a.UnderWay()))
+	return time.Now().Add(responseTime(size, a.UnderWay()-int(a.blocked.Load())))
 }
 
 // limitTime sets the deadline. It must be called before bind, because a cut sets a deadline in

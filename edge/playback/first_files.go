@@ -39,7 +39,7 @@ func (h *Handler) FirstFiles(ctx context.Context, video model.VideoID, session m
 		return nil, nil // players work without them
 	}
 	m, err := fileOf(v, session.File()) // it may have been replaced since the session was opened
-	if err != nil {
+	if err != nil || m.Live {
 		return nil, nil
 	}
 	first := firstFiles(m, at)

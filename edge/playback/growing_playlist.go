@@ -11,15 +11,8 @@ import (
 // growing writes the playlist of a rendition while the rest of its video is transcoded. Players load it again until it is
 // complete. If the rest has failed, it ends with what there is.
 func (h *Handler) growing(v *model.PublicVideo, m *model.Manifest, rc *model.RenditionContent) *reply.File {
-	id := fmt.Sprintf("%s/%d/%s", v.ID, v.Version, rc.Name)
-	if f, ok := h.playlists.known.Get(id); ok {
-		return f
-	}
-	made, _, _ := h.playlists.once.Do(id, func() (any, error) {
+	return h.playlists.get(fmt.Sprintf("%s/%d/%s", v.ID, v.Version, rc.Name), func() *reply.File {
 		text := []byte(hls.Playlist(*rc, m.KeyWindow, m.Whole > 0))
-		f := reply.NewFile(playlistType, reply.Hash(text), text)
-		h.playlists.known.Add(id, f)
-		return f, nil
+		return reply.NewFile(playlistType, reply.Hash(text), text)
 	})
-	return made.(*reply.File)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"net/http"
+	"sync/atomic"
 	"time"
 
 	"go.uber.org/zap"
@@ -69,6 +70,8 @@ type Config struct {
 	Facts      Facts
 	Keys       Keys
 	Blobs      Blobs
+	Shows      Shows
+	ShowBlobs  Blobs // of running shows, which no gateway may have
 	Prefetcher Prefetcher
 	Edges      Edges
 	// Draining reports whether players must move to other edges.
@@ -111,6 +114,7 @@ type Handler struct {
 	hints     *prefetchHints
 	clock     clock
 	returning returningPlayers
+	blocked   atomic.Int64 // requests that wait for a show
 
 	cdnPlaylists *cdnPlaylists
 	whole        *wholeCaptions
@@ -186,7 +190,16 @@ func (a *answer) serve() (outcome string, err error) {
 	if err != nil {
 		return "", err
 	}
-	f, ok := locate(video, m, o)
+	var f file
+	current := m == video.Manifest
+	if m.IsShow() {
+		if m, err = a.followShow(m); err != nil || a.toSource() {
+			return "", err
+		}
+		f, ok = a.locateInShow(video, m)
+	} else {
+		f, ok = locate(video, m, o)
+	}
 	if !ok && m.Whole > 0 && (o.kind == segmentObject || o.kind == keyObject) {
 		// The player may come from an edge that already knows more of this growing video.
 		return "", fault.New(op, fault.Unavailable, "this part of the video is not ready yet")
@@ -195,10 +208,10 @@ func (a *answer) serve() (outcome string, err error) {
 		return "", fault.New(op, fault.NotFound, "this video has no such file")
 	}
 
-	if o.kind == segmentObject && !a.usesCDN(a.grant.Video, m) {
-		a.countSegment(video.Manifest)
+	if o.kind == segmentObject && current && !a.usesCDN(a.grant.Video, m) {
+		a.countSegment(m)
 	}
-	if o.kind == masterObject && wantsInitInSegments(a.r) {
+	if o.kind == masterObject && !m.Live && wantsInitInSegments(a.r) {
 		f.blob = &m.Master // with captions, GStreamer's playbin3 plays nothing
 	}
 
@@ -206,10 +219,12 @@ func (a *answer) serve() (outcome string, err error) {
 	switch {
 	case o.kind == keyObject:
 		outcome, err = a.sendKey(m, begun)
-		if err == nil && m == video.Manifest && a.usesCDN(a.grant.Video, m) {
+		if err == nil && current && a.usesCDN(a.grant.Video, m) {
 			a.countWindow(m)
 		}
 		return outcome, err
+	case o.kind == partObject:
+		return a.sendPart(f.part)
 	case o.kind == wholeCaptionsObject:
 		return a.sendWholeCaptions(m)
 	case o.kind == steeringObject:

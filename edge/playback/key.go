@@ -83,6 +83,9 @@ func (h *Handler) sleep(ctx context.Context, d time.Duration) bool {
 
 // windowLength is the playing time of one key window.
 func windowLength(m *model.Manifest) time.Duration {
+	if m.IsShow() {
+		return model.ShowWindow
+	}
 	if m.KeyWindows <= m.FirstWindow {
 		return time.Second
 	}

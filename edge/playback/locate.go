@@ -5,7 +5,9 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/edge/content/cache"
+	"github.com/streamgate/streamgate/edge/reply"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -24,11 +26,14 @@ type file struct {
 	contentType string
 	// growing is set instead of blob for the playlist of a rendition that is not complete.
 	growing *model.RenditionContent
+	// So is one of these for a playlist or a part of a show.
+	text *reply.File
+	part *hls.Part
 }
 
 // size returns the size of the file, or the limit for a playlist that is not written yet.
 func (f file) size() int64 {
-	if f.growing != nil {
+	if f.blob == nil {
 		return maxPlaylistBytes
 	}
 	return f.blob.Size
@@ -79,7 +84,7 @@ func locate(v *model.PublicVideo, m *model.Manifest, o object) (file, bool) {
 		}
 		return file{blob: &rc.Playlist, contentType: playlistType}, true
 	case initObject:
-		return file{blob: &rc.Init, contentType: mp4Type}, true
+		return file{blob: &rc.Init, contentType: mp4Type}, o.number == 0
 	case segmentObject:
 		if o.number < len(rc.Segments) {
 			return file{blob: &rc.Segments[o.number].Blob, contentType: segmentType}, true

@@ -54,7 +54,8 @@ func withoutCaptions(master []byte) []byte {
 // wantsPathways reports whether a request for the master playlist comes from a player that can
 // choose among edges.
 func wantsPathways(r *http.Request) bool {
-	return r.URL.RawQuery == backupQuery || r.URL.RawQuery != aloneQuery && strings.Contains(r.UserAgent(), browserAgent)
+	q := r.URL.RawQuery
+	return q == backupQuery || q != aloneQuery && q != partsQuery && strings.Contains(r.UserAgent(), browserAgent)
 }
 
 // withPathways adds pathways for the other edges, where the viewer's ticket is also valid.

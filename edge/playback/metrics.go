@@ -20,7 +20,7 @@ type Metrics struct {
 	cut       prometheus.Histogram
 
 	// Counters for nearly all responses, which need no look-up by label.
-	hits   [len(protocols)][posterObject + 1]prometheus.Counter
+	hits   [len(protocols)][objectKinds]prometheus.Counter
 	sentBy [len(protocols)]prometheus.Counter
 }
 

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/streamgate/streamgate/edge/content/live"
 	"github.com/streamgate/streamgate/edge/listener"
 	"github.com/streamgate/streamgate/edge/reply"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -19,6 +20,7 @@ type answer struct {
 	r      *http.Request
 	object object
 	grant  *model.Grant
+	show   *live.View // nil unless the file is a show or its recording
 
 	stream listener.Stream // taken if the response is written directly to the QUIC stream
 	slots  listener.WriteSlots

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -32,11 +33,16 @@ const (
 	captionObject
 	spriteObject
 	wholeCaptionsObject
+	slidingObject
+	partsObject
+	partObject
+	objectKinds // their number
 )
 
 // String returns the metric label.
 func (k objectKind) String() string {
-	return [...]string{"other", "master", "playlist", "init", "segment", "key", "poster", "steering", "report", "caption", "sprite", "whole_captions"}[k]
+	return [...]string{"other", "master", "playlist", "init", "segment", "key", "poster", "steering", "report", "caption", "sprite", "whole_captions",
+		"playlist", "playlist", "part"}[k]
 }
 
 // route returns the pattern for logs and traces, in the form of http.Request.Pattern.
@@ -44,7 +50,8 @@ func (k objectKind) route() string {
 	return [...]string{"/play/", "/play/{ticket}/master.m3u8", "/play/{ticket}/{rendition}/index.m3u8", "/play/{ticket}/{rendition}/init.mp4",
 		"/play/{ticket}/{rendition}/{number}.m4s", "/play/{ticket}/key/{window}", "/play/{ticket}/poster.jpg",
 		"/play/{ticket}/steering", "/play/{ticket}/cmcd", "/play/{ticket}/{captions}/{window}.vtt", "/play/{ticket}/sprites/{window}.jpg",
-		"/play/{ticket}/{captions}/all.vtt"}[k]
+		"/play/{ticket}/{captions}/all.vtt", "/play/{ticket}/{rendition}/live.m3u8",
+		"/play/{ticket}/{rendition}/parts.m3u8", "/play/{ticket}/{rendition}/part-{number}.m4s"}[k]
 }
 
 // spriteFolder is the folder of the preview pictures.
@@ -87,6 +94,10 @@ func parsePath(path string) (model.Ticket, object, bool) {
 		o.kind = playlistObject
 	case file == "init.mp4":
 		o.kind = initObject
+	case file == hls.SlidingFile:
+		o.kind = slidingObject
+	case file == hls.PartsFile:
+		o.kind = partsObject
 	case file == wholeCaptionsFile:
 		o.kind = wholeCaptionsObject
 	default:
@@ -101,7 +112,14 @@ func parsePath(path string) (model.Ticket, object, bool) {
 // kindOfFile splits a numbered file into its kind and its number.
 func kindOfFile(folder, file string) (kind objectKind, number string, ok bool) {
 	if number, ok = strings.CutSuffix(file, ".m4s"); ok {
+		if id, ok := strings.CutPrefix(number, "part-"); ok {
+			return partObject, id, true
+		}
 		return segmentObject, number, true
+	}
+	if number, ok = strings.CutPrefix(file, "init-"); ok {
+		number, ok = strings.CutSuffix(number, ".mp4")
+		return initObject, number, ok && number != "0"
 	}
 	if number, ok = strings.CutSuffix(file, ".vtt"); ok {
 		return captionObject, number, true

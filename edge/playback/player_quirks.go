@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/streamgate/streamgate/edge/reply"
+	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -63,7 +64,7 @@ func (h *Handler) withInitInSegments(playlist *reply.File) *reply.File {
 		if strings.HasPrefix(line, "#EXT-X-MAP:") {
 			continue
 		}
-		for _, end := range []string{"/index.m3u8", ".m4s"} {
+		for _, end := range []string{"/index.m3u8", "/" + hls.SlidingFile, ".m4s"} {
 			line = strings.Replace(line, end, end+"?"+wholeQuery, 1)
 		}
 		out.WriteString(line)

@@ -32,6 +32,19 @@ func newPlaylists() *playlists {
 	return &playlists{known: known}
 }
 
+// get returns a playlist, which concurrent callers build only once.
+func (p *playlists) get(id string, build func() *reply.File) *reply.File {
+	if f, ok := p.known.Get(id); ok {
+		return f
+	}
+	made, _, _ := p.once.Do(id, func() (any, error) {
+		f := build()
+		p.known.Add(id, f)
+		return f, nil
+	})
+	return made.(*reply.File)
+}
+
 // sendPlaylist sends a playlist, changed for players that need it, and compressed for those that
 // accept it.
 func (a *answer) sendPlaylist(v *model.PublicVideo, m *model.Manifest, f file) (outcome string, err error) {
@@ -45,7 +58,9 @@ func (a *answer) sendPlaylist(v *model.PublicVideo, m *model.Manifest, f file) (
 	if wantsInitInSegments(a.r) {
 		text = a.withInitInSegments(text)
 	} else {
-		text = a.forCDN(a.grant.Video, m, a.object, text, wantsDirect(a.r))
+		if f.text == nil { // those who follow a show stay at the edge, also after its end
+			text = a.forCDN(a.grant.Video, m, a.object, text, wantsDirect(a.r))
+		}
 		if a.object.kind == masterObject && wantsPathways(a.r) && !a.grant.Video.IsPreview() {
 			text = a.withPathways(text)
 		}
@@ -63,6 +78,9 @@ func (a *answer) sendPlaylist(v *model.PublicVideo, m *model.Manifest, f file) (
 // playlist, and that growing writes those of a video that is not complete. Concurrent requests
 // compress it only once.
 func (h *Handler) playlist(ctx context.Context, v *model.PublicVideo, m *model.Manifest, o object, from file) (*reply.File, cache.Outcome, error) {
+	if from.text != nil {
+		return from.text, cache.Hit, nil
+	}
 	if from.growing != nil {
 		return h.growing(v, m, from.growing), cache.Hit, nil
 	}

@@ -29,7 +29,7 @@ func (a *answer) sendPrefixedSegment(m *model.Manifest, f file) (outcome string,
 	if err != nil {
 		return "", fault.Wrap(op, err)
 	}
-	obj, source, err := a.open(a.ctx, a.grant.Video, a.object, f.blob)
+	obj, source, err := a.openBlob(a.ctx, a.object, f.blob)
 	if err == nil {
 		err = obj.Ready(a.ctx)
 	}
@@ -83,7 +83,7 @@ func (a *answer) prefix(ctx context.Context, m *model.Manifest, withInit bool) (
 	if !withInit {
 		return hls.Before(nil, key, o.number), nil
 	}
-	obj, _, err := a.open(ctx, a.grant.Video, object{kind: initObject, rendition: o.rendition}, &rc.Init)
+	obj, _, err := a.openBlob(ctx, object{kind: initObject, rendition: o.rendition}, rc.InitOf(o.number))
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}

@@ -21,7 +21,7 @@ func (a *answer) sendFile(f file) (outcome string, err error) {
 		fixed.set(a.w.Header())
 		return part.SendStatus(a.w, a.r, f.blob.Size), nil
 	}
-	obj, source, err := a.open(a.r.Context(), a.grant.Video, a.object, f.blob)
+	obj, source, err := a.openBlob(a.r.Context(), a.object, f.blob)
 	if err != nil {
 		return "", err
 	}

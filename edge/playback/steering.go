@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/edge/reply"
+	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -128,6 +129,9 @@ func playlistsAt(base, query string, m *model.Manifest) uriReplacement {
 	r := uriReplacement{Variants: map[string]string{}, Renditions: map[string]string{}}
 	for _, rc := range m.Renditions {
 		to := base + rc.Name + "/index.m3u8" + query
+		if m.Live {
+			to = base + rc.Name + "/" + hls.SlidingFile
+		}
 		if rc.Kind == model.AudioRendition {
 			r.Renditions[rc.Name] = to
 		} else {

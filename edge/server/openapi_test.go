@@ -38,17 +38,20 @@ func TestOpenAPIDescribesEveryRoute(t *testing.T) {
 		served[strings.TrimSuffix(r.pattern, "{$}")] = true
 	}
 	for route, file := range map[string]string{
-		"GET /play/{ticket}/master.m3u8":              "master.m3u8",
-		"GET /play/{ticket}/{rendition}/index.m3u8":   "720p/index.m3u8",
-		"GET /play/{ticket}/{rendition}/init.mp4":     "720p/init.mp4",
-		"GET /play/{ticket}/{rendition}/{number}.m4s": "720p/0.m4s",
-		"GET /play/{ticket}/{captions}/{window}.vtt":  "captions-0/0.vtt",
-		"GET /play/{ticket}/{captions}/all.vtt":       "captions-0/all.vtt",
-		"GET /play/{ticket}/sprites/{window}.jpg":     "sprites/0.jpg",
-		"GET /play/{ticket}/key/{window}":             "key/0",
-		"GET /play/{ticket}/poster.jpg":               "poster.jpg",
-		"GET /play/{ticket}/steering":                 "steering",
-		"POST /play/{ticket}/cmcd":                    "cmcd",
+		"GET /play/{ticket}/master.m3u8":                   "master.m3u8",
+		"GET /play/{ticket}/{rendition}/index.m3u8":        "720p/index.m3u8",
+		"GET /play/{ticket}/{rendition}/init.mp4":          "720p/init.mp4",
+		"GET /play/{ticket}/{rendition}/{number}.m4s":      "720p/0.m4s",
+		"GET /play/{ticket}/{captions}/{window}.vtt":       "captions-0/0.vtt",
+		"GET /play/{ticket}/{captions}/all.vtt":            "captions-0/all.vtt",
+		"GET /play/{ticket}/sprites/{window}.jpg":          "sprites/0.jpg",
+		"GET /play/{ticket}/key/{window}":                  "key/0",
+		"GET /play/{ticket}/{rendition}/live.m3u8":         "source/live.m3u8",
+		"GET /play/{ticket}/{rendition}/parts.m3u8":        "source/parts.m3u8",
+		"GET /play/{ticket}/{rendition}/part-{number}.m4s": "source/part-0.m4s",
+		"GET /play/{ticket}/poster.jpg":                    "poster.jpg",
+		"GET /play/{ticket}/steering":                      "steering",
+		"POST /play/{ticket}/cmcd":                         "cmcd",
 	} {
 		method, pattern, _ := strings.Cut(route, " ")
 		r := httptest.NewRequest(method, playback.Prefix+"the-ticket/"+file, nil)

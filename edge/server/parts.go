@@ -28,6 +28,8 @@ type Parts struct {
 	Keys       playback.Keys
 	Blobs      playback.Blobs
 	Prefetcher playback.Prefetcher
+	Shows      playback.Shows // needed only if Facts has shows
+	ShowBlobs  playback.Blobs
 	Login      Messages
 	Nonces     signin.Nonces
 	Vouchers   signin.Vouchers

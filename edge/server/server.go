@@ -168,6 +168,7 @@ func newServer(cfg Config, parts Parts) (*Server, error) {
 		Videos: publicVideos{s}, Rights: s.Rights, Country: s.Country,
 		BaseURL: s.pageURL, Public: s.opensToAll, Stopping: s.stopping, Log: s.Log})
 	s.playback = playback.New(playback.Config{Sessions: s.Sessions, Views: s.Views, Facts: s.Facts, Keys: s.Keys, Blobs: s.Blobs, Prefetcher: s.Prefetcher,
+		Shows: s.Shows, ShowBlobs: s.ShowBlobs,
 		Edges: s.Siblings, Draining: s.Drain.Draining, BaseURL: s.baseURL, UnderWay: s.requests.Count, Stopping: s.stopping,
 		HasGrant: s.hasGrant, CMCD: s.Metrics.cmcd, Audience: s.Audience, Metrics: s.Metrics.playback, Log: s.Log, PerSession: cfg.PerSession, PerWallet: cfg.PerWallet,
 		SegmentURL: strings.TrimSuffix(cfg.SegmentURL, "/"), NewestTicket: s.Sessions.NewestTicket, FirstFilesTimeout: cfg.firstFilesTimeout, PrefetchTime: cfg.prefetchTime})

@@ -17,6 +17,7 @@ type videoFacts struct {
 	InSeries   bool             `json:"in_series,omitempty"`
 	Duration   float64          `json:"duration_seconds"`
 	Ready      float64          `json:"ready_seconds,omitempty"` // set while the rest is being prepared
+	Live       bool             `json:"live,omitempty"`          // a show that is running or upcoming
 	Poster     string           `json:"poster,omitempty"`
 	Renditions []renditionFacts `json:"renditions"`
 	Captions   []captionFacts   `json:"captions,omitempty"`
@@ -53,6 +54,7 @@ type spriteFacts struct {
 func factsOf(v *model.PublicVideo) videoFacts {
 	return videoFacts{
 		ID: v.ID, Title: v.Title, PublicDetails: v.PublicDetails, InSeries: v.Series != "", Renditions: []renditionFacts{},
+		Live: v.Manifest.Live || v.Upcoming != nil && v.Upcoming.Live,
 	}
 }
 

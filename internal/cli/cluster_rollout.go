@@ -24,6 +24,7 @@ func rolloutStartCmd(d Deps, api *apiFlags) *cobra.Command {
 		Strategy string `json:"strategy"`
 		Version  string `json:"version,omitempty"`
 		Soak     string `json:"soak"`
+		Force    bool   `json:"force,omitempty"`
 	}
 	var soak time.Duration
 	cmd := &cobra.Command{Use: "start", Short: "Roll a staged release out to all nodes", Args: cobra.NoArgs,
@@ -47,6 +48,7 @@ is bad and the rollout is undone.`,
 		}}
 	cmd.Flags().StringVar(&order.Strategy, "strategy", "canary", "canary or blue-green")
 	cmd.Flags().StringVar(&order.Version, "version", "", "the release; by default the most recently staged one that all nodes have")
+	cmd.Flags().BoolVar(&order.Force, "force", false, "interrupt live shows instead of waiting for their end")
 	cmd.Flags().DurationVar(&soak, "soak", 30*time.Second, "how long each step of edges is watched; the canary is watched twice as long")
 	return ordersRollout(d, api, cmd, "/v1/rollouts", &order, rolloutDone)
 }

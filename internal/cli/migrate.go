@@ -21,6 +21,8 @@ type Migrations interface {
 // MigrationTarget names the new place.
 type MigrationTarget struct {
 	DatabaseFile, ContentURL, CredentialsFile, CAFile string
+
+	Force bool // move during live shows too
 }
 
 // MigrationProgress is how far a move is.
@@ -85,6 +87,7 @@ Ctrl-C stops the move, and running the command again resumes it. The old data st
 	f.StringVar(&to.ContentURL, "content", "", "`LOCATION` of the videos: a folder, or s3://BUCKET/PREFIX?endpoint=https://HOST (origin.content.url)")
 	f.StringVar(&to.CredentialsFile, "credentials-file", "", "`FILE` with the access key of the bucket (origin.content.credentials_file)")
 	f.StringVar(&to.CAFile, "ca-file", "", "`FILE` with the certificate authority of the bucket's server (origin.content.ca_file)")
+	f.BoolVar(&to.Force, "force", false, "interrupt live shows instead of waiting for their end")
 	f.BoolVar(&dryRun, "dry-run", false, "only check whether the origin could move")
 	return cmd
 }

@@ -158,6 +158,10 @@ type Origin struct {
 	TrustedProxies Proxies `yaml:"trusted_proxies,omitempty" env:"TRUSTED_PROXIES"`
 	// AuditKeep is how long audit lines are kept. It is omitted while unset, because older releases reject it.
 	AuditKeep Retention `yaml:"audit_keep,omitempty" env:"AUDIT_KEEP"`
+	// RTMPAddr and RTMPSAddr are where encoders connect; empty for nowhere.
+	RTMPAddr  string `yaml:"rtmp_addr,omitempty" env:"RTMP_ADDR"`
+	RTMPSAddr string `yaml:"rtmps_addr,omitempty" env:"RTMPS_ADDR"`
+	Live      Live   `yaml:"live,omitempty" envPrefix:"LIVE_"`
 }
 
 // Content says where an origin keeps the content of videos.

@@ -38,6 +38,7 @@ func defaultFor(memory uint64) Config {
 		Log:     Log{Format: "json", Level: "info"},
 		Trace:   Trace{Ratio: 1},
 		Origin: Origin{Addr: ":7443", MaxUploadBytes: 64 << 30, QuotaBytes: 256 << 30, UploadTTL: 24 * time.Hour, LoginTTL: 30 * 24 * time.Hour,
+			Live:    defaultLive,
 			Workers: workers, Preset: "veryfast", MaxHeight: 1080, Segment: 2, Claims: Claims{PerWallet: 2, PerAddress: 10}},
 		Edge: Edge{Addr: ":8443", SessionTTL: time.Hour, OriginGrace: 15 * time.Minute, LoginTTL: 12 * time.Hour, LoginMaxTTL: 7 * 24 * time.Hour, MaxPerWallet: 16, MemoryBytes: cache,
 			DiskBytes: 16 << 30, Prefetch: 3, Weight: 100, HTTP3: true},

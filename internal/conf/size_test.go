@@ -70,7 +70,8 @@ func TestEverySizeTakesUnitsAndIsWrittenWithout(t *testing.T) {
 		}
 		found++
 		var file, variable Config
-		if err := Parse([]byte(strings.TrimSuffix(f.parent, ".")+": {"+f.name+": 3 GiB}"), &file); err != nil {
+		text := strings.ReplaceAll(f.path, ".", ": {") + ": 3 GiB" + strings.Repeat("}", strings.Count(f.path, "."))
+		if err := Parse([]byte(text), &file); err != nil {
 			t.Fatal(err)
 		}
 		if err := ApplyVariables([]string{f.variable + "=3Gi"}, &variable); err != nil {

@@ -219,6 +219,7 @@ func (v *validator) origin(o Origin) {
 	v.require(o.LoginTTL >= time.Minute && o.LoginTTL <= 32*24*time.Hour, "origin.login_ttl", "%v: want 1m to 768h", o.LoginTTL)
 	v.require(o.UploadTTL >= time.Minute, "origin.upload_ttl", "%v: want at least 1m", o.UploadTTL)
 	v.retention(o.AuditKeep, "origin.audit_keep")
+	v.live(o)
 }
 
 func (v *validator) edge(e Edge) {

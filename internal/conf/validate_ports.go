@@ -16,6 +16,7 @@ func (v *validator) distinctPorts(c *Config) {
 	all := []listener{
 		{"cluster.gossip_addr", c.Cluster.GossipAddr, member}, {"cluster.actor_addr", c.Cluster.ActorAddr, member},
 		{"cluster.peer_addr", c.Cluster.PeerAddr, origin || edge}, {"admin.addr", c.Admin.Addr, true},
+		{"origin.rtmp_addr", c.Origin.RTMPAddr, origin}, {"origin.rtmps_addr", c.Origin.RTMPSAddr, origin},
 		{"origin.addr", c.Origin.Addr, origin}, {"edge.addr", c.Edge.Addr, edge}, {"dns.addr", c.DNS.Addr, c.Has(model.DNSRole)},
 	}
 	for i, l := range all {

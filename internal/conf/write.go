@@ -12,6 +12,9 @@ import (
 // have their defaults.
 func Write(c Config) ([]byte, error) {
 	const op = "internal/conf.Write"
+	if c.Origin.Live == defaultLive {
+		c.Origin.Live = Live{}
+	}
 	var all yaml.Node
 	if err := all.Encode(c); err != nil {
 		return nil, fault.As(op, fault.Invalid, err)

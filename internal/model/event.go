@@ -26,6 +26,9 @@ const (
 	VideoDeleted     EventType = "video.deleted"
 	VideoErrored     EventType = "video.errored"
 	GateUpdated      EventType = "gate.updated"
+	LiveStarted      EventType = "live.started" // also after an interruption
+	LiveInterrupted  EventType = "live.interrupted"
+	LiveEnded        EventType = "live.ended"
 	UploadCompleted  EventType = "upload.completed"
 )
 
@@ -33,6 +36,7 @@ const (
 var EventTypes = []EventType{
 	AccessGranted, AccessDenied, AccessRevoked, AccessRestored, ViewingEnded, ViewingMoved, ViewingIdle, ViewingResumed,
 	VideoCreated, UploadCompleted, VideoReady, VideoErrored, VideoPublished, VideoUnpublished, VideoDeleted, GateUpdated,
+	LiveStarted, LiveInterrupted, LiveEnded,
 }
 
 // MaxEvents is the largest number of events in one request of an edge.

@@ -21,6 +21,10 @@ type Manifest struct {
 	// Whole is the length that the video will have, while its rest is still being transcoded. Then Duration and the
 	// renditions end earlier, and the renditions have no Playlist: edges write it.
 	Whole time.Duration `json:"whole,omitempty"`
+	// Live is true while a show runs. The catalog then has no segments, and more keys than are in use: see hls.Head.
+	Live bool `json:"live,omitempty"`
+	// TargetSeconds is the target duration of a show and its recording, whose key windows vary in length.
+	TargetSeconds int `json:"target_seconds,omitempty"`
 
 	// Captioned is the multivariant playlist that also names the captions, nil if there are none.
 	// Edges of the first release do not serve captions, so Master must not name them.
@@ -64,6 +68,7 @@ type Segment struct {
 	Blob
 	Duration time.Duration `json:"duration"`
 	Window   int           `json:"key_window"`
+	Take     *Take         `json:"take,omitempty"` // that begins with it, in a show
 }
 
 // Blob refers to content-addressed bytes. Up to 1 MiB it is one raw IPFS block without Leaves.

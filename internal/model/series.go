@@ -90,5 +90,6 @@ type SeriesPlace struct {
 // Upcoming marks a video that is announced, and cannot be watched yet.
 type Upcoming struct {
 	// At is when it starts. It is zero if that time has passed and the video is not ready.
-	At time.Time `json:"at,omitzero"`
+	At   time.Time `json:"at,omitzero"`
+	Live bool      `json:"live,omitempty"` // it is a show
 }

@@ -60,6 +60,7 @@ type Video struct {
 	Replaced    *Replaced `json:"replaced,omitempty"`
 	// Previous are the contents that some viewers still watch, oldest first.
 	Previous []OldCut `json:"previous,omitempty"`
+	Show     *Show    `json:"show,omitempty"` // nil for an upload
 	// WatchURL is the page for viewers. Only the creators' API sets it.
 	WatchURL string `json:"watch_url,omitempty"`
 }

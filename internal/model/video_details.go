@@ -15,7 +15,7 @@ type Chapter struct {
 // one that they were written for.
 func (v Video) ChaptersShown() []Chapter {
 	for i, c := range v.Chapters {
-		if v.Manifest != nil && c.Start >= v.Manifest.Duration.Seconds() {
+		if v.Manifest != nil && !v.Manifest.Live && c.Start >= v.Manifest.Duration.Seconds() {
 			return v.Chapters[:i:i]
 		}
 	}

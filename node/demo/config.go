@@ -71,6 +71,9 @@ func (d *demo) config(p process) conf.Config {
 	c.Origin.Claims = conf.Claims{KeyFile: s.path("claims.key"), DailyLimits: []string{strconv.Itoa(chainID) + " 1"}, PerWallet: 2, PerAddress: 1000}
 	c.Origin.WebhookNetworks = []string{"127.0.0.0/8", "::1/128"} // to try webhooks with a server on this machine
 	c.Origin.Preset = "ultrafast"                                 // encodes in seconds
+	if c.Has(model.OriginRole) {
+		c.Origin.RTMPAddr = loopback(d.layout.rtmp)
+	}
 	c.Edge.Addr, c.Edge.PublicURL, c.Edge.TLS = loopback(p.port), p.url(), publicTLS
 	c.Edge.PerClient = 1 << 15 // all viewers have the same address
 	c.Edge.MemoryBytes, c.Edge.DiskBytes = 128<<20, 1<<30

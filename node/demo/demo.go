@@ -123,6 +123,9 @@ func (d *demo) setUp() (err error) {
 	if err := d.startNodes(ctx); err != nil {
 		return err
 	}
+	if err := d.openShow(ctx); err != nil {
+		return fmt.Errorf("live show: %w", err)
+	}
 	videos, err := d.fillLibrary(ctx, episodes)
 	if err != nil {
 		return err

@@ -33,6 +33,7 @@ type state struct {
 	Contract model.Address  `json:"contract"`
 	Registry model.Address  `json:"registry"`
 	Series   model.SeriesID `json:"series,omitempty"`
+	Show     *show          `json:"show,omitempty"`
 	Videos   []video        `json:"videos"`
 	// EpisodesLeft are still to be published. Unfinished is the one that has been uploaded.
 	EpisodesLeft int           `json:"episodes_left,omitempty"`

@@ -24,6 +24,7 @@ type layout struct {
 	nodes []process // the origin first
 	rpc   int       // of the dev chain
 	dns   int       // of the origin
+	rtmp  int       // too
 }
 
 // newLayout puts all ports between base and base+40; 0 gives the default ports.
@@ -32,7 +33,7 @@ func newLayout(base int) layout {
 	if base != 0 {
 		origin, edges, rpc, dns, inner = base, [2]int{base + 1, base + 2}, base+3, base+4, base+10
 	}
-	return layout{rpc: rpc, dns: dns, nodes: []process{
+	return layout{rpc: rpc, dns: dns, rtmp: origin + 5, nodes: []process{
 		{"origin-1", "eu-west", []model.Role{model.OriginRole, model.WatcherRole, model.DNSRole}, origin, inner},
 		{"edge-1", "eu-west", []model.Role{model.EdgeRole}, edges[0], inner + 4},
 		{"edge-2", "us-east", []model.Role{model.EdgeRole}, edges[1], inner + 8},
@@ -83,6 +84,7 @@ func (l layout) busy() []string {
 		}
 	}
 	check(l.rpc, false)
+	check(l.rtmp, false)
 	check(l.dns, true)
 	return out
 }

@@ -7,6 +7,7 @@ import (
 	"text/template"
 	"time"
 
+	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/node/demo/film"
 )
 
@@ -47,6 +48,13 @@ Try it:
   2. None of these wallets holds the pass any more. Give them a new one in the studio.
 {{- end}}
 
+{{with .Live -}}
+To go live, open {{$.Edge}}/watch/{{.Video}} and run:
+  ffmpeg -re -f lavfi -i testsrc2=size=1280x720:rate=30 -f lavfi -i sine \
+    ` + cli.LiveFlags + ` \
+    {{.RTMP}}
+
+{{end -}}
 To use the command line with this cluster, paste this into another terminal:
   export STREAMGATE_SERVER={{.Origin}} STREAMGATE_CA={{quote .CA}} STREAMGATE_TOKEN={{.AdminToken}}
 

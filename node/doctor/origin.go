@@ -21,7 +21,17 @@ func checkOrigin(ctx context.Context, c conf.Config) []cli.Finding {
 	return slices.Concat([]cli.Finding{checkFFmpeg(ctx), checkFFprobe(), checkSandbox(ctx),
 		checkSecret("admin token", c.Origin.AdminTokenFile), checkSecret("master key", c.Origin.MasterKeyFile),
 		checkPublicCertificate("origin certificate", c, c.Origin.TLS), checkPort("origin port", c.Origin.Addr, false), checkAudit(c.Origin.AuditKeep)},
-		checkStorage(ctx, c, answerWithin), checkBackupsOn(c.Backup), checkOriginSettings(c))
+		checkStorage(ctx, c, answerWithin), checkBackupsOn(c.Backup), checkOriginSettings(c), checkIngest(c.Origin))
+}
+
+func checkIngest(c conf.Origin) (found []cli.Finding) {
+	if c.RTMPAddr != "" {
+		found = append(found, checkPort("RTMP port", c.RTMPAddr, false))
+	}
+	if c.RTMPSAddr != "" {
+		found = append(found, checkPort("RTMPS port", c.RTMPSAddr, false))
+	}
+	return found
 }
 
 // checkOriginSettings is checkSettings for an origin.

@@ -85,6 +85,7 @@ var settingOf = map[string]string{
 	"gossip key": "cluster.gossip_key_file", "cluster secret": "cluster.secret_file", "node certificate": "cluster.tls",
 	"gossip port": "cluster.gossip_addr", "actor port": "cluster.actor_addr", "peer port": "cluster.peer_addr",
 	"admin token": "origin.admin_token_file", "master key": "origin.master_key_file", "origin certificate": "origin.tls",
+	"RTMP port": "origin.rtmp_addr", "RTMPS port": "origin.rtmps_addr",
 	"admin port": "admin.addr", "origin port": "origin.addr", "edge port": "edge.addr", "edge certificate": "edge.tls",
 	"places of viewers": "dns.geoip_files", "zone key": "dns.key_file",
 	"content folder": "origin.content.url", "backup folder": "backup.url",

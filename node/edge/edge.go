@@ -16,6 +16,7 @@ import (
 	"github.com/streamgate/streamgate/chain/login"
 	"github.com/streamgate/streamgate/edge/access/waiting"
 	"github.com/streamgate/streamgate/edge/content/cache"
+	"github.com/streamgate/streamgate/edge/content/live"
 	"github.com/streamgate/streamgate/edge/content/metadata"
 	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/edge/pages/home"
@@ -65,7 +66,12 @@ func build(b *node.Base, headless func(server.Parts)) (node.Parts, error) {
 	if err := r.connect(); err != nil {
 		return r.parts, err
 	}
-	segments, err := r.openCache()
+	caching := cache.NewMetrics(r.Metrics)
+	segments, err := r.openCache(caching)
+	if err != nil {
+		return r.parts, err
+	}
+	shows, showBlobs, err := r.buildShows(caching)
 	if err != nil {
 		return r.parts, err
 	}
@@ -93,6 +99,7 @@ func build(b *node.Base, headless func(server.Parts)) (node.Parts, error) {
 	err = r.serveViewers(server.Parts{
 		Sessions: talliedSessions{&countedSessions{Service: sessions, videos: prefetcher}, tally},
 		Views:    chainViews, Facts: r.videos, Keys: keys, PendingSignOut: closings.Pending,
+		Shows: shows, ShowBlobs: showBlobs,
 		Blobs: segments, Prefetcher: prefetcher, Nonces: r.upstream, Vouchers: vouchers{b.Watchers, r.upstream, b.Conf.Edge.SessionTTL}, Gateway: gateway,
 		Pairings: r.upstream, Rights: rights{b.Watchers, r.videos, r.directory}, Country: b.Places.Country,
 		LongestLogin: func() time.Duration { return min(b.Conf.Edge.LoginMaxTTL, closings.LoginTTL()-b.Conf.Edge.SessionTTL) },
@@ -103,10 +110,10 @@ func build(b *node.Base, headless func(server.Parts)) (node.Parts, error) {
 
 // openCache opens the segment cache. If its disk fails, the cache continues in memory, so the
 // health check only warns.
-func (r *role) openCache() (*cache.Cache, error) {
+func (r *role) openCache(metrics *cache.Metrics) (*cache.Cache, error) {
 	c := r.Conf
 	segments, err := cache.New(cache.Config{MemoryBytes: c.Edge.MemoryBytes, DiskBytes: c.Edge.DiskBytes,
-		Dir: filepath.Join(c.Node.DataDir, "cache"), Reserve: c.Node.MinFreeBytes}, r.upstream, r.Log, cache.NewMetrics(r.Metrics))
+		Dir: filepath.Join(c.Node.DataDir, "cache"), Reserve: c.Node.MinFreeBytes}, r.upstream, r.Log, metrics)
 	if err != nil {
 		return nil, err
 	}
@@ -119,6 +126,20 @@ func (r *role) openCache() (*cache.Cache, error) {
 		return []health.Reason{{Code: code, Says: says, Fix: "Check the disk of node.data_dir. The cache uses it again once it works", Warning: true}}
 	})
 	return segments, nil
+}
+
+// buildShows builds the follower of running shows, and the cache of their segments.
+func (r *role) buildShows(metrics *cache.Metrics) (*live.Shows, *cache.Cache, error) {
+	const maxBytes = 256 << 20 // minutes of a show; viewers who go back further cause another fetch
+	blobs, err := cache.New(cache.Config{MemoryBytes: min(r.Conf.Edge.MemoryBytes, maxBytes)},
+		upstream.OriginsOnly{Client: r.upstream}, r.Log, metrics)
+	if err != nil {
+		return nil, nil, err
+	}
+	shows := live.New(r.upstream, r.Log)
+	r.parts.AddService("cache of shows", blobs.Run)
+	r.parts.AddService("shows", shows.Run)
+	return shows, blobs, nil
 }
 
 // ahead converts the setting edge.prefetch, in which 0 turns prefetching off. In

@@ -31,7 +31,8 @@ var _ cli.Migrations = Verbs{}
 
 // Migrate implements cli.Migrations.
 func (Verbs) Migrate(ctx context.Context, file string, c conf.Config, to cli.MigrationTarget, dryRun bool, watch func(cli.MigrationProgress)) (cli.Migration, error) {
-	target := migrate.Target(to)
+	target := migrate.Target{DatabaseFile: to.DatabaseFile, ContentURL: to.ContentURL,
+		CredentialsFile: to.CredentialsFile, CAFile: to.CAFile}
 	n, err := newNode(c)
 	if err != nil {
 		return cli.Migration{}, err
@@ -39,7 +40,7 @@ func (Verbs) Migrate(ctx context.Context, file string, c conf.Config, to cli.Mig
 	report := func(p migrate.Progress) {
 		watch(cli.MigrationProgress{Step: p.Step, Done: p.Done, Total: p.Total, Bytes: p.Step == migrate.Content || p.Step == migrate.Uploads})
 	}
-	st, err := n.move(ctx, migrate.Request{Target: target, DryRun: dryRun}, report)
+	st, err := n.move(ctx, migrate.Request{Target: target, DryRun: dryRun, Force: to.Force}, report)
 	if errors.Is(err, syscall.ECONNREFUSED) {
 		st, err = stopped(ctx, c, target, dryRun, report)
 	}

@@ -21,6 +21,9 @@ func (s *shared) forward(process context.Context, parts *node.Parts, ln net.List
 		select {
 		case <-ctx.Done():
 		case <-server.Done():
+			if process.Err() != nil { // ending before its turn would count as a failure
+				<-ctx.Done()
+			}
 		}
 		if !s.engine.Leads() || ctx.Err() == nil || process.Err() != nil {
 			return server.Close()

@@ -32,7 +32,7 @@ func (r *role) buildMigration() error {
 		return hasMoved(r.Conf, &r.parts)
 	}
 	from := migrate.Origin{Databases: []migrate.Database{{DB: r.rows, Mover: m.rows}, {DB: r.stream.db, Mover: m.events}},
-		Content: r.store, ContentMover: m.content, Uploads: r.uploads, History: r.history.History,
+		Content: r.store, ContentMover: m.content, Uploads: r.uploads, History: r.history.History, Shows: r.shows.Running,
 		Title: func(id model.VideoID) string {
 			title, _ := r.catalog.Title(id) // it is only for messages
 			return title

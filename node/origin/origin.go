@@ -4,6 +4,7 @@ package origin
 
 import (
 	"context"
+	"net"
 	"path/filepath"
 
 	"github.com/streamgate/streamgate/actors/admin/operate"
@@ -29,6 +30,7 @@ import (
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/catalog/series"
+	"github.com/streamgate/streamgate/origin/ingest/live"
 	"github.com/streamgate/streamgate/origin/ingest/pipeline"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/media/crypt"
@@ -65,6 +67,9 @@ type role struct {
 	history   history
 	series    *series.Service
 
+	shows          *live.Shows
+	passedEncoders chan net.Conn // from standbys
+
 	nodes       *operate.Client     // asks nodes for their status
 	rollouts    *rollout.Runner     // upgrades them
 	gossipKeys  *keyring.Rotator    // replaces the keys that gossip is encrypted with
@@ -99,6 +104,9 @@ func build(ctx context.Context, b *node.Base, s *shared) (node.Parts, error) {
 		r.parts.AddService("replacement of the CA", r.authorities.Run)
 	}
 	if err := r.buildPipeline(ctx); err != nil {
+		return r.parts, err
+	}
+	if err := r.buildShows(); err != nil {
 		return r.parts, err
 	}
 	if err := r.buildAdmission(); err != nil {

@@ -83,6 +83,8 @@ func (c rolloutCluster) MayStart(ctx context.Context) error {
 	return rollout.CheckOrigins(ctx, c.Asker)
 }
 
+func (c rolloutCluster) Shows() []model.VideoID { return c.shows.Running() }
+
 func (c rolloutCluster) Leads(ctx context.Context) error {
 	if c.leads == nil {
 		return nil

@@ -41,7 +41,8 @@ func (r rollouts) History() (out []api.Rollout) {
 func (r rollouts) Get(id string) (api.Rollout, error) { return rolloutOrError(r.runner.Get(id)) }
 
 func (r rollouts) Start(ctx context.Context, in api.NewRollout) (api.Rollout, error) {
-	q := rollout.Request{Strategy: cmp.Or(rollout.Strategy(in.Strategy), rollout.Canary), Version: in.Version, Soak: rollout.DefaultSoak}
+	q := rollout.Request{Strategy: cmp.Or(rollout.Strategy(in.Strategy), rollout.Canary), Version: in.Version,
+		Soak: rollout.DefaultSoak, Force: in.Force}
 	if in.Soak != nil {
 		q.Soak = *in.Soak
 	}

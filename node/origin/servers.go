@@ -45,9 +45,12 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err != nil {
 		return err
 	}
-	ln, err := r.migration.shared.listeners.listenPublic(c.Addr)
+	ln, err := r.migration.shared.listeners.listenPublic(creatorsSocket, c.Addr)
 	if err != nil {
 		return fault.As("origin.addr", fault.Unavailable, err)
+	}
+	if err := r.migration.shared.listeners.listenForEncoders(&r.parts, c, tls, r.shows.Receive); err != nil {
+		return err
 	}
 	ipfs, err := r.Gateway(model.OriginRole, gateway.Blocks{Store: r.store, Catalog: r.catalog, Posters: r.posters})
 	if err != nil {
@@ -85,9 +88,9 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 		Proxies: c.TrustedProxies.Networks(), Origins: c.AllowedOrigins, ReadGate: r.readGate, Ready: r.Health.Ready,
 		CheckTestGate: r.checkTestGate, IsTestChain: chains.IsTest, PublicURL: strings.TrimSuffix(c.PublicURL, "/"),
 		Limits:          api.Limits{Bytes: c.MaxUploadBytes, Duration: longest, Pixels: pixels},
-		MaxArchiveBytes: c.QuotaBytes, Log: r.Log},
+		MaxArchiveBytes: c.QuotaBytes, Ingest: c.Ingest(), Log: r.Log},
 		api.Parts{
-			Videos: videos{r}, Posters: r.posters,
+			Videos: videos{r}, Posters: r.posters, Shows: r.shows,
 			Captions: texttrack.Tracks{Catalog: r.catalog, Setter: r.videos, Blobs: r.store, Keys: r.keys},
 			Series:   seriesOfVideos{r.series, r.gateChanged, r.watchURL}, Cluster: cluster{r}, Builder: finder,
 			Previews: previews{r.previews, r}, Audit: changeLog{r.catalog, r.Log}, Events: r.stream.events, Activity: r.stream.activity,
@@ -112,9 +115,10 @@ func (r *role) readGate(raw json.RawMessage) (json.RawMessage, error) {
 	return raw, gate.Storable(raw)
 }
 
-// listenPublic is listen for origin.addr, which also stays open while the node switches its release.
-func (d *listeners) listenPublic(addr string) (net.Listener, error) {
-	const name = "origin tcp"
+const creatorsSocket = "origin tcp"
+
+// listenPublic is listen for a port that also stays open while the node switches its release.
+func (d *listeners) listenPublic(name, addr string) (net.Listener, error) {
 	if d.kept[addr] == nil {
 		f, err := handover.TakeSocket(name, addr)
 		if err != nil {
@@ -164,6 +168,7 @@ func (r *role) serveNodes(m *rest.Metrics) error {
 		TrustsEdges: func() bool { return !r.Trust.UpgradeFinished() }, Log: r.Log},
 		edgeapi.Parts{
 			Blobs: content, Facts: r.posters, Listing: pages{r}, Pages: pages{r}, Keys: r.keys, Nonces: r.catalog, Vouchers: r.catalog,
+			Shows:    r.shows,
 			Closings: r.catalog, Events: r.stream.activity.Intake(r.stream.events, r.edgeRunning), Pairings: pairing.New(), Accounts: r.accounts, Audit: r.catalog,
 			Requests: m, Metrics: edgeapi.NewMetrics(r.Metrics), Claims: claims, Previews: previews{r.previews, r}, ViewerLinks: r.viewers, Chunks: r.chunks,
 		})

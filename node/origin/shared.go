@@ -21,6 +21,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs/health"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
+	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
 	"github.com/streamgate/streamgate/internal/storage/objects"
@@ -123,13 +124,16 @@ func (s *shared) standBy(process context.Context, b *node.Base) (node.Parts, err
 	if err != nil {
 		return parts, err
 	}
-	ln, err := s.listeners.listenPublic(c.Addr)
+	ln, err := s.listeners.listenPublic(creatorsSocket, c.Addr)
 	if err != nil {
 		return parts, fault.As("origin.addr", fault.Unavailable, err)
 	}
 	proxy := standby.New(b.Certs.ClientOf(model.OriginRole), b.Log.Named("standby"))
 	proxy.Trusted, proxy.PublicURL = c.TrustedProxies.Networks(), c.PublicURL
 	s.forward(process, &parts, ln, certs, proxy)
+	if err := s.listeners.listenForEncoders(&parts, c, certs, proxy.PassEncoder); err != nil {
+		return parts, err
+	}
 	s.prepareTools(&parts, b.Log)
 	if err := hasMoved(b.Conf, &parts); err != nil {
 		return parts, err
@@ -287,7 +291,7 @@ func (l leaderOnlyStore) Delete(ctx context.Context, names ...string) error {
 
 // checkNoVideos fails if this node has videos of its own, which would be hidden.
 func (r *role) checkNoVideos() error {
-	return r.DB.Bucket("catalog_videos").Scan(nil, nil, func(_, _ []byte) (bool, error) {
+	return r.DB.Bucket("catalog_videos").WithFormat(compat.Reads).Scan(nil, nil, func(_, _ []byte) (bool, error) {
 		return false, fault.At("node/origin.checkNoVideos", fault.Conflict, "origin.database_file",
 			"this origin has videos in its data folder, which it would not find in the database: remove the setting, and move them there with 'streamgate migrate'")
 	})
@@ -315,5 +319,5 @@ func (r *role) passedOn(next http.Handler) http.Handler {
 		return next
 	}
 	isOrigin := func(s *tls.ConnectionState) bool { return tlsutil.PeerHas(s, model.OriginRole) }
-	return standby.Accept(r.creators.Handler(), isOrigin, next)
+	return standby.Accept(r.creators.Handler(), isOrigin, standby.AcceptEncoders(r.passEncoder, isOrigin, next))
 }

@@ -67,6 +67,9 @@ func (t *trialContent) Samples(ctx context.Context) (samples []realpath.Sample, 
 		if len(samples) == realpath.MaxSamples || len(unreadable) == maxUnreadable {
 			break
 		}
+		if v.Show != nil { // it may have no segments, and older edges refuse it
+			continue
+		}
 		var gate struct{ Public bool }
 		if json.Unmarshal(v.Gate, &gate) != nil || len(samples) > 0 && samples[0].Public == gate.Public {
 			continue

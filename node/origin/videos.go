@@ -131,6 +131,7 @@ func (v videos) Delete(ctx context.Context, id model.VideoID) error {
 	if err := v.role.previews.EndOf(ctx, id); err != nil {
 		return err
 	}
+	defer v.shows.Deleted(id)
 	if err := v.role.videos.Delete(ctx, id); err != nil {
 		return err
 	}

@@ -47,6 +47,7 @@ type NewRollout struct {
 	Strategy string
 	Version  string
 	Soak     *time.Duration
+	Force    bool
 }
 
 // Rollout is the upgrade of all nodes to one release. rollout.proto describes the fields.
@@ -112,13 +113,14 @@ func (s *Server) rollout(w http.ResponseWriter, r *http.Request) error {
 	return sendRollout(w, r, http.StatusOK, out, err)
 }
 
-// startRollout answers POST /v1/rollouts {strategy, version, soak}.
+// startRollout answers POST /v1/rollouts {strategy, version, soak, force}.
 func (s *Server) startRollout(w http.ResponseWriter, r *http.Request) error {
 	const op = "origin/api.startRollout"
 	var in struct {
 		Strategy string `json:"strategy"`
 		Version  string `json:"version"`
 		Soak     string `json:"soak"`
+		Force    bool   `json:"force"`
 	}
 	raw, err := rest.ReadBody(w, r)
 	if err == nil && len(raw) > 0 {
@@ -130,7 +132,7 @@ func (s *Server) startRollout(w http.ResponseWriter, r *http.Request) error {
 	if len(in.Version) > maxVersion {
 		return fault.At(op, fault.Invalid, "/version", "has %d bytes, limit %d", len(in.Version), maxVersion)
 	}
-	order := NewRollout{Strategy: in.Strategy, Version: in.Version}
+	order := NewRollout{Strategy: in.Strategy, Version: in.Version, Force: in.Force}
 	if in.Soak != "" {
 		soak, err := duration.Parse(in.Soak)
 		if err != nil {

@@ -259,9 +259,11 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 	must(t, err)
 	server, err := api.New(api.Config{
 		Listener: l, TLS: certs.Public(), Token: token, Origins: []string{"https://studio.example"}, ReadGate: readGate, Streams: 2, MaxArchiveBytes: 1 << 20,
+		Ingest:      []string{"rtmps://origin.example:1936/live"},
 		IsTestChain: func(id model.ChainID) bool { return id == 31337 },
 		Limits:      api.Limits{Bytes: 64 << 30, Duration: 6 * time.Hour, Pixels: 8192 * 4608},
 	}, api.Parts{Videos: w.videos, Posters: w.posters, Captions: texttrack.Tracks{Catalog: w.catalog, Setter: w.videos, Blobs: w.store, Keys: w.secrets},
+		Shows:  w.shows(t, db),
 		Series: series.New(w.catalog, w.videos, zap.NewNop()), Cluster: cl, Builder: finder{}, Previews: w.previews(db), Passes: fakePasses{}, Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics, Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{}, Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
 	must(t, err)
 	w.url = "https://" + l.Addr().String()

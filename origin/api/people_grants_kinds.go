@@ -47,6 +47,8 @@ func (s *Server) grantKinds() []grantKind {
 		{name: "login_link", read: account.PeopleRead, write: people, lapses: true, each: s.eachLogin(s.Accounts.EachLoginLink),
 			end: func(_ context.Context, all []grant) error { return s.Accounts.EndLoginLinks(grantIDs[string](all)) }},
 		{name: "upload_link", read: videos, write: videos, lapses: true, each: s.eachUploadLink, end: s.endUploadLinks},
+		{name: "stream_key", read: videos, write: videos, lapses: true, each: s.eachStreamKey,
+			end: oneByOne(func(ctx context.Context, g grant) error { return s.Shows.RevokeKey(ctx, g.Video) })},
 		// The accounts end lapsed invitations themselves.
 		{name: "invitation", read: account.PeopleRead, write: people, each: s.eachEntry(account.Invitation), end: s.endEntries(account.Invitation)},
 		{name: "webhook", read: account.PeopleRead, write: people, each: s.eachWebhook,

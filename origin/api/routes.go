@@ -75,6 +75,13 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "DELETE /v1/series/{series}", Scope: account.VideosWrite, Handle: s.deleteSeries, Action: "series.delete"},
 		// videos_sessions.go
 		{Pattern: "GET /v1/videos/{video}/sessions", Scope: account.SessionsRead, Handle: s.sessions},
+		// videos_shows.go
+		{Pattern: "GET /v1/shows", Scope: account.VideosRead, Handle: s.listShows},
+		{Pattern: "POST /v1/shows", Scope: account.VideosWrite, Handle: s.createShow, Action: "show.create", Secret: true},
+		{Pattern: "GET /v1/shows/{video}", Scope: account.VideosRead, Handle: s.getShow},
+		{Pattern: "POST /v1/shows/{video}:resetKey", Scope: account.VideosWrite, Handle: s.resetStreamKey,
+			Action: "show.resetKey", Secret: true},
+		{Pattern: "POST /v1/shows/{video}:end", Scope: account.VideosWrite, Handle: s.endShow, Action: "show.end"},
 		// videos_sites.go
 		{Pattern: "GET /v1/videos/{video}/sites", Scope: account.VideosRead, Handle: s.getVideoSites},
 		{Pattern: "PUT /v1/videos/{video}/sites", Scope: account.VideosWrite, Handle: s.putVideoSites, Action: "sites.set"},

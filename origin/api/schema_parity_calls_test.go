@@ -59,6 +59,11 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 	{"ChapterService.SetChapters", "PUT /v1/videos/made1/chapters", "List\n0:00 Keel", `{"video":"made1","file":{"content_type":"text/vtt","data":"TGlzdAowOjAwIEtlZWw="}}`},
 	{"PosterService.ResetPoster", "DELETE /v1/videos/made1/poster", ``, `{"video":"made1"}`},
 
+	{"ShowService.CreateShow", "POST /v1/shows", `{"title":"Launch"}`, `{"title":"Launch"}`},
+	{"ShowService.ListShows", "GET /v1/shows", ``, `{}`},
+	{"ShowService.GetShow", "GET /v1/shows/{CreateShow.id}", ``, `{"video":"{CreateShow.id}"}`},
+	{"ShowService.ResetStreamKey", "POST /v1/shows/{CreateShow.id}:resetKey", `{}`, `{"video":"{CreateShow.id}"}`},
+	{"ShowService.EndShow", "POST /v1/shows/{CreateShow.id}:end", `{}`, `{"video":"{CreateShow.id}"}`},
 	{"SeriesService.CreateSeries", "POST /v1/series", `{"title":"Course","gate":{"public":true}}`, `{"title":"Course","gate":{"public":true}}`},
 	{"SeriesService.ListSeries", "GET /v1/series", ``, `{}`},
 	{"SeriesService.GetSeries", "GET /v1/series/{CreateSeries.id}", ``, `{"series":"{CreateSeries.id}"}`},

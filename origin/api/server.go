@@ -56,7 +56,9 @@ type Config struct {
 	// PublicURL is the address of this origin for people, without a slash at the end. If it is empty,
 	// links name the host of the request.
 	PublicURL string
-	Streams   int // limit of open event streams, 0 for 256
+	// Ingest has the addresses for encoders, none if shows are off.
+	Ingest  []string
+	Streams int // limit of open event streams, 0 for 256
 	// Limits are what GET /v1/formats reports.
 	Limits Limits
 	// MaxArchiveBytes is the limit for an archive that is imported in one request; 0 allows none.
@@ -70,6 +72,7 @@ type Parts struct {
 	Posters  Posters
 	Captions Captions
 	Series   Series
+	Shows    Shows
 	Cluster  Cluster
 	Builder  Builder
 	Previews Previews
@@ -105,7 +108,7 @@ type Parts struct {
 // complete reports whether all required parts are set.
 func (p Parts) complete() bool {
 	required := []any{
-		p.Videos, p.Posters, p.Captions, p.Series, p.Previews, p.Statistics,
+		p.Videos, p.Posters, p.Captions, p.Series, p.Shows, p.Previews, p.Statistics,
 		p.Uploads, p.Checks, p.Archive, p.Inbox,
 		p.Cluster, p.Builder, p.Wallets, p.Replies,
 		p.Events, p.Activity, p.Webhooks, p.Audit,

@@ -84,13 +84,13 @@ func (s *Server) listVideos(w http.ResponseWriter, r *http.Request) error {
 	return sendListWith(w, "videos", page.Videos, page.Next, more)
 }
 
-// createVideo answers POST /v1/videos {title, gate?} and the other fields of a PATCH.
-func (s *Server) createVideo(w http.ResponseWriter, r *http.Request) error {
+// readNewVideo reads {title, gate?} and the other fields of a PATCH.
+func (s *Server) readNewVideo(w http.ResponseWriter, r *http.Request) (v model.Video, warnings []warning, err error) {
 	var in videoFields
 	if err := rest.ReadJSON(w, r, &in); err != nil {
-		return err
+		return v, nil, err
 	}
-	v := model.Video{Creator: Creator(r.Context())}
+	v.Creator = Creator(r.Context())
 	if in.Title == nil {
 		in.Title = new(string) // refused, because a new video needs a title
 	}
@@ -98,14 +98,17 @@ func (s *Server) createVideo(w http.ResponseWriter, r *http.Request) error {
 	if err == nil {
 		err = videometa.Apply(&v, e, time.Now())
 	}
+	if err == nil && in.Gate != nil {
+		v.Gate, warnings, err = s.readGateField(r.Context(), in.Gate)
+	}
+	return v, warnings, err
+}
+
+// createVideo answers POST /v1/videos.
+func (s *Server) createVideo(w http.ResponseWriter, r *http.Request) error {
+	v, warnings, err := s.readNewVideo(w, r)
 	if err != nil {
 		return err
-	}
-	var warnings []warning
-	if in.Gate != nil {
-		if v.Gate, warnings, err = s.readGateField(r.Context(), in.Gate); err != nil {
-			return err
-		}
 	}
 	if v, err = s.Videos.Create(r.Context(), v); err != nil {
 		return err
@@ -180,8 +183,8 @@ func (s *Server) publish(published bool) rest.Handler {
 	})
 }
 
-// videoAction makes the handler of a change without parameters. It answers with the video.
-func videoAction(change func(context.Context, model.VideoID) (model.Video, error)) rest.Handler {
+// videoAction makes the handler of a change without parameters. It answers with the result.
+func videoAction[T any](change func(context.Context, model.VideoID) (T, error)) rest.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		id, err := rest.VideoID(r)
 		if err != nil {

@@ -11,7 +11,7 @@ import (
 
 // announced reports whether viewers may know of a video before they can watch it.
 func announced(v model.Video) bool {
-	return v.Announce && v.Replaces == nil && (v.Publish || !v.PublishAt.IsZero())
+	return (v.Announce || v.Show.Open()) && v.Replaces == nil && (v.Publish || !v.PublishAt.IsZero())
 }
 
 // announcementChanged reports whether a write changes what viewers see of a video that they cannot watch.
@@ -39,7 +39,7 @@ func (c *Catalog) Announcement(ctx context.Context, id model.VideoID) (model.Pub
 	out := v.Public()
 	out.Chapters = nil // they would reveal the content early
 	out.Offer = c.offerOf(v)
-	out.Sites, out.Series, out.Upcoming = site.Join(v.Sites, common), v.Series, &model.Upcoming{At: v.PublishAt}
+	out.Sites, out.Series, out.Upcoming = site.Join(v.Sites, common), v.Series, &model.Upcoming{At: v.PublishAt, Live: v.Show.Open()}
 	return out, fault.Wrap(op, err)
 }
 

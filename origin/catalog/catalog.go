@@ -75,7 +75,7 @@ func Open(cfg Config, db *kv.DB) (*Catalog, error) {
 	}
 	c := &Catalog{
 		cfg: cfg, db: db,
-		videos: db.Bucket("catalog_videos"), manifests: db.Bucket("catalog_manifests"), order: db.Bucket("catalog_order"),
+		videos: videosIn(db), manifests: db.Bucket("catalog_manifests"), order: db.Bucket("catalog_order"),
 		lines: db.Bucket("catalog_audit"), replies: db.Bucket("catalog_replies"), nonces: db.Bucket("catalog_nonces"), vouchers: db.Bucket("catalog_vouchers"),
 		sites: db.Bucket("catalog_sites"), texts: db.Bucket("catalog_captions"), series: db.Bucket("catalog_series"), posters: db.Bucket("catalog_posters"),
 	}
@@ -376,7 +376,7 @@ func (c *Catalog) putRow(t *kv.Txn, old row, v model.Video) error {
 	if err != nil {
 		return fault.Wrap(op, err) // for example a gate that is not JSON
 	}
-	return t.Put(c.videos, []byte(v.ID), raw)
+	return t.Put(c.videos.WithFormat(formatOf(v)), []byte(v.ID), raw)
 }
 
 // putManifest replaces a manifest. The row changes often and the manifest rarely: it is written only if it differs.

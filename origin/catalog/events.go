@@ -16,7 +16,12 @@ func eventsOf(old, now model.Video) []model.EventType {
 	if old.Replaces != nil || now.Replaces != nil {
 		return nil // it prepares a file for another video
 	}
-	isReady := func(s model.VideoState) bool { return s == model.Packaged || s == model.Published }
+	isReady := func(v model.Video) bool {
+		return (v.State == model.Packaged || v.State == model.Published) && !v.Show.Open()
+	}
+	showIs := func(s model.ShowState) bool {
+		return old.Show != nil && old.Show.State != s && now.Show != nil && now.Show.State == s
+	}
 	became := func(s model.VideoState) bool { return now.State == s && old.State != s }
 	var out []model.EventType
 	add := func(happened bool, t model.EventType) {
@@ -26,7 +31,10 @@ func eventsOf(old, now model.Video) []model.EventType {
 	}
 	add(old.ID == "", model.VideoCreated)
 	add(became(model.Uploaded), model.UploadCompleted)
-	add(isReady(now.State) && !isReady(old.State) || gotNewFile(old, now), model.VideoReady)
+	add(isReady(now) && !isReady(old) || gotNewFile(old, now), model.VideoReady)
+	add(showIs(model.ShowLive), model.LiveStarted)
+	add(showIs(model.ShowInterrupted), model.LiveInterrupted)
+	add(showIs(model.ShowEnded), model.LiveEnded)
 	add(became(model.Failed), model.VideoErrored)
 	add(old.ID != "" && !bytes.Equal(old.Gate, now.Gate), model.GateUpdated)
 	add(became(model.Published), model.VideoPublished)
@@ -45,6 +53,12 @@ func (c *Catalog) putEvents(t *kv.Txn, old, now model.Video) error {
 		data := map[string]any{"state": now.State}
 		if now.Reason != "" {
 			data["reason"] = now.Reason
+		}
+		if what == model.LiveInterrupted || what == model.LiveEnded {
+			data["reason"] = now.Show.Reason
+		}
+		if what == model.LiveStarted && old.Show.State == model.ShowInterrupted {
+			data["resumed"] = true
 		}
 		if what == model.VideoReady && gotNewFile(old, now) {
 			data["replaced"] = true

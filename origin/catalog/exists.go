@@ -4,18 +4,19 @@ import (
 	"encoding/json"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // Exists returns a function that reports whether a database has a video. Unlike Open, it changes nothing.
 func Exists(db *kv.DB) func(model.VideoID) (bool, error) {
-	videos := db.Bucket("catalog_videos")
+	videos := videosIn(db)
 	return func(id model.VideoID) (bool, error) { return videos.Has([]byte(id)) }
 }
 
 // PublishedIn lists the published videos of a database, and changes nothing either.
 func PublishedIn(db *kv.DB) (ids []model.VideoID, err error) {
-	err = db.Bucket("catalog_videos").ScanAll(func(key, value []byte) (bool, error) {
+	err = videosIn(db).ScanAll(func(key, value []byte) (bool, error) {
 		var r row
 		if json.Unmarshal(value, &r) == nil && r.State == model.Published {
 			ids = append(ids, model.VideoID(key))
@@ -23,4 +24,15 @@ func PublishedIn(db *kv.DB) (ids []model.VideoID, err error) {
 		return true, nil
 	})
 	return ids, err
+}
+
+// videosIn returns the videos of a database, in all formats.
+func videosIn(db *kv.DB) *kv.Bucket { return db.Bucket("catalog_videos").WithFormat(compat.Shows) }
+
+// formatOf returns the oldest format that can hold a video.
+func formatOf(v model.Video) byte {
+	if v.Show.Open() || v.Show != nil && (v.Manifest.IsShow() || len(v.Previous) > 0) {
+		return compat.Shows
+	}
+	return 1
 }

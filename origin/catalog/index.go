@@ -50,6 +50,7 @@ type indexed struct {
 	ExternalID  string           `json:"external_id"`
 	PublishAt   time.Time        `json:"publish_at"`
 	Previous    []model.OldCut   `json:"previous"`
+	Show        *model.Show      `json:"show"`
 	Replaces    *model.Replaces  `json:"replaces"`
 	Gate        json.RawMessage  `json:"gate"`
 	Pending     bool             `json:"captions_pending"`
@@ -59,7 +60,7 @@ type indexed struct {
 
 func indexedOf(v model.Video) indexed {
 	return indexed{ID: v.ID, Title: v.Title, Description: v.Description, Creator: v.Creator, State: v.State, Listed: v.Listed, Series: v.Series,
-		JoinedAt: v.JoinedAt, Publish: v.Publish, Announce: v.Announce,
+		JoinedAt: v.JoinedAt, Publish: v.Publish, Announce: v.Announce, Show: v.Show,
 		ExternalID: v.ExternalID, PublishAt: v.PublishAt, Previous: v.Previous, Replaces: v.Replaces, Gate: v.Gate, Pending: v.CaptionsPending, CreatedAt: v.CreatedAt, UpdatedAt: v.UpdatedAt}
 }
 
@@ -253,5 +254,6 @@ func (x *index) page(q ListQuery, from []byte, size int) (out []match, next []by
 
 func (q ListQuery) matches(e *entry) bool {
 	return e.Replaces == nil && cmp.Or(q.Creator, e.Creator) == e.Creator && cmp.Or(q.State, e.State) == e.State && cmp.Or(q.Series, e.Series) == e.Series &&
-		cmp.Or(q.ExternalID, e.ExternalID) == e.ExternalID && (!q.Listed || e.Listed && e.Creator != TestCreator)
+		cmp.Or(q.ExternalID, e.ExternalID) == e.ExternalID && (!q.Listed || e.Listed && e.Creator != TestCreator) &&
+		(!q.Shows || e.Show != nil)
 }

@@ -62,6 +62,7 @@ type ListQuery struct {
 	// ExternalID is the customer's own id.
 	ExternalID string
 	Listed     bool // only videos of the home page
+	Shows      bool // only shows
 	// Text has words of the title or the description.
 	Text string
 	// Order is Newest by default. With Text, the default is first the videos with all words in the

@@ -33,7 +33,8 @@ func (c *Catalog) members(all ...model.Series) (map[model.SeriesID][]member, err
 	for _, e := range slices.Backward(c.index.newest) {
 		if list, wanted := out[e.Series]; wanted && e.Replaces == nil {
 			published := e.State == model.Published
-			out[e.Series] = append(list, member{id: e.ID, joined: e.JoinedAt, shown: published || e.Publish || e.Announce, listed: e.Listed, published: published})
+			out[e.Series] = append(list, member{id: e.ID, joined: e.JoinedAt,
+				shown: published || e.Publish || e.Announce || e.Show.Open(), listed: e.Listed, published: published})
 		}
 	}
 	c.index.mu.RUnlock()

@@ -78,6 +78,8 @@ func allowed(dir string) []string {
 
 // confined lists where a library may be imported. The composition is "node".
 var confined = map[string][]string{
+	"github.com/bluenviron/gortmplib":      {"origin/ingest/encoder"},
+	"github.com/bluenviron/mediacommon":    {"origin/ingest/encoder", "origin/ingest/cutter"},
 	"connectrpc.com":                       {"origin/api/rpc"},
 	"github.com/caddyserver/certmagic":     {"internal/security/acme"},
 	"github.com/mholt/acmez":               {"internal/security/acme"},

@@ -20,23 +20,24 @@ import (
 
 // Cluster is what clients know of a cluster. The demo fills all fields. After filling them yourself, call Trust.
 type Cluster struct {
-	Ready      bool              `json:"ready"`
-	Origin     string            `json:"origin"`
-	Edges      []string          `json:"edges"`
-	CA         string            `json:"ca"`
-	RPC        string            `json:"rpc"`
-	ChainID    uint64            `json:"chain_id"`
-	AdminToken string            `json:"admin_token"`
-	Video      string            `json:"video"`  // the first video
-	Videos     []string          `json:"videos"` // one per file, or the episodes of the series
-	Contract   string            `json:"contract"`
-	Pass       string            `json:"pass"` // its name
-	Series     string            `json:"series"`
-	TokenID    string            `json:"token_id"`
-	Wallets    []Wallet          `json:"wallets"`
-	Play       string            `json:"play"`
-	Admin      map[string]string `json:"admin"`
-	Data       string            `json:"data"`
+	Ready      bool                         `json:"ready"`
+	Origin     string                       `json:"origin"`
+	Edges      []string                     `json:"edges"`
+	CA         string                       `json:"ca"`
+	RPC        string                       `json:"rpc"`
+	ChainID    uint64                       `json:"chain_id"`
+	AdminToken string                       `json:"admin_token"`
+	Video      string                       `json:"video"`  // the first video
+	Videos     []string                     `json:"videos"` // one per file, or the episodes of the series
+	Contract   string                       `json:"contract"`
+	Pass       string                       `json:"pass"` // its name
+	Series     string                       `json:"series"`
+	TokenID    string                       `json:"token_id"`
+	Wallets    []Wallet                     `json:"wallets"`
+	Play       string                       `json:"play"`
+	Admin      map[string]string            `json:"admin"`
+	Data       string                       `json:"data"`
+	Live       struct{ Video, RTMP string } `json:"live"`
 
 	Bin  string // the streamgate binary
 	pool *x509.CertPool

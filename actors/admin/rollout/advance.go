@@ -110,6 +110,10 @@ func (r *round) beginStep() {
 	}) {
 		return
 	}
+	if len(r.Shows) > 0 && !r.Force {
+		r.waits[next.Name] = "waits for the end of the live show " + string(r.Shows[0])
+		return
+	}
 	// After a takeover, the leader has a standby's step.
 	if next.Name == r.Self {
 		for _, other := range pending {

@@ -22,6 +22,7 @@ type Survey struct {
 	Self    model.NodeName
 	Members []Member         // by name; also those that are away, but no workers
 	Removed []model.NodeName // nodes of the plan that an operator has removed
+	Shows   []model.VideoID  // that are running on this origin
 }
 
 // member returns the node with a name. One that the origin has not heard of is away.

@@ -27,6 +27,8 @@ type machine struct {
 
 // world is a simulated cluster. It implements rollout.Releases and rollout.Cluster.
 type world struct {
+	shows []model.VideoID // set only by simulations
+
 	now func() time.Time
 
 	mu       sync.Mutex // guards the rest
@@ -172,6 +174,8 @@ func (w *world) remove(name model.NodeName) {
 	_ = w.locked(func() { delete(w.machines, name); w.removed = append(w.removed, name) })
 }
 
+func (w *world) Shows() []model.VideoID { return w.shows }
+
 func (w *world) MayStart(context.Context) error { return nil }
 
 func (w *world) Leads(context.Context) (err error) {
@@ -189,7 +193,7 @@ func (w *world) Audit(_ context.Context, action string, p *rollout.Plan) {
 
 // survey is what the origin self sees.
 func (w *world) survey(self model.NodeName) rollout.Survey {
-	s := rollout.Survey{Self: self, Removed: w.removed}
+	s := rollout.Survey{Shows: w.shows, Self: self, Removed: w.removed}
 	for _, n := range w.Known() {
 		m := rollout.Member{Node: n, Drained: w.Drained(n.Name), Outdated: w.machines[n.Name].outdated}
 		if state, err := w.State(context.Background(), n.Name); err == nil {

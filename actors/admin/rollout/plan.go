@@ -53,6 +53,7 @@ type Plan struct {
 	Version   string         `json:"version"`
 	Strategy  Strategy       `json:"strategy"`
 	Soak      time.Duration  `json:"soak"`
+	Force     bool           `json:"force,omitempty"`
 	Origin    model.NodeName `json:"origin"`             // that runs it
 	StagedAt  time.Time      `json:"staged_at,omitzero"` // of Version, on the last node that got it
 	StartedAt time.Time      `json:"started_at"`

@@ -47,6 +47,8 @@ type Cluster interface {
 	SetWeight(ctx context.Context, node model.NodeName, percent int) error
 	// MayStart fails while something else must finish first, such as a key rotation or another origin's rollout.
 	MayStart(ctx context.Context) error
+	// Shows lists the shows that are running on this origin.
+	Shows() []model.VideoID
 	// Leads fails if another origin has taken the database over.
 	Leads(ctx context.Context) error
 	// Audit records a change that a rollout has made on its own.
@@ -96,7 +98,7 @@ func (r *Runner) open() *Plan {
 // Survey asks all nodes for their releases.
 func (r *Runner) Survey(ctx context.Context) Survey {
 	nodes := r.cluster.Known()
-	s := Survey{Self: r.self, Members: make([]Member, len(nodes))}
+	s := Survey{Self: r.self, Shows: r.cluster.Shows(), Members: make([]Member, len(nodes))}
 	var all sync.WaitGroup
 	for i, n := range nodes {
 		all.Go(func() {

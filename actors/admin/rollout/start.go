@@ -29,6 +29,7 @@ type Request struct {
 	Strategy Strategy
 	Version  string // empty for the most recently staged release that all nodes have
 	Soak     time.Duration
+	Force    bool // restart nodes during shows too
 }
 
 func (q Request) check() error {
@@ -49,7 +50,8 @@ func NewPlan(now time.Time, q Request, s Survey, history []*Plan) (*Plan, error)
 	if err := q.check(); err != nil {
 		return nil, err
 	}
-	p := &Plan{ID: 1, Version: cmp.Or(q.Version, newest(s, history)), Strategy: q.Strategy, Soak: q.Soak, Origin: s.Self, StartedAt: now, State: Running, Since: now}
+	p := &Plan{ID: 1, Version: cmp.Or(q.Version, newest(s, history)), Strategy: q.Strategy, Soak: q.Soak,
+		Force: q.Force, Origin: s.Self, StartedAt: now, State: Running, Since: now}
 	if len(history) > 0 {
 		p.ID = history[0].ID + 1
 	}

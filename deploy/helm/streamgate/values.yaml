@@ -71,6 +71,13 @@ origin:
     loadBalancerClass: ""
     dns: true                       # false leaves out port 53, and with it UDP
     annotations: {}
+  ingest:                           # a Service for the encoders of live shows, with RTMPS on port 1936
+    enabled: false                  # needs tlsSecret or acme, because encoders do not trust the cluster's CA
+    host: ""                        # its DNS name, which the certificate must have. Default: the host of publicUrl
+    rtmp: false                     # also port 1935, where stream keys and media are not encrypted
+    type: LoadBalancer
+    loadBalancerClass: ""
+    annotations: {}
   resources:
     requests: {cpu: "2", memory: 4Gi}
     limits: {memory: 8Gi}

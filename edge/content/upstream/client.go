@@ -136,8 +136,9 @@ func (c *Client) Renew() {
 	c.toEdges.renew(c.extraTime)
 }
 
-// withBeginnings tells an origin that this edge can also serve a video of which only the beginning is ready.
-const withBeginnings = "?beginnings"
+// withBeginnings tells an origin that this edge can also serve a video of which only the beginning is ready,
+// and shows.
+const withBeginnings = "?beginnings&shows"
 
 // Facts gets the facts of a published video. It fails with NotFound only if no origin has the
 // video, and with Unavailable if an origin that may have it does not respond. If that one may be

@@ -18,7 +18,8 @@ func (c *Client) Series(ctx context.Context, id model.SeriesID) (*model.PublicSe
 
 // Announcement gets the facts of an announced video, which have no manifest. It fails with NotFound for any other.
 func (c *Client) Announcement(ctx context.Context, id model.VideoID) (*model.PublicVideo, error) {
-	return getPage[model.PublicVideo](ctx, c, "edge/content/upstream.Announcement", id, "/facts/announced/"+url.PathEscape(string(id)))
+	return getPage[model.PublicVideo](ctx, c, "edge/content/upstream.Announcement", id,
+		"/facts/announced/"+url.PathEscape(string(id))+"?shows")
 }
 
 func getPage[T any](ctx context.Context, c *Client, op string, key model.VideoID, path string) (out *T, err error) {

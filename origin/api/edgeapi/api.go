@@ -106,7 +106,7 @@ type Config struct {
 	Log    *zap.Logger
 }
 
-// Parts are the stores behind the API. All but Claims, Previews, Pages, ViewerLinks and Chunks are required.
+// Parts are the stores behind the API. All but Claims, Previews, Pages, Shows, ViewerLinks and Chunks are required.
 type Parts struct {
 	Blobs    Blobs
 	Facts    Facts
@@ -124,6 +124,7 @@ type Parts struct {
 	Claims   Claims // nil if this origin pays for no claims
 	Previews Previews
 	Pages    Pages
+	Shows    Shows
 	// ViewerLinks is optional: without it, the API does not have the route.
 	ViewerLinks ViewerLinks
 	Chunks      Chunks // nil if workers get none
@@ -142,6 +143,8 @@ type Server struct {
 	reads   chan struct{} // has an element for each block in memory
 	files   *fileCache
 	handler http.Handler
+
+	stopping chan struct{} // closed to end the streams of shows
 }
 
 // New checks the configuration and makes the server.
@@ -158,7 +161,8 @@ func New(cfg Config, parts Parts) (*Server, error) {
 	if cfg.Log == nil {
 		cfg.Log = zap.NewNop()
 	}
-	s := &Server{Parts: parts, cfg: cfg, reads: make(chan struct{}, blobReads), files: newFileCache()}
+	s := &Server{Parts: parts, cfg: cfg, reads: make(chan struct{}, blobReads), files: newFileCache(),
+		stopping: make(chan struct{})}
 	api := rest.API{Name: "peer", Log: cfg.Log, Metrics: parts.Requests}
 	s.handler = api.Wrap(api.Mux(s.routes()))
 	if cfg.Around != nil {
@@ -169,7 +173,7 @@ func New(cfg Config, parts Parts) (*Server, error) {
 
 // Run serves until ctx ends, then gives open requests a few seconds to finish.
 func (s *Server) Run(ctx context.Context) error {
-	return rest.Serve(ctx, s.cfg.Listener, s.cfg.TLS, s.handler, func() {}, s.cfg.Log)
+	return rest.Serve(ctx, s.cfg.Listener, s.cfg.TLS, s.handler, func() { close(s.stopping) }, s.cfg.Log)
 }
 
 func (s *Server) routes() []rest.Route {
@@ -198,6 +202,9 @@ func (s *Server) routes() []rest.Route {
 	if s.Pages != nil {
 		routes = append(routes, rest.Route{Pattern: "GET /facts/series/{series}", Handle: s.edgesOnly(s.series)},
 			rest.Route{Pattern: "GET /facts/announced/{video}", Handle: s.edgesOnly(s.announcement)})
+	}
+	if s.Shows != nil {
+		routes = append(routes, rest.Route{Pattern: "GET /shows/{video}", Handle: s.edgesOnly(s.show), Stream: true})
 	}
 	if s.ViewerLinks != nil {
 		routes = append(routes, rest.Route{Pattern: "POST /viewer_links", Handle: s.edgesOnly(s.viewerLinks)})

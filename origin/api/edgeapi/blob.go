@@ -59,6 +59,9 @@ func (s *Server) facts(w http.ResponseWriter, r *http.Request) error {
 		read = s.Previews.Facts
 	}
 	v, err := read(r.Context(), id)
+	if err == nil {
+		err = forEdge(r, &v)
+	}
 	if err != nil {
 		return err
 	}

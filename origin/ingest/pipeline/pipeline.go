@@ -192,6 +192,9 @@ func (p *Pipeline) Pack(ctx context.Context, v model.Video, progress func(done, 
 		Sprites: encode.Sprites(*v.Plan, p.chunks(v.ID)), Captions: captions, Progress: progress})
 }
 
+// BlobsOf returns the store for the blobs of one video.
+func (p *Pipeline) BlobsOf(id model.VideoID) pack.Blobs { return content{p.Store, id} }
+
 // content stores the blobs of one video.
 type content struct {
 	store Store

@@ -73,13 +73,18 @@ const together = 1000
 
 // make creates the missing keys of the windows from first to after-1. The caller holds k.making.
 func (k *Keys) make(t *kv.Txn, video model.VideoID, first, after int) error {
-	for w := first; w < after; w++ {
-		id := row(video, w)
-		if has, err := k.bucket.Has(id); err != nil {
-			return err
-		} else if has {
+	refs, has := make([]kv.Ref, after-first), make([]bool, after-first)
+	for i := range refs {
+		refs[i] = kv.Ref{Bucket: k.bucket, Key: row(video, first+i)}
+	}
+	if err := k.bucket.Read(refs, func(i int, _ []byte, _ error) error { has[i] = true; return nil }); err != nil {
+		return err
+	}
+	for i, ref := range refs {
+		if has[i] {
 			continue
 		}
+		id := ref.Key
 		var key [KeyBytes]byte
 		_, _ = rand.Read(key[:]) // never returns an error
 		if err := t.Put(k.bucket, id, k.wrap.Seal(key[:], string(id))); err != nil {
@@ -141,10 +146,13 @@ func (k *Keys) Read(_ context.Context, windows []Window) ([]Result, error) {
 }
 
 // Drop deletes a video's keys. Its segments can never be decrypted again.
-func (k *Keys) Drop(_ context.Context, video model.VideoID) error {
+func (k *Keys) Drop(ctx context.Context, video model.VideoID) error { return k.DropFrom(ctx, video, 0) }
+
+// DropFrom deletes a video's keys from a window on.
+func (k *Keys) DropFrom(_ context.Context, video model.VideoID, first int) error {
 	const op = "origin/media/crypt.Drop"
 	var rows [][]byte
-	err := k.bucket.Scan(prefix(video), nil, func(key, _ []byte) (bool, error) {
+	err := k.bucket.Scan(prefix(video), row(video, first), func(key, _ []byte) (bool, error) {
 		rows = append(rows, append([]byte(nil), key...))
 		return true, nil
 	})

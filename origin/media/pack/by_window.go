@@ -68,6 +68,7 @@ func (w *work) sprites(ctx context.Context, m *model.Manifest) error {
 // span is the playing time of a key window.
 type span struct {
 	number   int // from 0
+	window   int
 	from, to time.Duration
 }
 
@@ -75,13 +76,13 @@ type span struct {
 func spans(m *model.Manifest) []span {
 	var out []span
 	for _, rc := range m.Renditions {
-		if rc.Kind != model.VideoRendition {
+		if rc.Kind != model.VideoRendition && !m.IsShow() {
 			continue
 		}
 		at := time.Duration(0)
 		for n, s := range rc.Segments {
-			if n%m.KeyWindow == 0 {
-				out = append(out, span{number: len(out), from: at})
+			if n == 0 || s.Window != rc.Segments[n-1].Window {
+				out = append(out, span{number: len(out), window: s.Window, from: at})
 			}
 			at += s.Duration
 			out[len(out)-1].to = at
@@ -103,12 +104,12 @@ func (w *work) byWindow(ctx context.Context, m *model.Manifest, folder, ext stri
 			if err != nil {
 				return err
 			}
-			key, err := w.key(each, m.FirstWindow+n)
+			key, err := w.key(each, s.window)
 			if err != nil {
 				return err
 			}
 			b, err := w.put(each, fmt.Sprintf("%s/%d%s", folder, n, ext), hls.Encrypt(plain, key, n))
-			out[n] = model.Segment{Blob: b, Duration: s.to - s.from, Window: m.FirstWindow + n}
+			out[n] = model.Segment{Blob: b, Duration: s.to - s.from, Window: s.window}
 			return err
 		})
 	}

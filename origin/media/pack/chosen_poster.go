@@ -63,7 +63,7 @@ func Frame(ctx context.Context, box Runner, m *model.Manifest, keys Keys, at tim
 	for ; n < len(rc.Segments)-1 && at >= rc.Segments[n].Duration; n++ {
 		at -= rc.Segments[n].Duration
 	}
-	film, err := read(ctx, rc.Init)
+	film, err := read(ctx, *rc.InitOf(n))
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}

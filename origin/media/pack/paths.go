@@ -3,6 +3,7 @@ package pack
 import (
 	"fmt"
 
+	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -20,6 +21,9 @@ func Paths(m *model.Manifest) map[string]model.Blob {
 		out[rc.Name+"/index.m3u8"] = rc.Playlist
 		for n, s := range rc.Segments {
 			out[fmt.Sprintf("%s/%d.m4s", rc.Name, n)] = s.Blob
+			if s.Take != nil {
+				out[rc.Name+"/"+hls.InitFile(n, s.Window)] = s.Take.Init
+			}
 		}
 	}
 	if m.Captioned != nil {

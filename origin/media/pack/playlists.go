@@ -50,6 +50,9 @@ const audioGroup = "audio"
 // master writes the Multivariant Playlist (RFC 8216bis, 4.4.6). A Variant Stream is a video rendition together with the
 // audio group. Its bandwidth includes the audio rendition with the highest one.
 func master(m *model.Manifest) string {
+	if m.IsShow() {
+		return hls.ShowMaster(m, hls.RecordingFile)
+	}
 	var b strings.Builder
 	// Every edge serves `steering` next to this playlist. With the stable ids it can name each playlist at another
 	// edge (RFC 8216bis, 7).

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/media/caption"
 	"github.com/streamgate/streamgate/origin/media/crypt"
@@ -70,19 +69,7 @@ func CuesOf(ctx context.Context, m *model.Manifest, folder string, keys Keys, bl
 	}
 	var out []caption.Cue
 	for n, s := range c.Segments {
-		var sealed []byte
-		for _, leaf := range s.Blob.Blocks() {
-			data, err := blocks.Block(ctx, leaf.CID)
-			if err != nil {
-				return nil, fault.Wrap(op, err)
-			}
-			sealed = append(sealed, data...)
-		}
-		key, err := keys.Key(ctx, m.Video, s.Window)
-		if err != nil {
-			return nil, fault.Wrap(op, err)
-		}
-		plain, err := hls.Decrypt(sealed, key, n)
+		plain, err := decrypted(ctx, m, s, n, keys, blocks)
 		if err != nil {
 			return nil, fault.Wrap(op, err)
 		}

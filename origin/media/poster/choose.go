@@ -61,7 +61,7 @@ func (p *Posters) Frame(ctx context.Context, id model.VideoID, at time.Duration)
 }
 
 func (p *Posters) frameOf(ctx context.Context, v model.Video, at time.Duration) ([]byte, error) {
-	if v.Manifest == nil {
+	if v.Manifest == nil || v.Manifest.Live {
 		return nil, fault.New("origin/media/poster.frameOf", fault.Conflict, "the video is %s: choose a frame once it is packaged", v.State)
 	}
 	return pack.Frame(ctx, p.Box, v.Manifest, p.Keys, at, p.read)

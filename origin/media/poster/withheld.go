@@ -98,6 +98,9 @@ func (p *Posters) listPublic(ctx context.Context, id model.VideoID) ([]fingerpri
 
 // blobsOf returns all blobs that a manifest names.
 func blobsOf(m *model.Manifest) []*model.Blob {
+	if m.Live {
+		return nil
+	}
 	out := []*model.Blob{&m.Master, m.Captioned, m.Poster}
 	track := func(playlist *model.Blob, segments []model.Segment) {
 		out = append(out, playlist)

@@ -78,6 +78,8 @@ type Job struct {
 	Args   []string
 	Source string // absolute path of the file to read, or of a folder with files; empty for none
 	Out    string // absolute path of the folder to write to, empty for none
+	// Stdin is the tool's input, nil for none. A read must not block after the run's context has ended.
+	Stdin io.Reader
 	// Stdout receives the tool's output. A write error ends the run.
 	Stdout io.Writer
 	Limits Limits

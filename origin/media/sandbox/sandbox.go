@@ -120,7 +120,7 @@ func (b *Box) run(ctx context.Context, j Job) (cpu time.Duration, err error) {
 		return 0, fault.Wrap("origin/media/sandbox.command", err)
 	}
 	said := &tail{}
-	cmd.Stdout, cmd.Stderr = j.Stdout, said
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = j.Stdin, j.Stdout, said
 	var beforeKill time.Duration // Wait returns after Cancel
 	cmd.Cancel = func() error {
 		beforeKill = cpuOfTree(cmd.Process.Pid) // a killed process does not collect the times of its children

@@ -127,6 +127,9 @@ func (a *Archiver) Export(ctx context.Context, id model.VideoID, withKeys bool, 
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
+	if v.Manifest.IsShow() {
+		return nil, fault.New(op, fault.Conflict, "a show can be exported once it has ended and its recording is transcoded")
+	}
 	if v.Manifest == nil {
 		return nil, fault.New(op, fault.Conflict, "the video is %s: only packaged videos can be exported", v.State)
 	}

@@ -34,6 +34,9 @@ func checkManifest(m *model.Manifest) error {
 	if m == nil || !goodID.MatchString(string(m.Video)) {
 		return fault.New(op, fault.Invalid, "the archive has no manifest or no video id")
 	}
+	if m.Live || m.TargetSeconds != 0 {
+		return fault.New(op, fault.Invalid, "bad manifest: an archive cannot have a show")
+	}
 	if len(m.Renditions) == 0 || len(m.Renditions) > maxRenditions || m.KeyWindow < 1 || m.KeyWindow > maxSegments || m.Duration < 0 {
 		return fault.New(op, fault.Invalid, "bad manifest: %d renditions, key windows of %d segments, duration %v", len(m.Renditions), m.KeyWindow, m.Duration)
 	}
@@ -55,7 +58,7 @@ func checkManifest(m *model.Manifest) error {
 			return fault.New(op, fault.Invalid, "bad rendition %s: title %.40q, role %.20q", rc.Name, rc.Title, rc.Role)
 		}
 		for n, s := range rc.Segments {
-			if s.Window != m.FirstWindow+n/m.KeyWindow || s.Duration <= 0 || s.Duration > maxDuration {
+			if s.Window != m.FirstWindow+n/m.KeyWindow || s.Take != nil || s.Duration <= 0 || s.Duration > maxDuration {
 				return fault.New(op, fault.Invalid, "rendition %s, segment %d: bad window %d or duration %v", rc.Name, n, s.Window, s.Duration)
 			}
 		}

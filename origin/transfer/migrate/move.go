@@ -47,6 +47,8 @@ type Origin struct {
 	History *store.History
 	// Title returns the title of a video, for messages.
 	Title func(model.VideoID) string
+	// Shows lists the running shows, which the switch would interrupt. Nil means that it waits for none.
+	Shows func() []model.VideoID
 	// Commit makes the move final: after a restart, the origin is at the destination. All writers wait meanwhile.
 	Commit func(Summary) error
 	Log    *zap.Logger
@@ -157,11 +159,29 @@ func (m *move) copyUploads(ctx context.Context) error {
 	return err
 }
 
+func (m *move) awaitShows(ctx context.Context) error {
+	for m.from.Shows != nil && ctx.Err() == nil {
+		running := m.from.Shows()
+		if len(running) == 0 {
+			break
+		}
+		m.report(Progress{Step: "waiting for the end of the live show " + string(running[0]) + " (--force interrupts it)"})
+		select {
+		case <-ctx.Done():
+		case <-time.After(time.Second):
+		}
+	}
+	return ctx.Err()
+}
+
 // finish copies changes until few are left, and the last ones while writers wait.
 func (m *move) finish(ctx context.Context, sum Summary) (Summary, error) {
 	const op = "origin/transfer/migrate.finish"
 	var err error
 	for range maxHolds {
+		if err := m.awaitShows(ctx); err != nil {
+			return sum, fault.As(op, fault.Unavailable, err)
+		}
 		if err := m.rounds(ctx); err != nil {
 			return sum, fault.Wrap(op, err)
 		}

@@ -21,6 +21,7 @@ const maxRequest = 64 << 10
 type Request struct {
 	Target
 	DryRun bool `json:"dry_run,omitempty"` // only check whether it could
+	Force  bool `json:"force,omitempty"`   // do not wait for shows
 }
 
 // What an origin can be doing, in Status.
@@ -41,9 +42,9 @@ type Status struct {
 	Error    string    `json:"error,omitempty"`
 }
 
-// moveRequest is a target and a channel that closes once the move has started.
+// moveRequest is a request and a channel that closes once the move has started.
 type moveRequest struct {
-	Target
+	Request
 	begun chan struct{}
 }
 
@@ -78,7 +79,7 @@ func (s *Service) Run(ctx context.Context) error {
 			ctx, cancel := context.WithCancel(ctx)
 			s.set(func(st *Status) { *st, s.stop = Status{State: Moving}, cancel })
 			close(to.begun)
-			sum, err := s.run(ctx, to.Target)
+			sum, err := s.run(ctx, to.Request)
 			cancel()
 			if err == nil {
 				s.log.Info("the origin has moved", zap.Int("videos", sum.Videos), zap.Duration("writers_waited", sum.Held))
@@ -92,8 +93,12 @@ func (s *Service) Run(ctx context.Context) error {
 // Destination returns where the origin is, after Run has ended with ErrMoved.
 func (s *Service) Destination() *Destination { return s.dest }
 
-func (s *Service) run(ctx context.Context, to Target) (Summary, error) {
-	dest, sum, err := Run(ctx, s.conf, to, s.origin, s.log, func(p Progress) { s.set(func(st *Status) { st.Progress = &p }) })
+func (s *Service) run(ctx context.Context, to Request) (Summary, error) {
+	from := s.origin
+	if to.Force {
+		from.Shows = nil
+	}
+	dest, sum, err := Run(ctx, s.conf, to.Target, from, s.log, func(p Progress) { s.set(func(st *Status) { st.Progress = &p }) })
 	s.dest = dest
 	s.set(func(st *Status) {
 		s.stop = nil
@@ -212,7 +217,7 @@ func (s *Service) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		}
 		begun := make(chan struct{})
 		select {
-		case s.requests <- moveRequest{in.Target, begun}:
+		case s.requests <- moveRequest{in, begun}:
 			<-begun
 		case <-r.Context().Done():
 			return

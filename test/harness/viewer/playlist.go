@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -48,6 +49,8 @@ func ParsePlaylist(file string, text []byte) (Playlist, error) {
 	for line := range strings.Lines(string(text)) {
 		line = strings.TrimSpace(line)
 		switch tag, value, _ := strings.Cut(line, ":"); {
+		case tag == "#EXT-X-MEDIA-SEQUENCE":
+			next.Number, _ = strconv.Atoi(value) // a wrong one fails the decryption
 		case tag == "#EXT-X-MAP":
 			p.Init = resolve(uriAttribute(value))
 		case tag == "#EXT-X-KEY":
@@ -59,8 +62,9 @@ func ParsePlaylist(file string, text []byte) (Playlist, error) {
 				return Playlist{}, fmt.Errorf("%s: %w", file, err)
 			}
 		case line != "" && line[0] != '#':
-			next.Number, next.Path = len(p.Segments), resolve(line)
+			next.Path = resolve(line)
 			p.Segments = append(p.Segments, next)
+			next.Number++
 		}
 	}
 	if len(p.Segments) == 0 {

@@ -22,6 +22,7 @@ export type Name =
   | 'createLoginLink'
   | 'createPasses'
   | 'createSeries'
+  | 'createShow'
   | 'createUploadLink'
   | 'createVideo'
   | 'createWebhook'
@@ -35,6 +36,7 @@ export type Name =
   | 'dropPreviousFiles'
   | 'endGrant'
   | 'endKey'
+  | 'endShow'
   | 'endViewerLink'
   | 'eraseEvents'
   | 'eraseStatistics'
@@ -61,6 +63,7 @@ export type Name =
   | 'getRollout'
   | 'getSale'
   | 'getSeries'
+  | 'getShow'
   | 'getSites'
   | 'getStatistics'
   | 'getVideo'
@@ -94,6 +97,7 @@ export type Name =
   | 'listRollouts'
   | 'listSeries'
   | 'listSessions'
+  | 'listShows'
   | 'listTokenHistory'
   | 'listTokens'
   | 'listTransfers'
@@ -121,6 +125,7 @@ export type Name =
   | 'replaceFile'
   | 'resendDelivery'
   | 'resetPoster'
+  | 'resetStreamKey'
   | 'revokeGrants'
   | 'revokeInvitation'
   | 'revokeNodeInvitation'
@@ -164,6 +169,7 @@ export interface Lists {
   listRollouts: 'rollouts';
   listSeries: 'series';
   listSessions: 'sessions';
+  listShows: 'shows';
   listTokenHistory: 'history';
   listTokens: 'tokens';
   listTransfers: 'transfers';

@@ -1158,6 +1158,78 @@ export interface paths {
         patch: operations["changeSeries"];
         trace?: never;
     };
+    "/v1/shows": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List shows, newest first */
+        get: operations["listShows"];
+        put?: never;
+        /**
+         * Create a show and its stream key
+         * @description Its link leads to a waiting room until an encoder sends, and until publish_at if that is set.
+         */
+        post: operations["createShow"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/shows/{video}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a show's state, what its encoder sends, and why one was refused */
+        get: operations["getShow"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/shows/{video}:resetKey": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Replace the stream key. An encoder with the old one is disconnected */
+        post: operations["resetStreamKey"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/shows/{video}:end": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** End a show for good. Its recording plays under the same link and gate */
+        post: operations["endShow"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/videos/{video}/sites": {
         parameters: {
             query?: never;
@@ -2069,7 +2141,7 @@ export interface components {
             name?: string;
             /** @description From 1m to 720h, to 8760h if it is reusable. An hour if missing. */
             expires_in?: components["schemas"]["Duration"];
-            /** @description Let any number of machines use the code. Only for the single role worker. */
+            /** @description Let any number of machines use the code. Only for the single role worker or edge. */
             reusable?: boolean;
         };
         RotateGossipKeyRequest: {
@@ -2172,6 +2244,8 @@ export interface components {
             version?: string;
             /** @description How long each step of edges is watched, from 0s to 24h. 30s if missing. */
             soak?: components["schemas"]["Duration"];
+            /** @description Restart nodes during live shows too, instead of pausing until they end. */
+            force?: boolean;
         };
         PrepareSaleRequest: {
             chain: number;
@@ -2208,24 +2282,6 @@ export interface components {
              */
             visibility?: "link" | "episodes" | "public";
         };
-        SetVideoSitesRequest: {
-            /** @description Origins such as https://blog.example.org. */
-            sites: string[];
-        };
-        SetSitesRequest: {
-            /** @description Origins such as https://blog.example.org. */
-            sites: string[];
-        };
-        CreateUploadLinkRequest: {
-            title: components["schemas"]["Title"];
-            gate?: components["schemas"]["Gate"];
-            /** @description The origin's limit if missing. */
-            max_bytes?: number;
-            /** @description A day if missing. */
-            expires_in?: components["schemas"]["Duration"];
-            /** @description The only site whose pages may use the link, such as https://example.org. Any if missing. */
-            origin?: string;
-        };
         CreateVideoRequest: {
             title: components["schemas"]["Title"];
             gate?: components["schemas"]["Gate"];
@@ -2250,6 +2306,25 @@ export interface components {
             publish_at?: string;
             /** @description Whether its link shows title, poster and time until publish_at. */
             announce?: boolean;
+        };
+        ShowRequest: Record<string, unknown>;
+        SetVideoSitesRequest: {
+            /** @description Origins such as https://blog.example.org. */
+            sites: string[];
+        };
+        SetSitesRequest: {
+            /** @description Origins such as https://blog.example.org. */
+            sites: string[];
+        };
+        CreateUploadLinkRequest: {
+            title: components["schemas"]["Title"];
+            gate?: components["schemas"]["Gate"];
+            /** @description The origin's limit if missing. */
+            max_bytes?: number;
+            /** @description A day if missing. */
+            expires_in?: components["schemas"]["Duration"];
+            /** @description The only site whose pages may use the link, such as https://example.org. Any if missing. */
+            origin?: string;
         };
         BatchUpdateVideosRequest: {
             /** @description Ids of the videos. */
@@ -2857,7 +2932,7 @@ export interface components {
             next_page_token?: string;
         };
         /** @enum {string} */
-        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | "viewing.ended" | "viewing.moved" | "viewing.idle" | "viewing.resumed" | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated";
+        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | "viewing.ended" | "viewing.moved" | "viewing.idle" | "viewing.resumed" | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | "live.started" | "live.interrupted" | "live.ended";
         /** @description Something that happened to a video or a viewer. */
         Event: {
             /** @description Ids sort by the time at which the origin got the event. */
@@ -3159,7 +3234,7 @@ export interface components {
         /** @description Something that gives access. */
         Grant: {
             /** @enum {string} */
-            kind: "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | "preview" | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
+            kind: "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | "preview" | "stream_key" | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
             id: string;
             /** @description A name or title, a webhook's URL, a node's roles, or a viewer's external_id. */
             name?: string;
@@ -3773,6 +3848,58 @@ export interface components {
             /** @description Videos of the series that come first, in this order. The others follow in the order that they had. */
             videos?: string[];
         };
+        /** @description A live show. */
+        Show: {
+            /** @description Id of its video. */
+            id: string;
+            title: string;
+            /** @enum {string} */
+            state: "waiting" | "live" | "interrupted" | "ended";
+            /** Format: date-time */
+            started_at?: string;
+            /** Format: date-time */
+            ended_at?: string;
+            /** @description Why it was interrupted or has ended. */
+            reason?: string;
+            watch_url?: string;
+            /** @description How much is recorded. */
+            duration_seconds: number;
+            /** @description Addresses for encoders, the encrypted one first. */
+            servers?: string[];
+            /** @description Only in the answer that creates or resets it. */
+            stream_key?: string;
+            /** @description Server and stream key as one address, in the same answers. */
+            rtmp?: string;
+            rtmps?: string;
+            /** @description Missing while no encoder is connected. */
+            encoder?: components["schemas"]["EncoderInfo"];
+            /** @description The latest refusal since an encoder was last accepted, or the origin started. */
+            refusal?: components["schemas"]["ShowRefusal"];
+            /** @description Advice for the creator. */
+            warnings?: string[];
+        };
+        /** @description What an encoder sends. The rates are those of the latest segment. */
+        EncoderInfo: {
+            codecs: string;
+            width?: number;
+            height?: number;
+            frame_rate?: number;
+            /** @description The longest interval between key frames. */
+            key_frame_seconds?: number;
+            /** @description Bits a second. */
+            bitrate: number;
+        };
+        /** @description Why an encoder was turned away. */
+        ShowRefusal: {
+            /** Format: date-time */
+            at: string;
+            reason: string;
+        };
+        ListShowsResponse: {
+            shows: components["schemas"]["Show"][];
+            /** @description Missing on the last page. */
+            next_page_token?: string;
+        };
         /** @description The websites whose pages may show a video. */
         VideoSites: {
             /** @description Origins such as https://blog.example.org. */
@@ -3921,6 +4048,20 @@ export interface components {
              * @description When the video joined its series.
              */
             series_joined_at?: string;
+            /** @description Set if the video is or was a live show. */
+            show?: components["schemas"]["VideoShow"];
+        };
+        /** @description How far a video's show has come. /v1/shows has more. */
+        VideoShow: {
+            /** @enum {string} */
+            state: "waiting" | "live" | "interrupted" | "ended";
+            /** Format: date-time */
+            started_at?: string;
+            /** Format: date-time */
+            ended_at?: string;
+            /** @description 0 until it has ended. */
+            duration_seconds: number;
+            reason?: string;
         };
         /** @description A part of a video that viewers can jump to. */
         Chapter: {
@@ -4213,6 +4354,10 @@ export interface components {
             captions?: components["schemas"]["PackagedCaptions"][];
             /** @description Preview pictures. */
             sprites?: components["schemas"]["Sprites"];
+            /** @description Whether this is a running show, whose files are not listed. */
+            live?: boolean;
+            /** @description Target duration of the segments of a show and its recording. */
+            target_seconds?: number;
         };
         /** @description Encrypted bytes. */
         Blob: {
@@ -4288,6 +4433,13 @@ export interface components {
             duration: number;
             /** @description Number of its content key. */
             key_window: number;
+            take?: components["schemas"]["Take"];
+        };
+        /** @description Begins where the encoder of a show has connected or changed its format. */
+        Take: {
+            init: components["schemas"]["Blob"];
+            /** Format: date-time */
+            at: string;
         };
         /** @description Your own id of the viewer. The message that they sign shows it. */
         ViewerID: string;
@@ -6914,6 +7066,139 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Series"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listShows: {
+        parameters: {
+            query?: {
+                page_size?: components["schemas"]["PageSize"];
+                page_token?: components["schemas"]["PageToken"];
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListShowsResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    createShow: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateVideoRequest"];
+            };
+        };
+        responses: {
+            /** @description A live show. */
+            201: {
+                headers: {
+                    /** @description URL of the show */
+                    Location?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getShow: {
+        parameters: {
+            query?: {
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A live show. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    resetStreamKey: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["ShowRequest"];
+            };
+        };
+        responses: {
+            /** @description A live show. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    endShow: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["ShowRequest"];
+            };
+        };
+        responses: {
+            /** @description A live show. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -22,6 +22,7 @@ addEventListener('hashchange', () => codeInAddress() && location.reload());
 
 // The library and the first steps come with the frame. Each other page is a script of its own.
 const VideoPage = lazy('video', async () => (await import('./video/page')).VideoPage);
+const NewShow = lazy('show', async () => (await import('./live/create')).NewShow);
 const SeriesPage = lazy('series', async () => (await import('./series/page')).SeriesPage);
 const AnalyticsPage = lazy('analytics', async () => (await import('./analytics/page')).AnalyticsPage);
 const ActivityPage = lazy('activity', async () => (await import('./activity/page')).ActivityPage);
@@ -105,6 +106,8 @@ function page(me: Me, first: string, id: string, part: string): ComponentChildre
       return <Steps key={id} id={id} />;
     case 'video':
       return <VideoPage key={id} id={id} part={part} />;
+    case 'show':
+      return <NewShow />;
     case 'series':
       return <SeriesPage key={id} id={id} part={part} />;
     case 'analytics':

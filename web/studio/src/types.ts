@@ -39,6 +39,7 @@ const members = [
   'replacement',
   'replaced',
   'previous',
+  'show',
 ] as const;
 
 export interface Video extends Pick<Schemas['Video'], (typeof members)[number]> {

@@ -105,3 +105,11 @@ selector:
     {{- end }}
     resources: {requests: {storage: {{ .size }}}}
 {{- end }}
+
+{{/* The ports for encoders, as YAML. */}}
+{{- define "streamgate.ingestPorts" -}}
+{{- if dig "ingest" "enabled" false .Values.origin }}
+rtmps: 1936
+{{ if .Values.origin.ingest.rtmp }}rtmp: 1935{{ end }}
+{{- end }}
+{{- end }}

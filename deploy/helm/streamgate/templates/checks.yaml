@@ -6,6 +6,9 @@
 {{- if and $origin.databaseSecret (not (or (dig "content" "url" "" $origin) $origin.env.STREAMGATE_ORIGIN_CONTENT_URL)) }}
 {{- fail "origin.databaseSecret needs origin.content.url, a bucket that all origins share" }}
 {{- end }}
+{{- if and (dig "ingest" "enabled" false $origin) (not (or $origin.tlsSecret (.Values.acme).directory)) }}
+{{- fail "origin.ingest needs origin.tlsSecret or acme.directory, because encoders do not trust the cluster's own CA" }}
+{{- end }}
 {{- if include "streamgate.standbys" . | int }}
 {{- if not (and $origin.databaseSecret $origin.masterKeySecret) }}
 {{- fail "origin.replicas above 1 needs origin.databaseSecret and origin.masterKeySecret, because the origins share their videos" }}

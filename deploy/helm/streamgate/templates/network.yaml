@@ -45,6 +45,9 @@ spec:
   ingress:
     - ports: # for everybody; pods without such a port are not affected
         - {port: 7443}
+        {{- range include "streamgate.ingestPorts" . | fromYaml }}
+        - {port: {{ . }}}
+        {{- end }}
         - {port: 443}
         - {port: 443, protocol: UDP}
         - {port: 8053}

@@ -30,6 +30,10 @@ spec:
     {{- $_ := merge $env ($origin.tlsSecret | empty | ternary (dict "STREAMGATE_SERVER" "https://localhost:7443" "STREAMGATE_CA" "/var/lib/streamgate/secrets/ca.pem") (dict "STREAMGATE_SERVER" $url)) }}
     {{- /* An origin with a shared database cannot be a DNS server. */}}
     {{- if $origin.databaseSecret }}{{ $_ := set $env "STREAMGATE_ROLES" "origin,watcher" }}{{ end }}
+    {{- range $scheme, $port := include "streamgate.ingestPorts" $ | fromYaml }}
+    {{- $_ := set $env (printf "STREAMGATE_ORIGIN_%s_ADDR" (upper $scheme)) (printf ":%v" $port) }}
+    {{- $_ := set $env "STREAMGATE_ORIGIN_LIVE_PUBLIC_HOST" (dig "ingest" "host" "" $origin) }}
+    {{- end }}
     {{- $_ := set $pod "env" $env }}
     {{- range list
       (list "tls" $origin.tlsSecret (dict "STREAMGATE_ORIGIN_TLS_CERT" "tls.crt" "STREAMGATE_ORIGIN_TLS_KEY" "tls.key"))
@@ -79,6 +83,29 @@ spec:
     - {name: actors, port: 7947, targetPort: actors}
     - {name: peers, port: 7948, targetPort: peers}
     {{- end }}
+{{- with include "streamgate.ingestPorts" . | fromYaml }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-ingest
+  labels: {{- include "streamgate.labels" $ | nindent 4 }}
+  {{- with $origin.ingest.annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  type: {{ $origin.ingest.type | default "LoadBalancer" }}
+  {{- with $origin.ingest.loadBalancerClass }}
+  loadBalancerClass: {{ . }}
+  {{- end }}
+  selector:
+    {{- include "streamgate.selector" $ | nindent 4 }}
+    app.kubernetes.io/component: origin
+  ports:
+    {{- range $scheme, $port := . }}
+    - {name: {{ $scheme }}, port: {{ $port }}}
+    {{- end }}
+{{- end }}
 ---
 # Names of the nodes for each other. They need them before they are ready.
 apiVersion: v1

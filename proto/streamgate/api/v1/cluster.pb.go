@@ -618,7 +618,7 @@ type InviteNodeRequest struct {
 	Name string `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`
 	// From 1m to 720h, to 8760h if it is reusable. An hour if missing.
 	ExpiresIn string `protobuf:"bytes,4,opt,name=expires_in,json=expiresIn,proto3" json:"expires_in,omitempty"`
-	// Let any number of machines use the code. Only for the single role worker.
+	// Let any number of machines use the code. Only for the single role worker or edge.
 	Reusable      bool `protobuf:"varint,5,opt,name=reusable,proto3" json:"reusable,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -543,7 +543,9 @@ type StartRolloutRequest struct {
 	// The default is the most recently staged release that all nodes have.
 	Version string `protobuf:"bytes,2,opt,name=version,proto3" json:"version,omitempty"`
 	// How long each step of edges is watched, from 0s to 24h. 30s if missing.
-	Soak          string `protobuf:"bytes,3,opt,name=soak,proto3" json:"soak,omitempty"`
+	Soak string `protobuf:"bytes,3,opt,name=soak,proto3" json:"soak,omitempty"`
+	// Restart nodes during live shows too, instead of pausing until they end.
+	Force         bool `protobuf:"varint,10,opt,name=force,proto3" json:"force,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -597,6 +599,13 @@ func (x *StartRolloutRequest) GetSoak() string {
 		return x.Soak
 	}
 	return ""
+}
+
+func (x *StartRolloutRequest) GetForce() bool {
+	if x != nil {
+		return x.Force
+	}
+	return false
 }
 
 type UndoRolloutRequest struct {
@@ -954,13 +963,15 @@ const file_streamgate_api_v1_rollout_proto_rawDesc = "" +
 	"\x11GetRolloutRequest\x12\x18\n" +
 	"\arollout\x18\x01 \x01(\tR\arollout\x12@\n" +
 	"\x06fields\x18\x02 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
-	"\x06FieldsR\x06fields\"\x88\x01\n" +
+	"\x06FieldsR\x06fields\"\x9e\x01\n" +
 	"\x13StartRolloutRequest\x123\n" +
 	"\bstrategy\x18\x01 \x01(\tB\x17\x8a\xe7\x18\x13\x12\x11canary blue-greenR\bstrategy\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\tR\aversion\x12\"\n" +
 	"\x04soak\x18\x03 \x01(\tB\x0e\x8a\xe7\x18\n" +
 	"\n" +
-	"\bDurationR\x04soak\".\n" +
+	"\bDurationR\x04soak\x12\x14\n" +
+	"\x05force\x18\n" +
+	" \x01(\bR\x05force\".\n" +
 	"\x12UndoRolloutRequest\x12\x18\n" +
 	"\arollout\x18\x01 \x01(\tR\arollout\"0\n" +
 	"\x14CommitRolloutRequest\x12\x18\n" +

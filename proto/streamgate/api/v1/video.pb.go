@@ -94,8 +94,10 @@ type Video struct {
 	Announce *bool `protobuf:"varint,40,opt,name=announce,proto3,oneof" json:"announce,omitempty"`
 	// When the video joined its series.
 	SeriesJoinedAt *timestamppb.Timestamp `protobuf:"bytes,41,opt,name=series_joined_at,json=seriesJoinedAt,proto3,oneof" json:"series_joined_at,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Set if the video is or was a live show.
+	Show          *VideoShow `protobuf:"bytes,42,opt,name=show,proto3,oneof" json:"show,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Video) Reset() {
@@ -387,6 +389,91 @@ func (x *Video) GetSeriesJoinedAt() *timestamppb.Timestamp {
 	return nil
 }
 
+func (x *Video) GetShow() *VideoShow {
+	if x != nil {
+		return x.Show
+	}
+	return nil
+}
+
+// How far a video's show has come. /v1/shows has more.
+type VideoShow struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	State     string                 `protobuf:"bytes,1,opt,name=state,proto3" json:"state,omitempty"`
+	StartedAt *timestamppb.Timestamp `protobuf:"bytes,2,opt,name=started_at,json=startedAt,proto3,oneof" json:"started_at,omitempty"`
+	EndedAt   *timestamppb.Timestamp `protobuf:"bytes,3,opt,name=ended_at,json=endedAt,proto3,oneof" json:"ended_at,omitempty"`
+	// 0 until it has ended.
+	DurationSeconds float64 `protobuf:"fixed64,4,opt,name=duration_seconds,json=durationSeconds,proto3" json:"duration_seconds,omitempty"`
+	Reason          *string `protobuf:"bytes,5,opt,name=reason,proto3,oneof" json:"reason,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
+}
+
+func (x *VideoShow) Reset() {
+	*x = VideoShow{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *VideoShow) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*VideoShow) ProtoMessage() {}
+
+func (x *VideoShow) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use VideoShow.ProtoReflect.Descriptor instead.
+func (*VideoShow) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *VideoShow) GetState() string {
+	if x != nil {
+		return x.State
+	}
+	return ""
+}
+
+func (x *VideoShow) GetStartedAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.StartedAt
+	}
+	return nil
+}
+
+func (x *VideoShow) GetEndedAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.EndedAt
+	}
+	return nil
+}
+
+func (x *VideoShow) GetDurationSeconds() float64 {
+	if x != nil {
+		return x.DurationSeconds
+	}
+	return 0
+}
+
+func (x *VideoShow) GetReason() string {
+	if x != nil && x.Reason != nil {
+		return *x.Reason
+	}
+	return ""
+}
+
 // A part of a video that viewers can jump to.
 type Chapter struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -399,7 +486,7 @@ type Chapter struct {
 
 func (x *Chapter) Reset() {
 	*x = Chapter{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -411,7 +498,7 @@ func (x *Chapter) String() string {
 func (*Chapter) ProtoMessage() {}
 
 func (x *Chapter) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -424,7 +511,7 @@ func (x *Chapter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chapter.ProtoReflect.Descriptor instead.
 func (*Chapter) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{1}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *Chapter) GetStart() float64 {
@@ -463,7 +550,7 @@ type Captions struct {
 
 func (x *Captions) Reset() {
 	*x = Captions{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -475,7 +562,7 @@ func (x *Captions) String() string {
 func (*Captions) ProtoMessage() {}
 
 func (x *Captions) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -488,7 +575,7 @@ func (x *Captions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Captions.ProtoReflect.Descriptor instead.
 func (*Captions) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{2}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Captions) GetId() string {
@@ -554,7 +641,7 @@ type Replaces struct {
 
 func (x *Replaces) Reset() {
 	*x = Replaces{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -566,7 +653,7 @@ func (x *Replaces) String() string {
 func (*Replaces) ProtoMessage() {}
 
 func (x *Replaces) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -579,7 +666,7 @@ func (x *Replaces) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replaces.ProtoReflect.Descriptor instead.
 func (*Replaces) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{3}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Replaces) GetVideo() string {
@@ -615,7 +702,7 @@ type Replaced struct {
 
 func (x *Replaced) Reset() {
 	*x = Replaced{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -627,7 +714,7 @@ func (x *Replaced) String() string {
 func (*Replaced) ProtoMessage() {}
 
 func (x *Replaced) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -640,7 +727,7 @@ func (x *Replaced) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replaced.ProtoReflect.Descriptor instead.
 func (*Replaced) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Replaced) GetAt() *timestamppb.Timestamp {
@@ -670,7 +757,7 @@ type PreviousFile struct {
 
 func (x *PreviousFile) Reset() {
 	*x = PreviousFile{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -682,7 +769,7 @@ func (x *PreviousFile) String() string {
 func (*PreviousFile) ProtoMessage() {}
 
 func (x *PreviousFile) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -695,7 +782,7 @@ func (x *PreviousFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PreviousFile.ProtoReflect.Descriptor instead.
 func (*PreviousFile) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *PreviousFile) GetRoot() string {
@@ -731,7 +818,7 @@ type ListVideosRequest struct {
 
 func (x *ListVideosRequest) Reset() {
 	*x = ListVideosRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -743,7 +830,7 @@ func (x *ListVideosRequest) String() string {
 func (*ListVideosRequest) ProtoMessage() {}
 
 func (x *ListVideosRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -756,7 +843,7 @@ func (x *ListVideosRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListVideosRequest.ProtoReflect.Descriptor instead.
 func (*ListVideosRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ListVideosRequest) GetPageSize() int32 {
@@ -829,7 +916,7 @@ type ListVideosResponse struct {
 
 func (x *ListVideosResponse) Reset() {
 	*x = ListVideosResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -841,7 +928,7 @@ func (x *ListVideosResponse) String() string {
 func (*ListVideosResponse) ProtoMessage() {}
 
 func (x *ListVideosResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -854,7 +941,7 @@ func (x *ListVideosResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListVideosResponse.ProtoReflect.Descriptor instead.
 func (*ListVideosResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ListVideosResponse) GetVideos() []*Video {
@@ -904,7 +991,7 @@ type CreateVideoRequest struct {
 
 func (x *CreateVideoRequest) Reset() {
 	*x = CreateVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -916,7 +1003,7 @@ func (x *CreateVideoRequest) String() string {
 func (*CreateVideoRequest) ProtoMessage() {}
 
 func (x *CreateVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -929,7 +1016,7 @@ func (x *CreateVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateVideoRequest.ProtoReflect.Descriptor instead.
 func (*CreateVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *CreateVideoRequest) GetTitle() string {
@@ -1028,7 +1115,7 @@ type VideoChanges struct {
 
 func (x *VideoChanges) Reset() {
 	*x = VideoChanges{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1040,7 +1127,7 @@ func (x *VideoChanges) String() string {
 func (*VideoChanges) ProtoMessage() {}
 
 func (x *VideoChanges) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1053,7 +1140,7 @@ func (x *VideoChanges) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VideoChanges.ProtoReflect.Descriptor instead.
 func (*VideoChanges) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{9}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *VideoChanges) GetTitle() string {
@@ -1133,7 +1220,7 @@ type BatchUpdateVideosRequest struct {
 
 func (x *BatchUpdateVideosRequest) Reset() {
 	*x = BatchUpdateVideosRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1145,7 +1232,7 @@ func (x *BatchUpdateVideosRequest) String() string {
 func (*BatchUpdateVideosRequest) ProtoMessage() {}
 
 func (x *BatchUpdateVideosRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1158,7 +1245,7 @@ func (x *BatchUpdateVideosRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchUpdateVideosRequest.ProtoReflect.Descriptor instead.
 func (*BatchUpdateVideosRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{10}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *BatchUpdateVideosRequest) GetVideos() []string {
@@ -1200,7 +1287,7 @@ type BatchUpdateVideosResponse struct {
 
 func (x *BatchUpdateVideosResponse) Reset() {
 	*x = BatchUpdateVideosResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1212,7 +1299,7 @@ func (x *BatchUpdateVideosResponse) String() string {
 func (*BatchUpdateVideosResponse) ProtoMessage() {}
 
 func (x *BatchUpdateVideosResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1225,7 +1312,7 @@ func (x *BatchUpdateVideosResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchUpdateVideosResponse.ProtoReflect.Descriptor instead.
 func (*BatchUpdateVideosResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{11}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *BatchUpdateVideosResponse) GetResults() []*BatchUpdateVideosResponse_Result {
@@ -1252,7 +1339,7 @@ type GetVideoRequest struct {
 
 func (x *GetVideoRequest) Reset() {
 	*x = GetVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1264,7 +1351,7 @@ func (x *GetVideoRequest) String() string {
 func (*GetVideoRequest) ProtoMessage() {}
 
 func (x *GetVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1277,7 +1364,7 @@ func (x *GetVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetVideoRequest.ProtoReflect.Descriptor instead.
 func (*GetVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{12}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *GetVideoRequest) GetVideo() string {
@@ -1305,7 +1392,7 @@ type UpdateVideoRequest struct {
 
 func (x *UpdateVideoRequest) Reset() {
 	*x = UpdateVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1317,7 +1404,7 @@ func (x *UpdateVideoRequest) String() string {
 func (*UpdateVideoRequest) ProtoMessage() {}
 
 func (x *UpdateVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1330,7 +1417,7 @@ func (x *UpdateVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateVideoRequest.ProtoReflect.Descriptor instead.
 func (*UpdateVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{13}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *UpdateVideoRequest) GetVideo() string {
@@ -1363,7 +1450,7 @@ type DeleteVideoRequest struct {
 
 func (x *DeleteVideoRequest) Reset() {
 	*x = DeleteVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1375,7 +1462,7 @@ func (x *DeleteVideoRequest) String() string {
 func (*DeleteVideoRequest) ProtoMessage() {}
 
 func (x *DeleteVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1388,7 +1475,7 @@ func (x *DeleteVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteVideoRequest.ProtoReflect.Descriptor instead.
 func (*DeleteVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{14}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *DeleteVideoRequest) GetVideo() string {
@@ -1407,7 +1494,7 @@ type PublishVideoRequest struct {
 
 func (x *PublishVideoRequest) Reset() {
 	*x = PublishVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1419,7 +1506,7 @@ func (x *PublishVideoRequest) String() string {
 func (*PublishVideoRequest) ProtoMessage() {}
 
 func (x *PublishVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1432,7 +1519,7 @@ func (x *PublishVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PublishVideoRequest.ProtoReflect.Descriptor instead.
 func (*PublishVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{15}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *PublishVideoRequest) GetVideo() string {
@@ -1451,7 +1538,7 @@ type UnpublishVideoRequest struct {
 
 func (x *UnpublishVideoRequest) Reset() {
 	*x = UnpublishVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1463,7 +1550,7 @@ func (x *UnpublishVideoRequest) String() string {
 func (*UnpublishVideoRequest) ProtoMessage() {}
 
 func (x *UnpublishVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1476,7 +1563,7 @@ func (x *UnpublishVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnpublishVideoRequest.ProtoReflect.Descriptor instead.
 func (*UnpublishVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{16}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *UnpublishVideoRequest) GetVideo() string {
@@ -1495,7 +1582,7 @@ type DropPreviousFilesRequest struct {
 
 func (x *DropPreviousFilesRequest) Reset() {
 	*x = DropPreviousFilesRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1507,7 +1594,7 @@ func (x *DropPreviousFilesRequest) String() string {
 func (*DropPreviousFilesRequest) ProtoMessage() {}
 
 func (x *DropPreviousFilesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1520,7 +1607,7 @@ func (x *DropPreviousFilesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropPreviousFilesRequest.ProtoReflect.Descriptor instead.
 func (*DropPreviousFilesRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{17}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *DropPreviousFilesRequest) GetVideo() string {
@@ -1539,7 +1626,7 @@ type ReplaceFileRequest struct {
 
 func (x *ReplaceFileRequest) Reset() {
 	*x = ReplaceFileRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1551,7 +1638,7 @@ func (x *ReplaceFileRequest) String() string {
 func (*ReplaceFileRequest) ProtoMessage() {}
 
 func (x *ReplaceFileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1564,7 +1651,7 @@ func (x *ReplaceFileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceFileRequest.ProtoReflect.Descriptor instead.
 func (*ReplaceFileRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{18}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ReplaceFileRequest) GetVideo() string {
@@ -1589,7 +1676,7 @@ type ReplaceFileResponse struct {
 
 func (x *ReplaceFileResponse) Reset() {
 	*x = ReplaceFileResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1601,7 +1688,7 @@ func (x *ReplaceFileResponse) String() string {
 func (*ReplaceFileResponse) ProtoMessage() {}
 
 func (x *ReplaceFileResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1614,7 +1701,7 @@ func (x *ReplaceFileResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceFileResponse.ProtoReflect.Descriptor instead.
 func (*ReplaceFileResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{19}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *ReplaceFileResponse) GetVideo() string {
@@ -1648,7 +1735,7 @@ type GetProgressRequest struct {
 
 func (x *GetProgressRequest) Reset() {
 	*x = GetProgressRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1660,7 +1747,7 @@ func (x *GetProgressRequest) String() string {
 func (*GetProgressRequest) ProtoMessage() {}
 
 func (x *GetProgressRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1673,7 +1760,7 @@ func (x *GetProgressRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetProgressRequest.ProtoReflect.Descriptor instead.
 func (*GetProgressRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{20}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *GetProgressRequest) GetVideo() string {
@@ -1699,7 +1786,7 @@ type WatchProgressRequest struct {
 
 func (x *WatchProgressRequest) Reset() {
 	*x = WatchProgressRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1711,7 +1798,7 @@ func (x *WatchProgressRequest) String() string {
 func (*WatchProgressRequest) ProtoMessage() {}
 
 func (x *WatchProgressRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1724,7 +1811,7 @@ func (x *WatchProgressRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchProgressRequest.ProtoReflect.Descriptor instead.
 func (*WatchProgressRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{21}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *WatchProgressRequest) GetVideo() string {
@@ -1751,7 +1838,7 @@ type Progress struct {
 
 func (x *Progress) Reset() {
 	*x = Progress{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1763,7 +1850,7 @@ func (x *Progress) String() string {
 func (*Progress) ProtoMessage() {}
 
 func (x *Progress) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1776,7 +1863,7 @@ func (x *Progress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Progress.ProtoReflect.Descriptor instead.
 func (*Progress) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{22}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Progress) GetVideo() string {
@@ -1832,7 +1919,7 @@ type ListJobsRequest struct {
 
 func (x *ListJobsRequest) Reset() {
 	*x = ListJobsRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1844,7 +1931,7 @@ func (x *ListJobsRequest) String() string {
 func (*ListJobsRequest) ProtoMessage() {}
 
 func (x *ListJobsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1857,7 +1944,7 @@ func (x *ListJobsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListJobsRequest.ProtoReflect.Descriptor instead.
 func (*ListJobsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{23}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *ListJobsRequest) GetPageSize() int32 {
@@ -1893,7 +1980,7 @@ type ListJobsResponse struct {
 
 func (x *ListJobsResponse) Reset() {
 	*x = ListJobsResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1905,7 +1992,7 @@ func (x *ListJobsResponse) String() string {
 func (*ListJobsResponse) ProtoMessage() {}
 
 func (x *ListJobsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1918,7 +2005,7 @@ func (x *ListJobsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListJobsResponse.ProtoReflect.Descriptor instead.
 func (*ListJobsResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{24}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *ListJobsResponse) GetJobs() []*Job {
@@ -1957,7 +2044,7 @@ type Job struct {
 
 func (x *Job) Reset() {
 	*x = Job{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1969,7 +2056,7 @@ func (x *Job) String() string {
 func (*Job) ProtoMessage() {}
 
 func (x *Job) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1982,7 +2069,7 @@ func (x *Job) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Job.ProtoReflect.Descriptor instead.
 func (*Job) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{25}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Job) GetVideo() string {
@@ -2069,7 +2156,7 @@ type RunningChunk struct {
 
 func (x *RunningChunk) Reset() {
 	*x = RunningChunk{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2081,7 +2168,7 @@ func (x *RunningChunk) String() string {
 func (*RunningChunk) ProtoMessage() {}
 
 func (x *RunningChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2094,7 +2181,7 @@ func (x *RunningChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RunningChunk.ProtoReflect.Descriptor instead.
 func (*RunningChunk) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{26}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *RunningChunk) GetChunk() int32 {
@@ -2130,7 +2217,7 @@ type StartPreviewRequest struct {
 
 func (x *StartPreviewRequest) Reset() {
 	*x = StartPreviewRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2142,7 +2229,7 @@ func (x *StartPreviewRequest) String() string {
 func (*StartPreviewRequest) ProtoMessage() {}
 
 func (x *StartPreviewRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2155,7 +2242,7 @@ func (x *StartPreviewRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartPreviewRequest.ProtoReflect.Descriptor instead.
 func (*StartPreviewRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{27}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *StartPreviewRequest) GetVideo() string {
@@ -2184,7 +2271,7 @@ type Preview struct {
 
 func (x *Preview) Reset() {
 	*x = Preview{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2196,7 +2283,7 @@ func (x *Preview) String() string {
 func (*Preview) ProtoMessage() {}
 
 func (x *Preview) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2209,7 +2296,7 @@ func (x *Preview) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Preview.ProtoReflect.Descriptor instead.
 func (*Preview) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{28}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Preview) GetUrl() string {
@@ -2243,7 +2330,7 @@ type BatchUpdateVideosResponse_Result struct {
 
 func (x *BatchUpdateVideosResponse_Result) Reset() {
 	*x = BatchUpdateVideosResponse_Result{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2255,7 +2342,7 @@ func (x *BatchUpdateVideosResponse_Result) String() string {
 func (*BatchUpdateVideosResponse_Result) ProtoMessage() {}
 
 func (x *BatchUpdateVideosResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2268,7 +2355,7 @@ func (x *BatchUpdateVideosResponse_Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchUpdateVideosResponse_Result.ProtoReflect.Descriptor instead.
 func (*BatchUpdateVideosResponse_Result) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{11, 0}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{12, 0}
 }
 
 func (x *BatchUpdateVideosResponse_Result) GetVideo() string {
@@ -2289,7 +2376,7 @@ var File_streamgate_api_v1_video_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\n" +
-	"\x1dstreamgate/api/v1/video.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a'streamgate/api/v1/captions_report.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\x1a%streamgate/api/v1/video_content.proto\"\xf5\x0f\n" +
+	"\x1dstreamgate/api/v1/video.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a'streamgate/api/v1/captions_report.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\x1a%streamgate/api/v1/video_content.proto\"\xb5\x10\n" +
 	"\x05Video\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\x05title\x18\x02 \x01(\tB\v\x8a\xe7\x18\a\n" +
@@ -2337,7 +2424,8 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\bwarnings\x18\" \x03(\v2\x1a.streamgate.api.v1.WarningB\x06\x8a\xe7\x18\x02h\x01R\bwarnings\x12\x1f\n" +
 	"\bplayable\x18# \x01(\bH\x11R\bplayable\x88\x01\x01\x12\x1f\n" +
 	"\bannounce\x18( \x01(\bH\x12R\bannounce\x88\x01\x01\x12I\n" +
-	"\x10series_joined_at\x18) \x01(\v2\x1a.google.protobuf.TimestampH\x13R\x0eseriesJoinedAt\x88\x01\x01\x1a;\n" +
+	"\x10series_joined_at\x18) \x01(\v2\x1a.google.protobuf.TimestampH\x13R\x0eseriesJoinedAt\x88\x01\x01\x125\n" +
+	"\x04show\x18* \x01(\v2\x1c.streamgate.api.v1.VideoShowH\x14R\x04show\x88\x01\x01\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\t\n" +
@@ -2361,7 +2449,18 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"_watch_urlB\v\n" +
 	"\t_playableB\v\n" +
 	"\t_announceB\x13\n" +
-	"\x11_series_joined_at\"Q\n" +
+	"\x11_series_joined_atB\a\n" +
+	"\x05_show\"\xb2\x02\n" +
+	"\tVideoShow\x12:\n" +
+	"\x05state\x18\x01 \x01(\tB$\x8a\xe7\x18 \x12\x1ewaiting live interrupted endedR\x05state\x12>\n" +
+	"\n" +
+	"started_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampH\x00R\tstartedAt\x88\x01\x01\x12:\n" +
+	"\bended_at\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampH\x01R\aendedAt\x88\x01\x01\x12)\n" +
+	"\x10duration_seconds\x18\x04 \x01(\x01R\x0fdurationSeconds\x12\x1b\n" +
+	"\x06reason\x18\x05 \x01(\tH\x02R\x06reason\x88\x01\x01B\r\n" +
+	"\v_started_atB\v\n" +
+	"\t_ended_atB\t\n" +
+	"\a_reason\"Q\n" +
 	"\aChapter\x12#\n" +
 	"\x05start\x18\x01 \x01(\x01B\r\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\x00\x00R\x05start\x12!\n" +
 	"\x05title\x18\x02 \x01(\tB\v\x8a\xe7\x18\a\n" +
@@ -2601,132 +2700,136 @@ func file_streamgate_api_v1_video_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_video_proto_rawDescData
 }
 
-var file_streamgate_api_v1_video_proto_msgTypes = make([]protoimpl.MessageInfo, 34)
+var file_streamgate_api_v1_video_proto_msgTypes = make([]protoimpl.MessageInfo, 35)
 var file_streamgate_api_v1_video_proto_goTypes = []any{
 	(*Video)(nil),                            // 0: streamgate.api.v1.Video
-	(*Chapter)(nil),                          // 1: streamgate.api.v1.Chapter
-	(*Captions)(nil),                         // 2: streamgate.api.v1.Captions
-	(*Replaces)(nil),                         // 3: streamgate.api.v1.Replaces
-	(*Replaced)(nil),                         // 4: streamgate.api.v1.Replaced
-	(*PreviousFile)(nil),                     // 5: streamgate.api.v1.PreviousFile
-	(*ListVideosRequest)(nil),                // 6: streamgate.api.v1.ListVideosRequest
-	(*ListVideosResponse)(nil),               // 7: streamgate.api.v1.ListVideosResponse
-	(*CreateVideoRequest)(nil),               // 8: streamgate.api.v1.CreateVideoRequest
-	(*VideoChanges)(nil),                     // 9: streamgate.api.v1.VideoChanges
-	(*BatchUpdateVideosRequest)(nil),         // 10: streamgate.api.v1.BatchUpdateVideosRequest
-	(*BatchUpdateVideosResponse)(nil),        // 11: streamgate.api.v1.BatchUpdateVideosResponse
-	(*GetVideoRequest)(nil),                  // 12: streamgate.api.v1.GetVideoRequest
-	(*UpdateVideoRequest)(nil),               // 13: streamgate.api.v1.UpdateVideoRequest
-	(*DeleteVideoRequest)(nil),               // 14: streamgate.api.v1.DeleteVideoRequest
-	(*PublishVideoRequest)(nil),              // 15: streamgate.api.v1.PublishVideoRequest
-	(*UnpublishVideoRequest)(nil),            // 16: streamgate.api.v1.UnpublishVideoRequest
-	(*DropPreviousFilesRequest)(nil),         // 17: streamgate.api.v1.DropPreviousFilesRequest
-	(*ReplaceFileRequest)(nil),               // 18: streamgate.api.v1.ReplaceFileRequest
-	(*ReplaceFileResponse)(nil),              // 19: streamgate.api.v1.ReplaceFileResponse
-	(*GetProgressRequest)(nil),               // 20: streamgate.api.v1.GetProgressRequest
-	(*WatchProgressRequest)(nil),             // 21: streamgate.api.v1.WatchProgressRequest
-	(*Progress)(nil),                         // 22: streamgate.api.v1.Progress
-	(*ListJobsRequest)(nil),                  // 23: streamgate.api.v1.ListJobsRequest
-	(*ListJobsResponse)(nil),                 // 24: streamgate.api.v1.ListJobsResponse
-	(*Job)(nil),                              // 25: streamgate.api.v1.Job
-	(*RunningChunk)(nil),                     // 26: streamgate.api.v1.RunningChunk
-	(*StartPreviewRequest)(nil),              // 27: streamgate.api.v1.StartPreviewRequest
-	(*Preview)(nil),                          // 28: streamgate.api.v1.Preview
-	nil,                                      // 29: streamgate.api.v1.Video.MetadataEntry
-	nil,                                      // 30: streamgate.api.v1.CreateVideoRequest.MetadataEntry
-	nil,                                      // 31: streamgate.api.v1.VideoChanges.MetadataEntry
-	(*BatchUpdateVideosResponse_Result)(nil), // 32: streamgate.api.v1.BatchUpdateVideosResponse.Result
-	nil,                                      // 33: streamgate.api.v1.ReplaceFileResponse.MetadataEntry
-	(*timestamppb.Timestamp)(nil),            // 34: google.protobuf.Timestamp
-	(*Source)(nil),                           // 35: streamgate.api.v1.Source
-	(*Plan)(nil),                             // 36: streamgate.api.v1.Plan
-	(*Manifest)(nil),                         // 37: streamgate.api.v1.Manifest
-	(*Gate)(nil),                             // 38: streamgate.api.v1.Gate
-	(*Blob)(nil),                             // 39: streamgate.api.v1.Blob
-	(*Offer)(nil),                            // 40: streamgate.api.v1.Offer
-	(*Warning)(nil),                          // 41: streamgate.api.v1.Warning
-	(*CaptionsReport)(nil),                   // 42: streamgate.api.v1.CaptionsReport
-	(*fieldmaskpb.FieldMask)(nil),            // 43: google.protobuf.FieldMask
-	(*Problem)(nil),                          // 44: streamgate.api.v1.Problem
-	(*emptypb.Empty)(nil),                    // 45: google.protobuf.Empty
+	(*VideoShow)(nil),                        // 1: streamgate.api.v1.VideoShow
+	(*Chapter)(nil),                          // 2: streamgate.api.v1.Chapter
+	(*Captions)(nil),                         // 3: streamgate.api.v1.Captions
+	(*Replaces)(nil),                         // 4: streamgate.api.v1.Replaces
+	(*Replaced)(nil),                         // 5: streamgate.api.v1.Replaced
+	(*PreviousFile)(nil),                     // 6: streamgate.api.v1.PreviousFile
+	(*ListVideosRequest)(nil),                // 7: streamgate.api.v1.ListVideosRequest
+	(*ListVideosResponse)(nil),               // 8: streamgate.api.v1.ListVideosResponse
+	(*CreateVideoRequest)(nil),               // 9: streamgate.api.v1.CreateVideoRequest
+	(*VideoChanges)(nil),                     // 10: streamgate.api.v1.VideoChanges
+	(*BatchUpdateVideosRequest)(nil),         // 11: streamgate.api.v1.BatchUpdateVideosRequest
+	(*BatchUpdateVideosResponse)(nil),        // 12: streamgate.api.v1.BatchUpdateVideosResponse
+	(*GetVideoRequest)(nil),                  // 13: streamgate.api.v1.GetVideoRequest
+	(*UpdateVideoRequest)(nil),               // 14: streamgate.api.v1.UpdateVideoRequest
+	(*DeleteVideoRequest)(nil),               // 15: streamgate.api.v1.DeleteVideoRequest
+	(*PublishVideoRequest)(nil),              // 16: streamgate.api.v1.PublishVideoRequest
+	(*UnpublishVideoRequest)(nil),            // 17: streamgate.api.v1.UnpublishVideoRequest
+	(*DropPreviousFilesRequest)(nil),         // 18: streamgate.api.v1.DropPreviousFilesRequest
+	(*ReplaceFileRequest)(nil),               // 19: streamgate.api.v1.ReplaceFileRequest
+	(*ReplaceFileResponse)(nil),              // 20: streamgate.api.v1.ReplaceFileResponse
+	(*GetProgressRequest)(nil),               // 21: streamgate.api.v1.GetProgressRequest
+	(*WatchProgressRequest)(nil),             // 22: streamgate.api.v1.WatchProgressRequest
+	(*Progress)(nil),                         // 23: streamgate.api.v1.Progress
+	(*ListJobsRequest)(nil),                  // 24: streamgate.api.v1.ListJobsRequest
+	(*ListJobsResponse)(nil),                 // 25: streamgate.api.v1.ListJobsResponse
+	(*Job)(nil),                              // 26: streamgate.api.v1.Job
+	(*RunningChunk)(nil),                     // 27: streamgate.api.v1.RunningChunk
+	(*StartPreviewRequest)(nil),              // 28: streamgate.api.v1.StartPreviewRequest
+	(*Preview)(nil),                          // 29: streamgate.api.v1.Preview
+	nil,                                      // 30: streamgate.api.v1.Video.MetadataEntry
+	nil,                                      // 31: streamgate.api.v1.CreateVideoRequest.MetadataEntry
+	nil,                                      // 32: streamgate.api.v1.VideoChanges.MetadataEntry
+	(*BatchUpdateVideosResponse_Result)(nil), // 33: streamgate.api.v1.BatchUpdateVideosResponse.Result
+	nil,                                      // 34: streamgate.api.v1.ReplaceFileResponse.MetadataEntry
+	(*timestamppb.Timestamp)(nil),            // 35: google.protobuf.Timestamp
+	(*Source)(nil),                           // 36: streamgate.api.v1.Source
+	(*Plan)(nil),                             // 37: streamgate.api.v1.Plan
+	(*Manifest)(nil),                         // 38: streamgate.api.v1.Manifest
+	(*Gate)(nil),                             // 39: streamgate.api.v1.Gate
+	(*Blob)(nil),                             // 40: streamgate.api.v1.Blob
+	(*Offer)(nil),                            // 41: streamgate.api.v1.Offer
+	(*Warning)(nil),                          // 42: streamgate.api.v1.Warning
+	(*CaptionsReport)(nil),                   // 43: streamgate.api.v1.CaptionsReport
+	(*fieldmaskpb.FieldMask)(nil),            // 44: google.protobuf.FieldMask
+	(*Problem)(nil),                          // 45: streamgate.api.v1.Problem
+	(*emptypb.Empty)(nil),                    // 46: google.protobuf.Empty
 }
 var file_streamgate_api_v1_video_proto_depIdxs = []int32{
-	34, // 0: streamgate.api.v1.Video.created_at:type_name -> google.protobuf.Timestamp
-	34, // 1: streamgate.api.v1.Video.updated_at:type_name -> google.protobuf.Timestamp
-	35, // 2: streamgate.api.v1.Video.source:type_name -> streamgate.api.v1.Source
-	36, // 3: streamgate.api.v1.Video.plan:type_name -> streamgate.api.v1.Plan
-	37, // 4: streamgate.api.v1.Video.manifest:type_name -> streamgate.api.v1.Manifest
-	38, // 5: streamgate.api.v1.Video.gate:type_name -> streamgate.api.v1.Gate
-	39, // 6: streamgate.api.v1.Video.poster:type_name -> streamgate.api.v1.Blob
-	40, // 7: streamgate.api.v1.Video.offer:type_name -> streamgate.api.v1.Offer
-	1,  // 8: streamgate.api.v1.Video.chapters:type_name -> streamgate.api.v1.Chapter
-	29, // 9: streamgate.api.v1.Video.metadata:type_name -> streamgate.api.v1.Video.MetadataEntry
-	34, // 10: streamgate.api.v1.Video.publish_at:type_name -> google.protobuf.Timestamp
-	2,  // 11: streamgate.api.v1.Video.captions:type_name -> streamgate.api.v1.Captions
-	3,  // 12: streamgate.api.v1.Video.replaces:type_name -> streamgate.api.v1.Replaces
-	4,  // 13: streamgate.api.v1.Video.replaced:type_name -> streamgate.api.v1.Replaced
-	5,  // 14: streamgate.api.v1.Video.previous:type_name -> streamgate.api.v1.PreviousFile
-	41, // 15: streamgate.api.v1.Video.warnings:type_name -> streamgate.api.v1.Warning
-	34, // 16: streamgate.api.v1.Video.series_joined_at:type_name -> google.protobuf.Timestamp
-	42, // 17: streamgate.api.v1.Captions.read:type_name -> streamgate.api.v1.CaptionsReport
-	34, // 18: streamgate.api.v1.Replaced.at:type_name -> google.protobuf.Timestamp
-	34, // 19: streamgate.api.v1.PreviousFile.until:type_name -> google.protobuf.Timestamp
-	43, // 20: streamgate.api.v1.ListVideosRequest.fields:type_name -> google.protobuf.FieldMask
-	0,  // 21: streamgate.api.v1.ListVideosResponse.videos:type_name -> streamgate.api.v1.Video
-	38, // 22: streamgate.api.v1.CreateVideoRequest.gate:type_name -> streamgate.api.v1.Gate
-	1,  // 23: streamgate.api.v1.CreateVideoRequest.chapters:type_name -> streamgate.api.v1.Chapter
-	30, // 24: streamgate.api.v1.CreateVideoRequest.metadata:type_name -> streamgate.api.v1.CreateVideoRequest.MetadataEntry
-	34, // 25: streamgate.api.v1.CreateVideoRequest.publish_at:type_name -> google.protobuf.Timestamp
-	1,  // 26: streamgate.api.v1.VideoChanges.chapters:type_name -> streamgate.api.v1.Chapter
-	31, // 27: streamgate.api.v1.VideoChanges.metadata:type_name -> streamgate.api.v1.VideoChanges.MetadataEntry
-	34, // 28: streamgate.api.v1.VideoChanges.publish_at:type_name -> google.protobuf.Timestamp
-	9,  // 29: streamgate.api.v1.BatchUpdateVideosRequest.patch:type_name -> streamgate.api.v1.VideoChanges
-	38, // 30: streamgate.api.v1.BatchUpdateVideosRequest.gate:type_name -> streamgate.api.v1.Gate
-	32, // 31: streamgate.api.v1.BatchUpdateVideosResponse.results:type_name -> streamgate.api.v1.BatchUpdateVideosResponse.Result
-	41, // 32: streamgate.api.v1.BatchUpdateVideosResponse.warnings:type_name -> streamgate.api.v1.Warning
-	43, // 33: streamgate.api.v1.GetVideoRequest.fields:type_name -> google.protobuf.FieldMask
-	9,  // 34: streamgate.api.v1.UpdateVideoRequest.changes:type_name -> streamgate.api.v1.VideoChanges
-	43, // 35: streamgate.api.v1.UpdateVideoRequest.update_mask:type_name -> google.protobuf.FieldMask
-	33, // 36: streamgate.api.v1.ReplaceFileResponse.metadata:type_name -> streamgate.api.v1.ReplaceFileResponse.MetadataEntry
-	43, // 37: streamgate.api.v1.GetProgressRequest.fields:type_name -> google.protobuf.FieldMask
-	43, // 38: streamgate.api.v1.ListJobsRequest.fields:type_name -> google.protobuf.FieldMask
-	25, // 39: streamgate.api.v1.ListJobsResponse.jobs:type_name -> streamgate.api.v1.Job
-	26, // 40: streamgate.api.v1.Job.running:type_name -> streamgate.api.v1.RunningChunk
-	34, // 41: streamgate.api.v1.Preview.expires_at:type_name -> google.protobuf.Timestamp
-	44, // 42: streamgate.api.v1.BatchUpdateVideosResponse.Result.problem:type_name -> streamgate.api.v1.Problem
-	6,  // 43: streamgate.api.v1.VideoService.ListVideos:input_type -> streamgate.api.v1.ListVideosRequest
-	8,  // 44: streamgate.api.v1.VideoService.CreateVideo:input_type -> streamgate.api.v1.CreateVideoRequest
-	10, // 45: streamgate.api.v1.VideoService.BatchUpdateVideos:input_type -> streamgate.api.v1.BatchUpdateVideosRequest
-	12, // 46: streamgate.api.v1.VideoService.GetVideo:input_type -> streamgate.api.v1.GetVideoRequest
-	13, // 47: streamgate.api.v1.VideoService.UpdateVideo:input_type -> streamgate.api.v1.UpdateVideoRequest
-	14, // 48: streamgate.api.v1.VideoService.DeleteVideo:input_type -> streamgate.api.v1.DeleteVideoRequest
-	15, // 49: streamgate.api.v1.VideoService.PublishVideo:input_type -> streamgate.api.v1.PublishVideoRequest
-	16, // 50: streamgate.api.v1.VideoService.UnpublishVideo:input_type -> streamgate.api.v1.UnpublishVideoRequest
-	18, // 51: streamgate.api.v1.VideoService.ReplaceFile:input_type -> streamgate.api.v1.ReplaceFileRequest
-	17, // 52: streamgate.api.v1.VideoService.DropPreviousFiles:input_type -> streamgate.api.v1.DropPreviousFilesRequest
-	20, // 53: streamgate.api.v1.VideoService.GetProgress:input_type -> streamgate.api.v1.GetProgressRequest
-	21, // 54: streamgate.api.v1.VideoService.WatchProgress:input_type -> streamgate.api.v1.WatchProgressRequest
-	23, // 55: streamgate.api.v1.VideoService.ListJobs:input_type -> streamgate.api.v1.ListJobsRequest
-	27, // 56: streamgate.api.v1.VideoService.StartPreview:input_type -> streamgate.api.v1.StartPreviewRequest
-	7,  // 57: streamgate.api.v1.VideoService.ListVideos:output_type -> streamgate.api.v1.ListVideosResponse
-	0,  // 58: streamgate.api.v1.VideoService.CreateVideo:output_type -> streamgate.api.v1.Video
-	11, // 59: streamgate.api.v1.VideoService.BatchUpdateVideos:output_type -> streamgate.api.v1.BatchUpdateVideosResponse
-	0,  // 60: streamgate.api.v1.VideoService.GetVideo:output_type -> streamgate.api.v1.Video
-	0,  // 61: streamgate.api.v1.VideoService.UpdateVideo:output_type -> streamgate.api.v1.Video
-	45, // 62: streamgate.api.v1.VideoService.DeleteVideo:output_type -> google.protobuf.Empty
-	0,  // 63: streamgate.api.v1.VideoService.PublishVideo:output_type -> streamgate.api.v1.Video
-	0,  // 64: streamgate.api.v1.VideoService.UnpublishVideo:output_type -> streamgate.api.v1.Video
-	19, // 65: streamgate.api.v1.VideoService.ReplaceFile:output_type -> streamgate.api.v1.ReplaceFileResponse
-	0,  // 66: streamgate.api.v1.VideoService.DropPreviousFiles:output_type -> streamgate.api.v1.Video
-	22, // 67: streamgate.api.v1.VideoService.GetProgress:output_type -> streamgate.api.v1.Progress
-	22, // 68: streamgate.api.v1.VideoService.WatchProgress:output_type -> streamgate.api.v1.Progress
-	24, // 69: streamgate.api.v1.VideoService.ListJobs:output_type -> streamgate.api.v1.ListJobsResponse
-	28, // 70: streamgate.api.v1.VideoService.StartPreview:output_type -> streamgate.api.v1.Preview
-	57, // [57:71] is the sub-list for method output_type
-	43, // [43:57] is the sub-list for method input_type
-	43, // [43:43] is the sub-list for extension type_name
-	43, // [43:43] is the sub-list for extension extendee
-	0,  // [0:43] is the sub-list for field type_name
+	35, // 0: streamgate.api.v1.Video.created_at:type_name -> google.protobuf.Timestamp
+	35, // 1: streamgate.api.v1.Video.updated_at:type_name -> google.protobuf.Timestamp
+	36, // 2: streamgate.api.v1.Video.source:type_name -> streamgate.api.v1.Source
+	37, // 3: streamgate.api.v1.Video.plan:type_name -> streamgate.api.v1.Plan
+	38, // 4: streamgate.api.v1.Video.manifest:type_name -> streamgate.api.v1.Manifest
+	39, // 5: streamgate.api.v1.Video.gate:type_name -> streamgate.api.v1.Gate
+	40, // 6: streamgate.api.v1.Video.poster:type_name -> streamgate.api.v1.Blob
+	41, // 7: streamgate.api.v1.Video.offer:type_name -> streamgate.api.v1.Offer
+	2,  // 8: streamgate.api.v1.Video.chapters:type_name -> streamgate.api.v1.Chapter
+	30, // 9: streamgate.api.v1.Video.metadata:type_name -> streamgate.api.v1.Video.MetadataEntry
+	35, // 10: streamgate.api.v1.Video.publish_at:type_name -> google.protobuf.Timestamp
+	3,  // 11: streamgate.api.v1.Video.captions:type_name -> streamgate.api.v1.Captions
+	4,  // 12: streamgate.api.v1.Video.replaces:type_name -> streamgate.api.v1.Replaces
+	5,  // 13: streamgate.api.v1.Video.replaced:type_name -> streamgate.api.v1.Replaced
+	6,  // 14: streamgate.api.v1.Video.previous:type_name -> streamgate.api.v1.PreviousFile
+	42, // 15: streamgate.api.v1.Video.warnings:type_name -> streamgate.api.v1.Warning
+	35, // 16: streamgate.api.v1.Video.series_joined_at:type_name -> google.protobuf.Timestamp
+	1,  // 17: streamgate.api.v1.Video.show:type_name -> streamgate.api.v1.VideoShow
+	35, // 18: streamgate.api.v1.VideoShow.started_at:type_name -> google.protobuf.Timestamp
+	35, // 19: streamgate.api.v1.VideoShow.ended_at:type_name -> google.protobuf.Timestamp
+	43, // 20: streamgate.api.v1.Captions.read:type_name -> streamgate.api.v1.CaptionsReport
+	35, // 21: streamgate.api.v1.Replaced.at:type_name -> google.protobuf.Timestamp
+	35, // 22: streamgate.api.v1.PreviousFile.until:type_name -> google.protobuf.Timestamp
+	44, // 23: streamgate.api.v1.ListVideosRequest.fields:type_name -> google.protobuf.FieldMask
+	0,  // 24: streamgate.api.v1.ListVideosResponse.videos:type_name -> streamgate.api.v1.Video
+	39, // 25: streamgate.api.v1.CreateVideoRequest.gate:type_name -> streamgate.api.v1.Gate
+	2,  // 26: streamgate.api.v1.CreateVideoRequest.chapters:type_name -> streamgate.api.v1.Chapter
+	31, // 27: streamgate.api.v1.CreateVideoRequest.metadata:type_name -> streamgate.api.v1.CreateVideoRequest.MetadataEntry
+	35, // 28: streamgate.api.v1.CreateVideoRequest.publish_at:type_name -> google.protobuf.Timestamp
+	2,  // 29: streamgate.api.v1.VideoChanges.chapters:type_name -> streamgate.api.v1.Chapter
+	32, // 30: streamgate.api.v1.VideoChanges.metadata:type_name -> streamgate.api.v1.VideoChanges.MetadataEntry
+	35, // 31: streamgate.api.v1.VideoChanges.publish_at:type_name -> google.protobuf.Timestamp
+	10, // 32: streamgate.api.v1.BatchUpdateVideosRequest.patch:type_name -> streamgate.api.v1.VideoChanges
+	39, // 33: streamgate.api.v1.BatchUpdateVideosRequest.gate:type_name -> streamgate.api.v1.Gate
+	33, // 34: streamgate.api.v1.BatchUpdateVideosResponse.results:type_name -> streamgate.api.v1.BatchUpdateVideosResponse.Result
+	42, // 35: streamgate.api.v1.BatchUpdateVideosResponse.warnings:type_name -> streamgate.api.v1.Warning
+	44, // 36: streamgate.api.v1.GetVideoRequest.fields:type_name -> google.protobuf.FieldMask
+	10, // 37: streamgate.api.v1.UpdateVideoRequest.changes:type_name -> streamgate.api.v1.VideoChanges
+	44, // 38: streamgate.api.v1.UpdateVideoRequest.update_mask:type_name -> google.protobuf.FieldMask
+	34, // 39: streamgate.api.v1.ReplaceFileResponse.metadata:type_name -> streamgate.api.v1.ReplaceFileResponse.MetadataEntry
+	44, // 40: streamgate.api.v1.GetProgressRequest.fields:type_name -> google.protobuf.FieldMask
+	44, // 41: streamgate.api.v1.ListJobsRequest.fields:type_name -> google.protobuf.FieldMask
+	26, // 42: streamgate.api.v1.ListJobsResponse.jobs:type_name -> streamgate.api.v1.Job
+	27, // 43: streamgate.api.v1.Job.running:type_name -> streamgate.api.v1.RunningChunk
+	35, // 44: streamgate.api.v1.Preview.expires_at:type_name -> google.protobuf.Timestamp
+	45, // 45: streamgate.api.v1.BatchUpdateVideosResponse.Result.problem:type_name -> streamgate.api.v1.Problem
+	7,  // 46: streamgate.api.v1.VideoService.ListVideos:input_type -> streamgate.api.v1.ListVideosRequest
+	9,  // 47: streamgate.api.v1.VideoService.CreateVideo:input_type -> streamgate.api.v1.CreateVideoRequest
+	11, // 48: streamgate.api.v1.VideoService.BatchUpdateVideos:input_type -> streamgate.api.v1.BatchUpdateVideosRequest
+	13, // 49: streamgate.api.v1.VideoService.GetVideo:input_type -> streamgate.api.v1.GetVideoRequest
+	14, // 50: streamgate.api.v1.VideoService.UpdateVideo:input_type -> streamgate.api.v1.UpdateVideoRequest
+	15, // 51: streamgate.api.v1.VideoService.DeleteVideo:input_type -> streamgate.api.v1.DeleteVideoRequest
+	16, // 52: streamgate.api.v1.VideoService.PublishVideo:input_type -> streamgate.api.v1.PublishVideoRequest
+	17, // 53: streamgate.api.v1.VideoService.UnpublishVideo:input_type -> streamgate.api.v1.UnpublishVideoRequest
+	19, // 54: streamgate.api.v1.VideoService.ReplaceFile:input_type -> streamgate.api.v1.ReplaceFileRequest
+	18, // 55: streamgate.api.v1.VideoService.DropPreviousFiles:input_type -> streamgate.api.v1.DropPreviousFilesRequest
+	21, // 56: streamgate.api.v1.VideoService.GetProgress:input_type -> streamgate.api.v1.GetProgressRequest
+	22, // 57: streamgate.api.v1.VideoService.WatchProgress:input_type -> streamgate.api.v1.WatchProgressRequest
+	24, // 58: streamgate.api.v1.VideoService.ListJobs:input_type -> streamgate.api.v1.ListJobsRequest
+	28, // 59: streamgate.api.v1.VideoService.StartPreview:input_type -> streamgate.api.v1.StartPreviewRequest
+	8,  // 60: streamgate.api.v1.VideoService.ListVideos:output_type -> streamgate.api.v1.ListVideosResponse
+	0,  // 61: streamgate.api.v1.VideoService.CreateVideo:output_type -> streamgate.api.v1.Video
+	12, // 62: streamgate.api.v1.VideoService.BatchUpdateVideos:output_type -> streamgate.api.v1.BatchUpdateVideosResponse
+	0,  // 63: streamgate.api.v1.VideoService.GetVideo:output_type -> streamgate.api.v1.Video
+	0,  // 64: streamgate.api.v1.VideoService.UpdateVideo:output_type -> streamgate.api.v1.Video
+	46, // 65: streamgate.api.v1.VideoService.DeleteVideo:output_type -> google.protobuf.Empty
+	0,  // 66: streamgate.api.v1.VideoService.PublishVideo:output_type -> streamgate.api.v1.Video
+	0,  // 67: streamgate.api.v1.VideoService.UnpublishVideo:output_type -> streamgate.api.v1.Video
+	20, // 68: streamgate.api.v1.VideoService.ReplaceFile:output_type -> streamgate.api.v1.ReplaceFileResponse
+	0,  // 69: streamgate.api.v1.VideoService.DropPreviousFiles:output_type -> streamgate.api.v1.Video
+	23, // 70: streamgate.api.v1.VideoService.GetProgress:output_type -> streamgate.api.v1.Progress
+	23, // 71: streamgate.api.v1.VideoService.WatchProgress:output_type -> streamgate.api.v1.Progress
+	25, // 72: streamgate.api.v1.VideoService.ListJobs:output_type -> streamgate.api.v1.ListJobsResponse
+	29, // 73: streamgate.api.v1.VideoService.StartPreview:output_type -> streamgate.api.v1.Preview
+	60, // [60:74] is the sub-list for method output_type
+	46, // [46:60] is the sub-list for method input_type
+	46, // [46:46] is the sub-list for extension type_name
+	46, // [46:46] is the sub-list for extension extendee
+	0,  // [0:46] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_video_proto_init() }
@@ -2741,20 +2844,21 @@ func file_streamgate_api_v1_video_proto_init() {
 	file_streamgate_api_v1_sale_proto_init()
 	file_streamgate_api_v1_video_content_proto_init()
 	file_streamgate_api_v1_video_proto_msgTypes[0].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[2].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[7].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[9].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[1].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[3].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[8].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[10].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[22].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[24].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[32].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[11].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[23].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[25].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[33].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_video_proto_rawDesc), len(file_streamgate_api_v1_video_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   34,
+			NumMessages:   35,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -9,6 +9,7 @@ package apiv1
 import (
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
+	timestamppb "google.golang.org/protobuf/types/known/timestamppb"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
@@ -837,7 +838,11 @@ type Manifest struct {
 	MasterWithCaptions *Blob               `protobuf:"bytes,11,opt,name=master_with_captions,json=masterWithCaptions,proto3,oneof" json:"master_with_captions,omitempty"`
 	Captions           []*PackagedCaptions `protobuf:"bytes,12,rep,name=captions,proto3" json:"captions,omitempty"`
 	// Preview pictures.
-	Sprites       *Sprites `protobuf:"bytes,13,opt,name=sprites,proto3,oneof" json:"sprites,omitempty"`
+	Sprites *Sprites `protobuf:"bytes,13,opt,name=sprites,proto3,oneof" json:"sprites,omitempty"`
+	// Whether this is a running show, whose files are not listed.
+	Live *bool `protobuf:"varint,14,opt,name=live,proto3,oneof" json:"live,omitempty"`
+	// Target duration of the segments of a show and its recording.
+	TargetSeconds *int32 `protobuf:"varint,15,opt,name=target_seconds,json=targetSeconds,proto3,oneof" json:"target_seconds,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -961,6 +966,20 @@ func (x *Manifest) GetSprites() *Sprites {
 		return x.Sprites
 	}
 	return nil
+}
+
+func (x *Manifest) GetLive() bool {
+	if x != nil && x.Live != nil {
+		return *x.Live
+	}
+	return false
+}
+
+func (x *Manifest) GetTargetSeconds() int32 {
+	if x != nil && x.TargetSeconds != nil {
+		return *x.TargetSeconds
+	}
+	return 0
 }
 
 // Encrypted bytes.
@@ -1465,6 +1484,7 @@ type Segment struct {
 	Duration int64 `protobuf:"varint,4,opt,name=duration,proto3" json:"duration,omitempty"`
 	// Number of its content key.
 	KeyWindow     int32 `protobuf:"varint,5,opt,name=key_window,json=keyWindow,proto3" json:"key_window,omitempty"`
+	Take          *Take `protobuf:"bytes,10,opt,name=take,proto3,oneof" json:"take,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1534,11 +1554,71 @@ func (x *Segment) GetKeyWindow() int32 {
 	return 0
 }
 
+func (x *Segment) GetTake() *Take {
+	if x != nil {
+		return x.Take
+	}
+	return nil
+}
+
+// Begins where the encoder of a show has connected or changed its format.
+type Take struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Init          *Blob                  `protobuf:"bytes,1,opt,name=init,proto3" json:"init,omitempty"`
+	At            *timestamppb.Timestamp `protobuf:"bytes,2,opt,name=at,proto3" json:"at,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Take) Reset() {
+	*x = Take{}
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Take) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Take) ProtoMessage() {}
+
+func (x *Take) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Take.ProtoReflect.Descriptor instead.
+func (*Take) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *Take) GetInit() *Blob {
+	if x != nil {
+		return x.Init
+	}
+	return nil
+}
+
+func (x *Take) GetAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.At
+	}
+	return nil
+}
+
 var File_streamgate_api_v1_video_content_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_video_content_proto_rawDesc = "" +
 	"\n" +
-	"%streamgate/api/v1/video_content.proto\x12\x11streamgate.api.v1\x1a\x1fstreamgate/api/v1/options.proto\"\xcc\x06\n" +
+	"%streamgate/api/v1/video_content.proto\x12\x11streamgate.api.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xcc\x06\n" +
 	"\x06Source\x12\x18\n" +
 	"\ademuxer\x18\x01 \x01(\tR\ademuxer\x12\x14\n" +
 	"\x05width\x18\x02 \x01(\x05R\x05width\x12\x16\n" +
@@ -1654,7 +1734,7 @@ const file_streamgate_api_v1_video_content_proto_rawDesc = "" +
 	"\x06frames\x18\x04 \x01(\x05R\x06frames\x12#\n" +
 	"\rfirst_segment\x18\x05 \x01(\x05R\ffirstSegment\x12\x1a\n" +
 	"\bsegments\x18\x06 \x01(\x05R\bsegmentsB\b\n" +
-	"\x06_audio\"\xb5\x05\n" +
+	"\x06_audio\"\x96\x06\n" +
 	"\bManifest\x12\x14\n" +
 	"\x05video\x18\x01 \x01(\tR\x05video\x12\x1a\n" +
 	"\bduration\x18\x02 \x01(\x03R\bduration\x12\x12\n" +
@@ -1672,13 +1752,17 @@ const file_streamgate_api_v1_video_content_proto_rawDesc = "" +
 	" \x01(\x05H\x02R\x03cut\x88\x01\x01\x12N\n" +
 	"\x14master_with_captions\x18\v \x01(\v2\x17.streamgate.api.v1.BlobH\x03R\x12masterWithCaptions\x88\x01\x01\x12G\n" +
 	"\bcaptions\x18\f \x03(\v2#.streamgate.api.v1.PackagedCaptionsB\x06\x8a\xe7\x18\x02h\x01R\bcaptions\x129\n" +
-	"\asprites\x18\r \x01(\v2\x1a.streamgate.api.v1.SpritesH\x04R\asprites\x88\x01\x01B\t\n" +
+	"\asprites\x18\r \x01(\v2\x1a.streamgate.api.v1.SpritesH\x04R\asprites\x88\x01\x01\x12\x17\n" +
+	"\x04live\x18\x0e \x01(\bH\x05R\x04live\x88\x01\x01\x12*\n" +
+	"\x0etarget_seconds\x18\x0f \x01(\x05H\x06R\rtargetSeconds\x88\x01\x01B\t\n" +
 	"\a_posterB\x13\n" +
 	"\x11_first_key_windowB\x06\n" +
 	"\x04_cutB\x17\n" +
 	"\x15_master_with_captionsB\n" +
 	"\n" +
-	"\b_sprites\"e\n" +
+	"\b_spritesB\a\n" +
+	"\x05_liveB\x11\n" +
+	"\x0f_target_seconds\"e\n" +
 	"\x04Blob\x12\x10\n" +
 	"\x03cid\x18\x01 \x01(\tR\x03cid\x12\x12\n" +
 	"\x04size\x18\x02 \x01(\x03R\x04size\x127\n" +
@@ -1740,14 +1824,20 @@ const file_streamgate_api_v1_video_content_proto_rawDesc = "" +
 	"\x05width\x18\x01 \x01(\x05R\x05width\x12\x16\n" +
 	"\x06height\x18\x02 \x01(\x05R\x06height\x123\n" +
 	"\bplaylist\x18\x03 \x01(\v2\x17.streamgate.api.v1.BlobR\bplaylist\x126\n" +
-	"\bsegments\x18\x04 \x03(\v2\x1a.streamgate.api.v1.SegmentR\bsegments\"\xa3\x01\n" +
+	"\bsegments\x18\x04 \x03(\v2\x1a.streamgate.api.v1.SegmentR\bsegments\"\xde\x01\n" +
 	"\aSegment\x12\x10\n" +
 	"\x03cid\x18\x01 \x01(\tR\x03cid\x12\x12\n" +
 	"\x04size\x18\x02 \x01(\x03R\x04size\x127\n" +
 	"\x06leaves\x18\x03 \x03(\v2\x17.streamgate.api.v1.LeafB\x06\x8a\xe7\x18\x02h\x01R\x06leaves\x12\x1a\n" +
 	"\bduration\x18\x04 \x01(\x03R\bduration\x12\x1d\n" +
 	"\n" +
-	"key_window\x18\x05 \x01(\x05R\tkeyWindowB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
+	"key_window\x18\x05 \x01(\x05R\tkeyWindow\x120\n" +
+	"\x04take\x18\n" +
+	" \x01(\v2\x17.streamgate.api.v1.TakeH\x00R\x04take\x88\x01\x01B\a\n" +
+	"\x05_take\"_\n" +
+	"\x04Take\x12+\n" +
+	"\x04init\x18\x01 \x01(\v2\x17.streamgate.api.v1.BlobR\x04init\x12*\n" +
+	"\x02at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\x02atB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
 	file_streamgate_api_v1_video_content_proto_rawDescOnce sync.Once
@@ -1761,22 +1851,24 @@ func file_streamgate_api_v1_video_content_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_video_content_proto_rawDescData
 }
 
-var file_streamgate_api_v1_video_content_proto_msgTypes = make([]protoimpl.MessageInfo, 14)
+var file_streamgate_api_v1_video_content_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
 var file_streamgate_api_v1_video_content_proto_goTypes = []any{
-	(*Source)(nil),            // 0: streamgate.api.v1.Source
-	(*AudioTrack)(nil),        // 1: streamgate.api.v1.AudioTrack
-	(*TextTrack)(nil),         // 2: streamgate.api.v1.TextTrack
-	(*Card)(nil),              // 3: streamgate.api.v1.Card
-	(*Plan)(nil),              // 4: streamgate.api.v1.Plan
-	(*Rendition)(nil),         // 5: streamgate.api.v1.Rendition
-	(*Chunk)(nil),             // 6: streamgate.api.v1.Chunk
-	(*Manifest)(nil),          // 7: streamgate.api.v1.Manifest
-	(*Blob)(nil),              // 8: streamgate.api.v1.Blob
-	(*Leaf)(nil),              // 9: streamgate.api.v1.Leaf
-	(*PackagedRendition)(nil), // 10: streamgate.api.v1.PackagedRendition
-	(*PackagedCaptions)(nil),  // 11: streamgate.api.v1.PackagedCaptions
-	(*Sprites)(nil),           // 12: streamgate.api.v1.Sprites
-	(*Segment)(nil),           // 13: streamgate.api.v1.Segment
+	(*Source)(nil),                // 0: streamgate.api.v1.Source
+	(*AudioTrack)(nil),            // 1: streamgate.api.v1.AudioTrack
+	(*TextTrack)(nil),             // 2: streamgate.api.v1.TextTrack
+	(*Card)(nil),                  // 3: streamgate.api.v1.Card
+	(*Plan)(nil),                  // 4: streamgate.api.v1.Plan
+	(*Rendition)(nil),             // 5: streamgate.api.v1.Rendition
+	(*Chunk)(nil),                 // 6: streamgate.api.v1.Chunk
+	(*Manifest)(nil),              // 7: streamgate.api.v1.Manifest
+	(*Blob)(nil),                  // 8: streamgate.api.v1.Blob
+	(*Leaf)(nil),                  // 9: streamgate.api.v1.Leaf
+	(*PackagedRendition)(nil),     // 10: streamgate.api.v1.PackagedRendition
+	(*PackagedCaptions)(nil),      // 11: streamgate.api.v1.PackagedCaptions
+	(*Sprites)(nil),               // 12: streamgate.api.v1.Sprites
+	(*Segment)(nil),               // 13: streamgate.api.v1.Segment
+	(*Take)(nil),                  // 14: streamgate.api.v1.Take
+	(*timestamppb.Timestamp)(nil), // 15: google.protobuf.Timestamp
 }
 var file_streamgate_api_v1_video_content_proto_depIdxs = []int32{
 	1,  // 0: streamgate.api.v1.Source.audio:type_name -> streamgate.api.v1.AudioTrack
@@ -1800,11 +1892,14 @@ var file_streamgate_api_v1_video_content_proto_depIdxs = []int32{
 	8,  // 18: streamgate.api.v1.Sprites.playlist:type_name -> streamgate.api.v1.Blob
 	13, // 19: streamgate.api.v1.Sprites.segments:type_name -> streamgate.api.v1.Segment
 	9,  // 20: streamgate.api.v1.Segment.leaves:type_name -> streamgate.api.v1.Leaf
-	21, // [21:21] is the sub-list for method output_type
-	21, // [21:21] is the sub-list for method input_type
-	21, // [21:21] is the sub-list for extension type_name
-	21, // [21:21] is the sub-list for extension extendee
-	0,  // [0:21] is the sub-list for field type_name
+	14, // 21: streamgate.api.v1.Segment.take:type_name -> streamgate.api.v1.Take
+	8,  // 22: streamgate.api.v1.Take.init:type_name -> streamgate.api.v1.Blob
+	15, // 23: streamgate.api.v1.Take.at:type_name -> google.protobuf.Timestamp
+	24, // [24:24] is the sub-list for method output_type
+	24, // [24:24] is the sub-list for method input_type
+	24, // [24:24] is the sub-list for extension type_name
+	24, // [24:24] is the sub-list for extension extendee
+	0,  // [0:24] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_video_content_proto_init() }
@@ -1822,13 +1917,14 @@ func file_streamgate_api_v1_video_content_proto_init() {
 	file_streamgate_api_v1_video_content_proto_msgTypes[7].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_content_proto_msgTypes[10].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_content_proto_msgTypes[11].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_content_proto_msgTypes[13].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_video_content_proto_rawDesc), len(file_streamgate_api_v1_video_content_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   14,
+			NumMessages:   15,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -3,6 +3,7 @@ acme: {directory: "https://acme.example.org/directory", eabKeyId: kid, eabSecret
 backup: {url: "s3://backups/video?region=eu-west-1", keySecret: backup-key, credentialsSecret: backup-s3, caSecret: ca}
 origin:
   replicas: 3
+  ingest: {enabled: true, rtmp: true, host: live.example.org}
   databaseSecret: database
   masterKeySecret: master-key
   content: {url: "s3://videos/video?region=eu-west-1", credentialsSecret: s3, caSecret: ca}

@@ -71,6 +71,7 @@ export interface VideoFacts {
   description?: string;
   chapters?: Chapter[];
   duration_seconds: number;
+  live?: boolean; // a show that is running or upcoming
   in_series?: boolean;
   /** It is announced: absent.ts counts down to it. */
   upcoming?: boolean;

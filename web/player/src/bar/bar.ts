@@ -14,6 +14,7 @@ import { CaptionTracks, firstTrack } from './captions';
 import { downloadButton } from './download';
 import { SidecarReader } from './sidecar';
 import { fullScreen } from './fullscreen';
+import { liveControls } from './live';
 import { check, list, Menu } from './menu';
 import { outageNotice } from './outage';
 import { Seekbar } from './seekbar';
@@ -108,12 +109,14 @@ export function startBar(parts: Parts, signal: AbortSignal): void {
     ...(about.facts?.captions?.length ? downloadButton(parts, () => about.facts?.captions?.[tracks.shown >= 0 ? tracks.shown : nextTrack(about.facts.captions)]) : []),
   ], frame, signal);
 
+  const [live, interrupted] = liveControls(video, player.show, signal);
   const bar = make(
     'div', { id: 'bar', part: 'controls', role: 'group', 'aria-label': t('Controls') }, seekbar.element,
-    make('div', { class: 'row' }, play, sound, volume, seekbar.time, seekbar.chapter, seekbar.rest, make('span', { class: 'gap' }), captions, gear, ...pictureInPicture(video, signal), ...airPlayButton(video, signal),
+    make('div', { class: 'row' }, play, sound, volume, live, seekbar.time,
+      seekbar.chapter, seekbar.rest, make('span', { class: 'gap' }), captions, gear, ...pictureInPicture(video, signal), ...airPlayButton(video, signal),
       tool('full', t('Full screen'), 'full-screen', () => void fullScreen(frame, video))),
   );
-  frame.append(outageNotice(video, signal), bigPlay, bar, menu.element);
+  frame.append(outageNotice(video, signal), interrupted, bigPlay, bar, menu.element);
   video.controls = false;
   hideWhenIdle(frame, video, () => menu.open || player.waits, signal);
   pointer(frame, video, signal);

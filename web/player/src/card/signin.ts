@@ -18,7 +18,7 @@ export function teaser({ about: { facts }, api }: Parts): HTMLElement[] {
     'p',
     { class: 'video' },
     make('bdi', {}, facts.title),
-    make('span', {}, facts.upcoming ? '' : clock(facts.duration_seconds)),
+    make('span', {}, facts.upcoming ? '' : facts.live ? t('Live') : clock(facts.duration_seconds)),
   );
   const words = make('div', {}, video, make('b', {}, audienceText(facts.gate)));
   if (sale)

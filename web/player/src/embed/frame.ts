@@ -48,7 +48,9 @@ function host(): Host {
 export function startFrame(): void {
   const player = document.querySelector<StreamgatePlayer>('streamgate-player');
   player?.setAttribute('video', videoIdOf(`/${id}`));
-  if (new URLSearchParams(location.search).has('autoplay')) player?.setAttribute('autoplay', '');
+  for (const name of ['muted', 'autoplay']) {
+    if (new URLSearchParams(location.search).has(name)) player?.setAttribute(name, '');
+  }
   // Without the site, the edge could not end the session when the creator takes the site off the list.
   const hidden = framed && !window_ && !inStudio && !around();
   const sayHidden = (screen: Screen): void => void translated().then(() => screen.showFault(t('The page around this player hides its address. Its owner can mend that: the frame needs referrerpolicy="strict-origin-when-cross-origin".')));

@@ -7,6 +7,7 @@ import { atEdge, isAtCdn } from './cdn';
 import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from './cmcd';
 import { Requests } from './loader';
 import { isSlow, keep, savesData } from './settings';
+import { Show } from './show';
 
 /**
  * The buffer is short, because a viewer who loses the right could still watch what is buffered.
@@ -84,12 +85,14 @@ export class Player {
   /** The content keys that playback has needed so far, by key window. */
   readonly keys = new Map<number, Uint8Array>();
   readonly audio = new AudioTracks();
+  readonly show: Show;
 
   constructor(
     private readonly video: HTMLVideoElement,
     private readonly trouble: PlaybackErrors,
   ) {
     video.addEventListener('seeking', () => this.hold());
+    this.show = new Show(video);
   }
 
   get playing(): boolean {
@@ -213,14 +216,15 @@ export class Player {
       startPosition: this.position > 0 ? this.position : -1,
     });
     this.hls = hls;
-    // Without it, hls.js does not move viewers back to the end of what is ready, as in a live stream.
-    Object.defineProperty(hls, 'liveSyncPosition', { value: null });
+    // It is null for a growing video, so that hls.js does not move its viewers to the end of what is ready.
+    Object.defineProperty(hls, 'liveSyncPosition', { get: () => this.show.edge });
+    hls.on(Hls.Events.LEVEL_UPDATED, (_, { details }) => this.show.read(details) && this.restart(hls));
     this.reports = new PlaybackReports(this.video, () => this.route(target(url)), this.picture());
     hls.on(Hls.Events.ERROR, (_, data) => this.error(data));
     hls.on(Hls.Events.FRAG_LOADED, () => (this.wait = againAfter));
     hls.on(Hls.Events.MEDIA_ATTACHED, (_, { mediaSource }) => (this.source = mediaSource));
     hls.on(Hls.Events.LEVEL_LOADED, (_, { details }) => {
-      this.ready = details.live ? details.edge : undefined;
+      this.ready = details.live && !details.partTarget ? details.edge : undefined;
       if (!details.live && this.position >= details.edge) {
         this.position = this.linked = 0; // the link is wrong, or the file was replaced by a shorter one
         hls.startLoad(0);
@@ -242,6 +246,15 @@ export class Player {
     hls.loadSource(url);
     hls.attachMedia(this.video);
     if ('ManagedMediaSource' in window) airPlay(this.video, url);
+  }
+
+  /** Starts again with a show's new playlist, once hls.js has finished with the old one. */
+  private restart(old: Hls | undefined): void {
+    setTimeout(() => {
+      if (this.hls !== old) return;
+      this.keepPaused();
+      this.start(this.master, this.route);
+    });
   }
 
   /** If the video is paused, it stays so after the next start. */
@@ -276,6 +289,8 @@ export class Player {
     // If it stops in the last second, playback restarts from the beginning.
     const at = this.video.currentTime;
     if (at > 0) this.position = this.length - at > 1 ? at : 0;
+    if (this.show.running && this.show.following) this.position = 0; // which means the live edge
+    this.show.stop();
     this.video.pause();
     clearTimeout(this.again);
     if (this.first !== undefined) this.video.cancelVideoFrameCallback(this.first);
@@ -320,6 +335,10 @@ export class Player {
 
   private error(data: ErrorData): void {
     const status = data.response?.code ?? 0;
+    if (this.show.running && data.details === Hls.ErrorDetails.LEVEL_PARSING_ERROR) {
+      this.restart(this.hls); // the origin has lost the newest segment
+      return;
+    }
     if (data.fatal) this.reports?.failed(data.details);
     if (data.fatal && data.type === Hls.ErrorTypes.NETWORK_ERROR) this.later(retryAfterOf(data));
     const segmentFailed = data.details === Hls.ErrorDetails.FRAG_LOAD_ERROR || data.details === Hls.ErrorDetails.FRAG_LOAD_TIMEOUT;

@@ -33,6 +33,7 @@ export function remember(video: string, element: HTMLVideoElement, off: AbortSig
   let written = 0;
   const write = (): void => {
     const { currentTime, duration } = element;
+    if (element.dataset?.live !== undefined) return; // a reload returns to the live edge
     if (!(currentTime >= 1) || !Number.isFinite(duration) || element.seeking || element.played.length === 0) return; // nothing of that place was seen yet
     written = Date.now();
     try {

@@ -35,9 +35,10 @@ export async function whenWatchable(
 ): Promise<VideoFacts | undefined> {
   const notice = new Notice(screen, api, watchPage, lobby);
   await translated();
-  for (let misses = 0; screen.frame.isConnected; ) {
+  for (let misses = 0, show = false; screen.frame.isConnected; ) {
     try {
       const facts = await api.video(id);
+      show = !!facts.live;
       if (!facts.upcoming || (lobby === true && notice.entered)) {
         notice.remove();
         return facts;
@@ -51,7 +52,9 @@ export async function whenWatchable(
       // The countdown goes on, and the edge is asked again.
     }
     misses = notice.left() > 0 ? 0 : misses + 1;
-    await pause(nextLook(notice.left(), misses), notice);
+    // A show does not wait for those who look too seldom, and may begin early.
+    const most = show ? (notice.left() > 0 ? 8_000 : 2_000) * (1 + Math.random()) : Infinity;
+    await pause(Math.min(most, nextLook(notice.left(), misses)), notice);
   }
   notice.remove();
   return undefined;

@@ -45,6 +45,8 @@ function kindName(kind: string): string {
       return t('Studio session');
     case 'upload_link':
       return t('Upload link');
+    case 'stream_key':
+      return t('Stream key');
     case 'preview':
       return t('Preview');
     case 'node':
@@ -57,7 +59,7 @@ function kindName(kind: string): string {
   return kind;
 }
 
-const temporary = 'login_link,node_invitation,preview,studio_session,upload_link';
+const temporary = 'login_link,node_invitation,preview,stream_key,studio_session,upload_link';
 
 /** Members and nodes are removed where they are listed. */
 const revocable = (g: Grant): boolean => g.kind !== 'member' && g.kind !== 'node';

@@ -7,6 +7,7 @@ import { Fault, Ring } from '../ui/bits';
 import '../css/preview.css';
 import { words } from '../errors';
 import { t } from '../lang';
+import { isOpenShow } from '../live/show';
 import { frameAllows } from '../share/code';
 import type { Video } from '../types';
 import { useAct } from '../use';
@@ -70,6 +71,7 @@ export function PreviewFrame({ video, as, start, autoplay, frame: given, moved, 
       const url = await linkTo(video, as, start);
       url.pathname = url.pathname.replace('/watch/', '/embed/');
       if (autoplay) url.searchParams.set('autoplay', '1');
+      if (isOpenShow(video)) url.searchParams.set('muted', '1'); // or the microphone picks it up
       setLink(url);
     });
   }, [attempt]);

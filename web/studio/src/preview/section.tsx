@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ToPreview } from '../../../player/src/preview/messages';
 import { Fault } from '../ui/bits';
 import { t } from '../lang';
+import { isOpenShow } from '../live/show';
 import { onPlayheadWanted, setPlayhead } from './playhead';
 import { Stage } from './stage';
 import { Poster } from '../video/poster';
@@ -31,7 +32,9 @@ const resumeAt = (v: Video, seconds: number): number => (seconds < duration(v) -
 
 function Previews({ video: v, may }: SectionProps): JSX.Element {
   const [as, setAs] = useState<PreviewAs>('holder');
-  const [playing, setPlaying] = useState<Playing>();
+  const [playing, setPlaying] = useState<Playing | undefined>(
+    isOpenShow(v) && may && v.gate ? { number: 1, start: 0, version: v.version } : undefined,
+  );
   const [expired, setExpired] = useState(false);
   const position = useRef(0);
   const frame = useRef<HTMLIFrameElement>(null);
@@ -66,6 +69,10 @@ function Previews({ video: v, may }: SectionProps): JSX.Element {
     setPlayhead(undefined);
   };
   const ended = (): void => {
+    if (isOpenShow(v)) {
+      play(); // a show lasts longer than a preview
+      return;
+    }
     close();
     setExpired(true);
   };

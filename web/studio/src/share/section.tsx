@@ -13,6 +13,7 @@ import { EmbedPreview } from './embedpreview';
 import { Sites } from './sites';
 import { prepared } from '../video/status';
 import { duration, type Video } from '../types';
+import { isOpenShow } from '../live/show';
 import type { SectionProps } from '../video/section';
 
 /** What people who open the link get, if it is not the video. */
@@ -20,6 +21,7 @@ export function linkNote(v: Video): string {
   if (v.state === 'published' || v.playable) return '';
   if (v.state === 'failed') return t('The link does not work, because the video could not be prepared.');
   if (!v.gate) return t('The link does not work yet. Say who may watch, and publish the video.');
+  if (isOpenShow(v) && (v.publish || v.publish_at)) return t('You can send it now. It leads to the waiting room.');
   if (v.publish_at && new Date(v.publish_at) > new Date()) {
     const when = moment(v.publish_at);
     return v.announce && prepared(v) ? t('You can send it now. It shows a countdown until {when}, and then the video.', { when }) : t('The link does not work until {when}.', { when });

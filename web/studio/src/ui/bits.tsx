@@ -41,7 +41,10 @@ export function Failed({ error, again }: { error: unknown; again: () => void }):
 export const Fault = ({ error }: { error: unknown }): JSX.Element | null => (error ? <p class="stop up1" role="alert">{words(error)}</p> : null);
 
 /** Words to take along, and a button that copies them. */
-export function Copy({ text, main = false, label = t('Copy'), of }: { text: string; main?: boolean; label?: string; of: string }): JSX.Element {
+export function Copy(
+  { text, shown = text, main = false, label = t('Copy'), of }:
+  { text: string; shown?: string; main?: boolean; label?: string; of: string },
+): JSX.Element {
   const [done, setDone] = useState(false);
   const code = useRef<HTMLElement>(null);
   useEffect(() => setDone(false), [text]);
@@ -55,7 +58,7 @@ export function Copy({ text, main = false, label = t('Copy'), of }: { text: stri
   };
   return (
     <div class="copy">
-      <code ref={code}>{text}</code>
+      <code ref={code}>{shown}</code>
       <button type="button" class={main ? 'main' : ''} aria-label={`${done ? t('Copied') : label}: ${of}`} onClick={() => void copy()}>
         {done ? t('Copied') : label}
       </button>

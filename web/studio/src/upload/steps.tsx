@@ -49,6 +49,7 @@ export function Welcome(): JSX.Element {
           <span class="note">{limits.data ? t('Any format, up to {size}.', { size: limit(limits.data.max_bytes) }) : t('Any format.')} {t('It stays on your own server.')}</span>
         </div>
         <SoundChoice value={sound} set={setSound} />
+        <p class="up1"><a href={to('show')}>{t('Go live instead')}</a></p>
       </Step>
       <Step n={2} title={t('Say who may watch')} later />
       <Step n={3} title={t('Send the link')} later />

@@ -4,6 +4,7 @@ import { clock } from '../../../player/src/text/clock';
 import { ConfirmButton } from '../ui/bits';
 import { bytes } from '../format';
 import { t } from '../lang';
+import { isOpenShow } from '../live/show';
 import { remove } from './actions';
 import { go, to } from '../route';
 import { duration } from '../types';
@@ -28,7 +29,7 @@ export function TheFile(part: SectionProps): JSX.Element {
       <p class="soft">{facts}</p>
       <SourceNotes video={v} />
       {sending?.reason && <p class="stop">{sending.reason}</p>}
-      {prepared(v) && <Replace {...part} />}
+      {prepared(v) && !isOpenShow(v) && <Replace {...part} />}
       <div class="up2 buttons">
         <ConfirmButton class="plain flush stop" label={t('Delete this video')} question={t('Delete it for good? Its link stops working, and anyone watching is stopped.')} yes={t('Delete')} does={end} />
       </div>

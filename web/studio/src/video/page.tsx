@@ -7,6 +7,8 @@ import { CancelUpload } from '../upload/cancel';
 import { Continue } from '../upload/continue';
 import { GatePage } from '../gate/page';
 import { t } from '../lang';
+import { ShowControl } from '../live/control';
+import { isOpenShow } from '../live/show';
 import { setGate } from './actions';
 import { to } from '../route';
 import { changing, prepared, statusOf, useProgress } from './status';
@@ -37,7 +39,7 @@ export function VideoPage({ id, part }: { id: string; part: string }): JSX.Eleme
   const v = video.data;
   useEffect(() => {
     if (v) setBusy(changing(v) || (v.publish && v.state === 'packaged' && !!v.gate));
-    if (v) setScheduled(!!v.publish_at);
+    if (v) setScheduled(!!v.publish_at || (!!v.show && !v.replaced));
   }, [v]);
   useEffect(() => {
     if (v) document.title = `${v.title} · StreamGate`;
@@ -62,6 +64,7 @@ function Page({ video: v, set, reload }: { video: Video; set: (v: Video) => void
   const changes = useChanges();
   const may = useMay('videos:write');
   const show = (now: Video | undefined): void => (now ? set(now) : reload());
+  const live = isOpenShow(v);
   const part: SectionProps = {
     video: v,
     save: (change) => changes.act(() => change().then(show)),
@@ -80,7 +83,8 @@ function Page({ video: v, set, reload }: { video: Video; set: (v: Video) => void
       </div>
       <ErrorToast error={changes.error} />
       <div class="two video">
-        {prepared(v) ? <Preview {...part} /> : <Preparing video={v} reload={reload} />}
+        {live && <div class="onair">{prepared(v) && <Preview {...part} />}<ShowControl {...part} /></div>}
+        {!live && (prepared(v) ? <Preview {...part} /> : <Preparing video={v} reload={reload} />)}
         <aside class="side stack">
           {may && <Publishing {...part} />}
           <WhoMayWatch {...part} />
@@ -88,10 +92,10 @@ function Page({ video: v, set, reload }: { video: Video; set: (v: Video) => void
         </aside>
         <div class="form">
           {may && <About {...part} />}
-          {may && prepared(v) && <PosterChoice {...part} />}
-          {may && prepared(v) && <Captions {...part} />}
-          {may && prepared(v) && <Chapters {...part} />}
-          {prepared(v) && <Audience {...part} />}
+          {may && (live || prepared(v)) && <PosterChoice {...part} />}
+          {may && !live && prepared(v) && <Captions {...part} />}
+          {may && !live && prepared(v) && <Chapters {...part} />}
+          {!live && prepared(v) && <Audience {...part} />}
           {may && <TheFile {...part} />}
         </div>
       </div>

@@ -30,13 +30,13 @@ export function PosterChoice({ video: v, save, busy }: SectionProps): JSX.Elemen
     return undefined;
   });
   const take = (at: number): void => send('PUT', { at_seconds: at });
-  const frames = suggestions(length, round);
+  const frames = length > 0 ? suggestions(length, round) : []; // a show has none yet
   if (typed !== undefined && typed < length) frames[0] = typed; // seen before it becomes public
   const others = (): void => {
     setTyped(undefined);
     setRound(round + 1);
   };
-  const blurred = !v.poster && v.gate?.public !== true;
+  const blurred = length > 0 && !v.poster && v.gate?.public !== true;
   return (
     <section aria-labelledby="thumbnail-title">
       <div class="part-head"><h2 id="thumbnail-title">{t('Thumbnail')}</h2><p class="note">{t('Everybody sees it, with a pass or without')}</p></div>
@@ -55,15 +55,15 @@ export function PosterChoice({ video: v, save, busy }: SectionProps): JSX.Elemen
         <Choose class="upload" accept="image/jpeg,image/png,image/webp,image/gif" chosen={([file]) => file && send('PUT', file)}>{t('Upload a picture')}</Choose>
       </div>
       <div class="buttons up1">
-        <AtPlayhead video={v} invitation={t('Pick a frame from the video')} take={take}
-          label={(time) => t('Use the current frame ({time})', { time })} />
-        <button type="button" onClick={others}>{t('Show other frames')}</button>
+        {length > 0 && <AtPlayhead video={v} invitation={t('Pick a frame from the video')} take={take}
+          label={(time) => t('Use the current frame ({time})', { time })} />}
+        {length > 0 && <button type="button" onClick={others}>{t('Show other frames')}</button>}
         {v.poster && (
           <ConfirmButton class="plain" label={t('Use the automatic thumbnail')} does={() => send('DELETE')}
             question={t('Remove the thumbnail that you chose?')} yes={t('Remove')} />
         )}
       </div>
-      <FrameAtTime length={length} show={setTyped} />
+      {length > 0 && <FrameAtTime length={length} show={setTyped} />}
       <p class="note up1">{t('JPEG, PNG, WebP or GIF, up to 16 MB. Transparent parts get a plain background, and an animation shows its first frame.')}</p>
     </section>
   );

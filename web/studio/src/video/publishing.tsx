@@ -6,6 +6,7 @@ import { Confirm, Fault, Ring } from '../ui/bits';
 import { day, relative, time } from '../format';
 import { spoken, t } from '../lang';
 import type { Activity } from '../activity/events';
+import { isOpenShow } from '../live/show';
 import { change, publish, unpublish } from './actions';
 import { type Video, videoPath } from '../types';
 import { saveBeforePublishing, useUnsaved } from '../saving/unsaved';
@@ -14,14 +15,14 @@ import { useMay } from '../signin/who';
 import type { SectionProps } from './section';
 
 /** A moment as fields of the browser want it, in the creator's time zone. */
-function local(at: Date): string {
+export function local(at: Date): string {
   return new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 }
 
 const nextHour = (): Date => new Date(Math.ceil(Date.now() / 3_600_000) * 3_600_000);
 
 /** The creator's time zone at a time, and how far off that is: "Central European Standard Time, in 3 hours". */
-function zoneAndDistance(at: Date): string {
+export function zoneAndDistance(at: Date): string {
   const zone = new Intl.DateTimeFormat(spoken(), { timeZoneName: 'long' }).formatToParts(at).find((p) => p.type === 'timeZoneName')?.value;
   return `${zone}, ${relative(at)}`;
 }
@@ -46,6 +47,7 @@ function Planned({ video: v, save, busy, move }: SectionProps & { move: () => vo
   const [title, note] = v.state === 'published' ? [t('Published'), t('Whoever may watch can open the link.')]
     : at ? [t('Scheduled for {when}', { when: `${day(at)}, ${time(at)}` }), zoneAndDistance(at)]
     : !v.gate ? [t('Waiting for a rule'), t('It is published as soon as you choose who may watch.')]
+    : isOpenShow(v) ? [t('Waiting room is open'), t('The show starts as soon as your encoder sends.')]
     : [t('Publishing when ready'), live ? t('Viewers can already watch the part that is prepared.') : t('As soon as the video is prepared.')];
   const stop = (): void => void save(async () => {
     const now = live ? v : await call<Video>('GET', videoPath(v.id));
@@ -56,13 +58,20 @@ function Planned({ video: v, save, busy, move }: SectionProps & { move: () => vo
   return (
     <>
       <p class="state"><Ring is={live ? 'in' : 'idle'} /><span>{title}</span><small>{note}</small></p>
-      {at && <Announce on={!!v.announce} disabled={busy} set={(announce) => void save(() => change(v.id, { announce }))} />}
+      {at && !isOpenShow(v) && <Announce on={!!v.announce} disabled={busy} set={(announce) => void save(() => change(v.id, { announce }))} />}
       <Choice on={v.listed} disabled={busy} set={(listed) => void save(() => change(v.id, { listed }))} title={t('Show on the home page')}>
         {t('Once it is published, anyone can find its title and thumbnail there. Your rule still decides who may watch.')}
       </Choice>
+      {at && v.show?.state === 'live' && (
+        <p class="up2">
+          <button type="button" class="full main" disabled={busy} onClick={() => void save(() => publish(v.id))}>
+            {t('Let viewers in now')}
+          </button>
+        </p>
+      )}
       {at && <p class="up2"><button type="button" class="full" disabled={busy} onClick={move}>{t('Change the time')}</button></p>}
       <p class="up2">
-        {!asked ? <button type="button" class="full" disabled={busy} onClick={live || v.announce ? () => setAsked(true) : stop}>{live ? t('Unpublish') : at ? t('Cancel the schedule') : t('Keep as a draft')}</button>
+        {!asked ? <button type="button" class="full" disabled={busy} onClick={live || v.announce || v.show ? () => setAsked(true) : stop}>{live ? t('Unpublish') : at ? t('Cancel the schedule') : t('Keep as a draft')}</button>
           : live ? <AskToUnpublish id={v.id} does={stop} close={() => setAsked(false)} />
           : <Confirm question={t('Keep it as a draft? Its link stops showing the announcement.')} yes={t('Keep as a draft')} does={stop} close={() => setAsked(false)} />}
       </p>
@@ -99,7 +108,7 @@ function Plan({ video: v, save, busy, done }: SectionProps & { done: () => void 
         {later && <p class="when"><input type="datetime-local" aria-label={t('Day and time')} aria-describedby="zone" aria-invalid={!ahead} min={local(new Date())} value={text} onInput={(e) => setText(e.currentTarget.value)} /></p>}
         {later && <p id="zone" class={ahead ? 'when note' : 'when stop'}>{ahead ? zoneAndDistance(at) : t('Choose a day and time in the future.')}</p>}
       </fieldset>
-      {later && <Announce on={announce} disabled={busy} set={setAnnounce} />}
+      {later && !isOpenShow(v) && <Announce on={announce} disabled={busy} set={setAnnounce} />}
       {!v.gate && <p class="note">{t('First say who may watch.')}</p>}
       <p class="up2"><button type="button" class={v.gate ? 'full main' : 'full'} disabled={busy || act.busy || !v.gate || (later && !ahead)} onClick={go}>{later ? t('Schedule') : t('Publish now')}</button></p>
       <Fault error={act.error} />

@@ -4,6 +4,7 @@ import { type RingState, Ring } from '../ui/bits';
 import { sentence } from '../errors';
 import { left, moment, percent } from '../format';
 import { t } from '../lang';
+import { isOpenShow } from '../live/show';
 import type { Progress, Video } from '../types';
 import type { ActiveUpload } from '../upload/uploads';
 import { useLoad } from '../use';
@@ -25,7 +26,7 @@ const preparing: Video['state'][] = ['uploaded', 'probed', 'transcoding'];
 export const inWork = (v: Video): boolean => preparing.includes(v.state) || (waiting.includes(v.state) && !!v.upload);
 
 /** Whether the page of a video must poll it: a file can arrive at any time. */
-export const changing = (v: Video): boolean => v.state === 'created' || inWork(v);
+export const changing = (v: Video): boolean => v.state === 'created' || inWork(v) || isOpenShow(v);
 
 /** Whether viewers can watch once the video is published. */
 export const prepared = (v: Video): boolean => v.state === 'packaged' || v.state === 'published';
@@ -37,6 +38,7 @@ export function useProgress(v: Video | undefined, sending?: ActiveUpload): Progr
 
 /** Says how far a video is. `sending` is its upload in this tab. */
 export function statusOf(v: Video, p?: Progress, sending?: ActiveUpload): Status {
+  if (isOpenShow(v)) return showStatus(v);
   if (sending?.state === 'cancelled') {
     return waiting.includes(v.state) ? { sign: 'cut', title: t('Upload cancelled'), note: sending.reason, wants: 'file' } : statusOf(v, p); // another file has arrived
   }
@@ -54,6 +56,20 @@ export function statusOf(v: Video, p?: Progress, sending?: ActiveUpload): Status
   if (v.state === 'published') return { sign: 'in', title: t('Published'), note: v.listed ? t('On the home page') : '' };
   if (v.publish_at && new Date(v.publish_at) > new Date()) return { sign: 'idle', title: t('Scheduled for {when}', { when: moment(v.publish_at) }), note: '' };
   return { sign: 'idle', title: t('Draft'), note: t('Only your team can see it.'), wants: 'publish' };
+}
+
+/** The state of a show that has not ended. */
+export function showStatus(v: Video): Status {
+  const note = v.publish_at ? t('Scheduled for {when}', { when: moment(v.publish_at) }) : '';
+  if (v.show?.state === 'live') {
+    return v.playable
+      ? { sign: 'in', title: t('Live'), note }
+      : { sign: 'idle', title: t('Live for your team only'), note };
+  }
+  if (v.show?.state === 'interrupted') {
+    return { sign: 'cut', title: t('Interrupted'), note: t('It continues when the encoder reconnects.') };
+  }
+  return { sign: 'idle', title: t('Waiting for your encoder'), note };
 }
 
 function sendingStatus(s: ActiveUpload): Status {

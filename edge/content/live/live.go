@@ -1,0 +1,185 @@
+// Package live follows the shows that this edge's viewers watch, with one stream from the origin for each.
+package live
+
+import (
+	"context"
+	"encoding/gob"
+	"io"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/hls"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+const (
+	// linger is how long a show is followed after the last request for it.
+	linger = 30 * time.Second
+	// silence is how long a stream may deliver no byte. Origins send something every second.
+	silence    = 3 * time.Second
+	retryAfter = 250 * time.Millisecond
+	// firstWait is how long the first viewers wait for the origin.
+	firstWait = 8 * time.Second
+)
+
+// Origins opens the stream of a show; *upstream.Client implements it.
+type Origins interface {
+	FollowShow(ctx context.Context, id model.VideoID) (io.ReadCloser, error)
+}
+
+// View is a show at one moment.
+type View struct {
+	*hls.Head
+	// Outdated is closed when there is a newer view.
+	Outdated chan struct{}
+	made     sync.Map
+}
+
+// Once returns what is made from a view under a name, so that all viewers share it.
+func Once[T any](v *View, name string, build func() T) T {
+	get, ok := v.made.Load(name)
+	if !ok {
+		get, _ = v.made.LoadOrStore(name, sync.OnceValue(build))
+	}
+	return get.(func() T)()
+}
+
+// Shows has the views of shows. Safe for concurrent use.
+type Shows struct {
+	origins  Origins
+	log      *zap.Logger
+	followed sync.Map // of *follower, by id
+	wanted   chan *follower
+}
+
+type follower struct {
+	id   model.VideoID
+	view atomic.Pointer[View] // without a Head until the origin has answered
+	used atomic.Int64         // Unix time
+}
+
+// New returns Shows that follow nothing yet. The caller must call Run.
+func New(origins Origins, log *zap.Logger) *Shows {
+	return &Shows{origins: origins, log: log, wanted: make(chan *follower, 64)}
+}
+
+// Run follows shows until ctx ends.
+func (s *Shows) Run(ctx context.Context) error {
+	var followers sync.WaitGroup
+	defer followers.Wait()
+	for {
+		select {
+		case <-ctx.Done():
+			return nil
+		case f := <-s.wanted:
+			followers.Go(func() { s.follow(ctx, f) })
+		}
+	}
+}
+
+// View returns the newest view of a show that the catalog lists as running.
+func (s *Shows) View(ctx context.Context, id model.VideoID) (*View, error) {
+	f := s.followerOf(id)
+	if v := f.view.Load(); v.Head == nil {
+		select {
+		case <-v.Outdated:
+		case <-ctx.Done():
+		case <-time.After(firstWait):
+		}
+	}
+	if v := f.view.Load(); v.Head != nil {
+		return v, nil
+	}
+	return nil, fault.New("edge/content/live.View", fault.Unavailable, "show %s is interrupted: try again", id)
+}
+
+func (s *Shows) followerOf(id model.VideoID) *follower {
+	known, ok := s.followed.Load(id)
+	if !ok {
+		f := &follower{id: id}
+		f.view.Store(&View{Outdated: make(chan struct{})})
+		known, ok = s.followed.LoadOrStore(id, f)
+	}
+	f := known.(*follower)
+	if now := time.Now().Unix(); f.used.Load() != now {
+		f.used.Store(now)
+	}
+	if !ok {
+		select {
+		case s.wanted <- f:
+		default: // Run has ended, or is behind: the next request tries again
+			s.followed.Delete(id)
+		}
+	}
+	return f
+}
+
+func (f *follower) idle() bool { return time.Since(time.Unix(f.used.Load(), 0)) > linger }
+
+func (f *follower) publish(h *hls.Head) {
+	close(f.view.Swap(&View{Head: h, Outdated: make(chan struct{})}).Outdated)
+}
+
+// follow keeps a view current. Without an origin, viewers keep what is known, marked as interrupted.
+func (s *Shows) follow(ctx context.Context, f *follower) {
+	defer s.followed.Delete(f.id)
+	for ctx.Err() == nil && !f.idle() {
+		if h := f.view.Load().Head; h == nil || !h.Ended {
+			err := s.read(ctx, f)
+			if h = f.view.Load().Head; err != nil && h != nil && !h.Interrupted && ctx.Err() == nil {
+				s.log.Warn("stream of a show lost: retrying", zap.String("video", string(f.id)), zap.Error(err))
+				h = h.Clone()
+				h.Interrupted = true
+				f.publish(h)
+			}
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(retryAfter):
+		}
+	}
+}
+
+// read reads one stream, until the show ends or has no viewers.
+func (s *Shows) read(ctx context.Context, f *follower) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	stream, err := s.origins.FollowShow(ctx, f.id)
+	if err != nil {
+		return err
+	}
+	defer stream.Close()
+	watchdog := time.AfterFunc(silence, cancel)
+	defer watchdog.Stop()
+	in := gob.NewDecoder(watched{stream, watchdog})
+	for known := (*hls.Head)(nil); !f.idle() && (known == nil || !known.Ended); {
+		head := new(hls.Head)
+		if err := in.Decode(head); err != nil {
+			return err
+		}
+		if err := head.Complete(known); err != nil {
+			return err
+		}
+		if shown := f.view.Load().Head; shown != nil && head.Run < shown.Run && head.Interrupted && !head.Ended {
+			return fault.New("edge/content/live.read", fault.Stale, "the origin has run %d, not %d", head.Run, shown.Run)
+		}
+		known = head
+		f.publish(head)
+	}
+	return nil
+}
+
+// watched postpones a timer whenever bytes are read.
+type watched struct {
+	io.Reader
+	timer *time.Timer
+}
+
+func (w watched) Read(p []byte) (int, error) {
+	w.timer.Reset(silence)
+	return w.Reader.Read(p)
+}

@@ -1,0 +1,117 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/client"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+func liveCmd(d Deps, api *apiFlags) *cobra.Command {
+	parent := &cobra.Command{Use: "live", Short: "Create, inspect and end live shows",
+		Long: `A show is a video that an encoder, such as OBS or ffmpeg, sends over RTMP. The commands for
+videos and gates take its id too. After its end, the same link plays its recording.`,
+		Example: "  streamgate live create --title 'Launch day' --gate gate.json\n  streamgate live end hd2k4..."}
+	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	verb := func(name, short, method, suffix string) *cobra.Command {
+		return &cobra.Command{Use: name + " VIDEO", Short: short, Args: cobra.ExactArgs(1),
+			Example: "  streamgate live " + name + " hd2k4...",
+			RunE: func(cmd *cobra.Command, args []string) error {
+				return callShow(cmd, d, api, method, client.Path("/v1/shows/%s", args[0])+suffix, nil)
+			}}
+	}
+	list := &cobra.Command{Use: "list", Short: "List the shows", Args: cobra.NoArgs, Example: "  streamgate live list"}
+	parent.AddCommand(liveCreateCmd(d, api), listCmd(d, api, list, "/v1/shows", "shows", "id", "state", "title"),
+		verb("show", "Show its state, what the encoder sends, and why one was refused", http.MethodGet, ""),
+		verb("reset-key", "Replace the stream key, which disconnects its encoder", http.MethodPost, ":resetKey"),
+		verb("end", "End a show for good; its link then plays the recording", http.MethodPost, ":end"))
+	return parent
+}
+
+func liveCreateCmd(d Deps, api *apiFlags) *cobra.Command {
+	var title, gateFile, startsAt string
+	var listed bool
+	cmd := &cobra.Command{Use: "create [TITLE]", Short: "Create a show, and print what its encoder needs",
+		Example: "  streamgate live create 'Launch day' --gate gate.json --publish-at '2027-01-15 18:00'",
+		Args:    cobra.MaximumNArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
+			if (title == "") == (len(args) == 0) {
+				return usagef("want one title, as the argument or with --title")
+			}
+			body := map[string]any{"title": cmp.Or(append(args, title)...), "listed": listed}
+			if gateFile != "" {
+				if body["gate"], err = readGate(gateFile); err != nil {
+					return err
+				}
+			}
+			if startsAt != "" {
+				if body["publish_at"], err = parseTime("--publish-at", startsAt); err != nil {
+					return err
+				}
+			}
+			return callShow(cmd, d, api, http.MethodPost, "/v1/shows", body)
+		}}
+	cmd.Flags().StringVar(&title, "title", "", "`TITLE` that viewers see")
+	cmd.Flags().StringVar(&gateFile, "gate", "", "JSON `FILE` with the gate")
+	cmd.Flags().StringVar(&startsAt, "publish-at", "", "`TIME` until which viewers see a countdown")
+	cmd.Flags().BoolVar(&listed, "listed", false, "list the show on the home page of your edges once it begins")
+	return cmd
+}
+
+// callShow makes a call that answers with a show, and prints that.
+func callShow(cmd *cobra.Command, d Deps, api *apiFlags, method, path string, body any) error {
+	return withAPI(api, func(c *client.Client) error {
+		var s model.ShowStatus
+		if err := c.Call(cmd.Context(), method, path, body, &s); err != nil {
+			return err
+		}
+		if api.json {
+			return printJSON(d.Out, s)
+		}
+		printShow(d, s)
+		return nil
+	})
+}
+
+func printShow(d Deps, s model.ShowStatus) {
+	line := func(name string, values ...string) {
+		for _, value := range values {
+			if value != "" {
+				fmt.Fprintf(d.Out, "%-12s%s\n", name, value)
+			}
+		}
+	}
+	line("video", string(s.ID))
+	line("title", s.Title)
+	line("state", string(s.State))
+	line("reason", s.Reason)
+	line("watch", s.WatchURL)
+	if s.Seconds > 0 {
+		line("length", (time.Duration(s.Seconds) * time.Second).String())
+	}
+	if e := s.Encoder; e != nil {
+		line("encoder", fmt.Sprintf("%.2f Mbit/s, %s", float64(e.Bitrate)/1e6, e.Codecs))
+		if e.FrameRate > 0 {
+			line("picture", fmt.Sprintf("%dx%d, %v frames a second, key frames up to %v s apart",
+				e.Width, e.Height, e.FrameRate, e.KeyFrameSeconds))
+		}
+	}
+	line("server", s.Servers...)
+	line("stream key", s.StreamKey)
+	if s.Refusal != nil {
+		line("refused", s.Refusal.At.Local().Format(time.DateTime)+": "+s.Refusal.Reason)
+	}
+	line("warning", s.Warnings...)
+	if s.StreamKey != "" {
+		fmt.Fprintf(d.Err, "\nThe key is shown only now. Paste server and key into OBS (Settings, Stream, Custom), or run:\n"+
+			"  ffmpeg -re -i FILE %s %s\n", LiveFlags, cmp.Or(s.RTMPS, s.RTMP))
+	}
+}
+
+// LiveFlags are the options with which ffmpeg feeds a show.
+const LiveFlags = "-c:v libx264 -preset veryfast -tune zerolatency -pix_fmt yuv420p -g 60 -c:a aac -f flv"

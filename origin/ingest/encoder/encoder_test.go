@@ -1,0 +1,136 @@
+package encoder_test
+
+import (
+	"bytes"
+	"io"
+	"net"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/bluenviron/gortmplib/pkg/amf0"
+	"github.com/bluenviron/gortmplib/pkg/bytecounter"
+	"github.com/bluenviron/gortmplib/pkg/rawmessage"
+
+	"github.com/streamgate/streamgate/origin/ingest/cutter"
+	"github.com/streamgate/streamgate/origin/ingest/encoder"
+)
+
+// client is a connection that has sent these bytes after the handshake.
+type client struct {
+	net.Conn
+	sent *bytes.Reader
+}
+
+func connect(sent []byte) client {
+	return client{sent: bytes.NewReader(slices.Concat([]byte{3}, make([]byte, 2*1536), sent))}
+}
+
+func (c client) Read(p []byte) (int, error)     { return c.sent.Read(p) }
+func (client) Write(p []byte) (int, error)      { return len(p), nil }
+func (client) SetDeadline(time.Time) error      { return nil }
+func (client) SetWriteDeadline(time.Time) error { return nil }
+
+func message(kind uint8, body string) []byte {
+	var b bytes.Buffer
+	w := bytecounter.NewWriter(&b)
+	_ = rawmessage.NewWriter(w, w, false).Write(&rawmessage.Message{ChunkStreamID: 3, Type: kind, Body: []byte(body)})
+	return b.Bytes()
+}
+
+func publish(app, key string) []byte {
+	hello, _ := amf0.Data{"connect", 1.0, amf0.Object{{Key: "app", Value: app}}}.Marshal()
+	ask, _ := amf0.Data{"publish", 2.0, nil, key}.Marshal()
+	return slices.Concat(message(20, string(hello)), message(20, string(ask)))
+}
+
+var picture = encoder.Frame{Key: true, At: 5 * time.Hour, Delay: -40 * time.Millisecond, Data: []byte("\x00\x00\x00\x02\x65\x88"),
+	Format: encoder.Format{Picture: encoder.Picture{SPS: "\x67\x42\x00\x0a\xf8\x41\xa2", PPS: "\x68\xce\x38\x80", Width: 128, Height: 96}}}
+
+func TestKeyIsFoundHoweverItWasPasted(t *testing.T) {
+	for _, typed := range [][2]string{{"live", "k_1"}, {"live/", " k_1\n"}, {"live/k_1", ""}, {"live", "rtmp://h/live/k_1"}, {"", "k_1?x=/y"}} {
+		if c, err := encoder.Greet(connect(publish(typed[0], typed[1]))); err != nil || c.Key != "k_1" {
+			t.Errorf("%q: %+v, %v", typed, c, err)
+		}
+	}
+}
+
+func TestLittleIsReadBeforeTheKey(t *testing.T) {
+	c := connect(slices.Concat(message(9, strings.Repeat("x", 1<<20)), publish("live", "k")))
+	if _, err := encoder.Greet(c); err == nil || c.sent.Size()-int64(c.sent.Len()) > 32<<10 {
+		t.Errorf("%v, with %d bytes left", err, c.sent.Len())
+	}
+}
+
+func TestRefusalsNameTheCodec(t *testing.T) {
+	for want, tag := range map[string][]byte{
+		"video codec HEVC is not supported: set the encoder to H.264": message(9, "\x90hvc1xx"),
+		"video codec AV1":        message(9, "\x90av01xx"),
+		"audio codec MP3":        message(8, "\x2fxxx"),
+		"unreadable H.264 frame": message(9, "\x17\x01\x00\x00\x00\xff\xff\xff\xff\x65"),
+	} {
+		c, err := encoder.Greet(connect(slices.Concat(tag, publish("live", "k"), tag))) // the first is not parsed
+		if err != nil || c.Accept() != nil {
+			t.Fatal(err)
+		}
+		if _, err := c.Next(); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %s", err, want)
+		}
+	}
+}
+
+func TestKeyFramesGetTheirParameterSets(t *testing.T) {
+	var got encoder.Frame
+	err := encoder.ReadFLV(bytes.NewReader(append(picture.FLVStart(), picture.FLV()...)), func(f encoder.Frame) error {
+		got = f
+		return nil
+	})
+	p := picture.Format.Picture
+	want := "\x00\x00\x00\x07" + p.SPS + "\x00\x00\x00\x04" + p.PPS + string(picture.Data)
+	if err != nil || string(got.Data) != want || got.At != picture.At || got.Delay != picture.Delay || got.Format.Picture != p {
+		t.Errorf("%+v, %v", got, err)
+	}
+}
+
+// FuzzConnection takes what a client sends all the way to MP4.
+func FuzzConnection(f *testing.F) {
+	body := func(tag []byte) string { return string(tag[11 : len(tag)-4]) }
+	frame := message(9, body(picture.FLV()))
+	f.Add(slices.Concat(publish("live", "k"), message(1, "\x00\x00\x10\x00"), message(8, "\xaf\x00\x12\x10"),
+		message(9, body(picture.FLVStart()[13:])), frame, message(8, "\xaf\x01\x21\x10"), frame))
+	f.Fuzz(func(t *testing.T, sent []byte) {
+		c, err := encoder.Greet(connect(sent))
+		if err != nil || c.Accept() != nil {
+			return
+		}
+		frame, err := c.Next()
+		timeline, cut := cutter.NewTimeline(frame.At, 0), cutter.New(frame.Format, 0, 0)
+		var pieces []cutter.Piece
+		for format := frame.Format; err == nil; frame, err = c.Next() {
+			if frame.Sound && format.HasSound() || !frame.Sound && format.HasPicture() {
+				frame.At = timeline.Place(frame, 0)
+				pieces = append(pieces, cut.Add(frame)...)
+			}
+		}
+		for _, p := range append(pieces, cut.Flush()...) {
+			_, _ = p.Init() // it may refuse the format
+			if _, err := p.Fragment(1); err != nil || p.End <= p.Start || p.Format.Codecs() == "" {
+				t.Errorf("piece from %v to %v: %v", p.Start, p.End, err)
+			}
+		}
+	})
+}
+
+func FuzzFLV(f *testing.F) {
+	f.Add(append(picture.FLVStart(), picture.FLV()...))
+	f.Fuzz(func(t *testing.T, file []byte) {
+		_ = encoder.ReadFLV(bytes.NewReader(file), func(f encoder.Frame) error {
+			if f.Format.Codecs() == "" {
+				t.Error("a frame has no format")
+				return io.EOF
+			}
+			return nil
+		})
+	})
+}

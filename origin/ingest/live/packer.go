@@ -1,0 +1,267 @@
+package live
+
+import (
+	"bytes"
+	"context"
+	"maps"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/hls"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/ingest/cutter"
+	"github.com/streamgate/streamgate/origin/ingest/encoder"
+	"github.com/streamgate/streamgate/origin/media/crypt"
+)
+
+const (
+	// maxUnstored is how many segments may wait for the store. Then the encoder waits.
+	maxUnstored = 16
+	// storeTries is how often a write is tried, a second apart.
+	storeTries = 10
+	// maxSegments keeps the manifest of a recording below the limit of edges.
+	maxSegments = 30_000
+)
+
+// packer turns the frames of a broadcast into the parts and segments of its show.
+type packer struct {
+	show   *show
+	ctx    context.Context
+	fail   context.CancelCauseFunc
+	start  time.Duration // in the show
+	began  time.Time
+	cutter *cutter.Cutter
+	source track
+	small  *smaller // nil for none
+
+	next        place
+	windowStart time.Duration
+	frames      int // of the open segment
+
+	writes  chan func() error
+	written chan struct{} // closed after the last
+}
+
+// place is where a piece belongs.
+type place struct {
+	segment, window int
+	key             [crypt.KeyBytes]byte
+}
+
+// placed is a piece with its place.
+type placed struct {
+	cutter.Piece
+	place
+}
+
+// track collects the open segment of a rendition.
+type track struct {
+	index   int
+	name    string
+	pieces  int
+	plain   []byte
+	segment model.Segment
+}
+
+// startPacker begins a run in a new key window, so that nothing it encrypts shares key and IV with a lost segment.
+func (sh *show) startPacker(ctx context.Context, f encoder.Format) (*packer, error) {
+	h := sh.current()
+	m := h.Clone().Manifest
+	if !begun(h) {
+		m = sh.firstManifest(f)
+		if err := sh.shows.Keys.Make(ctx, sh.id, maxWindows); err != nil {
+			return nil, cannotStore(err)
+		}
+	} else if want := sh.record().Tracks; want != tracksOf(f) {
+		return nil, otherTracks(want, f)
+	}
+	run := m.KeyWindows
+	if err := sh.save(func(r *record) { r.Run, r.Tracks = run, tracksOf(f) }); err != nil {
+		return nil, cannotStore(err)
+	}
+	sh.update(func(next *hls.Head) {
+		next.Manifest, next.Run, next.Parts = m, run, make([][]*hls.Part, len(m.Renditions))
+		sh.encoder, sh.refusal = &model.EncoderInfo{Codecs: f.Codecs(), Width: f.Picture.Width, Height: f.Picture.Height}, nil
+		maps.DeleteFunc(sh.warnings, func(subject, _ string) bool { return subject != smallSubject || !begun(h) })
+	})
+	p := &packer{show: sh, start: m.Duration, began: time.Now(), source: track{name: model.ShowSource},
+		cutter: cutter.New(f, m.Duration, time.Duration(m.TargetSeconds)*time.Second),
+		next:   place{segment: len(m.Renditions[0].Segments), window: run - 1},
+		writes: make(chan func() error, maxUnstored), written: make(chan struct{})}
+	p.ctx, p.fail = context.WithCancelCause(ctx)
+	go p.write() // close waits for it
+	if begun(h) {
+		p.writes <- p.goLive
+	}
+	if len(m.Renditions) > 1 {
+		p.small = p.startSmaller(m.Renditions[1].Rendition)
+	}
+	return p, nil
+}
+
+func (sh *show) firstManifest(f encoder.Format) model.Manifest {
+	source := model.RenditionContent{Codecs: f.Codecs(), Rendition: model.Rendition{
+		Name: model.ShowSource, Kind: model.VideoRendition, Width: f.Picture.Width, Height: f.Picture.Height}}
+	if !f.HasPicture() {
+		source.Kind = model.AudioRendition
+	}
+	m := model.Manifest{Video: sh.id, Live: true, KeyWindow: 1, Renditions: []model.RenditionContent{source}}
+	if small, ok := smallRendition(f); ok && sh.shows.cfg.Smaller > 0 {
+		m.Renditions[0].Bandwidth = small.Bandwidth * 3 / 2 // even if it begins with a still picture
+		m.Renditions = append(m.Renditions, small)
+	}
+	return m
+}
+
+// add takes the next frame.
+func (p *packer) add(f encoder.Frame) error {
+	if err := p.publish(p.cutter.Add(f)); err != nil {
+		return err
+	}
+	if p.small != nil && !f.Sound {
+		p.small.addFrame(f)
+	}
+	return context.Cause(p.ctx)
+}
+
+func (p *packer) publish(pieces []cutter.Piece) (err error) {
+	for _, piece := range pieces {
+		if piece.NewTake || p.source.plain == nil && piece.Start-p.windowStart >= model.ShowWindow {
+			if p.next.window+1 >= maxWindows || p.next.segment >= maxSegments {
+				return tooLong("the show has too many segments or reconnections")
+			}
+			p.next.key, err = p.show.shows.Keys.Key(p.ctx, p.show.id, p.next.window+1)
+			p.next.window, p.windowStart = p.next.window+1, piece.Start
+		}
+		if p.frames += len(piece.Pictures); piece.Last && p.next.segment == 0 {
+			p.show.update(func(h *hls.Head) { h.Manifest.TargetSeconds = int(p.cutter.Target / time.Second) })
+			p.writes <- p.saveOutline
+		}
+		if err == nil {
+			err = p.pack(&p.source, placed{piece, p.next})
+		}
+		if err != nil {
+			p.fail(cannotStore(err))
+			return context.Cause(p.ctx)
+		}
+		if p.small != nil {
+			p.small.addPiece(placed{piece, p.next})
+		}
+		if piece.Last {
+			if p.next.segment++; p.next.segment == 1 {
+				p.writes <- p.goLive
+			}
+		}
+	}
+	return nil
+}
+
+// pack adds a piece to the head as a part, and has its segment stored if that is complete.
+func (p *packer) pack(t *track, piece placed) error {
+	if t.pieces++; t.pieces >= hls.PartsPerRun {
+		return fault.New("origin/ingest/live.pack", fault.TooLarge, "%d parts from one connection", t.pieces)
+	}
+	plain, err := piece.Fragment(t.pieces)
+	if err != nil {
+		return err
+	}
+	part := &hls.Part{Segment: piece.segment, Window: piece.window, Duration: piece.End - piece.Start,
+		Independent: piece.Independent(), Last: piece.Last, Data: hls.Encrypt(plain, piece.key, piece.segment)}
+	if piece.NewTake {
+		init, err := piece.Init()
+		if err != nil {
+			return err
+		}
+		part.Take = &model.Take{At: p.began.Add(piece.Start - p.start).UTC().Round(time.Millisecond)}
+		if part.Take.Init, err = p.putBlob(init); err != nil {
+			return err
+		}
+		t.segment.Take = part.Take
+	}
+	p.show.update(func(h *hls.Head) {
+		part.ID = h.NextID(t.index)
+		if h.Add(t.index, part); t.index == 0 {
+			h.Manifest.KeyWindows, h.Interrupted = piece.window+1, false
+		}
+	})
+	t.plain, t.segment.Duration, t.segment.Window = append(t.plain, plain...), t.segment.Duration+part.Duration, part.Window
+	if piece.Last {
+		if t.index == 0 {
+			p.measure(piece.Piece)
+		}
+		row, sealed := segmentRow{t.name, piece.segment, t.segment}, hls.Encrypt(t.plain, piece.key, piece.segment)
+		t.plain, t.segment = nil, model.Segment{}
+		p.writes <- func() error { return p.store(row, sealed) }
+	}
+	return nil
+}
+
+func (p *packer) putBlob(b []byte) (model.Blob, error) {
+	return p.show.shows.Content.BlobsOf(p.show.id).PutBlob(p.ctx, bytes.NewReader(b))
+}
+
+// store makes a segment durable. Only then can anybody fetch it, so its number is never used for another.
+func (p *packer) store(row segmentRow, sealed []byte) (err error) {
+	sh := p.show
+	if row.Blob, err = p.putBlob(sealed); err != nil {
+		return err
+	}
+	if err := put(sh.shows.rows.segments, row.key(sh.id), row); err != nil {
+		return err
+	}
+	sh.update(func(h *hls.Head) {
+		if r := h.Index(row.Rendition); r >= 0 {
+			addSegment(&h.Manifest, r, row.Segment)
+		}
+		sh.away = time.Now()
+	})
+	return nil
+}
+
+func (p *packer) saveOutline() error {
+	return p.show.save(func(r *record) { r.Outline = outline(&p.show.current().Manifest) })
+}
+
+func (p *packer) goLive() error {
+	return p.show.shows.Videos.SetShow(p.ctx, p.show.id, model.ShowLive, "", outline(&p.show.current().Manifest))
+}
+
+// write carries out the writes in order. After one has failed for good, it skips the rest.
+func (p *packer) write() {
+	defer close(p.written)
+	for write := range p.writes {
+		for try := 1; p.ctx.Err() == nil; try++ {
+			err := write()
+			if err == nil {
+				break
+			}
+			if try == storeTries || fault.KindOf(err) == fault.NotFound {
+				p.fail(cannotStore(err))
+			}
+			select {
+			case <-p.ctx.Done():
+			case <-time.After(time.Second):
+			}
+		}
+	}
+}
+
+// close stores the rest. A stream that was not acceptable does not begin a show.
+func (p *packer) close(acceptable bool) error {
+	defer p.fail(nil)
+	defer time.AfterFunc(drainTime, func() { p.fail(cannotStore(context.DeadlineExceeded)) }).Stop()
+	if p.ctx.Err() == nil && (acceptable || p.next.segment > 0) {
+		_ = p.publish(p.cutter.Flush()) // a failure is in p.ctx
+	}
+	if p.small != nil {
+		p.small.close()
+	}
+	close(p.writes)
+	<-p.written
+	return context.Cause(p.ctx)
+}
+
+func cannotStore(err error) error {
+	return fault.Hide("origin/ingest/live.store", fault.Unavailable,
+		"the origin cannot store the show: its operator finds the cause in the log", err)
+}

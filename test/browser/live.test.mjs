@@ -1,0 +1,172 @@
+// Shows on the watch page, in an embed and in the studio.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { assertAccessible, prepareAxe } from './accessible.mjs';
+import { openBrowser } from './chromium.mjs';
+import { openVisitor, pageOf, startSite } from './customersite.mjs';
+import { runningDemo } from './demo.mjs';
+import { command, keepDown, signal } from './edges.mjs';
+import { startEncoder } from './encoder.mjs';
+import { artifact } from './screenshots.mjs';
+import { StudioPage } from './studiopage.mjs';
+import { timed } from './tiers.mjs';
+import { WatchPage } from './watchpage.mjs';
+
+const demo = runningDemo();
+const [edge] = demo.edges;
+
+async function browse(t) {
+  const browser = await openBrowser(demo);
+  t.after(() => browser.close());
+  await prepareAxe(browser.context);
+  return browser.page;
+}
+
+async function check(page, name) {
+  await page.screenshot({ path: await artifact(`live-${name}.png`), fullPage: true });
+  await assertAccessible(page, name);
+}
+
+/** Opens the waiting room of a show as alice. */
+async function wait(t, link) {
+  const watch = new WatchPage(await browse(t));
+  await watch.open(link);
+  await watch.press('sign-in-early');
+  await watch.signInAs('alice');
+  await watch.page.getByText('You are signed in, and may watch.').waitFor();
+  return watch;
+}
+
+/** Waits until the picture is this near to the newest part, in seconds. */
+async function atLiveEdge(watch, within = timed ? 2 : 6) {
+  await watch.awaitFrames(10);
+  const video = await watch.page.locator('video').elementHandle();
+  await watch.page.waitForFunction(([v, most]) => v.duration - v.currentTime < most, [video, within]);
+  await watch.page.locator('#live.on').waitFor({ state: 'attached' });
+}
+
+const interrupted = (watch) => watch.page.getByText('The show is interrupted.');
+
+test('a creator schedules, sends and ends a show in the studio', async (t) => {
+  const studio = new StudioPage(await browse(t), demo);
+  const { page } = studio;
+  await studio.signIn();
+  await page.getByRole('link', { name: 'Go live' }).click();
+  await page.getByLabel('Title').fill('Launch day');
+  await page.getByLabel('Start time').fill(new Date(Date.now() + 2 * 86_400_000).toISOString().slice(0, 16));
+  await check(page, 'studio-new');
+  await studio.press('Create the show');
+  await page.getByLabel('Your pass').fill(demo.contract);
+  await studio.press('Look it up');
+  await studio.press('Save', false);
+  await studio.press('Show the key');
+  const copies = page.locator('.show .copy code');
+  const oldKey = await copies.last().innerText();
+  await studio.press('Reset the key');
+  await studio.press('Reset');
+  await page.getByText(oldKey).waitFor({ state: 'detached' });
+  const [server, key] = await copies.allInnerTexts();
+  startEncoder(t, `${server}/${oldKey}`);
+  await page.getByText('wrong or old stream key').waitFor();
+  await check(page, 'studio-waiting');
+
+  const watch = await wait(t, await page.locator('.side .copy code').first().innerText());
+  await watch.page.getByRole('timer').waitFor();
+  await check(watch.page, 'waiting-room');
+  startEncoder(t, `${server}/${key}`, '320x180', '-g', '125');
+  await page.getByText('Live for your team only').first().waitFor();
+  await page.getByText('Key frames are 5 s apart').waitFor();
+  await page.frameLocator('.try iframe').locator('#live.on').waitFor({ state: 'attached' });
+  await studio.press('Let viewers in now');
+  await atLiveEdge(watch);
+  await page.locator('.show .facts').getByText('1', { exact: true }).waitFor();
+  await page.getByText('320 × 180, 25 fps').waitFor();
+  await check(page, 'studio-running');
+
+  await studio.press('End the show');
+  await studio.press('End');
+  await watch.page.getByText('The show has ended.').waitFor();
+  await check(watch.page, 'ended');
+  await watch.press('big-play');
+  assert.ok((await watch.awaitFrames(5)).mediaTime < 4, 'the recording starts at its beginning');
+  await studio.heading('Captions').waitFor();
+  await check(page, 'studio-ended');
+  await watch.page.reload();
+  await watch.awaitFrames(5);
+  assert.deepEqual([...studio.faults, ...watch.faults], []);
+});
+
+test('a viewer follows a show through a sale, a pause and faults, without reloading', async (t) => {
+  const { video, rtmp } = demo.live;
+  const watch = await wait(t, `${edge}/watch/${video}`);
+  const { page } = watch;
+  const element = page.locator('video');
+  const stop = startEncoder(t, rtmp, '854x480');
+  await atLiveEdge(watch);
+  for (const quality of ['360p', '480p']) {
+    await element.hover();
+    await watch.press('settings');
+    await page.locator('#quality').selectOption({ label: quality });
+    await page.keyboard.press('Escape');
+    await page.waitForFunction(([v, q]) => `${v.videoHeight}p` === q, [await element.elementHandle(), quality]);
+  }
+  await element.hover();
+  await check(page, 'playing');
+
+  await watch.sendPassTo('bob');
+  await watch.awaitState('revoked');
+  assert.equal(await element.evaluate((v) => v.readyState), 0);
+  await check(page, 'revoked');
+  await watch.sendPassTo('alice');
+  await atLiveEdge(watch);
+
+  await watch.awaitMediaTime(20);
+  await element.hover();
+  await watch.press('play-pause');
+  await page.getByRole('button', { name: 'Back to live' }).waitFor();
+  await element.evaluate((v) => (v.currentTime = 1));
+  await watch.press('play-pause');
+  assert.ok((await watch.awaitFrames(50)).mediaTime < 12, 'the viewer stays behind');
+  await element.hover();
+  await check(page, 'behind');
+  await watch.press('live');
+  await atLiveEdge(watch);
+
+  const continues = async () => {
+    await interrupted(watch).waitFor({ state: 'detached' });
+    await atLiveEdge(watch);
+  };
+  await stop();
+  await interrupted(watch).waitFor();
+  await check(page, 'interrupted');
+  startEncoder(t, rtmp, '640x360');
+  await continues();
+
+  const restart = keepDown(demo, 'origin-1');
+  await interrupted(watch).waitFor();
+  await restart();
+  startEncoder(t, rtmp);
+  await continues();
+
+  const { mediaTime } = await watch.lastFrame();
+  const killed = Date.now();
+  signal(demo, 'edge-1', 'SIGSTOP');
+  try {
+    await watch.awaitMediaTime(mediaTime + 4);
+  } finally {
+    signal(demo, 'edge-1', 'SIGCONT');
+  }
+  t.diagnostic(`4 s more were shown ${Date.now() - killed} ms after the edge fell silent`);
+  await atLiveEdge(watch, 6);
+
+  const site = await startSite(demo);
+  t.after(site.stop);
+  command(demo, ['video', 'sites', video, '--add', site.url]);
+  const visitor = await openVisitor(demo, demo.wallets[0]);
+  t.after(() => visitor.close());
+  const script = `<script type="module" src="${demo.edges[1]}/embed.js"></script>`;
+  await visitor.page.goto(pageOf(site, `<streamgate-player video="${video}"></streamgate-player>${script}`));
+  for (const action of ['play', 'wallet:wallet']) await visitor.page.locator(`[data-action="${action}"]`).click();
+  await visitor.page.locator('#live.on').waitFor({ state: 'attached' });
+  assert.deepEqual([...watch.faults, ...visitor.faults], []);
+});

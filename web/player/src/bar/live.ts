@@ -1,0 +1,28 @@
+// What the control bar adds during a show.
+import { t } from '../lang';
+import type { Show } from '../playback/show';
+import { make } from '../ui/dom';
+
+/** The button that returns to the live edge, and the notice of an interruption or the end. */
+export function liveControls(video: HTMLVideoElement, show: Show, signal: AbortSignal): [HTMLElement, HTMLElement] {
+  const button = make('button', { id: 'live', type: 'button', 'data-action': 'live' });
+  const notice = make('p', { id: 'interrupted', role: 'status' });
+  button.addEventListener('click', () => show.rejoin());
+  let ran = false;
+  const draw = (): void => {
+    ran ||= show.running;
+    button.hidden = !show.running;
+    button.classList.toggle('on', show.following && !show.interrupted);
+    say(button, show.following ? t('Live') : t('Back to live'));
+    if (show.interrupted && show.following) say(notice, t('The show is interrupted. It continues by itself.'));
+    else say(notice, ran && video.ended ? t('The show has ended. Press play for its recording.') : '');
+  };
+  for (const what of ['show', 'ended', 'play', 'seeked']) video.addEventListener(what, draw, { signal });
+  draw();
+  return [button, notice];
+}
+
+/** Screen readers would repeat a text that is set again. */
+function say(element: HTMLElement, text: string): void {
+  if (element.textContent !== text) element.textContent = text;
+}

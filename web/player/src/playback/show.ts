@@ -1,0 +1,111 @@
+// Keeps a viewer at the live edge of a show, unless they have paused or gone back.
+import type { LevelDetails } from 'hls.js';
+
+/** Seconds behind the newest part: two parts at first, and more after each stall. */
+const leastDelay = 1;
+const mostDelay = 5;
+const delayStep = 0.3;
+/** After this long without a stall, the delay shrinks by a step. */
+const calm = 30_000; // ms
+/** A viewer who is further behind jumps instead of catching up, and one who seeks further back stays there. */
+const farBehind = 4;
+
+type Playlist = Pick<LevelDetails, 'live' | 'm3u8' | 'edge' | 'age' | 'partTarget'>;
+
+export class Show {
+  /** Whether the viewer wants to be at the live edge. */
+  following = true;
+  interrupted = false;
+  private playlist: Playlist | undefined; // while the show runs
+  private run = '';
+  private delay = leastDelay;
+  private stalled = 0;
+  private shown = false; // playback has begun
+  private catching = false;
+
+  /** The element gets the event `show` after each change. */
+  constructor(private readonly video: HTMLVideoElement) {
+    video.addEventListener('timeupdate', () => this.keepUp());
+    video.addEventListener('playing', () => (this.shown = true));
+    video.addEventListener('pause', () => this.follow(false));
+    let before = 0;
+    video.addEventListener('timeupdate', () => (before = video.seeking ? before : video.currentTime));
+    video.addEventListener('seeking', () => {
+      // hls.js also seeks, a little forwards, to get over holes.
+      if (this.behind > farBehind && video.currentTime < before) this.follow(false);
+    });
+    video.addEventListener('waiting', () => {
+      if (!this.shown || video.seeking || !this.following) return;
+      this.delay = Math.min(mostDelay, this.delay + delayStep);
+      this.stalled = performance.now();
+    });
+  }
+
+  get running(): boolean {
+    return this.playlist !== undefined;
+  }
+
+  /** Where a viewer at the live edge is, in seconds; null unless a show runs. */
+  get edge(): number | null {
+    const p = this.playlist;
+    return p ? Math.max(0, p.edge + Math.min(p.age, p.partTarget) - this.delay) : null;
+  }
+
+  private get behind(): number {
+    return (this.edge ?? 0) - this.video.currentTime;
+  }
+
+  /** Takes a playlist. Returns true if the encoder has reconnected, which voids the parts that the player knows. */
+  read(playlist: Playlist): boolean {
+    const [, run = '', interrupted] = /# run=(\d+) interrupted=(true)?/.exec(playlist.m3u8.slice(-60)) ?? [];
+    const renewed = !!run && !!this.run && run !== this.run;
+    if (this.running && !run) this.pace(this.video.defaultPlaybackRate);
+    this.playlist = run ? playlist : undefined;
+    this.run = run;
+    this.interrupted = !!interrupted;
+    this.video.toggleAttribute('data-live', this.running);
+    this.video.dispatchEvent(new Event('show'));
+    return renewed;
+  }
+
+  /** Forgets the playlist, because playback has stopped. */
+  stop(): void {
+    this.playlist = undefined;
+    this.run = '';
+    this.delay = leastDelay;
+    this.shown = this.interrupted = false;
+    this.video.dispatchEvent(new Event('show'));
+  }
+
+  /** Returns to the live edge. */
+  rejoin(): void {
+    this.follow(true);
+    if (this.behind > 1) this.video.currentTime = this.edge ?? 0;
+    void this.video.play().catch(() => undefined);
+  }
+
+  private follow(following: boolean): void {
+    if (!this.running || !this.shown || following === this.following) return;
+    this.following = following;
+    if (!following) this.pace(this.video.defaultPlaybackRate);
+    this.video.dispatchEvent(new Event('show'));
+  }
+
+  private keepUp(): void {
+    const { video, behind } = this;
+    if (!this.running || video.paused || video.seeking) return;
+    if (behind < 0.5) this.follow(true);
+    if (!this.following) return;
+    if (performance.now() - this.stalled > calm) {
+      this.delay = Math.max(leastDelay, this.delay - delayStep);
+      this.stalled = performance.now();
+    }
+    if (behind > farBehind) video.currentTime = this.edge ?? 0;
+    this.catching = behind > (this.catching ? 0.02 : 0.12);
+    this.pace(!this.catching ? 1 : behind > 0.7 ? 1.25 : 1.08);
+  }
+
+  private pace(rate: number): void {
+    if (this.video.playbackRate !== rate) this.video.playbackRate = rate;
+  }
+}
