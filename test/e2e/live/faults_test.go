@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/streamgate/streamgate/test/harness/tier"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/pgtest"
+	"github.com/streamgate/streamgate/test/harness/tier"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
