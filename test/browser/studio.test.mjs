@@ -113,7 +113,7 @@ for (const [look, context] of Object.entries(looks)) {
     };
     await studio.heading('Videos').waitFor();
     await check('videos');
-    await page.locator('.row h2 a').last().click();
+    await page.locator(`.row h2 a[href*="${demo.video}"]`).click();
     await page.getByRole('heading', { name: 'Share' }).waitFor();
     await check('video');
     await page.getByRole('link', { name: 'Change', exact: true }).click();
