@@ -2282,6 +2282,47 @@ export interface components {
              */
             visibility?: "link" | "episodes" | "public";
         };
+        CreateShowRequest: {
+            title: components["schemas"]["Title"];
+            gate?: components["schemas"]["Gate"];
+            /** @description Whether the edges' home page lists the video. */
+            listed?: boolean;
+            /** @description Text about the video, with several lines if you like. Viewers see it. */
+            description?: string;
+            /** @description Id of the series that the video belongs to. */
+            series?: string;
+            /** @description Your own id for the video. Viewers never see it. */
+            external_id?: string;
+            /** @description Data of your own, up to 16 KiB. Viewers never see it. */
+            metadata?: {
+                [key: string]: string;
+            };
+            /**
+             * Format: date-time
+             * @description When the video is published, or as soon as it is ready after that.
+             */
+            publish_at?: string;
+        };
+        ResetStreamKeyRequest: Record<string, unknown>;
+        EndShowRequest: Record<string, unknown>;
+        SetVideoSitesRequest: {
+            /** @description Origins such as https://blog.example.org. */
+            sites: string[];
+        };
+        SetSitesRequest: {
+            /** @description Origins such as https://blog.example.org. */
+            sites: string[];
+        };
+        CreateUploadLinkRequest: {
+            title: components["schemas"]["Title"];
+            gate?: components["schemas"]["Gate"];
+            /** @description The origin's limit if missing. */
+            max_bytes?: number;
+            /** @description A day if missing. */
+            expires_in?: components["schemas"]["Duration"];
+            /** @description The only site whose pages may use the link, such as https://example.org. Any if missing. */
+            origin?: string;
+        };
         CreateVideoRequest: {
             title: components["schemas"]["Title"];
             gate?: components["schemas"]["Gate"];
@@ -2306,25 +2347,6 @@ export interface components {
             publish_at?: string;
             /** @description Whether its link shows title, poster and time until publish_at. */
             announce?: boolean;
-        };
-        ShowRequest: Record<string, unknown>;
-        SetVideoSitesRequest: {
-            /** @description Origins such as https://blog.example.org. */
-            sites: string[];
-        };
-        SetSitesRequest: {
-            /** @description Origins such as https://blog.example.org. */
-            sites: string[];
-        };
-        CreateUploadLinkRequest: {
-            title: components["schemas"]["Title"];
-            gate?: components["schemas"]["Gate"];
-            /** @description The origin's limit if missing. */
-            max_bytes?: number;
-            /** @description A day if missing. */
-            expires_in?: components["schemas"]["Duration"];
-            /** @description The only site whose pages may use the link, such as https://example.org. Any if missing. */
-            origin?: string;
         };
         BatchUpdateVideosRequest: {
             /** @description Ids of the videos. */
@@ -7104,7 +7126,7 @@ export interface operations {
         };
         requestBody: {
             content: {
-                "application/json": components["schemas"]["CreateVideoRequest"];
+                "application/json": components["schemas"]["CreateShowRequest"];
             };
         };
         responses: {
@@ -7158,7 +7180,7 @@ export interface operations {
         };
         requestBody?: {
             content: {
-                "application/json": components["schemas"]["ShowRequest"];
+                "application/json": components["schemas"]["ResetStreamKeyRequest"];
             };
         };
         responses: {
@@ -7188,7 +7210,7 @@ export interface operations {
         };
         requestBody?: {
             content: {
-                "application/json": components["schemas"]["ShowRequest"];
+                "application/json": components["schemas"]["EndShowRequest"];
             };
         };
         responses: {

@@ -330,27 +330,40 @@ func (x *ShowRefusal) GetReason() string {
 	return ""
 }
 
-type ShowRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Video         string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+type CreateShowRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Title string                 `protobuf:"bytes,1,opt,name=title,proto3" json:"title,omitempty"`
+	Gate  *Gate                  `protobuf:"bytes,2,opt,name=gate,proto3" json:"gate,omitempty"`
+	// Whether the edges' home page lists the video.
+	Listed bool `protobuf:"varint,3,opt,name=listed,proto3" json:"listed,omitempty"`
+	// Text about the video, with several lines if you like. Viewers see it.
+	Description string `protobuf:"bytes,4,opt,name=description,proto3" json:"description,omitempty"`
+	// Id of the series that the video belongs to.
+	Series string `protobuf:"bytes,6,opt,name=series,proto3" json:"series,omitempty"`
+	// Your own id for the video. Viewers never see it.
+	ExternalId string `protobuf:"bytes,7,opt,name=external_id,json=externalId,proto3" json:"external_id,omitempty"`
+	// Data of your own, up to 16 KiB. Viewers never see it.
+	Metadata map[string]string `protobuf:"bytes,8,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// When the video is published, or as soon as it is ready after that.
+	PublishAt     *timestamppb.Timestamp `protobuf:"bytes,9,opt,name=publish_at,json=publishAt,proto3" json:"publish_at,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
-func (x *ShowRequest) Reset() {
-	*x = ShowRequest{}
+func (x *CreateShowRequest) Reset() {
+	*x = CreateShowRequest{}
 	mi := &file_streamgate_api_v1_show_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
 
-func (x *ShowRequest) String() string {
+func (x *CreateShowRequest) String() string {
 	return protoimpl.X.MessageStringOf(x)
 }
 
-func (*ShowRequest) ProtoMessage() {}
+func (*CreateShowRequest) ProtoMessage() {}
 
-func (x *ShowRequest) ProtoReflect() protoreflect.Message {
+func (x *CreateShowRequest) ProtoReflect() protoreflect.Message {
 	mi := &file_streamgate_api_v1_show_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
@@ -362,12 +375,201 @@ func (x *ShowRequest) ProtoReflect() protoreflect.Message {
 	return mi.MessageOf(x)
 }
 
-// Deprecated: Use ShowRequest.ProtoReflect.Descriptor instead.
-func (*ShowRequest) Descriptor() ([]byte, []int) {
+// Deprecated: Use CreateShowRequest.ProtoReflect.Descriptor instead.
+func (*CreateShowRequest) Descriptor() ([]byte, []int) {
 	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{3}
 }
 
-func (x *ShowRequest) GetVideo() string {
+func (x *CreateShowRequest) GetTitle() string {
+	if x != nil {
+		return x.Title
+	}
+	return ""
+}
+
+func (x *CreateShowRequest) GetGate() *Gate {
+	if x != nil {
+		return x.Gate
+	}
+	return nil
+}
+
+func (x *CreateShowRequest) GetListed() bool {
+	if x != nil {
+		return x.Listed
+	}
+	return false
+}
+
+func (x *CreateShowRequest) GetDescription() string {
+	if x != nil {
+		return x.Description
+	}
+	return ""
+}
+
+func (x *CreateShowRequest) GetSeries() string {
+	if x != nil {
+		return x.Series
+	}
+	return ""
+}
+
+func (x *CreateShowRequest) GetExternalId() string {
+	if x != nil {
+		return x.ExternalId
+	}
+	return ""
+}
+
+func (x *CreateShowRequest) GetMetadata() map[string]string {
+	if x != nil {
+		return x.Metadata
+	}
+	return nil
+}
+
+func (x *CreateShowRequest) GetPublishAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.PublishAt
+	}
+	return nil
+}
+
+type GetShowRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Video         string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	Fields        *fieldmaskpb.FieldMask `protobuf:"bytes,2,opt,name=fields,proto3" json:"fields,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetShowRequest) Reset() {
+	*x = GetShowRequest{}
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetShowRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetShowRequest) ProtoMessage() {}
+
+func (x *GetShowRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetShowRequest.ProtoReflect.Descriptor instead.
+func (*GetShowRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *GetShowRequest) GetVideo() string {
+	if x != nil {
+		return x.Video
+	}
+	return ""
+}
+
+func (x *GetShowRequest) GetFields() *fieldmaskpb.FieldMask {
+	if x != nil {
+		return x.Fields
+	}
+	return nil
+}
+
+type ResetStreamKeyRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Video         string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ResetStreamKeyRequest) Reset() {
+	*x = ResetStreamKeyRequest{}
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ResetStreamKeyRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ResetStreamKeyRequest) ProtoMessage() {}
+
+func (x *ResetStreamKeyRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ResetStreamKeyRequest.ProtoReflect.Descriptor instead.
+func (*ResetStreamKeyRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *ResetStreamKeyRequest) GetVideo() string {
+	if x != nil {
+		return x.Video
+	}
+	return ""
+}
+
+type EndShowRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Video         string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EndShowRequest) Reset() {
+	*x = EndShowRequest{}
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EndShowRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EndShowRequest) ProtoMessage() {}
+
+func (x *EndShowRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EndShowRequest.ProtoReflect.Descriptor instead.
+func (*EndShowRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *EndShowRequest) GetVideo() string {
 	if x != nil {
 		return x.Video
 	}
@@ -385,7 +587,7 @@ type ListShowsRequest struct {
 
 func (x *ListShowsRequest) Reset() {
 	*x = ListShowsRequest{}
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -397,7 +599,7 @@ func (x *ListShowsRequest) String() string {
 func (*ListShowsRequest) ProtoMessage() {}
 
 func (x *ListShowsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -410,7 +612,7 @@ func (x *ListShowsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListShowsRequest.ProtoReflect.Descriptor instead.
 func (*ListShowsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ListShowsRequest) GetPageSize() int32 {
@@ -445,7 +647,7 @@ type ListShowsResponse struct {
 
 func (x *ListShowsResponse) Reset() {
 	*x = ListShowsResponse{}
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -457,7 +659,7 @@ func (x *ListShowsResponse) String() string {
 func (*ListShowsResponse) ProtoMessage() {}
 
 func (x *ListShowsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -470,7 +672,7 @@ func (x *ListShowsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListShowsResponse.ProtoReflect.Descriptor instead.
 func (*ListShowsResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ListShowsResponse) GetShows() []*Show {
@@ -491,7 +693,7 @@ var File_streamgate_api_v1_show_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_show_proto_rawDesc = "" +
 	"\n" +
-	"\x1cstreamgate/api/v1/show.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1dstreamgate/api/v1/video.proto\"\xd9\x05\n" +
+	"\x1cstreamgate/api/v1/show.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xd9\x05\n" +
 	"\x04Show\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
 	"\x05title\x18\x02 \x01(\tR\x05title\x12:\n" +
@@ -537,8 +739,31 @@ const file_streamgate_api_v1_show_proto_rawDesc = "" +
 	"\x12_key_frame_seconds\"Q\n" +
 	"\vShowRefusal\x12*\n" +
 	"\x02at\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\x02at\x12\x16\n" +
-	"\x06reason\x18\x02 \x01(\tR\x06reason\"2\n" +
-	"\vShowRequest\x12#\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\"\xb4\x03\n" +
+	"\x11CreateShowRequest\x12%\n" +
+	"\x05title\x18\x01 \x01(\tB\x0f\xe2A\x01\x02\x8a\xe7\x18\a\n" +
+	"\x05TitleR\x05title\x12+\n" +
+	"\x04gate\x18\x02 \x01(\v2\x17.streamgate.api.v1.GateR\x04gate\x12\x16\n" +
+	"\x06listed\x18\x03 \x01(\bR\x06listed\x12)\n" +
+	"\vdescription\x18\x04 \x01(\tB\a\x8a\xe7\x18\x03@\x88'R\vdescription\x12\x16\n" +
+	"\x06series\x18\x06 \x01(\tR\x06series\x12(\n" +
+	"\vexternal_id\x18\a \x01(\tB\a\x8a\xe7\x18\x03@\xff\x01R\n" +
+	"externalId\x12N\n" +
+	"\bmetadata\x18\b \x03(\v22.streamgate.api.v1.CreateShowRequest.MetadataEntryR\bmetadata\x129\n" +
+	"\n" +
+	"publish_at\x18\t \x01(\v2\x1a.google.protobuf.TimestampR\tpublishAt\x1a;\n" +
+	"\rMetadataEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"w\n" +
+	"\x0eGetShowRequest\x12#\n" +
+	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\x05video\x12@\n" +
+	"\x06fields\x18\x02 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
+	"\x06FieldsR\x06fields\"<\n" +
+	"\x15ResetStreamKeyRequest\x12#\n" +
+	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\x05video\"5\n" +
+	"\x0eEndShowRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aVideoIDR\x05video\"\xb1\x01\n" +
 	"\x10ListShowsRequest\x12+\n" +
@@ -553,15 +778,15 @@ const file_streamgate_api_v1_show_proto_rawDesc = "" +
 	"\x11ListShowsResponse\x12-\n" +
 	"\x05shows\x18\x01 \x03(\v2\x17.streamgate.api.v1.ShowR\x05shows\x12+\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tH\x00R\rnextPageToken\x88\x01\x01B\x12\n" +
-	"\x10_next_page_token2\xcf\x04\n" +
+	"\x10_next_page_token2\xdb\x04\n" +
 	"\vShowService\x12i\n" +
-	"\tListShows\x12#.streamgate.api.v1.ListShowsRequest\x1a$.streamgate.api.v1.ListShowsResponse\"\x11\x82\xd3\xe4\x93\x02\v\x12\t/v1/shows\x12\x88\x01\n" +
+	"\tListShows\x12#.streamgate.api.v1.ListShowsRequest\x1a$.streamgate.api.v1.ListShowsResponse\"\x11\x82\xd3\xe4\x93\x02\v\x12\t/v1/shows\x12\x87\x01\n" +
 	"\n" +
-	"CreateShow\x12%.streamgate.api.v1.CreateVideoRequest\x1a\x17.streamgate.api.v1.Show\":\x8a\xe7\x18\"\b\xc9\x01 \x01*\x1b\n" +
-	"\bLocation\x12\x0fURL of the show\x82\xd3\xe4\x93\x02\x0e:\x01*\"\t/v1/shows\x12a\n" +
-	"\aGetShow\x12\".streamgate.api.v1.GetVideoRequest\x1a\x17.streamgate.api.v1.Show\"\x19\x82\xd3\xe4\x93\x02\x13\x12\x11/v1/shows/{video}\x12v\n" +
-	"\x0eResetStreamKey\x12\x1e.streamgate.api.v1.ShowRequest\x1a\x17.streamgate.api.v1.Show\"+\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02\x1f:\x01*\"\x1a/v1/shows/{video}:resetKey\x12d\n" +
-	"\aEndShow\x12\x1e.streamgate.api.v1.ShowRequest\x1a\x17.streamgate.api.v1.Show\" \x82\xd3\xe4\x93\x02\x1a:\x01*\"\x15/v1/shows/{video}:end\x1a\t\x8a\xe7\x18\x05showsB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
+	"CreateShow\x12$.streamgate.api.v1.CreateShowRequest\x1a\x17.streamgate.api.v1.Show\":\x8a\xe7\x18\"\b\xc9\x01 \x01*\x1b\n" +
+	"\bLocation\x12\x0fURL of the show\x82\xd3\xe4\x93\x02\x0e:\x01*\"\t/v1/shows\x12`\n" +
+	"\aGetShow\x12!.streamgate.api.v1.GetShowRequest\x1a\x17.streamgate.api.v1.Show\"\x19\x82\xd3\xe4\x93\x02\x13\x12\x11/v1/shows/{video}\x12\x80\x01\n" +
+	"\x0eResetStreamKey\x12(.streamgate.api.v1.ResetStreamKeyRequest\x1a\x17.streamgate.api.v1.Show\"+\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02\x1f:\x01*\"\x1a/v1/shows/{video}:resetKey\x12g\n" +
+	"\aEndShow\x12!.streamgate.api.v1.EndShowRequest\x1a\x17.streamgate.api.v1.Show\" \x82\xd3\xe4\x93\x02\x1a:\x01*\"\x15/v1/shows/{video}:end\x1a\t\x8a\xe7\x18\x05showsB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
 	file_streamgate_api_v1_show_proto_rawDescOnce sync.Once
@@ -575,42 +800,49 @@ func file_streamgate_api_v1_show_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_show_proto_rawDescData
 }
 
-var file_streamgate_api_v1_show_proto_msgTypes = make([]protoimpl.MessageInfo, 6)
+var file_streamgate_api_v1_show_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
 var file_streamgate_api_v1_show_proto_goTypes = []any{
 	(*Show)(nil),                  // 0: streamgate.api.v1.Show
 	(*EncoderInfo)(nil),           // 1: streamgate.api.v1.EncoderInfo
 	(*ShowRefusal)(nil),           // 2: streamgate.api.v1.ShowRefusal
-	(*ShowRequest)(nil),           // 3: streamgate.api.v1.ShowRequest
-	(*ListShowsRequest)(nil),      // 4: streamgate.api.v1.ListShowsRequest
-	(*ListShowsResponse)(nil),     // 5: streamgate.api.v1.ListShowsResponse
-	(*timestamppb.Timestamp)(nil), // 6: google.protobuf.Timestamp
-	(*fieldmaskpb.FieldMask)(nil), // 7: google.protobuf.FieldMask
-	(*CreateVideoRequest)(nil),    // 8: streamgate.api.v1.CreateVideoRequest
-	(*GetVideoRequest)(nil),       // 9: streamgate.api.v1.GetVideoRequest
+	(*CreateShowRequest)(nil),     // 3: streamgate.api.v1.CreateShowRequest
+	(*GetShowRequest)(nil),        // 4: streamgate.api.v1.GetShowRequest
+	(*ResetStreamKeyRequest)(nil), // 5: streamgate.api.v1.ResetStreamKeyRequest
+	(*EndShowRequest)(nil),        // 6: streamgate.api.v1.EndShowRequest
+	(*ListShowsRequest)(nil),      // 7: streamgate.api.v1.ListShowsRequest
+	(*ListShowsResponse)(nil),     // 8: streamgate.api.v1.ListShowsResponse
+	nil,                           // 9: streamgate.api.v1.CreateShowRequest.MetadataEntry
+	(*timestamppb.Timestamp)(nil), // 10: google.protobuf.Timestamp
+	(*Gate)(nil),                  // 11: streamgate.api.v1.Gate
+	(*fieldmaskpb.FieldMask)(nil), // 12: google.protobuf.FieldMask
 }
 var file_streamgate_api_v1_show_proto_depIdxs = []int32{
-	6,  // 0: streamgate.api.v1.Show.started_at:type_name -> google.protobuf.Timestamp
-	6,  // 1: streamgate.api.v1.Show.ended_at:type_name -> google.protobuf.Timestamp
+	10, // 0: streamgate.api.v1.Show.started_at:type_name -> google.protobuf.Timestamp
+	10, // 1: streamgate.api.v1.Show.ended_at:type_name -> google.protobuf.Timestamp
 	1,  // 2: streamgate.api.v1.Show.encoder:type_name -> streamgate.api.v1.EncoderInfo
 	2,  // 3: streamgate.api.v1.Show.refusal:type_name -> streamgate.api.v1.ShowRefusal
-	6,  // 4: streamgate.api.v1.ShowRefusal.at:type_name -> google.protobuf.Timestamp
-	7,  // 5: streamgate.api.v1.ListShowsRequest.fields:type_name -> google.protobuf.FieldMask
-	0,  // 6: streamgate.api.v1.ListShowsResponse.shows:type_name -> streamgate.api.v1.Show
-	4,  // 7: streamgate.api.v1.ShowService.ListShows:input_type -> streamgate.api.v1.ListShowsRequest
-	8,  // 8: streamgate.api.v1.ShowService.CreateShow:input_type -> streamgate.api.v1.CreateVideoRequest
-	9,  // 9: streamgate.api.v1.ShowService.GetShow:input_type -> streamgate.api.v1.GetVideoRequest
-	3,  // 10: streamgate.api.v1.ShowService.ResetStreamKey:input_type -> streamgate.api.v1.ShowRequest
-	3,  // 11: streamgate.api.v1.ShowService.EndShow:input_type -> streamgate.api.v1.ShowRequest
-	5,  // 12: streamgate.api.v1.ShowService.ListShows:output_type -> streamgate.api.v1.ListShowsResponse
-	0,  // 13: streamgate.api.v1.ShowService.CreateShow:output_type -> streamgate.api.v1.Show
-	0,  // 14: streamgate.api.v1.ShowService.GetShow:output_type -> streamgate.api.v1.Show
-	0,  // 15: streamgate.api.v1.ShowService.ResetStreamKey:output_type -> streamgate.api.v1.Show
-	0,  // 16: streamgate.api.v1.ShowService.EndShow:output_type -> streamgate.api.v1.Show
-	12, // [12:17] is the sub-list for method output_type
-	7,  // [7:12] is the sub-list for method input_type
-	7,  // [7:7] is the sub-list for extension type_name
-	7,  // [7:7] is the sub-list for extension extendee
-	0,  // [0:7] is the sub-list for field type_name
+	10, // 4: streamgate.api.v1.ShowRefusal.at:type_name -> google.protobuf.Timestamp
+	11, // 5: streamgate.api.v1.CreateShowRequest.gate:type_name -> streamgate.api.v1.Gate
+	9,  // 6: streamgate.api.v1.CreateShowRequest.metadata:type_name -> streamgate.api.v1.CreateShowRequest.MetadataEntry
+	10, // 7: streamgate.api.v1.CreateShowRequest.publish_at:type_name -> google.protobuf.Timestamp
+	12, // 8: streamgate.api.v1.GetShowRequest.fields:type_name -> google.protobuf.FieldMask
+	12, // 9: streamgate.api.v1.ListShowsRequest.fields:type_name -> google.protobuf.FieldMask
+	0,  // 10: streamgate.api.v1.ListShowsResponse.shows:type_name -> streamgate.api.v1.Show
+	7,  // 11: streamgate.api.v1.ShowService.ListShows:input_type -> streamgate.api.v1.ListShowsRequest
+	3,  // 12: streamgate.api.v1.ShowService.CreateShow:input_type -> streamgate.api.v1.CreateShowRequest
+	4,  // 13: streamgate.api.v1.ShowService.GetShow:input_type -> streamgate.api.v1.GetShowRequest
+	5,  // 14: streamgate.api.v1.ShowService.ResetStreamKey:input_type -> streamgate.api.v1.ResetStreamKeyRequest
+	6,  // 15: streamgate.api.v1.ShowService.EndShow:input_type -> streamgate.api.v1.EndShowRequest
+	8,  // 16: streamgate.api.v1.ShowService.ListShows:output_type -> streamgate.api.v1.ListShowsResponse
+	0,  // 17: streamgate.api.v1.ShowService.CreateShow:output_type -> streamgate.api.v1.Show
+	0,  // 18: streamgate.api.v1.ShowService.GetShow:output_type -> streamgate.api.v1.Show
+	0,  // 19: streamgate.api.v1.ShowService.ResetStreamKey:output_type -> streamgate.api.v1.Show
+	0,  // 20: streamgate.api.v1.ShowService.EndShow:output_type -> streamgate.api.v1.Show
+	16, // [16:21] is the sub-list for method output_type
+	11, // [11:16] is the sub-list for method input_type
+	11, // [11:11] is the sub-list for extension type_name
+	11, // [11:11] is the sub-list for extension extendee
+	0,  // [0:11] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_show_proto_init() }
@@ -618,18 +850,18 @@ func file_streamgate_api_v1_show_proto_init() {
 	if File_streamgate_api_v1_show_proto != nil {
 		return
 	}
+	file_streamgate_api_v1_gate_proto_init()
 	file_streamgate_api_v1_options_proto_init()
-	file_streamgate_api_v1_video_proto_init()
 	file_streamgate_api_v1_show_proto_msgTypes[0].OneofWrappers = []any{}
 	file_streamgate_api_v1_show_proto_msgTypes[1].OneofWrappers = []any{}
-	file_streamgate_api_v1_show_proto_msgTypes[5].OneofWrappers = []any{}
+	file_streamgate_api_v1_show_proto_msgTypes[8].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_show_proto_rawDesc), len(file_streamgate_api_v1_show_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   6,
+			NumMessages:   10,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
