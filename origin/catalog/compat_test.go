@@ -64,7 +64,7 @@ func TestVideoOfAnUnknownFormatIsNotChanged(t *testing.T) {
 	defer db.Close()
 	c := over(t, catalog.Config{}, db)
 	v := create(t, c, "v1")
-	later := db.Bucket("catalog_videos").WithFormat(2)
+	later := db.Bucket("catalog_videos").WithFormat(9)
 	if err := later.Put([]byte("v1"), []byte("of a later release")); err != nil {
 		t.Fatal(err)
 	}
