@@ -240,7 +240,7 @@
         - title: How much do encoders send?
           unit: bps
           queries:
-            - {expr: "8 * sum by (node) (rate(streamgate_origin_show_received_bytes_total[$__rate_interval]))", legend: "{{node}}"}
+            - {expr: "8 * sum by (instance) (rate(streamgate_origin_show_received_bytes_total[$__rate_interval]))", legend: "{{instance}}"}
         - title: How many people watch shows?
           queries:
             - {expr: "sum(streamgate_origin_show_viewers)", legend: "viewers"}
