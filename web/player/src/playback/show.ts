@@ -9,6 +9,8 @@ const delayStep = 0.3;
 const calm = 30_000; // ms
 /** A viewer who is further behind jumps instead of catching up, and one who seeks further back stays there. */
 const farBehind = 4;
+/** The show goes on while a player starts. For this long, it skips that time, and a stall says nothing about the line. */
+const starting = 3_000; // ms
 
 type Playlist = Pick<LevelDetails, 'live' | 'm3u8' | 'edge' | 'age' | 'partTarget'>;
 
@@ -20,13 +22,14 @@ export class Show {
   private run = '';
   private delay = leastDelay;
   private stalled = 0;
-  private shown = false; // playback has begun
+  private shown = 0; // when playback began
+  private skipped = false;
   private catching = false;
 
   /** The element gets the event `show` after each change. */
   constructor(private readonly video: HTMLVideoElement) {
     video.addEventListener('timeupdate', () => this.keepUp());
-    video.addEventListener('playing', () => (this.shown = true));
+    video.addEventListener('playing', () => (this.shown ||= performance.now()));
     video.addEventListener('pause', () => this.follow(false));
     let before = 0;
     video.addEventListener('timeupdate', () => (before = video.seeking ? before : video.currentTime));
@@ -35,7 +38,7 @@ export class Show {
       if (this.behind > farBehind && video.currentTime < before) this.follow(false);
     });
     video.addEventListener('waiting', () => {
-      if (!this.shown || video.seeking || !this.following) return;
+      if (this.starts || video.seeking || !this.following) return;
       this.delay = Math.min(mostDelay, this.delay + delayStep);
       this.stalled = performance.now();
     });
@@ -53,6 +56,10 @@ export class Show {
 
   private get behind(): number {
     return (this.edge ?? 0) - this.video.currentTime;
+  }
+
+  private get starts(): boolean {
+    return !this.shown || performance.now() - this.shown < starting;
   }
 
   /** Takes a playlist. Returns true if the encoder has reconnected, which voids the parts that the player knows. */
@@ -73,7 +80,8 @@ export class Show {
     this.playlist = undefined;
     this.run = '';
     this.delay = leastDelay;
-    this.shown = this.interrupted = false;
+    this.shown = 0;
+    this.skipped = this.interrupted = false;
     this.video.dispatchEvent(new Event('show'));
   }
 
@@ -100,7 +108,14 @@ export class Show {
       this.delay = Math.max(leastDelay, this.delay - delayStep);
       this.stalled = performance.now();
     }
-    if (behind > farBehind) video.currentTime = this.edge ?? 0;
+    const { buffered } = video;
+    const edge = video.currentTime + behind;
+    const loaded = buffered.length > 0 && buffered.end(buffered.length - 1) > edge + 0.3;
+    if (behind > farBehind || (this.starts && !this.skipped && behind > 0.4 && loaded)) {
+      this.skipped = true;
+      video.currentTime = edge;
+      return;
+    }
     this.catching = behind > (this.catching ? 0.02 : 0.12);
     this.pace(!this.catching ? 1 : behind > 0.7 ? 1.25 : 1.08);
   }

@@ -1,0 +1,71 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { Show } from '../src/playback/show';
+
+beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }).advanceTimersByTime(1));
+afterEach(() => void vi.useRealTimers());
+
+/** A viewer of a show whose newest part ends at 100 s, this many ms after playback began. */
+function watching(since: number, loaded = 100) {
+  const video = document.createElement('video');
+  Object.defineProperties(video, {
+    paused: { value: false },
+    buffered: { value: { length: 1, end: () => loaded } },
+    play: { value: async () => undefined },
+  });
+  const show = new Show(video);
+  const read = (end: string) =>
+    show.read({ live: true, m3u8: `#EXTM3U\n${end}\n`, edge: 100, age: 0, partTarget: 0.5 });
+  const at = (time: number, event = 'timeupdate') => {
+    video.currentTime = time;
+    video.dispatchEvent(new Event(event));
+    return [video.currentTime, video.playbackRate];
+  };
+  read('# run=0 interrupted=false');
+  at(90, 'playing');
+  vi.advanceTimersByTime(since);
+  return { show, video, read, at };
+}
+
+test('a slow start is skipped once, if the live edge is loaded', () => {
+  const { at } = watching(500);
+  expect(at(98)).toEqual([99, 1]);
+  expect(at(98)).toEqual([98, 1.25]);
+  expect(watching(500, 99).at(98)).toEqual([98, 1.25]);
+});
+
+test('later, a viewer catches up without missing anything, unless far behind', () => {
+  const { at } = watching(5_000);
+  expect(at(98)).toEqual([98, 1.25]);
+  expect(at(98.9)).toEqual([98.9, 1.08]);
+  expect(at(99)).toEqual([99, 1]);
+  expect(at(98.9)).toEqual([98.9, 1]);
+  expect(at(94)).toEqual([99, 1]);
+});
+
+test('stalls after the start add up to 5 s of buffer, and calm takes it away', () => {
+  const { show, at } = watching(500);
+  at(99, 'waiting');
+  expect(show.edge).toBe(99);
+  vi.advanceTimersByTime(5_000);
+  for (let i = 0; i < 20; i++) at(99, 'waiting');
+  expect(show.edge).toBe(95);
+  vi.advanceTimersByTime(31_000);
+  at(95);
+  expect(show.edge).toBeCloseTo(95.3);
+});
+
+test.each(['pause', 'seeking'])('after %s, a viewer stays behind until they return', (event) => {
+  const { show, video, at } = watching(5_000);
+  at(98);
+  at(20, event);
+  expect(at(21)).toEqual([21, 1]);
+  show.rejoin();
+  expect([show.following, video.currentTime]).toEqual([true, 99]);
+});
+
+test('playlists tell of an interruption, a new connection and the end', () => {
+  const { show, read } = watching(0);
+  expect([read('# run=0 interrupted=true'), show.interrupted]).toEqual([false, true]);
+  expect([read('# run=7 interrupted=false'), show.interrupted]).toEqual([true, false]);
+  expect([read('#EXT-X-ENDLIST'), show.running, show.edge]).toEqual([false, false, null]);
+});
