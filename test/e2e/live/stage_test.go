@@ -140,11 +140,14 @@ func (s *stage) segments(session harness.Session, file string) map[string]string
 	return all
 }
 
-var hint = regexp.MustCompile(`PRELOAD-HINT:TYPE=PART,URI="(.*)"`)
-
 // nextPart returns the address of the part that does not exist yet.
 func (s *stage) nextPart(session harness.Session) string {
-	return session.URL("source/" + hint.FindStringSubmatch(s.awaitText(session, "source/parts.m3u8", "HINT"))[1])
+	var head viewer.Head
+	wait.Eventually(s.t, "a part is announced", func(ctx context.Context) (err error) {
+		head, err = s.Viewer().Head(ctx, session, viewer.Head{})
+		return err
+	})
+	return session.URL(viewer.PartFile(head.Next))
 }
 
 // played is what ffmpeg has decoded.

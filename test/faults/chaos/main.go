@@ -37,6 +37,7 @@ type options struct {
 	bounds    bounds
 	bite      bool
 	show      bool
+	live      bool
 	logLevel  string
 	outage    time.Duration
 }
@@ -55,6 +56,7 @@ func main() {
 	flag.DurationVar(&o.bounds.Latency, "latency", 500*time.Millisecond, "allowed time from an edge's write to this program")
 	flag.BoolVar(&o.bite, "bite", false, "also check against a bound of zero, which must find violations: this tests the checker")
 	flag.BoolVar(&o.show, "show", false, "print the schedules and exit")
+	flag.BoolVar(&o.live, "live", false, "viewers follow a running show, whose encoder reconnects, in place of a video")
 	flag.StringVar(&o.logLevel, "log-level", "info", "log level of the nodes")
 	flag.DurationVar(&o.outage, "outage", 0, "run the scenario of a lost origin in place of schedules, with the origin away for this long")
 	flag.Parse()
@@ -73,6 +75,9 @@ func run(ctx context.Context, o options) error {
 			fmt.Println(plan(o.seed + int64(i)))
 		}
 		return nil
+	}
+	if o.live && o.outage > 0 {
+		return errors.New("-live and -outage exclude each other: a show needs its origin")
 	}
 	lab, err := newLab()
 	if err != nil {
@@ -141,7 +146,11 @@ func newWorld(ctx context.Context, o options, l lab, dir string) (w world, err e
 	if w.nodes, err = startNodes(ctx, o, l, logs, w.chain); err != nil {
 		return w, err
 	}
-	if err := w.nodes.publish(ctx); err != nil {
+	publish := w.nodes.publish
+	if o.live {
+		publish = w.nodes.goLive
+	}
+	if err := publish(ctx); err != nil {
 		return w, err
 	}
 	w.titles = &titles{nodes: w.nodes}
@@ -160,6 +169,9 @@ func (w world) close() {
 	}
 	if w.liar != nil {
 		w.liar.close()
+	}
+	if w.nodes != nil && w.nodes.show != nil {
+		w.nodes.show.close()
 	}
 	if w.nodes != nil {
 		_ = w.nodes.Close() // run.sh deletes what is left

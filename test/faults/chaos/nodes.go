@@ -17,6 +17,7 @@ type nodes struct {
 	*harness.Deployment
 	chain     *chain
 	video     model.VideoID
+	show      *show // nil unless the video is one
 	staleness time.Duration
 }
 
@@ -50,6 +51,11 @@ func startNodes(ctx context.Context, o options, l lab, logs string, c *chain) (*
 		node.Config.Cluster.Profile, node.Config.Log.Level = "edge", o.logLevel
 		for _, e := range edgeNames() {
 			node.Config.Origin.LoginDomains = append(node.Config.Origin.LoginDomains, d.Node(e).Config.Edge.Addr)
+		}
+	}
+	if o.live {
+		if d.Node("origin-1").Config.Origin.RTMPAddr, err = d.Addr(l["origin-1"]); err != nil {
+			return n, err
 		}
 	}
 	return n, d.Start(ctx)

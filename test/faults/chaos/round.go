@@ -84,6 +84,9 @@ func (w world) round(ctx context.Context, sch schedule) (outcome, error) {
 	}
 	wrong, whole := w.titles.check(ctx, healed)
 	out.violations, out.whole = append(out.violations, wrong...), whole
+	if w.o.live {
+		out.violations = append(out.violations, w.replay(ctx)...)
+	}
 	h, _ := w.chain.truth.head()
 	lies, tries, given := w.liar.try(ctx, h)
 	out.violations, out.lies, out.given = append(out.violations, lies...), tries, given

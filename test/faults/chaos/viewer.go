@@ -93,7 +93,18 @@ func (v *player) poll(ctx context.Context, n int) bool {
 	ctx, cancel := context.WithTimeout(ctx, 2*answerWithin)
 	defer cancel()
 	asked := time.Now()
-	resp, err := v.get(ctx, path)
+	var err error
+	if v.crowd.nodes.show != nil {
+		path, err = v.newest(ctx, what)
+	}
+	if refused, ok := errors.AsType[*viewer.StatusError](err); ok {
+		v.refusal(asked, refused.Answer)
+		return false
+	}
+	var resp *http.Response
+	if err == nil {
+		resp, err = v.get(ctx, path)
+	}
 	if err != nil {
 		v.say("%v", err)
 		v.crowd.count(func(t *tally) { t.failed++ })
