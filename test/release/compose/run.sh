@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Validates deploy/compose/compose.yaml with Docker Compose, and runs its commands in the images' root file systems,
+# Validates deploy/compose/*.yaml with Docker Compose, and runs their commands in the images' root file systems,
 # without a container engine. Needs root on Debian. REUSE=yes tests the images of the last run again.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 [ "$(id -u)" -eq 0 ] || { echo "test-compose: needs root to create namespaces" >&2; exit 1; }
-for need in jq:jq ip:iproute2 curl:curl openssl:openssl pgrep:procps; do
+for need in jq:jq ip:iproute2 curl:curl openssl:openssl pgrep:procps ffmpeg:ffmpeg; do
 	command -v "${need%:*}" >/dev/null || { echo "test-compose: install the package ${need#*:}" >&2; exit 1; }
 done
 tools=${STREAMGATE_TOOLS:-${XDG_CACHE_HOME:-$HOME/.cache}/streamgate}/docker-compose
@@ -19,7 +19,8 @@ trap 'rm -rf "$work"' EXIT # everything else ends with the namespaces
 dist=$PWD/test/artifacts/compose arch=$(go env GOHOSTARCH) VERSION=0.4.0
 export work dist arch VERSION
 # `config` needs no engine, and this keeps it from finding one.
-env -i VERSION=$VERSION HOME="$work" DOCKER_HOST="unix://$work/none" "$compose" --file deploy/compose/compose.yaml --env-file /dev/null config --format json >"$work/model.json"
+env -i VERSION=$VERSION HOME="$work" DOCKER_HOST="unix://$work/none" "$compose" --file deploy/compose/compose.yaml \
+	--file deploy/compose/live.yaml --env-file /dev/null config --format json >"$work/model.json"
 echo "   Docker Compose accepts the file"
 
 if [ -z "${REUSE:-}" ]; then

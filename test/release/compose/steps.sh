@@ -37,6 +37,14 @@ sg video publish "$video" >/dev/null
 await 60 "the video" plays
 ok "a video is published and plays"
 
+for scheme in rtmp:1935 rtmps:1936; do
+	show=$(sg live create 'My show' --gate /mnt/gate.json --json)
+	ffmpeg -nostdin -v error -re -f lavfi -i testsrc2=s=160x90:r=25:d=5 -c:v libx264 -g 25 -f flv \
+		"${scheme%:*}://$(published origin "${scheme#*:}")/live/$(jq -r .stream_key <<<"$show")"
+	video=$(jq -r .id <<<"$show") await 60 "the show" plays
+done
+ok "both ports for encoders feed a show"
+
 config=$work/volumes/edge/streamgate.yaml
 sed -i 's/^edge:$/&\n    weight: 40\n    prefetch: 5/' "$config"
 send HUP edge

@@ -51,6 +51,7 @@ func TestChartRefusesWrongValues(t *testing.T) {
 		"origin.databaseSecret=db":                                    "needs origin.content.url",
 		sharedOrigins + ",origin.advertise=a.example":                 "cannot name several origins",
 		"backup.url=s3://backups":                                     "needs backup.keySecret",
+		"origin.ingest.enabled=true":                                  "needs origin.tlsSecret",
 		"acme.eabKeyId=kid":                                           "or neither",
 		"edge.serving=green":                                          "needs edge.green.replicas",
 		"edge.kind=DaemonSet,edge.green.replicas=1":                   "needs edge.kind",
@@ -79,6 +80,26 @@ func TestChartPassesValuesOn(t *testing.T) {
 	} {
 		if !strings.Contains(out, want) {
 			t.Errorf("the objects lack %s", want)
+		}
+	}
+}
+
+func TestChartPublishesTheIngestOnlyIfAsked(t *testing.T) {
+	t.Parallel()
+	for _, enabled := range []bool{true, false} {
+		out, _, err := tool(t, "helm4", "helm").Run(t.Context(), "template", releaseName, chart, "-f", "values/live.yaml",
+			"--set", fmt.Sprint("origin.ingest.enabled=", enabled))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, text := range []string{
+			`{name: STREAMGATE_ORIGIN_RTMPS_ADDR, value: ":1936"}`, "{name: rtmps, port: 1936}", "- {port: 1936}",
+			`{name: STREAMGATE_ORIGIN_RTMP_ADDR, value: ":1935"}`, "{name: rtmp, port: 1935}", "- {port: 1935}",
+			`{name: STREAMGATE_ORIGIN_LIVE_PUBLIC_HOST, value: "live.example.org"}`,
+		} {
+			if strings.Contains(out, text) != enabled {
+				t.Errorf("enabled is %t, but not so %s", enabled, text)
+			}
 		}
 	}
 }
