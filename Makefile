@@ -304,6 +304,10 @@ bench-cache: setup build ## cost of a gate for the segment cache, and 1,000 view
 bench-startup: setup build web/node_modules/.installed ## time to the first frame in Chromium, compared with nginx; FLAGS
 	test/bench/startup/run.sh $(FLAGS)
 
+.PHONY: bench-live
+bench-live: setup build ## a show from camera to screen beside mediamtx, its cut-off and its cost; 15 minutes; FLAGS="-only delay -length 1m"
+	test/bench/live/run.sh $(FLAGS)
+
 .PHONY: bench-home
 bench-home: setup build web/node_modules/.installed ## time until the home page says which of 100 videos on ten chains a wallet opens; FLAGS
 	test/browser/install.sh
@@ -356,7 +360,7 @@ bench-events: override FLAGS += -only pages
 bench-events: bench-studio ## only the pages of bench-studio
 
 .PHONY: chaos
-chaos: setup build ## N random schedules of faults, starting with SEED, on six nodes; FLAGS. Without these, also five minutes without an origin
+chaos: setup build ## N random schedules of faults, starting with SEED, on six nodes; FLAGS=-live for a show. Without these, also five minutes without an origin
 	test/faults/chaos/run.sh -n $(N) -seed $(SEED) $(FLAGS)
 	$(if $(FLAGS)$(filter-out file,$(origin N) $(origin SEED)),,test/faults/chaos/run.sh -outage 5m)
 N    ?= 10

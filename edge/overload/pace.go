@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// A new viewer needs as much processor time at once as in the next minute: for the handshake, the
+// A new viewer needs as much processor time at once as in the next 16 to 31 s: for the handshake, the
 // decision and the first files. So a crowd that is let in at once delays everybody who watches, long
 // before the edge counts as full (docs/decisions/0029).
 const (

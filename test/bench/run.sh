@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs a benchmark of this folder that starts nodes (cache, edge, fanout, home, recheck,
+# Runs a benchmark of this folder that starts nodes (cache, edge, fanout, home, live, recheck,
 # scale, transcode, viewers) in its own network and process namespaces: whatever it starts ends with it. Needs root.
 set -euo pipefail
 cd "$(dirname "$0")/../.."

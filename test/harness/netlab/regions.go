@@ -29,6 +29,11 @@ func StartRegions(n int, roundTrip func(a, b int) time.Duration) error {
 
 func bridge(region int) string { return fmt.Sprint("region", region) }
 
+// Join gives the test's own namespace an address in a region.
+func Join(region int, addr netip.Prefix) (Host, error) {
+	return Host{Addr: addr.Addr().String()}, Loopback.ip(fmt.Sprintf("addr add %s dev %s", addr, bridge(region)))
+}
+
 // NewIn creates a host in a region. Its programs look names up at the resolver. The folder /etc/netns must
 // exist before isolate.sh runs.
 func NewIn(region int, name string, addr netip.Prefix, resolver netip.Addr) (Host, error) {
