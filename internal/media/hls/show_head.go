@@ -35,6 +35,7 @@ type Part struct {
 	Duration        time.Duration
 	Independent     bool        // it begins with a key frame
 	Last            bool        // of its segment
+	EndsWindow      bool        // the next part has the next key
 	Take            *model.Take // that begins with it
 	Data            []byte
 }

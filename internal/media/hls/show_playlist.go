@@ -19,6 +19,8 @@ const (
 const (
 	// slidingLength is how far back SlidingFile goes. It is more than three of the longest segments.
 	slidingLength = time.Minute
+	// slidingTargets shortens that for short segments, which keeps each reload below 2 kB.
+	slidingTargets = 15
 	// skipTargets is how many target durations a Playlist Delta Update lists, the least that is allowed.
 	skipTargets = 6
 )
@@ -59,7 +61,8 @@ func (h *Head) Recording(r int) string {
 
 // Sliding writes the SlidingFile of a rendition. It lists only what is stored, so no crash can change an entry.
 func (h *Head) Sliding(r int) string {
-	w := h.begin(r, h.lastStored(r, slidingLength), Version)
+	w := h.begin(r, h.lastStored(r, min(slidingLength, slidingTargets*h.Target())), Version)
+	w.explicitIV = true // Shaka 5.2 derives wrong ones once the playlist has dropped a segment
 	fmt.Fprintf(w, "#EXT-X-MEDIA-SEQUENCE:%d\n#EXT-X-DISCONTINUITY-SEQUENCE:%d\n", w.n, max(0, w.takes-1))
 	w.stored(len(w.segments))
 	if h.Ended {
@@ -91,6 +94,9 @@ func (h *Head) WithParts(r int, delta bool) string {
 	if h.Ended {
 		return w.String() + "#EXT-X-ENDLIST\n"
 	}
+	if len(parts) > 0 && parts[len(parts)-1].EndsWindow {
+		w.key(w.window + 1) // Shaka decrypts a hinted part with the key in force at the hint
+	}
 	fmt.Fprintf(w, "#EXT-X-PRELOAD-HINT:TYPE=PART,URI=\"part-%d.m4s\"\n", h.NextID(r))
 	for other, rc := range h.Manifest.Renditions {
 		if segment, part, _ := h.newest(other); other != r && len(h.Parts[other]) > 0 {
@@ -121,6 +127,8 @@ type showWriter struct {
 	takes    int       // that began before it
 	init     string
 	window   int // of the key in force; -1 for none
+
+	explicitIV bool // each segment has a key tag with its IV
 }
 
 // begin starts a playlist whose first segment has this number.
@@ -153,10 +161,18 @@ func (w *showWriter) open(t *model.Take, window int) {
 		fmt.Fprintf(w, "#EXT-X-MAP:URI=%q\n", w.init)
 		fmt.Fprintf(w, "#EXT-X-PROGRAM-DATE-TIME:%s\n", w.at.UTC().Format("2006-01-02T15:04:05.000Z"))
 	}
-	if window != w.window {
-		fmt.Fprintf(w, "#EXT-X-KEY:METHOD=AES-128,URI=\"../key/%d\"\n", window)
-		w.window = window
+	if window != w.window || w.explicitIV {
+		w.key(window)
 	}
+}
+
+func (w *showWriter) key(window int) {
+	fmt.Fprintf(w, "#EXT-X-KEY:METHOD=AES-128,URI=\"../key/%d\"", window)
+	if w.explicitIV {
+		fmt.Fprintf(w, ",IV=0x%X", vector(w.n))
+	}
+	w.WriteString("\n")
+	w.window = window
 }
 
 func (w *showWriter) close(d time.Duration) {

@@ -27,7 +27,7 @@ func (s *show) grow(parts int) {
 	for range parts {
 		s.Head = s.Clone()
 		p := &hls.Part{ID: s.NextID(0), Segment: s.parts / 4, Window: s.Run + s.parts/8, Duration: time.Second / 2,
-			Independent: s.parts%4 == 0, Last: s.parts%4 == 3}
+			Independent: s.parts%4 == 0, Last: s.parts%4 == 3, EndsWindow: s.parts%8 == 7}
 		if p.Independent {
 			p.Take = s.take
 		}
@@ -77,6 +77,35 @@ func TestPlaylistWithPartsAfterAReconnection(t *testing.T) {
 	}
 }
 
+func TestAHintFollowsTheKeyOfItsPart(t *testing.T) {
+	for parts, want := range map[int]string{
+		4: "\n0.m4s\n",
+		8: "\n1.m4s\n#EXT-X-KEY:METHOD=AES-128,URI=\"../key/1\"\n",
+		9: "\"part-8.m4s\",INDEPENDENT=YES\n",
+	} {
+		s := newShow()
+		s.grow(parts)
+		if got := s.WithParts(0, false); !strings.Contains(got, want+"#EXT-X-PRELOAD-HINT") {
+			t.Errorf("want %q before the hint in\n%s", want, got)
+		}
+	}
+}
+
+func TestASlidingPlaylistNamesEachIV(t *testing.T) {
+	s := newShow()
+	s.grow(4 * 44)
+	const want = `#EXT-X-KEY:METHOD=AES-128,URI="../key/21",IV=0x0000000000000000000000000000002A
+#EXTINF:2.000,
+42.m4s
+#EXT-X-KEY:METHOD=AES-128,URI="../key/21",IV=0x0000000000000000000000000000002B
+#EXTINF:2.000,
+43.m4s
+`
+	if got := s.Sliding(0); !strings.HasSuffix(got, want) {
+		t.Errorf("got\n%s", got)
+	}
+}
+
 func TestReloadsStaySmallInALongShow(t *testing.T) {
 	s := newShow()
 	s.grow(4)
@@ -84,7 +113,7 @@ func TestReloadsStaySmallInALongShow(t *testing.T) {
 	s.grow(4*10_000 - 4)
 	for want, got := range map[string]string{
 		"#EXT-X-SKIP:SKIPPED-SEGMENTS=9994\n":                           s.WithParts(0, true),
-		"#EXT-X-MEDIA-SEQUENCE:9970\n#EXT-X-DISCONTINUITY-SEQUENCE:1\n": s.Sliding(0),
+		"#EXT-X-MEDIA-SEQUENCE:9985\n#EXT-X-DISCONTINUITY-SEQUENCE:1\n": s.Sliding(0),
 	} {
 		if len(got) > 2000 || !strings.Contains(got, want+`#EXT-X-MAP:URI="init-5.mp4"`) {
 			t.Errorf("want %q in\n%s", want, got)

@@ -28,6 +28,7 @@ type Piece struct {
 	PicturesEnd time.Duration
 	Last        bool // of its segment
 	NewTake     bool // it is the first with its format
+	EndsTake    bool // the next has another format
 
 	sound []block
 }
@@ -82,6 +83,7 @@ func (c *Cutter) Add(f encoder.Frame) (out []Piece) {
 		}
 		if changed {
 			c.format.Picture, c.newTake = f.Format.Picture, true
+			out[len(out)-1].EndsTake = true
 		}
 	}
 	c.lead = append(c.lead, f)

@@ -73,6 +73,20 @@ func TestTargetFollowsTheKeyFrames(t *testing.T) {
 	}
 }
 
+func TestThePieceBeforeANewFormatEndsItsTake(t *testing.T) {
+	frames := stream(30, func(n int) bool { return n%30 == 0 })
+	for i, f := range frames {
+		if f.At >= 5*time.Second {
+			frames[i].Format.Picture.SPS = "next"
+		}
+	}
+	_, pieces := cutAll(frames)
+	pieces = slices.DeleteFunc(pieces, func(p Piece) bool { return !p.EndsTake })
+	if len(pieces) != 1 || pieces[0].End != 5*time.Second {
+		t.Errorf("takes end with %+v", pieces)
+	}
+}
+
 func TestSilenceFillsAHoleInTheSound(t *testing.T) {
 	frames := slices.DeleteFunc(stream(30, func(n int) bool { return n%60 == 0 }), func(f encoder.Frame) bool {
 		return f.Sound && f.At > 5*time.Second && f.At < 9*time.Second

@@ -46,6 +46,7 @@ type packer struct {
 type place struct {
 	segment, window int
 	key             [crypt.KeyBytes]byte
+	endsWindow      bool
 }
 
 // placed is a piece with its place.
@@ -126,13 +127,14 @@ func (p *packer) add(f encoder.Frame) error {
 
 func (p *packer) publish(pieces []cutter.Piece) (err error) {
 	for _, piece := range pieces {
-		if piece.NewTake || p.source.plain == nil && piece.Start-p.windowStart >= model.ShowWindow {
+		if piece.NewTake || p.next.endsWindow {
 			if p.next.window+1 >= maxWindows || p.next.segment >= maxSegments {
 				return tooLong("the show has too many segments or reconnections")
 			}
 			p.next.key, err = p.show.shows.Keys.Key(p.ctx, p.show.id, p.next.window+1)
 			p.next.window, p.windowStart = p.next.window+1, piece.Start
 		}
+		p.next.endsWindow = piece.EndsTake || piece.Last && piece.End-p.windowStart >= model.ShowWindow
 		if p.frames += len(piece.Pictures); piece.Last && p.next.segment == 0 {
 			p.show.update(func(h *hls.Head) { h.Manifest.TargetSeconds = int(p.cutter.Target / time.Second) })
 			p.writes <- p.saveOutline
@@ -166,7 +168,8 @@ func (p *packer) pack(t *track, piece placed) error {
 		return err
 	}
 	part := &hls.Part{Segment: piece.segment, Window: piece.window, Duration: piece.End - piece.Start,
-		Independent: piece.Independent(), Last: piece.Last, Data: hls.Encrypt(plain, piece.key, piece.segment)}
+		Independent: piece.Independent(), Last: piece.Last, EndsWindow: piece.endsWindow,
+		Data: hls.Encrypt(plain, piece.key, piece.segment)}
 	if piece.NewTake {
 		init, err := piece.Init()
 		if err != nil {
