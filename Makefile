@@ -168,9 +168,10 @@ test-main: build ## the main job end to end: upload, play, revoke, restore, fail
 	$(GO) test -vet=off -short -timeout 10m -count=1 ./test/e2e ./test/e2e/live
 
 .PHONY: test-live
-test-live: build ## live shows: encoders, players, faults and the recording
+test-live: setup build web/node_modules/.installed ## live shows: encoders, players, faults and the recording
 	$(GO) test -vet=off -timeout 20m -count=1 ./test/e2e/live
 	test/browser/run.sh live.test.mjs
+	test/interop/players/run.sh live
 
 .PHONY: test-install
 test-install: ## install the last commit with `go install` and run its demo in an empty directory; 2 minutes

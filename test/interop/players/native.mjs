@@ -1,8 +1,9 @@
 // Native players. Their output goes to files, from which the tests count frames and seconds of
 // sound. Each runs as an unprivileged user who trusts only the demo's CA.
 import { spawn } from 'node:child_process';
-import { existsSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { createReadStream, existsSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 
 const bound = 60; // seconds, for a film of 30
 const rate = 48_000; // samples a second
@@ -12,6 +13,7 @@ const picture = 16; // pixels a side, of what GStreamer writes
 const nothing = { frames: 0, sound: 0 };
 
 const size = (file) => (existsSync(file) ? statSync(file).size : 0);
+const wavSeconds = (file) => Math.max(0, size(`${file}.wav`) - 44) / (rate * 2 * 2);
 
 /** Parses ffmpeg's framecrc format: the time base of each stream, then a line per packet. */
 function packets(file) {
@@ -34,7 +36,7 @@ const vlc = (file, from) => ({
     let frames = 0;
     const film = existsSync(`${file}.y4m`) ? readFileSync(`${file}.y4m`) : Buffer.alloc(0);
     for (let at = film.indexOf('FRAME\n'); at >= 0; at = film.indexOf('FRAME\n', at + 6)) frames++;
-    return { frames, sound: Math.max(0, size(`${file}.wav`) - 44) / (rate * 2 * 2) };
+    return { frames, sound: wavSeconds(file) };
   },
 });
 
@@ -75,8 +77,8 @@ export const nativePlayers = {
   'mpv 0.35': { make: mpv },
 };
 
-/** Plays url from a time to the end, and returns the frames and seconds of sound. */
-export async function play(name, { url, ca, dir, root, from = 0 }) {
+/** Starts a player, for at most `seconds` unless that is 0. Its output files begin with `file`. */
+function start(name, { url, ca, dir, root, from = 0 }, seconds) {
   const { make, suite } = nativePlayers[name];
   const file = join(dir, name.replace(/[^\w]+/g, '-'));
   for (const kind of ['wav', 'y4m', 'pcm', 'gray', 'crc']) rmSync(`${file}.${kind}`, { force: true });
@@ -87,11 +89,42 @@ export async function play(name, { url, ca, dir, root, from = 0 }) {
     '--unshare-user', '--uid', '65534', '--gid', '65534', '--unshare-pid', '--die-with-parent',
   ];
   const env = { PATH: process.env.PATH, HOME: dir, GIO_USE_PROXY_RESOLVER: 'dummy', GSETTINGS_BACKEND: 'memory' };
-  const player = spawn('bwrap', [...box, 'timeout', String(bound), ...command, ...(input ? [input] : []), url, ...output], { env, stdio: ['ignore', 'pipe', 'pipe'] });
+  const args = [...box, 'timeout', String(seconds), ...command, ...(input ? [input] : []), url, ...output];
+  const player = spawn('bwrap', args, { env, stdio: ['ignore', 'pipe', 'pipe'] });
   let said = '';
   for (const out of [player.stdout, player.stderr]) out.on('data', (b) => {
     said = (said + b).slice(-4_000);
   });
-  const code = await new Promise((done, fail) => player.on('error', fail).on('close', done));
-  return { ...read(), code, said };
+  const ended = new Promise((done, fail) => player.on('error', fail).on('close', done));
+  return { player, file, read, ended, said: () => said };
+}
+
+/** Plays url from a time to the end, and returns the frames and seconds of sound. */
+export async function play(name, options) {
+  const { read, ended, said } = start(name, options, bound);
+  const code = await ended;
+  return { ...read(), code, said: said() };
+}
+
+/**
+ * Plays a show until the test ends. Returns a function that gives the frames and seconds of sound so far.
+ * VLC repeats its picture while it waits, so only frames that differ from the previous one count.
+ */
+export function followInVLC(t, options) {
+  const { player, file, ended, said } = start('VLC 3.0', options, 0);
+  t.after(() => {
+    player.kill('SIGKILL');
+    return ended;
+  });
+  let [frames, offset, previous] = [0, 0, Buffer.alloc(0)];
+  return async () => {
+    if (size(`${file}.y4m`) === 0) return { ...nothing, said: said() };
+    let rest = await buffer(createReadStream(`${file}.y4m`, { start: offset }));
+    for (let end = rest.indexOf('FRAME\n', 1); end > 0; end = rest.indexOf('FRAME\n', 1)) {
+      const frame = rest.subarray(0, end);
+      if (offset > 0 && !frame.equals(previous)) frames++;
+      [offset, previous, rest] = [offset + end, frame, rest.subarray(end)];
+    }
+    return { frames, sound: wavSeconds(file) };
+  };
 }

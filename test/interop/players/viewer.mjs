@@ -34,11 +34,17 @@ export async function signIn(demo, name = 'alice') {
   return (await json(demo, `${edge}/v1/auth/verify`, { method: 'POST', body: { message: challenge.message, signature } })).token;
 }
 
+/** Opens a session at the first edge. */
+export function openSession(demo, login) {
+  const headers = { authorization: `Bearer ${login}` };
+  return json(demo, `${demo.edges[0]}/v1/videos/${demo.video}/sessions`, { method: 'POST', headers });
+}
+
 /** Opens a session at the first edge, passes the URL of its master playlist to `use`, and closes it. */
 export async function inSession(demo, login, use) {
   const [edge] = demo.edges;
   const headers = { authorization: `Bearer ${login}` };
-  const { session, hls } = await json(demo, `${edge}/v1/videos/${demo.video}/sessions`, { method: 'POST', headers });
+  const { session, hls } = await openSession(demo, login);
   try {
     return await use(hls);
   } finally {
