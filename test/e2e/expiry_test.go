@@ -175,6 +175,9 @@ func TestSubscriptionRenewalCancellationAndExpiry(t *testing.T) {
 
 	last := renew(6 * time.Second)
 	awaitState(t, events, model.Active)
+	if err := demo.Served(t.Context(), s.HLS); err != nil { // from now on, the edge needs no origin for this file
+		t.Fatal(err)
+	}
 	demo.Signal(t, "origin-1", syscall.SIGKILL) // origin-1 is also the watcher
 	wait.Eventually(t, "end", func(ctx context.Context) error {
 		err := demo.Cluster.Served(ctx, s.HLS) // without a watcher, the end is a suspension
