@@ -30,6 +30,20 @@ func TestSessionsOfAChangedVideoAreDecidedAgain(t *testing.T) {
 	})
 }
 
+func TestARunOfQuickEditsSuspendsNobody(t *testing.T) {
+	withEdge(t, session.Config{}, func(t *testing.T, h *testEdge) {
+		h.toOrigin = 150 * time.Millisecond
+		info, _ := h.open(t, "v", alice)
+		for version := uint64(2); version < 92; version++ { // for 9 s, each overtakes the load of the one before
+			h.set(func() { h.version = version })
+			h.CatalogChanged("v", version, false)
+			time.Sleep(100 * time.Millisecond)
+		}
+		time.Sleep(2 * time.Second)
+		wantState(t, h.state(t, info.Session), model.Active, "")
+	})
+}
+
 func TestSessionsWaitForTheAnnouncedGate(t *testing.T) {
 	withEdge(t, session.Config{}, func(t *testing.T, h *testEdge) {
 		info, _ := h.open(t, "v", alice)

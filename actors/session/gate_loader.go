@@ -138,6 +138,8 @@ func (s *Service) keepLoadingGate(video model.VideoID) {
 			return
 		case err != nil:
 			s.log.Warn("gate not loaded", zap.String("video", string(video)), zap.Error(err))
+		case loaded.Version >= asked.version && s.tasks.Context().Err() == nil:
+			continue // another edit has overtaken it, which is no failure
 		}
 		select {
 		case <-time.After(pauses.NextBackOff()):

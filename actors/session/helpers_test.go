@@ -33,6 +33,8 @@ var (
 // testEdge is a Service with fake ports: a chain on which holders have the pass, a catalog, and a clock
 // for the chain's head. Fields that are nil or zero mean the normal behaviour.
 type testEdge struct {
+	toOrigin time.Duration // how long Facts takes; set before the first session opens
+
 	*session.Service
 	cancel context.CancelFunc
 	done   chan error
@@ -251,6 +253,7 @@ func (h *testEdge) Voucher(_ context.Context, id model.VoucherID) (model.Voucher
 }
 
 func (h *testEdge) Facts(_ context.Context, id model.VideoID) (model.PublicVideo, error) {
+	defer time.Sleep(h.toOrigin)
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.removed || id == "none" {
