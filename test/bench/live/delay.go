@@ -26,24 +26,28 @@ type screen struct {
 	name, url string
 	browser   *browser.Script
 	delays    []float64 // ms
+	buffer    float64   // the most that it kept of what was watched, in seconds
 	stalls    int
 	small     int // of the delays, those of the small rendition
 }
 
 func (c *screen) open() error {
-	return c.browser.Do(map[string]any{"do": "open", "name": c.name, "url": c.url, "skip": settling.Milliseconds()}, &struct{}{})
+	command := map[string]any{"do": "open", "name": c.name, "url": c.url, "skip": settling.Milliseconds()}
+	return c.browser.Do(command, &struct{}{})
 }
 
 func (c *screen) close() error {
 	var seen struct {
 		Delays        []float64
 		Stalls, Small int
+		Buffer        float64
 	}
 	err := c.browser.Do(map[string]any{"do": "close", "name": c.name}, &seen)
 	if err == nil && len(seen.Delays) == 0 {
 		err = fmt.Errorf("%s showed no picture", c.name)
 	}
 	c.delays, c.stalls, c.small = append(c.delays, seen.Delays...), c.stalls+seen.Stalls, c.small+seen.Small
+	c.buffer = max(c.buffer, seen.Buffer)
 	return err
 }
 
@@ -93,7 +97,7 @@ func (s *stage) delay(ctx context.Context) error {
 		return err
 	}
 	printDelays(peer, near, far, stays)
-	fmt.Printf("load average %.1f\n", load().Mean)
+	fmt.Printf("load average %.1f; the browser kept at most %.0f s\n", load().Mean, stays.buffer)
 	printDrift(stays.delays)
 	printMemory("origin", memory[s.origin])
 	printMemory("edge", memory[s.near])

@@ -17,7 +17,7 @@ function readClock(video, skip) {
   const bits = 32;
   const bar = new OffscreenCanvas(bits, 1).getContext('2d', { willReadFrequently: true });
   bar.imageSmoothingEnabled = false;
-  const seen = { delays: [], stalls: 0, small: 0 };
+  const seen = { delays: [], stalls: 0, small: 0, buffer: 0 };
   window.seen = seen;
   const next = () => video.requestVideoFrameCallback(read);
   function read(_, frame) {
@@ -28,6 +28,7 @@ function readClock(video, skip) {
     for (let bit = 0; bit < bits; bit++) taken += data[4 * bit] > 127 ? 2 ** bit : 0;
     seen.delays.push((shown - taken) % 2 ** bits);
     if (frame.height < 720) seen.small++;
+    seen.buffer = Math.max(seen.buffer, video.currentTime - video.buffered.start(0));
     setTimeout(next, 230);
   }
   setTimeout(() => {

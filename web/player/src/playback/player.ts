@@ -7,6 +7,7 @@ import { atEdge, isAtCdn } from './cdn';
 import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from './cmcd';
 import { Requests } from './loader';
 import { isSlow, keep, savesData } from './settings';
+import { trimBetweenParts } from './backbuffer';
 import { Show } from './show';
 
 /**
@@ -219,6 +220,7 @@ export class Player {
     // It is null for a growing video, so that hls.js does not move its viewers to the end of what is ready.
     Object.defineProperty(hls, 'liveSyncPosition', { get: () => this.show.edge });
     hls.on(Hls.Events.LEVEL_UPDATED, (_, { details }) => this.show.read(details) && this.restart(hls));
+    trimBetweenParts(hls, this.video);
     this.reports = new PlaybackReports(this.video, () => this.route(target(url)), this.picture());
     hls.on(Hls.Events.ERROR, (_, data) => this.error(data));
     hls.on(Hls.Events.FRAG_LOADED, () => (this.wait = againAfter));

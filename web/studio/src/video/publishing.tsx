@@ -71,7 +71,9 @@ function Planned({ video: v, save, busy, move }: SectionProps & { move: () => vo
       )}
       {at && <p class="up2"><button type="button" class="full" disabled={busy} onClick={move}>{t('Change the time')}</button></p>}
       <p class="up2">
-        {!asked ? <button type="button" class="full" disabled={busy} onClick={live || v.announce || v.show ? () => setAsked(true) : stop}>{live ? t('Unpublish') : at ? t('Cancel the schedule') : t('Keep as a draft')}</button>
+        {!asked ? <button type="button" class="full" disabled={busy} onClick={live || v.announce || v.show ? () => setAsked(true) : stop}>
+            {live ? t('Unpublish') : at ? t('Cancel the schedule') : t('Keep as a draft')}
+          </button>
           : live ? <AskToUnpublish id={v.id} does={stop} close={() => setAsked(false)} />
           : <Confirm question={t('Keep it as a draft? Its link stops showing the announcement.')} yes={t('Keep as a draft')} does={stop} close={() => setAsked(false)} />}
       </p>
