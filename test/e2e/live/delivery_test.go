@@ -3,6 +3,7 @@ package live
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"math"
 	"math/rand/v2"
@@ -142,6 +143,28 @@ func TestFiftyViewersCostTheOriginAsMuchAsOne(t *testing.T) {
 	}
 }
 
+// enter opens a session as the page does: if the edge paces arrivals, it returns when the edge says.
+func (s *stage) enter(ctx context.Context, c viewer.Client, token string) (harness.Session, error) {
+	ctx, cancel := context.WithTimeout(ctx, wait.HangBound)
+	defer cancel()
+	for {
+		session, err := c.Open(ctx, s.edge.Base, token, string(s.show.ID))
+		refusal, ok := errors.AsType[*viewer.StatusError](err)
+		if !ok || refusal.Status != http.StatusServiceUnavailable {
+			return session, err
+		}
+		after, malformed := time.ParseDuration(refusal.Header.Get("Retry-After") + "s")
+		if malformed != nil {
+			return session, errors.Join(err, malformed)
+		}
+		select {
+		case <-ctx.Done():
+			return session, err
+		case <-time.After(after):
+		}
+	}
+}
+
 func TestFiveHundredWaitingViewersAllStart(t *testing.T) {
 	s := soleStage(t)
 	wallets, err := fleet.NewWallets(500)
@@ -154,7 +177,8 @@ func TestFiveHundredWaitingViewersAllStart(t *testing.T) {
 	all, ctx := errgroup.WithContext(t.Context())
 	early := viewer.SessionsURL(s.edge.Base, string(s.show.ID)) + "?early=true"
 	for i, w := range wallets {
-		c := (&fleet.Fleet{Deployment: s.Deployment}).Client(i).Patient() // with an address of its own
+		page := (&fleet.Fleet{Deployment: s.Deployment}).Client(i) // with an address of its own
+		c := page.Patient()
 		token, err := c.Login(ctx, s.edge.Base, w)
 		noError(t, err, c.Call(ctx, "POST", early, token, nil, http.StatusConflict, nil))
 		all.Go(func() error {
@@ -167,7 +191,7 @@ func TestFiveHundredWaitingViewersAllStart(t *testing.T) {
 					break
 				}
 			}
-			session, err := c.Open(ctx, s.edge.Base, token, string(s.show.ID))
+			session, err := s.enter(ctx, page, token)
 			if err != nil {
 				return err
 			}

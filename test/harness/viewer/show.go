@@ -28,6 +28,7 @@ func (c Client) Head(ctx context.Context, s Session, known Head) (h Head, err er
 	if err != nil {
 		return h, err
 	}
+	key := "" // the one in force, which at the end may be that of the next part
 	for line := range strings.Lines(string(text)) {
 		switch tag, value, _ := strings.Cut(strings.TrimSpace(line), ":"); tag {
 		case "#EXT-X-SKIP":
@@ -35,11 +36,11 @@ func (c Client) Head(ctx context.Context, s Session, known Head) (h Head, err er
 				return h, err
 			}
 		case "#EXTINF":
-			h.Segment, h.Index = h.Segment+1, 0
+			h.Segment, h.Index, h.Key = h.Segment+1, 0, key
 		case "#EXT-X-PART":
-			h.Index++
+			h.Index, h.Key = h.Index+1, key
 		case "#EXT-X-KEY":
-			h.Key = path.Join("source", uriAttribute(value))
+			key = path.Join("source", uriAttribute(value))
 		case "#EXT-X-PRELOAD-HINT":
 			_, err = fmt.Sscanf(uriAttribute(value), "part-%d.m4s", &h.Next)
 			return h, err
