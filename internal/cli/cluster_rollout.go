@@ -34,7 +34,8 @@ upgrades spare edges, which have weight 0, and moves all viewers to them at once
 
 The origin runs the rollout, so Ctrl-C only stops watching. The exit code is 1 if the release
 is bad and the rollout is undone.`,
-		Example: "  streamgate cluster rollout start\n  streamgate cluster rollout start --strategy blue-green --version 0.5.0\n  streamgate cluster rollout start --soak 10m --no-wait",
+		Example: "  streamgate cluster rollout start\n  streamgate cluster rollout start --strategy blue-green --version 0.5.0\n" +
+			"  streamgate cluster rollout start --soak 10m --no-wait",
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			switch order.Soak = soak.String(); {
 			case order.Strategy != "canary" && order.Strategy != "blue-green":

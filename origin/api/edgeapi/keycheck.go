@@ -62,7 +62,8 @@ func (s *Server) checkGate(req keyRequest, node model.NodeName, g gate, known *l
 	case s.cfg.TrustsEdges():
 		return s.checkEdgeReceipt(req, node)
 	}
-	return fault.New(op, fault.Forbidden, "a key needs the wallet's login and a watcher's proof that the gate lets it in. Edges of release 0.1 send neither and get no keys after `cluster finish-upgrade`")
+	return fault.New(op, fault.Forbidden, "a key needs the wallet's login and a watcher's proof that the gate lets it in. "+
+		"Edges of release 0.1 send neither and get no keys after `cluster finish-upgrade`")
 }
 
 // checkProofs checks the two proofs that an edge cannot make itself: the login, signed by the wallet, and the
