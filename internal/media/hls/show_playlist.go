@@ -53,7 +53,7 @@ func InitFile(n, window int) string {
 
 // Recording writes the RecordingFile of a rendition.
 func (h *Head) Recording(r int) string {
-	w := h.begin(r, 0, Version)
+	w := h.begin(r, 0, Version, nil)
 	w.WriteString("#EXT-X-MEDIA-SEQUENCE:0\n#EXT-X-PLAYLIST-TYPE:VOD\n")
 	w.stored(len(w.segments))
 	return w.String() + "#EXT-X-ENDLIST\n"
@@ -61,7 +61,7 @@ func (h *Head) Recording(r int) string {
 
 // Sliding writes the SlidingFile of a rendition. It lists only what is stored, so no crash can change an entry.
 func (h *Head) Sliding(r int) string {
-	w := h.begin(r, h.lastStored(r, min(slidingLength, slidingTargets*h.Target())), Version)
+	w := h.begin(r, h.lastStored(r, min(slidingLength, slidingTargets*h.Target())), Version, h.resumptions())
 	w.explicitIV = true // Shaka 5.2 derives wrong ones once the playlist has dropped a segment
 	fmt.Fprintf(w, "#EXT-X-MEDIA-SEQUENCE:%d\n#EXT-X-DISCONTINUITY-SEQUENCE:%d\n", w.n, max(0, w.takes-1))
 	w.stored(len(w.segments))
@@ -82,7 +82,7 @@ func (h *Head) WithParts(r int, delta bool) string {
 	if delta && !h.Ended {
 		first = min(whole, h.lastStored(r, skipTargets*h.Target()))
 	}
-	w := h.begin(r, first, versionWithSkip)
+	w := h.begin(r, first, versionWithSkip, nil)
 	fmt.Fprintf(w, "#EXT-X-SERVER-CONTROL:CAN-BLOCK-RELOAD=YES,PART-HOLD-BACK=%.3f,CAN-SKIP-UNTIL=%d\n",
 		3*PartTarget.Seconds(), skipTargets*h.Manifest.TargetSeconds)
 	fmt.Fprintf(w, "#EXT-X-PART-INF:PART-TARGET=%.3f\n#EXT-X-MEDIA-SEQUENCE:0\n", PartTarget.Seconds())
@@ -118,6 +118,19 @@ func (h *Head) lastStored(r int, length time.Duration) int {
 	return 0
 }
 
+// resumptions returns the numbers of the segments with which an encoder came back in the same format. The timestamps
+// continue there, so SlidingFile needs no discontinuity, at which VLC 3 quits and Shaka 5.2 loses the live edge.
+// The source decides for all renditions, because their discontinuities must match.
+func (h *Head) resumptions() map[int]bool {
+	resumes, init := map[int]bool{}, ""
+	for n, s := range h.Manifest.Renditions[0].Segments {
+		if s.Take != nil {
+			resumes[n], init = n > 0 && s.Take.Init.CID == init, s.Take.Init.CID
+		}
+	}
+	return resumes
+}
+
 // showWriter writes the segments of a playlist in order.
 type showWriter struct {
 	strings.Builder
@@ -128,12 +141,13 @@ type showWriter struct {
 	init     string
 	window   int // of the key in force; -1 for none
 
-	explicitIV bool // each segment has a key tag with its IV
+	explicitIV bool         // each segment has a key tag with its IV
+	resumes    map[int]bool // segments whose take gets only a new date
 }
 
 // begin starts a playlist whose first segment has this number.
-func (h *Head) begin(r, first, version int) *showWriter {
-	w := &showWriter{segments: h.Manifest.Renditions[r].Segments, window: -1}
+func (h *Head) begin(r, first, version int, resumes map[int]bool) *showWriter {
+	w := &showWriter{segments: h.Manifest.Renditions[r].Segments, window: -1, resumes: resumes}
 	fmt.Fprintf(w, "#EXTM3U\n#EXT-X-VERSION:%d\n#EXT-X-TARGETDURATION:%d\n", version, h.Manifest.TargetSeconds)
 	for _, s := range w.segments[:first] {
 		w.enter(s.Take, s.Window)
@@ -142,23 +156,32 @@ func (h *Head) begin(r, first, version int) *showWriter {
 	return w
 }
 
-func (w *showWriter) enter(t *model.Take, window int) {
-	if t != nil {
-		w.takes, w.at, w.init = w.takes+1, t.At, InitFile(w.n, window)
+// enter notes the take, if any, that begins with the next segment, and reports whether it needs its own init segment.
+func (w *showWriter) enter(t *model.Take, window int) bool {
+	if t == nil {
+		return false
 	}
+	if w.at = t.At; w.resumes[w.n] {
+		return false
+	}
+	w.takes, w.init = w.takes+1, InitFile(w.n, window)
+	return true
 }
 
 // open writes the tags in front of a segment. Init segments are not encrypted, so no key may be in force at EXT-X-MAP.
 func (w *showWriter) open(t *model.Take, window int) {
-	if w.enter(t, window); t != nil && w.n > 0 {
+	newInit := w.enter(t, window)
+	if newInit && w.n > 0 {
 		w.WriteString("#EXT-X-DISCONTINUITY\n")
 	}
-	if t != nil && w.window >= 0 {
+	if newInit && w.window >= 0 {
 		w.WriteString("#EXT-X-KEY:METHOD=NONE\n")
 		w.window = -1
 	}
 	if w.window < 0 {
 		fmt.Fprintf(w, "#EXT-X-MAP:URI=%q\n", w.init)
+	}
+	if w.window < 0 || t != nil {
 		fmt.Fprintf(w, "#EXT-X-PROGRAM-DATE-TIME:%s\n", w.at.UTC().Format("2006-01-02T15:04:05.000Z"))
 	}
 	if window != w.window || w.explicitIV {

@@ -106,10 +106,32 @@ func TestASlidingPlaylistNamesEachIV(t *testing.T) {
 	}
 }
 
+func TestASlidingPlaylistHasADiscontinuityOnlyForANewFormat(t *testing.T) {
+	for init, tags := range map[string]string{
+		"":               "",
+		"another format": "#EXT-X-DISCONTINUITY\n#EXT-X-KEY:METHOD=NONE\n#EXT-X-MAP:URI=\"init-5.mp4\"\n",
+	} {
+		s := newShow()
+		s.grow(4)
+		s.reconnect()
+		s.take.Init.CID = init
+		s.grow(4)
+		want := "\n0.m4s\n" + tags + "#EXT-X-PROGRAM-DATE-TIME:1970-01-01T00:01:00.000Z\n"
+		if got := s.Sliding(0); !strings.Contains(got, want) {
+			t.Errorf("want %q in\n%s", want, got)
+		}
+		s.grow(4 * 20)
+		if got := s.Sliding(0); strings.Contains(got, "DISCONTINUITY-SEQUENCE:0\n") != (tags == "") {
+			t.Errorf("wrong count of discontinuities in\n%s", got)
+		}
+	}
+}
+
 func TestReloadsStaySmallInALongShow(t *testing.T) {
 	s := newShow()
 	s.grow(4)
 	s.reconnect()
+	s.take.Init.CID = "another format"
 	s.grow(4*10_000 - 4)
 	for want, got := range map[string]string{
 		"#EXT-X-SKIP:SKIPPED-SEGMENTS=9994\n":                           s.WithParts(0, true),

@@ -49,7 +49,8 @@ func TestOnlyASilentEncoderIsReplaced(t *testing.T) {
 	s.refused(s.send(tiny), "another encoder is sending")
 	noError(t, first.Crashed(), first.Freeze())
 	second := s.send(tiny)
-	s.awaitText(session, "source/live.m3u8", "#EXT-X-DISCONTINUITY\n")
+	s.awaitText(session, "source/live.m3u8", ".m4s\n#EXT-X-PROGRAM-DATE-TIME:")
+	s.awaitText(session, "source/parts.m3u8", "#EXT-X-DISCONTINUITY\n")
 
 	renewed := s.live("reset-key")
 	s.refused(second, "the stream key was reset")
