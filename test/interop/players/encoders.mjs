@@ -35,17 +35,19 @@ export const gstreamer = (show) =>
     ! x264enc speed-preset=ultrafast tune=zerolatency key-int-max=60 ! h264parse ! queue ! mux.
   audiotestsrc is-live=true ! audio/x-raw,rate=48000,channels=2 ! avenc_aac ! aacparse ! queue ! mux.`.split(/\s+/);
 
-/** Runs an encoder's command. Returns a function that ends all its processes and gives their last output. */
-export function startEncoder(command, home) {
+/** Runs a command until the test ends. Returns a function that stops it sooner, and gives its last output. */
+export function startEncoder(t, command, home) {
   const box = ['--dev-bind', '/', '/', '--tmpfs', '/tmp', '--tmpfs', '/run', '--bind', home, home, '--proc', '/proc'];
   const env = { PATH: process.env.PATH, HOME: home };
   const encoder = spawn('bwrap', [...box, '--unshare-pid', '--die-with-parent', ...command], { env });
   const ended = once(encoder, 'close');
   let said = '';
   for (const out of [encoder.stdout, encoder.stderr]) out.on('data', (b) => (said = (said + b).slice(-4_000)));
-  return async () => {
+  const stop = async () => {
     encoder.kill('SIGKILL');
     await ended;
     return said;
   };
+  t.after(stop);
+  return stop;
 }

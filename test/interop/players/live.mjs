@@ -46,40 +46,66 @@ async function until(read, holds, seconds = patience) {
 
 async function followInShaka(browser, url) {
   const player = new WebPlayer(await browser.context.newPage(), 'Shaka 5.2');
-  let parts = 0;
+  let [parts, reached] = [0, 0];
   player.page.on('response', (r) => (parts += r.ok() && r.url().includes('/part-')));
   await player.play(url);
-  return async () => ({ ...(await player.seen()), parts });
+  // When starved, Shaka moves its position along with the clock, so only the buffer shows how far it got.
+  const bufferEnd = ({ buffered }) => (buffered.length > 0 ? buffered.end(buffered.length - 1) : 0);
+  return async () => {
+    reached = Math.max(reached, await player.page.$eval('video', bufferEnd));
+    return { ...(await player.seen()), parts, reached };
+  };
+}
+
+/** Sends a new show to Shaka and VLC. `look` returns what each has played, and `send` starts the encoder again. */
+async function startShow(t, encoder, { withParts }) {
+  const pass = await deployPass(demo, alice, 'Pass');
+  await pass.call('mint', alice.address, 1n);
+  writeFileSync(join(dir, 'gate.json'), pass.gate);
+  const show = live('create', 'Show', '--gate', join(dir, 'gate.json'));
+  const status = () => live('show', show.id);
+  const browser = await openBrowser({ ...demo, protocol: 'h2' });
+  t.after(() => browser.close());
+  const send = () => startEncoder(t, encoder(show, dir), dir);
+  const stopEncoder = send();
+  await until(status, (s) => s.state === 'live').catch(async (e) => assert.fail(`${e}\n${await stopEncoder()}`));
+
+  const session = async () => (await openSession({ ...demo, video: show.id }, login)).hls;
+  const players = {
+    shaka: await followInShaka(browser, await session()),
+    vlc: followInVLC(t, { url: await session(), ca: demo.ca, dir }),
+  };
+  if (withParts) players.shakaWithParts = await followInShaka(browser, `${await session()}?parts`);
+  const look = async () => {
+    const seen = {};
+    for (const [player, read] of Object.entries(players)) seen[player] = await read();
+    return seen;
+  };
+  return { pass, status, send, stopEncoder, look };
+}
+
+const all = (holds) => (seen) => Object.entries(seen).every(([player, facts]) => holds(facts, player));
+
+/** Tests whether all players have played this many more seconds of pictures, and more sound. */
+const advanced = (from, seconds) =>
+  all((p, player) => p.frames >= from[player].frames + seconds * frameRate && p.sound > from[player].sound);
+
+/** Waits until no picture has changed for so many seconds of a clock, and returns what the players have played. */
+function standstill(look, clock, seconds) {
+  let last = {};
+  const isStill = (seen) => {
+    const [frames, at] = [Object.values(seen).map((p) => p.frames).join(), clock()];
+    if (frames !== last.frames) last = { frames, at };
+    return at - last.at >= seconds;
+  };
+  return until(look, isStill, 2 * patience);
 }
 
 for (const [name, { make, keyInterval, watch, warnings }] of Object.entries(encoders)) {
   test(`a show from ${name} plays in Shaka and VLC until the pass is sold`, async (t) => {
-    const pass = await deployPass(demo, alice, name);
-    await pass.call('mint', alice.address, 1n);
-    writeFileSync(join(dir, 'gate.json'), pass.gate);
-    const show = live('create', name, '--gate', join(dir, 'gate.json'));
-    const status = () => live('show', show.id);
-    const browser = await openBrowser({ ...demo, protocol: 'h2' });
-    t.after(() => browser.close());
-    const stopEncoder = startEncoder(make(show, dir), dir);
-    t.after(stopEncoder);
-    await until(status, (s) => s.state === 'live').catch(async (e) => assert.fail(`${e}\n${await stopEncoder()}`));
-
-    const session = async () => (await openSession({ ...demo, video: show.id }, login)).hls;
-    const players = {
-      shaka: await followInShaka(browser, await session()),
-      shakaWithParts: await followInShaka(browser, `${await session()}?parts`),
-      vlc: followInVLC(t, { url: await session(), ca: demo.ca, dir }),
-    };
-    const look = async () => {
-      const seen = {};
-      for (const [player, read] of Object.entries(players)) seen[player] = await read();
-      return seen;
-    };
-    const all = (holds) => (seen) => Object.entries(seen).every(([player, facts]) => holds(facts, player));
+    const { pass, status, look } = await startShow(t, make, { withParts: true });
     const earlier = await until(look, all((p) => p.frames >= watch * frameRate), watch + patience);
-    const advances = (p, player) => p.frames > earlier[player].frames && p.sound > earlier[player].sound;
-    const playing = await until(look, all(advances));
+    const playing = await until(look, advanced(earlier, 1));
     t.diagnostic(JSON.stringify(playing));
     assert.deepEqual([...playing.shaka.errors, ...playing.shakaWithParts.errors], []);
     assert.equal(playing.shaka.parts, 0);
@@ -92,16 +118,21 @@ for (const [name, { make, keyInterval, watch, warnings }] of Object.entries(enco
     // Players may use up their buffers. Then no picture may change while the show grows by two segments.
     await pass.call('transferFrom', alice.address, bob.address, 1n);
     const sold = status().duration_seconds;
-    let last = {};
-    const standstill = async () => {
-      const [frames, at] = [Object.values(await look()).map((p) => p.frames).join(), status().duration_seconds];
-      if (frames !== last.frames) last = { frames, at };
-      return at - last.at;
-    };
-    await until(standstill, (seconds) => seconds >= 2 * keyInterval, 2 * patience);
-    for (const [player, { frames, time = frames / frameRate }] of Object.entries(await look())) {
+    const stopped = await standstill(look, () => status().duration_seconds, 2 * keyInterval);
+    for (const [player, { frames, reached = frames / frameRate }] of Object.entries(stopped)) {
       t.diagnostic(`${player} played ${((frames - playing[player].frames) / frameRate).toFixed(1)} s after the sale`);
-      assert.ok(time <= sold + keyInterval, `${player} played beyond the segment of the sale`);
+      assert.ok(reached <= sold + keyInterval, `${player} got ${reached} s, and ${sold} s were stored at the sale`);
     }
   });
 }
+
+// With parts, Shaka has to be reloaded.
+test('Shaka and VLC continue when the encoder reconnects', async (t) => {
+  const { send, stopEncoder, look } = await startShow(t, gstreamer, { withParts: false });
+  await until(look, all((p) => p.frames >= 5 * frameRate));
+  await stopEncoder();
+  const interrupted = await standstill(look, process.uptime, 5);
+  send();
+  const { shaka } = await until(look, advanced(interrupted, 15));
+  assert.deepEqual(shaka.errors, []);
+});
