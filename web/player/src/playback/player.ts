@@ -8,6 +8,7 @@ import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from './cm
 import { Requests } from './loader';
 import { isSlow, keep, savesData } from './settings';
 import { trimBetweenParts } from './backbuffer';
+import { PartAwareAbr } from './partrate';
 import { Show } from './show';
 
 /**
@@ -208,6 +209,7 @@ export class Player {
     const Own = Hls.DefaultConfig.loader;
     const hls = new Hls({
       ...config,
+      abrController: PartAwareAbr,
       // biome-ignore lint/complexity/useArrowFunction: hls.js calls it with new.
       loader: function (c: HlsConfig): Loader<LoaderContext> {
         return requests.loader(() => new Own(c));

@@ -1,0 +1,21 @@
+import Hls, { type FragBufferedData } from 'hls.js';
+import { expect, onTestFinished, test } from 'vitest';
+import { PartAwareAbr } from '../src/playback/partrate';
+
+test('the estimate of the line follows parts of any size within seconds', () => {
+  const source = 6e6;
+  const hls = new Hls({ abrController: PartAwareAbr });
+  onTestFinished(() => hls.destroy());
+  Object.defineProperty(hls, 'levels', { value: [{ maxBitrate: source }] });
+  const after = (parts: number, loaded: number, line: number): number => {
+    const end = 40 + (8000 * loaded) / line;
+    const stats = { loaded, loading: { start: 0, first: 40, end }, parsing: { end } };
+    const data = { frag: { type: 'main', sn: 1, stats }, part: { stats, duration: 0.5 } };
+    for (let i = 0; i < parts; i++) hls.trigger(Hls.Events.FRAG_BUFFERED, data as unknown as FragBufferedData);
+    return hls.bandwidthEstimate;
+  };
+  expect(after(100, 10_000, 1e9), 'a still picture').toBeGreaterThan(source / 0.7);
+  expect(after(1, 375_000, 1.5e6)).toBeLessThan(source);
+  expect(after(100, 45_000, 1.5e6) / 1.5e6).toBeCloseTo(1);
+  expect(after(12, 45_000, 20e6)).toBeGreaterThan(source / 0.7);
+});
