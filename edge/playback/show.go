@@ -22,8 +22,8 @@ const (
 	partsQuery = "parts"
 	// interruptedWait is how long a request blocks while a show is interrupted.
 	interruptedWait = time.Second
-	// aheadWait is how long a request waits for a key or init segment that another edge may have named already.
-	aheadWait = 500 * time.Millisecond
+	// aheadWait is how long a request waits for a key or init segment that a playlist may have named already.
+	aheadWait = 3 * hls.PartTarget
 )
 
 // Shows has the heads of running shows; *live.Shows implements it.
