@@ -86,7 +86,8 @@ test('the audience chart follows a shorter file, and a chapter that is being typ
   await watch.page.goto('about:blank');
   await watch.page.close();
   const chart = page.locator('.retention');
-  await chart.getByText('0:10').waitFor();
+  // Edges report once a minute, and the chart asks every 15 s.
+  await chart.getByText('0:10').waitFor({ timeout: 120_000 });
   await studio.press('Add a chapter');
   await studio.upload(shorter, 'Replace the file');
   await chart.getByText('Plays of the earlier file are included').waitFor();
