@@ -44,12 +44,16 @@ func (s *stage) crowd(ctx context.Context) error {
 	w := table("viewers", "Mbit/s", "part arrives, p99", "% of a core: origin", "its ffmpeg", "watcher", "edge")
 	var costs []cost
 	carried := 0
+growing:
 	for n := 1; n <= mostViewers; carried, n = n, max(50, n*3/2) {
 		for i := carried; i < n; i++ {
 			transport := &http3.Transport{TLSClientConfig: s.TLS()}
 			c := viewer.Client{HTTP: &http.Client{Transport: transport}}.Patient()
 			session, err := fleet.Open(ctx, c, s.near, s.logins[2+i%(holders-2)], s.show)
-			if err != nil {
+			if viewer.Status(err) == http.StatusServiceUnavailable {
+				fmt.Fprintf(w, "the edge admits no more than %d\n", i)
+				break growing
+			} else if err != nil {
 				return errors.Join(err, context.Cause(ctx), w.Flush())
 			}
 			viewers.Go(func() { end(session.Follow(ctx, func(fleet.Event) {})) })

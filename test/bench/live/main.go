@@ -4,7 +4,8 @@
 //     the screen. Visits to the watch page at a near edge, at one 150 ms from the origin, and to mediamtx's own page
 //     take turns. One more viewer stays throughout, which shows drift.
 //   - sale: what a seller still gets, with blocked requests for parts and a stream of requests for the newest key.
-//   - crowd: CPU time of origin and edge, with more and more viewers over HTTP/3 until their parts come late.
+//   - crowd: CPU time of origin and edge, with more and more viewers over HTTP/3 until their parts come late
+//     or the edge is full.
 //
 // It prints whether each aim was met, and fails if a seller is served or the delay misses its aim.
 package main

@@ -53,6 +53,7 @@ func (s *stage) sell(ctx context.Context) error {
 				switch {
 				case r.served && (r.sent.After(sold.learnt) || r.answered.After(sold.learnt.Add(underWay))):
 					after++
+					fmt.Printf("served: sent %v, answered %v after that\n", r.sent.Sub(sold.learnt), r.answered.Sub(sold.learnt))
 				case r.served:
 					before++
 				case r.part && r.sent.Before(sold.learnt):
