@@ -33,7 +33,9 @@ var (
 // testEdge is a Service with fake ports: a chain on which holders have the pass, a catalog, and a clock
 // for the chain's head. Fields that are nil or zero mean the normal behaviour.
 type testEdge struct {
-	toOrigin time.Duration // how long Facts takes; set before the first session opens
+	// Set these before the first session opens.
+	toOrigin time.Duration // how long Facts takes
+	rule     *model.Rule   // nil for any token of contract
 
 	*session.Service
 	cancel context.CancelFunc
@@ -93,7 +95,7 @@ func newEdge(t testing.TB, cfg session.Config) *testEdge {
 			return model.Gate{Public: true}, nil
 		}
 		return model.Gate{
-			Rule:         model.Rule{ERC721: &model.ERC721Rule{Chain: 1, Contract: contract, Min: 1}},
+			Rule:         *cmp.Or(h.rule, &model.Rule{ERC721: &model.ERC721Rule{Chain: 1, Contract: contract, Min: 1}}),
 			MaxStaleness: cmp.Or(h.staleness, 30*time.Second), SeatsPerToken: h.seats, Delegates: h.delegates,
 		}, nil
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// When the ERC-721 token that the evidence names leaves its wallet, the right is probably lost. The
+// When an ERC-721 token that the evidence names or counts leaves its wallet, the right is probably lost. The
 // session then holds its responses until the verdict. It stays active and publishes nothing, so the
 // player of a viewer who has a second token sees only a slow response.
 
@@ -37,7 +37,7 @@ func (transferAnnounced) event()   {}
 func (announcementExpired) event() {}
 
 // TransferAnnounced reports an ERC-721 transfer that is not in a journal yet. Sessions whose evidence
-// names the token hold their responses. It does not block.
+// rests on the token hold their responses. It does not block.
 func (s *Service) TransferAnnounced(c model.OwnershipChange) {
 	if c.Vague() {
 		return
@@ -47,11 +47,17 @@ func (s *Service) TransferAnnounced(c model.OwnershipChange) {
 	}
 }
 
-// takesEvidence reports whether a change takes a token that the evidence names from its holder.
-// Evidence names only ERC-721 tokens by ID, so the zero-amount transfers that strangers can cause in
-// ERC-20 and ERC-1155 contracts never match.
+// restsOn reports whether the evidence names or counts an ERC-721 token. Only those are named by ID. So the zero-amount
+// transfers that strangers can cause in ERC-20 and ERC-1155 contracts never match.
+func (s *State) restsOn(token model.TokenRef) bool {
+	collection := model.TokenRef{Chain: token.Chain, Contract: token.Contract}
+	return slices.Contains(s.evidence.Tokens, token) ||
+		slices.Contains(s.evidence.Tokens, collection) && s.gate.Rule.CountsOnlyERC721(collection)
+}
+
+// takesEvidence reports whether a change takes such a token from its holder.
 func (s *State) takesEvidence(c model.OwnershipChange) bool {
-	if s.published.State != model.Active || c.Token.ID == "" || c.From == c.To || !slices.Contains(s.evidence.Tokens, c.Token) {
+	if s.published.State != model.Active || c.Token.ID == "" || c.From == c.To || !s.restsOn(c.Token) {
 		return false
 	}
 	loser := c.From

@@ -14,7 +14,12 @@ func pass(id string) model.TokenRef { return model.TokenRef{Chain: 1, Contract: 
 // withEvidence runs a test with a session of alice whose evidence names a token. Later answers wait
 // until h.hold is closed.
 func withEvidence(t *testing.T, id string, f func(t *testing.T, h *testEdge, g *model.Grant)) {
+	underRule(t, nil, id, f)
+}
+
+func underRule(t *testing.T, rule *model.Rule, id string, f func(t *testing.T, h *testEdge, g *model.Grant)) {
 	withEdge(t, session.Config{}, func(t *testing.T, h *testEdge) {
+		h.rule = rule
 		h.set(func() {
 			h.answer = func(w model.Wallet) model.Verdict {
 				return model.Verdict{Allowed: h.holders[w], Tokens: []model.TokenRef{pass(id)}, Blocks: []model.BlockRef{block(h.head)}}
@@ -51,6 +56,27 @@ func TestSaleOfTheNamedTokenHoldsResponsesUntilTheVerdict(t *testing.T) {
 	}
 }
 
+func TestSaleOfACountedTokenHoldsResponsesUnlessItsAmountCanBeZero(t *testing.T) {
+	erc721 := model.Rule{ERC721: &model.ERC721Rule{Chain: 1, Contract: contract, Min: 1}}
+	erc1155 := model.Rule{ERC1155: &model.ERC1155Rule{Chain: 1, Contract: contract}}
+	erc20 := model.Rule{ERC20: &model.ERC20Rule{Chain: 1, Contract: contract}}
+	for name, rules := range map[string][]model.Rule{
+		"ERC-721": {erc721}, "ERC-1155": {erc1155}, "ERC-20": {erc20}, "ERC-721 and ERC-1155": {erc721, erc1155},
+	} {
+		t.Run(name, func(t *testing.T) {
+			underRule(t, &model.Rule{Any: rules}, "", func(t *testing.T, h *testEdge, g *model.Grant) {
+				h.set(func() { h.head = 11 })
+				if h.OwnershipChanged(t.Context(), sale); isHeld(g) != (name == "ERC-721") {
+					t.Fatalf("held: %t", isHeld(g))
+				}
+				if h.hold <- struct{}{}; isHeld(g) || g.Context.Err() != nil {
+					t.Error("responses do not continue, although alice has a second token")
+				}
+			})
+		})
+	}
+}
+
 func TestHoldWithoutAVerdictEndsInSuspension(t *testing.T) {
 	withEvidence(t, "1", func(t *testing.T, h *testEdge, g *model.Grant) {
 		h.transfer(alice, bob)
@@ -71,7 +97,7 @@ func TestOtherChangesHoldNothing(t *testing.T) {
 		"another token":                   {"1", model.OwnershipChange{Block: block(11), Token: pass("2"), From: alice, To: bob}},
 		"to oneself":                      {"1", model.OwnershipChange{Block: block(11), Token: pass("1"), From: alice, To: alice}},
 		"older than the evidence":         {"1", model.OwnershipChange{Block: block(9), Token: pass("1"), From: alice, To: bob}},
-		"ERC-1155 of amount zero":         {"", model.OwnershipChange{Block: block(11), Token: pass("1"), From: alice, To: bob}},
+		"a gift that is counted":          {"", model.OwnershipChange{Block: block(11), Token: pass("2"), From: bob, To: alice}},
 		"ERC-20 in an ERC-721's contract": {"0", model.OwnershipChange{Block: block(11), Token: pass("0"), From: alice, To: bob}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -145,6 +145,17 @@ func (r Rule) Contracts() []TokenRef {
 	return out
 }
 
+// CountsOnlyERC721 reports whether the rule names a contract as ERC-721, and nowhere as ERC-20 or ERC-1155.
+func (r Rule) CountsOnlyERC721(contract TokenRef) bool {
+	var unique, fungible bool
+	r.walk(func(r Rule) {
+		if ref, _ := r.contract(); ref == contract {
+			unique, fungible = unique || r.ERC721 != nil, fungible || r.ERC20 != nil || r.ERC1155 != nil
+		}
+	})
+	return unique && !fungible
+}
+
 // contract returns the contract of the rule itself.
 func (r Rule) contract() (TokenRef, bool) {
 	switch {

@@ -153,11 +153,7 @@ func (f *farFleet) measureCase(ctx context.Context, named bool, sales int) (rows
 		return nil, err
 	}
 	for _, d := range []distance{{0, 0}, {60, 150}, {60, 300}} {
-		limit := d.E / 2
-		if !named {
-			limit += d.P
-		}
-		row, err := f.measureRow(ctx, name, d, limit, sales, func(ctx context.Context) (sale, error) {
+		row, err := f.measureRow(ctx, name, d, d.E/2, sales, func(ctx context.Context) (sale, error) {
 			return f.sell(ctx, probes, settle)
 		})
 		if err != nil {
