@@ -25,8 +25,9 @@ const (
 	holders   = 50
 
 	peerRTMP, peerHLS = "127.0.0.1:1935", "127.0.0.1:8888"
-	peerConfig        = "{rtsp: false, webrtc: false, srt: false, rtmpAddress: '" + peerRTMP + "', hlsAddress: '" + peerHLS +
-		"', hlsVariant: lowLatency, hlsAlwaysRemux: true, hlsSegmentDuration: 2s, hlsPartDuration: 500ms, paths: {show: {}}}"
+	peerConfig        = "{rtsp: false, webrtc: false, srt: false, paths: {show: {}}, " +
+		"rtmpAddress: '" + peerRTMP + "', hlsAddress: '" + peerHLS + "', " +
+		"hlsVariant: lowLatency, hlsAlwaysRemux: true, hlsSegmentDuration: 2s, hlsPartDuration: 500ms}"
 
 	// camera has a bar along its top: the Unix time in ms, as 32 black or white fields, the lowest bit first.
 	camera = "color=size=32x2:rate=30,realtime,settb=1/1000,setpts=RTCTIME/1000,format=gray," +
