@@ -3,6 +3,7 @@ package upgrade
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"net/http"
 	"os/exec"
 	"strings"
@@ -82,19 +83,32 @@ func (s *site) checkRevocation(t *testing.T) {
 	for _, edge := range s.Edges {
 		sessions = append(sessions, s.Watch(t, edge, alice))
 	}
-	s.Transfer(t, alice, bob)
+	// A session can get its verdict from a watcher that is ahead. New ones are bound only to the edge's head.
+	known := func(block uint64) {
+		for _, a := range sessions {
+			wait.Eventually(t, "the edge knows the transfer's block", func(ctx context.Context) error {
+				info, err := s.Viewer().Info(ctx, a)
+				if err == nil && info.Block < block {
+					err = fmt.Errorf("it has %d, not %d", info.Block, block)
+				}
+				return err
+			})
+		}
+	}
+	sale := s.Transfer(t, alice, bob)
 	for _, a := range sessions {
 		wait.Eventually(t, "playback ends after the transfer", func(ctx context.Context) error {
 			return s.Refused(ctx, a.HLS, http.StatusForbidden, "right-lost")
 		})
 	}
+	known(sale.Number)
 	for _, edge := range s.Edges {
 		if _, err := s.Open(t, edge, s.Login(t, edge, alice), s.gated); fault.KindOf(err) != fault.Forbidden {
 			t.Errorf("%s serves a viewer who lost the right: %v", edge, err)
 		}
 		s.Watch(t, edge, bob)
 	}
-	s.Transfer(t, bob, alice)
+	known(s.Transfer(t, bob, alice).Number)
 	for _, a := range sessions {
 		wait.Eventually(t, "playback resumes after the return", func(ctx context.Context) error { return s.Served(ctx, a.HLS) })
 	}
