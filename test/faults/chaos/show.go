@@ -64,14 +64,14 @@ func (v *player) newest(ctx context.Context, what string) (string, error) {
 	return viewer.PartFile(head.Next), err
 }
 
-// replay fetches the last minute at every edge. Each segment must be what it was before and elsewhere.
+// replay fetches the listed segments at every edge. Each segment must be what it was before and elsewhere.
 func (w world) replay(ctx context.Context) (out []violation) {
 	h, _ := w.chain.truth.head()
 	for _, v := range w.crowd.viewers {
 		if v.wallet != h.owners[0] {
 			continue
 		}
-		err := wait.For(ctx, "the last minute plays", func(ctx context.Context) error { return w.nodes.show.replay(ctx, v) })
+		err := wait.For(ctx, "the latest segments play", func(ctx context.Context) error { return w.nodes.show.replay(ctx, v) })
 		if err != nil {
 			out = append(out, violation{time.Now(), fmt.Sprintf("%s: %v", w.edge(v.edge), err)})
 		}
