@@ -17,7 +17,9 @@ done
 for config in link walletconnect; do
 	vite -c "$config.config.ts" --outDir "$fresh"
 done
-vite -c studio.config.ts --outDir "$fresh/studio"
+for config in studio claim; do
+	vite -c "$config.config.ts" --outDir "$fresh/studio"
+done
 mkdir -p "$out"
 rm -rf "$out"/{assets,studio,*.html*,embed.js*}
 cp -r "$fresh"/* "$out"

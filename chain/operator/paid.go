@@ -8,7 +8,6 @@ import (
 	"github.com/ethereum/go-ethereum/core/types"
 
 	"github.com/streamgate/streamgate/chain/chains"
-	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -64,11 +63,9 @@ func (o *Operator) pay(ctx context.Context, op string, to common.Address, data [
 	return Outcome{}, fault.Wrap(op, err)
 }
 
-// PayForPasses deploys an AccessPass collection with this key as its admin. The address is
-// AddressOf(salt, AccessPassCode(…)). If the collection exists, nothing is sent.
-func (o *Operator) PayForPasses(ctx context.Context, salt model.Hash, name, symbol string, p Payment) (Outcome, error) {
-	const op = "chain/operator.PayForPasses"
-	code := AccessPassCode(name, symbol, o.Address())
+// PayForDeployment deploys creation code at AddressOf(salt, code). If the contract exists, nothing is sent.
+func (o *Operator) PayForDeployment(ctx context.Context, salt model.Hash, code []byte, p Payment) (Outcome, error) {
+	const op = "chain/operator.PayForDeployment"
 	there, err := o.settledCodeAt(ctx, common.Address(AddressOf(salt, code)))
 	if err != nil || len(there) > 0 {
 		return Outcome{}, retryable(op, err)
@@ -79,26 +76,6 @@ func (o *Operator) PayForPasses(ctx context.Context, salt model.Hash, name, symb
 		return Outcome{}, fault.New(op, fault.Unsupported, "chain %d has no CREATE2 deployer: choose another chain", o.chain)
 	}
 	return o.pay(ctx, op, common.Address(chains.Factory()), append(salt[:], code...), maxDeployGas, p)
-}
-
-// PayForMint mints a pass for a wallet. The key needs the minter role.
-func (o *Operator) PayForMint(ctx context.Context, contract, to model.Address, id string, p Payment) (Outcome, error) {
-	const op = "chain/operator.PayForMint"
-	n, err := tokenID(id)
-	if err != nil {
-		return Outcome{}, err
-	}
-	data, err := bindings.NewAccessPass().TryPackMint(common.Address(to), n)
-	if err != nil {
-		return Outcome{}, fault.As(op, fault.Invalid, err)
-	}
-	// After a reorg the contract may be missing, and a call to it would succeed without effect.
-	if code, err := o.codeAt(ctx, common.Address(contract)); err != nil {
-		return Outcome{}, retryable(op, err)
-	} else if len(code) == 0 {
-		return Outcome{}, fault.New(op, fault.Unavailable, "the contract %s is not on chain %d yet", common.Address(contract), o.chain)
-	}
-	return o.pay(ctx, op, common.Address(contract), data, maxMintGas, p)
 }
 
 // retryable marks a provider's failure to answer a read as Unavailable: it says nothing about the contract.

@@ -14,6 +14,7 @@ import (
 	"github.com/ethereum/go-ethereum/core/types"
 	"github.com/ethereum/go-ethereum/rpc"
 
+	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
@@ -96,7 +97,7 @@ func (f *follower) follow(ctx context.Context, all attempts) (Outcome, error) {
 	switch {
 	case receipt.Status != types.ReceiptStatusSuccessful:
 		return out, f.reverted(ctx, tx, receipt)
-	case len(receipt.Logs) == 0: // deployments, mints and claims all emit events
+	case len(receipt.Logs) == 0 && *tx.To() != common.Address(chains.Factory()): // all our calls emit events
 		return out, fault.New(op, fault.Unavailable, "transaction %s had no effect: a reorg removed its contract", tx.Hash())
 	}
 	return out, nil

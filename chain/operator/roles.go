@@ -3,9 +3,9 @@ package operator
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"strings"
 
+	"github.com/ethereum/go-ethereum"
 	"github.com/ethereum/go-ethereum/common"
 	"github.com/ethereum/go-ethereum/crypto"
 
@@ -60,6 +60,39 @@ func (o *Operator) RevokeRole(ctx context.Context, contract model.Address, name 
 	return o.transact(ctx, "operator.RevokeRole", contract, data, err)
 }
 
+// HasRole reports whether an account has a role of an AccessPass.
+func (o *Operator) HasRole(ctx context.Context, contract model.Address, name string, account model.Address) (bool, error) {
+	r, err := roleHash(name)
+	if err != nil {
+		return false, err
+	}
+	answer, err := o.call(ctx, contract, bindings.NewAccessPass().PackHasRole(r, common.Address(account)))
+	if err != nil {
+		return false, err
+	}
+	has, err := bindings.NewAccessPass().UnpackHasRole(answer)
+	if err != nil {
+		return false, fault.New("chain/operator.HasRole", fault.Corrupt, "role %s: %w", name, err)
+	}
+	return has, nil
+}
+
+// CheckGrant fails if the contract would not let this key grant the minter role. It sends nothing.
+func (o *Operator) CheckGrant(ctx context.Context, contract model.Address) error {
+	const op = "chain/operator.CheckGrant"
+	to := common.Address(contract)
+	if code, err := o.codeAt(ctx, to); err != nil {
+		return err
+	} else if len(code) == 0 {
+		return fault.New(op, fault.NotFound, "no contract at %s on chain %d", to, o.chain)
+	}
+	data, _ := GrantRoleData("minter", o.Address()) // a known name
+	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	defer cancel()
+	_, err := o.client.CallContract(ctx, ethereum.CallMsg{From: common.Address(o.Address()), To: &to, Data: data}, nil)
+	return callError(op, "granting the minter role", err)
+}
+
 // Verified describes the contract at an address.
 type Verified struct {
 	Chain    model.ChainID
@@ -91,17 +124,9 @@ func (o *Operator) Verify(ctx context.Context, contract, account model.Address) 
 		if account.IsZero() {
 			break
 		}
-		r, err := roleHash(name)
+		has, err := o.HasRole(ctx, contract, name, account)
 		if err != nil {
 			return out, err
-		}
-		answer, err := o.call(ctx, contract, bindings.NewAccessPass().PackHasRole(r, common.Address(account)))
-		if err != nil {
-			return out, err
-		}
-		has, err := bindings.NewAccessPass().UnpackHasRole(answer)
-		if err != nil {
-			return out, fault.As(op, fault.Corrupt, fmt.Errorf("role %s: %w", name, err))
 		}
 		if has {
 			out.Roles = append(out.Roles, name)

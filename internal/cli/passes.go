@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -10,19 +11,21 @@ import (
 
 // passesCmd has the verbs for passes that the operator pays for. Those of `contract` need a key.
 func passesCmd(d Deps, api *apiFlags) *cobra.Command {
-	parent := &cobra.Command{Use: "passes", Short: "Create passes that the operator pays for, and give them to people",
-		Long: `Create a collection of passes and give them to people. You need neither a wallet nor coins:
+	parent := &cobra.Command{Use: "passes", Short: "Create passes that the operator pays for, and give or sell them",
+		Long: `Create a collection of passes, and give or sell them. You need neither a wallet nor coins:
 the operator's key signs and pays, within its daily limit.`,
 		Example: "  streamgate passes create 'Yard Crew 2026' --supply 200\n  streamgate passes give 0xe7f1… crew.txt"}
 	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
 	var symbol string
+	var lasts time.Duration
 	var supply, chain uint64
 	create := &cobra.Command{Use: "create NAME", Short: "Create a collection, and print its address", Args: cobra.ExactArgs(1),
 		Example: "  streamgate passes create 'Yard Crew 2026' --supply 200 --chain 8453",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return withAPI(api, func(c *client.Client) error {
 				var made map[string]any
-				if err := c.Call(cmd.Context(), "POST", "/v1/passes", map[string]any{"name": args[0], "symbol": symbol, "supply": supply, "chain": chain}, &made); err != nil {
+				in := map[string]any{"name": args[0], "symbol": symbol, "supply": supply, "chain": chain}
+				if err := c.Call(cmd.Context(), "POST", "/v1/passes", withLasts(in, lasts), &made); err != nil {
 					return err
 				}
 				if api.json {
@@ -35,10 +38,14 @@ the operator's key signs and pays, within its daily limit.`,
 	create.Flags().StringVar(&symbol, "symbol", "", "short name (default: the first letters of NAME)")
 	create.Flags().Uint64Var(&supply, "supply", 0, "maximum number of passes; 0 for no limit")
 	create.Flags().Uint64Var(&chain, "chain", 0, "`ID` of the chain (default: the first on which the operator pays)")
+	create.Flags().DurationVar(&lasts, "lasts", 0, "how long a pass is valid under an erc5643 rule (default: for ever)")
 	list := listCmd(d, api, &cobra.Command{Use: "list", Short: "List the collections that were made here, newest first", Args: cobra.NoArgs, Example: "  streamgate passes list"},
 		"/v1/passes", "passes", "contract", "name", "state", "detail")
 	wallets := listCmd(d, api, &cobra.Command{Use: "wallets CONTRACT", Short: "List the status of each pass", Args: cobra.ExactArgs(1), Example: "  streamgate passes wallets 0xe7f1…"},
 		"/v1/passes/%s/wallets", "wallets", "token_id", "wallet", "state", "detail")
-	parent.AddCommand(create, passesGiveCmd(d, api), list, wallets)
+	parent.AddCommand(create, passesGiveCmd(d, api), list, wallets,
+		passesHoldersCmd(d, api), passesRenewCmd(d, api), passesTakeBackCmd(d, api),
+		passesLinkCmd(d, api), passesLinksCmd(d, api), passesCancelCmd(d, api), passesOrdersCmd(d, api),
+		passesSellCmd(d, api), passesSalesCmd(d, api), passesEndSaleCmd(d, api))
 	return parent
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -32,9 +33,10 @@ func (g givenPasses) String() string {
 func passesGiveCmd(d Deps, api *apiFlags) *cobra.Command {
 	var file walletFlags
 	var dryRun bool
+	var lasts time.Duration
 	cmd := &cobra.Command{Use: "give CONTRACT WALLETS", Short: "Give a pass to each wallet of a list", Args: cobra.ExactArgs(2),
 		Long: `Give a pass to each wallet of a list. Wallets that were given one already get no second one.
-"passes wallets" shows the progress.
+Names beside the addresses are kept. "passes holders" shows the progress.
 
 ` + walletsHelp,
 		Example: "  streamgate passes give 0xe7f1… crew.txt\n  streamgate passes give 0xe7f1… members.csv --column Wallet --dry-run",
@@ -50,9 +52,9 @@ func passesGiveCmd(d Deps, api *apiFlags) *cobra.Command {
 			}
 			return withAPI(api, func(c *client.Client) error {
 				all := givenPasses{Duplicates: list.Duplicates, LeftOut: list.LeftOut, Notes: list.Notes}
-				for some := range slices.Chunk(addressesOf(list), maxWalletsPerCall) {
+				for some := range slices.Chunk(list.Wallets, maxWalletsPerCall) {
 					var page givenPasses
-					if err := c.Call(cmd.Context(), "POST", client.Path("/v1/passes/%s", args[0])+":give", map[string]any{"wallets": some}, &page); err != nil {
+					if err := c.Call(cmd.Context(), "POST", client.Path("/v1/passes/%s", args[0])+":give", giftsFor(some, lasts), &page); err != nil {
 						if done := all.Giving + all.HadOne; done > 0 {
 							fmt.Fprintf(d.Err, "stopped at line %d: %v\n", list.Wallets[done].Line, all)
 						}
@@ -68,8 +70,19 @@ func passesGiveCmd(d Deps, api *apiFlags) *cobra.Command {
 			})
 		}}
 	file.register(cmd)
+	lastsFlag(cmd, &lasts)
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "print the wallets of the list, and give nothing")
 	return cmd
+}
+
+func giftsFor(wallets []walletlist.Wallet, lasts time.Duration) map[string]any {
+	in, names := map[string]any{"wallets": addressesOf(walletlist.List{Wallets: wallets})}, map[string]string{}
+	for _, w := range wallets {
+		if w.Name != "" {
+			names[w.Address], in["names"] = w.Name, names
+		}
+	}
+	return withLasts(in, lasts)
 }
 
 func printWallets(w io.Writer, list walletlist.List) error {

@@ -30,13 +30,17 @@ const (
 	LiveInterrupted  EventType = "live.interrupted"
 	LiveEnded        EventType = "live.ended"
 	UploadCompleted  EventType = "upload.completed"
+
+	PassClaimed   EventType = "pass.claimed"
+	PassTakenBack EventType = "pass.taken_back"
+	PassKept      EventType = "pass.kept" // it was to be taken back, but has gone to another wallet
 )
 
 // EventTypes are all types, in the order of the documentation.
 var EventTypes = []EventType{
 	AccessGranted, AccessDenied, AccessRevoked, AccessRestored, ViewingEnded, ViewingMoved, ViewingIdle, ViewingResumed,
 	VideoCreated, UploadCompleted, VideoReady, VideoErrored, VideoPublished, VideoUnpublished, VideoDeleted, GateUpdated,
-	LiveStarted, LiveInterrupted, LiveEnded,
+	LiveStarted, LiveInterrupted, LiveEnded, PassClaimed, PassTakenBack, PassKept,
 }
 
 // MaxEvents is the largest number of events in one request of an edge.

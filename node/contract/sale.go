@@ -33,6 +33,13 @@ func (Verbs) Sell(ctx context.Context, d cli.TxOptions, what cli.Sell) (cli.TxRe
 	if err != nil {
 		return cli.TxResult{}, err
 	}
+	if err := op.CheckGrant(ctx, what.Pass); err != nil {
+		if fault.KindOf(err) == fault.Conflict {
+			err = fault.New("node/contract.Sell", fault.Conflict, "nothing was sent, because the sale could not mint: "+
+				"%s. For a pass that the studio made, use 'streamgate passes sell'", fault.Detail(err))
+		}
+		return cli.TxResult{}, err
+	}
 	made, err := op.DeploySale(ctx, code)
 	if err == nil {
 		if err = allowMinting(ctx, op, what.Pass, &made); err != nil && !d.DryRun {

@@ -77,6 +77,7 @@ type role struct {
 	authorities *authority.Replacer // replaces the CA; nil without its key
 	payers      []*payer            // the operator's key on each chain that it pays on
 	ledger      *sponsor.Ledger     // budget and open payments of that key
+	passKey     []byte              // derives claim links
 	passes      *passes.Service     // that were made for creators; nil if nobody pays for them
 	previews    *preview.Previews   // what members see as viewers will
 	indexes     *holders.Client     // asks watchers who holds which tokens
@@ -148,6 +149,9 @@ func build(ctx context.Context, b *node.Base, s *shared) (node.Parts, error) {
 func (r *role) openStorage(ctx context.Context, engine *postgres.Engine) error {
 	master, err := conf.ReadSecret(r.Conf.Origin.MasterKeyFile, 32)
 	if err != nil {
+		return err
+	}
+	if r.passKey, err = passKey(master); err != nil {
 		return err
 	}
 	if r.visitKey, err = visitKey(master); err != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/api"
 )
 
@@ -26,16 +27,9 @@ func (c cluster) Sales(ctx context.Context, refs []model.SaleRef, w model.Wallet
 // mint. A random salt gives each sale an address of its own, which is known in advance. A retry with
 // the same idempotency key gets the same address, so the sale is deployed once.
 func (c cluster) PrepareSale(_ context.Context, s api.NewSale) (api.PreparedSale, error) {
-	const op = "node/origin.PrepareSale"
-	price, ok := new(big.Int).SetString(s.PriceWei, 10)
-	if !ok {
-		return api.PreparedSale{}, fault.At(op, fault.Invalid, "/price_wei", "%.100q: want a whole number of wei, as text", s.PriceWei)
-	}
-	terms := sale.Terms{Pass: s.Pass, Creator: s.Creator, Price: price, Supply: s.Number, PerWallet: s.PerWallet,
-		Ends: s.Ends, Lasts: time.Duration(s.LastsSeconds) * time.Second, FirstID: s.FirstID}
-	code, err := terms.Code(time.Now())
+	code, err := saleCode(s.Pass, s.Terms, time.Now())
 	if err != nil {
-		return api.PreparedSale{}, fault.At(op, fault.KindOf(err), "/"+fault.FieldOf(err), "%s", fault.Detail(err))
+		return api.PreparedSale{}, err
 	}
 	var salt model.Hash
 	_, _ = rand.Read(salt[:]) // never returns an error
@@ -48,9 +42,31 @@ func (c cluster) PrepareSale(_ context.Context, s api.NewSale) (api.PreparedSale
 		return api.PreparedSale{}, err
 	}
 	return api.PreparedSale{Chain: s.Chain, Contract: evm.Checksum(contract), Transactions: []api.Transaction{
-		{Chain: s.Chain, To: evm.Checksum(chains.Factory()), Data: "0x" + hex.EncodeToString(append(salt[:], code...)), Does: "deploys the sale"},
+		c.SaleDeployment(s.Chain, append(salt[:], code...)),
 		{Chain: s.Chain, To: evm.Checksum(s.Pass), Data: "0x" + hex.EncodeToString(grant), Does: "lets the sale mint passes"},
 	}}, nil
+}
+
+// SaleDeployment returns the transaction that sends a salt and the code of a sale to the CREATE2 deployer.
+func (cluster) SaleDeployment(chain model.ChainID, data []byte) api.Transaction {
+	return api.Transaction{Chain: chain, To: evm.Checksum(chains.Factory()), Data: "0x" + hex.EncodeToString(data),
+		Does: "deploys the sale"}
+}
+
+// saleCode returns the creation code of a sale. Its errors name the member of the request.
+func saleCode(pass model.Address, t passes.Terms, now time.Time) ([]byte, error) {
+	const op = "node/origin.saleCode"
+	price, ok := new(big.Int).SetString(t.Price, 10)
+	if !ok {
+		return nil, fault.At(op, fault.Invalid, "/price_wei", "%.100q: want a whole number of wei, as text", t.Price)
+	}
+	terms := sale.Terms{Pass: pass, Creator: t.Creator, Price: price, Supply: t.Number, PerWallet: t.PerWallet,
+		Ends: t.Ends, Lasts: time.Duration(t.Lasts) * time.Second, FirstID: t.FirstID}
+	code, err := terms.Code(now)
+	if err != nil {
+		return nil, fault.At(op, fault.KindOf(err), "/"+fault.FieldOf(err), "%s", fault.Detail(err))
+	}
+	return code, nil
 }
 
 // SaleActions returns the transactions with which the creator ends a sale and collects the money.

@@ -24,6 +24,7 @@ import (
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/origin/access/pairing"
+	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/api/edgeapi"
 	"github.com/streamgate/streamgate/origin/api/studio"
@@ -76,8 +77,8 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err != nil {
 		return err
 	}
-	forCreators, err := r.buildPasses()
-	if err != nil {
+	labels := passes.NewLabels(r.rows)
+	if err := r.buildPasses(labels); err != nil {
 		return err
 	}
 	if r.viewers, err = r.buildViewers(members); err != nil {
@@ -96,7 +97,8 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 			Previews: previews{r.previews, r}, Audit: changeLog{r.catalog, r.Log}, Events: r.stream.events, Activity: r.stream.activity,
 			Statistics: r.stream.statistics, Webhooks: r.stream.webhooks, Viewers: r.viewers, Accounts: r.accounts, Wallets: members,
 			Replies: r.catalog, Uploads: r.uploads, Checks: checks, Archive: importer{archiver, r.gateChanged},
-			Inbox: inbox, Metrics: m, Gateway: ipfs, Studio: pages, Client: web.ClientPackage(), Passes: forCreators,
+			Inbox: inbox, Metrics: m, Gateway: ipfs, Studio: pages, Client: web.ClientPackage(),
+			Passes: r.passes, Labels: labels,
 		})
 	if err != nil {
 		return err

@@ -10,9 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/textfile"
-	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/access/sponsor"
-	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/api/edgeapi"
 )
 
@@ -65,25 +63,6 @@ func (r *role) buildSponsor() (edgeapi.Claims, error) {
 	}
 	r.parts.AddService("sponsored claims", s.Run)
 	r.parts.AddService("open payments", r.ledger.Run)
-	return s, nil
-}
-
-// buildPasses builds the service that creates passes for creators; nil if no payer is configured.
-func (r *role) buildPasses() (api.Passes, error) {
-	if len(r.payers) == 0 {
-		return nil, nil
-	}
-	cfg := passes.Config{Payers: map[model.ChainID]passes.Payer{}, Ledger: r.ledger, Store: r.rows.Bucket("passes"), Log: r.Log}
-	for _, p := range r.payers {
-		cfg.Payers[p.chain] = passPayer{p}
-		cfg.Chains = append(cfg.Chains, p.chain)
-	}
-	s, err := passes.New(cfg)
-	if err != nil {
-		return nil, err
-	}
-	r.passes = s
-	r.parts.AddService("passes for creators", s.Run)
 	return s, nil
 }
 
@@ -174,35 +153,4 @@ func (p *payer) Resume(ctx context.Context, signed [][]byte, pay sponsor.Payment
 	}
 	out, err := o.Resume(ctx, signed, operator.Payment(pay))
 	return sponsor.Outcome(out), err
-}
-
-// passPayer implements origin/access/passes.Payer for one chain.
-type passPayer struct{ *payer }
-
-// AddressOf returns where a collection will be.
-func (p passPayer) AddressOf(ctx context.Context, salt model.Hash, name, symbol string) (model.Address, error) {
-	return operator.AddressOf(salt, operator.AccessPassCode(name, symbol, p.key.Address())), nil
-}
-
-// Deploy makes a collection unless it exists.
-func (p passPayer) Deploy(ctx context.Context, salt model.Hash, name, symbol string, pay sponsor.Payment) (sponsor.Outcome, error) {
-	return p.send(ctx, func(o *operator.Operator) (operator.Outcome, error) {
-		return o.PayForPasses(ctx, salt, name, symbol, operator.Payment(pay))
-	})
-}
-
-// Mint mints a pass for a wallet.
-func (p passPayer) Mint(ctx context.Context, contract model.Address, to model.Wallet, id string, pay sponsor.Payment) (sponsor.Outcome, error) {
-	return p.send(ctx, func(o *operator.Operator) (operator.Outcome, error) {
-		return o.PayForMint(ctx, contract, to, id, operator.Payment(pay))
-	})
-}
-
-// Recipient returns the wallet that a pass was minted to.
-func (p passPayer) Recipient(ctx context.Context, contract model.Address, id string) (model.Wallet, error) {
-	o, err := p.connect(ctx)
-	if err != nil {
-		return model.Wallet{}, err
-	}
-	return o.Recipient(ctx, contract, id)
 }

@@ -31,11 +31,13 @@ const paidChain = model.ChainID(31337)
 
 // paying is a real chain that seals blocks on demand, with the operator's key and the origin's database.
 type paying struct {
-	t     *testing.T
-	chain *devchain.Chain
-	key   operator.Key
-	db    *kv.DB
-	sale  model.SaleRef // that the video offers
+	t      *testing.T
+	chain  *devchain.Chain
+	key    operator.Key
+	db     *kv.DB
+	sale   model.SaleRef // that the video offers
+	viewer operator.Key  // has coins too
+	events sync.Map      // by key
 }
 
 func succeed(t *testing.T, err error) {
@@ -59,7 +61,10 @@ func newPaying(t *testing.T) *paying {
 	var err error
 	w.key, err = operator.NewKey()
 	succeed(t, err)
-	w.chain, err = devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: paidChain, Manual: true, MaxAhead: time.Hour, Fund: []model.Address{w.key.Address()}})
+	w.viewer, err = operator.NewKey()
+	succeed(t, err)
+	w.chain, err = devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: paidChain, Manual: true, MaxAhead: time.Hour,
+		Fund: []model.Address{w.key.Address(), w.viewer.Address()}})
 	succeed(t, err)
 	t.Cleanup(func() { _ = w.chain.Close() })
 	w.db = newRows(t)
@@ -174,6 +179,15 @@ func (p *process) step(do func() error) error {
 	return do()
 }
 
+func (p *process) tell(_ context.Context, events ...model.Event) error {
+	return p.step(func() error {
+		for _, e := range events {
+			p.events.LoadOrStore(e.Key, e)
+		}
+		return nil
+	})
+}
+
 // mortalRows are buckets that a dead process cannot write.
 type mortalRows struct {
 	sponsor.Bucket
@@ -233,6 +247,7 @@ func (w *paying) start(steps int64) *process {
 		Chains: map[model.ChainID]sponsor.Resumer{paidChain: pay}, Daily: map[model.ChainID]*big.Int{paidChain: big.NewInt(1e18)}, Log: log})
 	succeed(w.t, err)
 	p.passes, err = passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{paidChain: passPayer{pay}}, Chains: []model.ChainID{paidChain},
+		Records: mortalRows{sponsor.Bucket{Bucket: w.db.Bucket("pass_records")}, p}, Key: []byte("key"), Tell: p.tell,
 		Ledger: ledger, Store: mortalRows{sponsor.Bucket{Bucket: w.db.Bucket("passes")}, p}, Log: log})
 	succeed(w.t, err)
 	p.sponsor, err = sponsor.New(sponsor.Config{Payers: map[model.ChainID]sponsor.Payer{paidChain: pay}, Ledger: ledger, PerWallet: 9, PerAddress: 99}, w, log)

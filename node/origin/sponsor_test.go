@@ -20,13 +20,13 @@ import (
 // failure. It returns when that is done or the process is dead.
 func (p *process) give(name string, to model.Wallet) model.Address {
 	p.t.Helper()
-	made, err := p.passes.Create(p.t.Context(), passes.NewCollection{Name: name, Key: name})
+	made, err := p.passes.Create(passes.NewCollection{Name: name, Key: name})
 	if err == nil {
 		p.await("the deployment", func() bool {
 			c, _, _ := p.passes.Gifts(made.Contract)
 			return p.dead() || c.State == passes.Done
 		})
-		_, err = p.passes.Give(made.Contract, []model.Wallet{to})
+		_, err = p.passes.Give(made.Contract, []model.Wallet{to}, 0)
 	}
 	if !p.dead() {
 		succeed(p.t, err)
@@ -166,7 +166,7 @@ func TestReservationIsReturnedOnlyIfTheNodeClearlyRejects(t *testing.T) {
 	reject := func(func()) string { return `{"code":-32000,"message":"insufficient funds for gas * price + value"}` }
 	p.broadcast.Store(&reject)
 	before := w.books()
-	_, err := p.passes.Give(contract, []model.Wallet{{3}})
+	_, err := p.passes.Give(contract, []model.Wallet{{3}}, 0)
 	succeed(t, err)
 	w.await("the rejection", func() bool {
 		_, gifts, _ := p.passes.Gifts(contract)
@@ -213,7 +213,7 @@ func TestReplacementsAreRecordedAndOneIsMined(t *testing.T) {
 	var signed [][]byte
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	out, _ := o.PayForMint(ctx, contract, model.Wallet{2}, "2", operator.Payment{Sent: func(string) {}, Record: func(tx []byte, _ *big.Int) error {
+	out, _ := o.PayForMint(ctx, contract, model.Wallet{2}, "2", time.Time{}, operator.Payment{Sent: func(string) {}, Record: func(tx []byte, _ *big.Int) error {
 		if signed = append(signed, tx); len(signed) == 3 {
 			stop() // recorded, but never sent
 		}
@@ -242,7 +242,7 @@ func TestRestoredDatabaseMintsNoPassAgain(t *testing.T) {
 	succeed(t, err)
 	before := w.books()
 	p.steps.Store(1)
-	_, err = p.passes.Give(contract, []model.Wallet{w.key.Address(), {3}})
+	_, err = p.passes.Give(contract, []model.Wallet{w.key.Address(), {3}}, 0)
 	succeed(t, err)
 	p.stop()
 	p = w.start(immortal)

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"context"
 	"net/http"
 	"strconv"
 	"time"
@@ -8,6 +9,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
@@ -19,18 +21,12 @@ type Transaction struct {
 	Does  string        `json:"does"`
 }
 
-// NewSale is a sale to make. Its fields are those of contracts/src/PassSale.sol.
+// NewSale is a sale to make.
 type NewSale struct {
-	Chain        model.ChainID
-	Pass         model.Address
-	Creator      model.Address
-	PriceWei     string
-	Number       uint32
-	PerWallet    uint32
-	Ends         time.Time
-	LastsSeconds int64
-	FirstID      uint64
-	Key          string // the caller and its idempotency key; empty without a key
+	Chain model.ChainID
+	Pass  model.Address
+	passes.Terms
+	Key string // the caller and its idempotency key; empty without a key
 }
 
 // PreparedSale is where a sale will be, and the transactions that make it, in order.
@@ -46,32 +42,69 @@ type SaleActions struct {
 	Collect Transaction `json:"collect"` // sends the money to the creator
 }
 
+// saleTerms are the terms in a request.
+type saleTerms struct {
+	Creator   string    `json:"creator"`
+	PriceWei  string    `json:"price_wei"`
+	Number    uint32    `json:"number"`
+	PerWallet uint32    `json:"per_wallet"`
+	Ends      time.Time `json:"ends_at"`
+	Lasts     int64     `json:"lasts_seconds"`
+}
+
+func defaultTerms() saleTerms { return saleTerms{PriceWei: "0", PerWallet: 1} }
+
+func (t saleTerms) terms() (passes.Terms, error) {
+	creator, err := optionalWallet("/creator", t.Creator)
+	return passes.Terms{Creator: creator, Price: t.PriceWei, Number: t.Number, PerWallet: t.PerWallet,
+		Ends: t.Ends, Lasts: t.Lasts}, err
+}
+
+// saleKey returns the caller and its idempotency key, or nothing without a key.
+func saleKey(r *http.Request) string {
+	if key := r.Header.Get("Idempotency-Key"); key != "" {
+		return replyKey(r.Context(), key)
+	}
+	return ""
+}
+
+// checkSeller fails if a pass was made here, and the creator's wallet could not let a sale mint it.
+func (s *Server) checkSeller(ctx context.Context, sale NewSale) error {
+	if s.Passes == nil {
+		return nil
+	}
+	if c, _ := s.Passes.Get(sale.Pass); c.Contract.IsZero() || c.Chain != sale.Chain {
+		return nil
+	}
+	if admin, err := s.Passes.IsAdmin(ctx, sale.Pass, sale.Creator); err != nil || admin {
+		return err
+	}
+	return fault.At("origin/api.checkSeller", fault.Conflict, "/pass",
+		"only the operator's key can let a sale mint this pass: use POST /v1/passes/%s/sales", evm.Checksum(sale.Pass))
+}
+
 // prepareSale answers POST /v1/sales:prepare with the transactions that make a sale.
 func (s *Server) prepareSale(w http.ResponseWriter, r *http.Request) error {
 	in := struct {
-		Chain     model.ChainID `json:"chain"`
-		Pass      string        `json:"pass"`
-		Creator   string        `json:"creator"`
-		PriceWei  string        `json:"price_wei"`
-		Number    uint32        `json:"number"`
-		PerWallet uint32        `json:"per_wallet"`
-		Ends      time.Time     `json:"ends_at"`
-		Lasts     int64         `json:"lasts_seconds"`
-		FirstID   uint64        `json:"first_id"`
-	}{PriceWei: "0", PerWallet: 1, FirstID: 1}
+		Chain   model.ChainID `json:"chain"`
+		Pass    string        `json:"pass"`
+		FirstID uint64        `json:"first_id"`
+		saleTerms
+	}{saleTerms: defaultTerms(), FirstID: 1}
 	err := rest.ReadJSON(w, r, &in)
 	if err != nil {
 		return err
 	}
-	sale := NewSale{Chain: in.Chain, PriceWei: in.PriceWei, Number: in.Number, PerWallet: in.PerWallet, Ends: in.Ends, LastsSeconds: in.Lasts, FirstID: in.FirstID}
+	sale := NewSale{Chain: in.Chain, Key: saleKey(r)}
 	if sale.Pass, err = evm.ParseAddress(in.Pass); err != nil {
 		return below("/pass", err)
 	}
-	if sale.Creator, err = evm.ParseAddress(in.Creator); err != nil {
-		return below("/creator", err)
+	if sale.Terms, err = in.terms(); err != nil {
+		return err
 	}
-	if key := r.Header.Get("Idempotency-Key"); key != "" {
-		sale.Key = Caller(r.Context()).Actor() + "\n" + key
+	sale.FirstID = in.FirstID
+	if err := s.checkSeller(r.Context(), sale); err != nil {
+		return err
 	}
 	made, err := s.Cluster.PrepareSale(r.Context(), sale)
 	if err != nil {

@@ -65,4 +65,10 @@ type Cluster interface {
 	// PrepareSale fails with Invalid for terms that the contract refuses.
 	PrepareSale(ctx context.Context, s NewSale) (PreparedSale, error)
 	SaleActions(s model.Sale) SaleActions
+	// SaleDeployment returns the transaction that sends a salt and the code of a sale to the CREATE2 deployer.
+	SaleDeployment(chain model.ChainID, data []byte) Transaction
+	// PassVideos lists the videos whose gates name a contract, newest first.
+	PassVideos(contract model.TokenRef) []PassVideo
+	// Track makes the watchers index a contract, even if no gate names it.
+	Track(ctx context.Context, contract model.TokenRef) error
 }

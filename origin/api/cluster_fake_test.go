@@ -202,3 +202,11 @@ func (cluster) PrepareSale(_ context.Context, s api.NewSale) (api.PreparedSale, 
 func (cluster) SaleActions(model.Sale) api.SaleActions {
 	return api.SaleActions{End: api.Transaction{To: wallet.String(), Does: "ends"}, Collect: api.Transaction{To: wallet.String()}}
 }
+
+func (cluster) SaleDeployment(chain model.ChainID, _ []byte) api.Transaction {
+	return api.Transaction{Chain: chain, To: wallet.String()}
+}
+
+func (cluster) PassVideos(model.TokenRef) []api.PassVideo { return nil }
+
+func (cluster) Track(context.Context, model.TokenRef) error { return nil }

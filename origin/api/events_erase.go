@@ -104,6 +104,9 @@ func (s *Server) erase(ctx context.Context, w model.Wallet, e *erasure) error {
 	if e.ViewerLinks += n; err != nil {
 		return err
 	}
+	if err := s.eraseName(w); err != nil {
+		return err
+	}
 	n, err = s.Events.Erase(ctx, w)
 	if e.Events += n; err != nil {
 		return err

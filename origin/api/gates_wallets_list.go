@@ -20,13 +20,9 @@ const (
 
 // readWalletList answers POST /v1/wallets:read?column=. The body is a text or a CSV file. Nothing is stored.
 func (s *Server) readWalletList(w http.ResponseWriter, r *http.Request) error {
-	const op = "origin/api.readWalletList"
-	raw, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxWalletListBytes))
-	if tooBig := (*http.MaxBytesError)(nil); errors.As(err, &tooBig) {
-		return fault.New(op, fault.TooLarge, "the list is larger than %d MiB: split it, or delete the columns that you do not need", maxWalletListBytes>>20)
-	}
+	raw, err := readList(w, r)
 	if err != nil {
-		return fault.As(op, fault.Invalid, err)
+		return err
 	}
 	text, err := textfile.TableText(raw)
 	if err != nil {
@@ -37,4 +33,14 @@ func (s *Server) readWalletList(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	return rest.Send(w, http.StatusOK, list)
+}
+
+func readList(w http.ResponseWriter, r *http.Request) ([]byte, error) {
+	const op = "origin/api.readList"
+	raw, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxWalletListBytes))
+	if tooBig := (*http.MaxBytesError)(nil); errors.As(err, &tooBig) {
+		return nil, fault.New(op, fault.TooLarge,
+			"the list is larger than %d MiB: split it, or delete the columns that you do not need", maxWalletListBytes>>20)
+	}
+	return raw, fault.As(op, fault.Invalid, err)
 }

@@ -35,7 +35,8 @@ func TestListsOfWalletsAreReadAndReported(t *testing.T) {
 		t.Errorf("without a column: %+v", got)
 	}
 	got := read("?column=2", form)
-	if got.Summary() != "1 wallet, 1 duplicate, 1 left out" || got.Wallets[0] != (walletlist.Wallet{Address: ann, Line: 3}) || len(got.Notes) != 5 || got.Notes[3].Line != 4 {
+	if got.Summary() != "1 wallet, 1 duplicate, 1 left out" || got.Wallets[0] != (walletlist.Wallet{Address: ann, Line: 3, Name: "Ann"}) ||
+		len(got.Notes) != 5 || got.Notes[3].Line != 4 {
 		t.Errorf("with a column: %+v", got)
 	}
 	for _, c := range []struct {

@@ -47,6 +47,7 @@ func (s *Server) grantKinds() []grantKind {
 		{name: "login_link", read: account.PeopleRead, write: people, lapses: true, each: s.eachLogin(s.Accounts.EachLoginLink),
 			end: func(_ context.Context, all []grant) error { return s.Accounts.EndLoginLinks(grantIDs[string](all)) }},
 		{name: "upload_link", read: videos, write: videos, lapses: true, each: s.eachUploadLink, end: s.endUploadLinks},
+		{name: "claim_link", read: videos, write: videos, lapses: true, each: s.eachClaimLink, end: s.endClaimLinks},
 		{name: "stream_key", read: videos, write: videos, lapses: true, each: s.eachStreamKey,
 			end: oneByOne(func(ctx context.Context, g grant) error { return s.Shows.RevokeKey(ctx, g.Video) })},
 		// The accounts end lapsed invitations themselves.

@@ -18,6 +18,7 @@ func (s *Server) routes() []rest.Route {
 		{Pattern: "GET /ipfs/{cid}/{path...}", Handle: s.byCID, Stream: true},
 	}
 	routes = append(routes, s.loginRoutes()...)
+	routes = append(routes, s.claimRoutes()...)
 	for _, r := range s.accountRoutes() {
 		r.Handle = s.masked(r)
 		r.Handle = s.protect(r)
@@ -134,11 +135,6 @@ func (s *Server) accountRoutes() []rest.Route {
 		// chains.go
 		{Pattern: "GET /v1/chains", Scope: account.VideosRead, TestKeys: true, Handle: s.chains},
 		{Pattern: "GET /v1/contracts", Scope: account.VideosRead, Handle: s.contracts},
-		// chains_passes.go
-		{Pattern: "GET /v1/passes", Scope: account.VideosRead, Handle: s.listPasses},
-		{Pattern: "POST /v1/passes", Scope: account.VideosWrite, Handle: s.createPasses, Action: "passes.create"},
-		{Pattern: "POST /v1/passes/{contract}:give", Scope: account.VideosWrite, Handle: s.givePasses, Action: "passes.give"},
-		{Pattern: "GET /v1/passes/{contract}/wallets", Scope: account.VideosRead, Handle: s.givenPasses},
 		// chains_sales.go
 		{Pattern: "POST /v1/sales:prepare", Scope: account.VideosWrite, Handle: s.prepareSale},
 		{Pattern: "GET /v1/sales/{contract}", Scope: account.VideosRead, Handle: s.sale},
@@ -148,6 +144,44 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "GET /v1/contracts/{contract}/transfers", Scope: account.VideosRead, Handle: s.transfers},
 		{Pattern: "GET /v1/tokens", Scope: account.VideosRead, Handle: s.tokens},
 		{Pattern: "GET /v1/tokens/{token}/history", Scope: account.VideosRead, Handle: s.tokenHistory},
+
+		// passes.go
+		{Pattern: "GET /v1/passes", Scope: account.VideosRead, Handle: s.listPasses},
+		{Pattern: "POST /v1/passes", Scope: account.VideosWrite, Handle: s.createPasses, Action: "passes.create"},
+		{Pattern: "POST /v1/passes/{contract}:give", Scope: account.VideosWrite, Handle: s.givePasses, Action: "passes.give"},
+		{Pattern: "GET /v1/passes/{contract}/wallets", Scope: account.VideosRead, Handle: s.givenPasses},
+		{Pattern: "GET /v1/passes/{contract}", Scope: account.VideosRead, Handle: s.getPass},
+		// passes_holders.go
+		{Pattern: "GET /v1/passes/{contract}/holders", Scope: account.SessionsRead, Handle: s.passHolders},
+		{Pattern: "POST /v1/passes/{contract}:renew", Scope: account.VideosWrite, Handle: s.renewPass,
+			Action: "passes.renew"},
+		{Pattern: "POST /v1/passes/{contract}:takeBack", Scope: account.VideosWrite, Handle: s.takeBackPass,
+			Action: "passes.takeBack"},
+		// passes_labels.go
+		{Pattern: "GET /v1/passes/{contract}/picture", Scope: account.VideosRead, Handle: s.getPassPicture},
+		{Pattern: "PUT /v1/passes/{contract}/picture", Scope: account.VideosWrite, Handle: s.putPassPicture,
+			Action: "passes.setPicture", Stream: true},
+		{Pattern: "DELETE /v1/passes/{contract}/picture", Scope: account.VideosWrite, Handle: s.deletePassPicture,
+			Action: "passes.removePicture"},
+		{Pattern: "POST /v1/wallets:getNames", Scope: account.SessionsRead, Handle: s.walletNames},
+		{Pattern: "POST /v1/wallets:setNames", Scope: account.VideosWrite, Handle: s.setWalletNames,
+			Action: "wallets.setNames"},
+		// passes_links.go. The answers name people, so they are not stored; an order's id makes a retry safe.
+		{Pattern: "GET /v1/passes/{contract}/claim_links", Scope: account.SessionsRead, Handle: s.listClaimLinks},
+		{Pattern: "POST /v1/passes/{contract}/claim_links", Scope: account.VideosWrite, Handle: s.makeClaimLink,
+			Action: "claimLink.create", Secret: true},
+		{Pattern: "POST /v1/passes/{contract}/claim_links:import", Scope: account.VideosWrite, Handle: s.importClaimLinks,
+			Action: "claimLink.import", Secret: true},
+		{Pattern: "POST /v1/passes/{contract}/claim_links:cancel", Scope: account.VideosWrite, Handle: s.cancelClaimLink,
+			Action: "claimLink.cancel", Secret: true},
+		// passes_sales.go
+		{Pattern: "GET /v1/passes/{contract}/sales", Scope: account.VideosRead, Handle: s.listPassSales},
+		{Pattern: "POST /v1/passes/{contract}/sales", Scope: account.VideosWrite, Handle: s.sellPasses,
+			Action: "sale.create"},
+		{Pattern: "POST /v1/passes/{contract}/sales/{sale}:end", Scope: account.VideosWrite, Handle: s.endPassSale,
+			Action: "sale.end"},
+		{Pattern: "POST /v1/passes/{contract}/sales/{sale}:offer", Scope: account.VideosWrite, Handle: s.offerPassSale,
+			Action: "sale.offer"},
 
 		// people.go
 		{Pattern: "GET /v1/members", Scope: account.PeopleRead, Handle: s.members},

@@ -33,13 +33,15 @@ func TestEveryRouteButHealthAndOpenAPINeedsTheToken(t *testing.T) {
 					}
 					continue
 				}
-				if path == "/v1/logout" || strings.HasPrefix(path, "/v1/login/") { // for people who are not signed in
+				if path == "/v1/logout" || strings.HasPrefix(path, "/v1/login/") ||
+					strings.HasPrefix(path, "/v1/claims") { // for people who are not signed in
 					if a.StatusCode != 400 && a.StatusCode != 204 {
 						t.Errorf("%s without a body: %s", path, a.Status)
 					}
 					continue
 				}
-				if path == "/" || strings.HasPrefix(path, "/studio/") || strings.HasPrefix(path, "/ipfs/") { // open to anybody if they are enabled
+				if path == "/" || path == "/claim" ||
+					strings.HasPrefix(path, "/studio/") || strings.HasPrefix(path, "/ipfs/") { // open to anybody if they are enabled
 					if a.StatusCode != 404 {
 						t.Errorf("%s without studio and gateway: %s", path, a.Status)
 					}

@@ -112,6 +112,8 @@ func TestEveryCallAnswersAsItsSchemaSays(t *testing.T) {
 	call("VideoService.StartPreview", at+"/previews", "{}")
 	call("PosterService.SetPoster", at+"/poster", string(painted(color.White)), "Content-Type", "image/jpeg")
 	call("PosterService.GetPoster", at+"/poster", "")
+	call("PassService.SetPassPicture", crewPath+"/picture", string(painted(color.White)), "Content-Type", "image/jpeg")
+	call("PassService.GetPassPicture", crewPath+"/picture", "")
 	call("PosterService.GetFrame", w.packagedVideo()+"/frame?at_seconds=1", "")
 
 	receiver := httptest.NewServer(http.NotFoundHandler())

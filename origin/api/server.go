@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/fairshare"
 	"github.com/streamgate/streamgate/internal/net/forwarded"
+	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/access/siteviewer"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/api/rpc"
@@ -102,7 +103,8 @@ type Parts struct {
 	// Client is the TypeScript client as npm installs it. If it is empty, the API does not serve it.
 	Client []byte
 	// Passes makes passes for creators who have none; nil if the operator pays for none.
-	Passes Passes
+	Passes *passes.Service
+	Labels *passes.Labels
 }
 
 // complete reports whether all required parts are set.
@@ -114,7 +116,8 @@ func (p Parts) complete() bool {
 		p.Events, p.Activity, p.Webhooks, p.Audit,
 	}
 	// A nil pointer in an interface is not nil, so the pointers are compared one by one.
-	return !slices.Contains(required, nil) && p.Accounts != nil && p.Viewers != nil && p.Metrics != nil
+	return !slices.Contains(required, nil) && p.Accounts != nil && p.Viewers != nil && p.Metrics != nil &&
+		p.Labels != nil
 }
 
 // Server is the creators' API.

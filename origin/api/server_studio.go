@@ -12,10 +12,11 @@ import (
 // Studio serves the pages for creators; *studio.Pages implements it.
 type Studio interface {
 	Page(w http.ResponseWriter, r *http.Request) error
+	ClaimPage(w http.ResponseWriter, r *http.Request) error
 	Asset(w http.ResponseWriter, r *http.Request) error
 }
 
-// studio answers GET / and GET /studio/assets/{file}, which have no data of the origin.
+// studio answers GET /, GET /claim and GET /studio/assets/{file}, which have no data of the origin.
 func (s *Server) studio(send func(Studio, http.ResponseWriter, *http.Request) error) rest.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		if s.Studio == nil {

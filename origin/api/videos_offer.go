@@ -103,6 +103,7 @@ func (s *Server) salesOf(ctx context.Context, refs []model.SaleRef) ([]model.Sal
 	for tries := 1; ; tries++ {
 		sales, err := s.Cluster.Sales(ctx, refs, model.Wallet{})
 		if err != nil || len(sales) >= len(refs) || tries == saleTries {
+			s.observe(sales)
 			return sales, err
 		}
 		select {

@@ -24,6 +24,8 @@ type Posters interface {
 	// Poster returns a JPEG, or NotFound if there is none.
 	Poster(ctx context.Context, id model.VideoID) ([]byte, error)
 	ChoosePicture(ctx context.Context, id model.VideoID, picture []byte) error
+	// Picture returns the JPEG that ChoosePicture would make the poster.
+	Picture(ctx context.Context, picture []byte) ([]byte, error)
 	ChooseFrame(ctx context.Context, id model.VideoID, at time.Duration) error
 	// Frame returns the JPEG that ChooseFrame would make the poster.
 	Frame(ctx context.Context, id model.VideoID, at time.Duration) ([]byte, error)
@@ -87,10 +89,7 @@ func (s *Server) putPoster(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	until := time.Now().Add(posterTime)
-	rc := http.NewResponseController(w)
-	_, _ = rc.SetReadDeadline(until), rc.SetWriteDeadline(until) // fails only with httptest's recorder
-	ctx, cancel := context.WithDeadline(r.Context(), until)
+	ctx, cancel := withPosterTime(w, r)
 	defer cancel()
 	if media, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type")); media == "application/json" {
 		var in struct {
@@ -109,14 +108,27 @@ func (s *Server) putPoster(w http.ResponseWriter, r *http.Request) error {
 		err = s.Posters.ChooseFrame(ctx, id, time.Duration(*in.At*float64(time.Second)))
 		return noContent(w, err)
 	}
-	picture, err := io.ReadAll(http.MaxBytesReader(w, r.Body, pack.MaxPictureBytes))
-	if tooBig := (*http.MaxBytesError)(nil); errors.As(err, &tooBig) {
-		return fault.New("origin/api.putPoster", fault.TooLarge, "the picture is larger than %d bytes", pack.MaxPictureBytes)
-	}
+	picture, err := readPicture(w, r)
 	if err != nil {
-		return fault.As("origin/api.putPoster", fault.Invalid, err)
+		return err
 	}
 	return noContent(w, s.Posters.ChoosePicture(ctx, id, picture))
+}
+
+func withPosterTime(w http.ResponseWriter, r *http.Request) (context.Context, context.CancelFunc) {
+	until := time.Now().Add(posterTime)
+	rc := http.NewResponseController(w)
+	_, _ = rc.SetReadDeadline(until), rc.SetWriteDeadline(until) // fails only with httptest's recorder
+	return context.WithDeadline(r.Context(), until)
+}
+
+func readPicture(w http.ResponseWriter, r *http.Request) ([]byte, error) {
+	const op = "origin/api.readPicture"
+	picture, err := io.ReadAll(http.MaxBytesReader(w, r.Body, pack.MaxPictureBytes))
+	if tooBig := (*http.MaxBytesError)(nil); errors.As(err, &tooBig) {
+		return nil, fault.New(op, fault.TooLarge, "the picture is larger than %d bytes", pack.MaxPictureBytes)
+	}
+	return picture, fault.As(op, fault.Invalid, err)
 }
 
 // deletePoster answers DELETE /v1/videos/{video}/poster.

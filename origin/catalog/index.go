@@ -53,6 +53,7 @@ type indexed struct {
 	Show        *model.Show      `json:"show"`
 	Replaces    *model.Replaces  `json:"replaces"`
 	Gate        json.RawMessage  `json:"gate"`
+	Offer       *model.Offer     `json:"offer"`
 	Pending     bool             `json:"captions_pending"`
 	CreatedAt   time.Time        `json:"created_at"`
 	UpdatedAt   time.Time        `json:"updated_at"`
@@ -60,7 +61,7 @@ type indexed struct {
 
 func indexedOf(v model.Video) indexed {
 	return indexed{ID: v.ID, Title: v.Title, Description: v.Description, Creator: v.Creator, State: v.State, Listed: v.Listed, Series: v.Series,
-		JoinedAt: v.JoinedAt, Publish: v.Publish, Announce: v.Announce, Show: v.Show,
+		JoinedAt: v.JoinedAt, Publish: v.Publish, Announce: v.Announce, Show: v.Show, Offer: v.Offer,
 		ExternalID: v.ExternalID, PublishAt: v.PublishAt, Previous: v.Previous, Replaces: v.Replaces, Gate: v.Gate, Pending: v.CaptionsPending, CreatedAt: v.CreatedAt, UpdatedAt: v.UpdatedAt}
 }
 
@@ -154,8 +155,12 @@ func (x *index) ids(is func(*entry) bool) (out []model.VideoID) {
 
 // Gated is a video with its gate.
 type Gated struct {
-	ID   model.VideoID
-	Gate json.RawMessage // must not be changed
+	ID      model.VideoID
+	Gate    json.RawMessage // must not be changed
+	Offer   *model.Offer    // nor this
+	Title   string
+	Visible bool // published or announced
+	Test    bool // made with a test key
 }
 
 // Gated returns the videos that have a gate, newest first. It reads nothing from disk.
@@ -164,7 +169,9 @@ func (c *Catalog) Gated() (out []Gated) {
 	defer c.index.mu.RUnlock()
 	for _, e := range c.index.newest {
 		if e.Gate != nil && e.Replaces == nil {
-			out = append(out, Gated{e.ID, e.Gate})
+			visible := e.State == model.Published ||
+				announced(model.Video{Announce: e.Announce, Show: e.Show, Publish: e.Publish, PublishAt: e.PublishAt})
+			out = append(out, Gated{e.ID, e.Gate, e.Offer, e.Title, visible, e.Creator == TestCreator})
 		}
 	}
 	return out

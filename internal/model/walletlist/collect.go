@@ -13,7 +13,8 @@ import (
 // collector turns the rows of a table into wallets and notes.
 type collector struct {
 	table
-	from  int // see table.choose
+	from  int   // see table.choose
+	names []int // see nameColumns
 	list  List
 	lines map[string]int // where each wallet is first
 	notes textfile.Notes
@@ -161,7 +162,7 @@ func (c *collector) take(r row, h hit) bool {
 		c.numbered++
 	}
 	c.lines[address] = r.line
-	c.list.Wallets = append(c.list.Wallets, Wallet{Address: address, Line: r.line})
+	c.list.Wallets = append(c.list.Wallets, Wallet{Address: address, Line: r.line, Name: c.nameOf(r, h)})
 	return true
 }
 

@@ -3,6 +3,8 @@
 //
 // Every row that is not empty yields a wallet or a note. If the rows have several addresses, the
 // caller must name a column. The package resolves no names and reads no chain.
+//
+// ReadOrders reads the same kinds of files for people who have no wallet yet.
 package walletlist
 
 import (
@@ -17,8 +19,9 @@ const AllColumns = "all"
 
 // Wallet is an address of the list.
 type Wallet struct {
-	Address string `json:"address"` // with its checksum
-	Line    int    `json:"line"`    // where its row begins
+	Address string `json:"address"`        // with its checksum
+	Line    int    `json:"line"`           // where its row begins
+	Name    string `json:"name,omitempty"` // not trusted
 }
 
 // List is what Read took and what it left out. Its slices are never nil.
@@ -44,7 +47,7 @@ type List struct {
 // error. Read fails with Invalid for an unknown column, and with TooLarge.
 func Read(text, column string, limit int) (List, error) {
 	const op = "internal/model/walletlist.Read"
-	rows, err := split(text, limit)
+	rows, err := split(text, limit, separatorOf)
 	if err != nil {
 		return List{}, fault.Wrap(op, err)
 	}
@@ -59,6 +62,9 @@ func Read(text, column string, limit int) (List, error) {
 		return out, nil
 	}
 	c := collector{table: t, from: from, list: out, lines: map[string]int{}}
+	if t.headings >= 0 {
+		c.names = nameColumns(rows[t.headings].cells)
+	}
 	for i := range rows {
 		if c.read(i); len(c.list.Wallets) > limit {
 			return List{}, fault.New(op, fault.TooLarge, "the list has more than %d wallets: split it", limit)

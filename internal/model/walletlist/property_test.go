@@ -59,7 +59,8 @@ func TestNoWalletVanishesFromATable(t *testing.T) {
 			}
 		}
 		got := read(t, text.String(), "")
-		if !slices.Equal(got.Wallets, want) {
+		same := func(a, b walletlist.Wallet) bool { return a.Address == b.Address && a.Line == b.Line }
+		if !slices.EqualFunc(got.Wallets, want, same) {
 			t.Fatalf("seed %d:\n%s\ngot  %v\nwant %v", seed, &text, got.Wallets, want)
 		}
 		for _, line := range reported {

@@ -49,7 +49,7 @@ func (r row) cell(at int) string {
 }
 
 // split returns the rows that are not empty.
-func split(text string, limit int) ([]row, error) {
+func split(text string, limit int, separatorOf func(sample string) rune) ([]row, error) {
 	const op = "internal/model/walletlist.split"
 	text = newlines.Replace(text)
 	if most := linesPerWallet * limit; strings.Count(text, "\n") > most {

@@ -9,13 +9,16 @@ import (
 // The data formats of this release. One number covers everything that nodes store: 1 is that of the first
 // release. A new format of a row or a file takes the number of the data format that introduces it.
 const (
-	Reads             = 3 // the newest that it can read
+	Reads             = 4 // the newest that it can read
 	Writes            = 2 // from its first start
-	WritesAfterCommit = 3 // once its rollout is committed, or at once without node.staged_upgrades
+	WritesAfterCommit = 4 // once its rollout is committed, or at once without node.staged_upgrades
 )
 
 // Shows is the format of the rows of shows, including those of their videos.
 const Shows = 3
+
+// Passes is the format of claim links, sales, expiring gifts and changes to passes.
+const Passes = 4
 
 // hold belongs to the process, so that no database or file can be opened without it.
 var hold atomic.Int64

@@ -1,8 +1,9 @@
-// Package passes deploys pass collections for creators who have none, and mints passes to lists of wallets. The
-// operator's key signs and pays, from the same daily budget as viewers' claims (origin/access/sponsor).
+// Package passes deploys pass collections for creators who have none, and gives, sells, renews and takes back their
+// passes. The operator's key signs and pays, from the same daily budget as viewers' claims (origin/access/sponsor).
 //
-// Each pass is assigned its token id before it is minted and keeps it through retries, so a wallet never gets a second
-// one. The sponsor's Ledger pays for each transaction once. Work that exceeds one day's budget resumes the next day.
+// A request only stores what is wanted; Run carries it out (work*.go). Each pass is assigned its token id before it is
+// minted and keeps it through retries, so nobody gets a second one. The sponsor's Ledger pays for each transaction
+// once. Work that exceeds one day's budget resumes the next day.
 package passes
 
 import (
@@ -27,52 +28,57 @@ const (
 	// maxGiven bounds the passes of a collection, and MaxWallets those of one request.
 	maxGiven   = 10_000
 	MaxWallets = 1_000
-	maxName    = 60 // characters
+	maxRecords = 50_000 // passes or orders of a collection, including those that were taken back
+	maxName    = 60     // characters
 	maxSymbol  = 11
 	// retryWindow is how long an identical request without an idempotency key counts as a retry.
 	retryWindow = 10 * time.Minute
 )
 
-// Payer sends the transactions of one chain with the operator's key. Errors of the kinds Conflict, Invalid and
-// Unsupported are final.
-type Payer interface {
-	// AddressOf returns where Deploy puts a collection.
-	AddressOf(ctx context.Context, salt model.Hash, name, symbol string) (model.Address, error)
-	// Deploy does nothing if the collection exists.
-	Deploy(ctx context.Context, salt model.Hash, name, symbol string, p sponsor.Payment) (sponsor.Outcome, error)
-	Mint(ctx context.Context, contract model.Address, to model.Wallet, id string, p sponsor.Payment) (sponsor.Outcome, error)
-	// Recipient returns the wallet that a pass was minted to, zero if it was never minted.
-	Recipient(ctx context.Context, contract model.Address, id string) (model.Wallet, error)
-}
-
 // Config configures a Service. All fields are required.
 type Config struct {
-	Payers map[model.ChainID]Payer
-	Chains []model.ChainID // those with a payer, the preferred one first
-	Ledger *sponsor.Ledger
-	Store  Store
-	Log    *zap.Logger
+	Payers  map[model.ChainID]Payer
+	Chains  []model.ChainID // those with a payer, the preferred one first
+	Ledger  *sponsor.Ledger
+	Store   Store // collections and numbered gifts
+	Records Store // everything else, in the format compat.Passes
+	Labels  *Labels
+	Key     []byte                                      // derives links and token ids; it must never change
+	Tell    func(context.Context, ...model.Event) error // ignores an event whose key it has seen
+	Log     *zap.Logger
 }
 
 // Service makes and gives passes. Safe for concurrent use.
 type Service struct {
-	cfg  Config
-	wake chan struct{} // capacity 1
+	cfg Config
 
 	mu          sync.Mutex // guards what follows, and the order of writes
 	collections map[model.Address]*collection
+	links       map[model.Hash]link // by linkKey
+	changed     chan struct{}       // closed and replaced when there is new work, or some is done
 }
 
-// collection is a Collection with its gifts, by number from 1.
+// collection is a Collection with its records.
 type collection struct {
 	Collection
-	gifts []*Gift
+	passes   map[int64]*pass
+	numbered int64 // the passes from 1 to this are in Config.Store
+	orders   map[model.Hash]*order
+	reserved map[int64]*order // by their token ids
+	sales    map[model.Address]*sale
+	busy     map[int64]bool // passes that a worker has
+}
+
+func newCollection(c Collection) *collection {
+	return &collection{Collection: c, passes: map[int64]*pass{}, orders: map[model.Hash]*order{},
+		reserved: map[int64]*order{}, sales: map[model.Address]*sale{}, busy: map[int64]bool{}}
 }
 
 // New reads what is under way. The caller must run the Service and the Ledger.
 func New(cfg Config) (*Service, error) {
 	const op = "origin/access/passes.New"
-	if len(cfg.Chains) == 0 || len(cfg.Payers) != len(cfg.Chains) || cfg.Ledger == nil || cfg.Store == nil || cfg.Log == nil {
+	if len(cfg.Chains) == 0 || len(cfg.Payers) != len(cfg.Chains) || cfg.Ledger == nil || cfg.Store == nil ||
+		cfg.Records == nil || len(cfg.Key) == 0 || cfg.Tell == nil || cfg.Log == nil {
 		return nil, fault.New(op, fault.Invalid, "a field of Config is missing")
 	}
 	cfg.Log = cfg.Log.Named("passes")
@@ -80,10 +86,13 @@ func New(cfg Config) (*Service, error) {
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
+	s := &Service{cfg: cfg, collections: all, links: map[model.Hash]link{}, changed: make(chan struct{})}
+	if err := cfg.Records.Scan(nil, nil, s.loadRecord); err != nil {
+		return nil, fault.Wrap(op, err)
+	}
 	for _, c := range all {
 		c.recheckConflicts()
 	}
-	s := &Service{cfg: cfg, wake: make(chan struct{}, 1), collections: all}
 	cfg.Ledger.OnUndone(s.reopen)
 	return s, nil
 }
@@ -95,6 +104,7 @@ func (s *Service) Chains() []model.ChainID { return s.cfg.Chains }
 type NewCollection struct {
 	Name, Symbol string
 	Supply       uint64 // the most passes there will be; 0 for no limit
+	Lasts        int64  // how many seconds a pass is valid; 0 for ever
 	Chain        model.ChainID
 	By           string // who asked
 	Key          string // the request's idempotency key, if it has one
@@ -107,7 +117,7 @@ func badInSymbol(r rune) bool {
 }
 
 // Create starts to deploy a collection. Its address is known at once. A retry returns the same collection.
-func (s *Service) Create(ctx context.Context, n NewCollection) (Collection, error) {
+func (s *Service) Create(n NewCollection) (Collection, error) {
 	const op = "origin/access/passes.Create"
 	n.Name = strings.Join(strings.Fields(n.Name), " ")
 	switch {
@@ -115,6 +125,8 @@ func (s *Service) Create(ctx context.Context, n NewCollection) (Collection, erro
 		return Collection{}, fault.At(op, fault.Invalid, "/name", "want a name of 1 to %d characters, without quotes", maxName)
 	case len(n.Symbol) > maxSymbol || strings.ContainsFunc(n.Symbol, badInSymbol):
 		return Collection{}, fault.At(op, fault.Invalid, "/symbol", "want up to %d letters and digits", maxSymbol)
+	case checkLasts(n.Lasts) != nil:
+		return Collection{}, checkLasts(n.Lasts)
 	case n.Supply > maxGiven:
 		return Collection{}, fault.At(op, fault.Invalid, "/supply", "%d passes, limit %d", n.Supply, maxGiven)
 	}
@@ -125,7 +137,8 @@ func (s *Service) Create(ctx context.Context, n NewCollection) (Collection, erro
 	if payer == nil {
 		return Collection{}, fault.At(op, fault.Invalid, "/chain", "passes are not sponsored on chain %d, only on %v", n.Chain, s.cfg.Chains)
 	}
-	c := &collection{Collection: Collection{Chain: n.Chain, Name: n.Name, Symbol: n.Symbol, Supply: n.Supply, State: Waiting, CreatedAt: time.Now().UTC().Truncate(time.Second), CreatedBy: n.By}}
+	c := newCollection(Collection{Chain: n.Chain, Name: n.Name, Symbol: n.Symbol, Supply: n.Supply, Lasts: n.Lasts,
+		State: Waiting, CreatedAt: time.Now().UTC().Truncate(time.Second), CreatedBy: n.By})
 	if c.Symbol == "" {
 		c.Symbol = symbolOf(n.Name)
 	}
@@ -133,10 +146,7 @@ func (s *Service) Create(ctx context.Context, n NewCollection) (Collection, erro
 		c.request = evm.Keccak256([]byte(n.Key))
 	}
 	_, _ = rand.Read(c.Salt[:]) // never returns an error
-	var err error
-	if c.Contract, err = payer.AddressOf(ctx, c.Salt, c.Name, c.Symbol); err != nil {
-		return Collection{}, fault.Wrap(op, err)
-	}
+	c.Contract = payer.AddressOf(c.Salt, payer.PassCode(c.Name, c.Symbol))
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, earlier := range s.collections {
@@ -147,25 +157,31 @@ func (s *Service) Create(ctx context.Context, n NewCollection) (Collection, erro
 	if len(s.collections) >= maxCollections {
 		return Collection{}, fault.New(op, fault.TooMany, "the limit of %d collections is reached", maxCollections)
 	}
+	if c.Lasts > 0 {
+		if err := s.save(c, &validity{c.Lasts}); err != nil {
+			return Collection{}, fault.Wrap(op, err)
+		}
+	}
 	if err := saveCollection(s.cfg.Store, c.Collection); err != nil {
 		return Collection{}, fault.Wrap(op, err)
 	}
 	s.collections[c.Contract] = c
 	s.notify()
-	return c.Collection, nil
+	return c.summary(), nil
 }
 
 // repeats reports whether c is a retry of the request that made an earlier collection. The key is stored with the
 // collection, because the API's stored reply is lost if the origin dies right after Create.
 func (c *collection) repeats(earlier *collection) bool {
 	if c.request != earlier.request || c.CreatedBy != earlier.CreatedBy || c.Chain != earlier.Chain || c.Name != earlier.Name ||
-		c.Symbol != earlier.Symbol || c.Supply != earlier.Supply || earlier.State == Failed {
+		c.Symbol != earlier.Symbol || c.Supply != earlier.Supply || c.Lasts != earlier.Lasts || earlier.State == Failed {
 		return false
 	}
 	if c.request != (model.Hash{}) {
 		return true
 	}
-	return len(earlier.gifts) == 0 && (earlier.State != Done || c.CreatedAt.Sub(earlier.CreatedAt) < retryWindow)
+	unused := len(earlier.passes)+len(earlier.orders)+len(earlier.sales) == 0
+	return unused && (earlier.State != Done || c.CreatedAt.Sub(earlier.CreatedAt) < retryWindow)
 }
 
 // symbolOf makes a symbol from the first letters of a name.
@@ -182,63 +198,6 @@ func symbolOf(name string) string {
 	return out.String()
 }
 
-// Give begins to give a pass to each wallet. It leaves out those that were given one already, and returns how many
-// will get one. A failed gift is retried under its number, unless that was minted to another wallet.
-func (s *Service) Give(contract model.Address, wallets []model.Wallet) (int, error) {
-	const op = "origin/access/passes.Give"
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c := s.collections[contract]
-	if c == nil {
-		return 0, fault.New(op, fault.NotFound, "this origin did not deploy a collection at %s", evm.Checksum(contract))
-	}
-	if c.State == Failed {
-		return 0, fault.New(op, fault.Conflict, "the contract could not be deployed: %s", c.Detail)
-	}
-	has := map[model.Wallet]bool{{}: true} // nobody has the key of the zero address
-	failed := map[model.Wallet]*Gift{}
-	for _, g := range c.gifts {
-		if g.State != Failed {
-			has[g.Wallet] = true
-		} else if !g.taken {
-			failed[g.Wallet] = g
-		}
-	}
-	var giving []*Gift
-	last := len(c.gifts)
-	for _, w := range wallets {
-		if has[w] {
-			continue
-		}
-		has[w] = true
-		if g := failed[w]; g != nil {
-			giving = append(giving, &Gift{Wallet: w, Number: g.Number, State: Waiting, doubtful: true})
-		} else {
-			last++
-			giving = append(giving, &Gift{Wallet: w, Number: last, State: Waiting})
-		}
-	}
-	most := maxGiven
-	if c.Supply > 0 {
-		most = int(c.Supply)
-	}
-	if last > most {
-		return 0, fault.At(op, fault.Conflict, "/wallets", "%d more wallets, but only %d passes are left", last-len(c.gifts), most-len(c.gifts))
-	}
-	if err := saveGifts(s.cfg.Store, contract, giving...); err != nil {
-		return 0, fault.Wrap(op, err)
-	}
-	for _, g := range giving {
-		if g.Number <= len(c.gifts) {
-			*c.gifts[g.Number-1] = *g
-		} else {
-			c.gifts = append(c.gifts, g)
-		}
-	}
-	s.notify()
-	return len(giving), nil
-}
-
 // List returns all collections, newest first.
 func (s *Service) List() []Collection {
 	s.mu.Lock()
@@ -251,39 +210,54 @@ func (s *Service) List() []Collection {
 	return out
 }
 
-// Gifts returns the passes of a collection and what became of each.
-func (s *Service) Gifts(contract model.Address) (Collection, []Gift, error) {
+// Get returns a collection; NotFound if this origin did not deploy it.
+func (s *Service) Get(contract model.Address) (Collection, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	c := s.collections[contract]
-	if c == nil {
-		return Collection{}, nil, fault.New("origin/access/passes.Gifts", fault.NotFound, "this origin did not deploy a collection at %s", evm.Checksum(contract))
+	c, err := s.find(contract)
+	if err != nil {
+		return Collection{}, err
 	}
-	out := make([]Gift, len(c.gifts))
-	for i, g := range c.gifts {
-		out[i] = *g
-	}
-	return c.summary(), out, nil
+	return c.summary(), nil
 }
 
-func (c *collection) summary() Collection {
-	out := c.Collection
-	for _, g := range c.gifts {
-		switch g.State {
-		case Done:
-			out.Given.Done++
-		case Failed:
-			out.Given.Failed++
-		default:
-			out.Given.Waiting++
-		}
+// find needs s.mu.
+func (s *Service) find(contract model.Address) (*collection, error) {
+	if c := s.collections[contract]; c != nil {
+		return c, nil
 	}
-	return out
+	return nil, fault.New("origin/access/passes", fault.NotFound,
+		"this origin did not deploy a collection at %s", evm.Checksum(contract))
 }
 
+// usable finds a collection for which transactions can be sent. Needs s.mu.
+func (s *Service) usable(contract model.Address) (*collection, error) {
+	const op = "origin/access/passes"
+	c, err := s.find(contract)
+	switch {
+	case err != nil:
+		return nil, err
+	case c.State == Failed:
+		return nil, fault.New(op, fault.Conflict, "the contract could not be deployed: %s", c.Detail)
+	case s.cfg.Payers[c.Chain] == nil:
+		return nil, fault.New(op, fault.Conflict, "the operator no longer pays for passes on chain %d", c.Chain)
+	}
+	return c, nil
+}
+
+// deployed finds a usable collection that is on the chain.
+func (s *Service) deployed(contract model.Address) (*collection, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.usable(contract)
+	if err == nil && c.State != Done {
+		return nil, fault.New("origin/access/passes", fault.Conflict, "the pass is not on the chain yet: try again soon")
+	}
+	return c, err
+}
+
+// notify wakes the workers, and requests that wait for them. Needs s.mu.
 func (s *Service) notify() {
-	select {
-	case s.wake <- struct{}{}:
-	default:
-	}
+	close(s.changed)
+	s.changed = make(chan struct{})
 }

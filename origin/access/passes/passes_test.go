@@ -1,6 +1,7 @@
 package passes_test
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -22,6 +23,8 @@ import (
 
 // chain is a passes.Payer for which a transaction costs up to 10 wei, and 4 in the end.
 type chain struct {
+	passes.Payer // node/origin tests the other methods on a real chain
+
 	mu       sync.Mutex // guards the rest
 	deployed int
 	owners   map[string]model.Wallet
@@ -33,9 +36,9 @@ type chain struct {
 	sent     int
 }
 
-func (c *chain) AddressOf(_ context.Context, salt model.Hash, _, _ string) (model.Address, error) {
-	return model.Address(salt[:20]), nil
-}
+func (c *chain) PassCode(_, _ string) []byte { return nil }
+
+func (c *chain) AddressOf(salt model.Hash, _ []byte) model.Address { return model.Address(salt[:20]) }
 
 var mined = sponsor.Outcome{Cost: big.NewInt(4), Transaction: "0xaa", Block: 1}
 
@@ -73,15 +76,15 @@ func (c *chain) Resume(context.Context, [][]byte, sponsor.Payment) (sponsor.Outc
 	return mined, nil
 }
 
-func (c *chain) Deploy(_ context.Context, _ model.Hash, _, _ string, p sponsor.Payment) (sponsor.Outcome, error) {
+func (c *chain) Deploy(_ context.Context, _ model.Hash, _ []byte, p sponsor.Payment) (sponsor.Outcome, error) {
 	return c.send(p, func() { c.deployed++ })
 }
 
-func (c *chain) Mint(ctx context.Context, at model.Address, to model.Wallet, id string, p sponsor.Payment) (sponsor.Outcome, error) {
+func (c *chain) Mint(ctx context.Context, at model.Address, id string, as model.PassState, p sponsor.Payment) (sponsor.Outcome, error) {
 	if owner, _ := c.Recipient(ctx, at, id); !owner.IsZero() {
 		return sponsor.Outcome{}, fault.New("test", fault.Conflict, "token %s exists", id)
 	}
-	return c.send(p, func() { c.owners[id] = to })
+	return c.send(p, func() { c.owners[id] = as.Owner })
 }
 
 func (c *chain) Recipient(_ context.Context, _ model.Address, id string) (model.Wallet, error) {
@@ -94,6 +97,8 @@ func (c *chain) Recipient(_ context.Context, _ model.Address, id string) (model.
 type rows struct {
 	mu  sync.Mutex // guards all
 	all map[string][]byte
+
+	records *rows // the second bucket
 }
 
 func (r *rows) Put(key, value []byte) error {
@@ -154,7 +159,10 @@ func run(t *testing.T, c *chain, db *rows, daily int64) (s *passes.Service, stop
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err = passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{5: c}, Chains: []model.ChainID{5}, Ledger: ledger, Store: db, Log: zap.NewNop()})
+	db.records = cmp.Or(db.records, &rows{all: map[string][]byte{}})
+	s, err = passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{5: c}, Chains: []model.ChainID{5}, Ledger: ledger,
+		Key: []byte("key"), Tell: func(context.Context, ...model.Event) error { return nil },
+		Store: db, Records: db.records, Log: zap.NewNop()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -176,14 +184,14 @@ func TestPassesAreGivenOnceWithinTheBudget(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := &chain{owners: map[string]model.Wallet{}}
 		s, stop := run(t, c, db, 60) // the collection and 14 passes at 4, as long as 10 are left
-		made, err := s.Create(t.Context(), passes.NewCollection{Name: " Yard  Crew 2026", Supply: 30, By: "ann"})
+		made, err := s.Create(passes.NewCollection{Name: " Yard  Crew 2026", Supply: 30, By: "ann"})
 		if err != nil || made.Name != "Yard Crew 2026" || made.Symbol != "YC" || made.Contract.IsZero() {
 			t.Fatalf("%+v, %v", made, err)
 		}
-		if n, err := s.Give(made.Contract, append(crowd(0, 20), crowd(5, 10)...)); n != 20 || err != nil {
+		if n, err := s.Give(made.Contract, append(crowd(0, 20), crowd(5, 10)...), 0); n != 20 || err != nil {
 			t.Errorf("giving %d, %v", n, err)
 		}
-		if _, err := s.Give(made.Contract, crowd(20, 31)); fault.KindOf(err) != fault.Conflict {
+		if _, err := s.Give(made.Contract, crowd(20, 31), 0); fault.KindOf(err) != fault.Conflict {
 			t.Errorf("more than the supply: %v", err)
 		}
 		time.Sleep(10 * time.Minute)
@@ -207,7 +215,7 @@ func TestPassesAreGivenOnceWithinTheBudget(t *testing.T) {
 		c.mu.Lock()
 		c.lost = true
 		c.mu.Unlock()
-		if n, _ := s.Give(made.Contract, crowd(15, 22)); n != 2 {
+		if n, _ := s.Give(made.Contract, crowd(15, 22), 0); n != 2 {
 			t.Errorf("%d new wallets", n)
 		}
 		time.Sleep(48 * time.Hour)
@@ -223,11 +231,11 @@ func TestLateTransactionsCount(t *testing.T) {
 		c := &chain{owners: map[string]model.Wallet{}, late: true}
 		s, stop := run(t, c, &rows{all: map[string][]byte{}}, 1000)
 		defer stop()
-		made, err := s.Create(t.Context(), passes.NewCollection{Name: "Late"})
+		made, err := s.Create(passes.NewCollection{Name: "Late"})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if n, err := s.Give(made.Contract, crowd(0, 1)); n != 1 || err != nil {
+		if n, err := s.Give(made.Contract, crowd(0, 1), 0); n != 1 || err != nil {
 			t.Errorf("giving %d, %v", n, err)
 		}
 		time.Sleep(time.Hour)
@@ -241,12 +249,12 @@ func TestNobodyGetsPassesThatCouldNotBeMade(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, stop := run(t, &chain{refuses: true}, &rows{all: map[string][]byte{}}, 60)
 		defer stop()
-		made, err := s.Create(t.Context(), passes.NewCollection{Name: "Never"})
+		made, err := s.Create(passes.NewCollection{Name: "Never"})
 		if err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Minute)
-		if n, err := s.Give(made.Contract, crowd(0, 1)); n != 0 || fault.KindOf(err) != fault.Conflict || !strings.Contains(err.Error(), "no deployer") {
+		if n, err := s.Give(made.Contract, crowd(0, 1), 0); n != 0 || fault.KindOf(err) != fault.Conflict || !strings.Contains(err.Error(), "no deployer") {
 			t.Errorf("giving %d, %v", n, err)
 		}
 	})
@@ -256,11 +264,11 @@ func TestNamesOfPassesAreChecked(t *testing.T) {
 	s, stop := run(t, &chain{owners: map[string]model.Wallet{}, down: true}, &rows{all: map[string][]byte{}}, 60)
 	defer stop()
 	for field, n := range map[string]passes.NewCollection{"/name": {Name: " "}, "/symbol": {Name: "A", Symbol: "no way"}, "/supply": {Name: "A", Supply: 1 << 40}, "/chain": {Name: "A", Chain: 7}} {
-		if _, err := s.Create(t.Context(), n); fault.KindOf(err) != fault.Invalid || fault.FieldOf(err) != field {
+		if _, err := s.Create(n); fault.KindOf(err) != fault.Invalid || fault.FieldOf(err) != field {
 			t.Errorf("%+v: %v", n, err)
 		}
 	}
-	if _, err := s.Give(model.Address{9}, crowd(0, 1)); fault.KindOf(err) != fault.NotFound {
+	if _, err := s.Give(model.Address{9}, crowd(0, 1), 0); fault.KindOf(err) != fault.NotFound {
 		t.Errorf("another contract: %v", err)
 	}
 }
@@ -270,8 +278,8 @@ func TestGiftLooksWhoHasItsNumberBeforeItFails(t *testing.T) {
 		wallets, db := crowd(0, 2), &rows{all: map[string][]byte{}}
 		c := &chain{owners: map[string]model.Wallet{"1": wallets[0], "2": {9}}}
 		s, stop := run(t, c, db, 1000)
-		made, _ := s.Create(t.Context(), passes.NewCollection{Name: "Crew"})
-		_, _ = s.Give(made.Contract, wallets)
+		made, _ := s.Create(passes.NewCollection{Name: "Crew"})
+		_, _ = s.Give(made.Contract, wallets, 0)
 		synctest.Wait()
 		if _, gifts, _ := s.Gifts(made.Contract); gifts[0].State != passes.Done || gifts[1].State != passes.Failed {
 			t.Errorf("%+v", gifts)
@@ -279,11 +287,11 @@ func TestGiftLooksWhoHasItsNumberBeforeItFails(t *testing.T) {
 		stop()
 		s, stop = run(t, c, db, 1000)
 		defer stop()
-		if n, err := s.Give(made.Contract, wallets); n != 1 || err != nil {
+		if n, err := s.Give(made.Contract, wallets, 0); n != 0 || err != nil { // the second wallet got another number
 			t.Errorf("giving again: %d, %v", n, err)
 		}
 		synctest.Wait()
-		if len(c.owners) != 3 || c.owners["3"] != wallets[1] {
+		if len(c.owners) != 3 || !slices.Contains(slices.Collect(maps.Values(c.owners)), wallets[1]) {
 			t.Errorf("%v", c.owners)
 		}
 	})
@@ -294,11 +302,11 @@ func TestFailedGiftIsRetriedUnderItsNumber(t *testing.T) {
 		c := &chain{owners: map[string]model.Wallet{}}
 		s, stop := run(t, c, &rows{all: map[string][]byte{}}, 1000)
 		defer stop()
-		made, _ := s.Create(t.Context(), passes.NewCollection{Name: "Crew", Supply: 1})
+		made, _ := s.Create(passes.NewCollection{Name: "Crew", Supply: 1})
 		for _, refuses := range []bool{true, false} {
 			synctest.Wait()
 			c.refuses = refuses
-			if n, err := s.Give(made.Contract, crowd(0, 1)); n != 1 || err != nil {
+			if n, err := s.Give(made.Contract, crowd(0, 1), 0); n != 1 || err != nil {
 				t.Errorf("giving %d, %v", n, err)
 			}
 		}
@@ -320,7 +328,7 @@ func TestGiftThatAnOlderReleaseMarkedAsFailedIsFound(t *testing.T) {
 		s, stop := run(t, c, db, 1000)
 		defer stop()
 		synctest.Wait()
-		if n, _ := s.Give(contract, []model.Wallet{wallet}); n != 0 || s.List()[0].Given != (passes.Given{Done: 1}) || c.sent != 0 {
+		if n, _ := s.Give(contract, []model.Wallet{wallet}, 0); n != 0 || s.List()[0].Given != (passes.Given{Done: 1}) || c.sent != 0 {
 			t.Errorf("giving %d; %+v", n, s.List())
 		}
 	})
@@ -332,7 +340,7 @@ func TestRetriedRequestDeploysOneCollection(t *testing.T) {
 		create := func(key string) model.Address { // each in a new process
 			s, stop := run(t, c, db, 1000)
 			defer stop()
-			made, err := s.Create(t.Context(), passes.NewCollection{Name: "Crew", By: "ann", Key: key})
+			made, err := s.Create(passes.NewCollection{Name: "Crew", By: "ann", Key: key})
 			if err != nil {
 				t.Fatal(err)
 			}

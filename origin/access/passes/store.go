@@ -20,13 +20,17 @@ const (
 	Failed  State = "failed"
 )
 
+func (s State) open() bool { return s == Waiting || s == Sent }
+
 // Collection is a contract with passes.
 type Collection struct {
 	Contract    model.Address `json:"contract"`
 	Chain       model.ChainID `json:"chain"`
 	Name        string        `json:"name"`
 	Symbol      string        `json:"symbol"`
-	Supply      uint64        `json:"supply,omitempty"` // 0 for no limit
+	Supply      uint64        `json:"supply,omitempty"`        // 0 for no limit
+	Lasts       int64         `json:"lasts_seconds,omitempty"` // how long its passes are valid; 0 for ever
+	Left        int           `json:"-"`                       // passes that can still be given or put on sale
 	State       State         `json:"state"`
 	Detail      string        `json:"detail,omitempty"` // why it waits or failed
 	Transaction string        `json:"transaction,omitempty"`
@@ -48,13 +52,10 @@ type Given struct {
 // Gift is a pass for a wallet.
 type Gift struct {
 	Wallet      model.Wallet `json:"wallet"`
-	Number      int          `json:"token_id"`
+	Number      int64        `json:"token_id"`
 	State       State        `json:"state"`
 	Detail      string       `json:"detail,omitempty"` // why it waits or failed
 	Transaction string       `json:"transaction,omitempty"`
-
-	taken    bool // it failed because its number was minted to another wallet
-	doubtful bool // it may have been minted already; not stored
 }
 
 // storedCollection and storedGift add the fields that the API does not show.
@@ -78,7 +79,7 @@ type Store interface {
 // A collection's key is its address. Those of its gifts follow: the address and the number.
 
 func saveCollection(s Store, c Collection) error {
-	c.Given = Given{} // counted from the gifts
+	c.Given, c.Lasts = Given{}, 0 // they follow from the records
 	raw, err := json.Marshal(storedCollection{c, c.request})
 	if err != nil {
 		return err
@@ -86,10 +87,10 @@ func saveCollection(s Store, c Collection) error {
 	return s.Put(c.Contract[:], raw)
 }
 
-func saveGifts(s Store, contract model.Address, gifts ...*Gift) error {
+func saveGifts(s Store, contract model.Address, gifts ...*pass) error {
 	keys, values := make([][]byte, len(gifts)), make([][]byte, len(gifts))
 	for i, g := range gifts {
-		raw, err := json.Marshal(storedGift{*g, g.taken})
+		raw, err := json.Marshal(storedGift{g.Gift, g.taken})
 		if err != nil {
 			return err
 		}
@@ -111,15 +112,15 @@ func load(s Store) (map[model.Address]*collection, error) {
 			var c storedCollection
 			err := json.Unmarshal(value, &c)
 			c.request = c.Request
-			out[at] = &collection{Collection: c.Collection}
+			out[at] = newCollection(c.Collection)
 			return true, fault.As(op, fault.Corrupt, err)
 		}
 		c, g := out[at], &storedGift{}
-		if err := json.Unmarshal(value, g); err != nil || c == nil || g.Number != len(c.gifts)+1 {
+		if err := json.Unmarshal(value, g); err != nil || c == nil || g.Number != c.numbered+1 {
 			return false, fault.New(op, fault.Corrupt, "gift %d of %s: %v", g.Number, at, err)
 		}
-		g.taken, g.doubtful = g.Taken, true // the database may be a restored backup
-		c.gifts = append(c.gifts, &g.Gift)
+		c.numbered++
+		c.passes[g.Number] = &pass{Gift: g.Gift, taken: g.Taken, doubtful: true} // this may be a restored backup
 		return true, nil
 	})
 	return out, err

@@ -3,6 +3,7 @@ package passes
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"go.uber.org/zap"
+	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -17,161 +19,199 @@ import (
 )
 
 const (
-	// atOnce is how many passes of a chain are on their way into a block.
+	// atOnce is how many transactions of a lane are on their way into a block.
 	atOnce = 16
-	// retryAfter is the pause after which waiting ones are tried again: the budget is for a day, and a provider may
-	// come back.
-	retryAfter = time.Minute
+	// Work that waits is tried again after a pause that doubles between these: a provider may come back soon, and
+	// the budget is for a day.
+	minRetry, maxRetry = 2 * time.Second, time.Minute
 )
+
+// lane is a kind of work that does not wait for the others. So a long list of gifts delays no claim, and claims
+// without a budget delay no cancellation.
+type lane int
+
+const (
+	contractsLane lane = iota
+	giftsLane
+	claimsLane
+	changesLane
+	lanes
+)
+
+// result is what came of a step.
+type result int
+
+const (
+	advanced result = iota
+	idle            // it must wait
+	blocked         // it must wait, and so must the rest of its lane
+)
+
+// task takes one step.
+type task func(context.Context) result
 
 // Run carries out what was asked for, until ctx ends. Transactions that were sent by then may still get into a block;
 // the next run finds out.
 func (s *Service) Run(ctx context.Context) error {
-	timer := time.NewTimer(0)
-	defer timer.Stop()
-	for {
+	var workers sync.WaitGroup
+	for chain := range s.cfg.Payers {
+		for l := range lanes {
+			workers.Go(func() { s.runLane(ctx, chain, l) })
+		}
+	}
+	workers.Wait()
+	return nil
+}
+
+func (s *Service) runLane(ctx context.Context, chain model.ChainID, l lane) {
+	pause := minRetry
+	for ctx.Err() == nil {
+		tasks, changed := s.tasks(chain, l)
+		if s.work(ctx, tasks) {
+			s.mu.Lock()
+			s.notify()
+			s.mu.Unlock()
+		}
 		select {
 		case <-ctx.Done():
+		case <-changed:
+			pause = minRetry
+		case <-time.After(pause):
+			pause = min(2*pause, maxRetry)
+		}
+	}
+}
+
+// work runs tasks until one is blocked, and reports whether any has advanced.
+func (s *Service) work(ctx context.Context, tasks []task) bool {
+	var running errgroup.Group
+	var stop, progress atomic.Bool
+	running.SetLimit(atOnce)
+	for i, run := range tasks {
+		running.Go(func() error {
+			if ctx.Err() != nil || i >= atOnce && stop.Load() {
+				return nil
+			}
+			if r := run(ctx); r == advanced {
+				progress.Store(true)
+			} else if r == blocked {
+				stop.Store(true)
+			}
 			return nil
-		case <-s.wake:
-		case <-timer.C:
-		}
-		var chains sync.WaitGroup
-		for chain, payer := range s.cfg.Payers {
-			chains.Go(func() { s.work(ctx, chain, payer) })
-		}
-		chains.Wait()
-		timer.Reset(retryAfter)
+		})
 	}
+	_ = running.Wait() // tasks store their errors
+	return progress.Load()
 }
 
-// work carries out what waits on a chain. After an obstacle that concerns all, such as an empty budget, it starts no more gifts.
-func (s *Service) work(ctx context.Context, chain model.ChainID, payer Payer) {
-	var gifts sync.WaitGroup
-	defer gifts.Wait()
-	var blocked, progress atomic.Bool
-	places := make(chan struct{}, atOnce)
-	for _, c := range s.open(chain) {
-		if !s.deploy(ctx, payer, c) {
-			continue
-		}
-		for _, g := range s.waiting(c) {
-			select {
-			case places <- struct{}{}:
-			case <-ctx.Done():
-				return
-			}
-			if blocked.Load() {
-				<-places
-				break
-			}
-			gifts.Go(func() {
-				defer func() { <-places }()
-				if s.give(ctx, payer, c, g) {
-					progress.Store(true)
-				} else {
-					blocked.Store(true)
-				}
-			})
-		}
-	}
-	if gifts.Wait(); blocked.Load() && progress.Load() {
-		s.notify() // the finished ones have returned most of their reservations
-	}
-}
-
-// open lists the collections of a chain that are not finished.
-func (s *Service) open(chain model.ChainID) (out []*collection) {
+// tasks lists what waits in a lane. The channel is closed when that may have changed.
+func (s *Service) tasks(chain model.ChainID, l lane) (out []task, changed <-chan struct{}) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, c := range s.collections {
-		if c.Chain == chain && c.State != Failed && (c.State != Done || c.summary().Given.Waiting > 0) {
-			out = append(out, c)
+		switch {
+		case c.Chain != chain:
+		case l == contractsLane && c.State.open():
+			out = append(out, func(ctx context.Context) result { return s.deploy(ctx, c) })
+		case c.State != Done:
+		case l == contractsLane:
+			for _, one := range c.sales {
+				if one.due() {
+					out = append(out, func(ctx context.Context) result { return s.advanceSale(ctx, c, one) })
+				}
+			}
+		default:
+			for _, p := range c.waiting(l) {
+				out = append(out, func(ctx context.Context) result { return s.advance(ctx, c, p) })
+			}
 		}
+	}
+	return out, s.changed
+}
+
+// waiting lists the passes in a lane. Gifts are in the order of their list, and the others in a random one, so that
+// a few that are stuck hold up no others.
+func (c *collection) waiting(l lane) (out []*pass) {
+	for _, p := range c.passes {
+		if p.lane() == l {
+			out = append(out, p)
+		}
+	}
+	if l == giftsLane {
+		slices.SortFunc(out, func(a, b *pass) int { return cmp.Compare(a.Number, b.Number) })
 	}
 	return out
 }
 
-func (s *Service) waiting(c *collection) (out []*Gift) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for _, g := range c.gifts {
-		if g.State == Waiting || g.State == Sent {
-			out = append(out, g)
-		}
+// lane returns where the next step of a pass runs, or lanes if it has none.
+func (p *pass) lane() lane {
+	switch {
+	case p.next() >= 0:
+		return changesLane
+	case !p.State.open():
+		return lanes
+	case p.order != nil:
+		return claimsLane
 	}
-	return out
+	return giftsLane
+}
+
+// advance takes the next step of a pass.
+func (s *Service) advance(ctx context.Context, c *collection, p *pass) result {
+	s.mu.Lock()
+	was := *p
+	if was.lane() == lanes || c.busy[was.Number] {
+		s.mu.Unlock()
+		return idle
+	}
+	c.busy[was.Number] = true
+	s.mu.Unlock()
+	defer func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		delete(c.busy, was.Number)
+	}()
+	if was.State.open() {
+		return s.mint(ctx, c, was)
+	}
+	return s.apply(ctx, c, was)
 }
 
 // jobKey names the deployment (number 0) or a gift of a collection in the Ledger.
-func jobKey(contract model.Address, number int) string {
-	return "pass/" + contract.String() + "/" + strconv.Itoa(number)
+func jobKey(contract model.Address, number int64) string {
+	return "pass/" + contract.String() + "/" + strconv.FormatInt(number, 10)
 }
 
-// deploy makes a collection, unless that is done. It returns false if its passes must wait.
-func (s *Service) deploy(ctx context.Context, payer Payer, c *collection) bool {
+// deploy makes a collection.
+func (s *Service) deploy(ctx context.Context, c *collection) result {
+	payer := s.cfg.Payers[c.Chain]
 	s.mu.Lock()
 	was := c.State
 	s.mu.Unlock()
-	if was == Done {
-		return true
+	note := func(state State, detail, tx string) {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		c.State, c.Detail, c.Transaction = state, detail, cmp.Or(tx, c.Transaction)
+		s.stored(c, saveCollection(s.cfg.Store, c.Collection))
 	}
-	out, err := s.cfg.Ledger.Pay(ctx, sponsor.Job{Key: jobKey(c.Contract, 0), Chain: c.Chain}, func(tx string) {
-		s.change(c, nil, func() { c.State, c.Transaction = Sent, tx })
-	}, func(p sponsor.Payment) (sponsor.Outcome, error) {
-		return payer.Deploy(ctx, c.Salt, c.Name, c.Symbol, p)
+	job := sponsor.Job{Key: jobKey(c.Contract, 0), Chain: c.Chain}
+	out, err := s.cfg.Ledger.Pay(ctx, job, func(tx string) { note(Sent, "", tx) }, func(p payment) (outcome, error) {
+		return payer.Deploy(ctx, c.Salt, payer.PassCode(c.Name, c.Symbol), p)
 	})
 	if err != nil && ctx.Err() != nil {
-		return false // it stays as it is
+		return blocked // it stays as it is
 	}
 	state, detail := after(out, err)
 	if state == Failed && was == Sent {
 		state = Waiting // the next attempt finds out whether an earlier transaction made it
 	}
-	s.change(c, nil, func() { c.State, c.Detail, c.Transaction = state, detail, cmp.Or(out.Transaction, c.Transaction) })
-	s.cfg.Log.Info("deployment of passes", zap.Stringer("contract", c.Contract), zap.Uint64("chain", uint64(c.Chain)), zap.String("state", string(state)), zap.Error(err))
-	return err == nil
-}
-
-// give mints a pass. It returns false if the others need not be tried now.
-func (s *Service) give(ctx context.Context, payer Payer, c *collection, g *Gift) bool {
-	const op = "origin/access/passes.give"
-	s.mu.Lock()
-	doubtful := g.doubtful
-	s.mu.Unlock()
-	id := strconv.Itoa(g.Number)
-	var recipient model.Wallet
-	out, err := s.cfg.Ledger.Pay(ctx, sponsor.Job{Key: jobKey(c.Contract, g.Number), Chain: c.Chain}, func(tx string) {
-		s.change(c, g, func() { g.State, g.Transaction, g.Detail = Sent, tx, "" })
-	}, func(p sponsor.Payment) (_ sponsor.Outcome, err error) {
-		if doubtful { // the contract would mint a burnt pass again
-			if recipient, err = payer.Recipient(ctx, c.Contract, id); err != nil || !recipient.IsZero() {
-				return sponsor.Outcome{}, err
-			}
-		}
-		return payer.Mint(ctx, c.Contract, g.Wallet, id, p)
-	})
-	if state, _ := after(out, err); state == Failed {
-		var unknown error
-		if recipient, unknown = payer.Recipient(ctx, c.Contract, id); unknown != nil {
-			err = fault.As(op, fault.Unavailable, unknown)
-		}
+	note(state, detail, out.Transaction)
+	s.cfg.Log.Info("deployment of passes", zap.Stringer("contract", c.Contract), zap.Uint64("chain", uint64(c.Chain)),
+		zap.String("state", string(state)), zap.Error(err))
+	if err != nil {
+		return idle
 	}
-	taken := !recipient.IsZero() && recipient != g.Wallet
-	if taken {
-		err = fault.New(op, fault.Conflict, "pass %d was minted to another wallet: give again to use the next number", g.Number)
-	} else if !recipient.IsZero() {
-		err = nil
-	}
-	if err != nil && ctx.Err() != nil {
-		return false // it stays as it is
-	}
-	state, detail := after(out, err)
-	s.change(c, g, func() {
-		g.State, g.Detail, g.Transaction = state, detail, cmp.Or(out.Transaction, g.Transaction)
-		g.taken, g.doubtful = taken, true
-	})
-	return state == Done || state == Failed
+	return advanced
 }
 
 // after returns the state after an attempt: what the contract refuses fails, and anything else is tried again.
@@ -185,66 +225,27 @@ func after(out sponsor.Outcome, err error) (State, string) {
 		return Done, ""
 	case strings.Contains(err.Error(), "insufficient funds"), strings.Contains(err.Error(), "exceeds allowance"):
 		return state, "the operator's account has insufficient funds: ask the operator to top it up"
+	case kind == fault.TooMany:
+		return state, "the operator's daily budget is used up: this continues tomorrow"
 	case !out.Pending && (kind == fault.Conflict || kind == fault.Invalid || kind == fault.Unsupported):
 		return Failed, fault.Public(err)
 	}
 	return state, fault.Public(err)
 }
 
-// reopen makes a deployment or a gift wait again, because its transaction had no effect. It ignores the
-// Ledger's other jobs.
-func (s *Service) reopen(key string) error {
-	parts := strings.Split(key, "/")
-	var contract model.Address
-	if len(parts) != 3 || parts[0] != "pass" || contract.UnmarshalText([]byte(parts[1])) != nil {
-		return nil
+// unlessSent makes the error of a pending or reverted transaction temporary: the next attempt reads the chain again.
+func unlessSent(out outcome, err error) error {
+	if err != nil && (out.Pending || out.Cost != nil) {
+		return fault.As("origin/access/passes", fault.Unavailable, err)
 	}
-	number, err := strconv.Atoi(parts[2])
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c := s.collections[contract]
-	if err != nil || c == nil || number < 0 || number > len(c.gifts) {
-		return nil
-	}
-	defer s.notify()
-	if number == 0 {
-		c.State, c.Transaction = Waiting, ""
-		return saveCollection(s.cfg.Store, c.Collection)
-	}
-	g := c.gifts[number-1]
-	if g.State == Failed {
-		return nil // the wallet may have been given another number since
-	}
-	g.State, g.Transaction, g.doubtful = Waiting, "", true
-	return saveGifts(s.cfg.Store, contract, g)
+	return err
 }
 
-// recheckConflicts reopens the gifts that failed on an existing token without anybody looking who has it, as
-// an older release leaves them. It skips wallets that were given another pass.
-func (c *collection) recheckConflicts() {
-	has := map[model.Wallet]bool{}
-	for _, g := range c.gifts {
-		has[g.Wallet] = has[g.Wallet] || g.State != Failed
-	}
-	for _, g := range c.gifts {
-		if g.State == Failed && !has[g.Wallet] && strings.Contains(g.Detail, "ERC721InvalidSender") {
-			g.State, g.Detail, has[g.Wallet] = Waiting, "", true
-		}
-	}
-}
-
-// change changes a collection or one of its gifts, and stores it.
-func (s *Service) change(c *collection, g *Gift, do func()) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	do()
-	var err error
-	if g != nil {
-		err = saveGifts(s.cfg.Store, c.Contract, g)
-	} else {
-		err = saveCollection(s.cfg.Store, c.Collection)
-	}
-	if err != nil { // after a restart, the chain tells what became of it
+// stored logs the error of a worker's write, and reports whether there was none. The chain tells the next attempt
+// what became of the step.
+func (s *Service) stored(c *collection, err error) bool {
+	if err != nil {
 		s.cfg.Log.Error("state of passes not stored", zap.Stringer("contract", c.Contract), zap.Error(err))
 	}
+	return err == nil
 }

@@ -51,6 +51,14 @@ func (l *Ledger) forget(key string) {
 	delete(l.open, key)
 }
 
+// Watches reports whether a job has a transaction that may still be mined, or be removed by a reorg.
+func (l *Ledger) Watches(key string) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	_, open := l.open[key]
+	return open
+}
+
 // claim returns the state of a claim that has a record.
 func (l *Ledger) claim(id string) (model.ClaimStatus, bool) {
 	l.mu.Lock()

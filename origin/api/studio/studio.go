@@ -72,6 +72,19 @@ func (p *Pages) Page(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
+// ClaimPage sends the page on which viewers claim a pass. The link's secret is in the fragment, so it is the same
+// for all links.
+func (p *Pages) ClaimPage(w http.ResponseWriter, r *http.Request) error {
+	f, ok := p.assets["claim.html"]
+	if !ok {
+		return fault.New("origin/api/studio.ClaimPage", fault.NotFound, "this binary was built without the page")
+	}
+	w.Header().Set("Content-Security-Policy", policy)
+	w.Header().Set("Cross-Origin-Opener-Policy", "same-origin-allow-popups")
+	send(w, r, f, "no-cache")
+	return nil
+}
+
 func (p *Pages) frameSources() string {
 	sources := strings.Join(p.edges(), " ")
 	if len(sources) > maxFrameSources {

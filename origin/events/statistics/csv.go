@@ -3,11 +3,10 @@ package statistics
 import (
 	"context"
 	"fmt"
-	"regexp"
-	"strings"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/textfile"
 )
 
 // maxExportVideos limits the videos in an export, so that it ends within a request's time. The others get one line.
@@ -28,7 +27,7 @@ func (s *Store) Export(ctx context.Context, q Query, by string) (name string, cs
 	}
 	rest := func(title string, r *model.Remainder) {
 		if r != nil {
-			csv = fmt.Appendf(csv, "%s,,,%d,%d\r\n", textCell(title), r.Plays, r.WatchSeconds)
+			csv = fmt.Appendf(csv, "%s,,,%d,%d\r\n", textfile.Cell(title), r.Plays, r.WatchSeconds)
 		}
 	}
 	switch by {
@@ -45,18 +44,18 @@ func (s *Store) Export(ctx context.Context, q Query, by string) (name string, cs
 	case "region":
 		header("region")
 		for _, r := range a.ByRegion {
-			line(textCell(r.Region), r.Figures)
+			line(textfile.Cell(r.Region), r.Figures)
 		}
 	case "device":
 		header("device")
 		for _, d := range a.ByDevice {
-			line(textCell(string(d.Device)), d.Figures)
+			line(textfile.Cell(string(d.Device)), d.Figures)
 		}
 	case "video":
 		// The title comes first: a spreadsheet that splits at semicolons heeds only the quotes at the start of a line.
 		header("title,video")
 		for _, v := range a.TopVideos {
-			line(textCell(v.Title)+","+textCell(string(v.Video)), v.Figures)
+			line(textfile.Cell(v.Title)+","+textfile.Cell(string(v.Video)), v.Figures)
 		}
 		rest("Other videos", a.OtherVideos)
 		rest("Deleted videos", a.DeletedVideos)
@@ -66,16 +65,4 @@ func (s *Store) Export(ctx context.Context, q Query, by string) (name string, cs
 		name += string(q.Video) + "-"
 	}
 	return fmt.Sprintf("%sby-%s-%s-to-%s.csv", name, by, a.From, a.To), csv, nil
-}
-
-// notText matches what a spreadsheet would not keep as text: the start of a formula, also in full-width characters and
-// after spaces, and whole cells that it would turn into a number, a date, a time or a truth value.
-var notText = regexp.MustCompile(`^[\pZ\pC]*[-=+@－＝＋＠]|^\p{Cc}|^[ .(\p{Sc}]*\d[\d .,:/%)eE+-]*$|^(?i:true|false)$`)
-
-// textCell quotes a text, with an apostrophe in front if it would not stay text.
-func textCell(text string) string {
-	if notText.MatchString(text) {
-		text = "'" + text
-	}
-	return `"` + strings.ReplaceAll(text, `"`, `""`) + `"`
 }

@@ -39,6 +39,16 @@ func (p *Posters) ChoosePicture(ctx context.Context, id model.VideoID, picture [
 	return p.choose(ctx, id, func(model.Video) ([]byte, error) { return pack.Picture(ctx, p.Box, picture) })
 }
 
+// Picture returns the poster that ChoosePicture would make, and stores nothing.
+func (p *Posters) Picture(ctx context.Context, picture []byte) ([]byte, error) {
+	done, err := p.takeTurn(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer done()
+	return pack.Picture(ctx, p.Box, picture)
+}
+
 // ChooseFrame makes a frame of a packaged video its poster.
 func (p *Posters) ChooseFrame(ctx context.Context, id model.VideoID, at time.Duration) error {
 	return p.choose(ctx, id, func(v model.Video) ([]byte, error) { return p.frameOf(ctx, v, at) })

@@ -26,7 +26,7 @@ var buckets = map[string]bool{
 	idBucket: ofOrigin, // of the database, which is in the bucket with the content too
 	"backup": ofOrigin,
 	"key":    ofOrigin,
-	"passes": ofOrigin, "sponsor": ofOrigin,
+	"passes": ofOrigin, "pass_names": ofOrigin, "pass_pictures": ofOrigin, "pass_records": ofOrigin, "sponsor": ofOrigin,
 	"rollout": ofOrigin,
 	"shows":   ofOrigin, "show_segments": ofOrigin,
 	"statistics": ofOrigin, "statistics_key": ofOrigin, "statistics_rollup": ofOrigin,

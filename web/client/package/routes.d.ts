@@ -13,10 +13,14 @@ export interface Route {
 }
 export type Name =
   | 'addCaptions'
+  | 'cancelClaimLink'
   | 'changeSeries'
   | 'changeVideos'
+  | 'claimPage'
+  | 'claimPass'
   | 'commitRollout'
   | 'countGate'
+  | 'createClaimLink'
   | 'createInvitation'
   | 'createKey'
   | 'createLoginLink'
@@ -36,6 +40,7 @@ export type Name =
   | 'dropPreviousFiles'
   | 'endGrant'
   | 'endKey'
+  | 'endPassSale'
   | 'endShow'
   | 'endViewerLink'
   | 'eraseEvents'
@@ -57,6 +62,8 @@ export type Name =
   | 'getGate'
   | 'getNode'
   | 'getOffer'
+  | 'getPass'
+  | 'getPassPicture'
   | 'getPoster'
   | 'getProgress'
   | 'getRecipient'
@@ -68,11 +75,13 @@ export type Name =
   | 'getStatistics'
   | 'getVideo'
   | 'getVideoSites'
+  | 'getWalletNames'
   | 'getWebhook'
   | 'givePasses'
   | 'givenPasses'
   | 'healthz'
   | 'importArchive'
+  | 'importClaimLinks'
   | 'importVideo'
   | 'inviteNode'
   | 'linkViewer'
@@ -80,6 +89,7 @@ export type Name =
   | 'listAudit'
   | 'listCaptions'
   | 'listChains'
+  | 'listClaimLinks'
   | 'listContracts'
   | 'listDeliveries'
   | 'listEvents'
@@ -92,6 +102,8 @@ export type Name =
   | 'listMembers'
   | 'listNodeInvitations'
   | 'listNodes'
+  | 'listPassHolders'
+  | 'listPassSales'
   | 'listPasses'
   | 'listReleases'
   | 'listRollouts'
@@ -105,6 +117,7 @@ export type Name =
   | 'listViewerLinks'
   | 'listWebhooks'
   | 'lookUpContract'
+  | 'offerPassSale'
   | 'openViewerSession'
   | 'prepareSale'
   | 'prepareViewerLink'
@@ -115,12 +128,15 @@ export type Name =
   | 'putVideoSites'
   | 'readCaptions'
   | 'readChapters'
+  | 'readClaim'
   | 'readWalletList'
   | 'readyz'
   | 'removeCaptions'
   | 'removeMember'
   | 'removeNode'
+  | 'removePassPicture'
   | 'renameVideo'
+  | 'renewPass'
   | 'replaceCertificate'
   | 'replaceFile'
   | 'resendDelivery'
@@ -131,12 +147,16 @@ export type Name =
   | 'revokeNodeInvitation'
   | 'rotateGossipKey'
   | 'rotateWebhookSecret'
+  | 'sellPasses'
   | 'setCaptions'
   | 'setChapters'
   | 'setNodeWeight'
+  | 'setPassPicture'
   | 'setPoster'
+  | 'setWalletNames'
   | 'startPreview'
   | 'startRollout'
+  | 'takeBackPass'
   | 'testWebhook'
   | 'undoRollout'
   | 'undrainNode'
@@ -152,6 +172,7 @@ export interface Lists {
   listArchives: 'archives';
   listAudit: 'lines';
   listChains: 'chains';
+  listClaimLinks: 'claim_links';
   listContracts: 'contracts';
   listDeliveries: 'deliveries';
   listEvents: 'events';
@@ -164,6 +185,7 @@ export interface Lists {
   listMembers: 'members';
   listNodeInvitations: 'node_invitations';
   listNodes: 'nodes';
+  listPassHolders: 'holders';
   listPasses: 'passes';
   listReleases: 'releases';
   listRollouts: 'rollouts';

@@ -197,6 +197,64 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/passes/{contract}/claim_links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List orders, newest first and without their links */
+        get: operations["listClaimLinks"];
+        put?: never;
+        /**
+         * Get the claim link of an order
+         * @description The same order gets the same link, and a cancelled one stays cancelled.
+         */
+        post: operations["createClaimLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/passes/{contract}/claim_links:import": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Get a claim link for each person or order of a list, as CSV */
+        post: operations["importClaimLinks"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/passes/{contract}/claim_links:cancel": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Cancel an order: end its link, and take its pass back
+         * @description The order need not have a link yet. The answer waits up to three seconds for the transaction.
+         */
+        post: operations["cancelClaimLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/node_invitations": {
         parameters: {
             query?: never;
@@ -812,6 +870,185 @@ export interface paths {
         get: operations["givenPasses"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/passes/{contract}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a pass, and the videos whose gates name it */
+        get: operations["getPass"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/passes/{contract}/picture": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the picture of a pass */
+        get: operations["getPassPicture"];
+        /** Set the picture that the studio and claim links show for a pass */
+        put: operations["setPassPicture"];
+        post?: never;
+        /** Remove the picture of a pass */
+        delete: operations["removePassPicture"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/passes/{contract}/holders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List who has the passes of a contract, by token id */
+        get: operations["listPassHolders"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/passes/{contract}:renew": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Extend a pass that expires
+         * @description An expired pass counts from now. Send an Idempotency-Key, because each call extends the pass again.
+         */
+        post: operations["renewPass"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/passes/{contract}:takeBack": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Take a pass back, which burns it */
+        post: operations["takeBackPass"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/wallets:getNames": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Get what the team calls some wallets */
+        post: operations["getWalletNames"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/wallets:setNames": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Name wallets. Only the team sees the names */
+        post: operations["setWalletNames"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/passes/{contract}/sales": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List the sales of a pass: those that were made here, and those that its videos offer */
+        get: operations["listPassSales"];
+        put?: never;
+        /**
+         * Sell passes of a collection that was made here
+         * @description The operator's key lets the sale mint, and deploys it unless by_wallet is set. Offer it once it is open.
+         */
+        post: operations["sellPasses"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/passes/{contract}/sales/{sale}:offer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Add a sale to the offer of each video whose gate names its pass */
+        post: operations["offerPassSale"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/passes/{contract}/sales/{sale}:end": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** End a sale with the operator's key, and remove it from the offers. Its money can still be collected */
+        post: operations["endPassSale"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2129,10 +2366,72 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/claim": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The page of claim links */
+        get: operations["claimPage"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/claims:read": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Look at a claim link without using it */
+        post: operations["readClaim"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/claims": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Use a claim link */
+        post: operations["claimPass"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        CreateClaimLinkRequest: {
+            /** @description The shop's id, or the person's mail address. Up to 200 characters. */
+            order_id: string;
+            /** @description What the team calls the person. */
+            name?: string;
+            /** @description How long the pass is valid once it is claimed. The default is the time of the collection. */
+            lasts_seconds?: number;
+        };
+        CancelClaimLinkRequest: {
+            order_id: string;
+        };
         InviteNodeRequest: {
             roles: components["schemas"]["NodeRole"][];
             /** @description Of the new node. Missing if the machine may choose it. */
@@ -2223,9 +2522,53 @@ export interface components {
             supply?: number;
             /** @description The default is the first on which the operator pays. */
             chain?: number;
+            /** @description How long its passes are valid, which only an erc5643 rule checks. 0 for ever. */
+            lasts_seconds?: number;
         };
         GivePassesRequest: {
             wallets: components["schemas"]["Address"][];
+            /** @description What the team calls the wallets, by address. */
+            names?: {
+                [key: string]: string;
+            };
+            /** @description How long these passes are valid. The default is the time of the collection. */
+            lasts_seconds?: number;
+        };
+        RenewPassRequest: {
+            token_id: string;
+            /** @description How much longer. The default is the time of the collection. */
+            lasts_seconds?: number;
+        };
+        TakeBackPassRequest: {
+            token_id: string;
+            /** @description Fail if another wallet has the pass. */
+            wallet?: components["schemas"]["Address"];
+        };
+        GetWalletNamesRequest: {
+            /** @description 1 to 1,000. */
+            wallets?: components["schemas"]["Address"][];
+        };
+        SetWalletNamesRequest: {
+            /** @description Up to 1,000, by address, of up to 100 characters. An empty one removes the name. */
+            names?: {
+                [key: string]: string;
+            };
+        };
+        SellPassesRequest: {
+            /** @description The wallet that collects the money. Free passes need none. */
+            creator?: components["schemas"]["Address"];
+            /** @description In decimal. The default is 0: free. */
+            price_wei?: string;
+            /** @description How many passes to reserve for the sale. */
+            number: number;
+            /** @description The default is 1. */
+            per_wallet?: number;
+            /** Format: date-time */
+            ends_at?: string;
+            /** @description How long a pass is valid. The default is the time of the collection. */
+            lasts_seconds?: number;
+            /** @description The creator's wallet deploys the sale, and pays for that. */
+            by_wallet?: boolean;
         };
         CreateInvitationRequest: {
             name: string;
@@ -2625,6 +2968,52 @@ export interface components {
             /** @description The line that has its start, from 1. */
             line: number;
         };
+        /** @description An order, and what became of it. */
+        ClaimLink: {
+            /** @description Empty once its wallet is erased. */
+            order_id: string;
+            name?: string;
+            token_id: string;
+            /**
+             * @description `ended`: the link was revoked, and asking again gives a new one. `kept`: the order is cancelled, but its pass has gone to another wallet. `failed`: the contract refused to mint or to burn.
+             * @enum {string}
+             */
+            state: "open" | "ended" | "claiming" | "claimed" | "failed" | "cancelling" | "cancelled" | "kept";
+            /** @description Why it waits or failed. */
+            detail?: string;
+            /** @description That claimed it. */
+            wallet?: components["schemas"]["Address"];
+            lasts_seconds?: number;
+            /** Format: date-time */
+            created_at: string;
+            /** @description Only in the answer to a request for the link. Its fragment is a secret. */
+            url?: string;
+        };
+        /** @description A person or order of a list. */
+        ListedOrder: {
+            order_id: string;
+            name?: string;
+        };
+        /** @description What was read, and the links. */
+        ImportClaimLinksResponse: {
+            orders: components["schemas"]["ListedOrder"][];
+            headings: string[];
+            /** @description That has the ids, from 1. */
+            column: number;
+            notes: components["schemas"]["ReadNote"][];
+            /** @description A file with the columns name, order_id, url and state. Missing after a dry run. */
+            csv?: string;
+        };
+        /** @description A page of orders. */
+        ListClaimLinksResponse: {
+            claim_links: components["schemas"]["ClaimLink"][];
+            /** @description How many orders of the collection are in each state. */
+            counts: {
+                [key: string]: number;
+            };
+            /** @description Missing on the last page. */
+            next_page_token?: string;
+        };
         /** @enum {string} */
         NodeRole: "origin" | "edge" | "watcher" | "dns" | "worker";
         /** @description An invitation for a machine to join the cluster. */
@@ -2954,7 +3343,7 @@ export interface components {
             next_page_token?: string;
         };
         /** @enum {string} */
-        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | "viewing.ended" | "viewing.moved" | "viewing.idle" | "viewing.resumed" | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | "live.started" | "live.interrupted" | "live.ended";
+        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | "viewing.ended" | "viewing.moved" | "viewing.idle" | "viewing.resumed" | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | "live.started" | "live.interrupted" | "live.ended" | "pass.claimed" | "pass.taken_back" | "pass.kept";
         /** @description Something that happened to a video or a viewer. */
         Event: {
             /** @description Ids sort by the time at which the origin got the event. */
@@ -3256,7 +3645,7 @@ export interface components {
         /** @description Something that gives access. */
         Grant: {
             /** @enum {string} */
-            kind: "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | "preview" | "stream_key" | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
+            kind: "claim_link" | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | "preview" | "stream_key" | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
             id: string;
             /** @description A name or title, a webhook's URL, a node's roles, or a viewer's external_id. */
             name?: string;
@@ -3522,6 +3911,11 @@ export interface components {
                 done: number;
                 failed: number;
             };
+            /** @description How long its passes are valid. Missing if they do not expire. */
+            lasts_seconds?: number;
+            /** @description Passes that are neither held nor promised to a gift, a claim link or a sale. */
+            left?: number;
+            has_picture?: boolean;
         };
         /** @description A page of collections. */
         ListPassesResponse: {
@@ -3555,6 +3949,113 @@ export interface components {
             /** @description Missing on the last page. */
             next_page_token?: string;
         };
+        /** @description A video whose gate names a pass. */
+        PassVideo: {
+            id: components["schemas"]["VideoID"];
+            title: string;
+            /** @description False if an expired pass opens it too. */
+            checks_expiry: boolean;
+            /** @description Missing unless it is published or announced. */
+            watch_url?: string;
+        };
+        /** @description A pass and its videos. */
+        PassDetails: {
+            chain: number;
+            contract: components["schemas"]["Address"];
+            has_picture: boolean;
+            video_count: number;
+            /** @description The newest 200. */
+            videos: components["schemas"]["PassVideo"][];
+            /** @description Missing if the contract was not made here. */
+            collection?: components["schemas"]["PassCollection"];
+        };
+        /** @description A pass and who has it. */
+        PassHolder: {
+            token_id: string;
+            wallet: components["schemas"]["Address"];
+            name?: string;
+            /**
+             * @description Missing if the origin does not know who minted it.
+             * @enum {string}
+             */
+            source?: "gift" | "link" | "sale";
+            order_id?: string;
+            /** @enum {string} */
+            state: "arriving" | "failed" | "held" | "expired" | "renewing" | "taking_back" | "gone";
+            /** @description Why its last transaction waits or failed. */
+            detail?: string;
+            /**
+             * Format: date-time
+             * @description Only read for collections that were made here.
+             */
+            expires_at?: string;
+        };
+        /** @description A page of passes. */
+        ListPassHoldersResponse: {
+            holders: components["schemas"]["PassHolder"][];
+            /** @description On all pages. */
+            total: number;
+            /** @description False while no watcher has indexed the contract, or above 20,000 tokens. Sold passes may then be missing. */
+            complete: boolean;
+            /** @description Missing on the last page. */
+            next_page_token?: string;
+        };
+        /** @description The renewal is on its way. */
+        RenewPassResponse: {
+            /** Format: date-time */
+            expires_at: string;
+        };
+        /** @description The pass is being taken back. */
+        TakeBackPassResponse: Record<string, unknown>;
+        /** @description The names of those wallets that have one. */
+        GetWalletNamesResponse: {
+            /** @description By address, in lower case. */
+            names: {
+                [key: string]: string;
+            };
+        };
+        /** @description A sale, as its creator follows it. */
+        PassSale: {
+            contract: components["schemas"]["Address"];
+            /** @description The only account that can collect the money. */
+            creator: components["schemas"]["Address"];
+            price_wei: string;
+            number: number;
+            per_wallet: number;
+            /** Format: date-time */
+            ends_at?: string;
+            lasts_seconds?: number;
+            first_id?: number;
+            /** @enum {string} */
+            state: "awaiting_wallet" | "preparing" | "open" | "sold_out" | "ending" | "over" | "failed";
+            /** @description Why it waits or failed. */
+            detail?: string;
+            sold: number;
+            /** @description What the creator can collect. */
+            balance_wei?: string;
+            /** @description How many videos offer it. */
+            offers: number;
+            /** @description In the answer to a request with by_wallet: what the wallet must send within a day. */
+            deploy?: components["schemas"]["Transaction"];
+            /** @description For the creator's wallet, once the sale is on the chain. */
+            transactions?: {
+                end: components["schemas"]["Transaction"];
+                /** @description Sends the money to the creator. */
+                collect: components["schemas"]["Transaction"];
+            };
+        };
+        /** @description Up to 64 sales. */
+        ListPassSalesResponse: {
+            sales: components["schemas"]["PassSale"][];
+        };
+        /** @description How many videos got the offer. */
+        OfferPassSaleResponse: {
+            added: number;
+            /** @description Videos that were skipped, because they offer four sales that are open or have money to collect. */
+            full: number;
+        };
+        /** @description The sale is being ended. */
+        EndPassSaleResponse: Record<string, unknown>;
         /** @enum {string} */
         MemberRole: "owner" | "editor" | "analyst" | "operator";
         /** @description Who makes a request. */
@@ -4700,6 +5201,8 @@ export interface components {
                 address: components["schemas"]["Address"];
                 /** @description Where its row begins, from 1. */
                 line: number;
+                /** @description What its row calls the owner. */
+                name?: string;
             }[];
             /** @description The columns that have addresses, up to 20. */
             columns: {
@@ -4808,6 +5311,23 @@ export interface components {
             implementation: components["schemas"]["Address"];
             salt?: components["schemas"]["Hash"];
         }[];
+        Claim: {
+            pass_name: string;
+            /** @description a JPEG in base64, if it was asked for */
+            picture?: string;
+            chain: number;
+            contract: string;
+            token_id: string;
+            lasts_seconds?: number;
+            /** @enum {string} */
+            state: "open" | "ended" | "claiming" | "claimed" | "failed" | "cancelled";
+            delayed?: boolean;
+            wallet?: string;
+            videos: {
+                title: string;
+                url: string;
+            }[];
+        };
     };
     responses: {
         /** @description An error. */
@@ -5273,6 +5793,123 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ChapterList"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listClaimLinks: {
+        parameters: {
+            query?: {
+                /** @description The start of a wallet, or a part of a name or an order id. */
+                q?: string;
+                state?: "open" | "ended" | "claiming" | "claimed" | "failed" | "cancelling" | "cancelled" | "kept";
+                page_size?: components["schemas"]["PageSize"];
+                page_token?: components["schemas"]["PageToken"];
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of orders. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListClaimLinksResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    createClaimLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateClaimLinkRequest"];
+            };
+        };
+        responses: {
+            /** @description An order, and what became of it. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClaimLink"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    importClaimLinks: {
+        parameters: {
+            query?: {
+                /** @description The heading or number of the ids. The default is order numbers, else mail addresses, else names. */
+                column?: string;
+                /** @description Only read the list. */
+                dry_run?: boolean;
+            };
+            header?: never;
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        /** @description One person on each line, or a table. Up to 4 MiB and 10,000 entries. */
+        requestBody: {
+            content: {
+                "*/*"?: never;
+            };
+        };
+        responses: {
+            /** @description What was read, and the links. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ImportClaimLinksResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    cancelClaimLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CancelClaimLinkRequest"];
+            };
+        };
+        responses: {
+            /** @description An order, and what became of it. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClaimLink"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -6349,6 +6986,363 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ListGivenPassesResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getPass: {
+        parameters: {
+            query?: {
+                /** @description Only needed for a contract that was not made here. */
+                chain?: number;
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A pass and its videos. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PassDetails"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getPassPicture: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A JPEG. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    setPassPicture: {
+        parameters: {
+            query?: {
+                /** @description Only needed for a contract that was not made here. */
+                chain?: number;
+            };
+            header?: never;
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        /** @description In JPEG, PNG, WebP or GIF, with the limits of a poster. */
+        requestBody: {
+            content: {
+                "*/*"?: never;
+            };
+        };
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    removePassPicture: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listPassHolders: {
+        parameters: {
+            query?: {
+                /** @description Only needed for a contract that was not made here. */
+                chain?: number;
+                /** @description A token id, the start of a wallet, or a part of a name or an order id. */
+                q?: string;
+                page_size?: components["schemas"]["PageSize"];
+                page_token?: components["schemas"]["PageToken"];
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of passes. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListPassHoldersResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    renewPass: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RenewPassRequest"];
+            };
+        };
+        responses: {
+            /** @description The renewal is on its way. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RenewPassResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    takeBackPass: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TakeBackPassRequest"];
+            };
+        };
+        responses: {
+            /** @description The pass is being taken back. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TakeBackPassResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getWalletNames: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["GetWalletNamesRequest"];
+            };
+        };
+        responses: {
+            /** @description The names of those wallets that have one. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["GetWalletNamesResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    setWalletNames: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetWalletNamesRequest"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listPassSales: {
+        parameters: {
+            query?: {
+                /** @description Only needed for a contract that was not made here. */
+                chain?: number;
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Up to 64 sales. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListPassSalesResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    sellPasses: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SellPassesRequest"];
+            };
+        };
+        responses: {
+            /** @description A sale, as its creator follows it. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PassSale"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    offerPassSale: {
+        parameters: {
+            query?: {
+                /** @description Only needed for a contract that was not made here. */
+                chain?: number;
+            };
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                contract: components["schemas"]["Address"];
+                sale: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description How many videos got the offer. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OfferPassSaleResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    endPassSale: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                contract: components["schemas"]["Address"];
+                sale: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The sale is being ended. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EndPassSaleResponse"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -9005,6 +9999,85 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    claimPage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    readClaim: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description the fragment of the link */
+                    secret: string;
+                    picture?: boolean;
+                };
+            };
+        };
+        responses: {
+            /** @description The state of the link. The answer waits up to three seconds for a pass that is on its way. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Claim"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    claimPass: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description the fragment of the link */
+                    secret: string;
+                    wallet: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The state of the link. The answer waits up to three seconds for a pass that is on its way. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Claim"];
+                };
             };
             default: components["responses"]["Problem"];
         };

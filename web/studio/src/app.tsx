@@ -24,6 +24,8 @@ addEventListener('hashchange', () => codeInAddress() && location.reload());
 const VideoPage = lazy('video', async () => (await import('./video/page')).VideoPage);
 const NewShow = lazy('show', async () => (await import('./live/create')).NewShow);
 const SeriesPage = lazy('series', async () => (await import('./series/page')).SeriesPage);
+const PassList = lazy('passes', async () => (await import('./passes/list')).PassList);
+const PassPage = lazy('pass', async () => (await import('./passes/page')).PassPage);
 const AnalyticsPage = lazy('analytics', async () => (await import('./analytics/page')).AnalyticsPage);
 const ActivityPage = lazy('activity', async () => (await import('./activity/page')).ActivityPage);
 const Regions = lazy('regions', async () => (await import('./regions/page')).Regions);
@@ -77,12 +79,13 @@ function Inside({ me }: { me: Me }): JSX.Element {
   }, [route]);
   const nav: NavItem[] = [
     { name: t('Videos'), page: 'videos', scope: 'videos:read' },
+    { name: t('Passes'), page: 'passes', scope: 'videos:read' },
     { name: t('Analytics'), page: 'analytics', scope: 'sessions:read' },
     { name: t('Activity'), page: 'activity', scope: 'sessions:read' },
     { name: t('Regions'), page: 'regions', scope: 'nodes:read' },
     { name: t('People'), page: 'people', scope: 'people:read' },
   ];
-  const at = ['video', 'new', 'series'].includes(first) ? 'videos' : first === 'live' ? 'activity' : first;
+  const at = { video: 'videos', new: 'videos', series: 'videos', live: 'activity', pass: 'passes' }[first] ?? first;
   return (
     <>
       <button type="button" class="skip" onClick={() => main.current?.focus()}>{t('Skip to the page')}</button>
@@ -110,6 +113,10 @@ function page(me: Me, first: string, id: string, part: string): ComponentChildre
       return <NewShow />;
     case 'series':
       return <SeriesPage key={id} id={id} part={part} />;
+    case 'passes':
+      return <PassList />;
+    case 'pass':
+      return <PassPage key={id} id={id} part={part} />;
     case 'analytics':
       return <AnalyticsPage key={id} id={id} />;
     case 'activity':

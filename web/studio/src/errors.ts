@@ -1,3 +1,4 @@
+import { WalletError } from '../../player/src/signin/walleterror';
 import { Problem } from './api';
 import { t } from './lang';
 
@@ -6,6 +7,7 @@ export function words(e: unknown): string {
   if (e instanceof DOMException && e.name === 'TimeoutError') return t('The studio took too long to answer. Try again.');
   if (e instanceof TypeError) return t('The studio does not answer. Check your connection.');
   if (e instanceof Problem && e.status === 403 && e.kind === 'forbidden') return t('Your role does not allow this. An owner of the studio can change it.');
+  if (e instanceof WalletError && e.why === 'declined') return t('You declined in your wallet.');
   const message = e instanceof Error ? e.message : String(e);
   return message ? sentence(message) : t('Something unexpected happened.');
 }

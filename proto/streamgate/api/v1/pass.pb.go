@@ -8,8 +8,10 @@ package apiv1
 
 import (
 	_ "google.golang.org/genproto/googleapis/api/annotations"
+	httpbody "google.golang.org/genproto/googleapis/api/httpbody"
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
+	emptypb "google.golang.org/protobuf/types/known/emptypb"
 	fieldmaskpb "google.golang.org/protobuf/types/known/fieldmaskpb"
 	timestamppb "google.golang.org/protobuf/types/known/timestamppb"
 	reflect "reflect"
@@ -40,8 +42,13 @@ type PassCollection struct {
 	Transaction *string                `protobuf:"bytes,8,opt,name=transaction,proto3,oneof" json:"transaction,omitempty"`
 	CreatedAt   *timestamppb.Timestamp `protobuf:"bytes,9,opt,name=created_at,json=createdAt,proto3" json:"created_at,omitempty"`
 	// Who created it, in the form of actor in the audit log.
-	CreatedBy     string                `protobuf:"bytes,10,opt,name=created_by,json=createdBy,proto3" json:"created_by,omitempty"`
-	Given         *PassCollection_Given `protobuf:"bytes,11,opt,name=given,proto3" json:"given,omitempty"`
+	CreatedBy string                `protobuf:"bytes,10,opt,name=created_by,json=createdBy,proto3" json:"created_by,omitempty"`
+	Given     *PassCollection_Given `protobuf:"bytes,11,opt,name=given,proto3" json:"given,omitempty"`
+	// How long its passes are valid. Missing if they do not expire.
+	LastsSeconds *int64 `protobuf:"varint,12,opt,name=lasts_seconds,json=lastsSeconds,proto3,oneof" json:"lasts_seconds,omitempty"`
+	// Passes that are neither held nor promised to a gift, a claim link or a sale.
+	Left          *int32 `protobuf:"varint,13,opt,name=left,proto3,oneof" json:"left,omitempty"`
+	HasPicture    *bool  `protobuf:"varint,14,opt,name=has_picture,json=hasPicture,proto3,oneof" json:"has_picture,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -151,6 +158,27 @@ func (x *PassCollection) GetGiven() *PassCollection_Given {
 		return x.Given
 	}
 	return nil
+}
+
+func (x *PassCollection) GetLastsSeconds() int64 {
+	if x != nil && x.LastsSeconds != nil {
+		return *x.LastsSeconds
+	}
+	return 0
+}
+
+func (x *PassCollection) GetLeft() int32 {
+	if x != nil && x.Left != nil {
+		return *x.Left
+	}
+	return 0
+}
+
+func (x *PassCollection) GetHasPicture() bool {
+	if x != nil && x.HasPicture != nil {
+		return *x.HasPicture
+	}
+	return false
 }
 
 type ListPassesRequest struct {
@@ -284,7 +312,9 @@ type CreatePassesRequest struct {
 	// The most passes there will be. 0 for no limit.
 	Supply uint64 `protobuf:"varint,3,opt,name=supply,proto3" json:"supply,omitempty"`
 	// The default is the first on which the operator pays.
-	Chain         uint64 `protobuf:"varint,4,opt,name=chain,proto3" json:"chain,omitempty"`
+	Chain uint64 `protobuf:"varint,4,opt,name=chain,proto3" json:"chain,omitempty"`
+	// How long its passes are valid, which only an erc5643 rule checks. 0 for ever.
+	LastsSeconds  int64 `protobuf:"varint,5,opt,name=lasts_seconds,json=lastsSeconds,proto3" json:"lasts_seconds,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -347,10 +377,21 @@ func (x *CreatePassesRequest) GetChain() uint64 {
 	return 0
 }
 
+func (x *CreatePassesRequest) GetLastsSeconds() int64 {
+	if x != nil {
+		return x.LastsSeconds
+	}
+	return 0
+}
+
 type GivePassesRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Contract      string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
-	Wallets       []string               `protobuf:"bytes,2,rep,name=wallets,proto3" json:"wallets,omitempty"`
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
+	Wallets  []string               `protobuf:"bytes,2,rep,name=wallets,proto3" json:"wallets,omitempty"`
+	// What the team calls the wallets, by address.
+	Names map[string]string `protobuf:"bytes,3,rep,name=names,proto3" json:"names,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// How long these passes are valid. The default is the time of the collection.
+	LastsSeconds  int64 `protobuf:"varint,4,opt,name=lasts_seconds,json=lastsSeconds,proto3" json:"lasts_seconds,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -397,6 +438,20 @@ func (x *GivePassesRequest) GetWallets() []string {
 		return x.Wallets
 	}
 	return nil
+}
+
+func (x *GivePassesRequest) GetNames() map[string]string {
+	if x != nil {
+		return x.Names
+	}
+	return nil
+}
+
+func (x *GivePassesRequest) GetLastsSeconds() int64 {
+	if x != nil {
+		return x.LastsSeconds
+	}
+	return 0
 }
 
 // How many passes are on their way.
@@ -592,6 +647,375 @@ func (x *ListGivenPassesResponse) GetNextPageToken() string {
 	return ""
 }
 
+type GetPassRequest struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
+	// Only needed for a contract that was not made here.
+	Chain         uint64                 `protobuf:"varint,2,opt,name=chain,proto3" json:"chain,omitempty"`
+	Fields        *fieldmaskpb.FieldMask `protobuf:"bytes,3,opt,name=fields,proto3" json:"fields,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetPassRequest) Reset() {
+	*x = GetPassRequest{}
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetPassRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetPassRequest) ProtoMessage() {}
+
+func (x *GetPassRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetPassRequest.ProtoReflect.Descriptor instead.
+func (*GetPassRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *GetPassRequest) GetContract() string {
+	if x != nil {
+		return x.Contract
+	}
+	return ""
+}
+
+func (x *GetPassRequest) GetChain() uint64 {
+	if x != nil {
+		return x.Chain
+	}
+	return 0
+}
+
+func (x *GetPassRequest) GetFields() *fieldmaskpb.FieldMask {
+	if x != nil {
+		return x.Fields
+	}
+	return nil
+}
+
+// A video whose gate names a pass.
+type PassVideo struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Id    string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Title string                 `protobuf:"bytes,2,opt,name=title,proto3" json:"title,omitempty"`
+	// False if an expired pass opens it too.
+	ChecksExpiry bool `protobuf:"varint,3,opt,name=checks_expiry,json=checksExpiry,proto3" json:"checks_expiry,omitempty"`
+	// Missing unless it is published or announced.
+	WatchUrl      *string `protobuf:"bytes,4,opt,name=watch_url,json=watchUrl,proto3,oneof" json:"watch_url,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PassVideo) Reset() {
+	*x = PassVideo{}
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PassVideo) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PassVideo) ProtoMessage() {}
+
+func (x *PassVideo) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PassVideo.ProtoReflect.Descriptor instead.
+func (*PassVideo) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *PassVideo) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+func (x *PassVideo) GetTitle() string {
+	if x != nil {
+		return x.Title
+	}
+	return ""
+}
+
+func (x *PassVideo) GetChecksExpiry() bool {
+	if x != nil {
+		return x.ChecksExpiry
+	}
+	return false
+}
+
+func (x *PassVideo) GetWatchUrl() string {
+	if x != nil && x.WatchUrl != nil {
+		return *x.WatchUrl
+	}
+	return ""
+}
+
+// A pass and its videos.
+type PassDetails struct {
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	Chain      uint64                 `protobuf:"varint,1,opt,name=chain,proto3" json:"chain,omitempty"`
+	Contract   string                 `protobuf:"bytes,2,opt,name=contract,proto3" json:"contract,omitempty"`
+	HasPicture bool                   `protobuf:"varint,3,opt,name=has_picture,json=hasPicture,proto3" json:"has_picture,omitempty"`
+	VideoCount int32                  `protobuf:"varint,4,opt,name=video_count,json=videoCount,proto3" json:"video_count,omitempty"`
+	// The newest 200.
+	Videos []*PassVideo `protobuf:"bytes,5,rep,name=videos,proto3" json:"videos,omitempty"`
+	// Missing if the contract was not made here.
+	Collection    *PassCollection `protobuf:"bytes,6,opt,name=collection,proto3,oneof" json:"collection,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PassDetails) Reset() {
+	*x = PassDetails{}
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[10]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PassDetails) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PassDetails) ProtoMessage() {}
+
+func (x *PassDetails) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[10]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PassDetails.ProtoReflect.Descriptor instead.
+func (*PassDetails) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{10}
+}
+
+func (x *PassDetails) GetChain() uint64 {
+	if x != nil {
+		return x.Chain
+	}
+	return 0
+}
+
+func (x *PassDetails) GetContract() string {
+	if x != nil {
+		return x.Contract
+	}
+	return ""
+}
+
+func (x *PassDetails) GetHasPicture() bool {
+	if x != nil {
+		return x.HasPicture
+	}
+	return false
+}
+
+func (x *PassDetails) GetVideoCount() int32 {
+	if x != nil {
+		return x.VideoCount
+	}
+	return 0
+}
+
+func (x *PassDetails) GetVideos() []*PassVideo {
+	if x != nil {
+		return x.Videos
+	}
+	return nil
+}
+
+func (x *PassDetails) GetCollection() *PassCollection {
+	if x != nil {
+		return x.Collection
+	}
+	return nil
+}
+
+type GetPassPictureRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Contract      string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetPassPictureRequest) Reset() {
+	*x = GetPassPictureRequest{}
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetPassPictureRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetPassPictureRequest) ProtoMessage() {}
+
+func (x *GetPassPictureRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetPassPictureRequest.ProtoReflect.Descriptor instead.
+func (*GetPassPictureRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *GetPassPictureRequest) GetContract() string {
+	if x != nil {
+		return x.Contract
+	}
+	return ""
+}
+
+type SetPassPictureRequest struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
+	// In JPEG, PNG, WebP or GIF, with the limits of a poster.
+	Picture *httpbody.HttpBody `protobuf:"bytes,2,opt,name=picture,proto3" json:"picture,omitempty"`
+	// Only needed for a contract that was not made here.
+	Chain         uint64 `protobuf:"varint,3,opt,name=chain,proto3" json:"chain,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetPassPictureRequest) Reset() {
+	*x = SetPassPictureRequest{}
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetPassPictureRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetPassPictureRequest) ProtoMessage() {}
+
+func (x *SetPassPictureRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetPassPictureRequest.ProtoReflect.Descriptor instead.
+func (*SetPassPictureRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *SetPassPictureRequest) GetContract() string {
+	if x != nil {
+		return x.Contract
+	}
+	return ""
+}
+
+func (x *SetPassPictureRequest) GetPicture() *httpbody.HttpBody {
+	if x != nil {
+		return x.Picture
+	}
+	return nil
+}
+
+func (x *SetPassPictureRequest) GetChain() uint64 {
+	if x != nil {
+		return x.Chain
+	}
+	return 0
+}
+
+type RemovePassPictureRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Contract      string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RemovePassPictureRequest) Reset() {
+	*x = RemovePassPictureRequest{}
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RemovePassPictureRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RemovePassPictureRequest) ProtoMessage() {}
+
+func (x *RemovePassPictureRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RemovePassPictureRequest.ProtoReflect.Descriptor instead.
+func (*RemovePassPictureRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{13}
+}
+
+func (x *RemovePassPictureRequest) GetContract() string {
+	if x != nil {
+		return x.Contract
+	}
+	return ""
+}
+
 // How many passes were given.
 type PassCollection_Given struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -604,7 +1028,7 @@ type PassCollection_Given struct {
 
 func (x *PassCollection_Given) Reset() {
 	*x = PassCollection_Given{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -616,7 +1040,7 @@ func (x *PassCollection_Given) String() string {
 func (*PassCollection_Given) ProtoMessage() {}
 
 func (x *PassCollection_Given) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -668,7 +1092,7 @@ type ListGivenPassesResponse_Pass struct {
 
 func (x *ListGivenPassesResponse_Pass) Reset() {
 	*x = ListGivenPassesResponse_Pass{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -680,7 +1104,7 @@ func (x *ListGivenPassesResponse_Pass) String() string {
 func (*ListGivenPassesResponse_Pass) ProtoMessage() {}
 
 func (x *ListGivenPassesResponse_Pass) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -735,7 +1159,7 @@ var File_streamgate_api_v1_pass_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\n" +
-	"\x1cstreamgate/api/v1/pass.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xa2\x04\n" +
+	"\x1cstreamgate/api/v1/pass.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xb6\x05\n" +
 	"\x0ePassCollection\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x14\n" +
@@ -751,14 +1175,21 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\n" +
 	"created_by\x18\n" +
 	" \x01(\tR\tcreatedBy\x12=\n" +
-	"\x05given\x18\v \x01(\v2'.streamgate.api.v1.PassCollection.GivenR\x05given\x1aM\n" +
+	"\x05given\x18\v \x01(\v2'.streamgate.api.v1.PassCollection.GivenR\x05given\x12(\n" +
+	"\rlasts_seconds\x18\f \x01(\x03H\x03R\flastsSeconds\x88\x01\x01\x12\x17\n" +
+	"\x04left\x18\r \x01(\x05H\x04R\x04left\x88\x01\x01\x12$\n" +
+	"\vhas_picture\x18\x0e \x01(\bH\x05R\n" +
+	"hasPicture\x88\x01\x01\x1aM\n" +
 	"\x05Given\x12\x18\n" +
 	"\awaiting\x18\x01 \x01(\x05R\awaiting\x12\x12\n" +
 	"\x04done\x18\x02 \x01(\x05R\x04done\x12\x16\n" +
 	"\x06failed\x18\x03 \x01(\x05R\x06failedB\t\n" +
 	"\a_supplyB\t\n" +
 	"\a_detailB\x0e\n" +
-	"\f_transaction\"\xb2\x01\n" +
+	"\f_transactionB\x10\n" +
+	"\x0e_lasts_secondsB\a\n" +
+	"\x05_leftB\x0e\n" +
+	"\f_has_picture\"\xb2\x01\n" +
 	"\x11ListPassesRequest\x12+\n" +
 	"\tpage_size\x18\x01 \x01(\x05B\x0e\x8a\xe7\x18\n" +
 	"\n" +
@@ -772,17 +1203,24 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\x06passes\x18\x01 \x03(\v2!.streamgate.api.v1.PassCollectionR\x06passes\x12\x16\n" +
 	"\x06chains\x18\x02 \x03(\x04R\x06chains\x12+\n" +
 	"\x0fnext_page_token\x18\x03 \x01(\tH\x00R\rnextPageToken\x88\x01\x01B\x12\n" +
-	"\x10_next_page_token\"u\n" +
+	"\x10_next_page_token\"\x9a\x01\n" +
 	"\x13CreatePassesRequest\x12\x18\n" +
 	"\x04name\x18\x01 \x01(\tB\x04\xe2A\x01\x02R\x04name\x12\x16\n" +
 	"\x06symbol\x18\x02 \x01(\tR\x06symbol\x12\x16\n" +
 	"\x06supply\x18\x03 \x01(\x04R\x06supply\x12\x14\n" +
-	"\x05chain\x18\x04 \x01(\x04R\x05chain\"p\n" +
+	"\x05chain\x18\x04 \x01(\x04R\x05chain\x12#\n" +
+	"\rlasts_seconds\x18\x05 \x01(\x03R\flastsSeconds\"\x96\x02\n" +
 	"\x11GivePassesRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x120\n" +
 	"\awallets\x18\x02 \x03(\tB\x16\xe2A\x01\x02\x8a\xe7\x18\x0e\n" +
-	"\aAddressH\x01P\xe8\aR\awallets\"`\n" +
+	"\aAddressH\x01P\xe8\aR\awallets\x12E\n" +
+	"\x05names\x18\x03 \x03(\v2/.streamgate.api.v1.GivePassesRequest.NamesEntryR\x05names\x12#\n" +
+	"\rlasts_seconds\x18\x04 \x01(\x03R\flastsSeconds\x1a8\n" +
+	"\n" +
+	"NamesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"`\n" +
 	"\x12GivePassesResponse\x12\x16\n" +
 	"\x06giving\x18\x01 \x01(\x05R\x06giving\x12\x17\n" +
 	"\ahad_one\x18\x02 \x01(\x05R\x06hadOne\x12\x19\n" +
@@ -813,7 +1251,45 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\vtransaction\x18\x05 \x01(\tH\x01R\vtransaction\x88\x01\x01B\t\n" +
 	"\a_detailB\x0e\n" +
 	"\f_transactionB\x12\n" +
-	"\x10_next_page_token2\xf4\x04\n" +
+	"\x10_next_page_token\"\x93\x01\n" +
+	"\x0eGetPassRequest\x12)\n" +
+	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\bcontract\x12\x14\n" +
+	"\x05chain\x18\x02 \x01(\x04R\x05chain\x12@\n" +
+	"\x06fields\x18\x03 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
+	"\x06FieldsR\x06fields\"\x95\x01\n" +
+	"\tPassVideo\x12\x1d\n" +
+	"\x02id\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\x02id\x12\x14\n" +
+	"\x05title\x18\x02 \x01(\tR\x05title\x12#\n" +
+	"\rchecks_expiry\x18\x03 \x01(\bR\fchecksExpiry\x12 \n" +
+	"\twatch_url\x18\x04 \x01(\tH\x00R\bwatchUrl\x88\x01\x01B\f\n" +
+	"\n" +
+	"_watch_url\"\x9d\x02\n" +
+	"\vPassDetails\x12\x14\n" +
+	"\x05chain\x18\x01 \x01(\x04R\x05chain\x12)\n" +
+	"\bcontract\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\bcontract\x12\x1f\n" +
+	"\vhas_picture\x18\x03 \x01(\bR\n" +
+	"hasPicture\x12\x1f\n" +
+	"\vvideo_count\x18\x04 \x01(\x05R\n" +
+	"videoCount\x124\n" +
+	"\x06videos\x18\x05 \x03(\v2\x1c.streamgate.api.v1.PassVideoR\x06videos\x12F\n" +
+	"\n" +
+	"collection\x18\x06 \x01(\v2!.streamgate.api.v1.PassCollectionH\x00R\n" +
+	"collection\x88\x01\x01B\r\n" +
+	"\v_collection\"B\n" +
+	"\x15GetPassPictureRequest\x12)\n" +
+	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\bcontract\"\x8e\x01\n" +
+	"\x15SetPassPictureRequest\x12)\n" +
+	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\bcontract\x124\n" +
+	"\apicture\x18\x02 \x01(\v2\x14.google.api.HttpBodyB\x04\xe2A\x01\x02R\apicture\x12\x14\n" +
+	"\x05chain\x18\x03 \x01(\x04R\x05chain\"E\n" +
+	"\x18RemovePassPictureRequest\x12)\n" +
+	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\bcontract2\xf4\b\n" +
 	"\vPassService\x12m\n" +
 	"\n" +
 	"ListPasses\x12$.streamgate.api.v1.ListPassesRequest\x1a%.streamgate.api.v1.ListPassesResponse\"\x12\x82\xd3\xe4\x93\x02\f\x12\n" +
@@ -822,7 +1298,11 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"/v1/passes\x12\x87\x01\n" +
 	"\n" +
 	"GivePasses\x12$.streamgate.api.v1.GivePassesRequest\x1a%.streamgate.api.v1.GivePassesResponse\",\x8a\xe7\x18\x03\b\xca\x01\x82\xd3\xe4\x93\x02\x1f:\x01*\"\x1a/v1/passes/{contract}:give\x12\xa0\x01\n" +
-	"\x0fListGivenPasses\x12).streamgate.api.v1.ListGivenPassesRequest\x1a*.streamgate.api.v1.ListGivenPassesResponse\"6\x8a\xe7\x18\r\x1a\vgivenPasses\x82\xd3\xe4\x93\x02\x1f\x12\x1d/v1/passes/{contract}/wallets\x1a\n" +
+	"\x0fListGivenPasses\x12).streamgate.api.v1.ListGivenPassesRequest\x1a*.streamgate.api.v1.ListGivenPassesResponse\"6\x8a\xe7\x18\r\x1a\vgivenPasses\x82\xd3\xe4\x93\x02\x1f\x12\x1d/v1/passes/{contract}/wallets\x12k\n" +
+	"\aGetPass\x12!.streamgate.api.v1.GetPassRequest\x1a\x1e.streamgate.api.v1.PassDetails\"\x1d\x82\xd3\xe4\x93\x02\x17\x12\x15/v1/passes/{contract}\x12\x84\x01\n" +
+	"\x0eGetPassPicture\x12(.streamgate.api.v1.GetPassPictureRequest\x1a\x14.google.api.HttpBody\"2\x8a\xe7\x18\t\x12\aA JPEG.\x82\xd3\xe4\x93\x02\x1f\x12\x1d/v1/passes/{contract}/picture\x12\x88\x01\n" +
+	"\x0eSetPassPicture\x12(.streamgate.api.v1.SetPassPictureRequest\x1a\x16.google.protobuf.Empty\"4\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02(:\apicture\x1a\x1d/v1/passes/{contract}/picture\x12\x7f\n" +
+	"\x11RemovePassPicture\x12+.streamgate.api.v1.RemovePassPictureRequest\x1a\x16.google.protobuf.Empty\"%\x82\xd3\xe4\x93\x02\x1f*\x1d/v1/passes/{contract}/picture\x1a\n" +
 	"\x8a\xe7\x18\x06passesB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
@@ -837,7 +1317,7 @@ func file_streamgate_api_v1_pass_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_pass_proto_rawDescData
 }
 
-var file_streamgate_api_v1_pass_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
+var file_streamgate_api_v1_pass_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
 var file_streamgate_api_v1_pass_proto_goTypes = []any{
 	(*PassCollection)(nil),               // 0: streamgate.api.v1.PassCollection
 	(*ListPassesRequest)(nil),            // 1: streamgate.api.v1.ListPassesRequest
@@ -847,32 +1327,54 @@ var file_streamgate_api_v1_pass_proto_goTypes = []any{
 	(*GivePassesResponse)(nil),           // 5: streamgate.api.v1.GivePassesResponse
 	(*ListGivenPassesRequest)(nil),       // 6: streamgate.api.v1.ListGivenPassesRequest
 	(*ListGivenPassesResponse)(nil),      // 7: streamgate.api.v1.ListGivenPassesResponse
-	(*PassCollection_Given)(nil),         // 8: streamgate.api.v1.PassCollection.Given
-	(*ListGivenPassesResponse_Pass)(nil), // 9: streamgate.api.v1.ListGivenPassesResponse.Pass
-	(*timestamppb.Timestamp)(nil),        // 10: google.protobuf.Timestamp
-	(*fieldmaskpb.FieldMask)(nil),        // 11: google.protobuf.FieldMask
+	(*GetPassRequest)(nil),               // 8: streamgate.api.v1.GetPassRequest
+	(*PassVideo)(nil),                    // 9: streamgate.api.v1.PassVideo
+	(*PassDetails)(nil),                  // 10: streamgate.api.v1.PassDetails
+	(*GetPassPictureRequest)(nil),        // 11: streamgate.api.v1.GetPassPictureRequest
+	(*SetPassPictureRequest)(nil),        // 12: streamgate.api.v1.SetPassPictureRequest
+	(*RemovePassPictureRequest)(nil),     // 13: streamgate.api.v1.RemovePassPictureRequest
+	(*PassCollection_Given)(nil),         // 14: streamgate.api.v1.PassCollection.Given
+	nil,                                  // 15: streamgate.api.v1.GivePassesRequest.NamesEntry
+	(*ListGivenPassesResponse_Pass)(nil), // 16: streamgate.api.v1.ListGivenPassesResponse.Pass
+	(*timestamppb.Timestamp)(nil),        // 17: google.protobuf.Timestamp
+	(*fieldmaskpb.FieldMask)(nil),        // 18: google.protobuf.FieldMask
+	(*httpbody.HttpBody)(nil),            // 19: google.api.HttpBody
+	(*emptypb.Empty)(nil),                // 20: google.protobuf.Empty
 }
 var file_streamgate_api_v1_pass_proto_depIdxs = []int32{
-	10, // 0: streamgate.api.v1.PassCollection.created_at:type_name -> google.protobuf.Timestamp
-	8,  // 1: streamgate.api.v1.PassCollection.given:type_name -> streamgate.api.v1.PassCollection.Given
-	11, // 2: streamgate.api.v1.ListPassesRequest.fields:type_name -> google.protobuf.FieldMask
+	17, // 0: streamgate.api.v1.PassCollection.created_at:type_name -> google.protobuf.Timestamp
+	14, // 1: streamgate.api.v1.PassCollection.given:type_name -> streamgate.api.v1.PassCollection.Given
+	18, // 2: streamgate.api.v1.ListPassesRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 3: streamgate.api.v1.ListPassesResponse.passes:type_name -> streamgate.api.v1.PassCollection
-	11, // 4: streamgate.api.v1.ListGivenPassesRequest.fields:type_name -> google.protobuf.FieldMask
-	0,  // 5: streamgate.api.v1.ListGivenPassesResponse.collection:type_name -> streamgate.api.v1.PassCollection
-	9,  // 6: streamgate.api.v1.ListGivenPassesResponse.wallets:type_name -> streamgate.api.v1.ListGivenPassesResponse.Pass
-	1,  // 7: streamgate.api.v1.PassService.ListPasses:input_type -> streamgate.api.v1.ListPassesRequest
-	3,  // 8: streamgate.api.v1.PassService.CreatePasses:input_type -> streamgate.api.v1.CreatePassesRequest
-	4,  // 9: streamgate.api.v1.PassService.GivePasses:input_type -> streamgate.api.v1.GivePassesRequest
-	6,  // 10: streamgate.api.v1.PassService.ListGivenPasses:input_type -> streamgate.api.v1.ListGivenPassesRequest
-	2,  // 11: streamgate.api.v1.PassService.ListPasses:output_type -> streamgate.api.v1.ListPassesResponse
-	0,  // 12: streamgate.api.v1.PassService.CreatePasses:output_type -> streamgate.api.v1.PassCollection
-	5,  // 13: streamgate.api.v1.PassService.GivePasses:output_type -> streamgate.api.v1.GivePassesResponse
-	7,  // 14: streamgate.api.v1.PassService.ListGivenPasses:output_type -> streamgate.api.v1.ListGivenPassesResponse
-	11, // [11:15] is the sub-list for method output_type
-	7,  // [7:11] is the sub-list for method input_type
-	7,  // [7:7] is the sub-list for extension type_name
-	7,  // [7:7] is the sub-list for extension extendee
-	0,  // [0:7] is the sub-list for field type_name
+	15, // 4: streamgate.api.v1.GivePassesRequest.names:type_name -> streamgate.api.v1.GivePassesRequest.NamesEntry
+	18, // 5: streamgate.api.v1.ListGivenPassesRequest.fields:type_name -> google.protobuf.FieldMask
+	0,  // 6: streamgate.api.v1.ListGivenPassesResponse.collection:type_name -> streamgate.api.v1.PassCollection
+	16, // 7: streamgate.api.v1.ListGivenPassesResponse.wallets:type_name -> streamgate.api.v1.ListGivenPassesResponse.Pass
+	18, // 8: streamgate.api.v1.GetPassRequest.fields:type_name -> google.protobuf.FieldMask
+	9,  // 9: streamgate.api.v1.PassDetails.videos:type_name -> streamgate.api.v1.PassVideo
+	0,  // 10: streamgate.api.v1.PassDetails.collection:type_name -> streamgate.api.v1.PassCollection
+	19, // 11: streamgate.api.v1.SetPassPictureRequest.picture:type_name -> google.api.HttpBody
+	1,  // 12: streamgate.api.v1.PassService.ListPasses:input_type -> streamgate.api.v1.ListPassesRequest
+	3,  // 13: streamgate.api.v1.PassService.CreatePasses:input_type -> streamgate.api.v1.CreatePassesRequest
+	4,  // 14: streamgate.api.v1.PassService.GivePasses:input_type -> streamgate.api.v1.GivePassesRequest
+	6,  // 15: streamgate.api.v1.PassService.ListGivenPasses:input_type -> streamgate.api.v1.ListGivenPassesRequest
+	8,  // 16: streamgate.api.v1.PassService.GetPass:input_type -> streamgate.api.v1.GetPassRequest
+	11, // 17: streamgate.api.v1.PassService.GetPassPicture:input_type -> streamgate.api.v1.GetPassPictureRequest
+	12, // 18: streamgate.api.v1.PassService.SetPassPicture:input_type -> streamgate.api.v1.SetPassPictureRequest
+	13, // 19: streamgate.api.v1.PassService.RemovePassPicture:input_type -> streamgate.api.v1.RemovePassPictureRequest
+	2,  // 20: streamgate.api.v1.PassService.ListPasses:output_type -> streamgate.api.v1.ListPassesResponse
+	0,  // 21: streamgate.api.v1.PassService.CreatePasses:output_type -> streamgate.api.v1.PassCollection
+	5,  // 22: streamgate.api.v1.PassService.GivePasses:output_type -> streamgate.api.v1.GivePassesResponse
+	7,  // 23: streamgate.api.v1.PassService.ListGivenPasses:output_type -> streamgate.api.v1.ListGivenPassesResponse
+	10, // 24: streamgate.api.v1.PassService.GetPass:output_type -> streamgate.api.v1.PassDetails
+	19, // 25: streamgate.api.v1.PassService.GetPassPicture:output_type -> google.api.HttpBody
+	20, // 26: streamgate.api.v1.PassService.SetPassPicture:output_type -> google.protobuf.Empty
+	20, // 27: streamgate.api.v1.PassService.RemovePassPicture:output_type -> google.protobuf.Empty
+	20, // [20:28] is the sub-list for method output_type
+	12, // [12:20] is the sub-list for method input_type
+	12, // [12:12] is the sub-list for extension type_name
+	12, // [12:12] is the sub-list for extension extendee
+	0,  // [0:12] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_pass_proto_init() }
@@ -885,13 +1387,15 @@ func file_streamgate_api_v1_pass_proto_init() {
 	file_streamgate_api_v1_pass_proto_msgTypes[2].OneofWrappers = []any{}
 	file_streamgate_api_v1_pass_proto_msgTypes[7].OneofWrappers = []any{}
 	file_streamgate_api_v1_pass_proto_msgTypes[9].OneofWrappers = []any{}
+	file_streamgate_api_v1_pass_proto_msgTypes[10].OneofWrappers = []any{}
+	file_streamgate_api_v1_pass_proto_msgTypes[16].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_pass_proto_rawDesc), len(file_streamgate_api_v1_pass_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   10,
+			NumMessages:   17,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

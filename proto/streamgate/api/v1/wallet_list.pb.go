@@ -171,7 +171,9 @@ type ReadWalletListResponse_Wallet struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Address string                 `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
 	// Where its row begins, from 1.
-	Line          int32 `protobuf:"varint,2,opt,name=line,proto3" json:"line,omitempty"`
+	Line int32 `protobuf:"varint,2,opt,name=line,proto3" json:"line,omitempty"`
+	// What its row calls the owner.
+	Name          *string `protobuf:"bytes,3,opt,name=name,proto3,oneof" json:"name,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -218,6 +220,13 @@ func (x *ReadWalletListResponse_Wallet) GetLine() int32 {
 		return x.Line
 	}
 	return 0
+}
+
+func (x *ReadWalletListResponse_Wallet) GetName() string {
+	if x != nil && x.Name != nil {
+		return *x.Name
+	}
+	return ""
 }
 
 type ReadWalletListResponse_Column struct {
@@ -298,7 +307,7 @@ const file_streamgate_api_v1_wallet_list_proto_rawDesc = "" +
 	"#streamgate/api/v1/wallet_list.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"_\n" +
 	"\x15ReadWalletListRequest\x12.\n" +
 	"\x04file\x18\x01 \x01(\v2\x14.google.api.HttpBodyB\x04\xe2A\x01\x02R\x04file\x12\x16\n" +
-	"\x06column\x18\x02 \x01(\tR\x06column\"\x80\x04\n" +
+	"\x06column\x18\x02 \x01(\tR\x06column\"\xa2\x04\n" +
 	"\x16ReadWalletListResponse\x12J\n" +
 	"\awallets\x18\x01 \x03(\v20.streamgate.api.v1.ReadWalletListResponse.WalletR\awallets\x12J\n" +
 	"\acolumns\x18\x02 \x03(\v20.streamgate.api.v1.ReadWalletListResponse.ColumnR\acolumns\x12!\n" +
@@ -307,11 +316,13 @@ const file_streamgate_api_v1_wallet_list_proto_rawDesc = "" +
 	"duplicates\x18\x04 \x01(\x05R\n" +
 	"duplicates\x12\x19\n" +
 	"\bleft_out\x18\x05 \x01(\x05R\aleftOut\x121\n" +
-	"\x05notes\x18\x06 \x03(\v2\x1b.streamgate.api.v1.ReadNoteR\x05notes\x1aE\n" +
+	"\x05notes\x18\x06 \x03(\v2\x1b.streamgate.api.v1.ReadNoteR\x05notes\x1ag\n" +
 	"\x06Wallet\x12'\n" +
 	"\aaddress\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\aaddress\x12\x12\n" +
-	"\x04line\x18\x02 \x01(\x05R\x04line\x1av\n" +
+	"\x04line\x18\x02 \x01(\x05R\x04line\x12\x17\n" +
+	"\x04name\x18\x03 \x01(\tH\x00R\x04name\x88\x01\x01B\a\n" +
+	"\x05_name\x1av\n" +
 	"\x06Column\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\x05R\x06number\x12\x17\n" +
 	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x1c\n" +
@@ -363,6 +374,7 @@ func file_streamgate_api_v1_wallet_list_proto_init() {
 	}
 	file_streamgate_api_v1_common_proto_init()
 	file_streamgate_api_v1_options_proto_init()
+	file_streamgate_api_v1_wallet_list_proto_msgTypes[2].OneofWrappers = []any{}
 	file_streamgate_api_v1_wallet_list_proto_msgTypes[3].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{

@@ -4,7 +4,8 @@ import type { Offer, SaleOffer } from '../api/api';
 import type { Choice } from '../ui/choice';
 import { words } from '../api/errors';
 import { t } from '../lang';
-import { coinOf, isFree, linkWords, saleWords } from '../pass/offertexts';
+import { coinOf } from '../pass/coin';
+import { isFree, linkWords, saleWords } from '../pass/offertexts';
 import type { Parts } from '../parts';
 import { WalletError } from '../signin/walleterror';
 

@@ -1,12 +1,8 @@
 // How a viewer gets a pass: prices, what is left, and the creator's link.
 import type { Offer, PublicSale } from '../api/api';
 import { t } from '../lang';
+import { coinOf } from './coin';
 import { decimal } from './rule';
-
-const coins: Record<number, string> = { 56: 'BNB', 100: 'xDAI', 137: 'POL', 43114: 'AVAX' };
-
-/** The coin in which a chain's prices and fees are paid. */
-export const coinOf = (chain: number): string => coins[chain] ?? 'ETH';
 
 /** An amount of a token's smallest unit in whole tokens. Nothing is rounded. */
 export function units(n: bigint, decimals = 0): string {

@@ -23,3 +23,12 @@ export function walletApps(page: URL): App[] {
 export function isPhone(n: Pick<Navigator, 'userAgent' | 'maxTouchPoints'> = navigator): boolean {
   return /Android|iPhone|iPad|iPod/.test(n.userAgent) || (n.userAgent.includes('Macintosh') && n.maxTouchPoints > 1);
 }
+
+/** The button for somebody who has no wallet. */
+export const getWallet = {
+  label: 'Get a wallet',
+  action: 'get-wallet',
+  href: 'https://ethereum.org/wallets/find-wallet/',
+  newTab: true,
+  run: (): void => undefined,
+};

@@ -4,9 +4,7 @@ import { t } from '../lang';
 import type { Choice } from '../ui/screen';
 import { isTV } from '../ui/tv';
 import type { Parts } from '../parts';
-import { isPhone, walletApps } from './walletapps';
-
-const getWallet: Choice = { label: 'Get a wallet', action: 'get-wallet', href: 'https://ethereum.org/wallets/find-wallet/', newTab: true, run: () => undefined };
+import { getWallet, isPhone, walletApps } from './walletapps';
 
 /** The buttons after those of the wallets. `wallets` is how many there are. */
 export function otherWays(p: Parts, wallets: number): Choice[] {

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { short } from '../../../player/src/text/short';
 import type { RingState } from '../ui/bits';
 import { Ring } from '../ui/bits';
+import { save } from '../ui/files';
 import { day, number, time } from '../format';
 import { t } from '../lang';
 import type { AccessEvent } from './events';
@@ -28,17 +29,16 @@ function nameOf(type: AccessEvent['type']): string {
   return t('Restored');
 }
 
-/** Gives a file to the creator. */
-function save(name: string, content: unknown): void {
-  const url = URL.createObjectURL(new Blob([JSON.stringify(content, null, 2)], { type: 'application/json' }));
-  const a = document.createElement('a');
-  a.href = url;
-  a.download = name;
-  a.click();
-  setTimeout(() => URL.revokeObjectURL(url), 10_000);
+const asFile = (content: unknown): Blob => new Blob([JSON.stringify(content, null, 2)], { type: 'application/json' });
+
+interface Props {
+  event: AccessEvent;
+  names: Map<string, string>;
+  /** What the team calls the wallet. */
+  person: string | undefined;
 }
 
-export function Entry({ event: e, names }: { event: AccessEvent; names: Map<string, string> }): JSX.Element {
+export function Entry({ event: e, names, person }: Props): JSX.Element {
   const [open, setOpen] = useState(false);
   const { data } = e;
   const took = data.took_ms ?? 0;
@@ -53,7 +53,7 @@ export function Entry({ event: e, names }: { event: AccessEvent; names: Map<stri
       <Ring is={signs[e.type]} />
       <div class="body">
         <p>
-          <b>{nameOf(e.type)}</b>{' '}
+          <b>{nameOf(e.type)}</b> {person && <bdi>{person} </bdi>}
           {hasWallet(e) ? (
             <span class="mono" title={e.wallet}>
               {short(e.wallet)}
@@ -114,7 +114,7 @@ export function Entry({ event: e, names }: { event: AccessEvent; names: Map<stri
               </dd>
             </dl>
             <div class="buttons">
-              <button type="button" onClick={() => save(`proof-${e.id}.json`, data.receipt)}>
+              <button type="button" onClick={() => save(`proof-${e.id}.json`, asFile(data.receipt))}>
                 {t('Save the proof')}
               </button>
             </div>

@@ -9,6 +9,7 @@ import { t } from '../lang';
 import { Day } from './day';
 import { access, type Activity, useEvents } from './events';
 import { Entry } from './entry';
+import { usePeople } from './people';
 import { Erase } from './erase';
 import { withoutRepeats } from './lines';
 import type { Video } from '../types';
@@ -29,6 +30,7 @@ export function ActivityPage(): JSX.Element {
   const [type, setType] = useState<string>('');
   const events = useEvents(type || access.join());
   const names = useNames();
+  const people = usePeople(events.all ?? []);
   const a = activity.data;
   const watched = a?.videos.filter((v) => v.watching > 0) ?? [];
   const newest = events.all?.[0]?.id;
@@ -107,7 +109,7 @@ export function ActivityPage(): JSX.Element {
           {events.all.length > 0 ? (
             <ol class="sheet">
               {withoutRepeats(events.all).map((e) => (
-                <Entry key={e.id} event={e} names={names} />
+                <Entry key={e.id} event={e} names={names} person={people[e.wallet?.toLowerCase() ?? '']} />
               ))}
             </ol>
           ) : (

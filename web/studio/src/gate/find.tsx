@@ -5,7 +5,8 @@ import { short } from '../../../player/src/text/short';
 import { Fault, Ring } from '../ui/bits';
 import { sentence } from '../errors';
 import { t } from '../lang';
-import { useAct } from '../use';
+import { type Collection, same } from '../passes/pass';
+import { useAct, useLoad } from '../use';
 import { type Answer, type Found, lookUp, nameOf, remember, smallest } from './names';
 import { type Condition, condition, type Kind } from './rules';
 import { YourPasses } from './yours';
@@ -81,7 +82,9 @@ function Card({ found: f, actions }: { found: Found; actions: (c: Condition) => 
   const [id, setId] = useState(item ? undefined : f.kind === 'erc1155' ? (f.token_id ?? '') : '');
   const group = useId();
   const coins = f.kind === 'erc20';
-  const kind = known.find((k) => k === f.kind) ?? 'erc721';
+  const own = useLoad<{ passes: Collection[] }>('/v1/passes?page_size=200');
+  const expires = own.data?.passes.some((p) => same(p.contract, f.address) && p.lasts_seconds);
+  const kind = expires ? 'erc5643' : (known.find((k) => k === f.kind) ?? 'erc721');
   const min = coins ? smallest(amount, f.decimals) : '1';
   const ready = min !== undefined && id !== undefined && (f.kind !== 'erc1155' || /^\d+$/.test(id));
   return (
@@ -101,7 +104,7 @@ function Card({ found: f, actions }: { found: Found; actions: (c: Condition) => 
           <label class="choice"><input type="radio" name={group} checked={id === item} onChange={() => setId(item)} /><span>{t('Only the holder of no. {id}', { id: item })}</span></label>
         </fieldset>
       )}
-      {ready && <div class="how">{actions(condition({ kind, chain: f.chain, contract: f.address, min, ids: id ? [id] : [] }))}</div>}
+      {ready && !!(own.data || own.error) && <div class="how">{actions(condition({ kind, chain: f.chain, contract: f.address, min, ids: id ? [id] : [] }))}</div>}
     </div>
   );
 }

@@ -15,7 +15,7 @@ export const mostListed = 1_024;
 const mostShown = 200; // wallets in the report
 
 /** A field for wallets that begins with `now`. `actions` get the wallets, or none while the list cannot be used. */
-export function People({ now = [], most = mostListed, actions }: { now?: string[]; most?: number; actions: (wallets: string[]) => ComponentChildren }): JSX.Element {
+export function People({ now = [], most = mostListed, actions }: { now?: string[]; most?: number; actions: (wallets: string[], named: WalletList['wallets']) => ComponentChildren }): JSX.Element {
   const before = now.join('\n');
   const [source, setSource] = useState<string | File>(before);
   const [column, setColumn] = useState('');
@@ -26,6 +26,7 @@ export function People({ now = [], most = mostListed, actions }: { now?: string[
     setColumn(''); // another list may have other columns
   };
   const tooMany = !!list && list.wallets.length > most;
+  const usable = list && current && !tooMany ? list.wallets : [];
   return (
     <div class="field wallet-list">
       {typeof source === 'string' ? (
@@ -48,7 +49,7 @@ export function People({ now = [], most = mostListed, actions }: { now?: string[
       {tooMany && <p class="stop" role="alert">{t('A rule can list up to {most} wallets. For more, create a pass and give it to them.', { most })}</p>}
       {list && <><ReadNotes notes={list.notes} /><Taken list={list} /></>}
       <Fault error={error} />
-      <div class="buttons">{actions(list && current && !tooMany ? list.wallets.map((w) => w.address) : [])}</div>
+      <div class="buttons">{actions(usable.map((w) => w.address), usable)}</div>
     </div>
   );
 }
@@ -88,7 +89,7 @@ function Taken({ list: { wallets } }: { list: WalletList }): JSX.Element | null 
     <details class="read-notes">
       <summary>{t('Wallets found')}</summary>
       <ul>
-        {wallets.slice(0, mostShown).map((w) => <li key={w.address}><b>{t('Line {line}:', { line: String(w.line) })}</b> <code>{w.address}</code></li>)}
+        {wallets.slice(0, mostShown).map((w) => <li key={w.address}><b>{t('Line {line}:', { line: String(w.line) })}</b> <code>{w.address}</code> {w.name}</li>)}
         {wallets.length > mostShown && <li>{t('and {n} more', { n: wallets.length - mostShown })}</li>}
       </ul>
     </details>

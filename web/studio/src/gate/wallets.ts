@@ -14,7 +14,7 @@ export interface Column {
 
 /** What the origin took from a list, and what it left out. */
 export interface WalletList {
-  wallets: { address: string; line: number }[];
+  wallets: { address: string; line: number; name?: string }[];
   columns: Column[];
   needs_column: boolean;
   duplicates: number;
@@ -25,8 +25,8 @@ export interface WalletList {
 const settle = 250; // ms without a further key
 const mostBytes = 4 << 20; // the API's limit
 
-/** Reads a text or a file. `column` is a number or `all`, if the list has several columns with addresses. */
-export async function readWallets(source: string | Blob, column = '', signal?: AbortSignal): Promise<WalletList> {
+/** A text or a file as the body of a request. */
+export function listBody(source: string | Blob): Blob {
   const body = new Blob([source], { type: 'application/octet-stream' });
   if (body.size > mostBytes)
     throw new Error(
@@ -34,7 +34,12 @@ export async function readWallets(source: string | Blob, column = '', signal?: A
         size: mostBytes >> 20,
       }),
     );
-  return call('POST', `/v1/wallets:read${column && `?column=${column}`}`, body, signal && { signal });
+  return body;
+}
+
+/** Reads a text or a file. `column` is a number or `all`, if the list has several columns with addresses. */
+export async function readWallets(source: string | Blob, column = '', signal?: AbortSignal): Promise<WalletList> {
+  return call('POST', `/v1/wallets:read${column && `?column=${column}`}`, listBody(source), signal && { signal });
 }
 
 /** The latest answer about a list. It is `current` unless the list has changed since. */

@@ -1,14 +1,9 @@
 // The passes that were created in this studio or that its rules use, to choose from without a search.
 import type { JSX } from 'preact';
 import { t } from '../lang';
+import type { PassAt } from '../passes/pass';
 import { useLoad } from '../use';
 import { nameOf, useContracts } from './names';
-
-/** Where a pass is. */
-export interface PassAt {
-  chain: number;
-  contract: string;
-}
 
 const most = 12; // the others are found by their names
 

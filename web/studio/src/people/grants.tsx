@@ -45,6 +45,8 @@ function kindName(kind: string): string {
       return t('Studio session');
     case 'upload_link':
       return t('Upload link');
+    case 'claim_link':
+      return t('Claim link');
     case 'stream_key':
       return t('Stream key');
     case 'preview':

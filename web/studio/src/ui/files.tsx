@@ -51,3 +51,13 @@ export function DropAnywhere({ dropped }: { dropped: (files: File[]) => void }):
   }, []);
   return above ? <div class="above" aria-hidden="true"><b>{t('Drop to upload')}</b></div> : null;
 }
+
+/** Gives a file to the creator. */
+export function save(name: string, content: Blob): void {
+  const url = URL.createObjectURL(content);
+  const a = document.createElement('a');
+  a.href = url;
+  a.download = name;
+  a.click();
+  setTimeout(() => URL.revokeObjectURL(url), 10_000);
+}

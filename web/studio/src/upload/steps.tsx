@@ -9,7 +9,7 @@ import { Choose, DropAnywhere } from '../ui/files';
 import { limit } from '../format';
 import { ChooseWho } from '../gate/choose';
 import { useCount } from '../gate/count';
-import { GivePasses } from '../gate/newpass';
+import { GivePasses } from '../passes/give';
 import { t } from '../lang';
 import { publish, setGate } from '../video/actions';
 import { go, to } from '../route';

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useCount } from '../gate/count';
-import { GivePasses } from '../gate/newpass';
+import { GivePasses } from '../passes/give';
 import { Sentence } from '../gate/sentence';
 import { t } from '../lang';
 import { to } from '../route';

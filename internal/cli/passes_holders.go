@@ -1,0 +1,84 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"math"
+	"net/url"
+	"sync"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/client"
+)
+
+// passCall posts to a route of a collection, and prints the answer as JSON or as the line that say returns.
+func passCall(
+	ctx context.Context, d Deps, api *apiFlags, contract, route string, in any, say func(out map[string]any) any,
+) error {
+	return withAPI(api, func(c *client.Client) error {
+		var out map[string]any
+		if err := c.Call(ctx, "POST", client.Path("/v1/passes/%s", contract)+route, in, &out); err != nil {
+			return err
+		}
+		if api.json {
+			return printJSON(d.Out, out)
+		}
+		_, err := fmt.Fprintln(d.Out, printable(fmt.Sprint(say(out))))
+		return err
+	})
+}
+
+// withLasts adds a validity to a request. It leaves 0 out, because older origins reject the member.
+func withLasts(in map[string]any, lasts time.Duration) map[string]any {
+	if lasts != 0 {
+		in["lasts_seconds"] = int64(math.Ceil(lasts.Seconds()))
+	}
+	return in
+}
+
+func lastsFlag(cmd *cobra.Command, lasts *time.Duration) {
+	cmd.Flags().DurationVar(lasts, "lasts", 0, "how long a pass is valid, such as 720h (default: as in the collection)")
+}
+
+func passesHoldersCmd(d Deps, api *apiFlags) *cobra.Command {
+	q := client.Query{Path: "/v1/passes/%s/holders", Name: "holders", Params: url.Values{}}
+	var warn sync.Once
+	q.Page = func(fields map[string]json.RawMessage, _ url.Values) error {
+		if string(fields["complete"]) == "false" {
+			warn.Do(func() { fmt.Fprintln(d.Err, "the index of holders is not complete: sold passes may be missing") })
+		}
+		return nil
+	}
+	cmd := &cobra.Command{Use: "holders CONTRACT", Short: "List who has a pass", Args: cobra.ExactArgs(1),
+		Example: "  streamgate passes holders 0xe7f1… --find ada"}
+	cmd.Flags().Var(paramFlag{q.Params, "q"}, "find", "only passes with this `TEXT` in their name, wallet or order")
+	return listCmdWith(d, api, cmd, q, "token_id", "wallet", "name", "state", "expires_at", "order_id", "detail")
+}
+
+func passesRenewCmd(d Deps, api *apiFlags) *cobra.Command {
+	var by time.Duration
+	cmd := &cobra.Command{Use: "renew CONTRACT TOKEN_ID", Short: "Extend a pass that expires", Args: cobra.ExactArgs(2),
+		Example: "  streamgate passes renew 0xe7f1… 100001 --by 720h",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			in := withLasts(map[string]any{"token_id": args[1]}, by)
+			return passCall(cmd.Context(), d, api, args[0], ":renew", in, func(out map[string]any) any {
+				return fmt.Sprintf("pass %s is being renewed until %s", args[1], out["expires_at"])
+			})
+		}}
+	cmd.Flags().DurationVar(&by, "by", 0, "how much longer (default: as in the collection)")
+	return cmd
+}
+
+func passesTakeBackCmd(d Deps, api *apiFlags) *cobra.Command {
+	return &cobra.Command{Use: "take-back CONTRACT TOKEN_ID", Short: "Burn a pass, whoever has it",
+		Args: cobra.ExactArgs(2), Example: "  streamgate passes take-back 0xe7f1… 7",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			in := map[string]any{"token_id": args[1]}
+			return passCall(cmd.Context(), d, api, args[0], ":takeBack", in, func(map[string]any) any {
+				return "pass " + args[1] + " is being taken back"
+			})
+		}}
+}

@@ -1,0 +1,127 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/client"
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model/evm"
+)
+
+// awaitSaleFor is how long `passes sell` waits for the operator's transactions.
+const awaitSaleFor = 8 * time.Minute
+
+// passSale is a sale, as far as `passes sell` reads it.
+type passSale struct {
+	Contract string `json:"contract"`
+	State    string `json:"state"`
+	Detail   string `json:"detail,omitempty"`
+}
+
+func passesSellCmd(d Deps, api *apiFlags) *cobra.Command {
+	var number, perWallet uint32
+	var price, creator, ends string
+	var lasts time.Duration
+	cmd := &cobra.Command{Use: "sell CONTRACT", Short: "Sell or give away passes on the watch pages of their videos",
+		Long: `Start a sale, offer it with each video whose gate names the pass, and print its address.
+Only the creator's wallet can collect the money, in the studio or with 'contract collect'.`,
+		Args: cobra.ExactArgs(1), Example: "  streamgate passes sell 0xe7f1… --number 50 --price 0.02 --creator 0x5aAe…",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			wei, ok := evm.ParseCoins(price)
+			switch {
+			case !ok:
+				return usagef("--price %q: want an amount of the chain's coin, such as 0.02", price)
+			case number == 0:
+				return usagef("missing --number: how many passes are for sale")
+			case wei.Sign() > 0 && creator == "":
+				return usagef("missing --creator: the wallet that collects the money")
+			}
+			in := map[string]any{"number": number, "per_wallet": perWallet, "price_wei": wei.String(), "creator": creator}
+			if ends != "" {
+				at, err := parseTime("--ends", ends)
+				if err != nil {
+					return err
+				}
+				in["ends_at"] = at
+			}
+			return withAPI(api, func(c *client.Client) error {
+				made, err := sell(cmd.Context(), d, c, client.Path("/v1/passes/%s/sales", args[0]), withLasts(in, lasts))
+				if err != nil {
+					return err
+				}
+				if api.json {
+					return printJSON(d.Out, made)
+				}
+				_, err = fmt.Fprintln(d.Out, printable(made.Contract))
+				return err
+			})
+		}}
+	cmd.Flags().Uint32Var(&number, "number", 0, "how many passes are for sale")
+	cmd.Flags().Uint32Var(&perWallet, "per-wallet", 1, "limit of passes per wallet")
+	cmd.Flags().StringVar(&price, "price", "0", "price of a pass in the chain's coin")
+	cmd.Flags().StringVar(&creator, "creator", "", "`ADDRESS` of the wallet that collects the money")
+	cmd.Flags().StringVar(&ends, "ends", "", "`TIME` at which the sale ends (default: never)")
+	lastsFlag(cmd, &lasts)
+	return cmd
+}
+
+// sell starts a sale, waits until it is open, and offers it.
+func sell(ctx context.Context, d Deps, c *client.Client, path string, terms any) (made passSale, err error) {
+	const op = "internal/cli.sell"
+	if err := c.Call(ctx, "POST", path, terms, &made); err != nil {
+		return made, err
+	}
+	for end := time.After(awaitSaleFor); made.State == "preparing"; {
+		select {
+		case <-ctx.Done():
+			return made, ctx.Err()
+		case <-end:
+			return made, fault.New(op, fault.Unavailable, "the sale %s is not open yet (%s): offer it later in the studio",
+				made.Contract, cmp.Or(made.Detail, "the chain is slow"))
+		case <-time.After(time.Second):
+		}
+		var list struct{ Sales []passSale }
+		if err := c.Call(ctx, "GET", path, nil, &list); err != nil {
+			return made, err
+		}
+		if i := slices.IndexFunc(list.Sales, func(s passSale) bool { return s.Contract == made.Contract }); i >= 0 {
+			made = list.Sales[i]
+		}
+	}
+	if made.State != "open" {
+		return made, fault.New(op, fault.Conflict, "the sale is not open: %s", cmp.Or(made.Detail, made.State))
+	}
+	var offers struct{ Added, Full int }
+	if err := c.Call(ctx, "POST", path+client.Path("/%s", made.Contract)+":offer", nil, &offers); err != nil {
+		return made, err
+	}
+	fmt.Fprintf(d.Err, "added to the offer of %s\n", counted(offers.Added, "video"))
+	if offers.Full > 0 {
+		fmt.Fprintf(d.Err, "skipped %s with four other sales\n", counted(offers.Full, "video"))
+	}
+	return made, nil
+}
+
+func passesSalesCmd(d Deps, api *apiFlags) *cobra.Command {
+	cmd := &cobra.Command{Use: "sales CONTRACT", Short: "List the sales of a pass, and their money",
+		Args: cobra.ExactArgs(1), Example: "  streamgate passes sales 0xe7f1…"}
+	return listCmd(d, api, cmd, "/v1/passes/%s/sales", "sales",
+		"contract", "state", "sold", "number", "price_wei", "balance_wei", "detail")
+}
+
+func passesEndSaleCmd(d Deps, api *apiFlags) *cobra.Command {
+	return &cobra.Command{Use: "end-sale CONTRACT SALE", Short: "End a sale, and release its unsold passes",
+		Args: cobra.ExactArgs(2), Example: "  streamgate passes end-sale 0xe7f1… 0x9fE4…",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			route := client.Path("/sales/%s", args[1]) + ":end"
+			return passCall(cmd.Context(), d, api, args[0], route, nil, func(map[string]any) any {
+				return "the sale is being ended"
+			})
+		}}
+}

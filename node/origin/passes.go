@@ -1,0 +1,71 @@
+package origin
+
+import (
+	"context"
+	"crypto/hkdf"
+	"crypto/sha256"
+	"slices"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/compat"
+	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/api"
+)
+
+// passKey derives the key for claim links and token ids.
+func passKey(master []byte) ([]byte, error) {
+	key, err := hkdf.Key(sha256.New, master, nil, "streamgate claim links", sha256.Size)
+	return key, fault.Wrap("node/origin.passKey", err)
+}
+
+// buildPasses builds the service that creates passes for creators. It stays nil if no payer is configured.
+func (r *role) buildPasses(labels *passes.Labels) (err error) {
+	if len(r.payers) == 0 {
+		return nil
+	}
+	cfg := passes.Config{Payers: map[model.ChainID]passes.Payer{}, Ledger: r.ledger,
+		Store: r.rows.Bucket("passes"), Records: r.rows.Bucket("pass_records").WithFormat(compat.Passes),
+		Labels: labels, Key: r.passKey, Tell: r.stream.events.Append, Log: r.Log}
+	for _, p := range r.payers {
+		cfg.Payers[p.chain] = passPayer{p}
+		cfg.Chains = append(cfg.Chains, p.chain)
+	}
+	if r.passes, err = passes.New(cfg); err == nil {
+		r.parts.AddService("passes for creators", r.passes.Run)
+	}
+	return err
+}
+
+// PassVideos lists the videos whose gates name a contract, newest first, except those of test keys.
+func (c cluster) PassVideos(ref model.TokenRef) (out []api.PassVideo) {
+	type use struct{ names, checksExpiry bool }
+	uses, page := map[string]use{}, c.watchURL("")
+	for _, v := range c.catalog.Gated() {
+		u, known := uses[string(v.Gate)]
+		if !known {
+			if g, err := c.ParseGate(v.Gate); err == nil {
+				u = use{slices.Contains(g.Rule.Contracts(), ref), !g.Rule.CountsOnlyERC721(ref)}
+			}
+			uses[string(v.Gate)] = u
+		}
+		if !u.names || v.Test {
+			continue
+		}
+		one := api.PassVideo{ID: v.ID, Title: v.Title, ChecksExpiry: u.checksExpiry}
+		if v.Offer != nil {
+			one.Offer = *v.Offer
+		}
+		if v.Visible && page != "" {
+			one.WatchURL = page + string(v.ID)
+		}
+		out = append(out, one)
+	}
+	return out
+}
+
+// Track makes the watchers index a contract, even if no gate names it.
+func (c cluster) Track(ctx context.Context, ref model.TokenRef) error {
+	_, err := c.indexes.Track(ctx, ref.Chain, []model.Address{ref.Contract})
+	return err
+}

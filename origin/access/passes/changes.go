@@ -1,0 +1,183 @@
+package passes
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+const (
+	// keepChanges is how long finished changes are kept. The Ledger can undo one for an hour.
+	keepChanges = 24 * time.Hour
+	// maxChanges limits the changes of one pass in that time. Taking back has as many again.
+	maxChanges = 16
+)
+
+// The kinds of changes.
+const (
+	renewal  = "renew"
+	takeBack = "take_back"
+)
+
+// history is what happens to a pass after its minting.
+type history struct {
+	Changes   []change `json:"changes,omitempty"` // carried out in order
+	Block     uint64   `json:"block,omitempty"`   // of its last transaction; older reads are not trusted
+	TakenBack bool     `json:"taken_back,omitempty"`
+	Replaced  bool     `json:"replaced,omitempty"` // its number was taken, so the wallet got another
+}
+
+// change is a renewal, or a burn that a second minting may follow.
+type change struct {
+	Seq         int       `json:"seq"` // from 1; part of its key in the Ledger
+	Kind        string    `json:"kind"`
+	State       State     `json:"state"`
+	Detail      string    `json:"detail,omitempty"`
+	Transaction string    `json:"transaction,omitempty"`
+	FinishedAt  time.Time `json:"finished_at,omitzero"`
+	// Expires is what a renewal aims at, or the expiry that a burn deletes.
+	Expires time.Time    `json:"expires_at,omitzero"`
+	From    model.Wallet `json:"from,omitzero"`   // whose pass may be burnt; zero for the wallet that was given it
+	To      model.Wallet `json:"to,omitzero"`     // who gets it after the burn
+	Begun   bool         `json:"begun,omitempty"` // From had the pass, and Expires is saved
+	Burnt   bool         `json:"burnt,omitempty"`
+	Kept    bool         `json:"kept,omitempty"` // somebody else than From has the pass
+}
+
+// next returns the index of the first unfinished change, or -1.
+func (h *history) next() int {
+	return slices.IndexFunc(h.Changes, func(ch change) bool { return ch.State.open() })
+}
+
+// last returns the newest change, which is zero if there is none.
+func (h *history) last() change {
+	if len(h.Changes) == 0 {
+		return change{}
+	}
+	return h.Changes[len(h.Changes)-1]
+}
+
+// leaving reports whether the pass is taken back, or about to be.
+func (h *history) leaving() bool {
+	return h.TakenBack || h.last().Kind == takeBack && h.last().State.open()
+}
+
+// with returns a copy of the pass that has one more change.
+func (p pass) with(ch change) (*pass, error) {
+	ch.Seq, ch.State = p.last().Seq+1, Waiting
+	p.Changes = slices.DeleteFunc(slices.Clone(p.Changes), func(old change) bool {
+		return !old.State.open() && time.Since(old.FinishedAt) > keepChanges
+	})
+	if n := len(p.Changes); n >= 2*maxChanges || n >= maxChanges && ch.Kind != takeBack {
+		return nil, fault.New("origin/access/passes", fault.TooMany,
+			"pass %d was changed %d times in a day: try again tomorrow", p.Number, n)
+	}
+	p.Changes = append(p.Changes, ch)
+	return &p, nil
+}
+
+// Renew begins to extend a pass by so many seconds, or by the collection's time if that is 0. An expired pass counts
+// from now. Renew returns the new expiry.
+func (s *Service) Renew(ctx context.Context, contract model.Address, number, seconds int64) (time.Time, error) {
+	const op = "origin/access/passes.Renew"
+	var until time.Time
+	err := s.request(ctx, contract, number, func(c *collection, p *pass, st model.PassState, now time.Time) (*pass, error) {
+		seconds = cmp.Or(seconds, c.Lasts)
+		switch {
+		case checkLasts(seconds) != nil:
+			return nil, checkLasts(seconds)
+		case st.Owner.IsZero() || p.leaving():
+			return nil, fault.New(op, fault.Conflict, "pass %d has not arrived yet, or was taken back", number)
+		case st.Expires.IsZero():
+			return nil, fault.New(op, fault.Conflict, "pass %d does not expire, so it needs no renewal", number)
+		case seconds == 0:
+			return nil, fault.At(op, fault.Invalid, "/lasts_seconds", "say how long to extend the pass")
+		}
+		until = later(now, st.Expires)
+		for _, ch := range p.Changes { // the read may not show them yet
+			if ch.Kind == renewal && ch.State != Failed {
+				until = later(until, ch.Expires)
+			}
+		}
+		until = until.Add(time.Duration(seconds) * time.Second)
+		return p.with(change{Kind: renewal, Expires: until})
+	})
+	return until, fault.Wrap(op, err)
+}
+
+// TakeBack begins to burn a pass, as long as a wallet has it. The zero wallet stands for its present holder. A gift
+// that was not sent yet is not minted. Repeating the call changes nothing.
+func (s *Service) TakeBack(ctx context.Context, contract model.Address, number int64, from model.Wallet) error {
+	const op = "origin/access/passes.TakeBack"
+	err := s.request(ctx, contract, number, func(_ *collection, p *pass, st model.PassState, _ time.Time) (*pass, error) {
+		switch {
+		case p.leaving() && (!p.TakenBack || st.Owner.IsZero()): // a sale may mint a burnt id again
+			return p, nil
+		case !from.IsZero() && !st.Owner.IsZero() && from != st.Owner:
+			return nil, fault.At(op, fault.Conflict, "/wallet", "pass %d has gone to another wallet", number)
+		case st.Owner == p.Wallet:
+			return p.with(change{Kind: takeBack})
+		}
+		return p.with(change{Kind: takeBack, From: st.Owner})
+	})
+	return fault.Wrap(op, err)
+}
+
+// request reads a pass on the chain, and commits the version of its record that decide returns.
+func (s *Service) request(ctx context.Context, contract model.Address, number int64,
+	decide func(c *collection, p *pass, st model.PassState, now time.Time) (*pass, error),
+) error {
+	c, err := s.deployed(contract)
+	if err != nil {
+		return err
+	}
+	st, now, err := s.read(ctx, c, pass{Gift: Gift{Number: number}})
+	if err != nil {
+		return err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	p := c.passes[number]
+	if p == nil {
+		if st.Owner.IsZero() {
+			return fault.New("origin/access/passes", fault.NotFound, "the collection has no pass %d", number)
+		}
+		p = &pass{Gift: Gift{Wallet: st.Owner, Number: number, State: Done}, Foreign: true}
+	}
+	if p, err = decide(c, p, st, now); err != nil {
+		return err
+	}
+	defer s.notify()
+	return s.commit(c, p)
+}
+
+// read returns the state of a pass after its last transaction, and the earliest time of the next block.
+func (s *Service) read(ctx context.Context, c *collection, p pass) (model.PassState, time.Time, error) {
+	states, at, err := s.readFrom(ctx, c, p.Block, p.id())
+	if err != nil {
+		return model.PassState{}, time.Time{}, err
+	}
+	return states[0], later(at.Time, time.Now().UTC().Truncate(time.Second)), nil
+}
+
+// readFrom is Payer.States, but fails if the provider has not reached a block.
+func (s *Service) readFrom(
+	ctx context.Context, c *collection, block uint64, ids ...string,
+) ([]model.PassState, model.BlockRef, error) {
+	states, at, err := s.cfg.Payers[c.Chain].States(ctx, c.Contract, ids...)
+	if err == nil && at.Number < block {
+		err = fault.New("origin/access/passes", fault.Unavailable, "the provider has not reached block %d", block)
+	}
+	return states, at, err
+}
+
+func later(a, b time.Time) time.Time {
+	if b.After(a) {
+		return b
+	}
+	return a
+}

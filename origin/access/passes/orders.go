@@ -1,0 +1,246 @@
+package passes
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/walletlist"
+	"github.com/streamgate/streamgate/origin/account"
+)
+
+// ordersPerWrite keeps a transaction below the database's limit.
+const ordersPerWrite = 500
+
+// order is the right to one pass. It is claimed once its Number has a record.
+type order struct {
+	Key        model.Hash `json:"key"`                // derived from ID, which an erasure may remove
+	ID         string     `json:"order_id,omitempty"` // the shop's
+	Name       string     `json:"name,omitempty"`
+	Number     int64      `json:"token_id"`
+	Lasts      int64      `json:"lasts_seconds,omitempty"`
+	Generation int        `json:"generation,omitempty"` // of its link
+	Ended      bool       `json:"ended,omitempty"`      // its link was revoked before anybody used it
+	Cancelled  bool       `json:"cancelled,omitempty"`
+	CreatedAt  time.Time  `json:"created_at"`
+	account.Maker
+}
+
+// OrderState is how far an order is.
+type OrderState string
+
+// The states of an order.
+const (
+	OrderOpen       OrderState = "open"
+	OrderEnded      OrderState = "ended" // its link was revoked; asking again gives a new one
+	OrderClaiming   OrderState = "claiming"
+	OrderClaimed    OrderState = "claimed"
+	OrderFailed     OrderState = "failed" // the contract refused to mint or to burn
+	OrderCancelling OrderState = "cancelling"
+	OrderCancelled  OrderState = "cancelled"
+	OrderKept       OrderState = "kept" // cancelled, but somebody else has the pass
+)
+
+// Order is a claim link and what became of it.
+type Order struct {
+	ID        string       `json:"order_id"`
+	Name      string       `json:"name,omitempty"`
+	Token     string       `json:"token_id"`
+	State     OrderState   `json:"state"`
+	Detail    string       `json:"detail,omitempty"`
+	Wallet    model.Wallet `json:"wallet,omitzero"` // that claimed it
+	Lasts     int64        `json:"lasts_seconds,omitempty"`
+	CreatedAt time.Time    `json:"created_at"`
+
+	Cancelled bool          `json:"-"` // or its pass is taken back
+	Secret    string        `json:"-"` // of its link
+	Maker     account.Maker `json:"-"`
+}
+
+// NewOrder asks for a claim link. Only ID is required.
+type NewOrder struct {
+	ID    string `json:"order_id"`
+	Name  string `json:"name"`
+	Lasts int64  `json:"lasts_seconds"` // from the claim; 0 for the collection's time
+}
+
+// view describes an order. Needs s.mu.
+func (s *Service) view(c *collection, o *order) Order {
+	out := Order{ID: o.ID, Name: o.Name, Token: strconv.FormatInt(o.Number, 10), Lasts: o.Lasts,
+		CreatedAt: o.CreatedAt, Secret: s.secret(c, o), Maker: o.Maker}
+	p := c.passes[o.Number]
+	if p != nil {
+		out.Cancelled = o.Cancelled || p.leaving()
+		out.Wallet, out.Detail = p.Wallet, cmp.Or(p.last().Detail, p.Detail)
+	}
+	switch {
+	case p == nil && o.Ended:
+		out.State = OrderEnded
+	case p == nil:
+		out.State = OrderOpen
+	case p.TakenBack || p.Wallet.IsZero():
+		out.State, out.Detail = OrderCancelled, ""
+	case p.leaving():
+		out.State = OrderCancelling
+	case o.Cancelled && (p.last().Kept || p.last().Kind != takeBack):
+		out.State = OrderKept
+	case o.Cancelled || p.State == Failed:
+		out.State = OrderFailed
+	case p.State.open():
+		out.State = OrderClaiming
+	default:
+		out.State = OrderClaimed
+	}
+	return out
+}
+
+// orderFor returns a copy of the order with an id, or a new one. Needs s.mu.
+func (s *Service) orderFor(c *collection, id string, used map[int64]bool) (o order, known bool, err error) {
+	id = strings.TrimSpace(id)
+	if id == "" || utf8.RuneCountInString(id) > walletlist.MaxOrderID || strings.ContainsFunc(id, unicode.IsControl) {
+		return o, false, fault.At("origin/access/passes", fault.Invalid, "/order_id",
+			"want the order's id, or the person's mail address: one line of up to %d characters", walletlist.MaxOrderID)
+	}
+	key := s.derive(c, "order", walletlist.OrderKey(id))
+	if was := c.orders[key]; was != nil {
+		return *was, true, nil
+	}
+	return order{Key: key, ID: id, Number: s.deriveNumber(c, key, used), CreatedAt: time.Now().UTC()}, false, nil
+}
+
+// Links returns a claim link for each order. An order keeps its link and its terms, and a cancelled one stays
+// cancelled. If the passes do not suffice for all, Links makes none.
+func (s *Service) Links(contract model.Address, by account.Maker, wanted ...NewOrder) ([]Order, error) {
+	const op = "origin/access/passes.Links"
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.usable(contract)
+	if err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+	var fresh []record
+	keys, seen, used := make([]model.Hash, len(wanted)), map[model.Hash]bool{}, map[int64]bool{}
+	for i, n := range wanted {
+		o, known, err := s.orderFor(c, n.ID, used)
+		name, bad := TidyName(n.Name)
+		if err = cmp.Or(err, bad, checkLasts(n.Lasts)); err != nil {
+			return nil, fault.Wrap(op, err)
+		}
+		if !known {
+			o.Name, o.Lasts = name, cmp.Or(n.Lasts, c.Lasts)
+		}
+		if !seen[o.Key] && (!known || o.Ended && c.passes[o.Number] == nil) {
+			o.Maker, o.Ended, o.Generation = by, false, o.Generation+1
+			fresh = append(fresh, &o)
+		}
+		keys[i], seen[o.Key] = o.Key, true
+	}
+	if err := c.room("", len(fresh)); err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+	for some := range slices.Chunk(fresh, ordersPerWrite) {
+		if err := s.commit(c, some...); err != nil {
+			return nil, fault.Wrap(op, err)
+		}
+	}
+	out := make([]Order, len(keys))
+	for i, key := range keys {
+		out[i] = s.view(c, c.orders[key])
+	}
+	return out, nil
+}
+
+// Cancel ends an order for good, even one that has no link yet, and begins to take its pass back. It waits for the
+// result until ctx ends.
+func (s *Service) Cancel(ctx context.Context, contract model.Address, id string) (Order, error) {
+	l, err := s.cancel(contract, id)
+	if err != nil {
+		return Order{}, fault.Wrap("origin/access/passes.Cancel", err)
+	}
+	return s.await(ctx, l), nil
+}
+
+func (s *Service) cancel(contract model.Address, id string) (link, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.find(contract)
+	if err != nil {
+		return link{}, err
+	}
+	o, known, err := s.orderFor(c, id, map[int64]bool{})
+	if err == nil && !known {
+		err = c.roomForRecords(1)
+	}
+	if err != nil {
+		return link{}, err
+	}
+	// An unclaimed order is looked up on the chain too, because a restored database may have forgotten its claim.
+	p := cmp.Or(c.passes[o.Number], &pass{Gift: Gift{Number: o.Number, State: Waiting}, doubtful: true})
+	if !p.leaving() {
+		if p, err = p.with(change{Kind: takeBack}); err != nil {
+			return link{}, err
+		}
+	}
+	o.Cancelled = true
+	defer s.notify()
+	err = s.commit(c, &o, p)
+	return link{c, c.orders[o.Key]}, err
+}
+
+// await returns an order once nothing is under way for it, or when ctx ends.
+func (s *Service) await(ctx context.Context, l link) Order {
+	for {
+		s.mu.Lock()
+		out, changed := s.view(l.collection, l.order), s.changed
+		s.mu.Unlock()
+		if out.State != OrderClaiming && out.State != OrderCancelling || ctx.Err() != nil {
+			return out
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+		}
+	}
+}
+
+// Orders lists the orders of a collection, oldest first.
+func (s *Service) Orders(contract model.Address) ([]Order, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.find(contract)
+	if err != nil {
+		return nil, err
+	}
+	out := make([]Order, 0, len(c.orders))
+	for _, o := range c.orders {
+		out = append(out, s.view(c, o))
+	}
+	slices.SortFunc(out, func(a, b Order) int { return a.CreatedAt.Compare(b.CreatedAt) })
+	return out, nil
+}
+
+// EraseWallet removes the names and ids from the orders that a wallet has claimed. They can still be cancelled.
+func (s *Service) EraseWallet(w model.Wallet) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, c := range s.collections {
+		for _, p := range c.passes {
+			if p.order == nil || p.Wallet != w {
+				continue
+			}
+			o := *p.order
+			o.ID, o.Name = "", ""
+			if err := s.commit(c, &o); err != nil {
+				return fault.Wrap("origin/access/passes.EraseWallet", err)
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,187 @@
+package api
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+	"strconv"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// PassVideo is a video whose gate names a pass.
+type PassVideo struct {
+	ID           model.VideoID `json:"id"`
+	Title        string        `json:"title"`
+	ChecksExpiry bool          `json:"checks_expiry"`       // false if an expired pass opens it too
+	WatchURL     string        `json:"watch_url,omitempty"` // empty unless it is published or announced
+	Offer        model.Offer   `json:"-"`                   // must not be changed
+}
+
+// collectionBody is a collection as people see it: without its salt, and with the checksum of its address.
+type collectionBody struct {
+	passes.Collection
+	Contract string `json:"contract"`
+	Salt     string `json:"salt,omitempty"` // hides that of the collection
+	Left     int    `json:"left"`
+	Picture  bool   `json:"has_picture"`
+}
+
+func (s *Server) collectionOf(c passes.Collection) collectionBody {
+	return collectionBody{Collection: c, Contract: evm.Checksum(c.Contract), Left: c.Left,
+		Picture: s.Labels.HasPicture(c.Contract)}
+}
+
+// whoPays returns an error that says what the operator must set up, unless somebody pays for passes.
+func (s *Server) whoPays() error {
+	if s.Passes == nil {
+		return fault.New("origin/api.whoPays", fault.Conflict, "passes are not sponsored here: the operator must set origin.claims.key_file and origin.claims.daily_limits. "+
+			"You can also make passes with a key of your own: streamgate contract deploy access-pass")
+	}
+	return nil
+}
+
+// passRequest returns the {contract} of a request that needs the operator's key. It reads the body unless in is nil.
+func (s *Server) passRequest(w http.ResponseWriter, r *http.Request, in any) (model.Address, error) {
+	contract, err := walletOf("contract", r.PathValue("contract"))
+	if err = cmp.Or(s.whoPays(), err); err == nil && in != nil {
+		err = rest.ReadJSON(w, r, in)
+	}
+	return contract, err
+}
+
+// passOf finds {contract}: a collection that was made here, or else a contract on ?chain= that a gate names.
+func (s *Server) passOf(r *http.Request) (model.TokenRef, *passes.Collection, error) {
+	contract, err := walletOf("contract", r.PathValue("contract"))
+	if err != nil {
+		return model.TokenRef{}, nil, err
+	}
+	if s.Passes != nil {
+		if c, err := s.Passes.Get(contract); err == nil {
+			return model.TokenRef{Chain: c.Chain, Contract: contract}, &c, nil
+		}
+	}
+	chain, _ := strconv.ParseUint(r.URL.Query().Get("chain"), 10, 64) // no gate names chain 0
+	ref := model.TokenRef{Chain: model.ChainID(chain), Contract: contract}
+	if len(s.Cluster.PassVideos(ref)) == 0 {
+		err = fault.New("origin/api.passOf", fault.NotFound,
+			"this origin did not deploy %s: for another contract that a gate names, give its chain", evm.Checksum(contract))
+	}
+	return ref, nil, err
+}
+
+// notePass sets the detail of the audit line. It must name no person, wallet or order.
+func notePass(r *http.Request, contract model.Address, name, value string) {
+	noteDetail(r, map[string]string{"contract": contract.String(), name: value})
+}
+
+// getPass answers GET /v1/passes/{contract}?chain=.
+func (s *Server) getPass(w http.ResponseWriter, r *http.Request) error {
+	ref, own, err := s.passOf(r)
+	if err != nil {
+		return err
+	}
+	videos := s.Cluster.PassVideos(ref)
+	out := map[string]any{"chain": ref.Chain, "contract": evm.Checksum(ref.Contract),
+		"has_picture": s.Labels.HasPicture(ref.Contract),
+		"video_count": len(videos), "videos": listed(videos[:min(len(videos), catalog.MaxPage)])}
+	if own != nil {
+		out["collection"] = s.collectionOf(*own)
+	}
+	return rest.Send(w, http.StatusOK, out)
+}
+
+// listPasses answers GET /v1/passes. The field chains is empty if nobody pays for passes.
+func (s *Server) listPasses(w http.ResponseWriter, r *http.Request) error {
+	var all []collectionBody
+	chains := []model.ChainID{}
+	if s.Passes != nil {
+		chains = s.Passes.Chains()
+		for _, c := range s.Passes.List() {
+			all = append(all, s.collectionOf(c))
+		}
+	}
+	newest := func(c collectionBody) string { return fmt.Sprintf("%020d/%s", 1<<62-c.CreatedAt.Unix(), c.Contract) }
+	return listWith(w, r, "passes", all, newest, map[string]any{"chains": chains})
+}
+
+// createPasses answers POST /v1/passes {name, symbol, supply, lasts_seconds, chain}.
+func (s *Server) createPasses(w http.ResponseWriter, r *http.Request) error {
+	if err := s.whoPays(); err != nil {
+		return err
+	}
+	var in struct {
+		Name   string        `json:"name"`
+		Symbol string        `json:"symbol"`
+		Supply uint64        `json:"supply"`
+		Lasts  int64         `json:"lasts_seconds"`
+		Chain  model.ChainID `json:"chain"`
+	}
+	if err := rest.ReadJSON(w, r, &in); err != nil {
+		return err
+	}
+	c, err := s.Passes.Create(passes.NewCollection{Name: in.Name, Symbol: in.Symbol, Supply: in.Supply, Chain: in.Chain,
+		Lasts: in.Lasts, By: Caller(r.Context()).Actor(), Key: r.Header.Get("Idempotency-Key")})
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusAccepted, s.collectionOf(c))
+}
+
+// givePasses answers POST /v1/passes/{contract}:give {wallets, names, lasts_seconds}.
+func (s *Server) givePasses(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		Wallets []string          `json:"wallets"`
+		Names   map[string]string `json:"names"`
+		Lasts   int64             `json:"lasts_seconds"`
+	}
+	contract, err := s.passRequest(w, r, &in)
+	names, bad := namesOf(in.Names)
+	if err = cmp.Or(err, bad); err != nil {
+		return err
+	}
+	for i := range in.Wallets {
+		in.Wallets[i] = evm.Tidy(in.Wallets[i])
+	}
+	wallets, err := walletsOf(in.Wallets)
+	if err != nil {
+		return err
+	}
+	seen := map[model.Wallet]bool{{}: true} // nobody owns the zero address
+	wallets = slices.DeleteFunc(wallets, func(w model.Wallet) bool {
+		repeated := seen[w]
+		seen[w] = true
+		return repeated
+	})
+	n, err := s.Passes.Give(contract, wallets, in.Lasts)
+	if err == nil {
+		err = s.Labels.SetNames(names)
+	}
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusAccepted, map[string]int{"giving": n, "had_one": len(wallets) - n, "left_out": len(in.Wallets) - len(wallets)})
+}
+
+// givenPasses answers GET /v1/passes/{contract}/wallets with what became of each pass.
+func (s *Server) givenPasses(w http.ResponseWriter, r *http.Request) error {
+	contract, err := walletOf("contract", r.PathValue("contract"))
+	if err != nil {
+		return err
+	}
+	if s.Passes == nil {
+		return fault.New("origin/api.givenPasses", fault.NotFound, "this origin did not deploy a collection at %s", evm.Checksum(contract))
+	}
+	c, gifts, err := s.Passes.Gifts(contract)
+	if err != nil {
+		return err
+	}
+	return listWith(w, r, "wallets", gifts, func(g passes.Gift) string { return fmt.Sprintf("%012d", g.Number) },
+		map[string]any{"collection": s.collectionOf(c)})
+}

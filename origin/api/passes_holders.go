@@ -1,0 +1,145 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// maxIndexPages bounds how much of a contract's index one list of holders reads: 20,000 tokens.
+const maxIndexPages = 20
+
+// holdings reads who has the tokens of a contract from a watcher's index, and reports whether that is complete.
+func (s *Server) holdings(ctx context.Context, ref model.TokenRef) (all []model.Holding, complete bool) {
+	q := model.IndexQuery{List: model.ListTokens, Chain: ref.Chain, Contract: ref.Contract}
+	for range maxIndexPages {
+		page, err := s.Cluster.Index(ctx, q)
+		if err != nil {
+			_ = s.Cluster.Track(ctx, ref) // for the next request
+			break
+		}
+		if all, q.After = append(all, page.Holdings...), page.Next; len(page.Next) == 0 {
+			return all, page.State.State == model.IndexComplete || page.State.State == model.IndexDoubted
+		}
+	}
+	return all, false
+}
+
+// passHolders answers GET /v1/passes/{contract}/holders?chain=&q=.
+func (s *Server) passHolders(w http.ResponseWriter, r *http.Request) error {
+	size, token, err := pageQuery(r, "chain", "q")
+	if err != nil {
+		return err
+	}
+	ref, own, err := s.passOf(r)
+	if err != nil {
+		return err
+	}
+	indexed, complete := s.holdings(r.Context(), ref)
+	var all []passes.Holder
+	if own == nil {
+		for _, h := range indexed {
+			all = append(all, passes.Holder{Token: h.Token, Wallet: h.Wallet, State: passes.Held})
+		}
+	} else if all, err = s.Passes.Holders(ref.Contract, indexed); err != nil {
+		return err
+	}
+	if q := r.URL.Query().Get("q"); q != "" {
+		if err := s.addNames(all); err != nil {
+			return err
+		}
+		all = slices.DeleteFunc(all, func(h passes.Holder) bool {
+			return h.Token != q && !matches(q, h.Wallet, h.Name, h.Order)
+		})
+	}
+	byNumber := func(h passes.Holder) string { return string(rune(len(h.Token))) + h.Token }
+	page, next, err := pageOf(all, size, token, byNumber)
+	if err == nil && own != nil {
+		err = s.Passes.Refresh(r.Context(), ref.Contract, page)
+	}
+	if err = cmp.Or(err, s.addNames(page)); err != nil {
+		return err
+	}
+	return sendListWith(w, "holders", page, next, map[string]any{"total": len(all), "complete": complete})
+}
+
+// matches reports whether a search finds the start of a wallet, or a part of some texts.
+func matches(q string, w model.Wallet, texts ...string) bool {
+	q = strings.ToLower(strings.TrimSpace(q))
+	return len(q) > 2 && strings.HasPrefix(w.String(), q) ||
+		strings.Contains(strings.ToLower(strings.Join(texts, "\n")), q)
+}
+
+func (s *Server) addNames(holders []passes.Holder) error {
+	wallets := make([]model.Wallet, len(holders))
+	for i, h := range holders {
+		wallets[i] = h.Wallet
+	}
+	names, err := s.Labels.Names(wallets...)
+	for i, w := range wallets {
+		holders[i].Name = names[w]
+	}
+	return err
+}
+
+func passNumber(text string) (int64, error) {
+	n, err := strconv.ParseUint(text, 10, 63)
+	if err != nil {
+		return 0, fault.At("origin/api.passNumber", fault.Invalid, "/token_id", "%.80q: want the number of a pass", text)
+	}
+	return int64(n), nil
+}
+
+// renewPass answers POST /v1/passes/{contract}:renew {token_id, lasts_seconds}.
+func (s *Server) renewPass(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		Token string `json:"token_id"`
+		Lasts int64  `json:"lasts_seconds"`
+	}
+	contract, err := s.passRequest(w, r, &in)
+	number, bad := passNumber(in.Token)
+	if err = cmp.Or(err, bad); err != nil {
+		return err
+	}
+	notePass(r, contract, "token_id", strconv.FormatInt(number, 10))
+	until, err := s.Passes.Renew(r.Context(), contract, number, in.Lasts)
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusAccepted, map[string]any{"expires_at": until})
+}
+
+// takeBackPass answers POST /v1/passes/{contract}:takeBack {token_id, wallet}.
+func (s *Server) takeBackPass(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		Token  string `json:"token_id"`
+		Wallet string `json:"wallet"`
+	}
+	contract, err := s.passRequest(w, r, &in)
+	number, bad := passNumber(in.Token)
+	from, badWallet := optionalWallet("/wallet", in.Wallet)
+	if err = cmp.Or(err, bad, badWallet); err != nil {
+		return err
+	}
+	notePass(r, contract, "token_id", strconv.FormatInt(number, 10))
+	if err := s.Passes.TakeBack(r.Context(), contract, number, from); err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusAccepted, struct{}{})
+}
+
+func optionalWallet(field, text string) (model.Wallet, error) {
+	if text == "" {
+		return model.Wallet{}, nil
+	}
+	return walletOf(field, evm.Tidy(text))
+}

@@ -1,0 +1,115 @@
+package api
+
+import (
+	"net/http"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// namesOf checks the names of a request, whose keys are wallets.
+func namesOf(given map[string]string) (map[model.Wallet]string, error) {
+	const op = "origin/api.namesOf"
+	if len(given) > passes.MaxWallets {
+		return nil, fault.At(op, fault.Invalid, "/names", "%d names, limit %d", len(given), passes.MaxWallets)
+	}
+	out := map[model.Wallet]string{}
+	for address, name := range given {
+		w, err := evm.ParseAddress(evm.Tidy(address))
+		if err == nil {
+			out[w], err = passes.TidyName(name)
+		}
+		if err != nil {
+			return nil, fault.At(op, fault.Invalid, "/names", "%.50s: %s", address, fault.Detail(err))
+		}
+	}
+	return out, nil
+}
+
+// setWalletNames answers POST /v1/wallets:setNames {names}.
+func (s *Server) setWalletNames(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		Names map[string]string `json:"names"`
+	}
+	if err := rest.ReadJSON(w, r, &in); err != nil {
+		return err
+	}
+	names, err := namesOf(in.Names)
+	if err != nil {
+		return err
+	}
+	return noContent(w, s.Labels.SetNames(names))
+}
+
+// walletNames answers POST /v1/wallets:getNames {wallets}.
+func (s *Server) walletNames(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		Wallets []string `json:"wallets"`
+	}
+	if err := rest.ReadJSON(w, r, &in); err != nil {
+		return err
+	}
+	wallets, err := walletsOf(in.Wallets)
+	if err != nil {
+		return err
+	}
+	names, err := s.Labels.Names(wallets...)
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, map[string]any{"names": names})
+}
+
+// eraseName removes what a wallet's owner is called: its name, and the names and ids of its orders.
+func (s *Server) eraseName(w model.Wallet) error {
+	if s.Passes != nil {
+		if err := s.Passes.EraseWallet(w); err != nil {
+			return err
+		}
+	}
+	return s.Labels.SetNames(map[model.Wallet]string{w: ""})
+}
+
+// getPassPicture answers GET /v1/passes/{contract}/picture.
+func (s *Server) getPassPicture(w http.ResponseWriter, r *http.Request) error {
+	contract, err := walletOf("contract", r.PathValue("contract"))
+	if err != nil {
+		return err
+	}
+	jpeg, err := s.Labels.Picture(contract)
+	if err == nil {
+		sendJPEG(w, r, jpeg)
+	}
+	return err
+}
+
+// putPassPicture answers PUT /v1/passes/{contract}/picture?chain=. The body is a picture.
+func (s *Server) putPassPicture(w http.ResponseWriter, r *http.Request) error {
+	ctx, cancel := withPosterTime(w, r)
+	defer cancel()
+	ref, _, err := s.passOf(r)
+	if err != nil {
+		return err
+	}
+	picture, err := readPicture(w, r)
+	if err != nil {
+		return err
+	}
+	jpeg, err := s.Posters.Picture(ctx, picture)
+	if err != nil {
+		return err
+	}
+	return noContent(w, s.Labels.SetPicture(ref.Contract, jpeg))
+}
+
+// deletePassPicture answers DELETE /v1/passes/{contract}/picture.
+func (s *Server) deletePassPicture(w http.ResponseWriter, r *http.Request) error {
+	contract, err := walletOf("contract", r.PathValue("contract"))
+	if err != nil {
+		return err
+	}
+	return noContent(w, s.Labels.SetPicture(contract, nil))
+}

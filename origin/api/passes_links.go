@@ -1,0 +1,174 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/walletlist"
+	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// orderWait is how long an answer about an order waits for its transaction. Shops give their webhooks five seconds.
+const orderWait = 3 * time.Second
+
+// claimLink is an order with its link.
+type claimLink struct {
+	passes.Order
+	URL string `json:"url"`
+}
+
+func (s *Server) linkOf(r *http.Request, o passes.Order) claimLink {
+	return claimLink{o, s.pageURL(r) + "claim#" + o.Secret}
+}
+
+// makeClaimLink answers POST /v1/passes/{contract}/claim_links {order_id, name, lasts_seconds}.
+func (s *Server) makeClaimLink(w http.ResponseWriter, r *http.Request) error {
+	var in passes.NewOrder
+	contract, err := s.passRequest(w, r, &in)
+	if err != nil {
+		return err
+	}
+	made, err := s.Passes.Links(contract, Caller(r.Context()).Maker(), in)
+	if err != nil {
+		return err
+	}
+	notePass(r, contract, "token_id", made[0].Token)
+	return rest.Send(w, http.StatusOK, s.linkOf(r, made[0]))
+}
+
+// importClaimLinks answers POST /v1/passes/{contract}/claim_links:import?column=&dry_run=. The body is a list.
+func (s *Server) importClaimLinks(w http.ResponseWriter, r *http.Request) error {
+	contract, err := s.passRequest(w, r, nil)
+	if err != nil {
+		return err
+	}
+	dryRun, err := strconv.ParseBool(cmp.Or(r.URL.Query().Get("dry_run"), "false"))
+	if err != nil {
+		return fault.At("origin/api.importClaimLinks", fault.Invalid, "dry_run", "want true or false")
+	}
+	raw, err := readList(w, r)
+	if err != nil {
+		return err
+	}
+	var out struct {
+		walletlist.Orders
+		CSV string `json:"csv,omitempty"`
+	}
+	if out.Orders, err = walletlist.ReadOrders(raw, r.URL.Query().Get("column"), maxListedWallets); err != nil {
+		return err
+	}
+	if dryRun {
+		notePass(r, contract, "links", "0")
+		return rest.Send(w, http.StatusOK, out)
+	}
+	var wanted []passes.NewOrder
+	for _, o := range out.Orders.Orders {
+		wanted = append(wanted, passes.NewOrder{ID: o.ID, Name: o.Name})
+	}
+	made, err := s.Passes.Links(contract, Caller(r.Context()).Maker(), wanted...)
+	if err != nil {
+		return err
+	}
+	notePass(r, contract, "links", strconv.Itoa(len(made)))
+	// The name comes first: a spreadsheet that splits at semicolons heeds only the quotes at the start of a line.
+	csv := []byte("\ufeffname,order_id,url,state\r\n")
+	for i, o := range made {
+		csv = fmt.Appendf(csv, "%s,%s,%s,%s\r\n", textfile.Cell(cmp.Or(wanted[i].Name, o.Name)),
+			textfile.LaterCell(wanted[i].ID), s.linkOf(r, o).URL, o.State)
+	}
+	out.CSV = string(csv)
+	return rest.Send(w, http.StatusOK, out)
+}
+
+// cancelClaimLink answers POST /v1/passes/{contract}/claim_links:cancel {order_id}.
+func (s *Server) cancelClaimLink(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		ID string `json:"order_id"`
+	}
+	contract, err := s.passRequest(w, r, &in)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), orderWait)
+	defer cancel()
+	o, err := s.Passes.Cancel(ctx, contract, in.ID)
+	if err != nil {
+		return err
+	}
+	notePass(r, contract, "token_id", o.Token)
+	return rest.Send(w, http.StatusOK, o)
+}
+
+// listClaimLinks answers GET /v1/passes/{contract}/claim_links?q=&state=, newest first and without the links.
+func (s *Server) listClaimLinks(w http.ResponseWriter, r *http.Request) error {
+	contract, err := s.passRequest(w, r, nil)
+	size, token, bad := pageQuery(r, "q", "state")
+	if err = cmp.Or(err, bad); err != nil {
+		return err
+	}
+	all, err := s.Passes.Orders(contract)
+	if err != nil {
+		return err
+	}
+	counts, q, state := map[passes.OrderState]int{}, r.URL.Query().Get("q"), r.URL.Query().Get("state")
+	all = slices.DeleteFunc(all, func(o passes.Order) bool {
+		counts[o.State]++
+		return state != "" && state != string(o.State) || !matches(q, o.Wallet, o.ID, o.Name)
+	})
+	page, next, err := pageOf(all, size, token, func(o passes.Order) string {
+		return strconv.FormatInt(math.MaxInt64-o.CreatedAt.UnixNano(), 10) + o.Token
+	})
+	if err != nil {
+		return err
+	}
+	return sendListWith(w, "claim_links", page, next, map[string]any{"counts": counts})
+}
+
+// eachClaimLink lists the unused links as grants. Their ids are CONTRACT-TOKEN.
+func (s *Server) eachClaimLink(_ context.Context, fn func(grant)) error {
+	if s.Passes == nil {
+		return nil
+	}
+	for _, c := range s.Passes.List() {
+		orders, err := s.Passes.Orders(c.Contract)
+		if err != nil {
+			return err
+		}
+		for _, o := range orders {
+			if o.State == passes.OrderOpen {
+				g := grant{ID: c.Contract.String() + "-" + o.Token, Name: c.Name, CreatedAt: o.CreatedAt}
+				fn(g.backedBy(o.Maker, account.ToUse(account.VideosWrite)))
+			}
+		}
+	}
+	return nil
+}
+
+func (s *Server) endClaimLinks(_ context.Context, all []grant) (first error) {
+	numbers := map[model.Address][]int64{}
+	for _, g := range all {
+		address, token, _ := strings.Cut(g.ID, "-")
+		contract, err := walletOf("grant", address)
+		number, bad := passNumber(token)
+		if err = cmp.Or(err, bad); err != nil {
+			return err
+		}
+		numbers[contract] = append(numbers[contract], number)
+	}
+	for contract, some := range numbers {
+		first = cmp.Or(first, s.Passes.EndLinks(contract, some))
+	}
+	return first
+}

@@ -1,0 +1,251 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// maxListedSales bounds the sales that one request reads from the chain.
+const maxListedSales = 64
+
+// passSale is a sale as its creator follows it.
+type passSale struct {
+	Contract string `json:"contract"`
+	passes.Terms
+	State   string `json:"state"` // awaiting_wallet, preparing, open, sold_out, ending, over or failed
+	Detail  string `json:"detail,omitempty"`
+	Sold    uint32 `json:"sold"`
+	Balance string `json:"balance_wei,omitempty"`
+	Offers  int    `json:"offers"` // how many videos offer it
+
+	Deploy       *Transaction `json:"deploy,omitempty"`
+	Transactions *SaleActions `json:"transactions,omitempty"`
+}
+
+func passSaleOf(own passes.Sale) passSale {
+	out := passSale{Contract: evm.Checksum(own.Contract), Terms: own.Terms, Detail: own.Detail, Sold: own.Sold}
+	switch {
+	case own.State == passes.Failed:
+		out.State = "failed"
+	case own.Closed:
+		out.State = "over"
+	case own.Ending:
+		out.State = "ending"
+	case own.ByCreator && own.State == passes.Waiting:
+		out.State = "awaiting_wallet"
+	default:
+		out.State = "preparing" // until a watcher has seen it
+	}
+	return out
+}
+
+// withChain adds what a watcher has read about a sale.
+func (s *Server) withChain(out passSale, seen model.Sale) passSale {
+	actions := s.Cluster.SaleActions(seen)
+	out.Contract, out.Sold, out.Balance, out.Transactions = evm.Checksum(seen.Contract), seen.Sold, seen.Balance, &actions
+	out.Terms = passes.Terms{Creator: seen.Creator, Price: seen.Price, Number: seen.Supply, PerWallet: seen.PerWallet,
+		Ends: seen.Ends, Lasts: seen.LastsSeconds, FirstID: out.FirstID}
+	switch {
+	case seen.Sold >= seen.Supply:
+		out.State = "sold_out"
+	case out.State == "failed" || out.State == "over" || out.State == "ending":
+	case seen.Open:
+		out.State = "open"
+	case seen.CanMint || seen.Ended || seen.Sold > 0 || out.State == "":
+		out.State = "over"
+	default:
+		out.State = "preparing"
+	}
+	return out
+}
+
+// readSales reads sales through a watcher, and tells the collections what it has seen.
+func (s *Server) readSales(ctx context.Context, refs []model.SaleRef) (map[model.SaleRef]model.Sale, error) {
+	out := map[model.SaleRef]model.Sale{}
+	for some := range slices.Chunk(refs, maxOfferSales) {
+		sales, err := s.Cluster.Sales(ctx, some, model.Wallet{})
+		if err != nil {
+			return nil, err
+		}
+		s.observe(sales)
+		for _, seen := range sales {
+			out[seen.SaleRef] = seen
+		}
+	}
+	return out, nil
+}
+
+func (s *Server) observe(sales []model.Sale) {
+	if s.Passes != nil {
+		for _, seen := range sales {
+			s.Passes.Observe(seen)
+		}
+	}
+}
+
+// listPassSales answers GET /v1/passes/{contract}/sales?chain= with the sales that were made here, newest first,
+// and those that the videos of the pass offer.
+func (s *Server) listPassSales(w http.ResponseWriter, r *http.Request) error {
+	pass, own, err := s.passOf(r)
+	if err != nil {
+		return err
+	}
+	var refs []model.SaleRef
+	known, offers := map[model.SaleRef]passSale{}, map[model.SaleRef]int{}
+	if own != nil {
+		for _, one := range s.Passes.Sales(pass.Contract) {
+			ref := model.SaleRef{Chain: pass.Chain, Contract: one.Contract}
+			refs, known[ref] = append(refs, ref), passSaleOf(one)
+		}
+	}
+	for _, v := range s.Cluster.PassVideos(pass) {
+		for _, ref := range v.Offer.Sales {
+			if offers[ref]++; ref.Chain == pass.Chain && len(refs) < maxListedSales && !slices.Contains(refs, ref) {
+				refs = append(refs, ref)
+			}
+		}
+	}
+	seen, err := s.readSales(r.Context(), refs)
+	if err != nil {
+		return err
+	}
+	var out []passSale
+	for _, ref := range refs {
+		one := known[ref]
+		if seen[ref].Pass == pass.Contract {
+			one = s.withChain(one, seen[ref])
+		}
+		if one.Offers = offers[ref]; one.State != "" {
+			out = append(out, one)
+		}
+	}
+	return sendList(w, "sales", out, "")
+}
+
+// sellPasses answers POST /v1/passes/{contract}/sales.
+func (s *Server) sellPasses(w http.ResponseWriter, r *http.Request) error {
+	in := struct {
+		saleTerms
+		ByWallet bool `json:"by_wallet"`
+	}{saleTerms: defaultTerms()}
+	contract, err := s.passRequest(w, r, &in)
+	terms, bad := in.terms()
+	if err = cmp.Or(err, bad); err != nil {
+		return err
+	}
+	c, err := s.Passes.Get(contract)
+	if err != nil {
+		return err
+	}
+	made, data, err := s.Passes.Sell(r.Context(), contract,
+		passes.NewSale{Terms: terms, ByCreator: in.ByWallet, Key: saleKey(r)})
+	if err != nil {
+		return err
+	}
+	out := passSaleOf(made)
+	noteDetail(r, map[string]string{"contract": contract.String(), "sale": out.Contract,
+		"price_wei": made.Price, "creator": made.Creator.String()})
+	if out.State == "awaiting_wallet" {
+		deploy := s.Cluster.SaleDeployment(c.Chain, data)
+		out.Deploy = &deploy
+	}
+	return rest.Send(w, http.StatusAccepted, out)
+}
+
+// endPassSale answers POST /v1/passes/{contract}/sales/{sale}:end.
+func (s *Server) endPassSale(w http.ResponseWriter, r *http.Request) error {
+	contract, err := s.passRequest(w, r, nil)
+	at, bad := walletOf("sale", r.PathValue("sale"))
+	if err = cmp.Or(err, bad); err != nil {
+		return err
+	}
+	notePass(r, contract, "sale", at.String())
+	c, err := s.Passes.Get(contract)
+	if err = cmp.Or(err, s.Passes.EndSale(contract, at)); err != nil {
+		return err
+	}
+	ended := model.SaleRef{Chain: c.Chain, Contract: at}
+	pass := model.TokenRef{Chain: c.Chain, Contract: contract}
+	if _, err := s.editOffers(r.Context(), pass, func(sales []model.SaleRef) []model.SaleRef {
+		return slices.DeleteFunc(sales, func(ref model.SaleRef) bool { return ref == ended })
+	}); err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusAccepted, struct{}{})
+}
+
+// offerPassSale answers POST /v1/passes/{contract}/sales/{sale}:offer?chain=. It adds the sale to the offer of each
+// video of the pass.
+func (s *Server) offerPassSale(w http.ResponseWriter, r *http.Request) error {
+	pass, _, err := s.passOf(r)
+	at, bad := walletOf("sale", r.PathValue("sale"))
+	if err = cmp.Or(err, bad); err != nil {
+		return err
+	}
+	notePass(r, pass.Contract, "sale", at.String())
+	ref := model.SaleRef{Chain: pass.Chain, Contract: at}
+	if sales, err := s.salesOf(r.Context(), []model.SaleRef{ref}); err != nil {
+		return err
+	} else if len(sales) == 0 || sales[0].Pass != pass.Contract {
+		return fault.New("origin/api.offerPassSale", fault.NotFound, "no sale of this pass is at %s", evm.Checksum(at))
+	}
+	full, finished := 0, s.finishedSales(r.Context())
+	added, err := s.editOffers(r.Context(), pass, func(sales []model.SaleRef) []model.SaleRef {
+		if slices.Contains(sales, ref) {
+			return sales
+		}
+		if len(sales) >= maxOfferSales {
+			sales = slices.DeleteFunc(sales, finished)
+		}
+		if len(sales) >= maxOfferSales {
+			full++
+			return sales
+		}
+		return append(sales, ref)
+	})
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, map[string]int{"added": added, "full": full})
+}
+
+// finishedSales returns a function that reports whether a sale is over and has no money left. It reads each once.
+func (s *Server) finishedSales(ctx context.Context) func(model.SaleRef) bool {
+	known := map[model.SaleRef]bool{}
+	return func(ref model.SaleRef) bool {
+		if _, ok := known[ref]; !ok {
+			seen, err := s.readSales(ctx, []model.SaleRef{ref})
+			known[ref] = err == nil && !seen[ref].Open && seen[ref].Balance == "0"
+		}
+		return known[ref]
+	}
+}
+
+// editOffers changes the sales that the videos of a pass offer, and returns how many videos that changed.
+func (s *Server) editOffers(
+	ctx context.Context, pass model.TokenRef, edit func([]model.SaleRef) []model.SaleRef,
+) (changed int, err error) {
+	for _, v := range s.Cluster.PassVideos(pass) {
+		offer := &model.Offer{URL: v.Offer.URL, Words: v.Offer.Words, Sales: edit(slices.Clone(v.Offer.Sales))}
+		if slices.Equal(offer.Sales, v.Offer.Sales) {
+			continue
+		}
+		if offer.URL == "" && len(offer.Sales) == 0 {
+			offer = nil
+		}
+		if _, err := s.Videos.SetOffer(ctx, v.ID, offer); err == nil {
+			changed++
+		} else if fault.KindOf(err) != fault.NotFound {
+			return changed, err
+		}
+	}
+	return changed, nil
+}

@@ -1,0 +1,148 @@
+// The page of a claim link, which origins serve. Opening it changes nothing: only a button uses the link up.
+import { Problem } from '../api/api';
+import { words } from '../api/errors';
+import { spoken, t, translate, translated } from '../lang';
+import { getWallet } from '../signin/walletapps';
+import { short } from '../text/short';
+import { el, make } from '../ui/dom';
+import { addressForm, type Chosen, choices, hasTyped, walletChoices, watchWallets } from './destination';
+import { ask, type Claim } from './link';
+
+const main = el('main');
+let claim: Claim | undefined;
+let picture = '';
+let problem = '';
+let busy = false;
+let timer = 0;
+
+const note = (text: string): HTMLElement => make('p', { class: 'soft' }, text);
+
+function show(sign: string, title: string, ...rest: Node[]): void {
+  const top =
+    picture && sign !== 'no' && sign !== 'turn'
+      ? make('img', { class: 'picture', alt: '', src: `data:image/jpeg;base64,${picture}` })
+      : make('span', { class: `ring big ${sign}`, 'aria-hidden': 'true' });
+  const heading = make('h1', { tabindex: '-1', dir: 'auto' }, title);
+  const alert = problem ? [make('p', { class: 'error', role: 'alert' }, problem)] : [];
+  main.replaceChildren(top, heading, ...alert, ...rest);
+  heading.focus();
+}
+
+function explain(e: unknown): string {
+  if (!(e instanceof Problem)) return words(e);
+  if (e.status === 400) return t('This is not a wallet’s address. Copy it again.');
+  return e.status === 409
+    ? t('This link has been used, or no longer works.')
+    : `${t('That did not work')} (${e.message})`;
+}
+
+/** Runs what a button does, and shows the result. */
+async function act(what: () => Promise<Claim>): Promise<void> {
+  if (busy) return;
+  [busy, problem] = [true, ''];
+  show('turn', t('One moment'));
+  try {
+    claim = await what();
+  } catch (e) {
+    problem = explain(e);
+    claim = await ask(':read').catch(() => claim);
+  }
+  busy = false;
+  render();
+}
+
+const claimFor: Chosen = (address) => void act(async () => ask('', { wallet: await address() }));
+
+function validity(seconds: number): string {
+  const [unit, size] = seconds < 86_400 ? ['hour', 3_600] : ['day', 86_400];
+  const format = new Intl.NumberFormat(spoken(), {
+    style: 'unit',
+    unit,
+    unitDisplay: 'long',
+    maximumFractionDigits: 1,
+  });
+  return t('It is valid for {time} from when you claim it.', { time: format.format(seconds / size) });
+}
+
+function offer(c: Claim): void {
+  const ways = walletChoices((wallet) => t('Claim with {wallet}', { wallet }), claimFor);
+  const elsewhere = make(
+    'details',
+    {},
+    make('summary', {}, t('Enter a wallet’s address')),
+    addressForm(t('Claim the pass'), claimFor),
+    choices([{ ...getWallet, main: false }]),
+  );
+  elsewhere.open = ways.length === 0 || hasTyped();
+  const terms = [
+    t('This pass is waiting for you. Claiming it is free.'),
+    c.lasts_seconds ? validity(c.lasts_seconds) : '',
+  ];
+  show('', c.pass_name, note(terms.join(' ')), choices(ways), elsewhere);
+}
+
+function claimed(c: Claim): void {
+  const videos = c.videos.map((v) => ({
+    label: t('Watch “{title}”', { title: v.title }),
+    action: 'watch',
+    href: v.url,
+    run: () => undefined,
+  }));
+  show(
+    'in',
+    c.pass_name,
+    note(t('The pass went to the wallet {wallet}. Sign in with it to watch.', { wallet: short(c.wallet ?? '') })),
+    videos.length > 0 ? choices(videos) : note(t('Its videos will appear here once they are published.')),
+  );
+}
+
+function render(): void {
+  const c = claim;
+  if (!c || busy) return;
+  const askSender = note(t('Ask whoever sent you the link.'));
+  clearTimeout(timer);
+  if (c.state === 'open') offer(c);
+  else if (c.state === 'claimed') claimed(c);
+  else if (c.state === 'failed') {
+    const again = { label: 'Try again', action: 'retry', run: () => claimFor(async () => c.wallet ?? '') };
+    show('no', t('You did not get the pass'), askSender, choices([again]));
+  } else if (c.state === 'claiming') {
+    const late = t('It is taking longer than usual, but it is reserved for you. Open this link again later.');
+    show('turn', t('Your pass is on its way'), ...(c.delayed ? [note(late)] : []));
+    follow(c);
+  } else show('no', t('This link no longer works'), askSender);
+}
+
+/** Asks until something has changed. */
+function follow(c: Claim): void {
+  timer = window.setTimeout(
+    async () => {
+      claim = await ask(':read').catch(() => c);
+      if (claim.state === c.state && claim.delayed === c.delayed) follow(c);
+      else render();
+    },
+    c.delayed ? 5_000 : 500,
+  );
+}
+
+addEventListener('hashchange', () => location.reload());
+await translated();
+translate(document);
+watchWallets(render);
+show('turn', t('One moment'));
+try {
+  claim = await ask<Claim>(':read', { picture: true });
+  picture = claim.picture ?? '';
+  render();
+} catch (e) {
+  if (e instanceof Problem && e.status === 404) {
+    show('no', t('This link is incomplete or was replaced'), note(t('Ask whoever sent you the link.')));
+  } else {
+    problem = explain(e);
+    show(
+      'no',
+      t('Something went wrong'),
+      choices([{ label: 'Try again', action: 'retry', run: () => location.reload() }]),
+    );
+  }
+}

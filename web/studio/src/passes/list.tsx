@@ -1,0 +1,123 @@
+// The page "Passes": those that were made here, and the other contracts that rules name.
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { call } from '../api';
+import { sentence } from '../errors';
+import { nameOf, useContracts } from '../gate/names';
+import { t } from '../lang';
+import { go } from '../route';
+import { useMay } from '../signin/who';
+import { Failed, Fault, Skeleton } from '../ui/bits';
+import { useAct, useLoad } from '../use';
+import { Field, Picture, submit, useFollow } from './parts';
+import { type Collection, type Pass, type PassAt, pageOf, pathOf, type Schemas, same } from './pass';
+import { span, Validity } from './validity';
+
+export function PassList(): JSX.Element {
+  const [token, setToken] = useState('');
+  const list = useFollow<Schemas['ListPassesResponse']>(`/v1/passes?page_token=${token}`, () => false);
+  const used = useLoad<{ contracts: PassAt[] }>('/v1/contracts?fields=chain,contract').data?.contracts ?? [];
+  const found = useContracts(used);
+  const [making, setMaking] = useState(false);
+  const may = useMay('videos:write');
+  if (!list.data) return list.error ? <Failed error={list.error} again={list.reload} /> : <Skeleton />;
+  const { passes, chains, next_page_token: next } = list.data;
+  const others = found.flatMap((f) =>
+    !next && f?.kind === 'erc721' && !passes.some((p) => same(p.contract, f.address)) ? [f] : [],
+  );
+  return (
+    <>
+      <div class="head">
+        <div>
+          <h1>{t('Passes')}</h1>
+          <p>{t('A pass opens your videos. Give it to people, send them a link for it, or sell it.')}</p>
+        </div>
+        {may && chains.length > 0 && !making && (
+          <button type="button" class="main" onClick={() => setMaking(true)}>
+            {t('New pass')}
+          </button>
+        )}
+      </div>
+      {making && <Create close={() => setMaking(false)} />}
+      {chains.length === 0 && <p class="note lower">{t('To create passes here, ask the operator to sponsor them.')}</p>}
+      <div class="sheet">
+        {passes.map((p) => (
+          <Row key={p.contract} at={p} name={p.name} />
+        ))}
+        {others.map((f) => (
+          <Row
+            key={`${f.chain} ${f.address}`}
+            at={{ chain: f.chain, contract: f.address }}
+            name={nameOf(f, f.address)}
+          />
+        ))}
+        {passes.length + others.length === 0 && <p class="pass-line soft">{t('There are no passes yet.')}</p>}
+      </div>
+      {(next || token) && (
+        <p class="up2">
+          <button type="button" onClick={() => setToken(next ?? '')}>
+            {next ? t('Older passes') : t('Newest passes')}
+          </button>
+        </p>
+      )}
+    </>
+  );
+}
+
+/** The terms of a pass, or why it does not exist yet. */
+export function about({ collection: c, video_count }: Pass): string {
+  const videos = t('Opens {n} videos', { n: video_count });
+  if (!c) return `${videos} · ${t('Created outside the studio')}`;
+  if (c.state !== 'done') return c.detail ? sentence(c.detail) : t('Being written to the blockchain');
+  const left = c.supply && t('{left} of {supply} available', { left: c.left ?? 0, supply: c.supply });
+  const valid = c.lasts_seconds && t('Valid for {span}', { span: span(c.lasts_seconds) });
+  return [videos, valid, left].filter(Boolean).join(' · ');
+}
+
+function Row({ at, name }: { at: PassAt; name: string }): JSX.Element {
+  const pass = useLoad<Pass>(`${pathOf(at)}&fields=collection,has_picture,video_count`).data;
+  return (
+    <div class="row pass-row">
+      <Picture name={name} src={pass?.has_picture && `/v1/passes/${at.contract}/picture`} />
+      <div>
+        <h2>
+          <a dir="auto" href={pageOf(at)}>
+            {name}
+          </a>
+        </h2>
+        <p class="note">{pass && about(pass)}</p>
+      </div>
+    </div>
+  );
+}
+
+function Create({ close }: { close: () => void }): JSX.Element {
+  const [name, setName] = useState('');
+  const [supply, setSupply] = useState('');
+  const [lasts, setLasts] = useState(0);
+  const act = useAct();
+  const create = async (): Promise<void> =>
+    go(pageOf(await call<Collection>('POST', '/v1/passes', { name, supply: Number(supply), lasts_seconds: lasts })));
+  return (
+    <form class="panel pass-form lower" aria-label={t('New pass')} onSubmit={submit(() => act.run(create))}>
+      <Field label={t('What is it called?')} value={name} set={setName} required maxLength={60} />
+      <Field
+        label={t('How many can there be?')}
+        value={supply}
+        set={setSupply}
+        max={10_000}
+        note={t('Optional. Up to 10,000.')}
+      />
+      <Validity seconds={lasts} set={setLasts} />
+      <p class="buttons">
+        <button type="submit" class="main" disabled={act.busy}>
+          {t('Create pass')}
+        </button>
+        <button type="button" onClick={close}>
+          {t('Cancel')}
+        </button>
+      </p>
+      <Fault error={act.error} />
+    </form>
+  );
+}

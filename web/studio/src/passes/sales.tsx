@@ -1,0 +1,205 @@
+// The sales of a pass, and their money.
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { Wallet } from '../../../player/src/signin/wallets';
+import { short } from '../../../player/src/text/short';
+import { call } from '../api';
+import { sentence } from '../errors';
+import { moment } from '../format';
+import { t } from '../lang';
+import { wallets } from '../signin/login';
+import { useMay } from '../signin/who';
+import { ConfirmButton, Fault, Ring, type RingState, Skeleton } from '../ui/bits';
+import { useAct } from '../use';
+import { useFollow } from './parts';
+import { money, type Pass, pathOf, type Sale } from './pass';
+import { Sell } from './sell';
+import { offer, sellOwn } from './startsale';
+import { Sender } from './wallet';
+
+function stateOf({ state }: Sale): [RingState, string] {
+  const all: Record<Sale['state'], [RingState, string]> = {
+    awaiting_wallet: ['turn', t('Waiting for your wallet')],
+    preparing: ['turn', t('Being set up')],
+    open: ['in', t('On sale')],
+    sold_out: ['no', t('Sold out')],
+    ending: ['turn', t('Ending')],
+    over: ['no', t('Ended')],
+    failed: ['cut', t('Failed')],
+  };
+  return all[state];
+}
+
+export function Sales({ pass }: { pass: Pass }): JSX.Element {
+  const list = useFollow<{ sales: Sale[] }>(pathOf(pass, '/sales'), ({ sales }) =>
+    sales.some((s) => stateOf(s)[0] === 'turn' && !s.detail),
+  );
+  const [all, setAll] = useState<Wallet[]>([]);
+  const [chosen, setChosen] = useState(0);
+  const [selling, setSelling] = useState(false);
+  const [started, setStarted] = useState<string>();
+  const may = useMay('videos:write');
+  useEffect(() => {
+    const off = new AbortController();
+    wallets(setAll, off.signal);
+    return () => off.abort();
+  }, []);
+  const sales = list.data?.sales;
+  if (!sales) return list.error ? <Fault error={list.error} /> : <Skeleton rows={1} />;
+  const close = (sale?: string): void => {
+    setSelling(false);
+    setStarted(sale);
+    list.reload();
+  };
+  const sum = (of: (s: Sale) => bigint): bigint => sales.reduce((n, s) => n + of(s), 0n);
+  const noneLeft = pass.collection?.left === 0;
+  return (
+    <>
+      <div class="part-head pass-head">
+        <dl class="facts">
+          <div>
+            <dt>{t('Sold')}</dt>
+            <dd>{String(sum((s) => BigInt(s.sold)))}</dd>
+          </div>
+          <div>
+            <dt>{t('Earned')}</dt>
+            <dd>
+              {money(
+                sum((s) => BigInt(s.sold) * BigInt(s.price_wei)),
+                pass.chain,
+              )}
+            </dd>
+          </div>
+          <div>
+            <dt>{t('To collect')}</dt>
+            <dd>
+              {money(
+                sum((s) => BigInt(s.balance_wei ?? 0)),
+                pass.chain,
+              )}
+            </dd>
+          </div>
+        </dl>
+        {may && all.length > 1 && (
+          <select
+            aria-label={t('Your wallet')}
+            value={chosen}
+            onChange={(e) => setChosen(Number(e.currentTarget.value))}
+          >
+            {all.map((w, i) => (
+              <option key={w.id} value={i}>
+                {w.name}
+              </option>
+            ))}
+          </select>
+        )}
+        {may && !selling && (
+          <button type="button" class="main" disabled={noneLeft} onClick={() => setSelling(true)}>
+            {noneLeft ? t('No passes are available') : t('Sell passes')}
+          </button>
+        )}
+      </div>
+      {selling && <Sell pass={pass} wallet={all[chosen]} earlier={sales} close={close} />}
+      <Fault error={list.error} />
+      <ul class="sheet" aria-label={t('Sales')}>
+        {sales.map((s) => (
+          <Line
+            key={s.contract}
+            pass={pass}
+            sale={s}
+            wallet={all[chosen]}
+            started={s.contract === started}
+            changed={list.reload}
+          />
+        ))}
+        {sales.length === 0 && (
+          <li class="pass-line soft">
+            {t('No sales yet. Viewers buy a pass on the page of a video, which then starts.')}
+          </li>
+        )}
+      </ul>
+    </>
+  );
+}
+
+interface LineProps {
+  pass: Pass;
+  sale: Sale;
+  wallet: Wallet | undefined;
+  /** It was started on this page, so it is offered as soon as it opens. */
+  started: boolean;
+  changed: () => void;
+}
+
+function Line({ pass, sale: s, wallet, started, changed }: LineProps): JSX.Element {
+  const may = useMay('videos:write');
+  const act = useAct();
+  const run = (what: () => Promise<unknown>) => (): void => void act.run(() => what().finally(changed));
+  const asCreator = async (what: 'end' | 'collect'): Promise<void> => {
+    if (s.transactions) await (await Sender.connect(wallet, pass.chain, s.creator)).send(s.transactions[what]);
+  };
+  const end = run(() =>
+    pass.collection ? call('POST', `/v1/passes/${pass.contract}/sales/${s.contract}:end`) : asCreator('end'),
+  );
+  const resume = run(async () => {
+    const { creator, price_wei, number, per_wallet, ends_at, lasts_seconds = 0 } = s;
+    const terms = { creator, price_wei, number, per_wallet, lasts_seconds, ...(ends_at && { ends_at }) };
+    await sellOwn(pass, terms, await Sender.connect(wallet, pass.chain));
+  });
+  const offerIt = run(() => offer(pass, s.contract));
+  const missing = s.state === 'open' ? pass.video_count - s.offers : 0;
+  const due = started && missing > 0;
+  useEffect(() => {
+    if (due) offerIt();
+  }, [due]);
+  const [ring, state] = stateOf(s);
+  const free = s.price_wei === '0';
+  const balance = s.balance_wei ?? '0';
+  const notes = [
+    t('{sold} of {number} sold', { sold: s.sold, number: s.number }),
+    s.ends_at && t('until {when}', { when: moment(s.ends_at) }),
+    !free && t('pays {wallet}', { wallet: short(s.creator) }),
+    s.state === 'open' && t('offered with {n} videos', { n: s.offers }),
+  ];
+  return (
+    <li class="pass-line" aria-busy={act.busy}>
+      <div>
+        <p>
+          <b>{free ? t('Free') : money(s.price_wei, pass.chain)}</b>
+        </p>
+        <p class="note">{notes.filter(Boolean).join(' · ')}</p>
+      </div>
+      <p>
+        <Ring is={ring} /> {state}
+      </p>
+      <div class="buttons">
+        {may && balance !== '0' && (
+          <button type="button" disabled={act.busy} onClick={run(() => asCreator('collect'))}>
+            {t('Collect {amount}', { amount: money(balance, pass.chain) })}
+          </button>
+        )}
+        {may && s.state === 'awaiting_wallet' && !started && (
+          <button type="button" disabled={act.busy} onClick={resume}>
+            {t('Continue')}
+          </button>
+        )}
+        {may && missing > 0 && (
+          <button type="button" disabled={act.busy} onClick={offerIt}>
+            {t('Offer it with all videos')}
+          </button>
+        )}
+        {may && ['awaiting_wallet', 'preparing', 'open'].includes(s.state) && (
+          <ConfirmButton
+            class="plain flush"
+            label={t('End the sale')}
+            question={t('End this sale for good? Buyers keep their passes.')}
+            yes={t('End it')}
+            does={end}
+          />
+        )}
+      </div>
+      {s.detail && <p class="note">{sentence(s.detail)}</p>}
+      <Fault error={act.error} />
+    </li>
+  );
+}

@@ -1,0 +1,121 @@
+// The form that starts a sale.
+import type { JSX } from 'preact';
+import { useContext, useState } from 'preact/hooks';
+import { coinOf } from '../../../player/src/pass/coin';
+import type { Wallet } from '../../../player/src/signin/wallets';
+import { smallest } from '../gate/names';
+import { t } from '../lang';
+import { Who } from '../signin/who';
+import { Fault, Ring } from '../ui/bits';
+import { useAct } from '../use';
+import { Field, submit } from './parts';
+import { money, type Pass, type Sale, secondsPerDay } from './pass';
+import { sellOther, sellOwn, type Terms } from './startsale';
+import { Validity } from './validity';
+import { Sender } from './wallet';
+
+interface Props {
+  pass: Pass;
+  wallet: Wallet | undefined;
+  earlier: Sale[];
+  /** Gets the address of the sale, or nothing if the creator cancels. */
+  close: (sale?: string) => void;
+}
+
+const weiOf = (price: string): string | undefined =>
+  /^0+([.,]0*)?$/.test(price.trim()) ? '0' : smallest(price.trim().replace(/^[.,]/, '0.'), 18);
+
+export function Sell({ pass, wallet, earlier, close }: Props): JSX.Element {
+  const own = pass.collection;
+  const left = own?.left ?? 10_000;
+  const needsExpiry = !own && pass.videos.some((v) => v.checks_expiry);
+  const [price, setPrice] = useState('');
+  const [number, setNumber] = useState(String(Math.min(100, left)));
+  const [perWallet, setPerWallet] = useState('1');
+  const [ends, setEnds] = useState('');
+  const [lasts, setLasts] = useState(needsExpiry ? 30 * secondsPerDay : 0);
+  const [creator, setCreator] = useState(useContext(Who).wallet ?? '');
+  const [selfPaid, setSelfPaid] = useState(false);
+  const act = useAct();
+  const wei = weiOf(price);
+  const start = async (): Promise<void> => {
+    if (!wei) throw new Error(t('Enter the price as a number, such as 0.02.'));
+    const terms: Terms = {
+      creator: wei === '0' ? '' : creator.trim(),
+      price_wei: wei,
+      number: Number(number),
+      per_wallet: Number(perWallet),
+      lasts_seconds: lasts,
+      ...(ends && { ends_at: new Date(ends).toISOString() }),
+    };
+    if (own) close(await sellOwn(pass, terms, selfPaid ? await Sender.connect(wallet, pass.chain) : undefined));
+    else close(await sellOther(pass, terms, wallet, earlier));
+  };
+  const priceNote =
+    wei && wei !== '0' ? t('Viewers pay {price}.', { price: money(wei, pass.chain) }) : t('0 for free passes.');
+  return (
+    <form class="panel pass-form lower" aria-label={t('Sell passes')} onSubmit={submit(() => act.run(start))}>
+      <Field
+        label={t('Price in {coin}', { coin: coinOf(pass.chain) })}
+        value={price}
+        set={setPrice}
+        required
+        note={priceNote}
+      />
+      <Field label={t('Number of passes')} value={number} set={setNumber} required max={left} />
+      <Field
+        label={t('Limit per wallet')}
+        value={perWallet}
+        set={setPerWallet}
+        required
+        max={10_000}
+        note={own?.lasts_seconds || lasts ? t('Allow several, so that viewers can buy again when theirs expires.') : ''}
+      />
+      <div class="field">
+        <label for="sale-ends">{t('End of the sale (optional)')}</label>
+        <input id="sale-ends" type="datetime-local" value={ends} onInput={(e) => setEnds(e.currentTarget.value)} />
+      </div>
+      {needsExpiry && <Validity seconds={lasts} set={setLasts} />}
+      {wei !== '0' && (
+        <div>
+          <Field
+            label={t('Your wallet, which gets the money')}
+            value={creator}
+            set={setCreator}
+            required
+            note={t('Only this wallet can collect it, so do not use an address at an exchange.')}
+          />
+          {wallet && (
+            <button type="button" class="up1" onClick={() => void act.run(() => wallet.address().then(setCreator))}>
+              {t('Use {wallet}', { wallet: wallet.name })}
+            </button>
+          )}
+        </div>
+      )}
+      {own && wallet && (
+        <label class="choice">
+          <input type="checkbox" checked={selfPaid} onChange={(e) => setSelfPaid(e.currentTarget.checked)} />
+          {t('Pay the setup fee from my wallet, instead of the operator’s daily budget')}
+        </label>
+      )}
+      <p class="note" role="status">
+        {act.busy ? (
+          <>
+            <Ring is="turn" /> {t('Keep this page open. Your wallet may ask you to confirm.')}
+          </>
+        ) : (
+          t('The terms cannot be changed later, but you can end the sale and start another.')
+        )}
+      </p>
+      <p class="buttons">
+        <button type="submit" class="main" disabled={act.busy}>
+          {t('Start the sale')}
+        </button>
+        <button type="button" onClick={() => close()}>
+          {t('Cancel')}
+        </button>
+      </p>
+      <Fault error={act.error} />
+    </form>
+  );
+}
