@@ -348,6 +348,7 @@ bench-chain: setup build ## speed of backfill, large blocks, entitlements, login
 	$(GO) run ./test/bench/chain $(FLAGS)
 	$(GO) test ./test/e2e -run '^$$' -bench Login -benchtime 200x -timeout 10m
 	$(GO) test ./test/e2e -run '^$$' -bench Owner -benchtime 30x -timeout 10m
+	$(GO) test ./test/e2e -run '^$$' -bench ProviderCalls -benchtime 1x -timeout 20m
 
 .PHONY: bench-catalog
 bench-catalog: setup build ## lists, search, publishing and keys with 100,000 videos, in the origin's own database and in PostgreSQL; a takeover and a sweep; FLAGS="-videos 10000"

@@ -8,10 +8,10 @@ import (
 	"io/fs"
 )
 
-//go:embed dist/*.html* dist/embed.js* dist/assets
+//go:embed dist/*.html* dist/embed.js* all:dist/assets
 var dist embed.FS
 
-//go:embed dist/studio
+//go:embed all:dist/studio
 var studio embed.FS // apart from dist, so that edges do not contain it
 
 // Dist returns the pages for viewers and their assets/.

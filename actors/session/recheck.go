@@ -26,7 +26,7 @@ const (
 // recheckWithin is how long a right that ended silently may go unnoticed.
 func (s *State) recheckWithin() time.Duration {
 	w := s.gate.RecheckWithin()
-	if s.voucher != nil {
+	if s.voucherChain() != 0 {
 		w = min(w, s.gate.MaxStaleness, maxVoucherAge)
 	}
 	return w
@@ -74,7 +74,7 @@ func (s *State) recheck() []effect {
 		s.suspendAt = s.asOf.Add(s.maxAnswerAge())
 	}
 	q := s.question(false)
-	q.Recheck, q.Batch = true, s.right == held && s.voucher == nil
+	q.Recheck, q.Batch = true, s.right == held && s.voucherChain() == 0
 	return []effect{q}
 }
 

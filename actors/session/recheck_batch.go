@@ -18,7 +18,7 @@ const (
 	// gates with a short recheck time.
 	recheckGather = time.Second
 	// maxBatchRights bounds the rights of one batch, and maxBatchGateBytes the bytes of their
-	// gates. Together with the answers they must fit into a message.
+	// gates and passkeys' logins. Together with the answers they must fit into a message.
 	maxBatchRights    = 500
 	maxBatchGateBytes = 256 << 10
 	// maxBatches bounds the batches under way. Others wait.
@@ -40,6 +40,7 @@ type recheckQueue struct {
 type rightKey struct {
 	gate   string
 	wallet model.Wallet
+	login  model.VoucherID // of a passkey
 }
 
 // heldRight is a right and the sessions that depend on it.
@@ -77,7 +78,10 @@ func (q *recheckQueue) add(now time.Time, r model.Right, chains []model.ChainID,
 	if due := now.Add(min(recheckGather, within/8)); len(q.rights) == 0 || due.Before(q.due) {
 		q.due = due
 	}
-	k := rightKey{string(r.Gate), r.Wallet}
+	k := rightKey{gate: string(r.Gate), wallet: r.Wallet}
+	if v := w.e.voucher; v != nil {
+		k.login, r.Passkey = v.id, &v.Voucher
+	}
 	if q.rights[k] == nil {
 		q.rights[k] = &heldRight{Right: r, chains: chains}
 	}
@@ -103,13 +107,14 @@ func (q *recheckQueue) takeDue(now time.Time) (out [][]*heldRight) {
 	type batch struct {
 		rights []*heldRight
 		gates  map[string]bool
-		bytes  int // of gates
+		bytes  int // of gates and logins
 	}
 	open := map[string]*batch{} // by chains
 	for k, r := range rights {
 		chains := fmt.Sprint(r.chains)
 		b := open[chains]
-		if b != nil && (len(b.rights) == maxBatchRights || !b.gates[k.gate] && b.bytes+len(k.gate) > maxBatchGateBytes) {
+		if b != nil && (len(b.rights) == maxBatchRights || b.bytes > maxBatchGateBytes ||
+			!b.gates[k.gate] && b.bytes+len(k.gate) > maxBatchGateBytes) {
 			out, b = append(out, b.rights), nil
 		}
 		if b == nil {
@@ -119,6 +124,9 @@ func (q *recheckQueue) takeDue(now time.Time) (out [][]*heldRight) {
 		if !b.gates[k.gate] {
 			b.gates[k.gate] = true
 			b.bytes += len(k.gate)
+		}
+		if r.Passkey != nil {
+			b.bytes += len(r.Passkey.Signature)
 		}
 		b.rights = append(b.rights, r)
 	}
@@ -167,7 +175,8 @@ func (s *Service) recheckBatch(batch []*heldRight) {
 		}
 		singles.Go(func() error {
 			confirmed, atLeast := s.allConfirmedAt(r.chains), s.minBlocks(nil, r.chains)
-			v, err := s.decide(ctx, s.routine, question{gate: r.Gate, wallet: r.Wallet, atLeast: atLeast})
+			q := question{gate: r.Gate, wallet: r.Wallet, voucher: r.waiters[0].e.voucher, atLeast: atLeast}
+			v, err := s.decide(ctx, s.routine, q)
 			s.answerRights(ctx, []*heldRight{r}, &v, decided{AtLeast: atLeast, At: time.Now(), AsOf: confirmed}, err)
 			return nil
 		})

@@ -25,7 +25,7 @@ func (s *Service) spawn(c ticket.Claims, t model.Ticket, file int, device model.
 		a.st.raiseFloor(b)
 	}
 	if v != nil {
-		a.st.voucher = &voucherState{chain: v.Chain}
+		a.st.voucher = &voucherState{chain: v.depends}
 	}
 	pid, err := s.spawner.spawn(s.root, "session/"+string(e.id), a)
 	if err != nil {

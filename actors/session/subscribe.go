@@ -13,7 +13,7 @@ func (e *entry) voucherChain() model.ChainID {
 	if e.voucher == nil {
 		return 0
 	}
-	return e.voucher.Chain
+	return e.voucher.depends
 }
 
 // subscribe adds a subscriber. The channel holds only the newest SessionInfo: the actor replaces one

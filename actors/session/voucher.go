@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/passkey"
 )
 
 // voucher is what a contract account signed in with: the message and a signature that only its contract
@@ -14,6 +15,8 @@ import (
 type voucher struct {
 	model.Voucher
 	id model.VoucherID
+	// depends is the chain on which the contract may change its answer; 0 for a passkey, whose contract cannot.
+	depends model.ChainID
 }
 
 // voucherState is the part of a State that only sessions of contract accounts have.
@@ -37,7 +40,10 @@ func (s *Service) voucher(ctx context.Context, id model.VoucherID, w model.Walle
 	case v.ID() != id || v.Wallet != w:
 		return nil, fault.New(op, fault.Internal, "voucher belongs to another login")
 	}
-	return &voucher{v, id}, nil
+	if passkey.Signed(v) {
+		return &voucher{v, id, 0}, nil
+	}
+	return &voucher{v, id, v.Chain}, nil
 }
 
 // VoucherChanged reports that, as of a block, the account's contract answers differently about a

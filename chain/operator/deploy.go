@@ -6,6 +6,7 @@ import (
 
 	"github.com/ethereum/go-ethereum/common"
 	"github.com/ethereum/go-ethereum/crypto"
+
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -37,6 +38,9 @@ type Deployment struct {
 func AccessPassCode(name, symbol string, admin model.Address) []byte {
 	return append(common.FromHex(bindings.AccessPassMetaData.Bin), bindings.NewAccessPass().PackConstructor(name, symbol, common.Address(admin))...)
 }
+
+// PasskeyFactoryCode returns the creation code of the factory of passkey accounts.
+func PasskeyFactoryCode() []byte { return common.FromHex(bindings.PasskeyFactoryMetaData.Bin) }
 
 // RegistryCode returns the creation code of a VideoRegistry.
 func RegistryCode() []byte { return common.FromHex(bindings.VideoRegistryMetaData.Bin) }

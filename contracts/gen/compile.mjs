@@ -9,7 +9,7 @@ const here = dirname(dirname(fileURLToPath(import.meta.url)));
 const solc = createRequire(import.meta.url)('solc');
 const out = process.argv[2] ?? join(here, 'abi');
 const wanted = [
-  'AccessPass', 'Inspector', 'Multicall', 'PassSale', 'Validator', 'VideoRegistry',
+  'AccessPass', 'Inspector', 'Multicall', 'PasskeyFactory', 'PassSale', 'Validator', 'VideoRegistry',
   'mocks/AccountRegistry', 'mocks/Coin', 'mocks/DelegateRegistry', 'mocks/Flock', 'mocks/Hostile', 'mocks/Kitties', 'mocks/Multisig', 'mocks/Quiet', 'mocks/Runs',
   'mocks/Tickets', 'mocks/TokenAccount', 'mocks/Wallet', 'mocks/WalletFactory',
 ];

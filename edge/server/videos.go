@@ -24,6 +24,7 @@ type videoFacts struct {
 	Sprites    *spriteFacts     `json:"sprites,omitempty"` // preview pictures
 	Gate       gateFacts        `json:"gate"`
 	Offer      *offerFacts      `json:"offer,omitempty"`
+	Passkeys   string           `json:"passkey_domain,omitempty"`
 }
 
 type renditionFacts struct {
@@ -54,7 +55,7 @@ type spriteFacts struct {
 func factsOf(v *model.PublicVideo) videoFacts {
 	return videoFacts{
 		ID: v.ID, Title: v.Title, PublicDetails: v.PublicDetails, InSeries: v.Series != "", Renditions: []renditionFacts{},
-		Live: v.Manifest.Live || v.Upcoming != nil && v.Upcoming.Live,
+		Live: v.Manifest.Live || v.Upcoming != nil && v.Upcoming.Live, Passkeys: v.PasskeyDomain,
 	}
 }
 

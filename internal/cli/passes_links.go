@@ -74,6 +74,17 @@ func passesLinksCmd(d Deps, api *apiFlags) *cobra.Command {
 	return cmd
 }
 
+func passesReplaceCmd(d Deps, api *apiFlags) *cobra.Command {
+	return &cobra.Command{Use: "replace CONTRACT ORDER_ID", Short: "Print a new link for somebody who lost their passkey",
+		Args: cobra.ExactArgs(2), Example: "  streamgate passes replace 0xe7f1… 1042",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			in := map[string]any{"order_id": args[1]}
+			return passCall(cmd.Context(), d, api, args[0], "/claim_links:replace", in, func(out map[string]any) any {
+				return out["url"]
+			})
+		}}
+}
+
 func passesCancelCmd(d Deps, api *apiFlags) *cobra.Command {
 	return &cobra.Command{Use: "cancel CONTRACT ORDER_ID", Short: "End an order's link, and take its pass back",
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes cancel 0xe7f1… 1042",

@@ -154,6 +154,8 @@ type Origin struct {
 	// WebhookNetworks are private networks, as 10.0.0.0/8, to which webhooks may send events.
 	WebhookNetworks []string `yaml:"webhook_networks" env:"WEBHOOK_NETWORKS"`
 	Claims          Claims   `yaml:"claims" envPrefix:"CLAIMS_"`
+	// PasskeyDomain overrides the default of Config.PasskeyDomain.
+	PasskeyDomain string `yaml:"passkey_domain,omitempty" env:"PASSKEY_DOMAIN"`
 	// TrustedProxies may name a creator's address in X-Forwarded-For.
 	TrustedProxies Proxies `yaml:"trusted_proxies,omitempty" env:"TRUSTED_PROXIES"`
 	// AuditKeep is how long audit lines are kept. It is omitted while unset, because older releases reject it.

@@ -32,6 +32,7 @@ const (
 	UploadCompleted  EventType = "upload.completed"
 
 	PassClaimed   EventType = "pass.claimed"
+	PassMoved     EventType = "pass.moved"
 	PassTakenBack EventType = "pass.taken_back"
 	PassKept      EventType = "pass.kept" // it was to be taken back, but has gone to another wallet
 )
@@ -40,7 +41,7 @@ const (
 var EventTypes = []EventType{
 	AccessGranted, AccessDenied, AccessRevoked, AccessRestored, ViewingEnded, ViewingMoved, ViewingIdle, ViewingResumed,
 	VideoCreated, UploadCompleted, VideoReady, VideoErrored, VideoPublished, VideoUnpublished, VideoDeleted, GateUpdated,
-	LiveStarted, LiveInterrupted, LiveEnded, PassClaimed, PassTakenBack, PassKept,
+	LiveStarted, LiveInterrupted, LiveEnded, PassClaimed, PassMoved, PassTakenBack, PassKept,
 }
 
 // MaxEvents is the largest number of events in one request of an edge.

@@ -53,8 +53,9 @@ type BoundAccounts struct {
 
 // Right is the question whether a wallet passes a gate. Gate is the creator's JSON.
 type Right struct {
-	Gate   json.RawMessage
-	Wallet Wallet
+	Gate    json.RawMessage
+	Wallet  Wallet
+	Passkey *Voucher // the login that the proof must name; nil for a wallet with a key
 }
 
 // GateFault is a mistake in a gate that only the chain reveals, such as a contract of another

@@ -102,6 +102,8 @@ type PublicVideo struct {
 	Still *Blob `json:"still,omitempty"`
 	// Offer tells refused viewers where they get a pass.
 	Offer *Offer `json:"offer,omitempty"`
+	// PasskeyDomain is that of viewers' passkeys, if the gate names a pass that they can have.
+	PasskeyDomain string `json:"passkey_domain,omitempty"`
 	// Series is not for viewers: see SeriesVisibility.
 	Series SeriesID `json:"series,omitempty"`
 	// Upcoming is set, instead of Manifest, in the announcement of a video.

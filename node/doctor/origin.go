@@ -20,7 +20,8 @@ import (
 func checkOrigin(ctx context.Context, c conf.Config) []cli.Finding {
 	return slices.Concat([]cli.Finding{checkFFmpeg(ctx), checkFFprobe(), checkSandbox(ctx),
 		checkSecret("admin token", c.Origin.AdminTokenFile), checkSecret("master key", c.Origin.MasterKeyFile),
-		checkPublicCertificate("origin certificate", c, c.Origin.TLS), checkPort("origin port", c.Origin.Addr, false), checkAudit(c.Origin.AuditKeep)},
+		checkPublicCertificate("origin certificate", c, c.Origin.TLS), checkPort("origin port", c.Origin.Addr, false),
+		checkAudit(c.Origin.AuditKeep), checkPasskeys(c)},
 		checkStorage(ctx, c, answerWithin), checkBackupsOn(c.Backup), checkOriginSettings(c), checkIngest(c.Origin))
 }
 

@@ -117,7 +117,8 @@ func (r *role) openCatalog() (err error) {
 			return err
 		}
 	}
-	r.catalog, err = catalog.Open(catalog.Config{IsTestChain: chains.IsTest, Background: r.rows != r.DB}, r.rows)
+	r.catalog, err = catalog.Open(catalog.Config{IsTestChain: chains.IsTest, PasskeyDomain: r.passkeyDomain,
+		Background: r.rows != r.DB}, r.rows)
 	if err == nil {
 		r.limitAudit()
 	}

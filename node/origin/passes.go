@@ -4,8 +4,10 @@ import (
 	"context"
 	"crypto/hkdf"
 	"crypto/sha256"
+	"encoding/json"
 	"slices"
 
+	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/compat"
@@ -68,4 +70,22 @@ func (c cluster) PassVideos(ref model.TokenRef) (out []api.PassVideo) {
 func (c cluster) Track(ctx context.Context, ref model.TokenRef) error {
 	_, err := c.indexes.Track(ctx, ref.Chain, []model.Address{ref.Contract})
 	return err
+}
+
+// passkeyDomain returns the domain of passkeys for a gate that names a pass which one can have, else nothing.
+func (r *role) passkeyDomain(gate json.RawMessage) string {
+	domain, _ := r.Conf.PasskeyDomain()
+	if domain == "" || r.passes == nil {
+		return ""
+	}
+	if g, err := r.ParseGate(gate); err != nil || !slices.ContainsFunc(g.Rule.Contracts(), r.passes.Made) {
+		return ""
+	}
+	return domain
+}
+
+// PasskeyDomain returns the domain of viewers' passkeys, and whether they work on the watch page.
+func (c cluster) PasskeyDomain() (domain string, watch bool) {
+	domain, _ = c.Conf.PasskeyDomain()
+	return domain, conf.UnderDomain(c.watchURL(""), domain)
 }

@@ -63,7 +63,7 @@ func (p *process) awaitOrder(contract model.Address, id string, want passes.Orde
 // claim returns when an order is claimed, or the process is dead.
 func (p *process) claim(contract model.Address, id string, to model.Wallet) passes.Order {
 	p.t.Helper()
-	err := p.passes.Claim(p.link(contract, id).Secret, to, anyMaker)
+	err := p.passes.Claim(p.link(contract, id).Secret, passes.Recipient{Wallet: to}, anyMaker)
 	p.unlessDead(err)
 	return p.awaitOrder(contract, id, passes.OrderClaimed)
 }
@@ -198,7 +198,8 @@ func TestOneOfManyWhoOpenALinkTogetherGetsThePass(t *testing.T) {
 	var people sync.WaitGroup
 	results := make([]error, 16)
 	for i := range results {
-		people.Go(func() { results[i] = p.passes.Claim(secret, model.Wallet{1, byte(i)}, anyMaker) })
+		to := passes.Recipient{Wallet: model.Wallet{1, byte(i)}}
+		people.Go(func() { results[i] = p.passes.Claim(secret, to, anyMaker) })
 	}
 	people.Wait()
 	p.awaitOrder(contract, "1", passes.OrderClaimed)

@@ -24,6 +24,8 @@ func (passPayer) SaleCode(pass model.Address, t passes.Terms, now time.Time) ([]
 	return saleCode(pass, t, now)
 }
 
+func (passPayer) FactoryCode() []byte { return operator.PasskeyFactoryCode() }
+
 func (passPayer) AddressOf(salt model.Hash, code []byte) model.Address {
 	return operator.AddressOf(salt, code)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/passkey"
 	"github.com/streamgate/streamgate/internal/security/ticket"
 	"github.com/streamgate/streamgate/origin/access/siteviewer"
 )
@@ -49,7 +50,7 @@ func (m viewerMessages) Verify(ctx context.Context, host, message, signature, cl
 	if !ok || p.Domain != host {
 		return siteviewer.Signed{}, fault.New(op, fault.Unauthorized, "the message links no wallet to an account at %s: ask for a new one", host)
 	}
-	if p.Voucher != nil {
+	if p.Voucher != nil && !passkey.Signed(*p.Voucher) {
 		if err := m.askContract(ctx, *p.Voucher); err != nil {
 			return siteviewer.Signed{}, err
 		}

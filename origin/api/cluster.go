@@ -69,6 +69,8 @@ type Cluster interface {
 	SaleDeployment(chain model.ChainID, data []byte) Transaction
 	// PassVideos lists the videos whose gates name a contract, newest first.
 	PassVideos(contract model.TokenRef) []PassVideo
+	// PasskeyDomain returns the domain of viewers' passkeys, if any, and whether they work on the watch page.
+	PasskeyDomain() (domain string, watch bool)
 	// Track makes the watchers index a contract, even if no gate names it.
 	Track(ctx context.Context, contract model.TokenRef) error
 }

@@ -210,3 +210,5 @@ func (cluster) SaleDeployment(chain model.ChainID, _ []byte) api.Transaction {
 func (cluster) PassVideos(model.TokenRef) []api.PassVideo { return nil }
 
 func (cluster) Track(context.Context, model.TokenRef) error { return nil }
+
+func (cluster) PasskeyDomain() (string, bool) { return "", false }

@@ -3,11 +3,14 @@ package api
 import (
 	"cmp"
 	"context"
+	"encoding/hex"
 	"net/http"
+	"strings"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/security/passkey"
 	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
@@ -22,6 +25,7 @@ func (s *Server) claimRoutes() []rest.Route {
 		{Pattern: "GET /claim", Handle: s.studio(Studio.ClaimPage)},
 		{Pattern: "POST /v1/claims:read", Handle: s.readClaim},
 		{Pattern: "POST /v1/claims", Handle: s.claim},
+		{Pattern: "POST /v1/claims:move", Handle: s.moveClaim},
 	}
 }
 
@@ -37,6 +41,12 @@ type claimBody struct {
 	Delayed  bool              `json:"delayed,omitempty"`
 	Wallet   string            `json:"wallet,omitempty"`
 	Videos   []claimVideo      `json:"videos"`
+
+	PasskeyDomain string      `json:"passkey_domain,omitempty"`
+	Passkey       passkey.Key `json:"passkey,omitzero"` // that has the pass
+	MoveNonce     string      `json:"move_nonce,omitempty"`
+	Replaces      bool        `json:"replaces,omitempty"` // a lost passkey or wallet
+	NotMoved      bool        `json:"not_moved,omitempty"`
 }
 
 type claimVideo struct {
@@ -70,20 +80,57 @@ func (s *Server) readClaim(w http.ResponseWriter, r *http.Request) error {
 	return s.sendClaim(w, r, in.Secret, in.Picture)
 }
 
-// claim answers POST /v1/claims {secret, wallet}.
+// claim answers POST /v1/claims {secret, wallet} or {secret, passkey}.
 func (s *Server) claim(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
-		Secret string `json:"secret"`
-		Wallet string `json:"wallet"`
+		Secret  string `json:"secret"`
+		Wallet  string `json:"wallet"`
+		Passkey string `json:"passkey"`
 	}
-	if err := s.claimRequest(w, r, &in); err != nil {
+	err := s.claimRequest(w, r, &in)
+	to, bad := s.recipientOf(in.Wallet, in.Passkey)
+	if err = cmp.Or(err, bad); err != nil {
 		return err
 	}
-	wallet, err := walletOf("/wallet", evm.Tidy(in.Wallet))
-	if err != nil {
+	if err := s.Passes.Claim(in.Secret, to, s.backsLink); err != nil {
 		return err
 	}
-	if err := s.Passes.Claim(in.Secret, wallet, s.backsLink); err != nil {
+	return s.sendClaim(w, r, in.Secret, false)
+}
+
+func (s *Server) recipientOf(wallet, key string) (to passes.Recipient, err error) {
+	const op = "origin/api.recipientOf"
+	if key == "" {
+		to.Wallet, err = walletOf("/wallet", evm.Tidy(wallet))
+		return to, err
+	}
+	if _, watch := s.Cluster.PasskeyDomain(); !watch {
+		return to, fault.At(op, fault.Unsupported, "/passkey", "passkeys do not work here: use a wallet")
+	}
+	if wallet != "" || to.Passkey.UnmarshalText([]byte(key)) != nil {
+		return to, fault.At(op, fault.Invalid, "/passkey", "want a P-256 public key in hex, and no wallet")
+	}
+	to.Wallet = to.Passkey.Account()
+	return to, nil
+}
+
+// moveClaim answers POST /v1/claims:move {secret, wallet, nonce, signature}.
+func (s *Server) moveClaim(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		Secret    string `json:"secret"`
+		Wallet    string `json:"wallet"`
+		Nonce     string `json:"nonce"`
+		Signature string `json:"signature"`
+	}
+	err := s.claimRequest(w, r, &in)
+	to, bad := walletOf("/wallet", in.Wallet)
+	if err = cmp.Or(err, bad); err != nil {
+		return err
+	}
+	signature, _ := hex.DecodeString(strings.TrimPrefix(in.Signature, "0x")) // Move refuses a broken one
+	// Not the host of the request, which the caller chooses.
+	page := strings.TrimSuffix(strings.ToLower(s.cfg.PublicURL), ":443")
+	if err := s.Passes.Move(in.Secret, passes.Move{To: to, Nonce: in.Nonce, Signature: signature, Page: page}); err != nil {
 		return err
 	}
 	return s.sendClaim(w, r, in.Secret, false)
@@ -106,11 +153,16 @@ func (s *Server) sendClaim(w http.ResponseWriter, r *http.Request, secret string
 		out.State = passes.OrderCancelled
 	case o.State == passes.OrderOpen && !s.backsLink(o.Maker):
 		out.State = passes.OrderEnded
+	case o.State == passes.OrderOpen:
+		out.Replaces = !o.Wallet.IsZero()
 	case !o.Wallet.IsZero():
 		out.Wallet, out.Delayed = evm.Checksum(o.Wallet), o.State == passes.OrderClaiming && o.Detail != ""
 	}
 	if out.State == passes.OrderClaimed {
-		out.Videos = s.videosToWatch(c)
+		out.Videos, out.Passkey, out.MoveNonce, out.NotMoved = s.videosToWatch(c), o.Passkey, o.MoveNonce, o.NotMoved
+	}
+	if domain, watch := s.Cluster.PasskeyDomain(); watch || out.MoveNonce != "" { // a move needs no edge
+		out.PasskeyDomain = domain
 	}
 	w.Header().Set("Cache-Control", "no-store")
 	return rest.Send(w, http.StatusOK, out)

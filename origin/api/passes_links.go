@@ -111,6 +111,23 @@ func (s *Server) cancelClaimLink(w http.ResponseWriter, r *http.Request) error {
 	return rest.Send(w, http.StatusOK, o)
 }
 
+// replaceClaimLink answers POST /v1/passes/{contract}/claim_links:replace {order_id}.
+func (s *Server) replaceClaimLink(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		ID string `json:"order_id"`
+	}
+	contract, err := s.passRequest(w, r, &in)
+	if err != nil {
+		return err
+	}
+	o, err := s.Passes.Replace(contract, Caller(r.Context()).Maker(), in.ID)
+	if err != nil {
+		return err
+	}
+	notePass(r, contract, "token_id", o.Token)
+	return rest.Send(w, http.StatusOK, s.linkOf(r, o))
+}
+
 // listClaimLinks answers GET /v1/passes/{contract}/claim_links?q=&state=, newest first and without the links.
 func (s *Server) listClaimLinks(w http.ResponseWriter, r *http.Request) error {
 	contract, err := s.passRequest(w, r, nil)

@@ -174,6 +174,8 @@ func (s *Server) accountRoutes() []rest.Route {
 			Action: "claimLink.import", Secret: true},
 		{Pattern: "POST /v1/passes/{contract}/claim_links:cancel", Scope: account.VideosWrite, Handle: s.cancelClaimLink,
 			Action: "claimLink.cancel", Secret: true},
+		{Pattern: "POST /v1/passes/{contract}/claim_links:replace", Scope: account.VideosWrite,
+			Handle: s.replaceClaimLink, Action: "claimLink.replace", Secret: true},
 		// passes_sales.go
 		{Pattern: "GET /v1/passes/{contract}/sales", Scope: account.VideosRead, Handle: s.listPassSales},
 		{Pattern: "POST /v1/passes/{contract}/sales", Scope: account.VideosWrite, Handle: s.sellPasses,

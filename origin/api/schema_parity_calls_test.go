@@ -96,6 +96,8 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 		`{"contract":"` + crew + `","order_id":"1","name":"Ada"}`},
 	{"ClaimLinkService.ImportClaimLinks", "POST " + crewPath + "/claim_links:import", `Bob`,
 		`{"contract":"` + crew + `","file":{"content_type":"text/csv","data":"Qm9i"}}`},
+	{"ClaimLinkService.ReplaceClaimLink", "POST " + crewPath + "/claim_links:replace", `{"order_id":"1"}`,
+		`{"contract":"` + crew + `","order_id":"1"}`},
 	{"ClaimLinkService.CancelClaimLink", "POST " + crewPath + "/claim_links:cancel", `{"order_id":"1"}`,
 		`{"contract":"` + crew + `","order_id":"1"}`},
 	{"ClaimLinkService.ListClaimLinks", "GET " + crewPath + "/claim_links", ``, `{"contract":"` + crew + `"}`},

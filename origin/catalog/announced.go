@@ -38,7 +38,7 @@ func (c *Catalog) Announcement(ctx context.Context, id model.VideoID) (model.Pub
 	common, err := c.CommonSites(ctx, v.Creator)
 	out := v.Public()
 	out.Chapters = nil // they would reveal the content early
-	out.Offer = c.offerOf(v)
+	out.Offer, out.PasskeyDomain = c.offerOf(v), c.passkeyDomain(v)
 	out.Sites, out.Series, out.Upcoming = site.Join(v.Sites, common), v.Series, &model.Upcoming{At: v.PublishAt, Live: v.Show.Open()}
 	return out, fault.Wrap(op, err)
 }

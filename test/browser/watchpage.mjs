@@ -38,8 +38,13 @@ export class WatchPage {
     });
   }
 
+  /** Lets the other methods work on a watch page that a link leads to. */
+  observe() {
+    return this.page.addInitScript(observe);
+  }
+
   async open(url) {
-    await this.page.addInitScript(observe);
+    await this.observe();
     await this.page.goto(url);
     await this.page.waitForFunction(() => !['loading', undefined].includes(document.body.dataset.state));
   }

@@ -18,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/cluster/placement"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/passkey"
 	"github.com/streamgate/streamgate/proto/codec"
 	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
 )
@@ -81,7 +82,10 @@ func (c *Client) decide(ctx context.Context, gate json.RawMessage, wallet model.
 	m := &v1.DecideRequest{GateJson: gate, Wallet: wallet[:], PatienceMillis: millis(c.cfg.Patience), MinBlocks: codec.BlockRefs(atLeast)}
 	question, also := proto.Message(m), model.ChainID(0)
 	if voucher != nil {
-		question, also = &v1.VouchedDecideRequest{Question: m, Voucher: codec.Voucher(*voucher)}, voucher.Chain
+		question = &v1.VouchedDecideRequest{Question: m, Voucher: codec.Voucher(*voucher)}
+		if !passkey.Signed(*voucher) {
+			also = voucher.Chain
+		}
 	}
 	watchers, chains, err := c.watchersAndChains(gate, also, wallet)
 	if err != nil {

@@ -49,7 +49,11 @@ func (c *Client) Recheck(ctx context.Context, rights []model.Right, atLeast []mo
 			gates[string(r.Gate)] = n
 			m.Gates = append(m.Gates, r.Gate)
 		}
-		m.Rights = append(m.Rights, &v1.HeldRight{Gate: n, Wallet: r.Wallet[:]})
+		held := &v1.HeldRight{Gate: n, Wallet: r.Wallet[:]}
+		if r.Passkey != nil {
+			held.Passkey = codec.Voucher(*r.Passkey)
+		}
+		m.Rights = append(m.Rights, held)
 	}
 	unsupported := false
 	verdicts, err := inTurn(ctx, watchers, recheckTimeout, func(err error) bool {
@@ -60,6 +64,11 @@ func (c *Client) Recheck(ctx context.Context, rights []model.Right, atLeast []mo
 	})
 	if err != nil && unsupported { // that watcher can still answer single questions
 		return nil, fault.As(op, fault.Unsupported, err)
+	}
+	for i, v := range verdicts {
+		if login := rights[i].Passkey; login != nil && v != nil && v.Proof != nil && v.Proof.Login != login.Hash.String() {
+			verdicts[i] = nil // from a watcher of an older release
+		}
 	}
 	return verdicts, fault.Wrap(op, err)
 }
@@ -155,7 +164,15 @@ func rightsOf(m *v1.RecheckRequest) (rights []model.Right, blocks []model.BlockR
 		if int(r.GetGate()) >= len(m.GetGates()) {
 			return nil, nil, fault.At(op, fault.Invalid, "rights", "gate %d of %d", r.GetGate(), len(m.GetGates()))
 		}
-		rights = append(rights, model.Right{Gate: m.GetGates()[r.GetGate()], Wallet: w})
+		right := model.Right{Gate: m.GetGates()[r.GetGate()], Wallet: w}
+		if r.GetPasskey() != nil {
+			login, err := codec.VoucherOf(r.GetPasskey())
+			if err != nil {
+				return nil, nil, err
+			}
+			right.Passkey = &login
+		}
+		rights = append(rights, right)
 	}
 	return rights, blocks, nil
 }

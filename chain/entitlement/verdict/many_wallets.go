@@ -6,6 +6,7 @@ import (
 
 	"github.com/streamgate/streamgate/chain/entitlement"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/passkey"
 )
 
 // Recheck decides again on rights that viewers hold, in the order of rights. The verdict is nil
@@ -26,7 +27,7 @@ func (d *Decider) Recheck(ctx context.Context, rights []model.Right, atLeast []m
 			}
 			gates[string(r.Gate)] = g
 		}
-		if g.err == nil {
+		if g.err == nil && (r.Passkey == nil || r.Passkey.Wallet == r.Wallet && passkey.Signed(*r.Passkey)) {
 			readable, places = append(readable, entitlement.Right{Gate: g.gate, Wallet: r.Wallet}), append(places, i)
 		}
 	}
@@ -39,7 +40,11 @@ func (d *Decider) Recheck(ctx context.Context, rights []model.Right, atLeast []m
 		if v == nil {
 			continue
 		}
-		proven, err := d.prove(rights[places[i]].Gate, readable[i].Gate, readable[i].Wallet, model.Hash{}, *v)
+		r, login := rights[places[i]], model.Hash{}
+		if r.Passkey != nil {
+			login = r.Passkey.Hash
+		}
+		proven, err := d.prove(r.Gate, readable[i].Gate, r.Wallet, login, *v)
 		if err != nil {
 			return nil, err
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/streamgate/streamgate/chain/entitlement"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/passkey"
 )
 
 // Reader decides gates by reading chains. *entitlement.Decider implements it.
@@ -58,12 +59,17 @@ func (d *Decider) Decide(ctx context.Context, raw json.RawMessage, wallet model.
 	return d.prove(raw, g, wallet, model.Hash{}, v)
 }
 
-// DecideVouched decides for a contract account, whose contract must also confirm the login.
+// DecideVouched decides for a contract account, whose contract must also confirm the login unless it is a
+// passkey's.
 func (d *Decider) DecideVouched(ctx context.Context, raw json.RawMessage, v model.Voucher, edge model.NodeName, atLeast []model.BlockRef) (model.Verdict, error) {
 	g, verdict, err := d.decide(ctx, raw, v.Wallet, atLeast)
 	if err != nil {
 		return model.Verdict{}, err
 	}
+	if passkey.Signed(v) {
+		return d.prove(raw, g, v.Wallet, v.Hash, verdict)
+	}
+	g.Recheck = min(g.RecheckWithin(), g.MaxStaleness) // as often as sessions ask the contract about the login
 	if verdict, err = d.Logins.ApplyTo(ctx, verdict, v, edge, atLeast); err != nil {
 		return model.Verdict{}, err
 	}
@@ -86,11 +92,7 @@ func (d *Decider) prove(raw json.RawMessage, g model.Gate, w model.Wallet, login
 	if !v.Allowed || g.Public {
 		return v, nil
 	}
-	within := g.RecheckWithin()
-	if login != (model.Hash{}) {
-		within = min(within, g.MaxStaleness) // as often as sessions ask the contract about the login
-	}
-	proof, err := d.Signer.Prove(raw, w, login, v, within)
+	proof, err := d.Signer.Prove(raw, w, login, v, g.RecheckWithin())
 	v.Proof = &proof
 	return v, err
 }

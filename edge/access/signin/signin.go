@@ -17,6 +17,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/net/domain"
 	"github.com/streamgate/streamgate/internal/net/fairshare"
+	"github.com/streamgate/streamgate/internal/security/passkey"
 )
 
 // maxSignOuts limits the logins that one request ends. A browser has one for all videos, and one for
@@ -180,7 +181,7 @@ func (s *Service) Confirm(r *http.Request, message, signature, claim string) (Pr
 
 func (s *Service) confirm(r *http.Request, message, signature, claim, site string) (Proof, error) {
 	proof, err := s.Messages.Verify(message, signature, claim, site)
-	if err == nil && proof.Voucher != nil {
+	if err == nil && proof.Voucher != nil && !passkey.Signed(*proof.Voucher) {
 		err = s.askContract(r, proof)
 	}
 	return proof, err

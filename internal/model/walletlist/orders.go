@@ -28,6 +28,10 @@ var (
 	mailAddress  = regexp.MustCompile(`^[^@\s<>]+@[^@\s<>]+\.\pL+$`)
 	// nameAndMail is a person as mail programs copy them.
 	nameAndMail = regexp.MustCompile(`^([^@]*?)"?\s*[<(\s]([^@\s<>(]+@[^@\s<>]+\.\pL+)[>)]?$`)
+	// noValue is what spreadsheets and data tools write into a cell that has none.
+	noValue = regexp.MustCompile(`^(#[A-Z/0]+[!?]|#?(?i:n/a)|NaN|null|NULL)$`)
+	// formatted is a whole number with separators or decimals.
+	formatted = regexp.MustCompile(`^(\d{1,3}([., ]\d{3})+|\d+[.,]0+)$`)
 	// rounded is a long number that a spreadsheet has shortened.
 	rounded = regexp.MustCompile(`^\d([.,]\d+)?[eE]\+\d+$`)
 )
@@ -110,12 +114,14 @@ func (t table) refusal(i int, o Order, first int) string {
 		return "a heading"
 	case r.comment && (strings.HasPrefix(r.cell(0), "# ") || strings.HasPrefix(r.cell(0), "//")): // not "#1001"
 		return "a comment"
-	case o.ID == "":
+	case o.ID == "" || noValue.MatchString(o.ID):
 		return "no order id, mail address or name in the column that is read"
 	case utf8.RuneCountInString(o.ID) > MaxOrderID:
 		return fmt.Sprintf("an id of more than %d characters", MaxOrderID)
 	case rounded.MatchString(o.ID):
 		return "a spreadsheet rounded this id: format the column as text and enter it again"
+	case formatted.MatchString(o.ID):
+		return "a formatted number, which a shop would take for another order: write the id without separators"
 	case first > 0:
 		return fmt.Sprintf("a duplicate of line %d, which gets the only link", first)
 	}

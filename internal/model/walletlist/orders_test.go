@@ -24,6 +24,7 @@ var orderLists = []struct {
 	{"two parts of a name", "Vorname;Name\nAnn;Ek\nAnn;Oz", "", "[{Ann Ek Ann Ek} {Ann Oz Ann Oz}]", 0},
 	{"unknown headings", "Wer,Kontakt\nAda,a@a.example", "", "[{a@a.example Ada}]", 1},
 	{"a rounded id", "order_id\n1.23457E+15\n8", "", "[{8 }]", 1},
+	{"formatted numbers", "order;name\n1.042;A\n1043.0;B\n#N/A;C\n9;D", "", "[{9 D}]", 3},
 	{"Windows-1252", "order,name\n1,Ren\xe9e", "", "[{1 Renée}]", 1},
 }
 

@@ -17,7 +17,7 @@ const (
 // Shows is the format of the rows of shows, including those of their videos.
 const Shows = 3
 
-// Passes is the format of claim links, sales, expiring gifts and changes to passes.
+// Passes is the format of claim links, passkeys, sales, expiring gifts and changes to passes.
 const Passes = 4
 
 // hold belongs to the process, so that no database or file can be opened without it.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/passkey"
 )
 
 const (
@@ -21,14 +22,18 @@ const (
 const (
 	renewal  = "renew"
 	takeBack = "take_back"
+	move     = "move"
 )
 
 // history is what happens to a pass after its minting.
 type history struct {
-	Changes   []change `json:"changes,omitempty"` // carried out in order
-	Block     uint64   `json:"block,omitempty"`   // of its last transaction; older reads are not trusted
-	TakenBack bool     `json:"taken_back,omitempty"`
-	Replaced  bool     `json:"replaced,omitempty"` // its number was taken, so the wallet got another
+	Changes   []change       `json:"changes,omitempty"` // carried out in order
+	Block     uint64         `json:"block,omitempty"`   // of its last transaction; older reads are not trusted
+	TakenBack bool           `json:"taken_back,omitempty"`
+	Replaced  bool           `json:"replaced,omitempty"` // its number was taken, so the wallet got another
+	MovedTo   model.Wallet   `json:"moved_to,omitzero"`
+	Former    []model.Wallet `json:"former,omitempty"` // the last maxChanges values of MovedTo, for erasures
+	Passkey   passkey.Key    `json:"passkey,omitzero"` // of its owner
 }
 
 // change is a renewal, or a burn that a second minting may follow.
@@ -41,9 +46,10 @@ type change struct {
 	FinishedAt  time.Time `json:"finished_at,omitzero"`
 	// Expires is what a renewal aims at, or the expiry that a burn deletes.
 	Expires time.Time    `json:"expires_at,omitzero"`
-	From    model.Wallet `json:"from,omitzero"`   // whose pass may be burnt; zero for the wallet that was given it
-	To      model.Wallet `json:"to,omitzero"`     // who gets it after the burn
-	Begun   bool         `json:"begun,omitempty"` // From had the pass, and Expires is saved
+	From    model.Wallet `json:"from,omitzero"`    // whose pass may be burnt; zero for pass.owner
+	To      model.Wallet `json:"to,omitzero"`      // who gets it after the burn
+	Passkey passkey.Key  `json:"passkey,omitzero"` // of To
+	Begun   bool         `json:"begun,omitempty"`  // From had the pass, and Expires is saved
 	Burnt   bool         `json:"burnt,omitempty"`
 	Kept    bool         `json:"kept,omitempty"` // somebody else than From has the pass
 }
@@ -119,7 +125,7 @@ func (s *Service) TakeBack(ctx context.Context, contract model.Address, number i
 			return p, nil
 		case !from.IsZero() && !st.Owner.IsZero() && from != st.Owner:
 			return nil, fault.At(op, fault.Conflict, "/wallet", "pass %d has gone to another wallet", number)
-		case st.Owner == p.Wallet:
+		case st.Owner == p.owner():
 			return p.with(change{Kind: takeBack})
 		}
 		return p.with(change{Kind: takeBack, From: st.Owner})

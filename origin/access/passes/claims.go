@@ -1,13 +1,12 @@
 package passes
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/base32"
 	"slices"
 	"strings"
-
-	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -53,49 +52,50 @@ func (s *Service) Look(ctx context.Context, secret string) (Collection, Order, e
 	return c, s.await(ctx, l), nil
 }
 
-// Claim uses up a link, and begins to mint its pass for a wallet. Only the same wallet can repeat the call, which
-// retries a failed minting. valid reports whether the maker of the link still backs it.
-func (s *Service) Claim(secret string, w model.Wallet, valid func(account.Maker) bool) error {
-	const op = "origin/access/passes.Claim"
-	s.mu.Lock()
-	defer s.mu.Unlock()
+// liveLink finds a link whose order is not cancelled, for a request to put its pass into a wallet. Needs s.mu.
+func (s *Service) liveLink(secret string, to model.Wallet) (*collection, *order, error) {
+	const op = "origin/access/passes"
 	l, err := s.linkOf(secret)
-	if err == nil {
-		_, err = s.usable(l.collection.Contract)
-	}
 	if err != nil {
-		return fault.Wrap(op, err)
+		return nil, nil, err
 	}
 	c, o := l.collection, l.order
 	switch p := c.passes[o.Number]; {
-	case w.IsZero() || w == c.Contract:
+	case to.IsZero() || to == c.Contract:
 		err = fault.At(op, fault.Invalid, "/wallet", "this address is not a wallet")
 	case o.Cancelled || p != nil && p.leaving():
 		err = fault.New(op, fault.Conflict, "this link was cancelled")
-	case p == nil && (o.Ended || !valid(o.Maker)):
+	default:
+		_, err = s.usable(c.Contract)
+	}
+	return c, o, err
+}
+
+// Claim uses up a link, and begins to mint or move its pass. Only the same wallet can repeat the call, which
+// retries a failed minting. valid reports whether the maker of the link still backs it.
+func (s *Service) Claim(secret string, to Recipient, valid func(account.Maker) bool) error {
+	const op = "origin/access/passes.Claim"
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, o, err := s.liveLink(secret, to.Wallet)
+	if err != nil {
+		return fault.Wrap(op, err)
+	}
+	switch p := c.passes[o.Number]; {
+	case (p == nil || o.Replacing) && (o.Ended || !valid(o.Maker)):
 		err = fault.New(op, fault.Conflict, "this link has ended: ask its sender for a new one")
-	case p != nil && p.Wallet != w:
+	case o.Replacing:
+		err = s.startMove(c, *o, to)
+	case p != nil && cmp.Or(p.moving(), p.owner()) != to.Wallet:
 		err = fault.New(op, fault.Conflict, "this link has been used")
 	case p == nil || p.State == Failed:
-		s.name(w, o)
-		err = s.commit(c, &pass{Gift: Gift{Wallet: w, Number: o.Number, State: Waiting}, Lasts: o.Lasts, doubtful: true})
+		next := *cmp.Or(p, &pass{Lasts: o.Lasts, history: history{Passkey: to.Passkey}})
+		next.Gift, next.doubtful = Gift{Wallet: to.Wallet, Number: o.Number, State: Waiting}, true
+		s.name(to.Wallet, o)
+		err = s.commit(c, &next)
 		s.notify()
 	}
 	return fault.Wrap(op, err)
-}
-
-// name gives a wallet without a name that of its order. A failure must not cost the viewer the pass.
-func (s *Service) name(w model.Wallet, o *order) {
-	if o.Name == "" {
-		return
-	}
-	names, err := s.cfg.Labels.Names(w)
-	if err == nil && names[w] == "" {
-		err = s.cfg.Labels.SetNames(map[model.Wallet]string{w: o.Name})
-	}
-	if err != nil {
-		s.cfg.Log.Warn("name of a wallet not stored", zap.Error(err))
-	}
 }
 
 // EndLinks revokes the unused links for some token ids. Their orders can get new links.
@@ -109,9 +109,9 @@ func (s *Service) EndLinks(contract model.Address, numbers []int64) error {
 	}
 	var ended []record
 	for _, n := range numbers {
-		if was := c.reserved[n]; was != nil && c.passes[n] == nil {
+		if was := c.reserved[n]; was != nil && (c.passes[n] == nil || was.Replacing) {
 			o := *was
-			o.Ended = true
+			o.Ended, o.Replacing = !o.Replacing, false
 			ended = append(ended, &o)
 		}
 	}

@@ -14,9 +14,10 @@ import (
 
 // Holder is a pass and who has it.
 type Holder struct {
-	Token  string       `json:"token_id"`
-	Wallet model.Wallet `json:"wallet"`
-	Name   string       `json:"name,omitempty"`
+	Token   string       `json:"token_id"`
+	Wallet  model.Wallet `json:"wallet"`
+	Name    string       `json:"name,omitempty"`
+	Passkey bool         `json:"passkey,omitempty"` // the wallet is the account of one
 	// Source is gift, link or sale; empty if the origin does not know who minted the pass.
 	Source string `json:"source,omitempty"`
 	Order  string `json:"order_id,omitempty"`
@@ -59,7 +60,7 @@ func (s *Service) Holders(contract model.Address, indexed []model.Holding) ([]Ho
 }
 
 func (p *pass) holder() Holder {
-	h := Holder{Token: p.id(), Wallet: p.Wallet, State: Held, Detail: p.last().Detail}
+	h := Holder{Token: p.id(), Wallet: p.owner(), Passkey: p.onPasskey(), State: Held, Detail: p.last().Detail}
 	if p.order != nil {
 		h.Source, h.Order = "link", p.order.ID
 	} else if p.given() {
@@ -72,6 +73,8 @@ func (p *pass) holder() Holder {
 		h.State, h.Detail = "arriving", p.Detail
 	case p.State == Failed && !p.taken:
 		h.State, h.Detail = "failed", p.Detail
+	case !p.moving().IsZero():
+		h.State = "arriving"
 	case p.next() >= 0:
 		h.State = "renewing"
 	}

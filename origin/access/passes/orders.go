@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/walletlist"
+	"github.com/streamgate/streamgate/internal/security/passkey"
 	"github.com/streamgate/streamgate/origin/account"
 )
 
@@ -28,6 +29,7 @@ type order struct {
 	Lasts      int64      `json:"lasts_seconds,omitempty"`
 	Generation int        `json:"generation,omitempty"` // of its link
 	Ended      bool       `json:"ended,omitempty"`      // its link was revoked before anybody used it
+	Replacing  bool       `json:"replacing,omitempty"`  // its link is unused, and moves the pass
 	Cancelled  bool       `json:"cancelled,omitempty"`
 	CreatedAt  time.Time  `json:"created_at"`
 	account.Maker
@@ -55,11 +57,14 @@ type Order struct {
 	Token     string       `json:"token_id"`
 	State     OrderState   `json:"state"`
 	Detail    string       `json:"detail,omitempty"`
-	Wallet    model.Wallet `json:"wallet,omitzero"` // that claimed it
+	Wallet    model.Wallet `json:"wallet,omitzero"` // that claimed it, or that it was moved to
 	Lasts     int64        `json:"lasts_seconds,omitempty"`
 	CreatedAt time.Time    `json:"created_at"`
 
 	Cancelled bool          `json:"-"` // or its pass is taken back
+	Passkey   passkey.Key   `json:"-"` // zero unless the pass is on one
+	MoveNonce string        `json:"-"`
+	NotMoved  bool          `json:"-"` // its last move failed
 	Secret    string        `json:"-"` // of its link
 	Maker     account.Maker `json:"-"`
 }
@@ -78,7 +83,11 @@ func (s *Service) view(c *collection, o *order) Order {
 	p := c.passes[o.Number]
 	if p != nil {
 		out.Cancelled = o.Cancelled || p.leaving()
-		out.Wallet, out.Detail = p.Wallet, cmp.Or(p.last().Detail, p.Detail)
+		out.Wallet, out.Detail = cmp.Or(p.moving(), p.owner()), cmp.Or(p.last().Detail, p.Detail)
+		out.NotMoved = p.last().Kind == move && p.last().State == Failed
+		if p.onPasskey() {
+			out.Passkey, out.MoveNonce = p.Passkey, moveNonce(c, p, time.Now().Unix())
+		}
 	}
 	switch {
 	case p == nil && o.Ended:
@@ -93,8 +102,10 @@ func (s *Service) view(c *collection, o *order) Order {
 		out.State = OrderKept
 	case o.Cancelled || p.State == Failed:
 		out.State = OrderFailed
-	case p.State.open():
+	case p.State.open() || !p.moving().IsZero():
 		out.State = OrderClaiming
+	case o.Replacing:
+		out.State = OrderOpen
 	default:
 		out.State = OrderClaimed
 	}
@@ -224,23 +235,4 @@ func (s *Service) Orders(contract model.Address) ([]Order, error) {
 	}
 	slices.SortFunc(out, func(a, b Order) int { return a.CreatedAt.Compare(b.CreatedAt) })
 	return out, nil
-}
-
-// EraseWallet removes the names and ids from the orders that a wallet has claimed. They can still be cancelled.
-func (s *Service) EraseWallet(w model.Wallet) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for _, c := range s.collections {
-		for _, p := range c.passes {
-			if p.order == nil || p.Wallet != w {
-				continue
-			}
-			o := *p.order
-			o.ID, o.Name = "", ""
-			if err := s.commit(c, &o); err != nil {
-				return fault.Wrap("origin/access/passes.EraseWallet", err)
-			}
-		}
-	}
-	return nil
 }

@@ -21,7 +21,7 @@ func TestClaimsKeepToTheirShareOfTheDailyLimit(t *testing.T) {
 		for _, w := range crowd(0, 30) {
 			links, err := s.Links(made.Contract, account.Maker{}, passes.NewOrder{ID: w.String()})
 			if err == nil {
-				err = s.Claim(links[0].Secret, w, func(account.Maker) bool { return true })
+				err = s.Claim(links[0].Secret, passes.Recipient{Wallet: w}, func(account.Maker) bool { return true })
 			}
 			if err != nil {
 				t.Fatal(err)

@@ -50,12 +50,14 @@ type Config struct {
 
 // Service makes and gives passes. Safe for concurrent use.
 type Service struct {
-	cfg Config
+	cfg  Config
+	made sync.Map // has each collection as a model.TokenRef, for readers that must not wait for a write
 
 	mu          sync.Mutex // guards what follows, and the order of writes
 	collections map[model.Address]*collection
-	links       map[model.Hash]link // by linkKey
-	changed     chan struct{}       // closed and replaced when there is new work, or some is done
+	factories   map[model.ChainID]State // of passkey accounts, on the chains that need one
+	links       map[model.Hash]link     // by linkKey
+	changed     chan struct{}           // closed and replaced when there is new work, or some is done
 }
 
 // collection is a Collection with its records.
@@ -86,12 +88,14 @@ func New(cfg Config) (*Service, error) {
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
-	s := &Service{cfg: cfg, collections: all, links: map[model.Hash]link{}, changed: make(chan struct{})}
+	s := &Service{cfg: cfg, collections: all, links: map[model.Hash]link{}, changed: make(chan struct{}),
+		factories: map[model.ChainID]State{}}
 	if err := cfg.Records.Scan(nil, nil, s.loadRecord); err != nil {
 		return nil, fault.Wrap(op, err)
 	}
 	for _, c := range all {
 		c.recheckConflicts()
+		s.made.Store(model.TokenRef{Chain: c.Chain, Contract: c.Contract}, nil)
 	}
 	cfg.Ledger.OnUndone(s.reopen)
 	return s, nil
@@ -166,6 +170,7 @@ func (s *Service) Create(n NewCollection) (Collection, error) {
 		return Collection{}, fault.Wrap(op, err)
 	}
 	s.collections[c.Contract] = c
+	s.made.Store(model.TokenRef{Chain: c.Chain, Contract: c.Contract}, nil)
 	s.notify()
 	return c.summary(), nil
 }
@@ -219,6 +224,12 @@ func (s *Service) Get(contract model.Address) (Collection, error) {
 		return Collection{}, err
 	}
 	return c.summary(), nil
+}
+
+// Made reports whether a contract is a collection of this origin.
+func (s *Service) Made(contract model.TokenRef) bool {
+	_, ok := s.made.Load(contract)
+	return ok
 }
 
 // find needs s.mu.

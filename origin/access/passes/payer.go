@@ -17,6 +17,7 @@ type Payer interface {
 	// it. SaleCode fails with Invalid for terms that the contract would refuse at that time.
 	PassCode(name, symbol string) []byte
 	SaleCode(pass model.Address, t Terms, now time.Time) ([]byte, error)
+	FactoryCode() []byte // of the factory of passkey accounts
 	AddressOf(salt model.Hash, code []byte) model.Address
 
 	// Deploy and SetMinter send nothing if that would change nothing.

@@ -1,12 +1,14 @@
 package passes
 
 import (
+	"cmp"
 	"encoding/binary"
 	"encoding/json"
 	"slices"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/passkey"
 	"github.com/streamgate/streamgate/internal/storage/compat"
 )
 
@@ -76,6 +78,9 @@ func (s *Service) keep(c *collection, r record) {
 	case *pass:
 		r.order = c.reserved[r.Number]
 		put(c.passes, r.Number, r)
+		if r.Passkey != (passkey.Key{}) {
+			s.factories[c.Chain] = cmp.Or(s.factories[c.Chain], Waiting)
+		}
 	case *sale:
 		put(c.sales, r.Contract, r)
 	}

@@ -71,8 +71,14 @@ type NewSale struct {
 // returns the same sale. With ByCreator, the caller must send the returned data to the CREATE2 deployer.
 func (s *Service) Sell(ctx context.Context, contract model.Address, n NewSale) (Sale, []byte, error) {
 	const op = "origin/access/passes.Sell"
-	c, err := s.deployed(contract)
-	if err != nil {
+	s.mu.Lock()
+	c, err := s.usable(contract)
+	deployed := err == nil && c.State == Done
+	s.mu.Unlock()
+	if deployed { // otherwise the key is about to become its admin
+		err = s.mayGrant(ctx, c)
+	}
+	if err = cmp.Or(err, checkLasts(n.Lasts)); err != nil {
 		return Sale{}, nil, fault.Wrap(op, err)
 	}
 	payer := s.cfg.Payers[c.Chain]
@@ -80,9 +86,6 @@ func (s *Service) Sell(ctx context.Context, contract model.Address, n NewSale) (
 		n.Creator = cmp.Or(n.Creator, payer.Account())
 	} else if slices.Contains([]model.Address{{}, payer.Account(), contract}, n.Creator) {
 		return Sale{}, nil, fault.At(op, fault.Invalid, "/creator", "name your own wallet, which collects the money")
-	}
-	if err := cmp.Or(checkLasts(n.Lasts), s.mayGrant(ctx, c)); err != nil {
-		return Sale{}, nil, fault.Wrap(op, err)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -126,6 +126,9 @@ func (s *Service) tasks(chain model.ChainID, l lane) (out []task, changed <-chan
 			}
 		}
 	}
+	if l == contractsLane && s.factories[chain] == Waiting {
+		out = append(out, func(ctx context.Context) result { return s.deployFactory(ctx, chain) })
+	}
 	return out, s.changed
 }
 
@@ -145,8 +148,10 @@ func (c *collection) waiting(l lane) (out []*pass) {
 
 // lane returns where the next step of a pass runs, or lanes if it has none.
 func (p *pass) lane() lane {
-	switch {
-	case p.next() >= 0:
+	switch i := p.next(); {
+	case i >= 0 && p.Changes[i].Kind == move && p.Changes[i].Transaction == "" && !p.leaving():
+		return claimsLane // it may have to wait for their budget
+	case i >= 0:
 		return changesLane
 	case !p.State.open():
 		return lanes

@@ -3,6 +3,7 @@ package passes
 import (
 	"cmp"
 	"context"
+	"math/big"
 	"slices"
 	"strconv"
 	"time"
@@ -60,6 +61,12 @@ func (a *attempt) store() error {
 	if a.ch.Kind == takeBack {
 		next.TakenBack = a.ch.State == Done
 	}
+	if a.ch.Kind == move && a.ch.State == Done {
+		if !next.MovedTo.IsZero() {
+			next.Former = append([]model.Wallet{next.MovedTo}, next.Former[:min(len(next.Former), maxChanges-1)]...)
+		}
+		next.MovedTo, next.Passkey = a.ch.To, a.ch.Passkey
+	}
 	return fault.As("origin/access/passes", fault.Unavailable, a.commit(a.c, &next))
 }
 
@@ -68,6 +75,9 @@ func (a *attempt) pay(
 	ctx context.Context, step string, send func(st model.PassState, now time.Time, p payment) (outcome, error),
 ) (outcome, error) {
 	job := sponsor.Job{Key: changeKey(a.c.Contract, a.p.Number, a.ch.Seq) + step, Chain: a.c.Chain}
+	if a.ch.Kind == move && step == "" { // the minting that completes it may use the team's share
+		job.Claim = job.Key
+	}
 	out, err := a.cfg.Ledger.Pay(ctx, job, func(tx string) {
 		a.ch.State, a.ch.Transaction, a.ch.Detail = Sent, tx, ""
 		a.stored(a.c, a.store())
@@ -103,7 +113,7 @@ func (a *attempt) renew(ctx context.Context) error {
 // burnAndMint burns the pass, and mints it again if somebody is to get it.
 func (a *attempt) burnAndMint(ctx context.Context) error {
 	const op = "origin/access/passes.burnAndMint"
-	from := cmp.Or(a.ch.From, a.p.Wallet)
+	from := cmp.Or(a.ch.From, a.p.owner())
 	if !a.ch.Burnt {
 		if err := a.burn(ctx, from); err != nil {
 			return err
@@ -115,6 +125,10 @@ func (a *attempt) burnAndMint(ctx context.Context) error {
 		}
 	}
 	switch {
+	case a.ch.Kind == move && (a.ch.Kept || !a.ch.Burnt):
+		return fault.New(op, fault.Conflict, "the pass was not moved, because it is no longer in its wallet")
+	case a.ch.Kind == move:
+		return a.tell(ctx, model.PassMoved, a.c, a.p, a.ch.Seq, a.ch.To)
 	case a.ch.Kept:
 		kept := fault.New(op, fault.Conflict, "the pass has gone to another wallet, so it was not taken back")
 		return cmp.Or(a.tell(ctx, model.PassKept, a.c, a.p, a.ch.Seq, from), kept)
@@ -126,15 +140,22 @@ func (a *attempt) burnAndMint(ctx context.Context) error {
 
 // burn burns the pass if a wallet has it.
 func (a *attempt) burn(ctx context.Context, from model.Wallet) error {
-	if a.ch.Kept { // by an earlier attempt
+	if a.ch.Kept && a.ch.Kind == takeBack { // by an earlier attempt
 		a.ch.Kept, a.ch.To = false, model.Wallet{}
 	}
 	out, err := a.pay(ctx, "", func(st model.PassState, _ time.Time, p payment) (outcome, error) {
 		if st.Owner.IsZero() {
 			return outcome{}, a.mintSettled(ctx)
 		}
-		if a.ch.Kept = st.Owner != from; a.ch.Kept {
+		if st.Owner != from {
+			a.ch.Kept = a.ch.Kept || st.Owner != a.ch.To
 			return outcome{}, nil
+		}
+		if a.ch.Kind == move {
+			if a.p.leaving() {
+				return outcome{}, fault.New("origin/access/passes.burn", fault.Conflict, "it was taken back before it moved")
+			}
+			p = withRoomToMint(p)
 		}
 		a.ch.Begun, a.ch.Expires = true, st.Expires
 		if err := a.store(); err != nil {
@@ -159,6 +180,14 @@ func (a *attempt) burn(ctx context.Context, from model.Wallet) error {
 	return nil
 }
 
+// withRoomToMint makes a burn wait until the day's budget also covers a minting, which takes up to three times its
+// gas. Otherwise the viewer could be without a pass until tomorrow.
+func withRoomToMint(p payment) payment {
+	return payment{Sent: p.Sent, Record: func(signed []byte, maxCost *big.Int) error {
+		return p.Record(signed, new(big.Int).Mul(maxCost, big.NewInt(4)))
+	}}
+}
+
 // mintAgain restores a burnt pass with its id and expiry.
 func (a *attempt) mintAgain(ctx context.Context) error {
 	if err := a.store(); err != nil {
@@ -168,7 +197,7 @@ func (a *attempt) mintAgain(ctx context.Context) error {
 		switch st.Owner {
 		case model.Wallet{}:
 			return a.payer.Mint(ctx, a.c.Contract, a.p.id(), model.PassState{Owner: a.ch.To, Expires: a.ch.Expires}, p)
-		case cmp.Or(a.ch.From, a.p.Wallet):
+		case cmp.Or(a.ch.From, a.p.owner()):
 			a.ch.Burnt = false
 			return outcome{}, fault.New("origin/access/passes.mintAgain", fault.Unavailable, "a reorg undid the burn")
 		}

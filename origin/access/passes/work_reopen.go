@@ -12,12 +12,15 @@ import (
 func (s *Service) reopen(key string) error {
 	parts := append(strings.Split(key, "/"), "", "", "")
 	var contract, at model.Address
-	if contract.UnmarshalText([]byte(parts[1])) != nil {
-		return nil
-	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	defer s.notify()
+	if chain, err := strconv.ParseUint(parts[1], 10, 64); err == nil && parts[0] == factoryJob {
+		s.factories[model.ChainID(chain)] = Waiting
+	}
+	if contract.UnmarshalText([]byte(parts[1])) != nil {
+		return nil
+	}
 	c := s.collections[contract]
 	number, err := strconv.ParseInt(parts[2], 10, 64)
 	switch {

@@ -100,7 +100,9 @@ type HeldRight struct {
 	// The gate's index in the request's list.
 	Gate uint32 `protobuf:"varint,1,opt,name=gate,proto3" json:"gate,omitempty"`
 	// 20 bytes.
-	Wallet        []byte `protobuf:"bytes,2,opt,name=wallet,proto3" json:"wallet,omitempty"`
+	Wallet []byte `protobuf:"bytes,2,opt,name=wallet,proto3" json:"wallet,omitempty"`
+	// The login of a passkey, which the proof must name. Older watchers ignore it.
+	Passkey       *Voucher `protobuf:"bytes,3,opt,name=passkey,proto3" json:"passkey,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -145,6 +147,13 @@ func (x *HeldRight) GetGate() uint32 {
 func (x *HeldRight) GetWallet() []byte {
 	if x != nil {
 		return x.Wallet
+	}
+	return nil
+}
+
+func (x *HeldRight) GetPasskey() *Voucher {
+	if x != nil {
+		return x.Passkey
 	}
 	return nil
 }
@@ -327,16 +336,17 @@ var File_streamgate_v1_recheck_proto protoreflect.FileDescriptor
 
 const file_streamgate_v1_recheck_proto_rawDesc = "" +
 	"\n" +
-	"\x1bstreamgate/v1/recheck.proto\x12\rstreamgate.v1\x1a\x1astreamgate/v1/decide.proto\x1a\x1estreamgate/v1/revocation.proto\"\xb9\x01\n" +
+	"\x1bstreamgate/v1/recheck.proto\x12\rstreamgate.v1\x1a\x1astreamgate/v1/decide.proto\x1a\x1estreamgate/v1/revocation.proto\x1a\x19streamgate/v1/vouch.proto\"\xb9\x01\n" +
 	"\x0eRecheckRequest\x12\x14\n" +
 	"\x05gates\x18\x01 \x03(\fR\x05gates\x120\n" +
 	"\x06rights\x18\x02 \x03(\v2\x18.streamgate.v1.HeldRightR\x06rights\x126\n" +
 	"\n" +
 	"min_blocks\x18\x03 \x03(\v2\x17.streamgate.v1.BlockRefR\tminBlocks\x12'\n" +
-	"\x0fpatience_millis\x18\x04 \x01(\rR\x0epatienceMillis\"7\n" +
+	"\x0fpatience_millis\x18\x04 \x01(\rR\x0epatienceMillis\"i\n" +
 	"\tHeldRight\x12\x12\n" +
 	"\x04gate\x18\x01 \x01(\rR\x04gate\x12\x16\n" +
-	"\x06wallet\x18\x02 \x01(\fR\x06wallet\"g\n" +
+	"\x06wallet\x18\x02 \x01(\fR\x06wallet\x120\n" +
+	"\apasskey\x18\x03 \x01(\v2\x16.streamgate.v1.VoucherR\apasskey\"g\n" +
 	"\fRecheckReply\x125\n" +
 	"\x06rights\x18\x01 \x03(\v2\x1d.streamgate.v1.RecheckedRightR\x06rights\x12 \n" +
 	"\vcertificate\x18\x02 \x01(\tR\vcertificate\"\xa7\x01\n" +
@@ -369,19 +379,21 @@ var file_streamgate_v1_recheck_proto_goTypes = []any{
 	(*RegateRequest)(nil),  // 3: streamgate.v1.RegateRequest
 	(*RecheckedRight)(nil), // 4: streamgate.v1.RecheckedRight
 	(*BlockRef)(nil),       // 5: streamgate.v1.BlockRef
-	(*DecideReply)(nil),    // 6: streamgate.v1.DecideReply
+	(*Voucher)(nil),        // 6: streamgate.v1.Voucher
+	(*DecideReply)(nil),    // 7: streamgate.v1.DecideReply
 }
 var file_streamgate_v1_recheck_proto_depIdxs = []int32{
 	1, // 0: streamgate.v1.RecheckRequest.rights:type_name -> streamgate.v1.HeldRight
 	5, // 1: streamgate.v1.RecheckRequest.min_blocks:type_name -> streamgate.v1.BlockRef
-	4, // 2: streamgate.v1.RecheckReply.rights:type_name -> streamgate.v1.RecheckedRight
-	5, // 3: streamgate.v1.RegateRequest.min_blocks:type_name -> streamgate.v1.BlockRef
-	6, // 4: streamgate.v1.RecheckedRight.verdict:type_name -> streamgate.v1.DecideReply
-	5, // [5:5] is the sub-list for method output_type
-	5, // [5:5] is the sub-list for method input_type
-	5, // [5:5] is the sub-list for extension type_name
-	5, // [5:5] is the sub-list for extension extendee
-	0, // [0:5] is the sub-list for field type_name
+	6, // 2: streamgate.v1.HeldRight.passkey:type_name -> streamgate.v1.Voucher
+	4, // 3: streamgate.v1.RecheckReply.rights:type_name -> streamgate.v1.RecheckedRight
+	5, // 4: streamgate.v1.RegateRequest.min_blocks:type_name -> streamgate.v1.BlockRef
+	7, // 5: streamgate.v1.RecheckedRight.verdict:type_name -> streamgate.v1.DecideReply
+	6, // [6:6] is the sub-list for method output_type
+	6, // [6:6] is the sub-list for method input_type
+	6, // [6:6] is the sub-list for extension type_name
+	6, // [6:6] is the sub-list for extension extendee
+	0, // [0:6] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_v1_recheck_proto_init() }
@@ -391,6 +403,7 @@ func file_streamgate_v1_recheck_proto_init() {
 	}
 	file_streamgate_v1_decide_proto_init()
 	file_streamgate_v1_revocation_proto_init()
+	file_streamgate_v1_vouch_proto_init()
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{

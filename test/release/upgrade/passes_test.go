@@ -1,12 +1,50 @@
 package upgrade
 
 import (
+	"context"
 	"fmt"
 	"net/http"
+	"strings"
 	"testing"
 
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
+
+// The old watcher asks the contract, and leaves the login out of the proofs of a batch.
+func TestPasskeyWatchesWithAnOlderWatcherAndEdge(t *testing.T) {
+	was, now := builds(t)
+	if was.name == firstRelease {
+		t.Skip("release 0.1 makes no passes")
+	}
+	s, key := start(t, was, now), harness.NewPasskey()
+	s.run(t, "origin-1", now)
+	s.run(t, "edge-2", now)
+	pass := s.Passes(t, "create", "School")
+	_, secret, _ := strings.Cut(s.Passes(t, "link", pass, "1"), "#")
+	in := map[string]any{"secret": secret, "passkey": key.Passkey}
+	if err := s.Creator(t).Call(t.Context(), http.MethodPost, "/v1/claims", in, nil); err != nil {
+		t.Fatal(err)
+	}
+	s.AwaitPasses(t, "claimed", "orders", pass)
+	wait.Eventually(t, "the watcher sees the pass", func(ctx context.Context) error {
+		gate := fmt.Appendf(nil, `{"erc721":{"chain":%d,"contract":%q},"recheck":"2s"}`, s.ChainID, pass)
+		return s.SetGate(ctx, model.VideoID(s.gated), gate)
+	})
+	token := s.LoginAs(t, s.Edges[1], key)
+	for _, node := range []string{"edge-1", "edge-2"} {
+		var session harness.Session
+		wait.Eventually(t, node+" admits the passkey", func(context.Context) (err error) {
+			session, err = s.Open(t, s.url(node), token, s.gated)
+			return err
+		})
+		s.AwaitRechecks(t, node, 4)
+		if err := s.PlayFirst(t.Context(), session); err != nil {
+			t.Errorf("%s: %v", node, err)
+		}
+	}
+}
 
 func TestPassesAndGiftsOpenWholeInBothReleases(t *testing.T) {
 	was, now := builds(t)

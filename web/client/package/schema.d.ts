@@ -255,6 +255,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/passes/{contract}/claim_links:replace": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * End an order's link, and get a new one
+         * @description If the pass was claimed, whoever uses the new link gets it from the lost passkey or wallet.
+         */
+        post: operations["replaceClaimLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/node_invitations": {
         parameters: {
             query?: never;
@@ -2417,6 +2437,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/claims:move": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Move a claimed pass from its passkey to a wallet */
+        post: operations["movePass"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -2430,6 +2467,9 @@ export interface components {
             lasts_seconds?: number;
         };
         CancelClaimLinkRequest: {
+            order_id: string;
+        };
+        ReplaceClaimLinkRequest: {
             order_id: string;
         };
         InviteNodeRequest: {
@@ -2981,7 +3021,7 @@ export interface components {
             state: "open" | "ended" | "claiming" | "claimed" | "failed" | "cancelling" | "cancelled" | "kept";
             /** @description Why it waits or failed. */
             detail?: string;
-            /** @description That claimed it. */
+            /** @description That claimed it, or that it was moved to. */
             wallet?: components["schemas"]["Address"];
             lasts_seconds?: number;
             /** Format: date-time */
@@ -3343,7 +3383,7 @@ export interface components {
             next_page_token?: string;
         };
         /** @enum {string} */
-        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | "viewing.ended" | "viewing.moved" | "viewing.idle" | "viewing.resumed" | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | "live.started" | "live.interrupted" | "live.ended" | "pass.claimed" | "pass.taken_back" | "pass.kept";
+        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | "viewing.ended" | "viewing.moved" | "viewing.idle" | "viewing.resumed" | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | "live.started" | "live.interrupted" | "live.ended" | "pass.claimed" | "pass.moved" | "pass.taken_back" | "pass.kept";
         /** @description Something that happened to a video or a viewer. */
         Event: {
             /** @description Ids sort by the time at which the origin got the event. */
@@ -3989,6 +4029,8 @@ export interface components {
              * @description Only read for collections that were made here.
              */
             expires_at?: string;
+            /** @description The wallet is the account of a passkey. */
+            passkey?: boolean;
         };
         /** @description A page of passes. */
         ListPassHoldersResponse: {
@@ -5327,6 +5369,11 @@ export interface components {
                 title: string;
                 url: string;
             }[];
+            passkey_domain?: string;
+            passkey?: string;
+            move_nonce?: string;
+            replaces?: boolean;
+            not_moved?: boolean;
         };
     };
     responses: {
@@ -5900,6 +5947,33 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["CancelClaimLinkRequest"];
+            };
+        };
+        responses: {
+            /** @description An order, and what became of it. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClaimLink"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    replaceClaimLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReplaceClaimLinkRequest"];
             };
         };
         responses: {
@@ -10065,7 +10139,42 @@ export interface operations {
                 "application/json": {
                     /** @description the fragment of the link */
                     secret: string;
+                    wallet?: string;
+                    /** @description a P-256 public key in hex, instead of a wallet */
+                    passkey?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The state of the link. The answer waits up to three seconds for a pass that is on its way. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Claim"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    movePass: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description the fragment of the link */
+                    secret: string;
                     wallet: string;
+                    /** @description a recent `move_nonce` */
+                    nonce: string;
+                    /** @description of the passkey's account, made on this origin's page */
+                    signature: string;
                 };
             };
         };

@@ -23,6 +23,7 @@ export interface SessionControl {
 /** What the other parts use of the Login. */
 export interface LoginControl {
   offer(): void;
+  isPasskey(account: string): boolean;
   walletOf(account: string): Promise<Wallet | undefined>;
 }
 

@@ -29,6 +29,7 @@ export type Ways =
   | 'apps' // on a phone: wallet apps that open the video
   | 'window' // of the edge, for a frame on another site
   | 'link' // the same as wallets, for the viewer's account at the site around the player
+  | 'passkey' // before any wallet
   | 'none';
 
 export interface Unsigned {

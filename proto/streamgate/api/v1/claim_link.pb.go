@@ -37,7 +37,7 @@ type ClaimLink struct {
 	State string `protobuf:"bytes,4,opt,name=state,proto3" json:"state,omitempty"`
 	// Why it waits or failed.
 	Detail *string `protobuf:"bytes,5,opt,name=detail,proto3,oneof" json:"detail,omitempty"`
-	// That claimed it.
+	// That claimed it, or that it was moved to.
 	Wallet       *string                `protobuf:"bytes,6,opt,name=wallet,proto3,oneof" json:"wallet,omitempty"`
 	LastsSeconds *int64                 `protobuf:"varint,7,opt,name=lasts_seconds,json=lastsSeconds,proto3,oneof" json:"lasts_seconds,omitempty"`
 	CreatedAt    *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=created_at,json=createdAt,proto3" json:"created_at,omitempty"`
@@ -466,6 +466,58 @@ func (x *CancelClaimLinkRequest) GetOrderId() string {
 	return ""
 }
 
+type ReplaceClaimLinkRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Contract      string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
+	OrderId       string                 `protobuf:"bytes,2,opt,name=order_id,json=orderId,proto3" json:"order_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReplaceClaimLinkRequest) Reset() {
+	*x = ReplaceClaimLinkRequest{}
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReplaceClaimLinkRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReplaceClaimLinkRequest) ProtoMessage() {}
+
+func (x *ReplaceClaimLinkRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReplaceClaimLinkRequest.ProtoReflect.Descriptor instead.
+func (*ReplaceClaimLinkRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *ReplaceClaimLinkRequest) GetContract() string {
+	if x != nil {
+		return x.Contract
+	}
+	return ""
+}
+
+func (x *ReplaceClaimLinkRequest) GetOrderId() string {
+	if x != nil {
+		return x.OrderId
+	}
+	return ""
+}
+
 type ListClaimLinksRequest struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
@@ -481,7 +533,7 @@ type ListClaimLinksRequest struct {
 
 func (x *ListClaimLinksRequest) Reset() {
 	*x = ListClaimLinksRequest{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -493,7 +545,7 @@ func (x *ListClaimLinksRequest) String() string {
 func (*ListClaimLinksRequest) ProtoMessage() {}
 
 func (x *ListClaimLinksRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -506,7 +558,7 @@ func (x *ListClaimLinksRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListClaimLinksRequest.ProtoReflect.Descriptor instead.
 func (*ListClaimLinksRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ListClaimLinksRequest) GetContract() string {
@@ -565,7 +617,7 @@ type ListClaimLinksResponse struct {
 
 func (x *ListClaimLinksResponse) Reset() {
 	*x = ListClaimLinksResponse{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -577,7 +629,7 @@ func (x *ListClaimLinksResponse) String() string {
 func (*ListClaimLinksResponse) ProtoMessage() {}
 
 func (x *ListClaimLinksResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -590,7 +642,7 @@ func (x *ListClaimLinksResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListClaimLinksResponse.ProtoReflect.Descriptor instead.
 func (*ListClaimLinksResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ListClaimLinksResponse) GetClaimLinks() []*ClaimLink {
@@ -662,6 +714,10 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\x16CancelClaimLinkRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1f\n" +
+	"\border_id\x18\x02 \x01(\tB\x04\xe2A\x01\x02R\aorderId\"e\n" +
+	"\x17ReplaceClaimLinkRequest\x12)\n" +
+	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\bcontract\x12\x1f\n" +
 	"\border_id\x18\x02 \x01(\tB\x04\xe2A\x01\x02R\aorderId\"\xc9\x02\n" +
 	"\x15ListClaimLinksRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
@@ -684,11 +740,12 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\vCountsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01B\x12\n" +
-	"\x10_next_page_token2\x86\x05\n" +
+	"\x10_next_page_token2\xa1\x06\n" +
 	"\x10ClaimLinkService\x12\x8e\x01\n" +
 	"\x0fCreateClaimLink\x12).streamgate.api.v1.CreateClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\"2\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02&:\x01*\"!/v1/passes/{contract}/claim_links\x12\xa9\x01\n" +
 	"\x10ImportClaimLinks\x12*.streamgate.api.v1.ImportClaimLinksRequest\x1a+.streamgate.api.v1.ImportClaimLinksResponse\"<\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x020:\x04file\"(/v1/passes/{contract}/claim_links:import\x12\x95\x01\n" +
-	"\x0fCancelClaimLink\x12).streamgate.api.v1.CancelClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\"9\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02-:\x01*\"(/v1/passes/{contract}/claim_links:cancel\x12\x90\x01\n" +
+	"\x0fCancelClaimLink\x12).streamgate.api.v1.CancelClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\"9\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02-:\x01*\"(/v1/passes/{contract}/claim_links:cancel\x12\x98\x01\n" +
+	"\x10ReplaceClaimLink\x12*.streamgate.api.v1.ReplaceClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\":\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02.:\x01*\")/v1/passes/{contract}/claim_links:replace\x12\x90\x01\n" +
 	"\x0eListClaimLinks\x12(.streamgate.api.v1.ListClaimLinksRequest\x1a).streamgate.api.v1.ListClaimLinksResponse\")\x82\xd3\xe4\x93\x02#\x12!/v1/passes/{contract}/claim_links\x1a\n" +
 	"\x8a\xe7\x18\x06passesB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
@@ -704,7 +761,7 @@ func file_streamgate_api_v1_claim_link_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_claim_link_proto_rawDescData
 }
 
-var file_streamgate_api_v1_claim_link_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_streamgate_api_v1_claim_link_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
 var file_streamgate_api_v1_claim_link_proto_goTypes = []any{
 	(*ClaimLink)(nil),                // 0: streamgate.api.v1.ClaimLink
 	(*CreateClaimLinkRequest)(nil),   // 1: streamgate.api.v1.CreateClaimLinkRequest
@@ -712,32 +769,35 @@ var file_streamgate_api_v1_claim_link_proto_goTypes = []any{
 	(*ListedOrder)(nil),              // 3: streamgate.api.v1.ListedOrder
 	(*ImportClaimLinksResponse)(nil), // 4: streamgate.api.v1.ImportClaimLinksResponse
 	(*CancelClaimLinkRequest)(nil),   // 5: streamgate.api.v1.CancelClaimLinkRequest
-	(*ListClaimLinksRequest)(nil),    // 6: streamgate.api.v1.ListClaimLinksRequest
-	(*ListClaimLinksResponse)(nil),   // 7: streamgate.api.v1.ListClaimLinksResponse
-	nil,                              // 8: streamgate.api.v1.ListClaimLinksResponse.CountsEntry
-	(*timestamppb.Timestamp)(nil),    // 9: google.protobuf.Timestamp
-	(*httpbody.HttpBody)(nil),        // 10: google.api.HttpBody
-	(*ReadNote)(nil),                 // 11: streamgate.api.v1.ReadNote
-	(*fieldmaskpb.FieldMask)(nil),    // 12: google.protobuf.FieldMask
+	(*ReplaceClaimLinkRequest)(nil),  // 6: streamgate.api.v1.ReplaceClaimLinkRequest
+	(*ListClaimLinksRequest)(nil),    // 7: streamgate.api.v1.ListClaimLinksRequest
+	(*ListClaimLinksResponse)(nil),   // 8: streamgate.api.v1.ListClaimLinksResponse
+	nil,                              // 9: streamgate.api.v1.ListClaimLinksResponse.CountsEntry
+	(*timestamppb.Timestamp)(nil),    // 10: google.protobuf.Timestamp
+	(*httpbody.HttpBody)(nil),        // 11: google.api.HttpBody
+	(*ReadNote)(nil),                 // 12: streamgate.api.v1.ReadNote
+	(*fieldmaskpb.FieldMask)(nil),    // 13: google.protobuf.FieldMask
 }
 var file_streamgate_api_v1_claim_link_proto_depIdxs = []int32{
-	9,  // 0: streamgate.api.v1.ClaimLink.created_at:type_name -> google.protobuf.Timestamp
-	10, // 1: streamgate.api.v1.ImportClaimLinksRequest.file:type_name -> google.api.HttpBody
+	10, // 0: streamgate.api.v1.ClaimLink.created_at:type_name -> google.protobuf.Timestamp
+	11, // 1: streamgate.api.v1.ImportClaimLinksRequest.file:type_name -> google.api.HttpBody
 	3,  // 2: streamgate.api.v1.ImportClaimLinksResponse.orders:type_name -> streamgate.api.v1.ListedOrder
-	11, // 3: streamgate.api.v1.ImportClaimLinksResponse.notes:type_name -> streamgate.api.v1.ReadNote
-	12, // 4: streamgate.api.v1.ListClaimLinksRequest.fields:type_name -> google.protobuf.FieldMask
+	12, // 3: streamgate.api.v1.ImportClaimLinksResponse.notes:type_name -> streamgate.api.v1.ReadNote
+	13, // 4: streamgate.api.v1.ListClaimLinksRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 5: streamgate.api.v1.ListClaimLinksResponse.claim_links:type_name -> streamgate.api.v1.ClaimLink
-	8,  // 6: streamgate.api.v1.ListClaimLinksResponse.counts:type_name -> streamgate.api.v1.ListClaimLinksResponse.CountsEntry
+	9,  // 6: streamgate.api.v1.ListClaimLinksResponse.counts:type_name -> streamgate.api.v1.ListClaimLinksResponse.CountsEntry
 	1,  // 7: streamgate.api.v1.ClaimLinkService.CreateClaimLink:input_type -> streamgate.api.v1.CreateClaimLinkRequest
 	2,  // 8: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:input_type -> streamgate.api.v1.ImportClaimLinksRequest
 	5,  // 9: streamgate.api.v1.ClaimLinkService.CancelClaimLink:input_type -> streamgate.api.v1.CancelClaimLinkRequest
-	6,  // 10: streamgate.api.v1.ClaimLinkService.ListClaimLinks:input_type -> streamgate.api.v1.ListClaimLinksRequest
-	0,  // 11: streamgate.api.v1.ClaimLinkService.CreateClaimLink:output_type -> streamgate.api.v1.ClaimLink
-	4,  // 12: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:output_type -> streamgate.api.v1.ImportClaimLinksResponse
-	0,  // 13: streamgate.api.v1.ClaimLinkService.CancelClaimLink:output_type -> streamgate.api.v1.ClaimLink
-	7,  // 14: streamgate.api.v1.ClaimLinkService.ListClaimLinks:output_type -> streamgate.api.v1.ListClaimLinksResponse
-	11, // [11:15] is the sub-list for method output_type
-	7,  // [7:11] is the sub-list for method input_type
+	6,  // 10: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:input_type -> streamgate.api.v1.ReplaceClaimLinkRequest
+	7,  // 11: streamgate.api.v1.ClaimLinkService.ListClaimLinks:input_type -> streamgate.api.v1.ListClaimLinksRequest
+	0,  // 12: streamgate.api.v1.ClaimLinkService.CreateClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	4,  // 13: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:output_type -> streamgate.api.v1.ImportClaimLinksResponse
+	0,  // 14: streamgate.api.v1.ClaimLinkService.CancelClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	0,  // 15: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	8,  // 16: streamgate.api.v1.ClaimLinkService.ListClaimLinks:output_type -> streamgate.api.v1.ListClaimLinksResponse
+	12, // [12:17] is the sub-list for method output_type
+	7,  // [7:12] is the sub-list for method input_type
 	7,  // [7:7] is the sub-list for extension type_name
 	7,  // [7:7] is the sub-list for extension extendee
 	0,  // [0:7] is the sub-list for field type_name
@@ -753,14 +813,14 @@ func file_streamgate_api_v1_claim_link_proto_init() {
 	file_streamgate_api_v1_claim_link_proto_msgTypes[0].OneofWrappers = []any{}
 	file_streamgate_api_v1_claim_link_proto_msgTypes[3].OneofWrappers = []any{}
 	file_streamgate_api_v1_claim_link_proto_msgTypes[4].OneofWrappers = []any{}
-	file_streamgate_api_v1_claim_link_proto_msgTypes[7].OneofWrappers = []any{}
+	file_streamgate_api_v1_claim_link_proto_msgTypes[8].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_claim_link_proto_rawDesc), len(file_streamgate_api_v1_claim_link_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   9,
+			NumMessages:   10,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

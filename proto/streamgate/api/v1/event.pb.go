@@ -740,8 +740,8 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"/v1/events0\x01\x12p\n" +
 	"\vEraseEvents\x12%.streamgate.api.v1.EraseEventsRequest\x1a&.streamgate.api.v1.EraseEventsResponse\"\x12\x82\xd3\xe4\x93\x02\f*\n" +
 	"/v1/events\x1a\n" +
-	"\x8a\xe7\x18\x06eventsB\x90\x03\x8a\xe7\x18\xcb\x02\n" +
-	"\tEventType\x1a\xbd\x02\x12\xba\x02access.granted access.denied access.revoked access.restored viewing.ended viewing.moved viewing.idle viewing.resumed video.created upload.completed video.ready video.errored video.published video.unpublished video.deleted gate.updated live.started live.interrupted live.ended pass.claimed pass.taken_back pass.keptZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
+	"\x8a\xe7\x18\x06eventsB\x9b\x03\x8a\xe7\x18\xd6\x02\n" +
+	"\tEventType\x1a\xc8\x02\x12\xc5\x02access.granted access.denied access.revoked access.restored viewing.ended viewing.moved viewing.idle viewing.resumed video.created upload.completed video.ready video.errored video.published video.unpublished video.deleted gate.updated live.started live.interrupted live.ended pass.claimed pass.moved pass.taken_back pass.keptZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
 	file_streamgate_api_v1_event_proto_rawDescOnce sync.Once

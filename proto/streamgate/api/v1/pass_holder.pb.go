@@ -38,7 +38,9 @@ type PassHolder struct {
 	// Why its last transaction waits or failed.
 	Detail *string `protobuf:"bytes,7,opt,name=detail,proto3,oneof" json:"detail,omitempty"`
 	// Only read for collections that were made here.
-	ExpiresAt     *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=expires_at,json=expiresAt,proto3,oneof" json:"expires_at,omitempty"`
+	ExpiresAt *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=expires_at,json=expiresAt,proto3,oneof" json:"expires_at,omitempty"`
+	// The wallet is the account of a passkey.
+	Passkey       *bool `protobuf:"varint,9,opt,name=passkey,proto3,oneof" json:"passkey,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -127,6 +129,13 @@ func (x *PassHolder) GetExpiresAt() *timestamppb.Timestamp {
 		return x.ExpiresAt
 	}
 	return nil
+}
+
+func (x *PassHolder) GetPasskey() bool {
+	if x != nil && x.Passkey != nil {
+		return *x.Passkey
+	}
+	return false
 }
 
 type ListPassHoldersRequest struct {
@@ -631,7 +640,7 @@ var File_streamgate_api_v1_pass_holder_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_pass_holder_proto_rawDesc = "" +
 	"\n" +
-	"#streamgate/api/v1/pass_holder.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xa6\x03\n" +
+	"#streamgate/api/v1/pass_holder.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xd1\x03\n" +
 	"\n" +
 	"PassHolder\x12\x19\n" +
 	"\btoken_id\x18\x01 \x01(\tR\atokenId\x12%\n" +
@@ -643,12 +652,15 @@ const file_streamgate_api_v1_pass_holder_proto_rawDesc = "" +
 	"\x05state\x18\x06 \x01(\tB<\x8a\xe7\x188\x126arriving failed held expired renewing taking_back goneR\x05state\x12\x1b\n" +
 	"\x06detail\x18\a \x01(\tH\x03R\x06detail\x88\x01\x01\x12>\n" +
 	"\n" +
-	"expires_at\x18\b \x01(\v2\x1a.google.protobuf.TimestampH\x04R\texpiresAt\x88\x01\x01B\a\n" +
+	"expires_at\x18\b \x01(\v2\x1a.google.protobuf.TimestampH\x04R\texpiresAt\x88\x01\x01\x12\x1d\n" +
+	"\apasskey\x18\t \x01(\bH\x05R\apasskey\x88\x01\x01B\a\n" +
 	"\x05_nameB\t\n" +
 	"\a_sourceB\v\n" +
 	"\t_order_idB\t\n" +
 	"\a_detailB\r\n" +
-	"\v_expires_at\"\x86\x02\n" +
+	"\v_expires_atB\n" +
+	"\n" +
+	"\b_passkey\"\x86\x02\n" +
 	"\x16ListPassHoldersRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x14\n" +

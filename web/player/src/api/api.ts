@@ -73,6 +73,7 @@ export interface VideoFacts {
   duration_seconds: number;
   live?: boolean; // a show that is running or upcoming
   in_series?: boolean;
+  passkey_domain?: string;
   /** It is announced: absent.ts counts down to it. */
   upcoming?: boolean;
   poster?: string;

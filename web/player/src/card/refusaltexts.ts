@@ -15,7 +15,7 @@ export function withListRule(p: Page, needs: Needs | undefined): Page {
 /** Why the gate refuses this wallet, and what the viewer can do now. `audience` is the sentence about who may watch. */
 export function deniedText(p: Page, audience: string): { title: string; text: string } {
   const { pending, sales = [], rules = [] } = p.refusal ?? {};
-  if (pending) return { title: refusedTitle(p.refusal), text: t('The video starts by itself when the chain has confirmed it.') };
+  if (pending) return { title: refusedTitle(p.refusal), text: t('The video starts by itself once the pass is confirmed.') };
   const open = sales.find((s) => s.open);
   if (p.reason === notClaimed && p.detail) return { title: t('You did not get the pass'), text: p.detail };
   if (open) return { title: refusedTitle(p.refusal), text: offer(open) };

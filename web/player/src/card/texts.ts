@@ -14,7 +14,7 @@ export function textOf(p: Page, known: Context = {}): { title: string; text: str
     case 'signed-out':
       return signInText(p);
     case 'opening':
-      return { title: t('One moment'), text: t('Checking your wallet.') };
+      return { title: t('One moment'), text: p.ways === 'passkey' ? '' : t('Checking your wallet.') };
     case 'asking':
       if (!p.wallet) return { title: t('Sign in in the window that has opened'), text: t('It closes by itself, and the video starts here.') };
       return { title: t('Your wallet has a question for you'), text: t('Answer it in {wallet}. Its window may be behind this one.', { wallet: p.wallet }) };
@@ -63,6 +63,8 @@ function signInText({ wallet, ways }: Page): { title: string; text: string } {
       return { title: t('Open this video in the app that has your pass'), text: t('The app asks you to sign a message, which costs nothing, and the video starts there.') };
     case 'window':
       return { title: t('Sign in to watch'), text: t('A window opens in which you sign in with your wallet. It closes by itself.') };
+    case 'passkey':
+      return { title: t('Sign in to watch'), text: t('Use the passkey or the wallet that has your pass. On a new device, your passkey asks twice.') };
     case 'none':
       return { title: t('This browser has no wallet'), text: t('A wallet is an app or a browser extension that holds your passes. Yours may be on your phone or in another browser.') };
   }

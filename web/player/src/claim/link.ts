@@ -12,6 +12,13 @@ export interface Claim {
   state: 'open' | 'ended' | 'claiming' | 'claimed' | 'failed' | 'cancelled';
   delayed?: boolean;
   wallet?: string;
+  passkey_domain?: string;
+  /** The public key of the passkey that has the pass. */
+  passkey?: `0x${string}`;
+  move_nonce?: string;
+  /** The link replaces a lost passkey or wallet. */
+  replaces?: boolean;
+  not_moved?: boolean;
   videos: { title: string; url: string }[];
 }
 

@@ -7,6 +7,7 @@ import { short } from '../text/short';
 import { el, make } from '../ui/dom';
 import { addressForm, type Chosen, choices, hasTyped, walletChoices, watchWallets } from './destination';
 import { ask, type Claim } from './link';
+import { domainOf, moveTo, passkeyChoices } from './passkey';
 
 const main = el('main');
 let claim: Claim | undefined;
@@ -65,7 +66,8 @@ function validity(seconds: number): string {
 }
 
 function offer(c: Claim): void {
-  const ways = walletChoices((wallet) => t('Claim with {wallet}', { wallet }), claimFor);
+  const passkeys = passkeyChoices(c, act);
+  const ways = [...walletChoices((wallet) => t('Claim with {wallet}', { wallet }), claimFor), ...passkeys];
   const elsewhere = make(
     'details',
     {},
@@ -76,23 +78,48 @@ function offer(c: Claim): void {
   elsewhere.open = ways.length === 0 || hasTyped();
   const terms = [
     t('This pass is waiting for you. Claiming it is free.'),
-    c.lasts_seconds ? validity(c.lasts_seconds) : '',
+    c.lasts_seconds && !c.replaces ? validity(c.lasts_seconds) : '',
   ];
-  show('', c.pass_name, note(terms.join(' ')), choices(ways), elsewhere);
+  const about = t('A passkey signs you in with your fingerprint, face or screen lock. You need no password or app.');
+  show('', c.pass_name, note(terms.join(' ')), choices(ways), ...(passkeys.length > 0 ? [note(about)] : []), elsewhere);
+}
+
+function moveChoices(): HTMLElement {
+  const move: Chosen = (address) => void act(async () => moveTo(await address()));
+  const wallets = walletChoices((wallet) => t('Move it to {wallet}', { wallet }), move).map((c) => ({
+    ...c,
+    main: false,
+  }));
+  const all = make(
+    'details',
+    {},
+    make('summary', {}, t('Move the pass to a wallet')),
+    note(t('Afterwards you sign in with that wallet, and no longer with the passkey.')),
+    choices(wallets),
+    addressForm(t('Move the pass'), move),
+  );
+  all.open = problem !== '';
+  return all;
 }
 
 function claimed(c: Claim): void {
+  const key = c.passkey ? `#passkey=${c.passkey}` : ''; // saves a prompt
   const videos = c.videos.map((v) => ({
     label: t('Watch “{title}”', { title: v.title }),
     action: 'watch',
-    href: v.url,
+    href: v.url + key,
     run: () => undefined,
   }));
+  const where = c.passkey
+    ? t('The pass is on your passkey. Keep this link: it leads to your videos on any device.')
+    : t('The pass went to the wallet {wallet}. Sign in with it to watch.', { wallet: short(c.wallet ?? '') });
+  if (c.not_moved) problem ||= `${t('The pass could not be moved.')} ${t('Ask whoever sent you the link.')}`;
   show(
     'in',
     c.pass_name,
-    note(t('The pass went to the wallet {wallet}. Sign in with it to watch.', { wallet: short(c.wallet ?? '') })),
+    note(where),
     videos.length > 0 ? choices(videos) : note(t('Its videos will appear here once they are published.')),
+    ...(c.passkey && domainOf(c) ? [moveChoices()] : []),
   );
 }
 

@@ -7,6 +7,7 @@ import type { HostEvents, Host, Notify } from '../host';
 import { linkedAt } from '../text/moment';
 import { isPreview } from '../preview/id';
 import { handOver, SignInWindow } from './popup';
+import { make } from '../ui/dom';
 import type { Screen } from '../ui/screen';
 import { videoIdOf } from '../session/startup';
 
@@ -44,6 +45,16 @@ function host(): Host {
   return { ...here, account: new Account(true), site: around(), signIn };
 }
 
+/** A window is a page of its own, so screen readers expect a main part with a heading. */
+function addLandmarks(player: HTMLElement): void {
+  const heading = make('h1', {}, document.title);
+  const main = make('main', {}, heading);
+  heading.style.cssText = 'position: absolute; margin: 0; clip-path: inset(50%)';
+  main.style.height = '100%';
+  player.replaceWith(main);
+  main.append(player);
+}
+
 /** Starts the player of the page. */
 export function startFrame(): void {
   const player = document.querySelector<StreamgatePlayer>('streamgate-player');
@@ -54,6 +65,13 @@ export function startFrame(): void {
   // Without the site, the edge could not end the session when the creator takes the site off the list.
   const hidden = framed && !window_ && !inStudio && !around();
   const sayHidden = (screen: Screen): void => void translated().then(() => screen.showFault(t('The page around this player hides its address. Its owner can mend that: the frame needs referrerpolicy="strict-origin-when-cross-origin".')));
+  if (window_ && player) addLandmarks(player);
+  const site = window_ && /^#passkey,(.+)/.exec(location.hash)?.[1];
+  if (site) {
+    const signFor = (screen: Screen): void => void import('../passkey/window').then((m) => m.signFor(site, id, screen));
+    define({ host, load, cover: (_, __, screen) => signFor(screen) });
+    return;
+  }
   define({ host, load, ...(!window_ && { cover: hidden ? (_, __, screen) => sayHidden(screen) : cover }) });
   if (inStudio && player) void import('../preview/preview').then((m) => m.followStudio(player));
 }

@@ -7,6 +7,7 @@ import { type PairingRequest, approve, decline, message, type } from './requests
 import { type Choice, button } from '../ui/choice';
 import { t, translate, translated } from '../lang';
 import { keep, showScreens } from './screens';
+import { passkeyDomain, signWithPasskey } from '../passkey/way';
 import { audienceText } from '../pass/rule';
 import { short } from '../text/short';
 import { blank, type Unsigned } from '../state';
@@ -31,7 +32,7 @@ function show(title: string, text: string, choices: Choice[], sign = '', ...betw
 /** The first step: the code, in a browser that has a wallet. */
 function start(): void {
   showing = start;
-  if (wallets.length === 0) {
+  if (wallets.length === 0 && !passkeyDomain(location.origin)) {
     withoutWallet();
     return;
   }
@@ -95,7 +96,12 @@ function ask(code: string, asked: PairingRequest, video: VideoFacts): void {
   const row = (name: string, value: string, other = false): Node[] => [make('dt', {}, name), make('dd', other ? { class: 'other' } : {}, value)];
   const facts = make('dl', { class: 'facts' }, ...row(say.screen, deviceText(screen.agent, screen.country)), ...row(say.network, screen.same_network ? say.sameNetwork : say.otherNetwork, !screen.same_network), ...row(say.site, site));
   const demo = (w: Wallet): boolean => !w.asks;
-  const sign = wallets.map((w, i) => ({ label: demo(w) ? say.signAs(w.name) : say.sign(w.name), action: `wallet:${w.id}`, icon: w.icon, main: i === 0, run: () => void signWith(w, code, asked, video) }));
+  const sign: Choice[] = wallets.map((w, i) => ({ label: demo(w) ? say.signAs(w.name) : say.sign(w.name), action: `wallet:${w.id}`, icon: w.icon, main: i === 0, run: () => void signWith(w, code, asked, video) }));
+  const domain = passkeyDomain(location.origin, video.passkey_domain);
+  if (domain) {
+    const run = (): void => void withPasskey(domain, code, asked, video);
+    sign.push({ label: 'Allow with a passkey', action: 'passkey', main: sign.length === 0, run });
+  }
   const apps = wallets.every((w) => w.id === 'walletconnect') ? [{ label: say.other, action: 'apps', run: withoutWallet }] : [];
   show(say.ask, '', [...sign, ...apps, { label: say.decline, action: 'decline', run: () => void refuse(code) }], '', make('h2', {}, video.title), make('p', { class: 'soft' }, audienceText(video.gate)), facts, make('p', { class: 'notice' }, say.warning));
 }
@@ -104,6 +110,27 @@ async function refuse(code: string): Promise<void> {
   showing = () => undefined;
   await decline(api, code).catch(() => undefined); // the code expires anyway
   show(say.declined, say.declinedText, [{ label: say.another, action: 'another', run: start }], 'no');
+}
+
+const chainOf = (video: VideoFacts): number => Number(/"chain":\s*(\d+)/.exec(JSON.stringify(video.gate.rule ?? {}))?.[1]) || 1;
+
+async function allow(code: string, asked: PairingRequest, video: VideoFacts, text: string, signature: string): Promise<void> {
+  const { token, expires_at } = await approve(api, code, text, signature);
+  keep({ token, until: expires_at, title: video.title, agent: asked.screen.agent });
+  show(say.done, say.doneText, [], 'in');
+  showScreens(api);
+}
+
+async function withPasskey(domain: string, code: string, asked: PairingRequest, video: VideoFacts): Promise<void> {
+  showing = () => undefined;
+  try {
+    const at = { domain, edge: location.origin, video: video.id };
+    const { issued, signature } = await signWithPasskey(at, (address) => message(api, code, address, chainOf(video)));
+    await allow(code, asked, video, issued.message, signature);
+  } catch (e) {
+    const why = e instanceof Problem && e.kind === 'denied' ? audienceText(video.gate) : words(e);
+    show(t('That did not work'), why, [{ label: 'Back', action: 'other', run: () => ask(code, asked, video) }], 'no');
+  }
 }
 
 /** The third step: the wallet signs. */
@@ -120,12 +147,11 @@ async function signWith(w: Wallet, code: string, asked: PairingRequest, video: V
   let address = as ?? '';
   try {
     address ||= await w.address(other);
-    const chain = (await w.chain?.()) ?? (Number(/"chain":\s*(\d+)/.exec(JSON.stringify(video.gate.rule ?? {}))?.[1]) || 1);
+    const chain = (await w.chain?.()) ?? chainOf(video);
     const { message: text } = await message(api, code, address, chain);
     const signature = await w.sign(text, address);
     if (left) return;
-    const { token, expires_at } = await approve(api, code, text, signature);
-    keep({ token, until: expires_at, title: video.title, agent: asked.screen.agent });
+    await allow(code, asked, video, text, signature);
   } catch (e) {
     if (left) return;
     if (e instanceof WalletError) unsigned({ why: e.why, wallet: w.name, detail: e.message }, [again(say.again), back]);
@@ -133,10 +159,7 @@ async function signWith(w: Wallet, code: string, asked: PairingRequest, video: V
     else if (e instanceof Problem && e.kind === 'denied') show(say.refused, t('{sentence}.', { sentence: audienceText(video.gate) }), [...(w.asks ? [again(t('Try another account of {wallet}', { wallet: w.name }), undefined, address)] : []), back], 'no');
     else if (e instanceof Problem && e.status === 404) show(say.failed, say.unknown, [{ label: say.another, action: 'another', main: true, run: start }], 'no');
     else show(say.failed, words(e), [again(say.again), back], 'no');
-    return;
   }
-  show(say.done, say.doneText, [], 'in');
-  showScreens(api);
 }
 
 function unsigned(why: Unsigned, choices: Choice[]): void {

@@ -8,6 +8,8 @@ import type { Choice } from '../ui/screen';
 import { short } from '../text/short';
 import type { Unsigned } from '../state';
 import type { Parts } from '../parts';
+import { known, linked } from '../passkey/known';
+import { passkeyDomain, signWithPasskey } from '../passkey/way';
 import { isPhone } from './walletapps';
 import { WalletError } from './walleterror';
 import { demoWallets, discover, injected, type Wallet } from './wallets';
@@ -25,6 +27,7 @@ export class Login {
   private unannounced: Wallet | undefined; // offered only if no wallet announces itself
   private wallet: Wallet | undefined; // that signed in
   private account = ''; // that signed in
+  private passkey = ''; // the account of one that signed in
   private attempts = 0; // only the latest one's answer is used
   private signing = new AbortController(); // aborts the wait for the owners of a contract account
 
@@ -70,10 +73,44 @@ export class Login {
       return;
     }
     const apps = isPhone() && wallets.every((w) => w.id === 'walletconnect'); // which is not in this browser
-    store.send({ type: 'ways', ways: apps ? 'apps' : wallets.length === 0 ? 'none' : host.backend ? 'link' : 'wallets' });
+    const passkey = this.passkeyChoice(wallets.every((w) => w.id === 'walletconnect'));
+    const ways = apps ? 'apps' : wallets.length === 0 ? 'none' : host.backend ? 'link' : 'wallets';
+    store.send({ type: 'ways', ways: passkey?.main ? 'passkey' : ways });
     const here = wallets.flatMap((w) => this.choice(w)).map((c, i) => ({ ...c, main: !apps && i === 0 })); // one next thing to do
     const others = otherWays(this.parts, apps ? 0 : wallets.length);
-    screen.showChoices(apps ? [...others, ...here] : [...here, ...others]);
+    const all = apps ? [...others, ...here] : [...here, ...others];
+    if (passkey) all.splice(passkey.main ? 0 : here.length, 0, passkey);
+    screen.showChoices(passkey?.main ? all.map((c) => ({ ...c, main: c === passkey })) : all);
+  }
+
+  /** The button for a passkey, if one can work here. It comes first for a viewer who has one, or has no wallet. */
+  private passkeyChoice(noWallet: boolean): Choice | undefined {
+    const domain = passkeyDomain(this.parts.host.edge, this.parts.about.facts?.passkey_domain);
+    if (!domain) return undefined;
+    const main = noWallet || !!(linked() ?? known());
+    return { label: 'Sign in with a passkey', action: 'passkey', main, run: () => void this.withPasskey(domain) };
+  }
+
+  private async withPasskey(domain: string): Promise<void> {
+    const { api, session, player, store, screen, host, id } = this.parts;
+    const attempt = ++this.attempts;
+    session.leave();
+    player.forget();
+    store.send(host.foreign ? { type: 'asking', wallet: '' } : { type: 'opening' });
+    screen.showChoices([this.chooseAgain('Cancel')]);
+    try {
+      const at = { domain, edge: host.edge, video: id };
+      const { issued, signature, address } = await signWithPasskey(at, (a) => api.challenge(a, this.chain(), false));
+      if (this.attempts !== attempt) return;
+      await api.verify(issued, signature);
+      [this.account, this.passkey] = [address, address];
+    } catch (e) {
+      if (this.attempts !== attempt) return;
+      store.send({ type: 'failed', detail: words(e) });
+      screen.showChoices([this.chooseAgain('Try again', true)]);
+      return;
+    }
+    await this.signedIn(undefined);
   }
 
   /** The button of a wallet. After a refusal, the same wallet can only help with another account. */
@@ -88,6 +125,10 @@ export class Login {
     if (refused && !w.asks) return [];
     const label = this.demo.includes(w) ? t('Sign in as {name}', { name: w.name }) : w.name;
     return [{ ...button, label, run: () => void this.signIn(w) }];
+  }
+
+  isPasskey(account: string): boolean {
+    return same(this.passkey || (known()?.account ?? ''), account);
   }
 
   /** The wallet that has an account. After a visit to another page, it must be found again. */

@@ -108,7 +108,9 @@ function Line({ pass, holder: h, changed }: { pass: Pass; holder: Holder; change
             {short(h.wallet)}
           </span>
         </p>
-        <p class="note">{[t('No. {id}', { id: h.token_id }), source].filter(Boolean).join(' · ')}</p>
+        <p class="note">
+          {[t('No. {id}', { id: h.token_id }), source, h.passkey && t('Passkey')].filter(Boolean).join(' · ')}
+        </p>
       </div>
       <p>
         <Ring is={ring} /> {state}

@@ -17,7 +17,7 @@ type Link = Schemas['ClaimLink'];
 
 function stateOf({ state, wallet = '' }: Link): [RingState, string] {
   const all: Record<Link['state'], [RingState, string]> = {
-    open: ['idle', t('Not used yet')],
+    open: ['idle', wallet ? t('New link not used yet') : t('Not used yet')],
     ended: ['no', t('Link revoked')],
     claiming: ['turn', t('On its way')],
     claimed: ['in', t('Claimed by {wallet}', { wallet: short(wallet) })],
@@ -41,7 +41,7 @@ export function Links({ pass }: { pass: Pass }): JSX.Element {
       {may && (
         <section class="panel lower" aria-label={t('New claim link')}>
           <p class="soft">
-            {t('Whoever opens a claim link first gets one pass. You do not need their wallet’s address.')}
+            {t('Whoever opens a claim link first gets one pass. They keep it on a passkey or in a wallet.')}
           </p>
           <OneLink path={path} made={list.reload} />
           <LinksForList path={path} made={list.reload} />
@@ -104,7 +104,7 @@ function OneLink({ path, made }: { path: string; made: () => void }): JSX.Elemen
 
 function Line({ path, link: l, changed }: { path: string; link: Link; changed: () => void }): JSX.Element {
   const [url, setURL] = useState<string>();
-  const [asked, setAsked] = useState<'cancel'>();
+  const [asked, setAsked] = useState<'cancel' | 'replace'>();
   const may = useMay('videos:write') && l.order_id !== '' && !['cancelling', 'cancelled', 'kept'].includes(l.state);
   const act = useAct();
   const post = (verb: string): void =>
@@ -132,10 +132,22 @@ function Line({ path, link: l, changed }: { path: string; link: Link; changed: (
       </p>
       <div class="buttons">
         {may && action(l.state === 'ended' ? t('New link') : t('Show link'), () => post(''))}
+        {may && ['open', 'claimed'].includes(l.state) && action(t('Replace link'), () => setAsked('replace'))}
         {may && action(t('Cancel order'), () => setAsked('cancel'))}
       </div>
       {l.detail && <p class="note">{sentence(l.detail)}</p>}
       {may && url && <Copy text={url} of={`${t('Claim link')}: ${who}`} />}
+      {asked === 'replace' && (
+        <Confirm
+          question={t(
+            'Has {who} lost their passkey or wallet? The old link ends, and whoever uses the new one gets the pass.',
+            { who },
+          )}
+          yes={t('Create a new link')}
+          does={() => post(':replace')}
+          close={() => setAsked(undefined)}
+        />
+      )}
       {asked === 'cancel' && (
         <Confirm
           question={t('Cancel the order of {who} for good? Its link ends, and its pass is taken back.', { who })}

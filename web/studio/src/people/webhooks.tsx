@@ -34,7 +34,7 @@ interface Delivery {
 const choices: [string, string[], () => string][] = [
   ['access', ['access.revoked', 'access.restored'], () => t('When somebody is cut off or gets the pass back')],
   ['shows', ['live.started', 'live.interrupted', 'live.ended'], () => t('When a show starts, is interrupted or ends')],
-  ['passes', ['pass.claimed', 'pass.taken_back', 'pass.kept'], () => t('When a pass is claimed or taken back')],
+  ['passes', ['pass.claimed', 'pass.moved', 'pass.taken_back', 'pass.kept'], () => t('When a pass is claimed, moved or taken back')],
   ['videos', ['video.ready', 'video.published', 'video.errored'], () => t('When a video is ready, published, or cannot be shown')],
   ['all', [], () => t('Everything that happens')],
 ];

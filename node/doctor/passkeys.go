@@ -1,0 +1,35 @@
+//go:build !edge
+
+package doctor
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/streamgate/streamgate/internal/cli"
+	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// checkPasskeys tells whether the cluster's names let viewers keep passes on passkeys.
+func checkPasskeys(c conf.Config) cli.Finding {
+	const check = "passkeys"
+	const mend = "give the origin and the edges names under one domain that is only theirs, " +
+		"and set origin.passkey_domain to it (docs/passkeys.md)"
+	domain, missing := c.PasskeyDomain()
+	switch {
+	case c.Origin.Claims.KeyFile == "" || c.Origin.PasskeyDomain == conf.PasskeysOff:
+		return good(check, "not offered: %s", missing)
+	case domain == "":
+		return warn(check, mend, "viewers need a wallet: %s", missing)
+	}
+	hosts := slices.Clone(c.Origin.LoginDomains)
+	if c.Has(model.EdgeRole) {
+		hosts = append(hosts, strings.TrimPrefix(c.Edge.PublicURL, "https://"))
+	}
+	under := func(host string) bool { return conf.UnderDomain("https://"+host, domain) }
+	if c.Origin.PasskeyDomain == "" && domain != c.Cluster.Zone && !slices.ContainsFunc(hosts, under) {
+		return warn(check, mend, "viewers need a wallet, unless the edges have names under %s", domain)
+	}
+	return good(check, "for pages under %s; they stop working if that domain changes", domain)
+}

@@ -1,0 +1,33 @@
+//go:build !edge
+
+package doctor
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/streamgate/streamgate/internal/conf"
+)
+
+func TestDoctorSaysWhatPasskeysLack(t *testing.T) {
+	for _, one := range []struct {
+		url, zone, domain, edge, says string
+		warns                         bool
+	}{
+		{"https://origin.video.example", "video.example", "", "", "under video.example;", false},
+		{"https://one.example:7443", "", "", "one.example:8443", "under one.example;", false},
+		{"https://studio.tv.example", "", "tv.example", "watch.tv.example", "under tv.example;", false},
+		{"https://studio.tv.example", "", "off", "", "is off", false},
+		{"https://studio.tv.example", "", "", "watch.tv.example", "names under studio.tv.example", true},
+		{"https://mytv.example", "", "tv.example", "", "not under origin.passkey_domain", true},
+		{"https://[::1]:7443", "", "", "", "IP address", true},
+		{"", "", "", "", "public_url is not set", true},
+	} {
+		var c conf.Config
+		c.Origin.Claims.KeyFile, c.Origin.LoginDomains = "key", []string{one.edge}
+		c.Origin.PublicURL, c.Cluster.Zone, c.Origin.PasskeyDomain = one.url, one.zone, one.domain
+		if got := checkPasskeys(c); !strings.Contains(got.Says, one.says) || got.Warning != one.warns {
+			t.Errorf("%+v: %+v", one, got)
+		}
+	}
+}

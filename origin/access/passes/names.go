@@ -1,0 +1,65 @@
+package passes
+
+import (
+	"cmp"
+	"slices"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// name gives a wallet without a name that of its order. A failure must not cost the viewer the pass.
+func (s *Service) name(w model.Wallet, o *order) {
+	if o.Name == "" {
+		return
+	}
+	names, err := s.cfg.Labels.Names(w)
+	if err == nil && names[w] == "" {
+		err = s.cfg.Labels.SetNames(map[model.Wallet]string{w: o.Name})
+	}
+	if err != nil {
+		s.cfg.Log.Warn("name of a wallet not stored", zap.Error(err))
+	}
+}
+
+// EraseWallet removes the names and ids from the orders that a wallet has claimed. They can still be cancelled.
+func (s *Service) EraseWallet(w model.Wallet) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, c := range s.collections {
+		for _, p := range c.passes {
+			wallets := p.wallets()
+			if p.order == nil || !slices.Contains(wallets, w) {
+				continue
+			}
+			if err := s.unname(wallets, p.order); err != nil {
+				return fault.Wrap("origin/access/passes.EraseWallet", err)
+			}
+			o := *p.order
+			o.ID, o.Name = "", ""
+			if err := s.commit(c, &o); err != nil {
+				return fault.Wrap("origin/access/passes.EraseWallet", err)
+			}
+		}
+	}
+	return nil
+}
+
+// wallets lists where the origin has put a pass, as far as it remembers.
+func (p *pass) wallets() []model.Wallet {
+	return append([]model.Wallet{p.Wallet, p.moving(), p.MovedTo}, p.Former...)
+}
+
+// unname undoes name for all wallets of an order, because they are one person's.
+func (s *Service) unname(wallets []model.Wallet, o *order) error {
+	names, err := s.cfg.Labels.Names(wallets...)
+	erased := map[model.Wallet]string{}
+	for w, name := range names {
+		if name == o.Name {
+			erased[w] = ""
+		}
+	}
+	return cmp.Or(err, s.cfg.Labels.SetNames(erased))
+}
