@@ -339,6 +339,11 @@ bench-dns: ## CPU time of a DNS query, compared with gdnsd and Knot; FLAGS="-rou
 bench-transcode: setup build ## time and CPU time of a lecture of three hours and a minute of 1080p, compared with one ffmpeg run, and the speed of several workers; FLAGS="-lecture 30m", "-only workers"
 	test/bench/run.sh transcode $(FLAGS)
 
+.PHONY: bench-bytes
+bench-bytes: setup ## bytes, quality, CPU time and memory of x264's presets and AV1 on real footage; FLAGS="-settings av1"
+	test/bench/transcode/footage.sh test/artifacts/footage
+	test/bench/run.sh transcode -footage test/artifacts/footage $(FLAGS)
+
 .PHONY: bench-readers
 bench-readers: ## time and memory for ten times the captions or wallets
 	$(GO) test ./test/bench/readers -bench . -benchtime 15x

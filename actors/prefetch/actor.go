@@ -126,8 +126,8 @@ func segmentCounts(m *model.Manifest) map[string]int {
 		return nil
 	}
 	out := map[string]int{}
-	for i := range m.Renditions {
-		out[m.Renditions[i].Name] = len(m.Renditions[i].Segments)
+	for _, r := range m.AllRenditions() {
+		out[r.Name] = len(r.Segments)
 	}
 	return out
 }

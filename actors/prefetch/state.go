@@ -127,8 +127,8 @@ func (s *State) apply(now time.Time, e event) []effect {
 // requested plans the segments after the requested one. The requested segment itself is fetched by the
 // viewer's request, and dropped if the viewer leaves.
 func (s *State) requested(now time.Time, e requested) []effect {
-	if n, known := s.segments[e.Key.Rendition]; known && e.Key.Number >= n && !e.again {
-		s.segments = nil // the video has grown
+	if e.Key.Number >= s.segments[e.Key.Rendition] && !e.again {
+		s.segments = nil // the video has grown, or has new renditions
 	}
 	if s.segments == nil {
 		e.again = true

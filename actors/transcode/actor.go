@@ -87,13 +87,14 @@ func (a *shell) Receive(c actor.Context) {
 		k := key{m.Video, m.Chunk.Number}
 		a.jobs[k] = m.Job
 		a.apply(submitted{Key: k, Creator: m.Creator, Bytes: m.Plan.Source.SizeBytes, Work: a.p.work(m.Plan, m.Chunk),
+			AV1Encoder: m.Plan.AV1Encoder,
 			// The fonts of the machine decide how the title on a card looks. The second part of a long audio track takes little time,
-			// but is spread over the whole source. Workers of older releases would ignore a mix.
+			// but is spread over the whole source. Workers of older releases would ignore a mix, and X264Build.
 			Home: m.Plan.Source.Card != nil && m.Chunk.Audio == "" || m.Chunk.Audio != "" && m.Chunk.FirstSegment > 0 ||
-				m.Plan.Mix(m.Chunk.Audio) != nil})
+				m.Plan.Mix(m.Chunk.Audio) != nil || m.Plan.Source.X264Build > 0})
 	case offer:
 		a.offers[m.slot] = m.Runner
-		a.apply(offered{Slot: m.slot, Machine: m.Machine, MaxSource: m.MaxSource})
+		a.apply(offered{Slot: m.slot, Machine: m.Machine, MaxSource: m.MaxSource, AV1Encoder: m.AV1Encoder})
 	case ended:
 		a.ended(m)
 	case list:
@@ -124,7 +125,7 @@ func (a *shell) progressed(m progressed) {
 func (a *shell) ended(m ended) {
 	delete(a.runs, m.lease)
 	delete(a.offers, m.slot)
-	if j := a.st.holder(m.lease); j != nil {
+	if j := a.st.holder(m.lease); j != nil && !j.yielding {
 		a.p.metrics.ran(m.err, time.Since(j.startedAt))
 		if m.err != nil && j.stalled {
 			m.err = fault.New("actors/transcode", fault.Unavailable, "no progress for %s: %w", progressTimeout, m.err)
@@ -174,7 +175,7 @@ func (a *shell) list() []Status {
 		switch {
 		case j.lease != 0:
 			s.State, s.Machine, s.Since, s.Done, s.Total = "running", j.slot.machine, j.startedAt, j.done, j.total
-			if j.cancelled || j.stalled {
+			if j.stopping() {
 				s.State = "stopping"
 			}
 		case !j.retryAt.IsZero():

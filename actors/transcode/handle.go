@@ -5,7 +5,7 @@
 // with backoff, up to three runs in total, on this node if it has slots. If another machine disconnects,
 // its chunk is rescheduled at once. A run without progress for two minutes is stopped and counts as
 // failed. A chunk never runs twice at the same time. The Runner does the encoding, and the caller
-// persists finished chunks across restarts.
+// persists finished chunks across restarts. Chunks of AV1 run last, and give up their slot to any other.
 package transcode
 
 import (
@@ -63,8 +63,9 @@ type Status struct {
 
 // Offer is a slot of another machine, for one chunk.
 type Offer struct {
-	Machine   model.NodeName
-	MaxSource int64 // largest source in bytes that it takes, besides those of chunks that it makes
+	Machine    model.NodeName
+	MaxSource  int64  // largest source in bytes that it takes, besides those of chunks that it makes
+	AV1Encoder string // its encode.AV1Encoder; empty for none
 	// Runner makes the chunk there. Its error is Unavailable if the machine has vanished or cannot work now.
 	Runner Runner
 }

@@ -19,7 +19,7 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 	m := &Metrics{
 		jobs: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "streamgate_transcode_jobs",
-			Help: "Unfinished chunks by state: running or waiting.",
+			Help: "Unfinished chunks by state: running, waiting, or av1 for those of AV1 that wait for an idle slot.",
 		}, []string{"state"}),
 		slots: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "streamgate_transcode_slots",
@@ -27,7 +27,7 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 		}, []string{"kind"}),
 		backlog: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "streamgate_transcode_queue_seconds",
-			Help: "Estimated time that a single slot would need for all unfinished chunks.",
+			Help: "Estimated time that a single slot would need for all unfinished chunks, except those of AV1.",
 		}),
 		runs: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name:    "streamgate_transcode_run_seconds",
@@ -40,17 +40,20 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 }
 
 func (m *Metrics) queue(s *State) {
-	running := 0
-	for _, sl := range s.slots {
-		if sl.job != nil {
+	running, av1 := 0, 0
+	for _, j := range s.jobs {
+		if j.lease != 0 {
 			running++
+		} else if j.background() {
+			av1++
 		}
 	}
 	m.slots.WithLabelValues("origin").Set(float64(s.local))
 	m.slots.WithLabelValues("worker").Set(float64(len(s.slots) - s.local))
 	m.backlog.Set(s.backlog().Seconds())
 	m.jobs.WithLabelValues("running").Set(float64(running))
-	m.jobs.WithLabelValues("waiting").Set(float64(len(s.jobs) - running))
+	m.jobs.WithLabelValues("waiting").Set(float64(len(s.jobs) - running - av1))
+	m.jobs.WithLabelValues("av1").Set(float64(av1))
 }
 
 func (m *Metrics) ran(err error, took time.Duration) {

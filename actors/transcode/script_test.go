@@ -54,11 +54,13 @@ func scriptEvents(c scripttest.Command) (out []event) {
 	case "submit":
 		for n := range c.Uint("chunks", 1) {
 			out = append(out, submitted{Key: key{model.VideoID(c.Words[0]), int(c.Uint("from", 0) + n)}, Creator: c.Args["by"],
-				Bytes: int64(c.Uint("bytes", 0)), Home: c.Args["home"] != "", Work: c.Duration("work", 0)})
+				Bytes: int64(c.Uint("bytes", 0)), Home: c.Args["home"] != "", Work: c.Duration("work", 0),
+				AV1Encoder: c.Args["av1"]})
 		}
 		return out
 	case "offer":
-		return []event{offered{Slot: c.Uint("slot", 0), Machine: model.NodeName(c.Words[0]), MaxSource: int64(c.Uint("room", 100))}}
+		return []event{offered{Slot: c.Uint("slot", 0), Machine: model.NodeName(c.Words[0]), MaxSource: int64(c.Uint("room", 100)),
+			AV1Encoder: c.Args["av1"]}}
 	case "withdraw":
 		return []event{withdrawn{Slot: c.Uint("slot", 0)}}
 	case "lost":

@@ -10,10 +10,11 @@ import (
 
 // slot runs one chunk at a time.
 type slot struct {
-	id        uint64
-	machine   model.NodeName // empty for this node
-	maxSource int64          // largest new source in bytes that another machine takes
-	job       *job           // nil if it is free
+	id         uint64
+	machine    model.NodeName // empty for this node
+	maxSource  int64          // largest new source in bytes that another machine takes
+	av1Encoder string         // of another machine; empty for none
+	job        *job           // nil if it is free
 }
 
 // startRuns starts chunks on free slots.
@@ -25,6 +26,7 @@ func (s *State) startRuns(now time.Time) []effect {
 			j.retryAt = time.Time{} // may run again
 		}
 		switch {
+		case j.lease != 0 && j.background(): // must not cost its creator a turn
 		case j.lease != 0:
 			creators[j.Creator]++
 			videos[j.Key.Video]++
@@ -36,6 +38,7 @@ func (s *State) startRuns(now time.Time) []effect {
 	// ago. The same decides between the videos of a creator, and then the order of submission.
 	sooner := func(a, b *job) int {
 		return cmp.Or(
+			cmp.Compare(a.rank(), b.rank()),
 			cmp.Compare(creators[a.Creator], creators[b.Creator]),
 			cmp.Compare(s.creators[a.Creator], s.creators[b.Creator]),
 			cmp.Compare(videos[a.Key.Video], videos[b.Key.Video]),
@@ -61,13 +64,13 @@ func (s *State) startRuns(now time.Time) []effect {
 		s.leases++
 		j.lease, j.slot, j.startedAt, j.lastProgress = s.leases, sl, now, now
 		j.attempts++
-		sl.job = j
+		sl.job, j.madeRoom = j, false
 		creators[j.Creator]++
 		videos[j.Key.Video]++
 		s.creators[j.Creator], s.videos[j.Key.Video] = j.lease, j.lease
 		out = append(out, run{Slot: sl.id, Lease: j.lease, Key: j.Key, Attempt: j.attempts})
 	}
-	return out
+	return append(out, s.makeRoom(waiting)...)
 }
 
 // fits reports whether a slot may run a chunk. A chunk that failed elsewhere runs on this node if it has slots, so that a
@@ -76,12 +79,17 @@ func (s *State) fits(sl *slot, j *job) bool {
 	switch {
 	case sl.machine == "":
 		return true
-	case s.local > 0 && (j.Home || j.attempts > 0), !s.hasRoom(sl, j):
+	case s.local > 0 && (j.Home || j.attempts > 0), !s.canTake(sl, j):
 		return false
 	}
 	return sl.machine != j.failedOn || !slices.ContainsFunc(s.slots, func(o *slot) bool {
-		return o.machine != sl.machine && (o.machine == "" || s.hasRoom(o, j))
+		return o.machine != sl.machine && (o.machine == "" || s.canTake(o, j))
 	})
+}
+
+// canTake reports whether another machine has the encoder and the room for a chunk.
+func (s *State) canTake(sl *slot, j *job) bool {
+	return (j.AV1Encoder == "" || j.AV1Encoder == sl.av1Encoder) && s.hasRoom(sl, j)
 }
 
 // hasRoom reports whether the machine of a slot has room for a chunk's source, or has the source because it makes another
@@ -123,7 +131,7 @@ func (s *State) withdraw(id uint64) {
 // learn compares the time of a finished run with the estimate.
 func (s *State) learn(j *job, now time.Time) {
 	took := now.Sub(j.startedAt)
-	if j.Work <= 0 || took < time.Second { // short ones were finished before
+	if j.Work <= 0 || j.background() || took < time.Second { // short ones were finished before
 		return
 	}
 	const newest = 0.2 // weight of a run in the average
@@ -134,10 +142,13 @@ func (s *State) learn(j *job, now time.Time) {
 	s.pace = ratio
 }
 
-// backlog estimates how long a single slot would need for all unfinished chunks.
+// backlog estimates how long a single slot would need for all unfinished chunks that somebody waits for.
 func (s *State) backlog() time.Duration {
 	sum := 0.0
 	for _, j := range s.jobs {
+		if j.background() {
+			continue
+		}
 		left := 1.0
 		if j.total > 0 {
 			left -= float64(min(j.done, j.total)) / float64(j.total)

@@ -34,17 +34,19 @@ type event interface{ event() }
 type (
 	// submitted asks for a chunk. It changes nothing if the chunk is queued or running.
 	submitted struct {
-		Key     key
-		Creator string
-		Bytes   int64         // size of the source
-		Work    time.Duration // estimate; 0 if unknown
-		Home    bool          // runs on this node if it has slots
+		Key        key
+		Creator    string
+		Bytes      int64         // size of the source
+		Work       time.Duration // estimate; 0 if unknown
+		Home       bool          // runs on this node if it has slots
+		AV1Encoder string        // that it needs; empty for H.264
 	}
 	// offered adds a slot of another machine, which ends after one run.
 	offered struct {
-		Slot      uint64
-		Machine   model.NodeName
-		MaxSource int64 // largest new source in bytes that it takes
+		Slot       uint64
+		Machine    model.NodeName
+		MaxSource  int64 // largest new source in bytes that it takes
+		AV1Encoder string
 	}
 	// withdrawn removes a slot that was offered, unless it runs a chunk.
 	withdrawn struct{ Slot uint64 }
@@ -124,10 +126,14 @@ type job struct {
 	lastProgress time.Time
 	stalled      bool // stopped because it made no progress
 	cancelled    bool // stopped because the video was cancelled
+	yielding     bool // stopped because another chunk needs its slot
+	madeRoom     bool // a run was stopped for it
 	resubmitted  bool // submitted again after it was cancelled
 	done         int
 	total        int
 }
+
+func (j *job) stopping() bool { return j.stalled || j.cancelled || j.yielding }
 
 // State decides which chunk runs where. Creators take turns, and so do the videos of each: neither two hundred
 // uploads nor a long film delay somebody else's short clip.
@@ -157,7 +163,7 @@ func (s *State) apply(now time.Time, e event) []effect {
 	case submitted:
 		s.submit(e)
 	case offered:
-		s.slots = append(s.slots, &slot{id: e.Slot, machine: e.Machine, maxSource: e.MaxSource})
+		s.slots = append(s.slots, &slot{id: e.Slot, machine: e.Machine, maxSource: e.MaxSource, av1Encoder: e.AV1Encoder})
 	case withdrawn:
 		s.withdraw(e.Slot)
 	case ran:
@@ -183,7 +189,7 @@ func (s *State) nextTick() time.Time {
 		if j.lease != 0 {
 			due = j.lastProgress.Add(progressTimeout)
 		}
-		if due.IsZero() || j.stalled || j.cancelled {
+		if due.IsZero() || j.stopping() {
 			continue
 		}
 		if at.IsZero() || due.Before(at) {
@@ -195,7 +201,9 @@ func (s *State) nextTick() time.Time {
 
 func (s *State) submit(e submitted) {
 	if j := s.jobs[e.Key]; j != nil {
-		j.resubmitted = j.cancelled
+		if j.resubmitted = j.cancelled; j.cancelled {
+			j.submitted = e // perhaps of another file
+		}
 		return
 	}
 	s.submissions++
@@ -218,6 +226,10 @@ func (s *State) ran(now time.Time, e ran) []effect {
 		s.learn(j, now)
 		s.forget(j)
 		return []effect{report{Key: j.Key}}
+	case j.yielding:
+		j.yielding, j.done = false, 0
+		j.attempts--
+		return nil
 	}
 	stalled := j.stalled
 	j.stalled, j.done, j.failedOn = false, 0, on.machine
@@ -278,7 +290,7 @@ func (s *State) cancel(v model.VideoID) []effect {
 func (s *State) stopStalled(now time.Time) []effect {
 	var out []effect
 	for _, j := range s.bySubmission() {
-		if j.lease != 0 && !j.stalled && !j.cancelled && !now.Before(j.lastProgress.Add(progressTimeout)) {
+		if j.lease != 0 && !j.stopping() && !now.Before(j.lastProgress.Add(progressTimeout)) {
 			j.stalled = true
 			out = append(out, stop{Slot: j.slot.id, Lease: j.lease})
 		}

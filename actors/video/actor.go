@@ -128,6 +128,16 @@ func (a *shell) carryOut(effects []effect) {
 				m, err := a.s.ports.Packager.PackText(ctx, ef.Video)
 				return stepDone{ID: ef.ID, Err: err, Manifest: m}
 			})
+		case planAV1:
+			a.step("av1-plan", func(ctx context.Context) stepDone {
+				plan, err := a.s.ports.Planner.PlanAV1(ctx, ef.Video)
+				return stepDone{ID: ef.ID, Err: err, Plan: plan}
+			})
+		case packAV1:
+			a.step("av1-pack", func(ctx context.Context) stepDone {
+				m, err := a.s.ports.Packager.PackAV1(ctx, ef.Video, ef.Plan)
+				return stepDone{ID: ef.ID, Err: err, Manifest: m}
+			})
 		case handOver:
 			a.step("replace", func(ctx context.Context) stepDone { return stepDone{ID: ef.ID, Err: a.s.handOver(ctx, ef.Video)} })
 		case forget:

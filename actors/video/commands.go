@@ -39,7 +39,8 @@ func (s *State) abandon() []effect {
 	s.stepping, s.stepAt, s.tries = false, time.Time{}, 0
 	s.progress = progress{reported: s.progress.reported}
 	s.growth = growth{id: s.growth.id}
-	if len(s.submitted) == 0 {
+	inPool := len(s.submitted) + len(s.av1.missing)
+	if s.av1 = (av1Work{}); inPool == 0 {
 		return nil
 	}
 	clear(s.submitted)
@@ -62,6 +63,9 @@ func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 		return &v, nil
 	case edit:
 		before := s.next()
+		if e.AV1 != nil {
+			askedForAV1(&v, *e.AV1)
+		}
 		if err := videometa.Apply(&v, e.VideoEdit, now); err != nil || reflect.DeepEqual(v, before) {
 			return nil, err
 		}
@@ -95,7 +99,7 @@ func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 		}
 		v.Replacement = e.By.ID
 	case takeFile:
-		return replaced(v, e.Video, e.Texts, now)
+		return s.replaced(v, e.Video, e.Texts, now)
 	case dropPrevious:
 		if len(v.Previous) == 0 {
 			return nil, nil

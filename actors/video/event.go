@@ -173,6 +173,9 @@ func (e save) String() string {
 	if e.Video.Poster != nil {
 		s += " poster " + e.Video.Poster.CID
 	}
+	if state := e.Video.AV1Status.State; state != "" {
+		s += " AV1 " + string(state)
+	}
 	if e.Video.CaptionsPending {
 		s += " captions pending"
 	}

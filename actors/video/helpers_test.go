@@ -3,6 +3,7 @@ package video_test
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"log/slog"
 	"slices"
 	"sync"
@@ -302,4 +303,17 @@ func sorted(s []int) []int {
 	out := slices.Clone(s)
 	slices.Sort(out)
 	return out
+}
+
+// The scripts and test/e2e/av1 cover AV1.
+func (*fakePorts) MoveUpload(context.Context, string, model.VideoID) error {
+	return errors.ErrUnsupported
+}
+
+func (*fakePorts) PlanAV1(context.Context, model.Video) (model.Plan, error) {
+	return model.Plan{}, errors.ErrUnsupported
+}
+
+func (*fakePorts) PackAV1(context.Context, model.Video, *model.Plan) (*model.Manifest, error) {
+	return nil, errors.ErrUnsupported
 }

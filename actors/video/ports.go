@@ -32,6 +32,8 @@ type Prober interface {
 // Planner decides how a source is transcoded. The same source always gets the same plan.
 type Planner interface {
 	Plan(src model.Source) (model.Plan, error)
+	// PlanAV1 plans the AV1 ladder of a packaged video. Errors refuse it as for Prober.
+	PlanAV1(ctx context.Context, v model.Video) (model.Plan, error)
 }
 
 // Chunks runs chunks; a *transcode.Pool is one.
@@ -50,6 +52,9 @@ type Packager interface {
 	Grow(ctx context.Context, v model.Video) (*model.Manifest, error)
 	// PackText returns the manifest of a packaged video with v.Captions.
 	PackText(ctx context.Context, v model.Video) (*model.Manifest, error)
+	// PackAV1 returns the manifest of a packaged video with the ladder of a plan, or with none for nil. Conflict means
+	// that it has to wait.
+	PackAV1(ctx context.Context, v model.Video, plan *model.Plan) (*model.Manifest, error)
 	// StoreTexts stores the captions that exist only in v's packaged file, and returns their revisions by id.
 	StoreTexts(ctx context.Context, v model.Video) (map[string]string, error)
 }
@@ -60,6 +65,8 @@ type Janitor interface {
 	Tidy(ctx context.Context, v model.Video) error
 	// Share lets a video use the content that was packaged for another record.
 	Share(ctx context.Context, from, to model.VideoID) error
+	// MoveUpload makes an upload that of another video.
+	MoveUpload(ctx context.Context, upload string, to model.VideoID) error
 	// Forget removes contents that v had before its file was replaced.
 	Forget(ctx context.Context, v model.Video, roots []string) error
 	// Discard removes the beginning of a file that v had before the one that is uploaded now. It stops when ctx ends.
@@ -78,4 +85,6 @@ type Ports struct {
 	Chunks   Chunks
 	Packager Packager
 	Janitor  Janitor
+	// AV1ByDefault is whether new files get an AV1 ladder unless their video says otherwise.
+	AV1ByDefault bool
 }

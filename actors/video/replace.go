@@ -82,7 +82,10 @@ func (s *Videos) handOver(ctx context.Context, v model.Video) error {
 			return err
 		}
 	}
-	_, err = s.command(ctx, "actors/video.handOver", v.Replaces.Video, takeFile{v, texts})
+	target, err = s.command(ctx, "actors/video.handOver", v.Replaces.Video, takeFile{v, texts})
+	if target.AV1Status.Unfinished() && target.Upload == v.Upload { // also if a repeated command was refused
+		return s.ports.Janitor.MoveUpload(ctx, v.Upload, target.ID)
+	}
 	return err
 }
 
@@ -98,7 +101,7 @@ func (s *State) handedOver(now time.Time, err error) []effect {
 }
 
 // replaced returns the record with the content of another one, nil if it has that content already.
-func replaced(v, with model.Video, texts map[string]string, now time.Time) (*model.Video, error) {
+func (s *State) replaced(v, with model.Video, texts map[string]string, now time.Time) (*model.Video, error) {
 	const op = "actors/video.replaced"
 	if v.Manifest != nil && v.Manifest.Root == with.Manifest.Root {
 		return nil, nil
@@ -111,6 +114,9 @@ func replaced(v, with model.Video, texts map[string]string, now time.Time) (*mod
 	v.Previous = v.Previous[max(0, len(v.Previous)-maxPrevious):]
 	tracks := v.TextTracks()
 	v.Source, v.Plan, v.Done, v.Manifest, v.Replacement = with.Source, with.Plan, with.Done, with.Manifest, ""
+	if s.newFile(&v); v.NeedsUpload() {
+		v.Upload = with.Upload
+	}
 	notes := keepDetails(&v, old, tracks, texts)
 	v.Replaced = &model.Replaced{At: now.UTC().Round(0), Notes: notes}
 	return &v, nil

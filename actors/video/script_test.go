@@ -98,7 +98,14 @@ func scriptEvent(c scripttest.Command, s *State) event {
 		return uploadEnded{c.Words[0]}
 	case "probed":
 		return stepDone{ID: c.Uint("id", s.steps), Plan: scriptPlan()}
+	case "av1":
+		return edit{model.VideoEdit{AV1: new(c.Words[0] == "on")}}
+	case "held":
+		return stepDone{ID: s.steps, Err: fault.New("", fault.Conflict, "not committed")}
 	case "packed":
+		if one := make([]model.RenditionContent, 1); c.Has("av1") {
+			return stepDone{ID: s.steps, Manifest: &model.Manifest{Renditions: one, AV1: &model.AV1Ladder{Renditions: one}}}
+		}
 		return stepDone{ID: c.Uint("id", s.steps), Manifest: &model.Manifest{}}
 	case "refused":
 		return stepDone{ID: c.Uint("id", s.steps), Err: fault.New("", fault.Unsupported, "no video track")}

@@ -38,7 +38,9 @@ type State struct {
 	remade    bool // since the start of this actor, all chunks were made again once
 	tidied    bool
 
-	growth growth
+	growth       growth
+	av1          av1Work
+	av1ByDefault bool
 
 	lastEvent time.Time // of anything but idleChecked
 	progress  progress
@@ -97,7 +99,7 @@ func (s *State) apply(now time.Time, e event) []effect {
 // nextTick is when the next ticked event is due, zero for never.
 func (s *State) nextTick() time.Time {
 	var at time.Time
-	for _, next := range []time.Time{s.saveAt, s.stepAt, s.growth.at} {
+	for _, next := range []time.Time{s.saveAt, s.stepAt, s.growth.at, s.av1.at} {
 		if at.IsZero() || !next.IsZero() && next.Before(at) {
 			at = next
 		}
@@ -109,13 +111,11 @@ func (s *State) tick(now time.Time) []effect {
 	if !s.saveAt.IsZero() && !now.Before(s.saveAt) {
 		return s.save(*s.draft)
 	}
-	if !s.stepAt.IsZero() && !now.Before(s.stepAt) {
-		s.stepAt = time.Time{}
-		return s.resume(now)
-	}
-	if !s.growth.at.IsZero() && !now.Before(s.growth.at) {
-		s.growth.at = time.Time{}
-		return s.resume(now)
+	for _, at := range []*time.Time{&s.stepAt, &s.growth.at, &s.av1.at} {
+		if !at.IsZero() && !now.Before(*at) {
+			*at = time.Time{}
+			return s.resume(now)
+		}
 	}
 	return nil
 }
@@ -123,7 +123,8 @@ func (s *State) tick(now time.Time) []effect {
 func (s *State) isIdle(now time.Time, crowded bool) bool {
 	switch s.v.State {
 	case model.Created, model.Uploading, model.Packaged, model.Published, model.Failed:
-		return s.draft == nil && !s.stepping && !s.growth.underWay && (crowded || now.Sub(s.lastEvent) >= idleFor)
+		return s.draft == nil && !s.stepping && !s.growth.underWay && !s.v.AV1Status.Unfinished() &&
+			(crowded || now.Sub(s.lastEvent) >= idleFor)
 	}
 	return false
 }
@@ -163,6 +164,7 @@ func (s *State) saved(now time.Time, v model.Video) []effect {
 	if before.State == model.Failed && before.Upload != "" && before.Upload != v.Upload {
 		out = append(out, tidy{before})
 	}
+	out = append(out, s.av1Saved(before)...)
 	if len(gone) > 0 {
 		out = append(out, forget{v, gone})
 	}
@@ -222,7 +224,7 @@ func (s *State) resume(now time.Time) []effect {
 			s.tidied = true
 			out = append(out, tidy{s.v})
 		}
-		return append(out, s.packText()...)
+		return slices.Concat(out, s.packText(), s.resumeAV1())
 	}
 	return nil
 }

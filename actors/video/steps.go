@@ -16,6 +16,9 @@ func (s *State) stepDone(now time.Time, e stepDone) []effect {
 		return nil // of an abandoned step
 	}
 	s.stepping = false
+	if e.ID == s.av1.step {
+		return s.av1StepDone(now, e)
+	}
 	if s.v.State == model.Packaged && s.v.Replaces != nil {
 		return s.handedOver(now, e.Err)
 	}
@@ -45,6 +48,9 @@ func (s *State) stepDone(now time.Time, e stepDone) []effect {
 		v.Manifest, v.Beginning = e.Manifest, nil
 		v.State = model.Packaged
 		addUploads(&v)
+		if v.Replaces == nil {
+			s.newFile(&v)
+		}
 		publishable(&v)
 	default:
 		return nil
@@ -98,6 +104,9 @@ func (s *State) transcode(now time.Time) []effect {
 
 // chunkDone handles the end of a chunk. The pool has already retried a failed one.
 func (s *State) chunkDone(now time.Time, e chunkDone) []effect {
+	if s.av1.missing[e.Number] {
+		return s.av1ChunkDone(now, e)
+	}
 	v := s.next()
 	if v.State != model.Transcoding || slices.Contains(v.Done, e.Number) || !s.submitted[e.Number] {
 		return nil

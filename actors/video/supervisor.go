@@ -140,7 +140,9 @@ func (s *Videos) send(id model.VideoID, m any) (*actor.PID, error) {
 		return nil, fault.New(op, fault.TooMany, "this origin is at its limit of %d videos in progress", maxLive)
 	case pid == nil:
 		props := actor.PropsFromProducer(func() actor.Actor {
-			return &shell{s: s, id: id, st: newState(time.Now()), settle: func() {}}
+			st := newState(time.Now())
+			st.av1ByDefault = s.ports.AV1ByDefault
+			return &shell{s: s, id: id, st: st, settle: func() {}}
 		}, actor.WithGuardian(s.onPanic))
 		pid = s.root.SpawnPrefix(props, "video/"+string(id)+"/")
 		s.pids[id] = pid

@@ -61,6 +61,11 @@
           unit: Bps
           queries:
             - {expr: "sum by (proto) (rate(streamgate_edge_sent_bytes_total[$__rate_interval]))", legend: "{{proto}}"}
+        - title: In which codecs do viewers watch?
+          about: Bytes of segments. With a CDN, these are its pulls.
+          unit: Bps
+          queries:
+            - {expr: "sum by (codec) (rate(streamgate_edge_segment_bytes_total[$__rate_interval]))", legend: "{{codec}}"}
         - title: What else do players report?
           about: Events by CMCD type, and stalls by how they are reported.
           unit: ops

@@ -93,7 +93,7 @@ func (h *Handler) pull(w http.ResponseWriter, r *http.Request) (outcome string, 
 		return outcome, nil
 	}
 	n, err := w.Write(body)
-	h.Metrics.bytes(r, int64(n))
+	h.Metrics.bytes(r, o, int64(n))
 	if err != nil {
 		outcome = "left" // Content-Length tells the CDN that the response is incomplete
 	}

@@ -71,6 +71,25 @@ func TestWatchTimeComesFromKeysWhileThereIsACDN(t *testing.T) {
 	}
 }
 
+func TestAReplacedFileAddsWatchTimeButNoRetention(t *testing.T) {
+	for _, cdn := range []string{"", "https://cdn.example"} {
+		h, e := withCDN(t)
+		v := e.video
+		v.Manifest.Renditions[0].Segments[2].Duration, h.SegmentURL = 2*time.Second, cdn
+		v.Previous, v.Earlier = []*model.Manifest{v.Manifest}, []model.EarlierFile{{Number: v.Manifest.Number()}}
+		v.Manifest = &model.Manifest{Cut: 2}
+		session := string(model.NewSessionID("").ForFile(1))
+		for _, path := range []string{session + "/key/6", session + "/720p/2.m4s"} {
+			h.ServeHTTP(httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, Prefix+path, nil))
+		}
+		var got model.Counted
+		h.Audience.Report(func(r model.Report) { got = *r.Counted })
+		if got.WatchMS[model.DeviceOf("")] != 2000 || len(got.Segments) > 0 {
+			t.Errorf("CDN %q: %+v", cdn, got)
+		}
+	}
+}
+
 func TestPullsOfACDNDriveThePrefetcher(t *testing.T) {
 	h, e := withCDN(t)
 	mux := http.NewServeMux()

@@ -21,14 +21,14 @@ func (a *answer) count(p cmcd.Playback) {
 	}
 }
 
-// countSegment counts the segments of video renditions. Those of audio renditions are requested besides them. m is the
-// present content, so that viewers who finish a replaced file are not counted at places of the new one.
-func (a *answer) countSegment(m *model.Manifest) {
+// countSegment counts the segments of video renditions. Those of audio renditions are requested besides them.
+// Viewers who finish a replaced file add watch time, but are not counted at places of the current one.
+func (a *answer) countSegment(m *model.Manifest, current bool) {
 	if a.grant.Video.IsPreview() || a.r.Method != http.MethodGet || !wantsWhole(a.r) {
 		return
 	}
 	if r := m.Rendition(a.object.rendition); r != nil && (r.Kind == model.VideoRendition || m.IsShow()) {
-		if !m.Live { // retention needs the whole length
+		if current && !m.Live { // retention needs the whole length
 			a.Audience.Segment(a.grant.Video, a.object.number, len(r.Segments))
 		}
 		if a.object.number < len(r.Segments) {
@@ -45,7 +45,7 @@ func wantsWhole(r *http.Request) bool {
 
 // countWindow counts the segments that a key opens. It replaces countSegment for a file whose segments
 // come from a CDN. A window counts once for a session, because some players request its key for each rendition.
-func (a *answer) countWindow(m *model.Manifest) {
+func (a *answer) countWindow(m *model.Manifest, current bool) {
 	window := a.object.number
 	if a.r.Method != http.MethodGet || !a.rates.firstUse(a.grant.Session, window-m.FirstWindow) {
 		return
@@ -57,7 +57,9 @@ func (a *answer) countWindow(m *model.Manifest) {
 		segments := m.Renditions[i].Segments
 		n := sort.Search(len(segments), func(n int) bool { return segments[n].Window >= window })
 		for ; n < len(segments) && segments[n].Window == window; n++ {
-			a.Audience.Segment(a.grant.Video, n, len(segments))
+			if current {
+				a.Audience.Segment(a.grant.Video, n, len(segments))
+			}
 			a.Audience.Watched(a.grant.Video, model.DeviceOf(a.r.UserAgent()), segments[n].Duration)
 		}
 		return

@@ -28,43 +28,62 @@ type firstFile struct {
 	object object
 }
 
-// FirstFiles lists the paths, below /play/{ticket}/, that a player requests first if it begins at
-// this time of the video. With load, it returns the contents of small playlists and init segments,
+// Start is how a player begins.
+type Start struct {
+	At   time.Duration // in the video
+	AV1  bool          // if the video has it
+	Load bool
+}
+
+// First is what it needs for that.
+type First struct {
+	Paths  []string
+	Files  map[string][]byte
+	HasAV1 bool
+}
+
+// FirstFiles lists the paths, below /play/{ticket}/, that a player requests first.
+// With Load, it returns the contents of small playlists and init segments,
 // which every session may have, instead of their paths, and begins to fetch the first segments. Each
 // request that a page need not make saves milliseconds of a browser's main thread
 // (docs/decisions/0028). Segments at a CDN are listed by their URLs.
-func (h *Handler) FirstFiles(ctx context.Context, video model.VideoID, session model.SessionID, at time.Duration, load bool) (paths []string, files map[string][]byte) {
+func (h *Handler) FirstFiles(ctx context.Context, video model.VideoID, session model.SessionID, s Start) (out First) {
 	v, err := h.Facts.Video(ctx, video)
 	if err != nil {
-		return nil, nil // players work without them
+		return out // players work without them
 	}
 	m, err := fileOf(v, session.File()) // it may have been replaced since the session was opened
 	if err != nil || m.Live {
-		return nil, nil
+		return out
 	}
-	first := firstFiles(m, at)
-	if load {
+	out.HasAV1 = m.AV1 != nil
+	first := firstFiles(m, s.At, s.AV1 && out.HasAV1)
+	if s.Load {
 		h.prefetch(ctx, v, m, first)
-		files = h.loadSmall(ctx, v, m, first)
+		out.Files = h.loadSmall(ctx, v, m, first)
 	}
 	for _, f := range first {
 		switch o := f.object; {
 		case o.kind == segmentObject && h.usesCDN(video, m):
-			paths = append(paths, h.cdnURL(video, m.Rendition(o.rendition), o.number))
-		case files[f.path] == nil:
-			paths = append(paths, f.path)
+			out.Paths = append(out.Paths, h.cdnURL(video, m.Rendition(o.rendition), o.number))
+		case out.Files[f.path] == nil:
+			out.Paths = append(out.Paths, f.path)
 		}
 	}
-	return paths, files
+	return out
 }
 
 // firstFiles guesses the rendition: players begin with the one that is first in the master
 // playlist.
-func firstFiles(m *model.Manifest, at time.Duration) []firstFile {
-	all := []firstFile{{"master.m3u8", object{kind: masterObject}}}
+func firstFiles(m *model.Manifest, at time.Duration, av1 bool) []firstFile {
+	master, renditions := "master.m3u8", m.Renditions
+	if av1 {
+		master, renditions = model.AV1Master, m.AV1WithSound()
+	}
+	all := []firstFile{{master, object{kind: masterObject, av1: av1}}}
 	var key, inits, segments []firstFile
 	seen := map[model.RenditionKind]bool{}
-	for _, rc := range m.Renditions {
+	for _, rc := range renditions {
 		if seen[rc.Kind] || len(rc.Segments) == 0 {
 			continue
 		}

@@ -145,7 +145,7 @@ func (a *answer) serve() (outcome string, err error) {
 
 	// Parse.
 	ticket, o, ok := parsePath(a.r.URL.Path)
-	a.object, a.r.Pattern = o, o.kind.route()
+	a.object, a.r.Pattern = o, o.route()
 	if !ok {
 		return "", fault.New(op, fault.NotFound, "nothing is at this path")
 	}
@@ -208,10 +208,10 @@ func (a *answer) serve() (outcome string, err error) {
 		return "", fault.New(op, fault.NotFound, "this video has no such file")
 	}
 
-	if o.kind == segmentObject && current && !a.usesCDN(a.grant.Video, m) {
-		a.countSegment(m)
+	if o.kind == segmentObject && !a.usesCDN(a.grant.Video, m) {
+		a.countSegment(m, current)
 	}
-	if o.kind == masterObject && !m.Live && wantsInitInSegments(a.r) {
+	if o.kind == masterObject && !o.av1 && !m.Live && wantsInitInSegments(a.r) {
 		f.blob = &m.Master // with captions, GStreamer's playbin3 plays nothing
 	}
 
@@ -219,8 +219,8 @@ func (a *answer) serve() (outcome string, err error) {
 	switch {
 	case o.kind == keyObject:
 		outcome, err = a.sendKey(m, begun)
-		if err == nil && current && a.usesCDN(a.grant.Video, m) {
-			a.countWindow(m)
+		if err == nil && a.usesCDN(a.grant.Video, m) {
+			a.countWindow(m, current)
 		}
 		return outcome, err
 	case o.kind == partObject:

@@ -56,7 +56,12 @@ func fileOf(v *model.PublicVideo, number int) (*model.Manifest, error) {
 func locate(v *model.PublicVideo, m *model.Manifest, o object) (file, bool) {
 	switch o.kind {
 	case masterObject:
-		if m.Captioned != nil {
+		switch {
+		case o.av1 && m.AV1 == nil:
+			return file{}, false
+		case o.av1:
+			return file{blob: &m.AV1.Master, contentType: playlistType}, true
+		case m.Captioned != nil:
 			return file{blob: m.Captioned, contentType: playlistType}, true
 		}
 		return file{blob: &m.Master, contentType: playlistType}, true

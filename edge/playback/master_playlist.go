@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"hash/fnv"
 	"net/http"
+	"path"
 	"strings"
 
 	"github.com/streamgate/streamgate/edge/reply"
@@ -60,7 +61,7 @@ func wantsPathways(r *http.Request) bool {
 
 // withPathways adds pathways for the other edges, where the viewer's ticket is also valid.
 func (a *answer) withPathways(master *reply.File) *reply.File {
-	folder := strings.TrimSuffix(a.r.URL.Path, "master.m3u8")
+	folder, _ := path.Split(a.r.URL.Path)
 	edges := a.Edges.ForSession(a.r.RemoteAddr, strings.Trim(strings.TrimPrefix(folder, Prefix), "/"))
 	text := []byte(addPathways(string(master.Plain), folder, edges[:min(len(edges), maxListed)], a.r.URL.RawQuery != backupQuery))
 	sum := fnv.New64a()

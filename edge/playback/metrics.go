@@ -2,12 +2,14 @@ package playback
 
 import (
 	"net/http"
+	"strings"
 
 	"github.com/prometheus/client_golang/prometheus"
 	dto "github.com/prometheus/client_model/go"
 
 	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/edge/listener"
+	"github.com/streamgate/streamgate/internal/model"
 )
 
 // Metrics count what players request, over which protocol, and with which outcome. They also
@@ -20,8 +22,9 @@ type Metrics struct {
 	cut       prometheus.Histogram
 
 	// Counters for nearly all responses, which need no look-up by label.
-	hits   [len(protocols)][objectKinds]prometheus.Counter
-	sentBy [len(protocols)]prometheus.Counter
+	hits           [len(protocols)][objectKinds]prometheus.Counter
+	sentBy         [len(protocols)]prometheus.Counter
+	h264, av1, aac prometheus.Counter
 }
 
 // protocols are the labels that listener.Protocol returns, ordered by major version.
@@ -46,7 +49,10 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 			m.hits[i][k] = m.requests.WithLabelValues(proto, objectKind(k).String(), string(cache.Hit))
 		}
 	}
-	reg.MustRegister(m.requests, m.sent, m.firstByte, m.cut)
+	codecs := prometheus.NewCounterVec(prometheus.CounterOpts{Name: "streamgate_edge_segment_bytes_total",
+		Help: "Bytes of segments sent, by codec: h264 (with the sound of shows), av1 or aac."}, []string{"codec"})
+	m.h264, m.av1, m.aac = codecs.WithLabelValues("h264"), codecs.WithLabelValues("av1"), codecs.WithLabelValues("aac")
+	reg.MustRegister(m.requests, m.sent, codecs, m.firstByte, m.cut)
 	return m
 }
 
@@ -68,7 +74,18 @@ func (m *Metrics) pulled(r *http.Request, outcome string) {
 	m.requests.WithLabelValues(listener.Protocol(r), "cdn", outcome).Inc()
 }
 
-func (m *Metrics) bytes(r *http.Request, n int64) { m.sentBy[protocolIndex(r)].Add(float64(n)) }
+func (m *Metrics) bytes(r *http.Request, o object, n int64) {
+	m.sentBy[protocolIndex(r)].Add(float64(n))
+	switch {
+	case o.kind != segmentObject && o.kind != partObject:
+	case strings.HasPrefix(o.rendition, model.AV1Prefix):
+		m.av1.Add(float64(n))
+	case strings.HasPrefix(o.rendition, "audio"):
+		m.aac.Add(float64(n))
+	default:
+		m.h264.Add(float64(n))
+	}
+}
 
 func protocolIndex(r *http.Request) int { return min(max(r.ProtoMajor, 1), len(protocols)) - 1 }
 

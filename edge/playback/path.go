@@ -14,6 +14,7 @@ const Prefix = "/play/"
 // object is what a path under /play/{ticket}/ names.
 type object struct {
 	kind      objectKind
+	av1       bool // of a master playlist
 	rendition string
 	number    int // of a segment or a key window
 }
@@ -46,6 +47,13 @@ func (k objectKind) String() string {
 }
 
 // route returns the pattern for logs and traces, in the form of http.Request.Pattern.
+func (o object) route() string {
+	if o.av1 {
+		return "/play/{ticket}/" + model.AV1Master
+	}
+	return o.kind.route()
+}
+
 func (k objectKind) route() string {
 	return [...]string{"/play/", "/play/{ticket}/master.m3u8", "/play/{ticket}/{rendition}/index.m3u8", "/play/{ticket}/{rendition}/init.mp4",
 		"/play/{ticket}/{rendition}/{number}.m4s", "/play/{ticket}/key/{window}", "/play/{ticket}/poster.jpg",
@@ -72,8 +80,8 @@ func parsePath(path string) (model.Ticket, object, bool) {
 		return "", object{}, false
 	}
 	switch rest {
-	case "master.m3u8":
-		return model.Ticket(ticket), object{kind: masterObject}, true
+	case "master.m3u8", model.AV1Master:
+		return model.Ticket(ticket), object{kind: masterObject, av1: rest == model.AV1Master}, true
 	case "poster.jpg":
 		return model.Ticket(ticket), object{kind: posterObject}, true
 	case "steering":

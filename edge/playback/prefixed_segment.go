@@ -91,7 +91,7 @@ func (a *answer) prefix(ctx context.Context, m *model.Manifest, withInit bool) (
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
-	index := slices.IndexFunc(m.Renditions, func(rc model.RenditionContent) bool { return rc.Name == o.rendition })
+	index := slices.IndexFunc(m.AllRenditions(), func(rc model.RenditionContent) bool { return rc.Name == o.rendition })
 	return hls.Before(shiftBoxes(init, index), key, o.number), nil
 }
 

@@ -83,7 +83,7 @@ func (a *answer) copy(obj cache.Object, from, to int64, source cache.Outcome) er
 		}
 	}
 	n, err := obj.CopyTo(a.ctx, a, from, to)
-	a.Metrics.bytes(a.r, n)
+	a.Metrics.bytes(a.r, a.object, n)
 	// Without a flush, net/http would add the length that is hidden from some players.
 	if err != nil || to-from <= bufferedBytes && !hidesLength(a.r, a.object) {
 		return err
@@ -95,7 +95,7 @@ func (a *answer) copy(obj cache.Object, from, to int64, source cache.Outcome) er
 func (a *answer) sendStream(status int, own *listener.Fields, body []byte) error {
 	own.Add("Date", a.clock.date(time.Now()))
 	n, err := a.stream.Send(a.w, status, own, body, streamGuard{a})
-	a.Metrics.bytes(a.r, n)
+	a.Metrics.bytes(a.r, a.object, n)
 	return err
 }
 

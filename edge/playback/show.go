@@ -136,7 +136,7 @@ func (a *answer) locateInShow(v *model.PublicVideo, m *model.Manifest) (file, bo
 	h, o := a.show, a.object
 	r := h.Index(o.rendition)
 	switch {
-	case o.kind == masterObject && m.Live:
+	case o.kind == masterObject && m.Live && !o.av1:
 		name := hls.SlidingFile
 		if q := a.r.URL.RawQuery; q == aloneQuery || q == partsQuery {
 			name = hls.PartsFile
@@ -211,7 +211,7 @@ func (a *answer) sendPart(p *hls.Part) (outcome string, err error) {
 		ContentType: segmentType, CacheControl: "no-store", Body: p.Data}
 	outcome, err = part.SendWith(a.w, a.r, a.sendUrgent)
 	if err == nil && a.r.ProtoMajor < 3 && a.r.Method == http.MethodGet { // a QUIC stream counts its own
-		a.Metrics.bytes(a.r, int64(len(p.Data)))
+		a.Metrics.bytes(a.r, a.object, int64(len(p.Data)))
 	}
 	return cmp.Or(outcome, string(cache.Hit)), err
 }

@@ -127,7 +127,7 @@ func pathwayID(edge string) string {
 // playlistsAt lists the addresses of a video's playlists below base.
 func playlistsAt(base, query string, m *model.Manifest) uriReplacement {
 	r := uriReplacement{Variants: map[string]string{}, Renditions: map[string]string{}}
-	for _, rc := range m.Renditions {
+	for _, rc := range m.AllRenditions() {
 		to := base + rc.Name + "/index.m3u8" + query
 		if m.Live {
 			to = base + rc.Name + "/" + hls.SlidingFile

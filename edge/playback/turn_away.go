@@ -11,7 +11,7 @@ import (
 func (h *Handler) TurnAway(w http.ResponseWriter, r *http.Request, edge string, err error) {
 	ticket, o, _ := parsePath(r.URL.Path) // the other edge refuses a wrong path
 	a := &answer{Handler: h, w: w, r: r, object: o}
-	r.Pattern = o.kind.route()
+	r.Pattern = o.route()
 	if edge == "" {
 		a.finish("", err)
 		return

@@ -39,6 +39,7 @@ func TestOpenAPIDescribesEveryRoute(t *testing.T) {
 	}
 	for route, file := range map[string]string{
 		"GET /play/{ticket}/master.m3u8":                   "master.m3u8",
+		"GET /play/{ticket}/av1.m3u8":                      "av1.m3u8",
 		"GET /play/{ticket}/{rendition}/index.m3u8":        "720p/index.m3u8",
 		"GET /play/{ticket}/{rendition}/init.mp4":          "720p/init.mp4",
 		"GET /play/{ticket}/{rendition}/{number}.m4s":      "720p/0.m4s",

@@ -29,6 +29,7 @@ const maxStartAt = 1e6 // seconds
 type openedSession struct {
 	model.SessionInfo
 	HLS    string `json:"hls"`
+	HLSAV1 string `json:"hls_av1,omitempty"`
 	Events string `json:"events"`
 	// Start lists what a player requests first, relative to HLS. It can request all of them at
 	// once.
@@ -111,11 +112,17 @@ func (s *Server) openSession(w http.ResponseWriter, r *http.Request) error {
 	if !video.IsPreview() { // a preview stays where its browser has a cookie
 		base, edges = s.beginAt(r, ticket, redirectKey{viewer.Wallet, video})
 	}
-	start, files := s.playback.FirstFiles(r.Context(), video, info.Session, at, info.State == model.Active && r.URL.Query().Get("start") == wantFiles)
-	login := s.signin.Renew(w, r)
-	w.Header().Set("Location", "/v1/sessions/"+string(info.Session))
-	reply.JSON(w, http.StatusCreated, openedSession{SessionInfo: info, HLS: base + playback.Prefix + string(ticket) + "/master.m3u8", Edges: edges,
-		Start: start, Files: files, Login: login, Events: base + "/v1/sessions/" + string(info.Session) + "/events?ticket=" + url.QueryEscape(string(ticket))})
+	q := r.URL.Query()
+	first := s.playback.FirstFiles(r.Context(), video, info.Session,
+		playback.Start{At: at, AV1: q.Get("codec") == "av1", Load: info.State == model.Active && q.Get("start") == wantFiles})
+	folder, self := base+playback.Prefix+string(ticket)+"/", "/v1/sessions/"+string(info.Session)
+	out := openedSession{SessionInfo: info, HLS: folder + "master.m3u8", Edges: edges, Start: first.Paths, Files: first.Files,
+		Login: s.signin.Renew(w, r), Events: base + self + "/events?ticket=" + url.QueryEscape(string(ticket))}
+	if first.HasAV1 {
+		out.HLSAV1 = folder + model.AV1Master
+	}
+	w.Header().Set("Location", self)
+	reply.JSON(w, http.StatusCreated, out)
 	return nil
 }
 

@@ -79,13 +79,14 @@ title, poster and rule of a listed video. Who may watch it still depends on its 
 	cmd.Flags().StringArrayVar(&s.metadata, "metadata", nil, "`KEY=VALUE` to store; repeat it for several")
 	cmd.Flags().BoolVar(&s.listed, "listed", false, "list the video on the home page; --listed=false removes it")
 	cmd.Flags().BoolVar(&s.announce, "announce", false, "show title, poster and time at the link of a scheduled video; --announce=false hides them")
+	cmd.Flags().BoolVar(&s.av1, "av1", false, "also encode the video's files in AV1; --av1=false deletes its AV1")
 	return cmd
 }
 
 type videoSettings struct {
 	title, description, chapters, publishAt, series, externalID string
 	metadata                                                    []string
-	listed, announce                                            bool
+	listed, announce, av1                                       bool
 }
 
 // change returns the body of a PATCH with what the flags give, except for the chapters.
@@ -95,7 +96,8 @@ func (s videoSettings) change(cmd *cobra.Command) (map[string]any, error) {
 		field string
 		value any
 	}{"title": {"title", s.title}, "description": {"description", s.description}, "series": {"series", s.series},
-		"external-id": {"external_id", s.externalID}, "listed": {"listed", s.listed}, "announce": {"announce", s.announce}} {
+		"external-id": {"external_id", s.externalID}, "listed": {"listed", s.listed}, "announce": {"announce", s.announce},
+		"av1": {"av1", s.av1}} {
 		if cmd.Flags().Changed(flag) {
 			out[f.field] = f.value
 		}

@@ -66,6 +66,9 @@ func printVideo(w io.Writer, v model.Video) error {
 		}
 		line("renditions", "%s", strings.Join(renditions, ", "))
 	}
+	if text := describeAV1(v); text != "" {
+		line("AV1", "%s", text)
+	}
 	if s := v.Source; s != nil {
 		line("source", "%s", describeSource(*s))
 		for _, note := range s.Notes {
@@ -106,6 +109,18 @@ func printVideo(w io.Writer, v model.Video) error {
 	}
 	line("created", "%s", v.CreatedAt.Format(time.DateTime+" MST"))
 	return tw.Flush()
+}
+
+func describeAV1(v model.Video) string {
+	switch s := v.AV1Status; {
+	case s.State == model.AV1Ready:
+		return fmt.Sprintf("ready; the picture takes %d %% fewer bytes", s.Saving)
+	case s.State == model.AV1Failed:
+		return "failed: " + s.Reason
+	case s.State == "" && v.AV1 != nil && *v.AV1:
+		return "follows after H.264"
+	}
+	return string(v.AV1Status.State)
 }
 
 // describeSource describes the uploaded file. The size and rate of a sound recording are those of its card, so they

@@ -19,7 +19,8 @@ import (
 type uploadFlags struct {
 	title, gate, audioTracks string
 	wait, restart, noCheck   bool
-	listed                   bool
+	listed, av1              bool
+	av1Given                 bool
 	retry                    time.Duration
 }
 
@@ -45,6 +46,7 @@ Accepted files, with any codec that ffmpeg decodes:
   streamgate video upload film.mp4             # interrupted? the same command continues
   streamgate video upload film.mp4 --restart   # start from the beginning`,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			u.av1Given = cmd.Flags().Changed("av1")
 			if err := u.check(len(args)); err != nil {
 				return err
 			}
@@ -62,6 +64,7 @@ Accepted files, with any codec that ffmpeg decodes:
 	cmd.Flags().BoolVar(&u.wait, "wait", false, "show progress until the video is packaged")
 	cmd.Flags().BoolVar(&u.restart, "restart", false, "send the whole file again, including what has already arrived")
 	cmd.Flags().BoolVar(&u.noCheck, "no-check", false, "send the file without asking the origin first whether it accepts it")
+	cmd.Flags().BoolVar(&u.av1, "av1", false, "also encode in AV1, which needs fewer bytes (default: origin.av1)")
 	audioTracksFlag(cmd, &u.audioTracks)
 	retryFlag(cmd, &u.retry)
 	return cmd
@@ -132,6 +135,11 @@ func (u uploadFlags) send(ctx context.Context, d Deps, api *apiFlags, c *client.
 			if u.listed {
 				if _, err := changeVideo(ctx, c, string(id), map[string]any{"listed": true}); err != nil {
 					return fmt.Errorf("the file was not sent, because its video cannot be listed: %w", err)
+				}
+			}
+			if u.av1Given {
+				if _, err := changeVideo(ctx, c, string(id), map[string]any{"av1": u.av1}); err != nil {
+					return fmt.Errorf("the file was not sent, because --av1 cannot be set: %w", err)
 				}
 			}
 			if u.gate == "" {

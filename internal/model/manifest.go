@@ -1,6 +1,9 @@
 package model
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // Manifest lists the blobs of a packaged video. It has no secrets. Do not change it once it is
 // made. Duration and Poster come before Renditions, so that origin/catalog can read them without the segments.
@@ -31,6 +34,8 @@ type Manifest struct {
 	Captioned *Blob      `json:"master_with_captions,omitempty"`
 	Captions  []Captions `json:"captions,omitempty"`
 	Sprites   *Sprites   `json:"sprites,omitempty"`
+	// AV1 is apart from Renditions, so that older edges ignore it.
+	AV1 *AV1Ladder `json:"av1,omitempty"`
 }
 
 // Captions is a text track, with one encrypted WebVTT segment for each key window.
@@ -111,9 +116,13 @@ func (m *Manifest) CaptionsIn(folder string) *Captions {
 
 // Rendition finds a rendition's content by name, nil if there is none.
 func (m *Manifest) Rendition(name string) *RenditionContent {
-	for i := range m.Renditions {
-		if m.Renditions[i].Name == name {
-			return &m.Renditions[i]
+	all := m.Renditions
+	if m.AV1 != nil && strings.HasPrefix(name, AV1Prefix) {
+		all = m.AV1.Renditions
+	}
+	for i := range all {
+		if all[i].Name == name {
+			return &all[i]
 		}
 	}
 	return nil

@@ -33,6 +33,8 @@ type Source struct {
 	Curve string `json:"curve,omitempty"`
 	// Alpha is true if the video has transparency, which is shown as black.
 	Alpha bool `json:"alpha,omitempty"`
+	// X264Build is set if the decoder must work around a fault of that build of x264.
+	X264Build int `json:"x264_build,omitempty"`
 	// Lead is the time until the first key frame. Held is how long the last frame is repeated,
 	// because the audio is longer.
 	Lead time.Duration `json:"lead,omitempty"`
@@ -90,6 +92,8 @@ type Plan struct {
 	GOP        int         `json:"gop_frames"` // frames in a segment, about origin.segment_seconds long
 	Chunks     []Chunk     `json:"chunks"`
 	KeyWindow  int         `json:"key_window_segments"` // segments under one content key
+	// AV1Encoder is the name and version of the encoder, in the plan of an AV1 ladder. Such a plan is not stored.
+	AV1Encoder string `json:"av1_encoder,omitempty"`
 }
 
 // Ready returns how many segments are finished in all renditions, from the beginning of the video and in whole key

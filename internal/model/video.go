@@ -61,6 +61,9 @@ type Video struct {
 	// Previous are the contents that some viewers still watch, oldest first.
 	Previous []OldCut `json:"previous,omitempty"`
 	Show     *Show    `json:"show,omitempty"` // nil for an upload
+	// AV1 is whether the video's files get an AV1 ladder, nil to follow origin.av1.
+	AV1       *bool     `json:"av1,omitempty"`
+	AV1Status AV1Status `json:"av1_status,omitzero"`
 	// WatchURL is the page for viewers. Only the creators' API sets it.
 	WatchURL string `json:"watch_url,omitempty"`
 }

@@ -83,6 +83,7 @@ type VideoEdit struct {
 	// PublishAt is the time to publish the video, zero for none.
 	PublishAt *time.Time
 	Announce  *bool
+	AV1       *bool
 	// JoinedAt orders videos that join a series together. Zero means now.
 	JoinedAt time.Time
 }

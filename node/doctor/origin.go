@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/origin/media/crypt"
@@ -22,7 +23,23 @@ func checkOrigin(ctx context.Context, c conf.Config) []cli.Finding {
 		checkSecret("admin token", c.Origin.AdminTokenFile), checkSecret("master key", c.Origin.MasterKeyFile),
 		checkPublicCertificate("origin certificate", c, c.Origin.TLS), checkPort("origin port", c.Origin.Addr, false),
 		checkAudit(c.Origin.AuditKeep), checkPasskeys(c)},
-		checkStorage(ctx, c, answerWithin), checkBackupsOn(c.Backup), checkOriginSettings(c), checkIngest(c.Origin))
+		checkStorage(ctx, c, answerWithin), checkBackupsOn(c.Backup), checkOriginSettings(c), checkIngest(c.Origin),
+		checkAV1(ctx, c.Origin))
+}
+
+func checkAV1(ctx context.Context, c conf.Origin) []cli.Finding {
+	if !c.AV1 {
+		return nil
+	}
+	box, err := sandbox.New(ctx, sandbox.NewMetrics(nil))
+	if err != nil {
+		return nil // checkSandbox reports it
+	}
+	encoder, err := encode.AV1Encoder(ctx, box)
+	if err != nil {
+		return []cli.Finding{warn("AV1", ffmpegMend, "videos get only H.264: %s", fault.Detail(err))}
+	}
+	return []cli.Finding{good("AV1", "%s", encoder)}
 }
 
 func checkIngest(c conf.Origin) (found []cli.Finding) {

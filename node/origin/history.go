@@ -140,6 +140,15 @@ func (p markingPackager) Pack(ctx context.Context, v model.Video, progress func(
 	return m, fault.As("node/origin.Pack", fault.Unavailable, p.history.Sync(ctx))
 }
 
+// PackAV1 implements actors/video.Packager.
+func (p markingPackager) PackAV1(ctx context.Context, v model.Video, plan *model.Plan) (*model.Manifest, error) {
+	m, err := p.Pipeline.PackAV1(ctx, v, plan)
+	if err != nil {
+		return nil, err
+	}
+	return m, fault.As("node/origin.PackAV1", fault.Unavailable, p.history.Sync(ctx))
+}
+
 // recordingCatalog records each deletion first, so that the next start can tell what it left from a newer video.
 type recordingCatalog struct {
 	*catalog.Catalog

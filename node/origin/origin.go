@@ -217,7 +217,8 @@ func (r *role) buildPipeline(ctx context.Context) error {
 	}
 	// This origin owns all videos of its catalog, which no other origin has.
 	if r.videos, err = video.New(r.Kit.System, video.Ports{Catalog: recordingCatalog{r.catalog, r.history.local}, Prober: r.pipeline, Planner: r.pipeline,
-		Chunks: r.pool, Packager: markingPackager{r.pipeline, r.history.History}, Janitor: r.pipeline}, r.Log, video.NewMetrics(r.Metrics)); err != nil {
+		Chunks: r.pool, Packager: markingPackager{r.pipeline, r.history.History}, Janitor: r.pipeline,
+		AV1ByDefault: c.AV1}, r.Log, video.NewMetrics(r.Metrics)); err != nil {
 		return err
 	}
 	events.Videos, events.Catalog = r.videos, r.catalog

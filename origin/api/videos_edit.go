@@ -46,6 +46,7 @@ type videoFields struct {
 	Metadata    optional[map[string]*string] `json:"metadata"`
 	PublishAt   optional[string]             `json:"publish_at"`
 	Announce    *bool                        `json:"announce"`
+	AV1         *bool                        `json:"av1"`
 	Gate        json.RawMessage              `json:"gate"` // of a new video
 }
 
@@ -54,7 +55,7 @@ type videoFields struct {
 func (f videoFields) edit(ctx context.Context) (model.VideoEdit, error) {
 	const op = "origin/api.edit"
 	e := model.VideoEdit{Title: f.Title, Description: f.Description.pointer(), Listed: f.Listed, ExternalID: f.ExternalID.pointer(),
-		Chapters: f.Chapters.pointer(), Series: f.Series.pointer(), Announce: f.Announce,
+		Chapters: f.Chapters.pointer(), Series: f.Series.pointer(), Announce: f.Announce, AV1: f.AV1,
 		Metadata: f.Metadata.value, ClearMetadata: f.Metadata.given && f.Metadata.value == nil}
 	if f.Series.value != "" && Caller(ctx).Test {
 		return e, fault.At(op, fault.Forbidden, "/series", "test keys may not use series: use a live key")

@@ -27,10 +27,13 @@ func PublishedIn(db *kv.DB) (ids []model.VideoID, err error) {
 }
 
 // videosIn returns the videos of a database, in all formats.
-func videosIn(db *kv.DB) *kv.Bucket { return db.Bucket("catalog_videos").WithFormat(compat.Shows) }
+func videosIn(db *kv.DB) *kv.Bucket { return db.Bucket("catalog_videos").WithFormat(compat.AV1) }
 
 // formatOf returns the oldest format that can hold a video.
 func formatOf(v model.Video) byte {
+	if v.Manifest != nil && v.Manifest.AV1 != nil {
+		return compat.AV1
+	}
 	if v.Show.Open() || v.Show != nil && (v.Manifest.IsShow() || len(v.Previous) > 0) {
 		return compat.Shows
 	}

@@ -55,13 +55,14 @@ type indexed struct {
 	Gate        json.RawMessage  `json:"gate"`
 	Offer       *model.Offer     `json:"offer"`
 	Pending     bool             `json:"captions_pending"`
+	AV1         model.AV1Status  `json:"av1_status"`
 	CreatedAt   time.Time        `json:"created_at"`
 	UpdatedAt   time.Time        `json:"updated_at"`
 }
 
 func indexedOf(v model.Video) indexed {
 	return indexed{ID: v.ID, Title: v.Title, Description: v.Description, Creator: v.Creator, State: v.State, Listed: v.Listed, Series: v.Series,
-		JoinedAt: v.JoinedAt, Publish: v.Publish, Announce: v.Announce, Show: v.Show, Offer: v.Offer,
+		JoinedAt: v.JoinedAt, Publish: v.Publish, Announce: v.Announce, Show: v.Show, Offer: v.Offer, AV1: v.AV1Status,
 		ExternalID: v.ExternalID, PublishAt: v.PublishAt, Previous: v.Previous, Replaces: v.Replaces, Gate: v.Gate, Pending: v.CaptionsPending, CreatedAt: v.CreatedAt, UpdatedAt: v.UpdatedAt}
 }
 

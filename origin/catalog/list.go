@@ -34,12 +34,12 @@ func (c *Catalog) all(ctx context.Context, q ListQuery, most int) ([]model.Video
 	}
 }
 
-// Unfinished returns the videos that are uploaded but not packaged yet, or not with their latest captions, and the new
-// files that have not replaced the old ones yet.
+// Unfinished returns the videos that are uploaded but not packaged yet, or not with their latest captions or AV1,
+// and the new files that have not replaced the old ones yet.
 func (c *Catalog) Unfinished(ctx context.Context) ([]model.VideoID, error) {
 	return c.index.ids(func(e *entry) bool {
 		return e.State == model.Uploaded || e.State == model.Probed || e.State == model.Transcoding ||
-			(e.Pending || e.Replaces != nil) && (e.State == model.Packaged || e.State == model.Published)
+			(e.Pending || e.AV1.Unfinished() || e.Replaces != nil) && (e.State == model.Packaged || e.State == model.Published)
 	}), alive(ctx, "origin/catalog.Unfinished")
 }
 

@@ -4,6 +4,7 @@ import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { after, afterEach, before, test } from 'node:test';
 import { prepareAxe } from './accessible.mjs';
+import { authenticator } from './authenticator.mjs';
 import { pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
 import { openWithWallet } from './mockwallet.mjs';
@@ -21,18 +22,6 @@ let links; // the route
 let video;
 let url; // of the claim link
 let synced; // the viewer's credentials
-
-/** Gives a page an authenticator, and counts its prompts. */
-async function authenticator(page, credentials) {
-  const cdp = await page.context().newCDPSession(page);
-  await cdp.send('WebAuthn.enable');
-  const options = { protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true, isUserVerified: true };
-  const id = await cdp.send('WebAuthn.addVirtualAuthenticator', { options });
-  for (const credential of credentials) await cdp.send('WebAuthn.addCredential', { ...id, credential });
-  const made = { prompts: 0, credentials: async () => (await cdp.send('WebAuthn.getCredentials', id)).credentials };
-  cdp.on('WebAuthn.credentialAsserted', () => made.prompts++);
-  return made;
-}
 
 async function device(credentials = [], wallet = undefined) {
   const { browser, page } = await openWithWallet(demo, wallet, { eth_requestAccounts: () => ({ result: [bob.address] }) });

@@ -22,7 +22,7 @@ type command struct {
 }
 
 var (
-	helpFlag  = regexp.MustCompile(`(?m)^ +(?:-\w, )?--?([a-z-]+)`)
+	helpFlag  = regexp.MustCompile(`(?m)^ +(?:-\w, )?--?([a-z0-9-]+)`)
 	helpVerb  = regexp.MustCompile(`(?m)^  ([a-z-]+) `)
 	program   = regexp.MustCompile(`(?:^|[\s(]|bin/|\./)streamgate( [^|;&>#)]*)?`)
 	makeIt    = regexp.MustCompile(`(?:^|[;&] *)make ([a-z][a-z-]*[a-z])(?:\s|$)`)

@@ -19,6 +19,12 @@ import (
 // not complete yet, however fast the machine is. They continue after release, or when the test ends.
 func (c *Cluster) HoldTranscoding(t testing.TB) (release func()) {
 	t.Helper()
+	return c.HoldEncoder(t, c.PID(t, "origin-1"), "libx264")
+}
+
+// HoldEncoder does the same for the encoders of a process whose command line has a text.
+func (*Cluster) HoldEncoder(t testing.TB, origin int, text string) (release func()) {
+	t.Helper()
 	var held []int
 	release = func() {
 		for _, pid := range held {
@@ -27,11 +33,10 @@ func (c *Cluster) HoldTranscoding(t testing.TB) (release func()) {
 		held = nil
 	}
 	t.Cleanup(release)
-	origin := c.PID(t, "origin-1")
 	wait.Eventually(t, "an encoder runs", func(context.Context) error {
 		for _, pid := range descendants(origin) {
 			line, _ := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", pid))
-			if program, args, _ := bytes.Cut(line, []byte{0}); filepath.Base(string(program)) == "ffmpeg" && bytes.Contains(args, []byte("libx264")) && syscall.Kill(pid, syscall.SIGSTOP) == nil {
+			if program, args, _ := bytes.Cut(line, []byte{0}); filepath.Base(string(program)) == "ffmpeg" && bytes.Contains(args, []byte(text)) && syscall.Kill(pid, syscall.SIGSTOP) == nil {
 				held = append(held, pid)
 			}
 		}

@@ -222,8 +222,8 @@ func segments(v *model.PublicVideo) int {
 		if m == nil {
 			continue
 		}
-		for i := range m.Renditions {
-			n += len(m.Renditions[i].Segments)
+		for _, r := range m.AllRenditions() {
+			n += len(r.Segments)
 		}
 		for i := range m.Captions {
 			n += len(m.Captions[i].Segments)

@@ -76,6 +76,7 @@ func Apply(v *model.Video, e model.VideoEdit, now time.Time) error {
 		return fault.At("internal/media/videometa.Apply", fault.Invalid, "/announce", "only a scheduled video can be announced: give it a time to publish")
 	}
 	set(&v.Announce, e.Announce)
+	v.AV1 = cmp.Or(e.AV1, v.AV1)
 	return nil
 }
 

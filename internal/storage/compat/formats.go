@@ -20,6 +20,9 @@ const Shows = 3
 // Passes is the format of claim links, passkeys, sales, expiring gifts and changes to passes.
 const Passes = 4
 
+// AV1 is the format of a video with an AV1 ladder, which an older origin would drop from its manifest.
+const AV1 = 4
+
 // hold belongs to the process, so that no database or file can be opened without it.
 var hold atomic.Int64
 

@@ -40,6 +40,7 @@ type SessionRequest struct {
 type Session struct {
 	model.SessionInfo
 	HLS    string `json:"hls"`
+	HLSAV1 string `json:"hls_av1,omitempty"`
 	Events string `json:"events"`
 	// Edges lists others where the ticket is valid too, best first.
 	Edges []string `json:"edges,omitempty"`
@@ -75,7 +76,7 @@ func (v *Viewers) Open(ctx context.Context, in SessionRequest) (Session, error) 
 	c := ticket.Claims{Video: in.Video, Site: in.Site.Host(), Opened: now, Expires: in.By.Cap(now.Add(life))}
 	r := model.Receipt{Decision: model.Granted, Rule: "public", Video: in.Video, DecidedAt: now}
 	if gate.IsPublic(facts.Gate) {
-		return v.session(in, c, r, "", facts.Manifest.Number(), edges)
+		return v.session(in, c, r, "", facts.Manifest, edges)
 	}
 	l, verdict, err := v.choose(ctx, in, facts)
 	if err != nil {
@@ -98,7 +99,7 @@ func (v *Viewers) Open(ctx context.Context, in SessionRequest) (Session, error) 
 	for _, b := range verdict.Blocks {
 		c.AtLeast = append(c.AtLeast, model.BlockRef{Chain: b.Chain, Number: b.Number})
 	}
-	return v.session(in, c, decided(r, l.Wallet, verdict), l.ID, facts.Manifest.Number(), edges)
+	return v.session(in, c, decided(r, l.Wallet, verdict), l.ID, facts.Manifest, edges)
 }
 
 // choose returns the first link whose wallet the gate lets in, the newest first. Otherwise, it returns the refusal of
@@ -133,9 +134,11 @@ func (v *Viewers) choose(ctx context.Context, in SessionRequest, facts model.Pub
 	return Link{}, first, v.refuse(ctx, in, facts, all[0].Wallet, first)
 }
 
-func (v *Viewers) session(in SessionRequest, c ticket.Claims, r model.Receipt, login model.LoginID, file int, edges []model.EdgeChoice) (Session, error) {
+func (v *Viewers) session(in SessionRequest, c ticket.Claims, r model.Receipt, login model.LoginID, file *model.Manifest,
+	edges []model.EdgeChoice,
+) (Session, error) {
 	const op = "origin/access/siteviewer.session"
-	c.Session = model.NewSessionID(login).ForFile(file)
+	c.Session = model.NewSessionID(login).ForFile(file.Number())
 	t, err := v.Tickets.Seal(c)
 	if err != nil {
 		return Session{}, fault.Wrap(op, err)
@@ -150,6 +153,9 @@ func (v *Viewers) session(in SessionRequest, c ticket.Claims, r model.Receipt, l
 	base := edges[0].URL
 	out := Session{SessionInfo: model.SessionInfo{Session: c.Session, Video: c.Video, State: model.Active, Node: edges[0].Edge, Block: r.BlockNumber, ExpiresAt: c.Expires.UTC(), Receipt: &r},
 		HLS: base + "/play/" + string(t) + "/master.m3u8", Events: base + "/v1/sessions/" + string(c.Session) + "/events?ticket=" + url.QueryEscape(string(t)), Wallet: c.Wallet}
+	if file != nil && file.AV1 != nil {
+		out.HLSAV1 = base + "/play/" + string(t) + "/" + model.AV1Master
+	}
 	for _, e := range edges[1:min(len(edges), maxEdges)] {
 		out.Edges = append(out.Edges, e.URL)
 	}

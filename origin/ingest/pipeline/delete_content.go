@@ -15,17 +15,18 @@ import (
 // removeTimeout is the time limit for removing what a step wrote after its video was deleted.
 const removeTimeout = time.Minute
 
-// Tidy removes the upload and the chunks of a video that is packaged, or has given up that file.
+// Tidy removes the upload and the chunks of a video that is packaged, or has given up that file. It leaves what
+// a pending AV1 ladder needs.
 func (p *Pipeline) Tidy(ctx context.Context, v model.Video) error {
-	err := p.removeChunks(v.ID)
-	if v.Upload == "" {
+	err := removeChunks(p.chunks(v.ID))
+	if v.Upload == "" || v.AV1Status.State == model.AV1Pending {
 		return err
 	}
-	return errors.Join(err, p.Uploads.Remove(ctx, v.Upload))
+	return errors.Join(err, removeChunks(p.av1Chunks(v)), p.Uploads.Remove(ctx, v.Upload))
 }
 
-func (p *Pipeline) removeChunks(id model.VideoID) error {
-	return fault.As("origin/ingest/pipeline.removeChunks", fault.Internal, os.RemoveAll(p.chunks(id)))
+func removeChunks(dir string) error {
+	return fault.As("origin/ingest/pipeline.removeChunks", fault.Internal, os.RemoveAll(dir))
 }
 
 // EndUploads ends and removes all uploads of a deleted video.
@@ -35,7 +36,7 @@ func (p *Pipeline) EndUploads(ctx context.Context, id model.VideoID) error {
 
 // Remove removes everything that is stored for a deleted video. A part that fails does not hold up the others.
 func (p *Pipeline) Remove(ctx context.Context, v model.Video) error {
-	uploads, chunks := p.EndUploads(ctx, v.ID), p.removeChunks(v.ID)
+	uploads, chunks := p.EndUploads(ctx, v.ID), errors.Join(removeChunks(p.chunks(v.ID)), removeChunks(p.av1Chunks(v)))
 	_, content := p.removeContent(ctx, v.ID)
 	return errors.Join(uploads, chunks, content)
 }

@@ -8,6 +8,7 @@
 //	Grow                    packs the beginning while the rest is encoded, so that viewers need not wait (origin/media/pack)
 //	Pack                    encrypts and stores the segments (origin/media/caption, origin/media/pack, origin/media/crypt, origin/store)
 //	PackText                packages captions that the creator uploaded (origin/media/texttrack)
+//	PlanAV1, PackAV1        add an AV1 ladder, whose chunks RunChunk encodes
 //	Tidy                    removes the upload and the chunks
 //
 // Each step can be repeated, so a video can resume after a crash. actors/video records the result of each step, and
@@ -73,6 +74,7 @@ type Uploads interface {
 	Exists(id string) bool
 	Remove(ctx context.Context, id string) error
 	RemoveAll(ctx context.Context, video model.VideoID) error
+	Move(ctx context.Context, id string, to model.VideoID) error
 }
 
 // Prober checks uploaded files; *probe.Prober implements it.
@@ -156,7 +158,11 @@ func (p *Pipeline) RunChunk(ctx context.Context, id model.VideoID, plan model.Pl
 	if err != nil {
 		return err
 	}
-	return p.Transcoder.RunChunk(ctx, encode.Job{Source: path, Dir: p.chunks(id), Plan: plan, Chunk: c},
+	dir := p.chunks(id)
+	if plan.AV1Encoder != "" {
+		dir = p.av1Chunks(v)
+	}
+	return p.Transcoder.RunChunk(ctx, encode.Job{Source: path, Dir: dir, Plan: plan, Chunk: c},
 		func(at encode.Progress) { progress(at.Done, at.Total) })
 }
 

@@ -2,6 +2,7 @@ package pipeline_test
 
 import (
 	"context"
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
@@ -89,6 +90,8 @@ func (u uploads) Remove(_ context.Context, id string) error {
 	u.removed = append(u.removed, "upload "+id)
 	return nil
 }
+
+func (uploads) Move(context.Context, string, model.VideoID) error { return errors.ErrUnsupported }
 
 func (u uploads) RemoveAll(_ context.Context, id model.VideoID) error {
 	u.removed = append(u.removed, "uploads of "+string(id))

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"os"
+	"path/filepath"
+	"strings"
 	"time"
 
 	"go.uber.org/zap"
@@ -65,7 +67,7 @@ func (s *Sweeper) Sweep(ctx context.Context, now time.Time) error {
 	folders, err := os.ReadDir(s.Pipeline.Dir)
 	for _, f := range folders {
 		if ctx.Err() == nil {
-			errs = append(errs, s.sweepChunks(ctx, model.VideoID(f.Name()), now))
+			errs = append(errs, s.sweepChunks(ctx, f.Name(), now))
 		}
 	}
 	return fault.Wrap("origin/ingest/pipeline.Sweep", errors.Join(append(errs, err, s.sweepVideos(ctx))...))
@@ -124,14 +126,16 @@ func (s *Sweeper) sweepUpload(ctx context.Context, u upload.Info, now time.Time)
 	switch {
 	case v.State == model.Created && u.Offset == u.Size && !u.Handed:
 		// The upload server is about to hand it over, and a video without a file accepts it.
-	case v.Upload != u.ID || v.State == model.Packaged || v.State == model.Published:
+	case v.ID == "" && u.Video != "": // unless the upload has moved to another video since it was listed
+		return s.Pipeline.Uploads.RemoveAll(ctx, u.Video)
+	case v.Upload != u.ID || !v.NeedsUpload():
 		s.Pipeline.Log.Info("removing an upload that no video needs", zap.String("upload", u.ID), zap.String("video", string(u.Video)))
 		return s.Pipeline.Uploads.Remove(ctx, u.ID)
 	case u.Guest() && failedLongAgo(v, now):
 		_, err = s.Videos.UploadEnded(ctx, v.ID, u.ID) // the video removes the file, unless it was retried meanwhile
 	case v.Replaces != nil:
 		var of model.Video
-		if of, err = s.video(ctx, v.Replaces.Video); err == nil && of.Replacement != v.ID {
+		if of, err = s.video(ctx, v.Replaces.Video); err == nil && of.Replacement != v.ID && of.Upload != u.ID {
 			err = s.Videos.Delete(ctx, v.ID)
 		}
 	}
@@ -141,9 +145,10 @@ func (s *Sweeper) sweepUpload(ctx context.Context, u upload.Info, now time.Time)
 	return err
 }
 
-func (s *Sweeper) sweepChunks(ctx context.Context, id model.VideoID, now time.Time) error {
-	v, err := s.video(ctx, id)
-	if err != nil {
+func (s *Sweeper) sweepChunks(ctx context.Context, folder string, now time.Time) error {
+	id, upload, av1 := strings.Cut(folder, av1Mark)
+	v, err := s.video(ctx, model.VideoID(id))
+	if err != nil || av1 && upload == v.Upload && v.NeedsUpload() {
 		return err
 	}
 	switch v.State {
@@ -154,7 +159,7 @@ func (s *Sweeper) sweepChunks(ctx context.Context, id model.VideoID, now time.Ti
 			return nil
 		}
 	}
-	return s.Pipeline.removeChunks(id)
+	return removeChunks(filepath.Join(s.Pipeline.Dir, folder))
 }
 
 func failedLongAgo(v model.Video, now time.Time) bool {

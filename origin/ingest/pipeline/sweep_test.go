@@ -49,7 +49,7 @@ func TestSweepRemovesWhatNoVideoNeeds(t *testing.T) {
 		removed string
 		chunks  bool // are kept
 	}{
-		"deleted video":                   {nil, complete, "upload u", false},
+		"deleted video":                   {nil, complete, "uploads of v", false},
 		"superseded upload":               {&model.Video{State: model.Uploading, Upload: "newer"}, unfinished, "upload u", false},
 		"cancelled upload":                {&model.Video{State: model.Created}, unfinished, "upload u", false},
 		"superseded file":                 {&model.Video{State: model.Transcoding, Upload: "newer"}, complete, "upload u", true},

@@ -20,7 +20,7 @@ const (
 	markSuffix   = ".mark"
 )
 
-// record is what is stored about an upload. Only Handed, Outcome and SettledAt change during its life.
+// record is what is stored about an upload. Only Video, Handed, Outcome and SettledAt change during its life.
 type record struct {
 	ID        string        `json:"id"`
 	Video     model.VideoID `json:"video"`

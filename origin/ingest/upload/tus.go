@@ -122,7 +122,7 @@ func (s *Server) head(w http.ResponseWriter, r *http.Request, id string) error {
 
 // setHeaders sets the headers that the answers to POST, PATCH and HEAD share.
 func (s *Server) setHeaders(w http.ResponseWriter, u *upload) {
-	nameVideo(w, u.rec.Video)
+	nameVideo(w, s.recordOf(u).Video)
 	if !u.complete() || u.rec.Archive {
 		w.Header().Set("Upload-Expires", s.expires(u).UTC().Format(http.TimeFormat))
 	}

@@ -11,10 +11,13 @@ func (p *initParser) entry(kind string, body []byte) error {
 	f := &fields{kind: kind, b: body}
 	f.take(8) // reserved, data reference
 	switch kind {
-	case "avc1", "avc3":
+	case "avc1", "avc3", "av01":
 		f.take(16)
 		p.out.Width, p.out.Height = int(f.uint(2)), int(f.uint(2))
 		f.take(50)
+		if kind == "av01" {
+			return first(f, p.av1)
+		}
 		return first(f, p.avc(kind))
 	case "mp4a":
 		f.take(8)
@@ -45,6 +48,19 @@ func (p *initParser) avc(entry string) func(string, []byte) error {
 		p.out.Codec = fmt.Sprintf("%s.%06x", entry, f.uint(3))
 		return f.err()
 	}
+}
+
+// av1 makes the codec string from profile, level, tier and bit depth (AV1 Codec ISO Media File Format Binding, 2.3, 5).
+func (p *initParser) av1(kind string, body []byte) error {
+	if kind != "av1C" {
+		return nil
+	}
+	f := &fields{kind: kind, b: body}
+	f.uint(1)
+	sequence, flags := f.uint(1), f.uint(1)
+	depth := 8 + 2*(flags>>6&1) + 2*(flags>>5&1)
+	p.out.Codec = fmt.Sprintf("av01.%d.%02d%c.%02d", sequence>>5, sequence&31, "MH"[flags>>7], depth)
+	return f.err()
 }
 
 // Descriptor tags (ISO/IEC 14496-1, 7.2.6).

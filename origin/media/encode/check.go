@@ -1,6 +1,8 @@
 package encode
 
 import (
+	"strings"
+
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/media/cmaf"
@@ -23,6 +25,8 @@ func check(p model.Plan, c model.Chunk, t Track) error {
 func checkInit(r model.Rendition, i cmaf.Init) error {
 	const op = "origin/media/encode.check"
 	switch {
+	case strings.HasPrefix(r.Name, model.AV1Prefix) != strings.HasPrefix(i.Codec, "av01."):
+		return fault.New(op, fault.Internal, "init segment: codec %s in rendition %s", i.Codec, r.Name)
 	case r.Kind == model.VideoRendition && (i.Handler != "vide" || i.Width != r.Width || i.Height != r.Height || i.Skip != 0):
 		return fault.New(op, fault.Internal, "init segment: %s track, %d×%d, start %d; want %d×%d, start 0", i.Handler, i.Width, i.Height, i.Skip, r.Width, r.Height)
 	case r.Kind == model.AudioRendition && (i.Handler != "soun" || i.Timescale != ladder.AudioRate || i.Channels != 2 || i.Skip != ladder.AudioFrame):

@@ -54,9 +54,7 @@ func videoArgs(p model.Plan, c model.Chunk, cfg Config) []string {
 		a = append(a, "-map", fmt.Sprintf("[v%d]", i))
 	}
 	a = append(a, noExtras()...)
-	gop := strconv.Itoa(p.GOP)
-	a = append(a, "-frames:v", strconv.Itoa(c.Count), "-c:v", "libx264", "-preset", cfg.Preset, "-profile:v", "high", "-pix_fmt", "yuv420p",
-		"-threads:v", threads, "-g", gop, "-keyint_min", gop, "-sc_threshold", "0", "-bf", "2")
+	a = append(append(a, "-frames:v", strconv.Itoa(c.Count)), encoder(p, cfg)...)
 	var streams []string
 	for i, r := range rungs {
 		a = append(a, fmt.Sprintf("-crf:v:%d", i), strconv.Itoa(r.CRF), fmt.Sprintf("-maxrate:v:%d", i), strconv.Itoa(r.MaxBitrate),
@@ -68,7 +66,20 @@ func videoArgs(p model.Plan, c model.Chunk, cfg Config) []string {
 	// frag_discont makes decode times absolute.
 	a = append(a, "-hls_segment_options", "movflags=+frag_discont+negative_cts_offsets",
 		"-var_stream_map", strings.Join(streams, " "), "%v/index.m3u8")
+	if p.AV1Encoder != "" {
+		return a
+	}
 	return append(a, spriteArgs(p, c)...)
+}
+
+// encoder selects the video encoder, with a key frame at the start of each segment and nowhere else.
+func encoder(p model.Plan, cfg Config) []string {
+	gop := strconv.Itoa(p.GOP)
+	if p.AV1Encoder != "" {
+		return append(svtAV1(), "-pix_fmt", "yuv420p", "-g", gop)
+	}
+	return []string{"-c:v", "libx264", "-preset", cfg.Preset, "-profile:v", "high", "-pix_fmt", "yuv420p",
+		"-threads:v", strconv.Itoa(cfg.Threads), "-g", gop, "-keyint_min", gop, "-sc_threshold", "0", "-bf", "2"}
 }
 
 // audioLead is the sound before an audio chunk that is encoded too and then dropped, in samples. By its end the encoder decides as in a

@@ -69,7 +69,11 @@ func graph(p model.Plan, rungs []model.Rendition, chain string) string {
 			outputs[scaledFrom(rungs, i)] += fmt.Sprintf("[s%d]", i)
 		}
 	}
-	outputs[len(rungs)-1] += "[p]"
+	sprites := ""
+	if p.AV1Encoder == "" {
+		outputs[len(rungs)-1] += "[p]"
+		sprites = ";[p]" + spriteFilter(p) + "[" + spriteDir + "]"
+	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "[0:V:%d]%s,%s", p.Source.Picture, chain, displayFilter(p.Source, rungs[0].Width, rungs[0].Height)+blackLead(p.Source))
 	for i, r := range rungs {
@@ -81,7 +85,7 @@ func graph(p model.Plan, rungs []model.Rendition, chain string) string {
 		}
 		b.WriteString(outputs[i])
 	}
-	return b.String() + ";[p]" + spriteFilter(p) + "[" + spriteDir + "]"
+	return b.String() + sprites
 }
 
 // minScale is the ratio from which a rendition is scaled from another one: 480p from 720p still gives the same picture, with a PSNR of
@@ -138,6 +142,9 @@ func StillInput(src model.Source) []string {
 	var a []string
 	if src.Turned != "" {
 		a = append(a, "-noautorotate")
+	}
+	if src.X264Build > 0 {
+		a = append(a, "-x264_build", strconv.Itoa(src.X264Build))
 	}
 	if d := model.AlphaDecoder(src.VideoCodec); src.Alpha && d != "" {
 		a = append(a, "-c:v", d)

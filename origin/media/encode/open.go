@@ -20,6 +20,14 @@ type Track struct {
 	Segments []Segment
 }
 
+// Bytes returns the size of all segments.
+func (t Track) Bytes() (n int64) {
+	for _, s := range t.Segments {
+		n += s.Size
+	}
+	return n
+}
+
 // Segment is an unencrypted media segment.
 type Segment struct {
 	Path string

@@ -135,7 +135,7 @@ func fileNames(p model.Plan, c model.Chunk) []string {
 			out = append(out, filepath.Join(r.Name, fmt.Sprintf("%d.m4s", c.FirstSegment+n)))
 		}
 	}
-	if c.Audio != "" || p.Source.Card != nil {
+	if c.Audio != "" || p.Source.Card != nil || p.AV1Encoder != "" {
 		return out
 	}
 	for n := c.FirstSegment / p.KeyWindow; n*p.KeyWindow < c.FirstSegment+c.Segments; n++ {

@@ -25,14 +25,6 @@ const (
 	filterPixel = 25 * time.Nanosecond
 )
 
-// effort is the time that an x264 preset takes compared with veryfast.
-func effort(preset string) float64 {
-	if e, ok := map[string]float64{"ultrafast": 0.5, "superfast": 0.7, "faster": 1.6, "fast": 2, "medium": 2.5, "slow": 4}[preset]; ok {
-		return e
-	}
-	return 1
-}
-
 // frameWork estimates the CPU time for a frame in all video renditions.
 func frameWork(p model.Plan, preset string) time.Duration {
 	source := time.Duration(p.Source.Width * p.Source.Height)
@@ -40,9 +32,13 @@ func frameWork(p model.Plan, preset string) time.Duration {
 	if p.Source.HDR || p.Source.Interlaced {
 		work += source * filterPixel
 	}
+	effort := presetOf(preset).effort
+	if p.AV1Encoder != "" {
+		effort = av1Effort
+	}
 	for _, r := range p.Renditions {
 		if r.Kind == model.VideoRendition {
-			work += time.Duration(float64(r.Width*r.Height) * float64(encodePixel) * effort(preset))
+			work += time.Duration(float64(r.Width*r.Height) * float64(encodePixel) * effort)
 		}
 	}
 	return max(work, time.Microsecond)

@@ -87,6 +87,7 @@ func Plan(src model.Source, cfg Config) (model.Plan, error) {
 	if src.Card != nil {
 		pictures, cfg.ChunkWindows = cardRungs(src, cfg.MaxHeight), cardWindows(cfg)
 	}
+	presetOf(cfg.Preset).adjust(pictures)
 	p.Renditions = append(pictures, audio(src)...)
 	p.Chunks = chunks(p, cmp.Or(cfg.ChunkWindows, chunkWindows(p, cfg.Preset)), frameWork(p, cfg.Preset))
 	return p, nil

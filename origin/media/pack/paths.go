@@ -16,7 +16,10 @@ func Paths(m *model.Manifest) map[string]model.Blob {
 	if m.Poster != nil {
 		out["poster.jpg"] = *m.Poster
 	}
-	for _, rc := range m.Renditions {
+	if m.AV1 != nil {
+		out[model.AV1Master] = m.AV1.Master
+	}
+	for _, rc := range m.AllRenditions() {
 		out[rc.Name+"/init.mp4"] = rc.Init
 		out[rc.Name+"/index.m3u8"] = rc.Playlist
 		for n, s := range rc.Segments {

@@ -16,7 +16,10 @@ import (
 func CheckPlaylists(ctx context.Context, m *model.Manifest, read func(context.Context, model.Blob) ([]byte, error)) error {
 	const op = "origin/media/pack.CheckPlaylists"
 	want := map[string]string{"master.m3u8": master(m)}
-	for _, rc := range m.Renditions {
+	if m.AV1 != nil {
+		want[model.AV1Master] = av1Master(m)
+	}
+	for _, rc := range m.AllRenditions() {
 		want[rc.Name+"/index.m3u8"] = hls.Playlist(rc, m.KeyWindow, false)
 	}
 	if m.Captioned != nil {

@@ -43,7 +43,6 @@ func (p Packer) SetTextTracks(ctx context.Context, m *model.Manifest, tracks []T
 			return nil, fault.New(op, fault.NotFound, "the video has no captions %s", t.ID)
 		}
 	}
-	var err error
 	if len(next.Captions) > 0 {
 		b, err := w.put(ctx, captionedFile, []byte(captioned(&next)))
 		if err != nil {
@@ -51,8 +50,7 @@ func (p Packer) SetTextTracks(ctx context.Context, m *model.Manifest, tracks []T
 		}
 		next.Captioned = &b
 	}
-	next.Root, err = p.Blobs.PutTree(ctx, Paths(&next))
-	return &next, fault.Wrap(op, err)
+	return &next, fault.Wrap(op, w.refresh(ctx, &next))
 }
 
 // Blocks reads the content of videos; *store.Store implements it.

@@ -108,7 +108,10 @@ func blobsOf(m *model.Manifest) []*model.Blob {
 			out = append(out, &segments[i].Blob)
 		}
 	}
-	for _, r := range m.Renditions {
+	if m.AV1 != nil {
+		out = append(out, &m.AV1.Master)
+	}
+	for _, r := range m.AllRenditions() {
 		out = append(out, &r.Init)
 		track(&r.Playlist, r.Segments)
 	}

@@ -95,6 +95,9 @@ func (p *Prober) RunWith(ctx context.Context, path string, sound soundtrack.Choi
 	if err := p.tryDecode(ctx, path, &found); err != nil {
 		return model.Source{}, err
 	}
+	if err := p.findOldX264(ctx, path, &found); err != nil {
+		return model.Source{}, err
+	}
 	if err := p.arrangeSound(ctx, path, &found, sound); err != nil {
 		return model.Source{}, err
 	}

@@ -82,6 +82,7 @@ type Job struct {
 	Stdin io.Reader
 	// Stdout receives the tool's output. A write error ends the run.
 	Stdout io.Writer
+	Stderr io.Writer // receives the end of the error output after the run, unless it is nil
 	Limits Limits
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os/exec"
 	"strings"
 	"syscall"
@@ -148,6 +149,9 @@ func (b *Box) run(ctx context.Context, j Job) (cpu time.Duration, err error) {
 	text := said.String()
 	if j.Source != "" {
 		text = strings.ReplaceAll(text, j.Source, SourcePath) // creators see this text, but must not see the path
+	}
+	if j.Stderr != nil {
+		_, _ = io.WriteString(j.Stderr, text) // the run's own result matters more
 	}
 	return cpu, verdict(ctx, why, err, j, cpu, text)
 }

@@ -31,10 +31,15 @@ const (
 	format3 = "streamgate video 3"
 	// format4 is for audio tracks with titles or roles, whose playlist older releases would take for a forged one.
 	format4 = "streamgate video 4"
+	// format5 is for videos with an AV1 ladder.
+	format5 = "streamgate video 5"
 )
 
 // formatOf returns the oldest format that can hold a video.
 func formatOf(m *model.Manifest) string {
+	if m.AV1 != nil {
+		return format5
+	}
 	if slices.ContainsFunc(m.Renditions, func(r model.RenditionContent) bool { return r.Title != "" || r.Role != "" }) {
 		return format4
 	}

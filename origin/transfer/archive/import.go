@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"io"
+	"slices"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -103,8 +104,8 @@ func (r *importer) read(ctx context.Context) error {
 	if err := dec.Decode(&r.video); err != nil {
 		return fault.New(op, fault.Invalid, "%s: %w", videoFile, err)
 	}
-	if f := r.video.Format; f != format1 && f != format2 && f != format3 && f != format4 {
-		return fault.New(op, fault.Unsupported, "the archive has format %.80q, this release reads %q to %q", f, format1, format4)
+	if f := r.video.Format; !slices.Contains([]string{format1, format2, format3, format4, format5}, f) {
+		return fault.New(op, fault.Unsupported, "the archive has format %.80q, this release reads %q to %q", f, format1, format5)
 	}
 	if r.video.Title == "" { // videos from files without a name may have none
 		r.video.Title = title.Untitled
@@ -200,6 +201,9 @@ func (r *importer) settle(ctx context.Context, creator string) (out Imported, er
 	}
 	v := model.Video{ID: m.Video, Title: r.video.Title, Creator: creator, Gate: r.video.Gate, State: model.Packaged, Source: r.video.Source, Manifest: m}
 	r.video.applyTo(&v)
+	if v.AV1Status = m.AV1Status(); m.AV1 != nil {
+		v.AV1 = new(true)
+	}
 	v, err = r.cat.Create(ctx, v)
 	if err != nil {
 		// A failed write may still have happened: check before deleting anything.

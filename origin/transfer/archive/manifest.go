@@ -3,6 +3,7 @@ package archive
 import (
 	"context"
 	"regexp"
+	"strings"
 	"time"
 	"unicode/utf8"
 
@@ -44,7 +45,10 @@ func checkManifest(m *model.Manifest) error {
 		return fault.New(op, fault.Invalid, "bad manifest: cut %d, first key window %d", m.Cut, m.FirstWindow)
 	}
 	windows, names := m.FirstWindow, map[string]bool{"key": true, m.Named("sprites"): true} // not renditions
-	for _, rc := range m.Renditions {
+	if err := checkAV1(m); err != nil {
+		return err
+	}
+	for _, rc := range m.AllRenditions() {
 		if !goodName.MatchString(rc.Name) || names[rc.Name] {
 			return fault.New(op, fault.Invalid, "bad rendition name %.40q", rc.Name)
 		}
@@ -68,6 +72,25 @@ func checkManifest(m *model.Manifest) error {
 		return fault.New(op, fault.Invalid, "the manifest has %d key windows, its segments %d", m.KeyWindows, windows)
 	}
 	return checkExtras(m, names)
+}
+
+// checkAV1 checks that an AV1 ladder has the segments of the H.264 one, and the names by which edges tell them apart.
+func checkAV1(m *model.Manifest) error {
+	const op = "origin/transfer/archive.checkAV1"
+	if m.AV1 == nil {
+		return nil
+	}
+	if n := len(m.AV1.Renditions); n == 0 || n > len(m.Renditions) {
+		return fault.New(op, fault.Invalid, "bad manifest: %d AV1 renditions", n)
+	}
+	for i, rc := range m.AllRenditions() {
+		av1 := i >= len(m.Renditions)
+		if av1 != strings.HasPrefix(rc.Name, model.AV1Prefix) ||
+			av1 && (rc.Kind != model.VideoRendition || len(rc.Segments) != len(m.Renditions[0].Segments)) {
+			return fault.New(op, fault.Invalid, "bad manifest: rendition %.40q does not fit the AV1 ladder", rc.Name)
+		}
+	}
+	return nil
 }
 
 // checkExtras checks the captions and the preview pictures.

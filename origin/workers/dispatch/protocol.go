@@ -29,6 +29,8 @@ type TaskRequest struct {
 	Build string  `json:"build"`        // encode.Build of the worker
 	Room  int64   `json:"room"`         // largest source in bytes that it takes, besides those it works on
 	Wait  float64 `json:"wait_seconds"` // at most MaxWait
+	// AV1Encoder is the worker's encode.AV1Encoder. It gets chunks of AV1 only if the origin has the same.
+	AV1Encoder string `json:"av1_encoder,omitempty"`
 }
 
 // Task is a chunk with all that a worker needs to know.

@@ -45,7 +45,7 @@ func service(t *testing.T, box encode.Runner) *Service {
 	must(t, err)
 	s, err := New(Config{Encoder: enc, Build: "any", Log: zap.NewNop(),
 		Name:  func(*tls.ConnectionState) model.NodeName { return "worker-1" },
-		Offer: func(model.NodeName, int64, Transcoder, func()) func() { return func() {} }})
+		Offer: func(model.NodeName, TaskRequest, Transcoder, func()) func() { return func() {} }})
 	must(t, err)
 	return s
 }
@@ -138,7 +138,7 @@ func TestWorkerGetsTheNextChunkIfTheSourceOfOneIsMissing(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()
 		chunks := 0
-		s.cfg.Offer = func(_ model.NodeName, _ int64, on Transcoder, used func()) func() {
+		s.cfg.Offer = func(_ model.NodeName, _ TaskRequest, on Transcoder, used func()) func() {
 			chunks++
 			missing := chunks == 1
 			go func() {

@@ -38,10 +38,10 @@ type Config struct {
 	// Encoder checks and stores the chunks of workers, which get its options.
 	Encoder *encode.Transcoder
 	Build   string // encode.Build of this origin
-	// Offer lets t make one chunk with a source of up to room bytes, until the offer is withdrawn. An error of kind
+	// Offer lets t make one chunk that suits the request, until the offer is withdrawn. An error of kind
 	// Unavailable means that the worker is gone. Offer calls used after that chunk, also if it could not be made because its
 	// source is missing.
-	Offer func(worker model.NodeName, room int64, t Transcoder, used func()) (withdraw func())
+	Offer func(worker model.NodeName, q TaskRequest, t Transcoder, used func()) (withdraw func())
 	// Name returns the name of the node at the other end of a verified connection.
 	Name  func(*tls.ConnectionState) model.NodeName
 	Lease time.Duration // how long a worker may go without a report; default 12 s
@@ -135,7 +135,7 @@ func (s *Service) ask(w http.ResponseWriter, r *http.Request) error {
 	for {
 		o := &offer{s: s, worker: worker, taken: make(chan *lease), gone: ctx.Done()}
 		used := make(chan struct{})
-		withdraw := s.cfg.Offer(worker, q.Room, o, sync.OnceFunc(func() { close(used) }))
+		withdraw := s.cfg.Offer(worker, q, o, sync.OnceFunc(func() { close(used) }))
 		select {
 		case l := <-o.taken:
 			if l != nil {

@@ -111,8 +111,8 @@ func start(t *testing.T, slots int) *origin {
 	build, err := encode.Build(t.Context(), o.box)
 	must(t, err)
 	o.chunk, err = dispatch.New(dispatch.Config{Encoder: o.enc, Build: build, Name: tlsutil.PeerName, Log: log, Lease: 2 * time.Second,
-		Offer: func(name model.NodeName, room int64, on dispatch.Transcoder, _ func()) func() {
-			return o.pool.Offer(transcode.Offer{Machine: name, MaxSource: room, Runner: remote{o, on}})
+		Offer: func(name model.NodeName, q dispatch.TaskRequest, on dispatch.Transcoder, _ func()) func() {
+			return o.pool.Offer(transcode.Offer{Machine: name, MaxSource: q.Room, Runner: remote{o, on}})
 		}})
 	must(t, err)
 	o.ca, err = tlsutil.NewAuthority(t.TempDir())

@@ -27,7 +27,7 @@ type task struct {
 }
 
 // next asks all origins in turn, each slot in another order. It returns nil if none had a chunk.
-func (w *Worker) next(ctx context.Context, n int, build string) *task {
+func (w *Worker) next(ctx context.Context, n int, ask dispatch.TaskRequest) *task {
 	asked := w.answering()
 	wait := dispatch.MaxWait
 	if len(asked) > 1 || !w.inContact() {
@@ -37,7 +37,8 @@ func (w *Worker) next(ctx context.Context, n int, build string) *task {
 	answered := false
 	for i := range asked {
 		origin := asked[(n+i)%len(asked)]
-		got, err := w.calls.ask(ctx, origin, dispatch.TaskRequest{Build: build, Room: w.cache.room(), Wait: wait.Seconds()})
+		ask.Room, ask.Wait = w.cache.room(), wait.Seconds()
+		got, err := w.calls.ask(ctx, origin, ask)
 		if ctx.Err() != nil {
 			return nil
 		}

@@ -18,6 +18,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/origin/media/encode"
+	"github.com/streamgate/streamgate/origin/workers/dispatch"
 )
 
 const (
@@ -91,21 +92,23 @@ func (w *Worker) Run(ctx context.Context) error {
 	if err != nil {
 		return fault.Wrap(op, err)
 	}
-	w.log.Info("worker started", zap.Int("slots", w.cfg.Slots), zap.String("build", build))
+	av1, why := encode.AV1Encoder(ctx, w.box)
+	w.log.Info("worker started", zap.Int("slots", w.cfg.Slots), zap.String("build", build),
+		zap.String("av1", av1), zap.NamedError("reason", why))
 	var slots sync.WaitGroup
 	for n := range w.cfg.Slots {
-		slots.Go(func() { w.slot(ctx, n, build) })
+		slots.Go(func() { w.slot(ctx, n, dispatch.TaskRequest{Build: build, AV1Encoder: av1}) })
 	}
 	slots.Wait()
 	return fault.Wrap(op, w.cache.empty())
 }
 
 // slot makes one chunk after the other.
-func (w *Worker) slot(ctx context.Context, n int, build string) {
+func (w *Worker) slot(ctx context.Context, n int, ask dispatch.TaskRequest) {
 	pauses := backoff.ExponentialBackOff{InitialInterval: minRest, Multiplier: 2, MaxInterval: maxRest}
 	for ctx.Err() == nil {
 		w.cache.tidy()
-		t := w.next(ctx, n, build)
+		t := w.next(ctx, n, ask)
 		if t == nil {
 			continue
 		}

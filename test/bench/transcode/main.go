@@ -8,6 +8,8 @@
 // The last part shows how much faster two and four workers are than one. All files are generated
 // once and kept.
 //
+// With -footage it compares encoder settings instead: bytes, quality, CPU time and memory (make bench-bytes).
+//
 // It needs its own network and process namespace: start it with test/bench/run.sh.
 package main
 
@@ -24,30 +26,35 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/process/machine"
+	"github.com/streamgate/streamgate/origin/media/sandbox"
 	"github.com/streamgate/streamgate/test/harness/netlab"
 )
 
 type options struct {
-	lecture, film time.Duration
-	only          string
-	rounds        int
-	clips         int
-	quality       bool
-	processes     bool
-	bin, dir      string
+	lecture, film     time.Duration
+	only              string
+	rounds            int
+	clips             int
+	quality           bool
+	processes         bool
+	bin, dir          string
+	footage, settings string
 }
 
 func main() {
+	sandbox.Enter() // the sandbox starts this binary again
 	var o options
 	flag.DurationVar(&o.lecture, "lecture", 3*time.Hour, "length of the lecture")
 	flag.DurationVar(&o.film, "film", time.Minute, "length of the film")
-	flag.StringVar(&o.only, "only", "", "only this part: lecture, film or workers")
+	flag.StringVar(&o.only, "only", "", "only this part: lecture, film or workers; or only this clip")
 	flag.IntVar(&o.rounds, "rounds", 1, "runs of each part")
 	flag.IntVar(&o.clips, "clips", 8, "videos that wait for the workers at the same time")
 	flag.BoolVar(&o.quality, "quality", true, "compare the renditions with the source")
 	flag.BoolVar(&o.processes, "processes", false, "list the CPU time of each process")
 	flag.StringVar(&o.bin, "bin", "bin", "directory of the binaries")
 	flag.StringVar(&o.dir, "dir", "test/artifacts/bench-transcode", "directory for the sources and logs")
+	flag.StringVar(&o.footage, "footage", "", "compare encoder settings on the clips in this directory")
+	flag.StringVar(&o.settings, "settings", "faster,fast,medium,slow,av1", "x264 presets, or av1, for -footage")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -60,6 +67,9 @@ func main() {
 func run(ctx context.Context, o options) (err error) {
 	if err := netlab.Isolated(); err != nil {
 		return err
+	}
+	if o.footage != "" {
+		return compareBytes(ctx, o)
 	}
 	if min(o.rounds, o.clips) < 1 || o.lecture < blockLength || o.film < time.Second {
 		return fmt.Errorf("want at least one round, a clip, a lecture of %v and a film of a second", blockLength)

@@ -20,6 +20,7 @@ type Session struct {
 	Session model.SessionID `json:"session"`
 	State   string          `json:"state"`
 	HLS     string          `json:"hls"`
+	HLSAV1  string          `json:"hls_av1"`
 	Events  string          `json:"events"`
 	Edges   []string        `json:"edges"`
 	Receipt json.RawMessage `json:"receipt"`

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"math"
 	"os"
 	"path/filepath"
@@ -23,6 +24,7 @@ type chain struct {
 	ffmpeg *encode.Transcoder
 	dir    string
 	keep   bool
+	av1    string // the encoder, if the picture is measured in AV1
 }
 
 func newChain(box *sandbox.Box, dir string, keep bool) (*chain, error) {
@@ -89,16 +91,32 @@ func (c *chain) through(ctx context.Context, name, path, choice string) (seen, e
 	if !c.keep {
 		defer os.RemoveAll(dir)
 	}
-	for _, ch := range plan.Chunks {
-		if err := c.ffmpeg.RunChunk(ctx, encode.Job{Source: abs, Dir: dir, Plan: plan, Chunk: ch}, nil); err != nil {
-			return seen{}, err
-		}
-	}
-	tracks, err := encode.Open(plan, dir)
+	tracks, err := c.encode(ctx, abs, dir, plan)
 	if err != nil {
 		return seen{}, err
 	}
-	return look(ctx, plan, tracks)
+	if c.av1 == "" {
+		return look(ctx, plan, tracks)
+	}
+	av1, err := ladder.AV1(plan, tracks[0].Bytes(), c.av1, steps)
+	if err != nil {
+		fmt.Printf("%s stays H.264: %s\n", name, fault.Detail(err))
+		return look(ctx, plan, tracks)
+	}
+	pictures, err := c.encode(ctx, abs, dir, av1)
+	if err != nil {
+		return seen{}, err
+	}
+	return look(ctx, plan, append(pictures, tracks...))
+}
+
+func (c *chain) encode(ctx context.Context, source, dir string, plan model.Plan) ([]encode.Track, error) {
+	for _, ch := range plan.Chunks {
+		if err := c.ffmpeg.RunChunk(ctx, encode.Job{Source: source, Dir: dir, Plan: plan, Chunk: ch}, nil); err != nil {
+			return nil, err
+		}
+	}
+	return encode.Open(plan, dir)
 }
 
 // look decodes the highest rendition and the first audio track.

@@ -19,24 +19,27 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/streamgate/streamgate/origin/media/encode"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
 )
 
 func main() {
+	sandbox.Enter() // the sandbox starts this binary again
 	short := flag.Bool("short", false, "only the most telling recordings")
 	only := flag.String("only", "", "only recordings whose name matches this regular expression")
 	dir := flag.String("dir", "test/artifacts/files", "directory for the recordings and results")
 	keep := flag.Bool("keep", false, "keep the results")
+	av1 := flag.Bool("av1", false, "measure the picture in AV1")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if err := run(ctx, *dir, *only, *short, *keep, flag.Args()); err != nil {
+	if err := run(ctx, *dir, *only, *short, *keep, *av1, flag.Args()); err != nil {
 		fmt.Fprintln(os.Stderr, "files:", err)
 		os.Exit(1)
 	}
 }
 
-func run(ctx context.Context, dir, only string, short, keep bool, given []string) error {
+func run(ctx context.Context, dir, only string, short, keep, av1 bool, given []string) error {
 	match, err := regexp.Compile(only)
 	if err != nil {
 		return err
@@ -49,6 +52,9 @@ func run(ctx context.Context, dir, only string, short, keep bool, given []string
 		return err
 	}
 	c, err := newChain(box, filepath.Join(dir, "made"), keep)
+	if err == nil && av1 {
+		c.av1, err = encode.AV1Encoder(ctx, box)
+	}
 	if err != nil {
 		return err
 	}

@@ -2730,6 +2730,8 @@ export interface components {
             publish_at?: string;
             /** @description Whether its link shows title, poster and time until publish_at. */
             announce?: boolean;
+            /** @description Whether the video's files also get AV1. The default is origin.av1. */
+            av1?: boolean;
         };
         BatchUpdateVideosRequest: {
             /** @description Ids of the videos. */
@@ -4615,6 +4617,10 @@ export interface components {
             series_joined_at?: string;
             /** @description Set if the video is or was a live show. */
             show?: components["schemas"]["VideoShow"];
+            /** @description Whether the video's files also get AV1. Missing means that origin.av1 decides. */
+            av1?: boolean;
+            /** @description Missing until the file is packaged, and if it is to have no AV1. */
+            av1_status?: components["schemas"]["AV1Status"];
         };
         /** @description How far a video's show has come. /v1/shows has more. */
         VideoShow: {
@@ -4710,6 +4716,8 @@ export interface components {
             publish_at?: string | null;
             /** @description Whether its link shows title, poster and time until publish_at. Cancelling the schedule turns it off. */
             announce?: boolean;
+            /** @description Whether the video's files also get AV1, which needs the uploaded file. False deletes the AV1 that it has. */
+            av1?: boolean;
         };
         /** @description What became of each video. Those without a problem are changed. */
         BatchUpdateVideosResponse: {
@@ -4816,6 +4824,8 @@ export interface components {
             card?: components["schemas"]["Card"];
             /** @description What of the file is left out, in words. */
             notes?: string[];
+            /** @description Set if the decoder must work around a fault of this build of x264. */
+            x264_build?: number;
         };
         /** @description An audio track of a file. */
         AudioTrack: {
@@ -4923,6 +4933,22 @@ export interface components {
             live?: boolean;
             /** @description Target duration of the segments of a show and its recording. */
             target_seconds?: number;
+            av1?: components["schemas"]["AV1Ladder"];
+        };
+        /** @description The picture in AV1. It shares sound, captions and keys with the other renditions. */
+        AV1Ladder: {
+            /** @description Its own multivariant playlist. */
+            master: components["schemas"]["Blob"];
+            renditions: components["schemas"]["PackagedRendition"][];
+        };
+        /** @description How far the AV1 ladder of a file is. */
+        AV1Status: {
+            /** @description pending, ready, failed or removing. */
+            state: string;
+            /** @description Why it failed. */
+            reason?: string;
+            /** @description How much smaller the largest rendition is than in H.264, without sound. */
+            saving_percent?: number;
         };
         /** @description Encrypted bytes. */
         Blob: {
@@ -5043,6 +5069,8 @@ export interface components {
             /** @description The linked wallet that the gate lets in. Missing for a public video. */
             wallet?: components["schemas"]["Address"];
             receipt?: components["schemas"]["Receipt"];
+            /** @description Like hls, but in AV1. Missing unless the video has it. */
+            hls_av1?: string;
         };
         /** @description The message to sign. */
         PrepareViewerLinkResponse: {

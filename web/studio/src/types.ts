@@ -31,6 +31,8 @@ const members = [
   'publish',
   'publish_at',
   'announce',
+  'av1',
+  'av1_status',
   'listed',
   'watch_url',
   'description',

@@ -148,7 +148,7 @@ func (r *Report) judge(f facts) {
 	case !r.Tables && !f.mayCreate:
 		add(true, "user "+f.user+" may not create tables in schema "+f.schema, grant)
 	case !f.views && !f.mayCreate:
-		add(false, "the SQL views are missing, and user "+f.user+" may not create them", grant)
+		add(false, "the SQL views are missing or outdated, and user "+f.user+" may not create them", grant)
 	}
 	if r.RoundTrip > farAway {
 		add(false, fmt.Sprintf("a round trip takes %v, so edges may time out waiting for keys", r.RoundTrip.Round(100*time.Microsecond)),

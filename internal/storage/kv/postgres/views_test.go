@@ -3,6 +3,7 @@ package postgres_test
 import (
 	"context"
 	"encoding/binary"
+	"fmt"
 	"os"
 	"regexp"
 	"slices"
@@ -13,6 +14,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"go.uber.org/zap"
 
+	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/internal/storage/kv/postgres"
 	"github.com/streamgate/streamgate/test/harness/pgtest"
@@ -163,6 +165,19 @@ func TestViews(t *testing.T) {
 		}
 		run(t, admin, "COMMIT; SELECT FROM streamgate_audit")
 		run(t, analyst, "SELECT FROM streamgate_videos") // grants stay
+	})
+
+	t.Run("an upgrade lets them read its formats", func(t *testing.T) {
+		now := rows(t, admin, "SELECT pg_get_functiondef('streamgate_json'::regproc)")
+		run(t, admin, regexp.MustCompile(`(format IN .*), \d+\)`).ReplaceAllString(now, "$1)"))
+		e, err := postgres.Open(t.Context(), postgres.Config{URL: server.URL, Node: "origin-2", Log: zap.NewNop()})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer e.Close()
+		if got := rows(t, analyst, fmt.Sprintf("SELECT streamgate_json('%d', '{}')", compat.Reads)); got != "{}" {
+			t.Errorf("a row of the newest format is %q", got)
+		}
 	})
 
 	t.Run("pg_dump copies them", func(t *testing.T) {

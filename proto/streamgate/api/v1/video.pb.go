@@ -95,7 +95,11 @@ type Video struct {
 	// When the video joined its series.
 	SeriesJoinedAt *timestamppb.Timestamp `protobuf:"bytes,41,opt,name=series_joined_at,json=seriesJoinedAt,proto3,oneof" json:"series_joined_at,omitempty"`
 	// Set if the video is or was a live show.
-	Show          *VideoShow `protobuf:"bytes,42,opt,name=show,proto3,oneof" json:"show,omitempty"`
+	Show *VideoShow `protobuf:"bytes,42,opt,name=show,proto3,oneof" json:"show,omitempty"`
+	// Whether the video's files also get AV1. Missing means that origin.av1 decides.
+	Av1 *bool `protobuf:"varint,43,opt,name=av1,proto3,oneof" json:"av1,omitempty"`
+	// Missing until the file is packaged, and if it is to have no AV1.
+	Av1Status     *AV1Status `protobuf:"bytes,44,opt,name=av1_status,json=av1Status,proto3,oneof" json:"av1_status,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -392,6 +396,20 @@ func (x *Video) GetSeriesJoinedAt() *timestamppb.Timestamp {
 func (x *Video) GetShow() *VideoShow {
 	if x != nil {
 		return x.Show
+	}
+	return nil
+}
+
+func (x *Video) GetAv1() bool {
+	if x != nil && x.Av1 != nil {
+		return *x.Av1
+	}
+	return false
+}
+
+func (x *Video) GetAv1Status() *AV1Status {
+	if x != nil {
+		return x.Av1Status
 	}
 	return nil
 }
@@ -984,7 +1002,9 @@ type CreateVideoRequest struct {
 	// When the video is published, or as soon as it is ready after that.
 	PublishAt *timestamppb.Timestamp `protobuf:"bytes,9,opt,name=publish_at,json=publishAt,proto3" json:"publish_at,omitempty"`
 	// Whether its link shows title, poster and time until publish_at.
-	Announce      bool `protobuf:"varint,10,opt,name=announce,proto3" json:"announce,omitempty"`
+	Announce bool `protobuf:"varint,10,opt,name=announce,proto3" json:"announce,omitempty"`
+	// Whether the video's files also get AV1. The default is origin.av1.
+	Av1           *bool `protobuf:"varint,11,opt,name=av1,proto3,oneof" json:"av1,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1089,6 +1109,13 @@ func (x *CreateVideoRequest) GetAnnounce() bool {
 	return false
 }
 
+func (x *CreateVideoRequest) GetAv1() bool {
+	if x != nil && x.Av1 != nil {
+		return *x.Av1
+	}
+	return false
+}
+
 // What can change about a video.
 type VideoChanges struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1108,7 +1135,9 @@ type VideoChanges struct {
 	// When the video is published, or as soon as it is ready after that.
 	PublishAt *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=publish_at,json=publishAt,proto3,oneof" json:"publish_at,omitempty"`
 	// Whether its link shows title, poster and time until publish_at. Cancelling the schedule turns it off.
-	Announce      *bool `protobuf:"varint,9,opt,name=announce,proto3,oneof" json:"announce,omitempty"`
+	Announce *bool `protobuf:"varint,9,opt,name=announce,proto3,oneof" json:"announce,omitempty"`
+	// Whether the video's files also get AV1, which needs the uploaded file. False deletes the AV1 that it has.
+	Av1           *bool `protobuf:"varint,10,opt,name=av1,proto3,oneof" json:"av1,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1202,6 +1231,13 @@ func (x *VideoChanges) GetPublishAt() *timestamppb.Timestamp {
 func (x *VideoChanges) GetAnnounce() bool {
 	if x != nil && x.Announce != nil {
 		return *x.Announce
+	}
+	return false
+}
+
+func (x *VideoChanges) GetAv1() bool {
+	if x != nil && x.Av1 != nil {
+		return *x.Av1
 	}
 	return false
 }
@@ -2376,7 +2412,7 @@ var File_streamgate_api_v1_video_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\n" +
-	"\x1dstreamgate/api/v1/video.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a'streamgate/api/v1/captions_report.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\x1a%streamgate/api/v1/video_content.proto\"\xb5\x10\n" +
+	"\x1dstreamgate/api/v1/video.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a'streamgate/api/v1/captions_report.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\x1a%streamgate/api/v1/video_content.proto\"\xa5\x11\n" +
 	"\x05Video\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\x05title\x18\x02 \x01(\tB\v\x8a\xe7\x18\a\n" +
@@ -2425,7 +2461,10 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\bplayable\x18# \x01(\bH\x11R\bplayable\x88\x01\x01\x12\x1f\n" +
 	"\bannounce\x18( \x01(\bH\x12R\bannounce\x88\x01\x01\x12I\n" +
 	"\x10series_joined_at\x18) \x01(\v2\x1a.google.protobuf.TimestampH\x13R\x0eseriesJoinedAt\x88\x01\x01\x125\n" +
-	"\x04show\x18* \x01(\v2\x1c.streamgate.api.v1.VideoShowH\x14R\x04show\x88\x01\x01\x1a;\n" +
+	"\x04show\x18* \x01(\v2\x1c.streamgate.api.v1.VideoShowH\x14R\x04show\x88\x01\x01\x12\x15\n" +
+	"\x03av1\x18+ \x01(\bH\x15R\x03av1\x88\x01\x01\x12@\n" +
+	"\n" +
+	"av1_status\x18, \x01(\v2\x1c.streamgate.api.v1.AV1StatusH\x16R\tav1Status\x88\x01\x01\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\t\n" +
@@ -2450,7 +2489,9 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\t_playableB\v\n" +
 	"\t_announceB\x13\n" +
 	"\x11_series_joined_atB\a\n" +
-	"\x05_show\"\xb2\x02\n" +
+	"\x05_showB\x06\n" +
+	"\x04_av1B\r\n" +
+	"\v_av1_status\"\xb2\x02\n" +
 	"\tVideoShow\x12:\n" +
 	"\x05state\x18\x01 \x01(\tB$\x8a\xe7\x18 \x12\x1ewaiting live interrupted endedR\x05state\x12>\n" +
 	"\n" +
@@ -2511,7 +2552,7 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\fdid_you_mean\x18\x03 \x01(\tH\x01R\n" +
 	"didYouMean\x88\x01\x01B\x12\n" +
 	"\x10_next_page_tokenB\x0f\n" +
-	"\r_did_you_mean\"\x93\x04\n" +
+	"\r_did_you_mean\"\xb2\x04\n" +
 	"\x12CreateVideoRequest\x12%\n" +
 	"\x05title\x18\x01 \x01(\tB\x0f\xe2A\x01\x02\x8a\xe7\x18\a\n" +
 	"\x05TitleR\x05title\x12+\n" +
@@ -2526,10 +2567,12 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\n" +
 	"publish_at\x18\t \x01(\v2\x1a.google.protobuf.TimestampR\tpublishAt\x12\x1a\n" +
 	"\bannounce\x18\n" +
-	" \x01(\bR\bannounce\x1a;\n" +
+	" \x01(\bR\bannounce\x12\x15\n" +
+	"\x03av1\x18\v \x01(\bH\x00R\x03av1\x88\x01\x01\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xf7\x04\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\x06\n" +
+	"\x04_av1\"\x96\x05\n" +
 	"\fVideoChanges\x12&\n" +
 	"\x05title\x18\x01 \x01(\tB\v\x8a\xe7\x18\a\n" +
 	"\x05TitleH\x00R\x05title\x88\x01\x01\x12\x1b\n" +
@@ -2542,7 +2585,9 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\bmetadata\x18\a \x03(\v2-.streamgate.api.v1.VideoChanges.MetadataEntryB\b\x8a\xe7\x18\x04h\x01p\x01R\bmetadata\x12F\n" +
 	"\n" +
 	"publish_at\x18\b \x01(\v2\x1a.google.protobuf.TimestampB\x06\x8a\xe7\x18\x02p\x01H\x05R\tpublishAt\x88\x01\x01\x12\x1f\n" +
-	"\bannounce\x18\t \x01(\bH\x06R\bannounce\x88\x01\x01\x1a;\n" +
+	"\bannounce\x18\t \x01(\bH\x06R\bannounce\x88\x01\x01\x12\x15\n" +
+	"\x03av1\x18\n" +
+	" \x01(\bH\aR\x03av1\x88\x01\x01\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\b\n" +
@@ -2552,7 +2597,8 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\a_seriesB\x0e\n" +
 	"\f_external_idB\r\n" +
 	"\v_publish_atB\v\n" +
-	"\t_announce\"\xd0\x01\n" +
+	"\t_announceB\x06\n" +
+	"\x04_av1\"\xd0\x01\n" +
 	"\x18BatchUpdateVideosRequest\x12%\n" +
 	"\x06videos\x18\x01 \x03(\tB\r\xe2A\x01\x02\x8a\xe7\x18\x05H\x01P\xc8\x01R\x06videos\x125\n" +
 	"\x05patch\x18\x02 \x01(\v2\x1f.streamgate.api.v1.VideoChangesR\x05patch\x12+\n" +
@@ -2745,10 +2791,11 @@ var file_streamgate_api_v1_video_proto_goTypes = []any{
 	(*Blob)(nil),                             // 40: streamgate.api.v1.Blob
 	(*Offer)(nil),                            // 41: streamgate.api.v1.Offer
 	(*Warning)(nil),                          // 42: streamgate.api.v1.Warning
-	(*CaptionsReport)(nil),                   // 43: streamgate.api.v1.CaptionsReport
-	(*fieldmaskpb.FieldMask)(nil),            // 44: google.protobuf.FieldMask
-	(*Problem)(nil),                          // 45: streamgate.api.v1.Problem
-	(*emptypb.Empty)(nil),                    // 46: google.protobuf.Empty
+	(*AV1Status)(nil),                        // 43: streamgate.api.v1.AV1Status
+	(*CaptionsReport)(nil),                   // 44: streamgate.api.v1.CaptionsReport
+	(*fieldmaskpb.FieldMask)(nil),            // 45: google.protobuf.FieldMask
+	(*Problem)(nil),                          // 46: streamgate.api.v1.Problem
+	(*emptypb.Empty)(nil),                    // 47: google.protobuf.Empty
 }
 var file_streamgate_api_v1_video_proto_depIdxs = []int32{
 	35, // 0: streamgate.api.v1.Video.created_at:type_name -> google.protobuf.Timestamp
@@ -2769,67 +2816,68 @@ var file_streamgate_api_v1_video_proto_depIdxs = []int32{
 	42, // 15: streamgate.api.v1.Video.warnings:type_name -> streamgate.api.v1.Warning
 	35, // 16: streamgate.api.v1.Video.series_joined_at:type_name -> google.protobuf.Timestamp
 	1,  // 17: streamgate.api.v1.Video.show:type_name -> streamgate.api.v1.VideoShow
-	35, // 18: streamgate.api.v1.VideoShow.started_at:type_name -> google.protobuf.Timestamp
-	35, // 19: streamgate.api.v1.VideoShow.ended_at:type_name -> google.protobuf.Timestamp
-	43, // 20: streamgate.api.v1.Captions.read:type_name -> streamgate.api.v1.CaptionsReport
-	35, // 21: streamgate.api.v1.Replaced.at:type_name -> google.protobuf.Timestamp
-	35, // 22: streamgate.api.v1.PreviousFile.until:type_name -> google.protobuf.Timestamp
-	44, // 23: streamgate.api.v1.ListVideosRequest.fields:type_name -> google.protobuf.FieldMask
-	0,  // 24: streamgate.api.v1.ListVideosResponse.videos:type_name -> streamgate.api.v1.Video
-	39, // 25: streamgate.api.v1.CreateVideoRequest.gate:type_name -> streamgate.api.v1.Gate
-	2,  // 26: streamgate.api.v1.CreateVideoRequest.chapters:type_name -> streamgate.api.v1.Chapter
-	31, // 27: streamgate.api.v1.CreateVideoRequest.metadata:type_name -> streamgate.api.v1.CreateVideoRequest.MetadataEntry
-	35, // 28: streamgate.api.v1.CreateVideoRequest.publish_at:type_name -> google.protobuf.Timestamp
-	2,  // 29: streamgate.api.v1.VideoChanges.chapters:type_name -> streamgate.api.v1.Chapter
-	32, // 30: streamgate.api.v1.VideoChanges.metadata:type_name -> streamgate.api.v1.VideoChanges.MetadataEntry
-	35, // 31: streamgate.api.v1.VideoChanges.publish_at:type_name -> google.protobuf.Timestamp
-	10, // 32: streamgate.api.v1.BatchUpdateVideosRequest.patch:type_name -> streamgate.api.v1.VideoChanges
-	39, // 33: streamgate.api.v1.BatchUpdateVideosRequest.gate:type_name -> streamgate.api.v1.Gate
-	33, // 34: streamgate.api.v1.BatchUpdateVideosResponse.results:type_name -> streamgate.api.v1.BatchUpdateVideosResponse.Result
-	42, // 35: streamgate.api.v1.BatchUpdateVideosResponse.warnings:type_name -> streamgate.api.v1.Warning
-	44, // 36: streamgate.api.v1.GetVideoRequest.fields:type_name -> google.protobuf.FieldMask
-	10, // 37: streamgate.api.v1.UpdateVideoRequest.changes:type_name -> streamgate.api.v1.VideoChanges
-	44, // 38: streamgate.api.v1.UpdateVideoRequest.update_mask:type_name -> google.protobuf.FieldMask
-	34, // 39: streamgate.api.v1.ReplaceFileResponse.metadata:type_name -> streamgate.api.v1.ReplaceFileResponse.MetadataEntry
-	44, // 40: streamgate.api.v1.GetProgressRequest.fields:type_name -> google.protobuf.FieldMask
-	44, // 41: streamgate.api.v1.ListJobsRequest.fields:type_name -> google.protobuf.FieldMask
-	26, // 42: streamgate.api.v1.ListJobsResponse.jobs:type_name -> streamgate.api.v1.Job
-	27, // 43: streamgate.api.v1.Job.running:type_name -> streamgate.api.v1.RunningChunk
-	35, // 44: streamgate.api.v1.Preview.expires_at:type_name -> google.protobuf.Timestamp
-	45, // 45: streamgate.api.v1.BatchUpdateVideosResponse.Result.problem:type_name -> streamgate.api.v1.Problem
-	7,  // 46: streamgate.api.v1.VideoService.ListVideos:input_type -> streamgate.api.v1.ListVideosRequest
-	9,  // 47: streamgate.api.v1.VideoService.CreateVideo:input_type -> streamgate.api.v1.CreateVideoRequest
-	11, // 48: streamgate.api.v1.VideoService.BatchUpdateVideos:input_type -> streamgate.api.v1.BatchUpdateVideosRequest
-	13, // 49: streamgate.api.v1.VideoService.GetVideo:input_type -> streamgate.api.v1.GetVideoRequest
-	14, // 50: streamgate.api.v1.VideoService.UpdateVideo:input_type -> streamgate.api.v1.UpdateVideoRequest
-	15, // 51: streamgate.api.v1.VideoService.DeleteVideo:input_type -> streamgate.api.v1.DeleteVideoRequest
-	16, // 52: streamgate.api.v1.VideoService.PublishVideo:input_type -> streamgate.api.v1.PublishVideoRequest
-	17, // 53: streamgate.api.v1.VideoService.UnpublishVideo:input_type -> streamgate.api.v1.UnpublishVideoRequest
-	19, // 54: streamgate.api.v1.VideoService.ReplaceFile:input_type -> streamgate.api.v1.ReplaceFileRequest
-	18, // 55: streamgate.api.v1.VideoService.DropPreviousFiles:input_type -> streamgate.api.v1.DropPreviousFilesRequest
-	21, // 56: streamgate.api.v1.VideoService.GetProgress:input_type -> streamgate.api.v1.GetProgressRequest
-	22, // 57: streamgate.api.v1.VideoService.WatchProgress:input_type -> streamgate.api.v1.WatchProgressRequest
-	24, // 58: streamgate.api.v1.VideoService.ListJobs:input_type -> streamgate.api.v1.ListJobsRequest
-	28, // 59: streamgate.api.v1.VideoService.StartPreview:input_type -> streamgate.api.v1.StartPreviewRequest
-	8,  // 60: streamgate.api.v1.VideoService.ListVideos:output_type -> streamgate.api.v1.ListVideosResponse
-	0,  // 61: streamgate.api.v1.VideoService.CreateVideo:output_type -> streamgate.api.v1.Video
-	12, // 62: streamgate.api.v1.VideoService.BatchUpdateVideos:output_type -> streamgate.api.v1.BatchUpdateVideosResponse
-	0,  // 63: streamgate.api.v1.VideoService.GetVideo:output_type -> streamgate.api.v1.Video
-	0,  // 64: streamgate.api.v1.VideoService.UpdateVideo:output_type -> streamgate.api.v1.Video
-	46, // 65: streamgate.api.v1.VideoService.DeleteVideo:output_type -> google.protobuf.Empty
-	0,  // 66: streamgate.api.v1.VideoService.PublishVideo:output_type -> streamgate.api.v1.Video
-	0,  // 67: streamgate.api.v1.VideoService.UnpublishVideo:output_type -> streamgate.api.v1.Video
-	20, // 68: streamgate.api.v1.VideoService.ReplaceFile:output_type -> streamgate.api.v1.ReplaceFileResponse
-	0,  // 69: streamgate.api.v1.VideoService.DropPreviousFiles:output_type -> streamgate.api.v1.Video
-	23, // 70: streamgate.api.v1.VideoService.GetProgress:output_type -> streamgate.api.v1.Progress
-	23, // 71: streamgate.api.v1.VideoService.WatchProgress:output_type -> streamgate.api.v1.Progress
-	25, // 72: streamgate.api.v1.VideoService.ListJobs:output_type -> streamgate.api.v1.ListJobsResponse
-	29, // 73: streamgate.api.v1.VideoService.StartPreview:output_type -> streamgate.api.v1.Preview
-	60, // [60:74] is the sub-list for method output_type
-	46, // [46:60] is the sub-list for method input_type
-	46, // [46:46] is the sub-list for extension type_name
-	46, // [46:46] is the sub-list for extension extendee
-	0,  // [0:46] is the sub-list for field type_name
+	43, // 18: streamgate.api.v1.Video.av1_status:type_name -> streamgate.api.v1.AV1Status
+	35, // 19: streamgate.api.v1.VideoShow.started_at:type_name -> google.protobuf.Timestamp
+	35, // 20: streamgate.api.v1.VideoShow.ended_at:type_name -> google.protobuf.Timestamp
+	44, // 21: streamgate.api.v1.Captions.read:type_name -> streamgate.api.v1.CaptionsReport
+	35, // 22: streamgate.api.v1.Replaced.at:type_name -> google.protobuf.Timestamp
+	35, // 23: streamgate.api.v1.PreviousFile.until:type_name -> google.protobuf.Timestamp
+	45, // 24: streamgate.api.v1.ListVideosRequest.fields:type_name -> google.protobuf.FieldMask
+	0,  // 25: streamgate.api.v1.ListVideosResponse.videos:type_name -> streamgate.api.v1.Video
+	39, // 26: streamgate.api.v1.CreateVideoRequest.gate:type_name -> streamgate.api.v1.Gate
+	2,  // 27: streamgate.api.v1.CreateVideoRequest.chapters:type_name -> streamgate.api.v1.Chapter
+	31, // 28: streamgate.api.v1.CreateVideoRequest.metadata:type_name -> streamgate.api.v1.CreateVideoRequest.MetadataEntry
+	35, // 29: streamgate.api.v1.CreateVideoRequest.publish_at:type_name -> google.protobuf.Timestamp
+	2,  // 30: streamgate.api.v1.VideoChanges.chapters:type_name -> streamgate.api.v1.Chapter
+	32, // 31: streamgate.api.v1.VideoChanges.metadata:type_name -> streamgate.api.v1.VideoChanges.MetadataEntry
+	35, // 32: streamgate.api.v1.VideoChanges.publish_at:type_name -> google.protobuf.Timestamp
+	10, // 33: streamgate.api.v1.BatchUpdateVideosRequest.patch:type_name -> streamgate.api.v1.VideoChanges
+	39, // 34: streamgate.api.v1.BatchUpdateVideosRequest.gate:type_name -> streamgate.api.v1.Gate
+	33, // 35: streamgate.api.v1.BatchUpdateVideosResponse.results:type_name -> streamgate.api.v1.BatchUpdateVideosResponse.Result
+	42, // 36: streamgate.api.v1.BatchUpdateVideosResponse.warnings:type_name -> streamgate.api.v1.Warning
+	45, // 37: streamgate.api.v1.GetVideoRequest.fields:type_name -> google.protobuf.FieldMask
+	10, // 38: streamgate.api.v1.UpdateVideoRequest.changes:type_name -> streamgate.api.v1.VideoChanges
+	45, // 39: streamgate.api.v1.UpdateVideoRequest.update_mask:type_name -> google.protobuf.FieldMask
+	34, // 40: streamgate.api.v1.ReplaceFileResponse.metadata:type_name -> streamgate.api.v1.ReplaceFileResponse.MetadataEntry
+	45, // 41: streamgate.api.v1.GetProgressRequest.fields:type_name -> google.protobuf.FieldMask
+	45, // 42: streamgate.api.v1.ListJobsRequest.fields:type_name -> google.protobuf.FieldMask
+	26, // 43: streamgate.api.v1.ListJobsResponse.jobs:type_name -> streamgate.api.v1.Job
+	27, // 44: streamgate.api.v1.Job.running:type_name -> streamgate.api.v1.RunningChunk
+	35, // 45: streamgate.api.v1.Preview.expires_at:type_name -> google.protobuf.Timestamp
+	46, // 46: streamgate.api.v1.BatchUpdateVideosResponse.Result.problem:type_name -> streamgate.api.v1.Problem
+	7,  // 47: streamgate.api.v1.VideoService.ListVideos:input_type -> streamgate.api.v1.ListVideosRequest
+	9,  // 48: streamgate.api.v1.VideoService.CreateVideo:input_type -> streamgate.api.v1.CreateVideoRequest
+	11, // 49: streamgate.api.v1.VideoService.BatchUpdateVideos:input_type -> streamgate.api.v1.BatchUpdateVideosRequest
+	13, // 50: streamgate.api.v1.VideoService.GetVideo:input_type -> streamgate.api.v1.GetVideoRequest
+	14, // 51: streamgate.api.v1.VideoService.UpdateVideo:input_type -> streamgate.api.v1.UpdateVideoRequest
+	15, // 52: streamgate.api.v1.VideoService.DeleteVideo:input_type -> streamgate.api.v1.DeleteVideoRequest
+	16, // 53: streamgate.api.v1.VideoService.PublishVideo:input_type -> streamgate.api.v1.PublishVideoRequest
+	17, // 54: streamgate.api.v1.VideoService.UnpublishVideo:input_type -> streamgate.api.v1.UnpublishVideoRequest
+	19, // 55: streamgate.api.v1.VideoService.ReplaceFile:input_type -> streamgate.api.v1.ReplaceFileRequest
+	18, // 56: streamgate.api.v1.VideoService.DropPreviousFiles:input_type -> streamgate.api.v1.DropPreviousFilesRequest
+	21, // 57: streamgate.api.v1.VideoService.GetProgress:input_type -> streamgate.api.v1.GetProgressRequest
+	22, // 58: streamgate.api.v1.VideoService.WatchProgress:input_type -> streamgate.api.v1.WatchProgressRequest
+	24, // 59: streamgate.api.v1.VideoService.ListJobs:input_type -> streamgate.api.v1.ListJobsRequest
+	28, // 60: streamgate.api.v1.VideoService.StartPreview:input_type -> streamgate.api.v1.StartPreviewRequest
+	8,  // 61: streamgate.api.v1.VideoService.ListVideos:output_type -> streamgate.api.v1.ListVideosResponse
+	0,  // 62: streamgate.api.v1.VideoService.CreateVideo:output_type -> streamgate.api.v1.Video
+	12, // 63: streamgate.api.v1.VideoService.BatchUpdateVideos:output_type -> streamgate.api.v1.BatchUpdateVideosResponse
+	0,  // 64: streamgate.api.v1.VideoService.GetVideo:output_type -> streamgate.api.v1.Video
+	0,  // 65: streamgate.api.v1.VideoService.UpdateVideo:output_type -> streamgate.api.v1.Video
+	47, // 66: streamgate.api.v1.VideoService.DeleteVideo:output_type -> google.protobuf.Empty
+	0,  // 67: streamgate.api.v1.VideoService.PublishVideo:output_type -> streamgate.api.v1.Video
+	0,  // 68: streamgate.api.v1.VideoService.UnpublishVideo:output_type -> streamgate.api.v1.Video
+	20, // 69: streamgate.api.v1.VideoService.ReplaceFile:output_type -> streamgate.api.v1.ReplaceFileResponse
+	0,  // 70: streamgate.api.v1.VideoService.DropPreviousFiles:output_type -> streamgate.api.v1.Video
+	23, // 71: streamgate.api.v1.VideoService.GetProgress:output_type -> streamgate.api.v1.Progress
+	23, // 72: streamgate.api.v1.VideoService.WatchProgress:output_type -> streamgate.api.v1.Progress
+	25, // 73: streamgate.api.v1.VideoService.ListJobs:output_type -> streamgate.api.v1.ListJobsResponse
+	29, // 74: streamgate.api.v1.VideoService.StartPreview:output_type -> streamgate.api.v1.Preview
+	61, // [61:75] is the sub-list for method output_type
+	47, // [47:61] is the sub-list for method input_type
+	47, // [47:47] is the sub-list for extension type_name
+	47, // [47:47] is the sub-list for extension extendee
+	0,  // [0:47] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_video_proto_init() }
@@ -2847,6 +2895,7 @@ func file_streamgate_api_v1_video_proto_init() {
 	file_streamgate_api_v1_video_proto_msgTypes[1].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[3].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[8].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[9].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[10].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[11].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[23].OneofWrappers = []any{}

@@ -59,7 +59,9 @@ type Source struct {
 	// What an audio-only video shows.
 	Card *Card `protobuf:"bytes,21,opt,name=card,proto3,oneof" json:"card,omitempty"`
 	// What of the file is left out, in words.
-	Notes         []string `protobuf:"bytes,22,rep,name=notes,proto3" json:"notes,omitempty"`
+	Notes []string `protobuf:"bytes,22,rep,name=notes,proto3" json:"notes,omitempty"`
+	// Set if the decoder must work around a fault of this build of x264.
+	X264Build     *int32 `protobuf:"varint,23,opt,name=x264_build,json=x264Build,proto3,oneof" json:"x264_build,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -246,6 +248,13 @@ func (x *Source) GetNotes() []string {
 		return x.Notes
 	}
 	return nil
+}
+
+func (x *Source) GetX264Build() int32 {
+	if x != nil && x.X264Build != nil {
+		return *x.X264Build
+	}
+	return 0
 }
 
 // An audio track of a file.
@@ -842,7 +851,8 @@ type Manifest struct {
 	// Whether this is a running show, whose files are not listed.
 	Live *bool `protobuf:"varint,14,opt,name=live,proto3,oneof" json:"live,omitempty"`
 	// Target duration of the segments of a show and its recording.
-	TargetSeconds *int32 `protobuf:"varint,15,opt,name=target_seconds,json=targetSeconds,proto3,oneof" json:"target_seconds,omitempty"`
+	TargetSeconds *int32     `protobuf:"varint,15,opt,name=target_seconds,json=targetSeconds,proto3,oneof" json:"target_seconds,omitempty"`
+	Av1           *AV1Ladder `protobuf:"bytes,16,opt,name=av1,proto3,oneof" json:"av1,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -982,6 +992,131 @@ func (x *Manifest) GetTargetSeconds() int32 {
 	return 0
 }
 
+func (x *Manifest) GetAv1() *AV1Ladder {
+	if x != nil {
+		return x.Av1
+	}
+	return nil
+}
+
+// The picture in AV1. It shares sound, captions and keys with the other renditions.
+type AV1Ladder struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Its own multivariant playlist.
+	Master        *Blob                `protobuf:"bytes,1,opt,name=master,proto3" json:"master,omitempty"`
+	Renditions    []*PackagedRendition `protobuf:"bytes,2,rep,name=renditions,proto3" json:"renditions,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AV1Ladder) Reset() {
+	*x = AV1Ladder{}
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[8]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AV1Ladder) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AV1Ladder) ProtoMessage() {}
+
+func (x *AV1Ladder) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[8]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AV1Ladder.ProtoReflect.Descriptor instead.
+func (*AV1Ladder) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{8}
+}
+
+func (x *AV1Ladder) GetMaster() *Blob {
+	if x != nil {
+		return x.Master
+	}
+	return nil
+}
+
+func (x *AV1Ladder) GetRenditions() []*PackagedRendition {
+	if x != nil {
+		return x.Renditions
+	}
+	return nil
+}
+
+// How far the AV1 ladder of a file is.
+type AV1Status struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// pending, ready, failed or removing.
+	State string `protobuf:"bytes,1,opt,name=state,proto3" json:"state,omitempty"`
+	// Why it failed.
+	Reason *string `protobuf:"bytes,2,opt,name=reason,proto3,oneof" json:"reason,omitempty"`
+	// How much smaller the largest rendition is than in H.264, without sound.
+	SavingPercent *int32 `protobuf:"varint,3,opt,name=saving_percent,json=savingPercent,proto3,oneof" json:"saving_percent,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AV1Status) Reset() {
+	*x = AV1Status{}
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AV1Status) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AV1Status) ProtoMessage() {}
+
+func (x *AV1Status) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AV1Status.ProtoReflect.Descriptor instead.
+func (*AV1Status) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *AV1Status) GetState() string {
+	if x != nil {
+		return x.State
+	}
+	return ""
+}
+
+func (x *AV1Status) GetReason() string {
+	if x != nil && x.Reason != nil {
+		return *x.Reason
+	}
+	return ""
+}
+
+func (x *AV1Status) GetSavingPercent() int32 {
+	if x != nil && x.SavingPercent != nil {
+		return *x.SavingPercent
+	}
+	return 0
+}
+
 // Encrypted bytes.
 type Blob struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -995,7 +1130,7 @@ type Blob struct {
 
 func (x *Blob) Reset() {
 	*x = Blob{}
-	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1007,7 +1142,7 @@ func (x *Blob) String() string {
 func (*Blob) ProtoMessage() {}
 
 func (x *Blob) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1020,7 +1155,7 @@ func (x *Blob) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Blob.ProtoReflect.Descriptor instead.
 func (*Blob) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Blob) GetCid() string {
@@ -1055,7 +1190,7 @@ type Leaf struct {
 
 func (x *Leaf) Reset() {
 	*x = Leaf{}
-	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1067,7 +1202,7 @@ func (x *Leaf) String() string {
 func (*Leaf) ProtoMessage() {}
 
 func (x *Leaf) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1080,7 +1215,7 @@ func (x *Leaf) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leaf.ProtoReflect.Descriptor instead.
 func (*Leaf) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{9}
+	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Leaf) GetCid() string {
@@ -1131,7 +1266,7 @@ type PackagedRendition struct {
 
 func (x *PackagedRendition) Reset() {
 	*x = PackagedRendition{}
-	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1143,7 +1278,7 @@ func (x *PackagedRendition) String() string {
 func (*PackagedRendition) ProtoMessage() {}
 
 func (x *PackagedRendition) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1156,7 +1291,7 @@ func (x *PackagedRendition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PackagedRendition.ProtoReflect.Descriptor instead.
 func (*PackagedRendition) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{10}
+	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *PackagedRendition) GetName() string {
@@ -1306,7 +1441,7 @@ type PackagedCaptions struct {
 
 func (x *PackagedCaptions) Reset() {
 	*x = PackagedCaptions{}
-	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1318,7 +1453,7 @@ func (x *PackagedCaptions) String() string {
 func (*PackagedCaptions) ProtoMessage() {}
 
 func (x *PackagedCaptions) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1331,7 +1466,7 @@ func (x *PackagedCaptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PackagedCaptions.ProtoReflect.Descriptor instead.
 func (*PackagedCaptions) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{11}
+	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *PackagedCaptions) GetIndex() int32 {
@@ -1418,7 +1553,7 @@ type Sprites struct {
 
 func (x *Sprites) Reset() {
 	*x = Sprites{}
-	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1430,7 +1565,7 @@ func (x *Sprites) String() string {
 func (*Sprites) ProtoMessage() {}
 
 func (x *Sprites) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1443,7 +1578,7 @@ func (x *Sprites) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sprites.ProtoReflect.Descriptor instead.
 func (*Sprites) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{12}
+	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Sprites) GetWidth() int32 {
@@ -1491,7 +1626,7 @@ type Segment struct {
 
 func (x *Segment) Reset() {
 	*x = Segment{}
-	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1503,7 +1638,7 @@ func (x *Segment) String() string {
 func (*Segment) ProtoMessage() {}
 
 func (x *Segment) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1516,7 +1651,7 @@ func (x *Segment) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Segment.ProtoReflect.Descriptor instead.
 func (*Segment) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{13}
+	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Segment) GetCid() string {
@@ -1572,7 +1707,7 @@ type Take struct {
 
 func (x *Take) Reset() {
 	*x = Take{}
-	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1584,7 +1719,7 @@ func (x *Take) String() string {
 func (*Take) ProtoMessage() {}
 
 func (x *Take) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_video_content_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1597,7 +1732,7 @@ func (x *Take) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Take.ProtoReflect.Descriptor instead.
 func (*Take) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{14}
+	return file_streamgate_api_v1_video_content_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Take) GetInit() *Blob {
@@ -1618,7 +1753,7 @@ var File_streamgate_api_v1_video_content_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_video_content_proto_rawDesc = "" +
 	"\n" +
-	"%streamgate/api/v1/video_content.proto\x12\x11streamgate.api.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xcc\x06\n" +
+	"%streamgate/api/v1/video_content.proto\x12\x11streamgate.api.v1\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xff\x06\n" +
 	"\x06Source\x12\x18\n" +
 	"\ademuxer\x18\x01 \x01(\tR\ademuxer\x12\x14\n" +
 	"\x05width\x18\x02 \x01(\x05R\x05width\x12\x16\n" +
@@ -1647,7 +1782,9 @@ const file_streamgate_api_v1_video_content_proto_rawDesc = "" +
 	"\x06copied\x18\x14 \x01(\bH\tR\x06copied\x88\x01\x01\x120\n" +
 	"\x04card\x18\x15 \x01(\v2\x17.streamgate.api.v1.CardH\n" +
 	"R\x04card\x88\x01\x01\x12\x1c\n" +
-	"\x05notes\x18\x16 \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\x05notesB\r\n" +
+	"\x05notes\x18\x16 \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\x05notes\x12\"\n" +
+	"\n" +
+	"x264_build\x18\x17 \x01(\x05H\vR\tx264Build\x88\x01\x01B\r\n" +
 	"\v_interlacedB\x06\n" +
 	"\x04_hdrB\n" +
 	"\n" +
@@ -1659,7 +1796,8 @@ const file_streamgate_api_v1_video_content_proto_rawDesc = "" +
 	"\x05_leadB\a\n" +
 	"\x05_heldB\t\n" +
 	"\a_copiedB\a\n" +
-	"\x05_card\"\xd6\x02\n" +
+	"\x05_cardB\r\n" +
+	"\v_x264_build\"\xd6\x02\n" +
 	"\n" +
 	"AudioTrack\x12\x14\n" +
 	"\x05index\x18\x01 \x01(\x05R\x05index\x12\x1a\n" +
@@ -1734,7 +1872,7 @@ const file_streamgate_api_v1_video_content_proto_rawDesc = "" +
 	"\x06frames\x18\x04 \x01(\x05R\x06frames\x12#\n" +
 	"\rfirst_segment\x18\x05 \x01(\x05R\ffirstSegment\x12\x1a\n" +
 	"\bsegments\x18\x06 \x01(\x05R\bsegmentsB\b\n" +
-	"\x06_audio\"\x96\x06\n" +
+	"\x06_audio\"\xd3\x06\n" +
 	"\bManifest\x12\x14\n" +
 	"\x05video\x18\x01 \x01(\tR\x05video\x12\x1a\n" +
 	"\bduration\x18\x02 \x01(\x03R\bduration\x12\x12\n" +
@@ -1754,7 +1892,8 @@ const file_streamgate_api_v1_video_content_proto_rawDesc = "" +
 	"\bcaptions\x18\f \x03(\v2#.streamgate.api.v1.PackagedCaptionsB\x06\x8a\xe7\x18\x02h\x01R\bcaptions\x129\n" +
 	"\asprites\x18\r \x01(\v2\x1a.streamgate.api.v1.SpritesH\x04R\asprites\x88\x01\x01\x12\x17\n" +
 	"\x04live\x18\x0e \x01(\bH\x05R\x04live\x88\x01\x01\x12*\n" +
-	"\x0etarget_seconds\x18\x0f \x01(\x05H\x06R\rtargetSeconds\x88\x01\x01B\t\n" +
+	"\x0etarget_seconds\x18\x0f \x01(\x05H\x06R\rtargetSeconds\x88\x01\x01\x123\n" +
+	"\x03av1\x18\x10 \x01(\v2\x1c.streamgate.api.v1.AV1LadderH\aR\x03av1\x88\x01\x01B\t\n" +
 	"\a_posterB\x13\n" +
 	"\x11_first_key_windowB\x06\n" +
 	"\x04_cutB\x17\n" +
@@ -1762,7 +1901,19 @@ const file_streamgate_api_v1_video_content_proto_rawDesc = "" +
 	"\n" +
 	"\b_spritesB\a\n" +
 	"\x05_liveB\x11\n" +
-	"\x0f_target_seconds\"e\n" +
+	"\x0f_target_secondsB\x06\n" +
+	"\x04_av1\"\x82\x01\n" +
+	"\tAV1Ladder\x12/\n" +
+	"\x06master\x18\x01 \x01(\v2\x17.streamgate.api.v1.BlobR\x06master\x12D\n" +
+	"\n" +
+	"renditions\x18\x02 \x03(\v2$.streamgate.api.v1.PackagedRenditionR\n" +
+	"renditions\"\x88\x01\n" +
+	"\tAV1Status\x12\x14\n" +
+	"\x05state\x18\x01 \x01(\tR\x05state\x12\x1b\n" +
+	"\x06reason\x18\x02 \x01(\tH\x00R\x06reason\x88\x01\x01\x12*\n" +
+	"\x0esaving_percent\x18\x03 \x01(\x05H\x01R\rsavingPercent\x88\x01\x01B\t\n" +
+	"\a_reasonB\x11\n" +
+	"\x0f_saving_percent\"e\n" +
 	"\x04Blob\x12\x10\n" +
 	"\x03cid\x18\x01 \x01(\tR\x03cid\x12\x12\n" +
 	"\x04size\x18\x02 \x01(\x03R\x04size\x127\n" +
@@ -1851,7 +2002,7 @@ func file_streamgate_api_v1_video_content_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_video_content_proto_rawDescData
 }
 
-var file_streamgate_api_v1_video_content_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
+var file_streamgate_api_v1_video_content_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
 var file_streamgate_api_v1_video_content_proto_goTypes = []any{
 	(*Source)(nil),                // 0: streamgate.api.v1.Source
 	(*AudioTrack)(nil),            // 1: streamgate.api.v1.AudioTrack
@@ -1861,14 +2012,16 @@ var file_streamgate_api_v1_video_content_proto_goTypes = []any{
 	(*Rendition)(nil),             // 5: streamgate.api.v1.Rendition
 	(*Chunk)(nil),                 // 6: streamgate.api.v1.Chunk
 	(*Manifest)(nil),              // 7: streamgate.api.v1.Manifest
-	(*Blob)(nil),                  // 8: streamgate.api.v1.Blob
-	(*Leaf)(nil),                  // 9: streamgate.api.v1.Leaf
-	(*PackagedRendition)(nil),     // 10: streamgate.api.v1.PackagedRendition
-	(*PackagedCaptions)(nil),      // 11: streamgate.api.v1.PackagedCaptions
-	(*Sprites)(nil),               // 12: streamgate.api.v1.Sprites
-	(*Segment)(nil),               // 13: streamgate.api.v1.Segment
-	(*Take)(nil),                  // 14: streamgate.api.v1.Take
-	(*timestamppb.Timestamp)(nil), // 15: google.protobuf.Timestamp
+	(*AV1Ladder)(nil),             // 8: streamgate.api.v1.AV1Ladder
+	(*AV1Status)(nil),             // 9: streamgate.api.v1.AV1Status
+	(*Blob)(nil),                  // 10: streamgate.api.v1.Blob
+	(*Leaf)(nil),                  // 11: streamgate.api.v1.Leaf
+	(*PackagedRendition)(nil),     // 12: streamgate.api.v1.PackagedRendition
+	(*PackagedCaptions)(nil),      // 13: streamgate.api.v1.PackagedCaptions
+	(*Sprites)(nil),               // 14: streamgate.api.v1.Sprites
+	(*Segment)(nil),               // 15: streamgate.api.v1.Segment
+	(*Take)(nil),                  // 16: streamgate.api.v1.Take
+	(*timestamppb.Timestamp)(nil), // 17: google.protobuf.Timestamp
 }
 var file_streamgate_api_v1_video_content_proto_depIdxs = []int32{
 	1,  // 0: streamgate.api.v1.Source.audio:type_name -> streamgate.api.v1.AudioTrack
@@ -1877,29 +2030,32 @@ var file_streamgate_api_v1_video_content_proto_depIdxs = []int32{
 	0,  // 3: streamgate.api.v1.Plan.source:type_name -> streamgate.api.v1.Source
 	5,  // 4: streamgate.api.v1.Plan.renditions:type_name -> streamgate.api.v1.Rendition
 	6,  // 5: streamgate.api.v1.Plan.chunks:type_name -> streamgate.api.v1.Chunk
-	8,  // 6: streamgate.api.v1.Manifest.master:type_name -> streamgate.api.v1.Blob
-	8,  // 7: streamgate.api.v1.Manifest.poster:type_name -> streamgate.api.v1.Blob
-	10, // 8: streamgate.api.v1.Manifest.renditions:type_name -> streamgate.api.v1.PackagedRendition
-	8,  // 9: streamgate.api.v1.Manifest.master_with_captions:type_name -> streamgate.api.v1.Blob
-	11, // 10: streamgate.api.v1.Manifest.captions:type_name -> streamgate.api.v1.PackagedCaptions
-	12, // 11: streamgate.api.v1.Manifest.sprites:type_name -> streamgate.api.v1.Sprites
-	9,  // 12: streamgate.api.v1.Blob.leaves:type_name -> streamgate.api.v1.Leaf
-	8,  // 13: streamgate.api.v1.PackagedRendition.playlist:type_name -> streamgate.api.v1.Blob
-	8,  // 14: streamgate.api.v1.PackagedRendition.init:type_name -> streamgate.api.v1.Blob
-	13, // 15: streamgate.api.v1.PackagedRendition.segments:type_name -> streamgate.api.v1.Segment
-	8,  // 16: streamgate.api.v1.PackagedCaptions.playlist:type_name -> streamgate.api.v1.Blob
-	13, // 17: streamgate.api.v1.PackagedCaptions.segments:type_name -> streamgate.api.v1.Segment
-	8,  // 18: streamgate.api.v1.Sprites.playlist:type_name -> streamgate.api.v1.Blob
-	13, // 19: streamgate.api.v1.Sprites.segments:type_name -> streamgate.api.v1.Segment
-	9,  // 20: streamgate.api.v1.Segment.leaves:type_name -> streamgate.api.v1.Leaf
-	14, // 21: streamgate.api.v1.Segment.take:type_name -> streamgate.api.v1.Take
-	8,  // 22: streamgate.api.v1.Take.init:type_name -> streamgate.api.v1.Blob
-	15, // 23: streamgate.api.v1.Take.at:type_name -> google.protobuf.Timestamp
-	24, // [24:24] is the sub-list for method output_type
-	24, // [24:24] is the sub-list for method input_type
-	24, // [24:24] is the sub-list for extension type_name
-	24, // [24:24] is the sub-list for extension extendee
-	0,  // [0:24] is the sub-list for field type_name
+	10, // 6: streamgate.api.v1.Manifest.master:type_name -> streamgate.api.v1.Blob
+	10, // 7: streamgate.api.v1.Manifest.poster:type_name -> streamgate.api.v1.Blob
+	12, // 8: streamgate.api.v1.Manifest.renditions:type_name -> streamgate.api.v1.PackagedRendition
+	10, // 9: streamgate.api.v1.Manifest.master_with_captions:type_name -> streamgate.api.v1.Blob
+	13, // 10: streamgate.api.v1.Manifest.captions:type_name -> streamgate.api.v1.PackagedCaptions
+	14, // 11: streamgate.api.v1.Manifest.sprites:type_name -> streamgate.api.v1.Sprites
+	8,  // 12: streamgate.api.v1.Manifest.av1:type_name -> streamgate.api.v1.AV1Ladder
+	10, // 13: streamgate.api.v1.AV1Ladder.master:type_name -> streamgate.api.v1.Blob
+	12, // 14: streamgate.api.v1.AV1Ladder.renditions:type_name -> streamgate.api.v1.PackagedRendition
+	11, // 15: streamgate.api.v1.Blob.leaves:type_name -> streamgate.api.v1.Leaf
+	10, // 16: streamgate.api.v1.PackagedRendition.playlist:type_name -> streamgate.api.v1.Blob
+	10, // 17: streamgate.api.v1.PackagedRendition.init:type_name -> streamgate.api.v1.Blob
+	15, // 18: streamgate.api.v1.PackagedRendition.segments:type_name -> streamgate.api.v1.Segment
+	10, // 19: streamgate.api.v1.PackagedCaptions.playlist:type_name -> streamgate.api.v1.Blob
+	15, // 20: streamgate.api.v1.PackagedCaptions.segments:type_name -> streamgate.api.v1.Segment
+	10, // 21: streamgate.api.v1.Sprites.playlist:type_name -> streamgate.api.v1.Blob
+	15, // 22: streamgate.api.v1.Sprites.segments:type_name -> streamgate.api.v1.Segment
+	11, // 23: streamgate.api.v1.Segment.leaves:type_name -> streamgate.api.v1.Leaf
+	16, // 24: streamgate.api.v1.Segment.take:type_name -> streamgate.api.v1.Take
+	10, // 25: streamgate.api.v1.Take.init:type_name -> streamgate.api.v1.Blob
+	17, // 26: streamgate.api.v1.Take.at:type_name -> google.protobuf.Timestamp
+	27, // [27:27] is the sub-list for method output_type
+	27, // [27:27] is the sub-list for method input_type
+	27, // [27:27] is the sub-list for extension type_name
+	27, // [27:27] is the sub-list for extension extendee
+	0,  // [0:27] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_video_content_proto_init() }
@@ -1915,16 +2071,17 @@ func file_streamgate_api_v1_video_content_proto_init() {
 	file_streamgate_api_v1_video_content_proto_msgTypes[5].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_content_proto_msgTypes[6].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_content_proto_msgTypes[7].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_content_proto_msgTypes[10].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_content_proto_msgTypes[11].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_content_proto_msgTypes[9].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_content_proto_msgTypes[12].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_content_proto_msgTypes[13].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_content_proto_msgTypes[15].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_video_content_proto_rawDesc), len(file_streamgate_api_v1_video_content_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   15,
+			NumMessages:   17,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -138,8 +138,10 @@ type ViewerSession struct {
 	// Other edges where the same paths work.
 	Edges []string `protobuf:"bytes,9,rep,name=edges,proto3" json:"edges,omitempty"`
 	// The linked wallet that the gate lets in. Missing for a public video.
-	Wallet        *string  `protobuf:"bytes,10,opt,name=wallet,proto3,oneof" json:"wallet,omitempty"`
-	Receipt       *Receipt `protobuf:"bytes,11,opt,name=receipt,proto3,oneof" json:"receipt,omitempty"`
+	Wallet  *string  `protobuf:"bytes,10,opt,name=wallet,proto3,oneof" json:"wallet,omitempty"`
+	Receipt *Receipt `protobuf:"bytes,11,opt,name=receipt,proto3,oneof" json:"receipt,omitempty"`
+	// Like hls, but in AV1. Missing unless the video has it.
+	HlsAv1        *string `protobuf:"bytes,12,opt,name=hls_av1,json=hlsAv1,proto3,oneof" json:"hls_av1,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -249,6 +251,13 @@ func (x *ViewerSession) GetReceipt() *Receipt {
 		return x.Receipt
 	}
 	return nil
+}
+
+func (x *ViewerSession) GetHlsAv1() string {
+	if x != nil && x.HlsAv1 != nil {
+		return *x.HlsAv1
+	}
+	return ""
 }
 
 type PrepareViewerLinkRequest struct {
@@ -754,7 +763,7 @@ const file_streamgate_api_v1_viewer_proto_rawDesc = "" +
 	"\n" +
 	"created_by\x18\x06 \x01(\tR\tcreatedBy\x129\n" +
 	"\n" +
-	"expires_at\x18\a \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt\"\x9b\x03\n" +
+	"expires_at\x18\a \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt\"\xc5\x03\n" +
 	"\rViewerSession\x12\x18\n" +
 	"\asession\x18\x01 \x01(\tR\asession\x12\x14\n" +
 	"\x05video\x18\x02 \x01(\tR\x05video\x12\"\n" +
@@ -769,10 +778,13 @@ const file_streamgate_api_v1_viewer_proto_rawDesc = "" +
 	"\x06wallet\x18\n" +
 	" \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressH\x00R\x06wallet\x88\x01\x01\x129\n" +
-	"\areceipt\x18\v \x01(\v2\x1a.streamgate.api.v1.ReceiptH\x01R\areceipt\x88\x01\x01B\t\n" +
+	"\areceipt\x18\v \x01(\v2\x1a.streamgate.api.v1.ReceiptH\x01R\areceipt\x88\x01\x01\x12\x1c\n" +
+	"\ahls_av1\x18\f \x01(\tH\x02R\x06hlsAv1\x88\x01\x01B\t\n" +
 	"\a_walletB\n" +
 	"\n" +
-	"\b_receipt\"\x8b\x02\n" +
+	"\b_receiptB\n" +
+	"\n" +
+	"\b_hls_av1\"\x8b\x02\n" +
 	"\x18PrepareViewerLinkRequest\x123\n" +
 	"\vexternal_id\x18\x01 \x01(\tB\x12\xe2A\x01\x02\x8a\xe7\x18\n" +
 	"\n" +

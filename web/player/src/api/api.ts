@@ -35,6 +35,8 @@ export interface SessionInfo {
 
 export interface Opened extends SessionInfo {
   hls: string;
+  /** The same in AV1, if the video has it. */
+  hls_av1?: string;
   events: string;
   /** The first files that a player needs, relative to `hls`. */
   start?: string[];

@@ -31,6 +31,11 @@ export function revokedText(p: Page, { audience = '', needs, at = 0 }: Context):
         t('Once this wallet may watch again, the video continues from {position}.', position),
       ),
     };
+  if (p.transfer?.token_id && /^(0x0+)?$/.test(p.transfer.to))
+    return {
+      title: t('This pass was cancelled or replaced'),
+      text: t('If you did not expect this, ask whoever gave you the pass.'),
+    };
   if (p.transfer) {
     const left = t('{pass} left this wallet at {time}, so the video stopped.', {
       pass: movedText(p.transfer, needs),

@@ -3,6 +3,7 @@ import Hls, { type ErrorData, type FragmentLoaderContext, type HlsConfig, type L
 import { type Prefetched, withoutOtherEdges } from './prefetch';
 import { retryAfter } from '../api/api';
 import { AudioTracks } from './audio';
+import { avoidAV1, decodesWell, triesAV1 } from './av1';
 import { atEdge, isAtCdn } from './cdn';
 import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from './cmcd';
 import { Requests } from './loader';
@@ -78,6 +79,9 @@ export class Player {
   /** Set once a segment from the CDN has failed. From then on, segments come from the edge. */
   private cdnFailed = false;
   private master = '';
+  /** Whether AV1 plays now, and whether it has failed on this page. */
+  private av1 = false;
+  private av1Failed = false;
   private source: MediaSource | undefined;
   /** The length of the video in seconds, once it is known. */
   private whole = 0;
@@ -94,6 +98,7 @@ export class Player {
     private readonly trouble: PlaybackErrors,
   ) {
     video.addEventListener('seeking', () => this.hold());
+    video.addEventListener('error', () => this.av1 && this.leaveAV1('device'));
     this.show = new Show(video);
   }
 
@@ -183,9 +188,9 @@ export class Player {
 
   /**
    * Starts where playback last stopped. `route` maps each URL to the edge in use, `ahead` holds
-   * prefetched files.
+   * prefetched files, and `av1` is the playlist to prefer on devices that decode it.
    */
-  start(url: string, route: (url: string) => string, ahead?: Prefetched): void {
+  start(url: string, route: (url: string) => string, ahead?: Prefetched, av1?: string): void {
     this.stop();
     this.route = route;
     this.master = url;
@@ -246,17 +251,28 @@ export class Player {
     hls.on(Hls.Events.MANIFEST_PARSED, () => {
       this.limit();
       this.autoplay();
+      const top = this.av1 && hls.levels.at(-1);
+      if (top) void decodesWell(top).then((well) => well || this.hls !== hls || this.leaveAV1('device'));
     });
-    hls.loadSource(url);
+    const playlist = av1 && !this.av1Failed && triesAV1() ? av1 : url;
+    this.av1 = playlist !== url;
+    hls.loadSource(playlist);
     hls.attachMedia(this.video);
     if ('ManagedMediaSource' in window) airPlay(this.video, url);
   }
 
-  /** Starts again with a show's new playlist, once hls.js has finished with the old one. */
-  private restart(old: Hls | undefined): void {
+  /** Goes on with H.264. */
+  private leaveAV1(because: 'device' | 'edge'): void {
+    if (because === 'device') avoidAV1();
+    this.av1Failed = true;
+    this.restart(this.hls, this.video.played.length > 0 && !this.video.error);
+  }
+
+  /** Starts again with a new playlist, once hls.js has finished with the old one. */
+  private restart(old: Hls | undefined, mayBePaused = true): void {
     setTimeout(() => {
       if (this.hls !== old) return;
-      this.keepPaused();
+      if (mayBePaused) this.keepPaused();
       this.start(this.master, this.route);
     });
   }
@@ -303,7 +319,7 @@ export class Player {
     this.audio.stop();
     this.hls?.destroy();
     this.hls = this.source = this.ready = undefined;
-    this.held = false;
+    this.held = this.av1 = false;
     this.keys.clear();
     for (const s of this.video.querySelectorAll('source')) s.remove();
     this.video.removeAttribute('src');
@@ -341,6 +357,12 @@ export class Player {
     const status = data.response?.code ?? 0;
     if (this.show.running && data.details === Hls.ErrorDetails.LEVEL_PARSING_ERROR) {
       this.restart(this.hls); // the origin has lost the newest segment
+      return;
+    }
+    const undecodable = data.fatal ? data.type !== Hls.ErrorTypes.NETWORK_ERROR : this.video.error;
+    const missing = status === 404 && (this.cdnFailed || !isAtCdn(data.frag?.url ?? '')); // an older edge, or deleted
+    if (this.av1 && (undecodable || missing)) {
+      this.leaveAV1(missing ? 'edge' : 'device');
       return;
     }
     if (data.fatal) this.reports?.failed(data.details);

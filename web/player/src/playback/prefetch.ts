@@ -82,7 +82,7 @@ export class Prefetched {
 }
 
 /** The URL of the master playlist without other edges: the page fails over by itself. */
-export const withoutOtherEdges = (url: string): string => url.replace(/\/master\.m3u8$/, '$&?alone');
+export const withoutOtherEdges = (url: string): string => url.replace(/\/(master|av1)\.m3u8$/, '$&?alone');
 
 /** The URL without its query, to which CMCD data is added. */
 function bare(url: string): string {

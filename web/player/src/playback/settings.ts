@@ -12,6 +12,8 @@ export interface Settings {
   save: boolean;
   /** The speed of the line as last measured, in bits a second. */
   line: number;
+  /** Until when AV1 is not tried, by Date.now(). */
+  noAV1Until: number;
 }
 
 const key = 'streamgate:settings';

@@ -63,7 +63,7 @@ export class Session {
   play(session: Opened): void {
     const { ahead, route } = this;
     this.ahead = undefined;
-    this.parts.player.start(session.hls, (url) => route?.here(url) ?? url, ahead);
+    this.parts.player.start(session.hls, (url) => route?.here(url) ?? url, ahead, session.hls_av1);
   }
 
   /** Waits until the gate admits the wallet, and starts the video then. */

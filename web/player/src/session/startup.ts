@@ -2,6 +2,7 @@
 // still loading: first the session with its first files, then, after the first frame, the facts
 // that the page's text needs.
 import { withViewersAudio } from '../playback/audio';
+import { triesAV1 } from '../playback/av1';
 import { Prefetched } from '../playback/prefetch';
 import { type Opened, request } from '../api/api';
 import { stoppedAt } from '../playback/seen';
@@ -48,7 +49,8 @@ declare global {
 /** Opens a session, with the files that a player needs first at `at` seconds. `url` opens sessions of the video. */
 export function openEarly(video: string, url: string, headers: Record<string, string> = {}, at = stoppedAt(video)): Startup {
   const since = performance.now();
-  const session = request('POST', `${url}${url.includes('?') ? '&' : '?'}start=files${at ? `&at=${at}` : ''}`, headers);
+  const query = `start=files${at ? `&at=${at}` : ''}${triesAV1() ? '&codec=av1' : ''}`;
+  const session = request('POST', `${url}${url.includes('?') ? '&' : '?'}${query}`, headers);
   const ahead = follow(session, since);
   for (const p of [session, ahead]) p.catch(() => undefined); // reported where it is awaited
   return { session, ahead, since };
@@ -73,7 +75,7 @@ async function follow(session: Promise<Response>, begun: number): Promise<Prefet
   const answered = performance.now();
   if (!resp.ok) return new Prefetched('', []);
   const { state, hls, start, files } = (await resp.clone().json()) as Opened;
-  const paths = withViewersAudio(start ?? [], atob(files?.['master.m3u8'] ?? ''));
+  const paths = withViewersAudio(start ?? [], atob(files?.['master.m3u8'] ?? files?.['av1.m3u8'] ?? ''));
   const ahead = new Prefetched(state === 'active' ? hls : '', paths);
   ahead.put(hls, files ?? {}, { begun, answered, done: performance.now() });
   return ahead;

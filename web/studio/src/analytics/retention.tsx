@@ -67,7 +67,8 @@ export function Retention({ video: v, period }: { video: Video; period: Period }
         <path class="line" d={line} />
       </Chart>
       <p class="note up1">
-        {summary} {v.replaced && t('Plays of the earlier file are included.')}
+        {summary}{' '}
+        {v.show ? t('The live show is not included.') : v.replaced && t('Plays of the earlier file are included.')}
       </p>
       <dl class="facts up2">
         {s.startup.count > 0 && (

@@ -6,6 +6,7 @@ import { bytes } from '../format';
 import { t } from '../lang';
 import { isOpenShow } from '../live/show';
 import { remove } from './actions';
+import { AV1 } from './av1';
 import { go, to } from '../route';
 import { duration } from '../types';
 import { prepared } from './status';
@@ -29,6 +30,7 @@ export function TheFile(part: SectionProps): JSX.Element {
       <p class="soft">{facts}</p>
       <SourceNotes video={v} />
       {sending?.reason && <p class="stop">{sending.reason}</p>}
+      {!v.source?.card && <AV1 {...part} />}
       {prepared(v) && !isOpenShow(v) && <Replace {...part} />}
       <div class="up2 buttons">
         <ConfirmButton class="plain flush stop" label={t('Delete this video')} question={t('Delete it for good? Its link stops working, and anyone watching is stopped.')} yes={t('Delete')} does={end} />

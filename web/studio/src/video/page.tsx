@@ -39,7 +39,8 @@ export function VideoPage({ id, part }: { id: string; part: string }): JSX.Eleme
   const v = video.data;
   useEffect(() => {
     if (v) setBusy(changing(v) || (v.publish && v.state === 'packaged' && !!v.gate));
-    if (v) setScheduled(!!v.publish_at || (!!v.show && !v.replaced));
+    const av1 = ['pending', 'removing'].includes(v?.av1_status?.state ?? '');
+    if (v) setScheduled(av1 || !!v.publish_at || (!!v.show && !v.replaced));
   }, [v]);
   useEffect(() => {
     if (v) document.title = `${v.title} · StreamGate`;

@@ -8,6 +8,7 @@ import { spoken, t } from '../lang';
 import type { Activity } from '../activity/events';
 import { isOpenShow } from '../live/show';
 import { change, publish, unpublish } from './actions';
+import { Choice, type ChoiceProps } from './choice';
 import { type Video, videoPath } from '../types';
 import { saveBeforePublishing, useUnsaved } from '../saving/unsaved';
 import { useAct, useLoad } from '../use';
@@ -119,16 +120,6 @@ function Plan({ video: v, save, busy, done }: SectionProps & { done: () => void 
   );
 }
 
-interface ChoiceProps {
-  on: boolean;
-  disabled: boolean;
-  set: (on: boolean) => void;
-}
-
 function Announce(props: ChoiceProps): JSX.Element {
   return <Choice {...props} title={t('Announce it')}>{t('Until then, its link shows the title, description, thumbnail and a countdown.')}</Choice>;
-}
-
-function Choice({ on, disabled, set, title, children }: ChoiceProps & { title: string; children: string }): JSX.Element {
-  return <label class="choice"><input type="checkbox" checked={on} disabled={disabled} onChange={(e) => set(e.currentTarget.checked)} /><span><b>{title}</b><br /><span class="note">{children}</span></span></label>;
 }

@@ -1,0 +1,101 @@
+package live
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/wait"
+)
+
+func TestARecordingInAV1OrdersAndPasskeysSurviveARestoreAndAMigration(t *testing.T) {
+	db, key := database(t), filepath.Join(t.TempDir(), "backup.key")
+	backups, restored := t.TempDir(), filepath.Join(t.TempDir(), "restored")
+	d, ctx := harness.Demo(t), t.Context()
+	run := func(args ...string) {
+		t.Helper()
+		env := []string{"STREAMGATE_BACKUP_URL=" + backups, "STREAMGATE_BACKUP_KEY_FILE=" + key}
+		_, _, err := harness.Program{Env: env}.Run(ctx, args...)
+		noError(t, err)
+	}
+	// restart starts a node again with other settings.
+	restart := func(node string, change func(harness.Settings)) {
+		t.Helper()
+		d.Configure(t, node, change)
+		pid := d.PID(t, node)
+		d.Signal(t, node, syscall.SIGKILL)
+		wait.Until(t, node+" has ended", func() bool { return syscall.Kill(pid, 0) != nil })
+		wait.Eventually(t, node+" is ready", (&harness.Node{Process: &harness.Process{}, AdminURL: d.Admin[node]}).Ready)
+	}
+	run("backup", "key", key)
+	restart("origin-1", func(s harness.Settings) {
+		s["roles"] = []model.Role{model.OriginRole, model.WatcherRole} // a shared origin serves no DNS
+		s.Section("origin")["av1"], s["backup"] = true, harness.Settings{"url": backups, "key_file": key}
+	})
+
+	pass, viewer := d.Passes(t, "create", "Premiere"), harness.NewPasskey()
+	_, secret, _ := strings.Cut(d.Passes(t, "link", pass, "used"), "#")
+	unused, cancelled := d.Passes(t, "link", pass, "unused"), d.Passes(t, "link", pass, "cancelled")
+	d.Passes(t, "cancel", pass, "cancelled")
+	claim := map[string]any{"secret": secret, "passkey": viewer.Passkey}
+	wait.Eventually(t, "the origin knows an edge for passkeys again", func(ctx context.Context) error {
+		return d.Creator(t).Call(ctx, http.MethodPost, "/v1/claims", claim, nil)
+	})
+	d.AwaitPasses(t, "claimed", "orders", pass)
+	orders := d.Passes(t, "orders", pass, "--json")
+	var show model.ShowStatus
+	wait.Eventually(t, "the watcher sees the pass", func(ctx context.Context) (err error) {
+		show, err = d.NewShow(ctx, fmt.Appendf(nil, `{"erc721":{"chain":%d,"contract":%q}}`, d.ChainID, pass))
+		return err
+	})
+	id := string(show.ID)
+	harness.Encoder(t, show.RTMP, harness.Camera(tiny, "-t", "3")...)
+	_, err := d.AwaitShow(ctx, show.ID, model.ShowInterrupted, 3)
+	_, ended := d.CallShows(ctx, http.MethodPost, "/"+id+":end", nil)
+	noError(t, err, ended)
+	_, frames := d.PlayAV1(t, d.Edges[0], d.LoginAs(t, d.Edges[0], viewer), id)
+
+	check := func(emptyCache string) harness.Session {
+		t.Helper()
+		edge := d.AddNode(t, emptyCache, "edge-1", model.EdgeRole).Base
+		s, got := d.PlayAV1(t, edge, d.LoginAs(t, d.Edges[0], viewer), id)
+		if now := d.Passes(t, "orders", pass, "--json"); got != frames || got < 75 || now != orders {
+			t.Errorf("%d of %d frames; the orders were\n%s\nand are\n%s", got, frames, orders, now)
+		}
+		noError(t, d.PlayFirst(ctx, s))
+		// Edges may fill from each other. An export reads each block of the origin.
+		d.VideoCommand(t, "export", id, "--with-keys", "-o", filepath.Join(t.TempDir(), "show.car"))
+		return s
+	}
+	config := filepath.Join(d.Data, "origin-1.yaml")
+	run("backup", "create", "--config", config)
+	run("backup", "restore", "--data", restored)
+	restart("origin-1", func(s harness.Settings) {
+		raw, err := os.ReadFile(filepath.Join(restored, "streamgate.yaml"))
+		clear(s)
+		noError(t, err, yaml.Unmarshal(raw, &s))
+	})
+	check("edge-3")
+	run("migrate", "--config", config, "--database-file", db, "--content", t.TempDir())
+	session := check("edge-4")
+
+	bob := d.Wallet(t, "bob").Address
+	if d.Claim(t, cancelled, bob) == nil {
+		t.Error("the cancelled link works")
+	}
+	noError(t, d.Claim(t, unused, bob))
+	d.AwaitPasses(t, "(?i)"+bob+".* held", "holders", pass)
+	d.Passes(t, "cancel", pass, "used")
+	wait.Eventually(t, "the cut-off", func(ctx context.Context) error {
+		return d.Refused(ctx, session.HLSAV1, http.StatusForbidden, "right-lost")
+	})
+}
