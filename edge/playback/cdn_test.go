@@ -27,7 +27,8 @@ type cdnEdge struct {
 }
 
 func (e *cdnEdge) Grant(t model.Ticket) *model.Grant {
-	return &model.Grant{Session: model.SessionID(t), Video: "v", State: model.Active, Context: context.Background(), ExpiresAt: time.Now().Add(time.Hour)}
+	return &model.Grant{Session: model.SessionID(t), Video: "v", File: model.SessionID(t).File(),
+		State: model.Active, Context: context.Background(), ExpiresAt: time.Now().Add(time.Hour)}
 }
 
 func (e *cdnEdge) Video(context.Context, model.VideoID) (*model.PublicVideo, error) {
