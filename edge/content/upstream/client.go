@@ -57,6 +57,7 @@ type Config struct {
 // Client calls other nodes. Safe for concurrent use.
 type Client struct {
 	toOrigins    httpClient
+	forEvents    httpClient // also to origins
 	toEdges      httpClient // unused without peers
 	origins      Origins
 	peers        Peers
@@ -82,6 +83,7 @@ func New(cfg Config, origins Origins, peers Peers, m *Metrics) (*Client, error) 
 	}
 	c := &Client{toOrigins: httpClient{tls: cfg.Origin}, origins: origins, peers: peers, metrics: m, videos: newVideoOrigins(cfg), restarts: newRestarts(cfg.Left),
 		health: nodeHealth{avoidTime: avoidTime, log: cmp.Or(cfg.Log, zap.NewNop())}}
+	c.forEvents.tls = cfg.Origin
 	c.vouchers = newVoucherCache()
 	if peers != nil {
 		c.toEdges.tls = cfg.Edge
@@ -100,20 +102,20 @@ type httpClient struct {
 
 // renew makes the next call open a new connection. Calls under way continue. Closing idle
 // connections would not be enough, because a busy one is never idle.
-func (h *httpClient) renew(extraTime time.Duration) {
+func (h *httpClient) renew(timeout, extraTime time.Duration) {
 	if h.tls == nil {
 		return
 	}
-	if old := h.current.Swap(newHTTPClient(h.tls, extraTime)); old != nil {
+	if old := h.current.Swap(newHTTPClient(h.tls, timeout, extraTime)); old != nil {
 		old.CloseIdleConnections()
 	}
 }
 
-func newHTTPClient(tls *tls.Config, extraTime time.Duration) *http.Client {
+func newHTTPClient(tls *tls.Config, timeout, extraTime time.Duration) *http.Client {
 	tr := &http.Transport{
 		DialContext:     (&net.Dialer{Timeout: dialTimeout + extraTime}).DialContext,
 		TLSClientConfig: tls.Clone(), ForceAttemptHTTP2: true, TLSHandshakeTimeout: dialTimeout + extraTime,
-		ResponseHeaderTimeout: attemptTimeout + extraTime, IdleConnTimeout: 90 * time.Second,
+		ResponseHeaderTimeout: timeout + extraTime, IdleConnTimeout: 90 * time.Second,
 		MaxIdleConnsPerHost: 4, DisableCompression: true,
 		HTTP2: &http.HTTP2Config{SendPingTimeout: 5 * time.Second, PingTimeout: 3 * time.Second},
 	}
@@ -132,8 +134,9 @@ func (c *Client) Close() {
 // Renew drops idle connections, so that the next ones use the current certificate and are made
 // only to nodes that are still trusted.
 func (c *Client) Renew() {
-	c.toOrigins.renew(c.extraTime)
-	c.toEdges.renew(c.extraTime)
+	c.toOrigins.renew(attemptTimeout, c.extraTime)
+	c.forEvents.renew(eventsTimeout, c.extraTime)
+	c.toEdges.renew(attemptTimeout, c.extraTime)
 }
 
 // withBeginnings tells an origin that this edge can also serve a video of which only the beginning is ready,
@@ -201,7 +204,11 @@ func (c *Client) ask(ctx context.Context, origin model.Node, method, path string
 }
 
 func (c *Client) askOnce(ctx context.Context, origin model.Node, method, path string, body []byte, read func(io.Reader) error) error {
-	ctx, cancel := context.WithTimeout(ctx, attemptTimeout+c.extraTime)
+	timeout := attemptTimeout
+	if path == eventsPath {
+		timeout = eventsTimeout
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout+c.extraTime)
 	defer cancel()
 	req, err := c.request(ctx, method, origin, path, body)
 	if err != nil {
@@ -244,6 +251,8 @@ func (c *Client) do(t target, req *http.Request) (*http.Response, error) {
 	client := &c.toOrigins
 	if t.peer {
 		client = &c.toEdges
+	} else if req.URL.Path == eventsPath {
+		client = &c.forEvents
 	}
 	resp, err := client.current.Load().Do(req)
 	if !t.peer && !errors.Is(err, context.Canceled) {

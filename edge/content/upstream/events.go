@@ -15,6 +15,13 @@ import (
 // maxEventsAnswer limits the answer to a batch of events.
 const maxEventsAnswer = 64 << 10
 
+const (
+	eventsPath = "/events"
+	// eventsTimeout is long, because an origin writes the batches of all edges in turn, including those that an edge has
+	// given up. Sending them again would only lengthen that queue. No viewer waits, and pings detect a dead origin.
+	eventsTimeout = 30 * time.Second
+)
+
 // KeepEvents sends each event to the origin that has its video. It returns which events are done: on
 // the disk of an origin, or of a video that no origin has. The error says why others are not.
 func (c *Client) KeepEvents(ctx context.Context, events []model.Event) (done []bool, err error) {
@@ -94,7 +101,7 @@ func (c *Client) sendEvents(ctx context.Context, origin model.Node, events []mod
 		Unknown []model.VideoID `json:"unknown"`
 	}
 	begun := time.Now()
-	err = c.ask(ctx, origin, http.MethodPost, "/events", body, func(body io.Reader) error {
+	err = c.ask(ctx, origin, http.MethodPost, eventsPath, body, func(body io.Reader) error {
 		return json.NewDecoder(io.LimitReader(body, maxEventsAnswer)).Decode(&answer)
 	})
 	c.metrics.called(target{}, err, time.Since(begun))

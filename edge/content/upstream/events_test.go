@@ -84,3 +84,26 @@ func TestEventsWaitForOriginsThatAreAway(t *testing.T) {
 		t.Errorf("%v, %v", done, err)
 	}
 }
+
+func TestEventsOutwaitOtherRequestsAtABusyOrigin(t *testing.T) {
+	cluster := newCluster(t)
+	var got []string
+	queued, turn := make(chan struct{}), make(chan struct{})
+	cluster.origin("origin-1", func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/events" {
+			close(queued)
+			defer keeps(&got, "v1")(w, r)
+		}
+		<-turn
+	})
+	c := cluster.client()
+	c.ExtendTimeouts(0)
+	go func() {
+		defer close(turn)
+		<-queued
+		_, _ = c.Closings(t.Context(), cluster.members[0], model.ClosingCursor{}) // times out
+	}()
+	if done, err := c.KeepEvents(t.Context(), []model.Event{{Key: "a", Video: "v1"}}); err != nil || !done[0] {
+		t.Errorf("%v, %v", done, err)
+	}
+}

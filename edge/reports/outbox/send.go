@@ -17,7 +17,7 @@ import (
 const (
 	// firstPause and maxPause are the shortest and longest pause before events are sent again.
 	firstPause, maxPause = 100 * time.Millisecond, 5 * time.Second
-	sendTimeout          = 10 * time.Second
+	sendTimeout          = time.Minute
 	// maxBytes limits the events in a request, without their receipts.
 	maxBytes = 256 << 10
 	// maxFailed is how many batches in a row may fail before the next pause.

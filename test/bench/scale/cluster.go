@@ -85,7 +85,7 @@ func startCluster(t *testing.T, o options, database string) *cluster {
 		c.postgres = pgtest.Start(t)
 		own := &c.origin.Config.Origin
 		own.DatabaseFile, own.Content.URL = c.Path("database"), c.Path("content")
-		url := c.postgres.NewMeter(t, databaseRoundTrip).Through(c.postgres.URL) + fmt.Sprint("&pool_max_conns=", connections)
+		url := c.farAway(c.postgres.URL) + fmt.Sprint("&pool_max_conns=", connections)
 		c.check(errors.Join(os.WriteFile(own.DatabaseFile, []byte(url), 0o600), os.Mkdir(own.Content.URL, 0o700)))
 	}
 	c.check(c.seed())

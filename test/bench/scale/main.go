@@ -30,7 +30,7 @@ type options struct {
 	wallets, videos int
 	recheck, stay   time.Duration
 	window          time.Duration
-	only            string
+	only, proxy     string
 	bin, logs       string
 	profile         bool
 }
@@ -56,6 +56,7 @@ func main() {
 	flag.StringVar(&o.bin, "bin", "bin", "directory of the binaries")
 	flag.StringVar(&o.logs, "logs", "test/artifacts/scale", "directory for the logs of origin, watcher and chain")
 	flag.BoolVar(&o.profile, "profile", false, "save CPU profiles of the last measurement next to the logs")
+	flag.StringVar(&o.proxy, "proxy", "", "only delay the queries to this database; the benchmark starts that itself")
 	// The edges share two cores with what is measured, so they trade memory for fewer garbage collections.
 	debug.SetGCPercent(300)
 	debug.SetMemoryLimit(memoryLimit)
@@ -65,6 +66,10 @@ func main() {
 }
 
 func run(t *testing.T, o options) {
+	if o.proxy != "" {
+		runProxy(t, o.proxy)
+		return
+	}
 	if o.edges < 2 || o.sessions < 10*o.edges || o.videos < 1 || o.wallets < 0 || o.window <= maxLate || o.stay < o.window || o.recheck < time.Second {
 		t.Fatal("need at least 2 edges, 10 sessions for each, a video, a -recheck of 1s, a -window above 2s, and a -stay of one window")
 	}

@@ -25,11 +25,17 @@ type Meter struct {
 // NewMeter makes a meter that adds a delay to each round trip. It ends with the test.
 func (s *Server) NewMeter(t testing.TB, delay time.Duration) *Meter {
 	t.Helper()
+	return NewMeter(t, fmt.Sprintf("%s:%d", s.machine.Addr, s.Port), delay)
+}
+
+// NewMeter does the same for the server at an address.
+func NewMeter(t testing.TB, server string, delay time.Duration) *Meter {
+	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	m := &Meter{addr: ln.Addr().String(), server: fmt.Sprintf("%s:%d", s.machine.Addr, s.Port), delay: delay}
+	m := &Meter{addr: ln.Addr().String(), server: server, delay: delay}
 	ctx, stop := context.WithCancel(context.Background())
 	var open sync.WaitGroup
 	open.Go(func() {
