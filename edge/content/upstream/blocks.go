@@ -83,6 +83,7 @@ func (c *Client) fetchOnce(ctx context.Context, b *block) error {
 	const op = "edge/content/upstream.Fetch"
 	c.budget.earn()
 	b.said = replies{}
+	origins := c.origins.Origins()
 	remaining, err := c.targets(ctx, b.blob.CID), noOrigin(op)
 	if b.trusted && b.written > 0 { // readers have a part, so only an origin can continue
 		remaining = slices.DeleteFunc(remaining, func(t target) bool { return t.peer })
@@ -90,7 +91,7 @@ func (c *Client) fetchOnce(ctx context.Context, b *block) error {
 	var regular error // the error before the last resorts were tried
 	for {
 		if len(remaining) == 0 && regular == nil && fault.KindOf(err) == fault.NotFound {
-			err = c.conclude(ctx, op, b.said)
+			err = c.conclude(ctx, op, b.said, origins)
 		}
 		if len(remaining) == 0 && regular == nil && retryable(err) {
 			remaining, regular = c.lastResorts(ctx, b.blob.CID), err

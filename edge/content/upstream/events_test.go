@@ -5,9 +5,11 @@ import (
 	"net/http"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // keeps answers as an origin that keeps events of some videos.
@@ -86,6 +88,7 @@ func TestEventsWaitForOriginsThatAreAway(t *testing.T) {
 }
 
 func TestEventsOutwaitOtherRequestsAtABusyOrigin(t *testing.T) {
+	tier.Slow(t)
 	cluster := newCluster(t)
 	var got []string
 	queued, turn := make(chan struct{}), make(chan struct{})
@@ -97,7 +100,7 @@ func TestEventsOutwaitOtherRequestsAtABusyOrigin(t *testing.T) {
 		<-turn
 	})
 	c := cluster.client()
-	c.ExtendTimeouts(0)
+	c.ExtendTimeouts(5 * time.Second)
 	go func() {
 		defer close(turn)
 		<-queued

@@ -108,7 +108,7 @@ func (r *replies) add(err error) bool {
 
 // conclude returns the error after all origins were asked in vain. Each origin stores its own
 // videos, so the result is NotFound only if every origin said so and none is away.
-func (c *Client) conclude(ctx context.Context, op string, r replies) error {
+func (c *Client) conclude(ctx context.Context, op string, r replies, asked []model.Node) error {
 	switch {
 	case r.failed != nil:
 		return r.failed
@@ -117,7 +117,7 @@ func (c *Client) conclude(ctx context.Context, op string, r replies) error {
 	case ctx.Err() != nil: // some may not have been asked
 		return fault.As(op, fault.Unavailable, ctx.Err())
 	}
-	if name := c.videos.away(c.origins.Origins()); name != "" {
+	if name := c.videos.away(asked); name != "" {
 		return originAway(op, "the other origins do not have it, and origin %q is offline", name)
 	}
 	return r.missing
@@ -156,5 +156,5 @@ func (c *Client) find(ctx context.Context, op string, first model.NodeName, ask 
 			break
 		}
 	}
-	return fault.Wrap(op, c.conclude(ctx, op, r))
+	return fault.Wrap(op, c.conclude(ctx, op, r, origins))
 }

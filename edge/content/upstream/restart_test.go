@@ -39,7 +39,7 @@ func TestRequestsWaitForAnOriginThatRestarts(t *testing.T) {
 	keys := keyOrigin(t, open, &batched, accepted)
 	cluster.origin("origin-1", func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
-		case "/facts/videos/v1":
+		case "/facts/videos/v1", "/facts/announced/v1", "/facts/series/s1":
 			_, _ = w.Write([]byte(`{"id":"v1","manifest":{}}`))
 		case "/nonces/n":
 		case "/blobs/" + leaf.CID:
@@ -62,9 +62,11 @@ func TestRequestsWaitForAnOriginThatRestarts(t *testing.T) {
 	var all sync.WaitGroup
 	waiting := 0
 	for name, ask := range map[string]func(i int) error{
-		"facts": func(int) error { _, err := c.Facts(t.Context(), "v1", false); return err },
-		"nonce": func(int) error { return c.Consume(t.Context(), "n", time.Now().Add(time.Hour)) },
-		"block": func(int) error { return fetch(t.Context(), c, leaf, &bytes.Buffer{}) },
+		"facts":        func(int) error { _, err := c.Facts(t.Context(), "v1", false); return err },
+		"announcement": func(int) error { _, err := c.Announcement(t.Context(), "v1", false); return err },
+		"series":       func(int) error { _, err := c.Series(t.Context(), "s1", false); return err },
+		"nonce":        func(int) error { return c.Consume(t.Context(), "n", time.Now().Add(time.Hour)) },
+		"block":        func(int) error { return fetch(t.Context(), c, leaf, &bytes.Buffer{}) },
 		"key": func(i int) error {
 			g := &model.Grant{Session: model.SessionID(fmt.Sprint("s", i)), Receipt: &model.Receipt{Video: "v1"}}
 			key, err := c.Key(obs.WithRequestID(t.Context(), fmt.Sprint("r", i)), "v1", i, g)
@@ -189,5 +191,20 @@ func TestBlockContinuesAfterItsOriginWasKilled(t *testing.T) {
 	var got bytes.Buffer
 	if err := fetch(t.Context(), c, leafOf(t, content), &got); err != nil || !bytes.Equal(got.Bytes(), content) {
 		t.Errorf("%d bytes of %d, %v", got.Len(), len(content), err)
+	}
+}
+
+func TestAnOriginsAnswerCountsAfterItHasLeft(t *testing.T) {
+	cluster := newCluster(t)
+	var now view
+	cluster.origin("origin-1", func(w http.ResponseWriter, r *http.Request) {
+		now.leave()
+		refuses(fault.NotFound)(w, r)
+	})
+	now.Store(new([]model.Node(cluster.members)))
+	c := cluster.clientOf(&now, nil)
+	c.ExtendTimeouts(time.Minute)
+	if _, err := c.Facts(t.Context(), "v1", false); fault.KindOf(err) != fault.NotFound {
+		t.Errorf("got %v", err)
 	}
 }

@@ -16,8 +16,8 @@ const (
 
 // Source reads from the origins. An *edge/content/upstream.Client implements it.
 type Source interface {
-	Series(ctx context.Context, id model.SeriesID) (*model.PublicSeries, error)
-	Announcement(ctx context.Context, id model.VideoID) (*model.PublicVideo, error)
+	Series(ctx context.Context, id model.SeriesID, older bool) (*model.PublicSeries, error)
+	Announcement(ctx context.Context, id model.VideoID, older bool) (*model.PublicVideo, error)
 }
 
 // Directory caches series and announced videos, so that the origins' work does not grow with viewers. Its results

@@ -19,7 +19,7 @@ type oneSeries struct {
 	during func() // runs while a response is under way
 }
 
-func (o *oneSeries) Series(_ context.Context, id model.SeriesID) (*model.PublicSeries, error) {
+func (o *oneSeries) Series(_ context.Context, id model.SeriesID, _ bool) (*model.PublicSeries, error) {
 	o.asked++
 	s := &model.PublicSeries{Title: o.title}
 	if o.during != nil {
@@ -34,7 +34,7 @@ func (o *oneSeries) Series(_ context.Context, id model.SeriesID) (*model.PublicS
 	return s, nil
 }
 
-func (o *oneSeries) Announcement(context.Context, model.VideoID) (*model.PublicVideo, error) {
+func (o *oneSeries) Announcement(context.Context, model.VideoID, bool) (*model.PublicVideo, error) {
 	return nil, fault.New("test", fault.NotFound, "none")
 }
 

@@ -23,7 +23,7 @@ const (
 // lookup caches what origins say about ids, for as long as the home page's list. Safe for concurrent use.
 type lookup[K ~string, V any] struct {
 	noun string // for errors
-	load func(context.Context, K) (*V, error)
+	load func(ctx context.Context, id K, older bool) (*V, error)
 	once singleflight.Group
 
 	mu      sync.Mutex // guards the rest
@@ -37,7 +37,7 @@ type cached[V any] struct {
 	loaded, expires time.Time
 }
 
-func newLookup[K ~string, V any](noun string, size int, load func(context.Context, K) (*V, error)) *lookup[K, V] {
+func newLookup[K ~string, V any](noun string, size int, load func(ctx context.Context, id K, older bool) (*V, error)) *lookup[K, V] {
 	l := &lookup[K, V]{noun: noun, load: load}
 	// NewLRU fails only for a size below 1.
 	l.known, _ = simplelru.NewLRU[K, cached[V]](size, nil)
@@ -81,7 +81,7 @@ func (l *lookup[K, V]) get(ctx context.Context, id K) (*V, error) {
 
 // refresh loads a value. While no origin responds, the old one is used for awayFor.
 func (l *lookup[K, V]) refresh(ctx context.Context, id K, old cached[V], version uint64) (*V, error) {
-	value, err := l.load(ctx, id)
+	value, err := l.load(ctx, id, old.value != nil)
 	now := time.Now()
 	l.mu.Lock()
 	defer l.mu.Unlock()

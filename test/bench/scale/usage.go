@@ -24,7 +24,7 @@ const (
 	watcher
 	database // all processes of PostgreSQL
 	chain
-	edges // this process, with the proxy in front of PostgreSQL
+	edges // this process
 	processes
 )
 
