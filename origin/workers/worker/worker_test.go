@@ -3,6 +3,7 @@ package worker_test
 import (
 	"bytes"
 	"context"
+	"errors"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -144,6 +145,9 @@ func TestWorkerWithAnotherFFmpegGetsNothing(t *testing.T) {
 type other struct{ encode.Runner }
 
 func (other) Run(_ context.Context, j sandbox.Job) error {
+	if j.Stdout == nil {
+		return errors.ErrUnsupported // it has no AV1
+	}
 	_, err := j.Stdout.Write([]byte("ffmpeg version 1\nlibavcodec      1.  2.  3 /  1.  2.  3\n"))
 	return err
 }
