@@ -134,7 +134,7 @@ func logChanges(log *zap.Logger, was, is *Snapshot) {
 func (b *Ranker) review(now time.Time) bool {
 	b.view = b.members.View()
 	reports, verdicts := b.reports(Topic), b.reports(TrialTopic)
-	var edges []Edge
+	edges := make([]Edge, 0, len(b.edges))
 	for _, n := range b.view.Nodes {
 		if !n.Has(model.EdgeRole) {
 			continue
