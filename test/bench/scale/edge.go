@@ -76,7 +76,8 @@ func (e *edge) ready(nodes int) error {
 	return e.parts.Ready()
 }
 
-// play counts the segments that the viewers would request, for the statistics.
+// play does what the viewers' requests for segments would: it uses their sessions, and counts for the statistics.
+// Unused sessions would each be reported as idle, and again when allStillWatch looks at them.
 func (e *edge) play(ctx context.Context) error {
 	for tick := time.Tick(segmentTime); ; {
 		select {
@@ -86,6 +87,7 @@ func (e *edge) play(ctx context.Context) error {
 		}
 		e.mu.Lock()
 		for _, s := range e.viewers {
+			e.parts.Sessions.Grant(s.ticket)
 			s.segment = (s.segment + 1) % segments
 			e.parts.Audience.Segment(s.video, s.segment, segments)
 		}

@@ -73,7 +73,8 @@ func (c *cluster) measure(arrivals int, stored *snapshot, profile bool) *window 
 	var err error
 	w.memory, err = c.memory()
 	c.check(err)
-	say("%d edges, %d sessions, %d arrivals, %d collections; %s", w.edges, w.sessions, arrivals, collections()-collected, w.usage())
+	say("%d edges, %d sessions, %d arrivals, %d collections, %.1f GiB; %s",
+		w.edges, w.sessions, arrivals, collections()-collected, w.memory[edges]/(1<<30), w.usage())
 	if err := errors.Join(failed, w.judge(c.o)); err != nil { // the other measurements are still of use
 		say("failed: %v", err)
 		c.t.Fail()
