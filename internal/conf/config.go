@@ -147,7 +147,7 @@ type Origin struct {
 	UploadTTL      time.Duration `yaml:"upload_ttl" env:"UPLOAD_TTL"`   // an upload without progress for this long is deleted
 	Workers        int           `yaml:"workers" env:"WORKERS"`         // ffmpeg processes at a time; 0 leaves transcoding to nodes with the role worker
 	Preset         string        `yaml:"preset" env:"PRESET"`           // x264 preset
-	AV1            bool          `yaml:"av1" env:"AV1"`                 // whether new files get an AV1 ladder
+	AV1            bool          `yaml:"av1,omitempty" env:"AV1"`       // whether new files get an AV1 ladder
 	MaxHeight      int           `yaml:"max_height" env:"MAX_HEIGHT"`   // of the largest rendition (its short side)
 	Segment        int           `yaml:"segment_seconds" env:"SEGMENT_SECONDS"`
 	// KeyRecipients are the other origins for which exports may include content keys.

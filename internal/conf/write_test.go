@@ -1,7 +1,11 @@
 package conf_test
 
 import (
+	"errors"
+	"os"
 	"reflect"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -45,6 +49,19 @@ func TestNewSettingsAreWrittenOnlyIfSet(t *testing.T) {
 			if got := strings.Contains(string(b), name+":"); got != want {
 				t.Errorf("%s is written: %v, want %v", name, got, want)
 			}
+		}
+	}
+}
+
+func TestWrittenDefaultsHaveOnlySettingsOfTheSecondRelease(t *testing.T) {
+	known, err1 := os.ReadFile("testdata/settings-0.2.txt")
+	written, err2 := conf.Write(conf.Default())
+	if err := errors.Join(err1, err2); err != nil {
+		t.Fatal(err)
+	}
+	for _, m := range regexp.MustCompile(`(?m)^ *(\w+):`).FindAllStringSubmatch(string(written), -1) {
+		if !slices.Contains(strings.Fields(string(known)), m[1]) {
+			t.Errorf("release 0.2 rejects %s: leave it out while it has its default", m[1])
 		}
 	}
 }
