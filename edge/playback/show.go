@@ -29,6 +29,7 @@ const (
 // Shows has the heads of running shows; *live.Shows implements it.
 type Shows interface {
 	View(ctx context.Context, id model.VideoID) (*live.View, error)
+	Last(id model.VideoID) *live.View
 }
 
 // followShow returns the manifest of a running show with its segments and begun key windows, and sets a.show. If the
@@ -36,7 +37,7 @@ type Shows interface {
 func (a *answer) followShow(m *model.Manifest) (*model.Manifest, error) {
 	const op = "edge/playback.followShow"
 	if !m.Live {
-		a.show = &live.View{Head: hls.Recorded(m)}
+		a.show = a.endedShow(m)
 		return m, nil
 	}
 	for begun := time.Now(); ; {
@@ -62,6 +63,17 @@ func (a *answer) followShow(m *model.Manifest) (*model.Manifest, error) {
 			return nil, fault.New(op, fault.Unavailable, "this part of the show has not arrived")
 		}
 	}
+}
+
+// endedShow returns the view of a show that has ended. Its recording has no parts, but players that are in the middle
+// of the last segment still need them.
+func (a *answer) endedShow(m *model.Manifest) *live.View {
+	if k := a.object.kind; k == partObject || k == partsObject {
+		if last := a.Shows.Last(m.Video); last != nil && (last.Ended || k == partObject) {
+			return last
+		}
+	}
+	return &live.View{Head: hls.Recorded(m)}
 }
 
 // patience returns how long the request may wait for a newer view, 0 if it can be answered from this one.

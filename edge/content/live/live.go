@@ -97,6 +97,16 @@ func (s *Shows) View(ctx context.Context, id model.VideoID) (*View, error) {
 	return nil, fault.New("edge/content/live.View", fault.Unavailable, "show %s is interrupted: try again", id)
 }
 
+// Last returns the newest view of a show that is still followed, or nil. It does not prolong that.
+func (s *Shows) Last(id model.VideoID) *View {
+	if f, ok := s.followed.Load(id); ok {
+		if v := f.(*follower).view.Load(); v.Head != nil {
+			return v
+		}
+	}
+	return nil
+}
+
 func (s *Shows) followerOf(id model.VideoID) *follower {
 	known, ok := s.followed.Load(id)
 	if !ok {

@@ -70,6 +70,25 @@ func TestASaleStopsOnlyTheSellerAndTheRecordingPlays(t *testing.T) {
 	}
 }
 
+func TestTheLastPartsOutlastTheShow(t *testing.T) {
+	s := newStage(t)
+	s.send(tiny)
+	session := s.open("")
+	part := s.nextPart(session)
+	before, err := s.Viewer().Patient().Fetch(t.Context(), part)
+	noError(t, err)
+	s.live("end")
+	s.awaitText(session, "master.m3u8", "source/index.m3u8") // the edge has the recording
+	s.awaitText(session, "source/parts.m3u8", "#EXT-X-ENDLIST")
+	listed := regexp.MustCompile(`part-\d+\.m4s`).FindAllString(s.awaitText(session, "source/parts.m3u8", "part-"), -1)
+	for _, name := range listed {
+		noError(t, s.Served(t.Context(), session.URL("source/"+name)))
+	}
+	if after, err := s.Viewer().Fetch(t.Context(), part); err != nil || !slices.Equal(before, after) {
+		t.Errorf("a part had %d bytes, and has %d after the end: %v", len(before), len(after), err)
+	}
+}
+
 func TestABlockedRequestEndsWithTheRight(t *testing.T) {
 	s := newStage(t)
 	s.send(tiny)
