@@ -1,7 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Show } from '../src/playback/show';
 
-beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }).advanceTimersByTime(1));
+beforeEach(
+  () => void vi.useFakeTimers({ toFake: ['performance', 'setTimeout', 'clearTimeout'] }).advanceTimersByTime(1),
+);
 afterEach(() => void vi.useRealTimers());
 
 /** A viewer of a show whose newest part ends at 100 s, this many ms after playback began. */
@@ -12,7 +14,8 @@ function watching(since: number, loaded = 100) {
     buffered: { value: { length: 1, end: () => loaded } },
     play: { value: async () => undefined },
   });
-  const show = new Show(video);
+  const stuck = vi.fn();
+  const show = new Show(video, stuck);
   const read = (end: string) =>
     show.read({ live: true, m3u8: `#EXTM3U\n${end}\n`, edge: 100, age: 0, partTarget: 0.5 });
   const at = (time: number, event = 'timeupdate') => {
@@ -23,7 +26,7 @@ function watching(since: number, loaded = 100) {
   read('# run=0 interrupted=false');
   at(90, 'playing');
   vi.advanceTimersByTime(since);
-  return { show, video, read, at };
+  return { show, video, read, at, stuck };
 }
 
 test('a slow start is skipped once, if the live edge is loaded', () => {
@@ -68,4 +71,19 @@ test('playlists tell of an interruption, a new connection and the end', () => {
   expect([read('# run=0 interrupted=true'), show.interrupted]).toEqual([false, true]);
   expect([read('# run=7 interrupted=false'), show.interrupted]).toEqual([true, false]);
   expect([read('#EXT-X-ENDLIST'), show.running, show.edge]).toEqual([false, false, null]);
+});
+
+test.each([
+  ['stalls at the end', 99, 99, 1],
+  ['plays on', 96, 98, 0],
+  ['stalls far from the end', 20, 20, 0],
+])('after the show, only a stall at its end counts as stuck: a viewer who %s', (_, from, to, times) => {
+  const { read, at, stuck } = watching(5_000);
+  at(from, 'waiting');
+  vi.advanceTimersByTime(5_000);
+  expect(stuck).not.toHaveBeenCalled();
+  read('#EXT-X-ENDLIST');
+  at(to);
+  vi.advanceTimersByTime(5_000);
+  expect(stuck).toHaveBeenCalledTimes(times);
 });

@@ -99,7 +99,7 @@ export class Player {
   ) {
     video.addEventListener('seeking', () => this.hold());
     video.addEventListener('error', () => this.av1 && this.leaveAV1('device'));
-    this.show = new Show(video);
+    this.show = new Show(video, () => this.finishFromRecording());
   }
 
   get playing(): boolean {
@@ -266,6 +266,14 @@ export class Player {
     if (because === 'device') avoidAV1();
     this.av1Failed = true;
     this.restart(this.hls, this.video.played.length > 0 && !this.video.error);
+  }
+
+  /** Plays the rest of a show from whole segments. */
+  private finishFromRecording(): void {
+    const at = this.video.currentTime;
+    this.stop();
+    this.position = at; // even in the last second
+    this.start(this.master, this.route);
   }
 
   /** Starts again with a new playlist, once hls.js has finished with the old one. */

@@ -11,6 +11,9 @@ const calm = 30_000; // ms
 const farBehind = 4;
 /** The show goes on while a player starts. For this long, it skips that time, and a stall says nothing about the line. */
 const starting = 3_000; // ms
+/** After the end, a stall of this length within the last seconds means that the missing parts will not come. */
+const stuckAfter = 2_000; // ms
+const lastSeconds = 15;
 
 type Playlist = Pick<LevelDetails, 'live' | 'm3u8' | 'edge' | 'age' | 'partTarget'>;
 
@@ -25,9 +28,15 @@ export class Show {
   private shown = 0; // when playback began
   private skipped = false;
   private catching = false;
+  private end = Infinity; // in seconds, once the show has ended under this viewer
+  private endTimer: ReturnType<typeof setTimeout> | undefined;
 
-  /** The element gets the event `show` after each change. */
-  constructor(private readonly video: HTMLVideoElement) {
+  /** The element gets the event `show` after each change. `stuck` is called if playback cannot reach the show's end. */
+  constructor(
+    private readonly video: HTMLVideoElement,
+    private readonly stuck: () => void,
+  ) {
+    video.addEventListener('waiting', () => this.watchEnd());
     video.addEventListener('timeupdate', () => this.keepUp());
     video.addEventListener('playing', () => (this.shown ||= performance.now()));
     video.addEventListener('pause', () => this.follow(false));
@@ -66,7 +75,11 @@ export class Show {
   read(playlist: Playlist): boolean {
     const [, run = '', interrupted] = /# run=(\d+) interrupted=(true)?/.exec(playlist.m3u8.slice(-60)) ?? [];
     const renewed = !!run && !!this.run && run !== this.run;
-    if (this.running && !run) this.pace(this.video.defaultPlaybackRate);
+    if (this.running && !run) {
+      this.pace(this.video.defaultPlaybackRate);
+      this.end = playlist.edge;
+      this.watchEnd();
+    }
     this.playlist = run ? playlist : undefined;
     this.run = run;
     this.interrupted = !!interrupted;
@@ -79,6 +92,7 @@ export class Show {
   stop(): void {
     this.playlist = undefined;
     this.run = '';
+    this.end = Infinity;
     this.delay = leastDelay;
     this.shown = 0;
     this.skipped = this.interrupted = false;
@@ -90,6 +104,18 @@ export class Show {
     this.follow(true);
     if (this.behind > 1) this.video.currentTime = this.edge ?? 0;
     void this.video.play().catch(() => undefined);
+  }
+
+  /** hls.js never completes a segment of which it has some parts, once the others are gone. */
+  private watchEnd(): void {
+    const { video } = this;
+    const at = video.currentTime;
+    clearTimeout(this.endTimer);
+    if (at < this.end - lastSeconds) return;
+    this.endTimer = setTimeout(() => {
+      const stalled = !video.paused && !video.ended && Math.abs(video.currentTime - at) < 0.25;
+      if (stalled && this.end < Infinity) this.stuck();
+    }, stuckAfter);
   }
 
   private follow(following: boolean): void {
