@@ -70,7 +70,8 @@ export class Card {
       shown = [...refused.main, ...(isTV() ? Object.values(refused.more).flat() : [])]; // a remote control cannot unfold
     else if (cutOff) shown = cutOffActions(this.parts);
     else if (p.phase === 'signed-out') shown = signInChoices(choices, this.watchPage);
-    return { ...textOf(p, { audience, at: this.at, ...(needs && { needs }) }), choices: shown };
+    const passkey = !!p.refusal?.wallet && this.parts.login.isPasskey(p.refusal.wallet);
+    return { ...textOf(p, { audience, at: this.at, passkey, ...(needs && { needs }) }), choices: shown };
   }
 
   /** Picks the one button of a refusal: a way to a pass, or else another account. */

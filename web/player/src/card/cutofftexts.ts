@@ -13,7 +13,13 @@ export interface Context {
   needs?: Needs;
   /** Where the video stopped, in seconds. */
   at?: number;
+  /** Whether the viewer has signed in with a passkey. */
+  passkey?: boolean;
 }
+
+/** Whether the pass was destroyed, which is how its issuer takes it back. */
+export const isBurnt = (transfer: Transfer | undefined): boolean =>
+  !!transfer?.token_id && /^(0x0+)?$/.test(transfer.to);
 
 export function revokedText(p: Page, { audience = '', needs, at = 0 }: Context): { title: string; text: string } {
   if (p.reason === offSite)
@@ -31,7 +37,7 @@ export function revokedText(p: Page, { audience = '', needs, at = 0 }: Context):
         t('Once this wallet may watch again, the video continues from {position}.', position),
       ),
     };
-  if (p.transfer?.token_id && /^(0x0+)?$/.test(p.transfer.to))
+  if (isBurnt(p.transfer))
     return {
       title: t('This pass was cancelled or replaced'),
       text: t('If you did not expect this, ask whoever gave you the pass.'),

@@ -1,6 +1,6 @@
 // The panels around the player of the watch page, after a refusal or a cut-off.
 import { button, type Choice } from '../ui/choice';
-import { movedText } from './cutofftexts';
+import { isBurnt, movedText } from './cutofftexts';
 import { make } from '../ui/dom';
 import { spoken, t } from '../lang';
 import css from './panels.css?inline';
@@ -92,7 +92,7 @@ export class Panels {
         ),
       ),
     ];
-    this.show([proof], transfer ? beside : []);
+    this.show([proof], transfer && !isBurnt(transfer) ? beside : []);
   }
 
   private detailsOf(p: Page, needs: Needs | undefined): HTMLElement {

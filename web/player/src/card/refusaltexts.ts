@@ -13,12 +13,16 @@ export function withListRule(p: Page, needs: Needs | undefined): Page {
 }
 
 /** Why the gate refuses this wallet, and what the viewer can do now. `audience` is the sentence about who may watch. */
-export function deniedText(p: Page, audience: string): { title: string; text: string } {
+export function deniedText(p: Page, audience: string, passkey = false): { title: string; text: string } {
   const { pending, sales = [], rules = [] } = p.refusal ?? {};
   if (pending) return { title: refusedTitle(p.refusal), text: t('The video starts by itself once the pass is confirmed.') };
   const open = sales.find((s) => s.open);
   if (p.reason === notClaimed && p.detail) return { title: t('You did not get the pass'), text: p.detail };
   if (open) return { title: refusedTitle(p.refusal), text: offer(open) };
+  if (passkey && !onlyList(rules)) {
+    const next = t('If you have a claim link, open it. Otherwise, ask whoever gives out the passes.');
+    return { title: t('This passkey has no valid pass for this video'), text: together(audience, next) };
+  }
   const text = together(audience, onlyList(rules) ? t('Ask the creator to add this wallet, or try another account.') : t('Once this wallet has what is needed, the video starts by itself.'));
   const gone = sales.find((s) => !s.ended && s.sold >= s.supply);
   if (gone) return { title: isFree(gone) ? t('The free passes are gone') : t('The passes are sold out'), text };

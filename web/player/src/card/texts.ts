@@ -36,7 +36,7 @@ export function textOf(p: Page, known: Context = {}): { title: string; text: str
         ? { title: t('Your wallet has a question for you'), text: t('Answer it in {wallet}. Its window may be behind this one.', { wallet: p.wallet }) }
         : { title: t('Your pass is on its way'), text: t('It takes one or two blocks of the chain. Then the video starts by itself.') };
     case 'denied':
-      return deniedText(p, known.audience ?? '');
+      return deniedText(p, known.audience ?? '', known.passkey);
     case 'full':
       return { title: t('All seats of your pass are taken'), text: together(t('Another viewer is using it.'), t('Stop watching elsewhere, or wait until another viewer stops.'), t('The video then starts by itself.')) };
     case 'expired':
@@ -62,7 +62,7 @@ function signInText({ wallet, ways }: Page): { title: string; text: string } {
     case 'apps':
       return { title: t('Open this video in the app that has your pass'), text: t('The app asks you to sign a message, which costs nothing, and the video starts there.') };
     case 'window':
-      return { title: t('Sign in to watch'), text: t('A window opens in which you sign in with your wallet. It closes by itself.') };
+      return { title: t('Sign in to watch'), text: t('A window opens in which you sign in. It closes by itself.') };
     case 'passkey':
       return { title: t('Sign in to watch'), text: t('Use the passkey or the wallet that has your pass. On a new device, your passkey asks twice.') };
     case 'none':

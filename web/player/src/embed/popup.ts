@@ -3,6 +3,7 @@
 // with a secret that stays in the frame.
 import type { Api } from '../api/api';
 import { t } from '../lang';
+import { noteAccount, notedAccount } from '../passkey/known';
 
 const closeAfter = 3_000; // ms, if the frame is gone
 const closedEvery = 500; // ms between two looks whether the window was closed
@@ -38,8 +39,9 @@ function codeFrom(opened: Window): Promise<string> {
     window.addEventListener(
       'message',
       (e) => {
-        const code = (e.data as { streamgate?: unknown } | null)?.streamgate;
+        const { streamgate: code, passkey } = (e.data ?? {}) as { streamgate?: unknown; passkey?: unknown };
         if (e.source !== opened || e.origin !== location.origin || typeof code !== 'string') return;
+        if (typeof passkey === 'string') noteAccount(passkey);
         end.abort();
         opened.close();
         done(code);
@@ -57,7 +59,8 @@ export async function handOver(api: Api, challenge: string, otherwise: string): 
     return;
   }
   const { code } = await api.makeCode(challenge);
-  opener.postMessage({ streamgate: code }, location.origin);
+  const passkey = notedAccount();
+  opener.postMessage({ streamgate: code, ...(passkey && { passkey }) }, location.origin);
   // The frame closes the window. A message from a window that has closed would have no source.
   setTimeout(() => window.close(), closeAfter);
 }

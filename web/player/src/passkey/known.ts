@@ -20,6 +20,28 @@ export function remember(domain: string, key: Key, account: string): void {
   }
 }
 
+const storedAccount = 'streamgate:passkey-account';
+let signedIn = '';
+
+/** Notes the account of a passkey that has signed in. Frames and other sites learn only that, from a window. */
+export function noteAccount(account: string): void {
+  signedIn = account;
+  try {
+    localStorage.setItem(storedAccount, account);
+  } catch {
+    // After a reload, the page takes the account for a wallet's.
+  }
+}
+
+/** The account of the passkey that last signed in here, or ''. */
+export function notedAccount(): string {
+  try {
+    return signedIn || (localStorage.getItem(storedAccount) ?? known()?.account ?? '');
+  } catch {
+    return '';
+  }
+}
+
 /** The key that the page of a claim link has put into the address. */
 export const linked = (): Key | undefined => /^#passkey=(0x[\da-f]{128})$/.exec(location.hash)?.[1] as Key | undefined;
 

@@ -8,7 +8,7 @@ import type { Choice } from '../ui/screen';
 import { short } from '../text/short';
 import type { Unsigned } from '../state';
 import type { Parts } from '../parts';
-import { known, linked } from '../passkey/known';
+import { known, linked, noteAccount, notedAccount } from '../passkey/known';
 import { passkeyDomain, signWithPasskey } from '../passkey/way';
 import { isPhone } from './walletapps';
 import { WalletError } from './walleterror';
@@ -27,7 +27,6 @@ export class Login {
   private unannounced: Wallet | undefined; // offered only if no wallet announces itself
   private wallet: Wallet | undefined; // that signed in
   private account = ''; // that signed in
-  private passkey = ''; // the account of one that signed in
   private attempts = 0; // only the latest one's answer is used
   private signing = new AbortController(); // aborts the wait for the owners of a contract account
 
@@ -103,7 +102,8 @@ export class Login {
       const { issued, signature, address } = await signWithPasskey(at, (a) => api.challenge(a, this.chain(), false));
       if (this.attempts !== attempt) return;
       await api.verify(issued, signature);
-      [this.account, this.passkey] = [address, address];
+      this.account = address;
+      noteAccount(address);
     } catch (e) {
       if (this.attempts !== attempt) return;
       store.send({ type: 'failed', detail: words(e) });
@@ -128,7 +128,7 @@ export class Login {
   }
 
   isPasskey(account: string): boolean {
-    return same(this.passkey || (known()?.account ?? ''), account);
+    return same(notedAccount(), account);
   }
 
   /** The wallet that has an account. After a visit to another page, it must be found again. */
