@@ -89,7 +89,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 		Proxies: c.TrustedProxies.Networks(), Origins: c.AllowedOrigins, ReadGate: r.readGate, Ready: r.Health.Ready,
 		CheckTestGate: r.checkTestGate, IsTestChain: chains.IsTest, PublicURL: strings.TrimSuffix(c.PublicURL, "/"),
 		Limits:          api.Limits{Bytes: c.MaxUploadBytes, Duration: longest, Pixels: pixels},
-		MaxArchiveBytes: c.QuotaBytes, Ingest: c.Ingest(), Log: r.Log},
+		MaxArchiveBytes: c.QuotaBytes, Ingest: c.Ingest(), AV1: c.AV1, Log: r.Log},
 		api.Parts{
 			Videos: videos{r}, Posters: r.posters, Shows: r.shows,
 			Captions: texttrack.Tracks{Catalog: r.catalog, Setter: r.videos, Blobs: r.store, Keys: r.keys},

@@ -62,6 +62,8 @@ type Config struct {
 	Streams int // limit of open event streams, 0 for 256
 	// Limits are what GET /v1/formats reports.
 	Limits Limits
+	// AV1 is whether new files get AV1 by default, which that route reports too.
+	AV1 bool
 	// MaxArchiveBytes is the limit for an archive that is imported in one request; 0 allows none.
 	MaxArchiveBytes int64
 	Log             *zap.Logger

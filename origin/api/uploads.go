@@ -24,7 +24,8 @@ type Limits struct {
 // formats answers GET /v1/formats: the file formats that the origin accepts, and its limits.
 func (s *Server) formats(w http.ResponseWriter, _ *http.Request) error {
 	return rest.Send(w, http.StatusOK, map[string]any{"formats": container.All(), "max_bytes": s.cfg.Limits.Bytes,
-		"max_duration_seconds": int(s.cfg.Limits.Duration.Seconds()), "max_pixels": s.cfg.Limits.Pixels})
+		"max_duration_seconds": int(s.cfg.Limits.Duration.Seconds()), "max_pixels": s.cfg.Limits.Pixels,
+		"av1": s.cfg.AV1})
 }
 
 // uploads passes the request to the tus server. A shutdown ends the request: the bytes received

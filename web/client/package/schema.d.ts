@@ -4494,6 +4494,8 @@ export interface components {
             max_duration_seconds: number;
             /** @description Limit for a picture, width times height. */
             max_pixels: number;
+            /** @description Whether new files also get AV1 unless their video says otherwise. */
+            av1: boolean;
         };
         /** @description A link for one upload. */
         UploadLink: {

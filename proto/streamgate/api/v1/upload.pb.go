@@ -76,7 +76,9 @@ type ListFormatsResponse struct {
 	MaxBytes           int64 `protobuf:"varint,2,opt,name=max_bytes,json=maxBytes,proto3" json:"max_bytes,omitempty"`
 	MaxDurationSeconds int64 `protobuf:"varint,3,opt,name=max_duration_seconds,json=maxDurationSeconds,proto3" json:"max_duration_seconds,omitempty"`
 	// Limit for a picture, width times height.
-	MaxPixels     int64 `protobuf:"varint,4,opt,name=max_pixels,json=maxPixels,proto3" json:"max_pixels,omitempty"`
+	MaxPixels int64 `protobuf:"varint,4,opt,name=max_pixels,json=maxPixels,proto3" json:"max_pixels,omitempty"`
+	// Whether new files also get AV1 unless their video says otherwise.
+	Av1           bool `protobuf:"varint,5,opt,name=av1,proto3" json:"av1,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -137,6 +139,13 @@ func (x *ListFormatsResponse) GetMaxPixels() int64 {
 		return x.MaxPixels
 	}
 	return 0
+}
+
+func (x *ListFormatsResponse) GetAv1() bool {
+	if x != nil {
+		return x.Av1
+	}
+	return false
 }
 
 type CreateUploadLinkRequest struct {
@@ -638,13 +647,14 @@ const file_streamgate_api_v1_upload_proto_rawDesc = "" +
 	"\x1estreamgate/api/v1/upload.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\"V\n" +
 	"\x12ListFormatsRequest\x12@\n" +
 	"\x06fields\x18\x01 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
-	"\x06FieldsR\x06fields\"\xbe\x02\n" +
+	"\x06FieldsR\x06fields\"\xd0\x02\n" +
 	"\x13ListFormatsResponse\x12G\n" +
 	"\aformats\x18\x01 \x03(\v2-.streamgate.api.v1.ListFormatsResponse.FormatR\aformats\x12\x1b\n" +
 	"\tmax_bytes\x18\x02 \x01(\x03R\bmaxBytes\x120\n" +
 	"\x14max_duration_seconds\x18\x03 \x01(\x03R\x12maxDurationSeconds\x12\x1d\n" +
 	"\n" +
-	"max_pixels\x18\x04 \x01(\x03R\tmaxPixels\x1ap\n" +
+	"max_pixels\x18\x04 \x01(\x03R\tmaxPixels\x12\x10\n" +
+	"\x03av1\x18\x05 \x01(\bR\x03av1\x1ap\n" +
 	"\x06Format\x12'\n" +
 	"\x04name\x18\x01 \x01(\tB\x13\x8a\xe7\x18\x0fb\r\"MP4 and MOV\"R\x04name\x12\x18\n" +
 	"\aendings\x18\x02 \x03(\tR\aendings\x12\x19\n" +

@@ -30,9 +30,10 @@ export function ActivityPage(): JSX.Element {
   const [type, setType] = useState<string>('');
   const events = useEvents(type || access.join());
   const names = useNames();
-  const people = usePeople(events.all ?? []);
   const a = activity.data;
   const watched = a?.videos.filter((v) => v.watching > 0) ?? [];
+  const present = watched.flatMap((v) => v.wallets ?? []).map((wallet) => ({ wallet }));
+  const people = usePeople([...present, ...(events.all ?? [])]);
   const newest = events.all?.[0]?.id;
   useEffect(() => {
     const timer = setTimeout(activity.reload, settle); // what has just happened changes the numbers
@@ -137,7 +138,7 @@ export function ActivityPage(): JSX.Element {
                   </h3>
                   <p class="people">
                     {list([
-                      ...(v.wallets ?? []).map(short),
+                      ...(v.wallets ?? []).map((wallet) => people[wallet.toLowerCase()] || short(wallet)),
                       ...(v.watching > (v.wallets ?? []).length
                         ? [t('{n} more', { n: v.watching - (v.wallets ?? []).length })]
                         : []),

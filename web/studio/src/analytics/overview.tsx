@@ -71,7 +71,7 @@ export function Definitions({ of: a }: { of: Analytics }): JSX.Element {
     <>
       <p class="note up2">
         {t(
-          'A play is each time somebody is let in. Viewers are different wallets, estimated; without a wallet, each play is a viewer. Watch time is the video that players loaded. Previews do not count. Days begin at 00:00 UTC.',
+          'A play is each time somebody is let in. Viewers are different wallets or passkeys, estimated; without a sign-in, each play is a viewer. Watch time is the video that players loaded. Previews do not count. Days begin at 00:00 UTC.',
         )}
       </p>
       {a.earlier_until && (

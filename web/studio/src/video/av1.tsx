@@ -1,11 +1,14 @@
 // A video's AV1 ladder: whether it is to have one, and what it saves.
 import type { JSX } from 'preact';
 import { t } from '../lang';
+import { isOpenShow } from '../live/show';
 import type { Video } from '../types';
 import { ConfirmButton } from '../ui/bits';
+import { useLoad } from '../use';
 import { change } from './actions';
 import { Choice } from './choice';
 import type { SectionProps } from './section';
+import { prepared } from './status';
 
 function note({ av1_status: status }: Video): string {
   switch (status?.state) {
@@ -22,9 +25,12 @@ function note({ av1_status: status }: Video): string {
 
 export function AV1({ video: v, save, busy }: SectionProps): JSX.Element {
   const set = (av1: boolean): void => void save(() => change(v.id, { av1 }));
+  const byDefault = useLoad<{ av1?: boolean }>('/v1/formats').data?.av1;
+  const fileToCome = !prepared(v) || !!v.replacement || isOpenShow(v);
   if (v.av1_status?.state !== 'ready') {
+    const on = v.av1 ?? (!!v.av1_status || (fileToCome && !!byDefault));
     return (
-      <Choice on={v.av1 ?? !!v.av1_status} disabled={busy} set={set} title={t('Also encode in AV1')}>
+      <Choice on={on} disabled={busy} set={set} title={t('Also encode in AV1')}>
         {note(v)}
       </Choice>
     );

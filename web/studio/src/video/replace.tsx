@@ -74,9 +74,35 @@ function NextFile(part: SectionProps): JSX.Element {
     await remove(id);
     return undefined;
   });
+  // The first new file of a show is its own recording, which the creator has not asked for.
+  const words =
+    v.show && !v.replaced && !sending
+      ? {
+          title: t('The recording: {state}', { state: s.title }),
+          meanwhile: t('Until it is ready in all sizes, viewers get the show as it was sent.'),
+          label: t('Keep it as it was sent'),
+          question: t('Stop for good? The recording then gets no other sizes, and cannot be exported.'),
+          yes: t('Stop'),
+        }
+      : {
+          title: t('The new file: {state}', { state: s.title }),
+          meanwhile: t('Until it is ready, viewers get the old one.'),
+          label: t('Keep the old file'),
+          question: t('Discard the new file?'),
+          yes: t('Discard'),
+        };
+  const buttons = (
+    <>
+      {waits && <Continue video={next.data} />}
+      <ConfirmButton label={words.label} question={words.question} yes={words.yes} does={keep} />
+    </>
+  );
   return (
-    <div class="up2"><Notice sign={s.sign} {...(s.done !== undefined && { done: s.done })} title={t('The new file: {state}', { state: s.title })} buttons={<>{waits && <Continue video={next.data} />}<ConfirmButton label={t('Keep the old file')} question={t('Discard the new file?')} yes={t('Discard')} does={keep} /></>}>
-      {s.note && `${s.note} `}{t('Until it is ready, viewers get the old one.')}
-    </Notice></div>
+    <div class="up2">
+      <Notice sign={s.sign} {...(s.done !== undefined && { done: s.done })} title={words.title} buttons={buttons}>
+        {s.note && `${sentence(s.note)} `}
+        {words.meanwhile}
+      </Notice>
+    </div>
   );
 }

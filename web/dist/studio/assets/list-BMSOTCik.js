@@ -1,1 +1,0 @@
-export{t as PassList}from"./list-B7pL1CJv.js";

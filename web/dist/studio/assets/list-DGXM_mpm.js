@@ -1,0 +1,1 @@
+export{t as PassList}from"./list-D9zm14xB.js";
