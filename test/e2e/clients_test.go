@@ -105,7 +105,9 @@ func (d *site) replay(t *testing.T, e clients.Exchange, values clients.Values, i
 			}
 		}
 		if e.Answer != nil && len(faults) == 0 {
-			faults = clients.Missing(json.RawMessage(values.Fill(string(e.Answer))), answer, ids)
+			// The demos of releases 0.2 and 0.3 gave their collection another name.
+			was := strings.ReplaceAll(values.Fill(string(e.Answer)), "StreamGate Demo Pass", "Wanderer Pass")
+			faults = clients.Missing(json.RawMessage(was), answer, ids)
 		}
 		if len(faults) == 0 || e.Method != http.MethodGet || time.Now().After(until) {
 			return faults
