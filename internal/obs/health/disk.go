@@ -118,12 +118,6 @@ func (d *Disk) Check() []Reason {
 	return out
 }
 
-// Free returns the free bytes of the disk, 0 if unknown.
-func (d *Disk) Free() int64 {
-	free, _, _ := d.space()
-	return free
-}
-
 func (d *Disk) space() (free, size int64, err error) {
 	var s unix.Statfs_t
 	if err := unix.Statfs(d.dir, &s); err != nil {

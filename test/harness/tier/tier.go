@@ -22,14 +22,6 @@ func Slow(t testing.TB) {
 // Timed reports whether this run judges times and stalls.
 func Timed() bool { return os.Getenv("TIMED") == "yes" }
 
-// OnlyTimed skips a test whose whole subject is a time limit, unless this run judges times.
-func OnlyTimed(t testing.TB) {
-	t.Helper()
-	if !Timed() {
-		t.Skip("judges times; `make test-all` runs it")
-	}
-}
-
 // Variant leaves case i of a costly table to `make test-all`, unless it is the first.
 func Variant(t testing.TB, i int) {
 	t.Helper()

@@ -2,6 +2,3 @@
 export function short(address: string): string {
   return `${address.slice(0, 6)}…${address.slice(-4)}`;
 }
-
-/** A text with short addresses. */
-export const withShort = (text: string): string => text.replace(/0x[0-9a-fA-F]{40}/g, short);

@@ -1,0 +1,1 @@
+export{t as PassList}from"./list-Cq7o3p-I.js";
