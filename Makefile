@@ -319,8 +319,9 @@ bench-edge: setup build ## CPU time per byte, compared with release 0.2, nginx, 
 	test/bench/edge/run.sh $(FLAGS)
 
 .PHONY: bench-edge-previous
-bench-edge-previous: setup build ## the same against release 0.2 alone, in 3 minutes; AGAINST=COMMIT, FLAGS
-	ALONE=yes PLAIN=yes test/bench/edge/run.sh -lines= -conns 200 -sizes 1m,200k,2k -rounds 30 -each 600ms $(FLAGS)
+bench-edge-previous: setup build ## the same against release 0.3 alone, in 3 minutes; AGAINST=COMMIT, FLAGS
+	AGAINST=$(or $(AGAINST),e75aa8b0) ALONE=yes PLAIN=yes test/bench/edge/run.sh \
+		-lines= -conns 200 -sizes 1m,200k,2k -rounds 30 -each 600ms $(FLAGS)
 
 .PHONY: bench-viewers
 bench-viewers: N = 10000
