@@ -1,6 +1,6 @@
 // The least page that plays the files: hls.js as the watch page has it, and nothing else.
 import Hls from 'hls.js';
-import { config } from '../../../../web/player/src/playback/player';
+import { config } from '../../../../web/player/src/playback/config';
 
 const video = document.getElementById('video') as HTMLVideoElement;
 const hls = new Hls(config);

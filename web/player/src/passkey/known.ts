@@ -23,11 +23,11 @@ export function remember(domain: string, key: Key, account: string): void {
 const storedAccount = 'streamgate:passkey-account';
 let signedIn = '';
 
-/** Notes the account of a passkey that has signed in. Frames and other sites learn only that, from a window. */
+/** Remembers that this account is a passkey's, until the tab closes. Frames and other sites cannot use known(). */
 export function noteAccount(account: string): void {
   signedIn = account;
   try {
-    localStorage.setItem(storedAccount, account);
+    sessionStorage.setItem(storedAccount, account);
   } catch {
     // After a reload, the page takes the account for a wallet's.
   }
@@ -36,7 +36,7 @@ export function noteAccount(account: string): void {
 /** The account of the passkey that last signed in here, or ''. */
 export function notedAccount(): string {
   try {
-    return signedIn || (localStorage.getItem(storedAccount) ?? known()?.account ?? '');
+    return signedIn || (sessionStorage.getItem(storedAccount) ?? known()?.account ?? '');
   } catch {
     return '';
   }

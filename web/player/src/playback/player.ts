@@ -5,43 +5,13 @@ import { retryAfter } from '../api/api';
 import { AudioTracks } from './audio';
 import { avoidAV1, decodesWell, triesAV1 } from './av1';
 import { atEdge, isAtCdn } from './cdn';
+import { config } from './config';
 import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from './cmcd';
 import { Requests } from './loader';
 import { isSlow, keep, savesData } from './settings';
 import { trimBetweenParts } from './backbuffer';
 import { PartAwareAbr } from './partrate';
 import { Show } from './show';
-
-/**
- * The buffer is short, because a viewer who loses the right could still watch what is buffered.
- * The edge holds key requests until the key is due, so a slow key response is not an error.
- */
-export const config: Partial<HlsConfig> = {
-  // Unused features: level caps by player size and by dropped frames, ID3.
-  capLevelController: undefined as unknown as HlsConfig['capLevelController'],
-  fpsController: undefined as unknown as HlsConfig['fpsController'],
-  id3TrackController: undefined as unknown as HlsConfig['id3TrackController'],
-  // The page detects draining and dead edges sooner and directs each request itself (`route`).
-  // Content steering would interfere with that.
-  contentSteeringController: undefined as unknown as HlsConfig['contentSteeringController'],
-  // Use prefetched segments (prefetch.ts) at once instead of at the next tick of hls.js, up to
-  // 100 ms after the element is ready.
-  startFragPrefetch: true,
-  maxBufferLength: 10,
-  maxMaxBufferLength: 10,
-  backBufferLength: 30,
-  // A dead edge does not answer. Time out while the buffer still lasts, so that another edge can
-  // take over.
-  fragLoadPolicy: {
-    default: {
-      maxTimeToFirstByteMs: 4_000,
-      maxLoadTimeMs: 30_000,
-      timeoutRetry: { maxNumRetry: 6, retryDelayMs: 0, maxRetryDelayMs: 1_000 },
-      errorRetry: { maxNumRetry: 8, retryDelayMs: 300, maxRetryDelayMs: 2_000 },
-    },
-  },
-  keyLoadPolicy: { default: { maxTimeToFirstByteMs: 35_000, maxLoadTimeMs: 40_000, timeoutRetry: null, errorRetry: null } },
-};
 
 /** The tallest rendition for viewers who save data. */
 const savingHeight = 480;

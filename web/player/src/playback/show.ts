@@ -106,7 +106,7 @@ export class Show {
     void this.video.play().catch(() => undefined);
   }
 
-  /** hls.js never completes a segment of which it has some parts, once the others are gone. */
+  /** Detects a stall at the end: if a segment's last parts are gone, hls.js does not load the whole segment instead. */
   private watchEnd(): void {
     const { video } = this;
     const at = video.currentTime;
