@@ -80,6 +80,7 @@ func parse(name string, args, environ []string, errOut io.Writer) (Config, error
 	}
 	f.StringVar(&cfg.Addr, "addr", "127.0.0.1:8545", "loopback host:port for JSON-RPC over HTTP and WebSocket")
 	f.StringVar(&cfg.Dir, "data", "", "folder in which the chain is kept, to continue from it at the next start (default: only in memory)")
+	f.BoolVar(&cfg.Amsterdam, "amsterdam", false, "run with the Amsterdam hard fork, which raises the gas cost of new accounts, storage and code")
 	id := f.Uint64("chain-id", 31337, "EIP-155 chain id")
 	fund := f.String("fund", "", "addresses that start with 10,000 ether, separated by commas")
 	f.DurationVar(&cfg.MaxAhead, "max-ahead", cfg.MaxAhead, "how far block times may run ahead of the clock in a burst of transactions ("+maxAheadVariable+")")

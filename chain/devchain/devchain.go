@@ -43,6 +43,9 @@ const MulticallAddress = "0xcA11bde05977b3631167028862bE2a173976CA11"
 
 const (
 	gasLimit = 30_000_000
+	// amsterdamGasLimit leaves room for a contract of 24 KB, whose code alone costs 37.6 million
+	// gas under EIP-8037.
+	amsterdamGasLimit = 60_000_000
 	// minTip is in wei. Wallets offer a tip of 1 wei on an idle chain; with geth's
 	// default minimum their transactions would stay pending.
 	minTip = 1
@@ -61,6 +64,9 @@ type Config struct {
 	Dir      string          // folder in which the chain is kept; empty for none. Fund counts at the first start only
 	Manual   bool            // seal only on Commit
 	Log      *zap.Logger     // nil for none
+	// Amsterdam activates that hard fork in the genesis block. It raises the cost of new accounts,
+	// storage and code (EIP-8037). A chain that is kept in Dir cannot change this later.
+	Amsterdam bool
 }
 
 // Chain is a running chain. Commit, Fork and Close may be called from any goroutine.
@@ -135,7 +141,7 @@ func (c *Chain) open(host string, port int) error {
 	ec.SyncMode = ethconfig.FullSync
 	ec.TxPool.NoLocals = true
 	ec.Miner.GasPrice = big.NewInt(minTip)
-	ec.Miner.GasCeil = gasLimit
+	ec.Miner.GasCeil = ec.Genesis.GasLimit
 	ec.RPCTxFeeCap = 0
 	if c.cfg.Dir != "" {
 		if err := c.useDisk(&ec); err != nil {
@@ -169,6 +175,11 @@ func (c *Chain) genesis() *core.Genesis {
 	cfg := *params.AllDevChainProtocolChanges
 	cfg.ChainID = new(big.Int).SetUint64(uint64(c.cfg.ChainID))
 	cfg.BogotaTime = nil // an unreleased hard fork with other gas costs
+	blockGas := uint64(gasLimit)
+	if c.cfg.Amsterdam {
+		cfg.AmsterdamTime = new(uint64)
+		blockGas = amsterdamGasLimit
+	}
 	alloc := core.SystemContractAllocs()
 	ether := new(big.Int).Mul(big.NewInt(10_000), big.NewInt(params.Ether))
 	for _, a := range c.cfg.Fund {
@@ -178,7 +189,7 @@ func (c *Chain) genesis() *core.Genesis {
 	alloc[common.Address(chains.Factory())] = types.Account{Balance: new(big.Int), Code: common.FromHex(chains.FactoryCode)}
 	alloc[common.Address(chains.DelegateRegistry(c.cfg.ChainID))] = types.Account{Balance: new(big.Int), Code: common.FromHex(bindings.DelegateRegistryRuntime)}
 	alloc[common.Address(chains.AccountRegistry())] = types.Account{Balance: new(big.Int), Code: common.FromHex(bindings.AccountRegistryRuntime)}
-	return &core.Genesis{Config: &cfg, GasLimit: gasLimit, Alloc: alloc, Timestamp: uint64(time.Now().Add(-time.Minute).Unix()),
+	return &core.Genesis{Config: &cfg, GasLimit: blockGas, Alloc: alloc, Timestamp: uint64(time.Now().Add(-time.Minute).Unix()),
 		BaseFee: big.NewInt(params.InitialBaseFee), Difficulty: new(big.Int)}
 }
 

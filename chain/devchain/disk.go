@@ -44,6 +44,13 @@ func (c *Chain) useDisk(ec *ethconfig.Config) error {
 	if cfg := ec.Genesis.Config; cfg == nil || cfg.ChainID == nil || cfg.ChainID.Uint64() != uint64(c.cfg.ChainID) {
 		return fmt.Errorf("%s holds a chain whose id is not %d", c.cfg.Dir, c.cfg.ChainID)
 	}
+	hasAmsterdam := ec.Genesis.Config.AmsterdamTime != nil
+	if hasAmsterdam && !c.cfg.Amsterdam {
+		return fmt.Errorf("%s holds a chain with the Amsterdam fork", c.cfg.Dir)
+	}
+	if !hasAmsterdam && c.cfg.Amsterdam {
+		return fmt.Errorf("%s holds a chain without the Amsterdam fork", c.cfg.Dir)
+	}
 	return nil
 }
 
