@@ -191,18 +191,20 @@ test-objects: ## test objects and backups with a real S3 server; its first run b
 	S3_SERVER="$$(test/harness/s3test/install.sh)" $(GO) test -count=1 -v ./internal/storage/objects ./origin/transfer/backup
 
 .PHONY: test-upgrade
-test-upgrade: build ## upgrade a cluster of releases 0.1 and 0.2 node by node under load
+test-upgrade: build ## upgrade a cluster of releases 0.1, 0.2 and 0.3 node by node under load
 	FROM=0865a91 $(GO) test -vet=off -timeout 20m -count=1 ./test/release/upgrade
 	FROM=e36438ba $(GO) test -vet=off -timeout 20m -count=1 ./test/release/upgrade
+	FROM=e75aa8b0 $(GO) test -vet=off -timeout 20m -count=1 ./test/release/upgrade
 
 .PHONY: test-upgrade-previous
-test-upgrade-previous: build ## the same from the previous release, 0.3
-	FROM=e75aa8b0 $(GO) test -vet=off -timeout 20m -count=1 ./test/release/upgrade
+test-upgrade-previous: build ## the same from the previous release, 0.4
+	FROM=289a53d4 $(GO) test -vet=off -timeout 20m -count=1 ./test/release/upgrade
 
 .PHONY: upgrade-drill
 upgrade-drill: DRILLS = S3_SERVER="$$(test/harness/s3test/install.sh)" DRILL=1 $(GO) test -timeout 30m -count=1 -v ./test/release/upgrade
 upgrade-drill: build ## data of all releases in this one and back, embedded and in PostgreSQL; `streamgate migrate`, killed at every step
 	$(DRILLS) -run 'TestDataOfThe|TestDatabaseThat|TestKilledMove'
+	FROM=e75aa8b0 $(DRILLS) -run 'TestDataOfThe|TestDatabaseThat'
 	FROM=e36438ba $(DRILLS) -run 'TestDataOfThe|TestDatabaseThat'
 
 .PHONY: test-browser
@@ -319,8 +321,8 @@ bench-edge: setup build ## CPU time per byte, compared with release 0.2, nginx, 
 	test/bench/edge/run.sh $(FLAGS)
 
 .PHONY: bench-edge-previous
-bench-edge-previous: setup build ## the same against release 0.3 alone, in 3 minutes; AGAINST=COMMIT, FLAGS
-	AGAINST=$(or $(AGAINST),e75aa8b0) ALONE=yes PLAIN=yes test/bench/edge/run.sh \
+bench-edge-previous: setup build ## the same against release 0.4 alone, in 3 minutes; AGAINST=COMMIT, FLAGS
+	AGAINST=$(or $(AGAINST),289a53d4) ALONE=yes PLAIN=yes test/bench/edge/run.sh \
 		-lines= -conns 200 -sizes 1m,200k,2k -rounds 30 -each 600ms $(FLAGS)
 
 .PHONY: bench-viewers

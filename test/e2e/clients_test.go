@@ -5,8 +5,6 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -19,7 +17,11 @@ import (
 // The requests of earlier releases' command lines get answers with all that those releases read.
 func TestEarlierClientsStillWork(t *testing.T) {
 	slow(t)
-	demo := own(t, recordedSample(t))
+	sample, err := clients.Sample(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	demo := own(t, sample)
 	files, err := filepath.Glob("../interop/clients/testdata/*.json")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("%d recordings, %v", len(files), err)
@@ -39,22 +41,6 @@ func TestEarlierClientsStillWork(t *testing.T) {
 			}
 		})
 	}
-}
-
-// recordedSample makes a film with the name and the tracks of the demo's video in the recordings.
-func recordedSample(t *testing.T) string {
-	t.Helper()
-	dir := t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, "text.srt"), []byte("1\n00:00:01,000 --> 00:00:02,000\nText\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	cmd := exec.CommandContext(t.Context(), "ffmpeg", strings.Fields(`-v error -f lavfi -i testsrc2=size=160x90:duration=4 -f lavfi -i sine=duration=4
-		-i text.srt -map 0 -map 1 -map 2 -map 2 -metadata:s:s:0 language=eng -metadata:s:s:1 language=spa -c:s mov_text -colorspace bt709 sample.mp4`)...)
-	cmd.Dir = dir
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("ffmpeg: %v: %s", err, out)
-	}
-	return filepath.Join(dir, "sample.mp4")
 }
 
 // replay sends a recorded request, and returns what today's answer lacks. Reads are repeated until

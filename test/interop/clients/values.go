@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 
 	"github.com/streamgate/streamgate/test/harness"
 )
@@ -17,6 +18,21 @@ func Of(c *harness.Cluster) Values {
 		v[w.Name] = w.Address
 	}
 	return v
+}
+
+// Sample writes the film that the demo publishes in recordings and replays, and returns its path. It has the name
+// and the tracks of the demo's own video in releases before 0.4.
+func Sample(dir string) (string, error) {
+	if err := os.WriteFile(filepath.Join(dir, "text.srt"), []byte("1\n00:00:01,000 --> 00:00:02,000\nText\n"), 0o600); err != nil {
+		return "", err
+	}
+	cmd := exec.Command("ffmpeg", strings.Fields(`-v error -f lavfi -i testsrc2=size=160x90:duration=4 -f lavfi -i sine=duration=4
+		-i text.srt -map 0 -map 1 -map 2 -map 2 -metadata:s:s:0 language=eng -metadata:s:s:1 language=spa -c:s mov_text -colorspace bt709 sample.mp4`)...)
+	cmd.Dir = dir
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return "", fmt.Errorf("ffmpeg: %w: %s", err, out)
+	}
+	return filepath.Join(dir, "sample.mp4"), nil
 }
 
 // Files writes the files that the commands name, and returns their paths.

@@ -58,7 +58,7 @@ for way in $ways; do
 	start=$SECONDS
 	echo "== upgrade by $way"
 	first=$cache/dist/streamgate_0.4.0_$arch.deb
-	[ "$way" != hand ] || first=$(test/release/packages/previous.sh e75aa8b0 0.4.0)
+	[ "$way" != hand ] || first=$(test/release/packages/previous.sh 289a53d4 0.4.0)
 	unshare --mount --net --pid --fork --kill-child --mount-proc bash -euc '
 		mkdir -p /run/netns /etc/netns && mount -t tmpfs tmpfs /run/netns && mount -t tmpfs tmpfs /etc/netns && exec "$0" "$@"' \
 		test/release/deploy/follow.sh "$way" "$first" "$cache/dist/streamgate_0.5.0_$arch.deb"

@@ -25,7 +25,8 @@ trap 'rm -rf "$work"' EXIT
 chmod 711 "$work" # for PostgreSQL's user
 export STREAMGATE_TEST_RELEASES=$work
 git archive --prefix first/ e36438ba deploy/helm deploy/monitoring | tar -x -C "$work"
-git archive --prefix previous/ e75aa8b0 deploy/helm deploy/monitoring | tar -x -C "$work"
+git archive --prefix 0.3/ e75aa8b0 deploy/helm deploy/monitoring | tar -x -C "$work"
+git archive --prefix 0.4/ 289a53d4 deploy/helm deploy/monitoring | tar -x -C "$work"
 for version in 1.0.0 2.0.0; do
 	go build -ldflags "-s -w -X main.version=$version" -o "$work/$version" .
 done

@@ -57,14 +57,19 @@ func TestBadOriginIsRolledBackWithEveryPod(t *testing.T) {
 	})
 }
 
-func TestUpgradeFromThePreviousChart(t *testing.T) {
-	r := newRelease(t, "helm4")
-	r.install(built("previous/deploy/helm/streamgate"), quick)
-	r.awaitAll("1.0.0")
-	r.must(r.upgrade("image.tag=2.0.0"))
-	r.wantStarted("edge-1:2.0.0 edge-0:2.0.0 watcher-0:2.0.0 origin-0:2.0.0")
-	r.must(r.do("rollback", releaseName))
-	r.awaitAll("1.0.0")
+func TestUpgradeFromEarlierCharts(t *testing.T) {
+	t.Parallel()
+	for _, version := range []string{"0.3", "0.4"} {
+		t.Run(version, func(t *testing.T) {
+			r := newRelease(t, "helm4")
+			r.install(built(version+"/deploy/helm/streamgate"), quick)
+			r.awaitAll("1.0.0")
+			r.must(r.upgrade("image.tag=2.0.0"))
+			r.wantStarted("edge-1:2.0.0 edge-0:2.0.0 watcher-0:2.0.0 origin-0:2.0.0")
+			r.must(r.do("rollback", releaseName))
+			r.awaitAll("1.0.0")
+		})
+	}
 }
 
 // Its origin and watcher have the immutable pod management policy OrderedReady.

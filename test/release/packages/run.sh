@@ -39,7 +39,7 @@ if [ -z "${REUSE:-}" ]; then
 	[[ $tests != *deb* && $tests != *rpm* ]] || build $old deb,rpm # to upgrade from
 	build $new "${tests// /,}"
 fi
-[[ $tests != *deb* ]] || previous_deb=$(test/release/packages/previous.sh e75aa8b0 $previous)
+[[ $tests != *deb* ]] || previous_deb=$(test/release/packages/previous.sh 289a53d4 $previous)
 (cd "$cache/dist" && sha256sum --quiet --check SHA256SUMS)
 ffmpeg -v error -f lavfi -i testsrc2=s=160x90:r=25:d=4 -f lavfi -i sine=d=4 -c:v libx264 -c:a aac "$work/film.mp4"
 

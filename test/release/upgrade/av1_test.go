@@ -10,6 +10,9 @@ import (
 )
 
 func TestAnOlderEdgeServesTheH264OfAVideoWithAV1(t *testing.T) {
+	if !fromBefore04(t) {
+		t.Skip("edges serve AV1 since release 0.4")
+	}
 	was, now := builds(t)
 	s := start(t, was, now)
 	s.run(t, "origin-1", now)
@@ -35,4 +38,39 @@ func TestAnOlderEdgeServesTheH264OfAVideoWithAV1(t *testing.T) {
 	if got := s.AwaitAV1(t, id, "").Manifest.Root; got != want {
 		t.Errorf("root %s, want %s", got, want)
 	}
+}
+
+func TestBothReleasesServeTheAV1ThatEitherEncoded(t *testing.T) {
+	if fromBefore04(t) {
+		t.Skip("releases before 0.4 have no AV1")
+	}
+	was, now := builds(t)
+	s := start(t, was, now)
+	roots := map[string]string{} // by video
+	publish := func() {
+		t.Helper()
+		id := s.PublishAV1(t, harness.TinyFilm(t))
+		roots[id] = s.AwaitAV1(t, id, model.AV1Ready).Manifest.Root
+	}
+	check := func(origin build) {
+		t.Helper()
+		s.settle(t)
+		for id, want := range roots {
+			if got := s.AwaitAV1(t, id, model.AV1Ready).Manifest.Root; got != want {
+				t.Errorf("%s: root %s, want %s", origin.name, got, want)
+			}
+			for _, edge := range s.Edges {
+				if _, frames := s.PlayAV1(t, edge, "", id); frames == 0 {
+					t.Errorf("%s: no frames of %s at %s", origin.name, id, edge)
+				}
+			}
+		}
+	}
+	publish()
+	s.run(t, "origin-1", now)
+	s.run(t, "edge-2", now)
+	publish()
+	check(now)
+	s.run(t, "origin-1", was)
+	check(was)
 }

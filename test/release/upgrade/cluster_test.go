@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"syscall"
@@ -27,7 +28,10 @@ import (
 const firstRelease = "0865a91"
 
 // previousRelease is the commit of the release that a node can roll back to.
-const previousRelease = "e75aa8b0"
+const previousRelease = "289a53d4"
+
+// release04 is the commit of release 0.4, the first with shows, AV1, announcements, claim links and passkeys.
+const release04 = "289a53d4"
 
 // watcherName is a watcher apart from the demo's origin, so that the two are upgraded one after another.
 const watcherName = "watcher-1"
@@ -41,6 +45,17 @@ func from() string {
 		return commit
 	}
 	return firstRelease
+}
+
+// fromBefore04 reports whether clusters are upgraded from a commit that predates release 0.4.
+func fromBefore04(t *testing.T) bool {
+	t.Helper()
+	tier.Slow(t)
+	out, err := exec.CommandContext(t.Context(), "git", "rev-list", "--max-count=1", from()+".."+release04).CombinedOutput()
+	if err != nil {
+		t.Fatalf("git rev-list: %v: %s", err, out)
+	}
+	return len(out) > 0
 }
 
 // builds returns the older release and the build under test.

@@ -38,8 +38,8 @@ func (s *site) upgradeAll(t *testing.T) {
 	}
 }
 
-// everyKind stores data of each kind that the previous release has. Check verifies it with the build that the origin
-// runs, and finish completes an upload that was begun.
+// everyKind stores data of each kind that release 0.2 has; passes, shows and AV1 have their own tests. Check verifies
+// it with the build that the origin runs, and finish completes an upload that was begun.
 func (s *site) everyKind(t *testing.T) (check func(build), finish func()) {
 	t.Helper()
 	s.fill(t)

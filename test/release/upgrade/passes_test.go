@@ -12,7 +12,7 @@ import (
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
-// The old watcher asks the contract, and leaves the login out of the proofs of a batch.
+// A watcher from before release 0.4 asks the contract, and leaves the login out of the proofs of a batch.
 func TestPasskeyWatchesWithAnOlderWatcherAndEdge(t *testing.T) {
 	was, now := builds(t)
 	if was.name == firstRelease {
@@ -32,7 +32,11 @@ func TestPasskeyWatchesWithAnOlderWatcherAndEdge(t *testing.T) {
 		gate := fmt.Appendf(nil, `{"erc721":{"chain":%d,"contract":%q},"recheck":"2s"}`, s.ChainID, pass)
 		return s.SetGate(ctx, model.VideoID(s.gated), gate)
 	})
-	token := s.LoginAs(t, s.Edges[1], key)
+	loginEdge := s.Edges[0]
+	if fromBefore04(t) { // the older edge does not offer passkeys, but accepts their logins
+		loginEdge = s.Edges[1]
+	}
+	token := s.LoginAs(t, loginEdge, key)
 	for _, node := range []string{"edge-1", "edge-2"} {
 		var session harness.Session
 		wait.Eventually(t, node+" admits the passkey", func(context.Context) (err error) {
@@ -74,13 +78,26 @@ func TestPassesAndGiftsOpenWholeInBothReleases(t *testing.T) {
 	link := s.Passes(t, "link", pass, "1042")
 	s.AwaitPasses(t, `"left": ?4\b`, "list", "--json")
 
-	s.run(t, "origin-1", was) // it ignores the new records
-	give(s.nobody, 3)
-
-	s.run(t, "origin-1", now)
-	if err := s.Claim(t, link, s.guest.Address); err != nil {
-		t.Fatal(err)
+	claim := func() {
+		t.Helper()
+		if err := s.Claim(t, link, s.guest.Address); err != nil {
+			t.Fatal(err)
+		}
 	}
-	s.AwaitPasses(t, `^.*\n1 .* held.*\n3 .* held.*\n\d{12} .* held .*1042.*\n$`, "holders", pass)
-	s.AwaitPasses(t, `"left": ?3\b`, "list", "--json")
+	checkHolders := func() {
+		t.Helper()
+		s.AwaitPasses(t, `^.*\n1 .* held.*\n3 .* held.*\n\d{12} .* held .*1042.*\n$`, "holders", pass)
+		s.AwaitPasses(t, `"left": ?3\b`, "list", "--json")
+	}
+	s.run(t, "origin-1", was)
+	give(s.nobody, 3)
+	if fromBefore04(t) { // it ignores the new records, so the link works only after the next upgrade
+		s.run(t, "origin-1", now)
+		claim()
+	} else {
+		claim()
+		checkHolders()
+		s.run(t, "origin-1", now)
+	}
+	checkHolders()
 }

@@ -55,7 +55,11 @@ func run(bin, verbsFile, out string) (err error) {
 		return err
 	}
 	defer os.RemoveAll(dir)
-	c, err := harness.StartBinary(bin)
+	sample, err := clients.Sample(dir)
+	if err != nil {
+		return err
+	}
+	c, err := harness.StartBinary(bin, sample)
 	if err != nil {
 		return err
 	}
