@@ -27,6 +27,8 @@ func (p *Proxy) one(raw []byte, f Fault) []byte {
 	switch {
 	case f.Busy:
 		return c.refuse(-32005, "daily request count exceeded, request rate limited")
+	case p.overRate():
+		return c.refuse(-32005, "rate limit exceeded")
 	case f.Pruned && state:
 		return c.refuse(-32000, "missing trie node: history has been pruned")
 	case f.NoLogs && c.Method == "eth_getLogs":
@@ -42,7 +44,10 @@ func (p *Proxy) one(raw []byte, f Fault) []byte {
 	if latest && f.Behind > 0 {
 		c.Params[0] = p.lower(f.Behind)
 	}
-	if f.late {
+	if answer := p.paymentFault(&c, f); answer != nil {
+		return answer
+	}
+	if f.late && f.Mixed > 0 {
 		if lacks := p.lacks(&c, f.Mixed); lacks != nil {
 			return lacks
 		}
@@ -57,6 +62,9 @@ func (p *Proxy) one(raw []byte, f Fault) []byte {
 	}
 	if latest && f.BadHash {
 		return otherHash(answer)
+	}
+	if f.ExtraGas > 0 && c.Method == "eth_estimateGas" {
+		return addGas(c, answer, f.ExtraGas)
 	}
 	return answer
 }

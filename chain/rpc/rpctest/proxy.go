@@ -1,5 +1,6 @@
-// Package rpctest is a faulty chain provider for tests: a proxy in front of a real node that
-// hangs, lies, refuses, limits or disconnects on demand, and otherwise forwards.
+// Package rpctest gives tests the chains and providers that users have. A Proxy in front of a real node
+// hangs, lies, lags, refuses, limits or disconnects on demand, and otherwise forwards. A Chain gives a test node
+// a pool, a block time, moving fees and reorgs.
 package rpctest
 
 import (
@@ -13,6 +14,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+
+	"golang.org/x/time/rate"
 
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -42,6 +45,12 @@ type Fault struct {
 	Words    string // the error with which Short refuses; empty for geth's
 	LogRange uint64 // refuses ranges of more blocks, with an unknown error; 0 for no limit
 
+	PerSecond    float64 // refuses calls above this rate, with bursts of a second's calls; 0 for no limit
+	Lag          Lag     // like Mixed, but also for nonces, estimates and receipts
+	LateReceipts uint64  // has no receipts for that many of the newest blocks
+	ExtraGas     uint64  // is added to estimates, as on Arbitrum while L1 is expensive
+	Swallows     bool    // acknowledges transactions, and drops them
+
 	late bool // this request reaches the lagging node
 }
 
@@ -55,8 +64,9 @@ type Proxy struct {
 	fault   Fault
 	changed chan struct{} // closed and replaced when fault changes
 	sockets map[net.Conn]struct{}
-	bodies  []string // of all requests
-	behind  bool     // whether the last request reached the lagging node
+	bodies  []string      // of all requests
+	limiter *rate.Limiter // of Fault.PerSecond
+	behind  bool          // whether the last request reached the lagging node
 }
 
 // New starts a proxy in front of a node's HTTP address. It stops with the test.
@@ -72,14 +82,21 @@ func New(t testing.TB, target string) *Proxy {
 	return p
 }
 
-// URL returns the proxy's address, for HTTP and WebSocket.
+// URL returns the proxy's address, for HTTP and WebSocket. A test may add any path, such as an API key.
 func (p *Proxy) URL() string { return p.server.URL }
+
+// Stop closes the proxy's port for good.
+func (p *Proxy) Stop() {
+	_ = p.server.Listener.Close() // Close of the server does it again
+	p.Cut()
+}
 
 // Set changes the fault.
 func (p *Proxy) Set(f Fault) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.fault = f
+	p.limiter = rate.NewLimiter(rate.Limit(f.PerSecond), int(f.PerSecond))
 	close(p.changed)
 	p.changed = make(chan struct{})
 }
@@ -103,6 +120,13 @@ func (p *Proxy) Saw(text string) int {
 		n += strings.Count(strings.ToLower(b), strings.ToLower(text))
 	}
 	return n
+}
+
+// overRate counts a call, and reports whether it exceeds Fault.PerSecond.
+func (p *Proxy) overRate() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.fault.PerSecond > 0 && !p.limiter.Allow()
 }
 
 // other alternates between the two nodes.
@@ -148,7 +172,7 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	p.bodies = append(p.bodies, string(body))
 	p.mu.Unlock()
 	f, _ := p.now()
-	if f.Mixed > 0 {
+	if f.Mixed > 0 || f.Lag.Blocks > 0 {
 		f.late = p.other()
 	}
 	w.Header().Set("Content-Type", "application/json")
@@ -194,8 +218,10 @@ func (p *Proxy) answer(body []byte, f Fault) []byte {
 }
 
 // forward sends a call to the node.
-func (p *Proxy) forward(body []byte) ([]byte, error) {
-	resp, err := http.Post("http://"+p.target, "application/json", bytes.NewReader(body))
+func (p *Proxy) forward(body []byte) ([]byte, error) { return post("http://"+p.target, body) }
+
+func post(url string, body []byte) ([]byte, error) {
+	resp, err := http.Post(url, "application/json", bytes.NewReader(body))
 	if err != nil {
 		return nil, err
 	}

@@ -47,6 +47,7 @@ func (p *Proxy) tunnel(w http.ResponseWriter, r *http.Request) {
 		once.Do(func() { close(gone) })
 		_, _ = in.Close(), out.Close()
 	}
+	r.URL.Path, r.URL.RawQuery = "/", "" // the node knows no API keys
 	if r.Write(out) != nil {
 		end()
 		return
