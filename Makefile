@@ -20,7 +20,7 @@ help-all: ## list all targets, with the single suites and the benchmarks
 # Tests judge times and stalls only with TIMED=yes. `make check`, `make test` and the targets made for
 # them must pass on a busy machine, so they turn it off.
 export TIMED ?= yes
-quick check test test-short test-main test-browser-main test-reorg-short test-chaos-short: override TIMED = no
+quick check test test-short test-main test-browser-main test-reorg-short test-chaos-short test-payments-short: override TIMED = no
 
 .PHONY: quick
 quick: ## format, vet and test what has changed since BASE=HEAD; run it before each commit
@@ -35,13 +35,13 @@ check: setup web web/node_modules/.installed ## lint, type checks, and the fast 
 	@$(MAKE) --no-print-directory test-short
 	@echo "all checks passed"
 
-test: setup build web/node_modules/.installed ## all packages, web, contracts, the main job end to end and in a browser, short chaos, reorg and API model runs
+test: setup build web/node_modules/.installed ## all packages, web, contracts, the main job end to end and in a browser, short chaos, reorg, payment and API model runs
 	contracts/install.sh
 	@$(MAKE) --no-print-directory TIMED=no test-go
-	@$(MAKE) $(IN_PAIRS) test-main test-web test-contracts test-browser-main test-chaos-short test-reorg-short test-api-model
+	@$(MAKE) $(IN_PAIRS) test-main test-web test-contracts test-browser-main test-chaos-short test-reorg-short test-api-model test-payments-short
 	@echo "all tests passed"
 
-test-all: setup check-generated build lint test-units test-unit test-race test-web test-contracts test-tus test-proxy test-cdn test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-api-model test-browser ## every suite that a release must pass, with time limits; needs an idle machine
+test-all: setup check-generated build lint test-units test-unit test-race test-web test-contracts test-tus test-proxy test-cdn test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-payments test-api-model test-browser ## every suite that a release must pass, with time limits; needs an idle machine
 	@echo "all tests passed"
 
 .PHONY: setup
@@ -128,7 +128,7 @@ dev-web: setup-demo web/node_modules/.installed ## the watch page and the studio
 TEST = $(GO) test -vet=off -parallel 8 $(if $(filter no,$(TIMED)),-p $(shell echo $$((2 * $$(nproc)))))
 
 # Packages with tests, except those that run whole clusters and have their own targets.
-CLUSTER_TESTS := /test/(e2e|release|interop/(monitoring|proxy|cdn)|faults/apimodel)
+CLUSTER_TESTS := /test/(e2e|release|interop/(monitoring|proxy|cdn)|faults/(apimodel|payments))
 TESTED = $(GO) list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(PKGS) | grep -vE '$(CLUSTER_TESTS)'
 RACE ?= ./internal/storage/kv ./internal/process/lifecycle ./actors/... ./cluster/... ./edge/... ./origin/catalog ./origin/events/event ./origin/events/webhook
 
@@ -397,6 +397,19 @@ test-reorg: ## 600 random operations, and 400 on ten chains at once; a minute
 test-reorg-short: ## 100 random operations
 	contracts/install.sh
 	$(GO) run ./test/faults/reorg -n 100
+
+PAYMENTS = $(GO) test -vet=off -count=1 -parallel 4 -timeout 30m ./test/faults/payments
+
+.PHONY: test-payments
+test-payments: N = 3
+test-payments: setup build ## passes on a chain with blocks, fees and faulty providers; then N=3 random runs of 200 requests, starting with SEED; RUN=Gap
+	contracts/install.sh
+	$(PAYMENTS) -v -run '$(RUN)' -seed $(SEED) -runs $(N)
+
+.PHONY: test-payments-short
+test-payments-short: build ## the same with one random run of 40 requests
+	contracts/install.sh
+	$(PAYMENTS) -requests 40
 
 .PHONY: test-chains
 test-chains: ## chain tests on the embedded geth and on anvil, then ten chains at once

@@ -73,6 +73,20 @@ type Base struct {
 	started time.Time
 
 	reloadable []Reloadable
+	shared     []any // see Shared
+}
+
+// Shared returns the node's one value of a type, which create makes for the first role that asks. It is for what several
+// roles need and this package must not import. Call it only while the roles are built.
+func Shared[T any](b *Base, create func() T) T {
+	for _, v := range b.shared {
+		if found, ok := v.(T); ok {
+			return found
+		}
+	}
+	made := create()
+	b.shared = append(b.shared, made)
+	return made
 }
 
 // newBase opens the node's data and sets up its cluster membership. The services that it returns start

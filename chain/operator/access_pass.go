@@ -21,7 +21,7 @@ func (o *Operator) Mint(ctx context.Context, contract, to model.Address, id stri
 
 // MintIn does the same as Mint, and returns the block.
 func (o *Operator) MintIn(ctx context.Context, contract, to model.Address, id string) (model.BlockRef, error) {
-	n, err := tokenID(id)
+	n, err := TokenID(id)
 	if err != nil {
 		return model.BlockRef{}, err
 	}
@@ -31,7 +31,7 @@ func (o *Operator) MintIn(ctx context.Context, contract, to model.Address, id st
 
 // Transfer transfers pass id from this key's account and returns the block.
 func (o *Operator) Transfer(ctx context.Context, contract, to model.Address, id string) (model.BlockRef, error) {
-	n, err := tokenID(id)
+	n, err := TokenID(id)
 	if err != nil {
 		return model.BlockRef{}, err
 	}
@@ -49,7 +49,7 @@ func (o *Operator) Transfer(ctx context.Context, contract, to model.Address, id 
 // OwnerOf returns the owner of pass id. The error is Conflict if there is none, and NotFound if
 // there is no such contract.
 func (o *Operator) OwnerOf(ctx context.Context, contract model.Address, id string) (model.Address, error) {
-	n, err := tokenID(id)
+	n, err := TokenID(id)
 	if err != nil {
 		return model.Address{}, err
 	}
@@ -61,7 +61,8 @@ func (o *Operator) OwnerOf(ctx context.Context, contract model.Address, id strin
 	return model.Address(owner), fault.Wrap("chain/operator.OwnerOf", err)
 }
 
-func tokenID(id string) (*big.Int, error) {
+// TokenID parses a decimal token id.
+func TokenID(id string) (*big.Int, error) {
 	n, ok := new(big.Int).SetString(id, 10)
 	if !ok || n.Sign() < 0 || n.BitLen() > 256 {
 		return nil, fault.At("chain/operator", fault.Invalid, "token_id", "token id %q: want a decimal number of at most 256 bits", id)
@@ -71,7 +72,7 @@ func tokenID(id string) (*big.Int, error) {
 
 // Revoke burns pass id, regardless of its owner. The key needs the revoker role.
 func (o *Operator) Revoke(ctx context.Context, contract model.Address, id string) (model.BlockRef, error) {
-	n, err := tokenID(id)
+	n, err := TokenID(id)
 	if err != nil {
 		return model.BlockRef{}, err
 	}
@@ -82,7 +83,7 @@ func (o *Operator) Revoke(ctx context.Context, contract model.Address, id string
 // Lend makes a wallet the user of pass id until a time (ERC-4907) and returns the block. The key
 // must own the pass.
 func (o *Operator) Lend(ctx context.Context, contract, user model.Address, id string, until time.Time) (model.BlockRef, error) {
-	n, err := tokenID(id)
+	n, err := TokenID(id)
 	if err != nil {
 		return model.BlockRef{}, err
 	}
@@ -93,7 +94,7 @@ func (o *Operator) Lend(ctx context.Context, contract, user model.Address, id st
 // MintUntil mints pass id for a wallet, with a subscription that ends at a time (ERC-5643). The
 // key needs the minter role.
 func (o *Operator) MintUntil(ctx context.Context, contract, to model.Address, id string, until time.Time) (model.BlockRef, error) {
-	n, err := tokenID(id)
+	n, err := TokenID(id)
 	if err != nil {
 		return model.BlockRef{}, err
 	}
@@ -103,7 +104,7 @@ func (o *Operator) MintUntil(ctx context.Context, contract, to model.Address, id
 
 // Renew extends the subscription of pass id (ERC-5643). The key needs the renewer role.
 func (o *Operator) Renew(ctx context.Context, contract model.Address, id string, by time.Duration) (model.BlockRef, error) {
-	n, err := tokenID(id)
+	n, err := TokenID(id)
 	if err != nil {
 		return model.BlockRef{}, err
 	}
@@ -113,7 +114,7 @@ func (o *Operator) Renew(ctx context.Context, contract model.Address, id string,
 
 // Cancel ends the subscription of pass id now. The key must own the pass.
 func (o *Operator) Cancel(ctx context.Context, contract model.Address, id string) (model.BlockRef, error) {
-	n, err := tokenID(id)
+	n, err := TokenID(id)
 	if err != nil {
 		return model.BlockRef{}, err
 	}

@@ -110,7 +110,7 @@ func (o *Operator) codeAt(ctx context.Context, at common.Address) ([]byte, error
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	code, err := o.client.CodeAt(ctx, at, nil)
-	return code, callError("operator.codeAt", "code of "+at.Hex(), err)
+	return code, o.callError("operator.codeAt", "code of "+at.Hex(), err)
 }
 
 // settledCodeAt is codeAt, but first waits for a pending transaction that deploys to the address.

@@ -59,14 +59,14 @@ func (o *Operator) finalBlock(ctx context.Context) (number, instead uint64, err 
 		}
 		var answer rpc.Error
 		if !errors.As(err, &answer) && !errors.Is(err, ethereum.NotFound) || isRateLimit(err) {
-			return 0, 0, callError(op, tag.String()+" block", err)
+			return 0, 0, o.callError(op, tag.String()+" block", err)
 		}
 		depth = o.reorgDepth()
 		instead = depth
 	}
 	head, err := o.client.BlockNumber(ctx)
 	if err != nil {
-		return 0, 0, callError(op, "head", err)
+		return 0, 0, o.callError(op, "head", err)
 	}
 	return head - min(head, depth), instead, nil
 }

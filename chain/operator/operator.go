@@ -1,6 +1,7 @@
 package operator
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math/big"
@@ -12,6 +13,7 @@ import (
 	"github.com/ethereum/go-ethereum/core/types"
 	"github.com/ethereum/go-ethereum/ethclient"
 
+	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -32,10 +34,11 @@ const (
 // An error is Conflict if the chain refuses, with the contract's reason, and Unavailable if the
 // chain cannot be reached.
 type Operator struct {
-	client *ethclient.Client
-	signer Signer
-	chain  model.ChainID
-	opts   Options
+	client   *ethclient.Client
+	provider chains.Provider // for errors, which must not have its API key
+	signer   Signer
+	chain    model.ChainID
+	opts     Options
 
 	noLineaEstimate atomic.Bool // the node does not support linea_estimateGas
 
@@ -58,22 +61,24 @@ func NewWith(ctx context.Context, rpcURL string, signer Signer, opts Options) (*
 	if opts.BumpAfter <= 0 {
 		opts.BumpAfter = defaultBumpAfter
 	}
+	provider := chains.Provider{HTTP: rpcURL}
+	name := cmp.Or(provider.Host(), "endpoint")
 	client, err := ethclient.DialContext(ctx, rpcURL)
 	if err != nil {
-		return nil, fault.As(op, fault.Unavailable, fmt.Errorf("rpc %s: %w", rpcURL, err))
+		return nil, fault.As(op, fault.Unavailable, fmt.Errorf("rpc %s: %w", name, provider.HideSecrets(err)))
 	}
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	id, err := client.ChainID(ctx)
 	if err != nil {
 		client.Close()
-		return nil, fault.As(op, fault.Unavailable, fmt.Errorf("rpc %s: %w", rpcURL, err))
+		return nil, fault.As(op, fault.Unavailable, fmt.Errorf("rpc %s: %w", name, provider.HideSecrets(err)))
 	}
 	if !id.IsUint64() || id.Sign() == 0 {
 		client.Close()
-		return nil, fault.New(op, fault.Unsupported, "rpc %s: invalid chain id %v", rpcURL, id)
+		return nil, fault.New(op, fault.Unsupported, "rpc %s: invalid chain id %v", name, id)
 	}
-	return &Operator{client: client, signer: signer, chain: model.ChainID(id.Uint64()), opts: opts, sending: make(chan struct{}, 1)}, nil
+	return &Operator{client: client, provider: provider, signer: signer, chain: model.ChainID(id.Uint64()), opts: opts, sending: make(chan struct{}, 1)}, nil
 }
 
 func signerOf(chain model.ChainID) types.Signer {
@@ -97,7 +102,7 @@ func (o *Operator) call(ctx context.Context, to model.Address, data []byte) ([]b
 	addr := common.Address(to)
 	out, err := o.client.CallContract(ctx, ethereum.CallMsg{To: &addr, Data: data}, nil)
 	if err != nil {
-		return nil, callError(op, "call of "+addr.Hex(), err)
+		return nil, o.callError(op, "call of "+addr.Hex(), err)
 	}
 	if len(out) == 0 { // all functions that we call return something
 		return nil, fault.New(op, fault.NotFound, "the contract at %s on chain %d is not one of ours", addr.Hex(), o.chain)

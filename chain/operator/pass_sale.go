@@ -56,21 +56,7 @@ func (o *Operator) Balance(ctx context.Context, account model.Address) (*big.Int
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	n, err := o.client.BalanceAt(ctx, common.Address(account), nil)
-	return n, callError("operator.Balance", "balance of "+common.Address(account).Hex(), err)
-}
-
-// maxClaimGas is the gas limit of a claim: a sale uses some 200,000, and a contract account a few
-// hundred thousand more for its signature.
-const maxClaimGas = 1_000_000
-
-// Claim carries out a claim that a wallet has signed, and pays for the transaction.
-func (o *Operator) Claim(ctx context.Context, c sale.Claim, p Payment) (Outcome, error) {
-	const op = "chain/operator.Claim"
-	data, err := c.Data()
-	if err != nil {
-		return Outcome{}, fault.As(op, fault.Invalid, err)
-	}
-	return o.pay(ctx, op, common.Address(c.Sale.Contract), data, maxClaimGas, p)
+	return n, o.callError("operator.Balance", "balance of "+common.Address(account).Hex(), err)
 }
 
 // maxEqualSales limits the sales with the same terms that DeploySale looks through.

@@ -22,16 +22,13 @@ var errFeeCaps = errors.New("its fees have reached the caps: raise --max-fee and
 // attempts are the transactions with one nonce: only one of them is mined.
 type attempts []*types.Transaction
 
-// replacer sends a replacement for the newest attempt.
-type replacer func(context.Context, attempts) (*types.Transaction, error)
-
 // awaitWithReplacements waits until a transaction or one of its replacements is mined. If that
 // takes too long, the fees are too low, so it sends a replacement, up to the fee caps.
-func (o *Operator) awaitWithReplacements(ctx context.Context, all attempts, replace replacer, pending func(context.Context, attempts) error) (*types.Transaction, *types.Receipt, error) {
+func (o *Operator) awaitWithReplacements(ctx context.Context, all attempts) (*types.Transaction, *types.Receipt, error) {
 	var held error // why the newest one was not replaced
 	for {
 		waiting, cancel := context.WithTimeout(ctx, o.opts.BumpAfter)
-		in, receipt, err := o.awaitReceipt(waiting, all, pending)
+		in, receipt, err := o.awaitReceipt(waiting, all)
 		late := waiting.Err() != nil && ctx.Err() == nil
 		cancel()
 		if err != nil && !late && held != nil {
@@ -42,7 +39,7 @@ func (o *Operator) awaitWithReplacements(ctx context.Context, all attempts, repl
 		}
 		before := held
 		var next *types.Transaction
-		if next, held = replace(ctx, all); held == nil {
+		if next, held = o.replace(ctx, all); held == nil {
 			all = append(all, next)
 			o.reportSent(next, "not mined yet, sent again as")
 		} else if before == nil && errors.Is(held, errFeeCaps) {
@@ -62,17 +59,22 @@ func (o *Operator) replace(ctx context.Context, all attempts) (*types.Transactio
 		return nil, err
 	}
 	if err := o.client.SendTransaction(ctx, signed); err != nil {
-		return nil, callError("chain/operator.replace", "replacing", err)
+		return nil, o.callError("chain/operator.replace", "replacing", err)
 	}
 	o.nonces.sent(signed.Nonce(), time.Now())
 	return signed, nil
 }
 
-// signReplacement signs a transaction again with higher fees.
+// signReplacement signs a transaction again with higher fees. They follow the base fee, as far as the caps allow.
 func (o *Operator) signReplacement(ctx context.Context, tx *types.Transaction) (*types.Transaction, error) {
 	tip, fee := replacementFee(tx.GasTipCap(), o.opts.MaxTip), replacementFee(tx.GasFeeCap(), o.opts.MaxFee)
 	if tip == nil || fee == nil || tip.Cmp(fee) > 0 {
 		return nil, fault.As("chain/operator.replace", fault.Conflict, errFeeCaps)
+	}
+	if head, err := o.client.HeaderByNumber(ctx, nil); err == nil && head.BaseFee != nil {
+		if current := o.feeFor(head.BaseFee, tip); current.Cmp(fee) > 0 {
+			fee = current
+		}
 	}
 	return o.signer.SignTx(ctx, o.chain, types.NewTx(&types.DynamicFeeTx{ChainID: tx.ChainId(), Nonce: tx.Nonce(), To: tx.To(), Data: tx.Data(),
 		Value: tx.Value(), Gas: tx.Gas(), GasTipCap: tip, GasFeeCap: fee}))
@@ -86,6 +88,12 @@ func replacementFee(fee, limit *big.Int) *big.Int {
 		return nil
 	}
 	return up
+}
+
+// feeFor returns the most to offer per gas. Twice the base fee suffices for five full blocks, and only the actual base
+// fee is charged.
+func (o *Operator) feeFor(baseFee, tip *big.Int) *big.Int {
+	return limitFee(new(big.Int).Add(tip, new(big.Int).Mul(baseFee, big.NewInt(2))), o.opts.MaxFee)
 }
 
 // limitFee returns the fee, or the cap if that is lower.

@@ -22,15 +22,16 @@ const codeLimitExceeded = -32005
 
 // callError gives an RPC error its Kind: Conflict if the chain refused, with the contract's
 // reason if there is one, and Unavailable if the provider did not answer.
-func callError(op, what string, err error) error {
+func (o *Operator) callError(op, what string, err error) error {
 	if err == nil {
 		return nil
 	}
+	err = o.provider.HideSecrets(err)
 	var answer rpc.Error
 	if !errors.As(err, &answer) || isRateLimit(err) {
 		return fault.As(op, fault.Unavailable, fmt.Errorf("%s: %w", what, err))
 	}
-	if why := revertReason(err); why != "" {
+	if why := RevertReason(err); why != "" {
 		return fault.New(op, fault.Conflict, "%s: the contract refused: %s", what, why)
 	}
 	return fault.As(op, fault.Conflict, fmt.Errorf("%s: %w", what, err))
@@ -49,9 +50,9 @@ func isRateLimit(err error) bool {
 	return false
 }
 
-// revertReason decodes the data of a revert: Error(string), or one of the errors that our
+// RevertReason decodes the data of a revert: Error(string), or one of the errors that our
 // contracts declare, formatted as in Solidity. Empty for any other.
-func revertReason(err error) string {
+func RevertReason(err error) string {
 	var with rpc.DataError
 	if !errors.As(err, &with) {
 		return ""
@@ -117,7 +118,7 @@ func plainReason(name string, values []any) string {
 		who, _ := values[0].(common.Address)
 		wanted, _ := values[1].([32]byte)
 		for _, r := range Roles() {
-			if hash, err := roleHash(r); err == nil && hash == wanted {
+			if hash, err := RoleHash(r); err == nil && hash == wanted {
 				return fmt.Sprintf("%s does not have the role %q: an admin can grant it with 'streamgate contract grant-role'", who.Hex(), r)
 			}
 		}

@@ -17,7 +17,8 @@ import (
 // Roles returns the names of an AccessPass's roles.
 func Roles() []string { return []string{"admin", "minter", "renewer", "revoker"} }
 
-func roleHash(name string) ([32]byte, error) {
+// RoleHash returns the identifier of one of Roles.
+func RoleHash(name string) ([32]byte, error) {
 	switch name {
 	case "admin":
 		return [32]byte{}, nil
@@ -28,12 +29,12 @@ func roleHash(name string) ([32]byte, error) {
 	case "revoker":
 		return crypto.Keccak256Hash([]byte("REVOKER_ROLE")), nil
 	}
-	return [32]byte{}, fault.At("chain/operator.roleHash", fault.Invalid, "role", "role %q: want one of %s", name, strings.Join(Roles(), ", "))
+	return [32]byte{}, fault.At("chain/operator.RoleHash", fault.Invalid, "role", "role %q: want one of %s", name, strings.Join(Roles(), ", "))
 }
 
 // GrantRoleData encodes the call that grants an account a role of an AccessPass.
 func GrantRoleData(name string, account model.Address) ([]byte, error) {
-	r, err := roleHash(name)
+	r, err := RoleHash(name)
 	if err != nil {
 		return nil, err
 	}
@@ -42,7 +43,7 @@ func GrantRoleData(name string, account model.Address) ([]byte, error) {
 
 // GrantRole grants an account a role of an AccessPass. The key needs the admin role.
 func (o *Operator) GrantRole(ctx context.Context, contract model.Address, name string, account model.Address) (model.BlockRef, error) {
-	r, err := roleHash(name)
+	r, err := RoleHash(name)
 	if err != nil {
 		return model.BlockRef{}, err
 	}
@@ -52,7 +53,7 @@ func (o *Operator) GrantRole(ctx context.Context, contract model.Address, name s
 
 // RevokeRole revokes a role. The key needs the admin role.
 func (o *Operator) RevokeRole(ctx context.Context, contract model.Address, name string, account model.Address) (model.BlockRef, error) {
-	r, err := roleHash(name)
+	r, err := RoleHash(name)
 	if err != nil {
 		return model.BlockRef{}, err
 	}
@@ -62,7 +63,7 @@ func (o *Operator) RevokeRole(ctx context.Context, contract model.Address, name 
 
 // HasRole reports whether an account has a role of an AccessPass.
 func (o *Operator) HasRole(ctx context.Context, contract model.Address, name string, account model.Address) (bool, error) {
-	r, err := roleHash(name)
+	r, err := RoleHash(name)
 	if err != nil {
 		return false, err
 	}
@@ -90,7 +91,7 @@ func (o *Operator) CheckGrant(ctx context.Context, contract model.Address) error
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	_, err := o.client.CallContract(ctx, ethereum.CallMsg{From: common.Address(o.Address()), To: &to, Data: data}, nil)
-	return callError(op, "granting the minter role", err)
+	return o.callError(op, "granting the minter role", err)
 }
 
 // Verified describes the contract at an address.

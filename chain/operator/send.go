@@ -25,7 +25,7 @@ func (o *Operator) invoke(ctx context.Context, contract model.Address, data []by
 	defer cancel()
 	code, err := o.client.CodeAt(asked, to, nil)
 	if err != nil {
-		return nil, callError(op, "code of "+to.Hex(), err)
+		return nil, o.callError(op, "code of "+to.Hex(), err)
 	}
 	if len(code) == 0 {
 		return nil, fault.New(op, fault.NotFound, "no contract at %s on chain %d", to.Hex(), o.chain)
@@ -64,13 +64,13 @@ func retryUntil(ctx context.Context, try func() bool) {
 // send signs a transaction, submits it, and waits until it is mined and as final as requested. to
 // is nil to create a contract.
 func (o *Operator) send(ctx context.Context, to *common.Address, data []byte) (*types.Receipt, error) {
-	tx, err := o.submit(ctx, to, data, o.broadcast)
+	tx, err := o.submit(ctx, to, data)
 	if err != nil {
 		return nil, err
 	}
 	defer o.nonces.mined(tx.Nonce()) // or the wait ended: then the node knows the nonce
 	waiting, cancel := context.WithTimeout(ctx, mineTimeout)
-	tx, receipt, err := o.awaitWithReplacements(waiting, attempts{tx}, o.replace, nil)
+	tx, receipt, err := o.awaitWithReplacements(waiting, attempts{tx})
 	cancel()
 	if err != nil {
 		return nil, err
@@ -95,20 +95,15 @@ func (o *Operator) reverted(ctx context.Context, tx *types.Transaction, receipt 
 	what := fmt.Sprintf("transaction %s reverted in block %v", tx.Hash(), receipt.BlockNumber)
 	call := ethereum.CallMsg{From: common.Address(o.Address()), To: tx.To(), Data: tx.Data()}
 	if _, err := o.client.CallContract(ctx, call, receipt.BlockNumber); err != nil {
-		if why := revertReason(err); why != "" {
+		if why := RevertReason(err); why != "" {
 			return fault.New(op, fault.Conflict, "%s: the contract refused: %s", what, why)
 		}
 	}
 	return fault.New(op, fault.Conflict, "%s", what)
 }
 
-// broadcast sends a signed transaction to the node.
-func (o *Operator) broadcast(ctx context.Context, tx *types.Transaction) error {
-	return callError("chain/operator.submit", "sending", o.client.SendTransaction(ctx, tx))
-}
-
-// submit prepares and signs a transaction and hands it to send, one at a time.
-func (o *Operator) submit(ctx context.Context, to *common.Address, data []byte, send func(context.Context, *types.Transaction) error) (*types.Transaction, error) {
+// submit prepares and signs a transaction and sends it to the node, one at a time.
+func (o *Operator) submit(ctx context.Context, to *common.Address, data []byte) (*types.Transaction, error) {
 	const op = "chain/operator.submit"
 	select {
 	case o.sending <- struct{}{}:
@@ -130,8 +125,8 @@ func (o *Operator) submit(ctx context.Context, to *common.Address, data []byte, 
 	if err != nil {
 		return nil, err
 	}
-	if err := send(ctx, signed); err != nil {
-		return nil, err
+	if err := o.client.SendTransaction(ctx, signed); err != nil {
+		return nil, o.callError(op, "sending", err)
 	}
 	o.nonces.sent(signed.Nonce(), time.Now())
 	o.reportSent(signed, "sent")
@@ -145,22 +140,22 @@ func (o *Operator) prepare(ctx context.Context, to *common.Address, data []byte)
 	free := o.nonces.nextFree(time.Now())
 	nonce, err := o.client.PendingNonceAt(ctx, from)
 	if err != nil {
-		return nil, callError(op, "nonce of "+from.Hex(), err)
+		return nil, o.callError(op, "nonce of "+from.Hex(), err)
 	}
 	needs, err := o.estimate(ctx, ethereum.CallMsg{From: from, To: to, Data: data})
 	if err != nil {
-		return nil, callError(op, "estimate", err)
+		return nil, o.callError(op, "estimate", err)
 	}
 	tip, err := o.client.SuggestGasTipCap(ctx)
 	if err != nil {
-		return nil, callError(op, "tip", err)
+		return nil, o.callError(op, "tip", err)
 	}
 	if needs.tip != nil && needs.tip.Cmp(tip) > 0 {
 		tip = needs.tip
 	}
 	head, err := o.client.HeaderByNumber(ctx, nil)
 	if err != nil {
-		return nil, callError(op, "head", err)
+		return nil, o.callError(op, "head", err)
 	}
 	if head.BaseFee == nil {
 		return nil, fault.New(op, fault.Unsupported, "chain %d has no base fee (EIP-1559)", o.chain)
@@ -168,9 +163,8 @@ func (o *Operator) prepare(ctx context.Context, to *common.Address, data []byte)
 	if limit := o.opts.MaxFee; limit != nil && head.BaseFee.Cmp(limit) > 0 {
 		return nil, fault.New(op, fault.Conflict, "the base fee of chain %d is %s, above the cap of %s: wait, or raise --max-fee", o.chain, Gwei(head.BaseFee), Gwei(limit))
 	}
-	// Twice the base fee suffices for five full blocks. Only the actual base fee is charged.
 	tip = limitFee(tip, o.opts.MaxTip)
-	fee := limitFee(new(big.Int).Add(tip, new(big.Int).Mul(head.BaseFee, big.NewInt(2))), o.opts.MaxFee)
+	fee := o.feeFor(head.BaseFee, tip)
 	return &types.DynamicFeeTx{
 		ChainID: new(big.Int).SetUint64(uint64(o.chain)), Nonce: max(nonce, free), To: to, Data: data,
 		GasTipCap: limitFee(tip, fee), GasFeeCap: fee, Gas: needs.gas + needs.gas*gasMarginPct/100,
@@ -178,9 +172,8 @@ func (o *Operator) prepare(ctx context.Context, to *common.Address, data []byte)
 }
 
 // awaitReceipt polls for the receipt of any of several transactions with the same nonce, at
-// growing intervals: a dev chain has it in milliseconds, a public one in seconds. Unless it is nil,
-// pending is called whenever the node has no receipt, and its error ends the wait.
-func (o *Operator) awaitReceipt(ctx context.Context, all attempts, pending func(context.Context, attempts) error) (*types.Transaction, *types.Receipt, error) {
+// growing intervals: a dev chain has it in milliseconds, a public one in seconds.
+func (o *Operator) awaitReceipt(ctx context.Context, all attempts) (*types.Transaction, *types.Receipt, error) {
 	const op = "chain/operator.awaitReceipt"
 	newest := all[len(all)-1].Hash()
 	pauses, failures := backoff.ExponentialBackOff{InitialInterval: minPoll, Multiplier: 1.5, MaxInterval: maxPoll}, 0
@@ -195,15 +188,10 @@ func (o *Operator) awaitReceipt(ctx context.Context, all attempts, pending func(
 				failed = err
 			}
 		}
-		if failed == nil && pending != nil {
-			if err := pending(ctx, all); err != nil {
-				return nil, nil, err
-			}
-		}
 		if failures++; failed == nil {
 			failures = 0
 		} else if failures > maxFailures && ctx.Err() == nil {
-			return nil, nil, fault.As(op, fault.Unavailable, fmt.Errorf("receipt of %s: %w", newest, failed))
+			return nil, nil, fault.As(op, fault.Unavailable, fmt.Errorf("receipt of %s: %w", newest, o.provider.HideSecrets(failed)))
 		}
 		select {
 		case <-ctx.Done():

@@ -42,6 +42,11 @@ func (c *Client) batchWithin(ctx context.Context, timeout time.Duration, elems [
 	for i := range elems {
 		rest[i] = &elems[i]
 	}
+	defer func() {
+		for i := range elems {
+			elems[i].Error = c.provider.HideSecrets(elems[i].Error)
+		}
+	}()
 	refusals, why := 0, "" // since the last success, and the text of the last one
 	for len(rest) > 0 {
 		n := min(c.batchSize(), len(rest))

@@ -3,10 +3,7 @@ package rpc
 import (
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
 	"net/http"
-	"net/url"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -74,7 +71,7 @@ func DialMetered(ctx context.Context, chain chains.Chain, p chains.Provider, m *
 		c.calls, err = gethrpc.DialOptions(dialing, p.WS, gethrpc.WithWebsocketMessageSizeLimit(maxResponse))
 	}
 	if err != nil {
-		return nil, fault.As(op, fault.Unavailable, hideURL(err))
+		return nil, fault.As(op, fault.Unavailable, p.HideSecrets(err))
 	}
 	if err := c.checkChain(ctx); err != nil {
 		c.Close()
@@ -177,7 +174,7 @@ func (c *Client) send(ctx context.Context, timeout time.Duration, method string,
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	start := time.Now()
-	err = markRefused(method, asRPCError(hideURL(do(ctx))))
+	err = markRefused(method, c.provider.HideSecrets(asRPCError(do(ctx))))
 	c.metrics.observe(c.chain.ID, method, time.Since(start), err)
 	if err != nil && parent.Err() != nil { // canceled by the caller: not the provider's fault
 		c.meter.End(context.Canceled)
@@ -189,15 +186,6 @@ func (c *Client) send(ctx context.Context, timeout time.Duration, method string,
 		kind = fault.TooMany
 	}
 	return fault.As("chain/rpc."+method, kind, err)
-}
-
-// hideURL removes the URL that net/http puts into its errors: it may contain an API key.
-func hideURL(err error) error {
-	var u *url.Error
-	if errors.As(err, &u) {
-		return fmt.Errorf("%s: %w", u.Op, u.Err)
-	}
-	return err
 }
 
 // Headers returns the canonical blocks of these numbers. If a reorg interferes they may be of

@@ -37,7 +37,7 @@ func (c *Client) FollowLogs(ctx context.Context, f Filter, ring func([]Log)) err
 	defer cancel()
 	ws, err := gethrpc.DialOptions(dialCtx, c.provider.WS, gethrpc.WithWebsocketMessageSizeLimit(maxHeadMessage))
 	if err != nil {
-		return fault.As(op, fault.Unavailable, hideURL(err))
+		return fault.As(op, fault.Unavailable, c.provider.HideSecrets(err))
 	}
 	var waiting sync.WaitGroup
 	defer waiting.Wait()
@@ -47,7 +47,7 @@ func (c *Client) FollowLogs(ctx context.Context, f Filter, ring func([]Log)) err
 	for _, part := range parts {
 		sub, err := ws.EthSubscribe(dialCtx, in, "logs", part.query("address", part.Contracts))
 		if err != nil {
-			return fault.As(op, fault.Unavailable, hideURL(err))
+			return fault.As(op, fault.Unavailable, c.provider.HideSecrets(err))
 		}
 		waiting.Go(func() { ended <- cmp.Or(<-sub.Err(), errors.New("subscription ended")) })
 	}
@@ -56,7 +56,7 @@ func (c *Client) FollowLogs(ctx context.Context, f Filter, ring func([]Log)) err
 		case <-ctx.Done():
 			return nil
 		case err := <-ended:
-			return fault.As(op, fault.Unavailable, hideURL(err))
+			return fault.As(op, fault.Unavailable, c.provider.HideSecrets(err))
 		case first := <-in:
 			logs, received := collectLogs(first, in, f)
 			if len(logs) > 0 {

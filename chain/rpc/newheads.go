@@ -22,13 +22,13 @@ func (c *Client) Follow(ctx context.Context, ring func(announced Header)) error 
 	defer cancel()
 	ws, err := gethrpc.DialOptions(dialCtx, c.provider.WS, gethrpc.WithWebsocketMessageSizeLimit(maxHeadMessage))
 	if err != nil {
-		return fault.As(op, fault.Unavailable, hideURL(err))
+		return fault.As(op, fault.Unavailable, c.provider.HideSecrets(err))
 	}
 	defer ws.Close()
 	heads := make(chan json.RawMessage, 16)
 	sub, err := ws.EthSubscribe(dialCtx, heads, "newHeads")
 	if err != nil {
-		return fault.As(op, fault.Unavailable, hideURL(err))
+		return fault.As(op, fault.Unavailable, c.provider.HideSecrets(err))
 	}
 	defer sub.Unsubscribe()
 	ring(Header{}) // heads before the subscription
@@ -40,7 +40,7 @@ func (c *Client) Follow(ctx context.Context, ring func(announced Header)) error 
 			if err == nil {
 				err = errors.New("subscription ended")
 			}
-			return fault.As(op, fault.Unavailable, hideURL(err))
+			return fault.As(op, fault.Unavailable, c.provider.HideSecrets(err))
 		case head := <-heads:
 			ring(parseHead(head))
 		}

@@ -34,14 +34,15 @@ const (
 	PassClaimed   EventType = "pass.claimed"
 	PassMoved     EventType = "pass.moved"
 	PassTakenBack EventType = "pass.taken_back"
-	PassKept      EventType = "pass.kept" // it was to be taken back, but has gone to another wallet
+	PassKept      EventType = "pass.kept"   // it was to be taken back, but has gone to another wallet
+	PassFailed    EventType = "pass.failed" // a step will not be retried
 )
 
 // EventTypes are all types, in the order of the documentation.
 var EventTypes = []EventType{
 	AccessGranted, AccessDenied, AccessRevoked, AccessRestored, ViewingEnded, ViewingMoved, ViewingIdle, ViewingResumed,
 	VideoCreated, UploadCompleted, VideoReady, VideoErrored, VideoPublished, VideoUnpublished, VideoDeleted, GateUpdated,
-	LiveStarted, LiveInterrupted, LiveEnded, PassClaimed, PassMoved, PassTakenBack, PassKept,
+	LiveStarted, LiveInterrupted, LiveEnded, PassClaimed, PassMoved, PassTakenBack, PassKept, PassFailed,
 }
 
 // MaxEvents is the largest number of events in one request of an edge.

@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/actors/rotate/secrets"
 	"github.com/streamgate/streamgate/actors/transcode"
 	"github.com/streamgate/streamgate/actors/video"
+	"github.com/streamgate/streamgate/chain/payer"
 	"github.com/streamgate/streamgate/cluster/admission"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/security/receipt"
@@ -75,7 +76,7 @@ type role struct {
 	gossipKeys  *keyring.Rotator    // replaces the keys that gossip is encrypted with
 	replacer    *secrets.Replacer   // replaces the cluster's secret
 	authorities *authority.Replacer // replaces the CA; nil without its key
-	payers      []*payer            // the operator's key on each chain that it pays on
+	payers      []*payer.Payer      // the operator's key on each chain that it pays on
 	ledger      *sponsor.Ledger     // budget and open payments of that key
 	passKey     []byte              // derives claim links
 	passes      *passes.Service     // that were made for creators; nil if nobody pays for them
@@ -123,7 +124,6 @@ func build(ctx context.Context, b *node.Base, s *shared) (node.Parts, error) {
 	if err := r.buildPayers(); err != nil {
 		return r.parts, err
 	}
-	r.parts.OnStop("connections of the operator's key", r.closePayers)
 	if r.previews, err = preview.Open(r.rows, r.signer, r.catalog); err != nil {
 		return r.parts, err
 	}

@@ -30,8 +30,8 @@ func (r *role) buildPasses(labels *passes.Labels) (err error) {
 		Store: r.rows.Bucket("passes"), Records: r.rows.Bucket("pass_records").WithFormat(compat.Passes),
 		Labels: labels, Key: r.passKey, Tell: r.stream.events.Append, Log: r.Log}
 	for _, p := range r.payers {
-		cfg.Payers[p.chain] = passPayer{p}
-		cfg.Chains = append(cfg.Chains, p.chain)
+		cfg.Payers[p.Chain()] = passPayer{p}
+		cfg.Chains = append(cfg.Chains, p.Chain())
 	}
 	if r.passes, err = passes.New(cfg); err == nil {
 		r.parts.AddService("passes for creators", r.passes.Run)

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/account"
@@ -79,14 +78,14 @@ func (p *process) cancel(contract model.Address, id string) {
 
 func (p *process) state(contract model.Address, token string) model.PassState {
 	p.t.Helper()
-	states, _, err := p.direct().PassStates(p.t.Context(), contract, token)
+	states, _, err := p.payer.States(p.t.Context(), contract, token)
 	succeed(p.t, err)
 	return states[0]
 }
 
-// asViewer returns an operator with the key of a viewer who has coins.
-func (p *process) asViewer() *operator.Operator {
-	return (&paying{t: p.t, chain: p.chain, key: p.viewer, db: newRows(p.t)}).start(immortal).direct()
+// asViewer returns a process with the key of a viewer who has coins.
+func (p *process) asViewer() *process {
+	return (&paying{t: p.t, chain: p.chain, key: p.viewer, db: newRows(p.t)}).start(immortal)
 }
 
 func (w *paying) wantEvents(of model.EventType, want int) {
@@ -215,7 +214,7 @@ func TestCancellationSparesAPassThatHasGoneToSomebodyElse(t *testing.T) {
 	w := newPaying(t)
 	contract := w.claimed(0)
 	p := w.start(immortal)
-	viewer, buyer := p.asViewer(), model.Wallet{9}
+	viewer, buyer := p.asViewer().direct(), model.Wallet{9}
 	for id, transactions := range map[string]int64{"sold before": 0, "sold while the burn is under way": 2} {
 		token := p.claim(contract, id, w.viewer.Address()).Token
 		before, expires := w.books(), p.state(contract, token).Expires

@@ -4,15 +4,14 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
-	"math/big"
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/chain/operator/sale"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/access/sponsor"
 	"github.com/streamgate/streamgate/origin/account"
 )
 
@@ -33,12 +32,14 @@ func freeSale(number uint32) passes.NewSale {
 func (p *process) buy(at model.Address, n int) error {
 	viewer := p.asViewer()
 	code, _ := hex.DecodeString(acceptsAll)
-	wallet, err := viewer.Create(p.t.Context(), code)
-	claim := sale.Claim{Sale: model.SaleRef{Chain: paidChain, Contract: at}, Wallet: wallet.Contract,
+	wallet, err := viewer.direct().Create(p.t.Context(), code)
+	claim := model.SignedClaim{SaleRef: model.SaleRef{Chain: paidChain, Contract: at}, Wallet: wallet.Contract,
 		Deadline: time.Now().Add(24 * time.Hour), Signature: []byte{1}}
-	unrecorded := operator.Payment{Sent: func(string) {}, Record: func([]byte, *big.Int) error { return nil }}
-	for ; n > 0 && err == nil; n-- {
-		_, err = viewer.Claim(p.t.Context(), claim, unrecorded)
+	for i := 0; i < n && err == nil; i++ {
+		job := sponsor.Job{Key: fmt.Sprint(claim.Wallet, i), Chain: paidChain}
+		_, err = viewer.ledger.Pay(p.t.Context(), job, func(string) {}, func(log model.PaymentLog) error {
+			return viewer.payer.Claim(p.t.Context(), claim, log)
+		})
 	}
 	return err
 }

@@ -16,10 +16,16 @@ import (
 	"testing"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	"go.uber.org/zap"
 
+	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/chain/devchain"
 	"github.com/streamgate/streamgate/chain/operator"
+	"github.com/streamgate/streamgate/chain/payer"
+	"github.com/streamgate/streamgate/chain/payer/sender"
+	"github.com/streamgate/streamgate/chain/rpc"
+	"github.com/streamgate/streamgate/chain/rpc/provider"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/access/passes"
@@ -63,7 +69,7 @@ func newPaying(t *testing.T) *paying {
 	succeed(t, err)
 	w.viewer, err = operator.NewKey()
 	succeed(t, err)
-	w.chain, err = devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: paidChain, Manual: true, MaxAhead: time.Hour,
+	w.chain, err = devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: paidChain, Manual: true, MaxAhead: time.Hour,
 		Fund: []model.Address{w.key.Address(), w.viewer.Address()}})
 	succeed(t, err)
 	t.Cleanup(func() { _ = w.chain.Close() })
@@ -98,6 +104,11 @@ func (w *paying) ask(method string, params ...any) string {
 func (w *paying) number(method string, params ...any) *big.Int {
 	n, _ := new(big.Int).SetString(strings.TrimPrefix(w.ask(method, params...), "0x"), 16)
 	return n
+}
+
+func (w *paying) hasPending() bool {
+	count := func(block string) *big.Int { return w.number("eth_getTransactionCount", w.key.Address(), block) }
+	return count("pending").Cmp(count("latest")) > 0
 }
 
 // passesOf returns a wallet's balance of a contract.
@@ -157,12 +168,13 @@ type process struct {
 	*paying
 	passes  *passes.Service
 	sponsor *sponsor.Sponsor
+	ledger  *sponsor.Ledger
+	payer   *payer.Payer
 	url     string // of its provider
 	stop    func()
 	steps   atomic.Int64
 	// broadcast may answer in place of the node. It returns the JSON of an error, empty for the node's answer.
 	broadcast atomic.Pointer[func(forward func()) string]
-	stalled   atomic.Bool // no blocks are sealed
 }
 
 const immortal = 1 << 40
@@ -204,7 +216,8 @@ func (r mortalRows) PutAll(keys, values [][]byte) error {
 	return r.p.step(func() error { return r.Bucket.PutAll(keys, values) })
 }
 
-// provider forwards a living process's calls to the chain, and seals a block after it has asked for a receipt.
+// provider forwards a living process's calls to the chain. It seals a block when the process looks for the block of a
+// pending transaction.
 func (p *process) provider(out http.ResponseWriter, r *http.Request) {
 	body, _ := io.ReadAll(r.Body)
 	var call struct {
@@ -231,7 +244,8 @@ func (p *process) provider(out http.ResponseWriter, r *http.Request) {
 			answer = fmt.Appendf(nil, `{"jsonrpc":"2.0","id":%s,"error":%s}`, call.ID, failure)
 		}
 	}
-	if call.Method == "eth_getTransactionReceipt" && !p.dead() && !p.stalled.Load() && !bytes.Contains(answer, []byte("blockHash")) {
+	lacksReceipt := call.Method == "eth_getTransactionReceipt" && !bytes.Contains(answer, []byte("blockHash"))
+	if !p.dead() && (lacksReceipt || (call.Method == "eth_getBlockByNumber" && p.hasPending())) {
 		p.mine()
 	}
 	_, _ = out.Write(answer)
@@ -240,12 +254,20 @@ func (p *process) provider(out http.ResponseWriter, r *http.Request) {
 func (w *paying) start(steps int64) *process {
 	p := &process{paying: w}
 	p.steps.Store(steps)
-	provider := httptest.NewServer(http.HandlerFunc(p.provider))
-	p.url = provider.URL
-	pay, log := &payer{key: w.key, urls: []string{p.url}, chain: paidChain}, zap.NewNop()
-	ledger, err := sponsor.NewLedger(sponsor.LedgerConfig{Store: mortalRows{sponsor.Bucket{Bucket: w.db.Bucket("sponsor")}, p},
-		Chains: map[model.ChainID]sponsor.Resumer{paidChain: pay}, Daily: map[model.ChainID]*big.Int{paidChain: big.NewInt(1e18)}, Log: log})
+	server := httptest.NewServer(http.HandlerFunc(p.provider))
+	p.url = server.URL
+	chain, err := chains.New(chains.Config{ID: paidChain, RPC: []string{p.url}, BlockTime: 20 * time.Millisecond, CallTimeout: time.Minute})
 	succeed(w.t, err)
+	metrics, log := prometheus.NewRegistry(), zap.NewNop()
+	pool, err := provider.New(provider.Config{Chain: chain, Dial: provider.Dialer(chain, rpc.NewMetrics(metrics))}, log, provider.NewMetrics(metrics))
+	succeed(w.t, err)
+	failover := pool.Failover()
+	pay := payer.New(sender.Config{Chain: chain, Providers: failover, Signer: w.key, Poll: 5 * time.Millisecond, Log: log})
+	p.payer = pay
+	ledger, err := sponsor.NewLedger(sponsor.LedgerConfig{Store: mortalRows{sponsor.Bucket{Bucket: w.db.Bucket("sponsor")}, p},
+		Chains: map[model.ChainID]sponsor.Sender{paidChain: pay}, Daily: map[model.ChainID]*big.Int{paidChain: big.NewInt(1e18)}, Log: log})
+	succeed(w.t, err)
+	p.ledger = ledger
 	p.passes, err = passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{paidChain: passPayer{pay}}, Chains: []model.ChainID{paidChain},
 		Records: mortalRows{sponsor.Bucket{Bucket: w.db.Bucket("pass_records")}, p}, Key: []byte("key"), Tell: p.tell,
 		Ledger: ledger, Store: mortalRows{sponsor.Bucket{Bucket: w.db.Bucket("passes")}, p}, Log: log})
@@ -260,8 +282,8 @@ func (w *paying) start(steps int64) *process {
 	p.stop = sync.OnceFunc(func() {
 		cancel()
 		running.Wait()
-		pay.close()
-		provider.Close()
+		failover.Close()
+		server.Close()
 	})
 	w.t.Cleanup(p.stop)
 	return p

@@ -1,10 +1,8 @@
 package origin
 
 import (
-	"context"
 	"encoding/hex"
 	"fmt"
-	"math/big"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -54,7 +52,7 @@ func (w *paying) dieAtEachStep(steps int64, transactions int64, task func(p *pro
 			if p.stop(); !p.dead() {
 				w.t.Fatalf("the task has fewer than %d steps", step)
 			}
-			pending := w.number("eth_getTransactionCount", w.key.Address(), "pending").Int64() > w.books().sent
+			pending := w.hasPending()
 			if mined {
 				w.mine()
 			}
@@ -198,34 +196,6 @@ func TestGiftSurvivesAReorg(t *testing.T) {
 		p = w.start(immortal)
 		w.await("the pass", func() bool { return w.passesOf(contract, to) == 1 })
 		w.paidFor(before, 1)
-	}
-}
-
-func TestReplacementsAreRecordedAndOneIsMined(t *testing.T) {
-	w := newPaying(t)
-	p := w.start(immortal)
-	contract := p.give("Crew", model.Wallet{1})
-	o, err := operator.NewWith(t.Context(), p.url, w.key, operator.Options{BumpAfter: time.Millisecond})
-	succeed(t, err)
-	defer o.Close()
-	before := w.books()
-	p.stalled.Store(true)
-	var signed [][]byte
-	ctx, stop := context.WithCancel(t.Context())
-	defer stop()
-	out, _ := o.PayForMint(ctx, contract, model.Wallet{2}, "2", time.Time{}, operator.Payment{Sent: func(string) {}, Record: func(tx []byte, _ *big.Int) error {
-		if signed = append(signed, tx); len(signed) == 3 {
-			stop() // recorded, but never sent
-		}
-		return nil
-	}})
-	if !out.Pending {
-		t.Fatalf("%+v", out)
-	}
-	w.mine()
-	out, err = p.direct().Resume(t.Context(), signed, operator.Payment{Sent: func(string) {}})
-	if now := w.books(); err != nil || now.sent != before.sent+1 || out.Cost.Cmp(new(big.Int).Sub(before.coins, now.coins)) != 0 {
-		t.Errorf("%+v, %v; %+v", out, err, now)
 	}
 }
 

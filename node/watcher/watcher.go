@@ -13,13 +13,13 @@ import (
 	"github.com/streamgate/streamgate/chain/entitlement"
 	"github.com/streamgate/streamgate/chain/entitlement/verdict"
 	"github.com/streamgate/streamgate/chain/login/erc1271"
-	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/chain/rpc/gas"
 	"github.com/streamgate/streamgate/chain/rpc/provider"
 	"github.com/streamgate/streamgate/chain/watch"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/receipt"
 	"github.com/streamgate/streamgate/node"
+	"github.com/streamgate/streamgate/node/providers"
 )
 
 // Build builds the watcher role.
@@ -75,15 +75,13 @@ func Build(_ context.Context, b *node.Base) (node.Parts, error) {
 
 // follow builds the watcher of each chain, with its providers and its gas prices.
 func follow(b *node.Base, parts *node.Parts) ([]*watch.Watcher, error) {
-	calls, pools, watches, prices := rpc.NewMetrics(b.Metrics), provider.NewMetrics(b.Metrics), watch.NewMetrics(b.Metrics), gas.NewMetrics(b.Metrics)
+	watches, prices := watch.NewMetrics(b.Metrics), gas.NewMetrics(b.Metrics)
 	var out []*watch.Watcher
 	for _, c := range b.Chains {
-		pool, err := provider.New(provider.Config{Chain: c, Dial: provider.Dialer(c, calls)}, b.Log, pools)
+		pool, err := providers.Pool(b, parts, c)
 		if err != nil {
 			return nil, err
 		}
-		parts.AddService("providers of "+c.String(), pool.Run)
-		parts.AddCheck(pool.Check)
 		w, err := watch.New(watch.Config{Chain: c, Dial: func(ctx context.Context, _ chains.Provider) (watch.Node, error) { return pool.Connect(ctx) }}, b.DB, b.Log, watches)
 		if err != nil {
 			return nil, err

@@ -47,8 +47,8 @@ var importRules = map[string][]string{
 
 	".":             {"node", "internal", "origin/media/sandbox"},
 	"node":          {"actors", "chain/chains", "cluster", "internal", "node/trialplay"},
-	"node/watcher":  {"actors", "chain", "internal", "node", "proto"},
-	"node/origin":   {"actors", "chain/chains", "chain/login", "!chain/login/erc1271", "chain/operator", "cluster", "internal", "node", "origin", "web"},
+	"node/watcher":  {"actors", "chain", "internal", "node", "node/providers", "proto"},
+	"node/origin":   {"actors", "chain/chains", "chain/login", "!chain/login/erc1271", "chain/operator", "chain/payer", "cluster", "internal", "node", "node/providers", "origin", "web"},
 	"node/edge":     {"actors", "chain/login", "!chain/login/erc1271", "cluster/ask", "cluster/membership", "cluster/placement", "cluster/steering", "edge", "internal", "node", "proto", "web"},
 	"node/dns":      {"actors/admin/challenge", "cluster/steering", "edge/dns", "internal", "node"},
 	"node/worker":   {"internal", "node", "origin/media/encode", "origin/media/sandbox", "origin/workers/worker"},
@@ -61,6 +61,7 @@ var importRules = map[string][]string{
 	"node/setup":    {"cluster/admission", "internal"},
 	"node/contract": {"chain", "internal"},
 
+	"node/providers": {"chain/chains", "chain/rpc", "internal", "node"},
 	"node/trialplay": {"actors/kit", "chain/login/sig", "cluster/ask", "internal", "proto"},
 }
 

@@ -30,6 +30,7 @@ type endpoint struct {
 	behind    uint64 // blocks behind the highest known head
 	lagged    int    // polls in a row that found it lagging
 	failures  uint64
+	overRate  bool // its last answer was a rate limit
 	lastErr   string
 	errAt     time.Time
 	together  rpc.ReadMode
@@ -94,6 +95,9 @@ func (s *endpoint) End(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.breaker.end(now, o)
+	if o != Abandoned {
+		s.overRate = o == Limited
+	}
 	s.metrics.state.WithLabelValues(label(s.chain.ID), s.provider.Host()).Set(float64(s.breaker.state))
 	switch o {
 	case Answered, Abandoned:
@@ -165,4 +169,11 @@ func (s *endpoint) isLagging() (blocks uint64, lagging bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.behind, s.lagged >= lagProbes
+}
+
+// isOverRate reports whether the provider refused the last call because of its rate limit.
+func (s *endpoint) isOverRate() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.overRate
 }

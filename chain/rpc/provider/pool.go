@@ -25,6 +25,9 @@ type Client interface {
 	Fees(ctx context.Context) (rpc.Fees, error)
 	Finalized(ctx context.Context) (rpc.Header, error)
 	MissingHelpers(ctx context.Context) ([]rpc.MissingHelper, error)
+	Ask(ctx context.Context, result any, method string, args ...any) error
+	AskAll(ctx context.Context, requests []rpc.Request) error
+	QueryLogs(ctx context.Context, query map[string]any) ([]rpc.Log, error)
 	ReadMode() rpc.ReadMode
 	Host() string
 	Close()

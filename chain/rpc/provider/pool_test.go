@@ -23,6 +23,8 @@ import (
 // fake is a provider that a test controls. Its chain has a block for each number, whose hash is
 // made of the number and the branch.
 type fake struct {
+	Client // for the methods that only a Failover's users call
+
 	name   string
 	meter  rpc.Meter
 	mu     *sync.Mutex // guards the rest, which all connections share

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -36,22 +37,26 @@ type history struct {
 	Passkey   passkey.Key    `json:"passkey,omitzero"` // of its owner
 }
 
-// change is a renewal, or a burn that a second minting may follow.
+// change is a renewal, or a burn that a second minting may follow. It is stored as a storedChange.
 type change struct {
-	Seq         int       `json:"seq"` // from 1; part of its key in the Ledger
-	Kind        string    `json:"kind"`
-	State       State     `json:"state"`
-	Detail      string    `json:"detail,omitempty"`
-	Transaction string    `json:"transaction,omitempty"`
-	FinishedAt  time.Time `json:"finished_at,omitzero"`
-	// Expires is what a renewal aims at, or the expiry that a burn deletes.
-	Expires time.Time    `json:"expires_at,omitzero"`
-	From    model.Wallet `json:"from,omitzero"`    // whose pass may be burnt; zero for pass.owner
-	To      model.Wallet `json:"to,omitzero"`      // who gets it after the burn
-	Passkey passkey.Key  `json:"passkey,omitzero"` // of To
-	Begun   bool         `json:"begun,omitempty"`  // From had the pass, and Expires is saved
-	Burnt   bool         `json:"burnt,omitempty"`
-	Kept    bool         `json:"kept,omitempty"` // somebody else than From has the pass
+	Seq         int // from 1; part of its keys in the Ledger
+	Kind        string
+	State       State
+	Detail      string
+	Transaction string
+	FinishedAt  time.Time
+
+	Expires time.Time    // what a renewal aims at, or the expiry that a burn deletes
+	From    model.Wallet // whose pass may be burnt; zero for pass.owner
+	To      model.Wallet // where a move leads
+	Passkey passkey.Key  // of To
+
+	// See change_state.go for the rest.
+	Phase  phase
+	Round  int          // how often the pass has had to be burnt again
+	Holder model.Wallet // whose pass is burnt in a later round
+	Owed   model.Wallet // a stranger whose pass a burn took, and who gets it back
+	Kept   bool         // it has ended with the pass in a stranger's wallet
 }
 
 // next returns the index of the first unfinished change, or -1.
@@ -141,10 +146,11 @@ func (s *Service) request(ctx context.Context, contract model.Address, number in
 	if err != nil {
 		return err
 	}
-	st, now, err := s.read(ctx, c, pass{Gift: Gift{Number: number}})
+	states, at, err := s.readFrom(ctx, c, 0, strconv.FormatInt(number, 10))
 	if err != nil {
 		return err
 	}
+	st, now := states[0], nextBlockTime(at)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	p := c.passes[number]
@@ -161,13 +167,9 @@ func (s *Service) request(ctx context.Context, contract model.Address, number in
 	return s.commit(c, p)
 }
 
-// read returns the state of a pass after its last transaction, and the earliest time of the next block.
-func (s *Service) read(ctx context.Context, c *collection, p pass) (model.PassState, time.Time, error) {
-	states, at, err := s.readFrom(ctx, c, p.Block, p.id())
-	if err != nil {
-		return model.PassState{}, time.Time{}, err
-	}
-	return states[0], later(at.Time, time.Now().UTC().Truncate(time.Second)), nil
+// nextBlockTime returns the earliest time of the block after this one.
+func nextBlockTime(at model.BlockRef) time.Time {
+	return later(at.Time, time.Now().UTC().Truncate(time.Second))
 }
 
 // readFrom is Payer.States, but fails if the provider has not reached a block.

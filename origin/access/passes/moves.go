@@ -137,8 +137,8 @@ func (s *Service) Replace(contract model.Address, by account.Maker, id string) (
 // such a login does, including watchers of older releases.
 func (s *Service) deployFactory(ctx context.Context, chain model.ChainID) result {
 	payer, job := s.cfg.Payers[chain], sponsor.Job{Key: fmt.Sprintf("%s/%d", factoryJob, chain), Chain: chain}
-	_, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, func(p payment) (outcome, error) {
-		return payer.Deploy(ctx, model.Hash{}, payer.FactoryCode(), p)
+	_, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, func(log model.PaymentLog) error {
+		return payer.Deploy(ctx, model.Hash{}, payer.FactoryCode(), log)
 	})
 	if err != nil {
 		s.cfg.Log.Warn("factory of passkey accounts not deployed yet", zap.Uint64("chain", uint64(chain)),

@@ -69,6 +69,8 @@ type collection struct {
 	reserved map[int64]*order // by their token ids
 	sales    map[model.Address]*sale
 	busy     map[int64]bool // passes that a worker has
+	reorgs   int            // how often one of its steps was reopened
+	saleNews int            // how often a sale was ended, or seen deployed
 }
 
 func newCollection(c Collection) *collection {
@@ -94,7 +96,7 @@ func New(cfg Config) (*Service, error) {
 		return nil, fault.Wrap(op, err)
 	}
 	for _, c := range all {
-		c.recheckConflicts()
+		c.reopenOlderFailures()
 		s.made.Store(model.TokenRef{Chain: c.Chain, Contract: c.Contract}, nil)
 	}
 	cfg.Ledger.OnUndone(s.reopen)
@@ -120,7 +122,8 @@ func badInSymbol(r rune) bool {
 	return r > unicode.MaxASCII || !unicode.IsLetter(r) && !unicode.IsDigit(r)
 }
 
-// Create starts to deploy a collection. Its address is known at once. A retry returns the same collection.
+// Create starts to deploy a collection. Its address is known at once. A retry returns the same collection,
+// and deploys it again if it has failed.
 func (s *Service) Create(n NewCollection) (Collection, error) {
 	const op = "origin/access/passes.Create"
 	n.Name = strings.Join(strings.Fields(n.Name), " ")
@@ -155,7 +158,8 @@ func (s *Service) Create(n NewCollection) (Collection, error) {
 	defer s.mu.Unlock()
 	for _, earlier := range s.collections {
 		if c.repeats(earlier) {
-			return earlier.summary(), nil
+			err := s.retry(earlier)
+			return earlier.summary(), fault.Wrap(op, err)
 		}
 	}
 	if len(s.collections) >= maxCollections {
@@ -178,8 +182,14 @@ func (s *Service) Create(n NewCollection) (Collection, error) {
 // repeats reports whether c is a retry of the request that made an earlier collection. The key is stored with the
 // collection, because the API's stored reply is lost if the origin dies right after Create.
 func (c *collection) repeats(earlier *collection) bool {
-	if c.request != earlier.request || c.CreatedBy != earlier.CreatedBy || c.Chain != earlier.Chain || c.Name != earlier.Name ||
-		c.Symbol != earlier.Symbol || c.Supply != earlier.Supply || c.Lasts != earlier.Lasts || earlier.State == Failed {
+	if c.Chain != earlier.Chain || c.Name != earlier.Name || c.Symbol != earlier.Symbol || c.Supply != earlier.Supply ||
+		c.Lasts != earlier.Lasts {
+		return false
+	}
+	if earlier.State == Failed { // gates may name its address already
+		return earlier.Detail != otherKey
+	}
+	if c.request != earlier.request || c.CreatedBy != earlier.CreatedBy {
 		return false
 	}
 	if c.request != (model.Hash{}) {
@@ -251,9 +261,13 @@ func (s *Service) usable(contract model.Address) (*collection, error) {
 	case c.State == Failed:
 		return nil, fault.New(op, fault.Conflict, "the contract could not be deployed: %s", c.Detail)
 	case s.cfg.Payers[c.Chain] == nil:
-		return nil, fault.New(op, fault.Conflict, "the operator no longer pays for passes on chain %d", c.Chain)
+		return nil, errNoPayer(c)
 	}
 	return c, nil
+}
+
+func errNoPayer(c *collection) error {
+	return fault.New("origin/access/passes", fault.Conflict, "the operator no longer pays for passes on chain %d", c.Chain)
 }
 
 // deployed finds a usable collection that is on the chain.

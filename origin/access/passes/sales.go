@@ -160,6 +160,7 @@ func (s *Service) EndSale(contract, at model.Address) error {
 	}
 	next := *c.sales[at]
 	next.Ending = true
+	c.saleNews++
 	defer s.notify()
 	return fault.Wrap(op, s.commit(c, &next))
 }
@@ -194,7 +195,8 @@ func (s *Service) Observe(seen model.Sale) {
 		next.Adopted = true
 		next.Sale = Sale{Contract: seen.Contract, Terms: terms, State: Done, CreatedAt: time.Now().UTC()}
 	case was != nil && was.State == Waiting && was.ByCreator && was.Detail == "":
-		s.notify() // the creator's wallet has deployed it
+		c.saleNews++ // the creator's wallet has deployed it
+		s.notify()
 		return
 	case was != nil && !was.Closed && (seen.Ended || seen.Sold >= seen.Supply):
 		next = *was

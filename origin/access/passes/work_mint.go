@@ -3,9 +3,7 @@ package passes
 import (
 	"cmp"
 	"context"
-	"encoding/json"
-	"fmt"
-	"strings"
+	"errors"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -14,59 +12,48 @@ import (
 	"github.com/streamgate/streamgate/origin/access/sponsor"
 )
 
+// errTakenBack ends the minting of a pass that nobody wants any more. It is no failure to report.
+var errTakenBack = fault.New("origin/access/passes.mint", fault.Conflict, "it was taken back before it was minted")
+
 // mint mints a pass for the first time. p is a copy of its record.
-func (s *Service) mint(ctx context.Context, c *collection, p pass) result {
-	const op = "origin/access/passes.mint"
-	payer := s.cfg.Payers[c.Chain]
-	job := sponsor.Job{Key: jobKey(c.Contract, p.Number), Chain: c.Chain}
+func (w work) mint(ctx context.Context, p pass) result {
+	job := sponsor.Job{Key: jobKey(w.c.Contract, p.Number), Chain: w.c.Chain}
 	if p.order != nil {
 		job.Claim = job.Key
 	}
-	var recipient model.Wallet
-	out, err := s.cfg.Ledger.Pay(ctx, job, func(tx string) {
-		s.updateGift(c, p.Number, func(p *pass) { p.State, p.Transaction, p.Detail = Sent, tx, "" })
-	}, func(pay payment) (_ outcome, err error) {
-		if p.doubtful { // the contract would mint a burnt pass again
-			if recipient, err = payer.Recipient(ctx, c.Contract, p.id()); err != nil || !recipient.IsZero() {
-				return outcome{}, err
-			}
-		}
-		if p.leaving() {
-			return outcome{}, fault.New(op, fault.Conflict, "it was taken back before it was minted")
-		}
-		as := model.PassState{Owner: p.Wallet}
-		if p.Lasts > 0 {
-			_, now, err := s.read(ctx, c, p)
-			if err != nil {
-				return outcome{}, err
-			}
-			as.Expires = now.Add(time.Duration(p.Lasts) * time.Second)
-		}
-		return payer.Mint(ctx, c.Contract, p.id(), as, pay)
-	})
-	if state, _ := after(out, err); state == Failed {
-		var unknown error
-		if recipient, unknown = payer.Recipient(ctx, c.Contract, p.id()); unknown != nil {
-			err = fault.As(op, fault.Unavailable, unknown)
-		}
+	noteSent := func(tx string) {
+		w.updateGift(p.Number, func(p *pass) { p.State, p.Transaction, p.Detail = Sent, tx, "" })
 	}
+	var recipient model.Wallet // of an earlier minting
+	out, err := w.cfg.Ledger.Pay(ctx, job, noteSent, func(log model.PaymentLog) (err error) {
+		recipient, err = w.mintOnce(ctx, p, log)
+		return err
+	})
+	replaced := false
 	switch {
 	case recipient.IsZero():
 	case recipient == p.Wallet || p.Number >= firstDerived: // only this origin mints these ids
-		p.Wallet, err = recipient, nil
+		p.Wallet = recipient
 	default:
-		if p.taken, err = s.giveAnother(c, p.Number); p.taken {
-			err = fault.New(op, fault.Conflict, "pass %d was minted to another wallet", p.Number)
+		replaced, err = w.giveAnother(p.Number)
+		p.taken = err == nil
+		if p.taken {
+			err = fault.New("origin/access/passes.mint", fault.Conflict, "pass %d was minted to another wallet", p.Number)
 		}
 	}
-	if err == nil && p.order != nil {
-		err = s.tell(ctx, model.PassClaimed, c, p, 0, p.Wallet)
+	switch {
+	case err == nil && p.order != nil:
+		err = w.tellAbout(ctx, p, passEvent{what: model.PassClaimed, key: job.Key + "/0", wallet: p.Wallet})
+	case isFinal(err) && !replaced && !errors.Is(err, errTakenBack):
+		e := failure(job.Key, "mint", err)
+		e.wallet = p.Wallet
+		err = cmp.Or(w.tellAbout(ctx, p, e), err)
 	}
 	if err != nil && ctx.Err() != nil {
 		return blocked // it stays as it is
 	}
-	state, detail := after(out, err)
-	stored := s.updateGift(c, p.Number, func(now *pass) {
+	state, detail := w.after("mint", p.Detail, out, err)
+	stored := w.updateGift(p.Number, func(now *pass) {
 		now.State, now.Detail, now.Transaction = state, detail, cmp.Or(out.Transaction, now.Transaction)
 		now.Wallet, now.Block, now.taken = p.Wallet, max(now.Block, out.Block), p.taken
 	})
@@ -76,56 +63,63 @@ func (s *Service) mint(ctx context.Context, c *collection, p pass) result {
 	return advanced
 }
 
-// giveAnother gives a pass with a derived id to a wallet whose number somebody else has minted, unless the supply
-// or a rollout forbids that. It reports whether the first gift may be marked as failed.
-func (s *Service) giveAnother(c *collection, number int64) (bool, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	was := c.passes[number]
-	was.taken = true
-	if was.Replaced || was.leaving() || c.room("", 1) != nil || !compat.Enabled(compat.Passes) {
-		return true, nil
+// mintOnce begins the payment of a minting. If the pass was minted before, it only returns to whom.
+func (w work) mintOnce(ctx context.Context, p pass, log model.PaymentLog) (model.Wallet, error) {
+	_, block, err := w.readFrom(ctx, w.c, p.Block)
+	if err != nil {
+		return model.Wallet{}, err
 	}
-	old, number := *was, s.deriveNumber(c, was.Wallet, map[int64]bool{})
+	token := model.PassAt{Contract: w.c.Contract, ID: p.id(), Block: block}
+	if p.doubtful { // the contract would mint a burnt pass again
+		if recipient, err := w.payer.Recipient(ctx, token); err != nil || !recipient.IsZero() {
+			return recipient, err
+		}
+	}
+	if p.leaving() {
+		return model.Wallet{}, errTakenBack
+	}
+	as := model.PassState{Owner: p.Wallet}
+	if p.Lasts > 0 {
+		as.Expires = nextBlockTime(block).Add(time.Duration(p.Lasts) * time.Second)
+	}
+	refusal := w.payer.Mint(ctx, token, as, log)
+	if !isFinal(refusal) {
+		return model.Wallet{}, refusal
+	}
+	if recipient, err := w.payer.Recipient(ctx, token); err != nil || !recipient.IsZero() {
+		return recipient, err
+	}
+	return model.Wallet{}, refusal
+}
+
+// giveAnother gives a pass with a derived id to a wallet whose number somebody else has minted, unless the supply
+// or a rollout forbids that. It reports whether the wallet has another pass.
+func (w work) giveAnother(number int64) (bool, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.outdated() {
+		return false, errOutdated
+	}
+	was := w.c.passes[number]
+	was.taken = true
+	if was.Replaced || was.leaving() || w.c.room("", 1) != nil || !compat.Enabled(compat.Passes) {
+		return was.Replaced, nil
+	}
+	old, number := *was, w.deriveNumber(w.c, was.Wallet, map[int64]bool{})
 	old.Replaced = true
-	err := s.commit(c, &old, &pass{Gift: Gift{Wallet: was.Wallet, Number: number, State: Waiting}, doubtful: true})
-	return err == nil, err
+	err := w.commit(w.c, &old, &pass{Gift: Gift{Wallet: was.Wallet, Number: number, State: Waiting}, doubtful: true})
+	return err == nil, fault.As("origin/access/passes.giveAnother", fault.Unavailable, err)
 }
 
 // updateGift commits a change to the minting of a pass, and reports whether that worked.
-func (s *Service) updateGift(c *collection, number int64, do func(*pass)) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c.passes[number].doubtful = true
-	next := *c.passes[number]
+func (w work) updateGift(number int64, do func(*pass)) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.c.passes[number].doubtful = true
+	if w.outdated() {
+		return false
+	}
+	next := *w.c.passes[number]
 	do(&next)
-	return s.stored(c, s.addGifts(c, []*pass{&next}))
-}
-
-// tell adds an event, before the step that it reports is stored as done. A repetition has the same key.
-func (s *Service) tell(ctx context.Context, what model.EventType, c *collection, p pass, seq int, w model.Wallet) error {
-	data := model.PassData{Chain: c.Chain, Contract: c.Contract, Token: p.id()}
-	s.mu.Lock()
-	if p.order != nil {
-		data.Order = p.order.ID
-	}
-	s.mu.Unlock()
-	raw, _ := json.Marshal(data) // cannot fail
-	e := model.Event{Type: what, Time: time.Now().UTC(), Wallet: w, Data: raw,
-		Key: fmt.Sprintf("%s/%d", jobKey(c.Contract, p.Number), seq)}
-	return fault.As("origin/access/passes.tell", fault.Unavailable, s.cfg.Tell(ctx, e))
-}
-
-// recheckConflicts reopens the gifts that failed on an existing token without anybody looking who has it, as
-// an older release leaves them. It skips wallets that were given another pass.
-func (c *collection) recheckConflicts() {
-	has := map[model.Wallet]bool{}
-	for _, p := range c.passes {
-		has[p.Wallet] = has[p.Wallet] || p.State != Failed
-	}
-	for n := int64(1); n <= c.numbered; n++ {
-		if p := c.passes[n]; p.State == Failed && !has[p.Wallet] && strings.Contains(p.Detail, "ERC721InvalidSender") {
-			p.State, p.Detail, has[p.Wallet] = Waiting, "", true
-		}
-	}
+	return w.stored(w.c, w.addGifts(w.c, []*pass{&next}))
 }

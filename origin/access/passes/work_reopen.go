@@ -8,7 +8,11 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// reopen makes a step wait again, because its transaction had no effect. It ignores the Ledger's other jobs.
+// mintSuffix ends the Ledger's key for the minting that follows a burn.
+const mintSuffix = "mint"
+
+// reopen makes a step wait again, because a reorg has removed or moved its transaction. It ignores the Ledger's other
+// jobs.
 func (s *Service) reopen(key string) error {
 	parts := append(strings.Split(key, "/"), "", "", "")
 	var contract, at model.Address
@@ -23,19 +27,21 @@ func (s *Service) reopen(key string) error {
 	}
 	c := s.collections[contract]
 	number, err := strconv.ParseInt(parts[2], 10, 64)
+	if c == nil {
+		return nil
+	}
+	c.reorgs++
 	switch {
-	case c == nil:
 	case parts[0] == "sale" && at.UnmarshalText([]byte(parts[2])) == nil && c.sales[at] != nil:
 		next := *c.sales[at]
 		next.State, next.Closed, next.Block = Waiting, false, 0
 		return s.commit(c, &next)
 	case parts[0] != "pass" || err != nil:
 	case number == 0 && parts[3] == "":
-		c.State, c.Transaction = Waiting, ""
-		return saveCollection(s.cfg.Store, c.Collection)
+		return s.setState(c, Waiting, "", "")
 	case c.passes[number] != nil:
 		seq, _ := strconv.Atoi(parts[3]) // 0 for the minting
-		return s.reopenPass(c, *c.passes[number], seq, parts[4] == "mint")
+		return s.reopenPass(c, *c.passes[number], seq, parts[4] == mintSuffix)
 	}
 	return nil
 }
@@ -46,10 +52,16 @@ func (s *Service) reopenPass(c *collection, p pass, seq int, burnt bool) error {
 		return nil // the wallet may have been given another number since
 	}
 	p.Changes, p.Block = slices.Clone(p.Changes), 0
-	for i := range p.Changes {
-		if ch := &p.Changes[i]; ch.Seq >= seq {
-			ch.State, ch.Burnt, p.TakenBack = Waiting, burnt && ch.Seq == seq, false
+	for i := len(p.Changes) - 1; i >= 0 && p.Changes[i].Seq >= seq; i-- {
+		ch := &p.Changes[i]
+		if ch.State == Failed && ch.Kind != takeBack && ch.Transaction == "" {
+			continue // whoever asked for it was told that it failed
 		}
+		if ch.Kind == move && ch.State == Done {
+			p.moveTo(ch.From)
+		}
+		p.TakenBack = false
+		ch.reopen(burnt && ch.Seq == seq)
 	}
 	if len(p.Changes) > 0 {
 		if err := s.commit(c, &p); err != nil || seq > 0 {

@@ -1,8 +1,10 @@
 package sponsor
 
 import (
+	"cmp"
 	"encoding/json"
 	"math/big"
+	"slices"
 	"strconv"
 	"time"
 
@@ -19,17 +21,36 @@ func today() string { return time.Now().UTC().Format(time.DateOnly) }
 // sum is a row that adds up a day's spending in wei.
 type sum struct {
 	key   string
-	limit *big.Int
+	limit *big.Int // nil for none
 }
 
-// sums returns the sums that a payment counts towards.
-func (l *Ledger) sums(chain model.ChainID, day string, claim bool) []sum {
-	all := sum{day + "/" + strconv.FormatUint(uint64(chain), 10), l.cfg.Daily[chain]}
-	if !claim {
-		return []sum{all}
+// daySums are the sums of one chain and day.
+type daySums struct {
+	all       sum
+	claims    sum // the part that is for viewers' claims
+	unlimited sum // the part that is for unlimited jobs
+}
+
+func (l *Ledger) sumsOf(chain model.ChainID, day string) daySums {
+	key, limit := day+"/"+strconv.FormatUint(uint64(chain), 10), l.cfg.Daily[chain]
+	share := new(big.Int).Mul(limit, big.NewInt(claimsPct))
+	share.Div(share, big.NewInt(100))
+	return daySums{all: sum{key, limit}, claims: sum{key + "/claims", share}, unlimited: sum{key: key + "/unlimited"}}
+}
+
+// sums returns the sums that a record counts towards; none if it is nil.
+func (l *Ledger) sums(r *record) []sum {
+	if r == nil {
+		return nil
 	}
-	share := new(big.Int).Mul(all.limit, big.NewInt(claimsPct))
-	return []sum{all, {all.key + "/claims", share.Div(share, big.NewInt(100))}}
+	day := l.sumsOf(r.Chain, r.Day)
+	switch {
+	case r.Unlimited:
+		return []sum{day.all, day.unlimited}
+	case r.Claim != "":
+		return []sum{day.all, day.claims}
+	}
+	return []sum{day.all}
 }
 
 func (l *Ledger) spent(s sum) (*big.Int, error) {
@@ -42,7 +63,8 @@ func (l *Ledger) spent(s sum) (*big.Int, error) {
 
 // leftForClaims reports whether viewers' claims have any budget left today.
 func (l *Ledger) leftForClaims(chain model.ChainID) bool {
-	for _, s := range l.sums(chain, today(), true) {
+	day := l.sumsOf(chain, today())
+	for _, s := range []sum{day.all, day.claims} {
 		if spent, err := l.spent(s); err != nil || spent.Cmp(s.limit) >= 0 {
 			return false
 		}
@@ -50,51 +72,83 @@ func (l *Ledger) leftForClaims(chain model.ChainID) bool {
 	return true
 }
 
-// write is what book does with a record.
-type write int
+// rule is how a booking is checked against the day's budget.
+type rule int
 
 const (
-	reserve write = iota // store it, if the budget allows
-	settle               // store it
-	remove               // delete it
+	unchecked rule = iota
+	mustFit
+	// mayOverdraw is for a replacement, which all later payments wait for. It may use the team's share, and exceed the
+	// budget unless that is exceeded already.
+	mayOverdraw
 )
 
-// book changes the amount that a record counts for. The record and the day's sums are written in one
+// book replaces the record of a job, which is nil if it has none. The record and the days' sums are written in one
 // transaction, so a crash neither leaks a reservation nor refunds it twice.
-func (l *Ledger) book(key string, r *record, amount *big.Int, how write) error {
+func (l *Ledger) book(key string, was, next *record, check rule) error {
 	const op = "origin/access/sponsor.book"
 	l.booking.Lock()
 	defer l.booking.Unlock()
-	rows := map[string][]byte{recordPrefix + key: nil}
-	change := new(big.Int).Sub(amount, r.Booked)
-	for _, s := range l.sums(r.Chain, r.Day, r.Claim != "") {
+	if check == mayOverdraw {
+		if err := l.checkNotOverdrawn(next); err != nil {
+			return err
+		}
+	}
+	wasSums, nextSums := l.sums(was), l.sums(next)
+	totals := map[string]*big.Int{}
+	for _, s := range slices.Concat(wasSums, nextSums) {
 		spent, err := l.spent(s)
 		if err != nil {
 			return fault.As(op, fault.Unavailable, err)
 		}
-		if spent.Add(spent, change); spent.Sign() < 0 {
-			spent.SetInt64(0)
-		}
-		if how == reserve && change.Sign() > 0 && spent.Cmp(s.limit) > 0 {
-			if r.Claim == "" {
-				return fault.New(op, fault.TooMany, "the operator's daily budget is used up: this continues tomorrow")
-			}
-			return fault.New(op, fault.TooMany, "the daily budget for sponsored claims is used up: try again tomorrow, or send the transaction yourself")
-		}
-		rows[s.key] = append([]byte{0}, spent.Bytes()...) // never nil
+		totals[s.key] = spent
 	}
-	next := *r
-	next.Booked = amount
-	if how != remove {
+	for _, s := range wasSums {
+		total := totals[s.key]
+		if total.Sub(total, was.Booked).Sign() < 0 { // its row has expired
+			total.SetInt64(0)
+		}
+	}
+	for _, s := range nextSums {
+		total := totals[s.key]
+		total.Add(total, next.Booked)
+		if check == mustFit && total.Cmp(s.limit) > 0 {
+			return errOverBudget(next)
+		}
+	}
+
+	rows := map[string][]byte{recordPrefix + key: nil}
+	for key, total := range totals {
+		rows[key] = append([]byte{0}, total.Bytes()...) // never nil
+	}
+	if next.Signed != nil {
 		raw, err := json.Marshal(next)
 		if err != nil {
 			return fault.Wrap(op, err)
 		}
 		rows[recordPrefix+key] = raw
 	}
-	if err := l.cfg.Store.Write(rows); err != nil {
-		return fault.As(op, fault.Unavailable, err)
+	return fault.As(op, fault.Unavailable, l.cfg.Store.Write(rows))
+}
+
+// checkNotOverdrawn fails if the jobs that the budget limits have exceeded it on a record's day.
+func (l *Ledger) checkNotOverdrawn(r *record) error {
+	day := l.sumsOf(r.Chain, r.Day)
+	all, allErr := l.spent(day.all)
+	unlimited, err := l.spent(day.unlimited)
+	if err = cmp.Or(allErr, err); err != nil {
+		return fault.As("origin/access/sponsor.book", fault.Unavailable, err)
 	}
-	*r = next
+	if all.Sub(all, unlimited).Cmp(day.all.limit) > 0 {
+		return errOverBudget(r)
+	}
 	return nil
+}
+
+func errOverBudget(r *record) error {
+	const op = "origin/access/sponsor.book"
+	if r.Claim == "" {
+		return fault.New(op, fault.TooMany, "the operator's daily budget is used up: this continues tomorrow")
+	}
+	return fault.New(op, fault.TooMany, "the daily budget for sponsored claims is used up: try again tomorrow, or send the transaction yourself")
 }

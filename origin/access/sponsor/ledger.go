@@ -1,13 +1,9 @@
 package sponsor
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 	"math/big"
-	"slices"
 	"sync"
-	"time"
 
 	"go.uber.org/zap"
 
@@ -15,38 +11,18 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-const (
-	recordPrefix = "payment/"
-	// maxSigned limits how often one call of Pay starts over because another transaction took the nonce.
-	maxSigned = 3
-)
-
-// Payment has the callbacks of a transaction.
-type Payment struct {
-	// Record gets each signed transaction and its highest cost in wei. If it fails, the transaction must not be sent.
-	Record func(signed []byte, maxCost *big.Int) error
-	// Sent gets the hash of a transaction that the chain's node has accepted.
-	Sent func(transaction string)
-}
-
-// Outcome is what became of a payment. It is valid even if an error comes with it. The zero value
-// means that nothing was mined, and nothing that was recorded ever will be.
-type Outcome struct {
-	Pending     bool     // a recorded transaction may still be mined
-	Cost        *big.Int // in wei; nil unless a transaction was mined
-	Transaction string
-	Block       uint64
-}
-
-// Resumer finishes a payment from its recorded transactions, and sends them again if necessary.
-type Resumer interface {
-	Resume(ctx context.Context, signed [][]byte, p Payment) (Outcome, error)
+// Sender takes the payments of one chain into its blocks.
+type Sender interface {
+	// Resume takes over a payment from its recorded transactions.
+	Resume(signed [][]byte, log model.PaymentLog) error
+	// Run works until ctx ends. It calls fillerLog for each transaction that it sends on its own.
+	Run(ctx context.Context, fillerLog func() model.PaymentLog) error
 }
 
 // LedgerConfig configures a Ledger. All fields are required.
 type LedgerConfig struct {
 	Store  Store
-	Chains map[model.ChainID]Resumer
+	Chains map[model.ChainID]Sender
 	Daily  map[model.ChainID]*big.Int // each chain's budget for a day (UTC), in wei
 	Log    *zap.Logger
 }
@@ -59,9 +35,8 @@ type Ledger struct {
 	undone  func(key string) error
 	booking sync.Mutex // held while sums are read and written
 
-	mu   sync.Mutex               // guards the rest
-	busy map[string]chan struct{} // jobs in progress; closed when they return
-	open map[string]watched       // jobs that have a record
+	mu   sync.Mutex        // guards open, and the state of its entries
+	open map[string]*entry // by the keys of their jobs
 }
 
 // Job is something that is paid for once.
@@ -69,22 +44,13 @@ type Job struct {
 	Key   string // the same for every retry
 	Chain model.ChainID
 	Claim string // id of a viewer's claim; empty for the team's jobs
+	// Unlimited lets the job exceed the daily budget. Its cost still counts.
+	Unlimited bool
+	// Headroom makes the job wait until the budget also covers so many times its cost, for what must follow it.
+	Headroom int64
 }
 
-// record is the stored payment of a job.
-type record struct {
-	Chain       model.ChainID `json:"chain"`
-	Claim       string        `json:"claim,omitempty"`
-	Day         string        `json:"day"`    // whose budget pays
-	Booked      *big.Int      `json:"booked"` // the highest cost, and the real one once it is mined
-	Signed      [][]byte      `json:"signed"` // the transaction and its replacements
-	SignedAt    time.Time     `json:"signed_at"`
-	MinedAt     time.Time     `json:"mined_at,omitzero"`
-	Transaction string        `json:"transaction,omitempty"`
-	Block       uint64        `json:"block,omitempty"`
-}
-
-// NewLedger reads the open payments. The caller must run the Ledger.
+// NewLedger reads the open payments, and hands them to their senders. The caller must run the Ledger.
 func NewLedger(cfg LedgerConfig) (*Ledger, error) {
 	const op = "origin/access/sponsor.NewLedger"
 	for chain := range cfg.Chains {
@@ -93,142 +59,105 @@ func NewLedger(cfg LedgerConfig) (*Ledger, error) {
 		}
 	}
 	cfg.Log = cfg.Log.Named("sponsor")
-	l := &Ledger{cfg: cfg, undone: func(string) error { return nil }, busy: map[string]chan struct{}{}, open: map[string]watched{}}
+	l := &Ledger{cfg: cfg, undone: func(string) error { return nil }, open: map[string]*entry{}}
 	err := cfg.Store.Scan([]byte(recordPrefix), nil, func(key, value []byte) (bool, error) {
 		r, err := decode(value)
-		if err == nil {
-			l.open[string(key[len(recordPrefix):])] = watch(r, time.Time{})
+		if err == nil && cfg.Chains[r.Chain] != nil { // the operator may have stopped paying on its chain
+			_, err = l.resume(string(key[len(recordPrefix):]), r)
 		}
 		return true, err
 	})
 	return l, fault.Wrap(op, err)
 }
 
-func decode(raw []byte) (*record, error) {
-	r := &record{Booked: new(big.Int)}
-	return r, fault.As("origin/access/sponsor.decode", fault.Corrupt, json.Unmarshal(raw, r))
+// OnUndone sets the function that is told when a reorg removes or moves a job's mined payment. It must store that the
+// job is open again; if it fails, it is called again later. Call OnUndone before Run.
+func (l *Ledger) OnUndone(fn func(key string) error) { l.undone = fn }
+
+// Run runs the senders until ctx ends.
+func (l *Ledger) Run(ctx context.Context) error {
+	var senders sync.WaitGroup
+	for chain, s := range l.cfg.Chains {
+		senders.Go(func() { _ = s.Run(ctx, func() model.PaymentLog { return l.filler(chain) }) }) // it only ends with ctx
+	}
+	senders.Wait()
+	return nil
 }
 
-// load returns the record of a job, nil if it has none.
-func (l *Ledger) load(key string) (*record, error) {
-	raw, err := l.cfg.Store.Get([]byte(recordPrefix + key))
-	if fault.KindOf(err) == fault.NotFound {
-		return nil, nil
-	}
+// Await waits for the payment that a job has begun. The outcome is void if there is none, or if it had no effect: the
+// job may then begin another. sent gets the hash of each transaction that a node accepts.
+//
+// An error comes with a pending outcome: ctx has ended, or the payment cannot go on for now.
+func (l *Ledger) Await(ctx context.Context, key string, sent func(transaction string)) (model.Outcome, error) {
+	e, err := l.find(key)
 	if err != nil {
-		return nil, fault.As("origin/access/sponsor.load", fault.Unavailable, err)
+		return model.Outcome{State: model.PaymentPending}, err
 	}
-	return decode(raw)
+	if e == nil {
+		return model.Outcome{}, nil
+	}
+	return e.await(ctx, sent)
 }
 
-// Pay carries out a job. If the job has a recorded transaction, Pay finishes that one. It calls send, which
-// signs a new transaction and waits for it, only if no earlier one can be mined. Sent gets the hash of each
-// transaction that the node accepts.
-func (l *Ledger) Pay(ctx context.Context, job Job, sent func(transaction string), send func(Payment) (Outcome, error)) (out Outcome, err error) {
-	release, err := l.acquire(ctx, job.Key)
-	if err != nil {
-		return Outcome{Pending: true}, err
+// Pay carries out a job, and waits until that is in a block. If the job has a payment, Pay finishes that one. Otherwise
+// it calls send, which must begin a payment with the log, or return nil without one if there is nothing to do. Only one
+// Pay may run for a job at a time.
+func (l *Ledger) Pay(
+	ctx context.Context, job Job, sent func(transaction string), send func(model.PaymentLog) error,
+) (model.Outcome, error) {
+	if out, err := l.Await(ctx, job.Key, sent); err != nil || out.State != model.PaymentVoid {
+		return out, err
 	}
-	defer release()
-	r, err := l.load(job.Key)
-	if err != nil {
-		return Outcome{Pending: true}, err
+	e := l.newEntry(job)
+	if err := send(e); err != nil {
+		return model.Outcome{}, err
 	}
-	for range maxSigned {
-		resumed := r != nil
-		if !resumed {
-			r = &record{Chain: job.Chain, Claim: job.Claim, Booked: new(big.Int)}
-		}
-		accepted := resumed
-		p := l.payment(job.Key, r, func(tx string) { accepted = true; sent(tx) })
-		if resumed {
-			out, err = l.cfg.Chains[r.Chain].Resume(ctx, r.Signed, p)
-		} else {
-			out, err = send(p)
-		}
-		if !l.conclude(job.Key, r, out, err) || err == nil || out.Pending || out.Cost != nil || !accepted {
-			break
-		}
-		r = nil // another transaction took the nonce
+	out, err := e.await(ctx, sent)
+	if err == nil && out.State == model.PaymentVoid {
+		err = out.Problem
 	}
 	return out, err
 }
 
-// payment returns the callbacks that add transactions to a record.
-func (l *Ledger) payment(key string, r *record, sent func(string)) Payment {
-	return Payment{Sent: sent, Record: func(signed []byte, maxCost *big.Int) error {
-		next := *r
-		if len(r.Signed) == 0 {
-			next.Day, next.SignedAt = today(), time.Now().UTC()
-		}
-		next.Signed = append(slices.Clone(r.Signed), signed)
-		if maxCost.Cmp(r.Booked) < 0 {
-			maxCost = r.Booked
-		}
-		l.schedule(key, &next) // first, because a write that fails may still have been committed
-		if err := l.book(key, &next, maxCost, reserve); err != nil {
-			return err
-		}
-		*r = next
-		return nil
-	}}
+// find returns the entry of a job that has a record, nil if it has none.
+func (l *Ledger) find(key string) (*entry, error) {
+	l.mu.Lock()
+	e := l.open[key]
+	l.mu.Unlock()
+	if e != nil {
+		return e, nil
+	}
+	// A write that failed may still have been committed. The next process would send that transaction.
+	r, err := l.load(key)
+	if err != nil || r == nil {
+		return nil, err
+	}
+	return l.resume(key, r)
 }
 
-// conclude books the outcome of a payment. If that fails it returns false, and Run tries again.
-func (l *Ledger) conclude(key string, r *record, out Outcome, failed error) bool {
-	if len(r.Signed) == 0 {
-		return true
+// resume hands a recorded payment to its sender.
+func (l *Ledger) resume(key string, r *record) (*entry, error) {
+	e := l.newEntry(Job{Key: key, Chain: r.Chain, Claim: r.Claim, Unlimited: r.Unlimited})
+	e.publish(model.Outcome{State: model.PaymentPending}) // until the sender has confirmed what the record says
+	if err := l.cfg.Chains[r.Chain].Resume(r.Signed, e); err != nil {
+		e.publish(model.Outcome{})
+		return nil, err
 	}
-	known := !r.MinedAt.IsZero() && out.Block == r.Block && out.Transaction == r.Transaction
-	gone := !out.Pending && (out.Cost == nil || failed != nil || known && time.Since(r.MinedAt) >= watchFor)
-	var err error
-	switch {
-	case out.Pending: // keeps its reservation
-	case gone:
-		err = l.book(key, r, cmp.Or(out.Cost, new(big.Int)), remove)
-	case !known:
-		r.MinedAt, r.Transaction, r.Block = time.Now().UTC(), out.Transaction, out.Block
-		err = l.book(key, r, out.Cost, settle)
-	}
-	if err != nil {
-		l.cfg.Log.Error("budget not updated", zap.Uint64("chain", uint64(r.Chain)), zap.Error(err))
-	}
-	if gone && err == nil {
-		l.forget(key)
-	} else {
-		l.schedule(key, r)
-	}
-	return err == nil
+	return e, nil
 }
 
-// acquire waits until nobody else works on a job.
-func (l *Ledger) acquire(ctx context.Context, key string) (release func(), err error) {
-	for {
-		release, other := l.tryAcquire(key)
-		if other == nil {
-			return release, nil
-		}
-		select {
-		case <-other:
-		case <-ctx.Done():
-			return nil, fault.New("origin/access/sponsor.Pay", fault.Unavailable, "an earlier transaction is not mined yet; it still may be: %w", context.Cause(ctx))
-		}
-	}
-}
-
-// tryAcquire takes a job, or returns a channel that is closed when its current holder releases it.
-func (l *Ledger) tryAcquire(key string) (release func(), other <-chan struct{}) {
+// claim returns the state of a claim that has a record.
+func (l *Ledger) claim(id string) (model.ClaimStatus, bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if done, busy := l.busy[key]; busy {
-		return nil, done
+	for _, e := range l.open {
+		if id == "" || e.job.Claim != id {
+			continue
+		}
+		if e.outcome.State == model.PaymentMined {
+			return model.ClaimStatus{ID: id, State: model.ClaimDone, Transaction: e.outcome.Transaction, Block: e.outcome.Block}, true
+		}
+		return model.ClaimStatus{ID: id, State: model.ClaimSent, Transaction: e.sent}, true
 	}
-	done := make(chan struct{})
-	l.busy[key] = done
-	return func() {
-		l.mu.Lock()
-		defer l.mu.Unlock()
-		delete(l.busy, key)
-		close(done)
-	}, nil
+	return model.ClaimStatus{}, false
 }

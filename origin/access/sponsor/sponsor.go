@@ -12,6 +12,7 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/base32"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -33,15 +34,17 @@ const (
 	maxKept = 4096
 	// claimTime bounds one claim, from the request to its block.
 	claimTime = 6 * time.Minute
+	// A claim that providers have failed is tried again after pauses that double between these, for about a minute.
+	minRetry, maxRetry = 2 * time.Second, 32 * time.Second
 )
 
 // Payer sends the transactions of one chain with the operator's key.
 type Payer interface {
-	// Sale returns the state of a sale for a wallet, with the wallet's coins. It fails with NotFound if
+	// Sale returns the state of a sale for a wallet. It fails with NotFound if
 	// the contract is not exactly a sale of this release.
 	Sale(ctx context.Context, sale, wallet model.Address) (model.Sale, error)
-	// Pay sends the transaction of a claim and waits until it is in a block.
-	Pay(ctx context.Context, c model.SignedClaim, p Payment) (Outcome, error)
+	// Claim begins the payment of a claim.
+	Claim(ctx context.Context, c model.SignedClaim, log model.PaymentLog) error
 }
 
 // Videos returns the offer of a video, NotFound if it is neither published nor announced.
@@ -158,20 +161,22 @@ func (s *Sponsor) Claim(ctx context.Context, video model.VideoID, c model.Signed
 
 // carryOut pays for a claim and keeps its state up to date.
 func (s *Sponsor) carryOut(ctx context.Context, payer Payer, c model.SignedClaim, status model.ClaimStatus) {
-	taken, err := s.check(ctx, payer, c)
-	var out Outcome
-	if err == nil {
-		// A wallet can sign any number of claims for its next pass, but only one of them can succeed.
-		job := Job{Key: fmt.Sprintf("claim/%d/%s/%s/%d", c.Chain, c.Contract, c.Wallet, taken), Chain: c.Chain, Claim: status.ID}
-		out, err = s.cfg.Ledger.Pay(ctx, job, func(transaction string) {
-			status.State, status.Transaction = model.ClaimSent, transaction
-			s.states.Add(status.ID, status)
-		}, func(p Payment) (Outcome, error) { return payer.Pay(ctx, c, p) })
+	sent := func(transaction string) {
+		status.State, status.Transaction = model.ClaimSent, transaction
+		s.states.Add(status.ID, status)
+	}
+	out, err := s.pay(ctx, payer, c, status.ID, sent)
+	for pause := minRetry; pause <= maxRetry && mayPass(out, err); pause *= 2 {
+		select {
+		case <-ctx.Done():
+		case <-time.After(pause):
+			out, err = s.pay(ctx, payer, c, status.ID, sent)
+		}
 	}
 	status.State, status.Block, status.Transaction = model.ClaimDone, out.Block, cmp.Or(out.Transaction, status.Transaction)
 	if err != nil {
 		status.State, status.Block, status.Detail = model.ClaimFailed, 0, fault.Public(err)
-		if !out.Pending && out.Cost == nil {
+		if costNothing(out) {
 			s.limits.fail(c.Wallet, c.Client)
 		}
 	}
@@ -181,6 +186,25 @@ func (s *Sponsor) carryOut(ctx context.Context, payer Payer, c model.SignedClaim
 	s.mu.Unlock()
 	s.log.Info("claim completed", zap.String("wallet", c.Wallet.Short()), zap.Uint64("chain", uint64(c.Chain)), zap.String("state", string(status.State)), zap.Uint64("block", out.Block),
 		zap.String("reason", shorten(err, c.Wallet)))
+}
+
+// pay makes one attempt at a claim.
+func (s *Sponsor) pay(ctx context.Context, payer Payer, c model.SignedClaim, id string, sent func(string)) (model.Outcome, error) {
+	taken, err := s.check(ctx, payer, c)
+	if err != nil {
+		return model.Outcome{}, err
+	}
+	// A wallet can sign any number of claims for its next pass, but only one of them can succeed.
+	job := Job{Key: fmt.Sprintf("claim/%d/%s/%s/%d", c.Chain, c.Contract, c.Wallet, taken), Chain: c.Chain, Claim: id}
+	return s.cfg.Ledger.Pay(ctx, job, sent, func(log model.PaymentLog) error { return payer.Claim(ctx, c, log) })
+}
+
+func costNothing(out model.Outcome) bool { return out.State == model.PaymentVoid && out.Cost == nil }
+
+// mayPass reports whether a claim is worth another attempt. One that reverted is not, or a wallet's code could make us
+// pay again and again. If the account is empty, the viewer learns it at once and can pay the gas instead.
+func mayPass(out model.Outcome, err error) bool {
+	return fault.KindOf(err) == fault.Unavailable && costNothing(out) && !errors.Is(err, model.ErrNoFunds)
 }
 
 // shorten returns the text of an error with a wallet in its short form, as logs show wallets. Contracts name it when they refuse.

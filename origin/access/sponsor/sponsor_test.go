@@ -1,6 +1,7 @@
 package sponsor_test
 
 import (
+	"cmp"
 	"context"
 	"math/big"
 	"strings"
@@ -21,12 +22,13 @@ var sale = model.SaleRef{Chain: 5, Contract: model.Address{7}}
 
 // fakes is a published video with a sale, and a chain on which a claim costs up to 10 wei and in the end 4.
 type fakes struct {
-	state  model.Sale
-	err    error
-	paid   int
-	reject bool          // the node rejects the signed transaction
-	silent bool          // nobody hears what becomes of it
-	hold   chan struct{} // unless nil, the block waits for it
+	state   model.Sale
+	err     error
+	paid    int
+	reject  bool // the node rejects the signed transaction
+	silent  bool // nobody hears what becomes of it
+	resumed []model.PaymentLog
+	hold    chan struct{} // unless nil, the block waits for it
 }
 
 func (w *fakes) Offer(_ context.Context, id model.VideoID) (*model.Offer, error) {
@@ -40,34 +42,39 @@ func (w *fakes) Sale(context.Context, model.Address, model.Address) (model.Sale,
 	return w.state, nil
 }
 
-func (w *fakes) Pay(ctx context.Context, _ model.SignedClaim, p sponsor.Payment) (sponsor.Outcome, error) {
+var mined = model.Outcome{State: model.PaymentMined, Cost: big.NewInt(4), Transaction: "0xaa", Block: 9}
+
+func (w *fakes) Claim(_ context.Context, _ model.SignedClaim, log model.PaymentLog) error {
 	if w.err != nil {
-		return sponsor.Outcome{}, w.err
+		return w.err
 	}
-	if err := p.Record([]byte("signed"), big.NewInt(10)); err != nil {
-		return sponsor.Outcome{}, err
+	if err := log.Signed(model.SignedTransaction{Raw: []byte("signed"), MaxCost: big.NewInt(10)}); err != nil {
+		return err
 	}
 	if w.reject {
-		return sponsor.Outcome{}, fault.New("test", fault.Unavailable, "insufficient funds")
+		return cmp.Or(log.Changed(model.Outcome{}), fault.As("test", fault.Unavailable, model.ErrNoFunds))
 	}
-	p.Sent("0xaa")
+	log.Sent("0xaa")
 	w.paid++
 	if w.hold != nil {
 		<-w.hold
 	}
-	return w.Resume(ctx, nil, p)
+	if w.silent {
+		return nil
+	}
+	return log.Changed(mined)
 }
 
-func (w *fakes) Resume(context.Context, [][]byte, sponsor.Payment) (sponsor.Outcome, error) {
-	if w.silent {
-		return sponsor.Outcome{Pending: true}, fault.New("test", fault.Unavailable, "not mined yet")
-	}
-	return sponsor.Outcome{Cost: big.NewInt(4), Transaction: "0xaa", Block: 9}, nil
+func (w *fakes) Resume(_ [][]byte, log model.PaymentLog) error {
+	w.resumed = append(w.resumed, log)
+	return nil
 }
+
+func (w *fakes) Run(context.Context, func() model.PaymentLog) error { return nil }
 
 func newLedger(t *testing.T, w *fakes, store sponsor.Store, daily int64) *sponsor.Ledger {
 	t.Helper()
-	l, err := sponsor.NewLedger(sponsor.LedgerConfig{Store: store, Chains: map[model.ChainID]sponsor.Resumer{5: w}, Daily: map[model.ChainID]*big.Int{5: big.NewInt(daily)}, Log: zap.NewNop()})
+	l, err := sponsor.NewLedger(sponsor.LedgerConfig{Store: store, Chains: map[model.ChainID]sponsor.Sender{5: w}, Daily: map[model.ChainID]*big.Int{5: big.NewInt(daily)}, Log: zap.NewNop()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -255,8 +262,8 @@ func TestClaimsLeaveAQuarterOfTheBudgetToTheTeam(t *testing.T) {
 		}
 		l, gifts := newLedger(t, w, store, 100), 0
 		for i := range 30 {
-			if _, err := l.Pay(t.Context(), sponsor.Job{Key: string(rune('a' + i)), Chain: 5}, func(string) {}, func(p sponsor.Payment) (sponsor.Outcome, error) {
-				return w.Pay(t.Context(), model.SignedClaim{}, p)
+			if _, err := l.Pay(t.Context(), sponsor.Job{Key: string(rune('a' + i)), Chain: 5}, func(string) {}, func(log model.PaymentLog) error {
+				return w.Claim(t.Context(), model.SignedClaim{}, log)
 			}); err == nil {
 				gifts++
 			}
@@ -279,10 +286,9 @@ func TestUnknownOutcomeKeepsItsReservationUntilItIsKnown(t *testing.T) {
 		if _, err := finish(t, s, 1, "a"); err != nil || w.paid != 1 || store.spent() != 10 {
 			t.Errorf("claiming again: %d transactions, %d wei booked, %v", w.paid, store.spent(), err)
 		}
-		w.silent = false
-		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Hour)
-		defer cancel()
-		if err := newLedger(t, w, store, 100).Run(ctx); err != nil || store.spent() != 4 || len(store) != 2 {
+		final := mined
+		final.State = model.PaymentFinal
+		if err := cmp.Or(w.resumed[0].Changed(mined), w.resumed[0].Changed(final)); err != nil || store.spent() != 4 || len(store) != 2 {
 			t.Errorf("%d wei booked and %d rows left, want 4 and the two sums; %v", store.spent(), len(store), err)
 		}
 	})
@@ -299,6 +305,22 @@ func TestRepeatedClaimJoinsTheOneUnderWay(t *testing.T) {
 		synctest.Wait()
 		if err != nil || first.ID != second.ID || w.paid != 1 {
 			t.Errorf("%+v, %+v, %v; paid %d times", first, second, err, w.paid)
+		}
+	})
+}
+
+func TestClaimOutlastsAProvidersOutage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := &fakes{state: model.Sale{Price: "0", Open: true}, err: fault.New("test", fault.Unavailable, "no provider answers")}
+		s := begin(t, w, rows{}, 100, 1, 1)
+		c, _ := s.Claim(t.Context(), film, model.SignedClaim{SaleRef: sale, Wallet: model.Wallet{1}, Client: "a"})
+		time.Sleep(10 * time.Second)
+		synctest.Wait()
+		w.err = nil
+		synctest.Wait()
+		time.Sleep(10 * time.Second)
+		if c, err := s.Status(c.ID); err != nil || c.State != model.ClaimDone || w.paid != 1 {
+			t.Errorf("%+v, %v; paid %d times", c, err, w.paid)
 		}
 	})
 }

@@ -1,0 +1,167 @@
+// Package sender takes the transactions of the operator's key into the blocks of one chain.
+//
+// One goroutine owns the key's nonces, fees and receipts. It sends new work at once. For each block it runs one round
+// for all payments: it looks for reorgs and reads the nonce (reorgs.go), collects the receipts (receipts.go), and then
+// resends, replaces and fills gaps (pending.go). It stores nothing: each payment has a model.PaymentLog, which gets
+// every transaction before a node does, and every change of the outcome.
+//
+// A payment ends only on evidence from a block. An error of a provider never ends one.
+package sender
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/ethereum/go-ethereum/common"
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/chain/chains"
+	"github.com/streamgate/streamgate/chain/operator"
+	"github.com/streamgate/streamgate/chain/rpc/provider"
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+const (
+	// While a payment is pending, the head is polled four times a block, within these limits.
+	minPoll, maxPoll = 250 * time.Millisecond, time.Second
+	// maxQuietPoll is the longest pause between polls while mined payments are only watched for reorgs.
+	maxQuietPoll = 30 * time.Second
+	// callsPerStep limits the broadcasts or receipts of one step, so that neither delays the other for long.
+	callsPerStep = 16
+)
+
+// Config configures a Sender.
+type Config struct {
+	Chain     chains.Chain
+	Providers *provider.Failover
+	Signer    operator.Signer
+	// Poll is how often the head is read while a payment is pending; 0 for a quarter of the block time.
+	Poll time.Duration
+	Log  *zap.Logger
+}
+
+// Sender sends the transactions of one key on one chain. Call Run once; the other methods are safe for concurrent
+// use, and need Run.
+type Sender struct {
+	cfg     Config
+	account common.Address
+	wake    chan struct{} // has a value when there is something new below
+	stopped chan struct{} // closed when Run has returned
+
+	mu       sync.Mutex // guards the next three
+	requests []*request
+	readers  []*reader
+	resumed  []*payment
+
+	// The rest belongs to Run.
+	fillerLog   func() model.PaymentLog
+	payments    []*payment // by nonce
+	view        *view      // of the current round; nil before the first
+	round       int
+	roundIsDue  bool // also without a new block
+	polledAt    time.Time
+	movedAt     time.Time // when the head last changed
+	behindSince time.Time // since when providers report an older head than that of view; zero if they do not
+	fullInRound int       // the last round in which the node's pool had no room
+	gap         gap
+	failing     bool // the last step failed, which has been logged
+}
+
+// New makes a Sender.
+func New(cfg Config) *Sender {
+	if cfg.Poll == 0 {
+		cfg.Poll = min(max(cfg.Chain.BlockTime/4, minPoll), maxPoll)
+	}
+	cfg.Log = cfg.Log.Named("sender").With(zap.Uint64("chain", uint64(cfg.Chain.ID)))
+	return &Sender{cfg: cfg, account: common.Address(cfg.Signer.Address()), fullInRound: -1,
+		wake: make(chan struct{}, 1), stopped: make(chan struct{})}
+}
+
+// Run works until ctx ends. What is pending by then may still be mined: the next process must Resume it. fillerLog
+// returns the log for a payment that only fills a gap in the nonces.
+func (s *Sender) Run(ctx context.Context, fillerLog func() model.PaymentLog) error {
+	defer close(s.stopped)
+	s.fillerLog = fillerLog
+	for ctx.Err() == nil {
+		s.adoptResumed()
+		if at, needed := s.nextPoll(); needed && !at.After(time.Now()) {
+			s.logFailure(ctx, s.poll(ctx))
+		}
+		moreRequests := s.sendRequests(ctx)
+		moreReceipts, err := s.collectReceipts(ctx)
+		if err != nil {
+			s.logFailure(ctx, err)
+		}
+		if !moreRequests && !moreReceipts {
+			s.sleep(ctx)
+		}
+	}
+	return nil
+}
+
+// sleep waits for the next poll, or for new work.
+func (s *Sender) sleep(ctx context.Context) {
+	var due <-chan time.Time
+	if at, needed := s.nextPoll(); needed {
+		due = time.After(time.Until(at))
+	}
+	select {
+	case <-ctx.Done():
+	case <-s.wake:
+	case <-due:
+	}
+}
+
+// hand changes what other goroutines hand to Run, and wakes it.
+func (s *Sender) hand(change func()) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	change()
+	select {
+	case s.wake <- struct{}{}:
+	default:
+	}
+}
+
+// nextPoll returns when the head must be read again. Without payments and readers, it is not needed.
+func (s *Sender) nextPoll() (at time.Time, needed bool) {
+	s.mu.Lock()
+	readers, requests := len(s.readers), len(s.requests)
+	s.mu.Unlock()
+	if readers > 0 {
+		return s.polledAt.Add(min(s.cfg.Poll, minPoll)), true
+	}
+	var lastMined time.Time
+	for _, p := range s.payments {
+		if p.phase != mined {
+			return s.polledAt.Add(s.cfg.Poll), true
+		}
+		if p.since.After(lastMined) {
+			lastMined = p.since
+		}
+	}
+	if requests > 0 {
+		return s.polledAt.Add(s.cfg.Poll), true
+	}
+	// The older a block is, the less likely is a reorg.
+	pause := max(s.polledAt.Sub(lastMined)/4, s.cfg.Chain.BlockTime, s.cfg.Poll)
+	return s.polledAt.Add(min(pause, maxQuietPoll)), len(s.payments) > 0
+}
+
+// logFailure logs the first of a run of errors, and its end.
+func (s *Sender) logFailure(ctx context.Context, err error) {
+	switch {
+	case ctx.Err() != nil:
+	case err != nil && !s.failing:
+		s.cfg.Log.Warn("payments are delayed", zap.Error(err))
+	case err == nil && s.failing:
+		s.cfg.Log.Info("payments continue")
+	}
+	s.failing = err != nil
+}
+
+func errStopped() error {
+	return fault.New("chain/payer/sender", fault.Unavailable, "the node is stopping")
+}

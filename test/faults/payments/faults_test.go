@@ -1,0 +1,251 @@
+package payments
+
+import (
+	"context"
+	"fmt"
+	"math/big"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/ethereum/go-ethereum/common"
+	"github.com/ethereum/go-ethereum/core/types"
+	"github.com/ethereum/go-ethereum/crypto"
+
+	"github.com/streamgate/streamgate/chain/rpc/rpctest"
+	"github.com/streamgate/streamgate/contracts/bindings"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/tier"
+	"github.com/streamgate/streamgate/test/harness/wait"
+)
+
+var ada, bob, eve = common.Address{0xad}, common.Address{0xb0}, common.Address{0xee}
+
+func TestEverythingIsPaidForAtAmsterdamsGasPrices(t *testing.T) {
+	w := newWorld(t, setup{amsterdam: true})
+	w.must(w.post("/v1/passes/"+w.pass+"/sales", map[string]any{"number": 5, "price_wei": "0"}, nil))
+	w.awaitState("the sale", "open", func(ctx context.Context) (string, string, error) {
+		var page struct {
+			Sales []struct{ State, Detail string }
+		}
+		if err := w.call(ctx, http.MethodGet, "/v1/passes/"+w.pass+"/sales", nil, &page); err != nil {
+			return "", "", err
+		}
+		return page.Sales[0].State, page.Sales[0].Detail, nil
+	})
+
+	var o order
+	key := harness.NewPasskey()
+	w.must(w.post("/v1/passes/"+w.pass+"/claim_links", map[string]string{"order_id": "1"}, &o))
+	w.must(w.post("/v1/claims", map[string]any{"secret": o.secret(), "passkey": key.Passkey}, nil))
+	w.awaitOrder("1", "claimed")
+	wait.Until(t, "the factory of passkey accounts is deployed", func() bool {
+		return len(w.chain.Mined(w.operator.address)) == 5 // after the collection, the sale, its role and the pass
+	})
+	_, err := w.useLink(":replace", "1", bob)
+	w.must(err)
+	w.awaitOrder("1", "claimed")
+	w.wantOwner(o, bob)
+	w.cancelled(o)
+}
+
+func TestPaymentsMoveToTheNextProvider(t *testing.T) {
+	unknownKey := `{"jsonrpc":"2.0","id":1,"error":{"code":-32000,"message":"the key ` + apiKey + ` is unknown"}}`
+	for name, breakIt := range map[string]func(*rpctest.Proxy){
+		"the first is stopped":    (*rpctest.Proxy).Stop,
+		"it hangs":                func(p *rpctest.Proxy) { p.Set(rpctest.Fault{Frozen: true}) },
+		"its quota is used up":    func(p *rpctest.Proxy) { p.Set(rpctest.Fault{Unpaid: true}) },
+		"it quotes our dead key":  func(p *rpctest.Proxy) { p.Set(rpctest.Fault{Status: http.StatusUnauthorized, Page: unknownKey}) },
+		"it drops our broadcasts": func(p *rpctest.Proxy) { p.Set(rpctest.Fault{Swallows: true}) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, setup{})
+			refunded := w.claimed("1", ada)
+			breakIt(w.providers[0])
+			w.claimed("2", bob)
+			w.cancelled(refunded)
+		})
+	}
+}
+
+func TestOutageOfAllProvidersDelaysPaymentsAndRevealsNoKey(t *testing.T) {
+	w := newWorld(t, setup{})
+	refunded := w.claimed("1", ada)
+	w.setFault(rpctest.Fault{Status: http.StatusForbidden, Page: "no access to /v2/" + apiKey})
+	w.providers[0].Stop()
+	bought := w.claim("2", bob)
+	w.must(w.cancel("1"))
+	wait.Eventually(t, "both orders say why they wait", func(ctx context.Context) error {
+		all, err := w.orders(ctx)
+		if err == nil && (all["1"].Detail == "" || all["2"].Detail == "") {
+			err = fmt.Errorf("%+v", all)
+		}
+		return err
+	})
+	for _, path := range []string{"/v1/passes/" + w.pass + "/holders", "/v1/chains", "/v1/nodes/origin-1"} {
+		_ = w.call(t.Context(), http.MethodGet, path, nil, nil) // an error is an answer too
+	}
+	for _, path := range []string{"/readyz", "/metrics"} {
+		text, _ := w.origin.Admin(t.Context(), path)
+		w.checkForKey(path, string(text))
+	}
+	out, _, err := w.cluster.CLI().Run(t.Context(), "contract", "owner", w.pass, "1", "--rpc", w.providers[1].URL()+"/v2/"+apiKey)
+	if err == nil {
+		t.Errorf("the command line has reached a dead provider: %s", out)
+	}
+
+	w.setFault(rpctest.Fault{})
+	w.awaitOrder("1", "cancelled")
+	w.awaitOrder("2", "claimed")
+	w.wantOwner(refunded, common.Address{})
+	w.wantOwner(bought, bob)
+}
+
+func TestRefundDuringTheMintingSurvivesALaggingNode(t *testing.T) {
+	for name, lag := range map[string]rpctest.Lag{
+		"it answers the estimates": {Blocks: 1, Methods: []string{"eth_estimateGas"}, IgnoresBlock: true},
+		"it gets every other call": {Blocks: 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, setup{})
+			w.chain.Pause()
+			o := w.claim("1", ada)
+			w.awaitPending(1)
+			w.must(w.cancel("1"))
+			w.setFault(rpctest.Fault{Lag: lag})
+			w.chain.Mine()
+			burn := fmt.Sprintf("%x", bindings.NewAccessPass().PackRevoke(o.tokenID()))
+			wait.Until(t, "the burn is estimated", func() bool { return w.saw(burn) > 0 })
+			w.chain.Resume()
+			w.awaitOrder("1", "cancelled")
+			w.wantOwner(o, common.Address{})
+		})
+	}
+}
+
+func TestHighEstimatesFailNothing(t *testing.T) {
+	w := newWorld(t, setup{})
+	w.setFault(rpctest.Fault{ExtraGas: 450_000})
+	w.cancelled(w.claimed("1", ada))
+}
+
+func TestOnlyTheContractsRefusalIsFinalAndAnEvent(t *testing.T) {
+	w := newWorld(t, setup{})
+	o := w.claimed("1042", ada)
+	setRole := func(pack func([32]byte, common.Address) []byte) {
+		data := pack(crypto.Keccak256Hash([]byte("REVOKER_ROLE")), w.operator.address)
+		tx := w.sign(w.operator, w.nonceAt(w.operator, 0), gwei(1), data)
+		w.must(w.chain.Submit(tx))
+		rpctest.Receipt(t, w.truth, tx.Hash())
+	}
+	setRole(bindings.NewAccessPass().PackRevokeRole)
+	w.must(w.cancel("1042"))
+	w.awaitOrder("1042", "failed")
+	told := w.awaitEvent(model.PassFailed)
+	if told.Order != "1042" || told.Token != o.Token || told.Step != "take_back" || !strings.Contains(told.Reason, `"revoker"`) {
+		t.Errorf("%+v", told)
+	}
+	setRole(bindings.NewAccessPass().PackGrantRole)
+	w.cancelled(o)
+}
+
+func TestReplacementFollowsTheBaseFee(t *testing.T) {
+	for name, budgetLeft := range map[string]*big.Int{"with budget left": gwei(1e8), "at the end of the budget": big.NewInt(mintReservation)} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, setup{})
+			refunded := w.claimed("1", ada)
+			w.allowOnly(budgetLeft)
+			w.chain.Pause()
+			w.must(w.post("/v1/passes/"+w.pass+":give", map[string]any{"wallets": []string{bob.Hex()}}, nil))
+			w.awaitPending(1)
+			w.chain.SetBaseFee(gwei(6))
+			w.chain.Resume()
+			w.cancelled(refunded)
+			if n := w.passesOf(bob); n != 1 {
+				t.Errorf("the gift that was pending: %d passes", n)
+			}
+		})
+	}
+}
+
+func TestLateReceiptsDoNotLiftTheDailyLimit(t *testing.T) {
+	w := newWorld(t, setup{})
+	w.allowOnly(gwei(3_000_000))
+	w.setFault(rpctest.Fault{LateReceipts: 16})
+	if arrived := w.exhaustBudget(); arrived == 0 || arrived == 80 {
+		t.Errorf("%d of 80 gifts have arrived", arrived)
+	}
+	w.wantWithinLimit()
+}
+
+func TestGapInTheNoncesIsFilled(t *testing.T) {
+	for name, dropped := range map[string]bool{"the other transaction is dropped": true, "it stays stuck": false} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, setup{})
+			foreign := w.foreign(w.nonceAt(w.operator, 0))
+			w.must(w.chain.Submit(foreign))
+			first := w.claim("1", ada)
+			w.awaitPending(2)
+			w.chain.Drop(func(tx *types.Transaction) bool { return dropped && tx.Hash() == foreign.Hash() })
+			w.awaitOrder("1", "claimed")
+			w.wantOwner(first, ada)
+		})
+	}
+}
+
+func TestNewWorkIsSentWithoutWaitingForABlock(t *testing.T) {
+	w := newWorld(t, setup{})
+	w.chain.Pause()
+	for i := 1; i <= 20; i++ {
+		began := time.Now()
+		w.claim(fmt.Sprint(i), common.Address{1, byte(i)})
+		w.awaitPending(i)
+		tier.Within(t, "sending a claim", time.Since(began), 2*time.Second)
+	}
+	w.chain.Resume()
+	w.awaitOrder("20", "claimed")
+}
+
+func TestClaimsKeepToTheLimitsOfPoolAndProvider(t *testing.T) {
+	w := newWorld(t, setup{maxPending: 4, budget: model.CallBudget{PerSecond: 60}})
+	w.providers[1].Stop()
+	w.providers[0].Set(rpctest.Fault{PerSecond: 50})
+	for i := range 24 {
+		w.claim(fmt.Sprint(i), common.Address{1, byte(i)})
+	}
+	for i := range 24 {
+		w.awaitOrder(fmt.Sprint(i), "claimed")
+	}
+	if n := len(w.chain.Mined(w.operator.address)); n != 1+24 {
+		t.Errorf("%d transactions for a collection and 24 claims", n)
+	}
+}
+
+func TestBurnThatAReorgPutsBehindATransferIsMadeGood(t *testing.T) {
+	for name, killed := range map[string]bool{"while the origin runs": false, "while it is down": true} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, setup{})
+			o := w.claimed("1", w.viewer.address)
+			expires := w.expiryOf(o)
+			w.chain.Pause()
+			w.must(w.cancel("1"))
+			w.awaitPending(1)
+			w.chain.Mine()
+			w.awaitOrder("1", "cancelled")
+			if killed {
+				w.origin.Kill()
+			}
+			transfer := bindings.NewAccessPass().PackTransferFrom(w.viewer.address, eve, o.tokenID())
+			w.chain.Reorg(rpctest.Reorg{Depth: 1, First: []*types.Transaction{w.sign(w.viewer, 0, gwei(1), transfer)}})
+			w.chain.Resume()
+			w.must(w.origin.Start())
+			w.awaitOrder("1", "kept")
+			if w.wantOwner(o, eve); w.expiryOf(o) != expires {
+				t.Errorf("the pass expires at %d, want %d", w.expiryOf(o), expires)
+			}
+			w.awaitEvent(model.PassKept)
+		})
+	}
+}

@@ -1,0 +1,193 @@
+package payments
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"strings"
+
+	"github.com/ethereum/go-ethereum/common"
+
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/wait"
+)
+
+// order is what the API says about a claim link.
+type order struct {
+	ID     string `json:"order_id"`
+	Token  string `json:"token_id"`
+	State  string
+	Detail string
+	URL    string
+}
+
+// call calls the origin's API once.
+func (w *world) call(ctx context.Context, method, path string, in, out any) error {
+	var answer json.RawMessage
+	err := w.api.Call(ctx, method, path, in, &answer)
+	w.checkForKey("the answer to "+path, fmt.Sprint(string(answer), err))
+	if err != nil || out == nil {
+		return err
+	}
+	return json.Unmarshal(answer, out)
+}
+
+// post repeats a request until it succeeds, as a shop or a buyer does.
+func (w *world) post(path string, in, out any) error {
+	return wait.For(w.t.Context(), "POST "+path, func(ctx context.Context) error { return w.call(ctx, http.MethodPost, path, in, out) })
+}
+
+// awaitState waits until a state is the wanted one. "failed" ends the wait.
+func (w *world) awaitState(what, want string, read func(context.Context) (state, detail string, err error)) {
+	w.t.Helper()
+	wait.Eventually(w.t, what+" is "+want, func(ctx context.Context) error {
+		state, detail, err := read(ctx)
+		switch {
+		case err != nil || state == want:
+			return err
+		case state == "failed":
+			return fmt.Errorf("%w: %s", wait.ErrPermanent, detail)
+		}
+		return fmt.Errorf("it is %s: %s", state, detail)
+	})
+}
+
+func (w *world) createCollection() {
+	w.t.Helper()
+	var made struct{ Contract string }
+	w.must(w.post("/v1/passes", map[string]any{"name": "Monthly", "lasts_seconds": 30 * 24 * 60 * 60}, &made))
+	w.pass = made.Contract
+	w.awaitState("the collection", "done", func(ctx context.Context) (string, string, error) {
+		var out struct {
+			Collection struct{ State, Detail string }
+		}
+		err := w.call(ctx, http.MethodGet, "/v1/passes/"+w.pass, nil, &out)
+		return out.Collection.State, out.Collection.Detail, err
+	})
+}
+
+// useLink gets a link with a verb of claim_links, and uses it for a wallet.
+func (w *world) useLink(verb, id string, to common.Address) (order, error) {
+	var o order
+	if err := w.post("/v1/passes/"+w.pass+"/claim_links"+verb, map[string]string{"order_id": id}, &o); err != nil {
+		return o, err
+	}
+	return o, w.post("/v1/claims", map[string]string{"secret": o.secret(), "wallet": to.Hex()}, nil)
+}
+
+func (o order) secret() string {
+	_, secret, _ := strings.Cut(o.URL, "#")
+	return secret
+}
+
+// inBackground makes a request whose answer waits for a block.
+func (w *world) inBackground(request func() error) {
+	w.requests.Go(func() {
+		if err := request(); err != nil && w.t.Context().Err() == nil {
+			w.t.Error(err)
+		}
+	})
+}
+
+// claim begins to give the pass of an order to a wallet.
+func (w *world) claim(id string, to common.Address) (o order) {
+	w.t.Helper()
+	w.must(w.post("/v1/passes/"+w.pass+"/claim_links", map[string]string{"order_id": id}, &o))
+	w.inBackground(func() error {
+		return w.post("/v1/claims", map[string]string{"secret": o.secret(), "wallet": to.Hex()}, nil)
+	})
+	return o
+}
+
+// claimed is claim, and waits for the pass.
+func (w *world) claimed(id string, to common.Address) order {
+	w.t.Helper()
+	o := w.claim(id, to)
+	w.awaitOrder(id, "claimed")
+	w.wantOwner(o, to)
+	return o
+}
+
+// cancel begins to take the pass of an order back.
+func (w *world) cancel(id string) error {
+	return w.post("/v1/passes/"+w.pass+"/claim_links:cancel", map[string]string{"order_id": id}, nil)
+}
+
+// cancelled is cancel, and waits until the pass is gone.
+func (w *world) cancelled(o order) {
+	w.t.Helper()
+	w.must(w.cancel(o.ID))
+	w.awaitOrder(o.ID, "cancelled")
+	w.wantOwner(o, common.Address{})
+}
+
+// orders returns up to 200 orders, by their ids.
+func (w *world) orders(ctx context.Context) (map[string]order, error) {
+	var page struct {
+		Orders []order `json:"claim_links"`
+	}
+	err := w.call(ctx, http.MethodGet, "/v1/passes/"+w.pass+"/claim_links?page_size=200", nil, &page)
+	all := map[string]order{}
+	for _, o := range page.Orders {
+		all[o.ID] = o
+	}
+	return all, err
+}
+
+func (w *world) awaitOrder(id, want string) {
+	w.t.Helper()
+	w.awaitState("order "+id, want, func(ctx context.Context) (string, string, error) {
+		all, err := w.orders(ctx)
+		return all[id].State, all[id].Detail, err
+	})
+}
+
+// exhaustBudget gives 80 passes, and waits until the daily limit has stopped them. It returns how many have arrived.
+func (w *world) exhaustBudget() (arrived int) {
+	w.t.Helper()
+	var wallets []string
+	for range 80 {
+		wallets = append(wallets, w.newAccount().address.Hex())
+	}
+	w.must(w.post("/v1/passes/"+w.pass+":give", map[string]any{"wallets": wallets}, nil))
+	wait.Eventually(w.t, "the gifts stop", func(ctx context.Context) error {
+		var page struct {
+			Wallets []struct{ Wallet, State, Detail string }
+		}
+		if err := w.call(ctx, http.MethodGet, "/v1/passes/"+w.pass+"/wallets?page_size=200", nil, &page); err != nil {
+			return err
+		}
+		states, overBudget := map[string]int{}, false
+		for _, gift := range page.Wallets {
+			if strings.Contains(strings.ToLower(strings.Join(wallets, "")), strings.ToLower(gift.Wallet)) {
+				states[gift.State]++
+				overBudget = overBudget || strings.Contains(gift.Detail, "daily budget")
+			}
+		}
+		arrived = states["done"]
+		if arrived == len(wallets) || (overBudget && states["sent"] == 0 && w.budgetIsSpent()) {
+			return nil
+		}
+		return fmt.Errorf("they are %v", states)
+	})
+	return arrived
+}
+
+// awaitEvent waits for an event of a type, and returns its data.
+func (w *world) awaitEvent(of model.EventType) (data model.PassData) {
+	w.t.Helper()
+	wait.Eventually(w.t, "the event "+string(of), func(ctx context.Context) error {
+		var page struct{ Events []model.Event }
+		if err := w.call(ctx, http.MethodGet, "/v1/events?page_size=200", nil, &page); err != nil {
+			return err
+		}
+		for _, e := range page.Events {
+			if e.Type == of {
+				return json.Unmarshal(e.Data, &data)
+			}
+		}
+		return fmt.Errorf("none among %d", len(page.Events))
+	})
+	return data
+}
