@@ -378,7 +378,7 @@ SEED ?= 1
 
 .PHONY: reorg
 reorg: N = 10000
-reorg: ## N=10000 random operations and reorgs on geth and anvil; SEED=s, CHAINS=geth,anvil
+reorg: ## N=10000 random operations and reorgs on geth and anvil; SEED=s, CHAINS=geth,amsterdam,anvil
 	contracts/install.sh
 	$(GO) run ./test/faults/reorg -n $(N) -seed $(SEED) -chains $(CHAINS)
 CHAINS ?= geth,anvil
@@ -412,10 +412,11 @@ test-payments-short: build ## the same with one random run of 40 requests
 	$(PAYMENTS) -requests 40
 
 .PHONY: test-chains
-test-chains: ## chain tests on the embedded geth and on anvil, then ten chains at once
+test-chains: ## chain tests on the embedded geth, with and without Amsterdam, and on anvil, then ten chains at once
 	contracts/install.sh
 	$(GO) test -count=1 -timeout 15m ./chain/...
-	$(GO) run ./test/faults/reorg -n 4000 -seed $(SEED) -many
+	AMSTERDAM=yes $(GO) test -count=1 -timeout 15m ./chain/...
+	$(GO) run ./test/faults/reorg -n 4000 -seed $(SEED) -many -chains geth,amsterdam,anvil
 
 .PHONY: fuzz
 fuzz: ## run every fuzz target for T=60s; ONLY=chain/login/siwe for some of them

@@ -12,7 +12,7 @@ import (
 )
 
 func TestAmsterdamDeploysLargeContractAtItsNewPrice(t *testing.T) {
-	w := begin(t, devchain.Config{Amsterdam: true})
+	w := beginExactly(t, devchain.Config{Amsterdam: true})
 	heads := w.heads(t)
 	code := []byte{0x61, 0x60, 0x00, 0x5f, 0xf3} // returns params.MaxCodeSize zeros
 	gas, err := w.client.EstimateGas(t.Context(), ethereum.CallMsg{From: w.from, Data: code})
@@ -29,7 +29,7 @@ func TestAmsterdamDeploysLargeContractAtItsNewPrice(t *testing.T) {
 func TestFolderKeepsItsHardFork(t *testing.T) {
 	for _, amsterdam := range []bool{false, true} {
 		cfg := devchain.Config{Dir: t.TempDir(), Manual: true, Amsterdam: amsterdam}
-		w := begin(t, cfg)
+		w := beginExactly(t, cfg)
 		w.send(t, &w.from, nil, 1, params.TxGas)
 		head, err := w.Commit()
 		if err != nil {
@@ -37,7 +37,7 @@ func TestFolderKeepsItsHardFork(t *testing.T) {
 		}
 		_ = w.Close()
 
-		again := begin(t, cfg)
+		again := beginExactly(t, cfg)
 		if next, err := again.Commit(); err != nil || next.Number != head.Number+1 {
 			t.Errorf("Amsterdam %v: block %d follows block %d, %v", amsterdam, next.Number, head.Number, err)
 		}

@@ -23,6 +23,7 @@ import (
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 	"github.com/streamgate/streamgate/test/harness/ports"
 	"github.com/streamgate/streamgate/test/harness/tier"
 )
@@ -40,6 +41,13 @@ type account struct {
 }
 
 func begin(t *testing.T, cfg devchain.Config) *account {
+	t.Helper()
+	cfg.Amsterdam = hardfork.Amsterdam()
+	return beginExactly(t, cfg)
+}
+
+// beginExactly is begin for tests that choose the hard fork themselves.
+func beginExactly(t *testing.T, cfg devchain.Config) *account {
 	t.Helper()
 	tier.Slow(t)
 	key, err := crypto.GenerateKey()
@@ -207,7 +215,7 @@ func TestCommitIncludesEveryAcceptedTransaction(t *testing.T) {
 }
 
 func TestGasCostsAreThoseOfReleasedForks(t *testing.T) {
-	w := begin(t, devchain.Config{Manual: true})
+	w := beginExactly(t, devchain.Config{Manual: true})
 	var used []uint64
 	// PUSH1 1 PUSH0, then POP or SSTORE: only the last byte differs, and calldata costs the same.
 	for _, last := range []byte{0x50, 0x55} {

@@ -16,15 +16,19 @@ import (
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 const anvilBinary = "../../contracts/node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil"
 
-// everywhere runs a test on the dev chain and on anvil. Anvil differs: it has no multicall, and
-// does not announce what a reorg removed.
+// everywhere runs a test on the dev chain, with and without Amsterdam, and on anvil. Anvil differs: it
+// has no multicall, and does not announce what a reorg removed.
 func everywhere(t *testing.T, test func(t *testing.T, w *world)) {
-	t.Run("devchain", func(t *testing.T) { test(t, begin(t)) })
+	hardfork.Each(t, func(t *testing.T, amsterdam bool) { test(t, beginFork(t, amsterdam)) })
+	if hardfork.Amsterdam() {
+		return // anvil does not implement the fork
+	}
 	t.Run("anvil", func(t *testing.T) {
 		if _, err := os.Stat(anvilBinary); err != nil {
 			t.Skip("anvil is not installed: make setup")

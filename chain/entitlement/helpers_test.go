@@ -24,6 +24,7 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"go.uber.org/zap"
 
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
@@ -48,18 +49,28 @@ type world struct {
 	watcher *watch.Watcher
 	decider *entitlement.Decider
 	calls   *prometheus.Registry // the RPC metrics
+
+	amsterdam bool
 }
 
 // begin creates a world on the dev chain.
 func begin(t testing.TB, configure ...func(*watch.Config)) *world {
+	return beginFork(t, hardfork.Amsterdam(), configure...)
+}
+
+// beginFork is begin with or without Amsterdam.
+func beginFork(t testing.TB, amsterdam bool, configure ...func(*watch.Config)) *world {
 	tier.Slow(t)
-	return beginOn(t, func(fund ...model.Address) ground {
-		c, err := devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: chainID, Fund: fund, MaxAhead: time.Hour})
+	w := beginOn(t, func(fund ...model.Address) ground {
+		c, err := devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: chainID, Fund: fund, MaxAhead: time.Hour,
+			Amsterdam: amsterdam})
 		if err != nil {
 			t.Fatal(err)
 		}
 		return c
 	}, configure...)
+	w.amsterdam = amsterdam
+	return w
 }
 
 // beginOn creates a world on a chain that funds these addresses.
@@ -177,7 +188,8 @@ func (w *world) send(t *testing.T, to *model.Address, data []byte) model.Address
 		t.Fatal(err)
 	}
 	tx, err := types.SignNewTx(w.own, types.LatestSignerForChainID(big.NewInt(chainID)), &types.DynamicFeeTx{
-		ChainID: big.NewInt(chainID), Nonce: nonce, GasTipCap: big.NewInt(1e9), GasFeeCap: big.NewInt(1e11), Gas: 5_000_000, To: (*common.Address)(to), Data: data})
+		ChainID: big.NewInt(chainID), Nonce: nonce, GasTipCap: big.NewInt(1e9), GasFeeCap: big.NewInt(1e11),
+		Gas: hardfork.Gas(w.amsterdam, 5_000_000), To: (*common.Address)(to), Data: data})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -24,6 +24,7 @@ import (
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
@@ -58,7 +59,8 @@ func newWorld(t *testing.T) *world {
 		fund = append(fund, model.Address(crypto.PubkeyToAddress(k.PublicKey)))
 	}
 	var err error
-	if w.chain, err = devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: 31337, Fund: fund, Manual: true}); err != nil {
+	if w.chain, err = devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: 31337, Fund: fund, Manual: true,
+		Amsterdam: hardfork.Amsterdam()}); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = w.chain.Close() })
@@ -103,7 +105,8 @@ func (w *world) wallet(i int) common.Address { return crypto.PubkeyToAddress(w.k
 func (w *world) send(who int, to *common.Address, data []byte) {
 	w.t.Helper()
 	tx, err := types.SignNewTx(w.keys[who], types.LatestSignerForChainID(big.NewInt(31337)), &types.DynamicFeeTx{
-		ChainID: big.NewInt(31337), Nonce: w.nonces[who], To: to, Data: data, Gas: 6_000_000, GasFeeCap: big.NewInt(1e11), GasTipCap: big.NewInt(1e9)})
+		ChainID: big.NewInt(31337), Nonce: w.nonces[who], To: to, Data: data, Gas: hardfork.Gas(hardfork.Amsterdam(), 6_000_000),
+		GasFeeCap: big.NewInt(1e11), GasTipCap: big.NewInt(1e9)})
 	if err == nil {
 		err = w.client.SendTransaction(w.t.Context(), tx)
 	}

@@ -4,8 +4,12 @@ import (
 	"errors"
 	"testing"
 
+	"github.com/ethereum/go-ethereum/common"
+
 	"github.com/streamgate/streamgate/chain/operator"
+	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 )
 
 func TestCreateAtGivesTheSameAddressOnEveryChain(t *testing.T) {
@@ -37,4 +41,27 @@ func TestCreateAtGivesTheSameAddressOnEveryChain(t *testing.T) {
 	if at[0] != at[1] {
 		t.Errorf("addresses %v", at)
 	}
+}
+
+func TestOurContractsAreDeployedWithEachHardFork(t *testing.T) {
+	hardfork.Each(t, func(t *testing.T, amsterdam bool) {
+		k := key(t)
+		op := newOperator(t, startFork(t, k, 31337, false, amsterdam), k, operator.Options{})
+		pass, err := op.DeployAccessPass(t.Context(), "Pass", "PASS")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := op.Mint(t.Context(), pass, model.Address{1}, "1"); err != nil {
+			t.Fatal(err)
+		}
+		for name, code := range map[string][]byte{
+			"collection":      operator.AccessPassCode("Pass", "PASS", k.Address()),
+			"passkey factory": operator.PasskeyFactoryCode(),
+			"video registry":  common.FromHex(bindings.VideoRegistryMetaData.Bin),
+		} {
+			if made, err := op.CreateAt(t.Context(), operator.Salt("s"), code); err != nil || made.Block.Number == 0 {
+				t.Errorf("%s: %+v, %v", name, made, err)
+			}
+		}
+	})
 }

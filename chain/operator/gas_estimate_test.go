@@ -9,13 +9,15 @@ import (
 	"github.com/ethereum/go-ethereum/common/hexutil"
 
 	"github.com/streamgate/streamgate/chain/operator"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 func TestTipFollowsLineaEstimateGas(t *testing.T) {
 	const tip = 40_000_000
+	gas := hardfork.Gas(hardfork.Amsterdam(), 2_000_000)
 	for name, answer := range map[string]string{
-		"Linea":          fmt.Sprintf(`"result":{"baseFeePerGas":"0x7","gasLimit":"0x1e8480","priorityFeePerGas":"%#x"}`, tip),
+		"Linea":          fmt.Sprintf(`"result":{"baseFeePerGas":"0x7","gasLimit":"%#x","priorityFeePerGas":"%#x"}`, gas, tip),
 		"no such method": `"error":{"code":-32601,"message":"the method linea_estimateGas does not exist"}`,
 		"no estimate":    `"error":{"code":-32000,"message":"not now"}`,
 	} {

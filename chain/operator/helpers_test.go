@@ -17,14 +17,22 @@ import (
 	"github.com/streamgate/streamgate/chain/devchain"
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // startChain starts a dev chain with funds for one key.
 func startChain(t *testing.T, k operator.Key, id model.ChainID, manual bool) *devchain.Chain {
 	t.Helper()
+	return startFork(t, k, id, manual, hardfork.Amsterdam())
+}
+
+// startFork is startChain with or without Amsterdam.
+func startFork(t *testing.T, k operator.Key, id model.ChainID, manual, amsterdam bool) *devchain.Chain {
+	t.Helper()
 	tier.Slow(t)
-	c, err := devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: id, MaxAhead: time.Hour, Manual: manual, Fund: []model.Address{k.Address()}})
+	c, err := devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: id, MaxAhead: time.Hour, Manual: manual, Fund: []model.Address{k.Address()},
+		Amsterdam: amsterdam})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -79,7 +87,8 @@ func key(t *testing.T) operator.Key {
 func start(t *testing.T, keys ...operator.Key) (*devchain.Chain, []*operator.Operator) {
 	t.Helper()
 	tier.Slow(t)
-	cfg := devchain.Config{Addr: "127.0.0.1:0", ChainID: 31337, MaxAhead: time.Hour}
+	cfg := devchain.Config{Addr: "127.0.0.1:0", ChainID: 31337, MaxAhead: time.Hour,
+		Amsterdam: hardfork.Amsterdam()}
 	for _, k := range keys {
 		cfg.Fund = append(cfg.Fund, k.Address())
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/streamgate/streamgate/chain/devchain"
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 )
 
 // forgetfulNode is a node that does not count pending transactions. It stands for one of several
@@ -62,7 +63,8 @@ type laggingNode struct {
 func startLagging(t *testing.T, before func(body []byte)) laggingNode {
 	t.Helper()
 	alice := key(t)
-	chain, err := devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: 31337, Manual: true, Fund: []model.Address{alice.Address()}})
+	chain, err := devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: 31337, Manual: true, Fund: []model.Address{alice.Address()},
+		Amsterdam: hardfork.Amsterdam()})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 )
 
 func TestErrorsNameTheirReason(t *testing.T) {
@@ -87,7 +88,8 @@ func TestErrorsNameTheirReason(t *testing.T) {
 // Both transfers pass the estimate, because neither is mined yet.
 func TestRevertedTransactionNamesItsReason(t *testing.T) {
 	alice := key(t)
-	chain, err := devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: 31337, Manual: true, Fund: []model.Address{alice.Address()}})
+	chain, err := devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: 31337, Manual: true, Fund: []model.Address{alice.Address()},
+		Amsterdam: hardfork.Amsterdam()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -209,7 +211,8 @@ func TestRateLimitIsUnavailable(t *testing.T) {
 
 func TestDeployEndsWithItsContext(t *testing.T) {
 	alice := key(t)
-	chain, err := devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: 31337, Manual: true, Fund: []model.Address{alice.Address()}})
+	chain, err := devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: 31337, Manual: true, Fund: []model.Address{alice.Address()},
+		Amsterdam: hardfork.Amsterdam()})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 )
 
 func TestReadUsesTheBlockOfEachCall(t *testing.T) {
@@ -239,13 +240,17 @@ func FuzzHeaderAndLog(f *testing.F) {
 }
 
 func TestCallWithItsOwnGasIsMadeAlone(t *testing.T) {
+	tooLittle := uint64(22_500)
+	if hardfork.Amsterdam() {
+		tooLittle = 17_400 // EIP-2780 lowers the base cost of a call
+	}
 	for _, bare := range []bool{false, true} {
 		w := begin(t, bare)
 		w.mint(t, "1")
 		hog := deploy(t, w, greedy)
 		at := w.chain.Head().Hash
 		got, err := w.client.Read(t.Context(), []rpc.Call{
-			{Block: at, To: w.pass, Data: ownerOf(t, 1), Gas: 22_500}, // too little
+			{Block: at, To: w.pass, Data: ownerOf(t, 1), Gas: tooLittle},
 			{Block: at, To: w.pass, Data: ownerOf(t, 1)},
 			{Block: at, To: hog, Gas: 10_000_000},
 			{Block: at, To: w.pass, Data: ownerOf(t, 1), Gas: 10_000_000},

@@ -20,6 +20,7 @@ import (
 	"github.com/streamgate/streamgate/chain/rpc/rpctest"
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
@@ -60,12 +61,19 @@ type world struct {
 // begin starts a dev chain; bare makes the client read without a multicall.
 func begin(t *testing.T, bare bool) world {
 	t.Helper()
+	return beginFork(t, bare, hardfork.Amsterdam())
+}
+
+// beginFork is begin with or without Amsterdam.
+func beginFork(t *testing.T, bare, amsterdam bool) world {
+	t.Helper()
 	tier.Slow(t)
 	key, err := operator.NewKey()
 	if err != nil {
 		t.Fatal(err)
 	}
-	chain, err := devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: 31337, Fund: []model.Address{key.Address()}, MaxAhead: time.Hour})
+	chain, err := devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: 31337, Fund: []model.Address{key.Address()}, MaxAhead: time.Hour,
+		Amsterdam: amsterdam})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -31,6 +31,7 @@ import (
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
@@ -54,6 +55,8 @@ type live struct {
 	watcher *watch.Watcher
 	fork    func(depth uint64)
 	commit  func()
+
+	amsterdam bool
 }
 
 func TestJournalAgreesWithTheDevChain(t *testing.T) {
@@ -63,12 +66,13 @@ func TestJournalAgreesWithTheDevChain(t *testing.T) {
 	for _, k := range keys {
 		fund = append(fund, model.Address(crypto.PubkeyToAddress(k.PublicKey)))
 	}
-	chain, err := devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: 31337, Fund: fund, MaxAhead: 24 * time.Hour})
+	chain, err := devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: 31337, Fund: fund, MaxAhead: 24 * time.Hour,
+		Amsterdam: hardfork.Amsterdam()})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = chain.Close() })
-	l := &live{t: t, keys: keys}
+	l := &live{t: t, keys: keys, amsterdam: hardfork.Amsterdam()}
 	l.fork = func(depth uint64) {
 		if _, err := chain.Fork(depth); err != nil {
 			t.Log("fork:", err) // occasionally "pending block dirty"
@@ -217,7 +221,8 @@ func (l *live) send(who int, to *common.Address, data []byte) *types.Receipt {
 		t.Fatal(err)
 	}
 	tx, err := types.SignNewTx(l.keys[who], types.LatestSignerForChainID(big.NewInt(31337)), &types.DynamicFeeTx{
-		ChainID: big.NewInt(31337), Nonce: nonce, To: to, Data: data, Gas: 3_000_000, GasFeeCap: big.NewInt(1e11), GasTipCap: big.NewInt(1e9)})
+		ChainID: big.NewInt(31337), Nonce: nonce, To: to, Data: data, Gas: hardfork.Gas(l.amsterdam, 3_000_000),
+		GasFeeCap: big.NewInt(1e11), GasTipCap: big.NewInt(1e9)})
 	if err != nil {
 		t.Fatal(err)
 	}

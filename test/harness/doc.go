@@ -14,6 +14,6 @@
 // the dev chain.
 //
 // Package viewer signs viewers in and plays videos. The other packages below this one have few dependencies, so that
-// unit tests can import them: ports reserves ports, wait polls for a condition, tier selects tests, netlab builds and
-// disturbs networks, and pgtest and s3test run storage servers.
+// unit tests can import them: ports reserves ports, wait polls for a condition, tier selects tests, hardfork
+// selects the dev chain's fork, netlab builds and disturbs networks, and pgtest and s3test run storage servers.
 package harness

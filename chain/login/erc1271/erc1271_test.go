@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 )
 
 const text = "what was signed"
@@ -64,13 +65,16 @@ func (w *world) future(factory, owner model.Address, salt byte) (model.Address, 
 	return model.Address(at[12:32]), f.PackDeploy(common.Address(owner), [32]byte{salt})
 }
 
-func onBothChains(t *testing.T, test func(t *testing.T, w *world)) {
-	t.Run("geth", func(t *testing.T) { test(t, onDevChain(t)) })
+func onAllChains(t *testing.T, test func(t *testing.T, w *world)) {
+	hardfork.Each(t, func(t *testing.T, amsterdam bool) { test(t, onFork(t, amsterdam)) })
+	if hardfork.Amsterdam() {
+		return // anvil does not implement the fork
+	}
 	t.Run("anvil", func(t *testing.T) { test(t, onAnvil(t)) })
 }
 
 func TestCheckAsksTheAccountsContract(t *testing.T) {
-	onBothChains(t, func(t *testing.T, w *world) {
+	onAllChains(t, func(t *testing.T, w *world) {
 		owner, other, agent := newKey(t), newKey(t), newKey(t)
 		good, bad := sign(t, owner, text), sign(t, other, text)
 		wallet := w.wallet(addressOf(owner))
@@ -165,7 +169,7 @@ func (w *world) hears() notification {
 }
 
 func TestEdgesAreNotifiedWhenAWalletsOwnerChanges(t *testing.T) {
-	onBothChains(t, func(t *testing.T, w *world) {
+	onAllChains(t, func(t *testing.T, w *world) {
 		owner, next := newKey(t), newKey(t)
 		w.fund(addressOf(owner))
 		w.fund(addressOf(next))
@@ -201,7 +205,7 @@ func TestEdgesAreNotifiedWhenAWalletsOwnerChanges(t *testing.T) {
 
 // A wallet may be deployed after the login, and then change its owner.
 func TestUndeployedWalletIsTrackedAfterDeployment(t *testing.T) {
-	onBothChains(t, func(t *testing.T, w *world) {
+	onAllChains(t, func(t *testing.T, w *world) {
 		owner := newKey(t)
 		w.fund(addressOf(owner))
 		factory := w.deploy(bindings.WalletFactoryMetaData.Bin, nil)
@@ -223,7 +227,7 @@ func TestUndeployedWalletIsTrackedAfterDeployment(t *testing.T) {
 }
 
 func TestLoginEndsWhenAnAccountRemovesItsDelegate(t *testing.T) {
-	onBothChains(t, func(t *testing.T, w *world) {
+	onAllChains(t, func(t *testing.T, w *world) {
 		account := newKey(t)
 		w.delegate(account, w.hostile(5))
 		v := voucher(addressOf(account), []byte("whatever its delegate takes"))

@@ -30,6 +30,7 @@ import (
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
@@ -46,6 +47,8 @@ type world struct {
 	checker *erc1271.Checker
 	watcher *watch.Watcher
 	told    chan notification
+
+	amsterdam bool
 }
 
 // notification is a call of SignatureChanged.
@@ -77,8 +80,15 @@ func addressOf(k *ecdsa.PrivateKey) model.Address {
 
 func onDevChain(t testing.TB) *world {
 	t.Helper()
-	w := &world{t: t, rich: newKey(t)}
-	chain, err := devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: chainID, Fund: []model.Address{addressOf(w.rich)}, MaxAhead: time.Hour})
+	return onFork(t, hardfork.Amsterdam())
+}
+
+// onFork is onDevChain with or without Amsterdam.
+func onFork(t testing.TB, amsterdam bool) *world {
+	t.Helper()
+	w := &world{t: t, rich: newKey(t), amsterdam: amsterdam}
+	chain, err := devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: chainID, Fund: []model.Address{addressOf(w.rich)}, MaxAhead: time.Hour,
+		Amsterdam: amsterdam})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -218,7 +228,8 @@ func (w *world) send(key *ecdsa.PrivateKey, make func(nonce uint64, tip, fee *bi
 func (w *world) call(key *ecdsa.PrivateKey, to *common.Address, data []byte) *types.Receipt {
 	w.t.Helper()
 	return w.send(key, func(nonce uint64, tip, fee *big.Int) types.TxData {
-		return &types.DynamicFeeTx{ChainID: big.NewInt(chainID), Nonce: nonce, GasTipCap: tip, GasFeeCap: fee, Gas: 3_000_000, To: to, Data: data}
+		return &types.DynamicFeeTx{ChainID: big.NewInt(chainID), Nonce: nonce, GasTipCap: tip, GasFeeCap: fee,
+			Gas: hardfork.Gas(w.amsterdam, 3_000_000), To: to, Data: data}
 	})
 }
 
@@ -249,7 +260,8 @@ func (w *world) fund(a model.Address) {
 	w.t.Helper()
 	at := common.Address(a)
 	w.send(w.rich, func(nonce uint64, tip, fee *big.Int) types.TxData {
-		return &types.DynamicFeeTx{ChainID: big.NewInt(chainID), Nonce: nonce, GasTipCap: tip, GasFeeCap: fee, Gas: 30_000, To: &at, Value: big.NewInt(1e18)}
+		return &types.DynamicFeeTx{ChainID: big.NewInt(chainID), Nonce: nonce, GasTipCap: tip, GasFeeCap: fee,
+			Gas: hardfork.Gas(w.amsterdam, 30_000), To: &at, Value: big.NewInt(1e18)}
 	})
 }
 
@@ -266,7 +278,8 @@ func (w *world) delegate(account *ecdsa.PrivateKey, to model.Address) {
 		w.t.Fatal(err)
 	}
 	w.send(w.rich, func(nonce uint64, tip, fee *big.Int) types.TxData {
-		return &types.SetCodeTx{ChainID: uint256.NewInt(chainID), Nonce: nonce, GasTipCap: uint256.MustFromBig(tip), GasFeeCap: uint256.MustFromBig(fee), Gas: 200_000, AuthList: []types.SetCodeAuthorization{auth}}
+		return &types.SetCodeTx{ChainID: uint256.NewInt(chainID), Nonce: nonce, GasTipCap: uint256.MustFromBig(tip), GasFeeCap: uint256.MustFromBig(fee),
+			Gas: hardfork.Gas(w.amsterdam, 200_000), AuthList: []types.SetCodeAuthorization{auth}}
 	})
 }
 

@@ -53,7 +53,7 @@ func (w *world) collected(account model.Address, owners ...*ecdsa.PrivateKey) (o
 }
 
 func TestMultisigOwnersSignOffChainOrOnChain(t *testing.T) {
-	onBothChains(t, func(t *testing.T, w *world) {
+	onAllChains(t, func(t *testing.T, w *world) {
 		one, two := newKey(t), newKey(t)
 		w.fund(addressOf(one))
 		w.fund(addressOf(two))

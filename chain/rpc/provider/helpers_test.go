@@ -23,6 +23,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model/evm"
 	words "github.com/streamgate/streamgate/internal/model/gate"
 	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
@@ -76,7 +77,8 @@ func newChainOnly(t *testing.T, id model.ChainID, providers int) *harness {
 		t.Fatal(err)
 	}
 	h := &harness{t: t, id: id, bob: bob.Address()}
-	h.chain, err = devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: id, Fund: []model.Address{key.Address()}, MaxAhead: time.Hour})
+	h.chain, err = devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: id, Fund: []model.Address{key.Address()}, MaxAhead: time.Hour,
+		Amsterdam: hardfork.Amsterdam()})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,6 +21,7 @@ import (
 
 	"github.com/streamgate/streamgate/chain/devchain"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 )
 
 const (
@@ -38,9 +39,10 @@ type node struct {
 	// once, otherwise the caller sends them.
 	reorg func(ctx context.Context, depth uint64, swapped []transfer) error
 	// rollback drops the last blocks without an announcement.
-	rollback func(ctx context.Context, depth uint64) error
-	stop     func() error
-	manual   bool // seals only on demand
+	rollback  func(ctx context.Context, depth uint64) error
+	stop      func() error
+	manual    bool // seals only on demand
+	amsterdam bool // has that hard fork
 	// final returns the lowest block that a reorg cannot replace, nil for none.
 	final func(head uint64) uint64
 }
@@ -55,23 +57,27 @@ type transfer struct {
 func startNode(ctx context.Context, kind string, id uint64, keys []*ecdsa.PrivateKey) (*node, error) {
 	switch kind {
 	case "geth":
-		return startGeth(ctx, id, keys)
+		return startGeth(ctx, id, keys, false)
+	case "amsterdam":
+		return startGeth(ctx, id, keys, true)
 	case "anvil":
 		return startAnvil(ctx, id, keys)
 	}
-	return nil, fmt.Errorf("no chain %q: want geth or anvil", kind)
+	return nil, fmt.Errorf("no chain %q: want geth, amsterdam or anvil", kind)
 }
 
-func startGeth(ctx context.Context, id uint64, keys []*ecdsa.PrivateKey) (*node, error) {
+func startGeth(ctx context.Context, id uint64, keys []*ecdsa.PrivateKey, amsterdam bool) (*node, error) {
 	var fund []model.Address
 	for _, k := range keys {
 		fund = append(fund, model.Address(addressOf(k)))
 	}
-	chain, err := devchain.Start(ctx, devchain.Config{Addr: "127.0.0.1:0", ChainID: model.ChainID(id), Fund: fund, Manual: true}) // otherwise it seals by the clock, and runs with the same seed would differ
+	chain, err := devchain.Start(ctx, devchain.Config{Addr: "127.0.0.1:0", ChainID: model.ChainID(id), Fund: fund, Amsterdam: amsterdam,
+		Manual: true}) // otherwise it seals by the clock, and runs with the same seed would differ
 	if err != nil {
 		return nil, err
 	}
 	n := &node{id: id, url: chain.URL(), stop: chain.Close, manual: true, final: func(head uint64) uint64 { return head - head%32 }}
+	n.amsterdam = amsterdam
 	n.commit = func(context.Context) error { _, err := chain.Commit(); return err }
 	n.rollback = func(_ context.Context, depth uint64) error { _, err := chain.Fork(depth); return err }
 	n.reorg = func(ctx context.Context, depth uint64, _ []transfer) error {
@@ -152,7 +158,7 @@ func (n *node) send(ctx context.Context, k *ecdsa.PrivateKey, to *common.Address
 	}
 	id := new(big.Int).SetUint64(n.id)
 	tx, err := types.SignNewTx(k, types.LatestSignerForChainID(id), &types.DynamicFeeTx{ChainID: id, Nonce: nonce, To: to, Data: data,
-		Gas: 4_000_000, GasFeeCap: big.NewInt(1e11), GasTipCap: big.NewInt(1e9)})
+		Gas: hardfork.Gas(n.amsterdam, 4_000_000), GasFeeCap: big.NewInt(1e11), GasTipCap: big.NewInt(1e9)})
 	if err != nil {
 		return nil, err
 	}

@@ -51,11 +51,11 @@ func main() {
 	var o options
 	flag.IntVar(&o.steps, "n", 10_000, "number of operations, divided among the chains")
 	flag.Uint64Var(&o.seed, "seed", 1, "seed of the operations")
-	flag.StringVar(&o.chains, "chains", "geth,anvil", "kinds of chains, tested one after another")
+	flag.StringVar(&o.chains, "chains", "geth,anvil", "kinds of chains: geth, amsterdam (geth with that hard fork), anvil")
 	flag.IntVar(&o.window, "window", 8, "blocks that the watcher keeps; reorgs go up to four blocks deeper")
 	flag.BoolVar(&o.bite, "bite", false, "ignore changes undone by a reorg, to prove that the test detects it")
 	flag.BoolVar(&o.deaf, "deaf", false, "switch off rechecks, to prove that the test detects it")
-	flag.BoolVar(&o.many, "many", false, "ten chains of both kinds at once in this process, with gates over all of them")
+	flag.BoolVar(&o.many, "many", false, "ten chains of these kinds at once in this process, with gates over all of them")
 	flag.IntVar(&o.batch, "batch", 0, "calls that a provider accepts per request; 0: unlimited or 10, depending on the seed")
 	flag.Float64Var(&o.budget, "budget", 0, "calls per second for a provider with a budget; 0: unlimited or 250, depending on the seed")
 	flag.Parse()
