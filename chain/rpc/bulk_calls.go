@@ -27,17 +27,21 @@ const (
 // bulkCode makes the calls that are appended to it, each as 20 bytes of address, 2 of length and
 // the data. For each it returns a word with the outcome (0 reverted, 1 done, more if the result
 // was too long) and the result's length, then the result. It stops when the gas does not suffice
-// for another call and the results, which cost 200 per byte, or when the results exceed the size
-// limit of a contract's code.
-const bulkCode = "608738038060876000396000" + // copy the calls to memory: in = 0, out = their end
-	"5b60873803811015607c57" + // until in is at their end,
-	"63006c56605a10607c57" + // or less than 7,100,000 gas is left,
-	"6087380382036159d810607c57" + // or the results are longer than 23,000 bytes:
+// for another call and the results, or when the results exceed the size limit of a contract's code.
+// Like code, they cost 200 gas per byte, or 1,530 on chains with EIP-8037. The price of a new
+// account shows which applies.
+const bulkCode = "5a60008080f0505a9003" + // measure the gas of an empty CREATE
+	"617d009003620109a011610532026105fa03" + // price = 200 if that is 32,000 to 100,000, else 1,530
+	"60b938038060b96000396000" + // copy the calls to memory: in = 0, out = their end
+	"5b60b9380381101560ae57" + // until in is at their end,
+	"63006c56605a1060ae57" + // or less than 7,100,000 gas is left,
+	"60b93803820361042001830262200b20015a1060ae57" + // or less than 2,100,000 + price * (the results + 1,056),
+	"60b9380382036159d81060ae57" + // or the results are longer than 23,000 bytes:
 	"8051600060008260501c61ffff16846016018460601c621e8480fa" + // call with 2,000,000 gas
 	"3d6104001080153d02919060011b17" + // omit a result of more than 1,024 bytes, and flag it
 	"60101b81178452806000856020013e60200183019250" + // write its word and the result at out, and advance out
-	"60501c61ffff1601601601600c56" + // advance in to the next call; repeat
-	"5b506087380380910390f3" // return the bytes between the calls' end and out
+	"60501c61ffff1601601601602856" + // advance in to the next call; repeat
+	"5b5060b9380380910390f3" // return the bytes between the calls' end and out
 
 // allowBulk clears Bulk on calls that cannot be made in bulk.
 func (c *Client) allowBulk(calls []Call) []Call {

@@ -83,8 +83,14 @@ func (l *Limits) gasRejected(gas uint64) {
 	l.gasLimit.cap = max(gas/2, minGas)
 }
 
-// gasLeftCode is EVM code that returns the gas that it was left with.
-var gasLeftCode = [...]byte{0x5a, 0x60, 0x00, 0x52, 0x60, 0x20, 0x60, 0x00, 0xf3} // GAS, MSTORE at 0, RETURN 32 bytes
+// gasLeftCode is EVM code that returns the gas that it was left with, plus the price of its own
+// account. It measures that price, because EIP-8037 raises it from 32,000 to 195,600.
+var gasLeftCode = [...]byte{
+	0x5a,                               // GAS
+	0x60, 0x00, 0x80, 0x80, 0xf0, 0x50, // CREATE an empty contract
+	0x5a, 0x81, 0x03, 0x01, // add the gas that this took
+	0x60, 0x00, 0x52, 0x60, 0x20, 0x60, 0x00, 0xf3, // MSTORE at 0, RETURN 32 bytes
+}
 
 // measureGas measures the data fee of a call: gasLeftCode runs in its place, followed by the same
 // data.
@@ -114,7 +120,7 @@ func (c *Client) measureGas(ctx context.Context, s pendingCall) error {
 		case m == classBehind || m == classPruned:
 			return e[0].Error
 		case e[0].Error == nil && len(answer) == word:
-			fee = gas - min(gas, binary.BigEndian.Uint64(answer[word-8:])+creationGas(code))
+			fee = gas - min(gas, binary.BigEndian.Uint64(answer[word-8:])+intrinsicGas(code))
 			if fee < minDataFee {
 				fee = 0
 			}
@@ -127,10 +133,11 @@ func (c *Client) measureGas(ctx context.Context, s pendingCall) error {
 	}
 }
 
-// creationGas returns the gas that every chain deducts from a contract creation before its code
-// runs (yellow paper, 6.2; EIP-2028, EIP-3860).
-func creationGas(code []byte) uint64 {
-	gas := uint64(53_000 + 2*(padded(len(code))/word))
+// intrinsicGas returns the gas that every chain deducts from a contract creation before its code
+// runs, without the price of the account (yellow paper, 6.2; EIP-2028, EIP-3860). EIP-2780 lowers
+// it by 9,000, which is too little to matter for a data fee.
+func intrinsicGas(code []byte) uint64 {
+	gas := uint64(21_000 + 2*(padded(len(code))/word))
 	for _, b := range code {
 		if b == 0 {
 			gas += 4

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -17,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
@@ -28,27 +30,29 @@ import (
 const wasteful = "0x600435" + "80600114" + "81600214" + "17" + "81600514" + "17" + "601d57" + "5f5260205ff3" + "000000" + "5bfe"
 
 func TestCallThatBurnsAllGasDoesNotAffectOthers(t *testing.T) {
-	w := begin(t, false)
-	old := deploy(t, w, wasteful)
-	at := w.chain.Head().Hash
-	for name, c := range map[string]*rpc.Client{"multicall": w.client, "single": w.again(t, func(f *chains.Chain) { f.MulticallCode = nil }), "carried": w.again(t, func(f *chains.Chain) { f.MulticallCode = []model.Hash{{1}} })} {
-		for _, n := range []int64{3, 7, 120} {
-			var calls []rpc.Call
-			for id := int64(1); id <= n; id++ {
-				calls = append(calls, rpc.Call{Block: at, To: old, Data: ownerOf(t, id)})
-			}
-			got, err := c.Read(t.Context(), calls)
-			if err != nil {
-				t.Fatal(err)
-			}
-			for i, r := range got {
-				burnt := i == 0 || i == 1 || i == 4
-				if r.Err != nil || r.Reverted != burnt || !burnt && (len(r.Data) != 32 || int(r.Data[31]) != i+1) {
-					t.Errorf("%s, token %d of %d: %+v", name, i+1, n, r)
+	hardfork.Each(t, func(t *testing.T, amsterdam bool) {
+		w := beginFork(t, false, amsterdam)
+		old := deploy(t, w, wasteful)
+		at := w.chain.Head().Hash
+		for name, c := range map[string]*rpc.Client{"multicall": w.client, "single": w.again(t, func(f *chains.Chain) { f.MulticallCode = nil }), "carried": w.again(t, func(f *chains.Chain) { f.MulticallCode = []model.Hash{{1}} })} {
+			for _, n := range []int64{3, 7, 120} {
+				var calls []rpc.Call
+				for id := int64(1); id <= n; id++ {
+					calls = append(calls, rpc.Call{Block: at, To: old, Data: ownerOf(t, id)})
+				}
+				got, err := c.Read(t.Context(), calls)
+				if err != nil {
+					t.Fatal(err)
+				}
+				for i, r := range got {
+					burnt := i == 0 || i == 1 || i == 4
+					if r.Err != nil || r.Reverted != burnt || !burnt && (len(r.Data) != 32 || int(r.Data[31]) != i+1) {
+						t.Errorf("%s, token %d of %d: %+v", name, i+1, n, r)
+					}
 				}
 			}
 		}
-	}
+	})
 }
 
 // toll is a provider whose chain deducts the cost of posting a call's data on L1 from the call's
@@ -116,9 +120,11 @@ func (p *toll) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_ = json.NewEncoder(w).Encode(batch)
 }
 
-func TestReadsAllowForTheL1DataFee(t *testing.T) {
+func TestReadsAllowForTheL1DataFee(t *testing.T) { hardfork.Each(t, readsAllowForTheL1DataFee) }
+
+func readsAllowForTheL1DataFee(t *testing.T, amsterdam bool) {
 	tier.Slow(t)
-	w := begin(t, false)
+	w := beginFork(t, false, amsterdam)
 	w.mint(t, "7")
 	old, hog := deploy(t, w, wasteful), deploy(t, w, greedy)
 	for name, set := range map[string]func(*toll){
@@ -177,4 +183,26 @@ func TestUnaffordableDataFeeIsNotARevert(t *testing.T) {
 	if got, err = c.Read(t.Context(), []rpc.Call{{Block: w.chain.Head().Hash, To: w.pass, Data: ownerOf(t, 7)}}); err != nil || len(got[0].Data) != 32 {
 		t.Errorf("after the fee fell: %+v, %v", got, err)
 	}
+}
+
+// A failed call makes the client measure the data fee. On a chain without one, no limit may rise.
+func TestCostOfACreationIsNotTakenForADataFee(t *testing.T) {
+	hardfork.Each(t, func(t *testing.T, amsterdam bool) {
+		w := beginFork(t, false, amsterdam)
+		hog := deploy(t, w, greedy)
+		p := &toll{node: w.chain.URL()}
+		s := httptest.NewServer(p)
+		defer s.Close()
+		c, _ := remembers(t, s.URL)
+		const limit = 1_000_000
+		for _, size := range []int{4, 8 << 10} {
+			call := rpc.Call{Block: w.chain.Head().Hash, To: hog, Data: make([]byte, size), Gas: limit}
+			if got, err := c.Read(t.Context(), []rpc.Call{call}); err != nil || !got[0].Reverted {
+				t.Fatalf("%+v, %v", got, err)
+			}
+		}
+		if most := slices.Max(p.gas); most > limit {
+			t.Errorf("a call got %d gas, limit %d", most, limit)
+		}
+	})
 }

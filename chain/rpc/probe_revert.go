@@ -18,6 +18,9 @@ const (
 	unknownErrorLifetime = time.Minute
 	// maxPattern bounds the text by which errors are compared.
 	maxPattern = 200
+	// probeGas is the gas limit of a probe. It is a contract creation, which costs up to 260,000
+	// under EIP-8037.
+	probeGas = 1_000_000
 )
 
 // isUnknownRevert reports whether an unknown error of a read is a contract's revert. To find out,
@@ -29,7 +32,9 @@ func (c *Client) isUnknownRevert(ctx context.Context, s pendingCall) bool {
 	if shape == "" || containsAny(strings.ToLower(shape), timeoutPhrases) || c.limits.isKnownFailure(shape) {
 		return false
 	}
-	probe := func(code ...byte) gethrpc.BatchElem { return ethCall(Call{Block: s.call.Block, Data: code}, minGas) }
+	probe := func(code ...byte) gethrpc.BatchElem {
+		return ethCall(Call{Block: s.call.Block, Data: code}, probeGas)
+	}
 	again := s.elem
 	again.Error, again.Result = nil, new(hexutil.Bytes)
 	e := []gethrpc.BatchElem{again, probe(gasLeftCode[:]...), probe(0x60, 0x00, 0x80, 0xfd), probe(0xfe)}

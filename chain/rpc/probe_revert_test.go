@@ -12,11 +12,12 @@ import (
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 )
 
 // A provider may report a revert with an error that we do not know yet.
 func TestUnknownRevertErrorIsRecognisedByProbing(t *testing.T) {
-	const refuses, returns = "01020304", "5a60005260206000f3"
+	const refuses, returns = "01020304", "60005260206000f3"
 	for name, tc := range map[string]struct {
 		says func(data string) string // the error for this data; empty for success
 		no   bool
@@ -85,4 +86,25 @@ func TestUnknownRevertErrorIsRecognisedByProbing(t *testing.T) {
 			}
 		})
 	}
+}
+
+// The probes are contract creations, which cost over 200,000 gas with Amsterdam.
+func TestProbesHaveEnoughGas(t *testing.T) {
+	hardfork.Each(t, func(t *testing.T, amsterdam bool) {
+		w := beginFork(t, false, amsterdam)
+		node := &toll{node: w.chain.URL()}
+		s := httptest.NewServer(http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
+			answer := httptest.NewRecorder()
+			node.ServeHTTP(answer, r)
+			reworded := strings.NewReplacer(`"code":3,`, `"code":-32077,`, "execution reverted", "computer says no", `,"data":"0x"`, "")
+			_, _ = reworded.WriteString(out, answer.Body.String())
+		}))
+		defer s.Close()
+		c, _ := remembers(t, s.URL)
+		refuses := deploy(t, w, "0x5f5ffd") // REVERT without a reason
+		got, err := c.Read(t.Context(), []rpc.Call{{Block: w.chain.Head().Hash, To: refuses, Gas: 1_000_000}})
+		if err != nil || got[0].Err != nil || !got[0].Reverted {
+			t.Errorf("%+v, %v", got, err)
+		}
+	})
 }
