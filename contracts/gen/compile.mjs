@@ -9,9 +9,9 @@ const here = dirname(dirname(fileURLToPath(import.meta.url)));
 const solc = createRequire(import.meta.url)('solc');
 const out = process.argv[2] ?? join(here, 'abi');
 const wanted = [
-  'AccessPass', 'Inspector', 'Multicall', 'PasskeyFactory', 'PassSale', 'Validator', 'VideoRegistry',
+  'AccessPass', 'Inspector', 'LargeValidator', 'Multicall', 'PasskeyFactory', 'PassSale', 'Validator', 'VideoRegistry',
   'mocks/AccountRegistry', 'mocks/Coin', 'mocks/DelegateRegistry', 'mocks/Flock', 'mocks/Hostile', 'mocks/Kitties', 'mocks/Multisig', 'mocks/Quiet', 'mocks/Runs',
-  'mocks/Tickets', 'mocks/TokenAccount', 'mocks/Wallet', 'mocks/WalletFactory',
+  'mocks/SizedFactory', 'mocks/Tickets', 'mocks/TokenAccount', 'mocks/Wallet', 'mocks/WalletFactory',
 ];
 
 const sources = {};

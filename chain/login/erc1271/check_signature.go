@@ -60,13 +60,15 @@ type Checker struct {
 type resultKey struct {
 	block model.Hash
 	id    model.VoucherID
+	large bool // made by the large validator
 }
 
 // result is a contract's answer and its cost.
 type result struct {
 	valid  bool
-	noCode bool // the account has no contract
-	gas    uint32
+	noCode bool   // the account has no contract
+	large  bool   // the answer is the large validator's
+	gas    uint32 // of the ordinary check
 }
 
 // New creates a checker for chains.
@@ -82,7 +84,8 @@ func New(t Notifier, log *zap.Logger, m *Metrics, followed ...Chain) (*Checker, 
 		if k.chains[id] != nil {
 			return nil, fault.New(op, fault.Invalid, "chain %d has two watchers", id)
 		}
-		k.chains[id] = &trackedChain{chain: c, vouchers: map[model.VoucherID]*trackedVoucher{}, budget: rate.NewLimiter(gasPerSecond, gasBurst), wake: make(chan struct{}, 1)}
+		k.chains[id] = &trackedChain{chain: c, vouchers: map[model.VoucherID]*trackedVoucher{},
+			budget: rate.NewLimiter(gasPerSecond, gasBurst), large: newLargeChecks(), wake: make(chan struct{}, 1)}
 	}
 	return k, nil
 }
@@ -148,9 +151,19 @@ func (k *Checker) chain(c model.ChainID) (*trackedChain, error) {
 	return nil, fault.New("chain/login/erc1271", fault.Stale, "chain %d is not watched by this node", c)
 }
 
-// call makes one check, unless its result is cached.
+// call checks a voucher. If its factory deployed no account, it tries again with more gas.
 func (k *Checker) call(ctx context.Context, r *trackedChain, v model.Voucher, at model.BlockRef) (result, error) {
-	key := resultKey{at.Hash, v.ID()}
+	ordinary, err := k.callOrdinary(ctx, r, v, at)
+	if err != nil || !ordinary.noCode || !namesFactory(v) {
+		return ordinary, err
+	}
+	large, err := k.callLarge(ctx, r, v, at)
+	return result{valid: large.valid, noCode: large.noCode, large: true, gas: ordinary.gas}, err
+}
+
+// callOrdinary makes one check, unless its result is cached.
+func (k *Checker) callOrdinary(ctx context.Context, r *trackedChain, v model.Voucher, at model.BlockRef) (result, error) {
+	key := resultKey{block: at.Hash, id: v.ID()}
 	if a, ok := k.results.Get(key); ok {
 		return a, nil
 	}
@@ -176,23 +189,29 @@ func (k *Checker) callAll(ctx context.Context, r *trackedChain, vs []model.Vouch
 		}
 		calls[i] = rpc.Call{Block: at.Hash, Data: code, Gas: callGas}
 	}
-	ctx, cancel := context.WithTimeout(ctx, callTimeout)
-	defer cancel()
-	start := time.Now()
-	results, err := r.chain.ReadApart(ctx, calls)
-	k.metrics.asked(r.chain.Chain().ID, len(vs), time.Since(start), err)
+	results, err := k.read(ctx, r, calls)
 	if err != nil {
 		return nil, err
 	}
 	out := make([]callResult, len(vs))
 	for i, res := range results {
 		if out[i] = decodeResult(res); out[i].err == nil {
-			k.results.Add(resultKey{at.Hash, vs[i].ID()}, out[i].result)
+			k.results.Add(resultKey{block: at.Hash, id: vs[i].ID()}, out[i].result)
 		} else {
 			r.chain.CheckHead() // most likely a reorg
 		}
 	}
 	return out, nil
+}
+
+// read sends checks to the provider in one request.
+func (k *Checker) read(ctx context.Context, r *trackedChain, calls []rpc.Call) ([]rpc.Result, error) {
+	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	defer cancel()
+	start := time.Now()
+	results, err := r.chain.ReadApart(ctx, calls)
+	k.metrics.asked(r.chain.Chain().ID, len(calls), time.Since(start), err)
+	return results, err
 }
 
 // decodeResult decodes the validator's result. The validator reverts only if it lacks the gas to

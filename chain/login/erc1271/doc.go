@@ -9,5 +9,6 @@
 // noticed later, but not missed.
 //
 // The check runs untrusted code on the provider's machine. So each call is limited in gas and
-// time, and kept apart from the reads of gates.
+// time, and kept apart from the reads of gates. An undeployed wallet that needs more gas gets a
+// second call, from a separate budget.
 package erc1271

@@ -86,6 +86,9 @@ func onDevChain(t testing.TB) *world {
 // onFork is onDevChain with or without Amsterdam.
 func onFork(t testing.TB, amsterdam bool) *world {
 	t.Helper()
+	if amsterdam {
+		tier.Slow(t) // one chain is enough for the fast tier
+	}
 	w := &world{t: t, rich: newKey(t), amsterdam: amsterdam}
 	chain, err := devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: chainID, Fund: []model.Address{addressOf(w.rich)}, MaxAhead: time.Hour,
 		Amsterdam: amsterdam})

@@ -25,7 +25,7 @@ const (
 	// callOverheadGas is the cost of a call besides the gas of its check.
 	callOverheadGas = 40_000
 	// expensiveGas is the cost from which a check waits for cheaper ones: a passkey without a
-	// precompile takes 400,000.
+	// precompile takes 400,000. Under EIP-8037, an undeployed proxy wallet takes about a million.
 	expensiveGas = 500_000
 )
 
@@ -45,6 +45,7 @@ type trackedVoucher struct {
 type trackedChain struct {
 	chain  Chain
 	budget *rate.Limiter
+	large  largeChecks
 	wake   chan struct{} // holds a token if a check should not wait for the next block
 
 	mu       sync.Mutex // guards vouchers
@@ -185,6 +186,9 @@ func (r *trackedChain) recordAll(vs []model.Voucher, answers []callResult, at mo
 		switch e := r.vouchers[id]; {
 		case answers[i].err != nil:
 			missing = true
+		case e != nil && e.result.large && answers[i].noCode:
+			// The account is still undeployed. Only its sessions repeat the large check.
+			out = append(out, e.update(id, e.result, at, now)...)
 		case e != nil:
 			out = append(out, e.update(id, answers[i].result, at, now)...)
 		}

@@ -17,6 +17,16 @@ const resultBytes = 5
 // ValidatorCall returns the creation code that checks a signature by the account's contract
 // (contracts/src/Validator.sol). Run it by an eth_call without a recipient; it deploys nothing.
 func ValidatorCall(v model.Voucher) ([]byte, error) {
+	return validatorCall(bindings.ValidatorMetaData.Bin, v)
+}
+
+// LargeValidatorCall is ValidatorCall with more gas for the factory on chains with EIP-8037
+// (contracts/src/LargeValidator.sol).
+func LargeValidatorCall(v model.Voucher) ([]byte, error) {
+	return validatorCall(bindings.LargeValidatorMetaData.Bin, v)
+}
+
+func validatorCall(code string, v model.Voucher) ([]byte, error) {
 	w, wrapped, err := Unwrap(v.Signature)
 	if err != nil {
 		return nil, fault.Wrap("chain/login/sig.ValidatorCall", err)
@@ -26,7 +36,7 @@ func ValidatorCall(v model.Voucher) ([]byte, error) {
 	}
 	// constructor(address account, bytes32 hash, bytes signature, address factory, bytes deployment)
 	const head = 5 * word
-	out := common.FromHex(bindings.ValidatorMetaData.Bin)
+	out := common.FromHex(code)
 	out = appendAddress(out, v.Wallet)
 	out = append(out, v.Hash[:]...)
 	out = appendNumber(out, head)
