@@ -114,9 +114,23 @@ func printEvent(w io.Writer, e model.Event) error {
 	if !e.Wallet.IsZero() {
 		line += "  " + evm.Checksum(e.Wallet)
 	}
+	if e.Type == model.PassFailed {
+		line += "  " + failedStep(e)
+	}
 	if text := why.Sentence + why.Reason; text != "" {
 		line += "  " + printable(text)
 	}
 	_, err := fmt.Fprintln(w, line)
 	return err
+}
+
+// failedStep names the step of an event pass.failed, and its collection or pass.
+func failedStep(e model.Event) string {
+	var data model.PassData
+	_ = json.Unmarshal(e.Data, &data) // damaged data must not end the list
+	text := data.Step + " " + evm.Checksum(data.Contract)
+	if data.Token != "" {
+		text += " token " + data.Token
+	}
+	return printable(text)
 }

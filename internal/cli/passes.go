@@ -43,7 +43,7 @@ the operator's key signs and pays, within its daily limit.`,
 		"/v1/passes", "passes", "contract", "name", "state", "detail")
 	wallets := listCmd(d, api, &cobra.Command{Use: "wallets CONTRACT", Short: "List the status of each pass", Args: cobra.ExactArgs(1), Example: "  streamgate passes wallets 0xe7f1…"},
 		"/v1/passes/%s/wallets", "wallets", "token_id", "wallet", "state", "detail")
-	parent.AddCommand(create, passesGiveCmd(d, api), list, wallets,
+	parent.AddCommand(create, passesRetryCmd(d, api), passesGiveCmd(d, api), list, wallets,
 		passesHoldersCmd(d, api), passesRenewCmd(d, api), passesTakeBackCmd(d, api), passesReplaceCmd(d, api),
 		passesLinkCmd(d, api), passesLinksCmd(d, api), passesCancelCmd(d, api), passesOrdersCmd(d, api),
 		passesSellCmd(d, api), passesSalesCmd(d, api), passesEndSaleCmd(d, api))

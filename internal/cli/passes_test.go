@@ -50,3 +50,45 @@ func TestVerbsForCreatorsPrintWhatMatters(t *testing.T) {
 		}
 	}
 }
+
+func TestPassesRetrySaysHowFarTheCollectionIs(t *testing.T) {
+	for body, want := range map[string]string{
+		`{"state":"waiting"}`:                      "the collection is being deployed\n",
+		`{"state":"waiting","detail":"no budget"}`: "the deployment is delayed: no budget\n",
+		`{"state":"done","given":{"done":2}}`:      "the collection is already deployed\n",
+	} {
+		answer := func(w http.ResponseWriter, r *http.Request) {
+			if r.Method != http.MethodPost || r.URL.Path != "/v1/passes/"+one+":retry" {
+				t.Errorf("asked for %s %s", r.Method, r.URL)
+			}
+			w.WriteHeader(http.StatusAccepted)
+			fmt.Fprint(w, body)
+		}
+		if code, out, errs := call(t, answer, "passes", "retry", one); code != ExitDone || out != want {
+			t.Errorf("%s: %d %q %s\nwant %q", body, code, out, errs, want)
+		}
+		code, out, errs := call(t, answer, "passes", "retry", one, "--json")
+		if code != ExitDone || withoutSpaces(out) != withoutSpaces(body) {
+			t.Errorf("%s with --json: %d %q %s", body, code, out, errs)
+		}
+	}
+	if code, _, errs := call(t, http.NotFound, "passes", "retry"); code != ExitUsage {
+		t.Errorf("without a contract: %d %s", code, errs)
+	}
+}
+
+func withoutSpaces(text string) string { return strings.Join(strings.Fields(text), "") }
+
+func TestEventListSaysWhichStepOfAPassFailed(t *testing.T) {
+	for data, want := range map[string]string{
+		`"step":"deploy"`:                   "  deploy " + one + "  out of gas\n",
+		`"step":"take_back","token_id":"7"`: "  take_back " + one + " token 7  out of gas\n",
+	} {
+		answer := func(w http.ResponseWriter, _ *http.Request) {
+			fmt.Fprintf(w, `{"events":[{"type":"pass.failed","data":{"contract":%q,"reason":"out of gas",%s}}]}`, one, data)
+		}
+		if code, out, errs := call(t, answer, "event", "list"); code != ExitDone || !strings.HasSuffix(out, want) {
+			t.Errorf("%d %q %s\nwant it to end in %q", code, out, errs, want)
+		}
+	}
+}

@@ -134,6 +134,20 @@ func (s *Server) createPasses(w http.ResponseWriter, r *http.Request) error {
 	return rest.Send(w, http.StatusAccepted, s.collectionOf(c))
 }
 
+// retryPasses answers POST /v1/passes/{contract}:retry.
+func (s *Server) retryPasses(w http.ResponseWriter, r *http.Request) error {
+	contract, err := s.passRequest(w, r, nil)
+	if err != nil {
+		return err
+	}
+	noteDetail(r, map[string]string{"contract": contract.String()})
+	c, err := s.Passes.Retry(contract)
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusAccepted, s.collectionOf(c))
+}
+
 // givePasses answers POST /v1/passes/{contract}:give {wallets, names, lasts_seconds}.
 func (s *Server) givePasses(w http.ResponseWriter, r *http.Request) error {
 	var in struct {

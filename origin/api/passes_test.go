@@ -22,6 +22,12 @@ const (
 	crewPath = "/v1/passes/" + crew
 )
 
+// undeployed is a collection whose deployment has failed. Every origin of these tests has it too.
+const (
+	undeployed     = "0x0405060000000000000000000000000000000000"
+	undeployedPath = "/v1/passes/" + undeployed
+)
+
 // readOnlyChain is a passes.Payer for a service that is not run. Ada has all passes, and may grant roles.
 type readOnlyChain struct{ passes.Payer }
 
@@ -52,6 +58,10 @@ func (readOnlyChain) States(
 func (w *origin) passes(db *kv.DB) *passes.Service {
 	row := `{"contract":"` + crew + `","chain":1,"name":"Crew","state":"done","created_at":"2026-01-01T00:00:00Z"}`
 	must(w.t, db.Bucket("passes").Put(wallet[:], []byte(row)))
+	failed := model.Address{4, 5, 6}
+	row = `{"contract":"` + undeployed + `","chain":1,"name":"Guests","state":"failed","detail":"out of gas",
+		"created_at":"2026-01-01T00:00:00Z"}`
+	must(w.t, db.Bucket("passes").Put(failed[:], []byte(row)))
 	s, err := passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{1: readOnlyChain{}},
 		Chains: []model.ChainID{1}, Ledger: &sponsor.Ledger{}, Store: db.Bucket("passes"), Labels: passes.NewLabels(db),
 		Records: db.Bucket("pass_records"), Key: []byte("key"), Tell: w.events.Append, Log: zap.NewNop()})
@@ -83,7 +93,7 @@ func TestPassesAreMadeAndGiven(t *testing.T) {
 		t.Errorf("with a duplicate and the zero address: %v", given)
 	}
 	w.want(200, &list, "GET", "/v1/passes", "")
-	if all, _ := list["passes"].([]any); len(all) != 2 || len(list["chains"].([]any)) != 1 {
+	if all, _ := list["passes"].([]any); len(all) != 3 || len(list["chains"].([]any)) != 1 {
 		t.Errorf("%v", list)
 	}
 	list = nil
@@ -94,4 +104,31 @@ func TestPassesAreMadeAndGiven(t *testing.T) {
 	if a := w.do("POST", crewPath+":give", `{"wallets":["0x12"]}`); a.StatusCode != 400 || a.Problem(t).Field != "/wallets/0" {
 		t.Errorf("a bad address: %s", a.Status)
 	}
+}
+
+func TestFailedCollectionIsRetried(t *testing.T) {
+	w := open(t, cluster{})
+	gift := `{"wallets":["` + ada + `"]}`
+	refusal := w.want(409, nil, "POST", undeployedPath+":give", gift).Problem(t).Detail
+	if !strings.Contains(refusal, "out of gas") || !strings.Contains(refusal, "streamgate passes retry "+undeployed) {
+		t.Errorf("the refusal lacks the cause or the remedy: %s", refusal)
+	}
+	for _, c := range []struct{ name, contract, state string }{
+		{"failed", undeployed, "waiting"},
+		{"retried already", undeployed, "waiting"},
+		{"deployed", crew, "done"},
+	} {
+		var got struct{ Contract, State, Detail, Salt string }
+		a := w.want(202, &got, "POST", "/v1/passes/"+c.contract+":retry", "")
+		if got.Contract != c.contract || got.State != c.state || got.Detail != "" || got.Salt != "" {
+			t.Errorf("%s: %s", c.name, a.Bytes)
+		}
+	}
+	w.want(202, nil, "POST", undeployedPath+":give", gift)
+	audit := string(w.want(200, nil, "GET", "/v1/audit?action=passes.retry", "").Bytes)
+	if !strings.Contains(audit, `"contract":"`+undeployed+`"`) {
+		t.Errorf("the audit log does not name the collection: %s", audit)
+	}
+	w.want(404, nil, "POST", "/v1/passes/"+ada+":retry", "")
+	w.want(400, nil, "POST", "/v1/passes/0x12:retry", "")
 }

@@ -148,6 +148,8 @@ func (s *Server) accountRoutes() []rest.Route {
 		// passes.go
 		{Pattern: "GET /v1/passes", Scope: account.VideosRead, Handle: s.listPasses},
 		{Pattern: "POST /v1/passes", Scope: account.VideosWrite, Handle: s.createPasses, Action: "passes.create"},
+		{Pattern: "POST /v1/passes/{contract}:retry", Scope: account.VideosWrite, Handle: s.retryPasses,
+			Action: "passes.retry"},
 		{Pattern: "POST /v1/passes/{contract}:give", Scope: account.VideosWrite, Handle: s.givePasses, Action: "passes.give"},
 		{Pattern: "GET /v1/passes/{contract}/wallets", Scope: account.VideosRead, Handle: s.givenPasses},
 		{Pattern: "GET /v1/passes/{contract}", Scope: account.VideosRead, Handle: s.getPass},

@@ -259,7 +259,9 @@ func (s *Service) usable(contract model.Address) (*collection, error) {
 	case err != nil:
 		return nil, err
 	case c.State == Failed:
-		return nil, fault.New(op, fault.Conflict, "the contract could not be deployed: %s", c.Detail)
+		return nil, fault.New(op, fault.Conflict,
+			"the contract could not be deployed (%s): choose Try again in the studio, or run streamgate passes retry %s",
+			c.Detail, evm.Checksum(contract))
 	case s.cfg.Payers[c.Chain] == nil:
 		return nil, errNoPayer(c)
 	}

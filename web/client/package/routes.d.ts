@@ -144,6 +144,7 @@ export type Name =
   | 'resendDelivery'
   | 'resetPoster'
   | 'resetStreamKey'
+  | 'retryPasses'
   | 'revokeGrants'
   | 'revokeInvitation'
   | 'revokeNodeInvitation'

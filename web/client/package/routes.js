@@ -132,6 +132,7 @@ export const routes = {
   resendDelivery: {"method":"POST","path":"/v1/webhooks/{webhook}/deliveries/{delivery}:resend","once":true},
   resetPoster: {"method":"DELETE","path":"/v1/videos/{video}/poster","once":true},
   resetStreamKey: {"method":"POST","path":"/v1/shows/{video}:resetKey"},
+  retryPasses: {"method":"POST","path":"/v1/passes/{contract}:retry","once":true},
   revokeGrants: {"method":"POST","path":"/v1/grants:revoke","once":true},
   revokeInvitation: {"method":"DELETE","path":"/v1/invitations/{invitation}","once":true},
   revokeNodeInvitation: {"method":"DELETE","path":"/v1/node_invitations/{invitation}","once":true},

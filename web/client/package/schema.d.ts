@@ -859,6 +859,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/passes/{contract}:retry": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Deploy a failed collection again, at the same address
+         * @description A collection in any other state is returned unchanged.
+         */
+        post: operations["retryPasses"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/passes/{contract}:give": {
         parameters: {
             query?: never;
@@ -3385,7 +3405,7 @@ export interface components {
             next_page_token?: string;
         };
         /** @enum {string} */
-        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | "viewing.ended" | "viewing.moved" | "viewing.idle" | "viewing.resumed" | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | "live.started" | "live.interrupted" | "live.ended" | "pass.claimed" | "pass.moved" | "pass.taken_back" | "pass.kept";
+        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | "viewing.ended" | "viewing.moved" | "viewing.idle" | "viewing.resumed" | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | "live.started" | "live.interrupted" | "live.ended" | "pass.claimed" | "pass.moved" | "pass.taken_back" | "pass.kept" | "pass.failed";
         /** @description Something that happened to a video or a viewer. */
         Event: {
             /** @description Ids sort by the time at which the origin got the event. */
@@ -3425,7 +3445,7 @@ export interface components {
             until?: string;
             /** @description access.*: the signed record of the decision. */
             receipt?: components["schemas"]["Receipt"];
-            /** @description access.revoked: right-lost, gate-changed, seats-taken, sign-in or site-not-allowed. viewing.ended: closed, session-expired or unused. video.errored: why processing failed. */
+            /** @description access.revoked: right-lost, gate-changed, seats-taken, sign-in or site-not-allowed. viewing.ended: closed, session-expired or unused. video.errored: why processing failed. pass.failed: why the step failed, in words. */
             reason?: string;
             /** @description viewing.*: how long the session was open. */
             seconds?: number;
@@ -3435,6 +3455,16 @@ export interface components {
             replaced?: boolean;
             /** @description access.granted: computer, phone, tablet, tv or other. */
             device?: string;
+            /** @description pass.*: the collection. */
+            contract?: components["schemas"]["Address"];
+            /** @description pass.*: the pass. Missing if the event is about a collection or a sale. */
+            token_id?: string;
+            /** @description pass.*: the order of the pass's claim link. */
+            order_id?: string;
+            /** @description pass.failed: deploy, sell, mint, renew, move or take_back. */
+            step?: string;
+            /** @description pass.failed: the sale, if the step is sell. */
+            sale?: components["schemas"]["Address"];
         };
         /** @description A page of events. */
         ListEventsResponse: {
@@ -7027,6 +7057,32 @@ export interface operations {
         };
         responses: {
             /** @description The collection. Its address is known at once; the contract follows. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PassCollection"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    retryPasses: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The collection. Its state shows how far the deployment is. */
             202: {
                 headers: {
                     [name: string]: unknown;

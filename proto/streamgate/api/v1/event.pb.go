@@ -164,6 +164,7 @@ type EventData struct {
 	Receipt *Receipt `protobuf:"bytes,9,opt,name=receipt,proto3,oneof" json:"receipt,omitempty"`
 	// access.revoked: right-lost, gate-changed, seats-taken, sign-in or site-not-allowed.
 	// viewing.ended: closed, session-expired or unused. video.errored: why processing failed.
+	// pass.failed: why the step failed, in words.
 	Reason *string `protobuf:"bytes,10,opt,name=reason,proto3,oneof" json:"reason,omitempty"`
 	// viewing.*: how long the session was open.
 	Seconds *float64 `protobuf:"fixed64,11,opt,name=seconds,proto3,oneof" json:"seconds,omitempty"`
@@ -172,7 +173,17 @@ type EventData struct {
 	// video.ready: true if a new file has replaced the video's earlier one.
 	Replaced *bool `protobuf:"varint,13,opt,name=replaced,proto3,oneof" json:"replaced,omitempty"`
 	// access.granted: computer, phone, tablet, tv or other.
-	Device        *string `protobuf:"bytes,14,opt,name=device,proto3,oneof" json:"device,omitempty"`
+	Device *string `protobuf:"bytes,14,opt,name=device,proto3,oneof" json:"device,omitempty"`
+	// pass.*: the collection.
+	Contract *string `protobuf:"bytes,15,opt,name=contract,proto3,oneof" json:"contract,omitempty"`
+	// pass.*: the pass. Missing if the event is about a collection or a sale.
+	TokenId *string `protobuf:"bytes,16,opt,name=token_id,json=tokenId,proto3,oneof" json:"token_id,omitempty"`
+	// pass.*: the order of the pass's claim link.
+	OrderId *string `protobuf:"bytes,17,opt,name=order_id,json=orderId,proto3,oneof" json:"order_id,omitempty"`
+	// pass.failed: deploy, sell, mint, renew, move or take_back.
+	Step *string `protobuf:"bytes,18,opt,name=step,proto3,oneof" json:"step,omitempty"`
+	// pass.failed: the sale, if the step is sell.
+	Sale          *string `protobuf:"bytes,19,opt,name=sale,proto3,oneof" json:"sale,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -301,6 +312,41 @@ func (x *EventData) GetReplaced() bool {
 func (x *EventData) GetDevice() string {
 	if x != nil && x.Device != nil {
 		return *x.Device
+	}
+	return ""
+}
+
+func (x *EventData) GetContract() string {
+	if x != nil && x.Contract != nil {
+		return *x.Contract
+	}
+	return ""
+}
+
+func (x *EventData) GetTokenId() string {
+	if x != nil && x.TokenId != nil {
+		return *x.TokenId
+	}
+	return ""
+}
+
+func (x *EventData) GetOrderId() string {
+	if x != nil && x.OrderId != nil {
+		return *x.OrderId
+	}
+	return ""
+}
+
+func (x *EventData) GetStep() string {
+	if x != nil && x.Step != nil {
+		return *x.Step
+	}
+	return ""
+}
+
+func (x *EventData) GetSale() string {
+	if x != nil && x.Sale != nil {
+		return *x.Sale
 	}
 	return ""
 }
@@ -661,7 +707,7 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"\a_walletB\t\n" +
 	"\a_regionB\a\n" +
 	"\x05_nodeB\a\n" +
-	"\x05_data\"\xb0\x05\n" +
+	"\x05_data\"\x9a\a\n" +
 	"\tEventData\x12\x17\n" +
 	"\x04rule\x18\x01 \x01(\tH\x00R\x04rule\x88\x01\x01\x12\x1f\n" +
 	"\bsentence\x18\x02 \x01(\tH\x01R\bsentence\x88\x01\x01\x12\x1e\n" +
@@ -681,7 +727,14 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"R\aseconds\x88\x01\x01\x12\x19\n" +
 	"\x05state\x18\f \x01(\tH\vR\x05state\x88\x01\x01\x12\x1f\n" +
 	"\breplaced\x18\r \x01(\bH\fR\breplaced\x88\x01\x01\x12\x1b\n" +
-	"\x06device\x18\x0e \x01(\tH\rR\x06device\x88\x01\x01B\a\n" +
+	"\x06device\x18\x0e \x01(\tH\rR\x06device\x88\x01\x01\x12.\n" +
+	"\bcontract\x18\x0f \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressH\x0eR\bcontract\x88\x01\x01\x12\x1e\n" +
+	"\btoken_id\x18\x10 \x01(\tH\x0fR\atokenId\x88\x01\x01\x12\x1e\n" +
+	"\border_id\x18\x11 \x01(\tH\x10R\aorderId\x88\x01\x01\x12\x17\n" +
+	"\x04step\x18\x12 \x01(\tH\x11R\x04step\x88\x01\x01\x12&\n" +
+	"\x04sale\x18\x13 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressH\x12R\x04sale\x88\x01\x01B\a\n" +
 	"\x05_ruleB\v\n" +
 	"\t_sentenceB\v\n" +
 	"\t_chain_idB\x0f\n" +
@@ -699,7 +752,12 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"\b_secondsB\b\n" +
 	"\x06_stateB\v\n" +
 	"\t_replacedB\t\n" +
-	"\a_device\"\x8a\x02\n" +
+	"\a_deviceB\v\n" +
+	"\t_contractB\v\n" +
+	"\t_token_idB\v\n" +
+	"\t_order_idB\a\n" +
+	"\x05_stepB\a\n" +
+	"\x05_sale\"\x8a\x02\n" +
 	"\x11ListEventsRequest\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x14\n" +
 	"\x05video\x18\x02 \x01(\tR\x05video\x12\x16\n" +
@@ -740,8 +798,8 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"/v1/events0\x01\x12p\n" +
 	"\vEraseEvents\x12%.streamgate.api.v1.EraseEventsRequest\x1a&.streamgate.api.v1.EraseEventsResponse\"\x12\x82\xd3\xe4\x93\x02\f*\n" +
 	"/v1/events\x1a\n" +
-	"\x8a\xe7\x18\x06eventsB\x9b\x03\x8a\xe7\x18\xd6\x02\n" +
-	"\tEventType\x1a\xc8\x02\x12\xc5\x02access.granted access.denied access.revoked access.restored viewing.ended viewing.moved viewing.idle viewing.resumed video.created upload.completed video.ready video.errored video.published video.unpublished video.deleted gate.updated live.started live.interrupted live.ended pass.claimed pass.moved pass.taken_back pass.keptZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
+	"\x8a\xe7\x18\x06eventsB\xa7\x03\x8a\xe7\x18\xe2\x02\n" +
+	"\tEventType\x1a\xd4\x02\x12\xd1\x02access.granted access.denied access.revoked access.restored viewing.ended viewing.moved viewing.idle viewing.resumed video.created upload.completed video.ready video.errored video.published video.unpublished video.deleted gate.updated live.started live.interrupted live.ended pass.claimed pass.moved pass.taken_back pass.kept pass.failedZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
 	file_streamgate_api_v1_event_proto_rawDescOnce sync.Once

@@ -384,6 +384,50 @@ func (x *CreatePassesRequest) GetLastsSeconds() int64 {
 	return 0
 }
 
+type RetryPassesRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Contract      string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RetryPassesRequest) Reset() {
+	*x = RetryPassesRequest{}
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RetryPassesRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RetryPassesRequest) ProtoMessage() {}
+
+func (x *RetryPassesRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RetryPassesRequest.ProtoReflect.Descriptor instead.
+func (*RetryPassesRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *RetryPassesRequest) GetContract() string {
+	if x != nil {
+		return x.Contract
+	}
+	return ""
+}
+
 type GivePassesRequest struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
@@ -398,7 +442,7 @@ type GivePassesRequest struct {
 
 func (x *GivePassesRequest) Reset() {
 	*x = GivePassesRequest{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -410,7 +454,7 @@ func (x *GivePassesRequest) String() string {
 func (*GivePassesRequest) ProtoMessage() {}
 
 func (x *GivePassesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -423,7 +467,7 @@ func (x *GivePassesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GivePassesRequest.ProtoReflect.Descriptor instead.
 func (*GivePassesRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *GivePassesRequest) GetContract() string {
@@ -468,7 +512,7 @@ type GivePassesResponse struct {
 
 func (x *GivePassesResponse) Reset() {
 	*x = GivePassesResponse{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -480,7 +524,7 @@ func (x *GivePassesResponse) String() string {
 func (*GivePassesResponse) ProtoMessage() {}
 
 func (x *GivePassesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -493,7 +537,7 @@ func (x *GivePassesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GivePassesResponse.ProtoReflect.Descriptor instead.
 func (*GivePassesResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *GivePassesResponse) GetGiving() int32 {
@@ -529,7 +573,7 @@ type ListGivenPassesRequest struct {
 
 func (x *ListGivenPassesRequest) Reset() {
 	*x = ListGivenPassesRequest{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -541,7 +585,7 @@ func (x *ListGivenPassesRequest) String() string {
 func (*ListGivenPassesRequest) ProtoMessage() {}
 
 func (x *ListGivenPassesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -554,7 +598,7 @@ func (x *ListGivenPassesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGivenPassesRequest.ProtoReflect.Descriptor instead.
 func (*ListGivenPassesRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ListGivenPassesRequest) GetContract() string {
@@ -598,7 +642,7 @@ type ListGivenPassesResponse struct {
 
 func (x *ListGivenPassesResponse) Reset() {
 	*x = ListGivenPassesResponse{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -610,7 +654,7 @@ func (x *ListGivenPassesResponse) String() string {
 func (*ListGivenPassesResponse) ProtoMessage() {}
 
 func (x *ListGivenPassesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -623,7 +667,7 @@ func (x *ListGivenPassesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGivenPassesResponse.ProtoReflect.Descriptor instead.
 func (*ListGivenPassesResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ListGivenPassesResponse) GetCollection() *PassCollection {
@@ -659,7 +703,7 @@ type GetPassRequest struct {
 
 func (x *GetPassRequest) Reset() {
 	*x = GetPassRequest{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -671,7 +715,7 @@ func (x *GetPassRequest) String() string {
 func (*GetPassRequest) ProtoMessage() {}
 
 func (x *GetPassRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -684,7 +728,7 @@ func (x *GetPassRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetPassRequest.ProtoReflect.Descriptor instead.
 func (*GetPassRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *GetPassRequest) GetContract() string {
@@ -723,7 +767,7 @@ type PassVideo struct {
 
 func (x *PassVideo) Reset() {
 	*x = PassVideo{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -735,7 +779,7 @@ func (x *PassVideo) String() string {
 func (*PassVideo) ProtoMessage() {}
 
 func (x *PassVideo) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -748,7 +792,7 @@ func (x *PassVideo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PassVideo.ProtoReflect.Descriptor instead.
 func (*PassVideo) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{9}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *PassVideo) GetId() string {
@@ -796,7 +840,7 @@ type PassDetails struct {
 
 func (x *PassDetails) Reset() {
 	*x = PassDetails{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -808,7 +852,7 @@ func (x *PassDetails) String() string {
 func (*PassDetails) ProtoMessage() {}
 
 func (x *PassDetails) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -821,7 +865,7 @@ func (x *PassDetails) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PassDetails.ProtoReflect.Descriptor instead.
 func (*PassDetails) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{10}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *PassDetails) GetChain() uint64 {
@@ -875,7 +919,7 @@ type GetPassPictureRequest struct {
 
 func (x *GetPassPictureRequest) Reset() {
 	*x = GetPassPictureRequest{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -887,7 +931,7 @@ func (x *GetPassPictureRequest) String() string {
 func (*GetPassPictureRequest) ProtoMessage() {}
 
 func (x *GetPassPictureRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -900,7 +944,7 @@ func (x *GetPassPictureRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetPassPictureRequest.ProtoReflect.Descriptor instead.
 func (*GetPassPictureRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{11}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *GetPassPictureRequest) GetContract() string {
@@ -923,7 +967,7 @@ type SetPassPictureRequest struct {
 
 func (x *SetPassPictureRequest) Reset() {
 	*x = SetPassPictureRequest{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -935,7 +979,7 @@ func (x *SetPassPictureRequest) String() string {
 func (*SetPassPictureRequest) ProtoMessage() {}
 
 func (x *SetPassPictureRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -948,7 +992,7 @@ func (x *SetPassPictureRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPassPictureRequest.ProtoReflect.Descriptor instead.
 func (*SetPassPictureRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{12}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *SetPassPictureRequest) GetContract() string {
@@ -981,7 +1025,7 @@ type RemovePassPictureRequest struct {
 
 func (x *RemovePassPictureRequest) Reset() {
 	*x = RemovePassPictureRequest{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -993,7 +1037,7 @@ func (x *RemovePassPictureRequest) String() string {
 func (*RemovePassPictureRequest) ProtoMessage() {}
 
 func (x *RemovePassPictureRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1006,7 +1050,7 @@ func (x *RemovePassPictureRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemovePassPictureRequest.ProtoReflect.Descriptor instead.
 func (*RemovePassPictureRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{13}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *RemovePassPictureRequest) GetContract() string {
@@ -1028,7 +1072,7 @@ type PassCollection_Given struct {
 
 func (x *PassCollection_Given) Reset() {
 	*x = PassCollection_Given{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1040,7 +1084,7 @@ func (x *PassCollection_Given) String() string {
 func (*PassCollection_Given) ProtoMessage() {}
 
 func (x *PassCollection_Given) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1092,7 +1136,7 @@ type ListGivenPassesResponse_Pass struct {
 
 func (x *ListGivenPassesResponse_Pass) Reset() {
 	*x = ListGivenPassesResponse_Pass{}
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1104,7 +1148,7 @@ func (x *ListGivenPassesResponse_Pass) String() string {
 func (*ListGivenPassesResponse_Pass) ProtoMessage() {}
 
 func (x *ListGivenPassesResponse_Pass) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_pass_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_pass_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1117,7 +1161,7 @@ func (x *ListGivenPassesResponse_Pass) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGivenPassesResponse_Pass.ProtoReflect.Descriptor instead.
 func (*ListGivenPassesResponse_Pass) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{7, 0}
+	return file_streamgate_api_v1_pass_proto_rawDescGZIP(), []int{8, 0}
 }
 
 func (x *ListGivenPassesResponse_Pass) GetWallet() string {
@@ -1209,7 +1253,10 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\x06symbol\x18\x02 \x01(\tR\x06symbol\x12\x16\n" +
 	"\x06supply\x18\x03 \x01(\x04R\x06supply\x12\x14\n" +
 	"\x05chain\x18\x04 \x01(\x04R\x05chain\x12#\n" +
-	"\rlasts_seconds\x18\x05 \x01(\x03R\flastsSeconds\"\x96\x02\n" +
+	"\rlasts_seconds\x18\x05 \x01(\x03R\flastsSeconds\"?\n" +
+	"\x12RetryPassesRequest\x12)\n" +
+	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\bcontract\"\x96\x02\n" +
 	"\x11GivePassesRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x120\n" +
@@ -1289,13 +1336,15 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\x05chain\x18\x03 \x01(\x04R\x05chain\"E\n" +
 	"\x18RemovePassPictureRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
-	"\aAddressR\bcontract2\xf4\b\n" +
+	"\aAddressR\bcontract2\xb6\n" +
+	"\n" +
 	"\vPassService\x12m\n" +
 	"\n" +
 	"ListPasses\x12$.streamgate.api.v1.ListPassesRequest\x1a%.streamgate.api.v1.ListPassesResponse\"\x12\x82\xd3\xe4\x93\x02\f\x12\n" +
 	"/v1/passes\x12\xbc\x01\n" +
 	"\fCreatePasses\x12&.streamgate.api.v1.CreatePassesRequest\x1a!.streamgate.api.v1.PassCollection\"a\x8a\xe7\x18H\b\xca\x01\x12CThe collection. Its address is known at once; the contract follows.\x82\xd3\xe4\x93\x02\x0f:\x01*\"\n" +
-	"/v1/passes\x12\x87\x01\n" +
+	"/v1/passes\x12\xbf\x01\n" +
+	"\vRetryPasses\x12%.streamgate.api.v1.RetryPassesRequest\x1a!.streamgate.api.v1.PassCollection\"f\x8a\xe7\x18?\b\xca\x01\x12:The collection. Its state shows how far the deployment is.\x82\xd3\xe4\x93\x02\x1d\"\x1b/v1/passes/{contract}:retry\x12\x87\x01\n" +
 	"\n" +
 	"GivePasses\x12$.streamgate.api.v1.GivePassesRequest\x1a%.streamgate.api.v1.GivePassesResponse\",\x8a\xe7\x18\x03\b\xca\x01\x82\xd3\xe4\x93\x02\x1f:\x01*\"\x1a/v1/passes/{contract}:give\x12\xa0\x01\n" +
 	"\x0fListGivenPasses\x12).streamgate.api.v1.ListGivenPassesRequest\x1a*.streamgate.api.v1.ListGivenPassesResponse\"6\x8a\xe7\x18\r\x1a\vgivenPasses\x82\xd3\xe4\x93\x02\x1f\x12\x1d/v1/passes/{contract}/wallets\x12k\n" +
@@ -1317,61 +1366,64 @@ func file_streamgate_api_v1_pass_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_pass_proto_rawDescData
 }
 
-var file_streamgate_api_v1_pass_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
+var file_streamgate_api_v1_pass_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
 var file_streamgate_api_v1_pass_proto_goTypes = []any{
 	(*PassCollection)(nil),               // 0: streamgate.api.v1.PassCollection
 	(*ListPassesRequest)(nil),            // 1: streamgate.api.v1.ListPassesRequest
 	(*ListPassesResponse)(nil),           // 2: streamgate.api.v1.ListPassesResponse
 	(*CreatePassesRequest)(nil),          // 3: streamgate.api.v1.CreatePassesRequest
-	(*GivePassesRequest)(nil),            // 4: streamgate.api.v1.GivePassesRequest
-	(*GivePassesResponse)(nil),           // 5: streamgate.api.v1.GivePassesResponse
-	(*ListGivenPassesRequest)(nil),       // 6: streamgate.api.v1.ListGivenPassesRequest
-	(*ListGivenPassesResponse)(nil),      // 7: streamgate.api.v1.ListGivenPassesResponse
-	(*GetPassRequest)(nil),               // 8: streamgate.api.v1.GetPassRequest
-	(*PassVideo)(nil),                    // 9: streamgate.api.v1.PassVideo
-	(*PassDetails)(nil),                  // 10: streamgate.api.v1.PassDetails
-	(*GetPassPictureRequest)(nil),        // 11: streamgate.api.v1.GetPassPictureRequest
-	(*SetPassPictureRequest)(nil),        // 12: streamgate.api.v1.SetPassPictureRequest
-	(*RemovePassPictureRequest)(nil),     // 13: streamgate.api.v1.RemovePassPictureRequest
-	(*PassCollection_Given)(nil),         // 14: streamgate.api.v1.PassCollection.Given
-	nil,                                  // 15: streamgate.api.v1.GivePassesRequest.NamesEntry
-	(*ListGivenPassesResponse_Pass)(nil), // 16: streamgate.api.v1.ListGivenPassesResponse.Pass
-	(*timestamppb.Timestamp)(nil),        // 17: google.protobuf.Timestamp
-	(*fieldmaskpb.FieldMask)(nil),        // 18: google.protobuf.FieldMask
-	(*httpbody.HttpBody)(nil),            // 19: google.api.HttpBody
-	(*emptypb.Empty)(nil),                // 20: google.protobuf.Empty
+	(*RetryPassesRequest)(nil),           // 4: streamgate.api.v1.RetryPassesRequest
+	(*GivePassesRequest)(nil),            // 5: streamgate.api.v1.GivePassesRequest
+	(*GivePassesResponse)(nil),           // 6: streamgate.api.v1.GivePassesResponse
+	(*ListGivenPassesRequest)(nil),       // 7: streamgate.api.v1.ListGivenPassesRequest
+	(*ListGivenPassesResponse)(nil),      // 8: streamgate.api.v1.ListGivenPassesResponse
+	(*GetPassRequest)(nil),               // 9: streamgate.api.v1.GetPassRequest
+	(*PassVideo)(nil),                    // 10: streamgate.api.v1.PassVideo
+	(*PassDetails)(nil),                  // 11: streamgate.api.v1.PassDetails
+	(*GetPassPictureRequest)(nil),        // 12: streamgate.api.v1.GetPassPictureRequest
+	(*SetPassPictureRequest)(nil),        // 13: streamgate.api.v1.SetPassPictureRequest
+	(*RemovePassPictureRequest)(nil),     // 14: streamgate.api.v1.RemovePassPictureRequest
+	(*PassCollection_Given)(nil),         // 15: streamgate.api.v1.PassCollection.Given
+	nil,                                  // 16: streamgate.api.v1.GivePassesRequest.NamesEntry
+	(*ListGivenPassesResponse_Pass)(nil), // 17: streamgate.api.v1.ListGivenPassesResponse.Pass
+	(*timestamppb.Timestamp)(nil),        // 18: google.protobuf.Timestamp
+	(*fieldmaskpb.FieldMask)(nil),        // 19: google.protobuf.FieldMask
+	(*httpbody.HttpBody)(nil),            // 20: google.api.HttpBody
+	(*emptypb.Empty)(nil),                // 21: google.protobuf.Empty
 }
 var file_streamgate_api_v1_pass_proto_depIdxs = []int32{
-	17, // 0: streamgate.api.v1.PassCollection.created_at:type_name -> google.protobuf.Timestamp
-	14, // 1: streamgate.api.v1.PassCollection.given:type_name -> streamgate.api.v1.PassCollection.Given
-	18, // 2: streamgate.api.v1.ListPassesRequest.fields:type_name -> google.protobuf.FieldMask
+	18, // 0: streamgate.api.v1.PassCollection.created_at:type_name -> google.protobuf.Timestamp
+	15, // 1: streamgate.api.v1.PassCollection.given:type_name -> streamgate.api.v1.PassCollection.Given
+	19, // 2: streamgate.api.v1.ListPassesRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 3: streamgate.api.v1.ListPassesResponse.passes:type_name -> streamgate.api.v1.PassCollection
-	15, // 4: streamgate.api.v1.GivePassesRequest.names:type_name -> streamgate.api.v1.GivePassesRequest.NamesEntry
-	18, // 5: streamgate.api.v1.ListGivenPassesRequest.fields:type_name -> google.protobuf.FieldMask
+	16, // 4: streamgate.api.v1.GivePassesRequest.names:type_name -> streamgate.api.v1.GivePassesRequest.NamesEntry
+	19, // 5: streamgate.api.v1.ListGivenPassesRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 6: streamgate.api.v1.ListGivenPassesResponse.collection:type_name -> streamgate.api.v1.PassCollection
-	16, // 7: streamgate.api.v1.ListGivenPassesResponse.wallets:type_name -> streamgate.api.v1.ListGivenPassesResponse.Pass
-	18, // 8: streamgate.api.v1.GetPassRequest.fields:type_name -> google.protobuf.FieldMask
-	9,  // 9: streamgate.api.v1.PassDetails.videos:type_name -> streamgate.api.v1.PassVideo
+	17, // 7: streamgate.api.v1.ListGivenPassesResponse.wallets:type_name -> streamgate.api.v1.ListGivenPassesResponse.Pass
+	19, // 8: streamgate.api.v1.GetPassRequest.fields:type_name -> google.protobuf.FieldMask
+	10, // 9: streamgate.api.v1.PassDetails.videos:type_name -> streamgate.api.v1.PassVideo
 	0,  // 10: streamgate.api.v1.PassDetails.collection:type_name -> streamgate.api.v1.PassCollection
-	19, // 11: streamgate.api.v1.SetPassPictureRequest.picture:type_name -> google.api.HttpBody
+	20, // 11: streamgate.api.v1.SetPassPictureRequest.picture:type_name -> google.api.HttpBody
 	1,  // 12: streamgate.api.v1.PassService.ListPasses:input_type -> streamgate.api.v1.ListPassesRequest
 	3,  // 13: streamgate.api.v1.PassService.CreatePasses:input_type -> streamgate.api.v1.CreatePassesRequest
-	4,  // 14: streamgate.api.v1.PassService.GivePasses:input_type -> streamgate.api.v1.GivePassesRequest
-	6,  // 15: streamgate.api.v1.PassService.ListGivenPasses:input_type -> streamgate.api.v1.ListGivenPassesRequest
-	8,  // 16: streamgate.api.v1.PassService.GetPass:input_type -> streamgate.api.v1.GetPassRequest
-	11, // 17: streamgate.api.v1.PassService.GetPassPicture:input_type -> streamgate.api.v1.GetPassPictureRequest
-	12, // 18: streamgate.api.v1.PassService.SetPassPicture:input_type -> streamgate.api.v1.SetPassPictureRequest
-	13, // 19: streamgate.api.v1.PassService.RemovePassPicture:input_type -> streamgate.api.v1.RemovePassPictureRequest
-	2,  // 20: streamgate.api.v1.PassService.ListPasses:output_type -> streamgate.api.v1.ListPassesResponse
-	0,  // 21: streamgate.api.v1.PassService.CreatePasses:output_type -> streamgate.api.v1.PassCollection
-	5,  // 22: streamgate.api.v1.PassService.GivePasses:output_type -> streamgate.api.v1.GivePassesResponse
-	7,  // 23: streamgate.api.v1.PassService.ListGivenPasses:output_type -> streamgate.api.v1.ListGivenPassesResponse
-	10, // 24: streamgate.api.v1.PassService.GetPass:output_type -> streamgate.api.v1.PassDetails
-	19, // 25: streamgate.api.v1.PassService.GetPassPicture:output_type -> google.api.HttpBody
-	20, // 26: streamgate.api.v1.PassService.SetPassPicture:output_type -> google.protobuf.Empty
-	20, // 27: streamgate.api.v1.PassService.RemovePassPicture:output_type -> google.protobuf.Empty
-	20, // [20:28] is the sub-list for method output_type
-	12, // [12:20] is the sub-list for method input_type
+	4,  // 14: streamgate.api.v1.PassService.RetryPasses:input_type -> streamgate.api.v1.RetryPassesRequest
+	5,  // 15: streamgate.api.v1.PassService.GivePasses:input_type -> streamgate.api.v1.GivePassesRequest
+	7,  // 16: streamgate.api.v1.PassService.ListGivenPasses:input_type -> streamgate.api.v1.ListGivenPassesRequest
+	9,  // 17: streamgate.api.v1.PassService.GetPass:input_type -> streamgate.api.v1.GetPassRequest
+	12, // 18: streamgate.api.v1.PassService.GetPassPicture:input_type -> streamgate.api.v1.GetPassPictureRequest
+	13, // 19: streamgate.api.v1.PassService.SetPassPicture:input_type -> streamgate.api.v1.SetPassPictureRequest
+	14, // 20: streamgate.api.v1.PassService.RemovePassPicture:input_type -> streamgate.api.v1.RemovePassPictureRequest
+	2,  // 21: streamgate.api.v1.PassService.ListPasses:output_type -> streamgate.api.v1.ListPassesResponse
+	0,  // 22: streamgate.api.v1.PassService.CreatePasses:output_type -> streamgate.api.v1.PassCollection
+	0,  // 23: streamgate.api.v1.PassService.RetryPasses:output_type -> streamgate.api.v1.PassCollection
+	6,  // 24: streamgate.api.v1.PassService.GivePasses:output_type -> streamgate.api.v1.GivePassesResponse
+	8,  // 25: streamgate.api.v1.PassService.ListGivenPasses:output_type -> streamgate.api.v1.ListGivenPassesResponse
+	11, // 26: streamgate.api.v1.PassService.GetPass:output_type -> streamgate.api.v1.PassDetails
+	20, // 27: streamgate.api.v1.PassService.GetPassPicture:output_type -> google.api.HttpBody
+	21, // 28: streamgate.api.v1.PassService.SetPassPicture:output_type -> google.protobuf.Empty
+	21, // 29: streamgate.api.v1.PassService.RemovePassPicture:output_type -> google.protobuf.Empty
+	21, // [21:30] is the sub-list for method output_type
+	12, // [12:21] is the sub-list for method input_type
 	12, // [12:12] is the sub-list for extension type_name
 	12, // [12:12] is the sub-list for extension extendee
 	0,  // [0:12] is the sub-list for field type_name
@@ -1385,17 +1437,17 @@ func file_streamgate_api_v1_pass_proto_init() {
 	file_streamgate_api_v1_options_proto_init()
 	file_streamgate_api_v1_pass_proto_msgTypes[0].OneofWrappers = []any{}
 	file_streamgate_api_v1_pass_proto_msgTypes[2].OneofWrappers = []any{}
-	file_streamgate_api_v1_pass_proto_msgTypes[7].OneofWrappers = []any{}
-	file_streamgate_api_v1_pass_proto_msgTypes[9].OneofWrappers = []any{}
+	file_streamgate_api_v1_pass_proto_msgTypes[8].OneofWrappers = []any{}
 	file_streamgate_api_v1_pass_proto_msgTypes[10].OneofWrappers = []any{}
-	file_streamgate_api_v1_pass_proto_msgTypes[16].OneofWrappers = []any{}
+	file_streamgate_api_v1_pass_proto_msgTypes[11].OneofWrappers = []any{}
+	file_streamgate_api_v1_pass_proto_msgTypes[17].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_pass_proto_rawDesc), len(file_streamgate_api_v1_pass_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   17,
+			NumMessages:   18,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
