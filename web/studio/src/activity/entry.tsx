@@ -31,6 +31,12 @@ function nameOf(type: AccessEvent['type']): string {
 
 const asFile = (content: unknown): Blob => new Blob([JSON.stringify(content, null, 2)], { type: 'application/json' });
 
+/** The time of an event, with its day unless that is today. */
+export function EventTime({ at }: { at: string }): JSX.Element {
+  const today = new Date(at).toDateString() === new Date().toDateString();
+  return <time dateTime={at}>{today ? time(at, true) : `${day(at)}, ${time(at)}`}</time>;
+}
+
 interface Props {
   event: AccessEvent;
   names: Map<string, string>;
@@ -42,14 +48,13 @@ export function Entry({ event: e, names, person }: Props): JSX.Element {
   const [open, setOpen] = useState(false);
   const { data } = e;
   const took = data.took_ms ?? 0;
-  const today = new Date(e.time).toDateString() === new Date().toDateString();
   const task =
     { 'access.revoked': t('to stop the video'), 'access.restored': t('to restore access') }[e.type as string] ??
     t('to answer');
   const block = data.block_number ? t('block {block}', { block: data.block_number }) : '';
   return (
     <li class="event" data-type={e.type}>
-      <time dateTime={e.time}>{today ? time(e.time, true) : `${day(e.time)}, ${time(e.time)}`}</time>
+      <EventTime at={e.time} />
       <Ring is={signs[e.type]} />
       <div class="body">
         <p>

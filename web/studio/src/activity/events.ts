@@ -25,6 +25,18 @@ export interface AccessEvent {
   };
 }
 
+/** A step of a pass that failed and is not retried automatically. */
+export interface PassFailure {
+  id: string;
+  type: 'pass.failed';
+  time: string;
+  /** Missing if the step is about a collection or a sale. */
+  wallet?: string;
+  data: { chain_id: number; contract: string; step: string; reason?: string; token_id?: string; order_id?: string };
+}
+
+export type ActivityEvent = AccessEvent | PassFailure;
+
 /** Numbers of the last 24 hours. */
 export interface Activity {
   watching: number;
@@ -33,28 +45,30 @@ export interface Activity {
   curve: { time: string; watching: number; revoked: number }[];
 }
 
-export const access = ['access.granted', 'access.denied', 'access.revoked', 'access.restored'];
+export const allTypes = ['access.granted', 'access.denied', 'access.revoked', 'access.restored', 'pass.failed'];
 
 const most = 500; // events on the page
 const again = 5_000; // ms until a stream that was refused is opened again
 const leeway = 60_000; // ms by which the clock of this machine may be ahead
 
 interface Page {
-  events: AccessEvent[];
+  events: ActivityEvent[];
   next_page_token?: string;
 }
 
 /** The events of some types, newest first, with new ones as they happen. `live` is undefined until the stream is open. */
 export function useEvents(types: string): {
-  all: AccessEvent[] | undefined;
+  all: ActivityEvent[] | undefined;
   error: unknown;
   live: boolean | undefined;
   reload: () => void;
   more: (() => void) | undefined;
 } {
-  const [state, setState] = useState<{ of: string; all?: AccessEvent[]; next?: string | undefined; error?: unknown }>({
-    of: types,
-  });
+  const [state, setState] = useState<{ of: string; all?: ActivityEvent[]; next?: string | undefined; error?: unknown }>(
+    {
+      of: types,
+    },
+  );
   const [live, setLive] = useState<boolean>();
   const [round, setRound] = useState(0);
   useEffect(() => {
@@ -66,7 +80,7 @@ export function useEvents(types: string): {
       source = new EventSource(`/v1/events?type=${types}&since=${encodeURIComponent(after)}`);
       source.onopen = () => setLive(true);
       source.onmessage = (m) => {
-        const event = JSON.parse(m.data as string) as AccessEvent;
+        const event = JSON.parse(m.data as string) as ActivityEvent;
         latest = event.id;
         setState((s) =>
           s.of !== types || s.all?.some((e) => e.id === event.id)

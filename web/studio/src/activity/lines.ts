@@ -1,8 +1,8 @@
-// Decisions as the list shows them: one line for one thing that happened to a viewer, in everyday words.
+// Events as the list shows them: one line for one thing that happened to a viewer or a pass, in everyday words.
 import { short } from '../../../player/src/text/short';
 import { sentence } from '../errors';
 import { t } from '../lang';
-import type { AccessEvent } from './events';
+import type { AccessEvent, ActivityEvent, PassFailure } from './events';
 
 const sameCause = 60_000; // ms
 
@@ -13,11 +13,12 @@ export const hasWallet = (e: AccessEvent): e is AccessEvent & { wallet: string }
  * Leaves out the events that repeat the one before them. Each of a viewer's sessions reports a cut-off and a return, and
  * each region that takes a session over reports an admission. Both lists have the newest first.
  */
-export function withoutRepeats(events: AccessEvent[]): AccessEvent[] {
+export function withoutRepeats(events: ActivityEvent[]): ActivityEvent[] {
   const latest = new Map<string, AccessEvent>();
   return [...events]
     .reverse()
     .filter((e) => {
+      if (e.type === 'pass.failed') return true; // each is reported once
       const viewer = `${e.video} ${hasWallet(e) ? e.wallet : e.session}`;
       const before = latest.get(viewer);
       latest.set(viewer, e);
@@ -48,4 +49,24 @@ export function why(e: AccessEvent, names: Map<string, string>): string {
     },
   );
   return [cause, named && sentence(named)].filter(Boolean).join(' ');
+}
+
+/** What could not be done. `name` is that of the pass. */
+export function whatFailed({ data }: PassFailure, name: string): string {
+  const values = { name, id: data.token_id ?? '' };
+  switch (data.step) {
+    case 'deploy':
+      return t('{name} could not be created', values);
+    case 'sell':
+      return t('A sale of {name} could not be started', values);
+    case 'mint':
+      return t('{name} no. {id} could not be delivered', values);
+    case 'renew':
+      return t('{name} no. {id} could not be renewed', values);
+    case 'move':
+      return t('{name} no. {id} could not be moved', values);
+    case 'take_back':
+      return t('{name} no. {id} could not be taken back', values);
+  }
+  return t('{name} has a problem', values); // a step of a newer release
 }

@@ -7,8 +7,9 @@ import { list } from '../format';
 import { useNames } from '../gate/names';
 import { t } from '../lang';
 import { Day } from './day';
-import { access, type Activity, useEvents } from './events';
+import { allTypes, type Activity, useEvents } from './events';
 import { Entry } from './entry';
+import { FailureEntry, usePassNames } from './failure';
 import { usePeople } from './people';
 import { Erase } from './erase';
 import { withoutRepeats } from './lines';
@@ -20,6 +21,7 @@ const tabs = (): [string, string][] => [
   ['', t('All')],
   ['access.revoked', t('Cut off')],
   ['access.denied', t('Refused')],
+  ['pass.failed', t('Problems')],
 ];
 
 const settle = 300; // ms after the last event
@@ -28,12 +30,13 @@ const settle = 300; // ms after the last event
 export function ActivityPage(): JSX.Element {
   const activity = useLoad<Activity>('/v1/activity', 5_000);
   const [type, setType] = useState<string>('');
-  const events = useEvents(type || access.join());
+  const events = useEvents(type || allTypes.join());
   const names = useNames();
   const a = activity.data;
   const watched = a?.videos.filter((v) => v.watching > 0) ?? [];
   const present = watched.flatMap((v) => v.wallets ?? []).map((wallet) => ({ wallet }));
   const people = usePeople([...present, ...(events.all ?? [])]);
+  const passes = usePassNames(events.all ?? []);
   const newest = events.all?.[0]?.id;
   useEffect(() => {
     const timer = setTimeout(activity.reload, settle); // what has just happened changes the numbers
@@ -109,9 +112,14 @@ export function ActivityPage(): JSX.Element {
           </div>
           {events.all.length > 0 ? (
             <ol class="sheet">
-              {withoutRepeats(events.all).map((e) => (
-                <Entry key={e.id} event={e} names={names} person={people[e.wallet?.toLowerCase() ?? '']} />
-              ))}
+              {withoutRepeats(events.all).map((e) => {
+                const person = people[e.wallet?.toLowerCase() ?? ''];
+                return e.type === 'pass.failed' ? (
+                  <FailureEntry key={e.id} event={e} passes={passes} person={person} />
+                ) : (
+                  <Entry key={e.id} event={e} names={names} person={person} />
+                );
+              })}
             </ol>
           ) : (
             <p class="soft">{t('None in the last 30 days.')}</p>

@@ -11,11 +11,17 @@ import { Failed, Fault, Skeleton } from '../ui/bits';
 import { useAct, useLoad } from '../use';
 import { Field, Picture, submit, useFollow } from './parts';
 import { type Collection, type Pass, type PassAt, pageOf, pathOf, type Schemas, same } from './pass';
+import { NotCreated } from './retry';
 import { span, Validity } from './validity';
+
+/** A deployment with a detail is delayed, perhaps until tomorrow. */
+const nearlyDeployed = (c: Collection): boolean => (c.state === 'waiting' || c.state === 'sent') && !c.detail;
 
 export function PassList(): JSX.Element {
   const [token, setToken] = useState('');
-  const list = useFollow<Schemas['ListPassesResponse']>(`/v1/passes?page_token=${token}`, () => false);
+  const list = useFollow<Schemas['ListPassesResponse']>(`/v1/passes?page_token=${token}`, (page) =>
+    page.passes.some(nearlyDeployed),
+  );
   const used = useLoad<{ contracts: PassAt[] }>('/v1/contracts?fields=chain,contract').data?.contracts ?? [];
   const found = useContracts(used);
   const [making, setMaking] = useState(false);
@@ -42,13 +48,14 @@ export function PassList(): JSX.Element {
       {chains.length === 0 && <p class="note lower">{t('To create passes here, ask the operator to sponsor them.')}</p>}
       <div class="sheet">
         {passes.map((p) => (
-          <Row key={p.contract} at={p} name={p.name} />
+          <Row key={p.contract} at={p} name={p.name} collection={p} changed={list.reload} />
         ))}
         {others.map((f) => (
           <Row
             key={`${f.chain} ${f.address}`}
             at={{ chain: f.chain, contract: f.address }}
             name={nameOf(f, f.address)}
+            changed={list.reload}
           />
         ))}
         {passes.length + others.length === 0 && <p class="pass-line soft">{t('There are no passes yet.')}</p>}
@@ -65,8 +72,8 @@ export function PassList(): JSX.Element {
 }
 
 /** The terms of a pass, or why it does not exist yet. */
-export function about({ collection: c, video_count }: Pass): string {
-  const videos = t('Opens {n} videos', { n: video_count });
+export function about(c: Collection | undefined, videoCount: number): string {
+  const videos = t('Opens {n} videos', { n: videoCount });
   if (!c) return `${videos} · ${t('Created outside the studio')}`;
   if (c.state !== 'done') return c.detail ? sentence(c.detail) : t('Being written to the blockchain');
   const left = c.supply && t('{left} of {supply} available', { left: c.left ?? 0, supply: c.supply });
@@ -74,8 +81,16 @@ export function about({ collection: c, video_count }: Pass): string {
   return [videos, valid, left].filter(Boolean).join(' · ');
 }
 
-function Row({ at, name }: { at: PassAt; name: string }): JSX.Element {
-  const pass = useLoad<Pass>(`${pathOf(at)}&fields=collection,has_picture,video_count`).data;
+interface RowProps {
+  at: PassAt;
+  name: string;
+  /** Missing for a contract from outside the studio. */
+  collection?: Collection;
+  changed: () => void;
+}
+
+function Row({ at, name, collection, changed }: RowProps): JSX.Element {
+  const pass = useLoad<Pass>(`${pathOf(at)}&fields=has_picture,video_count`).data;
   return (
     <div class="row pass-row">
       <Picture name={name} src={pass?.has_picture && `/v1/passes/${at.contract}/picture`} />
@@ -85,7 +100,11 @@ function Row({ at, name }: { at: PassAt; name: string }): JSX.Element {
             {name}
           </a>
         </h2>
-        <p class="note">{pass && about(pass)}</p>
+        {collection?.state === 'failed' ? (
+          <NotCreated collection={collection} retried={changed} />
+        ) : (
+          <p class="note">{pass && about(collection, pass.video_count)}</p>
+        )}
       </div>
     </div>
   );

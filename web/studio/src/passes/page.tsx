@@ -14,6 +14,7 @@ import { Links } from './links';
 import { about } from './list';
 import { Picture } from './parts';
 import { type Pass, pageOf, pathOf, type Schemas } from './pass';
+import { NotCreated } from './retry';
 import { Sales } from './sales';
 
 const mostVideos = 10; // that are listed
@@ -48,7 +49,11 @@ export function PassPage({ id, part }: { id: string; part: string }): JSX.Elemen
             <a href={to('passes')}>{t('All passes')}</a>
           </p>
           <h1 dir="auto">{name}</h1>
-          <p>{about(pass)}</p>
+          {pass.collection?.state === 'failed' ? (
+            <NotCreated collection={pass.collection} retried={reload} />
+          ) : (
+            <p>{about(pass.collection, pass.video_count)}</p>
+          )}
         </div>
       </div>
       {seesPeople && pass.collection && <Kept pass={pass} />}

@@ -30,16 +30,23 @@ interface Delivery {
   took_ms: number;
 }
 
+type Choice = [id: string, types: string[], label: () => string];
+
+const passChanges = ['pass.claimed', 'pass.moved', 'pass.taken_back', 'pass.kept'];
+
 /** Which events a message is about. */
-const choices: [string, string[], () => string][] = [
+const choices: Choice[] = [
   ['access', ['access.revoked', 'access.restored'], () => t('When somebody is cut off or gets the pass back')],
   ['shows', ['live.started', 'live.interrupted', 'live.ended'], () => t('When a show starts, is interrupted or ends')],
-  ['passes', ['pass.claimed', 'pass.moved', 'pass.taken_back', 'pass.kept'], () => t('When a pass is claimed, moved or taken back')],
+  ['passes', [...passChanges, 'pass.failed'], () => t('When a pass is claimed, moved or taken back, or has a problem')],
   ['videos', ['video.ready', 'video.published', 'video.errored'], () => t('When a video is ready, published, or cannot be shown')],
   ['all', [], () => t('Everything that happens')],
 ];
 
-const about = (h: Hook): string => choices.find(([, types]) => types.toSorted().join() === (h.types ?? []).toSorted().join())?.[2]() ?? (h.types ?? []).join(', ');
+/** Webhooks that an earlier release created keep their types, so they need a label too. */
+const labelled: Choice[] = [...choices, ['', passChanges, () => t('When a pass is claimed, moved or taken back')]];
+
+const about = (h: Hook): string => labelled.find(([, types]) => types.toSorted().join() === (h.types ?? []).toSorted().join())?.[2]() ?? (h.types ?? []).join(', ');
 
 export function Webhooks({ may, hooks, creator, children }: { may: boolean; hooks: Loaded<{ webhooks: Hook[] }>; creator: (id: string) => ComponentChildren; children?: ComponentChildren }): JSX.Element {
   const [adding, setAdding] = useState(false);
