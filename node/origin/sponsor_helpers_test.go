@@ -30,6 +30,7 @@ import (
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/access/sponsor"
+	"github.com/streamgate/streamgate/test/harness/hardfork"
 	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
@@ -70,7 +71,7 @@ func newPaying(t *testing.T) *paying {
 	w.viewer, err = operator.NewKey()
 	succeed(t, err)
 	w.chain, err = devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: paidChain, Manual: true, MaxAhead: time.Hour,
-		Fund: []model.Address{w.key.Address(), w.viewer.Address()}})
+		Amsterdam: hardfork.Amsterdam(), Fund: []model.Address{w.key.Address(), w.viewer.Address()}})
 	succeed(t, err)
 	t.Cleanup(func() { _ = w.chain.Close() })
 	w.db = newRows(t)

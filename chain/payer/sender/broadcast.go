@@ -31,7 +31,6 @@ const (
 )
 
 // verdictOf interprets the error of eth_sendRawTransaction. Nodes use one code for all causes, so the text decides.
-// The phrases are those of geth, Reth, Nethermind, Besu, Erigon and Arbitrum's sequencer.
 func verdictOf(err error) verdict {
 	if err == nil {
 		return accepted
@@ -48,9 +47,9 @@ func verdictOf(err error) verdict {
 	switch {
 	case says("already known", "already imported") || strings.HasPrefix(text, "knowntransaction"):
 		return accepted
-	case says("insufficient funds", "exceeds account balance"):
+	case says("insufficient funds", "insufficient balance", "not enough funds", "exceeds account balance"):
 		return noFunds
-	case says("underpriced", "fee too low", "base fee", "below minimum", "replacement not allowed", "could not replace"):
+	case says("underpriced", "fee too low", "base fee", "minimum", "replacement not allowed"):
 		return underpriced
 	case says("pool is full", "limit exceeded", "limit reached", "slots", "too many"):
 		return poolFull

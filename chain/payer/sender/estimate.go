@@ -23,10 +23,10 @@ const (
 	// codeInvalidParams is JSON-RPC's error for a parameter that a node does not know.
 	codeInvalidParams = -32602
 
-	// probeCode creates an account and fills six storage slots, which is about the state that a claim adds. It costs
+	// probeCode creates an account and fills three storage slots, which is about the state that a claim adds. It costs
 	// probeGas at Ethereum's prices before EIP-8037.
-	probeCode = "0x600160015560016002556001600355600160045560016005556001600655"
-	probeGas  = 186_118
+	probeCode = "0x600160015560016002556001600355"
+	probeGas  = 119_560
 )
 
 // estimate is what a call needs. tip is nil, except on chains that charge for a transaction's data by its tip.

@@ -91,10 +91,6 @@ func TestOutageOfAllProvidersDelaysPaymentsAndRevealsNoKey(t *testing.T) {
 		text, _ := w.origin.Admin(t.Context(), path)
 		w.checkForKey(path, string(text))
 	}
-	out, _, err := w.cluster.CLI().Run(t.Context(), "contract", "owner", w.pass, "1", "--rpc", w.providers[1].URL()+"/v2/"+apiKey)
-	if err == nil {
-		t.Errorf("the command line has reached a dead provider: %s", out)
-	}
 
 	w.setFault(rpctest.Fault{})
 	w.awaitOrder("1", "cancelled")

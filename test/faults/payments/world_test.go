@@ -82,6 +82,7 @@ func newWorld(t *testing.T, s setup) *world {
 	w.must(err)
 	t.Cleanup(w.checkLog)
 	t.Cleanup(w.requests.Wait)
+	w.origin.Config.Origin.PublicURL = strings.Replace(w.origin.Base, "127.0.0.1", "localhost", 1) // passkeys need a name
 	claims := &w.origin.Config.Origin.Claims
 	claims.KeyFile = w.cluster.Path("claims.key")
 	w.must(os.WriteFile(claims.KeyFile, []byte(hex.EncodeToString(crypto.FromECDSA(w.operator.key))), 0o600))

@@ -1,0 +1,205 @@
+package payer_test
+
+import (
+	"errors"
+	"math/big"
+	"testing"
+	"time"
+
+	"github.com/ethereum/go-ethereum/common"
+	"github.com/ethereum/go-ethereum/core/types"
+	"github.com/ethereum/go-ethereum/params"
+
+	"github.com/streamgate/streamgate/chain/rpc/rpctest"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/wait"
+)
+
+func gwei(n int64) *big.Int { return big.NewInt(n * params.GWei) }
+
+func TestNoncesFeesAndReceiptsAreReadOnceForAllPayments(t *testing.T) {
+	const payments, blocks = 30, 10
+	w := newWorld(t, onlyBlocks)
+	counted := map[string]int{"eth_getTransactionCount": 0, "eth_maxPriorityFeePerGas": 0, "eth_getTransactionReceipt": 0, "eth_sendRawTransaction": 0}
+	for method := range counted {
+		counted[method] = w.proxy.Saw(method)
+	}
+	var logs []*memoryLog
+	for range payments {
+		logs = append(logs, w.mint())
+	}
+	w.blocks(blocks)
+	for _, log := range logs {
+		w.await(log, model.PaymentMined)
+	}
+	for method, want := range map[string]int{
+		"eth_getTransactionCount":   2, // of the pool before the first is sent, and of the block that has them
+		"eth_maxPriorityFeePerGas":  1,
+		"eth_getTransactionReceipt": payments,
+		"eth_sendRawTransaction":    payments,
+	} {
+		if got := w.proxy.Saw(method) - counted[method]; got != want {
+			t.Errorf("%d calls of %s, want %d", got, method, want)
+		}
+	}
+}
+
+func TestEarlierAttemptMayBeTheOneThatIsMined(t *testing.T) {
+	w := newWorld(t, onlyBlocks)
+	log := w.mint()
+	first := w.pending()[0]
+	w.chain.SetBaseFee(gwei(6))
+	w.blocks(1)
+	if second := w.pending()[0]; second.GasFeeCap().Cmp(gwei(12)) < 0 || second.Gas() != first.Gas() {
+		t.Fatalf("the replacement offers %v wei for %d gas", second.GasFeeCap(), second.Gas())
+	}
+	w.stop()
+	w.dropAll()
+	w.chain.SetBaseFee(gwei(1))
+	must(t, w.chain.Submit(first))
+	w.chain.Mine()
+
+	w.Payer, _ = runPayer(t, w.proxy.URL(), w.key, onlyBlocks)
+	signed, _ := log.now()
+	must(t, w.Resume(signed, log))
+	if out := w.await(log, model.PaymentMined); out.Transaction != first.Hash().Hex() || out.Cost.Cmp(first.Cost()) >= 0 {
+		t.Errorf("%+v", out)
+	}
+}
+
+func TestAllPendingPaymentsFollowAHigherTipTogether(t *testing.T) {
+	w := newWorld(t, onlyBlocks)
+	logs := []*memoryLog{w.mint(), w.mint(), w.mint()}
+	w.chain.SetTip(gwei(30))
+	w.blocks(4)
+	for _, log := range logs {
+		w.await(log, model.PaymentMined)
+	}
+}
+
+func TestFeesStopRisingIfNoOfferHelps(t *testing.T) {
+	w := newWorld(t, onlyBlocks)
+	w.proxy.Set(rpctest.Fault{Swallows: true})
+	log := w.mint()
+	w.blocks(60)
+	w.proxy.Set(rpctest.Fault{})
+	w.blocks(3)
+	w.await(log, model.PaymentMined)
+	all := w.chain.Mined(common.Address(w.key.Address()))
+	if fee := all[1].GasFeeCap(); fee.Cmp(gwei(10)) < 0 || fee.Cmp(gwei(12)) > 0 {
+		t.Errorf("it offered %v wei, want just over five times 2 gwei", fee)
+	}
+}
+
+func TestPaymentWithoutBudgetGivesWayOnlyIfOthersWait(t *testing.T) {
+	w := newWorld(t, onlyBlocks)
+	stuck := &memoryLog{broke: true}
+	must(t, w.tryMint(stuck))
+	w.chain.SetBaseFee(gwei(6))
+	w.blocks(5)
+	if signed, _ := stuck.now(); len(signed) != 1 {
+		t.Fatalf("%d transactions without a budget", len(signed))
+	}
+	later := w.mint()
+	w.blocks(2)
+	w.await(later, model.PaymentMined)
+	if out := w.await(stuck, model.PaymentVoid); out.Cost.Cmp(gwei(7*int64(params.TxGas))) > 0 {
+		t.Errorf("giving way cost %v wei", out.Cost)
+	}
+}
+
+func TestEmptyAccountIsReportedAndOutlasted(t *testing.T) {
+	w := newWorld(t, onlyBlocks)
+	dropped := w.mint()
+	w.dropAll()
+	w.fund(0)
+	refused := &memoryLog{}
+	if err := w.tryMint(refused); !errors.Is(err, model.ErrNoFunds) {
+		t.Errorf("a new payment: %v", err)
+	}
+	w.await(refused, model.PaymentVoid)
+	w.blocks(5)
+	if _, out := dropped.now(); out.State != model.PaymentPending || !errors.Is(out.Problem, model.ErrNoFunds) {
+		t.Errorf("a pending payment: %+v", out)
+	}
+	w.fund(params.Ether)
+	w.blocks(2)
+	w.await(dropped, model.PaymentMined)
+}
+
+func TestPaymentEndsOnlyWhenTheBlockShowsWhoTookItsNonce(t *testing.T) {
+	w := newWorld(t, onlyBlocks)
+	w.proxy.Set(rpctest.Fault{LateReceipts: 20})
+	outbid, late := w.mint(), w.mint()
+	to := common.Address{9}
+	rival, err := w.key.SignTx(t.Context(), chainID, types.NewTx(&types.DynamicFeeTx{ChainID: big.NewInt(chainID),
+		Nonce: w.pending()[0].Nonce(), To: &to, Gas: params.TxGas, GasTipCap: gwei(5), GasFeeCap: gwei(5)}))
+	must(t, err)
+	must(t, w.chain.Submit(rival))
+	w.blocks(19)
+	if out := w.await(outbid, model.PaymentVoid); out.Cost != nil {
+		t.Errorf("it is charged %v wei", out.Cost)
+	}
+	w.await(late, model.PaymentPending)
+	w.blocks(2)
+	w.await(late, model.PaymentMined)
+}
+
+func TestPaymentOfAnEarlierKeyIsFinished(t *testing.T) {
+	w := newWorld(t, onlyBlocks)
+	log := w.mint()
+	w.stop()
+	w.dropAll()
+	w.Payer, _ = runPayer(t, w.proxy.URL(), newKey(t), onlyBlocks)
+	signed, _ := log.now()
+	must(t, w.Resume(signed, log))
+	w.blocks(3)
+	w.await(log, model.PaymentMined)
+}
+
+func TestDroppedTransactionIsResentOnAChainThatMakesNoEmptyBlocks(t *testing.T) {
+	w := newWorld(t, 10*time.Millisecond)
+	w.mint()
+	w.dropAll()
+	wait.Until(t, "it is in the pool again", func() bool { return len(w.pending()) == 1 })
+}
+
+func TestLostTransactionsAreResentAfterADeepReorg(t *testing.T) {
+	w := newWorld(t, onlyBlocks)
+	var logs []*memoryLog
+	for range 3 {
+		logs = append(logs, w.mint())
+		w.blocks(4)
+	}
+	kept := w.await(logs[0], model.PaymentMined)
+	w.chain.Reorg(rpctest.Reorg{Depth: 8, Lose: true})
+	_, err := w.Head(t.Context())
+	must(t, err)
+	for i, want := range []model.PaymentState{model.PaymentMined, model.PaymentPending, model.PaymentPending} {
+		if _, out := logs[i].now(); out.State != want {
+			t.Errorf("payment %d, when Head has returned: %+v", i, out)
+		}
+	}
+	w.blocks(3)
+	w.await(logs[2], model.PaymentMined)
+	if out := w.await(logs[0], model.PaymentMined); out.BlockHash != kept.BlockHash {
+		t.Errorf("%+v, was %+v", out, kept)
+	}
+}
+
+func TestHeadGoesBackOnlyIfEveryNodeStaysBehind(t *testing.T) {
+	w := newWorld(t, 10*time.Millisecond)
+	w.blocks(3)
+	head := w.chain.Head()
+	w.proxy.Set(rpctest.Fault{Lag: rpctest.Lag{Blocks: 2}})
+	for range 4 {
+		if at, err := w.Head(t.Context()); err != nil || at.Number != head {
+			t.Fatalf("block %d, want %d; %v", at.Number, head, err)
+		}
+	}
+	w.proxy.Set(rpctest.Fault{Behind: 2})
+	wait.Until(t, "the older head is accepted", func() bool {
+		at, err := w.Head(t.Context())
+		return err == nil && at.Number == head-2
+	})
+}

@@ -1,1 +1,0 @@
-export{t as PassList}from"./list-Cq7o3p-I.js";
