@@ -33,9 +33,11 @@ type Payer struct {
 	*sender.Sender
 	cfg sender.Config
 
-	mu      sync.Mutex     // guards the rest
-	checked model.Address  // the last contract whose code was found,
-	foundAt model.BlockRef // and where
+	mu        sync.Mutex     // guards the rest
+	checked   model.Address  // the last contract whose code was found,
+	foundAt   model.BlockRef // and where
+	tooLong   uint64         // the last range of blocks that a provider did not search,
+	tooLongAt time.Time      // and when
 }
 
 // New makes a Payer.

@@ -203,3 +203,27 @@ func TestHeadGoesBackOnlyIfEveryNodeStaysBehind(t *testing.T) {
 		return err == nil && at.Number == head-2
 	})
 }
+
+func TestRecipientOfABurntPassIsFoundWithinTheProvidersRange(t *testing.T) {
+	w := newWorld(t, onlyBlocks)
+	w.mint()
+	w.blocks(8)
+	at, err := w.Head(t.Context())
+	must(t, err)
+	pass := model.PassAt{Contract: w.pass, ID: "1", Block: at}
+	must(t, w.Burn(t.Context(), pass, &memoryLog{}))
+	w.blocks(1)
+	pass.Block, err = w.Head(t.Context())
+	must(t, err)
+	if to, err := w.Recipient(t.Context(), pass); err != nil || to != (model.Wallet{1}) {
+		t.Errorf("%s, %v", to, err)
+	}
+	w.proxy.Set(rpctest.Fault{LogRange: 6})
+	for _, searches := range []int{4, 1} { // the refused ranges are not tried again
+		before := w.proxy.Saw("eth_getLogs")
+		to, err := w.Recipient(t.Context(), pass)
+		if got := w.proxy.Saw("eth_getLogs") - before; err != nil || !to.IsZero() || got != searches {
+			t.Errorf("%s after %d searches, want nobody after %d; %v", to, got, searches, err)
+		}
+	}
+}

@@ -176,7 +176,8 @@ func (c *Client) send(ctx context.Context, timeout time.Duration, method string,
 	start := time.Now()
 	err = markRefused(method, c.provider.HideSecrets(asRPCError(do(ctx))))
 	c.metrics.observe(c.chain.ID, method, time.Since(start), err)
-	if err != nil && parent.Err() != nil { // canceled by the caller: not the provider's fault
+	canceled, tooCostly := parent.Err() != nil, ctx.Err() != nil && isCostly(ctx)
+	if err != nil && (canceled || tooCostly) { // not the provider's fault
 		c.meter.End(context.Canceled)
 	} else {
 		c.meter.End(err)

@@ -12,3 +12,13 @@ func WithPriority(ctx context.Context) context.Context {
 
 // HasPriority reports whether ctx comes from WithPriority.
 func HasPriority(ctx context.Context) bool { return ctx.Value(priorityKey{}) != nil }
+
+type costlyKey struct{}
+
+// WithCostly marks the calls made with the returned context as ones that even a healthy provider may not finish in
+// time. Their timeouts do not count against it, so they cannot take it away from the watcher.
+func WithCostly(ctx context.Context) context.Context {
+	return context.WithValue(ctx, costlyKey{}, true)
+}
+
+func isCostly(ctx context.Context) bool { return ctx.Value(costlyKey{}) != nil }

@@ -20,6 +20,8 @@ import (
 const (
 	// gasMarginPct is added to an estimate, because the state may change until the transaction is mined.
 	gasMarginPct = 20
+	// maxSurcharge is how many times Call.MaxGas a call may use in its estimate, whatever the chain adds.
+	maxSurcharge = 5
 	// codeInvalidParams is JSON-RPC's error for a parameter that a node does not know.
 	codeInvalidParams = -32602
 
@@ -39,6 +41,10 @@ type estimate struct {
 func (s *Sender) estimate(ctx context.Context, call Call) (estimate, error) {
 	const op = "chain/payer/sender.estimate"
 	message := map[string]any{"from": s.account, "to": call.To, "data": hexutil.Bytes(call.Data)}
+	if call.MaxGas > 0 { // a stranger's code must not keep the provider busy
+		ctx = rpc.WithCostly(ctx)
+		message["gas"] = hexutil.Uint64(maxSurcharge * call.MaxGas)
+	}
 	gas, reverts, err := s.estimateGas(ctx, message, call.At)
 	if err != nil {
 		return estimate{}, err

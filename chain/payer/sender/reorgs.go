@@ -17,6 +17,8 @@ const (
 	// youngBlocks is how many of the newest blocks are each checked. Nodes behind one address may still be on
 	// different branches there, so that one block does not vouch for those below it.
 	youngBlocks = 3
+	// maxEndedAtOnce limits a round's writes for old payments, during which new ones wait.
+	maxEndedAtOnce = 128
 )
 
 // findReorgs makes the payments pending whose blocks have been replaced. A canonical block vouches for all older ones,
@@ -68,10 +70,8 @@ func (s *Sender) compareNonces(ctx context.Context) error {
 
 // endWatched ends the payments that were mined long enough ago.
 func (s *Sender) endWatched() error {
-	for _, p := range s.inPhase(mined) {
-		if time.Since(p.since) < watchFor {
-			continue
-		}
+	old := slices.DeleteFunc(s.inPhase(mined), func(p *payment) bool { return time.Since(p.since) < watchFor })
+	for _, p := range old[:min(len(old), maxEndedAtOnce)] {
 		last := p.outcome
 		last.State = model.PaymentFinal
 		if err := s.end(p, last); err != nil {

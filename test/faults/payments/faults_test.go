@@ -17,6 +17,7 @@ import (
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/netlab"
 	"github.com/streamgate/streamgate/test/harness/tier"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
@@ -36,6 +37,10 @@ func TestEverythingIsPaidForAtAmsterdamsGasPrices(t *testing.T) {
 		return page.Sales[0].State, page.Sales[0].Detail, nil
 	})
 
+	edge, err := w.cluster.Add("edge-1", netlab.Loopback, model.EdgeRole) // passkeys need a watch page
+	w.must(err)
+	edge.Config.Edge.PublicURL = byName(edge.Base)
+	w.must(w.cluster.Launch(edge))
 	var o order
 	key := harness.NewPasskey()
 	w.must(w.post("/v1/passes/"+w.pass+"/claim_links", map[string]string{"order_id": "1"}, &o))
@@ -44,7 +49,7 @@ func TestEverythingIsPaidForAtAmsterdamsGasPrices(t *testing.T) {
 	wait.Until(t, "the factory of passkey accounts is deployed", func() bool {
 		return len(w.chain.Mined(w.operator.address)) == 5 // after the collection, the sale, its role and the pass
 	})
-	_, err := w.useLink(":replace", "1", bob)
+	_, err = w.useLink(":replace", "1", bob)
 	w.must(err)
 	w.awaitOrder("1", "claimed")
 	w.wantOwner(o, bob)

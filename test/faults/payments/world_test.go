@@ -82,7 +82,7 @@ func newWorld(t *testing.T, s setup) *world {
 	w.must(err)
 	t.Cleanup(w.checkLog)
 	t.Cleanup(w.requests.Wait)
-	w.origin.Config.Origin.PublicURL = strings.Replace(w.origin.Base, "127.0.0.1", "localhost", 1) // passkeys need a name
+	w.origin.Config.Origin.PublicURL = byName(w.origin.Base)
 	claims := &w.origin.Config.Origin.Claims
 	claims.KeyFile = w.cluster.Path("claims.key")
 	w.must(os.WriteFile(claims.KeyFile, []byte(hex.EncodeToString(crypto.FromECDSA(w.operator.key))), 0o600))
@@ -91,6 +91,9 @@ func newWorld(t *testing.T, s setup) *world {
 	w.createCollection()
 	return w
 }
+
+// byName replaces the address in a URL, because passkeys need a name.
+func byName(url string) string { return strings.Replace(url, "127.0.0.1", "localhost", 1) }
 
 func (w *world) must(err error) {
 	w.t.Helper()
