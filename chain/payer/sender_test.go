@@ -227,3 +227,17 @@ func TestRecipientOfABurntPassIsFoundWithinTheProvidersRange(t *testing.T) {
 		}
 	}
 }
+
+func TestReceiptIsFoundIfALaggingNodeGetsEveryOtherCall(t *testing.T) {
+	w := newWorld(t, onlyBlocks)
+	log := w.mint()
+	w.stop()
+	w.chain.Mine()
+	w.Payer, _ = runPayer(t, w.proxy.URL(), w.key, onlyBlocks)
+	_, err := w.Head(t.Context())
+	must(t, err)
+	w.proxy.Set(rpctest.Fault{Lag: rpctest.Lag{Blocks: 1}})
+	signed, _ := log.now()
+	must(t, w.Resume(signed, log))
+	w.await(log, model.PaymentMined) // without another block
+}

@@ -17,6 +17,9 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
+// askTwiceEvery is how often a missing receipt is asked for twice in a round.
+const askTwiceEvery = 4
+
 // receipt has the fields of a receipt that all chains agree on.
 type receipt struct {
 	BlockNumber       hexutil.Uint64
@@ -45,10 +48,18 @@ func (s *Sender) collectReceipts(ctx context.Context) (more bool, err error) {
 	slices.Reverse(due)
 	slices.SortStableFunc(due, func(a, b *payment) int { return cmp.Compare(a.askedInRound, b.askedInRound) })
 	var attempts []attemptReceipt
+	again := false
 	for len(due) > 0 && len(attempts) < callsPerStep {
 		p := due[0]
 		due = due[1:]
-		p.askedInRound = s.round
+		// If two nodes take turns behind one address, every round's request may reach the one that lags. So the first
+		// request is repeated at once if it finds nothing, and so are some of the later ones.
+		p.asked++
+		if p.asked%askTwiceEvery == 1 {
+			again = true
+		} else {
+			p.askedInRound = s.round
+		}
 		for _, tx := range p.attempts {
 			attempts = append(attempts, attemptReceipt{payment: p, tx: tx})
 		}
@@ -69,7 +80,7 @@ func (s *Sender) collectReceipts(ctx context.Context) (more bool, err error) {
 			return false, err
 		}
 	}
-	return len(due) > 0, nil
+	return len(due) > 0 || again, nil
 }
 
 func (s *Sender) askReceipts(ctx context.Context, attempts []attemptReceipt) error {

@@ -1,7 +1,6 @@
 package payments
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"math/big"
@@ -94,11 +93,9 @@ func (w *world) awaitPending(n int) {
 	})
 }
 
-// spent returns what the origin's transactions have cost, in wei: all, and the burns among them.
-func (w *world) spent() (all, burns *big.Int) {
-	w.t.Helper()
-	all, burns = new(big.Int), new(big.Int)
-	burn := bindings.NewAccessPass().PackRevoke(new(big.Int))[:4]
+// spent returns what the origin's transactions have cost, in wei.
+func (w *world) spent() *big.Int {
+	all := new(big.Int)
 	for _, tx := range w.chain.Mined(w.operator.address) {
 		if *tx.To() == w.viewer.address { // from elsewhere
 			continue
@@ -107,35 +104,20 @@ func (w *world) spent() (all, burns *big.Int) {
 		if err != nil {
 			continue // a reorg has just removed it
 		}
-		cost := new(big.Int).Mul(receipt.EffectiveGasPrice, new(big.Int).SetUint64(receipt.GasUsed))
-		all.Add(all, cost)
-		if bytes.HasPrefix(tx.Data(), burn) {
-			burns.Add(burns, cost)
-		}
+		all.Add(all, new(big.Int).Mul(receipt.EffectiveGasPrice, new(big.Int).SetUint64(receipt.GasUsed)))
 	}
-	return all, burns
+	return all
 }
 
 // allowOnly sets the daily limit to what has been spent, and so much more.
-func (w *world) allowOnly(more *big.Int) {
-	all, _ := w.spent()
-	w.restartWithLimit(all.Add(all, more))
-}
+func (w *world) allowOnly(more *big.Int) { w.restartWithLimit(new(big.Int).Add(w.spent(), more)) }
 
-// budgetIsSpent reports whether nearly all of the daily limit has been spent, and nothing more is under way. The
-// origin's books may be a few reservations ahead of the chain, as when a reorg has removed a reverted transaction.
-func (w *world) budgetIsSpent() bool {
-	all, _ := w.spent()
-	all.Add(all, big.NewInt(4*mintReservation))
-	return all.Cmp(w.limit) > 0 && len(w.chain.Pending(w.operator.address)) == 0
-}
-
-// wantWithinLimit checks the spending apart from burns.
+// wantWithinLimit checks the spending. It allows nothing extra for burns, so none may follow allowOnly.
 func (w *world) wantWithinLimit() {
 	w.t.Helper()
-	all, burns := w.spent()
-	w.t.Logf("spent %v wei, of which %v on burns; the limit is %v", all, burns, w.limit)
-	if all.Sub(all, burns).Cmp(w.limit) > 0 {
-		w.t.Errorf("spent %v wei apart from burns, limit %v", all, w.limit)
+	spent := w.spent()
+	w.t.Logf("spent %v wei, limit %v", spent, w.limit)
+	if spent.Cmp(w.limit) > 0 {
+		w.t.Errorf("the limit is exceeded by %v wei", spent.Sub(spent, w.limit))
 	}
 }

@@ -57,6 +57,7 @@ func TestEverythingIsPaidForAtAmsterdamsGasPrices(t *testing.T) {
 }
 
 func TestPaymentsMoveToTheNextProvider(t *testing.T) {
+	t.Parallel()
 	unknownKey := `{"jsonrpc":"2.0","id":1,"error":{"code":-32000,"message":"the key ` + apiKey + ` is unknown"}}`
 	for name, breakIt := range map[string]func(*rpctest.Proxy){
 		"the first is stopped":    (*rpctest.Proxy).Stop,
@@ -105,6 +106,7 @@ func TestOutageOfAllProvidersDelaysPaymentsAndRevealsNoKey(t *testing.T) {
 }
 
 func TestRefundDuringTheMintingSurvivesALaggingNode(t *testing.T) {
+	t.Parallel()
 	for name, lag := range map[string]rpctest.Lag{
 		"it answers the estimates": {Blocks: 1, Methods: []string{"eth_estimateGas"}, IgnoresBlock: true},
 		"it gets every other call": {Blocks: 1},
@@ -153,6 +155,7 @@ func TestOnlyTheContractsRefusalIsFinalAndAnEvent(t *testing.T) {
 }
 
 func TestReplacementFollowsTheBaseFee(t *testing.T) {
+	t.Parallel()
 	for name, budgetLeft := range map[string]*big.Int{"with budget left": gwei(1e8), "at the end of the budget": big.NewInt(mintReservation)} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, setup{})
@@ -174,14 +177,19 @@ func TestReplacementFollowsTheBaseFee(t *testing.T) {
 func TestLateReceiptsDoNotLiftTheDailyLimit(t *testing.T) {
 	w := newWorld(t, setup{})
 	w.allowOnly(gwei(3_000_000))
-	w.setFault(rpctest.Fault{LateReceipts: 16})
-	if arrived := w.exhaustBudget(); arrived == 0 || arrived == 80 {
-		t.Errorf("%d of 80 gifts have arrived", arrived)
+	const late = uint64(12 * time.Second / blockTime)
+	w.setFault(rpctest.Fault{LateReceipts: late})
+	wallets, until := w.giveMany(), w.chain.Head()+2*late
+	wait.Until(t, "two rounds of receipts were late", func() bool { return w.chain.Head() > until })
+	w.setFault(rpctest.Fault{})
+	if arrived := w.awaitLimit(wallets); arrived == 0 || arrived == len(wallets) {
+		t.Errorf("%d of %d gifts have arrived", arrived, len(wallets))
 	}
 	w.wantWithinLimit()
 }
 
 func TestGapInTheNoncesIsFilled(t *testing.T) {
+	t.Parallel()
 	for name, dropped := range map[string]bool{"the other transaction is dropped": true, "it stays stuck": false} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, setup{})
@@ -225,6 +233,7 @@ func TestClaimsKeepToTheLimitsOfPoolAndProvider(t *testing.T) {
 }
 
 func TestBurnThatAReorgPutsBehindATransferIsMadeGood(t *testing.T) {
+	t.Parallel()
 	for name, killed := range map[string]bool{"while the origin runs": false, "while it is down": true} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, setup{})

@@ -159,6 +159,7 @@ func (w *world) duringMisfortunes(random *rand.Rand, most int, feesMove bool, ru
 }
 
 func TestOrdersEndRightUnderRandomFaults(t *testing.T) {
+	t.Parallel()
 	for seed := *firstSeed; seed < *firstSeed+*runs; seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { randomRun(newWorld(t, setup{maxPending: 16}), seed) })
 	}
@@ -189,7 +190,7 @@ func randomRun(w *world, seed uint64) {
 
 	// The limit has covered all orders. Now gifts run into it, which shows whether the origin's books are right.
 	w.allowOnly(gwei(3_000_000))
-	w.duringMisfortunes(random, *requests/10, false, func() { w.exhaustBudget() })
+	w.duringMisfortunes(random, *requests/10, false, func() { w.awaitLimit(w.giveMany()) })
 	w.wantWithinLimit()
 	wait.Eventually(w.t, "each order still has the right pass", allRight)
 }

@@ -5,7 +5,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
+	"time"
 
 	"github.com/ethereum/go-ethereum/common"
 
@@ -143,14 +145,21 @@ func (w *world) awaitOrder(id, want string) {
 	})
 }
 
-// exhaustBudget gives 80 passes, and waits until the daily limit has stopped them. It returns how many have arrived.
-func (w *world) exhaustBudget() (arrived int) {
+// giveMany begins to give 80 passes, and returns their wallets.
+func (w *world) giveMany() (wallets []string) {
 	w.t.Helper()
-	var wallets []string
 	for range 80 {
 		wallets = append(wallets, w.newAccount().address.Hex())
 	}
 	w.must(w.post("/v1/passes/"+w.pass+":give", map[string]any{"wallets": wallets}, nil))
+	return wallets
+}
+
+// awaitLimit waits until the daily limit has stopped the gifts for some wallets, and returns how many have arrived.
+func (w *world) awaitLimit(wallets []string) (arrived int) {
+	w.t.Helper()
+	const quietBlocks = 20 // longer than the origin's first pauses between retries
+	lastMoved := w.chain.Head()
 	wait.Eventually(w.t, "the gifts stop", func(ctx context.Context) error {
 		var page struct {
 			Wallets []struct{ Wallet, State, Detail string }
@@ -160,17 +169,22 @@ func (w *world) exhaustBudget() (arrived int) {
 		}
 		states, overBudget := map[string]int{}, false
 		for _, gift := range page.Wallets {
-			if strings.Contains(strings.ToLower(strings.Join(wallets, "")), strings.ToLower(gift.Wallet)) {
+			if slices.Contains(wallets, common.HexToAddress(gift.Wallet).Hex()) {
 				states[gift.State]++
 				overBudget = overBudget || strings.Contains(gift.Detail, "daily budget")
 			}
 		}
-		arrived = states["done"]
-		if arrived == len(wallets) || (overBudget && states["sent"] == 0 && w.budgetIsSpent()) {
+		if states["done"] != arrived || states["sent"] > 0 {
+			arrived, lastMoved = states["done"], w.chain.Head()
+		}
+		if arrived == len(wallets) || (overBudget && w.chain.Head() > lastMoved+quietBlocks) {
 			return nil
 		}
 		return fmt.Errorf("they are %v", states)
 	})
+	if time.Now().UTC().Day() != w.day {
+		w.t.Skip("the daily limit began anew at midnight")
+	}
 	return arrived
 }
 

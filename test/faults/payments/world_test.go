@@ -9,6 +9,7 @@ import (
 	"os"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -52,7 +53,9 @@ type world struct {
 	operator  account
 	viewer    account        // has coins
 	limit     *big.Int       // for a day, in wei
+	day       int            // of the month in UTC, when the test began
 	requests  sync.WaitGroup // in the background
+	leaked    atomic.Bool    // a key was found, and reported
 	pass      string         // the collection, once created
 }
 
@@ -67,7 +70,7 @@ type setup struct {
 func newWorld(t *testing.T, s setup) *world {
 	tier.Slow(t)
 	t.Parallel()
-	w := &world{t: t}
+	w := &world{t: t, day: time.Now().UTC().Day()}
 	w.operator, w.viewer = w.newAccount(), w.newAccount()
 	w.startChain(s)
 	chain := conf.Chain{ID: harness.ChainID, BlockTime: blockTime, Budgets: []model.CallBudget{s.budget}}
@@ -158,9 +161,8 @@ func (w *world) checkLog() {
 
 func (w *world) checkForKey(where, text string) {
 	for line := range strings.Lines(text) {
-		if strings.Contains(line, apiKey) {
+		if strings.Contains(line, apiKey) && !w.leaked.Swap(true) {
 			w.t.Errorf("a provider's key is in %s: %s", where, line)
-			return
 		}
 	}
 }
