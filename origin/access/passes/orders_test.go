@@ -9,6 +9,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/access/sponsor"
 	"github.com/streamgate/streamgate/origin/account"
 )
 
@@ -58,6 +59,25 @@ func TestOnlyPermanentGiftsWorkDuringARollout(t *testing.T) {
 		}
 		if got := s.List()[0].Given; got != (passes.Given{Done: 1}) || len(db.records.all) != 0 {
 			t.Errorf("%+v, %d records", got, len(db.records.all))
+		}
+	})
+}
+
+func TestCollectionAboveTheDailyLimitSaysSoAndWaitsForAHigherOne(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, db := &chain{}, &rows{all: map[string][]byte{}}
+		s, stop := run(t, c, db, 9)
+		_, _ = s.Create(passes.NewCollection{Name: "Crew"})
+		synctest.Wait()
+		if got := s.List()[0]; got.State != passes.Waiting || got.Detail != sponsor.ErrBudgetTooSmall.Error() {
+			t.Errorf("%+v", got)
+		}
+		stop()
+		s, stop = run(t, c, db, 10)
+		defer stop()
+		synctest.Wait()
+		if got := s.List()[0]; got.State != passes.Done {
+			t.Errorf("%+v", got)
 		}
 	})
 }

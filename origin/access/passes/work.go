@@ -11,6 +11,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/access/sponsor"
 )
 
 // errOutdated ends a step that began before a reorg. It starts over.
@@ -70,7 +71,7 @@ func (w work) after(step, was string, out model.Outcome, err error) (State, stri
 // delayed returns what people read about a step that will be retried, and logs it unless it was the same before.
 func (w work) delayed(step, was string, err error) string {
 	detail := fault.Public(err)
-	if fault.KindOf(err) == fault.TooMany {
+	if fault.KindOf(err) == fault.TooMany && !errors.Is(err, sponsor.ErrBudgetTooSmall) {
 		detail = "the operator's daily budget is used up: this continues tomorrow"
 	}
 	if detail != was && !errors.Is(err, errOutdated) {

@@ -3,6 +3,7 @@ package sponsor
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"math/big"
 	"slices"
 	"strconv"
@@ -15,6 +16,9 @@ import (
 // claimsPct is the share of a day's budget that viewers' claims can use. The rest is left for the
 // team's deployments and gifts.
 const claimsPct = 75
+
+// ErrBudgetTooSmall means that one of the team's jobs would not fit tomorrow either, unless fees fall.
+var ErrBudgetTooSmall = errors.New("at today's fees this may cost more than the operator's daily budget: ask the operator to raise it")
 
 func today() string { return time.Now().UTC().Format(time.DateOnly) }
 
@@ -112,9 +116,13 @@ func (l *Ledger) book(key string, was, next *record, check rule) error {
 	for _, s := range nextSums {
 		total := totals[s.key]
 		total.Add(total, next.Booked)
-		if check == mustFit && total.Cmp(s.limit) > 0 {
-			return errOverBudget(next)
+		if check != mustFit || total.Cmp(s.limit) <= 0 {
+			continue
 		}
+		if next.Claim == "" && next.Booked.Cmp(s.limit) > 0 {
+			return fault.As(op, fault.TooMany, ErrBudgetTooSmall)
+		}
+		return errOverBudget(next)
 	}
 
 	rows := map[string][]byte{recordPrefix + key: nil}

@@ -10,9 +10,11 @@ import (
 	"time"
 
 	"github.com/ethereum/go-ethereum/common"
+	"github.com/ethereum/go-ethereum/common/hexutil"
 	"github.com/ethereum/go-ethereum/core/types"
 	"github.com/ethereum/go-ethereum/crypto"
 
+	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/chain/rpc/rpctest"
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/model"
@@ -152,6 +154,24 @@ func TestOnlyTheContractsRefusalIsFinalAndAnEvent(t *testing.T) {
 	}
 	setRole(bindings.NewAccessPass().PackGrantRole)
 	w.cancelled(o)
+}
+
+func TestFailedCollectionIsRetriedAtItsAddress(t *testing.T) {
+	w := newWorld(t, setup{})
+	setDeployer := func(code string) {
+		w.must(w.truth.Client().Call(nil, "anvil_setCode", chains.Factory(), hexutil.Bytes(common.FromHex(code))))
+		w.chain.Mine()
+	}
+	setDeployer("")
+	w.createCollection("Yearly")
+	w.awaitCollection("failed")
+	if told := w.awaitEvent(model.PassFailed); told.Step != "deploy" || !strings.EqualFold(told.Contract.String(), w.pass) {
+		t.Errorf("%+v", told)
+	}
+	setDeployer(chains.FactoryCode)
+	w.cluster.Passes(t, "retry", w.pass)
+	w.awaitCollection("done")
+	w.claimed("1", ada)
 }
 
 func TestReplacementFollowsTheBaseFee(t *testing.T) {

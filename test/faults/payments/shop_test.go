@@ -55,12 +55,17 @@ func (w *world) awaitState(what, want string, read func(context.Context) (state,
 	})
 }
 
-func (w *world) createCollection() {
+// createCollection begins to deploy the collection that the other methods use.
+func (w *world) createCollection(name string) {
 	w.t.Helper()
 	var made struct{ Contract string }
-	w.must(w.post("/v1/passes", map[string]any{"name": "Monthly", "lasts_seconds": 30 * 24 * 60 * 60}, &made))
+	w.must(w.post("/v1/passes", map[string]any{"name": name, "lasts_seconds": 30 * 24 * 60 * 60}, &made))
 	w.pass = made.Contract
-	w.awaitState("the collection", "done", func(ctx context.Context) (string, string, error) {
+}
+
+func (w *world) awaitCollection(state string) {
+	w.t.Helper()
+	w.awaitState("the collection", state, func(ctx context.Context) (string, string, error) {
 		var out struct {
 			Collection struct{ State, Detail string }
 		}

@@ -91,7 +91,8 @@ func newWorld(t *testing.T, s setup) *world {
 	w.must(os.WriteFile(claims.KeyFile, []byte(hex.EncodeToString(crypto.FromECDSA(w.operator.key))), 0o600))
 	w.api = w.cluster.Creator(t)
 	w.restartWithLimit(big.NewInt(params.Ether))
-	w.createCollection()
+	w.createCollection("Monthly")
+	w.awaitCollection("done")
 	return w
 }
 
