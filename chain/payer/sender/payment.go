@@ -40,8 +40,7 @@ type payment struct {
 	toldNoFunds bool // the log has that problem
 
 	// While its nonce is used:
-	asked           int  // how often for its receipts
-	askedInRound    int  // the last round that is done with that
+	askedInRound    int  // for its receipts
 	searchedInRound int  // for the transaction that used the nonce
 	isOurs          bool // that is one of the attempts, so only its receipt is late
 

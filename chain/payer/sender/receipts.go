@@ -17,9 +17,6 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// askTwiceEvery is how often a missing receipt is asked for twice in a round.
-const askTwiceEvery = 4
-
 // receipt has the fields of a receipt that all chains agree on.
 type receipt struct {
 	BlockNumber       hexutil.Uint64
@@ -37,8 +34,8 @@ type attemptReceipt struct {
 	receipt *receipt
 }
 
-// collectReceipts asks for the receipts of some payments whose nonces are used, each once a round. It reports
-// whether more are due.
+// collectReceipts asks for the receipts of some payments whose nonces are used, each in one step of a round. It
+// reports whether more are due.
 func (s *Sender) collectReceipts(ctx context.Context) (more bool, err error) {
 	due := slices.DeleteFunc(s.inPhase(nonceUsed), func(p *payment) bool { return p.askedInRound == s.round })
 	if len(due) == 0 || s.roundIsDue {
@@ -48,23 +45,20 @@ func (s *Sender) collectReceipts(ctx context.Context) (more bool, err error) {
 	slices.Reverse(due)
 	slices.SortStableFunc(due, func(a, b *payment) int { return cmp.Compare(a.askedInRound, b.askedInRound) })
 	var attempts []attemptReceipt
-	again := false
 	for len(due) > 0 && len(attempts) < callsPerStep {
 		p := due[0]
 		due = due[1:]
-		// If two nodes take turns behind one address, every round's request may reach the one that lags. So the first
-		// request is repeated at once if it finds nothing, and so are some of the later ones.
-		p.asked++
-		if p.asked%askTwiceEvery == 1 {
-			again = true
-		} else {
-			p.askedInRound = s.round
-		}
+		p.askedInRound = s.round
 		for _, tx := range p.attempts {
 			attempts = append(attempts, attemptReceipt{payment: p, tx: tx})
 		}
 	}
-	if err := s.askReceipts(ctx, attempts); err != nil {
+	err = s.askReceipts(ctx, attempts)
+	// If two nodes take turns behind one address, every round's request may reach the one that lags.
+	if err == nil && !slices.ContainsFunc(attempts, func(a attemptReceipt) bool { return a.receipt != nil }) {
+		err = s.askReceipts(ctx, attempts)
+	}
+	if err != nil {
 		return false, err
 	}
 	for _, a := range attempts {
@@ -80,7 +74,7 @@ func (s *Sender) collectReceipts(ctx context.Context) (more bool, err error) {
 			return false, err
 		}
 	}
-	return len(due) > 0 || again, nil
+	return len(due) > 0, nil
 }
 
 func (s *Sender) askReceipts(ctx context.Context, attempts []attemptReceipt) error {
