@@ -31,7 +31,8 @@ func startChain(t *testing.T, k operator.Key, id model.ChainID, manual bool) *de
 func startFork(t *testing.T, k operator.Key, id model.ChainID, manual, amsterdam bool) *devchain.Chain {
 	t.Helper()
 	tier.Slow(t)
-	c, err := devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: id, MaxAhead: time.Hour, Manual: manual, Fund: []model.Address{k.Address()},
+	c, err := devchain.Start(t.Context(), devchain.Config{Addr: "127.0.0.1:0", ChainID: id, MaxAhead: time.Hour,
+		Manual: manual, Fund: []model.Address{k.Address()},
 		Amsterdam: amsterdam})
 	if err != nil {
 		t.Fatal(err)

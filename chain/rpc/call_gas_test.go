@@ -34,7 +34,8 @@ func TestCallThatBurnsAllGasDoesNotAffectOthers(t *testing.T) {
 		w := beginFork(t, false, amsterdam)
 		old := deploy(t, w, wasteful)
 		at := w.chain.Head().Hash
-		for name, c := range map[string]*rpc.Client{"multicall": w.client, "single": w.again(t, func(f *chains.Chain) { f.MulticallCode = nil }), "carried": w.again(t, func(f *chains.Chain) { f.MulticallCode = []model.Hash{{1}} })} {
+		for name, c := range map[string]*rpc.Client{"multicall": w.client, "single": w.again(t,
+			func(f *chains.Chain) { f.MulticallCode = nil }), "carried": w.again(t, func(f *chains.Chain) { f.MulticallCode = []model.Hash{{1}} })} {
 			for _, n := range []int64{3, 7, 120} {
 				var calls []rpc.Call
 				for id := int64(1); id <= n; id++ {

@@ -90,7 +90,8 @@ func onFork(t testing.TB, amsterdam bool) *world {
 		tier.Slow(t) // one chain is enough for the fast tier
 	}
 	w := &world{t: t, rich: newKey(t), amsterdam: amsterdam}
-	chain, err := devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: chainID, Fund: []model.Address{addressOf(w.rich)}, MaxAhead: time.Hour,
+	chain, err := devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: chainID,
+		Fund: []model.Address{addressOf(w.rich)}, MaxAhead: time.Hour,
 		Amsterdam: amsterdam})
 	if err != nil {
 		t.Fatal(err)

@@ -77,7 +77,8 @@ func newChainOnly(t *testing.T, id model.ChainID, providers int) *harness {
 		t.Fatal(err)
 	}
 	h := &harness{t: t, id: id, bob: bob.Address()}
-	h.chain, err = devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: id, Fund: []model.Address{key.Address()}, MaxAhead: time.Hour,
+	h.chain, err = devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: id,
+		Fund: []model.Address{key.Address()}, MaxAhead: time.Hour,
 		Amsterdam: hardfork.Amsterdam()})
 	if err != nil {
 		t.Fatal(err)

@@ -169,7 +169,8 @@ func (r *rows) Scan(prefix, _ []byte, fn func(key, value []byte) (bool, error)) 
 // run runs a Service until stop is called.
 func run(t *testing.T, c *chain, db *rows, daily int64) (s *passes.Service, stop func()) {
 	t.Helper()
-	ledger, err := sponsor.NewLedger(sponsor.LedgerConfig{Store: db, Chains: map[model.ChainID]sponsor.Sender{5: c}, Daily: map[model.ChainID]*big.Int{5: big.NewInt(daily)}, Log: zap.NewNop()})
+	ledger, err := sponsor.NewLedger(sponsor.LedgerConfig{Store: db, Chains: map[model.ChainID]sponsor.Sender{5: c},
+		Daily: map[model.ChainID]*big.Int{5: big.NewInt(daily)}, Log: zap.NewNop()})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -87,7 +87,7 @@ func (l *Ledger) Run(ctx context.Context) error {
 // Await waits for the payment that a job has begun. The outcome is void if there is none, or if it had no effect: the
 // job may then begin another. sent gets the hash of each transaction that a node accepts.
 //
-// An error comes with a pending outcome: ctx has ended, or the payment cannot go on for now.
+// With an error, the outcome is pending: ctx has ended, the store has failed, or the account is empty.
 func (l *Ledger) Await(ctx context.Context, key string, sent func(transaction string)) (model.Outcome, error) {
 	e, err := l.find(key)
 	if err != nil {

@@ -74,7 +74,8 @@ func (w *fakes) Run(context.Context, func() model.PaymentLog) error { return nil
 
 func newLedger(t *testing.T, w *fakes, store sponsor.Store, daily int64) *sponsor.Ledger {
 	t.Helper()
-	l, err := sponsor.NewLedger(sponsor.LedgerConfig{Store: store, Chains: map[model.ChainID]sponsor.Sender{5: w}, Daily: map[model.ChainID]*big.Int{5: big.NewInt(daily)}, Log: zap.NewNop()})
+	l, err := sponsor.NewLedger(sponsor.LedgerConfig{Store: store, Chains: map[model.ChainID]sponsor.Sender{5: w},
+		Daily: map[model.ChainID]*big.Int{5: big.NewInt(daily)}, Log: zap.NewNop()})
 	if err != nil {
 		t.Fatal(err)
 	}
