@@ -17,16 +17,11 @@ import (
 
 	"github.com/streamgate/streamgate/chain/chains"
 	"github.com/streamgate/streamgate/chain/operator"
-	"github.com/streamgate/streamgate/chain/operator/sale"
 	"github.com/streamgate/streamgate/chain/payer/sender"
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
-
-// maxClaimGas limits a claim, which runs the code of the viewer's wallet. A sale uses some 200,000 gas, and a contract
-// account a few hundred thousand more for its signature.
-const maxClaimGas = 1_000_000
 
 // Payer acts on one chain. The caller must run its Sender. Safe for concurrent use.
 type Payer struct {
@@ -132,19 +127,6 @@ func (p *Payer) change(ctx context.Context, t model.PassAt, data []byte, log mod
 		return fault.New("chain/payer.change", fault.Unavailable, "providers disagree about pass %s in block %d", t.ID, t.Block.Number)
 	}
 	return err
-}
-
-// Claim carries out a claim that a wallet has signed.
-func (p *Payer) Claim(ctx context.Context, c model.SignedClaim, log model.PaymentLog) error {
-	data, err := sale.Claim{Sale: c.SaleRef, Wallet: c.Wallet, Deadline: c.Deadline, Signature: c.Signature}.Data()
-	if err != nil {
-		return fault.As("chain/payer.Claim", fault.Invalid, err)
-	}
-	at, err := p.Head(ctx)
-	if err != nil {
-		return err
-	}
-	return p.Send(ctx, sender.Call{To: c.Contract, Data: data, At: at, MaxGas: maxClaimGas}, log)
 }
 
 // checkDeployed fails if a collection is missing, as after a reorg. A call to it would succeed without any effect.
