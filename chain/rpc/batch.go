@@ -82,8 +82,11 @@ func (c *Client) batchWithin(ctx context.Context, timeout time.Duration, elems [
 // batchSize returns how many calls the next request may have.
 func (c *Client) batchSize() int {
 	n := c.limits.BatchSize()
-	if c.maxCalls > 0 {
-		n = min(n, c.maxCalls)
+	if c.maxCalls == nil {
+		return n
+	}
+	if most := c.maxCalls(); most > 0 {
+		n = min(n, most)
 	}
 	return n
 }

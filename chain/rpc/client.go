@@ -44,7 +44,7 @@ type Client struct {
 	head     atomic.Uint64 // the newest block that the provider reported, 0 before the first
 
 	limits   *Limits
-	maxCalls int // per request; 0 if the meter sets no limit
+	maxCalls func() int // per request; nil if the meter sets no limit
 }
 
 // Dial connects to a provider and checks that it serves the chain. Close the client when done.
@@ -58,7 +58,7 @@ func DialMetered(ctx context.Context, chain chains.Chain, p chains.Provider, m *
 	const op = "chain/rpc.Dial"
 	c := &Client{chain: chain, provider: p, metrics: m, meter: meter, timeout: cmp.Or(chain.CallTimeout, callTimeout), limits: &Limits{}}
 	if known, ok := meter.(LimitsMeter); ok {
-		c.limits, c.maxCalls = known.Limits(), known.MaxCalls()
+		c.limits, c.maxCalls = known.Limits(), known.MaxCalls
 	}
 	dialing, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()

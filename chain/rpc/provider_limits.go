@@ -32,7 +32,7 @@ type LimitsMeter interface {
 	Meter
 	// Limits returns the same value each time.
 	Limits() *Limits
-	// MaxCalls returns how many calls a request may have; 0 for no limit but the provider's.
+	// MaxCalls returns how many calls the next request may have; 0 for no limit but the provider's.
 	MaxCalls() int
 }
 

@@ -69,6 +69,9 @@ func (b *breaker) admit(now time.Time) bool {
 	return true
 }
 
+// isPaused reports whether admit would refuse a call.
+func (b *breaker) isPaused(now time.Time) bool { return b.state != Closed && now.Before(b.until) }
+
 // force ends the pause, so that the next call tests the provider, unless its quota was used up a
 // moment ago.
 func (b *breaker) force(now time.Time) {

@@ -54,6 +54,30 @@ func (b *budget) take(now time.Time, n int) bool {
 	return true
 }
 
+// leftToday returns how many calls a budget with a daily limit still allows.
+func (b *budget) leftToday(now time.Time) uint64 {
+	if now.Unix()/86400 != b.day {
+		return b.limits.PerDay
+	}
+	return b.limits.PerDay - b.used
+}
+
+// takeSpare takes n tokens for a payment, or returns how long to wait before asking again. It takes them only from a
+// nearly full bucket, so never while another call waits.
+func (b *budget) takeSpare(now time.Time, n int) time.Duration {
+	if b.bucket == nil {
+		return 0
+	}
+	n = min(n, b.bucket.Burst())
+	size := float64(b.bucket.Burst())
+	needed := min(size-paymentDepth*b.limits.PerSecond+float64(n), size)
+	if delay := timeFor(needed-b.bucket.TokensAt(now), b.limits.PerSecond); delay > 0 {
+		return delay
+	}
+	b.bucket.ReserveN(now, n)
+	return 0
+}
+
 // isUsedUp reports whether the day's budget is used up.
 func (b *budget) isUsedUp(now time.Time) bool {
 	return b.limits.PerDay > 0 && now.Unix()/86400 == b.day && b.used >= b.limits.PerDay

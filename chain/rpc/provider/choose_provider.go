@@ -84,7 +84,7 @@ func (s *endpoint) preference(now time.Time) preference {
 	switch {
 	case s.budget.isUsedUp(now), !s.breaker.exhaustedAt.IsZero() && now.Before(s.breaker.until):
 		out.shut = 2
-	case s.breaker.state != Closed && now.Before(s.breaker.until):
+	case s.breaker.isPaused(now):
 		out.shut = 1
 	}
 	return out

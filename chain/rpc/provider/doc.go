@@ -5,7 +5,7 @@
 // gets more calls than its budget allows. With a quorum, a head, a header, logs or a read are
 // returned only if two providers agree; otherwise there is an error.
 //
-// A Failover makes single requests for the sender of transactions, within the same budgets.
+// A Failover makes single requests for the sender of transactions, with what the watcher leaves of the budgets.
 //
 // A connection uses one provider, or the two of a quorum, and no more: the others do not learn
 // which wallets we look up. chain/watch interprets the blocks.

@@ -12,16 +12,20 @@ import (
 )
 
 // endpoint is the state of one provider, shared by all its connections. It is the rpc.Meter of
-// its clients. Safe for concurrent use.
+// its clients, except those of a Failover. Safe for concurrent use.
 type endpoint struct {
 	index    int // in the configuration
 	provider chains.Provider
 	chain    chains.Chain
 	metrics  *Metrics
 
+	paymentTurn chan struct{} // held by the payment's call that is admitted next
+
 	mu        sync.Mutex // guards the rest
 	breaker   breaker
 	budget    budget
+	pace      pace // of payments
+	headRate  headRate
 	ranges    ranges
 	users     int       // connections
 	lost      time.Time // when a connection last failed
@@ -30,7 +34,8 @@ type endpoint struct {
 	behind    uint64 // blocks behind the highest known head
 	lagged    int    // polls in a row that found it lagging
 	failures  uint64
-	overRate  bool // its last answer was a rate limit
+	overRate  bool      // its last answer was a rate limit
+	refusedAt time.Time // when it last answered with a rate limit
 	lastErr   string
 	errAt     time.Time
 	together  rpc.ReadMode
@@ -61,12 +66,15 @@ func (s *endpoint) Begin(ctx context.Context, calls int) error {
 	s.mu.Lock()
 	if !s.breaker.admit(now) {
 		s.mu.Unlock()
-		return fault.As(op, fault.Unavailable, rpc.Refused(errors.New("provider "+s.provider.Host()+" is paused after failures")))
+		return s.errPaused()
 	}
 	if !s.budget.take(now, calls) {
 		s.breaker.end(now, Limited)
 		s.mu.Unlock()
 		return fault.As(op, fault.TooMany, rpc.Refused(errors.New("daily call budget of "+s.provider.Host()+" is used up")))
+	}
+	if rpc.HasPriority(ctx) {
+		s.headRate.add(now, calls)
 	}
 	s.mu.Unlock()
 	s.metrics.calls.WithLabelValues(label(s.chain.ID), s.provider.Host()).Add(float64(calls))
@@ -75,6 +83,11 @@ func (s *endpoint) Begin(ctx context.Context, calls int) error {
 		s.End(context.Canceled) // no call was made: this says nothing about the provider
 	}
 	return err
+}
+
+func (s *endpoint) errPaused() error {
+	return fault.As("chain/rpc/provider.Begin", fault.Unavailable,
+		rpc.Refused(errors.New("provider "+s.provider.Host()+" is paused after failures")))
 }
 
 // Logs implements rpc.LogMeter. Subscriptions only save time, so they leave the end of a day's budget to calls.
@@ -91,10 +104,22 @@ func (s *endpoint) Logs(n int) error {
 // End implements rpc.Meter.
 func (s *endpoint) End(err error) {
 	o := outcome(err)
+	s.record(o, o, err)
+}
+
+// record notes the outcome of a request. The breaker may be told another one.
+func (s *endpoint) record(o, forBreaker Outcome, err error) {
 	now := time.Now()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.breaker.end(now, o)
+	s.breaker.end(now, forBreaker)
+	switch o {
+	case Answered:
+		s.pace.answered = true
+	case Limited:
+		s.refusedAt = now
+		s.pace.refused(now)
+	}
 	if o != Abandoned {
 		s.overRate = o == Limited
 	}
@@ -171,9 +196,9 @@ func (s *endpoint) isLagging() (blocks uint64, lagging bool) {
 	return s.behind, s.lagged >= lagProbes
 }
 
-// isOverRate reports whether the provider refused the last call because of its rate limit.
-func (s *endpoint) isOverRate() bool {
+// isOverRate reports whether the provider refused the last call, or any since then, because of its rate limit.
+func (s *endpoint) isOverRate(since time.Time) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.overRate
+	return s.overRate || s.refusedAt.After(since)
 }

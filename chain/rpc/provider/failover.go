@@ -24,9 +24,9 @@ const (
 	forceEvery = time.Second
 )
 
-// Failover makes single requests at one provider, and repeats them at the others if it fails. It shares the budgets
-// and circuit breakers with the pool's other users. It stays with a provider that works. It ignores the quorum, so it
-// must not decide who may watch. Safe for concurrent use.
+// Failover makes single requests at one provider, and repeats them at the others if it fails. It shares the circuit
+// breakers with the pool's other users, and gets only what they leave of the budgets. It stays with a provider that
+// works. It ignores the quorum, so it must not decide who may watch. Safe for concurrent use.
 type Failover struct {
 	pool  *Pool
 	slots chan struct{} // has a value for each use in progress
@@ -56,8 +56,8 @@ func (f *Failover) Do(ctx context.Context, use func(Client) error) error {
 	}
 	for retries := 0; ; retries++ {
 		var first error
-		overRate := false
-		for _, s := range f.ranked(time.Now()) {
+		overRate, began := false, time.Now()
+		for _, s := range f.ranked(began) {
 			err := f.doAt(ctx, s, use)
 			if err == nil {
 				f.stayAt(s)
@@ -66,10 +66,14 @@ func (f *Failover) Do(ctx context.Context, use func(Client) error) error {
 			if first == nil {
 				first = err
 			}
-			overRate = overRate || s.isOverRate()
+			overRate = overRate || s.isOverRate(began)
 		}
 		if !overRate || retries == rateRetries || !sleep(ctx, ratePause) {
-			return fault.Hide(op, fault.Unavailable, "no provider of the chain is answering at the moment", first)
+			says := "no provider of the chain is answering at the moment"
+			if why := heldBack(first); why != nil {
+				says = why.Error()
+			}
+			return fault.Hide(op, fault.Unavailable, says, first)
 		}
 	}
 }
@@ -96,7 +100,7 @@ func (f *Failover) client(ctx context.Context, s *endpoint) (Client, error) {
 	if client != nil {
 		return client, nil
 	}
-	client, err := f.pool.cfg.Dial(ctx, s.provider, s)
+	client, err := f.pool.cfg.Dial(ctx, s.provider, paymentMeter{f.pool, s})
 	if err != nil {
 		return nil, err
 	}

@@ -2,6 +2,7 @@ package provider_test
 
 import (
 	"context"
+	"sync"
 	"testing"
 	"time"
 
@@ -67,5 +68,35 @@ func TestOnlyOrdinaryCallsPauseAProviderByTimingOut(t *testing.T) {
 	}
 	if err := askTip(t.Context(), f); err == nil || h.pool.Status()[0].State != provider.Open.String() {
 		t.Errorf("after an ordinary call: %v, %+v", err, h.pool.Status())
+	}
+}
+
+func TestBatchesOfPaymentsStayBelowARealRateLimit(t *testing.T) {
+	h := newChainOnly(t, chainID, 1)
+	h.proxies[0].Set(rpctest.Fault{PerSecond: 25})
+	f := idleFailover(h, chains.Config{CallTimeout: patience, Budgets: []model.CallBudget{{PerSecond: 25}}})
+	watcher, err := h.pool.Connect(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer watcher.Close()
+	var all sync.WaitGroup
+	for range 2 {
+		all.Go(func() {
+			requests := make([]rpc.Request, 30)
+			for i := range requests {
+				requests[i] = rpc.Request{Method: "eth_blockNumber", Args: []any{}, Result: new(string)}
+			}
+			if err := f.Do(t.Context(), func(c provider.Client) error { return c.AskAll(t.Context(), requests) }); err != nil {
+				t.Error(err)
+			}
+			if _, err := watcher.Headers(t.Context(), []uint64{0, 1, 2, 0, 1, 2}); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	all.Wait()
+	if s := h.pool.Status()[0]; s.Failures > 0 {
+		t.Errorf("%+v", s)
 	}
 }

@@ -3,6 +3,7 @@ package provider
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"go.uber.org/zap"
@@ -56,6 +57,7 @@ type Pool struct {
 	metrics   *Metrics
 	endpoints []*endpoint
 	pollNow   chan struct{} // holds a token when all heads are wanted
+	watched   atomic.Bool   // whether a watcher has asked for a connection
 
 	mu          sync.Mutex // guards the rest
 	disagreedAt map[[2]*endpoint]time.Time
@@ -72,7 +74,9 @@ func New(cfg Config, log *zap.Logger, m *Metrics) (*Pool, error) {
 		metrics: m, pollNow: make(chan struct{}, 1), disagreedAt: map[[2]*endpoint]time.Time{}}
 	for i, prov := range cfg.Chain.Providers {
 		b := cfg.Chain.Budget(prov)
-		p.endpoints = append(p.endpoints, &endpoint{index: i, provider: prov, chain: cfg.Chain, metrics: m, budget: newBudget(b), ranges: ranges{limit: b.LogRange}})
+		p.endpoints = append(p.endpoints, &endpoint{index: i, provider: prov, chain: cfg.Chain, metrics: m,
+			budget: newBudget(b), ranges: ranges{limit: b.LogRange},
+			pace: pace{usual: paymentShare * b.PerSecond}, paymentTurn: make(chan struct{}, 1)})
 	}
 	return p, nil
 }
@@ -91,6 +95,7 @@ func (p *Pool) Dial(ctx context.Context, prov chains.Provider) (Client, error) {
 // connection when it fails: the next one then prefers other providers.
 func (p *Pool) Connect(ctx context.Context) (*Conn, error) {
 	const op = "chain/rpc/provider.Connect"
+	p.watched.Store(true)
 	chosen := p.choose(time.Now())
 	c := &Conn{pool: p}
 	for _, s := range chosen {
