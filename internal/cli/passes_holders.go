@@ -14,6 +14,9 @@ import (
 	"github.com/streamgate/streamgate/internal/client"
 )
 
+// stillWatching is the note for a pass that is being taken back.
+const stillWatching = "the viewer can still watch until the pass is burnt on the chain"
+
 // passCall posts to a route of a collection, and prints the answer as JSON or as the line that say returns.
 func passCall(
 	ctx context.Context, d Deps, api *apiFlags, contract, route string, in any, say func(out map[string]any) any,
@@ -22,6 +25,9 @@ func passCall(
 		var out map[string]any
 		if err := c.Call(ctx, "POST", client.Path("/v1/passes/%s", contract)+route, in, &out); err != nil {
 			return err
+		}
+		if out["can_still_watch"] == true {
+			fmt.Fprintln(d.Err, stillWatching)
 		}
 		if api.json {
 			return printJSON(d.Out, out)
@@ -77,8 +83,12 @@ func passesTakeBackCmd(d Deps, api *apiFlags) *cobra.Command {
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes take-back 0xe7f1… 7",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in := map[string]any{"token_id": args[1]}
-			return passCall(cmd.Context(), d, api, args[0], ":takeBack", in, func(map[string]any) any {
+			err := passCall(cmd.Context(), d, api, args[0], ":takeBack", in, func(map[string]any) any {
 				return "pass " + args[1] + " is being taken back"
 			})
+			if err == nil {
+				fmt.Fprintln(d.Err, stillWatching)
+			}
+			return err
 		}}
 }

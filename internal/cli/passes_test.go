@@ -92,3 +92,21 @@ func TestEventListSaysWhichStepOfAPassFailed(t *testing.T) {
 		}
 	}
 }
+
+func TestTakingAPassBackSaysThatTheViewerCanStillWatch(t *testing.T) {
+	for _, c := range []struct {
+		verb, body, out string
+		says            bool
+	}{
+		{"cancel", `{"state":"cancelling","wallet":"0x1","can_still_watch":true}`, "cancelling\n", true},
+		{"cancel", `{"state":"failed","detail":"no role","can_still_watch":true}`, "failed: no role\n", true},
+		{"cancel", `{"state":"cancelled","wallet":"0x1"}`, "cancelled\n", false},
+		{"take-back", `{}`, "pass 7 is being taken back\n", true},
+	} {
+		answer := func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, c.body) }
+		code, out, errs := call(t, answer, "passes", c.verb, one, "7")
+		if code != ExitDone || out != c.out || strings.Contains(errs, "can still watch") != c.says {
+			t.Errorf("%s with %s: %d %q %q", c.verb, c.body, code, out, errs)
+		}
+	}
+}

@@ -23,14 +23,25 @@ import (
 // orderWait is how long an answer about an order waits for its transaction. Shops give their webhooks five seconds.
 const orderWait = 3 * time.Second
 
+// orderBody is an order as the team sees it.
+type orderBody struct {
+	passes.Order
+	CanStillWatch bool `json:"can_still_watch,omitempty"` // it is cancelled, but its burn waits or has failed
+}
+
+func orderOf(o passes.Order) orderBody {
+	notBurnt := o.State == passes.OrderCancelling || o.State == passes.OrderFailed
+	return orderBody{o, o.Cancelled && notBurnt && !o.Wallet.IsZero()}
+}
+
 // claimLink is an order with its link.
 type claimLink struct {
-	passes.Order
+	orderBody
 	URL string `json:"url"`
 }
 
 func (s *Server) linkOf(r *http.Request, o passes.Order) claimLink {
-	return claimLink{o, s.pageURL(r) + "claim#" + o.Secret}
+	return claimLink{orderOf(o), s.pageURL(r) + "claim#" + o.Secret}
 }
 
 // makeClaimLink answers POST /v1/passes/{contract}/claim_links {order_id, name, lasts_seconds}.
@@ -108,7 +119,7 @@ func (s *Server) cancelClaimLink(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	notePass(r, contract, "token_id", o.Token)
-	return rest.Send(w, http.StatusOK, o)
+	return rest.Send(w, http.StatusOK, orderOf(o))
 }
 
 // replaceClaimLink answers POST /v1/passes/{contract}/claim_links:replace {order_id}.
@@ -150,7 +161,11 @@ func (s *Server) listClaimLinks(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return sendListWith(w, "claim_links", page, next, map[string]any{"counts": counts})
+	orders := make([]orderBody, len(page))
+	for i, o := range page {
+		orders[i] = orderOf(o)
+	}
+	return sendListWith(w, "claim_links", orders, next, map[string]any{"counts": counts})
 }
 
 // eachClaimLink lists the unused links as grants. Their ids are CONTRACT-TOKEN.

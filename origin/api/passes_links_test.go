@@ -95,3 +95,20 @@ func TestListGetsLinksAsCSV(t *testing.T) {
 		t.Errorf("%d links", n)
 	}
 }
+
+func TestCancelledOrderSaysThatItsViewerCanStillWatch(t *testing.T) {
+	t.Parallel() // the requests wait for transactions, which this origin never sends
+	w := open(t, cluster{})
+	w.want(200, nil, "POST", "/v1/claims", w.link(`{"order_id":"used"}`).claimWith(ada))
+	const says = `"can_still_watch":true`
+	if list := w.want(200, nil, "GET", crewLinks, "").Bytes; bytes.Contains(list, []byte(says)) {
+		t.Errorf("before the cancellation: %s", list)
+	}
+	for id, want := range map[string]bool{"used": true, "fresh": false} {
+		answer := w.want(200, nil, "POST", crewLinks+":cancel", `{"order_id":"`+id+`"}`).Bytes
+		list := w.want(200, nil, "GET", crewLinks+"?q="+id+"&page_size=1", "").Bytes
+		if bytes.Contains(answer, []byte(says)) != want || bytes.Contains(list, []byte(says)) != want {
+			t.Errorf("%s: %s\n%s", id, answer, list)
+		}
+	}
+}

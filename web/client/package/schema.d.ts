@@ -3050,6 +3050,8 @@ export interface components {
             created_at: string;
             /** @description Only in the answer to a request for the link. Its fragment is a secret. */
             url?: string;
+            /** @description The order is cancelled, but the transaction that burns its pass still waits or has failed. */
+            can_still_watch?: boolean;
         };
         /** @description A person or order of a list. */
         ListedOrder: {

@@ -42,7 +42,9 @@ type ClaimLink struct {
 	LastsSeconds *int64                 `protobuf:"varint,7,opt,name=lasts_seconds,json=lastsSeconds,proto3,oneof" json:"lasts_seconds,omitempty"`
 	CreatedAt    *timestamppb.Timestamp `protobuf:"bytes,8,opt,name=created_at,json=createdAt,proto3" json:"created_at,omitempty"`
 	// Only in the answer to a request for the link. Its fragment is a secret.
-	Url           *string `protobuf:"bytes,9,opt,name=url,proto3,oneof" json:"url,omitempty"`
+	Url *string `protobuf:"bytes,9,opt,name=url,proto3,oneof" json:"url,omitempty"`
+	// The order is cancelled, but the transaction that burns its pass still waits or has failed.
+	CanStillWatch *bool `protobuf:"varint,10,opt,name=can_still_watch,json=canStillWatch,proto3,oneof" json:"can_still_watch,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -138,6 +140,13 @@ func (x *ClaimLink) GetUrl() string {
 		return *x.Url
 	}
 	return ""
+}
+
+func (x *ClaimLink) GetCanStillWatch() bool {
+	if x != nil && x.CanStillWatch != nil {
+		return *x.CanStillWatch
+	}
+	return false
 }
 
 type CreateClaimLinkRequest struct {
@@ -670,7 +679,7 @@ var File_streamgate_api_v1_claim_link_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\n" +
-	"\"streamgate/api/v1/claim_link.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xb2\x03\n" +
+	"\"streamgate/api/v1/claim_link.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xf3\x03\n" +
 	"\tClaimLink\x12\x19\n" +
 	"\border_id\x18\x01 \x01(\tR\aorderId\x12\x17\n" +
 	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x19\n" +
@@ -682,12 +691,15 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\rlasts_seconds\x18\a \x01(\x03H\x03R\flastsSeconds\x88\x01\x01\x129\n" +
 	"\n" +
 	"created_at\x18\b \x01(\v2\x1a.google.protobuf.TimestampR\tcreatedAt\x12\x15\n" +
-	"\x03url\x18\t \x01(\tH\x04R\x03url\x88\x01\x01B\a\n" +
+	"\x03url\x18\t \x01(\tH\x04R\x03url\x88\x01\x01\x12+\n" +
+	"\x0fcan_still_watch\x18\n" +
+	" \x01(\bH\x05R\rcanStillWatch\x88\x01\x01B\a\n" +
 	"\x05_nameB\t\n" +
 	"\a_detailB\t\n" +
 	"\a_walletB\x10\n" +
 	"\x0e_lasts_secondsB\x06\n" +
-	"\x04_url\"\x9d\x01\n" +
+	"\x04_urlB\x12\n" +
+	"\x10_can_still_watch\"\x9d\x01\n" +
 	"\x16CreateClaimLinkRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1f\n" +

@@ -46,6 +46,7 @@ export function FailureEntry({ event: e, passes, person }: Props): JSX.Element {
           )}
         </p>
         {reason && <p>{sentence(reason)}</p>}
+        {e.data.step === 'take_back' && <p>{t('They can still watch until the pass is taken back.')}</p>}
         <p class="note">
           {order && `${t('Order {order}', { order })} · `}
           <a href={pageOf({ chain, contract })}>{t('Go to the pass')}</a>

@@ -10,7 +10,7 @@ import { useMay } from '../signin/who';
 import { Confirm, Fault, focus, Ring, type RingState } from '../ui/bits';
 import { useAct } from '../use';
 import { Give } from './give';
-import { submit, usePaged } from './parts';
+import { StillWatching, submit, usePaged } from './parts';
 import { type Pass, pathOf, type Schemas, secondsPerDay } from './pass';
 import { span } from './validity';
 
@@ -120,10 +120,14 @@ function Line({ pass, holder: h, changed }: { pass: Pass; holder: Holder; change
         {may && exists && h.expires_at && action(t('Renew'), 'renew')}
         {may && exists && action(t('Take back'), 'take')}
       </div>
+      {h.state === 'taking_back' && <StillWatching />}
       {h.detail && <p class="note">{sentence(h.detail)}</p>}
       {asked === 'take' && (
         <Confirm
-          question={t('Take the pass back from {who}? Their video stops, and nothing is refunded.', { who })}
+          question={t(
+            'Take the pass back from {who}? They can still watch until the blockchain confirms it. Nothing is refunded.',
+            { who },
+          )}
           yes={t('Take it back')}
           does={() => change('takeBack', { wallet: h.wallet })}
           close={close}

@@ -10,18 +10,18 @@ import { useMay } from '../signin/who';
 import { Confirm, Copy, Fault, Ring, type RingState } from '../ui/bits';
 import { useAct } from '../use';
 import { LinksForList } from './linkslist';
-import { Field, submit, usePaged } from './parts';
+import { Field, StillWatching, submit, usePaged } from './parts';
 import type { Pass, Schemas } from './pass';
 
 type Link = Schemas['ClaimLink'];
 
-function stateOf({ state, wallet = '' }: Link): [RingState, string] {
+function stateOf({ state, wallet = '', can_still_watch }: Link): [RingState, string] {
   const all: Record<Link['state'], [RingState, string]> = {
     open: ['idle', wallet ? t('New link not used yet') : t('Not used yet')],
     ended: ['no', t('Link revoked')],
     claiming: ['turn', t('On its way')],
     claimed: ['in', t('Claimed by {wallet}', { wallet: short(wallet) })],
-    failed: ['cut', t('Failed')],
+    failed: ['cut', can_still_watch ? t('Could not be taken back') : t('Failed')],
     cancelling: ['turn', t('Being taken back')],
     cancelled: ['no', t('Cancelled')],
     kept: ['cut', t('Cancelled, but still valid')],
@@ -135,6 +135,7 @@ function Line({ path, link: l, changed }: { path: string; link: Link; changed: (
         {may && ['open', 'claimed'].includes(l.state) && action(t('Replace link'), () => setAsked('replace'))}
         {may && action(t('Cancel order'), () => setAsked('cancel'))}
       </div>
+      {l.can_still_watch && <StillWatching failed={l.state === 'failed'} />}
       {l.detail && <p class="note">{sentence(l.detail)}</p>}
       {may && url && <Copy text={url} of={`${t('Claim link')}: ${who}`} />}
       {asked === 'replace' && (
@@ -150,7 +151,10 @@ function Line({ path, link: l, changed }: { path: string; link: Link; changed: (
       )}
       {asked === 'cancel' && (
         <Confirm
-          question={t('Cancel the order of {who} for good? Its link ends, and its pass is taken back.', { who })}
+          question={[
+            t('Cancel the order of {who} for good? Its link ends, and its pass is taken back.', { who }),
+            ...(l.wallet ? [t('They can still watch until the blockchain confirms it.')] : []),
+          ].join(' ')}
           yes={t('Cancel the order')}
           no={t('Keep it')}
           does={() => post(':cancel')}

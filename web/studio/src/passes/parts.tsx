@@ -14,6 +14,17 @@ export function Picture({ name, src }: { name: string; src: string | false | und
   );
 }
 
+/** Says that a pass which is to be taken back still opens its videos. */
+export function StillWatching({ failed = false }: { failed?: boolean }): JSX.Element {
+  return (
+    <p class="note stop">
+      {failed
+        ? t('They can still watch. Cancel the order again to retry.')
+        : t('They can still watch until the blockchain confirms it.')}
+    </p>
+  );
+}
+
 interface FieldProps {
   label: string;
   value: string;
