@@ -59,7 +59,15 @@ func RevertReason(err error) string {
 	}
 	text, _ := with.ErrorData().(string)
 	data, err := hexutil.Decode(text)
-	if err != nil || len(data) < 4 {
+	if err != nil {
+		return ""
+	}
+	return DecodeRevert(data)
+}
+
+// DecodeRevert is RevertReason for the data itself.
+func DecodeRevert(data []byte) string {
+	if len(data) < 4 {
 		return ""
 	}
 	if text, err := abi.UnpackRevert(data); err == nil {

@@ -27,10 +27,16 @@ func ForVoucher(account model.Address, signature []byte) []byte {
 	if len(signature) > 0 {
 		return signature
 	}
+	return Wrapped{Factory: account}.Encode()
+}
+
+// Encode returns the signature as a wallet sends it.
+func (w Wrapped) Encode() []byte {
 	const head = 3 * word
-	out := appendAddress(nil, account)
-	out = appendNumber(appendNumber(out, head), head+word)
-	return append(appendBytes(appendBytes(out, nil), nil), magicSuffix()...)
+	deployment := appendBytes(nil, w.Deployment)
+	out := appendAddress(nil, w.Factory)
+	out = appendNumber(appendNumber(out, head), head+len(deployment))
+	return append(appendBytes(append(out, deployment...), w.Signature), magicSuffix()...)
 }
 
 // Unwrap decodes abi.encode(address, bytes, bytes) before the magic bytes. wrapped is false if the
