@@ -41,6 +41,9 @@ func New(cfg sender.Config) *Payer { return &Payer{Sender: sender.New(cfg), cfg:
 // Chain returns the chain that the Payer acts on.
 func (p *Payer) Chain() model.ChainID { return p.cfg.Chain.ID }
 
+// BlockTime returns the usual time between the chain's blocks.
+func (p *Payer) BlockTime() time.Duration { return p.cfg.Chain.BlockTime }
+
 // Account returns the address of the operator's key.
 func (p *Payer) Account() model.Address { return p.cfg.Signer.Address() }
 
@@ -85,6 +88,15 @@ func (p *Payer) SetMinter(ctx context.Context, pass, account model.Address, gran
 
 // Mint mints a pass, which expires unless as.Expires is zero. The key needs the minter role.
 func (p *Payer) Mint(ctx context.Context, t model.PassAt, as model.PassState, log model.PaymentLog) error {
+	return p.mint(ctx, t, as, sender.Ordinary, log)
+}
+
+// MintAgain is Mint for a pass that we have burnt. Somebody is without it, so it may use the money for burns.
+func (p *Payer) MintAgain(ctx context.Context, t model.PassAt, as model.PassState, log model.PaymentLog) error {
+	return p.mint(ctx, t, as, sender.Urgent, log)
+}
+
+func (p *Payer) mint(ctx context.Context, t model.PassAt, as model.PassState, kind sender.Kind, log model.PaymentLog) error {
 	id, err := operator.TokenID(t.ID)
 	if err != nil {
 		return err
@@ -97,7 +109,7 @@ func (p *Payer) Mint(ctx context.Context, t model.PassAt, as model.PassState, lo
 	if !as.Expires.IsZero() {
 		data = pass.PackMintUntil(to, id, uint64(max(as.Expires.Unix(), 0)))
 	}
-	return p.Send(ctx, sender.Call{To: t.Contract, Data: data, At: t.Block}, log)
+	return p.Send(ctx, sender.Call{To: t.Contract, Data: data, At: t.Block, Kind: kind}, log)
 }
 
 // Renew extends a pass that exists at t.Block, from its expiry or from now if that has passed. The key needs the
@@ -107,7 +119,7 @@ func (p *Payer) Renew(ctx context.Context, t model.PassAt, by time.Duration, log
 	if err != nil {
 		return err
 	}
-	return p.change(ctx, t, bindings.NewAccessPass().PackRenewSubscription(id, uint64(by/time.Second)), log)
+	return p.change(ctx, t, bindings.NewAccessPass().PackRenewSubscription(id, uint64(by/time.Second)), sender.Ordinary, log)
 }
 
 // Burn burns a pass that exists at t.Block, whoever owns it. The key needs the revoker role.
@@ -116,12 +128,28 @@ func (p *Payer) Burn(ctx context.Context, t model.PassAt, log model.PaymentLog) 
 	if err != nil {
 		return err
 	}
-	return p.change(ctx, t, bindings.NewAccessPass().PackRevoke(id), log)
+	return p.change(ctx, t, bindings.NewAccessPass().PackRevoke(id), sender.Urgent, log)
+}
+
+// BurnToMove is Burn, but only if the key has the role, the money and the budget to mint the pass again.
+func (p *Payer) BurnToMove(ctx context.Context, t model.PassAt, log model.PaymentLog) error {
+	id, err := operator.TokenID(t.ID)
+	if err != nil {
+		return err
+	}
+	mayMint, err := p.hasRole(ctx, t.Block, t.Contract, "minter", p.Account())
+	if err != nil {
+		return err
+	}
+	if !mayMint {
+		return fault.New("chain/payer.BurnToMove", fault.Conflict, `the operator's key lacks the role "minter"`)
+	}
+	return p.change(ctx, t, bindings.NewAccessPass().PackRevoke(id), sender.BeforeMint, log)
 }
 
 // change sends a call about a pass that the caller has seen at t.Block.
-func (p *Payer) change(ctx context.Context, t model.PassAt, data []byte, log model.PaymentLog) error {
-	err := p.Send(ctx, sender.Call{To: t.Contract, Data: data, At: t.Block}, log)
+func (p *Payer) change(ctx context.Context, t model.PassAt, data []byte, kind sender.Kind, log model.PaymentLog) error {
+	err := p.Send(ctx, sender.Call{To: t.Contract, Data: data, At: t.Block, Kind: kind}, log)
 	if err != nil && strings.Contains(err.Error(), "ERC721NonexistentToken") {
 		// A node has answered from another block than it was asked for. The next attempt reads the pass again.
 		return fault.New("chain/payer.change", fault.Unavailable, "providers disagree about pass %s in block %d", t.ID, t.Block.Number)

@@ -3,10 +3,14 @@ package model
 import (
 	"errors"
 	"math/big"
+	"time"
 )
 
 // ErrNoFunds means that the operator's account cannot pay for a transaction.
 var ErrNoFunds = errors.New("the operator's account has insufficient funds: ask the operator to top it up")
+
+// ErrRejected means that a node does not take a transaction, as when its fee is above the node's cap.
+var ErrRejected = errors.New("the node rejected the transaction")
 
 // PaymentLog is the durable record of a payment: a transaction that the operator's key pays for, and its
 // replacements. They share a nonce, so at most one is mined. The sender calls it from one goroutine.
@@ -22,7 +26,7 @@ type PaymentLog interface {
 // SignedTransaction is a transaction that is about to be broadcast.
 type SignedTransaction struct {
 	Raw     []byte
-	MaxCost *big.Int // in wei
+	MaxCost *big.Int // in wei; for the burn of a move, it includes the minting
 	Purpose Purpose
 }
 
@@ -63,4 +67,17 @@ type Outcome struct {
 }
 
 // PassTransfer is a change of a pass's owner. From is zero if it was minted, and To if it was burnt.
-type PassTransfer struct{ From, To Wallet }
+type PassTransfer struct {
+	ID       string // decimal
+	From, To Wallet
+}
+
+// Funds is the money of the operator's account on a chain, in wei. All is zero until it has been read.
+type Funds struct {
+	Balance *big.Int
+	// Reserve is kept for 100 burns, even at twice the base fee. Other payments stop above it.
+	Reserve *big.Int
+	// MintCost is about what minting one pass costs.
+	MintCost *big.Int
+	ReadAt   time.Time
+}

@@ -112,8 +112,14 @@ func (s *Sender) estimateGas(ctx context.Context, message map[string]any, at mod
 // gasAtChainPrices adds to an amount of gas what this chain charges on top for a claim: for new state since EIP-8037,
 // and for data on rollups such as Arbitrum. No viewer's code has a say in that.
 func (s *Sender) gasAtChainPrices(ctx context.Context, gas uint64, at model.BlockRef) (uint64, error) {
+	surcharge, err := s.surcharge(ctx, at)
+	return gas + withMargin(surcharge), err
+}
+
+// surcharge returns how much more than probeGas the probe takes on this chain.
+func (s *Sender) surcharge(ctx context.Context, at model.BlockRef) (uint64, error) {
 	probe, _, err := s.estimateGas(ctx, map[string]any{"from": s.account, "data": probeCode}, at)
-	return gas + withMargin(probe-min(probe, probeGas)), err
+	return probe - min(probe, probeGas), err
 }
 
 // lineaTip returns the lowest tip with which Linea mines a call, nil if the provider does not know. With the usual tip

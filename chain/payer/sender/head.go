@@ -21,6 +21,7 @@ type view struct {
 	canonical map[uint64]model.Hash     // hashes of blocks, by number
 	nonces    map[common.Address]uint64 // of accounts at the head
 	tip       *big.Int                  // that the node suggests
+	funds     model.Funds
 }
 
 // reader waits for the next poll.
@@ -63,10 +64,14 @@ func (s *Sender) poll(ctx context.Context) error {
 		}
 		close(r.done)
 	}
-	if err != nil || s.view == before {
+	switch {
+	case err != nil:
+		s.fundsDue = s.polledAt.Add(fundsSoon)
 		return err
+	case s.view == before:
+		return s.refreshFunds(ctx)
 	}
-	return errors.Join(s.pushPending(ctx), s.findRivals(ctx), s.endWatched())
+	return errors.Join(s.pushPending(ctx), s.findRivals(ctx), s.endWatched(), s.refreshFunds(ctx))
 }
 
 // advance brings the view, and the phases of all payments, up to the head.

@@ -23,11 +23,18 @@ const (
 	mined                  // one of its own had its effect, in a block that a reorg may still replace
 )
 
+// terms are how a payment may use the account's money. Those of an earlier process are zero.
+type terms struct {
+	keepsReserve bool
+	followUp     *big.Int // what is set aside for the transaction that must follow; nil for nothing
+}
+
 // payment is a transaction and its replacements.
 type payment struct {
 	log      model.PaymentLog
 	from     common.Address       // not the Sender's account if the operator has changed the key since
 	attempts []*types.Transaction // oldest first; they share a nonce
+	terms
 
 	phase   phase
 	since   time.Time // when the phase began
@@ -113,7 +120,8 @@ func (s *Sender) hasPending() bool {
 
 // enter moves a payment into a phase, and forgets what belonged to the last one.
 func (s *Sender) enter(p *payment, ph phase) {
-	*p = payment{log: p.log, from: p.from, attempts: p.attempts, phase: ph, since: time.Now(), inRound: s.round}
+	*p = payment{log: p.log, from: p.from, attempts: p.attempts, terms: p.terms,
+		phase: ph, since: time.Now(), inRound: s.round}
 }
 
 // becomePending tells the log that a payment is not in the chain, or no longer.

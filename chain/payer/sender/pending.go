@@ -78,12 +78,15 @@ func (s *Sender) replace(ctx context.Context, p *payment, offer fees, holdsUpOth
 	giveUp := isFiller(was) || p.verdict == rejected
 	if !giveUp {
 		same := types.DynamicFeeTx{Nonce: was.Nonce(), To: was.To(), Data: was.Data(), Gas: was.Gas()}
-		err := s.sign(ctx, p, same, offer, model.Replacement)
-		overBudget := fault.KindOf(err) == fault.TooMany
+		err := s.checkRaise(ctx, p, offer)
+		if err == nil {
+			err = s.sign(ctx, p, same, offer, model.Replacement)
+		}
+		tooDear := fault.KindOf(err) == fault.TooMany || errors.Is(err, model.ErrNoFunds)
 		switch {
-		case overBudget && !holdsUpOthers:
-			return nil // it can wait for lower fees, or for tomorrow
-		case overBudget:
+		case tooDear && !holdsUpOthers:
+			return nil // it can wait for lower fees, for more money, or for tomorrow
+		case tooDear:
 			giveUp = true
 		case err != nil:
 			return err

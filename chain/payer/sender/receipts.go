@@ -24,6 +24,7 @@ type receipt struct {
 	Status            hexutil.Uint64
 	GasUsed           hexutil.Uint64
 	EffectiveGasPrice *hexutil.Big
+	L1Fee             *hexutil.Big // what OP Stack chains and Scroll charge besides gas
 	Logs              []struct{ Topics []common.Hash }
 }
 
@@ -103,6 +104,7 @@ func (s *Sender) askReceipts(ctx context.Context, attempts []attemptReceipt) err
 
 // settle gives a payment the outcome of its mined attempt.
 func (s *Sender) settle(a attemptReceipt) error {
+	s.refreshFundsSoon()
 	out, p := a.outcome(), a.payment
 	if out.State == model.PaymentVoid {
 		return s.end(p, out)
@@ -120,6 +122,9 @@ func (a attemptReceipt) outcome() model.Outcome {
 	cost := a.tx.Cost()
 	if r.EffectiveGasPrice != nil {
 		cost.Mul(r.EffectiveGasPrice.ToInt(), new(big.Int).SetUint64(uint64(r.GasUsed)))
+	}
+	if r.L1Fee != nil {
+		cost.Add(cost, r.L1Fee.ToInt())
 	}
 	isDeployment := a.tx.To() != nil && *a.tx.To() == common.Address(chains.Factory())
 	out := model.Outcome{State: model.PaymentMined, Cost: cost, Transfers: r.transfers()}
@@ -141,7 +146,7 @@ func (r *receipt) transfers() (out []model.PassTransfer) {
 	for _, l := range r.Logs {
 		if len(l.Topics) == 4 && l.Topics[0] == transfer {
 			from, to := common.BytesToAddress(l.Topics[1][:]), common.BytesToAddress(l.Topics[2][:])
-			out = append(out, model.PassTransfer{From: model.Wallet(from), To: model.Wallet(to)})
+			out = append(out, model.PassTransfer{ID: l.Topics[3].Big().String(), From: model.Wallet(from), To: model.Wallet(to)})
 		}
 	}
 	return out

@@ -28,7 +28,18 @@ type Call struct {
 	// MaxGas limits a call that runs somebody else's code, at Ethereum's prices before EIP-8037. It is 0 for our own
 	// contracts, which only the log's budget limits.
 	MaxGas uint64
+	Kind   Kind
 }
+
+// Kind is how a call ranks when money or the node's pool is short.
+type Kind int
+
+// The kinds of calls.
+const (
+	Ordinary   Kind = iota // it waits rather than use the money for burns
+	BeforeMint             // the same, and it also waits until a minting can follow it
+	Urgent                 // it is sent before the others, and may use all the money
+)
 
 // request is a call that waits for its nonce.
 type request struct {
@@ -51,13 +62,22 @@ func (s *Sender) Send(ctx context.Context, call Call, log model.PaymentLog) erro
 		return fault.Wrap(op, err)
 	}
 	r := &request{ctx: ctx, call: call, needs: needs, log: log, done: make(chan error, 1)}
-	s.hand(func() { s.requests = append(s.requests, r) })
+	s.hand(func() { s.enqueue(r) })
 	select {
 	case err := <-r.done:
 		return fault.Wrap(op, err)
 	case <-s.stopped:
 		return errStopped()
 	}
+}
+
+// enqueue needs s.mu.
+func (s *Sender) enqueue(r *request) {
+	place := slices.IndexFunc(s.requests, func(other *request) bool { return other.call.Kind != Urgent })
+	if place < 0 || r.call.Kind != Urgent {
+		place = len(s.requests)
+	}
+	s.requests = slices.Insert(s.requests, place, r)
 }
 
 // sendRequests answers some requests in their order, and reports whether more can be answered now.
@@ -73,14 +93,14 @@ func (s *Sender) sendRequests(ctx context.Context) (more bool) {
 			return false
 		}
 		s.mu.Lock()
-		s.requests = s.requests[1:]
+		s.requests = slices.DeleteFunc(s.requests, func(other *request) bool { return other == r })
 		s.mu.Unlock()
 		r.done <- err
 	}
 	return true
 }
 
-// nextRequest returns the oldest request whose caller still waits, nil if there is none.
+// nextRequest returns the first request whose caller still waits, nil if there is none.
 func (s *Sender) nextRequest() *request {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -109,6 +129,9 @@ func (s *Sender) begin(ctx context.Context, r *request) error {
 	}
 	p, to := &payment{log: r.log, from: s.account}, common.Address(r.call.To)
 	first := types.DynamicFeeTx{Nonce: nonce, To: &to, Data: r.call.Data, Gas: gasLimit(r.needs.gas, s.view.head.gasLimit)}
+	if p.terms, err = s.termsFor(ctx, r.call.Kind, first.Gas, offer); err != nil {
+		return err
+	}
 	if err := s.sign(ctx, p, first, offer, model.FirstOffer); err != nil {
 		return err
 	}
@@ -124,7 +147,7 @@ func (s *Sender) begin(ctx context.Context, r *request) error {
 	case d.verdict == noFunds:
 		refusal = fault.As("chain/payer/sender", fault.Unavailable, model.ErrNoFunds)
 	case d.verdict == rejected:
-		refusal = fault.New("chain/payer/sender", fault.Unavailable, "the node rejected the transaction: %s", fault.Detail(d.reason))
+		refusal = fault.New("chain/payer/sender", fault.Unavailable, "%w: %s", model.ErrRejected, fault.Detail(d.reason))
 	}
 	if refusal == nil {
 		return nil // if no node has it yet, the next rounds resend or replace it
@@ -170,7 +193,11 @@ func (s *Sender) sign(ctx context.Context, p *payment, tx types.DynamicFeeTx, of
 	if err != nil {
 		return fault.Wrap("chain/payer/sender.sign", err)
 	}
-	if err := p.log.Signed(model.SignedTransaction{Raw: raw, MaxCost: signed.Cost(), Purpose: why}); err != nil {
+	maxCost := signed.Cost()
+	if why == model.FirstOffer && p.followUp != nil {
+		maxCost.Add(maxCost, p.followUp)
+	}
+	if err := p.log.Signed(model.SignedTransaction{Raw: raw, MaxCost: maxCost, Purpose: why}); err != nil {
 		return err
 	}
 	p.attempts = append(p.attempts, signed)

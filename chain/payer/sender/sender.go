@@ -2,8 +2,8 @@
 //
 // One goroutine owns the key's nonces, fees and receipts. It sends new work at once. For each block it runs one round
 // for all payments: it looks for reorgs and reads the nonce (reorgs.go), collects the receipts (receipts.go), and then
-// resends, replaces and fills gaps (pending.go). It stores nothing: each payment has a model.PaymentLog, which gets
-// every transaction before a node does, and every change of the outcome.
+// resends, replaces and fills gaps (pending.go). It keeps money back for burns (funds.go). It stores nothing: each
+// payment has a model.PaymentLog, which gets every transaction before a node does, and every change of the outcome.
 //
 // A payment ends only on evidence from a block. An error of a provider never ends one.
 package sender
@@ -50,10 +50,11 @@ type Sender struct {
 	wake    chan struct{} // has a value when there is something new below
 	stopped chan struct{} // closed when Run has returned
 
-	mu       sync.Mutex // guards the next three
-	requests []*request
+	mu       sync.Mutex // guards the next four
+	requests []*request // the urgent ones first
 	readers  []*reader
 	resumed  []*payment
+	funds    model.Funds
 
 	// The rest belongs to Run.
 	fillerLog   func() model.PaymentLog
@@ -66,6 +67,8 @@ type Sender struct {
 	behindSince time.Time // since when providers report an older head than that of view; zero if they do not
 	fullInRound int       // the last round in which the node's pool had no room
 	gap         gap
+	gas         gasUse
+	fundsDue    time.Time
 	failing     bool // the last step failed, which has been logged
 }
 
@@ -86,7 +89,7 @@ func (s *Sender) Run(ctx context.Context, fillerLog func() model.PaymentLog) err
 	s.fillerLog = fillerLog
 	for ctx.Err() == nil {
 		s.adoptResumed()
-		if at, needed := s.nextPoll(); needed && !at.After(time.Now()) {
+		if !s.nextPoll().After(time.Now()) {
 			s.logFailure(ctx, s.poll(ctx))
 		}
 		moreRequests := s.sendRequests(ctx)
@@ -103,14 +106,10 @@ func (s *Sender) Run(ctx context.Context, fillerLog func() model.PaymentLog) err
 
 // sleep waits for the next poll, or for new work.
 func (s *Sender) sleep(ctx context.Context) {
-	var due <-chan time.Time
-	if at, needed := s.nextPoll(); needed {
-		due = time.After(time.Until(at))
-	}
 	select {
 	case <-ctx.Done():
 	case <-s.wake:
-	case <-due:
+	case <-time.After(time.Until(s.nextPoll())):
 	}
 }
 
@@ -125,29 +124,32 @@ func (s *Sender) hand(change func()) {
 	}
 }
 
-// nextPoll returns when the head must be read again. Without payments and readers, it is not needed.
-func (s *Sender) nextPoll() (at time.Time, needed bool) {
+// nextPoll returns when the head must be read again.
+func (s *Sender) nextPoll() time.Time {
 	s.mu.Lock()
 	readers, requests := len(s.readers), len(s.requests)
 	s.mu.Unlock()
 	if readers > 0 {
-		return s.polledAt.Add(min(s.cfg.Poll, minPoll)), true
+		return s.polledAt.Add(min(s.cfg.Poll, minPoll))
 	}
 	var lastMined time.Time
 	for _, p := range s.payments {
 		if p.phase != mined {
-			return s.polledAt.Add(s.cfg.Poll), true
+			return s.polledAt.Add(s.cfg.Poll)
 		}
 		if p.since.After(lastMined) {
 			lastMined = p.since
 		}
 	}
 	if requests > 0 {
-		return s.polledAt.Add(s.cfg.Poll), true
+		return s.polledAt.Add(s.cfg.Poll)
+	}
+	if len(s.payments) == 0 {
+		return s.fundsDue
 	}
 	// The older a block is, the less likely is a reorg.
 	pause := max(s.polledAt.Sub(lastMined)/4, s.cfg.Chain.BlockTime, s.cfg.Poll)
-	return s.polledAt.Add(min(pause, maxQuietPoll)), len(s.payments) > 0
+	return s.polledAt.Add(min(pause, maxQuietPoll))
 }
 
 // logFailure logs the first of a run of errors, and its end.

@@ -1,6 +1,7 @@
 package rpctest
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"fmt"
@@ -62,6 +63,9 @@ func (p *Proxy) one(raw []byte, f Fault) []byte {
 	}
 	if latest && f.BadHash {
 		return otherHash(answer)
+	}
+	if f.L1Fee > 0 && c.Method == "eth_getTransactionReceipt" {
+		return bytes.Replace(answer, []byte(`"gasUsed"`), fmt.Appendf(nil, `"l1Fee":"%#x","gasUsed"`, f.L1Fee), 1)
 	}
 	if f.ExtraGas > 0 && c.Method == "eth_estimateGas" {
 		return addGas(c, answer, f.ExtraGas)

@@ -49,6 +49,7 @@ type Fault struct {
 	Lag          Lag     // like Mixed, but also for nonces, estimates and receipts
 	LateReceipts uint64  // has no receipts for that many of the newest blocks
 	ExtraGas     uint64  // is added to estimates, as on Arbitrum while L1 is expensive
+	L1Fee        uint64  // is in each receipt, in wei, as on Base
 	Swallows     bool    // acknowledges transactions, and drops them
 
 	late bool // this request reaches the lagging node

@@ -25,7 +25,9 @@ type storedChange struct {
 	Burnt       bool         `json:"burnt,omitempty"`
 	Kept        bool         `json:"kept,omitempty"`
 
-	// Release 0.4 ignores these. They are only set if a burn has taken the wrong wallet's pass.
+	// Release 0.4 ignores the rest.
+	AskedAt time.Time `json:"asked_at,omitzero"`
+	// These are only set if a burn has taken the wrong wallet's pass.
 	AskedTo model.Wallet `json:"asked_to,omitzero"`
 	Owed    model.Wallet `json:"owed,omitzero"`
 	Round   int          `json:"round,omitempty"`
@@ -37,7 +39,7 @@ func (ch change) MarshalJSON() ([]byte, error) {
 	out := storedChange{Seq: ch.Seq, Kind: ch.Kind, State: ch.State, Detail: ch.Detail, Transaction: ch.Transaction,
 		FinishedAt: ch.FinishedAt, Expires: ch.Expires, From: ch.From, To: ch.recipient(), Passkey: ch.Passkey,
 		Begun: ch.Phase != checking, Burnt: ch.Phase == minting, Kept: ch.Kept,
-		Owed: ch.Owed, Round: ch.Round, Holder: ch.Holder}
+		AskedAt: ch.AskedAt, Owed: ch.Owed, Round: ch.Round, Holder: ch.Holder}
 	if !ch.Owed.IsZero() {
 		out.Kept, out.AskedTo = true, ch.To
 	}
@@ -51,7 +53,7 @@ func (ch *change) UnmarshalJSON(raw []byte) error {
 		return err
 	}
 	*ch = change{Seq: in.Seq, Kind: in.Kind, State: in.State, Detail: in.Detail, Transaction: in.Transaction,
-		FinishedAt: in.FinishedAt, Expires: in.Expires, From: in.From, Passkey: in.Passkey,
+		AskedAt: in.AskedAt, FinishedAt: in.FinishedAt, Expires: in.Expires, From: in.From, Passkey: in.Passkey,
 		Kept: in.Kept && !in.State.open(), Owed: in.Owed, Round: in.Round, Holder: in.Holder}
 	switch {
 	case in.Burnt:

@@ -44,6 +44,7 @@ type change struct {
 	State       State
 	Detail      string
 	Transaction string
+	AskedAt     time.Time // zero if release 0.4 has stored it
 	FinishedAt  time.Time
 
 	Expires time.Time    // what a renewal aims at, or the expiry that a burn deletes
@@ -79,7 +80,7 @@ func (h *history) leaving() bool {
 
 // with returns a copy of the pass that has one more change.
 func (p pass) with(ch change) (*pass, error) {
-	ch.Seq, ch.State = p.last().Seq+1, Waiting
+	ch.Seq, ch.State, ch.AskedAt = p.last().Seq+1, Waiting, time.Now().UTC()
 	p.Changes = slices.DeleteFunc(slices.Clone(p.Changes), func(old change) bool {
 		return !old.State.open() && time.Since(old.FinishedAt) > keepChanges
 	})

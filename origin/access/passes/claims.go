@@ -7,6 +7,7 @@ import (
 	"encoding/base32"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -49,7 +50,11 @@ func (s *Service) Look(ctx context.Context, secret string) (Collection, Order, e
 	}
 	c := l.collection.Collection
 	s.mu.Unlock()
-	return c, s.await(ctx, l), nil
+	o := s.await(ctx, l)
+	if o.State == OrderClaiming {
+		o.Wait = s.expectedWait(l)
+	}
+	return c, o, nil
 }
 
 // liveLink finds a link whose order is not cancelled, for a request to put its pass into a wallet. Needs s.mu.
@@ -91,6 +96,7 @@ func (s *Service) Claim(secret string, to Recipient, valid func(account.Maker) b
 	case p == nil || p.State == Failed:
 		next := *cmp.Or(p, &pass{Lasts: o.Lasts, history: history{Passkey: to.Passkey}})
 		next.Gift, next.doubtful = Gift{Wallet: to.Wallet, Number: o.Number, State: Waiting}, true
+		next.AskedAt = time.Now().UTC()
 		s.name(to.Wallet, o)
 		err = s.commit(c, &next)
 		s.notify()

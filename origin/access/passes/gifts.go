@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -29,6 +30,8 @@ type pass struct {
 	Gift
 	Lasts   int64 `json:"lasts_seconds,omitempty"` // from its minting; 0 for ever
 	Foreign bool  `json:"foreign,omitempty"`       // minted by somebody else, such as a sale
+	// AskedAt is when its minting was last asked for; zero if release 0.4 has stored it.
+	AskedAt time.Time `json:"asked_at,omitzero"`
 	history
 
 	taken    bool   // it failed because its number was minted to another wallet
@@ -93,13 +96,14 @@ func (s *Service) Give(contract model.Address, wallets []model.Wallet, lasts int
 		}
 	}
 	var giving []*pass
+	now := time.Now().UTC()
 	added, last, used := 0, c.numbered, map[int64]bool{}
 	for _, w := range wallets {
 		if has[w] {
 			continue
 		}
 		has[w] = true
-		p := &pass{Gift: Gift{Wallet: w, State: Waiting}, Lasts: lasts}
+		p := &pass{Gift: Gift{Wallet: w, State: Waiting}, Lasts: lasts, AskedAt: now}
 		switch was := failed[w]; {
 		case was != nil:
 			p.Number, p.Lasts, p.history, p.doubtful = was.Number, was.Lasts, was.history, true
@@ -170,11 +174,7 @@ func (c *collection) left() int {
 			used--
 		}
 	}
-	for _, o := range c.orders {
-		if !o.Ended && c.passes[o.Number] == nil {
-			used++
-		}
-	}
+	used += c.openLinks()
 	for _, sale := range c.sales {
 		if sale.Adopted {
 			adopted += sale.reserves()

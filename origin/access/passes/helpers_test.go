@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"go.uber.org/zap"
 
@@ -32,6 +33,12 @@ type chain struct {
 	sent     int
 	events   []model.Event
 }
+
+func (c *chain) Account() model.Address { return model.Address{5} }
+
+func (c *chain) Funds() model.Funds { return model.Funds{} }
+
+func (c *chain) BlockTime() time.Duration { return 2 * time.Second }
 
 func (c *chain) PassCode(_, _ string) []byte { return nil }
 

@@ -67,6 +67,8 @@ type Order struct {
 	NotMoved  bool          `json:"-"` // its last move failed
 	Secret    string        `json:"-"` // of its link
 	Maker     account.Maker `json:"-"`
+	// Wait is about how long it will take until the pass arrives; 0 if nobody knows. Only Look sets it.
+	Wait time.Duration `json:"-"`
 }
 
 // NewOrder asks for a claim link. Only ID is required.

@@ -50,8 +50,9 @@ type Config struct {
 
 // Service makes and gives passes. Safe for concurrent use.
 type Service struct {
-	cfg  Config
-	made sync.Map // has each collection as a model.TokenRef, for readers that must not wait for a write
+	cfg       Config
+	startedAt time.Time
+	made      sync.Map // has each collection as a model.TokenRef, for readers that must not wait for a write
 
 	mu          sync.Mutex // guards what follows, and the order of writes
 	collections map[model.Address]*collection
@@ -91,7 +92,7 @@ func New(cfg Config) (*Service, error) {
 		return nil, fault.Wrap(op, err)
 	}
 	s := &Service{cfg: cfg, collections: all, links: map[model.Hash]link{}, changed: make(chan struct{}),
-		factories: map[model.ChainID]State{}}
+		factories: map[model.ChainID]State{}, startedAt: time.Now().UTC()}
 	if err := cfg.Records.Scan(nil, nil, s.loadRecord); err != nil {
 		return nil, fault.Wrap(op, err)
 	}

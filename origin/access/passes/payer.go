@@ -12,6 +12,9 @@ import (
 type Payer interface {
 	// Account returns the address of the operator's key.
 	Account() model.Address
+	// Funds and BlockTime ask no provider.
+	Funds() model.Funds
+	BlockTime() time.Duration
 	// PassCode and SaleCode return the creation code of a collection and of a sale, and AddressOf where Deploy puts
 	// it. SaleCode fails with Invalid for terms that the contract would refuse at that time.
 	PassCode(name, symbol string) []byte
@@ -25,7 +28,10 @@ type Payer interface {
 	// The block of a pass is one that States has returned.
 	Mint(ctx context.Context, pass model.PassAt, as model.PassState, log model.PaymentLog) error
 	Renew(ctx context.Context, pass model.PassAt, by time.Duration, log model.PaymentLog) error
+	// Only Burn and MintAgain may use the last of the account's money. BurnToMove makes sure that MintAgain can follow.
 	Burn(ctx context.Context, pass model.PassAt, log model.PaymentLog) error
+	BurnToMove(ctx context.Context, pass model.PassAt, log model.PaymentLog) error
+	MintAgain(ctx context.Context, pass model.PassAt, as model.PassState, log model.PaymentLog) error
 
 	// States reads passes at the newest block. The Ledger has learnt of all reorgs up to that block.
 	States(ctx context.Context, pass model.Address, ids ...string) ([]model.PassState, model.BlockRef, error)

@@ -66,7 +66,8 @@ type storedCollection struct {
 
 type storedGift struct {
 	Gift
-	Taken bool `json:"taken,omitempty"`
+	Taken   bool      `json:"taken,omitempty"`
+	AskedAt time.Time `json:"asked_at,omitzero"`
 }
 
 // Store keeps collections and gifts; a *kv.Bucket is one.
@@ -90,7 +91,7 @@ func saveCollection(s Store, c Collection) error {
 func saveGifts(s Store, contract model.Address, gifts ...*pass) error {
 	keys, values := make([][]byte, len(gifts)), make([][]byte, len(gifts))
 	for i, g := range gifts {
-		raw, err := json.Marshal(storedGift{g.Gift, g.taken})
+		raw, err := json.Marshal(storedGift{g.Gift, g.taken, g.AskedAt})
 		if err != nil {
 			return err
 		}
@@ -120,7 +121,7 @@ func load(s Store) (map[model.Address]*collection, error) {
 			return false, fault.New(op, fault.Corrupt, "gift %d of %s: %v", g.Number, at, err)
 		}
 		c.numbered++
-		c.passes[g.Number] = &pass{Gift: g.Gift, taken: g.Taken, doubtful: true} // this may be a restored backup
+		c.passes[g.Number] = &pass{Gift: g.Gift, AskedAt: g.AskedAt, taken: g.Taken, doubtful: true} // this may be a restored backup
 		return true, nil
 	})
 	return out, err

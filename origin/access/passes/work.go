@@ -17,6 +17,9 @@ import (
 // errOutdated ends a step that began before a reorg. It starts over.
 var errOutdated = fault.New("origin/access/passes", fault.Unavailable, "a reorg undid an earlier transaction")
 
+// untilTomorrow is the detail of a step that waits for the next day's budget.
+const untilTomorrow = "the operator's daily budget is used up: this continues tomorrow"
+
 // work is one step for a collection, while it runs.
 type work struct {
 	*Service
@@ -72,7 +75,7 @@ func (w work) after(step, was string, out model.Outcome, err error) (State, stri
 func (w work) delayed(step, was string, err error) string {
 	detail := fault.Public(err)
 	if fault.KindOf(err) == fault.TooMany && !errors.Is(err, sponsor.ErrBudgetTooSmall) {
-		detail = "the operator's daily budget is used up: this continues tomorrow"
+		detail = untilTomorrow
 	}
 	if detail != was && !errors.Is(err, errOutdated) {
 		w.cfg.Log.Warn("step is retried", zap.String("step", step), zap.Stringer("contract", w.c.Contract), zap.Error(err))

@@ -12,10 +12,6 @@ import (
 	"github.com/streamgate/streamgate/origin/access/sponsor"
 )
 
-// mintHeadroom makes the burn of a move wait until the day's budget also covers the minting, which takes up to three
-// times its gas. Otherwise the viewer could be without a pass until tomorrow.
-const mintHeadroom = 3
-
 // attempt is one try at a change. It carries out the effects of change_state.go. Before it signs a transaction it
 // reads the chain, so repeating it is harmless even after the Ledger has forgotten the payment.
 type attempt struct {
@@ -50,9 +46,9 @@ func (a *attempt) run(ctx context.Context) (err error) {
 		case readPass:
 			ev, err = a.readPass(ctx)
 		case burnPass:
-			ev, err = a.saveAndPay(ctx, func(log model.PaymentLog) error { return a.payer.Burn(ctx, a.readAt, log) })
+			ev, err = a.saveAndPay(ctx, func(log model.PaymentLog) error { return a.burn(ctx, log) })
 		case mintPass:
-			ev, err = a.saveAndPay(ctx, func(log model.PaymentLog) error { return a.payer.Mint(ctx, a.readAt, e.as, log) })
+			ev, err = a.saveAndPay(ctx, func(log model.PaymentLog) error { return a.payer.MintAgain(ctx, a.readAt, e.as, log) })
 		case renewPass:
 			ev, err = a.pay(ctx, func(log model.PaymentLog) error { return a.payer.Renew(ctx, a.readAt, e.by, log) })
 		case retryLater:
@@ -83,15 +79,21 @@ func (a *attempt) job(at phase) sponsor.Job {
 	}
 	switch {
 	case at == minting:
-		// It may use the team's share. A stranger whose pass a burn took must not wait for any budget.
 		job.Key += "/" + mintSuffix
-		job.Unlimited = !ch.Owed.IsZero()
+		job.Unlimited = true // somebody is without their pass
 	case ch.Kind == takeBack:
 		job.Unlimited = true // or a refunded buyer would watch until tomorrow
 	case ch.Kind == move:
-		job.Claim, job.Headroom = job.Key, mintHeadroom
+		job.Claim = job.Key
 	}
 	return job
+}
+
+func (a *attempt) burn(ctx context.Context, log model.PaymentLog) error {
+	if a.state.Kind == move {
+		return a.payer.BurnToMove(ctx, a.readAt, log)
+	}
+	return a.payer.Burn(ctx, a.readAt, log)
 }
 
 func (a *attempt) readPass(ctx context.Context) (event, error) {

@@ -65,15 +65,29 @@ func (l *Ledger) spent(s sum) (*big.Int, error) {
 	return new(big.Int).SetBytes(raw), err
 }
 
+// Budget is a chain's budget for today, in wei.
+type Budget struct {
+	DailyLimit  *big.Int
+	Spent       *big.Int // with what is reserved for pending transactions
+	ClaimsShare *big.Int // of the limit
+	ClaimsLeft  *big.Int
+}
+
+// Budget returns today's budget of a chain that the Ledger pays on. If the store fails, nothing is left for claims.
+func (l *Ledger) Budget(chain model.ChainID) Budget {
+	day := l.sumsOf(chain, today())
+	all, allErr := l.spent(day.all)
+	claims, claimsErr := l.spent(day.claims)
+	left := slices.MinFunc([]*big.Int{new(big.Int).Sub(day.all.limit, all), new(big.Int).Sub(day.claims.limit, claims)}, (*big.Int).Cmp)
+	if allErr != nil || claimsErr != nil || left.Sign() < 0 {
+		left.SetInt64(0)
+	}
+	return Budget{DailyLimit: day.all.limit, Spent: all, ClaimsShare: day.claims.limit, ClaimsLeft: left}
+}
+
 // leftForClaims reports whether viewers' claims have any budget left today.
 func (l *Ledger) leftForClaims(chain model.ChainID) bool {
-	day := l.sumsOf(chain, today())
-	for _, s := range []sum{day.all, day.claims} {
-		if spent, err := l.spent(s); err != nil || spent.Cmp(s.limit) >= 0 {
-			return false
-		}
-	}
-	return true
+	return l.Budget(chain).ClaimsLeft.Sign() > 0
 }
 
 // rule is how a booking is checked against the day's budget.

@@ -46,8 +46,6 @@ type Job struct {
 	Claim string // id of a viewer's claim; empty for the team's jobs
 	// Unlimited lets the job exceed the daily budget. Its cost still counts.
 	Unlimited bool
-	// Headroom makes the job wait until the budget also covers so many times its cost, for what must follow it.
-	Headroom int64
 }
 
 // NewLedger reads the open payments, and hands them to their senders. The caller must run the Ledger.

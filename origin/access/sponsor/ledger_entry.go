@@ -49,7 +49,7 @@ func (e *entry) Signed(tx model.SignedTransaction) error {
 	case e.job.Unlimited || tx.Purpose == model.NonceFiller:
 		rule = unchecked
 	case tx.Purpose == model.FirstOffer:
-		cost, rule = new(big.Int).Mul(cost, big.NewInt(1+e.job.Headroom)), mustFit
+		rule = mustFit
 	}
 	if cost.Cmp(next.Booked) > 0 {
 		next.Day, next.Booked = today(), cost // also if the first offer was made on an earlier day

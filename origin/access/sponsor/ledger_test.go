@@ -59,7 +59,7 @@ func TestReplacementIsChargedToTodayAndMayOverdrawOnce(t *testing.T) {
 func TestOnlyUnlimitedJobsBeginBeyondTheBudget(t *testing.T) {
 	store := rows{}
 	l := newLedger(t, &fakes{}, store, 100)
-	if pend(l, sponsor.Job{Key: "move", Headroom: 3}, 26) != nil || pend(l, sponsor.Job{Key: "gift"}, 101) != nil {
+	if pend(l, sponsor.Job{Key: "claim", Claim: "1"}, 76) != nil || pend(l, sponsor.Job{Key: "gift"}, 101) != nil {
 		t.Error("a payment began that the budget does not cover")
 	}
 	gift := pend(l, sponsor.Job{Key: "gift"}, 100)
