@@ -31,10 +31,10 @@ const (
 )
 
 // Limits for clients that have not yet sent a token. One address may use at most a fifth of each,
-// 819, while others need none.
+// 1,638, while others need none. That is room for a thousand buyers on a venue's Wi-Fi.
 const (
-	maxConnections = 4096
-	maxRequests    = 4096 // including uploads and event streams
+	maxConnections = 8192
+	maxRequests    = 8192 // including uploads and event streams
 )
 
 // Config configures the API. Listener, TLS, Token and ReadGate are required.
