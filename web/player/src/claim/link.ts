@@ -11,6 +11,8 @@ export interface Claim {
   lasts_seconds?: number;
   state: 'open' | 'ended' | 'claiming' | 'claimed' | 'failed' | 'cancelled';
   delayed?: boolean;
+  /** About how long until the pass arrives, if the origin knows. */
+  wait_seconds?: number;
   wallet?: string;
   passkey_domain?: string;
   /** The public key of the passkey that has the pass. */

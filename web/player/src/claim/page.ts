@@ -8,6 +8,7 @@ import { el, make } from '../ui/dom';
 import { addressForm, type Chosen, choices, hasTyped, walletChoices, watchWallets } from './destination';
 import { ask, type Claim } from './link';
 import { domainOf, moveTo, passkeyChoices } from './passkey';
+import { pause, waitInWords } from './wait';
 
 const main = el('main');
 let claim: Claim | undefined;
@@ -134,22 +135,23 @@ function render(): void {
     const again = { label: 'Try again', action: 'retry', run: () => claimFor(async () => c.wallet ?? '') };
     show('no', t('You did not get the pass'), askSender, choices([again]));
   } else if (c.state === 'claiming') {
-    const late = t('It is taking longer than usual, but it is reserved for you. Open this link again later.');
-    show('turn', t('Your pass is on its way'), ...(c.delayed ? [note(late)] : []));
-    follow(c);
+    const wait = make('p', { class: 'soft', role: 'status' }, waitInWords(c));
+    show('turn', t('Your pass is on its way'), wait);
+    follow(c, wait);
   } else show('no', t('This link no longer works'), askSender);
 }
 
-/** Asks until something has changed. */
-function follow(c: Claim): void {
-  timer = window.setTimeout(
-    async () => {
-      claim = await ask(':read').catch(() => c);
-      if (claim.state === c.state && claim.delayed === c.delayed) follow(c);
-      else render();
-    },
-    c.delayed ? 5_000 : 500,
-  );
+/** Asks until the state has changed, and keeps the expected wait up to date. */
+function follow(c: Claim, wait: HTMLElement): void {
+  timer = window.setTimeout(async () => {
+    const next = await ask(':read').catch(() => undefined);
+    if (!wait.isConnected) return; // the page was drawn again meanwhile, and asks by itself
+    claim = next ?? c;
+    if (claim.state !== c.state) return render();
+    const text = next && waitInWords(next);
+    if (text !== undefined && text !== wait.textContent) wait.textContent = text; // screen readers read each change
+    follow(claim, wait);
+  }, pause(c));
 }
 
 addEventListener('hashchange', () => location.reload());
