@@ -61,6 +61,21 @@ func (o *Operator) RevokeRole(ctx context.Context, contract model.Address, name 
 	return o.transact(ctx, "operator.RevokeRole", contract, data, err)
 }
 
+// EnsureRole grants or revokes a role of an AccessPass, unless that would change nothing. It reports whether a change
+// was needed. The key needs the admin role for one.
+func (o *Operator) EnsureRole(ctx context.Context, contract model.Address, name string, account model.Address, want bool) (bool, error) {
+	has, err := o.HasRole(ctx, contract, name, account)
+	if err != nil || has == want {
+		return false, err
+	}
+	if want {
+		_, err = o.GrantRole(ctx, contract, name, account)
+	} else {
+		_, err = o.RevokeRole(ctx, contract, name, account)
+	}
+	return true, err
+}
+
 // HasRole reports whether an account has a role of an AccessPass.
 func (o *Operator) HasRole(ctx context.Context, contract model.Address, name string, account model.Address) (bool, error) {
 	r, err := RoleHash(name)

@@ -71,6 +71,8 @@ type Contracts interface {
 	Mint(ctx context.Context, d TxOptions, contract, to model.Address, id string, until time.Time) (TxResult, error)
 	Transfer(ctx context.Context, d TxOptions, contract, to model.Address, id string) (TxResult, error)
 	SetRole(ctx context.Context, d TxOptions, contract model.Address, role string, account model.Address, has bool) (TxResult, error)
+	// SetAllRoles goes on after a collection has failed, and reports that in its result.
+	SetAllRoles(ctx context.Context, d TxOptions, what AllRoles) (RoleChanges, error)
 	OwnerOf(ctx context.Context, rpc string, contract model.Address, id string) (model.Address, error)
 	// Sell deploys a sale of passes and gives it the minter role.
 	Sell(ctx context.Context, d TxOptions, what Sell) (TxResult, error)
