@@ -29,6 +29,9 @@ func passCall(
 		if out["can_still_watch"] == true {
 			fmt.Fprintln(d.Err, stillWatching)
 		}
+		if warning, has := out["warning"].(string); has {
+			fmt.Fprintln(d.Err, "warning:", printable(warning))
+		}
 		if api.json {
 			return printJSON(d.Out, out)
 		}

@@ -45,7 +45,8 @@ func passesLinksCmd(d Deps, api *apiFlags) *cobra.Command {
 			return withAPI(api, func(c *client.Client) error {
 				var out struct {
 					walletlist.Orders
-					CSV string `json:"csv,omitempty"`
+					CSV     string `json:"csv,omitempty"`
+					Warning string `json:"warning,omitempty"`
 				}
 				q := url.Values{"column": {column}, "dry_run": {strconv.FormatBool(dryRun)}}
 				path := client.Path("/v1/passes/%s/claim_links", args[0]) + ":import?" + q.Encode()
@@ -53,6 +54,9 @@ func passesLinksCmd(d Deps, api *apiFlags) *cobra.Command {
 					return err
 				}
 				printNotes(d.Err, out.Notes)
+				if out.Warning != "" {
+					fmt.Fprintln(d.Err, "warning:", printable(out.Warning))
+				}
 				switch {
 				case len(out.Orders.Orders) == 0:
 					return usagef("%s has nobody in it: want an order id, a mail address or a name on each line", args[1])

@@ -110,3 +110,43 @@ func TestTakingAPassBackSaysThatTheViewerCanStillWatch(t *testing.T) {
 		}
 	}
 }
+
+func TestWarningsAboutLinksGoToStandardError(t *testing.T) {
+	answer := func(w http.ResponseWriter, _ *http.Request) {
+		fmt.Fprint(w, `{"state":"open","url":"the link","orders":[{"order_id":"1"}],"csv":"the file","warning":"too many"}`)
+	}
+	list := saved(t, "orders.txt", "1\n")
+	for typed, want := range map[string]string{
+		"link " + one + " 1":                       "the link",
+		"links " + one + " " + list:                "the file",
+		"links " + one + " " + list + " --dry-run": "ORDER_ID",
+	} {
+		code, out, errs := call(t, answer, strings.Fields("passes "+typed)...)
+		if code != ExitDone || !strings.HasPrefix(out, want) || strings.Contains(out, "too many") || errs != "warning: too many\n" {
+			t.Errorf("%s: %d %q %q", typed, code, out, errs)
+		}
+	}
+}
+
+func TestPassesPaymentsPrintsFiguresAndRemedies(t *testing.T) {
+	const body = `{"chains":[{"chain":137,"account":"0xPayer","balance_wei":"20000000000000000000",
+		"reserve_wei":"10000000000000000","pass_cost_wei":"100000000000000","daily_limit_wei":"1000000000000000000",
+		"spent_wei":"0","claims_left_wei":"750000000000000000","open_links":3,
+		"warnings":[{"code":"new","urgent":true,"detail":"it burns","remedy":"put it out"}]}]}`
+	const want = `chain     137
+account   0xPayer
+balance   20 POL, with a reserve of 0.01 POL for taking passes back; a pass costs about 0.0001 POL
+today     0 POL of 1 POL spent; 0.75 POL left for claims
+links     3 unused
+waiting   nothing
+URGENT    it burns
+          → put it out
+`
+	answer := func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, body) }
+	if code, out, errs := call(t, answer, "passes", "payments"); code != ExitDone || out != want {
+		t.Errorf("%d %s\n%s", code, errs, out)
+	}
+	if _, out, _ := call(t, answer, "passes", "payments", "--json"); withoutSpaces(out) != withoutSpaces(body) {
+		t.Errorf("with --json: %s", out)
+	}
+}

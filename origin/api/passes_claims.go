@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/hex"
+	"math"
 	"net/http"
 	"strings"
 
@@ -39,6 +40,7 @@ type claimBody struct {
 	Lasts    int64             `json:"lasts_seconds,omitempty"`
 	State    passes.OrderState `json:"state"`
 	Delayed  bool              `json:"delayed,omitempty"`
+	Wait     int64             `json:"wait_seconds,omitempty"` // about how long until the pass arrives
 	Wallet   string            `json:"wallet,omitempty"`
 	Videos   []claimVideo      `json:"videos"`
 
@@ -157,6 +159,7 @@ func (s *Server) sendClaim(w http.ResponseWriter, r *http.Request, secret string
 		out.Replaces = !o.Wallet.IsZero()
 	case !o.Wallet.IsZero():
 		out.Wallet, out.Delayed = evm.Checksum(o.Wallet), o.State == passes.OrderClaiming && o.Detail != ""
+		out.Wait = int64(math.Ceil(o.Wait.Seconds()))
 	}
 	if out.State == passes.OrderClaimed {
 		out.Videos, out.Passkey, out.MoveNonce, out.NotMoved = s.videosToWatch(c), o.Passkey, o.MoveNonce, o.NotMoved

@@ -37,11 +37,12 @@ func orderOf(o passes.Order) orderBody {
 // claimLink is an order with its link.
 type claimLink struct {
 	orderBody
-	URL string `json:"url"`
+	URL     string `json:"url"`
+	Warning string `json:"warning,omitempty"`
 }
 
 func (s *Server) linkOf(r *http.Request, o passes.Order) claimLink {
-	return claimLink{orderOf(o), s.pageURL(r) + "claim#" + o.Secret}
+	return claimLink{orderBody: orderOf(o), URL: s.pageURL(r) + "claim#" + o.Secret}
 }
 
 // makeClaimLink answers POST /v1/passes/{contract}/claim_links {order_id, name, lasts_seconds}.
@@ -56,7 +57,11 @@ func (s *Server) makeClaimLink(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	notePass(r, contract, "token_id", made[0].Token)
-	return rest.Send(w, http.StatusOK, s.linkOf(r, made[0]))
+	out := s.linkOf(r, made[0])
+	if out.State == passes.OrderOpen {
+		out.Warning = s.Passes.LinksWarning(contract)
+	}
+	return rest.Send(w, http.StatusOK, out)
 }
 
 // importClaimLinks answers POST /v1/passes/{contract}/claim_links:import?column=&dry_run=. The body is a list.
@@ -75,18 +80,20 @@ func (s *Server) importClaimLinks(w http.ResponseWriter, r *http.Request) error 
 	}
 	var out struct {
 		walletlist.Orders
-		CSV string `json:"csv,omitempty"`
+		CSV     string `json:"csv,omitempty"`
+		Warning string `json:"warning,omitempty"`
 	}
 	if out.Orders, err = walletlist.ReadOrders(raw, r.URL.Query().Get("column"), maxListedWallets); err != nil {
 		return err
 	}
-	if dryRun {
-		notePass(r, contract, "links", "0")
-		return rest.Send(w, http.StatusOK, out)
-	}
 	var wanted []passes.NewOrder
 	for _, o := range out.Orders.Orders {
 		wanted = append(wanted, passes.NewOrder{ID: o.ID, Name: o.Name})
+	}
+	if dryRun {
+		notePass(r, contract, "links", "0")
+		out.Warning = s.Passes.LinksWarning(contract, wanted...)
+		return rest.Send(w, http.StatusOK, out)
 	}
 	made, err := s.Passes.Links(contract, Caller(r.Context()).Maker(), wanted...)
 	if err != nil {
@@ -100,6 +107,7 @@ func (s *Server) importClaimLinks(w http.ResponseWriter, r *http.Request) error 
 			textfile.LaterCell(wanted[i].ID), s.linkOf(r, o).URL, o.State)
 	}
 	out.CSV = string(csv)
+	out.Warning = s.Passes.LinksWarning(contract)
 	return rest.Send(w, http.StatusOK, out)
 }
 

@@ -178,6 +178,8 @@ func (s *Server) accountRoutes() []rest.Route {
 			Action: "claimLink.cancel", Secret: true},
 		{Pattern: "POST /v1/passes/{contract}/claim_links:replace", Scope: account.VideosWrite,
 			Handle: s.replaceClaimLink, Action: "claimLink.replace", Secret: true},
+		// passes_payments.go. Editors and operators both need it, and it names nobody.
+		{Pattern: "GET /v1/payments", Scope: account.VideosRead, Handle: s.getPayments},
 		// passes_sales.go
 		{Pattern: "GET /v1/passes/{contract}/sales", Scope: account.VideosRead, Handle: s.listPassSales},
 		{Pattern: "POST /v1/passes/{contract}/sales", Scope: account.VideosWrite, Handle: s.sellPasses,

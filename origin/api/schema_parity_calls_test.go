@@ -102,6 +102,7 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 	{"ClaimLinkService.CancelClaimLink", "POST " + crewPath + "/claim_links:cancel", `{"order_id":"1"}`,
 		`{"contract":"` + crew + `","order_id":"1"}`},
 	{"ClaimLinkService.ListClaimLinks", "GET " + crewPath + "/claim_links", ``, `{"contract":"` + crew + `"}`},
+	{"PaymentService.GetPayments", "GET /v1/payments", ``, `{}`},
 	{"PassSaleService.SellPasses", "POST " + crewPath + "/sales", `{"number":3,"by_wallet":true}`,
 		`{"contract":"` + crew + `","number":3,"by_wallet":true}`},
 	{"PassSaleService.ListPassSales", "GET " + crewPath + "/sales", ``, `{"contract":"` + crew + `"}`},

@@ -64,6 +64,7 @@ export type Name =
   | 'getOffer'
   | 'getPass'
   | 'getPassPicture'
+  | 'getPayments'
   | 'getPoster'
   | 'getProgress'
   | 'getRecipient'

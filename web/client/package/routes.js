@@ -52,6 +52,7 @@ export const routes = {
   getOffer: {"method":"GET","path":"/v1/videos/{video}/offer","query":["fields"]},
   getPass: {"method":"GET","path":"/v1/passes/{contract}","query":["chain","fields"]},
   getPassPicture: {"method":"GET","path":"/v1/passes/{contract}/picture"},
+  getPayments: {"method":"GET","path":"/v1/payments","query":["fields"]},
   getPoster: {"method":"GET","path":"/v1/videos/{video}/poster","query":["version"]},
   getProgress: {"method":"GET","path":"/v1/videos/{video}/progress","query":["fields"]},
   getRecipient: {"method":"GET","path":"/v1/recipient","query":["fields"]},

@@ -1095,6 +1095,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/payments": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the balance, today's budget and the waiting steps on each chain, with warnings */
+        get: operations["getPayments"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/whoami": {
         parameters: {
             query?: never;
@@ -3052,6 +3069,8 @@ export interface components {
             url?: string;
             /** @description The order is cancelled, but the transaction that burns its pass still waits or has failed. */
             can_still_watch?: boolean;
+            /** @description Only when a link is made: the unused links cost more than a day's share of the budget, or than the account has. */
+            warning?: string;
         };
         /** @description A person or order of a list. */
         ListedOrder: {
@@ -3067,6 +3086,8 @@ export interface components {
             notes: components["schemas"]["ReadNote"][];
             /** @description A file with the columns name, order_id, url and state. Missing after a dry run. */
             csv?: string;
+            /** @description The unused links cost more than a day's share of the budget, or than the account has. A dry run counts the links that it would make. */
+            warning?: string;
         };
         /** @description A page of orders. */
         ListClaimLinksResponse: {
@@ -4132,6 +4153,67 @@ export interface components {
         };
         /** @description The sale is being ended. */
         EndPassSaleResponse: Record<string, unknown>;
+        /** @description How the operator's payments are doing. */
+        Payments: {
+            /** @description Empty if nobody pays for passes. */
+            chains: components["schemas"]["ChainPayments"][];
+        };
+        /** @description The payments on one chain. Amounts are decimal numbers of wei. */
+        ChainPayments: {
+            chain: number;
+            /** @description That pays, and that is topped up. */
+            account: components["schemas"]["Address"];
+            /** @description This and the next three are missing until the chain has been read. It is read about once a minute. */
+            balance_wei?: string;
+            /** @description What is kept for taking 100 passes back. Other payments stop above it. */
+            reserve_wei?: string;
+            /** @description About what one pass costs at the present fees. */
+            pass_cost_wei?: string;
+            /** Format: date-time */
+            read_at?: string;
+            daily_limit_wei: string;
+            /** @description Today (UTC), with what is reserved for pending transactions. Taking passes back can exceed the limit. */
+            spent_wei: string;
+            /** @description The part of the limit that claims may use. */
+            claims_share_wei: string;
+            /** @description What they may still use today. */
+            claims_left_wei: string;
+            /** @description Claim links that nobody has used. */
+            open_links: number;
+            /** @description Unfinished steps. */
+            waiting: number;
+            /** @description Those of them that take a pass back. */
+            burns: number;
+            /** @description The step that has waited longest. */
+            oldest?: components["schemas"]["WaitingStep"];
+            /** @description The same among claims, moves and renewals. */
+            oldest_buyer?: components["schemas"]["WaitingStep"];
+            /** @description The same among those that take a pass back. */
+            oldest_burn?: components["schemas"]["WaitingStep"];
+            warnings: components["schemas"]["PaymentWarning"][];
+        };
+        /** @description A step whose transaction is not mined yet. */
+        WaitingStep: {
+            /** Format: date-time */
+            since: string;
+            /** @enum {string} */
+            step: "deploy" | "sell" | "gift" | "claim" | "renew" | "move" | "take_back";
+            /** @description Of its collection. */
+            contract: components["schemas"]["Address"];
+            /** @description Why it waits. Missing if nothing has gone wrong. */
+            detail?: string;
+        };
+        /** @description Trouble with payments, present or near. */
+        PaymentWarning: {
+            /** @enum {string} */
+            code: "account-empty" | "account-low" | "balance-unknown" | "budget-used-up" | "budget-low" | "burn-waits" | "buyer-waits" | "step-waits" | "too-many-links";
+            /** @description Viewers are affected now. */
+            urgent: boolean;
+            /** @description What is wrong, and what it means for buyers. */
+            detail: string;
+            /** @description What the operator should do. */
+            remedy: string;
+        };
         /** @enum {string} */
         MemberRole: "owner" | "editor" | "analyst" | "operator";
         /** @description Who makes a request. */
@@ -5426,6 +5508,8 @@ export interface components {
             /** @enum {string} */
             state: "open" | "ended" | "claiming" | "claimed" | "failed" | "cancelled";
             delayed?: boolean;
+            /** @description About how long until the pass arrives. Missing if that is not known, as with an empty account. */
+            wait_seconds?: number;
             wallet?: string;
             videos: {
                 title: string;
@@ -7505,6 +7589,29 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["EndPassSaleResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getPayments: {
+        parameters: {
+            query?: {
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description How the operator's payments are doing. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Payments"];
                 };
             };
             default: components["responses"]["Problem"];

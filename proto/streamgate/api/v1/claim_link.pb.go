@@ -45,6 +45,8 @@ type ClaimLink struct {
 	Url *string `protobuf:"bytes,9,opt,name=url,proto3,oneof" json:"url,omitempty"`
 	// The order is cancelled, but the transaction that burns its pass still waits or has failed.
 	CanStillWatch *bool `protobuf:"varint,10,opt,name=can_still_watch,json=canStillWatch,proto3,oneof" json:"can_still_watch,omitempty"`
+	// Only when a link is made: the unused links cost more than a day's share of the budget, or than the account has.
+	Warning       *string `protobuf:"bytes,11,opt,name=warning,proto3,oneof" json:"warning,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -147,6 +149,13 @@ func (x *ClaimLink) GetCanStillWatch() bool {
 		return *x.CanStillWatch
 	}
 	return false
+}
+
+func (x *ClaimLink) GetWarning() string {
+	if x != nil && x.Warning != nil {
+		return *x.Warning
+	}
+	return ""
 }
 
 type CreateClaimLinkRequest struct {
@@ -353,7 +362,10 @@ type ImportClaimLinksResponse struct {
 	Column int32       `protobuf:"varint,3,opt,name=column,proto3" json:"column,omitempty"`
 	Notes  []*ReadNote `protobuf:"bytes,4,rep,name=notes,proto3" json:"notes,omitempty"`
 	// A file with the columns name, order_id, url and state. Missing after a dry run.
-	Csv           *string `protobuf:"bytes,5,opt,name=csv,proto3,oneof" json:"csv,omitempty"`
+	Csv *string `protobuf:"bytes,5,opt,name=csv,proto3,oneof" json:"csv,omitempty"`
+	// The unused links cost more than a day's share of the budget, or than the account has. A dry run counts the links
+	// that it would make.
+	Warning       *string `protobuf:"bytes,6,opt,name=warning,proto3,oneof" json:"warning,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -419,6 +431,13 @@ func (x *ImportClaimLinksResponse) GetNotes() []*ReadNote {
 func (x *ImportClaimLinksResponse) GetCsv() string {
 	if x != nil && x.Csv != nil {
 		return *x.Csv
+	}
+	return ""
+}
+
+func (x *ImportClaimLinksResponse) GetWarning() string {
+	if x != nil && x.Warning != nil {
+		return *x.Warning
 	}
 	return ""
 }
@@ -679,7 +698,7 @@ var File_streamgate_api_v1_claim_link_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\n" +
-	"\"streamgate/api/v1/claim_link.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xf3\x03\n" +
+	"\"streamgate/api/v1/claim_link.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x9e\x04\n" +
 	"\tClaimLink\x12\x19\n" +
 	"\border_id\x18\x01 \x01(\tR\aorderId\x12\x17\n" +
 	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x19\n" +
@@ -693,13 +712,16 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"created_at\x18\b \x01(\v2\x1a.google.protobuf.TimestampR\tcreatedAt\x12\x15\n" +
 	"\x03url\x18\t \x01(\tH\x04R\x03url\x88\x01\x01\x12+\n" +
 	"\x0fcan_still_watch\x18\n" +
-	" \x01(\bH\x05R\rcanStillWatch\x88\x01\x01B\a\n" +
+	" \x01(\bH\x05R\rcanStillWatch\x88\x01\x01\x12\x1d\n" +
+	"\awarning\x18\v \x01(\tH\x06R\awarning\x88\x01\x01B\a\n" +
 	"\x05_nameB\t\n" +
 	"\a_detailB\t\n" +
 	"\a_walletB\x10\n" +
 	"\x0e_lasts_secondsB\x06\n" +
 	"\x04_urlB\x12\n" +
-	"\x10_can_still_watch\"\x9d\x01\n" +
+	"\x10_can_still_watchB\n" +
+	"\n" +
+	"\b_warning\"\x9d\x01\n" +
 	"\x16CreateClaimLinkRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1f\n" +
@@ -715,14 +737,17 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\vListedOrder\x12\x19\n" +
 	"\border_id\x18\x01 \x01(\tR\aorderId\x12\x17\n" +
 	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01B\a\n" +
-	"\x05_name\"\xd8\x01\n" +
+	"\x05_name\"\x83\x02\n" +
 	"\x18ImportClaimLinksResponse\x126\n" +
 	"\x06orders\x18\x01 \x03(\v2\x1e.streamgate.api.v1.ListedOrderR\x06orders\x12\x1a\n" +
 	"\bheadings\x18\x02 \x03(\tR\bheadings\x12\x16\n" +
 	"\x06column\x18\x03 \x01(\x05R\x06column\x121\n" +
 	"\x05notes\x18\x04 \x03(\v2\x1b.streamgate.api.v1.ReadNoteR\x05notes\x12\x15\n" +
-	"\x03csv\x18\x05 \x01(\tH\x00R\x03csv\x88\x01\x01B\x06\n" +
-	"\x04_csv\"d\n" +
+	"\x03csv\x18\x05 \x01(\tH\x00R\x03csv\x88\x01\x01\x12\x1d\n" +
+	"\awarning\x18\x06 \x01(\tH\x01R\awarning\x88\x01\x01B\x06\n" +
+	"\x04_csvB\n" +
+	"\n" +
+	"\b_warning\"d\n" +
 	"\x16CancelClaimLinkRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1f\n" +

@@ -12,6 +12,7 @@ import { useAct } from '../use';
 import { LinksForList } from './linkslist';
 import { Field, StillWatching, submit, usePaged } from './parts';
 import type { Pass, Schemas } from './pass';
+import { LinksWarning } from './payments';
 
 type Link = Schemas['ClaimLink'];
 
@@ -96,6 +97,7 @@ function OneLink({ path, made }: { path: string; made: () => void }): JSX.Elemen
               : t('The link for {who} was used or cancelled. For another pass, enter a new order number.', { who })}
           </p>
           {link.state === 'open' && <Copy text={link.url ?? ''} of={t('Claim link')} />}
+          <LinksWarning text={link.warning} />
         </div>
       )}
     </form>

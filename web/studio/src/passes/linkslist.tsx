@@ -10,6 +10,7 @@ import { Choose, save } from '../ui/files';
 import { type ReadNote, ReadNotes } from '../ui/readnotes';
 import { useAct } from '../use';
 import type { Schemas } from './pass';
+import { LinksWarning } from './payments';
 
 type Answer = Omit<Schemas['ImportClaimLinksResponse'], 'notes'> & { notes: ReadNote[] };
 
@@ -75,6 +76,7 @@ export function LinksForList({ path, made }: { path: string; made: () => void })
                 ? t('{n} people, beginning with {first}', { n: read.orders.length, first })
                 : t('Nobody was found.'))}
         </p>
+        <LinksWarning text={read?.warning} />
         {read && <ReadNotes notes={read.notes} />}
         {read && first && (
           <p>

@@ -11,6 +11,7 @@ import { Failed, Fault, Skeleton } from '../ui/bits';
 import { useAct, useLoad } from '../use';
 import { Field, Picture, submit, useFollow } from './parts';
 import { type Collection, type Pass, type PassAt, pageOf, pathOf, type Schemas, same } from './pass';
+import { PaymentFigures, PaymentNotices, usePayments } from './payments';
 import { NotCreated } from './retry';
 import { span, Validity } from './validity';
 
@@ -24,6 +25,7 @@ export function PassList(): JSX.Element {
   );
   const used = useLoad<{ contracts: PassAt[] }>('/v1/contracts?fields=chain,contract').data?.contracts ?? [];
   const found = useContracts(used);
+  const payments = usePayments();
   const [making, setMaking] = useState(false);
   const may = useMay('videos:write');
   if (!list.data) return list.error ? <Failed error={list.error} again={list.reload} /> : <Skeleton />;
@@ -44,6 +46,7 @@ export function PassList(): JSX.Element {
           </button>
         )}
       </div>
+      <PaymentNotices chains={payments} />
       {making && <Create close={() => setMaking(false)} />}
       {chains.length === 0 && <p class="note lower">{t('To create passes here, ask the operator to sponsor them.')}</p>}
       <div class="sheet">
@@ -67,6 +70,9 @@ export function PassList(): JSX.Element {
           </button>
         </p>
       )}
+      {payments.map((status) => (
+        <PaymentFigures key={status.chain} status={status} named={payments.length > 1} />
+      ))}
     </>
   );
 }

@@ -14,6 +14,7 @@ import { Links } from './links';
 import { about } from './list';
 import { Picture } from './parts';
 import { type Pass, pageOf, pathOf, type Schemas } from './pass';
+import { PaymentNotices, usePayments } from './payments';
 import { NotCreated } from './retry';
 import { Sales } from './sales';
 
@@ -24,6 +25,7 @@ export function PassPage({ id, part }: { id: string; part: string }): JSX.Elemen
   const at = { chain: Number(chain), contract };
   const { data: pass, error, reload } = useLoad<Pass>(pathOf(at), 3_000);
   const [found] = useContracts(pass && !pass.collection ? [at] : []);
+  const payments = usePayments().filter((p) => p.chain === at.chain);
   const seesPeople = useMay('sessions:read');
   if (!pass && (absent(error) || !at.chain)) {
     const back = (
@@ -56,6 +58,7 @@ export function PassPage({ id, part }: { id: string; part: string }): JSX.Elemen
           )}
         </div>
       </div>
+      {pass.collection && <PaymentNotices chains={payments} />}
       {seesPeople && pass.collection && <Kept pass={pass} />}
       <div class="two">
         <div>

@@ -1,0 +1,64 @@
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/client"
+	"github.com/streamgate/streamgate/internal/model/paystatus"
+)
+
+func passesPaymentsCmd(d Deps, api *apiFlags) *cobra.Command {
+	cmd := &cobra.Command{Use: "payments", Short: "Show the paying account, today's budget and what is waiting",
+		Long: `Show the balance of the account that pays for passes, today's budget and the waiting steps on
+each chain. Each warning comes with its remedy. Warnings do not change the exit code.`,
+		Args: cobra.NoArgs, Example: "  streamgate passes payments"}
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		return withAPI(api, func(c *client.Client) error {
+			var answer json.RawMessage
+			if err := c.Call(cmd.Context(), "GET", "/v1/payments", nil, &answer); err != nil {
+				return err
+			}
+			if api.json {
+				return printJSON(d.Out, answer)
+			}
+			var report paystatus.Report
+			if err := json.Unmarshal(answer, &report); err != nil {
+				return err
+			}
+			if len(report.Chains) == 0 {
+				fmt.Fprintln(d.Out, "passes are not sponsored here: the operator has not set origin.claims")
+			}
+			for i, s := range report.Chains {
+				if i > 0 {
+					fmt.Fprintln(d.Out)
+				}
+				printPayments(d.Out, s, time.Now())
+			}
+			return nil
+		})
+	}
+	return cmd
+}
+
+func printPayments(w io.Writer, s paystatus.Status, now time.Time) {
+	line := func(name, text string) { fmt.Fprintf(w, "%-9s %s\n", name, printable(text)) }
+	line("chain", fmt.Sprint(uint64(s.Chain)))
+	line("account", s.Account)
+	line("balance", s.DescribeBalance())
+	line("today", s.DescribeBudget())
+	line("links", fmt.Sprintf("%d unused", s.OpenLinks))
+	line("waiting", s.DescribeWaits(now))
+	for _, warning := range s.Warnings {
+		label := "warning"
+		if warning.Urgent {
+			label = "URGENT"
+		}
+		line(label, warning.Says)
+		line("", "→ "+warning.Fix)
+	}
+}

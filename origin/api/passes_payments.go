@@ -1,0 +1,17 @@
+package api
+
+import (
+	"net/http"
+
+	"github.com/streamgate/streamgate/internal/model/paystatus"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// getPayments answers GET /v1/payments. The field chains is empty if nobody pays for passes.
+func (s *Server) getPayments(w http.ResponseWriter, _ *http.Request) error {
+	report := paystatus.Report{Chains: []paystatus.Status{}}
+	if s.Passes != nil {
+		report = s.Passes.Status()
+	}
+	return rest.Send(w, http.StatusOK, report)
+}
