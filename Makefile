@@ -358,6 +358,11 @@ bench-chain: setup build ## speed of backfill, large blocks, entitlements, login
 	$(GO) test ./test/e2e -run '^$$' -bench Owner -benchtime 30x -timeout 10m
 	$(GO) test ./test/e2e -run '^$$' -bench ProviderCalls -benchtime 1x -timeout 20m
 
+.PHONY: bench-claims
+bench-claims: setup build ## 1,000 claims at once at a limited provider, with 2 s and 12 s blocks, and the cut-off meanwhile; RUN=/^2s, FLAGS="-claims 5000"
+	contracts/install.sh
+	$(PAYMENTS) -run '^$$' -bench 'Claims$(RUN)' -benchtime 1x $(FLAGS)
+
 .PHONY: bench-catalog
 bench-catalog: setup build ## lists, search, publishing and keys with 100,000 videos, in the origin's own database and in PostgreSQL; a takeover and a sweep; FLAGS="-videos 10000"
 	$(GO) test ./test/bench/catalog -run '^$$' -bench Catalog -benchtime 1x -timeout 20m -args $(FLAGS)

@@ -73,7 +73,9 @@ func DecodeRevert(data []byte) string {
 	if text, err := abi.UnpackRevert(data); err == nil {
 		return text
 	}
-	for _, meta := range []*bind.MetaData{&bindings.AccessPassMetaData, &bindings.VideoRegistryMetaData, &bindings.PassSaleMetaData} {
+	ours := []*bind.MetaData{&bindings.AccessPassMetaData, &bindings.VideoRegistryMetaData, &bindings.PassSaleMetaData,
+		&bindings.PassMinterMetaData}
+	for _, meta := range ours {
 		parsed, err := meta.ParseABI()
 		if err != nil {
 			continue // cannot happen: the bindings are generated and tested

@@ -137,12 +137,8 @@ func (p *Payer) BurnToMove(ctx context.Context, t model.PassAt, log model.Paymen
 	if err != nil {
 		return err
 	}
-	mayMint, err := p.hasRole(ctx, t.Block, t.Contract, "minter", p.Account())
-	if err != nil {
+	if err := p.checkRole(ctx, t.Block, t.Contract, "minter"); err != nil {
 		return err
-	}
-	if !mayMint {
-		return fault.New("chain/payer.BurnToMove", fault.Conflict, `the operator's key lacks the role "minter"`)
 	}
 	return p.change(ctx, t, bindings.NewAccessPass().PackRevoke(id), sender.BeforeMint, log)
 }

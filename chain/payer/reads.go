@@ -38,6 +38,15 @@ func (p *Payer) IsAdmin(ctx context.Context, pass, account model.Address) (bool,
 	return p.hasRole(ctx, at, pass, "admin", account)
 }
 
+// checkRole fails with Conflict unless the key has a role.
+func (p *Payer) checkRole(ctx context.Context, at model.BlockRef, pass model.Address, name string) error {
+	has, err := p.hasRole(ctx, at, pass, name, p.Account())
+	if err == nil && !has {
+		return fault.New("chain/payer", fault.Conflict, "the operator's key lacks the role %q", name)
+	}
+	return err
+}
+
 func (p *Payer) hasRole(ctx context.Context, at model.BlockRef, pass model.Address, name string, account model.Address) (bool, error) {
 	const op = "chain/payer.hasRole"
 	role, err := operator.RoleHash(name)

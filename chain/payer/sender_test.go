@@ -215,13 +215,13 @@ func TestRecipientOfABurntPassIsFoundWithinTheProvidersRange(t *testing.T) {
 	w.blocks(1)
 	pass.Block, err = w.Head(t.Context())
 	must(t, err)
-	if to, err := w.Recipient(t.Context(), pass); err != nil || to != (model.Wallet{1}) {
+	if to, err := w.Recipient(t.Context(), pass, 0); err != nil || to != (model.Wallet{1}) {
 		t.Errorf("%s, %v", to, err)
 	}
 	w.proxy.Set(rpctest.Fault{LogRange: 6})
-	for _, searches := range []int{4, 1} { // the refused ranges are not tried again
+	for _, searches := range []int{2, 1} { // the refused ranges are not tried again
 		before := w.proxy.Saw("eth_getLogs")
-		to, err := w.Recipient(t.Context(), pass)
+		to, err := w.Recipient(t.Context(), pass, 0)
 		if got := w.proxy.Saw("eth_getLogs") - before; err != nil || !to.IsZero() || got != searches {
 			t.Errorf("%s after %d searches, want nobody after %d; %v", to, got, searches, err)
 		}

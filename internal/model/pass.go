@@ -15,6 +15,25 @@ type PassAt struct {
 	Block    BlockRef
 }
 
+// NewPass is a pass that is to be minted.
+type NewPass struct {
+	ID string // decimal
+	PassState
+}
+
+// PassBatch is passes of one contract that are minted together, and the block at which that was decided.
+type PassBatch struct {
+	Contract Address
+	Passes   []NewPass
+	Block    BlockRef
+}
+
+// PassHistory is what the chain's logs tell about a collection.
+type PassHistory struct {
+	Since uint64          // the block of its deployment; 0 if that is not known
+	Burnt map[string]bool // the ids of the passes that were ever burnt, as far as the provider's logs reach back
+}
+
 // PassData is the data of the events pass.*.
 type PassData struct {
 	Chain    ChainID `json:"chain_id"`

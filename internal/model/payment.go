@@ -79,5 +79,7 @@ type Funds struct {
 	Reserve *big.Int
 	// MintCost is about what minting one pass costs.
 	MintCost *big.Int
-	ReadAt   time.Time
+	// BatchSize is how many passes one transaction should mint at most.
+	BatchSize int
+	ReadAt    time.Time
 }

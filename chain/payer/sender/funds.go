@@ -24,6 +24,9 @@ const (
 	gasUseEvery = 10 * time.Minute
 	// followUpRounds is how long after its burn is mined the money for a move's minting is set aside.
 	followUpRounds = 3
+	// A batch of mintings takes at most maxBatchGas, half of what EIP-7825 allows, and batchesPerBlock of them fit into
+	// a block. So a burn that is sent after them still gets into the same one.
+	maxBatchGas, batchesPerBlock = 8_000_000, 10
 )
 
 // gasUse is what our calls take on this chain.
@@ -87,9 +90,11 @@ func (s *Sender) readFunds(ctx context.Context) (model.Funds, error) {
 		return model.Funds{}, err
 	}
 	charged := new(big.Int).Add(s.view.head.baseFee, offer.tip)
+	batchGas := min(s.view.head.gasLimit/batchesPerBlock, maxBatchGas)
 	s.view.funds = model.Funds{Balance: balance.ToInt(), ReadAt: time.Now().UTC(),
-		Reserve:  times(s.gas.cost(s.gas.burn(), offer.limit), reservedBurns),
-		MintCost: s.gas.cost(s.gas.mint(), charged)}
+		Reserve:   times(s.gas.cost(s.gas.burn(), offer.limit), reservedBurns),
+		MintCost:  s.gas.cost(s.gas.mint(), charged),
+		BatchSize: int(max(1, batchGas/withMargin(mintGas+s.gas.newState)))}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.funds = s.view.funds

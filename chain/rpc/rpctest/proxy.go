@@ -14,6 +14,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"golang.org/x/time/rate"
 
@@ -45,12 +46,13 @@ type Fault struct {
 	Words    string // the error with which Short refuses; empty for geth's
 	LogRange uint64 // refuses ranges of more blocks, with an unknown error; 0 for no limit
 
-	PerSecond    float64 // refuses calls above this rate, with bursts of a second's calls; 0 for no limit
-	Lag          Lag     // like Mixed, but also for nonces, estimates and receipts
-	LateReceipts uint64  // has no receipts for that many of the newest blocks
-	ExtraGas     uint64  // is added to estimates, as on Arbitrum while L1 is expensive
-	L1Fee        uint64  // is in each receipt, in wei, as on Base
-	Swallows     bool    // acknowledges transactions, and drops them
+	PerSecond    float64       // refuses calls above this rate, with bursts of a second's calls; 0 for no limit
+	Lag          Lag           // like Mixed, but also for nonces, estimates and receipts
+	LateReceipts uint64        // has no receipts for that many of the newest blocks
+	ExtraGas     uint64        // is added to estimates, as on Arbitrum while L1 is expensive
+	L1Fee        uint64        // is in each receipt, in wei, as on Base
+	Delay        time.Duration // is added to each request over HTTP, like a round trip
+	Swallows     bool          // acknowledges transactions, and drops them
 
 	late bool // this request reaches the lagging node
 }
@@ -67,6 +69,7 @@ type Proxy struct {
 	sockets map[net.Conn]struct{}
 	bodies  []string      // of all requests
 	limiter *rate.Limiter // of Fault.PerSecond
+	refused int           // calls that it has not allowed
 	behind  bool          // whether the last request reached the lagging node
 }
 
@@ -127,7 +130,18 @@ func (p *Proxy) Saw(text string) int {
 func (p *Proxy) overRate() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.fault.PerSecond > 0 && !p.limiter.Allow()
+	over := p.fault.PerSecond > 0 && !p.limiter.Allow()
+	if over {
+		p.refused++
+	}
+	return over
+}
+
+// Refused returns how many calls have exceeded Fault.PerSecond.
+func (p *Proxy) Refused() int {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.refused
 }
 
 // other alternates between the two nodes.
@@ -173,6 +187,7 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	p.bodies = append(p.bodies, string(body))
 	p.mu.Unlock()
 	f, _ := p.now()
+	time.Sleep(f.Delay)
 	if f.Mixed > 0 || f.Lag.Blocks > 0 {
 		f.late = p.other()
 	}

@@ -95,7 +95,7 @@ func (s *Service) Claim(secret string, to Recipient, valid func(account.Maker) b
 		err = fault.New(op, fault.Conflict, "this link has been used")
 	case p == nil || p.State == Failed:
 		next := *cmp.Or(p, &pass{Lasts: o.Lasts, history: history{Passkey: to.Passkey}})
-		next.Gift, next.doubtful = Gift{Wallet: to.Wallet, Number: o.Number, State: Waiting}, true
+		next.Gift = Gift{Wallet: to.Wallet, Number: o.Number, State: Waiting}
 		next.AskedAt = time.Now().UTC()
 		s.name(to.Wallet, o)
 		err = s.commit(c, &next)

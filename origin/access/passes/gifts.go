@@ -34,9 +34,9 @@ type pass struct {
 	AskedAt time.Time `json:"asked_at,omitzero"`
 	history
 
-	taken    bool   // it failed because its number was minted to another wallet
-	doubtful bool   // it may have been minted already
-	order    *order // nil unless it is for a claim link
+	taken bool   // it failed because its number was minted to another wallet
+	alone bool   // it is not minted in a batch
+	order *order // nil unless it is for a claim link
 }
 
 func (p *pass) id() string { return strconv.FormatInt(p.Number, 10) }
@@ -106,12 +106,12 @@ func (s *Service) Give(contract model.Address, wallets []model.Wallet, lasts int
 		p := &pass{Gift: Gift{Wallet: w, State: Waiting}, Lasts: lasts, AskedAt: now}
 		switch was := failed[w]; {
 		case was != nil:
-			p.Number, p.Lasts, p.history, p.doubtful = was.Number, was.Lasts, was.history, true
+			p.Number, p.Lasts, p.history = was.Number, was.Lasts, was.history
 		case lasts == 0 && last < maxGiven && c.passes[last+1] == nil:
 			last++
 			p.Number, added = last, added+1
 		default:
-			p.Number, p.doubtful, added = s.deriveNumber(c, w, used), true, added+1
+			p.Number, added = s.deriveNumber(c, w, used), added+1
 		}
 		giving = append(giving, p)
 	}

@@ -36,7 +36,7 @@ type chain struct {
 
 func (c *chain) Account() model.Address { return model.Address{5} }
 
-func (c *chain) Funds() model.Funds { return model.Funds{} }
+func (c *chain) Funds() model.Funds { return model.Funds{BatchSize: 10} }
 
 func (c *chain) BlockTime() time.Duration { return 2 * time.Second }
 
@@ -95,13 +95,21 @@ func (c *chain) Deploy(_ context.Context, _ model.Hash, _ []byte, log model.Paym
 }
 
 func (c *chain) Mint(ctx context.Context, t model.PassAt, as model.PassState, log model.PaymentLog) error {
-	if owner, _ := c.Recipient(ctx, t); !owner.IsZero() {
+	if owner, _ := c.Recipient(ctx, t, 0); !owner.IsZero() {
 		return fault.New("test", fault.Conflict, "token %s exists", t.ID)
 	}
 	return c.send(log, func() { c.owners[t.ID] = as.Owner })
 }
 
-func (c *chain) Recipient(_ context.Context, t model.PassAt) (model.Wallet, error) {
+func (c *chain) History(context.Context, model.Address, string, model.BlockRef) (model.PassHistory, error) {
+	return model.PassHistory{Burnt: map[string]bool{}}, nil
+}
+
+func (c *chain) DeployMinter(context.Context, model.Address, model.PaymentLog) error {
+	return fault.New("test", fault.Conflict, "the key is not an admin")
+}
+
+func (c *chain) Recipient(_ context.Context, t model.PassAt, _ uint64) (model.Wallet, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.owners[t.ID], nil

@@ -195,7 +195,7 @@ func (s *Service) cancel(contract model.Address, id string) (link, error) {
 		return link{}, err
 	}
 	// An unclaimed order is looked up on the chain too, because a restored database may have forgotten its claim.
-	p := cmp.Or(c.passes[o.Number], &pass{Gift: Gift{Number: o.Number, State: Waiting}, doubtful: true})
+	p := cmp.Or(c.passes[o.Number], &pass{Gift: Gift{Number: o.Number, State: Waiting}})
 	if !p.leaving() {
 		if p, err = p.with(change{Kind: takeBack}); err != nil {
 			return link{}, err
@@ -211,13 +211,13 @@ func (s *Service) cancel(contract model.Address, id string) (link, error) {
 func (s *Service) await(ctx context.Context, l link) Order {
 	for {
 		s.mu.Lock()
-		out, changed := s.view(l.collection, l.order), s.changed
+		out, stepped := s.view(l.collection, l.order), s.stepped
 		s.mu.Unlock()
 		if out.State != OrderClaiming && out.State != OrderCancelling || ctx.Err() != nil {
 			return out
 		}
 		select {
-		case <-changed:
+		case <-stepped:
 		case <-ctx.Done():
 		}
 	}

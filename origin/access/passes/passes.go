@@ -50,15 +50,18 @@ type Config struct {
 
 // Service makes and gives passes. Safe for concurrent use.
 type Service struct {
-	cfg       Config
-	startedAt time.Time
-	made      sync.Map // has each collection as a model.TokenRef, for readers that must not wait for a write
+	cfg         Config
+	startedAt   time.Time
+	minterTurns map[model.ChainID]turn
+	made        sync.Map // has each collection as a model.TokenRef, for readers that must not wait for a write
 
 	mu          sync.Mutex // guards what follows, and the order of writes
 	collections map[model.Address]*collection
-	factories   map[model.ChainID]State // of passkey accounts, on the chains that need one
-	links       map[model.Hash]link     // by linkKey
-	changed     chan struct{}           // closed and replaced when there is new work, or some is done
+	factories   map[model.ChainID]State       // of passkey accounts, on the chains that need one
+	links       map[model.Hash]link           // by linkKey
+	queues      map[model.ChainID][]time.Time // when the claims that wait for a transaction were made, in order
+	changed     chan struct{}                 // closed and replaced when there is new work, or some is done
+	stepped     chan struct{}                 // the same, but only when some is done
 }
 
 // collection is a Collection with its records.
@@ -72,11 +75,15 @@ type collection struct {
 	busy     map[int64]bool // passes that a worker has
 	reorgs   int            // how often one of its steps was reopened
 	saleNews int            // how often a sale was ended, or seen deployed
+	batches  batching
+
+	pastTurn turn              // guards past, instead of Service.mu
+	past     model.PassHistory // zero until it is read
 }
 
 func newCollection(c Collection) *collection {
 	return &collection{Collection: c, passes: map[int64]*pass{}, orders: map[model.Hash]*order{},
-		reserved: map[int64]*order{}, sales: map[model.Address]*sale{}, busy: map[int64]bool{}}
+		reserved: map[int64]*order{}, sales: map[model.Address]*sale{}, busy: map[int64]bool{}, pastTurn: newTurn()}
 }
 
 // New reads what is under way. The caller must run the Service and the Ledger.
@@ -92,7 +99,11 @@ func New(cfg Config) (*Service, error) {
 		return nil, fault.Wrap(op, err)
 	}
 	s := &Service{cfg: cfg, collections: all, links: map[model.Hash]link{}, changed: make(chan struct{}),
-		factories: map[model.ChainID]State{}, startedAt: time.Now().UTC()}
+		factories: map[model.ChainID]State{}, startedAt: time.Now().UTC(), stepped: make(chan struct{}),
+		queues: map[model.ChainID][]time.Time{}, minterTurns: map[model.ChainID]turn{}}
+	for chain := range cfg.Payers {
+		s.minterTurns[chain] = newTurn()
+	}
 	if err := cfg.Records.Scan(nil, nil, s.loadRecord); err != nil {
 		return nil, fault.Wrap(op, err)
 	}
@@ -284,7 +295,7 @@ func (s *Service) deployed(contract model.Address) (*collection, error) {
 	return c, err
 }
 
-// notify wakes the workers, and requests that wait for them. Needs s.mu.
+// notify wakes the workers. Needs s.mu.
 func (s *Service) notify() {
 	close(s.changed)
 	s.changed = make(chan struct{})

@@ -33,10 +33,19 @@ type Payer interface {
 	BurnToMove(ctx context.Context, pass model.PassAt, log model.PaymentLog) error
 	MintAgain(ctx context.Context, pass model.PassAt, as model.PassState, log model.PaymentLog) error
 
+	// MintAll mints many passes in one transaction, after DeployMinter and GrantMinter, which send nothing if that would
+	// change nothing. Mintable tells beforehand which passes it would mint.
+	DeployMinter(ctx context.Context, pass model.Address, log model.PaymentLog) error
+	GrantMinter(ctx context.Context, pass model.Address, log model.PaymentLog) error
+	Mintable(ctx context.Context, batch model.PassBatch) ([]bool, error)
+	MintAll(ctx context.Context, batch model.PassBatch, log model.PaymentLog) error
+
 	// States reads passes at the newest block. The Ledger has learnt of all reorgs up to that block.
 	States(ctx context.Context, pass model.Address, ids ...string) ([]model.PassState, model.BlockRef, error)
-	// Recipient returns the wallet that a pass was last minted to, zero if it was never minted.
-	Recipient(ctx context.Context, pass model.PassAt) (model.Wallet, error)
+	// History searches the logs of a collection, from the transaction that deployed it.
+	History(ctx context.Context, pass model.Address, deployment string, at model.BlockRef) (model.PassHistory, error)
+	// Recipient returns the wallet that a pass was last minted to, zero if it was never minted since a block.
+	Recipient(ctx context.Context, pass model.PassAt, since uint64) (model.Wallet, error)
 	// IsAdmin reports whether an account may grant roles.
 	IsAdmin(ctx context.Context, pass, account model.Address) (bool, error)
 	// Sale reads a sale; NotFound unless the address has the code of one.

@@ -2,9 +2,11 @@ package passes
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/access/sponsor"
 )
 
@@ -120,5 +122,18 @@ func (s *Service) expectedWait(l link) time.Duration {
 	case detail != "" || payer == nil:
 		return 0
 	}
-	return 2 * payer.BlockTime()
+	// A round of transactions waits for the next block, and the origin takes a moment to see that.
+	round, rounds := payer.BlockTime()+time.Second, 1
+	if !c.busy[p.Number] {
+		ahead, _ := slices.BinarySearchFunc(s.queues[c.Chain], p.AskedAt, time.Time.Compare)
+		perRound := claimsLane.batches() * s.batchSize(c.Chain)
+		if c.batches == batchesOff || compat.Held() {
+			perRound = crowd
+		}
+		rounds += 1 + ahead/perRound
+	}
+	if !p.moving().IsZero() || (c.batches == batchesUntried && !c.busy[p.Number]) { // a burn, or the setup, comes first
+		rounds++
+	}
+	return time.Duration(rounds) * round
 }

@@ -136,7 +136,7 @@ func (s *Service) loadRecord(key, value []byte) (bool, error) {
 	case orderRow:
 		r = &order{}
 	case passRow:
-		r = &pass{doubtful: true}
+		r = &pass{}
 	case saleRow:
 		r = &sale{}
 	default:

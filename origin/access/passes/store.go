@@ -121,7 +121,7 @@ func load(s Store) (map[model.Address]*collection, error) {
 			return false, fault.New(op, fault.Corrupt, "gift %d of %s: %v", g.Number, at, err)
 		}
 		c.numbered++
-		c.passes[g.Number] = &pass{Gift: g.Gift, AskedAt: g.AskedAt, taken: g.Taken, doubtful: true} // this may be a restored backup
+		c.passes[g.Number] = &pass{Gift: g.Gift, AskedAt: g.AskedAt, taken: g.Taken}
 		return true, nil
 	})
 	return out, err

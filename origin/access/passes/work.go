@@ -106,30 +106,52 @@ func failure(job, step string, err error) passEvent {
 	return passEvent{what: model.PassFailed, key: key, data: model.PassData{Step: step, Reason: fault.Public(err)}}
 }
 
-// tell adds an event. Call it before the step that it reports is stored as finished, so that no crash loses it.
-func (w work) tell(ctx context.Context, e passEvent) error {
-	if err := w.checkCurrent(); err != nil {
+// tell adds events. Call it before the step that they report is stored as finished, so that no crash loses them.
+func (w work) tell(ctx context.Context, all ...passEvent) error {
+	if err := w.checkCurrent(); err != nil || len(all) == 0 {
 		return err
 	}
-	e.data.Chain, e.data.Contract = w.c.Chain, w.c.Contract
-	raw, _ := json.Marshal(e.data) // cannot fail
-	if err := w.cfg.Tell(ctx, model.Event{Type: e.what, Time: time.Now().UTC(), Wallet: e.wallet, Data: raw, Key: e.key}); err != nil {
+	events := make([]model.Event, len(all))
+	for i, e := range all {
+		e.data.Chain, e.data.Contract = w.c.Chain, w.c.Contract
+		raw, _ := json.Marshal(e.data) // cannot fail
+		events[i] = model.Event{Type: e.what, Time: time.Now().UTC(), Wallet: e.wallet, Data: raw, Key: e.key}
+	}
+	if err := w.cfg.Tell(ctx, events...); err != nil {
 		return fault.As("origin/access/passes.tell", fault.Unavailable, err)
 	}
-	if e.what == model.PassFailed {
-		w.cfg.Log.Error("step failed", zap.String("step", e.data.Step), zap.Stringer("contract", w.c.Contract),
-			zap.String("token", e.data.Token), zap.String("reason", e.data.Reason))
+	for _, e := range all {
+		if e.what == model.PassFailed {
+			w.cfg.Log.Error("step failed", zap.String("step", e.data.Step), zap.Stringer("contract", w.c.Contract),
+				zap.String("token", e.data.Token), zap.String("reason", e.data.Reason))
+		}
 	}
 	return nil
 }
 
-// tellAbout is tell for an event about one pass.
-func (w work) tellAbout(ctx context.Context, p pass, e passEvent) error {
+// about adds a pass and its order to an event.
+func (w work) about(p pass, e passEvent) passEvent {
 	e.data.Token = p.id()
 	w.mu.Lock()
+	defer w.mu.Unlock()
 	if p.order != nil {
 		e.data.Order = p.order.ID
 	}
-	w.mu.Unlock()
-	return w.tell(ctx, e)
+	return e
 }
+
+// turn is a lock that is held during calls to a provider, so that waiting for it must end with a context.
+type turn chan struct{}
+
+func newTurn() turn { return make(turn, 1) }
+
+func (t turn) take(ctx context.Context) error {
+	select {
+	case t <- struct{}{}:
+		return nil
+	case <-ctx.Done():
+		return fault.As("origin/access/passes", fault.Unavailable, context.Cause(ctx))
+	}
+}
+
+func (t turn) end() { <-t }

@@ -153,7 +153,7 @@ func (a *attempt) finish(ctx context.Context, f finish) error {
 		if f.tell == model.PassFailed {
 			e.data = model.PassData{Step: a.state.Kind, Reason: f.reason}
 		}
-		if err := a.tellAbout(ctx, a.p, e); err != nil {
+		if err := a.tell(ctx, a.about(a.p, e)); err != nil {
 			return err
 		}
 	}

@@ -3,17 +3,12 @@ package passes
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 	"sync"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
 )
-
-// Work that waits is tried again after a pause that doubles between these: a provider may come back soon, and the
-// budget is for a day.
-const minRetry, maxRetry = 2 * time.Second, time.Minute
 
 // lane is a kind of work that does not wait for the others. So a long list of gifts delays no claim, and claims
 // without a budget delay no cancellation.
@@ -36,62 +31,13 @@ func (l lane) width() int {
 	return 64
 }
 
-// result is what came of a step.
-type result int
-
-const (
-	advanced result = iota
-	idle            // it must wait
-	blocked         // it must wait, and the rest of its lane would fare no better
-)
-
-// taskID names what a task is for: a contract, or one of its passes.
-type taskID struct {
-	contract model.Address
-	number   int64
-}
-
-// task takes the next step for something.
-type task struct {
-	id      taskID
-	version int // changes when more is asked for, which ends its pause
-	run     func(context.Context) result
-}
-
-// backoff is a pause that doubles.
-type backoff struct {
-	pause time.Duration
-	until time.Time
-}
-
-func (b *backoff) extend(now time.Time) {
-	b.pause = min(max(2*b.pause, minRetry), maxRetry)
-	b.until = now.Add(b.pause)
-}
-
-// progress is what a lane knows about one of its tasks.
-type progress struct {
-	backoff
-	version int
-	running bool
-	isNew   bool // it was asked for after the lane was last blocked
-	listed  bool // by the last scan
-}
-
-// finished is the result of a task's run.
-type finished struct {
-	id taskID
-	result
-}
-
-// scheduler starts the tasks of one lane. Only the lane's goroutine uses it.
-type scheduler struct {
-	width   int
-	running int
-	tasks   map[taskID]*progress
-	// hold pauses the tasks that were there when one was blocked, so that 10,000 gifts do not each find out that the
-	// budget is used up. New tasks do not wait for it.
-	hold backoff
+// batches returns how many batches of a lane run at once, besides its single steps. Together they leave burns half of
+// the 16 slots that some nodes give an account.
+func (l lane) batches() int {
+	if l == giftsLane {
+		return 2
+	}
+	return 6
 }
 
 // Run carries out what was asked for, until ctx ends. Transactions that were sent by then may still get into a block;
@@ -110,14 +56,14 @@ func (s *Service) Run(ctx context.Context) error {
 func (s *Service) runLane(ctx context.Context, chain model.ChainID, l lane) {
 	var steps sync.WaitGroup
 	defer steps.Wait()
-	plan := scheduler{width: l.width(), tasks: map[taskID]*progress{}}
-	results := make(chan finished, plan.width)
+	plan := scheduler{singles: l.width(), batches: l.batches(), tasks: map[taskID]*progress{}}
+	results := make(chan finished, l.width()+l.batches())
 	for ctx.Err() == nil {
 		began := time.Now()
 		tasks, changed := s.tasks(chain, l)
 		due, next := plan.pick(began, tasks)
-		for _, t := range due {
-			steps.Go(func() { results <- finished{t.id, t.run(ctx)} })
+		for _, g := range due {
+			steps.Go(func() { results <- finished{g, s.runGroup(ctx, g)} })
 		}
 		// A scan reads all passes. However many there are, and however often they change, it takes a tenth of the time.
 		time.Sleep(9 * time.Since(began))
@@ -130,74 +76,39 @@ func (s *Service) runLane(ctx context.Context, chain model.ChainID, l lane) {
 			for len(results) > 0 {
 				plan.finish(time.Now(), <-results)
 			}
-			s.mu.Lock()
-			s.notify()
-			s.mu.Unlock()
+			s.notifyOfSteps()
 		}
 	}
 }
 
-// pick returns the tasks to start now, and when the next one is due at the latest.
-func (s *scheduler) pick(now time.Time, tasks []task) (due []task, next time.Time) {
-	next = now.Add(maxRetry) // a sale becomes due by the clock
-	for _, t := range tasks {
-		p := s.tasks[t.id]
-		if p == nil || (p.version != t.version && !p.running) {
-			p = &progress{version: t.version, isNew: true}
-			s.tasks[t.id] = p
-		}
-		p.listed = true
-		startAt := p.until
-		if !p.isNew {
-			startAt = later(startAt, s.hold.until)
-		}
-		switch {
-		case p.running:
-		case startAt.After(now) && startAt.Before(next):
-			next = startAt
-		case !startAt.After(now) && s.running < s.width:
-			p.running = true
-			s.running++
-			due = append(due, t)
-		}
+func (s *Service) runGroup(ctx context.Context, g group) []result {
+	if !g.isBatch() {
+		return []result{g[0].run(ctx)}
 	}
-	maps.DeleteFunc(s.tasks, func(_ taskID, p *progress) bool {
-		gone := !p.listed && !p.running
-		p.listed = false
-		return gone
-	})
-	return due, next
+	numbers := make([]int64, len(g))
+	for i, t := range g {
+		numbers[i] = t.id.number
+	}
+	return s.advance(ctx, g[0].id.contract, func(p *pass) bool { return p.fitsBatch() }, numbers...)
 }
 
-// finish takes in the result of a task.
-func (s *scheduler) finish(now time.Time, f finished) {
-	s.running--
-	if f.result == advanced {
-		delete(s.tasks, f.id)
-		s.hold = backoff{}
-		return
-	}
-	p := s.tasks[f.id]
-	p.running = false
-	p.extend(now)
-	if f.result != blocked {
-		return
-	}
-	if !s.hold.until.After(now) {
-		s.hold.extend(now)
-	}
-	for _, other := range s.tasks {
-		other.isNew = false
-	}
+// notifyOfSteps wakes the workers, and the requests that wait for them.
+func (s *Service) notifyOfSteps() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.notify()
+	close(s.stepped)
+	s.stepped = make(chan struct{})
 }
 
 // tasks lists what waits in a lane. The channel is closed when that may have changed.
 func (s *Service) tasks(chain model.ChainID, l lane) (out []task, changed <-chan struct{}) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	var askedAt []time.Time
 	for _, c := range s.collections {
 		add := func(id taskID, version int, run func(context.Context) result) {
-			out = append(out, task{id, version + c.reorgs, run})
+			out = append(out, task{id: id, version: version + c.reorgs, run: run})
 		}
 		switch {
 		case c.Chain != chain:
@@ -205,33 +116,61 @@ func (s *Service) tasks(chain model.ChainID, l lane) (out []task, changed <-chan
 			add(taskID{contract: c.Contract}, 0, func(ctx context.Context) result { return s.deploy(ctx, c) })
 		case c.State != Done:
 		case l == contractsLane:
+			if c.wantsBatches() {
+				add(taskID{c.Contract, batchesTask}, 0, func(ctx context.Context) result { return s.setUpBatches(ctx, c) })
+			}
 			for _, one := range c.sales {
 				if one.due() {
 					add(taskID{contract: one.Contract}, c.saleNews, func(ctx context.Context) result { return s.advanceSale(ctx, c, one) })
 				}
 			}
 		default:
-			for _, p := range c.waiting(l) {
-				add(taskID{c.Contract, p.Number}, p.last().Seq, func(ctx context.Context) result { return s.advance(ctx, c, p) })
+			waiting := c.waiting(l)
+			for _, p := range waiting {
+				askedAt = append(askedAt, p.AskedAt)
 			}
+			out = append(out, s.tasksOfPasses(c, waiting)...)
 		}
 	}
 	if l == contractsLane && s.factories[chain] == Waiting {
 		out = append(out, task{run: func(ctx context.Context) result { return s.deployFactory(ctx, chain) }})
 	}
+	if l == claimsLane {
+		slices.SortFunc(askedAt, time.Time.Compare)
+		s.queues[chain] = askedAt
+	}
 	return out, s.changed
 }
 
-// waiting lists the passes in a lane that no worker has. Gifts are in the order of their list.
+// tasksOfPasses returns the tasks for some waiting passes of a collection. Needs s.mu.
+func (s *Service) tasksOfPasses(c *collection, waiting []*pass) (out []task) {
+	awaitsBatches := len(waiting) > 0 && c.batches == batchesUntried && c.wantsBatches()
+	size := s.batchSize(c.Chain)
+	for _, p := range waiting {
+		t := task{id: taskID{c.Contract, p.Number}, version: p.last().Seq + c.reorgs}
+		switch {
+		case p.fitsBatch() && awaitsBatches:
+			continue
+		case p.fitsBatch() && c.batches == batchesOn:
+			t.batchSize = size
+		default:
+			t.run = func(ctx context.Context) result {
+				return s.advance(ctx, c.Contract, func(p *pass) bool { return p.lane() != lanes }, t.id.number)[0]
+			}
+		}
+		out = append(out, t)
+	}
+	return out
+}
+
+// waiting lists the passes in a lane that no worker has, in the order in which they were asked for.
 func (c *collection) waiting(l lane) (out []*pass) {
 	for _, p := range c.passes {
 		if p.lane() == l && !c.busy[p.Number] {
 			out = append(out, p)
 		}
 	}
-	if l == giftsLane {
-		slices.SortFunc(out, func(a, b *pass) int { return cmp.Compare(a.Number, b.Number) })
-	}
+	slices.SortFunc(out, func(a, b *pass) int { return cmp.Or(a.AskedAt.Compare(b.AskedAt), cmp.Compare(a.Number, b.Number)) })
 	return out
 }
 
@@ -250,23 +189,36 @@ func (p *pass) lane() lane {
 	return giftsLane
 }
 
-// advance takes the next step of a pass.
-func (s *Service) advance(ctx context.Context, c *collection, p *pass) result {
+// advance takes the next step of one pass, or mints several. It leaves those alone that are no longer due.
+func (s *Service) advance(ctx context.Context, contract model.Address, due func(*pass) bool, numbers ...int64) []result {
 	s.mu.Lock()
-	w, was := s.newWork(c), *p
-	if was.lane() == lanes || c.busy[was.Number] {
-		s.mu.Unlock()
-		return idle
+	c := s.collections[contract]
+	w := s.newWork(c)
+	var copies []pass
+	var places []int // of the copies in numbers
+	for i, n := range numbers {
+		if due(c.passes[n]) && !c.busy[n] {
+			c.busy[n] = true
+			copies, places = append(copies, *c.passes[n]), append(places, i)
+		}
 	}
-	c.busy[was.Number] = true
 	s.mu.Unlock()
-	defer func() {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		delete(c.busy, was.Number)
-	}()
-	if was.State.open() {
-		return w.mint(ctx, was)
+
+	results := slices.Repeat([]result{idle}, len(numbers))
+	switch {
+	case len(copies) == 0:
+	case copies[0].State.open():
+		for i, r := range w.mint(ctx, copies) {
+			results[places[i]] = r
+		}
+	default:
+		results[0] = w.change(ctx, copies[0])
 	}
-	return w.change(ctx, was)
+
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, p := range copies {
+		delete(c.busy, p.Number)
+	}
+	return results
 }

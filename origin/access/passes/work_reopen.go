@@ -68,6 +68,6 @@ func (s *Service) reopenPass(c *collection, p pass, seq int, burnt bool) error {
 			return err
 		}
 	}
-	p.State, p.Transaction, p.doubtful = Waiting, "", true
+	p.State, p.Transaction = Waiting, ""
 	return s.addGifts(c, []*pass{&p})
 }

@@ -35,8 +35,9 @@ type Ledger struct {
 	undone  func(key string) error
 	booking sync.Mutex // held while sums are read and written
 
-	mu   sync.Mutex        // guards open, and the state of its entries
-	open map[string]*entry // by the keys of their jobs
+	mu      sync.Mutex                 // guards the rest, and the state of entries
+	open    map[string]*entry          // by the keys of their jobs
+	batches map[string]map[string]bool // the parts of the batches that may have a record, by their keys
 }
 
 // Job is something that is paid for once.
@@ -46,6 +47,8 @@ type Job struct {
 	Claim string // id of a viewer's claim; empty for the team's jobs
 	// Unlimited lets the job exceed the daily budget. Its cost still counts.
 	Unlimited bool
+	// Parts makes the job a batch: it carries out the jobs with these keys. Its own key is used only once.
+	Parts []string
 }
 
 // NewLedger reads the open payments, and hands them to their senders. The caller must run the Ledger.
@@ -57,7 +60,8 @@ func NewLedger(cfg LedgerConfig) (*Ledger, error) {
 		}
 	}
 	cfg.Log = cfg.Log.Named("sponsor")
-	l := &Ledger{cfg: cfg, undone: func(string) error { return nil }, open: map[string]*entry{}}
+	l := &Ledger{cfg: cfg, undone: func(string) error { return nil }, open: map[string]*entry{},
+		batches: map[string]map[string]bool{}}
 	err := cfg.Store.Scan([]byte(recordPrefix), nil, func(key, value []byte) (bool, error) {
 		r, err := decode(value)
 		if err == nil && cfg.Chains[r.Chain] != nil { // the operator may have stopped paying on its chain
@@ -135,7 +139,8 @@ func (l *Ledger) find(key string) (*entry, error) {
 
 // resume hands a recorded payment to its sender.
 func (l *Ledger) resume(key string, r *record) (*entry, error) {
-	e := l.newEntry(Job{Key: key, Chain: r.Chain, Claim: r.Claim, Unlimited: r.Unlimited})
+	e := l.newEntry(Job{Key: key, Chain: r.Chain, Claim: r.Claim, Unlimited: r.Unlimited, Parts: r.Parts})
+	l.noteBatch(e.job)
 	e.publish(model.Outcome{State: model.PaymentPending}) // until the sender has confirmed what the record says
 	if err := l.cfg.Chains[r.Chain].Resume(r.Signed, e); err != nil {
 		e.publish(model.Outcome{})

@@ -38,7 +38,8 @@ func (e *entry) Signed(tx model.SignedTransaction) error {
 	if err != nil {
 		return err
 	}
-	next := record{Chain: e.job.Chain, Claim: e.job.Claim, Unlimited: e.job.Unlimited, SignedAt: time.Now().UTC(), Booked: new(big.Int)}
+	next := record{Chain: e.job.Chain, Claim: e.job.Claim, Unlimited: e.job.Unlimited, Parts: e.job.Parts,
+		SignedAt: time.Now().UTC(), Booked: new(big.Int)}
 	if was != nil {
 		next = *was
 	}
@@ -56,7 +57,11 @@ func (e *entry) Signed(tx model.SignedTransaction) error {
 	} else {
 		rule = unchecked
 	}
-	if err := e.ledger.book(e.job.Key, was, &next, rule); err != nil {
+	err = e.ledger.book(e.job.Key, was, &next, rule)
+	if fault.KindOf(err) != fault.TooMany { // a write that failed may still have been committed
+		e.ledger.noteBatch(e.job)
+	}
+	if err != nil {
 		return err
 	}
 	e.publish(model.Outcome{State: model.PaymentPending})
@@ -92,7 +97,7 @@ func (e *entry) store(was *record, out model.Outcome) error {
 		// In this order: the reopened job must not find the old outcome, and after a crash only the old record shows
 		// that the job has to be reopened.
 		e.publish(model.Outcome{State: model.PaymentPending})
-		if err := e.ledger.undone(e.job.Key); err != nil {
+		if err := e.ledger.reopen(e.job); err != nil {
 			return err
 		}
 	}
@@ -120,6 +125,7 @@ func (e *entry) publish(out model.Outcome) {
 		e.ledger.open[e.job.Key] = e
 	} else {
 		delete(e.ledger.open, e.job.Key)
+		delete(e.ledger.batches, e.job.Key)
 	}
 	e.notify()
 }

@@ -16,9 +16,10 @@ type record struct {
 	Chain       model.ChainID `json:"chain"`
 	Claim       string        `json:"claim,omitempty"`
 	Unlimited   bool          `json:"unlimited,omitempty"`
-	Day         string        `json:"day"`    // whose budget pays
-	Booked      *big.Int      `json:"booked"` // the highest cost, and the real one once it is mined
-	Signed      [][]byte      `json:"signed"` // the transaction and its replacements; nil deletes the record
+	Parts       []string      `json:"parts,omitempty"` // of a batch
+	Day         string        `json:"day"`             // whose budget pays
+	Booked      *big.Int      `json:"booked"`          // the highest cost, and the real one once it is mined
+	Signed      [][]byte      `json:"signed"`          // the transaction and its replacements; nil deletes the record
 	SignedAt    time.Time     `json:"signed_at"`
 	MinedAt     time.Time     `json:"mined_at,omitzero"`
 	Transaction string        `json:"transaction,omitempty"`

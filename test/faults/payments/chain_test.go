@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math/big"
+	"slices"
 	"strings"
 
 	"github.com/ethereum/go-ethereum"
@@ -11,6 +12,8 @@ import (
 	"github.com/ethereum/go-ethereum/core/types"
 	"github.com/ethereum/go-ethereum/params"
 
+	"github.com/streamgate/streamgate/chain/payer"
+	"github.com/streamgate/streamgate/chain/rpc/rpctest"
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/wait"
@@ -80,6 +83,19 @@ func (w *world) nonceAt(a account, depth uint64) uint64 {
 		w.t.Error(err)
 	}
 	return nonce
+}
+
+// asOperator calls the collection with the operator's key, from elsewhere than the origin, and waits for the block.
+func (w *world) asOperator(data []byte) {
+	w.t.Helper()
+	tx := w.sign(w.operator, w.nonceAt(w.operator, 0), gwei(1), data)
+	w.must(w.chain.Submit(tx))
+	rpctest.Receipt(w.t, w.truth, tx.Hash())
+}
+
+// batches returns those of some transactions that mint in batches.
+func batches(all []*types.Transaction) []*types.Transaction {
+	return slices.DeleteFunc(all, func(tx *types.Transaction) bool { return *tx.To() != common.Address(payer.Minter()) })
 }
 
 // awaitPending waits until the pool has so many of the operator's transactions.

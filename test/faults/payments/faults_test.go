@@ -140,10 +140,7 @@ func TestOnlyTheContractsRefusalIsFinalAndAnEvent(t *testing.T) {
 	w := newWorld(t, setup{})
 	o := w.claimed("1042", ada)
 	setRole := func(pack func([32]byte, common.Address) []byte) {
-		data := pack(crypto.Keccak256Hash([]byte("REVOKER_ROLE")), w.operator.address)
-		tx := w.sign(w.operator, w.nonceAt(w.operator, 0), gwei(1), data)
-		w.must(w.chain.Submit(tx))
-		rpctest.Receipt(t, w.truth, tx.Hash())
+		w.asOperator(pack(crypto.Keccak256Hash([]byte("REVOKER_ROLE")), w.operator.address))
 	}
 	setRole(bindings.NewAccessPass().PackRevokeRole)
 	w.must(w.cancel("1042"))
@@ -227,28 +224,28 @@ func TestGapInTheNoncesIsFilled(t *testing.T) {
 func TestNewWorkIsSentWithoutWaitingForABlock(t *testing.T) {
 	w := newWorld(t, setup{})
 	w.chain.Pause()
-	for i := 1; i <= 20; i++ {
+	for i := 1; i < 16; i++ { // more would be minted in batches
 		began := time.Now()
 		w.claim(fmt.Sprint(i), common.Address{1, byte(i)})
 		w.awaitPending(i)
 		tier.Within(t, "sending a claim", time.Since(began), 2*time.Second)
 	}
 	w.chain.Resume()
-	w.awaitOrder("20", "claimed")
+	w.awaitOrder("15", "claimed")
 }
 
 func TestClaimsKeepToTheLimitsOfPoolAndProvider(t *testing.T) {
 	w := newWorld(t, setup{maxPending: 4, budget: model.CallBudget{PerSecond: 60}})
 	w.providers[1].Stop()
 	w.providers[0].Set(rpctest.Fault{PerSecond: 50})
-	for i := range 24 {
+	for i := range 15 { // more would be minted in batches
 		w.claim(fmt.Sprint(i), common.Address{1, byte(i)})
 	}
-	for i := range 24 {
+	for i := range 15 {
 		w.awaitOrder(fmt.Sprint(i), "claimed")
 	}
-	if n := len(w.chain.Mined(w.operator.address)); n != 1+24 {
-		t.Errorf("%d transactions for a collection and 24 claims", n)
+	if n := len(w.chain.Mined(w.operator.address)); n != 1+15 {
+		t.Errorf("%d transactions for a collection and 15 claims", n)
 	}
 }
 

@@ -31,14 +31,20 @@ type buyer struct {
 	pauses  []time.Duration // before each request
 }
 
-// planBuyers makes buyers until they have so many requests, which take about a block each.
+// planBuyers makes buyers until they have so many requests, which take about a block each. Most come in crowds, so
+// that they are minted in batches.
 func planBuyers(random *rand.Rand, requests int) (buyers []*buyer) {
+	const crowd, ofEach = 24, 32
+	arrival := 0
 	for left := requests; left > 0; {
 		b := &buyer{order: order{ID: fmt.Sprint(len(buyers))}, cancels: random.IntN(5) < 2}
 		for move := range []int{1, 1, 1, 2, 2, 3}[random.IntN(6)] {
 			b.wallets = append(b.wallets, common.Address{1, byte(len(buyers) >> 8), byte(len(buyers)), byte(move)})
 		}
-		b.pauses = []time.Duration{time.Duration(random.IntN(requests)) * blockTime}
+		if place := len(buyers) % ofEach; place == 0 || place >= crowd {
+			arrival = random.IntN(requests)
+		}
+		b.pauses = []time.Duration{time.Duration(arrival) * blockTime}
 		for range b.wallets {
 			b.pauses = append(b.pauses, time.Duration(random.IntN(6))*blockTime) // so that some find the last one unfinished
 		}
@@ -177,6 +183,7 @@ func randomRun(w *world, seed uint64) {
 		}
 		return err
 	}
+	w.setUpBatches()
 	failures := make([]error, len(buyers))
 	w.duringMisfortunes(random, *requests/2, true, func() {
 		var acting sync.WaitGroup
@@ -187,6 +194,8 @@ func randomRun(w *world, seed uint64) {
 	})
 	w.must(errors.Join(failures...))
 	wait.Eventually(w.t, "each order has the right pass", allRight)
+	mined := w.chain.Mined(w.operator.address)
+	w.t.Logf("%d transactions, %d of them batches", len(mined), len(batches(mined)))
 
 	// The limit has covered all orders. Now gifts run into it, which shows whether the origin's books are right.
 	w.allowOnly(gwei(3_000_000))

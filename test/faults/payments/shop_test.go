@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -107,6 +108,55 @@ func (w *world) claim(id string, to common.Address) (o order) {
 	return o
 }
 
+// links makes the links of so many orders.
+func (w *world) links(prefix string, n int) []order {
+	w.t.Helper()
+	all := make([]order, n)
+	for i := range all {
+		w.must(w.post("/v1/passes/"+w.pass+"/claim_links", map[string]string{"order_id": fmt.Sprint(prefix, i)}, &all[i]))
+	}
+	return all
+}
+
+// wallet returns an address that belongs to the order alone.
+func (o order) wallet() common.Address { return common.BigToAddress(o.tokenID()) }
+
+// rush claims orders all at once, and returns when the origin has accepted them.
+func (w *world) rush(orders []order) {
+	w.t.Helper()
+	for _, o := range orders {
+		w.inBackground(func() error {
+			return w.post("/v1/claims", map[string]string{"secret": o.secret(), "wallet": o.wallet().Hex()}, nil)
+		})
+	}
+	w.awaitOrders(orders, "claiming", "claimed")
+}
+
+// awaitOrders waits until each order is in one of some states.
+func (w *world) awaitOrders(orders []order, states ...string) {
+	w.t.Helper()
+	wait.Eventually(w.t, fmt.Sprint(len(orders), " orders are ", states), func(ctx context.Context) error {
+		all, err := w.orders(ctx)
+		for _, o := range orders {
+			if now := all[o.ID]; err == nil && !slices.Contains(states, now.State) {
+				return fmt.Errorf("order %s is %s: %s", o.ID, now.State, now.Detail)
+			}
+		}
+		return err
+	})
+}
+
+// arrived waits until each order of a rush has given its wallet one pass.
+func (w *world) arrived(orders []order) {
+	w.t.Helper()
+	w.awaitOrders(orders, "claimed")
+	for _, o := range orders {
+		if w.wantOwner(o, o.wallet()); w.passesOf(o.wallet()) != 1 || w.expiryOf(o) == 0 {
+			w.t.Errorf("order %s has given %d passes, until %d", o.ID, w.passesOf(o.wallet()), w.expiryOf(o))
+		}
+	}
+}
+
 // claimed is claim, and waits for the pass.
 func (w *world) claimed(id string, to common.Address) order {
 	w.t.Helper()
@@ -129,17 +179,22 @@ func (w *world) cancelled(o order) {
 	w.wantOwner(o, common.Address{})
 }
 
-// orders returns up to 200 orders, by their ids.
+// orders returns the orders by their ids.
 func (w *world) orders(ctx context.Context) (map[string]order, error) {
-	var page struct {
-		Orders []order `json:"claim_links"`
-	}
-	err := w.call(ctx, http.MethodGet, "/v1/passes/"+w.pass+"/claim_links?page_size=200", nil, &page)
 	all := map[string]order{}
-	for _, o := range page.Orders {
-		all[o.ID] = o
+	for token := ""; ; {
+		var page struct {
+			Orders []order `json:"claim_links"`
+			Next   string  `json:"next_page_token"`
+		}
+		err := w.call(ctx, http.MethodGet, "/v1/passes/"+w.pass+"/claim_links?page_size=200&page_token="+url.QueryEscape(token), nil, &page)
+		for _, o := range page.Orders {
+			all[o.ID] = o
+		}
+		if token = page.Next; err != nil || token == "" {
+			return all, err
+		}
 	}
-	return all, err
 }
 
 func (w *world) awaitOrder(id, want string) {
@@ -163,6 +218,12 @@ func (w *world) giveMany() (wallets []string) {
 // awaitLimit waits until the daily limit has stopped the gifts for some wallets, and returns how many have arrived.
 func (w *world) awaitLimit(wallets []string) (arrived int) {
 	w.t.Helper()
+	return w.awaitStop(wallets, "daily budget")
+}
+
+// awaitStop is awaitLimit for any reason.
+func (w *world) awaitStop(wallets []string, reason string) (arrived int) {
+	w.t.Helper()
 	const quietBlocks = 20 // longer than the origin's first pauses between retries
 	lastMoved := w.chain.Head()
 	wait.Eventually(w.t, "the gifts stop", func(ctx context.Context) error {
@@ -172,17 +233,17 @@ func (w *world) awaitLimit(wallets []string) (arrived int) {
 		if err := w.call(ctx, http.MethodGet, "/v1/passes/"+w.pass+"/wallets?page_size=200", nil, &page); err != nil {
 			return err
 		}
-		states, overBudget := map[string]int{}, false
+		states, stopped := map[string]int{}, false
 		for _, gift := range page.Wallets {
 			if slices.Contains(wallets, common.HexToAddress(gift.Wallet).Hex()) {
 				states[gift.State]++
-				overBudget = overBudget || strings.Contains(gift.Detail, "daily budget")
+				stopped = stopped || strings.Contains(gift.Detail, reason)
 			}
 		}
 		if states["done"] != arrived || states["sent"] > 0 {
 			arrived, lastMoved = states["done"], w.chain.Head()
 		}
-		if arrived == len(wallets) || (overBudget && w.chain.Head() > lastMoved+quietBlocks) {
+		if arrived == len(wallets) || (stopped && w.chain.Head() > lastMoved+quietBlocks) {
 			return nil
 		}
 		return fmt.Errorf("they are %v", states)

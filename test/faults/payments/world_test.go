@@ -1,6 +1,7 @@
 package payments
 
 import (
+	"cmp"
 	"context"
 	"crypto/ecdsa"
 	"encoding/hex"
@@ -43,7 +44,7 @@ type account struct {
 
 // world is a node that is origin and watcher, its two providers, and their chain.
 type world struct {
-	t         *testing.T
+	t         testing.TB
 	cluster   *harness.Deployment
 	origin    *harness.Node
 	api       *client.Client
@@ -64,19 +65,30 @@ type setup struct {
 	amsterdam  bool // the chain is geth with that fork, not anvil
 	maxPending int
 	budget     model.CallBudget // of each provider
+	blockTime  time.Duration    // 0 for the usual one
+	// oneProvider leaves the second out. The first is also used by WebSocket.
+	oneProvider bool
 }
 
 // newWorld starts a world in which the operator pays up to 1 ETH a day, and has made a collection of monthly passes.
 func newWorld(t *testing.T, s setup) *world {
 	tier.Slow(t)
 	t.Parallel()
+	return startWorld(t, s)
+}
+
+func startWorld(t testing.TB, s setup) *world {
+	s.blockTime = cmp.Or(s.blockTime, blockTime)
 	w := &world{t: t, day: time.Now().UTC().Day()}
 	w.operator, w.viewer = w.newAccount(), w.newAccount()
 	w.startChain(s)
-	chain := conf.Chain{ID: harness.ChainID, BlockTime: blockTime, Budgets: []model.CallBudget{s.budget}}
+	chain := conf.Chain{ID: harness.ChainID, BlockTime: s.blockTime, Budgets: []model.CallBudget{s.budget}}
 	for i := range w.providers {
 		w.providers[i] = rpctest.New(t, w.chain.URL())
 		chain.RPC = append(chain.RPC, w.providers[i].URL()+"/v2/"+apiKey)
+	}
+	if s.oneProvider {
+		chain.RPC[1] = strings.Replace(chain.RPC[0], "http", "ws", 1)
 	}
 	w.cluster = harness.Deploy(t)
 	w.cluster.Chains = []conf.Chain{chain}
@@ -113,7 +125,7 @@ func (w *world) newAccount() account {
 }
 
 func (w *world) startChain(s setup) {
-	cfg := rpctest.ChainConfig{BlockTime: blockTime, MaxPending: s.maxPending}
+	cfg := rpctest.ChainConfig{BlockTime: s.blockTime, MaxPending: s.maxPending}
 	if s.amsterdam {
 		geth, err := devchain.Start(context.Background(), devchain.Config{Addr: "127.0.0.1:0", ChainID: harness.ChainID,
 			Manual: true, Amsterdam: true, Fund: []model.Address{model.Address(w.operator.address), model.Address(w.viewer.address)}})
