@@ -25,6 +25,7 @@ type Parts struct {
 	Resolve  func(client netip.Addr) []netip.Addr
 	Receipts http.Handler // GET /receipts on the admin port; nil for a role that signs no receipts
 	Backups  http.Handler // GET and POST /backups on the admin port; nil without a place for them
+	Payments http.Handler // GET /payments on the admin port; nil for a node that pays for nothing
 	// Migration is GET, POST and DELETE /migration on the admin port; nil for a node that cannot move its data.
 	Migration http.Handler
 	// EdgePath and OriginPath let trials use real videos; each is nil for other roles.
@@ -124,6 +125,9 @@ func (p *Parts) Add(o Parts) {
 	}
 	if o.Backups != nil {
 		p.Backups = o.Backups
+	}
+	if o.Payments != nil {
+		p.Payments = o.Payments
 	}
 	if o.Migration != nil {
 		p.Migration = o.Migration

@@ -226,6 +226,9 @@ func (n *node) addCommon() error {
 		admin.Serve("GET /backups", p.Backups)
 		admin.Serve("POST /backups", p.Backups)
 	}
+	if p.Payments != nil {
+		admin.Serve("GET /payments", p.Payments)
+	}
 	if p.Migration != nil {
 		admin.Serve("GET /migration", p.Migration)
 		admin.Serve("POST /migration", p.Migration)

@@ -305,7 +305,7 @@ groups:
           description: Its cached videos stop playing after edge.origin_grace at the latest.
           runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/origin-lost.md
       - alert: StreamGateNodeWarning
-        expr: max by (instance, code) (streamgate_node_problem{severity="warning", code!~"busy|gas-dear|disk-low|backups-off|no-origin"}) == 1
+        expr: max by (instance, code) (streamgate_node_problem{severity="warning", code!~"busy|gas-dear|disk-low|backups-off|no-origin|payments-.*"}) == 1
         for: 1h
         labels: {severity: warning}
         annotations:
@@ -416,3 +416,71 @@ groups:
           summary: "{{ $labels.instance }} has videos, but backups are off"
           description: If its storage is lost, so are its videos and their keys.
           runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/restore.md#turn-backups-on
+
+  # Only origins that pay have these metrics, and of shared origins only the leader. The thresholds are those of the
+  # warnings in the studio and in 'streamgate passes payments' (docs/payments.md).
+  - name: streamgate-payments
+    rules:
+      - alert: StreamGatePaymentsAccountEmpty
+        # A payment needs its highest possible cost, so payments stop a little above the reserve.
+        expr: |
+          streamgate_payments_balance_coins
+            < streamgate_payments_reserve_coins + 5 * streamgate_payments_pass_cost_coins
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The account that pays for passes on chain {{ $labels.chain }} is empty"
+          description: Buyers get no passes. 'streamgate passes payments' prints the address to top up.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/payments.md#the-account-is-low-or-empty
+      - alert: StreamGatePaymentsAccountLow
+        expr: |
+          streamgate_payments_balance_coins < streamgate_payments_reserve_coins + streamgate_payments_daily_limit_coins
+            unless streamgate_payments_balance_coins < streamgate_payments_reserve_coins + 5 * streamgate_payments_pass_cost_coins
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The account that pays for passes on chain {{ $labels.chain }} is low"
+          description: It does not cover a day's limit. 'streamgate passes payments' prints the address to top up.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/payments.md#the-account-is-low-or-empty
+      - alert: StreamGatePaymentsBalanceUnknown
+        expr: streamgate_payments_balance_age_seconds > 600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The balance on chain {{ $labels.chain }} has not been read for {{ $value | humanizeDuration }}"
+          description: Payments probably fail too, and an empty account would go unnoticed.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/payments.md#the-balance-is-unknown
+      - alert: StreamGatePaymentsBudgetLow
+        expr: streamgate_payments_claims_left_coins < 0.2 * streamgate_payments_claims_share_coins
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Today's budget for claims on chain {{ $labels.chain }} is nearly used up"
+          description: Once it is gone, buyers wait for their passes until 00:00 UTC.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/payments.md#the-budget-is-low
+      - alert: StreamGatePaymentsBurnWaits
+        expr: streamgate_payments_oldest_burn_age_seconds > 300
+        labels: {severity: critical}
+        annotations:
+          summary: "A burn on chain {{ $labels.chain }} has waited for {{ $value | humanizeDuration }}"
+          description: A viewer who should have lost their pass can still watch.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/payments.md#a-step-waits
+      - alert: StreamGatePaymentsBuyerWaits
+        expr: streamgate_payments_oldest_buyer_age_seconds > 300
+        labels: {severity: critical}
+        annotations:
+          summary: "A buyer on chain {{ $labels.chain }} has waited for {{ $value | humanizeDuration }}"
+          description: A claim, move or renewal is not mined. 'streamgate passes payments' says why.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/payments.md#a-step-waits
+      - alert: StreamGatePaymentsStepWaits
+        # Gifts may wait for the next day's budget, and take a while to be minted after midnight.
+        expr: |
+          streamgate_payments_oldest_step_age_seconds > 25 * 3600
+            or (streamgate_payments_oldest_step_age_seconds > 3600
+              unless streamgate_payments_claims_left_coins < 0.2 * streamgate_payments_claims_share_coins)
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "A payment on chain {{ $labels.chain }} has waited for {{ $value | humanizeDuration }}"
+          description: A gift, a collection or a sale may be stuck. 'streamgate passes payments' says why.
+          runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/payments.md#a-step-waits

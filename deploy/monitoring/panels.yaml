@@ -237,6 +237,30 @@
           unit: Bps
           queries:
             - {expr: "sum by (instance) (rate(streamgate_gateway_sent_bytes_total[$__rate_interval]))", legend: "{{instance}}"}
+    - title: Paying for passes
+      panels:
+        - title: Is there money in the account?
+          about: In the chain's coin. All payments but burns stop just above the reserve.
+          queries:
+            - {expr: "streamgate_payments_balance_coins", legend: "{{instance}} {{chain}}: balance"}
+            - {expr: "streamgate_payments_reserve_coins", legend: "{{instance}} {{chain}}: reserve"}
+        - title: How much of today's budget is left?
+          about: In the chain's coin. It begins anew at 00:00 UTC. Burns can exceed the limit.
+          queries:
+            - {expr: "streamgate_payments_daily_limit_coins", legend: "{{instance}} {{chain}}: limit"}
+            - {expr: "streamgate_payments_spent_coins", legend: "{{instance}} {{chain}}: spent"}
+            - {expr: "streamgate_payments_claims_left_coins", legend: "{{instance}} {{chain}}: left for claims"}
+        - title: How many payments wait?
+          about: Deployments, sales, gifts, claims, renewals, moves and burns that are not mined yet.
+          queries:
+            - {expr: "streamgate_payments_waiting_steps", legend: "{{instance}} {{chain}}: steps"}
+        - title: How long has the oldest waited?
+          about: Gifts may wait for the next day's budget. While a burn waits, its viewer can still watch.
+          unit: s
+          queries:
+            - {expr: "streamgate_payments_oldest_step_age_seconds", legend: "{{instance}} {{chain}}: any step"}
+            - {expr: "streamgate_payments_oldest_buyer_age_seconds", legend: "{{instance}} {{chain}}: buyer"}
+            - {expr: "streamgate_payments_oldest_burn_age_seconds", legend: "{{instance}} {{chain}}: burn"}
     - title: Live shows
       panels:
         - title: How many shows are there?

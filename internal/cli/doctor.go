@@ -22,7 +22,9 @@ func doctorCmd(d Deps) *cobra.Command {
 		Long: `Checks the configuration, the machine, ports, secrets, certificates and chains. It tries the seeds
 and the origins, and compares their clock and zone with this node's. On an origin it also
 connects to the shared database, and writes, reads and deletes a probe object in each bucket or
-folder. It is safe beside a running node. Warnings do not change the exit code.`,
+folder. If the origin pays for passes, it checks the account's balance and, while the origin
+runs, today's budget and the oldest waiting step.
+It is safe beside a running node. Warnings do not change the exit code.`,
 		Example: "  streamgate doctor --config node.yaml\n  streamgate doctor --config edge.yaml --roles edge --json\n  streamgate doctor --config node.yaml --delegation   # also look up the cluster's zone",
 		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {

@@ -24,7 +24,7 @@ func checkOrigin(ctx context.Context, c conf.Config) []cli.Finding {
 		checkPublicCertificate("origin certificate", c, c.Origin.TLS), checkPort("origin port", c.Origin.Addr, false),
 		checkAudit(c.Origin.AuditKeep), checkPasskeys(c)},
 		checkStorage(ctx, c, answerWithin), checkBackupsOn(c.Backup), checkOriginSettings(c), checkIngest(c.Origin),
-		checkAV1(ctx, c.Origin))
+		checkAV1(ctx, c.Origin), checkPayments(ctx, c))
 }
 
 func checkAV1(ctx context.Context, c conf.Origin) []cli.Finding {

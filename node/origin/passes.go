@@ -12,6 +12,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/access/paymonitor"
 	"github.com/streamgate/streamgate/origin/api"
 )
 
@@ -33,10 +34,21 @@ func (r *role) buildPasses(labels *passes.Labels) (err error) {
 		cfg.Payers[p.Chain()] = passPayer{p}
 		cfg.Chains = append(cfg.Chains, p.Chain())
 	}
-	if r.passes, err = passes.New(cfg); err == nil {
-		r.parts.AddService("passes for creators", r.passes.Run)
+	if r.passes, err = passes.New(cfg); err != nil {
+		return err
 	}
-	return err
+	r.parts.AddService("passes for creators", r.passes.Run)
+	r.monitorPayments()
+	return nil
+}
+
+// monitorPayments reports the balance, the budget and the waiting steps. A standby builds none of this.
+func (r *role) monitorPayments() {
+	paymonitor.NewMetrics(r.Metrics, r.passes)
+	monitor := paymonitor.New(r.passes, r.Log)
+	r.parts.AddService("warnings about payments", monitor.Run)
+	r.parts.AddCheck(monitor.Check)
+	r.parts.Payments = monitor
 }
 
 // PassVideos lists the videos whose gates name a contract, newest first, except those of test keys.
