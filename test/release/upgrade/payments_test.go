@@ -24,13 +24,7 @@ func TestPaymentsUnderWayAreFinishedByTheOtherRelease(t *testing.T) {
 	}
 	was, now := builds(t)
 	s := start(t, was, now)
-	chain := rpctest.NewChain(t, rpctest.ChainConfig{Node: s.RPC, BlockTime: time.Second})
-	chain.SetTip(big.NewInt(1))
-	s.Configure(t, "origin-1", func(c harness.Settings) {
-		c["chains"].([]any)[0].(harness.Settings)["rpc"] = []string{chain.URL()}
-	})
-	s.run(t, "origin-1", was)
-	payer := s.payer(t)
+	chain, payer := s.payThroughPool(t, was), s.payer(t)
 	pass := s.Passes(t, "create", "Monthly", "--lasts", "720h")
 	s.AwaitPasses(t, "Monthly +done", "list")
 	claim := func(link string, to harness.Wallet) {
@@ -74,6 +68,59 @@ func TestPaymentsUnderWayAreFinishedByTheOtherRelease(t *testing.T) {
 			t.Errorf("%s: %d transactions for two mintings and two burns", finisher.name, n)
 		}
 	}
+}
+
+// The previous release deploys the collection, and finishes a batch whose passes it does not know.
+func TestBatchesMintInAnOlderCollectionAndSurviveGoingBack(t *testing.T) {
+	if fromBefore04(t) {
+		t.Skip("payments are recorded in this way since release 0.4")
+	}
+	was, now := builds(t)
+	s := start(t, was, now)
+	chain, account := s.payThroughPool(t, was), s.payer(t)
+	pass := s.Passes(t, "create", "Crew")
+	s.AwaitPasses(t, "Crew +done", "list")
+	give := func(round byte) {
+		t.Helper()
+		var wallets []common.Address
+		for i := range byte(20) {
+			wallets = append(wallets, common.Address{1, round, i})
+		}
+		if err := s.Creator(t).Call(t.Context(), http.MethodPost, "/v1/passes/"+pass+":give", map[string]any{"wallets": wallets}, nil); err != nil {
+			t.Fatal(err)
+		}
+	}
+	awaitHolders := func(n int) {
+		t.Helper()
+		s.AwaitPasses(t, fmt.Sprintf(`^.*(\n\d\d? +0x01.* held .*){%d}\n$`, n), "holders", pass)
+	}
+
+	s.run(t, "origin-1", now)
+	give(1)
+	awaitHolders(20)
+	if n := len(chain.Mined(account)); n >= 10 {
+		t.Errorf("%d transactions for a collection and 20 gifts", n)
+	}
+	chain.Pause()
+	give(2)
+	wait.Until(t, "a batch is pending", func() bool { return len(chain.Pending(account)) > 0 })
+	s.run(t, "origin-1", was)
+	chain.Resume()
+	awaitHolders(40)
+	s.run(t, "origin-1", now)
+	give(3)
+	awaitHolders(60)
+}
+
+// payThroughPool restarts the origin with a chain whose transactions wait for blocks.
+func (s *site) payThroughPool(t *testing.T, with build) *rpctest.Chain {
+	chain := rpctest.NewChain(t, rpctest.ChainConfig{Node: s.RPC, BlockTime: time.Second})
+	chain.SetTip(big.NewInt(1))
+	s.Configure(t, "origin-1", func(c harness.Settings) {
+		c["chains"].([]any)[0].(harness.Settings)["rpc"] = []string{chain.URL()}
+	})
+	s.run(t, "origin-1", with)
+	return chain
 }
 
 // payer returns the account with which the demo's origin pays.
