@@ -109,16 +109,18 @@ func (w *Watcher) logsAnnounced(logs []rpc.Log) {
 	var transfers []model.OwnershipChange
 	blocks := map[model.Hash]block{}
 	for _, l := range logs {
-		if w.demand.count(time.Now(), l.Address) {
+		c, ok := events.Decode(l, model.BlockRef{Chain: w.chain.ID, Number: l.BlockNumber, Hash: l.BlockHash})
+		t, _ := events.Transfers(l)
+		movesNFT := ok && len(t) == 1 && t[0].Kind == events.ERC721
+		if w.demand.count(time.Now(), model.TokenRef{Contract: l.Address, ID: c.Token.ID}, movesNFT && c.From.IsZero()) {
 			w.log.Info("contract is above max_logs_per_second, its cut-offs take one more round trip",
 				zap.Stringer("contract", l.Address), zap.Duration("pause", mutedFor))
 		}
-		c, ok := events.Decode(l, model.BlockRef{Chain: w.chain.ID, Number: l.BlockNumber, Hash: l.BlockHash})
 		if !ok || l.BlockNumber <= tip {
 			continue
 		}
 		blocks[l.BlockHash] = block{Header: rpc.Header{Number: l.BlockNumber, Hash: l.BlockHash}, changes: append(blocks[l.BlockHash].changes, c)}
-		if t, _ := events.Transfers(l); len(t) == 1 && t[0].Kind == events.ERC721 && !c.From.IsZero() {
+		if movesNFT && !c.From.IsZero() {
 			transfers = append(transfers, c)
 		}
 	}

@@ -17,6 +17,9 @@ const (
 	// subscribed to.
 	logBurst = 300
 	mutedFor = 10 * time.Minute
+	// mintsPerDay is how many more seconds' worth of logs a contract may have in a day for minting NFTs. At the default
+	// rate that covers 10,000 passes with an expiry, so a rush of buyers does not slow the cut-offs of their show.
+	mintsPerDay = 10_000
 )
 
 // demand knows which contracts viewers depend on, and which ones gates name. Safe for concurrent use.
@@ -35,6 +38,9 @@ type use struct {
 	last  time.Time
 	logs  *rate.Limiter
 	muted time.Time // until
+
+	mintLogs   *rate.Limiter
+	lastMinted model.TokenRef
 }
 
 func newDemand(linger time.Duration, maxRate float64) *demand {
@@ -59,7 +65,9 @@ func (d *demand) note(now time.Time, contracts []model.Address) {
 			if len(d.uses) >= maxContracts {
 				continue
 			}
-			u = &use{logs: rate.NewLimiter(rate.Limit(d.maxRate), int(logBurst*d.maxRate)+1)}
+			mintLogs := mintsPerDay * d.maxRate
+			u = &use{logs: rate.NewLimiter(rate.Limit(d.maxRate), int(logBurst*d.maxRate)+1),
+				mintLogs: rate.NewLimiter(rate.Limit(mintLogs/(24*time.Hour).Seconds()), int(mintLogs))}
 			d.uses[c] = u
 		}
 		if now.Sub(u.last) >= d.linger {
@@ -83,11 +91,19 @@ func (d *demand) subscribed(now time.Time) (out []model.Address) {
 }
 
 // count counts a subscribed log, and reports whether that has taken its contract over the rate.
-func (d *demand) count(now time.Time, c model.Address) (muted bool) {
+// The token has no id unless the log is about one.
+func (d *demand) count(now time.Time, token model.TokenRef, mintsNFT bool) (muted bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	u := d.uses[c]
-	if u == nil || now.Before(u.muted) || u.logs.AllowN(now, 1) {
+	u := d.uses[token.Contract]
+	if u == nil || now.Before(u.muted) {
+		return false
+	}
+	if mintsNFT {
+		u.lastMinted = token
+	}
+	// The log of a pass's expiry follows that of its minting.
+	if (token == u.lastMinted && u.mintLogs.AllowN(now, 1)) || u.logs.AllowN(now, 1) {
 		return false
 	}
 	u.muted = now.Add(mutedFor)

@@ -2,6 +2,7 @@ package watch
 
 import (
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -20,7 +21,7 @@ func TestLogsAreSubscribedToWhileInUseAndBelowTheRate(t *testing.T) {
 		d.note(now, []model.Address{pass, coin})
 		for _, c := range d.subscribed(now) {
 			for range map[model.Address]int{pass: 3, coin: 50}[c] {
-				d.count(now, c)
+				d.count(now, model.TokenRef{Contract: c}, false)
 				logs[c]++
 			}
 		}
@@ -30,6 +31,20 @@ func TestLogsAreSubscribedToWhileInUseAndBelowTheRate(t *testing.T) {
 	}
 	if got := d.subscribed(now.Add(defaultLinger)); got != nil {
 		t.Errorf("after the last viewer: %v", got)
+	}
+}
+
+func TestMintingAWholeCollectionKeepsItsSubscriptionOnceADay(t *testing.T) {
+	pass, d, now := model.Address{1}, newDemand(defaultLinger, 2), time.Now()
+	d.note(now, []model.Address{pass})
+	minted := 0
+	for ; minted < 20_000 && len(d.subscribed(now)) == 1; minted++ {
+		token := model.TokenRef{Contract: pass, ID: strconv.Itoa(minted)}
+		d.count(now, token, true)
+		d.count(now, token, false) // its expiry
+	}
+	if minted != 10_000+logBurst+1 {
+		t.Errorf("the subscription ended after %d passes", minted)
 	}
 }
 
