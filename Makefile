@@ -359,7 +359,7 @@ bench-chain: setup build ## speed of backfill, large blocks, entitlements, login
 	$(GO) test ./test/e2e -run '^$$' -bench ProviderCalls -benchtime 1x -timeout 20m
 
 .PHONY: bench-claims
-bench-claims: setup build ## 1,000 claims at once at a limited provider, with 2 s and 12 s blocks, and the cut-off meanwhile; RUN=/^2s, FLAGS="-claims 5000"
+bench-claims: setup build ## 1,000 claims at once at a limited provider, with 2 s and 12 s blocks, and the cut-off meanwhile; RUN=/^2s, FLAGS="-over 10m", "-no-budget"
 	contracts/install.sh
 	$(PAYMENTS) -run '^$$' -bench 'Claims$(RUN)' -benchtime 1x $(FLAGS)
 

@@ -10,6 +10,9 @@ import (
 	"github.com/streamgate/streamgate/origin/access/sponsor"
 )
 
+// minRound is about the least time from one round of batches to the next, at 25 provider calls a second.
+const minRound = 4 * time.Second
+
 // Payments is the state of the operator's payments on a chain. Its amounts must not be changed.
 type Payments struct {
 	Chain   model.ChainID
@@ -122,8 +125,8 @@ func (s *Service) expectedWait(l link) time.Duration {
 	case detail != "" || payer == nil:
 		return 0
 	}
-	// A round of transactions waits for the next block, and the origin takes a moment to see that.
-	round, rounds := payer.BlockTime()+time.Second, 1
+	// A round of transactions waits for the next block, and on fast chains for the provider's budget.
+	round, rounds := max(payer.BlockTime(), minRound), 1
 	if !c.busy[p.Number] {
 		ahead, _ := slices.BinarySearchFunc(s.queues[c.Chain], p.AskedAt, time.Time.Compare)
 		perRound := claimsLane.batches() * s.batchSize(c.Chain)

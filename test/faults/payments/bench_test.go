@@ -25,7 +25,11 @@ import (
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
-var claims = flag.Int("claims", 1000, "buyers of the benchmark")
+var (
+	claims   = flag.Int("claims", 1000, "buyers of the benchmark")
+	over     = flag.Duration("over", 0, "the time over which they arrive")
+	noBudget = flag.Bool("no-budget", false, "the operator has not told the origin of the provider's limit")
+)
 
 const (
 	// sellers is how many viewers sell their pass before the rush, and at most during it.
@@ -42,7 +46,11 @@ func BenchmarkClaims(b *testing.B) {
 }
 
 func benchClaims(b *testing.B, every time.Duration) {
-	w := startWorld(b, setup{blockTime: every, maxPending: 16, oneProvider: true, budget: model.CallBudget{PerSecond: 25}})
+	s := setup{blockTime: every, maxPending: 16, oneProvider: true}
+	if !*noBudget {
+		s.budget.PerSecond = 25
+	}
+	w := startWorld(b, s)
 	audience := w.seatAudience()
 	refunded, orders := w.claimed("refunded", ada), w.links("buyer ", *claims)
 	single := w.chain.Mined(w.operator.address)
@@ -55,7 +63,10 @@ func benchClaims(b *testing.B, every time.Duration) {
 	var buyers, others sync.WaitGroup
 	waits := make([]waited, len(orders))
 	for i, o := range orders {
-		buyers.Go(func() { waits[i] = w.buy(o) })
+		buyers.Go(func() {
+			time.Sleep(*over * time.Duration(i) / time.Duration(len(orders)))
+			waits[i] = w.buy(o)
+		})
 	}
 	var busy []time.Duration
 	var refund time.Duration
@@ -89,7 +100,9 @@ func benchClaims(b *testing.B, every time.Duration) {
 	fmt.Printf("  gas a pass              %d; a single minting %d\n", gas/uint64(len(orders)), singleGas)
 	fmt.Printf("  cut-off without claims  %s\n  and during the rush     %s\n", spread(quiet), spread(busy))
 	fmt.Printf("  a refund is burnt after %.1f s\n", refund.Seconds())
-	if every == 2*time.Second && (took > 90*time.Second || perClaim > 1) || w.providers[0].Refused() > 0 {
+	hasAim := *claims == 1000 && *over == 0 && !*noBudget
+	tooSlow := every == 2*time.Second && took > 90*time.Second
+	if hasAim && (tooSlow || perClaim > 1 || w.providers[0].Refused() > 0) {
 		b.Error("the aim is 90 s with 2 s blocks, one call a claim, and none refused")
 	}
 }
