@@ -104,7 +104,8 @@ func setAllRoles(cmd *cobra.Command, d Deps, f *txFlags, c *client.Client, what 
 		problems = append(problems, fmt.Sprintf("no --rpc is for chain %d", chain))
 	}
 	if len(problems) > 0 {
-		return fault.New("internal/cli.setAllRoles", fault.Conflict, "not all collections are done: %s", strings.Join(problems, "; "))
+		return fault.New("internal/cli.setAllRoles", fault.Conflict,
+			"not all collections are done: %s", strings.Join(problems, "; "))
 	}
 	return nil
 }

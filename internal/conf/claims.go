@@ -25,12 +25,33 @@ func (c Claims) Limits() (map[model.ChainID]*big.Int, error) {
 	return out, nil
 }
 
+// SecondAdmin returns the address in Admin, zero if that is empty.
+func (c Claims) SecondAdmin() (model.Address, error) {
+	const op, setting = "internal/conf.SecondAdmin", "origin.claims.admin"
+	if c.Admin == "" {
+		return model.Address{}, nil
+	}
+	admin, err := evm.ParseAddress(c.Admin)
+	if err != nil {
+		// The text stays out of the message, because somebody may have put a private key there.
+		return model.Address{}, fault.At(op, fault.Invalid, setting, "want an address: 0x and 40 hex digits, with a valid checksum")
+	}
+	if admin.IsZero() {
+		return model.Address{}, fault.At(op, fault.Invalid, setting, "nobody has the key of the zero address")
+	}
+	return admin, nil
+}
+
 // claims checks that an origin that pays for claims can reach the chains.
 func (v *validator) claims(c *Config) {
 	p := c.Origin.Claims
 	if p.KeyFile == "" {
 		v.require(len(p.DailyLimits) == 0, "origin.claims.key_file", "missing, want the file with the key of the account that pays, because origin.claims.daily_limits is set")
+		v.require(p.Admin == "", "origin.claims.admin", "has no effect without origin.claims.key_file")
 		return
+	}
+	if _, err := p.SecondAdmin(); err != nil {
+		v.require(false, "origin.claims.admin", "%s", fault.Detail(err))
 	}
 	v.require(len(p.DailyLimits) > 0, "origin.claims.daily_limits", "missing, want a daily spending limit, such as [\"8453 0.01\"]")
 	v.require(p.PerWallet >= 1, "origin.claims.per_wallet", "%d: want at least 1", p.PerWallet)

@@ -183,6 +183,8 @@ type Claims struct {
 	DailyLimits []string `yaml:"daily_limits" env:"DAILY_LIMITS"`
 	PerWallet   int      `yaml:"per_wallet" env:"PER_WALLET"`   // claims a day
 	PerAddress  int      `yaml:"per_address" env:"PER_ADDRESS"` // claims a day of one network address
+	// Admin is the address of a second admin for all collections; empty for none.
+	Admin string `yaml:"admin,omitempty" env:"ADMIN"`
 }
 
 // Edge configures the edge role.

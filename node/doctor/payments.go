@@ -69,8 +69,10 @@ func checkPayments(ctx context.Context, c conf.Config) (out []cli.Finding) {
 		out = append(out, checkBalance(account, err)...)
 		if i >= 0 {
 			out = append(out, checkSpending(s)...)
+			out = append(out, checkRoles(s, account.Account)...)
 		} else {
-			out = append(out, good(paymentsOn(ch.ID), "budget and waiting steps are not checked: only the leading origin knows them, while it runs"))
+			out = append(out, good(paymentsOn(ch.ID),
+				"roles, budget and waiting steps are not checked: only the leading origin knows them, while it runs"))
 		}
 	}
 	return out
@@ -92,6 +94,21 @@ func checkSpending(s paystatus.Status) []cli.Finding {
 	now := time.Now()
 	budget := findingsOf(fmt.Sprintf("daily limit on %d", s.Chain), append(s.CheckBudget(), s.CheckLinks(0)...), s.DescribeBudget())
 	return append(budget, findingsOf(paymentsOn(s.Chain), s.CheckWaits(now), "waiting: "+s.DescribeWaits(now))...)
+}
+
+// checkRoles checks the roles that a running origin has read. configured is the account of the key in the file.
+func checkRoles(s paystatus.Status, configured string) []cli.Finding {
+	what := fmt.Sprintf("roles on %d", s.Chain)
+	warnings := s.CheckRoles()
+	switch {
+	case s.Account != configured:
+		return []cli.Finding{warn(what, "restart the origin once the new key has its roles (docs/runbooks/change-paying-key.md)",
+			"the origin still pays with %s, but origin.claims.key_file has the key of %s", s.Account, configured)}
+	case len(warnings) == 0 && s.Roles.Unread > 0:
+		return []cli.Finding{warn(what, "try again in a minute, or check the providers with streamgate chain status",
+			"the origin has read those of only %d of %d collections", s.Roles.Read, s.Roles.Read+s.Roles.Unread)}
+	}
+	return findingsOf(what, warnings, fmt.Sprintf("the paying key has all roles in its collections (%d)", s.Roles.Read))
 }
 
 // findingsOf makes a finding of each warning, or one that says that all is well.

@@ -30,6 +30,9 @@ func (r *role) buildPasses(labels *passes.Labels) (err error) {
 	cfg := passes.Config{Payers: map[model.ChainID]passes.Payer{}, Ledger: r.ledger,
 		Store: r.rows.Bucket("passes"), Records: r.rows.Bucket("pass_records").WithFormat(compat.Passes),
 		Labels: labels, Key: r.passKey, Tell: r.stream.events.Append, Log: r.Log}
+	if cfg.Admin, err = r.Conf.Origin.Claims.SecondAdmin(); err != nil {
+		return err
+	}
 	for _, p := range r.payers {
 		cfg.Payers[p.Chain()] = passPayer{p}
 		cfg.Chains = append(cfg.Chains, p.Chain())

@@ -29,6 +29,8 @@ type Status struct {
 	OldestBurn  Wait `json:"oldest_burn,omitzero"`
 
 	Warnings []Warning `json:"warnings"` // see Check
+	// Roles is only in the admin port's report.
+	Roles Roles `json:"roles,omitzero"`
 	// StartedAt is when the origin began to read the balance.
 	StartedAt time.Time `json:"-"`
 }

@@ -35,7 +35,7 @@ const (
 	retryWindow = 10 * time.Minute
 )
 
-// Config configures a Service. All fields are required.
+// Config configures a Service. All fields but Admin are required.
 type Config struct {
 	Payers  map[model.ChainID]Payer
 	Chains  []model.ChainID // those with a payer, the preferred one first
@@ -46,6 +46,7 @@ type Config struct {
 	Key     []byte                                      // derives links and token ids; it must never change
 	Tell    func(context.Context, ...model.Event) error // ignores an event whose key it has seen
 	Log     *zap.Logger
+	Admin   model.Address // is made a second admin of all collections; zero for none
 }
 
 // Service makes and gives passes. Safe for concurrent use.
@@ -76,6 +77,7 @@ type collection struct {
 	reorgs   int            // how often one of its steps was reopened
 	saleNews int            // how often a sale was ended, or seen deployed
 	batches  batching
+	roles    roleState
 
 	pastTurn turn              // guards past, instead of Service.mu
 	past     model.PassHistory // zero until it is read

@@ -48,6 +48,10 @@ type Payer interface {
 	Recipient(ctx context.Context, pass model.PassAt, since uint64) (model.Wallet, error)
 	// IsAdmin reports whether an account may grant roles.
 	IsAdmin(ctx context.Context, pass, account model.Address) (bool, error)
+	// Roles leaves out the collections that do not answer. admin may be zero.
+	Roles(ctx context.Context, admin model.Address, passes ...model.Address) (map[model.Address]model.PassRoles, error)
+	// GrantAdmin sends nothing if the account is an admin.
+	GrantAdmin(ctx context.Context, pass, account model.Address, log model.PaymentLog) error
 	// Sale reads a sale; NotFound unless the address has the code of one.
 	Sale(ctx context.Context, contract, wallet model.Address) (model.Sale, error)
 }

@@ -132,6 +132,9 @@ func (s *Service) tasks(chain model.ChainID, l lane) (out []task, changed <-chan
 			out = append(out, s.tasksOfPasses(c, waiting)...)
 		}
 	}
+	if l == contractsLane {
+		out = append(out, s.roleTasks(chain)...)
+	}
 	if l == contractsLane && s.factories[chain] == Waiting {
 		out = append(out, task{run: func(ctx context.Context) result { return s.deployFactory(ctx, chain) }})
 	}

@@ -29,6 +29,7 @@ const (
 // Source knows the status of the payments, and asks no provider for it.
 type Source interface {
 	Status() paystatus.Report
+	Roles(model.ChainID) paystatus.Roles
 }
 
 // Monitor follows the warnings of a Source. Safe for concurrent use.
@@ -65,7 +66,7 @@ func (m *Monitor) Run(ctx context.Context) error {
 
 func (m *Monitor) look(now time.Time) {
 	var reasons []health.Reason
-	for _, s := range m.source.Status().Chains {
+	for _, s := range m.report().Chains {
 		for _, w := range s.Warnings {
 			key := trouble{s.Chain, w.Code}
 			if now.Sub(m.lastSeen[key]) > quietFor {
@@ -82,6 +83,17 @@ func (m *Monitor) look(now time.Time) {
 	m.reasons = reasons
 }
 
+// report returns the source's status, with the roles and their warnings.
+func (m *Monitor) report() paystatus.Report {
+	report := m.source.Status()
+	for i := range report.Chains {
+		s := &report.Chains[i]
+		s.Roles = m.source.Roles(s.Chain)
+		s.Warnings = append(s.Warnings, s.CheckRoles()...)
+	}
+	return report
+}
+
 // Check is a health.Check that only ever warns.
 func (m *Monitor) Check() []health.Reason {
 	m.mu.Lock()
@@ -92,5 +104,5 @@ func (m *Monitor) Check() []health.Reason {
 // ServeHTTP answers with a paystatus.Report, for doctor.
 func (m *Monitor) ServeHTTP(w http.ResponseWriter, _ *http.Request) {
 	w.Header().Set("Content-Type", "application/json")
-	_ = json.NewEncoder(w).Encode(m.source.Status()) // fails only if the client is gone
+	_ = json.NewEncoder(w).Encode(m.report()) // fails only if the client is gone
 }

@@ -12,6 +12,7 @@ import (
 	"go.uber.org/zap"
 	"go.uber.org/zap/zaptest/observer"
 
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/paystatus"
 	"github.com/streamgate/streamgate/internal/obs/health"
 	"github.com/streamgate/streamgate/origin/access/paymonitor"
@@ -20,6 +21,8 @@ import (
 type source func() paystatus.Status
 
 func (s source) Status() paystatus.Report { return paystatus.Report{Chains: []paystatus.Status{s()}} }
+
+func (source) Roles(model.ChainID) paystatus.Roles { return paystatus.Roles{} }
 
 func scrape(t *testing.T, reg *prometheus.Registry) map[string]float64 {
 	families, err := reg.Gather()
