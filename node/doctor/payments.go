@@ -92,7 +92,8 @@ func checkBalance(s paystatus.Status, readErr error) []cli.Finding {
 // checkSpending checks what a running origin has reported.
 func checkSpending(s paystatus.Status) []cli.Finding {
 	now := time.Now()
-	budget := findingsOf(fmt.Sprintf("daily limit on %d", s.Chain), append(s.CheckBudget(), s.CheckLinks(0)...), s.DescribeBudget())
+	warnings := append(s.CheckBudget(), s.CheckLinks(0)...)
+	budget := findingsOf(fmt.Sprintf("daily limit on %d", s.Chain), warnings, s.DescribeBudget())
 	return append(budget, findingsOf(paymentsOn(s.Chain), s.CheckWaits(now), "waiting: "+s.DescribeWaits(now))...)
 }
 

@@ -16,7 +16,7 @@ const slow = ['growing.test.mjs', 'live.test.mjs', 'newcreator.test.mjs', 'premi
 
 // These kill, freeze, drain or start nodes, or need other settings, so each gets a fresh demo. Nothing runs beside them, because some look for stalls.
 const disruptive = ['cdn.test.mjs', 'devweb.test.mjs', 'drain.test.mjs', 'failover.test.mjs', 'growing.test.mjs',
-  'live.test.mjs', 'outage.test.mjs', 'pairing.test.mjs', 'renewal.test.mjs', 'steering.test.mjs',
+  'live.test.mjs', 'outage.test.mjs', 'pairing.test.mjs', 'payments.test.mjs', 'renewal.test.mjs', 'steering.test.mjs',
   'ticketed.test.mjs', 'walletconnect.test.mjs'];
 
 // The settings of a file's own demo.

@@ -43,14 +43,14 @@ func TestWarnings(t *testing.T) {
 			"account-low", "about 500 passes: then buyers must wait for a top-up; send more than 0.05 ETH to 0xPayer"},
 		"payments stop a little above the reserve": {func(s *status) { s.Balance = coins("0.0102") },
 			"account-empty!", "buyers get no passes until"},
-		"nothing is left for burns": {func(s *status) { s.Balance = coins("0") },
+		"nothing is left for burns": {func(s *status) { s.Balance, s.OpenLinks = coins("0"), 1 },
 			"account-empty!", "refunded buyers can still watch"},
 		"a balance that is not read yet is not empty": {func(s *status) { s.Funds, s.OpenLinks = paystatus.Funds{}, 9 }, "", ""},
 		"it is never read": {func(s *status) { s.Funds, s.StartedAt = paystatus.Funds{}, now.Add(-time.Hour) },
 			"balance-unknown", "for 60 minutes"},
 		"a good balance is stale": {func(s *status) { s.ReadAt = now.Add(-11 * time.Minute) }, "balance-unknown", ""},
 		"a chain without fees":    {func(s *status) { s.PassCost, s.OpenLinks = coins("0"), 9999 }, "", ""},
-		"the budget is low":       {func(s *status) { s.ClaimsLeft = coins("0.01") }, "budget-low", "about 100 more passes"},
+		"the budget is low":       {func(s *status) { s.ClaimsLeft = coins("0.01") }, "budget-low", "only about 100 passes"},
 		"no claim fits into the rest": {func(s *status) { s.ClaimsLeft = coins("0.0002") },
 			"budget-used-up", "until 00:00 UTC"},
 		"a short queue": {func(s *status) { s.OldestBuyer, s.OldestBurn = waited("claim", time.Minute), waited("take_back", 0) },
@@ -69,7 +69,7 @@ func TestWarnings(t *testing.T) {
 		"they do not": {func(s *status) { s.OpenLinks = 1500 },
 			"too-many-links", "about 750 passes a day: further buyers must wait; raise origin.claims.daily_limits above 0.2 ETH"},
 		"the account does not cover them": {func(s *status) { s.OpenLinks, s.Balance = 700, coins("0.06") },
-			"account-low too-many-links", "covers about 500 passes: further buyers must wait; send more than 0.02 ETH"},
+			"account-low too-many-links", "covers about 500 passes: further buyers must wait; send more than 0.05 ETH"},
 	} {
 		s := healthy()
 		c.change(&s)

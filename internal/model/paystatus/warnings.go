@@ -51,8 +51,13 @@ func (s Status) Check(now time.Time) []Warning {
 	all := append([]Warning{}, s.CheckBalance(now)...)
 	all = append(all, s.CheckBudget()...)
 	all = append(all, s.CheckWaits(now)...)
+	if s.isEmpty() { // that says it all
+		return all
+	}
 	return append(all, s.CheckLinks(0)...)
 }
+
+func (f Funds) isEmpty() bool { return f.Known() && f.spendable() < lastPasses*f.PassCost.Coins() }
 
 // spendable returns the coins that payments other than burns may use. It is negative below the reserve.
 func (f Funds) spendable() float64 { return f.Balance.Coins() - f.Reserve.Coins() }
@@ -62,16 +67,16 @@ func (s Status) CheckBalance(now time.Time) (out []Warning) {
 	balance := Money(s.Balance.Coins(), s.Chain)
 	switch {
 	case !s.Known(): // not the same as empty
-	case s.spendable() < lastPasses*s.PassCost.Coins():
+	case s.isEmpty():
 		effect := "buyers get no passes until it is topped up"
 		if s.Balance.Coins() < s.PassCost.Coins() {
 			effect = "buyers get no passes, and refunded buyers can still watch, until it is topped up"
 		}
 		out = append(out, Warning{Code: AccountEmpty, Urgent: true, Fix: s.topUp(s.DailyLimit.Coins()),
-			Says: fmt.Sprintf("the paying account has only %s left: %s", balance, effect)})
+			Says: fmt.Sprintf("the paying account is down to %s: %s", balance, effect)})
 	case s.spendable() < s.DailyLimit.Coins():
 		out = append(out, Warning{Code: AccountLow, Fix: s.topUp(s.DailyLimit.Coins()),
-			Says: fmt.Sprintf("the paying account has %s left, enough for about %d passes: then buyers must wait for a top-up",
+			Says: fmt.Sprintf("the paying account has %s left, enough for %s: then buyers must wait for a top-up",
 				balance, s.passesFor(s.spendable()))})
 	}
 	if age := s.BalanceAge(now); age > maxBalanceAge {
@@ -99,7 +104,7 @@ func (s Status) CheckBudget() []Warning {
 	case s.isLow():
 		rest := Money(left, s.Chain)
 		if s.Known() {
-			rest = fmt.Sprintf("about %d more passes", s.passesFor(left))
+			rest = s.passesFor(left)
 		}
 		return []Warning{{Code: BudgetLow, Fix: raiseLimit,
 			Says: fmt.Sprintf("today's budget covers only %s: then buyers must wait %s", rest, until)}}
@@ -138,13 +143,13 @@ func (s Status) CheckLinks(more int) []Warning {
 	cost := float64(links) * s.PassCost.Coins()
 	var limits, fixes []string
 	if cost > s.ClaimsShare.Coins() {
-		limits = append(limits, fmt.Sprintf("the daily budget covers about %d passes a day", s.passesFor(s.ClaimsShare.Coins())))
+		limits = append(limits, "the daily budget covers "+s.passesFor(s.ClaimsShare.Coins())+" a day")
 		needed := cost * s.DailyLimit.Coins() / s.ClaimsShare.Coins()
 		fixes = append(fixes, "raise origin.claims.daily_limits above "+Money(needed, s.Chain))
 	}
 	if links > 0 && cost > s.spendable() {
-		limits = append(limits, fmt.Sprintf("the paying account covers about %d passes", s.passesFor(s.spendable())))
-		fixes = append(fixes, s.topUp(cost))
+		limits = append(limits, "the paying account covers "+s.passesFor(s.spendable()))
+		fixes = append(fixes, s.topUp(max(cost, s.DailyLimit.Coins())))
 	}
 	if len(limits) == 0 {
 		return nil

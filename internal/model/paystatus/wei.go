@@ -2,7 +2,6 @@ package paystatus
 
 import (
 	"fmt"
-	"math"
 	"math/big"
 )
 
@@ -33,13 +32,4 @@ func (w Wei) Coins() float64 {
 	}
 	wei, _ := w.N.Float64()
 	return wei / 1e18
-}
-
-// passesFor returns about how many passes some coins pay for. On a chain without fees, it is very many.
-func (f Funds) passesFor(coins float64) int {
-	const veryMany = math.MaxInt32
-	if f.PassCost.Coins() == 0 {
-		return veryMany
-	}
-	return int(min(max(math.Round(coins/f.PassCost.Coins()), 0), veryMany))
 }

@@ -2,6 +2,7 @@ package paystatus
 
 import (
 	"fmt"
+	"math"
 	"strconv"
 	"time"
 
@@ -55,6 +56,21 @@ func Rough(d time.Duration) string {
 		return count(int(d/time.Minute), "minute")
 	}
 	return count(int(d/time.Hour), "hour")
+}
+
+// passesFor says how many passes some coins pay for.
+func (f Funds) passesFor(coins float64) string {
+	if f.PassCost.Coins() == 0 {
+		return "any number of passes" // the chain has no fees
+	}
+	switch n := math.Round(coins / f.PassCost.Coins()); {
+	case n < 1:
+		return "no passes"
+	case n == 1:
+		return "about 1 pass"
+	default:
+		return fmt.Sprintf("about %.0f passes", n)
+	}
 }
 
 func count(n int, noun string) string {

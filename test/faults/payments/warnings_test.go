@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/ethereum/go-ethereum/params"
 
@@ -72,6 +73,30 @@ func TestTheAlertFiresWhenPaymentsStopAboveTheReserve(t *testing.T) {
 	w.claim("1", ada)
 	w.awaitPayments("the claim waits", func(s paystatus.Status) bool { return s.OldestBuyer.Detail != "" })
 	w.wantAlerts("StreamGatePaymentsAccountEmpty")
+}
+
+func TestASpentBudgetWarnsAndTellsTheBuyerToWaitUntilMidnight(t *testing.T) {
+	w := newWorld(t, setup{})
+	w.allowOnly(gwei(1))
+	o := w.claim("1", ada)
+	s := w.awaitPayments("the claim waits, or a new day has begun", func(s paystatus.Status) bool {
+		return s.OldestBuyer.Detail != "" || time.Now().UTC().Day() != w.day
+	})
+	var page struct {
+		Seconds int `json:"wait_seconds"`
+	}
+	asked := time.Now()
+	w.must(w.post("/v1/claims:read", map[string]string{"secret": o.secret()}, &page))
+	midnight := asked.Truncate(24 * time.Hour).Add(24 * time.Hour)
+	if time.Now().UTC().Day() != w.day || time.Until(midnight) < time.Minute {
+		t.Skip("the daily limit begins anew at midnight")
+	}
+	told := time.Duration(page.Seconds) * time.Second
+	if told < time.Until(midnight) || told > midnight.Sub(asked)+time.Second || !warns(s, paystatus.BudgetUsedUp) {
+		t.Errorf("the buyer is to wait %v, and the warnings are %+v", told, s.Warnings)
+	}
+	w.wantAlerts("StreamGatePaymentsBudgetLow")
+	w.wantDoctor("warn  daily limit on 31337", "raise origin.claims.daily_limits")
 }
 
 func TestProvidersThatFailDoNotLookLikeAnEmptyAccount(t *testing.T) {

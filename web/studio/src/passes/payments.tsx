@@ -122,4 +122,4 @@ export function PaymentFigures({ status: s, named }: { status: Status; named: bo
 
 /** What the origin says when links are made that cost more than the operator can pay in a day. */
 export const LinksWarning = ({ text }: { text: string | undefined }): JSX.Element | null =>
-  text ? <p class="note stop">{sentence(text)}</p> : null;
+  text ? <p class="note stop up1 pass-warning">{sentence(text)}</p> : null;
