@@ -21,7 +21,8 @@ import (
 
 // chain is a passes.Payer and a sponsor.Sender for which a transaction costs up to 10 wei, and 4 in the end.
 type chain struct {
-	passes.Payer // node/origin tests the other methods on a real chain
+	passes.Payer     // node/origin tests the other methods on a real chain
+	mostInBatch  int // passes that the node takes in a transaction; 0 if there are no batches
 
 	mu       sync.Mutex // guards the rest
 	deployed int
@@ -46,7 +47,9 @@ func (c *chain) AddressOf(salt model.Hash, _ []byte) model.Address { return mode
 
 var mined = model.Outcome{State: model.PaymentMined, Cost: big.NewInt(4), Transaction: "0xaa", Block: 1}
 
-func (c *chain) send(log model.PaymentLog, do func()) error {
+func (c *chain) send(log model.PaymentLog, do func()) error { return c.sendWith(mined, log, do) }
+
+func (c *chain) sendWith(mined model.Outcome, log model.PaymentLog, do func()) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.refuses {
@@ -106,7 +109,31 @@ func (c *chain) History(context.Context, model.Address, string, model.BlockRef) 
 }
 
 func (c *chain) DeployMinter(context.Context, model.Address, model.PaymentLog) error {
-	return fault.New("test", fault.Conflict, "the key is not an admin")
+	if c.mostInBatch == 0 {
+		return fault.New("test", fault.Conflict, "the key is not an admin")
+	}
+	return nil
+}
+
+func (c *chain) GrantMinter(context.Context, model.Address, model.PaymentLog) error { return nil }
+
+func (c *chain) Mintable(_ context.Context, b model.PassBatch) ([]bool, error) {
+	return slices.Repeat([]bool{true}, len(b.Passes)), nil
+}
+
+func (c *chain) MintAll(_ context.Context, b model.PassBatch, log model.PaymentLog) error {
+	if len(b.Passes) > c.mostInBatch {
+		return fault.As("test", fault.Unavailable, model.ErrRejected)
+	}
+	out := mined
+	for _, p := range b.Passes {
+		out.Transfers = append(out.Transfers, model.PassTransfer{ID: p.ID, To: p.Owner})
+	}
+	return c.sendWith(out, log, func() {
+		for _, p := range b.Passes {
+			c.owners[p.ID] = p.Owner
+		}
+	})
 }
 
 func (c *chain) Recipient(_ context.Context, t model.PassAt, _ uint64) (model.Wallet, error) {

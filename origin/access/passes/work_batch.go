@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"time"
 
 	"go.uber.org/zap"
 
@@ -21,6 +22,8 @@ const (
 	crowd = 16
 	// shrinkBy divides a batch that is too dear.
 	shrinkBy = 4
+	// maxGather limits how long passes wait for others to share a transaction.
+	maxGather = 2 * time.Second
 	// batchesTask is the number in the id of the task that sets them up. No pass has it.
 	batchesTask = -1
 )

@@ -56,7 +56,8 @@ func (s *Service) Run(ctx context.Context) error {
 func (s *Service) runLane(ctx context.Context, chain model.ChainID, l lane) {
 	var steps sync.WaitGroup
 	defer steps.Wait()
-	plan := scheduler{singles: l.width(), batches: l.batches(), tasks: map[taskID]*progress{}}
+	plan := scheduler{singles: l.width(), batches: l.batches(), tasks: map[taskID]*progress{},
+		gather: min(s.cfg.Payers[chain].BlockTime()/2, maxGather), gatherUntil: map[model.Address]time.Time{}}
 	results := make(chan finished, l.width()+l.batches())
 	for ctx.Err() == nil {
 		began := time.Now()

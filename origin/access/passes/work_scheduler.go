@@ -75,6 +75,9 @@ type scheduler struct {
 	// hold pauses the tasks that were there when one was blocked, so that 10,000 gifts do not each find out that the
 	// budget is used up. New tasks do not wait for it.
 	hold backoff
+	// After a batch that was not full, the next such batch of its contract gathers passes for a while.
+	gather      time.Duration
+	gatherUntil map[model.Address]time.Time
 }
 
 // pick returns the tasks to start now, and when the next one is due at the latest.
@@ -116,7 +119,32 @@ func (s *scheduler) pick(now time.Time, tasks []task) (due []group, next time.Ti
 		p.listed = false
 		return gone
 	})
+	due = slices.DeleteFunc(due, func(g group) bool {
+		until := s.letGather(now, g)
+		if until.IsZero() {
+			return false
+		}
+		next = earlier(next, until)
+		return true
+	})
 	return due, next
+}
+
+// letGather puts a picked group back if it should wait for more passes, and returns until when; zero if it starts.
+func (s *scheduler) letGather(now time.Time, g group) time.Time {
+	if len(g) >= g[0].batchSize {
+		return time.Time{}
+	}
+	contract := g[0].id.contract
+	if !s.gatherUntil[contract].After(now) {
+		s.gatherUntil[contract] = now.Add(s.gather)
+		return time.Time{}
+	}
+	s.batches++
+	for _, t := range g {
+		s.tasks[t.id].running = false
+	}
+	return s.gatherUntil[contract]
 }
 
 // finish takes in the results of a group.
