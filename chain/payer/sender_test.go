@@ -91,7 +91,7 @@ func TestFeesStopRisingIfNoOfferHelps(t *testing.T) {
 	}
 }
 
-func TestPaymentWithoutBudgetGivesWayOnlyIfOthersWait(t *testing.T) {
+func TestPaymentWithoutBudgetGivesWayAtOnceOnlyIfOthersWait(t *testing.T) {
 	w := newWorld(t, onlyBlocks)
 	stuck := &memoryLog{broke: true}
 	must(t, w.tryMint(stuck))
@@ -106,6 +106,15 @@ func TestPaymentWithoutBudgetGivesWayOnlyIfOthersWait(t *testing.T) {
 	if out := w.await(stuck, model.PaymentVoid); out.Cost.Cmp(gwei(7*int64(params.TxGas))) > 0 {
 		t.Errorf("giving way cost %v wei", out.Cost)
 	}
+}
+
+func TestPaymentWithoutBudgetEndsIfTheFeesStayHigh(t *testing.T) {
+	w := newWorld(t, onlyBlocks)
+	stuck := &memoryLog{broke: true}
+	must(t, w.tryMint(stuck))
+	w.chain.SetBaseFee(gwei(6))
+	w.blocks(14)
+	w.await(stuck, model.PaymentVoid)
 }
 
 func TestEmptyAccountIsReportedAndOutlasted(t *testing.T) {

@@ -19,6 +19,9 @@ const (
 	resendAfter = 2
 	// patience is how many blocks may pass without any of the account's transactions, before the next one is replaced.
 	patience = 3
+	// givesWayAfter is how many such blocks a transaction that cannot be replaced keeps its nonce, even if no other
+	// waits for that. A burn of its pass may be waiting for its outcome.
+	givesWayAfter = 4 * patience
 )
 
 // countWaiting counts a new block against the pending payments, unless it has moved the account's queue.
@@ -59,8 +62,8 @@ func (s *Sender) replaceStuck(ctx context.Context) error {
 		if !worthMore {
 			continue
 		}
-		holdsUpOthers := i < len(own)-1
-		if err := s.replace(ctx, p, offered.replacement(current), holdsUpOthers); err != nil {
+		mayWait := i == len(own)-1 && p.waited < givesWayAfter
+		if err := s.replace(ctx, p, offered.replacement(current), mayWait); err != nil {
 			return err
 		}
 		if replaced++; replaced == callsPerStep {
@@ -72,7 +75,7 @@ func (s *Sender) replaceStuck(ctx context.Context) error {
 
 // replace signs and broadcasts another attempt of a payment. If the call itself cannot go on, the attempt is an empty
 // transfer. That frees the later nonces, and the payment's job starts over.
-func (s *Sender) replace(ctx context.Context, p *payment, offer fees, holdsUpOthers bool) error {
+func (s *Sender) replace(ctx context.Context, p *payment, offer fees, mayWait bool) error {
 	was := p.newest()
 	// A node rejects a transaction outright if it has become invalid, as when Arbitrum wants more gas for its data.
 	giveUp := isFiller(was) || p.verdict == rejected
@@ -84,8 +87,8 @@ func (s *Sender) replace(ctx context.Context, p *payment, offer fees, holdsUpOth
 		}
 		tooDear := fault.KindOf(err) == fault.TooMany || errors.Is(err, model.ErrNoFunds)
 		switch {
-		case tooDear && !holdsUpOthers:
-			return nil // it can wait for lower fees, for more money, or for tomorrow
+		case tooDear && mayWait:
+			return nil // the fees may fall
 		case tooDear:
 			giveUp = true
 		case err != nil:

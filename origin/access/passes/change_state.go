@@ -140,6 +140,8 @@ func (s *changeState) renewIfShort(ev passRead) effect {
 		return s.fail("the pass no longer exists")
 	case missing <= 0, missing < clockSlack && s.Transaction != "":
 		return finish{}
+	case s.leaving: // the burn must not wait until there is money for this
+		return finish{reason: "it was taken back before it was renewed"}
 	}
 	return renewPass{by: missing}
 }

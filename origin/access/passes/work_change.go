@@ -81,7 +81,7 @@ func (a *attempt) job(at phase) sponsor.Job {
 	case at == minting:
 		job.Key += "/" + mintSuffix
 		job.Unlimited = true // somebody is without their pass
-	case ch.Kind == takeBack:
+	case ch.Kind == takeBack, ch.Kind == move && ch.leaving:
 		job.Unlimited = true // or a refunded buyer would watch until tomorrow
 	case ch.Kind == move:
 		job.Claim = job.Key
@@ -90,7 +90,7 @@ func (a *attempt) job(at phase) sponsor.Job {
 }
 
 func (a *attempt) burn(ctx context.Context, log model.PaymentLog) error {
-	if a.state.Kind == move {
+	if a.state.Kind == move && !a.state.leaving {
 		return a.payer.BurnToMove(ctx, a.readAt, log)
 	}
 	return a.payer.Burn(ctx, a.readAt, log)

@@ -11,7 +11,7 @@ import (
 )
 
 // lane is a kind of work that does not wait for the others. So a long list of gifts delays no claim, and claims
-// without a budget delay no cancellation.
+// or renewals without a budget delay no cancellation.
 type lane int
 
 const (
@@ -19,6 +19,7 @@ const (
 	giftsLane
 	claimsLane
 	changesLane
+	burnsLane // what no budget holds up: taking passes back, and the minting that follows a burn
 	lanes
 )
 
@@ -181,7 +182,9 @@ func (c *collection) waiting(l lane) (out []*pass) {
 // lane returns where the next step of a pass runs, or lanes if it has none.
 func (p *pass) lane() lane {
 	switch i := p.next(); {
-	case i >= 0 && p.Changes[i].Kind == move && p.Changes[i].Transaction == "" && !p.leaving():
+	case i >= 0 && (p.leaving() || p.Changes[i].Phase == minting):
+		return burnsLane
+	case i >= 0 && p.Changes[i].Kind == move && p.Changes[i].Transaction == "":
 		return claimsLane // it may have to wait for their budget
 	case i >= 0:
 		return changesLane

@@ -65,6 +65,19 @@ func TestRefundHoldsWhenTheDailyLimitIsUsedUp(t *testing.T) {
 	w.cancelled(refunded)
 }
 
+func TestRefundDoesNotWaitForARenewalOrAMoveWithoutBudget(t *testing.T) {
+	w := newWorld(t, setup{})
+	renewed, moved := w.claimed("renewed", ada), w.claimed("moved", bob)
+	w.allowOnly(gwei(1))
+	w.cluster.Passes(t, "renew", w.pass, renewed.Token)
+	_, err := w.useLink(":replace", moved.ID, eve)
+	w.must(err)
+	for _, o := range []order{renewed, moved} {
+		w.awaitDetail(o.ID, "daily budget")
+		w.cancelled(o)
+	}
+}
+
 func TestBurnGoesFirstWhenThePoolIsFull(t *testing.T) {
 	w := newWorld(t, setup{maxPending: 1})
 	refunded := w.claimed("refunded", ada)
