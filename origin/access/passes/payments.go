@@ -22,8 +22,8 @@ type Payments struct {
 	OpenLinks int // claim links that nobody has used
 	Waiting   int // unfinished steps
 	Burns     int // those of them that take a pass back
-	// Oldest and OldestBurn are zero if there is none.
-	Oldest, OldestBurn Wait
+	// The oldest of all steps, of the burns, and of those that a buyer is waiting for; zero if there is none.
+	Oldest, OldestBurn, OldestBuyer Wait
 }
 
 // Wait is an unfinished step.
@@ -60,9 +60,12 @@ func (s *Service) Payments() []Payments {
 func (p *Payments) add(w Wait) {
 	p.Waiting++
 	p.Oldest = older(p.Oldest, w)
-	if w.Step == takeBack {
+	switch w.Step {
+	case takeBack:
 		p.Burns++
 		p.OldestBurn = older(p.OldestBurn, w)
+	case "claim", move, renewal:
+		p.OldestBuyer = older(p.OldestBuyer, w)
 	}
 }
 

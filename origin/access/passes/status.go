@@ -1,7 +1,6 @@
 package passes
 
 import (
-	"cmp"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
@@ -14,7 +13,6 @@ func (s *Service) Status() paystatus.Report {
 	var out paystatus.Report
 	for _, p := range s.Payments() {
 		status := s.statusOf(p)
-		status.OldestBuyer = s.oldestBuyer(p.Chain).status()
 		status.Warnings = status.Check(time.Now())
 		out.Chains = append(out.Chains, status)
 	}
@@ -32,7 +30,7 @@ func (s *Service) statusOf(p Payments) paystatus.Status {
 			ClaimsLeft:  paystatus.Wei{N: p.ClaimsLeft},
 		},
 		OpenLinks: p.OpenLinks, Waiting: p.Waiting, Burns: p.Burns,
-		Oldest: p.Oldest.status(), OldestBurn: p.OldestBurn.status(),
+		Oldest: p.Oldest.status(), OldestBurn: p.OldestBurn.status(), OldestBuyer: p.OldestBuyer.status(),
 	}
 }
 
@@ -41,24 +39,6 @@ func (w Wait) status() paystatus.Wait {
 		return paystatus.Wait{}
 	}
 	return paystatus.Wait{Since: w.Since, Step: w.Step, Contract: evm.Checksum(w.Contract), Detail: w.Detail}
-}
-
-// oldestBuyer returns the oldest step that a buyer is waiting for. The oldest of all may be a gift, which can wait.
-func (s *Service) oldestBuyer(chain model.ChainID) (oldest Wait) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for _, c := range s.collections {
-		if c.Chain != chain || c.State == Failed {
-			continue
-		}
-		c.eachWait(func(w Wait) {
-			if w.Step == "claim" || w.Step == move || w.Step == renewal {
-				w.Since, w.Contract = cmp.Or(w.Since, s.startedAt), c.Contract
-				oldest = older(oldest, w)
-			}
-		})
-	}
-	return oldest
 }
 
 // LinksWarning says so if the open links on a collection's chain cost more than the operator can pay in a day, and is
