@@ -123,6 +123,7 @@ func (s *Service) expectedWait(l link) time.Duration {
 	c, p := l.collection, l.collection.passes[l.order.Number]
 	payer := s.cfg.Payers[c.Chain]
 	switch detail := cmp.Or(c.Detail, p.last().Detail, p.Detail); {
+	case detail == untilTomorrow && s.cfg.Ledger.HasPending(c.Chain): // reservations may be all that is in the way
 	case detail == untilTomorrow:
 		return time.Until(time.Now().Truncate(24 * time.Hour).Add(24 * time.Hour))
 	case detail != "" || payer == nil:

@@ -103,6 +103,23 @@ func TestExpectedWaitGrowsWithThePlaceInTheQueue(t *testing.T) {
 	})
 }
 
+func TestBuyerIsNotToldOfTomorrowBecauseOfAReservation(t *testing.T) {
+	node := &chain{}
+	withCollection(t, node, 20, func(t *testing.T, s *passes.Service, contract model.Address) {
+		node.late = true
+		if wait := claimAll(t, s, contract, 2)[1]; wait == 0 || wait > time.Minute {
+			t.Errorf("the wait is %v", wait)
+		}
+		for range 2 {
+			node.mineLate()
+			time.Sleep(time.Minute)
+		}
+		if got := s.List()[0].Given; got != (passes.Given{Done: 2}) {
+			t.Errorf("%+v", got)
+		}
+	})
+}
+
 func TestBuyerWithoutBudgetIsToldOfTomorrow(t *testing.T) {
 	withCollection(t, &chain{}, 12, func(t *testing.T, s *passes.Service, contract model.Address) {
 		if wait := claimAll(t, s, contract, 1)[0]; wait.Round(time.Minute) != 24*time.Hour { // fake time begins at midnight

@@ -149,6 +149,18 @@ func (l *Ledger) resume(key string, r *record) (*entry, error) {
 	return e, nil
 }
 
+// HasPending reports whether a chain has a pending payment. Most of what it has reserved returns to the budget.
+func (l *Ledger) HasPending(chain model.ChainID) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, e := range l.open {
+		if e.job.Chain == chain && e.outcome.State == model.PaymentPending {
+			return true
+		}
+	}
+	return false
+}
+
 // claim returns the state of a claim that has a record.
 func (l *Ledger) claim(id string) (model.ClaimStatus, bool) {
 	l.mu.Lock()
