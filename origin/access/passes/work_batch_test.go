@@ -40,6 +40,7 @@ func TestTransactionsForACrowd(t *testing.T) {
 		withCollection(t, node, 1000, func(t *testing.T, s *passes.Service, contract model.Address) {
 			_, _ = s.Give(contract, crowd(0, 40), 0)
 			time.Sleep(time.Minute)
+			synctest.Wait()
 			if got := s.List()[0].Given; got != (passes.Given{Done: 40}) || len(node.owners) != 40 || node.sent != c.want {
 				t.Errorf("%s: %+v after %d transactions, want %d", name, got, node.sent, c.want)
 			}
@@ -58,6 +59,7 @@ func TestPassesThatTrickleInShareTransactions(t *testing.T) {
 			time.Sleep(190 * time.Millisecond)
 		}
 		time.Sleep(time.Second)
+		synctest.Wait()
 		if len(node.owners) != 45 || node.sent != 2+6 { // the first at once, and then one a second
 			t.Errorf("%d passes in %d transactions", len(node.owners), node.sent)
 		}

@@ -22,13 +22,14 @@ var sale = model.SaleRef{Chain: 5, Contract: model.Address{7}}
 
 // fakes is a published video with a sale, and a chain on which a claim costs up to 10 wei and in the end 4.
 type fakes struct {
-	state   model.Sale
-	err     error
-	paid    int
-	reject  bool // the node rejects the signed transaction
-	silent  bool // nobody hears what becomes of it
-	resumed []model.PaymentLog
-	hold    chan struct{} // unless nil, the block waits for it
+	state     model.Sale
+	err       error
+	downUntil time.Time // no provider answers before
+	paid      int
+	reject    bool // the node rejects the signed transaction
+	silent    bool // nobody hears what becomes of it
+	resumed   []model.PaymentLog
+	hold      chan struct{} // unless nil, the block waits for it
 }
 
 func (w *fakes) Offer(_ context.Context, id model.VideoID) (*model.Offer, error) {
@@ -45,6 +46,9 @@ func (w *fakes) Sale(context.Context, model.Address, model.Address) (model.Sale,
 var mined = model.Outcome{State: model.PaymentMined, Cost: big.NewInt(4), Transaction: "0xaa", Block: 9}
 
 func (w *fakes) Claim(_ context.Context, _ model.SignedClaim, log model.PaymentLog) error {
+	if time.Now().Before(w.downUntil) {
+		return fault.New("test", fault.Unavailable, "no provider answers")
+	}
 	if w.err != nil {
 		return w.err
 	}
@@ -312,14 +316,11 @@ func TestRepeatedClaimJoinsTheOneUnderWay(t *testing.T) {
 
 func TestClaimOutlastsAProvidersOutage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &fakes{state: model.Sale{Price: "0", Open: true}, err: fault.New("test", fault.Unavailable, "no provider answers")}
+		w := &fakes{state: model.Sale{Price: "0", Open: true}, downUntil: time.Now().Add(10 * time.Second)}
 		s := begin(t, w, rows{}, 100, 1, 1)
 		c, _ := s.Claim(t.Context(), film, model.SignedClaim{SaleRef: sale, Wallet: model.Wallet{1}, Client: "a"})
-		time.Sleep(10 * time.Second)
+		time.Sleep(20 * time.Second)
 		synctest.Wait()
-		w.err = nil
-		synctest.Wait()
-		time.Sleep(10 * time.Second)
 		if c, err := s.Status(c.ID); err != nil || c.State != model.ClaimDone || w.paid != 1 {
 			t.Errorf("%+v, %v; paid %d times", c, err, w.paid)
 		}
