@@ -196,7 +196,7 @@ func (s *endpoint) isLagging() (blocks uint64, lagging bool) {
 	return s.behind, s.lagged >= lagProbes
 }
 
-// isOverRate reports whether the provider refused the last call, or any since then, because of its rate limit.
+// isOverRate reports whether the provider rate-limited its last call, or any call after the given time.
 func (s *endpoint) isOverRate(since time.Time) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -196,7 +196,7 @@ func (p *pass) lane() lane {
 	return giftsLane
 }
 
-// advance takes the next step of one pass, or mints several. It leaves those alone that are no longer due.
+// advance takes the next step of one pass, or mints several. It skips passes that are busy or not due.
 func (s *Service) advance(ctx context.Context, contract model.Address, due func(*pass) bool, numbers ...int64) []result {
 	s.mu.Lock()
 	c := s.collections[contract]

@@ -49,16 +49,19 @@ func undecided(all []*firstMint) []*firstMint {
 	return slices.DeleteFunc(slices.Clone(all), func(m *firstMint) bool { return m.decided })
 }
 
-// mint mints passes of one lane with at most one transaction, and returns a result for each. They are copies.
+// mint mints passes of one lane with at most one transaction, and returns a result for each. It takes copies of their
+// records.
 func (w work) mint(ctx context.Context, passes []pass) []result {
 	all := make([]*firstMint, len(passes))
 	for i, p := range passes {
 		all[i] = &firstMint{pass: p}
 		w.awaitEarlier(ctx, all[i])
 	}
-	// What earlier transactions have minted is reported first, so that it does not wait for another block.
+	someAreMinted := slices.ContainsFunc(all, func(m *firstMint) bool { return m.decided && m.err == nil })
+	if someAreMinted {
+		return w.conclude(ctx, all) // their buyers must not wait for another block; the rest is scheduled again
+	}
 	switch open := undecided(all); {
-	case slices.ContainsFunc(all, func(m *firstMint) bool { return m.decided && m.err == nil }):
 	case len(open) == 1:
 		w.mintAlone(ctx, open[0])
 	case len(open) > 1:

@@ -172,7 +172,9 @@ func TestWithoutTheAdminRolePassesAreMintedOneByOne(t *testing.T) {
 func (w *world) wantNoReverts() {
 	w.t.Helper()
 	for _, tx := range w.chain.Mined(w.operator.address) {
-		if r := rpctest.Receipt(w.t, w.truth, tx.Hash()); r.Status != types.ReceiptStatusSuccessful || (len(r.Logs) == 0 && *tx.To() == common.Address(payer.Minter())) {
+		r := rpctest.Receipt(w.t, w.truth, tx.Hash())
+		isEmptyBatch := len(r.Logs) == 0 && *tx.To() == common.Address(payer.Minter())
+		if r.Status != types.ReceiptStatusSuccessful || isEmptyBatch {
 			w.t.Errorf("transaction %d was paid for in vain", tx.Nonce())
 		}
 	}
