@@ -59,6 +59,8 @@ func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 	switch e := e.(type) {
 	case setShow:
 		return withShow(v, e, now)
+	case editShow:
+		return withShowEdit(v, e.ShowEdit)
 	case erase:
 		return &v, nil
 	case edit:
@@ -118,9 +120,12 @@ func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 }
 
 func published(v model.Video, wish bool) (*model.Video, error) {
-	if v.Publish == wish && v.PublishAt.IsZero() {
+	startsShow := wish && v.Rehearses()
+	if v.Publish == wish && v.PublishAt.IsZero() && !startsShow {
 		return nil, nil
 	}
+	// Cancelling the start time must not start the recording of a rehearsal.
+	v.SetRehearse(!wish && v.Rehearses())
 	v.Publish, v.PublishAt, v.Announce = wish, time.Time{}, v.Announce && wish
 	if !wish && v.State == model.Published {
 		v.State = model.Packaged

@@ -30,7 +30,8 @@ func withShow(v model.Video, e setShow, now time.Time) (*model.Video, error) {
 	if !v.Show.Open() {
 		return nil, fault.New("actors/video.SetShow", fault.Conflict, "video %s is not an open show", v.ID)
 	}
-	v.Show = &model.Show{State: e.State, Reason: e.Reason, StartedAt: v.Show.StartedAt}
+	v.Show = &model.Show{State: e.State, Reason: e.Reason,
+		StartedAt: v.Show.StartedAt, PauseLimitSeconds: v.Show.PauseLimitSeconds}
 	if now = now.UTC().Round(0); v.Manifest == nil && e.Manifest != nil {
 		v.Manifest, v.State, v.Show.StartedAt = e.Manifest, model.Packaged, now
 	}
@@ -40,6 +41,39 @@ func withShow(v model.Video, e setShow, now time.Time) (*model.Video, error) {
 	if v.Manifest != nil {
 		v.Show.Seconds = v.Manifest.Duration.Seconds()
 	}
+	return &v, nil
+}
+
+// editShow is the command of EditShow.
+type editShow struct{ model.ShowEdit }
+
+func (editShow) event() {}
+
+// EditShow changes the settings of a show that has not ended. The caller has checked the pause limit.
+func (s *Videos) EditShow(ctx context.Context, id model.VideoID, e model.ShowEdit) error {
+	_, err := s.command(ctx, "actors/video.EditShow", id, editShow{e})
+	return err
+}
+
+func withShowEdit(v model.Video, e model.ShowEdit) (*model.Video, error) {
+	const op = "actors/video.EditShow"
+	if !v.Show.Open() {
+		return nil, fault.New(op, fault.Conflict, "video %s is not an open show", v.ID)
+	}
+	show := *v.Show
+	if e.PauseLimit != nil {
+		show.PauseLimitSeconds = int(e.PauseLimit.Seconds())
+	}
+	if e.Rehearse != nil {
+		show.Rehearse = *e.Rehearse
+	}
+	switch {
+	case show == *v.Show:
+		return nil, nil
+	case show.Rehearse && show.State != model.ShowWaiting:
+		return nil, fault.At(op, fault.Conflict, "/rehearse", "the show has begun, so it is too late for a rehearsal")
+	}
+	v.Show = &show
 	return &v, nil
 }
 

@@ -244,6 +244,7 @@ func (s *State) timeCame(now time.Time) []effect {
 	}
 	if !v.PublishAt.IsZero() && !now.Before(v.PublishAt) {
 		v.PublishAt, v.Publish = time.Time{}, true
+		v.SetRehearse(false)
 		publishable(&v)
 	}
 	v.Previous = slices.DeleteFunc(slices.Clone(v.Previous), func(c model.OldCut) bool { return !now.Before(c.Until) })

@@ -18,6 +18,7 @@ type videoFacts struct {
 	Duration   float64          `json:"duration_seconds"`
 	Ready      float64          `json:"ready_seconds,omitempty"` // set while the rest is being prepared
 	Live       bool             `json:"live,omitempty"`          // a show that is running or upcoming
+	Rehearsal  bool             `json:"rehearsal,omitempty"`     // the preview of a show before its start
 	Poster     string           `json:"poster,omitempty"`
 	Renditions []renditionFacts `json:"renditions"`
 	Captions   []captionFacts   `json:"captions,omitempty"`
@@ -56,6 +57,7 @@ func factsOf(v *model.PublicVideo) videoFacts {
 	return videoFacts{
 		ID: v.ID, Title: v.Title, PublicDetails: v.PublicDetails, InSeries: v.Series != "", Renditions: []renditionFacts{},
 		Live: v.Manifest.Live || v.Upcoming != nil && v.Upcoming.Live, Passkeys: v.PasskeyDomain,
+		Rehearsal: v.Manifest.Video.IsRehearsal(),
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 )
 
 func liveCmd(d Deps, api *apiFlags) *cobra.Command {
-	parent := &cobra.Command{Use: "live", Short: "Create, inspect and end live shows",
+	parent := &cobra.Command{Use: "live", Short: "Create, start, inspect and end live shows",
 		Long: `A show is a video that an encoder, such as OBS or ffmpeg, sends over RTMP. The commands for
 videos and gates take its id too. After its end, the same link plays its recording.`,
 		Example: "  streamgate live create --title 'Launch day' --gate gate.json\n  streamgate live end hd2k4..."}
@@ -28,22 +28,33 @@ videos and gates take its id too. After its end, the same link plays its recordi
 	list := &cobra.Command{Use: "list", Short: "List the shows", Args: cobra.NoArgs, Example: "  streamgate live list"}
 	parent.AddCommand(liveCreateCmd(d, api), listCmd(d, api, list, "/v1/shows", "shows", "id", "state", "title"),
 		verb("show", "Show its state, what the encoder sends, and why one was refused", http.MethodGet, ""),
+		liveSetCmd(d, api),
+		verb("start", "End the rehearsal now; a connected encoder goes live", http.MethodPost, ":start"),
 		verb("reset-key", "Replace the stream key, which disconnects its encoder", http.MethodPost, ":resetKey"),
 		verb("end", "End a show for good; its link then plays the recording", http.MethodPost, ":end"))
 	return parent
 }
 
 func liveCreateCmd(d Deps, api *apiFlags) *cobra.Command {
-	var title, gateFile, startsAt string
+	var title, gateFile, startsAt, keyOf string
 	var listed bool
 	cmd := &cobra.Command{Use: "create [TITLE]", Short: "Create a show, and print what its encoder needs",
-		Example: "  streamgate live create 'Launch day' --gate gate.json --publish-at '2027-01-15 18:00'",
-		Args:    cobra.MaximumNArgs(1),
+		Example: "  streamgate live create 'Launch day' --gate gate.json --publish-at '2027-01-15 18:00'\n" +
+			"  streamgate live create 'Week 2' --gate gate.json --reuse-key hd2k4... --pause-limit 30m",
+		Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if (title == "") == (len(args) == 0) {
 				return usagef("want one title, as the argument or with --title")
 			}
-			body := map[string]any{"title": cmp.Or(append(args, title)...), "listed": listed}
+			body := showSettings(cmd)
+			body["title"] = cmp.Or(append(args, title)...)
+			body["listed"] = listed
+			if cmd.Flags().Changed("reuse-key") {
+				if keyOf == "" {
+					return usagef("--reuse-key: want the id of a show")
+				}
+				body["reuse_key"] = keyOf
+			}
 			if gateFile != "" {
 				if body["gate"], err = readGate(gateFile); err != nil {
 					return err
@@ -58,9 +69,44 @@ func liveCreateCmd(d Deps, api *apiFlags) *cobra.Command {
 		}}
 	cmd.Flags().StringVar(&title, "title", "", "`TITLE` that viewers see")
 	cmd.Flags().StringVar(&gateFile, "gate", "", "JSON `FILE` with the gate")
-	cmd.Flags().StringVar(&startsAt, "publish-at", "", "`TIME` until which viewers see a countdown")
+	cmd.Flags().StringVar(&startsAt, "publish-at", "", "`TIME` until which viewers see a countdown, and the encoder rehearses")
 	cmd.Flags().BoolVar(&listed, "listed", false, "list the show on the home page of your edges once it begins")
+	cmd.Flags().StringVar(&keyOf, "reuse-key", "", "take over the stream key of an earlier `SHOW`, and rehearse until the start")
+	addShowSettings(cmd)
 	return cmd
+}
+
+func liveSetCmd(d Deps, api *apiFlags) *cobra.Command {
+	cmd := &cobra.Command{Use: "set VIDEO", Short: "Change how long a show waits for its encoder, or rehearse first",
+		Long: `A new pause limit also applies while the show waits, counted from the beginning of that pause.
+To move the start time, use 'streamgate video set VIDEO --publish-at TIME'.`,
+		Example: "  streamgate live set hd2k4... --pause-limit 45m", Args: cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			body := showSettings(cmd)
+			if len(body) == 0 {
+				return usagef("nothing to change: give --pause-limit or --rehearse")
+			}
+			return callShow(cmd, d, api, http.MethodPatch, client.Path("/v1/shows/%s", args[0]), body)
+		}}
+	addShowSettings(cmd)
+	return cmd
+}
+
+func addShowSettings(cmd *cobra.Command) {
+	cmd.Flags().Duration("pause-limit", 0, "how long the show waits for its encoder, up to 24h (default: the origin's setting)")
+	cmd.Flags().Bool("rehearse", false, "keep what the encoder sends from viewers until 'live start', even without a start time")
+}
+
+// showSettings returns the fields for the flags of addShowSettings that were given.
+func showSettings(cmd *cobra.Command) map[string]any {
+	body := map[string]any{}
+	if limit := cmd.Flags().Lookup("pause-limit"); limit.Changed {
+		body["pause_limit"] = limit.Value.String()
+	}
+	if rehearse := cmd.Flags().Lookup("rehearse"); rehearse.Changed {
+		body["rehearse"] = rehearse.Value.String() == "true"
+	}
+	return body
 }
 
 // callShow makes a call that answers with a show, and prints that.
@@ -90,9 +136,23 @@ func printShow(d Deps, s model.ShowStatus) {
 	line("title", s.Title)
 	line("state", string(s.State))
 	line("reason", s.Reason)
+	if !s.PublishAt.IsZero() {
+		line("starts", s.PublishAt.Local().Format(time.DateTime))
+	} else if s.Rehearse {
+		line("starts", "with 'streamgate live start "+string(s.ID)+"'")
+	}
+	if r := s.Rehearsal; r != nil && r.Running {
+		line("rehearsal", "running for "+wholeSeconds(r.Seconds)+"; only your team can watch it, in the studio")
+	}
 	line("watch", s.WatchURL)
 	if s.Seconds > 0 {
-		line("length", (time.Duration(s.Seconds) * time.Second).String())
+		line("length", wholeSeconds(s.Seconds))
+	}
+	if s.Open() && s.PauseLimitSeconds > 0 {
+		line("pause limit", wholeSeconds(float64(s.PauseLimitSeconds)))
+	}
+	if s.PauseSecondsLeft != nil {
+		line("ends in", wholeSeconds(float64(*s.PauseSecondsLeft))+", unless the encoder returns or you raise the limit with 'live set'")
 	}
 	if e := s.Encoder; e != nil {
 		line("encoder", fmt.Sprintf("%.2f Mbit/s, %s", float64(e.Bitrate)/1e6, e.Codecs))
@@ -103,6 +163,9 @@ func printShow(d Deps, s model.ShowStatus) {
 	}
 	line("server", s.Servers...)
 	line("stream key", s.StreamKey)
+	if s.KeyReused {
+		line("stream key", "that of the earlier show, so the encoder needs no change")
+	}
 	if s.Refusal != nil {
 		line("refused", s.Refusal.At.Local().Format(time.DateTime)+": "+s.Refusal.Reason)
 	}
@@ -112,6 +175,8 @@ func printShow(d Deps, s model.ShowStatus) {
 			"  ffmpeg -re -i FILE %s %s\n", LiveFlags, cmp.Or(s.RTMPS, s.RTMP))
 	}
 }
+
+func wholeSeconds(seconds float64) string { return (time.Duration(seconds) * time.Second).String() }
 
 // LiveFlags are the options with which ffmpeg feeds a show.
 const LiveFlags = "-c:v libx264 -preset veryfast -tune zerolatency -pix_fmt yuv420p -g 60 -c:a aac -f flv"

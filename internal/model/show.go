@@ -1,6 +1,9 @@
 package model
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // Show is in the record of a video whose content comes from an encoder.
 type Show struct {
@@ -9,7 +12,20 @@ type Show struct {
 	EndedAt   time.Time `json:"ended_at,omitzero"`
 	Seconds   float64   `json:"duration_seconds"` // how much is recorded; the catalog learns it at the end
 	Reason    string    `json:"reason,omitempty"` // why it was interrupted or has ended
+	// Rehearse keeps a show from beginning until its video is published, by a request or at its time.
+	Rehearse bool `json:"rehearse,omitempty"`
+	// PauseLimitSeconds is how long the show waits for its encoder, 0 for origin.live.reconnect.
+	PauseLimitSeconds int `json:"pause_limit_seconds,omitempty"`
 }
+
+// ShowEdit changes the settings of a show. A nil field stays as it is.
+type ShowEdit struct {
+	Rehearse   *bool
+	PauseLimit *time.Duration
+}
+
+// MaxPauseLimit is the longest that a show may wait for its encoder.
+const MaxPauseLimit = 24 * time.Hour
 
 // ShowState is how far a show has come.
 type ShowState string
@@ -33,6 +49,29 @@ const ShowWindow = 3500 * time.Millisecond
 
 // Open reports whether there is a show that an encoder can feed.
 func (s *Show) Open() bool { return s != nil && s.State != ShowEnded }
+
+// Rehearses reports whether the video is a show before its start, so that what an encoder sends is only for the team.
+func (v Video) Rehearses() bool {
+	return v.Show != nil && v.Show.State == ShowWaiting && (v.Show.Rehearse || !v.PublishAt.IsZero())
+}
+
+// SetRehearse sets Show.Rehearse of a show that has not begun, and leaves any other video as it is.
+func (v *Video) SetRehearse(rehearse bool) {
+	if v.Show != nil && v.Show.State == ShowWaiting {
+		changed := *v.Show // other copies of the record share it
+		changed.Rehearse = rehearse
+		v.Show = &changed
+	}
+}
+
+// rehearsalPrefix begins the ids of rehearsals. No video's id has a hyphen.
+const rehearsalPrefix = "rehearsal-"
+
+// RehearsalID returns the id under which edges follow a rehearsal. random is lower-case base32.
+func RehearsalID(random string) VideoID { return VideoID(rehearsalPrefix + random) }
+
+// IsRehearsal reports whether the id is that of a rehearsal. Only the manifest of a preview names one.
+func (v VideoID) IsRehearsal() bool { return strings.HasPrefix(string(v), rehearsalPrefix) }
 
 // Take begins where an encoder has connected or changed its format.
 type Take struct {
@@ -59,7 +98,15 @@ type ShowStatus struct {
 	ID    VideoID `json:"id"`
 	Title string  `json:"title"`
 	Show
-	WatchURL string `json:"watch_url,omitempty"`
+	WatchURL  string    `json:"watch_url,omitempty"`
+	PublishAt time.Time `json:"publish_at,omitzero"` // the start time, until it has come
+	// PauseSecondsLeft is the time until the show ends, while it waits for its encoder to return.
+	PauseSecondsLeft *int `json:"pause_seconds_left,omitempty"`
+	MaxLengthSeconds int  `json:"max_length_seconds,omitempty"`
+	// KeyReused is true if the stream key was that of an earlier show.
+	KeyReused bool `json:"key_reused,omitempty"`
+	// Rehearsal is the one that a preview would play, nil for none.
+	Rehearsal *Rehearsal `json:"rehearsal,omitempty"`
 	// Servers are the addresses for encoders, the encrypted one first.
 	Servers []string `json:"servers,omitempty"`
 	// StreamKey is set when it is new, and so are RTMP and RTMPS, the whole addresses with it.
@@ -69,6 +116,13 @@ type ShowStatus struct {
 	Encoder   *EncoderInfo `json:"encoder,omitempty"` // nil while none is connected
 	Refusal   *ShowRefusal `json:"refusal,omitempty"` // the latest
 	Warnings  []string     `json:"warnings,omitempty"`
+}
+
+// Rehearsal describes what an encoder has sent before the start of its show.
+type Rehearsal struct {
+	StartedAt time.Time `json:"started_at"`
+	Seconds   float64   `json:"duration_seconds"`
+	Running   bool      `json:"running"`
 }
 
 // EncoderInfo describes what an encoder sends. The rates are those of the latest segment.

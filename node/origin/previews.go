@@ -26,7 +26,15 @@ func (p previews) StartPreview(ctx context.Context, by account.Caller, g model.P
 	if len(edges) == 0 {
 		return api.Preview{}, fault.New("node/origin.StartPreview", fault.Unavailable, "no edge is in the cluster: start one to see the video")
 	}
-	r, err := p.Make(by, g, studio)
+	v, err := p.role.catalog.Get(ctx, g.Video)
+	if err != nil {
+		return api.Preview{}, err
+	}
+	var rehearsal model.VideoID
+	if v.Manifest == nil {
+		rehearsal = p.role.shows.RehearsalOf(v.ID)
+	}
+	r, err := p.MakeOf(rehearsal, by, g, studio)
 	if err != nil {
 		return api.Preview{}, err
 	}
@@ -40,13 +48,30 @@ func (p previews) StartPreview(ctx context.Context, by account.Caller, g model.P
 
 // Facts returns the facts of the video that a preview shows, published or not. Only the studio may frame it.
 func (p previews) Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, error) {
-	video, err := p.Video(id)
+	one, err := p.Get(id)
 	if err != nil {
 		return model.PublicVideo{}, err
 	}
-	v, err := p.role.posters.Unpublished(ctx, video)
+	var v model.PublicVideo
+	if one.Rehearsal != "" {
+		v, err = p.rehearsalFacts(ctx, one)
+	} else {
+		v, err = p.role.posters.Unpublished(ctx, one.Video)
+	}
 	v.ID, v.Sites = id, p.Sites(id)
 	return v, err
+}
+
+// rehearsalFacts returns the facts of a show with the manifest of its rehearsal.
+func (p previews) rehearsalFacts(ctx context.Context, one preview.Preview) (model.PublicVideo, error) {
+	v, err := p.role.catalog.Get(ctx, one.Video)
+	if err != nil {
+		return model.PublicVideo{}, err
+	}
+	facts := v.Public()
+	facts.Offer = v.Offer
+	facts.Manifest, err = p.role.shows.RehearsalOutline(one.Rehearsal)
+	return facts, err
 }
 
 // edgeURLs returns the addresses from which the studio may show previews.

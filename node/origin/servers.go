@@ -169,7 +169,8 @@ func (r *role) serveNodes(m *rest.Metrics) error {
 		SignerOf: receipt.TrustedSigner(receipt.NewVerifier(r.Certs.Pool), r.Trust.Trusted), CheckLogin: logins.SignIn, LoginTTL: r.Conf.Origin.LoginTTL,
 		TrustsEdges: func() bool { return !r.Trust.UpgradeFinished() }, Log: r.Log},
 		edgeapi.Parts{
-			Blobs: content, Facts: r.posters, Listing: pages{r}, Pages: pages{r}, Keys: r.keys, Nonces: r.catalog, Vouchers: r.catalog,
+			Blobs: rehearsalBlobs{content, r.shows}, Keys: rehearsalKeys{r.keys, r.shows},
+			Facts: r.posters, Listing: pages{r}, Pages: pages{r}, Nonces: r.catalog, Vouchers: r.catalog,
 			Shows:    r.shows,
 			Closings: r.catalog, Events: r.stream.activity.Intake(r.stream.events, r.edgeRunning), Pairings: pairing.New(), Accounts: r.accounts, Audit: r.catalog,
 			Requests: m, Metrics: edgeapi.NewMetrics(r.Metrics), Claims: claims, Previews: previews{r.previews, r}, ViewerLinks: r.viewers, Chunks: r.chunks,

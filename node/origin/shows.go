@@ -22,7 +22,7 @@ import (
 func (r *role) buildShows() (err error) {
 	c := r.Conf.Origin.Live
 	r.shows, err = live.Open(live.Config{MaxBitrate: 8 * c.MaxBytes, MaxLength: c.MaxLength, Reconnect: c.Reconnect,
-		Smaller: c.SmallRenditions, Log: r.Log.Named("live")},
+		Smaller: c.SmallRenditions, Dir: r.Conf.Node.DataDir, MinFree: 2 * r.Conf.Node.MinFreeBytes, Log: r.Log.Named("live")},
 		live.Parts{DB: r.rows, Videos: showVideos{videos{r}}, Content: r.pipeline, Blocks: r.store, Keys: r.keys,
 			Sandbox: r.tools.box, Metrics: live.NewMetrics(r.Metrics, r.showViewers)})
 	if err != nil {
@@ -99,6 +99,14 @@ func (s showVideos) SetShow(ctx context.Context, id model.VideoID, to model.Show
 		}
 	}
 	return s.role.videos.SetShow(ctx, id, to, why, m)
+}
+
+func (s showVideos) ShowSchedule(id model.VideoID) (model.Video, bool) {
+	return s.catalog.ShowSchedule(id)
+}
+
+func (s showVideos) EditShow(ctx context.Context, id model.VideoID, e model.ShowEdit) error {
+	return s.role.videos.EditShow(ctx, id, e)
 }
 
 // Transcode leaves alone a replacement that has its file, or that the creator is uploading.

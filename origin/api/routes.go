@@ -80,6 +80,8 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "GET /v1/shows", Scope: account.VideosRead, Handle: s.listShows},
 		{Pattern: "POST /v1/shows", Scope: account.VideosWrite, Handle: s.createShow, Action: "show.create", Secret: true},
 		{Pattern: "GET /v1/shows/{video}", Scope: account.VideosRead, Handle: s.getShow},
+		{Pattern: "PATCH /v1/shows/{video}", Scope: account.VideosWrite, Handle: s.changeShow, Action: "show.change"},
+		{Pattern: "POST /v1/shows/{video}:start", Scope: account.VideosWrite, Handle: s.startShow, Action: "show.start"},
 		{Pattern: "POST /v1/shows/{video}:resetKey", Scope: account.VideosWrite, Handle: s.resetStreamKey,
 			Action: "show.resetKey", Secret: true},
 		{Pattern: "POST /v1/shows/{video}:end", Scope: account.VideosWrite, Handle: s.endShow, Action: "show.end"},

@@ -90,6 +90,11 @@ func (s *Server) readNewVideo(w http.ResponseWriter, r *http.Request) (v model.V
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return v, nil, err
 	}
+	return s.newVideo(r, in)
+}
+
+// newVideo checks the fields of a new video.
+func (s *Server) newVideo(r *http.Request, in videoFields) (v model.Video, warnings []warning, err error) {
 	v.Creator = Creator(r.Context())
 	if in.Title == nil {
 		in.Title = new(string) // refused, because a new video needs a title

@@ -62,7 +62,9 @@ func (s *Server) startPreview(w http.ResponseWriter, r *http.Request) error {
 		return err
 	case in.As != model.AsHolder && in.As != model.AsStranger && in.As != model.AsSold:
 		return fault.At(op, fault.Invalid, "/as", "%.40q: want holder, stranger or sold", string(in.As))
-	case v.Manifest == nil:
+	case v.Manifest == nil && v.Show.Open() && s.Shows.Status(v).Rehearsal == nil:
+		return fault.New(op, fault.Conflict, "there is nothing to preview yet: start the show's encoder")
+	case v.Manifest == nil && !v.Show.Open():
 		return fault.New(op, fault.Conflict, "the video is not ready yet: try again when it is")
 	case len(v.Gate) == 0:
 		return fault.New(op, fault.Conflict, "the video has no gate yet: choose who may watch first")

@@ -8,10 +8,8 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
-	"github.com/streamgate/streamgate/origin/rest"
 )
 
 // Shows runs live shows; *live.Shows implements it. Its methods fail with NotFound for a video that is not a show.
@@ -22,7 +20,12 @@ type Shows interface {
 	Status(v model.Video) model.ShowStatus
 	ResetKey(ctx context.Context, id model.VideoID, by account.Maker) (key string, err error)
 	RevokeKey(ctx context.Context, id model.VideoID) error
-	EachKey(fn func(id model.VideoID, by account.Maker, at time.Time))
+	// EachKey lists the stream keys that work, and those that the next show can take over.
+	EachKey(fn func(id model.VideoID, by account.Maker, at time.Time)) error
+	// CheckReuse returns who made a show's stream key. It fails with Conflict if ReuseKey would.
+	CheckReuse(ctx context.Context, from model.VideoID) (account.Maker, error)
+	ReuseKey(ctx context.Context, from, to model.VideoID) error
+	Edit(ctx context.Context, id model.VideoID, e model.ShowEdit) error
 	End(ctx context.Context, id model.VideoID) error
 }
 
@@ -41,38 +44,6 @@ func (s *Server) listShows(w http.ResponseWriter, r *http.Request) error {
 		shows[i] = s.showStatus(v, "")
 	}
 	return sendList(w, "shows", shows, page.Next)
-}
-
-// createShow answers POST /v1/shows, which takes the fields of a new video.
-func (s *Server) createShow(w http.ResponseWriter, r *http.Request) error {
-	v, warnings, err := s.readNewVideo(w, r)
-	switch {
-	case err != nil:
-		return err
-	case len(s.cfg.Ingest) == 0:
-		return fault.New("origin/api.createShow", fault.Conflict,
-			"this origin accepts no encoders: its operator must set origin.rtmps_addr or origin.rtmp_addr")
-	case !compat.Enabled(compat.Shows):
-		return compat.ErrHeld("live streaming")
-	}
-	if err := s.Shows.Room(); err != nil {
-		return err
-	}
-	v.Show, v.Publish = &model.Show{State: model.ShowWaiting}, v.PublishAt.IsZero()
-	if v, err = s.Videos.Create(r.Context(), v); err != nil {
-		return err
-	}
-	noteVideo(r, v.ID)
-	key, err := s.newStreamKey(r.Context(), v.ID)
-	if err != nil {
-		return err
-	}
-	out := s.showStatus(v, key)
-	for _, warning := range warnings {
-		out.Warnings = append(out.Warnings, warning.Detail)
-	}
-	w.Header().Set("Location", "/v1/shows/"+string(v.ID))
-	return rest.Send(w, http.StatusCreated, out)
 }
 
 func (s *Server) newStreamKey(ctx context.Context, id model.VideoID) (string, error) {
@@ -98,6 +69,23 @@ func (s *Server) resetStreamKey(w http.ResponseWriter, r *http.Request) error {
 			return model.ShowStatus{}, err
 		}
 		return s.readShow(ctx, id, key)
+	})(w, r)
+}
+
+// startShow answers POST /v1/shows/{video}:start. Publishing its video is what ends a show's rehearsal.
+func (s *Server) startShow(w http.ResponseWriter, r *http.Request) error {
+	return videoAction(func(ctx context.Context, id model.VideoID) (model.ShowStatus, error) {
+		status, err := s.readShow(ctx, id, "")
+		if err != nil {
+			return status, err
+		}
+		if !status.Open() {
+			return status, fault.New("origin/api.startShow", fault.Conflict, "show %s has ended: create another", id)
+		}
+		if _, err := s.Videos.SetPublish(ctx, id, true); err != nil {
+			return status, err
+		}
+		return s.readShow(ctx, id, "")
 	})(w, r)
 }
 
@@ -139,8 +127,7 @@ func (s *Server) showStatus(v model.Video, key string) model.ShowStatus {
 }
 
 func (s *Server) eachStreamKey(_ context.Context, fn func(grant)) error {
-	s.Shows.EachKey(func(id model.VideoID, by account.Maker, at time.Time) {
+	return s.Shows.EachKey(func(id model.VideoID, by account.Maker, at time.Time) {
 		fn(grant{ID: string(id), CreatedAt: at, Video: id}.backedBy(by, account.ToUse(account.VideosWrite)))
 	})
-	return nil
 }

@@ -43,6 +43,17 @@ func (c *Catalog) Announcement(ctx context.Context, id model.VideoID) (model.Pub
 	return out, fault.Wrap(op, err)
 }
 
+// ShowSchedule returns a video with only its Show and PublishAt, or false if there is none. It reads nothing from disk.
+func (c *Catalog) ShowSchedule(id model.VideoID) (model.Video, bool) {
+	c.index.mu.RLock()
+	defer c.index.mu.RUnlock()
+	e := c.index.byID[id]
+	if e == nil {
+		return model.Video{}, false
+	}
+	return model.Video{ID: id, Show: e.Show, PublishAt: e.PublishAt}, true
+}
+
 // Offer returns where viewers get a pass for a published or announced video: nil for nowhere, NotFound for any other.
 func (c *Catalog) Offer(ctx context.Context, id model.VideoID) (*model.Offer, error) {
 	v, err := c.Facts(ctx, id)

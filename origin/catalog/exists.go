@@ -27,10 +27,19 @@ func PublishedIn(db *kv.DB) (ids []model.VideoID, err error) {
 }
 
 // videosIn returns the videos of a database, in all formats.
-func videosIn(db *kv.DB) *kv.Bucket { return db.Bucket("catalog_videos").WithFormat(compat.AV1) }
+func videosIn(db *kv.DB) *kv.Bucket {
+	return db.Bucket("catalog_videos").WithFormat(compat.ShowSettings)
+}
 
 // formatOf returns the oldest format that can hold a video.
 func formatOf(v model.Video) byte {
+	if v.Show.Open() {
+		// An older origin keeps a draft from viewers, whether it rehearses or not.
+		wouldBeBroadcast := v.Show.Rehearse && v.Publish
+		if wouldBeBroadcast || v.Show.PauseLimitSeconds > 0 {
+			return compat.ShowSettings
+		}
+	}
 	if v.Manifest != nil && v.Manifest.AV1 != nil {
 		return compat.AV1
 	}

@@ -72,7 +72,12 @@ func (s *Store) PutBlob(ctx context.Context, owner model.VideoID, r io.Reader) (
 	if err := checkOwner(op, owner); err != nil {
 		return model.Blob{}, err
 	}
-	rec := &recorder{DAGService: s.dag(owner), ctx: ctx}
+	return importBlob(ctx, op, s.dag(owner), r)
+}
+
+// importBlob cuts the data of r into blocks, and adds them to dag.
+func importBlob(ctx context.Context, op string, dag ipld.DAGService, r io.Reader) (model.Blob, error) {
+	rec := &recorder{DAGService: dag, ctx: ctx}
 	params := helpers.DagBuilderParams{Maxlinks: width, RawLeaves: true, CidBuilder: builder(), Dagserv: rec}
 	h, err := params.New(chunk.NewSizeSplitter(r, LeafBytes))
 	if err != nil {

@@ -4,11 +4,13 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"net/http/cookiejar"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/test/harness/viewer"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
@@ -58,6 +60,41 @@ func (c *Cluster) AwaitShow(ctx context.Context, id model.VideoID, state model.S
 	err = wait.For(ctx, fmt.Sprintf("the show is %s, with %v s", state, seconds), func(ctx context.Context) (err error) {
 		if s, err = c.CallShows(ctx, "GET", "/"+string(id), nil); err == nil && (s.State != state || s.Seconds < seconds) {
 			err = fmt.Errorf("%+v, refusal: %v", s, s.Refusal)
+		}
+		return err
+	})
+	return s, err
+}
+
+// Preview opens a session of a video's preview at an edge. Only the client that it returns has the cookie for it.
+func (c *Cluster) Preview(ctx context.Context, edge string, id model.VideoID) (viewer.Client, Session, error) {
+	browser := c.Viewer()
+	withCookies := *browser.HTTP
+	withCookies.Jar, _ = cookiejar.New(nil) // never fails without options
+	browser.HTTP = &withCookies
+	api, err := c.AdminClient()
+	if err != nil {
+		return browser, Session{}, err
+	}
+	defer api.CloseIdle()
+	var preview struct{ ID, URL string }
+	if err := api.Call(ctx, "POST", "/v1/videos/"+string(id)+"/previews", map[string]string{}, &preview); err != nil {
+		return browser, Session{}, err
+	}
+	_, pathAndGrant, _ := strings.Cut(preview.URL, "/watch/")
+	if _, err := browser.Fetch(ctx, edge+"/watch/"+pathAndGrant); err != nil {
+		return browser, Session{}, err
+	}
+	session, err := browser.Open(ctx, edge, "", preview.ID)
+	return browser, session, err
+}
+
+// AwaitRehearsal waits until a show's rehearsal is running, and is this many seconds long.
+func (c *Cluster) AwaitRehearsal(ctx context.Context, id model.VideoID, seconds float64) (s model.ShowStatus, err error) {
+	err = wait.For(ctx, fmt.Sprintf("a rehearsal has %v s", seconds), func(ctx context.Context) (err error) {
+		s, err = c.CallShows(ctx, "GET", "/"+string(id), nil)
+		if r := s.Rehearsal; err == nil && (r == nil || !r.Running || r.Seconds < seconds) {
+			err = fmt.Errorf("%+v, rehearsal: %v, refusal: %v", s, r, s.Refusal)
 		}
 		return err
 	})

@@ -113,6 +113,7 @@ func schedule(v *model.Video, at, now time.Time) error {
 	case at.Equal(v.PublishAt):
 		return nil
 	case at.IsZero():
+		v.SetRehearse(true) // a show without a start time would begin at once
 		v.PublishAt, v.Announce = time.Time{}, false
 		return nil
 	case v.State == model.Published:

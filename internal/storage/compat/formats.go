@@ -9,9 +9,9 @@ import (
 // The data formats of this release. One number covers everything that nodes store: 1 is that of the first
 // release. A new format of a row or a file takes the number of the data format that introduces it.
 const (
-	Reads             = 4 // the newest that it can read
+	Reads             = 5 // the newest that it can read
 	Writes            = 2 // from its first start
-	WritesAfterCommit = 4 // once its rollout is committed, or at once without node.staged_upgrades
+	WritesAfterCommit = 5 // once its rollout is committed, or at once without node.staged_upgrades
 )
 
 // Shows is the format of the rows of shows, including those of their videos.
@@ -22,6 +22,10 @@ const Passes = 4
 
 // AV1 is the format of a video with an AV1 ladder, which an older origin would drop from its manifest.
 const AV1 = 4
+
+// ShowSettings is the format of an open show that has its own pause limit or the key of an earlier show, or that
+// rehearses without a start time. An older origin would end it early, refuse its encoder, or broadcast its rehearsal.
+const ShowSettings = 5
 
 // hold belongs to the process, so that no database or file can be opened without it.
 var hold atomic.Int64

@@ -6,6 +6,7 @@
 package preview
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/base32"
@@ -45,6 +46,8 @@ type Closings interface {
 type Preview struct {
 	ID    model.VideoID `json:"id"`
 	Video model.VideoID `json:"video"` // that it shows
+	// Rehearsal is set if it shows a rehearsal of that video. It then never shows anything else.
+	Rehearsal model.VideoID `json:"rehearsal,omitempty"`
 	account.Maker
 	CreatedAt time.Time `json:"created_at"`
 	ExpiresAt time.Time `json:"expires_at"`
@@ -82,6 +85,12 @@ func Open(db *kv.DB, s Signer, c Closings) (*Previews, error) {
 
 // Make signs the grant of a new preview, which does not outlast the caller. studio may be empty.
 func (p *Previews) Make(by account.Caller, g model.PreviewGrant, studio model.Site) (model.Receipt, error) {
+	return p.MakeOf("", by, g, studio)
+}
+
+// MakeOf is Make for a rehearsal of the video, or for the video itself if rehearsal is empty.
+func (p *Previews) MakeOf(rehearsal model.VideoID, by account.Caller, g model.PreviewGrant, studio model.Site,
+) (model.Receipt, error) {
 	const op = "origin/access/preview.Make"
 	var random [16]byte
 	var wallet model.Wallet
@@ -94,6 +103,7 @@ func (p *Previews) Make(by account.Caller, g model.PreviewGrant, studio model.Si
 		return r, fault.Wrap(op, err)
 	}
 	made := Preview{ID: id, Video: g.Video, Maker: by.Maker(), CreatedAt: now, ExpiresAt: r.GoodUntil, Login: receipt.PreviewLogin(r), Wallet: wallet, Studio: studio}
+	made.Rehearsal = rehearsal
 	raw, err := json.Marshal(made)
 	if err != nil {
 		return r, fault.Wrap(op, err)
@@ -131,15 +141,21 @@ func (p *Previews) List() []Preview {
 	return slices.Collect(maps.Values(p.all))
 }
 
-// Video returns the video that a preview shows, NotFound if it is over.
-func (p *Previews) Video(id model.VideoID) (model.VideoID, error) {
+// Get returns a preview, NotFound if it is over.
+func (p *Previews) Get(id model.VideoID) (Preview, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	one, ok := p.all[id]
 	if !ok || !time.Now().Before(one.ExpiresAt) {
-		return "", fault.New("origin/access/preview.Video", fault.NotFound, "this preview has expired: start a new one")
+		return Preview{}, fault.New("origin/access/preview.Get", fault.NotFound, "this preview has expired: start a new one")
 	}
-	return one.Video, nil
+	return one, nil
+}
+
+// Video returns the video or the rehearsal whose keys a preview gets, NotFound if it is over.
+func (p *Previews) Video(id model.VideoID) (model.VideoID, error) {
+	one, err := p.Get(id)
+	return cmp.Or(one.Rehearsal, one.Video), err
 }
 
 // Sites returns the sites that may show a preview in a frame.

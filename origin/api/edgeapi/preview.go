@@ -13,7 +13,7 @@ import (
 // Previews knows the previews that this origin has granted. The error is NotFound for one that is over, that this
 // origin did not grant, or whose member has left.
 type Previews interface {
-	// Video returns the video that a preview shows.
+	// Video returns the video or the rehearsal that a preview shows.
 	Video(id model.VideoID) (model.VideoID, error)
 	// Facts returns what edges may know about that video, under the id of the preview.
 	Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, error)

@@ -2,8 +2,10 @@ package encoder_test
 
 import (
 	"bytes"
+	"errors"
 	"io"
 	"net"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -13,6 +15,7 @@ import (
 	"github.com/bluenviron/gortmplib/pkg/bytecounter"
 	"github.com/bluenviron/gortmplib/pkg/rawmessage"
 
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/origin/ingest/cutter"
 	"github.com/streamgate/streamgate/origin/ingest/encoder"
 )
@@ -49,9 +52,53 @@ var picture = encoder.Frame{Key: true, At: 5 * time.Hour, Delay: -40 * time.Mill
 	Format: encoder.Format{Picture: encoder.Picture{SPS: "\x67\x42\x00\x0a\xf8\x41\xa2", PPS: "\x68\xce\x38\x80", Width: 128, Height: 96}}}
 
 func TestKeyIsFoundHoweverItWasPasted(t *testing.T) {
-	for _, typed := range [][2]string{{"live", "k_1"}, {"live/", " k_1\n"}, {"live/k_1", ""}, {"live", "rtmp://h/live/k_1"}, {"", "k_1?x=/y"}} {
-		if c, err := encoder.Greet(connect(publish(typed[0], typed[1]))); err != nil || c.Key != "k_1" {
+	for _, typed := range [][2]string{{"live", "k_1"}, {"live/", " k_1\n"}, {"live/k_1", ""}, {"live", "rtmp://h/live/k_1"}, {"", "k_1?x=/y"},
+		{"live/k_1", "stream"}, {"live/k_1/", "my_stream"}, {"live/k_1", "k_1"}, {"live/k_1?a=b", "x"}, {"live/k_0", "k_1"}} {
+		c, err := encoder.Greet(connect(publish(typed[0], typed[1])))
+		if err != nil || !slices.Contains(c.Keys, "k_1") || c.BandwidthTest {
 			t.Errorf("%q: %+v, %v", typed, c, err)
+		}
+	}
+}
+
+func TestBandwidthTestsAreRecognised(t *testing.T) {
+	for typed, want := range map[[2]string]bool{
+		{"live", "k_1?bandwidthtest=true"}:       true,
+		{"live", "k_1?bandwidthtest"}:            true,
+		{"live", "k_1?a=b&BandwidthTest=True\n"}: true,
+		{"live?bandwidthtest=true", "k_1"}:       true,
+		{"live/k_1?bandwidthtest=1", "stream"}:   true,
+		{"live", "k_1?bandwidthtest=false"}:      false,
+		{"live", "k_1?name=bandwidthtest"}:       false,
+	} {
+		c, err := encoder.Greet(connect(publish(typed[0], typed[1])))
+		if err != nil || c.BandwidthTest != want || !slices.Equal(c.Keys, []string{"k_1"}) {
+			t.Errorf("%q: %+v, %v", typed, c, err)
+		}
+	}
+}
+
+// stalled is a client whose reads time out after its last byte.
+type stalled struct{ client }
+
+func (c stalled) Read(p []byte) (int, error) {
+	if c.sent.Len() == 0 {
+		return 0, os.ErrDeadlineExceeded
+	}
+	return c.client.Read(p)
+}
+
+func TestSilenceIsNotCalledADisconnection(t *testing.T) {
+	for want, raw := range map[string]net.Conn{
+		"the encoder has disconnected":                    connect(publish("live", "k_1")),
+		"nothing arrived from the encoder for a minute: ": stalled{connect(publish("live", "k_1"))},
+	} {
+		c, err := encoder.Greet(raw)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := c.Next(); !errors.Is(err, encoder.ErrGone) || !strings.HasPrefix(fault.Public(err), want) {
+			t.Errorf("got %v, want %q", err, want)
 		}
 	}
 }

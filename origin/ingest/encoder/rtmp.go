@@ -5,8 +5,7 @@ import (
 	"errors"
 	"io"
 	"net"
-	"path"
-	"strings"
+	"os"
 	"time"
 
 	"github.com/bluenviron/gortmplib/pkg/amf0"
@@ -24,8 +23,9 @@ const (
 	helloTime  = 10 * time.Second
 	// pendingBytes limits the messages that have begun and are not complete.
 	pendingBytes = 12 << 20
-	// frameTime is how long an encoder may send no frame.
-	frameTime = 10 * time.Second
+	// MaxSilence is how long an encoder may send no frame. A mobile uplink can stall for many seconds and recover.
+	MaxSilence = time.Minute
+	reportTime = 10 * time.Second
 	// The reader allocates a chunk before it arrives, and keeps a slice for each.
 	minChunk, maxChunk = 64, 1 << 20
 	ackWindow          = 2_500_000
@@ -34,12 +34,16 @@ const (
 // ErrGone is in the error of a connection that has ended or fallen silent.
 var ErrGone = errors.New("the encoder has disconnected")
 
+// ErrSilent is in the error of a connection that has sent no frame for MaxSilence, and so is ErrGone.
+var ErrSilent = errors.New("nothing arrived from the encoder for a minute: check its connection")
+
 // Conn is the connection of an encoder. It reads raw messages instead of using gortmplib.ServerConn, which parses
 // media before the key and AMF to any depth, and cannot say why it refuses a stream.
 type Conn struct {
 	net.Conn
-	Key string // the stream key that it has named
+	Address // set when it asks to publish
 
+	app    string // the path of its server address
 	budget io.LimitedReader
 	in     *rawmessage.Reader
 	out    *message.Writer
@@ -90,7 +94,7 @@ func (c *Conn) command(body []byte) (publishes bool, err error) {
 	switch name {
 	case "connect":
 		details, _ := args[2].(amf0.Object)
-		c.Key, _ = details.GetString("app") // has the key if the whole address was pasted as the server
+		c.app, _ = details.GetString("app")
 		return false, c.send(&message.SetWindowAckSize{Value: ackWindow},
 			&message.SetPeerBandwidth{Value: ackWindow, Type: 2}, &message.SetChunkSize{Value: 4096},
 			result(amf0.Object{}, status("status", "NetConnection.Connect.Success", "connected")))
@@ -99,9 +103,8 @@ func (c *Conn) command(body []byte) (publishes bool, err error) {
 	case "play":
 		return false, fault.New("origin/ingest/encoder.command", fault.Invalid, "this port is only for encoders")
 	case "publish":
-		key, _ := args[min(3, len(args)-1)].(string)
-		key, _, _ = strings.Cut(key, "?")
-		c.Key = path.Base(strings.TrimSpace(c.Key) + "/" + strings.TrimSpace(key))
+		name, _ := args[min(3, len(args)-1)].(string)
+		c.Address = parseAddress(c.app, name)
 		return true, nil
 	}
 	return false, nil
@@ -145,14 +148,11 @@ func (c *Conn) Refuse(reason string) {
 
 // Next returns the next frame.
 func (c *Conn) Next() (Frame, error) {
-	_ = c.SetDeadline(time.Now().Add(frameTime)) // if it is closed, reading fails
+	_ = c.SetDeadline(time.Now().Add(MaxSilence)) // if it is closed, reading fails
 	for {
 		m, err := c.read()
-		if err != nil && fault.KindOf(err) == fault.Unsupported {
-			return Frame{}, err
-		} else if err != nil {
-			return Frame{}, fault.Hide("origin/ingest/encoder.Next", fault.Unavailable, ErrGone.Error(),
-				errors.Join(ErrGone, err))
+		if err != nil {
+			return Frame{}, readError(err)
 		}
 		const headers = 18 // at most, and 5 for each further chunk
 		c.budget.N = min(pendingBytes, c.budget.N+int64(headers+len(m.Body)+len(m.Body)/minChunk*5))
@@ -162,8 +162,20 @@ func (c *Conn) Next() (Frame, error) {
 	}
 }
 
+// readError names the cause of a failed read for the creator.
+func readError(err error) error {
+	const op = "origin/ingest/encoder.Next"
+	switch {
+	case fault.KindOf(err) == fault.Unsupported:
+		return err
+	case errors.Is(err, os.ErrDeadlineExceeded):
+		return fault.Hide(op, fault.Unavailable, ErrSilent.Error(), errors.Join(ErrGone, ErrSilent))
+	}
+	return fault.Hide(op, fault.Unavailable, ErrGone.Error(), errors.Join(ErrGone, err))
+}
+
 func (c *Conn) report(level, code, text string) error {
-	_ = c.SetWriteDeadline(time.Now().Add(frameTime)) // if it is closed, writing fails
+	_ = c.SetWriteDeadline(time.Now().Add(reportTime)) // if it is closed, writing fails
 	return c.send(&message.CommandAMF0{ChunkStreamID: 5, MessageStreamID: 1 << 24, Name: "onStatus",
 		Arguments: []any{nil, status(level, code, text)}})
 }

@@ -37,8 +37,9 @@ func (m *Metrics) count(all []*show) {
 	states := map[model.ShowState]int{model.ShowWaiting: 0, model.ShowLive: 0, model.ShowInterrupted: 0}
 	warnings := 0
 	for _, sh := range all {
+		h := sh.current()
 		sh.mu.Lock()
-		switch h := sh.head; {
+		switch {
 		case h.Ended:
 		case !begun(h):
 			states[model.ShowWaiting]++

@@ -1,9 +1,7 @@
 package live
 
 import (
-	"bytes"
 	"context"
-	"maps"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -23,9 +21,10 @@ const (
 	maxSegments = 30_000
 )
 
-// packer turns the frames of a broadcast into the parts and segments of its show.
+// packer turns the frames of a broadcast into parts and segments.
 type packer struct {
 	show   *show
+	to     destination
 	ctx    context.Context
 	fail   context.CancelCauseFunc
 	start  time.Duration // in the show
@@ -64,54 +63,31 @@ type track struct {
 	segment model.Segment
 }
 
-// startPacker begins a run in a new key window, so that nothing it encrypts shares key and IV with a lost segment.
-func (sh *show) startPacker(ctx context.Context, f encoder.Format) (*packer, error) {
-	h := sh.current()
-	m := h.Clone().Manifest
-	if !begun(h) {
-		m = sh.firstManifest(f)
-		if err := sh.shows.Keys.Make(ctx, sh.id, maxWindows); err != nil {
-			return nil, cannotStore(err)
-		}
-	} else if want := sh.record().Tracks; want != tracksOf(f) {
-		return nil, otherTracks(want, f)
+// startPacker begins a run.
+func (sh *show) startPacker(ctx context.Context, to destination, f encoder.Format) (*packer, error) {
+	resumes := begun(to.current())
+	m, err := to.beginRun(ctx, f)
+	if err != nil {
+		return nil, err
 	}
 	run := m.KeyWindows
-	if err := sh.save(func(r *record) { r.Run, r.Tracks = run, tracksOf(f) }); err != nil {
-		return nil, cannotStore(err)
-	}
-	sh.update(func(next *hls.Head) {
+	to.update(func(next *hls.Head) {
 		next.Manifest, next.Run, next.Parts = m, run, make([][]*hls.Part, len(m.Renditions))
-		sh.encoder, sh.refusal = &model.EncoderInfo{Codecs: f.Codecs(), Width: f.Picture.Width, Height: f.Picture.Height}, nil
-		maps.DeleteFunc(sh.warnings, func(subject, _ string) bool { return subject != smallSubject || !begun(h) })
 	})
-	p := &packer{show: sh, start: m.Duration, began: time.Now(), source: track{name: model.ShowSource},
+	sh.accepted(f)
+	p := &packer{show: sh, to: to, start: m.Duration, began: time.Now(), source: track{name: model.ShowSource},
 		cutter: cutter.New(f, m.Duration, time.Duration(m.TargetSeconds)*time.Second),
 		next:   place{segment: len(m.Renditions[0].Segments), window: run - 1},
 		writes: make(chan func() error, maxUnstored), written: make(chan struct{})}
 	p.ctx, p.fail = context.WithCancelCause(ctx)
 	go p.write() // close waits for it
-	if begun(h) {
+	if resumes {
 		p.writes <- p.goLive
 	}
 	if len(m.Renditions) > 1 {
 		p.small = p.startSmaller(m.Renditions[1].Rendition)
 	}
 	return p, nil
-}
-
-func (sh *show) firstManifest(f encoder.Format) model.Manifest {
-	source := model.RenditionContent{Codecs: f.Codecs(), Rendition: model.Rendition{
-		Name: model.ShowSource, Kind: model.VideoRendition, Width: f.Picture.Width, Height: f.Picture.Height}}
-	if !f.HasPicture() {
-		source.Kind = model.AudioRendition
-	}
-	m := model.Manifest{Video: sh.id, Live: true, KeyWindow: 1, Renditions: []model.RenditionContent{source}}
-	if small, ok := smallRendition(f); ok && sh.shows.cfg.Smaller > 0 {
-		m.Renditions[0].Bandwidth = small.Bandwidth * 3 / 2 // even if it begins with a still picture
-		m.Renditions = append(m.Renditions, small)
-	}
-	return m
 }
 
 // add takes the next frame.
@@ -131,13 +107,13 @@ func (p *packer) publish(pieces []cutter.Piece) (err error) {
 			if p.next.window+1 >= maxWindows || p.next.segment >= maxSegments {
 				return tooLong("the show has too many segments or reconnections")
 			}
-			p.next.key, err = p.show.shows.Keys.Key(p.ctx, p.show.id, p.next.window+1)
+			p.next.key, err = p.to.key(p.ctx, p.next.window+1)
 			p.next.window, p.windowStart = p.next.window+1, piece.Start
 		}
 		p.next.endsWindow = piece.EndsTake || piece.Last && piece.End-p.windowStart >= model.ShowWindow
 		if p.frames += len(piece.Pictures); piece.Last && p.next.segment == 0 {
-			p.show.update(func(h *hls.Head) { h.Manifest.TargetSeconds = int(p.cutter.Target / time.Second) })
-			p.writes <- p.saveOutline
+			p.to.update(func(h *hls.Head) { h.Manifest.TargetSeconds = int(p.cutter.Target / time.Second) })
+			p.writes <- p.to.saveOutline
 		}
 		if err == nil {
 			err = p.pack(&p.source, placed{piece, p.next})
@@ -176,12 +152,12 @@ func (p *packer) pack(t *track, piece placed) error {
 			return err
 		}
 		part.Take = &model.Take{At: p.began.Add(piece.Start - p.start).UTC().Round(time.Millisecond)}
-		if part.Take.Init, err = p.putBlob(init); err != nil {
+		if part.Take.Init, err = p.to.putBlob(p.ctx, init); err != nil {
 			return err
 		}
 		t.segment.Take = part.Take
 	}
-	p.show.update(func(h *hls.Head) {
+	p.to.update(func(h *hls.Head) {
 		part.ID = h.NextID(t.index)
 		if h.Add(t.index, part); t.index == 0 {
 			h.Manifest.KeyWindows, h.Interrupted = piece.window+1, false
@@ -199,35 +175,23 @@ func (p *packer) pack(t *track, piece placed) error {
 	return nil
 }
 
-func (p *packer) putBlob(b []byte) (model.Blob, error) {
-	return p.show.shows.Content.BlobsOf(p.show.id).PutBlob(p.ctx, bytes.NewReader(b))
-}
-
-// store makes a segment durable. Only then can anybody fetch it, so its number is never used for another.
+// store saves a segment. Only then can anybody fetch it, so its number is never used for another.
 func (p *packer) store(row segmentRow, sealed []byte) (err error) {
-	sh := p.show
-	if row.Blob, err = p.putBlob(sealed); err != nil {
+	if row.Blob, err = p.to.putBlob(p.ctx, sealed); err != nil {
 		return err
 	}
-	if err := put(sh.shows.rows.segments, row.key(sh.id), row); err != nil {
+	if err := p.to.saveSegment(row); err != nil {
 		return err
 	}
-	sh.update(func(h *hls.Head) {
+	p.to.update(func(h *hls.Head) {
 		if r := h.Index(row.Rendition); r >= 0 {
 			addSegment(&h.Manifest, r, row.Segment)
 		}
-		sh.away = time.Now()
 	})
 	return nil
 }
 
-func (p *packer) saveOutline() error {
-	return p.show.save(func(r *record) { r.Outline = outline(&p.show.current().Manifest) })
-}
-
-func (p *packer) goLive() error {
-	return p.show.shows.Videos.SetShow(p.ctx, p.show.id, model.ShowLive, "", outline(&p.show.current().Manifest))
-}
+func (p *packer) goLive() error { return p.to.goLive(p.ctx) }
 
 // write carries out the writes in order. After one has failed for good, it skips the rest.
 func (p *packer) write() {

@@ -38,8 +38,8 @@ func (sh *show) settle(ctx context.Context) error {
 		return err
 	case err != nil || !v.Show.Open() || sh.record().Ending != "":
 		return sh.end(ctx, "the show was deleted")
-	case sh.overdue(time.Now()):
-		return sh.end(ctx, fmt.Sprintf("the encoder did not return within %v", sh.shows.cfg.Reconnect))
+	case sh.overdue(v, time.Now()):
+		return sh.end(ctx, fmt.Sprintf("the encoder did not return within %v", sh.shows.pauseLimit(v.Show)))
 	case sh.broadcast() == nil:
 		return sh.interrupt(ctx, restarted)
 	}
@@ -51,7 +51,7 @@ func (sh *show) beginEnd(reason string) error {
 	if sh.record().Ending != "" {
 		return nil
 	}
-	return sh.save(func(r *record) { r.Ending, r.KeyHash = reason, nil })
+	return sh.dropKey(stillUsable, func(r *record) { r.Ending = reason })
 }
 
 // end stops the encoder, and makes the stored segments the video's content. The caller holds sh.turn.
@@ -61,6 +61,7 @@ func (sh *show) end(ctx context.Context, reason string) error {
 	}
 	s, reason := sh.shows, sh.record().Ending
 	sh.broadcast().stop(reason)
+	s.rehearsals.discardIf(func(k keptRehearsal) bool { return k.show == sh.id })
 	v, err := s.video(ctx, sh.id)
 	if err == nil && v.Show.Open() {
 		var m *model.Manifest

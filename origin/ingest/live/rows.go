@@ -18,12 +18,21 @@ type record struct {
 	KeyHash   []byte        `json:"key_hash,omitempty"` // nil if it has no stream key
 	KeyMaker  account.Maker `json:"key_maker"`
 	KeyMadeAt time.Time     `json:"key_made_at"`
+	KeyReused bool          `json:"key_reused,omitempty"` // the key was made for an earlier show
+	// KeyMovedTo is the show that has taken over its key.
+	KeyMovedTo model.VideoID `json:"key_moved_to,omitempty"`
 	// Run is the first key window of the latest connection.
 	Run int `json:"run"`
 	// Outline is the manifest without segments, and Tracks what every connection must send. The first segment sets them.
 	Outline *model.Manifest `json:"outline,omitempty"`
 	Tracks  string          `json:"tracks,omitempty"`
 	Ending  string          `json:"ending,omitempty"` // the reason, once the end has begun
+}
+
+func (r record) withoutKey() record {
+	r.KeyHash, r.KeyMaker, r.KeyMadeAt = nil, account.Maker{}, time.Time{}
+	r.KeyReused, r.KeyMovedTo = false, ""
+	return r
 }
 
 // segmentRow is a stored segment.
@@ -37,10 +46,27 @@ func (r segmentRow) key(id model.VideoID) []byte {
 	return fmt.Appendf(nil, "%s/%08d/%s", id, r.Number, r.Rendition)
 }
 
-type rows struct{ shows, segments *kv.Bucket }
+type rows struct{ shows, segments, keys *kv.Bucket }
 
 func rowsIn(db *kv.DB) rows {
-	return rows{db.Bucket("shows").WithFormat(compat.Shows), db.Bucket("show_segments").WithFormat(compat.Shows)}
+	return rows{
+		shows:    db.Bucket("shows").WithFormat(compat.ShowSettings),
+		segments: db.Bucket("show_segments").WithFormat(compat.Shows),
+		keys:     db.Bucket("stream_keys"), // older releases do not read it
+	}
+}
+
+// putRecord stores a record in the oldest format that can hold it.
+func (r rows) putRecord(t *kv.Txn, id model.VideoID, rec record) error {
+	raw, err := json.Marshal(rec)
+	if err != nil {
+		return err
+	}
+	bucket := r.shows
+	if !rec.KeyReused {
+		bucket = bucket.WithFormat(compat.Shows)
+	}
+	return t.Put(bucket, []byte(id), raw)
 }
 
 func put(b *kv.Bucket, key []byte, row any) error {

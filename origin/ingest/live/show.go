@@ -7,27 +7,27 @@ import (
 
 	"go.uber.org/zap"
 
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
 // show is one open show.
 type show struct {
+	*output
 	shows *Shows
 	id    model.VideoID
 	log   *zap.Logger
 
-	turn   sync.Mutex // held to admit an encoder, change the key or end the show; never by a broadcast
-	saving sync.Mutex // held while the record is written
+	turn sync.Mutex // held to admit an encoder, change the key or the settings, or end the show; never by a broadcast
 
 	mu        sync.Mutex // guards the rest
 	rec       record
-	head      *hls.Head
-	changed   chan struct{} // closed when head is replaced
-	on        *broadcast    // nil while no encoder is connected
-	away      time.Time     // when the latest segment was stored, or this origin started
+	cue       cue
+	on        *broadcast // nil while no encoder is connected
+	away      time.Time  // when the latest segment was stored, or this origin started
 	encoder   *model.EncoderInfo
-	refusal   *model.ShowRefusal
 	warnings  map[string]string // by subject
 	unchecked bool              // the video may disagree with the show
 	busy      bool              // with a chore
@@ -36,7 +36,7 @@ type show struct {
 
 func (s *Shows) newShow(id model.VideoID, rec record) *show {
 	return &show{shows: s, id: id, log: s.cfg.Log.With(zap.String("video", string(id))), rec: rec, away: time.Now(),
-		head: &hls.Head{Run: rec.Run, Interrupted: true}, changed: make(chan struct{}), warnings: map[string]string{}}
+		output: newOutput(&hls.Head{Run: rec.Run, Interrupted: true}), warnings: map[string]string{}}
 }
 
 // load rebuilds a show from its rows.
@@ -97,25 +97,6 @@ func fillUp(m *model.Manifest, end int) {
 	}
 }
 
-// begun reports whether a show has a stored segment.
-func begun(h *hls.Head) bool { return h.Manifest.Duration > 0 }
-
-func (sh *show) current() *hls.Head {
-	sh.mu.Lock()
-	defer sh.mu.Unlock()
-	return sh.head
-}
-
-// update replaces the head, which wakes the edges.
-func (sh *show) update(change func(*hls.Head)) {
-	sh.mu.Lock()
-	defer sh.mu.Unlock()
-	sh.head = sh.head.Clone()
-	change(sh.head)
-	close(sh.changed)
-	sh.changed = make(chan struct{})
-}
-
 func (sh *show) record() record {
 	sh.mu.Lock()
 	defer sh.mu.Unlock()
@@ -124,16 +105,32 @@ func (sh *show) record() record {
 
 // save changes the record, durably.
 func (sh *show) save(change func(*record)) error {
-	sh.saving.Lock()
-	defer sh.saving.Unlock()
+	s := sh.shows
+	s.saving.Lock()
+	defer s.saving.Unlock()
 	rec := sh.record()
 	change(&rec)
-	if err := put(sh.shows.rows.shows, []byte(sh.id), rec); err != nil {
-		return err
+	return s.commit(map[*show]record{sh: rec}, func(*kv.Txn) error { return nil })
+}
+
+// commit stores the new records of shows, together with further writes. The caller holds s.saving.
+func (s *Shows) commit(records map[*show]record, more func(*kv.Txn) error) error {
+	err := s.rows.shows.Update(func(t *kv.Txn) error {
+		for sh, rec := range records {
+			if err := s.rows.putRecord(t, sh.id, rec); err != nil {
+				return err
+			}
+		}
+		return more(t)
+	})
+	if err != nil {
+		return fault.Wrap("origin/ingest/live.commit", err)
 	}
-	sh.mu.Lock()
-	defer sh.mu.Unlock()
-	sh.rec = rec
+	for sh, rec := range records {
+		sh.mu.Lock()
+		sh.rec = rec
+		sh.mu.Unlock()
+	}
 	return nil
 }
 
@@ -148,7 +145,9 @@ func (sh *show) review(now time.Time) bool {
 	if b := sh.broadcast(); b != nil && b.silent() && !sh.current().Interrupted {
 		sh.update(func(h *hls.Head) { h.Interrupted = true })
 	}
-	overdue := sh.overdue(now)
+	sh.updateCue() // notes the time of the start, also while the encoder's uplink has stalled
+	v, _ := sh.shows.Videos.ShowSchedule(sh.id)
+	overdue := sh.overdue(v, now)
 	sh.mu.Lock()
 	defer sh.mu.Unlock()
 	if sh.busy || now.Before(sh.retryAt) || !(overdue || sh.unchecked || sh.rec.Ending != "") {
@@ -156,11 +155,4 @@ func (sh *show) review(now time.Time) bool {
 	}
 	sh.busy, sh.unchecked = true, false
 	return true
-}
-
-// overdue reports whether the show has waited too long for its encoder.
-func (sh *show) overdue(now time.Time) bool {
-	sh.mu.Lock()
-	defer sh.mu.Unlock()
-	return sh.on == nil && begun(sh.head) && now.Sub(sh.away) > sh.shows.cfg.Reconnect
 }

@@ -3,6 +3,8 @@
 // The catalog only knows that a show is running. Its head is here: a broadcast cuts and encrypts what an encoder sends,
 // adds each part to the head at once, and each segment when it is stored. Edges follow the head. At the end, the stored
 // segments become the video's manifest.
+//
+// What an encoder sends before the start goes into a rehearsal instead (decision 97), which only previews can play.
 package live
 
 import (
@@ -13,6 +15,7 @@ import (
 	"sync"
 	"time"
 
+	lru "github.com/hashicorp/golang-lru/v2"
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -26,6 +29,8 @@ import (
 const (
 	maxOpen     = 1000 // shows that have not ended
 	maxEncoders = 32
+	// maxRefusals is how many shows keep their latest refusal. Ended shows have them too.
+	maxRefusals = 4 * maxOpen
 	// maxWindows is how many keys a show gets at its start: enough for six hours and 2,000 connections.
 	maxWindows = 8192
 	// silentAfter is how long an encoder may send nothing until viewers are told, and another may take over.
@@ -38,14 +43,19 @@ const (
 type Config struct {
 	MaxBitrate int64 // bits a second
 	MaxLength  time.Duration
-	Reconnect  time.Duration // how long an interrupted show waits for its encoder
+	Reconnect  time.Duration // how long an interrupted show waits for its encoder, unless it has a limit of its own
 	Smaller    int           // how many shows at a time get a second rendition
+	Dir        string        // on whose disk rehearsals are spooled
+	MinFree    int64         // bytes that they leave free there
 	Log        *zap.Logger
 }
 
 // Videos reads and changes the videos of shows.
 type Videos interface {
 	Get(ctx context.Context, id model.VideoID) (model.Video, error)
+	// ShowSchedule returns a video with only its Show and PublishAt, or false if there is none. It must not block.
+	ShowSchedule(id model.VideoID) (model.Video, bool)
+	EditShow(ctx context.Context, id model.VideoID, e model.ShowEdit) error
 	// SetShow records a state, and the manifest unless it is nil.
 	SetShow(ctx context.Context, id model.VideoID, state model.ShowState, reason string, m *model.Manifest) error
 	// Transcode makes a file the replacement of a video's content.
@@ -82,6 +92,10 @@ type Shows struct {
 	cfg               Config
 	rows              rows
 	encoders, smaller chan struct{} // have an element for each that runs
+	rehearsals        rehearsals
+	refusals          *lru.Cache[model.VideoID, *model.ShowRefusal]
+
+	saving sync.Mutex // held while a record or the history of a key is changed; taken after a show's turn
 
 	mu   sync.Mutex // guards open
 	open map[model.VideoID]*show
@@ -91,6 +105,7 @@ type Shows struct {
 func Open(cfg Config, p Parts) (*Shows, error) {
 	s := &Shows{Parts: p, cfg: cfg, rows: rowsIn(p.DB), open: map[model.VideoID]*show{},
 		encoders: make(chan struct{}, maxEncoders), smaller: make(chan struct{}, cfg.Smaller)}
+	s.refusals, _ = lru.New[model.VideoID, *model.ShowRefusal](maxRefusals) // fails only for a size below 1
 	records, err := s.rows.all()
 	for id, rec := range records {
 		if err == nil {
@@ -104,11 +119,13 @@ func Open(cfg Config, p Parts) (*Shows, error) {
 func (s *Shows) Run(ctx context.Context) error {
 	var chores sync.WaitGroup
 	defer chores.Wait()
+	defer s.rehearsals.discardIf(keptRehearsal.isFinished)
 	tick := time.NewTicker(reviewEvery)
 	defer tick.Stop()
 	for {
 		all := s.all()
 		s.Metrics.count(all)
+		s.rehearsals.discardExpired(time.Now())
 		for _, sh := range all {
 			if sh.review(time.Now()) {
 				chores.Go(func() { sh.chore(ctx) })
@@ -165,16 +182,39 @@ func (s *Shows) showOf(ctx context.Context, id model.VideoID) (*show, error) {
 	return s.open[id], nil
 }
 
-// Head returns the head of a show that has begun, and a channel that is closed when there is a newer one.
+// lockOpen returns a show with its turn held, or fails with Conflict if it has ended.
+func (s *Shows) lockOpen(ctx context.Context, id model.VideoID) (sh *show, unlock func(), err error) {
+	if sh, err = s.showOf(ctx, id); err != nil {
+		return nil, nil, err
+	}
+	if sh != nil {
+		sh.turn.Lock()
+		if sh.record().Ending == "" {
+			return sh, sh.turn.Unlock, nil
+		}
+		sh.turn.Unlock()
+	}
+	return nil, nil, fault.New("origin/ingest/live.lockOpen", fault.Conflict, "show %s has ended: create another", id)
+}
+
+// Head returns the head of a show or a rehearsal that has begun, and a channel that is closed when there is a newer one.
 func (s *Shows) Head(id model.VideoID) (*hls.Head, <-chan struct{}, error) {
-	if sh := s.find(id); sh != nil {
-		sh.mu.Lock()
-		defer sh.mu.Unlock()
-		if begun(sh.head) {
-			return sh.head, sh.changed, nil
+	if out := s.outputOf(id); out != nil {
+		if head, changed := out.watch(); begun(head) {
+			return head, changed, nil
 		}
 	}
 	return nil, nil, fault.New("origin/ingest/live.Head", fault.NotFound, "show %.80q is not running", id)
+}
+
+func (s *Shows) outputOf(id model.VideoID) *output {
+	if sh := s.find(id); sh != nil {
+		return sh.output
+	}
+	if r := s.rehearsals.withID(id); r != nil {
+		return r.output
+	}
+	return nil
 }
 
 // Running lists the shows that have begun and not ended.

@@ -23,8 +23,10 @@ const (
 	smallSide    = 360
 	smallBitrate = 600_000 // of the picture, at most
 	smallSubject = "small"
-	// maxBehind is how many pieces the small rendition may lack: ten seconds.
-	maxBehind = 20
+	// maxBehind is how long a piece may wait for its small rendition.
+	maxBehind = 10 * time.Second
+	// maxWaiting is how many pieces may wait. After a stall of the uplink, all that it has held back arrive at once.
+	maxWaiting = int((encoder.MaxSilence + maxBehind) / hls.PartTarget)
 )
 
 var (
@@ -54,6 +56,8 @@ type smaller struct {
 	frames chan encoder.Frame
 	pieces chan placed
 	done   chan struct{}
+	// offered has the times at which the latest pieces were added, the newest last. Only the packer uses it.
+	offered []time.Time
 
 	track   track
 	open    *placed
@@ -63,7 +67,7 @@ type smaller struct {
 
 func (p *packer) startSmaller(r model.Rendition) *smaller {
 	s := &smaller{packer: p, track: track{index: 1, name: r.Name}, done: make(chan struct{}),
-		frames: make(chan encoder.Frame, 64*maxBehind), pieces: make(chan placed, maxBehind)}
+		frames: make(chan encoder.Frame, 64*maxWaiting), pieces: make(chan placed, maxWaiting)}
 	s.ctx, s.fail = context.WithCancelCause(p.ctx)
 	go func() { // close waits for it
 		defer close(s.done)
@@ -76,7 +80,15 @@ func (p *packer) startSmaller(r model.Rendition) *smaller {
 }
 
 func (s *smaller) addFrame(f encoder.Frame) { offer(s, s.frames, f) }
-func (s *smaller) addPiece(p placed)        { offer(s, s.pieces, p) }
+
+func (s *smaller) addPiece(p placed) {
+	waiting := s.offered[len(s.offered)-len(s.pieces):]
+	if len(waiting) > 0 && time.Since(waiting[0]) > maxBehind {
+		s.fail(errBehind)
+	}
+	s.offered = append(waiting, time.Now())
+	offer(s, s.pieces, p)
+}
 
 func offer[T any](s *smaller, to chan<- T, v T) {
 	if s.ctx.Err() != nil {
@@ -103,7 +115,7 @@ func (s *smaller) giveUp(err error) {
 	sh.shows.Metrics.lostSmall.Inc()
 	sh.warn(smallSubject, "the origin could not make the rendition for slow connections, so all viewers get the source")
 	sh.update(func(h *hls.Head) { h.Manifest.Renditions, h.Parts = h.Manifest.Renditions[:1], h.Parts[:1] })
-	s.packer.writes <- s.packer.saveOutline
+	s.packer.writes <- sh.saveOutline
 }
 
 // run returns errClosed after the last frame.

@@ -10,41 +10,79 @@ import (
 	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/ingest/cutter"
+	"github.com/streamgate/streamgate/origin/ingest/encoder"
 )
 
 const (
 	longKeyInterval = 4100 * time.Millisecond
 	// maxSkew is how far a stream may be from real time without a warning.
 	maxSkew = 10 * time.Second
+	// lengthNotice is how long before the length limit the creator is warned.
+	lengthNotice = 30 * time.Minute
 )
 
 // Status describes a video that is a show, also one that has ended.
 func (s *Shows) Status(v model.Video) model.ShowStatus {
 	out := model.ShowStatus{ID: v.ID, Title: v.Title, Show: *v.Show, WatchURL: v.WatchURL}
+	out.Refusal, _ = s.refusals.Peek(v.ID)
 	sh := s.find(v.ID)
 	if sh == nil || !v.Show.Open() {
 		return out
 	}
+	limit := s.pauseLimit(v.Show)
+	out.PublishAt = v.PublishAt
+	out.Seconds = sh.current().Manifest.Duration.Seconds()
+	out.MaxLengthSeconds = int(s.cfg.MaxLength.Seconds())
+	out.PauseLimitSeconds = int(limit.Seconds())
+	if paused, isPaused := sh.pausedFor(time.Now()); isPaused && v.PublishAt.IsZero() {
+		out.PauseSecondsLeft = new(int(math.Ceil(max(0, limit-paused).Seconds())))
+	}
+	if r := s.rehearsals.ofShow(v.ID); r != nil && v.Show.State == model.ShowWaiting {
+		h := r.current()
+		out.Rehearsal = &model.Rehearsal{StartedAt: r.startedAt, Seconds: h.Manifest.Duration.Seconds(), Running: !h.Ended}
+	}
+	out.Warnings = sh.advice(v)
 	sh.mu.Lock()
 	defer sh.mu.Unlock()
-	out.Seconds, out.Encoder, out.Refusal = sh.head.Manifest.Duration.Seconds(), sh.encoder, sh.refusal
-	warn := func(applies bool, text string) {
-		if applies {
-			out.Warnings = append(out.Warnings, text)
-		}
-	}
-	warn(sh.rec.KeyHash == nil, "the show has no stream key: reset it")
-	warn(len(v.Gate) == 0, "nobody can watch until you say who may")
-	warn(!v.Publish && v.PublishAt.IsZero(), "nobody can watch until you publish the show")
-	warn(!v.PublishAt.IsZero() && sh.on != nil, "viewers wait until the scheduled time, but the recording has begun")
+	out.Encoder = sh.encoder
+	out.KeyReused = sh.rec.KeyReused
 	out.Warnings = append(out.Warnings, slices.Sorted(maps.Values(sh.warnings))...)
 	return out
 }
 
-func (sh *show) refused(reason string) {
+// advice returns the warnings that follow from the state of an open show.
+func (sh *show) advice(v model.Video) (warnings []string) {
+	warn := func(applies bool, format string, args ...any) {
+		if applies {
+			warnings = append(warnings, fmt.Sprintf(format, args...))
+		}
+	}
+	rec, length := sh.record(), sh.current().Manifest.Duration
+	maxLength := sh.shows.cfg.MaxLength
+	warn(maxLength-length <= min(lengthNotice, maxLength/2), "the show ends in %v, when it reaches the length limit of %v",
+		(maxLength - length).Round(time.Second), maxLength)
+	warn(rec.KeyHash == nil && rec.KeyMovedTo == "", "the show has no stream key: reset it")
+	warn(rec.KeyMovedTo != "", "the show has no stream key, because show %s has taken it over: reset it", rec.KeyMovedTo)
+	warn(len(v.Gate) == 0, "nobody can watch until you say who may")
+	warn(!v.Publish && v.PublishAt.IsZero(), "nobody can watch until you publish the show")
+	warn(!v.PublishAt.IsZero() && length > 0, "viewers wait until the scheduled time, but the recording has begun")
+	if b := sh.broadcast(); b != nil {
+		warn(b.conn.BandwidthTest, "the encoder runs a bandwidth test, which viewers never get: "+
+			"remove ?bandwidthtest from its stream key before the show")
+		warn(b.silent(), "nothing has arrived from the encoder for %v: check its connection", b.silence().Round(time.Second))
+	}
+	return warnings
+}
+
+// accepted forgets what was wrong with earlier streams.
+func (sh *show) accepted(f encoder.Format) {
+	sh.shows.refusals.Remove(sh.id)
+	hasBegun := begun(sh.current())
 	sh.mu.Lock()
 	defer sh.mu.Unlock()
-	sh.refusal = &model.ShowRefusal{At: time.Now().UTC().Truncate(time.Second), Reason: reason}
+	sh.encoder = &model.EncoderInfo{Codecs: f.Codecs(), Width: f.Picture.Width, Height: f.Picture.Height}
+	// The small rendition does not return once a show has lost it.
+	maps.DeleteFunc(sh.warnings, func(subject, _ string) bool { return subject != smallSubject || !hasBegun })
 }
 
 // warn sets the warning about a subject.
@@ -72,12 +110,16 @@ func (p *packer) measure(last cutter.Piece) {
 	if f.Picture.Unusual {
 		sh.warn("colours", "most phones cannot show this colour format: use NV12 in OBS, or -pix_fmt yuv420p in ffmpeg")
 	}
-	if ahead := last.End - p.start - time.Since(p.began); ahead > maxSkew {
+	ahead := last.End - p.start - time.Since(p.began)
+	if ahead > maxSkew {
 		sh.warn("pace", "the stream is faster than real time: give ffmpeg the option -re")
 	} else if ahead < -maxSkew {
 		sh.warn("pace", "the stream is slower than real time, so viewers stall: lower the bit rate or the resolution")
 	}
 	sh.mu.Lock()
 	defer sh.mu.Unlock()
+	if ahead.Abs() <= maxSkew {
+		delete(sh.warnings, "pace") // the stream has caught up after a stall
+	}
 	sh.encoder = info
 }

@@ -28,7 +28,7 @@ var buckets = map[string]bool{
 	"key":    ofOrigin,
 	"passes": ofOrigin, "pass_names": ofOrigin, "pass_pictures": ofOrigin, "pass_records": ofOrigin, "sponsor": ofOrigin,
 	"rollout": ofOrigin,
-	"shows":   ofOrigin, "show_segments": ofOrigin,
+	"shows":   ofOrigin, "show_segments": ofOrigin, "stream_keys": ofOrigin,
 	"statistics": ofOrigin, "statistics_key": ofOrigin, "statistics_rollup": ofOrigin,
 	"viewer_link_ids": ofOrigin, "viewer_link_wallets": ofOrigin, "viewer_links": ofOrigin, "viewer_links_ended": ofOrigin,
 	"webhook": ofOrigin, "webhook_delivery": ofOrigin, "webhook_position": ofOrigin,

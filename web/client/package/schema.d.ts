@@ -1464,7 +1464,7 @@ export interface paths {
         put?: never;
         /**
          * Create a show and its stream key
-         * @description Its link leads to a waiting room until an encoder sends, and until publish_at if that is set.
+         * @description Its link leads to a waiting room until an encoder sends, and until publish_at if that is set. What an encoder sends before that time is a rehearsal, which only previews play.
          */
         post: operations["createShow"];
         delete?: never;
@@ -1484,6 +1484,24 @@ export interface paths {
         get: operations["getShow"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /** Change how long a show waits for its encoder, also while it waits, or whether it rehearses first */
+        patch: operations["changeShow"];
+        trace?: never;
+    };
+    "/v1/shows/{video}:start": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** End the rehearsal now, as publishing the video does. A connected encoder goes live with its next key frame */
+        post: operations["startShow"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2722,7 +2740,14 @@ export interface components {
              * @description When the video is published, or as soon as it is ready after that.
              */
             publish_at?: string;
+            /** @description Rehearse until the show is started, even without publish_at. */
+            rehearse?: boolean;
+            /** @description How long the show waits for its encoder, up to 24h. The default is origin.live.reconnect. */
+            pause_limit?: components["schemas"]["Duration"];
+            /** @description Id of an earlier show whose stream key leads to this one from now on. This one then rehearses until its start. */
+            reuse_key?: components["schemas"]["VideoID"];
         };
+        StartShowRequest: Record<string, unknown>;
         ResetStreamKeyRequest: Record<string, unknown>;
         EndShowRequest: Record<string, unknown>;
         SetVideoSitesRequest: {
@@ -4558,6 +4583,31 @@ export interface components {
             refusal?: components["schemas"]["ShowRefusal"];
             /** @description Advice for the creator. */
             warnings?: string[];
+            /** @description Whether the show rehearses until it is started, even without publish_at. */
+            rehearse?: boolean;
+            /**
+             * Format: date-time
+             * @description The start time, until it has come.
+             */
+            publish_at?: string;
+            /** @description How long the show waits for its encoder. */
+            pause_limit_seconds?: number;
+            /** @description The time until the show ends, while it waits for its encoder to return. */
+            pause_seconds_left?: number;
+            /** @description The length at which the show ends. */
+            max_length_seconds?: number;
+            /** @description Whether its stream key was that of an earlier show. */
+            key_reused?: boolean;
+            /** @description What a preview would play before the show has begun. The state is waiting meanwhile. */
+            rehearsal?: components["schemas"]["Rehearsal"];
+        };
+        /** @description What an encoder has sent before the start of its show. */
+        Rehearsal: {
+            /** Format: date-time */
+            started_at: string;
+            duration_seconds: number;
+            /** @description False once the encoder has stopped. */
+            running: boolean;
         };
         /** @description What an encoder sends. The rates are those of the latest segment. */
         EncoderInfo: {
@@ -4575,6 +4625,13 @@ export interface components {
             /** Format: date-time */
             at: string;
             reason: string;
+        };
+        /** @description What can change about a show. Its start time is publish_at of its video. */
+        ShowChanges: {
+            /** @description Rehearse until the show is started, even without publish_at. */
+            rehearse?: boolean;
+            /** @description How long the show waits for its encoder, up to 24h. It counts from the beginning of each pause. */
+            pause_limit?: components["schemas"]["Duration"];
         };
         ListShowsResponse: {
             shows: components["schemas"]["Show"][];
@@ -4749,6 +4806,10 @@ export interface components {
             /** @description 0 until it has ended. */
             duration_seconds: number;
             reason?: string;
+            /** @description Whether it rehearses until it is started, even without publish_at. */
+            rehearse?: boolean;
+            /** @description How long it waits for its encoder, if the creator has set that. */
+            pause_limit_seconds?: number;
         };
         /** @description A part of a video that viewers can jump to. */
         Chapter: {
@@ -8419,6 +8480,66 @@ export interface operations {
             cookie?: never;
         };
         requestBody?: never;
+        responses: {
+            /** @description A live show. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    changeShow: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ShowChanges"];
+            };
+        };
+        responses: {
+            /** @description A live show. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    startShow: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["StartShowRequest"];
+            };
+        };
         responses: {
             /** @description A live show. */
             200: {

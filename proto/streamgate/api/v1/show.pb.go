@@ -50,7 +50,21 @@ type Show struct {
 	// The latest refusal since an encoder was last accepted, or the origin started.
 	Refusal *ShowRefusal `protobuf:"bytes,14,opt,name=refusal,proto3,oneof" json:"refusal,omitempty"`
 	// Advice for the creator.
-	Warnings      []string `protobuf:"bytes,15,rep,name=warnings,proto3" json:"warnings,omitempty"`
+	Warnings []string `protobuf:"bytes,15,rep,name=warnings,proto3" json:"warnings,omitempty"`
+	// Whether the show rehearses until it is started, even without publish_at.
+	Rehearse *bool `protobuf:"varint,16,opt,name=rehearse,proto3,oneof" json:"rehearse,omitempty"`
+	// The start time, until it has come.
+	PublishAt *timestamppb.Timestamp `protobuf:"bytes,17,opt,name=publish_at,json=publishAt,proto3,oneof" json:"publish_at,omitempty"`
+	// How long the show waits for its encoder.
+	PauseLimitSeconds *int32 `protobuf:"varint,18,opt,name=pause_limit_seconds,json=pauseLimitSeconds,proto3,oneof" json:"pause_limit_seconds,omitempty"`
+	// The time until the show ends, while it waits for its encoder to return.
+	PauseSecondsLeft *int32 `protobuf:"varint,19,opt,name=pause_seconds_left,json=pauseSecondsLeft,proto3,oneof" json:"pause_seconds_left,omitempty"`
+	// The length at which the show ends.
+	MaxLengthSeconds *int32 `protobuf:"varint,20,opt,name=max_length_seconds,json=maxLengthSeconds,proto3,oneof" json:"max_length_seconds,omitempty"`
+	// Whether its stream key was that of an earlier show.
+	KeyReused *bool `protobuf:"varint,21,opt,name=key_reused,json=keyReused,proto3,oneof" json:"key_reused,omitempty"`
+	// What a preview would play before the show has begun. The state is waiting meanwhile.
+	Rehearsal     *Rehearsal `protobuf:"bytes,22,opt,name=rehearsal,proto3,oneof" json:"rehearsal,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -190,6 +204,117 @@ func (x *Show) GetWarnings() []string {
 	return nil
 }
 
+func (x *Show) GetRehearse() bool {
+	if x != nil && x.Rehearse != nil {
+		return *x.Rehearse
+	}
+	return false
+}
+
+func (x *Show) GetPublishAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.PublishAt
+	}
+	return nil
+}
+
+func (x *Show) GetPauseLimitSeconds() int32 {
+	if x != nil && x.PauseLimitSeconds != nil {
+		return *x.PauseLimitSeconds
+	}
+	return 0
+}
+
+func (x *Show) GetPauseSecondsLeft() int32 {
+	if x != nil && x.PauseSecondsLeft != nil {
+		return *x.PauseSecondsLeft
+	}
+	return 0
+}
+
+func (x *Show) GetMaxLengthSeconds() int32 {
+	if x != nil && x.MaxLengthSeconds != nil {
+		return *x.MaxLengthSeconds
+	}
+	return 0
+}
+
+func (x *Show) GetKeyReused() bool {
+	if x != nil && x.KeyReused != nil {
+		return *x.KeyReused
+	}
+	return false
+}
+
+func (x *Show) GetRehearsal() *Rehearsal {
+	if x != nil {
+		return x.Rehearsal
+	}
+	return nil
+}
+
+// What an encoder has sent before the start of its show.
+type Rehearsal struct {
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	StartedAt       *timestamppb.Timestamp `protobuf:"bytes,1,opt,name=started_at,json=startedAt,proto3" json:"started_at,omitempty"`
+	DurationSeconds float64                `protobuf:"fixed64,2,opt,name=duration_seconds,json=durationSeconds,proto3" json:"duration_seconds,omitempty"`
+	// False once the encoder has stopped.
+	Running       bool `protobuf:"varint,3,opt,name=running,proto3" json:"running,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Rehearsal) Reset() {
+	*x = Rehearsal{}
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Rehearsal) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Rehearsal) ProtoMessage() {}
+
+func (x *Rehearsal) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Rehearsal.ProtoReflect.Descriptor instead.
+func (*Rehearsal) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *Rehearsal) GetStartedAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.StartedAt
+	}
+	return nil
+}
+
+func (x *Rehearsal) GetDurationSeconds() float64 {
+	if x != nil {
+		return x.DurationSeconds
+	}
+	return 0
+}
+
+func (x *Rehearsal) GetRunning() bool {
+	if x != nil {
+		return x.Running
+	}
+	return false
+}
+
 // What an encoder sends. The rates are those of the latest segment.
 type EncoderInfo struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -207,7 +332,7 @@ type EncoderInfo struct {
 
 func (x *EncoderInfo) Reset() {
 	*x = EncoderInfo{}
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -219,7 +344,7 @@ func (x *EncoderInfo) String() string {
 func (*EncoderInfo) ProtoMessage() {}
 
 func (x *EncoderInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -232,7 +357,7 @@ func (x *EncoderInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EncoderInfo.ProtoReflect.Descriptor instead.
 func (*EncoderInfo) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{1}
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *EncoderInfo) GetCodecs() string {
@@ -288,7 +413,7 @@ type ShowRefusal struct {
 
 func (x *ShowRefusal) Reset() {
 	*x = ShowRefusal{}
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -300,7 +425,7 @@ func (x *ShowRefusal) String() string {
 func (*ShowRefusal) ProtoMessage() {}
 
 func (x *ShowRefusal) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -313,7 +438,7 @@ func (x *ShowRefusal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ShowRefusal.ProtoReflect.Descriptor instead.
 func (*ShowRefusal) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{2}
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *ShowRefusal) GetAt() *timestamppb.Timestamp {
@@ -345,14 +470,20 @@ type CreateShowRequest struct {
 	// Data of your own, up to 16 KiB. Viewers never see it.
 	Metadata map[string]string `protobuf:"bytes,8,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// When the video is published, or as soon as it is ready after that.
-	PublishAt     *timestamppb.Timestamp `protobuf:"bytes,9,opt,name=publish_at,json=publishAt,proto3" json:"publish_at,omitempty"`
+	PublishAt *timestamppb.Timestamp `protobuf:"bytes,9,opt,name=publish_at,json=publishAt,proto3" json:"publish_at,omitempty"`
+	// Rehearse until the show is started, even without publish_at.
+	Rehearse bool `protobuf:"varint,10,opt,name=rehearse,proto3" json:"rehearse,omitempty"`
+	// How long the show waits for its encoder, up to 24h. The default is origin.live.reconnect.
+	PauseLimit string `protobuf:"bytes,11,opt,name=pause_limit,json=pauseLimit,proto3" json:"pause_limit,omitempty"`
+	// Id of an earlier show whose stream key leads to this one from now on. This one then rehearses until its start.
+	ReuseKey      string `protobuf:"bytes,12,opt,name=reuse_key,json=reuseKey,proto3" json:"reuse_key,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CreateShowRequest) Reset() {
 	*x = CreateShowRequest{}
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -364,7 +495,7 @@ func (x *CreateShowRequest) String() string {
 func (*CreateShowRequest) ProtoMessage() {}
 
 func (x *CreateShowRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -377,7 +508,7 @@ func (x *CreateShowRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateShowRequest.ProtoReflect.Descriptor instead.
 func (*CreateShowRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{3}
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *CreateShowRequest) GetTitle() string {
@@ -436,6 +567,178 @@ func (x *CreateShowRequest) GetPublishAt() *timestamppb.Timestamp {
 	return nil
 }
 
+func (x *CreateShowRequest) GetRehearse() bool {
+	if x != nil {
+		return x.Rehearse
+	}
+	return false
+}
+
+func (x *CreateShowRequest) GetPauseLimit() string {
+	if x != nil {
+		return x.PauseLimit
+	}
+	return ""
+}
+
+func (x *CreateShowRequest) GetReuseKey() string {
+	if x != nil {
+		return x.ReuseKey
+	}
+	return ""
+}
+
+type UpdateShowRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Video         string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	Changes       *ShowChanges           `protobuf:"bytes,2,opt,name=changes,proto3" json:"changes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UpdateShowRequest) Reset() {
+	*x = UpdateShowRequest{}
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UpdateShowRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UpdateShowRequest) ProtoMessage() {}
+
+func (x *UpdateShowRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UpdateShowRequest.ProtoReflect.Descriptor instead.
+func (*UpdateShowRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *UpdateShowRequest) GetVideo() string {
+	if x != nil {
+		return x.Video
+	}
+	return ""
+}
+
+func (x *UpdateShowRequest) GetChanges() *ShowChanges {
+	if x != nil {
+		return x.Changes
+	}
+	return nil
+}
+
+// What can change about a show. Its start time is publish_at of its video.
+type ShowChanges struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Rehearse until the show is started, even without publish_at.
+	Rehearse *bool `protobuf:"varint,1,opt,name=rehearse,proto3,oneof" json:"rehearse,omitempty"`
+	// How long the show waits for its encoder, up to 24h. It counts from the beginning of each pause.
+	PauseLimit    *string `protobuf:"bytes,2,opt,name=pause_limit,json=pauseLimit,proto3,oneof" json:"pause_limit,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ShowChanges) Reset() {
+	*x = ShowChanges{}
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ShowChanges) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ShowChanges) ProtoMessage() {}
+
+func (x *ShowChanges) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ShowChanges.ProtoReflect.Descriptor instead.
+func (*ShowChanges) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *ShowChanges) GetRehearse() bool {
+	if x != nil && x.Rehearse != nil {
+		return *x.Rehearse
+	}
+	return false
+}
+
+func (x *ShowChanges) GetPauseLimit() string {
+	if x != nil && x.PauseLimit != nil {
+		return *x.PauseLimit
+	}
+	return ""
+}
+
+type StartShowRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Video         string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StartShowRequest) Reset() {
+	*x = StartShowRequest{}
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[7]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StartShowRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StartShowRequest) ProtoMessage() {}
+
+func (x *StartShowRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[7]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StartShowRequest.ProtoReflect.Descriptor instead.
+func (*StartShowRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *StartShowRequest) GetVideo() string {
+	if x != nil {
+		return x.Video
+	}
+	return ""
+}
+
 type GetShowRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Video         string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
@@ -446,7 +749,7 @@ type GetShowRequest struct {
 
 func (x *GetShowRequest) Reset() {
 	*x = GetShowRequest{}
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -458,7 +761,7 @@ func (x *GetShowRequest) String() string {
 func (*GetShowRequest) ProtoMessage() {}
 
 func (x *GetShowRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -471,7 +774,7 @@ func (x *GetShowRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetShowRequest.ProtoReflect.Descriptor instead.
 func (*GetShowRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *GetShowRequest) GetVideo() string {
@@ -497,7 +800,7 @@ type ResetStreamKeyRequest struct {
 
 func (x *ResetStreamKeyRequest) Reset() {
 	*x = ResetStreamKeyRequest{}
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -509,7 +812,7 @@ func (x *ResetStreamKeyRequest) String() string {
 func (*ResetStreamKeyRequest) ProtoMessage() {}
 
 func (x *ResetStreamKeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -522,7 +825,7 @@ func (x *ResetStreamKeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResetStreamKeyRequest.ProtoReflect.Descriptor instead.
 func (*ResetStreamKeyRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ResetStreamKeyRequest) GetVideo() string {
@@ -541,7 +844,7 @@ type EndShowRequest struct {
 
 func (x *EndShowRequest) Reset() {
 	*x = EndShowRequest{}
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -553,7 +856,7 @@ func (x *EndShowRequest) String() string {
 func (*EndShowRequest) ProtoMessage() {}
 
 func (x *EndShowRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -566,7 +869,7 @@ func (x *EndShowRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndShowRequest.ProtoReflect.Descriptor instead.
 func (*EndShowRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *EndShowRequest) GetVideo() string {
@@ -587,7 +890,7 @@ type ListShowsRequest struct {
 
 func (x *ListShowsRequest) Reset() {
 	*x = ListShowsRequest{}
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -599,7 +902,7 @@ func (x *ListShowsRequest) String() string {
 func (*ListShowsRequest) ProtoMessage() {}
 
 func (x *ListShowsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -612,7 +915,7 @@ func (x *ListShowsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListShowsRequest.ProtoReflect.Descriptor instead.
 func (*ListShowsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ListShowsRequest) GetPageSize() int32 {
@@ -647,7 +950,7 @@ type ListShowsResponse struct {
 
 func (x *ListShowsResponse) Reset() {
 	*x = ListShowsResponse{}
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -659,7 +962,7 @@ func (x *ListShowsResponse) String() string {
 func (*ListShowsResponse) ProtoMessage() {}
 
 func (x *ListShowsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -672,7 +975,7 @@ func (x *ListShowsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListShowsResponse.ProtoReflect.Descriptor instead.
 func (*ListShowsResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ListShowsResponse) GetShows() []*Show {
@@ -693,7 +996,7 @@ var File_streamgate_api_v1_show_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_show_proto_rawDesc = "" +
 	"\n" +
-	"\x1cstreamgate/api/v1/show.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xd9\x05\n" +
+	"\x1cstreamgate/api/v1/show.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xb9\t\n" +
 	"\x04Show\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x14\n" +
 	"\x05title\x18\x02 \x01(\tR\x05title\x12:\n" +
@@ -712,7 +1015,17 @@ const file_streamgate_api_v1_show_proto_rawDesc = "" +
 	"\x05rtmps\x18\f \x01(\tH\x06R\x05rtmps\x88\x01\x01\x12=\n" +
 	"\aencoder\x18\r \x01(\v2\x1e.streamgate.api.v1.EncoderInfoH\aR\aencoder\x88\x01\x01\x12=\n" +
 	"\arefusal\x18\x0e \x01(\v2\x1e.streamgate.api.v1.ShowRefusalH\bR\arefusal\x88\x01\x01\x12\"\n" +
-	"\bwarnings\x18\x0f \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\bwarningsB\r\n" +
+	"\bwarnings\x18\x0f \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\bwarnings\x12\x1f\n" +
+	"\brehearse\x18\x10 \x01(\bH\tR\brehearse\x88\x01\x01\x12>\n" +
+	"\n" +
+	"publish_at\x18\x11 \x01(\v2\x1a.google.protobuf.TimestampH\n" +
+	"R\tpublishAt\x88\x01\x01\x123\n" +
+	"\x13pause_limit_seconds\x18\x12 \x01(\x05H\vR\x11pauseLimitSeconds\x88\x01\x01\x121\n" +
+	"\x12pause_seconds_left\x18\x13 \x01(\x05H\fR\x10pauseSecondsLeft\x88\x01\x01\x121\n" +
+	"\x12max_length_seconds\x18\x14 \x01(\x05H\rR\x10maxLengthSeconds\x88\x01\x01\x12\"\n" +
+	"\n" +
+	"key_reused\x18\x15 \x01(\bH\x0eR\tkeyReused\x88\x01\x01\x12?\n" +
+	"\trehearsal\x18\x16 \x01(\v2\x1c.streamgate.api.v1.RehearsalH\x0fR\trehearsal\x88\x01\x01B\r\n" +
 	"\v_started_atB\v\n" +
 	"\t_ended_atB\t\n" +
 	"\a_reasonB\f\n" +
@@ -724,7 +1037,20 @@ const file_streamgate_api_v1_show_proto_rawDesc = "" +
 	"\n" +
 	"\b_encoderB\n" +
 	"\n" +
-	"\b_refusal\"\x86\x02\n" +
+	"\b_refusalB\v\n" +
+	"\t_rehearseB\r\n" +
+	"\v_publish_atB\x16\n" +
+	"\x14_pause_limit_secondsB\x15\n" +
+	"\x13_pause_seconds_leftB\x15\n" +
+	"\x13_max_length_secondsB\r\n" +
+	"\v_key_reusedB\f\n" +
+	"\n" +
+	"_rehearsal\"\x8b\x01\n" +
+	"\tRehearsal\x129\n" +
+	"\n" +
+	"started_at\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\tstartedAt\x12)\n" +
+	"\x10duration_seconds\x18\x02 \x01(\x01R\x0fdurationSeconds\x12\x18\n" +
+	"\arunning\x18\x03 \x01(\bR\arunning\"\x86\x02\n" +
 	"\vEncoderInfo\x12\x16\n" +
 	"\x06codecs\x18\x01 \x01(\tR\x06codecs\x12\x19\n" +
 	"\x05width\x18\x02 \x01(\x05H\x00R\x05width\x88\x01\x01\x12\x1b\n" +
@@ -739,7 +1065,7 @@ const file_streamgate_api_v1_show_proto_rawDesc = "" +
 	"\x12_key_frame_seconds\"Q\n" +
 	"\vShowRefusal\x12*\n" +
 	"\x02at\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\x02at\x12\x16\n" +
-	"\x06reason\x18\x02 \x01(\tR\x06reason\"\xb4\x03\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\"\xad\x04\n" +
 	"\x11CreateShowRequest\x12%\n" +
 	"\x05title\x18\x01 \x01(\tB\x0f\xe2A\x01\x02\x8a\xe7\x18\a\n" +
 	"\x05TitleR\x05title\x12+\n" +
@@ -751,10 +1077,33 @@ const file_streamgate_api_v1_show_proto_rawDesc = "" +
 	"externalId\x12N\n" +
 	"\bmetadata\x18\b \x03(\v22.streamgate.api.v1.CreateShowRequest.MetadataEntryR\bmetadata\x129\n" +
 	"\n" +
-	"publish_at\x18\t \x01(\v2\x1a.google.protobuf.TimestampR\tpublishAt\x1a;\n" +
+	"publish_at\x18\t \x01(\v2\x1a.google.protobuf.TimestampR\tpublishAt\x12\x1a\n" +
+	"\brehearse\x18\n" +
+	" \x01(\bR\brehearse\x12/\n" +
+	"\vpause_limit\x18\v \x01(\tB\x0e\x8a\xe7\x18\n" +
+	"\n" +
+	"\bDurationR\n" +
+	"pauseLimit\x12*\n" +
+	"\treuse_key\x18\f \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\breuseKey\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"w\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"x\n" +
+	"\x11UpdateShowRequest\x12#\n" +
+	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\x05video\x12>\n" +
+	"\achanges\x18\x02 \x01(\v2\x1e.streamgate.api.v1.ShowChangesB\x04\xe2A\x01\x02R\achanges\"\x81\x01\n" +
+	"\vShowChanges\x12\x1f\n" +
+	"\brehearse\x18\x01 \x01(\bH\x00R\brehearse\x88\x01\x01\x124\n" +
+	"\vpause_limit\x18\x02 \x01(\tB\x0e\x8a\xe7\x18\n" +
+	"\n" +
+	"\bDurationH\x01R\n" +
+	"pauseLimit\x88\x01\x01B\v\n" +
+	"\t_rehearseB\x0e\n" +
+	"\f_pause_limit\"7\n" +
+	"\x10StartShowRequest\x12#\n" +
+	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\x05video\"w\n" +
 	"\x0eGetShowRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aVideoIDR\x05video\x12@\n" +
@@ -778,13 +1127,17 @@ const file_streamgate_api_v1_show_proto_rawDesc = "" +
 	"\x11ListShowsResponse\x12-\n" +
 	"\x05shows\x18\x01 \x03(\v2\x17.streamgate.api.v1.ShowR\x05shows\x12+\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tH\x00R\rnextPageToken\x88\x01\x01B\x12\n" +
-	"\x10_next_page_token2\xdb\x04\n" +
+	"\x10_next_page_token2\xcb\x06\n" +
 	"\vShowService\x12i\n" +
 	"\tListShows\x12#.streamgate.api.v1.ListShowsRequest\x1a$.streamgate.api.v1.ListShowsResponse\"\x11\x82\xd3\xe4\x93\x02\v\x12\t/v1/shows\x12\x87\x01\n" +
 	"\n" +
 	"CreateShow\x12$.streamgate.api.v1.CreateShowRequest\x1a\x17.streamgate.api.v1.Show\":\x8a\xe7\x18\"\b\xc9\x01 \x01*\x1b\n" +
 	"\bLocation\x12\x0fURL of the show\x82\xd3\xe4\x93\x02\x0e:\x01*\"\t/v1/shows\x12`\n" +
-	"\aGetShow\x12!.streamgate.api.v1.GetShowRequest\x1a\x17.streamgate.api.v1.Show\"\x19\x82\xd3\xe4\x93\x02\x13\x12\x11/v1/shows/{video}\x12\x80\x01\n" +
+	"\aGetShow\x12!.streamgate.api.v1.GetShowRequest\x1a\x17.streamgate.api.v1.Show\"\x19\x82\xd3\xe4\x93\x02\x13\x12\x11/v1/shows/{video}\x12\x7f\n" +
+	"\n" +
+	"UpdateShow\x12$.streamgate.api.v1.UpdateShowRequest\x1a\x17.streamgate.api.v1.Show\"2\x8a\xe7\x18\f\x1a\n" +
+	"changeShow\x82\xd3\xe4\x93\x02\x1c:\achanges2\x11/v1/shows/{video}\x12m\n" +
+	"\tStartShow\x12#.streamgate.api.v1.StartShowRequest\x1a\x17.streamgate.api.v1.Show\"\"\x82\xd3\xe4\x93\x02\x1c:\x01*\"\x17/v1/shows/{video}:start\x12\x80\x01\n" +
 	"\x0eResetStreamKey\x12(.streamgate.api.v1.ResetStreamKeyRequest\x1a\x17.streamgate.api.v1.Show\"+\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02\x1f:\x01*\"\x1a/v1/shows/{video}:resetKey\x12g\n" +
 	"\aEndShow\x12!.streamgate.api.v1.EndShowRequest\x1a\x17.streamgate.api.v1.Show\" \x82\xd3\xe4\x93\x02\x1a:\x01*\"\x15/v1/shows/{video}:end\x1a\t\x8a\xe7\x18\x05showsB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
@@ -800,49 +1153,61 @@ func file_streamgate_api_v1_show_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_show_proto_rawDescData
 }
 
-var file_streamgate_api_v1_show_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
+var file_streamgate_api_v1_show_proto_msgTypes = make([]protoimpl.MessageInfo, 14)
 var file_streamgate_api_v1_show_proto_goTypes = []any{
 	(*Show)(nil),                  // 0: streamgate.api.v1.Show
-	(*EncoderInfo)(nil),           // 1: streamgate.api.v1.EncoderInfo
-	(*ShowRefusal)(nil),           // 2: streamgate.api.v1.ShowRefusal
-	(*CreateShowRequest)(nil),     // 3: streamgate.api.v1.CreateShowRequest
-	(*GetShowRequest)(nil),        // 4: streamgate.api.v1.GetShowRequest
-	(*ResetStreamKeyRequest)(nil), // 5: streamgate.api.v1.ResetStreamKeyRequest
-	(*EndShowRequest)(nil),        // 6: streamgate.api.v1.EndShowRequest
-	(*ListShowsRequest)(nil),      // 7: streamgate.api.v1.ListShowsRequest
-	(*ListShowsResponse)(nil),     // 8: streamgate.api.v1.ListShowsResponse
-	nil,                           // 9: streamgate.api.v1.CreateShowRequest.MetadataEntry
-	(*timestamppb.Timestamp)(nil), // 10: google.protobuf.Timestamp
-	(*Gate)(nil),                  // 11: streamgate.api.v1.Gate
-	(*fieldmaskpb.FieldMask)(nil), // 12: google.protobuf.FieldMask
+	(*Rehearsal)(nil),             // 1: streamgate.api.v1.Rehearsal
+	(*EncoderInfo)(nil),           // 2: streamgate.api.v1.EncoderInfo
+	(*ShowRefusal)(nil),           // 3: streamgate.api.v1.ShowRefusal
+	(*CreateShowRequest)(nil),     // 4: streamgate.api.v1.CreateShowRequest
+	(*UpdateShowRequest)(nil),     // 5: streamgate.api.v1.UpdateShowRequest
+	(*ShowChanges)(nil),           // 6: streamgate.api.v1.ShowChanges
+	(*StartShowRequest)(nil),      // 7: streamgate.api.v1.StartShowRequest
+	(*GetShowRequest)(nil),        // 8: streamgate.api.v1.GetShowRequest
+	(*ResetStreamKeyRequest)(nil), // 9: streamgate.api.v1.ResetStreamKeyRequest
+	(*EndShowRequest)(nil),        // 10: streamgate.api.v1.EndShowRequest
+	(*ListShowsRequest)(nil),      // 11: streamgate.api.v1.ListShowsRequest
+	(*ListShowsResponse)(nil),     // 12: streamgate.api.v1.ListShowsResponse
+	nil,                           // 13: streamgate.api.v1.CreateShowRequest.MetadataEntry
+	(*timestamppb.Timestamp)(nil), // 14: google.protobuf.Timestamp
+	(*Gate)(nil),                  // 15: streamgate.api.v1.Gate
+	(*fieldmaskpb.FieldMask)(nil), // 16: google.protobuf.FieldMask
 }
 var file_streamgate_api_v1_show_proto_depIdxs = []int32{
-	10, // 0: streamgate.api.v1.Show.started_at:type_name -> google.protobuf.Timestamp
-	10, // 1: streamgate.api.v1.Show.ended_at:type_name -> google.protobuf.Timestamp
-	1,  // 2: streamgate.api.v1.Show.encoder:type_name -> streamgate.api.v1.EncoderInfo
-	2,  // 3: streamgate.api.v1.Show.refusal:type_name -> streamgate.api.v1.ShowRefusal
-	10, // 4: streamgate.api.v1.ShowRefusal.at:type_name -> google.protobuf.Timestamp
-	11, // 5: streamgate.api.v1.CreateShowRequest.gate:type_name -> streamgate.api.v1.Gate
-	9,  // 6: streamgate.api.v1.CreateShowRequest.metadata:type_name -> streamgate.api.v1.CreateShowRequest.MetadataEntry
-	10, // 7: streamgate.api.v1.CreateShowRequest.publish_at:type_name -> google.protobuf.Timestamp
-	12, // 8: streamgate.api.v1.GetShowRequest.fields:type_name -> google.protobuf.FieldMask
-	12, // 9: streamgate.api.v1.ListShowsRequest.fields:type_name -> google.protobuf.FieldMask
-	0,  // 10: streamgate.api.v1.ListShowsResponse.shows:type_name -> streamgate.api.v1.Show
-	7,  // 11: streamgate.api.v1.ShowService.ListShows:input_type -> streamgate.api.v1.ListShowsRequest
-	3,  // 12: streamgate.api.v1.ShowService.CreateShow:input_type -> streamgate.api.v1.CreateShowRequest
-	4,  // 13: streamgate.api.v1.ShowService.GetShow:input_type -> streamgate.api.v1.GetShowRequest
-	5,  // 14: streamgate.api.v1.ShowService.ResetStreamKey:input_type -> streamgate.api.v1.ResetStreamKeyRequest
-	6,  // 15: streamgate.api.v1.ShowService.EndShow:input_type -> streamgate.api.v1.EndShowRequest
-	8,  // 16: streamgate.api.v1.ShowService.ListShows:output_type -> streamgate.api.v1.ListShowsResponse
-	0,  // 17: streamgate.api.v1.ShowService.CreateShow:output_type -> streamgate.api.v1.Show
-	0,  // 18: streamgate.api.v1.ShowService.GetShow:output_type -> streamgate.api.v1.Show
-	0,  // 19: streamgate.api.v1.ShowService.ResetStreamKey:output_type -> streamgate.api.v1.Show
-	0,  // 20: streamgate.api.v1.ShowService.EndShow:output_type -> streamgate.api.v1.Show
-	16, // [16:21] is the sub-list for method output_type
-	11, // [11:16] is the sub-list for method input_type
-	11, // [11:11] is the sub-list for extension type_name
-	11, // [11:11] is the sub-list for extension extendee
-	0,  // [0:11] is the sub-list for field type_name
+	14, // 0: streamgate.api.v1.Show.started_at:type_name -> google.protobuf.Timestamp
+	14, // 1: streamgate.api.v1.Show.ended_at:type_name -> google.protobuf.Timestamp
+	2,  // 2: streamgate.api.v1.Show.encoder:type_name -> streamgate.api.v1.EncoderInfo
+	3,  // 3: streamgate.api.v1.Show.refusal:type_name -> streamgate.api.v1.ShowRefusal
+	14, // 4: streamgate.api.v1.Show.publish_at:type_name -> google.protobuf.Timestamp
+	1,  // 5: streamgate.api.v1.Show.rehearsal:type_name -> streamgate.api.v1.Rehearsal
+	14, // 6: streamgate.api.v1.Rehearsal.started_at:type_name -> google.protobuf.Timestamp
+	14, // 7: streamgate.api.v1.ShowRefusal.at:type_name -> google.protobuf.Timestamp
+	15, // 8: streamgate.api.v1.CreateShowRequest.gate:type_name -> streamgate.api.v1.Gate
+	13, // 9: streamgate.api.v1.CreateShowRequest.metadata:type_name -> streamgate.api.v1.CreateShowRequest.MetadataEntry
+	14, // 10: streamgate.api.v1.CreateShowRequest.publish_at:type_name -> google.protobuf.Timestamp
+	6,  // 11: streamgate.api.v1.UpdateShowRequest.changes:type_name -> streamgate.api.v1.ShowChanges
+	16, // 12: streamgate.api.v1.GetShowRequest.fields:type_name -> google.protobuf.FieldMask
+	16, // 13: streamgate.api.v1.ListShowsRequest.fields:type_name -> google.protobuf.FieldMask
+	0,  // 14: streamgate.api.v1.ListShowsResponse.shows:type_name -> streamgate.api.v1.Show
+	11, // 15: streamgate.api.v1.ShowService.ListShows:input_type -> streamgate.api.v1.ListShowsRequest
+	4,  // 16: streamgate.api.v1.ShowService.CreateShow:input_type -> streamgate.api.v1.CreateShowRequest
+	8,  // 17: streamgate.api.v1.ShowService.GetShow:input_type -> streamgate.api.v1.GetShowRequest
+	5,  // 18: streamgate.api.v1.ShowService.UpdateShow:input_type -> streamgate.api.v1.UpdateShowRequest
+	7,  // 19: streamgate.api.v1.ShowService.StartShow:input_type -> streamgate.api.v1.StartShowRequest
+	9,  // 20: streamgate.api.v1.ShowService.ResetStreamKey:input_type -> streamgate.api.v1.ResetStreamKeyRequest
+	10, // 21: streamgate.api.v1.ShowService.EndShow:input_type -> streamgate.api.v1.EndShowRequest
+	12, // 22: streamgate.api.v1.ShowService.ListShows:output_type -> streamgate.api.v1.ListShowsResponse
+	0,  // 23: streamgate.api.v1.ShowService.CreateShow:output_type -> streamgate.api.v1.Show
+	0,  // 24: streamgate.api.v1.ShowService.GetShow:output_type -> streamgate.api.v1.Show
+	0,  // 25: streamgate.api.v1.ShowService.UpdateShow:output_type -> streamgate.api.v1.Show
+	0,  // 26: streamgate.api.v1.ShowService.StartShow:output_type -> streamgate.api.v1.Show
+	0,  // 27: streamgate.api.v1.ShowService.ResetStreamKey:output_type -> streamgate.api.v1.Show
+	0,  // 28: streamgate.api.v1.ShowService.EndShow:output_type -> streamgate.api.v1.Show
+	22, // [22:29] is the sub-list for method output_type
+	15, // [15:22] is the sub-list for method input_type
+	15, // [15:15] is the sub-list for extension type_name
+	15, // [15:15] is the sub-list for extension extendee
+	0,  // [0:15] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_show_proto_init() }
@@ -853,15 +1218,16 @@ func file_streamgate_api_v1_show_proto_init() {
 	file_streamgate_api_v1_gate_proto_init()
 	file_streamgate_api_v1_options_proto_init()
 	file_streamgate_api_v1_show_proto_msgTypes[0].OneofWrappers = []any{}
-	file_streamgate_api_v1_show_proto_msgTypes[1].OneofWrappers = []any{}
-	file_streamgate_api_v1_show_proto_msgTypes[8].OneofWrappers = []any{}
+	file_streamgate_api_v1_show_proto_msgTypes[2].OneofWrappers = []any{}
+	file_streamgate_api_v1_show_proto_msgTypes[6].OneofWrappers = []any{}
+	file_streamgate_api_v1_show_proto_msgTypes[12].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_show_proto_rawDesc), len(file_streamgate_api_v1_show_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   10,
+			NumMessages:   14,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

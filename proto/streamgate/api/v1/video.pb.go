@@ -423,8 +423,12 @@ type VideoShow struct {
 	// 0 until it has ended.
 	DurationSeconds float64 `protobuf:"fixed64,4,opt,name=duration_seconds,json=durationSeconds,proto3" json:"duration_seconds,omitempty"`
 	Reason          *string `protobuf:"bytes,5,opt,name=reason,proto3,oneof" json:"reason,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// Whether it rehearses until it is started, even without publish_at.
+	Rehearse *bool `protobuf:"varint,6,opt,name=rehearse,proto3,oneof" json:"rehearse,omitempty"`
+	// How long it waits for its encoder, if the creator has set that.
+	PauseLimitSeconds *int32 `protobuf:"varint,7,opt,name=pause_limit_seconds,json=pauseLimitSeconds,proto3,oneof" json:"pause_limit_seconds,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
 }
 
 func (x *VideoShow) Reset() {
@@ -490,6 +494,20 @@ func (x *VideoShow) GetReason() string {
 		return *x.Reason
 	}
 	return ""
+}
+
+func (x *VideoShow) GetRehearse() bool {
+	if x != nil && x.Rehearse != nil {
+		return *x.Rehearse
+	}
+	return false
+}
+
+func (x *VideoShow) GetPauseLimitSeconds() int32 {
+	if x != nil && x.PauseLimitSeconds != nil {
+		return *x.PauseLimitSeconds
+	}
+	return 0
 }
 
 // A part of a video that viewers can jump to.
@@ -2491,17 +2509,21 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x11_series_joined_atB\a\n" +
 	"\x05_showB\x06\n" +
 	"\x04_av1B\r\n" +
-	"\v_av1_status\"\xb2\x02\n" +
+	"\v_av1_status\"\xad\x03\n" +
 	"\tVideoShow\x12:\n" +
 	"\x05state\x18\x01 \x01(\tB$\x8a\xe7\x18 \x12\x1ewaiting live interrupted endedR\x05state\x12>\n" +
 	"\n" +
 	"started_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampH\x00R\tstartedAt\x88\x01\x01\x12:\n" +
 	"\bended_at\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampH\x01R\aendedAt\x88\x01\x01\x12)\n" +
 	"\x10duration_seconds\x18\x04 \x01(\x01R\x0fdurationSeconds\x12\x1b\n" +
-	"\x06reason\x18\x05 \x01(\tH\x02R\x06reason\x88\x01\x01B\r\n" +
+	"\x06reason\x18\x05 \x01(\tH\x02R\x06reason\x88\x01\x01\x12\x1f\n" +
+	"\brehearse\x18\x06 \x01(\bH\x03R\brehearse\x88\x01\x01\x123\n" +
+	"\x13pause_limit_seconds\x18\a \x01(\x05H\x04R\x11pauseLimitSeconds\x88\x01\x01B\r\n" +
 	"\v_started_atB\v\n" +
 	"\t_ended_atB\t\n" +
-	"\a_reason\"Q\n" +
+	"\a_reasonB\v\n" +
+	"\t_rehearseB\x16\n" +
+	"\x14_pause_limit_seconds\"Q\n" +
 	"\aChapter\x12#\n" +
 	"\x05start\x18\x01 \x01(\x01B\r\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\x00\x00R\x05start\x12!\n" +
 	"\x05title\x18\x02 \x01(\tB\v\x8a\xe7\x18\a\n" +
