@@ -47,7 +47,7 @@ async function atLiveEdge(watch, within = timed ? 2 : 6) {
 
 const interrupted = (watch) => watch.page.getByText('The show is interrupted.');
 
-test('a creator schedules, sends and ends a show in the studio', async (t) => {
+test('a creator schedules, rehearses, pauses and ends a show in the studio, and schedules the next', async (t) => {
   const studio = new StudioPage(await browse(t), demo);
   const { page } = studio;
   await studio.signIn();
@@ -73,15 +73,49 @@ test('a creator schedules, sends and ends a show in the studio', async (t) => {
   const watch = await wait(t, await page.locator('.side .copy code').first().innerText());
   await watch.page.getByRole('timer').waitFor();
   await check(watch.page, 'waiting-room');
-  startEncoder(t, `${server}/${key}`, '320x180', '-g', '125');
-  await page.getByText('Live for your team only').first().waitFor();
+  const address = `${server}/${key}`;
+  const preview = page.frameLocator('.try iframe');
+
+  // The sound check, in another format than the show.
+  const stopSoundCheck = startEncoder(t, address, '128x128', '-an');
+  await page.getByText('Rehearsal, for your team only').waitFor();
+  await preview.locator('#live.on', { hasText: 'Rehearsal' }).waitFor({ state: 'attached' });
+  await page.getByText('128 × 128, 25 fps').waitFor();
+  await check(page, 'studio-rehearsal');
+  await stopSoundCheck();
+  await preview.getByText('The rehearsal is over.').waitFor();
+  await page.getByText('Waiting for your encoder').waitFor();
+  await check(page, 'studio-rehearsed');
+  await watch.page.getByRole('timer').waitFor();
+
+  // The encoder stays connected from the second rehearsal into the show.
+  const stopFirstHalf = startEncoder(t, address, '320x180', '-g', '125');
   await page.getByText('Key frames are 5 s apart').waitFor();
-  await page.frameLocator('.try iframe').locator('#live.on').waitFor({ state: 'attached' });
-  await studio.press('Let viewers in now');
-  await atLiveEdge(watch);
+  await preview.locator('#live.on', { hasText: 'Rehearsal' }).waitFor({ state: 'attached' });
+  await studio.press('Go live now');
+  await studio.press('Yes, go live');
+  await atLiveEdge(watch, 8);
+  assert.equal(await watch.page.locator('video').evaluate((v) => v.videoWidth), 320);
+  await preview.locator('#live.on', { hasText: 'Live' }).waitFor({ state: 'attached' });
   await page.locator('.show .facts').getByText('1', { exact: true }).waitFor();
   await page.getByText('320 × 180, 25 fps').waitFor();
+  await page.getByLabel('Longest interval').selectOption({ label: '30 minutes' });
   await check(page, 'studio-running');
+
+  // The interval. Somebody who arrives during it is told too.
+  await stopFirstHalf();
+  await page.getByText(/The show ends in (29:\d\d|30:00) unless/).waitFor();
+  await studio.press('Wait 15 minutes longer');
+  await page.getByText(/The show ends in (4[34]:\d\d|45:00) unless/).waitFor();
+  await interrupted(watch).waitFor();
+  await check(page, 'studio-interval');
+  await watch.page.reload();
+  await interrupted(watch).waitFor();
+  await check(watch.page, 'interval');
+  startEncoder(t, address);
+  await interrupted(watch).waitFor({ state: 'detached' });
+  await atLiveEdge(watch, 8);
+  await page.getByText('The show ends in').waitFor({ state: 'detached' });
 
   await studio.press('End the show');
   await studio.press('End');
@@ -90,10 +124,55 @@ test('a creator schedules, sends and ends a show in the studio', async (t) => {
   await watch.press('big-play');
   assert.ok((await watch.awaitFrames(5)).mediaTime < 4, 'the recording starts at its beginning');
   await studio.heading('Captions').waitFor();
+  startEncoder(t, address); // as OBS does when it is disconnected
+  await page.getByText('stop the encoder, or schedule the next show with the same key').waitFor();
   await check(page, 'studio-ended');
   await watch.page.reload();
   await watch.awaitFrames(5);
+
+  // Next week: the same key and rule, under a new link.
+  await page.getByRole('link', { name: 'Schedule the next show' }).click();
+  await page.getByLabel('Title').fill('Week two');
+  await check(page, 'studio-next');
+  await studio.press('Create the show');
+  await page.getByText('This show has the key of your earlier show').waitFor();
+  assert.equal(await page.getByLabel('Longest interval').inputValue(), String(45 * 60));
+  await watch.page.goto(await page.locator('.side .copy code').first().innerText());
+  await watch.page.getByText('You are signed in, and may watch.').waitFor();
+  startEncoder(t, address);
+  await page.getByText('Rehearsal, for your team only').waitFor();
+  await check(page, 'studio-next-rehearsal');
+  await studio.press('Go live now');
+  await studio.press('Yes, go live');
+  await atLiveEdge(watch);
   assert.deepEqual([...studio.faults, ...watch.faults], []);
+});
+
+test('the next show of a series has its rule, and a show without a start time can rehearse first', async (t) => {
+  const json = (...args) => JSON.parse(command(demo, [...args, '--json']));
+  const series = JSON.parse(command(demo, ['series', 'create', 'Tuesdays', '--gate', '-', '--json'], '{"public":true}'));
+  const first = json('live', 'create', 'Tuesday 1');
+  command(demo, ['video', 'set', first.id, '--series', series.id]);
+  command(demo, ['video', 'sites', first.id, '--add', 'https://club.example']);
+  const studio = new StudioPage(await browse(t), demo);
+  const { page } = studio;
+  await studio.signIn();
+  await page.goto(`${demo.studio}#/video/${first.id}`);
+  await studio.press('Rehearse first');
+  await page.getByText('Viewers wait there until you go live.').waitFor();
+  const stop = startEncoder(t, first.rtmp);
+  await page.getByText('Rehearsal, for your team only').waitFor();
+  await studio.press('Go live now');
+  await studio.press('Yes, go live');
+  await studio.press('End the show');
+  await studio.press('End');
+  await stop();
+  await page.getByRole('link', { name: 'Schedule the next show' }).click();
+  await studio.press('Create the show');
+  await page.getByText('This show has the key of your earlier show').waitFor();
+  const next = json('video', 'show', page.url().split('/').pop());
+  assert.deepEqual([next.series, next.gate.public, next.sites], [series.id, true, ['https://club.example']]);
+  assert.deepEqual(studio.faults, []);
 });
 
 test('a viewer follows a show through a sale, a pause and faults, without reloading', async (t) => {

@@ -114,7 +114,8 @@ test('viewers wait on the creator’s site, and the show starts by itself', asyn
   await studio.press('Show the key');
   const [server, key] = await page.locator('.show .copy code').allInnerTexts();
   startEncoder({ after: (stop) => cleanups.push(stop) }, `${server}/${key}`);
-  await studio.press('Let viewers in now');
+  await studio.press('Go live now');
+  await studio.press('Yes, go live');
   for (const v of Object.values(viewers)) await plays(v.player);
 });
 

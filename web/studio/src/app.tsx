@@ -110,7 +110,7 @@ function page(me: Me, first: string, id: string, part: string): ComponentChildre
     case 'video':
       return <VideoPage key={id} id={id} part={part} />;
     case 'show':
-      return <NewShow />;
+      return <NewShow key={id} after={id} />;
     case 'series':
       return <SeriesPage key={id} id={id} part={part} />;
     case 'passes':

@@ -74,6 +74,7 @@ export interface VideoFacts {
   chapters?: Chapter[];
   duration_seconds: number;
   live?: boolean; // a show that is running or upcoming
+  rehearsal?: boolean; // the preview of a show before its start
   in_series?: boolean;
   passkey_domain?: string;
   /** It is announced: absent.ts counts down to it. */

@@ -109,7 +109,7 @@ export function startBar(parts: Parts, signal: AbortSignal): void {
     ...(about.facts?.captions?.length ? downloadButton(parts, () => about.facts?.captions?.[tracks.shown >= 0 ? tracks.shown : nextTrack(about.facts.captions)]) : []),
   ], frame, signal);
 
-  const [live, interrupted] = liveControls(video, player.show, signal);
+  const [live, interrupted] = liveControls(video, player.show, !!about.facts?.rehearsal, signal);
   const bar = make(
     'div', { id: 'bar', part: 'controls', role: 'group', 'aria-label': t('Controls') }, seekbar.element,
     make('div', { class: 'row' }, play, sound, volume, live, seekbar.time,

@@ -7,7 +7,7 @@ import { CancelUpload } from '../upload/cancel';
 import { Continue } from '../upload/continue';
 import { GatePage } from '../gate/page';
 import { t } from '../lang';
-import { ShowControl } from '../live/control';
+import { EndedShow, OpenShow } from '../live/control';
 import { isOpenShow } from '../live/show';
 import { setGate } from './actions';
 import { to } from '../route';
@@ -84,9 +84,10 @@ function Page({ video: v, set, reload }: { video: Video; set: (v: Video) => void
       </div>
       <ErrorToast error={changes.error} />
       <div class="two video">
-        {live && <div class="onair">{prepared(v) && <Preview {...part} />}<ShowControl {...part} /></div>}
+        {live && <OpenShow {...part} />}
         {!live && (prepared(v) ? <Preview {...part} /> : <Preparing video={v} reload={reload} />)}
         <aside class="side stack">
+          {v.show && !live && <EndedShow {...part} />}
           {may && <Publishing {...part} />}
           <WhoMayWatch {...part} />
           <Share {...part} />

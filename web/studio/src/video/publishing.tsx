@@ -6,7 +6,7 @@ import { Confirm, Fault, Ring } from '../ui/bits';
 import { day, relative, time } from '../format';
 import { spoken, t } from '../lang';
 import type { Activity } from '../activity/events';
-import { isOpenShow } from '../live/show';
+import { isOpenShow, rehearses } from '../live/show';
 import { change, publish, unpublish } from './actions';
 import { Choice, type ChoiceProps } from './choice';
 import { type Video, videoPath } from '../types';
@@ -48,6 +48,7 @@ function Planned({ video: v, save, busy, move }: SectionProps & { move: () => vo
   const [title, note] = v.state === 'published' ? [t('Published'), t('Whoever may watch can open the link.')]
     : at ? [t('Scheduled for {when}', { when: `${day(at)}, ${time(at)}` }), zoneAndDistance(at)]
     : !v.gate ? [t('Waiting for a rule'), t('It is published as soon as you choose who may watch.')]
+    : rehearses(v) ? [t('Waiting room is open'), t('Viewers wait there until you go live.')]
     : isOpenShow(v) ? [t('Waiting room is open'), t('The show starts as soon as your encoder sends.')]
     : [t('Publishing when ready'), live ? t('Viewers can already watch the part that is prepared.') : t('As soon as the video is prepared.')];
   const stop = (): void => void save(async () => {
@@ -112,6 +113,7 @@ function Plan({ video: v, save, busy, done }: SectionProps & { done: () => void 
         {later && <p id="zone" class={ahead ? 'when note' : 'when stop'}>{ahead ? zoneAndDistance(at) : t('Choose a day and time in the future.')}</p>}
       </fieldset>
       {later && !isOpenShow(v) && <Announce on={announce} disabled={busy} set={setAnnounce} />}
+      {!later && rehearses(v) && <p class="note">{t('Publishing ends the rehearsal: viewers get what your encoder sends.')}</p>}
       {!v.gate && <p class="note">{t('First say who may watch.')}</p>}
       <p class="up2"><button type="button" class={v.gate ? 'full main' : 'full'} disabled={busy || act.busy || !v.gate || (later && !ahead)} onClick={go}>{later ? t('Schedule') : t('Publish now')}</button></p>
       <Fault error={act.error} />

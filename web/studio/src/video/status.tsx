@@ -4,7 +4,7 @@ import { type RingState, Ring } from '../ui/bits';
 import { sentence } from '../errors';
 import { left, moment, percent } from '../format';
 import { t } from '../lang';
-import { isOpenShow } from '../live/show';
+import { isOpenShow, rehearses, type Show } from '../live/show';
 import type { Progress, Video } from '../types';
 import type { ActiveUpload } from '../upload/uploads';
 import { useLoad } from '../use';
@@ -58,8 +58,8 @@ export function statusOf(v: Video, p?: Progress, sending?: ActiveUpload): Status
   return { sign: 'idle', title: t('Draft'), note: t('Only your team can see it.'), wants: 'publish' };
 }
 
-/** The state of a show that has not ended. */
-export function showStatus(v: Video): Status {
+/** The state of a show that has not ended. Lists do not have `show`, which knows of the encoder. */
+export function showStatus(v: Video, show?: Show): Status {
   const note = v.publish_at ? t('Scheduled for {when}', { when: moment(v.publish_at) }) : '';
   if (v.show?.state === 'live') {
     return v.playable
@@ -69,6 +69,10 @@ export function showStatus(v: Video): Status {
   if (v.show?.state === 'interrupted') {
     return { sign: 'cut', title: t('Interrupted'), note: t('It continues when the encoder reconnects.') };
   }
+  if (show?.encoder && !rehearses(v)) {
+    return { sign: 'idle', title: t('Your encoder is connected'), note: t('Viewers have no picture yet.') };
+  }
+  if (show?.rehearsal?.running) return { sign: 'idle', title: t('Rehearsal, for your team only'), note };
   return { sign: 'idle', title: t('Waiting for your encoder'), note };
 }
 
