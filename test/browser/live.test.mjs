@@ -86,6 +86,10 @@ test('a creator schedules, rehearses, pauses and ends a show in the studio, and 
   await preview.getByText('The rehearsal is over.').waitFor();
   await page.getByText('Waiting for your encoder').waitFor();
   await check(page, 'studio-rehearsed');
+  await page.reload();
+  await preview.locator('#bar').waitFor({ state: 'attached' });
+  const playedBack = await preview.locator('video').elementHandle();
+  await (await playedBack.ownerFrame()).waitForFunction((v) => v.currentTime > 1 && v.videoWidth === 128, playedBack);
   await watch.page.getByRole('timer').waitFor();
 
   // The encoder stays connected from the second rehearsal into the show.

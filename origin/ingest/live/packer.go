@@ -35,7 +35,8 @@ type packer struct {
 
 	next        place
 	windowStart time.Duration
-	frames      int // of the open segment
+	frames      int  // of the open segment
+	closing     bool // the stream has ended
 
 	writes  chan func() error
 	written chan struct{} // closed after the last
@@ -216,6 +217,7 @@ func (p *packer) write() {
 // close stores the rest. A stream that was not acceptable does not begin a show.
 func (p *packer) close(acceptable bool) error {
 	defer p.fail(nil)
+	p.closing = true
 	defer time.AfterFunc(drainTime, func() { p.fail(cannotStore(context.DeadlineExceeded)) }).Stop()
 	if p.ctx.Err() == nil && (acceptable || p.next.segment > 0) {
 		_ = p.publish(p.cutter.Flush()) // a failure is in p.ctx

@@ -110,16 +110,24 @@ func (p *packer) measure(last cutter.Piece) {
 	if f.Picture.Unusual {
 		sh.warn("colours", "most phones cannot show this colour format: use NV12 in OBS, or -pix_fmt yuv420p in ffmpeg")
 	}
-	ahead := last.End - p.start - time.Since(p.began)
-	if ahead > maxSkew {
-		sh.warn("pace", "the stream is faster than real time: give ffmpeg the option -re")
-	} else if ahead < -maxSkew {
-		sh.warn("pace", "the stream is slower than real time, so viewers stall: lower the bit rate or the resolution")
+	if !p.closing { // the last segment has waited for the end of the connection, which says nothing about its pace
+		sh.checkPace(last.End - p.start - time.Since(p.began))
 	}
 	sh.mu.Lock()
 	defer sh.mu.Unlock()
-	if ahead.Abs() <= maxSkew {
-		delete(sh.warnings, "pace") // the stream has caught up after a stall
-	}
 	sh.encoder = info
+}
+
+// checkPace warns while a stream is far ahead of real time, or far behind it.
+func (sh *show) checkPace(ahead time.Duration) {
+	switch {
+	case ahead > maxSkew:
+		sh.warn("pace", "the stream is faster than real time: give ffmpeg the option -re")
+	case ahead < -maxSkew:
+		sh.warn("pace", "the stream is slower than real time, so viewers stall: lower the bit rate or the resolution")
+	default: // it may have caught up after a stall
+		sh.mu.Lock()
+		defer sh.mu.Unlock()
+		delete(sh.warnings, "pace")
+	}
 }

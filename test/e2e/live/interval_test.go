@@ -3,6 +3,7 @@ package live
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -77,7 +78,17 @@ func TestAnUplinkMayStallForTwelveSeconds(t *testing.T) {
 	s.await(model.ShowLive, before.Seconds+14)
 	s.awaitText(session, "source/parts.m3u8", "interrupted=false")
 	wait.Until(t, "no warning remains", func() bool { return len(s.live("show").Warnings) == 0 })
-	noError(t, encoder.Crashed())
+	noError(t, encoder.Crashed(), encoder.Freeze())
+
+	// A connection that dies during a stall is not blamed on the bit rate.
+	s.awaitSilence(12)
+	encoder.Kill()
+	s.pausedFor(0)
+	if warnings := s.live("show").Warnings; slices.ContainsFunc(warnings, func(w string) bool {
+		return strings.Contains(w, "slower than real time")
+	}) {
+		t.Error(warnings)
+	}
 	s.recordingIsWhole(session)
 }
 
