@@ -71,7 +71,8 @@ func liveCreateCmd(d Deps, api *apiFlags) *cobra.Command {
 	cmd.Flags().StringVar(&gateFile, "gate", "", "JSON `FILE` with the gate")
 	cmd.Flags().StringVar(&startsAt, "publish-at", "", "`TIME` until which viewers see a countdown, and the encoder rehearses")
 	cmd.Flags().BoolVar(&listed, "listed", false, "list the show on the home page of your edges once it begins")
-	cmd.Flags().StringVar(&keyOf, "reuse-key", "", "take over the stream key of an earlier `SHOW`, and rehearse until the start")
+	cmd.Flags().StringVar(&keyOf, "reuse-key", "",
+		"take over the stream key of an earlier `SHOW`, and rehearse until the start")
 	addShowSettings(cmd)
 	return cmd
 }
@@ -94,7 +95,8 @@ To move the start time, use 'streamgate video set VIDEO --publish-at TIME'.`,
 
 func addShowSettings(cmd *cobra.Command) {
 	cmd.Flags().Duration("pause-limit", 0, "how long the show waits for its encoder, up to 24h (default: the origin's setting)")
-	cmd.Flags().Bool("rehearse", false, "keep what the encoder sends from viewers until 'live start', even without a start time")
+	cmd.Flags().Bool("rehearse", false,
+		"keep what the encoder sends from viewers until 'live start', even without a start time")
 }
 
 // showSettings returns the fields for the flags of addShowSettings that were given.
@@ -152,7 +154,8 @@ func printShow(d Deps, s model.ShowStatus) {
 		line("pause limit", wholeSeconds(float64(s.PauseLimitSeconds)))
 	}
 	if s.PauseSecondsLeft != nil {
-		line("ends in", wholeSeconds(float64(*s.PauseSecondsLeft))+", unless the encoder returns or you raise the limit with 'live set'")
+		left := wholeSeconds(float64(*s.PauseSecondsLeft))
+		line("ends in", left+", unless the encoder returns or you raise the limit with 'live set'")
 	}
 	if e := s.Encoder; e != nil {
 		line("encoder", fmt.Sprintf("%.2f Mbit/s, %s", float64(e.Bitrate)/1e6, e.Codecs))

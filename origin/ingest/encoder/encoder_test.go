@@ -52,8 +52,10 @@ var picture = encoder.Frame{Key: true, At: 5 * time.Hour, Delay: -40 * time.Mill
 	Format: encoder.Format{Picture: encoder.Picture{SPS: "\x67\x42\x00\x0a\xf8\x41\xa2", PPS: "\x68\xce\x38\x80", Width: 128, Height: 96}}}
 
 func TestKeyIsFoundHoweverItWasPasted(t *testing.T) {
-	for _, typed := range [][2]string{{"live", "k_1"}, {"live/", " k_1\n"}, {"live/k_1", ""}, {"live", "rtmp://h/live/k_1"}, {"", "k_1?x=/y"},
-		{"live/k_1", "stream"}, {"live/k_1/", "my_stream"}, {"live/k_1", "k_1"}, {"live/k_1?a=b", "x"}, {"live/k_0", "k_1"}} {
+	for _, typed := range [][2]string{
+		{"live", "k_1"}, {"live/", " k_1\n"}, {"live/k_1", ""}, {"live", "rtmp://h/live/k_1"}, {"", "k_1?x=/y"},
+		{"live/k_1", "stream"}, {"live/k_1/", "my_stream"}, {"live/k_1", "k_1"}, {"live/k_1?a=b", "x"}, {"live/k_0", "k_1"},
+	} {
 		c, err := encoder.Greet(connect(publish(typed[0], typed[1])))
 		if err != nil || !slices.Contains(c.Keys, "k_1") || c.BandwidthTest {
 			t.Errorf("%q: %+v, %v", typed, c, err)

@@ -57,6 +57,13 @@ func (o *output) update(change func(*hls.Head)) {
 	o.changed = make(chan struct{})
 }
 
+// markInterrupted tells players to wait. The next part clears it.
+func (o *output) markInterrupted() {
+	if h := o.current(); !h.Interrupted && !h.Ended {
+		o.update(func(h *hls.Head) { h.Interrupted = true })
+	}
+}
+
 // begun reports whether a head has a stored segment.
 func begun(h *hls.Head) bool { return h.Manifest.Duration > 0 }
 

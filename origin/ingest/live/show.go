@@ -142,8 +142,11 @@ func (sh *show) broadcast() *broadcast {
 
 // review tells viewers of a silent encoder, and reports whether the caller must run chore.
 func (sh *show) review(now time.Time) bool {
-	if b := sh.broadcast(); b != nil && b.silent() && !sh.current().Interrupted {
-		sh.update(func(h *hls.Head) { h.Interrupted = true })
+	if b := sh.broadcast(); b != nil && b.silent() {
+		sh.markInterrupted()
+		if r := sh.shows.rehearsals.ofShow(sh.id); r != nil {
+			r.markInterrupted()
+		}
 	}
 	sh.updateCue() // notes the time of the start, also while the encoder's uplink has stalled
 	v, _ := sh.shows.Videos.ShowSchedule(sh.id)

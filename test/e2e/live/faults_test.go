@@ -107,6 +107,7 @@ func TestBackupsAndMigrationsKeepShows(t *testing.T) {
 		want[s] = s.segments(s.open(""), "source/live.m3u8")
 	}
 	ended.live("end")
+	planned := ended.create("--rehearse", "--pause-limit", "30m")
 	check := func() {
 		t.Helper()
 		noError(t, ended.edge.Stop(), os.RemoveAll(ended.edge.Config.Node.DataDir), ended.edge.Start(), ended.AwaitReady(t.Context()))
@@ -136,4 +137,10 @@ func TestBackupsAndMigrationsKeepShows(t *testing.T) {
 	check()
 	open.send(tiny)
 	open.await(model.ShowLive, 5)
+	if status := planned.live("show"); !status.Rehearse || status.PauseLimitSeconds != 30*60 {
+		t.Errorf("the settings of a show: %+v", status)
+	}
+	next := ended.next()
+	next.send(tiny)
+	next.rehearses(2)
 }

@@ -246,6 +246,11 @@ func TestWhatAStalledUplinkDeliversAfterTheStartIsStillARehearsal(t *testing.T) 
 	s.rehearses(2)
 	noError(t, encoder.Freeze())
 	s.awaitSilence(9)
+	stalled := s.preview()
+	parts, err := stalled.browser.Fetch(t.Context(), stalled.session.URL("source/parts.m3u8"))
+	if err != nil || !bytes.Contains(parts, []byte("interrupted=true")) {
+		t.Errorf("the preview is not told of the stall: %s, %v", parts, err)
+	}
 	s.run("video", "publish", string(s.show.ID))
 	noError(t, encoder.Thaw())
 	s.await(model.ShowLive, 2)

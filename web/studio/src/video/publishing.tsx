@@ -113,7 +113,9 @@ function Plan({ video: v, save, busy, done }: SectionProps & { done: () => void 
         {later && <p id="zone" class={ahead ? 'when note' : 'when stop'}>{ahead ? zoneAndDistance(at) : t('Choose a day and time in the future.')}</p>}
       </fieldset>
       {later && !isOpenShow(v) && <Announce on={announce} disabled={busy} set={setAnnounce} />}
-      {!later && rehearses(v) && <p class="note">{t('Publishing ends the rehearsal: viewers get what your encoder sends.')}</p>}
+      {!later && rehearses(v) && (
+        <p class="note">{t('Publishing ends the rehearsal: viewers get what your encoder sends.')}</p>
+      )}
       {!v.gate && <p class="note">{t('First say who may watch.')}</p>}
       <p class="up2"><button type="button" class={v.gate ? 'full main' : 'full'} disabled={busy || act.busy || !v.gate || (later && !ahead)} onClick={go}>{later ? t('Schedule') : t('Publish now')}</button></p>
       <Fault error={act.error} />
