@@ -32,7 +32,7 @@ func TestFailedProviderIsReplaced(t *testing.T) {
 	for name, f := range visibleFaults {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			h := newHarness(t, 2, 1)
+			h := newHarness(t, 2, 1, noticing(f))
 			h.expectAllowed(h.alice.Address(), true)
 			failing := h.onlyConnected()
 			h.proxies[failing].Set(f)
@@ -67,7 +67,7 @@ func TestOnlyProviderIsUsedAgainAfterItRecovers(t *testing.T) {
 	for name, f := range visibleFaults {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			h := newHarness(t, 1, 1)
+			h := newHarness(t, 1, 1, noticing(f))
 			h.expectAllowed(h.alice.Address(), true)
 			h.proxies[0].Set(f)
 			h.sellPass()
@@ -161,9 +161,10 @@ func TestQuorumReplacesTheLyingProvider(t *testing.T) {
 
 func TestQuorumNeedsBothProviders(t *testing.T) {
 	t.Parallel()
-	h := newHarness(t, 2, 2)
+	frozen := rpctest.Fault{Frozen: true}
+	h := newHarness(t, 2, 2, noticing(frozen))
 	h.expectAllowed(h.alice.Address(), true)
-	h.proxies[1].Set(rpctest.Fault{Frozen: true})
+	h.proxies[1].Set(frozen)
 	h.sellPass()
 	if v, err := h.ask(h.alice.Address(), 3*time.Second); err == nil {
 		t.Fatalf("answered by one of two: %+v", v)

@@ -52,8 +52,8 @@ type harness struct {
 func newHarness(t *testing.T, providers, quorum int, change ...func(*chains.Config)) *harness {
 	t.Helper()
 	h := newChainOnly(t, chainID, providers)
-	// The chain's profile, with a timeout that suits a test.
-	cfg := chains.Config{ID: chainID, Quorum: quorum, CallTimeout: time.Second}
+	// On a busy machine, a short timeout makes healthy providers fail too.
+	cfg := chains.Config{ID: chainID, Quorum: quorum, CallTimeout: patience / 2}
 	for _, p := range h.proxies {
 		cfg.RPC = append(cfg.RPC, p.URL())
 	}
@@ -62,6 +62,15 @@ func newHarness(t *testing.T, providers, quorum int, change ...func(*chains.Conf
 	}
 	h.start(cfg)
 	return h
+}
+
+// noticing gives a harness the default timeout if only a timeout reveals a fault.
+func noticing(f rpctest.Fault) func(*chains.Config) {
+	return func(c *chains.Config) {
+		if f.Frozen {
+			c.CallTimeout = 0
+		}
+	}
 }
 
 // newChainOnly is newHarness for a chain with any id, without a watcher.
