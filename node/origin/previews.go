@@ -34,7 +34,7 @@ func (p previews) StartPreview(ctx context.Context, by account.Caller, g model.P
 	if v.Manifest == nil {
 		rehearsal = p.role.shows.RehearsalOf(v.ID)
 	}
-	r, err := p.MakeOf(rehearsal, by, g, studio)
+	r, err := p.Make(by, g, studio, rehearsal)
 	if err != nil {
 		return api.Preview{}, err
 	}

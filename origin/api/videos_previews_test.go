@@ -17,7 +17,7 @@ import (
 type previewer struct{ *preview.Previews }
 
 func (p previewer) StartPreview(_ context.Context, by account.Caller, g model.PreviewGrant, studio model.Site, _ netip.Addr) (api.Preview, error) {
-	r, err := p.Make(by, g, studio)
+	r, err := p.Make(by, g, studio, "")
 	return api.Preview{ID: r.Video, ExpiresAt: r.GoodUntil, URL: "https://edge/" + string(g.Video) + "/" + string(g.As) + "/" + g.Member + "/" + g.Browser}, err
 }
 

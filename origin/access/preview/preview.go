@@ -83,13 +83,9 @@ func Open(db *kv.DB, s Signer, c Closings) (*Previews, error) {
 	return p, fault.Wrap(op, err)
 }
 
-// Make signs the grant of a new preview, which does not outlast the caller. studio may be empty.
-func (p *Previews) Make(by account.Caller, g model.PreviewGrant, studio model.Site) (model.Receipt, error) {
-	return p.MakeOf("", by, g, studio)
-}
-
-// MakeOf is Make for a rehearsal of the video, or for the video itself if rehearsal is empty.
-func (p *Previews) MakeOf(rehearsal model.VideoID, by account.Caller, g model.PreviewGrant, studio model.Site,
+// Make signs the grant of a new preview, which does not outlast the caller. studio may be empty. rehearsal is the one
+// that it shows, or empty for the video itself.
+func (p *Previews) Make(by account.Caller, g model.PreviewGrant, studio model.Site, rehearsal model.VideoID,
 ) (model.Receipt, error) {
 	const op = "origin/access/preview.Make"
 	var random [16]byte

@@ -49,7 +49,7 @@ func TestPreviewsOfAVideoCanBeEndedAfterARestart(t *testing.T) {
 	key := account.Caller{Kind: account.Key, ID: "k", ExpiresAt: time.Now().Add(preview.TTL / 2)}
 	p, made := open(t, db, s), map[model.VideoID]model.Receipt{}
 	for _, video := range []model.VideoID{"film", "other"} {
-		r, err := p.Make(key, model.PreviewGrant{Video: video}, "")
+		r, err := p.Make(key, model.PreviewGrant{Video: video}, "", "")
 		if err != nil || !r.GoodUntil.Equal(key.ExpiresAt) {
 			t.Fatalf("until %v, want the key's expiry: %v", r.GoodUntil, err)
 		}
@@ -69,7 +69,7 @@ func TestPreviewsEndByThemselvesAndWithTheirMember(t *testing.T) {
 	p := open(t, db, s)
 	start := func(member string) model.Receipt {
 		t.Helper()
-		r, err := p.Make(account.Caller{Kind: account.Member, ID: member}, model.PreviewGrant{Video: "film", Member: member, As: model.AsHolder}, "")
+		r, err := p.Make(account.Caller{Kind: account.Member, ID: member}, model.PreviewGrant{Video: "film", Member: member, As: model.AsHolder}, "", "")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -91,10 +91,10 @@ func TestPreviewsEndByThemselvesAndWithTheirMember(t *testing.T) {
 	for range 49 {
 		start("ben")
 	}
-	if _, err := p.Make(account.Caller{Kind: account.Member, ID: "ben"}, model.PreviewGrant{}, ""); fault.KindOf(err) != fault.TooMany {
+	if _, err := p.Make(account.Caller{Kind: account.Member, ID: "ben"}, model.PreviewGrant{}, "", ""); fault.KindOf(err) != fault.TooMany {
 		t.Errorf("too many previews: %v", err)
 	}
-	late, err := p.Make(account.Caller{Kind: account.Key, ID: "k", ExpiresAt: time.Now()}, model.PreviewGrant{Video: "film"}, "")
+	late, err := p.Make(account.Caller{Kind: account.Key, ID: "k", ExpiresAt: time.Now()}, model.PreviewGrant{Video: "film"}, "", "")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -33,7 +33,8 @@ func (l *limits) check(f encoder.Frame) error {
 	const frameBytes = 128 // what even an empty frame costs
 	rate := float64(l.MaxBitrate)
 	l.excess = max(0, l.excess-rate*max(0, f.At-l.at).Seconds()) + float64(8*max(frameBytes, len(f.Data)))
-	if l.at = max(l.at, f.At); !f.Sound || !l.format.HasPicture() {
+	l.at = max(l.at, f.At)
+	if !f.Sound || !l.format.HasPicture() {
 		l.picture = f.At
 	}
 	switch {

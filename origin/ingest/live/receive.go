@@ -18,6 +18,7 @@ type received struct {
 	encoder.Frame
 	waited time.Duration // how long the origin waited for it
 	sentAt time.Time     // an estimate
+	probed bool          // the probe has read it, so its Format may still lack a track
 }
 
 // receive returns why the broadcast has ended, once its segments are stored. One connection can feed any number of
@@ -67,7 +68,7 @@ func (b *broadcast) probe() (format encoder.Format, err error) {
 	const maxFrames = 4096
 	var frames []received
 	size, limit := int64(0), b.show.shows.cfg.MaxBitrate/8*int64(probeLength.Seconds()+burstSeconds)
-	var longestStall time.Duration // it says nothing about key frames
+	var longestStall time.Duration // a stalled uplink must not be blamed on the key frame interval
 	for began := time.Now(); time.Since(began) < maxWithout+longestStall && len(frames) < maxFrames; {
 		f, err := b.next()
 		if err != nil {
@@ -82,6 +83,7 @@ func (b *broadcast) probe() (format encoder.Format, err error) {
 				continue
 			}
 		}
+		f.probed = true
 		frames = append(frames, f)
 		size += int64(len(f.Data))
 		hasBothTracks := format.HasPicture() && format.HasSound()
@@ -106,11 +108,8 @@ func (b *broadcast) rehearse(ctx context.Context, format encoder.Format) error {
 	if err != nil {
 		return err
 	}
-	probed := len(b.unread)
 	err = b.feed(p, limits{rehearsal: true, format: format}, func(f received) bool {
-		// The first frames that the probe has read may not know of all tracks yet.
-		probed--
-		if probed < 0 && tracksOf(f.Format) != tracksOf(format) {
+		if !f.probed && tracksOf(f.Format) != tracksOf(format) {
 			return true
 		}
 		canBeginWith := !format.HasPicture() || (f.Key && !f.Sound)
@@ -135,18 +134,18 @@ func (b *broadcast) perform(ctx context.Context, format encoder.Format) error {
 	return cmp.Or(p.close(errors.Is(err, encoder.ErrGone) || errors.Is(err, errTooLong)), err)
 }
 
-// feed passes frames to a packer, from the first that the probe has put back. It returns nil before a frame for which
-// leaves is true, and puts that frame back.
-func (b *broadcast) feed(p *packer, l limits, leaves func(received) bool) error {
+// feed passes frames to a packer, from the first that the probe has put back. If stopsAt is true for a frame, feed
+// puts that frame back and returns nil.
+func (b *broadcast) feed(p *packer, l limits, stopsAt func(received) bool) error {
 	timeline := cutter.NewTimeline(b.unread[0].At, p.start)
-	l.Config, l.at, l.picture = b.show.shows.cfg, p.start, p.start
+	l.Config = b.show.shows.cfg
+	l.at, l.picture = p.start, p.start
 	for {
-		wasProbed := len(b.unread) > 0
 		f, err := b.next()
 		if err != nil {
 			return err
 		}
-		if leaves(f) {
+		if stopsAt(f) {
 			b.putBack(f)
 			return nil
 		}
@@ -155,7 +154,7 @@ func (b *broadcast) feed(p *packer, l limits, leaves func(received) bool) error 
 			b.show.warn("tracks", "a track began more than 2 s after the other, so the show has only "+tracksOf(l.format))
 			continue
 		}
-		if wasProbed {
+		if f.probed {
 			f.waited = maxWithout // encoders send their first frames in a burst
 		}
 		f.At = timeline.Place(f.Frame, f.waited)

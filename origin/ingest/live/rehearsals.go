@@ -2,9 +2,13 @@ package live
 
 import (
 	"context"
+	"errors"
+	"os"
 	"slices"
 	"sync"
 	"time"
+
+	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/hls"
@@ -143,9 +147,12 @@ func (s *Shows) RehearsalKey(ctx context.Context, w crypt.Window) ([crypt.KeyByt
 // RehearsalBlock returns a raw block of a rehearsal, or nil if none has it.
 func (s *Shows) RehearsalBlock(cid string) []byte {
 	for _, k := range s.rehearsals.all() {
-		// The spool may have been closed meanwhile. An init segment can also be in another one, or in the store.
-		if data, err := k.spool.Block(cid); err == nil && data != nil {
+		data, err := k.spool.Block(cid)
+		if data != nil {
 			return data
+		}
+		if err != nil && !errors.Is(err, os.ErrClosed) { // closed: it was discarded meanwhile
+			s.cfg.Log.Warn("block of a rehearsal not read", zap.String("video", string(k.show)), zap.Error(err))
 		}
 	}
 	return nil

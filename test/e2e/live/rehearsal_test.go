@@ -268,6 +268,21 @@ func TestCancellingTheStartTimeKeepsTheRehearsalOutOfTheRecording(t *testing.T) 
 	s.endsWithoutRehearsal()
 }
 
+func TestAnUnpublishedShowWithoutAStartTimeIsRecorded(t *testing.T) {
+	s := newStage(t)
+	s.run("video", "unpublish", string(s.show.ID))
+	s.sendColours(tiny, 0, "-t", "3")
+	s.await(model.ShowInterrupted, 3)
+	if session, err := s.Viewer().Open(t.Context(), s.edge.Base, "", string(s.show.ID)); err == nil {
+		t.Errorf("a viewer has a session: %+v", session)
+	}
+	s.live("end")
+	s.run("video", "publish", string(s.show.ID))
+	if frames := s.onlyGreen(s.open("").HLS); frames != 75 {
+		t.Errorf("the recording has %d frames", frames)
+	}
+}
+
 func TestARehearsalSurvivesARestartOfTheOrigin(t *testing.T) {
 	s := newStage(t)
 	s.run("live", "set", string(s.show.ID), "--rehearse")
