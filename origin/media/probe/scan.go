@@ -23,7 +23,7 @@ const (
 // scanned is what the packets show. Times are in seconds from the start of the source.
 type scanned struct {
 	times []float64 // of the frames, ascending
-	key   float64   // time of the first key frame
+	key   float64   // time of the first frame that can be decoded
 	tail  float64   // duration of the last frame, 0 if unknown
 	sound float64   // end of the last audio packet, 0 without audio
 	cut   bool      // the file ended before ffprobe expected it
@@ -100,14 +100,15 @@ func (s stream) unit() float64 {
 // packets collects the lines of a scan.
 type packets struct {
 	scanned
-	picture int             // index of the picture track
-	units   map[int]float64 // seconds a tick, by track; other tracks are ignored
-	start   float64         // timestamp at which playback begins, in seconds
-	last    float64         // time of the latest frame so far
-	keyed   bool            // key is set
-	limit   int             // of frames
-	over    bool            // the limit was exceeded
-	read    func(line []byte, units map[int]float64) (packet, bool)
+	picture   int             // index of the picture track
+	units     map[int]float64 // seconds a tick, by track; other tracks are ignored
+	start     float64         // timestamp at which playback begins, in seconds
+	last      float64         // time of the latest frame so far
+	keyed     bool            // key is set
+	hiddenKey bool            // the edit list has hidden a key frame, so the frames after it can be decoded
+	limit     int             // of frames
+	over      bool            // the limit was exceeded
+	read      func(line []byte, units map[int]float64) (packet, bool)
 }
 
 // packet is one line of a scan. Times are in ticks.
@@ -115,6 +116,7 @@ type packet struct {
 	track        int
 	at, duration int64
 	key          bool
+	hidden       bool // by an edit list: it is decoded, but not shown
 }
 
 // take records a packet. It returns false once there are too many frames.
@@ -122,6 +124,11 @@ func (r *packets) take(line []byte) bool {
 	k, ok := r.read(line, r.units)
 	unit := r.units[k.track]
 	if !ok || unit <= 0 || k.at > maxTicks || k.at < -maxTicks {
+		return true
+	}
+	if k.hidden {
+		// A file that was cut without re-encoding begins at the key frame before the cut.
+		r.hiddenKey = r.hiddenKey || (k.key && k.track == r.picture)
 		return true
 	}
 	if k.duration < 0 || k.duration > maxTicks {
@@ -135,7 +142,7 @@ func (r *packets) take(line []byte) bool {
 	if len(r.times) == 0 || at >= r.last {
 		r.last, r.tail = at, duration
 	}
-	if k.key && !r.keyed {
+	if (k.key || r.hiddenKey) && !r.keyed {
 		r.key, r.keyed = math.Max(0, at), true
 	}
 	r.times = append(r.times, at)

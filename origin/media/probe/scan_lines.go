@@ -5,17 +5,17 @@ import (
 	"strconv"
 )
 
-// readListed parses a line of ffprobe: track,pts,duration,flags. It skips packets without a timestamp and those that an
-// edit list discards.
+// readListed parses a line of ffprobe: track,pts,duration,flags. It skips packets without a timestamp.
 func readListed(line []byte, _ map[int]float64) (packet, bool) {
 	f := bytes.Split(bytes.TrimRight(line, "\r,"), []byte(","))
-	if len(f) < 4 || bytes.ContainsRune(f[3], 'D') {
+	if len(f) < 4 {
 		return packet{}, false
 	}
 	track, err := strconv.Atoi(string(f[0]))
 	at, ok := ticks(f[1])
 	duration, _ := ticks(f[2])
-	return packet{track: track, at: at, duration: duration, key: bytes.ContainsRune(f[3], 'K')}, ok && err == nil
+	return packet{track: track, at: at, duration: duration,
+		key: bytes.ContainsRune(f[3], 'K'), hidden: bytes.ContainsRune(f[3], 'D')}, ok && err == nil
 }
 
 // readCopied parses a line of ffmpeg's framecrc: "track, dts, pts, duration, size, sum", with "F=0x0" unless it is a key

@@ -20,6 +20,7 @@ type want struct {
 	flashes []float64
 	corners []rgb // top left, top right, bottom left, bottom right
 	ground  rgb
+	opens   bool   // the first frame must have the background
 	square  bool   // the flash must be a square
 	flash   rgb    // colour of the flash, if it is not white
 	silent  bool   // no audio, or audio without beeps
@@ -144,6 +145,9 @@ func (r *result) colours(w want) {
 	}
 	if w.ground != (rgb{}) {
 		off("background", s.ground, w.ground)
+	}
+	if w.opens {
+		off("the first frame's background", s.firstGround, w.ground)
 	}
 	if w.corners != nil && len(s.flashes) > 0 {
 		off("white", s.middle, cmp.Or(w.flash, white))

@@ -25,6 +25,7 @@ type seen struct {
 	beeps         []float64
 	corners       [4]rgb // top left, top right, bottom left, bottom right
 	ground        rgb
+	firstGround   rgb     // of the first frame
 	middle        rgb     // colour of a flash
 	square        float64 // aspect ratio of the flash, as shown
 	tags          string  // matrix, primaries, transfer and range signalled to players
@@ -76,6 +77,7 @@ func (s *seen) pictures(ctx context.Context, t encode.Track) error {
 	f := frame(min(int(2.7*s.fps), n-1))
 	s.corners = [4]rgb{f.at(.12, .12), f.at(.88, .12), f.at(.12, .88), f.at(.88, .88)}
 	s.ground = f.at(.5, .12)
+	s.firstGround = frame(0).at(.5, .12)
 	return nil
 }
 

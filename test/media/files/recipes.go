@@ -68,10 +68,16 @@ func (w want) flashing(at ...float64) want {
 }
 func (w want) cornered(c ...rgb) want { w.corners = c; return w }
 
+// opening requires the picture from the first frame on.
+func (w want) opening() want {
+	w.opens = true
+	return w
+}
+
 func refused(why string) want { return want{refused: why} }
 
 func recipes() []recipe {
-	return slices.Concat(phones(), rates(), sounds(), starts(), calls(), colours(), containers(), damaged(), makers(), speakers())
+	return slices.Concat(phones(), rates(), sounds(), starts(), cuts(), calls(), colours(), containers(), damaged(), makers(), speakers())
 }
 
 // std returns the usual inputs.
