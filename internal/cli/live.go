@@ -31,7 +31,8 @@ videos and gates take its id too. After its end, the same link plays its recordi
 		liveSetCmd(d, api),
 		verb("start", "End the rehearsal now; a connected encoder goes live", http.MethodPost, ":start"),
 		verb("reset-key", "Replace the stream key, which disconnects its encoder", http.MethodPost, ":resetKey"),
-		verb("end", "End a show for good; its link then plays the recording", http.MethodPost, ":end"))
+		verb("end", "End a show for good; its link then plays the recording", http.MethodPost, ":end"),
+		verb("transcode", "Transcode a recording that still plays as it was sent", http.MethodPost, ":transcode"))
 	return parent
 }
 

@@ -109,6 +109,28 @@ func (s showVideos) EditShow(ctx context.Context, id model.VideoID, e model.Show
 	return s.role.videos.EditShow(ctx, id, e)
 }
 
+func (s showVideos) PrepareTranscode(ctx context.Context, v model.Video, size int64) error {
+	const op = "node/origin.PrepareTranscode"
+	next, err := s.catalog.Get(ctx, v.Replacement)
+	hasReplacement := err == nil
+	switch {
+	case hasReplacement && next.State != model.Failed:
+		return fault.New(op, fault.Conflict, "video %s is already getting a new file, which is %s", v.ID, next.State)
+	case size > s.recordingLimit():
+		return fault.New(op, fault.TooLarge, "the recording has %d bytes, and the limit for uploads is %d: "+
+			"ask the operator to raise origin.max_upload_bytes and origin.quota_bytes", size, s.recordingLimit())
+	case hasReplacement:
+		if err := s.Delete(ctx, next.ID); err != nil {
+			return err
+		}
+	}
+	return s.uploads.Room(ctx, size)
+}
+
+func (s showVideos) recordingLimit() int64 {
+	return min(s.Conf.Origin.MaxUploadBytes, s.Conf.Origin.QuotaBytes)
+}
+
 // Transcode leaves alone a replacement that has its file, or that the creator is uploading.
 func (s showVideos) Transcode(ctx context.Context, v model.Video, size int64, file io.Reader) error {
 	if next, err := s.catalog.Get(ctx, v.Replacement); err == nil && next.State != model.Created {
@@ -116,7 +138,7 @@ func (s showVideos) Transcode(ctx context.Context, v model.Video, size int64, fi
 			return nil
 		}
 	}
-	if size > min(s.Conf.Origin.MaxUploadBytes, s.Conf.Origin.QuotaBytes) {
+	if size > s.recordingLimit() {
 		s.Log.Warn("recording is above the limit for uploads, and stays as it was sent", zap.String("video", string(v.ID)))
 		return nil
 	}

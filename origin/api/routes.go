@@ -85,6 +85,8 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "POST /v1/shows/{video}:resetKey", Scope: account.VideosWrite, Handle: s.resetStreamKey,
 			Action: "show.resetKey", Secret: true},
 		{Pattern: "POST /v1/shows/{video}:end", Scope: account.VideosWrite, Handle: s.endShow, Action: "show.end"},
+		{Pattern: "POST /v1/shows/{video}:transcode", Scope: account.VideosWrite, Handle: s.transcodeShow,
+			Action: "show.transcode"},
 		// videos_sites.go
 		{Pattern: "GET /v1/videos/{video}/sites", Scope: account.VideosRead, Handle: s.getVideoSites},
 		{Pattern: "PUT /v1/videos/{video}/sites", Scope: account.VideosWrite, Handle: s.putVideoSites, Action: "sites.set"},

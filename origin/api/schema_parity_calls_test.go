@@ -67,6 +67,7 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 	{"ShowService.StartShow", "POST /v1/shows/{CreateShow.id}:start", `{}`, `{"video":"{CreateShow.id}"}`},
 	{"ShowService.ResetStreamKey", "POST /v1/shows/{CreateShow.id}:resetKey", `{}`, `{"video":"{CreateShow.id}"}`},
 	{"ShowService.EndShow", "POST /v1/shows/{CreateShow.id}:end", `{}`, `{"video":"{CreateShow.id}"}`},
+	{"ShowService.TranscodeShow", "POST /v1/shows/{CreateShow.id}:transcode", `{}`, `{"video":"{CreateShow.id}"}`},
 	{"SeriesService.CreateSeries", "POST /v1/series", `{"title":"Course","gate":{"public":true}}`, `{"title":"Course","gate":{"public":true}}`},
 	{"SeriesService.ListSeries", "GET /v1/series", ``, `{}`},
 	{"SeriesService.GetSeries", "GET /v1/series/{CreateSeries.id}", ``, `{"series":"{CreateSeries.id}"}`},

@@ -27,6 +27,8 @@ type Shows interface {
 	ReuseKey(ctx context.Context, from, to model.VideoID) error
 	Edit(ctx context.Context, id model.VideoID, e model.ShowEdit) error
 	End(ctx context.Context, id model.VideoID) error
+	// Transcode starts to transcode a recording that still plays as it was sent.
+	Transcode(ctx context.Context, id model.VideoID) error
 }
 
 // listShows answers GET /v1/shows, newest first.
@@ -93,6 +95,16 @@ func (s *Server) startShow(w http.ResponseWriter, r *http.Request) error {
 func (s *Server) endShow(w http.ResponseWriter, r *http.Request) error {
 	return videoAction(func(ctx context.Context, id model.VideoID) (model.ShowStatus, error) {
 		if err := s.Shows.End(ctx, id); err != nil {
+			return model.ShowStatus{}, err
+		}
+		return s.readShow(ctx, id, "")
+	})(w, r)
+}
+
+// transcodeShow answers POST /v1/shows/{video}:transcode.
+func (s *Server) transcodeShow(w http.ResponseWriter, r *http.Request) error {
+	return videoAction(func(ctx context.Context, id model.VideoID) (model.ShowStatus, error) {
+		if err := s.Shows.Transcode(ctx, id); err != nil {
 			return model.ShowStatus{}, err
 		}
 		return s.readShow(ctx, id, "")

@@ -32,6 +32,8 @@ func (v *videos) EditShow(ctx context.Context, id model.VideoID, e model.ShowEdi
 
 func (v *videos) Transcode(context.Context, model.Video, int64, io.Reader) error { return nil }
 
+func (v *videos) PrepareTranscode(context.Context, model.Video, int64) error { return nil }
+
 // shows returns real shows that never get an encoder.
 func (w *origin) shows(t *testing.T, db *kv.DB) *live.Shows {
 	s, err := live.Open(live.Config{Log: zap.NewNop()}, live.Parts{DB: db, Videos: w.videos})

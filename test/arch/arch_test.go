@@ -81,7 +81,7 @@ func allowed(dir string) []string {
 // confined lists where a library may be imported. The composition is "node".
 var confined = map[string][]string{
 	"github.com/bluenviron/gortmplib":      {"origin/ingest/encoder"},
-	"github.com/bluenviron/mediacommon":    {"origin/ingest/encoder", "origin/ingest/cutter"},
+	"github.com/bluenviron/mediacommon":    {"origin/ingest/encoder", "origin/ingest/filler", "origin/ingest/cutter", "origin/ingest/recording"},
 	"connectrpc.com":                       {"origin/api/rpc"},
 	"github.com/caddyserver/certmagic":     {"internal/security/acme"},
 	"github.com/mholt/acmez":               {"internal/security/acme"},

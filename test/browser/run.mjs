@@ -12,7 +12,7 @@ const withMain = ['revocation.test.mjs', 'embed.test.mjs', 'studio.test.mjs'];
 
 // QUICK=yes leaves these out, because they take minutes.
 const slow = ['growing.test.mjs', 'live.test.mjs', 'newcreator.test.mjs', 'premiere.test.mjs', 'steering.test.mjs',
-  'ticketed.test.mjs', 'walletconnect.test.mjs'];
+  'ticketed.test.mjs', 'tracks.test.mjs', 'walletconnect.test.mjs'];
 
 // These kill, freeze, drain or start nodes, or need other settings, so each gets a fresh demo. Nothing runs beside them, because some look for stalls.
 const disruptive = ['cdn.test.mjs', 'devweb.test.mjs', 'drain.test.mjs', 'failover.test.mjs', 'growing.test.mjs',

@@ -116,7 +116,7 @@ func (h *Head) Since(known *Head) *Head {
 	news := h.Clone()
 	for r := range news.Parts {
 		news.Parts[r] = h.recent(r, partsListed)
-		if known == nil {
+		if known == nil || r >= len(known.Parts) {
 			continue
 		}
 		rc := &news.Manifest.Renditions[r]
@@ -128,16 +128,16 @@ func (h *Head) Since(known *Head) *Head {
 	return news
 }
 
-// Complete reverses Since, in place. A show can lose its last rendition, but gains none.
+// Complete reverses Since, in place. A show can gain a rendition after its others, and lose that again.
 func (h *Head) Complete(known *Head) error {
 	n := len(h.Manifest.Renditions)
-	if n == 0 || n != len(h.Parts) || !h.Manifest.IsShow() || known != nil && n > len(known.Parts) {
+	if n == 0 || n != len(h.Parts) || !h.Manifest.IsShow() {
 		return fault.New("internal/media/hls.Complete", fault.Corrupt, "malformed head of show %q", h.Manifest.Video)
 	}
 	if known == nil {
 		return nil
 	}
-	for r, parts := range h.Parts {
+	for r, parts := range h.Parts[:min(n, len(known.Parts))] {
 		rc := &h.Manifest.Renditions[r]
 		rc.Segments = append(known.Manifest.Renditions[r].Segments, rc.Segments...)
 		if h.Run == known.Run && (len(parts) == 0 || parts[0].ID == known.NextID(r)) {

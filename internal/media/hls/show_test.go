@@ -184,3 +184,18 @@ func TestAnEdgeHasTheOriginsPlaylistHoweverLateItReads(t *testing.T) {
 		}
 	})
 }
+
+func TestAnEdgeFollowsAShowThatGainsARendition(t *testing.T) {
+	s := newShow()
+	s.grow(9)
+	sent, edge := s.Head, s.Since(nil)
+	gained := sent.Clone()
+	small := gained.Manifest.Renditions[0]
+	small.Name = model.ShowSmall
+	gained.Manifest.Renditions = append(gained.Manifest.Renditions, small)
+	gained.Parts = append(gained.Parts, gained.Parts[0])
+	news := gained.Since(sent)
+	if err := news.Complete(edge); err != nil || news.WithParts(1, false) != gained.WithParts(1, false) {
+		t.Errorf("%v: the edge has %+v", err, news.Manifest.Renditions)
+	}
+}

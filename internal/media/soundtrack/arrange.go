@@ -46,6 +46,19 @@ func Arrange(tracks []Track, c Choice, limit int) (Arrangement, error) {
 	return a, nil
 }
 
+// InTurns joins tracks of which only one is audible at a time, each at its own level. There must be at least one.
+func InTurns(tracks []Track) (joined []model.AudioSource) {
+	for i := range tracks {
+		setGains(tracks[i : i+1])
+		tracks[i].Default = false
+		joined = append(joined, tracks[i].AudioSource)
+		if i > 0 {
+			joined[0].With = append(joined[0].With, tracks[i].Index)
+		}
+	}
+	return joined
+}
+
 // Forecast returns the notes for tracks that are not measured yet, and whose upload has made no choice yet.
 func Forecast(tracks []Track) []string {
 	if len(tracks) < 2 {

@@ -5,31 +5,31 @@ import (
 	"testing"
 	"time"
 
-	"github.com/bluenviron/mediacommon/v2/pkg/codecs/mpeg4audio"
 	"pgregory.net/rapid"
 
 	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/origin/ingest/encoder"
 )
 
-var both = encoder.Format{Picture: encoder.Picture{SPS: "sps!", PPS: "pps"},
-	Sound: mpeg4audio.AudioSpecificConfig{SampleRate: 44100, ChannelConfig: 2}}
+var both = encoder.Format{Picture: encoder.Picture{SPS: "sps!", PPS: "pps"}, Sound: encoder.AAC(44100, 2)}
 
 // stream returns 30 s of frames with times in milliseconds.
 func stream(fps float64, isKey func(n int) bool) (frames []encoder.Frame) {
 	at := func(seconds float64) time.Duration { return time.Duration(seconds*1000+0.5) * time.Millisecond }
 	for n := range int(30 * fps) {
-		frames = append(frames, encoder.Frame{Format: both, Key: n == 0 || isKey(n), At: at(float64(n) / fps)})
+		frames = append(frames, encoder.Frame{Format: both, Key: n == 0 || isKey(n), At: at(float64(n) / fps),
+			Data: []byte("picture")})
 	}
 	for n := range 30 * 44100 / 1024 {
-		frames = append(frames, encoder.Frame{Format: both, Sound: true, At: at(float64(n) * 1024 / 44100)})
+		frames = append(frames, encoder.Frame{Format: both, Sound: true, At: at(float64(n) * 1024 / 44100),
+			Data: []byte("sound")})
 	}
 	slices.SortStableFunc(frames, func(a, b encoder.Frame) int { return int(a.At - b.At) })
 	return frames
 }
 
 func cutAll(frames []encoder.Frame) (*Cutter, []Piece) {
-	c := New(both, 0, 0)
+	c := New(Start{Sound: both.Sound, SoundScale: 44100})
 	var pieces []Piece
 	for _, f := range frames {
 		pieces = append(pieces, c.Add(f)...)
@@ -98,7 +98,8 @@ func TestSilenceFillsAHoleInTheSound(t *testing.T) {
 			if b.at != next {
 				t.Fatalf("a block at sample %d, want %d", b.at, next)
 			}
-			if next += b.length; b.data != nil {
+			next += 1024
+			if string(b.data) != "sound" {
 				silent++
 			}
 		}

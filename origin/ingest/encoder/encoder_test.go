@@ -115,9 +115,11 @@ func TestLittleIsReadBeforeTheKey(t *testing.T) {
 func TestRefusalsNameTheCodec(t *testing.T) {
 	for want, tag := range map[string][]byte{
 		"video codec HEVC is not supported: set the encoder to H.264": message(9, "\x90hvc1xx"),
-		"video codec AV1":        message(9, "\x90av01xx"),
-		"audio codec MP3":        message(8, "\x2fxxx"),
-		"unreadable H.264 frame": message(9, "\x17\x01\x00\x00\x00\xff\xff\xff\xff\x65"),
+		"video codec AV1":  message(9, "\x90av01xx"),
+		"audio codec MP3":  message(8, "\x2fxxx"),
+		"audio codec Opus": message(8, "\x90Opusxx"),
+		"to AAC-LC":        message(8, "\xaf\x00\x09\x90"),
+		"to stereo":        message(8, "\xaf\x00\x11\x80\x04\xc8\x41"),
 	} {
 		c, err := encoder.Greet(connect(slices.Concat(tag, publish("live", "k"), tag))) // the first is not parsed
 		if err != nil || c.Accept() != nil {
@@ -154,13 +156,16 @@ func FuzzConnection(f *testing.F) {
 			return
 		}
 		frame, err := c.Next()
-		timeline, cut := cutter.NewTimeline(frame.At, 0), cutter.New(frame.Format, 0, 0)
+		start := cutter.Start{SoundOnly: frame.Sound, Sound: encoder.AAC(48000, 2), SoundScale: 48000}
+		timeline, mender, cut := cutter.NewTimeline(frame.At, 0), cutter.NewMender(start), cutter.New(start)
+		var mended []encoder.Frame
+		for ; err == nil; frame, err = c.Next() {
+			frame.At = timeline.Place(frame, 0)
+			mended = append(mended, mender.Add(frame)...)
+		}
 		var pieces []cutter.Piece
-		for format := frame.Format; err == nil; frame, err = c.Next() {
-			if frame.Sound && format.HasSound() || !frame.Sound && format.HasPicture() {
-				frame.At = timeline.Place(frame, 0)
-				pieces = append(pieces, cut.Add(frame)...)
-			}
+		for _, frame := range append(mended, mender.Flush()...) {
+			pieces = append(pieces, cut.Add(frame)...)
 		}
 		for _, p := range append(pieces, cut.Flush()...) {
 			_, _ = p.Init() // it may refuse the format

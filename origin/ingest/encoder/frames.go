@@ -3,207 +3,124 @@
 package encoder
 
 import (
-	"encoding/binary"
-	"fmt"
-	"slices"
+	"errors"
 	"strings"
 	"time"
-
-	"github.com/bluenviron/mediacommon/v2/pkg/codecs/h264"
-	"github.com/bluenviron/mediacommon/v2/pkg/codecs/mpeg4audio"
 
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-// Format describes the tracks of a stream. A missing track is zero.
-type Format struct {
-	Picture Picture
-	Sound   mpeg4audio.AudioSpecificConfig
-}
-
-// Picture is the format of an H.264 track.
-type Picture struct {
-	SPS, PPS      string
-	Width, Height int
-	Unusual       bool // not 8 bits with 4:2:0, which is all that most devices decode
-}
-
-// HasPicture reports whether there is a video track.
-func (f Format) HasPicture() bool { return f.Picture.SPS != "" && f.Picture.PPS != "" }
-
-// HasSound reports whether there is an audio track.
-func (f Format) HasSound() bool { return f.Sound.SampleRate > 0 }
-
-// Codecs names the codecs as in RFC 6381.
-func (f Format) Codecs() string {
-	var all []string
-	if f.HasPicture() {
-		all = append(all, fmt.Sprintf("avc1.%x", f.Picture.SPS[1:4]))
-	}
-	if f.HasSound() {
-		all = append(all, fmt.Sprintf("mp4a.40.%d", max(f.Sound.Type, f.Sound.ExtensionType)))
-	}
-	return strings.Join(all, ",")
-}
-
-// Frame is a picture, or a block of sound. Key frames include their parameter sets, so that players which read only
-// the first init segment follow a change of resolution.
-type Frame struct {
-	Format     Format // as far as it is known
-	Sound, Key bool
-	At         time.Duration // when it is decoded
-	Delay      time.Duration // until it is shown
-	Data       []byte
-}
-
 // The types of FLV tags, which are also those of RTMP messages.
 const (
-	soundTag   = 8
-	pictureTag = 9
+	soundTag    = 8
+	pictureTag  = 9
+	metadataTag = 18
 )
 
 const (
-	codecH264, codecAAC  = 7, 10
-	hasConfig, hasFrame  = 0, 1
-	maxSide, maxSetBytes = 4096, 1024
+	codecH264, codecAAC = 7, 10
+	hasConfig, hasFrame = 0, 1
+	// maxDamaged is how many tags in a row may be unreadable. More are a wrong format, not damage.
+	maxDamaged = 100
 )
+
+// damage is the error for an unreadable tag. It names the content.
+type damage string
+
+func (d damage) Error() string { return "unreadable " + string(d) }
 
 // tags turns the bodies of FLV tags into frames.
 type tags struct {
-	format Format
-	sets   []byte // all parameter sets, as in a frame
+	format    Format
+	announced Announcement
+	findings  Findings
+	sets      []byte // all parameter sets, as in a frame
+	needsKey  bool   // a key frame was damaged, so the frames after it cannot be decoded
+	damaged   int    // tags since the latest good frame
 }
 
-// frame returns the frame in a tag. Its Data is empty if the tag has none.
+// frame returns the frame in a tag. Its Data is empty if the tag has none, or a damaged one.
 func (t *tags) frame(kind uint8, at time.Duration, body []byte) (f Frame, err error) {
 	switch {
 	case kind == soundTag && len(body) > 2:
 		f, err = t.sound(body)
 	case kind == pictureTag && len(body) > 5:
 		f, err = t.picture(body)
+	case kind == metadataTag:
+		t.announced.read(body)
 	}
-	f.Format, f.At = t.format, at
+	what, isDamaged := errors.AsType[damage](err)
+	if isDamaged {
+		return Frame{}, t.skip(what)
+	}
+	if len(f.Data) > 0 {
+		t.damaged = 0
+	}
+	f.Format = t.format
+	f.At = at
 	return f, err
 }
 
+// skip counts a damaged tag.
+func (t *tags) skip(what damage) error {
+	t.findings.DamagedFrames++
+	t.damaged++
+	if t.damaged < maxDamaged {
+		return nil
+	}
+	return fault.New("origin/ingest/encoder.frame", fault.Invalid,
+		"the encoder sent an %v, and nothing playable: set it to H.264 and AAC", what)
+}
+
 func (t *tags) sound(body []byte) (Frame, error) {
-	if codec := body[0] >> 4; codec != codecAAC {
+	const enhanced = 9
+	content, data := body[1], body[2:]
+	switch codec := body[0] >> 4; codec {
+	case codecAAC:
+	case enhanced:
+		tag, err := t.mainTrack(body, multitrackSound)
+		if err != nil || tag.data == nil {
+			return Frame{}, err
+		}
+		if tag.codec != "mp4a" {
+			return Frame{}, unsupported("audio", codecNames[tag.codec], "AAC")
+		}
+		content, data = tag.content, tag.data
+	default:
 		names := map[byte]string{0: "PCM", 1: "ADPCM", 2: "MP3", 3: "PCM", 7: "G.711", 8: "G.711", 11: "Speex"}
 		return Frame{}, unsupported("audio", names[codec], "AAC")
 	}
-	if body[1] == hasFrame && t.format.HasSound() {
-		return Frame{Sound: true, Key: true, Data: body[2:]}, nil
+	switch {
+	case content == hasConfig:
+		return Frame{}, t.configureSound(data)
+	case content != hasFrame:
+		return Frame{}, nil
+	case !t.format.HasSound():
+		return Frame{}, damage("AAC frame without its configuration")
 	}
-	var c mpeg4audio.AudioSpecificConfig
-	if body[1] != hasConfig || c.Unmarshal(body[2:]) != nil || c.SampleRate < 7350 || c.SampleRate > 96_000 {
-		return Frame{}, damaged("AAC configuration")
+	return Frame{Sound: true, Key: true, Data: data}, nil
+}
+
+// configureSound reads an AudioSpecificConfig (ISO 14496-3, 1.6.2.1).
+func (t *tags) configureSound(config []byte) error {
+	var c Sound
+	err := c.Unmarshal(config)
+	// Main, SSR, LTP, LD, and the escape code of ELD and xHE-AAC.
+	otherProfile := c.Type == 1 || c.Type == 3 || c.Type == 4 || c.Type == 23 || c.Type == 31
+	switch {
+	case otherProfile:
+		return unsupported("audio", "AAC in this profile", "AAC-LC")
+	case err != nil || c.SampleRate < 7350 || c.SampleRate > 96_000:
+		return damage("AAC configuration")
+	case c.ChannelConfig == 0: // a program config element, which ffmpeg writes for 5.1(side), and browsers do not play
+		return fault.New("origin/ingest/encoder.frame", fault.Unsupported,
+			"the sound has a channel layout that browsers cannot play: set the encoder to stereo (in ffmpeg: -ac 2)")
 	}
 	t.format.Sound = c
-	return Frame{}, nil
-}
-
-func (t *tags) picture(body []byte) (Frame, error) {
-	switch codec := body[0] & 0x0f; {
-	case body[0]&0x80 != 0: // Enhanced RTMP
-		names := map[string]string{"hvc1": "HEVC", "av01": "AV1", "vp09": "VP9"}
-		return Frame{}, unsupported("video", names[string(body[1:5])], "H.264")
-	case codec != codecH264:
-		return Frame{}, unsupported("video", map[byte]string{2: "FLV1", 4: "VP6", 12: "HEVC"}[codec], "H.264")
-	case body[1] == hasConfig:
-		return Frame{}, t.configure(body[5:])
-	case body[1] != hasFrame:
-		return Frame{}, nil
-	}
-	f := Frame{Key: body[0]>>4 == 1, Data: body[5:]}
-	f.Delay = time.Duration(int32(binary.BigEndian.Uint32(body[1:])<<8)>>8) * time.Millisecond
-	var sets [][]byte
-	shows, delimiter := false, 0
-	for rest := f.Data; len(rest) > 0; {
-		if len(rest) < 4 || uint64(binary.BigEndian.Uint32(rest)) > uint64(len(rest)-4) {
-			return Frame{}, damaged("H.264 frame")
-		}
-		unit, first := rest[4:4+binary.BigEndian.Uint32(rest)], len(rest) == len(f.Data)
-		if rest = rest[4+len(unit):]; len(unit) == 0 {
-			continue
-		}
-		switch kind := h264.NALUType(unit[0] & 0x1f); {
-		case kind == h264.NALUTypeSPS, kind == h264.NALUTypePPS && len(sets) > 0:
-			sets = append(sets, unit)
-		case kind == h264.NALUTypeIDR, kind == h264.NALUTypeNonIDR:
-			shows, f.Key = true, f.Key || kind == h264.NALUTypeIDR
-		case kind == h264.NALUTypeAccessUnitDelimiter && first:
-			delimiter = 4 + len(unit)
-		}
-	}
-	if len(sets) > 0 {
-		if err := t.use(sets); err != nil {
-			return Frame{}, err
-		}
-	} else if f.Key {
-		f.Data = slices.Concat(t.sets, f.Data[delimiter:])
-	}
-	if !shows || !t.format.HasPicture() {
-		return Frame{}, nil
-	}
-	return f, nil
-}
-
-// configure reads an AVCDecoderConfigurationRecord (ISO 14496-15, 5.3.3.1).
-func (t *tags) configure(record []byte) error {
-	if len(record) < 5 || record[4]&3 != 3 { // lengths of four bytes
-		return damaged("H.264 configuration")
-	}
-	var sets [][]byte
-	rest := record[5:]
-	for _, mask := range []byte{0x1f, 0xff} { // SPS, then PPS
-		if len(rest) == 0 {
-			return damaged("H.264 configuration")
-		}
-		count := rest[0] & mask
-		rest = rest[1:]
-		for range count {
-			if len(rest) < 2 || int(binary.BigEndian.Uint16(rest)) > len(rest)-2 {
-				return damaged("H.264 configuration")
-			}
-			end := 2 + int(binary.BigEndian.Uint16(rest))
-			sets, rest = append(sets, rest[2:end]), rest[end:]
-		}
-	}
-	return t.use(sets)
-}
-
-// use makes these parameter sets the current ones.
-func (t *tags) use(sets [][]byte) error {
-	t.sets = nil
-	p := &t.format.Picture
-	for _, set := range sets {
-		if len(set) == 0 || len(t.sets)+len(set) > maxSetBytes {
-			return damaged("H.264 configuration")
-		}
-		t.sets = append(binary.BigEndian.AppendUint32(t.sets, uint32(len(set))), set...)
-		if h264.NALUType(set[0]&0x1f) == h264.NALUTypePPS {
-			p.PPS = string(set)
-			continue
-		}
-		var sps h264.SPS
-		if len(set) < 4 || sps.Unmarshal(set) != nil || min(sps.Width(), sps.Height()) < 2 {
-			return damaged("H.264 configuration")
-		}
-		if max(sps.Width(), sps.Height()) > maxSide {
-			return fault.New("origin/ingest/encoder.use", fault.TooLarge,
-				"the picture has %dx%d pixels, and the limit is %d a side", sps.Width(), sps.Height(), maxSide)
-		}
-		p.SPS, p.Width, p.Height = string(set), sps.Width(), sps.Height()
-		p.Unusual = sps.ChromaFormatIdc > 1 || sps.BitDepthLumaMinus8 > 0
-	}
 	return nil
 }
 
 func unsupported(track, codec, want string) error {
 	return fault.New("origin/ingest/encoder.frame", fault.Unsupported,
 		"the %s is not supported: set the encoder to %s", strings.TrimSpace(track+" codec "+codec), want)
-}
-
-func damaged(what string) error {
-	return fault.New("origin/ingest/encoder.frame", fault.Invalid, "the encoder sent an unreadable %s", what)
 }

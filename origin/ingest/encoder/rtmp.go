@@ -162,6 +162,12 @@ func (c *Conn) Next() (Frame, error) {
 	}
 }
 
+// Announced returns what the encoder's latest metadata has announced. Only the caller of Next may use it.
+func (c *Conn) Announced() Announcement { return c.tags.announced }
+
+// Findings returns what was wrong with the stream so far. Only the caller of Next may use it.
+func (c *Conn) Findings() Findings { return c.tags.findings }
+
 // readError names the cause of a failed read for the creator.
 func readError(err error) error {
 	const op = "origin/ingest/encoder.Next"

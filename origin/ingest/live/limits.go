@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	// maxWithout is how long a stream may go on without a picture, or begin without a key frame.
+	// maxWithout is how long a stream without sound may begin without a key frame.
 	maxWithout = 15 * time.Second
 	// burstSeconds is how many seconds of the highest bit rate an encoder may be ahead of it.
 	burstSeconds = 2
@@ -23,10 +23,9 @@ var errTooLong = errors.New("too long")
 // limits checks the frames of a broadcast.
 type limits struct {
 	Config
-	rehearsal   bool // it has no limit on its length
-	format      encoder.Format
-	at, picture time.Duration // of the latest frame and picture
-	excess      float64       // bits above the highest bit rate
+	rehearsal bool          // it has no limit on its length
+	at        time.Duration // of the latest frame
+	excess    float64       // bits above the highest bit rate
 }
 
 func (l *limits) check(f encoder.Frame) error {
@@ -34,37 +33,13 @@ func (l *limits) check(f encoder.Frame) error {
 	rate := float64(l.MaxBitrate)
 	l.excess = max(0, l.excess-rate*max(0, f.At-l.at).Seconds()) + float64(8*max(frameBytes, len(f.Data)))
 	l.at = max(l.at, f.At)
-	if !f.Sound || !l.format.HasPicture() {
-		l.picture = f.At
-	}
 	switch {
 	case l.excess > rate*burstSeconds:
 		return refusal("the bit rate is above the limit of %.4g Mbit/s: lower it in the encoder", rate/1e6)
 	case !l.rehearsal && f.At >= l.MaxLength-hls.PartTarget:
 		return tooLong(fmt.Sprintf("the show has reached the length limit of %v", l.MaxLength))
-	case l.at-l.picture > maxWithout:
-		return refusal("the encoder has sent no picture for %v", maxWithout)
-	case f.Sound && f.Format.Sound != l.format.Sound:
-		return otherTracks(tracksOf(l.format), f.Format)
 	}
 	return nil
-}
-
-// tracksOf describes what cannot change within a show, because players would not follow.
-func tracksOf(f encoder.Format) string {
-	sound := fmt.Sprintf("%d-channel sound at %d Hz", f.Sound.ChannelConfig, f.Sound.SampleRate)
-	switch {
-	case !f.HasSound():
-		return "a picture without sound"
-	case !f.HasPicture():
-		return sound
-	}
-	return "a picture and " + sound
-}
-
-func otherTracks(want string, got encoder.Format) error {
-	return refusal("the show began with %s, but the encoder sends %s: change it back, or create another show",
-		want, tracksOf(got))
 }
 
 func refusal(format string, args ...any) error {

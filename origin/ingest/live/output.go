@@ -15,12 +15,14 @@ type destination interface {
 	current() *hls.Head
 	update(change func(*hls.Head))
 	// beginRun returns the manifest that a new connection continues.
-	beginRun(ctx context.Context, f encoder.Format) (model.Manifest, error)
+	beginRun(ctx context.Context) (model.Manifest, error)
+	// mayHaveSmall reports whether a large picture gets the small rendition.
+	mayHaveSmall() bool
 	key(ctx context.Context, window int) ([crypt.KeyBytes]byte, error)
 	putBlob(ctx context.Context, data []byte) (model.Blob, error)
 	// saveSegment, saveOutline and goLive record what must survive a restart.
 	saveSegment(row segmentRow) error
-	saveOutline() error
+	saveOutline(latest encoder.Format) error
 	goLive(ctx context.Context) error
 }
 
@@ -68,11 +70,7 @@ func (o *output) markInterrupted() {
 func begun(h *hls.Head) bool { return h.Manifest.Duration > 0 }
 
 // sourceManifest returns the manifest of a stream that has no segments yet.
-func sourceManifest(id model.VideoID, f encoder.Format) model.Manifest {
-	source := model.RenditionContent{Codecs: f.Codecs(), Rendition: model.Rendition{
-		Name: model.ShowSource, Kind: model.VideoRendition, Width: f.Picture.Width, Height: f.Picture.Height}}
-	if !f.HasPicture() {
-		source.Kind = model.AudioRendition
-	}
+func sourceManifest(id model.VideoID) model.Manifest {
+	source := model.RenditionContent{Rendition: model.Rendition{Name: model.ShowSource, Kind: model.AudioRendition}}
 	return model.Manifest{Video: id, Live: true, KeyWindow: 1, Renditions: []model.RenditionContent{source}}
 }

@@ -23,19 +23,28 @@ const (
 
 // packer turns the frames of a broadcast into parts and segments.
 type packer struct {
-	show   *show
-	to     destination
-	ctx    context.Context
-	fail   context.CancelCauseFunc
-	start  time.Duration // in the show
-	began  time.Time
-	cutter *cutter.Cutter
-	source track
-	small  *smaller // nil for none
+	show  *show
+	conn  *encoder.Conn
+	to    destination
+	ctx   context.Context
+	fail  context.CancelCauseFunc
+	start time.Duration // in the show
+	began time.Time
+
+	timeline *cutter.Timeline
+	mender   *cutter.Mender
+	cutter   *cutter.Cutter
+	stills   stillMaker
+	source   track
+	small    *smaller // nil for none
+
+	format    encoder.Format // that the head describes
+	sent      encoder.Format // by the encoder
+	lastSound time.Duration  // when the encoder's latest sound was due
 
 	next        place
 	windowStart time.Duration
-	frames      int  // of the open segment
+	frames      int  // from the encoder, in the open segment
 	closing     bool // the stream has ended
 
 	writes  chan func() error
@@ -65,19 +74,24 @@ type track struct {
 }
 
 // startPacker begins a run.
-func (sh *show) startPacker(ctx context.Context, to destination, f encoder.Format) (*packer, error) {
-	resumes := begun(to.current())
-	m, err := to.beginRun(ctx, f)
+func (b *broadcast) startPacker(ctx context.Context, to destination, o opening) (*packer, error) {
+	sh, resumes := b.show, begun(to.current())
+	m, err := to.beginRun(ctx)
 	if err != nil {
 		return nil, err
+	}
+	start, err := b.startOf(ctx, &m, o)
+	if err != nil {
+		return nil, cannotStore(err)
 	}
 	run := m.KeyWindows
 	to.update(func(next *hls.Head) {
 		next.Manifest, next.Run, next.Parts = m, run, make([][]*hls.Part, len(m.Renditions))
 	})
-	sh.accepted(f)
-	p := &packer{show: sh, to: to, start: m.Duration, began: time.Now(), source: track{name: model.ShowSource},
-		cutter: cutter.New(f, m.Duration, time.Duration(m.TargetSeconds)*time.Second),
+	sh.accepted(o.format)
+	p := &packer{show: sh, conn: b.conn, to: to, start: start.At, began: time.Now(), lastSound: start.At,
+		timeline: cutter.NewTimeline(o.first, start.At), mender: cutter.NewMender(start), cutter: cutter.New(start),
+		source: track{name: model.ShowSource},
 		next:   place{segment: len(m.Renditions[0].Segments), window: run - 1},
 		writes: make(chan func() error, maxUnstored), written: make(chan struct{})}
 	p.ctx, p.fail = context.WithCancelCause(ctx)
@@ -85,21 +99,33 @@ func (sh *show) startPacker(ctx context.Context, to destination, f encoder.Forma
 	if resumes {
 		p.writes <- p.goLive
 	}
-	if len(m.Renditions) > 1 {
-		p.small = p.startSmaller(m.Renditions[1].Rendition)
-	}
 	return p, nil
 }
 
-// add takes the next frame.
+// add takes the next frame, which is on the timeline.
 func (p *packer) add(f encoder.Frame) error {
-	if err := p.publish(p.cutter.Add(f)); err != nil {
+	p.sent = f.Format
+	if err := p.cut(p.mender.Add(f)); err != nil {
 		return err
 	}
-	if p.small != nil && !f.Sound {
-		p.small.addFrame(f)
-	}
+	p.stills.serve(p)
 	return context.Cause(p.ctx)
+}
+
+// cut passes mended frames to the cutter and to the small rendition.
+func (p *packer) cut(frames []encoder.Frame) error {
+	for _, f := range frames {
+		if err := p.publish(p.cutter.Add(f)); err != nil {
+			return err
+		}
+		p.describe(p.cutter.Format())
+		if f.Sound {
+			p.lastSound = f.At
+		} else if p.small != nil {
+			p.small.addFrame(f)
+		}
+	}
+	return nil
 }
 
 func (p *packer) publish(pieces []cutter.Piece) (err error) {
@@ -112,9 +138,10 @@ func (p *packer) publish(pieces []cutter.Piece) (err error) {
 			p.next.window, p.windowStart = p.next.window+1, piece.Start
 		}
 		p.next.endsWindow = piece.EndsTake || piece.Last && piece.End-p.windowStart >= model.ShowWindow
-		if p.frames += len(piece.Pictures); piece.Last && p.next.segment == 0 {
+		p.countPictures(piece)
+		if piece.Last && p.next.segment == 0 {
 			p.to.update(func(h *hls.Head) { h.Manifest.TargetSeconds = int(p.cutter.Target / time.Second) })
-			p.writes <- p.to.saveOutline
+			p.saveOutline(piece.Format)
 		}
 		if err == nil {
 			err = p.pack(&p.source, placed{piece, p.next})
@@ -192,6 +219,23 @@ func (p *packer) store(row segmentRow, sealed []byte) (err error) {
 	return nil
 }
 
+func (p *packer) saveOutline(latest encoder.Format) {
+	p.writes <- func() error { return p.to.saveOutline(latest) }
+}
+
+// awaitWrites waits until all segments so far are stored, or the packer has failed.
+func (p *packer) awaitWrites() {
+	done := make(chan struct{})
+	p.writes <- func() error {
+		close(done)
+		return nil
+	}
+	select {
+	case <-done:
+	case <-p.ctx.Done():
+	}
+}
+
 func (p *packer) goLive() error { return p.to.goLive(p.ctx) }
 
 // write carries out the writes in order. After one has failed for good, it skips the rest.
@@ -219,7 +263,8 @@ func (p *packer) close(acceptable bool) error {
 	defer p.fail(nil)
 	p.closing = true
 	defer time.AfterFunc(drainTime, func() { p.fail(cannotStore(context.DeadlineExceeded)) }).Stop()
-	if p.ctx.Err() == nil && (acceptable || p.next.segment > 0) {
+	p.stills.stop()
+	if p.ctx.Err() == nil && (acceptable || p.next.segment > 0) && p.cut(p.mender.Flush()) == nil {
 		_ = p.publish(p.cutter.Flush()) // a failure is in p.ctx
 	}
 	if p.small != nil {

@@ -1,6 +1,7 @@
 package live
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/ingest/recording"
 	"github.com/streamgate/streamgate/origin/media/pack"
 )
 
@@ -117,6 +119,38 @@ func (sh *show) transcode(ctx context.Context, v model.Video) error {
 	if err != nil {
 		return err
 	}
-	size, file := pack.RecordingFile(ctx, v.Manifest, s.Keys, s.Blocks)
+	size, file, err := recording.File(ctx, v.Manifest, s.Keys, s.Blocks)
+	if err != nil {
+		return err
+	}
 	return s.Videos.Transcode(ctx, v, size, file)
+}
+
+// Transcode has a recording transcoded that still plays as it was sent. It brings back the record of the ended show, so
+// the work is done as after its end, also across a restart.
+func (s *Shows) Transcode(ctx context.Context, id model.VideoID) error {
+	const op = "origin/ingest/live.Transcode"
+	v, err := s.video(ctx, id)
+	switch {
+	case err != nil:
+		return fault.Wrap(op, err)
+	case v.Show.Open():
+		return fault.New(op, fault.Conflict, "show %s has not ended: its recording is transcoded when it does", id)
+	case !v.Manifest.IsShow():
+		return nil // it is transcoded already, or has no recording
+	}
+	size, _, err := recording.File(ctx, v.Manifest, s.Keys, s.Blocks)
+	if err == nil {
+		err = s.Videos.PrepareTranscode(ctx, v, size)
+	}
+	if err != nil {
+		return fault.Wrap(op, err)
+	}
+	s.mu.Lock()
+	if s.open[id] == nil {
+		s.open[id] = s.newShow(id, record{})
+	}
+	sh := s.open[id]
+	s.mu.Unlock()
+	return fault.Wrap(op, sh.save(func(r *record) { r.Ending = cmp.Or(r.Ending, "the show has ended") }))
 }

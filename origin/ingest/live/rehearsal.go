@@ -49,10 +49,12 @@ func (r *rehearsal) isFull() bool {
 	return r.current().Manifest.Duration >= maxRehearsalLength || r.spool.Bytes() >= maxRehearsalBytes
 }
 
-// beginRun adds no small rendition: an origin makes only a few at a time, and running shows need them.
-func (r *rehearsal) beginRun(_ context.Context, f encoder.Format) (model.Manifest, error) {
-	return sourceManifest(r.id, f), nil
+func (r *rehearsal) beginRun(context.Context) (model.Manifest, error) {
+	return sourceManifest(r.id), nil
 }
+
+// mayHaveSmall is false, because an origin makes only a few small renditions at a time, and running shows need them.
+func (*rehearsal) mayHaveSmall() bool { return false }
 
 func (r *rehearsal) key(_ context.Context, window int) ([crypt.KeyBytes]byte, error) {
 	mac := hmac.New(sha256.New, []byte(r.secret))
@@ -74,6 +76,6 @@ func (r *rehearsal) putBlob(ctx context.Context, data []byte) (model.Blob, error
 
 // Nothing of a rehearsal survives a restart, and the catalog never learns of it.
 
-func (*rehearsal) saveSegment(segmentRow) error { return nil }
-func (*rehearsal) saveOutline() error           { return nil }
-func (*rehearsal) goLive(context.Context) error { return nil }
+func (*rehearsal) saveSegment(segmentRow) error     { return nil }
+func (*rehearsal) saveOutline(encoder.Format) error { return nil }
+func (*rehearsal) goLive(context.Context) error     { return nil }

@@ -23,10 +23,12 @@ type record struct {
 	KeyMovedTo model.VideoID `json:"key_moved_to,omitempty"`
 	// Run is the first key window of the latest connection.
 	Run int `json:"run"`
-	// Outline is the manifest without segments, and Tracks what every connection must send. The first segment sets them.
+	// Outline is the manifest without segments. The first segment sets it.
 	Outline *model.Manifest `json:"outline,omitempty"`
-	Tracks  string          `json:"tracks,omitempty"`
-	Ending  string          `json:"ending,omitempty"` // the reason, once the end has begun
+	// Tracks is only for release 0.4, which accepts an encoder only if it sends these.
+	Tracks    string `json:"tracks,omitempty"`
+	LostSmall bool   `json:"lost_small,omitempty"` // the small rendition has failed, and does not return
+	Ending    string `json:"ending,omitempty"`     // the reason, once the end has begun
 }
 
 func (r record) withoutKey() record {

@@ -3,6 +3,7 @@ package live
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
@@ -13,28 +14,22 @@ import (
 // These methods make a show the destination of a packer. What they store is for viewers and the recording.
 
 // beginRun begins a run in a new key window, so that nothing it encrypts shares key and IV with a lost segment.
-func (sh *show) beginRun(ctx context.Context, f encoder.Format) (model.Manifest, error) {
+func (sh *show) beginRun(ctx context.Context) (model.Manifest, error) {
 	h := sh.current()
 	m := h.Clone().Manifest
 	if !begun(h) {
-		m = sh.firstManifest(f)
+		m = sourceManifest(sh.id)
 		if err := sh.shows.Keys.Make(ctx, sh.id, maxWindows); err != nil {
 			return m, cannotStore(err)
 		}
-	} else if want := sh.record().Tracks; want != tracksOf(f) {
-		return m, otherTracks(want, f)
 	}
-	return m, cannotStore(sh.save(func(r *record) { r.Run, r.Tracks = m.KeyWindows, tracksOf(f) }))
+	return m, cannotStore(sh.save(func(r *record) {
+		r.Run = m.KeyWindows
+		r.LostSmall = r.LostSmall && begun(h)
+	}))
 }
 
-func (sh *show) firstManifest(f encoder.Format) model.Manifest {
-	m := sourceManifest(sh.id, f)
-	if small, ok := smallRendition(f); ok && sh.shows.cfg.Smaller > 0 {
-		m.Renditions[0].Bandwidth = small.Bandwidth * 3 / 2 // even if it begins with a still picture
-		m.Renditions = append(m.Renditions, small)
-	}
-	return m
-}
+func (sh *show) mayHaveSmall() bool { return sh.shows.cfg.Smaller > 0 && !sh.record().LostSmall }
 
 func (sh *show) key(ctx context.Context, window int) ([crypt.KeyBytes]byte, error) {
 	return sh.shows.Keys.Key(ctx, sh.id, window)
@@ -52,8 +47,20 @@ func (sh *show) saveSegment(row segmentRow) error {
 	return nil
 }
 
-func (sh *show) saveOutline() error {
-	return sh.save(func(r *record) { r.Outline = outline(&sh.current().Manifest) })
+func (sh *show) saveOutline(latest encoder.Format) error {
+	return sh.save(func(r *record) {
+		r.Outline = outline(&sh.current().Manifest)
+		r.Tracks = tracksOf(latest)
+	})
+}
+
+// tracksOf describes a format in the words of release 0.4.
+func tracksOf(f encoder.Format) string {
+	sound := fmt.Sprintf("%d-channel sound at %d Hz", f.Sound.ChannelConfig, f.Sound.SampleRate)
+	if !f.HasPicture() {
+		return sound
+	}
+	return "a picture and " + sound
 }
 
 func (sh *show) goLive(ctx context.Context) error {

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"go.uber.org/zap"
@@ -32,20 +31,27 @@ const (
 var (
 	errBehind = errors.New("ffmpeg does not keep up")
 	errNoSlot = errors.New("origin.live.small_renditions are all in use")
+	errQuit   = errors.New("ffmpeg has quit")
 	errClosed = errors.New("the broadcast has ended")
 )
 
-// smallRendition describes the rendition for slow lines, if the source is large enough to need one.
-func smallRendition(f encoder.Format) (rc model.RenditionContent, needed bool) {
-	short := min(f.Picture.Width, f.Picture.Height)
-	if short < smallSide*4/3 {
-		return rc, false
+// needsSmall reports whether a picture is large enough to need a rendition for slow connections.
+func needsSmall(p encoder.Picture) bool { return min(p.DisplayWidth(), p.Height) >= smallSide*4/3 }
+
+// smallSize returns the size of a picture in the small rendition, which has square pixels.
+func smallSize(p encoder.Picture) (width, height int) {
+	short := max(smallSide, min(p.DisplayWidth(), p.Height))
+	return max(2, p.DisplayWidth()*smallSide/short&^1), max(2, p.Height*smallSide/short&^1)
+}
+
+// smallFilter returns ffmpeg's filters for a picture.
+func smallFilter(p encoder.Picture) string {
+	width, height := smallSize(p)
+	filter := fmt.Sprintf("scale=%d:%d:flags=bilinear,format=yuv420p,setsar=1", width, height)
+	if p.Interlaced {
+		return "field=top," + filter // one field has enough lines, and needs no neighbouring frames
 	}
-	rc.Rendition = model.Rendition{Name: model.ShowSmall, Kind: model.VideoRendition,
-		Width: f.Picture.Width * smallSide / short &^ 1, Height: f.Picture.Height * smallSide / short &^ 1}
-	f.Picture.SPS = "\x67\x4d\x40\x1f" // Main profile, level 3.1
-	rc.Codecs, rc.Bandwidth = f.Codecs(), smallBitrate+200_000
-	return rc, true
+	return filter
 }
 
 // smaller makes the small rendition with ffmpeg. It gets the cuts, times and sound of the source, which never waits for it.
@@ -65,13 +71,13 @@ type smaller struct {
 	picture encoder.Picture
 }
 
-func (p *packer) startSmaller(r model.Rendition) *smaller {
-	s := &smaller{packer: p, track: track{index: 1, name: r.Name}, done: make(chan struct{}),
+func (p *packer) startSmaller() *smaller {
+	s := &smaller{packer: p, track: track{index: 1, name: model.ShowSmall}, done: make(chan struct{}),
 		frames: make(chan encoder.Frame, 64*maxWaiting), pieces: make(chan placed, maxWaiting)}
 	s.ctx, s.fail = context.WithCancelCause(p.ctx)
 	go func() { // close waits for it
 		defer close(s.done)
-		s.fail(s.run(r))
+		s.fail(s.run())
 		if err := context.Cause(s.ctx); !errors.Is(err, errClosed) && p.ctx.Err() == nil {
 			s.giveUp(err)
 		}
@@ -113,13 +119,19 @@ func (s *smaller) giveUp(err error) {
 	sh := s.packer.show
 	sh.log.Warn("show continues without its small rendition", zap.Error(err))
 	sh.shows.Metrics.lostSmall.Inc()
-	sh.warn(smallSubject, "the origin could not make the rendition for slow connections, so all viewers get the source")
+	sh.warnIf(true, smallSubject,
+		"the origin could not make the rendition for slow connections, so all viewers get the source")
 	sh.update(func(h *hls.Head) { h.Manifest.Renditions, h.Parts = h.Manifest.Renditions[:1], h.Parts[:1] })
-	s.packer.writes <- sh.saveOutline
+	s.packer.writes <- func() error {
+		return sh.save(func(r *record) {
+			r.Outline = outline(&sh.current().Manifest)
+			r.LostSmall = true
+		})
+	}
 }
 
 // run returns errClosed after the last frame.
-func (s *smaller) run(r model.Rendition) error {
+func (s *smaller) run() error {
 	shows := s.packer.show.shows
 	select {
 	case shows.smaller <- struct{}{}:
@@ -127,87 +139,97 @@ func (s *smaller) run(r model.Rendition) error {
 	default:
 		return errNoSlot
 	}
+	var first encoder.Frame
+	select {
+	case first = <-s.frames:
+	case <-s.ctx.Done():
+	}
+	for first.Data != nil {
+		in := newFLVInput(s.ctx, first, s.frames)
+		if err := s.transcode(in); err != nil {
+			return err
+		}
+		first = in.following()
+	}
+	return errClosed // the source's segments stand in for what is missing
+}
+
+// transcode runs ffmpeg until the pictures need another filter.
+func (s *smaller) transcode(in *flvInput) error {
 	args := strings.Fields(fmt.Sprintf("-hide_banner -nostdin -v error -filter_threads 1 -threads 1 -copyts "+
-		"-analyzeduration 500000 -f flv -i pipe:0 "+
-		"-vf scale=%[1]d:%[2]d:force_original_aspect_ratio=decrease:force_divisible_by=2:flags=bilinear,"+
-		"format=yuv420p,pad=%[1]d:%[2]d:-1:-1,setsar=1 -fps_mode passthrough -enc_time_base 1:1000 "+
+		"-analyzeduration 500000 -f flv -i pipe:0 -vf %[1]s -fps_mode passthrough -enc_time_base 1:1000 "+
 		"-c:v libx264 -threads 1 -preset superfast -tune zerolatency -profile:v main -level 3.1 "+
-		"-crf 25 -maxrate %[3]d -bufsize %[3]d -x264-params keyint=infinite:scenecut=0:force-cfr=0 "+
-		"-force_key_frames source -forced-idr 1 -flush_packets 1 -f flv pipe:1", r.Width, r.Height, smallBitrate))
+		"-crf 25 -maxrate %[2]d -bufsize %[2]d -x264-params keyint=infinite:scenecut=0:force-cfr=0 "+
+		"-force_key_frames source -forced-idr 1 -flush_packets 1 -f flv pipe:1", in.filter, smallBitrate))
 	out, toOut := io.Pipe()
-	in := &flvInput{ctx: s.ctx, frames: s.frames}
 	var ffmpeg sync.WaitGroup
 	defer ffmpeg.Wait()
 	ffmpeg.Go(func() {
 		const long = 24 * time.Hour // the broadcast ends it
-		_ = toOut.CloseWithError(shows.Sandbox.Run(s.ctx, sandbox.Job{Tool: sandbox.FFmpeg, Args: args,
+		_ = toOut.CloseWithError(s.packer.show.shows.Sandbox.Run(s.ctx, sandbox.Job{Tool: sandbox.FFmpeg, Args: args,
 			Stdin: in, Stdout: toOut, Limits: sandbox.Limits{Wall: long, CPU: long}}))
 	})
 	defer out.Close()
 	err := encoder.ReadFLV(out, func(f encoder.Frame) error {
 		s.held, s.picture = append(s.held, f), f.Format.Picture
-		return s.cut(false)
+		return s.cut()
 	})
+	if err == nil && !in.ended.Load() && in.following().Data == nil {
+		err = errQuit
+	}
 	if err == nil {
-		err = s.cut(true)
+		err = s.cutRest(in.following())
 	}
-	if in.ended.Load() {
-		err = errClosed // the source's segments stand in for what is missing
+	if err != nil && in.ended.Load() {
+		err = errClosed
 	}
-	s.fail(err)
+	if err != nil {
+		s.fail(err) // stops the input, for which ffmpeg's job waits
+	}
 	return err
 }
 
+// nextPiece makes a piece the open one, and reports whether there is one.
+func (s *smaller) nextPiece() bool {
+	if s.open == nil && len(s.pieces) > 0 {
+		s.open = new(<-s.pieces)
+	}
+	return s.open != nil
+}
+
 // cut packs the pieces whose pictures have all arrived.
-func (s *smaller) cut(final bool) error {
-	for len(s.held) > 0 && (s.open != nil || len(s.pieces) > 0) {
-		if s.open == nil {
-			s.open = new(<-s.pieces)
-		}
-		piece := *s.open
-		piece.PicturesEnd = piece.Until
-		n := slices.IndexFunc(s.held, func(f encoder.Frame) bool { return f.At >= piece.Until })
-		switch {
-		case n >= 0:
-			piece.PicturesEnd = s.held[n].At
-		case final:
-			n = len(s.held)
-		default:
+func (s *smaller) cut() error {
+	for s.nextPiece() {
+		n := slices.IndexFunc(s.held, func(f encoder.Frame) bool { return f.At >= s.open.Until })
+		if n < 0 {
 			return nil
 		}
-		piece.Format.Picture, piece.Pictures = s.picture, s.held[:n]
-		s.held, s.open = slices.Clone(s.held[n:]), nil
-		if err := s.packer.pack(&s.track, piece); err != nil {
+		if err := s.pack(n, s.held[n].At); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// flvInput is the standard input of ffmpeg.
-type flvInput struct {
-	ctx    context.Context
-	frames <-chan encoder.Frame
-	rest   []byte // nil before the first frame
-	ended  atomic.Bool
-}
-
-func (in *flvInput) Read(p []byte) (int, error) {
-	if len(in.rest) == 0 {
-		select {
-		case <-in.ctx.Done():
-			return 0, io.EOF
-		case f, ok := <-in.frames:
-			if in.ended.Store(!ok); !ok {
-				return 0, io.EOF
-			}
-			if in.rest == nil {
-				in.rest = f.FLVStart()
-			}
-			in.rest = append(in.rest, f.FLV()...)
+// cutRest packs the pieces before the first frame of the next ffmpeg, or all if there is none.
+func (s *smaller) cutRest(next encoder.Frame) error {
+	if err := s.cut(); err != nil {
+		return err
+	}
+	for s.nextPiece() && (next.Data == nil || s.open.Start < next.At) {
+		if err := s.pack(len(s.held), s.open.Until); err != nil {
+			return err
 		}
 	}
-	n := copy(p, in.rest)
-	in.rest = in.rest[n:]
-	return n, nil
+	return nil
+}
+
+// pack completes the open piece with the first n pictures.
+func (s *smaller) pack(n int, picturesEnd time.Duration) error {
+	piece := *s.open
+	piece.Format.Picture = s.picture
+	piece.Pictures, piece.PicturesEnd = s.held[:n], picturesEnd
+	s.held = slices.Clone(s.held[n:])
+	s.open = nil
+	return s.packer.pack(&s.track, piece)
 }

@@ -7,19 +7,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/ingest/cutter"
 	"github.com/streamgate/streamgate/origin/ingest/encoder"
 )
 
-const (
-	longKeyInterval = 4100 * time.Millisecond
-	// maxSkew is how far a stream may be from real time without a warning.
-	maxSkew = 10 * time.Second
-	// lengthNotice is how long before the length limit the creator is warned.
-	lengthNotice = 30 * time.Minute
-)
+// lengthNotice is how long before the length limit the creator is warned.
+const lengthNotice = 30 * time.Minute
 
 // Status describes a video that is a show, also one that has ended.
 func (s *Shows) Status(v model.Video) model.ShowStatus {
@@ -80,54 +73,17 @@ func (sh *show) accepted(f encoder.Format) {
 	hasBegun := begun(sh.current())
 	sh.mu.Lock()
 	defer sh.mu.Unlock()
-	sh.encoder = &model.EncoderInfo{Codecs: f.Codecs(), Width: f.Picture.Width, Height: f.Picture.Height}
+	sh.encoder = encoderInfo(f)
 	// The small rendition does not return once a show has lost it.
 	maps.DeleteFunc(sh.warnings, func(subject, _ string) bool { return subject != smallSubject || !hasBegun })
 }
 
-// warn sets the warning about a subject.
-func (sh *show) warn(subject, text string) {
+// warnIf sets the warning about a subject, or removes it.
+func (sh *show) warnIf(applies bool, subject, format string, args ...any) {
 	sh.mu.Lock()
 	defer sh.mu.Unlock()
-	sh.warnings[subject] = text
-}
-
-// measure describes the source's segment that ends with a piece.
-func (p *packer) measure(last cutter.Piece) {
-	sh, f, seconds := p.show, last.Format, p.source.segment.Duration.Seconds()
-	info := &model.EncoderInfo{Codecs: f.Codecs(), Width: f.Picture.Width, Height: f.Picture.Height,
-		Bitrate: int(float64(8*len(p.source.plain)) / seconds), FrameRate: math.Round(10*float64(p.frames)/seconds) / 10}
-	if p.frames = 0; f.HasPicture() {
-		info.KeyFrameSeconds = p.cutter.KeyInterval.Round(100 * time.Millisecond).Seconds()
-	}
-	if p.cutter.KeyInterval > longKeyInterval {
-		sh.warn("keys", fmt.Sprintf("key frames are %v s apart, so viewers start slowly and some lag far behind: "+
-			"set the interval to 2 s (in OBS: Settings, Output, Advanced, Keyframe Interval)", info.KeyFrameSeconds))
-	}
-	if p.cutter.LongestFrame > hls.PartTarget {
-		sh.warn("frames", "the encoder has left out frames, so viewers may stall: lower its bit rate, or fix its frame rate")
-	}
-	if f.Picture.Unusual {
-		sh.warn("colours", "most phones cannot show this colour format: use NV12 in OBS, or -pix_fmt yuv420p in ffmpeg")
-	}
-	if !p.closing { // the last segment has waited for the end of the connection, which says nothing about its pace
-		sh.checkPace(last.End - p.start - time.Since(p.began))
-	}
-	sh.mu.Lock()
-	defer sh.mu.Unlock()
-	sh.encoder = info
-}
-
-// checkPace warns while a stream is far ahead of real time, or far behind it.
-func (sh *show) checkPace(ahead time.Duration) {
-	switch {
-	case ahead > maxSkew:
-		sh.warn("pace", "the stream is faster than real time: give ffmpeg the option -re")
-	case ahead < -maxSkew:
-		sh.warn("pace", "the stream is slower than real time, so viewers stall: lower the bit rate or the resolution")
-	default: // it may have caught up after a stall
-		sh.mu.Lock()
-		defer sh.mu.Unlock()
-		delete(sh.warnings, "pace")
+	delete(sh.warnings, subject)
+	if applies {
+		sh.warnings[subject] = fmt.Sprintf(format, args...)
 	}
 }

@@ -67,7 +67,7 @@ func CuesOf(ctx context.Context, m *model.Manifest, folder string, keys Keys, bl
 	}
 	var out []caption.Cue
 	for n, s := range c.Segments {
-		plain, err := decrypted(ctx, m, s, n, keys, blocks)
+		plain, err := Decrypted(ctx, m, s, n, keys, blocks)
 		if err != nil {
 			return nil, fault.Wrap(op, err)
 		}

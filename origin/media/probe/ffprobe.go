@@ -25,7 +25,7 @@ func (p *Prober) list(ctx context.Context, path string) (report, error) {
 	out := &limitedBuffer{limit: maxReport}
 	args := append([]string{"-v", "warning", "-hide_banner", "-format_whitelist", container.Demuxers()}, Flags()...)
 	args = append(args, "-probesize", probeBytes, "-analyzeduration", probeTime, "-show_streams",
-		"-show_entries", "format=format_name,start_time,duration", "-of", "json", sandbox.SourcePath)
+		"-show_entries", "format=format_name,start_time,duration:format_tags=comment", "-of", "json", sandbox.SourcePath)
 	err := p.runner.Run(ctx, sandbox.Job{Tool: sandbox.FFprobe, Args: args, Source: path, Stdout: out, Limits: sandbox.Limits{Wall: p.cfg.Wall}})
 	if out.over {
 		return report{}, refuse(fault.TooLarge, "the file has too many tracks or too much metadata")

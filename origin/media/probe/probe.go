@@ -148,6 +148,9 @@ func (p *Prober) inspect(ctx context.Context, path string) (finding, error) {
 	if err != nil {
 		return finding{}, p.explain(err, path)
 	}
+	if err := p.describeTypicalPicture(ctx, path, rep); err != nil {
+		return finding{}, p.explain(err, path)
+	}
 	found, err := p.chooseTracks(rep, able)
 	found.src.SizeBytes = info.Size()
 	if err != nil && found.src.Demuxer == "" {

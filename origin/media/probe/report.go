@@ -16,6 +16,7 @@ type report struct {
 		Name     string `json:"format_name"`
 		Start    string `json:"start_time"`
 		Duration string
+		Tags     map[string]string
 	}
 	// hidden is set if ffprobe cannot read the file itself, only a sketch of it with masked
 	// tracks.

@@ -60,6 +60,9 @@ func (s stream) title() string {
 
 // arrangeSound decides which tracks are mixed, offered or left out.
 func (p *Prober) arrangeSound(ctx context.Context, path string, f *finding, choice soundtrack.Choice) error {
+	if f.joinTurns() {
+		return nil
+	}
 	tracks := f.soundTracks()
 	for _, part := range [][]string{{"-t", firstSeconds}, nil} {
 		if len(tracks) < 2 || soundtrack.Settled(tracks) {

@@ -29,6 +29,8 @@ func TestBadInputIsRefusedAndExplained(t *testing.T) {
 	s.refused(harness.Encoder(t, s.show.RTMP+"x", harness.Camera(tiny)...), "wrong or old stream key")
 	s.refused(s.send(tiny, "-c:v", "flv"), "the video codec FLV1 is not supported: set the encoder to H.264")
 	s.refused(s.send(tiny, "-c:a", "mp3", "-ar", "44100"), "the audio codec MP3 is not supported")
+	s.refused(s.send(tiny, "-channel_layout", "5.1(side)"), "set the encoder to stereo")
+	s.refused(s.send(tiny, "-profile:a", "aac_main"), "set the encoder to AAC-LC")
 	s.refused(s.send(tiny, "-vf", "noise=alls=90:allf=t", "-qp", "1"), "above the limit of 1 Mbit/s")
 	s.await(model.ShowWaiting, 0)
 	s.refused(s.send(tiny), "length limit of 5s")
@@ -56,7 +58,6 @@ func TestOnlyASilentEncoderIsReplaced(t *testing.T) {
 	s.refused(second, "the stream key was reset")
 	s.refused(s.send(tiny), "wrong or old stream key")
 	s.show = renewed
-	s.refused(s.send(tiny, "-an"), "the show began with a picture and 1-channel sound at 48000 Hz")
 	last := s.send(tiny)
 	s.await(model.ShowLive, renewed.Seconds+2)
 

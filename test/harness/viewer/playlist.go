@@ -26,6 +26,7 @@ type Segment struct {
 	Duration time.Duration
 	Path     string
 	Key      string // path of the content key
+	Init     string // path of its init segment, which changes within a show
 }
 
 // URIs returns the lines of a playlist that are not tags: the video renditions of a master
@@ -53,6 +54,7 @@ func ParsePlaylist(file string, text []byte) (Playlist, error) {
 			next.Number, _ = strconv.Atoi(value) // a wrong one fails the decryption
 		case tag == "#EXT-X-MAP":
 			p.Init = resolve(uriAttribute(value))
+			next.Init = p.Init
 		case tag == "#EXT-X-KEY":
 			next.Key = resolve(uriAttribute(value))
 		case tag == "#EXTINF":

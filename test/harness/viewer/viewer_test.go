@@ -38,7 +38,7 @@ func TestSegmentIsDecryptedWithTheKeyOfItsWindow(t *testing.T) {
 		"/play/t/low/1.m4s": string(hls.Encrypt(plain, key, 1)),
 	})
 	p, err := c.Playlist(t.Context(), s)
-	want := viewer.Segment{Number: 1, Duration: 1500 * time.Millisecond, Path: "low/1.m4s", Key: "key/1"}
+	want := viewer.Segment{Number: 1, Duration: 1500 * time.Millisecond, Path: "low/1.m4s", Key: "key/1", Init: "low/init.mp4"}
 	if err != nil || p.Init != "low/init.mp4" || len(p.Segments) != 2 || p.Segments[1] != want {
 		t.Fatalf("playlist %+v, %v", p, err)
 	}

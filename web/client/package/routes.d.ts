@@ -164,6 +164,7 @@ export type Name =
   | 'startShow'
   | 'takeBackPass'
   | 'testWebhook'
+  | 'transcodeShow'
   | 'undoRollout'
   | 'undrainNode'
   | 'unpublishVideo'

@@ -152,6 +152,7 @@ export const routes = {
   startShow: {"method":"POST","path":"/v1/shows/{video}:start","once":true},
   takeBackPass: {"method":"POST","path":"/v1/passes/{contract}:takeBack","once":true},
   testWebhook: {"method":"POST","path":"/v1/webhooks/{webhook}:test","once":true},
+  transcodeShow: {"method":"POST","path":"/v1/shows/{video}:transcode","once":true},
   undoRollout: {"method":"POST","path":"/v1/rollouts/{rollout}:undo","once":true},
   undrainNode: {"method":"POST","path":"/v1/nodes/{node}:undrain","once":true},
   unpublishVideo: {"method":"POST","path":"/v1/videos/{video}:unpublish","once":true},

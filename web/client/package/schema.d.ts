@@ -1542,6 +1542,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/shows/{video}:transcode": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Transcode a recording that still plays as it was sent. It becomes the video's replacement, as after the show's end */
+        post: operations["transcodeShow"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/videos/{video}/sites": {
         parameters: {
             query?: never;
@@ -2750,6 +2767,7 @@ export interface components {
         StartShowRequest: Record<string, unknown>;
         ResetStreamKeyRequest: Record<string, unknown>;
         EndShowRequest: Record<string, unknown>;
+        TranscodeShowRequest: Record<string, unknown>;
         SetVideoSitesRequest: {
             /** @description Origins such as https://blog.example.org. */
             sites: string[];
@@ -8595,6 +8613,36 @@ export interface operations {
         requestBody?: {
             content: {
                 "application/json": components["schemas"]["EndShowRequest"];
+            };
+        };
+        responses: {
+            /** @description A live show. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Show"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    transcodeShow: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody?: {
+            content: {
+                "application/json": components["schemas"]["TranscodeShowRequest"];
             };
         };
         responses: {

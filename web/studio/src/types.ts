@@ -45,7 +45,7 @@ const members = [
 ] as const;
 
 export interface Video extends Pick<Schemas['Video'], (typeof members)[number]> {
-  manifest?: Pick<Schemas['Manifest'], 'duration'>;
+  manifest?: Pick<Schemas['Manifest'], 'duration' | 'target_seconds'>;
   /** The creator's own thumbnail. Without one, the video has an automatic one. */
   poster?: Pick<Schemas['Blob'], 'cid'>;
   gate?: Gate;
@@ -53,7 +53,7 @@ export interface Video extends Pick<Schemas['Video'], (typeof members)[number]> 
 
 /** Where the API has a video, as far as the studio reads it. */
 export const videoPath = (id: string): string =>
-  `/v1/videos/${id}?fields=${members.join()},manifest.duration,poster.cid,gate`;
+  `/v1/videos/${id}?fields=${members.join()},manifest.duration,manifest.target_seconds,poster.cid,gate`;
 
 export interface Progress {
   state: State;

@@ -879,6 +879,50 @@ func (x *EndShowRequest) GetVideo() string {
 	return ""
 }
 
+type TranscodeShowRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Video         string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TranscodeShowRequest) Reset() {
+	*x = TranscodeShowRequest{}
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TranscodeShowRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TranscodeShowRequest) ProtoMessage() {}
+
+func (x *TranscodeShowRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TranscodeShowRequest.ProtoReflect.Descriptor instead.
+func (*TranscodeShowRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *TranscodeShowRequest) GetVideo() string {
+	if x != nil {
+		return x.Video
+	}
+	return ""
+}
+
 type ListShowsRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	PageSize      int32                  `protobuf:"varint,1,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
@@ -890,7 +934,7 @@ type ListShowsRequest struct {
 
 func (x *ListShowsRequest) Reset() {
 	*x = ListShowsRequest{}
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -902,7 +946,7 @@ func (x *ListShowsRequest) String() string {
 func (*ListShowsRequest) ProtoMessage() {}
 
 func (x *ListShowsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -915,7 +959,7 @@ func (x *ListShowsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListShowsRequest.ProtoReflect.Descriptor instead.
 func (*ListShowsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{11}
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ListShowsRequest) GetPageSize() int32 {
@@ -950,7 +994,7 @@ type ListShowsResponse struct {
 
 func (x *ListShowsResponse) Reset() {
 	*x = ListShowsResponse{}
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -962,7 +1006,7 @@ func (x *ListShowsResponse) String() string {
 func (*ListShowsResponse) ProtoMessage() {}
 
 func (x *ListShowsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_show_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_show_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -975,7 +1019,7 @@ func (x *ListShowsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListShowsResponse.ProtoReflect.Descriptor instead.
 func (*ListShowsResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{12}
+	return file_streamgate_api_v1_show_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ListShowsResponse) GetShows() []*Show {
@@ -1114,6 +1158,9 @@ const file_streamgate_api_v1_show_proto_rawDesc = "" +
 	"\aVideoIDR\x05video\"5\n" +
 	"\x0eEndShowRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\x05video\";\n" +
+	"\x14TranscodeShowRequest\x12#\n" +
+	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aVideoIDR\x05video\"\xb1\x01\n" +
 	"\x10ListShowsRequest\x12+\n" +
 	"\tpage_size\x18\x01 \x01(\x05B\x0e\x8a\xe7\x18\n" +
@@ -1127,7 +1174,7 @@ const file_streamgate_api_v1_show_proto_rawDesc = "" +
 	"\x11ListShowsResponse\x12-\n" +
 	"\x05shows\x18\x01 \x03(\v2\x17.streamgate.api.v1.ShowR\x05shows\x12+\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tH\x00R\rnextPageToken\x88\x01\x01B\x12\n" +
-	"\x10_next_page_token2\xcb\x06\n" +
+	"\x10_next_page_token2\xc6\a\n" +
 	"\vShowService\x12i\n" +
 	"\tListShows\x12#.streamgate.api.v1.ListShowsRequest\x1a$.streamgate.api.v1.ListShowsResponse\"\x11\x82\xd3\xe4\x93\x02\v\x12\t/v1/shows\x12\x87\x01\n" +
 	"\n" +
@@ -1139,7 +1186,8 @@ const file_streamgate_api_v1_show_proto_rawDesc = "" +
 	"changeShow\x82\xd3\xe4\x93\x02\x1c:\achanges2\x11/v1/shows/{video}\x12m\n" +
 	"\tStartShow\x12#.streamgate.api.v1.StartShowRequest\x1a\x17.streamgate.api.v1.Show\"\"\x82\xd3\xe4\x93\x02\x1c:\x01*\"\x17/v1/shows/{video}:start\x12\x80\x01\n" +
 	"\x0eResetStreamKey\x12(.streamgate.api.v1.ResetStreamKeyRequest\x1a\x17.streamgate.api.v1.Show\"+\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02\x1f:\x01*\"\x1a/v1/shows/{video}:resetKey\x12g\n" +
-	"\aEndShow\x12!.streamgate.api.v1.EndShowRequest\x1a\x17.streamgate.api.v1.Show\" \x82\xd3\xe4\x93\x02\x1a:\x01*\"\x15/v1/shows/{video}:end\x1a\t\x8a\xe7\x18\x05showsB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
+	"\aEndShow\x12!.streamgate.api.v1.EndShowRequest\x1a\x17.streamgate.api.v1.Show\" \x82\xd3\xe4\x93\x02\x1a:\x01*\"\x15/v1/shows/{video}:end\x12y\n" +
+	"\rTranscodeShow\x12'.streamgate.api.v1.TranscodeShowRequest\x1a\x17.streamgate.api.v1.Show\"&\x82\xd3\xe4\x93\x02 :\x01*\"\x1b/v1/shows/{video}:transcode\x1a\t\x8a\xe7\x18\x05showsB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
 	file_streamgate_api_v1_show_proto_rawDescOnce sync.Once
@@ -1153,7 +1201,7 @@ func file_streamgate_api_v1_show_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_show_proto_rawDescData
 }
 
-var file_streamgate_api_v1_show_proto_msgTypes = make([]protoimpl.MessageInfo, 14)
+var file_streamgate_api_v1_show_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
 var file_streamgate_api_v1_show_proto_goTypes = []any{
 	(*Show)(nil),                  // 0: streamgate.api.v1.Show
 	(*Rehearsal)(nil),             // 1: streamgate.api.v1.Rehearsal
@@ -1166,45 +1214,48 @@ var file_streamgate_api_v1_show_proto_goTypes = []any{
 	(*GetShowRequest)(nil),        // 8: streamgate.api.v1.GetShowRequest
 	(*ResetStreamKeyRequest)(nil), // 9: streamgate.api.v1.ResetStreamKeyRequest
 	(*EndShowRequest)(nil),        // 10: streamgate.api.v1.EndShowRequest
-	(*ListShowsRequest)(nil),      // 11: streamgate.api.v1.ListShowsRequest
-	(*ListShowsResponse)(nil),     // 12: streamgate.api.v1.ListShowsResponse
-	nil,                           // 13: streamgate.api.v1.CreateShowRequest.MetadataEntry
-	(*timestamppb.Timestamp)(nil), // 14: google.protobuf.Timestamp
-	(*Gate)(nil),                  // 15: streamgate.api.v1.Gate
-	(*fieldmaskpb.FieldMask)(nil), // 16: google.protobuf.FieldMask
+	(*TranscodeShowRequest)(nil),  // 11: streamgate.api.v1.TranscodeShowRequest
+	(*ListShowsRequest)(nil),      // 12: streamgate.api.v1.ListShowsRequest
+	(*ListShowsResponse)(nil),     // 13: streamgate.api.v1.ListShowsResponse
+	nil,                           // 14: streamgate.api.v1.CreateShowRequest.MetadataEntry
+	(*timestamppb.Timestamp)(nil), // 15: google.protobuf.Timestamp
+	(*Gate)(nil),                  // 16: streamgate.api.v1.Gate
+	(*fieldmaskpb.FieldMask)(nil), // 17: google.protobuf.FieldMask
 }
 var file_streamgate_api_v1_show_proto_depIdxs = []int32{
-	14, // 0: streamgate.api.v1.Show.started_at:type_name -> google.protobuf.Timestamp
-	14, // 1: streamgate.api.v1.Show.ended_at:type_name -> google.protobuf.Timestamp
+	15, // 0: streamgate.api.v1.Show.started_at:type_name -> google.protobuf.Timestamp
+	15, // 1: streamgate.api.v1.Show.ended_at:type_name -> google.protobuf.Timestamp
 	2,  // 2: streamgate.api.v1.Show.encoder:type_name -> streamgate.api.v1.EncoderInfo
 	3,  // 3: streamgate.api.v1.Show.refusal:type_name -> streamgate.api.v1.ShowRefusal
-	14, // 4: streamgate.api.v1.Show.publish_at:type_name -> google.protobuf.Timestamp
+	15, // 4: streamgate.api.v1.Show.publish_at:type_name -> google.protobuf.Timestamp
 	1,  // 5: streamgate.api.v1.Show.rehearsal:type_name -> streamgate.api.v1.Rehearsal
-	14, // 6: streamgate.api.v1.Rehearsal.started_at:type_name -> google.protobuf.Timestamp
-	14, // 7: streamgate.api.v1.ShowRefusal.at:type_name -> google.protobuf.Timestamp
-	15, // 8: streamgate.api.v1.CreateShowRequest.gate:type_name -> streamgate.api.v1.Gate
-	13, // 9: streamgate.api.v1.CreateShowRequest.metadata:type_name -> streamgate.api.v1.CreateShowRequest.MetadataEntry
-	14, // 10: streamgate.api.v1.CreateShowRequest.publish_at:type_name -> google.protobuf.Timestamp
+	15, // 6: streamgate.api.v1.Rehearsal.started_at:type_name -> google.protobuf.Timestamp
+	15, // 7: streamgate.api.v1.ShowRefusal.at:type_name -> google.protobuf.Timestamp
+	16, // 8: streamgate.api.v1.CreateShowRequest.gate:type_name -> streamgate.api.v1.Gate
+	14, // 9: streamgate.api.v1.CreateShowRequest.metadata:type_name -> streamgate.api.v1.CreateShowRequest.MetadataEntry
+	15, // 10: streamgate.api.v1.CreateShowRequest.publish_at:type_name -> google.protobuf.Timestamp
 	6,  // 11: streamgate.api.v1.UpdateShowRequest.changes:type_name -> streamgate.api.v1.ShowChanges
-	16, // 12: streamgate.api.v1.GetShowRequest.fields:type_name -> google.protobuf.FieldMask
-	16, // 13: streamgate.api.v1.ListShowsRequest.fields:type_name -> google.protobuf.FieldMask
+	17, // 12: streamgate.api.v1.GetShowRequest.fields:type_name -> google.protobuf.FieldMask
+	17, // 13: streamgate.api.v1.ListShowsRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 14: streamgate.api.v1.ListShowsResponse.shows:type_name -> streamgate.api.v1.Show
-	11, // 15: streamgate.api.v1.ShowService.ListShows:input_type -> streamgate.api.v1.ListShowsRequest
+	12, // 15: streamgate.api.v1.ShowService.ListShows:input_type -> streamgate.api.v1.ListShowsRequest
 	4,  // 16: streamgate.api.v1.ShowService.CreateShow:input_type -> streamgate.api.v1.CreateShowRequest
 	8,  // 17: streamgate.api.v1.ShowService.GetShow:input_type -> streamgate.api.v1.GetShowRequest
 	5,  // 18: streamgate.api.v1.ShowService.UpdateShow:input_type -> streamgate.api.v1.UpdateShowRequest
 	7,  // 19: streamgate.api.v1.ShowService.StartShow:input_type -> streamgate.api.v1.StartShowRequest
 	9,  // 20: streamgate.api.v1.ShowService.ResetStreamKey:input_type -> streamgate.api.v1.ResetStreamKeyRequest
 	10, // 21: streamgate.api.v1.ShowService.EndShow:input_type -> streamgate.api.v1.EndShowRequest
-	12, // 22: streamgate.api.v1.ShowService.ListShows:output_type -> streamgate.api.v1.ListShowsResponse
-	0,  // 23: streamgate.api.v1.ShowService.CreateShow:output_type -> streamgate.api.v1.Show
-	0,  // 24: streamgate.api.v1.ShowService.GetShow:output_type -> streamgate.api.v1.Show
-	0,  // 25: streamgate.api.v1.ShowService.UpdateShow:output_type -> streamgate.api.v1.Show
-	0,  // 26: streamgate.api.v1.ShowService.StartShow:output_type -> streamgate.api.v1.Show
-	0,  // 27: streamgate.api.v1.ShowService.ResetStreamKey:output_type -> streamgate.api.v1.Show
-	0,  // 28: streamgate.api.v1.ShowService.EndShow:output_type -> streamgate.api.v1.Show
-	22, // [22:29] is the sub-list for method output_type
-	15, // [15:22] is the sub-list for method input_type
+	11, // 22: streamgate.api.v1.ShowService.TranscodeShow:input_type -> streamgate.api.v1.TranscodeShowRequest
+	13, // 23: streamgate.api.v1.ShowService.ListShows:output_type -> streamgate.api.v1.ListShowsResponse
+	0,  // 24: streamgate.api.v1.ShowService.CreateShow:output_type -> streamgate.api.v1.Show
+	0,  // 25: streamgate.api.v1.ShowService.GetShow:output_type -> streamgate.api.v1.Show
+	0,  // 26: streamgate.api.v1.ShowService.UpdateShow:output_type -> streamgate.api.v1.Show
+	0,  // 27: streamgate.api.v1.ShowService.StartShow:output_type -> streamgate.api.v1.Show
+	0,  // 28: streamgate.api.v1.ShowService.ResetStreamKey:output_type -> streamgate.api.v1.Show
+	0,  // 29: streamgate.api.v1.ShowService.EndShow:output_type -> streamgate.api.v1.Show
+	0,  // 30: streamgate.api.v1.ShowService.TranscodeShow:output_type -> streamgate.api.v1.Show
+	23, // [23:31] is the sub-list for method output_type
+	15, // [15:23] is the sub-list for method input_type
 	15, // [15:15] is the sub-list for extension type_name
 	15, // [15:15] is the sub-list for extension extendee
 	0,  // [0:15] is the sub-list for field type_name
@@ -1220,14 +1271,14 @@ func file_streamgate_api_v1_show_proto_init() {
 	file_streamgate_api_v1_show_proto_msgTypes[0].OneofWrappers = []any{}
 	file_streamgate_api_v1_show_proto_msgTypes[2].OneofWrappers = []any{}
 	file_streamgate_api_v1_show_proto_msgTypes[6].OneofWrappers = []any{}
-	file_streamgate_api_v1_show_proto_msgTypes[12].OneofWrappers = []any{}
+	file_streamgate_api_v1_show_proto_msgTypes[13].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_show_proto_rawDesc), len(file_streamgate_api_v1_show_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   14,
+			NumMessages:   15,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -1,4 +1,4 @@
-// Wraps the requests of hls.js while they are open, for three reasons:
+// Wraps the requests of hls.js while they are open, for four reasons:
 //
 // 1. Failover. Requests to a dead edge are repeated at another one without hls.js noticing. If
 //    hls.js had to reload, it could drop its buffer and stall.
@@ -7,24 +7,27 @@
 //    example after a change of rendition, and the other would wait forever. So key requests
 //    always run to completion.
 // 3. Prefetched files (prefetch.ts) are not requested again.
+// 4. An init segment with other tracks must not reach the MediaSource (tracks.ts).
 import type { Prefetched, Fetched } from './prefetch';
-import type { Loader, LoaderCallbacks, LoaderConfiguration, LoaderContext, LoaderStats } from 'hls.js';
+import type { Loader, LoaderCallbacks, LoaderConfiguration, LoaderContext, LoaderResponse, LoaderStats } from 'hls.js';
 
 type LoaderFactory = () => Loader<LoaderContext>;
+type Admits = (context: LoaderContext, response: LoaderResponse) => boolean;
 
 /** All requests of one player. */
 export class Requests {
   private readonly open = new Set<Request>();
 
-  /** `tell` adds CMCD data to a request before it is sent. */
+  /** `tell` adds CMCD data to a request before it is sent, and `admits` can withhold its response. */
   constructor(
     private readonly ahead?: Prefetched,
     private readonly tell: (context: LoaderContext) => void = () => undefined,
+    private readonly admits: Admits = () => true,
   ) {}
 
   /** Creates a loader for one request of hls.js. `make` creates the hls.js loader inside it. */
   loader(make: LoaderFactory): Loader<LoaderContext> {
-    return new Request(make, this.open, this.tell, this.ahead);
+    return new Request(make, this.open, this.tell, this.admits, this.ahead);
   }
 
   /** Repeats all open requests. */
@@ -44,6 +47,7 @@ class Request implements Loader<LoaderContext> {
     private readonly make: LoaderFactory,
     private readonly open: Set<Request>,
     private readonly tell: (context: LoaderContext) => void,
+    private readonly admits: Admits,
     private readonly ahead?: Prefetched,
   ) {
     this.inner = make();
@@ -64,7 +68,10 @@ class Request implements Loader<LoaderContext> {
         this.open.delete(this);
         then?.(...args);
       };
-    const { onSuccess, onError, onTimeout, onAbort } = callbacks;
+    const { onError, onTimeout, onAbort } = callbacks;
+    const onSuccess: typeof callbacks.onSuccess = (response, ...rest) => {
+      if (this.admits(context, response)) callbacks.onSuccess(response, ...rest);
+    };
     const ours = { ...callbacks, onSuccess: done(onSuccess), onError: done(onError), onTimeout: done(onTimeout), onAbort: done(onAbort) };
     this.key = 'keyInfo' in context;
     this.start = () => this.inner.load(context, { ...config }, ours);

@@ -12,6 +12,7 @@ import { isSlow, keep, savesData } from './settings';
 import { trimBetweenParts } from './backbuffer';
 import { PartAwareAbr } from './partrate';
 import { Show } from './show';
+import { TrackChange } from './tracks';
 
 /** The tallest rendition for viewers who save data. */
 const savingHeight = 480;
@@ -62,6 +63,7 @@ export class Player {
   readonly keys = new Map<number, Uint8Array>();
   readonly audio = new AudioTracks();
   readonly show: Show;
+  private readonly tracks: TrackChange;
 
   constructor(
     private readonly video: HTMLVideoElement,
@@ -69,7 +71,8 @@ export class Player {
   ) {
     video.addEventListener('seeking', () => this.hold());
     video.addEventListener('error', () => this.av1 && this.leaveAV1('device'));
-    this.show = new Show(video, () => this.finishFromRecording());
+    this.show = new Show(video, () => this.restartAt(video.currentTime)); // from whole segments
+    this.tracks = new TrackChange(video, (at) => this.restartAt(at));
   }
 
   get playing(): boolean {
@@ -173,13 +176,14 @@ export class Player {
       this.autoplay();
       return;
     }
-    const requests = new Requests(ahead, (c) => {
+    const tell = (c: LoaderContext): void => {
       if (!this.hls || !('frag' in c) || 'keyInfo' in c) return;
       if (this.cdnFailed) c.url = atEdge(c.url, this.master);
       // A query could make the CDN miss its cache.
       if (isAtCdn(c.url)) this.reports?.stillWatching();
       else c.url = withCmcd(c.url, cmcdOf(this.hls, (c as FragmentLoaderContext).frag));
-    });
+    };
+    const requests = new Requests(ahead, tell, (c, response) => this.tracks.admits(c, response));
     this.requests = requests;
     const Own = Hls.DefaultConfig.loader;
     const hls = new Hls({
@@ -200,6 +204,7 @@ export class Player {
     trimBetweenParts(hls, this.video);
     this.reports = new PlaybackReports(this.video, () => this.route(target(url)), this.picture());
     hls.on(Hls.Events.ERROR, (_, data) => this.error(data));
+    hls.on(Hls.Events.FRAG_LOADING, (_, { frag }) => this.tracks.loads(frag));
     hls.on(Hls.Events.FRAG_LOADED, () => (this.wait = againAfter));
     hls.on(Hls.Events.MEDIA_ATTACHED, (_, { mediaSource }) => (this.source = mediaSource));
     hls.on(Hls.Events.LEVEL_LOADED, (_, { details }) => {
@@ -238,9 +243,8 @@ export class Player {
     this.restart(this.hls, this.video.played.length > 0 && !this.video.error);
   }
 
-  /** Plays the rest of a show from whole segments. */
-  private finishFromRecording(): void {
-    const at = this.video.currentTime;
+  private restartAt(at: number): void {
+    this.keepPaused();
     this.stop();
     this.position = at; // even in the last second
     this.start(this.master, this.route);
@@ -289,6 +293,7 @@ export class Player {
     if (at > 0) this.position = this.length - at > 1 ? at : 0;
     if (this.show.running && this.show.following) this.position = 0; // which means the live edge
     this.show.stop();
+    this.tracks.stop();
     this.video.pause();
     clearTimeout(this.again);
     if (this.first !== undefined) this.video.cancelVideoFrameCallback(this.first);

@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { absent, call } from '../api';
 import { Notice, ConfirmButton } from '../ui/bits';
+import { AsSent } from '../live/recording';
 import { Continue } from '../upload/continue';
 import { sentence } from '../errors';
 import { moment } from '../format';
@@ -63,6 +64,7 @@ function NextFile(part: SectionProps): JSX.Element {
     return (
       <>
         {since && (notes ? <div class="notice up2" role="status"><div><b>{since}</b><p>{notes}</p></div></div> : <p class="note up1">{since}</p>)}
+        {v.manifest?.target_seconds && <AsSent {...part} />}
         <ReplaceChoice {...part} />
       </>
     );
@@ -81,7 +83,7 @@ function NextFile(part: SectionProps): JSX.Element {
           title: t('The recording: {state}', { state: s.title }),
           meanwhile: t('Until it is ready in all sizes, viewers get the show as it was sent.'),
           label: t('Keep it as it was sent'),
-          question: t('Stop for good? The recording then gets no other sizes, and cannot be exported.'),
+          question: t('Stop? Until you transcode it, the recording gets no other sizes, and cannot be exported.'),
           yes: t('Stop'),
         }
       : {

@@ -1,0 +1,65 @@
+package live
+
+import (
+	"slices"
+
+	"github.com/streamgate/streamgate/internal/media/hls"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/ingest/encoder"
+)
+
+// smallBandwidth is that of the small rendition, with its sound.
+const smallBandwidth = smallBitrate + 200_000
+
+// describe makes the head's renditions fit the format of the open take. It adds the small rendition once the picture
+// needs one.
+func (p *packer) describe(f encoder.Format) {
+	renditions := p.to.current().Manifest.Renditions
+	awaitsPicture := !f.HasPicture() && renditions[0].Kind == model.VideoRendition
+	if f == p.format || awaitsPicture {
+		return
+	}
+	p.format = f
+	gainsSmall := p.small == nil && len(renditions) == 1 && needsSmall(f.Picture) && p.to.mayHaveSmall()
+	if gainsSmall {
+		p.awaitWrites()
+	}
+	p.to.update(func(h *hls.Head) {
+		if gainsSmall {
+			addSmall(h)
+		}
+		describeRenditions(h.Manifest.Renditions, f)
+	})
+	if p.next.segment > 0 {
+		p.saveOutline(f)
+	}
+	if p.small == nil && (gainsSmall || len(renditions) > 1) {
+		p.small = p.startSmaller()
+	}
+}
+
+// addSmall adds the small rendition. Up to now, it has the segments and parts of the source.
+func addSmall(h *hls.Head) {
+	source := &h.Manifest.Renditions[0]
+	source.Bandwidth = max(source.Bandwidth, smallBandwidth*3/2) // even if it begins with a still picture
+	small := model.RenditionContent{Rendition: model.Rendition{Name: model.ShowSmall, Kind: model.VideoRendition},
+		Bandwidth: smallBandwidth, Init: source.Init, Segments: slices.Clone(source.Segments)}
+	h.Manifest.Renditions = append(h.Manifest.Renditions, small)
+	h.Parts = append(h.Parts, h.Parts[0])
+}
+
+func describeRenditions(renditions []model.RenditionContent, f encoder.Format) {
+	source := &renditions[0]
+	source.Codecs = f.Codecs()
+	if !f.HasPicture() {
+		return
+	}
+	source.Kind = model.VideoRendition
+	source.Width, source.Height = f.Picture.DisplayWidth(), f.Picture.Height
+	if len(renditions) > 1 {
+		small := &renditions[1]
+		small.Width, small.Height = smallSize(f.Picture)
+		f.Picture.SPS = "\x67\x4d\x40\x1f" // Main profile, level 3.1
+		small.Codecs = f.Codecs()
+	}
+}
