@@ -115,6 +115,9 @@ func (s showVideos) PrepareTranscode(ctx context.Context, v model.Video, size in
 	hasReplacement := err == nil
 	switch {
 	case hasReplacement && next.State != model.Failed:
+		if u, err := s.uploads.Lookup(next.Upload); err == nil && u.Size == size {
+			return nil // it is the recording
+		}
 		return fault.New(op, fault.Conflict, "video %s is already getting a new file, which is %s", v.ID, next.State)
 	case size > s.recordingLimit():
 		return fault.New(op, fault.TooLarge, "the recording has %d bytes, and the limit for uploads is %d: "+

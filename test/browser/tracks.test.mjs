@@ -71,11 +71,28 @@ async function view(t, show) {
 
 const tone = (hertz, filters = '') => ['-af', `aeval=0.2*sin(2*PI*${hertz}*t):c=same${filters}`];
 
+/** Returns a file with this content, which is deleted after the test. */
+function fileWith(t, content) {
+  const dir = mkdtempSync(join(tmpdir(), 'tracks-'));
+  t.after(() => rmSync(dir, { recursive: true }));
+  writeFileSync(join(dir, 'film.flv'), content);
+  return join(dir, 'film.flv');
+}
+
+const flv = (pixels, ...options) =>
+  execFileSync('ffmpeg', [...camera(pixels), ...options, '-f', 'flv', '-'], { maxBuffer: 1 << 28 });
+
+/** Sends tracks that are encoded already. While it encodes, ffmpeg sends nothing until both have begun. */
+function sendFilms(t, show, ...films) {
+  const inputs = films.flatMap((film) => ['-re', '-i', fileWith(t, film)]);
+  startFFmpeg(t, show.rtmp, ['-v', 'error', '-copyts', ...inputs, '-c', 'copy', ...eager]);
+}
+
 test('a microphone that starts late is heard', async (t) => {
   const show = newShow();
   const viewer = await view(t, show);
-  startEncoder(t, show.rtmp, size, ...eager, ...tone(600, ",aselect='gte(t,8)'"));
-  await viewer.sees(320);
+  sendFilms(t, show, flv(size, '-t', '40', ...tone(600, ",aselect='gte(t,14)'")));
+  assert.ok((await viewer.watch.awaitFrames(10)).mediaTime < 14, 'the picture plays before the sound begins');
   await viewer.hears(600);
   await viewer.done();
 });
@@ -118,6 +135,25 @@ test('a show that began without a picture gets one, also for a viewer who goes b
   await viewer.done();
 });
 
+test('a picture that starts late is seen in both sizes, also by a viewer who joins between rare key frames', async (t) => {
+  const show = newShow();
+  const viewer = await view(t, show);
+  const late = ['-vf', "select='gte(t,14)'", '-fps_mode', 'passthrough', '-g', '250'];
+  sendFilms(t, show, flv('854x480', '-t', '50', ...late, ...tone(600)));
+  await viewer.hears(600, 0, 14);
+  const { page } = viewer.watch;
+  await viewer.watch.awaitMediaTime(18);
+  const latecomer = await view(t, show);
+  await latecomer.hears(600);
+  await latecomer.watch.awaitFrames(25);
+  await page.locator('video').hover();
+  await viewer.watch.press('settings');
+  await page.locator('#quality').selectOption({ label: '360p' });
+  await viewer.sees(640);
+  await viewer.done();
+  await latecomer.done();
+});
+
 test('the sound goes on while the picture pauses, also for a viewer who joins then', async (t) => {
   const show = newShow();
   const viewer = await view(t, show);
@@ -145,21 +181,14 @@ test('a hole in 5.1 sound is silence', async (t) => {
 });
 
 test('a slow picture plays, and so does sound that changes between key frames', async (t) => {
-  const dir = mkdtempSync(join(tmpdir(), 'tracks-'));
-  t.after(() => rmSync(dir, { recursive: true }));
-  const flv = (...options) =>
-    execFileSync('ffmpeg', [...camera(size), '-tune', 'film', '-preset', 'veryfast', ...options, '-f', 'flv', '-'], {
-      maxBuffer: 1 << 26,
-    });
+  const slowLater = ['-vf', "select='lt(t,20)+not(mod(n,25))'", '-fps_mode', 'vfr'];
+  const picture = flv(size, '-an', '-t', '40', '-tune', 'film', '-preset', 'veryfast', '-g', '200', ...slowLater);
+  const first = flv(size, '-vn', '-t', '11', ...tone(500));
+  const second = flv(size, '-vn', '-t', '29', '-ar', '32000', '-ac', '2', '-output_ts_offset', '11.1', ...tone(700));
   const afterHeader = 13;
-  const [picture, sound] = ['picture', 'sound'].map((name) => join(dir, `${name}.flv`));
-  writeFileSync(picture, flv('-an', '-t', '40', '-g', '200', '-vf', "select='lt(t,20)+not(mod(n,25))'", '-fps_mode', 'vfr'));
-  const first = flv('-vn', '-t', '11', ...tone(500));
-  const second = flv('-vn', '-t', '29', '-ar', '32000', '-ac', '2', '-output_ts_offset', '11.1', ...tone(700));
-  writeFileSync(sound, Buffer.concat([first, second.subarray(afterHeader)]));
   const show = newShow();
   const viewer = await view(t, show);
-  startFFmpeg(t, show.rtmp, ['-v', 'error', '-re', '-i', picture, '-re', '-i', sound, '-c', 'copy']);
+  sendFilms(t, show, picture, Buffer.concat([first, second.subarray(afterHeader)]));
   await viewer.hears(700, 11, 15); // the next key frame is at 16 s
   await viewer.hears(700, 28);
   await viewer.done();

@@ -121,8 +121,8 @@ func (c *Cutter) addSound(f encoder.Frame) {
 
 // measure notes the distances between the encoder's pictures.
 func (c *Cutter) measure(f encoder.Frame) {
-	if c.latest.Data != nil && !c.latest.Filler && !f.Filler {
-		step := f.At - c.latest.At
+	step := f.At - c.latest.At
+	if c.latest.Data != nil && !c.latest.Filler && !f.Filler && step <= Patience {
 		c.sinceKey += step
 		c.LongestFrame = max(c.LongestFrame, step)
 		c.KeyInterval = max(c.KeyInterval, c.sinceKey)
@@ -222,14 +222,17 @@ func (c *Cutter) endsSegment(beat encoder.Frame) bool {
 	return overruns || (length >= target && beat.Data == nil)
 }
 
-// Flush returns the rest, which ends a segment. The last picture lasts until the sound has ended.
+// Flush returns the rest, which ends a segment. If the sound outlasts the last picture noticeably, that is held.
 func (c *Cutter) Flush() (out []Piece) {
 	if len(c.beats) == 0 {
 		return nil
 	}
 	lastBeat := func() time.Duration { return c.beats[len(c.beats)-1].At.Truncate(time.Millisecond) }
+	end := lastBeat() + max(time.Millisecond, min(c.step, jitter))
 	soundEnd := c.sounds[len(c.sounds)-1].end().Round(time.Millisecond)
-	end := max(lastBeat()+max(time.Millisecond, min(c.step, jitter)), soundEnd)
+	if c.soundOnly || soundEnd > end+jitter {
+		end = max(end, soundEnd)
+	}
 	c.latest.At = end
 	for len(c.sounds) > 1 { // no picture has followed their first frames
 		out = append(out, c.advance(encoder.Frame{At: max(c.sounds[1].since, lastBeat()+time.Millisecond), Key: true})...)
@@ -245,7 +248,6 @@ func (c *Cutter) Flush() (out []Piece) {
 		last.Last = true
 		c.endSegment(end)
 	}
-	last.sound = append(last.sound, c.sounds[0].blocks...)
 	c.beats = nil
 	return out
 }

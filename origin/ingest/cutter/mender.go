@@ -10,11 +10,9 @@ import (
 const (
 	// FillerStep is the time between two pictures that stand in for the encoder's.
 	FillerStep = 250 * time.Millisecond
-	// stillAfter is how long a pause lasts until it needs key frames, for viewers who join.
-	stillAfter = 3 * time.Second
-	// slideStillAfter replaces it for an encoder that only sends changes, such as slides. Each still costs a replay
-	// and two keys there.
-	slideStillAfter = 30 * time.Second
+	// stillAfter is how long a pause lasts until it needs key frames, for viewers who join. Each still uses up two of
+	// the show's keys, so that time doubles with each, for encoders that only send changes, such as slides.
+	stillAfter, maxStillAfter = 3 * time.Second, 30 * time.Second
 )
 
 // phase says where the pictures of a show come from.
@@ -82,11 +80,8 @@ func NewMender(s Start) *Mender {
 	return m
 }
 
-// Add takes a frame, and returns those that are due. It drops frames from before the start.
+// Add takes a frame, and returns those that are due.
 func (m *Mender) Add(f encoder.Frame) []encoder.Frame {
-	if f.At < m.start {
-		return nil
-	}
 	return m.mend(m.aligner.add(f))
 }
 
@@ -131,6 +126,7 @@ func (m *Mender) UseStill(group, still []encoder.Frame) {
 		loop[i] = filler.Mark(f, filler.Still)
 	}
 	m.play(loop)
+	m.stillAfter = min(2*m.stillAfter, maxStillAfter)
 }
 
 func (m *Mender) play(loop []encoder.Frame) {
@@ -189,7 +185,6 @@ func (m *Mender) addPicture(f encoder.Frame) {
 		m.replayed = false
 	case m.phase == looping: // the still has displaced the reference pictures
 		m.replay(f.At)
-		m.stillAfter = slideStillAfter
 	case f.ShownAt() > m.shown: // no B frame is outstanding
 		m.replayForNewSound(f.At)
 	}

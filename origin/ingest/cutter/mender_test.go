@@ -210,6 +210,14 @@ func (o outcome) shifts() (pictures, sound map[time.Duration]time.Duration) {
 			}
 		}
 	}
+	// Sound that outlasts the last picture by a moment ends with it, where the next connection begins.
+	tail := o.sounds[0]
+	for _, b := range tail.blocks {
+		at, isSent := trueTime(b.data)
+		if isSent && tail.duration(b.at) < o.segment+jitter {
+			sound[at] = tail.duration(b.at) - at
+		}
+	}
 	return pictures, sound
 }
 

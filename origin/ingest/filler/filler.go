@@ -70,3 +70,6 @@ func BlackLoop() (loop []encoder.Frame) {
 	}
 	return loop
 }
+
+// IsBlack reports whether a format is that of BlackLoop.
+func IsBlack(p encoder.Picture) bool { return hex.EncodeToString([]byte(p.SPS)) == blackSPS }

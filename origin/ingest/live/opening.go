@@ -15,7 +15,9 @@ const (
 	// probeLength is how much of one track is read while the other may still begin with it. A track that has sent its
 	// configuration is awaited for configuredProbeLength.
 	probeLength, configuredProbeLength = 2 * time.Second, 5 * time.Second
-	maxProbeFrames                     = 4096
+	// priming is how much sound may be left out before the first picture. AAC encoders begin with a block of silence.
+	priming        = 50 * time.Millisecond
+	maxProbeFrames = 4096
 )
 
 // usualSound is the format of the silence for an encoder that says nothing about its sound.
@@ -27,12 +29,13 @@ type opening struct {
 	first          time.Duration  // on the encoder's clock
 	picture, sound bool           // whether the probe has seen a key frame, and sound
 	firstSound     encoder.Sound
+	// continues is true after a rehearsal. Frames from before the first may still arrive, and belong to that.
+	continues bool
 }
 
 // probe reads frames until both tracks have begun, or one is late. It puts back those that a player can use.
 func (b *broadcast) probe() (o opening, err error) {
-	// After a rehearsal, the first frame is the start: earlier ones of the other track may still arrive.
-	continues := len(b.unread) > 0
+	o.continues = len(b.unread) > 0
 	var frames []received
 	size, limit := int64(0), b.show.shows.cfg.MaxBitrate/8*int64(probeLength.Seconds()+burstSeconds)
 	var longestStall time.Duration // a stalled uplink must not be blamed on the key frame interval
@@ -45,8 +48,7 @@ func (b *broadcast) probe() (o opening, err error) {
 		if !f.Key && !o.picture {
 			continue
 		}
-		isEarlier := f.At < o.first && f.At > o.first-cutter.MaxLag
-		if len(frames) == 0 || (isEarlier && !continues && o.lacksTrackOf(f.Frame)) {
+		if len(frames) == 0 || o.beginsWith(f.Frame) {
 			o.first = f.At
 		}
 		o.note(f.Frame)
@@ -64,8 +66,22 @@ func (b *broadcast) probe() (o opening, err error) {
 	return o, nil
 }
 
-func (o *opening) lacksTrackOf(f encoder.Frame) bool {
-	return (f.Sound && !o.sound) || (!f.Sound && !o.picture)
+// beginsWith reports whether a stream begins with the first frame of its second track, instead of that of its first.
+func (o *opening) beginsWith(f encoder.Frame) bool {
+	isFirstOfTrack := (f.Sound && !o.sound) || (!f.Sound && !o.picture)
+	earlier := o.first - f.At
+	switch {
+	case o.continues || !isFirstOfTrack || earlier >= cutter.MaxLag:
+		return false
+	case f.Sound:
+		return earlier > priming
+	}
+	return earlier >= -priming
+}
+
+// excludes reports whether a frame from this long before the start is left out without a warning.
+func (o *opening) excludes(before time.Duration) bool {
+	return before > 0 && (o.continues || before <= priming)
 }
 
 func (o *opening) note(f encoder.Frame) {

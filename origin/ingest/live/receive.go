@@ -71,7 +71,7 @@ func (b *broadcast) rehearse(ctx context.Context, o opening) error {
 	if err != nil {
 		return err
 	}
-	err = b.feed(p, limits{rehearsal: true}, func(f received) bool {
+	err = b.feed(p, o, limits{rehearsal: true}, func(f received) bool {
 		canBeginWith := f.Key && (!f.Sound || !p.mender.Moving())
 		return canBeginWith && (r.isFull() || !b.isRehearsal(f))
 	})
@@ -88,7 +88,7 @@ func (b *broadcast) perform(ctx context.Context, o opening) error {
 	if err != nil {
 		return err
 	}
-	err = b.feed(p, limits{}, func(received) bool {
+	err = b.feed(p, o, limits{}, func(received) bool {
 		return p.next.segment == 0 && b.show.updateCue().rehearses
 	})
 	return cmp.Or(p.close(errors.Is(err, encoder.ErrGone) || errors.Is(err, errTooLong)), err)
@@ -96,7 +96,7 @@ func (b *broadcast) perform(ctx context.Context, o opening) error {
 
 // feed passes frames to a packer, from the first that the probe has put back. If stopsAt is true for a frame, feed
 // puts that frame back and returns nil.
-func (b *broadcast) feed(p *packer, l limits, stopsAt func(received) bool) error {
+func (b *broadcast) feed(p *packer, o opening, l limits, stopsAt func(received) bool) error {
 	l.Config = b.show.shows.cfg
 	l.at = p.start
 	for {
@@ -111,6 +111,9 @@ func (b *broadcast) feed(p *packer, l limits, stopsAt func(received) bool) error
 		f.At = p.timeline.Place(f.Frame, f.waited)
 		if err := l.check(f.Frame); err != nil {
 			return err
+		}
+		if o.excludes(p.start - f.At) {
+			continue
 		}
 		if err := p.add(f.Frame); err != nil {
 			return err

@@ -6,6 +6,7 @@ import (
 	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/ingest/encoder"
+	"github.com/streamgate/streamgate/origin/ingest/filler"
 )
 
 // smallBandwidth is that of the small rendition, with its sound.
@@ -50,6 +51,9 @@ func addSmall(h *hls.Head) {
 
 func describeRenditions(renditions []model.RenditionContent, f encoder.Format) {
 	source := &renditions[0]
+	if filler.IsBlack(f.Picture) && source.Width > 0 { // players that start now keep these sizes when the picture returns
+		return
+	}
 	source.Codecs = f.Codecs()
 	if !f.HasPicture() {
 		return

@@ -58,7 +58,7 @@ type Videos interface {
 	EditShow(ctx context.Context, id model.VideoID, e model.ShowEdit) error
 	// SetShow records a state, and the manifest unless it is nil.
 	SetShow(ctx context.Context, id model.VideoID, state model.ShowState, reason string, m *model.Manifest) error
-	// PrepareTranscode fails if Transcode would leave a video alone. It discards a replacement that has failed.
+	// PrepareTranscode fails if Transcode would not use the file. It discards a replacement that has failed.
 	PrepareTranscode(ctx context.Context, v model.Video, size int64) error
 	// Transcode makes a file the replacement of a video's content.
 	Transcode(ctx context.Context, v model.Video, size int64, file io.Reader) error

@@ -63,6 +63,9 @@ func Frame(ctx context.Context, box Runner, m *model.Manifest, keys Keys, at tim
 	for ; n < len(rc.Segments)-1 && at >= rc.Segments[n].Duration; n++ {
 		at -= rc.Segments[n].Duration
 	}
+	if m.IsShow() { // its frame rate is unknown, and ffmpeg finds nothing after a segment's last frame has begun
+		at = max(0, min(at, rc.Segments[n].Duration-time.Second/2))
+	}
 	film, err := read(ctx, *rc.InitOf(n))
 	if err != nil {
 		return nil, fault.Wrap(op, err)

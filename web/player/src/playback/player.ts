@@ -200,7 +200,7 @@ export class Player {
     this.hls = hls;
     // It is null for a growing video, so that hls.js does not move its viewers to the end of what is ready.
     Object.defineProperty(hls, 'liveSyncPosition', { get: () => this.show.edge });
-    hls.on(Hls.Events.LEVEL_UPDATED, (_, { details }) => this.show.read(details) && this.restart(hls));
+    hls.on(Hls.Events.LEVEL_UPDATED, (_, { details }) => this.show.read(details, hls.levels.length) && this.restart(hls));
     trimBetweenParts(hls, this.video);
     this.reports = new PlaybackReports(this.video, () => this.route(target(url)), this.picture());
     hls.on(Hls.Events.ERROR, (_, data) => this.error(data));

@@ -9,13 +9,15 @@ const delayStep = 0.3;
 const calm = 30_000; // ms
 /** A viewer who is further behind jumps instead of catching up, and one who seeks further back stays there. */
 const farBehind = 4;
+/** A viewer who is this far behind jumps even while playback has stalled. */
+const stuckBehind = 6;
 /** The show goes on while a player starts. For this long, it skips that time, and a stall says nothing about the line. */
 const starting = 3_000; // ms
 /** After the end, a stall of this length within the last seconds means that the missing parts will not come. */
 const stuckAfter = 2_000; // ms
 const lastSeconds = 15;
 
-type Playlist = Pick<LevelDetails, 'live' | 'm3u8' | 'edge' | 'age' | 'partTarget'>;
+type Playlist = Pick<LevelDetails, 'live' | 'm3u8' | 'edge' | 'age' | 'partTarget' | 'renditionReports'>;
 
 export class Show {
   /** Whether the viewer wants to be at the live edge. */
@@ -71,10 +73,14 @@ export class Show {
     return !this.shown || performance.now() - this.shown < starting;
   }
 
-  /** Takes a playlist. Returns true if the encoder has reconnected, which voids the parts that the player knows. */
-  read(playlist: Playlist): boolean {
+  /**
+   * Takes a playlist. Returns true if the player must start again: the encoder has reconnected, which voids the parts
+   * that it knows, or the show has gained a rendition beyond the `known` ones.
+   */
+  read(playlist: Playlist, known: number): boolean {
     const [, run = '', interrupted] = /# run=(\d+) interrupted=(true)?/.exec(playlist.m3u8.slice(-60)) ?? [];
     const renewed = !!run && !!this.run && run !== this.run;
+    const gained = this.running && !this.playlist?.renditionReports && !!playlist.renditionReports && known === 1;
     if (this.running && !run) {
       this.pace(this.video.defaultPlaybackRate);
       this.end = playlist.edge;
@@ -85,7 +91,9 @@ export class Show {
     this.interrupted = !!interrupted;
     this.video.toggleAttribute('data-live', this.running);
     this.video.dispatchEvent(new Event('show'));
-    return renewed;
+    // A change of rendition between rare key frames leaves a hole, at which hls.js waits for ever.
+    if (this.shown && this.behind > stuckBehind) this.keepUp();
+    return renewed || gained;
   }
 
   /** Forgets the playlist, because playback has stopped. */
