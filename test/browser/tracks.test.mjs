@@ -139,13 +139,14 @@ test('a picture that starts late is seen in both sizes, also by a viewer who joi
   const show = newShow();
   const viewer = await view(t, show);
   const late = ['-vf', "select='gte(t,14)'", '-fps_mode', 'passthrough', '-g', '250'];
-  sendFilms(t, show, flv('854x480', '-t', '50', ...late, ...tone(600)));
+  sendFilms(t, show, flv('854x480', '-t', '90', ...late, ...tone(600)));
   await viewer.hears(600, 0, 14);
   const { page } = viewer.watch;
-  await viewer.watch.awaitMediaTime(18);
+  await viewer.watch.awaitMediaTime(19); // key frames are at 14 s, and then every 10 s
   const latecomer = await view(t, show);
   await latecomer.hears(600);
   await latecomer.watch.awaitFrames(25);
+  await page.waitForFunction((v) => v.currentTime % 10 > 7, viewer.video);
   await page.locator('video').hover();
   await viewer.watch.press('settings');
   await page.locator('#quality').selectOption({ label: '360p' });

@@ -73,6 +73,8 @@ var oddStreams = map[string]oddStream{
 	"late picture without notice": {tags: func(t *testing.T) []tag {
 		return edit(edited(8, beginning(pictureTag, 4*time.Second))(t), withoutMetadata)
 	}, flashes: seconds(4, 8), beeps: seconds(0, 8)},
+	"a picture that never comes": {tags: edited(6, func(m *tag) bool { return m.kind != pictureTag }),
+		beeps: seconds(0, 6), warning: "has sent no picture for", seamless: true},
 	"new sound formats": {tags: func(t *testing.T) []tag { return otherSound(t, withBFrames...) },
 		flashes: seconds(0, 10), beeps: seconds(0, 10)},
 	"new sound formats without a picture": {tags: func(t *testing.T) []tag { return otherSound(t, "-vn") },
@@ -243,4 +245,18 @@ func TestRenditionsAndRecordingFollowMostOfTheShow(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestSoundThatIsBehindStaysInSyncFromARehearsalIntoTheShow(t *testing.T) {
+	s := newStage(t)
+	_, _, err := s.CLI().Run(t.Context(), "live", "set", string(s.show.ID), "--rehearse")
+	noError(t, err)
+	tags, e := edit(film(t, 16), behind(soundTag, 1500*time.Millisecond, 0)), s.connect()
+	e.send(t, edit(tags, func(m *tag) bool { return m.due < 3*time.Second }))
+	s.live("start")
+	e.send(t, edit(tags, func(m *tag) bool { return m.due >= 3*time.Second }))
+	e.hangUp(t)
+	session := s.stopped("")
+	length := int(s.listed(session) + 0.5)
+	s.expect("live", s.receive(session, "source/parts.m3u8"), seconds(0, length), seconds(0, length))
 }

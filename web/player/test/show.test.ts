@@ -17,7 +17,7 @@ function watching(since: number, loaded = 100) {
   const stuck = vi.fn();
   const show = new Show(video, stuck);
   const read = (end: string) =>
-    show.read({ live: true, m3u8: `#EXTM3U\n${end}\n`, edge: 100, age: 0, partTarget: 0.5 }, 1);
+    show.read({ live: true, m3u8: `#EXTM3U\n${end}\n`, edge: 100, age: 0, partTarget: 0.5, partList: null }, 1);
   const at = (time: number, event = 'timeupdate') => {
     video.currentTime = time;
     video.dispatchEvent(new Event(event));

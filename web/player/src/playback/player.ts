@@ -71,7 +71,7 @@ export class Player {
   ) {
     video.addEventListener('seeking', () => this.hold());
     video.addEventListener('error', () => this.av1 && this.leaveAV1('device'));
-    this.show = new Show(video, () => this.restartAt(video.currentTime)); // from whole segments
+    this.show = new Show(video, (at) => this.restartAt(at));
     this.tracks = new TrackChange(video, (at) => this.restartAt(at));
   }
 
@@ -243,11 +243,14 @@ export class Player {
     this.restart(this.hls, this.video.played.length > 0 && !this.video.error);
   }
 
+  /** Starts again at a position, with the rendition that the viewer has chosen. */
   private restartAt(at: number): void {
+    const { chosen } = this;
     this.keepPaused();
     this.stop();
     this.position = at; // even in the last second
     this.start(this.master, this.route);
+    if (chosen >= 0) this.hls?.once(Hls.Events.MANIFEST_PARSED, () => this.choose(chosen));
   }
 
   /** Starts again with a new playlist, once hls.js has finished with the old one. */

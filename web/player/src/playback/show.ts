@@ -9,15 +9,15 @@ const delayStep = 0.3;
 const calm = 30_000; // ms
 /** A viewer who is further behind jumps instead of catching up, and one who seeks further back stays there. */
 const farBehind = 4;
-/** A viewer who is this far behind jumps even while playback has stalled. */
-const stuckBehind = 6;
+/** A key frame that is this many seconds old should have been loaded. */
+const keyOverdue = 1.4;
 /** The show goes on while a player starts. For this long, it skips that time, and a stall says nothing about the line. */
 const starting = 3_000; // ms
 /** After the end, a stall of this length within the last seconds means that the missing parts will not come. */
 const stuckAfter = 2_000; // ms
 const lastSeconds = 15;
 
-type Playlist = Pick<LevelDetails, 'live' | 'm3u8' | 'edge' | 'age' | 'partTarget' | 'renditionReports'>;
+type Playlist = Pick<LevelDetails, 'live' | 'm3u8' | 'edge' | 'age' | 'partTarget' | 'renditionReports' | 'partList'>;
 
 export class Show {
   /** Whether the viewer wants to be at the live edge. */
@@ -31,12 +31,13 @@ export class Show {
   private skipped = false;
   private catching = false;
   private end = Infinity; // in seconds, once the show has ended under this viewer
+  private triedKey = -1; // where playback was last restarted
   private endTimer: ReturnType<typeof setTimeout> | undefined;
 
-  /** The element gets the event `show` after each change. `stuck` is called if playback cannot reach the show's end. */
+  /** The element gets the event `show` after each change. If playback is stuck, `stuck` gets the position to restart at. */
   constructor(
     private readonly video: HTMLVideoElement,
-    private readonly stuck: () => void,
+    private readonly stuck: (at: number) => void,
   ) {
     video.addEventListener('waiting', () => this.watchEnd());
     video.addEventListener('timeupdate', () => this.keepUp());
@@ -91,8 +92,7 @@ export class Show {
     this.interrupted = !!interrupted;
     this.video.toggleAttribute('data-live', this.running);
     this.video.dispatchEvent(new Event('show'));
-    // A change of rendition between rare key frames leaves a hole, at which hls.js waits for ever.
-    if (this.shown && this.behind > stuckBehind) this.keepUp();
+    this.watchKeyFrames(playlist);
     return renewed || gained;
   }
 
@@ -122,8 +122,24 @@ export class Show {
     if (at < this.end - lastSeconds) return;
     this.endTimer = setTimeout(() => {
       const stalled = !video.paused && !video.ended && Math.abs(video.currentTime - at) < 0.25;
-      if (stalled && this.end < Infinity) this.stuck();
+      if (stalled && this.end < Infinity) this.stuck(video.currentTime);
     }, stuckAfter);
+  }
+
+  /**
+   * Detects a stall between rare key frames. Browsers drop pictures until they get one, so hls.js waits for ever if it
+   * starts, or changes the rendition, in a segment that has none.
+   */
+  private watchKeyFrames({ partList, edge }: Playlist): void {
+    const { buffered, readyState } = this.video;
+    const keysAreRare = partList?.some((part) => part.index === 0 && !part.independent);
+    const key = partList?.findLast((part) => part.independent && edge - part.start > keyOverdue)?.start;
+    if (!keysAreRare || key === undefined || key < this.triedKey + keyOverdue || !this.following) return;
+    const loaded = buffered.length > 0 && buffered.end(buffered.length - 1) > key;
+    if (loaded || readyState >= HTMLMediaElement.HAVE_FUTURE_DATA) return;
+    this.triedKey = key;
+    const run = this.run;
+    setTimeout(() => this.run === run && this.stuck(key + 0.05)); // once hls.js has finished with the playlist
   }
 
   private follow(following: boolean): void {
