@@ -327,3 +327,14 @@ func TestANewSoundFormatBeginsWithAKeyFrame(t *testing.T) {
 		t.Errorf("%d takes, the last at %v", len(takes), takes[len(takes)-1].Start)
 	}
 }
+
+func TestAnOrdinaryStreamIsNeverHeldBack(t *testing.T) {
+	for _, step := range []time.Duration{17, 33, 40} {
+		m := NewMender(Start{SendsPicture: true, SendsSound: true, Sound: soundFormats[0]})
+		for _, f := range perform(script{}, script{}, step*time.Millisecond, 50, false) {
+			if due := m.Add(f.Frame); len(due) != 1 || due[0].At != f.At {
+				t.Fatalf("with a picture every %d ms, the frame at %v waits", step, f.At)
+			}
+		}
+	}
+}
