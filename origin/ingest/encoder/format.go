@@ -36,8 +36,10 @@ func (p Picture) DisplayWidth() int {
 
 // AAC returns the format of plain AAC-LC with up to six channels.
 func AAC(sampleRate, channels int) Sound {
-	return Sound{Type: mpeg4audio.ObjectTypeAACLC, SampleRate: sampleRate, ChannelConfig: uint8(channels),
-		ChannelCount: channels} //nolint:staticcheck // the parser sets it too, and formats are compared
+	s := Sound{Type: mpeg4audio.ObjectTypeAACLC, SampleRate: sampleRate, ChannelConfig: uint8(channels)}
+	//lint:ignore SA1019 the parser sets it too, and formats are compared
+	s.ChannelCount = channels
+	return s
 }
 
 // HasPicture reports whether there is a video track.
