@@ -82,22 +82,22 @@ func NewMender(s Start) *Mender {
 
 // Add takes a frame, and returns those that are due.
 func (m *Mender) Add(f encoder.Frame) []encoder.Frame {
-	return m.mend(m.aligner.add(f))
+	m.mend(m.aligner.add(f))
+	return m.takeOut()
 }
 
 // Flush returns the rest.
 func (m *Mender) Flush() []encoder.Frame {
-	rest := m.mend(m.aligner.flush())
-	if m.phase == starting && len(rest) > 0 {
-		m.play(filler.BlackLoop())
-		m.addFiller(m.start)
+	m.mend(m.aligner.flush())
+	if m.phase == starting && len(m.out) > 0 {
+		m.startBlack()
 	}
-	return append(rest, m.mend(nil)...)
+	return m.takeOut()
 }
 
 // PictureMissing returns how long fillers have stood in for the picture, or 0 if it is moving.
 func (m *Mender) PictureMissing() time.Duration {
-	if m.phase == repeating || m.phase == looping {
+	if m.paused() {
 		return m.now - m.sent
 	}
 	return 0
@@ -129,13 +129,20 @@ func (m *Mender) UseStill(group, still []encoder.Frame) {
 	m.stillAfter = min(2*m.stillAfter, maxStillAfter)
 }
 
+func (m *Mender) paused() bool { return m.phase == repeating || m.phase == looping }
+
+func (m *Mender) startBlack() {
+	m.play(filler.BlackLoop())
+	m.addFiller(m.start)
+}
+
 func (m *Mender) play(loop []encoder.Frame) {
 	m.phase = looping
 	m.loop = loop
 	m.inLoop = 0
 }
 
-func (m *Mender) mend(due []encoder.Frame) []encoder.Frame {
+func (m *Mender) mend(due []encoder.Frame) {
 	for _, f := range due {
 		m.now = max(m.now, f.At)
 		m.fillUntil(f.At)
@@ -145,6 +152,9 @@ func (m *Mender) mend(due []encoder.Frame) []encoder.Frame {
 			m.addPicture(f)
 		}
 	}
+}
+
+func (m *Mender) takeOut() []encoder.Frame {
 	out := m.out
 	m.out = nil
 	return out
@@ -161,7 +171,7 @@ func (m *Mender) addSound(f encoder.Frame) {
 }
 
 func (m *Mender) addPicture(f encoder.Frame) {
-	paused := m.phase == repeating || m.phase == looping
+	paused := m.paused()
 	if paused && !f.Key && !m.history.Continues(f) { // the encoder has left out pictures, and not only paused
 		m.needsKey = true
 	}
@@ -200,12 +210,11 @@ func (m *Mender) addPicture(f encoder.Frame) {
 func (m *Mender) fillUntil(now time.Duration) {
 	switch {
 	case m.phase == starting && now-m.start > FillerStep:
-		m.play(filler.BlackLoop())
-		m.addFiller(m.start)
+		m.startBlack()
 	case m.phase == moving && now-m.lastEnd() > Patience:
 		m.phase = repeating
 	}
-	for (m.phase == repeating || m.phase == looping) && m.lastEnd()+FillerStep <= now-jitter {
+	for m.paused() && m.lastEnd()+FillerStep <= now-jitter {
 		m.addFiller(m.lastEnd() + FillerStep)
 	}
 }

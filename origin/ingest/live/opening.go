@@ -29,7 +29,7 @@ type opening struct {
 	first          time.Duration  // on the encoder's clock
 	picture, sound bool           // whether the probe has seen a key frame, and sound
 	firstSound     encoder.Sound
-	// continues is true after a rehearsal. Frames from before the first may still arrive, and belong to that.
+	// continues is true after a rehearsal. Its frames can still arrive, with timestamps before first.
 	continues bool
 }
 
@@ -66,7 +66,8 @@ func (b *broadcast) probe() (o opening, err error) {
 	return o, nil
 }
 
-// beginsWith reports whether a stream begins with the first frame of its second track, instead of that of its first.
+// beginsWith reports whether f, the first frame of the track that arrives second, sets the start of the stream.
+// The earlier track does, but the picture wins if the sound leads only by its priming.
 func (o *opening) beginsWith(f encoder.Frame) bool {
 	isFirstOfTrack := (f.Sound && !o.sound) || (!f.Sound && !o.picture)
 	earlier := o.first - f.At

@@ -51,7 +51,8 @@ func addSmall(h *hls.Head) {
 
 func describeRenditions(renditions []model.RenditionContent, f encoder.Format) {
 	source := &renditions[0]
-	if filler.IsBlack(f.Picture) && source.Width > 0 { // players that start now keep these sizes when the picture returns
+	// Players read the sizes only once, so the black filler must not replace those of the real picture.
+	if filler.IsBlack(f.Picture) && source.Width > 0 {
 		return
 	}
 	source.Codecs = f.Codecs()

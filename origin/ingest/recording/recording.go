@@ -107,10 +107,11 @@ func box(kind string, content []byte) []byte {
 // room returns the size of a segment in the file.
 func (f *file) room(s model.Segment) int64 {
 	size := s.Size + boxHeader
+	if len(f.sounds) == 1 { // a single track needs no silence
+		return size
+	}
 	for _, t := range f.sounds {
-		if len(f.sounds) > 1 {
-			size += t.silenceBytes(s.Duration)
-		}
+		size += t.silenceBytes(s.Duration)
 	}
 	return size
 }
@@ -163,7 +164,7 @@ func (f *file) parts(n int) (parts fmp4.Parts, err error) {
 		return nil, err
 	}
 	if err := parts.Unmarshal(plain); err != nil {
-		return nil, fault.As(op, fault.Corrupt, err)
+		return nil, fault.New(op, fault.Corrupt, "segment %d of video %s: %v", n, f.manifest.Video, err)
 	}
 	return parts, nil
 }
