@@ -32,6 +32,7 @@ import (
 	"github.com/streamgate/streamgate/internal/security/secret"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/internal/storage/memo"
 )
 
 // Base holds what every node has, whatever its roles. A node that only transcodes is outside of the
@@ -58,6 +59,8 @@ type Base struct {
 
 	Chains []chains.Chain // that gates may name
 	Gates  gate.Known     // what parsing a gate needs to know about Chains
+
+	parsedGates *memo.Cache[model.Gate]
 
 	Members    *membership.Members  // the nodes of the cluster
 	Neighbours placement.Neighbours // picks nodes to fetch from
@@ -151,11 +154,18 @@ func (b *Base) readChains(*Parts) error {
 		b.Chains = append(b.Chains, chain)
 	}
 	b.Gates = gate.Known{Chains: chains.Confirmations(b.Chains), Registries: chains.Registries(b.Chains), Names: chains.Names(b.Chains)}
+	b.parsedGates = memo.New[model.Gate](maxParsedGateBytes)
 	return nil
 }
 
-// ParseGate parses a gate. It fails if the gate names a chain that is not configured.
-func (b *Base) ParseGate(raw json.RawMessage) (model.Gate, error) { return gate.Parse(raw, b.Gates) }
+// maxParsedGateBytes holds 128 of the longest gates, or some 10,000 usual ones.
+const maxParsedGateBytes = 8 << 20
+
+// ParseGate parses a gate. It fails if the gate names a chain that is not configured. A long allow list takes
+// milliseconds, so the result is cached and shared: do not modify its lists and maps.
+func (b *Base) ParseGate(raw json.RawMessage) (model.Gate, error) {
+	return b.parsedGates.Get(raw, func() (model.Gate, error) { return gate.Parse(raw, b.Gates) })
+}
 
 // LoadCertificate loads a certificate, and loads it again whenever its files change.
 func (b *Base) LoadCertificate(p *Parts, name string, f tlsutil.Files) (*tlsutil.Certs, error) {

@@ -63,7 +63,7 @@ type Config struct {
 	// Origins is told how far the origins' feeds have come, and how far this edge has read their catalogs. It may
 	// be nil.
 	Origins *Origins
-	// TransferAnnounced receives ERC-721 transfers that a watcher's provider announced, and that may
+	// TransferAnnounced receives transfers that a watcher's provider announced, and that may
 	// never reach a journal. It must not block. If nil, they are ignored.
 	TransferAnnounced func(model.OwnershipChange)
 }

@@ -78,7 +78,7 @@ type Feed struct {
 	// wait for; the changes do not wait for it. Set both or neither.
 	Affected        func(changes []model.OwnershipChange) []model.NodeName
 	RefuseInAdvance func(ctx context.Context, changes []model.OwnershipChange) []*v1.Foretold
-	// Announced delivers ERC-721 transfers that are not in the journal yet, for the affected edges. It
+	// Announced delivers transfers that are not in the journal yet, for the affected edges. It
 	// may be nil.
 	Announced <-chan []model.OwnershipChange
 	// Closings returns the newest entry of the origin's feed of closed sessions and sign-outs. Nil for chains.

@@ -9,7 +9,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// When an ERC-721 token that the evidence names or counts leaves its wallet, the right is probably lost. The
+// When a token that the evidence names or counts leaves its wallet, the right is probably lost. The
 // session then holds its responses until the verdict. It stays active and publishes nothing, so the
 // player of a viewer who has a second token sees only a slow response.
 
@@ -26,7 +26,7 @@ const (
 const unnamedToken = "0"
 
 type (
-	// transferAnnounced is an ERC-721 transfer from a provider's log subscription. Its block may
+	// transferAnnounced is a transfer of more than zero, from a provider's log subscription. Its block may
 	// never become canonical, so it only holds responses: it neither grants nor revokes.
 	transferAnnounced struct{ Change model.OwnershipChange }
 	// announcementExpired reports that Config.Patience has passed since a transferAnnounced.
@@ -36,8 +36,8 @@ type (
 func (transferAnnounced) event()   {}
 func (announcementExpired) event() {}
 
-// TransferAnnounced reports an ERC-721 transfer that is not in a journal yet. Sessions whose evidence
-// rests on the token hold their responses. It does not block.
+// TransferAnnounced reports a transfer of more than zero that is not in a journal yet. Sessions whose
+// evidence rests on the token hold their responses. It does not block.
 func (s *Service) TransferAnnounced(c model.OwnershipChange) {
 	if c.Vague() {
 		return
@@ -47,17 +47,25 @@ func (s *Service) TransferAnnounced(c model.OwnershipChange) {
 	}
 }
 
-// restsOn reports whether the evidence names or counts an ERC-721 token. Only those are named by ID. So the zero-amount
-// transfers that strangers can cause in ERC-20 and ERC-1155 contracts never match.
-func (s *State) restsOn(token model.TokenRef) bool {
-	collection := model.TokenRef{Chain: token.Chain, Contract: token.Contract}
-	return slices.Contains(s.evidence.Tokens, token) ||
-		slices.Contains(s.evidence.Tokens, collection) && s.gate.Rule.CountsOnlyERC721(collection)
+// counts reports whether the evidence rests on how many tokens of a contract the wallet has.
+func (s *State) counts(token model.TokenRef) bool {
+	return slices.Contains(s.evidence.Tokens, collectionOf(token))
 }
 
-// takesEvidence reports whether a change takes such a token from its holder.
+func collectionOf(t model.TokenRef) model.TokenRef {
+	return model.TokenRef{Chain: t.Chain, Contract: t.Contract}
+}
+
+// takesEvidence reports whether an announced transfer takes a token that the evidence names or counts.
 func (s *State) takesEvidence(c model.OwnershipChange) bool {
-	if s.published.State != model.Active || c.Token.ID == "" || c.From == c.To || !s.restsOn(c.Token) {
+	named := slices.Contains(s.evidence.Tokens, c.Token)
+	counted := s.counts(c.Token) && s.gate.Rule.Counts(c.Token)
+	return (named || counted) && s.takesFromHolder(c)
+}
+
+// takesFromHolder reports whether a change that the evidence has not seen takes a token from a wallet that it rests on.
+func (s *State) takesFromHolder(c model.OwnershipChange) bool {
+	if s.published.State != model.Active || c.Token.ID == "" || c.From == c.To {
 		return false
 	}
 	loser := c.From
@@ -76,10 +84,17 @@ func (s *State) holdForAnnouncement(c model.OwnershipChange) {
 	}
 }
 
-// holdForChange holds responses until the verdict about a change from a journal. A contract can be
-// both ERC-20 and ERC-721, so a change of token 0 counts only if it was announced as ERC-721.
+// holdForChange holds responses until the verdict about a change from a journal. Such a change has no amount, and
+// strangers can cause transfers of zero in ERC-20 and ERC-1155 contracts. So it begins a hold only for an ERC-721
+// token, and otherwise continues that of an announcement. Token 0 may be ERC-20, because a contract can be both.
 func (s *State) holdForChange(c model.OwnershipChange) {
-	if s.takesEvidence(c) && (c.Token.ID != unnamedToken || s.hold == heldAnnounced) {
+	named, counted := slices.Contains(s.evidence.Tokens, c.Token), s.counts(c.Token)
+	restsOnToken := named || counted
+	if !restsOnToken || !s.takesFromHolder(c) {
+		return
+	}
+	isERC721 := c.Token.ID != unnamedToken && (named || s.gate.Rule.CountsOnlyERC721(collectionOf(c.Token)))
+	if isERC721 || s.hold == heldAnnounced {
 		s.hold = heldAsking
 	}
 }

@@ -77,6 +77,46 @@ func TestSaleOfACountedTokenHoldsResponsesUnlessItsAmountCanBeZero(t *testing.T)
 	}
 }
 
+func TestAnnouncedSaleOfAnAmountHoldsResponsesUntilTheVerdict(t *testing.T) {
+	erc1155 := model.Rule{ERC1155: &model.ERC1155Rule{Chain: 1, Contract: contract, TokenID: "7"}}
+	erc20 := model.Rule{ERC20: &model.ERC20Rule{Chain: 1, Contract: contract}}
+	for name, c := range map[string]struct {
+		rule                 model.Rule
+		announced, journaled string // token ids
+		from, to             model.Wallet
+		held                 bool
+	}{
+		"ERC-20":              {erc20, "0", "0", alice, bob, true},
+		"ERC-20 to her":       {erc20, "0", "0", bob, alice, false},
+		"ERC-1155":            {erc1155, "7", "7", alice, bob, true},
+		"ERC-1155 in a batch": {erc1155, "7", "0", alice, bob, true},
+		"ERC-1155 to her":     {erc1155, "7", "7", bob, alice, false},
+		"another ERC-1155 id": {erc1155, "8", "8", alice, bob, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			underRule(t, &c.rule, "", func(t *testing.T, h *testEdge, g *model.Grant) {
+				change := model.OwnershipChange{Block: block(11), Token: pass(c.announced), From: c.from, To: c.to}
+				h.TransferAnnounced(change)
+				if isHeld(g) != c.held {
+					t.Fatalf("held after the announcement: %t", isHeld(g))
+				}
+				time.Sleep(400 * time.Millisecond) // fake time
+				h.set(func() { h.head = 11 })
+				change.Token.ID = c.journaled
+				h.OwnershipChanged(t.Context(), change)
+				time.Sleep(400 * time.Millisecond)
+				if isHeld(g) != c.held {
+					t.Fatalf("held before the verdict: %t", isHeld(g))
+				}
+				h.hold <- struct{}{}
+				if isHeld(g) || g.Context.Err() != nil {
+					t.Error("responses do not continue, although alice has kept enough")
+				}
+			})
+		})
+	}
+}
+
 func TestHoldWithoutAVerdictEndsInSuspension(t *testing.T) {
 	withEvidence(t, "1", func(t *testing.T, h *testEdge, g *model.Grant) {
 		h.transfer(alice, bob)

@@ -21,6 +21,8 @@ import (
 const (
 	// maxAnnouncedBatches bounds the batches of transfers that wait for the reader of Announced.
 	maxAnnouncedBatches = 64
+	// maxAnnouncedIDs bounds the token ids of one ERC-1155 batch that are announced. The others wait for the journal.
+	maxAnnouncedIDs = 64
 	// handOver is how long a subscription continues while its successor connects.
 	handOver = 2 * time.Second
 	// maxChangesAtOnce is how often in a row the subscription changes without a pause.
@@ -32,9 +34,9 @@ type logFollower interface {
 	FollowLogs(ctx context.Context, f rpc.Filter, ring func([]rpc.Log)) error
 }
 
-// Announced returns the channel of ERC-721 transfers that a provider announced for blocks above the
-// head. Their blocks have no time and may never become canonical. Transfers are dropped while the
-// channel is full. It is never closed.
+// Announced returns the channel of transfers that a provider announced for blocks above the head, if they
+// take something from a wallet. Their blocks have no time and may never become canonical. Transfers
+// are dropped while the channel is full. It is never closed.
 func (w *Watcher) Announced() <-chan []model.OwnershipChange { return w.transfers }
 
 // followLogs keeps a subscription to the logs that viewers depend on until ctx ends, or until it is clear
@@ -99,7 +101,7 @@ func (w *Watcher) followDemand(ctx context.Context, n logFollower) error {
 	return all.Wait()
 }
 
-// logsAnnounced starts the reads that these logs will cause, and passes on their ERC-721 transfers.
+// logsAnnounced starts the reads that these logs will cause, and passes on their transfers.
 func (w *Watcher) logsAnnounced(logs []rpc.Log) {
 	window := w.state.Load().window
 	if len(window) == 0 {
@@ -120,9 +122,7 @@ func (w *Watcher) logsAnnounced(logs []rpc.Log) {
 			continue
 		}
 		blocks[l.BlockHash] = block{Header: rpc.Header{Number: l.BlockNumber, Hash: l.BlockHash}, changes: append(blocks[l.BlockHash].changes, c)}
-		if movesNFT && !c.From.IsZero() {
-			transfers = append(transfers, c)
-		}
+		transfers = append(transfers, losses(c, t)...)
 	}
 	if len(transfers) > 0 {
 		select {
@@ -137,4 +137,22 @@ func (w *Watcher) logsAnnounced(logs []rpc.Log) {
 		}
 		w.prefetchCalls(append(below, b.Header), []block{b})
 	}
+}
+
+// losses returns a log's change once for each token of which it takes something from a wallet. Anybody can cause
+// transfers of zero from another's wallet in most ERC-20 contracts, so these must hold nothing.
+func losses(c model.OwnershipChange, transfers []events.Transfer) (out []model.OwnershipChange) {
+	if c.From.IsZero() || c.From == c.To {
+		return nil
+	}
+	for _, t := range transfers {
+		if t.Kind == events.Used || t.Value.IsZero() || len(out) == maxAnnouncedIDs {
+			continue
+		}
+		if t.Kind == events.ERC1155 {
+			c.Token.ID = t.ID.Dec() // the change of a batch names none
+		}
+		out = append(out, c)
+	}
+	return out
 }

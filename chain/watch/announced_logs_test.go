@@ -3,9 +3,12 @@ package watch_test
 import (
 	"context"
 	"runtime"
+	"slices"
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/ethereum/go-ethereum/crypto"
 
 	"github.com/streamgate/streamgate/chain/rpc"
 	"github.com/streamgate/streamgate/internal/model"
@@ -39,6 +42,43 @@ func TestAnnouncedLogStartsReadsButChangesNoJournal(t *testing.T) {
 	r.readsReach(1)
 	if r.watcher.Journal().Last() != last || r.watcher.View().Head.Hash != head.Hash {
 		t.Error("an announced log changed the journal or the head")
+	}
+}
+
+func TestOnlyAmountsThatLeaveAWalletAreAnnounced(t *testing.T) {
+	holder, other := addr(8), addr(9)
+	r, pass := expecting(t, holder, 0)
+	log := func(event string, data []byte, wallets ...model.Address) rpc.Log {
+		l := rpc.Log{Address: pass.contract, BlockNumber: r.fake.head().Number + 1, BlockHash: model.Hash{0xee}}
+		l.Topics = []model.Hash{model.Hash(crypto.Keccak256([]byte(event)))}
+		for _, w := range wallets {
+			l.Topics = append(l.Topics, model.Hash(append(make([]byte, 12), w[:]...)))
+		}
+		for _, word := range data {
+			l.Data = append(append(l.Data, make([]byte, 31)...), word)
+		}
+		return l
+	}
+	const (
+		erc20  = "Transfer(address,address,uint256)"
+		single = "TransferSingle(address,address,address,uint256,uint256)"
+		batch  = "TransferBatch(address,address,address,uint256[],uint256[])"
+	)
+	r.fake.pushed <- []rpc.Log{
+		log(erc20, []byte{0}, holder, other),
+		log(erc20, []byte{5}, holder, holder),
+		log(erc20, []byte{5}, model.Address{}, holder),
+		log(erc20, []byte{5}, holder, other),
+		log(single, []byte{2, 0}, other, holder, other),
+		log(single, []byte{3, 1}, other, holder, other),
+		log(batch, []byte{64, 192, 3, 4, 5, 6, 3, 1, 0, 2}, other, holder, other), // 1, 0 and 2 of the ids 4, 5 and 6
+	}
+	var ids []string
+	for _, c := range <-r.watcher.Announced() {
+		ids = append(ids, c.Token.ID)
+	}
+	if want := []string{"0", "3", "4", "6"}; !slices.Equal(ids, want) {
+		t.Errorf("announced the tokens %v, want %v", ids, want)
 	}
 }
 

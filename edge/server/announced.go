@@ -2,10 +2,10 @@ package server
 
 import (
 	"context"
+	"encoding/json"
 	"net/http"
 	"time"
 
-	"github.com/streamgate/streamgate/edge/reply"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -49,7 +49,7 @@ func upcomingOf(u *model.Upcoming) upcomingFacts {
 
 // sendAnnouncement sends the facts of an announced video, with this edge's time for the countdown. It waits for
 // missing names, because no first frame is delayed by that, and the page may not ask again for minutes.
-func (s *Server) sendAnnouncement(w http.ResponseWriter, r *http.Request, v *model.PublicVideo) {
+func (s *Server) sendAnnouncement(w http.ResponseWriter, r *http.Request, v *model.PublicVideo) error {
 	access, offer, err := s.accessFacts(r, v)
 	if access.Pending && !wantsNames(r) {
 		s.awaitNames(r)
@@ -63,13 +63,14 @@ func (s *Server) sendAnnouncement(w http.ResponseWriter, r *http.Request, v *mod
 		videoFacts
 		upcomingFacts
 		Gate *announcedGate `json:"gate,omitempty"`
-		Now  time.Time      `json:"now"`
-	}{videoFacts: factsOf(v), upcomingFacts: upcomingOf(v.Upcoming), Now: time.Now().UTC()}
+	}{videoFacts: factsOf(v), upcomingFacts: upcomingOf(v.Upcoming)}
+	var rule json.RawMessage
 	if err == nil { // it may have no gate yet
 		out.Gate, out.Offer = &announcedGate{s.opensToAll(v), access}, offer
+		rule = v.Gate
 	}
 	if v.Poster != nil {
 		out.Poster = posterPath(v.ID)
 	}
-	reply.JSON(w, http.StatusOK, out)
+	return s.shared.sendWithTime(w, r, out, rule)
 }

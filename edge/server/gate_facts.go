@@ -10,7 +10,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
-	"github.com/streamgate/streamgate/internal/model/gate"
 )
 
 // namesTimeout bounds how long a request waits for names and sales, if it asks to.
@@ -28,8 +27,8 @@ type gateSummary struct {
 // gateFacts is what anybody may know about the gate of a video.
 type gateFacts struct {
 	gateSummary
-	Rule      any      `json:"rule"`
-	Contracts []string `json:"contracts"`
+	Rule      json.RawMessage `json:"rule"` // nil: sharedAnswers fills it in
+	Contracts []string        `json:"contracts"`
 }
 
 // gateInList is the gate of a video in a list.
@@ -60,8 +59,8 @@ func (s *Server) summaryOf(g model.Gate) gateSummary {
 	return gateSummary{Words: s.Words(g), Summary: gateinfo.English.Sentence(needs), Needs: needs, Pending: pending}
 }
 
-func (s *Server) listedGate(g model.Gate, raw json.RawMessage) gateInList {
-	return gateInList{Public: gate.IsPublic(raw), gateSummary: s.summaryOf(g)}
+func (s *Server) listedGate(g model.Gate) gateInList {
+	return gateInList{Public: g.Public, gateSummary: s.summaryOf(g)}
 }
 
 // accessFacts returns the gate of a video, and its offer, which is nil if there is none.
@@ -71,11 +70,7 @@ func (s *Server) accessFacts(r *http.Request, v *model.PublicVideo) (gateFacts, 
 	if err != nil {
 		return gateFacts{}, nil, fault.As(op, fault.Internal, err)
 	}
-	rule, err := gate.Redact(v.Gate)
-	if err != nil {
-		return gateFacts{}, nil, fault.As(op, fault.Internal, err)
-	}
-	out := gateFacts{gateSummary: s.summaryOf(g), Rule: rule, Contracts: []string{}}
+	out := gateFacts{gateSummary: s.summaryOf(g), Contracts: []string{}}
 	offer, pending := s.offerOf(g, v.Offer)
 	if (out.Pending || pending) && wantsNames(r) {
 		s.awaitNames(r)

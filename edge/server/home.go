@@ -64,13 +64,13 @@ func (s *Server) listedVideos(w http.ResponseWriter, r *http.Request) error {
 		if err != nil {
 			continue // of a later release
 		}
-		one := listedFacts{v.ID, v.Title, v.Duration.Seconds(), "", v.CreatedAt.UTC(), s.listedGate(g, v.Gate), v.Series}
+		one := listedFacts{v.ID, v.Title, v.Duration.Seconds(), "", v.CreatedAt.UTC(), s.listedGate(g), v.Series}
 		if v.Poster != nil {
 			one.Poster = posterPath(v.ID)
 		}
 		out.Videos = append(out.Videos, one)
 	}
-	return sendRevalidated(w, r, out)
+	return s.shared.send(w, r, out, nil)
 }
 
 // openedFacts is whether the viewer's wallet may watch a listed video.

@@ -9,7 +9,6 @@ import (
 
 	"github.com/streamgate/streamgate/edge/pages/home"
 	"github.com/streamgate/streamgate/edge/pages/watchpage"
-	"github.com/streamgate/streamgate/edge/reply"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -65,7 +64,7 @@ func (s *Server) series(w http.ResponseWriter, r *http.Request) error {
 		videos[i] = episodeOf(e)
 		videos[i].Gate = gates[e.Gate]
 	}
-	return sendRevalidated(w, r, struct {
+	return s.shared.send(w, r, struct {
 		ID          model.SeriesID `json:"id"`
 		Title       string         `json:"title"`
 		Description string         `json:"description,omitempty"`
@@ -73,7 +72,7 @@ func (s *Server) series(w http.ResponseWriter, r *http.Request) error {
 		Count       int            `json:"count"`
 		Next        string         `json:"next_page_token,omitempty"`
 		More        bool           `json:"more,omitempty"`
-	}{one.ID, one.Title, one.Description, videos, len(one.Episodes), next, one.More})
+	}{one.ID, one.Title, one.Description, videos, len(one.Episodes), next, one.More}, nil)
 }
 
 // seriesOfVideo answers GET /v1/videos/{video}/series with the video's place and the next episode, or with 204 if the
@@ -107,7 +106,7 @@ func (s *Server) seriesOfVideo(w http.ResponseWriter, r *http.Request) error {
 	if out.Position < out.Count {
 		out.Next = new(episodeOf(seen.Episodes[out.Position]))
 	}
-	return sendRevalidated(w, r, out)
+	return s.shared.send(w, r, out, nil)
 }
 
 // seriesPage sends the page of a series.
@@ -144,17 +143,7 @@ func (s *Server) gateOf(raw json.RawMessage) *gateInList {
 	if err != nil {
 		return nil
 	}
-	return new(s.listedGate(g, raw))
+	return new(s.listedGate(g))
 }
 
 func posterPath(id model.VideoID) string { return "/v1/videos/" + string(id) + "/poster.jpg" }
-
-// sendRevalidated sends JSON that caches may keep, but must revalidate.
-func sendRevalidated(w http.ResponseWriter, r *http.Request, v any) error {
-	b, err := json.Marshal(v)
-	if err != nil {
-		return fault.As("edge/server.sendRevalidated", fault.Internal, err)
-	}
-	reply.NewFile("application/json", reply.Hash(b), b).Send(w, r, "public, no-cache")
-	return nil
-}

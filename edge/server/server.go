@@ -89,6 +89,7 @@ type Server struct {
 	limits   *overload.AddressLimits
 	past     pastEdges
 	better   betterEdges
+	shared   sharedAnswers
 
 	reconnects listener.Reconnects
 
@@ -149,6 +150,7 @@ func newServer(cfg Config, parts Parts) (*Server, error) {
 		// machine.
 		hsts: public.Hostname() != "localhost"}
 	s.Log = s.Log.Named("server")
+	s.shared = newSharedAnswers()
 	s.stopping, s.stop = context.WithCancel(context.Background())
 	s.limits = overload.NewAddressLimits(s.Load.Percent, s.Sessions.Crowded)
 	cfg.Look.NoHome = parts.Home == nil

@@ -1,7 +1,6 @@
 package server
 
 import (
-	"encoding/json"
 	"net/http"
 
 	"github.com/streamgate/streamgate/edge/reply"
@@ -63,14 +62,12 @@ func factsOf(v *model.PublicVideo) videoFacts {
 
 // video sends a video's public facts.
 func (s *Server) video(w http.ResponseWriter, r *http.Request) error {
-	const op = "edge/server.video"
 	v, err := s.publicVideo(r.Context(), model.VideoID(r.PathValue("video")))
 	if err != nil {
 		return err
 	}
 	if v.Upcoming != nil {
-		s.sendAnnouncement(w, r, v)
-		return nil
+		return s.sendAnnouncement(w, r, v)
 	}
 	access, offer, err := s.accessFacts(r, v)
 	if err != nil {
@@ -94,13 +91,7 @@ func (s *Server) video(w http.ResponseWriter, r *http.Request) error {
 	if p := v.Manifest.Sprites; p != nil {
 		out.Sprites = &spriteFacts{Width: p.Width, Height: p.Height, Playlist: v.Manifest.Named("sprites") + "/index.m3u8"}
 	}
-	b, err := json.Marshal(out)
-	if err != nil {
-		return fault.As(op, fault.Internal, err)
-	}
-	// Caches may keep the facts, but must revalidate them, because the gate may change.
-	reply.NewFile("application/json", reply.Hash(b), b).Send(w, r, "public, no-cache")
-	return nil
+	return s.shared.send(w, r, out, v.Gate)
 }
 
 // poster sends the poster that anybody may see.

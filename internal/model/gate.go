@@ -157,6 +157,19 @@ func (r Rule) CountsOnlyERC721(contract TokenRef) bool {
 	return unique && !fungible
 }
 
+// Counts reports whether the rule counts a token: any of an ERC-721 or ERC-20 contract, or its id of an ERC-1155 one.
+func (r Rule) Counts(token TokenRef) bool {
+	counts := false
+	r.walk(func(r Rule) {
+		ref, _ := r.contract()
+		if ref.Chain == token.Chain && ref.Contract == token.Contract {
+			namesID := r.ERC1155 != nil && r.ERC1155.TokenID == token.ID
+			counts = counts || r.ERC721 != nil || r.ERC20 != nil || namesID
+		}
+	})
+	return counts
+}
+
 // contract returns the contract of the rule itself.
 func (r Rule) contract() (TokenRef, bool) {
 	switch {

@@ -16,6 +16,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/memo"
 )
 
 const (
@@ -58,6 +59,7 @@ type Home struct {
 	watchers Watchers
 	once     singleflight.Group
 	answers  *lru.Cache[model.Wallet, answers]
+	public   *memo.Cache[bool] // by gate
 
 	mu       sync.Mutex // guards the rest
 	byOrigin map[model.NodeName]originList
@@ -76,7 +78,8 @@ type originList struct {
 // New returns an empty Home.
 func New(o Origins, l Lister, w Watchers) *Home {
 	known, _ := lru.New[model.Wallet, answers](maxWallets) // fails only for a size below 1
-	return &Home{origins: o, lister: l, watchers: w, answers: known, byOrigin: map[model.NodeName]originList{}}
+	return &Home{origins: o, lister: l, watchers: w, answers: known, public: memo.New[bool](maxGateBytes),
+		byOrigin: map[model.NodeName]originList{}}
 }
 
 // Changed reports that the catalog of an origin has changed: the next caller gets a new list.

@@ -28,7 +28,7 @@ func (h *Home) Opened(ctx context.Context, w model.Wallet) ([]model.ListedVideo,
 	if time.Since(known.at) > answersTTL {
 		known = answers{}
 	}
-	if missing := gatesWithout(list, known); len(missing) > 0 {
+	if missing := h.gatesWithout(list, known); len(missing) > 0 {
 		asked := h.once.DoChan("wallet "+w.String(), func() (any, error) { return h.ask(context.WithoutCancel(ctx), w, list) })
 		select {
 		case r := <-asked:
@@ -42,7 +42,7 @@ func (h *Home) Opened(ctx context.Context, w model.Wallet) ([]model.ListedVideo,
 	}
 	out := make([]model.GateAnswer, len(list))
 	for i, v := range list {
-		if out[i] = known.byGate[string(v.Gate)]; gate.IsPublic(v.Gate) {
+		if out[i] = known.byGate[string(v.Gate)]; h.isPublic(v.Gate) {
 			out[i] = model.GateAnswer{Known: true, Admits: true}
 		}
 	}
@@ -53,7 +53,7 @@ func (h *Home) Opened(ctx context.Context, w model.Wallet) ([]model.ListedVideo,
 func (h *Home) ask(ctx context.Context, w model.Wallet, list []model.ListedVideo) (answers, error) {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	gates := gatesWithout(list, answers{})
+	gates := h.gatesWithout(list, answers{})
 	got, err := h.watchers.DecideGates(ctx, gates, w)
 	if err != nil {
 		return answers{}, err
@@ -67,14 +67,22 @@ func (h *Home) ask(ctx context.Context, w model.Wallet, list []model.ListedVideo
 }
 
 // gatesWithout lists the gates that have no answer yet, each once. Public ones need none.
-func gatesWithout(list []model.ListedVideo, known answers) (out []json.RawMessage) {
+func (h *Home) gatesWithout(list []model.ListedVideo, known answers) (out []json.RawMessage) {
 	seen := map[string]bool{}
 	for _, v := range list {
-		if _, ok := known.byGate[string(v.Gate)]; ok || seen[string(v.Gate)] || gate.IsPublic(v.Gate) {
+		if _, ok := known.byGate[string(v.Gate)]; ok || seen[string(v.Gate)] || h.isPublic(v.Gate) {
 			continue
 		}
 		seen[string(v.Gate)] = true
 		out = append(out, v.Gate)
 	}
 	return out
+}
+
+// maxGateBytes limits the gates of which isPublic keeps the answer: some 5,000 usual ones.
+const maxGateBytes = 4 << 20
+
+func (h *Home) isPublic(raw json.RawMessage) bool {
+	public, _ := h.public.Get(raw, func() (bool, error) { return gate.IsPublic(raw), nil }) // never fails
+	return public
 }

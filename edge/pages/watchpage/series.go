@@ -36,6 +36,9 @@ func (s *Site) variant(name, heading string) []byte {
 	return bytes.Replace(b, []byte(headingTag), []byte(`<h1 id="heading">`+html.EscapeString(heading)+`</h1>`), 1)
 }
 
+// maxSeriesBytes limits the pages of series in memory, of some 10 KB each.
+const maxSeriesBytes = 4 << 20
+
 // Series sends the page of a series.
 func (s *Site) Series(w http.ResponseWriter, r *http.Request, edges []string, series SeriesPage) error {
 	p := s.home
@@ -51,7 +54,9 @@ func (s *Site) Series(w http.ResponseWriter, r *http.Request, edges []string, se
 	if service, after, found := bytes.Cut(rest, []byte("</title>")); found {
 		b = bytes.Join([][]byte{before, []byte(series.head(string(service))), after}, nil)
 	}
-	p.File = reply.NewFile("text/html; charset=utf-8", reply.Hash(b), b)
+	p.File, _ = s.series.Get(b, func() (*reply.File, error) { // never fails
+		return reply.NewFile("text/html; charset=utf-8", reply.Hash(b), b), nil
+	})
 	return p.send(w, r, edges)
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/edge/reply"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/net/webfile"
+	"github.com/streamgate/streamgate/internal/storage/memo"
 )
 
 // policy is the Content-Security-Policy of the page. hls.js plays from blob: URLs and runs in a
@@ -36,6 +37,7 @@ type Site struct {
 	assets        map[string]*reply.File // by path
 	// previews makes the watch page of a video whose title is known.
 	previews *previews
+	series   *memo.Cache[*reply.File] // compressed pages, by their HTML
 }
 
 // page is an HTML file.
@@ -49,7 +51,7 @@ type page struct {
 // New reads the pages, embed.js and everything below assets/. It serves the compressed forms that
 // the build made (name.gz, name.br), and compresses other files itself.
 func New(from fs.FS, look Look) (*Site, error) {
-	s := &Site{assets: map[string]*reply.File{}}
+	s := &Site{assets: map[string]*reply.File{}, series: memo.New[*reply.File](maxSeriesBytes)}
 	logo, err := look.logo()
 	if err != nil {
 		return nil, fault.Wrap("edge/pages/watchpage.New", err)

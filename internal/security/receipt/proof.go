@@ -17,6 +17,8 @@ const (
 	clockSkew = 30 * time.Second
 	// maxSession is the longest session that can be configured.
 	maxSession = 24 * time.Hour
+	// maxDigestedBytes limits the gates whose digests a Signer keeps: 64 of the longest.
+	maxDigestedBytes = 4 << 20
 )
 
 // Prove signs, as a watcher, that a wallet passes a gate. Origins require this proof before they
@@ -31,7 +33,7 @@ func (s *Signer) Prove(gate json.RawMessage, w model.Wallet, login model.Hash, v
 	if !v.Allowed {
 		return model.Receipt{}, fault.New(op, fault.Invalid, "%s does not pass the gate", w)
 	}
-	digest, err := GateDigest(gate)
+	digest, err := s.digests.Get(gate, func() (string, error) { return GateDigest(gate) })
 	if err != nil {
 		return model.Receipt{}, fault.Wrap(op, err)
 	}

@@ -22,6 +22,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/storage/compat"
+	"github.com/streamgate/streamgate/internal/storage/memo"
 )
 
 // Signer signs receipts for a node. Safe for concurrent use.
@@ -29,6 +30,7 @@ type Signer struct {
 	node    model.NodeName
 	current func() *tls.Certificate
 	text    atomic.Pointer[certText] // cached, so that all receipts share one string
+	digests *memo.Cache[string]      // of gates
 }
 
 type certText struct {
@@ -42,7 +44,7 @@ func NewSigner(node model.NodeName, current func() *tls.Certificate) (*Signer, e
 	if _, ok := current().PrivateKey.(*ecdsa.PrivateKey); !ok {
 		return nil, fault.New("internal/security/receipt.NewSigner", fault.Invalid, "key of the node certificate is %T, want ECDSA", current().PrivateKey)
 	}
-	return &Signer{node: node, current: current}, nil
+	return &Signer{node: node, current: current, digests: memo.New[string](maxDigestedBytes)}, nil
 }
 
 // Sign returns the receipt with node, certificate and signature.
