@@ -311,6 +311,10 @@ bench-startup: setup build web/node_modules/.installed ## time to the first fram
 bench-live: setup build ## a show from camera to screen beside mediamtx, its cut-off and its cost; 15 minutes; FLAGS="-only delay -length 1m"
 	test/bench/live/run.sh $(FLAGS)
 
+.PHONY: bench-premiere
+bench-premiere: setup build ## how fast 500 viewers start at one edge, after waiting and unannounced, and what waiting costs; FLAGS="-viewers 100"
+	test/bench/run.sh premiere $(FLAGS)
+
 .PHONY: bench-home
 bench-home: setup build web/node_modules/.installed ## time until the home page says which of 100 videos on ten chains a wallet opens; FLAGS
 	test/browser/install.sh
@@ -331,7 +335,7 @@ bench-viewers: setup build ## cost of as many viewers as one edge admits, up to 
 	test/bench/run.sh viewers -n $(N) $(FLAGS)
 
 .PHONY: bench-scale
-bench-scale: setup build ## cost of 100 simulated edges with 100,000 sessions at one origin and one watcher, embedded and with PostgreSQL; FLAGS="-edges 10 -sessions 10000"
+bench-scale: setup build ## cost of 100 simulated edges with 100,000 sessions at one origin and one watcher, embedded and with PostgreSQL; FLAGS="-edges 10 -sessions 10000", FLAGS=-premiere
 	test/bench/run.sh scale $(FLAGS)
 
 .PHONY: bench-dns

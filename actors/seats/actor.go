@@ -127,7 +127,7 @@ func (a *shell) evict(ef evict) {
 		return // the edge left, and its seats with it
 	}
 	if !ef.Closed {
-		a.s.log.Info("too many sessions for a token: newest one loses its seat", zap.String("peer", string(ef.To)), zap.String("session", string(ef.Seat.Session)))
+		a.s.log.Info("too many sessions for a token: one loses its seat", zap.String("peer", string(ef.To)), zap.String("session", string(ef.Seat.Session)))
 	}
 	if err := a.s.asker.Tell(context.Background(), n, kit.Seats, &v1.SeatLost{Seats: []*v1.SeatHeld{toWire(ef.Seat)}, Closed: ef.Closed}); err != nil {
 		a.s.log.Error("eviction not sent", zap.String("peer", string(ef.To)), zap.Error(err))
@@ -157,12 +157,13 @@ func seatsFromWire(in ...*v1.SeatHeld) ([]Seat, error) {
 		case limit == 0 || limit > maxLimit:
 			return nil, fault.At(op, fault.Invalid, "limit", "limit is %d seats, want 1 to %d", limit, maxLimit)
 		default:
-			out = append(out, Seat{Key: key, Session: model.SessionID(session), Opened: time.UnixMilli(m.GetOpenedMillis()), Limit: int(limit)})
+			out = append(out, Seat{Key: key, Session: model.SessionID(session), Opened: time.UnixMilli(m.GetOpenedMillis()), Limit: int(limit),
+				Waiting: m.GetWaiting()})
 		}
 	}
 	return out, nil
 }
 
 func toWire(s Seat) *v1.SeatHeld {
-	return &v1.SeatHeld{Key: s.Key, Session: string(s.Session), OpenedMillis: s.Opened.UnixMilli(), Limit: uint32(s.Limit)}
+	return &v1.SeatHeld{Key: s.Key, Session: string(s.Session), OpenedMillis: s.Opened.UnixMilli(), Limit: uint32(s.Limit), Waiting: s.Waiting}
 }

@@ -39,6 +39,7 @@ type output struct {
 type fakeSessions struct{}
 
 func (fakeSessions) Holds(model.SessionID) bool { return true }
+func (fakeSessions) Waits(model.SessionID) bool { return false }
 func (fakeSessions) SeatLost(id model.SessionID, closed bool) {
 	clustertest.Say(output{Lost: id, Closed: closed, At: time.Now().UnixNano()})
 }

@@ -9,5 +9,5 @@
 // A session gets a seat only from the key's owner, and keeps it while the owner cannot be reached.
 // While the cluster is partitioned, both halves grant seats. After it heals there may be too many,
 // and the newest sessions lose theirs. "Newest" is by the clock of the edge that opened the
-// session.
+// session. A session that waits for the start of a video gives up its seat to one that plays or is newer.
 package seats

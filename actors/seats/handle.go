@@ -27,11 +27,13 @@ const (
 	maxClaimPause = 100 * time.Millisecond
 )
 
-// Sessions are the sessions of this edge. Both methods may be called concurrently and must not block.
+// Sessions are the sessions of this edge. All methods may be called concurrently and must not block.
 type Sessions interface {
 	// Holds reports whether a session still exists and may have a seat. It is called every second for
 	// each seat.
 	Holds(id model.SessionID) bool
+	// Waits reports whether a session waits for the start of its video, and has not played yet.
+	Waits(id model.SessionID) bool
 	// SeatLost reports that a session lost its seat. The session must claim another one or, if it was
 	// closed on another edge, end.
 	SeatLost(id model.SessionID, closed bool)
@@ -81,8 +83,11 @@ func (s *Seats) Claim(ctx context.Context, id model.SessionID, opened time.Time,
 	if s.keepsSeat(id, keys, limit) {
 		return true, nil
 	}
+	s.mu.Lock()
+	of := s.sessions
+	s.mu.Unlock()
 	for _, k := range keys {
-		seat := Seat{Key: k, Session: id, Opened: opened.Truncate(time.Millisecond), Limit: limit}
+		seat := Seat{Key: k, Session: id, Opened: opened.Truncate(time.Millisecond), Limit: limit, Waiting: of.Waits(id)}
 		granted, err := s.claim(ctx, seat)
 		if err != nil {
 			s.metrics.claimed("failed", start)

@@ -111,7 +111,7 @@ func TestNewestSessionsLoseTheirSeatsAfterAPartition(t *testing.T) {
 				rt.Fatalf("%s: limit %d, but these sessions have seats: %v", key, limit, got)
 			}
 			for _, seat := range before[key] {
-				first := slices.IndexFunc(got, func(o Seat) bool { return older(seat, o) <= 0 })
+				first := slices.IndexFunc(got, func(o Seat) bool { return byRank(seat, o) <= 0 })
 				if first < 0 {
 					first = len(got)
 				}

@@ -264,7 +264,7 @@ func (w *simulation) seats(key string) []Seat {
 			}
 		}
 	}
-	return slices.SortedFunc(maps.Values(found), older)
+	return slices.SortedFunc(maps.Values(found), byRank)
 }
 
 // calm ends all failures and delivers the next reports.

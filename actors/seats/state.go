@@ -34,12 +34,25 @@ type Seat struct {
 	Session model.SessionID
 	Opened  time.Time // in whole milliseconds
 	Limit   int       // seats per token of the gate
+	Waiting bool      // the session has not played yet
 }
 
-// older orders the seats of a key: the sessions opened first keep theirs.
-func older(a, b Seat) int {
-	return cmp.Or(a.Opened.Compare(b.Opened), cmp.Compare(a.Session, b.Session))
+// byRank orders the seats of a key, those first that are kept longest. Sessions that play go by their age. Among
+// waiting ones the newest comes first, because it is on the device that the viewer has turned to.
+func byRank(a, b Seat) int {
+	age := cmp.Or(a.Opened.Compare(b.Opened), cmp.Compare(a.Session, b.Session))
+	switch {
+	case a.Waiting && b.Waiting:
+		return -age
+	case a.Waiting:
+		return 1
+	case b.Waiting:
+		return -1
+	}
+	return age
 }
+
+func heldByRank(a, b *heldSeat) int { return byRank(a.Seat, b.Seat) }
 
 // heldSeat is a seat as its owner knows it. While a session moves to another edge, its seat is on both.
 type heldSeat struct {
@@ -96,7 +109,7 @@ func (s *State) apply(now time.Time, e event) []effect {
 	case edgesChanged:
 		s.edgesChanged(now, e)
 	case claimed:
-		out = append(out, s.claimed(now, e))
+		out = s.claimed(now, e)
 	case reported:
 		out = s.reported(now, e)
 	case freed:
@@ -174,32 +187,6 @@ func (s *State) hasAllReports(now time.Time) bool {
 	return true
 }
 
-// claimed answers a claim. Claiming the same seat again succeeds.
-func (s *State) claimed(now time.Time, e claimed) answer {
-	ed := s.sender(e.From, e.Incarnation)
-	switch {
-	case ed == nil || !ed.present:
-		return answer{Wait: true} // the two edges have different views
-	case ed.freed[e.Seat.Session] >= e.Round && e.Round > 0:
-		return answer{} // outdated: the session has already freed it
-	}
-	seats := s.seats[e.Seat.Key]
-	t := seats[e.Seat.Session]
-	switch {
-	case t != nil:
-		t.Limit = e.Seat.Limit
-	case len(seats) >= limit(seats, e.Seat.Limit):
-		return answer{}
-	case !s.hasAllReports(now), s.count >= maxSeats:
-		return answer{Wait: true}
-	default:
-		t = s.add(e.Seat)
-	}
-	s.locate(t, e.From, e.Round, now)
-	s.checkExcess(e.Seat.Key, now)
-	return answer{Granted: true}
-}
-
 // reported handles one part of an edge's report.
 func (s *State) reported(now time.Time, e reported) []effect {
 	ed := s.sender(e.From, e.Incarnation)
@@ -225,7 +212,7 @@ func (s *State) reported(now time.Time, e reported) []effect {
 		if t == nil {
 			t = s.add(seat)
 		}
-		t.Limit = seat.Limit
+		t.Limit, t.Waiting = seat.Limit, seat.Waiting
 		s.locate(t, e.From, e.Round, now)
 		s.checkExcess(seat.Key, now)
 	}
@@ -312,7 +299,7 @@ func (s *State) checkExcess(key string, now time.Time) {
 	}
 }
 
-// evictExcess evicts the newest seats of keys that have too many. First it waits until all edges with
+// evictExcess evicts the last seats of keys that have too many. First it waits until all edges with
 // such seats have reported, or the grace period ends, because some of the seats may be free by now.
 func (s *State) evictExcess(now time.Time) []effect {
 	var out []effect
@@ -323,13 +310,19 @@ func (s *State) evictExcess(now time.Time) []effect {
 		}
 		delete(s.excess, key)
 		seats := s.seats[key]
-		list := slices.SortedFunc(maps.Values(seats), func(a, b *heldSeat) int { return older(a.Seat, b.Seat) })
+		list := slices.SortedFunc(maps.Values(seats), heldByRank)
 		for _, t := range list[limit(seats, 0):] {
-			for _, n := range slices.Sorted(maps.Keys(t.locations)) {
-				out = append(out, evict{To: n, Seat: t.Seat})
-				s.removeFrom(t, n)
-			}
+			out = append(out, s.evict(t)...)
 		}
+	}
+	return out
+}
+
+// evict takes a seat away, on every edge that has it.
+func (s *State) evict(t *heldSeat) (out []effect) {
+	for _, n := range slices.Sorted(maps.Keys(t.locations)) {
+		out = append(out, evict{To: n, Seat: t.Seat})
+		s.removeFrom(t, n)
 	}
 	return out
 }

@@ -48,6 +48,7 @@ type shell struct {
 	cancelQuestion context.CancelFunc      // nil while none is under way
 	announcement   *time.Timer             // ends the hold for an announced transfer; nil without one
 	announced      *model.OwnershipChange  // that transfer
+	started        chan struct{}           // closed at the video's start; nil unless a grant waits for that
 	grantCtx       *grantContext           // of the active grant
 	cancelGrant    context.CancelCauseFunc // nil while no grant is active
 }
@@ -97,6 +98,7 @@ func (a *shell) apply(c actor.Context, e event) {
 		a.storeGrant(a.st.published) // nothing changes for the viewer, but origins want a recent proof
 	}
 	a.updateHold()
+	a.updateWait()
 	a.e.setAwaitsGate(a.st.awaitsGate())
 	if !a.st.asking {
 		a.endQuestion() // frees its context
@@ -134,6 +136,8 @@ func (a *shell) carryOut(c actor.Context, effects []effect) {
 				return
 			}
 			a.publish(ef.Status)
+		case reportPlay:
+			a.reportPlay()
 		case admit:
 			a.admit()
 		case refuse:
@@ -155,6 +159,7 @@ func (a *shell) carryOut(c actor.Context, effects []effect) {
 // closed, so a reloaded player keeps the session that it just opened.
 func (a *shell) admit() {
 	a.admitted = true
+	a.updateWait() // the caller counts on Service.Waiting
 	if oldest := a.s.index.admit(a.e, a.mostSessions()); oldest != nil {
 		a.s.send(oldest, closed{Detail: "the wallet opened a newer session and reached its limit"})
 	}
@@ -213,6 +218,8 @@ func (a *shell) cleanUp() {
 		a.storeGrant(status{State: model.Closed, Reason: reasonClosed})
 	}
 	a.freeSeat()
+	a.e.upcoming.Store(false)
+	a.s.countWaiting(a.e)
 	a.e.closeSubscriptions()
 	if a.st.over() && !a.forgotten {
 		a.s.keepEnded(a.e)

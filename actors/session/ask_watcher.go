@@ -58,6 +58,7 @@ func (a *shell) ask(ef ask) {
 		return
 	}
 	a.mayHaveSeat = a.mayHaveSeat || seats > 0
+	a.e.waits.Store(a.st.stage != playing) // the claim of a seat reads it
 	lane := a.s.routine
 	switch {
 	case ef.Urgent:

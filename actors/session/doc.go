@@ -15,6 +15,7 @@
 //   - a suspended or revoked session becomes active again when its right is confirmed. Only
 //     expiry and closing are final;
 //   - a session in use is renewed in place while its login lasts (renew.go);
+//   - a session may wait for an announced video, whose start asks no watcher (waiting.go);
 //   - an edit that leaves the gate as it is asks no watcher. A new gate has more time than
 //     Config.Patience (gate_patience.go).
 //

@@ -25,6 +25,8 @@ type (
 		Sites   []model.Site
 		File    int           // number of the current file, whose gate this is
 		Earlier []earlierGate // shared like Gate
+		// Upcoming is true if the video is announced, but not published.
+		Upcoming bool
 		// OffSite is true if the session plays on a page of a site that is not one of Sites.
 		OffSite bool
 		Since   time.Time // any change was made after this moment; zero for just now
@@ -59,7 +61,9 @@ type (
 	videoChanged struct {
 		Version uint64
 		Removed bool
-		Since   time.Time // as in gateLoaded
+		// Unplayable is true if the video is not published. It may have been removed, or its announcement changed.
+		Unplayable bool
+		Since      time.Time // as in gateLoaded
 	}
 	// videoChangesMissed reports that this edge may have missed a change of the video.
 	videoChangesMissed struct {

@@ -7,16 +7,19 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// CatalogChanged reports that a video has a newer version in the catalog, or was removed. Its
-// sessions are decided again if the gate has changed, or end if the video was removed. If Videos.Facts
-// answers from a cache, drop the video there first.
-func (s *Service) CatalogChanged(video model.VideoID, version uint64, removed bool) {
+// removedDetail is the detail of a session whose video was unpublished or deleted.
+const removedDetail = "the video was removed"
+
+// CatalogChanged reports that a video has a newer version in the catalog, which may be unplayable. Its sessions are
+// decided again if the gate has changed. Those of an unplayable video end, unless they wait for it and it is still
+// announced. If Videos.Facts answers from a cache, drop the video there first.
+func (s *Service) CatalogChanged(video model.VideoID, version uint64, unplayable bool) {
 	s.gates.announce(video, version)
 	es, since := s.index.ofVideo(video), s.changedSince()
 	for _, e := range es {
-		s.send(e, videoChanged{Version: version, Removed: removed, Since: since})
+		s.send(e, videoChanged{Version: version, Unplayable: unplayable, Since: since})
 	}
-	if !removed && len(es) > 0 {
+	if len(es) > 0 {
 		s.loadGate(video, version, since)
 	}
 }
@@ -75,6 +78,12 @@ func (s *State) useGate(now time.Time, e gateLoaded) []effect {
 	if e.Version < s.newestVersion || s.hasGate && e.Version <= s.version && !s.gateInDoubt {
 		return nil // outdated, or the current one
 	}
+	if e.Upcoming && !s.hasGate {
+		s.stage = awaitingStart
+	}
+	if e.Upcoming && s.stage != awaitingStart { // unpublished, and announced again
+		return s.finish(now, model.Closed, reasonClosed, removedDetail)
+	}
 	sameGate, before := bytes.Equal(s.raw, e.Raw), s.gate
 	if s.hasGate && !sameGate {
 		s.gateChanged = true
@@ -109,8 +118,8 @@ func (s *State) keepAnswer(now time.Time) []effect {
 // videoChanged ends the session if the video was removed. Otherwise the session waits for the
 // new gate.
 func (s *State) videoChanged(now time.Time, e videoChanged) []effect {
-	if e.Removed {
-		return s.finish(now, model.Closed, reasonClosed, "the video was removed")
+	if e.Removed || (e.Unplayable && s.stage != awaitingStart) {
+		return s.finish(now, model.Closed, reasonClosed, removedDetail)
 	}
 	if e.Version <= s.newestVersion {
 		return nil

@@ -155,8 +155,9 @@ func (s *Service) gateOf(ctx context.Context, video model.VideoID) (gateLoaded, 
 	if err != nil {
 		return gateLoaded{}, err
 	}
+	upcoming := v.Upcoming != nil
 	if known, ok := s.gates.parsed.Get(video); ok && known.Version == v.Version && bytes.Equal(known.Raw, v.Gate) && slices.Equal(known.Sites, v.Sites) &&
-		known.File == v.Manifest.Number() {
+		known.File == v.Manifest.Number() && known.Upcoming == upcoming {
 		return known, nil
 	}
 	g, err := s.cfg.Gate(v.Gate)
@@ -164,7 +165,8 @@ func (s *Service) gateOf(ctx context.Context, video model.VideoID) (gateLoaded, 
 		// The catalog has accepted this gate, so the error is ours, not the viewer's.
 		return gateLoaded{}, fault.As("actors/session.gateOf", fault.Internal, err)
 	}
-	loaded := gateLoaded{Version: v.Version, Raw: v.Gate, Gate: &g, Sites: v.Sites, File: v.Manifest.Number(), Earlier: s.earlierGates(&v)}
+	loaded := gateLoaded{Version: v.Version, Raw: v.Gate, Gate: &g, Sites: v.Sites, File: v.Manifest.Number(), Earlier: s.earlierGates(&v),
+		Upcoming: upcoming}
 	s.gates.parsed.Add(video, loaded)
 	return loaded, nil
 }

@@ -71,7 +71,7 @@ func (s *State) noteDuringEdit(now time.Time, e event) {
 		s.patient = false // the wait is over
 	}
 	switch e := e.(type) {
-	case gateLoaded, videoChanged, videoChangesMissed, chainWentStale, chainRecovered, decisionFailed, renewed:
+	case gateLoaded, videoChanged, videoChangesMissed, chainWentStale, chainRecovered, decisionFailed, renewed, mediaRequested:
 	case transferAnnounced, announcementExpired: // they only hold responses; a real transfer follows as tokenMoved
 	case decided:
 		s.answerStands = s.answerStands && e.Verdict.Allowed

@@ -38,6 +38,7 @@ func (a *shell) publish(st status) {
 	info := model.SessionInfo{
 		Session: a.e.id, Video: a.e.video, State: st.State, Reason: st.Reason, Detail: st.Detail,
 		Node: a.s.cfg.Node, ExpiresAt: a.st.expires.Round(0).UTC(), Receipt: a.receipt,
+		Upcoming: a.st.stage == awaitingStart,
 	}
 	if st.Reason == reasonLost {
 		info.Transfer = a.transfer
@@ -65,7 +66,7 @@ func (a *shell) storeGrant(st status) {
 		Chains: st.Chains, MaxStaleness: st.MaxStaleness, Receipt: a.receipt, Site: a.e.site, File: a.e.file,
 	}
 	if st.State == model.Active {
-		g.Login = a.e.login
+		g.Login, g.Wait = a.e.login, a.waitOf()
 		g.Proof = cmp.Or(a.e.preview, a.st.evidence.Proof)
 		if a.cancelGrant == nil {
 			a.grantCtx = &grantContext{}

@@ -122,6 +122,8 @@ type Service struct {
 	alarms sharedtimer.Clock // rings the alarms of all sessions
 	ticks  atomic.Int64      // ticks of Run since the start: a cheap clock
 
+	waiting atomic.Int64 // see Waiting
+
 	tasks *task.Set // questions, and loading of gates
 
 	asking   singleflight.Group // identical questions share an answer

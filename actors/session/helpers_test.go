@@ -50,7 +50,8 @@ type testEdge struct {
 	gate             string       // JSON of a gate that is not public
 	sites            []model.Site // that may show the videos
 	removed          bool
-	file             int // number of the current file
+	upcoming         bool // the video is only announced
+	file             int  // number of the current file
 	earlier          []model.EarlierFile
 	decide           func(ctx context.Context) (model.Verdict, error) // nil: decided by holders
 	answer           func(w model.Wallet) model.Verdict               // nil: decided by holders
@@ -266,6 +267,9 @@ func (h *testEdge) Facts(_ context.Context, id model.VideoID) (model.PublicVideo
 		raw = json.RawMessage(`"public"`)
 	}
 	v := model.PublicVideo{ID: id, Version: h.version, Gate: raw, Sites: h.sites, Manifest: &model.Manifest{Cut: h.file}, Earlier: h.earlier}
+	if h.upcoming {
+		v.Upcoming = &model.Upcoming{}
+	}
 	for _, e := range h.earlier {
 		v.Previous = append(v.Previous, &model.Manifest{Cut: e.Number})
 	}

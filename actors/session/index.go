@@ -36,11 +36,14 @@ type entry struct {
 	used     atomic.Int64 // when the viewer last used it, in Service.ticks
 	followed atomic.Bool  // it has had a subscriber
 	idle     atomic.Bool  // as origins were last told
+	waits    atomic.Bool  // its stage is not playing
+	upcoming atomic.Bool  // it is open, and its video has not started
 
 	mu          sync.Mutex // guards what follows
 	subscribers map[chan model.SessionInfo]struct{}
 	aliases     []model.Ticket // other tickets of the session that are in the table, oldest first
 	over        bool           // ended or removed: info is final
+	counted     bool           // in Service.waiting
 	atEnd       func()         // runs when over becomes true
 	isRemoved   bool
 	removedCh   chan struct{} // closed when isRemoved becomes true; nil until somebody waits
@@ -140,8 +143,8 @@ func (x *index) add(e *entry, perWallet, perEdge int) error {
 	return nil
 }
 
-// admit counts an opened session for its wallet. It returns the wallet's oldest session if there are
-// now more than perWallet.
+// admit counts an opened session for its wallet. If there are now more than perWallet, it returns the
+// wallet's oldest waiting session, or else its oldest one.
 func (x *index) admit(e *entry, perWallet int) (oldest *entry) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -156,8 +159,9 @@ func (x *index) admit(e *entry, perWallet int) (oldest *entry) {
 	ofWallet.opening--
 	ofWallet.admitted = append(ofWallet.admitted, e)
 	if len(ofWallet.admitted) > perWallet {
-		oldest = ofWallet.admitted[0]
-		ofWallet.admitted = slices.Delete(ofWallet.admitted, 0, 1)
+		i := max(0, slices.IndexFunc(ofWallet.admitted, func(o *entry) bool { return o != e && o.waits.Load() }))
+		oldest = ofWallet.admitted[i]
+		ofWallet.admitted = slices.Delete(ofWallet.admitted, i, i+1)
 	}
 	return oldest
 }

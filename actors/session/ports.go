@@ -34,8 +34,9 @@ type Vouchers interface {
 	Voucher(ctx context.Context, id model.VoucherID) (model.Voucher, error)
 }
 
-// Videos returns the public facts of a video, NotFound if there is no such video. If they are older
-// than an announced version, the caller asks again.
+// Videos returns the public facts of a video, NotFound if there is no such video. Those of an announced video have
+// Upcoming, and a Manifest with only the number of its file. If they are older than a reported version, the caller asks
+// again.
 type Videos interface {
 	Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, error)
 }

@@ -26,6 +26,7 @@ func (s *Service) reportPresence() {
 		if e.idle.Swap(idle) == idle {
 			continue
 		}
+		s.countWaiting(e)
 		r := model.Report{Type: model.ViewingResumed, Time: time.Now(), Session: e.id, Video: e.video, Open: time.Since(e.opened)}
 		if idle {
 			r.Type = model.ViewingIdle

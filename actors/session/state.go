@@ -75,6 +75,7 @@ type State struct {
 	rechecking  bool // the question is a routine recheck, whose answer may take longer
 	right       right
 	hold        holdState
+	stage       stage
 
 	renewable    bool // its end may move
 	answerStands bool // while the gate is being loaded: no question is needed if it is the same
@@ -127,7 +128,12 @@ func (s *State) apply(now time.Time, e event) []effect {
 	s.noteDuringEdit(now, e)
 	switch e := e.(type) {
 	case gateLoaded:
+		if s.isStart(e) {
+			return s.start(now, e)
+		}
 		return s.useGate(now, e)
+	case mediaRequested:
+		return s.mediaRequested()
 	case fileMissing:
 		return s.fileMissing(now, e)
 	case decided:

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/streamgate/streamgate/internal/process/processors"
 	"github.com/streamgate/streamgate/internal/process/sharedtick"
 )
 
@@ -66,6 +67,7 @@ type Load struct {
 	wait     float64    // average, as a share of lastingDelay
 	late     float64    // average share of late packets
 	peak     float64    // the highest recent value of late, as a share of oftenLate; at most 1
+	future   futureLoad
 	full     bool
 	reported int // Percent when changed was last closed
 	changed  chan struct{}
@@ -75,16 +77,16 @@ type Load struct {
 func NewLoad(maxEgress int64) *Load {
 	l := &Load{changed: make(chan struct{}), pace: newPace()}
 	l.SetMaxEgress(maxEgress)
+	l.future.sample(sampleInterval, usage{processors: processors.Available()}, maxEgress)
 	return l
 }
 
 // SetMaxEgress changes the bandwidth of NewLoad.
 func (l *Load) SetMaxEgress(bytes int64) { l.maxEgress.Store(bytes) }
 
-// Enter lets a new viewer in. If many arrive while processors or watchers are busy, it waits for a
-// moment. It returns false if that is not enough, or if ctx ends: the viewer should go to
-// another edge.
-func (l *Load) Enter(ctx context.Context) bool { return l.pace.enter(ctx) }
+// Enter lets a new viewer in. If many arrive while processors or watchers are busy, they wait in order. It returns
+// false if that takes too long, or if ctx ends: the viewer should go to another edge, or return later.
+func (l *Load) Enter(ctx context.Context, a Arrival) bool { return l.pace.enter(ctx, a) }
 
 // Late notes that no watcher answered in time for a new viewer. It reports whether the reason may be
 // that too many arrive.
@@ -131,6 +133,7 @@ func (l *Load) sample(period time.Duration, u usage) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	l.future.sample(period, u, l.maxEgress.Load())
 	l.used += smoothing * (used - l.used)
 	l.wait += lastingSmoothing * (min(u.waiting(period, lastingDelay), 1) - l.wait)
 	l.late += lateSmoothing * (u.late*min(u.wanted(period), 1) - l.late) // on a nearly idle edge, a single burst is most of the packets
@@ -138,7 +141,8 @@ func (l *Load) sample(period time.Duration, u usage) {
 	was, most := l.full, max(l.used, l.wait/crowded)
 	l.full = most >= 1 || l.full && most >= notFull
 	l.pace.adapt(second{waiting: u.waiting(period, fullDelay), least: slowest * u.processors * max(1-l.used, 0.05),
-		most: fastest * u.processors * l.room(), processors: u.processors, full: l.full})
+		most: fastest * u.processors * l.room(), processors: u.processors, full: l.full,
+		relaxed: max(used, u.wanted(period)) < relaxed})
 	if p := l.percent(); l.full != was || p >= l.reported+notableChange || p <= l.reported-notableChange {
 		l.reported = p
 		close(l.changed)

@@ -101,7 +101,7 @@ func TestAudienceGrowsOnlyToWhatTheEdgeCanServe(t *testing.T) {
 		l, watching := NewLoad(0), 0
 		for second := range 600 {
 			for range arrivals {
-				if !l.Full() && l.pace.turn(time.Now()) <= maxWait {
+				if !l.Full() && getsATurn(l.pace) {
 					watching++
 				}
 				time.Sleep(time.Second / arrivals)
@@ -181,5 +181,30 @@ func TestBurstsOfPacketsDoNotSlowDownANearlyIdleEdge(t *testing.T) {
 	}
 	if !math.IsInf(l.pace.aSecond, 1) {
 		t.Errorf("%.0f new viewers a second, want no limit", l.pace.aSecond)
+	}
+}
+
+func TestRoomForWaitingIsWhatCurrentViewersLeave(t *testing.T) {
+	for name, c := range map[string]struct {
+		maxEgress int64
+		steady    usage
+		want      int
+	}{
+		"an idle edge":        {0, usage{processors: 2}, 720},
+		"one core is in use":  {0, usage{processors: 2, cpu: time.Second}, 320},
+		"both are":            {0, usage{processors: 2, cpu: 2 * time.Second}, 0},
+		"100 Mbit/s":          {12_500_000, usage{processors: 2}, 30},
+		"60 of them are used": {12_500_000, usage{processors: 2, sent: 7_500_000}, 10},
+	} {
+		l := NewLoad(c.maxEgress)
+		for range steadySamples {
+			l.sample(time.Second, c.steady)
+		}
+		for range 5 { // many sign in at once
+			l.sample(time.Second, usage{processors: 2, cpu: 2 * time.Second, sent: c.maxEgress})
+		}
+		if got := l.RoomForWaiting(); got != c.want {
+			t.Errorf("%s: room for %d, want %d", name, got, c.want)
+		}
 	}
 }

@@ -1,7 +1,6 @@
 package overload
 
 import (
-	"context"
 	"math"
 	"sync"
 	"time"
@@ -21,6 +20,9 @@ const (
 	// responses waited.
 	faster = 1.05
 	back   = 1.25
+	// relaxed is the share of the processors, used or waited for, below which an edge has time to spare. Its pace
+	// then doubles each second, whatever happened before.
+	relaxed = 0.6
 	// slowest is the least pace for each processor if the edge is otherwise idle, in viewers a second:
 	// they need a tenth of it. The fuller the edge, the lower it is.
 	slowest = 20
@@ -33,11 +35,6 @@ const (
 	trickle = 0.1
 	// unlimited is the pace from which there is no limit.
 	unlimited = 1000
-	// together is how many new viewers may come at once, whatever the pace.
-	together = 16
-	// maxWait is how long a new viewer may wait for a turn. Those who would wait longer are refused
-	// at once, so that they can go to another edge.
-	maxWait = 1500 * time.Millisecond
 	// manyLate is the share of new viewers for whom no watcher answers in time that lowers the pace too,
 	// if there are at least fewLate of them in a second: a single slow decision means nothing.
 	manyLate = 0.1
@@ -50,6 +47,8 @@ type pace struct {
 	mu            sync.Mutex    // guards the rest
 	aSecond       float64       // +Inf without a limit
 	next          time.Time     // the next turn
+	queue         queue         // of those who wait for a turn
+	timer         *time.Timer   // runs while somebody does
 	before        float64       // the pace before responses waited
 	waited        int           // for how many seconds in a row responses have waited
 	retrySchedule retrySchedule // of refused viewers
@@ -58,42 +57,11 @@ type pace struct {
 	admitted, late int // in the last second
 }
 
-func newPace() *pace { return &pace{aSecond: math.Inf(1), again: returning} }
-
-// enter waits for a new viewer's turn. It returns false if that would take too long, or if ctx ends.
-func (p *pace) enter(ctx context.Context) bool {
-	wait := p.turn(time.Now())
-	if wait <= 0 || wait > maxWait {
-		return wait <= 0
-	}
-	t := time.NewTimer(wait)
-	defer t.Stop()
-	select {
-	case <-t.C:
-		return true
-	case <-ctx.Done():
-		return false
-	}
-}
-
-// turn takes the next turn, unless it is more than maxWait away, and returns how far away it is.
-func (p *pace) turn(now time.Time) time.Duration {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if math.IsInf(p.aSecond, 1) {
-		p.admitted++
-		return 0
-	}
-	each := time.Duration(float64(time.Second) / p.aSecond)
-	if earliest := now.Add(-(together - 1) * each); p.next.Before(earliest) {
-		p.next = earliest
-	}
-	wait := p.next.Sub(now)
-	if wait <= maxWait {
-		p.next = p.next.Add(each)
-		p.admitted++
-	}
-	return wait
+func newPace() *pace {
+	p := &pace{aSecond: math.Inf(1), again: returning}
+	p.timer = time.AfterFunc(maxWait, p.releaseDue)
+	p.timer.Stop()
+	return p
 }
 
 // second is what a pace depends on.
@@ -102,6 +70,7 @@ type second struct {
 	least, most float64 // pace; most does not count while it is high
 	processors  float64
 	full        bool // the edge takes no new viewers
+	relaxed     bool // it has time to spare
 }
 
 // adapt sets the pace after each second.
@@ -119,20 +88,36 @@ func (p *pace) adapt(s second) {
 			p.slow(s.least)
 		}
 	default:
-		p.waited = 0
-		if p.aSecond < p.before {
-			p.aSecond *= back
-		} else if p.aSecond *= faster; p.aSecond >= unlimited {
-			p.aSecond = math.Inf(1)
-		}
+		p.speedUp(s.relaxed)
 	}
-	if s.most < unhurried*fastest*s.processors {
+	hasTime := s.relaxed && !s.full
+	if !hasTime && s.most < unhurried*fastest*s.processors {
 		p.aSecond = min(p.aSecond, max(s.most, s.least*trickle))
 	}
 	if p.again = returning * s.processors; !math.IsInf(p.aSecond, 1) {
 		p.again = max(p.again, p.aSecond) // refused viewers return at least as fast as new ones get in
 	}
 	p.admitted, p.late = 0, 0
+	if soonest := time.Now().Add(p.interval()); p.next.After(soonest) {
+		p.next = soonest
+	}
+	p.release()
+}
+
+// speedUp raises the pace after a second in which no response waited. The caller holds p.mu.
+func (p *pace) speedUp(relaxed bool) {
+	p.waited = 0
+	switch {
+	case relaxed:
+		p.aSecond *= 2
+	case p.aSecond < p.before:
+		p.aSecond *= back
+	default:
+		p.aSecond *= faster
+	}
+	if p.aSecond >= unlimited {
+		p.aSecond = math.Inf(1)
+	}
 }
 
 // slow lowers the pace, but not below least. The caller holds p.mu.

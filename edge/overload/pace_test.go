@@ -3,6 +3,7 @@ package overload
 import (
 	"context"
 	"math"
+	"slices"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -26,7 +27,7 @@ func crowd(p *pace, aSecond, seconds int, waiting func(second, in int) float64) 
 		for range aSecond {
 			all.Go(func() {
 				begun := time.Now()
-				ok := p.enter(context.Background())
+				ok := p.enter(context.Background(), Arrival{})
 				mu.Lock()
 				defer mu.Unlock()
 				if a.longest = max(a.longest, time.Since(begun)); ok {
@@ -50,6 +51,12 @@ func crowd(p *pace, aSecond, seconds int, waiting func(second, in int) float64) 
 	return a
 }
 
+// getsATurn adds a viewer who never leaves the queue, and reports whether it took them.
+func getsATurn(p *pace) bool {
+	_, place := p.join(Arrival{})
+	return place != nil
+}
+
 // calm returns a second of an edge whose responses have not waited for long.
 func calm(waiting, least float64) second {
 	return second{waiting: waiting, least: least, most: fastest * 2, processors: 2}
@@ -59,7 +66,7 @@ func TestCalmEdgeLetsAWholeSchoolInAtOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p, begun := newPace(), time.Now()
 		for range 5000 {
-			if !p.enter(t.Context()) {
+			if !p.enter(t.Context(), Arrival{}) {
 				t.Fatal("a viewer was refused")
 			}
 		}
@@ -112,7 +119,7 @@ func TestFullEdgeOpensSlowly(t *testing.T) {
 		p.adapt(second{waiting: 1, least: 3, processors: 2, full: true})
 		let := 0
 		for range 1000 {
-			if p.turn(time.Now()) <= maxWait {
+			if getsATurn(p) {
 				let++
 			}
 		}
@@ -132,7 +139,7 @@ func TestLateWatchersLowerThePace(t *testing.T) {
 	p := newPace()
 	second := func(late int) (limited bool) {
 		for range 20 {
-			p.turn(time.Now())
+			p.join(Arrival{})
 		}
 		for range late {
 			p.wasLate()
@@ -153,15 +160,64 @@ func TestViewerWhoLeavesLosesTheTurn(t *testing.T) {
 		p := newPace()
 		p.adapt(second{waiting: 1, least: 2, processors: 2, full: true})
 		for range together {
-			p.enter(t.Context())
+			p.enter(t.Context(), Arrival{})
 		}
 		ctx, cancel := context.WithCancel(t.Context())
 		got := make(chan bool, 1)
-		go func() { got <- p.enter(ctx) }()
+		go func() { got <- p.enter(ctx, Arrival{}) }()
 		synctest.Wait()
 		cancel()
 		if <-got {
 			t.Error("a viewer who left got in")
+		}
+	})
+}
+
+func TestCrowdWithNoOtherEdgeGetsInInOrderAndEarlyViewersLast(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const early, viewers = 20, 500
+		p := newPace()
+		p.adapt(second{least: 20, most: fastest * 2, processors: 2, full: true})
+		for range together {
+			p.enter(t.Context(), Arrival{})
+		}
+		var all sync.WaitGroup
+		admitted := make([]time.Time, early+viewers)
+		for i := range admitted {
+			all.Go(func() {
+				if p.enter(t.Context(), Arrival{LastResort: true, Early: i < early}) {
+					admitted[i] = time.Now()
+				}
+			})
+			synctest.Wait()
+		}
+		for range 5 { // 20, 40, 80, 160 and 320 a second
+			time.Sleep(time.Second)
+			p.adapt(second{least: 20, processors: 2, relaxed: true})
+		}
+		all.Wait()
+		inTurn := slices.Concat(admitted[early:], admitted[:early])
+		if inTurn[0].IsZero() || !slices.IsSortedFunc(inTurn, time.Time.Compare) {
+			t.Errorf("viewers were refused or overtaken: %v", inTurn)
+		}
+	})
+}
+
+func TestNobodyWaitsLongerThanThePageDoes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p, begun := newPace(), time.Now()
+		p.adapt(second{least: 2, most: fastest * 2, processors: 2, full: true})
+		var all sync.WaitGroup
+		for range 1000 {
+			all.Go(func() { p.enter(t.Context(), Arrival{LastResort: true}) })
+		}
+		synctest.Wait()
+		if queued := p.queue.len(); queued > 60 {
+			t.Errorf("%d wait, although 2 a second get in", queued)
+		}
+		all.Wait()
+		if took := time.Since(begun); took != maxWaitLastResort || p.queue.len() != 0 {
+			t.Errorf("the last one had an answer after %v, and %d are left", took, p.queue.len())
 		}
 	})
 }

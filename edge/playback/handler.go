@@ -114,7 +114,7 @@ type Handler struct {
 	hints     *prefetchHints
 	clock     clock
 	returning returningPlayers
-	blocked   atomic.Int64 // requests that wait for a show
+	blocked   atomic.Int64 // requests that wait for a show or a start
 
 	cdnPlaylists *cdnPlaylists
 	whole        *wholeCaptions
@@ -180,6 +180,9 @@ func (a *answer) serve() (outcome string, err error) {
 		return "", errTooManyRequests
 	}
 	timeDecision(a.w.Header(), time.Since(begun))
+	if err := a.awaitStart(); err != nil {
+		return "", err
+	}
 
 	// Locate.
 	video, err := a.Facts.Video(a.r.Context(), a.grant.Video)
@@ -208,6 +211,7 @@ func (a *answer) serve() (outcome string, err error) {
 		return "", fault.New(op, fault.NotFound, "this video has no such file")
 	}
 
+	a.notePlay()
 	if o.kind == segmentObject && !a.usesCDN(a.grant.Video, m) {
 		a.countSegment(m, current)
 	}

@@ -54,7 +54,7 @@ func (a *answer) followShow(m *model.Manifest) (*model.Manifest, error) {
 			patience = min(patience, interruptedWait)
 		}
 		if left := patience - time.Since(begun); left > 0 && a.Stopping.Err() == nil {
-			if err := a.block(view, left); err != nil {
+			if err := a.block(view.Outdated, left); err != nil {
 				return nil, err
 			}
 		} else if k := a.object.kind; k == keyObject || k == initObject || k == partsObject && view.Interrupted {
@@ -126,14 +126,14 @@ func directives(r *http.Request) (segment, part int, ok bool) {
 	return segment, part, ok
 }
 
-// block waits for a newer view. A viewer who loses the right meanwhile is refused at once.
-func (a *answer) block(view *live.View, longest time.Duration) error {
+// block waits for a change, such as a newer view. A viewer who loses the right meanwhile is refused at once.
+func (a *answer) block(changed <-chan struct{}, longest time.Duration) error {
 	a.blocked.Add(1)
 	defer a.blocked.Add(-1)
 	timer := time.NewTimer(longest)
 	defer timer.Stop()
 	select {
-	case <-view.Outdated:
+	case <-changed:
 	case <-timer.C:
 	case <-a.Stopping.Done():
 	case <-a.grant.Context.Done():

@@ -11,7 +11,7 @@ import (
 )
 
 // publicVideo returns a published video, or an announced one, which has Upcoming and an empty manifest. It is for
-// describing videos: sessions, media and keys use Facts, which knows only published ones.
+// describing videos: media and keys use Facts, which knows only published ones.
 func (s *Server) publicVideo(ctx context.Context, id model.VideoID) (*model.PublicVideo, error) {
 	v, err := s.Facts.Video(ctx, id)
 	if err == nil || fault.KindOf(err) != fault.NotFound || s.Directory == nil || id.IsPreview() {

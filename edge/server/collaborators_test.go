@@ -244,6 +244,7 @@ func (f *fakes) CloseAs(id model.SessionID, v model.Viewer) error {
 	return nil
 }
 
+func (f *fakes) Waiting() int                 { return 0 }
 func (f *fakes) Crowded() bool                { return false }
 func (f *fakes) SignOut(v model.Viewer) error { f.signedOut.Store(&v); return nil }
 func (f *fakes) SignedOut(l model.LoginID) bool {

@@ -20,6 +20,7 @@ import (
 	"github.com/streamgate/streamgate/edge/access/pairing"
 	"github.com/streamgate/streamgate/edge/access/signin"
 	"github.com/streamgate/streamgate/edge/content/cache"
+	"github.com/streamgate/streamgate/edge/overload"
 	"github.com/streamgate/streamgate/edge/playback"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -40,6 +41,7 @@ type fakes struct {
 	data  []byte
 }
 
+func (f *fakes) Waiting() int                              { return 0 }
 func (f *fakes) Crowded() bool                             { return false }
 func (f *fakes) SignedOut(model.LoginID) bool              { return false }
 func (f *fakes) Grant(model.Ticket) *model.Grant           { return f.grant }
@@ -76,7 +78,8 @@ type fakeLoad struct {
 
 func (l *fakeLoad) Percent() int                                                 { return int(l.Load()) }
 func (l *fakeLoad) Full() bool                                                   { return l.Load() >= 100 }
-func (l *fakeLoad) Enter(context.Context) bool                                   { return !l.crowded.Load() }
+func (l *fakeLoad) Enter(context.Context, overload.Arrival) bool                 { return !l.crowded.Load() }
+func (l *fakeLoad) RoomForWaiting() int                                          { return 1 }
 func (l *fakeLoad) Late() bool                                                   { return l.late.Load() }
 func (l *fakeLoad) Refuse() time.Duration                                        { return 2500 * time.Millisecond }
 func (l *fakeLoad) Run(context.Context, func() int64, func() float64, func(int)) {}

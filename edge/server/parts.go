@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/edge/access/pairing"
 	"github.com/streamgate/streamgate/edge/access/signin"
 	"github.com/streamgate/streamgate/edge/access/waiting"
+	"github.com/streamgate/streamgate/edge/overload"
 	"github.com/streamgate/streamgate/edge/pages/gateinfo"
 	"github.com/streamgate/streamgate/edge/playback"
 	"github.com/streamgate/streamgate/edge/reports/audience"
@@ -118,6 +119,8 @@ type Sessions interface {
 	// Crowded reports whether this edge has more than half of the sessions, or remembers more than
 	// half of the closings, that it has room for.
 	Crowded() bool
+	// Waiting returns how many viewers wait for the start of a video.
+	Waiting() int
 	// Subscribe returns a channel with a session's state, then each change; a slow reader gets
 	// only the newest. The channel is closed after the last change, or when the returned function
 	// is called.
@@ -160,7 +163,9 @@ type Load interface {
 	Percent() int
 	Full() bool
 	// Enter lets a new viewer in, perhaps after a moment. It returns false if too many arrive.
-	Enter(ctx context.Context) bool
+	Enter(ctx context.Context, a overload.Arrival) bool
+	// RoomForWaiting returns how many viewers may wait for a start.
+	RoomForWaiting() int
 	// Late notes that no watcher answered in time for a new viewer. It reports whether too many
 	// viewers arrive.
 	Late() bool

@@ -39,7 +39,7 @@ func (s *Server) closedToViewersOf(r *http.Request, video model.VideoID) (reason
 	if reason == "" || s.ReadyWithoutChains == nil || s.closedUnless(s.ReadyWithoutChains) != "" {
 		return reason
 	}
-	v, err := s.Facts.Video(r.Context(), video)
+	v, err := s.publicVideo(r.Context(), video)
 	if err != nil {
 		return reason
 	}

@@ -96,6 +96,8 @@ type Server struct {
 	altSvc []string
 	hsts   bool
 
+	openingEarly atomic.Int64 // sessions that are being opened for announced videos
+
 	inService   atomic.Bool // false also until Run has read the Standing
 	connections listener.OpenConnections
 

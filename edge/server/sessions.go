@@ -10,6 +10,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/streamgate/streamgate/edge/access/signin"
+	"github.com/streamgate/streamgate/edge/overload"
 	"github.com/streamgate/streamgate/edge/playback"
 	"github.com/streamgate/streamgate/edge/reply"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -57,11 +58,12 @@ func (s *Server) openSession(w http.ResponseWriter, r *http.Request) error {
 		s.refuseNewViewer(w, r, "this edge reaches no origin", viewer, video)
 		return nil
 	}
-	if v := s.awaitedVideo(r, video); v != nil {
-		return s.checkEarly(w, r, v)
+	awaited := s.awaitedVideo(r, video)
+	if awaited != nil && r.URL.Query().Get("early") == earlyCheck {
+		return s.checkEarly(w, r, awaited)
 	}
 	if err != nil {
-		if public, unknown := s.isPublic(r, video); unknown != nil {
+		if public, unknown := s.isPublic(r, video, awaited); unknown != nil {
 			return unknown // signing in does not help if the video does not exist
 		} else if !public {
 			return s.askForLogin(w, r, err)
@@ -79,12 +81,23 @@ func (s *Server) openSession(w http.ResponseWriter, r *http.Request) error {
 		s.refuseNewViewer(w, r, reason, viewer, video)
 		return nil
 	}
-	if !video.IsPreview() { // an origin that starts again may need longer for the gate than a session has to open
+	if !video.IsPreview() && awaited == nil { // an origin that starts again may need longer for the gate than a session has to open
 		if _, err := s.Facts.Video(r.Context(), video); err != nil {
 			return s.notOpened(w, err)
 		}
 	}
-	if !s.Load.Enter(r.Context()) {
+	if awaited != nil {
+		opening := s.openingEarly.Add(1) - 1
+		defer s.openingEarly.Add(-1)
+		if !s.hasRoomToWait(int(opening)) {
+			s.Metrics.opened("crowded")
+			s.refuseNewViewer(w, r, "this edge is at capacity (too many viewers are waiting for a start)", viewer, video)
+			return nil
+		}
+	}
+	sentHere := viewer.Video != "" // an edge that refuses a viewer gives them a login for one video
+	arrival := overload.Arrival{LastResort: sentHere || len(s.otherEdges(r)) == 0, Early: awaited != nil}
+	if !s.Load.Enter(r.Context(), arrival) {
 		s.Metrics.opened("crowded")
 		s.refuseNewViewer(w, r, "this edge is at capacity (too many viewers are arriving at once)", viewer, video)
 		return nil
@@ -108,13 +121,28 @@ func (s *Server) openSession(w http.ResponseWriter, r *http.Request) error {
 	s.Metrics.opened("ok")
 	s.Log.Info("session opened", zap.String("session", string(info.Session)), zap.String("video", string(video)),
 		zap.String("wallet", viewer.Wallet.Short()), zap.Uint64("block", info.Block), zap.String("request_id", obs.RequestID(r.Context())))
+	s.sendOpened(w, r, viewer, info, ticket, at)
+	return nil
+}
+
+// sendOpened responds with a new session, whose player begins at a time of the video.
+func (s *Server) sendOpened(w http.ResponseWriter, r *http.Request, viewer model.Viewer, info model.SessionInfo, ticket model.Ticket,
+	at time.Duration,
+) {
+	video := model.VideoID(r.PathValue("video"))
 	base, edges := s.baseURL(r), []string(nil)
-	if !video.IsPreview() { // a preview stays where its browser has a cookie
+	switch {
+	case video.IsPreview(): // it stays where its browser has a cookie
+	case info.Upcoming: // it stays where its room is reserved
+		edges = s.Siblings.ForSession(r.RemoteAddr, string(ticket))
+	default:
 		base, edges = s.beginAt(r, ticket, redirectKey{viewer.Wallet, video})
 	}
-	q := r.URL.Query()
-	first := s.playback.FirstFiles(r.Context(), video, info.Session,
-		playback.Start{At: at, AV1: q.Get("codec") == "av1", Load: info.State == model.Active && q.Get("start") == wantFiles})
+	var first playback.First
+	if q := r.URL.Query(); !info.Upcoming {
+		first = s.playback.FirstFiles(r.Context(), video, info.Session,
+			playback.Start{At: at, AV1: q.Get("codec") == "av1", Load: info.State == model.Active && q.Get("start") == wantFiles})
+	}
 	folder, self := base+playback.Prefix+string(ticket)+"/", "/v1/sessions/"+string(info.Session)
 	out := openedSession{SessionInfo: info, HLS: folder + "master.m3u8", Edges: edges, Start: first.Paths, Files: first.Files,
 		Login: s.signin.Renew(w, r), Events: base + self + "/events?ticket=" + url.QueryEscape(string(ticket))}
@@ -123,7 +151,6 @@ func (s *Server) openSession(w http.ResponseWriter, r *http.Request) error {
 	}
 	w.Header().Set("Location", self)
 	reply.JSON(w, http.StatusCreated, out)
-	return nil
 }
 
 // askForLogin answers with why a login is needed, and with the shared address at which the viewer may have one.
@@ -159,8 +186,11 @@ func startAt(text string) (time.Duration, error) {
 }
 
 // isPublic reports whether anybody may watch a video without a login. It returns an error if the
-// video does not exist or its facts are unavailable.
-func (s *Server) isPublic(r *http.Request, video model.VideoID) (bool, error) {
+// video does not exist or its facts are unavailable. awaited is nil unless the request is early.
+func (s *Server) isPublic(r *http.Request, video model.VideoID, awaited *model.PublicVideo) (bool, error) {
+	if awaited != nil {
+		return s.opensToAll(awaited), nil
+	}
 	v, err := s.Facts.Video(r.Context(), video)
 	if err != nil {
 		return false, err

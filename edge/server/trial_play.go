@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/edge/access/pairing"
+	"github.com/streamgate/streamgate/edge/overload"
 	"github.com/streamgate/streamgate/edge/playback"
 	"github.com/streamgate/streamgate/edge/reply"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -91,8 +92,10 @@ func (alone) Changed() <-chan struct{}           { return nil }
 func (alone) Draining() bool                     { return false }
 func (alone) Percent() int                       { return 0 }
 func (alone) Full() bool                         { return false }
-func (alone) Enter(context.Context) bool         { return true }
+func (alone) RoomForWaiting() int                { return 0 }
 func (alone) Late() bool                         { return false }
 func (alone) Refuse() time.Duration              { return time.Second }
+
+func (alone) Enter(context.Context, overload.Arrival) bool { return true }
 
 func (alone) Run(context.Context, func() int64, func() float64, func(int)) {}

@@ -31,10 +31,12 @@ const (
 	Expired                  // the session or login expired; renew it
 	Corrupt                  // data does not match its CID, checksum or signature
 	SeatsTaken               // the token is held, but all its seats are in use
+	Upcoming                 // the video is announced, and has not started
 )
 
 var names = [...]string{"internal", "invalid", "unauthorized", "forbidden", "not-found", "conflict",
-	"too-large", "unsupported", "too-many", "chain-stale", "unavailable", "right-lost", "session-expired", "corrupt", "seats-taken"}
+	"too-large", "unsupported", "too-many", "chain-stale", "unavailable", "right-lost", "session-expired", "corrupt", "seats-taken",
+	"upcoming"}
 
 // String returns the stable name in problem types and metric labels.
 func (k Kind) String() string {

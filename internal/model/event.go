@@ -14,6 +14,7 @@ const (
 	AccessDenied   EventType = "access.denied"
 	AccessRevoked  EventType = "access.revoked"
 	AccessRestored EventType = "access.restored"
+	ViewingStarted EventType = "viewing.started" // a viewer who waited for the video has begun to play it
 	ViewingEnded   EventType = "viewing.ended"
 	ViewingMoved   EventType = "viewing.moved"   // an edge dropped an idle session that another edge still has
 	ViewingIdle    EventType = "viewing.idle"    // an edge no longer hears from the viewer of an open session
@@ -40,7 +41,8 @@ const (
 
 // EventTypes are all types, in the order of the documentation.
 var EventTypes = []EventType{
-	AccessGranted, AccessDenied, AccessRevoked, AccessRestored, ViewingEnded, ViewingMoved, ViewingIdle, ViewingResumed,
+	AccessGranted, AccessDenied, AccessRevoked, AccessRestored,
+	ViewingStarted, ViewingEnded, ViewingMoved, ViewingIdle, ViewingResumed,
 	VideoCreated, UploadCompleted, VideoReady, VideoErrored, VideoPublished, VideoUnpublished, VideoDeleted, GateUpdated,
 	LiveStarted, LiveInterrupted, LiveEnded, PassClaimed, PassMoved, PassTakenBack, PassKept, PassFailed,
 }
@@ -80,10 +82,33 @@ type AccessData struct {
 	Reason string `json:"reason,omitempty"`
 	// Device is what the viewer of a grant watches on.
 	Device DeviceClass `json:"device,omitempty"`
+	Presence
 	// Until is when the session ends at the latest.
 	Until time.Time `json:"until,omitzero"`
 	// Receipt is the signed record of the decision.
 	Receipt json.RawMessage `json:"receipt,omitempty"`
+}
+
+// Presence says whether the viewer of a decision was watching.
+type Presence struct {
+	// Waiting is set if the session was opened before its video's start, and has requested no media yet.
+	Waiting bool `json:"waiting,omitempty"`
+	// Idle is set if the edge does not hear from the viewer.
+	Idle bool `json:"idle,omitempty"`
+}
+
+// Presence returns the presence of an event access.*. Older edges report none, so their viewers count as watching.
+func (e Event) Presence() (p Presence) {
+	_ = json.Unmarshal(e.Data, &p) // damaged data says nothing
+	return p
+}
+
+// Watching reports whether a revocation cuts somebody off.
+func (p Presence) Watching() bool { return !p.Waiting && !p.Idle }
+
+// IsPlay reports whether an event shows that its session is a play. A session can have several such events.
+func (e Event) IsPlay() bool {
+	return e.Type == ViewingStarted || (e.Type == AccessGranted && !e.Presence().Waiting)
 }
 
 // Unused is the reason why a session ended that nobody used. Its viewer can continue it, also at
@@ -92,8 +117,9 @@ const Unused = "unused"
 
 // ViewingData is the data of the events viewing.*.
 type ViewingData struct {
-	Reason  string  `json:"reason,omitempty"` // of an end: closed, session-expired or Unused
-	Seconds float64 `json:"seconds"`          // since the session was opened
+	Reason  string      `json:"reason,omitempty"` // of an end: closed, session-expired or Unused
+	Seconds float64     `json:"seconds"`          // since the session was opened
+	Device  DeviceClass `json:"device,omitempty"` // of a start
 }
 
 // Report is what a session's edge records about a decision, its viewer's presence, or its end.
@@ -109,6 +135,7 @@ type Report struct {
 	Until    time.Time
 	Reason   string // of a revocation or of the end
 	Device   DeviceClass
+	Presence Presence      // at a decision
 	Open     time.Duration // how long the session was open
 	Counted  *Counted      // for the type ViewingCounted, which has no session
 }

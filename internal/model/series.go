@@ -92,4 +92,6 @@ type Upcoming struct {
 	// At is when it starts. It is zero if that time has passed and the video is not ready.
 	At   time.Time `json:"at,omitzero"`
 	Live bool      `json:"live,omitempty"` // it is a show
+	// File is the number that its file will have, 0 for the first.
+	File int `json:"file,omitempty"`
 }

@@ -30,6 +30,8 @@ type SessionInfo struct {
 	ExpiresAt time.Time    `json:"expires_at"`
 	Receipt   *Receipt     `json:"receipt,omitempty"`  // of the latest decision
 	Transfer  *Transfer    `json:"transfer,omitempty"` // set while the session is revoked because of one
+	// Upcoming is set until the session's video starts.
+	Upcoming bool `json:"upcoming,omitempty"`
 }
 
 // Transfer is how a token left a viewer's wallet.
@@ -67,4 +69,14 @@ type Grant struct {
 	Site string
 	// File is the number of the one file of the video that the session may read.
 	File int
+	// Wait is nil unless the session was opened before its video's start, and has requested no media yet.
+	Wait *Wait
+}
+
+// Wait is the part of a Grant that only waiting sessions have.
+type Wait struct {
+	// Started is closed when the video starts. It is nil if that was before the grant.
+	Started <-chan struct{}
+	// Play reports a request for media. It does not block.
+	Play func()
 }

@@ -13,17 +13,6 @@ import (
 // The types in this file adapt one box to the interface that another box declares. They have no
 // logic of their own.
 
-// publicVideos implements actors/session.Videos.
-type publicVideos struct{ videos *metadata.Facts }
-
-func (p publicVideos) Facts(ctx context.Context, id model.VideoID) (model.PublicVideo, error) {
-	v, err := p.videos.Video(ctx, id)
-	if err != nil {
-		return model.PublicVideo{}, err
-	}
-	return *v, nil
-}
-
 // manifests implements actors/prefetch.Manifests.
 type manifests struct{ videos *metadata.Facts }
 

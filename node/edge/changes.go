@@ -22,7 +22,7 @@ type changeListener struct {
 
 // catalogListener is notified of changes in the catalog; a *session.Service is one.
 type catalogListener interface {
-	CatalogChanged(video model.VideoID, version uint64, removed bool)
+	CatalogChanged(video model.VideoID, version uint64, unplayable bool)
 	CatalogGap()
 	SitesChanged()
 }

@@ -16,6 +16,7 @@ import (
 
 	"github.com/streamgate/streamgate/actors/admin/operate"
 	"github.com/streamgate/streamgate/actors/admin/verdict"
+	"github.com/streamgate/streamgate/edge/overload"
 	"github.com/streamgate/streamgate/edge/server"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -74,9 +75,9 @@ func TestEdgePlaysTheBuiltInVideoAndKeepsNoTrace(t *testing.T) {
 // fullLoad is the load of an edge at capacity.
 type fullLoad struct{ server.Load }
 
-func (fullLoad) Percent() int               { return 100 }
-func (fullLoad) Full() bool                 { return true }
-func (fullLoad) Enter(context.Context) bool { return false }
+func (fullLoad) Percent() int                                 { return 100 }
+func (fullLoad) Full() bool                                   { return true }
+func (fullLoad) Enter(context.Context, overload.Arrival) bool { return false }
 
 func TestEdgeThatTakesNoViewersStillPlays(t *testing.T) {
 	e := startTriedEdge(t, func(_ *conf.Config, cfg *server.Config, p *server.Parts) {

@@ -35,11 +35,20 @@ func (c *Catalog) Announcement(ctx context.Context, id model.VideoID) (model.Pub
 		return model.PublicVideo{}, fault.New(op, fault.NotFound, "no video %.80q", string(id))
 	}
 	v := found[0]
+	if v.Replaced != nil { // sessions that wait need the number of the file, which only its manifest has
+		if v, err = c.Get(ctx, id); err != nil {
+			return model.PublicVideo{}, fault.Wrap(op, err)
+		}
+	}
 	common, err := c.CommonSites(ctx, v.Creator)
 	out := v.Public()
 	out.Chapters = nil // they would reveal the content early
 	out.Offer, out.PasskeyDomain = c.offerOf(v), c.passkeyDomain(v)
-	out.Sites, out.Series, out.Upcoming = site.Join(v.Sites, common), v.Series, &model.Upcoming{At: v.PublishAt, Live: v.Show.Open()}
+	out.Sites, out.Series = site.Join(v.Sites, common), v.Series
+	out.Upcoming = &model.Upcoming{At: v.PublishAt, Live: v.Show.Open()}
+	if v.Manifest != nil {
+		out.Upcoming.File = v.Manifest.Cut
+	}
 	return out, fault.Wrap(op, err)
 }
 

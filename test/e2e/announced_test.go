@@ -48,6 +48,12 @@ func TestNothingOfAnAnnouncedVideoIsServedEarly(t *testing.T) {
 	want(http.StatusUnauthorized, "POST", early)
 	want(http.StatusForbidden, "POST", early, as(stranger)...)
 	want(http.StatusConflict, "POST", early, as(guest)...)
+	early = facts + "/sessions?start=files&early=session"
+	want(http.StatusUnauthorized, "POST", early)
+	want(http.StatusForbidden, "POST", early, as(stranger)...)
+	patient := d.Viewer().Patient()
+	waiting, err := patient.OpenEarly(t.Context(), edge.Base, d.Login(t, edge.Base, guest), string(v.ID))
+	noError(t, err)
 
 	if len(v.Manifest.Captions) == 0 {
 		t.Fatal("the video has no captions to keep back")
@@ -61,8 +67,16 @@ func TestNothingOfAnAnnouncedVideoIsServedEarly(t *testing.T) {
 	r := v.Manifest.Renditions[0]
 	pull := fmt.Sprintf("%s/segments/%s/%s/0/%s.m4s", edge.Base, v.ID, r.Name, r.Segments[0].CID)
 	want(http.StatusNotFound, "GET", pull)
+	files := []string{"key/0", "poster.jpg", r.Name + "/index.m3u8", r.Name + "/init.mp4", r.Name + "/0.m4s"}
+	for _, file := range append(files, v.Manifest.Captions[0].Folder+"/0.vtt", "steering") {
+		noError(t, patient.Refused(t.Context(), waiting.URL(file), http.StatusConflict, "upcoming"))
+	}
 
 	noError(t, d.Creator(t).Call(t.Context(), "POST", "/v1/videos/"+string(v.ID)+":publish", nil, nil))
+	noError(t, patient.AwaitStart(t.Context(), waiting))
+	for _, file := range files {
+		noError(t, patient.Served(t.Context(), waiting.URL(file)))
+	}
 	for _, url := range []string{pull, origin.Base + "/ipfs/" + v.Manifest.Root + "?format=raw"} {
 		wait.Eventually(t, url+" is served from then on", func(ctx context.Context) error { return d.Served(ctx, url) })
 	}

@@ -25,7 +25,7 @@ func eventOf(r model.Report, region string) model.Event {
 		if r.Reason == model.Unused || r.Type != model.ViewingEnded {
 			e.Key += "/" + rand.Text()
 		}
-		e.Data = encode(model.ViewingData{Reason: r.Reason, Seconds: math.Round(r.Open.Seconds())})
+		e.Data = encode(model.ViewingData{Reason: r.Reason, Seconds: math.Round(r.Open.Seconds()), Device: r.Device})
 		return e
 	}
 	of := r.Receipt.Signature
@@ -42,6 +42,7 @@ func accessOf(r model.Report) model.AccessData {
 	d := model.AccessData{
 		Rule: r.Receipt.Rule, Sentence: r.Sentence, ChainID: r.Receipt.ChainID, BlockNumber: r.Receipt.BlockNumber, BlockHash: r.Receipt.BlockHash,
 		LogIndex: r.Receipt.LogIndex, TookMS: float64(r.Took.Microseconds()) / 1000, Reason: r.Reason,
+		Presence: r.Presence,
 	}
 	if r.Type == model.AccessGranted || r.Type == model.AccessRestored {
 		d.Until = r.Until.UTC().Truncate(time.Second)

@@ -14,7 +14,8 @@ import (
 // entryBytes is what an entry counts besides its input, so that the limit holds for short inputs too.
 const entryBytes = 512
 
-// Cache holds results. They are shared: do not modify them. Safe for concurrent use.
+// Cache holds results. They are shared: do not modify them. Safe for concurrent use. A nil Cache
+// computes each result anew.
 type Cache[T any] struct {
 	seed     maphash.Seed
 	maxBytes int
@@ -39,6 +40,9 @@ func New[T any](maxBytes int) *Cache[T] {
 
 // Get returns the result for an input, which may be an error. Concurrent callers share one call of compute.
 func (c *Cache[T]) Get(input []byte, compute func() (T, error)) (T, error) {
+	if c == nil {
+		return compute()
+	}
 	return c.entryOf(input, compute).result()
 }
 

@@ -52,6 +52,7 @@ type Tracker struct {
 	videos   map[model.VideoID]*series
 	slots    map[int64]*slotTotal
 	atEdges  map[model.NodeName]int // the same viewers as in watching
+	early    map[model.VideoID]int  // viewers who wait for a start
 	cutOffs  map[viewer]time.Time   // who was cut off and has not come back
 	waiting  *simplelru.LRU[viewer, *wait]
 }
@@ -65,7 +66,9 @@ type viewing struct {
 	renewal time.Duration // how much later than until it may end; renewals have no event
 	edges   []atEdge      // that have the session
 	revoked bool
-	watches bool           // it is counted
+	played  bool           // false while it waits for the start
+	waits   bool           // it is counted as waiting
+	watches bool           // it is counted as watching
 	edge    model.NodeName // where it is counted
 }
 
@@ -98,7 +101,7 @@ func New(events Events, now func() time.Time, log *zap.Logger) *Tracker {
 	waiting, _ := simplelru.NewLRU[viewer, *wait](maxWaiting, nil) // fails only for a size below 1
 	return &Tracker{events: events, now: now, reading: make(chan struct{}, 1), log: log.Named("activity"), at: event.Before(now().Add(-MaxHours*time.Hour - longestSession)),
 		sessions: map[model.SessionID]*viewing{}, videos: map[model.VideoID]*series{}, slots: map[int64]*slotTotal{},
-		atEdges: map[model.NodeName]int{}, cutOffs: map[viewer]time.Time{}, waiting: waiting}
+		atEdges: map[model.NodeName]int{}, early: map[model.VideoID]int{}, cutOffs: map[viewer]time.Time{}, waiting: waiting}
 }
 
 // Run follows the stream until ctx ends.
@@ -134,7 +137,7 @@ func (t *Tracker) CatchUp(ctx context.Context) error {
 		return ctx.Err()
 	}
 	filter := event.Filter{Types: []model.EventType{model.AccessGranted, model.AccessDenied, model.AccessRevoked, model.AccessRestored,
-		model.ViewingEnded, model.ViewingMoved, model.ViewingIdle, model.ViewingResumed, model.VideoDeleted}}
+		model.ViewingStarted, model.ViewingEnded, model.ViewingMoved, model.ViewingIdle, model.ViewingResumed, model.VideoDeleted}}
 	for ctx.Err() == nil {
 		t.mu.Lock()
 		at := t.at
@@ -201,7 +204,10 @@ func (t *Tracker) count(e model.Event) {
 	switch e.Type {
 	case model.AccessGranted, model.AccessRestored, model.AccessRevoked: // an edge can take over a session whose right is lost
 		s.revoked = e.Type == model.AccessRevoked
-		s.arrive(e)
+		s.played = s.played || !e.Presence().Waiting
+		t.arrive(s, e)
+	case model.ViewingStarted:
+		s.played = true
 	case model.ViewingIdle, model.ViewingResumed:
 		s.setIdle(e.Node, e.Type == model.ViewingIdle)
 	case model.ViewingMoved:

@@ -28,6 +28,7 @@ type Video struct {
 	Video    model.VideoID  `json:"video"`
 	Title    string         `json:"title"`
 	Watching int            `json:"watching"`
+	Waiting  int            `json:"waiting"` // for its start
 	Revoked  int            `json:"revoked_today"`
 	Wallets  []model.Wallet `json:"wallets"` // the newest viewers
 }
@@ -42,6 +43,7 @@ type Point struct {
 // Answer is the JSON of GET /v1/activity.
 type Answer struct {
 	Watching int       `json:"watching"`
+	Waiting  int       `json:"waiting"` // for the start of a video
 	Today    Decisions `json:"today"`
 	Videos   []Video   `json:"videos"` // those with viewers or revocations, most viewers first
 	Curve    []Point   `json:"curve"`
@@ -57,11 +59,11 @@ func (t *Tracker) Activity(video model.VideoID, hours int) Answer {
 	if video == "" {
 		out.Watching = t.watching
 		for id, v := range t.videos {
-			out.list(id, v, v.revokedSince(first, all))
+			out.list(id, v, t.early[id], v.revokedSince(first, all))
 		}
 	} else if v := t.videos[video]; v != nil {
 		out.Watching = v.watching
-		out.list(video, v, v.revokedSince(first, all))
+		out.list(video, v, t.early[video], v.revokedSince(first, all))
 	}
 	level := out.Watching
 	for i := len(out.Curve) - 1; i >= 0; i-- { // backwards from the viewers now
@@ -73,7 +75,8 @@ func (t *Tracker) Activity(video model.VideoID, hours int) Answer {
 			out.Today.RuleChanged + c.ruleChanged}
 	}
 	slices.SortFunc(out.Videos, func(a, b Video) int {
-		return cmp.Or(cmp.Compare(b.Watching, a.Watching), cmp.Compare(b.Revoked, a.Revoked), cmp.Compare(a.Video, b.Video))
+		return cmp.Or(cmp.Compare(b.Watching, a.Watching), cmp.Compare(b.Waiting, a.Waiting),
+			cmp.Compare(b.Revoked, a.Revoked), cmp.Compare(a.Video, b.Video))
 	})
 	out.Videos = out.Videos[:min(len(out.Videos), maxVideos)]
 	for i := range out.Videos {
@@ -107,10 +110,11 @@ func (v *series) revokedSince(first int64, all bool) int {
 	return n
 }
 
-// list adds a video if somebody watches it or was cut off.
-func (a *Answer) list(id model.VideoID, v *series, revoked int) {
-	if v.watching > 0 || revoked > 0 {
-		a.Videos = append(a.Videos, Video{Video: id, Title: v.title, Watching: v.watching, Revoked: revoked})
+// list adds a video if somebody watches it, waits for it or was cut off.
+func (a *Answer) list(id model.VideoID, v *series, waiting, revoked int) {
+	a.Waiting += waiting
+	if v.watching > 0 || waiting > 0 || revoked > 0 {
+		a.Videos = append(a.Videos, Video{Video: id, Title: v.title, Watching: v.watching, Waiting: waiting, Revoked: revoked})
 	}
 }
 

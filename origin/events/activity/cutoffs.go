@@ -11,9 +11,12 @@ import (
 // sameCause is how far apart the revocations of a viewer's sessions may be to count as one cut-off.
 const sameCause = time.Minute
 
-// cutOff counts a revocation, unless its viewer was counted already: each of a wallet's sessions reports one, at each
-// edge that has the session. S is nil for an unknown session. The caller holds t.mu.
+// cutOff counts a revocation, unless its viewer was not watching or was counted already: each of a wallet's sessions
+// reports one, at each edge that has the session. S is nil for an unknown session. The caller holds t.mu.
 func (t *Tracker) cutOff(e model.Event, s *viewing) (by counts) {
+	if !e.Presence().Watching() {
+		return by
+	}
 	if e.Wallet.IsZero() {
 		if s != nil && s.revoked {
 			return by

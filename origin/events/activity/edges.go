@@ -26,10 +26,17 @@ type atEdge struct {
 	down    bool // it has stopped or restarted since
 }
 
-// arrive notes that the edge of a decision has the session.
-func (s *viewing) arrive(e model.Event) {
+// arrive notes that the edge of a decision has the session. A decision says nothing about the viewer, who stays idle,
+// unless it begins the session anew at an edge that has restarted. The caller holds t.mu.
+func (t *Tracker) arrive(s *viewing, e model.Event) {
+	idle := slices.ContainsFunc(s.edges, func(at atEdge) bool {
+		if at.node != e.Node || !at.idle || at.down {
+			return false
+		}
+		return e.Type != model.AccessGranted || t.running == nil || t.running(at.node, at.decided)
+	})
 	s.leave(e.Node)
-	s.edges = append(s.edges, atEdge{node: e.Node, decided: e.Time})
+	s.edges = append(s.edges, atEdge{node: e.Node, decided: e.Time, idle: idle})
 }
 
 func (s *viewing) setIdle(edge model.NodeName, idle bool) {

@@ -17,9 +17,11 @@ func (s *viewing) place() (edge model.NodeName, there bool) {
 	return "", false
 }
 
-// update counts a session as watching or not, after a change at a time. The caller holds t.mu.
+// update counts a session as watching, waiting or neither, after a change at a time. The caller holds t.mu.
 func (t *Tracker) update(id model.SessionID, s *viewing, at time.Time) {
-	edge, on := s.place()
+	edge, there := s.place()
+	t.setWaiting(s, there && !s.played)
+	on := there && s.played
 	if s.watches {
 		if t.atEdges[s.edge]--; t.atEdges[s.edge] == 0 {
 			delete(t.atEdges, s.edge)
@@ -36,6 +38,20 @@ func (t *Tracker) update(id model.SessionID, s *viewing, at time.Time) {
 	} else {
 		delete(t.change(s.video, at, counts{more: -1}).sessions, id)
 	}
+}
+
+// setWaiting counts a session as waiting or not. The caller holds t.mu.
+func (t *Tracker) setWaiting(s *viewing, waits bool) {
+	switch {
+	case waits && !s.waits:
+		t.early[s.video]++
+	case !waits && s.waits:
+		t.early[s.video]--
+		if t.early[s.video] == 0 {
+			delete(t.early, s.video)
+		}
+	}
+	s.waits = waits
 }
 
 // end forgets a session. The caller holds t.mu.

@@ -169,3 +169,44 @@ func TestViewerWhoWaitsIsRefusedInOneEvent(t *testing.T) {
 	}
 	want("a first refusal that was sent again", 6)
 }
+
+func TestViewerWhoHasLeftStaysIdleWhenThePassReturns(t *testing.T) {
+	o := newOrigin(t)
+	idle := model.AccessData{Presence: model.Presence{Idle: true}}
+	o.report(model.AccessGranted, "east", "ada", model.AccessData{})
+	o.report(model.ViewingIdle, "east", "ada", model.AccessData{})
+	for _, decision := range []model.EventType{model.AccessRevoked, model.AccessRestored, model.AccessGranted} {
+		o.report(decision, "east", "ada", idle)
+		if a := o.answer(); a.Watching != 0 || a.Today.Revoked != 0 {
+			t.Errorf("after %s: %d watch, %d were cut off", decision, a.Watching, a.Today.Revoked)
+		}
+	}
+	o.down = "east" // has restarted, so it knows nothing of her silence and will report no return
+	o.report(model.AccessGranted, "east", "ada", model.AccessData{})
+	if a := o.answer(); a.Watching != 1 {
+		t.Errorf("she is back with her ticket, and %d watch", a.Watching)
+	}
+}
+
+func TestWaitingViewersAreCountedApart(t *testing.T) {
+	o := newOrigin(t)
+	waiting := model.AccessData{Presence: model.Presence{Waiting: true}}
+	want := func(when string, wait, watch int) {
+		t.Helper()
+		a := o.answer()
+		if a.Waiting != wait || a.Watching != watch || a.Videos[0].Waiting != wait || a.Today.Revoked != 0 {
+			t.Errorf("%s: %+v, want %d who wait and %d who watch", when, a.Videos, wait, watch)
+		}
+	}
+	for _, session := range strings.Fields("ada bob cy di") {
+		o.report(model.AccessGranted, "east", session, waiting)
+	}
+	o.report(model.AccessGranted, "west", "ada", waiting)
+	want("four wait, and one has moved", 4, 0)
+	o.report(model.ViewingIdle, "east", "bob", model.AccessData{})
+	o.report(model.AccessRevoked, "east", "cy", waiting)
+	want("one has left, and one has sold the pass", 2, 0)
+	o.report(model.ViewingStarted, "west", "ada", model.AccessData{})
+	o.report(model.AccessGranted, "east", "ada", waiting)
+	want("one has begun, which her first edge does not know", 1, 1)
+}

@@ -59,7 +59,7 @@ func (t *Tracker) sweep() {
 		for id := range all.videos {
 			v := t.videos[id]
 			v.revoked -= v.slots[n].revoked
-			if delete(v.slots, n); len(v.slots) == 0 && v.watching == 0 {
+			if delete(v.slots, n); len(v.slots) == 0 && v.watching == 0 && t.early[id] == 0 {
 				delete(t.videos, id)
 			}
 		}

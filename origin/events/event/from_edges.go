@@ -73,7 +73,7 @@ func (s *Stream) count(events []model.Event) error {
 	for _, e := range events {
 		if _, keep := s.afterErasure(e); keep {
 			counted = append(counted, e)
-		} else if e.Type == model.AccessGranted {
+		} else if e.IsPlay() {
 			e.Wallet = model.Wallet{}
 			counted = append(counted, e)
 		}

@@ -55,7 +55,7 @@ func walletKey(w model.Wallet, videoDigest string) string {
 // decisionsKey returns the key of the decisions that an event belongs to, or "" if there are none.
 func decisionsKey(e model.Event) string {
 	switch {
-	case e.Type == model.ViewingCounted:
+	case e.Type == model.ViewingCounted, e.Type == model.ViewingStarted:
 		return ""
 	case !e.Wallet.IsZero():
 		return walletKey(e.Wallet, digest(string(e.Video)))
@@ -76,7 +76,7 @@ func (b *batch) addDecision(p place, e model.Event) {
 	switch {
 	case e.Type == model.AccessDenied && d.Refused.begin(e.Time):
 		b.addAccess(p, refusedName)
-	case e.Type == model.AccessRevoked && d.CutOff.begin(e.Time):
+	case e.Type == model.AccessRevoked && e.Presence().Watching() && d.CutOff.begin(e.Time):
 		b.addAccess(p, cutOffName)
 	case (e.Type == model.AccessGranted || e.Type == model.AccessRestored) && e.Time.After(d.Admitted):
 		d.Admitted = e.Time

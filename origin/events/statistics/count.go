@@ -33,7 +33,8 @@ func (s *Store) Count(events []model.Event) error {
 	oldest := s.oldestDay()
 	events = slices.DeleteFunc(slices.Clone(events), func(e model.Event) bool {
 		switch e.Type {
-		case model.ViewingCounted, model.AccessGranted, model.AccessDenied, model.AccessRevoked, model.AccessRestored:
+		case model.ViewingCounted, model.AccessGranted, model.AccessDenied, model.AccessRevoked, model.AccessRestored,
+			model.ViewingStarted:
 			return e.Time.Before(oldest)
 		}
 		return true
@@ -61,14 +62,15 @@ func (s *Store) count(events []model.Event) error {
 			continue
 		}
 		b.counted[keys[i]], b.reports = true, append(b.reports, keys[i])
-		if e.Type != model.AccessGranted && e.Type != model.ViewingCounted {
+		isPlay := e.IsPlay()
+		if !isPlay && e.Type != model.ViewingCounted {
 			continue
 		}
 		d, err := b.changeDay(places[i])
 		if err != nil {
 			return err
 		}
-		if e.Type == model.AccessGranted {
+		if isPlay {
 			b.addPlay(places[i], d, e)
 		} else if err := b.addCounts(places[i], d, e); err != nil {
 			return err
@@ -91,10 +93,10 @@ func (s *Store) placeOf(video model.VideoID, at time.Time) place {
 // keyOf returns what is counted once. A session is one play, although it gets another grant at each edge that it moves
 // to, and after each change of the gate.
 func keyOf(e model.Event) string {
-	switch e.Type {
-	case model.ViewingCounted:
+	switch {
+	case e.Type == model.ViewingCounted:
 		return e.Key
-	case model.AccessGranted:
+	case e.IsPlay():
 		return "play/" + digest(string(e.Video)+"/"+cmp.Or(string(e.Session), e.Key))
 	}
 	return "decision/" + digest(e.Key)

@@ -58,6 +58,12 @@ type distanceRow struct {
 // and until the next block.
 type sale struct{ stopped, refused, nextBlock float64 }
 
+// tradable is a token that can be taken from a wallet and given back.
+type tradable interface {
+	Take(ctx context.Context, w harness.Wallet) (model.BlockRef, error)
+	Give(ctx context.Context, w harness.Wallet) (model.BlockRef, error)
+}
+
 // farFleet is a fleet with relays in front of its provider and between its nodes.
 type farFleet struct {
 	*fleet.Fleet
@@ -65,7 +71,7 @@ type farFleet struct {
 	seller          harness.Wallet
 }
 
-// measureDistances measures both cases at each distance.
+// measureDistances measures each case at each distance.
 func measureDistances(ctx context.Context, o options, out io.Writer) (err error) {
 	wallets, err := fleet.NewWallets(1)
 	if err != nil {
@@ -94,13 +100,9 @@ func measureDistances(ctx context.Context, o options, out io.Writer) (err error)
 	if err != nil {
 		return err
 	}
-	var rows []distanceRow
-	for _, named := range []bool{true, false} {
-		some, err := f.measureCase(ctx, named, o.sales)
-		if err != nil {
-			return err
-		}
-		rows = append(rows, some...)
+	rows, err := f.measureCases(ctx, o.sales)
+	if err != nil {
+		return err
 	}
 	far := distance{60, 150}
 	first, err := f.measureRow(ctx, "first viewer", far, far.E/2, o.sales, func(ctx context.Context) (sale, error) {
@@ -138,13 +140,39 @@ func (f *farFleet) setDistance(d distance) {
 	f.nodes.roundTrip.Store(int64(d.E * float64(time.Millisecond)))
 }
 
-// measureCase measures sales under a gate that names the seller's token, or one that counts tokens.
-func (f *farFleet) measureCase(ctx context.Context, named bool, sales int) (rows []distanceRow, err error) {
-	f.setDistance(distance{})
-	gate, name := f.Chain.PassGate(), "counted token"
-	if named {
-		gate, name = f.namingGate(), "named token"
+// measureCases measures the sales of each kind of token.
+func (f *farFleet) measureCases(ctx context.Context, sales int) (rows []distanceRow, err error) {
+	tickets, err := f.Chain.DeployTickets(ctx, f.seller)
+	if err != nil {
+		return nil, err
 	}
+	coins, err := f.Chain.DeployCoins(ctx, f.seller)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range []struct {
+		name  string
+		gate  json.RawMessage
+		token tradable
+	}{
+		{"named ERC-721", f.namingGate(), f.Chain},
+		{"counted ERC-721", f.Chain.PassGate(), f.Chain},
+		{"ERC-1155", tickets.Gate, tickets},
+		{"ERC-20", coins.Gate, coins},
+	} {
+		some, err := f.measureCase(ctx, c.name, c.gate, c.token, sales)
+		if err != nil {
+			return nil, err
+		}
+		rows = append(rows, some...)
+	}
+	return rows, nil
+}
+
+// measureCase measures sales under a gate at each distance.
+func (f *farFleet) measureCase(ctx context.Context, name string, gate json.RawMessage, token tradable, sales int,
+) (rows []distanceRow, err error) {
+	f.setDistance(distance{})
 	if err := f.SetGate(ctx, f.Video, gate); err != nil {
 		return nil, err
 	}
@@ -154,7 +182,7 @@ func (f *farFleet) measureCase(ctx context.Context, named bool, sales int) (rows
 	}
 	for _, d := range []distance{{0, 0}, {60, 150}, {60, 300}} {
 		row, err := f.measureRow(ctx, name, d, d.E/2, sales, func(ctx context.Context) (sale, error) {
-			return f.sell(ctx, probes, settle)
+			return f.sell(ctx, token, probes, settle)
 		})
 		if err != nil {
 			return nil, err
@@ -210,7 +238,7 @@ func (f *farFleet) sellAsFirstViewer(ctx context.Context, d distance) (sale, err
 		return sale{}, err
 	}
 	proto := protocols()[0]
-	s, err := f.sell(ctx, []*probe{{proto: proto, session: session, poll: connection(proto, f.TLS(), 0)}}, 0)
+	s, err := f.sell(ctx, f.Chain, []*probe{{proto: proto, session: session, poll: connection(proto, f.TLS(), 0)}}, 0)
 	return s, errors.Join(err, f.Viewer().Close(ctx, session))
 }
 
@@ -230,7 +258,7 @@ func (f *farFleet) openProbes(ctx context.Context) (probes []*probe, err error) 
 }
 
 // sell takes the seller's token and gives it back.
-func (f *farFleet) sell(ctx context.Context, probes []*probe, after time.Duration) (sale, error) {
+func (f *farFleet) sell(ctx context.Context, token tradable, probes []*probe, after time.Duration) (sale, error) {
 	const file = "master.m3u8"
 	ctx, cancel := context.WithTimeout(ctx, lossBound)
 	defer cancel()
@@ -257,7 +285,7 @@ func (f *farFleet) sell(ctx context.Context, probes []*probe, after time.Duratio
 	var seen time.Time
 	var block model.BlockRef
 	group.Go(func() (err error) {
-		block, err = f.Chain.Take(polling, f.seller)
+		block, err = token.Take(polling, f.seller)
 		if err == nil {
 			seen, err = f.Chain.Heads.At(polling, block.Number)
 		}
@@ -270,7 +298,7 @@ func (f *farFleet) sell(ctx context.Context, probes []*probe, after time.Duratio
 	for _, r := range refusals {
 		stops, answers = append(stops, stats.Millis(r.stopped.Sub(seen))), append(answers, stats.Millis(r.at.Sub(seen)))
 	}
-	if _, err := f.Chain.Give(ctx, f.seller); err != nil {
+	if _, err := token.Give(ctx, f.seller); err != nil {
 		return sale{}, err
 	}
 	next, err := f.Chain.Heads.At(ctx, block.Number+1)

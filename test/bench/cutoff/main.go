@@ -2,8 +2,8 @@
 // content.
 //
 // By default, relays add a round trip P to the provider and E between the watcher and two edges. It
-// measures the sale of a token that the gate names and of one that it only counts, and prints each
-// beside the limit that the distance sets.
+// measures the sale of an ERC-721 token that the gate names, of one that it only counts, and of ERC-1155
+// and ERC-20 tokens, and prints each beside the limit that the distance sets.
 //
 // With -page, there are no distances, and a demo serves other viewers as load.
 // alice repeatedly sends the pass to bob and gets it

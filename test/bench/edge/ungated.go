@@ -50,6 +50,7 @@ func (o *open) CloseAs(model.SessionID, model.Viewer) error     { return errNoth
 func (o *open) CloseTicket(model.SessionID, model.Ticket) error { return errNothing }
 func (o *open) SignOut(model.Viewer) error                      { return errNothing }
 func (o *open) SignedOut(model.LoginID) bool                    { return false }
+func (o *open) Waiting() int                                    { return 0 }
 func (o *open) Crowded() bool                                   { return false }
 func (o *open) Subscribe(model.SessionID) (<-chan model.SessionInfo, func(), error) {
 	return nil, nil, errNothing

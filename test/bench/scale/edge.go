@@ -88,6 +88,9 @@ func (e *edge) play(ctx context.Context) error {
 		e.mu.Lock()
 		for _, s := range e.viewers {
 			e.parts.Sessions.Grant(s.ticket)
+			if s.early {
+				continue // that was the ping of its event stream
+			}
 			s.segment = (s.segment + 1) % segments
 			e.parts.Audience.Segment(s.video, s.segment, segments)
 		}
@@ -106,14 +109,20 @@ func (e *edge) backlog() (age time.Duration, err error) {
 
 // work counts what edges have asked of origin and watcher.
 type work struct {
-	rechecks float64
-	failed   map[string]float64 // by metric and outcome
+	rechecks  float64
+	decisions float64            // other than rechecks
+	failed    map[string]float64 // by metric and outcome
 }
 
 // addWork adds the edge's counters to w.
 func (e *edge) addWork(w *work) error {
 	families, err := e.base.Metrics.Gather()
 	for _, f := range families {
+		if f.GetName() == "streamgate_session_decisions_total" {
+			for _, m := range f.GetMetric() {
+				w.decisions += m.GetCounter().GetValue()
+			}
+		}
 		rechecks := f.GetName() == "streamgate_session_rereads_total"
 		if !rechecks && f.GetName() != "streamgate_fill_calls_total" {
 			continue

@@ -5,6 +5,8 @@
 // ports and database, and with all of the edge's code except the server for viewers. Simulated viewers call what that
 // server would call, so origin and watcher get the requests of real edges at their real rates.
 //
+// With -premiere, all sessions wait for one announced video instead, and it measures the start.
+//
 // It needs its own namespaces: start it with test/bench/run.sh.
 package main
 
@@ -33,6 +35,7 @@ type options struct {
 	only, proxy     string
 	bin, logs       string
 	profile         bool
+	premiere        bool
 }
 
 // perWallet returns the number of sessions that a wallet opens while the cluster fills.
@@ -56,6 +59,7 @@ func main() {
 	flag.StringVar(&o.bin, "bin", "bin", "directory of the binaries")
 	flag.StringVar(&o.logs, "logs", "test/artifacts/scale", "directory for the logs of origin, watcher and chain")
 	flag.BoolVar(&o.profile, "profile", false, "save CPU profiles of the last measurement next to the logs")
+	flag.BoolVar(&o.premiere, "premiere", false, "instead let all sessions wait for one announced video, and publish it")
 	flag.StringVar(&o.proxy, "proxy", "", "only delay the queries to this database; the benchmark starts that itself")
 	// The edges share two cores with what is measured, so they trade memory for fewer garbage collections.
 	debug.SetGCPercent(300)
@@ -76,10 +80,14 @@ func run(t *testing.T, o options) {
 	if o.only != "" && o.only != embedded && o.only != postgresql {
 		t.Fatalf("-only %q: want %s or %s", o.only, embedded, postgresql)
 	}
-	printSetup(os.Stdout, o)
+	measureWith := measurePremiere
+	if !o.premiere {
+		printSetup(os.Stdout, o)
+		measureWith = func(t *testing.T, o options, database string) { measure(t, o, database).print(os.Stdout) }
+	}
 	for _, database := range []string{embedded, postgresql} {
 		if o.only == "" || o.only == database {
-			t.Run(database, func(t *testing.T) { measure(t, o, database).print(os.Stdout) })
+			t.Run(database, func(t *testing.T) { measureWith(t, o, database) })
 		}
 	}
 }

@@ -55,6 +55,9 @@ func (c *cluster) seed() (err error) {
 			c.videos, gate = append(c.videos, id), c.chain.CrowdGate(c.o.recheck)
 		}
 		v := model.Video{ID: id, Title: fmt.Sprint("Lecture ", n), Creator: "admin", State: model.Published, Publish: true, Gate: gate, Manifest: manifest(id)}
+		if c.o.premiere && n == 0 {
+			v.State, v.Publish, v.Announce, v.PublishAt = model.Packaged, false, true, time.Now().Add(24*time.Hour)
+		}
 		if _, err := videos.Create(c.ctx, v); err != nil {
 			return err
 		}

@@ -35,7 +35,8 @@ type session struct {
 	id      model.SessionID
 	ticket  model.Ticket
 	video   model.VideoID
-	segment int // guarded by the edge's mu
+	early   bool // its video is announced
+	segment int  // guarded by the edge's mu
 }
 
 // arrival does what an edge does for the nth wallet: it signs in, and opens a number of sessions at once. Without
@@ -50,6 +51,9 @@ func (c *cluster) arrival(ctx context.Context, e *edge, n, sessions int, newLogi
 	var group errgroup.Group
 	for range sessions {
 		s := &session{video: c.videos[videos.Uint64()], segment: random.IntN(segments)}
+		if c.o.premiere {
+			s.video, s.segment, s.early = c.videos[0], 0, true
+		}
 		group.Go(func() error {
 			err := e.open(ctx, who, s)
 			for tries := 1; !newLogin && err != nil && isLate(err) && tries < fillTries && sleep(ctx, fillPause); tries++ {
@@ -67,11 +71,8 @@ func isLate(err error) bool {
 	return fault.KindOf(err) == fault.Stale || fault.KindOf(err) == fault.Unavailable
 }
 
-// open opens a session unless it has one, and requests its first key.
+// open opens a session unless it has one, and begins to play unless it is early.
 func (e *edge) open(ctx context.Context, who model.Viewer, s *session) error {
-	if _, err := e.parts.Facts.Video(ctx, s.video); err != nil {
-		return err
-	}
 	if s.ticket == "" {
 		info, ticket, err := e.parts.Sessions.Open(ctx, s.video, who)
 		if err != nil {
@@ -79,13 +80,26 @@ func (e *edge) open(ctx context.Context, who model.Viewer, s *session) error {
 		}
 		s.id, s.ticket = info.Session, ticket
 	}
+	if !s.early {
+		if err := e.begin(ctx, s); err != nil {
+			return err
+		}
+	}
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	e.viewers = append(e.viewers, s)
+	return nil
+}
+
+// begin does what a player's first requests would.
+func (e *edge) begin(ctx context.Context, s *session) error {
+	if _, err := e.parts.Facts.Video(ctx, s.video); err != nil {
+		return err
+	}
 	if err := e.key(ctx, s); err != nil {
 		return err
 	}
 	e.parts.Audience.Started(s.video, startupMillis)
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	e.viewers = append(e.viewers, s)
 	return nil
 }
 

@@ -94,12 +94,7 @@ func collections() int64 {
 // judge fails if requests failed, or if the edges did less than real ones would.
 func (w *window) judge(o options) error {
 	due := float64(w.sessions) * (o.window - maxLate).Seconds() / (o.recheck / 2).Seconds()
-	failed := map[string]float64{}
-	for kind, n := range w.after.failed {
-		if n > w.before.failed[kind] {
-			failed[kind] = n - w.before.failed[kind]
-		}
-	}
+	failed := w.failed()
 	switch done := w.after.rechecks - w.before.rechecks; {
 	case len(failed) > 0:
 		return fmt.Errorf("requests to the origin or rechecks failed: %v", failed)
@@ -109,6 +104,17 @@ func (w *window) judge(o options) error {
 		return fmt.Errorf("the edges fell behind: %.0f rechecks were answered, want at least %.0f", done, due)
 	}
 	return nil
+}
+
+// failed returns the requests that failed within the window, by kind.
+func (w *window) failed() map[string]float64 {
+	failed := map[string]float64{}
+	for kind, n := range w.after.failed {
+		if n > w.before.failed[kind] {
+			failed[kind] = n - w.before.failed[kind]
+		}
+	}
+	return failed
 }
 
 func (c *cluster) backlogBelow(limit time.Duration) error {

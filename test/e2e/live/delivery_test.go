@@ -3,10 +3,8 @@ package live
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"math"
-	"math/rand/v2"
 	"net/http"
 	"net/http/httptest"
 	"path"
@@ -14,7 +12,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/ipfs/go-cid"
 	"golang.org/x/sync/errgroup"
@@ -160,68 +157,6 @@ func TestFiftyViewersCostTheOriginAsMuchAsOne(t *testing.T) {
 	if one, fifty := cost(first, 1), cost(first.another(t), 50); one != 6 || fifty > one { // five segments and a lease
 		t.Errorf("%v requests for one viewer, %v for fifty", one, fifty)
 	}
-}
-
-// enter opens a session as the page does: if the edge paces arrivals, it returns when the edge says.
-func (s *stage) enter(ctx context.Context, c viewer.Client, token string) (harness.Session, error) {
-	ctx, cancel := context.WithTimeout(ctx, wait.HangBound)
-	defer cancel()
-	for {
-		session, err := c.Open(ctx, s.edge.Base, token, string(s.show.ID))
-		refusal, ok := errors.AsType[*viewer.StatusError](err)
-		if !ok || refusal.Status != http.StatusServiceUnavailable {
-			return session, err
-		}
-		after, malformed := time.ParseDuration(refusal.Header.Get("Retry-After") + "s")
-		if malformed != nil {
-			return session, errors.Join(err, malformed)
-		}
-		select {
-		case <-ctx.Done():
-			return session, err
-		case <-time.After(after):
-		}
-	}
-}
-
-func TestFiveHundredWaitingViewersAllStart(t *testing.T) {
-	s := soleStage(t)
-	wallets, err := fleet.NewWallets(500)
-	noError(t, err)
-	var list []string
-	for _, w := range wallets {
-		list = append(list, `"`+w.Address+`"`)
-	}
-	noError(t, s.SetGate(t.Context(), s.show.ID, []byte(`{"allow":[`+strings.Join(list, ",")+`]}`)))
-	all, ctx := errgroup.WithContext(t.Context())
-	early := viewer.SessionsURL(s.edge.Base, string(s.show.ID)) + "?early=true"
-	for i, w := range wallets {
-		page := (&fleet.Fleet{Deployment: s.Deployment}).Client(i) // with an address of its own
-		c := page.Patient()
-		token, err := c.Login(ctx, s.edge.Base, w)
-		noError(t, err, c.Call(ctx, "POST", early, token, nil, http.StatusConflict, nil))
-		all.Go(func() error {
-			for ctx.Err() == nil { // as often as the page asks
-				<-time.After(2*time.Second + rand.N(2*time.Second))
-				facts, err := c.Fetch(ctx, s.edge.Base+"/v1/videos/"+string(s.show.ID))
-				if err != nil {
-					return err
-				} else if !strings.Contains(string(facts), `"upcoming"`) {
-					break
-				}
-			}
-			session, err := s.enter(ctx, page, token)
-			if err != nil {
-				return err
-			}
-			return follow(ctx, c, session, 1)
-		})
-	}
-	s.send(tiny)
-	s.await(model.ShowLive, 0)
-	began := time.Now()
-	noError(t, all.Wait())
-	t.Logf("the last viewer had a segment %v after the start", time.Since(began))
 }
 
 func TestGatewaysAndTheCDNHaveOnlyTheRecording(t *testing.T) {

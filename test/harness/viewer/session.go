@@ -17,13 +17,14 @@ const Master = "master.m3u8"
 
 // Session is the response to opening a session.
 type Session struct {
-	Session model.SessionID `json:"session"`
-	State   string          `json:"state"`
-	HLS     string          `json:"hls"`
-	HLSAV1  string          `json:"hls_av1"`
-	Events  string          `json:"events"`
-	Edges   []string        `json:"edges"`
-	Receipt json.RawMessage `json:"receipt"`
+	Session  model.SessionID `json:"session"`
+	State    string          `json:"state"`
+	HLS      string          `json:"hls"`
+	HLSAV1   string          `json:"hls_av1"`
+	Events   string          `json:"events"`
+	Edges    []string        `json:"edges"`
+	Receipt  json.RawMessage `json:"receipt"`
+	Upcoming bool            `json:"upcoming"`
 }
 
 // URL returns the URL of a file of the session, such as "key/0".

@@ -3471,7 +3471,7 @@ export interface components {
             next_page_token?: string;
         };
         /** @enum {string} */
-        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | "viewing.ended" | "viewing.moved" | "viewing.idle" | "viewing.resumed" | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | "live.started" | "live.interrupted" | "live.ended" | "pass.claimed" | "pass.moved" | "pass.taken_back" | "pass.kept" | "pass.failed";
+        EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | "viewing.started" | "viewing.ended" | "viewing.moved" | "viewing.idle" | "viewing.resumed" | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | "live.started" | "live.interrupted" | "live.ended" | "pass.claimed" | "pass.moved" | "pass.taken_back" | "pass.kept" | "pass.failed";
         /** @description Something that happened to a video or a viewer. */
         Event: {
             /** @description Ids sort by the time at which the origin got the event. */
@@ -3519,7 +3519,7 @@ export interface components {
             state?: string;
             /** @description video.ready: true if a new file has replaced the video's earlier one. */
             replaced?: boolean;
-            /** @description access.granted: computer, phone, tablet, tv or other. */
+            /** @description access.granted and viewing.started: computer, phone, tablet, tv or other. */
             device?: string;
             /** @description pass.*: the collection. */
             contract?: components["schemas"]["Address"];
@@ -3531,6 +3531,10 @@ export interface components {
             step?: string;
             /** @description pass.failed: the sale, if the step is sell. */
             sale?: components["schemas"]["Address"];
+            /** @description access.*: true if the session was opened before its video's start, and has not played yet. */
+            waiting?: boolean;
+            /** @description access.*: true if the edge does not hear from the session's viewer. */
+            idle?: boolean;
         };
         /** @description A page of events. */
         ListEventsResponse: {
@@ -5333,6 +5337,8 @@ export interface components {
                 revoked_today: number;
                 /** @description The newest viewers. */
                 wallets: components["schemas"]["Address"][];
+                /** @description Viewers who wait for its start. */
+                waiting: number;
             }[];
             curve: {
                 /** Format: date-time */
@@ -5341,6 +5347,8 @@ export interface components {
                 watching: number;
                 revoked: number;
             }[];
+            /** @description Viewers who wait for the start of a video. They do not count as watching. */
+            waiting: number;
         };
         /** @description How a video was watched. */
         Statistics: {

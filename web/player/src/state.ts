@@ -54,6 +54,7 @@ export interface Page {
   refusal: Refusal | undefined; // by the gate
   transfer: Transfer | undefined; // that took the right
   cause: string; // why no pass could be claimed or bought, in the wallet's own words
+  waits: boolean; // the page has a session, whose events will tell of the video's start
 }
 
 /** Reason of a session without a seat. */
@@ -74,7 +75,7 @@ export const notClaimed = 'not-claimed';
 /** Reason while a viewer whom the gate admits waits for an announced video. */
 export const upcoming = 'upcoming';
 
-export const blank: Page = { phase: 'loading', ways: 'wallets', wallet: '', unsigned: undefined, reason: '', detail: '', satisfy: '', node: '', block: 0, receipt: undefined, refusal: undefined, transfer: undefined, cause: '' };
+export const blank: Page = { phase: 'loading', ways: 'wallets', wallet: '', unsigned: undefined, reason: '', detail: '', satisfy: '', node: '', block: 0, receipt: undefined, refusal: undefined, transfer: undefined, cause: '', waits: false };
 
 export type Event =
   | { type: 'signed-out' }
@@ -101,6 +102,23 @@ function phaseOf(info: SessionInfo): Phase {
   if (info.state === 'revoked' && info.reason === seatsTaken) return 'full';
   if (info.state === 'revoked' && info.reason === signIn) return 'signed-out';
   return info.state;
+}
+
+function withSession(p: Page, info: SessionInfo): Page {
+  const waits = !!info.upcoming && info.state !== 'closed' && info.state !== 'expired';
+  // Before the start, a suspension stops nothing and ends by itself.
+  if (waits && info.state !== 'revoked') return { ...blank, reason: upcoming, waits };
+  return {
+    ...blank,
+    phase: phaseOf(info),
+    reason: info.reason ?? '',
+    detail: info.detail ?? '',
+    node: info.node,
+    block: Math.max(p.block, info.block_number),
+    receipt: info.receipt ?? p.receipt,
+    transfer: info.transfer,
+    waits,
+  };
 }
 
 /** The page after an event. */
@@ -144,16 +162,7 @@ export function reduce(p: Page, e: Event): Page {
     case 'failed':
       return { ...p, phase: 'failed', reason: 'failed', detail: e.detail };
     case 'session':
-      return {
-        ...blank,
-        phase: phaseOf(e.info),
-        reason: e.info.reason ?? '',
-        detail: e.info.detail ?? '',
-        node: e.info.node,
-        block: Math.max(p.block, e.info.block_number),
-        receipt: e.info.receipt ?? p.receipt,
-        transfer: e.info.transfer,
-      };
+      return withSession(p, e.info);
   }
 }
 

@@ -12,7 +12,8 @@ import { remember, stoppedAt } from './playback/seen';
 import { Session } from './session/session';
 import { forgetVisits } from './playback/settings';
 import type { PageStartup } from './session/startup';
-import { gateChanged, offSite, type Page, removed, signIn, Store } from './state';
+import { gateChanged, offSite, type Page, removed, signIn, Store, upcoming } from './state';
+import type { Lobby } from './upcoming/notice';
 
 const wordsWithin = 1_000; // ms after the navigation: text appears by then, even without a picture
 const cardWithin = 1_500; // ms that a refusal waits for the card; after that it is shown plainly
@@ -133,22 +134,29 @@ export class Viewing implements Parts {
     this.absent ??= import('./upcoming/absent')
       .then(async (m) => {
         this.showWords();
-        const lobby = { store: this.store, entered: !!this.known, check: (facts: VideoFacts) => this.checkEarly(facts) };
-        const facts = await m.whenWatchable(this.screen, this.api, this.id, !!this.ours, !this.host.backend && lobby);
+        const facts = await m.whenWatchable(this.screen, this.api, this.id, !!this.ours, this.lobby());
         if (!facts || this.off.signal.aborted) return;
         if (this.about.facts) this.know(facts);
         else await this.learn(undefined, facts);
-        this.api.early = false;
+        this.api.early = undefined;
         this.openUnlessBusy();
       })
       .catch((e: unknown) => this.store.send({ type: 'failed', detail: words(e) }))
       .finally(() => (this.absent = undefined));
   }
 
-  /** Asks what the gate of an announced video will decide, so that the viewer can sign in and get a pass meanwhile. */
-  private async checkEarly(facts: VideoFacts): Promise<void> {
+  private lobby(): Lobby {
+    if (this.host.backend) return { kind: 'none' };
+    return { kind: 'player', store: this.store, entered: !!this.known, check: (facts, soon) => this.checkEarly(facts, soon) };
+  }
+
+  /**
+   * Asks the gate of an announced video, so that the viewer can sign in and get a pass meanwhile. If it starts soon, the
+   * viewer then waits with a session.
+   */
+  private async checkEarly(facts: VideoFacts, soon: boolean): Promise<void> {
     await this.learning;
-    this.api.early = true;
+    this.api.early = soon ? 'session' : 'true';
     if (this.about.facts) this.know(facts);
     else if (!(await this.learn(undefined, facts))) return;
     this.openUnlessBusy();
@@ -157,7 +165,7 @@ export class Viewing implements Parts {
   /** Opens a session, unless the viewer has one or is in the middle of something that ends by opening one. */
   private openUnlessBusy(): void {
     const busy = ['asking', 'pairing', 'signing', 'claiming'].includes(this.store.now.phase);
-    if (!busy && !this.session.now) void this.session.open(false);
+    if (!busy && !this.session.now) void this.session.open(this.store.now.reason === upcoming);
   }
 
   /** Loads the facts again once the edge has answered a request for a session. */
@@ -250,6 +258,12 @@ export class Viewing implements Parts {
     this.offer(now);
   }
 
+  /** Before the start, the newest session has the seat. */
+  private takeSeatBack(): void {
+    this.session.closeOnUnload();
+    void this.session.open(false);
+  }
+
   private learnAgain(): void {
     void this.api.video(this.id).then((facts) => this.know(facts), () => undefined);
   }
@@ -275,7 +289,8 @@ export class Viewing implements Parts {
         break;
       case 'full':
         // An open session gets the next free seat by itself. Without a session, offer to open one.
-        if (this.session.now) this.screen.showChoices([]);
+        if (now.waits) this.screen.showChoices([{ label: 'Watch here', action: 'retry', run: () => this.takeSeatBack() }]);
+        else if (this.session.now) this.screen.showChoices([]);
         else retry('Try again');
         break;
       case 'failed':

@@ -172,7 +172,7 @@ type EventData struct {
 	State *string `protobuf:"bytes,12,opt,name=state,proto3,oneof" json:"state,omitempty"`
 	// video.ready: true if a new file has replaced the video's earlier one.
 	Replaced *bool `protobuf:"varint,13,opt,name=replaced,proto3,oneof" json:"replaced,omitempty"`
-	// access.granted: computer, phone, tablet, tv or other.
+	// access.granted and viewing.started: computer, phone, tablet, tv or other.
 	Device *string `protobuf:"bytes,14,opt,name=device,proto3,oneof" json:"device,omitempty"`
 	// pass.*: the collection.
 	Contract *string `protobuf:"bytes,15,opt,name=contract,proto3,oneof" json:"contract,omitempty"`
@@ -183,7 +183,11 @@ type EventData struct {
 	// pass.failed: deploy, sell, mint, renew, move or take_back.
 	Step *string `protobuf:"bytes,18,opt,name=step,proto3,oneof" json:"step,omitempty"`
 	// pass.failed: the sale, if the step is sell.
-	Sale          *string `protobuf:"bytes,19,opt,name=sale,proto3,oneof" json:"sale,omitempty"`
+	Sale *string `protobuf:"bytes,19,opt,name=sale,proto3,oneof" json:"sale,omitempty"`
+	// access.*: true if the session was opened before its video's start, and has not played yet.
+	Waiting *bool `protobuf:"varint,20,opt,name=waiting,proto3,oneof" json:"waiting,omitempty"`
+	// access.*: true if the edge does not hear from the session's viewer.
+	Idle          *bool `protobuf:"varint,21,opt,name=idle,proto3,oneof" json:"idle,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -349,6 +353,20 @@ func (x *EventData) GetSale() string {
 		return *x.Sale
 	}
 	return ""
+}
+
+func (x *EventData) GetWaiting() bool {
+	if x != nil && x.Waiting != nil {
+		return *x.Waiting
+	}
+	return false
+}
+
+func (x *EventData) GetIdle() bool {
+	if x != nil && x.Idle != nil {
+		return *x.Idle
+	}
+	return false
 }
 
 type ListEventsRequest struct {
@@ -707,7 +725,7 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"\a_walletB\t\n" +
 	"\a_regionB\a\n" +
 	"\x05_nodeB\a\n" +
-	"\x05_data\"\x9a\a\n" +
+	"\x05_data\"\xe7\a\n" +
 	"\tEventData\x12\x17\n" +
 	"\x04rule\x18\x01 \x01(\tH\x00R\x04rule\x88\x01\x01\x12\x1f\n" +
 	"\bsentence\x18\x02 \x01(\tH\x01R\bsentence\x88\x01\x01\x12\x1e\n" +
@@ -734,7 +752,9 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"\border_id\x18\x11 \x01(\tH\x10R\aorderId\x88\x01\x01\x12\x17\n" +
 	"\x04step\x18\x12 \x01(\tH\x11R\x04step\x88\x01\x01\x12&\n" +
 	"\x04sale\x18\x13 \x01(\tB\r\x8a\xe7\x18\t\n" +
-	"\aAddressH\x12R\x04sale\x88\x01\x01B\a\n" +
+	"\aAddressH\x12R\x04sale\x88\x01\x01\x12\x1d\n" +
+	"\awaiting\x18\x14 \x01(\bH\x13R\awaiting\x88\x01\x01\x12\x17\n" +
+	"\x04idle\x18\x15 \x01(\bH\x14R\x04idle\x88\x01\x01B\a\n" +
 	"\x05_ruleB\v\n" +
 	"\t_sentenceB\v\n" +
 	"\t_chain_idB\x0f\n" +
@@ -757,7 +777,10 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"\t_token_idB\v\n" +
 	"\t_order_idB\a\n" +
 	"\x05_stepB\a\n" +
-	"\x05_sale\"\x8a\x02\n" +
+	"\x05_saleB\n" +
+	"\n" +
+	"\b_waitingB\a\n" +
+	"\x05_idle\"\x8a\x02\n" +
 	"\x11ListEventsRequest\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x14\n" +
 	"\x05video\x18\x02 \x01(\tR\x05video\x12\x16\n" +
@@ -798,8 +821,8 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"/v1/events0\x01\x12p\n" +
 	"\vEraseEvents\x12%.streamgate.api.v1.EraseEventsRequest\x1a&.streamgate.api.v1.EraseEventsResponse\"\x12\x82\xd3\xe4\x93\x02\f*\n" +
 	"/v1/events\x1a\n" +
-	"\x8a\xe7\x18\x06eventsB\xa7\x03\x8a\xe7\x18\xe2\x02\n" +
-	"\tEventType\x1a\xd4\x02\x12\xd1\x02access.granted access.denied access.revoked access.restored viewing.ended viewing.moved viewing.idle viewing.resumed video.created upload.completed video.ready video.errored video.published video.unpublished video.deleted gate.updated live.started live.interrupted live.ended pass.claimed pass.moved pass.taken_back pass.kept pass.failedZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
+	"\x8a\xe7\x18\x06eventsB\xb7\x03\x8a\xe7\x18\xf2\x02\n" +
+	"\tEventType\x1a\xe4\x02\x12\xe1\x02access.granted access.denied access.revoked access.restored viewing.started viewing.ended viewing.moved viewing.idle viewing.resumed video.created upload.completed video.ready video.errored video.published video.unpublished video.deleted gate.updated live.started live.interrupted live.ended pass.claimed pass.moved pass.taken_back pass.kept pass.failedZ>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
 	file_streamgate_api_v1_event_proto_rawDescOnce sync.Once

@@ -355,8 +355,10 @@ type Activity struct {
 	Watching int32                  `protobuf:"varint,1,opt,name=watching,proto3" json:"watching,omitempty"`
 	Today    *Activity_Decisions    `protobuf:"bytes,2,opt,name=today,proto3" json:"today,omitempty"`
 	// Those with viewers or revocations, most viewers first.
-	Videos        []*Activity_Video `protobuf:"bytes,3,rep,name=videos,proto3" json:"videos,omitempty"`
-	Curve         []*Activity_Point `protobuf:"bytes,4,rep,name=curve,proto3" json:"curve,omitempty"`
+	Videos []*Activity_Video `protobuf:"bytes,3,rep,name=videos,proto3" json:"videos,omitempty"`
+	Curve  []*Activity_Point `protobuf:"bytes,4,rep,name=curve,proto3" json:"curve,omitempty"`
+	// Viewers who wait for the start of a video. They do not count as watching.
+	Waiting       int32 `protobuf:"varint,5,opt,name=waiting,proto3" json:"waiting,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -417,6 +419,13 @@ func (x *Activity) GetCurve() []*Activity_Point {
 		return x.Curve
 	}
 	return nil
+}
+
+func (x *Activity) GetWaiting() int32 {
+	if x != nil {
+		return x.Waiting
+	}
+	return 0
 }
 
 type GetStatisticsRequest struct {
@@ -1184,7 +1193,9 @@ type Activity_Video struct {
 	Watching     int32                  `protobuf:"varint,3,opt,name=watching,proto3" json:"watching,omitempty"`
 	RevokedToday int32                  `protobuf:"varint,4,opt,name=revoked_today,json=revokedToday,proto3" json:"revoked_today,omitempty"`
 	// The newest viewers.
-	Wallets       []string `protobuf:"bytes,5,rep,name=wallets,proto3" json:"wallets,omitempty"`
+	Wallets []string `protobuf:"bytes,5,rep,name=wallets,proto3" json:"wallets,omitempty"`
+	// Viewers who wait for its start.
+	Waiting       int32 `protobuf:"varint,6,opt,name=waiting,proto3" json:"waiting,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1252,6 +1263,13 @@ func (x *Activity_Video) GetWallets() []string {
 		return x.Wallets
 	}
 	return nil
+}
+
+func (x *Activity_Video) GetWaiting() int32 {
+	if x != nil {
+		return x.Waiting
+	}
+	return 0
 }
 
 type Activity_Point struct {
@@ -2068,25 +2086,27 @@ const file_streamgate_api_v1_viewing_proto_rawDesc = "" +
 	"\x05video\x18\x01 \x01(\tR\x05video\x120\n" +
 	"\x05hours\x18\x02 \x01(\x05B\x1a\x8a\xe7\x18\x16)\x00\x00\x00\x00\x00\x00\xf0?1\x00\x00\x00\x00\x00\x008@Z\x0224R\x05hours\x12@\n" +
 	"\x06fields\x18\x03 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
-	"\x06FieldsR\x06fields\"\x84\x05\n" +
+	"\x06FieldsR\x06fields\"\xb8\x05\n" +
 	"\bActivity\x12\x1a\n" +
 	"\bwatching\x18\x01 \x01(\x05R\bwatching\x12;\n" +
 	"\x05today\x18\x02 \x01(\v2%.streamgate.api.v1.Activity.DecisionsR\x05today\x129\n" +
 	"\x06videos\x18\x03 \x03(\v2!.streamgate.api.v1.Activity.VideoR\x06videos\x127\n" +
-	"\x05curve\x18\x04 \x03(\v2!.streamgate.api.v1.Activity.PointR\x05curve\x1a\x9b\x01\n" +
+	"\x05curve\x18\x04 \x03(\v2!.streamgate.api.v1.Activity.PointR\x05curve\x12\x18\n" +
+	"\awaiting\x18\x05 \x01(\x05R\awaiting\x1a\x9b\x01\n" +
 	"\tDecisions\x12\x18\n" +
 	"\agranted\x18\x01 \x01(\x05R\agranted\x12\x16\n" +
 	"\x06denied\x18\x02 \x01(\x05R\x06denied\x12\x18\n" +
 	"\arevoked\x18\x03 \x01(\x05R\arevoked\x12\x1a\n" +
 	"\brestored\x18\x04 \x01(\x05R\brestored\x12&\n" +
-	"\x0frevoked_by_rule\x18\x05 \x01(\x05R\rrevokedByRule\x1a\x9d\x01\n" +
+	"\x0frevoked_by_rule\x18\x05 \x01(\x05R\rrevokedByRule\x1a\xb7\x01\n" +
 	"\x05Video\x12\x14\n" +
 	"\x05video\x18\x01 \x01(\tR\x05video\x12\x14\n" +
 	"\x05title\x18\x02 \x01(\tR\x05title\x12\x1a\n" +
 	"\bwatching\x18\x03 \x01(\x05R\bwatching\x12#\n" +
 	"\rrevoked_today\x18\x04 \x01(\x05R\frevokedToday\x12'\n" +
 	"\awallets\x18\x05 \x03(\tB\r\x8a\xe7\x18\t\n" +
-	"\aAddressR\awallets\x1am\n" +
+	"\aAddressR\awallets\x12\x18\n" +
+	"\awaiting\x18\x06 \x01(\x05R\awaiting\x1am\n" +
 	"\x05Point\x12.\n" +
 	"\x04time\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\x04time\x12\x1a\n" +
 	"\bwatching\x18\x02 \x01(\x05R\bwatching\x12\x18\n" +

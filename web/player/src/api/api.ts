@@ -31,6 +31,7 @@ export interface SessionInfo {
   expires_at: string;
   receipt?: Receipt;
   transfer?: Transfer;
+  upcoming?: boolean; // the video has not started
 }
 
 export interface Opened extends SessionInfo {
@@ -211,12 +212,12 @@ export class Api {
 
   /** The path that opens sessions. */
   sessions(video: string): string {
-    const early = this.early ? `${this.site ? '&' : '?'}early=true` : '';
+    const early = this.early ? `${this.site ? '&' : '?'}early=${this.early}` : '';
     return this.backend || `/v1/videos/${encodeURIComponent(video)}/sessions${this.site}${early}`;
   }
 
-  /** Whether session requests for an announced video ask what its gate will decide. */
-  early = false;
+  /** For an announced video: whether requests open a session that waits, or only ask what the gate will decide. */
+  early: 'session' | 'true' | undefined;
 
   /** The headers that prove the login. */
   headers(): Record<string, string> {

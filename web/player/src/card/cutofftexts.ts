@@ -28,20 +28,20 @@ export function revokedText(p: Page, { audience = '', needs, at = 0 }: Context):
       text: t('Its creator has taken the site off the list. You can still watch on the video’s own page.'),
     };
   const position = { position: clock(at) };
+  const again = p.waits
+    ? t('Once this wallet may watch again, the video starts here by itself.')
+    : t('Once this wallet may watch again, the video continues from {position}.', position);
   if (p.reason === gateChanged)
     return {
       title: t('The creator changed who may watch'),
-      text: together(
-        t('This wallet does not meet the new rule.'),
-        audience,
-        t('Once this wallet may watch again, the video continues from {position}.', position),
-      ),
+      text: together(t('This wallet does not meet the new rule.'), audience, again),
     };
   if (isBurnt(p.transfer))
     return {
       title: t('This pass was cancelled or replaced'),
       text: t('If you did not expect this, ask whoever gave you the pass.'),
     };
+  if (p.transfer && p.waits) return { title: t('Your pass has moved on'), text: again };
   if (p.transfer) {
     const left = t('{pass} left this wallet at {time}, so the video stopped.', {
       pass: movedText(p.transfer, needs),
@@ -59,10 +59,7 @@ export function revokedText(p: Page, { audience = '', needs, at = 0 }: Context):
       : kind === 'rental'
         ? t('Your rental has ended')
         : t('You no longer hold the pass');
-  return {
-    title,
-    text: together(audience, t('Once this wallet may watch again, the video continues from {position}.', position)),
-  };
+  return { title, text: together(audience, again) };
 }
 
 /** The rules of a summary that name a contract. */

@@ -60,6 +60,7 @@ export class Panels {
 
   cutOff(p: Page, needs: Needs | undefined): void {
     const { receipt, transfer } = p;
+    const stopped = p.waits ? undefined : transfer;
     const facts = rowsOf([
       [t('What moved'), transfer && movedText(transfer, needs)],
       [
@@ -68,7 +69,7 @@ export class Panels {
       ],
       [
         t('Video stopped'),
-        transfer && t('{ms} ms after the server saw the transfer', { ms: Math.ceil(transfer.took_ms) }),
+        stopped && t('{ms} ms after the server saw the transfer', { ms: Math.ceil(stopped.took_ms) }),
       ],
     ]);
     const proof = panel(

@@ -11,6 +11,7 @@ import { offerText } from '../pass/offertexts';
 import { audienceText } from '../pass/rule';
 import { addStyle, type Screen } from '../ui/screen';
 import { openEarly, type Startup } from '../session/startup';
+import type { Lobby } from '../upcoming/notice';
 
 /** Loads the code that plays. */
 export const load = (): Promise<typeof import('../viewing').Viewing> => import('../viewing').then((m) => m.Viewing);
@@ -48,9 +49,10 @@ async function show(player: StreamgatePlayer, host: Host, screen: Screen, start:
   }
   const awaitVideo = async (): Promise<void> => {
     const { whenWatchable } = await import('../upcoming/absent');
-    const next = await whenWatchable(screen, api, id, false, !host.backend);
+    const lobby: Lobby = host.backend ? { kind: 'none' } : { kind: 'cover', autoplay: player.hasAttribute('autoplay') };
+    const next = await whenWatchable(screen, api, id, false, lobby);
     if (!next || player.begin !== want) return;
-    if (next.upcoming) start(host, next); // the viewer wants to sign in meanwhile
+    if (next.upcoming) start(host, next); // to sign in or to wait with a session
     else await show(player, host, screen, start);
   };
   let facts: VideoFacts;

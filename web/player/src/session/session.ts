@@ -78,7 +78,8 @@ export class Session {
         return;
       } catch (e) {
         if (this.openings !== openings || (e instanceof Problem && signsIn(e))) return;
-        if (this.isRemoved(e) || (e instanceof Problem && e.kind === upcoming)) return this.refused(e);
+        const isUpcoming = e instanceof Problem && e.kind === upcoming;
+        if (this.isRemoved(e) || this.cannotWait(e) || isUpcoming) return this.refused(e);
         if (e instanceof Problem && e.kind === 'denied') this.deniedAgain(e);
       }
       // The server waited before it refused. One that does not, or has trouble, gets pauses.
@@ -233,8 +234,16 @@ export class Session {
     return e instanceof Problem && e.kind === 'not-found' && !isPreview(this.parts.id);
   }
 
+  /** Whether no edge has room for a waiting session. Older edges have no such sessions, and answer 404. */
+  private cannotWait(e: unknown): boolean {
+    return this.parts.api.early === 'session' && e instanceof Problem && [404, 429, 503].includes(e.status);
+  }
+
   private refused(e: unknown): void {
-    if (!(e instanceof Problem)) {
+    if (this.cannotWait(e)) {
+      this.parts.api.early = 'true'; // the page polls instead
+      void this.open(true);
+    } else if (!(e instanceof Problem)) {
       this.parts.store.send({ type: 'failed', detail: words(e) });
       this.later();
     } else if (signsIn(e)) {

@@ -39,7 +39,7 @@ export function countdownText(ms: number): string {
 }
 
 const spread = 4_000; // ms after the start within which a waiting crowd asks
-const lookEvery = 30_000; // ms, and up to as much again: the creator may move the time or publish early
+export const lookEvery = 30_000; // ms, and up to as much again: the creator may move the time or publish early
 
 /**
  * The ms until the next question to the edge. `left` are the ms until the start, and `misses` counts the questions that

@@ -40,6 +40,7 @@ export type ActivityEvent = AccessEvent | PassFailure;
 /** Numbers of the last 24 hours. */
 export interface Activity {
   watching: number;
+  waiting: number; // for the start of a video
   today: { granted: number; denied: number; revoked: number; revoked_by_rule: number; restored: number };
   videos: { video: string; title: string; watching: number; revoked_today: number; wallets?: string[] }[];
   curve: { time: string; watching: number; revoked: number }[];

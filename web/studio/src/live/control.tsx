@@ -39,7 +39,7 @@ export function OpenShow(props: SectionProps): JSX.Element {
         <Fault error={error} />
         {show && <Interval show={show} act={may ? act : undefined} busy={busy} />}
         {may && show?.state === 'waiting' && <Start video={v} show={show} act={act} busy={busy} />}
-        {show && (show.state !== 'waiting' || show.encoder) && <Figures show={show} />}
+        {show && <Figures show={show} />}
         {show && <Refusal show={show} />}
         {show?.warnings?.map((warning) => (
           <Warning key={withoutDurations(warning)} text={warning} />
@@ -102,10 +102,15 @@ function Warning({ text }: { text: string }): JSX.Element {
 
 function Figures({ show }: { show: Show }): JSX.Element {
   const hasBegun = show.state !== 'waiting';
-  const activity = useLoad<Activity>(useMay('sessions:read') && hasBegun ? '/v1/activity' : null, 3_000).data;
+  const activity = useLoad<Pick<Activity, 'watching' | 'waiting'>>(
+    useMay('sessions:read') ? `/v1/activity?video=${show.id}&hours=1&fields=watching,waiting` : null,
+    3_000,
+  ).data;
+  const waiting = activity?.waiting ?? 0;
   const e = show.encoder;
   const figures = [
-    [t('Watching now'), activity && number(activity.videos.find((a) => a.video === show.id)?.watching ?? 0)],
+    [t('Watching now'), activity && hasBegun && number(activity.watching)],
+    [t('Waiting now'), activity && (!hasBegun || waiting > 0) && number(waiting)],
     [t('Recorded'), hasBegun && clock(show.duration_seconds)],
     [t('Bit rate'), e?.bitrate && t('{rate} Mbit/s', { rate: number(Math.round(e.bitrate / 1e4) / 100) })],
     [t('Picture'), e?.frame_rate && `${e.width} × ${e.height}, ${t('{rate} fps', { rate: number(e.frame_rate) })}`],

@@ -17,7 +17,8 @@ export function Audience({ video: v }: SectionProps): JSX.Element | null {
   const may = useMay('sessions:read');
   const [period, setPeriod] = usePeriod();
   const { data: a, error } = useLoad<Analytics>(may ? `/v1/statistics?video=${v.id}&${query(period)}` : null, refresh);
-  const watching = useLoad<Pick<Activity, 'watching'>>(may ? `/v1/activity?video=${v.id}&hours=1&fields=watching` : null, 5_000).data?.watching ?? 0;
+  const now = `/v1/activity?video=${v.id}&hours=1&fields=watching,waiting`;
+  const { watching = 0, waiting = 0 } = useLoad<Partial<Activity>>(may ? now : null, 5_000).data ?? {};
   if (!may) return null;
   const watched = a && a.totals.plays + a.totals.watch_seconds > 0;
   return (
@@ -27,6 +28,7 @@ export function Audience({ video: v }: SectionProps): JSX.Element | null {
         <PeriodPicker period={period} choose={setPeriod} />
       </div>
       {watching > 0 && <p class="watching-now">{t('{n} people are watching now.', { n: watching })}</p>}
+      {waiting > 0 && <p class="watching-now">{t('{n} people are waiting for the start.', { n: waiting })}</p>}
       {!a && <Fault error={error} />}
       {a && !watched && <p class="soft">{t('Nobody watched in this period.')}</p>}
       {watched && <Overview of={a} />}
