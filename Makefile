@@ -170,7 +170,7 @@ test-main: build ## the main job end to end: upload, play, revoke, restore, fail
 .PHONY: test-live
 test-live: setup build web/node_modules/.installed ## live shows: encoders, players, faults and the recording
 	$(GO) test -vet=off -timeout 30m -count=1 ./test/e2e/live
-	test/browser/run.sh live.test.mjs tracks.test.mjs
+	test/browser/run.sh live.test.mjs tracks.test.mjs waiting.test.mjs
 	test/interop/players/run.sh live
 
 .PHONY: test-install

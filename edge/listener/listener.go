@@ -138,6 +138,9 @@ func (l *Listener) Address() string { return l.tcp.Addr().String() }
 // behind, from 0 to 1.
 func (l *Listener) LatePackets() float64 { return l.waits.Late() }
 
+// Backlog returns how many QUIC connections have packets that wait for the edge.
+func (l *Listener) Backlog() int { return l.waits.Backlog() }
+
 // Serve serves requests with h until ctx ends, then stops gracefully.
 func (l *Listener) Serve(ctx context.Context, h http.Handler) error {
 	const op = "edge/listener.Serve"

@@ -5,33 +5,44 @@ import (
 	"time"
 )
 
-// Viewers who wait for a start cost almost nothing now, and then all play at once. Neither the bit rate of a show nor
-// their players are known, so each counts as a viewer of a usual show (docs/capacity.md).
+// What a viewer will cost shows only once they play. Until then, each counts as a viewer of a usual show
+// (docs/capacity.md).
 const (
 	viewerCPU    = 2500 * time.Microsecond // a second
 	viewerEgress = 3_000_000 / 8           // bytes a second
 	// steadySamples is over how many seconds the lowest use counts as that of the current viewers. Peaks do not
-	// count, because the arrival of those who will wait causes one.
+	// count, because the arrival of a crowd causes one.
 	steadySamples = 30
 )
 
-// futureLoad knows how many more viewers would fit beside the current ones.
-type futureLoad struct {
-	room []int // by the latest samples, oldest first
-}
-
-// sample adds the usage of a period. maxEgress is in bytes a second, 0 for no limit.
-func (f *futureLoad) sample(period time.Duration, u usage, maxEgress int64) {
+// viewersThatFit returns how many more viewers fit beside the usage of a period. maxEgress is in bytes a second, 0 for
+// no limit.
+func viewersThatFit(period time.Duration, u usage, maxEgress int64) int {
 	freeCPU := u.processors*fullCPU - u.cpu.Seconds()/period.Seconds()
 	room := freeCPU / viewerCPU.Seconds()
 	if maxEgress > 0 {
 		freeEgress := float64(maxEgress)*fullEgress - float64(u.sent)/period.Seconds()
 		room = min(room, freeEgress/viewerEgress)
 	}
-	f.room = append(f.room, int(max(room, 0)))
-	if len(f.room) > steadySamples {
-		f.room = slices.Delete(f.room, 0, 1)
+	return int(max(room, 0))
+}
+
+// recentMax is the highest of the latest steadySamples numbers.
+type recentMax []int
+
+func (r *recentMax) add(n int) {
+	*r = append(*r, n)
+	if len(*r) > steadySamples {
+		*r = slices.Delete(*r, 0, 1)
 	}
+}
+
+// get returns 0 if there are no numbers.
+func (r recentMax) get() int {
+	if len(r) == 0 {
+		return 0
+	}
+	return slices.Max(r)
 }
 
 // RoomForWaiting returns how many viewers may wait for a start, so that the edge can serve them beside its current
@@ -39,5 +50,5 @@ func (f *futureLoad) sample(period time.Duration, u usage, maxEgress int64) {
 func (l *Load) RoomForWaiting() int {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return slices.Max(l.future.room)
+	return l.fit.get()
 }

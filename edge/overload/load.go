@@ -67,7 +67,7 @@ type Load struct {
 	wait     float64    // average, as a share of lastingDelay
 	late     float64    // average share of late packets
 	peak     float64    // the highest recent value of late, as a share of oftenLate; at most 1
-	future   futureLoad
+	fit      recentMax  // how many more viewers
 	full     bool
 	reported int // Percent when changed was last closed
 	changed  chan struct{}
@@ -77,7 +77,7 @@ type Load struct {
 func NewLoad(maxEgress int64) *Load {
 	l := &Load{changed: make(chan struct{}), pace: newPace()}
 	l.SetMaxEgress(maxEgress)
-	l.future.sample(sampleInterval, usage{processors: processors.Available()}, maxEgress)
+	l.fit.add(viewersThatFit(sampleInterval, usage{processors: processors.Available()}, maxEgress))
 	return l
 }
 
@@ -85,8 +85,12 @@ func NewLoad(maxEgress int64) *Load {
 func (l *Load) SetMaxEgress(bytes int64) { l.maxEgress.Store(bytes) }
 
 // Enter lets a new viewer in. If many arrive while processors or watchers are busy, they wait in order. It returns
-// false if that takes too long, or if ctx ends: the viewer should go to another edge, or return later.
+// false if that takes too long, or if ctx ends: the viewer should go to another edge, or return later. After true, call
+// Entered.
 func (l *Load) Enter(ctx context.Context, a Arrival) bool { return l.pace.enter(ctx, a) }
+
+// Entered reports that a viewer whom Enter let in has a session, or a refusal.
+func (l *Load) Entered() { l.pace.entered() }
 
 // Late notes that no watcher answered in time for a new viewer. It reports whether the reason may be
 // that too many arrive.
@@ -131,18 +135,22 @@ func (l *Load) sample(period time.Duration, u usage) {
 	if limit := l.maxEgress.Load(); limit > 0 {
 		used = max(used, float64(u.sent)/period.Seconds()/float64(limit)/fullEgress)
 	}
+	fit := viewersThatFit(period, u, l.maxEgress.Load())
+	spare := max(0, 1-max(used, u.wanted(period))/relaxed) // 1 on an idle edge, 0 unless it is relaxed
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.future.sample(period, u, l.maxEgress.Load())
+	l.fit.add(fit)
 	l.used += smoothing * (used - l.used)
 	l.wait += lastingSmoothing * (min(u.waiting(period, lastingDelay), 1) - l.wait)
 	l.late += lateSmoothing * (u.late*min(u.wanted(period), 1) - l.late) // on a nearly idle edge, a single burst is most of the packets
 	l.peak = max(l.peak*(1-peakFading), min(l.late/oftenLate, 1))
 	was, most := l.full, max(l.used, l.wait/crowded)
-	l.full = most >= 1 || l.full && most >= notFull
+	// Letting a crowd in is meant to keep the processors busy, and ends by itself.
+	fills := most >= 1 && !l.pace.admitsCrowd()
+	l.full = fills || (l.full && most >= notFull)
 	l.pace.adapt(second{waiting: u.waiting(period, fullDelay), least: slowest * u.processors * max(1-l.used, 0.05),
 		most: fastest * u.processors * l.room(), processors: u.processors, full: l.full,
-		relaxed: max(used, u.wanted(period)) < relaxed})
+		relaxed: spare > 0, surelyFit: int(spare * float64(fit))})
 	if p := l.percent(); l.full != was || p >= l.reported+notableChange || p <= l.reported-notableChange {
 		l.reported = p
 		close(l.changed)
@@ -156,21 +164,30 @@ func (l *Load) room() float64 {
 	return (1 - l.wait/(crowded*(1-l.peak/2))) * (1 - l.peak*3/4)
 }
 
-// Run measures until ctx ends. It calls sent to learn how many bytes were sent so far, late for the share of
-// packets that had to wait since the last call, and report with each new Percent.
-func (l *Load) Run(ctx context.Context, sent func() int64, late func() float64, report func(percent int)) {
+// Traffic tells what the edge sends and receives. Its functions must not block.
+type Traffic struct {
+	Sent    func() int64   // bytes so far
+	Late    func() float64 // share of the packets that had to wait since the last call
+	Backlog func() int     // connections whose packets wait now
+}
+
+// Run measures until ctx ends. It calls report with each new Percent.
+func (l *Load) Run(ctx context.Context, t Traffic, report func(percent int)) {
+	l.pace.mu.Lock()
+	l.pace.backlog = t.Backlog
+	l.pace.mu.Unlock()
 	tick := sharedtick.Ticker(sampleInterval)
 	defer tick.Stop()
-	m, was := newMeter(), sent()
+	m, was := newMeter(), t.Sent()
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case now := <-tick.C:
 			period, u := m.read(now)
-			all := sent()
+			all := t.Sent()
 			u.sent, was = all-was, all
-			u.late = late()
+			u.late = t.Late()
 			l.sample(period, u)
 			report(l.Percent())
 		}

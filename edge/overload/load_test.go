@@ -2,6 +2,8 @@ package overload
 
 import (
 	"math"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -207,4 +209,37 @@ func TestRoomForWaitingIsWhatCurrentViewersLeave(t *testing.T) {
 			t.Errorf("%s: room for %d, want %d", name, got, c.want)
 		}
 	}
+}
+
+func TestCrowdThatSurelyFitsGetsInAsFastAsSessionsOpen(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const crowd, opensIn = 1000, 50 * time.Millisecond
+		l := NewLoad(0)
+		l.sample(time.Second, usage{processors: 2})
+		for range 3 { // their handshakes
+			l.sample(time.Second, usage{cpu: time.Second, waited: time.Second, processors: 2, delay: time.Second, late: 1})
+		}
+		l.pace.aSecond = 2
+		var in, opening atomic.Int32
+		var all sync.WaitGroup
+		for range crowd {
+			all.Go(func() {
+				if !l.Enter(t.Context(), Arrival{LastResort: true}) {
+					return
+				}
+				in.Add(1)
+				if n := opening.Add(1); n > 2*openingAtOnce+together {
+					t.Errorf("%d sessions are opened at once", n)
+				}
+				time.Sleep(opensIn)
+				opening.Add(-1)
+				l.Entered()
+			})
+		}
+		time.Sleep(1500 * time.Millisecond)
+		if n := in.Load(); n < 720 || n > 725 {
+			t.Errorf("%d got in, want the 720 who fit, and then 2 a second", n)
+		}
+		all.Wait()
+	})
 }

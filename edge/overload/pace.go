@@ -33,7 +33,7 @@ const (
 	unhurried = 0.5
 	// trickle is the share of the least pace that is left when the edge is nearly full.
 	trickle = 0.1
-	// unlimited is the pace from which there is no limit.
+	// unlimited is the pace from which viewers get in as fast as their sessions open.
 	unlimited = 1000
 	// manyLate is the share of new viewers for whom no watcher answers in time that lowers the pace too,
 	// if there are at least fewLate of them in a second: a single slow decision means nothing.
@@ -46,6 +46,7 @@ const (
 type pace struct {
 	mu            sync.Mutex    // guards the rest
 	aSecond       float64       // +Inf without a limit
+	processors    float64       // 0 before the first sample
 	next          time.Time     // the next turn
 	queue         queue         // of those who wait for a turn
 	timer         *time.Timer   // runs while somebody does
@@ -55,10 +56,17 @@ type pace struct {
 	again         float64       // how many of them may return each second
 
 	admitted, late int // in the last second
+
+	// An edge that had time to spare before a crowd came has room for so many of them. They need no turn of the pace, and
+	// get in as fast as their sessions open.
+	total    int        // viewers let in so far
+	sureUpTo recentMax  // of total
+	opening  int        // viewers between Enter and Entered
+	backlog  func() int // see Traffic
 }
 
 func newPace() *pace {
-	p := &pace{aSecond: math.Inf(1), again: returning}
+	p := &pace{aSecond: math.Inf(1), again: returning, backlog: func() int { return 0 }}
 	p.timer = time.AfterFunc(maxWait, p.releaseDue)
 	p.timer.Stop()
 	return p
@@ -71,12 +79,14 @@ type second struct {
 	processors  float64
 	full        bool // the edge takes no new viewers
 	relaxed     bool // it has time to spare
+	surelyFit   int  // more viewers; 0 unless it is relaxed
 }
 
 // adapt sets the pace after each second.
 func (p *pace) adapt(s second) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	p.processors = s.processors
 	tooLate := p.late >= fewLate && float64(p.late) >= manyLate*float64(p.admitted)
 	switch {
 	case s.full: // when it has room again, those who were refused return
@@ -98,6 +108,10 @@ func (p *pace) adapt(s second) {
 		p.again = max(p.again, p.aSecond) // refused viewers return at least as fast as new ones get in
 	}
 	p.admitted, p.late = 0, 0
+	p.sureUpTo.add(p.total + s.surelyFit)
+	if s.full || tooLate {
+		p.sureUpTo = nil
+	}
 	if soonest := time.Now().Add(p.interval()); p.next.After(soonest) {
 		p.next = soonest
 	}

@@ -10,6 +10,11 @@ import (
 const (
 	// together is how many new viewers may come at once, whatever the pace.
 	together = 16
+	// openingAtOnce is how many sessions for each processor may be opened at once beyond the pace. That keeps the
+	// processors busy, and a response waits behind some tens of milliseconds of work.
+	openingAtOnce = 16
+	// backlogPause is how often the queue looks whether the edge has caught up with its packets.
+	backlogPause = 5 * time.Millisecond
 	// maxWait is how long a new viewer may wait for a turn if another edge has room. Those who would wait longer are
 	// refused at once, so that they can go there.
 	maxWait = 1500 * time.Millisecond
@@ -40,6 +45,14 @@ type queue struct {
 
 func (q *queue) len() int { return q.viewers.Len() + q.early.Len() }
 
+func (q *queue) takeFirst() chan struct{} {
+	line := &q.viewers
+	if line.Len() == 0 {
+		line = &q.early
+	}
+	return line.Remove(line.Front()).(chan struct{})
+}
+
 // enter waits for a new viewer's turn. It returns false if that takes too long, or if ctx ends.
 func (p *pace) enter(ctx context.Context, a Arrival) bool {
 	line, place := p.join(a)
@@ -53,9 +66,14 @@ func (p *pace) enter(ctx context.Context, a Arrival) bool {
 	case <-turn:
 		return true
 	case <-ctx.Done():
-		p.mu.Lock()
-		defer p.mu.Unlock()
-		line.Remove(place) // does nothing if the turn has just come
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	select {
+	case <-turn: // it came at the last moment
+		return true
+	default:
+		line.Remove(place)
 		return false
 	}
 }
@@ -72,7 +90,8 @@ func (p *pace) join(a Arrival) (line *list.List, place *list.Element) {
 	if a.LastResort {
 		longest *= hope
 	}
-	if time.Until(p.next).Seconds()+float64(ahead)/p.aSecond > longest.Seconds() {
+	paced := ahead - p.surelyFit() // of those ahead
+	if paced >= 0 && time.Until(p.next).Seconds()+float64(paced)/p.aSecond > longest.Seconds() {
 		return nil, nil
 	}
 	place = line.PushBack(make(chan struct{}))
@@ -84,21 +103,49 @@ func (p *pace) join(a Arrival) (line *list.List, place *list.Element) {
 // a rising pace helps those who wait already. The caller holds p.mu.
 func (p *pace) release() {
 	now, each := time.Now(), p.interval()
+	maxOpening := int(openingAtOnce * p.processors)
 	if earliest := now.Add(-(together - 1) * each); p.next.Before(earliest) {
 		p.next = earliest
 	}
-	for p.queue.len() > 0 && !p.next.After(now) {
-		line := &p.queue.viewers
-		if line.Len() == 0 {
-			line = &p.queue.early
+	for p.queue.len() > 0 {
+		fits := p.surelyFit() > 0
+		switch {
+		case fits && p.backlog() > maxOpening: // the first requests of those who got in still wait, and others behind them
+			p.timer.Reset(backlogPause)
+			return
+		case !p.next.After(now): // a turn of the pace
+			p.next = p.next.Add(each)
+		case !fits || p.opening >= maxOpening:
+			p.timer.Reset(p.next.Sub(now))
+			return
 		}
-		close(line.Remove(line.Front()).(chan struct{}))
-		p.next = p.next.Add(each)
+		close(p.queue.takeFirst())
 		p.admitted++
+		p.total++
+		p.opening++
 	}
-	if p.queue.len() > 0 {
-		p.timer.Reset(p.next.Sub(now))
+}
+
+// surelyFit returns how many more viewers need no turn of the pace. The caller holds p.mu.
+func (p *pace) surelyFit() int {
+	if math.IsInf(p.aSecond, 1) {
+		return math.MaxInt32
 	}
+	return max(0, p.sureUpTo.get()-p.total)
+}
+
+// admitsCrowd reports whether viewers who surely fit are waiting for their turn.
+func (p *pace) admitsCrowd() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.queue.len() > 0 && p.sureUpTo.get() > p.total
+}
+
+func (p *pace) entered() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.opening--
+	p.release()
 }
 
 func (p *pace) releaseDue() {
@@ -107,10 +154,12 @@ func (p *pace) releaseDue() {
 	p.release()
 }
 
-// interval returns the time between two turns. The caller holds p.mu.
+// interval returns the time between two turns. Even without a limit there are turns, because a crowd does its harm
+// before the next sample. The caller holds p.mu.
 func (p *pace) interval() time.Duration {
-	if math.IsInf(p.aSecond, 1) {
-		return 0
+	aSecond := p.aSecond
+	if math.IsInf(aSecond, 1) && p.processors > 0 {
+		aSecond = fastest * p.processors
 	}
-	return time.Duration(float64(time.Second) / p.aSecond)
+	return time.Duration(float64(time.Second) / aSecond)
 }

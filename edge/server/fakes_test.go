@@ -76,13 +76,14 @@ type fakeLoad struct {
 	crowded, late atomic.Bool // too many viewers arrive; watchers are late because of that
 }
 
-func (l *fakeLoad) Percent() int                                                 { return int(l.Load()) }
-func (l *fakeLoad) Full() bool                                                   { return l.Load() >= 100 }
-func (l *fakeLoad) Enter(context.Context, overload.Arrival) bool                 { return !l.crowded.Load() }
-func (l *fakeLoad) RoomForWaiting() int                                          { return 1 }
-func (l *fakeLoad) Late() bool                                                   { return l.late.Load() }
-func (l *fakeLoad) Refuse() time.Duration                                        { return 2500 * time.Millisecond }
-func (l *fakeLoad) Run(context.Context, func() int64, func() float64, func(int)) {}
+func (l *fakeLoad) Percent() int                                     { return int(l.Load()) }
+func (l *fakeLoad) Full() bool                                       { return l.Load() >= 100 }
+func (l *fakeLoad) Enter(context.Context, overload.Arrival) bool     { return !l.crowded.Load() }
+func (l *fakeLoad) Entered()                                         {}
+func (l *fakeLoad) RoomForWaiting() int                              { return 1 }
+func (l *fakeLoad) Late() bool                                       { return l.late.Load() }
+func (l *fakeLoad) Refuse() time.Duration                            { return 2500 * time.Millisecond }
+func (l *fakeLoad) Run(context.Context, overload.Traffic, func(int)) {}
 
 // oneEdge is another edge that takes all viewers.
 type oneEdge string

@@ -11,10 +11,11 @@ import (
 // load is the used share of the edge's capacity, in percent. It lets all new viewers in.
 type load struct{ atomic.Int64 }
 
-func (l *load) Percent() int                                                 { return int(l.Load()) }
-func (l *load) Full() bool                                                   { return l.Load() >= 100 }
-func (l *load) Enter(context.Context, overload.Arrival) bool                 { return true }
-func (l *load) RoomForWaiting() int                                          { return 1 }
-func (l *load) Late() bool                                                   { return false }
-func (l *load) Refuse() time.Duration                                        { return 5 * time.Second }
-func (l *load) Run(context.Context, func() int64, func() float64, func(int)) {}
+func (l *load) Percent() int                                     { return int(l.Load()) }
+func (l *load) Full() bool                                       { return l.Load() >= 100 }
+func (l *load) Enter(context.Context, overload.Arrival) bool     { return true }
+func (l *load) Entered()                                         {}
+func (l *load) RoomForWaiting() int                              { return 1 }
+func (l *load) Late() bool                                       { return false }
+func (l *load) Refuse() time.Duration                            { return 5 * time.Second }
+func (l *load) Run(context.Context, overload.Traffic, func(int)) {}

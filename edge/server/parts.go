@@ -164,6 +164,8 @@ type Load interface {
 	Full() bool
 	// Enter lets a new viewer in, perhaps after a moment. It returns false if too many arrive.
 	Enter(ctx context.Context, a overload.Arrival) bool
+	// Entered reports that a viewer whom Enter let in has a session, or a refusal.
+	Entered()
 	// RoomForWaiting returns how many viewers may wait for a start.
 	RoomForWaiting() int
 	// Late notes that no watcher answered in time for a new viewer. It reports whether too many
@@ -171,9 +173,8 @@ type Load interface {
 	Late() bool
 	// Refuse notes that a new viewer is refused, and returns after how long to try again.
 	Refuse() time.Duration
-	// Run measures until ctx ends. It calls sent to learn how many bytes were sent so far, late for the
-	// share of packets that had to wait since the last call, and report with each new Percent.
-	Run(ctx context.Context, sent func() int64, late func() float64, report func(percent int))
+	// Run measures until ctx ends. It calls report with each new Percent.
+	Run(ctx context.Context, t overload.Traffic, report func(percent int))
 }
 
 func (p Parts) check() error {

@@ -102,6 +102,7 @@ func (s *Server) openSession(w http.ResponseWriter, r *http.Request) error {
 		s.refuseNewViewer(w, r, "this edge is at capacity (too many viewers are arriving at once)", viewer, video)
 		return nil
 	}
+	defer s.Load.Entered()
 	if !video.IsPreview() && !viewer.Wallet.IsZero() {
 		viewer.Until = s.signin.LoginEnd(r, viewer) // the session is renewed until then
 	}

@@ -92,10 +92,11 @@ func (alone) Changed() <-chan struct{}           { return nil }
 func (alone) Draining() bool                     { return false }
 func (alone) Percent() int                       { return 0 }
 func (alone) Full() bool                         { return false }
+func (alone) Entered()                           {}
 func (alone) RoomForWaiting() int                { return 0 }
 func (alone) Late() bool                         { return false }
 func (alone) Refuse() time.Duration              { return time.Second }
 
 func (alone) Enter(context.Context, overload.Arrival) bool { return true }
 
-func (alone) Run(context.Context, func() int64, func() float64, func(int)) {}
+func (alone) Run(context.Context, overload.Traffic, func(int)) {}

@@ -28,7 +28,7 @@ const (
 // if no watcher can check it: none watches the chains, or all run a release without this request.
 func (c *Client) CheckGate(ctx context.Context, gate json.RawMessage) ([]model.GateFault, error) {
 	const op = "actors/query/decide.CheckGate"
-	if chains, err := chainsOf(gate); err != nil || len(chains) == 0 {
+	if chains, err := c.chainsOf(gate); err != nil || len(chains) == 0 {
 		return nil, fault.Wrap(op, err)
 	}
 	watchers, err := c.watchersFor(gate, 0, model.Wallet{})

@@ -19,6 +19,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/passkey"
+	"github.com/streamgate/streamgate/internal/storage/memo"
 	"github.com/streamgate/streamgate/proto/codec"
 	v1 "github.com/streamgate/streamgate/proto/streamgate/v1"
 )
@@ -52,7 +53,8 @@ type Client struct {
 	asker    Asker
 	viewer   Viewer
 	refusals *advanceRefusals
-	certs    *lru.Cache[string, string] // of watchers, shared by proofs
+	certs    *lru.Cache[string, string]   // of watchers, shared by proofs
+	chains   *memo.Cache[[]model.ChainID] // of gates
 	slow     slowWatchers
 }
 
@@ -61,7 +63,8 @@ func NewClient(cfg ClientConfig, a Asker, v Viewer) *Client {
 	cfg.Patience = cmp.Or(cfg.Patience, 500*time.Millisecond)
 	cfg.Hedge = cmp.Or(cfg.Hedge, cfg.Patience/3)
 	certs, _ := lru.New[string, string](maxCertificates) // only fails for sizes below 1
-	return &Client{cfg: cfg, asker: a, viewer: v, refusals: newAdvanceRefusals(), certs: certs}
+	return &Client{cfg: cfg, asker: a, viewer: v, refusals: newAdvanceRefusals(), certs: certs,
+		chains: memo.New[[]model.ChainID](maxKnownGateBytes)}
 }
 
 // Decide asks whether gate, as its creator wrote it, admits wallet, based on blocks no older than
@@ -139,7 +142,7 @@ func (c *Client) watchersFor(gate json.RawMessage, also model.ChainID, wallet mo
 }
 
 func (c *Client) watchersAndChains(gate json.RawMessage, also model.ChainID, wallet model.Wallet) ([]model.Node, []model.ChainID, error) {
-	chains, err := chainsOf(gate)
+	chains, err := c.chainsOf(gate)
 	if err != nil {
 		return nil, nil, err
 	}

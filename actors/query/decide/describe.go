@@ -91,7 +91,7 @@ func (c *Client) Describe(ctx context.Context, gate json.RawMessage, wallet mode
 	var chains []model.ChainID
 	if gate != nil {
 		var err error
-		if chains, err = chainsOf(gate); err != nil {
+		if chains, err = c.chainsOf(gate); err != nil {
 			return model.RefusalDetails{}, fault.Wrap(op, err)
 		}
 	}

@@ -9,11 +9,20 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// chainsOf lists the chains that a gate reads: the values of all members called "chain", at any depth.
+// maxKnownGateBytes limits the gates whose chains a Client keeps: 64 of the longest.
+const maxKnownGateBytes = 4 << 20
+
+// chainsOf is findChains, done once for each gate.
+func (c *Client) chainsOf(gate json.RawMessage) ([]model.ChainID, error) {
+	shared, err := c.chains.Get(gate, func() ([]model.ChainID, error) { return findChains(gate) })
+	return slices.Clone(shared), err
+}
+
+// findChains lists the chains that a gate reads: the values of all members called "chain", at any depth.
 // It only serves to choose watchers. They check the gate, and may know rules that this release does
 // not.
-func chainsOf(gate json.RawMessage) ([]model.ChainID, error) {
-	const op = "actors/query/decide.chainsOf"
+func findChains(gate json.RawMessage) ([]model.ChainID, error) {
+	const op = "actors/query/decide.findChains"
 	if len(gate) > maxGateBytes {
 		return nil, fault.New(op, fault.TooLarge, "gate has %d bytes, limit %d", len(gate), maxGateBytes)
 	}

@@ -36,7 +36,7 @@ func (c *Client) DecideGates(ctx context.Context, gates []json.RawMessage, walle
 	var open []int // gates without an answer
 	for i, g := range gates {
 		var err error
-		if chains[i], err = chainsOf(g); err == nil {
+		if chains[i], err = c.chainsOf(g); err == nil {
 			open = append(open, i)
 		}
 	}

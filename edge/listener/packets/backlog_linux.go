@@ -39,7 +39,10 @@ func newBacklog(k kernel, waits *Waits, processors int) backlog {
 
 // read is like ipv4.PacketConn.ReadBatch. emptied reports whether no more packets are waiting.
 func (b *backlog) read(ms []ipv4.Message, flags int) (n int, emptied bool, err error) {
-	defer func() { b.waits.all.Add(int64(n)) }()
+	defer func() {
+		b.waits.all.Add(int64(n))
+		b.waits.backlog.Store(int64(len(b.queue.packets)))
+	}()
 	if b.inRow >= b.behind {
 		if n, err = b.reorder(ms); n > 0 || err != nil {
 			return n, false, err

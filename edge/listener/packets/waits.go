@@ -11,7 +11,10 @@ const lateAfter = 5 * time.Millisecond
 
 // Waits counts received packets, and those of them that waited for the edge. The zero value is ready. Safe for
 // concurrent use.
-type Waits struct{ all, late atomic.Int64 }
+type Waits struct{ all, late, backlog atomic.Int64 }
+
+// Backlog returns how many connections have packets that wait now.
+func (w *Waits) Backlog() int { return int(w.backlog.Load()) }
 
 // Late returns the share of the packets since the last call that waited for 5 ms or longer, from 0 to 1.
 func (w *Waits) Late() float64 {

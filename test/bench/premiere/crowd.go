@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
+	"fmt"
 	"net/http"
 	"slices"
 	"sync"
@@ -15,6 +16,9 @@ import (
 
 	"github.com/streamgate/streamgate/test/harness/viewer"
 )
+
+// stepBound is how long a crowd may take for a step.
+const stepBound = 30 * time.Second
 
 // keepAlive is how often Chromium pings a QUIC connection.
 const keepAlive = 15 * time.Second
@@ -42,7 +46,9 @@ func (s *stage) newCrowd(ctx context.Context) *crowd {
 }
 
 // all lets all viewers take a step at once, and returns when the first and the last were done.
-func (c *crowd) all(step func(n int, client viewer.Client) error) (first, last time.Time, err error) {
+func (c *crowd) all(within time.Duration, step func(n int, client viewer.Client) error) (first, last time.Time, err error) {
+	limit := time.AfterFunc(within, func() { c.fail(fmt.Errorf("not all viewers were served within %v", within)) })
+	defer limit.Stop()
 	done := make([]time.Time, len(c.clients))
 	var group errgroup.Group
 	for n, client := range c.clients {

@@ -4,7 +4,7 @@
 //   - waiting: the viewers wait with sessions, and the show starts. It compares the time from the first viewer's media
 //     to the last one's with the time in which all fetch one cached file, and the edge's CPU time while they wait with
 //     that of idle connections.
-//   - unannounced: they all connect to a running show at once. It compares the time until the last has media with the
+//   - unannounced: they all come to a running show at once. It compares the time until the last has media with the
 //     time that all processes together needed the processors. Others watch meanwhile, from a process of their own.
 //
 // It prints whether each aim was met, and fails if a viewer gets no media. Start it with test/bench/run.sh.
@@ -26,14 +26,15 @@ const logs = "test/artifacts/premiere"
 type options struct {
 	viewers, rounds int
 	window          time.Duration
-	profile         bool
+	erc721, profile bool
 }
 
 func main() {
 	var o options
 	flag.IntVar(&o.viewers, "viewers", 500, "size of the crowd, at most 1024")
-	flag.IntVar(&o.rounds, "rounds", 3, "how often each start is measured")
+	flag.IntVar(&o.rounds, "rounds", 2, "how often each start is measured")
 	flag.DurationVar(&o.window, "window", 20*time.Second, "how long idle connections and waiting viewers are measured")
+	flag.BoolVar(&o.erc721, "erc721", false, "gate the show by an ERC-721 contract instead of an allow list")
 	flag.BoolVar(&o.profile, "profile", false, "write the edge's CPU profile of each start to "+logs)
 	regulars := flag.Bool("regulars", false, "only play the sessions on standard input; the benchmark starts that itself")
 	flag.Parse()

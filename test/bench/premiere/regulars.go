@@ -30,7 +30,7 @@ type regularsJob struct {
 	Sessions []viewer.Session
 }
 
-// startRegulars returns when they have watched for calmDown. The result stops them, and says how late a part was at most.
+// startRegulars returns when they play. The result stops them, and says how late a part was at most.
 func (s *stage) startRegulars(ctx context.Context, sh show) (latest func() (time.Duration, error), err error) {
 	var job regularsJob
 	if job.CA, err = os.ReadFile(s.CA); err != nil {
@@ -59,7 +59,7 @@ func (s *stage) startRegulars(ctx context.Context, sh show) (latest func() (time
 			return 0, err
 		}
 		return time.ParseDuration(output.String())
-	}, pause(ctx, calmDown)
+	}, pause(ctx, time.Second)
 }
 
 // playAsRegulars plays until ctx ends, and prints by how much the longest pause between two parts exceeded a part.

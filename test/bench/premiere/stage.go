@@ -9,14 +9,15 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/fleet"
 	"github.com/streamgate/streamgate/test/harness/netlab"
 )
 
-// calmDown is the pause before a crowd comes, in which the edge forgets the load of the previous one.
-const calmDown = 20 * time.Second
+// calmDown is how long only the regulars watch before a crowd comes.
+const calmDown = 10 * time.Second
 
 // stage is an origin, a watcher and an edge. Their processes and files end with run.sh.
 type stage struct {
@@ -34,7 +35,11 @@ func (s *stage) start(ctx context.Context) (err error) {
 	if s.Deployment, err = harness.NewDeployment(); err != nil {
 		return err
 	}
-	s.Logs = logs
+	chain, err := fleet.StartChain(ctx, s.Bin, logs, nil)
+	if err != nil {
+		return err
+	}
+	s.Logs, s.Chains = logs, []conf.Chain{chain.Config()}
 	for _, role := range []model.Role{model.OriginRole, model.WatcherRole, model.EdgeRole} {
 		n, err := s.Add(string(role)+"-1", netlab.Loopback, role)
 		if err != nil {
@@ -49,7 +54,13 @@ func (s *stage) start(ctx context.Context) (err error) {
 	if err := s.Start(ctx); err != nil {
 		return err
 	}
-	return s.signIn(ctx)
+	if err := s.signIn(ctx); err != nil {
+		return err
+	}
+	if s.erc721 {
+		s.gate = chain.CrowdGate(30 * time.Second) // the default of recheck
+	}
+	return nil
 }
 
 // signIn signs the crowd in, and makes the gate that lists it.
@@ -109,10 +120,15 @@ func (s *stage) remove(ctx context.Context, sh show) error {
 
 // edgeCores returns how many cores the edge uses during the next window.
 func (s *stage) edgeCores(ctx context.Context) (float64, error) {
-	before, err1 := harness.CPU(s.edge.PID())
-	err2 := pause(ctx, s.window)
-	after, err3 := harness.CPU(s.edge.PID())
-	return (after - before).Seconds() / s.window.Seconds(), errors.Join(err1, err2, err3)
+	u, err := s.usageDuring(ctx, s.window)
+	return u.edge.Seconds() / s.window.Seconds(), err
+}
+
+func (s *stage) usageDuring(ctx context.Context, d time.Duration) (usage, error) {
+	before, err1 := s.usage()
+	err2 := pause(ctx, d)
+	after, err3 := s.usage()
+	return after.since(before), errors.Join(err1, err2, err3)
 }
 
 // usage is the CPU time of all that an arrival involves.
@@ -122,6 +138,11 @@ func (u usage) total() time.Duration { return u.edge + u.otherNodes + u.viewers 
 
 func (u usage) since(before usage) usage {
 	return usage{u.edge - before.edge, u.otherNodes - before.otherNodes, u.viewers - before.viewers}
+}
+
+func (u usage) times(factor float64) usage {
+	scale := func(d time.Duration) time.Duration { return time.Duration(factor * float64(d)) }
+	return usage{scale(u.edge), scale(u.otherNodes), scale(u.viewers)}
 }
 
 func (s *stage) usage() (u usage, err error) {

@@ -61,29 +61,34 @@ func (s *stage) waitAndStart(ctx context.Context) (r waitingRound, err error) {
 		c.leave()
 		err = errors.Join(err, s.remove(ctx, sh))
 	}()
-	fetchCachedFile := func(_ int, client viewer.Client) error { return client.Served(c.ctx, s.edge.Base+"/embed.js") }
-	if _, _, err := c.all(fetchCachedFile); err != nil { // connects
+	if _, err := s.fetchCachedFile(c); err != nil { // connects
 		return r, err
 	}
 	if r.idleCores, err = s.edgeCores(c.ctx); err != nil {
 		return r, err
 	}
-	begun := time.Now()
-	_, last, err := c.all(fetchCachedFile)
-	if err != nil {
+	if r.cachedFile, err = s.fetchCachedFile(c); err != nil {
 		return r, err
 	}
-	r.cachedFile = last.Sub(begun)
-
 	sessions := make([]viewer.Session, s.viewers)
-	_, _, err = c.all(func(n int, client viewer.Client) (err error) {
+	_, _, err = c.all(stepBound, func(n int, client viewer.Client) (err error) {
 		sessions[n], err = client.Patient().OpenEarly(c.ctx, s.edge.Base, s.logins[n], string(sh.ID))
 		return err
 	})
 	if err != nil {
 		return r, err
 	}
-	return r, s.startCrowd(c, sh, sessions, &r)
+	err = s.startCrowd(c, sh, sessions, &r)
+	return r, err
+}
+
+// fetchCachedFile lets all viewers fetch one small file, and returns how long that took.
+func (s *stage) fetchCachedFile(c *crowd) (time.Duration, error) {
+	begun := time.Now()
+	_, last, err := c.all(stepBound, func(_ int, client viewer.Client) error {
+		return client.Served(c.ctx, s.edge.Base+"/embed.js")
+	})
+	return last.Sub(begun), err
 }
 
 // startCrowd lets the viewers wait for a window, and then starts the show. Those who have media play on.
@@ -108,7 +113,7 @@ func (s *stage) startCrowd(c *crowd, sh show, sessions []viewer.Session, r *wait
 		}
 		started <- err
 	}()
-	first, last, err := c.all(func(n int, client viewer.Client) error {
+	first, last, err := c.all(s.window+stepBound, func(n int, client viewer.Client) error {
 		c.followEvents(client, sessions[n])
 		c.keep(func() error { return s.pollFacts(c.ctx, client, sh) })
 		if err := client.AwaitStart(c.ctx, sessions[n]); err != nil {
