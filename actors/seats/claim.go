@@ -28,7 +28,7 @@ func (s *State) claimed(now time.Time, e claimed) (out []effect) {
 		}
 		t = s.add(e.Seat)
 	}
-	t.Limit, t.Waiting = e.Seat.Limit, e.Seat.Waiting
+	t.update(e.Seat)
 	s.locate(t, e.From, e.Round, now)
 	s.checkExcess(e.Seat.Key, now)
 	return append(out, answer{Granted: true})

@@ -60,6 +60,13 @@ type heldSeat struct {
 	locations map[model.NodeName]*location
 }
 
+// update takes what an edge says about a seat. A session that has played never waits again, although the edge that it
+// has left may not know that.
+func (t *heldSeat) update(seat Seat) {
+	t.Limit = seat.Limit
+	t.Waiting = t.Waiting && seat.Waiting
+}
+
 // location is a seat on one edge.
 type location struct {
 	round   uint64 // of the newest message about it
@@ -212,7 +219,7 @@ func (s *State) reported(now time.Time, e reported) []effect {
 		if t == nil {
 			t = s.add(seat)
 		}
-		t.Limit, t.Waiting = seat.Limit, seat.Waiting
+		t.update(seat)
 		s.locate(t, e.From, e.Round, now)
 		s.checkExcess(seat.Key, now)
 	}

@@ -27,28 +27,26 @@ func viewersThatFit(period time.Duration, u usage, maxEgress int64) int {
 	return int(max(room, 0))
 }
 
-// recentMax is the highest of the latest steadySamples numbers.
-type recentMax []int
+// recent holds the values of the latest steadySamples samples, oldest first.
+type recent[T any] []T
 
-func (r *recentMax) add(n int) {
-	*r = append(*r, n)
+func (r *recent[T]) add(v T) {
+	*r = append(*r, v)
 	if len(*r) > steadySamples {
 		*r = slices.Delete(*r, 0, 1)
 	}
 }
 
-// get returns 0 if there are no numbers.
-func (r recentMax) get() int {
-	if len(r) == 0 {
-		return 0
-	}
-	return slices.Max(r)
-}
+// headroom is how many more viewers fitted at a sample, and how many were waiting then.
+type headroom struct{ fit, waiting int }
 
-// RoomForWaiting returns how many viewers may wait for a start, so that the edge can serve them beside its current
-// viewers. They never make it Full.
-func (l *Load) RoomForWaiting() int {
+// RoomToWait returns how many more viewers may wait for a start, so that the edge can serve them beside its current
+// viewers and those who wait already. Waiting viewers never make it Full.
+func (l *Load) RoomToWait(waiting int) (room int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.fit.get()
+	for _, h := range l.headroom {
+		room = max(room, h.fit-max(waiting, h.waiting)) // those who have stopped waiting may be playing
+	}
+	return room
 }

@@ -67,7 +67,7 @@ type Load struct {
 	wait     float64    // average, as a share of lastingDelay
 	late     float64    // average share of late packets
 	peak     float64    // the highest recent value of late, as a share of oftenLate; at most 1
-	fit      recentMax  // how many more viewers
+	headroom recent[headroom]
 	full     bool
 	reported int // Percent when changed was last closed
 	changed  chan struct{}
@@ -77,7 +77,8 @@ type Load struct {
 func NewLoad(maxEgress int64) *Load {
 	l := &Load{changed: make(chan struct{}), pace: newPace()}
 	l.SetMaxEgress(maxEgress)
-	l.fit.add(viewersThatFit(sampleInterval, usage{processors: processors.Available()}, maxEgress))
+	idle := usage{processors: processors.Available()}
+	l.headroom.add(headroom{fit: viewersThatFit(sampleInterval, idle, maxEgress)})
 	return l
 }
 
@@ -139,7 +140,7 @@ func (l *Load) sample(period time.Duration, u usage) {
 	spare := max(0, 1-max(used, u.wanted(period))/relaxed) // 1 on an idle edge, 0 unless it is relaxed
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.fit.add(fit)
+	l.headroom.add(headroom{fit, u.waitingViewers})
 	l.used += smoothing * (used - l.used)
 	l.wait += lastingSmoothing * (min(u.waiting(period, lastingDelay), 1) - l.wait)
 	l.late += lateSmoothing * (u.late*min(u.wanted(period), 1) - l.late) // on a nearly idle edge, a single burst is most of the packets
@@ -150,7 +151,7 @@ func (l *Load) sample(period time.Duration, u usage) {
 	l.full = fills || (l.full && most >= notFull)
 	l.pace.adapt(second{waiting: u.waiting(period, fullDelay), least: slowest * u.processors * max(1-l.used, 0.05),
 		most: fastest * u.processors * l.room(), processors: u.processors, full: l.full,
-		relaxed: spare > 0, surelyFit: int(spare * float64(fit))})
+		relaxed: spare > 0, surelyFit: max(0, int(spare*float64(fit))-u.waitingViewers)})
 	if p := l.percent(); l.full != was || p >= l.reported+notableChange || p <= l.reported-notableChange {
 		l.reported = p
 		close(l.changed)
@@ -164,11 +165,12 @@ func (l *Load) room() float64 {
 	return (1 - l.wait/(crowded*(1-l.peak/2))) * (1 - l.peak*3/4)
 }
 
-// Traffic tells what the edge sends and receives. Its functions must not block.
+// Traffic tells what the edge sends, receives and expects. Its functions must not block.
 type Traffic struct {
 	Sent    func() int64   // bytes so far
 	Late    func() float64 // share of the packets that had to wait since the last call
 	Backlog func() int     // connections whose packets wait now
+	Waiting func() int     // viewers who wait for a start
 }
 
 // Run measures until ctx ends. It calls report with each new Percent.
@@ -187,7 +189,7 @@ func (l *Load) Run(ctx context.Context, t Traffic, report func(percent int)) {
 			period, u := m.read(now)
 			all := t.Sent()
 			u.sent, was = all-was, all
-			u.late = t.Late()
+			u.late, u.waitingViewers = t.Late(), t.Waiting()
 			l.sample(period, u)
 			report(l.Percent())
 		}

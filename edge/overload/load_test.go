@@ -186,7 +186,7 @@ func TestBurstsOfPacketsDoNotSlowDownANearlyIdleEdge(t *testing.T) {
 	}
 }
 
-func TestRoomForWaitingIsWhatCurrentViewersLeave(t *testing.T) {
+func TestRoomToWaitIsWhatCurrentViewersLeave(t *testing.T) {
 	for name, c := range map[string]struct {
 		maxEgress int64
 		steady    usage
@@ -205,9 +205,26 @@ func TestRoomForWaitingIsWhatCurrentViewersLeave(t *testing.T) {
 		for range 5 { // many sign in at once
 			l.sample(time.Second, usage{processors: 2, cpu: 2 * time.Second, sent: c.maxEgress})
 		}
-		if got := l.RoomForWaiting(); got != c.want {
+		if got := l.RoomToWait(0); got != c.want {
 			t.Errorf("%s: room for %d, want %d", name, got, c.want)
 		}
+	}
+}
+
+func TestRoomOfWaitingViewersIsNotGivenAwayAtTheirStart(t *testing.T) {
+	l := NewLoad(0)
+	for range steadySamples {
+		l.sample(time.Second, usage{processors: 2, waitingViewers: 700})
+	}
+	if before, after := l.RoomToWait(700), l.RoomToWait(0); before != 20 || after != 20 || l.pace.roomLeft() != 20 {
+		t.Errorf("room for %d before the start and %d after it, and for a crowd of %d", before, after, l.pace.roomLeft())
+	}
+	if l.Full() || !l.Enter(t.Context(), Arrival{}) {
+		t.Error("waiting viewers keep another one out")
+	}
+	l.sample(time.Second, usage{processors: 2})
+	if room := l.RoomToWait(0); room != 720 {
+		t.Errorf("they have left instead, and there is room for %d", room)
 	}
 }
 

@@ -21,6 +21,8 @@ type usage struct {
 	processors  float64       // available
 	delay       time.Duration // 95th percentile of the scheduling delay
 	late        float64       // share of the received packets that waited in the listener's backlog
+
+	waitingViewers int // for a start, at the end of the sample
 }
 
 // load returns the used share of the processors in a period. From 1 on, responses wait for each other.

@@ -59,10 +59,10 @@ type pace struct {
 
 	// An edge that had time to spare before a crowd came has room for so many of them. They need no turn of the pace, and
 	// get in as fast as their sessions open.
-	total    int        // viewers let in so far
-	sureUpTo recentMax  // of total
-	opening  int        // viewers between Enter and Entered
-	backlog  func() int // see Traffic
+	total    int         // viewers let in so far
+	sureUpTo recent[int] // of total
+	opening  int         // viewers between Enter and Entered
+	backlog  func() int  // see Traffic
 }
 
 func newPace() *pace {

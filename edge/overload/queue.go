@@ -131,14 +131,22 @@ func (p *pace) surelyFit() int {
 	if math.IsInf(p.aSecond, 1) {
 		return math.MaxInt32
 	}
-	return max(0, p.sureUpTo.get()-p.total)
+	return p.roomLeft()
+}
+
+// roomLeft returns how much of the room that the edge recently had is still free. The caller holds p.mu.
+func (p *pace) roomLeft() (room int) {
+	for _, upTo := range p.sureUpTo {
+		room = max(room, upTo-p.total)
+	}
+	return room
 }
 
 // admitsCrowd reports whether viewers who surely fit are waiting for their turn.
 func (p *pace) admitsCrowd() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.queue.len() > 0 && p.sureUpTo.get() > p.total
+	return p.queue.len() > 0 && p.roomLeft() > 0
 }
 
 func (p *pace) entered() {

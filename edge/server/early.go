@@ -54,5 +54,5 @@ func (s *Server) checkEarly(w http.ResponseWriter, r *http.Request, v *model.Pub
 // hasRoomToWait reports whether this edge can serve one more waiting viewer at the start, after those whose sessions
 // are being opened. Waiting viewers get at most half of the sessions, so others always find room.
 func (s *Server) hasRoomToWait(opening int) bool {
-	return s.Sessions.Waiting()+opening < s.Load.RoomForWaiting() && !s.Sessions.Crowded()
+	return opening < s.Load.RoomToWait(s.Sessions.Waiting()) && !s.Sessions.Crowded()
 }

@@ -80,7 +80,7 @@ func (l *fakeLoad) Percent() int                                     { return in
 func (l *fakeLoad) Full() bool                                       { return l.Load() >= 100 }
 func (l *fakeLoad) Enter(context.Context, overload.Arrival) bool     { return !l.crowded.Load() }
 func (l *fakeLoad) Entered()                                         {}
-func (l *fakeLoad) RoomForWaiting() int                              { return 1 }
+func (l *fakeLoad) RoomToWait(int) int                               { return 1 }
 func (l *fakeLoad) Late() bool                                       { return l.late.Load() }
 func (l *fakeLoad) Refuse() time.Duration                            { return 2500 * time.Millisecond }
 func (l *fakeLoad) Run(context.Context, overload.Traffic, func(int)) {}

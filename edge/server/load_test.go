@@ -15,7 +15,7 @@ func (l *load) Percent() int                                     { return int(l.
 func (l *load) Full() bool                                       { return l.Load() >= 100 }
 func (l *load) Enter(context.Context, overload.Arrival) bool     { return true }
 func (l *load) Entered()                                         {}
-func (l *load) RoomForWaiting() int                              { return 1 }
+func (l *load) RoomToWait(int) int                               { return 1 }
 func (l *load) Late() bool                                       { return false }
 func (l *load) Refuse() time.Duration                            { return 5 * time.Second }
 func (l *load) Run(context.Context, overload.Traffic, func(int)) {}

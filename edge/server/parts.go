@@ -166,8 +166,8 @@ type Load interface {
 	Enter(ctx context.Context, a overload.Arrival) bool
 	// Entered reports that a viewer whom Enter let in has a session, or a refusal.
 	Entered()
-	// RoomForWaiting returns how many viewers may wait for a start.
-	RoomForWaiting() int
+	// RoomToWait returns how many more viewers may wait for a start, if so many do already.
+	RoomToWait(waiting int) int
 	// Late notes that no watcher answered in time for a new viewer. It reports whether too many
 	// viewers arrive.
 	Late() bool

@@ -202,7 +202,8 @@ func (s *Server) Run(ctx context.Context) error {
 	background, stop := context.WithCancel(context.Background())
 	var tasks sync.WaitGroup
 	tasks.Go(func() {
-		traffic := overload.Traffic{Sent: s.Metrics.playback.SentBytes, Late: s.listener.LatePackets, Backlog: s.listener.Backlog}
+		traffic := overload.Traffic{Sent: s.Metrics.playback.SentBytes, Late: s.listener.LatePackets, Backlog: s.listener.Backlog,
+			Waiting: s.Sessions.Waiting}
 		s.Load.Run(background, traffic, s.Metrics.setLoad)
 	})
 	tasks.Go(func() { s.rememberEdges(background) })

@@ -93,7 +93,7 @@ func (alone) Draining() bool                     { return false }
 func (alone) Percent() int                       { return 0 }
 func (alone) Full() bool                         { return false }
 func (alone) Entered()                           {}
-func (alone) RoomForWaiting() int                { return 0 }
+func (alone) RoomToWait(int) int                 { return 0 }
 func (alone) Late() bool                         { return false }
 func (alone) Refuse() time.Duration              { return time.Second }
 

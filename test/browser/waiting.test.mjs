@@ -101,10 +101,14 @@ test('an announced film starts on a waiting page, in an embed, and on a page tha
   t.after(() => site.stop());
   const studio = await creator(t);
   await studio.upload(await makeFilm('Announced'));
-  await studio.page.waitForURL(/videos\/\w+/);
-  const [, id] = /videos\/(\w+)/.exec(studio.page.url());
+  await studio.page.waitForURL(/new\/\w+/);
+  const [, id] = /new\/(\w+)/.exec(studio.page.url());
+  for (let tries = 0; (await studio.api('GET', `/v1/videos/${id}`)).state !== 'packaged'; tries++) {
+    assert.ok(tries < 600, 'the film is not transcoded');
+    await studio.page.waitForTimeout(200);
+  }
   await studio.api('PUT', `/v1/videos/${id}/gate`, { public: true });
-  await studio.api('PATCH', `/v1/videos/${id}`, { publish_at: inMinutes(0.9), announce: true });
+  await studio.api('PATCH', `/v1/videos/${id}`, { publish_at: inMinutes(30), announce: true });
   await studio.api('PUT', `/v1/videos/${id}/sites`, { sites: [site.url] });
 
   const waiting = await visit(t, edge, id);
@@ -112,12 +116,16 @@ test('an announced film starts on a waiting page, in an embed, and on a page tha
   const turnedAway = await visit(t, edge, id, (page) => page.route(/early=session/, (route) => route.fulfill(full)));
   const visitor = await browse(t);
   const element = `<streamgate-player video="${id}" autoplay muted></streamgate-player>`;
-  await visitor.goto(pageOf(site, `<script src="${edge}/embed.js"></script>${element}`));
+  await visitor.goto(pageOf(site, `<script type="module" src="${edge}/embed.js"></script>${element}`));
+  await studio.goTo('Videos');
+  await studio.page.getByRole('link', { name: 'Announced' }).click();
   await studio.page.getByText('2 people are waiting for the start.').waitFor();
 
   const before = waiting.asked.length;
-  await waiting.page.getByRole('timer').waitFor({ state: 'detached', timeout: 120_000 });
-  await Promise.all([waiting.awaitFrames(10), turnedAway.awaitFrames(10)]);
+  await studio.api('POST', `/v1/videos/${id}:publish`);
+  await waiting.awaitFrames(10);
+  await turnedAway.page.evaluate(() => document.dispatchEvent(new Event('visibilitychange'))); // hastens its next poll
+  await turnedAway.awaitFrames(10);
   await visitor.locator('video').evaluate((v) => new Promise((done) => v.requestVideoFrameCallback(() => done())));
   assert.deepEqual(waiting.asked.slice(before), []);
   await waiting.page.locator('#bar').waitFor({ state: 'attached' });
