@@ -153,6 +153,9 @@ func (s *State) awaitEdit(now, since time.Time) []effect {
 	if !inDoubt { // otherwise the deadline stays, so repeated edits cannot postpone it
 		s.bePatient(now)
 	}
+	if s.stage == awaitingStart { // it gets nothing before the gate is loaded
+		return nil
+	}
 	s.suspendBy(changeDeadline(now, since, s.gate))
 	return s.suspendIfDue(now)
 }

@@ -35,6 +35,9 @@ func (s *State) inDoubt() bool {
 // bePatient starts the longer wait.
 func (s *State) bePatient(now time.Time) {
 	s.patient, s.rechecking, s.suspendAt = true, false, now.Add(maxGatePatience)
+	if s.stage == awaitingStart { // an origin that is slow at the start must not make the whole audience ask again
+		s.suspendAt = s.expires
+	}
 	if s.right == held && len(s.evidence.Blocks) > 0 {
 		s.suspendBy(s.asOf.Add(s.maxAnswerAge()))
 	}
@@ -75,7 +78,9 @@ func (s *State) noteDuringEdit(now time.Time, e event) {
 	case transferAnnounced, announcementExpired: // they only hold responses; a real transfer follows as tokenMoved
 	case decided:
 		s.answerStands = s.answerStands && e.Verdict.Allowed
-	case ticked, headAdvanced:
+	case ticked: // the alarm of a recheck may ring just after the edit has cancelled it
+		s.answerStands = s.answerStands && now.Before(s.nextTick())
+	case headAdvanced:
 		s.answerStands = false
 	case changesMissed: // also follows a gate that names a new contract
 		s.answerStands = false

@@ -38,6 +38,7 @@ func (s *State) isStart(e gateLoaded) bool {
 // start is an edit like any other: only a gate that has changed needs a watcher.
 func (s *State) start(now time.Time, e gateLoaded) []effect {
 	s.stage = awaitingMedia
+	s.suspendBy(now.Add(maxGatePatience)) // from now on it has something to lose
 	out := s.useGate(now, e)
 	return append(out, s.publishAgain()...)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/streamgate/streamgate/actors/session"
 	"github.com/streamgate/streamgate/internal/model"
@@ -12,7 +13,7 @@ import (
 // whileWaiting runs a test with a session of alice for an announced video.
 func whileWaiting(t *testing.T, f func(t *testing.T, h *testEdge, id model.SessionID, ticket model.Ticket)) {
 	withEdge(t, session.Config{}, func(t *testing.T, h *testEdge) {
-		h.set(func() { h.upcoming = true })
+		h.set(func() { h.upcoming, h.staleness = true, time.Hour }) // no recheck is due
 		info, ticket := h.open(t, "v", alice)
 		if !info.Upcoming || h.Waiting() != 1 || !h.Waits(info.Session) {
 			t.Fatalf("%+v, %d wait", info, h.Waiting())
@@ -82,6 +83,29 @@ func TestStartIsNoticedInEveryWay(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestSlowOriginAtTheStartCausesNoDecision(t *testing.T) {
+	whileWaiting(t, func(t *testing.T, h *testEdge, id model.SessionID, _ model.Ticket) {
+		h.CatalogChanged("v", h.version+1, false) // the catalog still returns the announcement
+		time.Sleep(15 * time.Second)              // fake time
+		wantState(t, h.state(t, id), model.Active, "")
+		h.set(func() { h.version, h.upcoming = h.version+1, false })
+		time.Sleep(5 * time.Second)
+		if info := h.state(t, id); info.Upcoming || info.State != model.Active || h.questions(alice) != 1 {
+			t.Errorf("%+v after %d questions", info, h.questions(alice))
+		}
+	})
+}
+
+func TestGateThatChangesWithTheStartHasTheUsualDeadline(t *testing.T) {
+	whileWaiting(t, func(t *testing.T, h *testEdge, id model.SessionID, _ model.Ticket) {
+		h.set(func() { h.hold = make(chan struct{}) })
+		defer close(h.hold)
+		h.edit(func() { h.gate, h.upcoming = `{"other":1}`, false })
+		time.Sleep(10*time.Second + time.Millisecond) // fake time
+		wantState(t, h.state(t, id), model.Suspended, "chain-stale")
+	})
 }
 
 func TestWaitingSessionFollowsItsRightAndItsVideo(t *testing.T) {

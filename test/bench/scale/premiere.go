@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"runtime"
 	"testing"
 	"time"
 
@@ -23,14 +24,19 @@ func measurePremiere(t *testing.T, o options, name string) {
 	c.fill(o.sessions)
 	c.awaitActivity(o.sessions, 0)
 
+	sleep(c.ctx, calmDown)
+	c.check(c.allStillWatch())
+
 	var w window
 	var released, keyed time.Duration
 	withoutCollections(func() {
 		c.check(c.countWork(&w.before))
 		c.check(w.before.readCPU(c))
+		say("publishing")
 		c.check(c.Creator(t).Call(c.ctx, http.MethodPost, "/v1/videos/"+string(c.videos[0])+":publish", nil, nil))
 		c.atEachEdge((*edge).awaitStart)
 		released = time.Since(w.before.at)
+		say("all sessions are released")
 		c.atEachEdge((*edge).beginAll)
 		keyed = time.Since(w.before.at)
 		c.awaitActivity(0, o.sessions)
@@ -55,9 +61,11 @@ func measurePremiere(t *testing.T, o options, name string) {
 	}
 }
 
-// atEachEdge runs a step at all edges at once.
+// atEachEdge runs a step at each edge. Each processor takes one at a time, so that rechecks and heads are not
+// starved by the work of 100 machines.
 func (c *cluster) atEachEdge(step func(*edge, context.Context) error) {
 	group, ctx := errgroup.WithContext(c.ctx)
+	group.SetLimit(runtime.NumCPU())
 	for _, e := range c.edges {
 		group.Go(func() error { return step(e, ctx) })
 	}

@@ -139,7 +139,8 @@ func (e *edge) grant(s *session) (*model.Grant, error) {
 	case g == nil:
 		return nil, fmt.Errorf("%s has lost a session", e.base.Conf.Node.Name)
 	case g.State != model.Active:
-		return nil, fmt.Errorf("a session at %s is %v", e.base.Conf.Node.Name, g.State)
+		info, _ := e.parts.Sessions.Info(s.id) // only for its detail
+		return nil, fmt.Errorf("a session at %s is %v: %s", e.base.Conf.Node.Name, g.State, info.Detail)
 	}
 	return g, nil
 }
