@@ -136,8 +136,8 @@ func (a *shell) carryOut(c actor.Context, effects []effect) {
 				return
 			}
 			a.publish(ef.Status)
-		case reportPlay:
-			a.reportPlay()
+		case beginPlay:
+			a.beginPlay()
 		case admit:
 			a.admit()
 		case refuse:

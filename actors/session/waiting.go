@@ -24,10 +24,11 @@ type mediaRequested struct{}
 
 func (mediaRequested) event() {}
 
-// reportPlay records that a waiting session counts as a play from now on.
-type reportPlay struct{}
+// beginPlay records that a waiting session counts as a play, and removes the wait from its grant. Subscribers get no
+// event, because their state is the same.
+type beginPlay struct{}
 
-func (reportPlay) String() string { return "report play" }
+func (beginPlay) String() string { return "begin play" }
 
 // isStart reports whether a loaded gate ends the wait. Its version may be the one that the session has, because
 // origins still answer with the announcement of a video that was just published.
@@ -40,7 +41,10 @@ func (s *State) start(now time.Time, e gateLoaded) []effect {
 	s.stage = awaitingMedia
 	s.suspendBy(now.Add(maxGatePatience)) // from now on it has something to lose
 	out := s.useGate(now, e)
-	return append(out, s.publishAgain()...)
+	if s.opening() || s.over() {
+		return out
+	}
+	return append(out, publish{s.published}) // the status may be the same, but it is not upcoming any more
 }
 
 func (s *State) mediaRequested() []effect {
@@ -48,15 +52,7 @@ func (s *State) mediaRequested() []effect {
 		return nil
 	}
 	s.stage = playing
-	return append([]effect{reportPlay{}}, s.publishAgain()...)
-}
-
-// publishAgain shows a change that leaves the status as it is.
-func (s *State) publishAgain() []effect {
-	if s.opening() || s.over() {
-		return nil
-	}
-	return []effect{publish{s.published}}
+	return []effect{beginPlay{}}
 }
 
 // waitOf returns what request handlers need to know about the wait, nil if the session plays.
@@ -111,7 +107,8 @@ func (s *Service) Waits(id model.SessionID) bool {
 	return e != nil && e.waits.Load()
 }
 
-func (a *shell) reportPlay() {
+func (a *shell) beginPlay() {
+	a.storeGrant(a.st.published)
 	now := time.Now()
 	a.s.ports.Audit.Record(model.Report{
 		Type: model.ViewingStarted, Time: now, Session: a.e.id, Video: a.e.video, Wallet: a.e.wallet,

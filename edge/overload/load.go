@@ -142,12 +142,15 @@ func (l *Load) sample(period time.Duration, u usage) {
 	defer l.mu.Unlock()
 	l.headroom.add(headroom{fit, u.waitingViewers})
 	l.used += smoothing * (used - l.used)
-	l.wait += lastingSmoothing * (min(u.waiting(period, lastingDelay), 1) - l.wait)
-	l.late += lateSmoothing * (u.late*min(u.wanted(period), 1) - l.late) // on a nearly idle edge, a single burst is most of the packets
+	// Letting a crowd in is meant to keep the processors busy, and ends by itself. So its delays say nothing about the room.
+	admitsCrowd := l.pace.admitsCrowd()
+	if !admitsCrowd {
+		l.wait += lastingSmoothing * (min(u.waiting(period, lastingDelay), 1) - l.wait)
+		l.late += lateSmoothing * (u.late*min(u.wanted(period), 1) - l.late) // on a nearly idle edge, a single burst is most of the packets
+	}
 	l.peak = max(l.peak*(1-peakFading), min(l.late/oftenLate, 1))
 	was, most := l.full, max(l.used, l.wait/crowded)
-	// Letting a crowd in is meant to keep the processors busy, and ends by itself.
-	fills := most >= 1 && !l.pace.admitsCrowd()
+	fills := most >= 1 && !admitsCrowd
 	l.full = fills || (l.full && most >= notFull)
 	l.pace.adapt(second{waiting: u.waiting(period, fullDelay), least: slowest * u.processors * max(1-l.used, 0.05),
 		most: fastest * u.processors * l.room(), processors: u.processors, full: l.full,

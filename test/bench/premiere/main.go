@@ -23,9 +23,13 @@ import (
 
 const logs = "test/artifacts/premiere"
 
+// The parts of the benchmark.
+const waiting, unannounced = "waiting", "unannounced"
+
 type options struct {
 	viewers, rounds int
 	window          time.Duration
+	only            string
 	erc721, profile bool
 }
 
@@ -34,6 +38,7 @@ func main() {
 	flag.IntVar(&o.viewers, "viewers", 500, "size of the crowd, at most 1024")
 	flag.IntVar(&o.rounds, "rounds", 2, "how often each start is measured")
 	flag.DurationVar(&o.window, "window", 20*time.Second, "how long idle connections and waiting viewers are measured")
+	flag.StringVar(&o.only, "only", "", "waiting or unannounced, instead of both")
 	flag.BoolVar(&o.erc721, "erc721", false, "gate the show by an ERC-721 contract instead of an allow list")
 	flag.BoolVar(&o.profile, "profile", false, "write the edge's CPU profile of each start to "+logs)
 	regulars := flag.Bool("regulars", false, "only play the sessions on standard input; the benchmark starts that itself")
@@ -55,15 +60,22 @@ func main() {
 }
 
 func run(ctx context.Context, o options) error {
+	if o.only != "" && o.only != waiting && o.only != unannounced {
+		return fmt.Errorf("-only %q: want %s or %s", o.only, waiting, unannounced)
+	}
 	s := &stage{options: o}
 	if err := s.start(ctx); err != nil {
 		return err
 	}
-	if err := s.measureWaiting(ctx); err != nil {
-		return fmt.Errorf("waiting: %w", err)
+	if o.only != unannounced {
+		if err := s.measureWaiting(ctx); err != nil {
+			return fmt.Errorf("%s: %w", waiting, err)
+		}
 	}
-	if err := s.measureUnannounced(ctx); err != nil {
-		return fmt.Errorf("unannounced: %w", err)
+	if o.only != waiting {
+		if err := s.measureUnannounced(ctx); err != nil {
+			return fmt.Errorf("%s: %w", unannounced, err)
+		}
 	}
 	return nil
 }

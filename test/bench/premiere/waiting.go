@@ -33,13 +33,15 @@ func (s *stage) measureWaiting(ctx context.Context) error {
 	fmt.Fprintf(w, "\n%d viewers wait\tedge's cores: idle\twaiting\tone cached file\tfirst to last media\tdecisions\n", s.viewers)
 	var spreads []time.Duration
 	var more []float64
-	for round := range s.rounds {
-		r, err := s.waitAndStart(ctx)
+	kinds := []crowdKind{{name: "and pause"}, {name: "and play on", playOn: true}}
+	for round := range len(kinds) * s.rounds {
+		kind := kinds[round/s.rounds]
+		r, err := s.waitAndStart(ctx, kind)
 		if err != nil {
 			return errors.Join(err, w.Flush())
 		}
-		fmt.Fprintf(w, "round %d\t%.3f\t%.3f\t%.2f s\t%.2f s\t%.0f\n",
-			round+1, r.idleCores, r.waitingCores, r.cachedFile.Seconds(), r.spread.Seconds(), r.decisions)
+		fmt.Fprintf(w, "%s\t%.3f\t%.3f\t%.2f s\t%.2f s\t%.0f\n",
+			kind.name, r.idleCores, r.waitingCores, r.cachedFile.Seconds(), r.spread.Seconds(), r.decisions)
 		spreads, more = append(spreads, r.spread), append(more, r.waitingCores-r.idleCores)
 	}
 	if err := w.Flush(); err != nil {
@@ -51,7 +53,7 @@ func (s *stage) measureWaiting(ctx context.Context) error {
 	return nil
 }
 
-func (s *stage) waitAndStart(ctx context.Context) (r waitingRound, err error) {
+func (s *stage) waitAndStart(ctx context.Context, kind crowdKind) (r waitingRound, err error) {
 	sh, err := s.rehearse(ctx)
 	if err != nil {
 		return r, err
@@ -78,7 +80,7 @@ func (s *stage) waitAndStart(ctx context.Context) (r waitingRound, err error) {
 	if err != nil {
 		return r, err
 	}
-	err = s.startCrowd(c, sh, sessions, &r)
+	err = s.startCrowd(c, kind, sh, sessions, &r)
 	return r, err
 }
 
@@ -91,8 +93,8 @@ func (s *stage) fetchCachedFile(c *crowd) (time.Duration, error) {
 	return last.Sub(begun), err
 }
 
-// startCrowd lets the viewers wait for a window, and then starts the show. Those who have media play on.
-func (s *stage) startCrowd(c *crowd, sh show, sessions []viewer.Session, r *waitingRound) error {
+// startCrowd lets the viewers wait for a window, and then starts the show.
+func (s *stage) startCrowd(c *crowd, kind crowdKind, sh show, sessions []viewer.Session, r *waitingRound) error {
 	var before float64
 	profiled := func() error { return nil }
 	started := make(chan error, 1)
@@ -121,7 +123,7 @@ func (s *stage) startCrowd(c *crowd, sh show, sessions []viewer.Session, r *wait
 		}
 		c.keep(func() error { return client.Served(c.ctx, s.factsURL(sh)) })
 		head, err := firstMedia(c.ctx, client, sessions[n])
-		if err == nil {
+		if err == nil && kind.playOn {
 			c.keep(func() error { return play(c.ctx, client, sessions[n], head, func() {}) })
 		}
 		return err
