@@ -126,7 +126,8 @@ test('an announced film starts on a waiting page, in an embed, and on a page tha
   await waiting.awaitFrames(10);
   await turnedAway.page.evaluate(() => document.dispatchEvent(new Event('visibilitychange'))); // hastens its next poll
   await turnedAway.awaitFrames(10);
-  await visitor.locator('video').evaluate((v) => new Promise((done) => v.requestVideoFrameCallback(() => done())));
+  const embedded = await visitor.locator('video').elementHandle();
+  await visitor.waitForFunction((v) => v.played.length > 0, embedded); // the short film may be over by now
   assert.deepEqual(waiting.asked.slice(before), []);
   await waiting.page.locator('#bar').waitFor({ state: 'attached' });
 });
