@@ -7,7 +7,7 @@ import (
 )
 
 // A session for an announced video is decided and followed like any other, so its start needs no new decision. It
-// differs in three ways until its first request for media: it is no play, it gives up its seat to another device, and
+// differs in three ways until its first request for media: it counts as no play, it gives up its seat to another device, and
 // before the video's start it gets nothing (decision 99).
 
 // stage says how far a session has come towards playing.
@@ -39,7 +39,7 @@ func (s *State) isStart(e gateLoaded) bool {
 // start is an edit like any other: only a gate that has changed needs a watcher.
 func (s *State) start(now time.Time, e gateLoaded) []effect {
 	s.stage = awaitingMedia
-	s.suspendBy(now.Add(maxGatePatience)) // from now on it has something to lose
+	s.suspendBy(now.Add(maxGatePatience)) // it can get media from now on, so a changed gate needs a deadline
 	out := s.useGate(now, e)
 	if s.opening() || s.over() {
 		return out

@@ -142,7 +142,7 @@ func (l *Load) sample(period time.Duration, u usage) {
 	defer l.mu.Unlock()
 	l.headroom.add(headroom{fit, u.waitingViewers})
 	l.used += smoothing * (used - l.used)
-	// Letting a crowd in is meant to keep the processors busy, and ends by itself. So its delays say nothing about the room.
+	// Admitting a crowd saturates the processors on purpose, for a few seconds. Those delays do not predict the steady load.
 	admitsCrowd := l.pace.admitsCrowd()
 	if !admitsCrowd {
 		l.wait += lastingSmoothing * (min(u.waiting(period, lastingDelay), 1) - l.wait)
@@ -152,9 +152,15 @@ func (l *Load) sample(period time.Duration, u usage) {
 	was, most := l.full, max(l.used, l.wait/crowded)
 	fills := most >= 1 && !admitsCrowd
 	l.full = fills || (l.full && most >= notFull)
-	l.pace.adapt(second{waiting: u.waiting(period, fullDelay), least: slowest * u.processors * max(1-l.used, 0.05),
-		most: fastest * u.processors * l.room(), processors: u.processors, full: l.full,
-		relaxed: spare > 0, surelyFit: max(0, int(spare*float64(fit))-u.waitingViewers)})
+	l.pace.adapt(second{
+		waiting:    u.waiting(period, fullDelay),
+		least:      slowest * u.processors * max(1-l.used, 0.05),
+		most:       fastest * u.processors * l.room(),
+		processors: u.processors,
+		full:       l.full,
+		relaxed:    spare > 0,
+		surelyFit:  max(0, int(spare*float64(fit))-u.waitingViewers),
+	})
 	if p := l.percent(); l.full != was || p >= l.reported+notableChange || p <= l.reported-notableChange {
 		l.reported = p
 		close(l.changed)

@@ -57,10 +57,10 @@ type pace struct {
 
 	admitted, late int // in the last second
 
-	// An edge that had time to spare before a crowd came has room for so many of them. They need no turn of the pace, and
-	// get in as fast as their sessions open.
+	// Each relaxed sample shows room for a number of further viewers. They bypass the pace, and are admitted as fast as
+	// their sessions open.
 	total    int         // viewers let in so far
-	sureUpTo recent[int] // of total
+	sureUpTo recent[int] // for each sample, the total up to which there is room
 	opening  int         // viewers between Enter and Entered
 	backlog  func() int  // see Traffic
 }

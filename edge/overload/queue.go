@@ -20,9 +20,9 @@ const (
 	maxWait = 1500 * time.Millisecond
 	// maxWaitLastResort is the same for a viewer with nowhere else to go. The watch page waits 15 s.
 	maxWaitLastResort = 10 * time.Second
-	// hope is by how much the pace may be too slow for such a viewer when they arrive, because it can double
-	// each second.
-	hope = 3
+	// expectedSpeedUp lets such a viewer join a queue that is this many times too long for the current pace, which can
+	// double each second.
+	expectedSpeedUp = 3
 )
 
 // Arrival describes a new viewer.
@@ -88,7 +88,7 @@ func (p *pace) join(a Arrival) (line *list.List, place *list.Element) {
 	}
 	longest := a.patience()
 	if a.LastResort {
-		longest *= hope
+		longest *= expectedSpeedUp
 	}
 	paced := ahead - p.surelyFit() // of those ahead
 	if paced >= 0 && time.Until(p.next).Seconds()+float64(paced)/p.aSecond > longest.Seconds() {

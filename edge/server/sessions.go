@@ -81,7 +81,8 @@ func (s *Server) openSession(w http.ResponseWriter, r *http.Request) error {
 		s.refuseNewViewer(w, r, reason, viewer, video)
 		return nil
 	}
-	if !video.IsPreview() && awaited == nil { // an origin that starts again may need longer for the gate than a session has to open
+	// An origin that starts again may need longer for the gate than a session has to open.
+	if !video.IsPreview() && awaited == nil {
 		if _, err := s.Facts.Video(r.Context(), video); err != nil {
 			return s.notOpened(w, err)
 		}

@@ -48,7 +48,8 @@ func (r *role) buildSessions() (*session.Service, *ledger.Ledger, *closing.Regis
 		CatalogConfirmed: func() time.Time { return chainViews.CatalogConfirmed() },
 		OriginSilence:    func() time.Duration { return origins.Status(time.Now(), 0).Silent }, OriginGrace: r.Conf.Edge.OriginGrace}
 	sessions, err := session.New(cfg, r.Kit.System,
-		session.Ports{Decider: r.Watchers, Videos: publicVideos{r.videos, r.directory}, Views: chainViews, Signer: signer, Audit: decisions, Tickets: login.NewTickets(sealer, r.logins),
+		session.Ports{Decider: r.Watchers, Videos: publicVideos{r.videos, r.directory}, Views: chainViews,
+			Signer: signer, Audit: decisions, Tickets: login.NewTickets(sealer, r.logins),
 			Seats: tokenSeats, Vouchers: r.upstream, Closings: closings, Hurry: processors.Hurry}, r.Log, session.NewMetrics(r.Metrics))
 	if err != nil {
 		return nil, nil, nil, err

@@ -100,7 +100,8 @@ func buildTrialEdge(c conf.Config, system *actor.ActorSystem, log *zap.Logger, s
 	cfg := session.Config{Node: trialNode, Gate: parse, TTL: 2 * passTTL, Linger: time.Second, MaxPerEdge: 2 * maxPlays,
 		Patience: passTTL, Attempt: passTTL, OpenWithin: passTTL}
 	sessions, err := session.New(cfg, system,
-		session.Ports{Decider: decide.NewClient(decide.ClientConfig{Patience: passTTL}, chain, chain), Videos: publicVideos{videos: videos}, Views: chain, Signer: signer,
+		session.Ports{Decider: decide.NewClient(decide.ClientConfig{Patience: passTTL}, chain, chain),
+			Videos: publicVideos{videos: videos}, Views: chain, Signer: signer,
 			Audit: unrecorded{}, Tickets: login.NewTickets(sealer, logins), Seats: unrecorded{}, Vouchers: unrecorded{}, Closings: closings, Hurry: func() {}},
 		log, session.NewMetrics(metrics))
 	if err != nil {
