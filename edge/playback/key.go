@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/streamgate/streamgate/edge/playback/keylimit"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -30,17 +31,15 @@ func (a *answer) sendKey(m *model.Manifest, begun time.Time) (outcome string, er
 	window := a.object.number
 	limit := a.keyLimits.Of(a.grant, windowLength(m), time.Now())
 	limit.SetSpeed(time.Now(), speedOf(a.r))
-	wait, ok := limit.Wait(time.Now(), window)
-	if !ok {
-		return "", fault.New("edge/playback.sendKey", fault.TooMany, "too many keys requested ahead of playback: slow down")
-	}
-	outcome = "ok"
-	if wait > 0 {
+	switch limit.Await(window, func(d time.Duration) bool { return a.sleep(a.ctx, d) }) {
+	case keylimit.Due:
+		outcome = "ok"
+	case keylimit.Held:
 		outcome = "held"
-		if !a.sleep(a.ctx, wait) {
-			limit.Leave(time.Now(), window)
-			return "", http.ErrAbortHandler
-		}
+	case keylimit.Refused:
+		return "", fault.New("edge/playback.sendKey", fault.TooMany, "too many keys requested ahead of playback: slow down")
+	case keylimit.Left:
+		return "", http.ErrAbortHandler
 	}
 	if err := a.Check(); err != nil { // locating the video and the wait may have taken long
 		return "", err

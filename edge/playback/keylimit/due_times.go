@@ -1,6 +1,7 @@
 package keylimit
 
 import (
+	"cmp"
 	"slices"
 	"sync"
 	"time"
@@ -19,8 +20,17 @@ type queue struct {
 // reservation is the slot of a window in the queue.
 type reservation struct {
 	window   int
-	due      time.Time // when the key may be given
+	turn     time.Time // when this queue allows the key
+	earliest time.Time // when the other queue does: the wallet's, or that of the session that asked first
 	requests int       // those that have not left without the key
+}
+
+// due returns when the key may be given.
+func (r reservation) due() time.Time {
+	if r.earliest.After(r.turn) {
+		return r.earliest
+	}
+	return r.turn
 }
 
 // newQueue returns a queue for several devices that play key windows of the given length. Spare is
@@ -30,34 +40,50 @@ func newQueue(window time.Duration, devices, spare, limit int) *queue {
 	return &queue{limit: limit, normal: normal, bucket: bucket{aSecond: normal, most: float64(devices*burst + spare)}}
 }
 
-// wait returns how long to hold a request, but at least atLeast. It returns false if that is
-// longer than MaxHold.
-func (q *queue) wait(now time.Time, window int, atLeast time.Duration) (hold time.Duration, ok bool) {
+// wait returns how long a request must wait for its turn. It returns false if that is longer than
+// MaxHold, or if the queue is full of keys that are not due yet. Elsewhere is how long the session
+// holds the request, if this is the queue of its wallet.
+func (q *queue) wait(now time.Time, window int, elsewhere time.Duration) (hold time.Duration, ok bool) {
 	if i := q.find(window); i >= 0 {
 		q.reservations[i].requests++
-		return max(q.reservations[i].due.Sub(now), atLeast), true
+		return max(q.reservations[i].turn.Sub(now), 0), true
 	}
-	if hold = max(q.bucket.take(now), atLeast); hold > MaxHold {
+	hold = q.bucket.take(now)
+	if hold > MaxHold || !q.makeRoom(now) {
 		q.bucket.giveBack(now)
 		return 0, false
 	}
-	if len(q.reservations) == q.limit {
-		q.reservations = slices.Delete(q.reservations, 0, 1)
-	}
-	q.reservations = append(q.reservations, reservation{window, now.Add(hold), 1})
+	q.reservations = append(q.reservations, reservation{window, now.Add(hold), now.Add(elsewhere), 1})
 	return hold, true
+}
+
+// makeRoom forgets the oldest window that is due, if the queue is full. It returns false if there is none.
+func (q *queue) makeRoom(now time.Time) bool {
+	if len(q.reservations) < q.limit {
+		return true
+	}
+	i := slices.IndexFunc(q.reservations, func(r reservation) bool { return !r.due().After(now) })
+	if i >= 0 {
+		q.reservations = slices.Delete(q.reservations, i, i+1)
+	}
+	return i >= 0
+}
+
+// remaining returns how long it is until the key of a known window is due.
+func (q *queue) remaining(now time.Time, window int) time.Duration {
+	return max(0, q.reservations[q.find(window)].due().Sub(now))
 }
 
 // isDue reports whether the queue knows the window and its key is due.
 func (q *queue) isDue(now time.Time, window int) bool {
 	i := q.find(window)
-	return i >= 0 && !now.Before(q.reservations[i].due)
+	return i >= 0 && !now.Before(q.reservations[i].due())
 }
 
-// delay moves the due time of a window to due, if that is later.
-func (q *queue) delay(window int, due time.Time) {
-	if i := q.find(window); i >= 0 && q.reservations[i].due.Before(due) {
-		q.reservations[i].due = due
+// delay keeps the key of a window back until earliest, whatever its turn.
+func (q *queue) delay(window int, earliest time.Time) {
+	if i := q.find(window); i >= 0 && q.reservations[i].earliest.Before(earliest) {
+		q.reservations[i].earliest = earliest
 	}
 }
 
@@ -68,11 +94,55 @@ func (q *queue) leave(now time.Time, window int) {
 	if i < 0 {
 		return
 	}
-	p := &q.reservations[i]
-	if p.requests--; p.requests == 0 && !p.due.Before(now) {
-		q.bucket.giveBack(now)
-		q.reservations = slices.Delete(q.reservations, i, i+1)
+	q.reservations[i].requests--
+	left := q.reservations[i]
+	if left.requests > 0 || left.due().Before(now) {
+		return
 	}
+	q.bucket.giveBack(now)
+	q.reservations = slices.Delete(q.reservations, i, i+1)
+	if left.turn.After(now) {
+		q.moveUp(left.turn)
+	}
+}
+
+// moveUp fills a turn that has become free: each later window takes the turn before its own.
+func (q *queue) moveUp(free time.Time) {
+	later := q.after(free)
+	slices.SortFunc(later, func(a, b *reservation) int { return a.turn.Compare(b.turn) })
+	for _, r := range later {
+		r.turn, free = free, r.turn
+	}
+}
+
+// sortTurns gives the coming turns to the waiting windows in ascending order, which leaves the pace as it is. It
+// returns the first of these turns.
+func (q *queue) sortTurns(now time.Time) (first time.Time) {
+	waiting := q.after(now)
+	if len(waiting) == 0 {
+		return now
+	}
+	turns := make([]time.Time, len(waiting))
+	for i, r := range waiting {
+		turns[i] = r.turn
+	}
+	slices.SortFunc(turns, time.Time.Compare)
+	slices.SortFunc(waiting, func(a, b *reservation) int { return cmp.Compare(a.window, b.window) })
+	for i, r := range waiting {
+		r.turn = turns[i]
+	}
+	return turns[0]
+}
+
+// after returns the reservations whose turn is later than t.
+func (q *queue) after(t time.Time) []*reservation {
+	var later []*reservation
+	for i := range q.reservations {
+		if q.reservations[i].turn.After(t) {
+			later = append(later, &q.reservations[i])
+		}
+	}
+	return later
 }
 
 func (q *queue) find(window int) int {

@@ -17,11 +17,11 @@ const (
 	// stays the same.
 	MaxSpeed = 2
 	// maxRemembered limits the remembered windows of a session. Requesting the key of a remembered
-	// window again costs nothing.
-	maxRemembered = 16
+	// window again costs nothing. With the default segments, they cover a buffer of more than a minute.
+	maxRemembered = 20
 	// MaxHold is the longest time for which an early request for a key is held. A request that
-	// would have to wait longer is refused.
-	MaxHold = 30 * time.Second
+	// would have to wait longer is refused. A player that buffers a minute ahead waits less for its last key.
+	MaxHold = 45 * time.Second
 )
 
 // Limit is the key limit of one session. Safe for concurrent use.
@@ -59,12 +59,13 @@ func (l Limit) Wait(now time.Time, window int) (hold time.Duration, ok bool) {
 	}
 	l.wallet.mu.Lock()
 	defer l.wallet.mu.Unlock()
-	if hold, ok = l.wallet.wait(now, window, hold); !ok {
+	walletHold, ok := l.wallet.wait(now, window, hold)
+	if !ok {
 		l.session.leave(now, window)
 		return 0, false
 	}
-	l.session.delay(window, now.Add(hold))
-	return hold, true
+	l.session.delay(window, now.Add(walletHold))
+	return l.session.remaining(now, window), true
 }
 
 // Leave ends a request that got no key, for example because the viewer has moved elsewhere in the

@@ -25,7 +25,7 @@ const (
 	// maxWalletRemembered limits the remembered windows of a wallet: those that its devices wait
 	// for, and those of the last minutes.
 	maxWalletRemembered = 32
-	// maxWallets limits the remembered pairs of wallet and video; each takes up to 1.6 KiB. The
+	// maxWallets limits the remembered pairs of wallet and video; each takes up to 2.4 KiB. The
 	// least recently used one is forgotten first. To force that, an attacker needs as many wallets
 	// that may watch.
 	maxWallets = 65_536
