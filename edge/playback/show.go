@@ -153,7 +153,7 @@ func (a *answer) locateInShow(v *model.PublicVideo, m *model.Manifest) (file, bo
 		if q := a.r.URL.RawQuery; q == aloneQuery || q == partsQuery {
 			name = hls.PartsFile
 		}
-		return a.written(name, func() string { return string(withoutCaptions([]byte(hls.ShowMaster(m, name)))) }), true
+		return a.written(name, func() string { return string(withoutCaptions([]byte(h.Master(name)))) }), true
 	case r < 0:
 	case o.kind == slidingObject, o.kind == playlistObject && m.Live:
 		return a.written(o.rendition, func() string { return h.Sliding(r) }), true

@@ -25,23 +25,6 @@ const (
 	skipTargets = 6
 )
 
-// ShowMaster writes the Multivariant Playlist of a show, with one of its kinds of Media Playlists.
-func ShowMaster(m *model.Manifest, file string) string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "#EXTM3U\n#EXT-X-VERSION:%d\n", Version)
-	if file != PartsFile {
-		b.WriteString("#EXT-X-CONTENT-STEERING:SERVER-URI=\"steering\",PATHWAY-ID=\".\"\n")
-	}
-	for _, rc := range m.Renditions {
-		fmt.Fprintf(&b, "#EXT-X-STREAM-INF:BANDWIDTH=%d,CODECS=%q", rc.Bandwidth, rc.Codecs)
-		if rc.Kind == model.VideoRendition {
-			fmt.Fprintf(&b, ",RESOLUTION=%dx%d", rc.Width, rc.Height)
-		}
-		fmt.Fprintf(&b, ",STABLE-VARIANT-ID=%q,PATHWAY-ID=\".\"\n%s/%s\n", rc.Name, rc.Name, file)
-	}
-	return b.String()
-}
-
 // InitFile names the init segment of the take that begins with segment n. The window tells it from a take that was
 // lost before it was stored.
 func InitFile(n, window int) string {

@@ -199,3 +199,29 @@ func TestAnEdgeFollowsAShowThatGainsARendition(t *testing.T) {
 		t.Errorf("%v: the edge has %+v", err, news.Manifest.Renditions)
 	}
 }
+
+func TestMasterDeclaresWhatAppleAsksFor(t *testing.T) {
+	s := newShow()
+	s.grow(10)
+	rc := &s.Manifest.Renditions[0]
+	rc.Rendition = model.Rendition{Name: "source", Kind: model.VideoRendition, Width: 1280, Height: 720}
+	rc.Bandwidth, rc.FrameRate, rc.Codecs = 4000, 29.97, "avc1.64001f"
+	rc.Segments[0].Size, rc.Segments[1].Size = 1000, 500
+	const want = `#EXTM3U
+#EXT-X-VERSION:7
+#EXT-X-INDEPENDENT-SEGMENTS
+#EXT-X-STREAM-INF:BANDWIDTH=4000,AVERAGE-BANDWIDTH=4000,CODECS="avc1.64001f",RESOLUTION=1280x720,FRAME-RATE=29.970,` +
+		`STABLE-VARIANT-ID="source",PATHWAY-ID="."
+source/parts.m3u8
+`
+	if got := s.Master(hls.PartsFile); got != want {
+		t.Errorf("got\n%s", got)
+	}
+	if got := hls.ShowMaster(&s.Manifest, hls.RecordingFile); !strings.Contains(got, ",AVERAGE-BANDWIDTH=3000,") {
+		t.Errorf("the recording has\n%s", got)
+	}
+	s.Parts[0][4].Independent = false
+	if got := s.Master(hls.PartsFile); strings.Contains(got, "INDEPENDENT") {
+		t.Errorf("a segment begins without a key frame, but the playlist is\n%s", got)
+	}
+}

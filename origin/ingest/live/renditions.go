@@ -2,6 +2,7 @@ package live
 
 import (
 	"slices"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
@@ -39,12 +40,25 @@ func (p *packer) describe(f encoder.Format) {
 	}
 }
 
+// declareFrameRate sets the frame rate of all renditions to that of the segment that has just ended. One that is cut
+// short says little, unless it is the first.
+func (p *packer) declareFrameRate(frames int, length time.Duration) {
+	p.to.update(func(h *hls.Head) {
+		for i := range h.Manifest.Renditions {
+			rc := &h.Manifest.Renditions[i]
+			if frames > 0 && (length >= h.Target()/2 || rc.FrameRate == 0) {
+				rc.FrameRate = float64(frames) / length.Seconds()
+			}
+		}
+	})
+}
+
 // addSmall adds the small rendition. Up to now, it has the segments and parts of the source.
 func addSmall(h *hls.Head) {
 	source := &h.Manifest.Renditions[0]
 	source.Bandwidth = max(source.Bandwidth, smallBandwidth*3/2) // even if it begins with a still picture
 	small := model.RenditionContent{Rendition: model.Rendition{Name: model.ShowSmall, Kind: model.VideoRendition},
-		Bandwidth: smallBandwidth, Init: source.Init, Segments: slices.Clone(source.Segments)}
+		Bandwidth: smallBandwidth, FrameRate: source.FrameRate, Init: source.Init, Segments: slices.Clone(source.Segments)}
 	h.Manifest.Renditions = append(h.Manifest.Renditions, small)
 	h.Parts = append(h.Parts, h.Parts[0])
 }

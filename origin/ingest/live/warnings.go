@@ -37,6 +37,7 @@ func (p *packer) measure(last cutter.Piece) {
 	info.Bitrate = int(float64(8*len(p.source.plain)) / seconds)
 	info.FrameRate = math.Round(10*float64(p.frames)/seconds) / 10
 	info.KeyFrameSeconds = tenths(p.cutter.KeyInterval).Seconds()
+	p.declareFrameRate(p.frames, p.source.segment.Duration)
 	p.frames = 0
 	p.checkPicture()
 	p.checkTracks(last.End)

@@ -131,7 +131,8 @@ func TestTheShowGoesOnWithoutItsSmallRendition(t *testing.T) {
 	s := newStage(t)
 	s.send(large)
 	session := s.open("")
-	s.awaitText(session, "master.m3u8", "RESOLUTION=640x360")
+	s.awaitText(session, "master.m3u8", "RESOLUTION=640x360,FRAME-RATE=25.000")
+	s.awaitText(session, "master.m3u8", "#EXT-X-INDEPENDENT-SEGMENTS")
 	watched := make(chan error, 1)
 	go func() {
 		p, err := decode(context.WithoutCancel(t.Context()), session.URL("small/live.m3u8"), "-frames:v", "250")
