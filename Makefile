@@ -41,7 +41,7 @@ test: setup build web/node_modules/.installed ## all packages, web, contracts, t
 	@$(MAKE) $(IN_PAIRS) test-main test-web test-contracts test-browser-main test-chaos-short test-reorg-short test-api-model test-payments-short
 	@echo "all tests passed"
 
-test-all: setup check-generated build lint test-units test-unit test-race test-web test-contracts test-tus test-proxy test-cdn test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-payments test-api-model test-browser ## every suite that a release must pass, with time limits; needs an idle machine
+test-all: setup check-generated build lint test-units test-unit test-race test-web test-contracts test-tus test-proxy test-cdn test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-payments test-api-model test-browser test-browsers ## every suite that a release must pass, with time limits; needs an idle machine
 	@echo "all tests passed"
 
 .PHONY: setup
@@ -210,6 +210,10 @@ upgrade-drill: build ## data of all releases in this one and back, embedded and 
 .PHONY: test-browser
 test-browser: setup build web/node_modules/.installed ## test the watch page in Chromium; screenshots in test/artifacts
 	test/browser/run.sh
+
+.PHONY: test-browsers
+test-browsers: setup build web/node_modules/.installed ## the main paths in Firefox, WebKit and Chromium, with their own autoplay rules; ENGINES=webkit
+	test/browser/engines/run.sh
 
 .PHONY: test-browser-main
 test-browser-main: setup build web/node_modules/.installed ## the main job in Chromium

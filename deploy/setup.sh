@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the Debian packages that this repository needs and are missing, and prints
 # their names: with "demo" what `make demo` needs, otherwise what the tests need too;
-# with "proxies" also nginx, HAProxy and Caddy.
+# with "proxies" also nginx, HAProxy and Caddy; with "browsers" also Firefox, WebKit and their drivers.
 set -euo pipefail
 for_demo=no
 [ "${1-}" = demo ] && for_demo=yes
@@ -40,6 +40,16 @@ if [ "${1-}" = proxies ]; then
 	[ -x /usr/sbin/nginx ] || packages+=(nginx)
 	[ -x /usr/sbin/haproxy ] || packages+=(haproxy)
 	need caddy caddy
+fi
+if [ "${1-}" = browsers ]; then
+	need firefox-esr firefox-esr
+	need certutil libnss3-tools
+	need chromedriver chromium-driver
+	need WebKitWebDriver webkit2gtk-driver
+	need Xvfb xvfb
+	for codecs in gstreamer1.0-{libav,plugins-good,plugins-bad,gl}; do
+		dpkg-query -W -f '${Status}' "$codecs" 2>/dev/null | grep -q 'ok installed' || packages+=("$codecs")
+	done
 fi
 
 if [ ${#packages[@]} -gt 0 ]; then

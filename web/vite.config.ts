@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { build, type Plugin } from 'vite';
+import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import hls from 'hls.js/package.json' with { type: 'json' };
+import { outdatedNotice, standalone, target } from './browsers.config.ts';
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 
@@ -17,14 +18,8 @@ function inline(script: string): Plugin {
     transformIndexHtml: {
       order: 'post',
       async handler(html) {
-        const made = await build({
-          configFile: false,
-          logLevel: 'warn',
-          build: { write: false, target: 'es2022', modulePreload: false, rollupOptions: { input: here(`player/src/${script}`), output: { format: 'iife' } } },
-        });
-        const output = ([made].flat() as { output: { code?: string }[] }[]).flatMap((m) => m.output);
-        const code = output[0]?.code?.trim();
-        if (output.length !== 1 || !code || code.includes('</script')) throw new Error(`${script} is not a single script that can be inlined`);
+        const code = await standalone(script, target);
+        if (code.includes('</script')) throw new Error(`${script} cannot be inlined`);
         // Before the style sheet, which would block it.
         return html.replace('</title>', () => `</title>\n    <script>${code}</script>`);
       },
@@ -134,7 +129,7 @@ const pages: Record<string, { input: string[]; plugins: Plugin[] }> = {
  */
 const base = {
   name: 'base',
-  test: /preload-helper|player\/src\/(\w+\/)?(account|api|dom|errors|known|lang|short|translator|walleterror|way|words)\.ts|lang\/en\.json/,
+  test: /preload-helper|player\/src\/(\w+\/)?(account|api|dom|errors|known|lang|short|standins|translator|walleterror|way|words)\.ts|lang\/en\.json/,
 };
 
 /** Other sites load embed.js, so its name stays the same, and it finds its chunks from its own address. */
@@ -146,13 +141,13 @@ const embed = {
 export default defineConfig(({ command, mode }) => ({
   root: 'player',
   base: '/',
-  plugins: pages[mode]?.plugins ?? [],
+  plugins: [...(pages[mode]?.plugins ?? []), outdatedNotice('/')],
   ...(mode === 'embed' && { experimental: embed.experimental }),
   ...(command === 'build' && { define: parts, resolve: { alias: { 'hls.js': here('node_modules/hls.js/src/hls.ts') } } }),
   build: {
     outDir: '../dist',
     emptyOutDir: false, // keep the files that are not part of the build
-    target: 'es2022',
+    target,
     modulePreload: mode === 'embed' ? false : { polyfill: false },
     rollupOptions: { input: (pages[mode]?.input ?? ['index.html']).map((f) => here(`player/${f}`)), output: mode === 'embed' ? embed.output : { codeSplitting: { groups: [base] } } },
     assetsInlineLimit: 0, // the page's Content Security Policy allows only the inline script above

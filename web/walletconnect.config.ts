@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
+import { target } from './browsers.config.ts';
 
 /** Builds the script that edges add to their pages if the operator has set a project id of WalletConnect. */
 export default defineConfig({
@@ -8,7 +9,7 @@ export default defineConfig({
   build: {
     outDir: '../dist',
     emptyOutDir: false,
-    target: 'es2022',
+    target,
     modulePreload: false,
     rollupOptions: {
       input: { walletconnect: fileURLToPath(new URL('player/src/walletconnect/announce.ts', import.meta.url)) },

@@ -5,7 +5,9 @@ import { join } from 'node:path';
 import { chromium } from 'playwright-core';
 import { spkiHashes } from './demo.mjs';
 
-const executablePath = process.env.CHROMIUM ?? '/usr/bin/chromium';
+export const executablePath = process.env.CHROMIUM ?? '/usr/bin/chromium';
+/** For benchmarks, which measure playback without a press. Tests keep the browser's rules. */
+export const autoplayFlag = '--autoplay-policy=no-user-gesture-required';
 const viewport = { width: 1280, height: 800 };
 
 /**
@@ -30,6 +32,7 @@ export function launch({ ca, edges, protocol, rules = [], flags = [] }) {
   return {
     executablePath,
     headless: true,
+    ignoreDefaultArgs: ['--disable-popup-blocking'],
     args: [
       '--no-sandbox',
       '--disable-gpu',
@@ -38,7 +41,6 @@ export function launch({ ca, edges, protocol, rules = [], flags = [] }) {
       '--disable-component-update',
       '--disable-sync',
       '--no-first-run',
-      '--autoplay-policy=no-user-gesture-required',
       `--host-resolver-rules=${[...rules, 'MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'].join(', ')}`,
       `--ignore-certificate-errors-spki-list=${spkiHashes(ca, edges).join(',')}`,
       ...protocolFlags(protocol, edges),

@@ -17,9 +17,9 @@ export const looks = {
 };
 
 /** Makes a short film with sound. Its name becomes the title of the video. */
-export async function makeFilm(name, seconds = 8) {
+export async function makeFilm(name, seconds = 8, size = '640x360') {
   const path = join(await mkdtemp(join(tmpdir(), 'streamgate-film-')), `${name}.mp4`);
-  const sources = ['-f', 'lavfi', '-i', `testsrc2=size=640x360:rate=25:duration=${seconds}`, '-f', 'lavfi', '-i', `sine=frequency=330:duration=${seconds}`];
+  const sources = ['-f', 'lavfi', '-i', `testsrc2=size=${size}:rate=25:duration=${seconds}`, '-f', 'lavfi', '-i', `sine=frequency=330:duration=${seconds}`];
   await promisify(execFile)('ffmpeg', ['-v', 'error', ...sources, '-c:v', 'libx264', '-preset', 'ultrafast', '-c:a', 'aac', '-shortest', path]);
   return path;
 }

@@ -1,10 +1,17 @@
 // Drives the watch page in tests: buttons, state, and the frames of its video element.
 const hangBound = 45_000;
 
-/** Runs before the page's own script: records each frame and each state. */
+/** Runs before the page's own script: records each frame, each state, and whether autoplay was refused. */
 function observe() {
-  const log = { frames: [], states: [], painted: [] };
+  const log = { frames: [], states: [], painted: [], refused: false };
   Object.defineProperty(window, 'observed', { value: log });
+  const { play } = HTMLMediaElement.prototype;
+  HTMLMediaElement.prototype.play = function () {
+    log.refused = false;
+    const playing = play.call(this);
+    playing.catch((e) => (log.refused = e.name === 'NotAllowedError' && this.paused));
+    return playing;
+  };
   document.addEventListener('streamgate:state', (e) => {
     const { state, reason, at } = e.detail;
     log.states.push({ state, reason, at });
@@ -87,14 +94,22 @@ export class WatchPage {
   /** Waits for n more frames and returns the latest. */
   async awaitFrames(n) {
     const from = await this.page.evaluate(() => window.observed.frames.length);
-    await this.page.waitForFunction((want) => window.observed.frames.length >= want, from + n);
+    await this.#playUntil((want) => window.observed.frames.length >= want || window.observed.refused, from + n);
     return this.lastFrame();
   }
 
   /** Waits until the picture is at a media time of at least t seconds. */
   async awaitMediaTime(t) {
-    await this.page.waitForFunction((want) => (window.observed.frames.at(-1)?.mediaTime ?? 0) >= want, t);
+    await this.#playUntil((want) => (window.observed.frames.at(-1)?.mediaTime ?? 0) >= want || window.observed.refused, t);
     return this.lastFrame();
+  }
+
+  /** Waits for a condition that also holds while autoplay is refused. Only then does it press Play, as a viewer would. */
+  async #playUntil(condition, arg) {
+    await this.page.waitForFunction(condition, arg);
+    if (!(await this.page.evaluate(() => window.observed.refused))) return;
+    await this.press('big-play');
+    await this.page.waitForFunction(condition, arg);
   }
 
   lastFrame() {

@@ -4,12 +4,12 @@
 //
 // usage: node screen.mjs '{"ca":...,"edges":[...],"login":...}'
 import { createInterface } from 'node:readline';
-import { launch } from '../../browser/chromium.mjs';
+import { autoplayFlag, launch } from '../../browser/chromium.mjs';
 import { chromium } from '../../browser/node_modules/playwright-core/index.mjs';
 
 const { ca, edges, login } = JSON.parse(process.argv[2]);
 const rules = edges.map((edge) => `EXCLUDE ${new URL(edge).hostname}`);
-const browser = await chromium.launch(launch({ ca, edges, rules, protocol: 'h3', flags: ['--no-proxy-server'] }));
+const browser = await chromium.launch(launch({ ca, edges, rules, protocol: 'h3', flags: ['--no-proxy-server', autoplayFlag] }));
 const pages = new Map();
 
 /** Runs in the page, and reads about four pictures a second. */

@@ -9,7 +9,7 @@
 // usage: node first_frame.mjs '{"ca":...,"edges":[...],"video":...,"chain_id":...,"wallet":{"address":...,"key":...}}'
 import { createInterface } from 'node:readline';
 import { chromium } from '../../browser/node_modules/playwright-core/index.mjs';
-import { launch } from '../../browser/chromium.mjs';
+import { autoplayFlag, launch } from '../../browser/chromium.mjs';
 import { giveWallet, pageOf, siteRule, startSite } from '../../browser/customersite.mjs';
 import { WatchPage } from '../../browser/watchpage.mjs';
 
@@ -28,7 +28,7 @@ const embedding = (edge, how, auto) =>
     : `<streamgate-player video="${video}"${auto ? ' autoplay' : ''}></streamgate-player><script type="module" src="${edge}/embed.js"></script>`);
 
 async function browserOf(protocol) {
-  browsers[protocol] ??= await chromium.launch(launch({ ca, edges, protocol, rules: [siteRule] }));
+  browsers[protocol] ??= await chromium.launch(launch({ ca, edges, protocol, rules: [siteRule], flags: [autoplayFlag] }));
   return browsers[protocol];
 }
 

@@ -63,6 +63,7 @@ export class StreamgatePlayer extends HTMLElement {
   }
 
   pause(): void {
+    this.viewing?.player.autoplay.want(false); // also while there is no picture
     this.viewing?.screen.video.pause();
   }
 

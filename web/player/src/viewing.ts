@@ -1,12 +1,14 @@
 // One player at work: connects session, login, video and screen, and reacts to changes of state.
 import { Api, Problem, type VideoFacts } from './api/api';
 import { addBar, controls } from './bar/controls';
+import { returnToPage } from './bar/fullscreen';
 import { words } from './api/errors';
 import { spoken, t, translated } from './lang';
 import { Login } from './signin/login';
 import type { Host, Notify } from './host';
 import type { About, Parts } from './parts';
 import { Player } from './playback/player';
+import { isPreview } from './preview/id';
 import type { Screen } from './ui/screen';
 import { remember, stoppedAt } from './playback/seen';
 import { Session } from './session/session';
@@ -45,6 +47,7 @@ export class Viewing implements Parts {
       refused: () => void this.session.ask(),
       broken: (what) => this.store.send({ type: 'failed', detail: t('The video cannot be played ({what}).', { what }) }),
     });
+    if (isPreview(id)) this.player.autoplay.allowMuted(); // in WebKit, the press in the studio does not count in a frame
     const explainable = (): Promise<unknown> => Promise.all([this.loadCard(), translated()]);
     this.session = new Session(this, {
       decided: (account) => this.login.recognized(account),
@@ -65,7 +68,7 @@ export class Viewing implements Parts {
     this.showPhase(this.store.now);
     controls(this, this.off.signal);
     this.followPage();
-    this.player.resumeAt(stoppedAt(this.id), this.host.start);
+    this.player.position.resumeAt(stoppedAt(this.id), this.host.start);
     if (this.host.edge === location.origin) remember(this.id, this.screen.video, this.off.signal);
     const words = setTimeout(() => this.showWords(), Math.max(0, wordsWithin - (performance.now() - (this.host.early?.since ?? 0))));
     this.off.signal.addEventListener('abort', () => clearTimeout(words));
@@ -93,11 +96,10 @@ export class Viewing implements Parts {
   private followPage(): void {
     if (this.host.handOver) return; // a sign-in window has no session
     const { signal } = this.off;
-    const hide = (): void => {
-      this.player.keepPaused();
-      this.session.closeOnUnload();
-    };
-    window.addEventListener('pagehide', hide, { signal });
+    // When a tab goes to another site, Firefox may interrupt the script that runs at that moment. The next listener
+    // still runs, and does nothing if the first has finished.
+    window.addEventListener('pagehide', () => this.session.closeOnUnload(), { signal });
+    window.addEventListener('pagehide', () => this.session.closeOnUnload(), { signal });
     window.addEventListener('pageshow', (e) => e.persisted && void this.session.open(false), { signal });
   }
 
@@ -201,6 +203,7 @@ export class Viewing implements Parts {
     if (facts.gate.pending) void this.api.named(this.id).then((named) => this.know({ ...named, gate: { ...named.gate, pending: false } }), () => undefined);
     this.about.facts = facts;
     this.player.lasts(facts.duration_seconds);
+    if (facts.live) this.player.expectShow();
     this.screen.showVideo(facts);
     this.tell('facts', facts);
     void addBar(this, this.off.signal);
@@ -251,6 +254,9 @@ export class Viewing implements Parts {
       return;
     }
     const heard = performance.now();
+    // An ended video stays so after a lost connection, but the card of a cut-off promises that it plays again.
+    if (now.phase === 'revoked' && this.screen.video.ended) this.player.autoplay.want(true);
+    if (before.phase === 'active') returnToPage(this.screen.video);
     this.player.stop();
     if (now.phase === 'revoked' && before.phase === 'active' && session) this.player.cutOff(session.hls, heard);
     // A new gate names the chain to sign in on, and the next session may be for a new file.
@@ -258,8 +264,9 @@ export class Viewing implements Parts {
     this.offer(now);
   }
 
-  /** Before the start, the newest session has the seat. */
-  private takeSeatBack(): void {
+  /** Plays in a new session, at the viewer's wish. The old one would keep its seat. */
+  private watchHere(): void {
+    this.player.autoplay.want(true);
     this.session.closeOnUnload();
     void this.session.open(false);
   }
@@ -270,7 +277,7 @@ export class Viewing implements Parts {
 
   /** Shows the buttons for the new state, or takes the next step itself. */
   private offer(now: Page): void {
-    const retry = (label: string): void => this.screen.showChoices([{ label, action: 'retry', main: true, run: () => void this.session.open(false) }]);
+    const retry = (label: string): void => this.screen.showChoices([{ label, action: 'retry', main: true, run: () => this.watchHere() }]);
     switch (now.phase) {
       case 'signed-out':
       case 'unanswered':
@@ -289,7 +296,7 @@ export class Viewing implements Parts {
         break;
       case 'full':
         // An open session gets the next free seat by itself. Without a session, offer to open one.
-        if (now.waits) this.screen.showChoices([{ label: 'Watch here', action: 'retry', run: () => this.takeSeatBack() }]);
+        if (now.waits) this.screen.showChoices([{ label: 'Watch here', action: 'retry', run: () => this.watchHere() }]);
         else if (this.session.now) this.screen.showChoices([]);
         else retry('Try again');
         break;

@@ -35,6 +35,15 @@ describe('the event stream', () => {
     expect(heard.silent).toHaveBeenCalledOnce();
   });
 
+  it('counts the silence of the streams that it replaces', () => {
+    const { heard, push } = build();
+    vi.advanceTimersByTime(silence - 1_000);
+    push.close();
+    new EventStream('/events', heard, () => new FakeSource() as unknown as EventSource, push);
+    vi.advanceTimersByTime(1_000);
+    expect(heard.silent).toHaveBeenCalledOnce();
+  });
+
   it('delivers the ticket of a renewal', () => {
     const { source, heard } = build();
     source.say('ticket', { ticket: 'new' });

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { Show } from '../src/playback/show';
+import { type CatchUp, isApples, Show } from '../src/playback/show';
 
 beforeEach(
   () => void vi.useFakeTimers({ toFake: ['performance', 'setTimeout', 'clearTimeout'] }).advanceTimersByTime(1),
@@ -7,7 +7,7 @@ beforeEach(
 afterEach(() => void vi.useRealTimers());
 
 /** A viewer of a show whose newest part ends at 100 s, this many ms after playback began. */
-function watching(since: number, loaded = 100) {
+function watching(since: number, loaded = 100, catchUp: CatchUp = 'speed') {
   const video = document.createElement('video');
   Object.defineProperties(video, {
     paused: { value: false },
@@ -15,7 +15,7 @@ function watching(since: number, loaded = 100) {
     play: { value: async () => undefined },
   });
   const stuck = vi.fn();
-  const show = new Show(video, stuck);
+  const show = new Show(video, stuck, catchUp);
   const read = (end: string) =>
     show.read({ live: true, m3u8: `#EXTM3U\n${end}\n`, edge: 100, age: 0, partTarget: 0.5, partList: null }, 1);
   const at = (time: number, event = 'timeupdate') => {
@@ -43,6 +43,22 @@ test('later, a viewer catches up without missing anything, unless far behind', (
   expect(at(99)).toEqual([99, 1]);
   expect(at(98.9)).toEqual([98.9, 1]);
   expect(at(94)).toEqual([99, 1]);
+});
+
+test('a viewer who cannot speed up keeps more buffer, and jumps when far behind', () => {
+  const { at } = watching(5_000, 100, 'jump');
+  expect(at(97.8)).toEqual([97.8, 1]);
+  expect(at(95)).toEqual([95, 1]);
+  expect(at(93)).toEqual([98, 1]);
+});
+
+test.each([
+  ['(iPhone; CPU iPhone OS 17_1 like Mac OS X) AppleWebKit/605.1.15 (KHTML, like Gecko) CriOS/120.0 Mobile', true],
+  ['(Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/17.1 Safari/605.1.15', true],
+  ['(Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/120.0 Safari/537.36', false],
+  ['(X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0', false],
+])('%s has the engine of Apple: %s', (agent, apples) => {
+  expect(isApples(`Mozilla/5.0 ${agent}`)).toBe(apples);
 });
 
 test('stalls after the start add up to 5 s of buffer, and calm takes it away', () => {

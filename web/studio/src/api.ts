@@ -1,4 +1,5 @@
 // Calls the API of the origin that served this page.
+import { anySignal } from '../../player/src/browser/standins';
 import { t } from './lang';
 
 /** An answer that says why a request failed. */
@@ -45,7 +46,7 @@ export async function call<T>(method: string, path: string, body?: unknown, opti
     headers: { ...headers, ...(token && { Authorization: `Bearer ${token}` }), ...(body !== undefined && !file && { 'Content-Type': 'application/json' }) },
     body: body === undefined ? null : file ? body : JSON.stringify(body),
     cache: 'no-store',
-    signal: signal ? AbortSignal.any([signal, late]) : late,
+    signal: signal ? anySignal([signal, late]) : late,
   });
   if (!resp.ok) {
     const p = await problemOf(resp);

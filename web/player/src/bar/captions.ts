@@ -40,6 +40,11 @@ export class CaptionTracks {
     for (const what of ['timeupdate', 'seeking']) video.addEventListener(what, () => void this.load(), { signal: off });
   }
 
+  /** Whether a track of the element is one of these. */
+  owns(track: TextTrack): boolean {
+    return [...this.tracks.values()].includes(track);
+  }
+
   show(index: number): void {
     for (const t of this.tracks.values()) t.mode = 'disabled';
     this.stop.abort();
@@ -99,5 +104,6 @@ export class CaptionTracks {
     cue.id = id;
     if (top) cue.line = 0;
     track.addCue(cue);
+    this.video.dispatchEvent(new Event('cueadded')); // for captionlift.ts
   }
 }

@@ -2,7 +2,7 @@
 import { fullScreen } from './fullscreen';
 import { translated } from '../lang';
 import type { Screen } from '../ui/screen';
-import { keep } from '../playback/settings';
+import { keep, settings } from '../playback/settings';
 import { isTV, moveFocus } from '../ui/tv';
 import type { Parts } from '../parts';
 
@@ -14,8 +14,18 @@ const speedStep = 0.25;
 /** Adds the controls when a player starts. They end with `off`. */
 export function controls({ screen, player, host }: Parts, off: AbortSignal): void {
   const where = host.keys ?? screen.frame;
+  restoreChoices(screen.video);
+  host.keys?.addEventListener('click', () => screen.unlock(), { signal: off, capture: true });
   keys(where, screen, () => player.playing, off);
   if (isTV()) where.addEventListener('keydown', (e) => !player.playing && moveFocus(screen.frame, (e as KeyboardEvent).key) && e.preventDefault(), { signal: off });
+}
+
+/** Applies the choices of the last visit. */
+function restoreChoices(video: HTMLVideoElement): void {
+  const { speed, volume, muted } = settings();
+  if (speed && speed >= slowest && speed <= fastest) video.defaultPlaybackRate = video.playbackRate = speed;
+  if (volume !== undefined && volume >= 0 && volume <= 1) video.volume = volume;
+  if (muted) video.muted = true;
 }
 
 const withBar = new WeakSet<Parts>();

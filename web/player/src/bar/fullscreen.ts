@@ -2,7 +2,9 @@
 
 /** What only Safari has. */
 export interface AppleVideo extends HTMLVideoElement {
+  readonly webkitDisplayingFullscreen?: boolean;
   webkitEnterFullscreen?(): void;
+  webkitExitFullscreen?(): void;
   webkitShowPlaybackTargetPicker?(): void;
 }
 
@@ -20,4 +22,10 @@ export async function fullScreen(frame: HTMLElement, video: AppleVideo): Promise
   } catch {
     // refused by the page around the player, or not a phone
   }
+}
+
+/** Brings the picture back into the page from places that cannot show a message: picture in picture, an iPhone's full screen. */
+export function returnToPage(video: AppleVideo): void {
+  if (document.pictureInPictureElement === video) void document.exitPictureInPicture().catch(() => undefined);
+  if (video.webkitDisplayingFullscreen) video.webkitExitFullscreen?.();
 }

@@ -22,12 +22,12 @@ export function liveControls(
   const draw = (): void => {
     ran ||= show.running;
     button.hidden = !show.running;
-    button.classList.toggle('on', show.following && !show.interrupted);
+    button.classList.toggle('on', show.following && !show.interrupted && !video.paused);
     say(button, show.following ? liveLabel() : t('Back to live'));
     if (show.interrupted && show.following) say(notice, t('The show is interrupted. It continues by itself.'));
     else say(notice, ran && video.ended ? ending() : '');
   };
-  for (const what of ['show', 'ended', 'play', 'seeked']) video.addEventListener(what, draw, { signal });
+  for (const what of ['show', 'ended', 'play', 'pause', 'seeked']) video.addEventListener(what, draw, { signal });
   draw();
   return [button, notice];
 }

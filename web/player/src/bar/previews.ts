@@ -1,6 +1,7 @@
 // Preview pictures for seeking. A picture of what was watched appears at once. For any other moment the key is requested only
 // if the pointer rests there, because the edge limits how many keys a viewer gets ahead of playback.
 import type { Sprites } from '../api/api';
+import { anySignal } from '../browser/standins';
 import type { SidecarReader, SidecarFile } from './sidecar';
 
 const restsFor = 250; // ms
@@ -44,7 +45,7 @@ export class Previews {
     if (!this.sidecars.has(file)) await new Promise((done) => setTimeout(done, restsFor));
     if (signal.aborted) return;
     try {
-      const jpeg = await this.sidecars.read(file, AbortSignal.any([signal, AbortSignal.timeout(patience)]));
+      const jpeg = await this.sidecars.read(file, anySignal([signal, AbortSignal.timeout(patience)]));
       const picture = await createImageBitmap(new Blob([jpeg], { type: 'image/jpeg' }));
       if (signal.aborted) return;
       this.keep(file.number, picture);

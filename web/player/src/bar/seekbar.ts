@@ -82,6 +82,7 @@ export class Seekbar {
   private follow(): void {
     const { length: duration, ready, waits } = this.player;
     const at = this.video.ended ? duration : Math.min(this.video.currentTime, duration);
+    this.element.hidden = duration === Infinity; // a show in the browser's own player
     if (!Number.isFinite(duration) || this.dragging) return;
     this.fill('--played', at);
     this.fill('--ready', ready ?? duration);

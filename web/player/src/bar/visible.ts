@@ -48,9 +48,14 @@ function waiting(frame: HTMLElement, video: HTMLVideoElement, shown: () => void,
 /** A click plays or pauses, a double click changes to full screen. On a touch screen, a tap shows or hides the bar. */
 export function pointer(frame: HTMLElement, video: HTMLVideoElement, signal: AbortSignal): void {
   let wasQuiet = false;
-  video.addEventListener('pointerdown', () => (wasQuiet = frame.dataset.quiet !== undefined), { signal, capture: true });
-  video.addEventListener('click', (e) => {
-    if ((e as PointerEvent).pointerType === 'touch') {
+  let byFinger = false; // iOS calls every click one of a mouse
+  const down = (e: PointerEvent): void => {
+    wasQuiet = frame.dataset.quiet !== undefined;
+    byFinger = e.pointerType === 'touch';
+  };
+  video.addEventListener('pointerdown', down, { signal, capture: true });
+  video.addEventListener('click', () => {
+    if (byFinger) {
       if (!wasQuiet && !video.paused) frame.dataset.quiet = '';
     } else if (video.paused) void video.play().catch(() => undefined);
     else video.pause();

@@ -1,6 +1,7 @@
 // What a player on another site shows until its viewer wants to watch: poster, title, rule and one
 // button. The code that plays is loaded when somebody is about to press it.
 import { Api, Problem, type VideoFacts } from '../api/api';
+import { isOutdated, outdatedText } from '../browser/outdated';
 import css from './cover.css?inline';
 import { make } from '../ui/dom';
 import type { Options, StreamgatePlayer } from '../element';
@@ -33,13 +34,17 @@ const runWithin = 200;
 /** Shows the cover, or starts at once with the attribute `autoplay`. */
 export const cover: NonNullable<Options['cover']> = (player, host, screen, start) => {
   if (player.shadowRoot) addStyle(player.shadowRoot, css);
-  void show(player, host, screen, start);
+  const begin = (): void => void show(player, host, screen, start);
+  // Our own pages have a notice at their top.
+  if (host.foreign && isOutdated()) void translated().then(() => screen.showFault(t(outdatedText), begin));
+  else begin();
 };
 
 async function show(player: StreamgatePlayer, host: Host, screen: Screen, start: (host: Host, facts: VideoFacts) => void, early?: Startup): Promise<void> {
   const id = player.getAttribute('video') ?? '';
   const api = new Api(host.edge, host, id);
   const want = (): void => {
+    screen.unlock(); // the page may call play() during a press on its own button
     early ??= openEarly(id, api.url(api.sessions(id)), api.headers(), host.start);
   };
   player.begin = want; // play() was called before the cover is there

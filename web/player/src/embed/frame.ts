@@ -1,5 +1,6 @@
 // The page for frames, https://EDGE/embed/ID, and the window in which their viewers sign in.
 import { Account } from '../api/account';
+import { parseURL } from '../browser/standins';
 import { cover, load } from './cover';
 import { define, type StreamgatePlayer } from '../element';
 import { t, translated } from '../lang';
@@ -22,7 +23,7 @@ const inStudio = framed && isPreview(id);
 function around(): string {
   const { ancestorOrigins } = location as { ancestorOrigins?: DOMStringList };
   if (ancestorOrigins?.[0]) return ancestorOrigins[0];
-  return URL.canParse(document.referrer) ? new URL(document.referrer).origin : '';
+  return parseURL(document.referrer)?.origin ?? '';
 }
 
 function host(): Host {

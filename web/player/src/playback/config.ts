@@ -30,6 +30,6 @@ export const config: Partial<HlsConfig> = {
     },
   },
   keyLoadPolicy: {
-    default: { maxTimeToFirstByteMs: 35_000, maxLoadTimeMs: 40_000, timeoutRetry: null, errorRetry: null },
+    default: { maxTimeToFirstByteMs: 50_000, maxLoadTimeMs: 55_000, timeoutRetry: null, errorRetry: null },
   },
 };

@@ -1,21 +1,24 @@
-// Plays a session with hls.js in one video element. stop() removes the picture at once.
+// Plays a session in one video element, with hls.js or else natively. stop() removes the picture at once.
 import Hls, { type ErrorData, type FragmentLoaderContext, type HlsConfig, type Loader, type LoaderContext } from 'hls.js';
 import { type Prefetched, withoutOtherEdges } from './prefetch';
 import { retryAfter } from '../api/api';
+import { AirPlay } from './airplay';
+import { Attempts } from './attempts';
 import { AudioTracks } from './audio';
+import { Autoplay } from './autoplay';
 import { avoidAV1, decodesWell, triesAV1 } from './av1';
 import { atEdge, isAtCdn } from './cdn';
 import { config } from './config';
 import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from './cmcd';
 import { Requests } from './loader';
+import { NativePlayback } from './native';
+import { Position } from './position';
+import { Quality } from './quality';
 import { isSlow, keep, savesData } from './settings';
 import { trimBetweenParts } from './backbuffer';
 import { PartAwareAbr } from './partrate';
-import { Show } from './show';
+import { isApples, Show } from './show';
 import { TrackChange } from './tracks';
-
-/** The tallest rendition for viewers who save data. */
-const savingHeight = 480;
 
 /** First and longest delay before loading resumes after a fatal network error. It doubles each time. */
 const againAfter = 500; // ms
@@ -42,9 +45,6 @@ export class Player {
   private reports: PlaybackReports | undefined;
   private again: ReturnType<typeof setTimeout> | undefined;
   private wait = againAfter;
-  private position = 0;
-  private linked = 0; // where a link says to start
-  private staysPaused = false;
   private first: number | undefined; // callback for the first frame
   private route: (url: string) => string = (url) => url;
   /** Set once a segment from the CDN has failed. From then on, segments come from the edge. */
@@ -62,8 +62,14 @@ export class Player {
   /** The content keys that playback has needed so far, by key window. */
   readonly keys = new Map<number, Uint8Array>();
   readonly audio = new AudioTracks();
+  readonly quality = new Quality();
   readonly show: Show;
+  readonly autoplay: Autoplay;
+  readonly position: Position;
   private readonly tracks: TrackChange;
+  private readonly nativePlayback: NativePlayback;
+  private readonly airPlay: AirPlay;
+  private readonly recoveries = new Attempts();
 
   constructor(
     private readonly video: HTMLVideoElement,
@@ -71,28 +77,31 @@ export class Player {
   ) {
     video.addEventListener('seeking', () => this.hold());
     video.addEventListener('error', () => this.av1 && this.leaveAV1('device'));
-    this.show = new Show(video, (at) => this.restartAt(at));
+    this.show = new Show(video, (at) => this.restartAt(at), isApples(navigator.userAgent) ? 'jump' : 'speed');
     this.tracks = new TrackChange(video, (at) => this.restartAt(at));
+    this.autoplay = new Autoplay(video);
+    this.position = new Position(video);
+    this.airPlay = new AirPlay(video, () => this.native && Hls.isSupported() && this.restart());
+    this.nativePlayback = new NativePlayback(video, this.show, {
+      url: (path) => this.url(path),
+      restart: () => this.restart(),
+      doubt: () => trouble.refused(0),
+      broken: (what) => trouble.broken(what),
+    });
   }
 
   get playing(): boolean {
-    return this.hls !== undefined || this.video.hasAttribute('src');
+    return this.hls !== undefined || this.native;
   }
 
   /** Whether the browser plays HLS itself, and shows captions itself. */
   get native(): boolean {
-    return this.hls === undefined && this.playing;
+    return this.nativePlayback.active;
   }
 
   /** The address of a file of the session at the edge in use. */
   url(path: string): string {
     return this.route(new URL(path, this.master).href);
-  }
-
-  /** Starts where a link says, or else where the viewer stopped. Both are in seconds. */
-  resumeAt(stopped: number, linked?: number): void {
-    this.position = linked ?? stopped;
-    this.linked = linked ?? 0;
   }
 
   /** The length of the video, of which only the beginning may be ready. The element corrects its duration by a few frames as it loads. */
@@ -122,41 +131,18 @@ export class Player {
     this.lengthen();
   }
 
+  /** Says that the video is a show. It does not wait for its viewers, so it may start without sound. */
+  expectShow(): void {
+    this.nativePlayback.isShow = true;
+    this.autoplay.allowMuted();
+  }
+
   /** Makes the element as long as the video. hls.js only knows what is ready. */
   private lengthen(): void {
     const { source, whole, ready } = this;
     if (ready === undefined || source?.readyState !== 'open' || !(source.duration < whole)) return;
     if ([...source.sourceBuffers].some((b) => b.updating)) return; // done after the next segment
     source.duration = whole;
-  }
-
-  /** Limits the rendition for viewers who save data, as long as it is chosen automatically. */
-  limit(): void {
-    const { hls } = this;
-    if (!hls) return;
-    const small = hls.levels.filter((l) => l.height <= savingHeight);
-    hls.autoLevelCapping = savesData() ? Math.max(0, small.length - 1) : -1; // levels are in the order of their bit rate
-  }
-
-  /** The selected level; -1 for automatic. */
-  get chosen(): number {
-    return !this.hls || this.hls.autoLevelEnabled ? -1 : this.hls.nextLevel;
-  }
-
-  /** The available heights, highest first, with their hls.js index. */
-  levels(): { index: number; height: number }[] {
-    return (this.hls?.levels ?? []).map((l, index) => ({ index, height: l.height })).sort((a, b) => b.height - a.height);
-  }
-
-  /** Selects a level; -1 for automatic. */
-  choose(index: number): void {
-    if (this.hls) this.hls.nextLevel = index;
-  }
-
-  /** The rendition on screen. */
-  shown(): string {
-    const level = this.hls?.levels[this.hls.currentLevel];
-    return level ? `${level.height}p` : '';
   }
 
   /**
@@ -169,13 +155,20 @@ export class Player {
     this.master = url;
     const wished = performance.now();
     this.first = this.video.requestVideoFrameCallback?.(() => started(this.route(url), performance.now() - wished));
-    if (!Hls.isSupported()) {
-      // Safari plays HLS natively. The ticket in the path is all it needs.
-      this.video.src = route(url);
-      this.video.currentTime = this.position;
-      this.autoplay();
+    if (Hls.isSupported() && !this.airPlay.active) {
+      this.startHls(url, ahead, av1);
       return;
     }
+    this.video.src = route(url); // the ticket in the path is all that Safari needs
+    this.watchNative();
+  }
+
+  private watchNative(): void {
+    this.nativePlayback.watch(this.position.start);
+    void this.autoplay.resume();
+  }
+
+  private startHls(url: string, ahead?: Prefetched, av1?: string): void {
     const tell = (c: LoaderContext): void => {
       if (!this.hls || !('frag' in c) || 'keyInfo' in c) return;
       if (this.cdnFailed) c.url = atEdge(c.url, this.master);
@@ -195,22 +188,28 @@ export class Player {
       } as unknown as HlsConfig['loader'],
       xhrSetup: (xhr, to) => xhr.open('GET', withSpeed(withoutOtherEdges(this.route(to)), this.video.playbackRate), true),
       ...((savesData() || isSlow()) && { startLevel: 0 }),
-      startPosition: this.position > 0 ? this.position : -1,
+      startPosition: this.position.start > 0 ? this.position.start : -1,
     });
     this.hls = hls;
     // It is null for a growing video, so that hls.js does not move its viewers to the end of what is ready.
     Object.defineProperty(hls, 'liveSyncPosition', { get: () => this.show.edge });
-    hls.on(Hls.Events.LEVEL_UPDATED, (_, { details }) => this.show.read(details, hls.levels.length) && this.restart(hls));
+    hls.on(Hls.Events.LEVEL_UPDATED, (_, { details }) => {
+      if (this.show.read(details, hls.levels.length)) this.restart();
+      this.nativePlayback.isShow = this.show.running;
+    });
     trimBetweenParts(hls, this.video);
     this.reports = new PlaybackReports(this.video, () => this.route(target(url)), this.picture());
     hls.on(Hls.Events.ERROR, (_, data) => this.error(data));
     hls.on(Hls.Events.FRAG_LOADING, (_, { frag }) => this.tracks.loads(frag));
-    hls.on(Hls.Events.FRAG_LOADED, () => (this.wait = againAfter));
+    hls.on(Hls.Events.FRAG_LOADED, () => {
+      this.wait = againAfter;
+      this.airPlay.offer(this.route(url)); // the edge or the ticket may have changed
+    });
     hls.on(Hls.Events.MEDIA_ATTACHED, (_, { mediaSource }) => (this.source = mediaSource));
     hls.on(Hls.Events.LEVEL_LOADED, (_, { details }) => {
       this.ready = details.live && !details.partTarget ? details.edge : undefined;
-      if (!details.live && this.position >= details.edge) {
-        this.position = this.linked = 0; // the link is wrong, or the file was replaced by a shorter one
+      if (!details.live && this.position.start >= details.edge) {
+        this.position.resumeAt(0); // the link is wrong, or the file was replaced by a shorter one
         hls.startLoad(0);
       }
       this.lengthen();
@@ -224,8 +223,8 @@ export class Player {
       if (d?.key && window >= 0) this.keys.set(window, new Uint8Array(d.key));
     });
     hls.on(Hls.Events.MANIFEST_PARSED, () => {
-      this.limit();
-      this.autoplay();
+      this.quality.start(hls);
+      void this.autoplay.resume();
       const top = this.av1 && hls.levels.at(-1);
       if (top) void decodesWell(top).then((well) => well || this.hls !== hls || this.leaveAV1('device'));
     });
@@ -233,44 +232,43 @@ export class Player {
     this.av1 = playlist !== url;
     hls.loadSource(playlist);
     hls.attachMedia(this.video);
-    if ('ManagedMediaSource' in window) airPlay(this.video, url);
+    this.airPlay.offer(this.route(url));
+    this.followSourceChanges(hls);
+  }
+
+  /** Goes on after hls.js has left the element: for a moment to recover from an error, or for AirPlay. */
+  private followSourceChanges(hls: Hls): void {
+    hls.on(Hls.Events.MEDIA_ATTACHING, () => {
+      this.airPlay.offer(this.route(this.master));
+      void this.autoplay.resume();
+    });
+    hls.on(Hls.Events.MEDIA_DETACHED, () =>
+      setTimeout(() => {
+        if (this.hls !== hls || hls.media) return;
+        this.release(); // Safari has chosen the second source, and must not be disturbed while it connects
+        this.watchNative();
+      }),
+    );
   }
 
   /** Goes on with H.264. */
   private leaveAV1(because: 'device' | 'edge'): void {
     if (because === 'device') avoidAV1();
     this.av1Failed = true;
-    this.restart(this.hls, this.video.played.length > 0 && !this.video.error);
+    this.restart();
   }
 
-  /** Starts again at a position, with the rendition that the viewer has chosen. */
+  /** Starts again at a position. */
   private restartAt(at: number): void {
-    const { chosen } = this;
-    this.keepPaused();
     this.stop();
-    this.position = at; // even in the last second
+    this.position.start = at; // even in the last second
     this.start(this.master, this.route);
-    if (chosen >= 0) this.hls?.once(Hls.Events.MANIFEST_PARSED, () => this.choose(chosen));
   }
 
-  /** Starts again with a new playlist, once hls.js has finished with the old one. */
-  private restart(old: Hls | undefined, mayBePaused = true): void {
-    setTimeout(() => {
-      if (this.hls !== old) return;
-      if (mayBePaused) this.keepPaused();
-      this.start(this.master, this.route);
-    });
-  }
-
-  /** If the video is paused, it stays so after the next start. */
-  keepPaused(): void {
-    this.staysPaused = this.playing && this.video.paused;
-  }
-
-  private autoplay(): void {
-    // Browsers may block autoplay with sound. The viewer can then press play.
-    if (!this.staysPaused) void this.video.play().catch(() => undefined);
-    this.staysPaused = false;
+  /** Starts again where playback is, once hls.js has finished with its current event. */
+  private restart(): void {
+    const { hls } = this;
+    setTimeout(() => this.playing && this.hls === hls && this.start(this.master, this.route));
   }
 
   /** Resolves when the first frame is on screen, or when none is expected. */
@@ -291,25 +289,31 @@ export class Player {
   /** Removes the picture: no decoded frame stays in the element. */
   stop(): void {
     if (!this.playing) return;
-    // If it stops in the last second, playback restarts from the beginning.
-    const at = this.video.currentTime;
-    if (at > 0) this.position = this.length - at > 1 ? at : 0;
-    if (this.show.running && this.show.following) this.position = 0; // which means the live edge
+    this.autoplay.stop();
+    this.release();
+    for (const s of this.video.querySelectorAll('source')) s.remove();
+    this.video.removeAttribute('src');
+    this.video.load(); // also pauses
+  }
+
+  /** Ends hls.js or the watch over the native player, and notes where to go on. */
+  private release(): void {
+    this.position.save(this.length);
+    const atLiveEdge = this.show.running && (this.show.following || this.native);
+    if (atLiveEdge) this.position.start = 0;
     this.show.stop();
     this.tracks.stop();
-    this.video.pause();
+    this.nativePlayback.stop();
     clearTimeout(this.again);
     if (this.first !== undefined) this.video.cancelVideoFrameCallback(this.first);
     this.reports?.stop();
     if (this.hls?.bandwidthEstimate) keep({ line: Math.round(this.hls.bandwidthEstimate) });
     this.audio.stop();
+    this.quality.stop();
     this.hls?.destroy();
     this.hls = this.source = this.ready = undefined;
     this.held = this.av1 = false;
     this.keys.clear();
-    for (const s of this.video.querySelectorAll('source')) s.remove();
-    this.video.removeAttribute('src');
-    this.video.load();
   }
 
   /** Reports how long after `heard` (performance.now()) the picture was gone. */
@@ -320,12 +324,14 @@ export class Player {
 
   /** Resets the position, because another viewer starts at the beginning, or where the link says. */
   forget(): void {
-    this.position = this.linked;
+    this.position.forget();
+    this.autoplay.want(true);
   }
 
   /** Repeats all open requests at the edge that `route` names now. */
   retry(): void {
-    this.requests.renew();
+    if (this.native) this.restart();
+    else this.requests.renew();
   }
 
   /** Resumes loading after a delay: hls.js stops after a fatal error, but the session is still valid. */
@@ -342,7 +348,7 @@ export class Player {
   private error(data: ErrorData): void {
     const status = data.response?.code ?? 0;
     if (this.show.running && data.details === Hls.ErrorDetails.LEVEL_PARSING_ERROR) {
-      this.restart(this.hls); // the origin has lost the newest segment
+      this.restart(); // the origin has lost the newest segment
       return;
     }
     const undecodable = data.fatal ? data.type !== Hls.ErrorTypes.NETWORK_ERROR : this.video.error;
@@ -369,7 +375,7 @@ export class Player {
     }
     if (data.type === Hls.ErrorTypes.NETWORK_ERROR) {
       this.trouble.refused(0);
-    } else if (data.type === Hls.ErrorTypes.MEDIA_ERROR) {
+    } else if (data.type === Hls.ErrorTypes.MEDIA_ERROR && this.recoveries.failed() > 0) {
       this.hls?.recoverMediaError();
     } else {
       this.trouble.broken(data.details);
@@ -380,16 +386,4 @@ export class Player {
 /** Tells the edge how fast the viewer plays, so that keys are due in time. */
 function withSpeed(url: string, speed: number): string {
   return speed > 1 && /\/key\/\d+$/.test(url) ? `${url}?speed=${speed}` : url;
-}
-
-/**
- * Adds a second source next to the one of hls.js, which an Apple TV cannot play. It requests the playlist from the edge, so
- * the cut-off holds there too.
- */
-function airPlay(video: HTMLVideoElement, url: string): void {
-  const source = document.createElement('source');
-  source.type = 'application/vnd.apple.mpegurl';
-  source.src = url;
-  video.append(source);
-  video.disableRemotePlayback = false;
 }

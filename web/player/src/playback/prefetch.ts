@@ -1,6 +1,7 @@
 // The first files that a player needs. They arrive with the session, or are all requested at
 // once before the player has loaded. Each file is handed out once. If a file is missing, late
 // or failed, the player requests it as usual.
+import { anySignal } from '../browser/standins';
 
 /** Limits for the response headers and for the whole response, in ms. */
 const beginWithin = 4_000;
@@ -69,7 +70,8 @@ export class Prefetched {
     try {
       // Segments are large and must not delay the player's script.
       const priority = url.endsWith('.m4s') ? 'low' : 'auto';
-      const resp = await this.get(withoutOtherEdges(url), { priority, credentials: 'same-origin', signal: AbortSignal.any([this.stop.signal, late.signal, AbortSignal.timeout(endWithin)]) });
+      const signal = anySignal([this.stop.signal, late.signal, AbortSignal.timeout(endWithin)]);
+      const resp = await this.get(withoutOtherEdges(url), { priority, credentials: 'same-origin', signal });
       clearTimeout(timer);
       if (!resp.ok) throw new Error(`${url}: status ${resp.status}`);
       const answered = performance.now();

@@ -3,6 +3,8 @@ import type { LevelDetails } from 'hls.js';
 
 /** Seconds behind the newest part: two parts at first, and more after each stall. */
 const leastDelay = 1;
+/** A player that cannot speed up loses time with each stall, so it starts with more buffer. */
+const leastSteadyDelay = 2;
 const mostDelay = 5;
 const delayStep = 0.3;
 /** After this long without a stall, the delay shrinks by a step. */
@@ -19,13 +21,21 @@ const lastSeconds = 15;
 
 type Playlist = Pick<LevelDetails, 'live' | 'm3u8' | 'edge' | 'age' | 'partTarget' | 'renditionReports' | 'partList'>;
 
+/** How a viewer who has fallen behind catches up. Safari stalls at each change of speed, so it can only jump. */
+export type CatchUp = 'speed' | 'jump';
+
+/** Whether a browser has Apple's engine, as all have on an iPhone. Chromium says AppleWebKit/537. */
+export const isApples = (userAgent: string): boolean => /AppleWebKit\/6\d\d/.test(userAgent);
+
 export class Show {
   /** Whether the viewer wants to be at the live edge. */
   following = true;
   interrupted = false;
   private playlist: Playlist | undefined; // while the show runs
   private run = '';
-  private delay = leastDelay;
+  private native = false; // the browser's own player keeps the distance
+  private readonly leastDelay: number;
+  private delay: number;
   private stalled = 0;
   private shown = 0; // when playback began
   private skipped = false;
@@ -38,7 +48,10 @@ export class Show {
   constructor(
     private readonly video: HTMLVideoElement,
     private readonly stuck: (at: number) => void,
+    private readonly catchUp: CatchUp = 'speed',
   ) {
+    this.leastDelay = catchUp === 'speed' ? leastDelay : leastSteadyDelay;
+    this.delay = this.leastDelay;
     video.addEventListener('waiting', () => this.watchEnd());
     video.addEventListener('timeupdate', () => this.keepUp());
     video.addEventListener('playing', () => (this.shown ||= performance.now()));
@@ -63,7 +76,8 @@ export class Show {
   /** Where a viewer at the live edge is, in seconds; null unless a show runs. */
   get edge(): number | null {
     const p = this.playlist;
-    return p ? Math.max(0, p.edge + Math.min(p.age, p.partTarget) - this.delay) : null;
+    if (!p) return null;
+    return this.native ? p.edge : Math.max(0, p.edge + Math.min(p.age, p.partTarget) - this.delay);
   }
 
   private get behind(): number {
@@ -84,7 +98,7 @@ export class Show {
     const gained = this.running && !this.playlist?.renditionReports && !!playlist.renditionReports && known === 1;
     if (this.running && !run) {
       this.pace(this.video.defaultPlaybackRate);
-      this.end = playlist.edge;
+      this.end = this.native ? Infinity : playlist.edge;
       this.watchEnd();
     }
     this.playlist = run ? playlist : undefined;
@@ -96,12 +110,20 @@ export class Show {
     return renewed || gained;
   }
 
+  /** Like read, while the browser plays natively and can seek up to `edge`. */
+  readNative(m3u8: string, edge: number): boolean {
+    this.native = true;
+    return this.read({ live: true, m3u8, edge, age: 0, partTarget: 0, partList: null }, 0);
+  }
+
   /** Forgets the playlist, because playback has stopped. */
   stop(): void {
+    this.following ||= this.native; // that player always starts at the live edge
+    this.native = false;
     this.playlist = undefined;
     this.run = '';
     this.end = Infinity;
-    this.delay = leastDelay;
+    this.delay = this.leastDelay;
     this.shown = 0;
     this.skipped = this.interrupted = false;
     this.video.dispatchEvent(new Event('show'));
@@ -153,9 +175,9 @@ export class Show {
     const { video, behind } = this;
     if (!this.running || video.paused || video.seeking) return;
     if (behind < 0.5) this.follow(true);
-    if (!this.following) return;
+    if (!this.following || this.native) return;
     if (performance.now() - this.stalled > calm) {
-      this.delay = Math.max(leastDelay, this.delay - delayStep);
+      this.delay = Math.max(this.leastDelay, this.delay - delayStep);
       this.stalled = performance.now();
     }
     const { buffered } = video;
@@ -166,7 +188,7 @@ export class Show {
       video.currentTime = edge;
       return;
     }
-    this.catching = behind > (this.catching ? 0.02 : 0.12);
+    this.catching = this.catchUp === 'speed' && behind > (this.catching ? 0.02 : 0.12);
     this.pace(!this.catching ? 1 : behind > 0.7 ? 1.25 : 1.08);
   }
 

@@ -28,11 +28,14 @@ export class EventStream {
   private source: EventSource;
   private timer: ReturnType<typeof setTimeout> | undefined;
   private doubt: ReturnType<typeof setTimeout> | undefined;
+  private heardAt = 0; // by performance.now()
 
+  /** `failed` is a stream that this one replaces. Its silence counts on, or trying edge after edge would hide it. */
   constructor(
     url: string,
     private readonly heard: StreamListener,
     open: (url: string) => EventSource = (u) => new EventSource(u),
+    failed?: EventStream,
   ) {
     this.source = open(url);
     this.source.addEventListener('state', (e) => {
@@ -55,7 +58,7 @@ export class EventStream {
       if (this.source.readyState === 2) this.heard.gone();
       else this.heard.cut();
     });
-    this.feed();
+    this.feed(failed?.heardAt);
   }
 
   close(): void {
@@ -64,10 +67,12 @@ export class EventStream {
     this.source.close();
   }
 
-  private feed(): void {
+  private feed(heardAt?: number): void {
+    const now = performance.now();
+    this.heardAt = heardAt ?? now;
     clearTimeout(this.timer);
     clearTimeout(this.doubt);
-    this.timer = setTimeout(() => this.heard.silent(), silence);
+    this.timer = setTimeout(() => this.heard.silent(), silence - (now - this.heardAt));
     this.doubt = setTimeout(() => this.heard.quiet(), quiet);
   }
 }

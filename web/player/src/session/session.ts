@@ -184,7 +184,7 @@ export class Session {
   }
 
   /** Opens the session's event stream, in place of any other. */
-  private follow(session: Opened): void {
+  private follow(session: Opened, failed?: EventStream): void {
     this.push?.close();
     const push: EventStream = new EventStream(this.route?.here(session.events) ?? session.events, {
       state: (info) => {
@@ -212,7 +212,7 @@ export class Session {
       },
       cut: () => void this.ask(),
       gone: () => void this.ask().then(() => this.again(session, push)),
-    });
+    }, undefined, failed);
     this.push = push;
   }
 
@@ -225,7 +225,7 @@ export class Session {
 
   /** Continues the session at the edge that the route names now. */
   private goOn(session: Opened): void {
-    this.follow(session);
+    this.follow(session, this.push);
     this.parts.player.retry();
   }
 

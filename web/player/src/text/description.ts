@@ -1,4 +1,5 @@
 // Finds the links and times in a video's description. All else stays text.
+import { parseURL } from '../browser/standins';
 
 /** A piece of a description: text, a link, or a time of the video. */
 export interface Piece {
@@ -37,8 +38,8 @@ function web(candidate: string): Piece | undefined {
   const text = withoutSentence(candidate);
   const bare = !/^https?:/i.test(text);
   const href = bare ? `https://${text}` : text;
-  if (!URL.canParse(href)) return undefined;
-  const url = new URL(href);
+  const url = parseURL(href);
+  if (!url) return undefined;
   // https://bank.example@other.example only looks like a link to the bank.
   if (url.username || url.password || (bare && !/^www\.[^.]+\.[^.]/.test(url.hostname))) return undefined;
   return { text, href: url.href };

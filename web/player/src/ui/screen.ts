@@ -55,6 +55,15 @@ export class Screen {
   constructor(private readonly root: ShadowRoot) {
     root.replaceChildren(this.frame);
     addStyle(root, css);
+    this.frame.addEventListener('click', () => this.unlock(), { capture: true });
+  }
+
+  /**
+   * Lets the video start with sound later. Call it during a press: WebKit forgets a press within seconds, but not that
+   * the element was loaded during one.
+   */
+  unlock(): void {
+    if (this.video.networkState === this.video.NETWORK_EMPTY) this.video.load();
   }
 
   private phase = blank;

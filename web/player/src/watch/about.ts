@@ -51,7 +51,7 @@ function start(parts: Parts): void {
 function jump({ player, screen }: Parts, seconds: number): void {
   screen.frame.scrollIntoView({ block: 'nearest' });
   if (!player.playing) {
-    player.resumeAt(0, seconds);
+    player.position.resumeAt(0, seconds);
     return;
   }
   screen.video.currentTime = seconds;

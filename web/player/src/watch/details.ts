@@ -35,7 +35,7 @@ export function showDetails(parts: Parts): void {
     [t('Block seen'), p.block ? String(p.block) : ''],
     [t('Decided at'), p.receipt?.block_number ? t('block {block}', { block: String(p.receipt.block_number) }) : ''],
     [t('Protocol'), last],
-    [t('Rendition'), player.shown()],
+    [t('Rendition'), player.quality.shown()],
     [t('Buffered'), player.playing ? `${ahead.toFixed(1)} s` : ''],
     ...contractRows(about.facts?.gate.needs),
   ]);

@@ -1,4 +1,5 @@
 // Redirects a viewer to another edge when this one is full.
+import { parseURL } from '../browser/standins';
 
 /** Marks a redirected URL. Such a viewer is not redirected again, so two full edges cannot loop. */
 const sent = '#moved';
@@ -7,7 +8,7 @@ const sent = '#moved';
 export function redirectTarget(edges: readonly string[], here: URL): string | undefined {
   if (here.hash === sent) return undefined;
   for (const edge of edges) {
-    const to = URL.canParse(edge) && new URL(here.pathname + here.search + sent, edge);
+    const to = parseURL(edge) && new URL(here.pathname + here.search + sent, edge);
     if (to && to.protocol === here.protocol && to.origin !== here.origin) return to.href;
   }
   return undefined;

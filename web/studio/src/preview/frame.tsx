@@ -126,7 +126,7 @@ export function PreviewFrame({ video, as, start, autoplay, frame: given, moved, 
           <p>
             {link
               ? t(
-                  'Your browser may not trust the certificate of {host} yet, or it blocks frames. Open the preview in a new tab, and accept the certificate if you are asked.',
+                  'Your browser may block cookies in frames of {host}, as Safari does, or not trust its certificate yet. Open the preview in a new tab, and accept the certificate if you are asked.',
                   { host: link.host },
                 )
               : words(asking.error)}

@@ -85,7 +85,7 @@ function Previews({ video: v, may }: SectionProps): JSX.Element {
     <section class="try" aria-label={t('Preview')}>
       {can && !open && (
         <fieldset class="oneof">
-          <legend>{t('Watch it')}</legend>
+          <legend><span>{t('Watch it')}</span></legend>
           {ways.map(([how, name]) => <label key={how}><input type="radio" name="as" checked={as === how} onChange={() => choose(how)} />{name}</label>)}
         </fieldset>
       )}

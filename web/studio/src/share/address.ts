@@ -1,4 +1,5 @@
 // Reads a site's address as people type it.
+import { parseURL } from '../../../player/src/browser/standins';
 import { t } from '../lang';
 
 export interface Typed {
@@ -40,8 +41,7 @@ function readAddress(typed: string): Typed {
   const [, scheme = '', rest = ''] = /^(?:(https?)(?::\/*|\/\/)|\/\/)?(.*)$/is.exec(text) ?? [];
   const [authority = ''] = rest.split(/[/?#]/);
   if (authority.includes('*')) throw new Error(t('Wildcards do not work. Add each site by its own address.'));
-  const url =
-    !/@|:$/.test(authority) && URL.canParse(`https://${authority}`) ? new URL(`https://${authority}`) : undefined;
+  const url = /@|:$/.test(authority) ? undefined : parseURL(`https://${authority}`);
   const host = url?.hostname ?? '';
   if (
     !url ||

@@ -1,0 +1,36 @@
+// Where playback starts, and where it goes on after a stop.
+
+export class Position {
+  /** Where the next start is, in seconds. In a show, 0 means the live edge. */
+  start = 0;
+  private linked = 0; // where a link says to start
+  private reached: number | undefined; // since the last start
+
+  constructor(private readonly video: HTMLVideoElement) {
+    // The element forgets its time when the browser changes the source, as for AirPlay.
+    for (const event of ['timeupdate', 'seeking']) video.addEventListener(event, () => this.note());
+  }
+
+  /** Starts where a link says, or else where the viewer stopped. */
+  resumeAt(stopped: number, linked?: number): void {
+    this.start = linked ?? stopped;
+    this.linked = linked ?? 0;
+  }
+
+  /** Makes the current position the next start. From the last second, a video of this length starts again. */
+  save(length: number): void {
+    this.note();
+    if (this.reached !== undefined) this.start = length - this.reached > 1 ? this.reached : 0;
+    this.reached = undefined;
+  }
+
+  /** Returns to the beginning, or to where the link says. */
+  forget(): void {
+    this.start = this.linked;
+  }
+
+  private note(): void {
+    const { currentTime, played } = this.video;
+    if (currentTime > 0 || played.length > 0) this.reached = currentTime;
+  }
+}
