@@ -41,7 +41,10 @@ async function watchIn(t, locale, id = video) {
 }
 
 /** Waits until the loudest frequency of the video element is this one. */
-async function hears({ page }, hz) {
+async function hears(watch, hz) {
+  const { page } = watch;
+  await loop(page);
+  await watch.awaitFrames(2);
   await page.locator('#video').evaluate((element) => {
     if (window.analyser) return;
     const context = new AudioContext();
@@ -49,7 +52,6 @@ async function hears({ page }, hz) {
     window.analyser.smoothingTimeConstant = 0;
     window.analyser.connect(context.destination);
   });
-  await loop(page);
   await page.waitForFunction((want) => {
     const { analyser } = window;
     const levels = new Float32Array(analyser.frequencyBinCount);

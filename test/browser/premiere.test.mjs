@@ -80,7 +80,8 @@ test('a premiere for guests without wallets', async (t) => {
   await page.goBack();
   await studio.press('Show the key');
   startEncoder(t, (await page.locator('.show .copy code').allInnerTexts()).join('/'));
-  await studio.press('Let viewers in now');
+  await studio.press('Go live now');
+  await studio.press('Yes, go live');
   await player.locator('#live.on').waitFor({ state: 'attached' });
   await player.locator('video').evaluate((v) => new Promise((done) => v.requestVideoFrameCallback(() => done())));
 

@@ -22,6 +22,7 @@ const newShow = () => JSON.parse(command(demo, ['live', 'create', 'Tracks', '--g
 
 /** Runs in the page: notes the pitch that is audible, by media time. */
 function listen(video) {
+  video.muted = false; // a running show may have started before this script, which counts as a press
   const audio = new AudioContext();
   const analyser = new AnalyserNode(audio, { fftSize: 4096, smoothingTimeConstant: 0 });
   audio.createMediaElementSource(video).connect(analyser).connect(audio.destination);

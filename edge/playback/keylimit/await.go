@@ -49,6 +49,7 @@ func (l Limit) nextCheck(now time.Time, window int) (pause time.Duration, ok boo
 	q := l.session
 	q.mu.Lock()
 	defer q.mu.Unlock()
+	now = q.advance(now)
 	nextTurn := q.sortTurns(now)
 	i := q.find(window)
 	if i < 0 {

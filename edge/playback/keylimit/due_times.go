@@ -15,6 +15,7 @@ type queue struct {
 	mu           sync.Mutex // guards the rest; callers of the methods hold it
 	bucket       bucket
 	reservations []reservation // newest last
+	latest       time.Time     // that a caller has named
 }
 
 // reservation is the slot of a window in the queue.
@@ -38,6 +39,15 @@ func (r reservation) due() time.Time {
 func newQueue(window time.Duration, devices, spare, limit int) *queue {
 	normal := float64(devices) * lead / window.Seconds()
 	return &queue{limit: limit, normal: normal, bucket: bucket{aSecond: normal, most: float64(devices*burst + spare)}}
+}
+
+// advance returns now, or the later time of a caller that got the lock first. Otherwise, a turn that
+// has passed could be given to another window.
+func (q *queue) advance(now time.Time) time.Time {
+	if now.After(q.latest) {
+		q.latest = now
+	}
+	return q.latest
 }
 
 // wait returns how long a request must wait for its turn. It returns false if that is longer than

@@ -51,6 +51,7 @@ func (l Limit) SetSpeed(now time.Time, speed float64) {
 func (l Limit) Wait(now time.Time, window int) (hold time.Duration, ok bool) {
 	l.session.mu.Lock()
 	defer l.session.mu.Unlock()
+	now = l.session.advance(now)
 	if l.session.isDue(now, window) {
 		return 0, true
 	}
@@ -73,6 +74,10 @@ func (l Limit) Wait(now time.Time, window int) (hold time.Duration, ok bool) {
 func (l Limit) Leave(now time.Time, window int) {
 	l.session.mu.Lock()
 	defer l.session.mu.Unlock()
+	now = l.session.advance(now)
+	if l.session.isDue(now, window) {
+		return // the session can still fetch the key, so the wallet has spent its turn too
+	}
 	l.session.leave(now, window)
 	if l.wallet != nil {
 		l.wallet.mu.Lock()

@@ -94,3 +94,24 @@ test('a device that refuses even a muted start shows Play, and no red Live', asy
   assert.equal((await plays(browser)).muted, false);
   await browser.find('#live.on');
 });
+
+test('a show that begins with only sound gets its picture, and plays on while that pauses', async (t) => {
+  const show = newShow(t, demo);
+  const browser = await openBrowser(t, demo);
+  await browser.goto(show.page);
+  await browser.press('sign-in-early');
+  await browser.press('wallet:alice');
+  await admitted(browser);
+  const stop = startEncoder(t, show.rtmp, '320x180', '-vn');
+  await plays(browser);
+  await stop();
+
+  // Every 12 s, the picture pauses for 6 s, and the origin fills that with frames of its own.
+  const pauses = ['-vf', "select='lt(mod(t,12),6)'", '-fps_mode', 'passthrough', '-max_interleave_delta', '100000'];
+  startEncoder(t, show.rtmp, '320x180', ...pauses);
+  const from = await browser.until('the picture', ({ video }) => video.videoWidth === 320 && video.currentTime);
+  await browser.run(({ video }) => video.addEventListener('error', () => (window.failure = video.error.message)));
+  await browser.until('a pause and its end', ({ video }, end) => video.currentTime > end, from + 14);
+  assert.equal((await plays(browser)).muted, false);
+  assert.equal(await browser.run(() => window.failure ?? 'none'), 'none');
+});

@@ -5,6 +5,7 @@ import { artifact } from '../screenshots.mjs';
 
 const hangBound = 60_000;
 const pollEvery = 100;
+const narrowestWindow = 520; // px that each browser allows
 const elementKey = 'element-6066-11e4-a52e-4f735466cecf';
 
 /** What scripts can use besides the page's globals: the player's video, and a search that enters its shadow root. */
@@ -117,10 +118,13 @@ export class Browser {
   /** Gives the page this size, as far as the window can shrink. */
   async resize(width, height) {
     await this.command('window/rect', { width, height });
+    await this.until('the new size', (_, most) => innerWidth <= most, Math.max(width, narrowestWindow));
   }
 
   /** Saves a screenshot in test/artifacts, and returns its path. */
   async screenshot(name) {
+    // WebKit returns what it has painted last.
+    await this.run(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done, 300)))));
     const path = await artifact(`${process.env.ENGINE}-${name}.png`);
     await writeFile(path, Buffer.from(await this.read('screenshot'), 'base64'));
     return path;

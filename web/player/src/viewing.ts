@@ -256,7 +256,8 @@ export class Viewing implements Parts {
     const heard = performance.now();
     // An ended video stays so after a lost connection, but the card of a cut-off promises that it plays again.
     if (now.phase === 'revoked' && this.screen.video.ended) this.player.autoplay.want(true);
-    if (before.phase === 'active') returnToPage(this.screen.video);
+    const hasMessage = now.phase !== 'expired' && now.phase !== 'opening';
+    if (hasMessage) returnToPage(this.screen.video);
     this.player.stop();
     if (now.phase === 'revoked' && before.phase === 'active' && session) this.player.cutOff(session.hls, heard);
     // A new gate names the chain to sign in on, and the next session may be for a new file.

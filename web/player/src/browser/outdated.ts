@@ -6,8 +6,8 @@ export const outdatedText =
 export function isOutdated(): boolean {
   try {
     // biome-ignore lint/complexity/useRegexLiterals: an older Safari could not even parse this file.
-    new RegExp('(?<=new in )16.4');
-    return typeof AbortSignal.timeout !== 'function';
+    const hasLookbehind = new RegExp('(?<=a)b').test('ab');
+    return !hasLookbehind || typeof AbortSignal.timeout !== 'function';
   } catch {
     return true;
   }

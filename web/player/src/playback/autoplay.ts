@@ -43,7 +43,9 @@ export class Autoplay {
   /** Prefers a start without sound to none. A film waits for a press instead, because its viewer misses nothing. */
   allowMuted(): void {
     this.mayMute = true;
-    void this.playMuted();
+    if (!this.refused) return;
+    this.wanted = true;
+    void this.resume();
   }
 
   private notePause(): void {
@@ -53,7 +55,7 @@ export class Autoplay {
 
   private async playMuted(): Promise<void> {
     const { video } = this;
-    if (!this.mayMute || !this.refused || video.muted) return;
+    if (!this.mayMute || video.muted) return;
     this.refused = false;
     this.wanted = true;
     this.silenced = true;

@@ -54,8 +54,11 @@ export class NativePlayback {
     };
     if (video.readyState === video.HAVE_NOTHING) video.addEventListener('loadedmetadata', seek, { signal, once: true });
     else seek();
-    // The error of a <source> does not bubble.
-    video.addEventListener('error', () => this.failed(errorNames[video.error?.code ?? 0]), { signal, capture: true });
+    const error = ({ target }: Event): void => {
+      // For AirPlay, Safari gives up the first <source> and goes on with the last. Their errors do not bubble.
+      if (target === video || target === video.lastElementChild) this.failed(errorNames[video.error?.code ?? 0]);
+    };
+    video.addEventListener('error', error, { signal, capture: true });
     video.addEventListener('ratechange', () => this.limitSpeed(), { signal });
     this.limitSpeed();
     this.standstill = { at: 0, looks: 0 };
