@@ -49,7 +49,7 @@ for (const older of [safari15, safari16]) {
     const pages = [edge, `${edge}/link`, `${edge}/embed/${demo.video}`, demo.origin, `${demo.origin}/claim`, pageOf(site, embed), demo.play];
     for (const url of pages) {
       await page.goto(url);
-      await page.getByText('Dieser Browser ist zu alt').waitFor();
+      await page.getByText('Dieser Browser ist zu alt').first().waitFor();
     }
     await page.screenshot({ path: await artifact(`outdated-${older.name}.png`) });
   });

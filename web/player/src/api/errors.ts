@@ -1,11 +1,12 @@
 import { Problem } from './api';
+import { isOutdated, outdatedText } from '../browser/outdated';
 import { spoken, t } from '../lang';
 import { WalletError } from '../signin/walleterror';
 
 /** The message that a viewer sees for an error. */
 export function words(e: unknown): string {
   if (e instanceof DOMException && e.name === 'TimeoutError') return t('The server took too long to answer.');
-  if (e instanceof TypeError) return t('The server cannot be reached.');
+  if (e instanceof TypeError) return isOutdated() ? t(outdatedText) : t('The server cannot be reached.');
   if (e instanceof WalletError && e.why === 'declined') return t('You declined in your wallet.');
   const ours = e instanceof Problem && spoken() !== 'en' && refusal(e.kind);
   if (ours) return ours;
