@@ -29,6 +29,15 @@ const (
 	eagerPatience = 10 * time.Second
 )
 
+// sleepUntil returns the sleep function of a request that ends at giveUp. These tests run on synctest's fake clock.
+func sleepUntil(giveUp time.Time) func(time.Duration) bool {
+	return func(d time.Duration) bool {
+		left := time.Until(giveUp)
+		time.Sleep(min(d, left))
+		return d < left
+	}
+}
+
 func (p *eagerPlayer) fetch(w int) {
 	for {
 		p.mu.Lock()
@@ -36,11 +45,7 @@ func (p *eagerPlayer) fetch(w int) {
 		p.mu.Unlock()
 		time.Sleep(travel)
 		giveUp := time.Now().Add(eagerPatience)
-		outcome := p.limit.Await(w, func(d time.Duration) bool {
-			left := time.Until(giveUp)
-			time.Sleep(min(d, left))
-			return d < left
-		})
+		outcome := p.limit.Await(w, sleepUntil(giveUp))
 		if p.note(outcome) {
 			return
 		}
@@ -121,11 +126,7 @@ func TestSortedRequestsOfManySessionsKeepThePaceOfTheWallet(t *testing.T) {
 			limit := table.Of(grantOf(string(rune('a'+random.IntN(12))), 1, "v"), window, time.Now())
 			w, giveUp := random.IntN(400), time.Now().Add(time.Duration(random.IntN(20_000))*time.Millisecond)
 			requests.Go(func() {
-				outcome := limit.Await(w, func(d time.Duration) bool {
-					left := time.Until(giveUp)
-					time.Sleep(min(d, left))
-					return d < left
-				})
+				outcome := limit.Await(w, sleepUntil(giveUp))
 				if outcome != keylimit.Due && outcome != keylimit.Held {
 					return
 				}

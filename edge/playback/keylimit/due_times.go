@@ -15,14 +15,14 @@ type queue struct {
 	mu           sync.Mutex // guards the rest; callers of the methods hold it
 	bucket       bucket
 	reservations []reservation // newest last
-	latest       time.Time     // that a caller has named
+	latest       time.Time     // the latest time that a caller has passed in
 }
 
 // reservation is the slot of a window in the queue.
 type reservation struct {
 	window   int
 	turn     time.Time // when this queue allows the key
-	earliest time.Time // when the other queue does: the wallet's, or that of the session that asked first
+	earliest time.Time // in a session's queue, the wallet's turn; in a wallet's, the turn of the first session to ask
 	requests int       // those that have not left without the key
 }
 

@@ -6,7 +6,7 @@ import { pageOf, startSite } from '../customersite.mjs';
 import { runningDemo } from '../demo.mjs';
 import { command } from '../edges.mjs';
 import { openBrowser } from './launch.mjs';
-import { awaitState, element, plays, privateKeyToAccount, sendPass } from './viewer.mjs';
+import { awaitState, element, plays, pressExpires, privateKeyToAccount, sendPass } from './viewer.mjs';
 import { eventually } from './webdriver.mjs';
 
 const demo = runningDemo();
@@ -19,9 +19,6 @@ after(() => {
   command(demo, ['video', 'sites', demo.longFilm, '--remove', site.url]);
   site.stop();
 });
-
-/** Longer than any browser remembers a press by itself. */
-const pressExpires = 11_000; // ms
 
 /** Gives the page a wallet that leaves the signature to the test. */
 function installWallet(_, address, chain) {

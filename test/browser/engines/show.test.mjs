@@ -6,13 +6,10 @@ import { runningDemo } from '../demo.mjs';
 import { command } from '../edges.mjs';
 import { startEncoder } from '../encoder.mjs';
 import { engine, openBrowser } from './launch.mjs';
-import { awaitState, element, newShow, plays, pressInBar, sendPass, watch } from './viewer.mjs';
+import { awaitState, element, newShow, plays, pressExpires, pressInBar, sendPass, watch } from './viewer.mjs';
 
 const demo = runningDemo();
 beforeEach(() => sendPass(demo, 'alice'));
-
-/** Longer than any browser remembers a press by itself. */
-const pressExpires = 11_000; // ms
 
 const admitted = (browser) => browser.find('#notice', 'You are signed in, and may watch.');
 

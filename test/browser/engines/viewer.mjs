@@ -6,6 +6,9 @@ const load = createRequire(new URL('../../../web/package.json', import.meta.url)
 const { createWalletClient, http, parseAbi, publicActions } = load('viem');
 export const { privateKeyToAccount } = load('viem/accounts');
 
+/** Longer than any browser remembers a press by itself. */
+export const pressExpires = 11_000; // ms
+
 export const awaitState = (browser, state) => browser.find(`#frame[data-state="${state}"]`);
 
 /** The state of the player's video element. */

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { type CatchUp, isApples, Show } from '../src/playback/show';
+import { type CatchUp, usesAppleWebKit, Show } from '../src/playback/show';
 
 beforeEach(
   () => void vi.useFakeTimers({ toFake: ['performance', 'setTimeout', 'clearTimeout'] }).advanceTimersByTime(1),
@@ -58,7 +58,7 @@ test.each([
   ['(Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/120.0 Safari/537.36', false],
   ['(X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0', false],
 ])('%s has the engine of Apple: %s', (agent, apples) => {
-  expect(isApples(`Mozilla/5.0 ${agent}`)).toBe(apples);
+  expect(usesAppleWebKit(`Mozilla/5.0 ${agent}`)).toBe(apples);
 });
 
 test('stalls after the start add up to 5 s of buffer, and calm takes it away', () => {

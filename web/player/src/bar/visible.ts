@@ -48,7 +48,7 @@ function waiting(frame: HTMLElement, video: HTMLVideoElement, shown: () => void,
 /** A click plays or pauses, a double click changes to full screen. On a touch screen, a tap shows or hides the bar. */
 export function pointer(frame: HTMLElement, video: HTMLVideoElement, signal: AbortSignal): void {
   let wasQuiet = false;
-  let byFinger = false; // iOS calls every click one of a mouse
+  let byFinger = false; // iOS reports the click of a tap with pointerType 'mouse'
   const down = (e: PointerEvent): void => {
     wasQuiet = frame.dataset.quiet !== undefined;
     byFinger = e.pointerType === 'touch';

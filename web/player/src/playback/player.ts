@@ -17,7 +17,7 @@ import { Quality } from './quality';
 import { isSlow, keep, savesData } from './settings';
 import { trimBetweenParts } from './backbuffer';
 import { PartAwareAbr } from './partrate';
-import { isApples, Show } from './show';
+import { usesAppleWebKit, Show } from './show';
 import { TrackChange } from './tracks';
 
 /** First and longest delay before loading resumes after a fatal network error. It doubles each time. */
@@ -77,7 +77,8 @@ export class Player {
   ) {
     video.addEventListener('seeking', () => this.hold());
     video.addEventListener('error', () => this.av1 && this.leaveAV1('device'));
-    this.show = new Show(video, (at) => this.restartAt(at), isApples(navigator.userAgent) ? 'jump' : 'speed');
+    const catchUp = usesAppleWebKit(navigator.userAgent) ? 'jump' : 'speed';
+    this.show = new Show(video, (at) => this.restartAt(at), catchUp);
     this.tracks = new TrackChange(video, (at) => this.restartAt(at));
     this.autoplay = new Autoplay(video);
     this.position = new Position(video);

@@ -21,11 +21,11 @@ const lastSeconds = 15;
 
 type Playlist = Pick<LevelDetails, 'live' | 'm3u8' | 'edge' | 'age' | 'partTarget' | 'renditionReports' | 'partList'>;
 
-/** How a viewer who has fallen behind catches up. Safari stalls at each change of speed, so it can only jump. */
+/** How a viewer who has fallen behind catches up. Safari is reported to stall when the speed changes, so it only jumps. */
 export type CatchUp = 'speed' | 'jump';
 
-/** Whether a browser has Apple's engine, as all have on an iPhone. Chromium says AppleWebKit/537. */
-export const isApples = (userAgent: string): boolean => /AppleWebKit\/6\d\d/.test(userAgent);
+/** Whether a browser uses Apple's WebKit, as all browsers on an iPhone do. Chromium reports AppleWebKit/537. */
+export const usesAppleWebKit = (userAgent: string): boolean => /AppleWebKit\/6\d\d/.test(userAgent);
 
 export class Show {
   /** Whether the viewer wants to be at the live edge. */

@@ -30,7 +30,7 @@ export class EventStream {
   private doubt: ReturnType<typeof setTimeout> | undefined;
   private heardAt = 0; // by performance.now()
 
-  /** `failed` is a stream that this one replaces. Its silence counts on, or trying edge after edge would hide it. */
+  /** `failed` is the stream that this one replaces. The watchdog keeps its deadline, so that failovers cannot reset it. */
   constructor(
     url: string,
     private readonly heard: StreamListener,

@@ -125,10 +125,12 @@ export function PreviewFrame({ video, as, start, autoplay, frame: given, moved, 
           <h2>{t('The preview cannot play here')}</h2>
           <p>
             {link
-              ? t(
-                  'Your browser may block cookies in frames of {host}, as Safari does, or not trust its certificate yet. Open the preview in a new tab, and accept the certificate if you are asked.',
-                  { host: link.host },
-                )
+              ? [
+                  t('Your browser may block cookies in frames of {host}, or not trust its certificate yet.', {
+                    host: link.host,
+                  }),
+                  t('Open the preview in a new tab, and accept the certificate if you are asked.'),
+                ].join(' ')
               : words(asking.error)}
           </p>
           <div class="buttons">

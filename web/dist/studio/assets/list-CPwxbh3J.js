@@ -1,0 +1,1 @@
+export{t as PassList}from"./list-SkVf3NA7.js";
