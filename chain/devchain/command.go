@@ -16,9 +16,11 @@ import (
 	"github.com/streamgate/streamgate/internal/obs"
 )
 
-// maxAheadVariable sets Config.MaxAhead of a chain that the demo starts, for a
-// benchmark that sends many transfers in a row.
-const maxAheadVariable = "STREAMGATE_DEVCHAIN_MAX_AHEAD"
+// These variables set Config.MaxAhead and Config.BlockTime of a chain that the demo starts.
+const (
+	maxAheadVariable  = "STREAMGATE_DEVCHAIN_MAX_AHEAD"
+	blockTimeVariable = "STREAMGATE_DEVCHAIN_BLOCK_TIME"
+)
 
 // stopWithin bounds how long open client connections may delay the end of the process. Each block
 // is saved when it is sealed, so stopping early loses nothing.
@@ -63,14 +65,17 @@ func Command(ctx context.Context, name string, args, environ []string, out, errO
 func parse(name string, args, environ []string, errOut io.Writer) (Config, error) {
 	const op = "chain/devchain"
 	cfg := Config{MaxAhead: DefaultMaxAhead}
+	durations := map[string]*time.Duration{maxAheadVariable: &cfg.MaxAhead, blockTimeVariable: &cfg.BlockTime}
 	for _, kv := range environ {
-		if text, ok := strings.CutPrefix(kv, maxAheadVariable+"="); ok && text != "" {
-			d, err := time.ParseDuration(text)
-			if err != nil {
-				return cfg, fault.New(op, fault.Invalid, "%s %q: want a duration, such as 30s", maxAheadVariable, text)
-			}
-			cfg.MaxAhead = d
+		variable, text, _ := strings.Cut(kv, "=")
+		if durations[variable] == nil || text == "" {
+			continue
 		}
+		d, err := time.ParseDuration(text)
+		if err != nil {
+			return cfg, fault.New(op, fault.Invalid, "%s %q: want a duration, such as 30s", variable, text)
+		}
+		*durations[variable] = d
 	}
 	f := flag.NewFlagSet(name, flag.ContinueOnError)
 	f.SetOutput(errOut)
@@ -84,6 +89,8 @@ func parse(name string, args, environ []string, errOut io.Writer) (Config, error
 	id := f.Uint64("chain-id", 31337, "EIP-155 chain id")
 	fund := f.String("fund", "", "addresses that start with 10,000 ether, separated by commas")
 	f.DurationVar(&cfg.MaxAhead, "max-ahead", cfg.MaxAhead, "how far block times may run ahead of the clock in a burst of transactions ("+maxAheadVariable+")")
+	f.DurationVar(&cfg.BlockTime, "block-time", cfg.BlockTime,
+		"seal blocks at this interval of 1s or more, instead of at once for each transaction ("+blockTimeVariable+")")
 	if err := f.Parse(args); err != nil {
 		return cfg, fault.As(op, fault.Invalid, err)
 	}

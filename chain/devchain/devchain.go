@@ -61,9 +61,11 @@ type Config struct {
 	ChainID  model.ChainID
 	Fund     []model.Address // each starts with 10,000 ether
 	MaxAhead time.Duration   // 0 for DefaultMaxAhead; tests that ignore block times set an hour
-	Dir      string          // folder in which the chain is kept; empty for none. Fund counts at the first start only
-	Manual   bool            // seal only on Commit
-	Log      *zap.Logger     // nil for none
+	// BlockTime makes transactions wait for blocks that come by the clock, as on a public chain; 0 seals them at once.
+	BlockTime time.Duration
+	Dir       string      // folder in which the chain is kept; empty for none. Fund counts at the first start only
+	Manual    bool        // seal only on Commit
+	Log       *zap.Logger // nil for none
 	// Amsterdam activates that hard fork in the genesis block. It raises the cost of new accounts,
 	// storage and code (EIP-8037). A chain that is kept in Dir cannot change this later.
 	Amsterdam bool
@@ -115,7 +117,7 @@ func Start(ctx context.Context, cfg Config) (*Chain, error) {
 		}
 		return nil, fault.As(op, fault.Unavailable, err)
 	}
-	c.pace = pace{maxAhead: cfg.MaxAhead, last: c.head().Time, sealed: time.Now()}
+	c.pace = pace{maxAhead: cfg.MaxAhead, blockTime: cfg.BlockTime, last: c.head().Time, sealed: time.Now()}
 	ctx, c.stop = context.WithCancel(ctx)
 	c.stopping = ctx.Done()
 	go c.seal(ctx) // ends with ctx, then closes done

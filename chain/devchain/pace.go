@@ -11,9 +11,10 @@ const idleEvery = time.Second
 // and subscriptions end too early. A block with transactions may be up to maxAhead early, an empty
 // one never, so in the long run there is at most one block a second.
 type pace struct {
-	maxAhead time.Duration
-	last     time.Time // time of the latest block, including those that a fork dropped, as geth counts too
-	sealed   time.Time // when that block was sealed, by the clock
+	maxAhead  time.Duration
+	blockTime time.Duration // if set, blocks come at this interval, whatever is pending
+	last      time.Time     // time of the latest block, including those that a fork dropped, as geth counts too
+	sealed    time.Time     // when that block was sealed, by the clock
 }
 
 // next returns the block time that geth gives to a block sealed now.
@@ -29,6 +30,9 @@ func (p *pace) next(now time.Time) time.Time {
 // transaction is pending.
 func (p *pace) wait(now time.Time, waiting bool) time.Duration {
 	ahead := p.next(now).Sub(now)
+	if p.blockTime > 0 {
+		return max(0, ahead, p.sealed.Add(p.blockTime).Sub(now))
+	}
 	if waiting {
 		return max(0, ahead-p.maxAhead)
 	}

@@ -37,6 +37,13 @@ func TestWaitBeforeTheNextBlock(t *testing.T) {
 	}
 }
 
+func TestWithABlockTimeTransactionsWaitForTheClock(t *testing.T) {
+	p := pace{maxAhead: 3 * time.Second, blockTime: 2 * time.Second, last: ms(0), sealed: ms(100)}
+	if got := p.wait(ms(600), true); got != 1500*time.Millisecond {
+		t.Fatalf("waits %v, want 1.5s", got)
+	}
+}
+
 // The test simulates hours of bursts and idle times.
 func TestChainStaysCloseToTheClock(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {

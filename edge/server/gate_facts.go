@@ -48,6 +48,7 @@ type publicSale struct {
 	model.SaleRef
 	PassName string `json:"pass_name,omitempty"`
 	Price    string `json:"price_wei"`
+	Lasts    int64  `json:"lasts_seconds,omitempty"` // how long a pass is valid; 0 for ever
 	Supply   uint32 `json:"supply"`
 	Sold     uint32 `json:"sold"`
 	Ended    bool   `json:"ended"`
@@ -91,7 +92,8 @@ func (s *Server) offerOf(g model.Gate, o *model.Offer) (out *offerFacts, pending
 	sales, pending := s.GateInfo.Sales(o.Sales)
 	out = &offerFacts{Link: linkOf(*o)}
 	for _, x := range sales {
-		out.Sales = append(out.Sales, publicSale{SaleRef: x.SaleRef, PassName: x.PassName, Price: x.Price, Supply: x.Supply, Sold: x.Sold, Ended: x.Ended, Open: x.Open})
+		out.Sales = append(out.Sales, publicSale{SaleRef: x.SaleRef, PassName: x.PassName, Price: x.Price, Lasts: x.LastsSeconds,
+			Supply: x.Supply, Sold: x.Sold, Ended: x.Ended, Open: x.Open})
 	}
 	return out, pending
 }

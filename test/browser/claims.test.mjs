@@ -196,7 +196,7 @@ test('a priced pass is named before the sign-in, bought and lost again, and the 
   const chain = defineChain({ id: demo.chain_id, name: 'dev', nativeCurrency: { name: 'Ether', symbol: 'ETH', decimals: 18 }, rpcUrls: { default: { http: [demo.rpc] } } });
   const { watch, page, asked, client, address } = await visit(buyer);
   const says = (title) => page.locator('#overlay-title', { hasText: title }).waitFor();
-  await page.locator('#overlay-teaser', { hasText: '0.02 ETH, 5 of 5 left' }).waitFor();
+  await page.locator('#overlay-teaser', { hasText: 'Workshop Pass: 0.02 ETH, does not expire, 5 of 5 left' }).waitFor();
   assert.equal(await watch.text('#overlay-teaser b'), 'For holders of the Workshop Pass');
   await page.locator('#overlay-teaser img').evaluate((poster) => poster.decode());
   await review(page, 'sign-in', 'Mock Wallet');
@@ -204,7 +204,7 @@ test('a priced pass is named before the sign-in, bought and lost again, and the 
 
   await watch.press('wallet:mock');
   await says('This wallet has no Workshop Pass');
-  await review(page, 'refused-priced', 'Buy a pass for 0.02 ETH');
+  await review(page, 'refused-priced', 'Buy Workshop Pass for 0.02 ETH (does not expire)');
   assert.equal(await page.locator('#overlay .button:visible').count(), 1);
   await watch.press('get-pass'); // without coins
   await says('You did not get the pass');

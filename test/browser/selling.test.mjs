@@ -88,7 +88,7 @@ test('a creator sells, a viewer buys and watches, and the creator collects', asy
 
   await watch.open(link);
   await watch.press('wallet:Purse');
-  await viewer.pages.press('Buy a pass for 0.25 ETH');
+  await viewer.pages.press('Buy Workshop Month for 0.25 ETH (valid for 30 days)');
   await watch.awaitState('active');
   await loop(viewer.page);
   await watch.awaitFrames(5);

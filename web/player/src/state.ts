@@ -92,7 +92,8 @@ export type Event =
   | { type: 'ping'; block: number }
   | { type: 'silent' } // no event from the edge for too long
   | { type: 'denied'; detail: string; satisfy: string; receipt: Receipt | undefined; refusal?: Refusal | undefined }
-  | { type: 'claiming'; wallet: string } // `wallet` must still be asked
+  | { type: 'refusal'; refusal: Refusal } // a newer one, which leaves the message as it is
+  | { type: 'claiming'; wallet: string; detail?: string } // `wallet` must still be asked
   | { type: 'not-claimed'; detail: string; cause?: string }
   | { type: 'full'; detail: string; satisfy: string; receipt: Receipt | undefined }
   | { type: 'removed' } // the video was there when the page loaded
@@ -151,8 +152,10 @@ export function reduce(p: Page, e: Event): Page {
       return p.phase === 'active' || p.phase === 'suspended' ? { ...p, phase: 'lost', reason: 'no-contact', detail: '' } : p;
     case 'denied':
       return { ...p, phase: 'denied', reason: 'denied', detail: e.detail, satisfy: e.satisfy, receipt: e.receipt, refusal: e.refusal, transfer: undefined, cause: '' };
+    case 'refusal':
+      return p.phase === 'denied' || p.phase === 'claiming' ? { ...p, refusal: e.refusal } : p;
     case 'claiming':
-      return p.phase === 'denied' || p.phase === 'claiming' ? { ...p, phase: 'claiming', wallet: e.wallet, detail: '' } : p;
+      return p.phase === 'denied' || p.phase === 'claiming' ? { ...p, phase: 'claiming', wallet: e.wallet, detail: e.detail ?? '' } : p;
     case 'not-claimed':
       return { ...p, phase: 'denied', wallet: '', reason: notClaimed, detail: e.detail, satisfy: '', cause: e.cause ?? '' };
     case 'full':

@@ -15,7 +15,9 @@ function refused(refusal: Refusal, backend = '') {
 
 it("a viewer whom a site's backend refuses gets a pass on the watch page", () => {
   const { choices } = refused({}, 'https://school.test/session');
-  expect(choices).toMatchObject([{ label: 'Claim a free pass', href: 'https://edge.test/watch/v', newTab: true }]);
+  expect(choices).toMatchObject([
+    { label: 'Get a pass for free (does not expire)', href: 'https://edge.test/watch/v', newTab: true },
+  ]);
 });
 
 it('the edge is asked again for a sale that it could not read in time', () => {

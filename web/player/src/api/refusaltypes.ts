@@ -21,6 +21,8 @@ export interface PublicSale {
   contract: string;
   pass_name?: string;
   price_wei: string;
+  /** How long a pass is valid; missing if it does not expire. */
+  lasts_seconds?: number;
   supply: number;
   sold: number;
   ended: boolean;

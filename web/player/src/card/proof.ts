@@ -4,21 +4,9 @@ import type { Choice } from '../ui/choice';
 import { leavesOf } from './cutofftexts';
 import { make } from '../ui/dom';
 import { t } from '../lang';
+import { chainName } from '../pass/network';
 import type { Needs } from '../pass/rule';
 import type { Page } from '../state';
-
-const chains: Record<number, string> = {
-  1: 'Ethereum',
-  10: 'Optimism',
-  56: 'BNB Chain',
-  100: 'Gnosis',
-  137: 'Polygon',
-  8453: 'Base',
-  42161: 'Arbitrum',
-  43114: 'Avalanche',
-};
-
-const chainName = (id = 0): string => chains[id] ?? t('chain {id}', { id: String(id) });
 
 /** A name and its value. Rows without a value are not shown. */
 export type Row = [string, string | undefined];

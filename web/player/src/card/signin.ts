@@ -2,7 +2,7 @@
 import type { Choice } from '../ui/choice';
 import { make } from '../ui/dom';
 import { t } from '../lang';
-import { isFree, linkWords, offerText } from '../pass/offertexts';
+import { isFree, linkWords, openSales, termsText } from '../pass/offertexts';
 import type { Parts } from '../parts';
 import { audienceText } from '../pass/rule';
 import { clock } from '../text/clock';
@@ -12,8 +12,8 @@ const lastWay = 'streamgate:wallet';
 /** The poster and the title, with what opens the video. */
 export function teaser({ about: { facts }, api }: Parts): HTMLElement[] {
   if (!facts) return [];
-  const { link, sales } = facts.offer ?? {};
-  const sale = sales?.find((s) => s.open);
+  const link = facts.offer?.link;
+  const open = openSales(facts.offer);
   const video = make(
     'p',
     { class: 'video' },
@@ -21,11 +21,9 @@ export function teaser({ about: { facts }, api }: Parts): HTMLElement[] {
     make('span', {}, facts.upcoming ? '' : facts.live ? t('Live') : clock(facts.duration_seconds)),
   );
   const words = make('div', {}, video, make('b', {}, audienceText(facts.gate)));
-  if (sale)
-    words.append(
-      make('p', { class: 'price' }, offerText(facts.offer)),
-      make('p', {}, isFree(sale) ? t('Sign in to claim one.') : t('Sign in to buy one.')),
-    );
+  words.append(...open.map((s) => make('p', { class: 'price' }, termsText(s))));
+  if (open.length > 0)
+    words.append(make('p', {}, open.some(isFree) ? t('Sign in to claim one.') : t('Sign in to buy one.')));
   if (link)
     words.append(
       make('a', { href: link.url, target: '_blank', rel: 'noopener', 'data-action': 'shop' }, linkWords(link)),

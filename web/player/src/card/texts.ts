@@ -34,7 +34,7 @@ export function textOf(p: Page, known: Context = {}): { title: string; text: str
     case 'claiming':
       return p.wallet
         ? { title: t('Your wallet has a question for you'), text: t('Answer it in {wallet}. Its window may be behind this one.', { wallet: p.wallet }) }
-        : { title: t('Your pass is on its way'), text: t('It takes one or two blocks of the chain. Then the video starts by itself.') };
+        : { title: t('Your pass is on its way'), text: p.detail || t('It takes one or two blocks of the chain. Then the video starts by itself.') };
     case 'denied':
       return deniedText(p, known.audience ?? '', known.passkey);
     case 'full':

@@ -6,10 +6,13 @@ import type { Parts } from '../parts';
 import { WalletError } from '../signin/walleterror';
 import type { Wallet } from '../signin/wallets';
 import { said } from '../text/words';
+import { switchTo } from './network';
+import { Purchase } from './purchase';
 
 const askEvery = 1_000; // ms between questions about a claim
 const askFor = 360_000; // ms: longer than the server tries
 
+/** Returns when the pass has arrived, or the viewer has moved on. */
 export async function buy(p: Parts, sale: SaleOffer, account: string): Promise<void> {
   if (p.login.isPasskey(account)) throw new Error(t('A passkey gets passes only through claim links. To get one here, sign in with a wallet.'));
   const wallet = await p.login.walletOf(account);
@@ -24,21 +27,28 @@ export async function buy(p: Parts, sale: SaleOffer, account: string): Promise<v
   }
 }
 
-/** Has the wallet send the transaction. */
-async function send(p: Parts, { transaction: tx }: SaleOffer, wallet: Wallet, account: string): Promise<void> {
-  if (!tx) throw new Error(t('The sale has just ended.'));
-  await onChain(wallet, tx.chainId);
+/** Has the wallet send the transaction, and follows it. */
+async function send(p: Parts, sale: SaleOffer, wallet: Wallet, account: string): Promise<void> {
+  if (!sale.transaction) throw new Error(t('The sale has just ended.'));
   asks(p, wallet);
-  const { chainId: _, ...call } = tx;
-  await wallet.request?.('eth_sendTransaction', [{ ...call, from: account }]);
+  await switchTo(wallet, sale.chain);
+  const purchase = new Purchase(p, sale, wallet, account);
+  const hash = await purchase.send();
   onItsWay(p);
+  await purchase.follow(hash, () => {
+    const detail = t('This is taking longer than usual. Check the purchase in your wallet before you buy again.');
+    p.store.send({ type: 'claiming', wallet: '', detail });
+    offerBack(p);
+  });
+  const isStillShown = p.store.now.phase === 'claiming' && Purchase.current === purchase;
+  if (isStillShown) back(p); // the pass needs confirmations, or the gate wants more
 }
 
 /** Has the wallet sign the claim, and the operator pay for it. */
 async function claim(p: Parts, sale: SaleOffer, wallet: Wallet, account: string): Promise<void> {
   if (!sale.claim) throw new Error(t('The sale has just ended.'));
-  await onChain(wallet, `0x${sale.chain.toString(16)}`); // wallets refuse typed data of another chain
   asks(p, wallet);
+  await switchTo(wallet, sale.chain); // wallets refuse typed data of another chain
   const signature = (await wallet.request?.('eth_signTypedData_v4', [account, JSON.stringify(sale.claim.typed_data)])) as string;
   onItsWay(p);
   let status = await p.api.call<ClaimStatus>('POST', claimsOf(p.id), { chain: sale.chain, contract: sale.contract, deadline: sale.claim.deadline, signature });
@@ -59,21 +69,20 @@ async function again(p: Parts, status: ClaimStatus): Promise<ClaimStatus> {
   }
 }
 
-/** Moves the wallet to the sale's chain. */
-async function onChain(wallet: Wallet, chainId: string): Promise<void> {
-  const now = await wallet.chain?.();
-  if (now === undefined || now === Number(chainId)) return;
-  await wallet.request?.('wallet_switchEthereumChain', [{ chainId }]);
-}
-
 /** Shows that the wallet waits for an answer. */
 function asks(p: Parts, { name }: Wallet): void {
   p.store.send({ type: 'claiming', wallet: name });
-  const back = (): void => {
-    p.store.send({ type: 'not-claimed', detail: '' });
-    p.login.offer();
-  };
-  p.screen.showChoices([{ label: 'Back', action: 'back', run: back }]);
+  offerBack(p);
+}
+
+function offerBack(p: Parts): void {
+  p.screen.showChoices([{ label: 'Back', action: 'back', run: () => back(p) }]);
+}
+
+/** Shows the refusal again. */
+function back(p: Parts): void {
+  p.store.send({ type: 'not-claimed', detail: '' });
+  p.login.offer();
 }
 
 /** Shows that nothing is left to do but wait. */

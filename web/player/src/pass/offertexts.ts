@@ -1,6 +1,7 @@
 // How a viewer gets a pass: prices, what is left, and the creator's link.
 import type { Offer, PublicSale } from '../api/api';
 import { t } from '../lang';
+import { duration } from '../text/duration';
 import { coinOf } from './coin';
 import { decimal } from './rule';
 
@@ -15,19 +16,28 @@ export const isFree = (s: PublicSale): boolean => s.price_wei === '0';
 
 export const priceOf = (s: PublicSale): string => `${units(BigInt(s.price_wei), 18)} ${coinOf(s.chain)}`;
 
-/** What is on sale, for a viewer who has not signed in. Empty if nothing is. */
-export function offerText(offer: Offer | undefined): string {
-  const sale = offer?.sales?.find((s) => s.open);
-  if (!sale) return '';
-  const left = { left: sale.supply - sale.sold, supply: sale.supply };
-  return isFree(sale)
-    ? t('Free to claim, {left} of {supply} left', left)
-    : t('{price}, {left} of {supply} left', { price: priceOf(sale), ...left });
+const validityOf = ({ lasts_seconds: seconds }: PublicSale): string =>
+  seconds ? t('valid for {time}', { time: duration(seconds) }) : t('does not expire');
+
+/** A sale, for a viewer who has not signed in: "Workshop Pass: 0.02 ETH, valid for 30 days, 5 of 5 left". */
+export function termsText(s: PublicSale): string {
+  const price = isFree(s) ? t('free') : priceOf(s);
+  const terms = { price, validity: validityOf(s), left: s.supply - s.sold, supply: s.supply };
+  return t('{name}: {price}, {validity}, {left} of {supply} left', { name: s.pass_name || t('Pass'), ...terms });
 }
 
+export const openSales = (offer: Offer | undefined): PublicSale[] => offer?.sales?.filter((s) => s.open) ?? [];
+
+/** All that is on sale, in one line. Empty if nothing is. */
+export const offerText = (offer: Offer | undefined): string => openSales(offer).map(termsText).join(' · ');
+
 /** The button that gets a pass. */
-export const saleWords = (s: PublicSale): string =>
-  isFree(s) ? t('Claim a free pass') : t('Buy a pass for {price}', { price: priceOf(s) });
+export function saleWords(s: PublicSale): string {
+  const terms = { name: s.pass_name || t('a pass'), validity: validityOf(s) };
+  return isFree(s)
+    ? t('Get {name} for free ({validity})', terms)
+    : t('Buy {name} for {price} ({validity})', { ...terms, price: priceOf(s) });
+}
 
 /** The link to the creator's page: their words, and the host that it leads to. */
 export function linkWords({ host, words }: NonNullable<Offer['link']>): string {

@@ -7,7 +7,7 @@ import { Route } from './edges';
 import { words } from '../api/errors';
 import { EventStream } from './events';
 import type { Startup } from './startup';
-import { seatsTaken, upcoming } from '../state';
+import { notClaimed, seatsTaken, upcoming } from '../state';
 import { type Handover, planHandover, successorOf } from './successor';
 import type { Parts } from '../parts';
 
@@ -91,9 +91,12 @@ export class Session {
 
   /** Shows a newer refusal, if it says anything new. */
   private deniedAgain(e: Problem): void {
-    const { phase, refusal } = this.parts.store.now;
+    const { phase, reason, refusal } = this.parts.store.now;
     const said = (r?: Refusal): string => JSON.stringify([r?.pending, r?.rules?.map((x) => [x.contract, x.needed, x.held, x.enough]), r?.link, r?.sales?.map((x) => [x.sold, x.open])]);
-    if (phase !== 'denied' || said(refusal) === said(e.refusal)) return;
+    if (said(refusal) === said(e.refusal)) return;
+    const isAboutPurchase = phase === 'claiming' || (reason === notClaimed && !e.refusal?.pending);
+    if (isAboutPurchase && e.refusal) this.parts.store.send({ type: 'refusal', refusal: e.refusal });
+    if (isAboutPurchase || phase !== 'denied') return;
     this.parts.store.send({ type: 'denied', detail: e.message, satisfy: e.satisfy, receipt: e.receipt, refusal: e.refusal });
     this.parts.login.offer();
   }

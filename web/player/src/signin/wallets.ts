@@ -47,6 +47,7 @@ export function demoWallets(demo: DemoConfig): Wallet[] {
       icon: '',
       account: w.address,
       address: async () => w.address,
+      chain: async () => demo.chain_id,
       async request(method, params) {
         const { answer } = await import('../demo/wallet');
         return answer(demo, w.key, method, params);

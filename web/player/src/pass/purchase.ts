@@ -1,0 +1,136 @@
+// A transaction that gets a pass, from the wallet's prompt to its receipt.
+import { Problem, type SaleOffer } from '../api/api';
+import { t } from '../lang';
+import type { Parts } from '../parts';
+import { WalletError } from '../signin/walleterror';
+import type { Wallet } from '../signin/wallets';
+import { together } from '../text/words';
+
+const askEvery = 1_500; // ms
+const slowAfter = 45_000; // ms
+const followFor = 3_600_000; // ms; after that, the page shows the offer again
+/** How often the edge is asked why a purchase reverted. It may be a few blocks behind the wallet. */
+const causeChecks = 4;
+
+const pause = (): Promise<void> => new Promise((done) => setTimeout(done, askEvery));
+
+export class Purchase {
+  /** The one that the page shows. */
+  static current: Purchase | undefined;
+  private readsReceipts = true;
+
+  constructor(
+    private readonly parts: Parts,
+    private readonly sale: SaleOffer,
+    private readonly wallet: Wallet,
+    private readonly account: string,
+  ) {}
+
+  /** Has the wallet send the transaction, unless an earlier one is still pending. Returns its hash. */
+  async send(): Promise<string> {
+    const earlier = await this.pending();
+    if (earlier) return earlier;
+    try {
+      // With its chainId, a wallet that has changed chains meanwhile refuses it.
+      const hash = String(
+        await this.wallet.request?.('eth_sendTransaction', [{ ...this.sale.transaction, from: this.account }]),
+      );
+      this.withStorage((s, key) => s.setItem(key, hash));
+      return hash;
+    } catch (e) {
+      // The wallet's dry run fails if the sale is over.
+      if (e instanceof WalletError && e.why === 'broken') await this.refresh();
+      throw this.isOver() ? new Error(this.whyOver()) : e;
+    }
+  }
+
+  /**
+   * Returns when the pass has arrived, or the viewer has moved on. Throws if the purchase has failed. `slow` is called
+   * once if it takes long, as when the viewer has cancelled it in the wallet.
+   */
+  async follow(hash: string, slow: () => void): Promise<void> {
+    Purchase.current = this;
+    const timer = setTimeout(() => this.isShown() && slow(), slowAfter);
+    try {
+      for (const end = Date.now() + followFor; Date.now() < end && this.isShown(); await pause()) {
+        if (this.now.taken > this.sale.taken) return;
+        if (await this.hasReverted(hash)) throw new Error(await this.whyReverted());
+        // There may never be a receipt: a Safe returns another hash, and speeding up changes it.
+        if (this.isOver()) throw new Error(together(this.whyOver(), t('You pay at most the network fee.')));
+      }
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  private isShown(): boolean {
+    return Purchase.current === this && this.parts.store.now.phase === 'claiming';
+  }
+
+  /** The sale in the edge's latest refusal. */
+  private get now(): SaleOffer {
+    const { chain, contract } = this.sale;
+    return this.parts.store.now.refusal?.sales?.find((s) => s.chain === chain && s.contract === contract) ?? this.sale;
+  }
+
+  /** Whether the sale has closed without giving this wallet a pass. */
+  private isOver(): boolean {
+    return !this.now.open && this.now.taken === this.sale.taken;
+  }
+
+  private whyOver(): string {
+    return this.now.sold >= this.now.supply ? t('The passes have just sold out.') : t('The sale has just ended.');
+  }
+
+  private async whyReverted(): Promise<string> {
+    for (let i = 0; i < causeChecks && !this.isOver(); i++) {
+      if (i > 0) await pause();
+      await this.refresh();
+    }
+    const cause = this.isOver() ? this.whyOver() : t('The purchase did not go through.');
+    return together(cause, t('You paid only the network fee.'));
+  }
+
+  /** Asks the edge for a new refusal. */
+  private async refresh(): Promise<void> {
+    const { api, id, store } = this.parts;
+    try {
+      api.closeOnUnload((await api.open(id)).events); // the request that waits for the pass opens the one that plays
+    } catch (e) {
+      if (e instanceof Problem && e.refusal?.sales) store.send({ type: 'refusal', refusal: e.refusal });
+    }
+  }
+
+  private async hasReverted(hash: string): Promise<boolean> {
+    const receipt = await this.read<{ status?: string }>('eth_getTransactionReceipt', hash);
+    return Number(receipt?.status ?? 1) === 0;
+  }
+
+  /** The hash of a purchase that is not mined yet. Phones often reload the page while the wallet app is in front. */
+  private async pending(): Promise<string | undefined> {
+    const hash = this.withStorage((s, key) => s.getItem(key));
+    if (!hash) return undefined;
+    const sent = await this.read<{ blockNumber?: string | null }>('eth_getTransactionByHash', hash);
+    return sent && !sent.blockNumber ? hash : undefined;
+  }
+
+  /** Reads the chain through the wallet. Many that are connected by WalletConnect cannot do that. */
+  private async read<T>(method: string, hash: string): Promise<T | undefined> {
+    if (!this.readsReceipts) return undefined;
+    try {
+      const unanswered = new Promise((done) => setTimeout(done, 4 * askEvery));
+      return ((await Promise.race([this.wallet.request?.(method, [hash]), unanswered])) as T | null) ?? undefined;
+    } catch (e) {
+      if (e instanceof WalletError && e.why === 'unsupported') this.readsReceipts = false;
+      return undefined;
+    }
+  }
+
+  private withStorage<T>(use: (s: Storage, key: string) => T): T | undefined {
+    try {
+      return use(sessionStorage, `streamgate:purchase:${this.sale.chain}:${this.sale.contract}:${this.account}`);
+    } catch {
+      return undefined; // the browser keeps nothing
+    }
+  }
+}
