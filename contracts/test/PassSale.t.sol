@@ -3,6 +3,7 @@ pragma solidity ^0.8.24;
 
 import {AccessPass} from "../src/AccessPass.sol";
 import {PassSale} from "../src/PassSale.sol";
+import {IBurnable, IFreeSale, SaleTicket} from "../src/SaleTicket.sol";
 import {Wallet} from "../src/mocks/Wallet.sol";
 import {vm} from "./Vm.sol";
 
@@ -36,6 +37,26 @@ contract PassSaleTest {
             sale.claim();
         }
         require(pass.balanceOf(alice) == (tries % 8 < most ? tries % 8 : most), "balance");
+    }
+
+    function testTicketsUseUpAFreeSaleAndLeaveNoPass() public {
+        PassSale sale = open(terms(2, 1, 0));
+        for (uint256 i = 0; i < 2; i++) {
+            require(pass.balanceOf(address(ticketOf(sale))) == 0, "a pass is left");
+        }
+        require(sale.state(alice).sold == 2, "sold");
+        vm.expectPartialRevert(PassSale.SoldOut.selector);
+        this.ticketOf(sale);
+    }
+
+    function testATicketTakesNoPaidPass() public {
+        PassSale sale = open(terms(2, 1, 1));
+        vm.expectPartialRevert(PassSale.WrongPayment.selector);
+        this.ticketOf(sale);
+    }
+
+    function ticketOf(PassSale sale) public returns (SaleTicket) {
+        return new SaleTicket(IFreeSale(address(sale)), IBurnable(address(pass)));
     }
 
     function testFuzzOnlyTheExactPriceBuys(uint128 price, uint128 sent) public {

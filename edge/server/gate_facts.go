@@ -53,6 +53,8 @@ type publicSale struct {
 	Sold     uint32 `json:"sold"`
 	Ended    bool   `json:"ended"`
 	Open     bool   `json:"open"`
+	// PasskeyURL is the origin's page on which a passkey gets a pass of a free sale.
+	PasskeyURL string `json:"passkey_url,omitempty"`
 }
 
 func (s *Server) summaryOf(g model.Gate) gateSummary {
@@ -72,11 +74,11 @@ func (s *Server) accessFacts(r *http.Request, v *model.PublicVideo) (gateFacts, 
 		return gateFacts{}, nil, fault.As(op, fault.Internal, err)
 	}
 	out := gateFacts{gateSummary: s.summaryOf(g), Contracts: []string{}}
-	offer, pending := s.offerOf(g, v.Offer)
+	offer, pending := s.offerOf(g, v)
 	if (out.Pending || pending) && wantsNames(r) {
 		s.awaitNames(r)
 		out.gateSummary = s.summaryOf(g)
-		offer, pending = s.offerOf(g, v.Offer)
+		offer, pending = s.offerOf(g, v)
 	}
 	out.Pending = out.Pending || pending
 	for _, c := range g.Rule.Contracts() {
@@ -85,7 +87,8 @@ func (s *Server) accessFacts(r *http.Request, v *model.PublicVideo) (gateFacts, 
 	return out, offer, nil
 }
 
-func (s *Server) offerOf(g model.Gate, o *model.Offer) (out *offerFacts, pending bool) {
+func (s *Server) offerOf(g model.Gate, v *model.PublicVideo) (out *offerFacts, pending bool) {
+	o := v.Offer
 	if o == nil || g.Public {
 		return nil, false
 	}
@@ -93,7 +96,7 @@ func (s *Server) offerOf(g model.Gate, o *model.Offer) (out *offerFacts, pending
 	out = &offerFacts{Link: linkOf(*o)}
 	for _, x := range sales {
 		out.Sales = append(out.Sales, publicSale{SaleRef: x.SaleRef, PassName: x.PassName, Price: x.Price, Lasts: x.LastsSeconds,
-			Supply: x.Supply, Sold: x.Sold, Ended: x.Ended, Open: x.Open})
+			Supply: x.Supply, Sold: x.Sold, Ended: x.Ended, Open: x.Open, PasskeyURL: passkeyURL(v, x)})
 	}
 	return out, pending
 }

@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"math/big"
 	"net/http"
+	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -71,6 +73,15 @@ func newSaleOffer(s model.Sale, w model.Wallet, paid bool, now time.Time) saleOf
 		out.Claim = &claimOffer{Deadline: deadline, TypedData: claimMessage(s, w, deadline)}
 	}
 	return out
+}
+
+// passkeyURL returns the page on which a passkey gets a pass of a sale; empty if it cannot.
+func passkeyURL(v *model.PublicVideo, s model.Sale) string {
+	fitsPasskeys := slices.Contains(v.PasskeyPasses, model.TokenRef{Chain: s.Chain, Contract: s.Pass})
+	if !s.Open || s.Price != "0" || !fitsPasskeys {
+		return ""
+	}
+	return v.ClaimPage + "?" + url.Values{"video": {string(v.ID)}, "sale": {s.Contract.String()}}.Encode()
 }
 
 type typedField struct {

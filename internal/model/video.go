@@ -105,12 +105,19 @@ type PublicVideo struct {
 	Still *Blob `json:"still,omitempty"`
 	// Offer tells refused viewers where they get a pass.
 	Offer *Offer `json:"offer,omitempty"`
-	// PasskeyDomain is that of viewers' passkeys, if the gate names a pass that they can have.
-	PasskeyDomain string `json:"passkey_domain,omitempty"`
+	Passkeys
 	// Series is not for viewers: see SeriesVisibility.
 	Series SeriesID `json:"series,omitempty"`
 	// Upcoming is set, instead of Manifest, in the announcement of a video.
 	Upcoming *Upcoming `json:"upcoming,omitempty"`
+}
+
+// Passkeys says how passkeys can open a video. It is zero unless the gate names a pass that they can have.
+type Passkeys struct {
+	PasskeyDomain string `json:"passkey_domain,omitempty"`
+	// ClaimPage is the origin's page on which a passkey gets a free pass of PasskeyPasses. Release 0.4 sends neither.
+	ClaimPage     string     `json:"claim_page,omitempty"`
+	PasskeyPasses []TokenRef `json:"passkey_passes,omitempty"`
 }
 
 // Progress is how much of the work is done until a video is packaged.

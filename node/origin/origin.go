@@ -78,12 +78,13 @@ type role struct {
 	authorities *authority.Replacer // replaces the CA; nil without its key
 	payers      []*payer.Payer      // the operator's key on each chain that it pays on
 	ledger      *sponsor.Ledger     // budget and open payments of that key
-	passKey     []byte              // derives claim links
-	passes      *passes.Service     // that were made for creators; nil if nobody pays for them
-	previews    *preview.Previews   // what members see as viewers will
-	indexes     *holders.Client     // asks watchers who holds which tokens
-	admission   *admission.Service  // admits nodes; nil if the operator makes their certificates
-	accounts    *account.Accounts   // who may use the creators' API
+	claimLimits *sponsor.Limits
+	passKey     []byte             // derives claim links
+	passes      *passes.Service    // that were made for creators; nil if nobody pays for them
+	previews    *preview.Previews  // what members see as viewers will
+	indexes     *holders.Client    // asks watchers who holds which tokens
+	admission   *admission.Service // admits nodes; nil if the operator makes their certificates
+	accounts    *account.Accounts  // who may use the creators' API
 	creators    *api.Server
 	signer      *receipt.Signer     // signs decisions
 	viewers     *siteviewer.Viewers // of customers' sites

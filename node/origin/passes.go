@@ -27,7 +27,7 @@ func (r *role) buildPasses(labels *passes.Labels) (err error) {
 	if len(r.payers) == 0 {
 		return nil
 	}
-	cfg := passes.Config{Payers: map[model.ChainID]passes.Payer{}, Ledger: r.ledger,
+	cfg := passes.Config{Payers: map[model.ChainID]passes.Payer{}, Ledger: r.ledger, Limits: r.claimLimits,
 		Store: r.rows.Bucket("passes"), Records: r.rows.Bucket("pass_records").WithFormat(compat.Passes),
 		Labels: labels, Key: r.passKey, Tell: r.stream.events.Append, Log: r.Log}
 	if cfg.Admin, err = r.Conf.Origin.Claims.SecondAdmin(); err != nil {
@@ -87,16 +87,26 @@ func (c cluster) Track(ctx context.Context, ref model.TokenRef) error {
 	return err
 }
 
-// passkeyDomain returns the domain of passkeys for a gate that names a pass which one can have, else nothing.
-func (r *role) passkeyDomain(gate json.RawMessage) string {
+// passkeys says how passkeys can satisfy a gate.
+func (r *role) passkeys(gate json.RawMessage) model.Passkeys {
 	domain, _ := r.Conf.PasskeyDomain()
 	if domain == "" || r.passes == nil {
-		return ""
+		return model.Passkeys{}
 	}
-	if g, err := r.ParseGate(gate); err != nil || !slices.ContainsFunc(g.Rule.Contracts(), r.passes.Made) {
-		return ""
+	g, err := r.ParseGate(gate)
+	if err != nil {
+		return model.Passkeys{}
 	}
-	return domain
+	made := slices.DeleteFunc(g.Rule.Contracts(), func(ref model.TokenRef) bool { return !r.passes.Made(ref) })
+	if len(made) == 0 {
+		return model.Passkeys{}
+	}
+	return model.Passkeys{PasskeyDomain: domain, ClaimPage: r.Conf.Origin.PublicURL + "/claim", PasskeyPasses: made}
+}
+
+// Offer returns the offer of a published or announced video.
+func (c cluster) Offer(ctx context.Context, id model.VideoID) (*model.Offer, error) {
+	return c.catalog.Offer(ctx, id)
 }
 
 // PasskeyDomain returns the domain of viewers' passkeys, and whether they work on the watch page.

@@ -24,7 +24,7 @@ const claimPage = "https://origin.video.example"
 // claimWithPasskey returns when the passkey has the pass, and the factory is on the chain and booked.
 func (p *process) claimWithPasskey(contract model.Address, id string, key passkeytest.Passkey) passes.Order {
 	p.t.Helper()
-	to := passes.Recipient{Wallet: key.Account(), Passkey: key.Key}
+	to := passes.Recipient{Wallet: key.Account(), Passkey: passes.Credential{Key: key.Key}}
 	succeed(p.t, p.passes.Claim(p.link(contract, id).Secret, to, anyMaker))
 	p.await("the factory", func() bool {
 		payment, _ := p.db.Bucket("sponsor").Get(fmt.Append(nil, "payment/passkeys/", paidChain))
@@ -34,7 +34,7 @@ func (p *process) claimWithPasskey(contract model.Address, id string, key passke
 }
 
 func signedMove(key passkeytest.Passkey, at, nonce string, to model.Wallet, edits ...func(*passkey.Assertion)) passes.Move {
-	m := passes.Move{To: to, Nonce: nonce, Page: claimPage}
+	m := passes.Move{To: passes.Recipient{Wallet: to}, Nonce: nonce, Page: claimPage}
 	m.Signature = key.Assert(at, m.Hash(), edits...).Signature()
 	return m
 }
@@ -97,7 +97,7 @@ func TestOnlyAFreshAssertionAtTheOriginMovesAPass(t *testing.T) {
 	o, second := p.claimWithPasskey(contract, "1", key), p.claimWithPasskey(contract, "2", key)
 	old, _, _ := strings.Cut(o.MoveNonce, "@")
 	diverted, before := signedMove(key, claimPage, o.MoveNonce, model.Wallet{2}), w.books()
-	diverted.To = thief
+	diverted.To.Wallet = thief
 	for name, m := range map[string]passes.Move{
 		"at an edge":                signedMove(key, "https://watch.video.example", o.MoveNonce, thief),
 		"at an edge of the machine": signedMove(key, claimPage+":8443", o.MoveNonce, thief),

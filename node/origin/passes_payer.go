@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/chain/operator"
+	"github.com/streamgate/streamgate/chain/operator/sale"
 	"github.com/streamgate/streamgate/chain/payer"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/access/passes"
@@ -21,6 +22,8 @@ func (passPayer) SaleCode(pass model.Address, t passes.Terms, now time.Time) ([]
 }
 
 func (passPayer) FactoryCode() []byte { return operator.PasskeyFactoryCode() }
+
+func (passPayer) TicketCode(at, pass model.Address) []byte { return sale.TicketCode(at, pass) }
 
 func (passPayer) AddressOf(salt model.Hash, code []byte) model.Address {
 	return operator.AddressOf(salt, code)

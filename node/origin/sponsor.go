@@ -54,6 +54,7 @@ func (r *role) buildPayers() error {
 	if len(senders) == 0 {
 		return nil
 	}
+	r.claimLimits = sponsor.NewLimits(c.PerWallet, c.PerAddress)
 	store := sponsor.Bucket{Bucket: r.rows.Bucket("sponsor")}
 	r.ledger, err = sponsor.NewLedger(sponsor.LedgerConfig{Store: store, Chains: senders, Daily: limits, Log: r.Log})
 	if err == nil {
@@ -71,8 +72,7 @@ func (r *role) buildSponsor() (edgeapi.Claims, error) {
 	for _, p := range r.payers {
 		payers[p.Chain()] = p
 	}
-	c := r.Conf.Origin.Claims
-	s, err := sponsor.New(sponsor.Config{Payers: payers, Ledger: r.ledger, PerWallet: c.PerWallet, PerAddress: c.PerAddress}, r.catalog, r.Log)
+	s, err := sponsor.New(sponsor.Config{Payers: payers, Ledger: r.ledger, Limits: r.claimLimits}, r.catalog, r.Log)
 	if err != nil {
 		return nil, err
 	}

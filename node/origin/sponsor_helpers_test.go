@@ -269,11 +269,13 @@ func (w *paying) start(steps int64) *process {
 		Chains: map[model.ChainID]sponsor.Sender{paidChain: pay}, Daily: map[model.ChainID]*big.Int{paidChain: big.NewInt(1e18)}, Log: log})
 	succeed(w.t, err)
 	p.ledger = ledger
+	limits := sponsor.NewLimits(9, 99)
 	p.passes, err = passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{paidChain: passPayer{pay}}, Chains: []model.ChainID{paidChain},
 		Records: mortalRows{sponsor.Bucket{Bucket: w.db.Bucket("pass_records")}, p}, Key: []byte("key"), Tell: p.tell,
-		Ledger: ledger, Store: mortalRows{sponsor.Bucket{Bucket: w.db.Bucket("passes")}, p}, Log: log})
+		Labels: passes.NewLabels(w.db),
+		Ledger: ledger, Limits: limits, Store: mortalRows{sponsor.Bucket{Bucket: w.db.Bucket("passes")}, p}, Log: log})
 	succeed(w.t, err)
-	p.sponsor, err = sponsor.New(sponsor.Config{Payers: map[model.ChainID]sponsor.Payer{paidChain: pay}, Ledger: ledger, PerWallet: 9, PerAddress: 99}, w, log)
+	p.sponsor, err = sponsor.New(sponsor.Config{Payers: map[model.ChainID]sponsor.Payer{paidChain: pay}, Ledger: ledger, Limits: limits}, w, log)
 	succeed(w.t, err)
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup

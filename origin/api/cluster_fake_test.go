@@ -211,4 +211,6 @@ func (cluster) PassVideos(model.TokenRef) []api.PassVideo { return nil }
 
 func (cluster) Track(context.Context, model.TokenRef) error { return nil }
 
+func (cluster) Offer(context.Context, model.VideoID) (*model.Offer, error) { return nil, nil }
+
 func (cluster) PasskeyDomain() (string, bool) { return "", false }

@@ -3,30 +3,37 @@ package api
 import (
 	"cmp"
 	"context"
+	"encoding/base64"
 	"encoding/hex"
 	"math"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
-	"github.com/streamgate/streamgate/internal/security/passkey"
 	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
-// maxClaimVideos is how many videos the page of a claimed link shows.
-const maxClaimVideos = 20
+const (
+	// maxClaimVideos is how many videos the page of a claimed link shows.
+	maxClaimVideos = 20
+	// maxCredentialBytes is the longest id of a passkey (WebAuthn, 4).
+	maxCredentialBytes = 1023
+)
 
-// claimRoutes are for whoever has a claim link. Its secret is their only credential.
+// claimRoutes are for whoever has a claim link, whose secret is their only credential, or wants a free pass.
 func (s *Server) claimRoutes() []rest.Route {
 	return []rest.Route{
 		{Pattern: "GET /claim", Handle: s.studio(Studio.ClaimPage)},
 		{Pattern: "POST /v1/claims:read", Handle: s.readClaim},
 		{Pattern: "POST /v1/claims", Handle: s.claim},
 		{Pattern: "POST /v1/claims:move", Handle: s.moveClaim},
+		{Pattern: "POST /v1/claims:readFree", Handle: s.readFreeOffer},
+		{Pattern: "POST /v1/claims:free", Handle: s.claimFree},
 	}
 }
 
@@ -37,6 +44,7 @@ type claimBody struct {
 	Chain    model.ChainID     `json:"chain"`
 	Contract string            `json:"contract"`
 	Token    string            `json:"token_id"`
+	Free     bool              `json:"free,omitempty"` // the viewer has ordered it from a free sale
 	Lasts    int64             `json:"lasts_seconds,omitempty"`
 	State    passes.OrderState `json:"state"`
 	Delayed  bool              `json:"delayed,omitempty"`
@@ -44,11 +52,13 @@ type claimBody struct {
 	Wallet   string            `json:"wallet,omitempty"`
 	Videos   []claimVideo      `json:"videos"`
 
-	PasskeyDomain string      `json:"passkey_domain,omitempty"`
-	Passkey       passkey.Key `json:"passkey,omitzero"` // that has the pass
-	MoveNonce     string      `json:"move_nonce,omitempty"`
-	Replaces      bool        `json:"replaces,omitempty"` // a lost passkey or wallet
-	NotMoved      bool        `json:"not_moved,omitempty"`
+	PasskeyDomain     string `json:"passkey_domain,omitempty"`
+	passes.Credential        // of the passkey that has the pass
+	// Earlier is a passkey with which the same email address has claimed before.
+	Earlier   passes.Credential `json:"earlier_passkey,omitzero"`
+	MoveNonce string            `json:"move_nonce,omitempty"`
+	Replaces  bool              `json:"replaces,omitempty"` // a lost passkey or wallet
+	NotMoved  bool              `json:"not_moved,omitempty"`
 }
 
 type claimVideo struct {
@@ -70,62 +80,79 @@ func (s *Server) claimRequest(w http.ResponseWriter, r *http.Request, in any) er
 	return nil
 }
 
-// readClaim answers POST /v1/claims:read {secret, picture}. It changes nothing.
+// linkRequest names a link, and what its answer should have.
+type linkRequest struct {
+	Secret  string        `json:"secret"`
+	Picture bool          `json:"picture"`
+	Video   model.VideoID `json:"video"` // is listed first
+}
+
+// readClaim answers POST /v1/claims:read {secret, picture, video}. It changes nothing.
 func (s *Server) readClaim(w http.ResponseWriter, r *http.Request) error {
-	var in struct {
-		Secret  string `json:"secret"`
-		Picture bool   `json:"picture"`
-	}
+	var in linkRequest
 	if err := s.claimRequest(w, r, &in); err != nil {
 		return err
 	}
-	return s.sendClaim(w, r, in.Secret, in.Picture)
+	return s.sendClaim(w, r, in)
 }
 
-// claim answers POST /v1/claims {secret, wallet} or {secret, passkey}.
+// claim answers POST /v1/claims {secret, wallet} or {secret, passkey, credential_id, device_bound}.
 func (s *Server) claim(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
-		Secret  string `json:"secret"`
-		Wallet  string `json:"wallet"`
-		Passkey string `json:"passkey"`
+		linkRequest
+		recipientBody
 	}
 	err := s.claimRequest(w, r, &in)
-	to, bad := s.recipientOf(in.Wallet, in.Passkey)
+	to, bad := s.recipientOf(in.recipientBody)
 	if err = cmp.Or(err, bad); err != nil {
 		return err
 	}
 	if err := s.Passes.Claim(in.Secret, to, s.backsLink); err != nil {
 		return err
 	}
-	return s.sendClaim(w, r, in.Secret, false)
+	return s.sendClaim(w, r, in.linkRequest)
 }
 
-func (s *Server) recipientOf(wallet, key string) (to passes.Recipient, err error) {
+// recipientBody names a wallet or a passkey.
+type recipientBody struct {
+	Wallet       string `json:"wallet"`
+	Passkey      string `json:"passkey"`
+	CredentialID string `json:"credential_id"`
+	DeviceBound  bool   `json:"device_bound"`
+}
+
+func (s *Server) recipientOf(in recipientBody) (to passes.Recipient, err error) {
 	const op = "origin/api.recipientOf"
-	if key == "" {
-		to.Wallet, err = walletOf("/wallet", evm.Tidy(wallet))
+	if in.Passkey == "" {
+		to.Wallet, err = walletOf("/wallet", evm.Tidy(in.Wallet))
 		return to, err
 	}
 	if _, watch := s.Cluster.PasskeyDomain(); !watch {
 		return to, fault.At(op, fault.Unsupported, "/passkey", "passkeys do not work here: use a wallet")
 	}
-	if wallet != "" || to.Passkey.UnmarshalText([]byte(key)) != nil {
+	if in.Wallet != "" || to.Passkey.Key.UnmarshalText([]byte(in.Passkey)) != nil {
 		return to, fault.At(op, fault.Invalid, "/passkey", "want a P-256 public key in hex, and no wallet")
 	}
-	to.Wallet = to.Passkey.Account()
+	id, err := base64.RawURLEncoding.DecodeString(in.CredentialID)
+	if err != nil || len(id) > maxCredentialBytes {
+		return to, fault.At(op, fault.Invalid, "/credential_id", "want up to %d bytes in base64url", maxCredentialBytes)
+	}
+	to.Passkey.ID = base64.RawURLEncoding.EncodeToString(id) // without the line breaks that decoding skips
+	to.Passkey.DeviceBound = in.DeviceBound
+	to.Wallet = to.Passkey.Key.Account()
 	return to, nil
 }
 
-// moveClaim answers POST /v1/claims:move {secret, wallet, nonce, signature}.
+// moveClaim answers POST /v1/claims:move {secret, nonce, signature} with a recipient as for a claim.
 func (s *Server) moveClaim(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
-		Secret    string `json:"secret"`
-		Wallet    string `json:"wallet"`
+		linkRequest
+		recipientBody
 		Nonce     string `json:"nonce"`
 		Signature string `json:"signature"`
 	}
 	err := s.claimRequest(w, r, &in)
-	to, bad := walletOf("/wallet", in.Wallet)
+	to, bad := s.recipientOf(in.recipientBody)
 	if err = cmp.Or(err, bad); err != nil {
 		return err
 	}
@@ -135,19 +162,19 @@ func (s *Server) moveClaim(w http.ResponseWriter, r *http.Request) error {
 	if err := s.Passes.Move(in.Secret, passes.Move{To: to, Nonce: in.Nonce, Signature: signature, Page: page}); err != nil {
 		return err
 	}
-	return s.sendClaim(w, r, in.Secret, false)
+	return s.sendClaim(w, r, in.linkRequest)
 }
 
-func (s *Server) sendClaim(w http.ResponseWriter, r *http.Request, secret string, picture bool) error {
+func (s *Server) sendClaim(w http.ResponseWriter, r *http.Request, in linkRequest) error {
 	ctx, cancel := context.WithTimeout(r.Context(), orderWait)
 	defer cancel()
-	c, o, err := s.Passes.Look(ctx, secret)
+	c, o, err := s.Passes.Look(ctx, in.Secret)
 	if err != nil {
 		return err
 	}
 	out := claimBody{Pass: c.Name, Chain: c.Chain, Contract: evm.Checksum(c.Contract), Token: o.Token,
-		Lasts: o.Lasts, State: o.State, Videos: []claimVideo{}}
-	if picture {
+		Free: o.Free, Lasts: o.Lasts, State: o.State, Videos: []claimVideo{}}
+	if in.Picture {
 		out.Picture, _ = s.Labels.Picture(c.Contract) // the page works without one
 	}
 	switch {
@@ -156,13 +183,14 @@ func (s *Server) sendClaim(w http.ResponseWriter, r *http.Request, secret string
 	case o.State == passes.OrderOpen && !s.backsLink(o.Maker):
 		out.State = passes.OrderEnded
 	case o.State == passes.OrderOpen:
-		out.Replaces = !o.Wallet.IsZero()
+		out.Replaces, out.Earlier = !o.Wallet.IsZero(), o.EarlierPasskey
 	case !o.Wallet.IsZero():
 		out.Wallet, out.Delayed = evm.Checksum(o.Wallet), o.State == passes.OrderClaiming && o.Detail != ""
 		out.Wait = int64(math.Ceil(o.Wait.Seconds()))
 	}
 	if out.State == passes.OrderClaimed {
-		out.Videos, out.Passkey, out.MoveNonce, out.NotMoved = s.videosToWatch(c), o.Passkey, o.MoveNonce, o.NotMoved
+		out.Videos = s.videosToWatch(c, in.Video)
+		out.Credential, out.MoveNonce, out.NotMoved = o.Passkey, o.MoveNonce, o.NotMoved
 	}
 	if domain, watch := s.Cluster.PasskeyDomain(); watch || out.MoveNonce != "" { // a move needs no edge
 		out.PasskeyDomain = domain
@@ -171,12 +199,16 @@ func (s *Server) sendClaim(w http.ResponseWriter, r *http.Request, secret string
 	return rest.Send(w, http.StatusOK, out)
 }
 
-func (s *Server) videosToWatch(c passes.Collection) []claimVideo {
+func (s *Server) videosToWatch(c passes.Collection, first model.VideoID) []claimVideo {
 	out := []claimVideo{}
 	for _, v := range s.Cluster.PassVideos(model.TokenRef{Chain: c.Chain, Contract: c.Contract}) {
-		if v.WatchURL != "" && len(out) < maxClaimVideos {
+		switch {
+		case v.WatchURL == "":
+		case v.ID == first:
+			out = slices.Insert(out, 0, claimVideo{v.Title, v.WatchURL})
+		default:
 			out = append(out, claimVideo{v.Title, v.WatchURL})
 		}
 	}
-	return out
+	return out[:min(len(out), maxClaimVideos)]
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/access/sponsor"
 )
 
 // crew is a collection that every origin of these tests has, and also the address of its sale.
@@ -63,7 +64,8 @@ func (w *origin) passes(db *kv.DB) *passes.Service {
 	must(w.t, db.Bucket("passes").Put(failed[:], []byte(row)))
 	s, err := passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{1: readOnlyChain{}},
 		Chains: []model.ChainID{1}, Ledger: w.ledger(db), Store: db.Bucket("passes"), Labels: passes.NewLabels(db),
-		Records: db.Bucket("pass_records"), Key: []byte("key"), Tell: w.events.Append, Log: zap.NewNop()})
+		Records: db.Bucket("pass_records"), Key: []byte("key"), Tell: w.events.Append, Log: zap.NewNop(),
+		Limits: sponsor.NewLimits(2, 3)})
 	must(w.t, err)
 	return s
 }

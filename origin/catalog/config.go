@@ -15,8 +15,8 @@ type Config struct {
 	MaxRecords int
 	// IsTestChain reports whether a chain's coins have no value. Nil means that no chain is a test network.
 	IsTestChain func(model.ChainID) bool
-	// PasskeyDomain returns PublicVideo.PasskeyDomain for a gate. It may be nil.
-	PasskeyDomain func(gate json.RawMessage) string
+	// Passkeys returns PublicVideo.Passkeys for a gate. It may be nil.
+	Passkeys func(gate json.RawMessage) model.Passkeys
 	// Now is the clock for timestamps, nil for time.Now.
 	Now func() time.Time
 	// Background lets Open return before the index is loaded. Lists and writes wait for it, and Run must run.

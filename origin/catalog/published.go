@@ -100,13 +100,13 @@ func (c *Catalog) Facts(ctx context.Context, id model.VideoID) (model.PublicVide
 	}
 	out.Manifest, out.Previous, out.Earlier = v.Manifest, previous, earlier
 	out.Sites, out.Offer, out.Series = site.Join(v.Sites, common), c.offerOf(v), v.Series
-	out.PasskeyDomain = c.passkeyDomain(v)
+	out.Passkeys = c.passkeys(v)
 	return out, nil
 }
 
-func (c *Catalog) passkeyDomain(v model.Video) string {
-	if c.cfg.PasskeyDomain == nil {
-		return ""
+func (c *Catalog) passkeys(v model.Video) model.Passkeys {
+	if c.cfg.Passkeys == nil {
+		return model.Passkeys{}
 	}
-	return c.cfg.PasskeyDomain(v.Gate)
+	return c.cfg.Passkeys(v.Gate)
 }

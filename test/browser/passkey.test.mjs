@@ -144,13 +144,14 @@ test('another site gets no signature for a message that names the edge', async (
   assert.equal(keys.prompts, 1, 'only the one that finds the account');
 });
 
-test('a second pass goes onto the same passkey, and a browser without passkeys is offered a wallet', async () => {
+test('a second pass goes onto the same passkey, and a browser without passkeys can still name a wallet', async () => {
   const [d, old] = [await device(synced), await device()];
   const second = await studio.api('POST', links, { order_id: '8' });
   await old.page.addInitScript(() => delete window.PublicKeyCredential);
   await old.page.goto(second.url);
+  await old.page.getByText('Other ways to claim it').click();
   await old.page.getByRole('link', { name: 'Get a wallet' }).waitFor();
-  assert.equal(await old.page.getByText('passkey').count(), 0);
+  assert.equal(await old.page.getByRole('button', { name: 'passkey' }).count(), 0);
   await d.page.goto(second.url);
   await d.pages.press('Use the passkey that I have');
   await d.page.getByText('The pass is on your passkey').waitFor();

@@ -157,7 +157,7 @@ test('a list gets its links as a file, and the creator learns of a pass that was
   await download.saveAs(inFolder('links.csv'));
   const [, url] = /"Ida","ida@yard.example",(.+),open/.exec(await readFile(inFolder('links.csv'), 'utf8'));
   await viewer.page.goto(url);
-  await viewer.page.getByText('Enter a wallet’s address').click();
+  await viewer.page.getByText('Other ways to claim it').click();
   for (const [address, says] of [['0x12', 'This is not a wallet’s address'], [bob.address, 'The pass went to']]) {
     await viewer.page.getByLabel('Your wallet’s address').fill(address);
     await viewer.pages.press('Claim the pass');

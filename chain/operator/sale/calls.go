@@ -24,6 +24,12 @@ func (c Claim) Data() ([]byte, error) {
 	return bindings.NewPassSale().TryPackClaimFor(common.Address(c.Wallet), big.NewInt(c.Deadline.Unix()), c.Signature)
 }
 
+// TicketCode returns the creation code of a SaleTicket, which uses up one pass of a free sale.
+func TicketCode(sale, pass model.Address) []byte {
+	arguments := bindings.NewSaleTicket().PackConstructor(common.Address(sale), common.Address(pass))
+	return append(common.FromHex(bindings.SaleTicketMetaData.Bin), arguments...)
+}
+
 // EndData encodes the call that ends a sale.
 func EndData() []byte { return bindings.NewPassSale().PackEnd() }
 

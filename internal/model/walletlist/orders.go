@@ -58,6 +58,9 @@ func OrderKey(id string) string {
 	return id
 }
 
+// IsEmail reports whether a text is an email address.
+func IsEmail(text string) bool { return mailAddress.MatchString(text) }
+
 // ReadOrders reads a list of at most limit people or orders who have no wallet yet: one on each line, or a table in
 // any usual encoding. column is the heading or number of the ids. By default they are the orders' numbers, else
 // mail addresses, else names. Every row that is not empty yields an order or a note.

@@ -54,6 +54,9 @@ func (s *Service) Look(ctx context.Context, secret string) (Collection, Order, e
 	if o.State == OrderClaiming {
 		o.Wait = s.expectedWait(l)
 	}
+	if o.State == OrderOpen {
+		o.EarlierPasskey = s.earlierPasskey(l)
+	}
 	return c, o, nil
 }
 
@@ -93,12 +96,16 @@ func (s *Service) Claim(secret string, to Recipient, valid func(account.Maker) b
 		err = s.startMove(c, *o, to)
 	case p != nil && cmp.Or(p.moving(), p.owner()) != to.Wallet:
 		err = fault.New(op, fault.Conflict, "this link has been used")
+	case p != nil && p.State == Failed && p.free && !p.Counted:
+		err = errSaleOver
 	case p == nil || p.State == Failed:
-		next := *cmp.Or(p, &pass{Lasts: o.Lasts, history: history{Passkey: to.Passkey}})
+		next := *cmp.Or(p, &pass{Lasts: o.Lasts, history: history{Passkey: to.Passkey.Key}})
 		next.Gift = Gift{Wallet: to.Wallet, Number: o.Number, State: Waiting}
 		next.AskedAt = time.Now().UTC()
 		s.name(to.Wallet, o)
-		err = s.commit(c, &next)
+		used := *o
+		used.noteCredential(p, to.Passkey)
+		err = s.commit(c, &used, &next)
 		s.notify()
 	}
 	return fault.Wrap(op, err)

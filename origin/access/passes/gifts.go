@@ -30,12 +30,14 @@ type pass struct {
 	Gift
 	Lasts   int64 `json:"lasts_seconds,omitempty"` // from its minting; 0 for ever
 	Foreign bool  `json:"foreign,omitempty"`       // minted by somebody else, such as a sale
+	Counted bool  `json:"counted,omitempty"`       // by the free sale that it was ordered from
 	// AskedAt is when its minting was last asked for; zero if release 0.4 has stored it.
 	AskedAt time.Time `json:"asked_at,omitzero"`
 	history
 
 	taken bool   // it failed because its number was minted to another wallet
 	alone bool   // it is not minted in a batch
+	free  bool   // its order is from a free sale
 	order *order // nil unless it is for a claim link
 }
 
@@ -165,6 +167,9 @@ func (c *collection) left() int {
 	used, strangers, adopted := 0, 0, 0
 	for _, p := range c.passes {
 		switch {
+		case p.free && !p.Counted:
+			continue
+		case p.free: // its sale has reserved it
 		case p.taken:
 			strangers++
 		case !p.Foreign:

@@ -218,7 +218,8 @@ func run(t *testing.T, c *chain, db *rows, daily int64) (s *passes.Service, stop
 	}
 	db.records = cmp.Or(db.records, &rows{all: map[string][]byte{}})
 	s, err = passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{5: c}, Chains: []model.ChainID{5}, Ledger: ledger,
-		Key: []byte("key"), Tell: c.tell,
+		Limits: sponsor.NewLimits(2, 3),
+		Key:    []byte("key"), Tell: c.tell,
 		Store: db, Records: db.records, Log: zap.NewNop()})
 	if err != nil {
 		t.Fatal(err)

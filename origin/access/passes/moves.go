@@ -18,18 +18,22 @@ import (
 	"github.com/streamgate/streamgate/origin/account"
 )
 
-// moveTime is how long a viewer has to sign a move.
-const moveTime = 10 * time.Minute
+const (
+	// moveTime is how long a viewer has to sign a move.
+	moveTime = 10 * time.Minute
+	// maxMoves is how often a viewer can move a pass to another passkey in a day. The operator pays for each.
+	maxMoves = 3
+)
 
 // Recipient is a wallet, or a passkey with its account.
 type Recipient struct {
 	Wallet  model.Wallet
-	Passkey passkey.Key // zero for a wallet
+	Passkey Credential // zero for a wallet
 }
 
-// Move is a viewer's request to move a pass from their passkey to a wallet.
+// Move is a viewer's request to move a pass from their passkey to a wallet or another passkey.
 type Move struct {
-	To        model.Wallet
+	To        Recipient
 	Nonce     string // from Order.MoveNonce
 	Signature []byte // of Hash
 	Page      string // the origin of the only page that may ask for the signature
@@ -37,7 +41,7 @@ type Move struct {
 
 // Hash returns what the passkey must sign.
 func (m Move) Hash() model.Hash {
-	return evm.Keccak256([]byte("move " + m.Nonce + " to " + m.To.String()))
+	return evm.Keccak256([]byte("move " + m.Nonce + " to " + m.To.Wallet.String()))
 }
 
 // owner returns the wallet that the origin last minted the pass to.
@@ -51,6 +55,16 @@ func (p *pass) moving() model.Wallet {
 		}
 	}
 	return model.Wallet{}
+}
+
+// recentMoves counts the moves of the last day.
+func (p *pass) recentMoves() (n int) {
+	for _, ch := range p.Changes {
+		if ch.Kind == move && time.Since(ch.AskedAt) < keepChanges {
+			n++
+		}
+	}
+	return n
 }
 
 // onPasskey reports whether the owner is the account of a passkey.
@@ -68,12 +82,12 @@ func (s *Service) Move(secret string, m Move) error {
 	const op = "origin/access/passes.Move"
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	c, o, err := s.liveLink(secret, m.To)
+	c, o, err := s.liveLink(secret, m.To.Wallet)
 	if err != nil {
 		return fault.Wrap(op, err)
 	}
 	p := c.passes[o.Number]
-	if p != nil && cmp.Or(p.moving(), p.owner()) == m.To {
+	if p != nil && cmp.Or(p.moving(), p.owner()) == m.To.Wallet {
 		return nil
 	}
 	if p == nil || p.State != Done || !p.onPasskey() || !p.moving().IsZero() || o.Replacing {
@@ -88,19 +102,22 @@ func (s *Service) Move(secret string, m Move) error {
 		return fault.At(op, fault.Forbidden, "/signature", "the passkey that has the pass did not sign this move")
 	case !signed.MadeAt(m.Page):
 		return fault.At(op, fault.Forbidden, "/signature", "a move must be signed at %s", m.Page)
+	case m.To.Passkey != (Credential{}) && p.recentMoves() >= maxMoves:
+		return fault.New(op, fault.TooMany, "the pass was moved %d times in a day: try again tomorrow", maxMoves)
 	}
-	return fault.Wrap(op, s.startMove(c, *o, Recipient{Wallet: m.To}))
+	return fault.Wrap(op, s.startMove(c, *o, m.To))
 }
 
 // startMove commits a move, which uses up a replacement link. Needs s.mu.
 func (s *Service) startMove(c *collection, o order, to Recipient) (err error) {
 	p := c.passes[o.Number]
 	if to.Wallet != p.owner() {
-		if p, err = p.with(change{Kind: move, From: p.owner(), To: to.Wallet, Passkey: to.Passkey}); err != nil {
+		if p, err = p.with(change{Kind: move, From: p.owner(), To: to.Wallet, Passkey: to.Passkey.Key}); err != nil {
 			return err
 		}
 	}
 	s.name(to.Wallet, &o)
+	o.noteCredential(p, to.Passkey)
 	o.Replacing = false
 	defer s.notify()
 	return s.commit(c, &o, p)

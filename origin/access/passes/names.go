@@ -24,7 +24,7 @@ func (s *Service) name(w model.Wallet, o *order) {
 	}
 }
 
-// EraseWallet removes the names and ids from the orders that a wallet has claimed. They can still be cancelled.
+// EraseWallet removes the names, ids and credentials from the orders that a wallet has claimed. They can still be cancelled.
 func (s *Service) EraseWallet(w model.Wallet) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -39,6 +39,7 @@ func (s *Service) EraseWallet(w model.Wallet) error {
 			}
 			o := *p.order
 			o.ID, o.Name = "", ""
+			o.Credentials = nil
 			if err := s.commit(c, &o); err != nil {
 				return fault.Wrap("origin/access/passes.EraseWallet", err)
 			}

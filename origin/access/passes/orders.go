@@ -13,7 +13,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/walletlist"
-	"github.com/streamgate/streamgate/internal/security/passkey"
 	"github.com/streamgate/streamgate/origin/account"
 )
 
@@ -33,6 +32,8 @@ type order struct {
 	Cancelled  bool       `json:"cancelled,omitempty"`
 	CreatedAt  time.Time  `json:"created_at"`
 	account.Maker
+	Sale        model.Address `json:"sale,omitzero"`         // the free sale from which a viewer has ordered it
+	Credentials []Credential  `json:"credentials,omitempty"` // of the passkeys that have the pass, or are getting it
 }
 
 // OrderState is how far an order is.
@@ -62,13 +63,16 @@ type Order struct {
 	CreatedAt time.Time    `json:"created_at"`
 
 	Cancelled bool          `json:"-"` // or its pass is taken back
-	Passkey   passkey.Key   `json:"-"` // zero unless the pass is on one
+	Free      bool          `json:"-"` // a viewer has ordered it from a free sale
+	Passkey   Credential    `json:"-"` // zero unless the pass is on one
 	MoveNonce string        `json:"-"`
 	NotMoved  bool          `json:"-"` // its last move failed
 	Secret    string        `json:"-"` // of its link
 	Maker     account.Maker `json:"-"`
 	// Wait is about how long it will take until the pass arrives; 0 if nobody knows. Only Look sets it.
 	Wait time.Duration `json:"-"`
+	// EarlierPasskey is one that the person of an open order has claimed with before. Only Look sets it.
+	EarlierPasskey Credential `json:"-"`
 }
 
 // NewOrder asks for a claim link. Only ID is required.
@@ -81,14 +85,14 @@ type NewOrder struct {
 // view describes an order. Needs s.mu.
 func (s *Service) view(c *collection, o *order) Order {
 	out := Order{ID: o.ID, Name: o.Name, Token: strconv.FormatInt(o.Number, 10), Lasts: o.Lasts,
-		CreatedAt: o.CreatedAt, Secret: s.secret(c, o), Maker: o.Maker}
+		CreatedAt: o.CreatedAt, Secret: s.secret(c, o), Maker: o.Maker, Free: !o.Sale.IsZero()}
 	p := c.passes[o.Number]
 	if p != nil {
 		out.Cancelled = o.Cancelled || p.leaving()
 		out.Wallet, out.Detail = cmp.Or(p.moving(), p.owner()), cmp.Or(p.last().Detail, p.Detail)
 		out.NotMoved = p.last().Kind == move && p.last().State == Failed
 		if p.onPasskey() {
-			out.Passkey, out.MoveNonce = p.Passkey, moveNonce(c, p, time.Now().Unix())
+			out.Passkey, out.MoveNonce = o.credential(p), moveNonce(c, p, time.Now().Unix())
 		}
 	}
 	switch {
@@ -158,6 +162,7 @@ func (s *Service) Links(contract model.Address, by account.Maker, wanted ...NewO
 	if err := c.room("", len(fresh)); err != nil {
 		return nil, fault.Wrap(op, err)
 	}
+	defer s.notify() // the links get their part of the budget
 	for some := range slices.Chunk(fresh, ordersPerWrite) {
 		if err := s.commit(c, some...); err != nil {
 			return nil, fault.Wrap(op, err)

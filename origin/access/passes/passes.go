@@ -40,8 +40,9 @@ type Config struct {
 	Payers  map[model.ChainID]Payer
 	Chains  []model.ChainID // those with a payer, the preferred one first
 	Ledger  *sponsor.Ledger
-	Store   Store // collections and numbered gifts
-	Records Store // everything else, in the format compat.Passes
+	Limits  *sponsor.Limits // of free claims
+	Store   Store           // collections and numbered gifts
+	Records Store           // everything else, in the format compat.Passes
 	Labels  *Labels
 	Key     []byte                                      // derives links and token ids; it must never change
 	Tell    func(context.Context, ...model.Event) error // ignores an event whose key it has seen
@@ -60,6 +61,8 @@ type Service struct {
 	collections map[model.Address]*collection
 	factories   map[model.ChainID]State       // of passkey accounts, on the chains that need one
 	links       map[model.Hash]link           // by linkKey
+	buyers      map[model.Hash][]link         // by order.buyer
+	freeWaiting map[model.ChainID]int         // about how many free passes are on their way
 	queues      map[model.ChainID][]time.Time // when the claims that wait for a transaction were made, in order
 	changed     chan struct{}                 // closed and replaced when there is new work, or some is done
 	stepped     chan struct{}                 // the same, but only when some is done
@@ -91,8 +94,8 @@ func newCollection(c Collection) *collection {
 // New reads what is under way. The caller must run the Service and the Ledger.
 func New(cfg Config) (*Service, error) {
 	const op = "origin/access/passes.New"
-	if len(cfg.Chains) == 0 || len(cfg.Payers) != len(cfg.Chains) || cfg.Ledger == nil || cfg.Store == nil ||
-		cfg.Records == nil || len(cfg.Key) == 0 || cfg.Tell == nil || cfg.Log == nil {
+	if len(cfg.Chains) == 0 || len(cfg.Payers) != len(cfg.Chains) || cfg.Ledger == nil || cfg.Limits == nil ||
+		cfg.Store == nil || cfg.Records == nil || len(cfg.Key) == 0 || cfg.Tell == nil || cfg.Log == nil {
 		return nil, fault.New(op, fault.Invalid, "a field of Config is missing")
 	}
 	cfg.Log = cfg.Log.Named("passes")
@@ -102,7 +105,8 @@ func New(cfg Config) (*Service, error) {
 	}
 	s := &Service{cfg: cfg, collections: all, links: map[model.Hash]link{}, changed: make(chan struct{}),
 		factories: map[model.ChainID]State{}, startedAt: time.Now().UTC(), stepped: make(chan struct{}),
-		queues: map[model.ChainID][]time.Time{}, minterTurns: map[model.ChainID]turn{}}
+		queues: map[model.ChainID][]time.Time{}, minterTurns: map[model.ChainID]turn{},
+		buyers: map[model.Hash][]link{}, freeWaiting: map[model.ChainID]int{}}
 	for chain := range cfg.Payers {
 		s.minterTurns[chain] = newTurn()
 	}

@@ -20,6 +20,8 @@ type Payer interface {
 	PassCode(name, symbol string) []byte
 	SaleCode(pass model.Address, t Terms, now time.Time) ([]byte, error)
 	FactoryCode() []byte // of the factory of passkey accounts
+	// TicketCode returns the creation code of a contract that uses up one pass of a free sale.
+	TicketCode(sale, pass model.Address) []byte
 	AddressOf(salt model.Hash, code []byte) model.Address
 
 	// Deploy and SetMinter send nothing if that would change nothing.

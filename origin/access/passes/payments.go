@@ -32,6 +32,7 @@ type Wait struct {
 	Step     string // deploy, sell, gift, claim, renew, move or take_back
 	Contract model.Address
 	Detail   string // why it waits; empty if nothing has gone wrong
+	free     bool   // nobody has paid for its pass
 }
 
 // Payments returns the state of the payments on each chain, in the order of Chains. It asks no provider.
@@ -60,11 +61,12 @@ func (s *Service) Payments() []Payments {
 func (p *Payments) add(w Wait) {
 	p.Waiting++
 	p.Oldest = older(p.Oldest, w)
-	switch w.Step {
-	case takeBack:
+	isAwaited := w.Step == "claim" || w.Step == move || w.Step == renewal
+	switch {
+	case w.Step == takeBack:
 		p.Burns++
 		p.OldestBurn = older(p.OldestBurn, w)
-	case "claim", move, renewal:
+	case isAwaited && !w.free: // or strangers could raise an urgent alert
 		p.OldestBuyer = older(p.OldestBuyer, w)
 	}
 }
@@ -104,13 +106,13 @@ func (c *collection) eachWait(fn func(Wait)) {
 		switch {
 		case !p.State.open() || p.leaving():
 		case p.order != nil:
-			fn(Wait{Since: p.AskedAt, Step: "claim", Detail: p.Detail})
+			fn(Wait{Since: p.AskedAt, Step: "claim", Detail: p.Detail, free: p.free})
 		default:
 			fn(Wait{Since: p.AskedAt, Step: "gift", Detail: p.Detail})
 		}
 		for _, ch := range p.Changes {
 			if ch.State.open() {
-				fn(Wait{Since: ch.AskedAt, Step: ch.Kind, Detail: cmp.Or(ch.Detail, mintingDetail)})
+				fn(Wait{Since: ch.AskedAt, Step: ch.Kind, Detail: cmp.Or(ch.Detail, mintingDetail), free: p.free})
 			}
 		}
 	}
@@ -131,6 +133,9 @@ func (s *Service) expectedWait(l link) time.Duration {
 	}
 	// A round of transactions waits for the next block, and on fast chains for the provider's budget.
 	round, rounds := max(payer.BlockTime(), minRound), 1
+	if p.free { // each takes two transactions
+		return time.Duration(2+2*s.freeWaiting[c.Chain]/freeLane.width()) * round
+	}
 	if !c.busy[p.Number] {
 		ahead, _ := slices.BinarySearchFunc(s.queues[c.Chain], p.AskedAt, time.Time.Compare)
 		perRound := claimsLane.batches() * s.batchSize(c.Chain)

@@ -70,13 +70,17 @@ func (s *Service) keep(c *collection, r record) {
 	case *validity:
 		c.Lasts = r.Seconds
 	case *order:
+		var buyer model.Hash
 		if was := c.orders[r.Key]; was != nil {
+			buyer = was.buyer()
 			delete(s.links, linkKey(s.secret(c, was)))
 		}
 		r = put(c.orders, r.Key, r)
 		c.reserved[r.Number], s.links[linkKey(s.secret(c, r))] = r, link{c, r}
+		s.indexBuyer(link{c, r}, buyer)
 	case *pass:
 		r.order = c.reserved[r.Number]
+		r.free = r.order != nil && !r.order.Sale.IsZero()
 		put(c.passes, r.Number, r)
 		if r.Passkey != (passkey.Key{}) {
 			s.factories[c.Chain] = cmp.Or(s.factories[c.Chain], Waiting)

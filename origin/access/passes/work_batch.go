@@ -53,7 +53,7 @@ func (c *collection) wantsBatches() bool {
 }
 
 // fitsBatch reports whether a pass waits for nothing but its minting.
-func (p *pass) fitsBatch() bool { return p.State.open() && p.next() < 0 && !p.alone }
+func (p *pass) fitsBatch() bool { return p.State.open() && p.next() < 0 && !p.alone && !p.free }
 
 // batchSize returns how many passes a batch may have on a chain.
 func (s *Service) batchSize(chain model.ChainID) int {

@@ -74,6 +74,7 @@ func (a *attempt) awaitPayment(ctx context.Context) (event, error) {
 func (a *attempt) job(at phase) sponsor.Job {
 	ch := &a.state
 	job := sponsor.Job{Key: jobKey(a.c.Contract, a.p.Number) + "/" + strconv.Itoa(ch.Seq), Chain: a.c.Chain}
+	job.Free = a.p.free && ch.Kind == move // anybody can get a free pass, and move it again and again
 	if ch.Round > 0 {
 		job.Key += "/" + strconv.Itoa(ch.Round)
 	}

@@ -18,15 +18,16 @@ const (
 	contractsLane lane = iota
 	giftsLane
 	claimsLane
+	freeLane // the claims and moves of free passes, which have a smaller budget
 	changesLane
 	burnsLane // what no budget holds up: taking passes back, and the minting that follows a burn
 	lanes
 )
 
-// width returns how many steps of a lane run at once. Each waits for its block. Nobody is waiting for a gift, so
-// gifts take few of the slots in a node's pool.
+// width returns how many steps of a lane run at once. Each waits for its block. Nobody has paid for a gift or
+// a free pass, so they take few of the slots in a node's pool.
 func (l lane) width() int {
-	if l == giftsLane {
+	if l == giftsLane || l == freeLane {
 		return 16
 	}
 	return 64
@@ -140,11 +141,27 @@ func (s *Service) tasks(chain model.ChainID, l lane) (out []task, changed <-chan
 	if l == contractsLane && s.factories[chain] == Waiting {
 		out = append(out, task{run: func(ctx context.Context) result { return s.deployFactory(ctx, chain) }})
 	}
-	if l == claimsLane {
+	s.noteWaiting(chain, l, askedAt)
+	return out, s.changed
+}
+
+// noteWaiting keeps what requests need to know about a lane. askedAt has a time for each pass that no worker has. Needs
+// s.mu.
+func (s *Service) noteWaiting(chain model.ChainID, l lane, askedAt []time.Time) {
+	switch l {
+	case freeLane:
+		s.freeWaiting[chain] = len(askedAt)
+	case claimsLane:
 		slices.SortFunc(askedAt, time.Time.Compare)
 		s.queues[chain] = askedAt
+		links := len(askedAt)
+		for _, c := range s.collections {
+			if c.Chain == chain {
+				links += c.openLinks()
+			}
+		}
+		s.promiseToLinks(chain, links)
 	}
-	return out, s.changed
 }
 
 // tasksOfPasses returns the tasks for some waiting passes of a collection. Needs s.mu.
@@ -185,15 +202,23 @@ func (p *pass) lane() lane {
 	case i >= 0 && (p.leaving() || p.Changes[i].Phase == minting):
 		return burnsLane
 	case i >= 0 && p.Changes[i].Kind == move && p.Changes[i].Transaction == "":
-		return claimsLane // it may have to wait for their budget
+		return p.viewersLane() // it may have to wait for their budget
 	case i >= 0:
 		return changesLane
 	case !p.State.open():
 		return lanes
 	case p.order != nil:
-		return claimsLane
+		return p.viewersLane()
 	}
 	return giftsLane
+}
+
+// viewersLane returns the lane of what a viewer asks for.
+func (p *pass) viewersLane() lane {
+	if p.free {
+		return freeLane
+	}
+	return claimsLane
 }
 
 // advance takes the next step of one pass, or mints several. It skips passes that are busy or not due.

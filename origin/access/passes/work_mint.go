@@ -97,7 +97,13 @@ func (w work) noteSent(all ...*firstMint) func(transaction string) {
 
 // mintAlone mints a pass with a transaction of its own. It deals with whatever is unusual about the pass.
 func (w work) mintAlone(ctx context.Context, m *firstMint) {
-	job := sponsor.Job{Key: jobKey(w.c.Contract, m.Number), Chain: w.c.Chain}
+	if m.free && !m.Counted && !m.leaving() {
+		if err := w.countInSale(ctx, m); err != nil {
+			m.decide(model.Outcome{}, err)
+			return
+		}
+	}
+	job := sponsor.Job{Key: jobKey(w.c.Contract, m.Number), Chain: w.c.Chain, Free: m.free}
 	if m.order != nil {
 		job.Claim = job.Key
 	}
@@ -201,7 +207,7 @@ func (w work) eventOf(m *firstMint) (e passEvent, due bool) {
 	}
 	e = failure(key, "mint", m.err)
 	e.wallet = m.Wallet
-	return e, isFinal(m.err) && !m.Replaced && !errors.Is(m.err, errTakenBack)
+	return e, isFinal(m.err) && !m.Replaced && !errors.Is(m.err, errTakenBack) && !errors.Is(m.err, errSaleOver)
 }
 
 // giveAnother gives a pass with a derived id to a wallet whose number somebody else has minted, unless the supply
@@ -235,7 +241,7 @@ func (w work) updateGifts(all []*firstMint, do func(*pass, *firstMint)) bool {
 		was := w.c.passes[m.Number]
 		next := *was
 		do(&next, m)
-		if next.Gift != was.Gift || next.Block != was.Block || next.taken != was.taken {
+		if next.Gift != was.Gift || next.Block != was.Block || next.taken != was.taken || next.Counted != was.Counted {
 			changed = append(changed, &next)
 		}
 	}

@@ -68,6 +68,7 @@ func TestSecondAdminIsRetriedWithoutHoldingUpOtherWork(t *testing.T) {
 			t.Fatal(err)
 		}
 		s, err := passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{5: c}, Chains: []model.ChainID{5},
+			Limits: sponsor.NewLimits(2, 3),
 			Ledger: ledger, Key: []byte("key"), Tell: c.tell, Store: db, Records: db.records, Log: zap.NewNop(),
 			Admin: model.Address{0xad}})
 		if err != nil {

@@ -13,9 +13,14 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// claimsPct is the share of a day's budget that viewers' claims can use. The rest is left for the
-// team's deployments and gifts.
-const claimsPct = 75
+// Shares of a day's budget.
+const (
+	// claimsPct is what viewers' claims can use. The rest is left for the team's deployments and gifts.
+	claimsPct = 75
+	// freePct is the part of that which free claims can use. Anybody can make any number of wallets and passkeys, and a
+	// shop may make a link at any time.
+	freePct = 25
+)
 
 // ErrBudgetTooSmall means that one of the team's jobs would not fit tomorrow either, unless fees fall.
 var ErrBudgetTooSmall = errors.New("at today's fees this may cost more than the operator's daily budget: ask the operator to raise it")
@@ -32,14 +37,35 @@ type sum struct {
 type daySums struct {
 	all       sum
 	claims    sum // the part that is for viewers' claims
+	free      sum // the part of that which is for free claims
 	unlimited sum // the part that is for unlimited jobs
 }
 
 func (l *Ledger) sumsOf(chain model.ChainID, day string) daySums {
 	key, limit := day+"/"+strconv.FormatUint(uint64(chain), 10), l.cfg.Daily[chain]
-	share := new(big.Int).Mul(limit, big.NewInt(claimsPct))
-	share.Div(share, big.NewInt(100))
-	return daySums{all: sum{key, limit}, claims: sum{key + "/claims", share}, unlimited: sum{key: key + "/unlimited"}}
+	return daySums{all: sum{key, limit}, claims: sum{key + "/claims", percent(limit, claimsPct)},
+		free: sum{key + "/free", percent(limit, freePct)}, unlimited: sum{key: key + "/unlimited"}}
+}
+
+func percent(of *big.Int, pct int64) *big.Int {
+	out := new(big.Int).Mul(of, big.NewInt(pct))
+	return out.Div(out, big.NewInt(100))
+}
+
+// freeSums returns the sums that limit a free claim. They leave what is promised to claim links.
+func (l *Ledger) freeSums(chain model.ChainID, day daySums) []sum {
+	l.mu.Lock()
+	promised := cmp.Or(l.promised[chain], new(big.Int))
+	l.mu.Unlock()
+	less := func(s sum) sum { return sum{s.key, new(big.Int).Sub(s.limit, promised)} }
+	return []sum{less(day.all), less(day.claims), day.free}
+}
+
+// Promise keeps free claims from using so many wei of a chain's budget, because claim links may need them.
+func (l *Ledger) Promise(chain model.ChainID, wei *big.Int) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.promised[chain] = wei
 }
 
 // sums returns the sums that a record counts towards; none if it is nil.
@@ -49,6 +75,10 @@ func (l *Ledger) sums(r *record) []sum {
 	}
 	day := l.sumsOf(r.Chain, r.Day)
 	switch {
+	case r.Unlimited && r.Free:
+		return []sum{day.all, day.unlimited, day.free}
+	case r.Free:
+		return l.freeSums(r.Chain, day)
 	case r.Unlimited:
 		return []sum{day.all, day.unlimited}
 	case r.Claim != "":
@@ -76,18 +106,26 @@ type Budget struct {
 // Budget returns today's budget of a chain that the Ledger pays on. If the store fails, nothing is left for claims.
 func (l *Ledger) Budget(chain model.ChainID) Budget {
 	day := l.sumsOf(chain, today())
-	all, allErr := l.spent(day.all)
-	claims, claimsErr := l.spent(day.claims)
-	left := slices.MinFunc([]*big.Int{new(big.Int).Sub(day.all.limit, all), new(big.Int).Sub(day.claims.limit, claims)}, (*big.Int).Cmp)
-	if allErr != nil || claimsErr != nil || left.Sign() < 0 {
-		left.SetInt64(0)
-	}
-	return Budget{DailyLimit: day.all.limit, Spent: all, ClaimsShare: day.claims.limit, ClaimsLeft: left}
+	all, _ := l.spent(day.all) // left reports the error
+	return Budget{DailyLimit: day.all.limit, Spent: all, ClaimsShare: day.claims.limit, ClaimsLeft: l.left(day.all, day.claims)}
 }
 
-// leftForClaims reports whether viewers' claims have any budget left today.
-func (l *Ledger) leftForClaims(chain model.ChainID) bool {
-	return l.Budget(chain).ClaimsLeft.Sign() > 0
+// FreeLeft returns how many wei free claims can still use today.
+func (l *Ledger) FreeLeft(chain model.ChainID) *big.Int {
+	return l.left(l.freeSums(chain, l.sumsOf(chain, today()))...)
+}
+
+// left returns how much fits into all of some sums; nothing if the store fails.
+func (l *Ledger) left(sums ...sum) *big.Int {
+	rests := make([]*big.Int, len(sums))
+	for i, s := range sums {
+		spent, err := l.spent(s)
+		if err != nil || spent.Cmp(s.limit) > 0 {
+			return new(big.Int)
+		}
+		rests[i] = spent.Sub(s.limit, spent)
+	}
+	return slices.MinFunc(rests, (*big.Int).Cmp)
 }
 
 // rule is how a booking is checked against the day's budget.

@@ -35,9 +35,10 @@ type Ledger struct {
 	undone  func(key string) error
 	booking sync.Mutex // held while sums are read and written
 
-	mu      sync.Mutex                 // guards the rest, and the state of entries
-	open    map[string]*entry          // by the keys of their jobs
-	batches map[string]map[string]bool // the parts of the batches that may have a record, by their keys
+	mu       sync.Mutex                 // guards the rest, and the state of entries
+	open     map[string]*entry          // by the keys of their jobs
+	batches  map[string]map[string]bool // the parts of the batches that may have a record, by their keys
+	promised map[model.ChainID]*big.Int
 }
 
 // Job is something that is paid for once.
@@ -45,6 +46,8 @@ type Job struct {
 	Key   string // the same for every retry
 	Chain model.ChainID
 	Claim string // id of a viewer's claim; empty for the team's jobs
+	// Free marks a claim that anybody can ask for. It has a smaller share of the budget.
+	Free bool
 	// Unlimited lets the job exceed the daily budget. Its cost still counts.
 	Unlimited bool
 	// Parts makes the job a batch: it carries out the jobs with these keys. Its own key is used only once.
@@ -61,7 +64,7 @@ func NewLedger(cfg LedgerConfig) (*Ledger, error) {
 	}
 	cfg.Log = cfg.Log.Named("sponsor")
 	l := &Ledger{cfg: cfg, undone: func(string) error { return nil }, open: map[string]*entry{},
-		batches: map[string]map[string]bool{}}
+		batches: map[string]map[string]bool{}, promised: map[model.ChainID]*big.Int{}}
 	err := cfg.Store.Scan([]byte(recordPrefix), nil, func(key, value []byte) (bool, error) {
 		r, err := decode(value)
 		if err == nil && cfg.Chains[r.Chain] != nil { // the operator may have stopped paying on its chain
@@ -139,7 +142,7 @@ func (l *Ledger) find(key string) (*entry, error) {
 
 // resume hands a recorded payment to its sender.
 func (l *Ledger) resume(key string, r *record) (*entry, error) {
-	e := l.newEntry(Job{Key: key, Chain: r.Chain, Claim: r.Claim, Unlimited: r.Unlimited, Parts: r.Parts})
+	e := l.newEntry(Job{Key: key, Chain: r.Chain, Claim: r.Claim, Free: r.Free, Unlimited: r.Unlimited, Parts: r.Parts})
 	l.noteBatch(e.job)
 	e.publish(model.Outcome{State: model.PaymentPending}) // until the sender has confirmed what the record says
 	if err := l.cfg.Chains[r.Chain].Resume(r.Signed, e); err != nil {

@@ -38,7 +38,7 @@ func (e *entry) Signed(tx model.SignedTransaction) error {
 	if err != nil {
 		return err
 	}
-	next := record{Chain: e.job.Chain, Claim: e.job.Claim, Unlimited: e.job.Unlimited, Parts: e.job.Parts,
+	next := record{Chain: e.job.Chain, Claim: e.job.Claim, Free: e.job.Free, Unlimited: e.job.Unlimited, Parts: e.job.Parts,
 		SignedAt: time.Now().UTC(), Booked: new(big.Int)}
 	if was != nil {
 		next = *was

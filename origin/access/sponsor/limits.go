@@ -20,9 +20,9 @@ const (
 	failuresPerAddress = 100
 )
 
-// limits counts the claims of a day by wallet and by network address. They are in memory only, so that no
-// address is stored.
-type limits struct {
+// Limits counts the free claims of a day by wallet and by network address. They are in memory only, so that no
+// address is stored. Safe for concurrent use.
+type Limits struct {
 	perWallet, perAddress int
 
 	mu       sync.Mutex // guards the rest
@@ -32,13 +32,14 @@ type limits struct {
 	failures map[string]int
 }
 
-func newLimits(perWallet, perAddress int) *limits {
-	return &limits{perWallet: perWallet, perAddress: perAddress, counts: map[string]int{}}
+// NewLimits allows a wallet and a network address so many claims a day.
+func NewLimits(perWallet, perAddress int) *Limits {
+	return &Limits{perWallet: perWallet, perAddress: perAddress, counts: map[string]int{}}
 }
 
-// take counts a claim, or fails with TooMany.
-func (l *limits) take(w model.Wallet, address string) error {
-	const op = "origin/access/sponsor.take"
+// Take counts a claim, or fails with TooMany.
+func (l *Limits) Take(w model.Wallet, address string) error {
+	const op = "origin/access/sponsor.Take"
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if day := today(); day != l.day {
@@ -49,21 +50,21 @@ func (l *limits) take(w model.Wallet, address string) error {
 	}
 	switch {
 	case l.failures[w.String()] >= failuresPerWallet, l.failures[address] >= failuresPerAddress, len(l.failures) >= maxCounted:
-		return fault.New(op, fault.TooMany, "too many claims have failed: try again in %.0f minutes, or send the transaction yourself", failureWindow.Minutes())
+		return fault.New(op, fault.TooMany, "too many claims have failed: try again in %.0f minutes", failureWindow.Minutes())
 	case l.counts[w.String()] >= l.perWallet:
-		return fault.New(op, fault.TooMany, "this wallet has used its %d sponsored claims today: try again tomorrow, or send the transaction yourself", l.perWallet)
+		return fault.New(op, fault.TooMany, "this account has used its %d sponsored claims today: try again tomorrow", l.perWallet)
 	case l.counts[address] >= l.perAddress:
-		return fault.New(op, fault.TooMany, "your network has used its %d sponsored claims today: try again tomorrow, or send the transaction yourself", l.perAddress)
+		return fault.New(op, fault.TooMany, "your network has used its %d sponsored claims today: try again tomorrow", l.perAddress)
 	case len(l.counts) >= maxCounted:
-		return fault.New(op, fault.TooMany, "too many viewers have claimed today: try again tomorrow, or send the transaction yourself")
+		return fault.New(op, fault.TooMany, "too many viewers have claimed today: try again tomorrow")
 	}
 	l.counts[w.String()]++
 	l.counts[address]++
 	return nil
 }
 
-// fail moves a claim that cost nothing from the day's count to the failures.
-func (l *limits) fail(w model.Wallet, address string) {
+// Fail moves a claim that cost nothing from the day's count to the failures.
+func (l *Limits) Fail(w model.Wallet, address string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, k := range []string{w.String(), address} {

@@ -15,6 +15,7 @@ const recordPrefix = "payment/"
 type record struct {
 	Chain       model.ChainID `json:"chain"`
 	Claim       string        `json:"claim,omitempty"`
+	Free        bool          `json:"free,omitempty"`
 	Unlimited   bool          `json:"unlimited,omitempty"`
 	Parts       []string      `json:"parts,omitempty"` // of a batch
 	Day         string        `json:"day"`             // whose budget pays

@@ -56,15 +56,13 @@ type Videos interface {
 type Config struct {
 	Payers map[model.ChainID]Payer
 	Ledger *Ledger
-	// PerWallet and PerAddress are how many claims a wallet and a network address get in a day.
-	PerWallet, PerAddress int
+	Limits *Limits
 }
 
 // Sponsor pays for claims. Safe for concurrent use.
 type Sponsor struct {
 	cfg    Config
 	videos Videos
-	limits *limits
 	log    *zap.Logger
 	states *lru.Cache[string, model.ClaimStatus]
 	tasks  sync.WaitGroup
@@ -84,8 +82,8 @@ type claimant struct {
 // New makes a Sponsor. The caller must run it.
 func New(cfg Config, v Videos, log *zap.Logger) (*Sponsor, error) {
 	const op = "origin/access/sponsor.New"
-	if len(cfg.Payers) == 0 || cfg.PerWallet < 1 || cfg.PerAddress < 1 {
-		return nil, fault.New(op, fault.Invalid, "want at least one payer, and limits of at least 1")
+	if len(cfg.Payers) == 0 || cfg.Limits == nil {
+		return nil, fault.New(op, fault.Invalid, "want at least one payer, and limits")
 	}
 	for chain := range cfg.Payers {
 		if cfg.Ledger == nil || cfg.Ledger.cfg.Chains[chain] == nil {
@@ -96,8 +94,7 @@ func New(cfg Config, v Videos, log *zap.Logger) (*Sponsor, error) {
 	if err != nil {
 		return nil, fault.Wrap(op, err)
 	}
-	out := &Sponsor{cfg: cfg, videos: v, limits: newLimits(cfg.PerWallet, cfg.PerAddress),
-		log: log.Named("sponsor"), underWay: map[claimant]string{}, states: states}
+	out := &Sponsor{cfg: cfg, videos: v, log: log.Named("sponsor"), underWay: map[claimant]string{}, states: states}
 	out.life, out.end = context.WithCancel(context.Background())
 	return out, nil
 }
@@ -114,7 +111,7 @@ func (s *Sponsor) Run(ctx context.Context) error {
 // Chains lists the chains on which there is money left today.
 func (s *Sponsor) Chains() (out []model.ChainID) {
 	for chain := range s.cfg.Payers {
-		if s.cfg.Ledger.leftForClaims(chain) {
+		if s.cfg.Ledger.FreeLeft(chain).Sign() > 0 {
 			out = append(out, chain)
 		}
 	}
@@ -145,8 +142,8 @@ func (s *Sponsor) Claim(ctx context.Context, video model.VideoID, c model.Signed
 	if len(s.underWay) >= maxUnderWay {
 		return model.ClaimStatus{}, fault.New(op, fault.TooMany, "%d claims are pending: try again in a minute", maxUnderWay)
 	}
-	if err := s.limits.take(c.Wallet, c.Client); err != nil {
-		return model.ClaimStatus{}, fault.Wrap(op, err)
+	if err := s.cfg.Limits.Take(c.Wallet, c.Client); err != nil {
+		return model.ClaimStatus{}, fault.New(op, fault.TooMany, "%s, or send the transaction yourself", fault.Detail(err))
 	}
 	status := model.ClaimStatus{ID: newID(), State: model.ClaimWaiting}
 	s.underWay[claimant{c.SaleRef, c.Wallet}] = status.ID
@@ -177,7 +174,7 @@ func (s *Sponsor) carryOut(ctx context.Context, payer Payer, c model.SignedClaim
 	if err != nil {
 		status.State, status.Block, status.Detail = model.ClaimFailed, 0, fault.Public(err)
 		if costNothing(out) {
-			s.limits.fail(c.Wallet, c.Client)
+			s.cfg.Limits.Fail(c.Wallet, c.Client)
 		}
 	}
 	s.mu.Lock()
@@ -195,7 +192,7 @@ func (s *Sponsor) pay(ctx context.Context, payer Payer, c model.SignedClaim, id 
 		return model.Outcome{}, err
 	}
 	// A wallet can sign any number of claims for its next pass, but only one of them can succeed.
-	job := Job{Key: fmt.Sprintf("claim/%d/%s/%s/%d", c.Chain, c.Contract, c.Wallet, taken), Chain: c.Chain, Claim: id}
+	job := Job{Key: fmt.Sprintf("claim/%d/%s/%s/%d", c.Chain, c.Contract, c.Wallet, taken), Chain: c.Chain, Claim: id, Free: true}
 	return s.cfg.Ledger.Pay(ctx, job, sent, func(log model.PaymentLog) error { return payer.Claim(ctx, c, log) })
 }
 

@@ -3,6 +3,7 @@ package sponsor_test
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"math/big"
 	"strings"
 	"testing"
@@ -88,7 +89,7 @@ func newLedger(t *testing.T, w *fakes, store sponsor.Store, daily int64) *sponso
 
 func begin(t *testing.T, w *fakes, store sponsor.Store, daily int64, perWallet, perAddress int) *sponsor.Sponsor {
 	t.Helper()
-	s, err := sponsor.New(sponsor.Config{Payers: map[model.ChainID]sponsor.Payer{5: w}, Ledger: newLedger(t, w, store, daily), PerWallet: perWallet, PerAddress: perAddress}, w, zap.NewNop())
+	s, err := sponsor.New(sponsor.Config{Payers: map[model.ChainID]sponsor.Payer{5: w}, Ledger: newLedger(t, w, store, daily), Limits: sponsor.NewLimits(perWallet, perAddress)}, w, zap.NewNop())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -145,13 +146,13 @@ func TestTheBudgetOfADayIsNeverExceeded(t *testing.T) {
 	store := rows{}
 	synctest.Test(t, func(t *testing.T) {
 		w := &fakes{state: model.Sale{Price: "0", Open: true}}
-		s := begin(t, w, store, 27, 1, 100)
+		s := begin(t, w, store, 80, 1, 100)
 		for i := range byte(5) {
 			c, err := finish(t, s, i+1, "a")
 			if err != nil {
 				t.Fatal(err)
 			}
-			// Claims get 20 of the 27. Each may cost 10 and costs 4: after three, 12 are spent, and 8 are not enough for another.
+			// Free claims get 20 of the 80. Each may cost 10 and costs 4: after three, 12 are spent, and 8 are not enough for another.
 			if want := map[bool]model.ClaimState{true: model.ClaimDone, false: model.ClaimFailed}[i < 3]; c.State != want {
 				t.Errorf("claim %d: %+v, want %s", i+1, c, want)
 			}
@@ -159,7 +160,7 @@ func TestTheBudgetOfADayIsNeverExceeded(t *testing.T) {
 		if w.paid != 3 {
 			t.Errorf("paid %d times", w.paid)
 		}
-		if c, _ := finish(t, begin(t, w, store, 27, 1, 100), 9, "a"); c.State != model.ClaimFailed || !strings.Contains(c.Detail, "tomorrow") {
+		if c, _ := finish(t, begin(t, w, store, 80, 1, 100), 9, "a"); c.State != model.ClaimFailed || !strings.Contains(c.Detail, "tomorrow") {
 			t.Errorf("after a restart: %+v", c)
 		}
 		time.Sleep(24 * time.Hour)
@@ -223,7 +224,7 @@ func TestRejectedClaimsReturnTheirReservationAndHaveTheirOwnLimit(t *testing.T) 
 	store := rows{}
 	synctest.Test(t, func(t *testing.T) {
 		w := &fakes{state: model.Sale{Price: "0", Open: true}, reject: true}
-		s := begin(t, w, store, 20, 2, 10)
+		s := begin(t, w, store, 60, 2, 10)
 		failed := 0
 		for range 460 {
 			if c, err := finish(t, s, 1, "a"); err == nil && c.State == model.ClaimFailed {
@@ -254,7 +255,20 @@ func TestRejectedClaimsReturnTheirReservationAndHaveTheirOwnLimit(t *testing.T) 
 	})
 }
 
-func TestClaimsLeaveAQuarterOfTheBudgetToTheTeam(t *testing.T) {
+// payAll tries 30 jobs of a kind, and returns how many were paid for.
+func payAll(t *testing.T, l *sponsor.Ledger, w *fakes, kind string, job sponsor.Job) (paid int) {
+	for i := range 30 {
+		job.Key, job.Chain = fmt.Sprint(kind, i), 5
+		if _, err := l.Pay(t.Context(), job, func(string) {}, func(log model.PaymentLog) error {
+			return w.Claim(t.Context(), model.SignedClaim{}, log)
+		}); err == nil {
+			paid++
+		}
+	}
+	return paid
+}
+
+func TestFreeClaimsLeaveHalfOfTheBudgetToLinksAndAQuarterToTheTeam(t *testing.T) {
 	store := rows{}
 	synctest.Test(t, func(t *testing.T) {
 		w := &fakes{state: model.Sale{Price: "0", Open: true}}
@@ -262,19 +276,29 @@ func TestClaimsLeaveAQuarterOfTheBudgetToTheTeam(t *testing.T) {
 		for i := range byte(30) {
 			_, _ = finish(t, s, i+1, "a")
 		}
-		if store.spent() != 68 { // another reservation of 10 would exceed 75
-			t.Errorf("claims spent %d of 100", store.spent())
+		if store.spent() != 16 { // another reservation of 10 would exceed 25
+			t.Errorf("free claims spent %d of 100", store.spent())
 		}
-		l, gifts := newLedger(t, w, store, 100), 0
-		for i := range 30 {
-			if _, err := l.Pay(t.Context(), sponsor.Job{Key: string(rune('a' + i)), Chain: 5}, func(string) {}, func(log model.PaymentLog) error {
-				return w.Claim(t.Context(), model.SignedClaim{}, log)
-			}); err == nil {
-				gifts++
-			}
+		l := newLedger(t, w, store, 100)
+		if links := payAll(t, l, w, "link", sponsor.Job{Claim: "link"}); links != 13 || store.spent() != 68 {
+			t.Errorf("%d links, %d spent", links, store.spent())
 		}
-		if gifts != 6 || store.spent() != 92 {
+		if gifts := payAll(t, l, w, "gift", sponsor.Job{}); gifts != 6 || store.spent() != 92 {
 			t.Errorf("%d gifts, %d spent", gifts, store.spent())
+		}
+	})
+}
+
+func TestFreeClaimsLeaveWhatIsPromisedToLinks(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := &fakes{}
+		l := newLedger(t, w, rows{}, 100)
+		l.Promise(5, big.NewInt(60)) // of the 75 for all claims
+		if free := payAll(t, l, w, "free", sponsor.Job{Claim: "free", Free: true}); free != 2 || l.FreeLeft(5).Int64() != 7 {
+			t.Errorf("%d free claims were paid for, and %v wei are left for them", free, l.FreeLeft(5))
+		}
+		if links := payAll(t, l, w, "link", sponsor.Job{Claim: "link"}); links != 15 {
+			t.Errorf("%d links were paid for, want 15 at 4 wei each", links)
 		}
 	})
 }
@@ -293,8 +317,8 @@ func TestUnknownOutcomeKeepsItsReservationUntilItIsKnown(t *testing.T) {
 		}
 		final := mined
 		final.State = model.PaymentFinal
-		if err := cmp.Or(w.resumed[0].Changed(mined), w.resumed[0].Changed(final)); err != nil || store.spent() != 4 || len(store) != 2 {
-			t.Errorf("%d wei booked and %d rows left, want 4 and the two sums; %v", store.spent(), len(store), err)
+		if err := cmp.Or(w.resumed[0].Changed(mined), w.resumed[0].Changed(final)); err != nil || store.spent() != 4 || len(store) != 3 {
+			t.Errorf("%d wei booked and %d rows left, want 4 and the three sums; %v", store.spent(), len(store), err)
 		}
 	})
 }

@@ -2518,8 +2518,42 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Move a claimed pass from its passkey to a wallet */
+        /** Move a claimed pass from its passkey to a wallet or another passkey */
         post: operations["movePass"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/claims:readFree": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Look at a free pass that a passkey can get */
+        post: operations["readFreeOffer"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/claims:free": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Claim a free pass for a passkey */
+        post: operations["claimFreePass"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5607,6 +5641,20 @@ export interface components {
             move_nonce?: string;
             replaces?: boolean;
             not_moved?: boolean;
+            /** @description the passkey's id in base64url */
+            credential_id?: string;
+            /** @description the passkey cannot be synced */
+            device_bound?: boolean;
+            /** @description the viewer has ordered it from a free sale */
+            free?: boolean;
+            /** @description for an open link: a passkey with which the same email address has claimed before */
+            earlier_passkey?: {
+                passkey?: string;
+                /** @description the passkey's id in base64url */
+                credential_id?: string;
+                /** @description the passkey cannot be synced */
+                device_bound?: boolean;
+            };
         };
     };
     responses: {
@@ -10483,6 +10531,8 @@ export interface operations {
                     /** @description the fragment of the link */
                     secret: string;
                     picture?: boolean;
+                    /** @description a video to list first */
+                    video?: string;
                 };
             };
         };
@@ -10514,6 +10564,10 @@ export interface operations {
                     wallet?: string;
                     /** @description a P-256 public key in hex, instead of a wallet */
                     passkey?: string;
+                    /** @description the passkey's id in base64url */
+                    credential_id?: string;
+                    /** @description the passkey cannot be synced */
+                    device_bound?: boolean;
                 };
             };
         };
@@ -10542,11 +10596,17 @@ export interface operations {
                 "application/json": {
                     /** @description the fragment of the link */
                     secret: string;
-                    wallet: string;
+                    wallet?: string;
                     /** @description a recent `move_nonce` */
                     nonce: string;
                     /** @description of the passkey's account, made on this origin's page */
                     signature: string;
+                    /** @description a P-256 public key in hex, instead of a wallet */
+                    passkey?: string;
+                    /** @description the passkey's id in base64url */
+                    credential_id?: string;
+                    /** @description the passkey cannot be synced */
+                    device_bound?: boolean;
                 };
             };
         };
@@ -10558,6 +10618,83 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Claim"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    readFreeOffer: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description a published or announced video that offers the sale */
+                    video: string;
+                    /** @description the address of a sale of free passes */
+                    sale: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The pass. The answer is 409 if the sale is over, and 429 if today's budget for free claims is used up. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        pass_name: string;
+                        /** @description a JPEG in base64 */
+                        picture?: string;
+                        lasts_seconds?: number;
+                        passkey_domain?: string;
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    claimFreePass: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description a published or announced video that offers the sale */
+                    video: string;
+                    /** @description the address of a sale of free passes */
+                    sale: string;
+                    /** @description 16 to 128 random characters; a retry with the same ones gets the same link */
+                    request_id: string;
+                    /** @description a P-256 public key in hex */
+                    passkey: string;
+                    /** @description the passkey's id in base64url */
+                    credential_id?: string;
+                    /** @description the passkey cannot be synced */
+                    device_bound?: boolean;
+                };
+            };
+        };
+        responses: {
+            /** @description The pass is on its way. Follow it with `/v1/claims:read`. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description the fragment of the pass's link */
+                        secret: string;
+                    };
                 };
             };
             default: components["responses"]["Problem"];

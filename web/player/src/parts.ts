@@ -23,7 +23,8 @@ export interface SessionControl {
 /** What the other parts use of the Login. */
 export interface LoginControl {
   offer(): void;
-  isPasskey(account: string): boolean;
+  /** Whether the viewer has signed in with a passkey, or is expected to. */
+  readonly usesPasskey: boolean;
   walletOf(account: string): Promise<Wallet | undefined>;
 }
 

@@ -29,7 +29,12 @@ export type Ways =
   | 'apps' // on a phone: wallet apps that open the video
   | 'window' // of the edge, for a frame on another site
   | 'link' // the same as wallets, for the viewer's account at the site around the player
-  | 'passkey' // before any wallet
+  | 'passkey' // the viewer is known to have one
+  | 'passkey-failed' // the browser gave none
+  | 'either' // a passkey or a wallet: nothing is known about the viewer
+  | 'free' // a free pass, on a new passkey
+  | 'buy' // a wallet to buy a pass with, in a browser that has none
+  | 'elsewhere' // another browser, because this one has no passkeys
   | 'none';
 
 export interface Unsigned {
@@ -78,7 +83,7 @@ export const upcoming = 'upcoming';
 export const blank: Page = { phase: 'loading', ways: 'wallets', wallet: '', unsigned: undefined, reason: '', detail: '', satisfy: '', node: '', block: 0, receipt: undefined, refusal: undefined, transfer: undefined, cause: '', waits: false };
 
 export type Event =
-  | { type: 'signed-out' }
+  | { type: 'signed-out'; detail?: string } // the detail says why a passkey did not sign
   | { type: 'opening' }
   | { type: 'upcoming' }
   | { type: 'ways'; ways: Ways }
@@ -126,7 +131,7 @@ function withSession(p: Page, info: SessionInfo): Page {
 export function reduce(p: Page, e: Event): Page {
   switch (e.type) {
     case 'signed-out':
-      return { ...blank, phase: 'signed-out' };
+      return { ...blank, phase: 'signed-out', detail: e.detail ?? '' };
     case 'opening':
       return { ...blank, phase: 'opening', node: p.node, block: p.block };
     case 'upcoming':

@@ -9,7 +9,7 @@ function refused(refusal: Refusal, backend = '') {
   const session = { open: vi.fn() };
   const about = { facts: { offer: { sales: [sale] } } };
   const api = new Api('https://edge.test');
-  const parts = { id: 'v', api, host: { backend }, store: { now: { refusal } }, about, session };
+  const parts = { id: 'v', api, host: { backend }, store: { now: { refusal } }, about, session, login: {} };
   return { choices: passActions(parts as unknown as Parts), session };
 }
 

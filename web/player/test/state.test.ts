@@ -13,7 +13,7 @@ describe('the page', () => {
     expect(p.phase).toBe('active');
     p = reduce(p, { type: 'session', info: info('revoked', { reason: 'right-lost', detail: '0xa1 does not hold token 1' }) });
     expect(p.phase).toBe('revoked');
-    expect(textOf(p, { audience: 'For pass holders.', at: 75 })).toEqual({ title: 'You no longer hold the pass', text: 'For pass holders. Once this wallet may watch again, the video continues from 1:15.' });
+    expect(textOf(p, { audience: 'For pass holders.', at: 75 })).toEqual({ title: 'You no longer hold the pass', text: 'For pass holders. Once you may watch again, the video continues from 1:15.' });
     expect(reduce(p, { type: 'session', info: info('active') }).phase).toBe('active');
   });
 

@@ -27,6 +27,8 @@ export interface PublicSale {
   sold: number;
   ended: boolean;
   open: boolean;
+  /** The origin's page on which a passkey gets this free pass. Only a video's facts have it. */
+  passkey_url?: string;
 }
 
 /** Where anybody gets a pass. */
@@ -37,6 +39,7 @@ export interface Offer {
 
 /** A sale, and how this wallet gets a pass from it. */
 export interface SaleOffer extends PublicSale {
+  pass?: string; // the contract
   per_wallet: number;
   taken: number;
   coins_wei?: string;

@@ -1,13 +1,14 @@
 // What a viewer who was refused or cut off can do: get a free pass or one for sale, visit the creator's page, or use
 // another account.
-import type { Offer, SaleOffer } from '../api/api';
+import type { Offer, PublicSale, SaleOffer } from '../api/api';
 import type { Choice } from '../ui/choice';
 import { words } from '../api/errors';
 import { t } from '../lang';
 import { coinOf } from '../pass/coin';
-import { isFree, linkWords, saleWords } from '../pass/offertexts';
+import { isFree, linkWords, openSales, saleWords } from '../pass/offertexts';
 import type { Parts } from '../parts';
 import { WalletError } from '../signin/walleterror';
+import { freePasses } from '../signin/ways';
 
 /** The link to the creator's page, if there is one. */
 export function linkAction(link: Offer['link']): Choice[] {
@@ -17,21 +18,40 @@ export function linkAction(link: Offer['link']): Choice[] {
 /** The ways to a pass after a refusal, the most direct one first. */
 export function passActions(p: Parts): Choice[] {
   const { sales, link } = p.store.now.refusal ?? {};
-  if (!sales) return [...undescribedSale(p), ...linkAction(link)];
-  const open = sales.filter((s) => s.open).map((s, i) => ({ label: saleWords(s), action: i ? `get-pass:${i}` : 'get-pass', run: () => void getPass(p, s) }));
+  if (p.login.usesPasskey) return [...freePasses(p, (s) => hasPassLeft(p, s)), ...linkAction(link)]; // it cannot buy
+  if (!sales) return [...undescribedSales(p), ...linkAction(link)];
+  const open = sales.filter((s) => s.open).map((s, i) => {
+    const choice = { label: saleWords(s), action: i ? `get-pass:${i}` : 'get-pass' };
+    const isFrame = !!p.host.signIn; // wallets do not work there
+    return isFrame ? onWatchPage(p, choice) : { ...choice, run: () => void getPass(p, s) };
+  });
   return [...open, ...linkAction(link)];
 }
 
+/** Whether a free sale has a pass for a refused passkey. It may hold one already, such as a trial that has ended. */
+function hasPassLeft(p: Parts, { contract }: PublicSale): boolean {
+  const { sales, rules = [] } = p.store.now.refusal ?? {};
+  const sale = sales?.find((s) => s.contract === contract);
+  if (!sale) return !sales;
+  return sale.open && !rules.some((r) => r.contract === sale.pass && Number(r.held) >= sale.per_wallet);
+}
+
+const onWatchPage = (p: Parts, choice: Pick<Choice, 'label' | 'action'>): Choice => ({
+  ...choice,
+  href: p.api.url(`/watch/${encodeURIComponent(p.id)}`),
+  newTab: true,
+  run: () => undefined,
+});
+
 /**
- * The way to a sale that the refusal leaves out. A site's backend never describes sales, so its viewers buy on the
+ * The ways to the sales that a refusal leaves out. A site's backend never describes sales, so its viewers buy on the
  * watch page. An edge leaves them out if the chain was slow, and is asked again.
  */
-function undescribedSale(p: Parts): Choice[] {
-  const sale = p.about.facts?.offer?.sales?.find((s) => s.open);
-  if (!sale) return [];
-  const choice = { label: saleWords(sale), action: 'find-sale' };
-  if (!p.host.backend) return [{ ...choice, run: () => void p.session.open(false) }];
-  return [{ ...choice, href: p.api.url(`/watch/${encodeURIComponent(p.id)}`), newTab: true, run: () => undefined }];
+function undescribedSales(p: Parts): Choice[] {
+  return openSales(p.about.facts?.offer).map((s, i) => {
+    const choice = { label: saleWords(s), action: i ? `find-sale:${i}` : 'find-sale' };
+    return p.host.backend ? onWatchPage(p, choice) : { ...choice, run: () => void p.session.open(false) };
+  });
 }
 
 /** The video starts by itself when a pass arrives. Checking again helps if the server could not wait for that. */
@@ -45,7 +65,8 @@ export function cutOffActions(p: Parts): Choice[] {
     then();
   };
   const sale = { label: 'Get another pass', action: 'another-pass', run: leave(() => p.session.open(false)) }; // the refusal has the sale for this wallet
-  const [pass] = offer?.sales?.some((s) => s.open) ? [sale] : linkAction(offer?.link);
+  const isOnSale = p.login.usesPasskey ? freePasses(p).length > 0 : openSales(offer).length > 0;
+  const [pass] = isOnSale ? [sale] : linkAction(offer?.link);
   const account = { label: 'Try another account', action: 'another-account', run: leave(() => p.store.send({ type: 'signed-out' })) };
   return (pass ? [pass, account] : [account]).map((c, i) => ({ ...c, main: i === 0 }));
 }

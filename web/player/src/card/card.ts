@@ -51,37 +51,46 @@ export class Card {
     const refused = p.phase === 'denied' ? this.arrange(choices) : undefined;
     this.teaser.replaceChildren(...(p.phase === 'signed-out' ? teaser(this.parts) : []));
 
-    if (refused) this.panels?.refused(p, needs, refused.more);
-    else if (cutOff) this.panels?.cutOff(p, needs);
+    const passkey = this.parts.login.usesPasskey;
+    if (refused) this.panels?.refused(p, needs, refused.more, passkey);
+    else if (cutOff) this.panels?.cutOff(p, needs, passkey);
     else this.panels?.clear();
 
     const folded = !this.panels && !isTV();
     const rules = folded ? requirements(p) : [];
     this.rules.replaceChildren(...(rules.length > 1 ? rules : [])); // the heading says it all for a single one
-    fold(this.more, t('More options'), folded && refused ? [row(Object.values(refused.more).flat())] : []);
+    const isSigningIn = p.phase === 'signed-out' || p.phase === 'unanswered';
+    const offered = p.phase === 'signed-out' ? signInChoices(choices, this.watchPage) : choices;
+    const otherWays = isSigningIn && !isTV() ? offered.filter((c) => c.folded) : [];
+    if (otherWays.length > 0) fold(this.more, t('Other ways to sign in'), [row(otherWays)]);
+    else fold(this.more, t('More options'), folded && refused ? [row(Object.values(refused.more).flat())] : []);
     fold(
       this.proof,
       t('Details'),
-      folded && (refused || cutOff) ? [make('dl', {}, ...rowsOf(proofRows(p, needs))), row(saveAction(p))] : [],
+      folded && (refused || cutOff)
+        ? [make('dl', {}, ...rowsOf(proofRows(p, needs, passkey))), row(saveAction(p))]
+        : [],
     );
 
-    let shown = choices;
+    let shown = offered.filter((c) => !otherWays.includes(c));
     if (refused)
       shown = [...refused.main, ...(isTV() ? Object.values(refused.more).flat() : [])]; // a remote control cannot unfold
     else if (cutOff) shown = cutOffActions(this.parts);
-    else if (p.phase === 'signed-out') shown = signInChoices(choices, this.watchPage);
-    const passkey = !!p.refusal?.wallet && this.parts.login.isPasskey(p.refusal.wallet);
-    return { ...textOf(p, { audience, at: this.at, passkey, ...(needs && { needs }) }), choices: shown };
+    const freePass = !!refused?.main[0]?.action.startsWith('free-pass');
+    return { ...textOf(p, { audience, at: this.at, passkey, freePass, ...(needs && { needs }) }), choices: shown };
   }
 
-  /** Picks the one button of a refusal: a way to a pass, or else another account. */
+  /** Picks the main button of a refusal: a way to a pass, or else another account. Further sales stand beside it. */
   private arrange(signIn: Choice[]): { main: Choice[]; more: MoreChoices } {
     const passes = passActions(this.parts);
     const accounts = signIn.map((c) => ({ ...c, main: false }));
-    const first = this.parts.store.now.refusal?.pending ? undefined : (passes.shift() ?? accounts.shift());
+    const check = [checkAgain(this.parts)];
+    if (this.parts.store.now.refusal?.pending) return { main: [], more: { passes, accounts, check } };
+    const first = passes.shift() ?? accounts.shift();
+    const isSale = (c: Choice): boolean => c.action !== 'offer';
     return {
-      main: first ? [{ ...first, main: true }] : [],
-      more: { passes, accounts, check: [checkAgain(this.parts)] },
+      main: first ? [{ ...first, main: true }, ...passes.filter(isSale)] : [],
+      more: { passes: passes.filter((c) => !isSale(c)), accounts, check },
     };
   }
 }

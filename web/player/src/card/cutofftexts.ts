@@ -15,13 +15,18 @@ export interface Context {
   at?: number;
   /** Whether the viewer has signed in with a passkey. */
   passkey?: boolean;
+  /** Whether that passkey is offered a free pass. */
+  freePass?: boolean;
 }
 
 /** Whether the pass was destroyed, which is how its issuer takes it back. */
 export const isBurnt = (transfer: Transfer | undefined): boolean =>
   !!transfer?.token_id && /^(0x0+)?$/.test(transfer.to);
 
-export function revokedText(p: Page, { audience = '', needs, at = 0 }: Context): { title: string; text: string } {
+export function revokedText(
+  p: Page,
+  { audience = '', needs, at = 0, passkey }: Context,
+): { title: string; text: string } {
   if (p.reason === offSite)
     return {
       title: t('This site may no longer show the video'),
@@ -29,12 +34,13 @@ export function revokedText(p: Page, { audience = '', needs, at = 0 }: Context):
     };
   const position = { position: clock(at) };
   const again = p.waits
-    ? t('Once this wallet may watch again, the video starts here by itself.')
-    : t('Once this wallet may watch again, the video continues from {position}.', position);
+    ? t('Once you may watch again, the video starts here by itself.')
+    : t('Once you may watch again, the video continues from {position}.', position);
+  const unmet = passkey ? t('This passkey does not meet the new rule.') : t('This wallet does not meet the new rule.');
   if (p.reason === gateChanged)
     return {
       title: t('The creator changed who may watch'),
-      text: together(t('This wallet does not meet the new rule.'), audience, again),
+      text: together(unmet, audience, again),
     };
   if (isBurnt(p.transfer))
     return {

@@ -26,7 +26,9 @@ const buttons = (choices: Choice[]): HTMLElement =>
 export class Panels {
   private readonly below = make('div', { id: 'why', class: 'stopped' });
   private readonly beside = make('div', { id: 'what-now', class: 'stopped' });
-  private readonly details = make('details'); // stays open when the panels are drawn again
+  // These stay open when the panels are drawn again.
+  private readonly details = make('details');
+  private readonly otherWays = make('details');
 
   constructor() {
     addStyle(document, css);
@@ -38,27 +40,36 @@ export class Panels {
     this.show([], []);
   }
 
-  refused(p: Page, needs: Needs | undefined, { passes, accounts, check }: MoreChoices): void {
+  refused(p: Page, needs: Needs | undefined, { passes, accounts, check }: MoreChoices, passkey: boolean): void {
+    const holder = passkey ? t('What this passkey holds') : t('What this wallet holds');
     const holds = panel(
-      p.refusal?.rules ? t('What this wallet holds') : t('The proof'),
+      p.refusal?.rules ? holder : t('The proof'),
       make('ul', { id: 'holds' }, ...requirements(p)),
       buttons([...check, ...saveAction(p)]),
-      this.detailsOf(p, needs),
+      this.detailsOf(p, needs, passkey),
     );
     const beside = [];
     if (passes.length > 0) beside.push(panel(t('Other ways to get a pass'), buttons(passes)));
-    if (accounts.length > 0)
-      beside.push(
-        panel(
-          t('Is it in another account?'),
-          hint(t('Many people keep their passes apart. Switch the account in your wallet, or choose another wallet.')),
-          buttons(accounts),
-        ),
-      );
+    if (accounts.length > 0) beside.push(this.otherAccounts(accounts, passkey));
     this.show([holds], beside);
   }
 
-  cutOff(p: Page, needs: Needs | undefined): void {
+  private otherAccounts(accounts: Choice[], passkey: boolean): HTMLElement {
+    const title = t('Is it in another account?');
+    if (!passkey) {
+      const advice = t(
+        'Many people keep their passes apart. Switch the account in your wallet, or choose another wallet.',
+      );
+      return panel(title, hint(advice), buttons(accounts));
+    }
+    this.otherWays.replaceChildren(
+      make('summary', {}, t('Other ways to sign in')),
+      buttons(accounts.filter((c) => c.folded)),
+    );
+    return panel(title, buttons(accounts.filter((c) => !c.folded)), this.otherWays);
+  }
+
+  cutOff(p: Page, needs: Needs | undefined, passkey: boolean): void {
     const { receipt, transfer } = p;
     const stopped = p.waits ? undefined : transfer;
     const facts = rowsOf([
@@ -77,7 +88,7 @@ export class Panels {
       hint(t('The server signed this decision. Anybody can check it, even years from now.')),
       make('dl', {}, ...facts),
       buttons(saveAction(p)),
-      this.detailsOf(p, needs),
+      this.detailsOf(p, needs, passkey),
     );
     const beside = [
       panel(
@@ -96,8 +107,11 @@ export class Panels {
     this.show([proof], transfer && !isBurnt(transfer) ? beside : []);
   }
 
-  private detailsOf(p: Page, needs: Needs | undefined): HTMLElement {
-    this.details.replaceChildren(make('summary', {}, t('Details')), make('dl', {}, ...rowsOf(proofRows(p, needs))));
+  private detailsOf(p: Page, needs: Needs | undefined, passkey: boolean): HTMLElement {
+    this.details.replaceChildren(
+      make('summary', {}, t('Details')),
+      make('dl', {}, ...rowsOf(proofRows(p, needs, passkey))),
+    );
     return this.details;
   }
 

@@ -19,10 +19,14 @@ export const contractRows = (needs: Needs | undefined): Row[] =>
   leavesOf(needs).map((n) => [n.name || t('Contract'), `${n.contract} (${chainName(n.chain)})`]);
 
 /** What goes under Details. */
-export function proofRows({ receipt, refusal, transfer, cause }: Page, needs: Needs | undefined): Row[] {
+export function proofRows(
+  { receipt, refusal, transfer, cause }: Page,
+  needs: Needs | undefined,
+  passkey: boolean,
+): Row[] {
   const block = transfer?.block_number ?? refusal?.block_number ?? receipt?.block_number;
   return [
-    [t('Wallet'), refusal?.wallet ?? receipt?.wallet],
+    [passkey ? t('Account') : t('Wallet'), refusal?.wallet ?? receipt?.wallet],
     [t('Sent to'), transfer?.to],
     ...contractRows(needs),
     [t('Block'), block ? `${block} (${chainName(transfer?.chain ?? receipt?.chain_id)})` : ''],

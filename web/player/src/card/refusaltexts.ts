@@ -5,6 +5,7 @@ import { isFree, units } from '../pass/offertexts';
 import { type Needs, shortId } from '../pass/rule';
 import { notClaimed, type Page } from '../state';
 import { together } from '../text/words';
+import type { Context } from './cutofftexts';
 
 /** Completes a refusal by a list of wallets. The edge describes only rules for which a watcher reads a chain. */
 export function withListRule(p: Page, needs: Needs | undefined): Page {
@@ -12,17 +13,20 @@ export function withListRule(p: Page, needs: Needs | undefined): Page {
   return { ...p, refusal: { ...p.refusal, rules: [{ rule: 'allow', enough: false }] } };
 }
 
-/** Why the gate refuses this wallet, and what the viewer can do now. `audience` is the sentence about who may watch. */
-export function deniedText(p: Page, audience: string, passkey = false): { title: string; text: string } {
+/** Why the gate refuses this wallet, and what the viewer can do now. */
+export function deniedText(p: Page, { audience = '', passkey, freePass }: Context): { title: string; text: string } {
   const { pending, sales = [], rules = [] } = p.refusal ?? {};
   if (pending) return { title: refusedTitle(p.refusal), text: t('The video starts by itself once the pass is confirmed.') };
   const open = sales.find((s) => s.open);
   if (p.reason === notClaimed && p.detail) return { title: t('You did not get the pass'), text: p.detail };
-  if (open) return { title: refusedTitle(p.refusal), text: offer(open) };
-  if (passkey && !onlyList(rules)) {
+  if (passkey) {
+    const title = t('This passkey has no valid pass for this video');
+    if (freePass) return { title, text: audience };
+    const noSale = open && !isFree(open) ? t('A passkey cannot pay for one.') : '';
     const next = t('If you have a claim link, open it. Otherwise, ask whoever gives out the passes.');
-    return { title: t('This passkey has no valid pass for this video'), text: together(audience, next) };
+    return { title, text: together(audience, noSale, next) };
   }
+  if (open) return { title: refusedTitle(p.refusal), text: offer(open) };
   const text = together(audience, onlyList(rules) ? t('Ask the creator to add this wallet, or try another account.') : t('Once this wallet has what is needed, the video starts by itself.'));
   const gone = sales.find((s) => !s.ended && s.sold >= s.supply);
   if (gone) return { title: isFree(gone) ? t('The free passes are gone') : t('The passes are sold out'), text };
@@ -66,7 +70,7 @@ export function ruleText(r: Requirement): { has: string; note: string } {
   const renting = r.rule === 'erc4907_user'; // the user of a token does not hold it
   const has = held === undefined || renting ? name : held === 0n ? t('No {name}', { name }) : `${units(held, r.decimals)} ${coins ? '' : '× '}${name}`;
   if (r.enough) return { has, note: t('Good.') };
-  if (renting) return { has, note: t('It must be rented to this wallet.') };
+  if (renting) return { has, note: t('It must be rented to you.') };
   if (isTimed(r) && held) return { has, note: t('It is not valid at the moment.') };
   const needed = BigInt(r.needed ?? '1');
   if (r.token_ids?.length && needed === 1n) return { has, note: t('Needed: no. {ids}.', { ids: new Intl.ListFormat(spoken(), { type: 'disjunction' }).format(r.token_ids.map(shortId)) }) };

@@ -14,7 +14,7 @@ export function textOf(p: Page, known: Context = {}): { title: string; text: str
     case 'signed-out':
       return signInText(p);
     case 'opening':
-      return { title: t('One moment'), text: p.ways === 'passkey' ? '' : t('Checking your wallet.') };
+      return { title: t('One moment'), text: '' };
     case 'asking':
       if (!p.wallet) return { title: t('Sign in in the window that has opened'), text: t('It closes by itself, and the video starts here.') };
       return { title: t('Your wallet has a question for you'), text: t('Answer it in {wallet}. Its window may be behind this one.', { wallet: p.wallet }) };
@@ -23,7 +23,7 @@ export function textOf(p: Page, known: Context = {}): { title: string; text: str
     case 'signing':
       return { title: t('Waiting for signatures'), text: p.detail };
     case 'unanswered':
-      return { title: t('Waiting for the server'), text: t('The server has not yet confirmed that you may watch. The video starts by itself when it does. You can also sign in with a wallet.') };
+      return { title: t('Waiting for the server'), text: t('The server has not yet confirmed that you may watch. The video starts by itself when it does. You can also sign in.') };
     case 'active':
     case 'pairing': // code.ts shows the code and what to do
       return { title: '', text: '' };
@@ -36,7 +36,7 @@ export function textOf(p: Page, known: Context = {}): { title: string; text: str
         ? { title: t('Your wallet has a question for you'), text: t('Answer it in {wallet}. Its window may be behind this one.', { wallet: p.wallet }) }
         : { title: t('Your pass is on its way'), text: p.detail || t('It takes one or two blocks of the chain. Then the video starts by itself.') };
     case 'denied':
-      return deniedText(p, known.audience ?? '', known.passkey);
+      return deniedText(p, known);
     case 'full':
       return { title: t('All seats of your pass are taken'), text: together(t('Another viewer is using it.'), t('Stop watching elsewhere, or wait until another viewer stops.'), t('The video then starts by itself.')) };
     case 'expired':
@@ -52,7 +52,7 @@ export function textOf(p: Page, known: Context = {}): { title: string; text: str
 }
 
 /** What to do without a login, which depends on the wallets that the browser has. */
-function signInText({ wallet, ways }: Page): { title: string; text: string } {
+function signInText({ wallet, ways, detail }: Page): { title: string; text: string } {
   if (wallet) return { title: t('{wallet} is opening', { wallet }), text: t('Sign in there, and the video starts there. If the app does not open, copy the link and paste it into the browser inside {wallet}.', { wallet }) };
   switch (ways) {
     case 'wallets':
@@ -64,6 +64,16 @@ function signInText({ wallet, ways }: Page): { title: string; text: string } {
     case 'window':
       return { title: t('Sign in to watch'), text: t('A window opens in which you sign in. It closes by itself.') };
     case 'passkey':
+      return { title: t('Sign in to watch'), text: t('Your passkey asks for your fingerprint, face or screen lock.') };
+    case 'passkey-failed':
+      return { title: t('Sign in to watch'), text: detail };
+    case 'free':
+      return { title: t('Get a free pass to watch'), text: t('A passkey signs you in with your fingerprint, face or screen lock. You need no password or app.') };
+    case 'buy':
+      return { title: t('Get a pass to watch'), text: t('You need a wallet to get one here. If you already have a pass, sign in.') };
+    case 'elsewhere':
+      return { title: t('Open in Safari or Chrome'), text: t('Passkeys do not work in this browser. Copy the link, and paste it into Safari or Chrome.') };
+    case 'either':
       return { title: t('Sign in to watch'), text: t('Use the passkey or the wallet that has your pass. On a new device, your passkey asks twice.') };
     case 'none':
       return { title: t('This browser has no wallet'), text: t('A wallet is an app or a browser extension that holds your passes. Yours may be on your phone or in another browser.') };

@@ -1,7 +1,7 @@
 // The ways to name the wallet that gets a pass.
 import { t } from '../lang';
 import { discover, injected, type Wallet } from '../signin/wallets';
-import { button, type Choice } from '../ui/choice';
+import type { Choice } from '../ui/choice';
 import { make } from '../ui/dom';
 
 /** Gets a function that asks for the wallet's address. */
@@ -28,9 +28,6 @@ export function walletChoices(label: (wallet: string) => string, chosen: Chosen)
     run: () => chosen(() => w.address()),
   }));
 }
-
-export const choices = (all: Choice[]): HTMLElement =>
-  make('div', { class: 'choices' }, ...all.map((c, i) => button({ main: i === 0, ...c })));
 
 // One element for the whole visit, so that an error does not delete what was typed.
 const input = make('input', {

@@ -1,22 +1,31 @@
 // What the origin says about a claim link. Its secret is the fragment, which browsers send to no server.
 import { Api } from '../api/api';
+import type { Passkey } from '../passkey/known';
 
-export interface Claim {
+/** A passkey as the origin knows it. */
+export interface Credential {
+  /** The public key. */
+  passkey?: `0x${string}`;
+  credential_id?: string | undefined;
+  device_bound?: boolean | undefined;
+}
+
+/** A link. Its credential is that of the passkey that has the pass. */
+export interface Claim extends Credential {
   pass_name: string;
   /** A JPEG in base64. */
   picture?: string;
-  chain: number;
-  contract: string;
-  token_id: string;
   lasts_seconds?: number;
   state: 'open' | 'ended' | 'claiming' | 'claimed' | 'failed' | 'cancelled';
+  /** It is from a free sale, and nobody has sent it to the viewer. */
+  free?: boolean;
   delayed?: boolean;
   /** About how long until the pass arrives, if the origin knows. */
   wait_seconds?: number;
   wallet?: string;
   passkey_domain?: string;
-  /** The public key of the passkey that has the pass. */
-  passkey?: `0x${string}`;
+  /** One with which the same email address has claimed before. */
+  earlier_passkey?: Credential;
   move_nonce?: string;
   /** The link replaces a lost passkey or wallet. */
   replaces?: boolean;
@@ -24,13 +33,30 @@ export interface Claim {
   videos: { title: string; url: string }[];
 }
 
+/** Runs what a button does, and shows the result. */
+export type Act = (what: () => Promise<Claim>) => void;
+
+export const passkeyOf = (c: Credential | undefined): Passkey | undefined =>
+  c?.passkey && { key: c.passkey, id: c.credential_id, deviceBound: c.device_bound };
+
+export const credentialOf = (p: Passkey): Credential => ({
+  passkey: p.key,
+  credential_id: p.id,
+  device_bound: p.deviceBound,
+});
+
 const api = new Api();
-
-/** Without what mail programs and people append to a link. */
-export const secret = /[a-z2-7]*/.exec(location.hash.slice(1).toLowerCase())?.[0] ?? '';
-
 const within = 20_000; // ms; the origin waits for the transaction
 
 /** Calls /v1/claims or one of its verbs. */
-export const ask = <T = Claim>(verb: string, body: object = {}): Promise<T> =>
-  api.call('POST', `/v1/claims${verb}`, { secret, ...body }, within);
+export const call = <T>(verb: string, body: object): Promise<T> => api.call('POST', `/v1/claims${verb}`, body, within);
+
+/** Without what mail programs and people append to a link. */
+export const secret = (): string => /[a-z2-7]*/.exec(location.hash.slice(1).toLowerCase())?.[0] ?? '';
+
+/** The video that the viewer came from, if any. */
+export const video = new URLSearchParams(location.search).get('video') ?? '';
+
+/** Makes a request about the link. */
+export const ask = (verb: string, body: object = {}): Promise<Claim> =>
+  call(verb, { secret: secret(), ...(video && { video }), ...body });

@@ -7,6 +7,7 @@ import { type PairingRequest, approve, decline, message, type } from './requests
 import { type Choice, button } from '../ui/choice';
 import { t, translate, translated } from '../lang';
 import { keep, showScreens } from './screens';
+import { expected } from '../passkey/known';
 import { passkeyDomain, signWithPasskey } from '../passkey/way';
 import { audienceText } from '../pass/rule';
 import { short } from '../text/short';
@@ -90,20 +91,20 @@ async function look(code: string): Promise<void> {
 }
 
 /** The second step: says which screen asks for which video, and offers the wallets. */
-function ask(code: string, asked: PairingRequest, video: VideoFacts): void {
-  showing = () => ask(code, asked, video);
+function ask(code: string, asked: PairingRequest, video: VideoFacts, allWays = false): void {
+  showing = () => ask(code, asked, video, allWays);
   const { screen, site } = asked;
   const row = (name: string, value: string, other = false): Node[] => [make('dt', {}, name), make('dd', other ? { class: 'other' } : {}, value)];
   const facts = make('dl', { class: 'facts' }, ...row(say.screen, deviceText(screen.agent, screen.country)), ...row(say.network, screen.same_network ? say.sameNetwork : say.otherNetwork, !screen.same_network), ...row(say.site, site));
   const demo = (w: Wallet): boolean => !w.asks;
-  const sign: Choice[] = wallets.map((w, i) => ({ label: demo(w) ? say.signAs(w.name) : say.sign(w.name), action: `wallet:${w.id}`, icon: w.icon, main: i === 0, run: () => void signWith(w, code, asked, video) }));
+  const sign: Choice[] = wallets.map((w) => ({ label: demo(w) ? say.signAs(w.name) : say.sign(w.name), action: `wallet:${w.id}`, icon: w.icon, run: () => void signWith(w, code, asked, video) }));
   const domain = passkeyDomain(location.origin, video.passkey_domain);
-  if (domain) {
-    const run = (): void => void withPasskey(domain, code, asked, video);
-    sign.push({ label: 'Allow with a passkey', action: 'passkey', main: sign.length === 0, run });
-  }
+  const passkey: Choice[] = domain ? [{ label: 'Allow with a passkey', action: 'passkey', run: () => void withPasskey(domain, code, asked, video) }] : [];
   const apps = wallets.every((w) => w.id === 'walletconnect') ? [{ label: say.other, action: 'apps', run: withoutWallet }] : [];
-  show(say.ask, '', [...sign, ...apps, { label: say.decline, action: 'decline', run: () => void refuse(code) }], '', make('h2', {}, video.title), make('p', { class: 'soft' }, audienceText(video.gate)), facts, make('p', { class: 'notice' }, say.warning));
+  const others = { label: 'Other ways to sign in', action: 'other-ways', run: () => ask(code, asked, video, true) };
+  const isPasskeyAlone = passkey.length > 0 && !!expected() && !allWays;
+  const ways = (isPasskeyAlone ? [...passkey, others] : [...sign, ...passkey, ...apps]).map((c, i) => ({ ...c, main: i === 0 && c.action !== 'apps' }));
+  show(say.ask, '', [...ways, { label: say.decline, action: 'decline', run: () => void refuse(code) }], '', make('h2', {}, video.title), make('p', { class: 'soft' }, audienceText(video.gate)), facts, make('p', { class: 'notice' }, say.warning));
 }
 
 async function refuse(code: string): Promise<void> {

@@ -32,7 +32,7 @@ export const linkTexts = /* @__PURE__ */ speaking({
   refused: 'This wallet may not watch',
   failed: 'That did not work',
   done: 'The video starts on the other screen',
-  doneText: 'It can play this one video and has no access to your wallet. You can stop it here at any time.',
+  doneText: 'It can play this one video and do nothing else. You can stop it here at any time.',
   declined: 'Nothing was opened',
   declinedText: 'The screen knows that you declined. If somebody sent you the code, do not answer them.',
   playing: 'Screens that you opened',

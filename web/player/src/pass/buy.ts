@@ -14,7 +14,6 @@ const askFor = 360_000; // ms: longer than the server tries
 
 /** Returns when the pass has arrived, or the viewer has moved on. */
 export async function buy(p: Parts, sale: SaleOffer, account: string): Promise<void> {
-  if (p.login.isPasskey(account)) throw new Error(t('A passkey gets passes only through claim links. To get one here, sign in with a wallet.'));
   const wallet = await p.login.walletOf(account);
   if (!wallet?.request) throw new Error(t('This needs the wallet that you signed in with. Open the page in a browser that has it.'));
   const broke = sale.coins_wei === '0';

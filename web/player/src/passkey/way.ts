@@ -1,7 +1,11 @@
 // A passkey as a way to sign in.
 import { t } from '../lang';
-import type { Signed } from './authenticator';
-import { known, worksAt } from './known';
+import { anyPasskey, known, worksAt } from './known';
+
+interface Signed {
+  address: string;
+  signature: string;
+}
 
 type MessageFor = (address: string) => Promise<string>;
 
@@ -14,6 +18,7 @@ export function passkeyDomain(edge: string, offered = known()?.domain): string |
 export async function signWithPasskey<T extends { message: string }>(
   at: { domain: string; edge: string; video: string },
   issue: (address: string) => Promise<T>,
+  hint = anyPasskey(),
 ): Promise<Signed & { issued: T }> {
   const all = new Map<string, T>();
   const messageFor: MessageFor = async (address) => {
@@ -23,7 +28,7 @@ export async function signWithPasskey<T extends { message: string }>(
   };
   const signed =
     at.edge === location.origin
-      ? await (await import('./authenticator')).sign(at.domain, messageFor)
+      ? await (await import('./authenticator')).sign(at.domain, messageFor, hint)
       : await inWindow(at.edge, at.video, messageFor);
   return { ...signed, issued: all.get(signed.address) as T };
 }

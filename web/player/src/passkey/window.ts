@@ -6,7 +6,8 @@ import { t, translated } from '../lang';
 import { blank } from '../state';
 import type { Screen } from '../ui/screen';
 import { sign } from './authenticator';
-import { worksAt } from './known';
+import { PasskeyError } from './error';
+import { anyPasskey, worksAt } from './known';
 import { passkeyDomain } from './way';
 
 const answerWithin = 30_000; // ms
@@ -30,10 +31,10 @@ export async function signFor(origin: string, video: string, screen: Screen): Pr
     const domain = passkeyDomain(location.origin, (await new Api().video(video)).passkey_domain);
     // A message names no scheme, so a page over HTTP with an edge's name would get a login for that edge.
     const spoofable = site.protocol !== 'https:' && domain !== 'localhost' && worksAt(origin, domain ?? '');
-    if (!domain || spoofable) throw new Error(t('No passkey was used. Try again, or use a wallet.'));
+    if (!domain || spoofable) throw new PasskeyError('SecurityError');
     const run = (): void =>
-      void sign(domain, (address) => messageFrom(site, address)).then(
-        (passkeySigned) => window.opener?.postMessage({ passkeySigned }, site.origin),
+      void sign(domain, (address) => messageFrom(site, address), anyPasskey()).then(
+        ({ address, signature }) => window.opener?.postMessage({ passkeySigned: { address, signature } }, site.origin),
         (e) => screen.showFault(words(e), run),
       );
     screen.showPhase({ ...blank, phase: 'signed-out' });

@@ -8,12 +8,17 @@ import type { Choice } from '../ui/screen';
 import { short } from '../text/short';
 import type { Unsigned } from '../state';
 import type { Parts } from '../parts';
-import { known, linked, noteAccount, notedAccount } from '../passkey/known';
+import { lacksPasskeys } from '../browser/inapp';
+import { openSales } from '../pass/offertexts';
+import { PasskeyError } from '../passkey/error';
+import { anyPasskey, expected, type Hint, known, linked, noteAccount, notedAccount, passOver } from '../passkey/known';
 import { passkeyDomain, signWithPasskey } from '../passkey/way';
+import { isTV } from '../ui/tv';
+import { arrange, type Situation } from './arrange';
 import { isPhone } from './walletapps';
 import { WalletError } from './walleterror';
 import { demoWallets, discover, injected, type Wallet } from './wallets';
-import { otherWays } from './ways';
+import { copyLink, freePasses, otherWays } from './ways';
 
 /** The account to sign in with: `as`, or one in place of `other`. By default, the wallet's first one. */
 interface AccountChoice {
@@ -28,6 +33,7 @@ export class Login {
   private wallet: Wallet | undefined; // that signed in
   private account = ''; // that signed in
   private attempts = 0; // only the latest one's answer is used
+  private passkeyFailed = false; // in the last attempt
   private signing = new AbortController(); // aborts the wait for the owners of a contract account
 
   /** `tell` learns who is signed in; an empty text stands for nobody. */
@@ -71,23 +77,57 @@ export class Login {
       screen.showChoices([{ label, action: 'window', main: true, run: () => void this.inWindow(host.signIn) }, ...otherWays(this.parts, 1)]);
       return;
     }
-    const apps = isPhone() && wallets.every((w) => w.id === 'walletconnect'); // which is not in this browser
-    const passkey = this.passkeyChoice(wallets.every((w) => w.id === 'walletconnect'));
-    const ways = apps ? 'apps' : wallets.length === 0 ? 'none' : host.backend ? 'link' : 'wallets';
-    store.send({ type: 'ways', ways: passkey?.main ? 'passkey' : ways });
+    const isRefused = store.now.phase === 'denied';
+    const link = linked();
+    if (isRefused && this.attempts === 0 && link && !this.isSignedInWith(link)) {
+      store.send({ type: 'signed-out' }); // the login is from an earlier visit, and the pass is on the link's passkey
+      return;
+    }
+    const hasWallet = wallets.some((w) => w.id !== 'walletconnect'); // which is not in this browser
+    const apps = isPhone() && !hasWallet;
     const here = wallets.flatMap((w) => this.choice(w)).map((c, i) => ({ ...c, main: !apps && i === 0 })); // one next thing to do
     const others = otherWays(this.parts, apps ? 0 : wallets.length);
-    const all = apps ? [...others, ...here] : [...here, ...others];
-    if (passkey) all.splice(passkey.main ? 0 : here.length, 0, passkey);
-    screen.showChoices(passkey?.main ? all.map((c) => ({ ...c, main: c === passkey })) : all);
+    const { ways, choices } = arrange({
+      wallets: apps ? [...others, ...here] : [...here, ...others],
+      ways: apps ? 'apps' : wallets.length === 0 ? 'none' : host.backend ? 'link' : 'wallets',
+      hasWallet,
+      passkey: this.passkeyChoice(),
+      passkeyIs: this.passkeyIs(),
+      free: isRefused ? [] : freePasses(this.parts), // a refusal has its own
+      sells: !isRefused && openSales(about.facts.offer).length > 0,
+      copyLink: copyLink(this.parts),
+    });
+    store.send({ type: 'ways', ways });
+    screen.showChoices(choices);
   }
 
-  /** The button for a passkey, if one can work here. It comes first for a viewer who has one, or has no wallet. */
-  private passkeyChoice(noWallet: boolean): Choice | undefined {
-    const domain = passkeyDomain(this.parts.host.edge, this.parts.about.facts?.passkey_domain);
+  /** The button for a passkey, if one can work here. */
+  private passkeyChoice(): Choice | undefined {
+    const { host, about, store } = this.parts;
+    const domain = passkeyDomain(host.edge, about.facts?.passkey_domain);
     if (!domain) return undefined;
-    const main = noWallet || !!(linked() ?? known());
-    return { label: 'Sign in with a passkey', action: 'passkey', main, run: () => void this.withPasskey(domain) };
+    const isRefused = store.now.phase === 'denied' && this.isPasskey(this.account);
+    const label = isRefused ? t('Use another passkey') : t('Sign in with a passkey');
+    return { label, action: 'passkey', run: () => void this.withPasskey(domain) };
+  }
+
+  private passkeyIs(): Situation['passkeyIs'] {
+    const { about, store } = this.parts;
+    if (store.now.phase === 'denied') return this.isPasskey(this.account) ? 'known' : 'unknown';
+    if (about.facts?.passkey_domain && lacksPasskeys() && !isTV()) return 'out-of-reach';
+    if (this.passkeyFailed) return 'failed';
+    return expected() ? 'known' : 'unknown';
+  }
+
+  private isSignedInWith({ key }: Hint): boolean {
+    const last = known();
+    return last?.key === key && same(last?.account ?? '', this.parts.host.insteadOf || this.account);
+  }
+
+  /** Asks for the expected passkey alone, unless that has just failed or been refused. */
+  private hint(): Hint {
+    const passkey = expected();
+    return passkey && !this.passkeyFailed && !this.isSignedInWith(passkey) ? passkey : anyPasskey();
   }
 
   private async withPasskey(domain: string): Promise<void> {
@@ -99,15 +139,19 @@ export class Login {
     screen.showChoices([this.chooseAgain('Cancel')]);
     try {
       const at = { domain, edge: host.edge, video: id };
-      const { issued, signature, address } = await signWithPasskey(at, (a) => api.challenge(a, this.chain(), false));
+      const { issued, signature, address } = await signWithPasskey(at, (a) => api.challenge(a, this.chain(), false), this.hint());
       if (this.attempts !== attempt) return;
       await api.verify(issued, signature);
       this.account = address;
       noteAccount(address);
     } catch (e) {
       if (this.attempts !== attempt) return;
-      store.send({ type: 'failed', detail: words(e) });
-      screen.showChoices([this.chooseAgain('Try again', true)]);
+      this.passkeyFailed = e instanceof PasskeyError;
+      if (this.passkeyFailed) store.send({ type: 'signed-out', detail: words(e) });
+      else {
+        store.send({ type: 'failed', detail: words(e) });
+        screen.showChoices([this.chooseAgain('Try again', true)]);
+      }
       return;
     }
     await this.signedIn(undefined);
@@ -127,8 +171,12 @@ export class Login {
     return [{ ...button, label, run: () => void this.signIn(w) }];
   }
 
-  isPasskey(account: string): boolean {
-    return same(notedAccount(), account);
+  private isPasskey(account: string): boolean {
+    return account !== '' && same(notedAccount(), account);
+  }
+
+  get usesPasskey(): boolean {
+    return this.account ? this.isPasskey(this.account) : !!expected();
   }
 
   /** The wallet that has an account. After a visit to another page, it must be found again. */
@@ -242,6 +290,8 @@ export class Login {
 
   private async signedIn(w: Wallet | undefined): Promise<void> {
     this.wallet = w;
+    this.passkeyFailed = false;
+    if (w) passOver();
     this.tell(w?.name ?? 'Signed in');
     await this.parts.session.open(false);
   }

@@ -1,6 +1,9 @@
 // Ways to sign in besides a wallet in this browser.
 import { words } from '../api/errors';
 import { t } from '../lang';
+import { openSales, saleWords } from '../pass/offertexts';
+import { fragmentFor, linked } from '../passkey/known';
+import type { PublicSale } from '../api/api';
 import type { Choice } from '../ui/screen';
 import { isTV } from '../ui/tv';
 import type { Parts } from '../parts';
@@ -37,12 +40,22 @@ function apps(p: Parts): Choice[] {
   return [...links.map((a, i) => ({ label: a.name, action: `app:${a.name}`, href: a.link, main: i === 0, run: opened(a.name, a.link) })), copyLink(p, 'Another app: copy the link')];
 }
 
-function copyLink({ host, screen }: Parts, label = 'Copy the link'): Choice {
+/** The links to the origin's page, on which a passkey gets a free pass. */
+export function freePasses({ about, host }: Parts, fits = (_: PublicSale) => true): Choice[] {
+  const newTab = !!(host.foreign || host.handOver);
+  return openSales(about.facts?.offer).flatMap((s, i) => {
+    const action = i ? `free-pass:${i}` : 'free-pass';
+    return s.passkey_url && fits(s) ? [{ label: saleWords(s), action, href: s.passkey_url, newTab, run: () => undefined }] : [];
+  });
+}
+
+export function copyLink({ host, screen }: Parts, label = 'Copy the link'): Choice {
   return {
     label,
     action: 'copy',
     run: () => {
-      const link = host.link();
+      const passkey = linked();
+      const link = host.link() + (passkey && !host.foreign ? fragmentFor(passkey) : '');
       const copied = navigator.clipboard?.writeText(link) ?? Promise.reject(new Error('no clipboard'));
       copied.then(
         () => screen.relabel('copy', 'Link copied'),

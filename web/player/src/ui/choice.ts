@@ -7,6 +7,8 @@ export interface Choice {
   action: string;
   icon?: string;
   main?: boolean;
+  /** It belongs under "Other ways to sign in". */
+  folded?: boolean;
   /** A remark at the end of the button. */
   note?: string;
   /** Makes it a link, which a phone can open in an app. */

@@ -31,7 +31,7 @@ function plainTitle({ phase }: Page): string {
   if (['signed-out', 'unanswered', 'asking', 'unsigned', 'signing'].includes(phase)) return t('Sign in to watch');
   if (phase === 'failed') return t('Something went wrong');
   if (phase === 'lost') return t('Connection lost');
-  return phase === 'denied' || phase === 'revoked' ? t('This wallet may not watch') : t('The video has stopped');
+  return phase === 'denied' || phase === 'revoked' ? t('You cannot watch this video') : t('The video has stopped');
 }
 
 /** Explains a state with words and buttons; card.ts has the one that players use. */

@@ -22,5 +22,5 @@ export function clearRedirectMark(): void {
 /** Goes to the same page at `url` if the viewer is signed in there. The answer says nothing else about the login. */
 export async function goWhereSignedIn(url: string, here: Location): Promise<void> {
   const signedIn = await fetch(`${url}/v1/auth/login`, { credentials: 'include', cache: 'no-store' }).then((r) => r.ok, () => false);
-  if (signedIn) here.replace(url + here.pathname + here.search);
+  if (signedIn) here.replace(url + here.pathname + here.search + here.hash);
 }

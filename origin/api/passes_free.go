@@ -1,0 +1,104 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
+	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// The lengths of a request id. It leads to a link, so it must not be guessable.
+const minRequestID, maxRequestID = 16, 128
+
+// freeSaleBody names a sale of a video's offer.
+type freeSaleBody struct {
+	Video model.VideoID `json:"video"`
+	Sale  string        `json:"sale"`
+}
+
+// offeredSale finds a sale in the offer of a video. A sale's address is public, but a pass's link leads to its unlisted
+// videos. So the caller must know one of them.
+func (s *Server) offeredSale(ctx context.Context, in freeSaleBody) (model.SaleRef, error) {
+	contract, err := walletOf("/sale", in.Sale)
+	if err != nil {
+		return model.SaleRef{}, err
+	}
+	offer, err := s.Cluster.Offer(ctx, in.Video)
+	if err != nil && fault.KindOf(err) != fault.NotFound {
+		return model.SaleRef{}, err
+	}
+	sales := cmp.Or(offer, &model.Offer{}).Sales
+	i := slices.IndexFunc(sales, func(ref model.SaleRef) bool { return ref.Contract == contract })
+	if i < 0 {
+		return model.SaleRef{}, fault.New("origin/api.offeredSale", fault.NotFound, "no published video with this id offers this sale")
+	}
+	return sales[i], nil
+}
+
+// readFreeOffer answers POST /v1/claims:readFree {video, sale}, so that nobody makes a passkey in vain.
+func (s *Server) readFreeOffer(w http.ResponseWriter, r *http.Request) error {
+	var in freeSaleBody
+	if err := s.claimRequest(w, r, &in); err != nil {
+		return err
+	}
+	ref, err := s.offeredSale(r.Context(), in)
+	if err != nil {
+		return err
+	}
+	offer, err := s.Passes.FreeOffer(ref)
+	if err != nil {
+		return err
+	}
+	out := struct {
+		Pass          string `json:"pass_name"`
+		Picture       []byte `json:"picture,omitempty"`
+		Lasts         int64  `json:"lasts_seconds,omitempty"`
+		PasskeyDomain string `json:"passkey_domain,omitempty"`
+	}{Pass: offer.Name, Lasts: offer.Lasts}
+	out.Picture, _ = s.Labels.Picture(offer.Contract) // the page works without one
+	if domain, watch := s.Cluster.PasskeyDomain(); watch {
+		out.PasskeyDomain = domain
+	}
+	return rest.Send(w, http.StatusOK, out)
+}
+
+// claimFree answers POST /v1/claims:free {video, sale, request_id, passkey, credential_id, device_bound} with the secret
+// of the pass's link.
+func (s *Server) claimFree(w http.ResponseWriter, r *http.Request) error {
+	const op = "origin/api.claimFree"
+	var in struct {
+		freeSaleBody
+		recipientBody
+		RequestID string `json:"request_id"`
+	}
+	if err := s.claimRequest(w, r, &in); err != nil {
+		return err
+	}
+	switch {
+	case in.Passkey == "":
+		return fault.At(op, fault.Invalid, "/passkey", "missing; wallets claim on the video's page")
+	case len(in.RequestID) < minRequestID || len(in.RequestID) > maxRequestID:
+		return fault.At(op, fault.Invalid, "/request_id", "want %d to %d random characters", minRequestID, maxRequestID)
+	}
+	to, err := s.recipientOf(in.recipientBody)
+	if err != nil {
+		return err
+	}
+	ref, err := s.offeredSale(r.Context(), in.freeSaleBody)
+	if err != nil {
+		return err
+	}
+	secret, err := s.Passes.ClaimFree(r.Context(),
+		passes.FreeClaim{Sale: ref, To: to.Passkey, Request: in.RequestID, Client: fairshare.Client(r.RemoteAddr).String()})
+	if err != nil {
+		return err
+	}
+	w.Header().Set("Cache-Control", "no-store")
+	return rest.Send(w, http.StatusOK, map[string]string{"secret": secret})
+}

@@ -1,0 +1,52 @@
+// Which way to sign in comes first, and which are folded away. Pure: no DOM, no network.
+import type { Ways } from '../state';
+import type { Choice } from '../ui/choice';
+
+/** What a viewer could do, and what the page knows about them. */
+export interface Situation {
+  /** The buttons for wallets, the likeliest one as the main button, and what the card says about them. */
+  wallets: Choice[];
+  ways: Ways;
+  hasWallet: boolean; // in this browser
+  /** Missing if passkeys cannot open the video, or the browser has none. */
+  passkey: Choice | undefined;
+  /** What is known about the viewer's passkey. With `out-of-reach`, it would only work in another browser. */
+  passkeyIs: 'unknown' | 'known' | 'failed' | 'out-of-reach';
+  /** The links to free passes for passkeys. */
+  free: Choice[];
+  /** Whether a wallet can buy or claim a pass. */
+  sells: boolean;
+  copyLink: Choice;
+}
+
+export function arrange(s: Situation): { ways: Ways; choices: Choice[] } {
+  const passkey = s.passkey ? [s.passkey] : [];
+  const all = [...passkey, ...s.free, ...s.wallets];
+  if (s.passkeyIs === 'out-of-reach' && !s.hasWallet) return { ways: 'elsewhere', choices: only([s.copyLink], all) };
+  if (!s.passkey) return { ways: s.ways, choices: s.wallets };
+  if (s.passkeyIs === 'failed')
+    return { ways: 'passkey-failed', choices: only([s.passkey, ...s.free, s.copyLink], all) };
+  if (s.passkeyIs === 'known') return { ways: 'passkey', choices: only(passkey, all) };
+  if (s.hasWallet) {
+    const isWallet = (c: Choice): boolean => c.action.startsWith('wallet:');
+    const others = s.wallets.filter((c) => !isWallet(c));
+    return { ways: s.ways, choices: [...s.wallets.filter(isWallet), s.passkey, ...s.free, ...others] };
+  }
+  if (s.free.length > 0) return { ways: 'free', choices: only([...s.free, s.passkey], all) };
+  if (s.sells) {
+    // A passkey cannot buy. Neither can a wallet on another device, which only opens the video.
+    const apps = s.wallets.filter((c) => /^(app|wallet):/.test(c.action));
+    const buying = apps.length > 0 ? apps : s.wallets.filter((c) => c.action === 'get-wallet');
+    return { ways: 'buy', choices: withMain([...buying, s.passkey, ...s.wallets.filter((c) => !buying.includes(c))]) };
+  }
+  return { ways: 'either', choices: withMain(all) };
+}
+
+/** Makes the first choice the main one. */
+const withMain = (choices: Choice[]): Choice[] => choices.map((c, i) => ({ ...c, main: i === 0 }));
+
+/** Shows some choices, and folds the rest away. */
+function only(shown: Choice[], all: Choice[]): Choice[] {
+  const rest = all.filter((c) => !shown.some(({ action }) => action === c.action));
+  return withMain([...shown, ...rest.map((c) => ({ ...c, folded: true }))]);
+}
