@@ -43,6 +43,9 @@ func (a *shell) publish(st status) {
 	if st.Reason == reasonLost {
 		info.Transfer = a.transfer
 	}
+	if info.Transfer == nil {
+		info.RightEndsAt = a.st.rightEnd(st)
+	}
 	a.e.publish(a.s.withHead(info, st.Chains), a.st.over())
 	from := model.SessionState("")
 	if before != nil {

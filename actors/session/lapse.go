@@ -25,6 +25,18 @@ func (s *State) lapse(now time.Time) []effect {
 	return append(s.loseRight(now, v), s.ask(now, false)...)
 }
 
+// rightEnd returns when the right of a session with a status expires, or has expired; zero for neither.
+func (s *State) rightEnd(st status) time.Time {
+	const lastYear = 9999 // JSON has no later one, but a contract can return any expiry
+	switch {
+	case st.State == model.Active && s.evidence.Until.Year() <= lastYear:
+		return s.evidence.Until.UTC()
+	case st.Reason == reasonLost && s.lapsed != 0:
+		return time.UnixMilli(s.lapsed).UTC()
+	}
+	return time.Time{}
+}
+
 // hasLapsed reports whether an answer that grants is about a right that has run out. A watcher
 // whose chain time is slightly behind still grants a right that this session has already ended, so
 // an answer with the same end does not count. If the end is far off by the watcher's clock, the

@@ -194,6 +194,9 @@ func addAnswers(list []model.Requirement, a answer) {
 		}
 		if len(a.parts) == 0 && i < len(list) {
 			list[i].Enough, list[i].Reason = a.Allowed, a.Reason
+			if !a.Allowed { // a vault's token may count although the wallet's own has expired
+				list[i].EndedAt = a.ended
+			}
 			i++
 		}
 	}

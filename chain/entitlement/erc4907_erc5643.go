@@ -50,6 +50,7 @@ func evalUser(t model.TimedRule, c claim, p subject, s *factView) answer {
 		out.Reason = fmt.Sprintf("%s is not the user of any token of %s", c.who.Short(), t.Contract.Short())
 	}
 	if !out.Allowed {
+		out.ended = ended
 		out.Satisfy = words.DescribeRule(model.Rule{User: &t})
 	}
 	return out
@@ -71,6 +72,7 @@ func evalSubscription(t model.TimedRule, c claim, p subject, s *factView) answer
 		out.Reason = fmt.Sprintf("%s holds no token of %s", c.who.Short(), t.Contract.Short())
 	}
 	if !out.Allowed {
+		out.ended = ended
 		out.Satisfy = words.DescribeRule(model.Rule{Subscription: &t})
 	}
 	return out

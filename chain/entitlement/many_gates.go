@@ -10,17 +10,23 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
+// ListVerdict is a verdict with what only lists of videos need. Sessions keep verdicts, which therefore stay small.
+type ListVerdict struct {
+	model.Verdict
+	Through []model.TokenRef // as in a model.GateAnswer
+	Ended   time.Time        // when the right has expired, if that is why a single rule refuses
+}
+
 // DecideGates decides which of many gates admit a wallet, for a list of videos. It reads each chain
 // at one block, its head, without confirmations. Gates that read the same chains share requests, and
 // chains are read at the same time, with low priority. The verdict is nil for a gate that reads a
 // chain that did not answer until ctx ended. It does not add contracts to those that are watched.
-func (d *Decider) DecideGates(ctx context.Context, gates []model.Gate, w model.Wallet) []*model.Verdict {
-	out := make([]*model.Verdict, len(gates))
+func (d *Decider) DecideGates(ctx context.Context, gates []model.Gate, w model.Wallet) []*ListVerdict {
+	out := make([]*ListVerdict, len(gates))
 	sameChains := map[string][]int{} // indexes of gates by the chains that they read
 	for i, g := range gates {
 		if g.Public {
-			v := publicVerdict()
-			out[i] = &v
+			out[i] = &ListVerdict{Verdict: publicVerdict()}
 			continue
 		}
 		key := fmt.Sprint(g.Chains())
@@ -82,8 +88,8 @@ func (d *Decider) headsFor(ctx context.Context, gates []model.Gate) map[model.Ch
 
 // decideGroup evaluates gates that read the same chains. All verdicts are nil if one of the chains
 // cannot be read.
-func (d *Decider) decideGroup(ctx context.Context, rights []Right, heads map[model.ChainID]readPoint) []*model.Verdict {
-	out := make([]*model.Verdict, len(rights))
+func (d *Decider) decideGroup(ctx context.Context, rights []Right, heads map[model.ChainID]readPoint) []*ListVerdict {
+	out := make([]*ListVerdict, len(rights))
 	var points []readPoint
 	for _, c := range rights[0].Gate.Chains() {
 		p, ok := heads[c]
@@ -111,8 +117,7 @@ func (d *Decider) decideGroup(ctx context.Context, rights []Right, heads map[mod
 	}
 	for i, e := range all {
 		if !e.facts.hasFailedRead() {
-			v := e.verdict(rights[i].Gate)
-			out[i] = &v
+			out[i] = &ListVerdict{e.verdict(rights[i].Gate), e.now.through(), e.now.ended}
 		}
 	}
 	return out

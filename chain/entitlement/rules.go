@@ -5,6 +5,7 @@ import (
 	"math/big"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
 	words "github.com/streamgate/streamgate/internal/model/gate"
@@ -20,6 +21,7 @@ type answer struct {
 
 	chain   model.ChainID // that decided; 0 if none did
 	expiry  expiry        // if it is allowed
+	ended   time.Time     // when the right of a rule without parts has expired, if that is why it refuses
 	watch   []model.TokenRef
 	holders []model.Wallet // other wallets whose holdings count, or may soon
 }
@@ -38,6 +40,20 @@ func (a *answer) addPath(w ownerPath) {
 // addDependencies adds the dependencies of another answer.
 func (a *answer) addDependencies(o answer) {
 	a.watch, a.holders = appendNew(a.watch, o.watch), appendNew(a.holders, o.holders)
+}
+
+// through lists the contracts of all rules that contribute to an answer that allows.
+func (a answer) through() (out []model.TokenRef) {
+	if !a.Allowed {
+		return nil
+	}
+	for _, part := range a.parts {
+		out = appendNew(out, part.through())
+	}
+	if len(a.parts) == 0 && len(a.Tokens) > 0 {
+		out = []model.TokenRef{{Chain: a.Tokens[0].Chain, Contract: a.Tokens[0].Contract}}
+	}
+	return out
 }
 
 // appendNew adds the items that the list does not have.

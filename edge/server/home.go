@@ -58,7 +58,13 @@ func (s *Server) listedVideos(w http.ResponseWriter, r *http.Request) error {
 		Videos  []listedFacts `json:"videos"`
 		Next    string        `json:"next_page_token,omitempty"`
 		Partial bool          `json:"partial,omitempty"` // an origin does not respond, and may have more
+		// Library is true if viewers may have videos beyond these.
+		Library       bool   `json:"library,omitempty"`
+		PasskeyDomain string `json:"passkey_domain,omitempty"`
 	}{Videos: []listedFacts{}, Next: next, Partial: s.Home.Partial()}
+	if s.Library != nil {
+		out.Library, out.PasskeyDomain = s.Library.SignIn(r.Context())
+	}
 	for _, v := range page {
 		g, err := s.Gate(v.Gate)
 		if err != nil {

@@ -56,6 +56,8 @@ type Parts struct {
 	Log            *zap.Logger
 	// Home has the videos that the home page lists. Nil turns the page off.
 	Home Home
+	// Library has what viewers' managed passes open. It may be nil, and is if the home page is off.
+	Library Library
 	// Directory has series and announced videos. Without it, there are none.
 	Directory Directory
 	// Gateway serves content by CID to anybody. It is optional.

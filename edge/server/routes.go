@@ -33,6 +33,7 @@ func (s *Server) api() []route {
 	return []route{
 		{"GET /v1/videos", s.limited(overload.VideoRequest, s.listedVideos)},
 		{"GET /v1/videos:opened", s.limited(overload.SessionRequest, s.openedVideos)},
+		{"GET /v1/library", s.limited(overload.SessionRequest, s.library)},
 		{"GET /v1/videos/{video}", s.limited(overload.VideoRequest, s.inItsBrowser(s.video))},
 		{"GET /v1/videos/{video}/poster.jpg", s.limited(overload.VideoRequest, s.inItsBrowser(s.poster))},
 		{"GET /v1/videos/{video}/series", s.limited(overload.VideoRequest, s.inItsBrowser(s.seriesOfVideo))},

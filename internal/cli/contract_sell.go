@@ -34,6 +34,10 @@ Then offer it to refused viewers: streamgate video offer VIDEO --sale CHAIN:CONT
 					return usagef("--ends %q: want a time in the future, such as 2027-01-01T00:00:00Z", until)
 				}
 			}
+			if !cmd.Flags().Changed("per-wallet") {
+				wei, isAmount := evm.ParseCoins(what.Price) // Sell refuses anything else
+				what.PerWallet = model.DefaultPerWallet(isAmount && wei.Sign() > 0, what.Lasts > 0, what.Number)
+			}
 			sent, err := d.Contracts.Sell(cmd.Context(), f.onlyChain(), what)
 			if err != nil {
 				return txError(err)
@@ -41,7 +45,7 @@ Then offer it to refused viewers: streamgate video offer VIDEO --sale CHAIN:CONT
 			return f.printSent(d, sent, sent.Contract)
 		}}
 	cmd.Flags().Uint32Var(&what.Number, "number", 0, "how many passes there are")
-	cmd.Flags().Uint32Var(&what.PerWallet, "per-wallet", 1, "limit of passes per wallet")
+	cmd.Flags().Uint32Var(&what.PerWallet, "per-wallet", 0, perWalletHelp)
 	cmd.Flags().StringVar(&what.Price, "price", "0", "price of a pass in the chain's coin")
 	cmd.Flags().StringVar(&until, "ends", "", "`TIME` at which the sale ends (default: never)")
 	cmd.Flags().DurationVar(&what.Lasts, "lasts", 0, "how long a pass is valid, such as 720h (default: for ever)")

@@ -17,6 +17,8 @@ import (
 // awaitSaleFor is how long `passes sell` waits for the operator's transactions.
 const awaitSaleFor = 8 * time.Minute
 
+const perWalletHelp = "limit of passes per wallet (default: none for a paid pass that expires, otherwise 1)"
+
 // passSale is a sale, as far as `passes sell` reads it.
 type passSale struct {
 	Contract string `json:"contract"`
@@ -42,7 +44,10 @@ Only the creator's wallet can collect the money, in the studio or with 'contract
 			case wei.Sign() > 0 && creator == "":
 				return usagef("missing --creator: the wallet that collects the money")
 			}
-			in := map[string]any{"number": number, "per_wallet": perWallet, "price_wei": wei.String(), "creator": creator}
+			in := map[string]any{"number": number, "price_wei": wei.String(), "creator": creator}
+			if cmd.Flags().Changed("per-wallet") {
+				in["per_wallet"] = perWallet
+			}
 			if ends != "" {
 				at, err := parseTime("--ends", ends)
 				if err != nil {
@@ -63,7 +68,7 @@ Only the creator's wallet can collect the money, in the studio or with 'contract
 			})
 		}}
 	cmd.Flags().Uint32Var(&number, "number", 0, "how many passes are for sale")
-	cmd.Flags().Uint32Var(&perWallet, "per-wallet", 1, "limit of passes per wallet")
+	cmd.Flags().Uint32Var(&perWallet, "per-wallet", 0, perWalletHelp)
 	cmd.Flags().StringVar(&price, "price", "0", "price of a pass in the chain's coin")
 	cmd.Flags().StringVar(&creator, "creator", "", "`ADDRESS` of the wallet that collects the money")
 	cmd.Flags().StringVar(&ends, "ends", "", "`TIME` at which the sale ends (default: never)")

@@ -170,6 +170,36 @@ func (r Rule) Counts(token TokenRef) bool {
 	return counts
 }
 
+// IsMetBy reports whether holding one ERC-721 token is enough for the rule.
+func (r Rule) IsMetBy(token TokenRef, expired bool) bool {
+	meets := func(sub Rule) bool { return sub.IsMetBy(token, expired) }
+	covers := func(ids []string) bool {
+		ref, _ := r.contract()
+		return ref.Chain == token.Chain && ref.Contract == token.Contract && (ids == nil || slices.Contains(ids, token.ID))
+	}
+	switch {
+	case r.Any != nil:
+		return slices.ContainsFunc(r.Any, meets)
+	case r.All != nil:
+		return !slices.ContainsFunc(r.All, func(sub Rule) bool { return !meets(sub) })
+	case r.ERC721 != nil:
+		return r.ERC721.Min <= 1 && covers(r.ERC721.TokenIDs)
+	case r.Subscription != nil:
+		return !expired && covers(r.Subscription.TokenIDs)
+	}
+	return false
+}
+
+// AdmitsNonHolders reports whether a contract can admit a wallet that holds none of its tokens.
+func (g Gate) AdmitsNonHolders(contract TokenRef) bool {
+	rents := false
+	g.Rule.walk(func(r Rule) {
+		ref, _ := r.contract()
+		rents = rents || (r.User != nil && ref == contract)
+	})
+	return rents || g.Delegates != nil || g.Bound != nil
+}
+
 // contract returns the contract of the rule itself.
 func (r Rule) contract() (TokenRef, bool) {
 	switch {

@@ -27,4 +27,8 @@ type GateAnswer struct {
 	Known  bool
 	Admits bool
 	Tokens []string // ids of the tokens that gave the right, if the gate tells them apart
+	// Through are the contracts of all rules that admit the wallet, without those in an `all` that refuses it.
+	Through []TokenRef
+	// EndsAt is when the right expires or, for a single rule that refuses, when it has expired; zero for neither.
+	EndsAt time.Time
 }

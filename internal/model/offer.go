@@ -35,6 +35,15 @@ type Sale struct {
 	Coins        string    `json:"coins_wei,omitempty"`     // what the wallet has on this chain
 }
 
+// DefaultPerWallet is the limit for each wallet of a sale that names none. Members may buy an expiring pass again and
+// again, but a free trial is for once.
+func DefaultPerWallet(paid, expires bool, number uint32) uint32 {
+	if paid && expires {
+		return max(number, 1)
+	}
+	return 1
+}
+
 // Requirement compares what a rule of a gate asks for with what a wallet has. Amounts are decimal,
 // in the token's smallest unit; empty if unknown.
 type Requirement struct {
@@ -49,6 +58,8 @@ type Requirement struct {
 	Needed   string   `json:"needed,omitempty"`
 	Enough   bool     `json:"enough"` // the wallet satisfies the rule
 	Reason   string   `json:"reason,omitempty"`
+	// EndedAt is when the wallet's subscription or rental has expired, if that is why the rule refuses it.
+	EndedAt time.Time `json:"ended_at,omitzero"`
 }
 
 // RefusalDetails is what a viewer's page shows about a refusal: what each rule of the gate asks for

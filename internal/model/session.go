@@ -30,6 +30,9 @@ type SessionInfo struct {
 	ExpiresAt time.Time    `json:"expires_at"`
 	Receipt   *Receipt     `json:"receipt,omitempty"`  // of the latest decision
 	Transfer  *Transfer    `json:"transfer,omitempty"` // set while the session is revoked because of one
+	// RightEndsAt is when the viewer's subscription or rental expires, as of the session's last change of state. While the
+	// session is revoked, it is set only if that is why.
+	RightEndsAt time.Time `json:"right_ends_at,omitzero"`
 	// Upcoming is set until the session's video starts.
 	Upcoming bool `json:"upcoming,omitempty"`
 }

@@ -39,6 +39,7 @@ type role struct {
 	videos    *metadata.Facts  // caches the metadata of published videos
 	origins   *ledger.Origins  // knows when origins last answered, and whether this edge is behind them
 	home      *home.Home       // knows what the home page lists
+	library   *home.Library    // knows what viewers' managed passes open
 	directory *home.Directory  // knows series and announced videos
 	logins    login.Policy     // decides whose login is accepted
 	audience  *audience.Counter

@@ -57,7 +57,7 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	parts.Page, parts.Log, parts.Metrics = web.Dist(), r.Log, server.NewMetrics(r.Metrics)
 	parts.Directory, parts.Stranded = r.directory, r.yielded.Load
 	if r.Conf.Site.Home {
-		parts.Home = r.home
+		parts.Home, parts.Library = r.home, r.library
 	}
 	if r.headless != nil {
 		r.headless(parts)

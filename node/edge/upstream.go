@@ -45,6 +45,7 @@ func (r *role) connect() (err error) {
 	}
 	r.videos = metadata.New(r.upstream)
 	r.home = home.New(r.Neighbours, r.upstream, r.Watchers)
+	r.library = home.NewLibrary(r.Neighbours, r.upstream, r.Watchers)
 	r.directory = home.NewDirectory(r.upstream)
 	r.parts.AddService("upstream", func(ctx context.Context) error {
 		defer r.upstream.Close() // all services that use it have stopped by then

@@ -1,9 +1,11 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -47,16 +49,19 @@ type saleTerms struct {
 	Creator   string    `json:"creator"`
 	PriceWei  string    `json:"price_wei"`
 	Number    uint32    `json:"number"`
-	PerWallet uint32    `json:"per_wallet"`
+	PerWallet *uint32   `json:"per_wallet"`
 	Ends      time.Time `json:"ends_at"`
 	Lasts     int64     `json:"lasts_seconds"`
 }
 
-func defaultTerms() saleTerms { return saleTerms{PriceWei: "0", PerWallet: 1} }
+func defaultTerms() saleTerms { return saleTerms{PriceWei: "0"} }
 
-func (t saleTerms) terms() (passes.Terms, error) {
+// terms completes the request. collectionLasts is how long passes are valid unless it says otherwise.
+func (t saleTerms) terms(collectionLasts int64) (passes.Terms, error) {
 	creator, err := optionalWallet("/creator", t.Creator)
-	return passes.Terms{Creator: creator, Price: t.PriceWei, Number: t.Number, PerWallet: t.PerWallet,
+	paid := strings.Trim(t.PriceWei, "0") != ""
+	perWallet := model.DefaultPerWallet(paid, t.Lasts > 0 || collectionLasts > 0, t.Number)
+	return passes.Terms{Creator: creator, Price: t.PriceWei, Number: t.Number, PerWallet: *cmp.Or(t.PerWallet, &perWallet),
 		Ends: t.Ends, Lasts: t.Lasts}, err
 }
 
@@ -99,7 +104,7 @@ func (s *Server) prepareSale(w http.ResponseWriter, r *http.Request) error {
 	if sale.Pass, err = evm.ParseAddress(in.Pass); err != nil {
 		return below("/pass", err)
 	}
-	if sale.Terms, err = in.terms(); err != nil {
+	if sale.Terms, err = in.terms(0); err != nil {
 		return err
 	}
 	sale.FirstID = in.FirstID

@@ -69,6 +69,8 @@ type Cluster interface {
 	SaleDeployment(chain model.ChainID, data []byte) Transaction
 	// PassVideos lists the videos whose gates name a contract, newest first.
 	PassVideos(contract model.TokenRef) []PassVideo
+	// Course returns the published and announced videos that one token opens by itself, in the order of their courses.
+	Course(ctx context.Context, pass model.TokenRef, ended bool) (Course, error)
 	// Offer returns the offer of a published or announced video, which may be nil; NotFound for any other.
 	Offer(ctx context.Context, id model.VideoID) (*model.Offer, error)
 	// PasskeyDomain returns the domain of viewers' passkeys, if any, and whether they work on the watch page.

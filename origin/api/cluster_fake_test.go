@@ -211,6 +211,10 @@ func (cluster) PassVideos(model.TokenRef) []api.PassVideo { return nil }
 
 func (cluster) Track(context.Context, model.TokenRef) error { return nil }
 
+func (cluster) Course(context.Context, model.TokenRef, bool) (api.Course, error) {
+	return api.Course{}, nil
+}
+
 func (cluster) Offer(context.Context, model.VideoID) (*model.Offer, error) { return nil, nil }
 
 func (cluster) PasskeyDomain() (string, bool) { return "", false }

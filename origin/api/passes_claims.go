@@ -7,7 +7,6 @@ import (
 	"encoding/hex"
 	"math"
 	"net/http"
-	"slices"
 	"strings"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -18,12 +17,8 @@ import (
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
-const (
-	// maxClaimVideos is how many videos the page of a claimed link shows.
-	maxClaimVideos = 20
-	// maxCredentialBytes is the longest id of a passkey (WebAuthn, 4).
-	maxCredentialBytes = 1023
-)
+// maxCredentialBytes is the longest id of a passkey (WebAuthn, 4).
+const maxCredentialBytes = 1023
 
 // claimRoutes are for whoever has a claim link, whose secret is their only credential, or wants a free pass.
 func (s *Server) claimRoutes() []rest.Route {
@@ -50,7 +45,8 @@ type claimBody struct {
 	Delayed  bool              `json:"delayed,omitempty"`
 	Wait     int64             `json:"wait_seconds,omitempty"` // about how long until the pass arrives
 	Wallet   string            `json:"wallet,omitempty"`
-	Videos   []claimVideo      `json:"videos"`
+	Videos   []CourseVideo     `json:"videos"`
+	standingBody
 
 	PasskeyDomain     string `json:"passkey_domain,omitempty"`
 	passes.Credential        // of the passkey that has the pass
@@ -59,11 +55,6 @@ type claimBody struct {
 	MoveNonce string            `json:"move_nonce,omitempty"`
 	Replaces  bool              `json:"replaces,omitempty"` // a lost passkey or wallet
 	NotMoved  bool              `json:"not_moved,omitempty"`
-}
-
-type claimVideo struct {
-	Title string `json:"title"`
-	URL   string `json:"url"`
 }
 
 func (s *Server) backsLink(m account.Maker) bool {
@@ -173,7 +164,7 @@ func (s *Server) sendClaim(w http.ResponseWriter, r *http.Request, in linkReques
 		return err
 	}
 	out := claimBody{Pass: c.Name, Chain: c.Chain, Contract: evm.Checksum(c.Contract), Token: o.Token,
-		Free: o.Free, Lasts: o.Lasts, State: o.State, Videos: []claimVideo{}}
+		Free: o.Free, Lasts: o.Lasts, State: o.State, Videos: []CourseVideo{}}
 	if in.Picture {
 		out.Picture, _ = s.Labels.Picture(c.Contract) // the page works without one
 	}
@@ -189,7 +180,9 @@ func (s *Server) sendClaim(w http.ResponseWriter, r *http.Request, in linkReques
 		out.Wait = int64(math.Ceil(o.Wait.Seconds()))
 	}
 	if out.State == passes.OrderClaimed {
-		out.Videos = s.videosToWatch(c, in.Video)
+		if err := s.addCourse(r.Context(), &out, c, in); err != nil {
+			return err
+		}
 		out.Credential, out.MoveNonce, out.NotMoved = o.Passkey, o.MoveNonce, o.NotMoved
 	}
 	if domain, watch := s.Cluster.PasskeyDomain(); watch || out.MoveNonce != "" { // a move needs no edge
@@ -197,18 +190,4 @@ func (s *Server) sendClaim(w http.ResponseWriter, r *http.Request, in linkReques
 	}
 	w.Header().Set("Cache-Control", "no-store")
 	return rest.Send(w, http.StatusOK, out)
-}
-
-func (s *Server) videosToWatch(c passes.Collection, first model.VideoID) []claimVideo {
-	out := []claimVideo{}
-	for _, v := range s.Cluster.PassVideos(model.TokenRef{Chain: c.Chain, Contract: c.Contract}) {
-		switch {
-		case v.WatchURL == "":
-		case v.ID == first:
-			out = slices.Insert(out, 0, claimVideo{v.Title, v.WatchURL})
-		default:
-			out = append(out, claimVideo{v.Title, v.WatchURL})
-		}
-	}
-	return out[:min(len(out), maxClaimVideos)]
 }

@@ -137,12 +137,12 @@ func (s *Server) sellPasses(w http.ResponseWriter, r *http.Request) error {
 		ByWallet bool `json:"by_wallet"`
 	}{saleTerms: defaultTerms()}
 	contract, err := s.passRequest(w, r, &in)
-	terms, bad := in.terms()
-	if err = cmp.Or(err, bad); err != nil {
+	if err != nil {
 		return err
 	}
 	c, err := s.Passes.Get(contract)
-	if err != nil {
+	terms, bad := in.terms(c.Lasts)
+	if err = cmp.Or(bad, err); err != nil {
 		return err
 	}
 	made, data, err := s.Passes.Sell(r.Context(), contract,

@@ -162,6 +162,7 @@ type Gated struct {
 	Title   string
 	Visible bool // published or announced
 	Test    bool // made with a test key
+	Series  model.SeriesID
 }
 
 // Gated returns the videos that have a gate, newest first. It reads nothing from disk.
@@ -172,7 +173,7 @@ func (c *Catalog) Gated() (out []Gated) {
 		if e.Gate != nil && e.Replaces == nil {
 			visible := e.State == model.Published ||
 				announced(model.Video{Announce: e.Announce, Show: e.Show, Publish: e.Publish, PublishAt: e.PublishAt})
-			out = append(out, Gated{e.ID, e.Gate, e.Offer, e.Title, visible, e.Creator == TestCreator})
+			out = append(out, Gated{e.ID, e.Gate, e.Offer, e.Title, visible, e.Creator == TestCreator, e.Series})
 		}
 	}
 	return out

@@ -60,7 +60,8 @@ func RefusalDetailsOf(m *v1.DescribeReply) (d model.RefusalDetails, err error) {
 
 func requirement(r model.Requirement) *v1.Requirement {
 	return &v1.Requirement{Rule: clip(r.Rule), Chain: uint64(r.Chain), Contract: r.Contract[:], TokenIds: each(r.TokenIDs[:min(len(r.TokenIDs), maxListedIDs)], clip),
-		Name: clip(r.Name), Symbol: clip(r.Symbol), Decimals: uint32(r.Decimals), Held: clip(r.Held), Needed: clip(r.Needed), Enough: r.Enough, Reason: clip(r.Reason)}
+		Name: clip(r.Name), Symbol: clip(r.Symbol), Decimals: uint32(r.Decimals), Held: clip(r.Held), Needed: clip(r.Needed), Enough: r.Enough, Reason: clip(r.Reason),
+		EndedAtSeconds: unixSeconds(r.EndedAt)}
 }
 
 func requirementOf(m *v1.Requirement) (r model.Requirement, err error) {
@@ -68,7 +69,8 @@ func requirementOf(m *v1.Requirement) (r model.Requirement, err error) {
 		return r, fault.New("proto/codec.requirementOf", fault.TooLarge, "%d token ids, limit %d; %d decimals, limit %d", len(m.GetTokenIds()), maxListedIDs, m.GetDecimals(), maxDecimals)
 	}
 	r = model.Requirement{Rule: clip(m.GetRule()), Chain: model.ChainID(m.GetChain()), TokenIDs: each(m.GetTokenIds(), clip), Name: clip(m.GetName()), Symbol: clip(m.GetSymbol()),
-		Decimals: int(m.GetDecimals()), Held: clip(m.GetHeld()), Needed: clip(m.GetNeeded()), Enough: m.GetEnough(), Reason: clip(m.GetReason())}
+		Decimals: int(m.GetDecimals()), Held: clip(m.GetHeld()), Needed: clip(m.GetNeeded()), Enough: m.GetEnough(), Reason: clip(m.GetReason()),
+		EndedAt: timeOfSeconds(m.GetEndedAtSeconds())}
 	r.Contract, err = AddressOf(m.GetContract())
 	return r, err
 }

@@ -2,15 +2,12 @@
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { afterEach, before, test } from 'node:test';
-import { prepareAxe } from './accessible.mjs';
+import { closeAll, openBuyer } from './customers.mjs';
 import { runningDemo } from './demo.mjs';
-import { openWithWallet } from './mockwallet.mjs';
-import { day, eventually, inspect, phone, Shop } from './shop.mjs';
-import { WatchPage } from './watchpage.mjs';
+import { day, eventually, inspect, Shop } from './shop.mjs';
 
 const load = createRequire(new URL('../../web/package.json', import.meta.url));
-const { generatePrivateKey, privateKeyToAccount } = load('viem/accounts');
-const { createWalletClient, http, parseEther, publicActions } = load('viem');
+const { parseEther } = load('viem');
 const demo = runningDemo();
 const shop = new Shop(demo);
 const ourChain = `0x${demo.chain_id.toString(16)}`;
@@ -19,53 +16,16 @@ const open = [];
 let course;
 let membership;
 
-const clientOf = (key) =>
-  createWalletClient({ account: privateKeyToAccount(key), transport: http(demo.rpc), pollingInterval: 200 }).extend(publicActions);
-
-/** A viewer with 1 ETH, whose wallet does what `changes` say. Its transactions wait for `beforeSending`. */
-async function buyer(changes = {}, beforeSending = () => undefined) {
-  const [client, bank] = [clientOf(generatePrivateKey()), clientOf(demo.wallets[1].key)];
-  const { address } = client.account;
-  await bank.waitForTransactionReceipt({ hash: await bank.sendTransaction({ to: address, value: parseEther('1'), chain: null }) });
-  const read = (method) => async (params) => ({ result: await client.request({ method, params }) });
-  const answers = {
-    eth_requestAccounts: () => ({ result: [address] }),
-    personal_sign: async ([raw]) => ({ result: await client.signMessage({ message: { raw } }) }),
-    eth_getTransactionReceipt: read('eth_getTransactionReceipt'),
-    eth_getTransactionByHash: read('eth_getTransactionByHash'),
-    async eth_sendTransaction([{ to, data, value }]) {
-      try {
-        const prepared = await client.prepareTransactionRequest({ to, data, value: BigInt(value), chain: null });
-        await beforeSending(prepared);
-        return { result: await client.sendRawTransaction({ serializedTransaction: await client.account.signTransaction(prepared) }) };
-      } catch (e) {
-        return { rejection: { code: -32603, message: e.shortMessage } };
-      }
-    },
-    ...changes,
-  };
-  const { browser, page, asked } = await openWithWallet(demo, { name: 'Purse', announces: true }, answers, phone);
-  await prepareAxe(browser.context);
-  const watch = new WatchPage(page);
-  open.push({ browser, watch });
-  await watch.open(demo.play);
-  return {
-    page,
-    watch,
-    client,
-    sent: () => asked.filter((a) => a.method === 'eth_sendTransaction').map((a) => a.params[0]),
-    reads: (text) => page.locator('#overlay', { hasText: text }).waitFor(),
-    async signIn() {
-      await watch.press('wallet:Purse');
-      await watch.awaitState('denied');
-      return this;
-    },
-  };
+async function buyer(changes, beforeSending) {
+  const b = await openBuyer(demo, changes, beforeSending);
+  open.push(b);
+  await b.watch.open(demo.play);
+  return b;
 }
 
 async function offer(number) {
   const sale = await shop.sell(course, { price_wei: String(price), number });
-  await shop.offer(sale);
+  await shop.offer(demo.video, sale);
   return sale;
 }
 
@@ -97,18 +57,11 @@ before(async () => {
   await shop.gate(course, membership);
 });
 
-afterEach(async () => {
-  const used = open.splice(0);
-  await Promise.all(used.map((u) => u.browser.close()));
-  assert.deepEqual(
-    used.flatMap((u) => u.watch.faults),
-    [],
-  );
-});
+afterEach(() => closeAll(open.splice(0)));
 
 test('each sale has its pass, duration and price, before the sign-in and on its button', async () => {
   const terms = (eth) => ({ price_wei: String(parseEther(eth)), number: 9 });
-  await shop.offer(...(await Promise.all([shop.sell(course, terms('0.02')), shop.sell(membership, terms('0.003'))])));
+  await shop.offer(demo.video, ...(await Promise.all([shop.sell(course, terms('0.02')), shop.sell(membership, terms('0.003'))])));
   const b = await buyer();
   await b.reads('Yoga Course: 0.02 ETH, does not expire, 9 of 9 left');
   await b.reads('Yoga Membership: 0.003 ETH, valid for 30 days, 9 of 9 left');

@@ -191,7 +191,7 @@ test('on another site, too, a viewer claims a free pass and the video starts', a
 });
 
 test('a priced pass is named before the sign-in, bought and lost again, and the creator collects the money', async () => {
-  const sale = await sell('--number', '5', '--price', '0.02');
+  const sale = await sell('--number', '5', '--price', '0.02', '--per-wallet', '2');
   const buyer = generatePrivateKey();
   const chain = defineChain({ id: demo.chain_id, name: 'dev', nativeCurrency: { name: 'Ether', symbol: 'ETH', decimals: 18 }, rpcUrls: { default: { http: [demo.rpc] } } });
   const { watch, page, asked, client, address } = await visit(buyer);

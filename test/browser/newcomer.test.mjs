@@ -1,12 +1,11 @@
 // Viewers without wallets, on phones: free passes, browsers inside apps, password managers and second purchases.
 import assert from 'node:assert/strict';
 import { afterEach, before, test } from 'node:test';
-import { prepareAxe } from './accessible.mjs';
-import { authenticator, deviceBound, passwordManager } from './authenticator.mjs';
+import { deviceBound } from './authenticator.mjs';
+import { closeAll, openPhone } from './customers.mjs';
 import { runningDemo } from './demo.mjs';
-import { openWithWallet } from './mockwallet.mjs';
 import { day, inInstagram, inspect, phone, Shop } from './shop.mjs';
-import { loop, WatchPage } from './watchpage.mjs';
+import { loop } from './watchpage.mjs';
 
 const demo = runningDemo();
 const shop = new Shop(demo);
@@ -17,48 +16,9 @@ let orders = 0;
 
 const newLink = (pass = course, order = `order ${++orders}`) => shop.link(pass, order);
 
-async function device({ credentials = [], options = {}, quirks, context = phone, noAPI = false } = {}) {
-  const permissions = ['clipboard-read', 'clipboard-write'];
-  const { browser, page } = await openWithWallet(demo, undefined, {}, { ...context, permissions });
-  await prepareAxe(browser.context);
-  if (quirks) await page.addInitScript(passwordManager, quirks);
-  if (noAPI) await page.addInitScript(() => delete window.PublicKeyCredential);
-  const watch = new WatchPage(page);
-  await watch.observe();
-  open.push({ browser, watch });
-  const buttons = page.locator(':is(main, #overlay) .button:visible');
-  const d = {
-    page,
-    watch,
-    keys: await authenticator(page, credentials, options),
-    press: (name) => buttons.filter({ hasText: name }).click(),
-    reads: (text) => page.getByText(text).first().waitFor(),
-    calls: () => page.evaluate(() => window.manager.calls),
-    clipboard: () => page.evaluate(() => navigator.clipboard.readText()),
-    /** Waits for the first of these buttons, which must be the main one, and allows no others in the card. */
-    async offers(...labels) {
-      await page.locator('.main:visible', { hasText: labels[0] }).waitFor();
-      const within = (await page.locator('#overlay').count()) > 0 ? page.locator('#overlay .button:visible') : buttons;
-      assert.deepEqual(await within.allInnerTexts(), labels);
-    },
-    async readsNoWallet() {
-      assert.doesNotMatch(await page.locator('body').ariaSnapshot(), /wallet/i);
-    },
-    async claims(url, button = 'Claim with a new passkey') {
-      await page.goto(url);
-      await d.press(button);
-      await d.reads('The pass is on your passkey');
-    },
-    /** Goes from a claimed link to the picture. */
-    async watches() {
-      await d.press('Watch “First Light');
-      await d.offers('Sign in with a passkey');
-      await d.press('Sign in with a passkey');
-      await watch.awaitState('active');
-      await loop(page);
-    },
-  };
-  return d;
+async function device(options) {
+  open.push(await openPhone(demo, options));
+  return open.at(-1);
 }
 
 before(async () => {
@@ -66,14 +26,7 @@ before(async () => {
   await shop.gate(course);
 });
 
-afterEach(async () => {
-  const used = open.splice(0);
-  await Promise.all(used.map((u) => u.browser.close()));
-  assert.deepEqual(
-    used.flatMap((u) => u.watch.faults),
-    [],
-  );
-});
+afterEach(() => closeAll(open.splice(0)));
 
 test('a claimed passkey is the one button, on the first day and later, and no page speaks of wallets', async () => {
   const d = await device({ quirks: {} });
@@ -232,7 +185,7 @@ test('a passkey that does not sync is said to be so, and its pass moves to anoth
 });
 
 test('nobody without a wallet is offered a purchase that cannot work', async () => {
-  await shop.offer(await shop.sell(course, { price_wei: '3000000000000000', number: 9 }));
+  await shop.offer(demo.video, await shop.sell(course, { price_wei: '3000000000000000', number: 9 }));
   const d = await device();
   await d.page.goto(demo.play);
   await d.reads('You need a wallet to get one here');
@@ -250,7 +203,7 @@ test('nobody without a wallet is offered a purchase that cannot work', async () 
 
 test('a newcomer takes a free pass on a new passkey, and so does a passkey that lacks it, until they are gone', async () => {
   const sale = await shop.sell(course, { price_wei: '0', number: 2, lasts_seconds: 7 * day });
-  await shop.offer(sale);
+  await shop.offer(demo.video, sale);
   const free = 'Get Yoga Course for free (valid for 7 days)';
   const [d, member, late] = [await device(), await device(), await device()];
   await d.page.goto(demo.play);

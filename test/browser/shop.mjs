@@ -82,9 +82,9 @@ export class Shop {
     return contract;
   }
 
-  /** Makes these sales the video's offer, and waits until its edge knows them. */
-  async offer(...sales) {
-    const { chain_id: chain, video, play } = this.demo;
+  /** Makes these sales a video's offer, and waits until its edge knows them. */
+  async offer(video, ...sales) {
+    const { chain_id: chain, play } = this.demo;
     await this.api('PUT', `/v1/videos/${video}/offer`, { sales: sales.map((contract) => ({ chain, contract })) });
     await eventually('the edge has the offer', async () => {
       const { offer } = await this.call('GET', new URL(`/v1/videos/${video}?wait=names`, play));

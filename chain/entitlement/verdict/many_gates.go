@@ -22,7 +22,10 @@ func (d *Decider) DecideGates(ctx context.Context, raw []json.RawMessage, w mode
 		if v == nil {
 			continue
 		}
-		a := model.GateAnswer{Known: true, Admits: v.Allowed}
+		a := model.GateAnswer{Known: true, Admits: v.Allowed, EndsAt: v.Ended}
+		if v.Allowed {
+			a.Through, a.EndsAt = v.Through, v.Until
+		}
 		for _, t := range v.Tokens {
 			if t.ID != "" && v.Allowed {
 				a.Tokens = append(a.Tokens, t.ID)

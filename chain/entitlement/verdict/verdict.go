@@ -20,7 +20,7 @@ type Reader interface {
 	Recheck(ctx context.Context, rights []entitlement.Right, atLeast []model.BlockRef) ([]*model.Verdict, error)
 	DecideForNewGate(ctx context.Context, g model.Gate, wallets []model.Wallet, atLeast []model.BlockRef) ([]*model.Verdict, error)
 	DecideMany(ctx context.Context, g model.Gate, wallets []model.Wallet, at []model.BlockRef) ([]model.Verdict, error)
-	DecideGates(ctx context.Context, gates []model.Gate, w model.Wallet) []*model.Verdict
+	DecideGates(ctx context.Context, gates []model.Gate, w model.Wallet) []*entitlement.ListVerdict
 	Explain(ctx context.Context, g model.Gate, w model.Wallet, at []model.BlockRef) (model.Explanation, error)
 	Check(ctx context.Context, g model.Gate) ([]model.GateFault, error)
 	Identify(ctx context.Context, chain model.ChainID, contracts []model.Address, id string) ([]model.ContractFacts, error)

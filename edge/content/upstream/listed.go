@@ -3,6 +3,7 @@ package upstream
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"io"
 	"net/http"
 
@@ -23,6 +24,28 @@ func (c *Client) Listed(ctx context.Context, origin model.Node) ([]model.ListedV
 		return json.NewDecoder(io.LimitReader(body, maxListedBytes)).Decode(&page)
 	})
 	return page.Videos[:min(len(page.Videos), model.MaxListed)], fault.Wrap("edge/content/upstream.Listed", err)
+}
+
+// ManagedPasses returns the passes that were made at one origin. It fails with NotFound if the origin is of a release
+// without libraries.
+func (c *Client) ManagedPasses(ctx context.Context, origin model.Node) (*model.ManagedPasses, error) {
+	return getFrom[model.ManagedPasses](ctx, c, origin, "/facts/passes")
+}
+
+// PassVideos returns the videos whose gates name a pass of an origin.
+func (c *Client) PassVideos(ctx context.Context, origin model.Node, pass model.TokenRef) (*model.PassVideos, error) {
+	return getFrom[model.PassVideos](ctx, c, origin, fmt.Sprintf("/facts/passes/%d/%s", pass.Chain, pass.Contract))
+}
+
+func getFrom[T any](ctx context.Context, c *Client, origin model.Node, path string) (*T, error) {
+	out := new(T)
+	err := c.ask(ctx, origin, http.MethodGet, path, nil, func(body io.Reader) error {
+		return json.NewDecoder(io.LimitReader(body, maxListedBytes)).Decode(out)
+	})
+	if err != nil {
+		return nil, fault.Wrap("edge/content/upstream.getFrom", err)
+	}
+	return out, nil
 }
 
 // Away names an origin, or its address, that has left the cluster without having been removed. It may have more

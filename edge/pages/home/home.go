@@ -1,5 +1,5 @@
 // Package home provides the data of the home page: the videos that creators list, and which of them
-// a wallet may watch. Its Directory has series and announced videos.
+// a wallet may watch. Its Library has what a wallet's managed passes open, and its Directory has series and announced videos.
 //
 // All of it is for browsing only. Each session that a viewer opens from there gets its own decision.
 package home

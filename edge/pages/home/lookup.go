@@ -22,8 +22,8 @@ const (
 
 // lookup caches what origins say about ids, for as long as the home page's list. Safe for concurrent use.
 type lookup[K ~string, V any] struct {
-	noun string // for errors
-	load func(ctx context.Context, id K, older bool) (*V, error)
+	noun string       // for errors
+	load loader[K, V] // nil if only getWith is used
 	once singleflight.Group
 
 	mu      sync.Mutex // guards the rest
@@ -32,12 +32,15 @@ type lookup[K ~string, V any] struct {
 	version uint64                       // increased by clear
 }
 
+// loader reads a value. With older, the caller has one to fall back on.
+type loader[K ~string, V any] func(ctx context.Context, id K, older bool) (*V, error)
+
 type cached[V any] struct {
 	value           *V
 	loaded, expires time.Time
 }
 
-func newLookup[K ~string, V any](noun string, size int, load func(ctx context.Context, id K, older bool) (*V, error)) *lookup[K, V] {
+func newLookup[K ~string, V any](noun string, size int, load loader[K, V]) *lookup[K, V] {
 	l := &lookup[K, V]{noun: noun, load: load}
 	// NewLRU fails only for a size below 1.
 	l.known, _ = simplelru.NewLRU[K, cached[V]](size, nil)
@@ -54,10 +57,15 @@ func (l *lookup[K, V]) clear() {
 	l.missing.Purge()
 }
 
+// get looks up an id that a viewer has sent.
 func (l *lookup[K, V]) get(ctx context.Context, id K) (*V, error) {
 	if id == "" || len(id) > maxIDBytes || strings.Trim(string(id), "abcdefghijklmnopqrstuvwxyz0123456789") != "" {
 		return nil, l.notFound(id)
 	}
+	return l.getWith(ctx, id, l.load)
+}
+
+func (l *lookup[K, V]) getWith(ctx context.Context, id K, load loader[K, V]) (*V, error) {
 	l.mu.Lock()
 	c, _ := l.known.Get(id)
 	missingUntil, _ := l.missing.Get(id)
@@ -70,7 +78,7 @@ func (l *lookup[K, V]) get(ctx context.Context, id K) (*V, error) {
 		return nil, l.notFound(id)
 	}
 	// The callers that share this load must get a result even if the first one is cancelled.
-	loaded := l.once.DoChan(fmt.Sprint(id, "@", version), func() (any, error) { return l.refresh(context.WithoutCancel(ctx), id, c, version) })
+	loaded := l.once.DoChan(fmt.Sprint(id, "@", version), func() (any, error) { return l.refresh(context.WithoutCancel(ctx), id, load, c, version) })
 	select {
 	case r := <-loaded:
 		return r.Val.(*V), r.Err
@@ -80,8 +88,8 @@ func (l *lookup[K, V]) get(ctx context.Context, id K) (*V, error) {
 }
 
 // refresh loads a value. While no origin responds, the old one is used for awayFor.
-func (l *lookup[K, V]) refresh(ctx context.Context, id K, old cached[V], version uint64) (*V, error) {
-	value, err := l.load(ctx, id, old.value != nil)
+func (l *lookup[K, V]) refresh(ctx context.Context, id K, load loader[K, V], old cached[V], version uint64) (*V, error) {
+	value, err := load(ctx, id, old.value != nil)
 	now := time.Now()
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -35,9 +35,10 @@ type pass struct {
 	AskedAt time.Time `json:"asked_at,omitzero"`
 	history
 
-	taken bool   // it failed because its number was minted to another wallet
-	alone bool   // it is not minted in a batch
-	free  bool   // its order is from a free sale
+	taken bool // it failed because its number was minted to another wallet
+	alone bool // it is not minted in a batch
+	free  bool // its order is from a free sale
+	seen  sighting
 	order *order // nil unless it is for a claim link
 }
 

@@ -52,10 +52,11 @@ type Config struct {
 
 // Service makes and gives passes. Safe for concurrent use.
 type Service struct {
-	cfg         Config
-	startedAt   time.Time
-	minterTurns map[model.ChainID]turn
-	made        sync.Map // has each collection as a model.TokenRef, for readers that must not wait for a write
+	cfg           Config
+	startedAt     time.Time
+	minterTurns   map[model.ChainID]turn
+	standingReads chan struct{} // has a value for each read of Standing
+	made          sync.Map      // has each collection as a model.TokenRef, for readers that must not wait for a write
 
 	mu          sync.Mutex // guards what follows, and the order of writes
 	collections map[model.Address]*collection
@@ -106,7 +107,8 @@ func New(cfg Config) (*Service, error) {
 	s := &Service{cfg: cfg, collections: all, links: map[model.Hash]link{}, changed: make(chan struct{}),
 		factories: map[model.ChainID]State{}, startedAt: time.Now().UTC(), stepped: make(chan struct{}),
 		queues: map[model.ChainID][]time.Time{}, minterTurns: map[model.ChainID]turn{},
-		buyers: map[model.Hash][]link{}, freeWaiting: map[model.ChainID]int{}}
+		buyers: map[model.Hash][]link{}, freeWaiting: map[model.ChainID]int{},
+		standingReads: make(chan struct{}, maxStandingReads)}
 	for chain := range cfg.Payers {
 		s.minterTurns[chain] = newTurn()
 	}

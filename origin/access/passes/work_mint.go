@@ -23,6 +23,7 @@ type firstMint struct {
 	decided bool
 	out     model.Outcome
 	err     error
+	as      model.PassState // what this attempt has tried to mint
 }
 
 func (m *firstMint) decide(out model.Outcome, err error) {
@@ -36,12 +37,13 @@ func (m *firstMint) isIn(out model.Outcome) bool {
 	return slices.ContainsFunc(out.Transfers, func(t model.PassTransfer) bool { return t.ID == id && t.From.IsZero() })
 }
 
-// stateAfter returns what the pass is if it is minted after a block.
+// stateAfter returns what the pass is if it is minted after a block, and remembers that.
 func (m *firstMint) stateAfter(block model.BlockRef) model.PassState {
 	as := model.PassState{Owner: m.Wallet}
 	if m.Lasts > 0 {
 		as.Expires = nextBlockTime(block).Add(time.Duration(m.Lasts) * time.Second)
 	}
+	m.as = as
 	return as
 }
 
@@ -189,6 +191,9 @@ func (w work) conclude(ctx context.Context, all []*firstMint) []result {
 	stored := w.updateGifts(decided, func(p *pass, m *firstMint) {
 		p.State, p.Detail, p.Transaction = m.State, m.Detail, cmp.Or(m.out.Transaction, p.Transaction)
 		p.Wallet, p.Block, p.taken = m.Wallet, max(p.Block, m.out.Block), m.taken
+		if m.isIn(m.out) && m.as.Owner == m.Wallet { // so that a crowd of buyers causes no reads
+			p.seen = sighting{m.as, p.Block, time.Now()}
+		}
 	})
 	results := make([]result, len(all))
 	for i, m := range all {

@@ -1,17 +1,23 @@
 package edgeapi
 
 import (
+	"cmp"
 	"context"
 	"net/http"
+	"strconv"
 
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
-// Pages reads what edges show besides published videos. Both methods fail with NotFound for anything else.
+// Pages reads what edges show besides published videos. Its methods fail with NotFound for anything else.
 type Pages interface {
 	PublicSeries(ctx context.Context, id model.SeriesID) (model.PublicSeries, error)
 	Announcement(ctx context.Context, id model.VideoID) (model.PublicVideo, error)
+	ManagedPasses(ctx context.Context) (model.ManagedPasses, error)
+	PassVideos(ctx context.Context, pass model.TokenRef) (model.PassVideos, error)
 }
 
 // series answers GET /facts/series/{series}.
@@ -37,4 +43,27 @@ func (s *Server) announcement(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	return rest.Send(w, http.StatusOK, v)
+}
+
+// managedPasses answers GET /facts/passes.
+func (s *Server) managedPasses(w http.ResponseWriter, r *http.Request) error {
+	all, err := s.Pages.ManagedPasses(r.Context())
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, all)
+}
+
+// passVideos answers GET /facts/passes/{chain}/{contract}.
+func (s *Server) passVideos(w http.ResponseWriter, r *http.Request) error {
+	chain, badChain := strconv.ParseUint(r.PathValue("chain"), 10, 64)
+	contract, err := evm.ParseAddress(r.PathValue("contract"))
+	if err = cmp.Or(err, badChain); err != nil {
+		return fault.As("origin/api/edgeapi.passVideos", fault.Invalid, err)
+	}
+	videos, err := s.Pages.PassVideos(r.Context(), model.TokenRef{Chain: model.ChainID(chain), Contract: contract})
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, videos)
 }

@@ -138,7 +138,11 @@ type GateAnswer struct {
 	Known  bool `protobuf:"varint,1,opt,name=known,proto3" json:"known,omitempty"`
 	Admits bool `protobuf:"varint,2,opt,name=admits,proto3" json:"admits,omitempty"`
 	// Ids of the tokens that gave the right, if the gate tells them apart.
-	Tokens        []string `protobuf:"bytes,3,rep,name=tokens,proto3" json:"tokens,omitempty"`
+	Tokens []string `protobuf:"bytes,3,rep,name=tokens,proto3" json:"tokens,omitempty"`
+	// The contracts of all rules that admit the wallet. Release 0.4 sends neither this nor the next.
+	Through []*GateContract `protobuf:"bytes,4,rep,name=through,proto3" json:"through,omitempty"`
+	// When the right expires or has expired, in Unix seconds; 0 for neither.
+	EndsAtSeconds int64 `protobuf:"varint,5,opt,name=ends_at_seconds,json=endsAtSeconds,proto3" json:"ends_at_seconds,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -194,6 +198,73 @@ func (x *GateAnswer) GetTokens() []string {
 	return nil
 }
 
+func (x *GateAnswer) GetThrough() []*GateContract {
+	if x != nil {
+		return x.Through
+	}
+	return nil
+}
+
+func (x *GateAnswer) GetEndsAtSeconds() int64 {
+	if x != nil {
+		return x.EndsAtSeconds
+	}
+	return 0
+}
+
+// GateContract is a contract that a gate names.
+type GateContract struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Chain         uint64                 `protobuf:"varint,1,opt,name=chain,proto3" json:"chain,omitempty"`
+	Contract      []byte                 `protobuf:"bytes,2,opt,name=contract,proto3" json:"contract,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GateContract) Reset() {
+	*x = GateContract{}
+	mi := &file_streamgate_v1_gates_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GateContract) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GateContract) ProtoMessage() {}
+
+func (x *GateContract) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_v1_gates_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GateContract.ProtoReflect.Descriptor instead.
+func (*GateContract) Descriptor() ([]byte, []int) {
+	return file_streamgate_v1_gates_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *GateContract) GetChain() uint64 {
+	if x != nil {
+		return x.Chain
+	}
+	return 0
+}
+
+func (x *GateContract) GetContract() []byte {
+	if x != nil {
+		return x.Contract
+	}
+	return nil
+}
+
 var File_streamgate_v1_gates_proto protoreflect.FileDescriptor
 
 const file_streamgate_v1_gates_proto_rawDesc = "" +
@@ -204,12 +275,17 @@ const file_streamgate_v1_gates_proto_rawDesc = "" +
 	"\x06wallet\x18\x02 \x01(\fR\x06wallet\x12'\n" +
 	"\x0fpatience_millis\x18\x03 \x01(\rR\x0epatienceMillis\"A\n" +
 	"\x0eManyGatesReply\x12/\n" +
-	"\x05gates\x18\x01 \x03(\v2\x19.streamgate.v1.GateAnswerR\x05gates\"R\n" +
+	"\x05gates\x18\x01 \x03(\v2\x19.streamgate.v1.GateAnswerR\x05gates\"\xb1\x01\n" +
 	"\n" +
 	"GateAnswer\x12\x14\n" +
 	"\x05known\x18\x01 \x01(\bR\x05known\x12\x16\n" +
 	"\x06admits\x18\x02 \x01(\bR\x06admits\x12\x16\n" +
-	"\x06tokens\x18\x03 \x03(\tR\x06tokensBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
+	"\x06tokens\x18\x03 \x03(\tR\x06tokens\x125\n" +
+	"\athrough\x18\x04 \x03(\v2\x1b.streamgate.v1.GateContractR\athrough\x12&\n" +
+	"\x0fends_at_seconds\x18\x05 \x01(\x03R\rendsAtSeconds\"@\n" +
+	"\fGateContract\x12\x14\n" +
+	"\x05chain\x18\x01 \x01(\x04R\x05chain\x12\x1a\n" +
+	"\bcontract\x18\x02 \x01(\fR\bcontractBCZAgithub.com/streamgate/streamgate/proto/streamgate/v1;streamgatev1b\x06proto3"
 
 var (
 	file_streamgate_v1_gates_proto_rawDescOnce sync.Once
@@ -223,19 +299,21 @@ func file_streamgate_v1_gates_proto_rawDescGZIP() []byte {
 	return file_streamgate_v1_gates_proto_rawDescData
 }
 
-var file_streamgate_v1_gates_proto_msgTypes = make([]protoimpl.MessageInfo, 3)
+var file_streamgate_v1_gates_proto_msgTypes = make([]protoimpl.MessageInfo, 4)
 var file_streamgate_v1_gates_proto_goTypes = []any{
 	(*ManyGatesRequest)(nil), // 0: streamgate.v1.ManyGatesRequest
 	(*ManyGatesReply)(nil),   // 1: streamgate.v1.ManyGatesReply
 	(*GateAnswer)(nil),       // 2: streamgate.v1.GateAnswer
+	(*GateContract)(nil),     // 3: streamgate.v1.GateContract
 }
 var file_streamgate_v1_gates_proto_depIdxs = []int32{
 	2, // 0: streamgate.v1.ManyGatesReply.gates:type_name -> streamgate.v1.GateAnswer
-	1, // [1:1] is the sub-list for method output_type
-	1, // [1:1] is the sub-list for method input_type
-	1, // [1:1] is the sub-list for extension type_name
-	1, // [1:1] is the sub-list for extension extendee
-	0, // [0:1] is the sub-list for field type_name
+	3, // 1: streamgate.v1.GateAnswer.through:type_name -> streamgate.v1.GateContract
+	2, // [2:2] is the sub-list for method output_type
+	2, // [2:2] is the sub-list for method input_type
+	2, // [2:2] is the sub-list for extension type_name
+	2, // [2:2] is the sub-list for extension extendee
+	0, // [0:2] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_v1_gates_proto_init() }
@@ -249,7 +327,7 @@ func file_streamgate_v1_gates_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_v1_gates_proto_rawDesc), len(file_streamgate_v1_gates_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   3,
+			NumMessages:   4,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -237,10 +237,12 @@ type Requirement struct {
 	Held     string `protobuf:"bytes,8,opt,name=held,proto3" json:"held,omitempty"`
 	Needed   string `protobuf:"bytes,9,opt,name=needed,proto3" json:"needed,omitempty"`
 	// Whether the wallet satisfies the rule, and why.
-	Enough        bool   `protobuf:"varint,10,opt,name=enough,proto3" json:"enough,omitempty"`
-	Reason        string `protobuf:"bytes,11,opt,name=reason,proto3" json:"reason,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Enough bool   `protobuf:"varint,10,opt,name=enough,proto3" json:"enough,omitempty"`
+	Reason string `protobuf:"bytes,11,opt,name=reason,proto3" json:"reason,omitempty"`
+	// When the wallet's subscription or rental has expired, in Unix seconds; 0 unless that is why the rule refuses.
+	EndedAtSeconds int64 `protobuf:"varint,12,opt,name=ended_at_seconds,json=endedAtSeconds,proto3" json:"ended_at_seconds,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Requirement) Reset() {
@@ -348,6 +350,13 @@ func (x *Requirement) GetReason() string {
 		return x.Reason
 	}
 	return ""
+}
+
+func (x *Requirement) GetEndedAtSeconds() int64 {
+	if x != nil {
+		return x.EndedAtSeconds
+	}
+	return 0
 }
 
 // Sale is the state of a sale for one wallet. Amounts of money are decimal, in wei.
@@ -536,7 +545,7 @@ const file_streamgate_v1_refusal_proto_rawDesc = "" +
 	"\x05sales\x18\x03 \x03(\v2\x13.streamgate.v1.SaleR\x05sales\";\n" +
 	"\aSaleRef\x12\x14\n" +
 	"\x05chain\x18\x01 \x01(\x04R\x05chain\x12\x1a\n" +
-	"\bcontract\x18\x02 \x01(\fR\bcontract\"\x94\x02\n" +
+	"\bcontract\x18\x02 \x01(\fR\bcontract\"\xbe\x02\n" +
 	"\vRequirement\x12\x12\n" +
 	"\x04rule\x18\x01 \x01(\tR\x04rule\x12\x14\n" +
 	"\x05chain\x18\x02 \x01(\x04R\x05chain\x12\x1a\n" +
@@ -549,7 +558,8 @@ const file_streamgate_v1_refusal_proto_rawDesc = "" +
 	"\x06needed\x18\t \x01(\tR\x06needed\x12\x16\n" +
 	"\x06enough\x18\n" +
 	" \x01(\bR\x06enough\x12\x16\n" +
-	"\x06reason\x18\v \x01(\tR\x06reason\"\x91\x03\n" +
+	"\x06reason\x18\v \x01(\tR\x06reason\x12(\n" +
+	"\x10ended_at_seconds\x18\f \x01(\x03R\x0eendedAtSeconds\"\x91\x03\n" +
 	"\x04Sale\x12(\n" +
 	"\x03ref\x18\x01 \x01(\v2\x16.streamgate.v1.SaleRefR\x03ref\x12\x12\n" +
 	"\x04pass\x18\x02 \x01(\fR\x04pass\x12\x1b\n" +

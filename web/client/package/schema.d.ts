@@ -2707,7 +2707,7 @@ export interface components {
             price_wei?: string;
             /** @description How many passes to reserve for the sale. */
             number: number;
-            /** @description The default is 1. */
+            /** @description The default is `number` for a paid pass that expires, so that members can buy again, and otherwise 1. */
             per_wallet?: number;
             /** Format: date-time */
             ends_at?: string;
@@ -2749,8 +2749,8 @@ export interface components {
             price_wei: string;
             /** @description How many passes there are. */
             number: number;
-            /** @default 1 */
-            per_wallet: number;
+            /** @description The default is `number` for a paid pass that expires, so that members can buy again, and otherwise 1. */
+            per_wallet?: number;
             /** Format: date-time */
             ends_at?: string;
             /** @description How long a pass is valid. If missing, it does not expire. */
@@ -5632,9 +5632,12 @@ export interface components {
             /** @description About how long until the pass arrives. Missing if that is not known, as with an empty account. */
             wait_seconds?: number;
             wallet?: string;
+            /** @description up to 100 that the pass opens by itself: series in their order, then the others, newest first */
             videos: {
                 title: string;
                 url: string;
+                /** @description the title of its series */
+                course?: string;
             }[];
             passkey_domain?: string;
             passkey?: string;
@@ -5655,6 +5658,21 @@ export interface components {
                 /** @description the passkey cannot be synced */
                 device_bound?: boolean;
             };
+            /**
+             * Format: date-time
+             * @description when the pass expires; missing if it does not, or the chain could not be read
+             */
+            ends_at?: string;
+            ended?: boolean;
+            /** @description its holder has passed it on or burnt it */
+            gone?: boolean;
+            /** @description the page with all of the viewer's videos */
+            home_url?: string;
+            /** @description for a pass that expires: the creator's page for another */
+            offer_url?: string;
+            offer_words?: string;
+            /** @description for a pass that expires: a sale is offered with its videos */
+            on_sale?: boolean;
         };
     };
     responses: {

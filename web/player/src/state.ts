@@ -58,6 +58,7 @@ export interface Page {
   receipt: Receipt | undefined;
   refusal: Refusal | undefined; // by the gate
   transfer: Transfer | undefined; // that took the right
+  endsAt: string; // when the right expires, or has expired
   cause: string; // why no pass could be claimed or bought, in the wallet's own words
   waits: boolean; // the page has a session, whose events will tell of the video's start
 }
@@ -80,7 +81,7 @@ export const notClaimed = 'not-claimed';
 /** Reason while a viewer whom the gate admits waits for an announced video. */
 export const upcoming = 'upcoming';
 
-export const blank: Page = { phase: 'loading', ways: 'wallets', wallet: '', unsigned: undefined, reason: '', detail: '', satisfy: '', node: '', block: 0, receipt: undefined, refusal: undefined, transfer: undefined, cause: '', waits: false };
+export const blank: Page = { phase: 'loading', ways: 'wallets', wallet: '', unsigned: undefined, reason: '', detail: '', satisfy: '', node: '', block: 0, receipt: undefined, refusal: undefined, transfer: undefined, endsAt: '', cause: '', waits: false };
 
 export type Event =
   | { type: 'signed-out'; detail?: string } // the detail says why a passkey did not sign
@@ -123,6 +124,7 @@ function withSession(p: Page, info: SessionInfo): Page {
     block: Math.max(p.block, info.block_number),
     receipt: info.receipt ?? p.receipt,
     transfer: info.transfer,
+    endsAt: info.right_ends_at ?? '',
     waits,
   };
 }

@@ -15,7 +15,7 @@ const video = (id: string, open = false): Listed => ({
 });
 const all = [video('a'), video('b'), video('c', true), video('d')];
 const never = (): undefined => undefined;
-const titles = (lists: { title: string; tiles: { video: Listed }[] }[]): string[] => lists.map((l) => `${l.title}: ${l.tiles.map((t) => t.video.id).join(' ')}`);
+const titles = (lists: { title: string; tiles: { video: { id: string } }[] }[]): string[] => lists.map((l) => `${l.title}: ${l.tiles.map((t) => t.video.id).join(' ')}`);
 const opening = (id: string, opens: Opening['opens'], ...tokens: string[]): Opening => ({ id, opens, tokens });
 
 describe('home page', () => {
@@ -57,9 +57,33 @@ describe('home page', () => {
   });
 });
 
+describe('library', () => {
+  const lessons = ['l1', 'l2', 'l3'].map((id) => ({ id, title: id, duration_seconds: 600 }));
+  const pass = { chain: 1, contract: '0x5a', name: 'Yoga' };
+  const library = { passes: [pass], courses: [{ title: 'Yoga', in_order: true, videos: lessons }] };
+  const customer = { wallet: '0x1', videos: [opening('a', 'no'), opening('l2', 'yes')], library };
+
+  it('begins a course at its first lesson, and shows a listed lesson only there', () => {
+    const page = arrange([video('a'), video('l2')], customer, never, { library: true });
+    expect([page.title, page.goOn?.video.id, page.starts]).toEqual(['Your videos', 'l1', true]);
+    expect(titles([...page.series, ...page.lists])).toEqual(['Yoga: l1 l2 l3', 'With another pass: a']);
+  });
+
+  it('continues with the lesson after the one that was finished', () => {
+    const page = arrange([], customer, (id) => (id === 'l1' ? { at: 600, of: 600, when: 9 } : undefined));
+    expect([page.goOn?.video.id, page.starts]).toEqual(['l2', false]);
+  });
+
+  it('offers a sign-in where nothing is listed, and no other account to a member whose pass has ended', () => {
+    expect(arrange([], 'nobody', never, { library: true }).signIn).toBe(true);
+    const former = { ...customer, library: { passes: [{ ...pass, ended: true }], courses: [] } };
+    expect(arrange([], former, never, { library: true })).toMatchObject({ title: 'Your passes', text: '' });
+  });
+});
+
 it('says that a server does not answer, which may have more videos', () => {
-  expect(arrange(all, 'nobody', never, true).text).toBe('Sign in to see which of them your wallet opens. That costs nothing and moves nothing. Some may be missing right now, because a server does not answer.');
-  expect(arrange([], 'nobody', never, true).text).toMatch(/does not answer/);
+  expect(arrange(all, 'nobody', never, { partial: true }).text).toBe('Sign in to see which of them you can watch. That costs nothing. Some may be missing right now, because a server does not answer.');
+  expect(arrange([], 'nobody', never, { partial: true }).text).toMatch(/does not answer/);
   expect(arrange(all, 'nobody', never).text).not.toMatch(/missing/);
 });
 

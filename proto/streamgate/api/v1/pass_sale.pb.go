@@ -302,7 +302,7 @@ type SellPassesRequest struct {
 	PriceWei string `protobuf:"bytes,3,opt,name=price_wei,json=priceWei,proto3" json:"price_wei,omitempty"`
 	// How many passes to reserve for the sale.
 	Number uint32 `protobuf:"varint,4,opt,name=number,proto3" json:"number,omitempty"`
-	// The default is 1.
+	// The default is `number` for a paid pass that expires, so that members can buy again, and otherwise 1.
 	PerWallet uint32                 `protobuf:"varint,5,opt,name=per_wallet,json=perWallet,proto3" json:"per_wallet,omitempty"`
 	EndsAt    *timestamppb.Timestamp `protobuf:"bytes,6,opt,name=ends_at,json=endsAt,proto3" json:"ends_at,omitempty"`
 	// How long a pass is valid. The default is the time of the collection.

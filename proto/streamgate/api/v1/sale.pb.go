@@ -571,7 +571,8 @@ type PrepareSaleRequest struct {
 	// In decimal. The default is 0: free.
 	PriceWei string `protobuf:"bytes,4,opt,name=price_wei,json=priceWei,proto3" json:"price_wei,omitempty"`
 	// How many passes there are.
-	Number    uint32                 `protobuf:"varint,5,opt,name=number,proto3" json:"number,omitempty"`
+	Number uint32 `protobuf:"varint,5,opt,name=number,proto3" json:"number,omitempty"`
+	// The default is `number` for a paid pass that expires, so that members can buy again, and otherwise 1.
 	PerWallet uint32                 `protobuf:"varint,6,opt,name=per_wallet,json=perWallet,proto3" json:"per_wallet,omitempty"`
 	EndsAt    *timestamppb.Timestamp `protobuf:"bytes,7,opt,name=ends_at,json=endsAt,proto3" json:"ends_at,omitempty"`
 	// How long a pass is valid. If missing, it does not expire.
@@ -929,7 +930,7 @@ const file_streamgate_api_v1_sale_proto_rawDesc = "" +
 	"\x05offer\x18\x02 \x01(\v2\x18.streamgate.api.v1.OfferB\x04\xe2A\x01\x02R\x05offer\"9\n" +
 	"\x12DeleteOfferRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
-	"\aVideoIDR\x05video\"\x86\x03\n" +
+	"\aVideoIDR\x05video\"\x83\x03\n" +
 	"\x12PrepareSaleRequest\x12\x1a\n" +
 	"\x05chain\x18\x01 \x01(\x04B\x04\xe2A\x01\x02R\x05chain\x12%\n" +
 	"\x04pass\x18\x02 \x01(\tB\x11\xe2A\x01\x02\x8a\xe7\x18\t\n" +
@@ -937,9 +938,9 @@ const file_streamgate_api_v1_sale_proto_rawDesc = "" +
 	"\acreator\x18\x03 \x01(\tB\x11\xe2A\x01\x02\x8a\xe7\x18\t\n" +
 	"\aAddressR\acreator\x12&\n" +
 	"\tprice_wei\x18\x04 \x01(\tB\t\x8a\xe7\x18\x05Z\x03\"0\"R\bpriceWei\x12)\n" +
-	"\x06number\x18\x05 \x01(\rB\x11\xe2A\x01\x02\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\xf0?R\x06number\x12/\n" +
+	"\x06number\x18\x05 \x01(\rB\x11\xe2A\x01\x02\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\xf0?R\x06number\x12,\n" +
 	"\n" +
-	"per_wallet\x18\x06 \x01(\rB\x10\x8a\xe7\x18\f)\x00\x00\x00\x00\x00\x00\xf0?Z\x011R\tperWallet\x123\n" +
+	"per_wallet\x18\x06 \x01(\rB\r\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\xf0?R\tperWallet\x123\n" +
 	"\aends_at\x18\a \x01(\v2\x1a.google.protobuf.TimestampR\x06endsAt\x12#\n" +
 	"\rlasts_seconds\x18\b \x01(\x03R\flastsSeconds\x12\"\n" +
 	"\bfirst_id\x18\t \x01(\x04B\a\x8a\xe7\x18\x03Z\x011R\afirstId\"\x93\x01\n" +

@@ -13,6 +13,8 @@ export interface Requirement {
   needed?: string;
   enough: boolean;
   reason?: string;
+  /** When the wallet's subscription or rental has expired, if that is why the rule refuses it. */
+  ended_at?: string;
 }
 
 /** A sale of passes. */

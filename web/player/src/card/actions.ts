@@ -1,6 +1,6 @@
 // What a viewer who was refused or cut off can do: get a free pass or one for sale, visit the creator's page, or use
 // another account.
-import type { Offer, PublicSale, SaleOffer } from '../api/api';
+import type { Offer, PublicSale, Refusal, SaleOffer } from '../api/api';
 import type { Choice } from '../ui/choice';
 import { words } from '../api/errors';
 import { t } from '../lang';
@@ -16,9 +16,9 @@ export function linkAction(link: Offer['link']): Choice[] {
 }
 
 /** The ways to a pass after a refusal, the most direct one first. */
-export function passActions(p: Parts): Choice[] {
-  const { sales, link } = p.store.now.refusal ?? {};
-  if (p.login.usesPasskey) return [...freePasses(p, (s) => hasPassLeft(p, s)), ...linkAction(link)]; // it cannot buy
+export function passActions(p: Parts, refusal = p.store.now.refusal ?? {}): Choice[] {
+  const { sales, link } = refusal;
+  if (p.login.usesPasskey) return [...freePasses(p, (s) => hasPassLeft(refusal, s)), ...linkAction(link)]; // it cannot buy
   if (!sales) return [...undescribedSales(p), ...linkAction(link)];
   const open = sales.filter((s) => s.open).map((s, i) => {
     const choice = { label: saleWords(s), action: i ? `get-pass:${i}` : 'get-pass' };
@@ -29,8 +29,7 @@ export function passActions(p: Parts): Choice[] {
 }
 
 /** Whether a free sale has a pass for a refused passkey. It may hold one already, such as a trial that has ended. */
-function hasPassLeft(p: Parts, { contract }: PublicSale): boolean {
-  const { sales, rules = [] } = p.store.now.refusal ?? {};
+function hasPassLeft({ sales, rules = [] }: Refusal, { contract }: PublicSale): boolean {
   const sale = sales?.find((s) => s.contract === contract);
   if (!sale) return !sales;
   return sale.open && !rules.some((r) => r.contract === sale.pass && Number(r.held) >= sale.per_wallet);
@@ -58,17 +57,17 @@ function undescribedSales(p: Parts): Choice[] {
 export const checkAgain = (p: Parts): Choice => ({ label: 'Check again', action: 'check-again', run: () => void p.session.open(false) });
 
 /** The buttons after a cut-off. Both end the session, which would otherwise wait for the pass to return. */
-export function cutOffActions(p: Parts): Choice[] {
+export function cutOffActions(p: Parts, isOnSale: boolean): Choice[] {
   const { offer } = p.about.facts ?? {};
   const leave = (then: () => unknown) => (): void => {
     p.session.closeOnUnload();
     then();
   };
   const sale = { label: 'Get another pass', action: 'another-pass', run: leave(() => p.session.open(false)) }; // the refusal has the sale for this wallet
-  const isOnSale = p.login.usesPasskey ? freePasses(p).length > 0 : openSales(offer).length > 0;
   const [pass] = isOnSale ? [sale] : linkAction(offer?.link);
   const account = { label: 'Try another account', action: 'another-account', run: leave(() => p.store.send({ type: 'signed-out' })) };
-  return (pass ? [pass, account] : [account]).map((c, i) => ({ ...c, main: i === 0 }));
+  if (pass) return [{ ...pass, main: true }, account];
+  return [{ ...account, main: !p.store.now.endsAt }]; // a member waits for a renewal instead
 }
 
 /** Gets a pass with the viewer's wallet. The session opens by itself when the pass has arrived. */

@@ -9,7 +9,8 @@ import { type MoreChoices, Panels } from './panels';
 import type { Parts } from '../parts';
 import { proofRows, rowsOf, saveAction } from './proof';
 import { checkAgain, cutOffActions, passActions } from './actions';
-import { withListRule } from './refusaltexts';
+import { BuyAgain } from './buyagain';
+import { endOf, withListRule } from './refusaltexts';
 import { requirements } from './requirements';
 import { audienceText } from '../pass/rule';
 import { signInChoices, teaser } from './signin';
@@ -23,6 +24,7 @@ export class Card {
   private readonly more = make('details', { id: 'overlay-more' });
   private readonly proof = make('details', { id: 'overlay-proof' });
   private readonly panels: Panels | undefined;
+  private readonly buyAgain: BuyAgain;
   private at: number; // where the video is, or stopped
 
   /** On the watch page, panels around the player take what is folded into the card elsewhere. */
@@ -36,6 +38,7 @@ export class Card {
     actions.before(this.rules);
     actions.after(make('div', { class: 'folds' }, this.more, this.proof));
     if (watchPage && !isTV()) this.panels = new Panels();
+    this.buyAgain = new BuyAgain(parts);
     this.at = video.currentTime;
     video.addEventListener('timeupdate', () => (this.at = video.currentTime || this.at)); // a stopped player is at 0
     timeOfDay(); // the first call is slow, and must not delay a cut-off
@@ -75,9 +78,9 @@ export class Card {
     let shown = offered.filter((c) => !otherWays.includes(c));
     if (refused)
       shown = [...refused.main, ...(isTV() ? Object.values(refused.more).flat() : [])]; // a remote control cannot unfold
-    else if (cutOff) shown = cutOffActions(this.parts);
-    const freePass = !!refused?.main[0]?.action.startsWith('free-pass');
-    return { ...textOf(p, { audience, at: this.at, passkey, freePass, ...(needs && { needs }) }), choices: shown };
+    else if (cutOff) shown = cutOffActions(this.parts, this.buyAgain.isPossible());
+    const isOffered = shown.some((c) => /^(offer|get-pass|free-pass|find-sale|another-pass)/.test(c.action));
+    return { ...textOf(p, { audience, at: this.at, passkey, isOffered, ...(needs && { needs }) }), choices: shown };
   }
 
   /** Picks the main button of a refusal: a way to a pass, or else another account. Further sales stand beside it. */
@@ -86,7 +89,8 @@ export class Card {
     const accounts = signIn.map((c) => ({ ...c, main: false }));
     const check = [checkAgain(this.parts)];
     if (this.parts.store.now.refusal?.pending) return { main: [], more: { passes, accounts, check } };
-    const first = passes.shift() ?? accounts.shift();
+    const awaitsRenewal = !!endOf(this.parts.store.now.refusal);
+    const first = passes.shift() ?? (awaitsRenewal ? check.shift() : accounts.shift());
     const isSale = (c: Choice): boolean => c.action !== 'offer';
     return {
       main: first ? [{ ...first, main: true }, ...passes.filter(isSale)] : [],

@@ -2,6 +2,7 @@
 import type { Transfer } from '../api/api';
 import { clock } from '../text/clock';
 import { spoken, t } from '../lang';
+import { endedText, renewalText } from '../pass/ending';
 import { type Needs, numbered } from '../pass/rule';
 import { gateChanged, offSite, type Page } from '../state';
 import { together } from '../text/words';
@@ -15,8 +16,8 @@ export interface Context {
   at?: number;
   /** Whether the viewer has signed in with a passkey. */
   passkey?: boolean;
-  /** Whether that passkey is offered a free pass. */
-  freePass?: boolean;
+  /** Whether the card has a button that leads to a pass. */
+  isOffered?: boolean;
 }
 
 /** Whether the pass was destroyed, which is how its issuer takes it back. */
@@ -25,7 +26,7 @@ export const isBurnt = (transfer: Transfer | undefined): boolean =>
 
 export function revokedText(
   p: Page,
-  { audience = '', needs, at = 0, passkey }: Context,
+  { audience = '', needs, at = 0, passkey, isOffered }: Context,
 ): { title: string; text: string } {
   if (p.reason === offSite)
     return {
@@ -59,6 +60,8 @@ export function revokedText(
     };
   }
   const kind = needs?.kind;
+  if (p.endsAt && kind !== 'rental')
+    return { title: endedText(p.endsAt), text: together(isOffered ? '' : renewalText(), again) };
   const title =
     kind === 'subscription'
       ? t('Your subscription has ended')

@@ -1,7 +1,8 @@
 // What a refused viewer reads: why the gate refuses the wallet, what it has, and how to get a pass.
 import type { Refusal, Requirement, SaleOffer } from '../api/api';
 import { spoken, t } from '../lang';
-import { isFree, units } from '../pass/offertexts';
+import { dateOf, endedText, renewalText } from '../pass/ending';
+import { isFree, limitText, units } from '../pass/offertexts';
 import { type Needs, shortId } from '../pass/rule';
 import { notClaimed, type Page } from '../state';
 import { together } from '../text/words';
@@ -13,21 +14,31 @@ export function withListRule(p: Page, needs: Needs | undefined): Page {
   return { ...p, refusal: { ...p.refusal, rules: [{ rule: 'allow', enough: false }] } };
 }
 
+/** When the membership of a refused viewer has ended; the latest of several. */
+export const endOf = (r: Refusal | undefined): string | undefined =>
+  r?.rules?.flatMap((x) => (x.rule === 'erc5643' && x.ended_at ? [x.ended_at] : [])).sort().at(-1);
+
 /** Why the gate refuses this wallet, and what the viewer can do now. */
-export function deniedText(p: Page, { audience = '', passkey, freePass }: Context): { title: string; text: string } {
+export function deniedText(p: Page, { audience = '', passkey, isOffered }: Context): { title: string; text: string } {
   const { pending, sales = [], rules = [] } = p.refusal ?? {};
   if (pending) return { title: refusedTitle(p.refusal), text: t('The video starts by itself once the pass is confirmed.') };
   const open = sales.find((s) => s.open);
   if (p.reason === notClaimed && p.detail) return { title: t('You did not get the pass'), text: p.detail };
+  const limit = open || passkey ? '' : limitText(sales);
+  const endedAt = endOf(p.refusal);
+  if (endedAt) {
+    const next = isOffered ? t('Get another pass to continue.') : renewalText();
+    return { title: endedText(endedAt), text: together(limit, next) };
+  }
   if (passkey) {
     const title = t('This passkey has no valid pass for this video');
-    if (freePass) return { title, text: audience };
+    if (isOffered) return { title, text: audience };
     const noSale = open && !isFree(open) ? t('A passkey cannot pay for one.') : '';
     const next = t('If you have a claim link, open it. Otherwise, ask whoever gives out the passes.');
     return { title, text: together(audience, noSale, next) };
   }
   if (open) return { title: refusedTitle(p.refusal), text: offer(open) };
-  const text = together(audience, onlyList(rules) ? t('Ask the creator to add this wallet, or try another account.') : t('Once this wallet has what is needed, the video starts by itself.'));
+  const text = together(audience, limit, onlyList(rules) ? t('Ask the creator to add this wallet, or try another account.') : t('Once this wallet has what is needed, the video starts by itself.'));
   const gone = sales.find((s) => !s.ended && s.sold >= s.supply);
   if (gone) return { title: isFree(gone) ? t('The free passes are gone') : t('The passes are sold out'), text };
   return { title: refusedTitle(p.refusal), text };
@@ -70,6 +81,7 @@ export function ruleText(r: Requirement): { has: string; note: string } {
   const renting = r.rule === 'erc4907_user'; // the user of a token does not hold it
   const has = held === undefined || renting ? name : held === 0n ? t('No {name}', { name }) : `${units(held, r.decimals)} ${coins ? '' : '× '}${name}`;
   if (r.enough) return { has, note: t('Good.') };
+  if (r.ended_at) return { has, note: t('It ended on {date}.', { date: dateOf(r.ended_at) }) };
   if (renting) return { has, note: t('It must be rented to you.') };
   if (isTimed(r) && held) return { has, note: t('It is not valid at the moment.') };
   const needed = BigInt(r.needed ?? '1');

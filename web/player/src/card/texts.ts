@@ -14,7 +14,7 @@ export function textOf(p: Page, known: Context = {}): { title: string; text: str
     case 'signed-out':
       return signInText(p);
     case 'opening':
-      return { title: t('One moment'), text: '' };
+      return { title: t('One moment'), text: t('Checking whether you may watch.') };
     case 'asking':
       if (!p.wallet) return { title: t('Sign in in the window that has opened'), text: t('It closes by itself, and the video starts here.') };
       return { title: t('Your wallet has a question for you'), text: t('Answer it in {wallet}. Its window may be behind this one.', { wallet: p.wallet }) };

@@ -1,8 +1,12 @@
 // A link whose pass has arrived: its videos, where the pass is, and the ways to move it.
+import { parseURL } from '../browser/standins';
 import { t } from '../lang';
+import { endedText, endsSoon, renewalText, validText } from '../pass/ending';
+import { linkWords } from '../pass/offertexts';
 import { fragmentFor } from '../passkey/known';
 import { short } from '../text/short';
 import { together } from '../text/words';
+import type { Choice } from '../ui/choice';
 import { make } from '../ui/dom';
 import { addressForm, type Chosen, hasTyped, walletChoices } from './destination';
 import { type Act, type Claim, passkeyOf } from './link';
@@ -10,12 +14,14 @@ import { domainOf, moveChoices, moveTo } from './passkey';
 import { choices, fold, linkToCopy, note, secondary, show, view } from './view';
 
 export function showClaimed(c: Claim, act: Act): void {
-  const videos = c.videos.map((v) => ({
-    label: t('Watch “{title}”', { title: v.title }),
-    action: 'watch',
-    href: v.url + fragmentFor(passkeyOf(c)),
-    run: () => undefined,
-  }));
+  if (c.gone) {
+    show('no', c.pass_name, note(t('The pass has left the wallet {wallet}.', { wallet: short(c.wallet ?? '') })));
+    return;
+  }
+  if (c.ended && c.ends_at && c.videos.length === 0) {
+    showEnded(c, c.ends_at);
+    return;
+  }
   if (c.not_moved) view.problem ||= together(t('The pass could not be moved.'), t('Ask whoever sent you the link.'));
   const domain = c.passkey && domainOf(c);
   const onlyHere = t(
@@ -25,11 +31,62 @@ export function showClaimed(c: Claim, act: Act): void {
     'in',
     c.pass_name,
     note(whereItIs(c)),
-    videos.length > 0 ? choices(videos) : note(t('Its videos will appear here once they are published.')),
+    ...(c.ends_at && !c.ended ? validity(c, c.ends_at) : []),
+    ...course(c),
     ...(c.free || view.triesElsewhere ? [linkToCopy()] : []),
     ...(c.device_bound ? [make('p', { class: 'notice' }, onlyHere)] : []),
     ...(domain ? [toPasskey(c, domain, act), toWallet(act)] : []),
   );
+}
+
+const link = (c: Claim, label: string, action: string, url: string): Choice => ({
+  label,
+  action,
+  href: url + fragmentFor(passkeyOf(c)),
+  run: () => undefined,
+});
+
+/** The first video as the one main button, and then the others in their order. */
+function course(c: Claim): HTMLElement[] {
+  const [first, ...rest] = c.videos;
+  if (!first) return [note(t('Its videos will appear here once they are published.'))];
+  const start = link(c, t('Watch “{title}”', { title: first.title }), 'watch', first.url);
+  if (rest.length === 0) return [choices([start])];
+  const items = rest.map((v, i) => {
+    const beginsCourse = v.course && v.course !== c.videos[i]?.course;
+    const title = make('a', { href: v.url + fragmentFor(passkeyOf(c)), dir: 'auto' }, v.title);
+    return make('li', {}, ...(beginsCourse ? [make('b', { dir: 'auto' }, v.course ?? '')] : []), title);
+  });
+  const home = c.home_url ? [link(c, t('All your videos'), 'home', c.home_url)] : [];
+  return [choices([start, ...home]), make('ol', { class: 'course', 'aria-label': t('More videos') }, ...items)];
+}
+
+/** The creator's page for another pass. */
+function shop({ offer_url: url, offer_words: words }: Claim): Choice[] {
+  const host = url && parseURL(url)?.host;
+  return url && host
+    ? [
+        {
+          label: linkWords({ url, host, words: words ?? '' }),
+          action: 'offer',
+          href: url,
+          newTab: true,
+          run: () => undefined,
+        },
+      ]
+    : [];
+}
+
+function validity(c: Claim, endsAt: string): HTMLElement[] {
+  if (!endsSoon(endsAt)) return [note(validText(endsAt))];
+  return [make('p', { class: 'notice' }, validText(endsAt)), secondary(shop(c))];
+}
+
+function showEnded(c: Claim, endedAt: string): void {
+  const canBuy = c.on_sale && !c.passkey && c.home_url;
+  const offers = [...(canBuy ? [link(c, t('Get another pass'), 'home', canBuy)] : []), ...shop(c)];
+  const next = offers.length > 0 ? t('Get another pass to continue.') : renewalText();
+  show('no', c.pass_name, make('h2', {}, endedText(endedAt)), note(next), choices(offers));
 }
 
 function whereItIs(c: Claim): string {

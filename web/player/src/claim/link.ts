@@ -30,7 +30,18 @@ export interface Claim extends Credential {
   /** The link replaces a lost passkey or wallet. */
   replaces?: boolean;
   not_moved?: boolean;
-  videos: { title: string; url: string }[];
+  /** In the order of their courses. `course` is the title of a series. */
+  videos: { title: string; url: string; course?: string }[];
+  ends_at?: string;
+  ended?: boolean;
+  /** Its holder has passed it on. */
+  gone?: boolean;
+  /** The page with all of the viewer's videos. */
+  home_url?: string;
+  /** Where a pass that expires can be had again. */
+  offer_url?: string;
+  offer_words?: string;
+  on_sale?: boolean;
 }
 
 /** Runs what a button does, and shows the result. */

@@ -1,27 +1,31 @@
-// The home page: the videos that creators list, which of them this wallet opens, and where the viewer
-// stopped.
+// The home page: the viewer's passes and courses, the videos that creators list, and where the viewer stopped.
 import { Api, Problem, problemOf, request } from '../api/api';
-import { type HomeLogin, homeLogin } from './login';
-import { type Listed, type Opening, type Viewer, arrange } from './list';
+import { linked, notedAccount, known } from '../passkey/known';
+import type { Library } from './library';
+import type { HomeLogin } from './login';
+import { type Listed, type Opening, type Site, type Viewer, arrange } from './list';
+import { type Buy, showPasses } from './passes';
 import { el } from '../ui/dom';
 import * as view from './view';
-import { translate, translated } from '../lang';
+import { t, translate, translated } from '../lang';
 import type { Choice } from '../ui/screen';
 import { seen } from '../playback/seen';
 import { short } from '../text/short';
-import { askEarly, pageSize } from './startup';
+import { askEarly, type HomeStartup, pageSize } from './startup';
 import { home } from './texts';
 
 const again = 5_000; // ms until a list that failed is requested again
 const most = 500; // videos
+const longestTimer = 86_400_000; // ms; much longer ones fire at once
 
 class HomePage {
   private readonly api = new Api();
   private videos: Listed[] = [];
-  private partial = false; // the list may lack the videos of a server
+  private site: Site = {};
   private enter: Promise<HomeLogin> | undefined;
   private asked = 0; // only the latest answer is used
   private timer = 0;
+  private buying = false; // the page is not drawn again meanwhile
 
   async run(): Promise<void> {
     const early = window.asked ?? askEarly();
@@ -30,10 +34,14 @@ class HomePage {
     view.say('loading', home.loading);
     view.wait();
     const demo = this.api.demo(early.demo).catch(() => null);
-    this.enter = demo.then((d) => homeLogin(this.api, d, () => void this.refresh()));
-    el('sign-out').addEventListener('click', () => void this.enter?.then((e) => e.signOut()));
+    const login = import('./login');
     await this.list(early.list);
-    this.draw(await this.ask(early.opened));
+    this.enter = Promise.all([login, demo]).then(([m, d]) => m.homeLogin(this.api, d, this.site.passkey_domain, () => void this.refresh()));
+    el('sign-out').addEventListener('click', () => void this.enter?.then((e) => e.signOut()));
+    window.addEventListener('pageshow', (e) => e.persisted && void this.recheck()); // back from a video
+    const viewer = await this.ask(early);
+    this.draw(viewer);
+    if (isOtherThanLinked(viewer)) void this.enter.then((e) => e.open());
     if (this.videos.some((v) => v.gate.pending)) await this.learnNames();
   }
 
@@ -48,15 +56,15 @@ class HomePage {
     for (let first = begun; ; first = undefined) {
       try {
         const videos: Listed[] = [];
-        let partial = false;
+        const site: Site = {};
         for (let next: string | undefined = ''; next !== undefined && videos.length < most; ) {
-          const page: { videos: Listed[]; next_page_token?: string; partial?: boolean } = await get(`/v1/videos?page_size=${pageSize}${next && `&page_token=${encodeURIComponent(next)}`}`, next ? undefined : first);
+          const page: { videos: Listed[]; next_page_token?: string } & Site = await get(`/v1/videos?page_size=${pageSize}${next && `&page_token=${encodeURIComponent(next)}`}`, next ? undefined : first);
           videos.push(...page.videos);
-          partial ||= page.partial === true;
+          Object.assign(site, { library: page.library, passkey_domain: page.passkey_domain, partial: site.partial || page.partial });
           next = page.next_page_token;
         }
         this.videos = videos;
-        this.partial = partial;
+        this.site = site;
         return;
       } catch {
         view.clear();
@@ -66,10 +74,17 @@ class HomePage {
     }
   }
 
-  /** Asks what the viewer's wallet opens. */
-  private async ask(begun?: Promise<Response>): Promise<Viewer> {
+  /** Asks what the viewer's account opens. */
+  private async ask(begun?: HomeStartup): Promise<Viewer> {
+    const unread: Library = { passes: [], courses: [], partial: true };
+    const library = get<Library>('/v1/library', begun?.library).catch(() => unread);
     try {
-      return await get<{ wallet: string; videos: Opening[] }>('/v1/videos:opened', begun);
+      const opened = await get<{ wallet: string; videos: Opening[] }>('/v1/videos:opened', begun?.opened);
+      const passkey = notedAccount().toLowerCase() === opened.wallet.toLowerCase();
+      if (!this.site.library) return { ...opened, passkey };
+      // A customer must not read that they have nothing, only because a server does not answer.
+      const own = await library;
+      return own.partial && own.passes.length + own.courses.length === 0 && this.videos.length === 0 ? 'stale' : { ...opened, passkey, library: own };
     } catch (e) {
       return e instanceof Problem && e.status === 401 ? 'nobody' : 'stale';
     }
@@ -84,25 +99,56 @@ class HomePage {
   }
 
   private draw(viewer: Viewer): void {
-    const page = arrange(this.videos, viewer, seen, this.partial);
+    if (this.buying) return;
+    const page = arrange(this.videos, viewer, seen, this.site);
+    const account = typeof viewer === 'object' ? viewer : undefined;
     const signIn = (label: string): Choice => ({ label, action: 'sign-in', main: true, run: () => void this.enter?.then((e) => e.open()) });
     view.say(page.state, page, page.signIn ? [signIn(page.state === 'signed-out' ? home.signIn : home.otherAccount)] : []);
     view.show(page);
-    el('who').textContent = typeof viewer === 'object' ? short(viewer.wallet) : '';
+    showPasses(page.passes ?? [], account && !account.passkey ? this.buyFor(account.wallet) : undefined);
+    el('who').textContent = account?.passkey ? t('Signed in') : ((account && short(account.wallet)) ?? '');
     el('sign-out').hidden = viewer === 'nobody';
     if (typeof viewer !== 'object') el('links').hidden = true;
     else void import('./links').then((m) => m.showLinks(this.api)).catch(() => undefined); // the page is complete without them
     clearTimeout(this.timer);
-    const unread = viewer === 'stale' || (typeof viewer === 'object' && viewer.videos.some((o) => o.opens === 'unknown'));
-    if (unread) this.timer = window.setTimeout(() => void this.recheck(), again);
+    const unread = viewer === 'stale' || account?.library?.partial || account?.videos.some((o) => o.opens === 'unknown');
+    const ends = (page.passes ?? []).flatMap((p) => (p.ends_at && !p.ended ? [Date.parse(p.ends_at) - Date.now()] : []));
+    const wait = unread ? again : Math.max(Math.min(...ends), again);
+    if (wait < longestTimer) this.timer = window.setTimeout(() => void this.recheck(), wait);
   }
 
-  /** Asks again without a word, while a chain cannot be read. */
+  private buyFor(account: string): Buy {
+    return async (sale, say) => {
+      let library: Library | undefined;
+      const isSold = (s: { chain: number; contract: string }): boolean => s.chain === sale.chain && s.contract === sale.pass;
+      const shop = {
+        account,
+        wallet: async () => (await this.enter)?.walletOf(account),
+        async sales() {
+          library = await get<Library>('/v1/library').catch(() => library);
+          return library?.passes.flatMap((p) => p.sales ?? []);
+        },
+        hasArrived: () => !!library?.passes.some((p) => isSold(p) && !p.ended),
+      };
+      this.buying = true;
+      const arrived = await import('./buy').then((m) => m.buy(shop, sale, say)).finally(() => (this.buying = false));
+      if (arrived) await this.recheck();
+    };
+  }
+
+  /** Asks again without a word, while a chain cannot be read or when a pass has ended. */
   private async recheck(): Promise<void> {
     const asked = ++this.asked;
     const viewer = await this.ask();
     if (this.asked === asked) this.draw(viewer);
   }
+}
+
+/** Whether a claim link has led here, and its passkey is not the one that is signed in. */
+function isOtherThanLinked(viewer: Viewer): boolean {
+  const link = linked();
+  if (!link || viewer === 'stale') return false;
+  return viewer === 'nobody' || known()?.key !== link.key || !viewer.passkey;
 }
 
 /** Requests a path, or reads the response that is on its way already. */

@@ -1,17 +1,11 @@
 // What the home page shows for what is known. Pure: no DOM, no network.
 import { finished, type Seen } from '../playback/seen';
 import { audienceText, type GateFacts, numbered } from '../pass/rule';
+import { type HeldPass, type Library, listOf, nextIn } from './library';
 import { home } from './texts';
+import type { List, Pictured, Tile } from './tiles';
 import { seriesPath } from '../series/list';
 import { together } from '../text/words';
-
-/** What a tile shows of a video. */
-export interface Pictured {
-  id: string;
-  title: string;
-  duration_seconds: number;
-  poster?: string;
-}
 
 export interface Listed extends Pictured {
   created_at: string;
@@ -27,27 +21,26 @@ export interface Opening {
 }
 
 /** Whose wallet it is, and what it opens: `stale` while no chain can be read. */
-export type Viewer = 'nobody' | 'stale' | { wallet: string; videos: Opening[] };
+export type Viewer = 'nobody' | 'stale' | { wallet: string; videos: Opening[]; library?: Library; passkey?: boolean };
 
-export interface Tile<V = Listed> {
-  video: V;
-  note: string;
-  seen: Seen | undefined;
-}
-
-export interface List {
-  title: string;
-  tiles: Tile[];
-  /** The page with all of them. */
-  page?: string;
+/** What the list says besides its videos. */
+export interface Site {
+  /** There may be more videos. */
+  partial?: boolean;
+  /** Viewers who sign in may have further videos. */
+  library?: boolean;
+  passkey_domain?: string;
 }
 
 export interface Shown {
   state: 'empty' | 'signed-out' | 'signed-in' | 'stale';
   title: string;
   text: string;
-  /** Where the viewer stopped last, if they can go on there. */
+  /** Where the viewer stopped last, if they can go on there, or the next episode of their course. */
   goOn: Tile | undefined;
+  /** The viewer has not begun that course. */
+  starts?: boolean;
+  passes?: HeldPass[];
   /** Whether signing in, or another account, is the next thing to do. */
   signIn?: boolean;
   series: List[];
@@ -57,23 +50,55 @@ export interface Shown {
 
 const mostEpisodes = 6; // of a series that has a page
 
-/** Arranges the page. `seenAt` says how far the viewer has watched a video. `partial`: there may be more videos. */
-export function arrange(videos: Listed[], viewer: Viewer, seenAt: (id: string) => Seen | undefined, partial = false): Shown {
-  const page = arranged(videos, viewer, seenAt);
-  return partial ? { ...page, text: together(page.text, home.partial) } : page;
+type SeenAt = (id: string) => Seen | undefined;
+
+/** Arranges the page. `seenAt` says how far the viewer has watched a video. */
+export function arrange(videos: Listed[], viewer: Viewer, seenAt: SeenAt, site: Site = {}): Shown {
+  const library = typeof viewer === 'object' ? viewer.library : undefined;
+  const isCustomer = library && library.passes.length + library.courses.length > 0;
+  let page: Shown;
+  if (isCustomer) page = withLibrary(videos, viewer, library, seenAt);
+  else if (videos.length === 0 && site.library) page = onlyForCustomers(viewer);
+  else page = arranged(videos, viewer, seenAt);
+  if (viewer === 'nobody' && site.library && videos.length > 0) page = { ...page, text: home.signInForMore, signIn: true };
+  const isPartial = site.partial || library?.partial;
+  return { ...page, text: together(page.text, isPartial ? home.partial : '', library?.more ? home.tooMany : '') };
 }
 
-function arranged(videos: Listed[], viewer: Viewer, seenAt: (id: string) => Seen | undefined): Shown {
+/** The page of a site that lists nothing, for a viewer who is not known as a customer. */
+function onlyForCustomers(viewer: Viewer): Shown {
+  const nothing = { goOn: undefined, series: [], lists: [] };
+  if (viewer === 'stale') return { state: 'stale', ...home.stale(), ...nothing };
+  if (viewer === 'nobody') return { state: 'signed-out', ...home.customers(), ...nothing, signIn: true };
+  return { state: 'signed-in', ...home.noPass(), ...nothing, signIn: true };
+}
+
+/** A customer's passes and courses, and below them the other videos that are listed. */
+function withLibrary(videos: Listed[], viewer: Viewer, { passes, courses }: Library, seenAt: SeenAt): Shown {
+  const own = new Set(courses.flatMap((c) => c.videos.map((v) => v.id)));
+  const rest = arranged(videos.filter((v) => !own.has(v.id)), viewer, seenAt);
+  const candidates = courses.flatMap((c) => nextIn(c, seenAt) ?? []);
+  if (rest.goOn) candidates.push({ tile: rest.goOn, when: rest.goOn.seen?.when ?? 0 });
+  const [next] = candidates.sort((a, b) => b.when - a.when);
+  // The list of the other videos has left this one out, to show it above.
+  const displaced = rest.goOn && rest.goOn !== next?.tile && !videos.find((v) => v.id === rest.goOn?.video.id)?.series;
+  const lists = displaced && rest.goOn ? [{ title: home.goOn, tiles: [rest.goOn] }, ...rest.lists] : rest.lists;
+  const series = [...courses.map((c) => listOf(c, seenAt)), ...rest.series];
+  const words = home.library(own.size, passes.some((p) => !p.ended));
+  return { state: 'signed-in', ...words, passes, goOn: next?.tile, starts: next?.when === 0, series, lists };
+}
+
+function arranged(videos: Listed[], viewer: Viewer, seenAt: SeenAt): Shown {
   if (videos.length === 0) return { state: 'empty', ...home.empty(), goOn: undefined, series: [], lists: [] };
   const openings = new Map(typeof viewer === 'object' ? viewer.videos.map((o) => [o.id, o]) : []);
   const opens = (v: Listed): Opening['opens'] => (v.gate.public ? 'yes' : (openings.get(v.id)?.opens ?? (viewer === 'nobody' ? 'no' : 'unknown')));
-  const tiles = (which: Opening['opens'], note: (v: Listed, s: Seen | undefined) => string): Tile[] =>
+  const tiles = (which: Opening['opens'], note: (v: Listed, s: Seen | undefined) => string): Tile<Listed>[] =>
     videos.filter((v) => opens(v) === which).map((video) => ({ video, seen: seenAt(video.id), note: note(video, seenAt(video.id)) }));
   const open = tiles('yes', (v, s) => (s && finished(s) ? home.seen : home.since(v.created_at)));
   const closed = tiles('no', (v) => audienceText(v.gate));
   const unknown = tiles('unknown', (v) => audienceText(v.gate));
   const goOn = open.filter((t) => t.seen && !finished(t.seen)).sort((a, b) => (b.seen?.when ?? 0) - (a.seen?.when ?? 0))[0];
-  const single = (t: Tile): boolean => !t.video.series && t !== goOn;
+  const single = (t: Tile<Listed>): boolean => !t.video.series && t !== goOn;
   const series = bySeries(videos, [...open, ...unknown, ...closed]);
   const lists = [
     { title: viewer === 'nobody' || viewer === 'stale' ? home.openToAll : home.openToYou, tiles: open.filter(single) },
@@ -83,7 +108,7 @@ function arranged(videos: Listed[], viewer: Viewer, seenAt: (id: string) => Seen
   if (viewer === 'nobody') return { state: 'signed-out', ...home.signedOut(videos.length, closed.length), goOn, series, lists, signIn: closed.length > 0 };
   if (viewer === 'stale') return { state: 'stale', ...home.stale(), goOn, series, lists };
   const passes = new Set(open.flatMap(({ video }) => passNames(video.gate, openings.get(video.id)?.tokens)));
-  return { state: 'signed-in', ...home.opens(open.length, videos.length, [...passes]), goOn, series, lists, signIn: open.length === 0 };
+  return { state: 'signed-in', ...home.opens(open.length, videos.length, [...passes], viewer.passkey), goOn, series, lists, signIn: open.length === 0 };
 }
 
 /** The passes that open a video. None if its rule has several parts, because the ids do not say which they belong to. */
@@ -94,7 +119,7 @@ function passNames({ needs }: GateFacts, ids: string[] = []): string[] {
 }
 
 /** Groups episodes in their order. The series with the newest video comes first. */
-function bySeries(videos: Listed[], tiles: Tile[]): List[] {
+function bySeries(videos: Listed[], tiles: Tile<Listed>[]): List[] {
   const all = new Map(videos.flatMap(({ series: s }): [string, List][] => (s ? [[s.first, { title: s.title, tiles: [], ...(s.id && { page: seriesPath(s.id) }) }]] : [])));
   for (const t of tiles.sort((a, b) => (a.video.series?.position ?? 0) - (b.video.series?.position ?? 0))) {
     const list = all.get(t.video.series?.first ?? '');

@@ -1,6 +1,8 @@
 // Signing in on the home page: the ways in are those of the player, without a video.
 import type { Api, DemoConfig } from '../api/api';
-import { el } from '../ui/dom';
+import { t } from '../lang';
+import type { Wallet } from '../signin/wallets';
+import { el, make } from '../ui/dom';
 import { Login } from '../signin/login';
 import { type Choice, button } from '../ui/screen';
 import { Store } from '../state';
@@ -12,17 +14,30 @@ export interface HomeLogin {
   /** Offers the ways to sign in. */
   open(): void;
   signOut(): Promise<void>;
+  /** The wallet that has an account. */
+  walletOf(account: string): Promise<Wallet | undefined>;
+}
+
+function withFold(choices: Choice[]): HTMLElement[] {
+  const shown = choices.filter((c) => !c.folded).map(button);
+  const folded = choices.filter((c) => c.folded).map(button);
+  if (folded.length === 0) return shown;
+  return [...shown, make('details', {}, make('summary', {}, t('Other ways to sign in')), make('div', { class: 'buttons' }, ...folded))];
 }
 
 /** `changed` is called after the viewer has signed in, or out. */
-export function homeLogin(api: Api, demo: DemoConfig | null, changed: () => void): HomeLogin {
+export function homeLogin(api: Api, demo: DemoConfig | null, passkeyDomain: string | undefined, changed: () => void): HomeLogin {
   const store = new Store();
   const panel = el('enter');
   const close = (): void => {
     panel.hidden = true;
     changed();
   };
-  const away: Choice = { label: home.cancel, action: 'cancel', run: () => (panel.hidden = true) };
+  const cancel = (): void => {
+    panel.hidden = true;
+    el('buttons').querySelector('button')?.focus();
+  };
+  const away: Choice = { label: home.cancel, action: 'cancel', run: cancel };
   store.listen((now) => {
     const { title, text } = textOf(now);
     el('enter-title').textContent = title;
@@ -37,12 +52,12 @@ export function homeLogin(api: Api, demo: DemoConfig | null, changed: () => void
     api,
     store,
     screen: {
-      showChoices: (all: Choice[]) => el('ways').replaceChildren(...[...all, away].map(button)),
+      showChoices: (all: Choice[]) => el('ways').replaceChildren(...withFold([...all, away])),
       relabel: (action: string, label: string) => el('ways').querySelector(`[data-action="${action}"]`)?.replaceChildren(label),
     },
     player: { forget: () => undefined },
     session: { leave: () => undefined, open: async () => close(), events: undefined },
-    about: { demo, facts: { id: '', title: '', duration_seconds: 0, gate: { words: '', rule: {}, contracts: [] } } },
+    about: { demo, facts: { id: '', title: '', duration_seconds: 0, passkey_domain: passkeyDomain, gate: { words: '', rule: {}, contracts: [] } } },
   };
   const login: Login = new Login(parts as unknown as Parts, () => undefined);
   login.start(new AbortController().signal);
@@ -52,6 +67,7 @@ export function homeLogin(api: Api, demo: DemoConfig | null, changed: () => void
       store.send({ type: 'signed-out' });
       el('enter-title').focus();
     },
+    walletOf: (account) => login.walletOf(account),
     async signOut() {
       await api.signOut().catch(() => undefined);
       close();

@@ -4,6 +4,11 @@ import { together } from '../text/words';
 
 const day = (iso: string): string => new Intl.DateTimeFormat(spoken(), { day: 'numeric', month: 'long', ...(new Date(iso).getFullYear() !== new Date().getFullYear() && { year: 'numeric' }) }).format(new Date(iso));
 
+const noPass = () => ({
+  title: t('This account has no pass here'),
+  text: t('If you have a claim link, open it. Otherwise, ask whoever gives out the passes.'),
+});
+
 /** The words of the home page. */
 export const home = {
   get loading() {
@@ -18,9 +23,10 @@ export const home = {
   },
   signedOut: (all: number, closed: number) => ({
     title: t('{n} videos', { n: all }),
-    text: closed > 0 ? t('Sign in to see which of them your wallet opens. That costs nothing and moves nothing.') : t('They are open to everybody.'),
+    text: closed > 0 ? t('Sign in to see which of them you can watch. That costs nothing.') : t('They are open to everybody.'),
   }),
-  opens: (open: number, all: number, passes: string[]) => {
+  opens: (open: number, all: number, passes: string[], passkey = false) => {
+    if (open === 0 && passkey) return noPass();
     if (open === 0) return { title: t('Your wallet opens nothing here yet'), text: t('Below each video is what it takes. If your pass is in another wallet, sign in with that one.') };
     const some = passes.slice(0, 3).join(', ');
     const names = passes.length > 3 ? t('{names} and others', { names: some }) : some;
@@ -28,7 +34,19 @@ export const home = {
       open === all ? t('That is everything here.') : t('Of {all} here.', { all }),
       names && t('You have access through {names}.', { names }),
     );
-    return { title: t('Your wallet opens {n} videos', { n: open }), text };
+    return { title: passkey ? t('Your videos') : t('Your wallet opens {n} videos', { n: open }), text };
+  },
+  customers: () => ({ title: t('Your videos'), text: t('Sign in to see the videos that your passes open.') }),
+  noPass,
+  library(videos: number, hasValidPass: boolean) {
+    if (videos > 0) return { title: t('Your videos'), text: '' };
+    return { title: t('Your passes'), text: hasValidPass ? t('They open no video here yet.') : '' };
+  },
+  get signInForMore() {
+    return t('Sign in to see the videos that your passes open.');
+  },
+  get tooMany() {
+    return t('There are more than this page can show.');
   },
   stale: () => ({ title: t('Your passes cannot be read right now'), text: t('The server does not hear from the blockchain. The page tries again every few seconds.') }),
   get openToYou() {

@@ -1,8 +1,10 @@
 // Draws the home page. Contains no decisions.
 import { clock } from '../text/clock';
 import { el, make } from '../ui/dom';
-import type { List, Pictured, Shown, Tile } from './list';
+import type { Shown } from './list';
+import type { List, Tile } from './tiles';
 import { type Choice, button } from '../ui/choice';
+import { t } from '../lang';
 import { home } from './texts';
 import { watchPath } from '../series/list';
 
@@ -25,8 +27,9 @@ export function wait(): void {
 }
 
 export function show(s: Shown): void {
-  const { at, of } = s.goOn?.seen ?? { at: 0, of: 0 };
-  feature(s.goOn && { ...s.goOn, note: home.stopped(clock(at), (of - at) / 60) }, home.goOn);
+  const place = s.goOn?.seen;
+  const stopped = place && home.stopped(clock(place.at), (place.of - place.at) / 60);
+  feature(s.goOn && { ...s.goOn, note: stopped ?? s.goOn.note }, s.starts ? t('Start watching') : home.goOn);
   el('lists').replaceChildren(...s.series.map(section), ...s.lists.map(section));
 }
 
@@ -40,19 +43,19 @@ function section({ title, tiles, page }: List): HTMLElement {
   return make('section', {}, make('header', {}, make('h2', { dir: 'auto' }, title), ...all), make('ul', { class: 'tiles' }, ...tiles.map((t) => make('li', {}, tile(t)))));
 }
 
-export function tile(t: Tile<Pictured>, href = watchPath(t.video.id)): HTMLElement {
+export function tile(t: Tile, href = watchPath(t.video.id)): HTMLElement {
   return make('a', { class: 'tile', href }, poster(t, 'lazy'), make('h3', {}, t.video.title), make('p', {}, t.note));
 }
 
 /** Shows the video to watch now, or none. `above` stands above its title. */
-export function feature(t: Tile<Pictured> | undefined, label: string, href = watchPath(t?.video.id ?? ''), above = ''): void {
+export function feature(t: Tile | undefined, label: string, href = watchPath(t?.video.id ?? ''), above = ''): void {
   el('go-on').hidden = !t;
   if (!t) return;
   const words = make('div', {}, ...(above ? [make('small', {}, above)] : []), make('h2', {}, t.video.title), make('p', {}, t.note), make('a', { class: 'button main', href }, label));
   el('go-on').replaceChildren(make('a', { href, tabindex: '-1', 'aria-hidden': 'true' }, poster(t, 'eager')), words);
 }
 
-function poster({ video, seen }: Tile<Pictured>, loading: 'lazy' | 'eager'): HTMLElement {
+function poster({ video, seen }: Tile, loading: 'lazy' | 'eager'): HTMLElement {
   const out = make('span', { class: 'poster' });
   if (video.poster) out.append(make('img', { src: video.poster, alt: '', loading, decoding: 'async' }));
   if (video.duration_seconds > 0) out.append(make('span', { class: 'length' }, clock(video.duration_seconds)));

@@ -7,7 +7,8 @@ import { WalletError } from '../signin/walleterror';
 import type { Wallet } from '../signin/wallets';
 import { said } from '../text/words';
 import { switchTo } from './network';
-import { Purchase } from './purchase';
+import { type Checkout, Purchase, slowText } from './purchase';
+import { freshRefusal } from './refusal';
 
 const askEvery = 1_000; // ms between questions about a claim
 const askFor = 360_000; // ms: longer than the server tries
@@ -31,17 +32,24 @@ async function send(p: Parts, sale: SaleOffer, wallet: Wallet, account: string):
   if (!sale.transaction) throw new Error(t('The sale has just ended.'));
   asks(p, wallet);
   await switchTo(wallet, sale.chain);
-  const purchase = new Purchase(p, sale, wallet, account);
+  const purchase = new Purchase(checkoutOf(p), sale, wallet, account);
   const hash = await purchase.send();
   onItsWay(p);
   await purchase.follow(hash, () => {
-    const detail = t('This is taking longer than usual. Check the purchase in your wallet before you buy again.');
-    p.store.send({ type: 'claiming', wallet: '', detail });
+    p.store.send({ type: 'claiming', wallet: '', detail: slowText() });
     offerBack(p);
   });
-  const isStillShown = p.store.now.phase === 'claiming' && Purchase.current === purchase;
-  if (isStillShown) back(p); // the pass needs confirmations, or the gate wants more
+  if (purchase.isShown()) back(p); // the pass needs confirmations, or the gate wants more
 }
+
+const checkoutOf = (p: Parts): Checkout => ({
+  sales: () => p.store.now.refusal?.sales,
+  isWaiting: () => p.store.now.phase === 'claiming',
+  async refresh() {
+    const refusal = await freshRefusal(p);
+    if (refusal?.sales) p.store.send({ type: 'refusal', refusal });
+  },
+});
 
 /** Has the wallet sign the claim, and the operator pay for it. */
 async function claim(p: Parts, sale: SaleOffer, wallet: Wallet, account: string): Promise<void> {

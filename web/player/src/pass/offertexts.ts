@@ -1,5 +1,5 @@
 // How a viewer gets a pass: prices, what is left, and the creator's link.
-import type { Offer, PublicSale } from '../api/api';
+import type { Offer, PublicSale, SaleOffer } from '../api/api';
 import { t } from '../lang';
 import { duration } from '../text/duration';
 import { coinOf } from './coin';
@@ -37,6 +37,14 @@ export function saleWords(s: PublicSale): string {
   return isFree(s)
     ? t('Get {name} for free ({validity})', terms)
     : t('Buy {name} for {price} ({validity})', { ...terms, price: priceOf(s) });
+}
+
+/** Says so if only its limit keeps a wallet from a sale. */
+export function limitText(sales: SaleOffer[]): string {
+  const sale = sales.find((s) => s.taken >= s.per_wallet && s.sold < s.supply && !s.ended);
+  return sale
+    ? t('This wallet has reached the sale’s limit of {limit} for each wallet.', { limit: sale.per_wallet })
+    : '';
 }
 
 /** The link to the creator's page: their words, and the host that it leads to. */

@@ -1,7 +1,6 @@
 // A transaction that gets a pass, from the wallet's prompt to its receipt.
-import { Problem, type SaleOffer } from '../api/api';
+import type { SaleOffer } from '../api/api';
 import { t } from '../lang';
-import type { Parts } from '../parts';
 import { WalletError } from '../signin/walleterror';
 import type { Wallet } from '../signin/wallets';
 import { together } from '../text/words';
@@ -14,13 +13,26 @@ const causeChecks = 4;
 
 const pause = (): Promise<void> => new Promise((done) => setTimeout(done, askEvery));
 
+export const slowText = (): string =>
+  t('This is taking longer than usual. Check the purchase in your wallet before you buy again.');
+
+/** The page on which a viewer buys. */
+export interface Checkout {
+  /** The viewer's sales, as the edge has last described them. */
+  sales(): SaleOffer[] | undefined;
+  /** Asks the edge for them now. */
+  refresh(): Promise<void>;
+  /** False once the pass has arrived, or the viewer has moved on. */
+  isWaiting(): boolean;
+}
+
 export class Purchase {
   /** The one that the page shows. */
-  static current: Purchase | undefined;
+  private static current: Purchase | undefined;
   private readsReceipts = true;
 
   constructor(
-    private readonly parts: Parts,
+    private readonly checkout: Checkout,
     private readonly sale: SaleOffer,
     private readonly wallet: Wallet,
     private readonly account: string,
@@ -39,7 +51,7 @@ export class Purchase {
       return hash;
     } catch (e) {
       // The wallet's dry run fails if the sale is over.
-      if (e instanceof WalletError && e.why === 'broken') await this.refresh();
+      if (e instanceof WalletError && e.why === 'broken') await this.checkout.refresh();
       throw this.isOver() ? new Error(this.whyOver()) : e;
     }
   }
@@ -63,14 +75,15 @@ export class Purchase {
     }
   }
 
-  private isShown(): boolean {
-    return Purchase.current === this && this.parts.store.now.phase === 'claiming';
+  /** Whether the page still waits for this purchase. */
+  isShown(): boolean {
+    return Purchase.current === this && this.checkout.isWaiting();
   }
 
-  /** The sale in the edge's latest refusal. */
+  /** The sale as it is now. */
   private get now(): SaleOffer {
     const { chain, contract } = this.sale;
-    return this.parts.store.now.refusal?.sales?.find((s) => s.chain === chain && s.contract === contract) ?? this.sale;
+    return this.checkout.sales()?.find((s) => s.chain === chain && s.contract === contract) ?? this.sale;
   }
 
   /** Whether the sale has closed without giving this wallet a pass. */
@@ -85,20 +98,10 @@ export class Purchase {
   private async whyReverted(): Promise<string> {
     for (let i = 0; i < causeChecks && !this.isOver(); i++) {
       if (i > 0) await pause();
-      await this.refresh();
+      await this.checkout.refresh();
     }
     const cause = this.isOver() ? this.whyOver() : t('The purchase did not go through.');
     return together(cause, t('You paid only the network fee.'));
-  }
-
-  /** Asks the edge for a new refusal. */
-  private async refresh(): Promise<void> {
-    const { api, id, store } = this.parts;
-    try {
-      api.closeOnUnload((await api.open(id)).events); // the request that waits for the pass opens the one that plays
-    } catch (e) {
-      if (e instanceof Problem && e.refusal?.sales) store.send({ type: 'refusal', refusal: e.refusal });
-    }
   }
 
   private async hasReverted(hash: string): Promise<boolean> {

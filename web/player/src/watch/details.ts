@@ -3,6 +3,7 @@
 import { showAbout } from './about';
 import { el, make } from '../ui/dom';
 import { t } from '../lang';
+import { showEnding } from './ending';
 import * as page from './page';
 import type { Parts } from '../parts';
 import { contractRows, type Row, saveReceipt } from '../card/proof';
@@ -24,6 +25,7 @@ export function showDetails(parts: Parts): void {
   showReceipt(store);
   if (!page.hasWords()) return;
   showAbout(parts);
+  showEnding(parts);
   const { now: p } = store;
   const { video } = screen;
   const requests = performance.getEntriesByType('resource') as PerformanceResourceTiming[];

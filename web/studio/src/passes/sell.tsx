@@ -31,13 +31,15 @@ export function Sell({ pass, wallet, earlier, close }: Props): JSX.Element {
   const needsExpiry = !own && pass.videos.some((v) => v.checks_expiry);
   const [price, setPrice] = useState('');
   const [number, setNumber] = useState(String(Math.min(100, left)));
-  const [perWallet, setPerWallet] = useState('1');
+  const [limit, setLimit] = useState<string>(); // until the creator types one, it follows the other terms
   const [ends, setEnds] = useState('');
   const [lasts, setLasts] = useState(needsExpiry ? 30 * secondsPerDay : 0);
   const [creator, setCreator] = useState(useContext(Who).wallet ?? '');
   const [selfPaid, setSelfPaid] = useState(false);
   const act = useAct();
   const wei = weiOf(price);
+  const expires = !!(own?.lasts_seconds || lasts);
+  const perWallet = limit ?? (expires && wei !== '0' ? number : '1');
   const start = async (): Promise<void> => {
     if (!wei) throw new Error(t('Enter the price as a number, such as 0.02.'));
     const terms: Terms = {
@@ -66,10 +68,14 @@ export function Sell({ pass, wallet, earlier, close }: Props): JSX.Element {
       <Field
         label={t('Limit per wallet')}
         value={perWallet}
-        set={setPerWallet}
+        set={setLimit}
         required
         max={10_000}
-        note={own?.lasts_seconds || lasts ? t('Allow several, so that viewers can buy again when theirs expires.') : ''}
+        note={
+          expires && wei !== '0'
+            ? t('Each purchase counts, also after a pass has expired. With 1, members cannot buy again.')
+            : ''
+        }
       />
       <div class="field">
         <label for="sale-ends">{t('End of the sale (optional)')}</label>

@@ -1,0 +1,102 @@
+package server
+
+import (
+	"context"
+	"net/http"
+	"sync"
+	"time"
+
+	"github.com/streamgate/streamgate/edge/reply"
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// maxOffers limits the ended passes whose sales one request reads.
+const maxOffers = 4
+
+// Library has what viewers' managed passes open; a *home.Library is one. Safe for concurrent use.
+type Library interface {
+	// SignIn reports whether there are managed passes, and the domain of the passkeys that can hold them, if any.
+	SignIn(ctx context.Context) (hasPasses bool, passkeyDomain string)
+	// Of fails with Stale if no watcher answers.
+	Of(ctx context.Context, w model.Wallet) (model.Library, error)
+}
+
+// heldPassFacts is a pass in the viewer's library. Its offer names no video.
+type heldPassFacts struct {
+	Chain    model.ChainID `json:"chain"`
+	Contract model.Address `json:"contract"`
+	Name     string        `json:"name"`
+	EndsAt   time.Time     `json:"ends_at,omitzero"`
+	Ended    bool          `json:"ended,omitempty"`
+	Link     *offerLink    `json:"link,omitempty"`
+	Sales    []saleOffer   `json:"sales,omitempty"`
+}
+
+type courseFacts struct {
+	Title   string         `json:"title"`
+	Series  model.SeriesID `json:"series,omitempty"`
+	InOrder bool           `json:"in_order,omitempty"`
+	Videos  []episodeFacts `json:"videos"`
+}
+
+// library answers GET /v1/library for a viewer who is signed in.
+func (s *Server) library(w http.ResponseWriter, r *http.Request) error {
+	if s.Library == nil {
+		return noHome()
+	}
+	viewer, err := s.signin.Viewer(r)
+	if err != nil {
+		return err
+	}
+	if viewer.Site != "" { // it opens only the videos that allow that site
+		return fault.New("edge/server.library", fault.Forbidden, "a login at another site cannot read the library")
+	}
+	lib, err := s.Library.Of(r.Context(), viewer.Wallet)
+	if err != nil {
+		return err
+	}
+	out := struct {
+		Passes  []heldPassFacts `json:"passes"`
+		Courses []courseFacts   `json:"courses"`
+		Partial bool            `json:"partial,omitempty"`
+		More    bool            `json:"more,omitempty"`
+	}{s.heldPasses(r.Context(), lib.Passes, viewer.Wallet), make([]courseFacts, len(lib.Courses)), lib.Partial, lib.More}
+	for i, c := range lib.Courses {
+		out.Courses[i] = courseFacts{Title: c.Title, Series: c.Series, InOrder: c.InOrder}
+		for _, e := range c.Episodes {
+			out.Courses[i].Videos = append(out.Courses[i].Videos, episodeOf(e))
+		}
+	}
+	w.Header().Set("Cache-Control", "no-store")
+	reply.JSON(w, http.StatusOK, out)
+	return nil
+}
+
+// heldPasses describes passes. Those that have ended get the sales that are read in time. A pass that is bought earlier
+// would begin at once, and waste the days that are left.
+func (s *Server) heldPasses(ctx context.Context, passes []model.HeldPass, w model.Wallet) []heldPassFacts {
+	ctx, cancel := context.WithTimeout(ctx, detailsTimeout)
+	defer cancel()
+	out := make([]heldPassFacts, len(passes))
+	var reads sync.WaitGroup
+	offers := 0
+	for i, p := range passes {
+		out[i] = heldPassFacts{Chain: p.Ref.Chain, Contract: p.Ref.Contract, Name: p.Name, EndsAt: p.EndsAt, Ended: p.Ended}
+		if !p.EndsAt.IsZero() {
+			out[i].Link = linkOf(p.Offer)
+		}
+		if !p.Ended || len(p.Offer.Sales) == 0 || s.Refusals == nil || offers == maxOffers {
+			continue
+		}
+		offers++
+		reads.Go(func() {
+			details, _ := s.Refusals.Describe(ctx, nil, w, nil, p.Offer.Sales) // the library stands without them
+			for _, sale := range details.Sales {
+				out[i].Sales = append(out[i].Sales, newSaleOffer(sale, w, false, time.Now()))
+			}
+		})
+	}
+	reads.Wait()
+	return out
+}

@@ -1,0 +1,123 @@
+package origin
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/api"
+	"github.com/streamgate/streamgate/origin/catalog"
+)
+
+// maxLibrarySales is how many sales a pass is offered with, as many as one video can have.
+const maxLibrarySales = 4
+
+// eachForHolders reports the published and announced videos with their gates, newest first, except those of test keys.
+func (r *role) eachForHolders(fn func(catalog.Gated, model.Gate)) {
+	gates := map[string]*model.Gate{} // nil for one that does not parse
+	for _, v := range r.catalog.Gated() {
+		if !v.Visible || v.Test {
+			continue
+		}
+		g, known := gates[string(v.Gate)]
+		if !known {
+			if parsed, err := r.ParseGate(v.Gate); err == nil {
+				g = &parsed
+			}
+			gates[string(v.Gate)] = g
+		}
+		if g != nil {
+			fn(v, *g)
+		}
+	}
+}
+
+// ManagedPasses lists the collections that are on their chains, newest first.
+func (p pages) ManagedPasses(context.Context) (out model.ManagedPasses, _ error) {
+	if p.passes == nil {
+		return out, nil
+	}
+	places := map[model.TokenRef]int{}
+	for _, c := range p.passes.List() {
+		if c.State == passes.Done {
+			ref := model.TokenRef{Chain: c.Chain, Contract: c.Contract}
+			places[ref] = len(out.Passes)
+			out.Passes = append(out.Passes, model.ManagedPass{Ref: ref, Name: c.Name})
+		}
+	}
+	if len(out.Passes) == 0 {
+		return out, nil
+	}
+	out.PasskeyDomain, _ = p.Conf.PasskeyDomain()
+	p.eachForHolders(func(v catalog.Gated, g model.Gate) {
+		for _, ref := range g.Rule.Contracts() {
+			if i, isManaged := places[ref]; isManaged {
+				pass := &out.Passes[i]
+				pass.Indirect = pass.Indirect || g.AdmitsNonHolders(ref)
+				addOffer(&pass.Offer, v.Offer)
+			}
+		}
+	})
+	return out, nil
+}
+
+// addOffer adds to an offer what it lacks of another, which may be nil.
+func addOffer(to, from *model.Offer) {
+	if from == nil {
+		return
+	}
+	if to.URL == "" {
+		to.URL, to.Words = from.URL, from.Words
+	}
+	for _, sale := range from.Sales {
+		if len(to.Sales) < maxLibrarySales && !slices.Contains(to.Sales, sale) {
+			to.Sales = append(to.Sales, sale)
+		}
+	}
+}
+
+// PassVideos returns the videos whose gates name a managed pass.
+func (p pages) PassVideos(ctx context.Context, pass model.TokenRef) (model.PassVideos, error) {
+	if p.passes == nil || !p.passes.Made(pass) {
+		return model.PassVideos{}, fault.New("node/origin.PassVideos", fault.NotFound, "this origin did not make the pass %s", pass.Contract)
+	}
+	var named []catalog.Gated
+	p.eachForHolders(func(v catalog.Gated, g model.Gate) {
+		if slices.Contains(g.Rule.Contracts(), pass) {
+			named = append(named, v)
+		}
+	})
+	placed, err := p.catalog.InCourseOrder(ctx, named)
+	if err != nil {
+		return model.PassVideos{}, err
+	}
+	return p.catalog.PassVideos(ctx, placed)
+}
+
+// Course returns what one pass opens by itself, in the order of its courses, and where another is offered.
+func (c cluster) Course(ctx context.Context, pass model.TokenRef, ended bool) (out api.Course, err error) {
+	edge, hasEdge := strings.CutSuffix(c.watchURL(""), "/watch/")
+	if !hasEdge {
+		return out, nil
+	}
+	if c.Conf.Site.Home {
+		out.HomeURL = edge + "/"
+	}
+	var opened []catalog.Gated
+	c.eachForHolders(func(v catalog.Gated, g model.Gate) {
+		if g.Rule.IsMetBy(pass, false) {
+			addOffer(&out.Offer, v.Offer)
+		}
+		if g.Rule.IsMetBy(pass, ended) {
+			opened = append(opened, v)
+		}
+	})
+	placed, err := c.catalog.InCourseOrder(ctx, opened)
+	for _, v := range placed {
+		out.Videos = append(out.Videos, api.CourseVideo{ID: v.ID, Title: v.Title, URL: edge + "/watch/" + string(v.ID), Course: v.Course.Title})
+	}
+	return out, err
+}

@@ -1,0 +1,63 @@
+package api
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/access/passes"
+)
+
+// maxClaimVideos is how many videos the page of a claimed link shows. The home page has the rest.
+const maxClaimVideos = 100
+
+// Course is what a pass opens.
+type Course struct {
+	Videos  []CourseVideo
+	Offer   model.Offer // joins those of the videos that a valid pass opens
+	HomeURL string      // of the viewer's library; empty if there is none
+}
+
+// CourseVideo is a video on the page of a claim link.
+type CourseVideo struct {
+	ID     model.VideoID `json:"-"`
+	Title  string        `json:"title"`
+	URL    string        `json:"url"`
+	Course string        `json:"course,omitempty"` // the title of its series, if the video names that
+}
+
+// standingBody is what has become of a claimed pass, and where its holder goes next.
+type standingBody struct {
+	EndsAt     time.Time `json:"ends_at,omitzero"`
+	Ended      bool      `json:"ended,omitempty"`
+	Gone       bool      `json:"gone,omitempty"` // its holder has passed it on
+	HomeURL    string    `json:"home_url,omitempty"`
+	OfferURL   string    `json:"offer_url,omitempty"`
+	OfferWords string    `json:"offer_words,omitempty"`
+	OnSale     bool      `json:"on_sale,omitempty"` // a sale is offered with its videos
+}
+
+// addCourse adds to a claimed link how long its pass is valid, and what it opens now.
+func (s *Server) addCourse(ctx context.Context, out *claimBody, c passes.Collection, in linkRequest) error {
+	standing := s.Passes.Standing(ctx, in.Secret)
+	if standing.Gone {
+		out.Gone = true
+		return nil
+	}
+	out.EndsAt, out.Ended = standing.EndsAt, standing.Ended()
+	course, err := s.Cluster.Course(ctx, model.TokenRef{Chain: c.Chain, Contract: c.Contract, ID: out.Token}, out.Ended)
+	if err != nil {
+		return err
+	}
+	out.HomeURL = course.HomeURL
+	if !out.EndsAt.IsZero() {
+		out.OfferURL, out.OfferWords, out.OnSale = course.Offer.URL, course.Offer.Words, len(course.Offer.Sales) > 0
+	}
+	if i := slices.IndexFunc(course.Videos, func(v CourseVideo) bool { return v.ID == in.Video }); i >= 0 {
+		out.Videos = append(out.Videos, course.Videos[i])
+		course.Videos = slices.Delete(course.Videos, i, i+1)
+	}
+	out.Videos = append(out.Videos, course.Videos[:min(len(course.Videos), maxClaimVideos-len(out.Videos))]...)
+	return nil
+}

@@ -1,0 +1,109 @@
+// Customers on phones: one with passkeys, and one with a wallet.
+import assert from 'node:assert/strict';
+import { createRequire } from 'node:module';
+import { prepareAxe } from './accessible.mjs';
+import { authenticator, passwordManager } from './authenticator.mjs';
+import { openWithWallet } from './mockwallet.mjs';
+import { phone } from './shop.mjs';
+import { loop, WatchPage } from './watchpage.mjs';
+
+const load = createRequire(new URL('../../web/package.json', import.meta.url));
+const { generatePrivateKey, privateKeyToAccount } = load('viem/accounts');
+const { createWalletClient, http, parseEther, publicActions } = load('viem');
+
+/** A phone without a wallet. */
+export async function openPhone(demo, { credentials = [], options = {}, quirks, context = phone, noAPI = false } = {}) {
+  const permissions = ['clipboard-read', 'clipboard-write'];
+  const { browser, page } = await openWithWallet(demo, undefined, {}, { ...context, permissions });
+  await prepareAxe(browser.context);
+  if (quirks) await page.addInitScript(passwordManager, quirks);
+  if (noAPI) await page.addInitScript(() => delete window.PublicKeyCredential);
+  const watch = new WatchPage(page);
+  await watch.observe();
+  const buttons = page.locator(':is(main, #overlay) .button:visible');
+  const d = {
+    browser,
+    page,
+    watch,
+    keys: await authenticator(page, credentials, options),
+    press: (name) => buttons.filter({ hasText: name }).click(),
+    reads: (text) => page.getByText(text).first().waitFor(),
+    calls: () => page.evaluate(() => window.manager.calls),
+    clipboard: () => page.evaluate(() => navigator.clipboard.readText()),
+    /** Waits for the first of these buttons, which must be the main one, and allows no others in the card. */
+    async offers(...labels) {
+      await page.locator('.main:visible', { hasText: labels[0] }).waitFor();
+      const within = (await page.locator('#overlay').count()) > 0 ? page.locator('#overlay .button:visible') : buttons;
+      assert.deepEqual(await within.allInnerTexts(), labels);
+    },
+    async readsNoWallet() {
+      assert.doesNotMatch(await page.locator('body').ariaSnapshot(), /wallet/i);
+    },
+    async claims(url, button = 'Claim with a new passkey') {
+      await page.goto(url);
+      await d.press(button);
+      await d.reads('The pass is on your passkey');
+    },
+    /** Goes from a claimed link to the picture. */
+    async watches(title = 'First Light') {
+      await d.press(`Watch “${title}`);
+      await d.offers('Sign in with a passkey');
+      await d.press('Sign in with a passkey');
+      await watch.awaitState('active');
+      await loop(page);
+    },
+  };
+  return d;
+}
+
+const clientOf = (demo, key) =>
+  createWalletClient({ account: privateKeyToAccount(key), transport: http(demo.rpc), pollingInterval: 200 }).extend(publicActions);
+
+/** A viewer with 1 ETH, whose wallet does what `changes` say. Its transactions wait for `beforeSending`. */
+export async function openBuyer(demo, changes = {}, beforeSending = () => undefined) {
+  const [client, bank] = [clientOf(demo, generatePrivateKey()), clientOf(demo, demo.wallets[1].key)];
+  const { address } = client.account;
+  await bank.waitForTransactionReceipt({ hash: await bank.sendTransaction({ to: address, value: parseEther('1'), chain: null }) });
+  const read = (method) => async (params) => ({ result: await client.request({ method, params }) });
+  const answers = {
+    eth_requestAccounts: () => ({ result: [address] }),
+    personal_sign: async ([raw]) => ({ result: await client.signMessage({ message: { raw } }) }),
+    eth_getTransactionReceipt: read('eth_getTransactionReceipt'),
+    eth_getTransactionByHash: read('eth_getTransactionByHash'),
+    async eth_sendTransaction([{ to, data, value }]) {
+      try {
+        const prepared = await client.prepareTransactionRequest({ to, data, value: BigInt(value), chain: null });
+        await beforeSending(prepared);
+        return { result: await client.sendRawTransaction({ serializedTransaction: await client.account.signTransaction(prepared) }) };
+      } catch (e) {
+        return { rejection: { code: -32603, message: e.shortMessage } };
+      }
+    },
+    ...changes,
+  };
+  const { browser, page, asked } = await openWithWallet(demo, { name: 'Purse', announces: true }, answers, phone);
+  await prepareAxe(browser.context);
+  const watch = new WatchPage(page);
+  return {
+    browser,
+    page,
+    watch,
+    client,
+    sent: () => asked.filter((a) => a.method === 'eth_sendTransaction').map((a) => a.params[0]),
+    reads: (text) => page.locator('#overlay', { hasText: text }).waitFor(),
+    async signIn() {
+      await watch.press('wallet:Purse');
+      await watch.awaitState('denied');
+      return this;
+    },
+  };
+}
+
+/** Closes the browsers of some customers, whose pages must have had no errors. */
+export async function closeAll(customers) {
+  await Promise.all(customers.map((c) => c.browser.close()));
+  assert.deepEqual(
+    customers.flatMap((c) => c.watch.faults),
+    [],
+  );
+}

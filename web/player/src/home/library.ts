@@ -1,0 +1,59 @@
+// A customer's library: their passes, and the courses that those open. Pure: no DOM, no network.
+import type { Offer, SaleOffer } from '../api/api';
+import { t } from '../lang';
+import { finished, type Seen } from '../playback/seen';
+import { type Episode, progressOf, seriesPath } from '../series/list';
+import { startsText } from '../upcoming/starts';
+import type { List, Tile } from './tiles';
+import { home } from './texts';
+
+export interface HeldPass {
+  chain: number;
+  contract: string;
+  name: string;
+  ends_at?: string;
+  ended?: boolean;
+  link?: Offer['link'];
+  /** Only once it has ended. */
+  sales?: SaleOffer[];
+}
+
+export interface Course {
+  title: string;
+  /** The id of the series, if the viewer may see its page. */
+  series?: string;
+  /** The videos are episodes. */
+  in_order?: boolean;
+  videos: Episode[];
+}
+
+/** The answer to GET /v1/library. */
+export interface Library {
+  passes: HeldPass[];
+  courses: Course[];
+  partial?: boolean;
+  more?: boolean;
+}
+
+type SeenAt = (id: string) => Seen | undefined;
+
+function tileOf(course: Course, video: Episode, seenAt: SeenAt): Tile {
+  const seen = video.upcoming ? undefined : seenAt(video.id);
+  const number = course.in_order && t('Episode {number}', { number: course.videos.indexOf(video) + 1 });
+  const state = video.upcoming ? startsText(video) : seen && finished(seen) && home.seen;
+  return { video, seen, note: [number, state].filter(Boolean).join(' · ') };
+}
+
+export const listOf = (course: Course, seenAt: SeenAt): List => ({
+  title: course.title,
+  tiles: course.videos.map((v) => tileOf(course, v, seenAt)),
+  ...(course.series && { page: seriesPath(course.series) }),
+});
+
+/** What to watch next in a course, and when the viewer last watched in it; undefined if they have seen it all. */
+export function nextIn(course: Course, seenAt: SeenAt): { tile: Tile; when: number } | undefined {
+  const { next, step } = progressOf(course.videos, seenAt);
+  if (!next || step === 'again') return undefined;
+  const when = Math.max(...course.videos.map((v) => seenAt(v.id)?.when ?? 0));
+  return { tile: tileOf(course, next, seenAt), when };
+}

@@ -1,0 +1,48 @@
+// The viewer's passes on the home page: until when each is valid, and the way to continue one that has ended.
+import type { SaleOffer } from '../api/api';
+import { t } from '../lang';
+import { endedText, endsSoon, renewalText, validText } from '../pass/ending';
+import { isFree, limitText, linkWords, saleWords } from '../pass/offertexts';
+import { together } from '../text/words';
+import { button, type Choice } from '../ui/choice';
+import { el, make } from '../ui/dom';
+import type { HeldPass } from './library';
+
+/** Buys a pass, and reports its progress. Missing for a viewer with a passkey, which cannot buy. */
+export type Buy = (sale: SaleOffer, say: (text: string) => void) => Promise<void>;
+
+export function showPasses(passes: HeldPass[], buy: Buy | undefined): void {
+  el('passes').hidden = passes.length === 0;
+  el('held').replaceChildren(...passes.map((p) => item(p, buy)));
+}
+
+function item(pass: HeldPass, buy: Buy | undefined): HTMLElement {
+  const { ends_at: endsAt, link } = pass;
+  const needsAttention = !!endsAt && endsSoon(endsAt);
+  const status = make('p', { role: 'status' });
+  const buttons = make('div', { class: 'buttons' });
+  const buying = (sale: SaleOffer) => async (): Promise<void> => {
+    buttons.hidden = true; // so that a second press cannot buy a second pass
+    await buy?.(sale, (text) => status.replaceChildren(text));
+    buttons.hidden = false;
+  };
+  // Free passes are claimed on a video's page, and an ended pass leads to no video.
+  const sales = buy ? (pass.sales ?? []).filter((s) => !isFree(s)) : [];
+  const offers: Choice[] = sales
+    .filter((s) => s.open)
+    .map((s) => ({ label: saleWords(s), action: 'get-pass', run: buying(s) }));
+  if (link && needsAttention)
+    offers.push({ label: linkWords(link), action: 'offer', href: link.url, newTab: true, run: () => undefined });
+  buttons.append(...offers.map((c, i) => button({ ...c, main: i === 0 && !!pass.ended })));
+
+  let text = endsAt ? validText(endsAt) : t('You have this pass.');
+  if (endsAt && pass.ended) {
+    text = together(
+      t('{sentence}.', { sentence: endedText(endsAt) }),
+      limitText(sales),
+      offers.length > 0 ? '' : renewalText(),
+    );
+  }
+  const name = make('h3', { dir: 'auto' }, pass.name);
+  return make('li', needsAttention ? { class: 'soon' } : {}, name, make('p', {}, text), status, buttons);
+}
