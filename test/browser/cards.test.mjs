@@ -123,6 +123,8 @@ test('viewers who watch, wait or sign in learn that a video was unpublished, and
   const viewers = await Promise.all([1, 2, 3].map(() => withDemoWallets(t)));
   const [watching, waiting, late] = viewers;
   await Promise.all(viewers.map((v) => v.open(link)));
+  // On a busy machine the film would end meanwhile, and a finished video does not start by itself.
+  await watching.page.locator('video').evaluate((element) => element.setAttribute('loop', ''));
   await watching.signInAs('alice');
   await watching.awaitFrames(5);
   await waiting.signInAs('bob');
