@@ -46,18 +46,23 @@ type chain struct {
 // chains are all of them, with what their providers have counted.
 type chains struct {
 	all   []*chain
+	payer operator.Key // the origin's, which has coins on all
 	delay time.Duration
 	calls atomic.Int64 // requests that read contracts
 }
 
 func startChains(ctx context.Context, o options, holder model.Address) (*chains, error) {
 	c := &chains{delay: o.delay, all: make([]*chain, o.chains)}
+	var err error
+	if c.payer, err = operator.NewKey(); err != nil {
+		return c, err
+	}
 	var starting errgroup.Group
 	starting.SetLimit(2)
 	for i := range c.all {
 		c.all[i] = &chain{id: firstChain + model.ChainID(i)}
 		starting.Go(func() error {
-			if err := c.all[i].start(ctx, holder); err != nil {
+			if err := c.all[i].start(ctx, holder, c.payer.Address()); err != nil {
 				return fmt.Errorf("chain %d: %w", c.all[i].id, err)
 			}
 			return c.provide(c.all[i])
@@ -66,12 +71,12 @@ func startChains(ctx context.Context, o options, holder model.Address) (*chains,
 	return c, starting.Wait()
 }
 
-func (c *chain) start(ctx context.Context, holder model.Address) error {
+func (c *chain) start(ctx context.Context, holder, payer model.Address) error {
 	key, err := operator.NewKey()
 	if err != nil {
 		return err
 	}
-	if c.dev, err = devchain.Start(ctx, devchain.Config{Addr: "127.0.0.1:0", ChainID: c.id, Fund: []model.Address{key.Address()}}); err != nil {
+	if c.dev, err = devchain.Start(ctx, devchain.Config{Addr: "127.0.0.1:0", ChainID: c.id, Fund: []model.Address{key.Address(), payer}}); err != nil {
 		return err
 	}
 	op, err := operator.New(ctx, c.dev.URL(), key)
@@ -153,7 +158,7 @@ func (c *chains) opens(videos int) (n int) {
 	return n
 }
 
-// list returns a function that writes the listed videos to an origin's catalog.
+// list returns a function that writes the listed videos and the lessons to an origin's catalog.
 func (c *chains) list(videos int) func(string, json.RawMessage) (model.VideoID, error) {
 	return func(dir string, _ json.RawMessage) (_ model.VideoID, err error) {
 		db, err := kv.Open(kv.Config{Dir: filepath.Join(dir, "db"), Sync: true})
@@ -165,10 +170,16 @@ func (c *chains) list(videos int) func(string, json.RawMessage) (model.VideoID, 
 		if err != nil {
 			return "", err
 		}
+		var all []model.Video
 		for i := range videos {
-			id := model.VideoID(fmt.Sprintf("video-%d", i))
-			v := model.Video{ID: id, Title: fmt.Sprintf("Video %d", i+1), Creator: "admin", State: model.Published, Listed: true, Gate: c.gate(i),
-				Manifest: &model.Manifest{Video: id, Duration: time.Duration(i+1) * time.Minute}}
+			all = append(all, model.Video{ID: model.VideoID(fmt.Sprintf("video-%d", i)), Listed: true, Gate: c.gate(i)})
+		}
+		for i := range len(c.withMemberships()) * lessons {
+			all = append(all, model.Video{ID: lessonID(i/lessons, i%lessons), Gate: c.gate(0)}) // until enrol sets theirs
+		}
+		for i, v := range all {
+			v.Title, v.Creator, v.State = fmt.Sprintf("Video %d", i+1), "admin", model.Published
+			v.Manifest = &model.Manifest{Video: v.ID, Duration: time.Duration(i+1) * time.Minute}
 			if _, err := books.Create(context.Background(), v); err != nil {
 				return "", err
 			}

@@ -1,6 +1,6 @@
 // Command home measures how long the home page takes to show which videos a wallet unlocks, and how
 // many RPC requests that costs. 100 videos with different gates are listed. Ten dev chains hold the
-// passes, each behind a provider with simulated latency.
+// passes, each behind a provider with simulated latency. Each viewer also has a library of three memberships.
 //
 // Each viewer is a wallet that no node has seen before, because edges cache an answer for a few
 // seconds. Half of the viewers call the edge as the page does; the others open the page in Chromium.
@@ -66,13 +66,17 @@ func run(ctx context.Context, o options) (err error) {
 	if err != nil {
 		return err
 	}
-	f, err := fleet.Start(ctx, fleet.Config{Edges: 1, Bin: o.bin, Logs: o.logs, Chains: chains.settings(), Prepare: chains.list(o.videos)}, viewers)
+	cfg := fleet.Config{Edges: 1, Bin: o.bin, Logs: o.logs, Chains: chains.settings(), Configure: chains.sponsor, Prepare: chains.list(o.videos)}
+	f, err := fleet.Start(ctx, cfg, viewers)
 	defer func() { err = errors.Join(err, f.Close()) }()
 	if err != nil {
 		return err
 	}
 	b := &bench{o: o, fleet: f, chains: chains}
 	if err := b.signIn(ctx, viewers); err != nil {
+		return err
+	}
+	if err := b.enrol(ctx, viewers); err != nil {
 		return err
 	}
 	if err := b.ask(ctx); err != nil {

@@ -44,11 +44,15 @@ func (b *bench) signIn(ctx context.Context, viewers []viewer.Wallet) error {
 	return nil
 }
 
-// ask asks the edge for the list and for the videos that a wallet unlocks, concurrently.
+func (b *bench) client(token string) (*client.Client, error) {
+	return client.New(client.Config{Base: b.fleet.Edges()[0].Base, Token: token, CAFile: b.fleet.CA})
+}
+
+// ask asks the edge for the list, the videos that a wallet unlocks and its library, concurrently.
 func (b *bench) ask(ctx context.Context) error {
 	say("asking the edge")
 	for i, token := range b.tokens[:len(b.tokens)/2] {
-		c, err := client.New(client.Config{Base: b.fleet.Edges()[0].Base, Token: token, CAFile: b.fleet.CA})
+		c, err := b.client(token)
 		if err != nil {
 			return err
 		}
@@ -59,10 +63,11 @@ func (b *bench) ask(ctx context.Context) error {
 			Videos []struct{ Opens string }
 		}
 		before, begun := b.chains.calls.Load(), time.Now()
-		both, asking := errgroup.WithContext(ctx)
-		both.Go(func() error { return c.Call(asking, "GET", "/v1/videos?page_size=200", nil, &list) })
-		both.Go(func() error { return c.Call(asking, "GET", "/v1/videos:opened", nil, &opened) })
-		err = both.Wait()
+		all, asking := errgroup.WithContext(ctx)
+		all.Go(func() error { return c.Call(asking, "GET", "/v1/videos?page_size=200", nil, &list) })
+		all.Go(func() error { return c.Call(asking, "GET", "/v1/videos:opened", nil, &opened) })
+		all.Go(func() error { return b.readLibrary(asking, c) })
+		err = all.Wait()
 		took, calls := time.Since(begun), b.chains.calls.Load()-before
 		c.CloseIdle()
 		if err != nil {

@@ -31,6 +31,7 @@ for (const token of tokens) {
   page.setDefaultTimeout(hangBound);
   await page.goto(home, { waitUntil: 'commit' });
   await page.waitForFunction(() => document.body?.dataset.state === 'signed-in');
+  if (!(await page.locator('#held li').count())) throw new Error('the page has no library');
   times.push(await page.evaluate(() => window.answered));
   await context.close();
 }
