@@ -60,7 +60,8 @@ func RefusalDetailsOf(m *v1.DescribeReply) (d model.RefusalDetails, err error) {
 
 func requirement(r model.Requirement) *v1.Requirement {
 	return &v1.Requirement{Rule: clip(r.Rule), Chain: uint64(r.Chain), Contract: r.Contract[:], TokenIds: each(r.TokenIDs[:min(len(r.TokenIDs), maxListedIDs)], clip),
-		Name: clip(r.Name), Symbol: clip(r.Symbol), Decimals: uint32(r.Decimals), Held: clip(r.Held), Needed: clip(r.Needed), Enough: r.Enough, Reason: clip(r.Reason),
+		Name: clip(r.Name), Symbol: clip(r.Symbol), Decimals: uint32(r.Decimals), Held: clip(r.Held), Needed: clip(r.Needed),
+		Enough: r.Enough, Reason: clip(r.Reason),
 		EndedAtSeconds: unixSeconds(r.EndedAt)}
 }
 

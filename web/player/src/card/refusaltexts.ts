@@ -38,7 +38,13 @@ export function deniedText(p: Page, { audience = '', passkey, isOffered }: Conte
     return { title, text: together(audience, noSale, next) };
   }
   if (open) return { title: refusedTitle(p.refusal), text: offer(open) };
-  const text = together(audience, limit, onlyList(rules) ? t('Ask the creator to add this wallet, or try another account.') : t('Once this wallet has what is needed, the video starts by itself.'));
+  const text = together(
+    audience,
+    limit,
+    onlyList(rules)
+      ? t('Ask the creator to add this wallet, or try another account.')
+      : t('Once this wallet has what is needed, the video starts by itself.'),
+  );
   const gone = sales.find((s) => !s.ended && s.sold >= s.supply);
   if (gone) return { title: isFree(gone) ? t('The free passes are gone') : t('The passes are sold out'), text };
   return { title: refusedTitle(p.refusal), text };

@@ -17,7 +17,7 @@ export interface Shop {
 
 const askEvery = 4_000; // ms
 
-/** Returns whether the pass has arrived. Otherwise it has said why not. */
+/** Returns false if the purchase has failed, after saying why. With true, the caller reads the library again. */
 export async function buy(shop: Shop, sale: SaleOffer, say: (text: string) => void): Promise<boolean> {
   let sales: SaleOffer[] | undefined;
   const refresh = async (): Promise<void> => {

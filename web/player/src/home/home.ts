@@ -58,7 +58,10 @@ class HomePage {
         const videos: Listed[] = [];
         const site: Site = {};
         for (let next: string | undefined = ''; next !== undefined && videos.length < most; ) {
-          const page: { videos: Listed[]; next_page_token?: string } & Site = await get(`/v1/videos?page_size=${pageSize}${next && `&page_token=${encodeURIComponent(next)}`}`, next ? undefined : first);
+          const page: { videos: Listed[]; next_page_token?: string } & Site = await get(
+            `/v1/videos?page_size=${pageSize}${next && `&page_token=${encodeURIComponent(next)}`}`,
+            next ? undefined : first,
+          );
           videos.push(...page.videos);
           Object.assign(site, { library: page.library, passkey_domain: page.passkey_domain, partial: site.partial || page.partial });
           next = page.next_page_token;
