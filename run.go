@@ -23,6 +23,7 @@ func run(add func(*cli.Deps)) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	info, _ := debug.ReadBuildInfo() // a program built from a module always has it
 	d := cli.Deps{Build: cli.NewBuild(version, info), Environ: os.Environ(), Out: os.Stdout, Err: os.Stderr}
+	d.Keyboard = cli.Keyboard()
 	process := parent.Process{Args: os.Args, Environ: d.Environ, Version: d.Build.Version, Formats: d.Build.Formats, Roles: roleNames()}
 	d.Serve = func(ctx context.Context, c conf.Config) error {
 		return process.Serve(ctx, c, cli.ServeAgain(d, os.Args[1:]), func(ctx context.Context) error { return node.Run(ctx, c, d.Build.Version, roles) })

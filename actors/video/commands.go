@@ -72,10 +72,10 @@ func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 			return nil, err
 		}
 	case setGate:
-		if string(v.Gate) == string(e.Gate) {
+		if string(v.Gate) == string(e.Gate) && !v.Free {
 			return nil, nil
 		}
-		v.Gate = e.Gate
+		v.Gate, v.Free = e.Gate, false
 	case setPublish:
 		return published(v, e.Publish)
 	case setPoster:

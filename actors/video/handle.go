@@ -28,8 +28,8 @@ func (s *Videos) Edit(ctx context.Context, id model.VideoID, e model.VideoEdit) 
 	return s.command(ctx, "actors/video.Edit", id, edit{e})
 }
 
-// SetGate sets the gate, which the caller has validated. If the video is published, the edges get the
-// new gate at once.
+// SetGate sets the gate, which the caller has validated, and ends the video's time as a free episode. If the video is
+// published, the edges get the new gate at once.
 func (s *Videos) SetGate(ctx context.Context, id model.VideoID, gate json.RawMessage) (model.Video, error) {
 	return s.command(ctx, "actors/video.SetGate", id, setGate{gate})
 }

@@ -35,7 +35,7 @@ func (s *Server) allowOrigins(next http.Handler) http.Handler {
 	withOrigin := cors.New(cors.Options{
 		AllowOriginVaryRequestFunc: func(r *http.Request, origin string) (bool, []string) {
 			return len(sites) > 0 && configured.OriginAllowed(r) || domain.Page(origin, patterns, nil) || s.fromEdge(r, origin) ||
-				isPublicFile(r.URL.Path) || s.customerSite(r) != "", nil
+				isPublicFile(r.URL.Path) || s.customerSite(r) != "" || s.isFromSandbox(r), nil
 		},
 		AllowedMethods: []string{"GET", "HEAD", "POST", "DELETE"},
 		AllowedHeaders: []string{"Authorization", "Content-Type", "Range", "If-Match", "If-None-Match", "If-Range",
@@ -59,6 +59,7 @@ func (s *Server) allowOrigins(next http.Handler) http.Handler {
 			next.ServeHTTP(w, r)
 			return
 		}
+		dropCookiesOfSandbox(r)
 		withOrigin.ServeHTTP(w, r)
 	})
 }
@@ -68,7 +69,7 @@ func (s *Server) allowOrigins(next http.Handler) http.Handler {
 func (s *Server) fromEdge(r *http.Request, origin string) bool {
 	// After a redirect from one edge to another, browsers send the origin "null" (Fetch, 4.4). It
 	// is allowed under /play, where only the ticket counts.
-	if origin == "null" {
+	if origin == opaqueOrigin {
 		return strings.HasPrefix(r.URL.Path, playback.Prefix)
 	}
 	return slices.Contains(s.Siblings.All(), origin) || s.past.has(origin) || domain.Page(origin, s.cfg.Domains, s.cfg.MoreDomains)

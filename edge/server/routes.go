@@ -60,6 +60,7 @@ func (s *Server) api() []route {
 		{"GET /v1/sessions/{session}/events", s.events},
 		{"GET /watch/{video}", s.watchPage},
 		{"GET /series/{series}", s.limited(overload.VideoRequest, s.orMissingPage(s.seriesPage))},
+		{"GET /series/{series}/embed", s.limited(overload.VideoRequest, s.orMissingPage(s.seriesFrame))},
 		{"GET /embed.js", s.page.Embed},
 		{"GET /embed/{video}", s.limited(overload.VideoRequest, s.orMissingPage(s.enteringPreview(s.inItsBrowser(s.frame))))},
 		{"GET /embed/{video}/sign-in", func(w http.ResponseWriter, r *http.Request) error { return s.page.SignInWindow(w, r, s.pageEdges(r)) }},

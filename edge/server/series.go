@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"net/url"
 	"slices"
 
 	"github.com/streamgate/streamgate/edge/pages/home"
@@ -122,6 +123,7 @@ func (s *Server) seriesPage(w http.ResponseWriter, r *http.Request) error {
 	}
 	base := s.pageURL(r)
 	page := watchpage.SeriesPage{Title: one.Title, Description: one.Description, URL: base + "/series/" + string(id)}
+	page.OEmbed = s.baseURL(r) + "/oembed?format=json&url=" + url.QueryEscape(page.URL)
 	if n := len(one.Episodes); page.Description == "" && n > 1 {
 		page.Description = fmt.Sprintf("A series of %d episodes.", n)
 	}

@@ -33,7 +33,8 @@ func (d directory) Series(_ context.Context, id model.SeriesID) (*model.PublicSe
 	if id != "link" && !model.SeriesVisibility(id).Named() {
 		return nil, fault.New("test", fault.NotFound, "no series")
 	}
-	s := &model.PublicSeries{ID: id, Title: `<b>"Boats"`, Visibility: model.SeriesVisibility(id), Gates: []json.RawMessage{[]byte(`{"allow":["` + viewer.String() + `"]}`)}}
+	s := &model.PublicSeries{ID: id, Title: `<b>"Boats"`, Visibility: model.SeriesVisibility(id), Sites: []model.Site{blog},
+		Gates: []json.RawMessage{[]byte(`{"allow":["` + viewer.String() + `"]}`)}}
 	for _, n := range []string{"1", "2", "3"} {
 		s.Episodes = append(s.Episodes, model.Episode{ID: model.VideoID(string(id) + n), Title: "<i>" + n, Listed: n != "2", HasPoster: true, Upcoming: premiere()})
 	}

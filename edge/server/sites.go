@@ -22,7 +22,7 @@ import (
 // say why the picture is gone.
 func (s *Server) customerSite(r *http.Request) string {
 	origin := r.Header.Get("Origin")
-	if origin == "" || origin == "null" || len(origin) > maxOrigin || s.fromEdge(r, origin) {
+	if origin == "" || origin == opaqueOrigin || len(origin) > maxOrigin || s.fromEdge(r, origin) {
 		return ""
 	}
 	site := model.Site(origin)
@@ -32,16 +32,32 @@ func (s *Server) customerSite(r *http.Request) string {
 		}
 		return ""
 	}
-	video := videoOf(r.URL)
-	if video == "" || s.limits.Enter(overload.VideoRequest, fairshare.Client(r.RemoteAddr)) != nil {
-		return ""
-	}
-	defer s.limits.Leave(overload.VideoRequest)
-	v, err := s.publicVideo(r.Context(), video)
-	if err != nil || !slices.Contains(v.Sites, site) {
+	if !slices.Contains(s.sitesFor(r), site) {
 		return ""
 	}
 	return site.Host()
+}
+
+// sitesFor returns the sites that may show the video or the series that a request names.
+func (s *Server) sitesFor(r *http.Request) []model.Site {
+	video := videoOf(r.URL)
+	series, namesSeries := strings.CutPrefix(r.URL.Path, "/v1/series/")
+	if (video == "" && !namesSeries) || s.limits.Enter(overload.VideoRequest, fairshare.Client(r.RemoteAddr)) != nil {
+		return nil
+	}
+	defer s.limits.Leave(overload.VideoRequest)
+	if namesSeries {
+		one, err := s.seriesByID(r.Context(), model.SeriesID(series))
+		if err != nil {
+			return nil
+		}
+		return one.Sites
+	}
+	v, err := s.publicVideo(r.Context(), video)
+	if err != nil {
+		return nil
+	}
+	return v.Sites
 }
 
 // ticketOf returns the ticket in a URL, "" if there is none.

@@ -28,6 +28,8 @@ type Deps struct {
 	Environ []string
 	Out     io.Writer // results
 	Err     io.Writer // logs and errors
+	// Keyboard has the answers to questions. It is nil unless a person is at the terminal.
+	Keyboard io.Reader
 	// Serve runs one node until ctx ends.
 	Serve func(ctx context.Context, c conf.Config) error
 	// UndoLocally returns the node of a data folder to its committed release.

@@ -14,6 +14,7 @@ import (
 func contractSellCmd(d Deps, f *txFlags) *cobra.Command {
 	what := Sell{}
 	var creator, until string
+	var confirm *prompt
 	cmd := &cobra.Command{Use: "sell PASS_CONTRACT", Short: "Give away or sell passes, which refused viewers can get in the player", Args: cobra.ExactArgs(1),
 		Long: `Deploy a sale of passes and let it mint them. The signer must be an admin of the pass
 contract. The terms never change; 'end-sale' ends the sale, 'collect' gets the money.
@@ -34,9 +35,15 @@ Then offer it to refused viewers: streamgate video offer VIDEO --sale CHAIN:CONT
 					return usagef("--ends %q: want a time in the future, such as 2027-01-01T00:00:00Z", until)
 				}
 			}
+			wei, isAmount := evm.ParseCoins(what.Price) // Sell refuses anything else
 			if !cmd.Flags().Changed("per-wallet") {
-				wei, isAmount := evm.ParseCoins(what.Price) // Sell refuses anything else
 				what.PerWallet = model.DefaultPerWallet(isAmount && wei.Sign() > 0, what.Lasts > 0, what.Number)
+			}
+			if isAmount {
+				terms := saleSummary{number: what.Number, wei: wei, creator: creator, coin: "the chain's coin", opens: "its videos"}
+				if err := confirm.askBeforeSelling(cmd.Context(), terms); err != nil {
+					return err
+				}
 			}
 			sent, err := d.Contracts.Sell(cmd.Context(), f.onlyChain(), what)
 			if err != nil {
@@ -51,6 +58,7 @@ Then offer it to refused viewers: streamgate video offer VIDEO --sale CHAIN:CONT
 	cmd.Flags().DurationVar(&what.Lasts, "lasts", 0, "how long a pass is valid, such as 720h (default: for ever)")
 	cmd.Flags().Uint64Var(&what.FirstID, "first-id", 1, "token id of the first pass; existing ids are skipped")
 	cmd.Flags().StringVar(&creator, "creator", "", "`ADDRESS` that ends the sale and gets the money (default: the signer's)")
+	confirm = confirming(d, &f.json, cmd)
 	return cmd
 }
 

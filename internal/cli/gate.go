@@ -21,18 +21,22 @@ func gateCmd(d Deps, api *apiFlags) *cobra.Command {
 			})
 		}}
 	set := &cobra.Command{Use: "set VIDEO FILE", Short: "Set a video's gate from a JSON file (- for standard input)", Args: cobra.ExactArgs(2),
-		Example: "  streamgate gate set hd2k4... gate.json\n  echo '{\"public\": true}' | streamgate gate set hd2k4... -",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error { return setGate(cmd.Context(), d, c, args[0], args[1]) })
-		}}
+		Example: "  streamgate gate set hd2k4... gate.json\n  echo '{\"public\": true}' | streamgate gate set hd2k4... -"}
+	confirm := confirming(d, &api.json, set)
+	set.RunE = func(cmd *cobra.Command, args []string) error {
+		return withAPI(api, func(c *client.Client) error { return setGate(cmd.Context(), d, c, confirm, args[0], args[1]) })
+	}
 	parent.AddCommand(show, set, gateExplainCmd(d, api), gateDecideCmd(d, api), gateCountCmd(d, api))
 	return parent
 }
 
 // setGate sets a gate and prints the origin's warnings.
-func setGate(ctx context.Context, d Deps, c *client.Client, video, file string) error {
+func setGate(ctx context.Context, d Deps, c *client.Client, confirm *prompt, video, file string) error {
 	gate, err := readGate(file)
 	if err != nil {
+		return err
+	}
+	if err := confirm.askBeforeOpening(ctx, c, gate, gateTarget{Videos: []string{video}}); err != nil {
 		return err
 	}
 	var set struct {

@@ -18,6 +18,12 @@ const one, two = "0x5FbDB2315678afecb367f032d93F642f64180aa3", "0x00000000000000
 // call runs a command line against an origin whose handler is answer.
 func call(t *testing.T, answer http.HandlerFunc, args ...string) (code int, out, errs string) {
 	t.Helper()
+	return callWith(t, nil, answer, args...)
+}
+
+// callWith is call at a terminal, unless keyboard is nil.
+func callWith(t *testing.T, keyboard io.Reader, answer http.HandlerFunc, args ...string) (code int, out, errs string) {
+	t.Helper()
 	s := httptest.NewUnstartedServer(answer)
 	s.Config.ErrorLog = log.New(io.Discard, "", 0)
 	s.StartTLS()
@@ -27,7 +33,7 @@ func call(t *testing.T, answer http.HandlerFunc, args ...string) (code int, out,
 		t.Fatal(err)
 	}
 	var stdout, stderr bytes.Buffer
-	code = Run(t.Context(), Deps{Out: &stdout, Err: &stderr}, append(args, "--server", s.URL, "--ca", ca))
+	code = Run(t.Context(), Deps{Out: &stdout, Err: &stderr, Keyboard: keyboard}, append(args, "--server", s.URL, "--ca", ca))
 	return code, stdout.String(), stderr.String()
 }
 

@@ -69,15 +69,25 @@ func passesHoldersCmd(d Deps, api *apiFlags) *cobra.Command {
 
 func passesRenewCmd(d Deps, api *apiFlags) *cobra.Command {
 	var by time.Duration
-	cmd := &cobra.Command{Use: "renew CONTRACT TOKEN_ID", Short: "Extend a pass that expires", Args: cobra.ExactArgs(2),
-		Example: "  streamgate passes renew 0xe7f1… 100001 --by 720h",
+	var order string
+	cmd := &cobra.Command{Use: "renew CONTRACT [TOKEN_ID]", Short: "Extend a pass that expires", Args: cobra.RangeArgs(1, 2),
+		Long: "Extend a pass that expires. To renew everybody on a list, use 'passes links --renew'.",
+		Example: `  streamgate passes renew 0xe7f1… 100001 --by 720h
+  streamgate passes renew 0xe7f1… --order ada@yard.example`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			in := withLasts(map[string]any{"token_id": args[1]}, by)
-			return passCall(cmd.Context(), d, api, args[0], ":renew", in, func(out map[string]any) any {
-				return fmt.Sprintf("pass %s is being renewed until %s", args[1], out["expires_at"])
+			if hasToken := len(args) == 2; hasToken == (order != "") {
+				return usagef("want either a TOKEN_ID or --order")
+			}
+			in, which := map[string]any{"order_id": order}, "the pass of "+order
+			if order == "" {
+				in, which = map[string]any{"token_id": args[1]}, "pass "+args[1]
+			}
+			return passCall(cmd.Context(), d, api, args[0], ":renew", withLasts(in, by), func(out map[string]any) any {
+				return fmt.Sprintf("%s is being renewed until %s", which, out["expires_at"])
 			})
 		}}
 	cmd.Flags().DurationVar(&by, "by", 0, "how much longer (default: as in the collection)")
+	cmd.Flags().StringVar(&order, "order", "", "`ID` of the order whose pass is renewed, or its buyer's email address")
 	return cmd
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"math/big"
 	"slices"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
@@ -30,6 +32,7 @@ func passesSellCmd(d Deps, api *apiFlags) *cobra.Command {
 	var number, perWallet uint32
 	var price, creator, ends string
 	var lasts time.Duration
+	var confirm *prompt
 	cmd := &cobra.Command{Use: "sell CONTRACT", Short: "Sell or give away passes on the watch pages of their videos",
 		Long: `Start a sale, offer it with each video whose gate names the pass, and print its address.
 Only the creator's wallet can collect the money, in the studio or with 'contract collect'.`,
@@ -56,6 +59,20 @@ Only the creator's wallet can collect the money, in the studio or with 'contract
 				in["ends_at"] = at
 			}
 			return withAPI(api, func(c *client.Client) error {
+				var pass struct {
+					Chain  model.ChainID
+					Videos int `json:"video_count"`
+				}
+				if confirm.isWanted() {
+					if err := c.Call(cmd.Context(), "GET", client.Path("/v1/passes/%s", args[0]), nil, &pass); err != nil {
+						return err
+					}
+				}
+				terms := saleSummary{number: number, wei: wei, creator: creator,
+					coin: fmt.Sprint("the coin of chain ", pass.Chain), opens: counted(pass.Videos, "gated video")}
+				if err := confirm.askBeforeSelling(cmd.Context(), terms); err != nil {
+					return err
+				}
 				made, err := sell(cmd.Context(), d, c, client.Path("/v1/passes/%s/sales", args[0]), withLasts(in, lasts))
 				if err != nil {
 					return err
@@ -73,7 +90,30 @@ Only the creator's wallet can collect the money, in the studio or with 'contract
 	cmd.Flags().StringVar(&creator, "creator", "", "`ADDRESS` of the wallet that collects the money")
 	cmd.Flags().StringVar(&ends, "ends", "", "`TIME` at which the sale ends (default: never)")
 	lastsFlag(cmd, &lasts)
+	confirm = confirming(d, &api.json, cmd)
 	return cmd
+}
+
+// saleSummary is what a creator confirms before a sale starts.
+type saleSummary struct {
+	coin    string
+	number  uint32
+	wei     *big.Int
+	creator string
+	opens   string // what a pass opens
+}
+
+// askBeforeSelling warns about the wallet, in scripts too, and asks.
+func (p *prompt) askBeforeSelling(ctx context.Context, s saleSummary) error {
+	if s.wei.Sign() == 0 {
+		return p.ask(ctx, fmt.Sprintf("The price is 0, so anybody can take one of %d passes and watch %s.", s.number, s.opens))
+	}
+	if s.creator != "" {
+		fmt.Fprintln(p.d.Err, printable("warning: only "+s.creator+
+			" can collect the money, so do not use an address at an exchange or the account of a passkey"))
+	}
+	return p.ask(ctx, fmt.Sprintf("Each of %d passes costs %s in %s, and the money goes to %s. That cannot be changed later.",
+		s.number, evm.Coins(s.wei), s.coin, cmp.Or(s.creator, "the signer")))
 }
 
 // sell starts a sale, waits until it is open, and offers it.

@@ -11,8 +11,11 @@ import (
 func printNotes(w io.Writer, notes []textfile.Note) {
 	for _, n := range notes {
 		line := "changed"
-		if n.Kind == textfile.NoteLeftOut {
+		switch n.Kind {
+		case textfile.NoteLeftOut:
 			line = "left out"
+		case textfile.NoteNotice:
+			line = "note"
 		}
 		if n.Line > 0 {
 			line = fmt.Sprintf("line %d: %s", n.Line, line)

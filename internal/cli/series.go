@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"encoding/json"
 	"fmt"
 	"net/http"
 
@@ -27,6 +28,10 @@ func seriesCmd(d Deps, api *apiFlags) *cobra.Command {
 // seriesChangeCmd makes cmd create a series, whose title is the argument, or change one.
 func seriesChangeCmd(d Deps, api *apiFlags, cmd *cobra.Command, method string) *cobra.Command {
 	var name, about, gateFile, visibility string
+	confirm := &prompt{yes: true} // a new series has no videos
+	if method == http.MethodPatch {
+		confirm = confirming(d, &api.json, cmd)
+	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		path, body := "/v1/series", map[string]any{}
 		if method == http.MethodPost {
@@ -43,17 +48,21 @@ func seriesChangeCmd(d Deps, api *apiFlags, cmd *cobra.Command, method string) *
 		if visibility != "" {
 			body["visibility"] = visibility
 		}
+		var gate json.RawMessage
 		if gateFile != "" {
-			g, err := readGate(gateFile)
-			if err != nil {
+			var err error
+			if gate, err = readGate(gateFile); err != nil {
 				return err
 			}
-			body["gate"] = g
+			body["gate"] = gate
 		}
 		if len(body) == 0 {
 			return usagef("nothing to change: want --title, --description, --visibility or --gate")
 		}
 		return withAPI(api, func(c *client.Client) error {
+			if err := confirm.askBeforeOpening(cmd.Context(), c, gate, gateTarget{Series: args[0]}); err != nil {
+				return err
+			}
 			var got struct {
 				shownSeries
 				Warnings []struct {

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"encoding/json"
 	"net/http"
 	"strings"
 	"time"
@@ -15,6 +16,7 @@ import (
 
 func videoSetCmd(d Deps, api *apiFlags) *cobra.Command {
 	var s videoSettings
+	var confirm *prompt
 	cmd := &cobra.Command{
 		Use: "set VIDEO", Short: "Change a video's title, description, chapters and more", Args: cobra.ExactArgs(1),
 		Long: `Change a video's metadata. Only the fields you pass are changed. Viewers see the title,
@@ -59,6 +61,9 @@ title, poster and rule of a listed video. Who may watch it still depends on its 
 					printNotes(d.Err, list.Notes)
 					change["chapters"] = list.Chapters()
 				}
+				if err := s.confirmAccess(cmd.Context(), c, confirm, args[0]); err != nil {
+					return err
+				}
 				v, err := changeVideo(cmd.Context(), c, args[0], change)
 				if err != nil {
 					return err
@@ -75,18 +80,35 @@ title, poster and rule of a listed video. Who may watch it still depends on its 
 	cmd.Flags().StringVar(&s.chapters, "chapters", "", "`FILE` with the chapters, - for standard input")
 	cmd.Flags().StringVar(&s.publishAt, "publish-at", "", "`TIME` to publish the video, or never")
 	cmd.Flags().StringVar(&s.series, "series", "", "put the video into this `SERIES`; empty takes it out")
+	cmd.Flags().BoolVar(&s.free, "free", false, "let everybody watch this episode of a gated series; --free=false gives it the series' gate")
 	cmd.Flags().StringVar(&s.externalID, "external-id", "", "your own `ID` for the video")
 	cmd.Flags().StringArrayVar(&s.metadata, "metadata", nil, "`KEY=VALUE` to store; repeat it for several")
 	cmd.Flags().BoolVar(&s.listed, "listed", false, "list the video on the home page; --listed=false removes it")
 	cmd.Flags().BoolVar(&s.announce, "announce", false, "show title, poster and time at the link of a scheduled video; --announce=false hides them")
 	cmd.Flags().BoolVar(&s.av1, "av1", false, "also encode the video's files in AV1; --av1=false deletes its AV1")
+	confirm = confirming(d, &api.json, cmd)
 	return cmd
 }
 
 type videoSettings struct {
 	title, description, chapters, publishAt, series, externalID string
 	metadata                                                    []string
-	listed, announce, av1                                       bool
+	listed, announce, av1, free                                 bool
+}
+
+// confirmAccess asks if the video would become free, or would get the wider gate of another series.
+func (s videoSettings) confirmAccess(ctx context.Context, c *client.Client, confirm *prompt, id string) error {
+	var next struct{ Gate json.RawMessage }
+	switch {
+	case !confirm.isWanted():
+	case s.free:
+		next.Gate = []byte(model.PublicGate)
+	case s.series != "":
+		if err := c.Call(ctx, http.MethodGet, client.Path("/v1/series/%s", s.series), nil, &next); err != nil {
+			return err
+		}
+	}
+	return confirm.askBeforeOpening(ctx, c, next.Gate, gateTarget{Videos: []string{id}})
 }
 
 // change returns the body of a PATCH with what the flags give, except for the chapters.
@@ -97,7 +119,7 @@ func (s videoSettings) change(cmd *cobra.Command) (map[string]any, error) {
 		value any
 	}{"title": {"title", s.title}, "description": {"description", s.description}, "series": {"series", s.series},
 		"external-id": {"external_id", s.externalID}, "listed": {"listed", s.listed}, "announce": {"announce", s.announce},
-		"av1": {"av1", s.av1}} {
+		"av1": {"av1", s.av1}, "free": {"free", s.free}} {
 		if cmd.Flags().Changed(flag) {
 			out[f.field] = f.value
 		}

@@ -145,7 +145,8 @@ func (u uploadFlags) send(ctx context.Context, d Deps, api *apiFlags, c *client.
 			if u.gate == "" {
 				return nil
 			}
-			if err := setGate(ctx, d, c, string(id), u.gate); err != nil {
+			unasked := &prompt{yes: true} // the video is new
+			if err := setGate(ctx, d, c, unasked, string(id), u.gate); err != nil {
 				return fmt.Errorf("the file was not sent, because its gate cannot be set: %w", err)
 			}
 			return nil

@@ -56,6 +56,8 @@ func (f *walletFlags) read(file string, report io.Writer) (walletlist.List, erro
 	}
 	printNotes(report, list.Notes)
 	switch {
+	case len(list.Wallets) == 0 && list.Emails > 0:
+		return list, usagef("%s has no wallet in it, but email addresses: 'streamgate passes links' makes claim links for them", file)
 	case len(list.Wallets) == 0:
 		return list, usagef("%s has no wallet in it: want one address on each line, such as 0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed", file)
 	case list.Invalid > 0 && !f.skipInvalid:

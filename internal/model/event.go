@@ -80,6 +80,8 @@ type AccessData struct {
 	TookMS float64 `json:"took_ms,omitempty"`
 	// Reason is why a right was revoked, as the session's state says it: right-lost, gate-changed and so on.
 	Reason string `json:"reason,omitempty"`
+	// Transfer is what took the right, if a transfer did.
+	Transfer *TokenLoss `json:"transfer,omitempty"`
 	// Device is what the viewer of a grant watches on.
 	Device DeviceClass `json:"device,omitempty"`
 	Presence
@@ -87,6 +89,14 @@ type AccessData struct {
 	Until time.Time `json:"until,omitzero"`
 	// Receipt is the signed record of the decision.
 	Receipt json.RawMessage `json:"receipt,omitempty"`
+}
+
+// TokenLoss is a token that has left a viewer's wallet. It names no recipient, because erasing that wallet would not
+// find the event.
+type TokenLoss struct {
+	Contract Address `json:"contract"`
+	TokenID  string  `json:"token_id,omitempty"`
+	Burned   bool    `json:"burned,omitempty"`
 }
 
 // Presence says whether the viewer of a decision was watching.
@@ -133,7 +143,8 @@ type Report struct {
 	Sentence string
 	Took     time.Duration // see AccessData.TookMS
 	Until    time.Time
-	Reason   string // of a revocation or of the end
+	Reason   string    // of a revocation or of the end
+	Transfer *Transfer // that caused a revocation
 	Device   DeviceClass
 	Presence Presence      // at a decision
 	Open     time.Duration // how long the session was open

@@ -20,7 +20,7 @@ type Series struct {
 	Title       string   `json:"title"`
 	Description string   `json:"description,omitempty"`
 	Creator     string   `json:"creator"`
-	// Gate is the gate of all its videos. Without one, each video has its own.
+	// Gate is the gate of all its videos but the free ones. Without one, each video has its own.
 	Gate       json.RawMessage  `json:"gate,omitempty"`
 	Visibility SeriesVisibility `json:"visibility,omitempty"`
 	// Videos is the order as of OrderedAt. Videos that have joined since then follow, and those that have left do not count.
@@ -61,6 +61,8 @@ type PublicSeries struct {
 	Episodes []Episode `json:"episodes"`
 	// Gates are the gates of the episodes, each once.
 	Gates []json.RawMessage `json:"gates,omitempty"`
+	// Sites may show at least one of the episodes. Release 0.4 sends none.
+	Sites []Site `json:"sites,omitempty"`
 	// More is true if there are more than MaxEpisodes.
 	More bool `json:"more,omitempty"`
 }

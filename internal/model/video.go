@@ -39,6 +39,8 @@ type Video struct {
 	Sites []Site `json:"sites,omitempty"`
 	PublicDetails
 	Series SeriesID `json:"series,omitempty"`
+	// Free keeps the gate of its series from the video. Use IsFree to read it.
+	Free bool `json:"free,omitempty"`
 	// JoinedAt is when the video joined its series. It is zero if an earlier release put it there.
 	JoinedAt time.Time `json:"series_joined_at,omitzero"`
 	// ExternalID and Metadata are for the creator's own programs. Viewers never see them.
@@ -67,6 +69,13 @@ type Video struct {
 	// WatchURL is the page for viewers. Only the creators' API sets it.
 	WatchURL string `json:"watch_url,omitempty"`
 }
+
+// PublicGate is the stored gate of a video that everybody may watch.
+const PublicGate = `{"public":true}`
+
+// IsFree reports whether the video is a free episode. Release 0.4 gives such a video the gate of its series and leaves
+// Free set. It then stays gated, because an upgrade must not open it again.
+func (v Video) IsFree() bool { return v.Free && string(v.Gate) == PublicGate }
 
 // VideoState is the processing state of a video.
 type VideoState string

@@ -77,6 +77,8 @@ type VideoEdit struct {
 	ExternalID  *string
 	Chapters    *[]Chapter
 	Series      *SeriesID
+	// Free opens the video to everybody. For false, the caller has set the gate of its series.
+	Free *bool
 	// Metadata sets keys to texts and removes those that are nil. ClearMetadata first removes all.
 	Metadata      map[string]*string
 	ClearMetadata bool

@@ -14,6 +14,7 @@ type NoteKind string
 const (
 	NoteLeftOut NoteKind = "left_out"
 	NoteChanged NoteKind = "changed"
+	NoteNotice  NoteKind = "notice" // it was taken as it is, but deserves a look
 )
 
 const (
@@ -35,8 +36,11 @@ type Note struct {
 
 // Notes collects the notes of one file in bounded memory. The zero value is ready to use.
 type Notes struct {
-	listed           []Note
-	leftOut, changed int // beyond MaxNotes
+	// Limit replaces MaxNotes if it is greater.
+	Limit int
+
+	listed []Note
+	beyond map[NoteKind]int // the limit
 }
 
 // LeftOut notes that text, in a line, is not in the result.
@@ -45,26 +49,28 @@ func (n *Notes) LeftOut(line int, text, reason string) { n.add(line, NoteLeftOut
 // Changed notes that text, in a line, is in the result in another form.
 func (n *Notes) Changed(line int, text, reason string) { n.add(line, NoteChanged, text, reason) }
 
+// Notice notes something about text, in a line, that did not change the result.
+func (n *Notes) Notice(line int, text, reason string) { n.add(line, NoteNotice, text, reason) }
+
 func (n *Notes) add(line int, kind NoteKind, text, reason string) {
-	switch {
-	case len(n.listed) < MaxNotes || line == 0: // a file has few notes about all of it, and they matter most
+	if len(n.listed) < max(MaxNotes, n.Limit) || line == 0 { // a file has few notes about all of it, and they matter most
 		n.listed = append(n.listed, Note{Line: line, Kind: kind, Text: quote(text), Reason: reason})
-	case kind == NoteLeftOut:
-		n.leftOut++
-	default:
-		n.changed++
+		return
 	}
+	if n.beyond == nil {
+		n.beyond = map[NoteKind]int{}
+	}
+	n.beyond[kind]++
 }
 
-// List returns the notes by line, followed by a count of those beyond MaxNotes. It is never nil.
+// List returns the notes by line, followed by a count of those beyond the limit. It is never nil.
 func (n *Notes) List() []Note {
 	all := append([]Note{}, n.listed...)
 	slices.SortStableFunc(all, func(a, b Note) int { return a.Line - b.Line })
-	if n.leftOut > 0 {
-		all = append(all, Note{Kind: NoteLeftOut, Reason: fmt.Sprintf("%d more, not listed here", n.leftOut)})
-	}
-	if n.changed > 0 {
-		all = append(all, Note{Kind: NoteChanged, Reason: fmt.Sprintf("%d more, not listed here", n.changed)})
+	for _, kind := range []NoteKind{NoteLeftOut, NoteChanged, NoteNotice} {
+		if more := n.beyond[kind]; more > 0 {
+			all = append(all, Note{Kind: kind, Reason: fmt.Sprintf("%d more, not listed here", more)})
+		}
 	}
 	return all
 }

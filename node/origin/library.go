@@ -2,6 +2,7 @@ package origin
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
 	"strings"
 
@@ -16,11 +17,19 @@ import (
 const maxLibrarySales = 4
 
 // eachForHolders reports the published and announced videos with their gates, newest first, except those of test keys.
-func (r *role) eachForHolders(fn func(catalog.Gated, model.Gate)) {
+// A free episode has the gate of its series here, so that it keeps its place in the holder's course.
+func (r *role) eachForHolders(ctx context.Context, fn func(catalog.Gated, model.Gate)) {
 	gates := map[string]*model.Gate{} // nil for one that does not parse
+	ofSeries := map[model.SeriesID]json.RawMessage{}
 	for _, v := range r.catalog.Gated() {
 		if !v.Visible || v.Test {
 			continue
+		}
+		if v.Free {
+			if _, known := ofSeries[v.Series]; !known {
+				ofSeries[v.Series], _ = r.series.Gate(ctx, v.Series) // the course works without the episode
+			}
+			v.Gate = ofSeries[v.Series]
 		}
 		g, known := gates[string(v.Gate)]
 		if !known {
@@ -36,7 +45,7 @@ func (r *role) eachForHolders(fn func(catalog.Gated, model.Gate)) {
 }
 
 // ManagedPasses lists the collections that are on their chains, newest first.
-func (p pages) ManagedPasses(context.Context) (out model.ManagedPasses, _ error) {
+func (p pages) ManagedPasses(ctx context.Context) (out model.ManagedPasses, _ error) {
 	if p.passes == nil {
 		return out, nil
 	}
@@ -52,7 +61,7 @@ func (p pages) ManagedPasses(context.Context) (out model.ManagedPasses, _ error)
 		return out, nil
 	}
 	out.PasskeyDomain, _ = p.Conf.PasskeyDomain()
-	p.eachForHolders(func(v catalog.Gated, g model.Gate) {
+	p.eachForHolders(ctx, func(v catalog.Gated, g model.Gate) {
 		for _, ref := range g.Rule.Contracts() {
 			if i, isManaged := places[ref]; isManaged {
 				pass := &out.Passes[i]
@@ -85,7 +94,7 @@ func (p pages) PassVideos(ctx context.Context, pass model.TokenRef) (model.PassV
 		return model.PassVideos{}, fault.New("node/origin.PassVideos", fault.NotFound, "this origin did not make the pass %s", pass.Contract)
 	}
 	var named []catalog.Gated
-	p.eachForHolders(func(v catalog.Gated, g model.Gate) {
+	p.eachForHolders(ctx, func(v catalog.Gated, g model.Gate) {
 		if slices.Contains(g.Rule.Contracts(), pass) {
 			named = append(named, v)
 		}
@@ -107,7 +116,7 @@ func (c cluster) Course(ctx context.Context, pass model.TokenRef, ended bool) (o
 		out.HomeURL = edge + "/"
 	}
 	var opened []catalog.Gated
-	c.eachForHolders(func(v catalog.Gated, g model.Gate) {
+	c.eachForHolders(ctx, func(v catalog.Gated, g model.Gate) {
 		if g.Rule.IsMetBy(pass, false) {
 			addOffer(&out.Offer, v.Offer)
 		}

@@ -84,6 +84,7 @@ func watchURL(zone string, edges []model.Node, id model.VideoID) string {
 func (r *role) linked(v model.Video, err error) (model.Video, error) {
 	if err == nil {
 		v.WatchURL, v.Captions = r.watchURL(v.ID), v.TextTracks()
+		v.Free = v.IsFree()
 	}
 	return v, err
 }

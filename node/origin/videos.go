@@ -19,13 +19,15 @@ type videos struct{ *role }
 
 func (v videos) Create(ctx context.Context, n model.Video) (model.Video, error) {
 	gate, err := v.series.Gate(ctx, n.Series)
-	if err == nil && gate != nil && n.Gate != nil {
-		err = ownGate("/gate", n.Series)
-	}
-	if err != nil {
+	switch {
+	case err != nil:
 		return n, err
-	}
-	if gate != nil {
+	case n.Free && gate == nil:
+		return n, errNoSeriesGate
+	case n.IsFree():
+	case gate != nil && n.Gate != nil:
+		return n, ownGate("/gate", n.Series)
+	case gate != nil:
 		n.Gate = gate
 	}
 	made, err := v.role.videos.Create(ctx, n)
@@ -41,14 +43,19 @@ func (v videos) List(ctx context.Context, q catalog.ListQuery) (catalog.Page, er
 	p, err := v.catalog.List(ctx, q)
 	for i := range p.Videos {
 		p.Videos[i].WatchURL = v.watchURL(p.Videos[i].ID)
+		p.Videos[i].Free = p.Videos[i].IsFree()
 	}
 	return p, err
 }
 
 // ownGate is the error for a gate of a video that has that of its series.
 func ownGate(field string, s model.SeriesID) error {
-	return fault.At("node/origin.ownGate", fault.Conflict, field, "the video has the gate of its series: change it there (PATCH /v1/series/%s), or take the video out of the series", s)
+	return fault.At("node/origin.ownGate", fault.Conflict, field, "the video has the gate of its series: change it there "+
+		"(PATCH /v1/series/%s), make the video a free episode, or take it out of the series", s)
 }
+
+var errNoSeriesGate = fault.At("node/origin", fault.Conflict, "/free",
+	"only a video of a series with a gate can be a free episode: set the video's own gate instead")
 
 // Edit does not schedule a video whose content keys are missing. A video that joins a series gets its gate first.
 func (v videos) Edit(ctx context.Context, id model.VideoID, e model.VideoEdit) (model.Video, error) {
@@ -57,25 +64,36 @@ func (v videos) Edit(ctx context.Context, id model.VideoID, e model.VideoEdit) (
 			return model.Video{}, err
 		}
 	}
-	if e.Series != nil {
-		was, err := v.catalog.Get(ctx, id)
-		if err != nil {
-			return was, err
-		}
-		if err := videometa.Apply(&was, e, time.Now()); err != nil { // a refused edit must not change the gate
-			return was, err
-		}
-		gate, err := v.series.Gate(ctx, *e.Series)
-		if err == nil && gate != nil {
-			_, err = v.role.videos.SetGate(ctx, id, gate)
-			v.gateChanged()
-			defer v.series.Recheck()
-		}
-		if err != nil {
+	if e.Series != nil || e.Free != nil {
+		defer v.gateChanged()
+		defer v.series.Recheck()
+		if err := v.takeSeriesGate(ctx, id, e); err != nil {
 			return model.Video{}, err
 		}
 	}
 	return v.linked(v.role.videos.Edit(ctx, id, e))
+}
+
+// takeSeriesGate gives a video the gate of the series that it is in after an edit, unless it is free then.
+func (v videos) takeSeriesGate(ctx context.Context, id model.VideoID, e model.VideoEdit) error {
+	was, err := v.catalog.Get(ctx, id)
+	if err != nil {
+		return err
+	}
+	next := was
+	if err := videometa.Apply(&next, e, time.Now()); err != nil { // a refused edit must not change the gate
+		return err
+	}
+	gate, err := v.series.Gate(ctx, next.Series)
+	switch {
+	case err != nil:
+		return err
+	case gate == nil && e.Free != nil && (*e.Free || was.IsFree()):
+		return errNoSeriesGate
+	case gate != nil && !next.IsFree():
+		_, err = v.role.videos.SetGate(ctx, id, gate)
+	}
+	return err
 }
 
 func (v videos) SetGate(ctx context.Context, id model.VideoID, gate json.RawMessage) (model.Video, error) {

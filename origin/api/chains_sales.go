@@ -73,10 +73,16 @@ func saleKey(r *http.Request) string {
 	return ""
 }
 
-// checkSeller fails if a pass was made here, and the creator's wallet could not let a sale mint it.
+// checkSeller fails if the creator's wallet could not collect the money, or could not let a sale mint a pass that was
+// made here.
 func (s *Server) checkSeller(ctx context.Context, sale NewSale) error {
 	if s.Passes == nil {
 		return nil
+	}
+	if sale.Price != "0" {
+		if err := s.Passes.CheckPayee(sale.Creator); err != nil {
+			return err
+		}
 	}
 	if c, _ := s.Passes.Get(sale.Pass); c.Contract.IsZero() || c.Chain != sale.Chain {
 		return nil

@@ -25,6 +25,8 @@ type Builder interface {
 	Describe(ctx context.Context, gate json.RawMessage) (gatebuilder.Description, error)
 	// Count counts the wallets that a gate lets in.
 	Count(ctx context.Context, gate json.RawMessage) (model.GateCount, error)
+	// Widens reports whether replacing a stored gate can let more people watch.
+	Widens(old, next json.RawMessage) bool
 }
 
 // lookUpContract answers GET /v1/contracts:lookup?q=&chain=, and the names of contracts for ?contract=&contract=&chain=.

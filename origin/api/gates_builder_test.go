@@ -32,6 +32,8 @@ func (finder) Count(context.Context, json.RawMessage) (model.GateCount, error) {
 	return model.GateCount{Wallets: 1204, Exact: true, Progress: 1, Blocks: []model.BlockRef{{Chain: 1, Number: 9}}, Rules: []model.RuleCount{{Pointer: "/allow", Wallets: 1204}}}, nil
 }
 
+func (finder) Widens(old, next json.RawMessage) bool { return string(old) != string(next) }
+
 func TestBuildersOfGatesGetWordsAndNumbers(t *testing.T) {
 	w := open(t, cluster{})
 	var found struct{ Found []map[string]any }

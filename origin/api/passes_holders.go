@@ -99,15 +99,27 @@ func passNumber(text string) (int64, error) {
 	return int64(n), nil
 }
 
-// renewPass answers POST /v1/passes/{contract}:renew {token_id, lasts_seconds}.
+// renewPass answers POST /v1/passes/{contract}:renew {token_id or order_id, lasts_seconds}.
 func (s *Server) renewPass(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Token string `json:"token_id"`
+		Order string `json:"order_id"`
 		Lasts int64  `json:"lasts_seconds"`
 	}
 	contract, err := s.passRequest(w, r, &in)
-	number, bad := passNumber(in.Token)
-	if err = cmp.Or(err, bad); err != nil {
+	if err != nil {
+		return err
+	}
+	var number int64
+	switch {
+	case in.Order == "":
+		number, err = passNumber(in.Token)
+	case in.Token == "":
+		number, err = s.Passes.PassOfOrder(contract, in.Order)
+	default:
+		err = fault.At("origin/api.renewPass", fault.Invalid, "/order_id", "want either token_id or order_id")
+	}
+	if err != nil {
 		return err
 	}
 	notePass(r, contract, "token_id", strconv.FormatInt(number, 10))

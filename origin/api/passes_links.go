@@ -3,7 +3,6 @@ package api
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"math"
 	"net/http"
 	"slices"
@@ -11,10 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/model/walletlist"
-	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
@@ -45,7 +41,7 @@ func (s *Server) linkOf(r *http.Request, o passes.Order) claimLink {
 	return claimLink{orderBody: orderOf(o), URL: s.pageURL(r) + "claim#" + o.Secret}
 }
 
-// makeClaimLink answers POST /v1/passes/{contract}/claim_links {order_id, name, lasts_seconds}.
+// makeClaimLink answers POST /v1/passes/{contract}/claim_links {order_id, name, email, lasts_seconds, again}.
 func (s *Server) makeClaimLink(w http.ResponseWriter, r *http.Request) error {
 	var in passes.NewOrder
 	contract, err := s.passRequest(w, r, &in)
@@ -61,53 +57,6 @@ func (s *Server) makeClaimLink(w http.ResponseWriter, r *http.Request) error {
 	if out.State == passes.OrderOpen {
 		out.Warning = s.Passes.LinksWarning(contract)
 	}
-	return rest.Send(w, http.StatusOK, out)
-}
-
-// importClaimLinks answers POST /v1/passes/{contract}/claim_links:import?column=&dry_run=. The body is a list.
-func (s *Server) importClaimLinks(w http.ResponseWriter, r *http.Request) error {
-	contract, err := s.passRequest(w, r, nil)
-	if err != nil {
-		return err
-	}
-	dryRun, err := strconv.ParseBool(cmp.Or(r.URL.Query().Get("dry_run"), "false"))
-	if err != nil {
-		return fault.At("origin/api.importClaimLinks", fault.Invalid, "dry_run", "want true or false")
-	}
-	raw, err := readList(w, r)
-	if err != nil {
-		return err
-	}
-	var out struct {
-		walletlist.Orders
-		CSV     string `json:"csv,omitempty"`
-		Warning string `json:"warning,omitempty"`
-	}
-	if out.Orders, err = walletlist.ReadOrders(raw, r.URL.Query().Get("column"), maxListedWallets); err != nil {
-		return err
-	}
-	var wanted []passes.NewOrder
-	for _, o := range out.Orders.Orders {
-		wanted = append(wanted, passes.NewOrder{ID: o.ID, Name: o.Name})
-	}
-	if dryRun {
-		notePass(r, contract, "links", "0")
-		out.Warning = s.Passes.LinksWarning(contract, wanted...)
-		return rest.Send(w, http.StatusOK, out)
-	}
-	made, err := s.Passes.Links(contract, Caller(r.Context()).Maker(), wanted...)
-	if err != nil {
-		return err
-	}
-	notePass(r, contract, "links", strconv.Itoa(len(made)))
-	// The name comes first: a spreadsheet that splits at semicolons heeds only the quotes at the start of a line.
-	csv := []byte("\ufeffname,order_id,url,state\r\n")
-	for i, o := range made {
-		csv = fmt.Appendf(csv, "%s,%s,%s,%s\r\n", textfile.Cell(cmp.Or(wanted[i].Name, o.Name)),
-			textfile.LaterCell(wanted[i].ID), s.linkOf(r, o).URL, o.State)
-	}
-	out.CSV = string(csv)
-	out.Warning = s.Passes.LinksWarning(contract)
 	return rest.Send(w, http.StatusOK, out)
 }
 
@@ -161,7 +110,7 @@ func (s *Server) listClaimLinks(w http.ResponseWriter, r *http.Request) error {
 	counts, q, state := map[passes.OrderState]int{}, r.URL.Query().Get("q"), r.URL.Query().Get("state")
 	all = slices.DeleteFunc(all, func(o passes.Order) bool {
 		counts[o.State]++
-		return state != "" && state != string(o.State) || !matches(q, o.Wallet, o.ID, o.Name)
+		return state != "" && state != string(o.State) || !matches(q, o.Wallet, o.ID, o.Name, o.Email)
 	})
 	page, next, err := pageOf(all, size, token, func(o passes.Order) string {
 		return strconv.FormatInt(math.MaxInt64-o.CreatedAt.UnixNano(), 10) + o.Token

@@ -65,8 +65,8 @@ func TestErasingAWalletErasesItsNameAndOrder(t *testing.T) {
 		}
 		return n
 	}
-	if n := mentions(); n != 4 || bytes.Contains(claimed.Bytes, []byte("ovelace")) {
-		t.Errorf("%d mentions, want name and order in both lists; the link shows %s", n, claimed.Bytes)
+	if n := mentions(); n != 5 || bytes.Contains(claimed.Bytes, []byte("ovelace")) {
+		t.Errorf("%d mentions, want name and order in both lists, and the address; the link shows %s", n, claimed.Bytes)
 	}
 	w.want(200, nil, "DELETE", "/v1/events?wallet="+ada, "")
 	if again := w.link(`{"order_id":"lovelace@yard.example","name":"Ms Lovelace"}`); again.URL != made.URL {
@@ -81,7 +81,8 @@ func TestListGetsLinksAsCSV(t *testing.T) {
 	w := open(t, cluster{})
 	var out struct{ CSV string }
 	w.want(200, &out, "POST", crewLinks+":import", "Order,Name\na;=1,=cmd()\n", "Content-Type", "text/csv")
-	want := "\ufeffname,order_id,url,state\r\n" + `"'=cmd()","a;'=1",` + w.link(`{"order_id":"a;=1"}`).URL + ",open\r\n"
+	want := "\ufeffname,order_id,url,state,email,paid_until\r\n" +
+		`"'=cmd()","a;'=1",` + w.link(`{"order_id":"a;=1"}`).URL + `,open,"",` + "\r\n"
 	if out.CSV != want {
 		t.Errorf("%q, want %q", out.CSV, want)
 	}
@@ -91,7 +92,7 @@ func TestListGetsLinksAsCSV(t *testing.T) {
 	}
 	w.want(409, nil, "POST", crewLinks+":import", many.String()+"one@more.example", "Content-Type", "text/csv")
 	w.want(200, &out, "POST", crewLinks+":import", many.String(), "Content-Type", "text/csv")
-	if n := strings.Count(out.CSV, ",open\r\n"); n != 9_999 {
+	if n := strings.Count(out.CSV, ",open,"); n != 9_999 {
 		t.Errorf("%d links", n)
 	}
 }

@@ -127,6 +127,8 @@ func (s *Server) accountRoutes() []rest.Route {
 		// gates_builder.go
 		{Pattern: "POST /v1/gates:count", Scope: account.VideosRead, TestKeys: true, Handle: s.countGate},
 		{Pattern: "POST /v1/gates:describe", Scope: account.VideosRead, TestKeys: true, Handle: s.describeGate},
+		// gates_compare.go
+		{Pattern: "POST /v1/gates:compare", Scope: account.VideosRead, Handle: s.compareGate},
 		{Pattern: "GET /v1/contracts:lookup", Scope: account.VideosRead, Handle: s.lookUpContract},
 		// gates_explain.go
 		{Pattern: "POST /v1/gates:explain", Scope: account.VideosRead, TestKeys: true, Handle: s.explain},

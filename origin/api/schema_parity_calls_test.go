@@ -33,6 +33,8 @@ var sameCalls = []struct{ rpc, route, body, message string }{
 	{"GateService.DecideGate", "POST /v1/gates:decide", `{"video":"made1","wallets":["` + ada + `","` + bob + `"]}`, `{"video":"made1","wallets":["` + ada + `","` + bob + `"]}`},
 	{"GateService.EstimateGate", "POST /v1/gates:estimate", `{"gate":{"public":true},"wallets":["` + ada + `"],"blocks":{"1":9}}`,
 		`{"gate":{"public":true},"wallets":["` + ada + `"],"blocks":{"1":9}}`},
+	{"GateService.CompareGate", "POST /v1/gates:compare", `{"gate":{"public":true},"videos":["made1"]}`,
+		`{"gate":{"public":true},"videos":["made1"]}`},
 	{"GateService.CountGate", "POST /v1/gates:count", `{"video":"made1"}`, `{"video":"made1"}`},
 	{"WalletListService.ReadWalletList", "POST /v1/wallets:read?column=1", "ada.eth", `{"column":"1","file":{"content_type":"text/csv","data":"YWRhLmV0aA=="}}`},
 	{"GateService.DescribeGate", "POST /v1/gates:describe", `{"gate":{"public":true}}`, `{"gate":{"public":true}}`},

@@ -43,6 +43,7 @@ type videoFields struct {
 	ExternalID  optional[string]             `json:"external_id"`
 	Chapters    optional[[]model.Chapter]    `json:"chapters"`
 	Series      optional[model.SeriesID]     `json:"series"`
+	Free        *bool                        `json:"free"`
 	Metadata    optional[map[string]*string] `json:"metadata"`
 	PublishAt   optional[string]             `json:"publish_at"`
 	Announce    *bool                        `json:"announce"`
@@ -55,7 +56,7 @@ type videoFields struct {
 func (f videoFields) edit(ctx context.Context) (model.VideoEdit, error) {
 	const op = "origin/api.edit"
 	e := model.VideoEdit{Title: f.Title, Description: f.Description.pointer(), Listed: f.Listed, ExternalID: f.ExternalID.pointer(),
-		Chapters: f.Chapters.pointer(), Series: f.Series.pointer(), Announce: f.Announce, AV1: f.AV1,
+		Chapters: f.Chapters.pointer(), Series: f.Series.pointer(), Free: f.Free, Announce: f.Announce, AV1: f.AV1,
 		Metadata: f.Metadata.value, ClearMetadata: f.Metadata.given && f.Metadata.value == nil}
 	if f.Series.value != "" && Caller(ctx).Test {
 		return e, fault.At(op, fault.Forbidden, "/series", "test keys may not use series: use a live key")

@@ -44,6 +44,7 @@ type indexed struct {
 	State       model.VideoState `json:"state"`
 	Listed      bool             `json:"listed"`
 	Series      model.SeriesID   `json:"series"`
+	Free        bool             `json:"free"`
 	JoinedAt    time.Time        `json:"series_joined_at"`
 	Publish     bool             `json:"publish"`
 	Announce    bool             `json:"announce"`
@@ -62,9 +63,11 @@ type indexed struct {
 
 func indexedOf(v model.Video) indexed {
 	return indexed{ID: v.ID, Title: v.Title, Description: v.Description, Creator: v.Creator, State: v.State, Listed: v.Listed, Series: v.Series,
-		JoinedAt: v.JoinedAt, Publish: v.Publish, Announce: v.Announce, Show: v.Show, Offer: v.Offer, AV1: v.AV1Status,
+		Free: v.Free, JoinedAt: v.JoinedAt, Publish: v.Publish, Announce: v.Announce, Show: v.Show, Offer: v.Offer, AV1: v.AV1Status,
 		ExternalID: v.ExternalID, PublishAt: v.PublishAt, Previous: v.Previous, Replaces: v.Replaces, Gate: v.Gate, Pending: v.CaptionsPending, CreatedAt: v.CreatedAt, UpdatedAt: v.UpdatedAt}
 }
+
+func (v indexed) isFree() bool { return model.Video{Free: v.Free, Gate: v.Gate}.IsFree() }
 
 // put adds or replaces a video. Key is its orderKey, which never changes.
 func (x *index) put(key []byte, v indexed) {
@@ -163,6 +166,7 @@ type Gated struct {
 	Visible bool // published or announced
 	Test    bool // made with a test key
 	Series  model.SeriesID
+	Free    bool
 }
 
 // Gated returns the videos that have a gate, newest first. It reads nothing from disk.
@@ -173,7 +177,7 @@ func (c *Catalog) Gated() (out []Gated) {
 		if e.Gate != nil && e.Replaces == nil {
 			visible := e.State == model.Published ||
 				announced(model.Video{Announce: e.Announce, Show: e.Show, Publish: e.Publish, PublishAt: e.PublishAt})
-			out = append(out, Gated{e.ID, e.Gate, e.Offer, e.Title, visible, e.Creator == TestCreator, e.Series})
+			out = append(out, Gated{e.ID, e.Gate, e.Offer, e.Title, visible, e.Creator == TestCreator, e.Series, e.isFree()})
 		}
 	}
 	return out
@@ -188,7 +192,7 @@ func (c *Catalog) MissingGate(all []model.Series) []model.Series {
 	c.index.mu.RLock()
 	defer c.index.mu.RUnlock()
 	for _, e := range c.index.newest {
-		if gate := gates[e.Series]; len(gate) > 0 && e.Replaces == nil && !bytes.Equal(gate, e.Gate) {
+		if gate := gates[e.Series]; len(gate) > 0 && e.Replaces == nil && !e.isFree() && !bytes.Equal(gate, e.Gate) {
 			missing[e.Series] = true
 		}
 	}

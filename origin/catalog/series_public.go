@@ -27,6 +27,7 @@ func (c *Catalog) PublicSeries(ctx context.Context, id model.SeriesID) (model.Pu
 	}
 	out := model.PublicSeries{ID: id, Title: s.Title, Description: s.Description, Visibility: s.Visibility}
 	gates := map[string]int{"": -1}
+	var sites siteUnion
 	for some := range slices.Chunk(wanted, MaxPage) {
 		videos, err := c.briefs(some)
 		if err != nil {
@@ -39,6 +40,10 @@ func (c *Catalog) PublicSeries(ctx context.Context, id model.SeriesID) (model.Pu
 			if out.More = len(out.Episodes) == model.MaxEpisodes; out.More {
 				return out, nil
 			}
+			if err := sites.add(ctx, c, v); err != nil {
+				return out, fault.Wrap(op, err)
+			}
+			out.Sites = sites.all
 			if _, known := gates[string(v.Gate)]; !known {
 				gates[string(v.Gate)], out.Gates = len(out.Gates), append(out.Gates, v.Gate)
 			}
@@ -46,6 +51,34 @@ func (c *Catalog) PublicSeries(ctx context.Context, id model.SeriesID) (model.Pu
 		}
 	}
 	return out, nil
+}
+
+// maxSeriesSiteBytes limits the sites of a series to what one video can have, because a header names them all.
+const maxSeriesSiteBytes = 12 << 10
+
+// siteUnion collects the sites that may show some videos.
+type siteUnion struct {
+	all      []model.Site
+	bytes    int
+	creators []string // whose common sites are among them
+}
+
+func (u *siteUnion) add(ctx context.Context, c *Catalog, v model.Video) error {
+	sites := v.Sites
+	if !slices.Contains(u.creators, v.Creator) {
+		common, err := c.CommonSites(ctx, v.Creator)
+		if err != nil {
+			return err
+		}
+		sites, u.creators = slices.Concat(common, sites), append(u.creators, v.Creator)
+	}
+	for _, one := range sites {
+		if u.bytes+len(one) < maxSeriesSiteBytes && !slices.Contains(u.all, one) {
+			u.all = append(u.all, one)
+			u.bytes += len(one) + len(" ")
+		}
+	}
+	return nil
 }
 
 // episode describes a video, which has no manifest, for the page of its series.

@@ -37,11 +37,16 @@ function observe() {
   }
 }
 
-/** Starts the site. The path of a request is the body of the page, in base64url. */
-export async function startSite(demo) {
+/** Starts the site. The path of a request is the body of the page, in base64url. A plain site has no styles and no policy. */
+export async function startSite(demo, { plain = false } = {}) {
   const server = createServer((req, resp) => {
     const body = Buffer.from(req.url.slice(1), 'base64url').toString();
-    resp.writeHead(200, { 'Content-Type': 'text/html; charset=utf-8', 'Content-Security-Policy': policy(demo.edges) });
+    resp.setHeader('Content-Type', 'text/html; charset=utf-8');
+    if (plain) {
+      resp.end(`<!doctype html><html lang="en"><title>Yoga</title><link rel="icon" href="data:,"><main><h1>Yoga</h1>${body}</main>`);
+      return;
+    }
+    resp.setHeader('Content-Security-Policy', policy(demo.edges));
     resp.end(`<!doctype html><html lang="en"><title>Tidewater Notes</title><link rel="icon" href="data:,"><style nonce="blog">${style}</style><h1>We bent our first ribs</h1>${body}<p>We counted to twenty out loud.</p>`);
   });
   await new Promise((done) => server.listen(0, '127.0.0.1', done));

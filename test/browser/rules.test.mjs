@@ -92,6 +92,8 @@ test('a rule that only lets more people in is saved without a question', async (
   assert.ok(await page.getByRole('button', { name: 'Save', exact: true }).isDisabled(), 'saving would discard the list');
   await studio.press('Cancel');
   await studio.press('Save');
+  await see('Open 1 video to more people?');
+  await studio.press('Save anyway');
   await page.getByRole('button', { name: 'Saved' }).waitFor();
 });
 
@@ -138,7 +140,7 @@ test('the first rule of a series warns about the rules that it replaces', async 
   await page.getByLabel('Their wallets').fill([alice.address, bob.address, `0x${'12'.repeat(20)}`].join('\n'));
   await see('3 wallets.');
   await studio.press('Save');
-  await see('Use this rule for all videos?'); // although nobody loses access
+  await see('Open 1 video to more people?');
   await see('The rule of “Seams” replaces that of');
   await page.getByRole('alertdialog').getByRole('button', { name: 'Cancel' }).click();
   await page.getByLabel('Their wallets').fill(alice.address);

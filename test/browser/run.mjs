@@ -18,7 +18,7 @@ const slow = ['buying.test.mjs', 'customer.test.mjs', 'newcomer.test.mjs',
 // These kill, freeze, drain or start nodes, or need other settings or wallets without a past, so each gets a fresh demo.
 // Nothing runs beside them, because some look for stalls.
 const disruptive = ['buying.test.mjs', 'customer.test.mjs', 'home.test.mjs', 'newcomer.test.mjs',
-  'cdn.test.mjs', 'devweb.test.mjs', 'drain.test.mjs', 'failover.test.mjs', 'growing.test.mjs',
+  'course.test.mjs', 'cdn.test.mjs', 'devweb.test.mjs', 'drain.test.mjs', 'failover.test.mjs', 'growing.test.mjs',
   'live.test.mjs', 'outage.test.mjs', 'pairing.test.mjs', 'payments.test.mjs', 'renewal.test.mjs', 'steering.test.mjs',
   'ticketed.test.mjs', 'walletconnect.test.mjs'];
 

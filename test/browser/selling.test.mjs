@@ -58,6 +58,7 @@ async function startSale(price, more = async () => undefined) {
   if (price !== '0') await studio.press('Use Purse');
   await more();
   await studio.press('Start the sale');
+  await studio.press('Confirm and start');
 }
 
 async function linkFor(order, name) {
@@ -121,7 +122,10 @@ test('holders have names, and their passes are renewed and taken back', async ()
   await studio.press('Take it back');
   await watch.awaitState('revoked');
   await studio.goTo('Activity');
-  await page.locator('.event', { hasText: 'Cut off The buyer' }).first().waitFor();
+  const cutOff = page.locator('.event', { hasText: 'Cut off The buyer' }).first();
+  await cutOff.getByText(/Workshop Month no\. \d+ was taken back/).waitFor();
+  assert.doesNotMatch(await cutOff.innerText(), /block|\bms\b|\dT\d/);
+  await studio.review('activity', cutOff);
   await studio.goTo('Passes');
   await see('Valid for 30 days');
   await studio.review('passes');
@@ -202,6 +206,7 @@ test('only its admin sells a contract from outside the studio, and others pay no
   assert.equal(await creator.client.getTransactionCount(alice), before);
   await contract(bob, 'grant-role', own, 'admin', alice.address);
   await studio.press('Start the sale');
+  await studio.press('Confirm and start');
   await line('Sales', '0.1 ETH').getByText('offered with 1 video').waitFor();
   assert.deepEqual([...studio.faults, ...viewer.pages.faults], []);
 });

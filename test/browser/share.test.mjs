@@ -50,6 +50,7 @@ test('a creator uploads a film, names a pass and allows a site', async () => {
   await studio.press('Allow');
   await share.getByRole('alert').getByText('such as example.org').waitFor();
   await share.getByLabel('Your site’s address').fill(`WWW.${host.toUpperCase()}/posts/caulk?draft=1`);
+  await share.getByLabel('For all my videos').uncheck();
   await studio.press('Allow');
   await share.getByText(`http://www.${host} and ${site.url} may show this video.`).waitFor();
   await studio.press(`Remove http://www.${host}`);
@@ -144,7 +145,7 @@ for (const form of ['Script', 'Iframe']) {
     await share.getByText(form, { exact: true }).click();
     const visitor = await openVisitor(demo, alice);
     visitors.push(visitor);
-    await visitor.page.goto(pageOf(site, await embedCode()));
+    await visitor.page.goto(pageOf(site, (await embedCode()).replace(/ style="[^"]*"/, ''))); // the site forbids inline styles
     const player = form === 'Script' ? visitor.page : visitor.page.frameLocator('iframe');
     await player.locator('[data-action="play"]').click();
     const first = nextFrame(player);

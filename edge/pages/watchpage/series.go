@@ -23,6 +23,7 @@ type SeriesPage struct {
 	Title, Description string
 	URL                string
 	Poster             string // URL, empty if there is none
+	OEmbed             string // URL, empty if there is none
 	Episodes           []EpisodeLink
 }
 
@@ -75,6 +76,9 @@ func (p SeriesPage) head(service string) string {
 		if tag[1] != "" {
 			fmt.Fprintf(&b, `<meta %s content="%s">`, tag[0], html.EscapeString(tag[1]))
 		}
+	}
+	if p.OEmbed != "" {
+		fmt.Fprintf(&b, `<link rel="alternate" type="application/json+oembed" href="%s">`, html.EscapeString(p.OEmbed))
 	}
 	return b.String()
 }

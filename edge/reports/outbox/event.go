@@ -47,6 +47,9 @@ func accessOf(r model.Report) model.AccessData {
 	if r.Type == model.AccessGranted || r.Type == model.AccessRestored {
 		d.Until = r.Until.UTC().Truncate(time.Second)
 	}
+	if t := r.Transfer; t != nil {
+		d.Transfer = &model.TokenLoss{Contract: t.Contract, TokenID: t.ID, Burned: t.To.IsZero()}
+	}
 	if r.Type == model.AccessGranted {
 		d.Device = r.Device
 	}

@@ -46,9 +46,14 @@ func Apply(v *model.Video, e model.VideoEdit, now time.Time) error {
 	set(&v.Listed, e.Listed)
 	set(&v.ExternalID, e.ExternalID)
 	if e.Series != nil && *e.Series != v.Series {
-		if v.Series, v.JoinedAt = *e.Series, (time.Time{}); v.Series != "" {
+		v.Series, v.JoinedAt, v.Free = *e.Series, time.Time{}, false
+		if v.Series != "" {
 			v.JoinedAt = cmp.Or(e.JoinedAt, now).UTC().Round(0)
 		}
+	}
+	set(&v.Free, e.Free)
+	if e.Free != nil && *e.Free {
+		v.Gate = []byte(model.PublicGate)
 	}
 	if e.Chapters != nil {
 		v.Chapters = slices.SortedStableFunc(slices.Values(*e.Chapters), func(a, b model.Chapter) int { return cmp.Compare(a.Start, b.Start) })

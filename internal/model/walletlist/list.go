@@ -9,6 +9,7 @@ package walletlist
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/textfile"
@@ -36,6 +37,8 @@ type List struct {
 	Duplicates int `json:"duplicates"`
 	// LeftOut counts the entries that gave no wallet, except for titles, headings and comments.
 	LeftOut int `json:"left_out"`
+	// Emails counts the rows that have an email address and no wallet. Such people need claim links.
+	Emails int `json:"emails,omitempty"`
 	// Invalid counts those of LeftOut that need a correction: not the zero address, an empty cell of the chosen
 	// column, or a first row that may be a heading.
 	Invalid int             `json:"-"`
@@ -47,7 +50,7 @@ type List struct {
 // error. Read fails with Invalid for an unknown column, and with TooLarge.
 func Read(text, column string, limit int) (List, error) {
 	const op = "internal/model/walletlist.Read"
-	rows, err := split(text, limit, separatorOf)
+	rows, err := split(text, limit, dialect{separatorOf, isWalletComment})
 	if err != nil {
 		return List{}, fault.Wrap(op, err)
 	}
@@ -65,7 +68,10 @@ func Read(text, column string, limit int) (List, error) {
 	if t.headings >= 0 {
 		c.names = nameColumns(rows[t.headings].cells)
 	}
-	for i := range rows {
+	for i, r := range rows {
+		if len(r.hits) == 0 && !r.comment && slices.ContainsFunc(wordsOf(r.cells), IsEmail) {
+			c.list.Emails++
+		}
 		if c.read(i); len(c.list.Wallets) > limit {
 			return List{}, fault.New(op, fault.TooLarge, "the list has more than %d wallets: split it", limit)
 		}

@@ -28,14 +28,22 @@ var orderLists = []struct {
 	{"Windows-1252", "order,name\n1,Ren\xe9e", "", "[{1 Renée}]", 1},
 }
 
+func idsAndNames(orders []walletlist.Order) string {
+	var all []struct{ id, name string }
+	for _, o := range orders {
+		all = append(all, struct{ id, name string }{o.ID, o.Name})
+	}
+	return fmt.Sprint(all)
+}
+
 func TestOrdersAreReadAsPeopleBringThem(t *testing.T) {
 	for _, c := range orderLists {
-		got, err := walletlist.ReadOrders([]byte(c.text), c.column, 10)
-		if err != nil || fmt.Sprint(got.Orders) != c.want || len(got.Notes) != c.notes {
+		got, err := walletlist.ReadOrders([]byte(c.text), walletlist.OrderOptions{Column: c.column, Limit: 10})
+		if err != nil || idsAndNames(got.Orders) != c.want || len(got.Notes) != c.notes {
 			t.Errorf("%s: %v, want %s; %+v, %v", c.name, got.Orders, c.want, got.Notes, err)
 		}
 	}
-	if _, err := walletlist.ReadOrders([]byte("1\n2\n3"), "", 2); fault.KindOf(err) != fault.TooLarge {
+	if _, err := walletlist.ReadOrders([]byte("1\n2\n3"), walletlist.OrderOptions{Limit: 2}); fault.KindOf(err) != fault.TooLarge {
 		t.Errorf("past the limit: %v", err)
 	}
 }
@@ -44,12 +52,16 @@ func FuzzReadOrders(f *testing.F) {
 	for _, c := range orderLists {
 		f.Add([]byte(c.text), c.column)
 	}
+	for _, c := range exports {
+		f.Add(readExport(f, c.file), "")
+	}
 	f.Fuzz(func(t *testing.T, file []byte, column string) {
-		got, _ := walletlist.ReadOrders(file, column, 50)
+		options := walletlist.OrderOptions{Column: column, EveryItem: len(file)%2 == 0, Now: today, Limit: 50}
+		got, _ := walletlist.ReadOrders(file, options)
 		seen := map[string]bool{"": true}
 		for _, o := range got.Orders {
 			if seen[o.ID] || o.ID != walletlist.Plain(o.ID) || utf8.RuneCountInString(o.Name) > walletlist.MaxName {
-				t.Errorf("%q", o)
+				t.Errorf("%+v", o)
 			}
 			seen[o.ID] = true
 		}

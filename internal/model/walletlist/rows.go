@@ -48,8 +48,20 @@ func (r row) cell(at int) string {
 	return r.cells[at]
 }
 
+// dialect is what differs between lists of wallets and lists of orders.
+type dialect struct {
+	separatorOf func(sample string) rune
+	isComment   func(line string) bool
+}
+
+// isWalletComment reports whether a line of a list of wallets is a comment.
+func isWalletComment(line string) bool {
+	bare := strings.TrimLeft(line, " \"\u00a0")
+	return strings.HasPrefix(bare, "#") && !numbered.MatchString(line) || strings.HasPrefix(bare, "//")
+}
+
 // split returns the rows that are not empty.
-func split(text string, limit int, separatorOf func(sample string) rune) ([]row, error) {
+func split(text string, limit int, d dialect) ([]row, error) {
 	const op = "internal/model/walletlist.split"
 	text = newlines.Replace(text)
 	if most := linesPerWallet * limit; strings.Count(text, "\n") > most {
@@ -59,12 +71,12 @@ func split(text string, limit int, separatorOf func(sample string) rune) ([]row,
 	if m := declared.FindStringSubmatch(text); m != nil {
 		separator, text = rune(m[1][0]), m[2]+text[len(m[0]):]
 	} else {
-		separator = separatorOf(text[:min(len(text), sampleBytes)])
+		separator = d.separatorOf(text[:min(len(text), sampleBytes)])
 	}
 	if most := cellsPerWallet * limit; strings.Count(text, string(separator)) > most {
 		return nil, fault.New(op, fault.TooLarge, "the table has more than %d cells: delete the columns that you do not need", most)
 	}
-	return splitAt(text, separator), nil
+	return splitAt(text, separator, d.isComment), nil
 }
 
 // separatorOf returns the separator that leaves the most addresses alone in their cells.
@@ -72,7 +84,7 @@ func separatorOf(sample string) rune {
 	best, most := ',', 0
 	for _, separator := range separators {
 		alone := 0
-		for _, r := range splitAt(sample, separator) {
+		for _, r := range splitAt(sample, separator, isWalletComment) {
 			for _, h := range r.hits {
 				if len(r.cells) > 1 && !strings.ContainsAny(r.cells[h.cell], separators+" ") {
 					alone++
@@ -84,20 +96,18 @@ func separatorOf(sample string) rune {
 		}
 	}
 	several := func(r row) bool { return !r.comment && len(r.hits) > 1 && !r.hits[1].aside() }
-	if most == 0 && slices.ContainsFunc(splitAt(sample, best), several) {
+	if most == 0 && slices.ContainsFunc(splitAt(sample, best, isWalletComment), several) {
 		return ' '
 	}
 	return best
 }
 
-func splitAt(text string, separator rune) []row {
+func splitAt(text string, separator rune, isComment func(line string) bool) []row {
 	var rows []row
 	buffer := bufio.NewReader(nil)
 	for line := 1; text != ""; {
 		first, _, _ := strings.Cut(text, "\n")
-		r := row{line: line, text: first}
-		bare := strings.TrimLeft(first, " \"\u00a0")
-		r.comment = strings.HasPrefix(bare, "#") && !numbered.MatchString(first) || strings.HasPrefix(bare, "//")
+		r := row{line: line, text: first, comment: isComment(first)}
 		if separator != ' ' && !r.comment && strings.Contains(first, `"`) {
 			buffer.Reset(strings.NewReader(text))
 			if cells, size := quotedRow(buffer, separator); cells != nil {

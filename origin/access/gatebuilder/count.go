@@ -7,6 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/gate"
 )
 
 // Count counts the wallets that a gate lets in. If the gate only has lists of wallets, it asks no watcher.
@@ -46,4 +47,11 @@ func listed(r model.Rule, at string, counts *[]model.RuleCount) map[model.Wallet
 		}
 	}
 	return out
+}
+
+// Widens reports whether replacing a gate can let more people watch. It says yes if it cannot read one of them.
+func (f *Finder) Widens(old, next json.RawMessage) bool {
+	before, err := f.cfg.Gate(old)
+	after, bad := f.cfg.Gate(next)
+	return err != nil || bad != nil || gate.Widens(before, after)
 }

@@ -1,7 +1,6 @@
 package passes
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -51,6 +50,7 @@ type change struct {
 	From    model.Wallet // whose pass may be burnt; zero for pass.owner
 	To      model.Wallet // where a move leads
 	Passkey passkey.Key  // of To
+	ByList  bool         // an imported list has asked for the renewal
 
 	// See change_state.go for the rest.
 	Phase  phase
@@ -90,35 +90,6 @@ func (p pass) with(ch change) (*pass, error) {
 	}
 	p.Changes = append(p.Changes, ch)
 	return &p, nil
-}
-
-// Renew begins to extend a pass by so many seconds, or by the collection's time if that is 0. An expired pass counts
-// from now. Renew returns the new expiry.
-func (s *Service) Renew(ctx context.Context, contract model.Address, number, seconds int64) (time.Time, error) {
-	const op = "origin/access/passes.Renew"
-	var until time.Time
-	err := s.request(ctx, contract, number, func(c *collection, p *pass, st model.PassState, now time.Time) (*pass, error) {
-		seconds = cmp.Or(seconds, c.Lasts)
-		switch {
-		case checkLasts(seconds) != nil:
-			return nil, checkLasts(seconds)
-		case st.Owner.IsZero() || p.leaving():
-			return nil, fault.New(op, fault.Conflict, "pass %d has not arrived yet, or was taken back", number)
-		case st.Expires.IsZero():
-			return nil, fault.New(op, fault.Conflict, "pass %d does not expire, so it needs no renewal", number)
-		case seconds == 0:
-			return nil, fault.At(op, fault.Invalid, "/lasts_seconds", "say how long to extend the pass")
-		}
-		until = later(now, st.Expires)
-		for _, ch := range p.Changes { // the read may not show them yet
-			if ch.Kind == renewal && ch.State != Failed {
-				until = later(until, ch.Expires)
-			}
-		}
-		until = until.Add(time.Duration(seconds) * time.Second)
-		return p.with(change{Kind: renewal, Expires: until})
-	})
-	return until, fault.Wrap(op, err)
 }
 
 // TakeBack begins to burn a pass, as long as a wallet has it. The zero wallet stands for its present holder. A gift

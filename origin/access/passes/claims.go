@@ -68,10 +68,10 @@ func (s *Service) liveLink(secret string, to model.Wallet) (*collection, *order,
 		return nil, nil, err
 	}
 	c, o := l.collection, l.order
-	switch p := c.passes[o.Number]; {
+	switch {
 	case to.IsZero() || to == c.Contract:
 		err = fault.At(op, fault.Invalid, "/wallet", "this address is not a wallet")
-	case o.Cancelled || p != nil && p.leaving():
+	case c.isCancelled(o):
 		err = fault.New(op, fault.Conflict, "this link was cancelled")
 	default:
 		_, err = s.usable(c.Contract)
@@ -90,7 +90,7 @@ func (s *Service) Claim(secret string, to Recipient, valid func(account.Maker) b
 		return fault.Wrap(op, err)
 	}
 	switch p := c.passes[o.Number]; {
-	case (p == nil || o.Replacing) && (o.Ended || !valid(o.Maker)):
+	case (p == nil || o.Replacing) && (o.Ended || c.hasLapsed(o) || !valid(o.Maker)):
 		err = fault.New(op, fault.Conflict, "this link has ended: ask its sender for a new one")
 	case o.Replacing:
 		err = s.startMove(c, *o, to)
@@ -99,7 +99,7 @@ func (s *Service) Claim(secret string, to Recipient, valid func(account.Maker) b
 	case p != nil && p.State == Failed && p.free && !p.Counted:
 		err = errSaleOver
 	case p == nil || p.State == Failed:
-		next := *cmp.Or(p, &pass{Lasts: o.Lasts, history: history{Passkey: to.Passkey.Key}})
+		next := *cmp.Or(p, &pass{Lasts: o.lasts(), history: history{Passkey: to.Passkey.Key}})
 		next.Gift = Gift{Wallet: to.Wallet, Number: o.Number, State: Waiting}
 		next.AskedAt = time.Now().UTC()
 		s.name(to.Wallet, o)

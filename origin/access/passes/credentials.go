@@ -33,15 +33,25 @@ func (o *order) noteCredential(p *pass, next Credential) {
 	o.Credentials = slices.DeleteFunc(all, func(c Credential) bool { return c.ID == "" })
 }
 
-// buyer identifies the person of an order across collections by their email address. It is zero without one: shops'
-// order numbers repeat.
-func (o *order) buyer() model.Hash {
-	for _, text := range []string{o.ID, o.Name} {
+// email returns the address of the order's person, which orders of release 0.4 have as their id or name.
+func (o *order) email() string {
+	for _, text := range []string{o.Email, o.ID, o.Name} {
 		if walletlist.IsEmail(text) {
-			return linkKey(walletlist.OrderKey(text))
+			return text
 		}
 	}
-	return model.Hash{}
+	return ""
+}
+
+// buyer identifies the person of an order across collections by their email address. It is zero without one: shops'
+// order numbers repeat.
+func (o *order) buyer() model.Hash { return buyerKey(o.email()) }
+
+func buyerKey(email string) model.Hash {
+	if email == "" {
+		return model.Hash{}
+	}
+	return linkKey(walletlist.OrderKey(email))
 }
 
 // indexBuyer notes who an order's person is, or that they were erased. was is its previous buyer. Needs s.mu.

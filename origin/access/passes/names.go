@@ -24,8 +24,10 @@ func (s *Service) name(w model.Wallet, o *order) {
 	}
 }
 
-// EraseWallet removes the names, ids and credentials from the orders that a wallet has claimed. They can still be cancelled.
+// EraseWallet removes the names, addresses, ids and credentials from the orders that a wallet has claimed, and from the
+// unclaimed orders with the same email address. They can still be cancelled.
 func (s *Service) EraseWallet(w model.Wallet) error {
+	const op = "origin/access/passes.EraseWallet"
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, c := range s.collections {
@@ -35,17 +37,28 @@ func (s *Service) EraseWallet(w model.Wallet) error {
 				continue
 			}
 			if err := s.unname(wallets, p.order); err != nil {
-				return fault.Wrap("origin/access/passes.EraseWallet", err)
+				return fault.Wrap(op, err)
 			}
-			o := *p.order
-			o.ID, o.Name = "", ""
-			o.Credentials = nil
-			if err := s.commit(c, &o); err != nil {
-				return fault.Wrap("origin/access/passes.EraseWallet", err)
+			// The claimed order goes last, because a retry finds the others through it.
+			for _, l := range append(s.unclaimedOrdersOf(p.order.buyer()), link{c, p.order}) {
+				o := *l.order
+				o.ID, o.Name, o.Email = "", "", ""
+				o.Credentials = nil
+				if err := s.commit(l.collection, &o); err != nil {
+					return fault.Wrap(op, err)
+				}
 			}
 		}
 	}
 	return nil
+}
+
+// unclaimedOrdersOf needs s.mu.
+func (s *Service) unclaimedOrdersOf(buyer model.Hash) []link {
+	return slices.DeleteFunc(slices.Clone(s.buyers[buyer]), func(l link) bool {
+		p := l.collection.passes[l.order.Number]
+		return p != nil && !p.Wallet.IsZero()
+	})
 }
 
 // wallets lists where the origin has put a pass, as far as it remembers.

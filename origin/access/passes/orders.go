@@ -16,15 +16,14 @@ import (
 	"github.com/streamgate/streamgate/origin/account"
 )
 
-// ordersPerWrite keeps a transaction below the database's limit.
-const ordersPerWrite = 500
-
 // order is the right to one pass. It is claimed once its Number has a record.
 type order struct {
 	Key        model.Hash `json:"key"`                // derived from ID, which an erasure may remove
 	ID         string     `json:"order_id,omitempty"` // the shop's
 	Name       string     `json:"name,omitempty"`
+	Email      string     `json:"email,omitempty"` // unless that is the ID
 	Number     int64      `json:"token_id"`
+	PaidUntil  time.Time  `json:"paid_until,omitzero"` // replaces Lasts
 	Lasts      int64      `json:"lasts_seconds,omitempty"`
 	Generation int        `json:"generation,omitempty"` // of its link
 	Ended      bool       `json:"ended,omitempty"`      // its link was revoked before anybody used it
@@ -42,7 +41,7 @@ type OrderState string
 // The states of an order.
 const (
 	OrderOpen       OrderState = "open"
-	OrderEnded      OrderState = "ended" // its link was revoked; asking again gives a new one
+	OrderEnded      OrderState = "ended" // its link was revoked or has lapsed; asking again gives a working one
 	OrderClaiming   OrderState = "claiming"
 	OrderClaimed    OrderState = "claimed"
 	OrderFailed     OrderState = "failed" // the contract refused to mint or to burn
@@ -55,7 +54,9 @@ const (
 type Order struct {
 	ID        string       `json:"order_id"`
 	Name      string       `json:"name,omitempty"`
+	Email     string       `json:"email,omitempty"`
 	Token     string       `json:"token_id"`
+	PaidUntil time.Time    `json:"paid_until,omitzero"` // only until it is claimed
 	State     OrderState   `json:"state"`
 	Detail    string       `json:"detail,omitempty"`
 	Wallet    model.Wallet `json:"wallet,omitzero"` // that claimed it, or that it was moved to
@@ -75,19 +76,18 @@ type Order struct {
 	EarlierPasskey Credential `json:"-"`
 }
 
-// NewOrder asks for a claim link. Only ID is required.
-type NewOrder struct {
-	ID    string `json:"order_id"`
-	Name  string `json:"name"`
-	Lasts int64  `json:"lasts_seconds"` // from the claim; 0 for the collection's time
-}
+// IsCancelled reports whether the order is cancelled, or its pass is taken back.
+func (o Order) IsCancelled() bool { return o.Cancelled || o.State == OrderCancelled }
 
 // view describes an order. Needs s.mu.
 func (s *Service) view(c *collection, o *order) Order {
-	out := Order{ID: o.ID, Name: o.Name, Token: strconv.FormatInt(o.Number, 10), Lasts: o.Lasts,
+	out := Order{ID: o.ID, Name: o.Name, Email: o.email(), Token: strconv.FormatInt(o.Number, 10), Lasts: o.lasts(),
 		CreatedAt: o.CreatedAt, Secret: s.secret(c, o), Maker: o.Maker, Free: !o.Sale.IsZero()}
 	p := c.passes[o.Number]
-	if p != nil {
+	if p == nil {
+		out.PaidUntil = o.PaidUntil
+	} else {
+		out.Lasts = o.Lasts
 		out.Cancelled = o.Cancelled || p.leaving()
 		out.Wallet, out.Detail = cmp.Or(p.moving(), p.owner()), cmp.Or(p.last().Detail, p.Detail)
 		out.NotMoved = p.last().Kind == move && p.last().State == Failed
@@ -98,6 +98,8 @@ func (s *Service) view(c *collection, o *order) Order {
 	switch {
 	case p == nil && o.Ended:
 		out.State = OrderEnded
+	case c.hasLapsed(o):
+		out.State, out.Detail = OrderEnded, "the time that was paid for ended before the link was used"
 	case p == nil:
 		out.State = OrderOpen
 	case p.TakenBack || p.Wallet.IsZero():
@@ -125,54 +127,32 @@ func (s *Service) orderFor(c *collection, id string, used map[int64]bool) (o ord
 		return o, false, fault.At("origin/access/passes", fault.Invalid, "/order_id",
 			"want the order's id, or the person's mail address: one line of up to %d characters", walletlist.MaxOrderID)
 	}
-	key := s.derive(c, "order", walletlist.OrderKey(id))
-	if was := c.orders[key]; was != nil {
+	if was := s.orderWith(c, id); was != nil {
 		return *was, true, nil
 	}
-	return order{Key: key, ID: id, Number: s.deriveNumber(c, key, used), CreatedAt: time.Now().UTC()}, false, nil
+	return s.newOrder(c, id, 0, used), false, nil
 }
 
-// Links returns a claim link for each order. An order keeps its link and its terms, and a cancelled one stays
-// cancelled. If the passes do not suffice for all, Links makes none.
-func (s *Service) Links(contract model.Address, by account.Maker, wanted ...NewOrder) ([]Order, error) {
-	const op = "origin/access/passes.Links"
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c, err := s.usable(contract)
-	if err != nil {
-		return nil, fault.Wrap(op, err)
+// orderWith returns the order with an id, or nil. Needs s.mu.
+func (s *Service) orderWith(c *collection, id string) *order { return c.orders[s.orderKey(c, id)] }
+
+func (s *Service) orderKey(c *collection, id string) model.Hash {
+	return s.derive(c, "order", walletlist.OrderKey(strings.TrimSpace(id)))
+}
+
+// newOrder returns an order that is not stored yet. generation is that of the id's last link. Needs s.mu.
+func (s *Service) newOrder(c *collection, id string, generation int, used map[int64]bool) order {
+	key := s.orderKey(c, id)
+	return order{Key: key, ID: strings.TrimSpace(id), Number: s.deriveNumber(c, key, used), Generation: generation,
+		CreatedAt: time.Now().UTC()}
+}
+
+// lasts returns how many seconds the pass is valid if it is claimed now; 0 for ever.
+func (o *order) lasts() int64 {
+	if o.PaidUntil.IsZero() {
+		return o.Lasts
 	}
-	var fresh []record
-	keys, seen, used := make([]model.Hash, len(wanted)), map[model.Hash]bool{}, map[int64]bool{}
-	for i, n := range wanted {
-		o, known, err := s.orderFor(c, n.ID, used)
-		name, bad := TidyName(n.Name)
-		if err = cmp.Or(err, bad, checkLasts(n.Lasts)); err != nil {
-			return nil, fault.Wrap(op, err)
-		}
-		if !known {
-			o.Name, o.Lasts = name, cmp.Or(n.Lasts, c.Lasts)
-		}
-		if !seen[o.Key] && (!known || o.Ended && c.passes[o.Number] == nil) {
-			o.Maker, o.Ended, o.Generation = by, false, o.Generation+1
-			fresh = append(fresh, &o)
-		}
-		keys[i], seen[o.Key] = o.Key, true
-	}
-	if err := c.room("", len(fresh)); err != nil {
-		return nil, fault.Wrap(op, err)
-	}
-	defer s.notify() // the links get their part of the budget
-	for some := range slices.Chunk(fresh, ordersPerWrite) {
-		if err := s.commit(c, some...); err != nil {
-			return nil, fault.Wrap(op, err)
-		}
-	}
-	out := make([]Order, len(keys))
-	for i, key := range keys {
-		out[i] = s.view(c, c.orders[key])
-	}
-	return out, nil
+	return min(secondsUntil(o.PaidUntil), maxLasts)
 }
 
 // Cancel ends an order for good, even one that has no link yet, and begins to take its pass back. It waits for the

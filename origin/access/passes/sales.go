@@ -86,6 +86,8 @@ func (s *Service) Sell(ctx context.Context, contract model.Address, n NewSale) (
 		n.Creator = cmp.Or(n.Creator, payer.Account())
 	} else if slices.Contains([]model.Address{{}, payer.Account(), contract}, n.Creator) {
 		return Sale{}, nil, fault.At(op, fault.Invalid, "/creator", "name your own wallet, which collects the money")
+	} else if err := s.CheckPayee(n.Creator); err != nil {
+		return Sale{}, nil, fault.Wrap(op, err)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()

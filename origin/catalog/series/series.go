@@ -1,6 +1,6 @@
 // Package series groups related videos, such as the lessons of a course. A series has an order, and can have a
-// gate, which applies to all its videos, including those added later. A change of the gate reaches every video even
-// if the origin restarts midway.
+// gate, which applies to all its videos but the free ones, including those added later. A change of the gate reaches
+// every video even if the origin restarts midway.
 package series
 
 import (
@@ -96,13 +96,13 @@ func (s *Service) enforceAll(ctx context.Context) error {
 	return err
 }
 
-// enforce gives all videos of a series its gate.
+// enforce gives the videos of a series its gate, except the free ones.
 func (s *Service) enforce(ctx context.Context, one model.Series) error {
 	if len(one.Gate) == 0 {
 		return nil
 	}
 	return s.each(ctx, one.ID, func(ctx context.Context, v model.Video) error {
-		if bytes.Equal(v.Gate, one.Gate) {
+		if v.IsFree() || bytes.Equal(v.Gate, one.Gate) {
 			return nil
 		}
 		_, err := s.videos.SetGate(ctx, v.ID, one.Gate)

@@ -117,3 +117,21 @@ func TestGateOfASeriesReachesAllItsVideosAlsoAfterAFailure(t *testing.T) {
 		t.Errorf("%d videos are in a deleted series, %v", len(left), err)
 	}
 }
+
+func TestOnlyFreeEpisodesKeepTheirGate(t *testing.T) {
+	c := newCourse(t)
+	gated, public := json.RawMessage(`{"allow":["0x1"]}`), json.RawMessage(model.PublicGate)
+	c.add(model.Video{ID: "trailer"}, model.Video{ID: "public", Gate: public},
+		model.Video{ID: "gated by release 0.4", Free: true, Gate: json.RawMessage(`{"allow":["0x2"]}`)})
+	c.edit("trailer", model.VideoEdit{Free: new(true)})
+	one, err := c.service.Change(t.Context(), c.id, func(s *model.Series) error { s.Gate = gated; return nil })
+	must(t, err)
+	for id, want := range map[model.VideoID]json.RawMessage{"trailer": public, "public": gated, "gated by release 0.4": gated} {
+		if v, err := c.Get(t.Context(), id); err != nil || string(v.Gate) != string(want) {
+			t.Errorf("%s has gate %s, want %s: %v", id, v.Gate, want, err)
+		}
+	}
+	if missing := c.MissingGate([]model.Series{one}); len(missing) > 0 {
+		t.Error("the free episode counts as having missed the gate")
+	}
+}

@@ -21,6 +21,7 @@ export type Name =
   | 'claimPage'
   | 'claimPass'
   | 'commitRollout'
+  | 'compareGate'
   | 'countGate'
   | 'createClaimLink'
   | 'createInvitation'

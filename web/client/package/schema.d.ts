@@ -209,7 +209,7 @@ export interface paths {
         put?: never;
         /**
          * Get the claim link of an order
-         * @description The same order gets the same link, and a cancelled one stays cancelled.
+         * @description The same order gets the same link, and a cancelled one stays cancelled unless `again` is set.
          */
         post: operations["createClaimLink"];
         delete?: never;
@@ -602,6 +602,26 @@ export interface paths {
          * @description Counts the wallets that hold or rent what the gate asks for, and those on its lists. A contract that no gate has named yet is indexed for half an hour: repeat the request while counting is true.
          */
         post: operations["countGate"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/gates:compare": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Count the videos that a gate would open to more people, if it replaced theirs
+         * @description It compares the rules and reads no chain, so a new way in counts even if nobody has it yet.
+         */
+        post: operations["compareGate"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2571,6 +2591,10 @@ export interface components {
             name?: string;
             /** @description How long the pass is valid once it is claimed. The default is the time of the collection. */
             lasts_seconds?: number;
+            /** @description The buyer's address, which is kept with the order. Nothing is sent to it. */
+            email?: string;
+            /** @description If the order is cancelled, give it a new pass and a new link, as when somebody buys again after a refund. */
+            again?: boolean;
         };
         CancelClaimLinkRequest: {
             order_id: string;
@@ -2638,6 +2662,13 @@ export interface components {
             /** @description Use the gate of this video, instead of gate. */
             video?: string;
         };
+        CompareGateRequest: {
+            gate: components["schemas"]["Gate"];
+            /** @description Up to 200. */
+            videos?: string[];
+            /** @description Use all videos of this series, instead of videos. */
+            series?: string;
+        };
         DescribeGateRequest: {
             gate?: components["schemas"]["Gate"];
             /** @description Use the gate of this video, instead of gate. */
@@ -2681,9 +2712,12 @@ export interface components {
             lasts_seconds?: number;
         };
         RenewPassRequest: {
-            token_id: string;
+            /** @description Either this or `order_id` is required. */
+            token_id?: string;
             /** @description How much longer. The default is the time of the collection. */
             lasts_seconds?: number;
+            /** @description The order whose pass is renewed, or its buyer's email address. */
+            order_id?: string;
         };
         TakeBackPassRequest: {
             token_id: string;
@@ -2846,6 +2880,8 @@ export interface components {
             announce?: boolean;
             /** @description Whether the video's files also get AV1. The default is origin.av1. */
             av1?: boolean;
+            /** @description Whether everybody may watch the video, although its series has a gate. */
+            free?: boolean;
         };
         BatchUpdateVideosRequest: {
             /** @description Ids of the videos. */
@@ -3131,7 +3167,7 @@ export interface components {
             name?: string;
             token_id: string;
             /**
-             * @description `ended`: the link was revoked, and asking again gives a new one. `kept`: the order is cancelled, but its pass has gone to another wallet. `failed`: the contract refused to mint or to burn.
+             * @description `ended`: the link was revoked or `paid_until` has passed, and asking again gives a working one. `kept`: the order is cancelled, but its pass has gone to another wallet. `failed`: the contract refused to mint or to burn.
              * @enum {string}
              */
             state: "open" | "ended" | "claiming" | "claimed" | "failed" | "cancelling" | "cancelled" | "kept";
@@ -3148,11 +3184,40 @@ export interface components {
             can_still_watch?: boolean;
             /** @description Only when a link is made: the unused links cost more than a day's share of the budget, or than the account has. */
             warning?: string;
+            /** @description Of the buyer. */
+            email?: string;
+            /**
+             * Format: date-time
+             * @description When the pass will end, if an imported list has said so. Only until the link is used.
+             */
+            paid_until?: string;
         };
         /** @description A person or order of a list. */
         ListedOrder: {
             order_id: string;
             name?: string;
+            email?: string;
+            /** Format: date-time */
+            paid_until?: string;
+            /** @description In the file, from 1. */
+            line?: number;
+            /**
+             * @description Of the buyer's order before the import. Missing if there was none.
+             * @enum {string}
+             */
+            state?: "open" | "ended" | "claiming" | "claimed" | "failed" | "cancelling" | "cancelled" | "kept";
+            /**
+             * Format: date-time
+             * @description With `renew`, the new expiry of the pass.
+             */
+            renewed_until?: string;
+        };
+        /** @description A status or a product that a list has. */
+        ListedValue: {
+            value: string;
+            rows: number;
+            /** @description Whether its rows can get a link. */
+            taken: boolean;
         };
         /** @description What was read, and the links. */
         ImportClaimLinksResponse: {
@@ -3161,10 +3226,13 @@ export interface components {
             /** @description That has the ids, from 1. */
             column: number;
             notes: components["schemas"]["ReadNote"][];
-            /** @description A file with the columns name, order_id, url and state. Missing after a dry run. */
+            /** @description A file with the columns name, order_id, url, state, email and paid_until. Missing after a dry run. */
             csv?: string;
             /** @description The unused links cost more than a day's share of the budget, or than the account has. A dry run counts the links that it would make. */
             warning?: string;
+            /** @description The 100 most frequent of each. */
+            statuses: components["schemas"]["ListedValue"][];
+            products: components["schemas"]["ListedValue"][];
         };
         /** @description A page of orders. */
         ListClaimLinksResponse: {
@@ -3335,7 +3403,7 @@ export interface components {
         ReadNote: {
             /** @description Counts from 1. Missing for a note about the whole input. */
             line?: number;
-            /** @description `left_out` or `changed`. */
+            /** @description `left_out`, `changed`, or `notice` for a part that was taken as it is but deserves a look. */
             kind: string;
             /** @description The start of that part of the input. */
             text?: string;
@@ -3569,6 +3637,15 @@ export interface components {
             waiting?: boolean;
             /** @description access.*: true if the edge does not hear from the session's viewer. */
             idle?: boolean;
+            /** @description access.revoked: the token whose transfer ended the right, if one did. */
+            transfer?: components["schemas"]["TokenLoss"];
+        };
+        /** @description A token that has left a viewer's wallet. */
+        TokenLoss: {
+            contract: components["schemas"]["Address"];
+            /** @description Missing for a coin. */
+            token_id?: string;
+            burned?: boolean;
         };
         /** @description A page of events. */
         ListEventsResponse: {
@@ -3777,6 +3854,14 @@ export interface components {
                 guess: "likely" | "unlikely" | "unsure";
             }[];
             blocks: components["schemas"]["IndexedBlock"][];
+        };
+        /** @description How many videos more people could watch. */
+        CompareGateResponse: {
+            opened: number;
+            /** @description How many of those are published or scheduled. */
+            published: number;
+            /** @description The gate is public. */
+            everybody: boolean;
         };
         /** @description The number of wallets, and the blocks at which it holds. */
         CountGateResponse: {
@@ -4850,6 +4935,8 @@ export interface components {
             av1?: boolean;
             /** @description Missing until the file is packaged, and if it is to have no AV1. */
             av1_status?: components["schemas"]["AV1Status"];
+            /** @description Whether everybody may watch the video, although its series has a gate. */
+            free?: boolean;
         };
         /** @description How far a video's show has come. /v1/shows has more. */
         VideoShow: {
@@ -4951,6 +5038,8 @@ export interface components {
             announce?: boolean;
             /** @description Whether the video's files also get AV1, which needs the uploaded file. False deletes the AV1 that it has. */
             av1?: boolean;
+            /** @description True lets everybody watch an episode of a series that has a gate. False gives it that gate again. */
+            free?: boolean;
         };
         /** @description What became of each video. Those without a problem are changed. */
         BatchUpdateVideosResponse: {
@@ -5528,6 +5617,8 @@ export interface components {
             /** @description Entries that gave no wallet, except for titles, headings and comments. */
             left_out: number;
             notes: components["schemas"]["ReadNote"][];
+            /** @description Rows that have an email address and no wallet. Such people need claim links. */
+            emails?: number;
         };
         /** @description A server that gets events. */
         Webhook: {
@@ -6147,7 +6238,7 @@ export interface operations {
     listClaimLinks: {
         parameters: {
             query?: {
-                /** @description The start of a wallet, or a part of a name or an order id. */
+                /** @description The start of a wallet, or a part of a name, an email address or an order id. */
                 q?: string;
                 state?: "open" | "ended" | "claiming" | "claimed" | "failed" | "cancelling" | "cancelled" | "kept";
                 page_size?: components["schemas"]["PageSize"];
@@ -6204,10 +6295,20 @@ export interface operations {
     importClaimLinks: {
         parameters: {
             query?: {
-                /** @description The heading or number of the ids. The default is order numbers, else mail addresses, else names. */
+                /** @description The heading or number of the ids, each of which then gets a link. The default is order numbers, else email addresses, else names, with one link for each buyer. */
                 column?: string;
                 /** @description Only read the list. */
                 dry_run?: boolean;
+                /** @description Only rows with one of these products. A text that is no product's whole name matches a part of it. */
+                product?: string[];
+                /** @description Statuses whose rows get a link although they do not mean paid. */
+                include?: string[];
+                /** @description Statuses whose rows get no link. */
+                exclude?: string[];
+                /** @description A link for each item that somebody has bought, instead of one for each buyer. */
+                every_item?: boolean;
+                /** @description Also extend the passes that the buyers have claimed: until their `paid_until`, or else by the time of the collection, at most once in 24 hours. */
+                renew?: boolean;
             };
             header?: never;
             path: {
@@ -6872,6 +6973,31 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["CountGateResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    compareGate: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CompareGateRequest"];
+            };
+        };
+        responses: {
+            /** @description How many videos more people could watch. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CompareGateResponse"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -38,6 +38,7 @@ const members = [
   'description',
   'chapters',
   'series',
+  'free',
   'replacement',
   'replaced',
   'previous',

@@ -65,13 +65,21 @@ it('asks instead of waiting for a save that hangs', async () => {
   expect(await may).toBe(false);
 });
 
-it('asks before a series replaces a rule or publishes a video', () => {
+it('asks before a series replaces a rule, opens a video or publishes one', async () => {
+  let opening = { opened: 0, everybody: false };
+  vi.stubGlobal('fetch', async () => Response.json(opening));
   const series: Series = { id: 'boats', title: 'Boats', gate: { allow: ['0x1'] } };
-  const ask = (v: Partial<Video>): string => seriesQuestion([v as Video], series);
-  expect(ask({ gate: { public: true }, state: 'published' })).toBe(
+  const ask = (v: Partial<Video>): Promise<string> => seriesQuestion([v as Video], series);
+  expect(await ask({ gate: { public: true }, state: 'published' })).toBe(
     'The rule of “Boats” replaces that of 1 video. Viewers who do not meet it lose the picture at once.',
   );
-  expect(ask({ publish: true })).toBe('1 video is waiting for a rule and will be published.');
-  expect(ask({ gate: { allow: ['0x1'] }, state: 'published' })).toBe('');
-  expect(ask({ publish: false })).toBe('');
+  expect(await ask({ publish: true })).toBe('1 video is waiting for a rule and will be published.');
+  expect(await ask({ gate: { allow: ['0x1'] }, state: 'published' })).toBe('');
+  expect(await ask({ publish: false })).toBe('');
+  series.gate = { public: true };
+  opening = { opened: 1, everybody: true };
+  expect(await ask({ gate: { allow: ['0x1'] }, state: 'published' })).toBe(
+    'The rule of “Boats” replaces that of 1 video. Everybody will be able to watch 1 video that needs a pass now.',
+  );
+  vi.unstubAllGlobals();
 });

@@ -32,8 +32,8 @@ type ClaimLink struct {
 	OrderId string  `protobuf:"bytes,1,opt,name=order_id,json=orderId,proto3" json:"order_id,omitempty"`
 	Name    *string `protobuf:"bytes,2,opt,name=name,proto3,oneof" json:"name,omitempty"`
 	TokenId string  `protobuf:"bytes,3,opt,name=token_id,json=tokenId,proto3" json:"token_id,omitempty"`
-	// `ended`: the link was revoked, and asking again gives a new one. `kept`: the order is cancelled, but its pass has
-	// gone to another wallet. `failed`: the contract refused to mint or to burn.
+	// `ended`: the link was revoked or `paid_until` has passed, and asking again gives a working one. `kept`: the order
+	// is cancelled, but its pass has gone to another wallet. `failed`: the contract refused to mint or to burn.
 	State string `protobuf:"bytes,4,opt,name=state,proto3" json:"state,omitempty"`
 	// Why it waits or failed.
 	Detail *string `protobuf:"bytes,5,opt,name=detail,proto3,oneof" json:"detail,omitempty"`
@@ -46,7 +46,11 @@ type ClaimLink struct {
 	// The order is cancelled, but the transaction that burns its pass still waits or has failed.
 	CanStillWatch *bool `protobuf:"varint,10,opt,name=can_still_watch,json=canStillWatch,proto3,oneof" json:"can_still_watch,omitempty"`
 	// Only when a link is made: the unused links cost more than a day's share of the budget, or than the account has.
-	Warning       *string `protobuf:"bytes,11,opt,name=warning,proto3,oneof" json:"warning,omitempty"`
+	Warning *string `protobuf:"bytes,11,opt,name=warning,proto3,oneof" json:"warning,omitempty"`
+	// Of the buyer.
+	Email *string `protobuf:"bytes,12,opt,name=email,proto3,oneof" json:"email,omitempty"`
+	// When the pass will end, if an imported list has said so. Only until the link is used.
+	PaidUntil     *timestamppb.Timestamp `protobuf:"bytes,13,opt,name=paid_until,json=paidUntil,proto3,oneof" json:"paid_until,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -158,6 +162,20 @@ func (x *ClaimLink) GetWarning() string {
 	return ""
 }
 
+func (x *ClaimLink) GetEmail() string {
+	if x != nil && x.Email != nil {
+		return *x.Email
+	}
+	return ""
+}
+
+func (x *ClaimLink) GetPaidUntil() *timestamppb.Timestamp {
+	if x != nil {
+		return x.PaidUntil
+	}
+	return nil
+}
+
 type CreateClaimLinkRequest struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
@@ -166,7 +184,11 @@ type CreateClaimLinkRequest struct {
 	// What the team calls the person.
 	Name string `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`
 	// How long the pass is valid once it is claimed. The default is the time of the collection.
-	LastsSeconds  int64 `protobuf:"varint,4,opt,name=lasts_seconds,json=lastsSeconds,proto3" json:"lasts_seconds,omitempty"`
+	LastsSeconds int64 `protobuf:"varint,4,opt,name=lasts_seconds,json=lastsSeconds,proto3" json:"lasts_seconds,omitempty"`
+	// The buyer's address, which is kept with the order. Nothing is sent to it.
+	Email string `protobuf:"bytes,5,opt,name=email,proto3" json:"email,omitempty"`
+	// If the order is cancelled, give it a new pass and a new link, as when somebody buys again after a refund.
+	Again         bool `protobuf:"varint,6,opt,name=again,proto3" json:"again,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -229,15 +251,41 @@ func (x *CreateClaimLinkRequest) GetLastsSeconds() int64 {
 	return 0
 }
 
+func (x *CreateClaimLinkRequest) GetEmail() string {
+	if x != nil {
+		return x.Email
+	}
+	return ""
+}
+
+func (x *CreateClaimLinkRequest) GetAgain() bool {
+	if x != nil {
+		return x.Again
+	}
+	return false
+}
+
 type ImportClaimLinksRequest struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
 	// One person on each line, or a table. Up to 4 MiB and 10,000 entries.
 	File *httpbody.HttpBody `protobuf:"bytes,2,opt,name=file,proto3" json:"file,omitempty"`
-	// The heading or number of the ids. The default is order numbers, else mail addresses, else names.
+	// The heading or number of the ids, each of which then gets a link. The default is order numbers, else email
+	// addresses, else names, with one link for each buyer.
 	Column string `protobuf:"bytes,3,opt,name=column,proto3" json:"column,omitempty"`
 	// Only read the list.
-	DryRun        bool `protobuf:"varint,4,opt,name=dry_run,json=dryRun,proto3" json:"dry_run,omitempty"`
+	DryRun bool `protobuf:"varint,4,opt,name=dry_run,json=dryRun,proto3" json:"dry_run,omitempty"`
+	// Only rows with one of these products. A text that is no product's whole name matches a part of it.
+	Product []string `protobuf:"bytes,5,rep,name=product,proto3" json:"product,omitempty"`
+	// Statuses whose rows get a link although they do not mean paid.
+	Include []string `protobuf:"bytes,6,rep,name=include,proto3" json:"include,omitempty"`
+	// Statuses whose rows get no link.
+	Exclude []string `protobuf:"bytes,7,rep,name=exclude,proto3" json:"exclude,omitempty"`
+	// A link for each item that somebody has bought, instead of one for each buyer.
+	EveryItem bool `protobuf:"varint,8,opt,name=every_item,json=everyItem,proto3" json:"every_item,omitempty"`
+	// Also extend the passes that the buyers have claimed: until their `paid_until`, or else by the time of the
+	// collection, at most once in 24 hours.
+	Renew         bool `protobuf:"varint,9,opt,name=renew,proto3" json:"renew,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -300,11 +348,54 @@ func (x *ImportClaimLinksRequest) GetDryRun() bool {
 	return false
 }
 
+func (x *ImportClaimLinksRequest) GetProduct() []string {
+	if x != nil {
+		return x.Product
+	}
+	return nil
+}
+
+func (x *ImportClaimLinksRequest) GetInclude() []string {
+	if x != nil {
+		return x.Include
+	}
+	return nil
+}
+
+func (x *ImportClaimLinksRequest) GetExclude() []string {
+	if x != nil {
+		return x.Exclude
+	}
+	return nil
+}
+
+func (x *ImportClaimLinksRequest) GetEveryItem() bool {
+	if x != nil {
+		return x.EveryItem
+	}
+	return false
+}
+
+func (x *ImportClaimLinksRequest) GetRenew() bool {
+	if x != nil {
+		return x.Renew
+	}
+	return false
+}
+
 // A person or order of a list.
 type ListedOrder struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	OrderId       string                 `protobuf:"bytes,1,opt,name=order_id,json=orderId,proto3" json:"order_id,omitempty"`
-	Name          *string                `protobuf:"bytes,2,opt,name=name,proto3,oneof" json:"name,omitempty"`
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	OrderId   string                 `protobuf:"bytes,1,opt,name=order_id,json=orderId,proto3" json:"order_id,omitempty"`
+	Name      *string                `protobuf:"bytes,2,opt,name=name,proto3,oneof" json:"name,omitempty"`
+	Email     *string                `protobuf:"bytes,3,opt,name=email,proto3,oneof" json:"email,omitempty"`
+	PaidUntil *timestamppb.Timestamp `protobuf:"bytes,4,opt,name=paid_until,json=paidUntil,proto3,oneof" json:"paid_until,omitempty"`
+	// In the file, from 1.
+	Line *int32 `protobuf:"varint,5,opt,name=line,proto3,oneof" json:"line,omitempty"`
+	// Of the buyer's order before the import. Missing if there was none.
+	State *string `protobuf:"bytes,6,opt,name=state,proto3,oneof" json:"state,omitempty"`
+	// With `renew`, the new expiry of the pass.
+	RenewedUntil  *timestamppb.Timestamp `protobuf:"bytes,7,opt,name=renewed_until,json=renewedUntil,proto3,oneof" json:"renewed_until,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -353,6 +444,103 @@ func (x *ListedOrder) GetName() string {
 	return ""
 }
 
+func (x *ListedOrder) GetEmail() string {
+	if x != nil && x.Email != nil {
+		return *x.Email
+	}
+	return ""
+}
+
+func (x *ListedOrder) GetPaidUntil() *timestamppb.Timestamp {
+	if x != nil {
+		return x.PaidUntil
+	}
+	return nil
+}
+
+func (x *ListedOrder) GetLine() int32 {
+	if x != nil && x.Line != nil {
+		return *x.Line
+	}
+	return 0
+}
+
+func (x *ListedOrder) GetState() string {
+	if x != nil && x.State != nil {
+		return *x.State
+	}
+	return ""
+}
+
+func (x *ListedOrder) GetRenewedUntil() *timestamppb.Timestamp {
+	if x != nil {
+		return x.RenewedUntil
+	}
+	return nil
+}
+
+// A status or a product that a list has.
+type ListedValue struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Value string                 `protobuf:"bytes,1,opt,name=value,proto3" json:"value,omitempty"`
+	Rows  int32                  `protobuf:"varint,2,opt,name=rows,proto3" json:"rows,omitempty"`
+	// Whether its rows can get a link.
+	Taken         bool `protobuf:"varint,3,opt,name=taken,proto3" json:"taken,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListedValue) Reset() {
+	*x = ListedValue{}
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListedValue) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListedValue) ProtoMessage() {}
+
+func (x *ListedValue) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListedValue.ProtoReflect.Descriptor instead.
+func (*ListedValue) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *ListedValue) GetValue() string {
+	if x != nil {
+		return x.Value
+	}
+	return ""
+}
+
+func (x *ListedValue) GetRows() int32 {
+	if x != nil {
+		return x.Rows
+	}
+	return 0
+}
+
+func (x *ListedValue) GetTaken() bool {
+	if x != nil {
+		return x.Taken
+	}
+	return false
+}
+
 // What was read, and the links.
 type ImportClaimLinksResponse struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
@@ -361,18 +549,21 @@ type ImportClaimLinksResponse struct {
 	// That has the ids, from 1.
 	Column int32       `protobuf:"varint,3,opt,name=column,proto3" json:"column,omitempty"`
 	Notes  []*ReadNote `protobuf:"bytes,4,rep,name=notes,proto3" json:"notes,omitempty"`
-	// A file with the columns name, order_id, url and state. Missing after a dry run.
+	// A file with the columns name, order_id, url, state, email and paid_until. Missing after a dry run.
 	Csv *string `protobuf:"bytes,5,opt,name=csv,proto3,oneof" json:"csv,omitempty"`
 	// The unused links cost more than a day's share of the budget, or than the account has. A dry run counts the links
 	// that it would make.
-	Warning       *string `protobuf:"bytes,6,opt,name=warning,proto3,oneof" json:"warning,omitempty"`
+	Warning *string `protobuf:"bytes,6,opt,name=warning,proto3,oneof" json:"warning,omitempty"`
+	// The 100 most frequent of each.
+	Statuses      []*ListedValue `protobuf:"bytes,7,rep,name=statuses,proto3" json:"statuses,omitempty"`
+	Products      []*ListedValue `protobuf:"bytes,8,rep,name=products,proto3" json:"products,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ImportClaimLinksResponse) Reset() {
 	*x = ImportClaimLinksResponse{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -384,7 +575,7 @@ func (x *ImportClaimLinksResponse) String() string {
 func (*ImportClaimLinksResponse) ProtoMessage() {}
 
 func (x *ImportClaimLinksResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -397,7 +588,7 @@ func (x *ImportClaimLinksResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportClaimLinksResponse.ProtoReflect.Descriptor instead.
 func (*ImportClaimLinksResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *ImportClaimLinksResponse) GetOrders() []*ListedOrder {
@@ -442,6 +633,20 @@ func (x *ImportClaimLinksResponse) GetWarning() string {
 	return ""
 }
 
+func (x *ImportClaimLinksResponse) GetStatuses() []*ListedValue {
+	if x != nil {
+		return x.Statuses
+	}
+	return nil
+}
+
+func (x *ImportClaimLinksResponse) GetProducts() []*ListedValue {
+	if x != nil {
+		return x.Products
+	}
+	return nil
+}
+
 type CancelClaimLinkRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Contract      string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
@@ -452,7 +657,7 @@ type CancelClaimLinkRequest struct {
 
 func (x *CancelClaimLinkRequest) Reset() {
 	*x = CancelClaimLinkRequest{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -464,7 +669,7 @@ func (x *CancelClaimLinkRequest) String() string {
 func (*CancelClaimLinkRequest) ProtoMessage() {}
 
 func (x *CancelClaimLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -477,7 +682,7 @@ func (x *CancelClaimLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelClaimLinkRequest.ProtoReflect.Descriptor instead.
 func (*CancelClaimLinkRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *CancelClaimLinkRequest) GetContract() string {
@@ -504,7 +709,7 @@ type ReplaceClaimLinkRequest struct {
 
 func (x *ReplaceClaimLinkRequest) Reset() {
 	*x = ReplaceClaimLinkRequest{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -516,7 +721,7 @@ func (x *ReplaceClaimLinkRequest) String() string {
 func (*ReplaceClaimLinkRequest) ProtoMessage() {}
 
 func (x *ReplaceClaimLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -529,7 +734,7 @@ func (x *ReplaceClaimLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceClaimLinkRequest.ProtoReflect.Descriptor instead.
 func (*ReplaceClaimLinkRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ReplaceClaimLinkRequest) GetContract() string {
@@ -549,7 +754,7 @@ func (x *ReplaceClaimLinkRequest) GetOrderId() string {
 type ListClaimLinksRequest struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
-	// The start of a wallet, or a part of a name or an order id.
+	// The start of a wallet, or a part of a name, an email address or an order id.
 	Q             string                 `protobuf:"bytes,2,opt,name=q,proto3" json:"q,omitempty"`
 	State         string                 `protobuf:"bytes,3,opt,name=state,proto3" json:"state,omitempty"`
 	PageSize      int32                  `protobuf:"varint,4,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
@@ -561,7 +766,7 @@ type ListClaimLinksRequest struct {
 
 func (x *ListClaimLinksRequest) Reset() {
 	*x = ListClaimLinksRequest{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -573,7 +778,7 @@ func (x *ListClaimLinksRequest) String() string {
 func (*ListClaimLinksRequest) ProtoMessage() {}
 
 func (x *ListClaimLinksRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -586,7 +791,7 @@ func (x *ListClaimLinksRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListClaimLinksRequest.ProtoReflect.Descriptor instead.
 func (*ListClaimLinksRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ListClaimLinksRequest) GetContract() string {
@@ -645,7 +850,7 @@ type ListClaimLinksResponse struct {
 
 func (x *ListClaimLinksResponse) Reset() {
 	*x = ListClaimLinksResponse{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -657,7 +862,7 @@ func (x *ListClaimLinksResponse) String() string {
 func (*ListClaimLinksResponse) ProtoMessage() {}
 
 func (x *ListClaimLinksResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -670,7 +875,7 @@ func (x *ListClaimLinksResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListClaimLinksResponse.ProtoReflect.Descriptor instead.
 func (*ListClaimLinksResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ListClaimLinksResponse) GetClaimLinks() []*ClaimLink {
@@ -698,7 +903,7 @@ var File_streamgate_api_v1_claim_link_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\n" +
-	"\"streamgate/api/v1/claim_link.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x9e\x04\n" +
+	"\"streamgate/api/v1/claim_link.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x92\x05\n" +
 	"\tClaimLink\x12\x19\n" +
 	"\border_id\x18\x01 \x01(\tR\aorderId\x12\x17\n" +
 	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x19\n" +
@@ -713,7 +918,10 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\x03url\x18\t \x01(\tH\x04R\x03url\x88\x01\x01\x12+\n" +
 	"\x0fcan_still_watch\x18\n" +
 	" \x01(\bH\x05R\rcanStillWatch\x88\x01\x01\x12\x1d\n" +
-	"\awarning\x18\v \x01(\tH\x06R\awarning\x88\x01\x01B\a\n" +
+	"\awarning\x18\v \x01(\tH\x06R\awarning\x88\x01\x01\x12\x19\n" +
+	"\x05email\x18\f \x01(\tH\aR\x05email\x88\x01\x01\x12>\n" +
+	"\n" +
+	"paid_until\x18\r \x01(\v2\x1a.google.protobuf.TimestampH\bR\tpaidUntil\x88\x01\x01B\a\n" +
 	"\x05_nameB\t\n" +
 	"\a_detailB\t\n" +
 	"\a_walletB\x10\n" +
@@ -721,30 +929,57 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\x04_urlB\x12\n" +
 	"\x10_can_still_watchB\n" +
 	"\n" +
-	"\b_warning\"\x9d\x01\n" +
+	"\b_warningB\b\n" +
+	"\x06_emailB\r\n" +
+	"\v_paid_until\"\xc9\x01\n" +
 	"\x16CreateClaimLinkRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1f\n" +
 	"\border_id\x18\x02 \x01(\tB\x04\xe2A\x01\x02R\aorderId\x12\x12\n" +
 	"\x04name\x18\x03 \x01(\tR\x04name\x12#\n" +
-	"\rlasts_seconds\x18\x04 \x01(\x03R\flastsSeconds\"\xa5\x01\n" +
+	"\rlasts_seconds\x18\x04 \x01(\x03R\flastsSeconds\x12\x14\n" +
+	"\x05email\x18\x05 \x01(\tR\x05email\x12\x14\n" +
+	"\x05again\x18\x06 \x01(\bR\x05again\"\xa8\x02\n" +
 	"\x17ImportClaimLinksRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12.\n" +
 	"\x04file\x18\x02 \x01(\v2\x14.google.api.HttpBodyB\x04\xe2A\x01\x02R\x04file\x12\x16\n" +
 	"\x06column\x18\x03 \x01(\tR\x06column\x12\x17\n" +
-	"\adry_run\x18\x04 \x01(\bR\x06dryRun\"J\n" +
+	"\adry_run\x18\x04 \x01(\bR\x06dryRun\x12\x18\n" +
+	"\aproduct\x18\x05 \x03(\tR\aproduct\x12\x18\n" +
+	"\ainclude\x18\x06 \x03(\tR\ainclude\x12\x18\n" +
+	"\aexclude\x18\a \x03(\tR\aexclude\x12\x1d\n" +
+	"\n" +
+	"every_item\x18\b \x01(\bR\teveryItem\x12\x14\n" +
+	"\x05renew\x18\t \x01(\bR\x05renew\"\xa1\x03\n" +
 	"\vListedOrder\x12\x19\n" +
 	"\border_id\x18\x01 \x01(\tR\aorderId\x12\x17\n" +
-	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01B\a\n" +
-	"\x05_name\"\x83\x02\n" +
+	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x19\n" +
+	"\x05email\x18\x03 \x01(\tH\x01R\x05email\x88\x01\x01\x12>\n" +
+	"\n" +
+	"paid_until\x18\x04 \x01(\v2\x1a.google.protobuf.TimestampH\x02R\tpaidUntil\x88\x01\x01\x12\x17\n" +
+	"\x04line\x18\x05 \x01(\x05H\x03R\x04line\x88\x01\x01\x12]\n" +
+	"\x05state\x18\x06 \x01(\tBB\x8a\xe7\x18>\x12<open ended claiming claimed failed cancelling cancelled keptH\x04R\x05state\x88\x01\x01\x12D\n" +
+	"\rrenewed_until\x18\a \x01(\v2\x1a.google.protobuf.TimestampH\x05R\frenewedUntil\x88\x01\x01B\a\n" +
+	"\x05_nameB\b\n" +
+	"\x06_emailB\r\n" +
+	"\v_paid_untilB\a\n" +
+	"\x05_lineB\b\n" +
+	"\x06_stateB\x10\n" +
+	"\x0e_renewed_until\"M\n" +
+	"\vListedValue\x12\x14\n" +
+	"\x05value\x18\x01 \x01(\tR\x05value\x12\x12\n" +
+	"\x04rows\x18\x02 \x01(\x05R\x04rows\x12\x14\n" +
+	"\x05taken\x18\x03 \x01(\bR\x05taken\"\xfb\x02\n" +
 	"\x18ImportClaimLinksResponse\x126\n" +
 	"\x06orders\x18\x01 \x03(\v2\x1e.streamgate.api.v1.ListedOrderR\x06orders\x12\x1a\n" +
 	"\bheadings\x18\x02 \x03(\tR\bheadings\x12\x16\n" +
 	"\x06column\x18\x03 \x01(\x05R\x06column\x121\n" +
 	"\x05notes\x18\x04 \x03(\v2\x1b.streamgate.api.v1.ReadNoteR\x05notes\x12\x15\n" +
 	"\x03csv\x18\x05 \x01(\tH\x00R\x03csv\x88\x01\x01\x12\x1d\n" +
-	"\awarning\x18\x06 \x01(\tH\x01R\awarning\x88\x01\x01B\x06\n" +
+	"\awarning\x18\x06 \x01(\tH\x01R\awarning\x88\x01\x01\x12:\n" +
+	"\bstatuses\x18\a \x03(\v2\x1e.streamgate.api.v1.ListedValueR\bstatuses\x12:\n" +
+	"\bproducts\x18\b \x03(\v2\x1e.streamgate.api.v1.ListedValueR\bproductsB\x06\n" +
 	"\x04_csvB\n" +
 	"\n" +
 	"\b_warning\"d\n" +
@@ -798,46 +1033,52 @@ func file_streamgate_api_v1_claim_link_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_claim_link_proto_rawDescData
 }
 
-var file_streamgate_api_v1_claim_link_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
+var file_streamgate_api_v1_claim_link_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
 var file_streamgate_api_v1_claim_link_proto_goTypes = []any{
 	(*ClaimLink)(nil),                // 0: streamgate.api.v1.ClaimLink
 	(*CreateClaimLinkRequest)(nil),   // 1: streamgate.api.v1.CreateClaimLinkRequest
 	(*ImportClaimLinksRequest)(nil),  // 2: streamgate.api.v1.ImportClaimLinksRequest
 	(*ListedOrder)(nil),              // 3: streamgate.api.v1.ListedOrder
-	(*ImportClaimLinksResponse)(nil), // 4: streamgate.api.v1.ImportClaimLinksResponse
-	(*CancelClaimLinkRequest)(nil),   // 5: streamgate.api.v1.CancelClaimLinkRequest
-	(*ReplaceClaimLinkRequest)(nil),  // 6: streamgate.api.v1.ReplaceClaimLinkRequest
-	(*ListClaimLinksRequest)(nil),    // 7: streamgate.api.v1.ListClaimLinksRequest
-	(*ListClaimLinksResponse)(nil),   // 8: streamgate.api.v1.ListClaimLinksResponse
-	nil,                              // 9: streamgate.api.v1.ListClaimLinksResponse.CountsEntry
-	(*timestamppb.Timestamp)(nil),    // 10: google.protobuf.Timestamp
-	(*httpbody.HttpBody)(nil),        // 11: google.api.HttpBody
-	(*ReadNote)(nil),                 // 12: streamgate.api.v1.ReadNote
-	(*fieldmaskpb.FieldMask)(nil),    // 13: google.protobuf.FieldMask
+	(*ListedValue)(nil),              // 4: streamgate.api.v1.ListedValue
+	(*ImportClaimLinksResponse)(nil), // 5: streamgate.api.v1.ImportClaimLinksResponse
+	(*CancelClaimLinkRequest)(nil),   // 6: streamgate.api.v1.CancelClaimLinkRequest
+	(*ReplaceClaimLinkRequest)(nil),  // 7: streamgate.api.v1.ReplaceClaimLinkRequest
+	(*ListClaimLinksRequest)(nil),    // 8: streamgate.api.v1.ListClaimLinksRequest
+	(*ListClaimLinksResponse)(nil),   // 9: streamgate.api.v1.ListClaimLinksResponse
+	nil,                              // 10: streamgate.api.v1.ListClaimLinksResponse.CountsEntry
+	(*timestamppb.Timestamp)(nil),    // 11: google.protobuf.Timestamp
+	(*httpbody.HttpBody)(nil),        // 12: google.api.HttpBody
+	(*ReadNote)(nil),                 // 13: streamgate.api.v1.ReadNote
+	(*fieldmaskpb.FieldMask)(nil),    // 14: google.protobuf.FieldMask
 }
 var file_streamgate_api_v1_claim_link_proto_depIdxs = []int32{
-	10, // 0: streamgate.api.v1.ClaimLink.created_at:type_name -> google.protobuf.Timestamp
-	11, // 1: streamgate.api.v1.ImportClaimLinksRequest.file:type_name -> google.api.HttpBody
-	3,  // 2: streamgate.api.v1.ImportClaimLinksResponse.orders:type_name -> streamgate.api.v1.ListedOrder
-	12, // 3: streamgate.api.v1.ImportClaimLinksResponse.notes:type_name -> streamgate.api.v1.ReadNote
-	13, // 4: streamgate.api.v1.ListClaimLinksRequest.fields:type_name -> google.protobuf.FieldMask
-	0,  // 5: streamgate.api.v1.ListClaimLinksResponse.claim_links:type_name -> streamgate.api.v1.ClaimLink
-	9,  // 6: streamgate.api.v1.ListClaimLinksResponse.counts:type_name -> streamgate.api.v1.ListClaimLinksResponse.CountsEntry
-	1,  // 7: streamgate.api.v1.ClaimLinkService.CreateClaimLink:input_type -> streamgate.api.v1.CreateClaimLinkRequest
-	2,  // 8: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:input_type -> streamgate.api.v1.ImportClaimLinksRequest
-	5,  // 9: streamgate.api.v1.ClaimLinkService.CancelClaimLink:input_type -> streamgate.api.v1.CancelClaimLinkRequest
-	6,  // 10: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:input_type -> streamgate.api.v1.ReplaceClaimLinkRequest
-	7,  // 11: streamgate.api.v1.ClaimLinkService.ListClaimLinks:input_type -> streamgate.api.v1.ListClaimLinksRequest
-	0,  // 12: streamgate.api.v1.ClaimLinkService.CreateClaimLink:output_type -> streamgate.api.v1.ClaimLink
-	4,  // 13: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:output_type -> streamgate.api.v1.ImportClaimLinksResponse
-	0,  // 14: streamgate.api.v1.ClaimLinkService.CancelClaimLink:output_type -> streamgate.api.v1.ClaimLink
-	0,  // 15: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:output_type -> streamgate.api.v1.ClaimLink
-	8,  // 16: streamgate.api.v1.ClaimLinkService.ListClaimLinks:output_type -> streamgate.api.v1.ListClaimLinksResponse
-	12, // [12:17] is the sub-list for method output_type
-	7,  // [7:12] is the sub-list for method input_type
-	7,  // [7:7] is the sub-list for extension type_name
-	7,  // [7:7] is the sub-list for extension extendee
-	0,  // [0:7] is the sub-list for field type_name
+	11, // 0: streamgate.api.v1.ClaimLink.created_at:type_name -> google.protobuf.Timestamp
+	11, // 1: streamgate.api.v1.ClaimLink.paid_until:type_name -> google.protobuf.Timestamp
+	12, // 2: streamgate.api.v1.ImportClaimLinksRequest.file:type_name -> google.api.HttpBody
+	11, // 3: streamgate.api.v1.ListedOrder.paid_until:type_name -> google.protobuf.Timestamp
+	11, // 4: streamgate.api.v1.ListedOrder.renewed_until:type_name -> google.protobuf.Timestamp
+	3,  // 5: streamgate.api.v1.ImportClaimLinksResponse.orders:type_name -> streamgate.api.v1.ListedOrder
+	13, // 6: streamgate.api.v1.ImportClaimLinksResponse.notes:type_name -> streamgate.api.v1.ReadNote
+	4,  // 7: streamgate.api.v1.ImportClaimLinksResponse.statuses:type_name -> streamgate.api.v1.ListedValue
+	4,  // 8: streamgate.api.v1.ImportClaimLinksResponse.products:type_name -> streamgate.api.v1.ListedValue
+	14, // 9: streamgate.api.v1.ListClaimLinksRequest.fields:type_name -> google.protobuf.FieldMask
+	0,  // 10: streamgate.api.v1.ListClaimLinksResponse.claim_links:type_name -> streamgate.api.v1.ClaimLink
+	10, // 11: streamgate.api.v1.ListClaimLinksResponse.counts:type_name -> streamgate.api.v1.ListClaimLinksResponse.CountsEntry
+	1,  // 12: streamgate.api.v1.ClaimLinkService.CreateClaimLink:input_type -> streamgate.api.v1.CreateClaimLinkRequest
+	2,  // 13: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:input_type -> streamgate.api.v1.ImportClaimLinksRequest
+	6,  // 14: streamgate.api.v1.ClaimLinkService.CancelClaimLink:input_type -> streamgate.api.v1.CancelClaimLinkRequest
+	7,  // 15: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:input_type -> streamgate.api.v1.ReplaceClaimLinkRequest
+	8,  // 16: streamgate.api.v1.ClaimLinkService.ListClaimLinks:input_type -> streamgate.api.v1.ListClaimLinksRequest
+	0,  // 17: streamgate.api.v1.ClaimLinkService.CreateClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	5,  // 18: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:output_type -> streamgate.api.v1.ImportClaimLinksResponse
+	0,  // 19: streamgate.api.v1.ClaimLinkService.CancelClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	0,  // 20: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	9,  // 21: streamgate.api.v1.ClaimLinkService.ListClaimLinks:output_type -> streamgate.api.v1.ListClaimLinksResponse
+	17, // [17:22] is the sub-list for method output_type
+	12, // [12:17] is the sub-list for method input_type
+	12, // [12:12] is the sub-list for extension type_name
+	12, // [12:12] is the sub-list for extension extendee
+	0,  // [0:12] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_claim_link_proto_init() }
@@ -849,15 +1090,15 @@ func file_streamgate_api_v1_claim_link_proto_init() {
 	file_streamgate_api_v1_options_proto_init()
 	file_streamgate_api_v1_claim_link_proto_msgTypes[0].OneofWrappers = []any{}
 	file_streamgate_api_v1_claim_link_proto_msgTypes[3].OneofWrappers = []any{}
-	file_streamgate_api_v1_claim_link_proto_msgTypes[4].OneofWrappers = []any{}
-	file_streamgate_api_v1_claim_link_proto_msgTypes[8].OneofWrappers = []any{}
+	file_streamgate_api_v1_claim_link_proto_msgTypes[5].OneofWrappers = []any{}
+	file_streamgate_api_v1_claim_link_proto_msgTypes[9].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_claim_link_proto_rawDesc), len(file_streamgate_api_v1_claim_link_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   10,
+			NumMessages:   11,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

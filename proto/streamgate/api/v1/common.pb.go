@@ -322,7 +322,7 @@ type ReadNote struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Counts from 1. Missing for a note about the whole input.
 	Line *int32 `protobuf:"varint,1,opt,name=line,proto3,oneof" json:"line,omitempty"`
-	// `left_out` or `changed`.
+	// `left_out`, `changed`, or `notice` for a part that was taken as it is but deserves a look.
 	Kind string `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"`
 	// The start of that part of the input.
 	Text          *string `protobuf:"bytes,3,opt,name=text,proto3,oneof" json:"text,omitempty"`

@@ -187,7 +187,9 @@ type EventData struct {
 	// access.*: true if the session was opened before its video's start, and has not played yet.
 	Waiting *bool `protobuf:"varint,20,opt,name=waiting,proto3,oneof" json:"waiting,omitempty"`
 	// access.*: true if the edge does not hear from the session's viewer.
-	Idle          *bool `protobuf:"varint,21,opt,name=idle,proto3,oneof" json:"idle,omitempty"`
+	Idle *bool `protobuf:"varint,21,opt,name=idle,proto3,oneof" json:"idle,omitempty"`
+	// access.revoked: the token whose transfer ended the right, if one did.
+	Transfer      *TokenLoss `protobuf:"bytes,22,opt,name=transfer,proto3,oneof" json:"transfer,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -369,6 +371,75 @@ func (x *EventData) GetIdle() bool {
 	return false
 }
 
+func (x *EventData) GetTransfer() *TokenLoss {
+	if x != nil {
+		return x.Transfer
+	}
+	return nil
+}
+
+// A token that has left a viewer's wallet.
+type TokenLoss struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
+	// Missing for a coin.
+	TokenId       *string `protobuf:"bytes,2,opt,name=token_id,json=tokenId,proto3,oneof" json:"token_id,omitempty"`
+	Burned        *bool   `protobuf:"varint,3,opt,name=burned,proto3,oneof" json:"burned,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TokenLoss) Reset() {
+	*x = TokenLoss{}
+	mi := &file_streamgate_api_v1_event_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TokenLoss) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TokenLoss) ProtoMessage() {}
+
+func (x *TokenLoss) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_event_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TokenLoss.ProtoReflect.Descriptor instead.
+func (*TokenLoss) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_event_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *TokenLoss) GetContract() string {
+	if x != nil {
+		return x.Contract
+	}
+	return ""
+}
+
+func (x *TokenLoss) GetTokenId() string {
+	if x != nil && x.TokenId != nil {
+		return *x.TokenId
+	}
+	return ""
+}
+
+func (x *TokenLoss) GetBurned() bool {
+	if x != nil && x.Burned != nil {
+		return *x.Burned
+	}
+	return false
+}
+
 type ListEventsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// One or more types, separated by commas.
@@ -388,7 +459,7 @@ type ListEventsRequest struct {
 
 func (x *ListEventsRequest) Reset() {
 	*x = ListEventsRequest{}
-	mi := &file_streamgate_api_v1_event_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_event_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -400,7 +471,7 @@ func (x *ListEventsRequest) String() string {
 func (*ListEventsRequest) ProtoMessage() {}
 
 func (x *ListEventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_event_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_event_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -413,7 +484,7 @@ func (x *ListEventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListEventsRequest.ProtoReflect.Descriptor instead.
 func (*ListEventsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_event_proto_rawDescGZIP(), []int{2}
+	return file_streamgate_api_v1_event_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *ListEventsRequest) GetType() string {
@@ -477,7 +548,7 @@ type ListEventsResponse struct {
 
 func (x *ListEventsResponse) Reset() {
 	*x = ListEventsResponse{}
-	mi := &file_streamgate_api_v1_event_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_event_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -489,7 +560,7 @@ func (x *ListEventsResponse) String() string {
 func (*ListEventsResponse) ProtoMessage() {}
 
 func (x *ListEventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_event_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_event_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -502,7 +573,7 @@ func (x *ListEventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListEventsResponse.ProtoReflect.Descriptor instead.
 func (*ListEventsResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_event_proto_rawDescGZIP(), []int{3}
+	return file_streamgate_api_v1_event_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *ListEventsResponse) GetEvents() []*Event {
@@ -535,7 +606,7 @@ type WatchEventsRequest struct {
 
 func (x *WatchEventsRequest) Reset() {
 	*x = WatchEventsRequest{}
-	mi := &file_streamgate_api_v1_event_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_event_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -547,7 +618,7 @@ func (x *WatchEventsRequest) String() string {
 func (*WatchEventsRequest) ProtoMessage() {}
 
 func (x *WatchEventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_event_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_event_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -560,7 +631,7 @@ func (x *WatchEventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchEventsRequest.ProtoReflect.Descriptor instead.
 func (*WatchEventsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_event_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_event_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *WatchEventsRequest) GetType() string {
@@ -600,7 +671,7 @@ type EraseEventsRequest struct {
 
 func (x *EraseEventsRequest) Reset() {
 	*x = EraseEventsRequest{}
-	mi := &file_streamgate_api_v1_event_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_event_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -612,7 +683,7 @@ func (x *EraseEventsRequest) String() string {
 func (*EraseEventsRequest) ProtoMessage() {}
 
 func (x *EraseEventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_event_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_event_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -625,7 +696,7 @@ func (x *EraseEventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EraseEventsRequest.ProtoReflect.Descriptor instead.
 func (*EraseEventsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_event_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_event_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *EraseEventsRequest) GetWallet() string {
@@ -650,7 +721,7 @@ type EraseEventsResponse struct {
 
 func (x *EraseEventsResponse) Reset() {
 	*x = EraseEventsResponse{}
-	mi := &file_streamgate_api_v1_event_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_event_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -662,7 +733,7 @@ func (x *EraseEventsResponse) String() string {
 func (*EraseEventsResponse) ProtoMessage() {}
 
 func (x *EraseEventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_event_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_event_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -675,7 +746,7 @@ func (x *EraseEventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EraseEventsResponse.ProtoReflect.Descriptor instead.
 func (*EraseEventsResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_event_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_api_v1_event_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *EraseEventsResponse) GetDeleted() int64 {
@@ -725,7 +796,7 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"\a_walletB\t\n" +
 	"\a_regionB\a\n" +
 	"\x05_nodeB\a\n" +
-	"\x05_data\"\xe7\a\n" +
+	"\x05_data\"\xb3\b\n" +
 	"\tEventData\x12\x17\n" +
 	"\x04rule\x18\x01 \x01(\tH\x00R\x04rule\x88\x01\x01\x12\x1f\n" +
 	"\bsentence\x18\x02 \x01(\tH\x01R\bsentence\x88\x01\x01\x12\x1e\n" +
@@ -754,7 +825,8 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"\x04sale\x18\x13 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressH\x12R\x04sale\x88\x01\x01\x12\x1d\n" +
 	"\awaiting\x18\x14 \x01(\bH\x13R\awaiting\x88\x01\x01\x12\x17\n" +
-	"\x04idle\x18\x15 \x01(\bH\x14R\x04idle\x88\x01\x01B\a\n" +
+	"\x04idle\x18\x15 \x01(\bH\x14R\x04idle\x88\x01\x01\x12=\n" +
+	"\btransfer\x18\x16 \x01(\v2\x1c.streamgate.api.v1.TokenLossH\x15R\btransfer\x88\x01\x01B\a\n" +
 	"\x05_ruleB\v\n" +
 	"\t_sentenceB\v\n" +
 	"\t_chain_idB\x0f\n" +
@@ -780,7 +852,15 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"\x05_saleB\n" +
 	"\n" +
 	"\b_waitingB\a\n" +
-	"\x05_idle\"\x8a\x02\n" +
+	"\x05_idleB\v\n" +
+	"\t_transfer\"\x8b\x01\n" +
+	"\tTokenLoss\x12)\n" +
+	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\bcontract\x12\x1e\n" +
+	"\btoken_id\x18\x02 \x01(\tH\x00R\atokenId\x88\x01\x01\x12\x1b\n" +
+	"\x06burned\x18\x03 \x01(\bH\x01R\x06burned\x88\x01\x01B\v\n" +
+	"\t_token_idB\t\n" +
+	"\a_burned\"\x8a\x02\n" +
 	"\x11ListEventsRequest\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x14\n" +
 	"\x05video\x18\x02 \x01(\tR\x05video\x12\x16\n" +
@@ -836,37 +916,39 @@ func file_streamgate_api_v1_event_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_event_proto_rawDescData
 }
 
-var file_streamgate_api_v1_event_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
+var file_streamgate_api_v1_event_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
 var file_streamgate_api_v1_event_proto_goTypes = []any{
 	(*Event)(nil),                 // 0: streamgate.api.v1.Event
 	(*EventData)(nil),             // 1: streamgate.api.v1.EventData
-	(*ListEventsRequest)(nil),     // 2: streamgate.api.v1.ListEventsRequest
-	(*ListEventsResponse)(nil),    // 3: streamgate.api.v1.ListEventsResponse
-	(*WatchEventsRequest)(nil),    // 4: streamgate.api.v1.WatchEventsRequest
-	(*EraseEventsRequest)(nil),    // 5: streamgate.api.v1.EraseEventsRequest
-	(*EraseEventsResponse)(nil),   // 6: streamgate.api.v1.EraseEventsResponse
-	(*timestamppb.Timestamp)(nil), // 7: google.protobuf.Timestamp
-	(*Receipt)(nil),               // 8: streamgate.api.v1.Receipt
-	(*fieldmaskpb.FieldMask)(nil), // 9: google.protobuf.FieldMask
+	(*TokenLoss)(nil),             // 2: streamgate.api.v1.TokenLoss
+	(*ListEventsRequest)(nil),     // 3: streamgate.api.v1.ListEventsRequest
+	(*ListEventsResponse)(nil),    // 4: streamgate.api.v1.ListEventsResponse
+	(*WatchEventsRequest)(nil),    // 5: streamgate.api.v1.WatchEventsRequest
+	(*EraseEventsRequest)(nil),    // 6: streamgate.api.v1.EraseEventsRequest
+	(*EraseEventsResponse)(nil),   // 7: streamgate.api.v1.EraseEventsResponse
+	(*timestamppb.Timestamp)(nil), // 8: google.protobuf.Timestamp
+	(*Receipt)(nil),               // 9: streamgate.api.v1.Receipt
+	(*fieldmaskpb.FieldMask)(nil), // 10: google.protobuf.FieldMask
 }
 var file_streamgate_api_v1_event_proto_depIdxs = []int32{
-	7, // 0: streamgate.api.v1.Event.time:type_name -> google.protobuf.Timestamp
-	1, // 1: streamgate.api.v1.Event.data:type_name -> streamgate.api.v1.EventData
-	7, // 2: streamgate.api.v1.EventData.until:type_name -> google.protobuf.Timestamp
-	8, // 3: streamgate.api.v1.EventData.receipt:type_name -> streamgate.api.v1.Receipt
-	9, // 4: streamgate.api.v1.ListEventsRequest.fields:type_name -> google.protobuf.FieldMask
-	0, // 5: streamgate.api.v1.ListEventsResponse.events:type_name -> streamgate.api.v1.Event
-	2, // 6: streamgate.api.v1.EventService.ListEvents:input_type -> streamgate.api.v1.ListEventsRequest
-	4, // 7: streamgate.api.v1.EventService.WatchEvents:input_type -> streamgate.api.v1.WatchEventsRequest
-	5, // 8: streamgate.api.v1.EventService.EraseEvents:input_type -> streamgate.api.v1.EraseEventsRequest
-	3, // 9: streamgate.api.v1.EventService.ListEvents:output_type -> streamgate.api.v1.ListEventsResponse
-	0, // 10: streamgate.api.v1.EventService.WatchEvents:output_type -> streamgate.api.v1.Event
-	6, // 11: streamgate.api.v1.EventService.EraseEvents:output_type -> streamgate.api.v1.EraseEventsResponse
-	9, // [9:12] is the sub-list for method output_type
-	6, // [6:9] is the sub-list for method input_type
-	6, // [6:6] is the sub-list for extension type_name
-	6, // [6:6] is the sub-list for extension extendee
-	0, // [0:6] is the sub-list for field type_name
+	8,  // 0: streamgate.api.v1.Event.time:type_name -> google.protobuf.Timestamp
+	1,  // 1: streamgate.api.v1.Event.data:type_name -> streamgate.api.v1.EventData
+	8,  // 2: streamgate.api.v1.EventData.until:type_name -> google.protobuf.Timestamp
+	9,  // 3: streamgate.api.v1.EventData.receipt:type_name -> streamgate.api.v1.Receipt
+	2,  // 4: streamgate.api.v1.EventData.transfer:type_name -> streamgate.api.v1.TokenLoss
+	10, // 5: streamgate.api.v1.ListEventsRequest.fields:type_name -> google.protobuf.FieldMask
+	0,  // 6: streamgate.api.v1.ListEventsResponse.events:type_name -> streamgate.api.v1.Event
+	3,  // 7: streamgate.api.v1.EventService.ListEvents:input_type -> streamgate.api.v1.ListEventsRequest
+	5,  // 8: streamgate.api.v1.EventService.WatchEvents:input_type -> streamgate.api.v1.WatchEventsRequest
+	6,  // 9: streamgate.api.v1.EventService.EraseEvents:input_type -> streamgate.api.v1.EraseEventsRequest
+	4,  // 10: streamgate.api.v1.EventService.ListEvents:output_type -> streamgate.api.v1.ListEventsResponse
+	0,  // 11: streamgate.api.v1.EventService.WatchEvents:output_type -> streamgate.api.v1.Event
+	7,  // 12: streamgate.api.v1.EventService.EraseEvents:output_type -> streamgate.api.v1.EraseEventsResponse
+	10, // [10:13] is the sub-list for method output_type
+	7,  // [7:10] is the sub-list for method input_type
+	7,  // [7:7] is the sub-list for extension type_name
+	7,  // [7:7] is the sub-list for extension extendee
+	0,  // [0:7] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_event_proto_init() }
@@ -878,15 +960,16 @@ func file_streamgate_api_v1_event_proto_init() {
 	file_streamgate_api_v1_receipt_proto_init()
 	file_streamgate_api_v1_event_proto_msgTypes[0].OneofWrappers = []any{}
 	file_streamgate_api_v1_event_proto_msgTypes[1].OneofWrappers = []any{}
-	file_streamgate_api_v1_event_proto_msgTypes[3].OneofWrappers = []any{}
-	file_streamgate_api_v1_event_proto_msgTypes[6].OneofWrappers = []any{}
+	file_streamgate_api_v1_event_proto_msgTypes[2].OneofWrappers = []any{}
+	file_streamgate_api_v1_event_proto_msgTypes[4].OneofWrappers = []any{}
+	file_streamgate_api_v1_event_proto_msgTypes[7].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_event_proto_rawDesc), len(file_streamgate_api_v1_event_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   7,
+			NumMessages:   8,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

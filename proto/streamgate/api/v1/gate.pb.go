@@ -1025,6 +1025,131 @@ func (x *EstimateGateResponse) GetBlocks() []*IndexedBlock {
 	return nil
 }
 
+type CompareGateRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Gate  *Gate                  `protobuf:"bytes,1,opt,name=gate,proto3" json:"gate,omitempty"`
+	// Up to 200.
+	Videos []string `protobuf:"bytes,2,rep,name=videos,proto3" json:"videos,omitempty"`
+	// Use all videos of this series, instead of videos.
+	Series        string `protobuf:"bytes,3,opt,name=series,proto3" json:"series,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CompareGateRequest) Reset() {
+	*x = CompareGateRequest{}
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CompareGateRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CompareGateRequest) ProtoMessage() {}
+
+func (x *CompareGateRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CompareGateRequest.ProtoReflect.Descriptor instead.
+func (*CompareGateRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{13}
+}
+
+func (x *CompareGateRequest) GetGate() *Gate {
+	if x != nil {
+		return x.Gate
+	}
+	return nil
+}
+
+func (x *CompareGateRequest) GetVideos() []string {
+	if x != nil {
+		return x.Videos
+	}
+	return nil
+}
+
+func (x *CompareGateRequest) GetSeries() string {
+	if x != nil {
+		return x.Series
+	}
+	return ""
+}
+
+// How many videos more people could watch.
+type CompareGateResponse struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Opened int32                  `protobuf:"varint,1,opt,name=opened,proto3" json:"opened,omitempty"`
+	// How many of those are published or scheduled.
+	Published int32 `protobuf:"varint,2,opt,name=published,proto3" json:"published,omitempty"`
+	// The gate is public.
+	Everybody     bool `protobuf:"varint,3,opt,name=everybody,proto3" json:"everybody,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CompareGateResponse) Reset() {
+	*x = CompareGateResponse{}
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CompareGateResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CompareGateResponse) ProtoMessage() {}
+
+func (x *CompareGateResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CompareGateResponse.ProtoReflect.Descriptor instead.
+func (*CompareGateResponse) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *CompareGateResponse) GetOpened() int32 {
+	if x != nil {
+		return x.Opened
+	}
+	return 0
+}
+
+func (x *CompareGateResponse) GetPublished() int32 {
+	if x != nil {
+		return x.Published
+	}
+	return 0
+}
+
+func (x *CompareGateResponse) GetEverybody() bool {
+	if x != nil {
+		return x.Everybody
+	}
+	return false
+}
+
 type CountGateRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Gate  *Gate                  `protobuf:"bytes,1,opt,name=gate,proto3" json:"gate,omitempty"`
@@ -1036,7 +1161,7 @@ type CountGateRequest struct {
 
 func (x *CountGateRequest) Reset() {
 	*x = CountGateRequest{}
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1048,7 +1173,7 @@ func (x *CountGateRequest) String() string {
 func (*CountGateRequest) ProtoMessage() {}
 
 func (x *CountGateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1061,7 +1186,7 @@ func (x *CountGateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CountGateRequest.ProtoReflect.Descriptor instead.
 func (*CountGateRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{13}
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *CountGateRequest) GetGate() *Gate {
@@ -1104,7 +1229,7 @@ type CountGateResponse struct {
 
 func (x *CountGateResponse) Reset() {
 	*x = CountGateResponse{}
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1116,7 +1241,7 @@ func (x *CountGateResponse) String() string {
 func (*CountGateResponse) ProtoMessage() {}
 
 func (x *CountGateResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1129,7 +1254,7 @@ func (x *CountGateResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CountGateResponse.ProtoReflect.Descriptor instead.
 func (*CountGateResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{14}
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *CountGateResponse) GetWallets() uint64 {
@@ -1213,7 +1338,7 @@ type DescribeGateRequest struct {
 
 func (x *DescribeGateRequest) Reset() {
 	*x = DescribeGateRequest{}
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1225,7 +1350,7 @@ func (x *DescribeGateRequest) String() string {
 func (*DescribeGateRequest) ProtoMessage() {}
 
 func (x *DescribeGateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1238,7 +1363,7 @@ func (x *DescribeGateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeGateRequest.ProtoReflect.Descriptor instead.
 func (*DescribeGateRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{15}
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *DescribeGateRequest) GetGate() *Gate {
@@ -1266,7 +1391,7 @@ type DescribeGateResponse struct {
 
 func (x *DescribeGateResponse) Reset() {
 	*x = DescribeGateResponse{}
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1278,7 +1403,7 @@ func (x *DescribeGateResponse) String() string {
 func (*DescribeGateResponse) ProtoMessage() {}
 
 func (x *DescribeGateResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1291,7 +1416,7 @@ func (x *DescribeGateResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeGateResponse.ProtoReflect.Descriptor instead.
 func (*DescribeGateResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{16}
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *DescribeGateResponse) GetSentence() string {
@@ -1324,7 +1449,7 @@ type DecideGateResponse_Verdict struct {
 
 func (x *DecideGateResponse_Verdict) Reset() {
 	*x = DecideGateResponse_Verdict{}
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1336,7 +1461,7 @@ func (x *DecideGateResponse_Verdict) String() string {
 func (*DecideGateResponse_Verdict) ProtoMessage() {}
 
 func (x *DecideGateResponse_Verdict) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1404,7 +1529,7 @@ type EstimateGateResponse_Guess struct {
 
 func (x *EstimateGateResponse_Guess) Reset() {
 	*x = EstimateGateResponse_Guess{}
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1416,7 +1541,7 @@ func (x *EstimateGateResponse_Guess) String() string {
 func (*EstimateGateResponse_Guess) ProtoMessage() {}
 
 func (x *EstimateGateResponse_Guess) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1457,7 +1582,7 @@ type CountGateResponse_Rule struct {
 
 func (x *CountGateResponse_Rule) Reset() {
 	*x = CountGateResponse_Rule{}
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1469,7 +1594,7 @@ func (x *CountGateResponse_Rule) String() string {
 func (*CountGateResponse_Rule) ProtoMessage() {}
 
 func (x *CountGateResponse_Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1482,7 +1607,7 @@ func (x *CountGateResponse_Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CountGateResponse_Rule.ProtoReflect.Descriptor instead.
 func (*CountGateResponse_Rule) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{14, 0}
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{16, 0}
 }
 
 func (x *CountGateResponse_Rule) GetPointer() string {
@@ -1517,7 +1642,7 @@ type DescribeGateResponse_Part struct {
 
 func (x *DescribeGateResponse_Part) Reset() {
 	*x = DescribeGateResponse_Part{}
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1529,7 +1654,7 @@ func (x *DescribeGateResponse_Part) String() string {
 func (*DescribeGateResponse_Part) ProtoMessage() {}
 
 func (x *DescribeGateResponse_Part) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_gate_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_gate_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1542,7 +1667,7 @@ func (x *DescribeGateResponse_Part) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeGateResponse_Part.ProtoReflect.Descriptor instead.
 func (*DescribeGateResponse_Part) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{16, 0}
+	return file_streamgate_api_v1_gate_proto_rawDescGZIP(), []int{18, 0}
 }
 
 func (x *DescribeGateResponse_Part) GetPointer() string {
@@ -1742,7 +1867,15 @@ const file_streamgate_api_v1_gate_proto_rawDesc = "" +
 	"\x05Guess\x12%\n" +
 	"\x06wallet\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\x06wallet\x122\n" +
-	"\x05guess\x18\x02 \x01(\tB\x1c\x8a\xe7\x18\x18\x12\x16likely unlikely unsureR\x05guess\"U\n" +
+	"\x05guess\x18\x02 \x01(\tB\x1c\x8a\xe7\x18\x18\x12\x16likely unlikely unsureR\x05guess\"w\n" +
+	"\x12CompareGateRequest\x121\n" +
+	"\x04gate\x18\x01 \x01(\v2\x17.streamgate.api.v1.GateB\x04\xe2A\x01\x02R\x04gate\x12\x16\n" +
+	"\x06videos\x18\x02 \x03(\tR\x06videos\x12\x16\n" +
+	"\x06series\x18\x03 \x01(\tR\x06series\"i\n" +
+	"\x13CompareGateResponse\x12\x16\n" +
+	"\x06opened\x18\x01 \x01(\x05R\x06opened\x12\x1c\n" +
+	"\tpublished\x18\x02 \x01(\x05R\tpublished\x12\x1c\n" +
+	"\teverybody\x18\x03 \x01(\bR\teverybody\"U\n" +
 	"\x10CountGateRequest\x12+\n" +
 	"\x04gate\x18\x01 \x01(\v2\x17.streamgate.api.v1.GateR\x04gate\x12\x14\n" +
 	"\x05video\x18\x02 \x01(\tR\x05video\"\xdc\x03\n" +
@@ -1782,7 +1915,7 @@ const file_streamgate_api_v1_gate_proto_rawDesc = "" +
 	"\x04name\x18\x06 \x01(\tH\x02R\x04name\x88\x01\x01B\b\n" +
 	"\x06_chainB\v\n" +
 	"\t_contractB\a\n" +
-	"\x05_name2\x84\a\n" +
+	"\x05_name2\x83\b\n" +
 	"\vGateService\x12f\n" +
 	"\aGetGate\x12!.streamgate.api.v1.GetGateRequest\x1a\x17.streamgate.api.v1.Gate\"\x1f\x82\xd3\xe4\x93\x02\x19\x12\x17/v1/videos/{video}/gate\x12y\n" +
 	"\aSetGate\x12!.streamgate.api.v1.SetGateRequest\x1a\x17.streamgate.api.v1.Gate\"2\x8a\xe7\x18\t\x1a\aputGate\x82\xd3\xe4\x93\x02\x1f:\x04gate\x1a\x17/v1/videos/{video}/gate\x12u\n" +
@@ -1790,7 +1923,8 @@ const file_streamgate_api_v1_gate_proto_rawDesc = "" +
 	"\n" +
 	"DecideGate\x12$.streamgate.api.v1.DecideGateRequest\x1a%.streamgate.api.v1.DecideGateResponse\"5\x8a\xe7\x18\x13\x1a\x11decideGateForMany\x82\xd3\xe4\x93\x02\x15:\x01*\"\x10/v1/gates:decide\x90\x02\x01\x12\x81\x01\n" +
 	"\fEstimateGate\x12&.streamgate.api.v1.EstimateGateRequest\x1a'.streamgate.api.v1.EstimateGateResponse\" \x82\xd3\xe4\x93\x02\x17:\x01*\"\x12/v1/gates:estimate\x90\x02\x01\x12u\n" +
-	"\tCountGate\x12#.streamgate.api.v1.CountGateRequest\x1a$.streamgate.api.v1.CountGateResponse\"\x1d\x82\xd3\xe4\x93\x02\x14:\x01*\"\x0f/v1/gates:count\x90\x02\x01\x12\x81\x01\n" +
+	"\tCountGate\x12#.streamgate.api.v1.CountGateRequest\x1a$.streamgate.api.v1.CountGateResponse\"\x1d\x82\xd3\xe4\x93\x02\x14:\x01*\"\x0f/v1/gates:count\x90\x02\x01\x12}\n" +
+	"\vCompareGate\x12%.streamgate.api.v1.CompareGateRequest\x1a&.streamgate.api.v1.CompareGateResponse\"\x1f\x82\xd3\xe4\x93\x02\x16:\x01*\"\x11/v1/gates:compare\x90\x02\x01\x12\x81\x01\n" +
 	"\fDescribeGate\x12&.streamgate.api.v1.DescribeGateRequest\x1a'.streamgate.api.v1.DescribeGateResponse\" \x82\xd3\xe4\x93\x02\x17:\x01*\"\x12/v1/gates:describe\x90\x02\x01\x1a\t\x8a\xe7\x18\x05gatesB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
@@ -1805,7 +1939,7 @@ func file_streamgate_api_v1_gate_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_gate_proto_rawDescData
 }
 
-var file_streamgate_api_v1_gate_proto_msgTypes = make([]protoimpl.MessageInfo, 25)
+var file_streamgate_api_v1_gate_proto_msgTypes = make([]protoimpl.MessageInfo, 27)
 var file_streamgate_api_v1_gate_proto_goTypes = []any{
 	(*Gate)(nil),                       // 0: streamgate.api.v1.Gate
 	(*GateRule)(nil),                   // 1: streamgate.api.v1.GateRule
@@ -1820,25 +1954,27 @@ var file_streamgate_api_v1_gate_proto_goTypes = []any{
 	(*DecideGateResponse)(nil),         // 10: streamgate.api.v1.DecideGateResponse
 	(*EstimateGateRequest)(nil),        // 11: streamgate.api.v1.EstimateGateRequest
 	(*EstimateGateResponse)(nil),       // 12: streamgate.api.v1.EstimateGateResponse
-	(*CountGateRequest)(nil),           // 13: streamgate.api.v1.CountGateRequest
-	(*CountGateResponse)(nil),          // 14: streamgate.api.v1.CountGateResponse
-	(*DescribeGateRequest)(nil),        // 15: streamgate.api.v1.DescribeGateRequest
-	(*DescribeGateResponse)(nil),       // 16: streamgate.api.v1.DescribeGateResponse
-	nil,                                // 17: streamgate.api.v1.Gate.ConfirmationsEntry
-	nil,                                // 18: streamgate.api.v1.ExplainGateRequest.BlocksEntry
-	nil,                                // 19: streamgate.api.v1.DecideGateRequest.BlocksEntry
-	(*DecideGateResponse_Verdict)(nil), // 20: streamgate.api.v1.DecideGateResponse.Verdict
-	nil,                                // 21: streamgate.api.v1.EstimateGateRequest.BlocksEntry
-	(*EstimateGateResponse_Guess)(nil), // 22: streamgate.api.v1.EstimateGateResponse.Guess
-	(*CountGateResponse_Rule)(nil),     // 23: streamgate.api.v1.CountGateResponse.Rule
-	(*DescribeGateResponse_Part)(nil),  // 24: streamgate.api.v1.DescribeGateResponse.Part
-	(*structpb.Value)(nil),             // 25: google.protobuf.Value
-	(*Warning)(nil),                    // 26: streamgate.api.v1.Warning
-	(*fieldmaskpb.FieldMask)(nil),      // 27: google.protobuf.FieldMask
-	(*Block)(nil),                      // 28: streamgate.api.v1.Block
-	(*IndexedBlock)(nil),               // 29: streamgate.api.v1.IndexedBlock
-	(*timestamppb.Timestamp)(nil),      // 30: google.protobuf.Timestamp
-	(*Explanation)(nil),                // 31: streamgate.api.v1.Explanation
+	(*CompareGateRequest)(nil),         // 13: streamgate.api.v1.CompareGateRequest
+	(*CompareGateResponse)(nil),        // 14: streamgate.api.v1.CompareGateResponse
+	(*CountGateRequest)(nil),           // 15: streamgate.api.v1.CountGateRequest
+	(*CountGateResponse)(nil),          // 16: streamgate.api.v1.CountGateResponse
+	(*DescribeGateRequest)(nil),        // 17: streamgate.api.v1.DescribeGateRequest
+	(*DescribeGateResponse)(nil),       // 18: streamgate.api.v1.DescribeGateResponse
+	nil,                                // 19: streamgate.api.v1.Gate.ConfirmationsEntry
+	nil,                                // 20: streamgate.api.v1.ExplainGateRequest.BlocksEntry
+	nil,                                // 21: streamgate.api.v1.DecideGateRequest.BlocksEntry
+	(*DecideGateResponse_Verdict)(nil), // 22: streamgate.api.v1.DecideGateResponse.Verdict
+	nil,                                // 23: streamgate.api.v1.EstimateGateRequest.BlocksEntry
+	(*EstimateGateResponse_Guess)(nil), // 24: streamgate.api.v1.EstimateGateResponse.Guess
+	(*CountGateResponse_Rule)(nil),     // 25: streamgate.api.v1.CountGateResponse.Rule
+	(*DescribeGateResponse_Part)(nil),  // 26: streamgate.api.v1.DescribeGateResponse.Part
+	(*structpb.Value)(nil),             // 27: google.protobuf.Value
+	(*Warning)(nil),                    // 28: streamgate.api.v1.Warning
+	(*fieldmaskpb.FieldMask)(nil),      // 29: google.protobuf.FieldMask
+	(*Block)(nil),                      // 30: streamgate.api.v1.Block
+	(*IndexedBlock)(nil),               // 31: streamgate.api.v1.IndexedBlock
+	(*timestamppb.Timestamp)(nil),      // 32: google.protobuf.Timestamp
+	(*Explanation)(nil),                // 33: streamgate.api.v1.Explanation
 }
 var file_streamgate_api_v1_gate_proto_depIdxs = []int32{
 	1,  // 0: streamgate.api.v1.Gate.any:type_name -> streamgate.api.v1.GateRule
@@ -1848,10 +1984,10 @@ var file_streamgate_api_v1_gate_proto_depIdxs = []int32{
 	4,  // 4: streamgate.api.v1.Gate.erc20:type_name -> streamgate.api.v1.Erc20Rule
 	5,  // 5: streamgate.api.v1.Gate.erc4907_user:type_name -> streamgate.api.v1.TimedRule
 	5,  // 6: streamgate.api.v1.Gate.erc5643:type_name -> streamgate.api.v1.TimedRule
-	17, // 7: streamgate.api.v1.Gate.confirmations:type_name -> streamgate.api.v1.Gate.ConfirmationsEntry
-	25, // 8: streamgate.api.v1.Gate.delegates:type_name -> google.protobuf.Value
-	25, // 9: streamgate.api.v1.Gate.token_bound:type_name -> google.protobuf.Value
-	26, // 10: streamgate.api.v1.Gate.warnings:type_name -> streamgate.api.v1.Warning
+	19, // 7: streamgate.api.v1.Gate.confirmations:type_name -> streamgate.api.v1.Gate.ConfirmationsEntry
+	27, // 8: streamgate.api.v1.Gate.delegates:type_name -> google.protobuf.Value
+	27, // 9: streamgate.api.v1.Gate.token_bound:type_name -> google.protobuf.Value
+	28, // 10: streamgate.api.v1.Gate.warnings:type_name -> streamgate.api.v1.Warning
 	1,  // 11: streamgate.api.v1.GateRule.any:type_name -> streamgate.api.v1.GateRule
 	1,  // 12: streamgate.api.v1.GateRule.all:type_name -> streamgate.api.v1.GateRule
 	2,  // 13: streamgate.api.v1.GateRule.erc721:type_name -> streamgate.api.v1.Erc721Rule
@@ -1859,43 +1995,46 @@ var file_streamgate_api_v1_gate_proto_depIdxs = []int32{
 	4,  // 15: streamgate.api.v1.GateRule.erc20:type_name -> streamgate.api.v1.Erc20Rule
 	5,  // 16: streamgate.api.v1.GateRule.erc4907_user:type_name -> streamgate.api.v1.TimedRule
 	5,  // 17: streamgate.api.v1.GateRule.erc5643:type_name -> streamgate.api.v1.TimedRule
-	27, // 18: streamgate.api.v1.GetGateRequest.fields:type_name -> google.protobuf.FieldMask
+	29, // 18: streamgate.api.v1.GetGateRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 19: streamgate.api.v1.SetGateRequest.gate:type_name -> streamgate.api.v1.Gate
 	0,  // 20: streamgate.api.v1.ExplainGateRequest.gate:type_name -> streamgate.api.v1.Gate
-	18, // 21: streamgate.api.v1.ExplainGateRequest.blocks:type_name -> streamgate.api.v1.ExplainGateRequest.BlocksEntry
+	20, // 21: streamgate.api.v1.ExplainGateRequest.blocks:type_name -> streamgate.api.v1.ExplainGateRequest.BlocksEntry
 	0,  // 22: streamgate.api.v1.DecideGateRequest.gate:type_name -> streamgate.api.v1.Gate
-	19, // 23: streamgate.api.v1.DecideGateRequest.blocks:type_name -> streamgate.api.v1.DecideGateRequest.BlocksEntry
-	28, // 24: streamgate.api.v1.DecideGateResponse.blocks:type_name -> streamgate.api.v1.Block
-	20, // 25: streamgate.api.v1.DecideGateResponse.verdicts:type_name -> streamgate.api.v1.DecideGateResponse.Verdict
+	21, // 23: streamgate.api.v1.DecideGateRequest.blocks:type_name -> streamgate.api.v1.DecideGateRequest.BlocksEntry
+	30, // 24: streamgate.api.v1.DecideGateResponse.blocks:type_name -> streamgate.api.v1.Block
+	22, // 25: streamgate.api.v1.DecideGateResponse.verdicts:type_name -> streamgate.api.v1.DecideGateResponse.Verdict
 	0,  // 26: streamgate.api.v1.EstimateGateRequest.gate:type_name -> streamgate.api.v1.Gate
-	21, // 27: streamgate.api.v1.EstimateGateRequest.blocks:type_name -> streamgate.api.v1.EstimateGateRequest.BlocksEntry
-	22, // 28: streamgate.api.v1.EstimateGateResponse.guesses:type_name -> streamgate.api.v1.EstimateGateResponse.Guess
-	29, // 29: streamgate.api.v1.EstimateGateResponse.blocks:type_name -> streamgate.api.v1.IndexedBlock
-	0,  // 30: streamgate.api.v1.CountGateRequest.gate:type_name -> streamgate.api.v1.Gate
-	29, // 31: streamgate.api.v1.CountGateResponse.blocks:type_name -> streamgate.api.v1.IndexedBlock
-	23, // 32: streamgate.api.v1.CountGateResponse.rules:type_name -> streamgate.api.v1.CountGateResponse.Rule
-	0,  // 33: streamgate.api.v1.DescribeGateRequest.gate:type_name -> streamgate.api.v1.Gate
-	24, // 34: streamgate.api.v1.DescribeGateResponse.parts:type_name -> streamgate.api.v1.DescribeGateResponse.Part
-	30, // 35: streamgate.api.v1.DecideGateResponse.Verdict.until:type_name -> google.protobuf.Timestamp
-	6,  // 36: streamgate.api.v1.GateService.GetGate:input_type -> streamgate.api.v1.GetGateRequest
-	7,  // 37: streamgate.api.v1.GateService.SetGate:input_type -> streamgate.api.v1.SetGateRequest
-	8,  // 38: streamgate.api.v1.GateService.ExplainGate:input_type -> streamgate.api.v1.ExplainGateRequest
-	9,  // 39: streamgate.api.v1.GateService.DecideGate:input_type -> streamgate.api.v1.DecideGateRequest
-	11, // 40: streamgate.api.v1.GateService.EstimateGate:input_type -> streamgate.api.v1.EstimateGateRequest
-	13, // 41: streamgate.api.v1.GateService.CountGate:input_type -> streamgate.api.v1.CountGateRequest
-	15, // 42: streamgate.api.v1.GateService.DescribeGate:input_type -> streamgate.api.v1.DescribeGateRequest
-	0,  // 43: streamgate.api.v1.GateService.GetGate:output_type -> streamgate.api.v1.Gate
-	0,  // 44: streamgate.api.v1.GateService.SetGate:output_type -> streamgate.api.v1.Gate
-	31, // 45: streamgate.api.v1.GateService.ExplainGate:output_type -> streamgate.api.v1.Explanation
-	10, // 46: streamgate.api.v1.GateService.DecideGate:output_type -> streamgate.api.v1.DecideGateResponse
-	12, // 47: streamgate.api.v1.GateService.EstimateGate:output_type -> streamgate.api.v1.EstimateGateResponse
-	14, // 48: streamgate.api.v1.GateService.CountGate:output_type -> streamgate.api.v1.CountGateResponse
-	16, // 49: streamgate.api.v1.GateService.DescribeGate:output_type -> streamgate.api.v1.DescribeGateResponse
-	43, // [43:50] is the sub-list for method output_type
-	36, // [36:43] is the sub-list for method input_type
-	36, // [36:36] is the sub-list for extension type_name
-	36, // [36:36] is the sub-list for extension extendee
-	0,  // [0:36] is the sub-list for field type_name
+	23, // 27: streamgate.api.v1.EstimateGateRequest.blocks:type_name -> streamgate.api.v1.EstimateGateRequest.BlocksEntry
+	24, // 28: streamgate.api.v1.EstimateGateResponse.guesses:type_name -> streamgate.api.v1.EstimateGateResponse.Guess
+	31, // 29: streamgate.api.v1.EstimateGateResponse.blocks:type_name -> streamgate.api.v1.IndexedBlock
+	0,  // 30: streamgate.api.v1.CompareGateRequest.gate:type_name -> streamgate.api.v1.Gate
+	0,  // 31: streamgate.api.v1.CountGateRequest.gate:type_name -> streamgate.api.v1.Gate
+	31, // 32: streamgate.api.v1.CountGateResponse.blocks:type_name -> streamgate.api.v1.IndexedBlock
+	25, // 33: streamgate.api.v1.CountGateResponse.rules:type_name -> streamgate.api.v1.CountGateResponse.Rule
+	0,  // 34: streamgate.api.v1.DescribeGateRequest.gate:type_name -> streamgate.api.v1.Gate
+	26, // 35: streamgate.api.v1.DescribeGateResponse.parts:type_name -> streamgate.api.v1.DescribeGateResponse.Part
+	32, // 36: streamgate.api.v1.DecideGateResponse.Verdict.until:type_name -> google.protobuf.Timestamp
+	6,  // 37: streamgate.api.v1.GateService.GetGate:input_type -> streamgate.api.v1.GetGateRequest
+	7,  // 38: streamgate.api.v1.GateService.SetGate:input_type -> streamgate.api.v1.SetGateRequest
+	8,  // 39: streamgate.api.v1.GateService.ExplainGate:input_type -> streamgate.api.v1.ExplainGateRequest
+	9,  // 40: streamgate.api.v1.GateService.DecideGate:input_type -> streamgate.api.v1.DecideGateRequest
+	11, // 41: streamgate.api.v1.GateService.EstimateGate:input_type -> streamgate.api.v1.EstimateGateRequest
+	15, // 42: streamgate.api.v1.GateService.CountGate:input_type -> streamgate.api.v1.CountGateRequest
+	13, // 43: streamgate.api.v1.GateService.CompareGate:input_type -> streamgate.api.v1.CompareGateRequest
+	17, // 44: streamgate.api.v1.GateService.DescribeGate:input_type -> streamgate.api.v1.DescribeGateRequest
+	0,  // 45: streamgate.api.v1.GateService.GetGate:output_type -> streamgate.api.v1.Gate
+	0,  // 46: streamgate.api.v1.GateService.SetGate:output_type -> streamgate.api.v1.Gate
+	33, // 47: streamgate.api.v1.GateService.ExplainGate:output_type -> streamgate.api.v1.Explanation
+	10, // 48: streamgate.api.v1.GateService.DecideGate:output_type -> streamgate.api.v1.DecideGateResponse
+	12, // 49: streamgate.api.v1.GateService.EstimateGate:output_type -> streamgate.api.v1.EstimateGateResponse
+	16, // 50: streamgate.api.v1.GateService.CountGate:output_type -> streamgate.api.v1.CountGateResponse
+	14, // 51: streamgate.api.v1.GateService.CompareGate:output_type -> streamgate.api.v1.CompareGateResponse
+	18, // 52: streamgate.api.v1.GateService.DescribeGate:output_type -> streamgate.api.v1.DescribeGateResponse
+	45, // [45:53] is the sub-list for method output_type
+	37, // [37:45] is the sub-list for method input_type
+	37, // [37:37] is the sub-list for extension type_name
+	37, // [37:37] is the sub-list for extension extendee
+	0,  // [0:37] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_gate_proto_init() }
@@ -1910,16 +2049,16 @@ func file_streamgate_api_v1_gate_proto_init() {
 	file_streamgate_api_v1_gate_proto_msgTypes[1].OneofWrappers = []any{}
 	file_streamgate_api_v1_gate_proto_msgTypes[2].OneofWrappers = []any{}
 	file_streamgate_api_v1_gate_proto_msgTypes[3].OneofWrappers = []any{}
-	file_streamgate_api_v1_gate_proto_msgTypes[14].OneofWrappers = []any{}
-	file_streamgate_api_v1_gate_proto_msgTypes[20].OneofWrappers = []any{}
-	file_streamgate_api_v1_gate_proto_msgTypes[24].OneofWrappers = []any{}
+	file_streamgate_api_v1_gate_proto_msgTypes[16].OneofWrappers = []any{}
+	file_streamgate_api_v1_gate_proto_msgTypes[22].OneofWrappers = []any{}
+	file_streamgate_api_v1_gate_proto_msgTypes[26].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_gate_proto_rawDesc), len(file_streamgate_api_v1_gate_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   25,
+			NumMessages:   27,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

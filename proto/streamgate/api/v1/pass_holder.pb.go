@@ -299,9 +299,12 @@ func (x *ListPassHoldersResponse) GetNextPageToken() string {
 type RenewPassRequest struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
-	TokenId  string                 `protobuf:"bytes,2,opt,name=token_id,json=tokenId,proto3" json:"token_id,omitempty"`
+	// Either this or `order_id` is required.
+	TokenId string `protobuf:"bytes,2,opt,name=token_id,json=tokenId,proto3" json:"token_id,omitempty"`
 	// How much longer. The default is the time of the collection.
-	LastsSeconds  int64 `protobuf:"varint,3,opt,name=lasts_seconds,json=lastsSeconds,proto3" json:"lasts_seconds,omitempty"`
+	LastsSeconds int64 `protobuf:"varint,3,opt,name=lasts_seconds,json=lastsSeconds,proto3" json:"lasts_seconds,omitempty"`
+	// The order whose pass is renewed, or its buyer's email address.
+	OrderId       string `protobuf:"bytes,4,opt,name=order_id,json=orderId,proto3" json:"order_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -355,6 +358,13 @@ func (x *RenewPassRequest) GetLastsSeconds() int64 {
 		return x.LastsSeconds
 	}
 	return 0
+}
+
+func (x *RenewPassRequest) GetOrderId() string {
+	if x != nil {
+		return x.OrderId
+	}
+	return ""
 }
 
 // The renewal is on its way.
@@ -679,12 +689,13 @@ const file_streamgate_api_v1_pass_holder_proto_rawDesc = "" +
 	"\x05total\x18\x02 \x01(\x05R\x05total\x12\x1a\n" +
 	"\bcomplete\x18\x03 \x01(\bR\bcomplete\x12+\n" +
 	"\x0fnext_page_token\x18\x04 \x01(\tH\x00R\rnextPageToken\x88\x01\x01B\x12\n" +
-	"\x10_next_page_token\"\x83\x01\n" +
+	"\x10_next_page_token\"\x98\x01\n" +
 	"\x10RenewPassRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
-	"\aAddressR\bcontract\x12\x1f\n" +
-	"\btoken_id\x18\x02 \x01(\tB\x04\xe2A\x01\x02R\atokenId\x12#\n" +
-	"\rlasts_seconds\x18\x03 \x01(\x03R\flastsSeconds\"N\n" +
+	"\aAddressR\bcontract\x12\x19\n" +
+	"\btoken_id\x18\x02 \x01(\tR\atokenId\x12#\n" +
+	"\rlasts_seconds\x18\x03 \x01(\x03R\flastsSeconds\x12\x19\n" +
+	"\border_id\x18\x04 \x01(\tR\aorderId\"N\n" +
 	"\x11RenewPassResponse\x129\n" +
 	"\n" +
 	"expires_at\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt\"\x88\x01\n" +

@@ -99,7 +99,9 @@ type Video struct {
 	// Whether the video's files also get AV1. Missing means that origin.av1 decides.
 	Av1 *bool `protobuf:"varint,43,opt,name=av1,proto3,oneof" json:"av1,omitempty"`
 	// Missing until the file is packaged, and if it is to have no AV1.
-	Av1Status     *AV1Status `protobuf:"bytes,44,opt,name=av1_status,json=av1Status,proto3,oneof" json:"av1_status,omitempty"`
+	Av1Status *AV1Status `protobuf:"bytes,44,opt,name=av1_status,json=av1Status,proto3,oneof" json:"av1_status,omitempty"`
+	// Whether everybody may watch the video, although its series has a gate.
+	Free          *bool `protobuf:"varint,45,opt,name=free,proto3,oneof" json:"free,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -412,6 +414,13 @@ func (x *Video) GetAv1Status() *AV1Status {
 		return x.Av1Status
 	}
 	return nil
+}
+
+func (x *Video) GetFree() bool {
+	if x != nil && x.Free != nil {
+		return *x.Free
+	}
+	return false
 }
 
 // How far a video's show has come. /v1/shows has more.
@@ -1022,7 +1031,9 @@ type CreateVideoRequest struct {
 	// Whether its link shows title, poster and time until publish_at.
 	Announce bool `protobuf:"varint,10,opt,name=announce,proto3" json:"announce,omitempty"`
 	// Whether the video's files also get AV1. The default is origin.av1.
-	Av1           *bool `protobuf:"varint,11,opt,name=av1,proto3,oneof" json:"av1,omitempty"`
+	Av1 *bool `protobuf:"varint,11,opt,name=av1,proto3,oneof" json:"av1,omitempty"`
+	// Whether everybody may watch the video, although its series has a gate.
+	Free          bool `protobuf:"varint,12,opt,name=free,proto3" json:"free,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1134,6 +1145,13 @@ func (x *CreateVideoRequest) GetAv1() bool {
 	return false
 }
 
+func (x *CreateVideoRequest) GetFree() bool {
+	if x != nil {
+		return x.Free
+	}
+	return false
+}
+
 // What can change about a video.
 type VideoChanges struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1155,7 +1173,9 @@ type VideoChanges struct {
 	// Whether its link shows title, poster and time until publish_at. Cancelling the schedule turns it off.
 	Announce *bool `protobuf:"varint,9,opt,name=announce,proto3,oneof" json:"announce,omitempty"`
 	// Whether the video's files also get AV1, which needs the uploaded file. False deletes the AV1 that it has.
-	Av1           *bool `protobuf:"varint,10,opt,name=av1,proto3,oneof" json:"av1,omitempty"`
+	Av1 *bool `protobuf:"varint,10,opt,name=av1,proto3,oneof" json:"av1,omitempty"`
+	// True lets everybody watch an episode of a series that has a gate. False gives it that gate again.
+	Free          *bool `protobuf:"varint,11,opt,name=free,proto3,oneof" json:"free,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1256,6 +1276,13 @@ func (x *VideoChanges) GetAnnounce() bool {
 func (x *VideoChanges) GetAv1() bool {
 	if x != nil && x.Av1 != nil {
 		return *x.Av1
+	}
+	return false
+}
+
+func (x *VideoChanges) GetFree() bool {
+	if x != nil && x.Free != nil {
+		return *x.Free
 	}
 	return false
 }
@@ -2430,7 +2457,7 @@ var File_streamgate_api_v1_video_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\n" +
-	"\x1dstreamgate/api/v1/video.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a'streamgate/api/v1/captions_report.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\x1a%streamgate/api/v1/video_content.proto\"\xa5\x11\n" +
+	"\x1dstreamgate/api/v1/video.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a'streamgate/api/v1/captions_report.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\x1a%streamgate/api/v1/video_content.proto\"\xc7\x11\n" +
 	"\x05Video\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\x05title\x18\x02 \x01(\tB\v\x8a\xe7\x18\a\n" +
@@ -2482,7 +2509,8 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x04show\x18* \x01(\v2\x1c.streamgate.api.v1.VideoShowH\x14R\x04show\x88\x01\x01\x12\x15\n" +
 	"\x03av1\x18+ \x01(\bH\x15R\x03av1\x88\x01\x01\x12@\n" +
 	"\n" +
-	"av1_status\x18, \x01(\v2\x1c.streamgate.api.v1.AV1StatusH\x16R\tav1Status\x88\x01\x01\x1a;\n" +
+	"av1_status\x18, \x01(\v2\x1c.streamgate.api.v1.AV1StatusH\x16R\tav1Status\x88\x01\x01\x12\x17\n" +
+	"\x04free\x18- \x01(\bH\x17R\x04free\x88\x01\x01\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\t\n" +
@@ -2509,7 +2537,8 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x11_series_joined_atB\a\n" +
 	"\x05_showB\x06\n" +
 	"\x04_av1B\r\n" +
-	"\v_av1_status\"\xad\x03\n" +
+	"\v_av1_statusB\a\n" +
+	"\x05_free\"\xad\x03\n" +
 	"\tVideoShow\x12:\n" +
 	"\x05state\x18\x01 \x01(\tB$\x8a\xe7\x18 \x12\x1ewaiting live interrupted endedR\x05state\x12>\n" +
 	"\n" +
@@ -2574,7 +2603,7 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\fdid_you_mean\x18\x03 \x01(\tH\x01R\n" +
 	"didYouMean\x88\x01\x01B\x12\n" +
 	"\x10_next_page_tokenB\x0f\n" +
-	"\r_did_you_mean\"\xb2\x04\n" +
+	"\r_did_you_mean\"\xc6\x04\n" +
 	"\x12CreateVideoRequest\x12%\n" +
 	"\x05title\x18\x01 \x01(\tB\x0f\xe2A\x01\x02\x8a\xe7\x18\a\n" +
 	"\x05TitleR\x05title\x12+\n" +
@@ -2590,11 +2619,12 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"publish_at\x18\t \x01(\v2\x1a.google.protobuf.TimestampR\tpublishAt\x12\x1a\n" +
 	"\bannounce\x18\n" +
 	" \x01(\bR\bannounce\x12\x15\n" +
-	"\x03av1\x18\v \x01(\bH\x00R\x03av1\x88\x01\x01\x1a;\n" +
+	"\x03av1\x18\v \x01(\bH\x00R\x03av1\x88\x01\x01\x12\x12\n" +
+	"\x04free\x18\f \x01(\bR\x04free\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\x06\n" +
-	"\x04_av1\"\x96\x05\n" +
+	"\x04_av1\"\xb8\x05\n" +
 	"\fVideoChanges\x12&\n" +
 	"\x05title\x18\x01 \x01(\tB\v\x8a\xe7\x18\a\n" +
 	"\x05TitleH\x00R\x05title\x88\x01\x01\x12\x1b\n" +
@@ -2609,7 +2639,8 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"publish_at\x18\b \x01(\v2\x1a.google.protobuf.TimestampB\x06\x8a\xe7\x18\x02p\x01H\x05R\tpublishAt\x88\x01\x01\x12\x1f\n" +
 	"\bannounce\x18\t \x01(\bH\x06R\bannounce\x88\x01\x01\x12\x15\n" +
 	"\x03av1\x18\n" +
-	" \x01(\bH\aR\x03av1\x88\x01\x01\x1a;\n" +
+	" \x01(\bH\aR\x03av1\x88\x01\x01\x12\x17\n" +
+	"\x04free\x18\v \x01(\bH\bR\x04free\x88\x01\x01\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\b\n" +
@@ -2620,7 +2651,8 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\f_external_idB\r\n" +
 	"\v_publish_atB\v\n" +
 	"\t_announceB\x06\n" +
-	"\x04_av1\"\xd0\x01\n" +
+	"\x04_av1B\a\n" +
+	"\x05_free\"\xd0\x01\n" +
 	"\x18BatchUpdateVideosRequest\x12%\n" +
 	"\x06videos\x18\x01 \x03(\tB\r\xe2A\x01\x02\x8a\xe7\x18\x05H\x01P\xc8\x01R\x06videos\x125\n" +
 	"\x05patch\x18\x02 \x01(\v2\x1f.streamgate.api.v1.VideoChangesR\x05patch\x12+\n" +

@@ -89,8 +89,10 @@ type ReadWalletListResponse struct {
 	// Repetitions of wallets.
 	Duplicates int32 `protobuf:"varint,4,opt,name=duplicates,proto3" json:"duplicates,omitempty"`
 	// Entries that gave no wallet, except for titles, headings and comments.
-	LeftOut       int32       `protobuf:"varint,5,opt,name=left_out,json=leftOut,proto3" json:"left_out,omitempty"`
-	Notes         []*ReadNote `protobuf:"bytes,6,rep,name=notes,proto3" json:"notes,omitempty"`
+	LeftOut int32       `protobuf:"varint,5,opt,name=left_out,json=leftOut,proto3" json:"left_out,omitempty"`
+	Notes   []*ReadNote `protobuf:"bytes,6,rep,name=notes,proto3" json:"notes,omitempty"`
+	// Rows that have an email address and no wallet. Such people need claim links.
+	Emails        *int32 `protobuf:"varint,7,opt,name=emails,proto3,oneof" json:"emails,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -165,6 +167,13 @@ func (x *ReadWalletListResponse) GetNotes() []*ReadNote {
 		return x.Notes
 	}
 	return nil
+}
+
+func (x *ReadWalletListResponse) GetEmails() int32 {
+	if x != nil && x.Emails != nil {
+		return *x.Emails
+	}
+	return 0
 }
 
 type ReadWalletListResponse_Wallet struct {
@@ -307,7 +316,7 @@ const file_streamgate_api_v1_wallet_list_proto_rawDesc = "" +
 	"#streamgate/api/v1/wallet_list.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"_\n" +
 	"\x15ReadWalletListRequest\x12.\n" +
 	"\x04file\x18\x01 \x01(\v2\x14.google.api.HttpBodyB\x04\xe2A\x01\x02R\x04file\x12\x16\n" +
-	"\x06column\x18\x02 \x01(\tR\x06column\"\xa2\x04\n" +
+	"\x06column\x18\x02 \x01(\tR\x06column\"\xca\x04\n" +
 	"\x16ReadWalletListResponse\x12J\n" +
 	"\awallets\x18\x01 \x03(\v20.streamgate.api.v1.ReadWalletListResponse.WalletR\awallets\x12J\n" +
 	"\acolumns\x18\x02 \x03(\v20.streamgate.api.v1.ReadWalletListResponse.ColumnR\acolumns\x12!\n" +
@@ -316,7 +325,8 @@ const file_streamgate_api_v1_wallet_list_proto_rawDesc = "" +
 	"duplicates\x18\x04 \x01(\x05R\n" +
 	"duplicates\x12\x19\n" +
 	"\bleft_out\x18\x05 \x01(\x05R\aleftOut\x121\n" +
-	"\x05notes\x18\x06 \x03(\v2\x1b.streamgate.api.v1.ReadNoteR\x05notes\x1ag\n" +
+	"\x05notes\x18\x06 \x03(\v2\x1b.streamgate.api.v1.ReadNoteR\x05notes\x12\x1b\n" +
+	"\x06emails\x18\a \x01(\x05H\x00R\x06emails\x88\x01\x01\x1ag\n" +
 	"\x06Wallet\x12'\n" +
 	"\aaddress\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\aaddress\x12\x12\n" +
@@ -328,7 +338,8 @@ const file_streamgate_api_v1_wallet_list_proto_rawDesc = "" +
 	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x1c\n" +
 	"\taddresses\x18\x03 \x01(\x05R\taddresses\x12\x14\n" +
 	"\x05first\x18\x04 \x01(\tR\x05firstB\a\n" +
-	"\x05_name2\xa9\x01\n" +
+	"\x05_nameB\t\n" +
+	"\a_emails2\xa9\x01\n" +
 	"\x11WalletListService\x12\x88\x01\n" +
 	"\x0eReadWalletList\x12(.streamgate.api.v1.ReadWalletListRequest\x1a).streamgate.api.v1.ReadWalletListResponse\"!\x82\xd3\xe4\x93\x02\x18:\x04file\"\x10/v1/wallets:read\x90\x02\x01\x1a\t\x8a\xe7\x18\x05gatesB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
@@ -374,6 +385,7 @@ func file_streamgate_api_v1_wallet_list_proto_init() {
 	}
 	file_streamgate_api_v1_common_proto_init()
 	file_streamgate_api_v1_options_proto_init()
+	file_streamgate_api_v1_wallet_list_proto_msgTypes[1].OneofWrappers = []any{}
 	file_streamgate_api_v1_wallet_list_proto_msgTypes[2].OneofWrappers = []any{}
 	file_streamgate_api_v1_wallet_list_proto_msgTypes[3].OneofWrappers = []any{}
 	type x struct{}

@@ -160,7 +160,8 @@ const askTimeout = 3_000;
 /** Sends a request with the options that all API calls share. */
 export async function request(method: string, url: string, headers: Record<string, string> = {}, body?: string, within = callTimeout): Promise<Response> {
   // These are often refused, which browsers would log as an error. At another origin, the header would cost a preflight.
-  const quiet = /^\/(demo\/|v1\/videos:opened|v1\/library|v1\/videos\/[^/]+\/sessions)/.test(url.replace(location.origin, ''));
+  // In a sandbox, window.origin is opaque, and our own edge is another origin too.
+  const quiet = /^\/(demo\/|v1\/videos:opened|v1\/library|v1\/videos\/[^/]+\/sessions)/.test(url.replace(window.origin, ''));
   const resp = await fetch(url, { method, headers: quiet ? { ...headers, 'Suppress-Status': '1' } : headers, body: body ?? null, credentials: 'same-origin', cache: 'no-store', signal: AbortSignal.timeout(within) });
   const status = Number(resp.headers.get('Suppressed-Status'));
   return status ? new Response(await resp.text(), { status, headers: resp.headers }) : resp;

@@ -12,6 +12,7 @@ import { offerText } from '../pass/offertexts';
 import { audienceText } from '../pass/rule';
 import { addStyle, type Screen } from '../ui/screen';
 import { openEarly, type Startup } from '../session/startup';
+import { addressToCopy, isSandboxed } from './sandbox';
 import type { Lobby } from '../upcoming/notice';
 
 /** Loads the code that plays. */
@@ -71,7 +72,7 @@ async function show(player: StreamgatePlayer, host: Host, screen: Screen, start:
     if (player.begin !== want) return; // it shows another video now
     if (e instanceof Problem && e.status === 404) return awaitVideo();
     await translated();
-    screen.showFault(await reason(e, host.edge), () => void show(player, host, screen, start, early));
+    screen.showFault(await whyNotLoaded(e, host.edge), () => void show(player, host, screen, start, early));
     return;
   }
   if (player.begin !== want) return;
@@ -79,11 +80,14 @@ async function show(player: StreamgatePlayer, host: Host, screen: Screen, start:
     want();
     start({ ...host, ...(early && { early }) }, facts);
   };
-  if (early) begin();
+  const isPublic = (facts.gate.rule as { public?: boolean } | undefined)?.public === true;
+  const needsOwnPage = !isPublic && !host.foreign && isSandboxed();
+  if (early && !needsOwnPage) begin();
   else {
-    player.begin = begin;
-    const isPublic = (facts.gate.rule as { public?: boolean } | undefined)?.public === true;
-    showCover(screen, facts, facts.poster ? api.url(facts.poster) : '', isPublic || api.signedIn, () => player.begin?.());
+    if (needsOwnPage) await translated();
+    else player.begin = begin;
+    const action = needsOwnPage ? addressToCopy(host.link()) : () => player.begin?.();
+    showCover(screen, facts, facts.poster ? api.url(facts.poster) : '', isPublic || api.signedIn, action);
     const rename = (named: VideoFacts): void => {
       facts = named;
       screen.frame.querySelector('#cover div')?.replaceChildren(...coverText(named, isPublic || api.signedIn));
@@ -93,17 +97,25 @@ async function show(player: StreamgatePlayer, host: Host, screen: Screen, start:
   player.announce('ready');
 }
 
-/** Shows title and rule on the poster, with one button, until the next phase. A press anywhere calls `run`. */
-function showCover(screen: Screen, facts: VideoFacts, poster: string, mayWatch: boolean, run: () => void): void {
+/**
+ * Shows title and rule on the poster until the next phase. `action` is what a press anywhere calls, or what to show in
+ * place of the button.
+ */
+function showCover(screen: Screen, facts: VideoFacts, poster: string, mayWatch: boolean, action: HTMLElement | (() => void)): void {
   screen.frame.dataset.state = 'waiting';
   screen.frame.lang = spoken();
   screen.overlay.hidden = true;
   screen.video.poster = poster;
-  const main = make('button', { type: 'button', class: 'main', part: 'button main-button', 'data-action': 'play' }, mayWatch ? t('Play') : t('Sign in to watch'));
-  const shown = make('div', { id: 'cover', part: 'cover' }, make('div', {}, ...coverText(facts, mayWatch)), main);
-  for (const about of ['pointerenter', 'focusin']) shown.addEventListener(about, () => void load().catch(() => undefined), { once: true }); // a failure is reported when the player starts
-  shown.addEventListener('click', run, { once: true });
+  const shown = make('div', { id: 'cover', part: 'cover' }, make('div', {}, ...coverText(facts, mayWatch)));
   screen.frame.append(shown);
+  if (action instanceof HTMLElement) {
+    shown.append(action);
+    shown.className = 'elsewhere';
+    return;
+  }
+  shown.append(make('button', { type: 'button', class: 'main', part: 'button main-button', 'data-action': 'play' }, mayWatch ? t('Play') : t('Sign in to watch')));
+  for (const about of ['pointerenter', 'focusin']) shown.addEventListener(about, () => void load().catch(() => undefined), { once: true }); // a failure is reported when the player starts
+  shown.addEventListener('click', action, { once: true });
 }
 
 /** The title, who may watch, and what a pass costs or where to get one. */
@@ -113,7 +125,7 @@ function coverText({ title, gate, offer }: VideoFacts, mayWatch: boolean): HTMLE
 }
 
 /** Why the facts did not load. The browser hides the answer from sites that the creator does not allow. */
-async function reason(e: unknown, edge: string): Promise<string> {
+export async function whyNotLoaded(e: unknown, edge: string): Promise<string> {
   if (!(e instanceof TypeError) || edge === location.origin) return words(e);
   return fetch(`${edge}/healthz`, { mode: 'no-cors', credentials: 'omit' }).then(
     () => t('This video may not be shown on {site}. Its creator can allow the site.', { site: location.origin }),

@@ -1,4 +1,4 @@
-// The page for frames, https://EDGE/embed/ID, and the window in which their viewers sign in.
+// The page for frames, https://EDGE/embed/ID and https://EDGE/series/ID/embed, and the window in which their viewers sign in.
 import { Account } from '../api/account';
 import { parseURL } from '../browser/standins';
 import { cover, load } from './cover';
@@ -8,13 +8,15 @@ import type { HostEvents, Host, Notify } from '../host';
 import { linkedAt } from '../text/moment';
 import { isPreview } from '../preview/id';
 import { handOver, SignInWindow } from './popup';
+import { isSandboxed } from './sandbox';
 import { make } from '../ui/dom';
-import type { Screen } from '../ui/screen';
+import { addStyle, type Screen } from '../ui/screen';
 import { videoIdOf } from '../session/startup';
 
-const [, , id = '', window_] = location.pathname.split('/');
-const start = linkedAt(location);
-const watch = `${location.origin}/watch/${id}${start ? `?t=${start}` : ''}`;
+const [, kind, id = '', last] = location.pathname.split('/');
+const isSeries = kind === 'series';
+const window_ = !isSeries && last;
+const start = isSeries ? undefined : linkedAt(location);
 const framed = window.parent !== window;
 /** A preview is only framed by the studio, and has its login in a cookie. */
 const inStudio = framed && isPreview(id);
@@ -26,9 +28,15 @@ function around(): string {
   return parseURL(document.referrer)?.origin ?? '';
 }
 
-function host(): Host {
+/** The episodes of a series share it. */
+let account: Account | undefined;
+
+function host(player: StreamgatePlayer): Host {
+  const video = encodeURIComponent(player.getAttribute('video') ?? '');
+  const query = isSeries ? `?series=${id}` : start ? `?t=${start}` : '';
+  const watch = `${location.origin}/watch/${video}${query}`;
   const tell: Notify = (what, detail) => {
-    if (what === 'facts') document.title = (detail as HostEvents['facts']).title;
+    if (what === 'facts' && !isSeries) document.title = (detail as HostEvents['facts']).title;
   };
   const here = { edge: location.origin, link: () => watch, start, tell };
   if (window_) {
@@ -36,14 +44,20 @@ function host(): Host {
     return { ...here, insteadOf, handOver: (api) => handOver(api, challenge, watch) };
   }
   if (!framed) return here;
-  let next = new SignInWindow(`/embed/${id}/sign-in`);
+  if (isSandboxed()) {
+    // A public video can get a gate while it plays.
+    const signIn = (): Promise<void> => Promise.reject(new Error(`${t('Open this address to watch:')} ${watch}`));
+    return { ...here, site: around(), signIn };
+  }
+  let next = new SignInWindow(`/embed/${video}/sign-in`);
   const signIn: Host['signIn'] = (api, insteadOf) => {
     const now = next;
-    next = new SignInWindow(`/embed/${id}/sign-in`);
+    next = new SignInWindow(`/embed/${video}/sign-in`);
     return now.signIn(api, insteadOf);
   };
   if (inStudio) return { ...here, signIn };
-  return { ...here, account: new Account(true), site: around(), signIn };
+  account ??= new Account(true);
+  return { ...here, account, site: around(), signIn };
 }
 
 /** A window is a page of its own, so screen readers expect a main part with a heading. */
@@ -59,10 +73,17 @@ function addLandmarks(player: HTMLElement): void {
 /** Starts the player of the page. */
 export function startFrame(): void {
   const player = document.querySelector<StreamgatePlayer>('streamgate-player');
-  player?.setAttribute('video', videoIdOf(`/${id}`));
-  for (const name of ['muted', 'autoplay']) {
-    if (new URLSearchParams(location.search).has(name)) player?.setAttribute(name, '');
+  let shown: HTMLElement | null = player;
+  if (isSeries) {
+    shown = document.createElement('streamgate-series');
+    shown.setAttribute('fill', '');
+    player?.replaceWith(shown);
   }
+  shown?.setAttribute(isSeries ? 'series' : 'video', videoIdOf(`/${id}`));
+  for (const name of ['muted', 'autoplay']) {
+    if (new URLSearchParams(location.search).has(name)) shown?.setAttribute(name, '');
+  }
+  if (isSandboxed()) addStyle(document, 'streamgate-player::part(next) { display: none }'); // its link could not be followed
   // Without the site, the edge could not end the session when the creator takes the site off the list.
   const hidden = framed && !window_ && !inStudio && !around();
   const sayHidden = (screen: Screen): void => void translated().then(() => screen.showFault(t('The page around this player hides its address. Its owner can mend that: the frame needs referrerpolicy="strict-origin-when-cross-origin".')));

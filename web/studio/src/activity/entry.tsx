@@ -51,7 +51,6 @@ export function Entry({ event: e, names, person }: Props): JSX.Element {
   const task =
     { 'access.revoked': t('to stop the video'), 'access.restored': t('to restore access') }[e.type as string] ??
     t('to answer');
-  const block = data.block_number ? t('block {block}', { block: data.block_number }) : '';
   return (
     <li class="event" data-type={e.type}>
       <EventTime at={e.time} />
@@ -69,15 +68,10 @@ export function Entry({ event: e, names, person }: Props): JSX.Element {
         </p>
         <p>{why(e, names)}</p>
       </div>
-      {took > 0 && (
-        <p class="fast">
-          {took < 1 ? t('under 1 ms') : t('{n} ms', { n: Math.round(took) })} <small>{task}</small>
-        </p>
-      )}
       <details open={open} onToggle={(d) => setOpen(d.currentTarget.open)}>
         <summary>
           <span>
-            {[e.title || e.video, block].filter(Boolean).join(' · ')}
+            {e.title || e.video}
             {data.receipt !== undefined && (
               <>
                 {' '}
@@ -117,6 +111,14 @@ export function Entry({ event: e, names, person }: Props): JSX.Element {
                   {day(e.time)}, {time(e.time, true)}
                 </time>
               </dd>
+              {took > 0 && (
+                <>
+                  <dt>{t('Took')}</dt>
+                  <dd>
+                    {took < 1 ? t('under 1 ms') : t('{n} ms', { n: Math.round(took) })} {task}
+                  </dd>
+                </>
+              )}
             </dl>
             <div class="buttons">
               <button type="button" onClick={() => save(`proof-${e.id}.json`, asFile(data.receipt))}>

@@ -21,6 +21,7 @@ export interface AccessEvent {
     block_number?: number;
     block_hash?: string;
     took_ms?: number;
+    transfer?: { contract: string; token_id?: string; burned?: boolean };
     receipt?: unknown;
   };
 }

@@ -1,6 +1,7 @@
 // Events as the list shows them: one line for one thing that happened to a viewer or a pass, in everyday words.
 import { short } from '../../../player/src/text/short';
 import { sentence } from '../errors';
+import { day, time } from '../format';
 import { t } from '../lang';
 import type { AccessEvent, ActivityEvent, PassFailure } from './events';
 
@@ -29,6 +30,26 @@ export function withoutRepeats(events: ActivityEvent[]): ActivityEvent[] {
     .reverse();
 }
 
+/** The transfer that has cut a viewer off, if one has. */
+function transferText({ data: { transfer } }: AccessEvent, names: Map<string, string>): string {
+  if (!transfer) return '';
+  const address = short(transfer.contract.toLowerCase());
+  const name = names.get(address) ?? address;
+  const what = transfer.token_id ? t('{name} no. {id}', { name, id: transfer.token_id }) : name;
+  return transfer.burned
+    ? t('{what} was taken back or burned.', { what })
+    : t('{what} went to another wallet.', { what });
+}
+
+/** Puts the sentences about an end into everyday words, and all times into the reader's time zone. */
+function withLocalTimes(text: string): string {
+  return text
+    .replace(/the subscription of \S+ to (\S+) ended at /g, (_, pass: string) => `${t('{pass} expired on', { pass })} `)
+    .replace(/^the right ended at /, `${t('The pass expired on')} `)
+    .replace(/ with a subscription until /g, `, ${t('valid until')} `)
+    .replace(/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ/g, (at) => (Date.parse(at) ? `${day(at)}, ${time(at)}` : at));
+}
+
 /** Why a decision was made, with the names of passes instead of their addresses. */
 export function why(e: AccessEvent, names: Map<string, string>): string {
   const cause = {
@@ -36,9 +57,13 @@ export function why(e: AccessEvent, names: Map<string, string>): string {
     'sign-in': t('The rule changed.'),
     'site-not-allowed': t('The allowed sites changed.'),
   }[e.data.reason ?? ''];
-  let text = e.data.sentence ?? '';
-  if (hasWallet(e) && text.toLowerCase().startsWith(`${short(e.wallet.toLowerCase())} `))
-    text = text.slice(text.indexOf(' ') + 1); // it stands above
+  const viewer = hasWallet(e) ? `${short(e.wallet.toLowerCase())} ` : undefined;
+  const withoutViewer = (part: string): string =>
+    viewer && part.toLowerCase().startsWith(viewer) ? part.slice(viewer.length) : part; // it stands above
+  const text = withLocalTimes(e.data.sentence ?? '')
+    .split('; ')
+    .map(withoutViewer)
+    .join('; ');
   const named = text.replace(
     /(?:\b(no|a|any|[\d,]+) tokens? of |\btoken (\d+) of )?(0x[0-9a-f]{4}…[0-9a-f]{4})/gi,
     (all, count?: string, id?: string, address = '') => {
@@ -48,7 +73,7 @@ export function why(e: AccessEvent, names: Map<string, string>): string {
       return count ? `${count} ${Number.parseInt(count, 10) > 1 ? '× ' : ''}${name}` : name;
     },
   );
-  return [cause, named && sentence(named)].filter(Boolean).join(' ');
+  return [cause, transferText(e, names), named && sentence(named)].filter(Boolean).join(' ');
 }
 
 /** What could not be done. `name` is that of the pass. */

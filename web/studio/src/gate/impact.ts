@@ -5,7 +5,7 @@ import type { Count } from './count';
 import { read, ruleAlone } from './rules';
 
 /** What matters about a video whose rule is replaced. */
-export type Affected = Pick<Video, 'id' | 'state' | 'playable' | 'publish' | 'gate'>;
+export type Affected = Pick<Video, 'id' | 'state' | 'playable' | 'publish' | 'gate' | 'free'>;
 
 /** What a new rule takes away. A number is undefined if it could not be found out. */
 export interface Impact {
@@ -23,12 +23,12 @@ export interface Impact {
   noVaults: boolean;
 }
 
-const fields = 'id,state,playable,publish,gate';
+const fields = 'id,state,playable,publish,gate,free';
 const mostWatched = 20; // videos whose sessions are read
 const perRequest = 1_000; // wallets in one decision
 
 /** All pages of a list. */
-async function listOf<T>(path: string, name: string): Promise<T[]> {
+export async function listOf<T>(path: string, name: string): Promise<T[]> {
   const all: T[] = [];
   let next: string | undefined = '';
   while (next !== undefined) {
@@ -42,11 +42,12 @@ async function listOf<T>(path: string, name: string): Promise<T[]> {
   return all;
 }
 
-/** The video with an id, or the videos of the series with it. */
-export const affected = async (kind: string, id: string): Promise<Affected[]> =>
-  kind === 'series'
-    ? listOf(`/v1/videos?series=${id}&fields=${fields}`, 'videos')
-    : [await call<Affected>('GET', `/v1/videos/${id}?fields=${fields}`)];
+/** The video with an id, or the videos that get the rule of the series with it. */
+export async function affected(kind: string, id: string): Promise<Affected[]> {
+  if (kind !== 'series') return [await call<Affected>('GET', `/v1/videos/${id}?fields=${fields}`)];
+  const episodes = await listOf<Affected>(`/v1/videos?series=${id}&fields=${fields}`, 'videos');
+  return episodes.filter((v) => !v.free);
+}
 
 async function count(gate: Gate): Promise<number | undefined> {
   const n = await call<Count>('POST', '/v1/gates:count', { gate }).catch(() => undefined);

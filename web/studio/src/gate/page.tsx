@@ -1,4 +1,4 @@
-// The page on which creators say who may watch. It warns before a rule shuts people out.
+// The page on which creators say who may watch. It asks before a rule opens videos or shuts people out.
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Fault } from '../ui/bits';
@@ -8,15 +8,29 @@ import type { Gate } from '../types';
 import { useAct } from '../use';
 import { Builder } from './builder';
 import { ChooseWho } from './choose';
-import { affected, type Impact, impactOf } from './impact';
+import { affected, impactOf } from './impact';
+import { openingOf } from './opening';
 import { read } from './rules';
-import { ShutOutWarning } from './warning';
+import { type Consequences, RuleWarning } from './warning';
 
-/** Edits who may watch a video, or all videos of a series. `of` is its title, and `back` its page, such as #/series/ID. `warning` is shown above the rule. */
-export function GatePage({ of, back, gate: stored, warning, store }: { of: string; back: string; gate: Gate | undefined; warning?: JSX.Element; store: (gate: Gate) => Promise<unknown> }): JSX.Element {
+interface Props {
+  /** The title of the video or the series. */
+  of: string;
+  /** Its page, such as #/series/ID. */
+  back: string;
+  gate: Gate | undefined;
+  /** Is shown above the rule. */
+  warning?: JSX.Element | undefined;
+  store: (gate: Gate) => Promise<unknown>;
+  /** Opens only the episode from whose page the creator has come. */
+  makeFree?: () => Promise<void>;
+}
+
+/** Edits who may watch a video, or all videos of a series. */
+export function GatePage({ of, back, gate: stored, warning, store, makeFree }: Props): JSX.Element {
   const [, kind = '', id = ''] = back.split('/');
   const act = useAct();
-  const [asked, setAsked] = useState<{ gate: Gate; impact: Impact | undefined; replaces: string }>();
+  const [asked, setAsked] = useState<Consequences & { gate: Gate }>();
   const [saved, setSaved] = useState<Gate>();
   const [waiting, setWaiting] = useState<boolean>(); // whether a video is published as soon as it has a rule
   const first = !stored;
@@ -31,16 +45,20 @@ export function GatePage({ of, back, gate: stored, warning, store }: { of: strin
   };
   const save = (gate: Gate): void => void act.run(async () => {
     const videos = await affected(kind, id);
-    const impact = await impactOf(videos, gate);
+    const target = kind === 'series' ? { series: id } : { videos: [id] };
+    const [impact, opened] = await Promise.all([impactOf(videos, gate), openingOf(gate, target)]);
+    const isOwnDraft = kind !== 'series' && opened?.published === 0; // publishing it is a step of its own
+    const opening = isOwnDraft ? undefined : opened;
     const own = first ? videos.filter((v) => v.gate && JSON.stringify(v.gate) !== JSON.stringify(gate)).length : 0;
     const replaces = own > 0 ? t('The rule of “{series}” replaces that of {n} videos.', { series: of, n: own }) : '';
-    if (impact || replaces) setAsked({ gate, impact, replaces });
+    if (impact || opening || replaces) setAsked({ gate, impact, opening, replaces });
     else await commit(gate);
   });
   const cancel = (): void => setAsked(undefined);
+  const onlyThis = makeFree && asked?.opening?.everybody ? (): void => void act.run(makeFree) : undefined;
   const status = (
     <>
-      {asked && <ShutOutWarning impact={asked.impact} replaces={asked.replaces} save={() => void act.run(() => commit(asked.gate))} cancel={cancel} />}
+      {asked && <RuleWarning {...asked} save={() => void act.run(() => commit(asked.gate))} onlyThis={onlyThis} cancel={cancel} />}
       <Fault error={act.error} />
     </>
   );

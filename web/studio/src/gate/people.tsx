@@ -14,8 +14,17 @@ import '../css/gate.css';
 export const mostListed = 1_024;
 const mostShown = 200; // wallets in the report
 
-/** A field for wallets that begins with `now`. `actions` get the wallets, or none while the list cannot be used. */
-export function People({ now = [], most = mostListed, actions }: { now?: string[]; most?: number; actions: (wallets: string[], named: WalletList['wallets']) => ComponentChildren }): JSX.Element {
+interface Props {
+  now?: string[];
+  most?: number;
+  /** Gets the wallets, or none while the list cannot be used. */
+  actions: (wallets: string[], named: WalletList['wallets']) => ComponentChildren;
+  /** Makes claim links from a list that has email addresses. */
+  makeLinks?: (list: string | File) => void;
+}
+
+/** A field for wallets that begins with `now`. */
+export function People({ now = [], most = mostListed, actions, makeLinks }: Props): JSX.Element {
   const before = now.join('\n');
   const [source, setSource] = useState<string | File>(before);
   const [column, setColumn] = useState('');
@@ -26,6 +35,7 @@ export function People({ now = [], most = mostListed, actions }: { now?: string[
     setColumn(''); // another list may have other columns
   };
   const tooMany = !!list && list.wallets.length > most;
+  const hasOnlyEmails = !!list?.emails && list.wallets.length === 0;
   const usable = list && current && !tooMany ? list.wallets : [];
   return (
     <div class="field wallet-list">
@@ -45,12 +55,25 @@ export function People({ now = [], most = mostListed, actions }: { now?: string[
         </div>
       )}
       {list && (list.needs_column || column) && <Columns columns={list.columns} chosen={column} choose={setColumn} />}
-      <div role="status" aria-busy={!current}>{list && !list.needs_column && <Summary list={list} />}</div>
+      <div role="status" aria-busy={!current}>
+        {list && !list.needs_column && !hasOnlyEmails && <Summary list={list} />}
+        {!!list?.emails && <Emails n={list.emails} makeLinks={makeLinks && hasOnlyEmails ? () => makeLinks(source) : undefined} />}
+      </div>
       {tooMany && <p class="stop" role="alert">{t('A rule can list up to {most} wallets. For more, create a pass and give it to them.', { most })}</p>}
-      {list && <><ReadNotes notes={list.notes} /><Taken list={list} /></>}
+      {list && !hasOnlyEmails && <><ReadNotes notes={list.notes} /><Taken list={list} /></>}
       <Fault error={error} />
       <div class="buttons">{actions(usable.map((w) => w.address), usable)}</div>
     </div>
+  );
+}
+
+/** Says what to do with the people of a list who have an email address instead of a wallet. */
+function Emails({ n, makeLinks }: { n: number; makeLinks: (() => void) | undefined }): JSX.Element {
+  return (
+    <>
+      <p>{t('{n} people have an email address instead of a wallet. A pass can reach them with claim links.', { n })}</p>
+      {makeLinks && <p class="buttons up1"><button type="button" class="main" onClick={makeLinks}>{t('Make claim links from this list')}</button></p>}
+    </>
   );
 }
 

@@ -19,6 +19,8 @@ export interface WalletList {
   needs_column: boolean;
   duplicates: number;
   left_out: number;
+  /** How many of those have an email address. */
+  emails?: number;
   notes: ReadNote[];
 }
 

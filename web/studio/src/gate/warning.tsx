@@ -1,8 +1,9 @@
-// Asks before a rule is saved that shuts people out, or replaces the rules of a series' videos.
+// Asks before a rule is saved that opens videos, shuts people out, or replaces the rules of a series' videos.
 import type { JSX } from 'preact';
 import { focus } from '../ui/bits';
 import { t } from '../lang';
 import type { Impact } from './impact';
+import { type Opening, openingText } from './opening';
 
 function sentences(i: Impact): string[] {
   const all = [
@@ -20,25 +21,52 @@ function sentences(i: Impact): string[] {
   return all.filter((s) => typeof s === 'string');
 }
 
-/** Without `impact`, nobody is shut out. `replaces` says which rules are lost, or is empty. */
-export function ShutOutWarning({
-  impact,
-  replaces,
-  save,
-  cancel,
-}: {
+/** What saving a rule would do. */
+export interface Consequences {
+  /** Undefined if nobody is shut out. */
   impact: Impact | undefined;
+  opening: Opening | undefined;
+  /** Says which rules are lost, or is empty. */
   replaces: string;
+}
+
+/** The question, and the label of the button that saves. */
+function wordsFor({ impact, opening }: Consequences): [string, string] {
+  if (opening?.everybody) {
+    const n = opening.opened;
+    return [t('Open {n} videos to everybody?', { n }), t('Open all {n} videos', { n })];
+  }
+  if (impact) return [t('Save this rule and shut people out?'), t('Save anyway')];
+  if (opening) return [t('Open {n} videos to more people?', { n: opening.opened }), t('Save anyway')];
+  return [t('Use this rule for all videos?'), t('Save')];
+}
+
+interface Props extends Consequences {
   save: () => void;
+  /** Makes one episode free instead. */
+  onlyThis: (() => void) | undefined;
   cancel: () => void;
-}): JSX.Element {
+}
+
+export function RuleWarning({ save, onlyThis, cancel, ...what }: Props): JSX.Element {
+  const [question, yes] = wordsFor(what);
+  const all = [
+    what.opening && openingText(what.opening),
+    ...(what.impact ? sentences(what.impact) : []),
+    what.replaces,
+  ];
   return (
     <div class="sure shut-out" role="alertdialog" aria-labelledby="shut-out" aria-describedby="shut-out-who">
-      <b id="shut-out">{impact ? t('Save this rule and shut people out?') : t('Use this rule for all videos?')}</b>
-      <p id="shut-out-who">{[...(impact ? sentences(impact) : []), replaces].filter(Boolean).join(' ')}</p>
+      <b id="shut-out">{question}</b>
+      <p id="shut-out-who">{all.filter(Boolean).join(' ')}</p>
       <p class="buttons">
+        {onlyThis && (
+          <button type="button" class="main" onClick={onlyThis}>
+            {t('Only this video')}
+          </button>
+        )}
         <button type="button" class="stop" onClick={save}>
-          {impact ? t('Save anyway') : t('Save')}
+          {yes}
         </button>
         <button type="button" ref={focus} onClick={cancel}>
           {t('Cancel')}

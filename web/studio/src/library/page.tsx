@@ -1,6 +1,6 @@
 // All videos, and a place to drop more.
 import type { ComponentChildren, JSX } from 'preact';
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { EmptyState, Skeleton, Failed, Fault } from '../ui/bits';
 import { Choose, DropAnywhere } from '../ui/files';
 import { limit } from '../format';
@@ -46,6 +46,7 @@ export function Library({ series, children }: { series?: Series; children?: Comp
   const write = useMay('videos:write');
   const uploads = useUploads();
   const joining = useAct();
+  const joined = useRef(Promise.resolve());
   const filter = `${q && `&q=${encodeURIComponent(q)}`}${series ? `&series=${series.id}` : ''}`;
   const page = useLoad<Page>(`/v1/videos?page_size=${size}${filter}`, busy ? 2_000 : 15_000);
   const activity = useLoad<Activity>(useMay('sessions:read') ? '/v1/activity' : null, 15_000).data;
@@ -57,7 +58,10 @@ export function Library({ series, children }: { series?: Series; children?: Comp
   useEffect(() => setBusy(videos?.some(inWork) ?? false), [videos]);
   if (page.error && !videos) return <Failed error={page.error} again={page.reload} />;
   if (videos?.length === 0 && !filter && write && uploads.length === 0) return <Welcome />;
-  const join = series && ((id: string): void => void joining.run(() => change(id, { series: series.id })).then(page.reload));
+  const join = series && ((id: string): void => {
+    // One after the other, because the series has its videos in the order in which they join.
+    joined.current = joined.current.then(() => joining.run(() => change(id, { series: series.id }))).then(page.reload);
+  });
   const target = { metadata: soundMetadata(sound), ...(join && { made: join }) };
   const take = (files: File[]): void => void send(files, target).then((video) => {
     if (video && files.length === 1 && !series?.gate) go(to('new', video)); // one file: say who may watch, and take the link along
@@ -78,6 +82,7 @@ export function Library({ series, children }: { series?: Series; children?: Comp
       <RefusedFiles />
       <Fault error={joining.error} />
       <div class="tools"><Search look={setQ} /><SeriesTabs now={series?.id ?? ''} /></div>
+      {write && videos && videos.length > 1 && <SelectAll videos={videos} picked={picked} pick={setPicked} />}
       {picked.length > 0 && <Several picked={picked.map((p) => videos?.find((v) => v.id === p.id) ?? p)} activity={activity} done={() => { setPicked([]); page.reload(); }} />}
       {!videos ? <Skeleton /> : videos.length === 0 ? <Nothing q={q} meant={page.data?.did_you_mean} /> : (
         <div class={activity ? 'sheet counted' : 'sheet'}>
@@ -94,6 +99,15 @@ export function Library({ series, children }: { series?: Series; children?: Comp
       {page.data?.next_page_token && size < most && <p class="up2"><button type="button" onClick={() => setSize(most)}>{t('Show more')}</button></p>}
       {page.data?.next_page_token && size >= most && <p class="up2 note">{t('These are the newest {n}. Search for older ones.', { n: most })}</p>}
     </>
+  );
+}
+
+function SelectAll({ videos, picked, pick }: { videos: Video[]; picked: Video[]; pick: (videos: Video[]) => void }): JSX.Element {
+  const hasAll = videos.every((v) => picked.some((p) => p.id === v.id));
+  return (
+    <p>
+      <button type="button" class="plain flush" onClick={() => pick(hasAll ? [] : videos)}>{hasAll ? t('Select none') : t('Select all')}</button>
+    </p>
   );
 }
 

@@ -16,17 +16,19 @@ interface Question {
   does: () => void;
 }
 
+async function changeAll(videos: Video[], what: Record<string, unknown>): Promise<void> {
+  const answer = await call<{ results: { problem?: { detail: string } }[] }>('POST', '/v1/videos:batch', { videos: videos.map((v) => v.id), ...what });
+  const refused = answer.results.flatMap((r) => r.problem?.detail ?? []);
+  if (refused.length > 0) throw new Error(t('{n} of {all} were not changed: {why}', { n: refused.length, all: videos.length, why: refused[0] ?? '' }));
+}
+
 export function Several({ picked, activity, done }: { picked: Video[]; activity?: Activity | undefined; done: () => void }): JSX.Element {
   const series = useSeries();
   const act = useAct();
   const [asked, ask] = useState<Question>();
   useEffect(() => ask(undefined), [picked.length]); // the question was about another selection
   const run = (what: () => Promise<void>): void => void act.run(what).then((ok) => ok && done());
-  const change = (videos: Video[], what: Record<string, unknown>): void => run(async () => {
-    const answer = await call<{ results: { problem?: { detail: string } }[] }>('POST', '/v1/videos:batch', { videos: videos.map((v) => v.id), ...what });
-    const refused = answer.results.flatMap((r) => r.problem?.detail ?? []);
-    if (refused.length > 0) throw new Error(t('{n} of {all} were not changed: {why}', { n: refused.length, all: videos.length, why: refused[0] ?? '' }));
-  });
+  const change = (videos: Video[], what: Record<string, unknown>): void => run(() => changeAll(videos, what));
   const viewers = (activity?.videos ?? []).filter((a) => picked.some((v) => v.id === a.video)).reduce((n, a) => n + a.watching, 0);
   const watching = viewers > 0 ? ` ${t('{n} people are watching now.', { n: viewers })}` : '';
   const publish = (): void => {
@@ -44,12 +46,12 @@ export function Several({ picked, activity, done }: { picked: Video[]; activity?
       for (const v of picked) await remove(v.id);
     }),
   });
-  const move = (id: string): void => {
-    const does = (): void => change(picked, { patch: { series: id } });
-    const question = seriesQuestion(picked, series.find((s) => s.id === id));
-    if (question) ask({ question, yes: t('Continue'), does });
-    else does();
-  };
+  const move = (id: string): void => void act.run(async () => {
+    const patch = { patch: { series: id } };
+    const question = await seriesQuestion(picked, series.find((s) => s.id === id));
+    if (question) ask({ question, yes: t('Continue'), does: () => change(picked, patch) });
+    else await changeAll(picked, patch).then(done);
+  });
   return (
     <section class="panel lower several" aria-label={t('Selected videos')}>
       <p><b>{t('{n} videos', { n: picked.length })}</b></p>

@@ -7,9 +7,11 @@ import { People } from '../gate/people';
 import { read } from '../gate/rules';
 import type { WalletList } from '../gate/wallets';
 import { t } from '../lang';
+import { go } from '../route';
 import type { Gate } from '../types';
 import { Fault, Ring } from '../ui/bits';
 import { useAct, useLoad } from '../use';
+import { handList } from './handedlist';
 import { type Collection, pageOf, same } from './pass';
 
 const mostGiven = 10_000; // passes of a collection
@@ -38,13 +40,22 @@ export function Give({ pass, given }: { pass: Collection; given: () => void }): 
     setHad(await giveAll(pass, people).finally(given));
     setRound(round + 1); // an empty form for the next ones
   };
+  const makeLinks = (list: string | File): void => {
+    handList(list);
+    go(pageOf(pass, 'links'));
+  };
   return (
     <>
       <details open={open} onToggle={(e) => setOpen(e.currentTarget.open)}>
         <summary>{t('Give passes for {name} to people', { name: pass.name })}</summary>
+        <p class="note up1">
+          {t('This form needs their wallets.')}{' '}
+          <a href={pageOf(pass, 'links')}>{t('For email addresses, use claim links.')}</a>
+        </p>
         <People
           key={round}
           most={mostGiven}
+          makeLinks={makeLinks}
           actions={(_, people) => (
             <button
               type="button"
@@ -88,20 +99,20 @@ export function GivePasses({ gate, arrived }: { gate: Gate; arrived?: (n: number
   if (!pass) return null;
   return (
     <div class="up2">
-      {own && <Give pass={own} given={list.reload} />}
       <p class="buttons">
-        <a class="button plain flush" href={pageOf(pass, 'sales')}>
-          {t('Sell passes')}
-        </a>
         {own && (
-          <a class="button plain flush" href={pageOf(pass, 'links')}>
+          <a class="button" href={pageOf(pass, 'links')}>
             {t('Send claim links')}
           </a>
         )}
+        <a class="button plain flush" href={pageOf(pass, 'sales')}>
+          {t('Sell passes')}
+        </a>
         <a class="button plain flush" href={pageOf(pass)}>
           {t('Holders')}
         </a>
       </p>
+      {own && <Give pass={own} given={list.reload} />}
     </div>
   );
 }

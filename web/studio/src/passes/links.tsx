@@ -10,9 +10,10 @@ import { useMay } from '../signin/who';
 import { Confirm, Copy, Fault, Ring, type RingState } from '../ui/bits';
 import { useAct } from '../use';
 import { LinksForList } from './linkslist';
-import { Field, StillWatching, submit, usePaged } from './parts';
+import { isCancelled, OneLink, renew, renewalOf } from './onelink';
+import { StillWatching, usePaged } from './parts';
 import type { Pass, Schemas } from './pass';
-import { LinksWarning } from './payments';
+import { span } from './validity';
 
 type Link = Schemas['ClaimLink'];
 
@@ -37,6 +38,9 @@ export function Links({ pass }: { pass: Pass }): JSX.Element {
   );
   const may = useMay('videos:write');
   const links = list.data?.claim_links;
+  const lasts = pass.collection?.lasts_seconds ?? 0;
+  // The list has the newest first, so a cancelled order that has got a new pass follows that one.
+  const isReplaced = (l: Link): boolean => links?.find((other) => other.order_id === l.order_id) !== l;
   return (
     <>
       {may && (
@@ -44,8 +48,8 @@ export function Links({ pass }: { pass: Pass }): JSX.Element {
           <p class="soft">
             {t('Whoever opens a claim link first gets one pass. They keep it on a passkey or in a wallet.')}
           </p>
-          <OneLink path={path} made={list.reload} />
-          <LinksForList path={path} made={list.reload} />
+          <OneLink contract={pass.contract} lasts={lasts} made={list.reload} />
+          <LinksForList path={path} expires={lasts > 0} made={list.reload} />
         </section>
       )}
       <div class="part-head pass-head">
@@ -55,7 +59,14 @@ export function Links({ pass }: { pass: Pass }): JSX.Element {
       <Fault error={list.error} />
       <ul class="sheet" aria-label={t('Claim links')}>
         {links?.map((l) => (
-          <Line key={l.token_id} path={path} link={l} changed={list.reload} />
+          <Line
+            key={l.token_id}
+            contract={pass.contract}
+            lasts={lasts}
+            link={l}
+            isReplaced={isReplaced(l)}
+            changed={list.reload}
+          />
         ))}
         {links?.length === 0 && (
           <li class="pass-line soft">{list.searching ? t('Nobody was found.') : t('There are no links yet.')}</li>
@@ -66,52 +77,27 @@ export function Links({ pass }: { pass: Pass }): JSX.Element {
   );
 }
 
-function OneLink({ path, made }: { path: string; made: () => void }): JSX.Element {
-  const [order, setOrder] = useState('');
-  const [name, setName] = useState('');
-  const [link, setLink] = useState<Link>();
-  const act = useAct();
-  const make = async (): Promise<void> => {
-    setLink(undefined);
-    setLink(await call<Link>('POST', path, { order_id: order, name }));
-    setOrder('');
-    setName('');
-    made();
-  };
-  const who = link?.order_id ?? '';
-  return (
-    <form class="pass-form up2" onSubmit={submit(() => act.run(make))}>
-      <Field label={t('Email address or order number')} value={order} set={setOrder} required maxLength={200} />
-      <Field label={t('Name (optional)')} value={name} set={setName} maxLength={100} />
-      <p>
-        <button type="submit" class="main" disabled={act.busy}>
-          {t('Create link')}
-        </button>
-      </p>
-      <Fault error={act.error} />
-      {link && (
-        <div role="status">
-          <p class="note">
-            {link.state === 'open'
-              ? t('Send this link to {who}. The studio sends no email.', { who })
-              : t('The link for {who} was used or cancelled. For another pass, enter a new order number.', { who })}
-          </p>
-          {link.state === 'open' && <Copy text={link.url ?? ''} of={t('Claim link')} />}
-          <LinksWarning text={link.warning} />
-        </div>
-      )}
-    </form>
-  );
+interface LineProps {
+  contract: string;
+  /** The time of the collection, in seconds. */
+  lasts: number;
+  link: Link;
+  isReplaced: boolean;
+  changed: () => void;
 }
 
-function Line({ path, link: l, changed }: { path: string; link: Link; changed: () => void }): JSX.Element {
+function Line({ contract, lasts, link: l, isReplaced, changed }: LineProps): JSX.Element {
   const [url, setURL] = useState<string>();
-  const [asked, setAsked] = useState<'cancel' | 'replace'>();
-  const may = useMay('videos:write') && l.order_id !== '' && !['cancelling', 'cancelled', 'kept'].includes(l.state);
+  const [said, say] = useState('');
+  const [asked, setAsked] = useState<'cancel' | 'replace' | 'renew' | 'again'>();
+  const mayChange = useMay('videos:write') && l.order_id !== '';
+  const may = mayChange && !isCancelled(l);
+  const seconds = renewalOf(l, lasts);
   const act = useAct();
-  const post = (verb: string): void =>
+  const post = (verb: string, more = {}): void =>
     void act.run(async () => {
-      setURL((await call<Link>('POST', path + verb, { order_id: l.order_id })).url);
+      const path = `/v1/passes/${contract}/claim_links${verb}`;
+      setURL((await call<Link>('POST', path, { order_id: l.order_id, ...more })).url);
       changed();
     });
   const [ring, state] = stateOf(l);
@@ -127,7 +113,9 @@ function Line({ path, link: l, changed }: { path: string; link: Link; changed: (
         <p>
           <b dir="auto">{who}</b>
         </p>
-        <p class="note">{[who !== l.order_id && l.order_id, moment(l.created_at)].filter(Boolean).join(' · ')}</p>
+        <p class="note">
+          {[...new Set([l.order_id, l.email, moment(l.created_at)])].filter((s) => s && s !== who).join(' · ')}
+        </p>
       </div>
       <p>
         <Ring is={ring} /> {state}
@@ -135,11 +123,34 @@ function Line({ path, link: l, changed }: { path: string; link: Link; changed: (
       <div class="buttons">
         {may && action(l.state === 'ended' ? t('New link') : t('Show link'), () => post(''))}
         {may && ['open', 'claimed'].includes(l.state) && action(t('Replace link'), () => setAsked('replace'))}
+        {may && seconds > 0 && action(t('Renew'), () => setAsked('renew'))}
+        {mayChange && isCancelled(l) && !isReplaced && action(t('Give a new pass'), () => setAsked('again'))}
         {may && action(t('Cancel order'), () => setAsked('cancel'))}
       </div>
       {l.can_still_watch && <StillWatching failed={l.state === 'failed'} />}
       {l.detail && <p class="note">{sentence(l.detail)}</p>}
-      {may && url && <Copy text={url} of={`${t('Claim link')}: ${who}`} />}
+      {url && <Copy text={url} of={`${t('Claim link')}: ${who}`} />}
+      {said && (
+        <p class="note" role="status">
+          {said}
+        </p>
+      )}
+      {asked === 'renew' && (
+        <Confirm
+          question={t('Add {span} to the pass of {who}?', { who, span: span(seconds) })}
+          yes={t('Renew it')}
+          does={() => void act.run(() => renew(contract, l, seconds).then(say))}
+          close={() => setAsked(undefined)}
+        />
+      )}
+      {asked === 'again' && (
+        <Confirm
+          question={t('Has {who} paid again? They get a new link, and the old one stays cancelled.', { who })}
+          yes={t('Create a new link')}
+          does={() => post('', { again: true })}
+          close={() => setAsked(undefined)}
+        />
+      )}
       {asked === 'replace' && (
         <Confirm
           question={t(

@@ -1,41 +1,63 @@
-// Claim links for a whole list: shows what was read, then saves the links as a CSV file.
+// Claim links for a whole list: shows who gets one and who does not, then saves the links as a CSV file.
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { call } from '../api';
 import { listBody } from '../gate/wallets';
 import { t } from '../lang';
 import { useUnsaved } from '../saving/unsaved';
 import { Fault } from '../ui/bits';
 import { Choose, save } from '../ui/files';
-import { type ReadNote, ReadNotes } from '../ui/readnotes';
+import { ReadNotes } from '../ui/readnotes';
 import { useAct } from '../use';
-import type { Schemas } from './pass';
+import { takeHandedList } from './handedlist';
+import { type Choices, ListChoices, type ListAnswer, queryOf } from './listchoices';
+import { ListedPeople, summaryOf } from './listedpeople';
 import { LinksWarning } from './payments';
 
-type Answer = Omit<Schemas['ImportClaimLinksResponse'], 'notes'> & { notes: ReadNote[] };
+interface Read {
+  source: string | File;
+  choices: Choices;
+  answer: ListAnswer;
+  /** The answer is about earlier choices. */
+  isStale?: boolean;
+}
 
-export function LinksForList({ path, made }: { path: string; made: () => void }): JSX.Element {
-  const [text, setText] = useState('');
-  const [read, setRead] = useState<Answer & { source: string | File; chosen: string }>();
+/** `expires` is whether the passes can be renewed. */
+export function LinksForList({
+  path,
+  expires,
+  made,
+}: {
+  path: string;
+  expires: boolean;
+  made: () => void;
+}): JSX.Element {
+  const [handed] = useState(takeHandedList);
+  const [text, setText] = useState(typeof handed === 'string' ? handed : '');
+  const [read, setRead] = useState<Read>();
+  const [isOpen, setOpen] = useState(!!handed);
+  const asked = useRef(0); // only the latest answer is shown
   const act = useAct();
   useUnsaved(text !== '');
-  const send = (source: string | File, chosen = '', dryRun = true): void =>
+  const send = (source: string | File, choices: Choices = {}, dryRun = true): void =>
     void act.run(async () => {
-      if (source !== read?.source) setRead(undefined);
-      const answer = await call<Answer>('POST', `${path}:import?column=${chosen}&dry_run=${dryRun}`, listBody(source));
-      setRead({ ...answer, source, chosen });
+      const number = ++asked.current;
+      setRead(source === read?.source ? { ...read, choices, isStale: dryRun } : undefined);
+      const answer = await call<ListAnswer>('POST', `${path}:import?${queryOf(choices, dryRun)}`, listBody(source));
+      if (number === asked.current) setRead({ source, choices, answer });
       if (!answer.csv) return;
       save('claim-links.csv', new Blob([answer.csv], { type: 'text/csv' }));
       setText('');
       made();
     });
-  const first =
-    read?.orders
-      .slice(0, 3)
-      .map((o) => o.order_id)
-      .join(', ') ?? '';
+  useEffect(() => {
+    if (handed) send(handed);
+  }, [handed]);
+  // Nobody should get a course for having bought a sticker, so the creator says which products count.
+  const needsProduct = !!read && read.answer.products.length > 1 && !read.choices.products?.length;
+  const isDone = !!read?.answer.csv;
   return (
-    <details class="up2">
+    <details class="up2" open={isOpen} onToggle={(e) => setOpen(e.currentTarget.open)}>
       <summary>{t('Links for a whole list')}</summary>
       <div class="field">
         <label for="orders">{t('One person or order on each line')}</label>
@@ -56,37 +78,34 @@ export function LinksForList({ path, made }: { path: string; made: () => void })
             {t('Import a CSV file')}
           </Choose>
         </p>
-        {read && read.headings.length > 1 && (
+        <p class="note">{t('An export of orders or members from your shop works as it is.')}</p>
+        {read && !isDone && (
+          <ListChoices
+            answer={read.answer}
+            choices={read.choices}
+            expires={expires}
+            choose={(choices) => send(read.source, choices)}
+          />
+        )}
+        <p role="status" aria-busy={act.busy}>
+          {needsProduct ? t('Choose the products whose buyers get this pass.') : read && summaryOf(read.answer)}
+        </p>
+        <LinksWarning text={read?.answer.warning} />
+        {read && !needsProduct && (
           <>
-            <label for="order-column">{t('Column that tells the orders apart')}</label>
-            <select id="order-column" value={read.column} onChange={(e) => send(read.source, e.currentTarget.value)}>
-              {read.headings.map((name, i) => (
-                <option key={`${i} ${name}`} value={i + 1}>
-                  {name || i + 1}
-                </option>
-              ))}
-            </select>
+            {!isDone && <ListedPeople orders={read.answer.orders} />}
+            <ReadNotes notes={read.answer.notes} />
           </>
         )}
-        <p role="status">
-          {read?.csv
-            ? t('The links are in claim-links.csv. The same list gives the same links again.')
-            : read &&
-              (first
-                ? t('{n} people, beginning with {first}', { n: read.orders.length, first })
-                : t('Nobody was found.'))}
-        </p>
-        <LinksWarning text={read?.warning} />
-        {read && <ReadNotes notes={read.notes} />}
-        {read && first && (
+        {read && !needsProduct && read.answer.orders.length > 0 && (
           <p>
             <button
               type="button"
               class="main"
-              disabled={act.busy}
-              onClick={() => send(read.source, read.chosen, false)}
+              disabled={act.busy || read.isStale}
+              onClick={() => send(read.source, { ...read.choices, renew: read.choices.renew && !isDone }, false)}
             >
-              {t('Download their links')}
+              {read.choices.renew && !isDone ? t('Renew, and download their links') : t('Download their links')}
             </button>
           </p>
         )}

@@ -8,6 +8,7 @@ import { t } from '../lang';
 import { Who } from '../signin/who';
 import { Fault, Ring } from '../ui/bits';
 import { useAct } from '../use';
+import { ConfirmSale } from './confirmsale';
 import { Field, submit } from './parts';
 import { money, type Pass, type Sale, secondsPerDay } from './pass';
 import { sellOther, sellOwn, type Terms } from './startsale';
@@ -36,27 +37,36 @@ export function Sell({ pass, wallet, earlier, close }: Props): JSX.Element {
   const [lasts, setLasts] = useState(needsExpiry ? 30 * secondsPerDay : 0);
   const [creator, setCreator] = useState(useContext(Who).wallet ?? '');
   const [selfPaid, setSelfPaid] = useState(false);
+  const [asked, setAsked] = useState<Terms>();
   const act = useAct();
   const wei = weiOf(price);
   const expires = !!(own?.lasts_seconds || lasts);
   const perWallet = limit ?? (expires && wei !== '0' ? number : '1');
-  const start = async (): Promise<void> => {
+  const ask = async (): Promise<void> => {
     if (!wei) throw new Error(t('Enter the price as a number, such as 0.02.'));
-    const terms: Terms = {
+    setAsked({
       creator: wei === '0' ? '' : creator.trim(),
       price_wei: wei,
       number: Number(number),
       per_wallet: Number(perWallet),
       lasts_seconds: lasts,
       ...(ends && { ends_at: new Date(ends).toISOString() }),
-    };
+    });
+  };
+  const start = async (terms: Terms): Promise<void> => {
+    setAsked(undefined);
     if (own) close(await sellOwn(pass, terms, selfPaid ? await Sender.connect(wallet, pass.chain) : undefined));
     else close(await sellOther(pass, terms, wallet, earlier));
   };
   const priceNote =
     wei && wei !== '0' ? t('Viewers pay {price}.', { price: money(wei, pass.chain) }) : t('0 for free passes.');
   return (
-    <form class="panel pass-form lower" aria-label={t('Sell passes')} onSubmit={submit(() => act.run(start))}>
+    <form
+      class="panel pass-form lower"
+      aria-label={t('Sell passes')}
+      onSubmit={submit(() => act.run(ask))}
+      onInput={() => setAsked(undefined)}
+    >
       <Field
         label={t('Price in {coin}', { coin: coinOf(pass.chain) })}
         value={price}
@@ -91,7 +101,7 @@ export function Sell({ pass, wallet, earlier, close }: Props): JSX.Element {
             required
             note={t('Only this wallet can collect it, so do not use an address at an exchange.')}
           />
-          {wallet && (
+          {wallet && !asked && (
             <button type="button" class="up1" onClick={() => void act.run(() => wallet.address().then(setCreator))}>
               {t('Use {wallet}', { wallet: wallet.name })}
             </button>
@@ -113,7 +123,15 @@ export function Sell({ pass, wallet, earlier, close }: Props): JSX.Element {
           t('The terms cannot be changed later, but you can end the sale and start another.')
         )}
       </p>
-      <p class="buttons">
+      {asked && (
+        <ConfirmSale
+          pass={pass}
+          terms={asked}
+          start={() => void act.run(() => start(asked))}
+          back={() => setAsked(undefined)}
+        />
+      )}
+      <p class="buttons" hidden={!!asked}>
         <button type="submit" class="main" disabled={act.busy}>
           {t('Start the sale')}
         </button>

@@ -8,6 +8,7 @@ import { Fault, Skeleton } from '../ui/bits';
 import { t } from '../lang';
 import { to } from '../route';
 import type { Series, Video } from '../types';
+import { byTitle } from '../upload/uploads';
 import { useAct } from '../use';
 
 /** The list with one entry at another place, or at the nearest end. */
@@ -89,10 +90,21 @@ function List({ videos, save }: { videos: Video[]; save: Save }): JSX.Element {
     input.value = input.defaultValue = String(order.value.indexOf(id) + 1);
     if (Number.isInteger(place)) move(id, place);
   };
+  const sortByTitle = (): void => {
+    order.set(videos.toSorted((a, b) => byTitle(a.title, b.title)).map((v) => v.id));
+    say(t('The videos are sorted by title.'));
+  };
   const from = order.value.indexOf(dragged);
   return (
     <>
       <NotSaved draft={order} />
+      {videos.length > 1 && (
+        <p class="buttons up1 lower">
+          <button type="button" onClick={sortByTitle}>
+            {t('Sort by title')}
+          </button>
+        </p>
+      )}
       <ol class="sheet episodes">
         {order.value
           .flatMap((id) => byId.get(id) ?? [])

@@ -9,6 +9,10 @@ import { t } from '../lang';
 import { Library } from '../library/page';
 import { to } from '../route';
 import { EditSeries } from './edit';
+import { WholeSeries } from './whole';
+import { seriesCode } from '../share/code';
+import { EmbedCode } from '../share/embed';
+import { SeriesSites } from '../share/sites';
 import type { Series } from '../types';
 import { useLoad } from '../use';
 import { useMay } from '../signin/who';
@@ -21,12 +25,12 @@ export function SeriesPage({ id, part }: { id: string; part: string }): JSX.Elem
   if (!s && absent(series.error)) return <EmptyState sign="no" title={t('There is no such series')} buttons={<a class="button main" href={to('videos')}>{t('All videos')}</a>} />;
   if (!s) return series.error ? <Failed error={series.error} again={series.reload} /> : <Skeleton />;
   const change = (what: Partial<Series>): Promise<void> => call<Series>('PATCH', `/v1/series/${id}`, what).then(series.set);
-  if (part === 'gate') return <GatePage of={s.title} back={to('series', id)} gate={s.gate} store={(gate) => change({ gate })} />;
+  if (part === 'gate') return <GatePage of={s.title} back={to('series', id)} gate={s.gate} warning={s.gate && <WholeSeries series={s} />} store={(gate) => change({ gate })} />;
   if (part === 'edit' && may) return <EditSeries series={s} change={change} />;
   return (
     <Library series={s}>
       <div class="series-panels lower">
-        <section class="panel">
+        <section class="panel share">
           <h2>{t('Share')}</h2>
           {s.watch_url ? <Copy text={s.watch_url} of={t('Link to the series')} /> : <p class="note">{t('There will be a link as soon as a region plays your videos.')}</p>}
           <p class="note">{t('Anyone with this link sees all published and announced episodes, including unlisted ones. Drafts stay hidden.')}</p>
@@ -34,6 +38,13 @@ export function SeriesPage({ id, part }: { id: string; part: string }): JSX.Elem
             {may && <a class="button" href={to('series', id, 'edit')}>{t('Edit details and order')}</a>}
             {s.watch_url && <a class="button" href={s.watch_url} target="_blank" rel="noopener">{t('Open the page')}</a>}
           </p>
+          {s.watch_url && (
+            <details>
+              <summary>{t('For your own site')}</summary>
+              <SeriesSites series={id} may={may} />
+              <EmbedCode code={(form) => seriesCode(s, form)} />
+            </details>
+          )}
         </section>
         <section class="panel">
           <h2>{t('Who may watch all of them')}</h2>

@@ -8,7 +8,8 @@ import '../css/share.css';
 import { moment } from '../format';
 import { t } from '../lang';
 import { usePlayhead } from '../preview/playhead';
-import { embedCode, type Form, linkTo } from './code';
+import { embedCode, linkTo } from './code';
+import { EmbedCode } from './embed';
 import { EmbedPreview } from './embedpreview';
 import { Sites } from './sites';
 import { prepared } from '../video/status';
@@ -31,12 +32,7 @@ export function linkNote(v: Video): string {
 
 export function Share({ video: v, may }: SectionProps): JSX.Element {
   const [start, setStart] = useState(0);
-  const [form, setForm] = useState<Form>('script');
   const [trying, setTrying] = useState(false);
-  const forms: [Form, string, string][] = [
-    ['script', t('Script'), t('Fits the width of your page. Viewers sign in without leaving it.')],
-    ['iframe', t('Iframe'), t('For site builders that allow no scripts. Viewers sign in in a pop-up.')],
-  ];
   const note = linkNote(v);
   return (
     <section class="panel share">
@@ -50,12 +46,7 @@ export function Share({ video: v, may }: SectionProps): JSX.Element {
           <StartAt length={duration(v)} set={setStart} />
           <h3>{t('For your own site')}</h3>
           <Sites key={v.id} video={v.id} may={may} />
-          <fieldset class="oneof">
-            <legend class="unseen">{t('Form of the code')}</legend>
-            {forms.map(([which, name]) => <label key={which}><input type="radio" name="embed" checked={form === which} onChange={() => setForm(which)} />{name}</label>)}
-          </fieldset>
-          <p class="note">{forms.find(([which]) => which === form)?.[2]}</p>
-          <Copy text={embedCode(v, form, start)} of={t('Embed code')} />
+          <EmbedCode code={(form) => embedCode(v, form, start)} />
           {may && v.gate && prepared(v) && <p class="up2"><button type="button" class="full" onClick={() => setTrying(true)}>{t('Preview the embed')}</button></p>}
           {trying && <EmbedPreview video={v} start={start} close={() => setTrying(false)} />}
         </>

@@ -6,7 +6,7 @@ import { t } from '../lang';
 /** One part of the input. A note without a line is about all of it. */
 export interface ReadNote {
   line?: number;
-  kind: 'left_out' | 'changed';
+  kind: 'left_out' | 'changed' | 'notice';
   text?: string;
   reason: string;
 }
@@ -16,9 +16,11 @@ const openUpTo = 8; // notes; a longer list is folded
 export function ReadNotes({ notes = [] }: { notes?: ReadNote[] | undefined }): JSX.Element | null {
   if (notes.length === 0) return null;
   const leftOut = notes.filter((n) => n.kind === 'left_out');
-  const changed = notes.filter((n) => n.kind !== 'left_out');
+  const notices = notes.filter((n) => n.kind === 'notice');
+  const changed = notes.filter((n) => n.kind !== 'left_out' && n.kind !== 'notice');
   return (
     <div class="read-notes">
+      <Group title={t('Please check')} notes={notices} />
       <Group title={t('Left out')} notes={leftOut} />
       <Group title={t('Changed')} notes={changed} />
     </div>

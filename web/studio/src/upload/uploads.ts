@@ -66,10 +66,16 @@ export interface UploadTarget {
   made?: (video: string) => void;
 }
 
-/** Uploads files, a few at a time. Resolves with the id of the first one's video, or '' if that file is refused. */
+/** Compares titles as people do: 2 comes before 10. */
+export const byTitle = (a: string, b: string): number => a.localeCompare(b, undefined, { numeric: true });
+
+/**
+ * Uploads files, a few at a time. Their videos are made in the order of the names. Resolves with the id of the first
+ * one's video, or '' if that file is refused.
+ */
 export function send(files: Iterable<File>, into: UploadTarget = {}): Promise<string> {
   let first: Promise<string> | undefined;
-  for (const file of files) {
+  for (const file of [...files].sort((a, b) => byTitle(a.name, b.name))) {
     const made = add(file, into);
     first ??= made;
   }
@@ -112,7 +118,7 @@ function options(job: Job, into: UploadTarget, known: (video: string) => void): 
       job.video = video;
       known(video);
       into.made?.(video);
-      tell();
+      next();
     },
     onProgress(sent) {
       const now = Date.now();
@@ -136,7 +142,7 @@ function options(job: Job, into: UploadTarget, known: (video: string) => void): 
       }
       job.state = 'interrupted';
       job.began = 0;
-      tell();
+      next();
       setTimeout(() => start(job), again);
     },
   };
@@ -161,6 +167,8 @@ function end(job: Job, state: 'done' | 'failed' | 'cancelled'): void {
 function next(): void {
   const busy = jobs.filter((j) => j.state === 'sending' || j.state === 'interrupted').length;
   for (const job of jobs.filter((j) => j.state === 'waiting').slice(0, Math.max(0, atOnce - busy))) {
+    // Videos are made one at a time. Requests that race would mix up the lessons of a course.
+    if (jobs.some((j) => j.state === 'sending' && !j.video)) break;
     job.state = 'sending';
     void resume(job);
   }

@@ -3,11 +3,11 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { field, useAutosave } from '../saving/autosave';
 import { NotSaved } from '../saving/failures';
-import { Confirm } from '../ui/bits';
+import { Confirm, Fault } from '../ui/bits';
 import { t } from '../lang';
 import { change } from './actions';
 import { seriesQuestion } from '../series/rule';
-import { useSeries } from '../use';
+import { useAct, useSeries } from '../use';
 import type { SectionProps } from './section';
 import { Title } from './title';
 
@@ -29,22 +29,24 @@ export function About({ video: v, save, store }: SectionProps): JSX.Element {
 
 function InSeries({ video: v, save }: Pick<SectionProps, 'video' | 'save'>): JSX.Element | null {
   const all = useSeries();
-  const [chosen, setChosen] = useState<string>(); // but not confirmed yet
+  const [chosen, setChosen] = useState<{ id: string; question: string }>(); // but not confirmed yet
+  const act = useAct();
   if (all.length === 0) return null;
-  const question = (id: string): string => seriesQuestion([v], all.find((s) => s.id === id));
   const move = (series: string): void => void save(() => change(v.id, { series }));
-  const choose = (id: string): void => {
-    setChosen(question(id) ? id : undefined);
-    if (!question(id)) move(id);
-  };
+  const choose = (id: string): void => void act.run(async () => {
+    const question = await seriesQuestion([v], all.find((s) => s.id === id));
+    setChosen(question ? { id, question } : undefined);
+    if (!question) move(id);
+  });
   return (
     <div class="field">
       <label for="series">{t('Series')}</label>
-      <select id="series" value={chosen ?? v.series ?? ''} onChange={(e) => choose(e.currentTarget.value)}>
+      <select id="series" value={chosen?.id ?? v.series ?? ''} onChange={(e) => choose(e.currentTarget.value)}>
         <option value="">{t('None')}</option>
         {all.map((s) => <option key={s.id} value={s.id}>{s.title}</option>)}
       </select>
-      {chosen && <Confirm question={question(chosen)} yes={t('Add to series')} does={() => move(chosen)} close={() => setChosen(undefined)} />}
+      {chosen && <Confirm question={chosen.question} yes={t('Add to series')} does={() => move(chosen.id)} close={() => setChosen(undefined)} />}
+      <Fault error={act.error} />
     </div>
   );
 }

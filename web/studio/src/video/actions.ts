@@ -12,7 +12,7 @@ export const unpublish = (id: string): Promise<Video> => call('POST', `/v1/video
 export const setGate = (id: string, gate: Gate): Promise<Gate> => call('PUT', `/v1/videos/${id}/gate`, gate);
 
 /** Changes what a video says about itself. */
-export const change = (id: string, what: Partial<Pick<Video, 'title' | 'description' | 'chapters' | 'listed' | 'series' | 'announce' | 'av1'>> & { publish_at?: string | null }): Promise<Video> => call('PATCH', `/v1/videos/${id}`, what);
+export const change = (id: string, what: Partial<Pick<Video, 'title' | 'description' | 'chapters' | 'listed' | 'series' | 'announce' | 'av1' | 'free'>> & { publish_at?: string | null }): Promise<Video> => call('PATCH', `/v1/videos/${id}`, what);
 
 /** Deletes a video, with its upload from this tab. It may be deleted already. */
 export async function remove(id: string): Promise<void> {

@@ -5,11 +5,9 @@ import { absent } from '../api';
 import { EmptyState, Skeleton, Failed, Ring } from '../ui/bits';
 import { CancelUpload } from '../upload/cancel';
 import { Continue } from '../upload/continue';
-import { GatePage } from '../gate/page';
 import { t } from '../lang';
 import { EndedShow, OpenShow } from '../live/control';
 import { isOpenShow } from '../live/show';
-import { setGate } from './actions';
 import { to } from '../route';
 import { changing, prepared, statusOf, useProgress } from './status';
 import { type Video, videoPath } from '../types';
@@ -24,7 +22,7 @@ import { TheFile } from './file';
 import { PosterChoice } from './posterchoice';
 import { Preview } from '../preview/section';
 import { Publishing } from './publishing';
-import { OldFileWarning } from './replace';
+import { VideoGatePage } from './gatepage';
 import type { SectionProps } from './section';
 import { Share } from '../share/section';
 import { About } from './about';
@@ -57,7 +55,7 @@ export function VideoPage({ id, part }: { id: string; part: string }): JSX.Eleme
     return <EmptyState sign="no" title={t('There is no video here')} buttons={<a class="button main" href={to('videos')}>{t('All videos')}</a>}>{t('It was deleted, or the link is not complete.')}</EmptyState>;
   }
   if (!v) return <Skeleton rows={3} />;
-  if (part === 'gate') return <GatePage of={v.title} back={to('video', id)} gate={v.gate} warning={<OldFileWarning video={v} />} store={(gate) => setGate(id, gate).then(video.reload)} />;
+  if (part === 'gate') return <VideoGatePage video={v} reload={video.reload} />;
   return <Page video={v} set={video.set} reload={video.reload} />;
 }
 

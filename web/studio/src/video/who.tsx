@@ -7,22 +7,58 @@ import { Sentence } from '../gate/sentence';
 import { t } from '../lang';
 import { to } from '../route';
 import type { Series } from '../types';
+import { ConfirmButton } from '../ui/bits';
 import { useLoad } from '../use';
+import { change } from './actions';
 import type { SectionProps } from './section';
 
-export function WhoMayWatch({ video: v, may }: SectionProps): JSX.Element {
+export function WhoMayWatch({ video: v, may, save }: SectionProps): JSX.Element {
   const series = useLoad<Series>(v.series ? `/v1/series/${v.series}` : null).data;
-  const shared = series?.gate ? series : undefined; // its rule is that of all its videos
+  const shared = series?.gate ? series : undefined; // its rule is that of all its videos but the free ones
+  const isFree = !!shared && !!v.free;
   const [arrived, setArrived] = useState(0);
   const count = useCount(v.gate && !v.gate.public ? v.gate : undefined, arrived);
+  const setFree = (free: boolean) => (): void => void save(() => change(v.id, { free }));
   return (
     <section class="panel">
       <h2>{t('Who may watch')}</h2>
       <p>{v.gate ? <Sentence gate={v.gate} /> : t('Nobody yet.')}</p>
-      {count && <p class="up1 note">{count.counting ? t('Being counted') : t('{n} wallets today', { n: count.wallets })}</p>}
+      {count && (
+        <p class="up1 note">{count.counting ? t('Being counted') : t('{n} wallets today', { n: count.wallets })}</p>
+      )}
       {may && v.gate && <GivePasses gate={v.gate} arrived={setArrived} />}
-      {shared && <p class="note up1">{t('As for all videos of “{series}”.', { series: shared.title })}</p>}
-      {may && <p class="up2"><a class={v.gate ? 'button' : 'button main'} href={shared ? to('series', shared.id, 'gate') : to('video', v.id, 'gate')}>{v.gate ? t('Change') : t('Say who may watch')}</a></p>}
+      {shared && (
+        <p class="note up1">
+          {isFree
+            ? t('A free episode. The other videos of “{series}” keep their rule.', { series: shared.title })
+            : t('As for all videos of “{series}”.', { series: shared.title })}
+        </p>
+      )}
+      {may && (
+        <p class="buttons up2">
+          {!isFree && (
+            <a class={v.gate ? 'button' : 'button main'} href={to('video', v.id, 'gate')}>
+              {v.gate ? t('Change') : t('Say who may watch')}
+            </a>
+          )}
+          {shared && !isFree && !v.gate?.public && (
+            <ConfirmButton
+              label={t('Make it a free episode')}
+              question={t('Let everybody watch this one video? The others of the series keep their rule.')}
+              yes={t('Make it free')}
+              does={setFree(true)}
+            />
+          )}
+          {isFree && (
+            <ConfirmButton
+              label={t('Use the rule of the series')}
+              question={t('Viewers who do not meet it lose the picture at once.')}
+              yes={t('Use the rule')}
+              does={setFree(false)}
+            />
+          )}
+        </p>
+      )}
     </section>
   );
 }

@@ -1,0 +1,143 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"net/url"
+	"strconv"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/client"
+	"github.com/streamgate/streamgate/internal/model/walletlist"
+)
+
+// importedList is the origin's answer about a list of orders.
+type importedList struct {
+	walletlist.Orders
+	Listed []struct {
+		walletlist.Order
+		State        string    `json:"state,omitempty"`
+		RenewedUntil time.Time `json:"renewed_until,omitzero"`
+	} `json:"orders"`
+	CSV     string `json:"csv,omitempty"`
+	Warning string `json:"warning,omitempty"`
+}
+
+// importFlags say which rows of a list get a link.
+type importFlags struct {
+	column                     string
+	products, include, exclude []string
+	everyItem, renew, dryRun   bool
+}
+
+func (f importFlags) query() url.Values {
+	q := url.Values{"column": {f.column}, "dry_run": {strconv.FormatBool(f.dryRun)},
+		"product": f.products, "include": f.include, "exclude": f.exclude}
+	if f.everyItem {
+		q.Set("every_item", "true")
+	}
+	if f.renew {
+		q.Set("renew", "true")
+	}
+	return q
+}
+
+// needsNewOrigin reports whether a flag is set that an origin of release 0.4 would ignore.
+func (f importFlags) needsNewOrigin() bool {
+	return len(f.products)+len(f.include)+len(f.exclude) > 0 || f.everyItem || f.renew
+}
+
+func passesLinksCmd(d Deps, api *apiFlags) *cobra.Command {
+	var f importFlags
+	cmd := &cobra.Command{Use: "links CONTRACT FILE", Short: "Print a claim link for each buyer of a list, as CSV",
+		Long: `Print a claim link for each buyer of a list or of a shop's export, as CSV.
+
+Rows that are refunded, unpaid or ended get no link, and a buyer with several rows gets one.
+Standard error says why a row is left out. The same list gives the same links again.`,
+		Args: cobra.ExactArgs(2),
+		Example: `  streamgate passes links 0xe7f1… orders.csv --dry-run
+  streamgate passes links 0xe7f1… orders.csv --product 'Boat building' > links.csv
+  streamgate passes links 0xe7f1… members.csv --renew > links.csv`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			file, err := readInput(args[1])
+			if err != nil {
+				return err
+			}
+			return withAPI(api, func(c *client.Client) error {
+				send := func(f importFlags) (out importedList, err error) {
+					path := client.Path("/v1/passes/%s/claim_links", args[0]) + ":import?" + f.query().Encode()
+					err = c.Send(cmd.Context(), "POST", path, "application/octet-stream", file, &out)
+					return out, err
+				}
+				if f.needsNewOrigin() {
+					probe, err := send(importFlags{column: f.column, everyItem: f.everyItem, products: f.products, dryRun: true})
+					if err != nil {
+						return err
+					}
+					if probe.Statuses == nil {
+						return usagef("the origin is too old to choose rows or to renew: upgrade it, or edit the file")
+					}
+				}
+				out, err := send(f)
+				if err != nil {
+					return err
+				}
+				return printImport(d, api, args[1], out, f)
+			})
+		}}
+	cmd.Flags().StringVar(&f.column, "column", "", "`NAME` or number of the column with the order ids; each id then gets a link")
+	cmd.Flags().StringArrayVar(&f.products, "product", nil, "only rows with this product `NAME`, or a part of it; repeat it for several")
+	cmd.Flags().StringArrayVar(&f.include, "include", nil, "give rows with this `STATUS` a link too; repeat it for several")
+	cmd.Flags().StringArrayVar(&f.exclude, "exclude", nil, "leave out rows with this `STATUS`; repeat it for several")
+	cmd.Flags().BoolVar(&f.everyItem, "every-item", false, "make a link for each item that was bought, as for tickets")
+	cmd.Flags().BoolVar(&f.renew, "renew", false, "also extend the passes that the buyers have already")
+	cmd.Flags().BoolVar(&f.dryRun, "dry-run", false, "print who would get a link, and change nothing")
+	return cmd
+}
+
+func printImport(d Deps, api *apiFlags, file string, out importedList, f importFlags) error {
+	printNotes(d.Err, out.Notes)
+	if out.Warning != "" {
+		fmt.Fprintln(d.Err, "warning:", printable(out.Warning))
+	}
+	if f.renew && !f.dryRun {
+		renewed := 0
+		for _, o := range out.Listed {
+			if !o.RenewedUntil.IsZero() {
+				renewed++
+			}
+		}
+		fmt.Fprintf(d.Err, "renewing the pass of %s\n", counted(renewed, "buyer"))
+	}
+	switch {
+	case len(out.Listed) == 0 && len(out.Statuses) > 0:
+		return usagef("nobody in %s gets a link: --include takes the rows of a status anyway", file)
+	case len(out.Listed) == 0:
+		return usagef("%s has nobody in it: want an order id, a mail address or a name on each line", file)
+	case api.json:
+		return printJSON(d.Out, out)
+	case f.dryRun:
+		return printTable(d.Out, dryRunRows(out), []string{"order_id", "name", "email", "paid_until", "gets"})
+	}
+	_, err := io.WriteString(d.Out, out.CSV)
+	return err
+}
+
+func dryRunRows(out importedList) (rows []map[string]any) {
+	gets := map[string]string{"": "a new link", "ended": "a new link", "open": "the same link"}
+	for _, o := range out.Listed {
+		row := map[string]any{"order_id": o.ID, "name": o.Name, "email": o.Email,
+			"gets": cmp.Or(gets[o.State], "nothing new ("+o.State+")")}
+		if !o.PaidUntil.IsZero() {
+			row["paid_until"] = o.PaidUntil.Format(time.DateOnly)
+		}
+		if !o.RenewedUntil.IsZero() {
+			row["gets"] = "a renewal until " + o.RenewedUntil.Format(time.DateOnly)
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}

@@ -1,0 +1,201 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/walletlist"
+	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// maxImportChoices limits the products or statuses that one import names.
+const maxImportChoices = 100
+
+// importRequest is the query of an import.
+type importRequest struct {
+	walletlist.OrderOptions
+	dryRun, renew bool
+}
+
+func readImportRequest(q url.Values) (in importRequest, err error) {
+	const op = "origin/api.importClaimLinks"
+	in.OrderOptions = walletlist.OrderOptions{Column: q.Get("column"), Products: q["product"],
+		Include: q["include"], Exclude: q["exclude"], Now: time.Now(), Limit: maxListedWallets}
+	for name, flag := range map[string]*bool{"dry_run": &in.dryRun, "renew": &in.renew, "every_item": &in.EveryItem} {
+		if *flag, err = strconv.ParseBool(cmp.Or(q.Get(name), "false")); err != nil {
+			return in, fault.At(op, fault.Invalid, name, "want true or false")
+		}
+	}
+	for _, name := range []string{"product", "include", "exclude"} {
+		if len(q[name]) > maxImportChoices || slices.Contains(q[name], "") {
+			return in, fault.At(op, fault.Invalid, name, "want up to %d values, none of them empty", maxImportChoices)
+		}
+	}
+	return in, nil
+}
+
+// listedOrder is an entry of a list, and what it has or gets.
+type listedOrder struct {
+	walletlist.Order
+	State        passes.OrderState `json:"state,omitempty"` // before the import; empty for a new order
+	RenewedUntil time.Time         `json:"renewed_until,omitzero"`
+}
+
+// importAnswer is the answer to an import.
+type importAnswer struct {
+	walletlist.Orders
+	Listed  []listedOrder `json:"orders"` // hides the field of the same name in Orders
+	CSV     string        `json:"csv,omitempty"`
+	Warning string        `json:"warning,omitempty"`
+}
+
+func (a *importAnswer) notice(o walletlist.Order, reason string) {
+	a.Notes = append(a.Notes, textfile.Note{Line: o.Line, Kind: textfile.NoteNotice, Text: o.Who(), Reason: reason})
+}
+
+// importClaimLinks answers POST /v1/passes/{contract}/claim_links:import. The body is a list.
+func (s *Server) importClaimLinks(w http.ResponseWriter, r *http.Request) error {
+	contract, err := s.passRequest(w, r, nil)
+	in, bad := readImportRequest(r.URL.Query())
+	if err = cmp.Or(err, bad); err != nil {
+		return err
+	}
+	raw, err := readList(w, r)
+	if err != nil {
+		return err
+	}
+	var out importAnswer
+	if out.Orders, err = walletlist.ReadOrders(raw, in.OrderOptions); err != nil {
+		return err
+	}
+	matches, err := s.matchOrders(contract, &out)
+	if err != nil {
+		return err
+	}
+	wanted := make([]passes.NewOrder, len(out.Listed))
+	for i, o := range out.Listed {
+		wanted[i] = passes.NewOrder{ID: o.ID, Name: o.Name, Email: o.Email, PaidUntil: o.PaidUntil}
+	}
+	var made []passes.Order
+	if in.dryRun {
+		out.Warning = s.Passes.LinksWarning(contract, wanted...)
+	} else {
+		if made, err = s.Passes.Links(contract, Caller(r.Context()).Maker(), wanted...); err != nil {
+			return err
+		}
+		out.Warning = s.Passes.LinksWarning(contract)
+	}
+	detail := map[string]string{"contract": contract.String(), "links": strconv.Itoa(len(made))}
+	if in.renew {
+		renewed, err := s.renewListed(r.Context(), contract, &out, matches, in.dryRun)
+		if err != nil {
+			return err
+		}
+		if !in.dryRun {
+			detail["renewed"] = strconv.Itoa(renewed)
+		}
+	}
+	noteDetail(r, detail)
+	if !in.dryRun {
+		out.CSV = s.linksFile(r, out.Listed, made)
+	}
+	slices.SortStableFunc(out.Notes, func(a, b textfile.Note) int { return a.Line - b.Line })
+	return rest.Send(w, http.StatusOK, out)
+}
+
+// matchOrders fills in out.Listed, and notes where the list and the collection disagree.
+func (s *Server) matchOrders(contract model.Address, out *importAnswer) ([]passes.Match, error) {
+	c, err := s.Passes.Get(contract)
+	if err != nil {
+		return nil, err
+	}
+	paid := out.Orders.Orders
+	matches, err := s.Passes.Match(contract, paid)
+	if err != nil {
+		return nil, err
+	}
+	hasDates := slices.ContainsFunc(paid, func(o walletlist.Order) bool { return !o.PaidUntil.IsZero() })
+	if hasDates && c.Lasts == 0 {
+		out.Notes = append(out.Notes, textfile.Note{Kind: textfile.NoteNotice,
+			Reason: "the list says until when people have paid, but these passes never expire"})
+	}
+	out.Listed = make([]listedOrder, len(paid))
+	inUse := map[string]bool{}
+	for i, m := range matches {
+		o := listedOrder{Order: paid[i]}
+		o.ID = m.ID
+		if c.Lasts == 0 {
+			o.PaidUntil = time.Time{}
+		}
+		if m.Order != nil {
+			o.State = m.Order.State
+			inUse[m.Order.Token] = true
+			if m.Order.IsCancelled() {
+				out.notice(o.Order, "the order was cancelled, so its link does not work: give it a new pass if it has been paid again")
+			}
+		}
+		out.Listed[i] = o
+	}
+	unpaid, err := s.Passes.Match(contract, out.Unpaid)
+	for i, m := range unpaid {
+		if m.Order != nil && !m.Order.IsCancelled() && !inUse[m.Order.Token] {
+			out.notice(out.Unpaid[i], "it has a link from before, which an import does not end: cancel the order to take its pass back")
+		}
+	}
+	return matches, err
+}
+
+// renewListed extends the passes that the entries of a list have claimed, and returns how many.
+func (s *Server) renewListed(
+	ctx context.Context, contract model.Address, out *importAnswer, matches []passes.Match, dryRun bool,
+) (renewed int, err error) {
+	var wanted []passes.Renewal
+	var entries []*listedOrder
+	for i, m := range matches {
+		if m.Order == nil || m.Order.Wallet.IsZero() || m.Order.IsCancelled() {
+			continue
+		}
+		number, err := passNumber(m.Order.Token)
+		if err != nil {
+			return 0, err
+		}
+		wanted = append(wanted, passes.Renewal{Number: number, PaidUntil: out.Listed[i].PaidUntil})
+		entries = append(entries, &out.Listed[i])
+	}
+	results, err := s.Passes.RenewList(ctx, contract, wanted, dryRun)
+	for i, result := range results {
+		entries[i].RenewedUntil = result.Until
+		if result.Reason == "" {
+			renewed++
+		} else {
+			out.notice(entries[i].Order, "not renewed: "+result.Reason)
+		}
+	}
+	return renewed, err
+}
+
+// linksFile returns the CSV file of an import. Programs read its columns by position, so new ones go last.
+func (s *Server) linksFile(r *http.Request, listed []listedOrder, made []passes.Order) string {
+	// The name comes first: a spreadsheet that splits at semicolons heeds only the quotes at the start of a line.
+	csv := []byte("\ufeffname,order_id,url,state,email,paid_until\r\n")
+	for i, o := range made {
+		var until string
+		if t := cmp.Or(listed[i].RenewedUntil, listed[i].PaidUntil); !t.IsZero() {
+			until = t.Format(time.RFC3339)
+		}
+		csv = fmt.Appendf(csv, "%s,%s,%s,%s,%s,%s\r\n",
+			textfile.Cell(cmp.Or(listed[i].Name, o.Name)), textfile.LaterCell(listed[i].ID), s.linkOf(r, o).URL, o.State,
+			textfile.LaterCell(cmp.Or(listed[i].Email, o.Email)), until)
+	}
+	return string(csv)
+}

@@ -1,0 +1,139 @@
+package api_test
+
+import (
+	"bytes"
+	"encoding/csv"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/textfile"
+)
+
+// importList returns the rows of the file with the links, by email address, and the notes.
+func (w *origin) importList(path, list string) (rows map[string][]string, notes string) {
+	w.t.Helper()
+	var out struct {
+		CSV   string
+		Notes []textfile.Note
+	}
+	w.want(200, &out, "POST", path, list, "Content-Type", "text/csv")
+	all, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(out.CSV, "\ufeff"))).ReadAll()
+	must(w.t, err)
+	rows = map[string][]string{}
+	for _, row := range all[min(1, len(all)):] {
+		rows[row[4]] = row
+	}
+	return rows, fmt.Sprint(out.Notes)
+}
+
+func (w *origin) countOrders() (n int) {
+	var list struct{ Counts map[string]int }
+	w.want(200, &list, "GET", crewLinks, "")
+	for _, count := range list.Counts {
+		n += count
+	}
+	return n
+}
+
+const (
+	crewImport = crewLinks + ":import"
+	urlColumn  = 2
+)
+
+func TestListThatRelease04ImportedMakesNoSecondLink(t *testing.T) {
+	t.Parallel() // the claim waits for a transaction
+	w := open(t, cluster{})
+	// That release made a link for every row, and kept an address only where the buyer had an account.
+	old := map[string]linkAnswer{}
+	for id, name := range map[string]string{"1": "", "2": "bo@yard.example", "3": "", "4": ""} {
+		old[id] = w.link(fmt.Sprintf(`{"order_id":%q,"name":%q}`, id, name))
+	}
+	w.want(200, nil, "POST", "/v1/claims", old["3"].claimWith(ada))
+	const headings = "Order Number,Purchase Email,Buyer Email,Fully Refunded?\n"
+	rows, notes := w.importList(crewImport, headings+
+		"1,guest@yard.example,,0\n2,bo@yard.example,bo@yard.example,0\n3,bo@yard.example,,0\n4,gone@yard.example,,1\n")
+	if len(rows) != 2 || rows["guest@yard.example"][urlColumn] != old["1"].URL || rows["bo@yard.example"][urlColumn] != old["3"].URL {
+		t.Errorf("%q", rows)
+	}
+	if !strings.Contains(notes, "4, gone@yard.example it has a link from before") {
+		t.Errorf("the refund is not pointed out: %s", notes)
+	}
+	// The next month's export has only new charges.
+	rows, _ = w.importList(crewImport, headings+"5,Guest@yard.example,,0\n")
+	if rows["Guest@yard.example"][urlColumn] != old["1"].URL || w.countOrders() != len(old) {
+		t.Errorf("%q, %d orders", rows, w.countOrders())
+	}
+}
+
+func TestLinksStayWithTheirPeopleInALaterExport(t *testing.T) {
+	w := open(t, cluster{})
+	first, _ := w.importList(crewImport, "Order,Email\n1,ada@yard.example\n1,bo@yard.example\n2,cy@yard.exampel\n")
+	second, _ := w.importList(crewImport, "Order,Email\n1,new@yard.example\n1,bo@yard.example\n1,ada@yard.example\n2,cy@yard.example\n")
+	for before, after := range map[string]string{
+		"ada@yard.example": "ada@yard.example", "bo@yard.example": "bo@yard.example", "cy@yard.exampel": "cy@yard.example",
+	} {
+		if first[before][urlColumn] != second[after][urlColumn] {
+			t.Errorf("%q became %q", first[before], second[after])
+		}
+	}
+	if n := w.countOrders(); n != 4 || len(second) != 4 {
+		t.Errorf("%d orders: %q", n, second)
+	}
+}
+
+func TestCancelledOrderStaysCancelledUntilItsBuyerOrdersAgain(t *testing.T) {
+	t.Parallel() // the cancellation waits for a transaction
+	w := open(t, cluster{})
+	const paid = "Order,Email,Status\n1,ada@yard.example,paid\n"
+	w.importList(crewImport, paid)
+	w.want(200, nil, "POST", crewLinks+":cancel", `{"order_id":"1"}`)
+	if rows, notes := w.importList(crewImport, paid); rows["ada@yard.example"][3] != "cancelled" || !strings.Contains(notes, "was cancelled") {
+		t.Errorf("%q, %s", rows, notes)
+	}
+	rows, _ := w.importList(crewImport, "Order,Email,Status\n1,ada@yard.example,refunded\n9,ada@yard.example,paid\n")
+	if row := rows["ada@yard.example"]; row[1] != "'9" || row[3] != "open" {
+		t.Errorf("%q", row)
+	}
+}
+
+func TestErasingCoversTheAddressesThatAListBrought(t *testing.T) {
+	t.Parallel() // the claim waits for a transaction
+	w := open(t, cluster{})
+	const list = "Order,Name,Email,Quantity\n1,Ada,lovelace@yard.example,2\n"
+	w.importList(crewImport+"?every_item=true", list)
+	mentions := func() int { return bytes.Count(w.want(200, nil, "GET", crewLinks, "").Bytes, []byte("lovelace")) }
+	if n := mentions(); n != 2 {
+		t.Errorf("%d links have the address", n)
+	}
+	w.want(200, nil, "POST", "/v1/claims", w.link(`{"order_id":"1"}`).claimWith(ada))
+	w.want(200, nil, "DELETE", "/v1/events?wallet="+ada, "")
+	w.importList(crewImport+"?every_item=true", list)
+	if n := mentions(); n != 0 || w.countOrders() != 2 {
+		t.Errorf("%d mentions in %d orders after the erasure", n, w.countOrders())
+	}
+}
+
+func TestDryRunMakesNoLinkAndSaysThatPassesDoNotExpire(t *testing.T) {
+	w := open(t, cluster{})
+	list := "Email,Paid until\nada@yard.example," + time.Now().AddDate(0, 1, 0).Format(time.DateOnly)
+	if rows, notes := w.importList(crewImport+"?dry_run=true", list); len(rows)+w.countOrders() != 0 || !strings.Contains(notes, "never expire") {
+		t.Errorf("%q, %s", rows, notes)
+	}
+	w.want(400, nil, "POST", crewImport+"?renew=perhaps", list, "Content-Type", "text/csv")
+	w.want(400, nil, "POST", crewLinks, `{"order_id":"1","email":"a@yard.example\nBcc: b@yard.example"}`)
+}
+
+func TestPassIsRenewedByItsOrder(t *testing.T) {
+	t.Parallel() // the claim waits for a transaction
+	w := open(t, cluster{})
+	made := w.link(`{"order_id":"1042","email":"ada@yard.example"}`)
+	const byAddress = `{"order_id":"ada@yard.example","lasts_seconds":60}`
+	w.want(409, nil, "POST", crewPath+":renew", byAddress)
+	w.want(200, nil, "POST", "/v1/claims", made.claimWith(ada))
+	w.want(202, nil, "POST", crewPath+":renew", byAddress)
+	w.want(202, nil, "POST", crewPath+":renew", `{"order_id":"1042","lasts_seconds":60}`)
+	w.want(404, nil, "POST", crewPath+":renew", `{"order_id":"1043","lasts_seconds":60}`)
+	w.want(400, nil, "POST", crewPath+":renew", `{"order_id":"1042","token_id":"1"}`)
+}

@@ -1,0 +1,86 @@
+// The form for one claim link. If the order has had its link, it offers the next step.
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { call } from '../api';
+import { moment } from '../format';
+import { t } from '../lang';
+import { Copy, Fault } from '../ui/bits';
+import { useAct } from '../use';
+import { Field, submit } from './parts';
+import type { Schemas } from './pass';
+import { LinksWarning } from './payments';
+import { span } from './validity';
+
+type Link = Schemas['ClaimLink'];
+
+/** Whether an order can get a new pass. */
+export const isCancelled = (l: Link): boolean => ['cancelling', 'cancelled', 'kept'].includes(l.state);
+
+/** By how many seconds the pass of an order is renewed; 0 if it cannot be. `lasts` is the time of the collection. */
+export const renewalOf = (l: Link, lasts: number): number =>
+  l.state === 'claimed' && l.lasts_seconds ? lasts || l.lasts_seconds : 0;
+
+/** Renews the pass of an order, and returns the sentence that says so. */
+export async function renew(contract: string, l: Link, seconds: number): Promise<string> {
+  const body = { token_id: l.token_id, lasts_seconds: seconds };
+  const { expires_at } = await call<{ expires_at: string }>('POST', `/v1/passes/${contract}:renew`, body);
+  return t('The pass is being renewed until {when}.', { when: moment(expires_at) });
+}
+
+function sentenceFor(link: Link): string {
+  const who = link.email ?? link.order_id;
+  if (link.state === 'open') return t('Send this link to {who}. The studio sends no email.', { who });
+  if (isCancelled(link)) return t('The order of {who} was cancelled.', { who });
+  return t('{who} has used this order’s link. For a second pass, enter a new order number.', { who });
+}
+
+export function OneLink({ contract, lasts, made }: { contract: string; lasts: number; made: () => void }): JSX.Element {
+  const [order, setOrder] = useState('');
+  const [name, setName] = useState('');
+  const [email, setEmail] = useState('');
+  const [link, setLink] = useState<Link>();
+  const [renewed, setRenewed] = useState('');
+  const act = useAct();
+  const asksForEmail = order.trim() !== '' && !order.includes('@');
+  const make = async (body: object): Promise<void> => {
+    setLink(undefined);
+    setRenewed('');
+    setLink(await call<Link>('POST', `/v1/passes/${contract}/claim_links`, body));
+    setOrder('');
+    setName('');
+    setEmail('');
+    made();
+  };
+  const create = (): Promise<void> => make({ order_id: order, name, ...(asksForEmail && { email }) });
+  const step = (label: string, run: () => Promise<void>): JSX.Element => (
+    <p>
+      <button type="button" disabled={act.busy} onClick={() => void act.run(run)}>
+        {label}
+      </button>
+    </p>
+  );
+  const seconds = link && !renewed ? renewalOf(link, lasts) : 0;
+  return (
+    <form class="pass-form up2" onSubmit={submit(() => act.run(create))}>
+      <Field label={t('Email address or order number')} value={order} set={setOrder} required maxLength={200} />
+      <Field label={t('Name (optional)')} value={name} set={setName} maxLength={100} />
+      {asksForEmail && <Field label={t('Buyer’s email (optional)')} value={email} set={setEmail} maxLength={254} />}
+      <p>
+        <button type="submit" class="main" disabled={act.busy}>
+          {t('Create link')}
+        </button>
+      </p>
+      <Fault error={act.error} />
+      {link && (
+        <div role="status">
+          <p class="note">{renewed || sentenceFor(link)}</p>
+          {link.state === 'open' && <Copy text={link.url ?? ''} of={t('Claim link')} />}
+          {isCancelled(link) && step(t('Give a new pass'), () => make({ order_id: link.order_id, again: true }))}
+          {seconds > 0 &&
+            step(t('Renew by {span}', { span: span(seconds) }), () => renew(contract, link, seconds).then(setRenewed))}
+          <LinksWarning text={link.warning} />
+        </div>
+      )}
+    </form>
+  );
+}
