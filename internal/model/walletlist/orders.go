@@ -94,7 +94,7 @@ func IsEmail(text string) bool { return shop.IsEmail(text) }
 
 var (
 	// noValue is what spreadsheets and data tools write into a cell that has none.
-	noValue = regexp.MustCompile(`^(#[A-Z/0]+[!?]|#?(?i:n/a)|NaN|null|NULL)$`)
+	noValue = regexp.MustCompile(`^(#[A-Z/0]+[!?]|#?(?i:n/a)|NaN|null|NULL|-)$`)
 	// formatted is a whole number with separators or decimals.
 	formatted = regexp.MustCompile(`^(\d{1,3}([., ]\d{3})+|\d+[.,]0+)$`)
 	// rounded is a long number that a spreadsheet has shortened.
@@ -118,7 +118,9 @@ func ReadOrders(file []byte, o OrderOptions) (Orders, error) {
 	if err != nil {
 		return Orders{}, fault.Wrap(op, err)
 	}
-	out, err := selectOrders(list.entries(), o, notes)
+	entries := list.entries()
+	applyRefunds(entries)
+	out, err := selectOrders(entries, o, notes)
 	if err != nil {
 		return Orders{}, fault.Wrap(op, err)
 	}

@@ -157,6 +157,28 @@ func TestEveryRowOfAShopsExportGetsALinkOrAReason(t *testing.T) {
 	}
 }
 
+func TestOtherWaysToSayThatSomebodyHasNotPaid(t *testing.T) {
+	// Only Ada has paid in each list.
+	for name, list := range map[string]string{
+		"a refund in a row of its own": "Type,Order ID,Email,Total\nSale,1,ada@a.example,9\nRefund,1,ada@a.example,2\n" +
+			"Refund,2,bo@a.example,9\nSale,2,bo@a.example,9",
+		"a negative sum":    "Bestell-ID;E-Mail;Bruttobetrag\nA1;ada@a.example;1.049,00 €\nA2;bo@a.example;49,00\nA2;bo@a.example;-49,00",
+		"a second purchase": "Email,Status,Gross\nada@a.example,Completed,9\nada@a.example,Refunded,9\nada@a.example,Completed,-9",
+		"words without gaps": "EmailAddress,PaymentState,PaidThrough\nada@a.example,PartiallyRefunded,2027-03-01\n" +
+			"bo@a.example,ChargedBack,2027-03-01\ncy@a.example,Captured,2026-03-01",
+		"free readers":      "email,active_subscription,email_disabled\nada@a.example,true,true\nbo@a.example,false,false",
+		"an overdue period": "Email,Status,Current Period End\nada@a.example,canceled,2027-01-15\nbo@a.example,past_due,2027-01-15",
+		"an empty status":   "Email,Status\nada@a.example,paid\nbo@a.example,",
+		"a remark":          "Email,Notes\nada@a.example,\nbo@a.example,refunded",
+		"only a remark":     "Email,Notes\nada@a.example,lost password",
+	} {
+		got := readOrders(t, []byte(list), walletlist.OrderOptions{})
+		if len(got.Orders) != 1 || got.Orders[0].Email != "ada@a.example" {
+			t.Errorf("%s:%s", name, report(got))
+		}
+	}
+}
+
 func TestRowsKeepTheIDsThatRelease04GaveThem(t *testing.T) {
 	for file, want := range map[string]map[string][]string{
 		"gumroad.csv": {"518000103": {"518000104"}},
@@ -217,6 +239,15 @@ func TestPaidPeriodsAreReadInEveryUsualForm(t *testing.T) {
 		isRead := len(got.Notes) == 0 && got.Orders[0].PaidUntil.Format(time.RFC3339) == want
 		if !isRead && (len(got.Notes) != 1 || !strings.Contains(got.Notes[0].Reason, want)) {
 			t.Errorf("%s: %+v, %+v; want %s", dates, got.Orders, got.Notes, want)
+		}
+	}
+}
+
+func TestAmbiguousDateOfACancelledMemberIsSettledByOtherDatesOrNamed(t *testing.T) {
+	for joined, want := range map[string]string{"13/01/2026": "until 2027-02-01", "01/01/2026": "cannot be told apart"} {
+		list := "Email,Joined,Status,Paid until\nada@a.example," + joined + ",cancelled,01/02/2027"
+		if got := report(readOrders(t, []byte(list), walletlist.OrderOptions{})); !strings.Contains(got, want) {
+			t.Errorf("joined %s:%s", joined, got)
 		}
 	}
 }

@@ -15,6 +15,9 @@ import (
 // maxUnknownHeadings is how many rows above a list of mail addresses are taken for its title and headings.
 const maxUnknownHeadings = 3
 
+// noProduct stands for an empty cell among products, as for a newsletter's free readers.
+const noProduct = "(none)"
+
 // totals begins the last row of some exports.
 var totals = regexp.MustCompile(`(?i)^((grand )?totals?|summe|gesamt|合計|合计):?$`)
 
@@ -22,6 +25,7 @@ var totals = regexp.MustCompile(`(?i)^((grand )?totals?|summe|gesamt|合計|合�
 type entry struct {
 	Order
 	status  shop.Status
+	number  string // of its order, if the list has such a column
 	product string
 	items   int
 }
@@ -153,6 +157,10 @@ func (l *orderList) entryOf(r row) entry {
 		status:  l.sales.Status(r.cells, l.options.Now),
 		product: fmt.Sprintf("%.*s", MaxOrderID, Plain(r.cell(l.sales.Product))),
 		items:   l.sales.Items(r.cells),
+		number:  r.cell(l.at.number),
+	}
+	if l.sales.Product >= 0 {
+		e.product = cmp.Or(e.product, noProduct)
 	}
 	if l.at.id < 0 {
 		e.Order = personIn(r.cell(0))

@@ -47,7 +47,11 @@ func selectOrders(entries []entry, o OrderOptions, notes *textfile.Notes) (Order
 		counts := s.counts(e.status)
 		isNew := statuses.add(e.status.Label, counts)
 		if !counts {
-			notes.LeftOut(e.Line, e.Who(), masked(Plain(e.status.Quote)))
+			reason := e.status.Quote
+			if e.status.BadDate != "" { // it might have shown that the period is still paid for
+				reason += ", and " + e.status.BadDate
+			}
+			notes.LeftOut(e.Line, e.Who(), masked(Plain(reason)))
 			unpaid = append(unpaid, e.Order)
 			continue
 		}
@@ -63,6 +67,7 @@ func selectOrders(entries []entry, o OrderOptions, notes *textfile.Notes) (Order
 		notes.Notice(0, "", "the buyers of all these products get a link, unless you choose some: "+sold.String())
 	}
 	s.noteUnusedStatuses(statuses)
+	s.noteMissingEmails()
 	unpaid = slices.DeleteFunc(unpaid, func(u Order) bool {
 		_, hasAnother := s.byEmail[OrderKey(u.Email)]
 		_, hasAnotherItem := s.byID[OrderKey(u.ID)]
@@ -82,6 +87,15 @@ func (s *selection) noteUnusedStatuses(statuses tally) {
 	for _, asked := range slices.Concat(s.Include, s.Exclude) {
 		if _, occurs := statuses.index[strings.ToLower(labelOf(asked))]; !occurs {
 			s.notes.Notice(0, asked, "no row has this status")
+		}
+	}
+}
+
+// noteMissingEmails points out the buyers without an address in a list that has addresses.
+func (s *selection) noteMissingEmails() {
+	for _, o := range s.orders {
+		if o.Email == "" && len(s.byEmail) > 0 {
+			s.notes.Notice(o.Line, o.Who(), "no email address to send the link to")
 		}
 	}
 }

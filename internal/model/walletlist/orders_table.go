@@ -18,14 +18,16 @@ import (
 var (
 	orderHeading = heading(`order( ?(id|no|nr|number|#))?|bestell(ung|nummer|nr)|commande|pedido|注文番号|订单号`)
 	idHeading    = heading(`id`)
+	// otherOrderHeading groups the rows of an order, but gives no id: release 0.4 did not know it.
+	otherOrderHeading = heading(`order ?(ref(erence)?|name|code)|bestell ?id|(numéro de|n[úu]mero d[eo]) (commande|pedido)`)
 	// nameAndMail is a person as mail programs copy them.
 	nameAndMail = regexp.MustCompile(`^([^@]*?)"?\s*[<(\s]([^@\s<>(]+@[^@\s<>]+\.\pL+)[>)]?$`)
 	// orderNumber is what Shopify has in its column "Name".
 	orderNumber = regexp.MustCompile(`^#\S*\d\S*$|^[A-Z]{0,8}-?\d{3,}\S*$`)
-	buyer       = heading(`buyer|purchaser|student|attendee|subscriber|client|cliente|comprador|acheteur|kunde|käufer|from`)
+	buyer       = heading(`buyer|purchaser|student|attendee|subscriber|client|cliente|comprador|acheteur|kunde|käufer|user|from`)
 	// role is the part of a heading such as "First Name (Billing)" that says whose name it is.
 	role = regexp.MustCompile(`(?i)[\s_(-]*(billing|bill to|buyer|customer|purchaser|attendee|student|member|subscriber|` +
-		`user|contact|rechnung|käufer|kunden?)[\s_:)-]*`)
+		`supporter|patron|user|contact|rechnung|käufer|kunden?)[\s_:)-]*`)
 )
 
 // isOrderComment reports whether a line of a list of orders is a comment. "#1001" and "#EU1001" are orders.
@@ -74,8 +76,8 @@ func orderHeadings(rows []row, column string) int {
 		for _, cell := range r.cells {
 			asked := column != "" && notNumber != nil && sameHeading(cell, column)
 			namesOrders := orderHeading.MatchString(cell) || idHeading.MatchString(cell) || nameColumns([]string{cell}) != nil
-			// Words such as "Course" also occur in rows, so they only count above an address.
-			describesSales := i < firstEmail && len(r.cells) > 1 && shop.IsHeading(cell)
+			// Words such as "Course" also occur in rows, so they only count above an address, or in an export without rows.
+			describesSales := (i < firstEmail || (len(rows) == 1 && len(r.cells) > 2)) && len(r.cells) > 1 && shop.IsHeading(cell)
 			if asked || namesOrders || describesSales {
 				known++
 			}
@@ -115,7 +117,7 @@ func (t table) orderColumns(column string, product int) (out orderColumns, err e
 	if out.id < 0 {
 		out.asID = nameColumns(headings)
 	}
-	out.number = slices.IndexFunc(headings, orderHeading.MatchString)
+	out.number = slices.IndexFunc(headings, func(h string) bool { return orderHeading.MatchString(h) || otherOrderHeading.MatchString(h) })
 	people := make([]string, len(headings))
 	for at, h := range headings {
 		switch {

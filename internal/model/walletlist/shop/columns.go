@@ -12,42 +12,51 @@ import (
 	"unicode"
 )
 
-// sampleRows is how many rows decide what a column contains.
-const sampleRows = 1000
+const (
+	// sampleRows is how many rows decide what a column contains.
+	sampleRows = 1000
+	// maxDateColumns limits the columns of dates that are read, because each costs a pass over the table.
+	maxDateColumns = 8
+)
 
 // Headings are matched after words has normalized them.
 var (
 	emailHeading = regexp.MustCompile(`mail|courriel|correo|メール|邮箱`)
+	emailWord    = regexp.MustCompile(`\b(e ?)?mail(\b|add?ress)|courriel|correo|メール|邮箱`) // but not the name Ismail
 	// A gift goes to its recipient, and a ticket to its attendee.
 	recipientHeading = regexp.MustCompile(`giftee|recipient|attendee|teilnehmer`)
 	sellerHeading    = regexp.MustCompile(
 		`affiliate|seller|merchant|vendor|organi[sz]er|referr|receiver|coach|staff|^to\b|^empfänger|verkäufer`)
 
 	statusHeading = regexp.MustCompile(`status|statut|situa[cç]|ステータス|状態|状況|状态`)
+	// typeHeading marks a column that tells sales from refunds, in an export that has a row for each.
+	typeHeading = regexp.MustCompile(`^((transaction|event|order|record) )?(type|kind)$|typ$|^art$|^tipo$`)
 	// notPaymentHeading marks columns whose values look like statuses, but say nothing about the payment.
 	notPaymentHeading = regexp.MustCompile(`fulfil|shipping|shipment|deliver|versand|liefer|livraison|env[ií]o|配送|発送|` +
 		`marketing|newsletter|mail|sms|consent|\btax|\bvat\b|cvc|avs|\bzip\b|address|\bcard\b|check ?in|payout|kyc|risk|review`)
 
 	productHeadings = []*regexp.Regexp{ // the best first
-		regexp.MustCompile(`^(line ?)?(item|product|course|offer|plan|tier|membership|ticket|event|listing)( ?s)?` +
-			`( (name|title|type|level|tier|purchased))?$`),
+		regexp.MustCompile(`^(line ?)?(item|product|course|offer|plan|tier|membership|ticket|event|listing|package|bundle|pricing plan|subscription)( ?s)?` +
+			`( (name|title|type|level|tier|purchased|ordered|in cart))?$`),
 		regexp.MustCompile(`^((nom du|nombre del|nome do) )?(produkt|artikel|kurs|produit|article|producto|produto|` +
 			`prodotto|curso|tarif)(name|bezeichnung)?$|^(商品|产品)(名|名称)?$`),
 		regexp.MustCompile(`^(variant name|level|description|beschreibung)$`),
 	}
 	quantityHeading = regexp.MustCompile(
-		`\b(quantity|qty|menge|anzahl|stückzahl|cantidad|quantidade)\b|quantit[éà]|数量|^(seats|items sold|number of items)$`)
+		`\b(quantity|qty|menge|anzahl|stückzahl|cantidad|quantidade)\b|quantit[éà]|数量|^(seats|items sold|num(ber)? of items.*)$`)
 	totalHeading = regexp.MustCompile(
-		`^((order|grand) )?(total|amount|gross|(sale )?price|betrag|gesamt|summe|montant|importe)( (amount|paid|usd|eur))?$`)
+		`^((order|grand|gross|final|sale) )?(total|amount|gross|price|(brutto|gesamt)?betrag|brutto|gesamt|summe|montant|importe)` +
+			`( (amount|gross|paid|usd|eur))?$`)
 
 	paidUntilHeading = regexp.MustCompile(`\b(paid|valid|active|access) (until|through|thru|till|to)\b|expir(es|y|ation|e)\b|` +
 		`\b(period|subscription|membership|access) ends?\b|^ends? (date|at|on)\b|` +
 		`(bezahlt|gültig) bis|ablaufdatum|enddatum|jusqu|date de fin|(válido|pagado) hasta|vencimiento|válido até|有効期限|到期`)
-	nextChargeHeading = regexp.MustCompile(`^next (charge|payment|billing|renewal|bill)\b|^renews\b|^renewal date|^nächste (zahlung|abbuchung)`)
+	nextChargeHeading = regexp.MustCompile(`^next (charge|payment|billing|renewal|bill)\b|\brenews\b|^renewal date|^nächste (zahlung|abbuchung)`)
 	// otherExpiry marks dates that are not the end of what was paid for.
 	otherExpiry = regexp.MustCompile(`\b(card|trial|coupon|discount|link|download|event)\b`)
 
-	email = regexp.MustCompile(`^[^@\s<>]+@[^@\s<>]+\.\pL+$`)
+	camelCase = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
+	email     = regexp.MustCompile(`^[^@\s<>]+@[^@\s<>]+\.\pL+$`)
 )
 
 // IsEmail reports whether a text is an email address.
@@ -56,7 +65,7 @@ func IsEmail(text string) bool { return email.MatchString(text) }
 // words returns a text in lower case, with one space between its words and without punctuation.
 func words(text string) string {
 	isGap := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !unicode.IsMark(r) }
-	return strings.Join(strings.FieldsFunc(strings.ToLower(text), isGap), " ")
+	return strings.Join(strings.FieldsFunc(strings.ToLower(camelCase.ReplaceAllString(text, "$1 $2")), isGap), " ")
 }
 
 // IsHeading reports whether a cell is the heading of a column that this package reads.
@@ -66,7 +75,7 @@ func IsHeading(cell string) bool {
 	if strings.Contains(cell, "@") || strings.Count(h, " ") >= longest {
 		return false
 	}
-	known := slices.Concat(productHeadings, []*regexp.Regexp{emailHeading, statusHeading, quantityHeading, paidUntilHeading})
+	known := slices.Concat(productHeadings, []*regexp.Regexp{emailWord, statusHeading, quantityHeading, paidUntilHeading})
 	return slices.ContainsFunc(known, func(r *regexp.Regexp) bool { return r.MatchString(h) })
 }
 
@@ -94,6 +103,7 @@ type Table struct {
 	statuses   []int
 	flags      []flag
 	total      int
+	kind       int // of the transaction
 	disputeWon int
 	paidUntil  []dateColumn
 	nextCharge []dateColumn
@@ -104,7 +114,7 @@ type Table struct {
 
 // NewTable examines the headings of an export and the rows below them.
 func NewTable(headings Row, rows []Row) *Table {
-	t := &Table{Product: -1, disputeWon: -1, headings: headings, verdicts: map[string]Verdict{}}
+	t := &Table{Product: -1, kind: -1, disputeWon: -1, headings: headings, verdicts: map[string]Verdict{}}
 	t.sample = rows[:min(len(rows), sampleRows)]
 	for _, h := range headings {
 		t.plain = append(t.plain, words(h))
@@ -120,7 +130,7 @@ func NewTable(headings Row, rows []Row) *Table {
 	t.findFlags()
 	for at, h := range t.plain {
 		switch {
-		case otherExpiry.MatchString(h):
+		case otherExpiry.MatchString(h), len(t.paidUntil)+len(t.nextCharge) == maxDateColumns:
 		case paidUntilHeading.MatchString(h):
 			t.paidUntil = append(t.paidUntil, newDateColumn(at, rows))
 		case nextChargeHeading.MatchString(h):

@@ -21,26 +21,39 @@ var (
 	zonedTimes = []string{"15:04:05Z07:00", "15:04:05 Z07:00", "15:04:05 -0700", "15:04:05-0700", "15:04:05 UTC"}
 )
 
-// dateColumn is a column of dates, and what its rows reveal about the order of day and month.
+// dateColumn is a column of dates, and what the table reveals about the order of day and month.
 type dateColumn struct {
 	at                   int
 	dayFirst, monthFirst bool
 }
 
+// newDateColumn looks at the column's own dates, and at those of other columns if these leave the order open.
 func newDateColumn(at int, rows []Row) dateColumn {
 	c := dateColumn{at: at}
 	for _, r := range rows {
-		if m := yearLast.FindStringSubmatch(r.cell(at)); m != nil {
-			c.dayFirst = c.dayFirst || number(m[1]) > 12 || m[2] == "."
-			c.monthFirst = c.monthFirst || number(m[3]) > 12
+		c.learnFrom(r.cell(at))
+	}
+	if c.dayFirst || c.monthFirst {
+		return c
+	}
+	for _, r := range rows[:min(len(rows), sampleRows)] {
+		for _, cell := range r {
+			c.learnFrom(cell)
 		}
 	}
 	return c
 }
 
-// read returns the two readings of a row's date. They differ for one such as 01/02/2027, unless other rows show which
+func (c *dateColumn) learnFrom(cell string) {
+	if m := yearLast.FindStringSubmatch(cell); m != nil {
+		c.dayFirst = c.dayFirst || number(m[1]) > 12 || m[2] == "."
+		c.monthFirst = c.monthFirst || number(m[3]) > 12
+	}
+}
+
+// read returns the two readings of a row's date. They differ for one such as 01/02/2027, unless other dates show which
 // number is the day. A date without a time zone lasts until the end of that day in UTC.
-func (c dateColumn) read(r Row) (earliest, latest time.Time, ok bool) {
+func (c *dateColumn) read(r Row) (earliest, latest time.Time, ok bool) {
 	cell := r.cell(c.at)
 	m := yearLast.FindStringSubmatch(cell)
 	if m == nil {

@@ -13,7 +13,7 @@ var (
 	disputeHeading = regexp.MustCompile(`dispute|charge ?back`)
 	revokedHeading = regexp.MustCompile(`revoked|^(is )?free member$`)
 	cancelHeading  = regexp.MustCompile(`^(is |subscription |order )?(cancell?ed|cancell?ation|storniert|gekündigt)( (at|on|date|am))?( utc)?$`)
-	paidHeading    = regexp.MustCompile(`^(is |has )?(paid|active|bezahlt|aktiv|payé|pagado|pago)$`)
+	paidHeading    = regexp.MustCompile(`^(is |has )?(paid|active|bezahlt|aktiv|payé|pagado|pago)( (subscription|subscriber|member(ship)?))?$`)
 
 	fullHeading = regexp.MustCompile(`\bfull(y)?\b`)
 	wonHeading  = regexp.MustCompile(`\bwon\b`)

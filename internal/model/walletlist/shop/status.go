@@ -35,18 +35,19 @@ var vocabulary = []struct {
 		`partiellement rembours\pL+`, `rembours\pL+ partiellement`, `parcialmente reembolsad[oa]`, `reembolsad[oa] parcialmente`,
 		`(not|no|non) (refund(ed)?|disputed?)`, `(dispute )?won`, `cancell?ed reversal`, `一部返金\pL*`, `部分退款`), Paid},
 	{anyOf(`pending cancel(l?ation)?`, `non renewing`, `cancell?ing`), Paid}, // the period is still running
-	{anyOf(`refund\pL*`, `charge(d)? ?back`, `disputed?`, `lost`, `revers(ed|al)`, `returned`, `void(ed)?`, `fraud\pL*`,
+	{anyOf(`refund\pL*`, `charge(d)? ?back`, `disputed?`, `^lost$`, `revers(ed|al)`, `returned`, `void(ed)?`, `fraud\pL*`,
 		`revoked`, `failed`, `failure`, `declined`, `denied`, `rejected`, `blocked`, `unpaid`, `(not|partially) paid`,
 		`pending`, `awaiting( \pL+)? payment`, `on hold`, `incomplete`, `abandoned`, `draft`, `trash`, `deleted`, `requires \pL+`,
-		`uncaptured`, `not attending`, `waitlist(ed)?`, `free member`, `follower`,
-		`(rück|zurück)?erstatt\pL+`, `rückbuchung`, `rücklastschrift`, `zurückgezahlt`, `fehlgeschlagen`, `abgelehnt`, `unbezahlt`,
+		`uncaptured`, `not attending`, `waitlist(ed)?`, `invited`, `free member`, `follower`, `past ?due`, `overdue`,
+		`(rück|zurück)?erstatt\pL+`, `rückgabe`, `rückzahlung`, `rückbuchung`, `rücklastschrift`, `zurückgezahlt`, `fehlgeschlagen`, `abgelehnt`, `unbezahlt`,
 		`nicht bezahlt`, `ausstehend`, `offen`, `wartestellung`, `abgebrochen`,
 		`rembours\pL+`, `échou\pL+`, `refus[eé]e?`, `impayée?`, `non payée?`, `en attente`,
 		`reembols\pL+`, `devuelt[oa]`, `estornad[oa]`, `fallid[oa]`, `falhou`, `rechazad[oa]`, `recusad[oa]`, `pendi?ente`,
-		`no pagad[oa]`, `não pago`, `en espera`, `aguardando`, `rimborsat[oa]`, `fallit[oa]`, `in attesa`, `terugbetaald`,
+		`no pagad[oa]`, `não pago`, `en espera`, `aguardando`, `atrasad[oa]`,
+		`rimborsat[oa]`, `fallit[oa]`, `in attesa`, `terugbetaald`,
 		`\pL*(返金|未払|未入金|入金待|失敗|退款|未支付|未付款|待付款|失败)\pL*`), Unpaid},
 	{anyOf(`cancell?ed`, `former`, `expired`, `ended`, `inactive`, `not active`, `churned`, `lapsed`, `paused`, `suspended`,
-		`deactivated`, `terminated`, `past ?due`, `overdue`,
+		`deactivated`, `terminated`,
 		`storniert`, `gekündigt`, `abgelaufen`, `beendet`, `inaktiv`, `pausiert`, `ehemalig\pL*`,
 		`annul[eé]e?`, `résiliée?`, `expirée?`, `inactif`, `cancelad[oa]`, `anulad[oa]`, `caducad[oa]`, `expirad[oa]`, `vencid[oa]`,
 		`inac?tiv[oa]`, `annullat[oa]`, `scadut[oa]`, `geannuleerd`, `\pL*(キャンセル|解約|期限切れ|取消|过期)\pL*`), Ended},
@@ -85,8 +86,10 @@ func (t *Table) findStatuses() {
 			continue
 		}
 		statuses, filled := t.count(at, isStatus)
-		if statusHeading.MatchString(h) && filled > 0 || 2*statuses > filled {
+		if (statusHeading.MatchString(h) && filled > 0) || 2*statuses > filled {
 			t.statuses = append(t.statuses, at)
+		} else if typeHeading.MatchString(h) && t.kind < 0 {
+			t.kind = at
 		}
 	}
 	if len(t.statuses) > 0 && statusHeading.MatchString(t.plain[t.statuses[0]]) {
@@ -100,6 +103,8 @@ func (t *Table) findStatuses() {
 // notStatusHeading marks columns of free text, in which "Active" or "Lost" may be part of a name.
 var notStatusHeading = regexp.MustCompile(`name|\b(company|city|street|title|variants?|tags?|coupon|discount|utm|source)\b`)
 
+var refundKind = regexp.MustCompile(`(?i)refund|charge ?back|reversal|rückgabe|rückzahlung|erstattung|rembours|reembols|estorno`)
+
 // Status is what the shop says about the payment of a row.
 type Status struct {
 	// Label is the shop's word, or the heading of a column that has only yes and no. It is empty if the shop says nothing.
@@ -109,6 +114,10 @@ type Status struct {
 	Quote string
 	// PaidUntil is zero if the row has no such date, or if that has passed.
 	PaidUntil time.Time
+	// Reverses is set if the row is a refund of another row.
+	Reverses bool
+	// Amount is the sum that was paid or refunded; 0 if the row does not say.
+	Amount float64
 	// BadDate says why a date in the row was not read.
 	BadDate string
 }
@@ -137,10 +146,17 @@ func (t *Table) Status(r Row, now time.Time) Status {
 			worsen(t.headings[f.at], v, f.at)
 		}
 	}
-	if total, ok := amountOf(r.cell(t.total)); ok && total < 0 { // payment providers list a refund as a row of its own
-		worsen(statusRefund, Unpaid, t.total)
+	// Payment providers list a refund as a row of its own.
+	total, _ := amountOf(r.cell(t.total))
+	switch kind := r.cell(t.kind); {
+	case total < 0:
+		out = Status{Label: statusRefund, Verdict: Unpaid, Quote: t.quote(r, t.total), Reverses: true}
+	case refundKind.MatchString(kind):
+		out = Status{Label: kind, Verdict: Unpaid, Quote: t.quote(r, t.kind), Reverses: true}
 	}
-	return t.withPeriod(out, r, now)
+	out = t.withPeriod(out, r, now)
+	out.Amount = max(total, -total)
+	return out
 }
 
 // verdictOf remembers verdicts, because a long list has only a few statuses.
