@@ -67,10 +67,10 @@ func (c *Catalog) InCourseOrder(ctx context.Context, videos []Gated) ([]Placed, 
 // PassVideos describes the first model.MaxPassVideos of some videos, as far as they are published or announced.
 func (c *Catalog) PassVideos(ctx context.Context, videos []Placed) (model.PassVideos, error) {
 	out := model.PassVideos{More: len(videos) > model.MaxPassVideos}
-	places, gates := map[model.VideoID]model.CoursePlace{}, map[string]int{}
+	places, gates := map[model.VideoID]Placed{}, map[string]int{}
 	var wanted []match
 	for _, v := range videos[:min(len(videos), model.MaxPassVideos)] {
-		places[v.ID] = v.Course
+		places[v.ID] = v
 		wanted = append(wanted, match{id: v.ID})
 	}
 	for some := range slices.Chunk(wanted, MaxPage) {
@@ -82,11 +82,14 @@ func (c *Catalog) PassVideos(ctx context.Context, videos []Placed) (model.PassVi
 			if len(v.Gate) == 0 || (!v.Playable && !announced(v)) {
 				continue
 			}
+			if v.IsFree() { // a library has it for those whom its series admits
+				v.Gate = places[v.ID].Gate
+			}
 			if _, known := gates[string(v.Gate)]; !known {
 				gates[string(v.Gate)] = len(out.Gates)
 				out.Gates = append(out.Gates, v.Gate)
 			}
-			out.Videos = append(out.Videos, model.PassVideo{Episode: c.episode(ctx, v, gates[string(v.Gate)]), Course: places[v.ID]})
+			out.Videos = append(out.Videos, model.PassVideo{Episode: c.episode(ctx, v, gates[string(v.Gate)]), Course: places[v.ID].Course})
 		}
 	}
 	return out, nil

@@ -67,10 +67,13 @@ test('Gumroad’s export gives each paying buyer one link, with an address to se
   await see('Fully Refunded? is "1"');
   await see('The same buyer as line 4');
   await studio.review('import');
-  const emails = (await download()).map((row) => row[4].split('@')[0]);
+  const rows = await download();
+  const emails = rows.map((row) => row[4].split('@')[0]);
   // Hal has cancelled, and gets a link only until his last day.
   assert.deepEqual(emails.filter((e) => e !== 'hal'), ['ada', 'guest', 'bo', 'di', 'flo', 'friend']);
   await order('518000102').getByText('guest@a.example').waitFor();
+  await askFor('Guest@a.example');
+  assert.equal(await form.locator('.copy code').innerText(), rows[1][2], 'the address gets a second link');
 });
 
 test('Shopify’s orders have names, and a status can be let in', async () => {

@@ -82,3 +82,22 @@ test('the frame signs in through a pop-up, and plays after one press on a later 
   await browser.click('[data-action="play"]', 'Play');
   assert.equal((await plays(browser)).muted, false);
 });
+
+test('in the sandbox of WordPress, a gated video shows its address and a public one plays', async (t) => {
+  const browser = await openBrowser(t, demo);
+  const style = '<style nonce="blog">iframe{position:fixed;top:0;left:0;width:800px}</style>';
+  const open = async () => {
+    await browser.goto(pageOf(site, `${style}<iframe sandbox="allow-scripts" src="${edge}/embed/${demo.longFilm}"></iframe>`));
+    await browser.enter('iframe');
+  };
+  await open();
+  await browser.find('#address output');
+  await browser.enter(null);
+
+  const gate = command(demo, ['gate', 'show', demo.longFilm]);
+  t.after(() => command(demo, ['gate', 'set', demo.longFilm, '-'], gate));
+  command(demo, ['gate', 'set', demo.longFilm, '-'], '{"public":true}');
+  await open();
+  await browser.press('play');
+  await plays(browser);
+});

@@ -27,6 +27,17 @@ export async function renew(contract: string, l: Link, seconds: number): Promise
   return t('The pass is being renewed until {when}.', { when: moment(expires_at) });
 }
 
+/** The order that a typed text means. An email address stands for its buyer's order, which may have a shop's number. */
+async function orderOf(contract: string, typed: string): Promise<string> {
+  const address = typed.trim().toLowerCase();
+  if (!address.includes('@')) return typed;
+  const path = `/v1/passes/${contract}/claim_links?page_size=200&q=${encodeURIComponent(address)}`;
+  const { claim_links: found } = await call<Schemas['ListClaimLinksResponse']>('GET', path);
+  const theirs = found.filter((l) => l.email?.toLowerCase() === address);
+  const best = theirs.find((l) => l.state === 'claimed') ?? theirs.find((l) => !isCancelled(l)) ?? theirs[0];
+  return best?.order_id ?? typed;
+}
+
 function sentenceFor(link: Link): string {
   const who = link.email ?? link.order_id;
   if (link.state === 'open') return t('Send this link to {who}. The studio sends no email.', { who });
@@ -51,7 +62,8 @@ export function OneLink({ contract, lasts, made }: { contract: string; lasts: nu
     setEmail('');
     made();
   };
-  const create = (): Promise<void> => make({ order_id: order, name, ...(asksForEmail && { email }) });
+  const create = async (): Promise<void> =>
+    make({ order_id: await orderOf(contract, order), name, ...(asksForEmail && { email }) });
   const step = (label: string, run: () => Promise<void>): JSX.Element => (
     <p>
       <button type="button" disabled={act.busy} onClick={() => void act.run(run)}>
