@@ -2,6 +2,7 @@
 import Hls, { type ErrorData, type FragmentLoaderContext, type HlsConfig, type Loader, type LoaderContext } from 'hls.js';
 import { type Prefetched, withoutOtherEdges } from './prefetch';
 import { retryAfter } from '../api/api';
+import { attach } from './attach';
 import { AirPlay } from './airplay';
 import { Attempts } from './attempts';
 import { AudioTracks } from './audio';
@@ -232,7 +233,7 @@ export class Player {
     const playlist = av1 && !this.av1Failed && triesAV1() ? av1 : url;
     this.av1 = playlist !== url;
     hls.loadSource(playlist);
-    hls.attachMedia(this.video);
+    attach(hls, this.video);
     this.airPlay.offer(this.route(url));
     this.followSourceChanges(hls);
   }
