@@ -66,7 +66,12 @@ func conditionImplies(a, b model.Rule) bool {
 }
 
 // idsWithin is isSubset for token ids, of which nil means all.
-func idsWithin(some, all []string) bool { return all == nil || some != nil && isSubset(some, all) }
+func idsWithin(some, all []string) bool {
+	if all == nil {
+		return true
+	}
+	return some != nil && isSubset(some, all)
+}
 
 func isSubset[T comparable](some, all []T) bool {
 	has := make(map[T]bool, len(all))

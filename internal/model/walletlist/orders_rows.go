@@ -134,7 +134,8 @@ func (l *orderList) completed(r row) row {
 	}
 	own, _ := l.sales.Email(r.cells)
 	buyer, _ := l.sales.Email(first.cells)
-	if !isFurther || own != "" && !strings.EqualFold(own, buyer) {
+	isAnotherPerson := own != "" && !strings.EqualFold(own, buyer)
+	if !isFurther || isAnotherPerson {
 		return r
 	}
 	cells := make([]string, min(max(len(r.cells), len(first.cells)), 2*cellsPerWallet))
@@ -163,19 +164,7 @@ func (l *orderList) entryOf(r row) entry {
 		e.product = cmp.Or(e.product, noProduct)
 	}
 	if l.at.id < 0 {
-		e.Order = personIn(r.cell(0))
-		if len(l.at.asID) == 1 {
-			e.Order = personIn(r.cell(l.at.asID[0]))
-		} else if len(l.at.asID) > 1 {
-			e.Order = Order{ID: nameIn(r, l.at.asID)}
-		}
-		// Two people can have the same name. Release 0.4 knew fewer headings of addresses, and took the name as the id.
-		if email != "" && l.at.asID != nil && e.ID != "" {
-			e.OtherIDs = []string{e.ID}
-		}
-		if email != "" || l.at.asID == nil && l.sales.EmailColumn() >= 0 {
-			e.ID = email
-		}
+		e.Order = l.orderWithoutID(r, email)
 	}
 	if isGift {
 		name = "" // it is the giver's
@@ -186,6 +175,31 @@ func (l *orderList) entryOf(r row) entry {
 		e.Name = nameIn(row{cells: []string{e.Email}}, []int{0})
 	}
 	return e
+}
+
+// orderWithoutID identifies a row of a table that has no column of ids: by its email address, else by its name, else
+// by its first cell.
+func (l *orderList) orderWithoutID(r row, email string) Order {
+	var o Order
+	switch len(l.at.asID) {
+	case 0:
+		o = personIn(r.cell(0))
+	case 1:
+		o = personIn(r.cell(l.at.asID[0]))
+	default:
+		o = Order{ID: nameIn(r, l.at.asID)}
+	}
+	hasNames := l.at.asID != nil
+	switch {
+	case hasNames && email != "":
+		if o.ID != "" { // release 0.4 knew fewer headings of addresses, and took the name as the id
+			o.OtherIDs = []string{o.ID}
+		}
+		o.ID = email // two people can have the same name
+	case !hasNames && (email != "" || l.sales.EmailColumn() >= 0):
+		o.ID = email
+	}
+	return o
 }
 
 // refusal says why a row gives no order.

@@ -202,7 +202,7 @@ func productFilter(entries []entry, wanted []string) (func(product string) bool,
 		_, found := all.index[text]
 		isWholeName := found
 		for name := range all.index {
-			if name == text || !isWholeName && strings.Contains(name, text) {
+			if name == text || (!isWholeName && strings.Contains(name, text)) {
 				chosen[name], found = true, true
 			}
 		}

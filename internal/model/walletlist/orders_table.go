@@ -77,7 +77,8 @@ func orderHeadings(rows []row, column string) int {
 			asked := column != "" && notNumber != nil && sameHeading(cell, column)
 			namesOrders := orderHeading.MatchString(cell) || idHeading.MatchString(cell) || nameColumns([]string{cell}) != nil
 			// Words such as "Course" also occur in rows, so they only count above an address, or in an export without rows.
-			describesSales := (i < firstEmail || (len(rows) == 1 && len(r.cells) > 2)) && len(r.cells) > 1 && shop.IsHeading(cell)
+			isEmptyExport := len(rows) == 1 && len(r.cells) > 2
+			describesSales := (i < firstEmail || isEmptyExport) && len(r.cells) > 1 && shop.IsHeading(cell)
 			if asked || namesOrders || describesSales {
 				known++
 			}

@@ -57,7 +57,7 @@ type dialect struct {
 // isWalletComment reports whether a line of a list of wallets is a comment.
 func isWalletComment(line string) bool {
 	bare := strings.TrimLeft(line, " \"\u00a0")
-	return strings.HasPrefix(bare, "#") && !numbered.MatchString(line) || strings.HasPrefix(bare, "//")
+	return (strings.HasPrefix(bare, "#") && !numbered.MatchString(line)) || strings.HasPrefix(bare, "//")
 }
 
 // split returns the rows that are not empty.

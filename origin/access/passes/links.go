@@ -77,7 +77,8 @@ func (s *Service) Links(contract model.Address, by account.Maker, wanted ...NewO
 			o, known = s.newOrder(c, n.ID, o.Generation, used), false
 		}
 		changed := c.setTerms(&o, n, known)
-		if !known || o.Ended && c.passes[o.Number] == nil {
+		wasRevoked := o.Ended && c.passes[o.Number] == nil
+		if !known || wasRevoked {
 			o.Maker, o.Ended, o.Generation = by, false, o.Generation+1
 			changed = true
 			opened++

@@ -130,5 +130,5 @@ func (c *collection) compareOrders(a, b *order) int {
 // isCancelled reports whether an order is cancelled, or its pass is taken back.
 func (c *collection) isCancelled(o *order) bool {
 	p := c.passes[o.Number]
-	return o.Cancelled || p != nil && p.leaving()
+	return o.Cancelled || (p != nil && p.leaving())
 }

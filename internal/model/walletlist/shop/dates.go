@@ -64,16 +64,20 @@ func (c *dateColumn) read(r Row) (earliest, latest time.Time, ok bool) {
 	if year < 100 {
 		year += 2000
 	}
-	a, b := endOfDay(year, number(m[3]), number(m[1])), endOfDay(year, number(m[1]), number(m[3]))
+	dayFirst := endOfDay(year, number(m[3]), number(m[1]))
+	monthFirst := endOfDay(year, number(m[1]), number(m[3]))
+	orderIsKnown := c.dayFirst != c.monthFirst
 	switch {
-	case b.IsZero() || !a.IsZero() && c.dayFirst && !c.monthFirst:
-		b = a
-	case a.IsZero() || c.monthFirst && !c.dayFirst:
-		a = b
-	case a.After(b):
-		a, b = b, a
+	case monthFirst.IsZero():
+		return dayFirst, dayFirst, !dayFirst.IsZero()
+	case dayFirst.IsZero(), orderIsKnown && c.monthFirst:
+		return monthFirst, monthFirst, true
+	case orderIsKnown:
+		return dayFirst, dayFirst, true
+	case dayFirst.After(monthFirst):
+		return monthFirst, dayFirst, true
 	}
-	return a, b, !a.IsZero()
+	return dayFirst, monthFirst, true
 }
 
 // plainDate reads the forms that have only one reading. It returns the zero time for others.

@@ -59,7 +59,7 @@ func (t *Table) findFlags() {
 		switch {
 		case slices.Contains(t.statuses, at) || partHeading.MatchString(h) || at == t.Quantity:
 		case refundHeading.MatchString(h):
-			isSuperseded := hasFullRefunds || hasAmounts && !amountHeading.MatchString(h)
+			isSuperseded := hasFullRefunds || (hasAmounts && !amountHeading.MatchString(h))
 			if !isSuperseded || fullHeading.MatchString(h) {
 				t.flags = append(t.flags, flag{at, refundFlag})
 			}

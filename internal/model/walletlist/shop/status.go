@@ -199,7 +199,7 @@ func (t *Table) withPeriod(s Status, r Row, now time.Time) Status {
 	case !latest.After(now):
 	case !earliest.Equal(latest):
 		s.BadDate = quote + ", whose day and month cannot be told apart: write dates as 2027-01-31"
-	case s.Verdict == Ended: // who cancels a membership keeps what they have paid for
+	case s.Verdict == Ended: // a member who cancels keeps the period that is paid for
 		s = Status{Label: s.Label + ", but paid up", Verdict: Paid, Quote: s.Quote, PaidUntil: latest}
 	default:
 		s.PaidUntil = latest

@@ -113,8 +113,10 @@ function showCover(screen: Screen, facts: VideoFacts, poster: string, mayWatch: 
     shown.className = 'elsewhere';
     return;
   }
-  shown.append(make('button', { type: 'button', class: 'main', part: 'button main-button', 'data-action': 'play' }, mayWatch ? t('Play') : t('Sign in to watch')));
-  for (const about of ['pointerenter', 'focusin']) shown.addEventListener(about, () => void load().catch(() => undefined), { once: true }); // a failure is reported when the player starts
+  const label = mayWatch ? t('Play') : t('Sign in to watch');
+  shown.append(make('button', { type: 'button', class: 'main', part: 'button main-button', 'data-action': 'play' }, label));
+  const preload = (): void => void load().catch(() => undefined); // a failure is reported when the player starts
+  for (const about of ['pointerenter', 'focusin']) shown.addEventListener(about, preload, { once: true });
   shown.addEventListener('click', action, { once: true });
 }
 

@@ -25,7 +25,10 @@ export function SeriesPage({ id, part }: { id: string; part: string }): JSX.Elem
   if (!s && absent(series.error)) return <EmptyState sign="no" title={t('There is no such series')} buttons={<a class="button main" href={to('videos')}>{t('All videos')}</a>} />;
   if (!s) return series.error ? <Failed error={series.error} again={series.reload} /> : <Skeleton />;
   const change = (what: Partial<Series>): Promise<void> => call<Series>('PATCH', `/v1/series/${id}`, what).then(series.set);
-  if (part === 'gate') return <GatePage of={s.title} back={to('series', id)} gate={s.gate} warning={s.gate && <WholeSeries series={s} />} store={(gate) => change({ gate })} />;
+  if (part === 'gate') {
+    const warning = s.gate && <WholeSeries series={s} />;
+    return <GatePage of={s.title} back={to('series', id)} gate={s.gate} warning={warning} store={(gate) => change({ gate })} />;
+  }
   if (part === 'edit' && may) return <EditSeries series={s} change={change} />;
   return (
     <Library series={s}>

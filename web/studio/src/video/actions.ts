@@ -2,6 +2,9 @@ import { absent, call } from '../api';
 import type { Gate, Video } from '../types';
 import { cancel } from '../upload/uploads';
 
+type Editable = 'title' | 'description' | 'chapters' | 'listed' | 'series' | 'announce' | 'av1' | 'free';
+type Changes = Partial<Pick<Video, Editable>> & { publish_at?: string | null };
+
 /** Makes a video public, or will do so as soon as it is prepared. */
 export const publish = (id: string): Promise<Video> => call('POST', `/v1/videos/${id}:publish`, {});
 
@@ -12,7 +15,7 @@ export const unpublish = (id: string): Promise<Video> => call('POST', `/v1/video
 export const setGate = (id: string, gate: Gate): Promise<Gate> => call('PUT', `/v1/videos/${id}/gate`, gate);
 
 /** Changes what a video says about itself. */
-export const change = (id: string, what: Partial<Pick<Video, 'title' | 'description' | 'chapters' | 'listed' | 'series' | 'announce' | 'av1' | 'free'>> & { publish_at?: string | null }): Promise<Video> => call('PATCH', `/v1/videos/${id}`, what);
+export const change = (id: string, what: Changes): Promise<Video> => call('PATCH', `/v1/videos/${id}`, what);
 
 /** Deletes a video, with its upload from this tab. It may be deleted already. */
 export async function remove(id: string): Promise<void> {
