@@ -82,7 +82,8 @@ func TestOnlyAmountsThatLeaveAWalletAreAnnounced(t *testing.T) {
 	}
 }
 
-// holdHeadRequests makes the provider answer no request for the head, and returns when one is waiting.
+// holdHeadRequests makes the provider answer no request for the head, and returns when one is waiting and
+// new blocks will be announced.
 func holdHeadRequests(r *rig) (release func()) {
 	asked, answer := make(chan struct{}, 1), make(chan struct{})
 	for since := time.Now(); time.Since(since) <= r.watcher.View().Age; { // until the sync of the last block has ended
@@ -100,7 +101,16 @@ func holdHeadRequests(r *rig) (release func()) {
 	}
 	r.fake.mu.Unlock()
 	<-asked
+	for !r.fake.isFollowed() { // the watcher subscribes in the background
+		runtime.Gosched()
+	}
 	return func() { close(answer) }
+}
+
+func (f *fakeChain) isFollowed() bool {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return len(f.follower) > 0
 }
 
 func TestAnnouncedBlocksDoNotWaitForAHeadRequest(t *testing.T) {
@@ -139,5 +149,22 @@ func TestOvertakenHeadRequestDelaysNoLaterBlock(t *testing.T) {
 	r.fake.mine(move{pass, addr(10)}) // waits for ever if the watcher repeats its request instead
 	if c := next(t, r.watcher.Journal(), last+1); c.To != addr(10) {
 		t.Errorf("journal entry %+v", c)
+	}
+}
+
+// On a fast chain, blocks are often announced while a poll is under way.
+func TestBlocksAnnouncedDuringPollsDoNotRenewTheSubscription(t *testing.T) {
+	r, pass := expecting(t, addr(8), 0)
+	last := r.watcher.Journal().Last()
+	for i := range 12 {
+		release := holdHeadRequests(r)
+		r.fake.mine(move{pass, addr(9 + i)})
+		next(t, r.watcher.Journal(), last+uint64(i))
+		release()
+	}
+	r.fake.mu.Lock()
+	defer r.fake.mu.Unlock()
+	if r.fake.next != 1 {
+		t.Errorf("subscribed %d times, want once", r.fake.next)
 	}
 }

@@ -15,7 +15,8 @@ import (
 type headFeed struct {
 	cancel context.CancelFunc
 	done   sync.WaitGroup
-	silent atomic.Bool // true while there is no subscription
+	silent atomic.Bool   // true while there is no subscription
+	heads  atomic.Uint64 // how many it has announced
 }
 
 // subscribeHeads starts a feed. The caller must stop it.
@@ -34,6 +35,7 @@ func (d *headFeed) listen(ctx context.Context, n Node, w *Watcher) {
 		err := n.Follow(ctx, func(announced rpc.Header) {
 			d.silent.Store(false)
 			if !announced.Hash.IsZero() {
+				d.heads.Add(1)
 				w.announced.add(announced)
 			}
 			w.CheckHead()

@@ -107,7 +107,7 @@ func (w *Watcher) followHead(ctx context.Context, n Node) error {
 		case <-timer.C:
 			polled = true
 		}
-		before := w.state.Load().movedAt
+		before, announcedBefore := w.state.Load().movedAt, d.heads.Load()
 		wait, _ := w.state.Load().pace.intervals(w.chain)
 		if err := w.sync(rpc.WithPriority(ctx), n); err != nil {
 			if failures++; failures >= maxFailures || isGone(err) {
@@ -133,9 +133,11 @@ func (w *Watcher) followHead(ctx context.Context, n Node) error {
 			w.startLogRecheck(ctx, n)
 		}
 		moved := w.state.Load().movedAt
+		// On a fast chain, blocks are often announced while a poll is under way.
+		foundByPolling := polled && d.heads.Load() == announcedBefore
 		switch {
 		case moved.Equal(before):
-		case polled && d.live():
+		case foundByPolling && d.live():
 			missed++
 		default:
 			missed = 0
