@@ -128,7 +128,7 @@ dev-web: setup-demo web/node_modules/.installed ## the watch page and the studio
 TEST = $(GO) test -vet=off -parallel 8 $(if $(filter no,$(TIMED)),-p $(shell echo $$((2 * $$(nproc)))))
 
 # Packages with tests, except those that run whole clusters and have their own targets.
-CLUSTER_TESTS := /test/(e2e|release|interop/(monitoring|proxy|cdn)|faults/(apimodel|payments))
+CLUSTER_TESTS := /test/(e2e|release|interop/(monitoring|proxy|cdn)|faults/(apimodel|openingnight|payments))
 TESTED = $(GO) list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(PKGS) | grep -vE '$(CLUSTER_TESTS)'
 RACE ?= ./internal/storage/kv ./internal/process/lifecycle ./actors/... ./cluster/... ./edge/... ./origin/catalog ./origin/events/event ./origin/events/webhook
 
