@@ -35,6 +35,8 @@ async function studioOf(t) {
 
 /** Runs in the page: notes the codec that the decoder gets, and damages AV1 once `window.damage` is set. */
 function spy() {
+  // Chromium stops calling a codec smooth once it has dropped its frames, as it does on a busy machine.
+  navigator.mediaCapabilities.decodingInfo = async () => ({ supported: true, smooth: true, powerEfficient: false });
   const { addSourceBuffer } = MediaSource.prototype;
   MediaSource.prototype.addSourceBuffer = function (type) {
     const buffer = addSourceBuffer.call(this, type);
@@ -111,10 +113,14 @@ test('a decoding error falls back at the same place, and is remembered', async (
 });
 
 test('a phone that would drain its battery plays H.264', async (t) => {
-  const inSoftware = () => {
-    navigator.mediaCapabilities.decodingInfo = async () => ({ supported: true, smooth: true, powerEfficient: false });
+  await plays(await watching(t, undefined, looks.phone), 'avc1');
+});
+
+test('a device that would drop frames plays H.264', async (t) => {
+  const tooSlow = () => {
+    navigator.mediaCapabilities.decodingInfo = async () => ({ supported: true, smooth: false, powerEfficient: false });
   };
-  await plays(await watching(t, (page) => page.addInitScript(inSoftware), looks.phone), 'avc1');
+  await plays(await watching(t, (page) => page.addInitScript(tooSlow)), 'avc1');
 });
 
 test('an edge without the playlist costs AV1 only for this visit', async (t) => {

@@ -35,6 +35,7 @@ async function announce(studio, site) {
   await page.getByLabel('Also encode in AV1').click();
   await page.getByText('All changes saved').waitFor();
   await page.getByLabel('Your site’s address').fill(site.url);
+  await page.getByLabel('For all my videos').uncheck(); // other test files share the demo
   await studio.press('Allow');
   await page.getByText('may show this video.').waitFor();
   await picture(page, 'announced');
