@@ -24,13 +24,14 @@ func (c *Client) Follow(ctx context.Context, ring func(announced Header)) error 
 	if err != nil {
 		return fault.As(op, fault.Unavailable, c.provider.HideSecrets(err))
 	}
+	// Closing the socket ends the subscription. Unsubscribe would wait 10 s for a provider that has died, and the
+	// watcher would turn to the next one that much later.
 	defer ws.Close()
 	heads := make(chan json.RawMessage, 16)
 	sub, err := ws.EthSubscribe(dialCtx, heads, "newHeads")
 	if err != nil {
 		return fault.As(op, fault.Unavailable, c.provider.HideSecrets(err))
 	}
-	defer sub.Unsubscribe()
 	ring(Header{}) // heads before the subscription
 	for {
 		select {
