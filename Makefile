@@ -41,7 +41,7 @@ test: setup build web/node_modules/.installed ## all packages, web, contracts, t
 	@$(MAKE) $(IN_PAIRS) test-main test-web test-contracts test-browser-main test-chaos-short test-reorg-short test-api-model test-payments-short
 	@echo "all tests passed"
 
-test-all: setup check-generated build lint test-units test-unit test-race test-web test-contracts test-tus test-proxy test-cdn test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-payments test-api-model test-browser test-browsers ## every suite that a release must pass, with time limits; needs an idle machine
+test-all: setup check-generated build lint test-units test-unit test-race test-web test-contracts test-tus test-proxy test-cdn test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-payments test-api-model test-browser test-browsers test-opening-night ## every suite that a release must pass, with time limits; needs an idle machine
 	@echo "all tests passed"
 
 .PHONY: setup
@@ -423,6 +423,11 @@ test-payments: setup build ## passes on a chain with blocks, fees and faulty pro
 test-payments-short: build ## the same with one random run of 40 requests
 	contracts/install.sh
 	$(PAYMENTS) -requests 40
+
+.PHONY: test-opening-night
+test-opening-night: setup build web/node_modules/.installed ## a ticketed show for 300 buyers and three browsers, which loses a provider, an edge and its encoder; 5 minutes
+	contracts/install.sh
+	test/faults/openingnight/run.sh $(FLAGS)
 
 .PHONY: test-chains
 test-chains: ## chain tests on the embedded geth, with and without Amsterdam, and on anvil, then ten chains at once

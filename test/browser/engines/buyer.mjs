@@ -11,7 +11,9 @@ const { openBrowser } = await import('./launch.mjs');
 
 const hasPasskeys = site.engine !== 'webkit';
 const cleanups = [];
-const browser = await openBrowser({ after: (end) => cleanups.push(end) }, site);
+// Real viewers have machines of their own. Here they paint in software, on the processors of the servers.
+const browser = await openBrowser({ after: (end) => cleanups.push(end) }, site, { lowPriority: true });
+await browser.resize(520, 640);
 
 /** Runs in the page: a wallet that leaves each message in `window.toSign`. */
 function installWallet(_, address, chainId) {
@@ -38,8 +40,8 @@ async function signInWithWallet() {
 
 /** Runs in the page: reads the number in the picture (picture_test.go), and notes when it stands still. */
 function watchScreen({ root, video }) {
-  const [bars, frameBits, shortestGap] = [16, 14, 300];
-  const seen = { frame: { act: 0, number: 0 }, gaps: [], states: [], edge: '' };
+  const [bars, frameBits, shortestGap] = [16, 14, 500];
+  const seen = { frame: { act: 0, number: 0 }, gaps: [], states: [], edge: '', events: [] };
   window.seen = seen;
   const canvas = Object.assign(document.createElement('canvas'), { width: 4 * bars, height: 4 });
   const context = canvas.getContext('2d', { willReadFrequently: true });
@@ -57,7 +59,10 @@ function watchScreen({ root, video }) {
     if (movedAt && now - movedAt > shortestGap) seen.gaps.push({ from: movedAt, to: now });
     movedAt = now;
     seen.frame = frame;
-  }, 100);
+  }, 200);
+
+  const note = (what) => seen.events.push(`${new Date().toISOString().slice(11, 21)} ${what} at ${video.currentTime.toFixed(2)}`);
+  for (const name of ['emptied', 'ended', 'error', 'pause', 'playing', 'seeking', 'waiting']) video.addEventListener(name, () => note(name));
 
   const player = root.querySelector('#frame');
   new MutationObserver(() => {
@@ -67,6 +72,12 @@ function watchScreen({ root, video }) {
     const part = list.getEntries().findLast((request) => request.name.includes('/part-'));
     if (part) seen.edge = new URL(part.name).origin;
   }).observe({ type: 'resource' });
+}
+
+/** Explains a failure with the last events of the video element. */
+async function describe(failure) {
+  const events = await browser.run(() => window.seen?.events.slice(-20) ?? []).catch(() => []);
+  return [`${site.engine}: ${failure.message}`, ...events].join('\n');
 }
 
 const screen = () => browser.run(({ video }) => ({ ...window.seen, muted: video.muted }));
@@ -98,7 +109,7 @@ const verbs = {
 
   async play({ act }) {
     const from = await browser.until(`act ${act}`, (_, wanted) => window.seen.frame.act === wanted && window.seen.frame, act);
-    await browser.until('a second of the show', (_, { number }) => window.seen.frame.number > number + 30, from);
+    await browser.until('a second of the show', (_, { number }) => window.seen.frame.number > number + 12, from);
     return screen();
   },
 
@@ -112,7 +123,7 @@ const verbs = {
 
 for await (const line of createInterface({ input: process.stdin })) {
   const command = JSON.parse(line);
-  const answer = await verbs[command.do](command).catch((e) => ({ error: `${site.engine}: ${e.message}` }));
+  const answer = await verbs[command.do](command).catch(async (e) => ({ error: await describe(e) }));
   process.stdout.write(`${JSON.stringify(answer)}\n`);
 }
 for (const end of cleanups) await end();

@@ -2,9 +2,9 @@
 // pop-ups, so those are set back here.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { executablePath, launch } from '../chromium.mjs';
 import { cookieFlag, siteRule } from '../customersite.mjs';
@@ -73,11 +73,19 @@ const engines = {
   },
 };
 
+/** Linux may share the processors among sessions first (sched(7)), and each driver leads a session of its own. */
+function lowerPriority(pid) {
+  const nice = 10;
+  setPriority(pid, nice);
+  const group = `/proc/${pid}/autogroup`;
+  if (existsSync(group)) writeFileSync(group, String(nice));
+}
+
 /**
  * Opens a browser that ends with the test. With `mobile`, its requests to the edges pass through `browser.network`, and
- * Firefox cannot use HTTP/3.
+ * Firefox cannot use HTTP/3. With `lowPriority`, it gets only the processor time that the servers leave.
  */
-export async function openBrowser(t, demo, { mobile = false } = {}) {
+export async function openBrowser(t, demo, { mobile = false, lowPriority = false } = {}) {
   const home = await mkdtemp(join(tmpdir(), `streamgate-${engine}-`));
   const { base, release } = await reservePorts();
   const network = await Network.start();
@@ -86,6 +94,7 @@ export async function openBrowser(t, demo, { mobile = false } = {}) {
     const all = { ...process.env, HOME: home, XDG_RUNTIME_DIR: home, TMPDIR: home, ...env };
     const child = spawn(program, args.map(String), { env: all, detached: true, stdio: ['ignore', stdout, 'ignore'] });
     processes.push(child);
+    if (lowPriority) lowerPriority(child.pid);
     return child;
   };
   /** Signals the drivers and all that they have started. */

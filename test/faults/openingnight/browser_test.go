@@ -22,6 +22,7 @@ type screen struct {
 	Gaps  []struct{ From, To int64 } // in ms since 1970
 	// States are those of the player since the start of the show.
 	States []string
+	Events []string // of the video element
 	Muted  bool
 	Edge   string // of the latest part
 }

@@ -34,10 +34,13 @@ type buyer struct {
 	order   order
 	account harness.Signer
 	origin  string
-	shop    viewer.Client // HTTP/2, for the origin
-	client  viewer.Client // HTTP/3, for the edges
-	video   string
-	login   string
+	shop    viewer.Client // for the origin
+	client  viewer.Client // for the edges
+	// lowLatency viewers request parts over HTTP/3, as the watch page does. The others request whole segments over
+	// HTTP/2, as other players do: two cores cannot serve and simulate 300 of the first kind beside three browsers.
+	lowLatency bool
+	video      string
+	login      string
 
 	mu   sync.Mutex // guards seen
 	seen experience
@@ -58,11 +61,13 @@ type experience struct {
 }
 
 func (v *venue) newBuyer(o order, n int) *buyer {
-	quicTransport := &http3.Transport{TLSClientConfig: v.TLS(), QUICConfig: &quic.Config{KeepAlivePeriod: keepAlive}}
-	b := &buyer{order: o, account: harness.NewPasskey(), origin: v.Origin, shop: v.NewViewer()}
-	b.client = viewer.Client{HTTP: &http.Client{Transport: quicTransport}, ChainID: v.ChainID}
+	b := &buyer{order: o, account: harness.NewPasskey(), origin: v.Origin, client: v.NewViewer(), lowLatency: n%10 == 0}
+	b.shop = v.NewViewer()
 	b.seen.watched = map[string]time.Duration{}
-	v.t.Cleanup(func() { _ = quicTransport.Close() }) // nothing depends on it
+	if b.lowLatency {
+		b.client.HTTP.Transport = &http3.Transport{TLSClientConfig: v.TLS(), QUICConfig: &quic.Config{KeepAlivePeriod: keepAlive}}
+	}
+	v.t.Cleanup(b.client.HTTP.CloseIdleConnections)
 	hasWallet := n%3 == 0
 	if hasWallet {
 		wallet, err := viewer.NewWallet(o.ID)
@@ -73,6 +78,14 @@ func (v *venue) newBuyer(o order, n int) *buyer {
 		}}
 	}
 	return b
+}
+
+// kind names what the viewer requests.
+func (b *buyer) kind() string {
+	if b.lowLatency {
+		return "parts"
+	}
+	return "segments"
 }
 
 func (b *buyer) note(change func(*experience)) {

@@ -44,9 +44,9 @@ func (n *night) checkShutOut(b *buyer) {
 
 // checkAudience checks that all but the refunded buyer have seen the last picture, and were never stopped.
 func (n *night) checkAudience(screens map[string]screen) {
-	lastPart := 0
+	last := map[string]int{} // part or segment
 	for _, b := range n.simulated {
-		lastPart = max(lastPart, b.now().newest.ID)
+		last[b.kind()] = max(last[b.kind()], b.now().newest.ID)
 	}
 	for _, b := range n.simulated {
 		seen := b.now()
@@ -56,8 +56,8 @@ func (n *night) checkAudience(screens map[string]screen) {
 		case b == n.refunded:
 		case !seen.revokedAt.IsZero(), seen.suspended:
 			n.t.Errorf("%s was stopped: revoked at %v, suspended: %t", b.order.ID, seen.revokedAt, seen.suspended)
-		case seen.newest.ID != lastPart:
-			n.t.Errorf("%s has seen the show until part %d of %d", b.order.ID, seen.newest.ID, lastPart)
+		case seen.newest.ID != last[b.kind()]:
+			n.t.Errorf("%s has seen the show until %s, and others until %d", b.order.ID, seen.newest.Path, last[b.kind()])
 		}
 	}
 	for engine, s := range screens {

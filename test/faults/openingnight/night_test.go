@@ -8,6 +8,7 @@ import (
 	"math"
 	"net/http"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -250,6 +251,8 @@ func (n *night) end() map[string]screen {
 		var err error
 		screens[b.engine], err = b.finish()
 		n.must(err)
+		events := strings.Join(screens[b.engine].Events, "\n")
+		n.must(os.WriteFile(filepath.Join(n.Logs, b.engine+".log"), []byte(events+"\n"), 0o644))
 	}
 	n.await("all have seen the end", func() error {
 		for _, b := range n.simulated {

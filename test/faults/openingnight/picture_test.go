@@ -34,10 +34,11 @@ type act struct {
 	settings      string // of the encoder
 }
 
+// The frame rates are low, because the browsers paint in software.
 var (
-	soundCheck = act{1, 256, 144, 25, "-g 50 -ar 48000 -ac 2"}
-	firstAct   = act{2, 320, 180, 25, "-g 50 -ar 48000 -ac 2"}
-	secondAct  = act{3, 384, 216, 30, "-g 30 -ar 44100 -ac 1 -preset veryfast -profile:v high"}
+	soundCheck = act{1, 256, 144, 10, "-g 20 -ar 48000 -ac 2"}
+	firstAct   = act{2, 320, 180, 10, "-g 20 -ar 48000 -ac 2"}
+	secondAct  = act{3, 384, 216, 12, "-g 24 -ar 44100 -ac 1 -preset veryfast -profile:v high"}
 )
 
 // encoder is an ffmpeg that sends an act.
@@ -51,7 +52,7 @@ func (v *venue) startEncoder(url string, a act) encoder {
 		"scale=%d:%d:flags=neighbor,format=yuv420p[number]", bars, a.rate, a.number<<frameBits, a.width, a.height/2)
 	scene := fmt.Sprintf("testsrc2=size=%dx%d:rate=%d[scene]", a.width, a.height/2, a.rate)
 	options := []string{"-progress", "pipe:1", "-f", "lavfi", "-i", number + ";" + scene + ";[number][scene]vstack[out0];sine[out1]"}
-	options = append(options, strings.Fields("-c:v libx264 -preset ultrafast -tune zerolatency -b:v 200k -c:a aac -b:a 48k "+a.settings)...)
+	options = append(options, strings.Fields("-c:v libx264 -preset ultrafast -tune zerolatency -b:v 200k -c:a aac -aac_coder fast -b:a 48k "+a.settings)...)
 	process, err := harness.StartEncoder(filepath.Join(v.Logs, fmt.Sprint("encoder-", a.number, ".log")), url, options...)
 	v.must(err)
 	v.t.Cleanup(process.Kill)

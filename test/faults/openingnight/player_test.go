@@ -5,11 +5,14 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net"
 	"net/http"
 	"strconv"
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/quic-go/quic-go/http3"
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/harness/viewer"
@@ -20,10 +23,12 @@ const (
 	answerWithin = 4 * time.Second
 	// heldFor is longer than an edge holds a request for a show that has not started.
 	heldFor = 25 * time.Second
+	// segmentLength is the interval of the key frames.
+	segmentLength = 2 * time.Second
 	// retryPause follows a refusal that will pass.
 	retryPause = 500 * time.Millisecond
 	// shortestGap is the shortest pause in a picture that is recorded.
-	shortestGap = 300 * time.Millisecond
+	shortestGap = 500 * time.Millisecond
 )
 
 var errRevoked = errors.New("the session is revoked")
@@ -36,12 +41,13 @@ func (g gap) length() time.Duration { return g.to.Sub(g.from) }
 // player is the playback of a simulated viewer.
 type player struct {
 	*buyer
-	edge    string // in use
-	session viewer.Session
-	head    viewer.Head
-	init    string
-	keyPath string
-	key     []byte
+	edge     string // in use
+	session  viewer.Session
+	head     viewer.Head
+	listedAt time.Time
+	init     string
+	keyPath  string
+	key      []byte
 	// playsUntil is when the buffer runs out. It is zero before the first part.
 	playsUntil time.Time
 }
@@ -59,7 +65,7 @@ func (b *buyer) watch(ctx context.Context, session viewer.Session) error {
 		switch {
 		case err == nil, errors.Is(err, errRevoked):
 			return nil
-		case ctx.Err() != nil, !errors.Is(err, context.DeadlineExceeded):
+		case ctx.Err() != nil, !isTimeout(err):
 			return fmt.Errorf("watching at %s: %w", p.edge, err)
 		}
 	}
@@ -78,13 +84,24 @@ func (p *player) playAtEdge(ctx context.Context) error {
 			p.note(func(e *experience) { e.sawEnd = true })
 			return p.client.Close(ctx, p.session)
 		}
-		if viewer.Status(err) != 0 {
+		if viewer.Status(err) != 0 || wasCut(err) {
 			err = p.recoverFrom(ctx, err)
 		}
 		if err != nil {
 			return err
 		}
 	}
+}
+
+func isTimeout(err error) bool {
+	failure, ok := errors.AsType[net.Error](err)
+	return ok && failure.Timeout()
+}
+
+// wasCut reports whether the edge has aborted a response, as it does when a session is revoked or suspended.
+func wasCut(err error) bool {
+	_, aborted := errors.AsType[*http3.Error](err)
+	return aborted
 }
 
 // followEvents reads the session's events, until the player leaves the edge.
@@ -124,22 +141,24 @@ func (p *player) recoverFrom(ctx context.Context, refusal error) error {
 	switch {
 	case info.State == model.RevokedState:
 		return errRevoked
-	case status == http.StatusServiceUnavailable, status == http.StatusNotFound: // a part is late, or too old by now
+	case wasCut(refusal), status == http.StatusServiceUnavailable, status == http.StatusNotFound: // a part is late, or too old by now
 		return pause(ctx, retryPause)
 	}
 	return refusal
 }
 
-// advance waits for the next playlist, and plays its new parts.
+// advance waits for the next playlist, and plays what is new in it.
 func (p *player) advance(ctx context.Context) (ended bool, err error) {
 	if p.playsUntil.IsZero() {
 		if _, err := p.fetch(ctx, viewer.Master, heldFor); err != nil {
 			return false, err
 		}
 	}
-	listing, cancel := context.WithTimeout(ctx, answerWithin)
-	defer cancel()
-	list, err := p.client.List(listing, p.session, p.head)
+	read := p.listSegments
+	if p.lowLatency {
+		read = p.listParts
+	}
+	list, err := read(ctx)
 	if err != nil {
 		return false, err
 	}
@@ -154,6 +173,31 @@ func (p *player) advance(ctx context.Context) (ended bool, err error) {
 	}
 	p.head = list.Head
 	return list.Ended, nil
+}
+
+func (p *player) listParts(ctx context.Context) (viewer.Listing, error) {
+	ctx, cancel := context.WithTimeout(ctx, answerWithin)
+	defer cancel()
+	return p.client.List(ctx, p.session, p.head)
+}
+
+// listSegments reads the playlist of other players when it is due, and returns its segments as parts.
+func (p *player) listSegments(ctx context.Context) (list viewer.Listing, err error) {
+	const file = "source/live.m3u8"
+	if err := pause(ctx, time.Until(p.listedAt.Add(segmentLength))); err != nil {
+		return list, err
+	}
+	p.listedAt = time.Now()
+	text, err := p.fetch(ctx, file, answerWithin)
+	if err != nil {
+		return list, err
+	}
+	playlist, err := viewer.ParsePlaylist(file, text)
+	for _, segment := range playlist.Segments {
+		list.Parts = append(list.Parts, viewer.Part{Segment: segment, ID: segment.Number})
+	}
+	list.Ended = strings.Contains(string(text), "#EXT-X-ENDLIST")
+	return list, err
 }
 
 // play fetches and decrypts a part, unless it has been played.
@@ -187,7 +231,7 @@ func (p *player) play(ctx context.Context, part viewer.Part) (err error) {
 
 // buffer notes a part, and the gap if the buffer had run out before it came.
 func (p *player) buffer(part viewer.Part) {
-	const longestBuffer = 5 * time.Second // the watch page skips what is further behind
+	const longestBuffer = 3 * segmentLength // players skip what is further behind
 	now := time.Now()
 	stood := gap{p.playsUntil, now}
 	p.note(func(e *experience) {
@@ -198,6 +242,9 @@ func (p *player) buffer(part viewer.Part) {
 		e.watched[p.edge] += part.Duration
 	})
 	buffered := max(0, p.playsUntil.Sub(now)) + part.Duration
+	if p.playsUntil.IsZero() {
+		buffered *= 2 // players start with a reserve
+	}
 	p.playsUntil = now.Add(min(buffered, longestBuffer))
 }
 

@@ -19,11 +19,11 @@ const (
 // report prints how long buyers waited for their pass, and the longest gaps in their pictures.
 func (n *night) report(screens map[string]screen) {
 	var waits []time.Duration
-	viewers, gaps := []string{"simulated"}, map[string][]gap{}
+	viewers, gaps := []string{"parts", "segments"}, map[string][]gap{}
 	for _, b := range n.simulated {
 		seen := b.now()
 		waits = append(waits, seen.passWait)
-		gaps["simulated"] = append(gaps["simulated"], seen.gaps...)
+		gaps[b.kind()] = append(gaps[b.kind()], seen.gaps...)
 	}
 	for _, b := range n.browsers {
 		waits = append(waits, b.passWait)

@@ -134,8 +134,19 @@ func (v *venue) sponsorPasses() {
 	v.must(os.WriteFile(claims.KeyFile, []byte(hex.EncodeToString(crypto.FromECDSA(key))), 0o600))
 }
 
-// loseProvider makes the first provider accept requests and never answer, which takes longest to notice.
-func (v *venue) loseProvider() { v.providers[0].Set(rpctest.Fault{Frozen: true}) }
+// loseProvider makes the watcher's provider accept requests and never answer, which takes longest to notice.
+func (v *venue) loseProvider() {
+	var inUse int
+	v.eventually("the watcher is subscribed at one provider", func(context.Context) error {
+		first, second := v.providers[0].Sockets(), v.providers[1].Sockets()
+		if (first > 0) == (second > 0) {
+			return fmt.Errorf("they have %d and %d sockets", first, second)
+		}
+		inUse = min(second, 1)
+		return nil
+	})
+	v.providers[inUse].Set(rpctest.Fault{Frozen: true})
+}
 
 // loseEdge makes an edge vanish like a machine without power: it answers nothing, and closes no connection.
 func (v *venue) loseEdge(edge *harness.Node) {

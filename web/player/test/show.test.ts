@@ -103,3 +103,37 @@ test.each([
   vi.advanceTimersByTime(5_000);
   expect(stuck).toHaveBeenCalledTimes(times);
 });
+
+test('a browser that has the media and stands still starts again at the live edge, each time later', () => {
+  const { read, stuck } = watching(0);
+  const wait = (ms: number) => {
+    vi.advanceTimersByTime(ms);
+    read('# run=0 interrupted=false');
+    vi.advanceTimersByTime(1);
+    return stuck.mock.calls.flat();
+  };
+  expect(wait(0)).toEqual([]);
+  expect(wait(3_000)).toEqual([]);
+  expect(wait(1_000)).toEqual([99]);
+  expect(wait(3_000)).toEqual([99]);
+  expect(wait(1_000)).toEqual([99, 99]);
+});
+
+test('a stall for lack of media, and slow progress, restart nothing', () => {
+  const [starved, slow] = [watching(0, 91), watching(0)];
+  for (let second = 0; second < 20; second++) {
+    slow.video.currentTime += 0.1;
+    for (const { read } of [starved, slow]) read('# run=0 interrupted=false');
+    vi.advanceTimersByTime(1_000);
+  }
+  expect([starved.stuck.mock.calls, slow.stuck.mock.calls]).toEqual([[], []]);
+});
+
+test('a stall casts doubt on the edge only while the show goes on', () => {
+  const { show, read } = watching(0);
+  expect(show.expectsMedia).toBe(true);
+  read('# run=0 interrupted=true');
+  expect(show.expectsMedia).toBe(false);
+  read('#EXT-X-ENDLIST');
+  expect(show.expectsMedia).toBe(false);
+});

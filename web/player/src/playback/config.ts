@@ -33,3 +33,8 @@ export const config: Partial<HlsConfig> = {
     default: { maxTimeToFirstByteMs: 50_000, maxLoadTimeMs: 55_000, timeoutRetry: null, errorRetry: null },
   },
 };
+
+/** Tells the edge how fast the viewer plays, so that keys are due in time. */
+export function withSpeed(url: string, speed: number): string {
+  return speed > 1 && /\/key\/\d+$/.test(url) ? `${url}?speed=${speed}` : url;
+}

@@ -9,7 +9,7 @@ import { AudioTracks } from './audio';
 import { Autoplay } from './autoplay';
 import { avoidAV1, decodesWell, triesAV1 } from './av1';
 import { atEdge, isAtCdn } from './cdn';
-import { config } from './config';
+import { config, withSpeed } from './config';
 import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from './cmcd';
 import { Requests } from './loader';
 import { NativePlayback } from './native';
@@ -70,6 +70,7 @@ export class Player {
   private readonly tracks: TrackChange;
   private readonly nativePlayback: NativePlayback;
   private readonly airPlay: AirPlay;
+  private readonly inWebKit = usesAppleWebKit(navigator.userAgent);
   private readonly recoveries = new Attempts();
 
   constructor(
@@ -78,8 +79,9 @@ export class Player {
   ) {
     video.addEventListener('seeking', () => this.hold());
     video.addEventListener('error', () => this.av1 && this.leaveAV1('device'));
-    const catchUp = usesAppleWebKit(navigator.userAgent) ? 'jump' : 'speed';
-    this.show = new Show(video, (at) => this.restartAt(at), catchUp);
+    this.show = new Show(video, (at) => this.restartAt(at), this.inWebKit ? 'jump' : 'speed');
+    // A show has a second of buffer, so a stall is the first sign of an edge that has died without closing its connections.
+    video.addEventListener('waiting', () => this.show.expectsMedia && trouble.refused(0));
     this.tracks = new TrackChange(video, (at) => this.restartAt(at));
     this.autoplay = new Autoplay(video);
     this.position = new Position(video);
@@ -109,6 +111,7 @@ export class Player {
   /** The length of the video, of which only the beginning may be ready. The element corrects its duration by a few frames as it loads. */
   get length(): number {
     const { duration } = this.video; // Safari says Infinity
+    if (duration === Infinity && this.hls?.latestLevelDetails) return this.hls.latestLevelDetails.edge;
     const otherFile = Number.isFinite(duration) && Math.abs(duration - this.whole) > 2;
     return otherFile ? duration : this.whole || duration;
   }
@@ -198,6 +201,8 @@ export class Player {
     hls.on(Hls.Events.LEVEL_UPDATED, (_, { details }) => {
       if (this.show.read(details, hls.levels.length)) this.restart();
       this.nativePlayback.isShow = this.show.running;
+      // WebKit ends a video that reaches its duration, as a show does when it stalls.
+      hls.config.liveDurationInfinity = this.inWebKit && this.show.running;
     });
     trimBetweenParts(hls, this.video);
     this.reports = new PlaybackReports(this.video, () => this.route(target(url)), this.picture());
@@ -383,9 +388,4 @@ export class Player {
       this.trouble.broken(data.details);
     }
   }
-}
-
-/** Tells the edge how fast the viewer plays, so that keys are due in time. */
-function withSpeed(url: string, speed: number): string {
-  return speed > 1 && /\/key\/\d+$/.test(url) ? `${url}?speed=${speed}` : url;
 }

@@ -18,6 +18,9 @@ const starting = 3_000; // ms
 /** After the end, a stall of this length within the last seconds means that the missing parts will not come. */
 const stuckAfter = 2_000; // ms
 const lastSeconds = 15;
+/** A browser that has this many seconds ahead and does not move for this long has hung. The time doubles with each restart. */
+const enoughToPlay = 2;
+const hungAfter = 4_000; // ms
 
 type Playlist = Pick<LevelDetails, 'live' | 'm3u8' | 'edge' | 'age' | 'partTarget' | 'renditionReports' | 'partList'>;
 
@@ -42,6 +45,8 @@ export class Show {
   private catching = false;
   private end = Infinity; // in seconds, once the show has ended under this viewer
   private triedKey = -1; // where playback was last restarted
+  private standing = { at: -1, since: 0 }; // where playback is, and since when it could have gone on
+  private hangs = 0;
   private endTimer: ReturnType<typeof setTimeout> | undefined;
 
   /** The element gets the event `show` after each change. If playback is stuck, `stuck` gets the position to restart at. */
@@ -71,6 +76,11 @@ export class Show {
 
   get running(): boolean {
     return this.playlist !== undefined;
+  }
+
+  /** Whether new media should keep arriving for a playback that has begun. */
+  get expectsMedia(): boolean {
+    return this.running && !this.interrupted && !!this.shown && !this.video.seeking;
   }
 
   /** Where a viewer at the live edge is, in seconds; null unless a show runs. */
@@ -107,6 +117,7 @@ export class Show {
     this.video.toggleAttribute('data-live', this.running);
     this.video.dispatchEvent(new Event('show'));
     this.watchKeyFrames(playlist);
+    this.watchProgress();
     return renewed || gained;
   }
 
@@ -160,8 +171,28 @@ export class Show {
     const loaded = buffered.length > 0 && buffered.end(buffered.length - 1) > key;
     if (loaded || readyState >= HTMLMediaElement.HAVE_FUTURE_DATA) return;
     this.triedKey = key;
+    this.restartSoon(key + 0.05);
+  }
+
+  /** Detects a browser that has the media and does not play it. WebKit may never finish its first seek on a busy device. */
+  private watchProgress(): void {
+    const { buffered, currentTime, paused } = this.video;
+    const now = performance.now();
+    const hasMedia = buffered.length > 0 && buffered.end(buffered.length - 1) > currentTime + enoughToPlay;
+    const couldPlay = this.running && !this.native && !paused && hasMedia;
+    if (!couldPlay || currentTime !== this.standing.at) {
+      this.standing = { at: currentTime, since: now };
+      return;
+    }
+    if (now - this.standing.since < hungAfter * 2 ** this.hangs) return;
+    this.hangs++;
+    this.restartSoon(this.following ? (this.edge ?? 0) : currentTime);
+  }
+
+  /** Restarts playback once hls.js has finished with the playlist. */
+  private restartSoon(at: number): void {
     const run = this.run;
-    setTimeout(() => this.run === run && this.stuck(key + 0.05)); // once hls.js has finished with the playlist
+    setTimeout(() => this.run === run && this.stuck(at));
   }
 
   private follow(following: boolean): void {
