@@ -72,7 +72,7 @@ func (a *shell) report(r *model.Receipt) {
 	a.s.ports.Audit.Record(model.Report{
 		Type: decisionTypes[r.Decision], Time: r.DecidedAt, Session: a.e.id, Video: r.Video, Wallet: r.Wallet,
 		Receipt: r, Sentence: a.st.evidence.Reason, Took: took, Until: a.st.expires, Reason: reason, Device: a.device,
-		Transfer: a.transfer,
+		Transfer: a.transfer, Pending: r.Decision == model.Denied && a.st.evidence.Pending,
 		Presence: model.Presence{Waiting: a.st.stage != playing, Idle: a.e.idle.Load()},
 	})
 }

@@ -84,6 +84,8 @@ type AccessData struct {
 	Transfer *TokenLoss `json:"transfer,omitempty"`
 	// Device is what the viewer of a grant watches on.
 	Device DeviceClass `json:"device,omitempty"`
+	// Pending is set on a refusal if the viewer has the right, and only its confirmations are missing.
+	Pending bool `json:"pending,omitempty"`
 	Presence
 	// Until is when the session ends at the latest.
 	Until time.Time `json:"until,omitzero"`
@@ -116,6 +118,17 @@ func (e Event) Presence() (p Presence) {
 // Watching reports whether a revocation cuts somebody off.
 func (p Presence) Watching() bool { return !p.Waiting && !p.Idle }
 
+// KeepsOut reports whether an event is the refusal of a viewer who lacks the right. A buyer who is faster than the
+// confirmations of their pass gets in moments later.
+func (e Event) KeepsOut() bool {
+	if e.Type != AccessDenied {
+		return false
+	}
+	var data struct{ Pending bool }
+	_ = json.Unmarshal(e.Data, &data) // damaged data says nothing
+	return !data.Pending
+}
+
 // IsPlay reports whether an event shows that its session is a play. A session can have several such events.
 func (e Event) IsPlay() bool {
 	return e.Type == ViewingStarted || (e.Type == AccessGranted && !e.Presence().Waiting)
@@ -147,6 +160,7 @@ type Report struct {
 	Transfer *Transfer // that caused a revocation
 	Device   DeviceClass
 	Presence Presence      // at a decision
+	Pending  bool          // see AccessData.Pending
 	Open     time.Duration // how long the session was open
 	Counted  *Counted      // for the type ViewingCounted, which has no session
 }

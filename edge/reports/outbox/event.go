@@ -42,7 +42,7 @@ func accessOf(r model.Report) model.AccessData {
 	d := model.AccessData{
 		Rule: r.Receipt.Rule, Sentence: r.Sentence, ChainID: r.Receipt.ChainID, BlockNumber: r.Receipt.BlockNumber, BlockHash: r.Receipt.BlockHash,
 		LogIndex: r.Receipt.LogIndex, TookMS: float64(r.Took.Microseconds()) / 1000, Reason: r.Reason,
-		Presence: r.Presence,
+		Presence: r.Presence, Pending: r.Pending,
 	}
 	if r.Type == model.AccessGranted || r.Type == model.AccessRestored {
 		d.Until = r.Until.UTC().Truncate(time.Second)

@@ -102,7 +102,8 @@ func (v *Viewers) record(in SessionRequest, r model.Receipt, verdict model.Verdi
 	if err != nil {
 		return // has only texts, numbers and times
 	}
-	data, err := json.Marshal(model.AccessData{Rule: r.Rule, Sentence: verdict.Reason, ChainID: r.ChainID, BlockNumber: r.BlockNumber, BlockHash: r.BlockHash, Receipt: signed})
+	data, err := json.Marshal(model.AccessData{Rule: r.Rule, Sentence: verdict.Reason, Pending: verdict.Pending,
+		ChainID: r.ChainID, BlockNumber: r.BlockNumber, BlockHash: r.BlockHash, Receipt: signed})
 	if err != nil {
 		return
 	}

@@ -192,7 +192,9 @@ func (t *Tracker) count(e model.Event) {
 	case model.VideoDeleted:
 		t.endVideo(e.Video, e.Time)
 	case model.AccessDenied:
-		t.change(e.Video, e.Time, counts{denied: 1}).title = e.Title
+		if e.KeepsOut() {
+			t.change(e.Video, e.Time, counts{denied: 1}).title = e.Title
+		}
 	case model.AccessRevoked:
 		t.change(e.Video, e.Time, t.cutOff(e, s)).title = e.Title
 	case model.AccessGranted, model.AccessRestored:

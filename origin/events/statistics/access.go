@@ -74,7 +74,7 @@ func (b *batch) addDecision(p place, e model.Event) {
 	d := b.decisions[key]
 	before := *d
 	switch {
-	case e.Type == model.AccessDenied && d.Refused.begin(e.Time):
+	case e.KeepsOut() && d.Refused.begin(e.Time):
 		b.addAccess(p, refusedName)
 	case e.Type == model.AccessRevoked && e.Presence().Watching() && d.CutOff.begin(e.Time):
 		b.addAccess(p, cutOffName)

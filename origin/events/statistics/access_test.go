@@ -60,6 +60,14 @@ func TestAViewerCountsOnceUntilAdmitted(t *testing.T) {
 	}
 }
 
+func TestABuyerWhoWaitsForConfirmationsIsNotRefused(t *testing.T) {
+	l := newLibrary(t)
+	early := l.decision(denied, 2)
+	early.Data = []byte(`{"pending":true}`)
+	l.must(l.Count([]model.Event{early, l.decision(granted, 1)}))
+	l.equal("the video", l.analytics("oars", 40).Access, "{0 0 0}")
+}
+
 func TestComingBackBelongsToTheDayOfTheRefusal(t *testing.T) {
 	l := newLibrary(t)
 	l.must(l.Count([]model.Event{l.decision(denied, 2)}))

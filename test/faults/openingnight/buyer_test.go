@@ -34,6 +34,7 @@ type buyer struct {
 	order   order
 	account harness.Signer
 	origin  string
+	edge    string        // to which the watch link leads
 	shop    viewer.Client // for the origin
 	client  viewer.Client // for the edges
 	// lowLatency viewers request parts over HTTP/3, as the watch page does. The others request whole segments over
@@ -49,7 +50,6 @@ type buyer struct {
 // experience is what a viewer has lived through so far.
 type experience struct {
 	passWait  time.Duration  // from the press until the page shows the pass
-	refused   bool           // by the gate, before the pass was confirmed
 	session   viewer.Session // at the edge in use
 	suspended bool           // at some time
 	revokedAt time.Time
@@ -62,13 +62,13 @@ type experience struct {
 
 func (v *venue) newBuyer(o order, n int) *buyer {
 	b := &buyer{order: o, account: harness.NewPasskey(), origin: v.Origin, client: v.NewViewer(), lowLatency: n%10 == 0}
-	b.shop = v.NewViewer()
+	b.shop, b.edge = v.NewViewer(), v.Edges[n%*edgesInUse]
 	b.seen.watched = map[string]time.Duration{}
 	if b.lowLatency {
 		b.client.HTTP.Transport = &http3.Transport{TLSClientConfig: v.TLS(), QUICConfig: &quic.Config{KeepAlivePeriod: keepAlive}}
 	}
 	v.t.Cleanup(b.client.HTTP.CloseIdleConnections)
-	hasWallet := n%3 == 0
+	hasWallet := n%4 == 0
 	if hasWallet {
 		wallet, err := viewer.NewWallet(o.ID)
 		v.must(err)
@@ -103,22 +103,21 @@ func (b *buyer) now() experience {
 
 // attend goes from the claim link to the end of the show, or until the pass is revoked.
 func (b *buyer) attend(ctx context.Context) error {
-	edge, err := b.claim(ctx)
-	if err != nil {
+	if err := b.claim(ctx); err != nil {
 		return fmt.Errorf("claiming: %w", err)
 	}
-	if err := b.signIn(ctx, edge); err != nil {
+	if err := b.signIn(ctx, b.edge); err != nil {
 		return fmt.Errorf("signing in: %w", err)
 	}
-	session, err := b.enter(ctx, edge)
+	session, err := b.enter(ctx, b.edge)
 	if err != nil {
 		return fmt.Errorf("opening a session: %w", err)
 	}
 	return b.watch(ctx, session)
 }
 
-// claim does what the claim page does, and returns the edge to which its button leads.
-func (b *buyer) claim(ctx context.Context) (edge string, err error) {
+// claim does what the claim page does.
+func (b *buyer) claim(ctx context.Context) error {
 	defer b.shop.HTTP.CloseIdleConnections()
 	var link struct {
 		State  string
@@ -132,14 +131,14 @@ func (b *buyer) claim(ctx context.Context) (edge string, err error) {
 		return b.shop.Call(ctx, http.MethodPost, b.origin+"/v1/claims"+verb, "", in, http.StatusOK, &link)
 	}
 	if err := call(":read", map[string]any{}); err != nil {
-		return "", err
+		return err
 	}
 	recipient := map[string]any{"passkey": b.account.Passkey}
 	if b.account.Passkey == (harness.Signer{}).Passkey {
 		recipient = map[string]any{"wallet": b.account.Address}
 	}
 	pressed := time.Now()
-	err = call("", recipient)
+	err := call("", recipient)
 	for err == nil && link.State == "claiming" {
 		seconds := max(link.Wait/4, 1) * (0.5 + rand.Float64())
 		if err = pause(ctx, time.Duration(seconds*float64(time.Second))); err == nil {
@@ -147,14 +146,14 @@ func (b *buyer) claim(ctx context.Context) (edge string, err error) {
 		}
 	}
 	if err != nil {
-		return "", err
+		return err
 	}
 	if link.State != "claimed" || len(link.Videos) != 1 {
-		return "", fmt.Errorf("the link ends as %+v", link)
+		return fmt.Errorf("the link ends as %+v", link)
 	}
 	b.note(func(e *experience) { e.passWait = time.Since(pressed) })
-	edge, b.video, _ = strings.Cut(link.Videos[0].URL, "/watch/")
-	return edge, nil
+	_, b.video, _ = strings.Cut(link.Videos[0].URL, "/watch/")
+	return nil
 }
 
 func (b *buyer) signIn(ctx context.Context, edge string) error {
@@ -176,7 +175,6 @@ func (b *buyer) enter(ctx context.Context, home string) (session viewer.Session,
 		case !ok:
 			return session, err
 		case fault.KindOf(err) == fault.Forbidden && !query.Has("wait"):
-			b.note(func(e *experience) { e.refused = true })
 			query.Set("wait", "20")
 		case refusal.Status != http.StatusServiceUnavailable:
 			return session, err

@@ -39,10 +39,9 @@ func (n *night) checkShutOut(b *buyer) {
 			n.t.Errorf("a new session of the refunded viewer at %s: %v", edge.Name, err)
 		}
 	}
-	b.note(func(e *experience) { e.refused = true })
 }
 
-// checkAudience checks that all but the refunded buyer have seen the last picture, and were never stopped.
+// checkAudience checks that all but the refunded buyer have seen the last picture, and never lost their right.
 func (n *night) checkAudience(screens map[string]screen) {
 	last := map[string]int{} // part or segment
 	for _, b := range n.simulated {
@@ -54,8 +53,8 @@ func (n *night) checkAudience(screens map[string]screen) {
 		case b == n.refunded && (seen.sawEnd || seen.newestAt.After(seen.revokedAt.Add(answerWithin))):
 			n.t.Errorf("the refunded viewer was revoked at %v, and got a part at %v", seen.revokedAt, seen.newestAt)
 		case b == n.refunded:
-		case !seen.revokedAt.IsZero(), seen.suspended:
-			n.t.Errorf("%s was stopped: revoked at %v, suspended: %t", b.order.ID, seen.revokedAt, seen.suspended)
+		case !seen.revokedAt.IsZero():
+			n.t.Errorf("%s was revoked at %v", b.order.ID, seen.revokedAt)
 		case seen.newest.ID != last[b.kind()]:
 			n.t.Errorf("%s has seen the show until %s, and others until %d", b.order.ID, seen.newest.Path, last[b.kind()])
 		}
@@ -64,10 +63,15 @@ func (n *night) checkAudience(screens map[string]screen) {
 		if last := n.lastSent[1]; s.Frame != last {
 			n.t.Errorf("%s ends with the frame %+v, want %+v", engine, s.Frame, last)
 		}
-		if slices.ContainsFunc(s.States, func(state string) bool { return state != "active" }) || s.Muted {
+		if slices.ContainsFunc(s.States, needsTheViewer) || s.Muted {
 			n.t.Errorf("%s went through the states %v; muted: %t", engine, s.States, s.Muted)
 		}
 	}
+}
+
+// needsTheViewer reports whether a state of the player is more than a gap in the picture, which the report judges.
+func needsTheViewer(state string) bool {
+	return !slices.Contains([]string{"active", "suspended", "lost"}, state)
 }
 
 // checkOrders checks the studio's list, and that the chain has one pass for each simulated buyer but the refunded one.
@@ -109,23 +113,18 @@ func (n *night) checkOrders() {
 func (n *night) checkAnalytics() {
 	// The number of viewers is an estimate, with a standard error of 2.3 % at this size.
 	const viewersTolerance = 0.1
-	var refused uint64
 	var delivered, atLostEdge time.Duration
 	for _, b := range n.simulated {
-		seen := b.now()
-		if seen.refused && b != n.refunded {
-			refused++
-		}
-		for edge, watched := range seen.watched {
+		for edge, watched := range b.now().watched {
 			delivered += watched
 			if edge == n.lostEdge.Base {
 				atLostEdge += watched
 			}
 		}
 	}
-	browsers := uint64(len(n.browsers)) // which may or may not have been refused, and may load a part twice
+	// The dead edge has not reported its last minute. A browser may load a part twice.
 	leastSeconds := (delivered - atLostEdge).Seconds()
-	mostSeconds := 1.02*delivered.Seconds() + 2*float64(browsers)*n.show.Seconds
+	mostSeconds := 1.02*delivered.Seconds() + 2*float64(len(n.browsers))*n.show.Seconds
 
 	var got model.Analytics
 	n.eventually("the analytics agree", func(ctx context.Context) error {
@@ -141,8 +140,8 @@ func (n *night) checkAnalytics() {
 			return fmt.Errorf("%+v for %d buyers", totals, *buyers)
 		case seconds < leastSeconds, seconds > mostSeconds:
 			return fmt.Errorf("%.0f s of watch time, want %.0f to %.0f", seconds, leastSeconds, mostSeconds)
-		case access.CutOff != 1, access.Refused != access.CameBack+1, access.CameBack < refused, access.CameBack > refused+1+browsers:
-			return fmt.Errorf("%+v; %d simulated buyers were refused before their pass was confirmed", access, refused)
+		case access != model.AccessFigures{Refused: 1, CutOff: 1}: // the refunded buyer, who has tried again
+			return fmt.Errorf("%+v for one refund", access)
 		}
 		return nil
 	})

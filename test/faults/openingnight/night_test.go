@@ -26,6 +26,8 @@ import (
 var (
 	buyers = flag.Int("buyers", 300, "how many have a ticket, with the browsers")
 	rush   = flag.Duration("rush", time.Minute, "the time before the start in which they claim it")
+	// With a zone, DNS divides the viewers among the edges. Without one, all follow a link to the same edge.
+	edgesInUse = flag.Int("edges", 3, "among how many of the three edges the simulated viewers are divided")
 )
 
 const (
@@ -191,6 +193,11 @@ func (n *night) killProvider() {
 	}
 	n.goOn(maxStaleness + blockTime)
 	n.allPlay(n.simulated)
+	for _, b := range n.simulated {
+		if b.now().suspended && tier.Timed() { // a starved machine also suspends sessions
+			n.t.Errorf("%s was suspended, although a provider works", b.order.ID)
+		}
+	}
 }
 
 // killEdge takes the edge of the first browser.

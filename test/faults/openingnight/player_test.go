@@ -41,7 +41,7 @@ func (g gap) length() time.Duration { return g.to.Sub(g.from) }
 // player is the playback of a simulated viewer.
 type player struct {
 	*buyer
-	edge     string // in use
+	at       string // the edge in use
 	session  viewer.Session
 	head     viewer.Head
 	listedAt time.Time
@@ -58,15 +58,15 @@ func (b *buyer) watch(ctx context.Context, session viewer.Session) error {
 	edges := append([]string{home}, session.Edges...)
 	p := &player{buyer: b}
 	for hops := 0; ; hops++ {
-		p.edge = edges[hops%len(edges)]
-		p.session = session.At(p.edge)
+		p.at = edges[hops%len(edges)]
+		p.session = session.At(p.at)
 		b.note(func(e *experience) { e.session = p.session })
 		err := p.playAtEdge(ctx)
 		switch {
 		case err == nil, errors.Is(err, errRevoked):
 			return nil
 		case ctx.Err() != nil, !isTimeout(err):
-			return fmt.Errorf("watching at %s: %w", p.edge, err)
+			return fmt.Errorf("watching at %s: %w", p.at, err)
 		}
 	}
 }
@@ -239,7 +239,7 @@ func (p *player) buffer(part viewer.Part) {
 			e.gaps = append(e.gaps, stood)
 		}
 		e.newest, e.newestAt = part, now
-		e.watched[p.edge] += part.Duration
+		e.watched[p.at] += part.Duration
 	})
 	buffered := max(0, p.playsUntil.Sub(now)) + part.Duration
 	if p.playsUntil.IsZero() {

@@ -3639,6 +3639,8 @@ export interface components {
             idle?: boolean;
             /** @description access.revoked: the token whose transfer ended the right, if one did. */
             transfer?: components["schemas"]["TokenLoss"];
+            /** @description access.denied: true if the viewer has the right, and only its confirmations are missing. */
+            pending?: boolean;
         };
         /** @description A token that has left a viewer's wallet. */
         TokenLoss: {

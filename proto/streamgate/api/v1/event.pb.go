@@ -189,7 +189,9 @@ type EventData struct {
 	// access.*: true if the edge does not hear from the session's viewer.
 	Idle *bool `protobuf:"varint,21,opt,name=idle,proto3,oneof" json:"idle,omitempty"`
 	// access.revoked: the token whose transfer ended the right, if one did.
-	Transfer      *TokenLoss `protobuf:"bytes,22,opt,name=transfer,proto3,oneof" json:"transfer,omitempty"`
+	Transfer *TokenLoss `protobuf:"bytes,22,opt,name=transfer,proto3,oneof" json:"transfer,omitempty"`
+	// access.denied: true if the viewer has the right, and only its confirmations are missing.
+	Pending       *bool `protobuf:"varint,23,opt,name=pending,proto3,oneof" json:"pending,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -376,6 +378,13 @@ func (x *EventData) GetTransfer() *TokenLoss {
 		return x.Transfer
 	}
 	return nil
+}
+
+func (x *EventData) GetPending() bool {
+	if x != nil && x.Pending != nil {
+		return *x.Pending
+	}
+	return false
 }
 
 // A token that has left a viewer's wallet.
@@ -796,7 +805,7 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"\a_walletB\t\n" +
 	"\a_regionB\a\n" +
 	"\x05_nodeB\a\n" +
-	"\x05_data\"\xb3\b\n" +
+	"\x05_data\"\xde\b\n" +
 	"\tEventData\x12\x17\n" +
 	"\x04rule\x18\x01 \x01(\tH\x00R\x04rule\x88\x01\x01\x12\x1f\n" +
 	"\bsentence\x18\x02 \x01(\tH\x01R\bsentence\x88\x01\x01\x12\x1e\n" +
@@ -826,7 +835,8 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"\aAddressH\x12R\x04sale\x88\x01\x01\x12\x1d\n" +
 	"\awaiting\x18\x14 \x01(\bH\x13R\awaiting\x88\x01\x01\x12\x17\n" +
 	"\x04idle\x18\x15 \x01(\bH\x14R\x04idle\x88\x01\x01\x12=\n" +
-	"\btransfer\x18\x16 \x01(\v2\x1c.streamgate.api.v1.TokenLossH\x15R\btransfer\x88\x01\x01B\a\n" +
+	"\btransfer\x18\x16 \x01(\v2\x1c.streamgate.api.v1.TokenLossH\x15R\btransfer\x88\x01\x01\x12\x1d\n" +
+	"\apending\x18\x17 \x01(\bH\x16R\apending\x88\x01\x01B\a\n" +
 	"\x05_ruleB\v\n" +
 	"\t_sentenceB\v\n" +
 	"\t_chain_idB\x0f\n" +
@@ -853,7 +863,9 @@ const file_streamgate_api_v1_event_proto_rawDesc = "" +
 	"\n" +
 	"\b_waitingB\a\n" +
 	"\x05_idleB\v\n" +
-	"\t_transfer\"\x8b\x01\n" +
+	"\t_transferB\n" +
+	"\n" +
+	"\b_pending\"\x8b\x01\n" +
 	"\tTokenLoss\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1e\n" +
