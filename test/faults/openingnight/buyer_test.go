@@ -19,8 +19,13 @@ import (
 	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
-// keepAlive is how often Chromium pings a QUIC connection.
-const keepAlive = 15 * time.Second
+const (
+	// keepAlive is how often Chromium pings a QUIC connection.
+	keepAlive = 15 * time.Second
+	// fastestSignIn is how long the quickest person takes to press Watch and Sign in, and to confirm. It is less than a
+	// block, so many buyers still come before their pass is confirmed.
+	fastestSignIn = time.Second
+)
 
 // order is a claim link, as the API describes it.
 type order struct {
@@ -40,6 +45,7 @@ type buyer struct {
 	// lowLatency viewers request parts over HTTP/3, as the watch page does. The others request whole segments over
 	// HTTP/2, as other players do: two cores cannot serve and simulate 300 of the first kind beside three browsers.
 	lowLatency bool
+	hasWallet  bool // and no passkey
 	video      string
 	login      string
 
@@ -68,8 +74,8 @@ func (v *venue) newBuyer(o order, n int) *buyer {
 		b.client.HTTP.Transport = &http3.Transport{TLSClientConfig: v.TLS(), QUICConfig: &quic.Config{KeepAlivePeriod: keepAlive}}
 	}
 	v.t.Cleanup(b.client.HTTP.CloseIdleConnections)
-	hasWallet := n%4 == 0
-	if hasWallet {
+	b.hasWallet = n%4 == 0
+	if b.hasWallet {
 		wallet, err := viewer.NewWallet(o.ID)
 		v.must(err)
 		b.account = harness.Signer{Address: wallet.Address, Sign: func(message string) string {
@@ -106,6 +112,9 @@ func (b *buyer) attend(ctx context.Context) error {
 	if err := b.claim(ctx); err != nil {
 		return fmt.Errorf("claiming: %w", err)
 	}
+	if err := pause(ctx, fastestSignIn); err != nil {
+		return err
+	}
 	if err := b.signIn(ctx, b.edge); err != nil {
 		return fmt.Errorf("signing in: %w", err)
 	}
@@ -134,7 +143,7 @@ func (b *buyer) claim(ctx context.Context) error {
 		return err
 	}
 	recipient := map[string]any{"passkey": b.account.Passkey}
-	if b.account.Passkey == (harness.Signer{}).Passkey {
+	if b.hasWallet {
 		recipient = map[string]any{"wallet": b.account.Address}
 	}
 	pressed := time.Now()

@@ -100,8 +100,8 @@ func isTimeout(err error) bool {
 
 // wasCut reports whether the edge has aborted a response, as it does when a session is revoked or suspended.
 func wasCut(err error) bool {
-	_, aborted := errors.AsType[*http3.Error](err)
-	return aborted
+	_, overHTTP3 := errors.AsType[*http3.Error](err)
+	return overHTTP3 || (err != nil && strings.Contains(err.Error(), "stream error")) // net/http exports no type for it
 }
 
 // followEvents reads the session's events, until the player leaves the edge.
@@ -138,10 +138,11 @@ func (p *player) recoverFrom(ctx context.Context, refusal error) error {
 		return errors.Join(refusal, err)
 	}
 	p.noteState(info.State)
+	isLate, isTooOld := status == http.StatusServiceUnavailable, status == http.StatusNotFound
 	switch {
 	case info.State == model.RevokedState:
 		return errRevoked
-	case wasCut(refusal), status == http.StatusServiceUnavailable, status == http.StatusNotFound: // a part is late, or too old by now
+	case wasCut(refusal), isLate, isTooOld:
 		return pause(ctx, retryPause)
 	}
 	return refusal
