@@ -80,7 +80,7 @@ async function describe(failure) {
   return [`${site.engine}: ${failure.message}`, ...events].join('\n');
 }
 
-const screen = () => browser.run(({ video }) => ({ ...window.seen, muted: video.muted }));
+const screen = () => browser.run(({ video }) => ({ ...window.seen, muted: video.muted, position: video.currentTime }));
 
 const verbs = {
   async open({ link }) {

@@ -21,10 +21,11 @@ type screen struct {
 	Frame frame
 	Gaps  []struct{ From, To int64 } // in ms since 1970
 	// States are those of the player since the start of the show.
-	States []string
-	Events []string // of the video element
-	Muted  bool
-	Edge   string // of the latest part
+	States   []string
+	Events   []string // of the video element
+	Position float64  // in seconds
+	Muted    bool
+	Edge     string // of the latest part
 }
 
 func (s screen) gaps() (all []gap) {

@@ -19,13 +19,8 @@ import (
 	"github.com/streamgate/streamgate/test/harness/viewer"
 )
 
-const (
-	// keepAlive is how often Chromium pings a QUIC connection.
-	keepAlive = 15 * time.Second
-	// fastestSignIn is how long the quickest person takes to press Watch and Sign in, and to confirm. It is less than a
-	// block, so many buyers still come before their pass is confirmed.
-	fastestSignIn = time.Second
-)
+// keepAlive is how often Chromium pings a QUIC connection.
+const keepAlive = 15 * time.Second
 
 // order is a claim link, as the API describes it.
 type order struct {
@@ -56,6 +51,7 @@ type buyer struct {
 // experience is what a viewer has lived through so far.
 type experience struct {
 	passWait  time.Duration  // from the press until the page shows the pass
+	keptOut   bool           // at first, because the watcher had not seen the pass at all
 	session   viewer.Session // at the edge in use
 	suspended bool           // at some time
 	revokedAt time.Time
@@ -111,9 +107,6 @@ func (b *buyer) now() experience {
 func (b *buyer) attend(ctx context.Context) error {
 	if err := b.claim(ctx); err != nil {
 		return fmt.Errorf("claiming: %w", err)
-	}
-	if err := pause(ctx, fastestSignIn); err != nil {
-		return err
 	}
 	if err := b.signIn(ctx, b.edge); err != nil {
 		return fmt.Errorf("signing in: %w", err)
@@ -184,11 +177,12 @@ func (b *buyer) enter(ctx context.Context, home string) (session viewer.Session,
 		case !ok:
 			return session, err
 		case fault.KindOf(err) == fault.Forbidden && !query.Has("wait"):
+			b.note(func(e *experience) { e.keptOut = !problemOf(refusal).Pending })
 			query.Set("wait", "20")
 		case refusal.Status != http.StatusServiceUnavailable:
 			return session, err
-		case edge == home && len(otherEdges(refusal)) > 0:
-			edge = otherEdges(refusal)[0]
+		case edge == home && len(problemOf(refusal).Edges) > 0:
+			edge = problemOf(refusal).Edges[0]
 		default:
 			edge = home
 			if pause(ctx, retryAfter(refusal)) != nil {

@@ -41,7 +41,7 @@ func (n *night) checkShutOut(b *buyer) {
 	}
 }
 
-// checkAudience checks that all but the refunded buyer have seen the last picture, and never lost their right.
+// checkAudience checks that all but the refunded buyer have seen the end, and never lost their right.
 func (n *night) checkAudience(screens map[string]screen) {
 	last := map[string]int{} // part or segment
 	for _, b := range n.simulated {
@@ -60,8 +60,11 @@ func (n *night) checkAudience(screens map[string]screen) {
 		}
 	}
 	for engine, s := range screens {
-		if last := n.lastSent[1]; s.Frame != last {
-			n.t.Errorf("%s ends with the frame %+v, want %+v", engine, s.Frame, last)
+		// A browser without enough processor time drops frames, also the last ones.
+		last, lastSegment := n.lastSent[1], int(segmentLength.Seconds())*secondAct.rate
+		showsLastSegment := s.Frame.Act == last.Act && s.Frame.Number > last.Number-lastSegment
+		if !showsLastSegment || math.Abs(s.Position-n.show.Seconds) > 0.5 {
+			n.t.Errorf("%s ends at %.1f s with the frame %+v, want %.1f s and %+v", engine, s.Position, s.Frame, n.show.Seconds, last)
 		}
 		if slices.ContainsFunc(s.States, needsTheViewer) || s.Muted {
 			n.t.Errorf("%s went through the states %v; muted: %t", engine, s.States, s.Muted)
@@ -114,7 +117,12 @@ func (n *night) checkAnalytics() {
 	// The number of viewers is an estimate, with a standard error of 2.3 % at this size.
 	const viewersTolerance = 0.1
 	var delivered, atLostEdge time.Duration
+	wantAccess := model.AccessFigures{Refused: 1, CutOff: 1} // the refunded buyer, who has tried again
 	for _, b := range n.simulated {
+		if b.now().keptOut { // the origin can leave a dead provider some seconds before the watcher does
+			wantAccess.Refused++
+			wantAccess.CameBack++
+		}
 		for edge, watched := range b.now().watched {
 			delivered += watched
 			if edge == n.lostEdge.Base {
@@ -140,8 +148,8 @@ func (n *night) checkAnalytics() {
 			return fmt.Errorf("%+v for %d buyers", totals, *buyers)
 		case seconds < leastSeconds, seconds > mostSeconds:
 			return fmt.Errorf("%.0f s of watch time, want %.0f to %.0f", seconds, leastSeconds, mostSeconds)
-		case access != model.AccessFigures{Refused: 1, CutOff: 1}: // the refunded buyer, who has tried again
-			return fmt.Errorf("%+v for one refund", access)
+		case access != wantAccess:
+			return fmt.Errorf("%+v, want %+v", access, wantAccess)
 		}
 		return nil
 	})

@@ -255,11 +255,15 @@ func (p *player) fetch(ctx context.Context, file string, within time.Duration) (
 	return p.client.Fetch(ctx, p.session.URL(file))
 }
 
-// otherEdges returns the edges that a full one names.
-func otherEdges(refusal *viewer.StatusError) []string {
-	var problem struct{ Edges []string }
-	_ = json.Unmarshal(refusal.Body, &problem) // other bodies name none
-	return problem.Edges
+// problem is the body of a refusal.
+type problem struct {
+	Edges   []string // that have room
+	Pending bool     // only confirmations are missing
+}
+
+func problemOf(refusal *viewer.StatusError) (p problem) {
+	_ = json.Unmarshal(refusal.Body, &p) // other bodies say nothing
+	return p
 }
 
 func retryAfter(refusal *viewer.StatusError) time.Duration {
