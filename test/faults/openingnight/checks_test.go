@@ -60,11 +60,11 @@ func (n *night) checkAudience(screens map[string]screen) {
 		}
 	}
 	for engine, s := range screens {
-		// A browser without enough processor time drops frames, also the last ones.
-		last, lastSegment := n.lastSent[1], int(segmentLength.Seconds())*secondAct.rate
-		showsLastSegment := s.Frame.Act == last.Act && s.Frame.Number > last.Number-lastSegment
+		// The page samples the picture only while the video has data, and a busy browser samples late.
+		lastFrame, segmentFrames := n.lastSent[1], int(segmentLength.Seconds())*secondAct.rate
+		showsLastSegment := s.Frame.Act == lastFrame.Act && s.Frame.Number > lastFrame.Number-segmentFrames
 		if !showsLastSegment || math.Abs(s.Position-n.show.Seconds) > 0.5 {
-			n.t.Errorf("%s ends at %.1f s with the frame %+v, want %.1f s and %+v", engine, s.Position, s.Frame, n.show.Seconds, last)
+			n.t.Errorf("%s ends at %.1f s with the frame %+v, want %.1f s and %+v", engine, s.Position, s.Frame, n.show.Seconds, lastFrame)
 		}
 		if slices.ContainsFunc(s.States, needsTheViewer) || s.Muted {
 			n.t.Errorf("%s went through the states %v; muted: %t", engine, s.States, s.Muted)

@@ -176,7 +176,7 @@ func (n *night) openDoors() {
 	n.creatorSees(n.punctual+len(n.browsers), 0)
 }
 
-// start moves the start time forward, with the encoder already sending.
+// start connects the encoder, and changes the start time to five seconds from now.
 func (n *night) start() {
 	n.begin("the show starts")
 	n.encoder = n.startEncoder(n.show.RTMP, firstAct)
@@ -204,7 +204,11 @@ func (n *night) killProvider() {
 func (n *night) killEdge() {
 	first, err := n.browsers[0].play(firstAct)
 	n.must(err)
-	n.lostEdge = n.edges[slices.Index(n.Edges, first.Edge)]
+	at := slices.Index(n.Edges, first.Edge)
+	if at < 0 {
+		n.t.Fatalf("%s gets its parts from %q, which is none of the edges", n.browsers[0].engine, first.Edge)
+	}
+	n.lostEdge = n.edges[at]
 	affected := n.watchingAt(n.lostEdge)
 	if len(affected) == 0 {
 		n.t.Fatalf("no simulated viewer is at %s", n.lostEdge.Name)

@@ -32,8 +32,8 @@ const (
 	providerDelay  = 60 * time.Millisecond
 )
 
-// venue is what the operator runs: an origin that is also the watcher, three edges, and two providers. All but the
-// addresses, the budgets and the payments has its default.
+// venue is what the operator runs: an origin that is also the watcher, three edges, and two providers. Timeouts and
+// limits on viewers have their defaults.
 type venue struct {
 	*harness.Deployment
 	t         *testing.T
@@ -111,7 +111,7 @@ func (v *venue) add(name string, roles ...model.Role) *harness.Node {
 	return n
 }
 
-// shareLogins makes a login of one edge valid at all.
+// shareLogins makes every edge accept the others' logins.
 func (v *venue) shareLogins() {
 	var domains []string
 	v.Edges = nil
