@@ -57,6 +57,13 @@ func getsATurn(p *pace) bool {
 	return place != nil
 }
 
+// queueLength takes the lock even after synctest.Wait, which does not order the read before the pace's next timer.
+func queueLength(p *pace) int {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.queue.len()
+}
+
 // calm returns a second of an edge whose responses have not waited for long.
 func calm(waiting, least float64) second {
 	return second{waiting: waiting, least: least, most: fastest * 2, processors: 2}
@@ -212,12 +219,12 @@ func TestNobodyWaitsLongerThanThePageDoes(t *testing.T) {
 			all.Go(func() { p.enter(t.Context(), Arrival{LastResort: true}) })
 		}
 		synctest.Wait()
-		if queued := p.queue.len(); queued > 60 {
+		if queued := queueLength(p); queued > 60 {
 			t.Errorf("%d wait, although 2 a second get in", queued)
 		}
 		all.Wait()
-		if took := time.Since(begun); took != maxWaitLastResort || p.queue.len() != 0 {
-			t.Errorf("the last one had an answer after %v, and %d are left", took, p.queue.len())
+		if took := time.Since(begun); took != maxWaitLastResort || queueLength(p) != 0 {
+			t.Errorf("the last one had an answer after %v, and %d are left", took, queueLength(p))
 		}
 	})
 }
