@@ -18,7 +18,8 @@ export class TrackChange {
     private readonly video: HTMLVideoElement,
     private readonly restart: (at: number) => void,
   ) {
-    for (const event of ['timeupdate', 'waiting', 'seeking']) video.addEventListener(event, () => this.check());
+    for (const event of ['timeupdate', 'waiting', 'seeking', 'error'])
+      video.addEventListener(event, () => this.check());
   }
 
   /** Forgets the tracks, because playback has stopped. */
@@ -48,9 +49,11 @@ export class TrackChange {
   }
 
   private check(): void {
-    const { currentTime, readyState } = this.video;
+    const { currentTime, readyState, error } = this.video;
     const margin = readyState < HTMLMediaElement.HAVE_FUTURE_DATA ? stalledBefore : before;
-    if (this.withheld && currentTime > this.loading - margin)
-      this.restart(Math.max(currentTime, this.loading + inside));
+    const arrived = currentTime > this.loading - margin;
+    // A failed element never arrives, and hls.js would notice only with its next append. Firefox fails on sound alone
+    // if it has no audio device.
+    if (this.withheld && (arrived || error)) this.restart(Math.max(currentTime, this.loading + inside));
   }
 }
