@@ -8,7 +8,7 @@ LDFLAGS      := -s -w -X main.version=$(VERSION)
 GO           := go
 PKGS         := ./...
 
-EVERYDAY := demo dev-web build quick check test test-all lint generate web package setup clean help-all
+EVERYDAY := demo dev-web build quick check test test-all lint generate web docs-site package setup clean help-all
 DESCRIBE := awk -F':.*\#\# ' '{printf "  %-22s %s\n", $$1, $$2}'
 
 .PHONY: help help-all
@@ -41,7 +41,7 @@ test: setup build web/node_modules/.installed ## all packages, web, contracts, t
 	@$(MAKE) $(IN_PAIRS) test-main test-web test-contracts test-browser-main test-chaos-short test-reorg-short test-api-model test-payments-short
 	@echo "all tests passed"
 
-test-all: setup check-generated build lint test-units test-unit test-race test-web test-contracts test-tus test-proxy test-cdn test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-payments test-api-model test-browser test-browsers test-opening-night ## every suite that a release must pass, with time limits; needs an idle machine
+test-all: setup check-generated build lint test-units test-unit test-race test-web test-contracts test-tus test-proxy test-cdn test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-payments test-api-model test-browser test-browsers test-opening-night test-docs-site ## every suite that a release must pass, with time limits; needs an idle machine
 	@echo "all tests passed"
 
 .PHONY: setup
@@ -67,6 +67,19 @@ client: web/node_modules/.installed ## rebuild the TypeScript client and pack it
 	web/client/build.sh
 	mkdir -p dist
 	npm pack --silent --pack-destination dist ./web/client/package
+
+.PHONY: docs-site
+docs-site: ## render docs/ as a static site with search into dist/docs-site; BASE=/manual/ for a path on your server
+	@BASE='$(BASE)' web/manual/build.sh
+
+.PHONY: docs-screenshots
+docs-screenshots: setup build web/node_modules/.installed ## follow the creators' guides in Chromium, and renew their pictures in docs/images
+	SCREENSHOTS=$(CURDIR)/docs/images test/browser/run.sh guides.test.mjs
+
+.PHONY: test-docs-site
+test-docs-site: setup docs-site ## the rendered manual in Chromium: its sidebar, its search, and its size on a phone
+	test/browser/install.sh
+	node --test test/browser/manual/site.test.mjs
 
 .PHONY: test-client
 test-client: build web/node_modules/.installed ## install the TypeScript client in an empty project and use it with a real origin; a minute
@@ -480,6 +493,8 @@ lint-go:
 	$(GO) tool staticcheck $$($(GO) list $(PKGS) | grep -v /contracts/bindings)
 lint-web: web/node_modules/.installed
 	cd web && npm run --silent check
+	web/manual/install.sh
+	web/node_modules/.bin/tsc -p web/manual
 
 .PHONY: check-proto
 check-proto:

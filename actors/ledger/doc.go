@@ -29,6 +29,19 @@
 // A reported change proves nothing by itself. It makes the affected sessions ask a watcher, so
 // reporting it twice is harmless. After ChangesMissed, all sessions that depend on the named
 // contracts must ask.
+//
+//   - A batch never goes beyond the head sent with it. An edge never asks about a block older than a known change or
+//     confirmed head.
+//   - The first answer from a watcher that follows all of the edge's contracts triggers a recheck, because earlier
+//     changes may be in no journal.
+//
+// # What makes a revocation fast
+//
+//   - Blocks announced over WebSocket that extend the head are processed at once (with a quorum, once both providers
+//     announce them). Only a polled head confirms the edge's view.
+//   - Changes are pushed as soon as they are in the journal. Affected edges get them first; the others follow once
+//     these have acknowledged, or after 5 ms.
+//   - An edge ends all affected grants before it signs receipts, and persists receipts and cursors milliseconds later.
 package ledger
 
 import (

@@ -37,4 +37,29 @@
 //
 // The package leaves to others: reading chains (Decider), the order and completeness of ownership
 // changes (actors/ledger), and storing receipts (Audit).
+//
+// # Rechecks
+//
+// Each wallet is rechecked at its own offset, to spread the load. An edge collects due rights for about a second and
+// sends up to 500 per request. The watcher waits 250 ms for other edges, then reads at the head, without checking
+// confirmations and separately from decisions that viewers wait for. Each read has its own gas, so contracts cannot
+// affect each other. Rights that a batch cannot answer are read individually.
+//
+// # Replaced files and older edges
+//
+// A session's id has the number of its file (decision 57), but older edges make ids without one. A newer edge compares
+// such a ticket's time with that of the replacement. An origin gives an older edge the earlier file's keys only for
+// sessions that got one while the file was current, and only while the combined gate equals the current one.
+//
+// # When a gate changes
+//
+// Sessions without an answer are suspended at these times:
+//
+//   - After an edit: max_staleness after the edit, by the stricter of the two gates, and at most 10 s after the edge
+//     learns of it. The edge dates the edit from when it was last up to date with all origins, usually within a second,
+//     so late news leaves less time or none.
+//   - After a gap in an origin's feed: after 500 ms, or at once if the gap hid a change that is older than
+//     max_staleness.
+//   - When a watcher begins to watch a contract, because the gate or the watcher is new: max_staleness after the
+//     chain's head was last confirmed, and after at most 10 s. These sessions are decided in batches too.
 package session

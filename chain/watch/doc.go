@@ -13,4 +13,15 @@
 // The path of a block: run.go (connect, wait for a head) → sync.go (headers, reorgs) →
 // fetch_logs.go → logs_to_changes.go (ownership changes) → journal_commit_and_undo.go (journal
 // and window, in one transaction) → view.go (what readers see).
+//
+// # Providers that lag
+//
+// A lagging node behind a load balancer may answer eth_getLogs with [] or null. So an empty result counts only if the
+// same request also returns the block (for a range within 30 s of the head, its last block). If the bloom filter still
+// indicates logs, the watcher reads eth_getBlockReceipts. Blocks without events are reread 5 to 20 s later, and any
+// events found then are added to the journal. An announced but missing block is retried twice within 75 ms.
+//
+// Bloom filters let the watcher skip eth_getLogs for blocks without events of watched contracts. They are trusted only
+// on Ethereum, OP Mainnet and Base; Polygon's, for example, omit state syncs. On Linea, eth_call does not accept the
+// tag finalized, so the watcher passes block hashes.
 package watch

@@ -3,6 +3,20 @@
 //
 // Some nodes run an Observer each. They broadcast their results to all nodes, where cluster/steering
 // combines the reports.
+//
+// An edge is down only if all observers agree. If none reaches any edge, their last reports stand.
+//
+// Reports are gossiped as notes, which older releases ignore. They reach all nodes within half a second, without
+// connections of their own.
+//
+// Membership shows that a process lives, not that viewers reach it. A single observer with a broken network would
+// remove healthy edges and overload the rest.
+//
+// These alternatives were rejected. A majority: two observers in one data centre could remove an edge that most viewers
+// reach. Actor messages: a connection and a queue per node. Fetching a real segment: it needs a session, and /readyz
+// covers that.
+//
+// The cost: an edge that only some regions cannot reach stays in all answers; browsers then use the second address.
 package reach
 
 import (

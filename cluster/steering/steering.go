@@ -3,6 +3,22 @@
 //
 // The cost of an edge is its estimated latency in milliseconds, plus penalties, for example for load.
 // Nodes with the same view of the cluster give the same answers: nothing here is random.
+//
+// Equal edges share viewers by a hash of their network into 16 to 64 buckets, assigned by weight. Shares are exact, few
+// viewers move on a change, and DNS servers agree without coordination.
+//
+// Milliseconds as the only unit make each rule explainable, and a busy nearby edge comparable with an idle distant one.
+// Other systems suffer from one overriding rule (gdnsd, k8gb), or from empty answers and storms when a site returns
+// (Apache Traffic Control). Hence the fallback to all edges, and the slow start.
+//
+// These alternatives were rejected. Weighted random answers: viewers would change edges with each query. Hashing the
+// video: DNS does not know it, and a region fetches each segment once anyway. Measured latency: an edge sees only its
+// own viewers, so some would have to be misrouted as probes; distance errs by only some 10 ms in well-connected
+// regions.
+//
+// GeoIP databases are read into memory with oschwald/maxminddb-golang, because truncating a mapped file would crash the
+// process. Locations are rounded to whole degrees so that answers can be precomputed; edges within a degree can
+// therefore tie.
 package steering
 
 import (

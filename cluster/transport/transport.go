@@ -6,6 +6,12 @@
 // Delivery is at most once, and the queue to a peer is unbounded. So senders of many messages must
 // limit themselves, as cluster/fanout does, and senders that need an answer must use a deadline, as
 // cluster/ask does.
+//
+// # Limits
+//
+// A dead connection closes after 3.3 s with data in flight, after 13 s without, and at once when the node leaves the
+// view. A message is at most 512 KiB (else too-large), with 32 in a frame. Messages that a node may not send are
+// dropped, and the connection stays open.
 package transport
 
 import (

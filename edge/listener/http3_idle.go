@@ -17,7 +17,7 @@ import (
 const parting = 5 * time.Second
 
 // idleCloser closes HTTP/3 connections without requests. It does what http3.Server.IdleTimeout does, but
-// without a timer for each connection (docs/decisions/0020).
+// without a timer for each connection (see package sharedtimer).
 type idleCloser struct {
 	timeout time.Duration
 	clock   sharedtimer.Clock

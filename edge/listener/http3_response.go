@@ -13,7 +13,7 @@ import (
 
 // http3's response writer writes the header, the length of each frame, and each piece of the body
 // separately. Each write wakes the connection, which then sends a small packet with its own system
-// call. A Stream sends them together. See docs/decisions/0020 and RFC 9114, 7.2.
+// call. A Stream sends them together. See doc.go and RFC 9114, 7.2.
 const (
 	dataFrame    = 0x0
 	headersFrame = 0x1

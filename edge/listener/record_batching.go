@@ -9,7 +9,7 @@ import (
 // HTTP/2 sends a long response in frames of 16 KiB, and crypto/tls makes two records of each
 // frame: a full one, and one for the nine bytes of the frame header. It writes each record with
 // its own system call, which causes half of the cost of HTTP/2. So a connection holds records back
-// while more are certain to follow, and writes several at once (docs/decisions/0020).
+// while more are certain to follow, and writes several at once (doc.go).
 const (
 	// fullRecord is the smallest size of a record with 16 KiB, its header and its tag.
 	fullRecord = 5 + 16<<10 + 16

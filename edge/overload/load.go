@@ -19,7 +19,7 @@ const (
 	// fullDelay is a 95th percentile of the scheduling delay. It matters if this process wants
 	// more than fullCPU, but other processes take a part of that: at fullDelay, the edge is full.
 	// The delay is below 2 ms until all processors are busy, and then exceeds 60 ms within seconds
-	// (docs/decisions/0029).
+	// (doc.go).
 	fullDelay = 5 * time.Millisecond
 	// maxWaits limits how much waiting for a processor counts, as a multiple of the processor time
 	// used. If other processes keep a machine busy, every wake-up waits for a moment, even on an

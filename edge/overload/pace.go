@@ -8,7 +8,7 @@ import (
 
 // A new viewer needs as much processor time at once as in the next 16 to 31 s: for the handshake, the
 // decision and the first files. So a crowd that is let in at once delays everybody who watches, long
-// before the edge counts as full (docs/decisions/0029).
+// before the edge counts as full (doc.go).
 const (
 	// pressed is the load from waiting for a processor (usage.waiting) in a single second from which
 	// fewer new viewers are let in.

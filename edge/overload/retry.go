@@ -7,7 +7,7 @@ import (
 
 // A refusal costs almost as much as a segment, and with a new connection three times as much. So refused
 // viewers return one after the other, no faster than the edge can refuse them again without delaying those
-// who watch (docs/decisions/0029).
+// who watch (doc.go).
 const (
 	// returning is how many of them return each second, for each processor.
 	returning = 15

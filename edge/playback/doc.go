@@ -10,4 +10,15 @@
 // stopped reading.
 //
 // With a CDN, playlists name the media segments there, and Pull serves them to it without a ticket.
+//
+// # Players that need another form
+//
+// GStreamer 1.22 (and, judging by the source, later releases) decrypts a separate init segment even though it is not
+// encrypted, and then corrupts the next segment or crashes. Chromium's built-in player cannot play a separate init
+// segment either. With a Content-Length, VLC 3 detects a segment's end too late and parses the padding as a box of
+// about 100 MB.
+//
+// An edge can prefix a segment without re-encrypting it, because AES-CBC needs only the previous block: the prefix ends
+// in a free box whose last encrypted block is the segment's IV. To encrypt the prefix, the edge fetches the key as for
+// the viewer, and keeps it in memory for up to 30 s.
 package playback

@@ -46,7 +46,7 @@ type First struct {
 // With Load, it returns the contents of small playlists and init segments,
 // which every session may have, instead of their paths, and begins to fetch the first segments. Each
 // request that a page need not make saves milliseconds of a browser's main thread
-// (docs/decisions/0028). Segments at a CDN are listed by their URLs.
+// (see package watchpage). Segments at a CDN are listed by their URLs.
 func (h *Handler) FirstFiles(ctx context.Context, video model.VideoID, session model.SessionID, s Start) (out First) {
 	v, err := h.Facts.Video(ctx, video)
 	if err != nil {

@@ -1,7 +1,3 @@
-// Package trialplay plays the built-in video at an edge as a viewer would, and asks a watcher to decide a gate.
-//
-// It reports the outcome of each request, and leaves the verdict to its caller. An outcome is Wrong only if neither
-// load nor the network explains it.
 package trialplay
 
 import (

@@ -22,11 +22,8 @@ const (
 
 <!-- Generated from origin/api/routes.go by "make generate". -->
 
-Each route, with the [scope](people.md#api-keys) that it needs and its action in the audit log. ` +
+The routes by the [scope](people.md#api-keys) that they need, with their actions in the audit log. ` +
 		`[Security](security.md#origins-port-for-creators) has their refusals and limits.
-
-| route | needs | audit action |
-|---|---|---|
 `
 	auditFile = "testdata/audit_actions.txt"
 	auditHead = "# The names in the audit log. Creators filter by them, so `make generate` adds lines but changes none.\n"
@@ -48,15 +45,23 @@ func wantFile(t *testing.T, path, text string) {
 func TestGeneratedPageListsTheRoutes(t *testing.T) {
 	routes := new(Server).routes()
 	slices.SortStableFunc(routes, func(a, b rest.Route) int { return cmp.Compare(a.Path(), b.Path()) })
-	special := map[string]string{
-		"":               "nothing",
-		account.SignedIn: "any member or key",
+	headings := map[string]string{
+		"":               "Anybody",
+		account.SignedIn: "Any member or key",
 		account.Upload:   "`" + account.VideosWrite + "`, or an upload link",
 	}
-	page := routesHead
+	lists := map[string]string{} // by heading
 	for _, r := range routes {
-		needs := cmp.Or(special[r.Scope], "`"+r.Scope+"`")
-		page += fmt.Sprintf("| `%s` | %s | %s |\n", strings.TrimSuffix(r.Pattern, "{$}"), needs, r.Action)
+		heading := cmp.Or(headings[r.Scope], "`"+r.Scope+"`")
+		lists[heading] += fmt.Sprintf("* `%s`", strings.TrimSuffix(r.Pattern, "{$}"))
+		if r.Action != "" {
+			lists[heading] += ": " + r.Action
+		}
+		lists[heading] += "\n"
+	}
+	page := routesHead
+	for _, heading := range slices.Sorted(maps.Keys(lists)) {
+		page += fmt.Sprintf("\n## %s\n\n%s", heading, lists[heading])
 	}
 	wantFile(t, routesPage, page)
 }

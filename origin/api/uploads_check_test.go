@@ -103,15 +103,16 @@ func TestFormatsAreListed(t *testing.T) {
 	}
 }
 
-// The sample in docs/uploading.md, run as it is printed there.
+// The sample in docs/integration.md, run as it is printed there.
 func TestSampleInUploadDocsWorks(t *testing.T) {
 	tier.Slow(t)
 	if _, err := exec.LookPath("node"); err != nil {
 		t.Skip("Node is not installed")
 	}
-	doc, err := os.ReadFile("../../docs/uploading.md")
+	doc, err := os.ReadFile("../../docs/integration.md")
 	must(t, err)
-	_, script, _ := strings.Cut(string(doc), "```js\n")
+	_, section, _ := strings.Cut(string(doc), "## Upload from a web page\n")
+	_, script, _ := strings.Cut(section, "```js\n")
 	script, _, _ = strings.Cut(script, "```")
 	w := open(t, cluster{})
 	dir := t.TempDir()

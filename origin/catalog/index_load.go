@@ -17,7 +17,7 @@ import (
 )
 
 // Edges wait while a new leader starts, so it first reads only which videos exist. It loads their rows in parallel while it
-// already serves look-ups, and indexes the words for searches last (decision 64).
+// already serves look-ups, and indexes the words for searches last (doc.go).
 const (
 	// indexedTogether is how many rows one query reads.
 	indexedTogether = 1000

@@ -60,7 +60,7 @@ const clientOf = (demo, key) =>
   createWalletClient({ account: privateKeyToAccount(key), transport: http(demo.rpc), pollingInterval: 200 }).extend(publicActions);
 
 /** A viewer with 1 ETH, whose wallet does what `changes` say. Its transactions wait for `beforeSending`. */
-export async function openBuyer(demo, changes = {}, beforeSending = () => undefined) {
+export async function openBuyer(demo, changes = {}, beforeSending = () => undefined, context = phone) {
   const [client, bank] = [clientOf(demo, generatePrivateKey()), clientOf(demo, demo.wallets[1].key)];
   const { address } = client.account;
   await bank.waitForTransactionReceipt({ hash: await bank.sendTransaction({ to: address, value: parseEther('1'), chain: null }) });
@@ -70,7 +70,7 @@ export async function openBuyer(demo, changes = {}, beforeSending = () => undefi
     personal_sign: async ([raw]) => ({ result: await client.signMessage({ message: { raw } }) }),
     eth_getTransactionReceipt: read('eth_getTransactionReceipt'),
     eth_getTransactionByHash: read('eth_getTransactionByHash'),
-    async eth_sendTransaction([{ to, data, value }]) {
+    async eth_sendTransaction([{ to, data, value = 0 }]) {
       try {
         const prepared = await client.prepareTransactionRequest({ to, data, value: BigInt(value), chain: null });
         await beforeSending(prepared);
@@ -81,7 +81,7 @@ export async function openBuyer(demo, changes = {}, beforeSending = () => undefi
     },
     ...changes,
   };
-  const { browser, page, asked } = await openWithWallet(demo, { name: 'Purse', announces: true }, answers, phone);
+  const { browser, page, asked } = await openWithWallet(demo, { name: 'Purse', announces: true }, answers, context);
   await prepareAxe(browser.context);
   const watch = new WatchPage(page);
   return {

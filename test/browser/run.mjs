@@ -11,13 +11,13 @@ import { main } from './tiers.mjs';
 const withMain = ['revocation.test.mjs', 'embed.test.mjs', 'studio.test.mjs'];
 
 // QUICK=yes leaves these out, because they take minutes.
-const slow = ['buying.test.mjs', 'customer.test.mjs', 'newcomer.test.mjs',
+const slow = ['buying.test.mjs', 'guides.test.mjs', 'customer.test.mjs', 'newcomer.test.mjs',
   'growing.test.mjs', 'live.test.mjs', 'newcreator.test.mjs', 'premiere.test.mjs', 'steering.test.mjs',
   'ticketed.test.mjs', 'tracks.test.mjs', 'walletconnect.test.mjs'];
 
 // These kill, freeze, drain or start nodes, or need other settings or wallets without a past, so each gets a fresh demo.
 // Nothing runs beside them, because some look for stalls.
-const disruptive = ['buying.test.mjs', 'customer.test.mjs', 'home.test.mjs', 'newcomer.test.mjs',
+const disruptive = ['buying.test.mjs', 'guides.test.mjs', 'customer.test.mjs', 'home.test.mjs', 'newcomer.test.mjs',
   'course.test.mjs', 'cdn.test.mjs', 'devweb.test.mjs', 'drain.test.mjs', 'failover.test.mjs', 'growing.test.mjs',
   'live.test.mjs', 'outage.test.mjs', 'pairing.test.mjs', 'payments.test.mjs', 'renewal.test.mjs', 'steering.test.mjs',
   'ticketed.test.mjs', 'walletconnect.test.mjs'];

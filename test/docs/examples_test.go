@@ -74,7 +74,7 @@ func TestFilesInPagesAreTheTestedOnes(t *testing.T) {
 			}
 		}
 	}
-	if found != 2 {
-		t.Errorf("found %d files in pages, want 2", found)
+	if found != 1 {
+		t.Errorf("found %d files in pages, want 1", found)
 	}
 }

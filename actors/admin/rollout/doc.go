@@ -6,4 +6,17 @@
 //
 // The nodes judge their own releases (actors/admin/verdict) and fall back on their own (actors/admin/release).
 // This package only orders their steps.
+//
+// # Why a stored plan is reconciled
+//
+// A rollout restarts the process that runs it, and may hand it to a standby or back to the previous release. A script
+// in the operator's terminal would not survive that, nor undo a release that fails at night. Because each round starts
+// from the nodes' reports, a lost answer, a reinstalled node and a crashed origin need no code of their own.
+//
+// Steps last seconds instead of the hours that statistical canary analysis needs, because trial plays supply the
+// evidence without real viewers. An outage elsewhere pauses a rollout instead of undoing it, since an undo restarts
+// nodes too.
+//
+// Independent origins do not share the plan. Before it starts one, an origin marks itself as starting and asks the
+// others whether they have one. Two that start at once may both be refused, but never both accepted.
 package rollout

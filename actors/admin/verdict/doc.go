@@ -6,4 +6,8 @@
 //
 // Silence never passes. An observer that finds an edge bad also marks it down for all nodes, so a bad release need not
 // cooperate. The package leaves playing to a Player, and going back to the old release to whoever follows the Standing.
+//
+// A play is 20 requests in a row, so a distant edge needs longer. The candidate measures the round trip to its
+// observer, up to 500 ms, and adds 30 of them to the 4 s for which its observer may be silent, and 120 to the deadline
+// of a staged release.
 package verdict

@@ -11,4 +11,13 @@
 // The check runs untrusted code on the provider's machine. So each call is limited in gas and
 // time, and kept apart from the reads of gates. An undeployed wallet that needs more gas gets a
 // second call, from a separate budget.
+//
+// # Order of the checks
+//
+//   - The account's own key comes first, also with EIP-7702, where it can always take back control.
+//   - Otherwise, one eth_call runs the constructor of contracts/src/Validator.sol. It calls a factory (ERC-6492) only
+//     for undeployed accounts, since for others that could create a state that never existed.
+//   - A large undeployed wallet gets a second call (LargeValidator.sol), because EIP-8037 makes its deployment up to
+//     7.65 times as expensive. One higher limit for all would let every hostile factory compute that much longer, so
+//     the second call has its own budget.
 package erc1271

@@ -1,11 +1,3 @@
-// Package sender takes the transactions of the operator's key into the blocks of one chain.
-//
-// One goroutine owns the key's nonces, fees and receipts. It sends new work at once. For each block it runs one round
-// for all payments: it looks for reorgs and reads the nonce (reorgs.go), collects the receipts (receipts.go), and then
-// resends, replaces and fills gaps (pending.go). It keeps money back for burns (funds.go). It stores nothing: each
-// payment has a model.PaymentLog, which gets every transaction before a node does, and every change of the outcome.
-//
-// A payment ends only on evidence from a block. An error of a provider never ends one.
 package sender
 
 import (

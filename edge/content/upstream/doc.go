@@ -11,4 +11,40 @@
 // hash was verified. If the response of an origin breaks off, the next origin continues at the same
 // byte. If a node is slow to respond, the client sends a hedged request to a second one. For a
 // while, it avoids a node that failed or sent wrong bytes.
+//
+// # Keys are requested in batches
+//
+// For keys that no lease covers, an edge starts a request at most every 20 ms, with at most two in flight. Keys in
+// between wait up to 100 ms for a batch of up to 128. The origin checks each key, reads them with one query, and
+// commits all audit entries in one transaction before it answers. It caches 32,768 verified receipts until the CAs
+// change.
+//
+// A third of a player's requests are for keys. Batching cuts the origin's CPU time per key from 1.7 ms to between 0.3
+// and 0.5 ms, and adds 10 ms of median latency.
+//
+// These alternatives were rejected. Auditing later: keys must be recorded before they leave the origin. A permanent
+// stream: a new protocol for no gain.
+//
+// # Requests wait for a restarting origin
+//
+// An edge probes with one of its waiting requests every 100 ms, and releases the rest on success. After ten seconds of
+// outage, they fail at once; if origins flap, none waits over twenty.
+//
+// Upgrades, crashes, migrations and failovers all look alike to an edge, and no origin process can answer during them.
+// A restart takes one to four seconds, a killed leader's lease five more, and players wait that long for a key. After
+// that, a quick error lets the page explain and retry.
+//
+// A stopping origin keeps idle connections for 0.3 seconds to announce the shutdown, instead of net/http's second per
+// server.
+//
+// The cost: up to 20,000 waiting requests, and 128 for segments, which share their slots with disk reads.
+//
+// # Hedged requests
+//
+// A second node is asked after the mean response time plus four deviations, at least 50 ms (500 ms for a peer) and at
+// most 1 s. At most one block in ten is hedged, in bursts of up to ten, so an origin can get duplicate requests.
+//
+// If the second node answers first, the slow one is asked last for the next 2 s; for a peer, that takes two such losses
+// in a row. A node that sent corrupt data is asked last for a minute. If the faster response breaks off, the edge falls
+// back to the slower node.
 package upstream

@@ -21,7 +21,7 @@ const (
 )
 
 // backlog reads from a socket. While packets arrive faster than they are handled, it takes them all out of
-// the socket and lets a queue decide their order (docs/decisions/0020). Not safe for concurrent use.
+// the socket and lets a queue decide their order (doc.go). Not safe for concurrent use.
 type backlog struct {
 	kernel  kernel
 	waits   *Waits

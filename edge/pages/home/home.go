@@ -2,6 +2,22 @@
 // a wallet may watch. Its Library has what a wallet's managed passes open, and its Directory has series and announced videos.
 //
 // All of it is for browsing only. Each session that a viewer opens from there gets its own decision.
+//
+// # All gates are checked in one request
+//
+// The edge sends the gates of all listed videos to a watcher in one ManyGatesRequest. The watcher reads all chains in
+// parallel, each at its head, and gates share calls.
+//
+// A hundred gates take about one request per chain. Separate decisions would take hundreds, and could use up a
+// provider's budget for seconds.
+//
+// The answer grants nothing, so it ignores confirmations, which need a second block per gate. Nor does the watcher
+// follow the contracts, or every visitor would make it follow them all.
+//
+// These alternatives were rejected. The index of holders can miss tokens that arrived without an event.
+//
+// The cost: the list can differ from the later decision. Videos of a chain that takes over a second are shown as being
+// checked.
 package home
 
 import (

@@ -1,5 +1,3 @@
-// Package watchpage serves the pages for viewers and their assets from memory: the watch page and the
-// home page, with the name, colours and logo of the operator.
 package watchpage
 
 import (
@@ -156,7 +154,7 @@ func (p page) send(w http.ResponseWriter, r *http.Request, edges []string) error
 	h.Set("Content-Security-Policy", p.policy(edges))
 	// A page that opened this window must not be able to control it, but wallets open windows of
 	// their own. The policy makes browsers start another process. It is left out if the viewer
-	// typed the URL, because no other page is then involved (docs/decisions/0031).
+	// typed the URL, because no other page is then involved (doc.go).
 	h.Add("Vary", "Sec-Fetch-Site")
 	if r.Header.Get("Sec-Fetch-Site") != "none" {
 		h.Set("Cross-Origin-Opener-Policy", "same-origin-allow-popups")

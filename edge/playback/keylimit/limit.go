@@ -2,6 +2,15 @@
 // keys of a video a wallet can fetch across its sessions. A revoked player can still decrypt
 // everything it has keys for, so it gets only the keys of the current and the next window, and a
 // few more for seeking.
+//
+// A viewer who seeks requests many keys but waits for few, so requests that are cancelled while they wait do not count.
+// x/time/rate cannot do that.
+//
+// The limit per wallet exists because anybody can open many sessions, each with its own burst.
+//
+// These alternatives were rejected. Only a limit per wallet: two devices would delay each other. Fewer sessions per
+// wallet: an attacker opens them in sequence. A cluster-wide limit: a remote request per key, to prevent one burst per
+// edge.
 package keylimit
 
 import "time"

@@ -1,6 +1,15 @@
 // Package brand holds the operator's name and colours for the viewers' pages. It rejects
 // backgrounds with too little contrast to the text, and derives the other colours so that they have
 // enough.
+//
+// Operators set an accent and a background. Button text is black or white; links and outlines use the nearest shade
+// with a contrast of 4.5:1. The colours are inlined in a <style> element, allowed by its hash.
+//
+// Text must meet WCAG 2.2 AA in light and dark mode, which few operators check. Another file would delay the first
+// frame.
+//
+// These alternatives were rejected. Custom style sheets would depend on our changing markup, with unchecked contrast.
+// So fonts and layout are fixed.
 package brand
 
 import (

@@ -1,10 +1,19 @@
 // Package gctune tunes the garbage collector: it lets a small heap grow to a minimum size before it
 // is collected, up to five times the live memory. This saves CPU, and does not change the size of
 // heaps above the minimum. It also starts collections well before Go's heap goal, which reduces
-// GC assists (docs/decisions/0020).
+// GC assists.
 //
 // It sets GOGC for the whole process, so only one Run may run at a time. The caller should not
 // use it if the operator has set GOGC or GOMEMLIMIT.
+//
+// With 50 to 100 MB of live data, the default collects needlessly; GOGC=400 saves 10 % when sending large segments, and
+// nothing with small responses. With 5,000 viewers, a collection delays responses for a second, and a floor of 1.25 GiB
+// spaces them 30 s apart. Near the heap goal, goroutines that allocate must help with marking (GC assists). That delays
+// responses, so viewers retransmit, which allocates even more. A distant goal and allocation-free sending reduce these
+// assists.
+//
+// These alternatives were rejected. A fixed GOGC or a ballast also inflates large heaps, and 10,000 viewers must fit in
+// 2 GiB. GOMEMLIMIT with GOGC=off collects continuously near the limit.
 package gctune
 
 import (
@@ -24,7 +33,7 @@ const (
 	// the new live memory. A heap whose live memory is below a fifth of the floor is therefore
 	// collected before it reaches the floor.
 	maxPercent = 400
-	// maxFloor leaves room for the connections of 10,000 viewers within about 2 GiB (docs/decisions/0020).
+	// maxFloor leaves room for the connections of 10,000 viewers within about 2 GiB.
 	maxFloor = 1280 << 20
 	// memoryShare limits the floor to an eighth of the available memory.
 	memoryShare = 8

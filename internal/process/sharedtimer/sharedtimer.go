@@ -2,7 +2,12 @@
 //
 // When a timer that was reset expires, Go's runtime scans all timers of that processor. quic-go
 // resets one for almost every packet, so each additional timer makes every packet more expensive,
-// however distant its deadline (docs/decisions/0020).
+// however distant its deadline.
+//
+// Session deadlines share one timer, without rounding, and HTTP/3 idle timeouts another. The scans take over 4 % of an
+// edge's CPU time with three timers per viewer, and 2.5 % with one. In return, changing a deadline takes a shared lock;
+// requests do not. A timing wheel would wake an idle edge and round deadlines, and a sweep every second would end
+// rights up to a second late.
 package sharedtimer
 
 import (

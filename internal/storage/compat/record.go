@@ -1,6 +1,3 @@
-// Package compat keeps stored records compatible between releases: Check rejects records of a
-// newer format, and Rewrite keeps the JSON fields that this release does not know. Hold keeps new
-// formats off while a rollout can be undone. docs/formats.md lists the records.
 package compat
 
 import (

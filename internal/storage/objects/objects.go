@@ -6,6 +6,13 @@
 // concurrent use.
 //
 // A bucket may have versions or Object Lock. Its credentials come from a file, or from a source that variables name.
+//
+// Requests are signed with their body's SHA-256, which every server must verify. That costs one more pass over the
+// body, in which a caller that knows the sum also detects damage on its own disk. Uploads also carry Content-MD5, which
+// Object Lock requires.
+//
+// Retries are ours, because the library gives up within seconds. Transient errors are retried for two minutes, and
+// downloads resume. Other errors fail at once.
 package objects
 
 import (

@@ -1,11 +1,3 @@
-// Package event is an origin's durable event stream: what happened to its videos and their viewers in the last 30
-// days. The API, webhooks and the activity page all read it.
-//
-// Events come from edges (from_edges.go) and from the catalog (follow.go). Both retain an event until Append has
-// written it, and Append deduplicates by key, so each event is stored exactly once.
-//
-// Events are ordered by their arrival at the origin. An edge that was disconnected for an hour appends its events
-// at the end, so a reader that resumes after its last event misses none.
 package event
 
 import (

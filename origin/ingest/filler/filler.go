@@ -1,5 +1,3 @@
-// Package filler makes the frames that stand in for those an encoder does not send: silence, a black picture, and
-// repeats of the last picture. Players stall unless both tracks go on (decision 98). It is pure.
 package filler
 
 import (

@@ -1,10 +1,3 @@
-// Package live runs shows on an origin (decision 91).
-//
-// The catalog only knows that a show is running. Its head is here: a broadcast cuts and encrypts what an encoder sends,
-// adds each part to the head at once, and each segment when it is stored. Edges follow the head. At the end, the stored
-// segments become the video's manifest.
-//
-// What an encoder sends before the start goes into a rehearsal instead (decision 97), which only previews can play.
 package live
 
 import (

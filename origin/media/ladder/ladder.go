@@ -1,8 +1,3 @@
-// Package ladder plans the encoding of a source: the renditions, the segments and the chunks. It is pure: the same source and
-// configuration always give the same plan.
-//
-// No rendition is larger than the source, and widths and heights are even. A segment is one GOP of about the requested length. Chunks
-// are whole key windows that cover every frame exactly once.
 package ladder
 
 import (

@@ -1,12 +1,3 @@
-// Package pack turns finished segments into a playable video: it encrypts them, stores them by CID and writes the HLS
-// playlists. The result is a manifest that names every file by its content. Captions and preview pictures are encrypted with
-// the same keys as the video, one file for each key window.
-//
-// Playlists have only relative URIs, so edges serve them unchanged: master.m3u8, {rendition}/index.m3u8,
-// {rendition}/init.mp4, {rendition}/{n}.m4s and key/{window}. Packing a video again gives the same manifest, because its
-// keys are created only once.
-//
-// The package also makes posters: from the video, from a creator's picture, and blurred ones for gated videos.
 package pack
 
 import (

@@ -10,4 +10,17 @@
 //
 // An archive arrives in one request (Archiver.Import) or as a resumable upload that the Inbox imports on request. An
 // interrupted upload or import can be resumed: the upload stays until the import has ended.
+//
+// # Resuming
+//
+// An archive is a tus upload without a video. The client identifies it by its size and the hash of its beginning and
+// end, so it stores nothing.
+//
+// Sealed keys differ each time, so the origin remembers the last 16 sets to resume exports.
+//
+// Uploads already have durable offsets, a single writer, quotas, disk reservations, expiry and ownership, and work with
+// any tus client.
+//
+// These alternatives were rejected. A POST with an offset would duplicate all that. Exchanging blocks would store
+// unchecked data, reveal which blocks the origin has, and need a special client.
 package archive

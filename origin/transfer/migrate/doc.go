@@ -6,4 +6,17 @@
 // destination. A failure before the commit leaves the origin unchanged, and the next Move resumes the copy.
 //
 // Blocks are verified by their hashes, rows byte by byte, and uploads by their bytes, record and offset.
+//
+// The commit writes moved.json. A crash before that file exists leaves the old data in use, and afterwards the new. The
+// command updates the configuration, which belongs to root, but the node does not depend on that. A marker row keeps
+// other origins from leading a partial copy, and lets an interrupted migration resume.
+//
+// Only one process can open the databases, and an offline copy interrupts viewers. For a stopped origin, the command
+// runs the same code.
+//
+// These alternatives were rejected. Dual writes: a slow or failing bucket would affect creators. Restoring a backup:
+// later changes would be lost.
+//
+// The cost: each write takes a normally uncontended lock. Afterwards, uploads are fetched from the bucket, and current
+// transcoding restarts.
 package migrate

@@ -1,8 +1,3 @@
-// Package worker transcodes chunks for origins on a separate machine. It makes only outbound connections, to the
-// origins' node ports, and holds no cluster secret besides its certificate.
-//
-// Each slot polls the origins for a chunk, fetches the source, runs ffmpeg as an origin would
-// (origin/media/encode), and uploads the segments. origin/workers/dispatch is the origin's side.
 package worker
 
 import (

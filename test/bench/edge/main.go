@@ -1,26 +1,3 @@
-// Command edge measures the cost of serving gated content: CPU seconds of the server processes,
-// for our edge and for common alternatives.
-//
-//   - gated: a node with the edge role, as in production, with sessions of a wallet that
-//     holds a pass on a dev chain. Its other work (following the chain and the cluster)
-//     is included.
-//   - other: the same with another build of streamgate (-other DIR). run.sh passes the previous
-//     release, and names the contender after its commit.
-//   - ungated: the edge's server and cache in a process of this program, where every
-//     ticket is valid and no session ends. The difference to gated is the cost of gating.
-//   - caddy: Caddy with forward_auth; nginx: nginx with auth_request. Both ask the same
-//     small Go server for each request, which is included. nginx-open: nginx without it.
-//   - ngtcp2: the example server of ngtcp2, if nginx has no HTTP/3.
-//   - bare: quic-go's http3.Server, serving from memory.
-//
-// All speak HTTP/3, except those with names in -h2.
-//
-// Each contender has its own load generator, which is not measured. Rounds are interleaved: all
-// contenders run at a size before the next round. There are two patterns: viewers behind emulated
-// internet connections who request an object every few seconds, and connections on loopback that
-// request one after the other.
-//
-// It needs its own network namespace: start it with test/bench/edge/run.sh.
 package main
 
 import (

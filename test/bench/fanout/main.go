@@ -15,6 +15,8 @@
 // decisions for the affected sessions only.
 //
 // It needs its own network namespace: start it with test/bench/run.sh.
+//
+// A short run: FLAGS="-edges 4 -sessions 200 -losses 20 -storms 1".
 package main
 
 import (

@@ -13,6 +13,8 @@
 // suspended if that takes too long. "-rounds 0 -videos 1 -gates 1" measures only this.
 //
 // It needs its own network namespace: start it with test/bench/run.sh.
+//
+// A short run: FLAGS="-rights 1000 -losses 10 -recheck 6s".
 package main
 
 import (

@@ -1,13 +1,3 @@
-// Command scale measures what edges and their viewers cost one origin and one watcher, with the embedded database and
-// with PostgreSQL 2 ms away. It measures a tenth of the edges and sessions, and then grows the same cluster to all of them.
-//
-// Origin, watcher, chain and PostgreSQL are real processes. The edges run in this process, each with its own certificate,
-// ports and database, and with all of the edge's code except the server for viewers. Simulated viewers call what that
-// server would call, so origin and watcher get the requests of real edges at their real rates.
-//
-// With -premiere, all sessions wait for one announced video instead, and it measures the start.
-//
-// It needs its own namespaces: start it with test/bench/run.sh.
 package main
 
 import (

@@ -9,6 +9,9 @@
 // context and tab, where the browser may reuse its process and compiled code, or with -tab in a
 // new tab. Contenders take turns. It fails if the watch page's median first frame at a warm edge
 // is later than nginx's. Whether the other aims were met is printed.
+//
+// The video has 6 s of 720p with sound and four renditions. On the other site, the viewer has signed in before, and the
+// page is small and comes over HTTP/1.1. A short run: FLAGS="-loads 4 -trace".
 package main
 
 import (

@@ -9,6 +9,9 @@
 // Then it starts a dev chain with a collection that ten thousand wallets hold and that is not indexed yet, and counts
 // who would pass a gate (counts.go). Each count must equal the decisions that a watcher makes about all holders at the
 // same block.
+//
+// Of the videos, 1 % last two hours and 20 % last 20 minutes. 300,000 of the events are from the last day. Half of the
+// plays go to a few favourites and the rest to any video, so nearly all videos are watched each month.
 package main
 
 import (

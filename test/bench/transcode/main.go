@@ -11,6 +11,9 @@
 // With -footage it compares encoder settings instead: bytes, quality, CPU time and memory (make bench-bytes).
 //
 // It needs its own network and process namespace: start it with test/bench/run.sh.
+//
+// Quality is measured against the scaled source, in BT.709 for the origin's renditions. The part on workers needs
+// cgroup v1; its clock starts with the first worker's contact. A short run: FLAGS="-lecture 10m -only lecture".
 package main
 
 import (

@@ -1,12 +1,3 @@
-// Command viewers measures an edge, its origin and a separate watcher while viewers watch over
-// HTTP/3. Each has its own connection and session and behaves like an HLS player: playlists and an
-// init segment, then segments and keys whenever its buffer has room, in a loop.
-//
-// By default, segments have only a few kilobytes, so that the edge admits thousands of viewers. The
-// cluster is measured idle, with all of them, and with a tenth of them. With -bitrate, segments have
-// a real size, and the benchmark finds the audience that plays without stalls.
-//
-// It needs its own network namespace: start it with test/bench/run.sh.
 package main
 
 import (

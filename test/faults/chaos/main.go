@@ -1,15 +1,3 @@
-// Command chaos runs random schedules of faults on six real nodes, each in its own network
-// namespace, with active viewers. It compares what viewers receive with the chain's history. A
-// schedule depends only on its seed. It contains partitions, broken links, packet loss, kill -9,
-// frozen processes, dead watchers and watchers without a chain, a chain that stops, is slow or
-// reorganises, and transfers of passes throughout. The report lists media and keys received after
-// the bound, rights that were not served in time after the faults, nodes that ended by themselves,
-// and lost writes. See docs/testing.md.
-//
-// The bound on media after a loss is checked in every run. Speed is judged only with TIMED=yes: recovery
-// after the faults, shutdown, and the cut-off without faults.
-//
-// It changes networks and kills processes, so it runs only in the namespaces of run.sh.
 package main
 
 import (

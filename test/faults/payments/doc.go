@@ -3,4 +3,10 @@
 // any release. Every test also fails if a provider's API key reaches the log or an answer.
 //
 // Run it with `make test-payments`.
+//
+// Each fault in docs/payments.md has a test, and promtool evaluates the alerts against the metrics of an origin whose
+// account is empty. Then a random run makes 200 claims, moves and cancellations, most of the claims in crowds that are
+// minted in batches, amid fee spikes, dropped transactions, reorgs, other transactions of the same key, faulty
+// providers and kill -9. Each order must end with exactly the right pass. Gifts then run into the daily limit, which
+// the spending must not exceed.
 package payments

@@ -1,17 +1,3 @@
-// Command reorg performs random operations on real chains and checks that a watcher and a decider
-// agree with the canonical chain about many wallets and gates. The operations are mints,
-// transfers, burns, rentals, subscriptions, units and amounts, delegations, owner changes of
-// contract accounts, rights that end without an event, reorgs from one block to more than the
-// watcher's window, rollbacks without an announcement, broken connections, chains without new
-// blocks, small budgets and batches, and restarts of the watcher. Two providers may disagree: one
-// lags, repeats an abandoned branch, rejects requests, or lacks the latest block. With a quorum,
-// one may also omit logs or falsify answers.
-//
-// A wallet is decided again only when the journal names it or a token that its right rests on, and
-// a login of a contract account only when its keeper reports a change, like a session. So missing
-// reports are found as well as wrong ones. Rights that end without an event must be found in time
-// by rechecks. Each checkpoint compares every answer, and the lists of the index, with reads of
-// the chain that share no code with the product.
 package main
 
 import (

@@ -1,12 +1,3 @@
-// Package postgres stores the rows of a kv.DB in PostgreSQL. No other package imports its client.
-//
-// All rows are in one table, ordered by their keys. One node at a time is the leader: it holds the
-// lease, and each transaction checks that, so a node that lost the lease cannot write any more.
-// Others wait in Lead.
-//
-// Nothing outlives a transaction on the server: no setting, lock or prepared statement. So a pooler
-// such as PgBouncer may give each transaction another connection. Other clients do leave settings
-// on such connections, so queries name the schema and do not depend on the search_path.
 package postgres
 
 import (

@@ -1,0 +1,33 @@
+// Package sender takes the transactions of the operator's key into the blocks of one chain.
+//
+// One goroutine owns the key's nonces, fees and receipts. It sends new work at once. For each block it runs one round
+// for all payments: it looks for reorgs and reads the nonce (reorgs.go), collects the receipts (receipts.go), and then
+// resends, replaces and fills gaps (pending.go). It keeps money back for burns (funds.go). It stores nothing: each
+// payment has a model.PaymentLog, which gets every transaction before a node does, and every change of the outcome.
+//
+// A payment ends only on evidence from a block. An error of a provider never ends one.
+//
+// # What becomes of a transaction
+//
+//   - Rejected by the node, as when the account is empty: its step is retried, and the budget gets the reservation
+//     back.
+//   - The node's pool is full: it waits for the next block, without its reservation.
+//   - Dropped, or without an answer: it is resent, and keeps the reservation.
+//   - It offers too little: it is replaced, and the higher cost is reserved.
+//   - It waits for a nonce that a transaction from elsewhere has left unused: an empty transfer, which the budget pays
+//     for, fills that gap after 3 blocks, or after 15 if the node still has the other transaction.
+//   - Mined, even if it reverts: the budget is charged the real cost, with a rollup's L1 fee.
+//   - No receipt, although its nonce is used: the sender looks in the block, and keeps the reservation meanwhile. If
+//     another transaction took the nonce, the step starts over.
+//   - No provider can trace it for 15 minutes: the step starts over by reading the chain, and the highest cost is
+//     charged.
+//   - Removed or moved by a reorg within an hour: it is resent if necessary, and the budget corrected. Its step and the
+//     pass's later ones are checked again.
+//
+// # Calls of providers
+//
+// While transactions are pending, the origin polls the head four times a block, at intervals of 0.25 to 1 s. For all
+// payments together, it reads the nonce, the tip and the balance at most once a block, and up to two earlier headers to
+// find reorgs. It asks for a receipt only when the nonce shows that the transaction is mined. For an hour afterwards it
+// polls less and less often, down to every 30 s.
+package sender

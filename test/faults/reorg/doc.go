@@ -1,0 +1,46 @@
+// Command reorg performs random operations on real chains and checks that a watcher and a decider
+// agree with the canonical chain about many wallets and gates. The operations are mints,
+// transfers, burns, rentals, subscriptions, units and amounts, delegations, owner changes of
+// contract accounts, rights that end without an event, reorgs from one block to more than the
+// watcher's window, rollbacks without an announcement, broken connections, chains without new
+// blocks, small budgets and batches, and restarts of the watcher. Two providers may disagree: one
+// lags, repeats an abandoned branch, rejects requests, or lacks the latest block. With a quorum,
+// one may also omit logs or falsify answers.
+//
+// A wallet is decided again only when the journal names it or a token that its right rests on, and
+// a login of a contract account only when its keeper reports a change, like a session. So missing
+// reports are found as well as wrong ones. Rights that end without an event must be found in time
+// by rechecks. Each checkpoint compares every answer, and the lists of the index, with reads of
+// the chain that share no code with the product.
+//
+// # Operations
+//
+// There are 22 gates, and five wallets with two contract accounts each. A checkpoint follows each reorg, rollback and
+// restart, and every tenth operation. The first difference stops the test and prints all operations. A second run with
+// the same seed prints the same digest of operations and chain states. Of 1,000 operations:
+//
+//   - 760: a transaction, including zero amounts, self-transfers and old collections. One in eight is a delegation, one
+//     in ten a silent end, one in twenty a new owner of a contract account.
+//   - 100: a reorg of 1 to 6 blocks; one in twelve exceeds the undo window by up to four.
+//   - 20: a rollback, half of the time without a new block to announce it.
+//   - 20: a watcher restarts after the chain has advanced.
+//   - 20: all connections are closed.
+//   - 40: one or both providers answer wrongly.
+//   - 38: an empty block.
+//   - 2: the chain stalls.
+//
+// The watcher uses one provider, several, or a quorum, in half of the runs with tight budgets or small batches. Four
+// gates have silent ends. With TIMED=yes, each must be found at most 10 s late, counted from when a working watcher
+// could see it, and a changed contract account within 15 s.
+//
+// To add a fault, edit falsify.go, the proxy's ServeHTTP and the kinds in operations.go. To add a kind of right, edit
+// transactions.go, and makeGates or makeSilentGates.
+//
+// # Limits of the test chains
+//
+//   - anvil sends no removed logs, can answer a request about the head from a newer block, and loses the state of
+//     blocks that it moves to disk, so its chains are kept short.
+//   - anvil 1.7.1 does not implement Amsterdam.
+//   - The embedded geth does not replace blocks below a multiple of 32.
+//   - A silent rollback is only noticed by polling, after 1.4 s.
+package main
