@@ -1,7 +1,7 @@
 // A new creator follows the guides of the manual word for word. `make docs-screenshots` keeps the pictures.
 // The tests are steps of one story, and run in order.
 import assert from 'node:assert/strict';
-import { rm, writeFile } from 'node:fs/promises';
+import { copyFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { after, test } from 'node:test';
@@ -163,8 +163,8 @@ test('live.md: a show is rehearsed, goes live and ends', async (t) => {
 
   await guide.see(page, 'Share');
   const viewer = await meet(openPhone(demo));
-  await viewer.watch.open(await shareLink());
-  assert.notEqual(await viewer.watch.state(), 'active', 'the rehearsal reaches a viewer');
+  await viewer.page.goto(await shareLink());
+  await viewer.watch.awaitState('upcoming');
   await guide.press(page, 'Go live now');
   await guide.press(page, 'Yes, go live');
   await guide.see(page, 'Live');
@@ -232,5 +232,53 @@ test('analytics.md: the figures have these viewers, and are exported', async () 
   await studio.goTo(guide.says('Activity'));
   await page.locator('.event').first().waitFor();
   guide.assertFollowed();
+});
+
+test('series.md: episodes are published under one rule', async () => {
+  const guide = new Guide('series.md');
+  await studio.goTo('Videos');
+  await guide.press(page, 'New series');
+  await guide.field(page, 'Title of the series').fill('Boat building');
+  await guide.press(page, 'Create');
+  await guide.press(page, 'One rule for all');
+  await guide.field(page, 'Your pass').fill('Workshop Month');
+  await guide.press(page, 'Look it up');
+  await guide.press(page, 'Save');
+  await reads('Who may watch all of them');
+
+  const episodes = ['2 Planks', '1 Ribs'].map((title) => inFolder(`${title}.mp4`));
+  await Promise.all(episodes.map((file) => copyFile(film, file)));
+  await studio.upload(episodes, guide.says('Choose a file'));
+  const rows = page.locator('.sheet .row');
+  await rows.nth(1).getByRole('link', { name: '2 Planks' }).waitFor();
+  await guide.press(page, 'Select all');
+  await studio.press(guide.says('Publish'));
+  await page.getByRole('alertdialog').getByRole('button', { name: 'Publish' }).click();
+  await rows.filter({ hasText: 'Published' }).nth(1).waitFor({ timeout: 180_000 });
+  await guide.see(page, 'Share');
+  await guide.photograph(page, 'series', 900);
+  guide.assertFollowed();
+});
+
+test('gates.md: a second pass opens a video', async () => {
+  const guide = new Guide('gates.md');
+  await studio.goTo('Videos');
+  await page.getByRole('link', { name: 'Steam bending' }).click();
+  await guide.see(page, 'Who may watch');
+  await page.getByRole('link', { name: guide.says('Change'), exact: true }).click();
+  await guide.field(page, 'Add a pass').fill(demo.contract);
+  await guide.press(page, 'Look it up');
+  await guide.press(page, '“or”');
+  await guide.field(page, 'Try a wallet').fill(demo.wallets[0].address);
+  await studio.press(guide.says('Try'));
+  await reads('It would be let in');
+  await guide.photograph(page, 'gate');
+  await guide.press(page, 'Save');
+  await studio.press('Save anyway');
+  await page.getByRole('button', { name: 'Saved' }).waitFor();
+  guide.assertFollowed();
+});
+
+test('no page had an error', () => {
   assert.deepEqual([studio, ...people.map((p) => p.watch)].flatMap((p) => p.faults), []);
 });

@@ -30,4 +30,21 @@
 // payments together, it reads the nonce, the tip and the balance at most once a block, and up to two earlier headers to
 // find reorgs. It asks for a receipt only when the nonce shows that the transaction is mined. For an hour afterwards it
 // polls less and less often, down to every 30 s.
+//
+// # Why there is one sender
+//
+// Nonces make payments depend on each other: one that is stuck or dropped holds up all later ones, so somebody must see
+// them all. That also makes the cost of a block independent of their number. The sender hands out the block at which
+// steps read only after it has reported that block's reorgs, so no step mistakes a pass that a reorg has removed for
+// one that was burnt.
+//
+// The ledger in origin/access/sponsor reopens a step whenever its block changes. A step then goes by what its
+// transactions did and by what it reads (origin/access/passes/change_state.go).
+//
+// Optimism's txmgr is the model for the fees, but it polls for each transaction, keeps nothing across a restart, and
+// needs a fork of go-ethereum. Giving up on a receipt after some polls or blocks would refund the budget for
+// transactions that were mined.
+//
+// A provider that hangs delays all payments of its chain by one call_timeout. The command line has a simpler sender of
+// its own in chain/operator, because it waits for one transaction and has no database.
 package sender
