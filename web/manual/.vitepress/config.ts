@@ -24,7 +24,7 @@ export default defineConfig({
     attrs: { disable: true }, // it would take the {video} of a route for an attribute
     linkify: false,
     // The highlighter does not know these proxies' formats, whose comments and values look like nginx's.
-    languages: ['nginx'],
+    shikiSetup: (shiki) => shiki.loadLanguage('nginx'),
     languageAlias: { caddyfile: 'nginx', haproxy: 'nginx' },
   },
   vite: { build: { chunkSizeWarningLimit: 2_000 } }, // the search index, which loads on demand
