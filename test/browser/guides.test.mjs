@@ -164,7 +164,7 @@ test('live.md: a show is rehearsed, goes live and ends', async (t) => {
   await guide.see(page, 'Share');
   const viewer = await meet(openPhone(demo));
   await viewer.page.goto(await shareLink());
-  await viewer.watch.awaitState('upcoming');
+  await viewer.reads('Stay on this page');
   await guide.press(page, 'Go live now');
   await guide.press(page, 'Yes, go live');
   await guide.see(page, 'Live');
