@@ -5,4 +5,8 @@ cd "$(dirname "$0")"
 ./install.sh
 trap 'rm -rf pages' EXIT # the copy that src/pages.ts makes
 node_modules/.bin/vitepress build
-echo "To read it, run 'python3 -m http.server --bind 127.0.0.1 --directory dist/docs-site', and open http://localhost:8000"
+if [ -n "${BASE:-}" ]; then
+	echo "Serve dist/docs-site at the path $BASE of your server"
+else
+	echo "To read it, run 'python3 -m http.server --bind 127.0.0.1 --directory dist/docs-site', and open http://localhost:8000"
+fi

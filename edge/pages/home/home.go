@@ -14,7 +14,7 @@
 // The answer grants nothing, so it ignores confirmations, which need a second block per gate. Nor does the watcher
 // follow the contracts, or every visitor would make it follow them all.
 //
-// These alternatives were rejected. The index of holders can miss tokens that arrived without an event.
+// The index of holders is not used, because it can miss tokens that arrived without an event.
 //
 // The cost: the list can differ from the later decision. Videos of a chain that takes over a second are shown as being
 // checked.

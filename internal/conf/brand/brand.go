@@ -8,7 +8,7 @@
 // Text must meet WCAG 2.2 AA in light and dark mode, which few operators check. Another file would delay the first
 // frame.
 //
-// These alternatives were rejected. Custom style sheets would depend on our changing markup, with unchecked contrast.
+// Custom style sheets are not offered: they would depend on our changing markup, with unchecked contrast.
 // So fonts and layout are fixed.
 package brand
 

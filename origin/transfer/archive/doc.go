@@ -21,6 +21,6 @@
 // Uploads already have durable offsets, a single writer, quotas, disk reservations, expiry and ownership, and work with
 // any tus client.
 //
-// These alternatives were rejected. A POST with an offset would duplicate all that. Exchanging blocks would store
+// A plain POST with an offset would duplicate all that. Exchanging blocks would store
 // unchecked data, reveal which blocks the origin has, and need a special client.
 package archive
