@@ -98,7 +98,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 			Statistics: r.stream.statistics, Webhooks: r.stream.webhooks, Viewers: r.viewers, Accounts: r.accounts, Wallets: members,
 			Replies: r.catalog, Uploads: r.uploads, Checks: checks, Archive: importer{archiver, r.gateChanged},
 			Inbox: inbox, Metrics: m, Gateway: ipfs, Studio: pages, Client: web.ClientPackage(),
-			Passes: r.passes, Labels: labels,
+			Passes: r.passes, Labels: labels, Downloads: r.pipeline,
 		})
 	if err != nil {
 		return err

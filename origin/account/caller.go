@@ -25,6 +25,8 @@ const (
 	// SignedIn is for routes that are open to every caller with an account or a key, but not to
 	// upload links.
 	SignedIn = "signed-in"
+	// Owners is for routes that only owners and the admin token may use. No key can have it.
+	Owners = "owners"
 )
 
 // Scopes lists the scopes that a key can have.
@@ -101,6 +103,8 @@ func (c Caller) May(scope string) bool {
 	switch scope {
 	case "":
 		return c.Kind == Admin
+	case Owners:
+		return c.Kind == Admin || (c.Kind == Member && c.Role == Owner)
 	case SignedIn:
 		return c.Kind != "" && c.Kind != Link
 	case VideosRead, PeopleRead, NodesRead, ViewersRead:

@@ -51,10 +51,14 @@ func (s *Server) protectFor(r rest.Route, authenticate authenticator) rest.Handl
 
 // needScope fails with Forbidden unless the caller has a scope.
 func needScope(who account.Caller, scope string) error {
-	if !who.May(scope) {
-		return fault.New("origin/api.protect", fault.Forbidden, "%s may not do this: it needs the scope %s", who, scope)
+	const op = "origin/api.protect"
+	switch {
+	case who.May(scope):
+		return nil
+	case scope == account.Owners:
+		return fault.New(op, fault.Forbidden, "%s may not do this: only owners and the admin token may", who)
 	}
-	return nil
+	return fault.New(op, fault.Forbidden, "%s may not do this: it needs the scope %s", who, scope)
 }
 
 // authenticator returns who makes a request. It may renew the cookie.

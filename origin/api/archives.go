@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	// maxArchives limits the number of exports and imports that run at the same time. Each of them
+	// maxArchives limits the number of exports, imports and downloads that run at the same time. Each of them
 	// reads or writes as fast as the disk allows.
 	maxArchives = 4
 	carType     = "application/vnd.ipld.car"
@@ -99,7 +99,8 @@ func (s *Server) acquireArchiveSlot(ctx context.Context) (release func(), err er
 		}
 		return func() { <-s.archives }, nil
 	default:
-		return nil, fault.New("origin/api.acquireArchiveSlot", fault.TooMany, "%d exports and imports are running: try again when one has finished", maxArchives)
+		return nil, fault.New("origin/api.acquireArchiveSlot", fault.TooMany,
+			"%d exports, imports and downloads are running: try again when one has finished", maxArchives)
 	}
 }
 

@@ -8,7 +8,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-// stallTime is how long an export or import may go without moving a byte.
+// stallTime is how long an export, import or download may go without moving a byte.
 const stallTime = time.Minute
 
 // stallWriter lets a response take any time, as long as bytes move. It ignores errors of

@@ -60,32 +60,41 @@ func (s *Server) audited(action string, h rest.Handler) rest.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		n := &notes{}
 		rec := &rest.Recorder{ResponseWriter: w}
+		n.write = func(outcome string) error {
+			line := n.line(r, rec.Header())
+			line.Action, line.Outcome = action, outcome
+			ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), keepTime)
+			defer cancel()
+			err := s.Audit.Append(ctx, line)
+			if err != nil {
+				s.cfg.Log.Error("audit line lost", zap.String("action", action), zap.String("video", string(line.Video)),
+					zap.String("request", line.Request), zap.Error(err))
+			}
+			n.written = err == nil
+			return err
+		}
 		err := h(rec, r.WithContext(context.WithValue(r.Context(), notesKey{}, n)))
-		who := Caller(r.Context())
-		line := catalog.Line{
-			Actor: who.Actor(), Name: who.Name, Action: action, Outcome: "done", Request: obs.RequestID(r.Context()),
-			Video: firstOf(n.video, r.PathValue("video"), rec.Header().Get(upload.VideoHeader)),
-		}
-		if node := r.PathValue("node"); node != "" {
-			line.Detail, _ = json.Marshal(map[string]string{"node": node[:min(len(node), maxNodeName)]}) // strings always encode
-		}
-		if n.detail != nil {
-			line.Detail, _ = json.Marshal(n.detail)
-		}
+		outcome := "done"
 		switch {
+		case n.written:
+			return err
 		case err != nil:
-			line.Outcome = fault.KindOf(err).String()
+			outcome = fault.KindOf(err).String()
 		case rec.Status() >= 400:
-			line.Outcome = http.StatusText(rec.Status())
+			outcome = http.StatusText(rec.Status())
 		}
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), keepTime)
-		defer cancel()
-		if aerr := s.Audit.Append(ctx, line); aerr != nil {
-			s.cfg.Log.Error("audit line lost", zap.String("action", action), zap.String("video", string(line.Video)),
-				zap.String("request", line.Request), zap.Error(aerr))
-		}
+		_ = n.write(outcome) // it logs a failure, and the request has had its effect
 		return err
 	}
+}
+
+// auditNow writes the request's audit line before its answer, for one that must not be sent without a record.
+func auditNow(r *http.Request) error {
+	n, ok := r.Context().Value(notesKey{}).(*notes)
+	if !ok {
+		return fault.New("origin/api.auditNow", fault.Internal, "the route has no Action")
+	}
+	return n.write("done")
 }
 
 // maxNodeName is the maximum length of a node's name. Longer names in requests are cut in the
@@ -98,6 +107,23 @@ type notesKey struct{}
 type notes struct {
 	video  model.VideoID
 	detail map[string]string
+
+	write   func(outcome string) error
+	written bool
+}
+
+// line returns the audit line of a request, without action and outcome.
+func (n *notes) line(r *http.Request, answer http.Header) catalog.Line {
+	who := Caller(r.Context())
+	line := catalog.Line{Actor: who.Actor(), Name: who.Name, Request: obs.RequestID(r.Context()),
+		Video: firstOf(n.video, r.PathValue("video"), answer.Get(upload.VideoHeader))}
+	if node := r.PathValue("node"); node != "" {
+		line.Detail, _ = json.Marshal(map[string]string{"node": node[:min(len(node), maxNodeName)]}) // strings always encode
+	}
+	if n.detail != nil {
+		line.Detail, _ = json.Marshal(n.detail)
+	}
+	return line
 }
 
 // noteVideo sets the video of the request's audit line, for requests that create one.

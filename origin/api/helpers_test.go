@@ -38,6 +38,7 @@ import (
 	streams "github.com/streamgate/streamgate/origin/events/event"
 	"github.com/streamgate/streamgate/origin/events/statistics"
 	"github.com/streamgate/streamgate/origin/events/webhook"
+	"github.com/streamgate/streamgate/origin/ingest/pipeline"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/media/poster"
@@ -264,8 +265,9 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 		IsTestChain: func(id model.ChainID) bool { return id == 31337 },
 		Limits:      api.Limits{Bytes: 64 << 30, Duration: 6 * time.Hour, Pixels: 8192 * 4608},
 	}, api.Parts{Videos: w.videos, Posters: w.posters, Captions: texttrack.Tracks{Catalog: w.catalog, Setter: w.videos, Blobs: w.store, Keys: w.secrets},
-		Shows:  w.shows(t, db),
-		Series: series.New(w.catalog, w.videos, zap.NewNop()), Cluster: cl, Builder: finder{}, Previews: w.previews(db), Passes: w.passes(db), Labels: passes.NewLabels(db), Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics, Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{}, Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
+		Shows:     w.shows(t, db),
+		Downloads: &pipeline.Pipeline{Parts: pipeline.Parts{Catalog: w.catalog, Store: w.store, Keys: w.secrets}},
+		Series:    series.New(w.catalog, w.videos, zap.NewNop()), Cluster: cl, Builder: finder{}, Previews: w.previews(db), Passes: w.passes(db), Labels: passes.NewLabels(db), Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics, Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{}, Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
 	must(t, err)
 	w.url = "https://" + l.Addr().String()
 	ctx, cancel := context.WithCancel(context.Background())

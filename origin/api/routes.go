@@ -49,6 +49,9 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "GET /v1/videos/{video}/captions/{captions}", Scope: account.VideosRead, Handle: s.getCaptions},
 		{Pattern: "PUT /v1/videos/{video}/captions/{captions}", Scope: account.VideosWrite, Handle: s.putCaptions, Action: "captions.set", Stream: true},
 		{Pattern: "DELETE /v1/videos/{video}/captions/{captions}", Scope: account.VideosWrite, Handle: s.deleteCaptions, Action: "captions.remove"},
+		// videos_download.go
+		{Pattern: "GET /v1/videos/{video}/file", Scope: account.Owners, Handle: s.downloadVideo, Stream: true,
+			Action: "video.download"},
 		// videos_edit.go
 		{Pattern: "PATCH /v1/videos/{video}", Scope: account.VideosWrite, Handle: s.patchVideo, Action: "video.update"},
 		// videos_chapters.go

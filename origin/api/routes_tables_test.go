@@ -47,6 +47,7 @@ func TestGeneratedPageListsTheRoutes(t *testing.T) {
 	slices.SortStableFunc(routes, func(a, b rest.Route) int { return cmp.Compare(a.Path(), b.Path()) })
 	headings := map[string]string{
 		"":               "Anybody",
+		account.Owners:   "Owners and the admin token",
 		account.SignedIn: "Any member or key",
 		account.Upload:   "`" + account.VideosWrite + "`, or an upload link",
 	}

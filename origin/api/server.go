@@ -91,6 +91,8 @@ type Parts struct {
 	Inbox    Inbox
 	Metrics  *rest.Metrics
 
+	Downloads Downloads
+
 	Activity   Activity
 	Statistics Statistics
 	Webhooks   Webhooks
@@ -113,7 +115,7 @@ type Parts struct {
 func (p Parts) complete() bool {
 	required := []any{
 		p.Videos, p.Posters, p.Captions, p.Series, p.Shows, p.Previews, p.Statistics,
-		p.Uploads, p.Checks, p.Archive, p.Inbox,
+		p.Uploads, p.Checks, p.Archive, p.Inbox, p.Downloads,
 		p.Cluster, p.Builder, p.Wallets, p.Replies,
 		p.Events, p.Activity, p.Webhooks, p.Audit,
 	}
@@ -128,7 +130,7 @@ type Server struct {
 	cfg      Config
 	token    [32]byte        // hash of the bearer token
 	streams  chan struct{}   // has an element for each open event stream
-	archives chan struct{}   // has an element for each running export or import
+	archives chan struct{}   // has an element for each running export, import or download
 	stop     context.Context // ends when shutdown begins
 	ended    context.CancelFunc
 	calls    map[string]schema.Call // by route

@@ -125,5 +125,5 @@ func TestCommandsExist(t *testing.T) { check(t, unknownCommands) }
 func TestUnknownCommandsAreFound(t *testing.T) {
 	bites(t, unknownCommands,
 		[]string{"`streamgate video upload film.mp4 --title x`", "`cluster drain`", "```sh\nbin/streamgate demo --json &  # --nothing\nmake test\n```", "`streamgate`", "`make bench-edge`"},
-		[]string{"`streamgate video download`", "`streamgate video upload --fast`", "`cluster dance`", "```sh\nbin/streamgate demo --xml\n```", "`make coffee`"})
+		[]string{"`streamgate video burn`", "`streamgate video upload --fast`", "`cluster dance`", "```sh\nbin/streamgate demo --xml\n```", "`make coffee`"})
 }

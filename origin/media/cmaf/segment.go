@@ -35,14 +35,21 @@ var ErrNoSamples = errors.New("no samples in the segment")
 // ParseSegment parses a media segment of the init segment's track. It checks that the fragments follow each other without a gap and
 // that the samples fill the data.
 func (i Init) ParseSegment(b []byte) (Segment, error) {
-	p := segmentParser{init: i, out: Segment{Earliest: math.MaxInt64}}
-	var data int
-	err := each(b, func(kind string, body []byte) error {
+	s, _, err := i.parseSegment(b, func(Sample) {})
+	return s, fault.Wrap("origin/media/cmaf.ParseSegment", err)
+}
+
+// parseSegment also visits the samples, and returns the data of each fragment.
+func (i Init) parseSegment(b []byte, visit func(Sample)) (s Segment, data [][]byte, err error) {
+	p := segmentParser{init: i, visit: visit, out: Segment{Earliest: math.MaxInt64}}
+	var size int
+	err = each(b, func(kind string, body []byte) error {
 		switch kind {
 		case "moof":
 			return each(body, p.moof)
 		case "mdat":
-			data += len(body)
+			data = append(data, body)
+			size += len(body)
 		}
 		return nil
 	})
@@ -50,14 +57,15 @@ func (i Init) ParseSegment(b []byte) (Segment, error) {
 	case err != nil:
 	case p.out.Samples == 0:
 		err = fault.As("cmaf", fault.Corrupt, ErrNoSamples)
-	case p.bytes != uint64(data):
-		err = corrupt("the samples are %d bytes, the data %d", p.bytes, data)
+	case p.bytes != uint64(size):
+		err = corrupt("the samples are %d bytes, the data %d", p.bytes, size)
 	}
-	return p.out, fault.Wrap("origin/media/cmaf.ParseSegment", err)
+	return p.out, data, err
 }
 
 type segmentParser struct {
 	init  Init
+	visit func(Sample)
 	out   Segment
 	bytes uint64
 	// Defaults of the current track fragment.
@@ -181,9 +189,11 @@ func (s *sample) read(f *fields, flags uint32, version byte) {
 }
 
 func (p *segmentParser) add(s sample) error {
+	sync := s.flags&sampleIsNonSync == 0
 	if p.out.Samples == 0 {
-		p.out.Sync = s.flags&sampleIsNonSync == 0
+		p.out.Sync = sync
 	}
+	p.visit(Sample{Duration: s.duration, Size: s.size, Offset: s.offset, Sync: sync})
 	p.out.Earliest = min(p.out.Earliest, int64(p.out.End())+s.offset)
 	p.out.Samples++
 	p.out.Duration += uint64(s.duration)

@@ -39,6 +39,7 @@ export type Name =
   | 'deleteVideo'
   | 'deleteWebhook'
   | 'describeGate'
+  | 'downloadVideo'
   | 'drainNode'
   | 'dropPreviousFiles'
   | 'endGrant'

@@ -27,6 +27,7 @@ export const routes = {
   deleteVideo: {"method":"DELETE","path":"/v1/videos/{video}","once":true},
   deleteWebhook: {"method":"DELETE","path":"/v1/webhooks/{webhook}","once":true},
   describeGate: {"method":"POST","path":"/v1/gates:describe","harmless":true},
+  downloadVideo: {"method":"GET","path":"/v1/videos/{video}/file"},
   drainNode: {"method":"POST","path":"/v1/nodes/{node}:drain","once":true},
   dropPreviousFiles: {"method":"POST","path":"/v1/videos/{video}:dropPrevious","once":true},
   endGrant: {"method":"DELETE","path":"/v1/grants/{kind}/{grant}","once":true},
