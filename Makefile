@@ -74,7 +74,7 @@ docs-site: ## render docs/ as a static site with search into dist/docs-site; BAS
 
 .PHONY: docs-screenshots
 docs-screenshots: setup build web/node_modules/.installed ## follow the creators' guides in Chromium, and renew their pictures in docs/images
-	SCREENSHOTS=$(CURDIR)/docs/images test/browser/run.sh guides.test.mjs
+	SCREENSHOTS=$(CURDIR)/docs/images test/browser/run.sh guides.test.mjs trailer.test.mjs
 
 .PHONY: test-docs-site
 test-docs-site: setup docs-site ## the rendered manual in Chromium: its sidebar, its search, and its size on a phone
@@ -362,6 +362,10 @@ bench-dns: ## CPU time of a DNS query, compared with gdnsd and Knot; FLAGS="-rou
 .PHONY: bench-transcode
 bench-transcode: setup build ## time and CPU time of a lecture of three hours and a minute of 1080p, compared with one ffmpeg run, and the speed of several workers; FLAGS="-lecture 30m", "-only workers"
 	test/bench/run.sh transcode $(FLAGS)
+
+.PHONY: bench-download
+bench-download: setup build ## time and memory of downloading a video, and one that is ten times as long; FLAGS="-short 18m"
+	test/bench/run.sh download $(FLAGS)
 
 .PHONY: bench-bytes
 bench-bytes: setup ## bytes, quality, CPU time and memory of x264's presets and AV1 on real footage; FLAGS="-settings av1"

@@ -116,6 +116,8 @@ func (a *shell) carryOut(effects []effect) {
 			a.save(ef.Video)
 		case wipe:
 			a.wipe(ef.Epoch)
+		case supply:
+			a.supply(ef)
 		case probe:
 			a.step("probe", func(ctx context.Context) stepDone { return a.s.probe(ctx, ef) })
 		case pack:

@@ -26,7 +26,7 @@ func (s *State) command(now time.Time, e event) []effect {
 	case erase:
 		s.erasing, s.saving = true, true
 		return append(s.abandon(), wipe{s.v.Epoch})
-	case uploadStarted, uploadEnded, takeFile:
+	case setSupply, uploadStarted, uploadEnded, takeFile:
 		out = s.abandon() // work under way is for the previous source
 	}
 	s.answerAfterSave = true
@@ -51,7 +51,7 @@ func (s *State) abandon() []effect {
 func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 	v := s.next()
 	switch e.(type) {
-	case addCaptions, startReplacing, uploadStarted, uploadCompleted:
+	case addCaptions, startReplacing, setSupply, uploadStarted, uploadCompleted:
 		if err := notDuringShow(v); err != nil {
 			return nil, err
 		}
@@ -107,6 +107,8 @@ func (s *State) changed(now time.Time, e event) (*model.Video, error) {
 			return nil, nil
 		}
 		v.Previous = nil
+	case setSupply:
+		return s.withSupply(v, e.Supply)
 	case retry:
 		return retried(v)
 	case uploadStarted:
@@ -156,6 +158,9 @@ func uploading(v model.Video, upload string) (*model.Video, error) {
 		if v.State == model.Uploading && v.Upload == upload {
 			return nil, nil
 		}
+		if v.State == model.Failed { // the creator sends a file instead
+			v.Supply = model.Supply{}
+		}
 		v.State, v.Upload, v.Reason = model.Uploading, upload, ""
 		v.Source, v.Plan, v.Done, v.Manifest, v.Beginning = nil, nil, nil, nil, nil
 		return &v, nil
@@ -173,7 +178,7 @@ func uploaded(v model.Video, upload string) (*model.Video, error) {
 	case v.Upload != upload && v.State != model.Created:
 		return nil, fault.New("actors/video.UploadCompleted", fault.Conflict, "the video is %s, with another upload", v.State)
 	}
-	v.State, v.Upload = model.Uploaded, upload
+	v.State, v.Upload, v.Fetch = model.Uploaded, upload, nil
 	return &v, nil
 }
 

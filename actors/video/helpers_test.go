@@ -174,6 +174,12 @@ func (h *fakePorts) Grow(ctx context.Context, v model.Video) (*model.Manifest, e
 	return &model.Manifest{Duration: time.Duration(n) * time.Second, Renditions: []model.RenditionContent{{Segments: make([]model.Segment, n)}}}, sleep(ctx, time.Second)
 }
 
+func (h *fakePorts) StoreTrimmedTexts(context.Context, model.Video, model.Excerpt) (map[string]string, error) {
+	return nil, nil
+}
+
+func (h *fakePorts) Supply(context.Context, model.Video) error { return nil }
+
 func (h *fakePorts) StoreTexts(context.Context, model.Video) (map[string]string, error) {
 	return nil, nil
 }
@@ -251,7 +257,7 @@ func (h *fakePorts) startVideos(t *testing.T) (*video.Videos, func()) {
 		t.Fatal(err)
 	}
 	videos, err := video.New(system,
-		video.Ports{Catalog: h, Prober: h, Planner: h, Chunks: pool, Packager: h, Janitor: h},
+		video.Ports{Catalog: h, Supplier: h, Prober: h, Planner: h, Chunks: pool, Packager: h, Janitor: h},
 		zap.NewNop(), video.NewMetrics(prometheus.NewRegistry()))
 	if err != nil {
 		t.Fatal(err)

@@ -26,7 +26,7 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 		}, []string{"state"}),
 		steps: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name:    "streamgate_video_step_seconds",
-			Help:    "Duration of a probe, a pack, packaging for early playback (grow) or of captions by outcome: done, refused or failed.",
+			Help:    "Duration of a step of a video, such as supply, probe, grow, pack or captions, by outcome: done, refused or failed.",
 			Buckets: []float64{.1, .25, .5, 1, 2.5, 5, 10, 30, 60, 300},
 		}, []string{"step", "outcome"}),
 	}

@@ -17,10 +17,16 @@ type Catalog interface {
 	Claim(ctx context.Context, id model.VideoID) (model.Video, error)
 	Put(ctx context.Context, v model.Video) (model.Video, error)
 	Delete(ctx context.Context, id model.VideoID, epoch uint64) error
-	// Unfinished lists the videos that have a step to do: from the probe to the packaging of new captions.
+	// Unfinished lists the videos that have a step to do: from the supply of a file to the packaging of new captions.
 	Unfinished(ctx context.Context) ([]model.VideoID, error)
 	// Scheduled returns the videos whose NextTime has come, and the next time after now, zero for none.
 	Scheduled(now time.Time) (due []model.VideoID, next time.Time)
+}
+
+// Supplier uploads the file of a video that has a model.Supply. After Unavailable it is called again. The creator reads
+// the text of any other error.
+type Supplier interface {
+	Supply(ctx context.Context, v model.Video) error
 }
 
 // Prober examines a video's upload. Errors of kind Invalid, Unsupported, TooLarge, Corrupt and
@@ -57,6 +63,9 @@ type Packager interface {
 	PackAV1(ctx context.Context, v model.Video, plan *model.Plan) (*model.Manifest, error)
 	// StoreTexts stores the captions that exist only in v's packaged file, and returns their revisions by id.
 	StoreTexts(ctx context.Context, v model.Video) (map[string]string, error)
+	// StoreTrimmedTexts stores all captions of v as they are in an excerpt, and returns their revisions by id. A track
+	// without captions there has none.
+	StoreTrimmedTexts(ctx context.Context, v model.Video, e model.Excerpt) (map[string]string, error)
 }
 
 // Janitor decides which content is kept. All methods may be repeated.
@@ -80,6 +89,7 @@ type Janitor interface {
 // Ports are the collaborators of Videos. All are required.
 type Ports struct {
 	Catalog  Catalog
+	Supplier Supplier
 	Prober   Prober
 	Planner  Planner
 	Chunks   Chunks

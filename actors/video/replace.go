@@ -77,10 +77,15 @@ func (s *Videos) handOver(ctx context.Context, v model.Video) error {
 		return err
 	}
 	var texts map[string]string
-	if target.Replacement == v.ID && target.Manifest != nil {
-		if texts, err = s.ports.Packager.StoreTexts(ctx, target); err != nil {
-			return err
-		}
+	switch {
+	case target.Replacement != v.ID || target.Manifest == nil: // takeFile has been done, or will be refused
+	case v.Excerpt != nil:
+		texts, err = s.ports.Packager.StoreTrimmedTexts(ctx, target, *v.Excerpt)
+	default:
+		texts, err = s.ports.Packager.StoreTexts(ctx, target)
+	}
+	if err != nil {
+		return err
 	}
 	target, err = s.command(ctx, "actors/video.handOver", v.Replaces.Video, takeFile{v, texts})
 	if target.AV1Status.Unfinished() && target.Upload == v.Upload { // also if a repeated command was refused
@@ -111,13 +116,27 @@ func (s *State) replaced(v, with model.Video, texts map[string]string, now time.
 	}
 	old := v.Manifest
 	v.Previous = append(slices.Clone(v.Previous), model.OldCut{Root: old.Root, Until: now.Add(finishWithin).UTC().Round(0)})
+	if with.Excerpt != nil && with.Excerpt.DropPrevious {
+		for i := range v.Previous {
+			v.Previous[i].Until = now.UTC().Round(0) // timeCame follows at once
+		}
+	}
 	v.Previous = v.Previous[max(0, len(v.Previous)-maxPrevious):]
 	tracks := v.TextTracks()
 	v.Source, v.Plan, v.Done, v.Manifest, v.Replacement = with.Source, with.Plan, with.Done, with.Manifest, ""
 	if s.newFile(&v); v.NeedsUpload() {
 		v.Upload = with.Upload
 	}
-	notes := keepDetails(&v, old, tracks, texts)
+	v.Supply = model.Supply{}
+	var notes []string
+	if with.Excerpt != nil {
+		notes = moveDetails(&v, *with.Excerpt, tracks, texts)
+	} else {
+		notes = keepDetails(&v, old, tracks, texts)
+	}
+	if v.Trailer != "" {
+		notes = append(notes, "the trailer has not changed: if it was made from the old file, make it again")
+	}
 	v.Replaced = &model.Replaced{At: now.UTC().Round(0), Notes: notes}
 	return &v, nil
 }

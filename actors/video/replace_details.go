@@ -32,7 +32,7 @@ func keepDetails(v *model.Video, old *model.Manifest, tracks []model.Caption, te
 	var kept, superseded, lost []string
 	v.Captions = nil
 	for _, c := range tracks {
-		name := cmp.Or(strings.TrimSpace(c.Label+" "+c.Language), c.ID)
+		name := captionsName(c)
 		c.Revision = cmp.Or(texts[c.ID], c.Revision)
 		if c.Source == model.FromFile {
 			if slices.ContainsFunc(own, func(o model.Caption) bool { return sameLanguage(o.Language, c.Language) }) {
@@ -43,8 +43,7 @@ func keepDetails(v *model.Video, old *model.Manifest, tracks []model.Caption, te
 				lost = append(lost, name)
 				continue
 			}
-			// The tracks of each file are numbered from 0.
-			c.ID, c.Source = fmt.Sprintf("f%dt%s", max(1, old.Cut), c.ID), model.FromUpload
+			c = asUpload(c, old.Number())
 		}
 		c.NeedsReview = c.NeedsReview || differs
 		v.Captions, kept = append(v.Captions, c), append(kept, name)
@@ -62,6 +61,41 @@ func keepDetails(v *model.Video, old *model.Manifest, tracks []model.Caption, te
 		notes = append(notes, fmt.Sprintf("the new file is %s: check that the chapters still fit", difference(longer)))
 	}
 	return notes
+}
+
+// moveDetails is keepDetails for a video that was trimmed to an excerpt. Texts is from StoreTrimmedTexts.
+func moveDetails(v *model.Video, e model.Excerpt, tracks []model.Caption, texts map[string]string) (notes []string) {
+	var removed []string
+	v.Captions = nil
+	for _, c := range tracks {
+		if c.Revision = texts[c.ID]; c.Revision == "" {
+			removed = append(removed, captionsName(c))
+			continue
+		}
+		if c.Source == model.FromFile {
+			c = asUpload(c, e.File)
+		}
+		v.Captions = append(v.Captions, c)
+	}
+	addUploads(v)
+	if len(removed) > 0 {
+		notes = append(notes, fmt.Sprintf("captions with no text in the kept part were removed (%s)", strings.Join(removed, ", ")))
+	}
+	before := len(v.Chapters)
+	if v.Chapters = e.Chapters(v.Chapters); len(v.Chapters) < before {
+		notes = append(notes, fmt.Sprintf("chapters outside the kept part were removed (%d of %d)", before-len(v.Chapters), before))
+	}
+	return notes
+}
+
+func captionsName(c model.Caption) string {
+	return cmp.Or(strings.TrimSpace(c.Label+" "+c.Language), c.ID)
+}
+
+// asUpload renames a track that came with the file of this number, because the tracks of each file are numbered from 0.
+func asUpload(c model.Caption, file int) model.Caption {
+	c.ID, c.Source = fmt.Sprintf("f%dt%s", file, c.ID), model.FromUpload
+	return c
 }
 
 // sameLanguage compares tags such as de and ger.

@@ -87,7 +87,18 @@ func scriptEvent(c scripttest.Command, s *State) event {
 		for d := range int(c.Uint("done", 0)) {
 			v.Done = append(v.Done, d)
 		}
+		if c.Has("excerpt") {
+			v.Excerpt = &model.Excerpt{Video: "film"}
+		}
 		return loaded{v}
+	case "fetch":
+		return setSupply{model.Supply{Fetch: &model.Fetch{Host: "example.com"}}}
+	case "supplied":
+		return supplied{}
+	case "unsupplied":
+		return supplied{fault.New("", fault.Unavailable, "the connection failed")}
+	case "refusedsupply":
+		return supplied{fault.New("", fault.Invalid, "a web page")}
 	case "started":
 		return uploadStarted{c.Words[0]}
 	case "moved":

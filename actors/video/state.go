@@ -38,6 +38,7 @@ type State struct {
 	remade    bool // since the start of this actor, all chunks were made again once
 	tidied    bool
 
+	supply       supplyWork
 	growth       growth
 	av1          av1Work
 	av1ByDefault bool
@@ -66,6 +67,8 @@ func (s *State) apply(now time.Time, e event) []effect {
 		out = s.saveFailed(now, e.Err)
 	case stepDone:
 		out = s.stepDone(now, e)
+	case supplied:
+		out = s.supplied(now, e.Err)
 	case grown:
 		out = s.grown(now, e)
 	case chunkDone:
@@ -99,7 +102,7 @@ func (s *State) apply(now time.Time, e event) []effect {
 // nextTick is when the next ticked event is due, zero for never.
 func (s *State) nextTick() time.Time {
 	var at time.Time
-	for _, next := range []time.Time{s.saveAt, s.stepAt, s.growth.at, s.av1.at} {
+	for _, next := range []time.Time{s.saveAt, s.stepAt, s.supply.at, s.growth.at, s.av1.at} {
 		if at.IsZero() || !next.IsZero() && next.Before(at) {
 			at = next
 		}
@@ -111,7 +114,7 @@ func (s *State) tick(now time.Time) []effect {
 	if !s.saveAt.IsZero() && !now.Before(s.saveAt) {
 		return s.save(*s.draft)
 	}
-	for _, at := range []*time.Time{&s.stepAt, &s.growth.at, &s.av1.at} {
+	for _, at := range []*time.Time{&s.stepAt, &s.supply.at, &s.growth.at, &s.av1.at} {
 		if !at.IsZero() && !now.Before(*at) {
 			*at = time.Time{}
 			return s.resume(now)
@@ -123,7 +126,7 @@ func (s *State) tick(now time.Time) []effect {
 func (s *State) isIdle(now time.Time, crowded bool) bool {
 	switch s.v.State {
 	case model.Created, model.Uploading, model.Packaged, model.Published, model.Failed:
-		return s.draft == nil && !s.stepping && !s.growth.underWay && !s.v.AV1Status.Unfinished() &&
+		return s.draft == nil && !s.stepping && !s.growth.underWay && !s.v.AV1Status.Unfinished() && !s.v.AwaitsSupply() &&
 			(crowded || now.Sub(s.lastEvent) >= idleFor)
 	}
 	return false
@@ -161,7 +164,8 @@ func (s *State) saved(now time.Time, v model.Video) []effect {
 		s.answerAfterSave, s.draftBefore = false, nil
 		out = append(out, answer{})
 	}
-	if before.State == model.Failed && before.Upload != "" && before.Upload != v.Upload {
+	hasFailed := before.State == model.Failed || v.State == model.Failed
+	if hasFailed && before.Upload != "" && before.Upload != v.Upload {
 		out = append(out, tidy{before})
 	}
 	out = append(out, s.av1Saved(before)...)
@@ -205,6 +209,8 @@ func (s *State) resume(now time.Time) []effect {
 		return nil
 	}
 	switch s.v.State {
+	case model.Created, model.Uploading:
+		return s.resumeSupply()
 	case model.Uploaded:
 		s.startStep()
 		return []effect{probe{s.steps, s.v}}
@@ -257,9 +263,10 @@ func (s *State) startStep() {
 	s.progress.part = 0
 }
 
-// fail marks the video as failed, with a reason for the creator. Retry can continue it.
+// fail marks the video as failed, with a reason for the creator. Retry can continue it if it keeps its file.
 func (s *State) fail(reason string) []effect {
 	v := s.next()
+	dropSupplied(&v)
 	v.State, v.Reason = model.Failed, reason
 	clear(s.submitted)
 	return append([]effect{cancel{}}, s.save(v)...)

@@ -45,7 +45,7 @@ type Videos struct {
 func New(system *actor.ActorSystem, ports Ports, log *zap.Logger, m *Metrics) (*Videos, error) {
 	const op = "actors/video.New"
 	if system == nil || log == nil || m == nil || ports.Catalog == nil || ports.Prober == nil || ports.Planner == nil ||
-		ports.Chunks == nil || ports.Packager == nil || ports.Janitor == nil {
+		ports.Supplier == nil || ports.Chunks == nil || ports.Packager == nil || ports.Janitor == nil {
 		return nil, fault.New(op, fault.Invalid, "all collaborators are required")
 	}
 	log = log.Named("video")

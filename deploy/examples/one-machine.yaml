@@ -39,6 +39,7 @@ origin:
   #login_ttl: 720h                  # how long a viewer can get keys after signing in
   #allowed_origins: []              # sites whose pages may call this API (CORS)
   #webhook_networks: []             # private networks, such as 10.0.0.0/8, to which webhooks may send events
+  #fetch_networks: []               # private networks from which creators may have files fetched
 
   #max_upload_bytes: 64GiB          # largest upload
   #quota_bytes: 256GiB              # total size of a creator's uploads

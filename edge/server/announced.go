@@ -63,7 +63,7 @@ func (s *Server) sendAnnouncement(w http.ResponseWriter, r *http.Request, v *mod
 		videoFacts
 		upcomingFacts
 		Gate *announcedGate `json:"gate,omitempty"`
-	}{videoFacts: factsOf(v), upcomingFacts: upcomingOf(v.Upcoming)}
+	}{videoFacts: s.factsOf(r.Context(), v), upcomingFacts: upcomingOf(v.Upcoming)}
 	var rule json.RawMessage
 	if err == nil { // it may have no gate yet
 		out.Gate, out.Offer = &announcedGate{s.opensToAll(v), access}, offer

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"time"
 
 	"github.com/streamgate/streamgate/edge/pages/home"
 	"github.com/streamgate/streamgate/edge/pages/watchpage"
@@ -45,6 +46,23 @@ func (s *Server) seriesByID(ctx context.Context, id model.SeriesID) (*model.Publ
 	return s.Directory.Series(ctx, id)
 }
 
+// trailerWait is how long the facts of an episode wait for its series. They are needed to sign in.
+const trailerWait = time.Second
+
+// trailerOfSeries returns the trailer of a gated video's series, if this edge can learn it now.
+func (s *Server) trailerOfSeries(ctx context.Context, v *model.PublicVideo) model.VideoID {
+	if v.Series == "" || (v.Upcoming == nil && s.opensToAll(v)) {
+		return ""
+	}
+	ctx, cancel := context.WithTimeout(ctx, trailerWait)
+	defer cancel()
+	one, err := s.seriesByID(ctx, v.Series)
+	if err != nil || one.Trailer == v.ID {
+		return ""
+	}
+	return one.Trailer
+}
+
 // series answers GET /v1/series/{series} with its published and announced videos, in order: all, or a page of them.
 func (s *Server) series(w http.ResponseWriter, r *http.Request) error {
 	one, err := s.seriesByID(r.Context(), model.SeriesID(r.PathValue("series")))
@@ -69,11 +87,12 @@ func (s *Server) series(w http.ResponseWriter, r *http.Request) error {
 		ID          model.SeriesID `json:"id"`
 		Title       string         `json:"title"`
 		Description string         `json:"description,omitempty"`
+		Trailer     model.VideoID  `json:"trailer,omitempty"`
 		Videos      []episodeFacts `json:"videos"`
 		Count       int            `json:"count"`
 		Next        string         `json:"next_page_token,omitempty"`
 		More        bool           `json:"more,omitempty"`
-	}{one.ID, one.Title, one.Description, videos, len(one.Episodes), next, one.More}, nil)
+	}{one.ID, one.Title, one.Description, one.Trailer, videos, len(one.Episodes), next, one.More}, nil)
 }
 
 // seriesOfVideo answers GET /v1/videos/{video}/series with the video's place and the next episode, or with 204 if the

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"net/http"
 
 	"github.com/streamgate/streamgate/edge/reply"
@@ -13,18 +14,19 @@ type videoFacts struct {
 	ID    model.VideoID `json:"id"`
 	Title string        `json:"title"`
 	model.PublicDetails
-	InSeries   bool             `json:"in_series,omitempty"`
-	Duration   float64          `json:"duration_seconds"`
-	Ready      float64          `json:"ready_seconds,omitempty"` // set while the rest is being prepared
-	Live       bool             `json:"live,omitempty"`          // a show that is running or upcoming
-	Rehearsal  bool             `json:"rehearsal,omitempty"`     // the preview of a show before its start
-	Poster     string           `json:"poster,omitempty"`
-	Renditions []renditionFacts `json:"renditions"`
-	Captions   []captionFacts   `json:"captions,omitempty"`
-	Sprites    *spriteFacts     `json:"sprites,omitempty"` // preview pictures
-	Gate       gateFacts        `json:"gate"`
-	Offer      *offerFacts      `json:"offer,omitempty"`
-	Passkeys   string           `json:"passkey_domain,omitempty"`
+	TrailerIsOpening bool             `json:"trailer_is_opening,omitempty"`
+	InSeries         bool             `json:"in_series,omitempty"`
+	Duration         float64          `json:"duration_seconds"`
+	Ready            float64          `json:"ready_seconds,omitempty"` // set while the rest is being prepared
+	Live             bool             `json:"live,omitempty"`          // a show that is running or upcoming
+	Rehearsal        bool             `json:"rehearsal,omitempty"`     // the preview of a show before its start
+	Poster           string           `json:"poster,omitempty"`
+	Renditions       []renditionFacts `json:"renditions"`
+	Captions         []captionFacts   `json:"captions,omitempty"`
+	Sprites          *spriteFacts     `json:"sprites,omitempty"` // preview pictures
+	Gate             gateFacts        `json:"gate"`
+	Offer            *offerFacts      `json:"offer,omitempty"`
+	Passkeys         string           `json:"passkey_domain,omitempty"`
 }
 
 type renditionFacts struct {
@@ -52,12 +54,16 @@ type spriteFacts struct {
 }
 
 // factsOf returns the facts that published and announced videos share.
-func factsOf(v *model.PublicVideo) videoFacts {
-	return videoFacts{
+func (s *Server) factsOf(ctx context.Context, v *model.PublicVideo) videoFacts {
+	out := videoFacts{
 		ID: v.ID, Title: v.Title, PublicDetails: v.PublicDetails, InSeries: v.Series != "", Renditions: []renditionFacts{},
 		Live: v.Manifest.Live || v.Upcoming != nil && v.Upcoming.Live, Passkeys: v.PasskeyDomain,
-		Rehearsal: v.Manifest.Video.IsRehearsal(),
+		Rehearsal: v.Manifest.Video.IsRehearsal(), TrailerIsOpening: v.TrailerIsOpening,
 	}
+	if out.Trailer == "" {
+		out.Trailer = s.trailerOfSeries(ctx, v)
+	}
+	return out
 }
 
 // video sends a video's public facts.
@@ -73,7 +79,7 @@ func (s *Server) video(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	out := factsOf(v)
+	out := s.factsOf(r.Context(), v)
 	out.Duration, out.Gate, out.Offer = v.Manifest.Duration.Seconds(), access, offer
 	if v.Manifest.Whole > 0 {
 		out.Duration, out.Ready = v.Manifest.Whole.Seconds(), v.Manifest.Duration.Seconds()

@@ -27,7 +27,7 @@ func seriesCmd(d Deps, api *apiFlags) *cobra.Command {
 
 // seriesChangeCmd makes cmd create a series, whose title is the argument, or change one.
 func seriesChangeCmd(d Deps, api *apiFlags, cmd *cobra.Command, method string) *cobra.Command {
-	var name, about, gateFile, visibility string
+	var name, about, gateFile, visibility, trailer string
 	confirm := &prompt{yes: true} // a new series has no videos
 	if method == http.MethodPatch {
 		confirm = confirming(d, &api.json, cmd)
@@ -45,6 +45,9 @@ func seriesChangeCmd(d Deps, api *apiFlags, cmd *cobra.Command, method string) *
 		if cmd.Flags().Changed("description") {
 			body["description"] = about
 		}
+		if cmd.Flags().Changed("trailer") {
+			body["trailer"] = trailer
+		}
 		if visibility != "" {
 			body["visibility"] = visibility
 		}
@@ -57,7 +60,7 @@ func seriesChangeCmd(d Deps, api *apiFlags, cmd *cobra.Command, method string) *
 			body["gate"] = gate
 		}
 		if len(body) == 0 {
-			return usagef("nothing to change: want --title, --description, --visibility or --gate")
+			return usagef("nothing to change: want --title, --description, --visibility, --trailer or --gate")
 		}
 		return withAPI(api, func(c *client.Client) error {
 			if err := confirm.askBeforeOpening(cmd.Context(), c, gate, gateTarget{Series: args[0]}); err != nil {
@@ -86,6 +89,7 @@ func seriesChangeCmd(d Deps, api *apiFlags, cmd *cobra.Command, method string) *
 		cmd.Flags().StringVar(&name, "title", "", "`TITLE` of the series")
 	}
 	cmd.Flags().StringVar(&about, "description", "", "`TEXT` about the series")
+	cmd.Flags().StringVar(&trailer, "trailer", "", "public `VIDEO` that strangers can watch instead; empty for none")
 	cmd.Flags().StringVar(&gateFile, "gate", "", "JSON `FILE` with the gate of all its videos")
 	cmd.Flags().StringVar(&visibility, "visibility", "", "`HOW` viewers find it: by its link only (link), from its videos (episodes), or with listed videos leading to unlisted ones too (public)")
 	return cmd

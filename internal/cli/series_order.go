@@ -70,6 +70,9 @@ func showSeries(cmd *cobra.Command, d Deps, api *apiFlags, method, id string, bo
 			query.Set("page_token", page.Next)
 		}
 		fmt.Fprintf(d.Out, "%s\nvisibility: %s\n", printable(s.Title), printable(string(s.Visibility)))
+		if s.Trailer != "" {
+			fmt.Fprintln(d.Out, "trailer:", printable(string(s.Trailer)))
+		}
 		if s.WatchURL != "" {
 			fmt.Fprintln(d.Out, printable(s.WatchURL))
 		}

@@ -98,6 +98,11 @@ func (p progress) String() string {
 
 // showProgress polls until the video is packaged, published or failed.
 func showProgress(ctx context.Context, c *client.Client, id model.VideoID, w io.Writer) error {
+	return showProgressUntil(ctx, c, id, w, func(p progress) bool { return p.State == model.Packaged || p.State == model.Published })
+}
+
+// showProgressUntil polls until the video has come far enough, or has failed.
+func showProgressUntil(ctx context.Context, c *client.Client, id model.VideoID, w io.Writer, isEnough func(progress) bool) error {
 	m := newMeter(w)
 	tick := time.NewTicker(progressPoll)
 	defer tick.Stop()
@@ -107,7 +112,7 @@ func showProgress(ctx context.Context, c *client.Client, id model.VideoID, w io.
 		switch {
 		case err == nil:
 			answered = time.Now()
-			done := p.State == model.Packaged || p.State == model.Published || p.State == model.Failed
+			done := isEnough(p) || p.State == model.Failed
 			m.stage(p.Stage, p.String(), done)
 			if p.State == model.Failed {
 				return fmt.Errorf("video %s: %s", id, p.Reason)

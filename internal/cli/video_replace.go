@@ -27,32 +27,19 @@ and the captions are flagged for review. Viewers do not see what lies after the 
 A poster that you chose stays too, even if it is a frame of the old file.
 
 A video that has no file, or one that failed, gets FILE as its first. This ends its
-unfinished upload.`,
+unfinished upload. FILE can also be an address, which the origin fetches.`,
 		Example: "  streamgate video replace hd2k4... better.mp4",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return withAPI(api, func(c *client.Client) error {
-				if err := announceReplacement(cmd.Context(), c, d.Err, args[0], args[1]); err != nil {
-					return err
-				}
-				to, err := findUploadTarget(cmd.Context(), c, args[0])
-				if err != nil {
-					return err
-				}
-				to.Metadata["filename"] = title.FileName(args[1])
-				if audioTracks != "" {
-					to.Metadata[soundtrack.MetadataKey] = audioTracks
-				}
-				m := newMeter(d.Err)
-				_, err = c.Upload(cmd.Context(), args[1], to.Metadata, m.watch("sent", time.Minute).Moved)
-				m.end()
+				to, err := sendReplacement(cmd.Context(), d, c, args[0], args[1], audioTracks)
 				if err != nil {
 					return err
 				}
 				if api.json {
-					return printJSON(d.Out, map[string]string{"video": to.Video})
+					return printJSON(d.Out, map[string]string{"video": to})
 				}
 				next, flag := "The new file replaces the old one when it is ready.", " --new-file"
-				if to.Video == args[0] {
+				if to == args[0] {
 					next, flag = "The video has its file.", ""
 				}
 				fmt.Fprintf(d.Err, "%s Follow its progress: streamgate video progress %s%s\n", next, args[0], flag)
@@ -61,6 +48,29 @@ unfinished upload.`,
 		}}
 	audioTracksFlag(cmd, &audioTracks)
 	return cmd
+}
+
+// sendReplacement gives a video a file, which may be an address. It returns the record that has got it.
+func sendReplacement(ctx context.Context, d Deps, c *client.Client, id, file, audioTracks string) (string, error) {
+	if isAddress(file) {
+		record, err := fetchFile(ctx, d, c, fetchRequest{URL: file, Video: id, AudioTracks: audioTracks})
+		return string(record), err
+	}
+	if err := announceReplacement(ctx, c, d.Err, id, file); err != nil {
+		return "", err
+	}
+	to, err := findUploadTarget(ctx, c, id)
+	if err != nil {
+		return "", err
+	}
+	to.Metadata["filename"] = title.FileName(file)
+	if audioTracks != "" {
+		to.Metadata[soundtrack.MetadataKey] = audioTracks
+	}
+	m := newMeter(d.Err)
+	defer m.end()
+	_, err = c.Upload(ctx, file, to.Metadata, m.watch("sent", time.Minute).Moved)
+	return to.Video, err
 }
 
 // announceReplacement says what a new file means for a video's captions and chapters. It fails only if the origin would

@@ -81,6 +81,7 @@ title, poster and rule of a listed video. Who may watch it still depends on its 
 	cmd.Flags().StringVar(&s.publishAt, "publish-at", "", "`TIME` to publish the video, or never")
 	cmd.Flags().StringVar(&s.series, "series", "", "put the video into this `SERIES`; empty takes it out")
 	cmd.Flags().BoolVar(&s.free, "free", false, "let everybody watch this episode of a gated series; --free=false gives it the series' gate")
+	cmd.Flags().StringVar(&s.trailer, "trailer", "", "public `VIDEO` that strangers can watch instead; empty for none")
 	cmd.Flags().StringVar(&s.externalID, "external-id", "", "your own `ID` for the video")
 	cmd.Flags().StringArrayVar(&s.metadata, "metadata", nil, "`KEY=VALUE` to store; repeat it for several")
 	cmd.Flags().BoolVar(&s.listed, "listed", false, "list the video on the home page; --listed=false removes it")
@@ -91,9 +92,9 @@ title, poster and rule of a listed video. Who may watch it still depends on its 
 }
 
 type videoSettings struct {
-	title, description, chapters, publishAt, series, externalID string
-	metadata                                                    []string
-	listed, announce, av1, free                                 bool
+	title, description, chapters, publishAt, series, trailer, externalID string
+	metadata                                                             []string
+	listed, announce, av1, free                                          bool
 }
 
 // confirmAccess asks if the video would become free, or would get the wider gate of another series.
@@ -119,7 +120,7 @@ func (s videoSettings) change(cmd *cobra.Command) (map[string]any, error) {
 		value any
 	}{"title": {"title", s.title}, "description": {"description", s.description}, "series": {"series", s.series},
 		"external-id": {"external_id", s.externalID}, "listed": {"listed", s.listed}, "announce": {"announce", s.announce},
-		"av1": {"av1", s.av1}, "free": {"free", s.free}} {
+		"av1": {"av1", s.av1}, "free": {"free", s.free}, "trailer": {"trailer", s.trailer}} {
 		if cmd.Flags().Changed(flag) {
 			out[f.field] = f.value
 		}

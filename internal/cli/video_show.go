@@ -98,6 +98,12 @@ func printVideo(w io.Writer, v model.Video) error {
 	if v.Series != "" {
 		line("series", "%s", v.Series)
 	}
+	if v.Trailer != "" {
+		line("trailer", "%s", v.Trailer)
+	}
+	if v.TrailerOf != "" {
+		line("opening of", "%s", v.TrailerOf)
+	}
 	if v.ExternalID != "" {
 		line("external id", "%s", v.ExternalID)
 	}
@@ -149,12 +155,16 @@ func stateAndNextStep(v model.Video) string {
 		return state + ": " + v.Reason
 	case v.State == model.Published:
 		return state
+	case v.Fetch != nil:
+		return state + "; the origin fetches the file from " + v.Fetch.Host
 	case v.Playable:
 		return state + "; viewers can watch what is ready"
 	case v.Publish && len(v.Gate) == 0:
 		return state + "; needs a gate before it can be published: streamgate gate set " + string(v.ID) + " gate.json"
 	case v.Publish:
 		return state + "; will be published when it is ready"
+	case v.TrailerOf != "":
+		return state + "; will be published with its film, while it is the trailer"
 	case v.State == model.Packaged && len(v.Gate) == 0:
 		return state + "; next: streamgate gate set " + string(v.ID) + " gate.json"
 	case v.State == model.Packaged:

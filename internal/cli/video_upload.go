@@ -31,6 +31,8 @@ func videoUploadCmd(d Deps, api *apiFlags) *cobra.Command {
 		Long: `Upload each file as a new video. The origin checks the beginning and the index of a
 file first. If it cannot use the file, the rest is not sent.
 
+A FILE that begins with https:// or http:// is fetched by the origin.
+
 Several files are sent one after the other. Each gets a line with its video and its name,
 or with --json an entry in a list. A file that fails does not stop the others.
 
@@ -42,6 +44,7 @@ command again to continue. The origin keeps what has arrived for origin.upload_t
 Accepted files, with any codec that ffmpeg decodes:
 ` + acceptedFiles(),
 		Example: `  streamgate video upload film.mp4 --title 'My film' --gate gate.json --wait
+  streamgate video upload 'https://example.com/film.mp4'
   streamgate video upload lessons/*.mp4 --gate gate.json
   streamgate video upload film.mp4             # interrupted? the same command continues
   streamgate video upload film.mp4 --restart   # start from the beginning`,
@@ -108,11 +111,18 @@ func (u uploadFlags) check(files int) error {
 
 func (u uploadFlags) upload(ctx context.Context, d Deps, api *apiFlags, c *client.Client, file string) error {
 	id, err := u.send(ctx, d, api, c, file)
-	if err == nil && u.wait {
-		err = awaitPackaged(ctx, d, c, id, d.Err)
-	}
 	if err != nil {
 		return err
+	}
+	return printNewVideo(ctx, d, api, c, id, u.wait)
+}
+
+// printNewVideo prints the id of a video that is being processed: at once, or when it is ready.
+func printNewVideo(ctx context.Context, d Deps, api *apiFlags, c *client.Client, id model.VideoID, wait bool) error {
+	if wait {
+		if err := awaitPackaged(ctx, d, c, id, d.Err); err != nil {
+			return err
+		}
 	}
 	if api.json {
 		return printJSON(d.Out, map[string]string{"video": string(id)})
@@ -123,6 +133,9 @@ func (u uploadFlags) upload(ctx context.Context, d Deps, api *apiFlags, c *clien
 
 // send makes a video of a file, or continues its upload.
 func (u uploadFlags) send(ctx context.Context, d Deps, api *apiFlags, c *client.Client, file string) (model.VideoID, error) {
+	if isAddress(file) {
+		return u.fetch(ctx, d, c, file)
+	}
 	m := newMeter(d.Err)
 	record, err := openRecord(d, api, file)
 	if err != nil {

@@ -154,7 +154,9 @@ type Origin struct {
 	KeyRecipients []string `yaml:"key_recipients" env:"KEY_RECIPIENTS"`
 	// WebhookNetworks are private networks, as 10.0.0.0/8, to which webhooks may send events.
 	WebhookNetworks []string `yaml:"webhook_networks" env:"WEBHOOK_NETWORKS"`
-	Claims          Claims   `yaml:"claims" envPrefix:"CLAIMS_"`
+	// FetchNetworks are private networks from which the origin may fetch the files of videos.
+	FetchNetworks []string `yaml:"fetch_networks,omitempty" env:"FETCH_NETWORKS"`
+	Claims        Claims   `yaml:"claims" envPrefix:"CLAIMS_"`
 	// PasskeyDomain overrides the default of Config.PasskeyDomain.
 	PasskeyDomain string `yaml:"passkey_domain,omitempty" env:"PASSKEY_DOMAIN"`
 	// TrustedProxies may name a creator's address in X-Forwarded-For.

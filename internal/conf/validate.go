@@ -59,8 +59,11 @@ func (c *Config) Validate() error {
 	if c.Has(model.OriginRole) {
 		v.origin(c.Origin)
 		v.claims(c)
-		if _, err := c.Origin.Networks(); err != nil {
+		if _, err := c.Origin.WebhookPrefixes(); err != nil {
 			v.require(false, "origin.webhook_networks", "%s", fault.Detail(err))
+		}
+		if _, err := c.Origin.FetchPrefixes(); err != nil {
+			v.require(false, "origin.fetch_networks", "%s", fault.Detail(err))
 		}
 		v.public(c, c.Origin.TLS, "origin.tls")
 		v.shared(c)

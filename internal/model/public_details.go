@@ -11,6 +11,8 @@ type PublicDetails struct {
 	// Description may have several lines.
 	Description string    `json:"description,omitempty"`
 	Chapters    []Chapter `json:"chapters,omitempty"` // in the order of time
+	// Trailer is a public video for strangers. It may since have been deleted, unpublished or gated.
+	Trailer VideoID `json:"trailer,omitempty"`
 }
 
 // SameDetails reports whether viewers get the same JSON for both, so an empty list equals none.

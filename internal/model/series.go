@@ -23,6 +23,8 @@ type Series struct {
 	// Gate is the gate of all its videos but the free ones. Without one, each video has its own.
 	Gate       json.RawMessage  `json:"gate,omitempty"`
 	Visibility SeriesVisibility `json:"visibility,omitempty"`
+	// Trailer is as in PublicDetails, and stands for that of episodes without their own.
+	Trailer VideoID `json:"trailer,omitempty"`
 	// Videos is the order as of OrderedAt. Videos that have joined since then follow, and those that have left do not count.
 	Videos    []VideoID `json:"videos,omitempty"`
 	OrderedAt time.Time `json:"ordered_at,omitzero"`
@@ -57,6 +59,7 @@ type PublicSeries struct {
 	Title       string           `json:"title"`
 	Description string           `json:"description,omitempty"`
 	Visibility  SeriesVisibility `json:"visibility,omitempty"`
+	Trailer     VideoID          `json:"trailer,omitempty"`
 	// Episodes are the published and the announced videos, in order.
 	Episodes []Episode `json:"episodes"`
 	// Gates are the gates of the episodes, each once.

@@ -17,10 +17,11 @@ type Video struct {
 	CreatedAt time.Time  `json:"created_at"`
 	UpdatedAt time.Time  `json:"updated_at"`
 	Upload    string     `json:"upload,omitempty"` // id of the tus upload
-	Source    *Source    `json:"source,omitempty"`
-	Plan      *Plan      `json:"plan,omitempty"`
-	Done      []int      `json:"chunks_done,omitempty"` // numbers of the finished chunks
-	Manifest  *Manifest  `json:"manifest,omitempty"`
+	Supply
+	Source   *Source   `json:"source,omitempty"`
+	Plan     *Plan     `json:"plan,omitempty"`
+	Done     []int     `json:"chunks_done,omitempty"` // numbers of the finished chunks
+	Manifest *Manifest `json:"manifest,omitempty"`
 	// Beginning is what is packaged while the rest is transcoded. Only the catalog stores it, next to the manifests.
 	Beginning *Manifest `json:"-"`
 	// Playable is true if viewers can watch the video, or the part of it that is ready. The catalog sets it.
@@ -38,7 +39,9 @@ type Video struct {
 	// all videos.
 	Sites []Site `json:"sites,omitempty"`
 	PublicDetails
-	Series SeriesID `json:"series,omitempty"`
+	// TrailerOf is the video from whose first minutes this trailer was made, and which it follows.
+	TrailerOf VideoID  `json:"trailer_of,omitempty"`
+	Series    SeriesID `json:"series,omitempty"`
 	// Free keeps the gate of its series from the video. Use IsFree to read it.
 	Free bool `json:"free,omitempty"`
 	// JoinedAt is when the video joined its series. It is zero if an earlier release put it there.
@@ -106,6 +109,8 @@ type PublicVideo struct {
 	// Sites are all sites whose pages may show the video.
 	Sites []Site `json:"sites,omitempty"`
 	PublicDetails
+	// TrailerIsOpening is true if the trailer is the beginning of the current file.
+	TrailerIsOpening bool `json:"trailer_is_opening,omitempty"`
 	// Previous are the contents that the video had until its file was replaced, for viewers who had begun with them.
 	Previous []*Manifest `json:"previous,omitempty"`
 	// Earlier says who may finish each of Previous, oldest first. Older origins do not send it.

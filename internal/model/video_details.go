@@ -77,6 +77,7 @@ type VideoEdit struct {
 	ExternalID  *string
 	Chapters    *[]Chapter
 	Series      *SeriesID
+	Trailer     *VideoID // the caller has checked it
 	// Free opens the video to everybody. For false, the caller has set the gate of its series.
 	Free *bool
 	// Metadata sets keys to texts and removes those that are nil. ClearMetadata first removes all.

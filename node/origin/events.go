@@ -47,7 +47,7 @@ func (r *role) openEvents(master []byte) error {
 	if err != nil {
 		return err
 	}
-	networks, err := r.Conf.Origin.Networks()
+	networks, err := r.Conf.Origin.WebhookPrefixes()
 	if err != nil {
 		return err
 	}

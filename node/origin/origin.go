@@ -31,6 +31,9 @@ import (
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/catalog/series"
+	"github.com/streamgate/streamgate/origin/catalog/trailer"
+	"github.com/streamgate/streamgate/origin/ingest/excerpt"
+	"github.com/streamgate/streamgate/origin/ingest/fetch"
 	"github.com/streamgate/streamgate/origin/ingest/live"
 	"github.com/streamgate/streamgate/origin/ingest/pipeline"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
@@ -67,6 +70,10 @@ type role struct {
 	migration migration
 	history   history
 	series    *series.Service
+	excerpts  *excerpt.Service
+	trailers  *trailer.Service
+	fetcher   *fetch.Fetcher
+	addresses *crypt.Sealer // of the files that it fetches
 
 	shows          *live.Shows
 	passedEncoders chan net.Conn // from standbys
@@ -185,6 +192,9 @@ func (r *role) openStorage(ctx context.Context, engine *postgres.Engine) error {
 	if r.keys, err = crypt.NewKeys(r.rows.Bucket("key"), master); err != nil {
 		return err
 	}
+	if r.addresses, err = crypt.NewSealer(master, "addresses of files"); err != nil {
+		return err
+	}
 	return r.openEvents(master)
 }
 
@@ -219,7 +229,7 @@ func (r *role) buildPipeline(ctx context.Context) error {
 	// This origin owns all videos of its catalog, which no other origin has.
 	if r.videos, err = video.New(r.Kit.System, video.Ports{Catalog: recordingCatalog{r.catalog, r.history.local}, Prober: r.pipeline, Planner: r.pipeline,
 		Chunks: r.pool, Packager: markingPackager{r.pipeline, r.history.History}, Janitor: r.pipeline,
-		AV1ByDefault: c.AV1}, r.Log, video.NewMetrics(r.Metrics)); err != nil {
+		Supplier: supplier{r}, AV1ByDefault: c.AV1}, r.Log, video.NewMetrics(r.Metrics)); err != nil {
 		return err
 	}
 	events.Videos, events.Catalog = r.videos, r.catalog
@@ -227,6 +237,9 @@ func (r *role) buildPipeline(ctx context.Context) error {
 		return err
 	}
 	r.series = series.New(r.catalog, r.videos, r.Log)
+	if err := r.buildSupply(); err != nil {
+		return err
+	}
 	r.parts.AddService("gates of series", r.series.Run)
 	r.parts.AddService("transcoding", r.pool.Run)
 	r.parts.AddService("videos", r.videos.Run)

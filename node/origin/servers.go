@@ -98,7 +98,8 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 			Statistics: r.stream.statistics, Webhooks: r.stream.webhooks, Viewers: r.viewers, Accounts: r.accounts, Wallets: members,
 			Replies: r.catalog, Uploads: r.uploads, Checks: checks, Archive: importer{archiver, r.gateChanged},
 			Inbox: inbox, Metrics: m, Gateway: ipfs, Studio: pages, Client: web.ClientPackage(),
-			Passes: r.passes, Labels: labels, Downloads: r.pipeline,
+			Passes: r.passes, Labels: labels,
+			Downloads: r.pipeline, Excerpts: r.excerpts, Trailers: r.trailers, Fetcher: r.fetcher,
 		})
 	if err != nil {
 		return err

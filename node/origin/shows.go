@@ -16,6 +16,7 @@ import (
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/origin/ingest/encoder"
 	"github.com/streamgate/streamgate/origin/ingest/live"
+	"github.com/streamgate/streamgate/origin/ingest/upload"
 )
 
 // buildShows builds the shows, also without a port for encoders, so that earlier ones can end.
@@ -152,5 +153,5 @@ func (s showVideos) Transcode(ctx context.Context, v model.Video, size int64, fi
 	if err != nil {
 		return err
 	}
-	return s.uploads.Add(ctx, next, size, file)
+	return s.uploads.Add(ctx, next, upload.Supplied{Reader: file, Size: size})
 }

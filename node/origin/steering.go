@@ -80,11 +80,14 @@ func watchURL(zone string, edges []model.Node, id model.VideoID) string {
 	return one + "/watch/" + string(id)
 }
 
-// linked adds the page for viewers and the captions of its file to a video.
+// linked adds the page for viewers and the captions of its file to a video, and removes a sealed address.
 func (r *role) linked(v model.Video, err error) (model.Video, error) {
 	if err == nil {
 		v.WatchURL, v.Captions = r.watchURL(v.ID), v.TextTracks()
 		v.Free = v.IsFree()
+		if v.Fetch != nil {
+			v.Fetch = &model.Fetch{Host: v.Fetch.Host, AudioTracks: v.Fetch.AudioTracks}
+		}
 	}
 	return v, err
 }

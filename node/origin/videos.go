@@ -42,8 +42,7 @@ func (v videos) Get(ctx context.Context, id model.VideoID) (model.Video, error) 
 func (v videos) List(ctx context.Context, q catalog.ListQuery) (catalog.Page, error) {
 	p, err := v.catalog.List(ctx, q)
 	for i := range p.Videos {
-		p.Videos[i].WatchURL = v.watchURL(p.Videos[i].ID)
-		p.Videos[i].Free = p.Videos[i].IsFree()
+		p.Videos[i], _ = v.linked(p.Videos[i], nil) // fails only with the error that it is given
 	}
 	return p, err
 }
@@ -128,12 +127,21 @@ func (v videos) SetCommonSites(ctx context.Context, creator string, sites []mode
 
 // SetPublish does not publish a video whose content keys are missing.
 func (v videos) SetPublish(ctx context.Context, id model.VideoID, publish bool) (model.Video, error) {
-	if publish {
-		if err := v.pipeline.Playable(ctx, id); err != nil {
-			return model.Video{}, err
-		}
+	was, err := v.catalog.Get(ctx, id)
+	if err == nil && publish {
+		err = v.pipeline.Playable(ctx, id)
+	}
+	if err == nil {
+		err = v.trailers.PrepareToPublish(ctx, was, publish)
+	}
+	if err != nil {
+		return model.Video{}, err
 	}
 	return v.linked(v.role.videos.SetPublish(ctx, id, publish))
+}
+
+func (v videos) SupplyFrom(ctx context.Context, id model.VideoID, from model.Supply) (model.Video, error) {
+	return v.linked(v.role.videos.SupplyFrom(ctx, id, from))
 }
 
 func (v videos) Replace(ctx context.Context, id model.VideoID) (model.Video, error) {
@@ -150,6 +158,7 @@ func (v videos) Delete(ctx context.Context, id model.VideoID) error {
 		return err
 	}
 	defer v.shows.Deleted(id)
+	defer v.trailers.Recheck()
 	if err := v.role.videos.Delete(ctx, id); err != nil {
 		return err
 	}

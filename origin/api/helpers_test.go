@@ -34,14 +34,18 @@ import (
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/catalog/series"
+	"github.com/streamgate/streamgate/origin/catalog/trailer"
 	"github.com/streamgate/streamgate/origin/events/activity"
 	streams "github.com/streamgate/streamgate/origin/events/event"
 	"github.com/streamgate/streamgate/origin/events/statistics"
 	"github.com/streamgate/streamgate/origin/events/webhook"
+	"github.com/streamgate/streamgate/origin/ingest/excerpt"
+	"github.com/streamgate/streamgate/origin/ingest/fetch"
 	"github.com/streamgate/streamgate/origin/ingest/pipeline"
 	"github.com/streamgate/streamgate/origin/ingest/upload"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/media/poster"
+	"github.com/streamgate/streamgate/origin/media/remux"
 	"github.com/streamgate/streamgate/origin/media/texttrack"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/rest/resttest"
@@ -146,6 +150,13 @@ func (v *videos) Replace(ctx context.Context, id model.VideoID) (model.Video, er
 		return model.Video{}, err
 	}
 	return v.Create(ctx, model.Video{Replaces: &model.Replaces{Video: id}})
+}
+
+func (v *videos) SupplyFrom(ctx context.Context, id model.VideoID, from model.Supply) (model.Video, error) {
+	if from.Fetch != nil { // as in the program's answers
+		from.Fetch = &model.Fetch{Host: from.Fetch.Host}
+	}
+	return v.change(ctx, id, func(m *model.Video) { m.Supply = from })
 }
 
 func (v *videos) Delete(ctx context.Context, id model.VideoID) error {
@@ -259,6 +270,10 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 	must(t, err)
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	must(t, err)
+	content := &pipeline.Pipeline{Parts: pipeline.Parts{Catalog: w.catalog, Store: w.store, Keys: w.secrets}}
+	addresses, err := crypt.NewSealer(bytes.Repeat([]byte{1}, 32), "addresses")
+	must(t, err)
+	allSeries := series.New(w.catalog, w.videos, zap.NewNop())
 	server, err := api.New(api.Config{
 		Listener: l, TLS: certs.Public(), Token: token, Origins: []string{"https://studio.example"}, ReadGate: readGate, Streams: 2, MaxArchiveBytes: 1 << 20,
 		Ingest:      []string{"rtmps://origin.example:1936/live"},
@@ -266,8 +281,11 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 		Limits:      api.Limits{Bytes: 64 << 30, Duration: 6 * time.Hour, Pixels: 8192 * 4608},
 	}, api.Parts{Videos: w.videos, Posters: w.posters, Captions: texttrack.Tracks{Catalog: w.catalog, Setter: w.videos, Blobs: w.store, Keys: w.secrets},
 		Shows:     w.shows(t, db),
-		Downloads: &pipeline.Pipeline{Parts: pipeline.Parts{Catalog: w.catalog, Store: w.store, Keys: w.secrets}},
-		Series:    series.New(w.catalog, w.videos, zap.NewNop()), Cluster: cl, Builder: finder{}, Previews: w.previews(db), Passes: w.passes(db), Labels: passes.NewLabels(db), Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics, Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{}, Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
+		Downloads: content, Fetcher: fetch.New(fetch.Config{Networks: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}}, w.uploads, addresses),
+		Excerpts: excerpt.New(excerpt.Parts{Catalog: w.catalog, Videos: w.videos, Content: content, Uploads: w.uploads,
+			Files: remux.Source{Keys: w.secrets, Blocks: w.store}}),
+		Trailers: trailer.New(w.catalog, w.videos, allSeries, zap.NewNop()),
+		Series:   allSeries, Cluster: cl, Builder: finder{}, Previews: w.previews(db), Passes: w.passes(db), Labels: passes.NewLabels(db), Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics, Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{}, Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
 	must(t, err)
 	w.url = "https://" + l.Addr().String()
 	ctx, cancel := context.WithCancel(context.Background())

@@ -49,6 +49,11 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "GET /v1/videos/{video}/captions/{captions}", Scope: account.VideosRead, Handle: s.getCaptions},
 		{Pattern: "PUT /v1/videos/{video}/captions/{captions}", Scope: account.VideosWrite, Handle: s.putCaptions, Action: "captions.set", Stream: true},
 		{Pattern: "DELETE /v1/videos/{video}/captions/{captions}", Scope: account.VideosWrite, Handle: s.deleteCaptions, Action: "captions.remove"},
+		// videos_cut.go
+		{Pattern: "POST /v1/videos/{video}:trim", Scope: account.VideosWrite, Handle: s.trim, Action: "video.trim"},
+		{Pattern: "POST /v1/videos/{video}:clip", Scope: account.VideosWrite, Handle: s.clip, Action: "video.clip"},
+		{Pattern: "POST /v1/videos/{video}:makeTrailer", Scope: account.VideosWrite, Handle: s.makeTrailer,
+			Action: "video.makeTrailer"},
 		// videos_download.go
 		{Pattern: "GET /v1/videos/{video}/file", Scope: account.Owners, Handle: s.downloadVideo, Stream: true,
 			Action: "video.download"},
@@ -112,6 +117,8 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "POST /v1/uploads/{upload}", Scope: account.Upload, TestKeys: true, Handle: s.uploads, Stream: true}, // X-HTTP-Method-Override
 		// uploads_check.go
 		{Pattern: "POST /v1/uploads:check", Scope: account.VideosWrite, TestKeys: true, Handle: s.checkUpload, Stream: true},
+		// uploads_fetch.go
+		{Pattern: "POST /v1/uploads:fetch", Scope: account.VideosWrite, Handle: s.fetchUpload, Action: "upload.fetch"},
 		// uploads_link.go
 		{Pattern: "POST /v1/upload_links", Scope: account.VideosWrite, TestKeys: true, Handle: s.makeUploadLink, Action: "uploadLink.create", Secret: true},
 

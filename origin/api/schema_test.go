@@ -116,6 +116,15 @@ func TestEveryCallAnswersAsItsSchemaSays(t *testing.T) {
 	call("PassService.GetPassPicture", crewPath+"/picture", "")
 	call("PosterService.GetFrame", w.packagedVideo()+"/frame?at_seconds=1", "")
 
+	film := w.cuttable(func(*model.Manifest) {})
+	call("VideoService.TrimVideo", film+":trim", `{"from_seconds":1,"drop_previous":true}`)
+	call("VideoService.ClipVideo", film+":clip", `{"to_seconds":5}`)
+	call("VideoService.MakeTrailer", film+":makeTrailer", `{"to_seconds":5}`)
+	call("VideoService.GetVideo", film, "")
+	files := httptest.NewServer(http.FileServer(http.Dir("../media/cmaf/testdata")))
+	defer files.Close()
+	call("UploadService.FetchUpload", "/v1/uploads:fetch", `{"url":"`+files.URL+`/video_init.mp4","gate":{"public":true}}`)
+
 	receiver := httptest.NewServer(http.NotFoundHandler())
 	defer receiver.Close()
 	var hook struct{ ID string }

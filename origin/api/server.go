@@ -92,6 +92,9 @@ type Parts struct {
 	Metrics  *rest.Metrics
 
 	Downloads Downloads
+	Excerpts  Excerpts
+	Trailers  Trailers
+	Fetcher   Fetcher
 
 	Activity   Activity
 	Statistics Statistics
@@ -115,7 +118,7 @@ type Parts struct {
 func (p Parts) complete() bool {
 	required := []any{
 		p.Videos, p.Posters, p.Captions, p.Series, p.Shows, p.Previews, p.Statistics,
-		p.Uploads, p.Checks, p.Archive, p.Inbox, p.Downloads,
+		p.Uploads, p.Checks, p.Archive, p.Inbox, p.Downloads, p.Excerpts, p.Trailers, p.Fetcher,
 		p.Cluster, p.Builder, p.Wallets, p.Replies,
 		p.Events, p.Activity, p.Webhooks, p.Audit,
 	}

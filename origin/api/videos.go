@@ -38,6 +38,8 @@ type Videos interface {
 	CommonSites(ctx context.Context, creator string) ([]model.Site, error)
 	// Replace returns the record to which a new file for the video is uploaded.
 	Replace(ctx context.Context, id model.VideoID) (model.Video, error)
+	// SupplyFrom makes the origin get the file of a video that has none.
+	SupplyFrom(ctx context.Context, id model.VideoID, from model.Supply) (model.Video, error)
 	// DropPrevious deletes the video's earlier files, which ends their sessions.
 	DropPrevious(ctx context.Context, id model.VideoID) (model.Video, error)
 	Delete(ctx context.Context, id model.VideoID) error
@@ -101,6 +103,9 @@ func (s *Server) newVideo(r *http.Request, in videoFields) (v model.Video, warni
 	}
 	e, err := in.edit(r.Context())
 	if err == nil {
+		err = s.checkTrailer(r.Context(), in.Trailer.value, model.Video{Creator: v.Creator, Series: in.Series.value})
+	}
+	if err == nil {
 		err = videometa.Apply(&v, e, time.Now())
 	}
 	if err == nil && in.Gate != nil {
@@ -120,10 +125,13 @@ func (s *Server) createVideo(w http.ResponseWriter, r *http.Request) error {
 	}
 	noteVideo(r, v.ID)
 	w.Header().Set("Location", "/v1/videos/"+string(v.ID))
-	return rest.Send(w, http.StatusCreated, struct {
-		model.Video
-		Warnings []warning `json:"warnings,omitempty"`
-	}{v, warnings})
+	return rest.Send(w, http.StatusCreated, videoWithWarnings{v, warnings})
+}
+
+// videoWithWarnings is the answer to a request that has set a gate.
+type videoWithWarnings struct {
+	model.Video
+	Warnings []warning `json:"warnings,omitempty"`
 }
 
 // getVideo answers GET /v1/videos/{video}.

@@ -68,7 +68,7 @@ func (s *Server) batch(w http.ResponseWriter, r *http.Request) error {
 		e.JoinedAt = begun.Add(time.Duration(i)) // videos join a series in the order of the request
 		_, err := s.Videos.Get(ctx, id)          // the id may be any text
 		if err == nil && in.Patch != nil {
-			_, err = s.Videos.Edit(ctx, id, e)
+			_, err = s.editVideo(ctx, id, e)
 		}
 		if err == nil && in.Gate != nil {
 			_, err = s.Videos.SetGate(ctx, id, in.Gate)

@@ -43,6 +43,7 @@ type videoFields struct {
 	ExternalID  optional[string]             `json:"external_id"`
 	Chapters    optional[[]model.Chapter]    `json:"chapters"`
 	Series      optional[model.SeriesID]     `json:"series"`
+	Trailer     optional[model.VideoID]      `json:"trailer"`
 	Free        *bool                        `json:"free"`
 	Metadata    optional[map[string]*string] `json:"metadata"`
 	PublishAt   optional[string]             `json:"publish_at"`
@@ -57,7 +58,7 @@ func (f videoFields) edit(ctx context.Context) (model.VideoEdit, error) {
 	const op = "origin/api.edit"
 	e := model.VideoEdit{Title: f.Title, Description: f.Description.pointer(), Listed: f.Listed, ExternalID: f.ExternalID.pointer(),
 		Chapters: f.Chapters.pointer(), Series: f.Series.pointer(), Free: f.Free, Announce: f.Announce, AV1: f.AV1,
-		Metadata: f.Metadata.value, ClearMetadata: f.Metadata.given && f.Metadata.value == nil}
+		Trailer: f.Trailer.pointer(), Metadata: f.Metadata.value, ClearMetadata: f.Metadata.given && f.Metadata.value == nil}
 	if f.Series.value != "" && Caller(ctx).Test {
 		return e, fault.At(op, fault.Forbidden, "/series", "test keys may not use series: use a live key")
 	}
@@ -97,9 +98,23 @@ func (s *Server) patchVideo(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	e.ClearMetadata = e.ClearMetadata || replaces(r.Context(), "metadata")
-	v, err := s.Videos.Edit(r.Context(), id, e)
+	v, err := s.editVideo(r.Context(), id, e)
 	if err != nil {
 		return err
 	}
 	return rest.Send(w, http.StatusOK, v)
+}
+
+// editVideo checks the trailer of an edit, and makes the edit.
+func (s *Server) editVideo(ctx context.Context, id model.VideoID, e model.VideoEdit) (model.Video, error) {
+	if e.Trailer != nil {
+		v, err := s.Videos.Get(ctx, id)
+		if err == nil {
+			err = s.checkTrailer(ctx, *e.Trailer, v)
+		}
+		if err != nil {
+			return v, err
+		}
+	}
+	return s.Videos.Edit(ctx, id, e)
 }

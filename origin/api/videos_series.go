@@ -39,6 +39,7 @@ type seriesFields struct {
 	Description optional[string]          `json:"description"`
 	Gate        optional[json.RawMessage] `json:"gate"`
 	Visibility  *model.SeriesVisibility   `json:"visibility"`
+	Trailer     optional[model.VideoID]   `json:"trailer"`
 	Videos      []model.VideoID           `json:"videos"`
 }
 
@@ -77,6 +78,12 @@ func (s *Server) readSeriesEdit(w http.ResponseWriter, r *http.Request) (edit fu
 		}
 		if in.Visibility != nil {
 			one.Visibility = *in.Visibility
+		}
+		if in.Trailer.given {
+			if err := s.checkSeriesTrailer(r.Context(), in.Trailer.value, *one); err != nil {
+				return err
+			}
+			one.Trailer = in.Trailer.value
 		}
 		if len(in.Videos) == 0 {
 			return nil
@@ -125,7 +132,7 @@ func (s *Server) listSeries(w http.ResponseWriter, r *http.Request) error {
 	return listOf(w, r, "series", out, func(one seriesAnswer) string { return string(one.ID) })
 }
 
-// createSeries answers POST /v1/series {title, description?, gate?, visibility?}.
+// createSeries answers POST /v1/series {title, description?, gate?, visibility?, trailer?}.
 func (s *Server) createSeries(w http.ResponseWriter, r *http.Request) error {
 	one := model.Series{Creator: Creator(r.Context())}
 	edit, warnings, err := s.readSeriesEdit(w, r)

@@ -55,19 +55,29 @@ type indexed struct {
 	Replaces    *model.Replaces  `json:"replaces"`
 	Gate        json.RawMessage  `json:"gate"`
 	Offer       *model.Offer     `json:"offer"`
-	Pending     bool             `json:"captions_pending"`
-	AV1         model.AV1Status  `json:"av1_status"`
-	CreatedAt   time.Time        `json:"created_at"`
-	UpdatedAt   time.Time        `json:"updated_at"`
+	model.Supply
+	Trailer   model.VideoID   `json:"trailer"`
+	TrailerOf model.VideoID   `json:"trailer_of"`
+	Sites     []model.Site    `json:"sites"`
+	Pending   bool            `json:"captions_pending"`
+	AV1       model.AV1Status `json:"av1_status"`
+	CreatedAt time.Time       `json:"created_at"`
+	UpdatedAt time.Time       `json:"updated_at"`
 }
 
 func indexedOf(v model.Video) indexed {
 	return indexed{ID: v.ID, Title: v.Title, Description: v.Description, Creator: v.Creator, State: v.State, Listed: v.Listed, Series: v.Series,
 		Free: v.Free, JoinedAt: v.JoinedAt, Publish: v.Publish, Announce: v.Announce, Show: v.Show, Offer: v.Offer, AV1: v.AV1Status,
+		Supply: v.Supply, Trailer: v.Trailer, TrailerOf: v.TrailerOf, Sites: v.Sites,
 		ExternalID: v.ExternalID, PublishAt: v.PublishAt, Previous: v.Previous, Replaces: v.Replaces, Gate: v.Gate, Pending: v.CaptionsPending, CreatedAt: v.CreatedAt, UpdatedAt: v.UpdatedAt}
 }
 
 func (v indexed) isFree() bool { return model.Video{Free: v.Free, Gate: v.Gate}.IsFree() }
+
+// isVisible reports whether the video is published or announced.
+func (v indexed) isVisible() bool {
+	return v.State == model.Published || announced(model.Video{Announce: v.Announce, Show: v.Show, Publish: v.Publish, PublishAt: v.PublishAt})
+}
 
 // put adds or replaces a video. Key is its orderKey, which never changes.
 func (x *index) put(key []byte, v indexed) {
@@ -175,9 +185,7 @@ func (c *Catalog) Gated() (out []Gated) {
 	defer c.index.mu.RUnlock()
 	for _, e := range c.index.newest {
 		if e.Gate != nil && e.Replaces == nil {
-			visible := e.State == model.Published ||
-				announced(model.Video{Announce: e.Announce, Show: e.Show, Publish: e.Publish, PublishAt: e.PublishAt})
-			out = append(out, Gated{e.ID, e.Gate, e.Offer, e.Title, visible, e.Creator == TestCreator, e.Series, e.isFree()})
+			out = append(out, Gated{e.ID, e.Gate, e.Offer, e.Title, e.isVisible(), e.Creator == TestCreator, e.Series, e.isFree()})
 		}
 	}
 	return out

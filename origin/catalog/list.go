@@ -39,6 +39,7 @@ func (c *Catalog) all(ctx context.Context, q ListQuery, most int) ([]model.Video
 func (c *Catalog) Unfinished(ctx context.Context) ([]model.VideoID, error) {
 	return c.index.ids(func(e *entry) bool {
 		return e.State == model.Uploaded || e.State == model.Probed || e.State == model.Transcoding ||
+			model.Video{State: e.State, Supply: e.Supply}.AwaitsSupply() ||
 			(e.Pending || e.AV1.Unfinished() || e.Replaces != nil) && (e.State == model.Packaged || e.State == model.Published)
 	}), alive(ctx, "origin/catalog.Unfinished")
 }

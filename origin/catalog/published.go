@@ -100,7 +100,7 @@ func (c *Catalog) Facts(ctx context.Context, id model.VideoID) (model.PublicVide
 	}
 	out.Manifest, out.Previous, out.Earlier = v.Manifest, previous, earlier
 	out.Sites, out.Offer, out.Series = site.Join(v.Sites, common), c.offerOf(v), v.Series
-	out.Passkeys = c.passkeys(v)
+	out.Passkeys, out.TrailerIsOpening = c.passkeys(v), c.hasOpening(v)
 	return out, nil
 }
 

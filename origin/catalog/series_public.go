@@ -25,7 +25,7 @@ func (c *Catalog) PublicSeries(ctx context.Context, id model.SeriesID) (model.Pu
 			wanted = append(wanted, match{id: m.id})
 		}
 	}
-	out := model.PublicSeries{ID: id, Title: s.Title, Description: s.Description, Visibility: s.Visibility}
+	out := model.PublicSeries{ID: id, Title: s.Title, Description: s.Description, Visibility: s.Visibility, Trailer: s.Trailer}
 	gates := map[string]int{"": -1}
 	var sites siteUnion
 	for some := range slices.Chunk(wanted, MaxPage) {

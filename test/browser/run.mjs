@@ -20,7 +20,7 @@ const slow = ['buying.test.mjs', 'guides.test.mjs', 'customer.test.mjs', 'newcom
 const disruptive = ['buying.test.mjs', 'guides.test.mjs', 'customer.test.mjs', 'home.test.mjs', 'newcomer.test.mjs',
   'course.test.mjs', 'cdn.test.mjs', 'devweb.test.mjs', 'drain.test.mjs', 'failover.test.mjs', 'growing.test.mjs',
   'live.test.mjs', 'outage.test.mjs', 'pairing.test.mjs', 'payments.test.mjs', 'renewal.test.mjs', 'steering.test.mjs',
-  'names.test.mjs', 'selling.test.mjs', 'ticketed.test.mjs', 'walletconnect.test.mjs'];
+  'names.test.mjs', 'selling.test.mjs', 'ticketed.test.mjs', 'trailer.test.mjs', 'walletconnect.test.mjs'];
 
 // The settings of a file's own demo.
 const variables = {
@@ -29,6 +29,7 @@ const variables = {
   'outage.test.mjs': { STREAMGATE_EDGE_ORIGIN_GRACE: '2s' },
   'renewal.test.mjs': { STREAMGATE_EDGE_SESSION_TTL: '4s' },
   'ticketed.test.mjs': { STREAMGATE_ORIGIN_AV1: 'true' },
+  'trailer.test.mjs': { STREAMGATE_ORIGIN_FETCH_NETWORKS: '127.0.0.1/32' },
 };
 
 const parallel = main.only ? 1 : 2; // test files that run at the same time; each mostly waits for frames and blocks

@@ -53,6 +53,12 @@ var (
 	twoDecimals    = regexp.MustCompile(`^\d+\.[0-5]\d$`)
 )
 
+// Seconds reads a single time such as 1:30, 1:02:03.5, 1m30s or 90.25, which is 90 and a quarter seconds.
+func Seconds(text string) (float64, bool) {
+	s, ok := parseTime(strings.TrimSpace(text))
+	return s.seconds, ok && s.form != timecode && s.form != impossible && !math.IsInf(s.seconds, 0)
+}
+
 // parseTime reads a text that is nothing but a time.
 func parseTime(text string) (stamp, bool) {
 	if !wholePlainTime.MatchString(text) && !wholeNumber.MatchString(text) {

@@ -44,6 +44,7 @@ func Apply(v *model.Video, e model.VideoEdit, now time.Time) error {
 	set(&v.Title, e.Title)
 	set(&v.Description, e.Description)
 	set(&v.Listed, e.Listed)
+	set(&v.Trailer, e.Trailer)
 	set(&v.ExternalID, e.ExternalID)
 	if e.Series != nil && *e.Series != v.Series {
 		v.Series, v.JoinedAt, v.Free = *e.Series, time.Time{}, false

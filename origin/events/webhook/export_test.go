@@ -2,7 +2,6 @@ package webhook
 
 import (
 	"context"
-	"net/netip"
 	"time"
 )
 
@@ -27,6 +26,3 @@ func (h *Hooks) Step(ctx context.Context) (next time.Time, err error) {
 	}
 	return next, nil
 }
-
-// IsPublic reports whether an address belongs to the internet.
-func IsPublic(a string) bool { return isPublic(netip.MustParseAddr(a)) }

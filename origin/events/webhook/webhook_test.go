@@ -310,14 +310,6 @@ func TestPrivateAddressesAreRefusedWhenConnecting(t *testing.T) {
 	if err != nil || d.State != webhook.Failed || !strings.Contains(d.Error, "not a public address") || r.tries != 0 {
 		t.Errorf("%+v %v, %d requests", d, err, r.tries)
 	}
-	for address, public := range map[string]bool{
-		"93.184.216.34": true, "2606:2800:220:1::1": true, "10.1.2.3": false, "172.16.0.1": false, "192.168.1.1": false, "100.64.0.1": false, "0.0.0.0": false,
-		"::ffff:10.0.0.1": false, "64:ff9b::a00:1": false, "fd00::1": false, "fe80::1": false, "224.0.0.1": false, "255.255.255.255": false, "::": false,
-	} {
-		if webhook.IsPublic(address) != public {
-			t.Errorf("%s: public is %v", address, !public)
-		}
-	}
 }
 
 func TestRedirectsAreNotFollowed(t *testing.T) {

@@ -40,28 +40,70 @@ func (p *Pipeline) PackText(ctx context.Context, v model.Video) (*model.Manifest
 func (p *Pipeline) StoreTexts(ctx context.Context, v model.Video) (map[string]string, error) {
 	revisions := map[string]string{}
 	for _, c := range v.TextTracks() {
-		err := p.storeText(ctx, v, c, revisions)
-		switch k := fault.KindOf(err); {
-		case err == nil:
-		case k == fault.NotFound || k == fault.TooLarge || k == fault.Corrupt || k == fault.Invalid:
-			p.Log.Warn("captions cannot be kept", zap.String("video", string(v.ID)), zap.String("captions", c.ID), zap.Error(err))
-		default:
+		if err := p.skipLost(v, c, p.storeText(ctx, v, c, revisions)); err != nil {
 			return nil, fault.Wrap("origin/ingest/pipeline.StoreTexts", err)
 		}
 	}
 	return revisions, nil
 }
 
+// skipLost logs the error of a track that no retry can save, and returns any other.
+func (p *Pipeline) skipLost(v model.Video, c model.Caption, err error) error {
+	if k := fault.KindOf(err); k == fault.NotFound || k == fault.TooLarge || k == fault.Corrupt || k == fault.Invalid {
+		p.Log.Warn("captions cannot be kept", zap.String("video", string(v.ID)), zap.String("captions", c.ID), zap.Error(err))
+		return nil
+	}
+	return err
+}
+
 func (p *Pipeline) storeText(ctx context.Context, v model.Video, c model.Caption, revisions map[string]string) error {
+	cues, isStored, err := p.cuesOf(ctx, v, c)
+	if err == nil && !isStored {
+		revisions[c.ID], err = p.Catalog.PutText(ctx, v.ID, caption.File(cues))
+	}
+	return err
+}
+
+// cuesOf reads a track from its stored text, or else from the packaged file.
+func (p *Pipeline) cuesOf(ctx context.Context, v model.Video, c model.Caption) (cues []caption.Cue, isStored bool, err error) {
 	if c.Revision != "" {
-		if _, err := p.Catalog.Text(ctx, v.ID, c.Revision); err == nil || fault.KindOf(err) != fault.NotFound {
-			return err
+		text, err := p.Catalog.Text(ctx, v.ID, c.Revision)
+		if err == nil {
+			cues, err = caption.ParseStored(text)
+		}
+		if fault.KindOf(err) != fault.NotFound {
+			return cues, true, err
 		}
 	}
-	cues, err := pack.CuesOf(ctx, v.Manifest, v.Manifest.CaptionsFolder(c.ID), p.Keys, p.Store)
-	if err != nil {
-		return err
+	cues, err = pack.CuesOf(ctx, v.Manifest, v.Manifest.CaptionsFolder(c.ID), p.Keys, p.Store)
+	return cues, false, err
+}
+
+// StoreTrimmedTexts is StoreMovedTexts for the video itself. It first deletes the texts that an earlier trim has left.
+func (p *Pipeline) StoreTrimmedTexts(ctx context.Context, v model.Video, e model.Excerpt) (map[string]string, error) {
+	var used []string
+	for _, c := range v.TextTracks() {
+		used = append(used, c.Revision)
 	}
-	revisions[c.ID], err = p.Catalog.PutText(ctx, v.ID, caption.File(cues))
-	return err
+	if err := p.Catalog.KeepTexts(ctx, v.ID, used...); err != nil {
+		return nil, err
+	}
+	return p.StoreMovedTexts(ctx, v, e, v.ID)
+}
+
+// StoreMovedTexts stores for a video what each track of v has in an excerpt, with the excerpt's times. It returns the
+// revisions by id, without the tracks that have nothing there.
+func (p *Pipeline) StoreMovedTexts(ctx context.Context, v model.Video, e model.Excerpt, to model.VideoID) (map[string]string, error) {
+	revisions := map[string]string{}
+	from, until := e.Range()
+	for _, c := range v.TextTracks() {
+		cues, _, err := p.cuesOf(ctx, v, c)
+		if cues = caption.Between(cues, from, until); err == nil && len(cues) > 0 {
+			revisions[c.ID], err = p.Catalog.PutText(ctx, to, caption.File(cues))
+		}
+		if err := p.skipLost(v, c, err); err != nil {
+			return nil, fault.Wrap("origin/ingest/pipeline.StoreMovedTexts", err)
+		}
+	}
+	return revisions, nil
 }

@@ -193,8 +193,8 @@ func (r *recorder) UploadStarted(_ context.Context, id model.VideoID, _ string) 
 
 func TestUploadWithoutAVideoMakesOne(t *testing.T) {
 	videos := &recorder{}
-	e := &pipeline.UploadEvents{Videos: videos, Log: zap.NewNop()}
-	if id, err := e.Created(t.Context(), upload.Info{ID: "u", Video: "old"}); id != "old" || err != nil || videos.title != "" {
+	e := &pipeline.UploadEvents{Videos: videos, Catalog: &origin{}, Log: zap.NewNop()}
+	if id, err := e.Created(t.Context(), upload.Info{ID: "u", Video: "a"}); id != "a" || err != nil || videos.title != "" {
 		t.Errorf("upload for a video: %s, %v, new video %q", id, err, videos.title)
 	}
 	if id, err := e.Created(t.Context(), upload.Info{ID: "u", Filename: "holiday.mp4"}); id != "new" || err != nil || videos.title == "" {

@@ -155,7 +155,7 @@ func (s *Sweeper) sweepChunks(ctx context.Context, folder string, now time.Time)
 	case model.Uploaded, model.Probed, model.Transcoding:
 		return nil
 	case model.Failed:
-		if !failedLongAgo(v, now) {
+		if v.Upload != "" && !failedLongAgo(v, now) { // it can be retried
 			return nil
 		}
 	}

@@ -46,17 +46,28 @@ func (e *UploadEvents) Created(ctx context.Context, u upload.Info) (model.VideoI
 		}
 		id = v.ID
 	}
-	if u.ViaLink() {
-		v, err := e.Catalog.Get(ctx, id)
-		if err != nil {
+	if u.Video != "" && !u.Supplied {
+		if err := e.checkTarget(ctx, u); err != nil {
 			return id, err
-		}
-		if v.State == model.Failed {
-			return id, fault.New("origin/ingest/pipeline.Created", fault.Conflict, "this link takes one file, and that file could not be used: ask for a new link")
 		}
 	}
 	_, err := e.Videos.UploadStarted(ctx, id, u.ID)
 	return id, err
+}
+
+// checkTarget refuses a client's upload for a video that cannot take it.
+func (e *UploadEvents) checkTarget(ctx context.Context, u upload.Info) error {
+	const op = "origin/ingest/pipeline.Created"
+	v, err := e.Catalog.Get(ctx, u.Video)
+	switch {
+	case err != nil:
+		return err
+	case u.ViaLink() && v.State == model.Failed:
+		return fault.New(op, fault.Conflict, "this link takes one file, and that file could not be used: ask for a new link")
+	case v.AwaitsSupply():
+		return fault.New(op, fault.Conflict, "the origin is getting this video's file itself: wait for that, or delete the video")
+	}
+	return nil
 }
 
 // Progress reports the number of bytes received.

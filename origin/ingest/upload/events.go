@@ -31,7 +31,11 @@ func (s *Server) progress(u *upload) {
 	now := s.cfg.Now().UnixNano()
 	if last := u.reported.Load(); now-last >= int64(progressEvery) || now < last {
 		u.reported.Store(now)
-		s.events.Progress(s.info(u))
+		i := s.info(u)
+		if i.Supplied {
+			i.Offset = max(i.Offset, u.written.Load())
+		}
+		s.events.Progress(i)
 	}
 }
 

@@ -42,6 +42,8 @@ type record struct {
 	Format      int             `json:"format,omitempty"` // 0 for record.First
 
 	AudioTracks string `json:"audio_tracks,omitempty"` // from the metadata
+
+	supplied bool // Add is writing it; not stored
 }
 
 // room is the disk space that an upload may need. An archive needs twice its size, because its

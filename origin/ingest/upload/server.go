@@ -35,6 +35,7 @@ type Info struct {
 	Outcome     json.RawMessage // result of the import, nil until Settle
 
 	AudioTracks string // from the metadata, for soundtrack.ParseChoice
+	Supplied    bool   // it comes through Add, since the start of this server
 }
 
 // Server receives uploads. It is an http.Handler for Config.Base and the paths below it. The caller authenticates the
@@ -199,6 +200,6 @@ func (s *Server) info(u *upload) Info {
 	return Info{
 		ID: r.ID, Video: r.Video, Creator: r.Creator, Title: r.Title, Filename: r.Filename, AudioTracks: r.AudioTracks,
 		Size: r.Size, Offset: u.offset.Load(), Path: path, CreatedAt: r.CreatedAt, ExpiresAt: s.expires(u), Handed: r.Handed,
-		Archive: r.Archive, Fingerprint: r.Fingerprint, Outcome: r.Outcome,
+		Archive: r.Archive, Fingerprint: r.Fingerprint, Outcome: r.Outcome, Supplied: r.supplied,
 	}
 }

@@ -61,6 +61,9 @@ func (s *Server) copy(f *os.File, u *upload, b *body, also io.Writer, commit boo
 			return n, werr
 		}
 		_, _ = also.Write(buf[:k]) // a hash or io.Discard: never fails
+		if u.rec.supplied {        // no client knows how much was sent
+			s.progress(u)
+		}
 		switch {
 		case rerr == io.EOF: //nolint:errorlint // io.Reader promises io.EOF itself
 			return n, nil

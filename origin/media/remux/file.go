@@ -62,9 +62,30 @@ type chunk struct {
 
 func (c *chunk) stored() model.Segment { return c.track.Segments[c.segment] }
 
+// Check fails with Unsupported unless a file can be made of a manifest, which may have come in an archive.
+func Check(m *model.Manifest) error {
+	const maxFrameRate, maxSegment = 240, time.Minute
+	if len(m.Renditions) == 0 || m.Renditions[0].Kind != model.VideoRendition {
+		return fault.New(op, fault.Unsupported, "the video has no picture")
+	}
+	if rate := m.Renditions[0].FrameRate; rate <= 0 || rate > maxFrameRate {
+		return fault.New(op, fault.Unsupported, "the video has %v frames a second", rate)
+	}
+	isOdd := func(s model.Segment) bool { return s.Duration <= 0 || s.Duration > maxSegment }
+	for _, r := range m.Renditions {
+		if len(r.Segments) == 0 || slices.ContainsFunc(r.Segments, isOdd) {
+			return fault.New(op, fault.Unsupported, "rendition %s has no segments of a usual length", r.Name)
+		}
+	}
+	return nil
+}
+
 // Open returns the file for the part of a transcoded video between two times, which are rounded to frames. Reads fail
 // once ctx has ended.
 func (s Source) Open(ctx context.Context, m *model.Manifest, from, to time.Duration) (*File, error) {
+	if err := Check(m); err != nil {
+		return nil, err
+	}
 	f := &File{Source: s, ctx: ctx, manifest: m, from: from, to: to}
 	for i := range m.Renditions {
 		r := &m.Renditions[i]
@@ -81,6 +102,9 @@ func (s Source) Open(ctx context.Context, m *model.Manifest, from, to time.Durat
 		}
 		f.tracks = append(f.tracks, t)
 		f.addChunks(t)
+		if t.expectedSegments == 0 {
+			return nil, fault.New(op, fault.Unsupported, "rendition %s ends before %v", r.Name, from)
+		}
 	}
 	slices.SortStableFunc(f.chunks, func(a, b chunk) int { return cmp.Compare(a.begins, b.begins) })
 	f.layOut()

@@ -4,7 +4,6 @@ import (
 	"encoding/binary"
 	"math"
 
-	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/media/cmaf"
 	"github.com/streamgate/streamgate/origin/media/ladder"
@@ -35,9 +34,6 @@ type track struct {
 }
 
 func newTrack(r *model.RenditionContent, init []byte) (t *track, err error) {
-	if len(r.Segments) == 0 {
-		return nil, fault.New(op, fault.Corrupt, "rendition %s has no segments", r.Name)
-	}
 	t = &track{RenditionContent: r}
 	if t.init, err = cmaf.ParseInit(init); err != nil {
 		return nil, err

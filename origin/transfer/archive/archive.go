@@ -78,6 +78,7 @@ type creatorDetails struct {
 // applyTo sets the fields of a video.
 func (a creatorDetails) applyTo(v *model.Video) {
 	v.PublicDetails, v.ExternalID, v.Metadata = a.PublicDetails, a.ExternalID, a.Metadata
+	v.Trailer = "" // another video, which the archive does not have
 }
 
 // Catalog stores videos; *catalog.Catalog implements it.

@@ -49,23 +49,43 @@ func (f Film) Make(t testing.TB, name string) string {
 // Check fails the test unless an input has exactly the frames from first to before end, with all their sound.
 func (f Film) Check(t testing.TB, input string, first, end int) {
 	t.Helper()
-	var want []int
-	for n := first; n < end; n++ {
-		want = append(want, n)
+	frames, beeps := make([]int, end), make([][]float64, f.Tracks)
+	for n := range frames {
+		frames[n] = n
 	}
-	if got := Frames(t, input); !slices.Equal(got, want) {
-		t.Errorf("frames %v, want %d to %d", got, first, end-1)
+	for track := range beeps {
+		for second := range f.Seconds {
+			beeps[track] = append(beeps[track], float64(second)+float64(track)/4)
+		}
 	}
-	at := func(frame int) float64 { return float64(frame*f.Den) / float64(f.Num) }
-	for track := range f.Tracks {
+	f.check(t, input, frames, beeps, first, end)
+}
+
+// CheckPart is Check for a part of a copy of the film, such as a recording, which may have lost or repeated frames.
+func (f Film) CheckPart(t testing.TB, input, copied string, first, end int) {
+	t.Helper()
+	beeps := make([][]float64, f.Tracks)
+	for track := range beeps {
+		beeps[track] = Beeps(t, copied, track)
+	}
+	f.check(t, input, Frames(t, copied), beeps, first, end)
+}
+
+func (f Film) check(t testing.TB, input string, frames []int, beeps [][]float64, first, end int) {
+	t.Helper()
+	if got := Frames(t, input); !slices.Equal(got, frames[first:end]) {
+		t.Errorf("frames %v, want %v", got, frames[first:end])
+	}
+	from, to := float64(first*f.Den)/float64(f.Num), float64(end*f.Den)/float64(f.Num)
+	for track, all := range beeps {
 		var want []float64
-		for beep := float64(track) / 4; beep < at(end); beep++ {
-			if beep >= at(first) {
-				want = append(want, beep-at(first))
+		for _, beep := range all {
+			if beep >= from && beep < to {
+				want = append(want, beep-from)
 			}
 		}
 		got := Beeps(t, input, track)
-		if !slices.EqualFunc(got, want, func(a, b float64) bool { return math.Abs(a-b) <= syncTolerance }) {
+		if len(want) == 0 || !slices.EqualFunc(got, want, func(a, b float64) bool { return math.Abs(a-b) <= syncTolerance }) {
 			t.Errorf("sound track %d beeps at %.3f, want %.3f", track, got, want)
 		}
 	}

@@ -1635,6 +1635,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/uploads:fetch": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Have the origin fetch a file from an address
+         * @description The origin checks the address at once, and gets the file in the background. The answer is the record that gets it: follow its progress, or delete it to cancel.
+         */
+        post: operations["fetchUpload"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/upload_links": {
         parameters: {
             query?: never;
@@ -1777,6 +1797,63 @@ export interface paths {
          * @description Their sessions expire at once, and players continue with the current file.
          */
         post: operations["dropPreviousFiles"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/videos/{video}:trim": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Cut off the beginning or the end of a video, which keeps its link and gate
+         * @description This replaces the file, and cannot be undone. Captions and chapters move along. The answer is the record that prepares the new file: follow its progress, or delete it to cancel.
+         */
+        post: operations["trimVideo"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/videos/{video}:clip": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Make a new draft of a part of a video, with the same gate, offer and sites */
+        post: operations["clipVideo"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/videos/{video}:makeTrailer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Make the beginning of a video its trailer
+         * @description The answer is a new, public and unlisted video. It is published while the film is published or announced, and is deleted with the film or when another trailer is made of it.
+         */
+        post: operations["makeTrailer"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2824,6 +2901,8 @@ export interface components {
              * @enum {string}
              */
             visibility?: "link" | "episodes" | "public";
+            /** @description Id of a public video that strangers can watch instead of the episodes that have no trailer of their own. */
+            trailer?: string;
         };
         CreateShowRequest: {
             title: components["schemas"]["Title"];
@@ -2864,6 +2943,22 @@ export interface components {
             /** @description Origins such as https://blog.example.org. */
             sites: string[];
         };
+        FetchUploadRequest: {
+            /** @description The http or https address of the file itself, not of a page or a playlist. It is requested at least twice. */
+            url: string;
+            /** @description Id of a video that is to get the file, instead of a new one. If it has a file, that is replaced. */
+            video?: string;
+            /** @description auto, mix, separate, or the numbers of the sound tracks to mix, such as 1,3. */
+            audio_tracks?: string;
+            /** @description Of the new video. By default, the file's name. */
+            title?: components["schemas"]["Title"];
+            /** @description Of the new video. */
+            gate?: components["schemas"]["Gate"];
+            /** @description Whether the edges' home page lists the new video. */
+            listed?: boolean;
+            /** @description Whether the new video also gets AV1. The default is origin.av1. */
+            av1?: boolean;
+        };
         CreateUploadLinkRequest: {
             title: components["schemas"]["Title"];
             gate?: components["schemas"]["Gate"];
@@ -2902,6 +2997,8 @@ export interface components {
             av1?: boolean;
             /** @description Whether everybody may watch the video, although its series has a gate. */
             free?: boolean;
+            /** @description Id of a published, public video that strangers can watch instead. */
+            trailer?: string;
         };
         BatchUpdateVideosRequest: {
             /** @description Ids of the videos. */
@@ -2914,6 +3011,26 @@ export interface components {
         PublishVideoRequest: Record<string, unknown>;
         UnpublishVideoRequest: Record<string, unknown>;
         DropPreviousFilesRequest: Record<string, unknown>;
+        TrimVideoRequest: {
+            /** @description The first frame is the one nearest to this time. */
+            from_seconds?: number;
+            /** @description The frame nearest to this time is the first that is left out. By default, the end is kept. */
+            to_seconds?: number;
+            /** @description Whether the old file is deleted as soon as the new one is ready, which ends its sessions. Otherwise it stays a day. */
+            drop_previous?: boolean;
+        };
+        ClipVideoRequest: {
+            /** @description The first frame is the one nearest to this time. */
+            from_seconds?: number;
+            /** @description The frame nearest to this time is the first that is left out. By default, the end is kept. */
+            to_seconds?: number;
+            /** @description By default, that of the video with "(clip)". */
+            title?: components["schemas"]["Title"];
+        };
+        MakeTrailerRequest: {
+            /** @description The length of the trailer. */
+            to_seconds: number;
+        };
         StartPreviewRequest: {
             /**
              * @description Whom the preview imitates: somebody with a pass, somebody without one, or somebody who sells it. sold plays for ten seconds and is then cut off, as when a viewer sells the pass.
@@ -4697,6 +4814,8 @@ export interface components {
             videos?: string[];
             /** @description Page for viewers, with the published and announced videos. */
             watch_url?: string;
+            /** @description Id of a public video that strangers can watch instead of the episodes that have no trailer of their own. */
+            trailer?: string;
         };
         /** @description A page of series. */
         ListSeriesResponse: {
@@ -4716,6 +4835,8 @@ export interface components {
             visibility?: "link" | "episodes" | "public";
             /** @description Videos of the series that come first, in this order. The others follow in the order that they had. */
             videos?: string[];
+            /** @description Id of a public video that strangers can watch instead of the episodes that have no trailer of their own. */
+            trailer?: string | null;
         };
         /** @description A live show. */
         Show: {
@@ -4959,6 +5080,29 @@ export interface components {
             av1_status?: components["schemas"]["AV1Status"];
             /** @description Whether everybody may watch the video, although its series has a gate. */
             free?: boolean;
+            /** @description Id of a public video that strangers can watch instead. It may since have been deleted, unpublished or gated. */
+            trailer?: string;
+            /** @description Id of the video from whose beginning this trailer was made. */
+            trailer_of?: string;
+            /** @description Set if the file is, or will be, a part of a video. */
+            excerpt?: components["schemas"]["Excerpt"];
+            /** @description Set while the origin fetches the file. */
+            fetch?: components["schemas"]["Fetch"];
+        };
+        /** @description A part of a video. Its times are rounded to frames. */
+        Excerpt: {
+            video: string;
+            /** @description Number of that video's file. */
+            file: number;
+            from_seconds: number;
+            to_seconds: number;
+            /** @description Whether a trim deletes the earlier files at once. */
+            drop_previous?: boolean;
+        };
+        /** @description Where the origin fetches a file. */
+        Fetch: {
+            host: string;
+            audio_tracks?: string;
         };
         /** @description How far a video's show has come. /v1/shows has more. */
         VideoShow: {
@@ -5062,6 +5206,8 @@ export interface components {
             av1?: boolean;
             /** @description True lets everybody watch an episode of a series that has a gate. False gives it that gate again. */
             free?: boolean;
+            /** @description Id of a published, public video that strangers can watch instead. */
+            trailer?: string | null;
         };
         /** @description What became of each video. Those without a problem are changed. */
         BatchUpdateVideosResponse: {
@@ -9009,6 +9155,34 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    fetchUpload: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FetchUploadRequest"];
+            };
+        };
+        responses: {
+            /** @description A video, from its upload on. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Video"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     createUploadLink: {
         parameters: {
             query?: never;
@@ -9311,6 +9485,96 @@ export interface operations {
         responses: {
             /** @description A video, from its upload on. */
             200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Video"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    trimVideo: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TrimVideoRequest"];
+            };
+        };
+        responses: {
+            /** @description A video, from its upload on. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Video"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    clipVideo: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ClipVideoRequest"];
+            };
+        };
+        responses: {
+            /** @description A video, from its upload on. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Video"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    makeTrailer: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                video: components["schemas"]["VideoID"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MakeTrailerRequest"];
+            };
+        };
+        responses: {
+            /** @description A video, from its upload on. */
+            201: {
                 headers: {
                     [name: string]: unknown;
                 };

@@ -1,9 +1,9 @@
 // What the modules of one player share. viewing.ts creates the parts and connects them.
-import type { Api, DemoConfig, VideoFacts } from './api/api';
+import type { DemoConfig, VideoFacts } from './api/api';
 import type { Host } from './host';
 import type { Player } from './playback/player';
-import type { Screen } from './ui/screen';
 import type { Store } from './state';
+import type { FilmPlayer } from './trailer/play';
 import type { Wallet } from './signin/wallets';
 
 /** What the player knows about the video. Its gate names the chain to sign in on. */
@@ -29,12 +29,10 @@ export interface LoginControl {
 }
 
 /** The parts of one player, for the modules that add to it. */
-export interface Parts {
+export interface Parts extends FilmPlayer {
   readonly id: string; // of the video
   readonly host: Host;
-  readonly api: Api;
   readonly store: Store;
-  readonly screen: Screen;
   readonly player: Player;
   readonly session: SessionControl;
   readonly login: LoginControl;

@@ -136,7 +136,7 @@ export class Viewing implements Parts {
     this.absent ??= import('./upcoming/absent')
       .then(async (m) => {
         this.showWords();
-        const facts = await m.whenWatchable(this.screen, this.api, this.id, !!this.ours, this.lobby());
+        const facts = await m.whenWatchable(this, this.id, !!this.ours, this.lobby());
         if (!facts || this.off.signal.aborted) return;
         if (this.about.facts) this.know(facts);
         else await this.learn(undefined, facts);
@@ -207,6 +207,11 @@ export class Viewing implements Parts {
     this.screen.showVideo(facts);
     this.tell('facts', facts);
     void addBar(this, this.off.signal);
+  }
+
+  /** Makes the player for this video's trailer. */
+  async second(host: Host, screen: Screen, facts: VideoFacts): Promise<Viewing> {
+    return new Viewing(facts.id, host, screen, () => undefined, facts);
   }
 
   /** Ends the session, which frees its seat, and all that the player has begun. */

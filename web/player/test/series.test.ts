@@ -78,7 +78,7 @@ describe('an announced video', () => {
     ];
     vi.stubGlobal('fetch', async () => answers.shift());
     const screen = newScreen();
-    const facts = whenWatchable(screen, new Api(), 'v', false);
+    const facts = whenWatchable({ screen, api: new Api(), second: vi.fn() }, 'v', false);
     await vi.advanceTimersByTimeAsync(5_000);
     expect(screen.frame.querySelector('#notice b')?.textContent).toBe('<b>Launch');
     expect(screen.frame.querySelector('[role=timer]')?.textContent).toBe('0:15');

@@ -43,6 +43,10 @@ const members = [
   'replaced',
   'previous',
   'show',
+  'trailer',
+  'trailer_of',
+  'excerpt',
+  'fetch',
 ] as const;
 
 export interface Video extends Pick<Schemas['Video'], (typeof members)[number]> {
@@ -81,6 +85,7 @@ export interface Series {
   description?: string;
   gate?: Gate;
   visibility?: 'link' | 'episodes' | 'public';
+  trailer?: string;
   /** In order. Lists leave it out. */
   videos?: string[];
   watch_url?: string;

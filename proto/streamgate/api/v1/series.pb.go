@@ -44,7 +44,9 @@ type Series struct {
 	// Ids of its first 1,000 videos, in order. Lists leave it out.
 	Videos []string `protobuf:"bytes,10,rep,name=videos,proto3" json:"videos,omitempty"`
 	// Page for viewers, with the published and announced videos.
-	WatchUrl      *string `protobuf:"bytes,11,opt,name=watch_url,json=watchUrl,proto3,oneof" json:"watch_url,omitempty"`
+	WatchUrl *string `protobuf:"bytes,11,opt,name=watch_url,json=watchUrl,proto3,oneof" json:"watch_url,omitempty"`
+	// Id of a public video that strangers can watch instead of the episodes that have no trailer of their own.
+	Trailer       *string `protobuf:"bytes,12,opt,name=trailer,proto3,oneof" json:"trailer,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -152,6 +154,13 @@ func (x *Series) GetVideos() []string {
 func (x *Series) GetWatchUrl() string {
 	if x != nil && x.WatchUrl != nil {
 		return *x.WatchUrl
+	}
+	return ""
+}
+
+func (x *Series) GetTrailer() string {
+	if x != nil && x.Trailer != nil {
+		return *x.Trailer
 	}
 	return ""
 }
@@ -276,7 +285,9 @@ type CreateSeriesRequest struct {
 	Description string                 `protobuf:"bytes,2,opt,name=description,proto3" json:"description,omitempty"`
 	Gate        *Gate                  `protobuf:"bytes,3,opt,name=gate,proto3" json:"gate,omitempty"`
 	// How viewers find the series. The default is episodes.
-	Visibility    *string `protobuf:"bytes,4,opt,name=visibility,proto3,oneof" json:"visibility,omitempty"`
+	Visibility *string `protobuf:"bytes,4,opt,name=visibility,proto3,oneof" json:"visibility,omitempty"`
+	// Id of a public video that strangers can watch instead of the episodes that have no trailer of their own.
+	Trailer       *string `protobuf:"bytes,5,opt,name=trailer,proto3,oneof" json:"trailer,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -335,6 +346,13 @@ func (x *CreateSeriesRequest) GetGate() *Gate {
 func (x *CreateSeriesRequest) GetVisibility() string {
 	if x != nil && x.Visibility != nil {
 		return *x.Visibility
+	}
+	return ""
+}
+
+func (x *CreateSeriesRequest) GetTrailer() string {
+	if x != nil && x.Trailer != nil {
+		return *x.Trailer
 	}
 	return ""
 }
@@ -460,7 +478,9 @@ type SeriesChanges struct {
 	// How viewers find the series.
 	Visibility *string `protobuf:"bytes,4,opt,name=visibility,proto3,oneof" json:"visibility,omitempty"`
 	// Videos of the series that come first, in this order. The others follow in the order that they had.
-	Videos        []string `protobuf:"bytes,5,rep,name=videos,proto3" json:"videos,omitempty"`
+	Videos []string `protobuf:"bytes,5,rep,name=videos,proto3" json:"videos,omitempty"`
+	// Id of a public video that strangers can watch instead of the episodes that have no trailer of their own.
+	Trailer       *string `protobuf:"bytes,6,opt,name=trailer,proto3,oneof" json:"trailer,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -530,6 +550,13 @@ func (x *SeriesChanges) GetVideos() []string {
 	return nil
 }
 
+func (x *SeriesChanges) GetTrailer() string {
+	if x != nil && x.Trailer != nil {
+		return *x.Trailer
+	}
+	return ""
+}
+
 type DeleteSeriesRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Series        string                 `protobuf:"bytes,1,opt,name=series,proto3" json:"series,omitempty"`
@@ -578,7 +605,7 @@ var File_streamgate_api_v1_series_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_series_proto_rawDesc = "" +
 	"\n" +
-	"\x1estreamgate/api/v1/series.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x9d\x04\n" +
+	"\x1estreamgate/api/v1/series.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xc8\x04\n" +
 	"\x06Series\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\x05title\x18\x02 \x01(\tB\v\x8a\xe7\x18\a\n" +
@@ -596,12 +623,15 @@ const file_streamgate_api_v1_series_proto_rawDesc = "" +
 	"visibility\x88\x01\x01\x12\x1e\n" +
 	"\x06videos\x18\n" +
 	" \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\x06videos\x12 \n" +
-	"\twatch_url\x18\v \x01(\tH\x03R\bwatchUrl\x88\x01\x01B\x0e\n" +
+	"\twatch_url\x18\v \x01(\tH\x03R\bwatchUrl\x88\x01\x01\x12\x1d\n" +
+	"\atrailer\x18\f \x01(\tH\x04R\atrailer\x88\x01\x01B\x0e\n" +
 	"\f_descriptionB\a\n" +
 	"\x05_gateB\r\n" +
 	"\v_visibilityB\f\n" +
 	"\n" +
-	"_watch_url\"\xb2\x01\n" +
+	"_watch_urlB\n" +
+	"\n" +
+	"\b_trailer\"\xb2\x01\n" +
 	"\x11ListSeriesRequest\x12+\n" +
 	"\tpage_size\x18\x01 \x01(\x05B\x0e\x8a\xe7\x18\n" +
 	"\n" +
@@ -614,7 +644,7 @@ const file_streamgate_api_v1_series_proto_rawDesc = "" +
 	"\x12ListSeriesResponse\x121\n" +
 	"\x06series\x18\x01 \x03(\v2\x19.streamgate.api.v1.SeriesR\x06series\x12+\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tH\x00R\rnextPageToken\x88\x01\x01B\x12\n" +
-	"\x10_next_page_token\"\xee\x01\n" +
+	"\x10_next_page_token\"\x99\x02\n" +
 	"\x13CreateSeriesRequest\x12%\n" +
 	"\x05title\x18\x01 \x01(\tB\x0f\xe2A\x01\x02\x8a\xe7\x18\a\n" +
 	"\x05TitleR\x05title\x12+\n" +
@@ -622,8 +652,11 @@ const file_streamgate_api_v1_series_proto_rawDesc = "" +
 	"\x04gate\x18\x03 \x01(\v2\x17.streamgate.api.v1.GateB\x06\x8a\xe7\x18\x02p\x01R\x04gate\x12?\n" +
 	"\n" +
 	"visibility\x18\x04 \x01(\tB\x1a\x8a\xe7\x18\x16\x12\x14link episodes publicH\x00R\n" +
-	"visibility\x88\x01\x01B\r\n" +
-	"\v_visibility\"l\n" +
+	"visibility\x88\x01\x01\x12\x1d\n" +
+	"\atrailer\x18\x05 \x01(\tH\x01R\atrailer\x88\x01\x01B\r\n" +
+	"\v_visibilityB\n" +
+	"\n" +
+	"\b_trailer\"l\n" +
 	"\x10GetSeriesRequest\x12\x16\n" +
 	"\x06series\x18\x01 \x01(\tR\x06series\x12@\n" +
 	"\x06fields\x18\x02 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
@@ -634,7 +667,7 @@ const file_streamgate_api_v1_series_proto_rawDesc = "" +
 	"\vupdate_mask\x18\x03 \x01(\v2\x1a.google.protobuf.FieldMaskB\x10\x8a\xe7\x18\f\n" +
 	"\n" +
 	"UpdateMaskR\n" +
-	"updateMask\"\xb9\x02\n" +
+	"updateMask\"\xec\x02\n" +
 	"\rSeriesChanges\x12&\n" +
 	"\x05title\x18\x01 \x01(\tB\v\x8a\xe7\x18\a\n" +
 	"\x05TitleH\x00R\x05title\x88\x01\x01\x120\n" +
@@ -643,11 +676,14 @@ const file_streamgate_api_v1_series_proto_rawDesc = "" +
 	"\n" +
 	"visibility\x18\x04 \x01(\tB\x1a\x8a\xe7\x18\x16\x12\x14link episodes publicH\x03R\n" +
 	"visibility\x88\x01\x01\x12!\n" +
-	"\x06videos\x18\x05 \x03(\tB\t\x8a\xe7\x18\x05P\xe8\ah\x01R\x06videosB\b\n" +
+	"\x06videos\x18\x05 \x03(\tB\t\x8a\xe7\x18\x05P\xe8\ah\x01R\x06videos\x12%\n" +
+	"\atrailer\x18\x06 \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\x04R\atrailer\x88\x01\x01B\b\n" +
 	"\x06_titleB\x0e\n" +
 	"\f_descriptionB\a\n" +
 	"\x05_gateB\r\n" +
-	"\v_visibility\"-\n" +
+	"\v_visibilityB\n" +
+	"\n" +
+	"\b_trailer\"-\n" +
 	"\x13DeleteSeriesRequest\x12\x16\n" +
 	"\x06series\x18\x01 \x01(\tR\x06series2\xfe\x04\n" +
 	"\rSeriesService\x12m\n" +

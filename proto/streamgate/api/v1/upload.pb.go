@@ -148,6 +148,105 @@ func (x *ListFormatsResponse) GetAv1() bool {
 	return false
 }
 
+type FetchUploadRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The http or https address of the file itself, not of a page or a playlist. It is requested at least twice.
+	Url string `protobuf:"bytes,1,opt,name=url,proto3" json:"url,omitempty"`
+	// Id of a video that is to get the file, instead of a new one. If it has a file, that is replaced.
+	Video *string `protobuf:"bytes,2,opt,name=video,proto3,oneof" json:"video,omitempty"`
+	// auto, mix, separate, or the numbers of the sound tracks to mix, such as 1,3.
+	AudioTracks *string `protobuf:"bytes,3,opt,name=audio_tracks,json=audioTracks,proto3,oneof" json:"audio_tracks,omitempty"`
+	// Of the new video. By default, the file's name.
+	Title *string `protobuf:"bytes,4,opt,name=title,proto3,oneof" json:"title,omitempty"`
+	// Of the new video.
+	Gate *Gate `protobuf:"bytes,5,opt,name=gate,proto3" json:"gate,omitempty"`
+	// Whether the edges' home page lists the new video.
+	Listed *bool `protobuf:"varint,6,opt,name=listed,proto3,oneof" json:"listed,omitempty"`
+	// Whether the new video also gets AV1. The default is origin.av1.
+	Av1           *bool `protobuf:"varint,7,opt,name=av1,proto3,oneof" json:"av1,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FetchUploadRequest) Reset() {
+	*x = FetchUploadRequest{}
+	mi := &file_streamgate_api_v1_upload_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FetchUploadRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FetchUploadRequest) ProtoMessage() {}
+
+func (x *FetchUploadRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_upload_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FetchUploadRequest.ProtoReflect.Descriptor instead.
+func (*FetchUploadRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_upload_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *FetchUploadRequest) GetUrl() string {
+	if x != nil {
+		return x.Url
+	}
+	return ""
+}
+
+func (x *FetchUploadRequest) GetVideo() string {
+	if x != nil && x.Video != nil {
+		return *x.Video
+	}
+	return ""
+}
+
+func (x *FetchUploadRequest) GetAudioTracks() string {
+	if x != nil && x.AudioTracks != nil {
+		return *x.AudioTracks
+	}
+	return ""
+}
+
+func (x *FetchUploadRequest) GetTitle() string {
+	if x != nil && x.Title != nil {
+		return *x.Title
+	}
+	return ""
+}
+
+func (x *FetchUploadRequest) GetGate() *Gate {
+	if x != nil {
+		return x.Gate
+	}
+	return nil
+}
+
+func (x *FetchUploadRequest) GetListed() bool {
+	if x != nil && x.Listed != nil {
+		return *x.Listed
+	}
+	return false
+}
+
+func (x *FetchUploadRequest) GetAv1() bool {
+	if x != nil && x.Av1 != nil {
+		return *x.Av1
+	}
+	return false
+}
+
 type CreateUploadLinkRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Title string                 `protobuf:"bytes,1,opt,name=title,proto3" json:"title,omitempty"`
@@ -164,7 +263,7 @@ type CreateUploadLinkRequest struct {
 
 func (x *CreateUploadLinkRequest) Reset() {
 	*x = CreateUploadLinkRequest{}
-	mi := &file_streamgate_api_v1_upload_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_upload_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -176,7 +275,7 @@ func (x *CreateUploadLinkRequest) String() string {
 func (*CreateUploadLinkRequest) ProtoMessage() {}
 
 func (x *CreateUploadLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_upload_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_upload_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -189,7 +288,7 @@ func (x *CreateUploadLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateUploadLinkRequest.ProtoReflect.Descriptor instead.
 func (*CreateUploadLinkRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_upload_proto_rawDescGZIP(), []int{2}
+	return file_streamgate_api_v1_upload_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *CreateUploadLinkRequest) GetTitle() string {
@@ -243,7 +342,7 @@ type UploadLink struct {
 
 func (x *UploadLink) Reset() {
 	*x = UploadLink{}
-	mi := &file_streamgate_api_v1_upload_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_upload_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -255,7 +354,7 @@ func (x *UploadLink) String() string {
 func (*UploadLink) ProtoMessage() {}
 
 func (x *UploadLink) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_upload_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_upload_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -268,7 +367,7 @@ func (x *UploadLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UploadLink.ProtoReflect.Descriptor instead.
 func (*UploadLink) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_upload_proto_rawDescGZIP(), []int{3}
+	return file_streamgate_api_v1_upload_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *UploadLink) GetUrl() string {
@@ -320,7 +419,7 @@ type Check struct {
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_streamgate_api_v1_upload_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_upload_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -332,7 +431,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_upload_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_upload_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -345,7 +444,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_upload_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_upload_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Check) GetState() string {
@@ -382,7 +481,7 @@ type ListFormatsResponse_Format struct {
 
 func (x *ListFormatsResponse_Format) Reset() {
 	*x = ListFormatsResponse_Format{}
-	mi := &file_streamgate_api_v1_upload_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_upload_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -394,7 +493,7 @@ func (x *ListFormatsResponse_Format) String() string {
 func (*ListFormatsResponse_Format) ProtoMessage() {}
 
 func (x *ListFormatsResponse_Format) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_upload_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_upload_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -442,7 +541,7 @@ type Check_Range struct {
 
 func (x *Check_Range) Reset() {
 	*x = Check_Range{}
-	mi := &file_streamgate_api_v1_upload_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_upload_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -454,7 +553,7 @@ func (x *Check_Range) String() string {
 func (*Check_Range) ProtoMessage() {}
 
 func (x *Check_Range) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_upload_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_upload_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -467,7 +566,7 @@ func (x *Check_Range) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check_Range.ProtoReflect.Descriptor instead.
 func (*Check_Range) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_upload_proto_rawDescGZIP(), []int{4, 0}
+	return file_streamgate_api_v1_upload_proto_rawDescGZIP(), []int{5, 0}
 }
 
 func (x *Check_Range) GetOffset() int64 {
@@ -495,7 +594,7 @@ type Check_AudioTrack struct {
 
 func (x *Check_AudioTrack) Reset() {
 	*x = Check_AudioTrack{}
-	mi := &file_streamgate_api_v1_upload_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_upload_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -507,7 +606,7 @@ func (x *Check_AudioTrack) String() string {
 func (*Check_AudioTrack) ProtoMessage() {}
 
 func (x *Check_AudioTrack) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_upload_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_upload_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -520,7 +619,7 @@ func (x *Check_AudioTrack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check_AudioTrack.ProtoReflect.Descriptor instead.
 func (*Check_AudioTrack) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_upload_proto_rawDescGZIP(), []int{4, 1}
+	return file_streamgate_api_v1_upload_proto_rawDescGZIP(), []int{5, 1}
 }
 
 func (x *Check_AudioTrack) GetCodec() string {
@@ -563,7 +662,7 @@ type Check_Found struct {
 
 func (x *Check_Found) Reset() {
 	*x = Check_Found{}
-	mi := &file_streamgate_api_v1_upload_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_upload_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -575,7 +674,7 @@ func (x *Check_Found) String() string {
 func (*Check_Found) ProtoMessage() {}
 
 func (x *Check_Found) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_upload_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_upload_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -588,7 +687,7 @@ func (x *Check_Found) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check_Found.ProtoReflect.Descriptor instead.
 func (*Check_Found) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_upload_proto_rawDescGZIP(), []int{4, 2}
+	return file_streamgate_api_v1_upload_proto_rawDescGZIP(), []int{5, 2}
 }
 
 func (x *Check_Found) GetContainer() string {
@@ -644,7 +743,7 @@ var File_streamgate_api_v1_upload_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_upload_proto_rawDesc = "" +
 	"\n" +
-	"\x1estreamgate/api/v1/upload.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\"V\n" +
+	"\x1estreamgate/api/v1/upload.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1dstreamgate/api/v1/video.proto\"V\n" +
 	"\x12ListFormatsRequest\x12@\n" +
 	"\x06fields\x18\x01 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
 	"\x06FieldsR\x06fields\"\xd0\x02\n" +
@@ -659,7 +758,21 @@ const file_streamgate_api_v1_upload_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tB\x13\x8a\xe7\x18\x0fb\r\"MP4 and MOV\"R\x04name\x12\x18\n" +
 	"\aendings\x18\x02 \x03(\tR\aendings\x12\x19\n" +
 	"\x05sound\x18\x03 \x01(\bH\x00R\x05sound\x88\x01\x01B\b\n" +
-	"\x06_sound\"\xd1\x01\n" +
+	"\x06_sound\"\xb0\x02\n" +
+	"\x12FetchUploadRequest\x12\x16\n" +
+	"\x03url\x18\x01 \x01(\tB\x04\xe2A\x01\x02R\x03url\x12\x19\n" +
+	"\x05video\x18\x02 \x01(\tH\x00R\x05video\x88\x01\x01\x12&\n" +
+	"\faudio_tracks\x18\x03 \x01(\tH\x01R\vaudioTracks\x88\x01\x01\x12&\n" +
+	"\x05title\x18\x04 \x01(\tB\v\x8a\xe7\x18\a\n" +
+	"\x05TitleH\x02R\x05title\x88\x01\x01\x12+\n" +
+	"\x04gate\x18\x05 \x01(\v2\x17.streamgate.api.v1.GateR\x04gate\x12\x1b\n" +
+	"\x06listed\x18\x06 \x01(\bH\x03R\x06listed\x88\x01\x01\x12\x15\n" +
+	"\x03av1\x18\a \x01(\bH\x04R\x03av1\x88\x01\x01B\b\n" +
+	"\x06_videoB\x0f\n" +
+	"\r_audio_tracksB\b\n" +
+	"\x06_titleB\t\n" +
+	"\a_listedB\x06\n" +
+	"\x04_av1\"\xd1\x01\n" +
 	"\x17CreateUploadLinkRequest\x12%\n" +
 	"\x05title\x18\x01 \x01(\tB\x0f\xe2A\x01\x02\x8a\xe7\x18\a\n" +
 	"\x05TitleR\x05title\x12+\n" +
@@ -704,9 +817,10 @@ const file_streamgate_api_v1_upload_proto_rawDesc = "" +
 	"\a_heightB\x13\n" +
 	"\x11_duration_secondsB\x0e\n" +
 	"\f_video_codecB\b\n" +
-	"\x06_found2\xa2\x02\n" +
+	"\x06_found2\x97\x03\n" +
 	"\rUploadService\x12~\n" +
-	"\vListFormats\x12%.streamgate.api.v1.ListFormatsRequest\x1a&.streamgate.api.v1.ListFormatsResponse\" \x8a\xe7\x18\t\x1a\aformats\x82\xd3\xe4\x93\x02\r\x12\v/v1/formats\x12\x83\x01\n" +
+	"\vListFormats\x12%.streamgate.api.v1.ListFormatsRequest\x1a&.streamgate.api.v1.ListFormatsResponse\" \x8a\xe7\x18\t\x1a\aformats\x82\xd3\xe4\x93\x02\r\x12\v/v1/formats\x12s\n" +
+	"\vFetchUpload\x12%.streamgate.api.v1.FetchUploadRequest\x1a\x18.streamgate.api.v1.Video\"#\x8a\xe7\x18\x03\b\xc9\x01\x82\xd3\xe4\x93\x02\x16:\x01*\"\x11/v1/uploads:fetch\x12\x83\x01\n" +
 	"\x10CreateUploadLink\x12*.streamgate.api.v1.CreateUploadLinkRequest\x1a\x1d.streamgate.api.v1.UploadLink\"$\x8a\xe7\x18\x05\b\xc9\x01 \x01\x82\xd3\xe4\x93\x02\x15:\x01*\"\x10/v1/upload_links\x1a\v\x8a\xe7\x18\auploadsB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
 var (
@@ -721,40 +835,45 @@ func file_streamgate_api_v1_upload_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_upload_proto_rawDescData
 }
 
-var file_streamgate_api_v1_upload_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_streamgate_api_v1_upload_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
 var file_streamgate_api_v1_upload_proto_goTypes = []any{
 	(*ListFormatsRequest)(nil),         // 0: streamgate.api.v1.ListFormatsRequest
 	(*ListFormatsResponse)(nil),        // 1: streamgate.api.v1.ListFormatsResponse
-	(*CreateUploadLinkRequest)(nil),    // 2: streamgate.api.v1.CreateUploadLinkRequest
-	(*UploadLink)(nil),                 // 3: streamgate.api.v1.UploadLink
-	(*Check)(nil),                      // 4: streamgate.api.v1.Check
-	(*ListFormatsResponse_Format)(nil), // 5: streamgate.api.v1.ListFormatsResponse.Format
-	(*Check_Range)(nil),                // 6: streamgate.api.v1.Check.Range
-	(*Check_AudioTrack)(nil),           // 7: streamgate.api.v1.Check.AudioTrack
-	(*Check_Found)(nil),                // 8: streamgate.api.v1.Check.Found
-	(*fieldmaskpb.FieldMask)(nil),      // 9: google.protobuf.FieldMask
-	(*Gate)(nil),                       // 10: streamgate.api.v1.Gate
-	(*timestamppb.Timestamp)(nil),      // 11: google.protobuf.Timestamp
-	(*Warning)(nil),                    // 12: streamgate.api.v1.Warning
+	(*FetchUploadRequest)(nil),         // 2: streamgate.api.v1.FetchUploadRequest
+	(*CreateUploadLinkRequest)(nil),    // 3: streamgate.api.v1.CreateUploadLinkRequest
+	(*UploadLink)(nil),                 // 4: streamgate.api.v1.UploadLink
+	(*Check)(nil),                      // 5: streamgate.api.v1.Check
+	(*ListFormatsResponse_Format)(nil), // 6: streamgate.api.v1.ListFormatsResponse.Format
+	(*Check_Range)(nil),                // 7: streamgate.api.v1.Check.Range
+	(*Check_AudioTrack)(nil),           // 8: streamgate.api.v1.Check.AudioTrack
+	(*Check_Found)(nil),                // 9: streamgate.api.v1.Check.Found
+	(*fieldmaskpb.FieldMask)(nil),      // 10: google.protobuf.FieldMask
+	(*Gate)(nil),                       // 11: streamgate.api.v1.Gate
+	(*timestamppb.Timestamp)(nil),      // 12: google.protobuf.Timestamp
+	(*Warning)(nil),                    // 13: streamgate.api.v1.Warning
+	(*Video)(nil),                      // 14: streamgate.api.v1.Video
 }
 var file_streamgate_api_v1_upload_proto_depIdxs = []int32{
-	9,  // 0: streamgate.api.v1.ListFormatsRequest.fields:type_name -> google.protobuf.FieldMask
-	5,  // 1: streamgate.api.v1.ListFormatsResponse.formats:type_name -> streamgate.api.v1.ListFormatsResponse.Format
-	10, // 2: streamgate.api.v1.CreateUploadLinkRequest.gate:type_name -> streamgate.api.v1.Gate
-	11, // 3: streamgate.api.v1.UploadLink.expires_at:type_name -> google.protobuf.Timestamp
-	12, // 4: streamgate.api.v1.UploadLink.warnings:type_name -> streamgate.api.v1.Warning
-	6,  // 5: streamgate.api.v1.Check.want:type_name -> streamgate.api.v1.Check.Range
-	8,  // 6: streamgate.api.v1.Check.found:type_name -> streamgate.api.v1.Check.Found
-	7,  // 7: streamgate.api.v1.Check.Found.audio:type_name -> streamgate.api.v1.Check.AudioTrack
-	0,  // 8: streamgate.api.v1.UploadService.ListFormats:input_type -> streamgate.api.v1.ListFormatsRequest
-	2,  // 9: streamgate.api.v1.UploadService.CreateUploadLink:input_type -> streamgate.api.v1.CreateUploadLinkRequest
-	1,  // 10: streamgate.api.v1.UploadService.ListFormats:output_type -> streamgate.api.v1.ListFormatsResponse
-	3,  // 11: streamgate.api.v1.UploadService.CreateUploadLink:output_type -> streamgate.api.v1.UploadLink
-	10, // [10:12] is the sub-list for method output_type
-	8,  // [8:10] is the sub-list for method input_type
-	8,  // [8:8] is the sub-list for extension type_name
-	8,  // [8:8] is the sub-list for extension extendee
-	0,  // [0:8] is the sub-list for field type_name
+	10, // 0: streamgate.api.v1.ListFormatsRequest.fields:type_name -> google.protobuf.FieldMask
+	6,  // 1: streamgate.api.v1.ListFormatsResponse.formats:type_name -> streamgate.api.v1.ListFormatsResponse.Format
+	11, // 2: streamgate.api.v1.FetchUploadRequest.gate:type_name -> streamgate.api.v1.Gate
+	11, // 3: streamgate.api.v1.CreateUploadLinkRequest.gate:type_name -> streamgate.api.v1.Gate
+	12, // 4: streamgate.api.v1.UploadLink.expires_at:type_name -> google.protobuf.Timestamp
+	13, // 5: streamgate.api.v1.UploadLink.warnings:type_name -> streamgate.api.v1.Warning
+	7,  // 6: streamgate.api.v1.Check.want:type_name -> streamgate.api.v1.Check.Range
+	9,  // 7: streamgate.api.v1.Check.found:type_name -> streamgate.api.v1.Check.Found
+	8,  // 8: streamgate.api.v1.Check.Found.audio:type_name -> streamgate.api.v1.Check.AudioTrack
+	0,  // 9: streamgate.api.v1.UploadService.ListFormats:input_type -> streamgate.api.v1.ListFormatsRequest
+	2,  // 10: streamgate.api.v1.UploadService.FetchUpload:input_type -> streamgate.api.v1.FetchUploadRequest
+	3,  // 11: streamgate.api.v1.UploadService.CreateUploadLink:input_type -> streamgate.api.v1.CreateUploadLinkRequest
+	1,  // 12: streamgate.api.v1.UploadService.ListFormats:output_type -> streamgate.api.v1.ListFormatsResponse
+	14, // 13: streamgate.api.v1.UploadService.FetchUpload:output_type -> streamgate.api.v1.Video
+	4,  // 14: streamgate.api.v1.UploadService.CreateUploadLink:output_type -> streamgate.api.v1.UploadLink
+	12, // [12:15] is the sub-list for method output_type
+	9,  // [9:12] is the sub-list for method input_type
+	9,  // [9:9] is the sub-list for extension type_name
+	9,  // [9:9] is the sub-list for extension extendee
+	0,  // [0:9] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_upload_proto_init() }
@@ -765,17 +884,19 @@ func file_streamgate_api_v1_upload_proto_init() {
 	file_streamgate_api_v1_common_proto_init()
 	file_streamgate_api_v1_gate_proto_init()
 	file_streamgate_api_v1_options_proto_init()
-	file_streamgate_api_v1_upload_proto_msgTypes[4].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_init()
+	file_streamgate_api_v1_upload_proto_msgTypes[2].OneofWrappers = []any{}
 	file_streamgate_api_v1_upload_proto_msgTypes[5].OneofWrappers = []any{}
-	file_streamgate_api_v1_upload_proto_msgTypes[7].OneofWrappers = []any{}
+	file_streamgate_api_v1_upload_proto_msgTypes[6].OneofWrappers = []any{}
 	file_streamgate_api_v1_upload_proto_msgTypes[8].OneofWrappers = []any{}
+	file_streamgate_api_v1_upload_proto_msgTypes[9].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_upload_proto_rawDesc), len(file_streamgate_api_v1_upload_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   9,
+			NumMessages:   10,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -101,7 +101,15 @@ type Video struct {
 	// Missing until the file is packaged, and if it is to have no AV1.
 	Av1Status *AV1Status `protobuf:"bytes,44,opt,name=av1_status,json=av1Status,proto3,oneof" json:"av1_status,omitempty"`
 	// Whether everybody may watch the video, although its series has a gate.
-	Free          *bool `protobuf:"varint,45,opt,name=free,proto3,oneof" json:"free,omitempty"`
+	Free *bool `protobuf:"varint,45,opt,name=free,proto3,oneof" json:"free,omitempty"`
+	// Id of a public video that strangers can watch instead. It may since have been deleted, unpublished or gated.
+	Trailer *string `protobuf:"bytes,46,opt,name=trailer,proto3,oneof" json:"trailer,omitempty"`
+	// Id of the video from whose beginning this trailer was made.
+	TrailerOf *string `protobuf:"bytes,47,opt,name=trailer_of,json=trailerOf,proto3,oneof" json:"trailer_of,omitempty"`
+	// Set if the file is, or will be, a part of a video.
+	Excerpt *Excerpt `protobuf:"bytes,48,opt,name=excerpt,proto3,oneof" json:"excerpt,omitempty"`
+	// Set while the origin fetches the file.
+	Fetch         *Fetch `protobuf:"bytes,49,opt,name=fetch,proto3,oneof" json:"fetch,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -423,6 +431,166 @@ func (x *Video) GetFree() bool {
 	return false
 }
 
+func (x *Video) GetTrailer() string {
+	if x != nil && x.Trailer != nil {
+		return *x.Trailer
+	}
+	return ""
+}
+
+func (x *Video) GetTrailerOf() string {
+	if x != nil && x.TrailerOf != nil {
+		return *x.TrailerOf
+	}
+	return ""
+}
+
+func (x *Video) GetExcerpt() *Excerpt {
+	if x != nil {
+		return x.Excerpt
+	}
+	return nil
+}
+
+func (x *Video) GetFetch() *Fetch {
+	if x != nil {
+		return x.Fetch
+	}
+	return nil
+}
+
+// A part of a video. Its times are rounded to frames.
+type Excerpt struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Video string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	// Number of that video's file.
+	File        int32   `protobuf:"varint,2,opt,name=file,proto3" json:"file,omitempty"`
+	FromSeconds float64 `protobuf:"fixed64,3,opt,name=from_seconds,json=fromSeconds,proto3" json:"from_seconds,omitempty"`
+	ToSeconds   float64 `protobuf:"fixed64,4,opt,name=to_seconds,json=toSeconds,proto3" json:"to_seconds,omitempty"`
+	// Whether a trim deletes the earlier files at once.
+	DropPrevious  *bool `protobuf:"varint,5,opt,name=drop_previous,json=dropPrevious,proto3,oneof" json:"drop_previous,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Excerpt) Reset() {
+	*x = Excerpt{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Excerpt) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Excerpt) ProtoMessage() {}
+
+func (x *Excerpt) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Excerpt.ProtoReflect.Descriptor instead.
+func (*Excerpt) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *Excerpt) GetVideo() string {
+	if x != nil {
+		return x.Video
+	}
+	return ""
+}
+
+func (x *Excerpt) GetFile() int32 {
+	if x != nil {
+		return x.File
+	}
+	return 0
+}
+
+func (x *Excerpt) GetFromSeconds() float64 {
+	if x != nil {
+		return x.FromSeconds
+	}
+	return 0
+}
+
+func (x *Excerpt) GetToSeconds() float64 {
+	if x != nil {
+		return x.ToSeconds
+	}
+	return 0
+}
+
+func (x *Excerpt) GetDropPrevious() bool {
+	if x != nil && x.DropPrevious != nil {
+		return *x.DropPrevious
+	}
+	return false
+}
+
+// Where the origin fetches a file.
+type Fetch struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Host          string                 `protobuf:"bytes,1,opt,name=host,proto3" json:"host,omitempty"`
+	AudioTracks   *string                `protobuf:"bytes,2,opt,name=audio_tracks,json=audioTracks,proto3,oneof" json:"audio_tracks,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Fetch) Reset() {
+	*x = Fetch{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Fetch) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Fetch) ProtoMessage() {}
+
+func (x *Fetch) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Fetch.ProtoReflect.Descriptor instead.
+func (*Fetch) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Fetch) GetHost() string {
+	if x != nil {
+		return x.Host
+	}
+	return ""
+}
+
+func (x *Fetch) GetAudioTracks() string {
+	if x != nil && x.AudioTracks != nil {
+		return *x.AudioTracks
+	}
+	return ""
+}
+
 // How far a video's show has come. /v1/shows has more.
 type VideoShow struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -442,7 +610,7 @@ type VideoShow struct {
 
 func (x *VideoShow) Reset() {
 	*x = VideoShow{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -454,7 +622,7 @@ func (x *VideoShow) String() string {
 func (*VideoShow) ProtoMessage() {}
 
 func (x *VideoShow) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[1]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -467,7 +635,7 @@ func (x *VideoShow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VideoShow.ProtoReflect.Descriptor instead.
 func (*VideoShow) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{1}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *VideoShow) GetState() string {
@@ -531,7 +699,7 @@ type Chapter struct {
 
 func (x *Chapter) Reset() {
 	*x = Chapter{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -543,7 +711,7 @@ func (x *Chapter) String() string {
 func (*Chapter) ProtoMessage() {}
 
 func (x *Chapter) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -556,7 +724,7 @@ func (x *Chapter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Chapter.ProtoReflect.Descriptor instead.
 func (*Chapter) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{2}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *Chapter) GetStart() float64 {
@@ -595,7 +763,7 @@ type Captions struct {
 
 func (x *Captions) Reset() {
 	*x = Captions{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -607,7 +775,7 @@ func (x *Captions) String() string {
 func (*Captions) ProtoMessage() {}
 
 func (x *Captions) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -620,7 +788,7 @@ func (x *Captions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Captions.ProtoReflect.Descriptor instead.
 func (*Captions) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{3}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *Captions) GetId() string {
@@ -686,7 +854,7 @@ type Replaces struct {
 
 func (x *Replaces) Reset() {
 	*x = Replaces{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -698,7 +866,7 @@ func (x *Replaces) String() string {
 func (*Replaces) ProtoMessage() {}
 
 func (x *Replaces) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -711,7 +879,7 @@ func (x *Replaces) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replaces.ProtoReflect.Descriptor instead.
 func (*Replaces) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Replaces) GetVideo() string {
@@ -747,7 +915,7 @@ type Replaced struct {
 
 func (x *Replaced) Reset() {
 	*x = Replaced{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -759,7 +927,7 @@ func (x *Replaced) String() string {
 func (*Replaced) ProtoMessage() {}
 
 func (x *Replaced) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -772,7 +940,7 @@ func (x *Replaced) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replaced.ProtoReflect.Descriptor instead.
 func (*Replaced) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Replaced) GetAt() *timestamppb.Timestamp {
@@ -802,7 +970,7 @@ type PreviousFile struct {
 
 func (x *PreviousFile) Reset() {
 	*x = PreviousFile{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -814,7 +982,7 @@ func (x *PreviousFile) String() string {
 func (*PreviousFile) ProtoMessage() {}
 
 func (x *PreviousFile) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -827,7 +995,7 @@ func (x *PreviousFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PreviousFile.ProtoReflect.Descriptor instead.
 func (*PreviousFile) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *PreviousFile) GetRoot() string {
@@ -863,7 +1031,7 @@ type ListVideosRequest struct {
 
 func (x *ListVideosRequest) Reset() {
 	*x = ListVideosRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -875,7 +1043,7 @@ func (x *ListVideosRequest) String() string {
 func (*ListVideosRequest) ProtoMessage() {}
 
 func (x *ListVideosRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -888,7 +1056,7 @@ func (x *ListVideosRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListVideosRequest.ProtoReflect.Descriptor instead.
 func (*ListVideosRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ListVideosRequest) GetPageSize() int32 {
@@ -961,7 +1129,7 @@ type ListVideosResponse struct {
 
 func (x *ListVideosResponse) Reset() {
 	*x = ListVideosResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -973,7 +1141,7 @@ func (x *ListVideosResponse) String() string {
 func (*ListVideosResponse) ProtoMessage() {}
 
 func (x *ListVideosResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -986,7 +1154,7 @@ func (x *ListVideosResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListVideosResponse.ProtoReflect.Descriptor instead.
 func (*ListVideosResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ListVideosResponse) GetVideos() []*Video {
@@ -1033,14 +1201,16 @@ type CreateVideoRequest struct {
 	// Whether the video's files also get AV1. The default is origin.av1.
 	Av1 *bool `protobuf:"varint,11,opt,name=av1,proto3,oneof" json:"av1,omitempty"`
 	// Whether everybody may watch the video, although its series has a gate.
-	Free          bool `protobuf:"varint,12,opt,name=free,proto3" json:"free,omitempty"`
+	Free bool `protobuf:"varint,12,opt,name=free,proto3" json:"free,omitempty"`
+	// Id of a published, public video that strangers can watch instead.
+	Trailer       string `protobuf:"bytes,13,opt,name=trailer,proto3" json:"trailer,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CreateVideoRequest) Reset() {
 	*x = CreateVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1052,7 +1222,7 @@ func (x *CreateVideoRequest) String() string {
 func (*CreateVideoRequest) ProtoMessage() {}
 
 func (x *CreateVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1065,7 +1235,7 @@ func (x *CreateVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateVideoRequest.ProtoReflect.Descriptor instead.
 func (*CreateVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{9}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *CreateVideoRequest) GetTitle() string {
@@ -1152,6 +1322,13 @@ func (x *CreateVideoRequest) GetFree() bool {
 	return false
 }
 
+func (x *CreateVideoRequest) GetTrailer() string {
+	if x != nil {
+		return x.Trailer
+	}
+	return ""
+}
+
 // What can change about a video.
 type VideoChanges struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1175,14 +1352,16 @@ type VideoChanges struct {
 	// Whether the video's files also get AV1, which needs the uploaded file. False deletes the AV1 that it has.
 	Av1 *bool `protobuf:"varint,10,opt,name=av1,proto3,oneof" json:"av1,omitempty"`
 	// True lets everybody watch an episode of a series that has a gate. False gives it that gate again.
-	Free          *bool `protobuf:"varint,11,opt,name=free,proto3,oneof" json:"free,omitempty"`
+	Free *bool `protobuf:"varint,11,opt,name=free,proto3,oneof" json:"free,omitempty"`
+	// Id of a published, public video that strangers can watch instead.
+	Trailer       *string `protobuf:"bytes,12,opt,name=trailer,proto3,oneof" json:"trailer,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *VideoChanges) Reset() {
 	*x = VideoChanges{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1194,7 +1373,7 @@ func (x *VideoChanges) String() string {
 func (*VideoChanges) ProtoMessage() {}
 
 func (x *VideoChanges) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1207,7 +1386,7 @@ func (x *VideoChanges) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VideoChanges.ProtoReflect.Descriptor instead.
 func (*VideoChanges) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{10}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *VideoChanges) GetTitle() string {
@@ -1287,6 +1466,13 @@ func (x *VideoChanges) GetFree() bool {
 	return false
 }
 
+func (x *VideoChanges) GetTrailer() string {
+	if x != nil && x.Trailer != nil {
+		return *x.Trailer
+	}
+	return ""
+}
+
 type BatchUpdateVideosRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Ids of the videos.
@@ -1301,7 +1487,7 @@ type BatchUpdateVideosRequest struct {
 
 func (x *BatchUpdateVideosRequest) Reset() {
 	*x = BatchUpdateVideosRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1313,7 +1499,7 @@ func (x *BatchUpdateVideosRequest) String() string {
 func (*BatchUpdateVideosRequest) ProtoMessage() {}
 
 func (x *BatchUpdateVideosRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1326,7 +1512,7 @@ func (x *BatchUpdateVideosRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchUpdateVideosRequest.ProtoReflect.Descriptor instead.
 func (*BatchUpdateVideosRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{11}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *BatchUpdateVideosRequest) GetVideos() []string {
@@ -1368,7 +1554,7 @@ type BatchUpdateVideosResponse struct {
 
 func (x *BatchUpdateVideosResponse) Reset() {
 	*x = BatchUpdateVideosResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1380,7 +1566,7 @@ func (x *BatchUpdateVideosResponse) String() string {
 func (*BatchUpdateVideosResponse) ProtoMessage() {}
 
 func (x *BatchUpdateVideosResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1393,7 +1579,7 @@ func (x *BatchUpdateVideosResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchUpdateVideosResponse.ProtoReflect.Descriptor instead.
 func (*BatchUpdateVideosResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{12}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *BatchUpdateVideosResponse) GetResults() []*BatchUpdateVideosResponse_Result {
@@ -1420,7 +1606,7 @@ type GetVideoRequest struct {
 
 func (x *GetVideoRequest) Reset() {
 	*x = GetVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1432,7 +1618,7 @@ func (x *GetVideoRequest) String() string {
 func (*GetVideoRequest) ProtoMessage() {}
 
 func (x *GetVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1445,7 +1631,7 @@ func (x *GetVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetVideoRequest.ProtoReflect.Descriptor instead.
 func (*GetVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{13}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *GetVideoRequest) GetVideo() string {
@@ -1473,7 +1659,7 @@ type UpdateVideoRequest struct {
 
 func (x *UpdateVideoRequest) Reset() {
 	*x = UpdateVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1485,7 +1671,7 @@ func (x *UpdateVideoRequest) String() string {
 func (*UpdateVideoRequest) ProtoMessage() {}
 
 func (x *UpdateVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1498,7 +1684,7 @@ func (x *UpdateVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateVideoRequest.ProtoReflect.Descriptor instead.
 func (*UpdateVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{14}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *UpdateVideoRequest) GetVideo() string {
@@ -1531,7 +1717,7 @@ type DeleteVideoRequest struct {
 
 func (x *DeleteVideoRequest) Reset() {
 	*x = DeleteVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1543,7 +1729,7 @@ func (x *DeleteVideoRequest) String() string {
 func (*DeleteVideoRequest) ProtoMessage() {}
 
 func (x *DeleteVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1556,7 +1742,7 @@ func (x *DeleteVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteVideoRequest.ProtoReflect.Descriptor instead.
 func (*DeleteVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{15}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *DeleteVideoRequest) GetVideo() string {
@@ -1575,7 +1761,7 @@ type PublishVideoRequest struct {
 
 func (x *PublishVideoRequest) Reset() {
 	*x = PublishVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1587,7 +1773,7 @@ func (x *PublishVideoRequest) String() string {
 func (*PublishVideoRequest) ProtoMessage() {}
 
 func (x *PublishVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1600,7 +1786,7 @@ func (x *PublishVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PublishVideoRequest.ProtoReflect.Descriptor instead.
 func (*PublishVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{16}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *PublishVideoRequest) GetVideo() string {
@@ -1619,7 +1805,7 @@ type UnpublishVideoRequest struct {
 
 func (x *UnpublishVideoRequest) Reset() {
 	*x = UnpublishVideoRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1631,7 +1817,7 @@ func (x *UnpublishVideoRequest) String() string {
 func (*UnpublishVideoRequest) ProtoMessage() {}
 
 func (x *UnpublishVideoRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1644,7 +1830,7 @@ func (x *UnpublishVideoRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnpublishVideoRequest.ProtoReflect.Descriptor instead.
 func (*UnpublishVideoRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{17}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *UnpublishVideoRequest) GetVideo() string {
@@ -1663,7 +1849,7 @@ type DropPreviousFilesRequest struct {
 
 func (x *DropPreviousFilesRequest) Reset() {
 	*x = DropPreviousFilesRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1675,7 +1861,7 @@ func (x *DropPreviousFilesRequest) String() string {
 func (*DropPreviousFilesRequest) ProtoMessage() {}
 
 func (x *DropPreviousFilesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1688,7 +1874,7 @@ func (x *DropPreviousFilesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropPreviousFilesRequest.ProtoReflect.Descriptor instead.
 func (*DropPreviousFilesRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{18}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *DropPreviousFilesRequest) GetVideo() string {
@@ -1696,6 +1882,201 @@ func (x *DropPreviousFilesRequest) GetVideo() string {
 		return x.Video
 	}
 	return ""
+}
+
+type TrimVideoRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Video string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	// The first frame is the one nearest to this time.
+	FromSeconds float64 `protobuf:"fixed64,2,opt,name=from_seconds,json=fromSeconds,proto3" json:"from_seconds,omitempty"`
+	// The frame nearest to this time is the first that is left out. By default, the end is kept.
+	ToSeconds *float64 `protobuf:"fixed64,3,opt,name=to_seconds,json=toSeconds,proto3,oneof" json:"to_seconds,omitempty"`
+	// Whether the old file is deleted as soon as the new one is ready, which ends its sessions. Otherwise it stays a day.
+	DropPrevious  bool `protobuf:"varint,4,opt,name=drop_previous,json=dropPrevious,proto3" json:"drop_previous,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *TrimVideoRequest) Reset() {
+	*x = TrimVideoRequest{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *TrimVideoRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*TrimVideoRequest) ProtoMessage() {}
+
+func (x *TrimVideoRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use TrimVideoRequest.ProtoReflect.Descriptor instead.
+func (*TrimVideoRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{21}
+}
+
+func (x *TrimVideoRequest) GetVideo() string {
+	if x != nil {
+		return x.Video
+	}
+	return ""
+}
+
+func (x *TrimVideoRequest) GetFromSeconds() float64 {
+	if x != nil {
+		return x.FromSeconds
+	}
+	return 0
+}
+
+func (x *TrimVideoRequest) GetToSeconds() float64 {
+	if x != nil && x.ToSeconds != nil {
+		return *x.ToSeconds
+	}
+	return 0
+}
+
+func (x *TrimVideoRequest) GetDropPrevious() bool {
+	if x != nil {
+		return x.DropPrevious
+	}
+	return false
+}
+
+type ClipVideoRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Video string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	// The first frame is the one nearest to this time.
+	FromSeconds float64 `protobuf:"fixed64,2,opt,name=from_seconds,json=fromSeconds,proto3" json:"from_seconds,omitempty"`
+	// The frame nearest to this time is the first that is left out. By default, the end is kept.
+	ToSeconds *float64 `protobuf:"fixed64,3,opt,name=to_seconds,json=toSeconds,proto3,oneof" json:"to_seconds,omitempty"`
+	// By default, that of the video with "(clip)".
+	Title         *string `protobuf:"bytes,4,opt,name=title,proto3,oneof" json:"title,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ClipVideoRequest) Reset() {
+	*x = ClipVideoRequest{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ClipVideoRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ClipVideoRequest) ProtoMessage() {}
+
+func (x *ClipVideoRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ClipVideoRequest.ProtoReflect.Descriptor instead.
+func (*ClipVideoRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{22}
+}
+
+func (x *ClipVideoRequest) GetVideo() string {
+	if x != nil {
+		return x.Video
+	}
+	return ""
+}
+
+func (x *ClipVideoRequest) GetFromSeconds() float64 {
+	if x != nil {
+		return x.FromSeconds
+	}
+	return 0
+}
+
+func (x *ClipVideoRequest) GetToSeconds() float64 {
+	if x != nil && x.ToSeconds != nil {
+		return *x.ToSeconds
+	}
+	return 0
+}
+
+func (x *ClipVideoRequest) GetTitle() string {
+	if x != nil && x.Title != nil {
+		return *x.Title
+	}
+	return ""
+}
+
+type MakeTrailerRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Video string                 `protobuf:"bytes,1,opt,name=video,proto3" json:"video,omitempty"`
+	// The length of the trailer.
+	ToSeconds     float64 `protobuf:"fixed64,2,opt,name=to_seconds,json=toSeconds,proto3" json:"to_seconds,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MakeTrailerRequest) Reset() {
+	*x = MakeTrailerRequest{}
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MakeTrailerRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MakeTrailerRequest) ProtoMessage() {}
+
+func (x *MakeTrailerRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MakeTrailerRequest.ProtoReflect.Descriptor instead.
+func (*MakeTrailerRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{23}
+}
+
+func (x *MakeTrailerRequest) GetVideo() string {
+	if x != nil {
+		return x.Video
+	}
+	return ""
+}
+
+func (x *MakeTrailerRequest) GetToSeconds() float64 {
+	if x != nil {
+		return x.ToSeconds
+	}
+	return 0
 }
 
 type ReplaceFileRequest struct {
@@ -1707,7 +2088,7 @@ type ReplaceFileRequest struct {
 
 func (x *ReplaceFileRequest) Reset() {
 	*x = ReplaceFileRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1719,7 +2100,7 @@ func (x *ReplaceFileRequest) String() string {
 func (*ReplaceFileRequest) ProtoMessage() {}
 
 func (x *ReplaceFileRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[19]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1732,7 +2113,7 @@ func (x *ReplaceFileRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceFileRequest.ProtoReflect.Descriptor instead.
 func (*ReplaceFileRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{19}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *ReplaceFileRequest) GetVideo() string {
@@ -1757,7 +2138,7 @@ type ReplaceFileResponse struct {
 
 func (x *ReplaceFileResponse) Reset() {
 	*x = ReplaceFileResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1769,7 +2150,7 @@ func (x *ReplaceFileResponse) String() string {
 func (*ReplaceFileResponse) ProtoMessage() {}
 
 func (x *ReplaceFileResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1782,7 +2163,7 @@ func (x *ReplaceFileResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceFileResponse.ProtoReflect.Descriptor instead.
 func (*ReplaceFileResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{20}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *ReplaceFileResponse) GetVideo() string {
@@ -1816,7 +2197,7 @@ type GetProgressRequest struct {
 
 func (x *GetProgressRequest) Reset() {
 	*x = GetProgressRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1828,7 +2209,7 @@ func (x *GetProgressRequest) String() string {
 func (*GetProgressRequest) ProtoMessage() {}
 
 func (x *GetProgressRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[21]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1841,7 +2222,7 @@ func (x *GetProgressRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetProgressRequest.ProtoReflect.Descriptor instead.
 func (*GetProgressRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{21}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *GetProgressRequest) GetVideo() string {
@@ -1867,7 +2248,7 @@ type WatchProgressRequest struct {
 
 func (x *WatchProgressRequest) Reset() {
 	*x = WatchProgressRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1879,7 +2260,7 @@ func (x *WatchProgressRequest) String() string {
 func (*WatchProgressRequest) ProtoMessage() {}
 
 func (x *WatchProgressRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1892,7 +2273,7 @@ func (x *WatchProgressRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchProgressRequest.ProtoReflect.Descriptor instead.
 func (*WatchProgressRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{22}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *WatchProgressRequest) GetVideo() string {
@@ -1919,7 +2300,7 @@ type Progress struct {
 
 func (x *Progress) Reset() {
 	*x = Progress{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1931,7 +2312,7 @@ func (x *Progress) String() string {
 func (*Progress) ProtoMessage() {}
 
 func (x *Progress) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1944,7 +2325,7 @@ func (x *Progress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Progress.ProtoReflect.Descriptor instead.
 func (*Progress) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{23}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Progress) GetVideo() string {
@@ -2000,7 +2381,7 @@ type ListJobsRequest struct {
 
 func (x *ListJobsRequest) Reset() {
 	*x = ListJobsRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2012,7 +2393,7 @@ func (x *ListJobsRequest) String() string {
 func (*ListJobsRequest) ProtoMessage() {}
 
 func (x *ListJobsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2025,7 +2406,7 @@ func (x *ListJobsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListJobsRequest.ProtoReflect.Descriptor instead.
 func (*ListJobsRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{24}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *ListJobsRequest) GetPageSize() int32 {
@@ -2061,7 +2442,7 @@ type ListJobsResponse struct {
 
 func (x *ListJobsResponse) Reset() {
 	*x = ListJobsResponse{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2073,7 +2454,7 @@ func (x *ListJobsResponse) String() string {
 func (*ListJobsResponse) ProtoMessage() {}
 
 func (x *ListJobsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[25]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2086,7 +2467,7 @@ func (x *ListJobsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListJobsResponse.ProtoReflect.Descriptor instead.
 func (*ListJobsResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{25}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *ListJobsResponse) GetJobs() []*Job {
@@ -2125,7 +2506,7 @@ type Job struct {
 
 func (x *Job) Reset() {
 	*x = Job{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2137,7 +2518,7 @@ func (x *Job) String() string {
 func (*Job) ProtoMessage() {}
 
 func (x *Job) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[26]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2150,7 +2531,7 @@ func (x *Job) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Job.ProtoReflect.Descriptor instead.
 func (*Job) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{26}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Job) GetVideo() string {
@@ -2237,7 +2618,7 @@ type RunningChunk struct {
 
 func (x *RunningChunk) Reset() {
 	*x = RunningChunk{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2249,7 +2630,7 @@ func (x *RunningChunk) String() string {
 func (*RunningChunk) ProtoMessage() {}
 
 func (x *RunningChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[27]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2262,7 +2643,7 @@ func (x *RunningChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RunningChunk.ProtoReflect.Descriptor instead.
 func (*RunningChunk) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{27}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *RunningChunk) GetChunk() int32 {
@@ -2298,7 +2679,7 @@ type StartPreviewRequest struct {
 
 func (x *StartPreviewRequest) Reset() {
 	*x = StartPreviewRequest{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2310,7 +2691,7 @@ func (x *StartPreviewRequest) String() string {
 func (*StartPreviewRequest) ProtoMessage() {}
 
 func (x *StartPreviewRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[28]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2323,7 +2704,7 @@ func (x *StartPreviewRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartPreviewRequest.ProtoReflect.Descriptor instead.
 func (*StartPreviewRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{28}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *StartPreviewRequest) GetVideo() string {
@@ -2352,7 +2733,7 @@ type Preview struct {
 
 func (x *Preview) Reset() {
 	*x = Preview{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2364,7 +2745,7 @@ func (x *Preview) String() string {
 func (*Preview) ProtoMessage() {}
 
 func (x *Preview) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[29]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2377,7 +2758,7 @@ func (x *Preview) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Preview.ProtoReflect.Descriptor instead.
 func (*Preview) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{29}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Preview) GetUrl() string {
@@ -2411,7 +2792,7 @@ type BatchUpdateVideosResponse_Result struct {
 
 func (x *BatchUpdateVideosResponse_Result) Reset() {
 	*x = BatchUpdateVideosResponse_Result{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2423,7 +2804,7 @@ func (x *BatchUpdateVideosResponse_Result) String() string {
 func (*BatchUpdateVideosResponse_Result) ProtoMessage() {}
 
 func (x *BatchUpdateVideosResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[33]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2436,7 +2817,7 @@ func (x *BatchUpdateVideosResponse_Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchUpdateVideosResponse_Result.ProtoReflect.Descriptor instead.
 func (*BatchUpdateVideosResponse_Result) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{12, 0}
+	return file_streamgate_api_v1_video_proto_rawDescGZIP(), []int{14, 0}
 }
 
 func (x *BatchUpdateVideosResponse_Result) GetVideo() string {
@@ -2457,7 +2838,7 @@ var File_streamgate_api_v1_video_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\n" +
-	"\x1dstreamgate/api/v1/video.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a'streamgate/api/v1/captions_report.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\x1a%streamgate/api/v1/video_content.proto\"\xc7\x11\n" +
+	"\x1dstreamgate/api/v1/video.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a'streamgate/api/v1/captions_report.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1cstreamgate/api/v1/gate.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/sale.proto\x1a%streamgate/api/v1/video_content.proto\"\xab\x13\n" +
 	"\x05Video\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12!\n" +
 	"\x05title\x18\x02 \x01(\tB\v\x8a\xe7\x18\a\n" +
@@ -2510,7 +2891,12 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x03av1\x18+ \x01(\bH\x15R\x03av1\x88\x01\x01\x12@\n" +
 	"\n" +
 	"av1_status\x18, \x01(\v2\x1c.streamgate.api.v1.AV1StatusH\x16R\tav1Status\x88\x01\x01\x12\x17\n" +
-	"\x04free\x18- \x01(\bH\x17R\x04free\x88\x01\x01\x1a;\n" +
+	"\x04free\x18- \x01(\bH\x17R\x04free\x88\x01\x01\x12\x1d\n" +
+	"\atrailer\x18. \x01(\tH\x18R\atrailer\x88\x01\x01\x12\"\n" +
+	"\n" +
+	"trailer_of\x18/ \x01(\tH\x19R\ttrailerOf\x88\x01\x01\x129\n" +
+	"\aexcerpt\x180 \x01(\v2\x1a.streamgate.api.v1.ExcerptH\x1aR\aexcerpt\x88\x01\x01\x123\n" +
+	"\x05fetch\x181 \x01(\v2\x18.streamgate.api.v1.FetchH\x1bR\x05fetch\x88\x01\x01\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\t\n" +
@@ -2538,7 +2924,25 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x05_showB\x06\n" +
 	"\x04_av1B\r\n" +
 	"\v_av1_statusB\a\n" +
-	"\x05_free\"\xad\x03\n" +
+	"\x05_freeB\n" +
+	"\n" +
+	"\b_trailerB\r\n" +
+	"\v_trailer_ofB\n" +
+	"\n" +
+	"\b_excerptB\b\n" +
+	"\x06_fetch\"\xb1\x01\n" +
+	"\aExcerpt\x12\x14\n" +
+	"\x05video\x18\x01 \x01(\tR\x05video\x12\x12\n" +
+	"\x04file\x18\x02 \x01(\x05R\x04file\x12!\n" +
+	"\ffrom_seconds\x18\x03 \x01(\x01R\vfromSeconds\x12\x1d\n" +
+	"\n" +
+	"to_seconds\x18\x04 \x01(\x01R\ttoSeconds\x12(\n" +
+	"\rdrop_previous\x18\x05 \x01(\bH\x00R\fdropPrevious\x88\x01\x01B\x10\n" +
+	"\x0e_drop_previous\"T\n" +
+	"\x05Fetch\x12\x12\n" +
+	"\x04host\x18\x01 \x01(\tR\x04host\x12&\n" +
+	"\faudio_tracks\x18\x02 \x01(\tH\x00R\vaudioTracks\x88\x01\x01B\x0f\n" +
+	"\r_audio_tracks\"\xad\x03\n" +
 	"\tVideoShow\x12:\n" +
 	"\x05state\x18\x01 \x01(\tB$\x8a\xe7\x18 \x12\x1ewaiting live interrupted endedR\x05state\x12>\n" +
 	"\n" +
@@ -2603,7 +3007,7 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\fdid_you_mean\x18\x03 \x01(\tH\x01R\n" +
 	"didYouMean\x88\x01\x01B\x12\n" +
 	"\x10_next_page_tokenB\x0f\n" +
-	"\r_did_you_mean\"\xc6\x04\n" +
+	"\r_did_you_mean\"\xe0\x04\n" +
 	"\x12CreateVideoRequest\x12%\n" +
 	"\x05title\x18\x01 \x01(\tB\x0f\xe2A\x01\x02\x8a\xe7\x18\a\n" +
 	"\x05TitleR\x05title\x12+\n" +
@@ -2620,11 +3024,12 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\bannounce\x18\n" +
 	" \x01(\bR\bannounce\x12\x15\n" +
 	"\x03av1\x18\v \x01(\bH\x00R\x03av1\x88\x01\x01\x12\x12\n" +
-	"\x04free\x18\f \x01(\bR\x04free\x1a;\n" +
+	"\x04free\x18\f \x01(\bR\x04free\x12\x18\n" +
+	"\atrailer\x18\r \x01(\tR\atrailer\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\x06\n" +
-	"\x04_av1\"\xb8\x05\n" +
+	"\x04_av1\"\xeb\x05\n" +
 	"\fVideoChanges\x12&\n" +
 	"\x05title\x18\x01 \x01(\tB\v\x8a\xe7\x18\a\n" +
 	"\x05TitleH\x00R\x05title\x88\x01\x01\x12\x1b\n" +
@@ -2640,7 +3045,8 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\bannounce\x18\t \x01(\bH\x06R\bannounce\x88\x01\x01\x12\x15\n" +
 	"\x03av1\x18\n" +
 	" \x01(\bH\aR\x03av1\x88\x01\x01\x12\x17\n" +
-	"\x04free\x18\v \x01(\bH\bR\x04free\x88\x01\x01\x1a;\n" +
+	"\x04free\x18\v \x01(\bH\bR\x04free\x88\x01\x01\x12%\n" +
+	"\atrailer\x18\f \x01(\tB\x06\x8a\xe7\x18\x02p\x01H\tR\atrailer\x88\x01\x01\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\b\n" +
@@ -2652,7 +3058,9 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\v_publish_atB\v\n" +
 	"\t_announceB\x06\n" +
 	"\x04_av1B\a\n" +
-	"\x05_free\"\xd0\x01\n" +
+	"\x05_freeB\n" +
+	"\n" +
+	"\b_trailer\"\xd0\x01\n" +
 	"\x18BatchUpdateVideosRequest\x12%\n" +
 	"\x06videos\x18\x01 \x03(\tB\r\xe2A\x01\x02\x8a\xe7\x18\x05H\x01P\xc8\x01R\x06videos\x125\n" +
 	"\x05patch\x18\x02 \x01(\v2\x1f.streamgate.api.v1.VideoChangesR\x05patch\x12+\n" +
@@ -2692,7 +3100,30 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\aVideoIDR\x05video\"?\n" +
 	"\x18DropPreviousFilesRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
-	"\aVideoIDR\x05video\"9\n" +
+	"\aVideoIDR\x05video\"\xd0\x01\n" +
+	"\x10TrimVideoRequest\x12#\n" +
+	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\x05video\x120\n" +
+	"\ffrom_seconds\x18\x02 \x01(\x01B\r\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\x00\x00R\vfromSeconds\x121\n" +
+	"\n" +
+	"to_seconds\x18\x03 \x01(\x01B\r\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\x00\x00H\x00R\ttoSeconds\x88\x01\x01\x12#\n" +
+	"\rdrop_previous\x18\x04 \x01(\bR\fdropPreviousB\r\n" +
+	"\v_to_seconds\"\xdd\x01\n" +
+	"\x10ClipVideoRequest\x12#\n" +
+	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\x05video\x120\n" +
+	"\ffrom_seconds\x18\x02 \x01(\x01B\r\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\x00\x00R\vfromSeconds\x121\n" +
+	"\n" +
+	"to_seconds\x18\x03 \x01(\x01B\r\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\x00\x00H\x00R\ttoSeconds\x88\x01\x01\x12&\n" +
+	"\x05title\x18\x04 \x01(\tB\v\x8a\xe7\x18\a\n" +
+	"\x05TitleH\x01R\x05title\x88\x01\x01B\r\n" +
+	"\v_to_secondsB\b\n" +
+	"\x06_title\"k\n" +
+	"\x12MakeTrailerRequest\x12#\n" +
+	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aVideoIDR\x05video\x120\n" +
+	"\n" +
+	"to_seconds\x18\x02 \x01(\x01B\x11\xe2A\x01\x02\x8a\xe7\x18\t)\x00\x00\x00\x00\x00\x00\x00\x00R\ttoSeconds\"9\n" +
 	"\x12ReplaceFileRequest\x12#\n" +
 	"\x05video\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aVideoIDR\x05video\"\xd2\x01\n" +
@@ -2763,7 +3194,7 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x03url\x18\x01 \x01(\tR\x03url\x129\n" +
 	"\n" +
 	"expires_at\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\texpiresAt\x12\x0e\n" +
-	"\x02id\x18\x03 \x01(\tR\x02id2\x8e\x0e\n" +
+	"\x02id\x18\x03 \x01(\tR\x02id2\xff\x10\n" +
 	"\fVideoService\x12m\n" +
 	"\n" +
 	"ListVideos\x12$.streamgate.api.v1.ListVideosRequest\x1a%.streamgate.api.v1.ListVideosResponse\"\x12\x82\xd3\xe4\x93\x02\f\x12\n" +
@@ -2778,7 +3209,10 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\fPublishVideo\x12&.streamgate.api.v1.PublishVideoRequest\x1a\x18.streamgate.api.v1.Video\"%\x82\xd3\xe4\x93\x02\x1f:\x01*\"\x1a/v1/videos/{video}:publish\x12}\n" +
 	"\x0eUnpublishVideo\x12(.streamgate.api.v1.UnpublishVideoRequest\x1a\x18.streamgate.api.v1.Video\"'\x82\xd3\xe4\x93\x02!:\x01*\"\x1c/v1/videos/{video}:unpublish\x12\x87\x01\n" +
 	"\vReplaceFile\x12%.streamgate.api.v1.ReplaceFileRequest\x1a&.streamgate.api.v1.ReplaceFileResponse\")\x8a\xe7\x18\x03\b\xc9\x01\x82\xd3\xe4\x93\x02\x1c\"\x1a/v1/videos/{video}:replace\x12\x86\x01\n" +
-	"\x11DropPreviousFiles\x12+.streamgate.api.v1.DropPreviousFilesRequest\x1a\x18.streamgate.api.v1.Video\"*\x82\xd3\xe4\x93\x02$:\x01*\"\x1f/v1/videos/{video}:dropPrevious\x12v\n" +
+	"\x11DropPreviousFiles\x12+.streamgate.api.v1.DropPreviousFilesRequest\x1a\x18.streamgate.api.v1.Video\"*\x82\xd3\xe4\x93\x02$:\x01*\"\x1f/v1/videos/{video}:dropPrevious\x12u\n" +
+	"\tTrimVideo\x12#.streamgate.api.v1.TrimVideoRequest\x1a\x18.streamgate.api.v1.Video\")\x8a\xe7\x18\x03\b\xc9\x01\x82\xd3\xe4\x93\x02\x1c:\x01*\"\x17/v1/videos/{video}:trim\x12u\n" +
+	"\tClipVideo\x12#.streamgate.api.v1.ClipVideoRequest\x1a\x18.streamgate.api.v1.Video\")\x8a\xe7\x18\x03\b\xc9\x01\x82\xd3\xe4\x93\x02\x1c:\x01*\"\x17/v1/videos/{video}:clip\x12\x80\x01\n" +
+	"\vMakeTrailer\x12%.streamgate.api.v1.MakeTrailerRequest\x1a\x18.streamgate.api.v1.Video\"0\x8a\xe7\x18\x03\b\xc9\x01\x82\xd3\xe4\x93\x02#:\x01*\"\x1e/v1/videos/{video}:makeTrailer\x12v\n" +
 	"\vGetProgress\x12%.streamgate.api.v1.GetProgressRequest\x1a\x1b.streamgate.api.v1.Progress\"#\x82\xd3\xe4\x93\x02\x1d\x12\x1b/v1/videos/{video}/progress\x12z\n" +
 	"\rWatchProgress\x12'.streamgate.api.v1.WatchProgressRequest\x1a\x1b.streamgate.api.v1.Progress\"!\x82\xd3\xe4\x93\x02\x1b\x12\x19/v1/videos/{video}/events0\x01\x12e\n" +
 	"\bListJobs\x12\".streamgate.api.v1.ListJobsRequest\x1a#.streamgate.api.v1.ListJobsResponse\"\x10\x82\xd3\xe4\x93\x02\n" +
@@ -2800,138 +3234,151 @@ func file_streamgate_api_v1_video_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_video_proto_rawDescData
 }
 
-var file_streamgate_api_v1_video_proto_msgTypes = make([]protoimpl.MessageInfo, 35)
+var file_streamgate_api_v1_video_proto_msgTypes = make([]protoimpl.MessageInfo, 40)
 var file_streamgate_api_v1_video_proto_goTypes = []any{
 	(*Video)(nil),                            // 0: streamgate.api.v1.Video
-	(*VideoShow)(nil),                        // 1: streamgate.api.v1.VideoShow
-	(*Chapter)(nil),                          // 2: streamgate.api.v1.Chapter
-	(*Captions)(nil),                         // 3: streamgate.api.v1.Captions
-	(*Replaces)(nil),                         // 4: streamgate.api.v1.Replaces
-	(*Replaced)(nil),                         // 5: streamgate.api.v1.Replaced
-	(*PreviousFile)(nil),                     // 6: streamgate.api.v1.PreviousFile
-	(*ListVideosRequest)(nil),                // 7: streamgate.api.v1.ListVideosRequest
-	(*ListVideosResponse)(nil),               // 8: streamgate.api.v1.ListVideosResponse
-	(*CreateVideoRequest)(nil),               // 9: streamgate.api.v1.CreateVideoRequest
-	(*VideoChanges)(nil),                     // 10: streamgate.api.v1.VideoChanges
-	(*BatchUpdateVideosRequest)(nil),         // 11: streamgate.api.v1.BatchUpdateVideosRequest
-	(*BatchUpdateVideosResponse)(nil),        // 12: streamgate.api.v1.BatchUpdateVideosResponse
-	(*GetVideoRequest)(nil),                  // 13: streamgate.api.v1.GetVideoRequest
-	(*UpdateVideoRequest)(nil),               // 14: streamgate.api.v1.UpdateVideoRequest
-	(*DeleteVideoRequest)(nil),               // 15: streamgate.api.v1.DeleteVideoRequest
-	(*PublishVideoRequest)(nil),              // 16: streamgate.api.v1.PublishVideoRequest
-	(*UnpublishVideoRequest)(nil),            // 17: streamgate.api.v1.UnpublishVideoRequest
-	(*DropPreviousFilesRequest)(nil),         // 18: streamgate.api.v1.DropPreviousFilesRequest
-	(*ReplaceFileRequest)(nil),               // 19: streamgate.api.v1.ReplaceFileRequest
-	(*ReplaceFileResponse)(nil),              // 20: streamgate.api.v1.ReplaceFileResponse
-	(*GetProgressRequest)(nil),               // 21: streamgate.api.v1.GetProgressRequest
-	(*WatchProgressRequest)(nil),             // 22: streamgate.api.v1.WatchProgressRequest
-	(*Progress)(nil),                         // 23: streamgate.api.v1.Progress
-	(*ListJobsRequest)(nil),                  // 24: streamgate.api.v1.ListJobsRequest
-	(*ListJobsResponse)(nil),                 // 25: streamgate.api.v1.ListJobsResponse
-	(*Job)(nil),                              // 26: streamgate.api.v1.Job
-	(*RunningChunk)(nil),                     // 27: streamgate.api.v1.RunningChunk
-	(*StartPreviewRequest)(nil),              // 28: streamgate.api.v1.StartPreviewRequest
-	(*Preview)(nil),                          // 29: streamgate.api.v1.Preview
-	nil,                                      // 30: streamgate.api.v1.Video.MetadataEntry
-	nil,                                      // 31: streamgate.api.v1.CreateVideoRequest.MetadataEntry
-	nil,                                      // 32: streamgate.api.v1.VideoChanges.MetadataEntry
-	(*BatchUpdateVideosResponse_Result)(nil), // 33: streamgate.api.v1.BatchUpdateVideosResponse.Result
-	nil,                                      // 34: streamgate.api.v1.ReplaceFileResponse.MetadataEntry
-	(*timestamppb.Timestamp)(nil),            // 35: google.protobuf.Timestamp
-	(*Source)(nil),                           // 36: streamgate.api.v1.Source
-	(*Plan)(nil),                             // 37: streamgate.api.v1.Plan
-	(*Manifest)(nil),                         // 38: streamgate.api.v1.Manifest
-	(*Gate)(nil),                             // 39: streamgate.api.v1.Gate
-	(*Blob)(nil),                             // 40: streamgate.api.v1.Blob
-	(*Offer)(nil),                            // 41: streamgate.api.v1.Offer
-	(*Warning)(nil),                          // 42: streamgate.api.v1.Warning
-	(*AV1Status)(nil),                        // 43: streamgate.api.v1.AV1Status
-	(*CaptionsReport)(nil),                   // 44: streamgate.api.v1.CaptionsReport
-	(*fieldmaskpb.FieldMask)(nil),            // 45: google.protobuf.FieldMask
-	(*Problem)(nil),                          // 46: streamgate.api.v1.Problem
-	(*emptypb.Empty)(nil),                    // 47: google.protobuf.Empty
+	(*Excerpt)(nil),                          // 1: streamgate.api.v1.Excerpt
+	(*Fetch)(nil),                            // 2: streamgate.api.v1.Fetch
+	(*VideoShow)(nil),                        // 3: streamgate.api.v1.VideoShow
+	(*Chapter)(nil),                          // 4: streamgate.api.v1.Chapter
+	(*Captions)(nil),                         // 5: streamgate.api.v1.Captions
+	(*Replaces)(nil),                         // 6: streamgate.api.v1.Replaces
+	(*Replaced)(nil),                         // 7: streamgate.api.v1.Replaced
+	(*PreviousFile)(nil),                     // 8: streamgate.api.v1.PreviousFile
+	(*ListVideosRequest)(nil),                // 9: streamgate.api.v1.ListVideosRequest
+	(*ListVideosResponse)(nil),               // 10: streamgate.api.v1.ListVideosResponse
+	(*CreateVideoRequest)(nil),               // 11: streamgate.api.v1.CreateVideoRequest
+	(*VideoChanges)(nil),                     // 12: streamgate.api.v1.VideoChanges
+	(*BatchUpdateVideosRequest)(nil),         // 13: streamgate.api.v1.BatchUpdateVideosRequest
+	(*BatchUpdateVideosResponse)(nil),        // 14: streamgate.api.v1.BatchUpdateVideosResponse
+	(*GetVideoRequest)(nil),                  // 15: streamgate.api.v1.GetVideoRequest
+	(*UpdateVideoRequest)(nil),               // 16: streamgate.api.v1.UpdateVideoRequest
+	(*DeleteVideoRequest)(nil),               // 17: streamgate.api.v1.DeleteVideoRequest
+	(*PublishVideoRequest)(nil),              // 18: streamgate.api.v1.PublishVideoRequest
+	(*UnpublishVideoRequest)(nil),            // 19: streamgate.api.v1.UnpublishVideoRequest
+	(*DropPreviousFilesRequest)(nil),         // 20: streamgate.api.v1.DropPreviousFilesRequest
+	(*TrimVideoRequest)(nil),                 // 21: streamgate.api.v1.TrimVideoRequest
+	(*ClipVideoRequest)(nil),                 // 22: streamgate.api.v1.ClipVideoRequest
+	(*MakeTrailerRequest)(nil),               // 23: streamgate.api.v1.MakeTrailerRequest
+	(*ReplaceFileRequest)(nil),               // 24: streamgate.api.v1.ReplaceFileRequest
+	(*ReplaceFileResponse)(nil),              // 25: streamgate.api.v1.ReplaceFileResponse
+	(*GetProgressRequest)(nil),               // 26: streamgate.api.v1.GetProgressRequest
+	(*WatchProgressRequest)(nil),             // 27: streamgate.api.v1.WatchProgressRequest
+	(*Progress)(nil),                         // 28: streamgate.api.v1.Progress
+	(*ListJobsRequest)(nil),                  // 29: streamgate.api.v1.ListJobsRequest
+	(*ListJobsResponse)(nil),                 // 30: streamgate.api.v1.ListJobsResponse
+	(*Job)(nil),                              // 31: streamgate.api.v1.Job
+	(*RunningChunk)(nil),                     // 32: streamgate.api.v1.RunningChunk
+	(*StartPreviewRequest)(nil),              // 33: streamgate.api.v1.StartPreviewRequest
+	(*Preview)(nil),                          // 34: streamgate.api.v1.Preview
+	nil,                                      // 35: streamgate.api.v1.Video.MetadataEntry
+	nil,                                      // 36: streamgate.api.v1.CreateVideoRequest.MetadataEntry
+	nil,                                      // 37: streamgate.api.v1.VideoChanges.MetadataEntry
+	(*BatchUpdateVideosResponse_Result)(nil), // 38: streamgate.api.v1.BatchUpdateVideosResponse.Result
+	nil,                                      // 39: streamgate.api.v1.ReplaceFileResponse.MetadataEntry
+	(*timestamppb.Timestamp)(nil),            // 40: google.protobuf.Timestamp
+	(*Source)(nil),                           // 41: streamgate.api.v1.Source
+	(*Plan)(nil),                             // 42: streamgate.api.v1.Plan
+	(*Manifest)(nil),                         // 43: streamgate.api.v1.Manifest
+	(*Gate)(nil),                             // 44: streamgate.api.v1.Gate
+	(*Blob)(nil),                             // 45: streamgate.api.v1.Blob
+	(*Offer)(nil),                            // 46: streamgate.api.v1.Offer
+	(*Warning)(nil),                          // 47: streamgate.api.v1.Warning
+	(*AV1Status)(nil),                        // 48: streamgate.api.v1.AV1Status
+	(*CaptionsReport)(nil),                   // 49: streamgate.api.v1.CaptionsReport
+	(*fieldmaskpb.FieldMask)(nil),            // 50: google.protobuf.FieldMask
+	(*Problem)(nil),                          // 51: streamgate.api.v1.Problem
+	(*emptypb.Empty)(nil),                    // 52: google.protobuf.Empty
 }
 var file_streamgate_api_v1_video_proto_depIdxs = []int32{
-	35, // 0: streamgate.api.v1.Video.created_at:type_name -> google.protobuf.Timestamp
-	35, // 1: streamgate.api.v1.Video.updated_at:type_name -> google.protobuf.Timestamp
-	36, // 2: streamgate.api.v1.Video.source:type_name -> streamgate.api.v1.Source
-	37, // 3: streamgate.api.v1.Video.plan:type_name -> streamgate.api.v1.Plan
-	38, // 4: streamgate.api.v1.Video.manifest:type_name -> streamgate.api.v1.Manifest
-	39, // 5: streamgate.api.v1.Video.gate:type_name -> streamgate.api.v1.Gate
-	40, // 6: streamgate.api.v1.Video.poster:type_name -> streamgate.api.v1.Blob
-	41, // 7: streamgate.api.v1.Video.offer:type_name -> streamgate.api.v1.Offer
-	2,  // 8: streamgate.api.v1.Video.chapters:type_name -> streamgate.api.v1.Chapter
-	30, // 9: streamgate.api.v1.Video.metadata:type_name -> streamgate.api.v1.Video.MetadataEntry
-	35, // 10: streamgate.api.v1.Video.publish_at:type_name -> google.protobuf.Timestamp
-	3,  // 11: streamgate.api.v1.Video.captions:type_name -> streamgate.api.v1.Captions
-	4,  // 12: streamgate.api.v1.Video.replaces:type_name -> streamgate.api.v1.Replaces
-	5,  // 13: streamgate.api.v1.Video.replaced:type_name -> streamgate.api.v1.Replaced
-	6,  // 14: streamgate.api.v1.Video.previous:type_name -> streamgate.api.v1.PreviousFile
-	42, // 15: streamgate.api.v1.Video.warnings:type_name -> streamgate.api.v1.Warning
-	35, // 16: streamgate.api.v1.Video.series_joined_at:type_name -> google.protobuf.Timestamp
-	1,  // 17: streamgate.api.v1.Video.show:type_name -> streamgate.api.v1.VideoShow
-	43, // 18: streamgate.api.v1.Video.av1_status:type_name -> streamgate.api.v1.AV1Status
-	35, // 19: streamgate.api.v1.VideoShow.started_at:type_name -> google.protobuf.Timestamp
-	35, // 20: streamgate.api.v1.VideoShow.ended_at:type_name -> google.protobuf.Timestamp
-	44, // 21: streamgate.api.v1.Captions.read:type_name -> streamgate.api.v1.CaptionsReport
-	35, // 22: streamgate.api.v1.Replaced.at:type_name -> google.protobuf.Timestamp
-	35, // 23: streamgate.api.v1.PreviousFile.until:type_name -> google.protobuf.Timestamp
-	45, // 24: streamgate.api.v1.ListVideosRequest.fields:type_name -> google.protobuf.FieldMask
-	0,  // 25: streamgate.api.v1.ListVideosResponse.videos:type_name -> streamgate.api.v1.Video
-	39, // 26: streamgate.api.v1.CreateVideoRequest.gate:type_name -> streamgate.api.v1.Gate
-	2,  // 27: streamgate.api.v1.CreateVideoRequest.chapters:type_name -> streamgate.api.v1.Chapter
-	31, // 28: streamgate.api.v1.CreateVideoRequest.metadata:type_name -> streamgate.api.v1.CreateVideoRequest.MetadataEntry
-	35, // 29: streamgate.api.v1.CreateVideoRequest.publish_at:type_name -> google.protobuf.Timestamp
-	2,  // 30: streamgate.api.v1.VideoChanges.chapters:type_name -> streamgate.api.v1.Chapter
-	32, // 31: streamgate.api.v1.VideoChanges.metadata:type_name -> streamgate.api.v1.VideoChanges.MetadataEntry
-	35, // 32: streamgate.api.v1.VideoChanges.publish_at:type_name -> google.protobuf.Timestamp
-	10, // 33: streamgate.api.v1.BatchUpdateVideosRequest.patch:type_name -> streamgate.api.v1.VideoChanges
-	39, // 34: streamgate.api.v1.BatchUpdateVideosRequest.gate:type_name -> streamgate.api.v1.Gate
-	33, // 35: streamgate.api.v1.BatchUpdateVideosResponse.results:type_name -> streamgate.api.v1.BatchUpdateVideosResponse.Result
-	42, // 36: streamgate.api.v1.BatchUpdateVideosResponse.warnings:type_name -> streamgate.api.v1.Warning
-	45, // 37: streamgate.api.v1.GetVideoRequest.fields:type_name -> google.protobuf.FieldMask
-	10, // 38: streamgate.api.v1.UpdateVideoRequest.changes:type_name -> streamgate.api.v1.VideoChanges
-	45, // 39: streamgate.api.v1.UpdateVideoRequest.update_mask:type_name -> google.protobuf.FieldMask
-	34, // 40: streamgate.api.v1.ReplaceFileResponse.metadata:type_name -> streamgate.api.v1.ReplaceFileResponse.MetadataEntry
-	45, // 41: streamgate.api.v1.GetProgressRequest.fields:type_name -> google.protobuf.FieldMask
-	45, // 42: streamgate.api.v1.ListJobsRequest.fields:type_name -> google.protobuf.FieldMask
-	26, // 43: streamgate.api.v1.ListJobsResponse.jobs:type_name -> streamgate.api.v1.Job
-	27, // 44: streamgate.api.v1.Job.running:type_name -> streamgate.api.v1.RunningChunk
-	35, // 45: streamgate.api.v1.Preview.expires_at:type_name -> google.protobuf.Timestamp
-	46, // 46: streamgate.api.v1.BatchUpdateVideosResponse.Result.problem:type_name -> streamgate.api.v1.Problem
-	7,  // 47: streamgate.api.v1.VideoService.ListVideos:input_type -> streamgate.api.v1.ListVideosRequest
-	9,  // 48: streamgate.api.v1.VideoService.CreateVideo:input_type -> streamgate.api.v1.CreateVideoRequest
-	11, // 49: streamgate.api.v1.VideoService.BatchUpdateVideos:input_type -> streamgate.api.v1.BatchUpdateVideosRequest
-	13, // 50: streamgate.api.v1.VideoService.GetVideo:input_type -> streamgate.api.v1.GetVideoRequest
-	14, // 51: streamgate.api.v1.VideoService.UpdateVideo:input_type -> streamgate.api.v1.UpdateVideoRequest
-	15, // 52: streamgate.api.v1.VideoService.DeleteVideo:input_type -> streamgate.api.v1.DeleteVideoRequest
-	16, // 53: streamgate.api.v1.VideoService.PublishVideo:input_type -> streamgate.api.v1.PublishVideoRequest
-	17, // 54: streamgate.api.v1.VideoService.UnpublishVideo:input_type -> streamgate.api.v1.UnpublishVideoRequest
-	19, // 55: streamgate.api.v1.VideoService.ReplaceFile:input_type -> streamgate.api.v1.ReplaceFileRequest
-	18, // 56: streamgate.api.v1.VideoService.DropPreviousFiles:input_type -> streamgate.api.v1.DropPreviousFilesRequest
-	21, // 57: streamgate.api.v1.VideoService.GetProgress:input_type -> streamgate.api.v1.GetProgressRequest
-	22, // 58: streamgate.api.v1.VideoService.WatchProgress:input_type -> streamgate.api.v1.WatchProgressRequest
-	24, // 59: streamgate.api.v1.VideoService.ListJobs:input_type -> streamgate.api.v1.ListJobsRequest
-	28, // 60: streamgate.api.v1.VideoService.StartPreview:input_type -> streamgate.api.v1.StartPreviewRequest
-	8,  // 61: streamgate.api.v1.VideoService.ListVideos:output_type -> streamgate.api.v1.ListVideosResponse
-	0,  // 62: streamgate.api.v1.VideoService.CreateVideo:output_type -> streamgate.api.v1.Video
-	12, // 63: streamgate.api.v1.VideoService.BatchUpdateVideos:output_type -> streamgate.api.v1.BatchUpdateVideosResponse
-	0,  // 64: streamgate.api.v1.VideoService.GetVideo:output_type -> streamgate.api.v1.Video
-	0,  // 65: streamgate.api.v1.VideoService.UpdateVideo:output_type -> streamgate.api.v1.Video
-	47, // 66: streamgate.api.v1.VideoService.DeleteVideo:output_type -> google.protobuf.Empty
-	0,  // 67: streamgate.api.v1.VideoService.PublishVideo:output_type -> streamgate.api.v1.Video
-	0,  // 68: streamgate.api.v1.VideoService.UnpublishVideo:output_type -> streamgate.api.v1.Video
-	20, // 69: streamgate.api.v1.VideoService.ReplaceFile:output_type -> streamgate.api.v1.ReplaceFileResponse
-	0,  // 70: streamgate.api.v1.VideoService.DropPreviousFiles:output_type -> streamgate.api.v1.Video
-	23, // 71: streamgate.api.v1.VideoService.GetProgress:output_type -> streamgate.api.v1.Progress
-	23, // 72: streamgate.api.v1.VideoService.WatchProgress:output_type -> streamgate.api.v1.Progress
-	25, // 73: streamgate.api.v1.VideoService.ListJobs:output_type -> streamgate.api.v1.ListJobsResponse
-	29, // 74: streamgate.api.v1.VideoService.StartPreview:output_type -> streamgate.api.v1.Preview
-	61, // [61:75] is the sub-list for method output_type
-	47, // [47:61] is the sub-list for method input_type
-	47, // [47:47] is the sub-list for extension type_name
-	47, // [47:47] is the sub-list for extension extendee
-	0,  // [0:47] is the sub-list for field type_name
+	40, // 0: streamgate.api.v1.Video.created_at:type_name -> google.protobuf.Timestamp
+	40, // 1: streamgate.api.v1.Video.updated_at:type_name -> google.protobuf.Timestamp
+	41, // 2: streamgate.api.v1.Video.source:type_name -> streamgate.api.v1.Source
+	42, // 3: streamgate.api.v1.Video.plan:type_name -> streamgate.api.v1.Plan
+	43, // 4: streamgate.api.v1.Video.manifest:type_name -> streamgate.api.v1.Manifest
+	44, // 5: streamgate.api.v1.Video.gate:type_name -> streamgate.api.v1.Gate
+	45, // 6: streamgate.api.v1.Video.poster:type_name -> streamgate.api.v1.Blob
+	46, // 7: streamgate.api.v1.Video.offer:type_name -> streamgate.api.v1.Offer
+	4,  // 8: streamgate.api.v1.Video.chapters:type_name -> streamgate.api.v1.Chapter
+	35, // 9: streamgate.api.v1.Video.metadata:type_name -> streamgate.api.v1.Video.MetadataEntry
+	40, // 10: streamgate.api.v1.Video.publish_at:type_name -> google.protobuf.Timestamp
+	5,  // 11: streamgate.api.v1.Video.captions:type_name -> streamgate.api.v1.Captions
+	6,  // 12: streamgate.api.v1.Video.replaces:type_name -> streamgate.api.v1.Replaces
+	7,  // 13: streamgate.api.v1.Video.replaced:type_name -> streamgate.api.v1.Replaced
+	8,  // 14: streamgate.api.v1.Video.previous:type_name -> streamgate.api.v1.PreviousFile
+	47, // 15: streamgate.api.v1.Video.warnings:type_name -> streamgate.api.v1.Warning
+	40, // 16: streamgate.api.v1.Video.series_joined_at:type_name -> google.protobuf.Timestamp
+	3,  // 17: streamgate.api.v1.Video.show:type_name -> streamgate.api.v1.VideoShow
+	48, // 18: streamgate.api.v1.Video.av1_status:type_name -> streamgate.api.v1.AV1Status
+	1,  // 19: streamgate.api.v1.Video.excerpt:type_name -> streamgate.api.v1.Excerpt
+	2,  // 20: streamgate.api.v1.Video.fetch:type_name -> streamgate.api.v1.Fetch
+	40, // 21: streamgate.api.v1.VideoShow.started_at:type_name -> google.protobuf.Timestamp
+	40, // 22: streamgate.api.v1.VideoShow.ended_at:type_name -> google.protobuf.Timestamp
+	49, // 23: streamgate.api.v1.Captions.read:type_name -> streamgate.api.v1.CaptionsReport
+	40, // 24: streamgate.api.v1.Replaced.at:type_name -> google.protobuf.Timestamp
+	40, // 25: streamgate.api.v1.PreviousFile.until:type_name -> google.protobuf.Timestamp
+	50, // 26: streamgate.api.v1.ListVideosRequest.fields:type_name -> google.protobuf.FieldMask
+	0,  // 27: streamgate.api.v1.ListVideosResponse.videos:type_name -> streamgate.api.v1.Video
+	44, // 28: streamgate.api.v1.CreateVideoRequest.gate:type_name -> streamgate.api.v1.Gate
+	4,  // 29: streamgate.api.v1.CreateVideoRequest.chapters:type_name -> streamgate.api.v1.Chapter
+	36, // 30: streamgate.api.v1.CreateVideoRequest.metadata:type_name -> streamgate.api.v1.CreateVideoRequest.MetadataEntry
+	40, // 31: streamgate.api.v1.CreateVideoRequest.publish_at:type_name -> google.protobuf.Timestamp
+	4,  // 32: streamgate.api.v1.VideoChanges.chapters:type_name -> streamgate.api.v1.Chapter
+	37, // 33: streamgate.api.v1.VideoChanges.metadata:type_name -> streamgate.api.v1.VideoChanges.MetadataEntry
+	40, // 34: streamgate.api.v1.VideoChanges.publish_at:type_name -> google.protobuf.Timestamp
+	12, // 35: streamgate.api.v1.BatchUpdateVideosRequest.patch:type_name -> streamgate.api.v1.VideoChanges
+	44, // 36: streamgate.api.v1.BatchUpdateVideosRequest.gate:type_name -> streamgate.api.v1.Gate
+	38, // 37: streamgate.api.v1.BatchUpdateVideosResponse.results:type_name -> streamgate.api.v1.BatchUpdateVideosResponse.Result
+	47, // 38: streamgate.api.v1.BatchUpdateVideosResponse.warnings:type_name -> streamgate.api.v1.Warning
+	50, // 39: streamgate.api.v1.GetVideoRequest.fields:type_name -> google.protobuf.FieldMask
+	12, // 40: streamgate.api.v1.UpdateVideoRequest.changes:type_name -> streamgate.api.v1.VideoChanges
+	50, // 41: streamgate.api.v1.UpdateVideoRequest.update_mask:type_name -> google.protobuf.FieldMask
+	39, // 42: streamgate.api.v1.ReplaceFileResponse.metadata:type_name -> streamgate.api.v1.ReplaceFileResponse.MetadataEntry
+	50, // 43: streamgate.api.v1.GetProgressRequest.fields:type_name -> google.protobuf.FieldMask
+	50, // 44: streamgate.api.v1.ListJobsRequest.fields:type_name -> google.protobuf.FieldMask
+	31, // 45: streamgate.api.v1.ListJobsResponse.jobs:type_name -> streamgate.api.v1.Job
+	32, // 46: streamgate.api.v1.Job.running:type_name -> streamgate.api.v1.RunningChunk
+	40, // 47: streamgate.api.v1.Preview.expires_at:type_name -> google.protobuf.Timestamp
+	51, // 48: streamgate.api.v1.BatchUpdateVideosResponse.Result.problem:type_name -> streamgate.api.v1.Problem
+	9,  // 49: streamgate.api.v1.VideoService.ListVideos:input_type -> streamgate.api.v1.ListVideosRequest
+	11, // 50: streamgate.api.v1.VideoService.CreateVideo:input_type -> streamgate.api.v1.CreateVideoRequest
+	13, // 51: streamgate.api.v1.VideoService.BatchUpdateVideos:input_type -> streamgate.api.v1.BatchUpdateVideosRequest
+	15, // 52: streamgate.api.v1.VideoService.GetVideo:input_type -> streamgate.api.v1.GetVideoRequest
+	16, // 53: streamgate.api.v1.VideoService.UpdateVideo:input_type -> streamgate.api.v1.UpdateVideoRequest
+	17, // 54: streamgate.api.v1.VideoService.DeleteVideo:input_type -> streamgate.api.v1.DeleteVideoRequest
+	18, // 55: streamgate.api.v1.VideoService.PublishVideo:input_type -> streamgate.api.v1.PublishVideoRequest
+	19, // 56: streamgate.api.v1.VideoService.UnpublishVideo:input_type -> streamgate.api.v1.UnpublishVideoRequest
+	24, // 57: streamgate.api.v1.VideoService.ReplaceFile:input_type -> streamgate.api.v1.ReplaceFileRequest
+	20, // 58: streamgate.api.v1.VideoService.DropPreviousFiles:input_type -> streamgate.api.v1.DropPreviousFilesRequest
+	21, // 59: streamgate.api.v1.VideoService.TrimVideo:input_type -> streamgate.api.v1.TrimVideoRequest
+	22, // 60: streamgate.api.v1.VideoService.ClipVideo:input_type -> streamgate.api.v1.ClipVideoRequest
+	23, // 61: streamgate.api.v1.VideoService.MakeTrailer:input_type -> streamgate.api.v1.MakeTrailerRequest
+	26, // 62: streamgate.api.v1.VideoService.GetProgress:input_type -> streamgate.api.v1.GetProgressRequest
+	27, // 63: streamgate.api.v1.VideoService.WatchProgress:input_type -> streamgate.api.v1.WatchProgressRequest
+	29, // 64: streamgate.api.v1.VideoService.ListJobs:input_type -> streamgate.api.v1.ListJobsRequest
+	33, // 65: streamgate.api.v1.VideoService.StartPreview:input_type -> streamgate.api.v1.StartPreviewRequest
+	10, // 66: streamgate.api.v1.VideoService.ListVideos:output_type -> streamgate.api.v1.ListVideosResponse
+	0,  // 67: streamgate.api.v1.VideoService.CreateVideo:output_type -> streamgate.api.v1.Video
+	14, // 68: streamgate.api.v1.VideoService.BatchUpdateVideos:output_type -> streamgate.api.v1.BatchUpdateVideosResponse
+	0,  // 69: streamgate.api.v1.VideoService.GetVideo:output_type -> streamgate.api.v1.Video
+	0,  // 70: streamgate.api.v1.VideoService.UpdateVideo:output_type -> streamgate.api.v1.Video
+	52, // 71: streamgate.api.v1.VideoService.DeleteVideo:output_type -> google.protobuf.Empty
+	0,  // 72: streamgate.api.v1.VideoService.PublishVideo:output_type -> streamgate.api.v1.Video
+	0,  // 73: streamgate.api.v1.VideoService.UnpublishVideo:output_type -> streamgate.api.v1.Video
+	25, // 74: streamgate.api.v1.VideoService.ReplaceFile:output_type -> streamgate.api.v1.ReplaceFileResponse
+	0,  // 75: streamgate.api.v1.VideoService.DropPreviousFiles:output_type -> streamgate.api.v1.Video
+	0,  // 76: streamgate.api.v1.VideoService.TrimVideo:output_type -> streamgate.api.v1.Video
+	0,  // 77: streamgate.api.v1.VideoService.ClipVideo:output_type -> streamgate.api.v1.Video
+	0,  // 78: streamgate.api.v1.VideoService.MakeTrailer:output_type -> streamgate.api.v1.Video
+	28, // 79: streamgate.api.v1.VideoService.GetProgress:output_type -> streamgate.api.v1.Progress
+	28, // 80: streamgate.api.v1.VideoService.WatchProgress:output_type -> streamgate.api.v1.Progress
+	30, // 81: streamgate.api.v1.VideoService.ListJobs:output_type -> streamgate.api.v1.ListJobsResponse
+	34, // 82: streamgate.api.v1.VideoService.StartPreview:output_type -> streamgate.api.v1.Preview
+	66, // [66:83] is the sub-list for method output_type
+	49, // [49:66] is the sub-list for method input_type
+	49, // [49:49] is the sub-list for extension type_name
+	49, // [49:49] is the sub-list for extension extendee
+	0,  // [0:49] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_video_proto_init() }
@@ -2947,21 +3394,25 @@ func file_streamgate_api_v1_video_proto_init() {
 	file_streamgate_api_v1_video_content_proto_init()
 	file_streamgate_api_v1_video_proto_msgTypes[0].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[1].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[2].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[3].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[8].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[9].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[5].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[10].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[11].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[23].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[25].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[33].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[12].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[13].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[21].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[22].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[28].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[30].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[38].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_video_proto_rawDesc), len(file_streamgate_api_v1_video_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   35,
+			NumMessages:   40,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -78,6 +78,9 @@ export interface VideoFacts {
   live?: boolean; // a show that is running or upcoming
   rehearsal?: boolean; // the preview of a show before its start
   in_series?: boolean;
+  trailer?: string;
+  /** The trailer is this video's beginning. */
+  trailer_is_opening?: boolean;
   passkey_domain?: string;
   /** It is announced: absent.ts counts down to it. */
   upcoming?: boolean;
@@ -188,7 +191,7 @@ export class Api {
   /** `edge` is the edge's origin, `video` the one that is watched. */
   constructor(
     private readonly edge: string = location.origin,
-    options: ApiOptions = {},
+    readonly options: ApiOptions = {},
     video = '',
   ) {
     this.account = options.account ?? new Account();

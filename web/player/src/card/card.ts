@@ -16,6 +16,9 @@ import { audienceText } from '../pass/rule';
 import { signInChoices, teaser } from './signin';
 import { offSite, type Page } from '../state';
 import { textOf } from './texts';
+import { noteSeen } from '../playback/seen';
+import { isPreview } from '../preview/id';
+import { TrailerOffer } from '../trailer/offer';
 import { isTV } from '../ui/tv';
 
 export class Card {
@@ -25,6 +28,7 @@ export class Card {
   private readonly proof = make('details', { id: 'overlay-proof' });
   private readonly panels: Panels | undefined;
   private readonly buyAgain: BuyAgain;
+  private readonly trailer: TrailerOffer;
   private at: number; // where the video is, or stopped
 
   /** On the watch page, panels around the player take what is folded into the card elsewhere. */
@@ -36,7 +40,9 @@ export class Card {
     parts.screen.style(css);
     overlay.prepend(this.teaser);
     actions.before(this.rules);
+    this.trailer = new TrailerOffer(parts, (seconds) => this.continueAfterOpening(seconds));
     actions.after(make('div', { class: 'folds' }, this.more, this.proof));
+    parts.store.listen((now) => now.phase === 'active' && this.trailer.stop());
     if (watchPage && !isTV()) this.panels = new Panels();
     this.buyAgain = new BuyAgain(parts);
     this.at = video.currentTime;
@@ -52,7 +58,7 @@ export class Card {
     const audience = gate ? t('{sentence}.', { sentence: audienceText(gate) }) : '';
     const cutOff = p.phase === 'revoked' && p.reason !== offSite;
     const refused = p.phase === 'denied' ? this.arrange(choices) : undefined;
-    this.teaser.replaceChildren(...(p.phase === 'signed-out' ? teaser(this.parts) : []));
+    this.drawTeaser(p);
 
     const passkey = this.parts.login.usesPasskey;
     if (refused) this.panels?.refused(p, needs, refused.more, passkey);
@@ -81,6 +87,31 @@ export class Card {
     else if (cutOff) shown = cutOffActions(this.parts, this.buyAgain.isPossible());
     const isOffered = shown.some((c) => /^(offer|get-pass|free-pass|find-sale|another-pass)/.test(c.action));
     return { ...textOf(p, { audience, at: this.at, passkey, isOffered, ...(needs && { needs }) }), choices: shown };
+  }
+
+  /** Shows the poster and the offer before a sign-in, and the trailer's button there or below a refusal. */
+  private drawTeaser({ phase }: Page): void {
+    const { about, host, screen } = this.parts;
+    const { element } = this.trailer;
+    // The button stays in its place between two drawings, or it would lose the focus.
+    for (const old of [...this.teaser.children]) if (old !== element) old.remove();
+    if (phase === 'signed-out') this.teaser.prepend(...teaser(this.parts));
+    const trailer = host.handOver ? undefined : about.facts?.trailer;
+    if (!trailer || (phase !== 'signed-out' && phase !== 'denied')) {
+      element.remove();
+      return;
+    }
+    void this.trailer.offer(trailer);
+    if (phase === 'signed-out' && element.parentNode !== this.teaser) this.teaser.append(element);
+    if (phase === 'denied' && element.previousSibling !== screen.actions) screen.actions.after(element);
+  }
+
+  /** Lets the video start where the viewer has left its opening, also after they have got a pass on another page. */
+  private continueAfterOpening(seconds: number): void {
+    const { id, about, host, player } = this.parts;
+    if (!about.facts?.trailer_is_opening || host.start || seconds <= player.position.start) return;
+    player.position.start = seconds;
+    if (host.edge === location.origin && !isPreview(id)) noteSeen(id, seconds, about.facts.duration_seconds);
   }
 
   /** Picks the main button of a refusal: a way to a pass, or else another account. Further sales stand beside it. */

@@ -13,10 +13,13 @@ import { audienceText } from '../pass/rule';
 import { addStyle, type Screen } from '../ui/screen';
 import { openEarly, type Startup } from '../session/startup';
 import { addressToCopy, isSandboxed } from './sandbox';
+import type { FilmPlayer } from '../trailer/play';
 import type { Lobby } from '../upcoming/notice';
 
 /** Loads the code that plays. */
 export const load = (): Promise<typeof import('../viewing').Viewing> => import('../viewing').then((m) => m.Viewing);
+
+const second: FilmPlayer['second'] = async (host, screen, facts) => new (await load())(facts.id, host, screen, () => undefined, facts);
 
 /** Its file. The build puts the name here (vite.config.ts). */
 const file = '__viewing__';
@@ -56,7 +59,7 @@ async function show(player: StreamgatePlayer, host: Host, screen: Screen, start:
   const awaitVideo = async (): Promise<void> => {
     const { whenWatchable } = await import('../upcoming/absent');
     const lobby: Lobby = host.backend ? { kind: 'none' } : { kind: 'cover', autoplay: player.hasAttribute('autoplay') };
-    const next = await whenWatchable(screen, api, id, false, lobby);
+    const next = await whenWatchable({ screen, api, second }, id, false, lobby);
     if (!next || player.begin !== want) return;
     if (next.upcoming) start(host, next); // to sign in or to wait with a session
     else await show(player, host, screen, start);

@@ -25,6 +25,15 @@ export function seen(video: string, store: Pick<Storage, 'getItem'> | undefined 
   }
 }
 
+/** Writes that the viewer is at a place in a video of this length. */
+export function noteSeen(video: string, at: number, of: number, store: Pick<Storage, 'setItem'> | undefined = storage()): void {
+  try {
+    store?.setItem(key(video), JSON.stringify({ at, of, when: Date.now() } satisfies Seen));
+  } catch {
+    // storage is full or blocked: the viewer has to find the place by hand
+  }
+}
+
 const every = 5_000; // ms
 
 /** Writes where the viewer is, until `off`. */
@@ -36,11 +45,7 @@ export function remember(video: string, element: HTMLVideoElement, off: AbortSig
     if (element.dataset?.live !== undefined) return; // a reload returns to the live edge
     if (!(currentTime >= 1) || !Number.isFinite(duration) || element.seeking || element.played.length === 0) return; // nothing of that place was seen yet
     written = Date.now();
-    try {
-      store?.setItem(key(video), JSON.stringify({ at: element.ended ? duration : currentTime, of: duration, when: written } satisfies Seen));
-    } catch {
-      // storage is full or blocked: the viewer has to find the place by hand
-    }
+    noteSeen(video, element.ended ? duration : currentTime, duration, store);
   };
   element.addEventListener('timeupdate', () => Date.now() - written >= every && write(), { signal: off });
   for (const what of ['pause', 'seeked', 'ended']) element.addEventListener(what, write, { signal: off });

@@ -1,8 +1,8 @@
 // Waits for a video that cannot be watched: with a session if it starts soon, and otherwise by asking the edge.
-import { type Api, Problem, type VideoFacts } from '../api/api';
+import { Problem, type VideoFacts } from '../api/api';
 import { translated } from '../lang';
 import { upcoming } from '../state';
-import type { Screen } from '../ui/screen';
+import type { FilmPlayer } from '../trailer/play';
 import { type Announced, type Lobby, Notice, type PlayerLobby } from './notice';
 import { lookEvery, nextLook } from './starts';
 
@@ -16,13 +16,13 @@ const soonFrom = 3_600_000;
  * A cover gets the announcement as soon as its player is needed: to sign in, or to wait with a session.
  */
 export async function whenWatchable(
-  screen: Screen,
-  api: Api,
+  film: FilmPlayer,
   id: string,
   watchPage: boolean,
   lobby: Lobby = { kind: 'none' },
 ): Promise<VideoFacts | undefined> {
-  const notice = new Notice(screen, api, watchPage, lobby);
+  const { screen, api } = film;
+  const notice = new Notice(film, watchPage, lobby);
   const check = lobby.kind === 'player' ? checker(lobby) : undefined;
   const page = () => (lobby.kind === 'player' ? lobby.store.now : undefined);
   await translated();

@@ -6,6 +6,8 @@ import { el, make } from '../ui/dom';
 import { spoken, t } from '../lang';
 import { audienceText } from '../pass/rule';
 import { type Page, type Store, upcoming } from '../state';
+import { TrailerOffer } from '../trailer/offer';
+import type { FilmPlayer } from '../trailer/play';
 import type { Screen } from '../ui/screen';
 import { countdownText, startsText, type Upcoming, zoneAt } from './starts';
 
@@ -36,6 +38,9 @@ export class Notice {
   private readonly timer = make('p', { role: 'timer', part: 'countdown' });
   private readonly description = make('p', { dir: 'auto' });
   private readonly step = make('div', { class: 'choices', role: 'status' });
+  private readonly screen: Screen;
+  private readonly api: Api;
+  private readonly trailer: TrailerOffer;
   /** Ends the wait before the next request. */
   lookNow = (): void => undefined;
   entered = false;
@@ -45,8 +50,7 @@ export class Notice {
   private drawn = '';
 
   constructor(
-    private readonly screen: Screen,
-    private readonly api: Api,
+    film: FilmPlayer,
     private readonly watchPage: boolean,
     private readonly lobby: Lobby,
   ) {
@@ -54,7 +58,10 @@ export class Notice {
       this.entered = lobby.entered;
       lobby.store.listen((now, before) => this.changed(now, before));
     }
-    screen.style(css);
+    this.screen = film.screen;
+    this.api = film.api;
+    this.screen.style(css);
+    this.trailer = new TrailerOffer(film);
     this.description.style.cssText = 'white-space: pre-line; overflow-wrap: anywhere';
   }
 
@@ -97,7 +104,9 @@ export class Notice {
         this.watchPage ? t('Stay on this page: the video appears here by itself.') : audience,
       ),
       this.step,
+      this.trailer.element,
     );
+    void this.trailer.offer(facts.trailer);
     this.gated = !!facts.gate && !facts.gate.public;
     this.showStep();
     this.around(facts.title, audience, facts.description);
@@ -133,6 +142,7 @@ export class Notice {
   /** Says that there is no such video. Resolves when the viewer wants to look again. */
   missing(): Promise<void> {
     this.drawn = '';
+    this.trailer.stop();
     this.gated = false;
     this.start = 0;
     this.around(t('Video not found'), '');
@@ -161,6 +171,7 @@ export class Notice {
 
   remove(): void {
     clearTimeout(this.ticks);
+    this.trailer.stop();
     this.element.remove();
     this.description.remove();
     delete this.screen.frame.dataset.absent;

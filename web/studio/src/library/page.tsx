@@ -12,6 +12,7 @@ import { go, to } from '../route';
 import { change } from '../video/actions';
 import { Row } from './row';
 import { inWork } from '../video/status';
+import { FromAddress } from '../upload/address';
 import { RefusedFiles } from '../upload/refused';
 import { SoundChoice, soundMetadata } from '../upload/sound';
 import { Welcome } from '../upload/steps';
@@ -66,6 +67,10 @@ export function Library({ series, children }: { series?: Series; children?: Comp
   const take = (files: File[]): void => void send(files, target).then((video) => {
     if (video && files.length === 1 && !series?.gate) go(to('new', video)); // one file: say who may watch, and take the link along
   });
+  const fetched = (video: string): void => {
+    join?.(video);
+    if (!series?.gate) go(to('new', video));
+  };
   return (
     <>
       <div class="head">
@@ -79,6 +84,7 @@ export function Library({ series, children }: { series?: Series; children?: Comp
       {write && <DropAnywhere dropped={take} />}
       {write && <Drop take={take} />}
       {write && <SoundChoice value={sound} set={setSound} />}
+      {write && <FromAddress sound={sound} made={fetched} />}
       <RefusedFiles />
       <Fault error={joining.error} />
       <div class="tools"><Search look={setQ} /><SeriesTabs now={series?.id ?? ''} /></div>

@@ -1,6 +1,7 @@
 // The details of a series: title, description, how viewers find it, and the order of its videos. All save themselves.
 import type { JSX } from 'preact';
 import { call } from '../api';
+import { SeriesTrailer } from '../cut/trailer';
 import { field, useAutosave } from '../saving/autosave';
 import { ConfirmButton } from '../ui/bits';
 import { t } from '../lang';
@@ -76,6 +77,7 @@ export function EditSeries({
             <NotSaved draft={description} />
           </div>
           <EpisodeOrder series={s.id} save={(videos) => save({ videos })} />
+          <SeriesTrailer series={s} set={(trailer) => change({ trailer })} />
         </div>
         <aside class="stack">
           <section class="panel">

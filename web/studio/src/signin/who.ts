@@ -10,3 +10,9 @@ export const allows = (me: Me, scope: string): boolean => me.scopes.includes(sco
 
 /** Whether whoever is signed in may do it. */
 export const useMay = (scope: string): boolean => allows(useContext(Who), scope);
+
+/** Whether whoever is signed in is an owner, or has the admin token. */
+export function useIsOwner(): boolean {
+  const me = useContext(Who);
+  return me.kind === 'admin' || me.role === 'owner';
+}

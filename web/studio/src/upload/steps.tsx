@@ -3,6 +3,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { absent } from '../api';
 import { EmptyState, Copy, Failed, Fault, Ring, type RingState } from '../ui/bits';
+import { FromAddress } from './address';
 import { CancelUpload } from './cancel';
 import { Continue } from './continue';
 import { Choose, DropAnywhere } from '../ui/files';
@@ -49,6 +50,7 @@ export function Welcome(): JSX.Element {
           <span class="note">{limits.data ? t('Any format, up to {size}.', { size: limit(limits.data.max_bytes) }) : t('Any format.')} {t('It stays on your own server.')}</span>
         </div>
         <SoundChoice value={sound} set={setSound} />
+        <FromAddress sound={sound} made={(video) => go(to('new', video))} />
         <p class="up1"><a href={to('show')}>{t('Go live instead')}</a></p>
       </Step>
       <Step n={2} title={t('Say who may watch')} later />

@@ -10,6 +10,7 @@ import { AV1 } from './av1';
 import { go, to } from '../route';
 import { duration } from '../types';
 import { prepared } from './status';
+import { useIsOwner } from '../signin/who';
 import { SourceNotes } from '../upload/sound';
 import { useUploads } from '../upload/uploads';
 import type { SectionProps } from './section';
@@ -17,6 +18,7 @@ import { Replace } from './replace';
 
 export function TheFile(part: SectionProps): JSX.Element {
   const { video: v, save } = part;
+  const mayDownload = useIsOwner();
   const sending = useUploads().find((u) => u.video === v.id && u.state === 'failed');
   const facts = [duration(v) > 0 && clock(duration(v)), v.source && `${v.source.width} × ${v.source.height}`, v.source && bytes(v.source.size_bytes)].filter(Boolean).join(', ');
   const end = (): void => void save(async () => {
@@ -28,6 +30,7 @@ export function TheFile(part: SectionProps): JSX.Element {
     <section>
       <h2>{t('The file')}</h2>
       <p class="soft">{facts}</p>
+      {mayDownload && prepared(v) && !isOpenShow(v) && <Download id={v.id} />}
       <SourceNotes video={v} />
       {sending?.reason && <p class="stop">{sending.reason}</p>}
       {!v.source?.card && <AV1 {...part} />}
@@ -36,5 +39,15 @@ export function TheFile(part: SectionProps): JSX.Element {
         <ConfirmButton class="plain flush stop" label={t('Delete this video')} question={t('Delete it for good? Its link stops working, and anyone watching is stopped.')} yes={t('Delete')} does={end} />
       </div>
     </section>
+  );
+}
+
+/** A plain link, so that the browser saves the file as it arrives, and can resume. */
+function Download({ id }: { id: string }): JSX.Element {
+  return (
+    <p class="buttons up1">
+      <a class="button" href={`/v1/videos/${id}/file`} download>{t('Download')}</a>
+      <span class="note">{t('An MP4 in the best quality that viewers get. It is not your original.')}</span>
+    </p>
   );
 }

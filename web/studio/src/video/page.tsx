@@ -18,6 +18,8 @@ import { useLoad } from '../use';
 import { Audience } from './audience';
 import { Captions } from './captions';
 import { Chapters } from './chapters';
+import { VideoTrailer } from '../cut/trailer';
+import { Trim } from '../cut/trim';
 import { TheFile } from './file';
 import { PosterChoice } from './posterchoice';
 import { Preview } from '../preview/section';
@@ -56,7 +58,7 @@ export function VideoPage({ id, part }: { id: string; part: string }): JSX.Eleme
   }
   if (!v) return <Skeleton rows={3} />;
   if (part === 'gate') return <VideoGatePage video={v} reload={video.reload} />;
-  return <Page video={v} set={video.set} reload={video.reload} />;
+  return <Page key={v.id} video={v} set={video.set} reload={video.reload} />;
 }
 
 function Page({ video: v, set, reload }: { video: Video; set: (v: Video) => void; reload: () => void }): JSX.Element {
@@ -64,6 +66,8 @@ function Page({ video: v, set, reload }: { video: Video; set: (v: Video) => void
   const may = useMay('videos:write');
   const show = (now: Video | undefined): void => (now ? set(now) : reload());
   const live = isOpenShow(v);
+  const playsForAll = v.gate?.public === true && !v.publish_at && !live;
+  const wantsTrailer = !!v.trailer || (!playsForAll && (live || prepared(v)));
   const part: SectionProps = {
     video: v,
     save: (change) => changes.act(() => change().then(show)),
@@ -95,6 +99,8 @@ function Page({ video: v, set, reload }: { video: Video; set: (v: Video) => void
           {may && (live || prepared(v)) && <PosterChoice {...part} />}
           {may && !live && prepared(v) && <Captions {...part} />}
           {may && !live && prepared(v) && <Chapters {...part} />}
+          {may && !live && prepared(v) && <Trim {...part} />}
+          {may && wantsTrailer && <VideoTrailer {...part} />}
           {!live && prepared(v) && <Audience {...part} />}
           {may && <TheFile {...part} />}
         </div>

@@ -46,7 +46,7 @@ export function Replace(part: SectionProps): JSX.Element {
 }
 
 /** A button for another file, or how far that file is. */
-function NextFile(part: SectionProps): JSX.Element {
+export function NextFile(part: SectionProps): JSX.Element {
   const { video: v, save } = part;
   const [gone, setGone] = useState('');
   const next = useLoad<Video>(v.replacement && v.replacement !== gone ? videoPath(v.replacement) : null, 2_000);
@@ -76,23 +76,7 @@ function NextFile(part: SectionProps): JSX.Element {
     await remove(id);
     return undefined;
   });
-  // The first new file of a show is its own recording, which the creator has not asked for.
-  const words =
-    v.show && !v.replaced && !sending
-      ? {
-          title: t('The recording: {state}', { state: s.title }),
-          meanwhile: t('Until it is ready in all sizes, viewers get the show as it was sent.'),
-          label: t('Keep it as it was sent'),
-          question: t('Stop? Until you transcode it, the recording gets no other sizes, and cannot be exported.'),
-          yes: t('Stop'),
-        }
-      : {
-          title: t('The new file: {state}', { state: s.title }),
-          meanwhile: t('Until it is ready, viewers get the old one.'),
-          label: t('Keep the old file'),
-          question: t('Discard the new file?'),
-          yes: t('Discard'),
-        };
+  const words = wordsFor(v, next.data, s.title, !!sending);
   const buttons = (
     <>
       {waits && <Continue video={next.data} />}
@@ -107,4 +91,34 @@ function NextFile(part: SectionProps): JSX.Element {
       </Notice>
     </div>
   );
+}
+
+/** What to say about the record `next`, which prepares a file for a video and is in a state. */
+function wordsFor(v: Video, next: Video, state: string, isSentHere: boolean) {
+  if (next.excerpt) {
+    return {
+      title: t('Trimming: {state}', { state }),
+      meanwhile: t('Until that is done, viewers get the whole video.'),
+      label: t('Keep the whole video'),
+      question: t('Stop trimming?'),
+      yes: t('Stop'),
+    };
+  }
+  // The first new file of a show is its own recording, which the creator has not asked for.
+  if (v.show && !v.replaced && !isSentHere && !next.fetch) {
+    return {
+      title: t('The recording: {state}', { state }),
+      meanwhile: t('Until it is ready in all sizes, viewers get the show as it was sent.'),
+      label: t('Keep it as it was sent'),
+      question: t('Stop? Until you transcode it, the recording gets no other sizes, and cannot be exported.'),
+      yes: t('Stop'),
+    };
+  }
+  return {
+    title: t('The new file: {state}', { state }),
+    meanwhile: t('Until it is ready, viewers get the old one.'),
+    label: t('Keep the old file'),
+    question: t('Discard the new file?'),
+    yes: t('Discard'),
+  };
 }

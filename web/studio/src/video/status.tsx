@@ -22,8 +22,11 @@ export interface Status {
 const waiting: Video['state'][] = ['created', 'uploading'];
 const preparing: Video['state'][] = ['uploaded', 'probed', 'transcoding'];
 
+/** Whether the origin gets the video's file itself, so that nobody has to upload it. */
+const isSupplied = (v: Video): boolean => waiting.includes(v.state) && !!(v.excerpt ?? v.fetch);
+
 /** Whether the video will soon have another state by itself. */
-export const inWork = (v: Video): boolean => preparing.includes(v.state) || (waiting.includes(v.state) && !!v.upload);
+export const inWork = (v: Video): boolean => preparing.includes(v.state) || isSupplied(v) || (waiting.includes(v.state) && !!v.upload);
 
 /** Whether the page of a video must poll it: a file can arrive at any time. */
 export const changing = (v: Video): boolean => v.state === 'created' || inWork(v) || isOpenShow(v);
@@ -43,7 +46,8 @@ export function statusOf(v: Video, p?: Progress, sending?: ActiveUpload): Status
     return waiting.includes(v.state) ? { sign: 'cut', title: t('Upload cancelled'), note: sending.reason, wants: 'file' } : statusOf(v, p); // another file has arrived
   }
   if (sending && sending.state !== 'done') return sendingStatus(sending);
-  if (waiting.includes(v.state) && !sending) {
+  if (v.fetch && isSupplied(v)) return fetchStatus(v.fetch.host, p);
+  if (waiting.includes(v.state) && !sending && !isSupplied(v)) {
     return v.upload
       ? { sign: 'cut', title: t('Upload is not complete'), note: t('What arrived is kept.'), wants: 'file' }
       : { sign: 'idle', title: t('No file yet'), note: '', wants: 'file' };
@@ -51,9 +55,11 @@ export function statusOf(v: Video, p?: Progress, sending?: ActiveUpload): Status
   if (preparing.includes(v.state) || waiting.includes(v.state)) {
     return { sign: 'part', done: p?.percent ?? 0, title: t('Preparing, {done}', { done: percent(p?.percent ?? 0) }), note: v.playable ? t('Viewers can watch what is ready.') : left(p?.eta_seconds ?? 0) };
   }
+  if (v.state === 'failed' && v.excerpt) return { sign: 'cut', title: t('Cutting failed'), note: sentence(v.reason ?? '') };
   if (v.state === 'failed') return { sign: 'cut', title: t('This file cannot be shown'), note: v.reason ? sentence(v.reason) : '', wants: 'file' };
   if (!v.gate) return { sign: 'idle', title: v.publish ? t('Waiting for a rule') : t('Draft'), note: v.publish ? t('It is published as soon as it has one.') : '', wants: 'gate' };
   if (v.state === 'published') return { sign: 'in', title: t('Published'), note: v.listed ? t('On the home page') : '' };
+  if (v.trailer_of) return { sign: 'idle', title: t('Draft'), note: t('It is published together with its video.') };
   if (v.publish_at && new Date(v.publish_at) > new Date()) return { sign: 'idle', title: t('Scheduled for {when}', { when: moment(v.publish_at) }), note: '' };
   return { sign: 'idle', title: t('Draft'), note: t('Only your team can see it.'), wants: 'publish' };
 }
@@ -74,6 +80,14 @@ export function showStatus(v: Video, show?: Show): Status {
   }
   if (show?.rehearsal?.running) return { sign: 'idle', title: t('Rehearsal, for your team only'), note };
   return { sign: 'idle', title: t('Waiting for your encoder'), note };
+}
+
+/** The percent of all steps that the arrival of the file makes up. */
+const uploadShare = 10;
+
+function fetchStatus(host: string, p?: Progress): Status {
+  const done = Math.min(100, (100 * (p?.percent ?? 0)) / uploadShare);
+  return { sign: 'part', done, title: t('Fetching, {done}', { done: percent(done) }), note: t('The file comes from {host}.', { host }) };
 }
 
 function sendingStatus(s: ActiveUpload): Status {

@@ -1,0 +1,194 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/client"
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/chapterlist"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// moment is a flag with a time in a video.
+type moment struct {
+	seconds float64
+	given   bool
+}
+
+// Set implements pflag.Value.
+func (m *moment) Set(text string) error {
+	seconds, ok := chapterlist.Seconds(text)
+	if d, err := time.ParseDuration(text); !ok && err == nil && d >= 0 {
+		seconds, ok = d.Seconds(), true
+	}
+	if !ok {
+		return errors.New("want a time from the start of the video, such as 1:30, 1:02:03.5, 1m30s or 90")
+	}
+	m.seconds, m.given = seconds, true
+	return nil
+}
+
+// String implements pflag.Value.
+func (m *moment) String() string {
+	if !m.given {
+		return ""
+	}
+	return chapterlist.Clock(m.seconds)
+}
+
+// Type implements pflag.Value.
+func (*moment) Type() string { return "time" }
+
+// cutFlags are the flags that trim and clip share.
+type cutFlags struct {
+	from, to moment
+	wait     bool
+}
+
+func (f *cutFlags) addTo(cmd *cobra.Command) {
+	cmd.Flags().Var(&f.from, "from", "`TIME` of the first frame to keep, such as 1:30 or 1:02:03.5 (default: the start)")
+	cmd.Flags().Var(&f.to, "to", "`TIME` at which the kept part ends (default: the end)")
+	cmd.Flags().BoolVar(&f.wait, "wait", false, "show progress until the result is ready")
+}
+
+// request returns the body of a request, with the times.
+func (f *cutFlags) request() (map[string]any, error) {
+	if !f.from.given && !f.to.given {
+		return nil, usagef("want --from, --to or both")
+	}
+	body := map[string]any{"from_seconds": f.from.seconds}
+	if f.to.given {
+		body["to_seconds"] = f.to.seconds
+	}
+	return body, nil
+}
+
+func (f *cutFlags) describe() string {
+	end := "the end"
+	if f.to.given {
+		end = f.to.String()
+	}
+	return fmt.Sprintf("from %s to %s", chapterlist.Clock(f.from.seconds), end)
+}
+
+// requestCut calls a route that makes an excerpt. An error about a time names its flag; toFlag is that of the end.
+func requestCut(ctx context.Context, c *client.Client, path string, body map[string]any, toFlag string) (made model.Video, err error) {
+	err = c.Call(ctx, http.MethodPost, path, body, &made)
+	if flag := map[string]string{"/from_seconds": "--from", "/to_seconds": toFlag}[fault.FieldOf(err)]; flag != "" {
+		return made, fault.At("internal/cli.requestCut", fault.KindOf(err), flag, "%s", fault.Detail(err))
+	}
+	return made, err
+}
+
+func videoTrimCmd(d Deps, api *apiFlags) *cobra.Command {
+	var f cutFlags
+	var dropPrevious bool
+	var confirm *prompt
+	cmd := &cobra.Command{
+		Use: "trim VIDEO", Short: "Cut off the beginning or the end of a video; its link stays the same", Args: cobra.ExactArgs(1),
+		Long: `Keep only a part of a video. Times are rounded to the nearest frame. Captions and chapters
+move along. The video stays as it is until the new file is ready, and if that fails.
+
+A trim cannot be undone, and encodes the video again, which costs a little quality.
+Viewers who are watching can finish the old file, unless you pass --drop-previous.`,
+		Example: "  streamgate video trim hd2k4... --from 4:12 --to 1:31:05 --wait",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			body, err := f.request()
+			if err != nil {
+				return err
+			}
+			body["drop_previous"] = dropPrevious
+			ctx, id := cmd.Context(), model.VideoID(args[0])
+			if err := confirm.ask(ctx, "This keeps the video "+f.describe()+", and deletes the rest for good."); err != nil {
+				return err
+			}
+			return withAPI(api, func(c *client.Client) error {
+				next, err := requestCut(ctx, c, client.Path("/v1/videos/%s:trim", args[0]), body, "--to")
+				switch {
+				case err != nil:
+					return err
+				case f.wait:
+					err = followReplacement(ctx, c, id, next.ID, d.Err)
+				default:
+					fmt.Fprintf(d.Err, "The video is being trimmed. Follow its progress: streamgate video progress %s --new-file\n", id)
+				}
+				if err != nil || !api.json {
+					return err
+				}
+				return printJSON(d.Out, map[string]model.VideoID{"video": id, "replacement": next.ID})
+			})
+		}}
+	f.addTo(cmd)
+	cmd.Flags().BoolVar(&dropPrevious, "drop-previous", false, "delete the old file as soon as the new one is ready, and end its sessions")
+	confirm = confirming(d, &api.json, cmd)
+	return cmd
+}
+
+func videoClipCmd(d Deps, api *apiFlags) *cobra.Command {
+	var f cutFlags
+	var name string
+	cmd := &cobra.Command{
+		Use: "clip VIDEO", Short: "Make a new draft of a part of a video", Args: cobra.ExactArgs(1),
+		Long: `Make a new, unpublished video of a part of a video, and print its id. It has the same gate,
+offer and sites, and that part's captions and chapters. Times are rounded to the nearest frame.`,
+		Example: "  streamgate video clip hd2k4... --from 1:30 --to 4:00 --title 'The first knot' --wait",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			body, err := f.request()
+			if err != nil {
+				return err
+			}
+			if name != "" {
+				body["title"] = name
+			}
+			return withAPI(api, func(c *client.Client) error {
+				made, err := requestCut(cmd.Context(), c, client.Path("/v1/videos/%s:clip", args[0]), body, "--to")
+				if err != nil {
+					return err
+				}
+				return printNewVideo(cmd.Context(), d, api, c, made.ID, f.wait)
+			})
+		}}
+	f.addTo(cmd)
+	cmd.Flags().StringVar(&name, "title", "", "`TITLE` of the clip (default: that of the video, with \"(clip)\")")
+	return cmd
+}
+
+func videoTrailerCmd(d Deps, api *apiFlags) *cobra.Command {
+	var first moment
+	var wait bool
+	var confirm *prompt
+	cmd := &cobra.Command{
+		Use: "trailer VIDEO --first TIME", Short: "Make a video's first minutes its trailer", Args: cobra.ExactArgs(1),
+		Long: `Make a public, unlisted video of the beginning of VIDEO, set it as the trailer, and print its
+id. It is published only while VIDEO is published or announced, and is deleted with it.
+
+Any other public video can be a trailer too: see --trailer of 'video set' and 'series set'.`,
+		Example: "  streamgate video trailer hd2k4... --first 3m --wait",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if !first.given {
+				return usagef("want --first with the trailer's length, such as 3m")
+			}
+			ctx := cmd.Context()
+			if err := confirm.ask(ctx, "This opens the video up to "+first.String()+" to everybody."); err != nil {
+				return err
+			}
+			return withAPI(api, func(c *client.Client) error {
+				body := map[string]any{"to_seconds": first.seconds}
+				made, err := requestCut(ctx, c, client.Path("/v1/videos/%s:makeTrailer", args[0]), body, "--first")
+				if err != nil {
+					return err
+				}
+				return printNewVideo(ctx, d, api, c, made.ID, wait)
+			})
+		}}
+	cmd.Flags().Var(&first, "first", "`TIME` at which the trailer ends, such as 3m or 2:30")
+	cmd.Flags().BoolVar(&wait, "wait", false, "show progress until the trailer is ready")
+	confirm = confirming(d, &api.json, cmd)
+	return cmd
+}

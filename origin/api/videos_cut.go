@@ -1,0 +1,149 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"strconv"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/media/title"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/catalog/trailer"
+	"github.com/streamgate/streamgate/origin/ingest/excerpt"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// Excerpts trims videos and makes clips; *excerpt.Service implements it.
+type Excerpts interface {
+	Check(ctx context.Context, v model.Video, r excerpt.Range) (model.Excerpt, error)
+	Trim(ctx context.Context, v model.Video, r excerpt.Range, dropPrevious bool) (model.Video, error)
+	Clip(ctx context.Context, v model.Video, e model.Excerpt, draft model.Video) (model.Video, error)
+}
+
+// Trailers checks and sets trailers; *trailer.Service implements it.
+type Trailers interface {
+	Check(ctx context.Context, id model.VideoID, creator string, of model.VideoID, in model.SeriesID) error
+	Use(ctx context.Context, film model.Video, opening model.VideoID) error
+}
+
+// readForVideo reads the body of a request, and returns the video in its path.
+func (s *Server) readForVideo(w http.ResponseWriter, r *http.Request, in any) (model.Video, error) {
+	id, err := rest.VideoID(r)
+	if err == nil {
+		err = rest.ReadJSON(w, r, in)
+	}
+	if err != nil {
+		return model.Video{}, err
+	}
+	return s.Videos.Get(r.Context(), id)
+}
+
+// trim answers POST /v1/videos/{video}:trim {from_seconds?, to_seconds?, drop_previous?} with the record that prepares
+// the new file.
+func (s *Server) trim(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		excerpt.Range
+		DropPrevious bool `json:"drop_previous"`
+	}
+	v, err := s.readForVideo(w, r, &in)
+	if err != nil {
+		return err
+	}
+	next, err := s.Excerpts.Trim(r.Context(), v, in.Range, in.DropPrevious)
+	if err != nil {
+		return err
+	}
+	return sendExcerpt(w, r, next)
+}
+
+// clip answers POST /v1/videos/{video}:clip {from_seconds?, to_seconds?, title?} with a new draft.
+func (s *Server) clip(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		excerpt.Range
+		Title string `json:"title"`
+	}
+	v, err := s.readForVideo(w, r, &in)
+	if err != nil {
+		return err
+	}
+	if in.Title == "" {
+		in.Title = titleWith(v.Title, " (clip)")
+	}
+	if err := title.Check("/title", in.Title); err != nil {
+		return err
+	}
+	e, err := s.Excerpts.Check(r.Context(), v, in.Range)
+	if err != nil {
+		return err
+	}
+	made, err := s.Excerpts.Clip(r.Context(), v, e, model.Video{Title: in.Title, Gate: v.Gate, Offer: v.Offer})
+	if err != nil {
+		return err
+	}
+	return sendExcerpt(w, r, made)
+}
+
+// makeTrailer answers POST /v1/videos/{video}:makeTrailer {to_seconds} with the new trailer.
+func (s *Server) makeTrailer(w http.ResponseWriter, r *http.Request) error {
+	const op = "origin/api.makeTrailer"
+	var in struct {
+		To *float64 `json:"to_seconds"`
+	}
+	film, err := s.readForVideo(w, r, &in)
+	switch {
+	case err != nil:
+		return err
+	case in.To == nil:
+		return fault.At(op, fault.Invalid, "/to_seconds", "want the length of the trailer")
+	case film.TrailerOf != "":
+		return fault.New(op, fault.Conflict, "the video is a trailer itself")
+	}
+	e, err := s.Excerpts.Check(r.Context(), film, excerpt.Range{To: in.To})
+	if err != nil {
+		return err
+	}
+	if e.IsAllOf(film.Manifest) {
+		return fault.At(op, fault.Invalid, "/to_seconds", "that would make the whole video public: choose a shorter trailer")
+	}
+	made, err := s.Excerpts.Clip(r.Context(), film, e, trailer.Draft(film, titleWith(film.Title, " (trailer)")))
+	if err == nil {
+		err = s.Trailers.Use(r.Context(), film, made.ID)
+	}
+	if err != nil {
+		return err
+	}
+	return sendExcerpt(w, r, made)
+}
+
+// titleWith adds a suffix to a title, which is shortened to leave room for it.
+func titleWith(base, suffix string) string {
+	const kept = 180 // characters
+	if longer := title.Short(base, kept) + suffix; title.Check("title", longer) == nil {
+		return longer
+	}
+	return title.Untitled + suffix
+}
+
+// sendExcerpt answers with a record that waits for its excerpt, and notes the times in the audit log.
+func sendExcerpt(w http.ResponseWriter, r *http.Request, v model.Video) error {
+	seconds := func(at float64) string { return strconv.FormatFloat(at, 'f', 3, 64) }
+	noteDetail(r, map[string]string{"from_seconds": seconds(v.Excerpt.From), "to_seconds": seconds(v.Excerpt.To), "into": string(v.ID)})
+	w.Header().Set("Location", "/v1/videos/"+string(v.ID))
+	return rest.Send(w, http.StatusCreated, v)
+}
+
+// checkTrailer refuses a trailer that strangers could not watch. Empty stands for none.
+func (s *Server) checkTrailer(ctx context.Context, id model.VideoID, of model.Video) error {
+	if id == "" || id == of.Trailer {
+		return nil
+	}
+	return s.Trailers.Check(ctx, id, of.Creator, of.ID, of.Series)
+}
+
+// checkSeriesTrailer is checkTrailer for a series.
+func (s *Server) checkSeriesTrailer(ctx context.Context, id model.VideoID, of model.Series) error {
+	if id == "" || id == of.Trailer {
+		return nil
+	}
+	return s.Trailers.Check(ctx, id, of.Creator, "", of.ID)
+}

@@ -1,0 +1,1 @@
+export{t as PassList}from"./list-B8mle4dp.js";
