@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/streamgate/streamgate/edge/pages/calendar"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -73,4 +74,23 @@ func (s *Server) sendAnnouncement(w http.ResponseWriter, r *http.Request, v *mod
 		out.Poster = posterPath(v.ID)
 	}
 	return s.shared.sendWithTime(w, r, out, rule)
+}
+
+// calendar answers GET /v1/videos/{video}/calendar.ics for an announced video whose start is known.
+func (s *Server) calendar(w http.ResponseWriter, r *http.Request) error {
+	v, err := s.publicVideo(r.Context(), model.VideoID(r.PathValue("video")))
+	if err != nil {
+		return err
+	}
+	if v.Upcoming == nil || v.Upcoming.At.IsZero() {
+		return fault.New("edge/server.calendar", fault.NotFound, "this video has started, or has no start time")
+	}
+	event := calendar.Event{UID: string(v.ID) + "@streamgate", Title: v.Title, Description: v.Description,
+		URL: s.pageURL(r) + "/watch/" + string(v.ID), Start: v.Upcoming.At}
+	h := w.Header()
+	h.Set("Content-Type", "text/calendar; charset=utf-8")
+	h.Set("Content-Disposition", `attachment; filename="`+string(v.ID)+`.ics"`)
+	h.Set("Cache-Control", "no-store")
+	_, _ = w.Write(event.File(time.Now())) // the client may be gone
+	return nil
 }

@@ -50,6 +50,7 @@ func (s *Server) preview(r *http.Request) *watchpage.Preview {
 	}
 	base := s.baseURL(r)
 	p := &watchpage.Preview{Title: v.Title, URL: base + "/watch/" + url.PathEscape(string(v.ID))}
+	p.Logo = s.page.Load().Picture(base)
 	p.OEmbed = base + "/oembed?format=json&url=" + url.QueryEscape(p.URL)
 	if s.publicPoster(v) != nil {
 		p.Poster = base + "/v1/videos/" + url.PathEscape(string(v.ID)) + "/poster.jpg"
@@ -67,7 +68,7 @@ func (s *Server) frame(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return s.page.Frame(w, r, s.pageEdges(r), v.Sites)
+	return s.page.Load().Frame(w, r, s.pageEdges(r), v.Sites)
 }
 
 // seriesFrame is frame for a whole series. Each episode still plays only on its own sites.
@@ -76,5 +77,5 @@ func (s *Server) seriesFrame(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return s.page.Frame(w, r, s.pageEdges(r), one.Sites)
+	return s.page.Load().Frame(w, r, s.pageEdges(r), one.Sites)
 }

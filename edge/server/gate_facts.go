@@ -88,12 +88,16 @@ func (s *Server) accessFacts(r *http.Request, v *model.PublicVideo) (gateFacts, 
 }
 
 func (s *Server) offerOf(g model.Gate, v *model.PublicVideo) (out *offerFacts, pending bool) {
-	o := v.Offer
-	if o == nil || g.Public {
+	if v.Offer == nil || g.Public {
 		return nil, false
 	}
-	sales, pending := s.GateInfo.Sales(o.Sales)
-	out = &offerFacts{Link: linkOf(*o)}
+	return s.describeOffer(v)
+}
+
+// describeOffer describes the offer of a video that has one. Pending is true while a sale is being read.
+func (s *Server) describeOffer(v *model.PublicVideo) (out *offerFacts, pending bool) {
+	sales, pending := s.GateInfo.Sales(v.Offer.Sales)
+	out = &offerFacts{Link: linkOf(*v.Offer)}
 	for _, x := range sales {
 		out.Sales = append(out.Sales, publicSale{SaleRef: x.SaleRef, PassName: x.PassName, Price: x.Price, Lasts: x.LastsSeconds,
 			Supply: x.Supply, Sold: x.Sold, Ended: x.Ended, Open: x.Open, PasskeyURL: passkeyURL(v, x)})

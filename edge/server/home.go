@@ -35,7 +35,7 @@ func (s *Server) homePage(w http.ResponseWriter, r *http.Request) error {
 	if s.Home == nil {
 		return noHome()
 	}
-	return s.page.Home(w, r, []string{s.cfg.PublicURL})
+	return s.page.Load().Home(w, r, s.pageEdges(r), s.pageURL(r))
 }
 
 // listedVideos answers GET /v1/videos with a page of the videos that creators list, newest first.

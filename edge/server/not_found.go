@@ -16,7 +16,7 @@ func (s *Server) orMissingPage(next handler) handler {
 			return err
 		}
 		w.Header().Add("Vary", "Accept")
-		if strings.HasPrefix(r.Header.Get("Accept"), "text/html") && s.page.NotFound(w) { // browsers name it first
+		if strings.HasPrefix(r.Header.Get("Accept"), "text/html") && s.page.Load().NotFound(w) { // browsers name it first
 			return nil
 		}
 		return err

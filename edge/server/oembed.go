@@ -13,6 +13,7 @@ import (
 	"strconv"
 
 	"github.com/streamgate/streamgate/edge/reply"
+	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -64,7 +65,8 @@ func (s *Server) oembed(w http.ResponseWriter, r *http.Request) error {
 	if err != nil || !s.isOurs(r, page) {
 		page = &url.URL{}
 	}
-	out := oembedVideo{Version: "1.0", Type: "video", Provider: "StreamGate", ProviderURL: s.baseURL(r) + "/", Age: oembedAge}
+	provider := cmp.Or(s.page.Load().Name(), brand.DefaultName)
+	out := oembedVideo{Version: "1.0", Type: "video", Provider: provider, ProviderURL: s.baseURL(r) + "/", Age: oembedAge}
 	if m := videoPagePath.FindStringSubmatch(page.Path); m != nil {
 		err = s.describeVideo(r, model.VideoID(m[1]), startQuery(page), &out)
 	} else if m := seriesPagePath.FindStringSubmatch(page.Path); m != nil {

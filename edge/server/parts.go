@@ -60,6 +60,8 @@ type Parts struct {
 	Library Library
 	// Directory has series and announced videos. Without it, there are none.
 	Directory Directory
+	// Promotions has what pages sell. It is optional.
+	Promotions Promotions
 	// Gateway serves content by CID to anybody. It is optional.
 	Gateway http.Handler
 	// Refusals, Claims and Waiting are optional: without them, a refusal has no details, nobody pays

@@ -111,7 +111,7 @@ func (s *Server) watchPage(w http.ResponseWriter, r *http.Request) error {
 			return nil
 		}
 	}
-	return s.page.Page(w, r, s.pageEdges(r), s.preview(r))
+	return s.page.Load().Page(w, r, s.pageEdges(r), s.preview(r))
 }
 
 // isShared reports whether a host is a name of the cluster's pages that is not this edge's own.

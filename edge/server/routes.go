@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/streamgate/streamgate/edge/overload"
+	"github.com/streamgate/streamgate/edge/pages/watchpage"
 	"github.com/streamgate/streamgate/edge/playback"
 	"github.com/streamgate/streamgate/edge/reply"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -37,6 +38,8 @@ func (s *Server) api() []route {
 		{"GET /v1/videos/{video}", s.limited(overload.VideoRequest, s.inItsBrowser(s.video))},
 		{"GET /v1/videos/{video}/poster.jpg", s.limited(overload.VideoRequest, s.inItsBrowser(s.poster))},
 		{"GET /v1/videos/{video}/series", s.limited(overload.VideoRequest, s.inItsBrowser(s.seriesOfVideo))},
+		{"GET /v1/videos/{video}/calendar.ics", s.limited(overload.VideoRequest, s.calendar)},
+		{"GET /v1/offers", s.limited(overload.VideoRequest, s.offers)},
 		{"GET /v1/series/{series}", s.limited(overload.VideoRequest, s.series)},
 		{"POST /v1/auth/nonce", s.limited(overload.LoginRequest, s.signin.Nonce)},
 		{"POST /v1/auth/verify", s.limited(overload.LoginRequest, s.signin.Verify)},
@@ -61,12 +64,14 @@ func (s *Server) api() []route {
 		{"GET /watch/{video}", s.watchPage},
 		{"GET /series/{series}", s.limited(overload.VideoRequest, s.orMissingPage(s.seriesPage))},
 		{"GET /series/{series}/embed", s.limited(overload.VideoRequest, s.orMissingPage(s.seriesFrame))},
-		{"GET /embed.js", s.page.Embed},
+		{"GET /embed.js", s.withPages((*watchpage.Site).Embed)},
 		{"GET /embed/{video}", s.limited(overload.VideoRequest, s.orMissingPage(s.enteringPreview(s.inItsBrowser(s.frame))))},
-		{"GET /embed/{video}/sign-in", func(w http.ResponseWriter, r *http.Request) error { return s.page.SignInWindow(w, r, s.pageEdges(r)) }},
+		{"GET /embed/{video}/sign-in", func(w http.ResponseWriter, r *http.Request) error {
+			return s.page.Load().SignInWindow(w, r, s.pageEdges(r))
+		}},
 		{"GET /oembed", s.limited(overload.VideoRequest, s.oembed)},
 		{"GET /{$}", s.orMissingPage(s.homePage)},
-		{"GET /link", s.page.Link},
+		{"GET /link", s.withPages((*watchpage.Site).Link)},
 		{"GET /healthz", func(w http.ResponseWriter, _ *http.Request) error { reply.Text(w, http.StatusOK, "ok"); return nil }},
 		{"GET /readyz", s.readyz},
 		{"GET /openapi.json", func(w http.ResponseWriter, r *http.Request) error {
@@ -82,7 +87,7 @@ func (s *Server) routes() http.Handler {
 	for _, r := range s.api() {
 		mux.Handle(r.pattern, s.answering(r.handle))
 	}
-	mux.Handle("GET /assets/", s.answering(s.page.Asset))
+	mux.Handle("GET /assets/", s.answering(s.withPages((*watchpage.Site).Asset)))
 	mux.HandleFunc("GET /favicon.ico", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNoContent) })
 	if s.Gateway != nil {
 		mux.Handle("GET /ipfs/", s.Gateway)

@@ -95,8 +95,11 @@ func (s *Server) series(w http.ResponseWriter, r *http.Request) error {
 	}{one.ID, one.Title, one.Description, one.Trailer, videos, len(one.Episodes), next, one.More}, nil)
 }
 
-// seriesOfVideo answers GET /v1/videos/{video}/series with the video's place and the next episode, or with 204 if the
-// viewer may know of no series. The parameter series proves that the viewer has the series' link.
+// maxNearby is how many episodes the watch page lists.
+const maxNearby = 50
+
+// seriesOfVideo answers GET /v1/videos/{video}/series with the video's place and the episodes around it, or with 204
+// if the viewer may know of no series. The parameter series proves that the viewer has the series' link.
 func (s *Server) seriesOfVideo(w http.ResponseWriter, r *http.Request) error {
 	v, err := s.publicVideo(r.Context(), model.VideoID(r.PathValue("video")))
 	if err != nil {
@@ -122,9 +125,17 @@ func (s *Server) seriesOfVideo(w http.ResponseWriter, r *http.Request) error {
 		Position int            `json:"position"`
 		Count    int            `json:"count"`
 		Next     *episodeFacts  `json:"next,omitempty"`
+		// Nearby begins with the episode at the position From.
+		Nearby []episodeFacts `json:"nearby"`
+		From   int            `json:"nearby_from"`
 	}{ID: seen.ID, Title: seen.Title, Count: len(seen.Episodes), Position: 1 + slices.IndexFunc(seen.Episodes, func(e model.Episode) bool { return e.ID == v.ID })}
 	if out.Position < out.Count {
 		out.Next = new(episodeOf(seen.Episodes[out.Position]))
+	}
+	first := max(0, min(out.Position-1-maxNearby/2, out.Count-maxNearby))
+	out.From = first + 1
+	for _, e := range seen.Episodes[first:min(first+maxNearby, out.Count)] {
+		out.Nearby = append(out.Nearby, episodeOf(e))
 	}
 	return s.shared.send(w, r, out, nil)
 }
@@ -138,10 +149,11 @@ func (s *Server) seriesPage(w http.ResponseWriter, r *http.Request) error {
 	}
 	if err != nil { // the page's script says so, and tries again
 		w.Header().Set("X-Robots-Tag", "noindex")
-		return s.page.Series(w, r, []string{s.cfg.PublicURL}, watchpage.SeriesPage{Title: "…"})
+		return s.page.Load().Series(w, r, s.pageEdges(r), watchpage.SeriesPage{Title: "…"})
 	}
 	base := s.pageURL(r)
 	page := watchpage.SeriesPage{Title: one.Title, Description: one.Description, URL: base + "/series/" + string(id)}
+	page.Logo = s.page.Load().Picture(base)
 	page.OEmbed = s.baseURL(r) + "/oembed?format=json&url=" + url.QueryEscape(page.URL)
 	if n := len(one.Episodes); page.Description == "" && n > 1 {
 		page.Description = fmt.Sprintf("A series of %d episodes.", n)
@@ -155,7 +167,7 @@ func (s *Server) seriesPage(w http.ResponseWriter, r *http.Request) error {
 	if one.Visibility != model.SeriesPublic { // unlisted videos may join it at any time
 		w.Header().Set("X-Robots-Tag", "noindex, nofollow")
 	}
-	return s.page.Series(w, r, []string{s.cfg.PublicURL}, page)
+	return s.page.Load().Series(w, r, s.pageEdges(r), page)
 }
 
 // gateOf describes a gate for a list. It returns nil if there is none, or if it is of a later release.

@@ -77,6 +77,22 @@ func TestSeriesAndAnnouncedVideos(t *testing.T) {
 		}
 	})
 
+	t.Run("an announced video has a calendar file", func(t *testing.T) {
+		want(t, "/v1/videos/link1/calendar.ics", 200, []string{"DTSTART:20991228T180000Z\r\n", "SUMMARY:Launch\r\n", "/watch/link1"})
+	})
+
+	t.Run("the watch page lists the episodes that its viewer may know", func(t *testing.T) {
+		want(t, "/v1/videos/episodes2/series", 200, []string{`"nearby":[{"id":"episodes1"`, `"episodes2"`, `"episodes3"`, `"nearby_from":1`})
+		if body := want(t, "/v1/videos/episodes1/series", 200, nil); strings.Contains(body, "episodes2") {
+			t.Errorf("a listed episode leads to an unlisted one: %s", body)
+		}
+	})
+
+	t.Run("offers are only for pages that exist", func(t *testing.T) {
+		want(t, "/v1/offers?series=link", 200, []string{`{"offers":[]}`})
+		want(t, "/v1/offers?series=invented", 404, nil)
+	})
+
 	t.Run("1,000 episodes come in pages, or all at once", func(t *testing.T) {
 		for size, pages := range map[string]int{"": 1, "100": 10, "300": 4, "5000": 1} {
 			seen, token := 0, ""

@@ -85,7 +85,7 @@ type Server struct {
 	playback *playback.Handler
 	signin   *signin.Service
 	pairing  *pairing.Service
-	page     *watchpage.Site
+	page     atomic.Pointer[watchpage.Site]
 	limits   *overload.AddressLimits
 	past     pastEdges
 	better   betterEdges
@@ -156,9 +156,11 @@ func newServer(cfg Config, parts Parts) (*Server, error) {
 	s.stopping, s.stop = context.WithCancel(context.Background())
 	s.limits = overload.NewAddressLimits(s.Load.Percent, s.Sessions.Crowded)
 	cfg.Look.NoHome = parts.Home == nil
-	if s.page, err = watchpage.New(s.Page, cfg.Look); err != nil {
+	pages, err := watchpage.New(s.Page, cfg.Look)
+	if err != nil {
 		return nil, err
 	}
+	s.page.Store(pages)
 	if s.better, err = newBetterEdges(); err != nil {
 		return nil, err
 	}

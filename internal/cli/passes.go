@@ -46,6 +46,7 @@ the operator's key signs and pays, within its daily limit.`,
 	parent.AddCommand(create, passesRetryCmd(d, api), passesGiveCmd(d, api), list, wallets,
 		passesHoldersCmd(d, api), passesRenewCmd(d, api), passesTakeBackCmd(d, api), passesReplaceCmd(d, api),
 		passesLinkCmd(d, api), passesLinksCmd(d, api), passesCancelCmd(d, api), passesOrdersCmd(d, api),
-		passesSellCmd(d, api), passesSalesCmd(d, api), passesEndSaleCmd(d, api), passesPaymentsCmd(d, api))
+		passesSellCmd(d, api), passesSalesCmd(d, api), passesEndSaleCmd(d, api), passesOfferCmd(d, api),
+		passesPaymentsCmd(d, api))
 	return parent
 }

@@ -20,7 +20,7 @@ func seriesCmd(d Deps, api *apiFlags) *cobra.Command {
 			Example: "  streamgate series create 'Boat building' --gate pass.json"}, http.MethodPost),
 		seriesChangeCmd(d, api, &cobra.Command{Use: "set SERIES", Short: "Change a series, and the gate of all its videos", Args: cobra.ExactArgs(1),
 			Example: "  streamgate series set 7vq3... --gate other.json\n  streamgate series set 7vq3... --title 'Boat building, 2027'"}, http.MethodPatch),
-		seriesShowCmd(d, api), seriesOrderCmd(d, api),
+		seriesShowCmd(d, api), seriesOrderCmd(d, api), seriesOfferCmd(d, api),
 		removeCmd(api, "delete SERIES", "Delete a series; its videos stay", "  streamgate series delete 7vq3...", "/v1/series/%s"))
 	return parent
 }

@@ -1,12 +1,44 @@
 package model
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Offer tells viewers whom a gate refuses where they get a pass. The creator sets it.
 type Offer struct {
 	URL   string    `json:"url,omitempty"`   // a page of the creator's choice, over https
 	Words string    `json:"words,omitempty"` // what is there, in the creator's words
 	Sales []SaleRef `json:"sales,omitempty"` // contracts that sell passes on the refusal itself
+}
+
+// MaxOfferSales is how many sales an offer has. Each is read when a viewer is refused.
+const MaxOfferSales = 4
+
+// IsZero reports whether nothing is offered.
+func (o Offer) IsZero() bool { return o.URL == "" && len(o.Sales) == 0 }
+
+// Or fills in what an offer lacks from another: the link with its words, and the sales.
+func (o Offer) Or(other Offer) Offer {
+	if o.URL == "" {
+		o.URL, o.Words = other.URL, other.Words
+	}
+	if len(o.Sales) == 0 {
+		o.Sales = other.Sales
+	}
+	return o
+}
+
+// Add takes the link of another offer if this one has none, and as many of its sales as fit.
+func (o *Offer) Add(other Offer) {
+	if o.URL == "" {
+		o.URL, o.Words = other.URL, other.Words
+	}
+	for _, sale := range other.Sales {
+		if len(o.Sales) < MaxOfferSales && !slices.Contains(o.Sales, sale) {
+			o.Sales = append(o.Sales, sale)
+		}
+	}
 }
 
 // SaleRef names a contract that sells passes (contracts/src/PassSale.sol).

@@ -10,9 +10,9 @@ import (
 	"syscall"
 
 	"github.com/streamgate/streamgate/cluster/membership"
-	"github.com/streamgate/streamgate/edge/pages/watchpage"
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/secret"
@@ -56,7 +56,10 @@ func checkSettings(c conf.Config) (r refusals) {
 		r.secret("cluster.secret_file", c.Cluster.Secret, func(b []byte) error { return errorOf(secret.Parse(b)) })
 	}
 	if c.Has(model.EdgeRole) {
-		r.file("site.logo_file", c.Site.LogoFile, watchpage.CheckLogo)
+		r.file("site.logo_file", c.Site.LogoFile, func(picture []byte) error {
+			_, err := brand.NewLogo(picture)
+			return err
+		})
 		r.file("edge.demo_file", c.Edge.DemoFile, func(b []byte) error { return json.Unmarshal(b, &struct{}{}) })
 	}
 	if c.Trace.File != "" && c.Trace.Endpoint == "" {

@@ -61,7 +61,7 @@ func (all pageCaches) Changed() {
 
 // CatalogChanged reports that a video was changed or removed.
 func (l changeListener) CatalogChanged(c codec.CatalogChange) {
-	if c.Video == model.AllVideos { // a creator's sites
+	if c.Video == model.AllVideos { // a creator's sites, or the offer of a series or a pass
 		l.videos.Clear()
 		l.home.Changed() // announced videos have sites too
 		l.catalog.SitesChanged()

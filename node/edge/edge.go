@@ -20,6 +20,7 @@ import (
 	"github.com/streamgate/streamgate/edge/content/metadata"
 	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/edge/pages/home"
+	"github.com/streamgate/streamgate/edge/pages/storefront"
 	"github.com/streamgate/streamgate/edge/reports/audience"
 	"github.com/streamgate/streamgate/edge/server"
 	"github.com/streamgate/streamgate/internal/conf"
@@ -41,7 +42,9 @@ type role struct {
 	home      *home.Home       // knows what the home page lists
 	library   *home.Library    // knows what viewers' managed passes open
 	directory *home.Directory  // knows series and announced videos
-	logins    login.Policy     // decides whose login is accepted
+	promoted  *home.Promotions // knows what pages sell
+	front     *storefront.Follower
+	logins    login.Policy // decides whose login is accepted
 	audience  *audience.Counter
 	waiting   *waiting.Registry  // where refused viewers wait for a pass
 	yielded   atomic.Bool        // it can play nothing, and leaves viewers to edges that can

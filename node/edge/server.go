@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/cluster/steering"
 	"github.com/streamgate/streamgate/edge/overload"
 	"github.com/streamgate/streamgate/edge/pages/gateinfo"
+	"github.com/streamgate/streamgate/edge/pages/storefront"
 	"github.com/streamgate/streamgate/edge/pages/watchpage"
 	"github.com/streamgate/streamgate/edge/server"
 	"github.com/streamgate/streamgate/internal/conf"
@@ -55,7 +56,7 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	parts.ReadyWithoutChains = func() error { return node.ReadyWithoutChains(readiness.problems()) }
 	parts.Siblings, parts.Drain = others{r.Neighbours, r.OtherEdges(), r.Handover()}, r.Drain
 	parts.Page, parts.Log, parts.Metrics = web.Dist(), r.Log, server.NewMetrics(r.Metrics)
-	parts.Directory, parts.Stranded = r.directory, r.yielded.Load
+	parts.Directory, parts.Promotions, parts.Stranded = r.directory, r.promoted, r.yielded.Load
 	if r.Conf.Site.Home {
 		parts.Home, parts.Library = r.home, r.library
 	}
@@ -106,6 +107,9 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 		return err
 	}
 	r.parts.AddService("trial plays", func(ctx context.Context) error { return plays.run(ctx, s.Addr()) })
+	r.parts.AddService("storefront", func(ctx context.Context) error {
+		return r.front.Run(ctx, storefront.Pages{Brand: look.Brand, Logo: look.Logo, Show: s.ShowStorefront})
+	})
 	r.parts.AddService("server for viewers", s.Run)
 	r.parts.Viewers = &node.Viewers{Sessions: sessions, Requests: s.Requests, Moved: s.Moved, Players: s.Players, Reconnect: s.Reconnect, Load: load}
 	r.Log.Info("edge listening", zap.String("addr", s.Addr()), zap.String("url", c.PublicURL))

@@ -56,7 +56,8 @@ func (r *role) buildSessions() (*session.Service, *ledger.Ledger, *closing.Regis
 	}
 	changes, err := ledger.New(ledger.Config{TakeRefusals: r.Watchers.TakeRefusals, TransferAnnounced: sessions.TransferAnnounced,
 		Origins: origins}, r.Kit, r.Asker, cursorStore{r.DB.Bucket("cursor")},
-		changeListener{sessions, sessions, r.videos, r.waiting, pageCaches{r.home, r.library, r.directory}}, r.Log, ledger.NewMetrics(r.Metrics))
+		changeListener{sessions, sessions, r.videos, r.waiting, pageCaches{r.home, r.library, r.directory, r.promoted, r.front}},
+		r.Log, ledger.NewMetrics(r.Metrics))
 	if err != nil {
 		return nil, nil, nil, err
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/streamgate/streamgate/edge/content/peer"
 	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/edge/pages/home"
+	"github.com/streamgate/streamgate/edge/pages/storefront"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/receipt"
@@ -47,6 +48,8 @@ func (r *role) connect() (err error) {
 	r.home = home.New(r.Neighbours, r.upstream, r.Watchers)
 	r.library = home.NewLibrary(r.Neighbours, r.upstream, r.Watchers)
 	r.directory = home.NewDirectory(r.upstream)
+	r.promoted = home.NewPromotions(r.Neighbours, r.upstream)
+	r.front = storefront.New(r.Neighbours, r.upstream, r.Log)
 	r.parts.AddService("upstream", func(ctx context.Context) error {
 		defer r.upstream.Close() // all services that use it have stopped by then
 		return r.renewConnections(ctx)

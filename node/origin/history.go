@@ -117,7 +117,7 @@ func (r *role) openCatalog() (err error) {
 			return err
 		}
 	}
-	r.catalog, err = catalog.Open(catalog.Config{IsTestChain: chains.IsTest, Passkeys: r.passkeys,
+	r.catalog, err = catalog.Open(catalog.Config{IsTestChain: chains.IsTest, Passkeys: r.passkeys, ParseGate: r.ParseGate,
 		Background: r.rows != r.DB}, r.rows)
 	if err == nil {
 		r.limitAudit()

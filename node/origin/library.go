@@ -1,6 +1,7 @@
 package origin
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
@@ -13,11 +14,9 @@ import (
 	"github.com/streamgate/streamgate/origin/catalog"
 )
 
-// maxLibrarySales is how many sales a pass is offered with, as many as one video can have.
-const maxLibrarySales = 4
-
 // eachForHolders reports the published and announced videos with their gates, newest first, except those of test keys.
-// A free episode has the gate of its series here, so that it keeps its place in the holder's course.
+// A free episode has the gate of its series here, so that it keeps its place in the holder's course. Each has
+// the offer that its viewers get, which is never nil.
 func (r *role) eachForHolders(ctx context.Context, fn func(catalog.Gated, model.Gate)) {
 	gates := map[string]*model.Gate{} // nil for one that does not parse
 	ofSeries := map[model.SeriesID]json.RawMessage{}
@@ -39,6 +38,7 @@ func (r *role) eachForHolders(ctx context.Context, fn func(catalog.Gated, model.
 			gates[string(v.Gate)] = g
 		}
 		if g != nil {
+			v.Offer = cmp.Or(r.catalog.OfferOfGated(v), &model.Offer{})
 			fn(v, *g)
 		}
 	}
@@ -66,26 +66,11 @@ func (p pages) ManagedPasses(ctx context.Context) (out model.ManagedPasses, _ er
 			if i, isManaged := places[ref]; isManaged {
 				pass := &out.Passes[i]
 				pass.Indirect = pass.Indirect || g.AdmitsNonHolders(ref)
-				addOffer(&pass.Offer, v.Offer)
+				pass.Offer.Add(*v.Offer)
 			}
 		}
 	})
 	return out, nil
-}
-
-// addOffer adds to an offer what it lacks of another, which may be nil.
-func addOffer(to, from *model.Offer) {
-	if from == nil {
-		return
-	}
-	if to.URL == "" {
-		to.URL, to.Words = from.URL, from.Words
-	}
-	for _, sale := range from.Sales {
-		if len(to.Sales) < maxLibrarySales && !slices.Contains(to.Sales, sale) {
-			to.Sales = append(to.Sales, sale)
-		}
-	}
 }
 
 // PassVideos returns the videos whose gates name a managed pass.
@@ -112,13 +97,11 @@ func (c cluster) Course(ctx context.Context, pass model.TokenRef, ended bool) (o
 	if !hasEdge {
 		return out, nil
 	}
-	if c.Conf.Site.Home {
-		out.HomeURL = edge + "/"
-	}
+	out.HomeURL = c.HomeURL()
 	var opened []catalog.Gated
 	c.eachForHolders(ctx, func(v catalog.Gated, g model.Gate) {
 		if g.Rule.IsMetBy(pass, false) {
-			addOffer(&out.Offer, v.Offer)
+			out.Offer.Add(*v.Offer)
 		}
 		if g.Rule.IsMetBy(pass, ended) {
 			opened = append(opened, v)

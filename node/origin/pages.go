@@ -50,3 +50,12 @@ func (s seriesOfVideos) URL(id model.SeriesID) string {
 	}
 	return edge + "/series/" + string(id)
 }
+
+// HomeURL returns the address of the home page. It is empty if that is off, or while the cluster has no edge.
+func (c cluster) HomeURL() string {
+	edge, ok := strings.CutSuffix(c.watchURL(""), "/watch/")
+	if !ok || !c.Conf.Site.Home {
+		return ""
+	}
+	return edge + "/"
+}

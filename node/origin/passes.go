@@ -73,6 +73,9 @@ func (c cluster) PassVideos(ref model.TokenRef) (out []api.PassVideo) {
 		if v.Offer != nil {
 			one.Offer = *v.Offer
 		}
+		if offered := c.catalog.OfferOfGated(v); offered != nil {
+			one.Offer.Sales = offered.Sales
+		}
 		if v.Visible && page != "" {
 			one.WatchURL = page + string(v.ID)
 		}

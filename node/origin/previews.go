@@ -69,7 +69,7 @@ func (p previews) rehearsalFacts(ctx context.Context, one preview.Preview) (mode
 		return model.PublicVideo{}, err
 	}
 	facts := v.Public()
-	facts.Offer = v.Offer
+	facts.Offer = p.role.catalog.OfferOf(v)
 	facts.Manifest, err = p.role.shows.RehearsalOutline(one.Rehearsal)
 	return facts, err
 }

@@ -69,6 +69,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err != nil {
 		return err
 	}
+	pages.DressIn(r.siteLook())
 	members, err := r.newWallets()
 	if err != nil {
 		return err
@@ -98,7 +99,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 			Statistics: r.stream.statistics, Webhooks: r.stream.webhooks, Viewers: r.viewers, Accounts: r.accounts, Wallets: members,
 			Replies: r.catalog, Uploads: r.uploads, Checks: checks, Archive: importer{archiver, r.gateChanged},
 			Inbox: inbox, Metrics: m, Gateway: ipfs, Studio: pages, Client: web.ClientPackage(),
-			Passes: r.passes, Labels: labels,
+			Passes: r.passes, Labels: labels, Shop: r.catalog,
 			Downloads: r.pipeline, Excerpts: r.excerpts, Trailers: r.trailers, Fetcher: r.fetcher,
 		})
 	if err != nil {
@@ -171,7 +172,7 @@ func (r *role) serveNodes(m *rest.Metrics) error {
 		TrustsEdges: func() bool { return !r.Trust.UpgradeFinished() }, Log: r.Log},
 		edgeapi.Parts{
 			Blobs: rehearsalBlobs{content, r.shows}, Keys: rehearsalKeys{r.keys, r.shows},
-			Facts: r.posters, Listing: pages{r}, Pages: pages{r}, Nonces: r.catalog, Vouchers: r.catalog,
+			Facts: r.posters, Listing: pages{r}, Pages: pages{r}, Shop: r.catalog, Nonces: r.catalog, Vouchers: r.catalog,
 			Shows:    r.shows,
 			Closings: r.catalog, Events: r.stream.activity.Intake(r.stream.events, r.edgeRunning), Pairings: pairing.New(), Accounts: r.accounts, Audit: r.catalog,
 			Requests: m, Metrics: edgeapi.NewMetrics(r.Metrics), Claims: claims, Previews: previews{r.previews, r}, ViewerLinks: r.viewers, Chunks: r.chunks,

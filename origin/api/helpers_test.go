@@ -284,6 +284,7 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 		Downloads: content, Fetcher: fetch.New(fetch.Config{Networks: []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}}, w.uploads, addresses),
 		Excerpts: excerpt.New(excerpt.Parts{Catalog: w.catalog, Videos: w.videos, Content: content, Uploads: w.uploads,
 			Files: remux.Source{Keys: w.secrets, Blocks: w.store}}),
+		Shop:     w.catalog,
 		Trailers: trailer.New(w.catalog, w.videos, allSeries, zap.NewNop()),
 		Series:   allSeries, Cluster: cl, Builder: finder{}, Previews: w.previews(db), Passes: w.passes(db), Labels: passes.NewLabels(db), Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics, Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{}, Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
 	must(t, err)

@@ -21,7 +21,7 @@ type PassVideo struct {
 	Title        string        `json:"title"`
 	ChecksExpiry bool          `json:"checks_expiry"`       // false if an expired pass opens it too
 	WatchURL     string        `json:"watch_url,omitempty"` // empty unless it is published or announced
-	Offer        model.Offer   `json:"-"`                   // must not be changed
+	Offer        model.Offer   `json:"-"`                   // its own link, and its own or inherited sales; must not be changed
 }
 
 // collectionBody is a collection as people see it: without its salt, and with the checksum of its address.

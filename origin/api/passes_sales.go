@@ -10,6 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
@@ -174,16 +175,21 @@ func (s *Server) endPassSale(w http.ResponseWriter, r *http.Request) error {
 	}
 	ended := model.SaleRef{Chain: c.Chain, Contract: at}
 	pass := model.TokenRef{Chain: c.Chain, Contract: contract}
-	if _, err := s.editOffers(r.Context(), pass, func(sales []model.SaleRef) []model.SaleRef {
+	withdraw := func(sales []model.SaleRef) []model.SaleRef {
 		return slices.DeleteFunc(sales, func(ref model.SaleRef) bool { return ref == ended })
-	}); err != nil {
+	}
+	// The pass comes first, so that videos which inherit its sales get none of their own.
+	if _, err := s.Shop.EditOffer(r.Context(), catalog.OfPass(pass), func(o *model.Offer) { o.Sales = withdraw(o.Sales) }); err != nil {
+		return err
+	}
+	if _, err := s.editOffers(r.Context(), pass, withdraw); err != nil {
 		return err
 	}
 	return rest.Send(w, http.StatusAccepted, struct{}{})
 }
 
 // offerPassSale answers POST /v1/passes/{contract}/sales/{sale}:offer?chain=. It adds the sale to the offer of each
-// video of the pass.
+// video of the pass, and to that of the pass for later videos.
 func (s *Server) offerPassSale(w http.ResponseWriter, r *http.Request) error {
 	pass, _, err := s.passOf(r)
 	at, bad := walletOf("sale", r.PathValue("sale"))
@@ -198,7 +204,7 @@ func (s *Server) offerPassSale(w http.ResponseWriter, r *http.Request) error {
 		return fault.New("origin/api.offerPassSale", fault.NotFound, "no sale of this pass is at %s", evm.Checksum(at))
 	}
 	full, finished := 0, s.finishedSales(r.Context())
-	added, err := s.editOffers(r.Context(), pass, func(sales []model.SaleRef) []model.SaleRef {
+	add := func(sales []model.SaleRef) []model.SaleRef {
 		if slices.Contains(sales, ref) {
 			return sales
 		}
@@ -210,11 +216,18 @@ func (s *Server) offerPassSale(w http.ResponseWriter, r *http.Request) error {
 			return sales
 		}
 		return append(sales, ref)
-	})
+	}
+	added, err := s.editOffers(r.Context(), pass, add)
 	if err != nil {
 		return err
 	}
-	return rest.Send(w, http.StatusOK, map[string]int{"added": added, "full": full})
+	counts := map[string]int{"added": added, "full": full}
+	// Reading the chain is slow, so it does not happen inside the edit.
+	ofPass := add(slices.Clone(s.Shop.SharedOffer(catalog.OfPass(pass)).Sales))
+	if _, err := s.Shop.EditOffer(r.Context(), catalog.OfPass(pass), func(o *model.Offer) { o.Sales = ofPass }); err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, counts)
 }
 
 // finishedSales returns a function that reports whether a sale is over and has no money left. It reads each once.

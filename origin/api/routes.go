@@ -106,6 +106,19 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "GET /v1/statistics", Scope: account.SessionsRead, Handle: s.analytics},
 		{Pattern: "GET /v1/statistics:export", Scope: account.SessionsRead, Handle: s.exportAnalytics},
 
+		// storefront.go
+		{Pattern: "GET /v1/site", Scope: account.VideosRead, Handle: s.getSite},
+		{Pattern: "PATCH /v1/site", Scope: account.VideosWrite, Handle: s.patchSite, Action: "site.update"},
+		{Pattern: "PUT /v1/site/logo", Scope: account.VideosWrite, Handle: s.putLogo, Action: "site.setLogo", Stream: true},
+		{Pattern: "DELETE /v1/site/logo", Scope: account.VideosWrite, Handle: s.deleteLogo, Action: "site.removeLogo"},
+		// storefront_offers.go
+		{Pattern: "GET /v1/series/{series}/offer", Scope: account.VideosRead, Handle: s.getSharedOffer},
+		{Pattern: "PATCH /v1/series/{series}/offer", Scope: account.VideosWrite, Handle: s.patchSharedOffer,
+			Action: "series.setOffer"},
+		{Pattern: "GET /v1/passes/{contract}/offer", Scope: account.VideosRead, Handle: s.getSharedOffer},
+		{Pattern: "PATCH /v1/passes/{contract}/offer", Scope: account.VideosWrite, Handle: s.patchSharedOffer,
+			Action: "passes.setOffer"},
+
 		// uploads.go
 		{Pattern: "GET /v1/formats", Scope: account.SignedIn, TestKeys: true, Handle: s.formats},
 		{Pattern: "OPTIONS /v1/uploads", Scope: account.Upload, TestKeys: true, Handle: s.uploads, Stream: true},

@@ -114,6 +114,9 @@ func TestEveryCallAnswersAsItsSchemaSays(t *testing.T) {
 	call("PosterService.GetPoster", at+"/poster", "")
 	call("PassService.SetPassPicture", crewPath+"/picture", string(painted(color.White)), "Content-Type", "image/jpeg")
 	call("PassService.GetPassPicture", crewPath+"/picture", "")
+	call("StorefrontService.UpdatePassOffer", crewPath+"/offer", `{"url":"https://yard.example"}`)
+	call("StorefrontService.UpdateSite", "/v1/site", `{"name":"Yard"}`)
+	call("StorefrontService.SetLogo", "/v1/site/logo", "<svg/>", "Content-Type", "image/svg+xml")
 	call("PosterService.GetFrame", w.packagedVideo()+"/frame?at_seconds=1", "")
 
 	film := w.cuttable(func(*model.Manifest) {})

@@ -75,6 +75,7 @@ type Parts struct {
 	Posters  Posters
 	Captions Captions
 	Series   Series
+	Shop     Shop
 	Shows    Shows
 	Cluster  Cluster
 	Builder  Builder
@@ -117,7 +118,7 @@ type Parts struct {
 // complete reports whether all required parts are set.
 func (p Parts) complete() bool {
 	required := []any{
-		p.Videos, p.Posters, p.Captions, p.Series, p.Shows, p.Previews, p.Statistics,
+		p.Videos, p.Posters, p.Captions, p.Series, p.Shop, p.Shows, p.Previews, p.Statistics,
 		p.Uploads, p.Checks, p.Archive, p.Inbox, p.Downloads, p.Excerpts, p.Trailers, p.Fetcher,
 		p.Cluster, p.Builder, p.Wallets, p.Replies,
 		p.Events, p.Activity, p.Webhooks, p.Audit,

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -14,14 +15,44 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/net/weburl"
+	"github.com/streamgate/streamgate/origin/catalog"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
 const (
 	maxOfferURL   = 2000 // bytes
 	maxOfferWords = 200  // characters
-	maxOfferSales = 4    // each is read when a viewer is refused
+	maxOfferSales = model.MaxOfferSales
 )
+
+// offerFields are the fields of an offer in the body of a request.
+type offerFields struct {
+	URL   optional[string] `json:"url"`
+	Words optional[string] `json:"words"`
+	Sales optional[[]struct {
+		Chain    model.ChainID `json:"chain"`
+		Contract string        `json:"contract"`
+	}] `json:"sales"`
+	Inherited []string `json:"inherited"` // ignored, so that an offer can be sent back as it was read
+}
+
+func (in offerFields) offer() (model.Offer, error) {
+	offer := model.Offer{URL: weburl.Complete(in.URL.value), Words: strings.TrimSpace(in.Words.value)}
+	for i, given := range in.Sales.value {
+		a, err := evm.ParseAddress(given.Contract)
+		if err != nil {
+			return offer, below(fmt.Sprintf("/sales/%d/contract", i), err)
+		}
+		offer.Sales = append(offer.Sales, model.SaleRef{Chain: given.Chain, Contract: a})
+	}
+	return offer, nil
+}
+
+type offerAnswer struct {
+	*model.Offer
+	Inherited []string  `json:"inherited,omitempty"`
+	Warnings  []warning `json:"warnings,omitempty"`
+}
 
 // putOffer answers PUT /v1/videos/{video}/offer {url, words, sales}.
 func (s *Server) putOffer(w http.ResponseWriter, r *http.Request) error {
@@ -29,24 +60,13 @@ func (s *Server) putOffer(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	var in struct {
-		URL   string `json:"url"`
-		Words string `json:"words"`
-		Sales []struct {
-			Chain    model.ChainID `json:"chain"`
-			Contract string        `json:"contract"`
-		} `json:"sales"`
-	}
+	var in offerFields
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return err
 	}
-	offer := model.Offer{URL: weburl.Complete(in.URL), Words: strings.TrimSpace(in.Words)}
-	for i, given := range in.Sales {
-		a, err := evm.ParseAddress(given.Contract)
-		if err != nil {
-			return below(fmt.Sprintf("/sales/%d/contract", i), err)
-		}
-		offer.Sales = append(offer.Sales, model.SaleRef{Chain: given.Chain, Contract: a})
+	offer, err := in.offer()
+	if err != nil {
+		return err
 	}
 	if err := checkOffer(offer); err != nil {
 		return err
@@ -62,10 +82,7 @@ func (s *Server) putOffer(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return rest.Send(w, http.StatusOK, struct {
-		*model.Offer
-		Warnings []warning `json:"warnings,omitempty"`
-	}{v.Offer, warnings})
+	return rest.Send(w, http.StatusOK, offerAnswer{Offer: v.Offer, Warnings: warnings})
 }
 
 // checkOffer checks what a creator shows to refused viewers.
@@ -149,10 +166,20 @@ func (s *Server) getOffer(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if v.Offer == nil {
+	own, out := cmp.Or(v.Offer, &model.Offer{}), offerAnswer{Offer: v.Offer}
+	if v.Creator != catalog.TestCreator { // it inherits nothing, and its creator sees what is stored
+		out.Offer = s.Shop.OfferOf(v)
+	}
+	if out.Offer == nil {
 		return fault.New("origin/api.getOffer", fault.NotFound, "the video has no offer: PUT one")
 	}
-	return rest.Send(w, http.StatusOK, v.Offer)
+	if out.URL != own.URL {
+		out.Inherited = append(out.Inherited, "url")
+	}
+	if len(out.Sales) != len(own.Sales) {
+		out.Inherited = append(out.Inherited, "sales")
+	}
+	return rest.Send(w, http.StatusOK, out)
 }
 
 // deleteOffer answers DELETE /v1/videos/{video}/offer.

@@ -77,3 +77,29 @@ func TestSalesAreReadAndPrepared(t *testing.T) {
 	w.want(200, nil, "POST", "/v1/sales:prepare", `{"chain":1,"pass":"`+evm.Checksum(wallet)+`","creator":"`+evm.Checksum(wallet)+`","number":5}`)
 	w.want(400, nil, "POST", "/v1/sales:prepare", `{"chain":1,"number":5}`)
 }
+
+func TestEpisodesInheritTheOfferOfTheirSeries(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	w := open(t, cluster{})
+	var series model.Series
+	var v model.Video
+	w.want(201, &series, "POST", "/v1/series", `{"title":"Boats"}`)
+	path := "/v1/series/" + string(series.ID) + "/offer"
+	w.want(400, nil, "PATCH", path, `{"words":"Courses"}`)
+	w.want(400, nil, "PATCH", path, `{"url":"javascript:alert(1)"}`)
+	w.want(404, nil, "PATCH", "/v1/series/invented/offer", `{}`)
+	w.want(200, nil, "PATCH", path, `{"sales":[{"chain":1,"contract":"`+evm.Checksum(wallet)+`"}]}`)
+	w.want(200, nil, "PATCH", path, `{"url":"yard.example","words":"Courses"}`)
+	w.want(201, &v, "POST", "/v1/videos", `{"title":"A later lesson","series":"`+string(series.ID)+`"}`)
+	var got struct {
+		model.Offer
+		Inherited []string
+	}
+	w.want(200, &got, "GET", "/v1/videos/"+string(v.ID)+"/offer", "")
+	if got.URL != "https://yard.example" || got.Words != "Courses" || len(got.Sales) != 1 || len(got.Inherited) != 2 {
+		t.Errorf("%+v", got)
+	}
+	w.want(200, nil, "PATCH", path, `{"url":null,"sales":null}`)
+	w.want(404, nil, "GET", "/v1/videos/"+string(v.ID)+"/offer", "")
+}

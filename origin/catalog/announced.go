@@ -43,7 +43,7 @@ func (c *Catalog) Announcement(ctx context.Context, id model.VideoID) (model.Pub
 	common, err := c.CommonSites(ctx, v.Creator)
 	out := v.Public()
 	out.Chapters = nil // they would reveal the content early
-	out.Offer, out.Passkeys = c.offerOf(v), c.passkeys(v)
+	out.Offer, out.Passkeys = c.OfferOf(v), c.passkeys(v)
 	out.Sites, out.Series = site.Join(v.Sites, common), v.Series
 	out.Upcoming = &model.Upcoming{At: v.PublishAt, Live: v.Show.Open()}
 	if v.Manifest != nil {

@@ -17,6 +17,8 @@ type Config struct {
 	IsTestChain func(model.ChainID) bool
 	// Passkeys returns PublicVideo.Passkeys for a gate. It may be nil.
 	Passkeys func(gate json.RawMessage) model.Passkeys
+	// ParseGate reads a stored gate. If it is nil, videos inherit no offers from passes.
+	ParseGate func(json.RawMessage) (model.Gate, error)
 	// Now is the clock for timestamps, nil for time.Now.
 	Now func() time.Time
 	// Background lets Open return before the index is loaded. Lists and writes wait for it, and Run must run.

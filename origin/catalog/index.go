@@ -171,12 +171,14 @@ func (x *index) ids(is func(*entry) bool) (out []model.VideoID) {
 type Gated struct {
 	ID      model.VideoID
 	Gate    json.RawMessage // must not be changed
-	Offer   *model.Offer    // nor this
+	Offer   *model.Offer    // its own; nor this
 	Title   string
 	Visible bool // published or announced
 	Test    bool // made with a test key
 	Series  model.SeriesID
 	Free    bool
+	Listed  bool
+	Trailer model.VideoID
 }
 
 // Gated returns the videos that have a gate, newest first. It reads nothing from disk.
@@ -185,7 +187,8 @@ func (c *Catalog) Gated() (out []Gated) {
 	defer c.index.mu.RUnlock()
 	for _, e := range c.index.newest {
 		if e.Gate != nil && e.Replaces == nil {
-			out = append(out, Gated{e.ID, e.Gate, e.Offer, e.Title, e.isVisible(), e.Creator == TestCreator, e.Series, e.isFree()})
+			out = append(out, Gated{ID: e.ID, Gate: e.Gate, Offer: e.Offer, Title: e.Title, Visible: e.isVisible(),
+				Test: e.Creator == TestCreator, Series: e.Series, Free: e.isFree(), Listed: e.Listed, Trailer: e.Trailer})
 		}
 	}
 	return out

@@ -99,7 +99,7 @@ func (c *Catalog) Facts(ctx context.Context, id model.VideoID) (model.PublicVide
 		return model.PublicVideo{}, fault.Wrap("origin/catalog.Facts", err)
 	}
 	out.Manifest, out.Previous, out.Earlier = v.Manifest, previous, earlier
-	out.Sites, out.Offer, out.Series = site.Join(v.Sites, common), c.offerOf(v), v.Series
+	out.Sites, out.Offer, out.Series = site.Join(v.Sites, common), c.OfferOf(v), v.Series
 	out.Passkeys, out.TrailerIsOpening = c.passkeys(v), c.hasOpening(v)
 	return out, nil
 }

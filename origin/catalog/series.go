@@ -7,7 +7,6 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/storage/compat"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 )
 
@@ -25,20 +24,12 @@ func (c *Catalog) PutSeries(ctx context.Context, s model.Series) (model.Series, 
 		s.CreatedAt = s.UpdatedAt
 	}
 	return s, fault.Wrap(op, c.write(func(t *kv.Txn) (*change, error) {
-		old, err := t.Get(c.series, []byte(s.ID))
-		if err != nil && fault.KindOf(err) != fault.NotFound {
-			return nil, err
-		}
-		raw, err := compat.Rewrite(old, s)
-		if err != nil {
-			return nil, err
-		}
-		return seriesChanged(), t.Put(c.series, []byte(s.ID), raw)
+		return pagesChanged(), rewrite(t, c.series, string(s.ID), s)
 	}, func() {}))
 }
 
-// seriesChanged is the feed entry that makes edges drop the series that they have cached.
-func seriesChanged() *change { return &change{Video: model.AllSeries, What: "published"} }
+// pagesChanged is the feed entry that makes edges drop the series and the storefront that they have cached.
+func pagesChanged() *change { return &change{Video: model.AllSeries, What: "published"} }
 
 // GetSeries returns a series, NotFound if there is none.
 func (c *Catalog) GetSeries(ctx context.Context, id model.SeriesID) (s model.Series, err error) {
@@ -73,8 +64,11 @@ func (c *Catalog) DeleteSeries(ctx context.Context, id model.SeriesID) error {
 	if err := alive(ctx, op); err != nil {
 		return err
 	}
+	if _, err := c.EditOffer(ctx, OfSeries(id), func(o *model.Offer) { *o = model.Offer{} }); err != nil {
+		return fault.Wrap(op, err)
+	}
 	return fault.Wrap(op, c.write(func(t *kv.Txn) (*change, error) {
-		return seriesChanged(), t.Delete(c.series, []byte(id))
+		return pagesChanged(), t.Delete(c.series, []byte(id))
 	}, func() {}))
 }
 

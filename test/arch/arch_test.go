@@ -55,7 +55,7 @@ var importRules = map[string][]string{
 	"node/worker":   {"internal", "node", "origin/media/encode", "origin/media/sandbox", "origin/workers/worker"},
 	"node/parent":   {"internal", "node"},
 	"node/demo":     {"chain", "internal", "node/demo/film"},
-	"node/doctor":   {"chain", "cluster/membership", "edge/listener", "edge/pages/watchpage", "internal", "origin/media", "origin/store"},
+	"node/doctor":   {"chain", "cluster/membership", "edge/listener", "internal", "origin/media", "origin/store"},
 	"node/replay":   {"chain", "internal"},
 	"node/migrate":  {"internal", "origin"},
 	"node/restore":  {"internal", "origin"},

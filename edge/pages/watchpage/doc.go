@@ -1,5 +1,5 @@
 // Package watchpage serves the pages for viewers and their assets from memory: the watch page and the
-// home page, with the name, colours and logo of the operator.
+// home page, in the brand of the site.
 //
 // # The session opens before the player has loaded
 //

@@ -11,6 +11,7 @@ import (
 	"testing/fstest"
 
 	"github.com/streamgate/streamgate/internal/conf/brand"
+	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/web"
 )
 
@@ -57,12 +58,50 @@ func TestPagesWithoutALookAreThoseOfTheBuild(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, p := range map[string]page{"watch page": s.watch, "home page": s.home} {
-		if p.File == nil || p.styles != "" || p.Brotli == nil || !bytes.Contains(p.Plain, []byte(nameTag)) {
+		if p.File == nil || p.styles != "" || p.Brotli == nil || !bytes.Contains(p.Plain, []byte(`href="/">StreamGate<`)) {
 			t.Errorf("%s: %+v", name, p.styles)
 		}
 	}
 	if s, err = New(web.Dist(), Look{NoHome: true}); err != nil || bytes.Contains(s.watch.Plain, []byte(`href="/"`)) {
 		t.Errorf("the watch page links to a home page that does not exist: %v", err)
+	}
+}
+
+func TestAStorefrontComesBeforeTheSettings(t *testing.T) {
+	configured, err := New(web.Dist(), Look{Brand: brand.Brand{Name: "Configured", Accent: "#0a7cff"}, Logo: []byte("<svg/>")})
+	if err != nil {
+		t.Fatal(err)
+	}
+	home := func(s *Site) string {
+		w := httptest.NewRecorder()
+		if err := s.Home(w, httptest.NewRequest("GET", "/", nil), nil, "https://edge.example"); err != nil {
+			t.Fatal(err)
+		}
+		return w.Body.String()
+	}
+	s, err := configured.With(model.Storefront{Name: "</title>Yard", About: `"><script>`, Contact: "a?b@yard.example",
+		TermsURL: `https://yard.example/"terms`, Logo: picture(t)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{"<title>&lt;/title&gt;Yard</title>", "--fill:#0a7cff", `og:description" content="&#34;&gt;&lt;script&gt;"`,
+		`og:image" content="https://edge.example/assets/logo-`, `rel="icon" href="/assets/logo-`} {
+		if !strings.Contains(home(s), want) {
+			t.Errorf("no %s", want)
+		}
+	}
+	for name, p := range map[string]page{"watch": s.watch, "home": s.home, "link": s.link} {
+		for _, want := range []string{`href="mailto:a%3Fb@yard.example"`, `href="https://yard.example/&#34;terms"`} {
+			if !bytes.Contains(p.Plain, []byte(want)) {
+				t.Errorf("%s page: no %s", name, want)
+			}
+		}
+	}
+	if s, err = s.With(model.Storefront{}); err != nil || home(s) != home(configured) || len(s.assets) != len(configured.assets) {
+		t.Errorf("the settings do not apply again: %v", err)
+	}
+	if strings.Contains(home(s), "og:image") {
+		t.Error("link previews get an SVG, which they do not show")
 	}
 }
 
@@ -72,11 +111,12 @@ func TestLogoHasTheTypeOfItsContent(t *testing.T) {
 		want string
 	}{
 		"PNG":                {picture(t), "image/png"},
-		"SVG":                {[]byte(`<?xml version="1.0"?><!-- a ring --><svg xmlns="http://www.w3.org/2000/svg"><script>1</script></svg>`), svg},
+		"SVG":                {[]byte(`<?xml version="1.0"?><!-- a ring --><svg xmlns="http://www.w3.org/2000/svg"><script>1</script></svg>`), brand.SVG},
+		"SVG in Latin-1":     {[]byte(`<?xml version="1.0" encoding="iso-8859-1"?><svg xmlns:x="&ns_extend;"/>`), brand.SVG},
 		"HTML":               {[]byte("<!doctype html><script>1</script>"), ""},
 		"text":               {[]byte("hello"), ""},
 		"empty":              {[]byte{}, ""},
-		"larger than useful": {append(picture(t), make([]byte, maxLogo)...), ""},
+		"larger than useful": {append(picture(t), make([]byte, brand.MaxLogo)...), ""},
 	} {
 		s, err := New(fstest.MapFS{}, Look{Logo: tc.data})
 		if tc.want == "" {
@@ -90,7 +130,7 @@ func TestLogoHasTheTypeOfItsContent(t *testing.T) {
 		}
 		for path := range s.assets {
 			w := get(t, s, path)
-			if w.Header().Get("Content-Type") != tc.want || (tc.want == svg) != strings.Contains(w.Header().Get("Content-Security-Policy"), "sandbox") {
+			if w.Header().Get("Content-Type") != tc.want || (tc.want == brand.SVG) != strings.Contains(w.Header().Get("Content-Security-Policy"), "sandbox") {
 				t.Errorf("%s: %v", name, w.Header())
 			}
 		}

@@ -2,6 +2,7 @@ package watchpage
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"html"
 	"strings"
@@ -21,6 +22,7 @@ type Preview struct {
 	Rule   string // who may watch, empty for a public video
 	URL    string // of the watch page
 	Poster string // URL, empty if there is none
+	Logo   string // URL, in place of a poster
 	OEmbed string // URL of the player for other sites, as oEmbed describes it
 }
 
@@ -68,7 +70,7 @@ func (v Preview) head(service string) string {
 	meta("og:title", v.Title)
 	meta("og:description", v.Rule)
 	meta("og:url", v.URL)
-	meta("og:image", v.Poster)
+	meta("og:image", cmp.Or(v.Poster, v.Logo))
 	card := "summary"
 	if v.Poster != "" {
 		card = "summary_large_image"

@@ -2,12 +2,14 @@ package watchpage
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"html"
 	"net/http"
 	"strings"
 
 	"github.com/streamgate/streamgate/edge/reply"
+	"github.com/streamgate/streamgate/internal/conf/brand"
 )
 
 // The page of a series and the page for unknown paths are the home page with other contents. The build must leave
@@ -23,6 +25,7 @@ type SeriesPage struct {
 	Title, Description string
 	URL                string
 	Poster             string // URL, empty if there is none
+	Logo               string // URL, in place of a poster
 	OEmbed             string // URL, empty if there is none
 	Episodes           []EpisodeLink
 }
@@ -32,13 +35,20 @@ type EpisodeLink struct{ Title, Path string }
 
 // variant returns the home page with another heading, and tells its script which page it is.
 func (s *Site) variant(name, heading string) []byte {
-	b := inlineScript.ReplaceAll(s.home.Plain, nil) // it requests the home page's list
+	b := brand.InlineScript.ReplaceAll(s.home.Plain, nil) // it requests the home page's list
 	b = bytes.Replace(b, []byte(bodyTag), []byte(`<body data-state="loading" data-page="`+name+`">`), 1)
 	return bytes.Replace(b, []byte(headingTag), []byte(`<h1 id="heading">`+html.EscapeString(heading)+`</h1>`), 1)
 }
 
-// maxSeriesBytes limits the pages of series in memory, of some 10 KB each.
-const maxSeriesBytes = 4 << 20
+// maxVariantBytes limits the variants of the home page in memory, of some 10 KB each.
+const maxVariantBytes = 4 << 20
+
+func (s *Site) compressed(page []byte) *reply.File {
+	f, _ := s.variants.Get(page, func() (*reply.File, error) { // never fails
+		return reply.NewFile("text/html; charset=utf-8", reply.Hash(page), page), nil
+	})
+	return f
+}
 
 // Series sends the page of a series.
 func (s *Site) Series(w http.ResponseWriter, r *http.Request, edges []string, series SeriesPage) error {
@@ -55,9 +65,7 @@ func (s *Site) Series(w http.ResponseWriter, r *http.Request, edges []string, se
 	if service, after, found := bytes.Cut(rest, []byte("</title>")); found {
 		b = bytes.Join([][]byte{before, []byte(series.head(string(service))), after}, nil)
 	}
-	p.File, _ = s.series.Get(b, func() (*reply.File, error) { // never fails
-		return reply.NewFile("text/html; charset=utf-8", reply.Hash(b), b), nil
-	})
+	p.File = s.compressed(b)
 	return p.send(w, r, edges)
 }
 
@@ -71,7 +79,7 @@ func (p SeriesPage) head(service string) string {
 	}
 	for _, tag := range [][2]string{
 		{`property="og:type"`, "video.tv_show"}, {`property="og:title"`, p.Title}, {`property="og:description"`, p.Description}, {`property="og:url"`, p.URL},
-		{`property="og:image"`, p.Poster}, {`name="twitter:card"`, card}, {`name="description"`, p.Description},
+		{`property="og:image"`, cmp.Or(p.Poster, p.Logo)}, {`name="twitter:card"`, card}, {`name="description"`, p.Description},
 	} {
 		if tag[1] != "" {
 			fmt.Fprintf(&b, `<meta %s content="%s">`, tag[0], html.EscapeString(tag[1]))

@@ -1,15 +1,14 @@
 package watchpage
 
 import (
-	"crypto/sha256"
-	"encoding/base64"
+	"bytes"
 	"fmt"
 	"io/fs"
 	"net/http"
-	"regexp"
 	"strings"
 
 	"github.com/streamgate/streamgate/edge/reply"
+	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/net/webfile"
 	"github.com/streamgate/streamgate/internal/storage/memo"
@@ -26,7 +25,7 @@ const policy = "default-src 'none'; script-src 'self'%[1]s; style-src 'self'%[3]
 // screen. It only calls this edge, and the relay of WalletConnect.
 const linkPolicy = "default-src 'none'; script-src 'self'; style-src 'self'%s; img-src 'self' data:; connect-src 'self'%s; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
-// Site has the files of the pages.
+// Site has the files of the pages, in one look.
 type Site struct {
 	watch, home, link page
 	// frame is the player for other sites. signIn is the same page as a window in which its viewers sign in.
@@ -35,7 +34,12 @@ type Site struct {
 	assets        map[string]*reply.File // by path
 	// previews makes the watch page of a video whose title is known.
 	previews *previews
-	series   *memo.Cache[*reply.File] // compressed pages, by their HTML
+	variants *memo.Cache[*reply.File] // compressed variants of the home page, by their HTML
+
+	from       fs.FS
+	configured Look
+	brand      brand.Brand // with the storefront
+	logo       brand.Logo
 }
 
 // page is an HTML file.
@@ -49,14 +53,7 @@ type page struct {
 // New reads the pages, embed.js and everything below assets/. It serves the compressed forms that
 // the build made (name.gz, name.br), and compresses other files itself.
 func New(from fs.FS, look Look) (*Site, error) {
-	s := &Site{assets: map[string]*reply.File{}, series: memo.New[*reply.File](maxSeriesBytes)}
-	logo, err := look.logo()
-	if err != nil {
-		return nil, fault.Wrap("edge/pages/watchpage.New", err)
-	}
-	if logo != nil {
-		s.assets[logoPath(logo)] = logo
-	}
+	s := &Site{from: from, configured: look, assets: map[string]*reply.File{}}
 	noAssets := fs.WalkDir(from, "assets", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || webfile.IsCompressed(name) {
 			return err
@@ -64,9 +61,8 @@ func New(from fs.FS, look Look) (*Site, error) {
 		s.assets["/"+name], err = newFile(from, name)
 		return err
 	})
-	s.readPages(from, look, logo)
-	if s.watch.File != nil {
-		s.previews = newPreviews(s.watch.Plain)
+	if err := s.dress(look); err != nil {
+		return nil, err
 	}
 	s.embed, _ = newFile(from, "embed.js") // nil if it was not built
 	if noAssets != nil && s.watch.File != nil {
@@ -76,15 +72,15 @@ func New(from fs.FS, look Look) (*Site, error) {
 }
 
 // readPages reads the pages that were built, and puts what the operator has set into them.
-func (s *Site) readPages(from fs.FS, look Look, logo *reply.File) {
-	wallet := look.WalletConnect.script(s.assets)
+func (s *Site) readPages(look Look) {
+	from, wallet := s.from, look.WalletConnect.script(s.assets)
 	read := func(to *page, name, wallet string) {
 		b, err := fs.ReadFile(from, name)
 		if err != nil {
 			return
 		}
-		dressed := look.dress(b, logo, wallet)
-		to.scripts, to.styles = hashes(inlineScript, b), hashes(inlineStyle, dressed)
+		dressed := look.Dress(b, brand.Dressing{LogoPath: s.logoPath(), NoHome: look.NoHome, Head: wallet})
+		to.scripts, to.styles = brand.Sources(brand.InlineScript, b), brand.Sources(brand.InlineStyle, dressed)
 		if wallet != "" {
 			to.relay = look.WalletConnect.source()
 		}
@@ -110,21 +106,6 @@ func newFile(from fs.FS, name string) (*reply.File, error) {
 	return &reply.File{File: *f}, nil
 }
 
-var (
-	inlineScript = regexp.MustCompile(`(?s)<script>(.*?)</script>`)
-	inlineStyle  = regexp.MustCompile(`(?s)<style>(.*?)</style>`)
-)
-
-// hashes returns the sources that allow exactly the page's own scripts or styles (CSP3, 2.3.1).
-func hashes(inline *regexp.Regexp, page []byte) string {
-	var b strings.Builder
-	for _, m := range inline.FindAllSubmatch(page, -1) {
-		sum := sha256.Sum256(m[1])
-		fmt.Fprintf(&b, " 'sha256-%s'", base64.StdEncoding.EncodeToString(sum[:]))
-	}
-	return b.String()
-}
-
 // Page sends the watch page, which reads the video's id from its own URL. Edges are the public
 // URLs of the edges and the CDN. Preview is what links to the video show, nil if that is not known.
 func (s *Site) Page(w http.ResponseWriter, r *http.Request, edges []string, preview *Preview) error {
@@ -136,9 +117,14 @@ func (s *Site) Page(w http.ResponseWriter, r *http.Request, edges []string, prev
 	return p.send(w, r, edges)
 }
 
-// Home sends the home page.
-func (s *Site) Home(w http.ResponseWriter, r *http.Request, edges []string) error {
-	return s.home.send(w, r, edges)
+// Home sends the home page. Base is the URL of the edge, for link previews.
+func (s *Site) Home(w http.ResponseWriter, r *http.Request, edges []string, base string) error {
+	p := s.home
+	if p.File != nil {
+		tags := s.brand.Preview(s.brand.About, s.Picture(base))
+		p.File = s.compressed(bytes.Replace(p.Plain, []byte("</head>"), []byte(tags+"</head>"), 1))
+	}
+	return p.send(w, r, edges)
 }
 
 // policy returns the page's Content-Security-Policy.
@@ -183,8 +169,8 @@ func (s *Site) Asset(w http.ResponseWriter, r *http.Request) error {
 	if f == nil {
 		return fault.New("edge/pages/watchpage.Asset", fault.NotFound, "nothing is at this path")
 	}
-	if f.ContentType == svg { // it may have scripts, which run if a browser opens it as a page
-		w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; sandbox")
+	if f.ContentType == brand.SVG {
+		w.Header().Set("Content-Security-Policy", brand.LogoPolicy)
 	}
 	f.Send(w, r, "public, max-age=31536000, immutable")
 	return nil

@@ -1,4 +1,4 @@
-// Package brand holds the operator's name and colours for the viewers' pages. It rejects
+// Package brand puts a site's name, logo and colours into the pages that customers see. It rejects
 // backgrounds with too little contrast to the text, and derives the other colours so that they have
 // enough.
 //
@@ -24,12 +24,19 @@ import (
 // DefaultName is the name on the pages of an operator who sets none.
 const DefaultName = "StreamGate"
 
-// Brand is what an operator can change. Empty fields keep the default.
+// minButtonContrast is the contrast to the page below which a button gets an outline.
+const minButtonContrast = 1.5
+
+// Brand is what operators and creators can change. Empty fields keep the default.
 type Brand struct {
-	Name string
+	Name string `json:"name,omitempty"`
 	// Accent is the colour of buttons. Background and BackgroundDark are those of the page, for
 	// browsers in light and dark mode. All are written as #rrggbb.
-	Accent, Background, BackgroundDark string
+	Accent         string `json:"accent,omitempty"`
+	Background     string `json:"background,omitempty"`
+	BackgroundDark string `json:"background_dark,omitempty"`
+	// About, Contact and TermsURL come from a model.Storefront, and are not among an edge's settings.
+	About, Contact, TermsURL string `json:"-"`
 }
 
 // scheme has the colours of the pages' style sheets for light or dark mode.
@@ -68,7 +75,7 @@ func (s scheme) with(background string) (scheme, error) {
 	return s, nil
 }
 
-// Check returns the errors of a brand by field: name, accent, background, background_dark.
+// Check returns the errors of a brand by field: name, accent, background, background_dark, about, contact, terms_url.
 func (b Brand) Check() map[string]error {
 	out := map[string]error{}
 	note := func(field string, err error) {
@@ -87,6 +94,9 @@ func (b Brand) Check() map[string]error {
 	note("background", err)
 	_, err = dark().with(b.BackgroundDark)
 	note("background_dark", err)
+	note("about", checkAbout(b.About))
+	note("contact", checkContact(b.Contact))
+	note("terms_url", checkPage(b.TermsURL))
 	return out
 }
 
@@ -121,6 +131,11 @@ func (b Brand) rules(s scheme) string {
 		inPlayer := c.readableOn(dark().end, colour{0x22, 0x26, 0x2f})
 		set("fill", c)
 		set("on-fill", textOn(c))
+		if contrast(c, s.ground) < minButtonContrast {
+			set("fill-edge", words)
+		} else {
+			set("fill-edge", c)
+		}
 		set("signal", words)
 		set("on-signal", textOn(words))
 		set("streamgate-accent", inPlayer)

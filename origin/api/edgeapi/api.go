@@ -106,8 +106,9 @@ type Config struct {
 	Log    *zap.Logger
 }
 
-// Parts are the stores behind the API. All but Claims, Previews, Pages, Shows, ViewerLinks and Chunks are required.
+// Parts are the stores behind the API. All but Claims, Previews, Pages, Shop, Shows, ViewerLinks and Chunks are required.
 type Parts struct {
+	Shop     Shop
 	Blobs    Blobs
 	Facts    Facts
 	Listing  Listing
@@ -204,6 +205,11 @@ func (s *Server) routes() []rest.Route {
 			rest.Route{Pattern: "GET /facts/announced/{video}", Handle: s.edgesOnly(s.announcement)},
 			rest.Route{Pattern: "GET /facts/passes", Handle: s.edgesOnly(s.managedPasses)},
 			rest.Route{Pattern: "GET /facts/passes/{chain}/{contract}", Handle: s.edgesOnly(s.passVideos)})
+	}
+	if s.Shop != nil {
+		routes = append(routes, rest.Route{Pattern: "GET /facts/storefront", Handle: s.edgesOnly(s.storefront), Quiet: true},
+			rest.Route{Pattern: "PUT /brand", Handle: s.edgesOnly(s.putEdgeBrand)},
+			rest.Route{Pattern: "GET /facts/promotions", Handle: s.edgesOnly(s.promotions)})
 	}
 	if s.Shows != nil {
 		routes = append(routes, rest.Route{Pattern: "GET /shows/{video}", Handle: s.edgesOnly(s.show), Stream: true})

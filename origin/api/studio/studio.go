@@ -8,8 +8,10 @@ import (
 	"io/fs"
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"time"
 
+	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/net/webfile"
 )
@@ -31,13 +33,16 @@ type Pages struct {
 	edges  func() []string
 	page   *webfile.File
 	assets map[string]*webfile.File // by path below Base
+
+	look    func() Look
+	dressed atomic.Pointer[claimPage]
 }
 
 // New reads the pages: index.html and assets/, as web.Studio returns them. edges returns the public URLs of
 // the cluster's edges.
 func New(files fs.FS, edges func() []string) (*Pages, error) {
 	const op = "origin/api/studio.New"
-	p := &Pages{edges: edges, assets: map[string]*webfile.File{}}
+	p := &Pages{edges: edges, assets: map[string]*webfile.File{}, look: func() Look { return Look{} }}
 	err := fs.WalkDir(files, ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || webfile.IsCompressed(name) {
 			return err
@@ -72,19 +77,6 @@ func (p *Pages) Page(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// ClaimPage sends the page on which viewers claim a pass. The link's secret is in the fragment, so it is the same
-// for all links.
-func (p *Pages) ClaimPage(w http.ResponseWriter, r *http.Request) error {
-	f, ok := p.assets["claim.html"]
-	if !ok {
-		return fault.New("origin/api/studio.ClaimPage", fault.NotFound, "this binary was built without the page")
-	}
-	w.Header().Set("Content-Security-Policy", policy)
-	w.Header().Set("Cross-Origin-Opener-Policy", "same-origin-allow-popups")
-	send(w, r, f, "no-cache")
-	return nil
-}
-
 func (p *Pages) frameSources() string {
 	sources := strings.Join(p.edges(), " ")
 	if len(sources) > maxFrameSources {
@@ -93,9 +85,14 @@ func (p *Pages) frameSources() string {
 	return cmp.Or(sources, "'none'")
 }
 
-// Asset sends a script or style. Its name contains a hash of its content.
+// Asset sends a script, a style or the logo. Its name contains a hash of its content.
 func (p *Pages) Asset(w http.ResponseWriter, r *http.Request) error {
 	f, ok := p.assets[strings.TrimPrefix(r.URL.Path, Base)]
+	if claim := p.claimPage(); !ok && r.URL.Path == claim.logoPath {
+		w.Header().Set("Content-Security-Policy", brand.LogoPolicy)
+		w.Header().Set("Cross-Origin-Resource-Policy", "cross-origin") // for link previews
+		f, ok = claim.logo, true
+	}
 	if !ok {
 		return fault.New("origin/api/studio.Asset", fault.NotFound, "nothing is at this path")
 	}

@@ -1090,7 +1090,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Add a sale to the offer of each video whose gate names its pass */
+        /** Add a sale to the offer of each video whose gate names its pass, and to that of the pass for later videos */
         post: operations["offerPassSale"];
         delete?: never;
         options?: never;
@@ -1391,7 +1391,7 @@ export interface paths {
         /** Tell refused viewers where they get a pass */
         put: operations["putOffer"];
         post?: never;
-        /** Remove a video's offer */
+        /** Remove a video's own offer. That of its series or its passes then applies */
         delete: operations["deleteOffer"];
         options?: never;
         head?: never;
@@ -1616,6 +1616,78 @@ export interface paths {
         options?: never;
         head?: never;
         patch?: never;
+        trace?: never;
+    };
+    "/v1/site": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the site's brand */
+        get: operations["getSite"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /** Change the site's brand. Where a field is empty, the operator's site.* settings apply */
+        patch: operations["updateSite"];
+        trace?: never;
+    };
+    "/v1/site/logo": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Set the site's logo */
+        put: operations["setLogo"];
+        post?: never;
+        /** Remove the site's logo */
+        delete: operations["removeLogo"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/series/{series}/offer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the offer of a series, which is empty if it has none */
+        get: operations["getSeriesOffer"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /** Change the offer of a series. Episodes without a link or sales of their own inherit them */
+        patch: operations["updateSeriesOffer"];
+        trace?: never;
+    };
+    "/v1/passes/{contract}/offer": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the offer of a pass, which is empty if it has none */
+        get: operations["getPassOffer"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /** Change the offer of a pass. Videos whose gates name it inherit what they and their series lack */
+        patch: operations["updatePassOffer"];
         trace?: never;
     };
     "/v1/formats": {
@@ -4733,6 +4805,8 @@ export interface components {
             sales?: components["schemas"]["SaleRef"][];
             /** @description Only in the answer to a request that has set the offer. */
             readonly warnings?: components["schemas"]["Warning"][];
+            /** @description What a video's offer has from its series or its passes: url (with the words), sales or both. */
+            readonly inherited?: string[];
         };
         /** @description A contract that sells passes. */
         SaleRef: {
@@ -4933,6 +5007,45 @@ export interface components {
         Sites: {
             /** @description Origins such as https://blog.example.org. */
             sites: string[];
+        };
+        /** @description The brand on the pages that customers see. */
+        Site: {
+            name?: string;
+            /** @description The colour of buttons, as #rrggbb. */
+            accent?: string;
+            /** @description A few words for the home page and its link previews. */
+            about?: string;
+            /** @description An email address, or a page over https. */
+            contact?: string;
+            /** @description A page over https. */
+            terms_url?: string;
+            /** @description Path of the logo at this origin. */
+            logo_url?: string;
+            /** @description Address of the home page, if there is one. */
+            home_url?: string;
+            /** Format: date-time */
+            updated_at?: string;
+        };
+        /** @description What can change about the brand. Null or an empty text removes a field. */
+        SiteChanges: {
+            name?: string | null;
+            /** @description The colour of buttons, as #rrggbb. Text in it gets a shade with enough contrast. */
+            accent?: string | null;
+            /** @description Up to 300 characters. */
+            about?: string | null;
+            /** @description An email address, or a page over https. */
+            contact?: string | null;
+            /** @description A page over https. */
+            terms_url?: string | null;
+        };
+        /** @description What can change about an offer. */
+        OfferChanges: {
+            /** @description A page over https. Removing it removes the words too. */
+            url?: string | null;
+            /** @description What viewers find there. */
+            words?: string | null;
+            /** @description Contracts that sell passes on the watch page itself. */
+            sales?: components["schemas"]["SaleRef"][] | null;
         };
         /** @description The file formats, the most common first, and the limits. */
         ListFormatsResponse: {
@@ -9127,6 +9240,225 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Sites"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getSite: {
+        parameters: {
+            query?: {
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The brand on the pages that customers see. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Site"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    updateSite: {
+        parameters: {
+            query?: {
+                update_mask?: components["schemas"]["UpdateMask"];
+            };
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SiteChanges"];
+            };
+        };
+        responses: {
+            /** @description The brand on the pages that customers see. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Site"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    setLogo: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description In PNG, JPEG, WebP or SVG, of up to 256 KiB. */
+        requestBody: {
+            content: {
+                "*/*"?: never;
+            };
+        };
+        responses: {
+            /** @description The brand on the pages that customers see. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Site"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    removeLogo: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getSeriesOffer: {
+        parameters: {
+            query?: {
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path: {
+                series: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Where refused viewers get a pass. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Offer"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    updateSeriesOffer: {
+        parameters: {
+            query?: {
+                update_mask?: components["schemas"]["UpdateMask"];
+            };
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                series: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfferChanges"];
+            };
+        };
+        responses: {
+            /** @description Where refused viewers get a pass. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Offer"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getPassOffer: {
+        parameters: {
+            query?: {
+                /** @description Only needed for a contract that was not made here. */
+                chain?: number;
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Where refused viewers get a pass. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Offer"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    updatePassOffer: {
+        parameters: {
+            query?: {
+                update_mask?: components["schemas"]["UpdateMask"];
+                /** @description Only needed for a contract that was not made here. */
+                chain?: number;
+            };
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OfferChanges"];
+            };
+        };
+        responses: {
+            /** @description Where refused viewers get a pass. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Offer"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -16,6 +16,8 @@ export interface HostEvents {
 export type Notify = <K extends keyof HostEvents>(what: K, detail: HostEvents[K]) => void;
 
 export interface Host extends ApiOptions {
+  /** The page around it says what comes next, so the video ends without a card. */
+  isTrailer?: boolean;
   /** The origin of the edge to call first. */
   edge: string;
   /** Requests that were sent while the player's script was loading. */

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { whenWatchable } from '../src/upcoming/absent';
 import { Api } from '../src/api/api';
-import { offerNext } from '../src/series/episode';
+import { offerNext } from '../src/series/endcard';
 import type { Parts } from '../src/parts';
 import { Screen } from '../src/ui/screen';
 import type { Seen } from '../src/playback/seen';

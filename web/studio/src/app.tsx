@@ -26,6 +26,7 @@ const NewShow = lazy('show', async () => (await import('./live/create')).NewShow
 const SeriesPage = lazy('series', async () => (await import('./series/page')).SeriesPage);
 const PassList = lazy('passes', async () => (await import('./passes/list')).PassList);
 const PassPage = lazy('pass', async () => (await import('./passes/page')).PassPage);
+const SitePage = lazy('site', async () => (await import('./site/page')).SitePage);
 const AnalyticsPage = lazy('analytics', async () => (await import('./analytics/page')).AnalyticsPage);
 const ActivityPage = lazy('activity', async () => (await import('./activity/page')).ActivityPage);
 const Regions = lazy('regions', async () => (await import('./regions/page')).Regions);
@@ -80,6 +81,7 @@ function Inside({ me }: { me: Me }): JSX.Element {
   const nav: NavItem[] = [
     { name: t('Videos'), page: 'videos', scope: 'videos:read' },
     { name: t('Passes'), page: 'passes', scope: 'videos:read' },
+    { name: t('Site'), page: 'site', scope: 'videos:read' },
     { name: t('Analytics'), page: 'analytics', scope: 'sessions:read' },
     { name: t('Activity'), page: 'activity', scope: 'sessions:read' },
     { name: t('Regions'), page: 'regions', scope: 'nodes:read' },
@@ -117,6 +119,8 @@ function page(me: Me, first: string, id: string, part: string): ComponentChildre
       return <PassList />;
     case 'pass':
       return <PassPage key={id} id={id} part={part} />;
+    case 'site':
+      return <SitePage />;
     case 'analytics':
       return <AnalyticsPage key={id} id={id} />;
     case 'activity':

@@ -35,7 +35,9 @@ type Offer struct {
 	// Contracts that sell passes on the watch page itself.
 	Sales []*SaleRef `protobuf:"bytes,3,rep,name=sales,proto3" json:"sales,omitempty"`
 	// Only in the answer to a request that has set the offer.
-	Warnings      []*Warning `protobuf:"bytes,4,rep,name=warnings,proto3" json:"warnings,omitempty"`
+	Warnings []*Warning `protobuf:"bytes,4,rep,name=warnings,proto3" json:"warnings,omitempty"`
+	// What a video's offer has from its series or its passes: url (with the words), sales or both.
+	Inherited     []string `protobuf:"bytes,5,rep,name=inherited,proto3" json:"inherited,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -94,6 +96,13 @@ func (x *Offer) GetSales() []*SaleRef {
 func (x *Offer) GetWarnings() []*Warning {
 	if x != nil {
 		return x.Warnings
+	}
+	return nil
+}
+
+func (x *Offer) GetInherited() []string {
+	if x != nil {
+		return x.Inherited
 	}
 	return nil
 }
@@ -864,13 +873,15 @@ var File_streamgate_api_v1_sale_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_sale_proto_rawDesc = "" +
 	"\n" +
-	"\x1cstreamgate/api/v1/sale.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xe2\x01\n" +
+	"\x1cstreamgate/api/v1/sale.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x8c\x02\n" +
 	"\x05Offer\x12#\n" +
 	"\x03url\x18\x01 \x01(\tB\f\x8a\xe7\x18\b\x1a\x03uri@\xd0\x0fH\x00R\x03url\x88\x01\x01\x12\"\n" +
 	"\x05words\x18\x02 \x01(\tB\a\x8a\xe7\x18\x03@\xc8\x01H\x01R\x05words\x88\x01\x01\x12:\n" +
 	"\x05sales\x18\x03 \x03(\v2\x1a.streamgate.api.v1.SaleRefB\b\x8a\xe7\x18\x04P\x04h\x01R\x05sales\x12B\n" +
 	"\bwarnings\x18\x04 \x03(\v2\x1a.streamgate.api.v1.WarningB\n" +
-	"\xe2A\x01\x03\x8a\xe7\x18\x02h\x01R\bwarningsB\x06\n" +
+	"\xe2A\x01\x03\x8a\xe7\x18\x02h\x01R\bwarnings\x12(\n" +
+	"\tinherited\x18\x05 \x03(\tB\n" +
+	"\xe2A\x01\x03\x8a\xe7\x18\x02h\x01R\tinheritedB\x06\n" +
 	"\x04_urlB\b\n" +
 	"\x06_words\"J\n" +
 	"\aSaleRef\x12\x14\n" +

@@ -6,6 +6,7 @@ import { addStyle } from '../ui/screen';
 import { fastestNative } from '../playback/native';
 import { keep, savesData } from '../playback/settings';
 import type { Parts } from '../parts';
+import { playsForAll } from '../pass/rule';
 import { isPreview } from '../preview/id';
 import { copyLink } from './sharing';
 import css from './bar.css?inline';
@@ -117,7 +118,8 @@ export function startBar(parts: Parts, signal: AbortSignal): void {
   hideWhenIdle(frame, video, () => menu.open || player.waits, signal);
   pointer(frame, video, signal);
   liftCaptions(frame, video, seekbar.element, signal);
-  if (about.facts?.in_series) void import('../series/episode').then((m) => m.offerNext(parts, signal), () => undefined);
+  const hasEndCard = about.facts && !parts.host.isTrailer && (about.facts.in_series || playsForAll(about.facts));
+  if (hasEndCard) void import('../series/endcard').then((m) => m.offerNext(parts, signal), () => undefined);
 
   const begin = (): void => {
     const { sprites, chapters = [] } = about.facts ?? {};

@@ -7,6 +7,7 @@ import { t } from '../lang';
 import { coinOf } from '../pass/coin';
 import { isFree, linkWords, openSales, saleWords } from '../pass/offertexts';
 import type { Parts } from '../parts';
+import { takeWish } from '../shop/wish';
 import { WalletError } from '../signin/walleterror';
 import { freePasses } from '../signin/ways';
 
@@ -26,6 +27,15 @@ export function passActions(p: Parts, refusal = p.store.now.refusal ?? {}): Choi
     return isFrame ? onWatchPage(p, choice) : { ...choice, run: () => void getPass(p, s) };
   });
   return [...open, ...linkAction(link)];
+}
+
+/** Goes on with a purchase that the viewer has begun on another of our pages, once a refusal has the sale. */
+export function continuePurchase(p: Parts): void {
+  const { phase, refusal } = p.store.now;
+  if (phase !== 'denied' || !refusal?.sales) return;
+  const wish = takeWish(p.id);
+  const sale = refusal.sales.find((s) => s.open && s.contract === wish);
+  if (sale && !p.login.usesPasskey) void getPass(p, sale);
 }
 
 /** Whether a free sale has a pass for a refused passkey. It may hold one already, such as a trial that has ended. */

@@ -8,12 +8,12 @@ import { t } from '../lang';
 import { type MoreChoices, Panels } from './panels';
 import type { Parts } from '../parts';
 import { proofRows, rowsOf, saveAction } from './proof';
-import { checkAgain, cutOffActions, passActions } from './actions';
+import { checkAgain, continuePurchase, cutOffActions, passActions } from './actions';
 import { BuyAgain } from './buyagain';
 import { endOf, withListRule } from './refusaltexts';
 import { requirements } from './requirements';
 import { audienceText } from '../pass/rule';
-import { signInChoices, teaser } from './signin';
+import { leadsToShop, signInChoices, teaser } from './signin';
 import { offSite, type Page } from '../state';
 import { textOf } from './texts';
 import { noteSeen } from '../playback/seen';
@@ -58,6 +58,7 @@ export class Card {
     const audience = gate ? t('{sentence}.', { sentence: audienceText(gate) }) : '';
     const cutOff = p.phase === 'revoked' && p.reason !== offSite;
     const refused = p.phase === 'denied' ? this.arrange(choices) : undefined;
+    if (refused && this.watchPage) queueMicrotask(() => continuePurchase(this.parts)); // it changes the state
     this.drawTeaser(p);
 
     const passkey = this.parts.login.usesPasskey;
@@ -69,7 +70,8 @@ export class Card {
     const rules = folded ? requirements(p) : [];
     this.rules.replaceChildren(...(rules.length > 1 ? rules : [])); // the heading says it all for a single one
     const isSigningIn = p.phase === 'signed-out' || p.phase === 'unanswered';
-    const offered = p.phase === 'signed-out' ? signInChoices(choices, this.watchPage) : choices;
+    const offered =
+      p.phase === 'signed-out' ? signInChoices(choices, this.watchPage, leadsToShop(this.parts)) : choices;
     const otherWays = isSigningIn && !isTV() ? offered.filter((c) => c.folded) : [];
     if (otherWays.length > 0) fold(this.more, t('Other ways to sign in'), [row(otherWays)]);
     else fold(this.more, t('More options'), folded && refused ? [row(Object.values(refused.more).flat())] : []);

@@ -1,8 +1,9 @@
 // What a viewer sees before a wallet is asked for: the poster, who may watch, how to get a pass, and the ways to sign in.
-import type { Choice } from '../ui/choice';
+import { button, type Choice } from '../ui/choice';
 import { make } from '../ui/dom';
 import { t } from '../lang';
 import { isFree, linkWords, openSales, termsText } from '../pass/offertexts';
+import { known } from '../passkey/known';
 import type { Parts } from '../parts';
 import { audienceText } from '../pass/rule';
 import { clock } from '../text/clock';
@@ -10,7 +11,9 @@ import { clock } from '../text/clock';
 const lastWay = 'streamgate:wallet';
 
 /** The poster and the title, with what opens the video. */
-export function teaser({ about: { facts }, api, store }: Parts): HTMLElement[] {
+export function teaser(parts: Parts): HTMLElement[] {
+  const { about, api, store } = parts;
+  const { facts } = about;
   if (!facts) return [];
   const link = facts.offer?.link;
   const open = openSales(facts.offer);
@@ -26,22 +29,35 @@ export function teaser({ about: { facts }, api, store }: Parts): HTMLElement[] {
     make('span', {}, facts.upcoming ? '' : facts.live ? t('Live') : clock(facts.duration_seconds)),
   );
   const words = make('div', {}, video, make('b', {}, audienceText(facts.gate)));
-  if (link)
-    words.append(
-      make('a', { href: link.url, target: '_blank', rel: 'noopener', 'data-action': 'shop' }, linkWords(link)),
-    );
-  return [...(facts.poster ? [make('img', { src: api.url(facts.poster), alt: '' })] : []), words, ...sales];
+  const picture = facts.poster ? [make('img', { src: api.url(facts.poster), alt: '' })] : [];
+  if (!link) return [...picture, words, ...sales];
+  const shop = { label: linkWords(link), action: 'shop', href: link.url, newTab: true, run: () => undefined };
+  return [
+    ...picture,
+    words,
+    ...sales,
+    make('div', { class: 'choices shop' }, button({ ...shop, main: leadsToShop(parts) })),
+  ];
 }
 
-/** The ways to sign in, with one main button. With `remember`, that is the wallet or app which the viewer chose last time. */
-export function signInChoices(choices: Choice[], remember: boolean): Choice[] {
+/** Whether the creator's shop is the next step: only it has passes, and this browser has never signed in. */
+export function leadsToShop({ about }: Parts): boolean {
+  const offer = about.facts?.offer;
+  return !!offer?.link && openSales(offer).length === 0 && !known() && !withStorage((s) => s.getItem(lastWay));
+}
+
+/**
+ * The ways to sign in, with one main button unless the shop is. With `remember`, that is the wallet or app which the
+ * viewer chose last time.
+ */
+export function signInChoices(choices: Choice[], remember: boolean, shopIsMain = false): Choice[] {
   const isWallet = (c: Choice): boolean => remember && /^(wallet|app):/.test(c.action);
   const stored = withStorage((s) => s.getItem(lastWay));
   const last = choices.find((c) => isWallet(c) && !c.folded && c.label === stored);
   const main = last ?? choices.find((c) => c.main);
   return [...(last ? [last] : []), ...choices.filter((c) => c !== last)].map((c) => ({
     ...c,
-    main: c === main,
+    main: c === main && !shopIsMain,
     ...(c === last && { note: t('used last time') }),
     run() {
       if (isWallet(c)) withStorage((s) => s.setItem(lastWay, c.label)); // a wallet's id changes with each page

@@ -50,8 +50,10 @@ export function showOpen(c: Claim, act: Act): void {
   );
 }
 
-function termsOf({ lasts_seconds: seconds, replaces }: Claim): string {
+function termsOf({ lasts_seconds: seconds, replaces, free }: Claim): string {
   const validity =
     seconds && !replaces && t('It is valid for {time} from when you claim it.', { time: duration(seconds) });
-  return together(t('This pass is waiting for you. Claiming it is free.'), validity || '');
+  // Whoever was sent a link may have paid for it.
+  const waiting = free ? t('This pass is waiting for you. Claiming it is free.') : t('This pass is waiting for you.');
+  return together(waiting, validity || '');
 }

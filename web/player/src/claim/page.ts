@@ -93,6 +93,7 @@ function follow(c: Claim, wait: HTMLElement): void {
 addEventListener('hashchange', () => location.reload());
 await translated();
 translate(document);
+document.title += ` · ${document.querySelector('.name')?.textContent ?? ''}`;
 watchWallets(render);
 show('turn', t('One moment'));
 try {

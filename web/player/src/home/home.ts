@@ -3,13 +3,15 @@ import { Api, Problem, problemOf, request } from '../api/api';
 import { linked, notedAccount, known } from '../passkey/known';
 import type { Library } from './library';
 import type { HomeLogin } from './login';
-import { type Listed, type Opening, type Site, type Viewer, arrange } from './list';
+import { type Listed, type Opening, type Shown, type Site, type Viewer, arrange } from './list';
+import type { Offers } from './offers';
 import { type Buy, showPasses } from './passes';
 import { el } from '../ui/dom';
 import * as view from './view';
 import { t, translate, translated } from '../lang';
 import type { Choice } from '../ui/screen';
 import { seen } from '../playback/seen';
+import { type Promotion, promotionsAt } from '../shop/promotion';
 import { short } from '../text/short';
 import { askEarly, type HomeStartup, pageSize } from './startup';
 import { home } from './texts';
@@ -23,6 +25,8 @@ class HomePage {
   private videos: Listed[] = [];
   private site: Site = {};
   private enter: Promise<HomeLogin> | undefined;
+  private offers: Offers | undefined;
+  private viewer: Viewer | undefined;
   private asked = 0; // only the latest answer is used
   private timer = 0;
   private buying = false; // the page is not drawn again meanwhile
@@ -35,14 +39,25 @@ class HomePage {
     view.wait();
     const demo = this.api.demo(early.demo).catch(() => null);
     const login = import('./login');
+    const promotions = promotionsAt('/v1/offers');
     await this.list(early.list);
     this.enter = Promise.all([login, demo]).then(([m, d]) => m.homeLogin(this.api, d, this.site.passkey_domain, () => void this.refresh()));
     el('sign-out').addEventListener('click', () => void this.enter?.then((e) => e.signOut()));
     window.addEventListener('pageshow', (e) => e.persisted && void this.recheck()); // back from a video
     const viewer = await this.ask(early);
     this.draw(viewer);
+    void this.loadOffers(promotions);
     if (isOtherThanLinked(viewer)) void this.enter.then((e) => e.open());
     if (this.videos.some((v) => v.gate.pending)) await this.learnNames();
+  }
+
+  /** Adds what the site sells. The page does not wait for that, because prices come from a chain. */
+  private async loadOffers(asked: Promise<Promotion[]>): Promise<void> {
+    const promotions = await asked;
+    const code = promotions.length > 0 && (await import('./offers').catch(() => undefined));
+    if (!code) return;
+    this.offers = new code.Offers(promotions);
+    if (this.viewer) this.offers.show(this.viewer);
   }
 
   /** Gets the list again, with the names of passes that the edge was still reading. */
@@ -106,8 +121,10 @@ class HomePage {
     const page = arrange(this.videos, viewer, seen, this.site);
     const account = typeof viewer === 'object' ? viewer : undefined;
     const signIn = (label: string): Choice => ({ label, action: 'sign-in', main: true, run: () => void this.enter?.then((e) => e.open()) });
-    view.say(page.state, page, page.signIn ? [signIn(page.state === 'signed-out' ? home.signIn : home.otherAccount)] : []);
+    view.say(page.state, branded(page), page.signIn ? [signIn(page.state === 'signed-out' ? home.signIn : home.otherAccount)] : []);
     view.show(page);
+    this.viewer = viewer;
+    this.offers?.show(viewer);
     showPasses(page.passes ?? [], account && !account.passkey ? this.buyFor(account.wallet) : undefined);
     el('who').textContent = account?.passkey ? t('Signed in') : ((account && short(account.wallet)) ?? '');
     el('sign-out').hidden = viewer === 'nobody';
@@ -145,6 +162,13 @@ class HomePage {
     const viewer = await this.ask();
     if (this.asked === asked) this.draw(viewer);
   }
+}
+
+/** Greets a stranger with the site's name and its words, which the edge has put into the page. */
+function branded(page: Shown): { title: string; text: string } {
+  const meta = (name: string): string => document.querySelector<HTMLMetaElement>(`meta[name=${name}]`)?.content ?? '';
+  if (page.state !== 'signed-out' && page.state !== 'empty') return page;
+  return { title: meta('application-name') || page.title, text: meta('description') || page.text };
 }
 
 /** Whether a claim link has led here, and its passkey is not the one that is signed in. */

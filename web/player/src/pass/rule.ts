@@ -76,3 +76,7 @@ export function decimal(text: string): string {
   const [whole = '0', fraction] = text.split('.');
   return BigInt(whole).toLocaleString(spoken()) + (fraction ? (0.5).toLocaleString(spoken())[1] + fraction : '');
 }
+
+/** Whether anybody can watch a video now. */
+export const playsForAll = ({ upcoming, gate }: { upcoming?: boolean; gate?: { rule?: unknown } }): boolean =>
+  !upcoming && (gate?.rule as { public?: boolean } | undefined)?.public === true;

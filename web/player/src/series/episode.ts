@@ -1,52 +1,25 @@
-// A video in a series: the watch page names the series, and the player offers the next episode at the end.
-import { type Api, request } from '../api/api';
-import { button } from '../ui/choice';
-import { el, make } from '../ui/dom';
-import css from './episode.css?inline';
+// A video in a series, on the watch page: the series below the title, and the other episodes beside the player.
+import type { Api } from '../api/api';
+import { home } from '../home/texts';
 import { t, translated } from '../lang';
-import type { Parts } from '../parts';
-import { type Episode, seriesPath, watchPath } from './list';
+import { finished, seen } from '../playback/seen';
+import { clock } from '../text/clock';
+import { el, make } from '../ui/dom';
 import { startsText } from '../upcoming/starts';
+import { type Episode, seriesPath, watchPath } from './list';
+import { type Place, placeOf } from './place';
 
-/** What the viewer may know about the series of a video. Without `id`, it has no page that they may see. */
-interface Place {
-  id?: string;
-  title: string;
-  position: number;
-  count: number;
-  next?: Episode;
-}
-
-const countFrom = 10; // seconds until the next episode starts
-
-/** The series whose page the viewer came from. Other sites have queries of their own. */
-const cameFrom = (api: Api): string | undefined =>
-  (api.url('/') === `${location.origin}/` && new URLSearchParams(location.search).get('series')) || undefined;
-
-async function placeOf(api: Api, id: string): Promise<Place | undefined> {
-  const from = cameFrom(api);
-  try {
-    const resp = await request(
-      'GET',
-      api.url(`/v1/videos/${encodeURIComponent(id)}/series${from ? `?series=${encodeURIComponent(from)}` : ''}`),
-    );
-    return resp.status === 200 ? ((await resp.json()) as Place) : undefined;
-  } catch {
-    return undefined; // the video plays without its series
-  }
-}
-
-const line = make('nav', { id: 'series' });
 let named = false;
 
-/** Names the series below the title of the watch page, with a link to the next episode. */
+/** Names the series with a link to the next episode, and lists the episodes. */
 export async function nameSeries(api: Api, id: string): Promise<void> {
   if (named) return;
   named = true;
   const [place] = await Promise.all([placeOf(api, id), translated(), import('./line.css')]);
   if (!place) return;
-  line.setAttribute('aria-label', t('Series'));
-  line.replaceChildren(
+  const line = make(
+    'nav',
+    { id: 'series', 'aria-label': t('Series') },
     place.id
       ? make('a', { href: seriesPath(place.id), dir: 'auto' }, place.title)
       : make('b', { dir: 'auto' }, place.title),
@@ -54,69 +27,39 @@ export async function nameSeries(api: Api, id: string): Promise<void> {
     ...(place.next ? [make('a', { href: watchPath(place.next.id, place.id), rel: 'next' }, t('Next episode'))] : []),
   );
   el('title').after(line);
+  listEpisodes(place, id);
 }
 
-/**
- * Offers the next episode when the video ends. The watch page goes there after a countdown. A player on another site
- * only links to it, because that site chose this video and may not be allowed to show the next.
- */
-export function offerNext({ api, id, host, screen, store }: Parts, signal: AbortSignal): void {
-  const { video, frame } = screen;
-  const watchPage = host.keys === document;
-  const card = make('section', { id: 'next', part: 'next' });
-  let ticks = 0;
-  const close = (): void => {
-    clearInterval(ticks);
-    if (card.matches(':focus-within')) video.focus({ preventScroll: true });
-    card.remove();
-  };
-  const show = async (): Promise<void> => {
-    const place = await placeOf(api, id); // now, because episodes come and go while one plays
-    if (!place?.next || !video.ended || signal.aborted) return;
-    close();
-    const { next } = place;
-    const href = api.url(watchPath(next.id, place.id));
-    const counts = watchPage && !next.upcoming;
-    const when = make('p', counts ? { role: 'timer' } : {}, next.upcoming ? startsText(next) : '');
-    const go = button({
-      label: counts ? t('Play now') : t('Open the episode'),
-      action: 'next',
-      href,
-      newTab: !watchPage,
-      main: true,
-      run: close,
-    });
-    const cancel = button({ label: counts ? t('Cancel') : t('Close'), action: 'cancel-next', run: close });
-    card.setAttribute('aria-label', t('Next episode'));
-    card.replaceChildren(
-      ...(next.poster ? [make('img', { src: api.url(next.poster), alt: '' })] : []),
+function listEpisodes(
+  { id: series, nearby: episodes = [], nearby_from: from = 1, count }: Place,
+  playing: string,
+): void {
+  if (episodes.length < 2) return;
+  const row = (episode: Episode, i: number): HTMLElement =>
+    make(
+      'li',
+      {},
       make(
-        'div',
-        {},
-        make('p', {}, t('Next episode')),
-        make('h2', { dir: 'auto' }, next.title),
-        when,
-        make('div', { class: 'choices' }, go, cancel),
+        'a',
+        { href: watchPath(episode.id, series), ...(episode.id === playing && { 'aria-current': 'page' }) },
+        make('span', {}, ...(episode.poster ? [make('img', { src: episode.poster, alt: '', loading: 'lazy' })] : [])),
+        make('b', { dir: 'auto' }, episode.title),
+        make('small', {}, noteOf(episode, from + i)),
       ),
     );
-    frame.append(card);
-    if (!counts) return;
-    cancel.focus({ preventScroll: true }); // tells screen readers, and one key stops the countdown
-    let left = countFrom;
-    const tick = (): void => {
-      when.textContent = t('Starts in {seconds} s', { seconds: left });
-      if (left-- > 0) return;
-      close();
-      location.assign(href);
-    };
-    tick();
-    ticks = window.setInterval(tick, 1000);
-  };
-  screen.style(css);
-  video.addEventListener('ended', () => void show(), { signal });
-  for (const what of ['play', 'seeking']) video.addEventListener(what, close, { signal });
-  (host.keys ?? frame).addEventListener('keydown', (e) => (e as KeyboardEvent).key === 'Escape' && close(), { signal });
-  store.listen((now) => now.phase !== 'active' && close());
-  signal.addEventListener('abort', close);
-  if (video.ended) void show();
+  const list = make('ol', {}, ...episodes.map(row));
+  const panel = make('nav', { id: 'episodes', class: 'panel', 'aria-label': t('Episodes') });
+  panel.append(make('h2', {}, t('Episodes')), list);
+  if (series && count > episodes.length) panel.append(make('a', { href: seriesPath(series) }, home.allEpisodes));
+  el('demo').after(panel);
+  // Unlike scrollIntoView, this leaves the page where it is.
+  const current = list.querySelector<HTMLElement>('[aria-current]');
+  list.scrollTop = (current?.offsetTop ?? 0) - (current?.offsetHeight ?? 0);
+}
+
+function noteOf(episode: Episode, number: number): string {
+  const place = seen(episode.id);
+  const length = episode.duration_seconds > 0 && clock(episode.duration_seconds);
+  const state = episode.upcoming ? startsText(episode) : place && finished(place) ? home.seen : length;
+  return [t('Episode {number}', { number }), state].filter(Boolean).join(' · ');
 }

@@ -9,6 +9,9 @@ import * as view from '../home/view';
 import { t, translate, translated } from '../lang';
 import { audienceText } from '../pass/rule';
 import { finished, seen } from '../playback/seen';
+import { type Promotion, promotionsAt, waysToBuy } from '../shop/promotion';
+import { showcase } from '../shop/showcase';
+import type { Choice } from '../ui/choice';
 import { type Episode, progressOf, watchPath } from './list';
 import { nextLook, startsText } from '../upcoming/starts';
 
@@ -16,6 +19,7 @@ interface Series {
   id: string;
   title: string;
   description?: string;
+  trailer?: string;
   videos: Episode[];
   more?: boolean;
 }
@@ -43,6 +47,7 @@ export async function showMissing(): Promise<void> {
       };
   document.body.classList.toggle('framed', framed);
   view.clear();
+  el('offers').replaceChildren();
   view.say('empty', words, wayHome);
 }
 
@@ -50,7 +55,19 @@ export async function showMissing(): Promise<void> {
 export async function showSeries(): Promise<void> {
   let series: Series | undefined;
   let text = '';
-  window.addEventListener('pageshow', (e) => e.persisted && series && draw(series)); // back from an episode
+  let promotion: Promotion | undefined;
+  const askForOffer = async (): Promise<void> => {
+    const before = JSON.stringify(promotion);
+    [promotion] = await promotionsAt(`/v1/offers?series=${location.pathname.split('/')[2]}`);
+    if (series && JSON.stringify(promotion) !== before) draw(series, promotion);
+  };
+  void askForOffer();
+  // Back from an episode, where the viewer may have bought a pass.
+  window.addEventListener('pageshow', (e) => {
+    if (!e.persisted || !series) return;
+    draw(series, promotion);
+    void askForOffer();
+  });
   for (let round = 0; ; round++) {
     let wait = again;
     try {
@@ -60,7 +77,7 @@ export async function showSeries(): Promise<void> {
       const before = text;
       text = await resp.text();
       series = JSON.parse(text) as Series;
-      if (text !== before) draw(series);
+      if (text !== before) draw(series, promotion);
       const starts = series.videos.filter((v) => v.upcoming).map((v) => Date.parse(v.publish_at ?? '') || 0);
       if (round < 2 && series.videos.some((v) => v.gate?.pending)) wait = namesAfter;
       else if (starts.length === 0) return;
@@ -73,7 +90,8 @@ export async function showSeries(): Promise<void> {
   }
 }
 
-function draw({ id, title, description = '', videos, more }: Series): void {
+function draw(series: Series, promotion: Promotion | undefined): void {
+  const { id, title, description = '', videos, more } = series;
   const { watched, next, step } = progressOf(videos, seen);
   const audiences = new Set(videos.map((v) => (v.gate ? audienceText(v.gate) : '')));
   const [common = ''] = audiences.size === 1 ? audiences : [];
@@ -89,8 +107,10 @@ function draw({ id, title, description = '', videos, more }: Series): void {
   const place = next && seen(next.id);
   const stopped = place && !finished(place) ? home.stopped(clock(place.at), (place.of - place.at) / 60) : '';
   const label = { start: t('Start watching'), continue: t('Continue'), again: t('Watch again') }[step];
+  const watch = next && { label, action: 'watch', href: watchPath(next.id, id), run: () => undefined };
+  const leads = pitch(series, promotion, watch, step === 'start');
   view.feature(
-    next && { video: next, seen: place, note: stopped },
+    next && !leads ? { video: next, seen: place, note: stopped } : undefined,
     label,
     next && watchPath(next.id, id),
     next && number(next),
@@ -107,6 +127,26 @@ function draw({ id, title, description = '', videos, more }: Series): void {
   const list = make('section', {}, make('h2', {}, t('Episodes')), ...paged(videos, row, next));
   if (more) list.append(make('p', {}, t('Only the first {count} episodes are shown.', { count: videos.length })));
   el('lists').replaceChildren(...(videos.length > 0 ? [list] : []));
+}
+
+let pitched = '';
+
+/** Shows the trailer and the price. Returns whether they stand in place of the episode to watch. */
+function pitch(series: Series, promotion: Promotion | undefined, watch: Choice | undefined, isNew: boolean): boolean {
+  const { trailer, videos } = series;
+  // Whoever has watched a gated episode is a customer who is signed out, or whose pass has ended.
+  const leads = promotion ? !videos.some((v) => v.gate?.needs?.kind !== 'public' && seen(v.id)) : !!trailer && isNew;
+  const now = JSON.stringify([promotion, trailer, watch, leads]);
+  if (now === pitched) return leads; // a trailer may be playing
+  pitched = now;
+  const ways = [...(promotion ? waysToBuy(promotion) : []), ...(leads && watch ? [watch] : [])];
+  const choices = ways.map((way, i) => ({ ...way, main: leads && i === 0 }));
+  const title = promotion ? t('Get a pass') : t('Trailer');
+  const shown = promotion ?? (leads && trailer ? { trailer, ...(videos[0] && { video: videos[0].id }) } : undefined);
+  el('offers').replaceChildren(...(shown ? [showcase({ title, promotion: shown, choices })] : []));
+  if (leads) el('go-on').before(el('offers'));
+  else el('lists').after(el('offers'));
+  return leads;
 }
 
 /** Lists a page of episodes, with buttons for the others. It begins with the viewer's choice, or their next episode. */

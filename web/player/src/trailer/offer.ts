@@ -1,6 +1,6 @@
 // The button that offers a video's trailer to those who cannot watch it: on the card, and in the countdown.
-import type { VideoFacts } from '../api/api';
 import { t } from '../lang';
+import { playsForAll } from '../pass/rule';
 import { button } from '../ui/choice';
 import { make } from '../ui/dom';
 import css from './trailer.css?inline';
@@ -38,6 +38,3 @@ export class TrailerOffer {
     this.stopPlaying();
   }
 }
-
-const playsForAll = ({ upcoming, gate }: VideoFacts): boolean =>
-  !upcoming && (gate.rule as { public?: boolean } | undefined)?.public === true;

@@ -73,6 +73,7 @@ function hostOf(api: Api, id: string): Host {
     edge: new URL(api.url('/')).origin,
     link: () => api.url(`/watch/${encodeURIComponent(id)}`),
     start: 0,
+    isTrailer: true,
     ...(account && { account }),
     ...(foreign && { foreign }),
     ...(site && { site }),

@@ -5,10 +5,12 @@ import { button } from '../ui/choice';
 import { el, make } from '../ui/dom';
 import { spoken, t } from '../lang';
 import { audienceText } from '../pass/rule';
+import { placeOf } from '../series/place';
 import { type Page, type Store, upcoming } from '../state';
 import { TrailerOffer } from '../trailer/offer';
 import type { FilmPlayer } from '../trailer/play';
 import type { Screen } from '../ui/screen';
+import { isTV } from '../ui/tv';
 import { countdownText, startsText, type Upcoming, zoneAt } from './starts';
 
 /** The facts of an announced video. `now` is the edge's time, because the viewer's clock may be wrong. */
@@ -48,6 +50,7 @@ export class Notice {
   private start = 0; // by performance.now()
   private ticks = 0;
   private drawn = '';
+  private standIn: string | undefined; // the picture of a video without a poster
 
   constructor(
     film: FilmPlayer,
@@ -93,7 +96,7 @@ export class Notice {
     this.drawn = JSON.stringify(facts);
     const audience = facts.gate ? audienceText(facts.gate) : '';
     this.show(
-      facts.poster,
+      facts.poster ?? this.standIn,
       ...(this.watchPage ? [] : [make('b', { dir: 'auto' }, facts.title)]),
       this.heading,
       ...(facts.publish_at ? [make('small', {}, zoneAt(facts.publish_at))] : []),
@@ -103,9 +106,9 @@ export class Notice {
         { part: 'text' },
         this.watchPage ? t('Stay on this page: the video appears here by itself.') : audience,
       ),
-      this.step,
-      this.trailer.element,
+      make('div', { class: 'ways' }, this.step, this.trailer.element, ...this.calendar(facts)),
     );
+    if (!facts.poster && !this.standIn) void this.findPicture(facts);
     void this.trailer.offer(facts.trailer);
     this.gated = !!facts.gate && !facts.gate.public;
     this.showStep();
@@ -116,6 +119,25 @@ export class Notice {
         () => undefined,
       );
     return true;
+  }
+
+  private calendar({ id, publish_at }: Omit<Announced, 'now'>): HTMLElement[] {
+    if (!publish_at || isTV()) return [];
+    const href = this.api.url(`/v1/videos/${encodeURIComponent(id)}/calendar.ics`);
+    const add = button({ label: t('Add to calendar'), action: 'calendar', href, run: () => undefined });
+    return [make('div', { class: 'choices' }, add)];
+  }
+
+  /** A show has no frame before its start. Its trailer or another episode lends a poster, or else the logo stands in. */
+  private async findPicture({ id, trailer, in_series }: Omit<Announced, 'now'>): Promise<void> {
+    const { drawn } = this;
+    let poster = trailer && (await this.api.video(trailer).catch(() => undefined))?.poster;
+    if (!poster && in_series) poster = (await placeOf(this.api, id))?.nearby?.find((e) => e.poster)?.poster;
+    if (drawn !== this.drawn || this.element.querySelector('img')) return;
+    const logo = this.watchPage && document.querySelector<HTMLImageElement>('img.logo')?.src;
+    this.standIn = poster || undefined;
+    if (poster) this.element.prepend(make('img', { src: this.api.url(poster), alt: '' }));
+    else if (logo) this.heading.before(make('img', { class: 'logo', src: logo, alt: '' }));
   }
 
   /** Shows what the viewer can do meanwhile. While the player's card is needed, the notice is a strip above it. */

@@ -6,6 +6,7 @@ import { nameOf, useContracts } from '../gate/names';
 import { t } from '../lang';
 import { to } from '../route';
 import { useMay } from '../signin/who';
+import { ShopLink } from '../site/shop';
 import { Copy, EmptyState, Failed, Fault, Notice, Skeleton } from '../ui/bits';
 import { Choose } from '../ui/files';
 import { useAct, useLoad } from '../use';
@@ -73,6 +74,10 @@ export function PassPage({ id, part }: { id: string; part: string }): JSX.Elemen
         </div>
         <div class="stack">
           <PictureChoice pass={pass} name={name} changed={reload} />
+          <ShopLink
+            path={pathOf(pass, '/offer')}
+            note={t('If you sell this pass elsewhere, strangers are sent there from all its videos, also later ones.')}
+          />
           <Videos pass={pass} />
         </div>
       </div>

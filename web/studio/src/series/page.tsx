@@ -13,6 +13,7 @@ import { WholeSeries } from './whole';
 import { seriesCode } from '../share/code';
 import { EmbedCode } from '../share/embed';
 import { SeriesSites } from '../share/sites';
+import { ShopLink } from '../site/shop';
 import type { Series } from '../types';
 import { useLoad } from '../use';
 import { useMay } from '../signin/who';
@@ -54,6 +55,10 @@ export function SeriesPage({ id, part }: { id: string; part: string }): JSX.Elem
           <p>{s.gate ? <Sentence gate={s.gate} /> : t('Each video has a rule of its own.')}</p>
           {may && <p class="buttons"><a class="button" href={to('series', id, 'gate')}>{s.gate ? t('Change') : t('One rule for all')}</a></p>}
         </section>
+        <ShopLink
+          path={`/v1/series/${id}/offer`}
+          note={t('Strangers are sent there from the series’ page and from each episode. Sales of its passes show too.')}
+        />
       </div>
     </Library>
   );

@@ -1,0 +1,110 @@
+package cli
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/client"
+	"github.com/streamgate/streamgate/internal/conf/brand"
+	"github.com/streamgate/streamgate/internal/fault"
+)
+
+func siteCmd(d Deps, api *apiFlags) *cobra.Command {
+	parent := &cobra.Command{Use: "site", Short: "Set the name, logo and colour on the pages that customers see",
+		Example: "  streamgate site set --name 'Ahrens Boatyard' --logo logo.png --accent '#0a7cff'"}
+	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	show := &cobra.Command{Use: "show", Short: "Show what is set", Args: cobra.NoArgs, Example: "  streamgate site show",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return withAPI(api, func(c *client.Client) error { return showSite(cmd, d, api, c) })
+		}}
+	parent.AddCommand(siteSetCmd(d, api), show)
+	return parent
+}
+
+func siteSetCmd(d Deps, api *apiFlags) *cobra.Command {
+	cmd := &cobra.Command{Use: "set", Short: "Change the brand", Args: cobra.NoArgs,
+		Long: `Change the brand. What you do not name stays. An empty value removes it, and the
+operator's site.* setting applies again.`,
+		Example: "  streamgate site set --name 'Ahrens Boatyard' --contact hello@yard.example\n  streamgate site set --logo ''"}
+	texts := map[string]*string{}
+	for flag, usage := range map[string]string{
+		"name":      "`NAME` of the site",
+		"accent":    "`COLOUR` of buttons, such as '#0a7cff'",
+		"about":     "a few `WORDS` for the home page and its link previews",
+		"contact":   "email `ADDRESS` or page at which customers reach you",
+		"terms-url": "`URL` of your terms",
+	} {
+		texts[flag] = cmd.Flags().String(flag, "", usage)
+	}
+	logoFile := cmd.Flags().String("logo", "", "PNG, JPEG, WebP or SVG `FILE` of up to 256 KiB")
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		changes, changesLogo := map[string]string{}, cmd.Flags().Changed("logo")
+		for flag, value := range texts {
+			if cmd.Flags().Changed(flag) {
+				changes[strings.ReplaceAll(flag, "-", "_")] = *value
+			}
+		}
+		if len(changes) == 0 && !changesLogo {
+			return usagef("nothing to change: want --name, --logo, --accent, --about, --contact or --terms-url")
+		}
+		logo, err := readLogo(*logoFile) // first, so that a wrong file changes nothing
+		if err != nil {
+			return err
+		}
+		return withAPI(api, func(c *client.Client) (err error) {
+			if len(changes) > 0 {
+				err = c.Call(cmd.Context(), http.MethodPatch, "/v1/site", changes, nil)
+			}
+			if err == nil && logo != nil {
+				err = c.Send(cmd.Context(), http.MethodPut, "/v1/site/logo", "application/octet-stream", logo, nil)
+			} else if err == nil && changesLogo {
+				err = c.Call(cmd.Context(), http.MethodDelete, "/v1/site/logo", nil, nil)
+			}
+			if err != nil {
+				return err
+			}
+			return showSite(cmd, d, api, c)
+		})
+	}
+	return cmd
+}
+
+// readLogo returns nil if no file is named.
+func readLogo(file string) ([]byte, error) {
+	if file == "" {
+		return nil, nil
+	}
+	picture, err := readInput(file)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := brand.NewLogo(picture); err != nil {
+		return nil, usagef("--logo %s: %s", file, fault.Detail(err))
+	}
+	return picture, nil
+}
+
+func showSite(cmd *cobra.Command, d Deps, api *apiFlags, c *client.Client) error {
+	var raw json.RawMessage
+	if err := c.Call(cmd.Context(), http.MethodGet, "/v1/site", nil, &raw); err != nil {
+		return err
+	}
+	if api.json {
+		return printJSON(d.Out, raw)
+	}
+	var site map[string]any
+	if err := json.Unmarshal(raw, &site); err != nil {
+		return err
+	}
+	table := newTable(d.Out)
+	for _, field := range []string{"name", "logo_url", "accent", "about", "contact", "terms_url", "home_url"} {
+		value, _ := site[field].(string)
+		fmt.Fprintf(table, "%s\t%s\n", strings.TrimSuffix(field, "_url"), printable(cmp.Or(value, "(not set)")))
+	}
+	return table.Flush()
+}

@@ -1,0 +1,45 @@
+package model
+
+import (
+	"encoding/json"
+	"time"
+)
+
+// Storefront is the brand that creators set in the studio. Where a field is empty, the operator's site.* settings apply.
+type Storefront struct {
+	Name     string `json:"name,omitempty"`
+	Accent   string `json:"accent,omitempty"`    // #rrggbb
+	About    string `json:"about,omitempty"`     // a few words for the home page and link previews
+	Contact  string `json:"contact,omitempty"`   // an email address, or a page over https
+	TermsURL string `json:"terms_url,omitempty"` // a page over https
+	Logo     []byte `json:"logo,omitempty"`
+	// UpdatedAt is zero if nothing was ever set. Of several origins' storefronts, edges show the latest.
+	UpdatedAt time.Time `json:"updated_at,omitzero"`
+}
+
+// Promotion is a course, or a group of videos with one gate, and the way to buy it. It names only what its page may
+// lead to.
+type Promotion struct {
+	// Video is the gated video on whose page a pass is bought. Without one, only the offer's link can be used.
+	Video   VideoID         `json:"video,omitempty"`
+	Title   string          `json:"title,omitempty"`
+	Series  SeriesID        `json:"series,omitempty"`
+	Count   int             `json:"count,omitempty"` // how many videos have this gate
+	Trailer VideoID         `json:"trailer,omitempty"`
+	Gate    json.RawMessage `json:"gate,omitempty"`
+	Offer   Offer           `json:"offer"`
+}
+
+// Promotions are what an origin promotes on a page.
+type Promotions struct {
+	Promotions []Promotion `json:"promotions"`
+}
+
+// MaxPromotions is how many promotions the home page has.
+const MaxPromotions = 6
+
+// PromotedOn is the page of a series or of a public video. Zero is the home page.
+type PromotedOn struct {
+	Series SeriesID
+	Video  VideoID
+}

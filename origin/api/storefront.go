@@ -1,0 +1,106 @@
+package api
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net/http"
+
+	"github.com/streamgate/streamgate/internal/conf/brand"
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	studiopages "github.com/streamgate/streamgate/origin/api/studio"
+	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// Shop has the brand, and the offers of series and passes; *catalog.Catalog implements it.
+type Shop interface {
+	Storefront() model.Storefront
+	EditStorefront(ctx context.Context, edit func(*model.Storefront)) (model.Storefront, error)
+	SharedOffer(of catalog.OfferOwner) model.Offer
+	EditOffer(ctx context.Context, of catalog.OfferOwner, edit func(*model.Offer)) (model.Offer, error)
+	// OfferOf returns a video's offer with what it inherits, nil for none.
+	OfferOf(v model.Video) *model.Offer
+}
+
+// getSite answers GET /v1/site.
+func (s *Server) getSite(w http.ResponseWriter, _ *http.Request) error {
+	return s.sendSite(w, s.Shop.Storefront())
+}
+
+func (s *Server) sendSite(w http.ResponseWriter, front model.Storefront) error {
+	out := struct {
+		model.Storefront
+		LogoURL string `json:"logo_url,omitempty"`
+		HomeURL string `json:"home_url,omitempty"`
+	}{Storefront: front}
+	out.Logo = nil
+	if logo, err := brand.NewLogo(front.Logo); err == nil {
+		out.LogoURL = studiopages.LogoPath(logo)
+	}
+	if pages, ok := s.Cluster.(homePages); ok {
+		out.HomeURL = pages.HomeURL()
+	}
+	return rest.Send(w, http.StatusOK, out)
+}
+
+// homePages is implemented by a Cluster that knows the address of the home page.
+type homePages interface {
+	HomeURL() string
+}
+
+// patchSite answers PATCH /v1/site {name, accent, about, contact, terms_url}.
+func (s *Server) patchSite(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		Name     optional[string] `json:"name"`
+		Accent   optional[string] `json:"accent"`
+		About    optional[string] `json:"about"`
+		Contact  optional[string] `json:"contact"`
+		TermsURL optional[string] `json:"terms_url"`
+	}
+	if err := rest.ReadJSON(w, r, &in); err != nil {
+		return err
+	}
+	return s.editSite(w, r, func(front *model.Storefront) {
+		for field, change := range map[*string]optional[string]{&front.Name: in.Name, &front.Accent: in.Accent,
+			&front.About: in.About, &front.Contact: in.Contact, &front.TermsURL: in.TermsURL} {
+			if change.given {
+				*field = change.value
+			}
+		}
+	})
+}
+
+// putLogo answers PUT /v1/site/logo. The body is a picture.
+func (s *Server) putLogo(w http.ResponseWriter, r *http.Request) error {
+	const op = "origin/api.putLogo"
+	_, cancel := withPosterTime(w, r)
+	defer cancel()
+	picture, err := io.ReadAll(http.MaxBytesReader(w, r.Body, brand.MaxLogo))
+	if _, tooLarge := errors.AsType[*http.MaxBytesError](err); tooLarge {
+		return fault.New(op, fault.TooLarge, "the logo is larger than %d KiB: scale it down, or choose it in the studio, which does that",
+			brand.MaxLogo>>10)
+	}
+	if err == nil {
+		_, err = brand.NewLogo(picture)
+	}
+	if err != nil {
+		return fault.As(op, fault.Invalid, err)
+	}
+	return s.editSite(w, r, func(front *model.Storefront) { front.Logo = picture })
+}
+
+// deleteLogo answers DELETE /v1/site/logo.
+func (s *Server) deleteLogo(w http.ResponseWriter, r *http.Request) error {
+	_, err := s.Shop.EditStorefront(r.Context(), func(front *model.Storefront) { front.Logo = nil })
+	return noContent(w, err)
+}
+
+func (s *Server) editSite(w http.ResponseWriter, r *http.Request, edit func(*model.Storefront)) error {
+	front, err := s.Shop.EditStorefront(r.Context(), edit)
+	if err != nil {
+		return err
+	}
+	return s.sendSite(w, front)
+}

@@ -1,0 +1,74 @@
+package api
+
+import (
+	"net/http"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// offerOwner finds the series or the pass that a request names.
+func (s *Server) offerOwner(r *http.Request) (catalog.OfferOwner, error) {
+	if r.PathValue("contract") == "" {
+		one, err := s.Series.GetSeries(r.Context(), seriesID(r))
+		return catalog.OfSeries(one.ID), err
+	}
+	pass, _, err := s.passOf(r)
+	noteDetail(r, map[string]string{"contract": pass.Contract.String()})
+	return catalog.OfPass(pass), err
+}
+
+// getSharedOffer answers GET /v1/series/{series}/offer and GET /v1/passes/{contract}/offer?chain=.
+func (s *Server) getSharedOffer(w http.ResponseWriter, r *http.Request) error {
+	owner, err := s.offerOwner(r)
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, s.Shop.SharedOffer(owner))
+}
+
+// patchSharedOffer answers PATCH on the same paths, {url, words, sales}. What it does not name stays.
+func (s *Server) patchSharedOffer(w http.ResponseWriter, r *http.Request) error {
+	owner, err := s.offerOwner(r)
+	if err != nil {
+		return err
+	}
+	var in offerFields
+	if err := rest.ReadJSON(w, r, &in); err != nil {
+		return err
+	}
+	given, err := in.offer()
+	if err != nil {
+		return err
+	}
+	edit := func(o *model.Offer) {
+		if in.URL.given {
+			o.URL = given.URL
+		}
+		if in.Words.given || o.URL == "" {
+			o.Words = given.Words
+		}
+		if in.Sales.given {
+			o.Sales = given.Sales
+		}
+	}
+	next := s.Shop.SharedOffer(owner)
+	edit(&next)
+	if next.URL == "" && next.Words != "" {
+		return fault.At("origin/api.patchSharedOffer", fault.Invalid, "/words", "words requires a url")
+	}
+	if err := checkOffer(next); err != nil && !next.IsZero() {
+		return err
+	}
+	warnings, err := s.checkSales(r.Context(), given.Sales)
+	if err != nil {
+		return err
+	}
+	stored, err := s.Shop.EditOffer(r.Context(), owner, edit)
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, offerAnswer{Offer: &stored, Warnings: warnings})
+}

@@ -1,0 +1,69 @@
+package studio
+
+import (
+	"bytes"
+	"net/http"
+	"strings"
+
+	"github.com/streamgate/streamgate/internal/conf/brand"
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/net/webfile"
+)
+
+// Look is the brand of the claim page.
+type Look struct {
+	brand.Brand
+	Logo      []byte
+	PublicURL string // of the origin, for link previews
+}
+
+// claimPage is the page in one look.
+type claimPage struct {
+	look     Look
+	page     *webfile.File // nil if it was not built
+	policy   string
+	logo     *webfile.File
+	logoPath string // empty if there is no logo
+}
+
+// DressIn makes the claim page follow a look, which is read at each request. Call it before the pages are served.
+func (p *Pages) DressIn(look func() Look) { p.look = look }
+
+// LogoPath returns the path at which the origin serves a logo.
+func LogoPath(logo brand.Logo) string { return Base + "assets/" + logo.Name }
+
+// ClaimPage sends the page on which viewers claim a pass. The link's secret is in the fragment, so it is the same
+// for all links.
+func (p *Pages) ClaimPage(w http.ResponseWriter, r *http.Request) error {
+	claim := p.claimPage()
+	if claim.page == nil {
+		return fault.New("origin/api/studio.ClaimPage", fault.NotFound, "this binary was built without the page")
+	}
+	w.Header().Set("Content-Security-Policy", claim.policy)
+	w.Header().Set("Cross-Origin-Opener-Policy", "same-origin-allow-popups")
+	send(w, r, claim.page, "no-cache")
+	return nil
+}
+
+// claimPage returns the page in the present look.
+func (p *Pages) claimPage() *claimPage {
+	look := p.look()
+	if c := p.dressed.Load(); c != nil && c.look.Brand == look.Brand && bytes.Equal(c.look.Logo, look.Logo) {
+		return c
+	}
+	c, picture := &claimPage{look: look}, ""
+	if logo, err := brand.NewLogo(look.Logo); err == nil {
+		c.logo, c.logoPath = webfile.New(logo.ContentType, webfile.Hash(look.Logo), look.Logo), LogoPath(logo)
+		if logo.FitsPreviews() && look.PublicURL != "" {
+			picture = strings.TrimSuffix(look.PublicURL, "/") + c.logoPath
+		}
+	}
+	if built := p.assets["claim.html"]; built != nil {
+		preview := look.Preview("Open this link to get your pass.", picture)
+		page := look.Dress(built.Plain, brand.Dressing{LogoPath: c.logoPath, Head: preview})
+		c.page = webfile.New(built.ContentType, webfile.Hash(page), page)
+		c.policy = strings.Replace(policy, "style-src 'self'", "style-src 'self'"+brand.Sources(brand.InlineStyle, page), 1)
+	}
+	p.dressed.Store(c)
+	return c
+}

@@ -1,0 +1,136 @@
+package catalog
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"slices"
+	"sync"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
+)
+
+// TestCreator is the creator of the videos that were made with test keys.
+const TestCreator = "test"
+
+// maxSharedOffers limits the offers of series and passes, which are all in memory.
+const maxSharedOffers = 10_000
+
+// OfferOwner is a series or a pass, whose videos inherit its offer.
+type OfferOwner string
+
+// OfSeries stands for a series.
+func OfSeries(id model.SeriesID) OfferOwner { return OfferOwner("series/" + id) }
+
+// OfPass stands for a pass.
+func OfPass(ref model.TokenRef) OfferOwner {
+	return OfferOwner(fmt.Sprintf("pass/%d/%s", ref.Chain, ref.Contract))
+}
+
+// sharedOffers are the offers of series and passes.
+type sharedOffers struct {
+	bucket *kv.Bucket
+
+	mu      sync.RWMutex // guards byOwner, which is changed only while Catalog.mu is held too
+	byOwner map[OfferOwner]model.Offer
+}
+
+func (s *sharedOffers) load() error {
+	s.byOwner = map[OfferOwner]model.Offer{}
+	return s.bucket.Scan(nil, nil, func(key, raw []byte) (bool, error) {
+		var o model.Offer
+		err := json.Unmarshal(raw, &o)
+		s.byOwner[OfferOwner(key)] = o
+		return true, fault.As("origin/catalog.sharedOffers", fault.Corrupt, err)
+	})
+}
+
+func (s *sharedOffers) count() int {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	return len(s.byOwner)
+}
+
+// SharedOffer returns the offer of a series or a pass, zero if it has none. Do not modify its sales.
+func (c *Catalog) SharedOffer(of OfferOwner) model.Offer {
+	c.offers.mu.RLock()
+	defer c.offers.mu.RUnlock()
+	return c.offers.byOwner[of]
+}
+
+// EditOffer changes the offer of a series or a pass, and tells the edges. An empty offer is removed.
+func (c *Catalog) EditOffer(ctx context.Context, of OfferOwner, edit func(*model.Offer)) (o model.Offer, err error) {
+	const op = "origin/catalog.EditOffer"
+	if err := alive(ctx, op); err != nil {
+		return o, err
+	}
+	err = c.write(func(t *kv.Txn) (*change, error) {
+		before := c.SharedOffer(of)
+		o = model.Offer{URL: before.URL, Words: before.Words, Sales: slices.Clone(before.Sales)}
+		edit(&o)
+		everyVideo := &change{Video: model.AllVideos, What: "sites"} // the entry on which edges of all releases drop them
+		switch {
+		case reflect.DeepEqual(before, o):
+			return nil, nil
+		case o.IsZero():
+			return everyVideo, t.Delete(c.offers.bucket, []byte(of))
+		case before.IsZero() && c.offers.count() >= maxSharedOffers:
+			return nil, fault.New(op, fault.TooMany, "%d series and passes have an offer, which is the limit", maxSharedOffers)
+		}
+		return everyVideo, rewrite(t, c.offers.bucket, string(of), o)
+	}, func() {
+		c.offers.mu.Lock()
+		defer c.offers.mu.Unlock()
+		c.offers.byOwner[of] = o
+		if o.IsZero() {
+			delete(c.offers.byOwner, of)
+		}
+	})
+	return o, fault.Wrap(op, err)
+}
+
+// OfferOf returns the offer that a video's viewers get, and whose claims the origin pays for; nil for none.
+func (c *Catalog) OfferOf(v model.Video) *model.Offer {
+	return c.OfferOfGated(Gated{Gate: v.Gate, Offer: v.Offer, Series: v.Series, Test: v.Creator == TestCreator})
+}
+
+// OfferOfGated is OfferOf for an entry of the index. The link and the sales are the video's own, or else those of its
+// series, or else those of the passes in its gate. A test video inherits nothing, and has only sales on test networks.
+func (c *Catalog) OfferOfGated(v Gated) *model.Offer {
+	offer := *cmp.Or(v.Offer, &model.Offer{})
+	if v.Test {
+		offer.Sales = slices.DeleteFunc(slices.Clone(offer.Sales), func(s model.SaleRef) bool {
+			return c.cfg.IsTestChain == nil || !c.cfg.IsTestChain(s.Chain)
+		})
+	} else if c.offers.count() > 0 {
+		offer = offer.Or(c.SharedOffer(OfSeries(v.Series))).Or(c.offerOfPasses(v.Gate))
+	}
+	if offer.IsZero() {
+		return nil
+	}
+	return &offer
+}
+
+// offerOfPasses joins the offers of the passes in a gate.
+func (c *Catalog) offerOfPasses(gate json.RawMessage) (joined model.Offer) {
+	for _, ref := range c.parsed(gate).Rule.Contracts() {
+		joined.Add(c.SharedOffer(OfPass(ref)))
+	}
+	return joined
+}
+
+// parsed returns the zero gate for one that this release cannot read.
+func (c *Catalog) parsed(gate json.RawMessage) model.Gate {
+	if c.cfg.ParseGate == nil || len(gate) == 0 {
+		return model.Gate{}
+	}
+	g, err := c.cfg.ParseGate(gate)
+	if err != nil {
+		return model.Gate{}
+	}
+	return g
+}

@@ -1,0 +1,190 @@
+package catalog
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// product is what one offer sells: the gated episodes of a series, or videos without one that share gate and offer.
+type product struct {
+	series model.Series // zero for none
+	// hasListed and hasUnlisted are about all episodes of the series.
+	hasListed, hasUnlisted bool
+	videos                 []Gated // in order, with the offers that they inherit; never empty
+}
+
+// shelf has all products, and the videos that viewers can come from.
+type shelf struct {
+	visible   []Gated // newest first
+	products  []*product
+	bySeries  map[model.SeriesID]*product
+	byVideo   map[model.VideoID]*product
+	byTrailer map[model.VideoID]*product
+	// trailerUses counts the videos and series that have a trailer.
+	trailerUses map[model.VideoID]int
+}
+
+// Promotions returns what a page sells. A promotion leads to no video and no series that the page may not reveal.
+func (c *Catalog) Promotions(ctx context.Context, on model.PromotedOn) (out model.Promotions, _ error) {
+	s, err := c.shelf(ctx)
+	if err != nil {
+		return out, fault.Wrap("origin/catalog.Promotions", err)
+	}
+	switch {
+	case on.Series != "":
+		if p := s.bySeries[on.Series]; p != nil {
+			out.Promotions = append(out.Promotions, p.promotion(p.videos[0], true))
+		}
+	case on.Video != "":
+		if i := slices.IndexFunc(s.visible, func(v Gated) bool { return v.ID == on.Video }); i >= 0 {
+			out.Promotions = s.after(s.visible[i])
+		}
+	default:
+		out.Promotions = s.onHomePage()
+	}
+	return out, nil
+}
+
+func (c *Catalog) shelf(ctx context.Context) (*shelf, error) {
+	if err := c.index.wait(); err != nil {
+		return nil, err
+	}
+	s := &shelf{bySeries: map[model.SeriesID]*product{}, byVideo: map[model.VideoID]*product{},
+		byTrailer: map[model.VideoID]*product{}, trailerUses: map[model.VideoID]int{}}
+	s.visible = slices.DeleteFunc(c.Gated(), func(v Gated) bool { return !v.Visible || v.Test })
+	episodes, singles := map[model.VideoID]Gated{}, map[string]*product{}
+	var series []model.Series
+	for i := range s.visible {
+		v := &s.visible[i]
+		v.Offer = c.OfferOfGated(*v)
+		s.trailerUses[v.Trailer]++
+		if v.Offer == nil || c.parsed(v.Gate).Public {
+			continue
+		}
+		if v.Series == "" {
+			key := fmt.Sprint(string(v.Gate), *v.Offer)
+			singles[key] = cmp.Or(singles[key], &product{})
+			s.add(singles[key], *v)
+			continue
+		}
+		episodes[v.ID] = *v
+		if s.bySeries[v.Series] != nil {
+			continue
+		}
+		one, err := c.GetSeries(ctx, v.Series)
+		if err != nil && fault.KindOf(err) != fault.NotFound { // just deleted
+			return nil, err
+		}
+		one.ID = v.Series
+		s.bySeries[v.Series], series = &product{series: one}, append(series, one)
+	}
+	members, err := c.members(series...)
+	for _, one := range series {
+		s.addEpisodes(s.bySeries[one.ID], members[one.ID], episodes)
+	}
+	return s, err
+}
+
+func (s *shelf) addEpisodes(p *product, members []member, offered map[model.VideoID]Gated) {
+	s.trailerUses[p.series.Trailer]++
+	for _, m := range members {
+		p.hasListed = p.hasListed || (m.shown && m.listed)
+		p.hasUnlisted = p.hasUnlisted || (m.shown && !m.listed)
+		if v, isOffered := offered[m.id]; isOffered {
+			s.add(p, v)
+		}
+	}
+	if len(p.videos) == 0 { // they have just left it
+		delete(s.bySeries, p.series.ID)
+	}
+}
+
+func (s *shelf) add(p *product, v Gated) {
+	if len(p.videos) == 0 {
+		s.products = append(s.products, p)
+	}
+	p.videos = append(p.videos, v)
+	s.byVideo[v.ID], s.byTrailer[v.Trailer], s.byTrailer[p.series.Trailer] = p, p, p
+}
+
+// productOf returns the product that a video belongs to or advertises, nil if there is none.
+func (s *shelf) productOf(v Gated) *product {
+	return cmp.Or(s.byVideo[v.ID], s.bySeries[v.Series], s.byTrailer[v.ID])
+}
+
+// onHomePage promotes the products that listed videos lead to, newest first.
+func (s *shelf) onHomePage() (out []model.Promotion) {
+	promoted := map[*product]bool{nil: true}
+	for _, v := range s.visible {
+		if p := s.productOf(v); v.Listed && !promoted[p] && len(out) < model.MaxPromotions {
+			promoted[p] = true
+			out = append(out, s.seenFrom(v, p))
+		}
+	}
+	return out
+}
+
+// after returns what is promoted at the end of a public video: one product, or only the video's link, or nothing.
+func (s *shelf) after(v Gated) []model.Promotion {
+	own, p := *cmp.Or(v.Offer, &model.Offer{}), s.productOf(v)
+	sellsTheSame := func(p *product) bool {
+		return slices.ContainsFunc(p.videos[0].Offer.Sales, func(ref model.SaleRef) bool { return slices.Contains(own.Sales, ref) })
+	}
+	if i := slices.IndexFunc(s.products, sellsTheSame); p == nil && i >= 0 {
+		p = s.products[i]
+	}
+	var out model.Promotion
+	if p != nil {
+		out = s.seenFrom(v, p)
+	}
+	out.Offer = model.Offer{URL: own.URL, Words: own.Words}.Or(out.Offer)
+	if out.Offer.IsZero() {
+		return nil
+	}
+	return []model.Promotion{out}
+}
+
+// seenFrom promotes a product to the viewers of a video. It leads to an unlisted video only where the series'
+// visibility allows that, or from an unlisted trailer that is only this product's.
+func (s *shelf) seenFrom(from Gated, p *product) model.Promotion {
+	isEpisode, isSeriesTrailer := from.Series != "" && from.Series == p.series.ID, p.series.Trailer == from.ID
+	// Strangers find a trailer through each video that has it.
+	isFindable := from.Listed || s.trailerUses[from.ID] > 1 || (isSeriesTrailer && p.hasListed)
+	if (isEpisode || isSeriesTrailer) && p.series.Visibility.LinksFrom(isFindable, p.hasUnlisted) {
+		return p.promotion(p.videos[0], true)
+	}
+	film := slices.IndexFunc(p.videos, func(v Gated) bool { return v.Trailer == from.ID })
+	if film >= 0 && (!isFindable || p.videos[film].Listed) {
+		return p.promotion(p.videos[film], false)
+	}
+	if i := slices.IndexFunc(p.videos, func(v Gated) bool { return v.Listed }); i >= 0 {
+		return p.promotion(p.videos[i], false)
+	}
+	offer := p.videos[0].Offer
+	return model.Promotion{Offer: model.Offer{URL: offer.URL, Words: offer.Words}}
+}
+
+// promotion sells a product at one of its videos. With linked, it leads to the series' page too.
+func (p *product) promotion(at Gated, linked bool) model.Promotion {
+	out := model.Promotion{Video: at.ID, Gate: at.Gate, Offer: *at.Offer, Trailer: cmp.Or(p.series.Trailer, at.Trailer)}
+	for _, v := range p.videos {
+		if bytes.Equal(v.Gate, at.Gate) {
+			out.Count++
+		}
+	}
+	if linked {
+		out.Series = p.series.ID
+	}
+	if linked || p.series.Visibility.Named() {
+		out.Title = p.series.Title
+	} else if out.Count == 1 {
+		out.Title = at.Title
+	}
+	return out
+}

@@ -1,0 +1,1 @@
+var e=e=>e.startsWith(`preview-`);export{e as t};

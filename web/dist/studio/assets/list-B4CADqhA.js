@@ -1,1 +1,0 @@
-export{t as PassList}from"./list-B8mle4dp.js";

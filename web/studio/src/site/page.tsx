@@ -1,0 +1,135 @@
+// The brand on the pages that customers see. Each field saves itself.
+import '../css/site.css';
+import type { ComponentChildren, JSX } from 'preact';
+import { call } from '../api';
+import { t } from '../lang';
+import type { Schemas } from '../passes/pass';
+import { type Draft, field, useAutosave } from '../saving/autosave';
+import { useChanges } from '../saving/changes';
+import { ErrorToast, NotSaved } from '../saving/failures';
+import { useMay } from '../signin/who';
+import { Copy, Failed, Skeleton } from '../ui/bits';
+import { Choose } from '../ui/files';
+import { useLoad } from '../use';
+import { fitLogo } from './logo';
+
+type Site = Schemas['Site'];
+type Text = 'name' | 'about' | 'accent' | 'contact' | 'terms_url';
+
+const usualAccent = '#f2b84b';
+
+export function SitePage(): JSX.Element {
+  const site = useLoad<Site>('/v1/site');
+  if (!site.data) return site.error ? <Failed error={site.error} again={site.reload} /> : <Skeleton />;
+  return <Brand site={site.data} changed={site.set} />;
+}
+
+function Brand({ site, changed }: { site: Site; changed: (site: Site) => void }): JSX.Element {
+  const changes = useChanges();
+  const may = useMay('videos:write');
+  const useText = (name: Text): Draft<string> =>
+    useAutosave(site[name] ?? '', (text) =>
+      changes.store(() => call<Site>('PATCH', '/v1/site', { [name]: text }).then(changed)),
+    );
+  const name = useText('name');
+  const about = useText('about');
+  const accent = useText('accent');
+  const contact = useText('contact');
+  const terms = useText('terms_url');
+  const setLogo = (file?: File): void =>
+    void changes.act(async () => {
+      await (file ? call('PUT', '/v1/site/logo', await fitLogo(file)) : call('DELETE', '/v1/site/logo'));
+      changed(await call<Site>('GET', '/v1/site'));
+    });
+  const picked = /^#[\da-f]{6}$/i.test(accent.value) ? accent.value : (site.accent ?? usualAccent);
+  return (
+    <>
+      <div class="head">
+        <div>
+          <h1>{t('Your site')}</h1>
+          <p>{t('Customers see this on every page, a few seconds after you change it.')}</p>
+        </div>
+        <p class="note" role="status">
+          {changes.status}
+        </p>
+      </div>
+      <ErrorToast error={changes.error} />
+      <fieldset class="two" disabled={!may}>
+        <div class="stack">
+          <Field id="name" label={t('Name')} draft={name}>
+            <input id="name" dir="auto" {...field(name)} />
+          </Field>
+          <Field id="about" label={t('A few words')} draft={about} note={t('For the home page and link previews.')}>
+            <textarea id="about" dir="auto" rows={3} {...field(about)} />
+          </Field>
+          <Field id="accent" label={t('Colour')} draft={accent} note={t('For buttons. Text on them stays readable.')}>
+            <div class="colour">
+              <input type="color" aria-label={t('Pick a colour')} {...field(accent)} value={picked} />
+              <input id="accent" placeholder={usualAccent} spellcheck={false} {...field(accent)} />
+            </div>
+          </Field>
+          <Field id="contact" label={t('Contact')} draft={contact} note={t('An email address or a web page.')}>
+            <input id="contact" inputMode="email" spellcheck={false} {...field(contact)} />
+          </Field>
+          <Field id="terms" label={t('Terms')} draft={terms} note={t('The address of a page with your terms.')}>
+            <input id="terms" inputMode="url" spellcheck={false} {...field(terms)} />
+          </Field>
+        </div>
+        <aside class="stack">
+          <section class="panel" aria-busy={changes.busy}>
+            <h2>{t('Logo')}</h2>
+            {site.logo_url && (
+              <div class="logos up1">
+                <img src={site.logo_url} alt={t('The logo on a light page')} />
+                <img src={site.logo_url} alt={t('The logo on a dark page')} />
+              </div>
+            )}
+            <p class="note up1">{t('Pages are light or dark, as each customer prefers.')}</p>
+            <p class="buttons up2">
+              <Choose accept="image/*" chosen={([file]) => file && setLogo(file)}>
+                {t('Choose a logo')}
+              </Choose>
+              {site.logo_url && (
+                <button type="button" class="plain" onClick={() => setLogo()}>
+                  {t('Remove')}
+                </button>
+              )}
+            </p>
+          </section>
+          {site.home_url && (
+            <section class="panel">
+              <h2>{t('Home page')}</h2>
+              <div class="up1">
+                <Copy text={site.home_url} of={t('Link to the home page')} />
+              </div>
+              <p class="buttons up2">
+                <a class="button" href={site.home_url} target="_blank" rel="noopener">
+                  {t('Open the page')}
+                </a>
+              </p>
+            </section>
+          )}
+        </aside>
+      </fieldset>
+    </>
+  );
+}
+
+interface FieldProps {
+  id: string;
+  label: string;
+  note?: string;
+  draft: Draft<string>;
+  children: ComponentChildren;
+}
+
+function Field({ id, label, note, draft, children }: FieldProps): JSX.Element {
+  return (
+    <div class="field">
+      <label for={id}>{label}</label>
+      {children}
+      {note && <p class="note">{note}</p>}
+      <NotSaved draft={draft} />
+    </div>
+  );
+}

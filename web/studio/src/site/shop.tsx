@@ -1,0 +1,53 @@
+// The link to the creator's shop, for all videos of a series or a pass. Both fields save themselves.
+import type { JSX } from 'preact';
+import { call } from '../api';
+import { t } from '../lang';
+import type { Schemas } from '../passes/pass';
+import { field, useAutosave } from '../saving/autosave';
+import { useChanges } from '../saving/changes';
+import { NotSaved } from '../saving/failures';
+import { useMay } from '../signin/who';
+import { Fault } from '../ui/bits';
+import { useLoad } from '../use';
+
+type Offer = Schemas['Offer'];
+
+/** `path` is that of the offer. */
+export function ShopLink({ path, note }: { path: string; note: string }): JSX.Element {
+  const offer = useLoad<Offer>(path);
+  const changes = useChanges();
+  const may = useMay('videos:write');
+  const save = (what: Offer): Promise<void> => changes.store(() => call<Offer>('PATCH', path, what).then(offer.set));
+  const url = useAutosave(offer.data?.url ?? '', (text) => save({ url: text }));
+  const words = useAutosave(offer.data?.words ?? '', (text) => save({ words: text }));
+  return (
+    <section class="panel stack" aria-labelledby="shop-title">
+      <div>
+        <h2 id="shop-title">{t('Your shop')}</h2>
+        <p class="note up1">{note}</p>
+      </div>
+      <div class="field">
+        <label for="shop-url">{t('Link to your shop')}</label>
+        <input id="shop-url" inputMode="url" spellcheck={false} disabled={!may || !offer.data} {...field(url)} />
+        <NotSaved draft={url} />
+      </div>
+      {(url.value || words.value) && (
+        <div class="field">
+          <label for="shop-words">{t('Words on the button')}</label>
+          <input
+            id="shop-words"
+            dir="auto"
+            placeholder={t('Buy the course for $49')}
+            disabled={!may}
+            {...field(words)}
+          />
+          <NotSaved draft={words} />
+        </div>
+      )}
+      <Fault error={offer.error} />
+      <p class="note" role="status">
+        {changes.status}
+      </p>
+    </section>
+  );
+}
