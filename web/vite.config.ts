@@ -119,7 +119,7 @@ function framePage(): Plugin {
  */
 const pages: Record<string, { input: string[]; plugins: Plugin[] }> = {
   production: { input: ['index.html'], plugins: [inline('watch/inline.ts'), leaveOut()] },
-  home: { input: ['home.html'], plugins: [inline('home/inline.ts')] },
+  home: { input: ['home.html'], plugins: [inline('home/inline.ts'), leaveOut()] },
   embed: { input: ['src/embed/embed.ts'], plugins: [leaveOut(), nameOfCode(), framePage()] },
 };
 
@@ -129,7 +129,7 @@ const pages: Record<string, { input: string[]; plugins: Plugin[] }> = {
  */
 const base = {
   name: 'base',
-  test: /preload-helper|player\/src\/(\w+\/)?(account|api|dom|errors|known|lang|outdated|short|standins|translator|walleterror|way|words)\.ts|lang\/en\.json/,
+  test: /preload-helper|player\/src\/(\w+\/)?(account|api|dom|errors|known|lang|outdated|rule|short|standins|translator|walleterror|way|words)\.ts|lang\/en\.json/,
 };
 
 /** Other sites load embed.js, so its name stays the same, and it finds its chunks from its own address. */

@@ -93,6 +93,15 @@ func TestSeriesAndAnnouncedVideos(t *testing.T) {
 		want(t, "/v1/offers?series=invented", 404, nil)
 	})
 
+	t.Run("an embedded player may read its video's offers", func(t *testing.T) {
+		for origin, want := range map[string]string{string(blog): string(blog), "https://other.example": ""} {
+			got := h.do(c, "GET", "/v1/offers?video=link1", "", "Origin", origin)
+			if allowed := got.header.Get("Access-Control-Allow-Origin"); allowed != want {
+				t.Errorf("%s is allowed as %q", origin, allowed)
+			}
+		}
+	})
+
 	t.Run("1,000 episodes come in pages, or all at once", func(t *testing.T) {
 		for size, pages := range map[string]int{"": 1, "100": 10, "300": 4, "5000": 1} {
 			seen, token := 0, ""

@@ -17,9 +17,9 @@ import (
 // video's creator does not allow the site, or if the page is our own. Only the Origin header counts,
 // which pages cannot set.
 //
-// The request names its video in the path or, for logins, in the query. One with a ticket may come
-// from the site that opened the session, even if the site is no longer allowed: the page can then
-// say why the picture is gone.
+// The request names its video in the path or, for logins and offers, in the query. One with a
+// ticket may come from the site that opened the session, even if the site is no longer allowed:
+// the page can then say why the picture is gone.
 func (s *Server) customerSite(r *http.Request) string {
 	origin := r.Header.Get("Origin")
 	if origin == "" || origin == opaqueOrigin || len(origin) > maxOrigin || s.fromEdge(r, origin) {
@@ -78,7 +78,7 @@ func videoOf(u *url.URL) model.VideoID {
 		id, _, _ := strings.Cut(rest, "/")
 		return model.VideoID(id)
 	}
-	if strings.HasPrefix(u.Path, "/v1/auth/") {
+	if strings.HasPrefix(u.Path, "/v1/auth/") || u.Path == "/v1/offers" {
 		return model.VideoID(u.Query().Get("video"))
 	}
 	return ""

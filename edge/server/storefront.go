@@ -7,6 +7,7 @@ import (
 	"github.com/streamgate/streamgate/edge/overload"
 	"github.com/streamgate/streamgate/edge/pages/watchpage"
 	"github.com/streamgate/streamgate/edge/reply"
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/fairshare"
 )
@@ -72,6 +73,8 @@ func (s *Server) promotedOn(r *http.Request) (page model.PromotedOn, err error) 
 	case q.Has("series"):
 		page.Series = model.SeriesID(q.Get("series"))
 		_, err = s.seriesByID(r.Context(), page.Series)
+	case model.VideoID(q.Get("video")).IsPreview():
+		err = fault.New("edge/server.promotedOn", fault.NotFound, "a preview has no offers")
 	case q.Has("video"):
 		page.Video = model.VideoID(q.Get("video"))
 		_, err = s.publicVideo(r.Context(), page.Video)

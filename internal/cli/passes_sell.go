@@ -34,7 +34,7 @@ func passesSellCmd(d Deps, api *apiFlags) *cobra.Command {
 	var lasts time.Duration
 	var confirm *prompt
 	cmd := &cobra.Command{Use: "sell CONTRACT", Short: "Sell or give away passes on the watch pages of their videos",
-		Long: `Start a sale, offer it with each video whose gate names the pass, and print its address.
+		Long: `Start a sale, offer it with all videos of the pass, also later ones, and print its address.
 Only the creator's wallet can collect the money, in the studio or with 'contract collect'.`,
 		Args: cobra.ExactArgs(1), Example: "  streamgate passes sell 0xe7f1… --number 50 --price 0.02 --creator 0x5aAe…",
 		RunE: func(cmd *cobra.Command, args []string) error {

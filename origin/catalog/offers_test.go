@@ -74,7 +74,7 @@ func TestLaterVideosInheritWhatTheyLack(t *testing.T) {
 		t.Errorf("the offer outlives its series: %v", err)
 	}
 	if entries, _ := c.Feed().Read(before, 1); len(entries) == 0 || string(entries[0].Payload) != `{"video":"*","version":0,"what":"sites"}` {
-		t.Errorf("edges are not told to drop their videos: %s", entries)
+		t.Errorf("edges are not told to drop their videos: %v", entries)
 	}
 }
 

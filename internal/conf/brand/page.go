@@ -18,7 +18,7 @@ const (
 	plainTag = `<span class="name">StreamGate</span>` // on pages that have no way home
 	markTag  = `<span class="mark" aria-hidden="true"></span>`
 	iconTag  = `<link rel="icon" href="data:," />`
-	footTag  = `<footer class="foot" hidden></footer>`
+	footTag  = `<footer class="foot" hidden>`
 	headEnd  = "</head>"
 )
 
@@ -44,24 +44,20 @@ func (b Brand) Dress(page []byte, d Dressing) []byte {
 		pairs = append(pairs, markTag, `<img class="logo" src="`+d.LogoPath+`" alt="">`,
 			iconTag, `<link rel="icon" href="`+d.LogoPath+`" />`)
 	}
-	if links := b.footLinks(); links != "" {
-		pairs = append(pairs, footTag, `<footer class="foot">`+links+"</footer>")
+	for id, address := range map[string]string{"contact": b.contactURL(), "terms": b.TermsURL} {
+		if address != "" {
+			pairs = append(pairs, footTag, `<footer class="foot">`,
+				`id="`+id+`" hidden`, `href="`+html.EscapeString(address)+`" target="_blank" rel="noopener noreferrer"`)
+		}
 	}
 	return []byte(strings.NewReplacer(pairs...).Replace(string(page)))
 }
 
-func (b Brand) footLinks() (links string) {
-	contact := b.Contact
-	if isEmail(contact) {
-		contact = "mailto:" + strings.ReplaceAll(url.PathEscape(contact), "&", "%26")
+func (b Brand) contactURL() string {
+	if isEmail(b.Contact) {
+		return "mailto:" + strings.ReplaceAll(url.PathEscape(b.Contact), "&", "%26")
 	}
-	for _, link := range [][2]string{{"Contact", contact}, {"Terms", b.TermsURL}} {
-		if link[1] != "" {
-			links += fmt.Sprintf(`<a data-t href="%s" target="_blank" rel="noopener noreferrer">%s</a>`,
-				html.EscapeString(link[1]), link[0])
-		}
-	}
-	return links
+	return b.Contact
 }
 
 // Preview returns the tags for link previews of a page that is about the site itself. Picture is a URL, or empty.

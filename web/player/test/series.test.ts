@@ -102,8 +102,16 @@ describe('the next episode', () => {
     );
     const screen = newScreen();
     Object.defineProperty(screen.video, 'ended', { value: true });
+    const about = { facts: { in_series: true } };
     offerNext(
-      { api: new Api(), id: 'a', host: watchPage ? { keys: document } : {}, screen, store: new Store() } as Parts,
+      {
+        api: new Api(),
+        id: 'a',
+        about,
+        host: watchPage ? { keys: document } : {},
+        screen,
+        store: new Store(),
+      } as Parts,
       new AbortController().signal,
     );
     await vi.advanceTimersByTimeAsync(9_000);

@@ -35,7 +35,8 @@ export function continuePurchase(p: Parts): void {
   if (phase !== 'denied' || !refusal?.sales) return;
   const wish = takeWish(p.id);
   const sale = refusal.sales.find((s) => s.open && s.contract === wish);
-  if (sale && !p.login.usesPasskey) void getPass(p, sale);
+  // A pending pass is bought already, and only lacks its confirmations.
+  if (sale && !refusal.pending && !p.login.usesPasskey) void getPass(p, sale);
 }
 
 /** Whether a free sale has a pass for a refused passkey. It may hold one already, such as a trial that has ended. */

@@ -2,6 +2,7 @@
 import { t } from '../lang';
 import type { Parts } from '../parts';
 import { playsForAll } from '../pass/rule';
+import { isPreview } from '../preview/id';
 import { contentsOf, type Promotion, pricesOf, promotionsAt, titleOf, waysToBuy } from '../shop/promotion';
 import { button } from '../ui/choice';
 import { make } from '../ui/dom';
@@ -48,7 +49,8 @@ class EndCard {
   async show(): Promise<void> {
     const { api, id, about, screen } = this.parts;
     const place = about.facts?.in_series ? await placeOf(api, id) : undefined;
-    const promotion = about.facts && playsForAll(about.facts) ? await this.promotion(place) : undefined;
+    const promotion =
+      about.facts && playsForAll(about.facts) && !isPreview(id) ? await this.promotion(place) : undefined;
     if (!screen.video.ended || this.signal.aborted) return;
     this.close();
     if (promotion) this.showOffer(promotion);
@@ -61,9 +63,10 @@ class EndCard {
     if (place?.next && (await api.video(place.next.id).then(playsForAll, () => false))) return undefined;
     const ask = (query: Record<string, string>): Promise<Promotion[]> =>
       promotionsAt(api.url(`/v1/offers?${new URLSearchParams(query)}`));
+    // Other sites get an answer only to a request that names a video which they may show.
     const [own] = await ask({ video: id });
     // Whoever has the link of the series may be led further than the video alone allows.
-    const [ofSeries] = place?.id && !own?.video ? await ask({ series: place.id }) : [];
+    const [ofSeries] = place?.id && !own?.video ? await ask({ series: place.id, video: id }) : [];
     return ofSeries ?? own;
   }
 

@@ -5,12 +5,10 @@ import { button } from '../ui/choice';
 import { el, make } from '../ui/dom';
 import { spoken, t } from '../lang';
 import { audienceText } from '../pass/rule';
-import { placeOf } from '../series/place';
 import { type Page, type Store, upcoming } from '../state';
 import { TrailerOffer } from '../trailer/offer';
 import type { FilmPlayer } from '../trailer/play';
 import type { Screen } from '../ui/screen';
-import { isTV } from '../ui/tv';
 import { countdownText, startsText, type Upcoming, zoneAt } from './starts';
 
 /** The facts of an announced video. `now` is the edge's time, because the viewer's clock may be wrong. */
@@ -50,7 +48,6 @@ export class Notice {
   private start = 0; // by performance.now()
   private ticks = 0;
   private drawn = '';
-  private standIn: string | undefined; // the picture of a video without a poster
 
   constructor(
     film: FilmPlayer,
@@ -95,8 +92,9 @@ export class Notice {
     if (this.drawn === JSON.stringify(facts)) return false;
     this.drawn = JSON.stringify(facts);
     const audience = facts.gate ? audienceText(facts.gate) : '';
+    const ways = make('div', { class: 'ways' }, this.step, this.trailer.element);
     this.show(
-      facts.poster ?? this.standIn,
+      facts.poster,
       ...(this.watchPage ? [] : [make('b', { dir: 'auto' }, facts.title)]),
       this.heading,
       ...(facts.publish_at ? [make('small', {}, zoneAt(facts.publish_at))] : []),
@@ -106,9 +104,12 @@ export class Notice {
         { part: 'text' },
         this.watchPage ? t('Stay on this page: the video appears here by itself.') : audience,
       ),
-      make('div', { class: 'ways' }, this.step, this.trailer.element, ...this.calendar(facts)),
+      ways,
     );
-    if (!facts.poster && !this.standIn) void this.findPicture(facts);
+    void import('./furnish').then(
+      (m) => m.furnish(this.element, ways, this.api, facts),
+      () => undefined, // the countdown works without that
+    );
     void this.trailer.offer(facts.trailer);
     this.gated = !!facts.gate && !facts.gate.public;
     this.showStep();
@@ -119,25 +120,6 @@ export class Notice {
         () => undefined,
       );
     return true;
-  }
-
-  private calendar({ id, publish_at }: Omit<Announced, 'now'>): HTMLElement[] {
-    if (!publish_at || isTV()) return [];
-    const href = this.api.url(`/v1/videos/${encodeURIComponent(id)}/calendar.ics`);
-    const add = button({ label: t('Add to calendar'), action: 'calendar', href, run: () => undefined });
-    return [make('div', { class: 'choices' }, add)];
-  }
-
-  /** A show has no frame before its start. Its trailer or another episode lends a poster, or else the logo stands in. */
-  private async findPicture({ id, trailer, in_series }: Omit<Announced, 'now'>): Promise<void> {
-    const { drawn } = this;
-    let poster = trailer && (await this.api.video(trailer).catch(() => undefined))?.poster;
-    if (!poster && in_series) poster = (await placeOf(this.api, id))?.nearby?.find((e) => e.poster)?.poster;
-    if (drawn !== this.drawn || this.element.querySelector('img')) return;
-    const logo = this.watchPage && document.querySelector<HTMLImageElement>('img.logo')?.src;
-    this.standIn = poster || undefined;
-    if (poster) this.element.prepend(make('img', { src: this.api.url(poster), alt: '' }));
-    else if (logo) this.heading.before(make('img', { class: 'logo', src: logo, alt: '' }));
   }
 
   /** Shows what the viewer can do meanwhile. While the player's card is needed, the notice is a strip above it. */

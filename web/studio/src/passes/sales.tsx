@@ -148,7 +148,7 @@ function Line({ pass, sale: s, wallet, started, changed }: LineProps): JSX.Eleme
   });
   const offerIt = run(() => offer(pass, s.contract));
   const missing = s.state === 'open' ? pass.video_count - s.offers : 0;
-  const due = started && missing > 0;
+  const due = started && s.state === 'open'; // also without videos, because later ones inherit it
   useEffect(() => {
     if (due) offerIt();
   }, [due]);
