@@ -137,7 +137,7 @@ func (o *offerCommand) changed(c *client.Client, path string, sales []offerSale)
 		if !given("url") {
 			next.URL = stored.URL
 		}
-		if !given("words") && next.URL == stored.URL { // they were about the page before
+		if !given("words") && next.URL != "" {
 			next.Words = stored.Words
 		}
 	}

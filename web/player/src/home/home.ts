@@ -12,6 +12,7 @@ import { t, translate, translated } from '../lang';
 import type { Choice } from '../ui/screen';
 import { seen } from '../playback/seen';
 import { type Promotion, promotionsAt } from '../shop/promotion';
+import { together } from '../text/words';
 import { short } from '../text/short';
 import { askEarly, type HomeStartup, pageSize } from './startup';
 import { home } from './texts';
@@ -121,7 +122,7 @@ class HomePage {
     const page = arrange(this.videos, viewer, seen, this.site);
     const account = typeof viewer === 'object' ? viewer : undefined;
     const signIn = (label: string): Choice => ({ label, action: 'sign-in', main: true, run: () => void this.enter?.then((e) => e.open()) });
-    view.say(page.state, branded(page), page.signIn ? [signIn(page.state === 'signed-out' ? home.signIn : home.otherAccount)] : []);
+    view.say(page.state, branded(page, this.site), page.signIn ? [signIn(page.state === 'signed-out' ? home.signIn : home.otherAccount)] : []);
     view.show(page);
     this.viewer = viewer;
     this.offers?.show(viewer);
@@ -165,10 +166,11 @@ class HomePage {
 }
 
 /** Greets a stranger with the site's name and its words, which the edge has put into the page. */
-function branded(page: Shown): { title: string; text: string } {
+function branded(page: Shown, { partial }: Site): { title: string; text: string } {
   const meta = (name: string): string => document.querySelector<HTMLMetaElement>(`meta[name=${name}]`)?.content ?? '';
   if (page.state !== 'signed-out' && page.state !== 'empty') return page;
-  return { title: meta('application-name') || page.title, text: meta('description') || page.text };
+  const about = meta('description') && together(meta('description'), partial ? home.partial : '');
+  return { title: meta('application-name') || page.title, text: about || page.text };
 }
 
 /** Whether a claim link has led here, and its passkey is not the one that is signed in. */
