@@ -90,7 +90,7 @@ async function addEpisodes(...titles) {
 }
 
 test('the settings of an edge reach the claim page', async () => {
-  await reconfigure(demo, 'edge-1', (yaml) => yaml.replace(/^(site:\n[^]*? name:).*/m, '$1 From the settings'));
+  await reconfigure(demo, 'edge-1', (yaml) => yaml.replace(/^(site:\n[\s\S]*? name:).*/m, '$1 From the settings'));
   await eventually('the claim page has the name', async () => (await fetched(`${demo.origin}/claim`)).includes('>From the settings<'));
 });
 

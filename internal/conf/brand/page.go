@@ -47,7 +47,7 @@ func (b Brand) Dress(page []byte, d Dressing) []byte {
 	for id, address := range map[string]string{"contact": b.contactURL(), "terms": b.TermsURL} {
 		if address != "" {
 			pairs = append(pairs, footTag, `<footer class="foot">`,
-				`id="`+id+`" hidden`, `href="`+html.EscapeString(address)+`" target="_blank" rel="noopener noreferrer"`)
+				`href="#`+id+`" hidden`, `href="`+html.EscapeString(address)+`" target="_blank" rel="noopener noreferrer"`)
 		}
 	}
 	return []byte(strings.NewReplacer(pairs...).Replace(string(page)))
