@@ -68,7 +68,8 @@ func moveDetails(v *model.Video, e model.Excerpt, tracks []model.Caption, texts 
 	var removed []string
 	v.Captions = nil
 	for _, c := range tracks {
-		if c.Revision = texts[c.ID]; c.Revision == "" {
+		c.Revision = texts[c.ID]
+		if c.Revision == "" {
 			removed = append(removed, captionsName(c))
 			continue
 		}
@@ -82,7 +83,8 @@ func moveDetails(v *model.Video, e model.Excerpt, tracks []model.Caption, texts 
 		notes = append(notes, fmt.Sprintf("captions with no text in the kept part were removed (%s)", strings.Join(removed, ", ")))
 	}
 	before := len(v.Chapters)
-	if v.Chapters = e.Chapters(v.Chapters); len(v.Chapters) < before {
+	v.Chapters = e.Chapters(v.Chapters)
+	if len(v.Chapters) < before {
 		notes = append(notes, fmt.Sprintf("chapters outside the kept part were removed (%d of %d)", before-len(v.Chapters), before))
 	}
 	return notes

@@ -204,7 +204,7 @@ func (s *Server) offerPassSale(w http.ResponseWriter, r *http.Request) error {
 		return fault.New("origin/api.offerPassSale", fault.NotFound, "no sale of this pass is at %s", evm.Checksum(at))
 	}
 	full, finished := 0, s.finishedSales(r.Context())
-	add := func(sales []model.SaleRef) []model.SaleRef {
+	added, err := s.editOffers(r.Context(), pass, func(sales []model.SaleRef) []model.SaleRef {
 		if slices.Contains(sales, ref) {
 			return sales
 		}
@@ -216,18 +216,30 @@ func (s *Server) offerPassSale(w http.ResponseWriter, r *http.Request) error {
 			return sales
 		}
 		return append(sales, ref)
+	})
+	if err == nil {
+		err = s.addToPassOffer(r.Context(), pass, ref, finished)
 	}
-	added, err := s.editOffers(r.Context(), pass, add)
 	if err != nil {
 		return err
 	}
-	counts := map[string]int{"added": added, "full": full}
-	// Reading the chain is slow, so it does not happen inside the edit.
-	ofPass := add(slices.Clone(s.Shop.SharedOffer(catalog.OfPass(pass)).Sales))
-	if _, err := s.Shop.EditOffer(r.Context(), catalog.OfPass(pass), func(o *model.Offer) { o.Sales = ofPass }); err != nil {
-		return err
+	return rest.Send(w, http.StatusOK, map[string]int{"added": added, "full": full})
+}
+
+// addToPassOffer adds a sale to the offer that later videos inherit, if that has room or a finished sale to drop.
+func (s *Server) addToPassOffer(ctx context.Context, pass model.TokenRef, sale model.SaleRef, finished func(model.SaleRef) bool) error {
+	// The chain is read before the edit, during which the catalog takes no other write.
+	isOver := map[model.SaleRef]bool{}
+	if sales := s.Shop.SharedOffer(catalog.OfPass(pass)).Sales; len(sales) >= maxOfferSales {
+		for _, ref := range sales {
+			isOver[ref] = finished(ref)
+		}
 	}
-	return rest.Send(w, http.StatusOK, counts)
+	_, err := s.Shop.EditOffer(ctx, catalog.OfPass(pass), func(o *model.Offer) {
+		o.Sales = slices.DeleteFunc(o.Sales, func(ref model.SaleRef) bool { return isOver[ref] })
+		o.Add(model.Offer{Sales: []model.SaleRef{sale}})
+	})
+	return err
 }
 
 // finishedSales returns a function that reports whether a sale is over and has no money left. It reads each once.

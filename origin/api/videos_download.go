@@ -78,7 +78,8 @@ func downloadName(of string) string {
 		return r
 	}, title.Visible(of))
 	characters := []rune(strings.Join(strings.Fields(name), " "))
-	if name = strings.Trim(string(characters[:min(len(characters), maxCharacters)]), ". "); name == "" {
+	name = strings.Trim(string(characters[:min(len(characters), maxCharacters)]), ". ")
+	if name == "" {
 		name = "video"
 	}
 	return name + ".mp4"

@@ -152,6 +152,18 @@ func TestATrailerOfTwoUnlistedFilmsLeadsToNeither(t *testing.T) {
 	}
 }
 
+func TestATrailerThatAnotherSeriesHasLeadsToNoUnlistedFilm(t *testing.T) {
+	c := open(t, shopConfig())
+	addPublished(t, c, model.Video{ID: "trailer", Gate: publicGate})
+	addPublished(t, c, model.Video{ID: "film", Offer: &model.Offer{Sales: courseSale}, PublicDetails: model.PublicDetails{Trailer: "trailer"}})
+	if _, err := c.PutSeries(t.Context(), model.Series{ID: "unsold", Trailer: "trailer"}); err != nil {
+		t.Fatal(err)
+	}
+	if got, err := c.Promotions(t.Context(), model.PromotedOn{Video: "trailer"}); err != nil || len(got.Promotions) > 0 {
+		t.Errorf("%+v, %v", got, err)
+	}
+}
+
 func TestStorefrontIsTidiedCheckedAndKept(t *testing.T) {
 	db := database(t, "")
 	t.Cleanup(func() { _ = db.Close() })

@@ -59,7 +59,7 @@ func (c *Catalog) shelf(ctx context.Context) (*shelf, error) {
 		byTrailer: map[model.VideoID]*product{}, trailerUses: map[model.VideoID]int{}}
 	s.visible = slices.DeleteFunc(c.Gated(), func(v Gated) bool { return !v.Visible || v.Test })
 	episodes, singles := map[model.VideoID]Gated{}, map[string]*product{}
-	var series []model.Series
+	sold := map[model.SeriesID]bool{}
 	for i := range s.visible {
 		v := &s.visible[i]
 		v.Offer = c.OfferOfGated(*v)
@@ -73,26 +73,31 @@ func (c *Catalog) shelf(ctx context.Context) (*shelf, error) {
 			s.add(singles[key], *v)
 			continue
 		}
-		episodes[v.ID] = *v
-		if s.bySeries[v.Series] != nil {
-			continue
-		}
-		one, err := c.GetSeries(ctx, v.Series)
-		if err != nil && fault.KindOf(err) != fault.NotFound { // just deleted
-			return nil, err
-		}
-		one.ID = v.Series
-		s.bySeries[v.Series], series = &product{series: one}, append(series, one)
+		episodes[v.ID], sold[v.Series] = *v, true
 	}
-	members, err := c.members(series...)
-	for _, one := range series {
-		s.addEpisodes(s.bySeries[one.ID], members[one.ID], episodes)
+	if len(episodes)+len(singles) == 0 {
+		return s, nil
+	}
+	all, err := c.AllSeries(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var offered []model.Series
+	for _, one := range all {
+		s.trailerUses[one.Trailer]++
+		if sold[one.ID] {
+			offered = append(offered, one)
+		}
+	}
+	members, err := c.members(offered...)
+	for _, one := range offered {
+		s.addSeries(one, members[one.ID], episodes)
 	}
 	return s, err
 }
 
-func (s *shelf) addEpisodes(p *product, members []member, offered map[model.VideoID]Gated) {
-	s.trailerUses[p.series.Trailer]++
+func (s *shelf) addSeries(one model.Series, members []member, offered map[model.VideoID]Gated) {
+	p := &product{series: one}
 	for _, m := range members {
 		p.hasListed = p.hasListed || (m.shown && m.listed)
 		p.hasUnlisted = p.hasUnlisted || (m.shown && !m.listed)
@@ -100,8 +105,8 @@ func (s *shelf) addEpisodes(p *product, members []member, offered map[model.Vide
 			s.add(p, v)
 		}
 	}
-	if len(p.videos) == 0 { // they have just left it
-		delete(s.bySeries, p.series.ID)
+	if len(p.videos) > 0 { // otherwise they have just left it
+		s.bySeries[one.ID] = p
 	}
 }
 

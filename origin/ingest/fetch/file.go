@@ -48,7 +48,8 @@ func (c client) open(ctx context.Context, u *url.URL) (*file, error) {
 		return nil, err
 	}
 	f.size, f.name = size, fileName(resp.Header, u)
-	if f.validator = resp.Header.Get("ETag"); f.validator == "" || strings.HasPrefix(f.validator, "W/") {
+	f.validator = resp.Header.Get("ETag")
+	if f.validator == "" || strings.HasPrefix(f.validator, "W/") {
 		f.validator = resp.Header.Get("Last-Modified") // If-Range takes no weak tag (RFC 9110, 13.1.5)
 	}
 	head, err := f.body.Peek(headBytes)

@@ -98,7 +98,8 @@ func (p *Pipeline) StoreMovedTexts(ctx context.Context, v model.Video, e model.E
 	from, until := e.Range()
 	for _, c := range v.TextTracks() {
 		cues, _, err := p.cuesOf(ctx, v, c)
-		if cues = caption.Between(cues, from, until); err == nil && len(cues) > 0 {
+		cues = caption.Between(cues, from, until)
+		if err == nil && len(cues) > 0 {
 			revisions[c.ID], err = p.Catalog.PutText(ctx, to, caption.File(cues))
 		}
 		if err := p.skipLost(v, c, err); err != nil {

@@ -199,7 +199,8 @@ func (f *File) next() (data []byte, end int64, err error) {
 	if err := f.finishIndex(); err != nil {
 		return nil, 0, err
 	}
-	if data = f.index.from(f.at - f.indexAt); data == nil {
+	data = f.index.from(f.at - f.indexAt)
+	if data == nil {
 		return nil, f.size, nil
 	}
 	return data, f.at + int64(len(data)), nil

@@ -59,7 +59,8 @@ func TestAnUploadIsClippedAndTrimmedWithItsCaptionsAndChapters(t *testing.T) {
 		}
 		v := s.get(id)
 		sound := v.Manifest.Renditions[len(v.Manifest.Renditions)-2:]
-		if got := fmt.Sprint(v.Chapters, sound[0].Language, " ", sound[1].Language, " ", len(v.Manifest.Captions), v.Captions[0].NeedsReview); got != "[{0 Welcome} {4.6 Knots}]eng fra 2 false" {
+		got := fmt.Sprint(v.Chapters, sound[0].Language, " ", sound[1].Language, " ", len(v.Manifest.Captions), v.Captions[0].NeedsReview)
+		if got != "[{0 Welcome} {4.6 Knots}]eng fra 2 false" {
 			t.Errorf("chapters, languages and captions: %s", got)
 		}
 	}
