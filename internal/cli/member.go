@@ -30,9 +30,9 @@ func memberCmd(d Deps, api *apiFlags) *cobra.Command {
 	parent := &cobra.Command{Use: "member", Short: "Invite people to the studio, and list, change and remove them",
 		Example: "  streamgate member invite Ada --role editor\n  streamgate member list\n  streamgate member remove c2vk5n7qtu"}
 	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
-	parent.AddCommand(memberInviteCmd(d, api), memberSetCmd(d, api),
+	parent.AddCommand(memberInviteCmd(d, api), memberSetCmd(d, api), memberRecoverCmd(d, api),
 		listCmd(d, api, &cobra.Command{Use: "list", Short: "List the members", Args: cobra.NoArgs, Example: "  streamgate member list"},
-			"/v1/members", "members", "id", "name", "role", "wallet", "last_seen_at"),
+			"/v1/members", "members", "id", "name", "role", "wallet", "last_seen_at", "passkeys"),
 		listCmd(d, api, &cobra.Command{Use: "invitations", Short: "List the invitations that nobody has used yet", Args: cobra.NoArgs, Example: "  streamgate member invitations"},
 			"/v1/invitations", "invitations", "id", "name", "role", "expires_at", "created_by"),
 		removeMakerCmd(d, api, &cobra.Command{Use: "remove MEMBER", Short: "Remove a member, who is signed out everywhere",
@@ -47,8 +47,8 @@ func memberInviteCmd(d Deps, api *apiFlags) *cobra.Command {
 	var role string
 	var ttl time.Duration
 	cmd := &cobra.Command{Use: "invite NAME", Short: "Invite somebody: print a link to send to them", Args: cobra.ExactArgs(1),
-		Long: `Print a link with which one person joins. They open it and sign in with their wallet, which is
-how they sign in from then on. The link works once, so send it to nobody else.`,
+		Long: `Print a link with which one person joins. They open it and create a passkey or choose a wallet,
+which is how they sign in from then on. The link works once, so send it to nobody else.`,
 		Example: "  streamgate member invite Ada --role editor\n  streamgate member invite 'Grace Hopper' --role owner --ttl 24h",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var out person
@@ -67,6 +67,37 @@ how they sign in from then on. The link works once, so send it to nobody else.`,
 		}}
 	roleFlag(cmd, &role, "editor")
 	cmd.Flags().DurationVar(&ttl, "ttl", 7*24*time.Hour, "how long the link is valid")
+	return cmd
+}
+
+func memberRecoverCmd(d Deps, api *apiFlags) *cobra.Command {
+	var keep bool
+	cmd := &cobra.Command{Use: "recover MEMBER", Short: "Print a link with which a member replaces a lost passkey", Args: cobra.ExactArgs(1),
+		Long: `Remove a member's passkeys, sign them out, and print a link with which they create a new passkey.
+Their role, wallet, keys and links stay. Whoever opens the link becomes that member, so make sure
+who is asking.`,
+		Example: "  streamgate member recover c2vk5n7qtu\n  streamgate member recover c2vk5n7qtu --keep-passkeys",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			var out struct {
+				ID        string    `json:"id"`
+				Name      string    `json:"name"`
+				URL       string    `json:"url"`
+				ExpiresAt time.Time `json:"expires_at"`
+			}
+			err := withAPI(api, func(c *client.Client) error {
+				return c.Call(cmd.Context(), "POST", client.Path("/v1/members/%s:recover", args[0]), map[string]any{"keep_passkeys": keep}, &out)
+			})
+			if err != nil {
+				return err
+			}
+			if api.json {
+				return printJSON(d.Out, out)
+			}
+			fmt.Fprintf(d.Err, "Send this link to %s. It works once, until %s:\n", printable(out.Name), out.ExpiresAt.Local().Format("15:04 on January 2"))
+			_, err = fmt.Fprintln(d.Out, out.URL)
+			return err
+		}}
+	cmd.Flags().BoolVar(&keep, "keep-passkeys", false, "remove nothing: the link adds a passkey, such as one for this origin")
 	return cmd
 }
 

@@ -33,3 +33,14 @@ func checkPasskeys(c conf.Config) cli.Finding {
 	}
 	return good(check, "for pages under %s; they stop working if that domain changes", domain)
 }
+
+// checkStudioPasskeys tells whether the origin's name lets members sign in with passkeys.
+func checkStudioPasskeys(o conf.Origin) cli.Finding {
+	const check = "studio passkeys"
+	domain, missing := o.StudioPasskeyDomain()
+	if domain == "" {
+		return warn(check, "give the origin a host name, and put it in origin.public_url (docs/people.md)",
+			"members need a wallet: %s", missing)
+	}
+	return good(check, "at %s; members need recovery links if the name %s changes", o.PublicURL, domain)
+}

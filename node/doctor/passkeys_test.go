@@ -31,3 +31,17 @@ func TestDoctorSaysWhatPasskeysLack(t *testing.T) {
 		}
 	}
 }
+
+func TestStudioPasskeysNeedAHostName(t *testing.T) {
+	for url, says := range map[string]string{
+		"":                          "members need a wallet: origin.public_url is not set",
+		"https://203.0.113.7:8443":  "members need a wallet: origin.public_url has an IP address",
+		"https://[2001:db8::7]":     "members need a wallet: origin.public_url has an IP address",
+		"https://yard.example:8443": "the name yard.example changes",
+	} {
+		got := checkStudioPasskeys(conf.Origin{PublicURL: url})
+		if !strings.Contains(got.Says, says) || got.Warning != strings.Contains(says, "need a wallet") {
+			t.Errorf("%q: %+v", url, got)
+		}
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"strings"
 	"time"
 
 	"github.com/streamgate/streamgate/chain/chains"
@@ -14,8 +15,10 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/exchange"
+	"github.com/streamgate/streamgate/internal/security/passkey"
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/account/webauthn"
 	"github.com/streamgate/streamgate/origin/api"
 )
 
@@ -57,6 +60,13 @@ func (r *role) newWallets() (wallets, error) {
 	keys := r.Secrets.Keys("studio login at " + string(r.self()))
 	issuer, err := siwe.New(siwe.Config{Keys: keys, Domains: r.studioHosts(), Statement: studioStatement})
 	return wallets{r, issuer, make(chan struct{}, maxContractLogins)}, err
+}
+
+// newPasskeys builds what checks the passkeys of members.
+func (r *role) newPasskeys() (*webauthn.Verifier, error) {
+	_, missing := r.Conf.Origin.StudioPasskeyDomain()
+	return webauthn.New(webauthn.Config{URL: strings.TrimSuffix(r.Conf.Origin.PublicURL, "/"), Unavailable: missing,
+		Keys: r.Secrets.Keys("studio passkeys at " + string(r.self())), Nonces: r.catalog})
 }
 
 // studioHosts lists the hosts of this origin's pages, as browsers write them.
@@ -104,9 +114,12 @@ func (w wallets) Confirm(ctx context.Context, message, signature, claim string) 
 	if err != nil {
 		return model.Wallet{}, err
 	}
-	if hash := sig.Hash(message); sig.ByKey(m.Address, hash, raw) {
+	switch hash := sig.Hash(message); {
+	case sig.ByKey(m.Address, hash, raw):
 		err = w.issuer.CheckKey(m, now)
-	} else {
+	case w.byViewersPasskey(model.Voucher{Wallet: m.Address, Hash: hash, Signature: raw}):
+		err = fault.New(op, fault.Forbidden, "a viewer's passkey cannot sign in to the studio: use a wallet, or a passkey made for the studio")
+	default:
 		err = w.askContract(ctx, model.Voucher{Chain: m.ChainID, Wallet: m.Address, Hash: hash, Signature: sig.ForVoucher(m.Address, raw)})
 	}
 	if err != nil {
@@ -117,6 +130,13 @@ func (w wallets) Confirm(ctx context.Context, message, signature, claim string) 
 		err = fault.New(op, fault.Unauthorized, "this message was already used: request a new nonce")
 	}
 	return m.Address, err
+}
+
+// byViewersPasskey reports whether a signature is that of a viewer's passkey. Its account's contract would accept it, but
+// any edge's page can have such a passkey sign what its owner cannot see.
+func (w wallets) byViewersPasskey(v model.Voucher) bool {
+	domain, _ := w.Conf.PasskeyDomain()
+	return passkey.Signed(v) || passkey.ForDomain(v.Signature, domain) || passkey.ForDomain(v.Signature, w.Conf.Cluster.Zone)
 }
 
 // askContract asks the account's contract to confirm a signature that is not by the account's key.

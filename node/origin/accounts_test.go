@@ -2,6 +2,7 @@ package origin
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"strings"
 	"testing"
 	"time"
@@ -10,10 +11,13 @@ import (
 	"github.com/ethereum/go-ethereum/common/hexutil"
 	"github.com/ethereum/go-ethereum/crypto"
 
+	"github.com/streamgate/streamgate/chain/login/sig"
 	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/passkey"
+	"github.com/streamgate/streamgate/internal/security/passkey/passkeytest"
 	"github.com/streamgate/streamgate/internal/security/secret"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node"
@@ -77,5 +81,32 @@ func TestStudioHostsAreThoseInTheAddressBar(t *testing.T) {
 	}
 	if _, err := siwe.New(siwe.Config{Keys: secret.Fixed(make([]byte, 32)), Domains: strings.Fields(got)}); err != nil {
 		t.Error(err)
+	}
+}
+
+// An edge's page can have a viewer's passkey sign any hash, also that of a message for the studio.
+func TestViewersPasskeyIsNoMembersWallet(t *testing.T) {
+	issuer, err := siwe.New(siwe.Config{Keys: secret.Fixed(make([]byte, 32)), Domains: []string{"origin.yard.example"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := &role{Base: &node.Base{}}
+	r.Conf.Cluster.Zone = "yard.example"
+	w, viewer := wallets{r, issuer, make(chan struct{}, 1)}, passkeytest.New()
+	c, err := w.Issue("origin.yard.example", viewer.Account(), 1, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	zone := sha256.Sum256([]byte("yard.example"))
+	inZone := func(a *passkey.Assertion) { copy(a.AuthenticatorData, zone[:]) }
+	hash := sig.Hash(c.Message)
+	wrapped := viewer.Assert("https://watch.yard.example", hash, inZone).Signature()
+	for name, signature := range map[string][]byte{
+		"of any domain":         viewer.Assert("https://watch.other.example", hash).Signature(),
+		"of a deployed account": wrapped[8*32 : len(wrapped)-32], // without the call of the factory, and the suffix
+	} {
+		if _, err := w.Confirm(t.Context(), c.Message, hexutil.Encode(signature), ""); fault.KindOf(err) != fault.Forbidden {
+			t.Errorf("%s: %v", name, err)
+		}
 	}
 }

@@ -74,6 +74,10 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err != nil {
 		return err
 	}
+	passkeys, err := r.newPasskeys()
+	if err != nil {
+		return err
+	}
 	finder, err := r.buildBuilder()
 	if err != nil {
 		return err
@@ -99,7 +103,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 			Statistics: r.stream.statistics, Webhooks: r.stream.webhooks, Viewers: r.viewers, Accounts: r.accounts, Wallets: members,
 			Replies: r.catalog, Uploads: r.uploads, Checks: checks, Archive: importer{archiver, r.gateChanged},
 			Inbox: inbox, Metrics: m, Gateway: ipfs, Studio: pages, Client: web.ClientPackage(),
-			Passes: r.passes, Labels: labels, Shop: r.catalog,
+			Passes: r.passes, Labels: labels, Shop: r.catalog, Passkeys: passkeys,
 			Downloads: r.pipeline, Excerpts: r.excerpts, Trailers: r.trailers, Fetcher: r.fetcher,
 		})
 	if err != nil {

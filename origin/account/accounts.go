@@ -109,9 +109,25 @@ func (a *Accounts) findLocked(kind Kind, id string) (Entry, error) {
 	return Entry{}, fault.New("origin/account.find", fault.NotFound, "no %s %.40q", kind, id)
 }
 
-// works reports whether an entry is open and, if it is an invitation, its maker still backs it. The caller holds mu.
+// works reports whether an entry is open, and is backed by those that it depends on. The caller holds mu.
 func (a *Accounts) works(e Entry, now time.Time) bool {
-	return e.open(now) && (e.Kind != Invitation || a.standing(e.Maker(), e.need()) == valid)
+	return e.open(now) && a.backing(e) == valid
+}
+
+// backing judges an entry by its maker and its member, as far as it depends on them. The caller holds mu.
+func (a *Accounts) backing(e Entry) standing {
+	switch e.Kind {
+	case Invitation:
+		return a.standing(e.Maker(), e.need())
+	case Recovery:
+		return max(a.standing(e.Maker(), e.need()), a.memberStanding(e))
+	case Passkey:
+		if e.Credential == nil { // an origin of release 0.4 has passed it on
+			return max(unknown, a.standing(e.Maker(), Need{}))
+		}
+		return a.memberStanding(e)
+	}
+	return valid
 }
 
 // List returns the entries of a kind that have neither ended nor expired, the oldest first.
@@ -139,15 +155,22 @@ func (a *Accounts) add(e Entry) (Entry, error) {
 	if err := a.makeRoom(); err != nil {
 		return e, err
 	}
-	for e.ID == "" || a.entries[e.ID].ID != "" {
-		e.ID = newID()
-	}
+	e.ID = cmp.Or(e.ID, a.unusedID())
 	e.CreatedAt = now
 	e, err := a.write(e)
 	if err == nil {
 		a.wake()
 	}
 	return e, err
+}
+
+// unusedID needs mu.
+func (a *Accounts) unusedID() string {
+	id := newID()
+	for a.entries[id].ID != "" {
+		id = newID()
+	}
+	return id
 }
 
 // write stores a changed entry. The caller holds mu.

@@ -79,7 +79,7 @@ type Caller struct {
 	Kind   Kind     `json:"kind"`
 	ID     string   `json:"id,omitempty"` // empty for the admin token
 	Name   string   `json:"name,omitempty"`
-	Wallet string   `json:"wallet,omitempty"` // of a member
+	Wallet string   `json:"wallet,omitempty"` // of a member who has one
 	Role   Role     `json:"role,omitempty"`   // of a member
 	Scopes []string `json:"scopes"`
 	// Test is true for test keys. They only see videos that were made with test keys, and gates can
@@ -89,6 +89,8 @@ type Caller struct {
 	Site model.Site `json:"site,omitempty"`
 	// ExpiresAt is when a key expires, zero for never. Nothing that it makes lasts longer.
 	ExpiresAt time.Time `json:"-"`
+	// Passkey is the id of the one with which a member signed in, if any.
+	Passkey string `json:"-"`
 
 	epoch    int64    // as in Maker
 	withheld []string // scopes that a restricted key may use but not pass on

@@ -19,13 +19,13 @@ const (
 	keepEnded = 400 * 24 * time.Hour
 )
 
-// Entry is a member, a key or an invitation, as origins store and exchange it.
+// Entry is a member, a passkey, a key, an invitation or a recovery link, as origins store and exchange it.
 type Entry struct {
 	ID         string         `json:"id"`
 	Kind       Kind           `json:"kind"`
 	Name       string         `json:"name,omitempty"`
 	Role       Role           `json:"role,omitempty"`          // of a member; that an invitation gives
-	Wallet     model.Wallet   `json:"wallet,omitzero"`         // of a member
+	Wallet     model.Wallet   `json:"wallet,omitzero"`         // of a member; see OwnWallet
 	Scopes     []string       `json:"scopes,omitempty"`        // of a key
 	Test       bool           `json:"test,omitempty"`          // a test key
 	Site       model.Site     `json:"site,omitempty"`          // whose viewers a key may act for
@@ -39,6 +39,7 @@ type Entry struct {
 	// UsedAt is when the entry was last used, in Unix milliseconds. It may be useEvery too early.
 	UsedAt int64 `json:"used_at_unix_millis,omitempty"`
 	Lineage
+	Ownership
 }
 
 // merge returns what two origins agree on. An ended entry stays ended, otherwise the last change
@@ -57,13 +58,14 @@ func (e Entry) merge(o Entry) Entry {
 		won = o
 	}
 	won.UsedAt, won.Lineage = max(e.UsedAt, o.UsedAt), e.Lineage.merge(o.Lineage)
+	won.Ownership = e.Ownership.merge(o.Ownership, won.Ended)
 	won.noteLosses(e) // an origin of the previous release records none
 	return won
 }
 
 // text returns the fields that are merged as a whole.
 func (e Entry) text() string {
-	e.UsedAt, e.Lineage = 0, Lineage{}
+	e.UsedAt, e.Lineage, e.Ownership = 0, Lineage{}, Ownership{}
 	raw, _ := json.Marshal(e) // has only strings, numbers and times
 	return string(raw)
 }
@@ -78,7 +80,7 @@ func (e Entry) expired(now time.Time) bool { return !e.ExpiresAt.IsZero() && !no
 // Maker returns who made the entry. Without an epoch, the time of creation stands in, which has the same unit.
 func (e Entry) Maker() Maker { return Maker{By: e.By, Epoch: cmp.Or(e.Epoch, e.CreatedAt.UnixMilli())} }
 
-// need returns what an invitation needs of its maker.
+// need returns what an invitation or a recovery link needs of its maker.
 func (e Entry) need() Need { return toGive(e.Role.Scopes()) }
 
 // toGive is what it takes to give scopes to a member or a key.
@@ -101,7 +103,10 @@ func (e Entry) LastUsed() time.Time {
 func (e Entry) Caller() Caller {
 	c := Caller{Kind: e.Kind, ID: e.ID, Name: e.Name, Role: e.Role, Scopes: e.Scopes, Test: e.Test, Site: e.Site, ExpiresAt: e.ExpiresAt}
 	if e.Kind == Member {
-		c.Scopes, c.Wallet, c.epoch = e.Role.Scopes(), evm.Checksum(e.Wallet), e.ChangedAt
+		c.Scopes, c.epoch = e.Role.Scopes(), e.ChangedAt
+		if w := e.OwnWallet(); !w.IsZero() {
+			c.Wallet = evm.Checksum(w)
+		}
 	}
 	return c
 }

@@ -53,6 +53,10 @@ func (a *Accounts) eachLogin(b *kv.Bucket, token []byte, need Need, fn func(Logi
 	var all []Login
 	now := a.cfg.Now()
 	err := each(b, func(key []byte, s session) {
+		if s.Passkey != "" {
+			p, _ := a.find(Passkey, s.Passkey) // one that has ended has no member
+			s.Member = p.Member
+		}
 		if now.Before(s.Until) && (s.Member != "" || sameHash(s.Token, token)) {
 			all = append(all, Login{ID: loginID(key, s), Name: s.Name, Maker: s.maker(), Need: need, CreatedAt: s.BeganAt.UTC(), ExpiresAt: s.Until.UTC()})
 		}
@@ -72,3 +76,9 @@ func (a *Accounts) EndSessions(ids []string) error { return deleteRows(a, a.sess
 
 // EndLoginLinks deletes login links.
 func (a *Accounts) EndLoginLinks(ids []string) error { return deleteRows(a, a.codes, ids, loginID) }
+
+// endLoginsOf deletes the sessions and login links that name a member.
+func (a *Accounts) endLoginsOf(member string) error {
+	ids, memberOf := []string{member}, func(_ []byte, s session) string { return s.Member }
+	return cmp.Or(deleteRows(a, a.codes, ids, memberOf), deleteRows(a, a.sessions, ids, memberOf))
+}

@@ -75,6 +75,7 @@ func (a *Accounts) Lapses() <-chan struct{} {
 	return a.lapses
 }
 
+// standing is worse the higher it is.
 type standing int
 
 const (
@@ -145,8 +146,9 @@ func (a *Accounts) settle() (changed []Entry, err error) {
 		case e.Kind == Key && !e.Orphaned && a.orphaned(e):
 			e.Orphaned = true
 			err = a.store(e)
-		case e.Kind == Invitation && a.standing(e.Maker(), e.need()) == lapsed:
+		case a.backing(e) == lapsed:
 			e.Ended = true
+			e.Credential = nil
 			e, err = a.write(e)
 		default:
 			continue

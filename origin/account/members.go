@@ -56,7 +56,7 @@ func (a *Accounts) Invite(ctx context.Context, by Caller, name string, role Role
 func (a *Accounts) Join(ctx context.Context, code string, wallet model.Wallet) (Entry, error) {
 	const op = "origin/account.Join"
 	a.mu.Lock()
-	i, err := a.invitation(code)
+	i, err := a.invitation(code, Invitation)
 	var member Entry
 	if err == nil {
 		if was := a.byWallet(wallet); was.ID != "" {
@@ -77,21 +77,22 @@ func (a *Accounts) Join(ctx context.Context, code string, wallet model.Wallet) (
 	return member, nil
 }
 
-// CheckInvitation fails as Join does if the code does not work here. It does not use the code up.
-func (a *Accounts) CheckInvitation(code string) error {
+// CheckInvitation returns the invitation or recovery link with a code. It fails as JoinWithPasskey does if the code
+// does not work here, and does not use it up.
+func (a *Accounts) CheckInvitation(code string) (Entry, error) {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
-	_, err := a.invitation(code)
-	return err
+	return a.invitation(code, Invitation, Recovery)
 }
 
-// invitation returns the open invitation with a code. The caller holds mu.
-func (a *Accounts) invitation(code string) (Entry, error) {
+// invitation returns the open entry with a code, if it is of one of some kinds. The caller holds mu.
+func (a *Accounts) invitation(code string, kinds ...Kind) (Entry, error) {
 	const op = "origin/account.invitation"
 	id, secret, ok := split(strings.TrimSpace(code))
-	i, err := a.findLocked(Invitation, id)
+	i := a.entries[id]
+	works := ok && slices.Contains(kinds, i.Kind) && a.works(i, a.cfg.Now())
 	switch {
-	case !ok || err != nil || !sameHash(i.SecretHash, hash(secret)):
+	case !works || !sameHash(i.SecretHash, hash(secret)):
 		return Entry{}, fault.At(op, fault.Forbidden, "/invitation", "this invitation is unknown, has expired, or was used or revoked: ask for a new one")
 	case i.Origin != a.cfg.Self && i.Origin != a.cfg.Former: // only one origin can tell that it was not used yet
 		return Entry{}, fault.New(op, fault.Conflict, "this invitation works at the origin %s: open its link again", i.Origin)
@@ -113,7 +114,7 @@ func (a *Accounts) MemberWith(wallet model.Wallet) (Entry, error) {
 // the same time. The caller holds mu.
 func (a *Accounts) byWallet(wallet model.Wallet) Entry {
 	all := a.listLocked(Member)
-	if i := slices.IndexFunc(all, func(e Entry) bool { return e.Wallet == wallet }); i >= 0 {
+	if i := slices.IndexFunc(all, func(e Entry) bool { return e.Wallet == wallet && !e.OwnWallet().IsZero() }); i >= 0 {
 		return all[i]
 	}
 	return Entry{}
@@ -143,7 +144,7 @@ func (a *Accounts) ChangeMember(ctx context.Context, by Caller, id string, name 
 	})
 }
 
-// Remove ends a member, a key or an invitation for good. The grants that it made lapse.
+// Remove ends a member, a key, an invitation or a recovery link for good. The grants that it made lapse.
 func (a *Accounts) Remove(ctx context.Context, by Caller, kind Kind, id string) (Entry, error) {
 	return a.change(ctx, by, Need{}, kind, id, func(e *Entry) { e.Ended, e.EndedBy = true, by.Actor() })
 }

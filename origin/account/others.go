@@ -59,7 +59,7 @@ func (a *Accounts) mergeAll(entries []Entry) (changed bool, err error) {
 			}
 		}
 		next := was.merge(e)
-		same := known && next.text() == was.text() && reflect.DeepEqual(next.Lineage, was.Lineage)
+		same := known && next.text() == was.text() && reflect.DeepEqual(next.Lineage, was.Lineage) && next.Ownership == was.Ownership
 		if same && next.UsedAt == was.UsedAt {
 			continue
 		}

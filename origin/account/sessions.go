@@ -22,7 +22,10 @@ const (
 // session is somebody who is signed in to the studio.
 type session struct {
 	Member string `json:"member,omitempty"` // id; empty for the operator
-	Name   string `json:"name,omitempty"`   // of the operator
+	// Passkey is the id of the one that began the session, which ends with it. Release 0.4 cannot check that. It finds
+	// neither a member nor a token in such a session, and refuses it. A login link has both Member and Passkey.
+	Passkey string `json:"passkey,omitempty"`
+	Name    string `json:"name,omitempty"` // of the operator
 	// Token is the hash of the admin token with which the operator's session was made. Another
 	// token ends it.
 	Token   []byte    `json:"token_sha256,omitempty"`
@@ -35,6 +38,17 @@ type session struct {
 func (a *Accounts) SignIn(member Entry) (string, error) {
 	a.used(member)
 	return a.begin(session{Member: member.ID})
+}
+
+// SignInWith begins a session of a passkey's member, and returns it with the secret for the cookie.
+func (a *Accounts) SignInWith(passkey Entry) (Caller, string, error) {
+	s := session{Passkey: passkey.ID}
+	who, err := a.callerOf(s, nil)
+	if err != nil {
+		return Caller{}, "", fault.New("origin/account.SignInWith", fault.Forbidden, "the passkey has just been removed")
+	}
+	cookie, err := a.begin(s)
+	return who, cookie, err
 }
 
 func (a *Accounts) begin(s session) (string, error) {
@@ -82,6 +96,14 @@ func (a *Accounts) BySession(cookie string, token []byte) (who Caller, renewed b
 }
 
 func (a *Accounts) callerOf(s session, token []byte) (Caller, error) {
+	if s.Passkey != "" {
+		p, err := a.find(Passkey, s.Passkey)
+		if err != nil {
+			return Caller{}, err
+		}
+		a.used(p)
+		s.Member = p.Member
+	}
 	if s.Member == "" {
 		if !sameHash(s.Token, token) {
 			return Caller{}, fault.New("origin/account.callerOf", fault.Unauthorized, "the admin token was replaced")
@@ -95,7 +117,9 @@ func (a *Accounts) callerOf(s session, token []byte) (Caller, error) {
 		return Caller{}, err
 	}
 	a.used(e)
-	return e.Caller(), nil
+	who := e.Caller()
+	who.Passkey = s.Passkey
+	return who, nil
 }
 
 // renew prolongs a session, unless it was ended meanwhile.
@@ -136,7 +160,7 @@ func (a *Accounts) SignOut(cookie string) error {
 func (a *Accounts) LoginLink(who Caller, token []byte) (code string, until time.Time, err error) {
 	const op = "origin/account.LoginLink"
 	now := a.cfg.Now().UTC().Truncate(time.Second)
-	s := session{Member: who.ID, Name: who.Name, Epoch: who.epoch, BeganAt: now, Until: now.Add(linkLife)}
+	s := session{Member: who.ID, Passkey: who.Passkey, Name: who.Name, Epoch: who.epoch, BeganAt: now, Until: now.Add(linkLife)}
 	switch who.Kind {
 	case Admin:
 		s.Token = token

@@ -289,7 +289,8 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 		Series:   allSeries, Cluster: cl, Builder: finder{}, Previews: w.previews(db), Passes: w.passes(db),
 		Labels: passes.NewLabels(db), Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics,
 		Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{},
-		Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
+		Passkeys: w.passkeys(),
+		Replies:  w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
 	must(t, err)
 	w.url = "https://" + l.Addr().String()
 	ctx, cancel := context.WithCancel(context.Background())

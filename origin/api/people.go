@@ -15,15 +15,20 @@ import (
 type member struct {
 	ID         string       `json:"id"`
 	Name       string       `json:"name"`
-	Wallet     string       `json:"wallet"`
+	Wallet     string       `json:"wallet"` // the zero address for none
 	Role       account.Role `json:"role"`
 	CreatedAt  time.Time    `json:"created_at"`
 	CreatedBy  string       `json:"created_by"` // who invited them
 	LastSeenAt *time.Time   `json:"last_seen_at"`
+	Passkeys   int          `json:"passkeys"`
 }
 
-func presentMember(e account.Entry) member {
-	return member{e.ID, e.Name, evm.Checksum(e.Wallet), e.Role, e.CreatedAt, e.By, orNull(e.LastUsed())}
+// memberPresenter returns a function that describes members.
+func (s *Server) memberPresenter() func(account.Entry) member {
+	passkeys := s.Accounts.Passkeys()
+	return func(e account.Entry) member {
+		return member{e.ID, e.Name, evm.Checksum(e.OwnWallet()), e.Role, e.CreatedAt, e.By, orNull(e.LastUsed()), len(passkeys[e.ID])}
+	}
 }
 
 // invitation is an invitation in answers. Only the answer that makes it has the URL.
@@ -51,7 +56,7 @@ func orNull(t time.Time) *time.Time {
 
 // members answers GET /v1/members.
 func (s *Server) members(w http.ResponseWriter, r *http.Request) error {
-	return listEntries(w, r, "members", s.Accounts.List(account.Member), presentMember)
+	return listEntries(w, r, "members", s.Accounts.List(account.Member), s.memberPresenter())
 }
 
 // invitations answers GET /v1/invitations with those that can still be used.
@@ -97,7 +102,7 @@ func (s *Server) patchMember(w http.ResponseWriter, r *http.Request) error {
 		s.endLapsedNow(r.Context())
 		linkGrants(w, e)
 	}
-	return rest.Send(w, http.StatusOK, presentMember(e))
+	return rest.Send(w, http.StatusOK, s.memberPresenter()(e))
 }
 
 // invite answers POST /v1/invitations {name, role, expires_in?}.

@@ -50,7 +50,8 @@ func (s *Server) grantKinds() []grantKind {
 		{name: "claim_link", read: videos, write: videos, lapses: true, each: s.eachClaimLink, end: s.endClaimLinks},
 		{name: "stream_key", read: videos, write: videos, lapses: true, each: s.eachStreamKey,
 			end: oneByOne(func(ctx context.Context, g grant) error { return s.Shows.RevokeKey(ctx, g.Video) })},
-		// The accounts end lapsed invitations themselves.
+		// The accounts end lapsed invitations and recovery links themselves.
+		{name: "recovery_link", read: account.PeopleRead, write: people, each: s.eachEntry(account.Recovery), end: s.endEntries(account.Recovery)},
 		{name: "invitation", read: account.PeopleRead, write: people, each: s.eachEntry(account.Invitation), end: s.endEntries(account.Invitation)},
 		{name: "webhook", read: account.PeopleRead, write: people, each: s.eachWebhook,
 			end: oneByOne(func(_ context.Context, g grant) error { return s.Webhooks.Delete(g.ID) })},

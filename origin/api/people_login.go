@@ -41,8 +41,19 @@ func (s *Server) loginRoutes() []rest.Route {
 		{Pattern: "POST /v1/login/verify", Handle: s.loginVerify},
 		{Pattern: "POST /v1/login/invitation", Handle: s.checkInvitation},
 		{Pattern: "POST /v1/login/link", Handle: s.loginByLink},
+		{Pattern: "POST /v1/login/passkey/challenge", Handle: s.passkeyChallenge},
+		{Pattern: "POST /v1/login/passkey/verify", Handle: s.loginByPasskey},
+		{Pattern: "POST /v1/login/passkey/join", Handle: s.joinByPasskey},
 		{Pattern: "POST /v1/logout", Handle: s.logout},
 	}
+}
+
+// readOwnPage reads the JSON of a request that only the studio's page may make.
+func readOwnPage(w http.ResponseWriter, r *http.Request, in any) error {
+	if err := refuseForeignPage(r); err != nil {
+		return err
+	}
+	return rest.ReadJSON(w, r, in)
 }
 
 // loginNonce answers POST /v1/login/nonce {address, chain_id, contract_account?} with the message to
@@ -76,10 +87,7 @@ func (s *Server) loginVerify(w http.ResponseWriter, r *http.Request) error {
 		Claim      string `json:"claim"`
 		Invitation string `json:"invitation"`
 	}
-	if err := refuseForeignPage(r); err != nil {
-		return err
-	}
-	if err := rest.ReadJSON(w, r, &in); err != nil {
+	if err := readOwnPage(w, r, &in); err != nil {
 		return err
 	}
 	wallet, err := s.Wallets.Confirm(r.Context(), in.Message, in.Signature, in.Claim)
@@ -92,7 +100,8 @@ func (s *Server) loginVerify(w http.ResponseWriter, r *http.Request) error {
 		action = "member.join"
 		member, err = s.Accounts.Join(r.Context(), in.Invitation, wallet)
 	} else if member, err = s.Accounts.MemberWith(wallet); err != nil {
-		return notAMember(evm.Checksum(wallet))
+		return notAMember(evm.Checksum(wallet) +
+			" is not a member: choose the wallet with which you joined, or ask an owner for an invitation")
 	}
 	if err != nil {
 		return err
@@ -110,13 +119,11 @@ func (s *Server) checkInvitation(w http.ResponseWriter, r *http.Request) error {
 	var in struct {
 		Invitation string `json:"invitation"`
 	}
-	if err := refuseForeignPage(r); err != nil {
+	if err := readOwnPage(w, r, &in); err != nil {
 		return err
 	}
-	if err := rest.ReadJSON(w, r, &in); err != nil {
-		return err
-	}
-	return noContent(w, s.Accounts.CheckInvitation(in.Invitation))
+	_, err := s.Accounts.CheckInvitation(in.Invitation)
+	return noContent(w, err)
 }
 
 // loginByLink answers POST /v1/login/link {code, name?}.
@@ -125,10 +132,7 @@ func (s *Server) loginByLink(w http.ResponseWriter, r *http.Request) error {
 		Code string `json:"code"`
 		Name string `json:"name"`
 	}
-	if err := refuseForeignPage(r); err != nil {
-		return err
-	}
-	if err := rest.ReadJSON(w, r, &in); err != nil {
+	if err := readOwnPage(w, r, &in); err != nil {
 		return err
 	}
 	who, cookie, err := s.Accounts.UseLoginLink(in.Code, in.Name, s.token[:])
@@ -215,13 +219,11 @@ func (s *Server) pageURL(r *http.Request) string {
 	return "https://" + r.Host + "/"
 }
 
-// notAMember is the error for a wallet that has signed in but is no member.
+// notAMember is the error for a wallet or a passkey that no member has.
 type notAMember string
 
 // Error says what to do.
-func (n notAMember) Error() string {
-	return string(n) + " is not a member: choose the wallet with which you joined, or ask an owner for an invitation"
-}
+func (n notAMember) Error() string { return string(n) }
 
 // Problem returns the answer to the client.
 func (n notAMember) Problem() fault.Problem {

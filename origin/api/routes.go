@@ -236,6 +236,12 @@ func (s *Server) accountRoutes() []rest.Route {
 		// people_login.go
 		{Pattern: "GET /v1/whoami", Scope: account.SignedIn, TestKeys: true, Handle: s.whoami},
 		{Pattern: "POST /v1/login_links", Scope: account.PeopleWrite, Handle: s.makeLoginLink, Action: "loginLink.create", Secret: true},
+		// people_passkeys.go
+		{Pattern: "GET /v1/passkeys", Scope: account.SignedIn, Handle: s.ownPasskeys},
+		{Pattern: "POST /v1/passkeys", Scope: account.SignedIn, Handle: s.addPasskey, Action: "passkey.add"},
+		{Pattern: "DELETE /v1/passkeys/{passkey}", Scope: account.SignedIn, Handle: s.removePasskey, Action: "passkey.remove"},
+		{Pattern: "POST /v1/members/{member}:recover", Scope: account.PeopleWrite, Handle: s.recoverMember,
+			Action: "member.recover", Secret: true},
 
 		// viewers.go
 		{Pattern: "POST /v1/viewer_links:prepare", Scope: account.ViewersWrite, Handle: s.prepareViewerLink},

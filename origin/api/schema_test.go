@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/account/webauthn/webauthntest"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/rest/resttest"
 	"github.com/streamgate/streamgate/proto/schematest"
@@ -118,6 +119,10 @@ func TestEveryCallAnswersAsItsSchemaSays(t *testing.T) {
 	call("StorefrontService.UpdateSite", "/v1/site", `{"name":"Yard"}`)
 	call("StorefrontService.SetLogo", "/v1/site/logo", "<svg/>", "Content-Type", "image/svg+xml")
 	call("PosterService.GetFrame", w.packagedVideo()+"/frame?at_seconds=1", "")
+
+	teacher := w.joinWith(webauthntest.New(), w.invite("Tess", "editor"))
+	w.by(teacher, 204, "DELETE", "/v1/passkeys/"+w.addPasskey(teacher, webauthntest.New()), "")
+	answered["PasskeyService.AddPasskey"], answered["PasskeyService.RemovePasskey"] = true, true
 
 	film := w.cuttable(func(*model.Manifest) {})
 	call("VideoService.TrimVideo", film+":trim", `{"from_seconds":1,"drop_previous":true}`)

@@ -18,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/access/siteviewer"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/account/webauthn"
 	"github.com/streamgate/streamgate/origin/api/rpc"
 	"github.com/streamgate/streamgate/origin/api/schema"
 	"github.com/streamgate/streamgate/origin/rest"
@@ -81,9 +82,10 @@ type Parts struct {
 	Builder  Builder
 	Previews Previews
 	Audit    Auditor
-	// Accounts know the members, keys and links. Wallets signs members in.
+	// Accounts know the members, keys and links. Wallets and Passkeys sign members in.
 	Accounts *account.Accounts
 	Wallets  Wallets
+	Passkeys *webauthn.Verifier
 	Events   Events
 	Replies  Replies
 	Uploads  Uploads
@@ -125,7 +127,7 @@ func (p Parts) complete() bool {
 	}
 	// A nil pointer in an interface is not nil, so the pointers are compared one by one.
 	return !slices.Contains(required, nil) && p.Accounts != nil && p.Viewers != nil && p.Metrics != nil &&
-		p.Labels != nil
+		p.Labels != nil && p.Passkeys != nil
 }
 
 // Server is the creators' API.

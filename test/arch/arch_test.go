@@ -82,6 +82,7 @@ func allowed(dir string) []string {
 var confined = map[string][]string{
 	"github.com/bluenviron/gortmplib":      {"origin/ingest/encoder"},
 	"github.com/bluenviron/mediacommon":    {"origin/ingest/encoder", "origin/ingest/filler", "origin/ingest/cutter", "origin/ingest/recording"},
+	"github.com/go-webauthn":               {"origin/account/webauthn"},
 	"connectrpc.com":                       {"origin/api/rpc"},
 	"github.com/caddyserver/certmagic":     {"internal/security/acme"},
 	"github.com/mholt/acmez":               {"internal/security/acme"},

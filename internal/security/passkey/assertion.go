@@ -70,6 +70,13 @@ func Signed(v model.Voucher) bool {
 	return ok
 }
 
+// ForDomain reports whether a signature holds an assertion by a passkey of a domain. It works for every encoding that a
+// contract may accept, because all must contain the authenticator data. It checks nothing else.
+func ForDomain(signature []byte, domain string) bool {
+	hash := sha256.Sum256([]byte(domain))
+	return domain != "" && bytes.Contains(signature, hash[:])
+}
+
 // MadeAt reports whether the browser says that a top-level page of an origin asked for the assertion. Neither the
 // viewer nor the contract sees what is signed, so anything but a login must check this.
 func (a Assertion) MadeAt(origin string) bool {

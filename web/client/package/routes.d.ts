@@ -13,6 +13,7 @@ export interface Route {
 }
 export type Name =
   | 'addCaptions'
+  | 'addPasskey'
   | 'cancelClaimLink'
   | 'changeSeries'
   | 'changeShow'
@@ -114,6 +115,7 @@ export type Name =
   | 'listPassHolders'
   | 'listPassSales'
   | 'listPasses'
+  | 'listPasskeys'
   | 'listReleases'
   | 'listRollouts'
   | 'listSeries'
@@ -143,11 +145,13 @@ export type Name =
   | 'readFreeOffer'
   | 'readWalletList'
   | 'readyz'
+  | 'recoverMember'
   | 'removeCaptions'
   | 'removeLogo'
   | 'removeMember'
   | 'removeNode'
   | 'removePassPicture'
+  | 'removePasskey'
   | 'renameVideo'
   | 'renewPass'
   | 'replaceCertificate'
@@ -209,6 +213,7 @@ export interface Lists {
   listNodes: 'nodes';
   listPassHolders: 'holders';
   listPasses: 'passes';
+  listPasskeys: 'passkeys';
   listReleases: 'releases';
   listRollouts: 'rollouts';
   listSeries: 'series';

@@ -1115,6 +1115,70 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/passkeys": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the caller's passkeys
+         * @description Only members have any.
+         */
+        get: operations["listPasskeys"];
+        put?: never;
+        /**
+         * Add a passkey to the calling member
+         * @description It must be created on the studio's page, for a challenge from POST /v1/login/passkey/challenge.
+         */
+        post: operations["addPasskey"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/passkeys/{passkey}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Remove one of the caller's passkeys
+         * @description A member without a wallet cannot remove the last one that works here.
+         */
+        delete: operations["removePasskey"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/members/{member}:recover": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Make a link with which a member creates a new passkey
+         * @description Their passkeys end at once, as do their sessions at this origin. The caller needs all scopes of the member's role.
+         */
+        post: operations["recoverMember"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/payments": {
         parameters: {
             query?: never;
@@ -2573,6 +2637,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/login/passkey/challenge": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get a challenge for a passkey
+         * @description It works once, within ten minutes.
+         */
+        post: operations["passkeyChallenge"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/login/passkey/verify": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Sign in with a passkey
+         * @description A passkey that no member has gets 403 with the type `not-a-member`.
+         */
+        post: operations["loginByPasskey"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/login/passkey/join": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Accept an invitation or a recovery link with a new passkey
+         * @description The code works once.
+         */
+        post: operations["joinByPasskey"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/logout": {
         parameters: {
             query?: never;
@@ -2918,6 +3042,20 @@ export interface components {
             lasts_seconds?: number;
             /** @description The creator's wallet deploys the sale, and pays for that. */
             by_wallet?: boolean;
+        };
+        AddPasskeyRequest: {
+            /** @description Up to 80 characters, such as the name of the device. */
+            name: string;
+            /** @description The credential's `id`. */
+            credential_id: string;
+            /** @description `clientDataJSON`, in base64url. */
+            client_data: string;
+            /** @description `attestationObject`, in base64url. */
+            attestation: string;
+        };
+        RecoverMemberRequest: {
+            /** @description End nothing: the link adds a passkey, such as one for another origin. */
+            keep_passkeys?: boolean;
         };
         CreateInvitationRequest: {
             name: string;
@@ -4117,7 +4255,7 @@ export interface components {
         /** @description Something that gives access. */
         Grant: {
             /** @enum {string} */
-            kind: "claim_link" | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | "preview" | "stream_key" | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
+            kind: "claim_link" | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | "preview" | "recovery_link" | "stream_key" | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
             id: string;
             /** @description A name or title, a webhook's URL, a node's roles, or a viewer's external_id. */
             name?: string;
@@ -4530,6 +4668,41 @@ export interface components {
         };
         /** @description The sale is being ended. */
         EndPassSaleResponse: Record<string, unknown>;
+        /** @description A member's passkey. */
+        Passkey: {
+            id: string;
+            name: string;
+            /** @description In base64url. */
+            credential_id: string;
+            /** @description The host name of the studio that it opens. */
+            domain: string;
+            /** @description It could not be synced to other devices when it was created. */
+            device_bound: boolean;
+            /** @description The caller signed in with it. */
+            current: boolean;
+            /** Format: date-time */
+            created_at: string;
+            /**
+             * Format: date-time
+             * @description Accurate to 5 minutes. Null if never.
+             */
+            last_used_at: string | null;
+        };
+        /** @description A page of passkeys, the oldest first. */
+        ListPasskeysResponse: {
+            passkeys: components["schemas"]["Passkey"][];
+            /** @description Missing on the last page. */
+            next_page_token?: string;
+        };
+        /** @description A link that lets a member create a passkey. It works once, within a day, and replaces their earlier ones. */
+        RecoveryLink: {
+            id: string;
+            /** @description Of the member. */
+            name: string;
+            url: string;
+            /** Format: date-time */
+            expires_at: string;
+        };
         /** @description How the operator's payments are doing. */
         Payments: {
             /** @description Empty if nobody pays for passes. */
@@ -4600,7 +4773,7 @@ export interface components {
             /** @description Missing for the admin token. */
             id?: string;
             name?: string;
-            /** @description Of a member. */
+            /** @description Of a member who has one. */
             wallet?: components["schemas"]["Address"];
             /** @description Of a member. */
             role?: components["schemas"]["MemberRole"];
@@ -4610,10 +4783,11 @@ export interface components {
             /** @description The site whose viewers a key acts for. */
             site?: string;
         };
-        /** @description Somebody who signs in with a wallet. */
+        /** @description Somebody who signs in with a wallet or a passkey. */
         Member: {
             id: string;
             name: string;
+            /** @description The zero address if they have none. */
             wallet: components["schemas"]["Address"];
             role: components["schemas"]["MemberRole"];
             /** Format: date-time */
@@ -4625,6 +4799,8 @@ export interface components {
              * @description Accurate to 5 minutes. Null if never.
              */
             last_seen_at: string | null;
+            /** @description How many they have. */
+            passkeys?: number;
         };
         /** @description An invitation to become a member. */
         Invitation: {
@@ -8154,6 +8330,110 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    listPasskeys: {
+        parameters: {
+            query?: {
+                page_size?: components["schemas"]["PageSize"];
+                page_token?: components["schemas"]["PageToken"];
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of passkeys, the oldest first. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListPasskeysResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    addPasskey: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AddPasskeyRequest"];
+            };
+        };
+        responses: {
+            /** @description A member's passkey. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Passkey"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    removePasskey: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                passkey: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The passkey and its sessions have ended. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    recoverMember: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                member: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RecoverMemberRequest"];
+            };
+        };
+        responses: {
+            /** @description A link that lets a member create a passkey. It works once, within a day, and replaces their earlier ones. */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecoveryLink"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     getPayments: {
         parameters: {
             query?: {
@@ -8271,7 +8551,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Somebody who signs in with a wallet. */
+            /** @description Somebody who signs in with a wallet or a passkey. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -11166,6 +11446,117 @@ export interface operations {
                     code: string;
                     /** @description names whoever uses the admin token in the audit log */
                     name?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Signed in. The answer sets the cookie `__Host-studio`. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Caller"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    passkeyChallenge: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description the code after `#invitation=` in the URL of an invitation or a recovery link */
+                    invitation?: string;
+                };
+            };
+        };
+        responses: {
+            /** @description What the page needs to ask the browser. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description in base64url */
+                        challenge: string;
+                        /** @description the id of the relying party */
+                        domain: string;
+                        /** @description the only address at which the passkeys work */
+                        url: string;
+                        /** @description of the person whom the invitation is for */
+                        name?: string;
+                        /** @description the code is that of a recovery link */
+                        recovery?: boolean;
+                        /** @description why the origin's name does not allow passkeys */
+                        unavailable?: string;
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    loginByPasskey: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description the credential's `id` */
+                    credential_id: string;
+                    /** @description `clientDataJSON`, in base64url */
+                    client_data: string;
+                    /** @description in base64url */
+                    authenticator_data: string;
+                    /** @description in base64url */
+                    signature: string;
+                };
+            };
+        };
+        responses: {
+            /** @description Signed in. The answer sets the cookie `__Host-studio`. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Caller"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    joinByPasskey: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description the code after `#invitation=` in the URL of an invitation or a recovery link */
+                    invitation: string;
+                    /** @description of the passkey, up to 80 characters */
+                    name: string;
+                    /** @description the credential's `id` */
+                    credential_id: string;
+                    /** @description `clientDataJSON`, in base64url */
+                    client_data: string;
+                    /** @description `attestationObject`, in base64url */
+                    attestation: string;
                 };
             };
         };

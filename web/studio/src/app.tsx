@@ -31,6 +31,7 @@ const AnalyticsPage = lazy('analytics', async () => (await import('./analytics/p
 const ActivityPage = lazy('activity', async () => (await import('./activity/page')).ActivityPage);
 const Regions = lazy('regions', async () => (await import('./regions/page')).Regions);
 const People = lazy('people', async () => (await import('./people/page')).People);
+const Passkeys = lazy('passkeys', async () => (await import('./people/passkeys')).Passkeys);
 
 /** The whole studio. */
 export function App(): JSX.Element {
@@ -61,10 +62,14 @@ export function App(): JSX.Element {
   );
 }
 
+const mostInBar = 6; // pages that fit at the foot of a phone
+
 interface NavItem {
   name: string;
   page: string;
   scope: string;
+  /** A phone has it in the account menu, if the bar is full. */
+  seldom?: boolean;
 }
 
 function Inside({ me }: { me: Me }): JSX.Element {
@@ -84,19 +89,24 @@ function Inside({ me }: { me: Me }): JSX.Element {
     { name: t('Site'), page: 'site', scope: 'videos:read' },
     { name: t('Analytics'), page: 'analytics', scope: 'sessions:read' },
     { name: t('Activity'), page: 'activity', scope: 'sessions:read' },
-    { name: t('Regions'), page: 'regions', scope: 'nodes:read' },
-    { name: t('People'), page: 'people', scope: 'people:read' },
+    { name: t('Regions'), page: 'regions', scope: 'nodes:read', seldom: true },
+    { name: t('People'), page: 'people', scope: 'people:read', seldom: true },
   ];
   const at = { video: 'videos', new: 'videos', series: 'videos', live: 'activity', pass: 'passes' }[first] ?? first;
+  const allowed = nav.filter((p) => allows(me, p.scope));
+  const tucked = allowed.length > mostInBar ? allowed.filter((p) => p.seldom) : [];
+  const link = (p: NavItem): JSX.Element => (
+    <a key={p.page} href={to(p.page)} class={tucked.includes(p) ? 'seldom' : undefined} aria-current={p.page === at ? 'page' : undefined}>{p.name}</a>
+  );
   return (
     <>
       <button type="button" class="skip" onClick={() => main.current?.focus()}>{t('Skip to the page')}</button>
       <header class="top">
         <a class="brand" href={to('videos')}><Ring is="" class="mark" />StreamGate</a>
         <nav aria-label={t('Studio')}>
-          {nav.filter((p) => allows(me, p.scope)).map((p) => <a key={p.page} href={to(p.page)} aria-current={p.page === at ? 'page' : undefined}>{p.name}</a>)}
+          {allowed.map(link)}
         </nav>
-        <AccountMenu me={me} />
+        <AccountMenu me={me}>{tucked.map(link)}</AccountMenu>
       </header>
       <main id="main" ref={main} tabIndex={-1}>{page(me, first, id, part)}</main>
     </>
@@ -130,6 +140,8 @@ function page(me: Me, first: string, id: string, part: string): ComponentChildre
       return <Regions />;
     case 'people':
       return <People me={me} />;
+    case 'passkeys':
+      return <Passkeys me={me} />;
   }
   return <EmptyState sign="no" title={t('There is no such page')} buttons={<button type="button" class="main" onClick={() => go(to('videos'), true)}>{t('All videos')}</button>} />;
 }

@@ -32,7 +32,7 @@ type Caller struct {
 	// Missing for the admin token.
 	Id   *string `protobuf:"bytes,2,opt,name=id,proto3,oneof" json:"id,omitempty"`
 	Name *string `protobuf:"bytes,3,opt,name=name,proto3,oneof" json:"name,omitempty"`
-	// Of a member.
+	// Of a member who has one.
 	Wallet *string `protobuf:"bytes,4,opt,name=wallet,proto3,oneof" json:"wallet,omitempty"`
 	// Of a member.
 	Role   *string  `protobuf:"bytes,5,opt,name=role,proto3,oneof" json:"role,omitempty"`
@@ -131,18 +131,21 @@ func (x *Caller) GetSite() string {
 	return ""
 }
 
-// Somebody who signs in with a wallet.
+// Somebody who signs in with a wallet or a passkey.
 type Member struct {
-	state     protoimpl.MessageState `protogen:"open.v1"`
-	Id        string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
-	Name      string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Id    string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
+	Name  string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	// The zero address if they have none.
 	Wallet    string                 `protobuf:"bytes,3,opt,name=wallet,proto3" json:"wallet,omitempty"`
 	Role      string                 `protobuf:"bytes,4,opt,name=role,proto3" json:"role,omitempty"`
 	CreatedAt *timestamppb.Timestamp `protobuf:"bytes,5,opt,name=created_at,json=createdAt,proto3" json:"created_at,omitempty"`
 	// Who invited them, in the form of actor in the audit log.
 	CreatedBy string `protobuf:"bytes,6,opt,name=created_by,json=createdBy,proto3" json:"created_by,omitempty"`
 	// Accurate to 5 minutes. Null if never.
-	LastSeenAt    *timestamppb.Timestamp `protobuf:"bytes,7,opt,name=last_seen_at,json=lastSeenAt,proto3" json:"last_seen_at,omitempty"`
+	LastSeenAt *timestamppb.Timestamp `protobuf:"bytes,7,opt,name=last_seen_at,json=lastSeenAt,proto3" json:"last_seen_at,omitempty"`
+	// How many they have.
+	Passkeys      *int32 `protobuf:"varint,8,opt,name=passkeys,proto3,oneof" json:"passkeys,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -224,6 +227,13 @@ func (x *Member) GetLastSeenAt() *timestamppb.Timestamp {
 		return x.LastSeenAt
 	}
 	return nil
+}
+
+func (x *Member) GetPasskeys() int32 {
+	if x != nil && x.Passkeys != nil {
+		return *x.Passkeys
+	}
+	return 0
 }
 
 // An invitation to become a member.
@@ -973,7 +983,7 @@ const file_streamgate_api_v1_people_proto_rawDesc = "" +
 	"\x05_nameB\t\n" +
 	"\a_walletB\a\n" +
 	"\x05_roleB\a\n" +
-	"\x05_site\"\x99\x02\n" +
+	"\x05_site\"\xc7\x02\n" +
 	"\x06Member\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12%\n" +
@@ -987,7 +997,9 @@ const file_streamgate_api_v1_people_proto_rawDesc = "" +
 	"\n" +
 	"created_by\x18\x06 \x01(\tR\tcreatedBy\x12D\n" +
 	"\flast_seen_at\x18\a \x01(\v2\x1a.google.protobuf.TimestampB\x06\x8a\xe7\x18\x02p\x01R\n" +
-	"lastSeenAt\"\x8a\x02\n" +
+	"lastSeenAt\x12\x1f\n" +
+	"\bpasskeys\x18\b \x01(\x05H\x00R\bpasskeys\x88\x01\x01B\v\n" +
+	"\t_passkeys\"\x8a\x02\n" +
 	"\n" +
 	"Invitation\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
@@ -1158,6 +1170,7 @@ func file_streamgate_api_v1_people_proto_init() {
 	}
 	file_streamgate_api_v1_options_proto_init()
 	file_streamgate_api_v1_people_proto_msgTypes[0].OneofWrappers = []any{}
+	file_streamgate_api_v1_people_proto_msgTypes[1].OneofWrappers = []any{}
 	file_streamgate_api_v1_people_proto_msgTypes[2].OneofWrappers = []any{}
 	file_streamgate_api_v1_people_proto_msgTypes[5].OneofWrappers = []any{}
 	file_streamgate_api_v1_people_proto_msgTypes[7].OneofWrappers = []any{}

@@ -41,6 +41,8 @@ function kindName(kind: string): string {
       return t('Webhook');
     case 'login_link':
       return t('Sign-in link');
+    case 'recovery_link':
+      return t('Recovery link');
     case 'studio_session':
       return t('Studio session');
     case 'upload_link':
@@ -61,7 +63,7 @@ function kindName(kind: string): string {
   return kind;
 }
 
-const temporary = 'login_link,node_invitation,preview,stream_key,studio_session,upload_link';
+const temporary = 'login_link,node_invitation,preview,recovery_link,stream_key,studio_session,upload_link';
 
 /** Members and nodes are removed where they are listed. */
 const revocable = (g: Grant): boolean => g.kind !== 'member' && g.kind !== 'node';

@@ -8,6 +8,7 @@ import { relative } from '../format';
 import { t } from '../lang';
 import { CreatedBy, LinksAndSessions, type Maker, useCreators } from './grants';
 import { type Key, Keys } from './keys';
+import { Recovery } from './recovery';
 import { type Hook, Webhooks } from './webhooks';
 import type { Me } from '../types';
 import { useAct, useLoad } from '../use';
@@ -18,6 +19,7 @@ interface Member {
   name: string;
   wallet: string;
   role: string;
+  passkeys?: number;
   last_seen_at?: string | null;
 }
 
@@ -51,6 +53,12 @@ function roleName(role: string): string {
 function roleQuestion(name: string, role: string): string {
   if (role === 'owner') return t('Make {name} an owner? Owners can do everything, including removing you.', { name });
   return t('Change the role of {name} to “{role}”? Any of their invitations and links that this role cannot create end for good. Their keys and webhooks keep working.', { name, role: roleName(role) });
+}
+
+/** How a member signs in. Those without a wallet have the zero address. */
+function waysOf({ wallet, passkeys }: Member): string {
+  const ways = [!/^0x0+$/.test(wallet) && short(wallet), passkeys && t('{n} passkeys', { n: passkeys })];
+  return ways.filter(Boolean).join(', ') || t('Needs a recovery link to sign in');
 }
 
 /** The page "People". */
@@ -97,11 +105,12 @@ export function People({ me }: { me: Me }): JSX.Element {
             <div class="sheet">
               {members.data.members.map((m) => (
                 <article class="entry" key={m.id}>
-                  <div><h3>{m.name || short(m.wallet)} {m.id === me.id && <span class="soft">{t('(you)')}</span>}</h3><p class="note"><span class="mono">{short(m.wallet)}</span>{m.last_seen_at && `, ${t('last here {when}', { when: relative(m.last_seen_at) })}`}</p><button type="button" class="plain flush" onClick={() => show('people')(makerOf(m))}>{t('Show what they created')}</button></div>
+                  <div><h3>{m.name || short(m.wallet)} {m.id === me.id && <span class="soft">{t('(you)')}</span>}</h3><p class="note">{waysOf(m)}{m.last_seen_at && `, ${t('last here {when}', { when: relative(m.last_seen_at) })}`}</p><button type="button" class="plain flush" onClick={() => show('people')(makerOf(m))}>{t('Show what they created')}</button></div>
                   {may && m.id !== me.id
                     ? <select aria-label={t('Role of {name}', { name: m.name || short(m.wallet) })} value={role?.of === m.id ? role.to : m.role} onChange={(e) => setRole({ of: m.id, to: e.currentTarget.value })}>{roles.map((r) => <option key={r} value={r}>{roleName(r)}</option>)}</select>
                     : <p>{roleName(m.role)}</p>}
                   {may && m.id !== me.id && <ConfirmButton class="plain" label={t('Remove')} question={t('Remove {name}? They lose access at once, and their invitations and links end. Their keys and webhooks keep working until you revoke them.', { name: m.name || short(m.wallet) })} yes={t('Remove')} does={() => change('DELETE', `/v1/members/${m.id}`, undefined, makerOf(m))} />}
+                  {may && m.id !== me.id && <div class="recovery"><Recovery id={m.id} name={m.name} changed={changed} /></div>}
                   {role?.of === m.id && role.to !== m.role && <Confirm question={roleQuestion(makerOf(m).name, role.to)} yes={t('Change role')} close={() => setRole(undefined)} does={() => change('PATCH', `/v1/members/${m.id}`, { role: role.to }, role.to === 'owner' ? undefined : makerOf(m))} />}
                 </article>
               ))}
@@ -115,7 +124,7 @@ export function People({ me }: { me: Me }): JSX.Element {
                   )}
                 </article>
               ))}
-              {members.data.members.length + (invitations.data?.invitations.length ?? 0) === 0 && <p class="entry soft">{t('Nobody yet. Invite yourself first, to sign in with your wallet.')}</p>}
+              {members.data.members.length + (invitations.data?.invitations.length ?? 0) === 0 && <p class="entry soft">{t('Nobody yet. Invite yourself first, to sign in with a passkey or your wallet.')}</p>}
             </div>
           )}
         </div>
@@ -148,7 +157,7 @@ function Invite({ invited }: { invited: () => void }): JSX.Element {
         <div class="notice up1">
           <div>
             <b>{t('Send this link to {name}', { name: made.name })}</b>
-            <p>{t('It works once, and expires {when}. They sign in with their own wallet.', { when: relative(made.expires_at) })}</p>
+            <p>{t('It works once, and expires {when}. They create a passkey, or use their own wallet.', { when: relative(made.expires_at) })}</p>
             <Copy main text={made.url} of={t('Invitation of {name}', { name: made.name })} />
           </div>
         </div>

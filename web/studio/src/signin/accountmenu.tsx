@@ -1,8 +1,9 @@
 // The name of whoever is signed in, and the menu behind it.
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { short } from '../../../player/src/text/short';
 import { t } from '../lang';
+import { to } from '../route';
 import { signOut } from './login';
 import type { Me } from '../types';
 import { mayLeave } from '../saving/unsaved';
@@ -14,7 +15,7 @@ async function leave(): Promise<void> {
 }
 
 /** Closes on Escape, on a click or focus elsewhere, and when the page changes. */
-export function AccountMenu({ me }: { me: Me }): JSX.Element {
+export function AccountMenu({ me, children }: { me: Me; children: ComponentChildren }): JSX.Element {
   const menu = useRef<HTMLDetailsElement>(null);
   useEffect(() => {
     const off = new AbortController();
@@ -39,9 +40,13 @@ export function AccountMenu({ me }: { me: Me }): JSX.Element {
   return (
     <details class="account" ref={menu}>
       <summary>{me.name || (me.wallet ? short(me.wallet) : t('Operator'))}</summary>
-      <button type="button" onClick={() => void leave()}>
-        {t('Sign out')}
-      </button>
+      <div>
+        {children}
+        {me.kind === 'member' && <a href={to('passkeys')}>{t('Your passkeys')}</a>}
+        <button type="button" onClick={() => void leave()}>
+          {t('Sign out')}
+        </button>
+      </div>
     </details>
   );
 }

@@ -33,7 +33,7 @@ export function takeCode(): { login?: string; invitation?: string } {
 export const forgetInvitation = (): void => inTab((s) => s.removeItem(kept));
 
 /** The link that an invitation came in. */
-export const invitationLink = (invitation: string): string => `${location.origin}${location.pathname}#invitation=${encodeURIComponent(invitation)}`;
+export const invitationLink = (invitation: string, studio = location.origin): string => `${studio}/#invitation=${encodeURIComponent(invitation)}`;
 
 /** Who is signed in, if anybody. */
 export const whoami = (): Promise<Me | undefined> => call('GET', '/v1/login/current');
@@ -46,9 +46,6 @@ export async function byToken(token: string): Promise<void> {
   const { url } = await call<{ url: string }>('POST', '/v1/login_links', {}, { token: token.trim() });
   await byLink(decodeURIComponent(new URL(url).hash.replace('#login=', '')));
 }
-
-/** Fails if the invitation does not work. */
-export const checkInvitation = (invitation: string): Promise<void> => call('POST', '/v1/login/invitation', { invitation });
 
 /** Signs in with a wallet; an invitation makes its owner a member. */
 export async function byWallet(wallet: Wallet, invitation?: string): Promise<void> {

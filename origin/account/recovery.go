@@ -1,0 +1,86 @@
+package account
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+)
+
+// Recovery is the kind of an entry that lets a member create a passkey without signing in. Its code is used like that
+// of an invitation. Origins of release 0.4 ignore the kind, so they cannot mistake it for one.
+const Recovery Kind = "recovery_link"
+
+// recoveryLife is short, because whoever has the link can act as the member.
+const recoveryLife = 24 * time.Hour
+
+// Recover makes a recovery link, and returns it with its code. The member's earlier links end. Unless keep is set, so
+// do their passkeys, and their sessions and login links at this origin.
+func (a *Accounts) Recover(ctx context.Context, by Caller, member string, keep bool) (Entry, string, error) {
+	const op = "origin/account.Recover"
+	secret := newSecret()
+	a.mu.Lock()
+	changed, err := a.addRecovery(by, member, keep, hash(secret))
+	a.mu.Unlock()
+	a.share(ctx, changed...)
+	if err == nil && !keep {
+		err = a.endLoginsOf(member)
+	}
+	if err != nil {
+		return Entry{}, "", fault.Wrap(op, err)
+	}
+	link := changed[0]
+	return link, link.ID + secret, nil
+}
+
+// addRecovery returns the entries that it has written, the link first. It needs mu.
+func (a *Accounts) addRecovery(by Caller, id string, keep bool, secretHash []byte) ([]Entry, error) {
+	member, err := a.findLocked(Member, id)
+	if err != nil {
+		return nil, err
+	}
+	need := toGive(member.Role.Scopes())
+	if err := cmp.Or(by.MayAdmit("member", need.Scopes...), a.stillMay(by, need), a.passkeyStillWorks(by)); err != nil {
+		return nil, err
+	}
+	ending := a.listLocked(Recovery)
+	if !keep {
+		for _, p := range a.entries { // also those that this origin knows only in part
+			if p.Kind == Passkey && !p.Ended && p.By == member.Caller().Actor() {
+				p.Member = id
+				ending = append(ending, p)
+			}
+		}
+	}
+	link, err := a.add(Entry{Kind: Recovery, Name: member.Name, Role: member.Role, SecretHash: secretHash, Origin: a.cfg.Self,
+		By: by.Actor(), Lineage: Lineage{Epoch: by.epoch}, Ownership: Ownership{Member: id},
+		ExpiresAt: by.Cap(a.cfg.Now().UTC().Truncate(time.Second).Add(recoveryLife))})
+	if err != nil {
+		return nil, err
+	}
+	changed := []Entry{link}
+	for _, e := range ending {
+		if e.Member != id {
+			continue
+		}
+		if e, err = a.end(e, by.Actor()); err != nil {
+			return changed, err
+		}
+		changed = append(changed, e)
+	}
+	return changed, nil
+}
+
+// memberStanding judges a passkey or a recovery link by its member. A link is good for one role only, because its maker
+// may not be allowed to give another. The caller holds mu.
+func (a *Accounts) memberStanding(e Entry) standing {
+	member, known := a.entries[e.Member]
+	switch {
+	case !known || member.Kind != Member:
+		return unknown
+	case member.Ended, e.Kind == Recovery && e.Role != member.Role:
+		return lapsed
+	}
+	return valid
+}

@@ -1,1 +1,0 @@
-export{t as PassList}from"./list-DP4xOXcj.js";

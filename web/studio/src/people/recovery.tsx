@@ -1,0 +1,44 @@
+// Gives a member who has lost their passkey a link for a new one.
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { components } from '../../../client/package/schema';
+import { call } from '../api';
+import { relative } from '../format';
+import { t } from '../lang';
+import { ConfirmButton, Copy, Fault } from '../ui/bits';
+import { useAct } from '../use';
+
+type Link = components['schemas']['RecoveryLink'];
+
+export function Recovery({ id, name, changed }: { id: string; name: string; changed: () => void }): JSX.Element {
+  const [link, setLink] = useState<Link>();
+  const act = useAct();
+  const create = async (): Promise<void> => {
+    setLink(await call<Link>('POST', `/v1/members/${id}:recover`, {}));
+    changed();
+  };
+  return (
+    <>
+      <ConfirmButton
+        class="plain flush"
+        label={t('Create a recovery link')}
+        question={t(
+          'Has {name} lost their passkey? This removes all their passkeys and signs them out. Whoever opens the link can act as them, so make sure who is asking.',
+          { name },
+        )}
+        yes={t('Create the link')}
+        does={() => void act.run(create)}
+      />
+      {link && (
+        <div class="notice up1" role="status">
+          <div>
+            <b>{t('Send this link to {name}', { name })}</b>
+            <p>{t('It works once, and expires {when}.', { when: relative(link.expires_at) })}</p>
+            <Copy main text={link.url} of={t('Recovery link of {name}', { name })} />
+          </div>
+        </div>
+      )}
+      <Fault error={act.error} />
+    </>
+  );
+}
