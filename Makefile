@@ -393,7 +393,7 @@ bench-catalog: setup build ## lists, search, publishing and keys with 100,000 vi
 	$(GO) test ./test/bench/catalog -run '^$$' -bench Catalog -benchtime 1x -timeout 20m -args $(FLAGS)
 
 .PHONY: bench-studio bench-events
-bench-studio: setup build web/node_modules/.installed ## time of each page of the studio with 10,000 videos and a million events, and of counting who would pass a gate; FLAGS
+bench-studio: setup build web/node_modules/.installed ## time of each page of the studio with 10,000 videos and a million events, of 10,000 customers, and of counting who would pass a gate; FLAGS
 	test/browser/install.sh
 	$(GO) run ./test/bench/studio $(FLAGS)
 bench-events: override FLAGS += -only pages

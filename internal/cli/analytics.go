@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"net/url"
@@ -124,29 +125,34 @@ func analyticsExportCmd(d Deps, api *apiFlags) *cobra.Command {
 		if api.json && out == "" {
 			return usagef("--json needs --out; for the figures as JSON, use 'streamgate analytics show --json'")
 		}
-		return withAPI(api, func(c *client.Client) error {
-			body, err := c.Stream(cmd.Context(), "/v1/statistics:export?"+query(args))
-			if err != nil {
-				return err
-			}
-			defer body.Close()
-			csv, err := io.ReadAll(body) // all of it, so that no file has half a table
-			if err != nil {
-				return err
-			}
-			if out == "" {
-				_, err = d.Out.Write(csv)
-				return err
-			}
-			if err := os.WriteFile(out, csv, 0o600); err != nil {
-				return err
-			}
-			if api.json {
-				return printJSON(d.Out, map[string]string{"file": out})
-			}
-			_, err = fmt.Fprintln(d.Out, out)
-			return err
-		})
+		return exportCSV(cmd.Context(), d, api, "/v1/statistics:export?"+query(args), out)
 	}
 	return cmd
+}
+
+// exportCSV fetches a table, and writes it to the file out, or prints it.
+func exportCSV(ctx context.Context, d Deps, api *apiFlags, path, out string) error {
+	return withAPI(api, func(c *client.Client) error {
+		body, err := c.Stream(ctx, path)
+		if err != nil {
+			return err
+		}
+		defer body.Close()
+		csv, err := io.ReadAll(body) // all of it, so that no file has half a table
+		if err != nil {
+			return err
+		}
+		if out == "" {
+			_, err = d.Out.Write(csv)
+			return err
+		}
+		if err := os.WriteFile(out, csv, 0o600); err != nil {
+			return err
+		}
+		if api.json {
+			return printJSON(d.Out, map[string]string{"file": out})
+		}
+		_, err = fmt.Fprintln(d.Out, out)
+		return err
+	})
 }

@@ -38,7 +38,12 @@ const titleWidth = 50
 func row(item map[string]any, columns []string) string {
 	cells := make([]string, 0, len(columns))
 	for _, c := range columns {
-		text := cell(item[c])
+		value := item[c]
+		if outer, inner, nested := strings.Cut(c, "."); nested {
+			object, _ := item[outer].(map[string]any)
+			value = object[inner]
+		}
+		text := cell(value)
 		if c == "title" {
 			text = title.Short(text, titleWidth)
 		}

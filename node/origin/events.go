@@ -8,6 +8,7 @@ import (
 	"github.com/streamgate/streamgate/origin/events/activity"
 	"github.com/streamgate/streamgate/origin/events/event"
 	"github.com/streamgate/streamgate/origin/events/statistics"
+	"github.com/streamgate/streamgate/origin/events/viewing"
 	"github.com/streamgate/streamgate/origin/events/webhook"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 )
@@ -21,6 +22,7 @@ type stream struct {
 	events     *event.Stream
 	activity   *activity.Tracker
 	statistics *statistics.Store
+	viewings   *viewing.Store
 	webhooks   *webhook.Hooks
 }
 
@@ -43,6 +45,9 @@ func (r *role) openEvents(master []byte) error {
 		return err
 	}
 	s.activity = activity.New(s.events, nil, r.Log)
+	if s.viewings, err = viewing.Open(db, s.events, nil); err != nil {
+		return err
+	}
 	secrets, err := crypt.NewSealer(master, "webhook secrets")
 	if err != nil {
 		return err
@@ -58,6 +63,7 @@ func (r *role) openEvents(master []byte) error {
 	r.parts.AddService("events of the catalog", func(ctx context.Context) error { return s.events.Follow(ctx, r.catalog) })
 	r.parts.AddService("expired closings", func(ctx context.Context) error { return r.catalog.AnonymizeClosings(ctx, r.Log) })
 	r.parts.AddService("statistics", func(ctx context.Context) error { return s.statistics.Run(ctx, r.Log) })
+	r.parts.AddService("viewings", func(ctx context.Context) error { return s.viewings.Run(ctx, r.Log) })
 	r.parts.AddService("activity", s.activity.Run)
 	r.parts.AddService("webhooks", s.webhooks.Run)
 	return nil

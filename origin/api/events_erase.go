@@ -111,6 +111,9 @@ func (s *Server) erase(ctx context.Context, w model.Wallet, e *erasure) error {
 	if e.Events += n; err != nil {
 		return err
 	}
+	if err := s.Viewings.EraseWallet(w); err != nil {
+		return err
+	}
 	if err := s.Webhooks.EraseWallet(ctx, w); err != nil {
 		return err
 	}

@@ -38,6 +38,7 @@ import (
 	"github.com/streamgate/streamgate/origin/events/activity"
 	streams "github.com/streamgate/streamgate/origin/events/event"
 	"github.com/streamgate/streamgate/origin/events/statistics"
+	"github.com/streamgate/streamgate/origin/events/viewing"
 	"github.com/streamgate/streamgate/origin/events/webhook"
 	"github.com/streamgate/streamgate/origin/ingest/excerpt"
 	"github.com/streamgate/streamgate/origin/ingest/fetch"
@@ -221,6 +222,7 @@ type origin struct {
 
 	activity   *activity.Tracker
 	statistics *statistics.Store
+	viewings   *viewing.Store
 	webhooks   *webhook.Hooks
 }
 
@@ -274,6 +276,8 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 	addresses, err := crypt.NewSealer(bytes.Repeat([]byte{1}, 32), "addresses")
 	must(t, err)
 	allSeries := series.New(w.catalog, w.videos, zap.NewNop())
+	collections, labels := w.passes(db), passes.NewLabels(db)
+	directory := w.customers(db, cl, collections, labels)
 	server, err := api.New(api.Config{
 		Listener: l, TLS: certs.Public(), Token: token, Origins: []string{"https://studio.example"}, ReadGate: readGate, Streams: 2, MaxArchiveBytes: 1 << 20,
 		Ingest:      []string{"rtmps://origin.example:1936/live"},
@@ -286,16 +290,16 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 			Files: remux.Source{Keys: w.secrets, Blocks: w.store}}),
 		Shop:     w.catalog,
 		Trailers: trailer.New(w.catalog, w.videos, allSeries, zap.NewNop()),
-		Series:   allSeries, Cluster: cl, Builder: finder{}, Previews: w.previews(db), Passes: w.passes(db),
-		Labels: passes.NewLabels(db), Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics,
+		Series:   allSeries, Cluster: cl, Builder: finder{}, Previews: w.previews(db), Passes: collections,
+		Labels: labels, Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics,
 		Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{},
-		Passkeys: w.passkeys(),
-		Replies:  w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
+		Passkeys: w.passkeys(), Customers: directory, Viewings: w.viewings,
+		Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
 	must(t, err)
 	w.url = "https://" + l.Addr().String()
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup
-	for _, run := range []func(context.Context) error{server.Run, server.EndLapsed, w.inbox.Run, w.activity.Run, w.webhooks.Run, func(ctx context.Context) error { return w.events.Follow(ctx, w.catalog) }} {
+	for _, run := range []func(context.Context) error{server.Run, server.EndLapsed, directory.Run, w.inbox.Run, w.activity.Run, w.webhooks.Run, func(ctx context.Context) error { return w.events.Follow(ctx, w.catalog) }} {
 		wg.Go(func() {
 			if err := run(ctx); err != nil {
 				t.Error(err)

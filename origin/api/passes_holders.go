@@ -2,7 +2,6 @@ package api
 
 import (
 	"cmp"
-	"context"
 	"net/http"
 	"slices"
 	"strconv"
@@ -11,28 +10,10 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/origin/access/customers"
 	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/rest"
 )
-
-// maxIndexPages bounds how much of a contract's index one list of holders reads: 20,000 tokens.
-const maxIndexPages = 20
-
-// holdings reads who has the tokens of a contract from a watcher's index, and reports whether that is complete.
-func (s *Server) holdings(ctx context.Context, ref model.TokenRef) (all []model.Holding, complete bool) {
-	q := model.IndexQuery{List: model.ListTokens, Chain: ref.Chain, Contract: ref.Contract}
-	for range maxIndexPages {
-		page, err := s.Cluster.Index(ctx, q)
-		if err != nil {
-			_ = s.Cluster.Track(ctx, ref) // for the next request
-			break
-		}
-		if all, q.After = append(all, page.Holdings...), page.Next; len(page.Next) == 0 {
-			return all, page.State.State == model.IndexComplete || page.State.State == model.IndexDoubted
-		}
-	}
-	return all, false
-}
 
 // passHolders answers GET /v1/passes/{contract}/holders?chain=&q=.
 func (s *Server) passHolders(w http.ResponseWriter, r *http.Request) error {
@@ -44,7 +25,7 @@ func (s *Server) passHolders(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	indexed, complete := s.holdings(r.Context(), ref)
+	indexed, complete := customers.Indexed(r.Context(), s.Cluster, ref)
 	var all []passes.Holder
 	if own == nil {
 		for _, h := range indexed {

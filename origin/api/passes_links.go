@@ -110,7 +110,7 @@ func (s *Server) listClaimLinks(w http.ResponseWriter, r *http.Request) error {
 	counts, q, state := map[passes.OrderState]int{}, r.URL.Query().Get("q"), r.URL.Query().Get("state")
 	all = slices.DeleteFunc(all, func(o passes.Order) bool {
 		counts[o.State]++
-		return (state != "" && state != string(o.State)) || !matches(q, o.Wallet, o.ID, o.Name, o.Email)
+		return (state != "" && state != string(o.State)) || (o.Token != q && !matches(q, o.Wallet, o.ID, o.Name, o.Email))
 	})
 	page, next, err := pageOf(all, size, token, func(o passes.Order) string {
 		return strconv.FormatInt(math.MaxInt64-o.CreatedAt.UnixNano(), 10) + o.Token

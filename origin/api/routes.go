@@ -182,6 +182,11 @@ func (s *Server) accountRoutes() []rest.Route {
 		{Pattern: "POST /v1/passes/{contract}:give", Scope: account.VideosWrite, Handle: s.givePasses, Action: "passes.give"},
 		{Pattern: "GET /v1/passes/{contract}/wallets", Scope: account.VideosRead, Handle: s.givenPasses},
 		{Pattern: "GET /v1/passes/{contract}", Scope: account.VideosRead, Handle: s.getPass},
+		// passes_customers.go. The export names people, so its answer is not stored.
+		{Pattern: "GET /v1/customers", Scope: account.SessionsRead, Handle: s.listCustomers},
+		{Pattern: "GET /v1/customers/{customer}", Scope: account.SessionsRead, Handle: s.getCustomer},
+		{Pattern: "GET /v1/customers:export", Scope: account.SessionsRead, Handle: s.exportCustomers,
+			Action: "customers.export", Secret: true},
 		// passes_holders.go
 		{Pattern: "GET /v1/passes/{contract}/holders", Scope: account.SessionsRead, Handle: s.passHolders},
 		{Pattern: "POST /v1/passes/{contract}:renew", Scope: account.VideosWrite, Handle: s.renewPass,

@@ -15,12 +15,14 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/fairshare"
 	"github.com/streamgate/streamgate/internal/net/forwarded"
+	"github.com/streamgate/streamgate/origin/access/customers"
 	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/access/siteviewer"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/account/webauthn"
 	"github.com/streamgate/streamgate/origin/api/rpc"
 	"github.com/streamgate/streamgate/origin/api/schema"
+	"github.com/streamgate/streamgate/origin/events/viewing"
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
@@ -113,8 +115,10 @@ type Parts struct {
 	// Client is the TypeScript client as npm installs it. If it is empty, the API does not serve it.
 	Client []byte
 	// Passes makes passes for creators who have none; nil if the operator pays for none.
-	Passes *passes.Service
-	Labels *passes.Labels
+	Passes    *passes.Service
+	Labels    *passes.Labels
+	Customers *customers.Directory
+	Viewings  *viewing.Store
 }
 
 // complete reports whether all required parts are set.
@@ -127,7 +131,7 @@ func (p Parts) complete() bool {
 	}
 	// A nil pointer in an interface is not nil, so the pointers are compared one by one.
 	return !slices.Contains(required, nil) && p.Accounts != nil && p.Viewers != nil && p.Metrics != nil &&
-		p.Labels != nil && p.Passkeys != nil
+		p.Labels != nil && p.Passkeys != nil && p.Customers != nil && p.Viewings != nil
 }
 
 // Server is the creators' API.

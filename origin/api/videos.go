@@ -59,7 +59,7 @@ const maxSearch = 500
 // listVideos answers GET /v1/videos, newest first.
 func (s *Server) listVideos(w http.ResponseWriter, r *http.Request) error {
 	const op = "origin/api.listVideos"
-	size, token, err := pageQuery(r, "state", "q", "series", "external_id", "order")
+	size, token, err := pageQuery(r, "state", "q", "series", "external_id", "order", "plays_days")
 	if err != nil {
 		return err
 	}
@@ -82,6 +82,13 @@ func (s *Server) listVideos(w http.ResponseWriter, r *http.Request) error {
 	more := map[string]any{}
 	if page.Meant != "" {
 		more["did_you_mean"] = page.Meant
+	}
+	plays, err := s.playsOf(r, page.Videos)
+	if err != nil {
+		return err
+	}
+	if len(plays) > 0 {
+		more["plays"] = plays
 	}
 	return sendListWith(w, "videos", page.Videos, page.Next, more)
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/api/rpc"
 	"github.com/streamgate/streamgate/origin/events/statistics"
 	"github.com/streamgate/streamgate/origin/rest"
@@ -22,6 +23,7 @@ type Statistics interface {
 	Analytics(ctx context.Context, q statistics.Query) (model.Analytics, error)
 	Table(ctx context.Context, q statistics.Query, by string) (model.Analytics, error)
 	Export(ctx context.Context, q statistics.Query, by string) (name string, csv []byte, err error)
+	Plays(videos []model.VideoID, p statistics.Period) (map[model.VideoID]uint64, error)
 	Erase(id model.VideoID) error
 }
 
@@ -140,9 +142,33 @@ func (s *Server) sendCSV(w http.ResponseWriter, r *http.Request, others ...strin
 	if err != nil {
 		return err
 	}
+	sendCSVFile(w, name, csv)
+	return nil
+}
+
+func sendCSVFile(w http.ResponseWriter, name string, csv []byte) {
 	w.Header().Set("Content-Type", "text/csv; charset=utf-8")
 	w.Header().Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": name}))
 	w.Header().Set("Content-Length", strconv.Itoa(len(csv)))
 	_, _ = w.Write(csv) // fails only if the client has left
-	return nil
+}
+
+// playsOf returns the plays of some videos in the last ?plays_days= days, or nil without that parameter.
+func (s *Server) playsOf(r *http.Request, videos []model.Video) (map[model.VideoID]uint64, error) {
+	text := r.URL.Query().Get("plays_days")
+	if text == "" {
+		return nil, nil
+	}
+	days, err := strconv.Atoi(text)
+	if err != nil || days < 1 || days > statistics.MaxDays {
+		return nil, fault.At("origin/api.playsOf", fault.Invalid, "plays_days", "%.20q: want 1 to %d", text, statistics.MaxDays)
+	}
+	if err := needScope(Caller(r.Context()), account.SessionsRead); err != nil {
+		return nil, err
+	}
+	ids := make([]model.VideoID, len(videos))
+	for i, v := range videos {
+		ids[i] = v.ID
+	}
+	return s.Statistics.Plays(ids, s.Statistics.LastDays(days))
 }

@@ -9,7 +9,10 @@ export async function authenticator(page, credentials, options = {}) {
   const id = await cdp.send('WebAuthn.addVirtualAuthenticator', { options: { ...abilities, ...syncs, ...options } });
   for (const credential of credentials) await cdp.send('WebAuthn.addCredential', { ...id, credential });
   const made = { prompts: 0, credentials: async () => (await cdp.send('WebAuthn.getCredentials', id)).credentials };
-  cdp.on('WebAuthn.credentialAsserted', () => made.prompts++);
+  made.unplug = () => cdp.send('WebAuthn.removeVirtualAuthenticator', id);
+  cdp.on('WebAuthn.credentialAsserted', ({ authenticatorId }) => {
+    if (authenticatorId === id.authenticatorId) made.prompts++;
+  });
   return made;
 }
 

@@ -5,7 +5,6 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strconv"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -52,9 +51,7 @@ func (s *Service) Holders(contract model.Address, indexed []model.Holding) ([]Ho
 	}
 	out := slices.Collect(maps.Values(all))
 	for i, h := range out {
-		if n, err := strconv.Atoi(h.Token); err == nil && n > saleRange && n/saleRange <= maxSales {
-			out[i].Source = "sale"
-		}
+		out[i].Source = cmp.Or(SourceOfToken(h.Token), h.Source)
 	}
 	return out, nil
 }
@@ -68,13 +65,13 @@ func (p *pass) holder() Holder {
 	}
 	switch {
 	case p.leaving():
-		h.State = "taking_back"
+		h.State = TakingBack
 	case p.State.open():
-		h.State, h.Detail = "arriving", p.Detail
+		h.State, h.Detail = Arriving, p.Detail
 	case p.State == Failed && !p.taken:
-		h.State, h.Detail = "failed", p.Detail
+		h.State, h.Detail = NotArrived, p.Detail
 	case !p.moving().IsZero():
-		h.State = "arriving"
+		h.State = Arriving
 	case p.next() >= 0:
 		h.State = "renewing"
 	}

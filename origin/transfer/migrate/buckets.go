@@ -32,7 +32,8 @@ var buckets = map[string]bool{
 	"shows":   ofOrigin, "show_segments": ofOrigin, "stream_keys": ofOrigin,
 	"statistics": ofOrigin, "statistics_key": ofOrigin, "statistics_rollup": ofOrigin,
 	"viewer_link_ids": ofOrigin, "viewer_link_wallets": ofOrigin, "viewer_links": ofOrigin, "viewer_links_ended": ofOrigin,
-	"webhook": ofOrigin, "webhook_delivery": ofOrigin, "webhook_position": ofOrigin,
+	"viewings": ofOrigin,
+	"webhook":  ofOrigin, "webhook_delivery": ofOrigin, "webhook_position": ofOrigin,
 
 	"operator": ofNode, "publisher": ofNode,
 	"closing_untold": ofNode, "cursor": ofNode, "event_outbox": ofNode, "receipt": ofNode, // of edges

@@ -2,7 +2,7 @@
 //
 // It starts a demo cluster whose origin has 10,000 videos and a million events (seed.go), opens each page in
 // Chromium to learn which calls it makes (pages.mjs), and repeats these calls for other videos (pages.go). It also queries
-// the analytics of a year (analytics.go).
+// the analytics of a year (analytics.go), and gives the origin ten thousand customers to list (customers.go).
 //
 // Storing so many events takes some minutes; -data keeps them for the next run.
 //
@@ -28,8 +28,8 @@ import (
 )
 
 type options struct {
-	videos, events, plays, visits, holders, rounds int
-	only, data                                     string
+	videos, events, plays, visits, holders, customers, rounds int
+	only, data                                                string
 }
 
 func main() {
@@ -39,8 +39,9 @@ func main() {
 	flag.IntVar(&o.plays, "plays", 1_000_000, "plays of the last year")
 	flag.IntVar(&o.visits, "visits", 100, "how often each page is opened")
 	flag.IntVar(&o.holders, "holders", 10_000, "wallets that hold a pass")
+	flag.IntVar(&o.customers, "customers", 10_000, "customers of the origin")
 	flag.IntVar(&o.rounds, "rounds", 10, "repetitions of each count")
-	flag.StringVar(&o.only, "only", "", "pages or counts; empty for both")
+	flag.StringVar(&o.only, "only", "", "pages, customers or counts; empty for all")
 	flag.StringVar(&o.data, "data", "", "folder for the videos and events, which stay there for the next run; empty for a temporary one")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -53,15 +54,15 @@ func main() {
 }
 
 func run(ctx context.Context, o options) error {
-	if o.videos < 100 || o.events < 1000 || o.visits < 1 || o.holders < 1 || o.rounds < 1 {
-		return fmt.Errorf("want at least 100 videos, 1,000 events, and a positive number of visits, holders and rounds")
+	if o.videos < 100 || o.events < 1000 || o.visits < 1 || o.holders < 1 || o.customers < 10 || o.rounds < 1 {
+		return fmt.Errorf("want at least 100 videos, 1,000 events, 10 customers, and a positive number of visits, holders and rounds")
 	}
 	if o.only != "counts" {
 		if err := pages(ctx, o); err != nil {
 			return err
 		}
 	}
-	if o.only != "pages" {
+	if o.only == "" || o.only == "counts" {
 		return counts(ctx, int64(o.holders), o.rounds)
 	}
 	return nil

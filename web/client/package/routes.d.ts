@@ -55,6 +55,7 @@ export type Name =
   | 'explainDNS'
   | 'explainGate'
   | 'exportAnalytics'
+  | 'exportCustomers'
   | 'exportVideo'
   | 'finishUpgrade'
   | 'formats'
@@ -64,6 +65,7 @@ export type Name =
   | 'getByCID'
   | 'getByCIDAndPath'
   | 'getCaptions'
+  | 'getCustomer'
   | 'getFrame'
   | 'getGate'
   | 'getNode'
@@ -101,6 +103,7 @@ export type Name =
   | 'listChains'
   | 'listClaimLinks'
   | 'listContracts'
+  | 'listCustomers'
   | 'listDeliveries'
   | 'listEvents'
   | 'listGrants'
@@ -200,6 +203,7 @@ export interface Lists {
   listChains: 'chains';
   listClaimLinks: 'claim_links';
   listContracts: 'contracts';
+  listCustomers: 'customers';
   listDeliveries: 'deliveries';
   listEvents: 'events';
   listGrants: 'grants';

@@ -495,6 +495,60 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/customers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List customers
+         * @description One customer is one email address. Passes without an address belong to the customer who has their wallet.
+         */
+        get: operations["listCustomers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/customers/{customer}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get a customer, with the videos that they have watched */
+        get: operations["getCustomer"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/customers:export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Download customers as CSV, with a line for each of their passes */
+        get: operations["exportCustomers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/events": {
         parameters: {
             query?: never;
@@ -3920,6 +3974,102 @@ export interface components {
             next_page_token?: string;
         };
         /** @enum {string} */
+        CustomerState: "held" | "arriving" | "failed" | "unclaimed" | "taking_back" | "expired" | "ended";
+        /** @description A person and their passes. */
+        Customer: {
+            /** @description It may change when a link is claimed or a wallet erased. The earlier one keeps working. */
+            id: string;
+            name?: string;
+            email?: string;
+            /** @description Those of their passes, and then those from which their passes were moved. */
+            wallets: components["schemas"]["Address"][];
+            /** @description That of their first pass. */
+            state: components["schemas"]["CustomerState"];
+            /**
+             * Format: date-time
+             * @description Their first order or gift. Missing if they only bought on the chain.
+             */
+            since?: string;
+            /**
+             * Format: date-time
+             * @description The next end of a valid pass. If all have expired, the last one.
+             */
+            ends_at?: string;
+            /** @description Missing if they have not watched in 400 days. */
+            last_viewing?: components["schemas"]["CustomerViewing"];
+            /** @description In the order of the states, then the newest first. A list has 20 at most, and GetCustomer 200. */
+            passes: components["schemas"]["CustomerPass"][];
+            pass_count: number;
+            /** @description Up to 100 videos, the most recent first. Only GetCustomer has them. */
+            viewings?: components["schemas"]["CustomerViewing"][];
+        };
+        /** @description A pass that a customer has, had or is owed. */
+        CustomerPass: {
+            chain: number;
+            contract: components["schemas"]["Address"];
+            /** @description Missing for a contract that was not made here. */
+            pass_name?: string;
+            token_id: string;
+            state: components["schemas"]["CustomerState"];
+            /**
+             * @description Why it has ended.
+             * @enum {string}
+             */
+            reason?: "cancelled" | "link_ended" | "taken_back" | "passed_on" | "burnt";
+            /** @description Why its last transaction waits or failed. */
+            detail?: string;
+            /**
+             * @description Missing if the origin does not know how they got it.
+             * @enum {string}
+             */
+            source?: "gift" | "link" | "sale";
+            order_id?: string;
+            wallet?: components["schemas"]["Address"];
+            /** @description The wallet is the account of a passkey. */
+            passkey?: boolean;
+            /**
+             * Format: date-time
+             * @description When it was ordered or given.
+             */
+            since?: string;
+            /**
+             * Format: date-time
+             * @description Only read for collections that were made here.
+             */
+            ends_at?: string;
+        };
+        /** @description The last time that a customer played a video. */
+        CustomerViewing: {
+            video: string;
+            /** @description Missing if the video is deleted. */
+            title?: string;
+            /** Format: date-time */
+            time: string;
+        };
+        /** @description A page of customers. */
+        ListCustomersResponse: {
+            customers: components["schemas"]["Customer"][];
+            /** @description On all pages. */
+            total: number;
+            /** @description How many each value of `state` would select. */
+            counts: {
+                [key: string]: number;
+            };
+            /** @description All passes that have customers, whatever the filters are. */
+            passes: {
+                chain: number;
+                contract: components["schemas"]["Address"];
+                pass_name?: string;
+                counts: {
+                    [key: string]: number;
+                };
+            }[];
+            /** @description False if sold or transferred passes, or end dates, may be missing. */
+            complete: boolean;
+            /** @description Missing on the last page. */
+            next_page_token?: string;
+        };
+        /** @enum {string} */
         EventType: "access.granted" | "access.denied" | "access.revoked" | "access.restored" | "viewing.started" | "viewing.ended" | "viewing.moved" | "viewing.idle" | "viewing.resumed" | "video.created" | "upload.completed" | "video.ready" | "video.errored" | "video.published" | "video.unpublished" | "video.deleted" | "gate.updated" | "live.started" | "live.interrupted" | "live.ended" | "pass.claimed" | "pass.moved" | "pass.taken_back" | "pass.kept" | "pass.failed";
         /** @description Something that happened to a video or a viewer. */
         Event: {
@@ -5466,6 +5616,10 @@ export interface components {
             next_page_token?: string;
             /** @description The words that were found instead of those in q. */
             did_you_mean?: string;
+            /** @description By the id of the video. Only with plays_days. */
+            plays?: {
+                [key: string]: number;
+            };
         };
         /** @description What can change about a video. */
         VideoChanges: {
@@ -6695,7 +6849,7 @@ export interface operations {
     listClaimLinks: {
         parameters: {
             query?: {
-                /** @description The start of a wallet, or a part of a name, an email address or an order id. */
+                /** @description A token id, the start of a wallet, or a part of a name, an email address or an order id. */
                 q?: string;
                 state?: "open" | "ended" | "claiming" | "claimed" | "failed" | "cancelling" | "cancelled" | "kept";
                 page_size?: components["schemas"]["PageSize"];
@@ -7212,6 +7366,117 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ListTokenHistoryResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    listCustomers: {
+        parameters: {
+            query?: {
+                /** @description Words of a name, an email address or an order id, a token id, or the start of a wallet. */
+                q?: string;
+                /** @description Only customers of this contract. */
+                pass?: components["schemas"]["Address"];
+                /** @description Only those with a pass in this state. A pass that is over does not count if they have a better one of its contract. */
+                state?: components["schemas"]["CustomerState"];
+                /** @description Only those who have watched any video, or have not. */
+                watched?: "yes" | "no";
+                /** @description The default is name. With recent, the last order, gift or viewing counts. With end, the next end comes first. */
+                order?: "name" | "recent" | "end";
+                page_size?: components["schemas"]["PageSize"];
+                page_token?: components["schemas"]["PageToken"];
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of customers. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListCustomersResponse"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    getCustomer: {
+        parameters: {
+            query?: {
+                fields?: components["schemas"]["Fields"];
+            };
+            header?: never;
+            path: {
+                /** @description An id or a wallet. */
+                customer: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A person and their passes. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Customer"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    exportCustomers: {
+        parameters: {
+            query?: {
+                /** @description These five are as in ListCustomers. */
+                q?: string;
+                pass?: components["schemas"]["Address"];
+                state?: components["schemas"]["CustomerState"];
+                watched?: "yes" | "no";
+                order?: "name" | "recent" | "end";
+                /** @description Without it, the answer is 503 if the list is not complete. */
+                partial?: boolean;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /**
+             * @description Message that represents an arbitrary HTTP body. It should only be used for payload formats that can't be represented as JSON, such as raw binary or an HTML page.
+             *
+             *     This message can be used both in streaming and non-streaming API methods in the request as well as the response.
+             *
+             *     It can be used as a top-level request field, which is convenient if one wants to extract parameters from either the URL or HTTP template into the request fields and also want access to the raw HTTP body.
+             *
+             *     Example:
+             *
+             *     message GetResourceRequest { // A unique request id. string request_id = 1;
+             *
+             *     // The raw HTTP body is bound to this field. google.api.HttpBody http_body = 2; }
+             *
+             *     service ResourceService { rpc GetResource(GetResourceRequest) returns (google.api.HttpBody); rpc UpdateResource(google.api.HttpBody) returns (google.protobuf.Empty); }
+             *
+             *     Example with streaming methods:
+             *
+             *     service CaldavService { rpc GetCalendar(stream google.api.HttpBody) returns (stream google.api.HttpBody); rpc UpdateCalendar(stream google.api.HttpBody) returns (stream google.api.HttpBody); }
+             *
+             *     Use of this type only changes how the request and response bodies are handled, all other features will continue to work unchanged.
+             */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/csv": string;
                 };
             };
             default: components["responses"]["Problem"];
@@ -9833,6 +10098,8 @@ export interface operations {
                 /** @description The default is newest. With q, videos with all words in the title come first. */
                 order?: "newest" | "oldest" | "title" | "updated";
                 fields?: components["schemas"]["Fields"];
+                /** @description Adds the plays of so many days, including today. It needs sessions:read. */
+                plays_days?: number;
             };
             header?: never;
             path?: never;

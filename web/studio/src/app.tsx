@@ -26,6 +26,8 @@ const NewShow = lazy('show', async () => (await import('./live/create')).NewShow
 const SeriesPage = lazy('series', async () => (await import('./series/page')).SeriesPage);
 const PassList = lazy('passes', async () => (await import('./passes/list')).PassList);
 const PassPage = lazy('pass', async () => (await import('./passes/page')).PassPage);
+const Customers = lazy('customers', async () => (await import('./customers/list')).Customers);
+const CustomerPage = lazy('customer', async () => (await import('./customers/page')).CustomerPage);
 const SitePage = lazy('site', async () => (await import('./site/page')).SitePage);
 const AnalyticsPage = lazy('analytics', async () => (await import('./analytics/page')).AnalyticsPage);
 const ActivityPage = lazy('activity', async () => (await import('./activity/page')).ActivityPage);
@@ -86,13 +88,14 @@ function Inside({ me }: { me: Me }): JSX.Element {
   const nav: NavItem[] = [
     { name: t('Videos'), page: 'videos', scope: 'videos:read' },
     { name: t('Passes'), page: 'passes', scope: 'videos:read' },
+    { name: t('Customers'), page: 'customers', scope: 'sessions:read' },
     { name: t('Site'), page: 'site', scope: 'videos:read' },
     { name: t('Analytics'), page: 'analytics', scope: 'sessions:read' },
     { name: t('Activity'), page: 'activity', scope: 'sessions:read' },
     { name: t('Regions'), page: 'regions', scope: 'nodes:read', seldom: true },
     { name: t('People'), page: 'people', scope: 'people:read', seldom: true },
   ];
-  const at = { video: 'videos', new: 'videos', series: 'videos', live: 'activity', pass: 'passes' }[first] ?? first;
+  const at = { video: 'videos', new: 'videos', series: 'videos', live: 'activity', pass: 'passes', customer: 'customers' }[first] ?? first;
   const allowed = nav.filter((p) => allows(me, p.scope));
   const tucked = allowed.length > mostInBar ? allowed.filter((p) => p.seldom) : [];
   const link = (p: NavItem): JSX.Element => (
@@ -129,6 +132,10 @@ function page(me: Me, first: string, id: string, part: string): ComponentChildre
       return <PassList />;
     case 'pass':
       return <PassPage key={id} id={id} part={part} />;
+    case 'customers':
+      return <Customers key={`${id} ${part}`} pass={id} state={part} />;
+    case 'customer':
+      return <CustomerPage key={id} id={id} />;
     case 'site':
       return <SitePage />;
     case 'analytics':

@@ -754,7 +754,7 @@ func (x *ReplaceClaimLinkRequest) GetOrderId() string {
 type ListClaimLinksRequest struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
-	// The start of a wallet, or a part of a name, an email address or an order id.
+	// A token id, the start of a wallet, or a part of a name, an email address or an order id.
 	Q             string                 `protobuf:"bytes,2,opt,name=q,proto3" json:"q,omitempty"`
 	State         string                 `protobuf:"bytes,3,opt,name=state,proto3" json:"state,omitempty"`
 	PageSize      int32                  `protobuf:"varint,4,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`

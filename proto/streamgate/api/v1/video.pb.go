@@ -1023,8 +1023,10 @@ type ListVideosRequest struct {
 	Series     string `protobuf:"bytes,5,opt,name=series,proto3" json:"series,omitempty"`
 	ExternalId string `protobuf:"bytes,6,opt,name=external_id,json=externalId,proto3" json:"external_id,omitempty"`
 	// The default is newest. With q, videos with all words in the title come first.
-	Order         string                 `protobuf:"bytes,7,opt,name=order,proto3" json:"order,omitempty"`
-	Fields        *fieldmaskpb.FieldMask `protobuf:"bytes,8,opt,name=fields,proto3" json:"fields,omitempty"`
+	Order  string                 `protobuf:"bytes,7,opt,name=order,proto3" json:"order,omitempty"`
+	Fields *fieldmaskpb.FieldMask `protobuf:"bytes,8,opt,name=fields,proto3" json:"fields,omitempty"`
+	// Adds the plays of so many days, including today. It needs sessions:read.
+	PlaysDays     int32 `protobuf:"varint,9,opt,name=plays_days,json=playsDays,proto3" json:"plays_days,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1115,6 +1117,13 @@ func (x *ListVideosRequest) GetFields() *fieldmaskpb.FieldMask {
 	return nil
 }
 
+func (x *ListVideosRequest) GetPlaysDays() int32 {
+	if x != nil {
+		return x.PlaysDays
+	}
+	return 0
+}
+
 // A page of videos, without manifests.
 type ListVideosResponse struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
@@ -1122,7 +1131,9 @@ type ListVideosResponse struct {
 	// Missing on the last page.
 	NextPageToken *string `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3,oneof" json:"next_page_token,omitempty"`
 	// The words that were found instead of those in q.
-	DidYouMean    *string `protobuf:"bytes,3,opt,name=did_you_mean,json=didYouMean,proto3,oneof" json:"did_you_mean,omitempty"`
+	DidYouMean *string `protobuf:"bytes,3,opt,name=did_you_mean,json=didYouMean,proto3,oneof" json:"did_you_mean,omitempty"`
+	// By the id of the video. Only with plays_days.
+	Plays         map[string]int32 `protobuf:"bytes,4,rep,name=plays,proto3" json:"plays,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1176,6 +1187,13 @@ func (x *ListVideosResponse) GetDidYouMean() string {
 		return *x.DidYouMean
 	}
 	return ""
+}
+
+func (x *ListVideosResponse) GetPlays() map[string]int32 {
+	if x != nil {
+		return x.Plays
+	}
+	return nil
 }
 
 type CreateVideoRequest struct {
@@ -2792,7 +2810,7 @@ type BatchUpdateVideosResponse_Result struct {
 
 func (x *BatchUpdateVideosResponse_Result) Reset() {
 	*x = BatchUpdateVideosResponse_Result{}
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[38]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2804,7 +2822,7 @@ func (x *BatchUpdateVideosResponse_Result) String() string {
 func (*BatchUpdateVideosResponse_Result) ProtoMessage() {}
 
 func (x *BatchUpdateVideosResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_video_proto_msgTypes[38]
+	mi := &file_streamgate_api_v1_video_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2983,7 +3001,7 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"\x05notes\x18\x02 \x03(\tB\x06\x8a\xe7\x18\x02h\x01R\x05notes\"T\n" +
 	"\fPreviousFile\x12\x12\n" +
 	"\x04root\x18\x01 \x01(\tR\x04root\x120\n" +
-	"\x05until\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\x05until\"\xe3\x02\n" +
+	"\x05until\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\x05until\"\x9a\x03\n" +
 	"\x11ListVideosRequest\x12+\n" +
 	"\tpage_size\x18\x01 \x01(\x05B\x0e\x8a\xe7\x18\n" +
 	"\n" +
@@ -3000,12 +3018,19 @@ const file_streamgate_api_v1_video_proto_rawDesc = "" +
 	"externalId\x127\n" +
 	"\x05order\x18\a \x01(\tB!\x8a\xe7\x18\x1d\x12\x1bnewest oldest title updatedR\x05order\x12@\n" +
 	"\x06fields\x18\b \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
-	"\x06FieldsR\x06fields\"\xbf\x01\n" +
+	"\x06FieldsR\x06fields\x125\n" +
+	"\n" +
+	"plays_days\x18\t \x01(\x05B\x16\x8a\xe7\x18\x12)\x00\x00\x00\x00\x00\x00\xf0?1\x00\x00\x00\x00\x00\x00y@R\tplaysDays\"\xc9\x02\n" +
 	"\x12ListVideosResponse\x120\n" +
 	"\x06videos\x18\x01 \x03(\v2\x18.streamgate.api.v1.VideoR\x06videos\x12+\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tH\x00R\rnextPageToken\x88\x01\x01\x12%\n" +
 	"\fdid_you_mean\x18\x03 \x01(\tH\x01R\n" +
-	"didYouMean\x88\x01\x01B\x12\n" +
+	"didYouMean\x88\x01\x01\x12N\n" +
+	"\x05plays\x18\x04 \x03(\v20.streamgate.api.v1.ListVideosResponse.PlaysEntryB\x06\x8a\xe7\x18\x02h\x01R\x05plays\x1a8\n" +
+	"\n" +
+	"PlaysEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01B\x12\n" +
 	"\x10_next_page_tokenB\x0f\n" +
 	"\r_did_you_mean\"\xe0\x04\n" +
 	"\x12CreateVideoRequest\x12%\n" +
@@ -3234,7 +3259,7 @@ func file_streamgate_api_v1_video_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_video_proto_rawDescData
 }
 
-var file_streamgate_api_v1_video_proto_msgTypes = make([]protoimpl.MessageInfo, 40)
+var file_streamgate_api_v1_video_proto_msgTypes = make([]protoimpl.MessageInfo, 41)
 var file_streamgate_api_v1_video_proto_goTypes = []any{
 	(*Video)(nil),                            // 0: streamgate.api.v1.Video
 	(*Excerpt)(nil),                          // 1: streamgate.api.v1.Excerpt
@@ -3272,113 +3297,115 @@ var file_streamgate_api_v1_video_proto_goTypes = []any{
 	(*StartPreviewRequest)(nil),              // 33: streamgate.api.v1.StartPreviewRequest
 	(*Preview)(nil),                          // 34: streamgate.api.v1.Preview
 	nil,                                      // 35: streamgate.api.v1.Video.MetadataEntry
-	nil,                                      // 36: streamgate.api.v1.CreateVideoRequest.MetadataEntry
-	nil,                                      // 37: streamgate.api.v1.VideoChanges.MetadataEntry
-	(*BatchUpdateVideosResponse_Result)(nil), // 38: streamgate.api.v1.BatchUpdateVideosResponse.Result
-	nil,                                      // 39: streamgate.api.v1.ReplaceFileResponse.MetadataEntry
-	(*timestamppb.Timestamp)(nil),            // 40: google.protobuf.Timestamp
-	(*Source)(nil),                           // 41: streamgate.api.v1.Source
-	(*Plan)(nil),                             // 42: streamgate.api.v1.Plan
-	(*Manifest)(nil),                         // 43: streamgate.api.v1.Manifest
-	(*Gate)(nil),                             // 44: streamgate.api.v1.Gate
-	(*Blob)(nil),                             // 45: streamgate.api.v1.Blob
-	(*Offer)(nil),                            // 46: streamgate.api.v1.Offer
-	(*Warning)(nil),                          // 47: streamgate.api.v1.Warning
-	(*AV1Status)(nil),                        // 48: streamgate.api.v1.AV1Status
-	(*CaptionsReport)(nil),                   // 49: streamgate.api.v1.CaptionsReport
-	(*fieldmaskpb.FieldMask)(nil),            // 50: google.protobuf.FieldMask
-	(*Problem)(nil),                          // 51: streamgate.api.v1.Problem
-	(*emptypb.Empty)(nil),                    // 52: google.protobuf.Empty
+	nil,                                      // 36: streamgate.api.v1.ListVideosResponse.PlaysEntry
+	nil,                                      // 37: streamgate.api.v1.CreateVideoRequest.MetadataEntry
+	nil,                                      // 38: streamgate.api.v1.VideoChanges.MetadataEntry
+	(*BatchUpdateVideosResponse_Result)(nil), // 39: streamgate.api.v1.BatchUpdateVideosResponse.Result
+	nil,                                      // 40: streamgate.api.v1.ReplaceFileResponse.MetadataEntry
+	(*timestamppb.Timestamp)(nil),            // 41: google.protobuf.Timestamp
+	(*Source)(nil),                           // 42: streamgate.api.v1.Source
+	(*Plan)(nil),                             // 43: streamgate.api.v1.Plan
+	(*Manifest)(nil),                         // 44: streamgate.api.v1.Manifest
+	(*Gate)(nil),                             // 45: streamgate.api.v1.Gate
+	(*Blob)(nil),                             // 46: streamgate.api.v1.Blob
+	(*Offer)(nil),                            // 47: streamgate.api.v1.Offer
+	(*Warning)(nil),                          // 48: streamgate.api.v1.Warning
+	(*AV1Status)(nil),                        // 49: streamgate.api.v1.AV1Status
+	(*CaptionsReport)(nil),                   // 50: streamgate.api.v1.CaptionsReport
+	(*fieldmaskpb.FieldMask)(nil),            // 51: google.protobuf.FieldMask
+	(*Problem)(nil),                          // 52: streamgate.api.v1.Problem
+	(*emptypb.Empty)(nil),                    // 53: google.protobuf.Empty
 }
 var file_streamgate_api_v1_video_proto_depIdxs = []int32{
-	40, // 0: streamgate.api.v1.Video.created_at:type_name -> google.protobuf.Timestamp
-	40, // 1: streamgate.api.v1.Video.updated_at:type_name -> google.protobuf.Timestamp
-	41, // 2: streamgate.api.v1.Video.source:type_name -> streamgate.api.v1.Source
-	42, // 3: streamgate.api.v1.Video.plan:type_name -> streamgate.api.v1.Plan
-	43, // 4: streamgate.api.v1.Video.manifest:type_name -> streamgate.api.v1.Manifest
-	44, // 5: streamgate.api.v1.Video.gate:type_name -> streamgate.api.v1.Gate
-	45, // 6: streamgate.api.v1.Video.poster:type_name -> streamgate.api.v1.Blob
-	46, // 7: streamgate.api.v1.Video.offer:type_name -> streamgate.api.v1.Offer
+	41, // 0: streamgate.api.v1.Video.created_at:type_name -> google.protobuf.Timestamp
+	41, // 1: streamgate.api.v1.Video.updated_at:type_name -> google.protobuf.Timestamp
+	42, // 2: streamgate.api.v1.Video.source:type_name -> streamgate.api.v1.Source
+	43, // 3: streamgate.api.v1.Video.plan:type_name -> streamgate.api.v1.Plan
+	44, // 4: streamgate.api.v1.Video.manifest:type_name -> streamgate.api.v1.Manifest
+	45, // 5: streamgate.api.v1.Video.gate:type_name -> streamgate.api.v1.Gate
+	46, // 6: streamgate.api.v1.Video.poster:type_name -> streamgate.api.v1.Blob
+	47, // 7: streamgate.api.v1.Video.offer:type_name -> streamgate.api.v1.Offer
 	4,  // 8: streamgate.api.v1.Video.chapters:type_name -> streamgate.api.v1.Chapter
 	35, // 9: streamgate.api.v1.Video.metadata:type_name -> streamgate.api.v1.Video.MetadataEntry
-	40, // 10: streamgate.api.v1.Video.publish_at:type_name -> google.protobuf.Timestamp
+	41, // 10: streamgate.api.v1.Video.publish_at:type_name -> google.protobuf.Timestamp
 	5,  // 11: streamgate.api.v1.Video.captions:type_name -> streamgate.api.v1.Captions
 	6,  // 12: streamgate.api.v1.Video.replaces:type_name -> streamgate.api.v1.Replaces
 	7,  // 13: streamgate.api.v1.Video.replaced:type_name -> streamgate.api.v1.Replaced
 	8,  // 14: streamgate.api.v1.Video.previous:type_name -> streamgate.api.v1.PreviousFile
-	47, // 15: streamgate.api.v1.Video.warnings:type_name -> streamgate.api.v1.Warning
-	40, // 16: streamgate.api.v1.Video.series_joined_at:type_name -> google.protobuf.Timestamp
+	48, // 15: streamgate.api.v1.Video.warnings:type_name -> streamgate.api.v1.Warning
+	41, // 16: streamgate.api.v1.Video.series_joined_at:type_name -> google.protobuf.Timestamp
 	3,  // 17: streamgate.api.v1.Video.show:type_name -> streamgate.api.v1.VideoShow
-	48, // 18: streamgate.api.v1.Video.av1_status:type_name -> streamgate.api.v1.AV1Status
+	49, // 18: streamgate.api.v1.Video.av1_status:type_name -> streamgate.api.v1.AV1Status
 	1,  // 19: streamgate.api.v1.Video.excerpt:type_name -> streamgate.api.v1.Excerpt
 	2,  // 20: streamgate.api.v1.Video.fetch:type_name -> streamgate.api.v1.Fetch
-	40, // 21: streamgate.api.v1.VideoShow.started_at:type_name -> google.protobuf.Timestamp
-	40, // 22: streamgate.api.v1.VideoShow.ended_at:type_name -> google.protobuf.Timestamp
-	49, // 23: streamgate.api.v1.Captions.read:type_name -> streamgate.api.v1.CaptionsReport
-	40, // 24: streamgate.api.v1.Replaced.at:type_name -> google.protobuf.Timestamp
-	40, // 25: streamgate.api.v1.PreviousFile.until:type_name -> google.protobuf.Timestamp
-	50, // 26: streamgate.api.v1.ListVideosRequest.fields:type_name -> google.protobuf.FieldMask
+	41, // 21: streamgate.api.v1.VideoShow.started_at:type_name -> google.protobuf.Timestamp
+	41, // 22: streamgate.api.v1.VideoShow.ended_at:type_name -> google.protobuf.Timestamp
+	50, // 23: streamgate.api.v1.Captions.read:type_name -> streamgate.api.v1.CaptionsReport
+	41, // 24: streamgate.api.v1.Replaced.at:type_name -> google.protobuf.Timestamp
+	41, // 25: streamgate.api.v1.PreviousFile.until:type_name -> google.protobuf.Timestamp
+	51, // 26: streamgate.api.v1.ListVideosRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 27: streamgate.api.v1.ListVideosResponse.videos:type_name -> streamgate.api.v1.Video
-	44, // 28: streamgate.api.v1.CreateVideoRequest.gate:type_name -> streamgate.api.v1.Gate
-	4,  // 29: streamgate.api.v1.CreateVideoRequest.chapters:type_name -> streamgate.api.v1.Chapter
-	36, // 30: streamgate.api.v1.CreateVideoRequest.metadata:type_name -> streamgate.api.v1.CreateVideoRequest.MetadataEntry
-	40, // 31: streamgate.api.v1.CreateVideoRequest.publish_at:type_name -> google.protobuf.Timestamp
-	4,  // 32: streamgate.api.v1.VideoChanges.chapters:type_name -> streamgate.api.v1.Chapter
-	37, // 33: streamgate.api.v1.VideoChanges.metadata:type_name -> streamgate.api.v1.VideoChanges.MetadataEntry
-	40, // 34: streamgate.api.v1.VideoChanges.publish_at:type_name -> google.protobuf.Timestamp
-	12, // 35: streamgate.api.v1.BatchUpdateVideosRequest.patch:type_name -> streamgate.api.v1.VideoChanges
-	44, // 36: streamgate.api.v1.BatchUpdateVideosRequest.gate:type_name -> streamgate.api.v1.Gate
-	38, // 37: streamgate.api.v1.BatchUpdateVideosResponse.results:type_name -> streamgate.api.v1.BatchUpdateVideosResponse.Result
-	47, // 38: streamgate.api.v1.BatchUpdateVideosResponse.warnings:type_name -> streamgate.api.v1.Warning
-	50, // 39: streamgate.api.v1.GetVideoRequest.fields:type_name -> google.protobuf.FieldMask
-	12, // 40: streamgate.api.v1.UpdateVideoRequest.changes:type_name -> streamgate.api.v1.VideoChanges
-	50, // 41: streamgate.api.v1.UpdateVideoRequest.update_mask:type_name -> google.protobuf.FieldMask
-	39, // 42: streamgate.api.v1.ReplaceFileResponse.metadata:type_name -> streamgate.api.v1.ReplaceFileResponse.MetadataEntry
-	50, // 43: streamgate.api.v1.GetProgressRequest.fields:type_name -> google.protobuf.FieldMask
-	50, // 44: streamgate.api.v1.ListJobsRequest.fields:type_name -> google.protobuf.FieldMask
-	31, // 45: streamgate.api.v1.ListJobsResponse.jobs:type_name -> streamgate.api.v1.Job
-	32, // 46: streamgate.api.v1.Job.running:type_name -> streamgate.api.v1.RunningChunk
-	40, // 47: streamgate.api.v1.Preview.expires_at:type_name -> google.protobuf.Timestamp
-	51, // 48: streamgate.api.v1.BatchUpdateVideosResponse.Result.problem:type_name -> streamgate.api.v1.Problem
-	9,  // 49: streamgate.api.v1.VideoService.ListVideos:input_type -> streamgate.api.v1.ListVideosRequest
-	11, // 50: streamgate.api.v1.VideoService.CreateVideo:input_type -> streamgate.api.v1.CreateVideoRequest
-	13, // 51: streamgate.api.v1.VideoService.BatchUpdateVideos:input_type -> streamgate.api.v1.BatchUpdateVideosRequest
-	15, // 52: streamgate.api.v1.VideoService.GetVideo:input_type -> streamgate.api.v1.GetVideoRequest
-	16, // 53: streamgate.api.v1.VideoService.UpdateVideo:input_type -> streamgate.api.v1.UpdateVideoRequest
-	17, // 54: streamgate.api.v1.VideoService.DeleteVideo:input_type -> streamgate.api.v1.DeleteVideoRequest
-	18, // 55: streamgate.api.v1.VideoService.PublishVideo:input_type -> streamgate.api.v1.PublishVideoRequest
-	19, // 56: streamgate.api.v1.VideoService.UnpublishVideo:input_type -> streamgate.api.v1.UnpublishVideoRequest
-	24, // 57: streamgate.api.v1.VideoService.ReplaceFile:input_type -> streamgate.api.v1.ReplaceFileRequest
-	20, // 58: streamgate.api.v1.VideoService.DropPreviousFiles:input_type -> streamgate.api.v1.DropPreviousFilesRequest
-	21, // 59: streamgate.api.v1.VideoService.TrimVideo:input_type -> streamgate.api.v1.TrimVideoRequest
-	22, // 60: streamgate.api.v1.VideoService.ClipVideo:input_type -> streamgate.api.v1.ClipVideoRequest
-	23, // 61: streamgate.api.v1.VideoService.MakeTrailer:input_type -> streamgate.api.v1.MakeTrailerRequest
-	26, // 62: streamgate.api.v1.VideoService.GetProgress:input_type -> streamgate.api.v1.GetProgressRequest
-	27, // 63: streamgate.api.v1.VideoService.WatchProgress:input_type -> streamgate.api.v1.WatchProgressRequest
-	29, // 64: streamgate.api.v1.VideoService.ListJobs:input_type -> streamgate.api.v1.ListJobsRequest
-	33, // 65: streamgate.api.v1.VideoService.StartPreview:input_type -> streamgate.api.v1.StartPreviewRequest
-	10, // 66: streamgate.api.v1.VideoService.ListVideos:output_type -> streamgate.api.v1.ListVideosResponse
-	0,  // 67: streamgate.api.v1.VideoService.CreateVideo:output_type -> streamgate.api.v1.Video
-	14, // 68: streamgate.api.v1.VideoService.BatchUpdateVideos:output_type -> streamgate.api.v1.BatchUpdateVideosResponse
-	0,  // 69: streamgate.api.v1.VideoService.GetVideo:output_type -> streamgate.api.v1.Video
-	0,  // 70: streamgate.api.v1.VideoService.UpdateVideo:output_type -> streamgate.api.v1.Video
-	52, // 71: streamgate.api.v1.VideoService.DeleteVideo:output_type -> google.protobuf.Empty
-	0,  // 72: streamgate.api.v1.VideoService.PublishVideo:output_type -> streamgate.api.v1.Video
-	0,  // 73: streamgate.api.v1.VideoService.UnpublishVideo:output_type -> streamgate.api.v1.Video
-	25, // 74: streamgate.api.v1.VideoService.ReplaceFile:output_type -> streamgate.api.v1.ReplaceFileResponse
-	0,  // 75: streamgate.api.v1.VideoService.DropPreviousFiles:output_type -> streamgate.api.v1.Video
-	0,  // 76: streamgate.api.v1.VideoService.TrimVideo:output_type -> streamgate.api.v1.Video
-	0,  // 77: streamgate.api.v1.VideoService.ClipVideo:output_type -> streamgate.api.v1.Video
-	0,  // 78: streamgate.api.v1.VideoService.MakeTrailer:output_type -> streamgate.api.v1.Video
-	28, // 79: streamgate.api.v1.VideoService.GetProgress:output_type -> streamgate.api.v1.Progress
-	28, // 80: streamgate.api.v1.VideoService.WatchProgress:output_type -> streamgate.api.v1.Progress
-	30, // 81: streamgate.api.v1.VideoService.ListJobs:output_type -> streamgate.api.v1.ListJobsResponse
-	34, // 82: streamgate.api.v1.VideoService.StartPreview:output_type -> streamgate.api.v1.Preview
-	66, // [66:83] is the sub-list for method output_type
-	49, // [49:66] is the sub-list for method input_type
-	49, // [49:49] is the sub-list for extension type_name
-	49, // [49:49] is the sub-list for extension extendee
-	0,  // [0:49] is the sub-list for field type_name
+	36, // 28: streamgate.api.v1.ListVideosResponse.plays:type_name -> streamgate.api.v1.ListVideosResponse.PlaysEntry
+	45, // 29: streamgate.api.v1.CreateVideoRequest.gate:type_name -> streamgate.api.v1.Gate
+	4,  // 30: streamgate.api.v1.CreateVideoRequest.chapters:type_name -> streamgate.api.v1.Chapter
+	37, // 31: streamgate.api.v1.CreateVideoRequest.metadata:type_name -> streamgate.api.v1.CreateVideoRequest.MetadataEntry
+	41, // 32: streamgate.api.v1.CreateVideoRequest.publish_at:type_name -> google.protobuf.Timestamp
+	4,  // 33: streamgate.api.v1.VideoChanges.chapters:type_name -> streamgate.api.v1.Chapter
+	38, // 34: streamgate.api.v1.VideoChanges.metadata:type_name -> streamgate.api.v1.VideoChanges.MetadataEntry
+	41, // 35: streamgate.api.v1.VideoChanges.publish_at:type_name -> google.protobuf.Timestamp
+	12, // 36: streamgate.api.v1.BatchUpdateVideosRequest.patch:type_name -> streamgate.api.v1.VideoChanges
+	45, // 37: streamgate.api.v1.BatchUpdateVideosRequest.gate:type_name -> streamgate.api.v1.Gate
+	39, // 38: streamgate.api.v1.BatchUpdateVideosResponse.results:type_name -> streamgate.api.v1.BatchUpdateVideosResponse.Result
+	48, // 39: streamgate.api.v1.BatchUpdateVideosResponse.warnings:type_name -> streamgate.api.v1.Warning
+	51, // 40: streamgate.api.v1.GetVideoRequest.fields:type_name -> google.protobuf.FieldMask
+	12, // 41: streamgate.api.v1.UpdateVideoRequest.changes:type_name -> streamgate.api.v1.VideoChanges
+	51, // 42: streamgate.api.v1.UpdateVideoRequest.update_mask:type_name -> google.protobuf.FieldMask
+	40, // 43: streamgate.api.v1.ReplaceFileResponse.metadata:type_name -> streamgate.api.v1.ReplaceFileResponse.MetadataEntry
+	51, // 44: streamgate.api.v1.GetProgressRequest.fields:type_name -> google.protobuf.FieldMask
+	51, // 45: streamgate.api.v1.ListJobsRequest.fields:type_name -> google.protobuf.FieldMask
+	31, // 46: streamgate.api.v1.ListJobsResponse.jobs:type_name -> streamgate.api.v1.Job
+	32, // 47: streamgate.api.v1.Job.running:type_name -> streamgate.api.v1.RunningChunk
+	41, // 48: streamgate.api.v1.Preview.expires_at:type_name -> google.protobuf.Timestamp
+	52, // 49: streamgate.api.v1.BatchUpdateVideosResponse.Result.problem:type_name -> streamgate.api.v1.Problem
+	9,  // 50: streamgate.api.v1.VideoService.ListVideos:input_type -> streamgate.api.v1.ListVideosRequest
+	11, // 51: streamgate.api.v1.VideoService.CreateVideo:input_type -> streamgate.api.v1.CreateVideoRequest
+	13, // 52: streamgate.api.v1.VideoService.BatchUpdateVideos:input_type -> streamgate.api.v1.BatchUpdateVideosRequest
+	15, // 53: streamgate.api.v1.VideoService.GetVideo:input_type -> streamgate.api.v1.GetVideoRequest
+	16, // 54: streamgate.api.v1.VideoService.UpdateVideo:input_type -> streamgate.api.v1.UpdateVideoRequest
+	17, // 55: streamgate.api.v1.VideoService.DeleteVideo:input_type -> streamgate.api.v1.DeleteVideoRequest
+	18, // 56: streamgate.api.v1.VideoService.PublishVideo:input_type -> streamgate.api.v1.PublishVideoRequest
+	19, // 57: streamgate.api.v1.VideoService.UnpublishVideo:input_type -> streamgate.api.v1.UnpublishVideoRequest
+	24, // 58: streamgate.api.v1.VideoService.ReplaceFile:input_type -> streamgate.api.v1.ReplaceFileRequest
+	20, // 59: streamgate.api.v1.VideoService.DropPreviousFiles:input_type -> streamgate.api.v1.DropPreviousFilesRequest
+	21, // 60: streamgate.api.v1.VideoService.TrimVideo:input_type -> streamgate.api.v1.TrimVideoRequest
+	22, // 61: streamgate.api.v1.VideoService.ClipVideo:input_type -> streamgate.api.v1.ClipVideoRequest
+	23, // 62: streamgate.api.v1.VideoService.MakeTrailer:input_type -> streamgate.api.v1.MakeTrailerRequest
+	26, // 63: streamgate.api.v1.VideoService.GetProgress:input_type -> streamgate.api.v1.GetProgressRequest
+	27, // 64: streamgate.api.v1.VideoService.WatchProgress:input_type -> streamgate.api.v1.WatchProgressRequest
+	29, // 65: streamgate.api.v1.VideoService.ListJobs:input_type -> streamgate.api.v1.ListJobsRequest
+	33, // 66: streamgate.api.v1.VideoService.StartPreview:input_type -> streamgate.api.v1.StartPreviewRequest
+	10, // 67: streamgate.api.v1.VideoService.ListVideos:output_type -> streamgate.api.v1.ListVideosResponse
+	0,  // 68: streamgate.api.v1.VideoService.CreateVideo:output_type -> streamgate.api.v1.Video
+	14, // 69: streamgate.api.v1.VideoService.BatchUpdateVideos:output_type -> streamgate.api.v1.BatchUpdateVideosResponse
+	0,  // 70: streamgate.api.v1.VideoService.GetVideo:output_type -> streamgate.api.v1.Video
+	0,  // 71: streamgate.api.v1.VideoService.UpdateVideo:output_type -> streamgate.api.v1.Video
+	53, // 72: streamgate.api.v1.VideoService.DeleteVideo:output_type -> google.protobuf.Empty
+	0,  // 73: streamgate.api.v1.VideoService.PublishVideo:output_type -> streamgate.api.v1.Video
+	0,  // 74: streamgate.api.v1.VideoService.UnpublishVideo:output_type -> streamgate.api.v1.Video
+	25, // 75: streamgate.api.v1.VideoService.ReplaceFile:output_type -> streamgate.api.v1.ReplaceFileResponse
+	0,  // 76: streamgate.api.v1.VideoService.DropPreviousFiles:output_type -> streamgate.api.v1.Video
+	0,  // 77: streamgate.api.v1.VideoService.TrimVideo:output_type -> streamgate.api.v1.Video
+	0,  // 78: streamgate.api.v1.VideoService.ClipVideo:output_type -> streamgate.api.v1.Video
+	0,  // 79: streamgate.api.v1.VideoService.MakeTrailer:output_type -> streamgate.api.v1.Video
+	28, // 80: streamgate.api.v1.VideoService.GetProgress:output_type -> streamgate.api.v1.Progress
+	28, // 81: streamgate.api.v1.VideoService.WatchProgress:output_type -> streamgate.api.v1.Progress
+	30, // 82: streamgate.api.v1.VideoService.ListJobs:output_type -> streamgate.api.v1.ListJobsResponse
+	34, // 83: streamgate.api.v1.VideoService.StartPreview:output_type -> streamgate.api.v1.Preview
+	67, // [67:84] is the sub-list for method output_type
+	50, // [50:67] is the sub-list for method input_type
+	50, // [50:50] is the sub-list for extension type_name
+	50, // [50:50] is the sub-list for extension extendee
+	0,  // [0:50] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_video_proto_init() }
@@ -3405,14 +3432,14 @@ func file_streamgate_api_v1_video_proto_init() {
 	file_streamgate_api_v1_video_proto_msgTypes[22].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[28].OneofWrappers = []any{}
 	file_streamgate_api_v1_video_proto_msgTypes[30].OneofWrappers = []any{}
-	file_streamgate_api_v1_video_proto_msgTypes[38].OneofWrappers = []any{}
+	file_streamgate_api_v1_video_proto_msgTypes[39].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_video_proto_rawDesc), len(file_streamgate_api_v1_video_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   40,
+			NumMessages:   41,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -23,12 +23,14 @@ import { useMay } from '../signin/who';
 
 const atFirst = 50;
 const most = 200; // on one page of the API
+const playsDays = 28; // as on the page Analytics
 const settle = 250; // ms after the last key until a search begins
 
 interface Page {
   videos: Video[];
   next_page_token?: string;
   did_you_mean?: string;
+  plays?: Record<string, number>;
 }
 
 /** Videos in the order of their series. Those that have just joined it go to the end. */
@@ -49,8 +51,9 @@ export function Library({ series, children }: { series?: Series; children?: Comp
   const joining = useAct();
   const joined = useRef(Promise.resolve());
   const filter = `${q && `&q=${encodeURIComponent(q)}`}${series ? `&series=${series.id}` : ''}`;
-  const page = useLoad<Page>(`/v1/videos?page_size=${size}${filter}`, busy ? 2_000 : 15_000);
-  const activity = useLoad<Activity>(useMay('sessions:read') ? '/v1/activity' : null, 15_000).data;
+  const seesViewers = useMay('sessions:read');
+  const page = useLoad<Page>(`/v1/videos?page_size=${size}${filter}${seesViewers ? `&plays_days=${playsDays}` : ''}`, busy ? 2_000 : 15_000);
+  const activity = useLoad<Activity>(seesViewers ? '/v1/activity' : null, 15_000).data;
   const videos = useMemo(() => (series ? inOrder(page.data?.videos, series) : page.data?.videos), [page.data, series]);
   const known = uploads.filter((u) => u.video).map((u) => `${u.video} ${running(u)}`).join();
   useEffect(() => {
@@ -92,11 +95,11 @@ export function Library({ series, children }: { series?: Series; children?: Comp
       {picked.length > 0 && <Several picked={picked.map((p) => videos?.find((v) => v.id === p.id) ?? p)} activity={activity} done={() => { setPicked([]); page.reload(); }} />}
       {!videos ? <Skeleton /> : videos.length === 0 ? <Nothing q={q} meant={page.data?.did_you_mean} /> : (
         <div class={activity ? 'sheet counted' : 'sheet'}>
-          <div class="row-head" aria-hidden="true"><span /><span>{t('Video and who may watch')}</span><span>{t('Status')}</span>{activity && <><span class="right">{t('Watching now')}</span><span class="right">{t('Cut off in 24 h')}</span></>}</div>
+          <div class="row-head" aria-hidden="true"><span /><span>{t('Video and who may watch')}</span><span>{t('Status')}</span>{activity && <><span class="right">{t('Plays in {n} days', { n: playsDays })}</span><span class="right">{t('Watching now')}</span><span class="right">{t('Cut off in 24 h')}</span></>}</div>
           {videos.map((v) => (
             <Row
               key={v.id} video={v} sending={uploads.find((u) => u.video === v.id)} reload={page.reload}
-              now={activity && (activity.videos.find((a) => a.video === v.id) ?? { watching: 0, revoked_today: 0 })}
+              now={activity && { watching: 0, revoked_today: 0, ...activity.videos.find((a) => a.video === v.id), plays: page.data?.plays?.[v.id] ?? 0 }}
               pick={write ? { picked: picked.some((p) => p.id === v.id), set: (on) => setPicked(on ? [...picked, v] : picked.filter((p) => p.id !== v.id)) } : undefined}
             />
           ))}

@@ -22,8 +22,8 @@ interface Props {
   /** Its upload in this tab. */
   sending: ActiveUpload | undefined;
   reload: () => void;
-  /** What happens to it now, if that is known. */
-  now: { watching: number; revoked_today: number } | undefined;
+  /** Its recent plays and what happens to it now, if that is known. */
+  now: { plays: number; watching: number; revoked_today: number } | undefined;
   /** Whether it is one of several that will be changed together. */
   pick: { picked: boolean; set: (on: boolean) => void } | undefined;
 }
@@ -63,6 +63,7 @@ export function Row({ video: v, sending, reload, now, pick }: Props): JSX.Elemen
         {pick && <label class="pick-row"><input type="checkbox" checked={pick.picked} onChange={(e) => pick.set(e.currentTarget.checked)} /><span class="unseen">{t('Select {title}', { title: v.title })}</span></label>}
       </div>
       <Says status={status}>{next()}</Says>
+      {now && <Figure n={now.plays} of={now.plays === 1 ? t('recent play') : t('recent plays')} look="plays" />}
       {now && <Figure n={now.watching} of={t('watching now')} look="watching" />}
       {now && <Figure n={now.revoked_today} of={t('cut off in 24 h')} look="cuts" />}
       <Fault error={act.error} />

@@ -52,10 +52,10 @@ export function Holders({ pass, changed }: { pass: Pass; changed: () => void }):
       <Fault error={list.error} />
       <ul class="sheet" aria-label={t('Holders')}>
         {holders?.map((h) => (
-          <Line key={h.token_id} pass={pass} holder={h} changed={list.reload} />
+          <HolderLine key={h.token_id} pass={pass} holder={h} changed={list.reload} />
         ))}
         {holders?.length === 0 && (
-          <li class="pass-line soft">{list.searching ? t('Nobody was found.') : t('Nobody has this pass yet.')}</li>
+          <li class="pass-line soft">{list.q ? t('Nobody was found.') : t('Nobody has this pass yet.')}</li>
         )}
       </ul>
       {complete === false && (
@@ -66,7 +66,15 @@ export function Holders({ pass, changed }: { pass: Pass; changed: () => void }):
   );
 }
 
-function Line({ pass, holder: h, changed }: { pass: Pass; holder: Holder; changed: () => void }): JSX.Element {
+export function HolderLine({
+  pass,
+  holder: h,
+  changed,
+}: {
+  pass: Pass;
+  holder: Holder;
+  changed: () => void;
+}): JSX.Element {
   const [asked, setAsked] = useState<'renew' | 'take' | 'name'>();
   const [name, setName] = useState('');
   const may = useMay('videos:write');

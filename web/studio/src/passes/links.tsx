@@ -59,7 +59,7 @@ export function Links({ pass }: { pass: Pass }): JSX.Element {
       <Fault error={list.error} />
       <ul class="sheet" aria-label={t('Claim links')}>
         {links?.map((l) => (
-          <Line
+          <LinkLine
             key={l.token_id}
             contract={pass.contract}
             lasts={lasts}
@@ -69,7 +69,7 @@ export function Links({ pass }: { pass: Pass }): JSX.Element {
           />
         ))}
         {links?.length === 0 && (
-          <li class="pass-line soft">{list.searching ? t('Nobody was found.') : t('There are no links yet.')}</li>
+          <li class="pass-line soft">{list.q ? t('Nobody was found.') : t('There are no links yet.')}</li>
         )}
       </ul>
       {list.pages}
@@ -86,7 +86,7 @@ interface LineProps {
   changed: () => void;
 }
 
-function Line({ contract, lasts, link: l, isReplaced, changed }: LineProps): JSX.Element {
+export function LinkLine({ contract, lasts, link: l, isReplaced, changed }: LineProps): JSX.Element {
   const [url, setURL] = useState<string>();
   const [said, say] = useState('');
   const [asked, setAsked] = useState<'cancel' | 'replace' | 'renew' | 'again'>();

@@ -9,6 +9,7 @@ import { go } from '../route';
 import { useMay } from '../signin/who';
 import { Failed, Fault, Skeleton } from '../ui/bits';
 import { useAct, useLoad } from '../use';
+import { PassFigures } from './figures';
 import { Field, Picture, submit, useFollow } from './parts';
 import { type Collection, type Pass, type PassAt, pageOf, pathOf, type Schemas, same } from './pass';
 import { PaymentFigures, PaymentNotices, usePayments } from './payments';
@@ -17,6 +18,9 @@ import { span, Validity } from './validity';
 
 /** A deployment with a detail is delayed, perhaps until tomorrow. */
 const nearlyDeployed = (c: Collection): boolean => (c.state === 'waiting' || c.state === 'sent') && !c.detail;
+
+type Customers = Pick<Schemas['ListCustomersResponse'], 'passes' | 'complete'>;
+const customersPath = '/v1/customers?page_size=1&fields=passes,complete';
 
 export function PassList(): JSX.Element {
   const [token, setToken] = useState('');
@@ -28,6 +32,9 @@ export function PassList(): JSX.Element {
   const payments = usePayments();
   const [making, setMaking] = useState(false);
   const may = useMay('videos:write');
+  const customers = useFollow<Customers>(useMay('sessions:read') ? customersPath : null, (c) => !c.complete).data;
+  const countsOf = (p: PassAt): RowProps['counts'] =>
+    customers && (customers.passes.find((c) => c.chain === p.chain && same(c.contract, p.contract))?.counts ?? {});
   if (!list.data) return list.error ? <Failed error={list.error} again={list.reload} /> : <Skeleton />;
   const { passes, chains, next_page_token: next } = list.data;
   const others = found.flatMap((f) =>
@@ -51,13 +58,14 @@ export function PassList(): JSX.Element {
       {chains.length === 0 && <p class="note lower">{t('To create passes here, ask the operator to sponsor them.')}</p>}
       <div class="sheet">
         {passes.map((p) => (
-          <Row key={p.contract} at={p} name={p.name} collection={p} changed={list.reload} />
+          <Row key={p.contract} at={p} name={p.name} collection={p} counts={countsOf(p)} changed={list.reload} />
         ))}
         {others.map((f) => (
           <Row
             key={`${f.chain} ${f.address}`}
             at={{ chain: f.chain, contract: f.address }}
             name={nameOf(f, f.address)}
+            counts={countsOf({ chain: f.chain, contract: f.address })}
             changed={list.reload}
           />
         ))}
@@ -92,10 +100,11 @@ interface RowProps {
   name: string;
   /** Missing for a contract from outside the studio. */
   collection?: Collection;
+  counts: Record<string, number> | undefined;
   changed: () => void;
 }
 
-function Row({ at, name, collection, changed }: RowProps): JSX.Element {
+function Row({ at, name, collection, counts, changed }: RowProps): JSX.Element {
   const pass = useLoad<Pass>(`${pathOf(at)}&fields=has_picture,video_count`).data;
   return (
     <div class="row pass-row">
@@ -112,6 +121,7 @@ function Row({ at, name, collection, changed }: RowProps): JSX.Element {
           <p class="note">{pass && about(collection, pass.video_count)}</p>
         )}
       </div>
+      {(!collection || collection.state === 'done') && <PassFigures pass={at} name={name} counts={counts} />}
     </div>
   );
 }

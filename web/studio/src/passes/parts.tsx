@@ -75,7 +75,8 @@ export function useFollow<T>(path: string | null, underWay: (data: T) => boolean
 }
 
 interface Paged<T> extends Loaded<T> {
-  searching: boolean;
+  /** What is searched for. */
+  q: string;
   search: ComponentChildren;
   pages: ComponentChildren;
 }
@@ -84,6 +85,7 @@ interface Paged<T> extends Loaded<T> {
 export function usePaged<T extends { next_page_token?: string }>(
   path: string,
   underWay: (data: T) => boolean,
+  label = t('Search by name, wallet or order'),
 ): Paged<T> {
   const [typed, setTyped] = useState('');
   const [at, setAt] = useState({ path, q: '', tokens: [''] });
@@ -94,10 +96,9 @@ export function usePaged<T extends { next_page_token?: string }>(
   const list = useFollow(`${at.path}&q=${encodeURIComponent(at.q)}&page_token=${at.tokens.at(-1)}`, underWay);
   const next = list.data?.next_page_token;
   const turn = (tokens: string[]) => (): void => setAt({ ...at, tokens });
-  const label = t('Search by name, wallet or order');
   return {
     ...list,
-    searching: at.q !== '',
+    q: at.q,
     search: (
       <input
         type="search"

@@ -12,6 +12,7 @@ import { useMay } from '../signin/who';
 import { ConfirmButton, Fault, Ring, type RingState, Skeleton } from '../ui/bits';
 import { useAct } from '../use';
 import { useFollow } from './parts';
+import { incomeOf } from './figures';
 import { money, type Pass, pathOf, type Sale } from './pass';
 import { Sell } from './sell';
 import { offer, sellOwn } from './startsale';
@@ -62,13 +63,8 @@ export function Sales({ pass }: { pass: Pass }): JSX.Element {
             <dd>{String(sum((s) => BigInt(s.sold)))}</dd>
           </div>
           <div>
-            <dt>{t('Earned')}</dt>
-            <dd>
-              {money(
-                sum((s) => BigInt(s.sold) * BigInt(s.price_wei)),
-                pass.chain,
-              )}
-            </dd>
+            <dt>{t('Income')}</dt>
+            <dd>{money(incomeOf(sales), pass.chain)}</dd>
           </div>
           <div>
             <dt>{t('To collect')}</dt>

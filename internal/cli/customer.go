@@ -1,0 +1,77 @@
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/url"
+	"sync"
+
+	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/client"
+)
+
+func customerCmd(d Deps, api *apiFlags) *cobra.Command {
+	parent := &cobra.Command{Use: "customer", Short: "List who has, had or is owed a pass, and when they last watched",
+		Example: "  streamgate customer list --state unclaimed\n  streamgate customer export > customers.csv"}
+	parent.AddCommand(customerListCmd(d, api), customerShowCmd(d, api), customerExportCmd(d, api))
+	return parent
+}
+
+func customerFlags(cmd *cobra.Command, params url.Values) {
+	cmd.Flags().Var(paramFlag{params, "q"}, "find", "only customers with this `TEXT` in their name, email address, order or wallet")
+	cmd.Flags().Var(paramFlag{params, "pass"}, "pass", "only customers of this `CONTRACT`")
+	cmd.Flags().Var(paramFlag{params, "state"}, "state", "only those with a pass in this `STATE`: held, arriving, failed, unclaimed, taking_back, expired or ended")
+	cmd.Flags().Var(paramFlag{params, "watched"}, "watched", "only those who have watched, or have not: `yes` or no")
+	cmd.Flags().Var(paramFlag{params, "order"}, "order", "`ORDER`: name (the default), recent or end")
+}
+
+func customerListCmd(d Deps, api *apiFlags) *cobra.Command {
+	q := client.Query{Path: "/v1/customers", Name: "customers", Params: url.Values{}}
+	var warn sync.Once
+	q.Page = func(fields map[string]json.RawMessage, _ url.Values) error {
+		if string(fields["complete"]) == "false" {
+			warn.Do(func() {
+				fmt.Fprintln(d.Err, "the chain has not been read in full: sold passes or end dates may be missing")
+			})
+		}
+		return nil
+	}
+	cmd := &cobra.Command{Use: "list", Short: "List the customers of all passes", Args: cobra.NoArgs,
+		Example: "  streamgate customer list --state unclaimed\n  streamgate customer list --state held --watched no"}
+	cmd.Flags().BoolVar(&api.json, "json", false, "print JSON")
+	customerFlags(cmd, q.Params)
+	return listCmdWith(d, api, cmd, q, "id", "name", "email", "state", "ends_at", "last_viewing.time")
+}
+
+func customerShowCmd(d Deps, api *apiFlags) *cobra.Command {
+	return &cobra.Command{Use: "show CUSTOMER", Short: "Print a customer's passes and viewings as JSON", Args: cobra.ExactArgs(1),
+		Example: "  streamgate customer show 0x70997970C51812dc3A010C7d01b50e0d17dc79C8   # a wallet, or an id from the list",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return withAPI(api, func(c *client.Client) error {
+				var out map[string]any
+				if err := c.Call(cmd.Context(), "GET", client.Path("/v1/customers/%s", args[0]), nil, &out); err != nil {
+					return err
+				}
+				return printJSON(d.Out, out)
+			})
+		}}
+}
+
+func customerExportCmd(d Deps, api *apiFlags) *cobra.Command {
+	params := url.Values{}
+	var partial bool
+	var out string
+	cmd := &cobra.Command{Use: "export", Short: "Print the customers as CSV, with a line for each of their passes", Args: cobra.NoArgs,
+		Example: "  streamgate customer export --state expired -o expired.csv",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if partial {
+				params.Set("partial", "true")
+			}
+			return exportCSV(cmd.Context(), d, api, "/v1/customers:export?"+params.Encode(), out)
+		}}
+	cmd.Flags().StringVarP(&out, "out", "o", "", "`FILE` to write (default: standard output)")
+	cmd.Flags().BoolVar(&partial, "partial", false, "export even if the chain has not been read in full")
+	customerFlags(cmd, params)
+	return cmd
+}

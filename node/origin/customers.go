@@ -1,0 +1,39 @@
+package origin
+
+import (
+	"context"
+
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/access/customers"
+	"github.com/streamgate/streamgate/origin/access/passes"
+)
+
+// buildCustomers builds the list of customers. The passes must be built first.
+func (r *role) buildCustomers(labels *passes.Labels) (*customers.Directory, error) {
+	cfg := customers.Config{Index: cluster{r}, Gated: r.gatedPasses, Names: labels, Viewings: r.stream.viewings,
+		Title: r.catalog.Title, Log: r.Log.Named("customers")}
+	if r.passes != nil { // a nil pointer in an interface is not nil
+		cfg.Collections = r.passes
+	}
+	d, err := customers.New(cfg)
+	if err == nil {
+		r.parts.AddService("holders for the list of customers", d.Run)
+	}
+	return d, err
+}
+
+// gatedPasses lists the ERC-721 contracts that gates name, and reports whether the kind of all contracts is known.
+func (r *role) gatedPasses(ctx context.Context) (all []model.TokenRef, complete bool) {
+	complete = true
+	for _, c := range r.trackContracts(ctx) {
+		switch {
+		case c.Index == nil:
+			complete = false
+		case c.Index.Kind == "erc721":
+			all = append(all, model.TokenRef{Chain: c.Chain, Contract: c.Contract})
+		case c.Index.Kind == "" || c.Index.Kind == "unknown": // until its first transfer is read
+			complete = complete && c.Index.State != model.IndexMissing && c.Index.State != model.IndexBackfilling
+		}
+	}
+	return all, complete
+}

@@ -1,0 +1,113 @@
+package api
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/origin/access/customers"
+	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+const (
+	// pagePatience and exportPatience are how long an answer waits for the chain. A page asks again by itself.
+	pagePatience   = 3 * time.Second
+	exportPatience = 15 * time.Second
+	// passesInList is how many of each customer's passes a list has. A collector may have thousands.
+	passesInList = 20
+)
+
+// customerBody is a customer with some of their passes.
+type customerBody struct {
+	customers.Customer
+	PassCount int                 `json:"pass_count"`
+	Viewings  []customers.Viewing `json:"viewings,omitempty"`
+}
+
+func presentCustomer(c *customers.Customer, mostPasses int) customerBody {
+	out := customerBody{Customer: *c, PassCount: len(c.Passes)}
+	out.Passes = c.Passes[:min(len(c.Passes), mostPasses)]
+	out.Wallets = c.Wallets[:min(len(c.Wallets), mostPasses)]
+	return out
+}
+
+// customerQuery reads the filters and the order. It refuses all other parameters but those in others.
+func customerQuery(r *http.Request, others ...string) (customers.Query, error) {
+	p := r.URL.Query()
+	for name := range p {
+		if !slices.Contains(append(others, "q", "pass", "state", "watched", "order"), name) {
+			return customers.Query{}, fault.At("origin/api.customerQuery", fault.Invalid, name, "unknown parameter")
+		}
+	}
+	pass, err := optionalWallet("pass", p.Get("pass"))
+	q := customers.Query{Text: p.Get("q"), Pass: pass, State: p.Get("state"), Watched: p.Get("watched"), Order: p.Get("order")}
+	return q, cmp.Or(err, q.Check())
+}
+
+// listCustomers answers GET /v1/customers?q=&pass=&state=&watched=&order=.
+func (s *Server) listCustomers(w http.ResponseWriter, r *http.Request) error {
+	q, err := customerQuery(r, "page_size", "page_token")
+	size, token, bad := pageQuery(r, "q", "pass", "state", "watched", "order")
+	if err = cmp.Or(err, bad); err != nil {
+		return err
+	}
+	all, err := s.Customers.All(r.Context(), pagePatience)
+	if err != nil {
+		return err
+	}
+	matches, counts := all.Select(q)
+	page, next, err := pageOf(matches, size, token, func(m customers.Match) string { return m.Key })
+	if err != nil {
+		return err
+	}
+	out := make([]customerBody, len(page))
+	for i, m := range page {
+		s.Customers.AddTitle(m.Customer)
+		out[i] = presentCustomer(m.Customer, passesInList)
+	}
+	return sendListWith(w, "customers", out, next,
+		map[string]any{"total": len(matches), "counts": counts, "passes": all.ByPass(), "complete": all.Complete})
+}
+
+// getCustomer answers GET /v1/customers/{customer}.
+func (s *Server) getCustomer(w http.ResponseWriter, r *http.Request) error {
+	all, err := s.Customers.All(r.Context(), pagePatience)
+	if err != nil {
+		return err
+	}
+	c, err := all.Find(strings.ToLower(r.PathValue("customer")))
+	if err != nil {
+		return err
+	}
+	s.Customers.AddTitle(c)
+	out := presentCustomer(c, catalog.MaxPage)
+	if out.Viewings, err = s.Customers.Viewings(c); err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, out)
+}
+
+// exportCustomers answers GET /v1/customers:export with the parameters of listCustomers, and partial.
+func (s *Server) exportCustomers(w http.ResponseWriter, r *http.Request) error {
+	q, err := customerQuery(r, "partial")
+	if err != nil {
+		return err
+	}
+	all, err := s.Customers.All(r.Context(), exportPatience)
+	if err != nil {
+		return err
+	}
+	if !all.Complete && r.URL.Query().Get("partial") != "true" {
+		return fault.New("origin/api.exportCustomers", fault.Unavailable,
+			"the chain has not been read in full, so sold passes or end dates may be missing: try again, or accept a partial list")
+	}
+	matches, _ := all.Select(q)
+	noteDetail(r, map[string]string{"customers": strconv.Itoa(len(matches))})
+	sendCSVFile(w, "customers-"+time.Now().UTC().Format(time.DateOnly)+".csv", s.Customers.CSV(matches, q))
+	return nil
+}

@@ -1,0 +1,219 @@
+// Package viewing remembers when each wallet last played each video, for much longer than the events that say so are
+// kept. It follows the stream of events, so its first run finds the plays that the stream still has.
+package viewing
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"iter"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/origin/events/event"
+)
+
+const (
+	// Keep is how long a viewing is remembered, like the statistics.
+	Keep = 400 * 24 * time.Hour
+	// MaxVideos is how many videos are remembered for one wallet: the most recent ones.
+	MaxVideos = 100
+	// playsPerWrite keeps a transaction below the limit of the embedded database.
+	playsPerWrite = 200
+	// pause gathers the plays of a crowd into one write, and is the delay after a failure.
+	pause = time.Second
+	// savePositionEvery bounds what a restart reads again if nobody plays anything.
+	savePositionEvery = time.Minute
+	// positionKey has the id of the last event that was read. All other keys are wallets.
+	positionKey = "position"
+)
+
+// Viewing is the last play of a video.
+type Viewing struct {
+	Video model.VideoID `json:"video"`
+	Time  time.Time     `json:"time"`
+}
+
+// Events is the stream; *event.Stream implements it.
+type Events interface {
+	Changed() <-chan struct{}
+	After(id string, f event.Filter, limit int) (events []model.Event, next string, err error)
+}
+
+// Store keeps viewings. Safe for concurrent use.
+type Store struct {
+	events Events
+	rows   *kv.Bucket // wallet -> a line for each video, newest first: Unix seconds, a space, its id
+	now    func() time.Time
+
+	mu       sync.Mutex // guards the rest. It is held from reading events to writing them, so that no erasure gets between
+	position string
+	savedAt  time.Time
+}
+
+// Open reads how far the stream was followed. now is nil for time.Now. The caller must run the Store.
+func Open(db *kv.DB, events Events, now func() time.Time) (*Store, error) {
+	if now == nil {
+		now = time.Now
+	}
+	s := &Store{events: events, rows: db.Bucket("viewings"), now: now, savedAt: now()}
+	position, err := s.rows.Get([]byte(positionKey))
+	if err != nil && fault.KindOf(err) != fault.NotFound {
+		return nil, fault.Wrap("origin/events/viewing.Open", err)
+	}
+	s.position = string(position)
+	return s, nil
+}
+
+// Run follows the stream until ctx ends.
+func (s *Store) Run(ctx context.Context, log *zap.Logger) error {
+	for {
+		changed := s.events.Changed()
+		err := s.CatchUp(ctx)
+		if err != nil {
+			log.Warn("viewings not stored yet", zap.Error(err))
+		}
+		select {
+		case <-time.After(pause):
+		case <-ctx.Done():
+			return nil
+		}
+		if err != nil {
+			continue
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			return nil
+		}
+	}
+}
+
+// CatchUp stores the plays that have arrived, until there are no more or ctx ends.
+func (s *Store) CatchUp(ctx context.Context) error {
+	for ctx.Err() == nil {
+		if more, err := s.step(); err != nil || !more {
+			return fault.Wrap("origin/events/viewing.CatchUp", err)
+		}
+	}
+	return nil
+}
+
+func (s *Store) step() (more bool, err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	filter := event.Filter{Types: []model.EventType{model.AccessGranted, model.ViewingStarted}}
+	events, next, err := s.events.After(s.position, filter, playsPerWrite)
+	if err != nil || next == s.position {
+		return false, err
+	}
+	now, plays := s.now(), map[model.Wallet][]Viewing{}
+	for _, e := range events {
+		if e.Wallet.IsZero() || !e.IsPlay() {
+			continue
+		}
+		at := e.Time
+		if at.After(now) { // the edge's clock is ahead
+			at = now
+		}
+		plays[e.Wallet] = append(plays[e.Wallet], Viewing{e.Video, at})
+	}
+	if len(plays) > 0 || now.Sub(s.savedAt) > savePositionEvery {
+		if err := s.write(plays, next); err != nil {
+			return false, err
+		}
+		s.savedAt = now
+	}
+	s.position = next
+	return true, nil
+}
+
+// write adds plays to the rows of their wallets. It needs s.mu.
+func (s *Store) write(plays map[model.Wallet][]Viewing, position string) error {
+	var wallets []model.Wallet
+	for w := range plays {
+		wallets = append(wallets, w)
+	}
+	stored, err := s.Of(wallets, MaxVideos)
+	if err != nil {
+		return err
+	}
+	return s.rows.Update(func(t *kv.Txn) error {
+		for w, added := range plays {
+			all := Newest(slices.Concat(stored[w], added))
+			ttl := all[0].Time.Add(Keep).Sub(s.now())
+			if ttl <= 0 {
+				continue
+			}
+			var row []byte
+			for _, v := range all {
+				row = fmt.Appendf(row, "%d %s\n", v.Time.Unix(), v.Video)
+			}
+			if err := t.PutTTL(s.rows, w[:], row, ttl); err != nil {
+				return err
+			}
+		}
+		return t.Put(s.rows, []byte(positionKey), []byte(position))
+	})
+}
+
+// Newest returns the last viewing of each video, newest first, up to MaxVideos. It reorders all.
+func Newest(all []Viewing) []Viewing {
+	slices.SortStableFunc(all, func(a, b Viewing) int { return b.Time.Compare(a.Time) })
+	seen := map[model.VideoID]bool{}
+	all = slices.DeleteFunc(all, func(v Viewing) bool {
+		repeated := seen[v.Video]
+		seen[v.Video] = true
+		return repeated
+	})
+	return all[:min(len(all), MaxVideos)]
+}
+
+// Of returns up to limit viewings for each of the wallets that have any, newest first.
+func (s *Store) Of(wallets []model.Wallet, limit int) (map[model.Wallet][]Viewing, error) {
+	refs := make([]kv.Ref, len(wallets))
+	for i := range wallets {
+		refs[i] = kv.Ref{Bucket: s.rows, Key: wallets[i][:]}
+	}
+	oldest, out := s.now().Add(-Keep), make(map[model.Wallet][]Viewing, len(wallets))
+	err := s.rows.Read(refs, func(i int, row []byte, err error) error {
+		var found []Viewing
+		for v := range linesOf(row) {
+			if len(found) == limit || v.Time.Before(oldest) {
+				break
+			}
+			found = append(found, v)
+		}
+		out[wallets[i]] = found
+		return err
+	})
+	return out, fault.Wrap("origin/events/viewing.Of", err)
+}
+
+// linesOf reads a row. It skips lines that it does not understand.
+func linesOf(row []byte) iter.Seq[Viewing] {
+	return func(yield func(Viewing) bool) {
+		for line := range bytes.Lines(row) {
+			seconds, video, _ := strings.Cut(strings.TrimSpace(string(line)), " ")
+			n, err := strconv.ParseInt(seconds, 10, 64)
+			if err == nil && !yield(Viewing{model.VideoID(video), time.Unix(n, 0).UTC()}) {
+				return
+			}
+		}
+	}
+}
+
+// EraseWallet forgets what a wallet has watched. Its events must be erased first.
+func (s *Store) EraseWallet(w model.Wallet) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return fault.Wrap("origin/events/viewing.EraseWallet", s.rows.Delete(w[:]))
+}
