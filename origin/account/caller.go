@@ -91,6 +91,8 @@ type Caller struct {
 	ExpiresAt time.Time `json:"-"`
 	// Passkey is the id of the one with which a member signed in, if any.
 	Passkey string `json:"-"`
+	// SignedInAt is when a member's session began.
+	SignedInAt time.Time `json:"-"`
 
 	epoch    int64    // as in Maker
 	withheld []string // scopes that a restricted key may use but not pass on

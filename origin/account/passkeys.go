@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -22,6 +23,9 @@ const (
 	// maxPasskeysAdded also counts a member's ended ones. Anybody may add and remove their own, and could otherwise
 	// push the records of removed members out of maxClosed.
 	maxPasskeysAdded = 100
+	// addWithin is how long after signing in a member may add a passkey. A passkey outlasts the session, so a stolen
+	// cookie or an unattended computer must not be enough.
+	addWithin = 15 * time.Minute
 )
 
 // Ownership is the part of an entry that ties a passkey or a recovery link to its member. Origins of release 0.4 drop
@@ -100,10 +104,18 @@ func (a *Accounts) AddPasskey(ctx context.Context, by Caller, n NewPasskey) (Ent
 	return p, nil
 }
 
+// SignedInRecently reports whether the caller's session is new enough for AddPasskey.
+func (a *Accounts) SignedInRecently(by Caller) bool {
+	return a.cfg.Now().Sub(by.SignedInAt) < addWithin
+}
+
 // addOwnPasskey needs mu.
 func (a *Accounts) addOwnPasskey(by Caller, n NewPasskey) (Entry, error) {
 	if err := cmp.Or(a.stillSignedIn(by), a.checkPasskey(by.ID, n)); err != nil {
 		return Entry{}, err
+	}
+	if !a.SignedInRecently(by) {
+		return Entry{}, fault.New("origin/account.addOwnPasskey", fault.Conflict, "sign in again before you add a passkey")
 	}
 	added := 0
 	for _, e := range a.entries {

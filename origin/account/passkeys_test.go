@@ -119,7 +119,8 @@ func TestPasskeysHaveLimits(t *testing.T) {
 	_, err = a.AddPasskey(t.Context(), who, credential(2))
 	wantKind(t, err, fault.TooMany)
 	for i := range byte(maxPasskeysAdded - maxOwnPasskeys + 1) {
-		must(t, func() error { _, err := a.RemovePasskey(t.Context(), who, last.ID, "yard.example"); return err }())
+		_, err = a.RemovePasskey(t.Context(), who, last.ID, "yard.example")
+		must(t, err)
 		last, err = a.AddPasskey(t.Context(), who, credential(3, i))
 	}
 	wantKind(t, err, fault.TooMany)
@@ -134,4 +135,16 @@ func TestPasskeysHaveLimits(t *testing.T) {
 	if all := len(raw) * maxPasskeys; all > MaxRecords/4 {
 		t.Errorf("the largest passkeys take %d of the %d bytes that origins exchange", all, MaxRecords)
 	}
+}
+
+func TestOldSessionAddsNoPasskey(t *testing.T) {
+	c := &clock{start}
+	a := opened(t, "o1", c)
+	_, cookie, err := a.SignInWith(joinByPasskey(t, a, Editor, 1))
+	must(t, err)
+	c.now = start.Add(addWithin)
+	who, _, err := a.BySession(cookie, nil)
+	must(t, err)
+	_, err = a.AddPasskey(t.Context(), who, credential(2))
+	wantKind(t, err, fault.Conflict)
 }

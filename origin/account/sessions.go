@@ -42,7 +42,7 @@ func (a *Accounts) SignIn(member Entry) (string, error) {
 
 // SignInWith begins a session of a passkey's member, and returns it with the secret for the cookie.
 func (a *Accounts) SignInWith(passkey Entry) (Caller, string, error) {
-	s := session{Passkey: passkey.ID}
+	s := session{Passkey: passkey.ID, BeganAt: a.cfg.Now()}
 	who, err := a.callerOf(s, nil)
 	if err != nil {
 		return Caller{}, "", fault.New("origin/account.SignInWith", fault.Forbidden, "the passkey has just been removed")
@@ -119,6 +119,7 @@ func (a *Accounts) callerOf(s session, token []byte) (Caller, error) {
 	a.used(e)
 	who := e.Caller()
 	who.Passkey = s.Passkey
+	who.SignedInAt = s.BeganAt
 	return who, nil
 }
 

@@ -16,12 +16,13 @@ import (
 	"github.com/streamgate/streamgate/origin/events/viewing"
 )
 
+// customers builds a list that is never complete, as if no watcher answered.
 func (w *origin) customers(db *kv.DB, cl cluster, collections *passes.Service, labels *passes.Labels) *customers.Directory {
 	var err error
 	w.viewings, err = viewing.Open(db, w.events, nil)
 	must(w.t, err)
 	d, err := customers.New(customers.Config{Collections: collections, Index: cl, Names: labels, Viewings: w.viewings,
-		Gated: func(context.Context) ([]model.TokenRef, bool) { return nil, true }, Title: w.catalog.Title, Log: zap.NewNop()})
+		Gated: func(context.Context) ([]model.TokenRef, bool) { return nil, false }, Title: w.catalog.Title, Log: zap.NewNop()})
 	must(w.t, err)
 	return d
 }
@@ -65,7 +66,7 @@ func TestExportFollowsTheFiltersAndKeepsFormulasText(t *testing.T) {
 	} {
 		w.want(200, nil, "POST", crewPath+"/claim_links", order)
 	}
-	w.want(503, nil, "GET", "/v1/customers:export", "") // this cluster has no index
+	w.want(503, nil, "GET", "/v1/customers:export", "")
 	a := w.want(200, nil, "GET", "/v1/customers:export?partial=true&q=ZOE&state=unclaimed", "")
 	rows, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(string(a.Bytes), "\ufeff"))).ReadAll()
 	must(t, err)

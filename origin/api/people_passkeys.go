@@ -117,7 +117,12 @@ func (s *Server) signInWith(w http.ResponseWriter, r *http.Request, passkey acco
 // ownPasskeys answers GET /v1/passkeys.
 func (s *Server) ownPasskeys(w http.ResponseWriter, r *http.Request) error {
 	who := Caller(r.Context())
-	return listEntries(w, r, "passkeys", s.Accounts.Passkeys()[who.ID], func(p account.Entry) passkeyBody { return presentPasskey(p, who) })
+	var all []passkeyBody
+	for _, p := range s.Accounts.Passkeys()[who.ID] {
+		all = append(all, presentPasskey(p, who))
+	}
+	byAge := func(p passkeyBody) string { return p.CreatedAt.Format(time.RFC3339) + p.ID }
+	return listWith(w, r, "passkeys", all, byAge, map[string]any{"signed_in_recently": s.Accounts.SignedInRecently(who)})
 }
 
 // addPasskey answers POST /v1/passkeys.

@@ -49,7 +49,7 @@ async function linkFor(email, name) {
   await page.getByLabel('Email address or order number').fill(email);
   await page.getByLabel('Name (optional)').fill(name);
   await tess.press('Create link');
-  await page.getByText(`Send this link to ${name}`).waitFor();
+  await page.getByText(`Send this link to ${email}`).waitFor();
   return page.getByRole('region', { name: 'New claim link' }).locator('.copy code').innerText();
 }
 

@@ -5,10 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"go.uber.org/zap"
-
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/access/passes"
 )
 
 const (
@@ -20,6 +17,9 @@ const (
 	refreshTime = 2 * time.Minute
 	// maxIndexPages bounds how much of a contract's index is read: 20,000 tokens.
 	maxIndexPages = 20
+	// maxUngated is for how many collections with sales, but without a gate, an index is asked for. Watchers keep only 20
+	// such indexes, and would otherwise build them again and again.
+	maxUngated = 10
 )
 
 // Index is the watchers' index of holders.
@@ -50,6 +50,7 @@ func Indexed(ctx context.Context, index Index, ref model.TokenRef) (all []model.
 // chainView is what the chain said about all contracts. It is never changed.
 type chainView struct {
 	contracts map[model.TokenRef]tokens
+	gated     []model.TokenRef // those that gates name
 	others    []model.TokenRef // those that the origin did not make
 	complete  bool
 }
@@ -109,57 +110,11 @@ func (c *chainCache) run(ctx context.Context) error {
 		if age <= freshFor {
 			continue // asked for during the last refresh
 		}
-		next := c.refresh(ctx, previous)
+		next := readChain(ctx, c.cfg, previous)
 		c.mu.Lock()
 		c.latest, c.endedAt = next, c.cfg.Now()
 		close(c.refreshed)
 		c.refreshed = make(chan struct{})
 		c.mu.Unlock()
 	}
-}
-
-func (c *chainCache) refresh(ctx context.Context, previous chainView) chainView {
-	ctx, cancel := context.WithTimeout(ctx, refreshTime)
-	defer cancel()
-	next, total := chainView{contracts: map[model.TokenRef]tokens{}, complete: true}, 0
-	// readIndex keeps the holders that were known if no watcher answers.
-	readIndex := func(ref model.TokenRef) tokens {
-		if total >= maxHoldings {
-			next.complete = false
-			return tokens{}
-		}
-		indexed, complete := Indexed(ctx, c.cfg.Index, ref)
-		next.complete = next.complete && complete
-		t := newTokens(indexed)
-		if !complete && len(indexed) == 0 {
-			t.owners = previous.contracts[ref].owners
-		}
-		total += len(t.owners)
-		return t
-	}
-	for _, own := range ownCollections(c.cfg) {
-		ref := model.TokenRef{Chain: own.Chain, Contract: own.Contract}
-		next.contracts[ref] = tokens{}
-		if own.State != passes.Done {
-			continue
-		}
-		t := readIndex(ref)
-		if err := t.read(ctx, c.cfg, own.Contract, previous.contracts[ref].readings); err != nil {
-			c.cfg.Log.Debug("passes of customers not read", zap.Error(err))
-			next.complete = false
-		}
-		next.contracts[ref] = t
-	}
-	gated, complete := c.cfg.Gated(ctx)
-	if !complete {
-		next.complete = false
-		gated = append(gated, previous.others...)
-	}
-	for _, ref := range gated {
-		if _, done := next.contracts[ref]; !done {
-			next.contracts[ref] = readIndex(ref)
-			next.others = append(next.others, ref)
-		}
-	}
-	return next
 }

@@ -54,6 +54,14 @@ func (s *shop) Promises(contract model.Address) []passes.Promise {
 	return slices.Clone(s.promises[contract])
 }
 
+// Sales gives the course one, although no gate names it.
+func (s *shop) Sales(contract model.Address) []passes.Sale {
+	if contract == course {
+		return []passes.Sale{{}}
+	}
+	return nil
+}
+
 func (s *shop) Read(_ context.Context, contract model.Address, _ uint64, ids []string) (out []model.PassState, _ error) {
 	if s.down {
 		return nil, errDown
@@ -253,3 +261,16 @@ func TestOutageKeepsWhatWasKnownAndSaysSo(t *testing.T) {
 }
 
 func noTitle(context.Context, model.VideoID) (string, error) { return "", nil }
+
+func TestNewMemberHasAnEndBeforeTheChainIsRead(t *testing.T) {
+	inShop(t, func(s *shop) {
+		s.later()
+		s.order(club, "1", "Ada", "", ada, day)
+		end := s.chain[token{club, "1"}].Expires
+		s.promises[club][0].Expires = end
+		all, err := s.All(t.Context(), 0)
+		if err != nil || !all.Complete || !all.Customers[0].EndsAt.Equal(end) {
+			t.Errorf("%+v, %v", all, err)
+		}
+	})
+}

@@ -24,6 +24,7 @@ const (
 type Collections interface {
 	List() []passes.Collection
 	Promises(contract model.Address) []passes.Promise
+	Sales(contract model.Address) []passes.Sale
 	Read(ctx context.Context, contract model.Address, block uint64, ids []string) ([]model.PassState, error)
 }
 

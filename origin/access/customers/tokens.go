@@ -95,7 +95,10 @@ func (t tokens) join(pass *Pass, promises []passes.Promise, now time.Time) (all 
 		all = append(all, h)
 		seen, known := t.readings[r.Token]
 		if !known || seen.block != r.Block { // the origin has changed it since, so its record is the newer one
-			complete = complete && (r.State != passes.Held || r.Permanent)
+			if r.State == passes.Held {
+				h.endAt(r.Expires, now)
+				complete = complete && (r.Permanent || !r.Expires.IsZero())
+			}
 			continue
 		}
 		isElsewhere := seen.Owner != r.Wallet

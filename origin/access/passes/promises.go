@@ -39,9 +39,9 @@ type Promise struct {
 	Order, Name, Email string
 	PaidUntil          time.Time // until it is claimed
 
-	// Permanent is true if the origin minted it without an expiry. Block is that of its last transaction, if known.
-	Permanent bool
-	Block     uint64
+	Permanent bool      // the origin minted it without an expiry
+	Expires   time.Time // as its last transaction left it; zero if the origin does not remember
+	Block     uint64    // of its last transaction, if known
 }
 
 // Promises lists the orders and gifts of a collection, and the sold passes that the origin has changed, in no order.
@@ -67,7 +67,16 @@ func (s *Service) Promises(contract model.Address) []Promise {
 func (p *pass) promise() Promise {
 	h := p.holder()
 	r := Promise{Token: h.Token, Wallet: h.Wallet, Passkey: h.Passkey, Source: cmp.Or(h.Source, SourceOfToken(h.Token)), State: h.State,
-		Detail: h.Detail, Since: p.AskedAt, Permanent: p.Lasts == 0 && p.given() && len(p.Changes) == 0, Block: p.Block}
+		Detail: h.Detail, Since: p.AskedAt, Block: p.Block}
+	if p.seen.block == p.Block {
+		r.Expires = p.seen.Expires
+	}
+	for _, ch := range p.Changes {
+		if ch.State == Done {
+			r.Expires = later(r.Expires, ch.Expires)
+		}
+	}
+	r.Permanent = p.Lasts == 0 && p.given() && r.Expires.IsZero()
 	if !p.MovedTo.IsZero() {
 		r.Former = append([]model.Wallet{p.Wallet}, p.Former...)
 	}

@@ -4843,6 +4843,8 @@ export interface components {
             passkeys: components["schemas"]["Passkey"][];
             /** @description Missing on the last page. */
             next_page_token?: string;
+            /** @description The caller signed in within 15 minutes, which AddPasskey requires. */
+            signed_in_recently: boolean;
         };
         /** @description A link that lets a member create a passkey. It works once, within a day, and replaces their earlier ones. */
         RecoveryLink: {

@@ -197,8 +197,10 @@ type ListPasskeysResponse struct {
 	Passkeys []*Passkey             `protobuf:"bytes,1,rep,name=passkeys,proto3" json:"passkeys,omitempty"`
 	// Missing on the last page.
 	NextPageToken *string `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3,oneof" json:"next_page_token,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	// The caller signed in within 15 minutes, which AddPasskey requires.
+	SignedInRecently bool `protobuf:"varint,3,opt,name=signed_in_recently,json=signedInRecently,proto3" json:"signed_in_recently,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *ListPasskeysResponse) Reset() {
@@ -243,6 +245,13 @@ func (x *ListPasskeysResponse) GetNextPageToken() string {
 		return *x.NextPageToken
 	}
 	return ""
+}
+
+func (x *ListPasskeysResponse) GetSignedInRecently() bool {
+	if x != nil {
+		return x.SignedInRecently
+	}
+	return false
 }
 
 type AddPasskeyRequest struct {
@@ -508,10 +517,11 @@ const file_streamgate_api_v1_passkey_proto_rawDesc = "" +
 	"page_token\x18\x02 \x01(\tB\x0f\x8a\xe7\x18\v\n" +
 	"\tPageTokenR\tpageToken\x12@\n" +
 	"\x06fields\x18\x03 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
-	"\x06FieldsR\x06fields\"\x8f\x01\n" +
+	"\x06FieldsR\x06fields\"\xbd\x01\n" +
 	"\x14ListPasskeysResponse\x126\n" +
 	"\bpasskeys\x18\x01 \x03(\v2\x1a.streamgate.api.v1.PasskeyR\bpasskeys\x12+\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tH\x00R\rnextPageToken\x88\x01\x01B\x12\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tH\x00R\rnextPageToken\x88\x01\x01\x12,\n" +
+	"\x12signed_in_recently\x18\x03 \x01(\bR\x10signedInRecentlyB\x12\n" +
 	"\x10_next_page_token\"\xa7\x01\n" +
 	"\x11AddPasskeyRequest\x12\x18\n" +
 	"\x04name\x18\x01 \x01(\tB\x04\xe2A\x01\x02R\x04name\x12)\n" +

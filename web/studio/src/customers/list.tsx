@@ -195,7 +195,7 @@ function Row({ customer: c, chosen, passName }: RowProps): JSX.Element {
           const [ring, state] = stateOf(h);
           return (
             <p key={`${h.contract} ${h.token_id}`}>
-              <Ring is={ring} /> <bdi>{passName(h)}</bdi> <span class="note">{state}</span>
+              <Ring is={ring} /> <bdi>{passName(h)}</bdi> <span class="note">· {state}</span>
             </p>
           );
         })}

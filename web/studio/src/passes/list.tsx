@@ -20,7 +20,7 @@ import { span, Validity } from './validity';
 const nearlyDeployed = (c: Collection): boolean => (c.state === 'waiting' || c.state === 'sent') && !c.detail;
 
 type Customers = Pick<Schemas['ListCustomersResponse'], 'passes' | 'complete'>;
-const customersPath = '/v1/customers?page_size=1&fields=passes,complete';
+const customersPath = '/v1/customers?page_size=1&fields=id';
 
 export function PassList(): JSX.Element {
   const [token, setToken] = useState('');

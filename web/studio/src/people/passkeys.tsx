@@ -6,6 +6,7 @@ import type { components } from '../../../client/package/schema';
 import { call } from '../api';
 import { day, relative } from '../format';
 import { t } from '../lang';
+import { signOut } from '../signin/login';
 import { addPasskey, type Challenge, deviceName, getChallenge, obstacle } from '../signin/passkey';
 import type { Me } from '../types';
 import { ConfirmButton, EmptyState, Failed, Fault, Notice, Skeleton } from '../ui/bits';
@@ -24,7 +25,7 @@ function about(p: Passkey): string {
 }
 
 export function Passkeys({ me }: { me: Me }): JSX.Element {
-  const list = useLoad<{ passkeys: Passkey[] }>('/v1/passkeys');
+  const list = useLoad<components['schemas']['ListPasskeysResponse']>('/v1/passkeys', 10_000);
   const [offer, setOffer] = useState<Challenge>();
   const [name, setName] = useState(deviceName);
   const act = useAct();
@@ -37,7 +38,7 @@ export function Passkeys({ me }: { me: Me }): JSX.Element {
     );
   }
   if (!list.data) return list.error ? <Failed error={list.error} again={list.reload} /> : <Skeleton />;
-  const { passkeys } = list.data;
+  const { passkeys, signed_in_recently: isRecent } = list.data;
   const here = passkeys.filter((p) => p.domain === location.hostname);
   const onlyWayIn = !me.wallet && here.length === 1 ? here[0] : undefined;
   const blocked = offer && obstacle(offer);
@@ -62,9 +63,15 @@ export function Passkeys({ me }: { me: Me }): JSX.Element {
           {t('If you lose this device, you need a recovery link from an owner.')}
         </Notice>
       )}
-      {blocked ? (
-        <p class="note lower">{blocked}</p>
-      ) : (
+      {blocked && <p class="note lower">{blocked}</p>}
+      {!blocked && !isRecent && (
+        <p class="buttons lower">
+          <button type="button" class="main" onClick={() => void signOut().then(() => location.reload())}>
+            {t('Sign in again to add a passkey')}
+          </button>
+        </p>
+      )}
+      {!blocked && isRecent && (
         <form class="new lower" onSubmit={add}>
           <p class="field">
             <label for="passkey">{t('Name of the new passkey')}</label>

@@ -122,8 +122,8 @@ export function SignInPage({ invitation, problem, entered }: Props): JSX.Element
         {act.busy && way === 'wallet' && <p class="up2" role="status"><Ring is="turn" /> {t('Answer the question in your wallet.')}</p>}
         {code && all.length === 0 && (
           <div class="up2">
-            <p class="note">{offer?.recovery ? t('To use another device, open this link there.') : t('To use another device or a wallet, open the invitation there.')}</p>
-            <Copy text={invitationLink(code)} label={offer?.recovery ? t('Copy the link') : t('Copy the invitation')} of={t('Invitation')} />
+            <p class="note lower">{offer?.recovery ? t('To use another device, open this link there.') : t('To use another device or a wallet, open the invitation there.')}</p>
+            <Copy text={invitationLink(code, elsewhere || undefined)} label={offer?.recovery ? t('Copy the link') : t('Copy the invitation')} of={t('Invitation')} />
           </div>
         )}
         {!code && !noPasskeys && (
