@@ -134,6 +134,12 @@ func (e Event) IsPlay() bool {
 	return e.Type == ViewingStarted || (e.Type == AccessGranted && !e.Presence().Waiting)
 }
 
+// LastPlay is when somebody last played a video.
+type LastPlay struct {
+	Video VideoID   `json:"video"`
+	Time  time.Time `json:"time"`
+}
+
 // Unused is the reason why a session ended that nobody used. Its viewer can continue it, also at
 // another edge.
 const Unused = "unused"

@@ -9,7 +9,6 @@ import (
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/model/walletlist"
 	"github.com/streamgate/streamgate/origin/access/passes"
-	"github.com/streamgate/streamgate/origin/events/viewing"
 )
 
 // Expired is the state of a pass that is held, but past its end.
@@ -55,7 +54,7 @@ func (h *Holding) isOver() bool { return h.State == Expired || h.State == passes
 
 // Viewing is the last play of a video.
 type Viewing struct {
-	viewing.Viewing
+	model.LastPlay
 	Title string `json:"title,omitempty"` // empty if the video is deleted
 }
 

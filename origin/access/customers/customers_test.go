@@ -268,7 +268,7 @@ func TestNewMemberHasAnEndBeforeTheChainIsRead(t *testing.T) {
 		s.order(club, "1", "Ada", "", ada, day)
 		end := s.chain[token{club, "1"}].Expires
 		s.promises[club][0].Expires = end
-		all, err := s.All(t.Context(), 0)
+		all, err := s.All(s.t.Context(), 0)
 		if err != nil || !all.Complete || !all.Customers[0].EndsAt.Equal(end) {
 			t.Errorf("%+v, %v", all, err)
 		}

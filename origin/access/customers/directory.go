@@ -10,7 +10,6 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/access/passes"
-	"github.com/streamgate/streamgate/origin/events/viewing"
 )
 
 const (
@@ -28,6 +27,13 @@ type Collections interface {
 	Read(ctx context.Context, contract model.Address, block uint64, ids []string) ([]model.PassState, error)
 }
 
+// Viewings knows what wallets have played; *viewing.Store implements it.
+type Viewings interface {
+	Latest(wallets []model.Wallet) (map[model.Wallet]model.LastPlay, error)
+	// Of returns the last play of each video by any of the wallets, newest first.
+	Of(wallets []model.Wallet) ([]model.LastPlay, error)
+}
+
 // Config configures a Directory. All fields but Collections and Now are required.
 type Config struct {
 	Collections Collections // nil if nobody pays for passes
@@ -35,7 +41,7 @@ type Config struct {
 	// Gated lists the ERC-721 contracts that gates name, and reports whether the kind of all contracts is known.
 	Gated    func(context.Context) (_ []model.TokenRef, complete bool)
 	Names    *passes.Labels
-	Viewings *viewing.Store
+	Viewings Viewings
 	Title    func(model.VideoID) (string, error)
 	Now      func() time.Time // nil for time.Now
 	Log      *zap.Logger
@@ -126,7 +132,7 @@ func (d *Directory) addNamesAndViewings(all []*Customer) error {
 	if err != nil {
 		return err
 	}
-	latest, err := d.cfg.Viewings.Of(wallets, 1)
+	latest, err := d.cfg.Viewings.Latest(wallets)
 	if err != nil {
 		return err
 	}
@@ -135,8 +141,8 @@ func (d *Directory) addNamesAndViewings(all []*Customer) error {
 			if name := names[w]; name != "" && (c.Name == "" || !c.sharesWallet) {
 				c.Name = name
 			}
-			if v := latest[w]; len(v) > 0 && (c.LastViewing == nil || v[0].Time.After(c.LastViewing.Time)) {
-				c.LastViewing = &Viewing{Viewing: v[0]}
+			if play, has := latest[w]; has && (c.LastViewing == nil || play.Time.After(c.LastViewing.Time)) {
+				c.LastViewing = &Viewing{LastPlay: play}
 			}
 		}
 	}
@@ -154,19 +160,12 @@ func (l List) Find(id string) (*Customer, error) {
 
 // Viewings returns when a customer last played each video, newest first.
 func (d *Directory) Viewings(c *Customer) ([]Viewing, error) {
-	byWallet, err := d.cfg.Viewings.Of(c.Wallets, viewing.MaxVideos)
-	if err != nil {
-		return nil, fault.Wrap("origin/access/customers.Viewings", err)
+	plays, err := d.cfg.Viewings.Of(c.Wallets)
+	out := make([]Viewing, len(plays))
+	for i, play := range plays {
+		out[i] = Viewing{play, d.titleOf(play.Video)}
 	}
-	var all []viewing.Viewing
-	for _, some := range byWallet {
-		all = append(all, some...)
-	}
-	out := []Viewing{}
-	for _, v := range viewing.Newest(all) {
-		out = append(out, Viewing{v, d.titleOf(v.Video)})
-	}
-	return out, nil
+	return out, fault.Wrap("origin/access/customers.Viewings", err)
 }
 
 // AddTitle names the video that a customer watched last.

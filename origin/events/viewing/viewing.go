@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"iter"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -35,12 +36,6 @@ const (
 	// positionKey has the id of the last event that was read. All other keys are wallets.
 	positionKey = "position"
 )
-
-// Viewing is the last play of a video.
-type Viewing struct {
-	Video model.VideoID `json:"video"`
-	Time  time.Time     `json:"time"`
-}
 
 // Events is the stream; *event.Stream implements it.
 type Events interface {
@@ -115,7 +110,7 @@ func (s *Store) step() (more bool, err error) {
 	if err != nil || next == s.position {
 		return false, err
 	}
-	now, plays := s.now(), map[model.Wallet][]Viewing{}
+	now, plays := s.now(), map[model.Wallet][]model.LastPlay{}
 	for _, e := range events {
 		if e.Wallet.IsZero() || !e.IsPlay() {
 			continue
@@ -124,7 +119,7 @@ func (s *Store) step() (more bool, err error) {
 		if at.After(now) { // the edge's clock is ahead
 			at = now
 		}
-		plays[e.Wallet] = append(plays[e.Wallet], Viewing{e.Video, at})
+		plays[e.Wallet] = append(plays[e.Wallet], model.LastPlay{Video: e.Video, Time: at})
 	}
 	if len(plays) > 0 || now.Sub(s.savedAt) > savePositionEvery {
 		if err := s.write(plays, next); err != nil {
@@ -137,18 +132,14 @@ func (s *Store) step() (more bool, err error) {
 }
 
 // write adds plays to the rows of their wallets. It needs s.mu.
-func (s *Store) write(plays map[model.Wallet][]Viewing, position string) error {
-	var wallets []model.Wallet
-	for w := range plays {
-		wallets = append(wallets, w)
-	}
-	stored, err := s.Of(wallets, MaxVideos)
+func (s *Store) write(plays map[model.Wallet][]model.LastPlay, position string) error {
+	stored, err := s.read(slices.Collect(maps.Keys(plays)), MaxVideos)
 	if err != nil {
 		return err
 	}
 	return s.rows.Update(func(t *kv.Txn) error {
 		for w, added := range plays {
-			all := Newest(slices.Concat(stored[w], added))
+			all := newest(slices.Concat(stored[w], added))
 			ttl := all[0].Time.Add(Keep).Sub(s.now())
 			if ttl <= 0 {
 				continue
@@ -165,11 +156,11 @@ func (s *Store) write(plays map[model.Wallet][]Viewing, position string) error {
 	})
 }
 
-// Newest returns the last viewing of each video, newest first, up to MaxVideos. It reorders all.
-func Newest(all []Viewing) []Viewing {
-	slices.SortStableFunc(all, func(a, b Viewing) int { return b.Time.Compare(a.Time) })
+// newest returns the last viewing of each video, newest first, up to MaxVideos. It reorders all.
+func newest(all []model.LastPlay) []model.LastPlay {
+	slices.SortStableFunc(all, func(a, b model.LastPlay) int { return b.Time.Compare(a.Time) })
 	seen := map[model.VideoID]bool{}
-	all = slices.DeleteFunc(all, func(v Viewing) bool {
+	all = slices.DeleteFunc(all, func(v model.LastPlay) bool {
 		repeated := seen[v.Video]
 		seen[v.Video] = true
 		return repeated
@@ -177,15 +168,33 @@ func Newest(all []Viewing) []Viewing {
 	return all[:min(len(all), MaxVideos)]
 }
 
-// Of returns up to limit viewings for each of the wallets that have any, newest first.
-func (s *Store) Of(wallets []model.Wallet, limit int) (map[model.Wallet][]Viewing, error) {
+// Latest returns the last play of each wallet that has any.
+func (s *Store) Latest(wallets []model.Wallet) (map[model.Wallet]model.LastPlay, error) {
+	all, err := s.read(wallets, 1)
+	latest := make(map[model.Wallet]model.LastPlay, len(all))
+	for w, plays := range all {
+		if len(plays) > 0 {
+			latest[w] = plays[0]
+		}
+	}
+	return latest, err
+}
+
+// Of returns the last play of each video by any of one person's wallets, newest first, up to MaxVideos.
+func (s *Store) Of(wallets []model.Wallet) ([]model.LastPlay, error) {
+	all, err := s.read(wallets, MaxVideos)
+	return newest(slices.Concat(slices.Collect(maps.Values(all))...)), err
+}
+
+// read returns up to limit plays for each wallet, newest first.
+func (s *Store) read(wallets []model.Wallet, limit int) (map[model.Wallet][]model.LastPlay, error) {
 	refs := make([]kv.Ref, len(wallets))
 	for i := range wallets {
 		refs[i] = kv.Ref{Bucket: s.rows, Key: wallets[i][:]}
 	}
-	oldest, out := s.now().Add(-Keep), make(map[model.Wallet][]Viewing, len(wallets))
+	oldest, out := s.now().Add(-Keep), make(map[model.Wallet][]model.LastPlay, len(wallets))
 	err := s.rows.Read(refs, func(i int, row []byte, err error) error {
-		var found []Viewing
+		var found []model.LastPlay
 		for v := range linesOf(row) {
 			if len(found) == limit || v.Time.Before(oldest) {
 				break
@@ -195,16 +204,16 @@ func (s *Store) Of(wallets []model.Wallet, limit int) (map[model.Wallet][]Viewin
 		out[wallets[i]] = found
 		return err
 	})
-	return out, fault.Wrap("origin/events/viewing.Of", err)
+	return out, fault.Wrap("origin/events/viewing.read", err)
 }
 
 // linesOf reads a row. It skips lines that it does not understand.
-func linesOf(row []byte) iter.Seq[Viewing] {
-	return func(yield func(Viewing) bool) {
+func linesOf(row []byte) iter.Seq[model.LastPlay] {
+	return func(yield func(model.LastPlay) bool) {
 		for line := range bytes.Lines(row) {
 			seconds, video, _ := strings.Cut(strings.TrimSpace(string(line)), " ")
 			n, err := strconv.ParseInt(seconds, 10, 64)
-			if err == nil && !yield(Viewing{model.VideoID(video), time.Unix(n, 0).UTC()}) {
+			if err == nil && !yield(model.LastPlay{Video: model.VideoID(video), Time: time.Unix(n, 0).UTC()}) {
 				return
 			}
 		}

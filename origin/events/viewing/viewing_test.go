@@ -57,9 +57,9 @@ func (o *origin) report(what model.EventType, video string, ago time.Duration, d
 // watched returns Ada's videos, and how long ago she played each.
 func (o *origin) watched() (out []string) {
 	must(o.t, o.CatchUp(o.t.Context()))
-	all, err := o.Of([]model.Wallet{ada}, viewing.MaxVideos+1)
+	all, err := o.Of([]model.Wallet{ada})
 	must(o.t, err)
-	for _, v := range all[ada] {
+	for _, v := range all {
 		out = append(out, fmt.Sprint(v.Video, " ", o.now.Sub(v.Time)))
 	}
 	return out
