@@ -41,7 +41,7 @@ test: setup build web/node_modules/.installed ## all packages, web, contracts, t
 	@$(MAKE) $(IN_PAIRS) test-main test-web test-contracts test-browser-main test-chaos-short test-reorg-short test-api-model test-payments-short
 	@echo "all tests passed"
 
-test-all: setup check-generated build lint test-units test-unit test-race test-web test-contracts test-tus test-proxy test-cdn test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-payments test-api-model test-browser test-browsers test-opening-night test-docs-site ## every suite that a release must pass, with time limits; needs an idle machine
+test-all: setup check-generated build lint test-units test-unit test-race test-web test-contracts test-tus test-mail test-proxy test-cdn test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-payments test-api-model test-browser test-browsers test-opening-night test-docs-site ## every suite that a release must pass, with time limits; needs an idle machine
 	@echo "all tests passed"
 
 .PHONY: setup
@@ -141,7 +141,7 @@ dev-web: setup-demo web/node_modules/.installed ## the watch page and the studio
 TEST = $(GO) test -vet=off -parallel 8 $(if $(filter no,$(TIMED)),-p $(shell echo $$((2 * $$(nproc)))))
 
 # Packages with tests, except those that run whole clusters and have their own targets.
-CLUSTER_TESTS := /test/(e2e|release|interop/(monitoring|proxy|cdn)|faults/(apimodel|openingnight|payments))
+CLUSTER_TESTS := /test/(e2e|release|interop/(monitoring|proxy|cdn)|faults/(apimodel|mail|openingnight|payments))
 TESTED = $(GO) list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(PKGS) | grep -vE '$(CLUSTER_TESTS)'
 RACE ?= ./internal/storage/kv ./internal/process/lifecycle ./actors/... ./cluster/... ./edge/... ./origin/catalog ./origin/events/event ./origin/events/webhook
 
@@ -435,6 +435,10 @@ test-payments: N = 3
 test-payments: setup build ## passes on a chain with blocks, fees and faulty providers; then N=3 random runs of 200 requests, starting with SEED; RUN=Gap
 	contracts/install.sh
 	$(PAYMENTS) -v -run '$(RUN)' -seed $(SEED) -runs $(N)
+
+.PHONY: test-mail
+test-mail: build ## 1,000 claim links through an SMTP server with TLS, refusals and kill -9
+	$(GO) test -vet=off -count=1 -timeout 15m -v ./test/faults/mail
 
 .PHONY: test-payments-short
 test-payments-short: build ## the same with one random run of 40 requests

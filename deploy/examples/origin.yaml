@@ -44,6 +44,10 @@ origin:
   #allowed_origins: []              # sites whose pages may call this API (CORS)
   #webhook_networks: []             # private networks, such as 10.0.0.0/8, to which webhooks may send events
   #fetch_networks: []               # private networks from which creators may have files fetched
+  #mail:                            # sends claim links by email; it needs origin.claims
+  #  server: smtp://USER@smtp.example.org:587
+  #  password_file: /etc/streamgate/mail.password
+  #  from: passes@example.org
 
   #max_upload_bytes: 64GiB          # largest upload
   #quota_bytes: 256GiB              # total size of a creator's uploads

@@ -27,6 +27,7 @@ type videoFacts struct {
 	Gate             gateFacts        `json:"gate"`
 	Offer            *offerFacts      `json:"offer,omitempty"`
 	Passkeys         string           `json:"passkey_domain,omitempty"`
+	RecoveryURL      string           `json:"recovery_url,omitempty"`
 }
 
 type renditionFacts struct {
@@ -58,7 +59,8 @@ func (s *Server) factsOf(ctx context.Context, v *model.PublicVideo) videoFacts {
 	out := videoFacts{
 		ID: v.ID, Title: v.Title, PublicDetails: v.PublicDetails, InSeries: v.Series != "", Renditions: []renditionFacts{},
 		Live: v.Manifest.Live || v.Upcoming != nil && v.Upcoming.Live, Passkeys: v.PasskeyDomain,
-		Rehearsal: v.Manifest.Video.IsRehearsal(), TrailerIsOpening: v.TrailerIsOpening,
+		RecoveryURL: v.RecoveryPage,
+		Rehearsal:   v.Manifest.Video.IsRehearsal(), TrailerIsOpening: v.TrailerIsOpening,
 	}
 	if out.Trailer == "" {
 		out.Trailer = s.trailerOfSeries(ctx, v)

@@ -16,7 +16,7 @@ func passesCmd(d Deps, api *apiFlags) *cobra.Command {
 the operator's key signs and pays, within its daily limit.`,
 		Example: "  streamgate passes create 'Yard Crew 2026' --supply 200\n  streamgate passes give 0xe7f1… crew.txt"}
 	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
-	var symbol string
+	var symbol, recovery string
 	var lasts time.Duration
 	var supply, chain uint64
 	create := &cobra.Command{Use: "create NAME", Short: "Create a collection, and print its address", Args: cobra.ExactArgs(1),
@@ -25,6 +25,9 @@ the operator's key signs and pays, within its daily limit.`,
 			return withAPI(api, func(c *client.Client) error {
 				var made map[string]any
 				in := map[string]any{"name": args[0], "symbol": symbol, "supply": supply, "chain": chain}
+				if recovery != "" { // older origins reject the member
+					in["recovery"] = recovery
+				}
 				if err := c.Call(cmd.Context(), "POST", "/v1/passes", withLasts(in, lasts), &made); err != nil {
 					return err
 				}
@@ -36,6 +39,7 @@ the operator's key signs and pays, within its daily limit.`,
 			})
 		}}
 	create.Flags().StringVar(&symbol, "symbol", "", "short name (default: the first letters of NAME)")
+	create.Flags().StringVar(&recovery, "recovery", "", "`mail` lets buyers move their pass to a new passkey by email (default: off)")
 	create.Flags().Uint64Var(&supply, "supply", 0, "maximum number of passes; 0 for no limit")
 	create.Flags().Uint64Var(&chain, "chain", 0, "`ID` of the chain (default: the first on which the operator pays)")
 	create.Flags().DurationVar(&lasts, "lasts", 0, "how long a pass is valid under an erc5643 rule (default: for ever)")
@@ -47,6 +51,6 @@ the operator's key signs and pays, within its daily limit.`,
 		passesHoldersCmd(d, api), passesRenewCmd(d, api), passesTakeBackCmd(d, api), passesReplaceCmd(d, api),
 		passesLinkCmd(d, api), passesLinksCmd(d, api), passesCancelCmd(d, api), passesOrdersCmd(d, api),
 		passesSellCmd(d, api), passesSalesCmd(d, api), passesEndSaleCmd(d, api), passesOfferCmd(d, api),
-		passesPaymentsCmd(d, api))
+		passesPaymentsCmd(d, api), passesMailCmd(d, api), passesRecoveryCmd(d, api))
 	return parent
 }

@@ -24,13 +24,14 @@ type importedList struct {
 	} `json:"orders"`
 	CSV     string `json:"csv,omitempty"`
 	Warning string `json:"warning,omitempty"`
+	Emails  *int   `json:"emails,omitempty"`
 }
 
 // importFlags say which rows of a list get a link.
 type importFlags struct {
-	column                     string
-	products, include, exclude []string
-	everyItem, renew, dryRun   bool
+	column                         string
+	products, include, exclude     []string
+	everyItem, renew, mail, dryRun bool
 }
 
 func (f importFlags) query() url.Values {
@@ -42,12 +43,15 @@ func (f importFlags) query() url.Values {
 	if f.renew {
 		q.Set("renew", "true")
 	}
+	if f.mail {
+		q.Set("mail", "true")
+	}
 	return q
 }
 
 // needsNewOrigin reports whether a flag is set that an origin of release 0.4 would ignore.
 func (f importFlags) needsNewOrigin() bool {
-	return len(f.products)+len(f.include)+len(f.exclude) > 0 || f.everyItem || f.renew
+	return len(f.products)+len(f.include)+len(f.exclude) > 0 || f.everyItem || f.renew || f.mail
 }
 
 func passesLinksCmd(d Deps, api *apiFlags) *cobra.Command {
@@ -78,7 +82,7 @@ Standard error says why a row is left out. The same list gives the same links ag
 						return err
 					}
 					if probe.Statuses == nil {
-						return usagef("the origin is too old to choose rows or to renew: upgrade it, or edit the file")
+						return usagef("the origin is too old to choose rows, to renew or to send email: upgrade it, or edit the file")
 					}
 				}
 				out, err := send(f)
@@ -94,6 +98,7 @@ Standard error says why a row is left out. The same list gives the same links ag
 	cmd.Flags().StringArrayVar(&f.exclude, "exclude", nil, "leave out rows with this `STATUS`; repeat it for several")
 	cmd.Flags().BoolVar(&f.everyItem, "every-item", false, "make a link for each item that was bought, as for tickets")
 	cmd.Flags().BoolVar(&f.renew, "renew", false, "also extend the passes that the buyers have already")
+	cmd.Flags().BoolVar(&f.mail, "mail", false, "send each unused link to its buyer, unless it was sent before")
 	cmd.Flags().BoolVar(&f.dryRun, "dry-run", false, "print who would get a link, and change nothing")
 	return cmd
 }
@@ -111,6 +116,11 @@ func printImport(d Deps, api *apiFlags, file string, out importedList, f importF
 			}
 		}
 		fmt.Fprintf(d.Err, "renewing the pass of %s\n", counted(renewed, "buyer"))
+	}
+	if out.Emails != nil && f.dryRun {
+		fmt.Fprintf(d.Err, "%s would be sent\n", counted(*out.Emails, "email"))
+	} else if out.Emails != nil {
+		fmt.Fprintf(d.Err, "sending %s; 'streamgate passes orders' shows how far they are\n", counted(*out.Emails, "email"))
 	}
 	switch {
 	case len(out.Listed) == 0 && len(out.Statuses) > 0:

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"net/url"
 	"time"
@@ -11,7 +12,7 @@ import (
 )
 
 func passesLinkCmd(d Deps, api *apiFlags) *cobra.Command {
-	var name, email string
+	var name, email, mail string
 	var again bool
 	var lasts time.Duration
 	cmd := &cobra.Command{Use: "link CONTRACT ORDER_ID", Short: "Print the claim link of an order or a person",
@@ -22,12 +23,18 @@ func passesLinkCmd(d Deps, api *apiFlags) *cobra.Command {
 			if email != "" {
 				in["email"] = email
 			}
+			if mail != "" {
+				in["mail"] = mail
+			}
 			if again {
 				in["again"] = true
 			}
 			return passCall(cmd.Context(), d, api, args[0], "/claim_links", in, func(out map[string]any) any {
 				if out["state"] != "open" {
 					fmt.Fprintln(d.Err, printable(fmt.Sprint("the order is not open: ", out["state"])))
+				}
+				if mail != "" {
+					fmt.Fprintln(d.Err, "email:", cmp.Or(out["mail_state"], any("not sent; for a replaced link, use 'streamgate passes mail'")))
 				}
 				switch out["state"] {
 				case "cancelling", "cancelled", "kept":
@@ -40,6 +47,7 @@ func passesLinkCmd(d Deps, api *apiFlags) *cobra.Command {
 		}}
 	cmd.Flags().StringVar(&name, "name", "", "what the team calls the person")
 	cmd.Flags().StringVar(&email, "email", "", "the buyer's `ADDRESS`, to keep with the order; nothing is sent")
+	cmd.Flags().StringVar(&mail, "mail", "", "send the link to this `ADDRESS`, unless it was sent there before")
 	cmd.Flags().BoolVar(&again, "again", false, "give a cancelled order a new pass and a new link")
 	lastsFlag(cmd, &lasts)
 	return cmd
@@ -78,5 +86,31 @@ func passesOrdersCmd(d Deps, api *apiFlags) *cobra.Command {
 	cmd := &cobra.Command{Use: "orders CONTRACT", Short: "List what became of each claim link", Args: cobra.ExactArgs(1),
 		Example: "  streamgate passes orders 0xe7f1… --state kept"}
 	cmd.Flags().Var(paramFlag{q.Params, "state"}, "state", "only orders in this `STATE`")
-	return listCmdWith(d, api, cmd, q, "order_id", "name", "state", "token_id", "wallet", "detail", "email")
+	cmd.Flags().Var(paramFlag{q.Params, "mail_state"}, "mail-state", "only orders whose email is in this `STATE`: waiting, sent, refused or skipped")
+	return listCmdWith(d, api, cmd, q, "order_id", "name", "state", "token_id", "wallet", "detail", "email", "mail_state")
+}
+
+func passesMailCmd(d Deps, api *apiFlags) *cobra.Command {
+	var to string
+	cmd := &cobra.Command{Use: "mail CONTRACT ORDER_ID", Short: "Send an order's link by email, also if it was sent before",
+		Args: cobra.ExactArgs(2), Example: "  streamgate passes mail 0xe7f1… 1042\n  streamgate passes mail 0xe7f1… 1042 --to ada@yard.example",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			in := map[string]any{"order_id": args[1], "mail": to}
+			return passCall(cmd.Context(), d, api, args[0], "/claim_links:mail", in, func(out map[string]any) any {
+				return fmt.Sprint("the link is on its way to ", out["email"])
+			})
+		}}
+	cmd.Flags().StringVar(&to, "to", "", "a new `ADDRESS` for the order")
+	return cmd
+}
+
+func passesRecoveryCmd(d Deps, api *apiFlags) *cobra.Command {
+	return &cobra.Command{Use: "recovery CONTRACT mail|off", Short: "Let buyers who lose their passkey recover a pass by email, or not",
+		Long: "With mail, whoever reads a buyer's mailbox can move their pass to a new passkey.",
+		Args: cobra.ExactArgs(2), Example: "  streamgate passes recovery 0xe7f1… mail",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return passCall(cmd.Context(), d, api, args[0], ":setRecovery", map[string]any{"recovery": args[1]}, func(map[string]any) any {
+				return "recovery: " + args[1]
+			})
+		}}
 }

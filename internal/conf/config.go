@@ -157,6 +157,7 @@ type Origin struct {
 	// FetchNetworks are private networks from which the origin may fetch the files of videos.
 	FetchNetworks []string `yaml:"fetch_networks,omitempty" env:"FETCH_NETWORKS"`
 	Claims        Claims   `yaml:"claims" envPrefix:"CLAIMS_"`
+	Mail          Mail     `yaml:"mail,omitempty" envPrefix:"MAIL_"`
 	// PasskeyDomain overrides the default of Config.PasskeyDomain.
 	PasskeyDomain string `yaml:"passkey_domain,omitempty" env:"PASSKEY_DOMAIN"`
 	// TrustedProxies may name a creator's address in X-Forwarded-For.

@@ -59,6 +59,7 @@ func (c *Config) Validate() error {
 	if c.Has(model.OriginRole) {
 		v.origin(c.Origin)
 		v.claims(c)
+		v.mail(c.Origin)
 		if _, err := c.Origin.WebhookPrefixes(); err != nil {
 			v.require(false, "origin.webhook_networks", "%s", fault.Detail(err))
 		}

@@ -132,6 +132,8 @@ type Passkeys struct {
 	// ClaimPage is the origin's page on which a passkey gets a free pass of PasskeyPasses. Release 0.4 sends neither.
 	ClaimPage     string     `json:"claim_page,omitempty"`
 	PasskeyPasses []TokenRef `json:"passkey_passes,omitempty"`
+	// RecoveryPage is where buyers ask for their links again; empty if the origin sends no email.
+	RecoveryPage string `json:"recovery_page,omitempty"`
 }
 
 // Progress is how much of the work is done until a video is packaged.

@@ -114,6 +114,9 @@ func (d *demo) setUp() (err error) {
 	if err := d.openSecrets(); err != nil {
 		return err
 	}
+	if err := d.startMailbox(); err != nil {
+		return fmt.Errorf("mailbox: %w", err)
+	}
 	if err := d.startChain(ctx); err != nil {
 		return fmt.Errorf("dev chain: %w", err)
 	}

@@ -21,19 +21,22 @@ type process struct {
 
 // layout says which process listens where.
 type layout struct {
-	nodes []process // the origin first
-	rpc   int       // of the dev chain
-	dns   int       // of the origin
-	rtmp  int       // too
+	nodes         []process // the origin first
+	rpc           int       // of the dev chain
+	dns           int       // of the origin
+	rtmp          int       // too
+	smtp, mailbox int       // of the demo's mailbox, and of its page
 }
 
 // newLayout puts all ports between base and base+40; 0 gives the default ports.
 func newLayout(base int) layout {
 	origin, edges, rpc, dns, inner := 7443, [2]int{8443, 8444}, 8545, 8053, 7450
+	mailbox := 8025
 	if base != 0 {
+		mailbox = base + 7
 		origin, edges, rpc, dns, inner = base, [2]int{base + 1, base + 2}, base+3, base+4, base+10
 	}
-	return layout{rpc: rpc, dns: dns, rtmp: origin + 5, nodes: []process{
+	return layout{rpc: rpc, dns: dns, rtmp: origin + 5, smtp: origin + 6, mailbox: mailbox, nodes: []process{
 		{"origin-1", "eu-west", []model.Role{model.OriginRole, model.WatcherRole, model.DNSRole}, origin, inner},
 		{"edge-1", "eu-west", []model.Role{model.EdgeRole}, edges[0], inner + 4},
 		{"edge-2", "us-east", []model.Role{model.EdgeRole}, edges[1], inner + 8},
@@ -85,6 +88,8 @@ func (l layout) busy() []string {
 	}
 	check(l.rpc, false)
 	check(l.rtmp, false)
+	check(l.smtp, false)
+	check(l.mailbox, false)
 	check(l.dns, true)
 	return out
 }

@@ -33,6 +33,7 @@ StreamGate is running (ready after {{printf "%.0f" .Took.Seconds}} s): an origin
 {{- range .Wallets}}
   {{printf "%-10s" .Name}} {{.Address}}{{if .Holds}} (holds the pass){{end}}
 {{- end}}
+  Mailbox    {{.Mailbox}} (all emails arrive here, and nowhere else)
   Chain      {{.RPC}}
   DNS        {{.DNS}}, for the zone {{.Zone}}
   Logs       {{.Logs}}

@@ -13,6 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/origin/access/mail/relay"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 	"github.com/streamgate/streamgate/origin/media/encode"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
@@ -24,7 +25,7 @@ func checkOrigin(ctx context.Context, c conf.Config) []cli.Finding {
 		checkPublicCertificate("origin certificate", c, c.Origin.TLS), checkPort("origin port", c.Origin.Addr, false),
 		checkAudit(c.Origin.AuditKeep), checkPasskeys(c), checkStudioPasskeys(c.Origin)},
 		checkStorage(ctx, c, answerWithin), checkBackupsOn(c.Backup), checkOriginSettings(c), checkIngest(c.Origin),
-		checkAV1(ctx, c.Origin), checkPayments(ctx, c))
+		checkAV1(ctx, c.Origin), checkPayments(ctx, c), checkMail(ctx, c.Origin))
 }
 
 func checkAV1(ctx context.Context, c conf.Origin) []cli.Finding {
@@ -67,6 +68,9 @@ func checkOriginSettings(c conf.Config) []cli.Finding {
 	r.file("origin.claims.key_file", o.Claims.KeyFile, func(key []byte) error {
 		return errorOf(operator.KeyFromHex(strings.TrimSpace(string(key))))
 	})
+	if o.Mail.Server != "" {
+		r.add("origin.mail", errorOf(relay.New(o)))
+	}
 	r.file("cluster.ca_key_file", c.Cluster.CAKey, func(key []byte) error {
 		authorities, _ := textfile.ReadFile(c.Cluster.TLS.CA) // checkCertificate reports it
 		return errorOf(tlsutil.LoadIssuer(authorities, key))

@@ -104,7 +104,11 @@ func (r *role) passkeys(gate json.RawMessage) model.Passkeys {
 	if len(made) == 0 {
 		return model.Passkeys{}
 	}
-	return model.Passkeys{PasskeyDomain: domain, ClaimPage: r.Conf.Origin.PublicURL + "/claim", PasskeyPasses: made}
+	out := model.Passkeys{PasskeyDomain: domain, ClaimPage: r.Conf.Origin.PublicURL + "/claim", PasskeyPasses: made}
+	if r.sendsMail() {
+		out.RecoveryPage = r.Conf.Origin.PublicURL + "/recover"
+	}
+	return out
 }
 
 // Offer returns the offer of a published or announced video.

@@ -1,6 +1,7 @@
 package origin
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strconv"
@@ -20,7 +21,7 @@ func anyMaker(account.Maker) bool { return true }
 // collection deploys a collection, and waits for it.
 func (p *process) collection(n passes.NewCollection) model.Address {
 	p.t.Helper()
-	n.Name = "Crew"
+	n.Name = cmp.Or(n.Name, "Crew")
 	made, err := p.passes.Create(n)
 	succeed(p.t, err)
 	p.await("the deployment", func() bool { return p.get(made.Contract).State == passes.Done })

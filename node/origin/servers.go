@@ -86,6 +86,10 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if err := r.buildPasses(labels); err != nil {
 		return err
 	}
+	outbox, err := r.buildMail()
+	if err != nil {
+		return err
+	}
 	directory, err := r.buildCustomers(labels)
 	if err != nil {
 		return err
@@ -108,6 +112,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 			Replies: r.catalog, Uploads: r.uploads, Checks: checks, Archive: importer{archiver, r.gateChanged},
 			Inbox: inbox, Metrics: m, Gateway: ipfs, Studio: pages, Client: web.ClientPackage(),
 			Passes: r.passes, Labels: labels, Shop: r.catalog, Passkeys: passkeys, Customers: directory, Viewings: r.stream.viewings,
+			Mail:      outbox,
 			Downloads: r.pipeline, Excerpts: r.excerpts, Trailers: r.trailers, Fetcher: r.fetcher,
 		})
 	if err != nil {

@@ -25,6 +25,7 @@ func (r *role) siteLook() func() studio.Look {
 			look.Brand = edge.Brand
 		}
 		look.Brand, look.PublicURL = look.With(front), r.Conf.Origin.PublicURL
+		look.SendsMail = r.sendsMail()
 		if len(front.Logo) > 0 {
 			look.Logo = front.Logo
 		} else if len(look.Logo) == 0 {

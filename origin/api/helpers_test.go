@@ -2,18 +2,15 @@ package api_test
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/base64"
 	"encoding/json"
-	"fmt"
 	"net"
 	"net/http"
 	"net/netip"
 	"os"
-	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -25,7 +22,6 @@ import (
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/client/clienttest"
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/media/videometa"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/storage/kv"
@@ -61,145 +57,6 @@ const (
 )
 
 var wallet = model.Wallet{1, 2, 3}
-
-// videos is an api.Videos over the real catalog. The program uses actors instead.
-type videos struct {
-	cat      *catalog.Catalog
-	mu       sync.Mutex // guards n
-	n        int
-	progress chan model.Progress
-}
-
-func (v *videos) Create(ctx context.Context, in model.Video) (model.Video, error) {
-	v.mu.Lock()
-	v.n++
-	in.ID, in.State = model.VideoID(fmt.Sprintf("made%d", v.n)), model.Created
-	v.mu.Unlock()
-	return v.cat.Create(ctx, in)
-}
-
-func (v *videos) Get(ctx context.Context, id model.VideoID) (model.Video, error) {
-	return v.cat.Get(ctx, id)
-}
-
-func (v *videos) List(ctx context.Context, q catalog.ListQuery) (catalog.Page, error) {
-	return v.cat.List(ctx, q)
-}
-
-func (v *videos) change(ctx context.Context, id model.VideoID, fn func(*model.Video)) (model.Video, error) {
-	was, err := v.cat.Get(ctx, id)
-	if err != nil {
-		return was, err
-	}
-	fn(&was)
-	return v.cat.Put(ctx, was)
-}
-
-func (v *videos) Edit(ctx context.Context, id model.VideoID, e model.VideoEdit) (model.Video, error) {
-	var failed error
-	changed, err := v.change(ctx, id, func(m *model.Video) {
-		next := *m
-		if failed = videometa.Apply(&next, e, time.Now()); failed == nil {
-			*m = next
-		}
-	})
-	return changed, cmp.Or(failed, err)
-}
-
-func (v *videos) AddCaptions(ctx context.Context, id model.VideoID, c model.Caption) (model.Video, error) {
-	return v.change(ctx, id, func(m *model.Video) { m.Captions = append(m.Captions, c) })
-}
-
-func (v *videos) SetCaptions(ctx context.Context, id model.VideoID, c model.Caption) (model.Video, error) {
-	return v.change(ctx, id, func(m *model.Video) {
-		m.Captions[slices.IndexFunc(m.Captions, func(o model.Caption) bool { return o.ID == c.ID })] = c
-	})
-}
-
-func (v *videos) RemoveCaptions(ctx context.Context, id model.VideoID, captions string) (model.Video, error) {
-	return v.change(ctx, id, func(m *model.Video) {
-		m.Captions = slices.DeleteFunc(m.Captions, func(o model.Caption) bool { return o.ID == captions })
-	})
-}
-
-func (v *videos) SetGate(ctx context.Context, id model.VideoID, gate json.RawMessage) (model.Video, error) {
-	return v.change(ctx, id, func(m *model.Video) { m.Gate = gate })
-}
-
-func (v *videos) SetOffer(ctx context.Context, id model.VideoID, offer *model.Offer) (model.Video, error) {
-	return v.change(ctx, id, func(m *model.Video) { m.Offer = offer })
-}
-
-func (v *videos) SetPublish(ctx context.Context, id model.VideoID, publish bool) (model.Video, error) {
-	return v.change(ctx, id, func(m *model.Video) { m.Publish = publish })
-}
-
-func (v *videos) SetSites(ctx context.Context, id model.VideoID, sites []model.Site) (model.Video, error) {
-	return v.change(ctx, id, func(m *model.Video) { m.Sites = sites })
-}
-
-func (v *videos) SetCommonSites(ctx context.Context, creator string, sites []model.Site) error {
-	return v.cat.SetCommonSites(ctx, creator, sites)
-}
-
-func (v *videos) CommonSites(ctx context.Context, creator string) ([]model.Site, error) {
-	return v.cat.CommonSites(ctx, creator)
-}
-
-func (v *videos) Replace(ctx context.Context, id model.VideoID) (model.Video, error) {
-	if _, err := v.Get(ctx, id); err != nil {
-		return model.Video{}, err
-	}
-	return v.Create(ctx, model.Video{Replaces: &model.Replaces{Video: id}})
-}
-
-func (v *videos) SupplyFrom(ctx context.Context, id model.VideoID, from model.Supply) (model.Video, error) {
-	if from.Fetch != nil { // as in the program's answers
-		from.Fetch = &model.Fetch{Host: from.Fetch.Host}
-	}
-	return v.change(ctx, id, func(m *model.Video) { m.Supply = from })
-}
-
-func (v *videos) Delete(ctx context.Context, id model.VideoID) error {
-	if _, err := v.cat.Get(ctx, id); err != nil {
-		return err
-	}
-	return v.cat.Delete(ctx, id, 0)
-}
-
-func (v *videos) Progress(ctx context.Context, id model.VideoID) (model.Progress, error) {
-	m, err := v.cat.Get(ctx, id)
-	return model.Progress{Video: id, State: m.State, Stage: "upload", Percent: 12.5, ETA: 90 * time.Second}, err
-}
-
-func (v *videos) Watch(ctx context.Context, id model.VideoID) (<-chan model.Progress, error) {
-	_, err := v.cat.Get(ctx, id)
-	return v.progress, err
-}
-
-// uploads is an upload.Events that updates the catalog.
-type uploads struct{ v *videos }
-
-func (u uploads) Created(ctx context.Context, i upload.Info) (model.VideoID, error) {
-	if i.Video == "" {
-		m, err := u.v.Create(ctx, model.Video{Title: i.Title, Creator: i.Creator})
-		return m.ID, err
-	}
-	m, err := u.v.Get(ctx, i.Video)
-	if err == nil && m.State != model.Created {
-		err = fault.New("test", fault.Conflict, "the video is %s", m.State)
-	}
-	return m.ID, err
-}
-
-func (uploads) Progress(upload.Info) {}
-
-func (u uploads) Completed(ctx context.Context, i upload.Info) error {
-	_, err := u.v.change(ctx, i.Video, func(m *model.Video) { m.State, m.Upload = model.Uploaded, i.ID })
-	return err
-}
-
-func (uploads) Terminated(upload.Info) {}
 
 // origin is an origin that serves the creators' API on loopback.
 type origin struct {
@@ -276,7 +133,8 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 	addresses, err := crypt.NewSealer(bytes.Repeat([]byte{1}, 32), "addresses")
 	must(t, err)
 	allSeries := series.New(w.catalog, w.videos, zap.NewNop())
-	collections, labels := w.passes(db), passes.NewLabels(db)
+	labels := passes.NewLabels(db)
+	collections := w.passes(db, labels)
 	directory := w.customers(db, cl, collections, labels)
 	server, err := api.New(api.Config{
 		Listener: l, TLS: certs.Public(), Token: token, Origins: []string{"https://studio.example"}, ReadGate: readGate, Streams: 2, MaxArchiveBytes: 1 << 20,
@@ -293,7 +151,7 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 		Series:   allSeries, Cluster: cl, Builder: finder{}, Previews: w.previews(db), Passes: collections,
 		Labels: labels, Audit: w.catalog, Events: w.events, Activity: w.activity, Statistics: w.statistics,
 		Webhooks: w.webhooks, Viewers: w.viewers(), Client: []byte("a package"), Accounts: w.accounts, Wallets: signers{},
-		Passkeys: w.passkeys(), Customers: directory, Viewings: w.viewings,
+		Passkeys: w.passkeys(), Customers: directory, Viewings: w.viewings, Mail: w.outbox(db, collections),
 		Replies: w.catalog, Uploads: w.uploads, Checks: w.checks(), Archive: w.archive, Inbox: w.inbox, Metrics: m})
 	must(t, err)
 	w.url = "https://" + l.Addr().String()

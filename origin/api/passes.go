@@ -31,11 +31,16 @@ type collectionBody struct {
 	Salt     string `json:"salt,omitempty"` // hides that of the collection
 	Left     int    `json:"left"`
 	Picture  bool   `json:"has_picture"`
+	Recovery string `json:"recovery,omitempty"`
 }
 
 func (s *Server) collectionOf(c passes.Collection) collectionBody {
-	return collectionBody{Collection: c, Contract: evm.Checksum(c.Contract), Left: c.Left,
+	out := collectionBody{Collection: c, Contract: evm.Checksum(c.Contract), Left: c.Left,
 		Picture: s.Labels.HasPicture(c.Contract)}
+	if c.RecoveryByMail {
+		out.Recovery = "mail"
+	}
+	return out
 }
 
 // whoPays returns an error that says what the operator must set up, unless somebody pays for passes.
@@ -93,6 +98,7 @@ func (s *Server) getPass(w http.ResponseWriter, r *http.Request) error {
 		"video_count": len(videos), "videos": listed(videos[:min(len(videos), catalog.MaxPage)])}
 	if own != nil {
 		out["collection"] = s.collectionOf(*own)
+		out["sends_mail"] = s.Mail != nil
 	}
 	return rest.Send(w, http.StatusOK, out)
 }
@@ -111,23 +117,31 @@ func (s *Server) listPasses(w http.ResponseWriter, r *http.Request) error {
 	return listWith(w, r, "passes", all, newest, map[string]any{"chains": chains})
 }
 
-// createPasses answers POST /v1/passes {name, symbol, supply, lasts_seconds, chain}.
+// createPasses answers POST /v1/passes {name, symbol, supply, lasts_seconds, chain, recovery}.
 func (s *Server) createPasses(w http.ResponseWriter, r *http.Request) error {
 	if err := s.whoPays(); err != nil {
 		return err
 	}
 	var in struct {
-		Name   string        `json:"name"`
-		Symbol string        `json:"symbol"`
-		Supply uint64        `json:"supply"`
-		Lasts  int64         `json:"lasts_seconds"`
-		Chain  model.ChainID `json:"chain"`
+		Name     string        `json:"name"`
+		Symbol   string        `json:"symbol"`
+		Supply   uint64        `json:"supply"`
+		Lasts    int64         `json:"lasts_seconds"`
+		Chain    model.ChainID `json:"chain"`
+		Recovery string        `json:"recovery"`
 	}
 	if err := rest.ReadJSON(w, r, &in); err != nil {
 		return err
 	}
+	byMail, err := s.recoveryByMail(cmp.Or(in.Recovery, "off"))
+	if err != nil {
+		return err
+	}
 	c, err := s.Passes.Create(passes.NewCollection{Name: in.Name, Symbol: in.Symbol, Supply: in.Supply, Chain: in.Chain,
 		Lasts: in.Lasts, By: Caller(r.Context()).Actor(), Key: r.Header.Get("Idempotency-Key")})
+	if err == nil && byMail {
+		c, err = s.Passes.SetRecovery(c.Contract, true)
+	}
 	if err != nil {
 		return err
 	}

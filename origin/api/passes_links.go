@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/access/mail"
 	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
@@ -23,11 +24,19 @@ const orderWait = 3 * time.Second
 type orderBody struct {
 	passes.Order
 	CanStillWatch bool `json:"can_still_watch,omitempty"` // it is cancelled, but its burn waits or has failed
+	*mail.Status       // nil unless its link was to be sent by email
 }
 
-func orderOf(o passes.Order) orderBody {
+func (s *Server) orderOf(o passes.Order) orderBody {
 	notBurnt := o.State == passes.OrderCancelling || o.State == passes.OrderFailed
-	return orderBody{o, o.Cancelled && notBurnt && !o.Wallet.IsZero()}
+	return orderBody{o, o.Cancelled && notBurnt && !o.Wallet.IsZero(), s.mailStatus(o)}
+}
+
+func (s *Server) mailStatus(o passes.Order) *mail.Status {
+	if s.Mail == nil {
+		return nil
+	}
+	return s.Mail.StatusOf(o)
 }
 
 // claimLink is an order with its link.
@@ -38,23 +47,37 @@ type claimLink struct {
 }
 
 func (s *Server) linkOf(r *http.Request, o passes.Order) claimLink {
-	return claimLink{orderBody: orderOf(o), URL: s.pageURL(r) + "claim#" + o.Secret}
+	return claimLink{orderBody: s.orderOf(o), URL: s.pageURL(r) + "claim#" + o.Secret}
 }
 
-// makeClaimLink answers POST /v1/passes/{contract}/claim_links {order_id, name, email, lasts_seconds, again}.
+// makeClaimLink answers POST /v1/passes/{contract}/claim_links {order_id, name, email, mail, lasts_seconds, again}.
 func (s *Server) makeClaimLink(w http.ResponseWriter, r *http.Request) error {
-	var in passes.NewOrder
+	var in struct {
+		passes.NewOrder
+		Mail string `json:"mail"`
+	}
 	contract, err := s.passRequest(w, r, &in)
+	address := strings.TrimSpace(in.Mail)
+	if err == nil && address != "" {
+		err = s.checkRecipient(address)
+		in.Email = address
+	}
 	if err != nil {
 		return err
 	}
-	made, err := s.Passes.Links(contract, Caller(r.Context()).Maker(), in)
+	made, err := s.Passes.Links(contract, Caller(r.Context()).Maker(), in.NewOrder)
 	if err != nil {
 		return err
+	}
+	// A shop repeats its webhooks, also after a refund or after the creator has replaced the link.
+	if address != "" && canBeMailed(made[0]) && !made[0].Withheld {
+		if made[0], err = s.mailLink(contract, in.ID, address, false); err != nil {
+			return err
+		}
 	}
 	notePass(r, contract, "token_id", made[0].Token)
 	out := s.linkOf(r, made[0])
-	if out.State == passes.OrderOpen {
+	if made[0].State == passes.OrderOpen {
 		out.Warning = s.Passes.LinksWarning(contract)
 	}
 	return rest.Send(w, http.StatusOK, out)
@@ -76,7 +99,7 @@ func (s *Server) cancelClaimLink(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	notePass(r, contract, "token_id", o.Token)
-	return rest.Send(w, http.StatusOK, orderOf(o))
+	return rest.Send(w, http.StatusOK, s.orderOf(o))
 }
 
 // replaceClaimLink answers POST /v1/passes/{contract}/claim_links:replace {order_id}.
@@ -96,10 +119,25 @@ func (s *Server) replaceClaimLink(w http.ResponseWriter, r *http.Request) error 
 	return rest.Send(w, http.StatusOK, s.linkOf(r, o))
 }
 
-// listClaimLinks answers GET /v1/passes/{contract}/claim_links?q=&state=, newest first and without the links.
+// eraseClaimLink answers POST /v1/passes/{contract}/claim_links:erase {token_id}.
+func (s *Server) eraseClaimLink(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		Token string `json:"token_id"`
+	}
+	contract, err := s.passRequest(w, r, &in)
+	if err == nil {
+		err = s.Passes.EraseOrder(contract, in.Token)
+	}
+	if err == nil {
+		notePass(r, contract, "token_id", in.Token)
+	}
+	return noContent(w, err)
+}
+
+// listClaimLinks answers GET /v1/passes/{contract}/claim_links?q=&state=&mail_state=, newest first and without the links.
 func (s *Server) listClaimLinks(w http.ResponseWriter, r *http.Request) error {
 	contract, err := s.passRequest(w, r, nil)
-	size, token, bad := pageQuery(r, "q", "state")
+	size, token, bad := pageQuery(r, "q", "state", "mail_state")
 	if err = cmp.Or(err, bad); err != nil {
 		return err
 	}
@@ -108,8 +146,17 @@ func (s *Server) listClaimLinks(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	counts, q, state := map[passes.OrderState]int{}, r.URL.Query().Get("q"), r.URL.Query().Get("state")
+	mailCounts, mailState := map[mail.State]int{}, mail.State(r.URL.Query().Get("mail_state"))
 	all = slices.DeleteFunc(all, func(o passes.Order) bool {
 		counts[o.State]++
+		var sent mail.State
+		if status := s.mailStatus(o); status != nil {
+			sent = status.State
+			mailCounts[sent]++
+		}
+		if mailState != "" && mailState != sent {
+			return true
+		}
 		return (state != "" && state != string(o.State)) || (o.Token != q && !matches(q, o.Wallet, o.ID, o.Name, o.Email))
 	})
 	page, next, err := pageOf(all, size, token, func(o passes.Order) string {
@@ -120,9 +167,13 @@ func (s *Server) listClaimLinks(w http.ResponseWriter, r *http.Request) error {
 	}
 	orders := make([]orderBody, len(page))
 	for i, o := range page {
-		orders[i] = orderOf(o)
+		orders[i] = s.orderOf(o)
 	}
-	return sendListWith(w, "claim_links", orders, next, map[string]any{"counts": counts})
+	more := map[string]any{"counts": counts}
+	if len(mailCounts) > 0 {
+		more["mail_counts"] = mailCounts
+	}
+	return sendListWith(w, "claim_links", orders, next, more)
 }
 
 // eachClaimLink lists the unused links as grants. Their ids are CONTRACT-TOKEN.

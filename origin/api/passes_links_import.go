@@ -24,14 +24,14 @@ const maxImportChoices = 100
 // importRequest is the query of an import.
 type importRequest struct {
 	walletlist.OrderOptions
-	dryRun, renew bool
+	dryRun, renew, mail bool
 }
 
 func readImportRequest(q url.Values) (in importRequest, err error) {
 	const op = "origin/api.importClaimLinks"
 	in.OrderOptions = walletlist.OrderOptions{Column: q.Get("column"), Products: q["product"],
 		Include: q["include"], Exclude: q["exclude"], Now: time.Now(), Limit: maxListedWallets}
-	for name, flag := range map[string]*bool{"dry_run": &in.dryRun, "renew": &in.renew, "every_item": &in.EveryItem} {
+	for name, flag := range map[string]*bool{"dry_run": &in.dryRun, "renew": &in.renew, "mail": &in.mail, "every_item": &in.EveryItem} {
 		if *flag, err = strconv.ParseBool(cmp.Or(q.Get(name), "false")); err != nil {
 			return in, fault.At(op, fault.Invalid, name, "want true or false")
 		}
@@ -57,6 +57,7 @@ type importAnswer struct {
 	Listed  []listedOrder `json:"orders"` // hides the field of the same name in Orders
 	CSV     string        `json:"csv,omitempty"`
 	Warning string        `json:"warning,omitempty"`
+	Emails  *int          `json:"emails,omitempty"` // that are sent, or would be; only with mail
 }
 
 func (a *importAnswer) notice(o walletlist.Order, reason string) {
@@ -69,6 +70,11 @@ func (s *Server) importClaimLinks(w http.ResponseWriter, r *http.Request) error 
 	in, bad := readImportRequest(r.URL.Query())
 	if err = cmp.Or(err, bad); err != nil {
 		return err
+	}
+	if in.mail {
+		if err := s.needMail(); err != nil {
+			return err
+		}
 	}
 	raw, err := readList(w, r)
 	if err != nil {
@@ -103,6 +109,14 @@ func (s *Server) importClaimLinks(w http.ResponseWriter, r *http.Request) error 
 		}
 		if !in.dryRun {
 			detail["renewed"] = strconv.Itoa(renewed)
+		}
+	}
+	if in.mail {
+		if err := s.mailListed(&out, matches, made); err != nil {
+			return err
+		}
+		if !in.dryRun {
+			detail["emails"] = strconv.Itoa(*out.Emails)
 		}
 	}
 	noteDetail(r, detail)

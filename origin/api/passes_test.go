@@ -55,7 +55,7 @@ func (readOnlyChain) States(
 	return slices.Repeat([]model.PassState{{Owner: owner, Expires: time.Unix(4e9, 0).UTC()}}, len(ids)), model.BlockRef{}, err
 }
 
-func (w *origin) passes(db *kv.DB) *passes.Service {
+func (w *origin) passes(db *kv.DB, labels *passes.Labels) *passes.Service {
 	row := `{"contract":"` + crew + `","chain":1,"name":"Crew","state":"done","created_at":"2026-01-01T00:00:00Z"}`
 	must(w.t, db.Bucket("passes").Put(wallet[:], []byte(row)))
 	failed := model.Address{4, 5, 6}
@@ -63,7 +63,7 @@ func (w *origin) passes(db *kv.DB) *passes.Service {
 		"created_at":"2026-01-01T00:00:00Z"}`
 	must(w.t, db.Bucket("passes").Put(failed[:], []byte(row)))
 	s, err := passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{1: readOnlyChain{}},
-		Chains: []model.ChainID{1}, Ledger: w.ledger(db), Store: db.Bucket("passes"), Labels: passes.NewLabels(db),
+		Chains: []model.ChainID{1}, Ledger: w.ledger(db), Store: db.Bucket("passes"), Labels: labels,
 		Records: db.Bucket("pass_records"), Key: []byte("key"), Tell: w.events.Append, Log: zap.NewNop(),
 		Limits: sponsor.NewLimits(2, 3)})
 	must(w.t, err)

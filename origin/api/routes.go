@@ -19,6 +19,7 @@ func (s *Server) routes() []rest.Route {
 	}
 	routes = append(routes, s.loginRoutes()...)
 	routes = append(routes, s.claimRoutes()...)
+	routes = append(routes, s.recoveryRoutes()...)
 	for _, r := range s.accountRoutes() {
 		r.Handle = s.masked(r)
 		r.Handle = s.protect(r)
@@ -212,6 +213,13 @@ func (s *Server) accountRoutes() []rest.Route {
 			Action: "claimLink.cancel", Secret: true},
 		{Pattern: "POST /v1/passes/{contract}/claim_links:replace", Scope: account.VideosWrite,
 			Handle: s.replaceClaimLink, Action: "claimLink.replace", Secret: true},
+		{Pattern: "POST /v1/passes/{contract}/claim_links:erase", Scope: account.PeopleWrite, Handle: s.eraseClaimLink,
+			Action: "claimLink.erase"},
+		// passes_mail.go
+		{Pattern: "POST /v1/passes/{contract}/claim_links:mail", Scope: account.VideosWrite, Handle: s.mailClaimLink,
+			Action: "claimLink.mail", Secret: true},
+		{Pattern: "POST /v1/passes/{contract}:setRecovery", Scope: account.VideosWrite, Handle: s.setRecovery,
+			Action: "passes.setRecovery"},
 		// passes_payments.go. Editors and operators both need it, and it names nobody.
 		{Pattern: "GET /v1/payments", Scope: account.VideosRead, Handle: s.getPayments},
 		// passes_sales.go

@@ -40,7 +40,7 @@ func TestEveryRouteButHealthAndOpenAPINeedsTheToken(t *testing.T) {
 					}
 					continue
 				}
-				if path == "/" || path == "/claim" ||
+				if path == "/" || path == "/claim" || path == "/recover" ||
 					strings.HasPrefix(path, "/studio/") || strings.HasPrefix(path, "/ipfs/") { // open to anybody if they are enabled
 					if a.StatusCode != 404 {
 						t.Errorf("%s without studio and gateway: %s", path, a.Status)

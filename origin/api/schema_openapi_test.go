@@ -34,7 +34,7 @@ func TestOpenAPIMatchesTheRoutes(t *testing.T) {
 			ids[op.OperationID] = true
 			open := op.Security != nil && len(*op.Security) == 0
 			if isOpen := path == "/healthz" || path == "/readyz" || path == "/openapi.json" || path == "/client.tgz" || path == "/v1/logout" || path == "/" ||
-				path == "/claim" || strings.HasPrefix(path, "/v1/claims") ||
+				path == "/claim" || path == "/recover" || strings.HasPrefix(path, "/v1/claims") ||
 				strings.HasPrefix(path, "/studio/") || strings.HasPrefix(path, "/v1/login/") || strings.HasPrefix(path, "/ipfs/"); open != isOpen {
 				t.Errorf("%s %s: open is %v", method, path, open)
 			}

@@ -120,6 +120,12 @@ func TestEveryCallAnswersAsItsSchemaSays(t *testing.T) {
 	call("StorefrontService.SetLogo", "/v1/site/logo", "<svg/>", "Content-Type", "image/svg+xml")
 	call("PosterService.GetFrame", w.packagedVideo()+"/frame?at_seconds=1", "")
 
+	var order struct {
+		Token string `json:"token_id"`
+	}
+	w.want(200, &order, "POST", crewPath+"/claim_links", `{"order_id":"unclaimed"}`)
+	call("ClaimLinkService.EraseClaimLink", crewPath+"/claim_links:erase", `{"token_id":"`+order.Token+`"}`)
+
 	teacher := w.joinWith(webauthntest.New(), w.invite("Tess", "editor"))
 	w.by(teacher, 204, "DELETE", "/v1/passkeys/"+w.addPasskey(teacher, webauthntest.New()), "")
 	answered["PasskeyService.AddPasskey"], answered["PasskeyService.RemovePasskey"] = true, true

@@ -16,6 +16,7 @@ import (
 	"github.com/streamgate/streamgate/internal/net/fairshare"
 	"github.com/streamgate/streamgate/internal/net/forwarded"
 	"github.com/streamgate/streamgate/origin/access/customers"
+	"github.com/streamgate/streamgate/origin/access/mail"
 	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/access/siteviewer"
 	"github.com/streamgate/streamgate/origin/account"
@@ -72,7 +73,7 @@ type Config struct {
 	Log             *zap.Logger
 }
 
-// Parts are the services that the API calls. All but Gateway, Studio, Client and Passes are required.
+// Parts are the services that the API calls. All but Gateway, Studio, Client, Passes and Mail are required.
 type Parts struct {
 	Videos   Videos
 	Posters  Posters
@@ -118,7 +119,9 @@ type Parts struct {
 	Passes    *passes.Service
 	Labels    *passes.Labels
 	Customers *customers.Directory
-	Viewings  *viewing.Store
+	// Mail sends claim links; nil if the operator has set no server.
+	Mail     *mail.Outbox
+	Viewings *viewing.Store
 }
 
 // complete reports whether all required parts are set.

@@ -89,6 +89,9 @@ func OrderKey(id string) string {
 	return id
 }
 
+// EmailKey is OrderKey for a text that is known to be an email address.
+func EmailKey(address string) string { return strings.ToLower(norm.NFC.String(address)) }
+
 // IsEmail reports whether a text is an email address.
 func IsEmail(text string) bool { return shop.IsEmail(text) }
 

@@ -1,5 +1,5 @@
-// Package memo caches the results of pure functions by the content of their input, so that work which is the same
-// for all viewers is done once. Results never become stale, because a changed input is another key.
+// Package memo has caches that never become stale. A Cache holds the results of a pure function by the content of its
+// input, so that work which is the same for all viewers is done once. A Mirror holds what its owner has read from a store.
 package memo
 
 import (

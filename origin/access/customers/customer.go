@@ -25,11 +25,12 @@ type Pass struct {
 	Contract string        `json:"contract"`            // with its checksum
 	Name     string        `json:"pass_name,omitempty"` // unless it was made elsewhere
 
-	address model.Address
+	address   model.Address
+	lowerCase string
 }
 
 func newPass(ref model.TokenRef, name string) *Pass {
-	return &Pass{Chain: ref.Chain, Contract: evm.Checksum(ref.Contract), Name: name, address: ref.Contract}
+	return &Pass{Chain: ref.Chain, Contract: evm.Checksum(ref.Contract), Name: name, address: ref.Contract, lowerCase: ref.Contract.String()}
 }
 
 // Holding is a pass that somebody has, had or is owed.
@@ -79,8 +80,8 @@ type Customer struct {
 func group(all []*Holding) List {
 	// The oldest order decides who a customer is, and whose a shared wallet is.
 	slices.SortFunc(all, olderFirst)
-	list := List{byID: make(map[string]*Customer, 2*len(all))}
 	byEmail, byWallet := map[string]*Customer{}, make(map[model.Wallet]*Customer, len(all))
+	list := List{byWallet: byWallet}
 	add := func(c *Customer, h *Holding) *Customer {
 		if c == nil {
 			c = &Customer{}
@@ -91,10 +92,6 @@ func group(all []*Holding) List {
 			c.sharesWallet = c.sharesWallet || first != c
 		} else if !h.Wallet.IsZero() {
 			byWallet[h.Wallet] = c
-			list.byID[h.Wallet.String()] = c
-		}
-		if h.order != nil {
-			list.byID[orderID(h)] = c
 		}
 		return c
 	}
@@ -104,7 +101,7 @@ func group(all []*Holding) List {
 			withoutEmail = append(withoutEmail, h)
 			continue
 		}
-		key := walletlist.OrderKey(h.order.Email)
+		key := walletlist.EmailKey(h.order.Email)
 		byEmail[key] = add(byEmail[key], h)
 	}
 	for _, h := range withoutEmail {
@@ -127,7 +124,7 @@ func olderFirst(a, b *Holding) int {
 	return cmp.Or(cmp.Compare(a.Contract, b.Contract), cmp.Compare(a.Token, b.Token))
 }
 
-func orderID(h *Holding) string { return h.address.String() + "-" + h.Token }
+func (h *Holding) orderID() string { return h.lowerCase + "-" + h.Token }
 
 // sumUp fills in what follows from a customer's passes.
 func (c *Customer) sumUp() {
@@ -135,7 +132,9 @@ func (c *Customer) sumUp() {
 	c.Since = c.Passes[0].Since
 	for _, h := range c.Passes {
 		if h.order != nil {
-			c.ID = cmp.Or(c.ID, orderID(h))
+			if c.ID == "" {
+				c.ID = h.orderID()
+			}
 			c.Name = cmp.Or(h.order.Name, c.Name) // the newest
 			c.Email = cmp.Or(h.order.Email, c.Email)
 		}

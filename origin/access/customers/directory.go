@@ -74,7 +74,7 @@ type List struct {
 	// Complete is false if sold or transferred passes, or end dates, may be missing.
 	Complete bool
 
-	byID map[string]*Customer
+	byWallet map[model.Wallet]*Customer
 }
 
 // All returns all customers. It waits up to patience if what it knows about the chain is old.
@@ -152,8 +152,14 @@ func (d *Directory) addNamesAndViewings(all []*Customer) error {
 // Find returns the customer with an id, or with a wallet in lower case. An id keeps working when its customer is merged
 // with another.
 func (l List) Find(id string) (*Customer, error) {
-	if c := l.byID[id]; c != nil {
-		return c, nil
+	var w model.Wallet
+	if w.UnmarshalText([]byte(id)) == nil && l.byWallet[w] != nil {
+		return l.byWallet[w], nil
+	}
+	for _, c := range l.Customers {
+		if slices.ContainsFunc(c.Passes, func(h *Holding) bool { return h.order != nil && h.orderID() == id }) {
+			return c, nil
+		}
 	}
 	return nil, fault.New("origin/access/customers.Find", fault.NotFound, "no customer %.60q", id)
 }

@@ -1,7 +1,7 @@
 // Package customers answers who has, had or is owed a pass, across all passes, and when they last watched.
 //
 // It stores nothing. Each answer joins the origin's orders, gifts, names and viewings as they are now, so an erased
-// wallet is gone at once. Only what the chain says, which is public, is cached: who holds each token, and until when.
+// wallet is gone at once. It caches only what the chain says, which is public: who holds each token, and until when.
 //
 // One customer is one email address. Passes without an address belong to the customer who has their wallet.
 package customers

@@ -35,7 +35,10 @@ func (o *order) noteCredential(p *pass, next Credential) {
 
 // email returns the address of the order's person, which orders of release 0.4 have as their id or name.
 func (o *order) email() string {
-	for _, text := range []string{o.Email, o.ID, o.Name} {
+	if o.Email != "" {
+		return o.Email
+	}
+	for _, text := range []string{o.ID, o.Name} {
 		if walletlist.IsEmail(text) {
 			return text
 		}

@@ -11,16 +11,21 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/walletlist"
 	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/internal/storage/memo"
 )
 
 const (
-	maxNames    = 1_000_000
-	maxPictures = 2 * maxCollections // creators' own contracts can have one too
+	maxNames      = 1_000_000
+	maxKnownNames = 300_000            // in memory, for the list of customers
+	maxPictures   = 2 * maxCollections // creators' own contracts can have one too
 )
 
 // Labels are what creators add to the chain's facts: names for wallets, and pictures for passes. Safe for
 // concurrent use.
-type Labels struct{ names, pictures *boundedRows }
+type Labels struct {
+	names, pictures *boundedRows
+	known           *memo.Mirror[model.Wallet, string] // of names
+}
 
 // boundedRows is a bucket with a limit on its rows.
 type boundedRows struct {
@@ -33,12 +38,14 @@ type boundedRows struct {
 	counted bool
 }
 
-// NewLabels does not access the database.
+// NewLabels does not access the database, which must have no other Labels.
 func NewLabels(db *kv.DB) *Labels {
-	return &Labels{
+	l := &Labels{
 		names:    &boundedRows{Bucket: db.Bucket("pass_names"), what: "names", limit: maxNames},
 		pictures: &boundedRows{Bucket: db.Bucket("pass_pictures"), what: "pictures", limit: maxPictures},
 	}
+	l.known = memo.NewMirror(maxKnownNames, l.names.read)
+	return l
 }
 
 // read returns the rows that exist.
@@ -108,11 +115,16 @@ func TidyName(name string) (string, error) {
 
 // Names returns the names of those wallets that have one.
 func (l *Labels) Names(wallets ...model.Wallet) (map[model.Wallet]string, error) {
-	return l.names.read(wallets)
+	names, err := l.known.Get(wallets)
+	maps.DeleteFunc(names, func(_ model.Wallet, name string) bool { return name == "" })
+	return names, err
 }
 
 // SetNames stores up to MaxWallets names that TidyName returned. An empty one erases the wallet's name.
-func (l *Labels) SetNames(names map[model.Wallet]string) error { return l.names.write(names) }
+func (l *Labels) SetNames(names map[model.Wallet]string) error {
+	defer l.known.Forget(slices.Collect(maps.Keys(names))...)
+	return l.names.write(names)
+}
 
 // Picture returns the JPEG of a pass; NotFound if it has none.
 func (l *Labels) Picture(contract model.Address) ([]byte, error) {

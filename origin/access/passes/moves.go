@@ -102,6 +102,9 @@ func (s *Service) Move(secret string, m Move) error {
 		return fault.At(op, fault.Forbidden, "/signature", "the passkey that has the pass did not sign this move")
 	case !signed.MadeAt(m.Page):
 		return fault.At(op, fault.Forbidden, "/signature", "a move must be signed at %s", m.Page)
+	case m.To.Passkey == (Credential{}) && time.Since(o.RecoveredAt) < RecoveryHold:
+		return fault.At(op, fault.Conflict, "/recovery", "the pass was recovered by email, and cannot move to a wallet before %s",
+			o.RecoveredAt.Add(RecoveryHold).Format(time.RFC3339))
 	case m.To.Passkey != (Credential{}) && p.recentMoves() >= maxMoves:
 		return fault.New(op, fault.TooMany, "the pass was moved %d times in a day: try again tomorrow", maxMoves)
 	}
@@ -140,6 +143,7 @@ func (s *Service) Replace(contract model.Address, by account.Maker, id string) (
 		err = fault.At(op, fault.NotFound, "/order_id", "no such order")
 	case state == OrderClaimed || state == OrderOpen:
 		o.Maker, o.Replacing, o.Generation = by, c.passes[o.Number] != nil, o.Generation+1
+		o.Withheld = true
 		err = s.commit(c, &o)
 	default:
 		err = fault.New(op, fault.Conflict, "the order is %s, so its link cannot be replaced", state)

@@ -3,6 +3,7 @@ package passes
 import (
 	"cmp"
 	"slices"
+	"strconv"
 
 	"go.uber.org/zap"
 
@@ -41,16 +42,37 @@ func (s *Service) EraseWallet(w model.Wallet) error {
 			}
 			// The claimed order goes last, because a retry finds the others through it.
 			for _, l := range append(s.unclaimedOrdersOf(p.order.buyer()), link{c, p.order}) {
-				o := *l.order
-				o.ID, o.Name, o.Email = "", "", ""
-				o.Credentials = nil
-				if err := s.commit(l.collection, &o); err != nil {
+				if err := s.erase(l); err != nil {
 					return fault.Wrap(op, err)
 				}
 			}
 		}
 	}
 	return nil
+}
+
+// EraseOrder removes the name, the address and the id from an order that no wallet has claimed.
+func (s *Service) EraseOrder(contract model.Address, token string) error {
+	const op = "origin/access/passes.EraseOrder"
+	number, _ := strconv.ParseInt(token, 10, 64) // no order has 0
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	l, found := s.linkAt(OrderRef{contract, number})
+	if !found {
+		return fault.At(op, fault.NotFound, "/token_id", "no such order")
+	}
+	if p := l.collection.passes[number]; p != nil && !p.Wallet.IsZero() {
+		return fault.New(op, fault.Conflict, "the order is claimed: erase its wallet, which covers the order too")
+	}
+	return fault.Wrap(op, s.erase(l))
+}
+
+// erase needs s.mu.
+func (s *Service) erase(l link) error {
+	o := *l.order
+	o.ID, o.Name, o.Email = "", "", ""
+	o.Credentials = nil
+	return s.commit(l.collection, &o)
 }
 
 // unclaimedOrdersOf needs s.mu.

@@ -33,6 +33,10 @@ type order struct {
 	account.Maker
 	Sale        model.Address `json:"sale,omitzero"`         // the free sale from which a viewer has ordered it
 	Credentials []Credential  `json:"credentials,omitempty"` // of the passkeys that have the pass, or are getting it
+	// Withheld is set when the link is replaced, which may be because a stranger reads the buyer's email. Until the creator
+	// sends the new link there, that mailbox gets neither the link nor the pass.
+	Withheld    bool      `json:"withheld,omitempty"`
+	RecoveredAt time.Time `json:"recovered_at,omitzero"` // when its pass last followed the mailbox
 }
 
 // OrderState is how far an order is.
@@ -63,6 +67,8 @@ type Order struct {
 	Lasts     int64        `json:"lasts_seconds,omitempty"`
 	CreatedAt time.Time    `json:"created_at"`
 
+	Contract  model.Address `json:"-"`
+	Withheld  bool          `json:"-"` // its link was replaced, and not sent by email
 	Cancelled bool          `json:"-"` // or its pass is taken back
 	Free      bool          `json:"-"` // a viewer has ordered it from a free sale
 	Passkey   Credential    `json:"-"` // zero unless the pass is on one
@@ -82,7 +88,7 @@ func (o Order) IsCancelled() bool { return o.Cancelled || o.State == OrderCancel
 // view describes an order. Needs s.mu.
 func (s *Service) view(c *collection, o *order) Order {
 	out := Order{ID: o.ID, Name: o.Name, Email: o.email(), Token: strconv.FormatInt(o.Number, 10), Lasts: o.lasts(),
-		CreatedAt: o.CreatedAt, Secret: s.secret(c, o), Maker: o.Maker, Free: !o.Sale.IsZero()}
+		CreatedAt: o.CreatedAt, Secret: s.secret(c, o), Maker: o.Maker, Free: !o.Sale.IsZero(), Contract: c.Contract, Withheld: o.Withheld}
 	p := c.passes[o.Number]
 	if p == nil {
 		out.PaidUntil = o.PaidUntil

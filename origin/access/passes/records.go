@@ -18,6 +18,7 @@ const (
 	validityRow = 'c'
 	orderRow    = 'o'
 	passRow     = 'p'
+	recoveryRow = 'r'
 	saleRow     = 's'
 )
 
@@ -36,30 +37,44 @@ func (s *sale) key() []byte  { return append([]byte{saleRow}, s.Contract[:]...) 
 
 // save stores all records or none. Needs s.mu.
 func (s *Service) save(c *collection, records ...record) error {
-	if len(records) == 0 {
+	return s.saveAll(map[*collection][]record{c: records})
+}
+
+func (s *Service) saveAll(all map[*collection][]record) error {
+	var keys, values [][]byte
+	for c, records := range all {
+		for _, r := range records {
+			raw, err := json.Marshal(r)
+			if err != nil {
+				return err
+			}
+			keys = append(keys, slices.Concat(c.Contract[:], r.key()))
+			values = append(values, raw)
+		}
+	}
+	if len(keys) == 0 {
 		return nil
 	}
 	if !compat.Enabled(compat.Passes) {
 		return compat.ErrHeld("this use of passes")
-	}
-	keys, values := make([][]byte, len(records)), make([][]byte, len(records))
-	for i, r := range records {
-		raw, err := json.Marshal(r)
-		if err != nil {
-			return err
-		}
-		keys[i], values[i] = slices.Concat(c.Contract[:], r.key()), raw
 	}
 	return s.cfg.Records.PutAll(keys, values)
 }
 
 // commit stores new versions of records, and only then makes them the current ones. Needs s.mu.
 func (s *Service) commit(c *collection, records ...record) error {
-	if err := s.save(c, records...); err != nil {
+	return s.commitAll(map[*collection][]record{c: records})
+}
+
+// commitAll is commit for several collections.
+func (s *Service) commitAll(all map[*collection][]record) error {
+	if err := s.saveAll(all); err != nil {
 		return err
 	}
-	for _, r := range records {
-		s.keep(c, r)
+	for c, records := range all {
+		for _, r := range records {
+			s.keep(c, r)
+		}
 	}
 	return nil
 }
@@ -69,6 +84,8 @@ func (s *Service) keep(c *collection, r record) {
 	switch r := r.(type) {
 	case *validity:
 		c.Lasts = r.Seconds
+	case *recovery:
+		c.RecoveryByMail = r.ByMail
 	case *order:
 		var buyer model.Hash
 		if was := c.orders[r.Key]; was != nil {
@@ -141,6 +158,8 @@ func (s *Service) loadRecord(key, value []byte) (bool, error) {
 		r = &order{}
 	case passRow:
 		r = &pass{}
+	case recoveryRow:
+		r = &recovery{}
 	case saleRow:
 		r = &sale{}
 	default:

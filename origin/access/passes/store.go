@@ -39,6 +39,8 @@ type Collection struct {
 	Given       Given         `json:"given"`
 	Salt        model.Hash    `json:"salt"`
 
+	RecoveryByMail bool `json:"-"` // it has a record of its own
+
 	request model.Hash // of the idempotency key; zero without one
 }
 

@@ -15,6 +15,7 @@ type Look struct {
 	brand.Brand
 	Logo      []byte
 	PublicURL string // of the origin, for link previews
+	SendsMail bool   // buyers can ask for their links again
 }
 
 // claimPage is the page in one look.
@@ -60,6 +61,9 @@ func (p *Pages) claimPage() *claimPage {
 	}
 	if built := p.assets["claim.html"]; built != nil {
 		preview := look.Preview("Open this link to get your pass.", picture)
+		if look.SendsMail {
+			preview += `<meta name="streamgate-mail" content="on">`
+		}
 		page := look.Dress(built.Plain, brand.Dressing{LogoPath: c.logoPath, Head: preview})
 		c.page = webfile.New(built.ContentType, webfile.Hash(page), page)
 		c.policy = strings.Replace(policy, "style-src 'self'", "style-src 'self'"+brand.Sources(brand.InlineStyle, page), 1)

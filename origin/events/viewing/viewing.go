@@ -19,6 +19,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/internal/storage/memo"
 	"github.com/streamgate/streamgate/origin/events/event"
 )
 
@@ -27,6 +28,8 @@ const (
 	Keep = 400 * 24 * time.Hour
 	// MaxVideos is how many videos are remembered for one wallet: the most recent ones.
 	MaxVideos = 100
+	// maxInMemory limits the wallets whose last play is kept in memory, for the list of customers.
+	maxInMemory = 300_000
 	// playsPerWrite keeps a transaction below the limit of the embedded database.
 	playsPerWrite = 200
 	// pause gathers the plays of a crowd into one write, and is the delay after a failure.
@@ -47,6 +50,7 @@ type Events interface {
 type Store struct {
 	events Events
 	rows   *kv.Bucket // wallet -> a line for each video, newest first: Unix seconds, a space, its id
+	latest *memo.Mirror[model.Wallet, model.LastPlay]
 	now    func() time.Time
 
 	mu       sync.Mutex // guards the rest. It is held from reading events to writing them, so that no erasure gets between
@@ -60,6 +64,7 @@ func Open(db *kv.DB, events Events, now func() time.Time) (*Store, error) {
 		now = time.Now
 	}
 	s := &Store{events: events, rows: db.Bucket("viewings"), now: now, savedAt: now()}
+	s.latest = memo.NewMirror(maxInMemory, s.readLatest)
 	position, err := s.rows.Get([]byte(positionKey))
 	if err != nil && fault.KindOf(err) != fault.NotFound {
 		return nil, fault.Wrap("origin/events/viewing.Open", err)
@@ -133,7 +138,9 @@ func (s *Store) step() (more bool, err error) {
 
 // write adds plays to the rows of their wallets. It needs s.mu.
 func (s *Store) write(plays map[model.Wallet][]model.LastPlay, position string) error {
-	stored, err := s.read(slices.Collect(maps.Keys(plays)), MaxVideos)
+	wallets := slices.Collect(maps.Keys(plays))
+	defer s.latest.Forget(wallets...)
+	stored, err := s.read(wallets, MaxVideos)
 	if err != nil {
 		return err
 	}
@@ -170,6 +177,13 @@ func newest(all []model.LastPlay) []model.LastPlay {
 
 // Latest returns the last play of each wallet that has any.
 func (s *Store) Latest(wallets []model.Wallet) (map[model.Wallet]model.LastPlay, error) {
+	latest, err := s.latest.Get(wallets)
+	oldest := s.now().Add(-Keep)
+	maps.DeleteFunc(latest, func(_ model.Wallet, play model.LastPlay) bool { return play.Time.Before(oldest) })
+	return latest, err
+}
+
+func (s *Store) readLatest(wallets []model.Wallet) (map[model.Wallet]model.LastPlay, error) {
 	all, err := s.read(wallets, 1)
 	latest := make(map[model.Wallet]model.LastPlay, len(all))
 	for w, plays := range all {
@@ -224,5 +238,6 @@ func linesOf(row []byte) iter.Seq[model.LastPlay] {
 func (s *Store) EraseWallet(w model.Wallet) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	defer s.latest.Forget(w)
 	return fault.Wrap("origin/events/viewing.EraseWallet", s.rows.Delete(w[:]))
 }

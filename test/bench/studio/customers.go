@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -16,14 +18,13 @@ import (
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/test/bench/stats"
-	"github.com/streamgate/streamgate/test/harness"
 )
 
 const (
 	// customersAim is the p95 of a request about customers.
 	customersAim = 200 * time.Millisecond
 	// claimsAtOnce keeps the origin's batches full.
-	claimsAtOnce = 16
+	claimsAtOnce = 200
 	giftsAtOnce  = 1_000
 	// arrivalTime bounds how long the chain may take to mint all passes.
 	arrivalTime = 20 * time.Minute
@@ -103,8 +104,25 @@ func awaitPasses(ctx context.Context, api *client.Client) error {
 	}
 }
 
-// customers measures what the page Customers asks for. No answer is cached.
-func customers(ctx context.Context, demo *harness.Cluster, o options) (err error) {
+// customers measures what the page Customers asks for. Its origin is not kept, because its passes need their chain.
+func customers(ctx context.Context, o options) (err error) {
+	dir, err := os.MkdirTemp("", "streamgate-bench-")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	stored := filepath.Join(dir, "origin-1")
+	if err := seed(ctx, stored, options{videos: 200, events: 200_000, plays: 1_000}); err != nil {
+		return err
+	}
+	demo, err := startDemo(filepath.Join(dir, "demo"), stored)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, demo.Stop()) }()
+	if err := makeCollections(ctx, demo); err != nil {
+		return err
+	}
 	api, err := client.New(client.Config{Base: demo.Origin, Token: demo.AdminToken, CAFile: demo.CA})
 	if err != nil {
 		return err

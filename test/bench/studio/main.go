@@ -2,7 +2,7 @@
 //
 // It starts a demo cluster whose origin has 10,000 videos and a million events (seed.go), opens each page in
 // Chromium to learn which calls it makes (pages.mjs), and repeats these calls for other videos (pages.go). It also queries
-// the analytics of a year (analytics.go), and gives the origin ten thousand customers to list (customers.go).
+// the analytics of a year (analytics.go). Another origin gets ten thousand customers to list (customers.go).
 //
 // Storing so many events takes some minutes; -data keeps them for the next run.
 //
@@ -16,6 +16,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -57,15 +58,17 @@ func run(ctx context.Context, o options) error {
 	if o.videos < 100 || o.events < 1000 || o.visits < 1 || o.holders < 1 || o.customers < 10 || o.rounds < 1 {
 		return fmt.Errorf("want at least 100 videos, 1,000 events, 10 customers, and a positive number of visits, holders and rounds")
 	}
-	if o.only != "counts" {
-		if err := pages(ctx, o); err != nil {
-			return err
-		}
+	var err error
+	if o.only == "" || o.only == "pages" {
+		err = pages(ctx, o)
+	}
+	if o.only == "" || o.only == "customers" {
+		err = errors.Join(err, customers(ctx, o))
 	}
 	if o.only == "" || o.only == "counts" {
-		return counts(ctx, int64(o.holders), o.rounds)
+		err = errors.Join(err, counts(ctx, int64(o.holders), o.rounds))
 	}
-	return nil
+	return err
 }
 
 // say prints progress to stderr. The tables go to stdout.

@@ -68,9 +68,6 @@ func pages(ctx context.Context, o options) (err error) {
 	if err := makeCollections(ctx, demo); err != nil {
 		return err
 	}
-	if o.only == "customers" {
-		return customers(ctx, demo, o)
-	}
 	all, err := look(ctx, demo, o)
 	if err != nil {
 		return err
@@ -81,11 +78,7 @@ func pages(ctx context.Context, o options) (err error) {
 			err = errors.Join(err, e)
 		}
 	}
-	err = errors.Join(err, analytics(ctx, demo, o))
-	if o.only == "" {
-		err = errors.Join(err, customers(ctx, demo, o))
-	}
-	return err
+	return errors.Join(err, analytics(ctx, demo, o))
 }
 
 // startDemo starts a new demo in dir, whose origin has the data in stored. A demo only takes over data when it

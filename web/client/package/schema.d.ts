@@ -275,6 +275,63 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/v1/passes/{contract}/claim_links:mail": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Send an order's link by email, also if it was sent before or was replaced */
+        post: operations["mailClaimLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/passes/{contract}/claim_links:erase": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Erase the name, the address and the id of an order that nobody has claimed
+         * @description Its link keeps working. For a claimed order, erase the wallet.
+         */
+        post: operations["eraseClaimLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/passes/{contract}:setRecovery": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Switch recovery by email on or off for a collection
+         * @description With it, whoever reads a buyer's mailbox can move their pass from one passkey to another.
+         */
+        post: operations["setRecovery"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/v1/node_invitations": {
         parameters: {
             query?: never;
@@ -2927,6 +2984,86 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/recover": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The page on which buyers ask for their links, and recover their passes
+         * @description 404 if the origin sends no email.
+         */
+        get: operations["recoveryPage"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/claims:resend": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send the claim links of an address to it
+         * @description The answer is the same for an unknown address, and for one that has had too many emails.
+         */
+        post: operations["resendClaimLinks"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/claims:readRecovery": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the passes that a recovery would move
+         * @description It changes nothing. A token that has expired or was used gets 404.
+         */
+        post: operations["readRecovery"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/v1/claims:recover": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Move a buyer's passes to a new passkey
+         * @description The token works once. Repeating the call with the same passkey gives the same answer.
+         */
+        post: operations["recoverPasses"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -2942,12 +3079,26 @@ export interface components {
             email?: string;
             /** @description If the order is cancelled, give it a new pass and a new link, as when somebody buys again after a refund. */
             again?: boolean;
+            /** @description Send the link to this address, which replaces `email`. Repeating the request sends no second email, and nothing is sent for a cancelled order or a replaced link. */
+            mail?: string;
         };
         CancelClaimLinkRequest: {
             order_id: string;
         };
         ReplaceClaimLinkRequest: {
             order_id: string;
+        };
+        MailClaimLinkRequest: {
+            order_id: string;
+            /** @description A new address for the order. The default is the one that it has. */
+            mail?: string;
+        };
+        EraseClaimLinkRequest: {
+            token_id: string;
+        };
+        SetRecoveryRequest: {
+            /** @enum {string} */
+            recovery: "mail" | "off";
         };
         InviteNodeRequest: {
             roles: components["schemas"]["NodeRole"][];
@@ -3048,6 +3199,11 @@ export interface components {
             chain?: number;
             /** @description How long its passes are valid, which only an erc5643 rule checks. 0 for ever. */
             lasts_seconds?: number;
+            /**
+             * @description With mail, buyers can move their passes to a new passkey by email. The default is off.
+             * @enum {string}
+             */
+            recovery?: "mail" | "off";
         };
         GivePassesRequest: {
             wallets: components["schemas"]["Address"][];
@@ -3592,6 +3748,18 @@ export interface components {
              * @description When the pass will end, if an imported list has said so. Only until the link is used.
              */
             paid_until?: string;
+            /**
+             * @description Of the email with this link. `sent`: the server has accepted it. `skipped`: the order ended before that.
+             * @enum {string}
+             */
+            mail_state?: "waiting" | "sent" | "refused" | "skipped";
+            /** @description Why the email waits, or was not sent. */
+            mail_detail?: string;
+            /**
+             * Format: date-time
+             * @description When it was asked for, or else when it reached its state.
+             */
+            mail_at?: string;
         };
         /** @description A person or order of a list. */
         ListedOrder: {
@@ -3634,6 +3802,8 @@ export interface components {
             /** @description The 100 most frequent of each. */
             statuses: components["schemas"]["ListedValue"][];
             products: components["schemas"]["ListedValue"][];
+            /** @description With `mail`, how many emails are sent, or would be. */
+            emails?: number;
         };
         /** @description A page of orders. */
         ListClaimLinksResponse: {
@@ -3644,6 +3814,10 @@ export interface components {
             };
             /** @description Missing on the last page. */
             next_page_token?: string;
+            /** @description How many of their emails are in each state. */
+            mail_counts?: {
+                [key: string]: number;
+            };
         };
         /** @enum {string} */
         NodeRole: "origin" | "edge" | "watcher" | "dns" | "worker";
@@ -4676,6 +4850,11 @@ export interface components {
             /** @description Passes that are neither held nor promised to a gift, a claim link or a sale. */
             left?: number;
             has_picture?: boolean;
+            /**
+             * @description Missing if buyers cannot recover their passes by themselves.
+             * @enum {string}
+             */
+            recovery?: "mail";
         };
         /** @description A page of collections. */
         ListPassesResponse: {
@@ -4728,6 +4907,8 @@ export interface components {
             videos: components["schemas"]["PassVideo"][];
             /** @description Missing if the contract was not made here. */
             collection?: components["schemas"]["PassCollection"];
+            /** @description The origin can send its claim links by email. */
+            sends_mail?: boolean;
         };
         /** @description A pass and who has it. */
         PassHolder: {
@@ -6857,6 +7038,7 @@ export interface operations {
                 page_size?: components["schemas"]["PageSize"];
                 page_token?: components["schemas"]["PageToken"];
                 fields?: components["schemas"]["Fields"];
+                mail_state?: "waiting" | "sent" | "refused" | "skipped";
             };
             header?: never;
             path: {
@@ -6922,6 +7104,8 @@ export interface operations {
                 every_item?: boolean;
                 /** @description Also extend the passes that the buyers have claimed: until their `paid_until`, or else by the time of the collection, at most once in 24 hours. */
                 renew?: boolean;
+                /** @description Send each unused link to its address, unless it was sent before. */
+                mail?: boolean;
             };
             header?: never;
             path: {
@@ -6997,6 +7181,91 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ClaimLink"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    mailClaimLink: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MailClaimLinkRequest"];
+            };
+        };
+        responses: {
+            /** @description An order, and what became of it. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClaimLink"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    eraseClaimLink: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EraseClaimLinkRequest"];
+            };
+        };
+        responses: {
+            /** @description Done. */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    setRecovery: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description For a day, repeating a request with the same key returns the first answer. Another request with the same key is refused. */
+                "Idempotency-Key"?: components["parameters"]["IdempotencyKey"];
+            };
+            path: {
+                contract: components["schemas"]["Address"];
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetRecoveryRequest"];
+            };
+        };
+        responses: {
+            /** @description A contract with passes. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PassCollection"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -12146,6 +12415,133 @@ export interface operations {
                     "application/json": {
                         /** @description the fragment of the pass's link */
                         secret: string;
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    recoveryPage: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The page. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    resendClaimLinks: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description the buyer's address */
+                    mail: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The request is taken. */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": Record<string, unknown>;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    readRecovery: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description the fragment of the link in the email */
+                    token: string;
+                };
+            };
+        };
+        responses: {
+            /** @description The passes. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        passes: {
+                            pass_name: string;
+                            /** @description its claim link, once it is moving */
+                            url?: string;
+                        }[];
+                        /** @description missing if passkeys do not work here */
+                        passkey_domain?: string;
+                    };
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    recoverPasses: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description the fragment of the link in the email */
+                    token: string;
+                    /** @description a P-256 public key in hex */
+                    passkey: string;
+                    /** @description the passkey's id in base64url */
+                    credential_id?: string;
+                    /** @description the passkey cannot be synced */
+                    device_bound?: boolean;
+                };
+            };
+        };
+        responses: {
+            /** @description The passes that are moving. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        passes: {
+                            pass_name: string;
+                            /** @description its claim link, once it is moving */
+                            url?: string;
+                        }[];
+                        /** @description missing if passkeys do not work here */
+                        passkey_domain?: string;
                     };
                 };
             };

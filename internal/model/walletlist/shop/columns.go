@@ -60,7 +60,7 @@ var (
 )
 
 // IsEmail reports whether a text is an email address.
-func IsEmail(text string) bool { return email.MatchString(text) }
+func IsEmail(text string) bool { return strings.Contains(text, "@") && email.MatchString(text) }
 
 // words returns a text in lower case, with one space between its words and without punctuation.
 func words(text string) string {

@@ -11,6 +11,7 @@ import (
 	httpbody "google.golang.org/genproto/googleapis/api/httpbody"
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
+	emptypb "google.golang.org/protobuf/types/known/emptypb"
 	fieldmaskpb "google.golang.org/protobuf/types/known/fieldmaskpb"
 	timestamppb "google.golang.org/protobuf/types/known/timestamppb"
 	reflect "reflect"
@@ -50,7 +51,13 @@ type ClaimLink struct {
 	// Of the buyer.
 	Email *string `protobuf:"bytes,12,opt,name=email,proto3,oneof" json:"email,omitempty"`
 	// When the pass will end, if an imported list has said so. Only until the link is used.
-	PaidUntil     *timestamppb.Timestamp `protobuf:"bytes,13,opt,name=paid_until,json=paidUntil,proto3,oneof" json:"paid_until,omitempty"`
+	PaidUntil *timestamppb.Timestamp `protobuf:"bytes,13,opt,name=paid_until,json=paidUntil,proto3,oneof" json:"paid_until,omitempty"`
+	// Of the email with this link. `sent`: the server has accepted it. `skipped`: the order ended before that.
+	MailState *string `protobuf:"bytes,14,opt,name=mail_state,json=mailState,proto3,oneof" json:"mail_state,omitempty"`
+	// Why the email waits, or was not sent.
+	MailDetail *string `protobuf:"bytes,15,opt,name=mail_detail,json=mailDetail,proto3,oneof" json:"mail_detail,omitempty"`
+	// When it was asked for, or else when it reached its state.
+	MailAt        *timestamppb.Timestamp `protobuf:"bytes,16,opt,name=mail_at,json=mailAt,proto3,oneof" json:"mail_at,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -176,6 +183,27 @@ func (x *ClaimLink) GetPaidUntil() *timestamppb.Timestamp {
 	return nil
 }
 
+func (x *ClaimLink) GetMailState() string {
+	if x != nil && x.MailState != nil {
+		return *x.MailState
+	}
+	return ""
+}
+
+func (x *ClaimLink) GetMailDetail() string {
+	if x != nil && x.MailDetail != nil {
+		return *x.MailDetail
+	}
+	return ""
+}
+
+func (x *ClaimLink) GetMailAt() *timestamppb.Timestamp {
+	if x != nil {
+		return x.MailAt
+	}
+	return nil
+}
+
 type CreateClaimLinkRequest struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
@@ -188,7 +216,10 @@ type CreateClaimLinkRequest struct {
 	// The buyer's address, which is kept with the order. Nothing is sent to it.
 	Email string `protobuf:"bytes,5,opt,name=email,proto3" json:"email,omitempty"`
 	// If the order is cancelled, give it a new pass and a new link, as when somebody buys again after a refund.
-	Again         bool `protobuf:"varint,6,opt,name=again,proto3" json:"again,omitempty"`
+	Again bool `protobuf:"varint,6,opt,name=again,proto3" json:"again,omitempty"`
+	// Send the link to this address, which replaces `email`. Repeating the request sends no second email, and nothing is
+	// sent for a cancelled order or a replaced link.
+	Mail          string `protobuf:"bytes,7,opt,name=mail,proto3" json:"mail,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -265,6 +296,178 @@ func (x *CreateClaimLinkRequest) GetAgain() bool {
 	return false
 }
 
+func (x *CreateClaimLinkRequest) GetMail() string {
+	if x != nil {
+		return x.Mail
+	}
+	return ""
+}
+
+type MailClaimLinkRequest struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
+	OrderId  string                 `protobuf:"bytes,2,opt,name=order_id,json=orderId,proto3" json:"order_id,omitempty"`
+	// A new address for the order. The default is the one that it has.
+	Mail          string `protobuf:"bytes,3,opt,name=mail,proto3" json:"mail,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MailClaimLinkRequest) Reset() {
+	*x = MailClaimLinkRequest{}
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MailClaimLinkRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MailClaimLinkRequest) ProtoMessage() {}
+
+func (x *MailClaimLinkRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MailClaimLinkRequest.ProtoReflect.Descriptor instead.
+func (*MailClaimLinkRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *MailClaimLinkRequest) GetContract() string {
+	if x != nil {
+		return x.Contract
+	}
+	return ""
+}
+
+func (x *MailClaimLinkRequest) GetOrderId() string {
+	if x != nil {
+		return x.OrderId
+	}
+	return ""
+}
+
+func (x *MailClaimLinkRequest) GetMail() string {
+	if x != nil {
+		return x.Mail
+	}
+	return ""
+}
+
+type EraseClaimLinkRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Contract      string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
+	TokenId       string                 `protobuf:"bytes,2,opt,name=token_id,json=tokenId,proto3" json:"token_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EraseClaimLinkRequest) Reset() {
+	*x = EraseClaimLinkRequest{}
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EraseClaimLinkRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EraseClaimLinkRequest) ProtoMessage() {}
+
+func (x *EraseClaimLinkRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EraseClaimLinkRequest.ProtoReflect.Descriptor instead.
+func (*EraseClaimLinkRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *EraseClaimLinkRequest) GetContract() string {
+	if x != nil {
+		return x.Contract
+	}
+	return ""
+}
+
+func (x *EraseClaimLinkRequest) GetTokenId() string {
+	if x != nil {
+		return x.TokenId
+	}
+	return ""
+}
+
+type SetRecoveryRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Contract      string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
+	Recovery      string                 `protobuf:"bytes,2,opt,name=recovery,proto3" json:"recovery,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetRecoveryRequest) Reset() {
+	*x = SetRecoveryRequest{}
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetRecoveryRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetRecoveryRequest) ProtoMessage() {}
+
+func (x *SetRecoveryRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetRecoveryRequest.ProtoReflect.Descriptor instead.
+func (*SetRecoveryRequest) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *SetRecoveryRequest) GetContract() string {
+	if x != nil {
+		return x.Contract
+	}
+	return ""
+}
+
+func (x *SetRecoveryRequest) GetRecovery() string {
+	if x != nil {
+		return x.Recovery
+	}
+	return ""
+}
+
 type ImportClaimLinksRequest struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Contract string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
@@ -285,14 +488,16 @@ type ImportClaimLinksRequest struct {
 	EveryItem bool `protobuf:"varint,8,opt,name=every_item,json=everyItem,proto3" json:"every_item,omitempty"`
 	// Also extend the passes that the buyers have claimed: until their `paid_until`, or else by the time of the
 	// collection, at most once in 24 hours.
-	Renew         bool `protobuf:"varint,9,opt,name=renew,proto3" json:"renew,omitempty"`
+	Renew bool `protobuf:"varint,9,opt,name=renew,proto3" json:"renew,omitempty"`
+	// Send each unused link to its address, unless it was sent before.
+	Mail          bool `protobuf:"varint,10,opt,name=mail,proto3" json:"mail,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ImportClaimLinksRequest) Reset() {
 	*x = ImportClaimLinksRequest{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -304,7 +509,7 @@ func (x *ImportClaimLinksRequest) String() string {
 func (*ImportClaimLinksRequest) ProtoMessage() {}
 
 func (x *ImportClaimLinksRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[2]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -317,7 +522,7 @@ func (x *ImportClaimLinksRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportClaimLinksRequest.ProtoReflect.Descriptor instead.
 func (*ImportClaimLinksRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{2}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *ImportClaimLinksRequest) GetContract() string {
@@ -383,6 +588,13 @@ func (x *ImportClaimLinksRequest) GetRenew() bool {
 	return false
 }
 
+func (x *ImportClaimLinksRequest) GetMail() bool {
+	if x != nil {
+		return x.Mail
+	}
+	return false
+}
+
 // A person or order of a list.
 type ListedOrder struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -402,7 +614,7 @@ type ListedOrder struct {
 
 func (x *ListedOrder) Reset() {
 	*x = ListedOrder{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -414,7 +626,7 @@ func (x *ListedOrder) String() string {
 func (*ListedOrder) ProtoMessage() {}
 
 func (x *ListedOrder) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[3]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -427,7 +639,7 @@ func (x *ListedOrder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListedOrder.ProtoReflect.Descriptor instead.
 func (*ListedOrder) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{3}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *ListedOrder) GetOrderId() string {
@@ -492,7 +704,7 @@ type ListedValue struct {
 
 func (x *ListedValue) Reset() {
 	*x = ListedValue{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -504,7 +716,7 @@ func (x *ListedValue) String() string {
 func (*ListedValue) ProtoMessage() {}
 
 func (x *ListedValue) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[4]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -517,7 +729,7 @@ func (x *ListedValue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListedValue.ProtoReflect.Descriptor instead.
 func (*ListedValue) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{4}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ListedValue) GetValue() string {
@@ -555,15 +767,17 @@ type ImportClaimLinksResponse struct {
 	// that it would make.
 	Warning *string `protobuf:"bytes,6,opt,name=warning,proto3,oneof" json:"warning,omitempty"`
 	// The 100 most frequent of each.
-	Statuses      []*ListedValue `protobuf:"bytes,7,rep,name=statuses,proto3" json:"statuses,omitempty"`
-	Products      []*ListedValue `protobuf:"bytes,8,rep,name=products,proto3" json:"products,omitempty"`
+	Statuses []*ListedValue `protobuf:"bytes,7,rep,name=statuses,proto3" json:"statuses,omitempty"`
+	Products []*ListedValue `protobuf:"bytes,8,rep,name=products,proto3" json:"products,omitempty"`
+	// With `mail`, how many emails are sent, or would be.
+	Emails        *int32 `protobuf:"varint,9,opt,name=emails,proto3,oneof" json:"emails,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ImportClaimLinksResponse) Reset() {
 	*x = ImportClaimLinksResponse{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -575,7 +789,7 @@ func (x *ImportClaimLinksResponse) String() string {
 func (*ImportClaimLinksResponse) ProtoMessage() {}
 
 func (x *ImportClaimLinksResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[5]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -588,7 +802,7 @@ func (x *ImportClaimLinksResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportClaimLinksResponse.ProtoReflect.Descriptor instead.
 func (*ImportClaimLinksResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{5}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ImportClaimLinksResponse) GetOrders() []*ListedOrder {
@@ -647,6 +861,13 @@ func (x *ImportClaimLinksResponse) GetProducts() []*ListedValue {
 	return nil
 }
 
+func (x *ImportClaimLinksResponse) GetEmails() int32 {
+	if x != nil && x.Emails != nil {
+		return *x.Emails
+	}
+	return 0
+}
+
 type CancelClaimLinkRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Contract      string                 `protobuf:"bytes,1,opt,name=contract,proto3" json:"contract,omitempty"`
@@ -657,7 +878,7 @@ type CancelClaimLinkRequest struct {
 
 func (x *CancelClaimLinkRequest) Reset() {
 	*x = CancelClaimLinkRequest{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -669,7 +890,7 @@ func (x *CancelClaimLinkRequest) String() string {
 func (*CancelClaimLinkRequest) ProtoMessage() {}
 
 func (x *CancelClaimLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[6]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -682,7 +903,7 @@ func (x *CancelClaimLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelClaimLinkRequest.ProtoReflect.Descriptor instead.
 func (*CancelClaimLinkRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{6}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *CancelClaimLinkRequest) GetContract() string {
@@ -709,7 +930,7 @@ type ReplaceClaimLinkRequest struct {
 
 func (x *ReplaceClaimLinkRequest) Reset() {
 	*x = ReplaceClaimLinkRequest{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -721,7 +942,7 @@ func (x *ReplaceClaimLinkRequest) String() string {
 func (*ReplaceClaimLinkRequest) ProtoMessage() {}
 
 func (x *ReplaceClaimLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[7]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -734,7 +955,7 @@ func (x *ReplaceClaimLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceClaimLinkRequest.ProtoReflect.Descriptor instead.
 func (*ReplaceClaimLinkRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{7}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ReplaceClaimLinkRequest) GetContract() string {
@@ -760,13 +981,14 @@ type ListClaimLinksRequest struct {
 	PageSize      int32                  `protobuf:"varint,4,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
 	PageToken     string                 `protobuf:"bytes,5,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
 	Fields        *fieldmaskpb.FieldMask `protobuf:"bytes,6,opt,name=fields,proto3" json:"fields,omitempty"`
+	MailState     string                 `protobuf:"bytes,7,opt,name=mail_state,json=mailState,proto3" json:"mail_state,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ListClaimLinksRequest) Reset() {
 	*x = ListClaimLinksRequest{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -778,7 +1000,7 @@ func (x *ListClaimLinksRequest) String() string {
 func (*ListClaimLinksRequest) ProtoMessage() {}
 
 func (x *ListClaimLinksRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[8]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -791,7 +1013,7 @@ func (x *ListClaimLinksRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListClaimLinksRequest.ProtoReflect.Descriptor instead.
 func (*ListClaimLinksRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{8}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ListClaimLinksRequest) GetContract() string {
@@ -836,6 +1058,13 @@ func (x *ListClaimLinksRequest) GetFields() *fieldmaskpb.FieldMask {
 	return nil
 }
 
+func (x *ListClaimLinksRequest) GetMailState() string {
+	if x != nil {
+		return x.MailState
+	}
+	return ""
+}
+
 // A page of orders.
 type ListClaimLinksResponse struct {
 	state      protoimpl.MessageState `protogen:"open.v1"`
@@ -844,13 +1073,15 @@ type ListClaimLinksResponse struct {
 	Counts map[string]int32 `protobuf:"bytes,2,rep,name=counts,proto3" json:"counts,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
 	// Missing on the last page.
 	NextPageToken *string `protobuf:"bytes,3,opt,name=next_page_token,json=nextPageToken,proto3,oneof" json:"next_page_token,omitempty"`
+	// How many of their emails are in each state.
+	MailCounts    map[string]int32 `protobuf:"bytes,4,rep,name=mail_counts,json=mailCounts,proto3" json:"mail_counts,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ListClaimLinksResponse) Reset() {
 	*x = ListClaimLinksResponse{}
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -862,7 +1093,7 @@ func (x *ListClaimLinksResponse) String() string {
 func (*ListClaimLinksResponse) ProtoMessage() {}
 
 func (x *ListClaimLinksResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_claim_link_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -875,7 +1106,7 @@ func (x *ListClaimLinksResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListClaimLinksResponse.ProtoReflect.Descriptor instead.
 func (*ListClaimLinksResponse) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{9}
+	return file_streamgate_api_v1_claim_link_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ListClaimLinksResponse) GetClaimLinks() []*ClaimLink {
@@ -899,11 +1130,18 @@ func (x *ListClaimLinksResponse) GetNextPageToken() string {
 	return ""
 }
 
+func (x *ListClaimLinksResponse) GetMailCounts() map[string]int32 {
+	if x != nil {
+		return x.MailCounts
+	}
+	return nil
+}
+
 var File_streamgate_api_v1_claim_link_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\n" +
-	"\"streamgate/api/v1/claim_link.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\"\x92\x05\n" +
+	"\"streamgate/api/v1/claim_link.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1estreamgate/api/v1/common.proto\x1a\x1fstreamgate/api/v1/options.proto\x1a\x1cstreamgate/api/v1/pass.proto\"\xe5\x06\n" +
 	"\tClaimLink\x12\x19\n" +
 	"\border_id\x18\x01 \x01(\tR\aorderId\x12\x17\n" +
 	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x19\n" +
@@ -921,7 +1159,13 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\awarning\x18\v \x01(\tH\x06R\awarning\x88\x01\x01\x12\x19\n" +
 	"\x05email\x18\f \x01(\tH\aR\x05email\x88\x01\x01\x12>\n" +
 	"\n" +
-	"paid_until\x18\r \x01(\v2\x1a.google.protobuf.TimestampH\bR\tpaidUntil\x88\x01\x01B\a\n" +
+	"paid_until\x18\r \x01(\v2\x1a.google.protobuf.TimestampH\bR\tpaidUntil\x88\x01\x01\x12F\n" +
+	"\n" +
+	"mail_state\x18\x0e \x01(\tB\"\x8a\xe7\x18\x1e\x12\x1cwaiting sent refused skippedH\tR\tmailState\x88\x01\x01\x12$\n" +
+	"\vmail_detail\x18\x0f \x01(\tH\n" +
+	"R\n" +
+	"mailDetail\x88\x01\x01\x128\n" +
+	"\amail_at\x18\x10 \x01(\v2\x1a.google.protobuf.TimestampH\vR\x06mailAt\x88\x01\x01B\a\n" +
 	"\x05_nameB\t\n" +
 	"\a_detailB\t\n" +
 	"\a_walletB\x10\n" +
@@ -931,7 +1175,11 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\n" +
 	"\b_warningB\b\n" +
 	"\x06_emailB\r\n" +
-	"\v_paid_until\"\xc9\x01\n" +
+	"\v_paid_untilB\r\n" +
+	"\v_mail_stateB\x0e\n" +
+	"\f_mail_detailB\n" +
+	"\n" +
+	"\b_mail_at\"\xdd\x01\n" +
 	"\x16CreateClaimLinkRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1f\n" +
@@ -939,7 +1187,22 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\x04name\x18\x03 \x01(\tR\x04name\x12#\n" +
 	"\rlasts_seconds\x18\x04 \x01(\x03R\flastsSeconds\x12\x14\n" +
 	"\x05email\x18\x05 \x01(\tR\x05email\x12\x14\n" +
-	"\x05again\x18\x06 \x01(\bR\x05again\"\xa8\x02\n" +
+	"\x05again\x18\x06 \x01(\bR\x05again\x12\x12\n" +
+	"\x04mail\x18\a \x01(\tR\x04mail\"v\n" +
+	"\x14MailClaimLinkRequest\x12)\n" +
+	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\bcontract\x12\x1f\n" +
+	"\border_id\x18\x02 \x01(\tB\x04\xe2A\x01\x02R\aorderId\x12\x12\n" +
+	"\x04mail\x18\x03 \x01(\tR\x04mail\"c\n" +
+	"\x15EraseClaimLinkRequest\x12)\n" +
+	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\bcontract\x12\x1f\n" +
+	"\btoken_id\x18\x02 \x01(\tB\x04\xe2A\x01\x02R\atokenId\"o\n" +
+	"\x12SetRecoveryRequest\x12)\n" +
+	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
+	"\aAddressR\bcontract\x12.\n" +
+	"\brecovery\x18\x02 \x01(\tB\x12\xe2A\x01\x02\x8a\xe7\x18\n" +
+	"\x12\bmail offR\brecovery\"\xbc\x02\n" +
 	"\x17ImportClaimLinksRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12.\n" +
@@ -951,7 +1214,9 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\aexclude\x18\a \x03(\tR\aexclude\x12\x1d\n" +
 	"\n" +
 	"every_item\x18\b \x01(\bR\teveryItem\x12\x14\n" +
-	"\x05renew\x18\t \x01(\bR\x05renew\"\xa1\x03\n" +
+	"\x05renew\x18\t \x01(\bR\x05renew\x12\x12\n" +
+	"\x04mail\x18\n" +
+	" \x01(\bR\x04mail\"\xa1\x03\n" +
 	"\vListedOrder\x12\x19\n" +
 	"\border_id\x18\x01 \x01(\tR\aorderId\x12\x17\n" +
 	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x19\n" +
@@ -970,7 +1235,7 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\vListedValue\x12\x14\n" +
 	"\x05value\x18\x01 \x01(\tR\x05value\x12\x12\n" +
 	"\x04rows\x18\x02 \x01(\x05R\x04rows\x12\x14\n" +
-	"\x05taken\x18\x03 \x01(\bR\x05taken\"\xfb\x02\n" +
+	"\x05taken\x18\x03 \x01(\bR\x05taken\"\xa3\x03\n" +
 	"\x18ImportClaimLinksResponse\x126\n" +
 	"\x06orders\x18\x01 \x03(\v2\x1e.streamgate.api.v1.ListedOrderR\x06orders\x12\x1a\n" +
 	"\bheadings\x18\x02 \x03(\tR\bheadings\x12\x16\n" +
@@ -979,10 +1244,12 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\x03csv\x18\x05 \x01(\tH\x00R\x03csv\x88\x01\x01\x12\x1d\n" +
 	"\awarning\x18\x06 \x01(\tH\x01R\awarning\x88\x01\x01\x12:\n" +
 	"\bstatuses\x18\a \x03(\v2\x1e.streamgate.api.v1.ListedValueR\bstatuses\x12:\n" +
-	"\bproducts\x18\b \x03(\v2\x1e.streamgate.api.v1.ListedValueR\bproductsB\x06\n" +
+	"\bproducts\x18\b \x03(\v2\x1e.streamgate.api.v1.ListedValueR\bproducts\x12\x1b\n" +
+	"\x06emails\x18\t \x01(\x05H\x02R\x06emails\x88\x01\x01B\x06\n" +
 	"\x04_csvB\n" +
 	"\n" +
-	"\b_warning\"d\n" +
+	"\b_warningB\t\n" +
+	"\a_emails\"d\n" +
 	"\x16CancelClaimLinkRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1f\n" +
@@ -990,7 +1257,7 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\x17ReplaceClaimLinkRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x1f\n" +
-	"\border_id\x18\x02 \x01(\tB\x04\xe2A\x01\x02R\aorderId\"\xc9\x02\n" +
+	"\border_id\x18\x02 \x01(\tB\x04\xe2A\x01\x02R\aorderId\"\x8c\x03\n" +
 	"\x15ListClaimLinksRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\f\n" +
@@ -1003,21 +1270,31 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"page_token\x18\x05 \x01(\tB\x0f\x8a\xe7\x18\v\n" +
 	"\tPageTokenR\tpageToken\x12@\n" +
 	"\x06fields\x18\x06 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
-	"\x06FieldsR\x06fields\"\xa2\x02\n" +
+	"\x06FieldsR\x06fields\x12A\n" +
+	"\n" +
+	"mail_state\x18\a \x01(\tB\"\x8a\xe7\x18\x1e\x12\x1cwaiting sent refused skippedR\tmailState\"\xc5\x03\n" +
 	"\x16ListClaimLinksResponse\x12=\n" +
 	"\vclaim_links\x18\x01 \x03(\v2\x1c.streamgate.api.v1.ClaimLinkR\n" +
 	"claimLinks\x12M\n" +
 	"\x06counts\x18\x02 \x03(\v25.streamgate.api.v1.ListClaimLinksResponse.CountsEntryR\x06counts\x12+\n" +
-	"\x0fnext_page_token\x18\x03 \x01(\tH\x00R\rnextPageToken\x88\x01\x01\x1a9\n" +
+	"\x0fnext_page_token\x18\x03 \x01(\tH\x00R\rnextPageToken\x88\x01\x01\x12b\n" +
+	"\vmail_counts\x18\x04 \x03(\v29.streamgate.api.v1.ListClaimLinksResponse.MailCountsEntryB\x06\x8a\xe7\x18\x02h\x01R\n" +
+	"mailCounts\x1a9\n" +
 	"\vCountsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01\x1a=\n" +
+	"\x0fMailCountsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01B\x12\n" +
-	"\x10_next_page_token2\xa1\x06\n" +
+	"\x10_next_page_token2\xc7\t\n" +
 	"\x10ClaimLinkService\x12\x8e\x01\n" +
 	"\x0fCreateClaimLink\x12).streamgate.api.v1.CreateClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\"2\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02&:\x01*\"!/v1/passes/{contract}/claim_links\x12\xa9\x01\n" +
 	"\x10ImportClaimLinks\x12*.streamgate.api.v1.ImportClaimLinksRequest\x1a+.streamgate.api.v1.ImportClaimLinksResponse\"<\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x020:\x04file\"(/v1/passes/{contract}/claim_links:import\x12\x95\x01\n" +
 	"\x0fCancelClaimLink\x12).streamgate.api.v1.CancelClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\"9\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02-:\x01*\"(/v1/passes/{contract}/claim_links:cancel\x12\x98\x01\n" +
-	"\x10ReplaceClaimLink\x12*.streamgate.api.v1.ReplaceClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\":\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02.:\x01*\")/v1/passes/{contract}/claim_links:replace\x12\x90\x01\n" +
+	"\x10ReplaceClaimLink\x12*.streamgate.api.v1.ReplaceClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\":\x8a\xe7\x18\x02 \x01\x82\xd3\xe4\x93\x02.:\x01*\")/v1/passes/{contract}/claim_links:replace\x12\x92\x01\n" +
+	"\rMailClaimLink\x12'.streamgate.api.v1.MailClaimLinkRequest\x1a\x1c.streamgate.api.v1.ClaimLink\":\x8a\xe7\x18\x05\b\xca\x01 \x01\x82\xd3\xe4\x93\x02+:\x01*\"&/v1/passes/{contract}/claim_links:mail\x12\x86\x01\n" +
+	"\x0eEraseClaimLink\x12(.streamgate.api.v1.EraseClaimLinkRequest\x1a\x16.google.protobuf.Empty\"2\x82\xd3\xe4\x93\x02,:\x01*\"'/v1/passes/{contract}/claim_links:erase\x12\x85\x01\n" +
+	"\vSetRecovery\x12%.streamgate.api.v1.SetRecoveryRequest\x1a!.streamgate.api.v1.PassCollection\",\x82\xd3\xe4\x93\x02&:\x01*\"!/v1/passes/{contract}:setRecovery\x12\x90\x01\n" +
 	"\x0eListClaimLinks\x12(.streamgate.api.v1.ListClaimLinksRequest\x1a).streamgate.api.v1.ListClaimLinksResponse\")\x82\xd3\xe4\x93\x02#\x12!/v1/passes/{contract}/claim_links\x1a\n" +
 	"\x8a\xe7\x18\x06passesB@Z>github.com/streamgate/streamgate/proto/streamgate/api/v1;apiv1b\x06proto3"
 
@@ -1033,52 +1310,66 @@ func file_streamgate_api_v1_claim_link_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_claim_link_proto_rawDescData
 }
 
-var file_streamgate_api_v1_claim_link_proto_msgTypes = make([]protoimpl.MessageInfo, 11)
+var file_streamgate_api_v1_claim_link_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
 var file_streamgate_api_v1_claim_link_proto_goTypes = []any{
 	(*ClaimLink)(nil),                // 0: streamgate.api.v1.ClaimLink
 	(*CreateClaimLinkRequest)(nil),   // 1: streamgate.api.v1.CreateClaimLinkRequest
-	(*ImportClaimLinksRequest)(nil),  // 2: streamgate.api.v1.ImportClaimLinksRequest
-	(*ListedOrder)(nil),              // 3: streamgate.api.v1.ListedOrder
-	(*ListedValue)(nil),              // 4: streamgate.api.v1.ListedValue
-	(*ImportClaimLinksResponse)(nil), // 5: streamgate.api.v1.ImportClaimLinksResponse
-	(*CancelClaimLinkRequest)(nil),   // 6: streamgate.api.v1.CancelClaimLinkRequest
-	(*ReplaceClaimLinkRequest)(nil),  // 7: streamgate.api.v1.ReplaceClaimLinkRequest
-	(*ListClaimLinksRequest)(nil),    // 8: streamgate.api.v1.ListClaimLinksRequest
-	(*ListClaimLinksResponse)(nil),   // 9: streamgate.api.v1.ListClaimLinksResponse
-	nil,                              // 10: streamgate.api.v1.ListClaimLinksResponse.CountsEntry
-	(*timestamppb.Timestamp)(nil),    // 11: google.protobuf.Timestamp
-	(*httpbody.HttpBody)(nil),        // 12: google.api.HttpBody
-	(*ReadNote)(nil),                 // 13: streamgate.api.v1.ReadNote
-	(*fieldmaskpb.FieldMask)(nil),    // 14: google.protobuf.FieldMask
+	(*MailClaimLinkRequest)(nil),     // 2: streamgate.api.v1.MailClaimLinkRequest
+	(*EraseClaimLinkRequest)(nil),    // 3: streamgate.api.v1.EraseClaimLinkRequest
+	(*SetRecoveryRequest)(nil),       // 4: streamgate.api.v1.SetRecoveryRequest
+	(*ImportClaimLinksRequest)(nil),  // 5: streamgate.api.v1.ImportClaimLinksRequest
+	(*ListedOrder)(nil),              // 6: streamgate.api.v1.ListedOrder
+	(*ListedValue)(nil),              // 7: streamgate.api.v1.ListedValue
+	(*ImportClaimLinksResponse)(nil), // 8: streamgate.api.v1.ImportClaimLinksResponse
+	(*CancelClaimLinkRequest)(nil),   // 9: streamgate.api.v1.CancelClaimLinkRequest
+	(*ReplaceClaimLinkRequest)(nil),  // 10: streamgate.api.v1.ReplaceClaimLinkRequest
+	(*ListClaimLinksRequest)(nil),    // 11: streamgate.api.v1.ListClaimLinksRequest
+	(*ListClaimLinksResponse)(nil),   // 12: streamgate.api.v1.ListClaimLinksResponse
+	nil,                              // 13: streamgate.api.v1.ListClaimLinksResponse.CountsEntry
+	nil,                              // 14: streamgate.api.v1.ListClaimLinksResponse.MailCountsEntry
+	(*timestamppb.Timestamp)(nil),    // 15: google.protobuf.Timestamp
+	(*httpbody.HttpBody)(nil),        // 16: google.api.HttpBody
+	(*ReadNote)(nil),                 // 17: streamgate.api.v1.ReadNote
+	(*fieldmaskpb.FieldMask)(nil),    // 18: google.protobuf.FieldMask
+	(*emptypb.Empty)(nil),            // 19: google.protobuf.Empty
+	(*PassCollection)(nil),           // 20: streamgate.api.v1.PassCollection
 }
 var file_streamgate_api_v1_claim_link_proto_depIdxs = []int32{
-	11, // 0: streamgate.api.v1.ClaimLink.created_at:type_name -> google.protobuf.Timestamp
-	11, // 1: streamgate.api.v1.ClaimLink.paid_until:type_name -> google.protobuf.Timestamp
-	12, // 2: streamgate.api.v1.ImportClaimLinksRequest.file:type_name -> google.api.HttpBody
-	11, // 3: streamgate.api.v1.ListedOrder.paid_until:type_name -> google.protobuf.Timestamp
-	11, // 4: streamgate.api.v1.ListedOrder.renewed_until:type_name -> google.protobuf.Timestamp
-	3,  // 5: streamgate.api.v1.ImportClaimLinksResponse.orders:type_name -> streamgate.api.v1.ListedOrder
-	13, // 6: streamgate.api.v1.ImportClaimLinksResponse.notes:type_name -> streamgate.api.v1.ReadNote
-	4,  // 7: streamgate.api.v1.ImportClaimLinksResponse.statuses:type_name -> streamgate.api.v1.ListedValue
-	4,  // 8: streamgate.api.v1.ImportClaimLinksResponse.products:type_name -> streamgate.api.v1.ListedValue
-	14, // 9: streamgate.api.v1.ListClaimLinksRequest.fields:type_name -> google.protobuf.FieldMask
-	0,  // 10: streamgate.api.v1.ListClaimLinksResponse.claim_links:type_name -> streamgate.api.v1.ClaimLink
-	10, // 11: streamgate.api.v1.ListClaimLinksResponse.counts:type_name -> streamgate.api.v1.ListClaimLinksResponse.CountsEntry
-	1,  // 12: streamgate.api.v1.ClaimLinkService.CreateClaimLink:input_type -> streamgate.api.v1.CreateClaimLinkRequest
-	2,  // 13: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:input_type -> streamgate.api.v1.ImportClaimLinksRequest
-	6,  // 14: streamgate.api.v1.ClaimLinkService.CancelClaimLink:input_type -> streamgate.api.v1.CancelClaimLinkRequest
-	7,  // 15: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:input_type -> streamgate.api.v1.ReplaceClaimLinkRequest
-	8,  // 16: streamgate.api.v1.ClaimLinkService.ListClaimLinks:input_type -> streamgate.api.v1.ListClaimLinksRequest
-	0,  // 17: streamgate.api.v1.ClaimLinkService.CreateClaimLink:output_type -> streamgate.api.v1.ClaimLink
-	5,  // 18: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:output_type -> streamgate.api.v1.ImportClaimLinksResponse
-	0,  // 19: streamgate.api.v1.ClaimLinkService.CancelClaimLink:output_type -> streamgate.api.v1.ClaimLink
-	0,  // 20: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:output_type -> streamgate.api.v1.ClaimLink
-	9,  // 21: streamgate.api.v1.ClaimLinkService.ListClaimLinks:output_type -> streamgate.api.v1.ListClaimLinksResponse
-	17, // [17:22] is the sub-list for method output_type
-	12, // [12:17] is the sub-list for method input_type
-	12, // [12:12] is the sub-list for extension type_name
-	12, // [12:12] is the sub-list for extension extendee
-	0,  // [0:12] is the sub-list for field type_name
+	15, // 0: streamgate.api.v1.ClaimLink.created_at:type_name -> google.protobuf.Timestamp
+	15, // 1: streamgate.api.v1.ClaimLink.paid_until:type_name -> google.protobuf.Timestamp
+	15, // 2: streamgate.api.v1.ClaimLink.mail_at:type_name -> google.protobuf.Timestamp
+	16, // 3: streamgate.api.v1.ImportClaimLinksRequest.file:type_name -> google.api.HttpBody
+	15, // 4: streamgate.api.v1.ListedOrder.paid_until:type_name -> google.protobuf.Timestamp
+	15, // 5: streamgate.api.v1.ListedOrder.renewed_until:type_name -> google.protobuf.Timestamp
+	6,  // 6: streamgate.api.v1.ImportClaimLinksResponse.orders:type_name -> streamgate.api.v1.ListedOrder
+	17, // 7: streamgate.api.v1.ImportClaimLinksResponse.notes:type_name -> streamgate.api.v1.ReadNote
+	7,  // 8: streamgate.api.v1.ImportClaimLinksResponse.statuses:type_name -> streamgate.api.v1.ListedValue
+	7,  // 9: streamgate.api.v1.ImportClaimLinksResponse.products:type_name -> streamgate.api.v1.ListedValue
+	18, // 10: streamgate.api.v1.ListClaimLinksRequest.fields:type_name -> google.protobuf.FieldMask
+	0,  // 11: streamgate.api.v1.ListClaimLinksResponse.claim_links:type_name -> streamgate.api.v1.ClaimLink
+	13, // 12: streamgate.api.v1.ListClaimLinksResponse.counts:type_name -> streamgate.api.v1.ListClaimLinksResponse.CountsEntry
+	14, // 13: streamgate.api.v1.ListClaimLinksResponse.mail_counts:type_name -> streamgate.api.v1.ListClaimLinksResponse.MailCountsEntry
+	1,  // 14: streamgate.api.v1.ClaimLinkService.CreateClaimLink:input_type -> streamgate.api.v1.CreateClaimLinkRequest
+	5,  // 15: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:input_type -> streamgate.api.v1.ImportClaimLinksRequest
+	9,  // 16: streamgate.api.v1.ClaimLinkService.CancelClaimLink:input_type -> streamgate.api.v1.CancelClaimLinkRequest
+	10, // 17: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:input_type -> streamgate.api.v1.ReplaceClaimLinkRequest
+	2,  // 18: streamgate.api.v1.ClaimLinkService.MailClaimLink:input_type -> streamgate.api.v1.MailClaimLinkRequest
+	3,  // 19: streamgate.api.v1.ClaimLinkService.EraseClaimLink:input_type -> streamgate.api.v1.EraseClaimLinkRequest
+	4,  // 20: streamgate.api.v1.ClaimLinkService.SetRecovery:input_type -> streamgate.api.v1.SetRecoveryRequest
+	11, // 21: streamgate.api.v1.ClaimLinkService.ListClaimLinks:input_type -> streamgate.api.v1.ListClaimLinksRequest
+	0,  // 22: streamgate.api.v1.ClaimLinkService.CreateClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	8,  // 23: streamgate.api.v1.ClaimLinkService.ImportClaimLinks:output_type -> streamgate.api.v1.ImportClaimLinksResponse
+	0,  // 24: streamgate.api.v1.ClaimLinkService.CancelClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	0,  // 25: streamgate.api.v1.ClaimLinkService.ReplaceClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	0,  // 26: streamgate.api.v1.ClaimLinkService.MailClaimLink:output_type -> streamgate.api.v1.ClaimLink
+	19, // 27: streamgate.api.v1.ClaimLinkService.EraseClaimLink:output_type -> google.protobuf.Empty
+	20, // 28: streamgate.api.v1.ClaimLinkService.SetRecovery:output_type -> streamgate.api.v1.PassCollection
+	12, // 29: streamgate.api.v1.ClaimLinkService.ListClaimLinks:output_type -> streamgate.api.v1.ListClaimLinksResponse
+	22, // [22:30] is the sub-list for method output_type
+	14, // [14:22] is the sub-list for method input_type
+	14, // [14:14] is the sub-list for extension type_name
+	14, // [14:14] is the sub-list for extension extendee
+	0,  // [0:14] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_claim_link_proto_init() }
@@ -1088,17 +1379,18 @@ func file_streamgate_api_v1_claim_link_proto_init() {
 	}
 	file_streamgate_api_v1_common_proto_init()
 	file_streamgate_api_v1_options_proto_init()
+	file_streamgate_api_v1_pass_proto_init()
 	file_streamgate_api_v1_claim_link_proto_msgTypes[0].OneofWrappers = []any{}
-	file_streamgate_api_v1_claim_link_proto_msgTypes[3].OneofWrappers = []any{}
-	file_streamgate_api_v1_claim_link_proto_msgTypes[5].OneofWrappers = []any{}
-	file_streamgate_api_v1_claim_link_proto_msgTypes[9].OneofWrappers = []any{}
+	file_streamgate_api_v1_claim_link_proto_msgTypes[6].OneofWrappers = []any{}
+	file_streamgate_api_v1_claim_link_proto_msgTypes[8].OneofWrappers = []any{}
+	file_streamgate_api_v1_claim_link_proto_msgTypes[12].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_claim_link_proto_rawDesc), len(file_streamgate_api_v1_claim_link_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   11,
+			NumMessages:   15,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

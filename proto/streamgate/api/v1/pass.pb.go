@@ -47,8 +47,10 @@ type PassCollection struct {
 	// How long its passes are valid. Missing if they do not expire.
 	LastsSeconds *int64 `protobuf:"varint,12,opt,name=lasts_seconds,json=lastsSeconds,proto3,oneof" json:"lasts_seconds,omitempty"`
 	// Passes that are neither held nor promised to a gift, a claim link or a sale.
-	Left          *int32 `protobuf:"varint,13,opt,name=left,proto3,oneof" json:"left,omitempty"`
-	HasPicture    *bool  `protobuf:"varint,14,opt,name=has_picture,json=hasPicture,proto3,oneof" json:"has_picture,omitempty"`
+	Left       *int32 `protobuf:"varint,13,opt,name=left,proto3,oneof" json:"left,omitempty"`
+	HasPicture *bool  `protobuf:"varint,14,opt,name=has_picture,json=hasPicture,proto3,oneof" json:"has_picture,omitempty"`
+	// Missing if buyers cannot recover their passes by themselves.
+	Recovery      *string `protobuf:"bytes,15,opt,name=recovery,proto3,oneof" json:"recovery,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -179,6 +181,13 @@ func (x *PassCollection) GetHasPicture() bool {
 		return *x.HasPicture
 	}
 	return false
+}
+
+func (x *PassCollection) GetRecovery() string {
+	if x != nil && x.Recovery != nil {
+		return *x.Recovery
+	}
+	return ""
 }
 
 type ListPassesRequest struct {
@@ -314,7 +323,9 @@ type CreatePassesRequest struct {
 	// The default is the first on which the operator pays.
 	Chain uint64 `protobuf:"varint,4,opt,name=chain,proto3" json:"chain,omitempty"`
 	// How long its passes are valid, which only an erc5643 rule checks. 0 for ever.
-	LastsSeconds  int64 `protobuf:"varint,5,opt,name=lasts_seconds,json=lastsSeconds,proto3" json:"lasts_seconds,omitempty"`
+	LastsSeconds int64 `protobuf:"varint,5,opt,name=lasts_seconds,json=lastsSeconds,proto3" json:"lasts_seconds,omitempty"`
+	// With mail, buyers can move their passes to a new passkey by email. The default is off.
+	Recovery      string `protobuf:"bytes,6,opt,name=recovery,proto3" json:"recovery,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -382,6 +393,13 @@ func (x *CreatePassesRequest) GetLastsSeconds() int64 {
 		return x.LastsSeconds
 	}
 	return 0
+}
+
+func (x *CreatePassesRequest) GetRecovery() string {
+	if x != nil {
+		return x.Recovery
+	}
+	return ""
 }
 
 type RetryPassesRequest struct {
@@ -833,7 +851,9 @@ type PassDetails struct {
 	// The newest 200.
 	Videos []*PassVideo `protobuf:"bytes,5,rep,name=videos,proto3" json:"videos,omitempty"`
 	// Missing if the contract was not made here.
-	Collection    *PassCollection `protobuf:"bytes,6,opt,name=collection,proto3,oneof" json:"collection,omitempty"`
+	Collection *PassCollection `protobuf:"bytes,6,opt,name=collection,proto3,oneof" json:"collection,omitempty"`
+	// The origin can send its claim links by email.
+	SendsMail     *bool `protobuf:"varint,7,opt,name=sends_mail,json=sendsMail,proto3,oneof" json:"sends_mail,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -908,6 +928,13 @@ func (x *PassDetails) GetCollection() *PassCollection {
 		return x.Collection
 	}
 	return nil
+}
+
+func (x *PassDetails) GetSendsMail() bool {
+	if x != nil && x.SendsMail != nil {
+		return *x.SendsMail
+	}
+	return false
 }
 
 type GetPassPictureRequest struct {
@@ -1203,7 +1230,7 @@ var File_streamgate_api_v1_pass_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\n" +
-	"\x1cstreamgate/api/v1/pass.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xb6\x05\n" +
+	"\x1cstreamgate/api/v1/pass.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x19google/api/httpbody.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xf0\x05\n" +
 	"\x0ePassCollection\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12\x14\n" +
@@ -1223,7 +1250,9 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\rlasts_seconds\x18\f \x01(\x03H\x03R\flastsSeconds\x88\x01\x01\x12\x17\n" +
 	"\x04left\x18\r \x01(\x05H\x04R\x04left\x88\x01\x01\x12$\n" +
 	"\vhas_picture\x18\x0e \x01(\bH\x05R\n" +
-	"hasPicture\x88\x01\x01\x1aM\n" +
+	"hasPicture\x88\x01\x01\x12+\n" +
+	"\brecovery\x18\x0f \x01(\tB\n" +
+	"\x8a\xe7\x18\x06\x12\x04mailH\x06R\brecovery\x88\x01\x01\x1aM\n" +
 	"\x05Given\x12\x18\n" +
 	"\awaiting\x18\x01 \x01(\x05R\awaiting\x12\x12\n" +
 	"\x04done\x18\x02 \x01(\x05R\x04done\x12\x16\n" +
@@ -1233,7 +1262,8 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\f_transactionB\x10\n" +
 	"\x0e_lasts_secondsB\a\n" +
 	"\x05_leftB\x0e\n" +
-	"\f_has_picture\"\xb2\x01\n" +
+	"\f_has_pictureB\v\n" +
+	"\t_recovery\"\xb2\x01\n" +
 	"\x11ListPassesRequest\x12+\n" +
 	"\tpage_size\x18\x01 \x01(\x05B\x0e\x8a\xe7\x18\n" +
 	"\n" +
@@ -1247,13 +1277,15 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\x06passes\x18\x01 \x03(\v2!.streamgate.api.v1.PassCollectionR\x06passes\x12\x16\n" +
 	"\x06chains\x18\x02 \x03(\x04R\x06chains\x12+\n" +
 	"\x0fnext_page_token\x18\x03 \x01(\tH\x00R\rnextPageToken\x88\x01\x01B\x12\n" +
-	"\x10_next_page_token\"\x9a\x01\n" +
+	"\x10_next_page_token\"\xc6\x01\n" +
 	"\x13CreatePassesRequest\x12\x18\n" +
 	"\x04name\x18\x01 \x01(\tB\x04\xe2A\x01\x02R\x04name\x12\x16\n" +
 	"\x06symbol\x18\x02 \x01(\tR\x06symbol\x12\x16\n" +
 	"\x06supply\x18\x03 \x01(\x04R\x06supply\x12\x14\n" +
 	"\x05chain\x18\x04 \x01(\x04R\x05chain\x12#\n" +
-	"\rlasts_seconds\x18\x05 \x01(\x03R\flastsSeconds\"?\n" +
+	"\rlasts_seconds\x18\x05 \x01(\x03R\flastsSeconds\x12*\n" +
+	"\brecovery\x18\x06 \x01(\tB\x0e\x8a\xe7\x18\n" +
+	"\x12\bmail offR\brecovery\"?\n" +
 	"\x12RetryPassesRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\"\x96\x02\n" +
@@ -1312,7 +1344,7 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\rchecks_expiry\x18\x03 \x01(\bR\fchecksExpiry\x12 \n" +
 	"\twatch_url\x18\x04 \x01(\tH\x00R\bwatchUrl\x88\x01\x01B\f\n" +
 	"\n" +
-	"_watch_url\"\x9d\x02\n" +
+	"_watch_url\"\xd0\x02\n" +
 	"\vPassDetails\x12\x14\n" +
 	"\x05chain\x18\x01 \x01(\x04R\x05chain\x12)\n" +
 	"\bcontract\x18\x02 \x01(\tB\r\x8a\xe7\x18\t\n" +
@@ -1324,8 +1356,11 @@ const file_streamgate_api_v1_pass_proto_rawDesc = "" +
 	"\x06videos\x18\x05 \x03(\v2\x1c.streamgate.api.v1.PassVideoR\x06videos\x12F\n" +
 	"\n" +
 	"collection\x18\x06 \x01(\v2!.streamgate.api.v1.PassCollectionH\x00R\n" +
-	"collection\x88\x01\x01B\r\n" +
-	"\v_collection\"B\n" +
+	"collection\x88\x01\x01\x12\"\n" +
+	"\n" +
+	"sends_mail\x18\a \x01(\bH\x01R\tsendsMail\x88\x01\x01B\r\n" +
+	"\v_collectionB\r\n" +
+	"\v_sends_mail\"B\n" +
 	"\x15GetPassPictureRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\"\x8e\x01\n" +

@@ -82,6 +82,8 @@ export interface VideoFacts {
   /** The trailer is this video's beginning. */
   trailer_is_opening?: boolean;
   passkey_domain?: string;
+  /** The origin's page for lost links and passkeys. */
+  recovery_url?: string;
   /** It is announced: absent.ts counts down to it. */
   upcoming?: boolean;
   poster?: string;

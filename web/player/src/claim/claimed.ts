@@ -11,7 +11,7 @@ import { make } from '../ui/dom';
 import { addressForm, type Chosen, hasTyped, walletChoices } from './destination';
 import { type Act, type Claim, passkeyOf } from './link';
 import { domainOf, moveChoices, moveTo } from './passkey';
-import { choices, fold, linkToCopy, note, secondary, show, view } from './view';
+import { choices, fold, linkToCopy, lostLink, note, secondary, show, view } from './view';
 
 export function showClaimed(c: Claim, act: Act): void {
   if (c.gone) {
@@ -36,6 +36,7 @@ export function showClaimed(c: Claim, act: Act): void {
     ...(c.free || view.triesElsewhere ? [linkToCopy()] : []),
     ...(c.device_bound ? [make('p', { class: 'notice' }, onlyHere)] : []),
     ...(domain ? [toPasskey(c, domain, act), toWallet(act)] : []),
+    ...(c.passkey && !c.free ? lostLink() : []),
   );
 }
 

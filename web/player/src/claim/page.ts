@@ -9,7 +9,8 @@ import { watchWallets } from './destination';
 import { offersFreePass, readFree } from './free';
 import { ask, type Claim } from './link';
 import { showOpen } from './open';
-import { choices, note, show, view } from './view';
+import { startRecovery } from './recover';
+import { choices, lostLink, note, show, view } from './view';
 import { pause, waitInWords } from './wait';
 
 let claim: Claim | undefined;
@@ -22,6 +23,7 @@ function explain(e: unknown): string {
   if (!(e instanceof Problem)) return words(e);
   const { field } = (e.refusal ?? {}) as { field?: string };
   if (field === '/wallet') return t('This is not a wallet’s address. Copy it again.');
+  if (field === '/recovery') return t('A recovered pass can move to a wallet only after seven days.');
   if (offersFreePass()) {
     if (e.status === 409 && field === '/passkey') return t('This passkey has already had its free pass.');
     if (e.status === 409 || e.status === 404) return t('{sentence}.', { sentence: t('The free passes are gone') });
@@ -74,7 +76,7 @@ function render(): void {
     const wait = make('p', { class: 'soft', role: 'status' }, waitInWords(c));
     show('turn', t('Your pass is on its way'), wait);
     follow(c, wait);
-  } else show('no', t('This link no longer works'), askSender);
+  } else show('no', t('This link no longer works'), askSender, ...lostLink());
 }
 
 /** Asks until the state has changed, and keeps the expected wait up to date. */
@@ -90,24 +92,33 @@ function follow(c: Claim, wait: HTMLElement): void {
   }, pause(c));
 }
 
+async function startClaim(): Promise<void> {
+  watchWallets(render);
+  show('turn', t('One moment'));
+  try {
+    claim = await read();
+    view.picture = claim.picture ?? '';
+    render();
+  } catch (e) {
+    const status = e instanceof Problem ? e.status : 0;
+    if (status === 404 && !offersFreePass()) {
+      show(
+        'no',
+        t('This link is incomplete or was replaced'),
+        note(t('Ask whoever sent you the link.')),
+        ...lostLink(),
+      );
+    } else {
+      view.problem = explain(e);
+      const again = { label: 'Try again', action: 'retry', run: () => location.reload() };
+      if (offersFreePass() && [404, 409, 429].includes(status)) showNoPass();
+      else show('no', t('Something went wrong'), choices([again]));
+    }
+  }
+}
+
 addEventListener('hashchange', () => location.reload());
 await translated();
 translate(document);
 document.title += ` · ${document.querySelector('.name')?.textContent ?? ''}`;
-watchWallets(render);
-show('turn', t('One moment'));
-try {
-  claim = await read();
-  view.picture = claim.picture ?? '';
-  render();
-} catch (e) {
-  const status = e instanceof Problem ? e.status : 0;
-  if (status === 404 && !offersFreePass()) {
-    show('no', t('This link is incomplete or was replaced'), note(t('Ask whoever sent you the link.')));
-  } else {
-    view.problem = explain(e);
-    const again = { label: 'Try again', action: 'retry', run: () => location.reload() };
-    if (offersFreePass() && [404, 409, 429].includes(status)) showNoPass();
-    else show('no', t('Something went wrong'), choices([again]));
-  }
-}
+await (location.pathname === '/recover' ? startRecovery() : startClaim());

@@ -24,6 +24,12 @@ export function fold(summary: string, open: boolean, ...content: Node[]): HTMLEl
   return details;
 }
 
+/** A link to the page for lost links and passkeys, if the origin sends email. */
+export function lostLink(): HTMLElement[] {
+  if (!document.querySelector('meta[name="streamgate-mail"]')) return [];
+  return [make('p', {}, make('a', { href: '/recover', class: 'lost' }, t('Lost your link or passkey?')))];
+}
+
 /** The page's address with a button that copies it. */
 export function linkToCopy(main = false): HTMLElement {
   const field = make('input', { readonly: '', 'aria-label': t('Your link') });

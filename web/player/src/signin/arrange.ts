@@ -17,6 +17,8 @@ export interface Situation {
   /** Whether a wallet can buy or claim a pass. */
   sells: boolean;
   copyLink: Choice;
+  /** The link for lost passkeys, if there is such a page. */
+  lost?: Choice[];
 }
 
 export function arrange(s: Situation): { ways: Ways; choices: Choice[] } {
@@ -25,7 +27,7 @@ export function arrange(s: Situation): { ways: Ways; choices: Choice[] } {
   if (s.passkeyIs === 'out-of-reach' && !s.hasWallet) return { ways: 'elsewhere', choices: only([s.copyLink], all) };
   if (!s.passkey) return { ways: s.ways, choices: s.wallets };
   if (s.passkeyIs === 'failed')
-    return { ways: 'passkey-failed', choices: only([s.passkey, ...s.free, s.copyLink], all) };
+    return { ways: 'passkey-failed', choices: only([s.passkey, ...s.free, s.copyLink, ...(s.lost ?? [])], all) };
   if (s.passkeyIs === 'known') return { ways: 'passkey', choices: only(passkey, all) };
   if (s.hasWallet) {
     const isWallet = (c: Choice): boolean => c.action.startsWith('wallet:');

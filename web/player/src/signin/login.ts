@@ -18,7 +18,7 @@ import { arrange, type Situation } from './arrange';
 import { isPhone } from './walletapps';
 import { WalletError } from './walleterror';
 import { demoWallets, discover, injected, type Wallet } from './wallets';
-import { copyLink, freePasses, otherWays } from './ways';
+import { copyLink, freePasses, lostPasskey, otherWays } from './ways';
 
 /** The account to sign in with: `as`, or one in place of `other`. By default, the wallet's first one. */
 interface AccountChoice {
@@ -96,6 +96,7 @@ export class Login {
       free: isRefused ? [] : freePasses(this.parts), // a refusal has its own
       sells: !isRefused && openSales(about.facts.offer).length > 0,
       copyLink: copyLink(this.parts),
+      lost: lostPasskey(this.parts),
     });
     store.send({ type: 'ways', ways });
     screen.showChoices(choices);

@@ -49,6 +49,11 @@ export function freePasses({ about, host }: Parts, fits = (_: PublicSale) => tru
   });
 }
 
+export function lostPasskey({ about }: Parts): Choice[] {
+  const href = about.facts?.recovery_url;
+  return href ? [{ label: 'Lost your link or passkey?', action: 'recover', href, newTab: true, run: () => undefined }] : [];
+}
+
 export function copyLink({ host, screen }: Parts, label = 'Copy the link'): Choice {
   return {
     label,

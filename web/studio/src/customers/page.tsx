@@ -49,7 +49,7 @@ export function CustomerPage({ id }: { id: string }): JSX.Element {
           )}
           <Viewings customer={c} />
         </div>
-        {c.wallets.length > 0 && <Wallets customer={c} erased={reload} />}
+        <Data customer={c} erased={reload} />
       </div>
     </>
   );
@@ -111,7 +111,16 @@ function Manage({ holding: h, changed }: { holding: Holding; changed: () => void
     <div class="customer-manage">
       {pass.data && (link || holder) && (
         <ul>
-          {link && <LinkLine contract={h.contract} lasts={lasts} link={link} isReplaced={false} changed={reload} />}
+          {link && (
+            <LinkLine
+              contract={h.contract}
+              lasts={lasts}
+              sendsMail={!!pass.data.sends_mail}
+              link={link}
+              isReplaced={false}
+              changed={reload}
+            />
+          )}
           {holder && <HolderLine pass={pass.data} holder={holder} changed={reload} />}
         </ul>
       )}
@@ -143,15 +152,19 @@ function Viewings({ customer: { viewings = [] } }: { customer: Customer }): JSX.
   );
 }
 
-function Wallets({ customer: c, erased }: { customer: Customer; erased: () => void }): JSX.Element {
+function Data({ customer: c, erased }: { customer: Customer; erased: () => void }): JSX.Element | null {
   const may = useMay('people:write');
   const act = useAct();
   const erase = async (): Promise<void> => {
     for (const wallet of c.wallets) await call('DELETE', `/v1/events?wallet=${wallet}`);
+    for (const { contract, token_id } of c.passes.filter((h) => h.order_id && !h.wallet)) {
+      await call('POST', `/v1/passes/${contract}/claim_links:erase`, { token_id });
+    }
   };
+  if (c.wallets.length === 0 && !may) return null;
   return (
     <section class="panel">
-      <h2>{t('Addresses on the blockchain')}</h2>
+      <h2>{c.wallets.length > 0 ? t('Addresses on the blockchain') : t('Personal data')}</h2>
       {c.wallets.map((wallet) => (
         <div key={wallet} class="up1">
           <Copy text={wallet} of={t('Address')} />
@@ -162,7 +175,7 @@ function Wallets({ customer: c, erased }: { customer: Customer; erased: () => vo
           <ConfirmButton
             label={t('Erase their data')}
             question={t(
-              'Erase the name, email address and viewing history of these addresses? Their passes stay valid. This cannot be undone.',
+              'Erase the name, email address and viewing history of this customer? Their passes and links stay valid. This cannot be undone.',
             )}
             yes={t('Erase')}
             does={() => void act.run(erase).then(erased)}

@@ -7,11 +7,12 @@ import { sentence } from '../errors';
 import { moment } from '../format';
 import { t } from '../lang';
 import { useMay } from '../signin/who';
-import { Confirm, Copy, Fault, Ring, type RingState } from '../ui/bits';
+import { Confirm, Copy, Fault, focus, Ring, type RingState } from '../ui/bits';
 import { useAct } from '../use';
 import { LinksForList } from './linkslist';
+import { MailState } from './mail';
 import { isCancelled, OneLink, renew, renewalOf } from './onelink';
-import { StillWatching, usePaged } from './parts';
+import { StillWatching, submit, usePaged } from './parts';
 import type { Pass, Schemas } from './pass';
 import { span } from './validity';
 
@@ -33,9 +34,13 @@ function stateOf({ state, wallet = '', can_still_watch }: Link): [RingState, str
 
 export function Links({ pass }: { pass: Pass }): JSX.Element {
   const path = `/v1/passes/${pass.contract}/claim_links`;
-  const list = usePaged<Schemas['ListClaimLinksResponse']>(`${path}?page_size=50`, ({ claim_links }) =>
-    claim_links.some((l) => stateOf(l)[0] === 'turn' && !l.detail),
+  const [onlyRefused, setOnlyRefused] = useState(false);
+  const filter = onlyRefused ? '&mail_state=refused' : '';
+  const list = usePaged<Schemas['ListClaimLinksResponse']>(`${path}?page_size=50${filter}`, ({ claim_links }) =>
+    claim_links.some((l) => (stateOf(l)[0] === 'turn' && !l.detail) || (l.mail_state === 'waiting' && !l.mail_detail)),
   );
+  const sendsMail = !!pass.sends_mail;
+  const { sent = 0, waiting = 0, refused = 0 } = list.data?.mail_counts ?? {};
   const may = useMay('videos:write');
   const links = list.data?.claim_links;
   const lasts = pass.collection?.lasts_seconds ?? 0;
@@ -48,14 +53,24 @@ export function Links({ pass }: { pass: Pass }): JSX.Element {
           <p class="soft">
             {t('Whoever opens a claim link first gets one pass. They keep it on a passkey or in a wallet.')}
           </p>
-          <OneLink contract={pass.contract} lasts={lasts} made={list.reload} />
-          <LinksForList path={path} expires={lasts > 0} made={list.reload} />
+          <OneLink contract={pass.contract} lasts={lasts} sendsMail={sendsMail} made={list.reload} />
+          <LinksForList path={path} expires={lasts > 0} sendsMail={sendsMail} made={list.reload} />
         </section>
       )}
       <div class="part-head pass-head">
         <h2>{t('Claim links')}</h2>
         {list.search}
       </div>
+      {(sent + waiting + refused > 0 || onlyRefused) && (
+        <p class="note lower">
+          {t('Emails: {sent} sent, {waiting} waiting, {refused} refused.', { sent, waiting, refused })}{' '}
+          {(refused > 0 || onlyRefused) && (
+            <button type="button" class="plain flush" onClick={() => setOnlyRefused(!onlyRefused)}>
+              {onlyRefused ? t('Show all') : t('Show the refused ones')}
+            </button>
+          )}
+        </p>
+      )}
       <Fault error={list.error} />
       <ul class="sheet" aria-label={t('Claim links')}>
         {links?.map((l) => (
@@ -63,6 +78,7 @@ export function Links({ pass }: { pass: Pass }): JSX.Element {
             key={l.token_id}
             contract={pass.contract}
             lasts={lasts}
+            sendsMail={sendsMail}
             link={l}
             isReplaced={isReplaced(l)}
             changed={list.reload}
@@ -81,15 +97,17 @@ interface LineProps {
   contract: string;
   /** The time of the collection, in seconds. */
   lasts: number;
+  sendsMail: boolean;
   link: Link;
   isReplaced: boolean;
   changed: () => void;
 }
 
-export function LinkLine({ contract, lasts, link: l, isReplaced, changed }: LineProps): JSX.Element {
+export function LinkLine({ contract, lasts, sendsMail, link: l, isReplaced, changed }: LineProps): JSX.Element {
   const [url, setURL] = useState<string>();
   const [said, say] = useState('');
-  const [asked, setAsked] = useState<'cancel' | 'replace' | 'renew' | 'again'>();
+  const [asked, setAsked] = useState<'cancel' | 'replace' | 'renew' | 'again' | 'mail'>();
+  const [address, setAddress] = useState('');
   const mayChange = useMay('videos:write') && l.order_id !== '';
   const may = mayChange && !isCancelled(l);
   const seconds = renewalOf(l, lasts);
@@ -100,6 +118,15 @@ export function LinkLine({ contract, lasts, link: l, isReplaced, changed }: Line
       setURL((await call<Link>('POST', path, { order_id: l.order_id, ...more })).url);
       changed();
     });
+  const askForAddress = (): void => {
+    setAddress(l.email ?? '');
+    setAsked('mail');
+  };
+  const mail = async (): Promise<void> => {
+    await call('POST', `/v1/passes/${contract}/claim_links:mail`, { order_id: l.order_id, mail: address });
+    setAsked(undefined);
+    changed();
+  };
   const [ring, state] = stateOf(l);
   const who = l.name || l.order_id || t('Erased');
   const action = (label: string, run: () => void): JSX.Element => (
@@ -123,12 +150,33 @@ export function LinkLine({ contract, lasts, link: l, isReplaced, changed }: Line
       <div class="buttons">
         {may && action(l.state === 'ended' ? t('New link') : t('Show link'), () => post(''))}
         {may && ['open', 'claimed'].includes(l.state) && action(t('Replace link'), () => setAsked('replace'))}
+        {may && sendsMail && l.state !== 'ended' && action(t('Email link'), askForAddress)}
         {may && seconds > 0 && action(t('Renew'), () => setAsked('renew'))}
         {mayChange && isCancelled(l) && !isReplaced && action(t('Give a new pass'), () => setAsked('again'))}
         {may && action(t('Cancel order'), () => setAsked('cancel'))}
       </div>
       {l.can_still_watch && <StillWatching failed={l.state === 'failed'} />}
       {l.detail && <p class="note">{sentence(l.detail)}</p>}
+      <MailState link={l} />
+      {asked === 'mail' && (
+        <form class="buttons" onSubmit={submit(() => act.run(mail))}>
+          <input
+            ref={focus}
+            aria-label={t('Email address')}
+            inputMode="email"
+            required
+            maxLength={254}
+            value={address}
+            onInput={(e) => setAddress(e.currentTarget.value)}
+          />
+          <button type="submit" disabled={act.busy}>
+            {t('Send')}
+          </button>
+          <button type="button" onClick={() => setAsked(undefined)}>
+            {t('Cancel')}
+          </button>
+        </form>
+      )}
       {url && <Copy text={url} of={`${t('Claim link')}: ${who}`} />}
       {said && (
         <p class="note" role="status">

@@ -5,7 +5,7 @@ import { call } from '../api';
 import { listBody } from '../gate/wallets';
 import { t } from '../lang';
 import { useUnsaved } from '../saving/unsaved';
-import { Fault } from '../ui/bits';
+import { ConfirmButton, Fault } from '../ui/bits';
 import { Choose, save } from '../ui/files';
 import { ReadNotes } from '../ui/readnotes';
 import { useAct } from '../use';
@@ -26,10 +26,12 @@ interface Read {
 export function LinksForList({
   path,
   expires,
+  sendsMail,
   made,
 }: {
   path: string;
   expires: boolean;
+  sendsMail: boolean;
   made: () => void;
 }): JSX.Element {
   const [handed] = useState(takeHandedList);
@@ -39,14 +41,15 @@ export function LinksForList({
   const asked = useRef(0); // only the latest answer is shown
   const act = useAct();
   useUnsaved(text !== '');
-  const send = (source: string | File, choices: Choices = {}, dryRun = true): void =>
+  const send = (source: string | File, choices: Choices = {}, dryRun = true, mail = false): void =>
     void act.run(async () => {
       const number = ++asked.current;
       setRead(source === read?.source ? { ...read, choices, isStale: dryRun } : undefined);
-      const answer = await call<ListAnswer>('POST', `${path}:import?${queryOf(choices, dryRun)}`, listBody(source));
+      const query = `${queryOf(choices, dryRun)}${mail ? '&mail=true' : ''}`;
+      const answer = await call<ListAnswer>('POST', `${path}:import?${query}`, listBody(source));
       if (number === asked.current) setRead({ source, choices, answer });
       if (!answer.csv) return;
-      save('claim-links.csv', new Blob([answer.csv], { type: 'text/csv' }));
+      if (!mail) save('claim-links.csv', new Blob([answer.csv], { type: 'text/csv' }));
       setText('');
       made();
     });
@@ -56,6 +59,9 @@ export function LinksForList({
   // Nobody should get a course for having bought a sticker, so the creator says which products count.
   const needsProduct = !!read && read.answer.products.length > 1 && !read.choices.products?.length;
   const isDone = !!read?.answer.csv;
+  const carryOut = ({ source, choices }: Read, mail: boolean): void =>
+    send(source, { ...choices, renew: choices.renew && !isDone }, false, mail);
+  const emails = read?.answer.emails;
   return (
     <details class="up2" open={isOpen} onToggle={(e) => setOpen(e.currentTarget.open)}>
       <summary>{t('Links for a whole list')}</summary>
@@ -89,6 +95,7 @@ export function LinksForList({
         )}
         <p role="status" aria-busy={act.busy}>
           {needsProduct ? t('Choose the products whose buyers get this pass.') : read && summaryOf(read.answer)}
+          {emails !== undefined && ` ${t('{n} emails are being sent.', { n: emails })}`}
         </p>
         <LinksWarning text={read?.answer.warning} />
         {read && !needsProduct && (
@@ -98,16 +105,26 @@ export function LinksForList({
           </>
         )}
         {read && !needsProduct && read.answer.orders.length > 0 && (
-          <p>
+          <div class="buttons">
             <button
               type="button"
               class="main"
               disabled={act.busy || read.isStale}
-              onClick={() => send(read.source, { ...read.choices, renew: read.choices.renew && !isDone }, false)}
+              onClick={() => carryOut(read, false)}
             >
               {read.choices.renew && !isDone ? t('Renew, and download their links') : t('Download their links')}
             </button>
-          </p>
+            {sendsMail && !act.busy && !read.isStale && read.answer.emails === undefined && (
+              <ConfirmButton
+                label={read.choices.renew && !isDone ? t('Renew, and email their links') : t('Email their links')}
+                question={t(
+                  'Send each of these people their link? Whoever has used theirs, or was sent it before, gets no email.',
+                )}
+                yes={t('Send the emails')}
+                does={() => carryOut(read, true)}
+              />
+            )}
+          </div>
         )}
         <Fault error={act.error} />
       </div>

@@ -40,12 +40,21 @@ async function orderOf(contract: string, typed: string): Promise<string> {
 
 function sentenceFor(link: Link): string {
   const who = link.email ?? link.order_id;
-  if (link.state === 'open') return t('Send this link to {who}. The studio sends no email.', { who });
+  if (link.state === 'open' && link.mail_state === 'sent') return t('This link has been sent to {who}.', { who });
+  if (link.state === 'open' && link.mail_state === 'waiting') return t('The link is being sent to {who}.', { who });
+  if (link.state === 'open') return t('Send this link to {who}.', { who });
   if (isCancelled(link)) return t('The order of {who} was cancelled.', { who });
   return t('{who} has used this order’s link. For a second pass, enter a new order number.', { who });
 }
 
-export function OneLink({ contract, lasts, made }: { contract: string; lasts: number; made: () => void }): JSX.Element {
+interface Props {
+  contract: string;
+  lasts: number;
+  sendsMail: boolean;
+  made: () => void;
+}
+
+export function OneLink({ contract, lasts, sendsMail, made }: Props): JSX.Element {
   const [order, setOrder] = useState('');
   const [name, setName] = useState('');
   const [email, setEmail] = useState('');
@@ -62,8 +71,9 @@ export function OneLink({ contract, lasts, made }: { contract: string; lasts: nu
     setEmail('');
     made();
   };
-  const create = async (): Promise<void> =>
-    make({ order_id: await orderOf(contract, order), name, ...(asksForEmail && { email }) });
+  const address = (asksForEmail ? email : order).trim();
+  const create = async (more = {}): Promise<void> =>
+    make({ order_id: await orderOf(contract, order), name, ...(asksForEmail && { email }), ...more });
   const step = (label: string, run: () => Promise<void>): JSX.Element => (
     <p>
       <button type="button" disabled={act.busy} onClick={() => void act.run(run)}>
@@ -77,10 +87,19 @@ export function OneLink({ contract, lasts, made }: { contract: string; lasts: nu
       <Field label={t('Email address or order number')} value={order} set={setOrder} required maxLength={200} />
       <Field label={t('Name (optional)')} value={name} set={setName} maxLength={100} />
       {asksForEmail && <Field label={t('Buyer’s email (optional)')} value={email} set={setEmail} maxLength={254} />}
-      <p>
+      <p class="buttons">
         <button type="submit" class="main" disabled={act.busy}>
           {t('Create link')}
         </button>
+        {sendsMail && (
+          <button
+            type="button"
+            disabled={act.busy || !address}
+            onClick={() => void act.run(() => create({ mail: address }))}
+          >
+            {t('Send by email')}
+          </button>
+        )}
       </p>
       <Fault error={act.error} />
       {link && (

@@ -13,6 +13,7 @@ import { useAct, useLoad } from '../use';
 import { Holders } from './holders';
 import { Links } from './links';
 import { about } from './list';
+import { Recovery } from './mail';
 import { Picture } from './parts';
 import { type Pass, pageOf, pathOf, type Schemas } from './pass';
 import { PaymentNotices, usePayments } from './payments';
@@ -78,6 +79,7 @@ export function PassPage({ id, part }: { id: string; part: string }): JSX.Elemen
             path={pathOf(pass, '/offer')}
             note={t('If you sell this pass elsewhere, strangers are sent there from all its videos, also later ones.')}
           />
+          {pass.sends_mail && pass.collection && <Recovery collection={pass.collection} changed={reload} />}
           <Videos pass={pass} />
         </div>
       </div>

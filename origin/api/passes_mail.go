@@ -1,0 +1,133 @@
+package api
+
+import (
+	"cmp"
+	"net/http"
+	"strings"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/access/mail/relay"
+	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// needMail returns an error that says what the operator must set up, unless the origin sends email.
+func (s *Server) needMail() error {
+	if s.Mail == nil {
+		return fault.New("origin/api.needMail", fault.Conflict, "this origin sends no email: the operator must set origin.mail")
+	}
+	return nil
+}
+
+// checkRecipient fails unless email can be sent to an address.
+func (s *Server) checkRecipient(address string) error {
+	if _, err := relay.Address(address); err != nil {
+		return cmp.Or(s.needMail(), fault.At("origin/api.checkRecipient", fault.Invalid, "/mail", "want one email address"))
+	}
+	return s.needMail()
+}
+
+// canBeMailed reports whether the link of an order leads anywhere.
+func canBeMailed(o passes.Order) bool { return !o.IsCancelled() && o.State != passes.OrderEnded }
+
+// mailLink sends the link of an order to an address, or to the one that it has.
+func (s *Server) mailLink(contract model.Address, id, address string, again bool) (passes.Order, error) {
+	const op = "origin/api.mailLink"
+	o, err := s.Passes.TrustMailbox(contract, id, address)
+	switch {
+	case err != nil:
+	case !canBeMailed(o):
+		err = fault.New(op, fault.Conflict, "the order is %s, so its link does not work", o.State)
+	case s.checkRecipient(o.Email) != nil:
+		err = fault.At(op, fault.Invalid, "/mail", "the order has no address to which email can be sent")
+	default:
+		_, err = s.Mail.SendLinks([]passes.Order{o}, again)
+	}
+	return o, err
+}
+
+// mailClaimLink answers POST /v1/passes/{contract}/claim_links:mail {order_id, mail?}.
+func (s *Server) mailClaimLink(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		ID   string `json:"order_id"`
+		Mail string `json:"mail"`
+	}
+	contract, err := s.passRequest(w, r, &in)
+	if err = cmp.Or(err, s.needMail()); err != nil {
+		return err
+	}
+	in.Mail = strings.TrimSpace(in.Mail)
+	if in.Mail != "" {
+		if err := s.checkRecipient(in.Mail); err != nil {
+			return err
+		}
+	}
+	o, err := s.mailLink(contract, in.ID, in.Mail, true)
+	if err != nil {
+		return err
+	}
+	notePass(r, contract, "token_id", o.Token)
+	return rest.Send(w, http.StatusAccepted, s.orderOf(o))
+}
+
+// mailListed sends the unused links of an import, and notes the entries that cannot get theirs. made is nil in a dry run.
+func (s *Server) mailListed(out *importAnswer, matches []passes.Match, made []passes.Order) error {
+	var orders []passes.Order
+	for i, listed := range out.Listed {
+		o := passes.Order{State: passes.OrderOpen}
+		if made != nil {
+			o = made[i]
+		} else if known := matches[i].Order; known != nil && known.State != passes.OrderEnded {
+			o = *known
+		}
+		if made == nil {
+			o.Email = cmp.Or(listed.Email, o.Email)
+		}
+		switch status := s.Mail.StatusOf(o); {
+		case o.State != passes.OrderOpen, status.IsUnderWayOrSent():
+		case o.Withheld:
+			out.notice(listed.Order, "no email is sent, because its link was replaced: send that one by itself")
+		case s.checkRecipient(o.Email) != nil:
+			out.notice(listed.Order, "no email is sent, because it has no address that works")
+		default:
+			orders = append(orders, o)
+		}
+	}
+	emails := len(orders)
+	out.Emails = &emails
+	if made == nil {
+		return nil
+	}
+	_, err := s.Mail.SendLinks(orders, false)
+	return err
+}
+
+// recoveryByMail reads the member recovery of a request.
+func (s *Server) recoveryByMail(value string) (bool, error) {
+	switch value {
+	case "mail":
+		return true, s.needMail()
+	case "off":
+		return false, nil
+	}
+	return false, fault.At("origin/api.recoveryByMail", fault.Invalid, "/recovery", "%.20q: want mail or off", value)
+}
+
+// setRecovery answers POST /v1/passes/{contract}:setRecovery {recovery}.
+func (s *Server) setRecovery(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		Recovery string `json:"recovery"`
+	}
+	contract, err := s.passRequest(w, r, &in)
+	byMail, bad := s.recoveryByMail(in.Recovery)
+	if err = cmp.Or(err, bad); err != nil {
+		return err
+	}
+	notePass(r, contract, "recovery", in.Recovery)
+	c, err := s.Passes.SetRecovery(contract, byMail)
+	if err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusOK, s.collectionOf(c))
+}

@@ -1,0 +1,110 @@
+package api
+
+import (
+	"cmp"
+	"net/http"
+	"strings"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model/walletlist"
+	"github.com/streamgate/streamgate/internal/net/fairshare"
+	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/rest"
+)
+
+// recoveryRoutes are for buyers who have lost a link or a passkey. Their mailbox is their only credential.
+func (s *Server) recoveryRoutes() []rest.Route {
+	return []rest.Route{
+		{Pattern: "GET /recover", Handle: s.recoveryPage},
+		{Pattern: "POST /v1/claims:resend", Handle: s.resendLinks},
+		{Pattern: "POST /v1/claims:readRecovery", Handle: s.readRecovery},
+		{Pattern: "POST /v1/claims:recover", Handle: s.recoverPasses},
+	}
+}
+
+func (s *Server) offersRecovery() error {
+	if s.Mail == nil {
+		return fault.New("origin/api.offersRecovery", fault.NotFound, "this origin sends no email: ask whoever gave you the pass")
+	}
+	return nil
+}
+
+// recoveryPage answers GET /recover with the claim page, which tells the two apart.
+func (s *Server) recoveryPage(w http.ResponseWriter, r *http.Request) error {
+	if err := s.offersRecovery(); err != nil {
+		return err
+	}
+	return s.studio(Studio.ClaimPage)(w, r)
+}
+
+// resendLinks answers POST /v1/claims:resend {mail}, in the same way for every address.
+func (s *Server) resendLinks(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		Mail string `json:"mail"`
+	}
+	if err := cmp.Or(s.offersRecovery(), s.claimRequest(w, r, &in)); err != nil {
+		return err
+	}
+	address := strings.TrimSpace(in.Mail)
+	if len(address) > walletlist.MaxEmail || !walletlist.IsEmail(address) {
+		return fault.At("origin/api.resendLinks", fault.Invalid, "/mail", "want one email address")
+	}
+	if err := s.Mail.AskForLinks(address, fairshare.Client(r.RemoteAddr).String()); err != nil {
+		return err
+	}
+	return rest.Send(w, http.StatusAccepted, struct{}{})
+}
+
+// recoveredPass is a pass in the answers about a recovery. Only one that has begun to move has its link.
+type recoveredPass struct {
+	Name string `json:"pass_name"`
+	URL  string `json:"url,omitempty"`
+}
+
+// readRecovery answers POST /v1/claims:readRecovery {token}. It changes nothing.
+func (s *Server) readRecovery(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		Token string `json:"token"`
+	}
+	if err := cmp.Or(s.offersRecovery(), s.claimRequest(w, r, &in)); err != nil {
+		return err
+	}
+	all, err := s.Passes.Recoverable(in.Token)
+	if err != nil {
+		return err
+	}
+	return s.sendRecovery(w, all, func(passes.Order) string { return "" })
+}
+
+// recoverPasses answers POST /v1/claims:recover {token, passkey, credential_id, device_bound}.
+func (s *Server) recoverPasses(w http.ResponseWriter, r *http.Request) error {
+	var in struct {
+		Token string `json:"token"`
+		recipientBody
+	}
+	err := cmp.Or(s.offersRecovery(), s.claimRequest(w, r, &in))
+	to, bad := s.recipientOf(in.recipientBody)
+	if err = cmp.Or(err, bad); err != nil {
+		return err
+	}
+	moved, err := s.Mail.Recover(in.Token, to)
+	if err != nil {
+		return err
+	}
+	return s.sendRecovery(w, moved, func(o passes.Order) string { return s.linkOf(r, o).URL })
+}
+
+func (s *Server) sendRecovery(w http.ResponseWriter, all []passes.Purchase, linkOf func(passes.Order) string) error {
+	out := struct {
+		Passes        []recoveredPass `json:"passes"`
+		PasskeyDomain string          `json:"passkey_domain,omitempty"`
+	}{Passes: []recoveredPass{}}
+	for _, p := range all {
+		out.Passes = append(out.Passes, recoveredPass{p.PassName, linkOf(p.Order)})
+	}
+	if domain, watch := s.Cluster.PasskeyDomain(); watch {
+		out.PasskeyDomain = domain
+	}
+	w.Header().Set("Cache-Control", "no-store")
+	return rest.Send(w, http.StatusOK, out)
+}
