@@ -3,10 +3,13 @@ package api
 import (
 	"cmp"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/walletlist"
+	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/origin/access/mail/relay"
 	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/rest"
@@ -73,6 +76,8 @@ func (s *Server) mailClaimLink(w http.ResponseWriter, r *http.Request) error {
 
 // mailListed sends the unused links of an import, and notes the entries that cannot get theirs. made is nil in a dry run.
 func (s *Server) mailListed(out *importAnswer, matches []passes.Match, made []passes.Order) error {
+	// The loop finds these again, but knows the addresses of earlier imports too.
+	out.Notes = slices.DeleteFunc(out.Notes, func(n textfile.Note) bool { return n.Reason == walletlist.NoEmail })
 	var orders []passes.Order
 	for i, listed := range out.Listed {
 		o := passes.Order{State: passes.OrderOpen}

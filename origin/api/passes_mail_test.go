@@ -8,6 +8,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/conf/brand"
+	"github.com/streamgate/streamgate/internal/model/walletlist"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/access/mail"
 	"github.com/streamgate/streamgate/origin/access/mail/relay"
@@ -56,7 +57,7 @@ func TestEmailsAreOnlySentWhenAskedFor(t *testing.T) {
 	for _, want := range []int{1, 0} {
 		var answer struct{ Emails int }
 		a := w.want(200, &answer, "POST", links+":import?mail=true", list)
-		if answer.Emails != want || strings.Count(string(a.Bytes), "no email is sent") != 2 {
+		if answer.Emails != want || strings.Count(string(a.Bytes), "no email is sent") != 2 || strings.Contains(string(a.Bytes), walletlist.NoEmail) {
 			t.Errorf("%s", a.Bytes)
 		}
 	}

@@ -91,11 +91,14 @@ func (s *selection) noteUnusedStatuses(statuses tally) {
 	}
 }
 
+// NoEmail is the reason of the notice about a buyer without an address.
+const NoEmail = "no email address to send the link to"
+
 // noteMissingEmails points out the buyers without an address in a list that has addresses.
 func (s *selection) noteMissingEmails() {
 	for _, o := range s.orders {
 		if o.Email == "" && len(s.byEmail) > 0 {
-			s.notes.Notice(o.Line, o.Who(), "no email address to send the link to")
+			s.notes.Notice(o.Line, o.Who(), NoEmail)
 		}
 	}
 }
