@@ -49,14 +49,15 @@ const parts = {
 
 /**
  * Modules of hls.js to omit that have no build flag, by importing file: containers other than
- * CMAF, decryption without WebCrypto, the loader for `progressive`, captions, and controllers that the
- * player's settings disable (player.ts).
+ * CMAF, decryption without WebCrypto, the loader for `progressive`, captions, getMediaDecodingInfo, and
+ * controllers that the player's settings disable (player.ts).
  */
 const absent: Record<string, string[]> = {
   'demux/transmuxer.ts': ['./audio/aacdemuxer', './audio/ac3-demuxer', './audio/mp3demuxer', '../demux/tsdemuxer', '../remux/mp4-remuxer'],
   'remux/mp4-remuxer.ts': ['./mp4-generator'],
   'crypt/decrypter.ts': ['./aes-decryptor'],
   'config.ts': ['./controller/cap-level-controller', './controller/content-steering-controller', './controller/fps-controller', './controller/id3-track-controller', './utils/cues', './utils/fetch-loader'],
+  'hls.ts': ['./utils/mediacapabilities-helper'],
 };
 
 /** Omits these modules from the build. The files of hls.js stay unchanged. */
@@ -71,7 +72,7 @@ function leaveOut(): Plugin {
       const from = importer?.startsWith(sources) ? importer.slice(sources.length) : '';
       if (!absent[from]?.includes(source)) return null;
       left.add(`${from} ${source}`);
-      return here(`player/src/playback/omitted/${{ 'config.ts': 'controller', 'crypt/decrypter.ts': 'aes' }[from] ?? 'container'}.ts`);
+      return here(`player/src/playback/omitted/${{ 'config.ts': 'controller', 'hls.ts': 'controller', 'crypt/decrypter.ts': 'aes' }[from] ?? 'container'}.ts`);
     },
     buildEnd(error) {
       const all = Object.entries(absent).flatMap(([from, sources]) => sources.map((s) => `${from} ${s}`));

@@ -41,7 +41,7 @@ async function check(invitation?: string): Promise<Checked> {
   try {
     return { ended: false, offer: await getChallenge(invitation) };
   } catch (e) {
-    return hasEnded(e) ? { ...(await check()), ended: true } : { ended: false };
+    return invitation && hasEnded(e) ? { ...(await check()), ended: true } : { ended: false };
   }
 }
 

@@ -4,3 +4,6 @@ export default undefined;
 
 /** Tells hls.js not to load with fetch. */
 export const fetchSupported = (): boolean => false;
+
+/** Only for `Hls.getMediaDecodingInfo`, which the player does not call. */
+export const getMediaDecodingInfoPromise = undefined;
