@@ -51,7 +51,7 @@ test('a failed pass is tried again from the list', async () => {
 
 test('a failed pass is tried again from its page', async () => {
   collection = failed;
-  await page.getByRole('link', { name: made.name }).click();
+  await page.getByRole('link', { name: made.name, exact: true }).click();
   await page.getByRole('heading', { name: made.name, level: 1 }).waitFor();
   await retryUntilDeployed('failed-pass');
 });

@@ -95,7 +95,7 @@ test('selling.md: a pass is sold, its money collected, and the pass taken back',
   await reads('From a sale');
 
   await studio.goTo(guide.says('Passes'));
-  await page.getByRole('link', { name: 'Workshop Month' }).click();
+  await page.getByRole('link', { name: 'Workshop Month', exact: true }).click();
   await guide.press(page, 'Take back');
   await guide.press(page, 'Take it back');
   await buyer.watch.awaitState('revoked');
@@ -105,7 +105,7 @@ test('selling.md: a pass is sold, its money collected, and the pass taken back',
 test('claim-links.md: a link opens the video on a phone, a list gets links, and an order is cancelled', async () => {
   const guide = new Guide('claim-links.md');
   await studio.goTo(guide.says('Passes'));
-  await page.getByRole('link', { name: 'Workshop Month' }).click();
+  await page.getByRole('link', { name: 'Workshop Month', exact: true }).click();
   await guide.press(page, 'Claim links');
   await guide.field(page, 'Email address or order number').fill('ada@example.org');
   await guide.press(page, 'Create link');

@@ -48,7 +48,7 @@ async function claim(order_id) {
 
 async function openLinks() {
   await studio.goTo('Passes');
-  await page.getByRole('link', { name: 'Front Row' }).click();
+  await page.getByRole('link', { name: 'Front Row', exact: true }).click();
   await page.getByRole('link', { name: 'Claim links' }).click();
 }
 

@@ -172,7 +172,7 @@ test('without a sale, the shop is a stranger’s main button', async () => {
 
 test('a sale reaches a later episode, and outlasts a new link', async () => {
   await studio.goTo('Passes');
-  await page.getByRole('link', { name: 'Skiff Course' }).click();
+  await page.getByRole('link', { name: 'Skiff Course', exact: true }).click();
   await follow('Sales');
   passPage = page.url();
   await studio.press('Sell passes');

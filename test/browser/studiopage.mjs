@@ -54,9 +54,14 @@ export class StudioPage {
     return this.page.getByRole('button', { name, exact }).click();
   }
 
-  /** Follows a link of the navigation bar. */
+  /** Follows a link of the navigation bar. A narrow screen has some of them in the account menu. */
   async goTo(name) {
-    await this.page.getByRole('navigation', { name: 'Studio' }).getByRole('link', { name }).click();
+    const bar = this.page.getByRole('navigation', { name: 'Studio' });
+    const link = bar.getByRole('link', { name, includeHidden: true });
+    await link.waitFor({ state: 'attached' });
+    if (await link.isVisible()) return link.click();
+    await this.page.locator('.account summary').click();
+    await this.page.locator('.account').getByRole('link', { name }).click();
   }
 
   /** Follows a link, expects the question about unsaved work, and stays. */

@@ -133,7 +133,7 @@ test('its beginning becomes the trailer, and passes go on sale', async () => {
   await studio.review('trailer', section('Trailer'));
 
   await studio.goTo('Passes');
-  await page.getByRole('link', { name: 'Harbour ticket' }).click();
+  await page.getByRole('link', { name: 'Harbour ticket', exact: true }).click();
   await page.getByRole('link', { name: 'Sales' }).click();
   await studio.press('Sell passes');
   await page.getByLabel('Price in ETH').fill('0.02');
