@@ -21,7 +21,8 @@ func customerCmd(d Deps, api *apiFlags) *cobra.Command {
 func customerFlags(cmd *cobra.Command, params url.Values) {
 	cmd.Flags().Var(paramFlag{params, "q"}, "find", "only customers with this `TEXT` in their name, email address, order or wallet")
 	cmd.Flags().Var(paramFlag{params, "pass"}, "pass", "only customers of this `CONTRACT`")
-	cmd.Flags().Var(paramFlag{params, "state"}, "state", "only those with a pass in this `STATE`: held, arriving, failed, unclaimed, taking_back, expired or ended")
+	cmd.Flags().Var(paramFlag{params, "state"}, "state",
+		"only those with a pass in this `STATE`: held, arriving, failed, unclaimed, taking_back, expired or ended")
 	cmd.Flags().Var(paramFlag{params, "watched"}, "watched", "only those who have watched, or have not: `yes` or no")
 	cmd.Flags().Var(paramFlag{params, "order"}, "order", "`ORDER`: name (the default), recent or end")
 }

@@ -31,7 +31,7 @@ type layout struct {
 // newLayout puts all ports between base and base+40; 0 gives the default ports.
 func newLayout(base int) layout {
 	origin, edges, rpc, dns, inner := 7443, [2]int{8443, 8444}, 8545, 8053, 7450
-	mailbox := 8025
+	mailbox := 7447
 	if base != 0 {
 		mailbox = base + 7
 		origin, edges, rpc, dns, inner = base, [2]int{base + 1, base + 2}, base+3, base+4, base+10

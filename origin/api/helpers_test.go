@@ -157,7 +157,8 @@ func (w *origin) serve(db *kv.DB, m *rest.Metrics, cl cluster) {
 	w.url = "https://" + l.Addr().String()
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup
-	for _, run := range []func(context.Context) error{server.Run, server.EndLapsed, directory.Run, w.inbox.Run, w.activity.Run, w.webhooks.Run, func(ctx context.Context) error { return w.events.Follow(ctx, w.catalog) }} {
+	for _, run := range []func(context.Context) error{server.Run, server.EndLapsed, directory.Run, w.inbox.Run, w.activity.Run, w.webhooks.Run,
+		func(ctx context.Context) error { return w.events.Follow(ctx, w.catalog) }} {
 		wg.Go(func() {
 			if err := run(ctx); err != nil {
 				t.Error(err)

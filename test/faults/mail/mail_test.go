@@ -188,8 +188,9 @@ func withoutServer(t *testing.T, c *harness.Cluster) {
 	c.Configure(t, "origin-1", func(s harness.Settings) { delete(s.Section("origin"), "mail") })
 	restart(t, c, syscall.SIGTERM)
 	pass := c.Passes(t, "create", "Dance")
-	if _, _, err := c.CLI().Run(t.Context(), "passes", "link", pass, "1", "--mail", "ida@yard.example"); err == nil || !strings.Contains(err.Error(), "origin.mail") {
-		t.Errorf("with --mail: %v", err)
+	_, _, refusal := c.CLI().Run(t.Context(), "passes", "link", pass, "1", "--mail", "ida@yard.example")
+	if refusal == nil || !strings.Contains(refusal.Error(), "origin.mail") {
+		t.Errorf("with --mail: %v", refusal)
 	}
 	must(t, c.Claim(t, c.Passes(t, "link", pass, "ida@yard.example"), c.Wallets[0].Address))
 	for path, status := range map[string]int{"/recover": http.StatusNotFound, "/claim": http.StatusOK} {
