@@ -77,6 +77,9 @@ func (s *Server) makeClaimLink(w http.ResponseWriter, r *http.Request) error {
 	}
 	// A shop repeats its webhooks, also after a refund or after the creator has replaced the link.
 	if address != "" && canBeMailed(made[0]) && !made[0].Withheld {
+		if made[0].Replaced { // it keeps the address that the creator gave it
+			address = ""
+		}
 		if made[0], err = s.mailLink(contract, in.ID, address, false); err != nil {
 			return err
 		}

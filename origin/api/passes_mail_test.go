@@ -65,6 +65,9 @@ func TestEmailsAreOnlySentWhenAskedFor(t *testing.T) {
 	}
 	w.want(202, nil, "POST", links+":mail", `{"order_id":"1","mail":"uwe@new.example"}`)
 	w.want(400, nil, "POST", links+":mail", `{"order_id":"3"}`)
+	// Neither the shop nor the list brings the old mailbox back.
+	w.want(200, nil, "POST", links, `{"order_id":"1","mail":"uwe@yard.example"}`)
+	w.want(200, nil, "POST", links+":import?mail=true", list)
 	if got := strings.Join(w.mailed(), " "); got != "olga@yard.example uwe@new.example" {
 		t.Errorf("emails for %s", got)
 	}

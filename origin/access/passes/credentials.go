@@ -2,6 +2,7 @@ package passes
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/walletlist"
@@ -54,7 +55,8 @@ func buyerKey(email string) model.Hash {
 	if email == "" {
 		return model.Hash{}
 	}
-	return linkKey(walletlist.OrderKey(email))
+	// strings.ToLower makes İ an i, but in a domain it is another letter, and so another mailbox.
+	return linkKey(walletlist.OrderKey(strings.ReplaceAll(email, "İ", "i\u0307")))
 }
 
 // indexBuyer notes who an order's person is, or that they were erased. was is its previous buyer. Needs s.mu.

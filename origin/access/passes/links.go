@@ -104,10 +104,12 @@ func (s *Service) Links(contract model.Address, by account.Maker, wanted ...NewO
 }
 
 // setTerms applies a request to an order, and reports whether that changed it. A known order only takes a new email
-// address, and a later end of the paid period while it is unclaimed.
+// address until its link is replaced, and a later end of the paid period while it is unclaimed.
 func (c *collection) setTerms(o *order, n NewOrder, known bool) (changed bool) {
 	isErased := o.ID == ""
-	if n.Email != "" && !isErased && n.Email != o.Email && !strings.EqualFold(n.Email, o.ID) {
+	// The link may have been replaced because a stranger reads the old mailbox, and shops repeat their requests.
+	keepsAddress := known && o.Generation > 1 && o.email() != ""
+	if n.Email != "" && !isErased && !keepsAddress && n.Email != o.Email && !strings.EqualFold(n.Email, o.ID) {
 		o.Email = n.Email
 		changed = true
 	}
