@@ -93,7 +93,10 @@ func (s *Server) deleteTrace(w http.ResponseWriter, r *http.Request) error {
 
 func (s *Server) sendTrace(w http.ResponseWriter, r *http.Request, status int, t tracing.Trace) error {
 	out := traceBody{Trace: t, Matches: []traceMatch{}}
-	if len(t.Matches) == 0 {
+	if len(t.Matches) == 0 || Caller(r.Context()).Test { // customers and names are live data
+		for _, m := range t.Matches {
+			out.Matches = append(out.Matches, traceMatch{Match: m})
+		}
 		return rest.Send(w, status, out)
 	}
 	all, err := s.Customers.All(r.Context(), pagePatience)

@@ -29,14 +29,16 @@ func (s *Service) Receive(video model.VideoID, id string, offset int64, piece io
 	case offset < 0 || offset > t.Received:
 		return t, fault.At(op, fault.Conflict, "offset", "%d: the origin has %d bytes of the copy", offset, t.Received)
 	}
-	n, err := j.write(offset, io.LimitReader(piece, t.Size-offset))
+	n, err := j.write(offset, io.LimitReader(whileWanted{piece, j}, t.Size-offset))
 	if err != nil {
 		return t, fault.Wrap(op, err)
 	}
 	if more, _ := io.CopyN(io.Discard, piece, 1); more > 0 {
 		return t, fault.New(op, fault.TooLarge, "the copy is larger than the %d bytes that were announced", t.Size)
 	}
-	defer j.wake()
+	if offset+n > t.Received { // a repeated piece does not prolong the wait
+		defer j.wake()
+	}
 	return s.update(j, func(t *Trace) {
 		t.Received = max(t.Received, offset+n)
 		if t.Received == t.Size && t.State == Receiving {
@@ -52,10 +54,25 @@ func (j *job) write(offset int64, piece io.Reader) (int64, error) {
 		return 0, fault.Hide(op, fault.Unavailable, "the copy cannot be stored", err)
 	}
 	n, err := io.Copy(io.NewOffsetWriter(f, offset), piece)
-	if err = errors.Join(err, f.Close()); err != nil && fault.KindOf(err) != fault.TooLarge {
+	if err = errors.Join(err, f.Close()); err != nil {
 		return 0, fault.Hide(op, fault.Unavailable, "the piece was not stored: send it again", err)
 	}
-	return n, err
+	return n, nil
+}
+
+// whileWanted reads a piece until its trace ends. An open file takes up the disk even after it is deleted.
+type whileWanted struct {
+	piece io.Reader
+	job   *job
+}
+
+func (w whileWanted) Read(p []byte) (int, error) {
+	select {
+	case <-w.job.cleared:
+		return 0, errors.New("the trace has ended")
+	default:
+		return w.piece.Read(p)
+	}
 }
 
 func (j *job) wake() {

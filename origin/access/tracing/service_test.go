@@ -2,6 +2,7 @@ package tracing_test
 
 import (
 	"context"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -138,5 +139,38 @@ func TestTracesTakeTurnsAndLeaveNoCopyHoweverTheyEnd(t *testing.T) {
 		time.Sleep(6 * time.Minute)
 		o.want(abandoned, tracing.Failed, "for 5 minutes")
 		o.wantCopies(1)
+	})
+}
+
+func TestAPieceStopsArrivingWhenItsTraceIsCancelled(t *testing.T) {
+	atOrigin(t, func(o *origin) {
+		id := o.start(100)
+		piece, sender := io.Pipe()
+		go func() {
+			_, err := o.Receive("traced", id, 0, piece)
+			piece.CloseWithError(err)
+		}()
+		synctest.Wait()
+		noError(o.t, o.Delete(o.t.Context(), "traced", id))
+		sent := 0
+		for ; sent < 100; sent++ {
+			if _, err := sender.Write([]byte{0}); err != nil {
+				break
+			}
+		}
+		if sent > 1 {
+			o.t.Errorf("%d bytes were taken after the end", sent)
+		}
+	})
+}
+
+func TestRepeatedPiecesKeepNoTraceAlive(t *testing.T) {
+	atOrigin(t, func(o *origin) {
+		id := o.start(5)
+		for range 3 {
+			noError(o.t, o.send(id, 0, "he"))
+			time.Sleep(2 * time.Minute)
+		}
+		o.want(id, tracing.Failed, "for 5 minutes")
 	})
 }
