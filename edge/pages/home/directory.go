@@ -55,11 +55,15 @@ func (d *Directory) Announcement(ctx context.Context, id model.VideoID) (*model.
 func SeenFrom(s *model.PublicSeries, video model.VideoID, hasLink bool) *model.PublicSeries {
 	at := slices.IndexFunc(s.Episodes, func(e model.Episode) bool { return e.ID == video })
 	unlisted := func(e model.Episode) bool { return !e.Listed }
-	switch {
-	case at < 0 || !hasLink && !s.Visibility.Named():
+	if at < 0 || (!hasLink && !s.Visibility.Named()) {
 		return nil
-	case hasLink || s.Visibility.LinksFrom(s.Episodes[at].Listed, s.More || slices.ContainsFunc(s.Episodes, unlisted)):
+	}
+	// Strangers find the series' trailer through each listed episode.
+	hasListed := slices.ContainsFunc(s.Episodes, func(e model.Episode) bool { return e.Listed })
+	isFindable := s.Episodes[at].Listed || (s.Trailer == video && hasListed)
+	if hasLink || s.Visibility.LinksFrom(isFindable, s.More || slices.ContainsFunc(s.Episodes, unlisted)) {
 		return s
 	}
-	return &model.PublicSeries{Title: s.Title, Gates: s.Gates, Episodes: slices.DeleteFunc(slices.Clone(s.Episodes), unlisted)}
+	isHidden := func(e model.Episode) bool { return !e.Listed && e.ID != video }
+	return &model.PublicSeries{Title: s.Title, Gates: s.Gates, Episodes: slices.DeleteFunc(slices.Clone(s.Episodes), isHidden)}
 }
