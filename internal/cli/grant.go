@@ -28,8 +28,8 @@ func grantListCmd(d Deps, api *apiFlags) *cobra.Command {
 	params := url.Values{}
 	cmd := &cobra.Command{Use: "list", Short: "List what gives access, and who created it", Args: cobra.NoArgs,
 		Long: `List what gives access, as far as your scopes allow. The kinds are member, invitation, key,
-login_link, recovery_link, studio_session, upload_link, stream_key, claim_link, preview, webhook,
-node, node_invitation, viewer_link and viewer_session.`,
+login_link, recovery_link, recovered_passkey, studio_session, upload_link, stream_key, claim_link,
+preview, webhook, node, node_invitation, viewer_link and viewer_session.`,
 		Example: "  streamgate grant list --created-by member:c2vk5n7qtu\n  streamgate grant list --kind upload_link,preview"}
 	set := func(name string) func(string) error {
 		return func(value string) error { params.Set(name, value); return nil }

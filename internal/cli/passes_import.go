@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"math"
 	"net/url"
 	"strconv"
 	"time"
@@ -32,6 +33,7 @@ type importFlags struct {
 	column                         string
 	products, include, exclude     []string
 	everyItem, renew, mail, dryRun bool
+	lasts                          time.Duration
 }
 
 func (f importFlags) query() url.Values {
@@ -46,12 +48,15 @@ func (f importFlags) query() url.Values {
 	if f.mail {
 		q.Set("mail", "true")
 	}
+	if f.lasts != 0 {
+		q.Set("lasts_seconds", strconv.FormatFloat(math.Ceil(f.lasts.Seconds()), 'f', 0, 64))
+	}
 	return q
 }
 
 // needsNewOrigin reports whether a flag is set that an origin of release 0.4 would ignore.
 func (f importFlags) needsNewOrigin() bool {
-	return len(f.products)+len(f.include)+len(f.exclude) > 0 || f.everyItem || f.renew || f.mail
+	return len(f.products)+len(f.include)+len(f.exclude) > 0 || f.everyItem || f.renew || f.mail || f.lasts != 0
 }
 
 func passesLinksCmd(d Deps, api *apiFlags) *cobra.Command {
@@ -82,7 +87,7 @@ Standard error says why a row is left out. The same list gives the same links ag
 						return err
 					}
 					if probe.Statuses == nil {
-						return usagef("the origin is too old to choose rows, to renew or to send email: upgrade it, or edit the file")
+						return usagef("the origin is too old to choose rows or a validity, to renew or to send email: upgrade it, or edit the file")
 					}
 				}
 				out, err := send(f)
@@ -99,6 +104,7 @@ Standard error says why a row is left out. The same list gives the same links ag
 	cmd.Flags().BoolVar(&f.everyItem, "every-item", false, "make a link for each item that was bought, as for tickets")
 	cmd.Flags().BoolVar(&f.renew, "renew", false, "also extend the passes that the buyers have already")
 	cmd.Flags().BoolVar(&f.mail, "mail", false, "send each unused link to its buyer, unless it was sent before")
+	lastsFlag(cmd, &f.lasts)
 	cmd.Flags().BoolVar(&f.dryRun, "dry-run", false, "print who would get a link, and change nothing")
 	return cmd
 }

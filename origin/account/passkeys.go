@@ -32,12 +32,15 @@ const (
 // it from the entries that they pass on, so it merges by itself. It never changes.
 type Ownership struct {
 	Member string `json:"member,omitempty"` // id
+	// RecoveredBy is who made the recovery link with which a passkey, or the passkey that added it, was
+	// created. They may have used the link themselves.
+	RecoveredBy string `json:"recovered_by,omitempty"`
 	// Credential is nil once the passkey has ended.
 	Credential *webauthn.Credential `json:"credential,omitempty"`
 }
 
 func (o Ownership) merge(other Ownership, ended bool) Ownership {
-	merged := Ownership{Member: cmp.Or(o.Member, other.Member)}
+	merged := Ownership{Member: cmp.Or(o.Member, other.Member), RecoveredBy: cmp.Or(o.RecoveredBy, other.RecoveredBy)}
 	if !ended {
 		merged.Credential = cmp.Or(o.Credential, other.Credential)
 	}
@@ -127,7 +130,8 @@ func (a *Accounts) addOwnPasskey(by Caller, n NewPasskey) (Entry, error) {
 		return Entry{}, fault.New("origin/account.addOwnPasskey", fault.TooMany,
 			"you have added %d passkeys, which is the limit: ask an owner for a recovery link", maxPasskeysAdded)
 	}
-	return a.addPasskey(by.ID, n)
+	// Whoever has misused a recovery link must not outlast its passkey by adding another.
+	return a.addPasskey(Ownership{Member: by.ID, RecoveredBy: a.entries[by.Passkey].RecoveredBy}, n)
 }
 
 // stillSignedIn refuses callers who are not members, or whose passkey ended during the request. It needs mu.
@@ -163,9 +167,9 @@ func (a *Accounts) checkPasskey(member string, n NewPasskey) error {
 }
 
 // addPasskey needs mu.
-func (a *Accounts) addPasskey(member string, n NewPasskey) (Entry, error) {
-	by := Caller{Kind: Member, ID: member}.Actor()
-	return a.add(Entry{Kind: Passkey, Name: n.Name, By: by, Ownership: Ownership{Member: member, Credential: &n.Credential}})
+func (a *Accounts) addPasskey(o Ownership, n NewPasskey) (Entry, error) {
+	o.Credential = &n.Credential
+	return a.add(Entry{Kind: Passkey, Name: n.Name, By: Caller{Kind: Member, ID: o.Member}.Actor(), Ownership: o})
 }
 
 // RemovePasskey ends one of the caller's passkeys, and its sessions. It refuses to lock the caller out of the studio at
@@ -236,16 +240,17 @@ func (a *Accounts) joinWithPasskey(code string, n NewPasskey) (changed []Entry, 
 		return nil, err
 	}
 	changed = append(changed, link)
-	member := link.Member
+	owner := Ownership{Member: link.Member, RecoveredBy: link.By}
 	if link.Kind == Invitation {
-		member = a.unusedID()
+		member := a.unusedID()
+		owner = Ownership{Member: member}
 		joined, err := a.add(Entry{ID: member, Kind: Member, Name: link.Name, Role: link.Role, Wallet: placeholder(member), By: link.By})
 		if err != nil {
 			return changed, err
 		}
 		changed = append(changed, joined)
 	}
-	p, err := a.addPasskey(member, n)
+	p, err := a.addPasskey(owner, n)
 	if err != nil {
 		return changed, err
 	}

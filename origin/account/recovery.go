@@ -72,6 +72,31 @@ func (a *Accounts) addRecovery(by Caller, id string, keep bool, secretHash []byt
 	return changed, nil
 }
 
+// EndRecovered ends a passkey that goes back to a recovery link, and its sessions. The caller must be able to recover its member.
+func (a *Accounts) EndRecovered(ctx context.Context, by Caller, id string) error {
+	a.mu.Lock()
+	p, err := a.endRecovered(by, id)
+	a.mu.Unlock()
+	if err != nil {
+		return fault.Wrap("origin/account.EndRecovered", err)
+	}
+	a.share(ctx, p)
+	return nil
+}
+
+// endRecovered needs mu.
+func (a *Accounts) endRecovered(by Caller, id string) (Entry, error) {
+	p, err := a.findLocked(Passkey, id)
+	if err != nil || p.RecoveredBy == "" {
+		return Entry{}, fault.New("origin/account.endRecovered", fault.NotFound, "no passkey %.40q from a recovery link", id)
+	}
+	if err := cmp.Or(a.stillMay(by, Need{}), by.mayGive(a.entries[p.Member].Role)); err != nil {
+		return Entry{}, err
+	}
+	defer a.wake()
+	return a.end(p, by.Actor())
+}
+
 // memberStanding judges a passkey or a recovery link by its member. A link is good for one role only, because its maker
 // may not be allowed to give another. The caller holds mu.
 func (a *Accounts) memberStanding(e Entry) standing {

@@ -25,6 +25,7 @@ const maxImportChoices = 100
 type importRequest struct {
 	walletlist.OrderOptions
 	dryRun, renew, mail bool
+	lasts               int64 // in seconds; 0 for the collection's time
 }
 
 func readImportRequest(q url.Values) (in importRequest, err error) {
@@ -35,6 +36,9 @@ func readImportRequest(q url.Values) (in importRequest, err error) {
 		if *flag, err = strconv.ParseBool(cmp.Or(q.Get(name), "false")); err != nil {
 			return in, fault.At(op, fault.Invalid, name, "want true or false")
 		}
+	}
+	if in.lasts, err = strconv.ParseInt(cmp.Or(q.Get("lasts_seconds"), "0"), 10, 64); err != nil || in.lasts < 0 {
+		return in, fault.At(op, fault.Invalid, "lasts_seconds", "want a number of seconds")
 	}
 	for _, name := range []string{"product", "include", "exclude"} {
 		if len(q[name]) > maxImportChoices || slices.Contains(q[name], "") {
@@ -90,7 +94,7 @@ func (s *Server) importClaimLinks(w http.ResponseWriter, r *http.Request) error 
 	}
 	wanted := make([]passes.NewOrder, len(out.Listed))
 	for i, o := range out.Listed {
-		wanted[i] = passes.NewOrder{ID: o.ID, Name: o.Name, Email: o.Email, PaidUntil: o.PaidUntil}
+		wanted[i] = passes.NewOrder{ID: o.ID, Name: o.Name, Email: o.Email, Lasts: in.lasts, PaidUntil: o.PaidUntil}
 	}
 	var made []passes.Order
 	if in.dryRun {

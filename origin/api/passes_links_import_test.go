@@ -137,3 +137,29 @@ func TestPassIsRenewedByItsOrder(t *testing.T) {
 	w.want(404, nil, "POST", crewPath+":renew", `{"order_id":"1043","lasts_seconds":60}`)
 	w.want(400, nil, "POST", crewPath+":renew", `{"order_id":"1042","token_id":"1"}`)
 }
+
+func TestListGivesItsPassesTheValidityThatIsAskedFor(t *testing.T) {
+	w := open(t, cluster{})
+	w.link(`{"order_id":"ada@yard.example","lasts_seconds":60}`)
+	w.want(400, nil, "POST", crewImport+"?lasts_seconds=forever", "bo@yard.example", "Content-Type", "text/csv")
+	w.want(400, nil, "POST", crewImport+"?lasts_seconds=3153600001", "bo@yard.example", "Content-Type", "text/csv")
+	w.importList(crewImport+"?lasts_seconds=3153600000", "ada@yard.example\nbo@yard.example\n")
+	for order, want := range map[string]int64{"ada@yard.example": 60, "bo@yard.example": 3_153_600_000} {
+		var got struct {
+			Lasts int64 `json:"lasts_seconds"`
+		}
+		w.want(200, &got, "POST", crewLinks, fmt.Sprintf(`{"order_id":%q}`, order))
+		if got.Lasts != want {
+			t.Errorf("the pass of %s lasts %d s, want %d", order, got.Lasts, want)
+		}
+	}
+}
+
+func TestAnAddressInALookalikeDomainIsAnotherBuyer(t *testing.T) {
+	w := open(t, cluster{})
+	theirs := w.link(`{"order_id":"1","email":"ada@gmaİl.example"}`)
+	rows, _ := w.importList(crewImport, "Order Number,Email\n2,ada@gmail.example\n")
+	if rows["ada@gmail.example"][urlColumn] == theirs.URL || w.countOrders() != 2 {
+		t.Errorf("%q, %d orders", rows, w.countOrders())
+	}
+}

@@ -52,6 +52,8 @@ func (s *Server) grantKinds() []grantKind {
 			end: oneByOne(func(ctx context.Context, g grant) error { return s.Shows.RevokeKey(ctx, g.Video) })},
 		// The accounts end lapsed invitations and recovery links themselves.
 		{name: "recovery_link", read: account.PeopleRead, write: people, each: s.eachEntry(account.Recovery), end: s.endEntries(account.Recovery)},
+		{name: "recovered_passkey", read: account.PeopleRead, write: people, each: s.eachRecoveredPasskey,
+			end: oneByOne(func(ctx context.Context, g grant) error { return s.Accounts.EndRecovered(ctx, Caller(ctx), g.ID) })},
 		{name: "invitation", read: account.PeopleRead, write: people, each: s.eachEntry(account.Invitation), end: s.endEntries(account.Invitation)},
 		{name: "webhook", read: account.PeopleRead, write: people, each: s.eachWebhook,
 			end: oneByOne(func(_ context.Context, g grant) error { return s.Webhooks.Delete(g.ID) })},
@@ -88,6 +90,16 @@ func (s *Server) eachEntry(kind account.Kind) func(context.Context, func(grant))
 		}
 		return nil
 	}
+}
+
+func (s *Server) eachRecoveredPasskey(_ context.Context, fn func(grant)) error {
+	for _, p := range s.Accounts.List(account.Passkey) {
+		if p.RecoveredBy != "" {
+			member, _ := s.Accounts.Actor(p.By)
+			fn(grant{ID: p.ID, Name: member.Name, CreatedBy: p.RecoveredBy, CreatedAt: p.CreatedAt})
+		}
+	}
+	return nil
 }
 
 func (s *Server) endEntries(kind account.Kind) func(context.Context, []grant) error {

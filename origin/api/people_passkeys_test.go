@@ -216,3 +216,25 @@ func TestRecoveryLinkGivesNoMoreThanItsMakerMay(t *testing.T) {
 	w.want(204, nil, "DELETE", "/v1/members/"+w.idOf(owner), "")
 	w.wantRefused("after its maker's removal", w.tryJoin(webauthntest.New(), code))
 }
+
+func TestRevokingSomebodyEndsThePasskeysThatTheirRecoveryLinksMade(t *testing.T) {
+	w, own, planted, second := open(t, cluster{}), webauthntest.New(), webauthntest.New(), webauthntest.New()
+	tess := w.idOf(w.joinWith(own, w.invite("Tess", "owner")))
+	leaving := w.signIn(ada, w.invite("Ada", "owner"))
+	leaver := w.idOf(leaving)
+	asTess := w.joinWith(planted, w.recoveryCode(leaving, tess, `{"keep_passkeys":true}`))
+	w.addPasskey(asTess, second)
+	w.want(204, nil, "DELETE", "/v1/members/"+leaver, "")
+
+	left := w.grants("kind=recovered_passkey&created_by=member:" + leaver)
+	if len(left) != 2 {
+		t.Fatalf("what she has left behind: %+v", left)
+	}
+	_, key := w.key(`{"name":"people","scopes":["people:write","people:read"]}`)
+	w.by(key, 403, "DELETE", "/v1/grants/recovered_passkey/"+left[0].ID, "")
+	w.want(200, nil, "POST", "/v1/grants:revoke", `{"created_by":"member:`+leaver+`"}`)
+	w.by(asTess, 401, "GET", "/v1/whoami", "")
+	w.wantRefused("the planted passkey", w.tryLogin(planted.Get(studioPage, w.challenge())))
+	w.wantRefused("the one that it added", w.tryLogin(second.Get(studioPage, w.challenge())))
+	w.loginWith(own)
+}

@@ -90,7 +90,7 @@ export const routes = {
   givenPasses: {"method":"GET","path":"/v1/passes/{contract}/wallets","query":["page_size","page_token","fields"],"items":"wallets"},
   healthz: {"method":"GET","path":"/healthz"},
   importArchive: {"method":"POST","path":"/v1/archives/{archive}:import","query":["new"],"once":true},
-  importClaimLinks: {"method":"POST","path":"/v1/passes/{contract}/claim_links:import","query":["column","dry_run","product","include","exclude","every_item","renew","mail"]},
+  importClaimLinks: {"method":"POST","path":"/v1/passes/{contract}/claim_links:import","query":["column","dry_run","product","include","exclude","every_item","renew","mail","lasts_seconds"]},
   importVideo: {"method":"POST","path":"/v1/archives","query":["new"]},
   inviteNode: {"method":"POST","path":"/v1/node_invitations","once":true},
   linkViewer: {"method":"POST","path":"/v1/viewer_links","once":true},

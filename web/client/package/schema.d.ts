@@ -5090,7 +5090,7 @@ export interface components {
         /** @description Something that gives access. */
         Grant: {
             /** @enum {string} */
-            kind: "claim_link" | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | "preview" | "recovery_link" | "stream_key" | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
+            kind: "claim_link" | "invitation" | "key" | "login_link" | "member" | "node" | "node_invitation" | "preview" | "recovered_passkey" | "recovery_link" | "stream_key" | "studio_session" | "upload_link" | "viewer_link" | "viewer_session" | "webhook";
             id: string;
             /** @description A name or title, a webhook's URL, a node's roles, or a viewer's external_id. */
             name?: string;
@@ -7969,6 +7969,8 @@ export interface operations {
                 renew?: boolean;
                 /** @description Send each unused link to its address, unless it was sent before. */
                 mail?: boolean;
+                /** @description How long each new pass is valid once it is claimed, unless its row has a `paid_until`. The default is the time of the collection. */
+                lasts_seconds?: number;
             };
             header?: never;
             path: {

@@ -499,7 +499,10 @@ type ImportClaimLinksRequest struct {
 	// collection, at most once in 24 hours.
 	Renew bool `protobuf:"varint,9,opt,name=renew,proto3" json:"renew,omitempty"`
 	// Send each unused link to its address, unless it was sent before.
-	Mail          bool `protobuf:"varint,10,opt,name=mail,proto3" json:"mail,omitempty"`
+	Mail bool `protobuf:"varint,10,opt,name=mail,proto3" json:"mail,omitempty"`
+	// How long each new pass is valid once it is claimed, unless its row has a `paid_until`. The default is the time of the
+	// collection.
+	LastsSeconds  int64 `protobuf:"varint,11,opt,name=lasts_seconds,json=lastsSeconds,proto3" json:"lasts_seconds,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -602,6 +605,13 @@ func (x *ImportClaimLinksRequest) GetMail() bool {
 		return x.Mail
 	}
 	return false
+}
+
+func (x *ImportClaimLinksRequest) GetLastsSeconds() int64 {
+	if x != nil {
+		return x.LastsSeconds
+	}
+	return 0
 }
 
 // A person or order of a list.
@@ -1213,7 +1223,7 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12.\n" +
 	"\brecovery\x18\x02 \x01(\tB\x12\xe2A\x01\x02\x8a\xe7\x18\n" +
-	"\x12\bmail offR\brecovery\"\xbc\x02\n" +
+	"\x12\bmail offR\brecovery\"\xe1\x02\n" +
 	"\x17ImportClaimLinksRequest\x12)\n" +
 	"\bcontract\x18\x01 \x01(\tB\r\x8a\xe7\x18\t\n" +
 	"\aAddressR\bcontract\x12.\n" +
@@ -1227,7 +1237,8 @@ const file_streamgate_api_v1_claim_link_proto_rawDesc = "" +
 	"every_item\x18\b \x01(\bR\teveryItem\x12\x14\n" +
 	"\x05renew\x18\t \x01(\bR\x05renew\x12\x12\n" +
 	"\x04mail\x18\n" +
-	" \x01(\bR\x04mail\"\xa1\x03\n" +
+	" \x01(\bR\x04mail\x12#\n" +
+	"\rlasts_seconds\x18\v \x01(\x03R\flastsSeconds\"\xa1\x03\n" +
 	"\vListedOrder\x12\x19\n" +
 	"\border_id\x18\x01 \x01(\tR\aorderId\x12\x17\n" +
 	"\x04name\x18\x02 \x01(\tH\x00R\x04name\x88\x01\x01\x12\x19\n" +

@@ -444,9 +444,9 @@ var File_streamgate_api_v1_grant_proto protoreflect.FileDescriptor
 
 const file_streamgate_api_v1_grant_proto_rawDesc = "" +
 	"\n" +
-	"\x1dstreamgate/api/v1/grant.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xd4\x05\n" +
-	"\x05Grant\x12\xbc\x01\n" +
-	"\x04kind\x18\x01 \x01(\tB\xa7\x01\x8a\xe7\x18\xa2\x01\x12\x9f\x01claim_link invitation key login_link member node node_invitation preview recovery_link stream_key studio_session upload_link viewer_link viewer_session webhookR\x04kind\x12\x0e\n" +
+	"\x1dstreamgate/api/v1/grant.proto\x12\x11streamgate.api.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1fgoogle/api/field_behavior.proto\x1a\x1bgoogle/protobuf/empty.proto\x1a google/protobuf/field_mask.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1fstreamgate/api/v1/options.proto\"\xe6\x05\n" +
+	"\x05Grant\x12\xce\x01\n" +
+	"\x04kind\x18\x01 \x01(\tB\xb9\x01\x8a\xe7\x18\xb4\x01\x12\xb1\x01claim_link invitation key login_link member node node_invitation preview recovered_passkey recovery_link stream_key studio_session upload_link viewer_link viewer_session webhookR\x04kind\x12\x0e\n" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x17\n" +
 	"\x04name\x18\x03 \x01(\tH\x00R\x04name\x88\x01\x01\x12\"\n" +
 	"\n" +

@@ -2,7 +2,8 @@
 import type { Refusal, Requirement, SaleOffer } from '../api/api';
 import { spoken, t } from '../lang';
 import { dateOf, endedText, renewalText } from '../pass/ending';
-import { isFree, limitText, obstacleText, salesOf, takeBackText, units } from '../pass/offertexts';
+import { limitText, obstacleText } from '../pass/obstacles';
+import { isFree, salesOf, takeBackText, units } from '../pass/offertexts';
 import { type Needs, shortId } from '../pass/rule';
 import { notClaimed, type Page } from '../state';
 import { together } from '../text/words';

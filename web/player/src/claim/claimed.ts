@@ -1,7 +1,8 @@
 // A link whose pass has arrived: its videos, where the pass is, and the ways to move it.
 import { parseURL } from '../browser/standins';
 import { t } from '../lang';
-import { endedText, endsSoon, renewalText, validText } from '../pass/ending';
+import { endedText, renewalText } from '../pass/ending';
+import { endsSoon, neverEnds, validText } from '../pass/validity';
 import { linkWords } from '../pass/offertexts';
 import { isRunning, membershipText, portalChoice } from '../pass/price';
 import { fragmentFor } from '../passkey/known';
@@ -87,6 +88,7 @@ function validity(c: Claim, endsAt: string): HTMLElement[] {
     const text = make('p', { class: m.state === 'active' ? 'soft' : 'notice' }, membershipText(m, endsAt));
     return [text, secondary(portalChoice(m))];
   }
+  if (neverEnds(endsAt)) return [];
   if (!endsSoon(endsAt)) return [note(validText(endsAt))];
   return [make('p', { class: 'notice' }, validText(endsAt)), secondary(shop(c))];
 }

@@ -1,6 +1,7 @@
 // A link that nobody has used, or a free pass: the ways to claim it.
 import { lacksPasskeys } from '../browser/inapp';
 import { t } from '../lang';
+import { century } from '../pass/ending';
 import { getWallet } from '../signin/walletapps';
 import { duration } from '../text/duration';
 import { together } from '../text/words';
@@ -52,7 +53,10 @@ export function showOpen(c: Claim, act: Act): void {
 
 function termsOf({ lasts_seconds: seconds, replaces, free }: Claim): string {
   const validity =
-    seconds && !replaces && t('It is valid for {time} from when you claim it.', { time: duration(seconds) });
+    seconds &&
+    seconds < century &&
+    !replaces &&
+    t('It is valid for {time} from when you claim it.', { time: duration(seconds) });
   // Whoever was sent a link may have paid for it.
   const waiting = free ? t('This pass is waiting for you. Claiming it is free.') : t('This pass is waiting for you.');
   return together(waiting, validity || '');

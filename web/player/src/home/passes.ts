@@ -1,8 +1,10 @@
 // The viewer's passes on the home page: until when each is valid, and the way to continue one that has ended.
 import type { SaleOffer } from '../api/api';
 import { t } from '../lang';
-import { endedText, endsSoon, renewalText, validText } from '../pass/ending';
-import { isFree, limitText, linkWords, salesOf, saleWords } from '../pass/offertexts';
+import { endedText, renewalText } from '../pass/ending';
+import { endsSoon, neverEnds, validText } from '../pass/validity';
+import { limitText } from '../pass/obstacles';
+import { isFree, linkWords, salesOf, saleWords } from '../pass/offertexts';
 import { isRunning, type Membership, membershipText, portalChoice } from '../pass/price';
 import { together } from '../text/words';
 import { button, type Choice } from '../ui/choice';
@@ -49,7 +51,7 @@ function item(pass: HeldPass, buy: Buy | undefined): HTMLElement {
     offers.push({ label: linkWords(link), action: 'offer', href: link.url, newTab: true, run: () => undefined });
   buttons.append(...offers.map((c, i) => button({ ...c, main: i === 0 && !!pass.ended })));
 
-  let text = endsAt ? validText(endsAt) : t('You have this pass.');
+  let text = endsAt && !neverEnds(endsAt) ? validText(endsAt) : t('You have this pass.');
   if (endsAt && pass.ended) {
     text = together(
       t('{sentence}.', { sentence: endedText(endsAt) }),

@@ -1,20 +1,12 @@
 // The end of a pass, in words.
 import { spoken, t } from '../lang';
 
-/** How long before its end a pass is announced as ending. */
-const warnFor = 7 * 86_400_000; // ms
+/** The longest validity, in seconds. The rule for passes that expire refuses those that do not, so this stands for ever. */
+export const century = 100 * 365 * 86_400;
 
 /** With the time, because a date alone does not say whether that day still counts. */
 export const dateOf = (iso: string): string =>
   new Date(iso).toLocaleString(spoken(), { dateStyle: 'long', timeStyle: 'short' });
-
-export const endsSoon = (iso: string, now = Date.now()): boolean => Date.parse(iso) - now < warnFor;
-
-/** What a member reads while the pass is valid. */
-export const validText = (iso: string): string =>
-  endsSoon(iso)
-    ? t('Your access ends soon, on {date}.', { date: dateOf(iso) })
-    : t('Valid until {date}.', { date: dateOf(iso) });
 
 /** Without a full stop, for a heading. */
 export const endedText = (iso: string): string => t('Your membership ended on {date}', { date: dateOf(iso) });

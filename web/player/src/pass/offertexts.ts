@@ -1,9 +1,9 @@
 // How a viewer gets a pass: prices, what is left, and the creator's link.
-import type { Offer, PublicSale, SaleLists, SaleOffer, TokenPrice } from '../api/api';
+import type { Offer, PublicSale, SaleLists, TokenPrice } from '../api/api';
 import { t } from '../lang';
 import { duration } from '../text/duration';
 import { coinOf } from './coin';
-import { chainName } from './chainname';
+import { century } from './ending';
 import { decimal } from './rule';
 
 /** An amount of a token's smallest unit in whole tokens. Nothing is rounded. */
@@ -18,7 +18,7 @@ export const isFree = (s: PublicSale): boolean => s.price_wei === '0';
 export const priceOf = ({ price, price_wei: wei = '0', chain }: PublicSale): string =>
   price ? tokenText(price.amount, price) : `${units(BigInt(wei), 18)} ${coinOf(chain)}`;
 
-const tokenText = (amount: string, { decimals, symbol }: TokenPrice): string =>
+export const tokenText = (amount: string, { decimals, symbol }: TokenPrice): string =>
   `${units(BigInt(amount), decimals)} ${symbol}`;
 
 /** The sales of both kinds. Undefined if the edge has described none. */
@@ -29,18 +29,8 @@ export const salesOf = <T>({ sales, token_sales: forTokens }: SaleLists<T> = {})
 export const takeBackText = (sales: PublicSale[]): string =>
   sales.every(isFree) ? '' : t('The seller can take the pass back, for example after a refund.');
 
-/** Why a wallet cannot pay a token now. Empty if it can. */
-export function obstacleText(s: SaleOffer): string {
-  if (!s.price || !s.obstacle) return '';
-  const token = { token: s.price.symbol };
-  if (s.obstacle === 'paused') return t('The issuer of {token} has paused all payments. Try again later.', token);
-  if (s.obstacle === 'blocked') return t('The issuer of {token} has blocked this wallet.', token);
-  const amounts = { funds: tokenText(s.funds ?? '0', s.price), price: priceOf(s), chain: chainName(s.chain) };
-  return t('This wallet has {funds} on {chain}, and the pass costs {price}. Add some, and then buy it.', amounts);
-}
-
 const validityOf = ({ lasts_seconds: seconds }: PublicSale): string =>
-  seconds ? t('valid for {time}', { time: duration(seconds) }) : t('does not expire');
+  seconds && seconds < century ? t('valid for {time}', { time: duration(seconds) }) : t('does not expire');
 
 /** A sale, for a viewer who has not signed in: "Workshop Pass: 0.02 ETH, valid for 30 days, 5 of 5 left". */
 export function termsText(s: PublicSale): string {
@@ -60,14 +50,6 @@ export function saleWords(s: PublicSale): string {
   return isFree(s)
     ? t('Get {name} for free ({validity})', terms)
     : t('Buy {name} for {price} ({validity})', { ...terms, price: priceOf(s) });
-}
-
-/** Says so if only its limit keeps a wallet from a sale. */
-export function limitText(sales: SaleOffer[]): string {
-  const sale = sales.find((s) => s.taken >= s.per_wallet && s.sold < s.supply && !s.ended);
-  return sale
-    ? t('This wallet has reached the sale’s limit of {limit} for each wallet.', { limit: sale.per_wallet })
-    : '';
 }
 
 type Link = NonNullable<Offer['link']>;

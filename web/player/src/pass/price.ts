@@ -12,9 +12,6 @@ export interface Membership {
   portal_url?: string;
 }
 
-/** The longest validity, in seconds. The rule for passes that expire refuses those that do not, so this stands for ever. */
-export const century = 100 * 365 * 86_400;
-
 /** An amount as the origin writes it, "9.50 EUR", as the reader does. The code stays, because many currencies use $. */
 export function amountText(text: string): string {
   const [amount = '', currency = ''] = text.split(' ');

@@ -9,7 +9,7 @@ import { type Claims, claim } from './claim';
 import { coinOf } from './coin';
 import { chainName } from './chainname';
 import { switchTo } from './network';
-import { obstacleText } from './offertexts';
+import { obstacleText } from './obstacles';
 import { type Checkout, Purchase } from './purchase';
 
 /** The page on which a viewer pays in a token. */

@@ -1,6 +1,6 @@
 // The line below the title that says until when a member may watch.
 import type { Parts } from '../parts';
-import { endsSoon, validText } from '../pass/ending';
+import { endsSoon, neverEnds, validText } from '../pass/validity';
 import { linkWords } from '../pass/offertexts';
 import { el, make } from '../ui/dom';
 
@@ -19,7 +19,7 @@ export function showEnding(parts: Parts): void {
   if (state === drawn) return;
   drawn = state;
   line.remove();
-  if (end) void draw(parts, end, isValid, state);
+  if (end && !neverEnds(end)) void draw(parts, end, isValid, state);
 }
 
 async function draw({ about, api }: Parts, end: string, isValid: boolean, state: string): Promise<void> {

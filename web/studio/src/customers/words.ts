@@ -1,4 +1,5 @@
 // What the pages call a customer, and the states of their passes.
+import { neverEnds } from '../../../player/src/pass/validity';
 import { short } from '../../../player/src/text/short';
 import { day, moment } from '../format';
 import { t } from '../lang';
@@ -27,7 +28,7 @@ function whyEnded({ reason }: Holding): string {
 
 /** The state of a pass, with its end. `exact` adds the time of day. */
 export function stateOf(h: Holding, exact = false): [RingState, string] {
-  const when = h.ends_at ? (exact ? moment : day)(h.ends_at) : '';
+  const when = h.ends_at && !neverEnds(h.ends_at) ? (exact ? moment : day)(h.ends_at) : '';
   const all: Record<State, [RingState, string]> = {
     held: ['in', when ? t('Valid until {when}', { when }) : t('Has the pass')],
     arriving: ['turn', t('On its way')],

@@ -7,6 +7,7 @@ import { sentence } from '../errors';
 import { t } from '../lang';
 import { type Collection, same } from '../passes/pass';
 import { useAct, useLoad } from '../use';
+import { awaitNewPass } from './deployed';
 import { type Answer, type Found, lookUp, nameOf, remember, smallest } from './names';
 import { type Condition, condition, type Kind } from './rules';
 import { YourPasses } from './yours';
@@ -35,6 +36,7 @@ export function FindPass({ label, actions }: { label: string; actions: Actions }
   const look = (text: string, chain = 0): void => {
     setAnswer(undefined);
     void act.run(async () => {
+      await awaitNewPass(text);
       const a = await lookUp(text, chain);
       a.found?.forEach(remember);
       setAnswer(a);

@@ -6,9 +6,11 @@ import { useLoad } from '../use';
 import { nameOf, useContracts } from './names';
 
 const most = 12; // the others are found by their names
+const refresh = 3_000; // ms; a new pass appears once it is on the chain
 
 export function YourPasses({ pick }: { pick: (pass: PassAt) => void }): JSX.Element | null {
-  const made = useLoad<{ passes: (PassAt & { state: string })[] }>(`/v1/passes?page_size=${most}`).data?.passes ?? [];
+  const made =
+    useLoad<{ passes: (PassAt & { state: string })[] }>(`/v1/passes?page_size=${most}`, refresh).data?.passes ?? [];
   const used =
     useLoad<{ contracts: PassAt[] }>(`/v1/contracts?page_size=${most}&fields=chain,contract`).data?.contracts ?? [];
   const all = [

@@ -1,7 +1,8 @@
 // The prices by card of a pass, with its income and its members.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { amountText, century, priceText } from '../../../player/src/pass/price';
+import { century } from '../../../player/src/pass/ending';
+import { amountText, priceText } from '../../../player/src/pass/price';
 import { call } from '../api';
 import { sentence } from '../errors';
 import { number } from '../format';

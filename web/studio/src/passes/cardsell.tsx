@@ -1,7 +1,7 @@
 // The form that sets a price by card.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { century } from '../../../player/src/pass/price';
+import { century } from '../../../player/src/pass/ending';
 import { call } from '../api';
 import { t } from '../lang';
 import { Fault } from '../ui/bits';

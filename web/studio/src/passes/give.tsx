@@ -13,17 +13,18 @@ import { Fault, Ring } from '../ui/bits';
 import { useAct, useLoad } from '../use';
 import { handList } from './handedlist';
 import { type Collection, pageOf, same } from './pass';
+import { Term } from './validity';
 
 const mostGiven = 10_000; // passes of a collection
 const perRequest = 1_000; // wallets
 
 /** Returns how many of the wallets had been given a pass before. */
-async function giveAll(pass: Collection, people: WalletList['wallets']): Promise<number> {
+async function giveAll(pass: Collection, people: WalletList['wallets'], lasts: number): Promise<number> {
   let had = 0;
   for (let i = 0; i < people.length; i += perRequest) {
     const some = people.slice(i, i + perRequest);
     const names = Object.fromEntries(some.filter((w) => w.name).map((w) => [w.address, w.name]));
-    const body = { wallets: some.map((w) => w.address), names };
+    const body = { wallets: some.map((w) => w.address), names, lasts_seconds: lasts };
     had += (await call<{ had_one: number }>('POST', `/v1/passes/${pass.contract}:give`, body)).had_one;
   }
   return had;
@@ -35,9 +36,10 @@ export function Give({ pass, given }: { pass: Collection; given: () => void }): 
   const [open, setOpen] = useState(done + waiting === 0);
   const [round, setRound] = useState(0);
   const [had, setHad] = useState(0);
+  const [lasts, setLasts] = useState(0);
   const act = useAct();
   const give = async (people: WalletList['wallets']): Promise<void> => {
-    setHad(await giveAll(pass, people).finally(given));
+    setHad(await giveAll(pass, people, lasts).finally(given));
     setRound(round + 1); // an empty form for the next ones
   };
   const makeLinks = (list: string | File): void => {
@@ -52,6 +54,7 @@ export function Give({ pass, given }: { pass: Collection; given: () => void }): 
           {t('This form needs their wallets.')}{' '}
           <a href={pageOf(pass, 'links')}>{t('For email addresses, use claim links.')}</a>
         </p>
+        <Term usual={pass.lasts_seconds} seconds={lasts} set={setLasts} />
         <People
           key={round}
           most={mostGiven}

@@ -1,6 +1,7 @@
 // Who has a pass. The creator gives, renews and takes back passes here.
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { neverEnds } from '../../../player/src/pass/validity';
 import { short } from '../../../player/src/text/short';
 import { call } from '../api';
 import { sentence } from '../errors';
@@ -17,7 +18,7 @@ import { span } from './validity';
 type Holder = Schemas['PassHolder'];
 
 function stateOf({ state, expires_at }: Holder): [RingState, string] {
-  const when = expires_at ? moment(expires_at) : '';
+  const when = expires_at && !neverEnds(expires_at) ? moment(expires_at) : '';
   const all: Record<Holder['state'], [RingState, string]> = {
     arriving: ['turn', t('On its way')],
     failed: ['cut', t('Did not arrive')],
@@ -125,7 +126,7 @@ export function HolderLine({
       </p>
       <div class="buttons">
         {may && action(h.name ? t('Rename') : t('Add a name'), 'name')}
-        {may && exists && h.expires_at && action(t('Renew'), 'renew')}
+        {may && exists && h.expires_at && !neverEnds(h.expires_at) && action(t('Renew'), 'renew')}
         {may && exists && action(t('Take back'), 'take')}
       </div>
       {h.state === 'taking_back' && <StillWatching />}

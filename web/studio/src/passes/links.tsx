@@ -11,10 +11,10 @@ import { Confirm, Copy, Fault, focus, Ring, type RingState } from '../ui/bits';
 import { useAct } from '../use';
 import { LinksForList } from './linkslist';
 import { MailState } from './mail';
-import { isCancelled, OneLink, renew, renewalOf } from './onelink';
+import { again, isCancelled, OneLink, renew, renewalOf } from './onelink';
 import { StillWatching, submit, usePaged } from './parts';
 import type { Pass, Schemas } from './pass';
-import { span } from './validity';
+import { span, Term } from './validity';
 
 type Link = Schemas['ClaimLink'];
 
@@ -35,6 +35,7 @@ function stateOf({ state, wallet = '', can_still_watch }: Link): [RingState, str
 export function Links({ pass }: { pass: Pass }): JSX.Element {
   const path = `/v1/passes/${pass.contract}/claim_links`;
   const [onlyRefused, setOnlyRefused] = useState(false);
+  const [term, setTerm] = useState(0);
   const filter = onlyRefused ? '&mail_state=refused' : '';
   const list = usePaged<Schemas['ListClaimLinksResponse']>(`${path}?page_size=50${filter}`, ({ claim_links }) =>
     claim_links.some((l) => (stateOf(l)[0] === 'turn' && !l.detail) || (l.mail_state === 'waiting' && !l.mail_detail)),
@@ -53,8 +54,9 @@ export function Links({ pass }: { pass: Pass }): JSX.Element {
           <p class="soft">
             {t('Whoever opens a claim link first gets one pass. They keep it on a passkey or in a wallet.')}
           </p>
-          <OneLink contract={pass.contract} lasts={lasts} sendsMail={sendsMail} made={list.reload} />
-          <LinksForList path={path} expires={lasts > 0} sendsMail={sendsMail} made={list.reload} />
+          <Term usual={lasts} seconds={term} set={setTerm} />
+          <OneLink contract={pass.contract} lasts={lasts} term={term} sendsMail={sendsMail} made={list.reload} />
+          <LinksForList path={path} expires={lasts > 0} term={term} sendsMail={sendsMail} made={list.reload} />
         </section>
       )}
       <div class="part-head pass-head">
@@ -195,7 +197,7 @@ export function LinkLine({ contract, lasts, sendsMail, link: l, isReplaced, chan
         <Confirm
           question={t('Has {who} paid again? They get a new link, and the old one stays cancelled.', { who })}
           yes={t('Create a new link')}
-          does={() => post('', { again: true })}
+          does={() => post('', again(l))}
           close={() => setAsked(undefined)}
         />
       )}

@@ -22,18 +22,17 @@ interface Read {
   isStale?: boolean;
 }
 
-/** `expires` is whether the passes can be renewed. */
-export function LinksForList({
-  path,
-  expires,
-  sendsMail,
-  made,
-}: {
+interface Props {
   path: string;
+  /** Whether the passes can be renewed. */
   expires: boolean;
+  /** How long a new pass is valid, in seconds; 0 for the time of the collection. */
+  term: number;
   sendsMail: boolean;
   made: () => void;
-}): JSX.Element {
+}
+
+export function LinksForList({ path, expires, term, sendsMail, made }: Props): JSX.Element {
   const [handed] = useState(takeHandedList);
   const [text, setText] = useState(typeof handed === 'string' ? handed : '');
   const [read, setRead] = useState<Read>();
@@ -45,7 +44,7 @@ export function LinksForList({
     void act.run(async () => {
       const number = ++asked.current;
       setRead(source === read?.source ? { ...read, choices, isStale: dryRun } : undefined);
-      const query = `${queryOf(choices, dryRun)}${mail ? '&mail=true' : ''}`;
+      const query = `${queryOf(choices, dryRun)}&lasts_seconds=${term}${mail ? '&mail=true' : ''}`;
       const answer = await call<ListAnswer>('POST', `${path}:import?${query}`, listBody(source));
       if (number === asked.current) setRead({ source, choices, answer });
       if (!answer.csv) return;

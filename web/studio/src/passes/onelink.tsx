@@ -1,6 +1,7 @@
 // The form for one claim link. If the order has had its link, it offers the next step.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { century } from '../../../player/src/pass/ending';
 import { call } from '../api';
 import { moment } from '../format';
 import { t } from '../lang';
@@ -16,9 +17,14 @@ type Link = Schemas['ClaimLink'];
 /** Whether an order can get a new pass. */
 export const isCancelled = (l: Link): boolean => ['cancelling', 'cancelled', 'kept'].includes(l.state);
 
+const isForever = (l: Link): boolean => l.lasts_seconds === century;
+
+/** The request for a new pass after a cancellation. Whoever had one for ever gets the same again. */
+export const again = (l: Link): object => ({ again: true, ...(isForever(l) && { lasts_seconds: century }) });
+
 /** By how many seconds the pass of an order is renewed; 0 if it cannot be. `lasts` is the time of the collection. */
 export const renewalOf = (l: Link, lasts: number): number =>
-  l.state === 'claimed' && l.lasts_seconds ? lasts || l.lasts_seconds : 0;
+  l.state === 'claimed' && l.lasts_seconds && !isForever(l) ? lasts || l.lasts_seconds : 0;
 
 /** Renews the pass of an order, and returns the sentence that says so. */
 export async function renew(contract: string, l: Link, seconds: number): Promise<string> {
@@ -50,11 +56,13 @@ function sentenceFor(link: Link): string {
 interface Props {
   contract: string;
   lasts: number;
+  /** How long a new pass is valid, in seconds; 0 for `lasts`. */
+  term: number;
   sendsMail: boolean;
   made: () => void;
 }
 
-export function OneLink({ contract, lasts, sendsMail, made }: Props): JSX.Element {
+export function OneLink({ contract, lasts, term, sendsMail, made }: Props): JSX.Element {
   const [order, setOrder] = useState('');
   const [name, setName] = useState('');
   const [email, setEmail] = useState('');
@@ -73,7 +81,13 @@ export function OneLink({ contract, lasts, sendsMail, made }: Props): JSX.Elemen
   };
   const address = (asksForEmail ? email : order).trim();
   const create = async (more = {}): Promise<void> =>
-    make({ order_id: await orderOf(contract, order), name, ...(asksForEmail && { email }), ...more });
+    make({
+      order_id: await orderOf(contract, order),
+      name,
+      lasts_seconds: term,
+      ...(asksForEmail && { email }),
+      ...more,
+    });
   const step = (label: string, run: () => Promise<void>): JSX.Element => (
     <p>
       <button type="button" disabled={act.busy} onClick={() => void act.run(run)}>
@@ -106,7 +120,7 @@ export function OneLink({ contract, lasts, sendsMail, made }: Props): JSX.Elemen
         <div role="status">
           <p class="note">{renewed || sentenceFor(link)}</p>
           {link.state === 'open' && <Copy text={link.url ?? ''} of={t('Claim link')} />}
-          {isCancelled(link) && step(t('Give a new pass'), () => make({ order_id: link.order_id, again: true }))}
+          {isCancelled(link) && step(t('Give a new pass'), () => make({ order_id: link.order_id, ...again(link) }))}
           {seconds > 0 &&
             step(t('Renew by {span}', { span: span(seconds) }), () => renew(contract, link, seconds).then(setRenewed))}
           <LinksWarning text={link.warning} />

@@ -1,6 +1,7 @@
 // The form that starts a sale.
 import type { JSX } from 'preact';
 import { useContext, useState } from 'preact/hooks';
+import { century } from '../../../player/src/pass/ending';
 import type { Wallet } from '../../../player/src/signin/wallets';
 import { smallest } from '../gate/names';
 import { t } from '../lang';
@@ -12,7 +13,7 @@ import { Field, submit } from './parts';
 import { type Pass, type Sale, secondsPerDay } from './pass';
 import { coinUnit, isFree, type Priced, priceText } from './prices';
 import { sellOther, sellOwn, type Terms } from './startsale';
-import { Validity } from './validity';
+import { Term, Validity } from './validity';
 import { Sender } from './wallet';
 
 interface Props {
@@ -49,7 +50,7 @@ export function Sell({ pass, wallet, earlier, close }: Props): JSX.Element {
   const { symbol, decimals } = currency ?? coinUnit(pass.chain);
   const priced = priceOf(price, currency);
   const isPaid = !priced || !isFree(priced);
-  const expires = !!(own?.lasts_seconds || lasts);
+  const expires = lasts !== century && !!(own?.lasts_seconds || lasts);
   const perWallet = limit ?? (expires && isPaid ? number : '1');
   const ask = async (): Promise<void> => {
     if (!priced && currency)
@@ -110,6 +111,7 @@ export function Sell({ pass, wallet, earlier, close }: Props): JSX.Element {
         <input id="sale-ends" type="datetime-local" value={ends} onInput={(e) => setEnds(e.currentTarget.value)} />
       </div>
       {needsExpiry && <Validity seconds={lasts} set={setLasts} />}
+      <Term usual={own?.lasts_seconds} seconds={lasts} set={setLasts} />
       {isPaid && (
         <div>
           <Field

@@ -1,5 +1,7 @@
 // How long the passes of a collection last.
 import type { JSX } from 'preact';
+import { useId } from 'preact/hooks';
+import { century } from '../../../player/src/pass/ending';
 import { t } from '../lang';
 import { secondsPerDay } from './pass';
 
@@ -22,6 +24,29 @@ export function Validity({ seconds, set }: { seconds: number; set: (seconds: num
             {span(n * secondsPerDay)}
           </option>
         ))}
+      </select>
+    </div>
+  );
+}
+
+interface TermProps {
+  /** The time of the collection, in seconds. */
+  usual: number | undefined;
+  /** 0 for that time. */
+  seconds: number;
+  set: (seconds: number) => void;
+}
+
+/** Lets some passes of a collection that expires last for ever, as for a course that is also sold monthly. */
+export function Term({ usual, seconds, set }: TermProps): JSX.Element | null {
+  const id = useId();
+  if (!usual) return null;
+  return (
+    <div class="field">
+      <label for={id}>{t('How long are these passes valid?')}</label>
+      <select id={id} value={seconds} onChange={(e) => set(Number(e.currentTarget.value))}>
+        <option value={0}>{span(usual)}</option>
+        <option value={century}>{t('Forever')}</option>
       </select>
     </div>
   );

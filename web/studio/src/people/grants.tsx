@@ -43,6 +43,8 @@ function kindName(kind: string): string {
       return t('Sign-in link');
     case 'recovery_link':
       return t('Recovery link');
+    case 'recovered_passkey':
+      return t('Passkey from a recovery link');
     case 'studio_session':
       return t('Studio session');
     case 'upload_link':

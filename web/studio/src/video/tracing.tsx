@@ -27,7 +27,7 @@ export function Tracing({ video: v, save, busy, may }: SectionProps): JSX.Elemen
   if (isForAll || v.source?.card || !(may || mayTrace)) return null;
   const set = (what: Parameters<typeof change>[1]): void => void save(() => change(v.id, what));
   return (
-    <section>
+    <section aria-label={t('Leaks')}>
       <h2>{t('Leaks')}</h2>
       {may && !isOpenShow(v) && (
         <Choice on={!!v.trace} disabled={busy} set={(trace) => set({ trace })} title={t('Mark each viewer’s copy')}>

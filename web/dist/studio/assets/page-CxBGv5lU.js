@@ -1,0 +1,1 @@
+export{t as CustomerPage}from"./page-CF0xTEr1.js";

@@ -1,1 +1,0 @@
-export{t as CustomerPage}from"./page-D1olkG8M.js";
