@@ -28,7 +28,7 @@ type attempt struct {
 	starting bool // it has no order yet
 }
 
-// admit counts a checkout, or fails with TooMany. left is how many passes nobody holds.
+// admit counts a checkout, or fails with TooMany. left is how many more passes could be held, by the supply and the money.
 func (s *Service) admit(client string, t signedOrder, left int) error {
 	const op = "origin/access/cards.Checkout"
 	s.mu.Lock()

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"go.uber.org/zap"
+	"golang.org/x/sync/singleflight"
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -23,6 +24,7 @@ type Passes interface {
 	List() []passes.Collection
 	Get(contract model.Address) (passes.Collection, error)
 	ForSale(contract model.Address) (passes.Collection, error)
+	Affordable(chain model.ChainID) int
 	Hold(contract model.Address, id string, renews bool) error
 	RestoreHold(contract model.Address, id string)
 	Release(contract model.Address, id string)
@@ -64,7 +66,8 @@ type Service struct {
 	// Each has a value if its goroutine has new work.
 	wakeWorker, wakePoll, wakeReview chan struct{}
 
-	changing sync.Mutex // held while the account or the sales change, which includes calls to Stripe
+	changing sync.Mutex         // held while the account or the sales change, which includes calls to Stripe
+	closing  singleflight.Group // of earlier checkouts, by order
 
 	mu        sync.Mutex // guards the rest, and orders writes
 	account   *account   // nil unless connected

@@ -92,7 +92,7 @@ func (s *Service) Checkout(ctx context.Context, n NewCheckout) (Checkout, error)
 	}
 	t := signedOrder{Order: newID("card-"), Sale: sale.ID, Contract: sale.Contract, Price: sale.Price, Every: sale.Every,
 		Lasts: sale.Lasts, NoResale: sale.NoResale, To: n.To}
-	if err := s.admit(n.Client, t, c.Left); err != nil {
+	if err := s.admit(n.Client, t, min(c.Left, s.cfg.Passes.Affordable(c.Chain))); err != nil {
 		return Checkout{}, err
 	}
 	defer s.started(n.Client, t.Order)
@@ -154,10 +154,15 @@ func (s *Service) closeEarlier(ctx context.Context, api *stripe.Client, secret s
 	if !valid || !found || o.Contract != sale.Contract {
 		return false, nil
 	}
-	if o.State == Unpaid {
-		if err := s.closeCheckout(ctx, api, o); err != nil {
-			return false, err
+	// Anybody can repeat or cancel this request, and Stripe limits the account's calls.
+	_, err, _ = s.closing.Do(id, func() (any, error) {
+		if o, found := s.orderWith(id); found && o.State == Unpaid {
+			return nil, s.closeCheckout(context.WithoutCancel(ctx), api, o)
 		}
+		return nil, nil
+	})
+	if err != nil {
+		return false, err
 	}
 	o, found = s.orderWith(id)
 	return found && !o.isReversed(), nil

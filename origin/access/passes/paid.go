@@ -3,6 +3,7 @@ package passes
 import (
 	"cmp"
 	"encoding/binary"
+	"math"
 	"math/big"
 	"slices"
 	"time"
@@ -46,16 +47,40 @@ func (s *Service) ForSale(contract model.Address) (Collection, error) {
 	return c.summary(), cmp.Or(c.room("/supply", 1), s.checkMintable(c))
 }
 
+// promised returns for how many mintings the money on a chain is spoken for. Needs s.mu.
+func (s *Service) promised(chain model.ChainID) int {
+	n := len(s.queues[chain]) + reservedFactor
+	for _, c := range s.collections {
+		if c.Chain == chain {
+			n += len(c.holds)
+		}
+	}
+	return n
+}
+
+// Affordable returns how many more passes the operator's account and today's budget cover on a chain. It is large while
+// the cost is unknown.
+func (s *Service) Affordable(chain model.ChainID) int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	payer := s.cfg.Payers[chain]
+	if payer == nil {
+		return 0
+	}
+	funds := payer.Funds()
+	if funds.Balance == nil || funds.MintCost == nil || funds.MintCost.Sign() == 0 {
+		return math.MaxInt32
+	}
+	most := new(big.Int).Mul(funds.MintCost, big.NewInt(math.MaxInt32))
+	limits := []*big.Int{most, new(big.Int).Sub(funds.Balance, funds.Reserve), s.cfg.Ledger.Budget(chain).ClaimsLeft}
+	mintings := new(big.Int).Div(slices.MinFunc(limits, (*big.Int).Cmp), funds.MintCost)
+	return max(0, int(mintings.Int64())-s.promised(chain))
+}
+
 // checkMintable fails unless the operator's key can mint one more pass besides those that are promised. Needs s.mu.
 func (s *Service) checkMintable(c *collection) error {
 	const op = "origin/access/passes"
-	promised := len(s.queues[c.Chain])
-	for _, other := range s.collections {
-		if other.Chain == c.Chain {
-			promised += len(other.holds)
-		}
-	}
-	needed, funds := s.costOf(c.Chain, promised+1+reservedFactor), s.cfg.Payers[c.Chain].Funds()
+	needed, funds := s.costOf(c.Chain, s.promised(c.Chain)+1), s.cfg.Payers[c.Chain].Funds()
 	switch {
 	case c.State != Done:
 		return fault.New(op, fault.Unavailable, "the pass is not on the chain yet")

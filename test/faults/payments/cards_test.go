@@ -6,11 +6,13 @@ import (
 	"math/big"
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/ethereum/go-ethereum/common"
 	"github.com/ethereum/go-ethereum/crypto"
+	"golang.org/x/sync/errgroup"
 
 	"github.com/streamgate/streamgate/contracts/bindings"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -234,4 +236,52 @@ func TestCardsKeysAreReplacedRemovedAndConnectedAgain(t *testing.T) {
 	w.must(w.ask(t.Context(), http.MethodPut, "/v1/cards", map[string]string{"key": stripeKey}, nil))
 	w.awaitCardOrder(member, "disputed")
 	w.awaitPasses(member.address, 0)
+}
+
+func TestCardsOneAddressCannotHoldAllOfTheBudget(t *testing.T) {
+	w := newCardWorld(t, noPoll)
+	sale := w.sell("--price", "20 USD")
+	w.allowOnly(gwei(2e7)) // fewer mintings than one address may start checkouts
+	held := 0
+	wait.Eventually(t, "the address has its share", func(context.Context) error {
+		for {
+			_, err := w.tryCheckout(sale, w.newAccount(), "")
+			if fault.KindOf(err) == fault.TooMany {
+				return nil
+			} else if err != nil {
+				return err
+			}
+			held++
+		}
+	})
+	if says := w.run("cards", "sales", w.pass); held < 3 || held > 20 || strings.Contains(says, "daily budget") {
+		t.Errorf("after %d checkouts: %s", held, says)
+	}
+}
+
+func TestCardsAnEarlierCheckoutIsClosedOnceHoweverOftenItIsNamed(t *testing.T) {
+	w := newCardWorld(t, noPoll)
+	sale, ida := w.sell("--price", "20 USD"), w.newAccount()
+	first, err := w.tryCheckout(sale, ida, "")
+	w.must(err)
+	var closings atomic.Int32
+	w.setInterceptor(func(r *http.Request, carryOut func()) int {
+		if strings.HasSuffix(r.URL.Path, "/expire") {
+			closings.Add(1)
+			time.Sleep(300 * time.Millisecond) // Stripe is far away
+		}
+		carryOut()
+		return 0
+	})
+	var requests errgroup.Group
+	for range 30 {
+		requests.Go(func() error {
+			_, err := w.tryCheckout(sale, ida, first.Secret)
+			return err
+		})
+	}
+	w.must(requests.Wait())
+	if n := closings.Load(); n != 1 {
+		t.Errorf("Stripe was asked %d times to close it", n)
+	}
 }

@@ -20,6 +20,8 @@ const (
 	EventsKept = 30 * 24 * time.Hour
 	// signatureTime is how old or new a signature may be.
 	signatureTime = 5 * time.Minute
+	// maxIDBytes is the most that Stripe promises for an id. The ids of events are kept in memory.
+	maxIDBytes = 255
 )
 
 // eventTypes lists the events after which a pass may have to change.
@@ -104,5 +106,11 @@ func ReadWebhook(secret, header string, body []byte, now time.Time) (e Event, er
 	case now.Sub(time.Unix(seconds, 0)).Abs() > signatureTime:
 		return e, fault.New(op, fault.Forbidden, "the signature is older than %.0f minutes, or the origin's clock is wrong", signatureTime.Minutes())
 	}
-	return e, fault.As(op, fault.Invalid, json.Unmarshal(body, &e))
+	if err := json.Unmarshal(body, &e); err != nil {
+		return e, fault.As(op, fault.Invalid, err)
+	}
+	if about := e.Subject(); max(len(e.ID), len(about.Session), len(about.Subscription), len(about.Payment)) > maxIDBytes {
+		return Event{}, fault.New(op, fault.Invalid, "an id is longer than %d bytes", maxIDBytes)
+	}
+	return e, nil
 }

@@ -1,11 +1,15 @@
 package stripe_test
 
 import (
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/hex"
 	"reflect"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/origin/access/cards/stripe"
 )
 
@@ -71,4 +75,16 @@ func FuzzNoOtherWebhookPasses(f *testing.F) {
 		e.Data.Object = content
 		e.Subject() // must not panic
 	})
+}
+
+func TestASignedEventWithAnOverlongIDIsRefused(t *testing.T) {
+	long := strings.Repeat("x", 256)
+	for _, body := range []string{`{"id":"` + long + `"}`, `{"id":"evt_1","data":{"object":{"object":"subscription","id":"` + long + `"}}}`} {
+		mac := hmac.New(sha256.New, []byte("whsec_test"))
+		mac.Write([]byte("1700000000." + body))
+		header := "t=1700000000,v1=" + hex.EncodeToString(mac.Sum(nil))
+		if _, err := stripe.ReadWebhook("whsec_test", header, []byte(body), time.Unix(1_700_000_000, 0)); fault.KindOf(err) != fault.Invalid {
+			t.Errorf("%.40s: %v", body, err)
+		}
+	}
 }
