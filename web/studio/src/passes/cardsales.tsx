@@ -1,7 +1,6 @@
 // The prices by card of a pass, with its income and its members.
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { century } from '../../../player/src/pass/ending';
 import { amountText, priceText } from '../../../player/src/pass/price';
 import { call } from '../api';
 import { sentence } from '../errors';
@@ -13,7 +12,7 @@ import { useAct, useLoad } from '../use';
 import { CardAccount, type Cards } from './cardaccount';
 import { SellByCard } from './cardsell';
 import type { Pass, Schemas } from './pass';
-import { span } from './validity';
+import { termText } from './validity';
 
 export type CardFigures = Schemas['ListCardSalesResponse'];
 
@@ -108,8 +107,7 @@ function Line({ sale: s, changed }: { sale: Schemas['CardSale']; changed: () => 
     void act.run(() => call('POST', `/v1/passes/${s.contract}/card_sales/${s.id}:end`)).then(changed);
   const notes = [
     t('{sold} sold', { sold: s.sold }),
-    s.lasts_seconds &&
-      (s.lasts_seconds < century ? t('Valid for {span}', { span: span(s.lasts_seconds) }) : t('Forever')),
+    s.lasts_seconds && termText(s.lasts_seconds),
     s.tax && t('Stripe Tax'),
     s.no_resale && t('No resale'),
     s.promotion_codes && t('Promotion codes'),

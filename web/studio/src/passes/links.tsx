@@ -51,7 +51,7 @@ export function Links({ pass }: { pass: Pass }): JSX.Element {
     <>
       {may && (
         <section class="panel lower" aria-label={t('New claim link')}>
-          <p class="soft">
+          <p class={lasts ? 'soft lower' : 'soft'}>
             {t('Whoever opens a claim link first gets one pass. They keep it on a passkey or in a wallet.')}
           </p>
           <Term usual={lasts} seconds={term} set={setTerm} />

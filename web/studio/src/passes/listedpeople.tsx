@@ -10,11 +10,16 @@ type Listed = Schemas['ListedOrder'];
 
 const shownAtFirst = 10; // people
 
-export function summaryOf({ orders, csv, notes }: ListAnswer): string {
+export function summaryOf({ orders, csv, notes, emails }: ListAnswer): string {
   const renewed = orders.filter((o) => o.renewed_until).length;
   if (csv) {
-    const saved = t('The links are in claim-links.csv. The same list gives the same links again.');
-    return renewed > 0 ? `${saved} ${t('{n} passes are being renewed.', { n: renewed })}` : saved;
+    return [
+      emails === undefined && t('The links are in claim-links.csv.'),
+      t('The same list gives the same links again.'),
+      renewed > 0 && t('{n} passes are being renewed.', { n: renewed }),
+    ]
+      .filter(Boolean)
+      .join(' ');
   }
   const known = orders.filter((o) => o.state && o.state !== 'ended').length;
   const leftOut = notes.filter((n) => n.kind === 'left_out' && n.line).length;

@@ -17,6 +17,7 @@ import { type Pass, pathOf, type Sale } from './pass';
 import { balanceOf, incomeOf, isFree, priceText, type SaleLists, salesIn, totalText } from './prices';
 import { Sell } from './sell';
 import { offer, sellOwn } from './startsale';
+import { termText } from './validity';
 import { Sender } from './wallet';
 
 function stateOf({ state }: Sale): [RingState, string] {
@@ -165,6 +166,7 @@ function Line({ pass, sale: s, wallet, started, changed }: LineProps): JSX.Eleme
   const free = isFree(s);
   const notes = [
     t('{sold} of {number} sold', { sold: s.sold, number: s.number }),
+    s.lasts_seconds && termText(s.lasts_seconds),
     s.ends_at && t('until {when}', { when: moment(s.ends_at) }),
     !free && t('pays {wallet}', { wallet: short(s.creator) }),
     s.state === 'open' && t('offered with {n} videos', { n: s.offers }),

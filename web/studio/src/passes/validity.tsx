@@ -13,6 +13,10 @@ export const span = (seconds: number): string =>
     ? t('{n} hours', { n: Math.ceil(seconds / 3600) })
     : t('{n} days', { n: Math.round(seconds / secondsPerDay) });
 
+/** How long the passes of a sale are valid, in words. */
+export const termText = (seconds: number): string =>
+  seconds < century ? t('Valid for {span}', { span: span(seconds) }) : t('Forever');
+
 export function Validity({ seconds, set }: { seconds: number; set: (seconds: number) => void }): JSX.Element {
   return (
     <div class="field">

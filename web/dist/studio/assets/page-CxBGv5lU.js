@@ -1,1 +1,0 @@
-export{t as CustomerPage}from"./page-CF0xTEr1.js";

@@ -1,1 +1,0 @@
-import{S as e}from"./frame-B7wOm785.js";var t=t=>Date.parse(t)-Date.now()>e/2*1e3;export{t};
