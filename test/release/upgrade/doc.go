@@ -13,5 +13,7 @@
 // make upgrade-drill upgrades an origin of each release, moves it to a shared database, and rolls it back in both
 // places, to 0.4, 0.3 and 0.2. It does the same with databases that those three created. Each time it compares
 // everything that the origin serves, and uses a member, a key, an invitation, a webhook and an upload link. It also
-// kills a migration at every step, and checks that nothing acknowledged is lost.
+// kills a migration at every step, and checks that nothing acknowledged is lost. An origin of 0.4 that goes on to
+// use each feature of 0.5 (school_test.go) is restored from its backup and migrated, and taken back by the checklist of
+// docs/upgrading.md.
 package upgrade

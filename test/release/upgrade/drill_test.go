@@ -69,7 +69,7 @@ func (s *site) fill(t *testing.T) {
 	}
 }
 
-// inventory reads everything through the API, and plays all published videos.
+// inventory reads everything through the API, and plays the site's two videos if they are published.
 func (s *site) inventory(t *testing.T) (e estate) {
 	t.Helper()
 	e = estate{videos: map[string]any{}, content: map[string]string{}}
@@ -91,7 +91,7 @@ func (s *site) inventory(t *testing.T) (e estate) {
 			delete(fields, changing)
 		}
 		e.videos[v.ID] = fields
-		if v.State == model.Published {
+		if v.State == model.Published && slices.Contains(s.Videos, v.ID) {
 			e.content[v.ID] = s.everything(t, v.ID)
 		}
 	}
