@@ -41,7 +41,7 @@ test: setup build web/node_modules/.installed ## all packages, web, contracts, t
 	@$(MAKE) $(IN_PAIRS) test-main test-web test-contracts test-browser-main test-chaos-short test-reorg-short test-api-model test-payments-short
 	@echo "all tests passed"
 
-test-all: setup check-generated build lint test-units test-unit test-race test-web test-contracts test-tus test-mail test-proxy test-cdn test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-payments test-cards test-api-model test-browser test-browsers test-opening-night test-docs-site ## every suite that a release must pass, with time limits; needs an idle machine
+test-all: setup check-generated build lint test-units test-unit test-race test-web test-contracts test-tus test-mail test-proxy test-cdn test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-payments test-cards test-api-model test-browser test-browsers test-course test-opening-night test-docs-site ## every suite that a release must pass, with time limits; needs an idle machine
 	@echo "all tests passed"
 
 .PHONY: setup
@@ -73,8 +73,9 @@ docs-site: ## render docs/ as a static site with search into dist/docs-site; BAS
 	@BASE='$(BASE)' web/manual/build.sh
 
 .PHONY: docs-screenshots
-docs-screenshots: setup build web/node_modules/.installed ## follow the creators' guides in Chromium, and renew their pictures in docs/images
+docs-screenshots: setup build web/node_modules/.installed ## follow the creators' guides in browsers, and renew their pictures in docs/images
 	SCREENSHOTS=$(CURDIR)/docs/images test/browser/run.sh guides.test.mjs trailer.test.mjs
+	SCREENSHOTS=$(CURDIR)/docs/images test/release/course/run.sh
 
 .PHONY: test-docs-site
 test-docs-site: setup docs-site ## the rendered manual in Chromium: its sidebar, its search, and its size on a phone
@@ -216,7 +217,7 @@ test-upgrade-previous: build ## the same from the previous release, 0.4
 .PHONY: upgrade-drill
 upgrade-drill: DRILLS = S3_SERVER="$$(test/harness/s3test/install.sh)" DRILL=1 $(GO) test -timeout 30m -count=1 -v ./test/release/upgrade
 upgrade-drill: build ## data of all releases in this one and back, embedded and in PostgreSQL; `streamgate migrate`, killed at every step
-	$(DRILLS) -run 'TestDataOfThe|TestDatabaseThat|TestKilledMove'
+	$(DRILLS) -run 'TestDataOfThe|TestDatabaseThat|TestKilledMove|TestABackupWith|TestTheChecklist'
 	FROM=e75aa8b0 $(DRILLS) -run 'TestDataOfThe|TestDatabaseThat'
 	FROM=e36438ba $(DRILLS) -run 'TestDataOfThe|TestDatabaseThat'
 
@@ -227,6 +228,10 @@ test-browser: setup build web/node_modules/.installed ## test the watch page in 
 .PHONY: test-browsers
 test-browsers: setup build web/node_modules/.installed ## the main paths in Firefox, WebKit and Chromium, with their own autoplay rules; ENGINES=webkit
 	test/browser/engines/run.sh
+
+.PHONY: test-course
+test-course: setup build web/node_modules/.installed ## follow docs/course.md: cards, email, recovery, USDC and a leak, with viewers in Firefox; 4 minutes
+	test/release/course/run.sh
 
 .PHONY: test-browser-main
 test-browser-main: setup build web/node_modules/.installed ## the main job in Chromium

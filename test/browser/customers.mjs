@@ -57,16 +57,16 @@ export async function openPhone(demo, { credentials = [], options = {}, quirks, 
   return d;
 }
 
-const clientOf = (demo, key) =>
+export const purse = { name: 'Purse', announces: true };
+
+export const clientOf = (demo, key = generatePrivateKey()) =>
   createWalletClient({ account: privateKeyToAccount(key), transport: http(demo.rpc), pollingInterval: 200 }).extend(publicActions);
 
-/** A viewer with some wei, whose wallet does what `changes` say. Its transactions wait for `beforeSending`. */
-export async function openBuyer(demo, changes = {}, beforeSending = () => undefined, context = phone, value = parseEther('1')) {
-  const [client, bank] = [clientOf(demo, generatePrivateKey()), clientOf(demo, demo.wallets[1].key)];
+/** What the wallet of a buyer answers. Its transactions wait for `beforeSending`. */
+export function answersOf(client, beforeSending = () => undefined) {
   const { address } = client.account;
-  if (value) await bank.waitForTransactionReceipt({ hash: await bank.sendTransaction({ to: address, value, chain: null }) });
   const read = (method) => async (params) => ({ result: await client.request({ method, params }) });
-  const answers = {
+  return {
     eth_requestAccounts: () => ({ result: [address] }),
     personal_sign: async ([raw]) => ({ result: await client.signMessage({ message: { raw } }) }),
     eth_signTypedData_v4: async ([, typed]) => ({ result: await client.account.signTypedData(JSON.parse(typed)) }),
@@ -81,9 +81,16 @@ export async function openBuyer(demo, changes = {}, beforeSending = () => undefi
         return { rejection: { code: -32603, message: e.shortMessage } };
       }
     },
-    ...changes,
   };
-  const { browser, page, asked } = await openWithWallet(demo, { name: 'Purse', announces: true }, answers, context);
+}
+
+/** A viewer with some wei, whose wallet does what `changes` say. */
+export async function openBuyer(demo, changes = {}, beforeSending = () => undefined, context = phone, value = parseEther('1')) {
+  const [client, bank] = [clientOf(demo), clientOf(demo, demo.wallets[1].key)];
+  const { address } = client.account;
+  if (value) await bank.waitForTransactionReceipt({ hash: await bank.sendTransaction({ to: address, value, chain: null }) });
+  const answers = { ...answersOf(client, beforeSending), ...changes };
+  const { browser, page, asked } = await openWithWallet(demo, purse, answers, context);
   await prepareAxe(browser.context);
   const watch = new WatchPage(page);
   return {
@@ -102,12 +109,12 @@ export async function openBuyer(demo, changes = {}, beforeSending = () => undefi
   };
 }
 
-/** A browser whose wallet has the key of one of the demo's, and sends real transactions. */
-export async function openCreator(demo, { key, address }) {
+/** A browser whose wallet has the key of one of the demo's, and sends real transactions. With null, it is not installed yet. */
+export async function openCreator(demo, { key, address }, wallet = purse) {
   const client = clientOf(demo, key);
   const answer = (promise) => promise.then((result) => ({ result }), (e) => ({ rejection: { code: -32603, message: e.details } }));
   const reads = ['call', 'estimateGas', 'gasPrice', 'getBalance', 'getCode', 'getTransactionReceipt'].map((m) => `eth_${m}`);
-  const opened = await openWithWallet(demo, { name: 'Purse', announces: true }, {
+  const opened = await openWithWallet(demo, wallet, {
     ...Object.fromEntries(reads.map((method) => [method, (params) => answer(client.request({ method, params }))])),
     eth_requestAccounts: () => ({ result: [address] }),
     eth_sendTransaction: ([{ to, data, value = 0 }]) => answer(client.sendTransaction({ to, data, value: BigInt(value), chain: null })),

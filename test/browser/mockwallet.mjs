@@ -5,7 +5,7 @@ import { openBrowser } from './chromium.mjs';
 const { privateKeyToAccount } = createRequire(new URL('../../web/package.json', import.meta.url))('viem/accounts');
 
 /** Runs in the page: a wallet whose answers the test gives. One that does not announce itself only sets window.ethereum. */
-function install({ name, announces, flags }) {
+export function install({ name, announces, flags }) {
   const provider = {
     ...flags,
     async request({ method, params }) {

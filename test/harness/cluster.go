@@ -37,6 +37,8 @@ type Cluster struct {
 	Play       string                       `json:"play"`
 	Admin      map[string]string            `json:"admin"`
 	Data       string                       `json:"data"`
+	Mailbox    string                       `json:"mailbox"`
+	Stripe     string                       `json:"stripe"`
 	Live       struct{ Video, RTMP string } `json:"live"`
 
 	Bin  string // the streamgate binary

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"syscall"
 	"testing"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/test/harness/ports"
+	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
 // Settings is a node's configuration file, or a section of it. It is untyped, because an older
@@ -26,6 +28,16 @@ func (s Settings) Section(name string) Settings { return s[name].(Settings) }
 func (c *Cluster) Configure(t testing.TB, node string, change func(Settings)) {
 	t.Helper()
 	c.copyConfig(t, node, node, change)
+}
+
+// Reconfigure is Configure, and then restarts the node and waits until it is ready.
+func (c *Cluster) Reconfigure(t testing.TB, node string, change func(Settings)) {
+	t.Helper()
+	c.Configure(t, node, change)
+	pid := c.PID(t, node)
+	c.Signal(t, node, syscall.SIGKILL)
+	wait.Until(t, node+" has ended", func() bool { return syscall.Kill(pid, 0) != nil })
+	wait.Eventually(t, node+" is ready", (&Node{Process: &Process{}, AdminURL: c.Admin[node]}).Ready)
 }
 
 func (c *Cluster) copyConfig(t testing.TB, from, to string, change func(Settings)) string {

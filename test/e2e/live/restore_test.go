@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 
 	"go.yaml.in/yaml/v3"
@@ -27,17 +26,8 @@ func TestARecordingInAV1OrdersAndPasskeysSurviveARestoreAndAMigration(t *testing
 		_, _, err := harness.Program{Env: env}.Run(ctx, args...)
 		noError(t, err)
 	}
-	// restart starts a node again with other settings.
-	restart := func(node string, change func(harness.Settings)) {
-		t.Helper()
-		d.Configure(t, node, change)
-		pid := d.PID(t, node)
-		d.Signal(t, node, syscall.SIGKILL)
-		wait.Until(t, node+" has ended", func() bool { return syscall.Kill(pid, 0) != nil })
-		wait.Eventually(t, node+" is ready", (&harness.Node{Process: &harness.Process{}, AdminURL: d.Admin[node]}).Ready)
-	}
 	run("backup", "key", key)
-	restart("origin-1", func(s harness.Settings) {
+	d.Reconfigure(t, "origin-1", func(s harness.Settings) {
 		s["roles"] = []model.Role{model.OriginRole, model.WatcherRole} // a shared origin serves no DNS
 		s.Section("origin")["av1"], s["backup"] = true, harness.Settings{"url": backups, "key_file": key}
 	})
@@ -79,7 +69,7 @@ func TestARecordingInAV1OrdersAndPasskeysSurviveARestoreAndAMigration(t *testing
 	config := filepath.Join(d.Data, "origin-1.yaml")
 	run("backup", "create", "--config", config)
 	run("backup", "restore", "--data", restored)
-	restart("origin-1", func(s harness.Settings) {
+	d.Reconfigure(t, "origin-1", func(s harness.Settings) {
 		raw, err := os.ReadFile(filepath.Join(restored, "streamgate.yaml"))
 		clear(s)
 		noError(t, err, yaml.Unmarshal(raw, &s))

@@ -1,0 +1,294 @@
+// The steps of docs/course.md. They are one story, so the first failure ends it.
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import { promisify } from 'node:util';
+import { clientOf } from '../../browser/customers.mjs';
+import { runningDemo } from '../../browser/demo.mjs';
+import { command } from '../../browser/edges.mjs';
+import { awaitState } from '../../browser/engines/viewer.mjs';
+import { Guide } from '../../browser/guide.mjs';
+import { artifact } from '../../browser/screenshots.mjs';
+import { eventually } from '../../browser/shop.mjs';
+import { Teacher } from './teacher.mjs';
+import { Viewer } from './viewer.mjs';
+
+const demo = runningDemo();
+const guide = new Guide('course.md');
+const says = (label) => guide.says(label);
+const folder = await mkdtemp(join(tmpdir(), 'streamgate-course-'));
+const inFolder = (name) => join(folder, name);
+const ffmpeg = (...args) => promisify(execFile)('ffmpeg', ['-v', 'error', '-y', ...args]);
+const abiOf = async (name) => JSON.parse(await readFile(new URL(`../../../contracts/abi/${name}.json`, import.meta.url))).abi;
+
+const [teachersWallet, secondOwnersWallet] = demo.wallets;
+const tess = await Teacher.open(demo, guide, teachersWallet);
+const { page, studio } = tess;
+const viewers = [];
+const pass = 'Skiff Course';
+const [first, second] = ['1 Lofting', '2 Planking'];
+let seriesLink;
+let lessonLink;
+let earlierCustomer;
+let leaking;
+let phone;
+
+after(async () => {
+  await Promise.all([tess.browser.close(), ...viewers.map((v) => v.close())]);
+  await rm(folder, { recursive: true });
+});
+
+let hasFailed = false;
+function step(name, run) {
+  test(name, async (t) => {
+    if (hasFailed) return t.skip('an earlier step has failed');
+    try {
+      await run();
+    } catch (e) {
+      hasFailed = true;
+      await page.screenshot({ path: await artifact('course-failure.png'), fullPage: true });
+      throw e;
+    }
+  });
+}
+
+async function newViewer() {
+  viewers.push(await Viewer.open(demo));
+  return viewers.at(-1);
+}
+
+const emails = async () => (await fetch(`${demo.mailbox}/messages`)).json();
+
+/** Opens a link of the newest email with a subject, in the demo's mailbox. */
+async function followEmail(viewer, to, subject, part) {
+  const isIt = (m) => m.to[0] === to && m.subject.includes(subject);
+  const { text } = await eventually(`“${subject}” reaches ${to}`, async () => (await emails()).find(isIt));
+  await viewer.goto(demo.mailbox);
+  await viewer.press(text.match(/https:\S+/g).find((link) => link.includes(part)));
+}
+
+async function goesFromPassToPicture(viewer) {
+  await viewer.reads('The pass is on your passkey');
+  await viewer.press(`${says('Watch')} “${first}”`);
+  await viewer.press(says('Sign in with a passkey'));
+  await viewer.watches();
+}
+
+step('a teacher without a wallet joins, and brands her site', async () => {
+  await page.goto(command(demo, ['member', 'invite', 'Tess', '--role', 'owner']).trim());
+  await tess.press('Create a passkey');
+  await tess.brand({ Name: 'Ahrens Boatyard', Colour: '#0b5c7a', Contact: 'hello@yard.example' });
+});
+
+step('she publishes a marked course with a trailer', async () => {
+  // Five viewers need 23 bits, which are 92 s.
+  const picture = 'mandelbrot=size=480x270:rate=5:maxiter=60:end_scale=1:end_pts=300,rotate=t/9:c=gray';
+  const files = [inFolder(`${second}.mp4`), inFolder(`${first}.mp4`)];
+  await ffmpeg('-f', 'lavfi', '-i', picture, '-t', '8', '-vf', 'hflip', '-pix_fmt', 'yuv420p', files[0]);
+  await ffmpeg('-f', 'lavfi', '-i', picture, '-t', '112', '-pix_fmt', 'yuv420p', files[1]);
+
+  await tess.createPass(pass);
+  seriesLink = await tess.createSeries('Build a skiff', pass);
+  await tess.publishMarked(files);
+  await tess.press('Edit details and order');
+  await tess.save(() => tess.press('From its videos and the home page'));
+  await tess.press('Make a trailer from the first episode');
+  await tess.press('Make the trailer');
+  await tess.reads('Everybody can watch it');
+  await tess.open('Videos', first);
+  await tess.save(() => tess.press('Show on the home page'));
+  lessonLink = await page.locator('.side .copy code', { hasText: '/watch/' }).first().innerText();
+});
+
+step('she sells it once and monthly', async () => {
+  await tess.open('Passes', pass);
+  await tess.press('Sales');
+  await tess.press('Connect Stripe');
+  await tess.field('Restricted key').fill('rk_test_demo');
+  await studio.press(says('Connect'));
+  await tess.setPrice('90', 'Once, forever');
+  await tess.setPrice('12', 'Every month');
+  await studio.review('course-sales');
+});
+
+step('she emails her earlier customers', async () => {
+  const orders = [
+    'Order Number;Buyer Name;Purchase Email;Fully Refunded?',
+    '1041;Jörg Möller;joerg@yard.example;0',
+    '1042;Uwe;uwe@yard.example;1',
+    '1043;Nina;nina@yard.example;0',
+  ];
+  await writeFile(inFolder('orders.csv'), orders.join('\r\n'), 'latin1');
+  await tess.press('Claim links');
+  await tess.press('Turn recovery on');
+  await tess.press('Turn it on');
+  await tess.chooseForever();
+  await tess.press('Links for a whole list');
+  await studio.upload(inFolder('orders.csv'), says('Import a CSV file'));
+  await tess.press('Email their links');
+  await tess.press('Send the emails');
+  await tess.reads('Emails: 2 sent, 0 waiting, 0 refused');
+  await studio.review('course-links');
+  assert.deepEqual((await emails()).map((m) => m.to[0]).sort(), ['joerg@yard.example', 'nina@yard.example']);
+});
+
+step('one of them watches, and saves the lesson', async () => {
+  earlierCustomer = await newViewer();
+  const { browser } = earlierCustomer;
+  await followEmail(earlierCustomer, 'joerg@yard.example', 'Your pass', '/claim#');
+  await earlierCustomer.reads('Claim with a new passkey');
+  assert.equal(await browser.sees('main', 'valid for'), false);
+  await earlierCustomer.press(says('Claim with a new passkey'));
+  await goesFromPassToPicture(earlierCustomer);
+  await browser.screenshot('course-marked');
+  const requests = await browser.run(({ video }) => {
+    video.pause();
+    return performance.getEntriesByType('resource').map((request) => request.name);
+  });
+  const [session] = /^.*\/play\/[^/]+\//.exec(requests.find((url) => url.includes('/play/')));
+  leaking = ffmpeg('-i', `${session}master.m3u8`, '-map', '0:v:0', '-vf', 'scale=400:-2', '-preset', 'veryfast', inFolder('leak.mp4'));
+  leaking.catch(() => undefined); // the last step reports it
+});
+
+step('a stranger watches the trailer, and joins by card', async () => {
+  phone = await newViewer();
+  const { browser } = phone;
+  await phone.goto(demo.edges[0]);
+  await browser.find('h1', 'Ahrens Boatyard');
+  await phone.reads('Join for 12 EUR a month');
+  await browser.screenshot('course-home');
+  await phone.press(says('Watch the trailer'));
+  await browser.until('the trailer', () => document.querySelector('.showcase .picture > div').shadowRoot.querySelector('video').currentTime > 0);
+
+  await phone.follow('Join for 12 EUR a month');
+  await phone.reads('90 EUR One payment. It does not expire.');
+  await browser.screenshot('course-buy');
+  await phone.press(says('Continue with a new passkey'));
+  await phone.enter('[name=email]', 'ida@yard.example');
+  await phone.enter('[name=name]', 'Ida Löwe');
+  await phone.press('Pay');
+  await phone.reads('Your membership (12 EUR a month) renews on');
+  await browser.screenshot('course-paid');
+  await goesFromPassToPicture(phone);
+
+  const tab = await tess.browser.context.newPage();
+  await tab.goto(seriesLink);
+  await tab.getByRole('link', { name: 'Join for 12 EUR a month' }).waitFor();
+  await guide.photograph(tab, 'course', 620);
+  await tab.close();
+});
+
+step('she loses her phone, and recovers her pass', async () => {
+  const lost = phone;
+  phone = await newViewer();
+  await phone.goto(lessonLink);
+  await phone.press('Sign in with a passkey');
+  await phone.reads('Lost your link or passkey?');
+  await phone.browser.screenshot('course-lost');
+  await phone.follow(says('Lost your link or passkey?'));
+  await phone.enter('#mail', 'Ida@yard.example ');
+  await phone.press(says('Send me my links'));
+  await followEmail(phone, 'ida@yard.example', 'Your links', '/recover#');
+  await phone.press(says('Create a new passkey'));
+  await phone.reads('Your membership (12 EUR a month) renews on');
+  await goesFromPassToPicture(phone);
+  await awaitState(lost.browser, 'revoked');
+  await lost.browser.screenshot('course-lost-phone');
+  await lost.close();
+});
+
+step('a collector buys for USDC, and resells', async () => {
+  await tess.installWallet();
+  await tess.press('Sales');
+  await tess.press('Sell passes');
+  await tess.field('Currency').selectOption('USDC');
+  await tess.field('Price in USDC').fill('99');
+  await tess.field('Number of passes').fill('10');
+  await tess.chooseForever();
+  await studio.press('Use Purse');
+  await eventually('her address', () => tess.field('Your wallet, which gets the money').inputValue());
+  await tess.press('Start the sale');
+  await studio.review('course-usdc');
+  await tess.press('Confirm and start');
+  await tess.reads('offered with 2 videos');
+
+  const [contract] = /0x\w{40}/.exec(page.url());
+  const dollar = { address: (await studio.api('GET', `/v1/passes/${contract}`)).currencies[0].token, abi: await abiOf('Dollar') };
+  const [seller, buyer] = [clientOf(demo), clientOf(demo, secondOwnersWallet.key)];
+  const mined = async (hash) => buyer.waitForTransactionReceipt({ hash: await hash });
+  await mined(buyer.writeContract({ ...dollar, functionName: 'transfer', args: [seller.account.address, 100_000_000n], chain: null }));
+
+  const collector = await newViewer();
+  collector.installWallet(seller);
+  await collector.goto(seriesLink);
+  await collector.reads(`${pass}: 99 USDC, does not expire, 10 of 10 left`);
+  await collector.browser.screenshot('course-series');
+  await collector.press('Buy for 99 USDC');
+  await collector.press('Purse');
+  await collector.watches();
+  assert.equal(collector.asked.includes('eth_sendTransaction'), false, 'a wallet without ETH only signs');
+
+  const balance = () => buyer.readContract({ ...dollar, functionName: 'balanceOf', args: [teachersWallet.address] });
+  const before = await balance();
+  await tess.press('Collect');
+  await eventually('she has the money', async () => (await balance()) - before === 99_000_000n);
+
+  const { holders } = await studio.api('GET', `/v1/passes/${contract}/holders`);
+  const args = [seller.account.address, buyer.account.address, BigInt(holders.find((h) => h.source === 'sale').token_id)];
+  await mined(buyer.sendTransaction({ to: seller.account.address, value: 10n ** 17n, chain: null }));
+  await mined(seller.writeContract({ address: contract, abi: await abiOf('PassCollection'), functionName: 'transferFrom', args, chain: null }));
+  await collector.reads('Your pass has moved on');
+  await collector.browser.screenshot('course-resold');
+  await collector.close();
+
+  const secondOwner = await newViewer();
+  secondOwner.installWallet(buyer);
+  await secondOwner.goto(lessonLink);
+  await secondOwner.press('Purse');
+  await secondOwner.watches();
+  await secondOwner.close();
+});
+
+step('the member cancels, and runs out; an earlier customer does not', async () => {
+  await phone.goto(demo.edges[0]);
+  await phone.reads('Your membership (12 EUR a month) renews on');
+  await phone.browser.screenshot('course-library');
+  await phone.follow(says('Manage your membership'));
+  await phone.enter('[name=email]', 'ida@yard.example');
+  await phone.press('Sign in');
+  await phone.press('Cancel the membership');
+  await phone.reads('ends on');
+  await tess.page.locator('.facts div', { hasText: 'Cancelled in 30 days' }).getByText('1', { exact: true }).waitFor();
+  await phone.goto(lessonLink);
+  await phone.watches();
+  await tess.findsCustomer('Jörg Möller', 'Has the pass');
+  await tess.findsCustomer('Ida Löwe', 'Valid until');
+  await studio.review('course-customers');
+
+  await leaking;
+  for (const button of ['next-payment', 'day', 'day', 'day']) {
+    await fetch(`${demo.stripe}/press`, { method: 'POST', body: new URLSearchParams({ button }), redirect: 'manual' });
+  }
+  await phone.reads('Your membership ended');
+  await phone.browser.screenshot('course-ended');
+  await phone.close();
+  await earlierCustomer.goto(lessonLink);
+  await earlierCustomer.watches();
+});
+
+step('the leaked copy names its customer, who loses the picture', async () => {
+  await tess.open('Videos', first);
+  await guide.see(page, 'Leaks');
+  await studio.upload(inFolder('leak.mp4'), says('Trace a copy'));
+  await tess.reads('The copy came from Jörg Möller');
+  await page.getByRole('button', { name: 'Cancel order' }).waitFor();
+  await page.getByRole('region', { name: 'Leaks' }).screenshot({ path: await guide.pathOf('course-leak') });
+  await tess.press('Cancel order');
+  await tess.press('Cancel the order');
+  await earlierCustomer.reads('This pass was cancelled or replaced');
+  guide.assertFollowed();
+  assert.deepEqual(studio.faults, []);
+});
