@@ -32,8 +32,8 @@ const (
 // it from the entries that they pass on, so it merges by itself. It never changes.
 type Ownership struct {
 	Member string `json:"member,omitempty"` // id
-	// RecoveredBy is who made the recovery link with which a passkey, or the passkey that added it, was
-	// created. They may have used the link themselves.
+	// RecoveredBy is the maker of the recovery link that created this passkey, who may have used the link themselves.
+	// A passkey that is added later inherits it from the one that signed in.
 	RecoveredBy string `json:"recovered_by,omitempty"`
 	// Credential is nil once the passkey has ended.
 	Credential *webauthn.Credential `json:"credential,omitempty"`

@@ -103,8 +103,8 @@ func (s *Service) Links(contract model.Address, by account.Maker, wanted ...NewO
 	return out, nil
 }
 
-// setTerms applies a request to an order, and reports whether that changed it. A known order only takes a new email
-// address until its link is replaced, and a later end of the paid period while it is unclaimed.
+// setTerms applies a request to an order, and reports whether that changed it. A known order takes only two changes:
+// a new email address, unless its link was replaced, and a later end of the paid period, while it is unclaimed.
 func (c *collection) setTerms(o *order, n NewOrder, known bool) (changed bool) {
 	isErased := o.ID == ""
 	// The link may have been replaced because a stranger reads the old mailbox, and shops repeat their requests.

@@ -47,7 +47,7 @@ func (s *Service) ForSale(contract model.Address) (Collection, error) {
 	return c.summary(), cmp.Or(c.room("/supply", 1), s.checkMintable(c))
 }
 
-// promised returns for how many mintings the money on a chain is spoken for. Needs s.mu.
+// promised returns how many mintings on a chain are queued, held or kept in reserve. Needs s.mu.
 func (s *Service) promised(chain model.ChainID) int {
 	n := len(s.queues[chain]) + reservedFactor
 	for _, c := range s.collections {

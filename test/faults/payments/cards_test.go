@@ -244,15 +244,15 @@ func TestCardsOneAddressCannotHoldAllOfTheBudget(t *testing.T) {
 	w.allowOnly(gwei(2e7)) // fewer mintings than one address may start checkouts
 	held := 0
 	wait.Eventually(t, "the address has its share", func(context.Context) error {
-		for {
-			_, err := w.tryCheckout(sale, w.newAccount(), "")
-			if fault.KindOf(err) == fault.TooMany {
-				return nil
-			} else if err != nil {
-				return err
-			}
+		_, err := w.tryCheckout(sale, w.newAccount(), "")
+		if err == nil {
 			held++
+			return fmt.Errorf("it holds %d passes", held)
 		}
+		if fault.KindOf(err) == fault.TooMany {
+			return nil
+		}
+		return err
 	})
 	if says := w.run("cards", "sales", w.pass); held < 3 || held > 20 || strings.Contains(says, "daily budget") {
 		t.Errorf("after %d checkouts: %s", held, says)

@@ -66,15 +66,12 @@ func (s *school) call(method, path string, in, out any) {
 	s.must(s.api.Call(s.t.Context(), method, path, in, out))
 }
 
-// create posts to a path, and returns the id or the address of what it has made.
+// create posts to a path, and returns the id of what it has made.
 func (s *school) create(path string, in map[string]any) string {
 	s.t.Helper()
-	var out struct{ ID, Contract string }
+	var out struct{ ID string }
 	s.call(http.MethodPost, path, in, &out)
-	if out.ID != "" {
-		return out.ID
-	}
-	return out.Contract
+	return out.ID
 }
 
 func (s *school) originConfig() string { return filepath.Join(s.Data, "origin-1.yaml") }
