@@ -13,8 +13,10 @@ import (
 )
 
 const (
+	// keyPrefix sets our keys of metadata apart from those of the seller's other tools.
+	keyPrefix = "streamgate_"
 	// orderLabel is the key of the order's id, on its session and on its payment or subscription.
-	orderLabel = "streamgate_order"
+	orderLabel = keyPrefix + "order"
 	// maxValue is Stripe's limit for a value of metadata, in characters.
 	maxValue = 500
 )
@@ -43,7 +45,7 @@ func (s *Service) mac(purpose string, of any) string {
 func (s *Service) sign(metadata map[string]string) string {
 	var values []string
 	for _, key := range strings.Fields("order pass_order sale contract price every lasts no_resale wallet passkey credential device_bound") {
-		values = append(values, metadata["streamgate_"+key])
+		values = append(values, metadata[keyPrefix+key])
 	}
 	return s.mac("session", values)
 }
@@ -55,7 +57,7 @@ func (s *Service) metadataOf(t signedOrder) map[string]string {
 	set := func(key, value string) {
 		// Only a passkey's id can be too long. Without it, the browser asks the viewer to choose among their passkeys.
 		if value != "" && value != "false" && value != "0" && len(value) <= maxValue {
-			out["streamgate_"+key] = value
+			out[keyPrefix+key] = value
 		}
 	}
 	set("order", t.Order)
@@ -73,13 +75,13 @@ func (s *Service) metadataOf(t signedOrder) map[string]string {
 		set("credential", p.ID)
 		set("device_bound", strconv.FormatBool(p.DeviceBound))
 	}
-	out["streamgate_signature"] = s.sign(out)
+	out[keyPrefix+"signature"] = s.sign(out)
 	return out
 }
 
 // signedOrderOf reports whether this origin has made a session.
 func (s *Service) signedOrderOf(metadata map[string]string) (t signedOrder, ours bool) {
-	get := func(key string) string { return metadata["streamgate_"+key] }
+	get := func(key string) string { return metadata[keyPrefix+key] }
 	if !hmac.Equal([]byte(get("signature")), []byte(s.sign(metadata))) {
 		return t, false
 	}
