@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
@@ -92,6 +93,7 @@ func (s *Server) importClaimLinks(w http.ResponseWriter, r *http.Request) error 
 	if err != nil {
 		return err
 	}
+	out.noticeKeptTerms(matches, in.lasts)
 	wanted := make([]passes.NewOrder, len(out.Listed))
 	for i, o := range out.Listed {
 		wanted[i] = passes.NewOrder{ID: o.ID, Name: o.Name, Email: o.Email, Lasts: in.lasts, PaidUntil: o.PaidUntil}
@@ -171,6 +173,23 @@ func (s *Server) matchOrders(contract model.Address, out *importAnswer) ([]passe
 		}
 	}
 	return matches, err
+}
+
+// noticeKeptTerms notes what the import asks of existing orders in vain. lasts is 0 unless it asks for a validity.
+func (a *importAnswer) noticeKeptTerms(matches []passes.Match, lasts int64) {
+	for i, m := range matches {
+		listed, known := a.Listed[i].Order, m.Order
+		if known == nil || known.IsCancelled() {
+			continue
+		}
+		hasLapsed := !known.PaidUntil.IsZero() && !known.PaidUntil.After(time.Now()) // such an order takes new terms
+		if lasts != 0 && lasts != known.Lasts && listed.PaidUntil.IsZero() && !hasLapsed {
+			a.notice(listed, "it has a link from before, which keeps its validity: to change that, cancel the order and create a new link for it")
+		}
+		if known.Replaced && known.Email != "" && listed.Email != "" && !strings.EqualFold(listed.Email, known.Email) {
+			a.notice(listed, "its link was replaced or issued again, so the order keeps the address "+known.Email)
+		}
+	}
 }
 
 // renewListed extends the passes that the entries of a list have claimed, and returns how many.

@@ -143,7 +143,13 @@ func TestListGivesItsPassesTheValidityThatIsAskedFor(t *testing.T) {
 	w.link(`{"order_id":"ada@yard.example","lasts_seconds":60}`)
 	w.want(400, nil, "POST", crewImport+"?lasts_seconds=forever", "bo@yard.example", "Content-Type", "text/csv")
 	w.want(400, nil, "POST", crewImport+"?lasts_seconds=3153600001", "bo@yard.example", "Content-Type", "text/csv")
-	w.importList(crewImport+"?lasts_seconds=3153600000", "ada@yard.example\nbo@yard.example\n")
+	// The preview, the import and its repetition all point out the earlier link, and no other.
+	for _, dryRun := range []string{"true", "false", "false"} {
+		_, notes := w.importList(crewImport+"?lasts_seconds=3153600000&dry_run="+dryRun, "ada@yard.example\nbo@yard.example\n")
+		if strings.Count(notes, "keeps its validity") != 1 || !strings.Contains(notes, "ada@yard.example") {
+			t.Errorf("dry_run=%s: %s", dryRun, notes)
+		}
+	}
 	for order, want := range map[string]int64{"ada@yard.example": 60, "bo@yard.example": 3_153_600_000} {
 		var got struct {
 			Lasts int64 `json:"lasts_seconds"`
@@ -152,6 +158,17 @@ func TestListGivesItsPassesTheValidityThatIsAskedFor(t *testing.T) {
 		if got.Lasts != want {
 			t.Errorf("the pass of %s lasts %d s, want %d", order, got.Lasts, want)
 		}
+	}
+}
+
+func TestImportSaysThatAReplacedLinkKeepsItsAddress(t *testing.T) {
+	w := open(t, cluster{})
+	w.importList(crewImport, "order id,email\n1,ada@yard.example\n2,bo@yard.example\n3,cy@yard.example\n")
+	w.want(200, nil, "POST", crewLinks+":replace", `{"order_id":"1"}`)
+	w.want(200, nil, "POST", crewLinks+":replace", `{"order_id":"2"}`)
+	_, notes := w.importList(crewImport, "order id,email\n1,ada@new.example\n2,BO@yard.example\n3,cy@new.example\n")
+	if strings.Count(notes, "keeps the address") != 1 || !strings.Contains(notes, "keeps the address ada@yard.example") {
+		t.Error(notes)
 	}
 }
 

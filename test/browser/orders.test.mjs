@@ -151,6 +151,29 @@ test('a refunded customer who buys again gets a new pass', async () => {
   assert.equal(await order('ole@yard.example').getByRole('button', { name: 'Give a new pass' }).count(), 0);
 });
 
+test('“Forever” holds for a single link and a new pass, and a list says which link stays as it is', async () => {
+  const validity = page.getByLabel('How long are these passes valid?');
+  await validity.selectOption({ label: 'Forever' });
+  await askFor('pia@yard.example');
+  await see('Send this link to pia@yard.example');
+  await claim(await form.locator('.copy code').innerText(), alice.address);
+  await awaitDays('pia', 36_500);
+
+  await page.getByLabel('One person or order on each line').fill('uwe@yard.example');
+  await studio.press('Check the list');
+  await see('keeps its validity');
+  await studio.review('kept-validity');
+  await download();
+  await order('uwe@yard.example').getByRole('button', { name: 'Cancel order' }).click();
+  await studio.press('Cancel the order');
+  await order('uwe@yard.example').getByText('Cancelled').waitFor();
+  await askFor('uwe@yard.example');
+  await form.getByRole('button', { name: 'Give a new pass' }).click();
+  await claim(await form.locator('.copy code').innerText(), bob.address);
+  await awaitDays('uwe', 36_500);
+  await validity.selectOption({ label: '30 days' });
+});
+
 test('a sale is confirmed with its price and wallet, and refuses the account of a passkey', async () => {
   await askFor('teacher@yard.example');
   await see('Send this link to teacher@yard.example');

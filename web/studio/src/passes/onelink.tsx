@@ -88,6 +88,7 @@ export function OneLink({ contract, lasts, term, sendsMail, made }: Props): JSX.
       ...(asksForEmail && { email }),
       ...more,
     });
+  const giveNewPass = (l: Link): Promise<void> => make({ order_id: l.order_id, lasts_seconds: term, ...again(l) });
   const step = (label: string, run: () => Promise<void>): JSX.Element => (
     <p>
       <button type="button" disabled={act.busy} onClick={() => void act.run(run)}>
@@ -120,7 +121,7 @@ export function OneLink({ contract, lasts, term, sendsMail, made }: Props): JSX.
         <div role="status">
           <p class="note">{renewed || sentenceFor(link)}</p>
           {link.state === 'open' && <Copy text={link.url ?? ''} of={t('Claim link')} />}
-          {isCancelled(link) && step(t('Give a new pass'), () => make({ order_id: link.order_id, ...again(link) }))}
+          {isCancelled(link) && step(t('Give a new pass'), () => giveNewPass(link))}
           {seconds > 0 &&
             step(t('Renew by {span}', { span: span(seconds) }), () => renew(contract, link, seconds).then(setRenewed))}
           <LinksWarning text={link.warning} />
