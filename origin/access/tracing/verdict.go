@@ -134,6 +134,8 @@ func (l *Lineup) whyNobody(v Verdict, window time.Duration) (reason, detail stri
 	seconds := func(bits int) int { return int(math.Round(float64(bits) * window.Seconds())) }
 	isMostlyUnread := 4*v.BitsRead < v.BitsShown
 	hasLostTooMany := v.BitsShown >= v.BitsNeeded && v.BitsRead < v.BitsNeeded
+	// A clean copy of one file has hardly any gaps. Some gaps of an average are misread, and then match neither viewer well.
+	isAverage := l.isClean() && 5*(v.BitsShown-v.BitsRead) > v.BitsShown
 	switch {
 	case v.BitsShown == 0:
 		return AnotherVideo, "the copy does not show the current file of this video, or is changed beyond recognition"
@@ -147,6 +149,8 @@ func (l *Lineup) whyNobody(v Verdict, window time.Duration) (reason, detail stri
 		return TooShort, fmt.Sprintf("the copy shows %d seconds of the video, and at least %d are needed", seconds(v.BitsShown), seconds(v.BitsNeeded))
 	case l.tails[l.fewest]*float64(v.Viewers) < promising && v.Viewers > 0:
 		return TooShort, "the mark has errors, as when two viewers splice their copies: a longer copy is needed to be sure"
+	case isAverage && v.Viewers > 0:
+		return TooShort, "the mark has gaps, as when two viewers average their copies: a longer copy is needed to be sure"
 	}
 	return NoViewer, "the mark is that of no recorded viewer: the copy may come from a preview, a download by your team or an erased wallet. " +
 		"If several viewers have spliced it, a longer copy may name them"

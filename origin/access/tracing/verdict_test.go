@@ -84,6 +84,13 @@ func TestOnlyThoseWhoMadeACopyAreNamed(t *testing.T) {
 	of := func(n, window int) model.Variant { return traced.Gets(viewer(n), window) }
 	alone := func(w int) (model.Variant, bool) { return of(0, w), true }
 	spliced := func(w int) (model.Variant, bool) { return of(random.IntN(2), w), true }
+	// Where two differ, the encoder leaves a trace of their average. In a real copy, a third of those read as one variant.
+	faint := func(w int) (model.Variant, bool) {
+		if of(0, w) == of(1, w) {
+			return of(0, w), true
+		}
+		return model.VariantA, w%3 == 0
+	}
 	for _, c := range []struct {
 		name          string
 		copy          []detect.Window
@@ -94,6 +101,7 @@ func TestOnlyThoseWhoMadeACopyAreNamed(t *testing.T) {
 		{"a bit too few", shows(34, alone), 1, 0, tracing.TooShort},
 		{"every twentieth bit is wrong", shows(75, func(w int) (model.Variant, bool) { return of(0, w) ^ model.Variant(w%20/19), true }), 1, 1, ""},
 		{"two average", shows(100, func(w int) (model.Variant, bool) { return of(0, w), of(0, w) == of(1, w) }), 2, 2, ""},
+		{"two average, and some gaps are misread", shows(56, faint), 2, 0, tracing.TooShort},
 		{"two splice twenty minutes", shows(300, spliced), 2, 2, ""},
 		{"two splice three minutes", shows(45, spliced), 2, 0, tracing.NoViewer},
 		{"three show the minority's variant", shows(900, func(w int) (model.Variant, bool) { return of(0, w) ^ of(1, w) ^ of(2, w), true }),
