@@ -273,15 +273,30 @@ func TestCloseEndsWritesThatWait(t *testing.T) {
 
 func TestSingleProcessorSendsBeforeItPauses(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+	// In every 61st round, Go's scheduler resumes the goroutine that yields before it runs any other.
+	const attempts = 5
+	for range attempts {
+		if got := sentBeforeAPause(t); len(got) == 1 && got[0] == "an answer" {
+			return
+		}
+	}
+	t.Errorf("the answer was not sent before any of %d pauses", attempts)
+}
+
+// sentBeforeAPause returns what is sent if a goroutine is ready to write an answer when a pause begins.
+func sentBeforeAPause(t *testing.T) (sent []string) {
 	var k card
 	c := holding(t, &k)
-	go func() { // runs when this goroutine yields
+	var writer sync.WaitGroup
+	defer writer.Wait()
+	writer.Go(func() { // runs when this goroutine yields
 		if _, _, err := c.WriteMsgUDP([]byte("an answer"), control(0, 0), viewer(1)); err != nil {
 			t.Error(err)
 		}
-	}()
+	})
 	c.pause()
-	if got := k.all(); len(got) != 1 || string(got[0].data) != "an answer" {
-		t.Errorf("sent %q before the pause, want the answer", got)
+	for _, m := range k.all() {
+		sent = append(sent, string(m.data))
 	}
+	return sent
 }
