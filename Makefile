@@ -27,7 +27,7 @@ quick: ## format, vet and test what has changed since BASE=HEAD; run it before e
 	@CLUSTER_TESTS='$(CLUSTER_TESTS)' test/quick/run.sh
 
 # The three tiers (docs/testing.md).
-# Steps that use one core or mostly wait run two at a time, the longest first. The Go tests use all cores and run alone.
+# Steps that use one core or mostly wait run two at a time. The Go tests use all cores and run alone.
 IN_PAIRS = --no-print-directory --jobs 2 --output-sync=target TIMED=no
 .PHONY: check test test-all
 check: setup web web/node_modules/.installed ## lint, type checks, and the fast tests of every package and page
@@ -38,7 +38,7 @@ check: setup web web/node_modules/.installed ## lint, type checks, and the fast 
 test: setup build web/node_modules/.installed ## all packages, web, contracts, the main job end to end and in a browser, short chaos, reorg, payment and API model runs
 	contracts/install.sh
 	@$(MAKE) --no-print-directory TIMED=no test-go
-	@$(MAKE) $(IN_PAIRS) test-payments-short test-web test-main test-chaos-short test-browser-main test-contracts test-reorg-short test-api-model
+	@$(MAKE) $(IN_PAIRS) test-main test-web test-contracts test-browser-main test-chaos-short test-reorg-short test-api-model test-payments-short
 	@echo "all tests passed"
 
 test-all: setup check-generated build lint test-units test-unit test-race test-web test-contracts test-tus test-mail test-proxy test-cdn test-sandbox-quick test-files-short test-monitoring-quick test-integration test-install test-upgrade-previous test-upgrade test-reorg test-chaos test-payments test-cards test-api-model test-browser test-browsers test-course test-opening-night test-docs-site ## every suite that a release must pass, with time limits; needs an idle machine
