@@ -175,7 +175,8 @@ func (s *Server) matchOrders(contract model.Address, out *importAnswer) ([]passe
 	return matches, err
 }
 
-// noticeKeptTerms notes what the import asks of existing orders in vain. lasts is 0 unless it asks for a validity.
+// noticeKeptTerms notes existing orders that keep another validity or address than the import asks for. lasts is 0 if
+// it asks for no validity.
 func (a *importAnswer) noticeKeptTerms(matches []passes.Match, lasts int64) {
 	for i, m := range matches {
 		listed, known := a.Listed[i].Order, m.Order

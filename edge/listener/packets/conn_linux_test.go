@@ -275,12 +275,15 @@ func TestSingleProcessorSendsBeforeItPauses(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	// In every 61st round, Go's scheduler resumes the goroutine that yields before it runs any other.
 	const attempts = 5
+	inTime := 0
 	for range attempts {
 		if got := sentBeforeAPause(t); len(got) == 1 && got[0] == "an answer" {
-			return
+			inTime++
 		}
 	}
-	t.Errorf("the answer was not sent before any of %d pauses", attempts)
+	if inTime <= attempts/2 {
+		t.Errorf("the answer was sent before %d of %d pauses, want most", inTime, attempts)
+	}
 }
 
 // sentBeforeAPause returns what is sent if a goroutine is ready to write an answer when a pause begins.

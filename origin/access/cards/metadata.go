@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	// keyPrefix sets our keys of metadata apart from those of the seller's other tools.
+	// keyPrefix sets our metadata keys apart from those of the seller's other tools.
 	keyPrefix = "streamgate_"
 	// orderLabel is the key of the order's id, on its session and on its payment or subscription.
 	orderLabel = keyPrefix + "order"

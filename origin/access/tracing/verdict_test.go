@@ -84,7 +84,7 @@ func TestOnlyThoseWhoMadeACopyAreNamed(t *testing.T) {
 	of := func(n, window int) model.Variant { return traced.Gets(viewer(n), window) }
 	alone := func(w int) (model.Variant, bool) { return of(0, w), true }
 	spliced := func(w int) (model.Variant, bool) { return of(random.IntN(2), w), true }
-	// Where two differ, the encoder leaves a trace of their average. In a real copy, a third of those read as one variant.
+	// Where two viewers differ, their average should be unreadable, but the encoder's artefacts can read as a variant.
 	faint := func(w int) (model.Variant, bool) {
 		if of(0, w) == of(1, w) {
 			return of(0, w), true
