@@ -175,8 +175,8 @@ func (s *Server) matchOrders(contract model.Address, out *importAnswer) ([]passe
 	return matches, err
 }
 
-// noticeKeptTerms notes existing orders that keep another validity or address than the import asks for. lasts is 0 if
-// it asks for no validity.
+// noticeKeptTerms notes existing orders that do not get the validity or the address that the import asks for. lasts is 0
+// if it asks for no validity.
 func (a *importAnswer) noticeKeptTerms(matches []passes.Match, lasts int64) {
 	for i, m := range matches {
 		listed, known := a.Listed[i].Order, m.Order
@@ -186,6 +186,9 @@ func (a *importAnswer) noticeKeptTerms(matches []passes.Match, lasts int64) {
 		hasLapsed := !known.PaidUntil.IsZero() && !known.PaidUntil.After(time.Now()) // such an order takes new terms
 		if lasts != 0 && lasts != known.Lasts && listed.PaidUntil.IsZero() && !hasLapsed {
 			a.notice(listed, "it has a link from before, which keeps its validity: to change that, cancel the order and create a new link for it")
+		}
+		if known.Withheld {
+			a.notice(listed, "its link was replaced, so no email is sent and it has no address in the file: send that one by itself")
 		}
 		if known.Replaced && known.Email != "" && listed.Email != "" && !strings.EqualFold(listed.Email, known.Email) {
 			a.notice(listed, "its link was replaced or issued again, so the order keeps the address "+known.Email)
@@ -233,7 +236,19 @@ func (s *Server) linksFile(r *http.Request, listed []listedOrder, made []passes.
 		}
 		csv = fmt.Appendf(csv, "%s,%s,%s,%s,%s,%s\r\n",
 			textfile.Cell(cmp.Or(listed[i].Name, o.Name)), textfile.LaterCell(listed[i].ID), s.linkOf(r, o).URL, o.State,
-			textfile.LaterCell(cmp.Or(listed[i].Email, o.Email)), until)
+			textfile.LaterCell(recipientOf(o, listed[i].Email)), until)
 	}
 	return string(csv)
+}
+
+// recipientOf returns the address to which a mail merge may send the link of an order. The link may have been replaced
+// because a stranger reads the listed mailbox.
+func recipientOf(o passes.Order, listed string) string {
+	switch {
+	case o.Withheld:
+		return ""
+	case o.Replaced:
+		return cmp.Or(o.Email, listed)
+	}
+	return cmp.Or(listed, o.Email)
 }

@@ -172,6 +172,26 @@ func TestImportSaysThatAReplacedLinkKeepsItsAddress(t *testing.T) {
 	}
 }
 
+// The file feeds a mail merge, and a link may have been replaced because a stranger reads the listed mailbox.
+func TestFileOfLinksKeepsAReplacedLinkFromTheOldMailbox(t *testing.T) {
+	const list = "order id,email\n1,ada@yard.example\n2,bo@yard.example\n3,cy@yard.example\n"
+	w := open(t, cluster{})
+	w.importList(crewImport, list)
+	w.want(200, nil, "POST", crewLinks+":replace", `{"order_id":"1"}`)
+	w.want(200, nil, "POST", crewLinks+":replace", `{"order_id":"2"}`)
+	w.want(202, nil, "POST", crewLinks+":mail", `{"order_id":"2","mail":"bo@new.example"}`)
+
+	rows, notes := w.importList(crewImport, list)
+	for address, order := range map[string]string{"": "1", "bo@new.example": "2", "cy@yard.example": "3"} {
+		if row := rows[address]; row == nil || row[1] != "'"+order { // a number is marked as text
+			t.Errorf("the row with the address %q is %q, want order %s", address, row, order)
+		}
+	}
+	if strings.Count(notes, "no address in the file") != 1 {
+		t.Error(notes)
+	}
+}
+
 func TestAnAddressInALookalikeDomainIsAnotherBuyer(t *testing.T) {
 	w := open(t, cluster{})
 	theirs := w.link(`{"order_id":"1","email":"ada@gmaİl.example"}`)

@@ -91,8 +91,7 @@ func (s *Server) mailListed(out *importAnswer, matches []passes.Match, made []pa
 		}
 		switch status := s.Mail.StatusOf(o); {
 		case o.State != passes.OrderOpen, status.IsUnderWayOrSent():
-		case o.Withheld:
-			out.notice(listed.Order, "no email is sent, because its link was replaced: send that one by itself")
+		case o.Withheld: // noticeKeptTerms says so
 		case s.checkRecipient(o.Email) != nil:
 			out.notice(listed.Order, "no email is sent, because it has no address that works")
 		default:
