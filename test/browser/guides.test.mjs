@@ -190,6 +190,7 @@ test('ticketed-show.md: a guest of an announced show waits for it', async () => 
   await guide.see(page, 'Share');
   await guide.field(page, 'Your site’s address').fill(site.url);
   await guide.press(page, 'Allow');
+  await page.getByRole('status').getByText('may show').waitFor(); // until then, leaving asks about unsaved changes
   const code = await page.locator('.side code', { hasText: '<script' }).innerText();
   await guide.press(page, 'Send claim links');
   await guide.press(page, 'Links for a whole list');

@@ -51,7 +51,8 @@ test('captions, and a file past the limit leaves them as they are', async () => 
   await choose('Add captions', 'splices.de.srt', file);
   await assertNotesShown(read.notes, [2, 3]);
   await studio.press('Save captions');
-  const track = await page.getByRole('link', { name: 'Download' }).getAttribute('href');
+  const section = page.locator('section', { has: page.getByRole('heading', { name: 'Captions', exact: true }) });
+  const track = await section.getByRole('link', { name: 'Download' }).getAttribute('href');
   await choose('Replace', 'large.srt', Buffer.alloc((4 << 20) + 1, file));
   await page.getByRole('alert').getByText('larger than').waitFor();
   await studio.press('Cancel');

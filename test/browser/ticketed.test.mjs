@@ -86,6 +86,7 @@ test('a creator announces a show, embeds it and makes claim links', async () => 
 
   await page.getByLabel('Your site’s address').fill(site.url);
   await studio.press('Allow');
+  await page.getByRole('status').getByText('may show').waitFor(); // until then, leaving asks about unsaved changes
   for (const form of ['Script', 'Iframe']) {
     await page.getByRole('group', { name: 'Form of the code' }).getByText(form).click();
     const code = await page.locator('.side code', { hasText: `<${form}` }).innerText();
