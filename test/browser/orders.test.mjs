@@ -162,6 +162,7 @@ test('“Forever” holds for a single link and a new pass, and a list says whic
   await page.getByLabel('One person or order on each line').fill('uwe@yard.example');
   await studio.press('Check the list');
   await see('keeps its validity');
+  assert.doesNotMatch(await page.getByRole('region', { name: 'Your shop' }).innerText(), /Unsaved changes/);
   await studio.review('kept-validity');
   await download();
   await order('uwe@yard.example').getByRole('button', { name: 'Cancel order' }).click();
@@ -171,6 +172,19 @@ test('“Forever” holds for a single link and a new pass, and a list says whic
   await form.getByRole('button', { name: 'Give a new pass' }).click();
   await claim(await form.locator('.copy code').innerText(), bob.address);
   await awaitDays('uwe', 36_500);
+  await validity.selectOption({ label: '30 days' });
+});
+
+test('“Forever” also holds for a new pass that is given from the list of links', async () => {
+  await askFor('rui@yard.example');
+  await order('rui@yard.example').getByRole('button', { name: 'Cancel order' }).click();
+  await studio.press('Cancel the order');
+  const validity = page.getByLabel('How long are these passes valid?');
+  await validity.selectOption({ label: 'Forever' });
+  await order('rui@yard.example').getByRole('button', { name: 'Give a new pass' }).click();
+  await studio.press('Create a new link');
+  await claim(await order('rui@yard.example').locator('.copy code').innerText(), bob.address);
+  await awaitDays('rui', 36_500);
   await validity.selectOption({ label: '30 days' });
 });
 

@@ -80,6 +80,7 @@ export function Links({ pass }: { pass: Pass }): JSX.Element {
             key={l.token_id}
             contract={pass.contract}
             lasts={lasts}
+            term={term}
             sendsMail={sendsMail}
             link={l}
             isReplaced={isReplaced(l)}
@@ -99,13 +100,15 @@ interface LineProps {
   contract: string;
   /** The time of the collection, in seconds. */
   lasts: number;
+  /** How long a new pass is valid, in seconds, unless that is the time of the collection. */
+  term?: number;
   sendsMail: boolean;
   link: Link;
   isReplaced: boolean;
   changed: () => void;
 }
 
-export function LinkLine({ contract, lasts, sendsMail, link: l, isReplaced, changed }: LineProps): JSX.Element {
+export function LinkLine({ contract, lasts, term, sendsMail, link: l, isReplaced, changed }: LineProps): JSX.Element {
   const [url, setURL] = useState<string>();
   const [said, say] = useState('');
   const [asked, setAsked] = useState<'cancel' | 'replace' | 'renew' | 'again' | 'mail'>();
@@ -197,7 +200,7 @@ export function LinkLine({ contract, lasts, sendsMail, link: l, isReplaced, chan
         <Confirm
           question={t('Has {who} paid again? They get a new link, and the old one stays cancelled.', { who })}
           yes={t('Create a new link')}
-          does={() => post('', again(l))}
+          does={() => post('', again(l, term))}
           close={() => setAsked(undefined)}
         />
       )}

@@ -19,8 +19,11 @@ export const isCancelled = (l: Link): boolean => ['cancelling', 'cancelled', 'ke
 
 const isForever = (l: Link): boolean => l.lasts_seconds === century;
 
-/** The request for a new pass after a cancellation. Whoever had one for ever gets the same again. */
-export const again = (l: Link): object => ({ again: true, ...(isForever(l) && { lasts_seconds: century }) });
+/**
+ * The request for a new pass after a cancellation. Whoever had one for ever gets the same again, and others get
+ * `term` seconds: 0 for the time of the collection.
+ */
+export const again = (l: Link, term = 0): object => ({ again: true, lasts_seconds: isForever(l) ? century : term });
 
 /** By how many seconds the pass of an order is renewed; 0 if it cannot be. `lasts` is the time of the collection. */
 export const renewalOf = (l: Link, lasts: number): number =>
@@ -88,7 +91,7 @@ export function OneLink({ contract, lasts, term, sendsMail, made }: Props): JSX.
       ...(asksForEmail && { email }),
       ...more,
     });
-  const giveNewPass = (l: Link): Promise<void> => make({ order_id: l.order_id, lasts_seconds: term, ...again(l) });
+  const giveNewPass = (l: Link): Promise<void> => make({ order_id: l.order_id, ...again(l, term) });
   const step = (label: string, run: () => Promise<void>): JSX.Element => (
     <p>
       <button type="button" disabled={act.busy} onClick={() => void act.run(run)}>

@@ -10,6 +10,7 @@ export interface Draft<T> {
   value: T;
   /** Why the last attempt to save it failed. */
   error: unknown;
+  isUnsaved: boolean;
   set: (value: T) => void;
   /** Keeps the typed form on the page until `onBlur`, so that the cursor does not jump. */
   onFocus: () => void;
@@ -56,7 +57,8 @@ export function useAutosave<T>(
     });
     return queue.current;
   }, []);
-  useUnsaved(draft !== undefined && draft.state !== 'stored' && !same(draft.value, stored), keep);
+  const isUnsaved = draft !== undefined && draft.state !== 'stored' && !same(draft.value, stored);
+  useUnsaved(isUnsaved, keep);
   useEffect(() => {
     if (draft?.state !== 'typed') return undefined;
     const timer = setTimeout(keep, settle);
@@ -73,6 +75,7 @@ export function useAutosave<T>(
   return {
     value: draft ? draft.value : stored,
     error: draft?.state === 'failed' ? draft.error : undefined,
+    isUnsaved,
     set: (value) => {
       latest.current.draft = { value, state: 'typed' };
       setDraft(latest.current.draft);

@@ -16,6 +16,8 @@ export interface Changes {
   error: unknown;
   /** Says whether the page is saved. */
   status: string;
+  /** The same for one panel, whatever is typed elsewhere on the page. */
+  statusOf: (isUnsaved: boolean) => string;
 }
 
 export function useChanges(): Changes {
@@ -30,10 +32,10 @@ export function useChanges(): Changes {
     await queue.current.finally(() => setSending((n) => n - 1));
     setSavedAt(time(new Date()));
   };
-  const status = (): string => {
+  const statusOf = (isUnsaved: boolean): string => {
     if (sending > 0) return t('Saving');
-    if (unsaved) return t('Unsaved changes');
+    if (isUnsaved) return t('Unsaved changes');
     return savedAt && !error ? t('All changes saved at {time}', { time: savedAt }) : '';
   };
-  return { store, act: (change) => run(() => store(change)), busy, error, status: status() };
+  return { store, act: (change) => run(() => store(change)), busy, error, status: statusOf(unsaved), statusOf };
 }

@@ -50,7 +50,7 @@ export function ShopLink({ path, note }: { path: string; note: string }): JSX.El
       )}
       <Fault error={offer.error} />
       <p class="note" role="status">
-        {changes.status}
+        {changes.statusOf(url.isUnsaved || words.isUnsaved)}
       </p>
     </section>
   );
