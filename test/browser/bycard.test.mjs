@@ -108,6 +108,8 @@ test('a stranger with a phone gets to the picture in five presses', async (t) =>
   await inspect(ida.page, 'cards-watch');
   await follow(ida, 'Buy for 9.50 EUR');
   await ida.reads('This is a test');
+  // She could also be a customer with a new phone, who must not pay again.
+  assert.equal(await ida.page.getByRole('link', { name: 'Lost your link or passkey?' }).getAttribute('href'), '/recover');
   await inspect(ida.page, 'cards-buy');
   await ida.press('Continue with a new passkey');
   await ida.reads('This is a stand-in for Stripe');

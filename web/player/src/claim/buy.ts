@@ -51,13 +51,15 @@ class BuyPage {
     if (this.busy) return;
     const own: Choice = { label: t('Go to your pass'), action: 'own', href: this.ownLink, run: () => undefined };
     const ways = [...(this.refusal === '/membership' ? portalChoice(sale) : []), ...(this.ownLink ? [own] : [])];
-    const theirs = [secondary(ways), ...(this.refusal === '/pass' ? lostLink() : [])];
+    const theirs = secondary(ways);
+    // On a new phone, a customer looks like a stranger, and would otherwise pay again with a new passkey.
+    const recovery = lostLink();
     if (!price || sale.paused) {
       const why = price ? t('This pass cannot be bought right now. Try again later.') : t('This sale has ended.');
-      show('no', sale.pass_name, note(why), ...theirs);
+      show('no', sale.pass_name, note(why), theirs, ...recovery);
     } else if (sale.sold_out && !price.every)
-      show('no', sale.pass_name, note(t('The passes are sold out.')), ...theirs);
-    else show('', sale.pass_name, ...theirs, ...this.terms(price), ...this.waysToPay(price));
+      show('no', sale.pass_name, note(t('The passes are sold out.')), theirs, ...recovery);
+    else show('', sale.pass_name, theirs, ...this.terms(price), ...this.waysToPay(price), ...recovery);
   }
 
   private terms(price: Price): HTMLElement[] {

@@ -1,1 +1,0 @@
-export{t as PassList}from"./list-CoQ6bI1d.js";

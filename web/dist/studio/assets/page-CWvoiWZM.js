@@ -1,0 +1,1 @@
+export{t as CustomerPage}from"./page-CSH7Hq0Y.js";
