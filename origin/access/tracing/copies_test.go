@@ -76,6 +76,20 @@ func TestCopiesOfAFilmNeverNameAnInnocentWallet(t *testing.T) {
 	}
 }
 
+func TestAShortClipOfAnotherVideoIsNotBentUntilItMatches(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	// A few large shapes at many angles resemble some part of almost any picture.
+	f := newFilm(t, "mandelbrot=size=320x180:rate=5:maxiter=60:start_scale=.8:end_scale=.185,rotate=8+t/9:c=gray,trim=duration=16")
+	for _, start := range []string{"0.2", "0.4", "0.6"} {
+		windows, err := f.Read(t.Context(), encode(t, "20", "-f", "lavfi", "-i", "testsrc2=size=640x360:duration=4", "-ss", start))
+		noError(t, err)
+		if len(windows) > 0 {
+			t.Errorf("the clip from %s s was taken for the windows %.3v", start, windows)
+		}
+	}
+}
+
 func TestACopyOfSlidesIsFoundByTheirChanges(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()

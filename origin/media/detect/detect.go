@@ -18,6 +18,8 @@ const (
 	// minScore is the score from which a bit counts as read. A good copy has about 13, and one without a mark up to 3,
 	// rarely 5.
 	minScore = 4
+	// beyondChance is a strength that takes one good bit or two weak ones.
+	beyondChance = 2 * minScore
 	// vainSearches is about how many searches a copy gets that find nothing readable.
 	vainSearches = 10
 	// decodeShare is the part of the work that decoding the copy is reported as.
@@ -168,7 +170,12 @@ func (r *reader) searchAndRead(ctx context.Context, piece span) (reading, error)
 	if err != nil || p.likeness < minLikeness {
 		return reading{piece: piece}, err
 	}
-	return r.readAt(ctx, piece, p)
+	found, err := r.readAt(ctx, piece, p)
+	// Fitting can bend an unrelated picture until it is alike, so only a readable mark confirms a distorted view.
+	if p.view.isDistorted(r.shape()) && found.strength() < beyondChance {
+		return reading{piece: piece}, err
+	}
+	return found, err
 }
 
 // readBack reads the pieces before a clear one again at its place, for as long as they become clear there. A still picture

@@ -61,8 +61,13 @@ func (r *reader) guess(s span) ([]view, error) {
 		}
 		frames = append(frames, f.seen(whole(), r.copy.withArea(markPixels)))
 	}
+	return guesses(r.video.keySamples, frames, r.shape()), nil
+}
+
+// shape returns the video's aspect ratio divided by the copy's.
+func (r *reader) shape() float64 {
 	of := r.video.rendition
-	return guesses(r.video.keySamples, frames, float64(of.Width*r.copy.h)/float64(of.Height*r.copy.w)), nil
+	return float64(of.Width*r.copy.h) / float64(of.Height*r.copy.w)
 }
 
 // refine fits the view of a place to the key frames there, and looks for the offset again.

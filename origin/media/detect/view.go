@@ -30,6 +30,17 @@ func (m view) isPlausible() bool {
 		math.Abs(m.xv)+math.Abs(m.yu) < 1
 }
 
+// isDistorted reports whether the video is more stretched or slanted than in ordinary copies. Shape is the video's aspect
+// ratio divided by the copy's.
+func (m view) isDistorted(shape float64) bool {
+	const maxStretch = 1.5 // 4:3 shown as 16:9 is 1.33
+	const maxSlant = 0.15  // about 8°
+	w, h := math.Abs(m.xu), math.Abs(m.yv)
+	stretch := w / h / shape
+	slant := (math.Abs(m.xv) + math.Abs(m.yu)) / (w + h)
+	return max(stretch, 1/stretch) > maxStretch || slant > maxSlant
+}
+
 // visible reports for each pixel of a grid whether the copy shows it. The outermost pixels never count, because borders
 // bleed into them.
 func (m view) visible(grid size) []bool {
