@@ -58,7 +58,7 @@ test('the sidebar has every page once', async (t) => {
 });
 
 const searches = {
-  refund: '/selling.html#refunds',
+  refund: '/cards.html#refunds-and-disputes',
   OBS: '/live.html#go-live-with-obs',
   rollback: '/upgrading.html#rollback',
   subtitles: '/captions.html',
