@@ -43,7 +43,10 @@ func TestConfiguredBrandsAndOffersStay(t *testing.T) {
 		s.run(t, step.node, step.to)
 		s.settle(t)
 		shows(watch, ">Configured</a>")
-		shows(facts, "https://yard.example/own")
+		// Before 0.4, an edge names an offer only when it refuses a viewer.
+		if step.to.name == now.name || !fromBefore04(t) {
+			shows(facts, "https://yard.example/own")
+		}
 	}
 	shows(s.Origin+"/claim", ">Configured<")
 
