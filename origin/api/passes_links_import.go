@@ -188,7 +188,7 @@ func (a *importAnswer) noticeKeptTerms(matches []passes.Match, lasts int64) {
 			a.notice(listed, "it has a link from before, which keeps its validity: to change that, cancel the order and create a new link for it")
 		}
 		if known.Withheld {
-			a.notice(listed, "its link was replaced, so no email is sent and it has no address in the file: send that one by itself")
+			a.notice(listed, "its link was replaced, so no email is sent and it has no address in the file of links: send the new link separately")
 		}
 		if known.Replaced && known.Email != "" && listed.Email != "" && !strings.EqualFold(listed.Email, known.Email) {
 			a.notice(listed, "its link was replaced or issued again, so the order keeps the address "+known.Email)

@@ -91,7 +91,7 @@ func (s *Server) mailListed(out *importAnswer, matches []passes.Match, made []pa
 		}
 		switch status := s.Mail.StatusOf(o); {
 		case o.State != passes.OrderOpen, status.IsUnderWayOrSent():
-		case o.Withheld: // noticeKeptTerms says so
+		case o.Withheld: // noticeKeptTerms has added the note
 		case s.checkRecipient(o.Email) != nil:
 			out.notice(listed.Order, "no email is sent, because it has no address that works")
 		default:

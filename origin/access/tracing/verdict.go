@@ -134,8 +134,8 @@ func (l *Lineup) whyNobody(v Verdict, window time.Duration) (reason, detail stri
 	seconds := func(bits int) int { return int(math.Round(float64(bits) * window.Seconds())) }
 	isMostlyUnread := 4*v.BitsRead < v.BitsShown
 	hasLostTooMany := v.BitsShown >= v.BitsNeeded && v.BitsRead < v.BitsNeeded
-	// A clean copy from one viewer is readable almost everywhere. An average is not where its two viewers differ, and
-	// misread windows there can keep both from matching.
+	// A clean copy from one viewer is readable almost everywhere. An average of two has gaps where they differ, and
+	// misread gaps can keep both viewers from matching.
 	isAverage := l.isClean() && 5*(v.BitsShown-v.BitsRead) > v.BitsShown
 	switch {
 	case v.BitsShown == 0:

@@ -18,7 +18,7 @@ const (
 	// minScore is the score from which a bit counts as read. A good copy has about 13, and one without a mark up to 3,
 	// rarely 5.
 	minScore = 4
-	// beyondChance is a strength that takes one good bit or two weak ones.
+	// beyondChance is the strength that rules out a chance match: one good bit, or two weak ones.
 	beyondChance = 2 * minScore
 	// vainSearches is about how many searches a copy gets that find nothing readable.
 	vainSearches = 10
@@ -171,7 +171,7 @@ func (r *reader) searchAndRead(ctx context.Context, piece span) (reading, error)
 		return reading{piece: piece}, err
 	}
 	found, err := r.readAt(ctx, piece, p)
-	// Fitting can bend an unrelated picture until it is alike, so only a readable mark confirms a distorted view.
+	// Fitting can warp an unrelated picture until it matches, so only a readable mark confirms a distorted view.
 	if p.view.isDistorted(r.shape()) && found.strength() < beyondChance {
 		return reading{piece: piece}, err
 	}
