@@ -1,12 +1,13 @@
 // Whether the video plays after each start: the viewer's last choice counts, and then the browser's autoplay rules.
 
 export class Autoplay {
-  /** Whether the video is muted only because the browser refused to start it with sound. */
+  /** Whether the video is muted only because the browser refused to play it with sound. */
   silenced = false;
   private wanted = true;
   private begun = false; // play() was called for the current source
   private refused = false; // with sound, and nothing has played since
   private mayMute = false;
+  private mutedUntilPicture = false;
 
   constructor(private readonly video: HTMLVideoElement) {
     // Loading another source pauses the element without an event, so these are choices of the viewer or the device.
@@ -16,7 +17,10 @@ export class Autoplay {
     });
     video.addEventListener('pause', () => this.notePause());
     video.addEventListener('volumechange', () => {
-      if (!video.muted) this.silenced = false;
+      if (!video.muted) this.silenced = this.mutedUntilPicture = false;
+    });
+    video.addEventListener('resize', () => {
+      if (this.mutedUntilPicture && video.videoWidth > 0) video.muted = false;
     });
   }
 
@@ -46,6 +50,18 @@ export class Autoplay {
     if (!this.refused) return;
     this.wanted = true;
     void this.resume();
+  }
+
+  /**
+   * Mutes an element that has failed for lack of an audio device, and reports whether it did. Firefox needs the device
+   * only while there is no picture and the sound is on.
+   */
+  muteIfNoDevice(): boolean {
+    const { video } = this;
+    if (video.muted || !video.error?.message.includes('OnMediaSinkAudioError')) return false;
+    this.silenced = this.mutedUntilPicture = true;
+    video.muted = true;
+    return true;
   }
 
   private notePause(): void {

@@ -84,6 +84,7 @@ export class Player {
     video.addEventListener('waiting', () => this.show.expectsMedia && trouble.refused(0));
     this.tracks = new TrackChange(video, (at) => this.restartAt(at));
     this.autoplay = new Autoplay(video);
+    video.addEventListener('error', () => this.autoplay.muteIfNoDevice() && this.restart());
     this.position = new Position(video);
     this.airPlay = new AirPlay(video, () => this.native && Hls.isSupported() && this.restart());
     this.nativePlayback = new NativePlayback(video, this.show, {

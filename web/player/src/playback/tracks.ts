@@ -52,8 +52,7 @@ export class TrackChange {
     const { currentTime, readyState, error } = this.video;
     const margin = readyState < HTMLMediaElement.HAVE_FUTURE_DATA ? stalledBefore : before;
     const arrived = currentTime > this.loading - margin;
-    // A failed element never arrives, and hls.js would notice only with its next append. Firefox fails on sound alone
-    // if it has no audio device.
+    // A failed element never arrives, and hls.js would notice only with its next append.
     if (this.withheld && (arrived || error)) this.restart(Math.max(currentTime, this.loading + inside));
   }
 }
