@@ -46,6 +46,25 @@ test('a film that may not start with sound waits for a press', async (t) => {
   assert.equal((await plays(browser)).muted, false);
 });
 
+// WebKitGTK hangs in about one start of four if the player seeks too early, so this starts many times.
+test('a film goes on at a position in its first segment', async (t) => {
+  const browser = await openBrowser(t, demo);
+  await watch(browser, film);
+  await plays(browser);
+  await pressInBar(browser, 'play-pause');
+  await browser.run(({ video }) => (video.currentTime = 1));
+  const showsPosition = ({ video }) => !video.seeking && video.readyState >= video.HAVE_CURRENT_DATA && Math.abs(video.currentTime - 1) < 0.2;
+  await browser.until('the frame at 1 s', showsPosition);
+  for (let start = 1; start <= 10; start++) {
+    await sendPass(demo, 'bob');
+    await awaitState(browser, 'revoked');
+    await sendPass(demo, 'alice');
+    await browser.until(`the frame at 1 s after start ${start}`, showsPosition);
+  }
+  await browser.press('big-play');
+  await plays(browser);
+});
+
 const screenshotLag = 1_000; // ms
 
 /** The rows of pixels in which two screenshots differ, within the video. */

@@ -96,10 +96,10 @@ export class Viewing implements Parts {
   private followPage(): void {
     if (this.host.handOver) return; // a sign-in window has no session
     const { signal } = this.off;
-    // When a tab goes to another site, Firefox may interrupt the script that runs at that moment. The next listener
-    // still runs, and does nothing if the first has finished.
-    window.addEventListener('pagehide', () => this.session.closeOnUnload(), { signal });
-    window.addEventListener('pagehide', () => this.session.closeOnUnload(), { signal });
+    // When a tab goes to another site, Firefox may abort any script, and several in a row. Each further listener still
+    // runs, and does nothing if an earlier one has finished.
+    const attempts = 8;
+    for (let i = 0; i < attempts; i++) window.addEventListener('pagehide', () => this.session.closeOnUnload(), { signal });
     window.addEventListener('pageshow', (e) => e.persisted && void this.session.open(false), { signal });
   }
 

@@ -2,6 +2,7 @@ import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { Account } from '../src/api/account';
 import { cover } from '../src/embed/cover';
 import { define, type StreamgatePlayer } from '../src/element';
+import { Session } from '../src/session/session';
 import { Viewing } from '../src/viewing';
 import { eventually } from './eventually';
 
@@ -97,6 +98,8 @@ it('closes the sessions of all players with the page, and opens new ones when th
 
   const closed = (): string[] => asked.filter((a) => a.init.method === 'DELETE' && a.init.keepalive).map((a) => new URL(a.url).pathname).sort();
   window.dispatchEvent(new PageTransitionEvent('pageshow', { persisted: false }));
+  // As in Firefox, the first listeners are aborted before they do anything.
+  vi.spyOn(Session.prototype, 'closeOnUnload').mockReturnValueOnce().mockReturnValueOnce().mockReturnValueOnce();
   window.dispatchEvent(new PageTransitionEvent('pagehide', { persisted: true }));
   expect(closed()).toEqual(['/v1/sessions/s1', '/v1/sessions/s2', '/v1/sessions/s3']);
 

@@ -11,6 +11,7 @@ import { avoidAV1, decodesWell, triesAV1 } from './av1';
 import { atEdge, isAtCdn } from './cdn';
 import { config, withSpeed } from './config';
 import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from './cmcd';
+import { SeekAfterFirstFrame, usesGStreamer } from './firstseek';
 import { Requests } from './loader';
 import { NativePlayback } from './native';
 import { Position } from './position';
@@ -188,6 +189,7 @@ export class Player {
     const hls = new Hls({
       ...config,
       abrController: PartAwareAbr,
+      ...(usesGStreamer(navigator.userAgent) && { streamController: SeekAfterFirstFrame }),
       // biome-ignore lint/complexity/useArrowFunction: hls.js calls it with new.
       loader: function (c: HlsConfig): Loader<LoaderContext> {
         return requests.loader(() => new Own(c));
