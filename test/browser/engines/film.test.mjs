@@ -46,7 +46,7 @@ test('a film that may not start with sound waits for a press', async (t) => {
   assert.equal((await plays(browser)).muted, false);
 });
 
-// WebKitGTK hangs in about one start of four if the player seeks too early, so this starts many times.
+// An early seek hangs WebKitGTK only some of the time, so this restarts playback ten times.
 test('a film goes on at a position in its first segment', async (t) => {
   const browser = await openBrowser(t, demo);
   await watch(browser, film);

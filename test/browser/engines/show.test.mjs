@@ -101,7 +101,7 @@ test('a show that begins with only sound gets its picture, and plays on while th
   await admitted(browser);
   const stop = startEncoder(t, show.rtmp, '320x180', '-vn');
   await plays(browser);
-  // Without an audio device, Firefox moves on for a moment after it has failed.
+  // Without an audio device, Firefox's currentTime keeps advancing briefly after the element has failed.
   await browser.until('5 s of sound', ({ video }) => !video.error && video.currentTime - video.played.start(0) > 5);
   await stop();
 
