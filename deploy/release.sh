@@ -1,0 +1,69 @@
+#!/usr/bin/env bash
+# Answers questions about the releases in releases.txt.
+set -euo pipefail
+cd "$(dirname "$0")"
+
+usage() {
+	cat >&2 <<-EOF
+		usage: deploy/release.sh COMMAND
+		  version      the version of a build of this commit, such as 0.5.0.14.g1a2b3c4d
+		  next         the version of the release in development, such as 0.6.0
+		  previous     the name of the newest release, such as 0.5
+		  older        the names of the releases before that one
+		  commit NAME  the commit of a release, or of "previous"; a commit is printed as it is
+	EOF
+	exit 2
+}
+
+versions=()
+commits=()
+while read -r version commit; do
+	if [ "$commit" = unreleased ]; then
+		next=$version
+	else
+		versions+=("$version")
+		commits+=("$commit")
+	fi
+done < <(grep '^[0-9]' releases.txt)
+names=("${versions[@]%.0}")
+newest=$((${#versions[@]} - 1))
+
+# 0.5.0.14.g1a2b3c4d is 14 commits after 0.5.0. For dpkg and rpm it is newer than 0.5.0 and older
+# than 0.5.1, and it is a valid image tag.
+build_version() {
+	local distance head
+	# A shallow clone lacks the release's commit, and a source archive has no commits at all.
+	distance=$(git rev-list --count "${commits[newest]}..HEAD" 2>/dev/null) || distance=0
+	if [ -e ../.git ] && head=$(git rev-parse HEAD 2>/dev/null); then
+		echo "${versions[newest]}.$distance.g${head:0:8}"
+	else
+		echo "${versions[newest]}.0.dev"
+	fi
+}
+
+commit_of() { # NAME
+	local name=$1 i
+	[ "$name" != previous ] || name=${names[newest]}
+
+	for i in "${!names[@]}"; do
+		if [[ $name = "${names[i]}" || $name = "${versions[i]}" ]]; then
+			echo "${commits[i]}"
+			return
+		fi
+	done
+
+	if [[ $name =~ ^[0-9]+(\.[0-9]+)+$ || -z $name ]]; then
+		echo "no release \"$name\": want one of ${names[*]}, previous, or a commit" >&2
+		exit 1
+	fi
+	echo "$name"
+}
+
+case ${1:-}/$# in
+version/1) build_version ;;
+next/1) echo "$next" ;;
+previous/1) echo "${names[newest]}" ;;
+older/1) echo "${names[*]:0:newest}" ;;
+commit/2) commit_of "$2" ;;
+*) usage ;;
+esac
