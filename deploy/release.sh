@@ -6,11 +6,13 @@ cd "$(dirname "$0")"
 usage() {
 	cat >&2 <<-EOF
 		usage: deploy/release.sh COMMAND
-		  version      the version of a build of this commit, such as 0.5.0.14.g1a2b3c4d
-		  next         the version of the release in development, such as 0.6.0
-		  previous     the name of the newest release, such as 0.5
-		  older        the names of the releases before that one
-		  commit NAME  the commit of a release, or of "previous"; a commit is printed as it is
+		  version       the version of a build of this commit, such as 0.5.0.14.g1a2b3c4d
+		  version NAME  the version of a release, such as 0.5.0
+		  next          the version of the release in development, such as 0.6.0
+		  previous      the name of the newest release, such as 0.5
+		  older         the names of the releases before that one
+		  commit NAME   the commit of a release; a commit is printed as it is
+		NAME is a release such as 0.4, or "previous".
 	EOF
 	exit 2
 }
@@ -41,26 +43,40 @@ build_version() {
 	fi
 }
 
-commit_of() { # NAME
+index_of() { # NAME
 	local name=$1 i
 	[ "$name" != previous ] || name=${names[newest]}
 
 	for i in "${!names[@]}"; do
 		if [[ $name = "${names[i]}" || $name = "${versions[i]}" ]]; then
-			echo "${commits[i]}"
+			echo "$i"
 			return
 		fi
 	done
 
-	if [[ $name =~ ^[0-9]+(\.[0-9]+)+$ || -z $name ]]; then
-		echo "no release \"$name\": want one of ${names[*]}, previous, or a commit" >&2
-		exit 1
+	echo "no release \"$name\": want previous, or one of ${names[*]}" >&2
+	exit 1
+}
+
+version_of() { # NAME
+	local i
+	i=$(index_of "$1")
+	echo "${versions[i]}"
+}
+
+commit_of() { # NAME or COMMIT
+	local i
+	if [[ $1 =~ ^(previous|[0-9]+\.[0-9.]+)?$ ]]; then
+		i=$(index_of "$1")
+		echo "${commits[i]}"
+	else
+		echo "$1"
 	fi
-	echo "$name"
 }
 
 case ${1:-}/$# in
 version/1) build_version ;;
+version/2) version_of "$2" ;;
 next/1) echo "$next" ;;
 previous/1) echo "${names[newest]}" ;;
 older/1) echo "${names[*]:0:newest}" ;;

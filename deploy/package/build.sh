@@ -1,16 +1,12 @@
 #!/usr/bin/env bash
 # Builds into dist/: .deb, .rpm, static tarballs, container images, lists of their contents and
-# checksums. ARCH is amd64 or arm64, empty for both. VERSION is the version, by default that of the
-# newest tag. ONLY=deb,rpm,tar,edge,origin builds only some. Needs Debian or Ubuntu for the images.
+# checksums. ARCH is amd64 or arm64, empty for both. VERSION overrides `deploy/release.sh version`.
+# ONLY=deb,rpm,tar,edge,origin builds only some. Needs Debian or Ubuntu for the images.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-if [ -z "${VERSION:-}" ]; then
-	# v0.4.0-14-gabcdef, 14 commits after the tag, is newer than 0.4.0 but older than 0.4.1.
-	VERSION=$(git describe --tags --match 'v[0-9]*' 2>/dev/null | sed -E 's/^v//; s/-([0-9]+)-g/+\1.g/') || true
-	VERSION=${VERSION:-0.0.0+$(git rev-list --count HEAD).g$(git rev-parse --short HEAD)}
-fi
-[[ $VERSION =~ ^[0-9]+(\.[0-9]+)*[A-Za-z0-9.+~]*$ ]] || { echo "VERSION is \"$VERSION\": want one like 0.4.0" >&2; exit 2; }
+VERSION=${VERSION:-$(deploy/release.sh version)}
+[[ $VERSION =~ ^[0-9]+(\.[0-9]+)*[A-Za-z0-9.+~]*$ ]] || { echo "VERSION is \"$VERSION\": want one like 1.2.0" >&2; exit 2; }
 architectures=${ARCH:-amd64 arm64}
 only=${ONLY:-deb,rpm,tar,edge,origin}
 made=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct)} # the same commit gives the same files

@@ -16,7 +16,8 @@ fi
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT # everything else ends with the namespaces
-dist=$PWD/test/artifacts/compose arch=$(go env GOHOSTARCH) VERSION=0.4.0
+dist=$PWD/test/artifacts/compose arch=$(go env GOHOSTARCH)
+VERSION=$(deploy/release.sh next) # the same after each commit, for REUSE
 export work dist arch VERSION
 # `config` needs no engine, and this keeps it from finding one.
 env -i VERSION=$VERSION HOME="$work" DOCKER_HOST="unix://$work/none" "$compose" --file deploy/compose/compose.yaml \

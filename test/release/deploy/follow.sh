@@ -10,6 +10,12 @@ mkdir "$top"
 . test/release/deploy/page.sh
 . test/release/deploy/internet.sh
 
+# version_of DEB prints the version in a package's file name.
+version_of() { basename "$1" | cut -d_ -f2; }
+first_version=$(version_of "$first_deb")
+next_version=$(version_of "$next_deb")
+stands_for+=(-e "s/_VERSION_/_${first_version}_/; s/_OLD_/_${first_version}_/; s/_NEW_/_${next_version}_/")
+
 resolvers=(203.0.113.53 198.51.100.53) # for viewers and machines in Europe and America
 authority_ip=203.0.113.80
 roots=$top/roots.pem

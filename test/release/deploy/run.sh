@@ -39,11 +39,12 @@ export PEBBLE shared cache
 . test/release/packages/machine.sh
 . test/release/deploy/page.sh
 
+next_version=$(deploy/release.sh next)
 if [ -z "${REUSE:-}" ]; then
 	echo "building two releases of the last commit"
 	rm -rf "$cache/streamgate" "$cache/dist"
 	build=$(block '1. Install' 1)
-	next=$(grep '^make' <<<"$build" | sed 's/0\.4\.0/0.5.0/')
+	next="$(grep '^make' <<<"$build") VERSION=$next_version"
 	git clone --quiet . "$cache/streamgate"
 	(cd "$cache/streamgate" && bash -euo pipefail -c "$build; $next") >"$shared/build" 2>&1 || { cat "$shared/build"; fail "building the packages"; }
 	mv "$cache/streamgate/dist" "$cache/"
@@ -57,11 +58,11 @@ ffmpeg -v error -f lavfi -i testsrc2=s=160x90:r=25:d=20 -f lavfi -i sine=d=20 -c
 for way in $ways; do
 	start=$SECONDS
 	echo "== upgrade by $way"
-	first=$cache/dist/streamgate_0.4.0_$arch.deb
-	[ "$way" != hand ] || first=$(test/release/packages/previous.sh 289a53d4 0.4.0)
+	first=$(find "$cache/dist" -name '*.deb' ! -name "*_${next_version}_*") # built by the page's own command
+	[ "$way" != hand ] || first=$(test/release/packages/previous.sh)
 	unshare --mount --net --pid --fork --kill-child --mount-proc bash -euc '
 		mkdir -p /run/netns /etc/netns && mount -t tmpfs tmpfs /run/netns && mount -t tmpfs tmpfs /etc/netns && exec "$0" "$@"' \
-		test/release/deploy/follow.sh "$way" "$first" "$cache/dist/streamgate_0.5.0_$arch.deb"
+		test/release/deploy/follow.sh "$way" "$first" "$cache/dist/streamgate_${next_version}_$arch.deb"
 	echo "== upgrade by $way: ok, $((SECONDS - start)) s"
 done
 [ $# -gt 0 ] || all_blocks_used

@@ -31,7 +31,7 @@ ok "4. the edges have joined, with certificates after $((SECONDS - start)) s"
 
 nodes=('' origin-1 edge-1 edge-2) # of the machines
 is_ready() { on 1 "streamgate cluster members" | grep -qE "^$1 .* ready .* $2 "; } # NODE RELEASE
-for n in 1 2 3; do await 60 "${nodes[$n]}" is_ready "${nodes[$n]}" 0.4.0; done
+for n in 1 2 3; do await 60 "${nodes[$n]}" is_ready "${nodes[$n]}" "$first_version"; done
 on 1 "$(block '5. Check' 1)" >"$top/checked"
 sed 's/^/     /' "$top/checked"
 # nearest NAMESPACE: the address that browsers try first

@@ -32,31 +32,31 @@ upgrade_by_hand() {
 	local up back
 	up=$(block '7. Upgrade' 1)
 	back=$(block '7. Upgrade' 2)
-	one_at_a_time "$up" 0.5.0 "7. upgraded"
-	one_at_a_time "$back" 0.4.0 "7. downgraded"
+	one_at_a_time "$up" "$next_version" "7. upgraded"
+	one_at_a_time "$back" "$first_version" "7. downgraded"
 }
 
 upgrade_by_rollout() {
 	local section='8. Or upgrade with a rollout' commands n start version
 	commands=$(block "$section" 1)
-	one_at_a_time "$commands" 0.4.0 "8. turned on staged upgrades on"
+	one_at_a_time "$commands" "$first_version" "8. turned on staged upgrades on"
 
 	for n in 1 2 3; do on $n "$(block "$section" 2)" >/dev/null; done
-	is_staged() { on 1 "streamgate cluster rollout status" | grep -qE "^$1 .*0\.5\.0"; }
+	is_staged() { on 1 "streamgate cluster rollout status" | grep -qE "^$1 .*$next_version"; }
 	for n in 1 2 3; do await 60 "the staged release on ${nodes[$n]}" is_staged "${nodes[$n]}"; done
-	all_run 0.4.0
+	all_run "$first_version"
 	ok "8. the release is staged, and no node runs it"
 
 	start=$SECONDS
 	on 1 "$(block "$section" 3)" >"$top/rollout"
 	sed 's/^/     /' "$top/rollout"
-	all_run 0.5.0
+	all_run "$next_version"
 	ok "8. rolled out: $((SECONDS - start)) s"
 
 	on 1 "$(block "$section" 4)" >/dev/null
 	for n in 1 2 3; do
 		version=$(on $n "runuser -u streamgate /var/lib/streamgate/data/releases/committed/streamgate version")
-		[[ $version = *0.5.0* ]] || fail "${nodes[$n]} has committed $version"
+		[[ $version = *"$next_version"* ]] || fail "${nodes[$n]} has committed $version"
 	done
 	ok "8. committed"
 	viewers_play

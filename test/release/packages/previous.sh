@@ -1,17 +1,24 @@
 #!/usr/bin/env bash
-# previous.sh COMMIT VERSION: builds the .deb of a commit with that commit's own scripts, unless it
-# is in test/artifacts, and prints its path.
+# Builds the .deb of the previous release with that release's own scripts, unless the machine's cache
+# has it, and prints its path.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
-commit=$1 version=$2 arch=$(go env GOHOSTARCH)
-dist=$PWD/test/artifacts/packages/$commit
-deb=$dist/streamgate_${version}_$arch.deb
+. test/release/cache.sh
+
+version=$(deploy/release.sh version previous)
+arch=$(go env GOHOSTARCH)
+open_cache previous deb
+deb=$cached/streamgate_${version}_$arch.deb
 if [ ! -e "$deb" ]; then
-	git cat-file -e "$commit^{commit}" 2>/dev/null || { echo "commit $commit is not in this clone; get it with: git fetch --unshallow" >&2; exit 1; }
 	src=$(mktemp -d)
 	trap 'rm -rf "$src"' EXIT
 	git clone --quiet --shared --no-checkout . "$src"
 	git -C "$src" checkout --quiet --detach "$commit"
-	DIST=$dist ARCH=$arch VERSION=$version ONLY=deb "$src/deploy/package/build.sh" >&2
+
+	# With the Makefile's flags, packages that have not changed since come from Go's build cache.
+	export CGO_ENABLED=0 GOFLAGS="${GOFLAGS:-} -trimpath"
+	DIST=$src/dist ARCH=$arch VERSION=$version ONLY=deb "$src/deploy/package/build.sh" >&2
+	cp "$src/dist/${deb##*/}" "$deb.new"
+	mv "$deb.new" "$deb"
 fi
 echo "$deb"

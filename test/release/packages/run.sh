@@ -29,7 +29,8 @@ work=$(mktemp -d)
 trap 'umount -q "$work/root" 2>/dev/null || true; rm -rf "$work"' EXIT
 
 arch=$(go env GOHOSTARCH)
-previous=0.9.0 old=1.0.0 new=1.1.0
+previous=$(deploy/release.sh version previous)
+old=1.0.0 new=1.1.0
 if [ -z "${REUSE:-}" ]; then
 	rm -rf "$cache/dist"
 	build() { # VERSION ONLY
@@ -39,7 +40,7 @@ if [ -z "${REUSE:-}" ]; then
 	[[ $tests != *deb* && $tests != *rpm* ]] || build $old deb,rpm # to upgrade from
 	build $new "${tests// /,}"
 fi
-[[ $tests != *deb* ]] || previous_deb=$(test/release/packages/previous.sh 289a53d4 $previous)
+[[ $tests != *deb* ]] || previous_deb=$(test/release/packages/previous.sh)
 (cd "$cache/dist" && sha256sum --quiet --check SHA256SUMS)
 ffmpeg -v error -f lavfi -i testsrc2=s=160x90:r=25:d=4 -f lavfi -i sine=d=4 -c:v libx264 -c:a aac "$work/film.mp4"
 
