@@ -2,7 +2,7 @@
 // and replays their requests against the API of today. Anybody who updates an origin keeps the programs
 // that call it, so today's answers must have what those answers had.
 //
-// `test/interop/clients/record.sh COMMIT` records another release.
+// `test/interop/clients/record.sh RELEASE` records another release.
 package clients
 
 import (
