@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"context"
 	"math/big"
-	"os"
 	"os/exec"
 	"strings"
 	"testing"
@@ -30,9 +29,7 @@ func everywhere(t *testing.T, test func(t *testing.T, w *world)) {
 		return // anvil does not implement the fork
 	}
 	t.Run("anvil", func(t *testing.T) {
-		if _, err := os.Stat(anvilBinary); err != nil {
-			t.Skip("anvil is not installed: make setup")
-		}
+		tier.Needs(t, anvilBinary)
 		test(t, beginOn(t, func(fund ...model.Address) ground { return startAnvil(t, fund) }))
 	})
 }

@@ -7,7 +7,6 @@ import (
 	"flag"
 	"math/big"
 	"math/rand/v2"
-	"os"
 	"os/exec"
 	"strings"
 	"sync"
@@ -84,9 +83,7 @@ func TestJournalAgreesWithTheDevChain(t *testing.T) {
 
 func TestJournalAgreesWithAnvil(t *testing.T) {
 	tier.Slow(t)
-	if _, err := os.Stat(anvilBinary); err != nil {
-		t.Skip("anvil is not installed: make setup")
-	}
+	tier.Needs(t, anvilBinary)
 	u := startAnvil(t)
 	l := &live{t: t, keys: newKeys(t)}
 	raw, err := ethclient.DialContext(t.Context(), u)

@@ -106,9 +106,7 @@ func TestFormatsAreListed(t *testing.T) {
 // The sample in docs/integration.md, run as it is printed there.
 func TestSampleInUploadDocsWorks(t *testing.T) {
 	tier.Slow(t)
-	if _, err := exec.LookPath("node"); err != nil {
-		t.Skip("Node is not installed")
-	}
+	tier.Needs(t, "node")
 	doc, err := os.ReadFile("../../docs/integration.md")
 	must(t, err)
 	_, section, _ := strings.Cut(string(doc), "## Upload from a web page\n")

@@ -10,13 +10,13 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // The script of docs/embedding.md signs a viewer in and opens a session, as it is printed there.
 func TestScriptForOwnPagesWatches(t *testing.T) {
-	if _, err := exec.LookPath("node"); err != nil {
-		t.Skip("Node is not installed")
-	}
+	tier.Needs(t, "node")
 	text, err := os.ReadFile(filepath.Join(root, "docs/embedding.md"))
 	if err != nil {
 		t.Fatal(err)

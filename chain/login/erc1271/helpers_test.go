@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/ecdsa"
 	"math/big"
-	"os"
 	"os/exec"
 	"strings"
 	"sync"
@@ -104,9 +103,7 @@ func onFork(t testing.TB, amsterdam bool) *world {
 func onAnvil(t testing.TB) *world {
 	t.Helper()
 	tier.Slow(t)
-	if _, err := os.Stat(anvilBinary); err != nil {
-		t.Skip("anvil is not installed: make setup")
-	}
+	tier.Needs(t, anvilBinary)
 	ctx, cancel := context.WithCancel(context.Background())
 	cmd := exec.CommandContext(ctx, anvilBinary, "--port", "0", "--chain-id", "31337")
 	out, err := cmd.StdoutPipe()

@@ -4,7 +4,6 @@ import (
 	"context"
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -30,9 +29,7 @@ func checker(t *testing.T, prober precheck.Prober) *precheck.Checker {
 func prober(t *testing.T) *probe.Prober {
 	t.Helper()
 	tier.Slow(t)
-	if _, err := exec.LookPath("ffmpeg"); err != nil {
-		t.Skip("ffmpeg is not installed")
-	}
+	tier.Needs(t, "ffmpeg")
 	box, err := sandbox.New(t.Context(), sandbox.NewMetrics(nil))
 	if err != nil {
 		t.Fatal(err)

@@ -92,9 +92,7 @@ func FuzzParse(f *testing.F) {
 // TestTracksOfRealFilesAreRead makes files with each codec. Their captions are the same.
 func TestTracksOfRealFilesAreRead(t *testing.T) {
 	tier.Slow(t)
-	if _, err := exec.LookPath("ffmpeg"); err != nil {
-		t.Skip("ffmpeg is not installed")
-	}
+	tier.Needs(t, "ffmpeg")
 	box, err := sandbox.New(t.Context(), sandbox.NewMetrics(nil))
 	if err != nil {
 		t.Fatal(err)

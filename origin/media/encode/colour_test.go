@@ -9,6 +9,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/origin/media/encode"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // pq and hlg return the signal for a grey of this brightness on a display of 1,000 nits (BT.2100).
@@ -26,9 +27,7 @@ func hlg(nits float64) float64 {
 }
 
 func TestToneMappingKeepsSkinTonesAndWhite(t *testing.T) {
-	if _, err := exec.LookPath("ffmpeg"); err != nil {
-		t.Skip("ffmpeg is not installed")
-	}
+	tier.Needs(t, "ffmpeg")
 	// The nits of a grey card, dark and light skin, and white come from BT.2408. An SDR display shows white at 100
 	// nits with a gamma of 2.4, so an unchanged patch has the value 255·(nits/203)^(1/2.4).
 	patches := []struct{ nits, low, high float64 }{{26, 107, 110}, {65, 157, 160}, {110, 196, 199}, {150, 223, 226}, {203, 242, 250}, {400, 250, 254}, {1000, 254, 255}}

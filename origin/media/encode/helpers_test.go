@@ -3,7 +3,6 @@ package encode_test
 import (
 	"context"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"sync"
 	"sync/atomic"
@@ -41,9 +40,7 @@ var (
 func box(t *testing.T) *sandbox.Box {
 	t.Helper()
 	tier.Slow(t)
-	if _, err := exec.LookPath("ffmpeg"); err != nil {
-		t.Skip("ffmpeg is not installed")
-	}
+	tier.Needs(t, "ffmpeg")
 	b, err := isolated()
 	if err != nil {
 		t.Fatal(err)

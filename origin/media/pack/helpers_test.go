@@ -52,9 +52,7 @@ var isolated = sync.OnceValues(func() (*sandbox.Box, error) { return sandbox.New
 func newOrigin(t testing.TB) *origin {
 	t.Helper()
 	tier.Slow(t)
-	if _, err := exec.LookPath("ffmpeg"); err != nil {
-		t.Skip("ffmpeg is not installed")
-	}
+	tier.Needs(t, "ffmpeg")
 	box, err := isolated()
 	if err != nil {
 		t.Fatal(err)

@@ -52,9 +52,7 @@ var usual = sync.OnceValues(func() (*probe.Prober, error) {
 func prober(t *testing.T, r probe.Runner, cfg probe.Config) *probe.Prober {
 	t.Helper()
 	tier.Slow(t)
-	if _, err := exec.LookPath("ffprobe"); err != nil {
-		t.Skip("ffmpeg is not installed")
-	}
+	tier.Needs(t, "ffprobe")
 	p, err := usual()
 	if r != nil {
 		p, err = probe.New(cfg, r)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // measured runs a job and returns the CPU time that the metric shows.
@@ -49,6 +50,7 @@ func TestRunThatReachesItsCPULimitIsCountedAndReported(t *testing.T) {
 // The kernel's limit is for each process, so only the Box's own check ends this run.
 func TestCPULimitCoversAllProcessesOfARun(t *testing.T) {
 	const shortSpins = `while :; do (i=0; while [ $i -lt 50000 ]; do i=$((i + 1)); done); done`
+	tier.Needs(t, "bwrap")
 	b := boxes(t)["bubblewrap"] // with Landlock, a tool cannot start processes
 	if b == nil {
 		t.Skip("bubblewrap does not work here")
@@ -78,6 +80,7 @@ func TestCPUTimeOfACancelledRunIsCounted(t *testing.T) {
 	// The shell reports once it has used 20 clock ticks, 0.2 s.
 	const spin = `read s < /proc/self/stat || exit 7
 while set -- $s; [ $((${14} + ${15})) -lt 20 ]; do read s < /proc/self/stat; done; echo used; while :; do :; done`
+	tier.Needs(t, "bwrap")
 	b := boxes(t)["bubblewrap"] // with Landlock, the tool is the process that is waited for
 	if b == nil {
 		t.Skip("bubblewrap does not work here")

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -49,9 +48,7 @@ var allWays = sync.OnceValues(func() (map[string]*sandbox.Box, error) { return w
 func boxes(t *testing.T) map[string]*sandbox.Box {
 	t.Helper()
 	tier.Slow(t)
-	if _, err := exec.LookPath("ffmpeg"); err != nil {
-		t.Skip("ffmpeg is not installed")
-	}
+	tier.Needs(t, "ffmpeg")
 	all, err := allWays()
 	if err != nil {
 		t.Fatal(err)

@@ -6,6 +6,7 @@ package tier
 
 import (
 	"os"
+	"os/exec"
 	"testing"
 	"time"
 )
@@ -17,6 +18,20 @@ func Slow(t testing.TB) {
 	if testing.Short() {
 		t.Skip("slow; `make test` runs it")
 	}
+}
+
+// Needs skips the test unless a program, given by name or path, is installed. In CI the test fails instead.
+func Needs(t testing.TB, program string) {
+	t.Helper()
+	_, err := exec.LookPath(program)
+	if err == nil {
+		return
+	}
+
+	if os.Getenv("CI") != "" {
+		t.Fatalf("CI must install %s: %v", program, err)
+	}
+	t.Skipf("%s is not installed; `make test` installs it", program)
 }
 
 // Timed reports whether this run judges times and stalls.
