@@ -1,7 +1,7 @@
 // Accessibility of the watch page: keyboard, screen reader, phone, dark and light scheme.
 import assert from 'node:assert/strict';
 import { afterEach, test } from 'node:test';
-import { assertAccessible, assertNoSidewaysScrolling, prepareAxe } from './accessible.mjs';
+import { assertAccessible, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { artifact, compose } from './screenshots.mjs';
@@ -15,7 +15,6 @@ afterEach(() => Promise.all(open.splice(0).map((b) => b.close())));
 async function watchIn(context, name) {
   const browser = await openBrowser({ ...demo, context });
   open.push(browser);
-  await prepareAxe(browser.context);
   const watch = new WatchPage(browser.page);
   await watch.open(demo.play);
   if (name) {

@@ -1,15 +1,22 @@
 // Checks pages with axe: WCAG 2.2 AA, and text that needs no horizontal scrolling.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 
-const axeFile = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
+const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 /**
- * Loads axe into all pages that a browser context opens from now on. Call it before the page loads,
- * because the Content Security Policy of our pages blocks later scripts.
+ * Loads axe into a page or frame, and into the frames inside it. That is costly, so only pages that are checked get it.
+ * The Content Security Policy of our pages would block a script element, but does not apply to `evaluate`.
  */
-export async function prepareAxe(context) {
-  await context.addInitScript({ path: axeFile });
+export async function loadAxe(target) {
+  const frame = target.mainFrame?.() ?? target;
+  if (!(await frame.evaluate(() => 'axe' in window))) await frame.evaluate(`${axe};undefined`);
+
+  for (const child of frame.childFrames()) {
+    if (!child.url()) continue; // a lazy frame that has not begun to load
+    await loadAxe(child).catch(() => child.isDetached() || loadAxe(child)); // it was removed, or has navigated
+  }
 }
 
 /**
@@ -27,9 +34,11 @@ export async function assertNoAxeFindings(page, where) {
   assert.deepEqual(found, [], `${where}: ${JSON.stringify(found)}`);
 }
 
-function violationsOf(page) {
+async function violationsOf(page) {
+  await loadAxe(page);
   return page.evaluate(async () => {
-    const { violations } = await window.axe.run(document, { runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] });
+    const runOnly = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
+    const { violations } = await window.axe.run(document, { runOnly, resultTypes: ['violations'] });
     return violations.map((v) => ({ id: v.id, impact: v.impact, help: v.help, wcag: !v.tags.includes('best-practice'), nodes: v.nodes.map((n) => n.target.join(' ')) }));
   });
 }

@@ -5,7 +5,7 @@ import { readFile, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { after, test } from 'node:test';
 import { promisify } from 'node:util';
-import { assertNoAxeFindings, assertNoSidewaysScrolling, prepareAxe } from './accessible.mjs';
+import { assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { artifact } from './screenshots.mjs';
@@ -48,7 +48,6 @@ async function look(page, name) {
 }
 
 test('the pages agree on who watched, who waited and who was cut off', async (t) => {
-  await prepareAxe(browsers[0].context);
   const studio = new StudioPage(browsers[0].page, demo);
   const { page } = studio;
   await studio.signIn();

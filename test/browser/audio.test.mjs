@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { after, test } from 'node:test';
-import { assertNoAxeFindings, prepareAxe } from './accessible.mjs';
+import { assertNoAxeFindings } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { command, publish } from './edges.mjs';
@@ -33,7 +33,6 @@ after(async () => {
 async function watchIn(t, locale, id = video) {
   const browser = await openBrowser({ ...demo, context: { locale } });
   t.after(() => browser.close());
-  await prepareAxe(browser.context);
   const watch = new WatchPage(browser.page);
   await watch.open(`${demo.edges[0]}/watch/${id}`);
   await watch.signInAs('alice');

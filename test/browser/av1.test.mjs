@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { after, test } from 'node:test';
-import { assertNoAxeFindings, prepareAxe } from './accessible.mjs';
+import { assertNoAxeFindings } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { command, gateOf, upload } from './edges.mjs';
@@ -22,7 +22,6 @@ after(async () => {
 async function open(t, context = {}) {
   const browser = await openBrowser({ ...demo, context });
   t.after(() => browser.close());
-  await prepareAxe(browser.context);
   return browser.page;
 }
 

@@ -1,20 +1,20 @@
 // Selling by card, by the pages alone: connect, set a price, buy on a phone, watch, refund. Then a membership's life.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
-import { prepareAxe } from './accessible.mjs';
+import { after, before } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { closeAll, openPhone } from './customers.mjs';
 import { runningDemo } from './demo.mjs';
 import { command } from './edges.mjs';
 import { day, eventually, inspect, Shop } from './shop.mjs';
+import { story } from './story.mjs';
 import { StudioPage } from './studiopage.mjs';
 import { loop } from './watchpage.mjs';
 
 const demo = runningDemo();
+const step = story();
 const shop = new Shop(demo);
 const browser = await openBrowser(demo);
-await prepareAxe(browser.context);
 const studio = new StudioPage(browser.page, demo);
 const { page } = studio;
 const phones = [];
@@ -77,7 +77,7 @@ before(async () => {
 
 after(() => Promise.all([browser.close(), closeAll(phones)]));
 
-test('an owner connects Stripe, and sets a price', async () => {
+step('an owner connects Stripe, and sets a price', async () => {
   await openSales(course);
   await studio.press('Connect Stripe');
   await see('Stripe restricts sales of NFTs');
@@ -98,7 +98,7 @@ test('an owner connects Stripe, and sets a price', async () => {
   await studio.review('cards-sales');
 });
 
-test('a stranger with a phone gets to the picture in five presses', async (t) => {
+step('a stranger with a phone gets to the picture in five presses', async (t) => {
   ida = await newPhone();
   await eventually('the edge has the offer', async () => {
     await ida.page.goto(demo.play);
@@ -122,7 +122,7 @@ test('a stranger with a phone gets to the picture in five presses', async (t) =>
   t.diagnostic(`${ida.presses} presses outside Checkout`);
 });
 
-test('a buyer who goes back, pays and closes the tab gets one pass and an email, and cannot pay again', async () => {
+step('a buyer who goes back, pays and closes the tab gets one pass and an email, and cannot pay again', async () => {
   const uwe = await newPhone();
   await uwe.page.goto(`${demo.edges[0]}/series/${demo.series}`);
   await follow(uwe, 'Buy for 9.50 EUR');
@@ -154,7 +154,7 @@ test('a buyer who goes back, pays and closes the tab gets one pass and an email,
   assert.equal((await cardOrders(course)).length, 2);
 });
 
-test('a refund from the customer’s page stops the picture', async () => {
+step('a refund from the customer’s page stops the picture', async () => {
   await studio.goTo('Customers');
   await page.getByRole('listitem').filter({ hasText: 'ida@yard.example' }).getByRole('link').first().click();
   await see('9.50 EUR by card');
@@ -166,7 +166,7 @@ test('a refund from the customer’s page stops the picture', async () => {
   await ida.watch.awaitState('revoked');
 });
 
-test('a paid order without a pass is a line in the studio, until it is tried again', async () => {
+step('a paid order without a pass is a line in the studio, until it is tried again', async () => {
   const { account } = (await shop.api('GET', '/v1/payments')).chains[0];
   const keyFile = join(demo.data, 'secrets', 'claims.key');
   const changeRole = (verb) => command(demo, ['contract', verb, course, 'minter', account, '--key-file', keyFile, '--rpc', demo.rpc]);
@@ -187,7 +187,7 @@ test('a paid order without a pass is a line in the studio, until it is tried aga
   await page.getByText('1 paid order has no pass').waitFor({ state: 'hidden' });
 });
 
-test('a member joins, and watches across a renewal', async () => {
+step('a member joins, and watches across a renewal', async () => {
   club = await shop.createPass('Yoga Club', 30 * day);
   await shop.api('PUT', `/v1/videos/${demo.video}/gate`, { erc5643: { chain: demo.chain_id, contract: club } });
   await openSales(club);
@@ -225,7 +225,7 @@ test('a member joins, and watches across a renewal', async () => {
   await studio.review('members-sales');
 });
 
-test('after a failed payment, her pages lead to a new card', async () => {
+step('after a failed payment, her pages lead to a new card', async () => {
   await atStripe('Let the card fail');
   await atStripe('Skip to the next payment');
   for (let days = 0; days < 2; days++) await atStripe('Skip a day');
@@ -244,7 +244,7 @@ test('after a failed payment, her pages lead to a new card', async () => {
   await member.watch.awaitState('active');
 });
 
-test('she cancels from her library, runs out, and joins again with the same pass', async () => {
+step('she cancels from her library, runs out, and joins again with the same pass', async () => {
   await member.page.goto(demo.edges[0]);
   await member.reads('Your membership (9 EUR a month) renews on');
   await inspect(member.page, 'members-library');

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { after, test } from 'node:test';
-import { assertNoAxeFindings, prepareAxe } from './accessible.mjs';
+import { assertNoAxeFindings } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
@@ -29,7 +29,6 @@ after(async () => {
 
 async function ready(t, browser) {
   t.after(() => browser.close());
-  await prepareAxe(browser.context);
   return new WatchPage(browser.page);
 }
 const withDemoWallets = async (t) => ready(t, await openBrowser(demo));

@@ -30,7 +30,7 @@ export function protocolFlags(protocol, edges) {
 /** Launch options: trust the edges of a demo and use a protocol. */
 export function launch({ ca, edges, protocol, rules = [], flags = [] }) {
   return {
-    executablePath,
+    executablePath: join(import.meta.dirname, 'chromium.sh'),
     headless: true,
     ignoreDefaultArgs: ['--disable-popup-blocking'],
     args: [

@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { assertAccessible, prepareAxe } from './accessible.mjs';
+import { assertAccessible } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { openVisitor, pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
@@ -91,7 +91,6 @@ async function visit(key, context = {}, announced = false) {
   const account = privateKeyToAccount(key);
   const browser = await openBrowser({ ...demo, context });
   open.push(browser);
-  await prepareAxe(browser.context);
   const { page } = browser;
   await browser.context.route('**/demo/config.json', (r) => r.fulfill({ status: 404, json: {} }));
   const chain = defineChain({ id: demo.chain_id, name: 'dev', nativeCurrency: { name: 'Ether', symbol: 'ETH', decimals: 18 }, rpcUrls: { default: { http: [demo.rpc] } } });

@@ -3,14 +3,16 @@ import assert from 'node:assert/strict';
 import { copyFile, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { after, test } from 'node:test';
-import { assertNoAxeFindings, assertNoSidewaysScrolling, prepareAxe } from './accessible.mjs';
+import { assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { openVisitor, pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
 import { artifact } from './screenshots.mjs';
+import { story } from './story.mjs';
 import { makeFilm, StudioPage } from './studiopage.mjs';
 
 const demo = runningDemo();
+const step = story();
 const alice = demo.wallets.find((w) => w.name === 'alice');
 const titles = ['1 Trailer', '2 Breathing', '3 Standing', '10 Resting'];
 const [film, site, browser] = await Promise.all([
@@ -18,7 +20,6 @@ const [film, site, browser] = await Promise.all([
   startSite(demo, { plain: true }),
   openBrowser(demo),
 ]);
-await prepareAxe(browser.context);
 const studio = new StudioPage(browser.page, demo);
 const { page } = studio;
 const visitors = [];
@@ -64,7 +65,7 @@ async function inWordPress(link) {
   return `<iframe ${sandbox} title="Yoga" src="${src}#?secret=aB3dE5gH7j" width="${width}" height="${height}"></iframe>`;
 }
 
-test('files become episodes in the order of their names, however slow the first request is', async () => {
+step('files become episodes in the order of their names, however slow the first request is', async () => {
   await studio.signIn();
   const gate = { erc721: { chain: demo.chain_id, contract: demo.contract } };
   series = await studio.api('POST', '/v1/series', { title: 'Yoga', gate });
@@ -89,7 +90,7 @@ test('files become episodes in the order of their names, however slow the first 
   await rows.filter({ hasText: 'Published' }).nth(titles.length - 1).waitFor({ timeout: 180_000 });
 });
 
-test('episodes are sorted by title', async () => {
+step('episodes are sorted by title', async () => {
   await studio.api('PATCH', `/v1/series/${series.id}`, { videos: ids.toReversed() });
   await follow('Edit details and order');
   await studio.press('Sort by title');
@@ -98,7 +99,7 @@ test('episodes are sorted by title', async () => {
   await studio.review('sort');
 });
 
-test('opening the trailer asks about the whole course, and offers only this video', async () => {
+step('opening the trailer asks about the whole course, and offers only this video', async () => {
   await page.goto(`${demo.origin}/#/video/${ids[0]}`);
   await follow('Change');
   await see('This is the rule of the series “Yoga”, which has 4 videos');
@@ -120,7 +121,7 @@ test('opening the trailer asks about the whole course, and offers only this vide
   await see('A free episode.');
 });
 
-test('moving lessons into an open series asks, with their number', async () => {
+step('moving lessons into an open series asks, with their number', async () => {
   await studio.api('POST', '/v1/series', { title: 'Tasters', gate: { public: true } });
   await showSeries();
   await studio.press('Select all');
@@ -136,7 +137,7 @@ test('moving lessons into an open series asks, with their number', async () => {
 
 const codes = {};
 
-test('a site is allowed once, on the page of the series', async () => {
+step('a site is allowed once, on the page of the series', async () => {
   await showSeries();
   await page.getByText('For your own site').click();
   await page.getByLabel('Your site’s address').fill(site.url);
@@ -155,7 +156,7 @@ test('a site is allowed once, on the page of the series', async () => {
   assert.deepEqual(studio.faults, []);
 });
 
-test('the frame of a video fits a phone on a page without styles', async () => {
+step('the frame of a video fits a phone on a page without styles', async () => {
   const { page: blog } = await visit(codes.video, phone);
   const player = blog.frameLocator('iframe');
   await player.locator('[data-action="play"]').click();
@@ -197,7 +198,7 @@ for (const form of ['Script', 'Iframe']) {
   });
 }
 
-test('in WordPress, a public video plays and a gated one shows its address', async () => {
+step('in WordPress, a public video plays and a gated one shows its address', async () => {
   const [trailer, lesson] = ids.map((id) => `${demo.edges[0]}/watch/${id}`);
   const open = await visit(await inWordPress(trailer), phone);
   await open.page.frameLocator('iframe').locator('[data-action="play"]').click();

@@ -7,10 +7,12 @@ import { closeAll, openBuyer, openPhone } from './customers.mjs';
 import { runningDemo } from './demo.mjs';
 import { command, publish } from './edges.mjs';
 import { day, eventually, inspect, Shop } from './shop.mjs';
+import { story } from './story.mjs';
 import { makeFilm } from './studiopage.mjs';
 import { loop } from './watchpage.mjs';
 
 const demo = runningDemo();
+const step = story();
 const shop = new Shop(demo);
 const [edge] = demo.edges;
 const email = 'ida@yard.example';
@@ -68,7 +70,7 @@ before(async () => {
 
 after(() => closeAll(open));
 
-test('the claim page leads to the first lesson', async () => {
+step('the claim page leads to the first lesson', async () => {
   await ida.claims(await shop.link(course, email));
   assert.equal(await ida.page.locator('.main').innerText(), 'Watch “Breath”');
   assert.deepEqual(await ida.page.locator('.course a').allInnerTexts(), lessons.slice(1));
@@ -77,7 +79,7 @@ test('the claim page leads to the first lesson', async () => {
   await ida.watch.awaitFrames(5);
 });
 
-test('the home page has her course in order, and where she stopped', async () => {
+step('the home page has her course in order, and where she stopped', async () => {
   await seek(ida, 4);
   await ida.watch.awaitFrames(5);
   await goHome(ida);
@@ -99,7 +101,7 @@ test('the home page has her course in order, and where she stopped', async () =>
   assert.equal(await ida.page.locator('#go-on h2').innerText(), 'Balance');
 });
 
-test('on a second device, she signs in on the home page', async () => {
+step('on a second device, she signs in on the home page', async () => {
   const tablet = await track(openPhone(demo, { credentials: await ida.keys.credentials() }));
   await tablet.page.goto(edge);
   await tablet.reads('Sign in to see the videos that your passes open');
@@ -114,7 +116,7 @@ test('on a second device, she signs in on the home page', async () => {
   await heading(tablet, 'Breath');
 });
 
-test('a second purchase joins the first, and every page gives its end', async () => {
+step('a second purchase joins the first, and every page gives its end', async () => {
   await ida.claims(await shop.link(membership, email), 'Use the passkey that I have');
   const until = /Valid until \w+ \d+, \d{4}/;
   await ida.reads(until);

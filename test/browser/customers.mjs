@@ -1,7 +1,6 @@
 // Customers on phones, with passkeys or a wallet, and a creator with a wallet.
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
-import { prepareAxe } from './accessible.mjs';
 import { authenticator, passwordManager } from './authenticator.mjs';
 import { openWithWallet } from './mockwallet.mjs';
 import { phone } from './shop.mjs';
@@ -16,7 +15,6 @@ const { createWalletClient, http, parseEther, publicActions } = load('viem');
 export async function openPhone(demo, { credentials = [], options = {}, quirks, context = phone, noAPI = false } = {}) {
   const permissions = ['clipboard-read', 'clipboard-write'];
   const { browser, page } = await openWithWallet(demo, undefined, {}, { ...context, permissions });
-  await prepareAxe(browser.context);
   if (quirks) await page.addInitScript(passwordManager, quirks);
   if (noAPI) await page.addInitScript(() => delete window.PublicKeyCredential);
   const watch = new WatchPage(page);
@@ -91,7 +89,6 @@ export async function openBuyer(demo, changes = {}, beforeSending = () => undefi
   if (value) await bank.waitForTransactionReceipt({ hash: await bank.sendTransaction({ to: address, value, chain: null }) });
   const answers = { ...answersOf(client, beforeSending), ...changes };
   const { browser, page, asked } = await openWithWallet(demo, purse, answers, context);
-  await prepareAxe(browser.context);
   const watch = new WatchPage(page);
   return {
     browser,
@@ -119,7 +116,6 @@ export async function openCreator(demo, { key, address }, wallet = purse) {
     eth_requestAccounts: () => ({ result: [address] }),
     eth_sendTransaction: ([{ to, data, value = 0 }]) => answer(client.sendTransaction({ to, data, value: BigInt(value), chain: null })),
   });
-  await prepareAxe(opened.browser.context);
   const sent = () => opened.asked.filter((a) => a.method === 'eth_sendTransaction').length;
   return { ...opened, client, sent, pages: new StudioPage(opened.page, demo) };
 }

@@ -2,7 +2,6 @@
 // blocks third-party cookies and has a mock wallet.
 import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
-import { prepareAxe } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 
 const { privateKeyToAccount } = createRequire(new URL('../../web/package.json', import.meta.url))('viem/accounts');
@@ -64,7 +63,6 @@ export async function openVisitor(demo, wallet, options = {}) {
   const browser = await openBrowser({ ...demo, context: options });
   const { context, page } = browser;
   const faults = [];
-  await prepareAxe(context);
   const follow = (p) => {
     p.setDefaultTimeout(45_000);
     p.on('pageerror', (e) => faults.push(String(e)));

@@ -1,17 +1,21 @@
 // Runs the demo as a child process and computes the certificate hashes that a browser needs.
-import { spawn } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
 import { X509Certificate, createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
 export const program = process.env.STREAMGATE_BIN ?? join(root, 'bin/streamgate');
 const readyBound = 180_000;
 const stopBound = 30_000;
+const episodes = '3';
 
 // All blocks are below the kernel's ephemeral ports, so a restarted node finds its ports free.
 const firstPort = 20_000;
@@ -20,16 +24,19 @@ const blocks = 200;
 const demoPorts = 41; // a demo uses BASE to BASE+40
 
 /**
- * Starts `streamgate demo --json` on reserved ports, with the generated series or with `films`.
+ * Starts `streamgate demo --json` on reserved ports, with a copy of the prepared series or with `films`.
  * `variables` are added to its environment.
  * `sparePort` is reserved too, for a server that must know its port before it starts.
  */
 export async function startDemo(films = [], variables = {}) {
   const { base, release } = await reservePorts();
-  const args = ['demo', '--json', '--no-browser', '--episodes', '3', '--ports', String(base), ...films];
+  const copy = films.length === 0 ? await copyDemo(base) : undefined;
+  const content = copy ? ['--data', copy] : films;
+  const args = ['demo', '--json', '--no-browser', '--episodes', episodes, '--ports', String(base), ...content];
   const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'], env: { ...process.env, ...variables } });
   const ended = new Promise((done) => child.on('exit', (code, signal) => done(code ?? signal)));
   void ended.then(release);
+  if (copy) void ended.then(() => rm(copy, { recursive: true, maxRetries: 3 }));
   const failed = new Promise((_, fail) => child.on('error', (e) => fail(new Error(`${e.message}: run 'make build' first`))));
   const late = timer(readyBound);
   try {
@@ -46,25 +53,18 @@ export async function startDemo(films = [], variables = {}) {
   }
 }
 
-/** Takes one of the demos that run.mjs started. No other test file gets it until this process ends. */
-export function runningDemo() {
-  const text = process.env.STREAMGATE_TEST_DEMOS;
-  if (!text) throw new Error('no demo: run the tests with ./run.sh');
-  const demo = JSON.parse(text).find(take);
-  if (!demo) throw new Error('each demo is in use by another test file');
-  return demo;
+/** Returns a new folder with the data of a demo that has published its series. */
+async function copyDemo(ports) {
+  const folder = await mkdtemp(join(tmpdir(), 'streamgate-demo-'));
+  await promisify(execFile)(join(root, 'test/harness/copy_demo.sh'), [program, episodes, String(ports), folder]);
+  return folder;
 }
 
-function take({ data }) {
-  const mark = join(data, 'taken');
-  try {
-    writeFileSync(mark, '', { flag: 'wx' });
-  } catch (e) {
-    if (e.code === 'EEXIST') return false;
-    throw e;
-  }
-  process.on('exit', () => rmSync(mark, { force: true }));
-  return true;
+/** The demo that run.mjs started for this test file. */
+export function runningDemo() {
+  const facts = process.env.STREAMGATE_TEST_DEMO;
+  if (!facts) throw new Error('no demo: run the tests with ./run.sh');
+  return JSON.parse(facts);
 }
 
 /** The hashes by which Chromium can be told to trust the certificates of the edges and of the studio. */

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { after, afterEach, test } from 'node:test';
-import { assertAccessible, assertNoSidewaysScrolling, prepareAxe } from './accessible.mjs';
+import { assertAccessible, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { program, runningDemo } from './demo.mjs';
 import { artifact } from './screenshots.mjs';
@@ -24,7 +24,6 @@ after(() => setGate(former));
 async function visit(id, text, context = {}) {
   const browser = await openBrowser({ ...demo, context: { permissions: ['clipboard-read', 'clipboard-write'], ...context } });
   open.push(browser);
-  await prepareAxe(browser.context);
   const watch = new WatchPage(browser.page);
   await watch.open(`${demo.edges[0]}/watch/${id}`);
   for (const late = AbortSignal.timeout(45_000); ; await browser.page.reload()) {

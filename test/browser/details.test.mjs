@@ -6,7 +6,6 @@ import { dirname, join } from 'node:path';
 import { after, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { prepareAxe } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { artifact } from './screenshots.mjs';
@@ -20,7 +19,6 @@ const cli = async (...args) => (await run(binary, [...args, '--server', demo.ori
 const video = (await cli('video', 'upload', film, '--wait')).trim();
 const browser = await openBrowser(demo);
 const { page } = browser;
-await prepareAxe(browser.context);
 const studio = new StudioPage(page, demo);
 await studio.signIn();
 await page.goto(`${demo.origin}/#/video/${video}`);

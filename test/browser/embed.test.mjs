@@ -154,8 +154,6 @@ test('a frame signs in with a window, and stops when the pass is sent away', asy
   await inside.locator('[data-action="window"]').click();
   const popup = await opening;
   await popup.locator('[data-action="wallet:wallet"]').waitFor();
-  await popup.reload(); // axe was loaded into the blank page before, whose window the browser kept
-  await popup.locator('[data-action="wallet:wallet"]').waitFor();
   await check(popup, 'frame-window');
   const closed = popup.waitForEvent('close');
   await popup.locator('[data-action="wallet:wallet"]').click();

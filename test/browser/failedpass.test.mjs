@@ -2,14 +2,12 @@
 // test answers for the API.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { prepareAxe } from './accessible.mjs';
 import { runningDemo } from './demo.mjs';
 import { openWithWallet } from './mockwallet.mjs';
 import { StudioPage } from './studiopage.mjs';
 
 const demo = runningDemo();
 const { page, browser } = await openWithWallet(demo, { name: 'Purse', announces: true }, {});
-await prepareAxe(browser.context);
 after(() => browser.close());
 const studio = new StudioPage(page, demo);
 await studio.signIn();

@@ -1,7 +1,7 @@
 // The home page: as a stranger, as a holder and as somebody without a pass, on a desktop and a phone.
 import assert from 'node:assert/strict';
 import { afterEach, test } from 'node:test';
-import { assertAccessible, assertNoSidewaysScrolling, prepareAxe } from './accessible.mjs';
+import { assertAccessible, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { artifact } from './screenshots.mjs';
@@ -18,7 +18,6 @@ const phone = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, isM
 async function visit(context = desktop) {
   const browser = await openBrowser({ ...demo, context });
   open.push(browser);
-  await prepareAxe(browser.context);
   const page = new WatchPage(browser.page); // its buttons and faults are those of every page
   await browser.page.goto(home);
   return page;

@@ -1,7 +1,7 @@
 // Shows on the watch page, in an embed and in the studio.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertAccessible, prepareAxe } from './accessible.mjs';
+import { assertAccessible } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { openVisitor, pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
@@ -18,7 +18,6 @@ const [edge] = demo.edges;
 async function browse(t) {
   const browser = await openBrowser(demo);
   t.after(() => browser.close());
-  await prepareAxe(browser.context);
   return browser.page;
 }
 

@@ -1,18 +1,18 @@
 // Links by email, by the pages alone: from the studio to the picture, and back in after losing a phone.
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
-import { prepareAxe } from './accessible.mjs';
+import { after, before } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { closeAll, openPhone } from './customers.mjs';
 import { runningDemo } from './demo.mjs';
 import { command } from './edges.mjs';
 import { eventually, inspect, Shop } from './shop.mjs';
+import { story } from './story.mjs';
 import { StudioPage } from './studiopage.mjs';
 
 const demo = runningDemo();
+const step = story();
 const shop = new Shop(demo);
 const browser = await openBrowser(demo);
-await prepareAxe(browser.context);
 const studio = new StudioPage(browser.page, demo);
 const { page } = studio;
 const phones = [];
@@ -65,7 +65,7 @@ before(async () => {
 
 after(() => Promise.all([browser.close(), closeAll(phones)]));
 
-test('the creator sends one link, and those of a list', async () => {
+step('the creator sends one link, and those of a list', async () => {
   await page.getByLabel('Email address or order number').fill('uwe@yard.example');
   await studio.press('Create link');
   await see('Send this link to uwe@yard.example');
@@ -93,7 +93,7 @@ test('the creator sends one link, and those of a list', async () => {
   await studio.review('mail');
 });
 
-test('a scanner changes nothing, and she gets from the email to the picture', async () => {
+step('a scanner changes nothing, and she gets from the email to the picture', async () => {
   await scan(await arrival('Your pass'));
   lost = await newPhone();
   await lost.page.goto(demo.mailbox);
@@ -106,7 +106,7 @@ test('a scanner changes nothing, and she gets from the email to the picture', as
   await lost.watch.awaitFrames(5);
 });
 
-test('on a new phone, the watch page leads her to an email with her links', async () => {
+step('on a new phone, the watch page leads her to an email with her links', async () => {
   await studio.press('Turn recovery on');
   await confirm('Turn it on');
   await see('Recovery by email is on');
@@ -132,7 +132,7 @@ test('on a new phone, the watch page leads her to an email with her links', asyn
   await lost.watch.awaitFrames(5);
 });
 
-test('one step moves her pass, the lost phone loses the picture, and she is told', async () => {
+step('one step moves her pass, the lost phone loses the picture, and she is told', async () => {
   await followInMailbox(found, '/recover#');
   await found.reads('Move your passes to a new passkey');
   await inspect(found.page, 'recover-offer');

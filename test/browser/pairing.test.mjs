@@ -1,7 +1,7 @@
 // A phone opens the video on another screen. The two use different edges, and each says what is allowed.
 import assert from 'node:assert/strict';
-import { createRequire } from 'node:module';
 import { after, test } from 'node:test';
+import { loadAxe } from './accessible.mjs';
 import { runningDemo } from './demo.mjs';
 import { awaitUp, signal } from './edges.mjs';
 import { openWithWallet } from './mockwallet.mjs';
@@ -10,7 +10,6 @@ import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
 const [alice, bob] = ['alice', 'bob'].map((name) => demo.wallets.find((w) => w.name === name));
-const axeFile = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 const open = [];
 after(() => Promise.all(open.map((b) => b.close())));
 
@@ -25,6 +24,7 @@ const iPhone = {
 const android = { ...iPhone, userAgent: 'Mozilla/5.0 (Linux; Android 16; Pixel 10) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/143.0.0.0 Mobile Safari/537.36', viewport: { width: 412, height: 915 } };
 
 async function assertAccessible(page) {
+  await loadAxe(page);
   const found = await page.evaluate(async () => {
     const { violations } = await window.axe.run(document, { runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'] });
     return violations.map((v) => ({ id: v.id, help: v.help, nodes: v.nodes.map((n) => n.target.join(' ')) }));
@@ -36,7 +36,6 @@ async function assertAccessible(page) {
 async function screen(context = {}) {
   const { browser, page } = await openWithWallet(demo, undefined, {}, context);
   open.push(browser);
-  await browser.context.addInitScript({ path: axeFile }); // the pages' Content Security Policy blocks later scripts
   const watch = new WatchPage(page);
   await watch.open(demo.play);
   return { watch, page };
@@ -51,7 +50,6 @@ const codeOn = async (page) => {
 async function phone(context, accounts) {
   const { browser, page, asked } = await openWithWallet(demo, { name: 'MetaMask', announces: true }, { eth_requestAccounts: () => ({ result: accounts.map((w) => w.address) }), wallet_requestPermissions: () => ({ result: [] }) }, context);
   open.push(browser);
-  await browser.context.addInitScript({ path: axeFile });
   page.setDefaultTimeout(45_000);
   await page.goto(`${demo.edges[1]}/link`);
   const press = (action) => page.locator(`[data-action="${action}"]:visible`).click();

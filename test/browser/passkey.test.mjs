@@ -3,15 +3,16 @@ import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { after, afterEach, before, test } from 'node:test';
-import { prepareAxe } from './accessible.mjs';
 import { authenticator } from './authenticator.mjs';
 import { pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
 import { openWithWallet } from './mockwallet.mjs';
+import { story } from './story.mjs';
 import { makeFilm, StudioPage } from './studiopage.mjs';
 import { loop, WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
+const step = story();
 const [edge, otherEdge] = demo.edges;
 const [, bob] = demo.wallets;
 const site = await startSite(demo);
@@ -25,7 +26,6 @@ let synced; // the viewer's credentials
 
 async function device(credentials = [], wallet = undefined) {
   const { browser, page } = await openWithWallet(demo, wallet, { eth_requestAccounts: () => ({ result: [bob.address] }) });
-  await prepareAxe(browser.context);
   const one = { browser, page, pages: new StudioPage(page, demo), watch: new WatchPage(page), keys: await authenticator(page, credentials) };
   open.push(one);
   return one;
@@ -67,7 +67,7 @@ after(async () => {
   await Promise.all([open[0].browser.close(), rm(dirname(film), { recursive: true })]);
 });
 
-test('three presses lead from a claim link to the picture, with no word about gas or chains', async () => {
+step('three presses lead from a claim link to the picture, with no word about gas or chains', async () => {
   const d = await device();
   await d.watch.observe();
   await d.page.goto(url);
@@ -83,7 +83,7 @@ test('three presses lead from a claim link to the picture, with no word about ga
   synced = await d.keys.credentials();
 });
 
-test('a second device needs two prompts at first, and then opens the home page and a television', async () => {
+step('a second device needs two prompts at first, and then opens the home page and a television', async () => {
   const [d, tv] = [await device(synced), await device()];
   await signIn(d, otherEdge);
   assert.equal(d.keys.prompts, 2);
@@ -109,8 +109,6 @@ async function inWindow(d, button) {
   const [popup] = await Promise.all([d.browser.context.waitForEvent('page'), button.click()]);
   const passkey = popup.locator('[data-action="passkey"]');
   await passkey.waitFor();
-  await popup.reload(); // axe was loaded into the blank page before
-  await passkey.waitFor();
   const keys = await authenticator(popup, synced);
   await new StudioPage(popup, demo).review('passkey-window');
   await passkey.click();
@@ -131,7 +129,7 @@ for (const kind of ['frame', 'script']) {
   });
 }
 
-test('another site gets no signature for a message that names the edge', async () => {
+step('another site gets no signature for a message that names the edge', async () => {
   const d = await device();
   await d.page.goto(pageOf(site, '<button>Sign in</button>'));
   await d.page.evaluate((window_) => {
@@ -144,7 +142,7 @@ test('another site gets no signature for a message that names the edge', async (
   assert.equal(keys.prompts, 1, 'only the one that finds the account');
 });
 
-test('a second pass goes onto the same passkey, and a browser without passkeys can still name a wallet', async () => {
+step('a second pass goes onto the same passkey, and a browser without passkeys can still name a wallet', async () => {
   const [d, old] = [await device(synced), await device()];
   const second = await studio.api('POST', links, { order_id: '8' });
   await old.page.addInitScript(() => delete window.PublicKeyCredential);
@@ -160,7 +158,7 @@ test('a second pass goes onto the same passkey, and a browser without passkeys c
   await studio.api('POST', `${links}:cancel`, { order_id: '8' });
 });
 
-test('the creator replaces a lost passkey, whose picture stops', async () => {
+step('the creator replaces a lost passkey, whose picture stops', async () => {
   const [lost, fresh] = [await device(synced), await device()];
   await signIn(lost);
   await studio.press('Replace link: Ida');
@@ -174,7 +172,7 @@ test('the creator replaces a lost passkey, whose picture stops', async () => {
   synced = await fresh.keys.credentials();
 });
 
-test('the viewer moves the pass to a wallet, where cancelling its order still ends it', async () => {
+step('the viewer moves the pass to a wallet, where cancelling its order still ends it', async () => {
   const [onPasskey, d] = [await device(synced), await device(synced, { name: 'Purse', announces: true })];
   await signIn(onPasskey);
   await d.watch.observe();

@@ -3,16 +3,17 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
-import { prepareAxe } from './accessible.mjs';
+import { after } from 'node:test';
 import { runningDemo } from './demo.mjs';
 import { openWithWallet } from './mockwallet.mjs';
+import { story } from './story.mjs';
 import { StudioPage } from './studiopage.mjs';
 
 const load = createRequire(new URL('../../web/package.json', import.meta.url));
 const { privateKeyToAccount } = load('viem/accounts');
 const { createWalletClient, http, parseEther, publicActions } = load('viem');
 const demo = runningDemo();
+const step = story();
 const [alice, bob] = demo.wallets;
 const hex = (await readFile(join(demo.data, 'secrets/claims.key'), 'utf8')).trim().replace(/^0x/, '');
 const payer = privateKeyToAccount(`0x${hex}`);
@@ -22,7 +23,6 @@ const retryBound = 180_000; // the origin retries, and reads the balance, once a
 async function person({ address }) {
   const answers = { eth_requestAccounts: () => ({ result: [address] }) };
   const { browser, page } = await openWithWallet(demo, { name: 'Purse', announces: true }, answers);
-  await prepareAxe(browser.context);
   after(() => browser.close());
   return new StudioPage(page, demo);
 }
@@ -52,7 +52,7 @@ async function openLinks() {
   await page.getByRole('link', { name: 'Claim links' }).click();
 }
 
-test('on a good day the studio shows the figures, and no warning', async () => {
+step('on a good day the studio shows the figures, and no warning', async () => {
   await studio.signIn();
   pass = (await studio.api('POST', '/v1/passes', { name: 'Front Row' })).contract;
   await claim('refunded');
@@ -63,7 +63,7 @@ test('on a good day the studio shows the figures, and no warning', async () => {
   await studio.review('payments');
 });
 
-test('with an empty account, everybody is told what that means', async () => {
+step('with an empty account, everybody is told what that means', async () => {
   const [gas, gasPrice] = [21_000n, 2n * (await clientOf(payer).getGasPrice())];
   const value = (await clientOf(payer).getBalance(payer)) - gas * gasPrice;
   await transfer(payer, { to: alice.address, value, gas, gasPrice });
@@ -89,7 +89,7 @@ test('with an empty account, everybody is told what that means', async () => {
   await studio.review('payments-empty');
 });
 
-test('the claim page follows the wait that the origin expects', async () => {
+step('the claim page follows the wait that the origin expects', async () => {
   const path = '**/v1/claims:read';
   const waiting = { pass_name: 'Front Row', state: 'claiming', videos: [] };
   let json = { ...waiting, wait_seconds: 4 };
@@ -104,7 +104,7 @@ test('the claim page follows the wait that the origin expects', async () => {
   await see('It is taking longer than usual', buyer.page);
 });
 
-test('after a top-up, the pass arrives and the other is taken back', async () => {
+step('after a top-up, the pass arrives and the other is taken back', async () => {
   await transfer(privateKeyToAccount(alice.key), { to: payer.address, value: parseEther('5') });
   await see('The pass went to', buyer.page);
   await openLinks();

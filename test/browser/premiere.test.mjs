@@ -1,7 +1,6 @@
 // One story, by the pages alone: a show, claim links, passkeys, an embed, a cancelled order, and the recording in AV1.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { prepareAxe } from './accessible.mjs';
 import { authenticator } from './authenticator.mjs';
 import { pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
@@ -18,7 +17,6 @@ const picture = async (page, name) => page.screenshot({ path: await artifact(`pr
 async function person(t, name) {
   const { browser, page } = await openWithWallet(demo);
   t.after(() => picture(page, name).finally(() => browser.close()));
-  await prepareAxe(browser.context);
   return new StudioPage(page, demo);
 }
 

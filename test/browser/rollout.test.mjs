@@ -2,7 +2,7 @@
 // `make test-rollouts` runs real ones.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { assertNoAxeFindings, assertNoSidewaysScrolling, prepareAxe } from './accessible.mjs';
+import { assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { artifact } from './screenshots.mjs';
@@ -26,7 +26,6 @@ function rollout(state, states, more = {}) {
 async function regionsPage({ context = {}, latest, scopes } = {}) {
   const browser = await openBrowser({ ...demo, context });
   open.push(browser);
-  await prepareAxe(browser.context);
   const studio = new StudioPage(browser.page, demo);
   const { page } = studio;
   const api = { latest, next: undefined, down: false, posts: [] };

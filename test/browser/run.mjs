@@ -1,5 +1,6 @@
-// Starts demos, runs the test files, and always stops the demos. A demo serves one file at a time.
+// Runs test files one after another, each with a demo and a browser of its own, and always stops those.
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readdir } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { startBrowser } from './chromium.mjs';
@@ -7,23 +8,12 @@ import { cookieFlag, siteRule } from './customersite.mjs';
 import { startDemo } from './demo.mjs';
 import { main } from './tiers.mjs';
 
+const hangBound = 15 * 60_000; // for one file
+
 // MAIN=yes runs the tests of these files that are marked `main`.
 const withMain = ['revocation.test.mjs', 'embed.test.mjs', 'studio.test.mjs'];
 
-// QUICK=yes leaves these out, because they take minutes.
-const slow = ['buying.test.mjs', 'guides.test.mjs', 'customer.test.mjs', 'newcomer.test.mjs',
-  'growing.test.mjs', 'live.test.mjs', 'newcreator.test.mjs', 'premiere.test.mjs', 'steering.test.mjs',
-  'stablecoin.test.mjs', 'ticketed.test.mjs', 'tracing.test.mjs', 'tracks.test.mjs', 'walletconnect.test.mjs'];
-
-// These kill, freeze, drain or start nodes, or need other settings or wallets without a past, so each gets a fresh demo.
-// Nothing runs beside them, because some look for stalls.
-const disruptive = ['buying.test.mjs', 'guides.test.mjs', 'customer.test.mjs', 'home.test.mjs', 'newcomer.test.mjs',
-  'course.test.mjs', 'cdn.test.mjs', 'devweb.test.mjs', 'drain.test.mjs', 'failover.test.mjs', 'growing.test.mjs',
-  'live.test.mjs', 'outage.test.mjs', 'pairing.test.mjs', 'payments.test.mjs', 'renewal.test.mjs', 'steering.test.mjs',
-  'names.test.mjs', 'selling.test.mjs', 'storefront.test.mjs', 'ticketed.test.mjs', 'trailer.test.mjs',
-  'bycard.test.mjs', 'mail.test.mjs', 'stablecoin.test.mjs', 'teacher.test.mjs', 'tracing.test.mjs', 'walletconnect.test.mjs'];
-
-// The settings of a file's own demo.
+// The settings of a file's demo.
 const variables = {
   'buying.test.mjs': { STREAMGATE_DEVCHAIN_BLOCK_TIME: '2s' },
   'newcomer.test.mjs': { STREAMGATE_DEVCHAIN_BLOCK_TIME: '1s' },
@@ -34,13 +24,10 @@ const variables = {
   'trailer.test.mjs': { STREAMGATE_ORIGIN_FETCH_NETWORKS: '127.0.0.1/32' },
 };
 
-const parallel = main.only ? 1 : 2; // test files that run at the same time; each mostly waits for frames and blocks
-
 const given = process.argv.slice(2);
 const chosen = given.filter((a) => a.endsWith('.mjs'));
 const options = [...(main.only ? ['--test-only'] : []), ...given.filter((a) => !chosen.includes(a))];
-const all = main.only ? withMain : (await readdir('.')).filter((f) => f.endsWith('.test.mjs') && !(process.env.QUICK && slow.includes(f)));
-const files = chosen.length > 0 ? chosen : all;
+const all = main.only ? withMain : (await readdir('.')).filter((f) => f.endsWith('.test.mjs'));
 
 let tests;
 let stopped = false;
@@ -52,31 +39,24 @@ for (const signal of ['SIGINT', 'SIGTERM']) {
   });
 }
 
-/** Runs test files against new demos, each with a browser. */
-async function run(names, { shared }) {
-  if (names.length === 0 || stopped) return;
-  const running = [];
-  const started = await Promise.allSettled(
-    Array.from({ length: Math.min(parallel, names.length) }, async () => {
-      const demo = await startDemo([], variables[basename(names[0])]);
-      running.push(demo);
-      const browser = await startBrowser({ ...demo.facts, rules: [siteRule], flags: [cookieFlag] });
-      running.push(browser);
-      return { ...demo.facts, sparePort: demo.sparePort, endpoint: browser.endpoint, shared };
-    }),
-  );
-  const failure = started.find((s) => s.status === 'rejected');
-  if (failure) {
-    console.error(failure.reason);
-    process.exitCode = 1;
-  } else if (!stopped) {
-    const env = { ...process.env, STREAMGATE_TEST_DEMOS: JSON.stringify(started.map((s) => s.value)) };
-    tests = spawn(process.execPath, ['--test', `--test-concurrency=${started.length}`, ...options, ...names], { stdio: 'inherit', env });
-    process.exitCode = (await new Promise((done) => tests.on('exit', (code) => done(code ?? 1)))) || process.exitCode;
+async function run(file) {
+  const demo = await startDemo([], variables[file]);
+  let browser;
+  try {
+    browser = await startBrowser({ ...demo.facts, rules: [siteRule], flags: [cookieFlag] });
+    if (stopped) return;
+
+    const facts = { ...demo.facts, sparePort: demo.sparePort, endpoint: browser.endpoint };
+    const env = { ...process.env, STREAMGATE_TEST_DEMO: JSON.stringify(facts) };
+    const args = ['--test', '--test-reporter=spec', `--test-timeout=${hangBound}`, ...options, file];
+    tests = spawn(process.execPath, args, { stdio: 'inherit', env });
+    const [code] = await once(tests, 'exit');
+    if (code !== 0) process.exitCode = 1;
+  } finally {
+    await Promise.all([browser?.stop(), demo.stop()]);
   }
-  await Promise.all(running.map((r) => r.stop()));
 }
 
-const disrupts = (file) => disruptive.includes(basename(file));
-await run(files.filter((f) => !disrupts(f)), { shared: true });
-for (const file of files.filter(disrupts)) await run([file], { shared: false });
+for (const file of chosen.length > 0 ? chosen : all) {
+  if (!stopped) await run(basename(file));
+}

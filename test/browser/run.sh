@@ -2,7 +2,6 @@
 # Tests the watch page of a demo in Chromium. Screenshots go to test/artifacts.
 # Arguments are passed to `node --test`: test files, or --test-name-pattern=...
 #   MAIN=yes   only the main job: sign in, play, lose the pass, get it back
-#   QUICK=yes  all but the files that take minutes
 #   TIMED=no   do not judge times and stalls; the default with MAIN=yes
 set -euo pipefail
 cd "$(dirname "$0")"

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { after, test } from 'node:test';
-import { prepareAxe } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { command } from './edges.mjs';
@@ -15,7 +14,6 @@ const [film, shorter] = await Promise.all([makeFilm('Oars', 12), makeFilm('Oars,
 const video = command(demo, ['video', 'upload', film, '--wait']).trim();
 command(demo, ['gate', 'set', video, '-'], '{"public":true}');
 const browser = await openBrowser({ ...demo, context: { timezoneId: 'Asia/Tokyo' } });
-await prepareAxe(browser.context);
 const studio = new StudioPage(browser.page, demo);
 const { page } = studio;
 await studio.signIn();

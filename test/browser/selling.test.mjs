@@ -4,10 +4,11 @@ import { execFile } from 'node:child_process';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { after, test } from 'node:test';
+import { after } from 'node:test';
 import { promisify } from 'node:util';
 import { openCreator } from './customers.mjs';
 import { program, runningDemo } from './demo.mjs';
+import { story } from './story.mjs';
 import { makeFilm } from './studiopage.mjs';
 import { loop, WatchPage } from './watchpage.mjs';
 
@@ -15,6 +16,7 @@ const load = createRequire(new URL('../../web/package.json', import.meta.url));
 const { parseAbi, parseEther } = load('viem');
 const run = promisify(execFile);
 const demo = runningDemo();
+const step = story();
 const [alice, bob] = demo.wallets;
 const film = await makeFilm('Steam bending', 4);
 const inFolder = (name) => join(dirname(film), name);
@@ -53,7 +55,7 @@ async function linkFor(order, name) {
   return page.getByRole('region', { name: 'New claim link' }).locator('.copy code').innerText();
 }
 
-test('a creator sells, a viewer buys and watches, and the creator collects', async () => {
+step('a creator sells, a viewer buys and watches, and the creator collects', async () => {
   await studio.signIn();
   await studio.upload(film);
   await page.getByText('Holders of a new pass').click();
@@ -86,7 +88,7 @@ test('a creator sells, a viewer buys and watches, and the creator collects', asy
   assert.ok(gained > parseEther('0.249') && gained < parseEther('0.25'), `${gained} wei`);
 });
 
-test('holders have names, and their passes are renewed and taken back', async () => {
+step('holders have names, and their passes are renewed and taken back', async () => {
   await follow('Holders');
   await page.getByLabel('Their wallets').fill(`Name;Wallet\n<b>Jürgen</b>;${alice.address}`);
   await studio.press('Give each of them a pass');
@@ -115,7 +117,7 @@ test('holders have names, and their passes are renewed and taken back', async ()
   await follow('Workshop Month');
 });
 
-test('a link is claimed with one button, and cancelling its order ends the picture', async () => {
+step('a link is claimed with one button, and cancelling its order ends the picture', async () => {
   const url = await linkFor('1042', 'Ole');
   await viewer.page.goto(url); // as a mail scanner does
   await viewer.pages.heading('Workshop Month').waitFor();
@@ -135,7 +137,7 @@ test('a link is claimed with one button, and cancelling its order ends the pictu
   await viewer.pages.heading('This link no longer works').waitFor();
 });
 
-test('a list gets its links as a file, and the creator learns of a pass that was passed on', async () => {
+step('a list gets its links as a file, and the creator learns of a pass that was passed on', async () => {
   await page.getByText('Links for a whole list').click();
   await page.getByLabel('One person or order on each line').fill('Name\tE-Mail\nIda\tida@yard.example\nUwe\t');
   await studio.press('Check the list');
@@ -160,7 +162,7 @@ test('a list gets its links as a file, and the creator learns of a pass that was
   await studio.review('links');
 });
 
-test('the creator’s wallet can pay for a sale, which can be ended', async () => {
+step('the creator’s wallet can pay for a sale, which can be ended', async () => {
   await follow('Sales');
   const before = creator.sent();
   await startSale('0', () => page.getByLabel('Pay the setup fee from my wallet').check());
@@ -171,7 +173,7 @@ test('the creator’s wallet can pay for a sale, which can be ended', async () =
   await line('Sales', 'Free').getByText('Ended').waitFor();
 });
 
-test('only its admin sells a contract from outside the studio, and others pay nothing', async () => {
+step('only its admin sells a contract from outside the studio, and others pay nothing', async () => {
   const contract = async (who, ...args) => {
     await writeFile(inFolder('key'), who.key, { mode: 0o600 });
     const flags = ['--rpc', demo.rpc, '--json', '--key-file', inFolder('key')];

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { assertAccessible, assertNoAxeFindings, assertNoSidewaysScrolling, prepareAxe } from './accessible.mjs';
+import { assertAccessible, assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { artifact } from './screenshots.mjs';
@@ -32,7 +32,6 @@ before(async () => {
   for (const i of [1, 2, 0]) cli('video', 'set', ids[i], '--series', series);
   for (const id of ids.slice(0, 2)) cli('video', 'publish', id);
   browser = await openBrowser({ ...demo, context: { viewport: { width: 1280, height: 900 }, locale: 'en-GB', timezoneId: 'Europe/Berlin' } });
-  await prepareAxe(browser.context);
   studio = new StudioPage(browser.page, demo);
   viewer = new WatchPage(await browser.context.newPage());
   await studio.signIn();

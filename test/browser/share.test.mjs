@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { after, test } from 'node:test';
-import { prepareAxe } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { openVisitor, pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
@@ -13,7 +12,6 @@ import { makeFilm, StudioPage } from './studiopage.mjs';
 const demo = runningDemo();
 const alice = demo.wallets.find((w) => w.name === 'alice');
 const [film, site, browser] = await Promise.all([makeFilm('Caulking the hull', 16), startSite(demo), openBrowser(demo)]);
-await prepareAxe(browser.context);
 // The studio is another site than the edges, as in many clusters, and the browser blocks third-party cookies.
 const studio = new StudioPage(browser.page, { ...demo, origin: `https://${new URL(site.url).hostname}:${new URL(demo.origin).port}` });
 const { page } = studio;

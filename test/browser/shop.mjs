@@ -34,7 +34,6 @@ export async function inspect(page, name) {
   await assertNoAxeFindings(page, name);
 }
 
-/** It changes the gate of the demo's video, so it needs a demo of its own. */
 export class Shop {
   constructor(demo) {
     this.demo = demo;

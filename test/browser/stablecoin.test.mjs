@@ -4,11 +4,12 @@ import { execFile } from 'node:child_process';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { after, afterEach, test } from 'node:test';
+import { after, afterEach } from 'node:test';
 import { promisify } from 'node:util';
 import { closeAll, openBuyer, openCreator } from './customers.mjs';
 import { program, runningDemo } from './demo.mjs';
 import { eventually, inspect, Shop } from './shop.mjs';
+import { story } from './story.mjs';
 import { makeFilm } from './studiopage.mjs';
 import { loop } from './watchpage.mjs';
 
@@ -18,6 +19,7 @@ const artefact = async (name) => JSON.parse(await readFile(new URL(`../../contra
 const [Dollar, OddCoin, Collection] = await Promise.all(['Dollar', 'OddCoin', 'PassCollection'].map(artefact));
 const run = promisify(execFile);
 const demo = runningDemo();
+const step = story();
 const shop = new Shop(demo);
 const [alice] = demo.wallets;
 const film = await makeFilm('Steam bending', 4);
@@ -53,7 +55,7 @@ async function buyer({ token = dollar, amount = 20_000_000n, coins = 0n, at = li
   return b;
 }
 
-test('a creator sells for 9 USDC, a wallet without ETH buys with one signature and watches, and the creator collects', async () => {
+step('a creator sells for 9 USDC, a wallet without ETH buys with one signature and watches, and the creator collects', async () => {
   await studio.signIn();
   await studio.upload(film);
   await page.getByText('Holders of a new pass').click();
@@ -99,7 +101,7 @@ test('a creator sells for 9 USDC, a wallet without ETH buys with one signature a
   assert.equal((await balanceOf(dollar, alice.address)) - before, 9_000_000n);
 });
 
-test('wallets and marketplaces read the picture, the description, the link and the royalty', async () => {
+step('wallets and marketplaces read the picture, the description, the link and the royalty', async () => {
   await run('ffmpeg', ['-v', 'error', '-i', film, '-frames:v', '1', inFolder('pass.png')]);
   await studio.upload(inFolder('pass.png'), 'Choose a picture');
   await page.locator('.pass-picture img').waitFor();
@@ -126,7 +128,7 @@ test('wallets and marketplaces read the picture, the description, the link and t
   assert.deepEqual(studio.faults, []);
 });
 
-test('a buyer who cannot pay is told before signing, and buys once they can', async () => {
+step('a buyer who cannot pay is told before signing, and buys once they can', async () => {
   const b = await (await buyer({ amount: 8_999_999n })).signIn();
   const tooLittle = `This wallet has 8.999999 USDC on chain ${demo.chain_id}, and the pass costs 9 USDC.`;
   const isRefusedWith = async (text) => {
@@ -152,7 +154,7 @@ test('a buyer who cannot pay is told before signing, and buys once they can', as
   await b.watch.awaitState('active');
 });
 
-test('a wallet whose signature the token refuses pays with an approval of the exact price', async () => {
+step('a wallet whose signature the token refuses pays with an approval of the exact price', async () => {
   const wrapped = () => ({ result: `0x${'11'.repeat(90)}` }); // as smart accounts with their own format sign
   const b = await (await buyer({ coins: parseEther('1'), changes: { eth_signTypedData_v4: wrapped } })).signIn();
   await b.watch.press('get-pass');
@@ -165,7 +167,7 @@ test('a wallet whose signature the token refuses pays with an approval of the ex
   assert.equal(decodeFunctionData({ abi: erc20Abi, data: b.sent()[0].data }).args[1], 9_000_000n);
 });
 
-test('a token like USDT is sold from the command line, to a wallet with an old allowance and no receipts', async () => {
+step('a token like USDT is sold from the command line, to a wallet with an old allowance and no receipts', async () => {
   await writeFile(inFolder('key'), alice.key, { mode: 0o600 });
   const flags = ['--rpc', demo.rpc, '--json', '--key-file', inFolder('key')];
   const contract = async (...args) => JSON.parse((await run(program, ['contract', ...args, ...flags])).stdout).contract;
@@ -190,7 +192,7 @@ test('a token like USDT is sold from the command line, to a wallet with an old a
   assert.equal(await balanceOf(odd, alice.address), 2_500_000n);
 });
 
-test('a member without ETH buys again in the library', async () => {
+step('a member without ETH buys again in the library', async () => {
   const membership = await shop.createPass('Club', 20);
   await shop.api('PUT', `/v1/videos/${demo.video}/gate`, { erc5643: { chain: demo.chain_id, contract: membership } });
   await shop.offer(demo.video, await shop.sell(membership, { number: 9, price: { amount: '3000000', symbol: 'USDC' } }));

@@ -5,7 +5,7 @@ import { execFile } from 'node:child_process';
 import { copyFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { after } from 'node:test';
 import { promisify } from 'node:util';
 import { assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs';
 import { closeAll, openBuyer } from './customers.mjs';
@@ -14,9 +14,11 @@ import { command, reconfigure } from './edges.mjs';
 import { Guide } from './guide.mjs';
 import { artifact } from './screenshots.mjs';
 import { eventually } from './shop.mjs';
+import { story } from './story.mjs';
 import { StudioPage } from './studiopage.mjs';
 
 const demo = runningDemo();
+const step = story();
 const desk = { viewport: { width: 1280, height: 800 }, colorScheme: 'light' };
 const open = () => openBuyer(demo, {}, undefined, desk);
 const folder = await mkdtemp(join(tmpdir(), 'streamgate-storefront-'));
@@ -89,12 +91,12 @@ async function addEpisodes(...titles) {
   return episodes();
 }
 
-test('the settings of an edge reach the claim page', async () => {
+step('the settings of an edge reach the claim page', async () => {
   await reconfigure(demo, 'edge-1', (yaml) => yaml.replace(/^(site:\n[\s\S]*? name:).*/m, '$1 From the settings'));
   await eventually('the claim page has the name', async () => (await fetched(`${demo.origin}/claim`)).includes('>From the settings<'));
 });
 
-test('the studio brands every page', async () => {
+step('the studio brands every page', async () => {
   await studio.signIn();
   await studio.goTo(guide.says('Site'));
   await enter('Name', name);
@@ -126,7 +128,7 @@ test('the studio brands every page', async () => {
   }
 });
 
-test('a course gets a trailer, a shop and a sale', async () => {
+step('a course gets a trailer, a shop and a sale', async () => {
   await studio.goTo('Passes');
   await studio.press('New pass');
   await page.getByLabel('What is it called?').fill('Skiff Course');
@@ -161,7 +163,7 @@ test('a course gets a trailer, a shop and a sale', async () => {
   await eventually('the series has its trailer', async () => (await fetched(seriesLink.replace('/series/', '/v1/series/'))).includes('"trailer"'));
 });
 
-test('without a sale, the shop is a stranger’s main button', async () => {
+step('without a sale, the shop is a stranger’s main button', async () => {
   const [, lesson] = JSON.parse(await fetched(seriesLink.replace('/series/', '/v1/series/'))).videos;
   await stranger.watch.open(`${home}watch/${lesson.id}`);
   await stranger.page.getByRole('link', { name: 'Pay by card (shop.example)' }).waitFor();
@@ -170,7 +172,7 @@ test('without a sale, the shop is a stranger’s main button', async () => {
   await review('sign-in');
 });
 
-test('a sale reaches a later episode, and outlasts a new link', async () => {
+step('a sale reaches a later episode, and outlasts a new link', async () => {
   await studio.goTo('Passes');
   await page.getByRole('link', { name: 'Skiff Course', exact: true }).click();
   await follow('Sales');
@@ -193,7 +195,7 @@ test('a sale reaches a later episode, and outlasts a new link', async () => {
   assert.match(command(demo, ['video', 'offer', later.id, '--remove']), /inherited +url and sales/);
 });
 
-test('the home page sells the course, and its trailer ends with the offer', async () => {
+step('the home page sells the course, and its trailer ends with the offer', async () => {
   await stranger.page.goto(home);
   await stranger.page.getByRole('heading', { name, level: 1 }).waitFor();
   await stranger.page.getByText(about).waitFor();
@@ -207,7 +209,7 @@ test('the home page sells the course, and its trailer ends with the offer', asyn
   await review('end');
 });
 
-test('a claim link and a waiting room have the brand', async () => {
+step('a claim link and a waiting room have the brand', async () => {
   await follow('Claim links');
   await page.getByLabel('Email address or order number').fill('order-1');
   await studio.press('Create link');
@@ -229,7 +231,7 @@ test('a claim link and a waiting room have the brand', async () => {
   assert.ok(lines.includes(`DTSTART:${start.replace(/[-:]/g, '')}`) && lines.includes('SUMMARY:Questions\\, and answers'), lines.join('\n'));
 });
 
-test('a stranger watches the trailer on the series’ page, and buys the course', async () => {
+step('a stranger watches the trailer on the series’ page, and buys the course', async () => {
   await stranger.page.goto(seriesLink);
   await stranger.page.getByText('Skiff Course: 0.02 ETH, does not expire, 50 of 50 left').waitFor();
   const trailer = stranger.page.getByRole('button', { name: 'Watch the trailer' });
@@ -259,7 +261,7 @@ test('a stranger watches the trailer on the series’ page, and buys the course'
   guide.assertFollowed();
 });
 
-test('without the studio’s name, the settings apply again', async () => {
+step('without the studio’s name, the settings apply again', async () => {
   command(demo, ['site', 'set', '--name', '', '--logo', '']);
   await eventually('edge-1 has its own name', async () => (await fetched(`${demo.edges[0]}/`)).includes('<title>From the settings<'));
   assert.match(command(demo, ['site', 'show']), /^accent +#0b5c7a$/m);

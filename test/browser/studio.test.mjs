@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { dirname } from 'node:path';
 import { rm } from 'node:fs/promises';
 import { after, test } from 'node:test';
-import { assertNoAxeFindings, assertNoSidewaysScrolling, prepareAxe } from './accessible.mjs';
+import { assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { artifact } from './screenshots.mjs';
@@ -22,7 +22,6 @@ after(async () => {
 async function signedIn(context = {}) {
   const browser = await openBrowser({ ...demo, context });
   open.push(browser);
-  await prepareAxe(browser.context);
   const studio = new StudioPage(browser.page, demo);
   await studio.signIn();
   return { studio, browser };

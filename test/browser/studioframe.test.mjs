@@ -1,7 +1,7 @@
 // What all pages of the studio share: signing in, the account menu, unsaved work, and actions on several videos.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { assertNoAxeFindings, prepareAxe } from './accessible.mjs';
+import { assertNoAxeFindings } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { artifact } from './screenshots.mjs';
@@ -14,7 +14,6 @@ after(() => Promise.all(open.map((b) => b.close())));
 async function newStudio() {
   const browser = await openBrowser(demo);
   open.push(browser);
-  await prepareAxe(browser.context);
   return new StudioPage(browser.page, demo);
 }
 

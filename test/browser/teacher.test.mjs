@@ -1,8 +1,7 @@
 // A teacher without a wallet, by the pages alone: she joins, gives out links, and finds out who has used them.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { after, test } from 'node:test';
-import { prepareAxe } from './accessible.mjs';
+import { after } from 'node:test';
 import { authenticator, deviceBound } from './authenticator.mjs';
 import { openBrowser } from './chromium.mjs';
 import { closeAll, openBuyer, openPhone } from './customers.mjs';
@@ -10,9 +9,11 @@ import { runningDemo } from './demo.mjs';
 import { command } from './edges.mjs';
 import { artifact } from './screenshots.mjs';
 import { day, eventually, Shop } from './shop.mjs';
+import { story } from './story.mjs';
 import { StudioPage } from './studiopage.mjs';
 
 const demo = runningDemo();
+const step = story();
 const shop = new Shop(demo);
 const browsers = [];
 const customers = [];
@@ -22,7 +23,6 @@ after(() => Promise.all([...browsers.map((b) => b.close()), closeAll(customers)]
 async function newDevice(credentials = [], options = {}) {
   const browser = await openBrowser(demo);
   browsers.push(browser);
-  await prepareAxe(browser.context);
   const device = new StudioPage(browser.page, demo);
   device.keys = await authenticator(browser.page, credentials, options);
   device.see = (text) => browser.page.getByText(text).first().waitFor();
@@ -58,7 +58,7 @@ async function phone() {
   return customers.at(-1);
 }
 
-test('she accepts an invitation with a passkey, signs out, and signs in', async () => {
+step('she accepts an invitation with a passkey, signs out, and signs in', async () => {
   await page.goto(command(demo, ['member', 'invite', 'Tess', '--role', 'owner']).trim());
   await tess.heading('You are invited to this studio').waitFor();
   await tess.review('invited');
@@ -73,7 +73,7 @@ test('she accepts an invitation with a passkey, signs out, and signs in', async 
   assert.equal(await page.locator('.account summary').innerText(), 'Tess');
 });
 
-test('she gives out links, and finds who has watched and who has not claimed', async () => {
+step('she gives out links, and finds who has watched and who has not claimed', async () => {
   await tess.goTo('Passes');
   await tess.press('New pass');
   await page.getByLabel('What is it called?').fill('Yoga Course');
@@ -110,7 +110,7 @@ test('she gives out links, and finds who has watched and who has not claimed', a
   assert.match(lines[0], /^"'=HYPERLINK\(""https:\/\/evil.example""\)","nina\+yoga@yard.example","Yoga Course",unclaimed,/);
 });
 
-test('a customer’s page has the link to send again, and what was watched', async () => {
+step('a customer’s page has the link to send again, and what was watched', async () => {
   await tess.follow(formula);
   await tess.press('Manage', false);
   await tess.press('Show link', false);
@@ -129,7 +129,7 @@ test('a customer’s page has the link to send again, and what was watched', asy
   await tess.review('customer');
 });
 
-test('a second pass joins its customer, and ends and refunds show', async () => {
+step('a second pass joins its customer, and ends and refunds show', async () => {
   const club = await shop.createPass('Yoga Club', 30 * day);
   const claim = async (order, wallet) => {
     const { url } = await shop.api('POST', `/v1/passes/${club}/claim_links`, order);
@@ -152,7 +152,7 @@ test('a second pass joins its customer, and ends and refunds show', async () => 
   await lists('Ida Löwe');
 });
 
-test('Passes shows holders and income, and the library shows plays', async () => {
+step('Passes shows holders and income, and the library shows plays', async () => {
   const sale = await shop.sell(course, { price_wei: String(2n * 10n ** 16n), number: 10 });
   await shop.offer(demo.video, sale);
   const buyer = await openBuyer(demo);
@@ -175,7 +175,7 @@ test('Passes shows holders and income, and the library shows plays', async () =>
   await tess.review('library-plays');
 });
 
-test('erasing a customer leaves a pass without a name or viewings', async () => {
+step('erasing a customer leaves a pass without a name or viewings', async () => {
   await tess.goTo('Customers');
   await tess.press('All');
   await tess.follow('Ida Löwe');
@@ -186,7 +186,7 @@ test('erasing a customer leaves a pass without a name or viewings', async () => 
   await tess.see('Has the pass');
 });
 
-test('a viewer’s passkey opens no studio, and another address leads to the right one', async () => {
+step('a viewer’s passkey opens no studio, and another address leads to the right one', async () => {
   const viewer = await newDevice(await customers[0].keys.credentials());
   await viewer.page.goto(demo.origin);
   await viewer.press('Sign in with a passkey');
@@ -201,7 +201,7 @@ test('a viewer’s passkey opens no studio, and another address leads to the rig
   await viewer.isIn();
 });
 
-test('she adds a second passkey, and removes the first', async () => {
+step('she adds a second passkey, and removes the first', async () => {
   await tess.openMenu();
   await tess.follow('Your passkeys');
   await tess.see('Your only passkey is not backed up');
@@ -222,7 +222,7 @@ test('she adds a second passkey, and removes the first', async () => {
   assert.equal(key.prompts, 1);
 });
 
-test('an editor who has lost her passkey gets back in, and whoever has it is signed out', async () => {
+step('an editor who has lost her passkey gets back in, and whoever has it is signed out', async () => {
   const lost = await newDevice();
   await lost.page.goto(command(demo, ['member', 'invite', 'Edda']).trim());
   await lost.press('Create a passkey');

@@ -2,16 +2,18 @@
 // The tests are steps of one story, and run in order.
 import assert from 'node:assert/strict';
 import { text } from 'node:stream/consumers';
-import { after, test } from 'node:test';
+import { after } from 'node:test';
 import { authenticator } from './authenticator.mjs';
 import { openBrowser } from './chromium.mjs';
 import { pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
 import { startEncoder } from './encoder.mjs';
 import { artifact } from './screenshots.mjs';
+import { story } from './story.mjs';
 import { StudioPage } from './studiopage.mjs';
 
 const demo = runningDemo();
+const step = story();
 const site = await startSite(demo);
 const cleanups = [site.stop];
 const viewers = {};
@@ -72,7 +74,7 @@ async function cancel(name) {
   assert.equal(await player.locator('video').evaluate((v) => v.readyState), 0);
 }
 
-test('a creator announces a show, embeds it and makes claim links', async () => {
+step('a creator announces a show, embeds it and makes claim links', async () => {
   await studio.signIn();
   await page.getByRole('link', { name: 'Go live' }).click();
   await page.getByLabel('Title').fill('Harbour night');
@@ -106,7 +108,7 @@ test('a creator announces a show, embeds it and makes claim links', async () => 
   assert.deepEqual(Object.keys(links), people);
 });
 
-test('viewers wait on the creator’s site, and the show starts by itself', async () => {
+step('viewers wait on the creator’s site, and the show starts by itself', async () => {
   await waitOnSite(await claim('Ida'), 'Script');
   await waitOnSite(await claim('Ivo'), 'Iframe');
   await waitOnSite(await claim('Jon'), 'Iframe');
@@ -120,7 +122,7 @@ test('viewers wait on the creator’s site, and the show starts by itself', asyn
   for (const v of Object.values(viewers)) await plays(v.player);
 });
 
-test('a cancelled order stops only its picture, and a reload explains it', async () => {
+step('a cancelled order stops only its picture, and a reload explains it', async () => {
   for (const name of ['Ida', 'Ivo']) {
     const v = viewers[name];
     await cancel(name);
@@ -154,7 +156,7 @@ async function holdParts(v, release) {
   await first;
 }
 
-test('viewers see the end, whether the last parts come late or never', async () => {
+step('viewers see the end, whether the last parts come late or never', async () => {
   const { Jon, Kim } = viewers;
   await page.goto(showPage);
   await studio.press('End the show');
@@ -171,7 +173,7 @@ test('viewers see the end, whether the last parts come late or never', async () 
   await Promise.all([Jon.page.close(), Kim.page.close()]);
 });
 
-test('a latecomer watches the recording in AV1, until that order is cancelled too', async () => {
+step('a latecomer watches the recording in AV1, until that order is cancelled too', async () => {
   await page.getByText('On devices that play AV1, the picture takes').waitFor({ timeout: 180_000 });
   const lou = await claim('Lou');
   const av1 = lou.page.waitForResponse((r) => /\/av1-[^/]+\/\d+\.m4s/.test(r.url()) && r.ok());
@@ -184,7 +186,7 @@ test('a latecomer watches the recording in AV1, until that order is cancelled to
   await shoot(lou.page, 'cancelled');
 });
 
-test('the analytics agree', async () => {
+step('the analytics agree', async () => {
   await studio.goTo('Analytics');
   await page.getByRole('link', { name: 'Harbour night' }).click();
   await page.getByRole('link', { name: 'Video details' }).waitFor();

@@ -4,4 +4,4 @@
 export const timed = process.env.TIMED === 'yes';
 
 /** The options of a test that belongs to the main selection, which `make test` runs. run.mjs lists their files. */
-export const main = { only: process.env.MAIN === 'yes' };
+export const main = process.env.MAIN === 'yes' ? { only: true } : {};

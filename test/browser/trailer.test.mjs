@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { readFile, rm } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { dirname } from 'node:path';
-import { after, test } from 'node:test';
+import { after } from 'node:test';
 import { promisify } from 'node:util';
 import { assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs';
 import { closeAll, openBuyer, openPhone } from './customers.mjs';
@@ -16,9 +16,11 @@ import { camera, startFFmpeg } from './encoder.mjs';
 import { Guide } from './guide.mjs';
 import { artifact } from './screenshots.mjs';
 import { eventually } from './shop.mjs';
+import { story } from './story.mjs';
 import { makeFilm, StudioPage } from './studiopage.mjs';
 
 const demo = runningDemo();
+const step = story();
 const desk = { viewport: { width: 1280, height: 800 }, colorScheme: 'light' };
 const [film, site, creator] = await Promise.all([makeFilm('Teaser', 4, '320x180'), startSite(demo), openBuyer(demo, {}, undefined, desk)]);
 const { page } = creator;
@@ -70,7 +72,7 @@ async function pausePreviewAt(seconds) {
   }, seconds);
 }
 
-test('the recording of a show is trimmed in the playing video', async (t) => {
+step('the recording of a show is trimmed in the playing video', async (t) => {
   await studio.signIn();
   await page.getByRole('link', { name: 'Go live' }).click();
   await page.getByLabel('Title').fill('Harbour night');
@@ -112,7 +114,7 @@ test('the recording of a show is trimmed in the playing video', async (t) => {
   await reads('The video is now 0:14 long.', transcoding);
 });
 
-test('the owner downloads it', async () => {
+step('the owner downloads it', async () => {
   await guide.see(page, 'The file');
   const [download] = await Promise.all([page.waitForEvent('download'), guide.press(page, 'Download')]);
   assert.equal(download.suggestedFilename(), 'Harbour night.mp4');
@@ -123,7 +125,7 @@ test('the owner downloads it', async () => {
   assert.equal(stdout.trim(), '14.000000,350');
 });
 
-test('its beginning becomes the trailer, and passes go on sale', async () => {
+step('its beginning becomes the trailer, and passes go on sale', async () => {
   await guide.see(page, 'Trailer');
   await guide.field(page, 'Length of the trailer').fill('0:06');
   await guide.press(page, 'Make a trailer from the beginning');
@@ -144,7 +146,7 @@ test('its beginning becomes the trailer, and passes go on sale', async () => {
   await reads('offered with 1 video');
 });
 
-test('a stranger watches the trailer, buys a pass, and continues where it ended', async () => {
+step('a stranger watches the trailer, buys a pass, and continues where it ended', async () => {
   const stranger = await meet(openBuyer(demo));
   const media = [];
   stranger.page.on('request', (r) => r.url().includes('/play/') && media.push(r.url()));
@@ -174,7 +176,7 @@ test('a stranger watches the trailer, buys a pass, and continues where it ended'
   assert.ok(Math.abs(mediaTime - 6) < 0.5, `the film continues at ${mediaTime} s`);
 });
 
-test('it plays in an embed and in the countdown, and is not offered once it is gated', async () => {
+step('it plays in an embed and in the countdown, and is not offered once it is gated', async () => {
   await studio.api('PUT', `/v1/videos/${id}/sites`, { sites: [site.url] });
   const { trailer } = await studio.api('GET', `/v1/videos/${id}`);
   await eventually('the trailer may be shown there too', async () => (await studio.api('GET', `/v1/videos/${trailer}`)).sites);
@@ -211,7 +213,7 @@ test('it plays in an embed and in the countdown, and is not offered once it is g
   assert.equal(await visitor.page.getByRole('button', { name: 'Watch the trailer' }).count(), 0);
 });
 
-test('a clip is a new draft', async () => {
+step('a clip is a new draft', async () => {
   await studio.press('Choose the part to keep');
   await section('Trim').getByLabel('Start', { exact: true }).fill('0:10');
   await guide.press(page, 'Save as a new clip');
@@ -220,7 +222,7 @@ test('a clip is a new draft', async () => {
   guide.assertFollowed();
 });
 
-test('a video is fetched from a link, and becomes the trailer of a series', async (t) => {
+step('a video is fetched from a link, and becomes the trailer of a series', async (t) => {
   const files = createServer(async (req, res) => res.end(req.url === '/Teaser.mp4' ? await readFile(film) : '<html>Sign in'));
   await once(files.listen(0, '127.0.0.1'), 'listening');
   t.after(() => files.close());

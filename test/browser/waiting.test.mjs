@@ -1,7 +1,7 @@
 // Viewers who wait for a start with a session, on the watch page and in an embed.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertAccessible, prepareAxe } from './accessible.mjs';
+import { assertAccessible } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
@@ -17,7 +17,6 @@ const inMinutes = (n) => new Date(Date.now() + n * 60_000).toISOString();
 async function browse(t) {
   const browser = await openBrowser(demo);
   t.after(() => browser.close());
-  await prepareAxe(browser.context);
   return browser.page;
 }
 

@@ -1,7 +1,7 @@
 // Signing in with a wallet app on another device. The app is WalletConnect's own library; the relay runs here.
 import assert from 'node:assert/strict';
 import { after, afterEach, test } from 'node:test';
-import { assertAccessible, prepareAxe } from './accessible.mjs';
+import { assertAccessible } from './accessible.mjs';
 import { runningDemo } from './demo.mjs';
 import { reconfigure } from './edges.mjs';
 import { openWithWallet } from './mockwallet.mjs';
@@ -36,7 +36,6 @@ const iPhone = {
 async function visit(url = video, context = {}, prepare = async () => undefined) {
   const { browser, page } = await openWithWallet(demo, undefined, {}, { permissions: ['clipboard-read', 'clipboard-write'], ...context });
   open.push(browser);
-  await prepareAxe(browser.context);
   const hosts = new Set();
   browser.context.on('request', (r) => r.url().startsWith('http') && hosts.add(new URL(r.url()).host));
   page.on('websocket', (s) => hosts.add(new URL(s.url()).host));
@@ -239,7 +238,6 @@ test('a phone without a wallet in its browser allows another screen to play', as
 
   const { browser, page } = await openWithWallet(demo, undefined, {}, { ...iPhone, permissions: ['clipboard-read', 'clipboard-write'] });
   open.push(browser);
-  await prepareAxe(browser.context);
   const phone = new WatchPage(page);
   await page.goto(`${edge}/link`);
   await page.locator('#typed').fill(code);

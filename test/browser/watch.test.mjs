@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { after, test } from 'node:test';
-import { assertNoAxeFindings, assertNoSidewaysScrolling, prepareAxe } from './accessible.mjs';
+import { assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { command, publish } from './edges.mjs';
@@ -22,7 +22,6 @@ after(async () => {
   command(demo, ['video', 'delete', video]);
   await rm(dirname(film), { recursive: true });
 });
-await prepareAxe(browser.context);
 const { page } = browser;
 const watch = new WatchPage(page);
 const logged = [];

@@ -45,8 +45,9 @@ type Cluster struct {
 	pool *x509.CertPool
 	http *http.Client
 
-	cmd   *exec.Cmd    // of the demo
-	ports *ports.Block // of the demo
+	cmd    *exec.Cmd    // of the demo
+	ports  *ports.Block // of the demo
+	copied string       // the demo's folder, if it is a copy that Stop removes
 }
 
 // Trust makes the cluster's clients trust the CA in a PEM file.

@@ -2,6 +2,7 @@ package harness
 
 import (
 	"bufio"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -22,9 +23,43 @@ import (
 const readyBound = 3 * time.Minute
 
 // Start runs `streamgate demo --json` on a reserved block of ports, without episodes in the background. The caller
-// ends it with Stop.
+// ends it with Stop. Without files or flags, it continues from a copy of the prepared demo.
 func Start(files ...string) (*Cluster, error) {
-	return StartBinary(Binary(), append([]string{"--episodes=1"}, files...)...)
+	if len(files) > 0 {
+		return StartBinary(Binary(), append([]string{"--episodes=1"}, files...)...)
+	}
+
+	folder, err := os.MkdirTemp("", "streamgate-demo-")
+	if err != nil {
+		return nil, err
+	}
+	if err := copyDemo(folder); err != nil {
+		return nil, errors.Join(err, os.RemoveAll(folder))
+	}
+
+	c, err := StartBinary(Binary(), "--episodes=1", "--data", folder)
+	if err != nil {
+		return nil, errors.Join(err, os.RemoveAll(folder))
+	}
+	c.copied = folder
+	return c, nil
+}
+
+// copyDemo fills a folder with the data of a demo that has published one episode.
+func copyDemo(folder string) error {
+	root, err := Root()
+	if err != nil {
+		return err
+	}
+	block, err := ports.Reserve()
+	if err != nil {
+		return err
+	}
+	defer block.Release()
+
+	script := Program{Path: filepath.Join(root, "test/harness/copy_demo.sh")}
+	_, _, err = script.Run(context.Background(), Binary(), "1", strconv.Itoa(block.Base), folder)
+	return err
 }
 
 // Demo is Start in a test. When the test ends, the demo must stop cleanly.
@@ -90,6 +125,7 @@ func (c *Cluster) awaitReady(out *bufio.Reader) error {
 // Stop sends SIGTERM and waits until the demo has ended.
 func (c *Cluster) Stop() error {
 	defer c.ports.Release()
+	defer os.RemoveAll(c.copied)
 	_ = c.cmd.Process.Signal(syscall.SIGTERM)
 	done := make(chan error, 1)
 	go func() { done <- c.cmd.Wait() }() // ends with the process

@@ -39,7 +39,7 @@ try {
   for (const engine of process.env.ENGINES.split(',')) {
     if (stopped) break;
     console.log(`# ${engine}`);
-    const env = { ...process.env, ENGINE: engine, STREAMGATE_TEST_DEMOS: JSON.stringify([facts]) };
+    const env = { ...process.env, ENGINE: engine, STREAMGATE_TEST_DEMO: JSON.stringify(facts) };
     const args = ['--test', '--test-concurrency=1', '--test-reporter=spec', ...options, ...files];
     tests = spawn(process.execPath, args, { stdio: 'inherit', env });
     const [code] = await once(tests, 'exit');

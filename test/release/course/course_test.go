@@ -44,12 +44,12 @@ func TestACourseIsSoldWatchedAndProtected(t *testing.T) {
 		})
 	}
 
-	facts, err := json.Marshal([]any{demo})
+	facts, err := json.Marshal(demo)
 	if err != nil {
 		t.Fatal(err)
 	}
 	story := exec.CommandContext(t.Context(), "node", "--test-reporter=spec", "story.mjs")
-	story.Env = append(os.Environ(), "ENGINE=firefox", "STREAMGATE_TEST_DEMOS="+string(facts))
+	story.Env = append(os.Environ(), "ENGINE=firefox", "STREAMGATE_TEST_DEMO="+string(facts))
 	story.Stdout, story.Stderr = os.Stdout, os.Stderr
 	if err := story.Run(); err != nil {
 		t.Error(err)

@@ -1,0 +1,13 @@
+#!/usr/bin/env bash
+# Lists test files without their ending, the largest first: those that judge times or stalls ("timed"), the others
+# ("untimed"), or all that do not take minutes ("quick").
+set -euo pipefail
+cd "$(dirname "$0")"
+judges_times='\b(timed|assertSmooth)\b'
+slow='buying|customer|growing|guides|live|newcomer|newcreator|premiere|stablecoin|steering|ticketed|tracing|tracks|walletconnect'
+
+case $1 in
+timed) grep -lE "$judges_times" $(ls -S ./*.test.mjs) ;;
+untimed) grep -LE "$judges_times" $(ls -S ./*.test.mjs) ;;
+quick) ls -S ./*.test.mjs | grep -vE "/($slow)\." ;;
+esac | xargs basename --suffix .test.mjs
