@@ -12,8 +12,8 @@ here="$(cd "$(dirname "$0")" && pwd)"
 bin="${STREAMGATE_TOOLS:-${XDG_CACHE_HOME:-$HOME/.cache}/streamgate}/proto-$BUF_VERSION-$GEN_VERSION"
 mkdir -p "$bin"
 cd / # outside the module, so that the tools' own dependencies decide
-[ -x "$bin/buf" ] || GOFLAGS= GOBIN="$bin" go install "github.com/bufbuild/buf/cmd/buf@$BUF_VERSION" >&2
-[ -x "$bin/protoc-gen-go" ] || GOFLAGS= GOBIN="$bin" go install "google.golang.org/protobuf/cmd/protoc-gen-go@$GEN_VERSION" >&2
+[ -x "$bin/buf" ] || GOFLAGS=-trimpath GOBIN="$bin" go install "github.com/bufbuild/buf/cmd/buf@$BUF_VERSION" >&2
+[ -x "$bin/protoc-gen-go" ] || GOFLAGS=-trimpath GOBIN="$bin" go install "google.golang.org/protobuf/cmd/protoc-gen-go@$GEN_VERSION" >&2
 
 to="$here/third_party/google/api"
 if [ "$(cat "$here/third_party/version" 2>/dev/null)" != "$GOOGLEAPIS_VERSION" ]; then

@@ -18,7 +18,7 @@ var layers = map[string][]string{
 	"edge":     {"content dns listener overload reply reports", "access pages playback", "server"},
 	"internal": {"fault", "process storage textfile", "model obs", "media net", "client conf", "security", "cli"},
 	"origin":   {"account catalog rest store", "media", "access events ingest workers", "transfer", "api"},
-	"test":     {"harness", "arch bench browser docs e2e faults interop media quick release"},
+	"test":     {"harness", "arch bench browser docs e2e faults interop media quick release runner"},
 }
 
 // groupOf splits "origin/media/pack" into "origin" and "media".

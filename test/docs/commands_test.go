@@ -27,6 +27,7 @@ var (
 	program   = regexp.MustCompile(`(?:^|[\s(]|bin/|\./)streamgate( [^|;&>#)]*)?`)
 	makeIt    = regexp.MustCompile(`(?:^|[;&] *)make ([a-z][a-z-]*[a-z])(?:\s|$)`)
 	target    = regexp.MustCompile(`(?m)^([a-z][a-z-]*):`)
+	suite     = regexp.MustCompile(`(?m)^  - name: (.+)`)
 	plainWord = regexp.MustCompile(`^[a-z][a-z-]*$`)
 )
 
@@ -87,14 +88,17 @@ func typed(words []string) string {
 
 // unknownCommands finds commands, flags and make targets that do not exist.
 func unknownCommands(p page) (faults []string) {
-	makefile, err := os.ReadFile(filepath.Join(root, "Makefile"))
-	if err != nil {
-		return []string{err.Error()}
-	}
 	var targets []string
-	for _, m := range target.FindAllStringSubmatch(string(makefile), -1) {
-		targets = append(targets, m[1])
+	for file, pattern := range map[string]*regexp.Regexp{"Makefile": target, "test/suites.yaml": suite} {
+		text, err := os.ReadFile(filepath.Join(root, file))
+		if err != nil {
+			return []string{err.Error()}
+		}
+		for _, m := range pattern.FindAllStringSubmatch(string(text), -1) {
+			targets = append(targets, m[1])
+		}
 	}
+
 	for _, l := range p.lines {
 		for _, code := range append(l.spans, l.code) {
 			for _, m := range program.FindAllStringSubmatch(code, -1) {
@@ -104,7 +108,7 @@ func unknownCommands(p page) (faults []string) {
 			}
 			for _, m := range makeIt.FindAllStringSubmatch(strings.TrimSpace(code), -1) {
 				if !slices.Contains(targets, m[1]) {
-					faults = append(faults, p.says(l, "the Makefile has no target %s", m[1]))
+					faults = append(faults, p.says(l, "make has no target %s", m[1]))
 				}
 			}
 		}

@@ -31,6 +31,7 @@ for file in "${changed[@]}"; do
 		;;
 	go.mod | go.sum) add . ;;
 	*.md | Makefile) add test/docs && add test/arch ;;
+	test/suites.yaml) add test/docs && add test/runner ;;
 	*.proto | proto/openapi/part.json) proto=yes ;;
 	*.sol) contracts=yes ;;
 	web/* | biome.json | *.mjs | *.ts) pages+=("$PWD/$file") ;;

@@ -7,5 +7,5 @@ VERSION=v1.8.0
 bin="${STREAMGATE_TOOLS:-${XDG_CACHE_HOME:-$HOME/.cache}/streamgate}/versitygw-$VERSION"
 mkdir -p "$bin"
 cd / # outside the module, so that the server's own dependencies decide
-[ -x "$bin/versitygw" ] || GOFLAGS= GOBIN="$bin" go install "github.com/versity/versitygw/cmd/versitygw@$VERSION" >&2
+[ -x "$bin/versitygw" ] || GOFLAGS=-trimpath GOBIN="$bin" go install "github.com/versity/versitygw/cmd/versitygw@$VERSION" >&2
 echo "$bin/versitygw"

@@ -3,7 +3,7 @@
 # against our gateway. SUITE is a checkout of the suite, which is in no registry.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../../.." && pwd)
-: "${SUITE:?set SUITE to a checkout of github.com/ipfs/gateway-conformance}"
+: "${SUITE:?set GATEWAY_SUITE to a checkout of github.com/ipfs/gateway-conformance}"
 mapfile -t cars < <(find "$SUITE/fixtures" -name '*.car')
 [ ${#cars[@]} -gt 0 ] || { echo "no fixtures in $SUITE/fixtures" >&2; exit 1; }
 work=$(mktemp -d)
