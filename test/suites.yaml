@@ -60,7 +60,7 @@ groups:
     includes: [test-unit, test-race]
 
   - name: test-browser
-    about: all tests of the pages in Chromium; screenshots in test/artifacts
+    about: all tests of the pages in Chromium; PICTURES=yes saves screenshots in test/artifacts
     includes: [test-browser-untimed, test-browser-timed]
 
   - name: test-live
@@ -159,7 +159,7 @@ suites:
     needs: &browser [setup, setup-web, setup-browser, build]
     machine: shared
     each: echo live bycard
-    run: &browser-file test/browser/run.sh $EACH.test.mjs
+    run: &browser-file PICTURES=${PICTURES:-no} test/browser/run.sh $EACH.test.mjs
 
   - name: test-browser-main
     about: the main job in Chromium

@@ -8,7 +8,7 @@ import { promisify } from 'node:util';
 import { assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { artifact, snapshot } from './screenshots.mjs';
 import { makeFilm, StudioPage } from './studiopage.mjs';
 import { loop, WatchPage } from './watchpage.mjs';
 
@@ -41,7 +41,7 @@ async function look(page, name) {
   for (const [as, colorScheme, size] of [['dark', 'dark', wide], ['phone', 'light', { width: 375, height: 812 }], ['light', 'light', wide]]) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize(size);
-    await page.screenshot({ path: await artifact(`${name}-${as}.png`), fullPage: true });
+    await snapshot(page, `${name}-${as}.png`, { fullPage: true });
     await assertNoAxeFindings(page, `${name}, ${as}`);
     await assertNoSidewaysScrolling(page, `${name}, ${as}`);
   }

@@ -8,7 +8,7 @@ import { assertNoAxeFindings } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { command, publish } from './edges.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { makeFilm, StudioPage } from './studiopage.mjs';
 import { loop, WatchPage } from './watchpage.mjs';
 
@@ -77,7 +77,7 @@ test("the video starts in the viewer's language, and a chosen language stays for
   const list = watch.page.getByLabel('Tonspur');
   assert.deepEqual(await list.locator('option').allInnerTexts(), ['English', 'Deutsch', 'Spur 3']);
   assert.equal(await list.inputValue(), '1');
-  await watch.page.screenshot({ path: await artifact('audio-tracks.png') });
+  await snapshot(watch.page, 'audio-tracks.png');
   await assertNoAxeFindings(watch.page, 'the settings');
   await list.selectOption({ label: 'English' });
   await hears(watch, tones.eng);

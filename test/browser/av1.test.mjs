@@ -7,7 +7,7 @@ import { assertNoAxeFindings } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { command, gateOf, upload } from './edges.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { looks, makeFilm, StudioPage } from './studiopage.mjs';
 import { loop, WatchPage } from './watchpage.mjs';
 
@@ -72,7 +72,7 @@ test('the studio shows the saving when AV1 is ready', async (t) => {
   const { page } = await studioOf(t);
   await page.getByText(/the picture takes \d+ % less data/).scrollIntoViewIfNeeded({ timeout: 300_000 });
   await assertNoAxeFindings(page, 'a video with AV1');
-  await page.screenshot({ path: await artifact('av1-ready.png') });
+  await snapshot(page, 'av1-ready.png');
 });
 
 test('each device loads one codec, and a sale stops both', async (t) => {
@@ -141,5 +141,5 @@ test('viewers go on when the creator deletes AV1, and asking again explains what
   await plays(watch, 'avc1');
   await studio.page.getByLabel('Also encode in AV1').click();
   await studio.page.getByText('Replace the file to get AV1').waitFor();
-  await studio.page.screenshot({ path: await artifact('av1-late.png') });
+  await snapshot(studio.page, 'av1-late.png');
 });

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { after, test } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { makeFilm, StudioPage } from './studiopage.mjs';
 
 const demo = runningDemo();
@@ -78,7 +78,7 @@ test('the player shows ruby and escaped text', async () => {
     return html && [html.querySelector('ruby > rt')?.textContent, html.lastChild.textContent];
   }));
   assert.deepEqual(cue, ['boat', ' a<b & c']);
-  await watch.screenshot({ path: await artifact('captions-player.png') });
+  await snapshot(watch, 'captions-player.png');
   await watch.close();
 });
 

@@ -10,7 +10,7 @@ import { runningDemo } from './demo.mjs';
 import { command, publish } from './edges.mjs';
 import { openWithWallet } from './mockwallet.mjs';
 import { review } from './review.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { makeFilm } from './studiopage.mjs';
 import { WatchPage } from './watchpage.mjs';
 
@@ -59,14 +59,14 @@ for (const [kind, html] of Object.entries(embeds)) {
     const player = kind === 'frame' ? page.frameLocator('iframe') : page;
     await player.locator('[data-action="play"]').click();
     await player.locator('#overlay-teaser', { hasText: 'For invited viewers' }).waitFor();
-    await page.screenshot({ path: await artifact(`no-wallet-${kind}.png`) });
+    await snapshot(page, `no-wallet-${kind}.png`);
     await page.setViewportSize({ width: 375, height: 667 });
-    await page.screenshot({ path: await artifact(`no-wallet-${kind}-phone.png`) });
+    await snapshot(page, `no-wallet-${kind}-phone.png`);
     const bottom = await player.locator('#overlay .main').evaluate((e) => e.getBoundingClientRect().bottom - innerHeight);
     assert.ok(bottom <= 0, `the main button is ${bottom} px out of sight`);
     await player.locator('[data-action="phone"]').click();
     const code = await player.locator('#code .letters').textContent();
-    await page.screenshot({ path: await artifact(`no-wallet-${kind}-code.png`) });
+    await snapshot(page, `no-wallet-${kind}-code.png`);
 
     const phone = await withDemoWallets(t);
     await phone.page.goto(`${edge}/link`);
@@ -93,7 +93,7 @@ test('a viewer who is refused in a frame can sign in with another account', asyn
   await player.locator('[data-action="play"]').click();
   await signInAs('bob');
   await player.getByText('This wallet is not on the list').waitFor();
-  await page.screenshot({ path: await artifact('frame-refused-phone.png') });
+  await snapshot(page, 'frame-refused-phone.png');
   await signInAs('alice');
   await player.locator('#bar').waitFor();
 });
@@ -136,7 +136,7 @@ test('viewers who watch, wait or sign in learn that a video was unpublished, and
   await Promise.all([watching.page.waitForResponse(/\/sessions$/), watching.press('retry')]);
   await late.signInAs('alice');
   for (const viewer of viewers) await says(viewer, gone);
-  await watching.page.screenshot({ path: await artifact('unpublished.png') });
+  await snapshot(watching.page, 'unpublished.png');
   await assertNoAxeFindings(watching.page, 'unpublished');
 
   command(demo, ['video', 'publish', video]);

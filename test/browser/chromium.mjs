@@ -8,6 +8,11 @@ import { spkiHashes } from './demo.mjs';
 export const executablePath = process.env.CHROMIUM ?? '/usr/bin/chromium';
 /** For benchmarks, which measure playback without a press. Tests keep the browser's rules. */
 export const autoplayFlag = '--autoplay-policy=no-user-gesture-required';
+/** The host of a customer's site (customersite.mjs), and the rule by which a browser finds it. */
+export const siteName = 'blog.localhost';
+export const siteRule = `MAP ${siteName} 127.0.0.1`;
+/** Makes a browser block third-party cookies. */
+export const cookieFlag = '--test-third-party-cookie-phaseout';
 const viewport = { width: 1280, height: 800 };
 
 /**
@@ -30,7 +35,7 @@ export function protocolFlags(protocol, edges) {
 /** Launch options: trust the edges of a demo and use a protocol. */
 export function launch({ ca, edges, protocol, rules = [], flags = [] }) {
   return {
-    executablePath: join(import.meta.dirname, 'chromium.sh'),
+    executablePath,
     headless: true,
     ignoreDefaultArgs: ['--disable-popup-blocking'],
     args: [
@@ -49,19 +54,12 @@ export function launch({ ca, edges, protocol, rules = [], flags = [] }) {
   };
 }
 
-/** Starts a browser in which tests open a profile each, with openBrowser({ endpoint }). */
-export async function startBrowser({ ca, edges, rules, flags }) {
-  // By default, Playwright ends this process after SIGINT, before the demos have stopped.
-  const server = await chromium.launchServer({ ...launch({ ca, edges, protocol: 'h3', rules, flags }), handleSIGINT: false });
-  return { endpoint: server.wsEndpoint(), stop: () => server.close() };
-}
-
 /**
- * Opens a new profile, in the running browser at `endpoint` or, if it needs other flags, in a browser
- * of its own. close() deletes the profile.
+ * Opens a new profile. With `sharesBrowser`, as in the demo of a test file, profiles share a browser unless they need
+ * other flags. close() deletes the profile.
  */
-export async function openBrowser({ endpoint, ca, edges, protocol = 'h3', context = {}, rules, flags }) {
-  if (endpoint && protocol === 'h3' && !rules && !flags) return openProfile(endpoint, context);
+export async function openBrowser({ sharesBrowser, ca, edges, protocol = 'h3', context = {}, rules, flags }) {
+  if (sharesBrowser && protocol === 'h3' && !rules && !flags) return openProfile({ ca, edges, protocol }, context);
   const profile = await mkdtemp(join(tmpdir(), 'streamgate-chromium-'));
   const browser = await chromium.launchPersistentContext(profile, {
     viewport,
@@ -78,15 +76,31 @@ export async function openBrowser({ endpoint, ca, edges, protocol = 'h3', contex
   };
 }
 
-async function openProfile(endpoint, options) {
-  const browser = await chromium.connect(endpoint);
-  const context = await browser.newContext({ viewport, ...options });
-  return {
-    context,
-    page: await context.newPage(),
-    async close() {
-      await context.close();
-      await browser.close(); // ends the connection
-    },
+// A running browser keeps this process alive, so it ends soon after its last profile, unless the next test needs it.
+const linger = 500;
+const shared = { browser: undefined, profiles: new Set(), ending: undefined };
+
+async function endSharedBrowser() {
+  const { browser } = shared;
+  shared.browser = undefined;
+  await (await browser).close();
+}
+
+async function openProfile(site, options) {
+  const profile = {};
+  shared.profiles.add(profile);
+  clearTimeout(shared.ending);
+  shared.browser ??= chromium.launch({
+    ...launch({ ...site, rules: [siteRule], flags: [cookieFlag] }),
+    executablePath: join(import.meta.dirname, 'chromium.sh'),
+  });
+
+  profile.context = await (await shared.browser).newContext({ viewport, ...options });
+  profile.page = await profile.context.newPage();
+  profile.close = async () => {
+    await profile.context.close();
+    const wasLast = shared.profiles.delete(profile) && shared.profiles.size === 0;
+    if (wasLast) shared.ending = setTimeout(endSharedBrowser, linger);
   };
+  return profile;
 }

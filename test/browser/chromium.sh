@@ -1,4 +1,5 @@
 #!/usr/bin/env bash
-# Starts Chromium without the web pages behind its address bar, which it would load for each profile even when headless.
-# Only the last --disable-features counts, so this extends Playwright's.
-exec "${CHROMIUM:-/usr/bin/chromium}" "${@/#--disable-features=/--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,}"
+# Starts Chromium without what it prepares for each profile in advance, even when headless: the web pages behind its
+# address bar, and a spare renderer. Only the last --disable-features counts, so this extends Playwright's.
+unused=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess
+exec "${CHROMIUM:-/usr/bin/chromium}" "${@/#--disable-features=/--disable-features=$unused,}"

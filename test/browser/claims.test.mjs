@@ -15,7 +15,7 @@ import { openVisitor, pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
 import { changeSites } from './edges.mjs';
 import { review } from './review.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { loop, WatchPage } from './watchpage.mjs';
 
 const load = createRequire(new URL('../../web/package.json', import.meta.url));
@@ -137,14 +137,14 @@ test('a wallet without coins claims a free pass, and the video starts by itself'
   const link = page.locator('[data-action="offer"]');
   assert.equal(await link.innerText(), 'Courses in 2027 (yard.example)');
   assert.equal(await link.getAttribute('href'), 'https://yard.example/courses');
-  await page.screenshot({ path: await artifact('refused-with-free-pass.png') });
+  await snapshot(page, 'refused-with-free-pass.png');
   await assertAccessible(page, 'refused with a free pass');
   await watch.press('get-pass');
   await watch.awaitState('claiming');
-  await page.screenshot({ path: await artifact('refused-claiming.png') });
+  await snapshot(page, 'refused-claiming.png');
   await watch.awaitState('active');
   await watch.awaitFrames(5);
-  await page.screenshot({ path: await artifact('refused-then-playing.png') });
+  await snapshot(page, 'refused-then-playing.png');
   assert.ok(asked.includes('eth_signTypedData_v4') && !asked.includes('eth_sendTransaction'), `asked ${asked}`);
   assert.equal((await contract('sale', sale, '--wallet', address)).taken, 1);
   assert.deepEqual(watch.faults, []);
@@ -161,7 +161,7 @@ test('when none is left, the page says so and still shows the way to the creator
   await second.page.waitForFunction(() => /are gone/.test(document.querySelector('streamgate-player').shadowRoot.querySelector('#overlay-title').textContent));
   assert.equal(await second.page.locator('[data-action="get-pass"]').count(), 0);
   assert.equal(await second.page.locator('[data-action="offer"]').count(), 1);
-  await second.page.screenshot({ path: await artifact('refused-none-left.png') });
+  await snapshot(second.page, 'refused-none-left.png');
   await assertAccessible(second.page, 'no pass is left');
 });
 
@@ -178,7 +178,7 @@ test('on another site, too, a viewer claims a free pass and the video starts', a
     await page.locator('[data-action="play"]').click();
     await page.locator('[data-action="wallet:wallet"]').click();
     await page.locator('[data-action="get-pass"]').waitFor();
-    await page.screenshot({ path: await artifact('embed-refused-with-free-pass.png') });
+    await snapshot(page, 'embed-refused-with-free-pass.png');
     await assertAccessible(page, 'refused on another site with a free pass');
     await page.locator('[data-action="get-pass"]').click();
     await page.waitForFunction(() => window.heard.some((h) => h.name === 'play'));
@@ -219,7 +219,7 @@ test('a priced pass is named before the sign-in, bought and lost again, and the 
   await askFor(2);
   await says('The creator changed who may watch');
   await page.locator('#overlay-text', { hasText: 'For holders of 2 × Workshop Pass.' }).waitFor();
-  await page.screenshot({ path: await artifact('cut-off-by-rule.png'), fullPage: true });
+  await snapshot(page, 'cut-off-by-rule.png', { fullPage: true });
   await askFor(1);
   await watch.awaitState('active');
   await page.locator('#rule', { hasText: 'For holders of the Workshop Pass' }).waitFor();
@@ -269,20 +269,20 @@ test('before a premiere, viewers sign in and claim a pass, and the video starts 
   for (const action of ['sign-in-early', 'wallet:mock', 'get-pass']) {
     await page.locator(`[data-action="${action}"]`).waitFor();
     await page.getByRole('timer').waitFor();
-    await page.screenshot({ path: await artifact(`premiere-${action.replace(':', '-')}.png`) });
+    await snapshot(page, `premiere-${action.replace(':', '-')}.png`);
     await assertAccessible(page, `a premiere, before ${action}`);
     await watch.press(action);
   }
   await page.getByText(ready).waitFor();
   await page.reload();
   await page.getByText(ready).waitFor();
-  await page.screenshot({ path: await artifact('premiere-ready.png') });
+  await snapshot(page, 'premiere-ready.png');
 
   await guest.page.goto(pageOf(site, `<iframe src="${edge}/embed/${demo.video}" title="Film" allow="autoplay"></iframe>`));
   const inside = guest.page.frameLocator('iframe');
   await inside.locator('[data-action="sign-in-early"]').click();
   await inside.locator('[data-action="window"]').waitFor();
-  await guest.page.screenshot({ path: await artifact('premiere-frame.png') });
+  await snapshot(guest.page, 'premiere-frame.png');
   const opening = guest.context.waitForEvent('page');
   await inside.locator('[data-action="window"]').click();
   await (await opening).locator('[data-action="wallet:wallet"]').click();
@@ -297,5 +297,5 @@ test('before a premiere, viewers sign in and claim a pass, and the video starts 
     await where.waitForFunction(plays, undefined, { polling: 250 });
     await where.locator('#bar').waitFor({ state: 'attached' });
   }
-  await page.screenshot({ path: await artifact('premiere-playing.png') });
+  await snapshot(page, 'premiere-playing.png');
 });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { afterEach, test } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -59,7 +59,7 @@ test('captions and preview pictures are there, and gone with the right to watch'
   await page.locator('#seek').hover({ position: { x: 40, y: 10 } });
   const { colours } = await until(watch, (s) => s.colours > 50, 'preview picture');
   assert.ok(colours > 50);
-  await page.screenshot({ path: await artifact('controls-desktop.png') });
+  await snapshot(page, 'controls-desktop.png');
 
   await watch.sendPassTo('bob');
   await watch.awaitState('revoked');
@@ -81,7 +81,7 @@ test('speed, quality and full screen can be chosen, and the speed stays', async 
   await page.locator('[data-choice="speed"]').selectOption('1.5');
   await page.locator('[data-choice="quality"]').selectOption({ label: '240p' });
   await page.waitForFunction(() => document.querySelector('streamgate-player').shadowRoot.querySelector('video').videoHeight === 240);
-  await page.screenshot({ path: await artifact('controls-menu.png') });
+  await snapshot(page, 'controls-menu.png');
   await page.keyboard.press('Escape');
   assert.equal(await page.locator('#menu').isVisible(), false);
   await watch.press('full-screen');
@@ -111,7 +111,7 @@ test('a phone has the controls in reach, upright and sideways', async () => {
       return { wide: document.documentElement.scrollWidth <= innerWidth, high: box.top >= 0 && box.bottom <= innerHeight + 1, small: small.map((b) => b.dataset.action) };
     });
     assert.deepEqual(fits, { wide: true, high: true, small: [] }, name);
-    await page.screenshot({ path: await artifact(`controls-phone-${name}.png`) });
+    await snapshot(page, `controls-phone-${name}.png`);
   }
 });
 
@@ -125,7 +125,7 @@ test('the page speaks the language of the browser, also about a refusal', async 
   await watch.awaitState('denied');
   await browser.page.locator('#overlay-text', { hasText: `Für Inhaber von „${demo.pass}“ (Nr. 1). Sobald ` }).waitFor();
   assert.equal(await watch.text('#overlay-title'), `In dieser Wallet ist kein ${demo.pass}`);
-  await browser.page.screenshot({ path: await artifact('german-refused.png') });
+  await snapshot(browser.page, 'german-refused.png');
   await watch.signInAs('alice');
   await watch.awaitState('active');
   await browser.page.getByLabel('Vollbild').waitFor();

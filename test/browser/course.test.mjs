@@ -7,7 +7,7 @@ import { assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs
 import { openBrowser } from './chromium.mjs';
 import { openVisitor, pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { story } from './story.mjs';
 import { makeFilm, StudioPage } from './studiopage.mjs';
 
@@ -164,7 +164,7 @@ step('the frame of a video fits a phone on a page without styles', async () => {
     blog.locator('iframe').boundingBox(),
     player.locator('[data-action="window"]').boundingBox(),
   ]);
-  await blog.screenshot({ path: await artifact('embed-narrow.png') });
+  await snapshot(blog, 'embed-narrow.png');
   assert.ok(button.x + button.width <= phone.viewport.width, JSON.stringify(button));
   assert.ok(button.y + button.height <= frame.y + frame.height, JSON.stringify([button, frame]));
   await assertNoSidewaysScrolling(blog, 'the frame');
@@ -176,7 +176,7 @@ for (const form of ['Script', 'Iframe']) {
     const player = form === 'Script' ? visitor.page : visitor.page.frameLocator('iframe');
     const episodes = player.getByRole('combobox', { name: 'Episodes' });
     await player.locator('[data-action="play"]').waitFor();
-    await visitor.page.screenshot({ path: await artifact(`embed-series-${form}.png`) });
+    await snapshot(visitor.page, `embed-series-${form}.png`);
     await assertNoSidewaysScrolling(visitor.page, form);
     if (form === 'Script') await assertNoAxeFindings(visitor.page, form);
     await player.locator('[data-action="play"]').click();
@@ -204,7 +204,7 @@ step('in WordPress, a public video plays and a gated one shows its address', asy
   await open.page.frameLocator('iframe').locator('[data-action="play"]').click();
   await awaitFrame(open.page.frameLocator('iframe'));
   await open.page.frameLocator('iframe').locator('#bar').waitFor({ state: 'attached' });
-  await open.page.screenshot({ path: await artifact('wordpress-public.png') });
+  await snapshot(open.page, 'wordpress-public.png');
 
   const gated = await visit(await inWordPress(lesson), phone);
   const frame = gated.page.frameLocator('iframe');
@@ -213,7 +213,7 @@ step('in WordPress, a public video plays and a gated one shows its address', asy
   assert.equal(await frame.locator('[data-action="play"]').count(), 0);
   await frame.getByRole('button', { name: 'Copy link' }).click();
   await frame.getByRole('button', { name: 'Link copied' }).waitFor();
-  await gated.page.screenshot({ path: await artifact('wordpress-gated.png') });
+  await snapshot(gated.page, 'wordpress-gated.png');
   await gated.context.grantPermissions(['clipboard-read']);
   assert.equal(await gated.page.evaluate(() => navigator.clipboard.readText()), lesson);
 
@@ -221,6 +221,6 @@ step('in WordPress, a public video plays and a gated one shows its address', asy
   const course = whole.page.frameLocator('iframe');
   await course.locator('[data-action="play"]').click();
   assert.equal(await course.getByLabel('Open this address to watch:').innerText(), `${lesson}?series=${series.id}`);
-  await whole.page.screenshot({ path: await artifact('wordpress-series.png') });
+  await snapshot(whole.page, 'wordpress-series.png');
   assert.deepEqual([...open.faults, ...gated.faults], []);
 });

@@ -2,15 +2,10 @@
 // blocks third-party cookies and has a mock wallet.
 import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
-import { openBrowser } from './chromium.mjs';
+import { openBrowser, siteName } from './chromium.mjs';
 
 const { privateKeyToAccount } = createRequire(new URL('../../web/package.json', import.meta.url))('viem/accounts');
 
-const name = 'blog.localhost';
-/** Makes a browser find the site. */
-export const siteRule = `MAP ${name} 127.0.0.1`;
-/** Makes a browser block third-party cookies. */
-export const cookieFlag = '--test-third-party-cookie-phaseout';
 /** The site has a style of its own, which must not reach into the player. */
 const style = 'html{font-size:62.5%}body{background:#fff;color:#222b33;font:1.9rem/1.65 Georgia,serif;max-width:70rem;margin:2rem auto}button{border:9px dotted red!important}iframe{border:0;width:100%;aspect-ratio:16/9}';
 
@@ -49,7 +44,7 @@ export async function startSite(demo, { plain = false } = {}) {
     resp.end(`<!doctype html><html lang="en"><title>Tidewater Notes</title><link rel="icon" href="data:,"><style nonce="blog">${style}</style><h1>We bent our first ribs</h1>${body}<p>We counted to twenty out loud.</p>`);
   });
   await new Promise((done) => server.listen(0, '127.0.0.1', done));
-  return { url: `http://${name}:${server.address().port}`, stop: () => server.close() };
+  return { url: `http://${siteName}:${server.address().port}`, stop: () => server.close() };
 }
 
 /** The address of a page with this body. */

@@ -5,7 +5,7 @@ import { after, afterEach, test } from 'node:test';
 import { assertAccessible, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { program, runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { loop, WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -46,7 +46,7 @@ test("the panel names the demo's pass, copies addresses, and sends the pass with
     await watch.sendPassTo(name);
     await holds(watch, name);
   }
-  await watch.page.screenshot({ path: await artifact('demo-panel-light.png') });
+  await snapshot(watch.page, 'demo-panel-light.png');
   await assertAccessible(watch.page, 'the panel');
   assert.deepEqual([...refused, ...watch.faults], []);
 });
@@ -63,7 +63,7 @@ test("the panel follows a creator's own pass", async () => {
   streamgate(['passes', 'give', contract, '-'], alice.address);
   await watch.awaitState('active');
   await holds(watch, 'alice');
-  await watch.page.screenshot({ path: await artifact('demo-panel-dark.png') });
+  await snapshot(watch.page, 'demo-panel-dark.png');
   await watch.sendPassTo('bob');
   await watch.awaitState('revoked');
   await holds(watch, 'bob');
@@ -81,5 +81,5 @@ test('the panel of an open video offers no pass', async () => {
   const watch = await visit(video, 'Everybody may watch this video', { viewport: { width: 375, height: 800 } });
   assert.equal(await watch.page.locator('#people li.holds, [data-action^="send:"]:visible').count(), 0);
   await assertNoSidewaysScrolling(watch.page, 'open to all');
-  await watch.page.screenshot({ path: await artifact('demo-panel-phone.png'), fullPage: true });
+  await snapshot(watch.page, 'demo-panel-phone.png', { fullPage: true });
 });

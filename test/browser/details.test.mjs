@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { makeFilm, StudioPage } from './studiopage.mjs';
 
 const run = promisify(execFile);
@@ -82,7 +82,7 @@ test('the thumbnail is a frame that was seen first, or an upload', async () => {
 
   await studio.upload({ name: 'logo.svg', mimeType: 'image/svg+xml', buffer: Buffer.from('<svg/>') }, 'Upload a picture');
   assert.ok((await page.getByText('This is an SVG drawing').boundingBox()).y > 0, 'the error is out of sight');
-  await page.screenshot({ path: await artifact('studio-toast.png') });
+  await snapshot(page, 'studio-toast.png');
   await studio.press('Dismiss');
   const logo = join(dirname(film), 'logo.png');
   await run('ffmpeg', ['-v', 'error', '-f', 'lavfi', '-i', 'color=black:s=40x40,format=rgba,pad=160:90:60:25:black@0', '-frames:v', '1', logo]);

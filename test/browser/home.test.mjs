@@ -4,7 +4,7 @@ import { afterEach, test } from 'node:test';
 import { assertAccessible, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -42,7 +42,7 @@ test('a holder signs in, watches, and goes on where they stopped', async () => {
   await page.waitForFunction(() => (document.querySelector('streamgate-player')?.shadowRoot.querySelector('video')?.currentTime ?? 0) > 2);
   await page.locator('a.name').click();
   await page.locator('#go-on', { hasText: 'You stopped at 0:0' }).waitFor();
-  await page.screenshot({ path: await artifact('home-go-on.png'), fullPage: true });
+  await snapshot(page, 'home-go-on.png', { fullPage: true });
   await assertAccessible(page, 'go on');
   await visitor.press('sign-out');
   await says(visitor, /^3 videos$/);
@@ -95,7 +95,7 @@ for (const [device, context] of Object.entries({ desktop, phone })) {
         for (const [path, answer] of Object.entries(answers)) await visitor.page.route((url) => url.pathname === path, answer);
         await visitor.page.goto(home);
         await says(visitor, heading);
-        await visitor.page.screenshot({ path: await artifact(`home-${name}-${device}-${colorScheme}.png`) });
+        await snapshot(visitor.page, `home-${name}-${device}-${colorScheme}.png`);
         await assertAccessible(visitor.page, name);
         await assertNoSidewaysScrolling(visitor.page, name);
         assert.deepEqual(visitor.faults, [], name);

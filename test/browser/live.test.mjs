@@ -7,7 +7,7 @@ import { openVisitor, pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
 import { command, keepDown, signal } from './edges.mjs';
 import { startEncoder } from './encoder.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { StudioPage } from './studiopage.mjs';
 import { timed } from './tiers.mjs';
 import { WatchPage } from './watchpage.mjs';
@@ -22,7 +22,7 @@ async function browse(t) {
 }
 
 async function check(page, name) {
-  await page.screenshot({ path: await artifact(`live-${name}.png`), fullPage: true });
+  await snapshot(page, `live-${name}.png`, { fullPage: true });
   await assertAccessible(page, name);
 }
 

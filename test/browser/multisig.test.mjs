@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { afterEach, test } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -56,7 +56,7 @@ test('the video starts when all owners have signed', async () => {
   await watch.awaitState('signing');
   assert.match(await watch.text('#overlay'), /2 owners of 0x.* must sign/);
   await p.locator('[data-action="owners:safe"]:visible').waitFor();
-  await p.screenshot({ path: await artifact('owners.png') });
+  await snapshot(p, 'owners.png');
 
   const refused = p.waitForResponse((r) => new URL(r.url()).pathname === '/v1/auth/verify');
   await p.reload();

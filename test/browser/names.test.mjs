@@ -9,7 +9,7 @@ import { runningDemo } from './demo.mjs';
 import { command, publish } from './edges.mjs';
 import { deployPass } from './passes.mjs';
 import { review, technical } from './review.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { makeFilm } from './studiopage.mjs';
 import { loop, WatchPage } from './watchpage.mjs';
 
@@ -48,7 +48,7 @@ async function assertEverywhere(page, sentence, name) {
   await page.goto(edge);
   assert.equal(await page.locator(`.tile[href$="${video}"] p`).innerText(), sentence);
   assert.doesNotMatch(await page.locator('main').innerText(), technical);
-  await page.screenshot({ path: await artifact(`${name}-home.png`), fullPage: true });
+  await snapshot(page, `${name}-home.png`, { fullPage: true });
   await assertNoSidewaysScrolling(page, 'home');
   await assertNoAxeFindings(page, 'home');
 
@@ -58,7 +58,7 @@ async function assertEverywhere(page, sentence, name) {
   for (const embed of [page, page.frameLocator('iframe')]) {
     assert.equal(await embed.locator('#cover span').innerText(), sentence);
   }
-  await page.screenshot({ path: await artifact(`${name}-embeds.png`) });
+  await snapshot(page, `${name}-embeds.png`);
   await assertNoSidewaysScrolling(page, 'embeds');
 
   const watch = new WatchPage(page);

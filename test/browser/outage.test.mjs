@@ -4,7 +4,7 @@ import { after, test } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { keepDown } from './edges.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -20,7 +20,7 @@ test('after the grace the player says why the picture stands still, and resumes 
   const restore = keepDown(demo, 'origin-1');
   try {
     assert.match(await notice.innerText(), /cannot deliver this video right now/);
-    await watch.page.screenshot({ path: await artifact('outage.png') });
+    await snapshot(watch.page, 'outage.png');
   } finally {
     await restore();
   }

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -51,7 +51,7 @@ for (const older of [safari15, safari16]) {
       await page.goto(url);
       await page.getByText('Dieser Browser ist zu alt').first().waitFor();
     }
-    await page.screenshot({ path: await artifact(`outdated-${older.name}.png`) });
+    await snapshot(page, `outdated-${older.name}.png`);
   });
 }
 

@@ -5,7 +5,7 @@ import { loadAxe } from './accessible.mjs';
 import { runningDemo } from './demo.mjs';
 import { awaitUp, signal } from './edges.mjs';
 import { openWithWallet } from './mockwallet.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -64,11 +64,11 @@ async function phone(context, accounts) {
 test('a television plays after the phone has signed, and stops when the phone says so', async () => {
   const { watch, page } = await screen(tv); // shows the code by itself
   const code = await codeOn(page);
-  await page.screenshot({ path: await artifact('tv-code.png') });
+  await snapshot(page, 'tv-code.png');
   assert.match(await page.locator('#code').innerText(), new RegExp(`${new URL(demo.play).host}/link`));
 
   const { page: mobile, press, type, read, asked } = await phone(iPhone, [alice]);
-  await mobile.screenshot({ path: await artifact('link-code.png') });
+  await snapshot(mobile, 'link-code.png');
   await Promise.all([assertAccessible(page), assertAccessible(mobile)]);
   await type('BBB 111');
   await read('No screen shows this code.');
@@ -78,10 +78,10 @@ test('a television plays after the phone has signed, and stops when the phone sa
   await type(`${code.slice(0, 3)} ${code.slice(3)}`.toLowerCase());
   await read('Play this on another screen?');
   assert.match(await mobile.locator('main').innerText(), /a Samsung television[\s\S]*the same as this device[\s\S]*Go on only if you see this screen/);
-  await mobile.screenshot({ path: await artifact('link-ask.png') });
+  await snapshot(mobile, 'link-ask.png');
   await assertAccessible(mobile);
   await page.locator('#code', { hasText: 'The code was typed on an iPhone' }).waitFor();
-  await page.screenshot({ path: await artifact('tv-typed.png') });
+  await snapshot(page, 'tv-typed.png');
 
   await press('wallet:MetaMask');
   await read('The video starts on the other screen');
@@ -89,9 +89,9 @@ test('a television plays after the phone has signed, and stops when the phone sa
   assert.match(Buffer.from(params[0].slice(2), 'hex').toString(), new RegExp(`It shows the code ${code}. Sign only if you see that screen.`));
   await watch.awaitState('active');
   await watch.awaitFrames(10);
-  await mobile.screenshot({ path: await artifact('link-done.png') });
+  await snapshot(mobile, 'link-done.png');
   await assertAccessible(mobile);
-  await page.screenshot({ path: await artifact('tv-playing.png') });
+  await snapshot(page, 'tv-playing.png');
 
   await page.reload(); // the login stays in this browser
   await watch.awaitState('active');
@@ -106,14 +106,14 @@ test('a refused wallet leaves the code to another account', async () => {
   const { watch, page } = await screen();
   await watch.press('phone');
   const code = await codeOn(page);
-  await page.screenshot({ path: await artifact('desktop-code.png') });
+  await snapshot(page, 'desktop-code.png');
   const accounts = [bob];
   const { page: mobile, press, type, read } = await phone(android, accounts);
   await type(code);
   await press('wallet:MetaMask');
   await read('This wallet may not watch');
   await read(`For holders of the ${demo.pass} (no. 1).`);
-  await mobile.screenshot({ path: await artifact('link-refused.png') });
+  await snapshot(mobile, 'link-refused.png');
   await assertAccessible(mobile);
   accounts.push(alice);
   await press('again');
@@ -154,7 +154,7 @@ test('a phone can show the code for the device that has the pass', async () => {
   await watch.press('phone');
   await codeOn(page);
   await assertAccessible(page);
-  await page.screenshot({ path: await artifact('phone-code.png') });
+  await snapshot(page, 'phone-code.png');
 });
 
 test('a phone whose browser has no wallet opens the page in a wallet app', async () => {
@@ -163,5 +163,5 @@ test('a phone whose browser has no wallet opens the page in a wallet app', async
   await page.goto(`${demo.edges[1]}/link`);
   const app = page.locator('[data-action="app:MetaMask"]');
   assert.equal(await app.getAttribute('href'), `https://link.metamask.io/dapp/${new URL(demo.edges[1]).host}/link`);
-  await page.screenshot({ path: await artifact('link-apps.png') });
+  await snapshot(page, 'link-apps.png');
 });

@@ -6,12 +6,12 @@ import { pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
 import { startEncoder } from './encoder.mjs';
 import { openWithWallet } from './mockwallet.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { StudioPage } from './studiopage.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
-const picture = async (page, name) => page.screenshot({ path: await artifact(`premiere-${name}.png`), fullPage: true });
+const picture = async (page, name) => snapshot(page, `premiere-${name}.png`, { fullPage: true });
 
 /** A browser without a wallet. */
 async function person(t, name) {

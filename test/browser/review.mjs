@@ -1,7 +1,7 @@
 // Checks the card that replaces the picture, in both colour schemes and on a phone in both orientations.
 import assert from 'node:assert/strict';
 import { assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 
 const desktop = { width: 1280, height: 900 };
 const looks = {
@@ -32,7 +32,7 @@ export async function review(page, name, mainButton) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize(viewport);
     await page.evaluate(() => scrollTo(0, 0));
-    await page.screenshot({ path: await artifact(`${where}.png`), fullPage: look !== 'sideways' });
+    await snapshot(page, `${where}.png`, { fullPage: look !== 'sideways' });
     assert.deepEqual(await main.allInnerTexts(), [mainButton], where);
     assert.ok(await main.evaluate(inSight), `${where}: the main button is out of sight`);
     assert.doesNotMatch(`${await page.locator('body').innerText()} ${await card.innerText()}`, technical, where);

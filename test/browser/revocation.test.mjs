@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, afterEach, beforeEach, test } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { main } from './tiers.mjs';
 import { loop, WatchPage } from './watchpage.mjs';
 
@@ -33,7 +33,7 @@ async function playAsAlice() {
 
 test('losing the pass removes the picture and shows the reason', main, async () => {
   await playAsAlice();
-  await watch.page.screenshot({ path: await artifact('playing.png') });
+  await snapshot(watch.page, 'playing.png');
   await watch.sendPassTo('bob');
   await watch.awaitState('revoked');
   const v = await watch.element();
@@ -48,7 +48,7 @@ test('losing the pass removes the picture and shows the reason', main, async () 
   assert.match(await watch.page.locator('#why details').textContent(), /Block\d+ \(chain 31337\)/);
   const { length } = await watch.frames();
   await watch.page.waitForFunction(() => window.observed.painted.at(-1)?.state === 'revoked');
-  await watch.page.screenshot({ path: await artifact('revoked.png') });
+  await snapshot(watch.page, 'revoked.png');
   assert.equal((await watch.frames()).length, length, 'frames were presented after the overlay');
   assert.deepEqual(watch.faults, []);
 });
@@ -80,7 +80,7 @@ test('a wallet without the pass is told what to do, and plays once it has the pa
   await watch.awaitState('denied');
   assert.equal(await watch.text('#overlay-title'), `This wallet has no ${demo.pass}`);
   assert.equal(await watch.text('#overlay-text'), `For holders of the ${demo.pass} (no. 1). Once this wallet has what is needed, the video starts by itself.`);
-  await watch.page.screenshot({ path: await artifact('denied.png') });
+  await snapshot(watch.page, 'denied.png');
   await watch.sendPassTo('bob');
   await watch.awaitState('active');
   await watch.awaitFrames(30);

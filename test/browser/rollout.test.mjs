@@ -5,7 +5,7 @@ import { after, test } from 'node:test';
 import { assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { looks, StudioPage } from './studiopage.mjs';
 
 const demo = runningDemo();
@@ -98,7 +98,7 @@ for (const [look, context] of Object.entries(looks)) {
   test(`a running and a failed rollout are accessible and fit: ${look}`, async () => {
     const { studio, api, release } = await regionsPage({ context, latest: rollout('running', ['done', 'soaking', 'pending']) });
     const check = async (name) => {
-      await studio.page.screenshot({ path: await artifact(`studio-${look}-rollout-${name}.png`), fullPage: true });
+      await snapshot(studio.page, `studio-${look}-rollout-${name}.png`, { fullPage: true });
       await assertNoAxeFindings(studio.page, `${name}, ${look}`);
       await assertNoSidewaysScrolling(studio.page, `${name}, ${look}`);
     };

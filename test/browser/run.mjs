@@ -1,10 +1,8 @@
-// Runs test files one after another, each with a demo and a browser of its own, and always stops those.
+// Runs test files one after another, each with a demo of its own, and always stops the demos.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdir } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { startBrowser } from './chromium.mjs';
-import { cookieFlag, siteRule } from './customersite.mjs';
 import { startDemo } from './demo.mjs';
 import { main } from './tiers.mjs';
 
@@ -41,19 +39,17 @@ for (const signal of ['SIGINT', 'SIGTERM']) {
 
 async function run(file) {
   const demo = await startDemo([], variables[file]);
-  let browser;
   try {
-    browser = await startBrowser({ ...demo.facts, rules: [siteRule], flags: [cookieFlag] });
     if (stopped) return;
 
-    const facts = { ...demo.facts, sparePort: demo.sparePort, endpoint: browser.endpoint };
+    const facts = { ...demo.facts, sparePort: demo.sparePort, sharesBrowser: true };
     const env = { ...process.env, STREAMGATE_TEST_DEMO: JSON.stringify(facts) };
     const args = ['--test', '--test-reporter=spec', `--test-timeout=${hangBound}`, ...options, file];
     tests = spawn(process.execPath, args, { stdio: 'inherit', env });
     const [code] = await once(tests, 'exit');
     if (code !== 0) process.exitCode = 1;
   } finally {
-    await Promise.all([browser?.stop(), demo.stop()]);
+    await demo.stop();
   }
 }
 

@@ -12,6 +12,21 @@ export async function artifact(name) {
   return join(folder, name);
 }
 
+/** Runs in the page: waits until a change of its size or colour scheme has been drawn. */
+async function drawn() {
+  await document.fonts.ready;
+  await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+}
+
+/**
+ * Saves a screenshot of a page or an element for people to look at. Each costs most of a second of CPU time, so with
+ * PICTURES=no it only waits as a screenshot would.
+ */
+export async function snapshot(target, name, options = {}) {
+  if (process.env.PICTURES === 'no') await target.evaluate(drawn);
+  else await target.screenshot({ ...options, path: await artifact(name) });
+}
+
 /** Combines pictures side by side, with captions, into one file. */
 export async function compose(context, parts, path, width = 790) {
   const cells = await Promise.all(

@@ -6,7 +6,7 @@ import { after, before, test } from 'node:test';
 import { assertAccessible, assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { makeFilm, StudioPage } from './studiopage.mjs';
 import { WatchPage } from './watchpage.mjs';
 
@@ -49,7 +49,7 @@ async function look(page, name) {
   for (const [how, colorScheme, width] of [['phone', 'light', 375], ['dark', 'dark', 1280], ['light', 'light', 1280]]) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width, height: 900 });
-    await page.screenshot({ path: await artifact(`series-${name}-${how}.png`) });
+    await snapshot(page, `series-${name}-${how}.png`);
     const check = name.endsWith('frame') ? assertAccessible : assertNoAxeFindings; // a frame has no landmarks of its own
     await check(page, `${name}, ${how}`);
     await assertNoSidewaysScrolling(page, `${name}, ${how}`);

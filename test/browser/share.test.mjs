@@ -6,7 +6,7 @@ import { after, test } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { openVisitor, pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { makeFilm, StudioPage } from './studiopage.mjs';
 
 const demo = runningDemo();
@@ -79,7 +79,7 @@ test('previews play in the studio with one press, and log no error', async () =>
 
   await page.getByText('as a stranger').click();
   await preview.locator('#frame[data-state="denied"]').waitFor();
-  await page.screenshot({ path: await artifact('preview-stranger.png') });
+  await snapshot(page, 'preview-stranger.png');
   await studio.press('Preview the embed');
   const embed = page.frameLocator('dialog iframe');
   await embed.locator('#cover').waitFor();
@@ -128,7 +128,7 @@ test('a preview that cannot be framed opens in a new tab', async () => {
   await page.reload();
   await studio.press('Play the preview');
   await page.getByText('The preview cannot play here').waitFor();
-  await page.screenshot({ path: await artifact('preview-blocked.png') });
+  await snapshot(page, 'preview-blocked.png');
   const [tab] = await Promise.all([browser.context.waitForEvent('page'), studio.press('Open in a new tab')]);
   await tab.locator('#preview-mark').waitFor();
   await tab.locator('#about', { hasText: 'The seam is at 0:09' }).waitFor();

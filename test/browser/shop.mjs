@@ -5,7 +5,7 @@ import { request } from 'node:https';
 import { json } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 
 const safari = 'Mozilla/5.0 (iPhone; CPU iPhone OS 18_5 like Mac OS X) AppleWebKit/605.1.15 (KHTML, like Gecko)';
 export const phone = {
@@ -29,7 +29,7 @@ export async function eventually(what, ask) {
 
 /** Checks a page as it is, and saves a screenshot. */
 export async function inspect(page, name) {
-  await page.screenshot({ path: await artifact(`${name}.png`), fullPage: true });
+  await snapshot(page, `${name}.png`, { fullPage: true });
   await assertNoSidewaysScrolling(page, name);
   await assertNoAxeFindings(page, name);
 }

@@ -13,7 +13,7 @@ import { openBrowser } from './chromium.mjs';
 import { openVisitor } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
 import { changeSites, endLink, linkedWallets } from './edges.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -54,7 +54,7 @@ const picture = (page) => page.evaluate(() => new Promise((done) => document.que
 const hasPicture = (page) => page.evaluate(() => document.querySelector('streamgate-player').shadowRoot.querySelector('video').readyState > 0);
 
 async function check(page, name) {
-  await page.screenshot({ path: await artifact(`${name}.png`) });
+  await snapshot(page, `${name}.png`);
   await assertAccessible(page, name);
 }
 

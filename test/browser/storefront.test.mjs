@@ -12,7 +12,7 @@ import { closeAll, openBuyer } from './customers.mjs';
 import { runningDemo } from './demo.mjs';
 import { command, reconfigure } from './edges.mjs';
 import { Guide } from './guide.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { eventually } from './shop.mjs';
 import { story } from './story.mjs';
 import { StudioPage } from './studiopage.mjs';
@@ -64,7 +64,7 @@ async function review(what) {
   for (const [look, colorScheme, width] of [['dark', 'dark', 1280], ['phone', 'light', 375], ['light', 'light', 1280]]) {
     await shown.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     await shown.setViewportSize({ width, height: 800 });
-    await shown.screenshot({ path: await artifact(`storefront-${what}-${look}.png`), fullPage: true });
+    await snapshot(shown, `storefront-${what}-${look}.png`, { fullPage: true });
     await assertNoAxeFindings(shown, `${what}, ${look}`);
     await assertNoSidewaysScrolling(shown, `${what}, ${look}`);
   }

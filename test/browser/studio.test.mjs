@@ -6,7 +6,7 @@ import { after, test } from 'node:test';
 import { assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { looks, makeFilm, StudioPage } from './studiopage.mjs';
 import { main } from './tiers.mjs';
 import { WatchPage } from './watchpage.mjs';
@@ -33,7 +33,7 @@ test('the operator signs in and opens the page of a video', main, async () => {
   await studio.page.getByRole('navigation', { name: 'Series' }).waitFor();
   await studio.page.locator(`.row h2 a[href*="${demo.video}"]`).click();
   await studio.heading('Share').waitFor();
-  await studio.page.screenshot({ path: await artifact('studio-video.png') });
+  await snapshot(studio.page, 'studio-video.png');
   assert.deepEqual(studio.faults, []);
 });
 
@@ -50,7 +50,7 @@ test('a file becomes a gated link, and a sale is seen to cut its viewer off', as
   const link = await page.locator('.copy code').innerText();
   const stranger = page.getByRole('link', { name: 'See it as a stranger does' });
   await stranger.waitFor(); // the video is prepared and published
-  await page.screenshot({ path: await artifact('studio-ready.png') });
+  await snapshot(page, 'studio-ready.png');
 
   await page.getByRole('link', { name: 'Edit details' }).click();
   await page.getByText('as somebody who just sold').click();
@@ -73,7 +73,7 @@ test('a file becomes a gated link, and a sale is seen to cut its viewer off', as
   await cut.waitFor();
   await cut.getByText('show proof').click();
   await cut.getByText('signed this:').waitFor();
-  await page.screenshot({ path: await artifact('studio-cut-off.png') });
+  await snapshot(page, 'studio-cut-off.png');
   await watch.page.bringToFront();
   await watch.sendPassTo('alice');
   await watch.awaitState('active');
@@ -106,7 +106,7 @@ for (const [look, context] of Object.entries(looks)) {
     const { page } = studio;
     const check = async (name) => {
       await studio.settled();
-      await page.screenshot({ path: await artifact(`studio-${look}-${name}.png`), fullPage: true });
+      await snapshot(page, `studio-${look}-${name}.png`, { fullPage: true });
       await assertNoAxeFindings(page, `${name}, ${look}`);
       await assertNoSidewaysScrolling(page, `${name}, ${look}`);
     };

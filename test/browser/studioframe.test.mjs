@@ -4,7 +4,7 @@ import { after, test } from 'node:test';
 import { assertNoAxeFindings } from './accessible.mjs';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { StudioPage } from './studiopage.mjs';
 
 const demo = runningDemo();
@@ -32,7 +32,7 @@ test('an invitation can be copied without a wallet and survives a reload, and th
   await guest.page.getByRole('button', { name: 'Copy the invitation' }).waitFor();
   assert.equal(await guest.page.locator('.copy code').innerText(), invitation.url);
   assert.equal(new URL(guest.page.url()).hash, '');
-  await guest.page.screenshot({ path: await artifact('studio-invited.png') });
+  await snapshot(guest.page, 'studio-invited.png');
   await assertNoAxeFindings(guest.page, 'invitation');
   assert.deepEqual(logged, []);
   await studio.goTo('People');

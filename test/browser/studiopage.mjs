@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 
 const hangBound = 60_000;
 
@@ -92,7 +92,7 @@ export class StudioPage {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
       await page.setViewportSize({ width, height: 800 });
       await (part ?? page.locator('body')).evaluate((e) => e.scrollIntoView());
-      await page.screenshot({ path: await artifact(`studio-${look}-${name}.png`), fullPage: !part });
+      await snapshot(page, `studio-${look}-${name}.png`, { fullPage: !part });
       await assertNoAxeFindings(page, `${name}, ${look}`);
       await assertNoSidewaysScrolling(page, `${name}, ${look}`);
     }

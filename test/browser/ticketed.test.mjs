@@ -8,7 +8,7 @@ import { openBrowser } from './chromium.mjs';
 import { pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
 import { startEncoder } from './encoder.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { story } from './story.mjs';
 import { StudioPage } from './studiopage.mjs';
 
@@ -32,7 +32,7 @@ const studio = await browse();
 const { page } = studio;
 after(() => Promise.all(cleanups.map((end) => end())));
 
-const shoot = async (of, name) => of.screenshot({ path: await artifact(`ticketed-${name}.png`), fullPage: true });
+const shoot = async (of, name) => snapshot(of, `ticketed-${name}.png`, { fullPage: true });
 
 /** Waits for a new frame in a page or an iframe. */
 async function plays(player) {

@@ -9,7 +9,7 @@ import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { command } from './edges.mjs';
 import { camera, startEncoder, startFFmpeg } from './encoder.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { StudioPage } from './studiopage.mjs';
 import { WatchPage } from './watchpage.mjs';
 
@@ -162,7 +162,7 @@ test('the sound goes on while the picture pauses, also for a viewer who joins th
   const pause = ['-vf', "select='not(between(t,9,40))'", '-fps_mode', 'passthrough', '-preset', 'veryfast'];
   startEncoder(t, show.rtmp, size, ...eager, ...pause, ...tone(600));
   await viewer.hears(600, 14, 40);
-  await viewer.watch.page.screenshot({ path: await artifact('tracks-pause.png') });
+  await snapshot(viewer.watch.page, 'tracks-pause.png');
   const latecomer = await view(t, show);
   await latecomer.hears(600, 14, 40);
   await latecomer.sees(320);
@@ -208,10 +208,10 @@ test('a creator transcodes a recording that was kept as it was sent', async (t) 
   t.after(() => command(demo, ['video', 'delete', show.id]));
   await startFFmpeg(t, show.rtmp, [...camera('160x96'), '-t', '240', '-flags', '+ildct']).ended;
   await page.getByText('The picture is interlaced').waitFor();
-  await page.screenshot({ path: await artifact('tracks-warning.png'), fullPage: true });
+  await snapshot(page, 'tracks-warning.png', { fullPage: true });
   for (const button of ['End the show', 'End', 'Keep it as it was sent', 'Stop']) await studio.press(button);
   await page.getByText('The recording plays as it was sent').waitFor();
-  await page.screenshot({ path: await artifact('tracks-as-sent.png'), fullPage: true });
+  await snapshot(page, 'tracks-as-sent.png', { fullPage: true });
   await studio.press('Transcode the recording');
   await page.getByText('Until it is ready in all sizes').waitFor();
   assert.deepEqual(studio.faults, []);

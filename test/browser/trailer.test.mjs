@@ -14,7 +14,7 @@ import { pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
 import { camera, startFFmpeg } from './encoder.mjs';
 import { Guide } from './guide.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { eventually } from './shop.mjs';
 import { story } from './story.mjs';
 import { makeFilm, StudioPage } from './studiopage.mjs';
@@ -46,7 +46,7 @@ async function meet(opening) {
 }
 
 async function review(viewer, name) {
-  await viewer.page.screenshot({ path: await artifact(`trailer-${name}.png`) });
+  await snapshot(viewer.page, `trailer-${name}.png`);
   await assertNoAxeFindings(viewer.page, name);
   await assertNoSidewaysScrolling(viewer.page, name);
 }
@@ -190,7 +190,7 @@ step('it plays in an embed and in the countdown, and is not offered once it is g
   await visitor.page.getByRole('button', { name: 'Watch the trailer' }).waitFor();
   await visitor.page.goto(pageOf(site, `<iframe title="Film" src="${edge}/embed/${id}?autoplay" width="640" height="360"></iframe>`));
   await playTrailer(visitor.page.frameLocator('iframe'));
-  await visitor.page.screenshot({ path: await artifact('trailer-frame.png') });
+  await snapshot(visitor.page, 'trailer-frame.png');
 
   await studio.api('POST', `/v1/videos/${id}:unpublish`, {});
   await studio.api('PATCH', `/v1/videos/${id}`, { publish_at: new Date(Date.now() + 86_400_000), announce: true });

@@ -10,7 +10,7 @@ import { chromium } from 'playwright-core';
 import { launch } from './chromium.mjs';
 import { giveWallet } from './customersite.mjs';
 import { program, reservePorts, runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { makeFilm } from './studiopage.mjs';
 import { loop, WatchPage } from './watchpage.mjs';
 
@@ -74,7 +74,7 @@ test('the tutorial leads to a gated video on a site, and can be continued', { ti
   await loop(page);
   await type(sell);
   await page.getByText(/Film Club.* left this wallet/).first().waitFor();
-  await page.screenshot({ path: await artifact('tutorial-sold.png') });
+  await snapshot(page, 'tutorial-sold.png');
   await type(back);
   await watch.awaitFrames(5);
 
@@ -82,7 +82,7 @@ test('the tutorial leads to a gated video on a site, and can be continued', { ti
   await page.getByRole('link', { name: 'Activity' }).click();
   await page.locator('.event[data-type="access.revoked"]').first().getByText('show proof').click();
   await page.getByText('signed this:').filter({ visible: true }).waitFor();
-  await page.screenshot({ path: await artifact('tutorial-studio.png') });
+  await snapshot(page, 'tutorial-studio.png');
 
   await type(stop);
   await start();

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { afterEach, test } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { timed } from './tiers.mjs';
 import { WatchPage } from './watchpage.mjs';
 
@@ -54,7 +54,7 @@ async function assertTold({ watch, page }) {
 test('a signed-in viewer sees that the server is slow, and then the video', async () => {
   const h = await held('alice');
   await assertTold(h);
-  await h.page.screenshot({ path: await artifact('unanswered.png') });
+  await snapshot(h.page, 'unanswered.png');
   await h.release();
   await h.watch.awaitState('active');
   await h.watch.awaitFrames(10);

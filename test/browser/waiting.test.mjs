@@ -6,7 +6,7 @@ import { openBrowser } from './chromium.mjs';
 import { pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
 import { startEncoder } from './encoder.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { makeFilm, StudioPage } from './studiopage.mjs';
 import { WatchPage } from './watchpage.mjs';
 
@@ -21,7 +21,7 @@ async function browse(t) {
 }
 
 async function check(page, name) {
-  await page.screenshot({ path: await artifact(`waiting-${name}.png`), fullPage: true });
+  await snapshot(page, `waiting-${name}.png`, { fullPage: true });
   await assertAccessible(page, name);
 }
 

@@ -6,7 +6,7 @@ import { runningDemo } from './demo.mjs';
 import { reconfigure } from './edges.mjs';
 import { openWithWallet } from './mockwallet.mjs';
 import { Relay } from './relay.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { openWalletApp } from './walletapp.mjs';
 import { WatchPage } from './watchpage.mjs';
 
@@ -70,10 +70,10 @@ for (const colorScheme of ['dark', 'light']) {
   test(`a scanned code signs in, and the page contacts only the relay (${colorScheme})`, async () => {
     const { watch, page, hosts } = await visit(video, { colorScheme });
     assert.ok(!hosts.has(new URL(relay.url).host), 'the page contacted the relay before the viewer chose it');
-    await page.screenshot({ path: await artifact(`walletconnect-offered-${colorScheme}.png`) });
+    await snapshot(page, `walletconnect-offered-${colorScheme}.png`);
     await watch.press('wallet:walletconnect');
     await page.locator('dialog svg').waitFor();
-    await page.screenshot({ path: await artifact(`walletconnect-code-${colorScheme}.png`) });
+    await snapshot(page, `walletconnect-code-${colorScheme}.png`);
     await assertAccessible(page, 'showing the code');
     const app = await pocket();
     await app.scan(await codeOf(watch));
@@ -171,11 +171,11 @@ test('a code that has expired is replaced', async () => {
 test('a phone opens the app by its link, for connecting and for signing', async () => {
   const { watch, page } = await visit(video, { ...iPhone, colorScheme: 'dark' });
   await page.locator('[data-action="app:MetaMask"]:visible').waitFor(); // still there
-  await page.screenshot({ path: await artifact('walletconnect-phone-offered.png') });
+  await snapshot(page, 'walletconnect-phone-offered.png');
   await watch.press('wallet:walletconnect');
   const uri = await codeOf(watch);
   assert.equal(await page.locator('[data-action="wc:MetaMask"]').getAttribute('href'), `https://link.metamask.io/wc?uri=${encodeURIComponent(uri)}`);
-  await page.screenshot({ path: await artifact('walletconnect-phone-apps.png') });
+  await snapshot(page, 'walletconnect-phone-apps.png');
   let sign;
   const signing = new Promise((done) => {
     sign = done;
@@ -186,7 +186,7 @@ test('a phone opens the app by its link, for connecting and for signing', async 
   const link = page.locator('[data-action="wc:open"]');
   await link.waitFor();
   assert.equal(await link.getAttribute('href'), 'pocket://');
-  await page.screenshot({ path: await artifact('walletconnect-phone-question.png') });
+  await snapshot(page, 'walletconnect-phone-question.png');
   await assertAccessible(page, 'asking on a phone');
   relay.interrupt();
   sign(await app.sign(app.asked[0].params[0]));
@@ -199,7 +199,7 @@ test('the home page and the window for frames sign in too', async () => {
   await watch.press('sign-in');
   await watch.press('wallet:walletconnect');
   await page.locator('dialog svg').waitFor();
-  await page.screenshot({ path: await artifact('walletconnect-home.png') });
+  await snapshot(page, 'walletconnect-home.png');
   const app = await pocket();
   await app.scan(await codeOf(watch));
   await page.locator('#who', { hasText: '0x' }).waitFor();
@@ -220,7 +220,7 @@ test('the home page and the window for frames sign in too', async () => {
   assert.equal(relay.pages, 0, 'the home page has connected to the relay again'); // it had the time in which the window loaded
   await popup.press('wallet:walletconnect');
   await popup.page.locator('dialog svg').waitFor();
-  await popup.page.screenshot({ path: await artifact('walletconnect-window.png') });
+  await snapshot(popup.page, 'walletconnect-window.png');
   await app.scan(await codeOf(popup));
   assert.match(await page.evaluate(() => window.handed), /./); // a code with which the frame is signed in
   await awaitDisconnected(app);
@@ -243,7 +243,7 @@ test('a phone without a wallet in its browser allows another screen to play', as
   await page.locator('#typed').fill(code);
   await phone.press('go');
   await page.locator('[data-action="wallet:walletconnect"]').waitFor();
-  await page.screenshot({ path: await artifact('walletconnect-link.png') });
+  await snapshot(page, 'walletconnect-link.png');
   await assertAccessible(page, 'allowing another screen');
   await phone.press('wallet:walletconnect');
   const app = await pocket();
@@ -259,7 +259,7 @@ test('without the relay, the page says what to do', async () => {
   const { watch, page } = await visit();
   await watch.press('wallet:walletconnect');
   await page.locator('#overlay-text', { hasText: 'This device cannot reach WalletConnect. Another network may help. Ask again, or use another wallet.' }).waitFor();
-  await page.screenshot({ path: await artifact('walletconnect-unreachable.png') });
+  await snapshot(page, 'walletconnect-unreachable.png');
   await watch.press('sign-in');
   await page.locator('[data-action="phone"]:visible').waitFor();
 });

@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import { after, test } from 'node:test';
 import { runningDemo } from './demo.mjs';
 import { openWithWallet } from './mockwallet.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const { privateKeyToAccount } = createRequire(new URL('../../web/package.json', import.meta.url))('viem/accounts');
@@ -39,7 +39,7 @@ test('a declined, a pending and a locked request each say what to do, and the ne
   await watch.press('wallet:MetaMask');
   for (const [i, words] of [/You declined in your wallet/, /Your wallet has a question open/, /Your wallet is locked/].entries()) {
     await page.locator('#overlay-title', { hasText: words }).waitFor();
-    if (i === 0) await page.screenshot({ path: await artifact('wallet-declined.png') });
+    if (i === 0) await snapshot(page, 'wallet-declined.png');
     await watch.press('ask-again');
   }
   await watch.awaitState('active');
@@ -63,7 +63,7 @@ test('a viewer who switched accounts while signing goes on with either', async (
   });
   await watch.press('wallet:MetaMask');
   await page.locator('#overlay-title', { hasText: 'You signed with another account' }).waitFor();
-  await page.screenshot({ path: await artifact('wallet-other-account.png') });
+  await snapshot(page, 'wallet-other-account.png');
   assert.match(await watch.text('#overlay-text'), new RegExp(`asked ${bob.address.slice(0, 6)}….*${alice.address.slice(0, 6)}`));
   await watch.press('go-on');
   await watch.awaitState('active');
@@ -81,7 +81,7 @@ test('a refused viewer can try another account of the same wallet', async () => 
   await watch.press('wallet:MetaMask');
   await watch.awaitState('denied');
   assert.match(await watch.text('#overlay-actions'), /Try another account of MetaMask/);
-  await page.screenshot({ path: await artifact('wallet-refused.png') });
+  await snapshot(page, 'wallet-refused.png');
   await watch.press('wallet:MetaMask');
   await watch.awaitState('active');
 });
@@ -91,7 +91,7 @@ test('a viewer can leave a wallet that does not answer', async () => {
   await watch.press('wallet:MetaMask');
   await watch.awaitState('asking');
   assert.match(await watch.text('#overlay-text'), /Answer it in MetaMask/);
-  await page.screenshot({ path: await artifact('wallet-asking.png') });
+  await snapshot(page, 'wallet-asking.png');
   await watch.press('sign-in');
   await watch.awaitState('signed-out');
   await page.locator('[data-action="wallet:MetaMask"]:visible').waitFor();
@@ -102,14 +102,14 @@ test('on a phone without a wallet in its browser, apps open this video', async (
   const { watch, page } = await watchWith(undefined, {}, { userAgent, viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true });
   const app = page.locator('[data-action="app:MetaMask"]:visible');
   await app.waitFor();
-  await page.screenshot({ path: await artifact('phone-apps.png') });
+  await snapshot(page, 'phone-apps.png');
   const hidden = await page.locator('#overlay').evaluate((e) => e.scrollHeight - e.clientHeight);
   assert.ok(hidden <= 1, `${hidden} px of the ways to sign in are hidden`);
   assert.equal(await app.getAttribute('href'), `https://link.metamask.io/dapp/${demo.play.replace('https://', '')}`);
   await page.context().route('https://link.metamask.io/**', (r) => r.fulfill({ status: 204 })); // stays on the page, as when the app opens
   await app.click();
   await page.locator('#overlay-title', { hasText: 'MetaMask is opening' }).waitFor();
-  await page.screenshot({ path: await artifact('phone-app-opening.png') });
+  await snapshot(page, 'phone-app-opening.png');
   await watch.press('apps');
   await app.waitFor();
 });
@@ -117,7 +117,7 @@ test('on a phone without a wallet in its browser, apps open this video', async (
 test('a computer without a wallet says what a wallet is, and how to go on', async () => {
   const { watch, page } = await watchWith(undefined);
   await page.locator('#overlay-title', { hasText: 'This browser has no wallet' }).waitFor();
-  await page.screenshot({ path: await artifact('no-wallet.png') });
+  await snapshot(page, 'no-wallet.png');
   await watch.press('copy');
   await page.locator('[data-action="copy"]', { hasText: /Link copied|https:/ }).waitFor();
 });

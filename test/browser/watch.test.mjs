@@ -7,7 +7,7 @@ import { assertNoAxeFindings, assertNoSidewaysScrolling } from './accessible.mjs
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { command, publish } from './edges.mjs';
-import { artifact } from './screenshots.mjs';
+import { snapshot } from './screenshots.mjs';
 import { makeFilm } from './studiopage.mjs';
 import { WatchPage } from './watchpage.mjs';
 
@@ -71,7 +71,7 @@ test('chapters, links and times can be pressed, and the moment can be copied', a
   await page.locator('#preview', { hasText: 'The blade' }).waitFor();
   for (const colorScheme of ['dark', 'light']) {
     await page.emulateMedia({ colorScheme });
-    await page.screenshot({ path: await artifact(`watch-${colorScheme}.png`), fullPage: true });
+    await snapshot(page, `watch-${colorScheme}.png`, { fullPage: true });
     await assertNoAxeFindings(page, colorScheme);
   }
   await watch.press('big-play');
@@ -88,7 +88,7 @@ test('a viewer saves all captions at once', async () => {
   const saved = join(dirname(film), 'saved.vtt');
   await download.saveAs(saved);
   assert.equal(await readFile(saved, 'utf8'), captions);
-  await page.screenshot({ path: await artifact('watch-settings.png') });
+  await snapshot(page, 'watch-settings.png');
   await page.keyboard.press('Escape');
 });
 
@@ -101,10 +101,10 @@ test('on a phone, the player and its settings are in sight', async () => {
       return box.top >= 0 && box.bottom <= innerHeight + 1 && box.right <= innerWidth + 1 && e.scrollHeight <= e.clientHeight + 1;
     });
     for (const part of ['#frame', '[data-action="full-screen"]']) assert.ok(await inSight(part), `${part}, ${name}`);
-    await page.screenshot({ path: await artifact(`watch-${name}.png`) });
+    await snapshot(page, `watch-${name}.png`);
     await assertNoSidewaysScrolling(page, name);
     await watch.press('settings');
-    await page.screenshot({ path: await artifact(`watch-${name}-settings.png`) });
+    await snapshot(page, `watch-${name}-settings.png`);
     assert.ok(await inSight('#menu'), `the settings, ${name}`);
     await assertNoAxeFindings(page, name);
     await watch.press('close-settings');

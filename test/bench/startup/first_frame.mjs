@@ -9,8 +9,8 @@
 // usage: node first_frame.mjs '{"ca":...,"edges":[...],"video":...,"chain_id":...,"wallet":{"address":...,"key":...}}'
 import { createInterface } from 'node:readline';
 import { chromium } from '../../browser/node_modules/playwright-core/index.mjs';
-import { autoplayFlag, launch } from '../../browser/chromium.mjs';
-import { giveWallet, pageOf, siteRule, startSite } from '../../browser/customersite.mjs';
+import { autoplayFlag, launch, siteRule } from '../../browser/chromium.mjs';
+import { giveWallet, pageOf, startSite } from '../../browser/customersite.mjs';
 import { WatchPage } from '../../browser/watchpage.mjs';
 
 const demo = JSON.parse(process.argv[2]);
