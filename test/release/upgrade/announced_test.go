@@ -17,7 +17,7 @@ func TestAnOlderEdgeGivesOutNoMediaOfAnAnnouncedVideo(t *testing.T) {
 	s.run(t, "origin-1", now)
 	s.settle(t)
 	edge, id := s.Edges[0], string(s.Announce(t, `{"public":true}`).ID)
-	if fromBefore04(t) {
+	if fromBefore(t, "0.4") {
 		s.checkUnknown(t, edge, id)
 	} else {
 		s.checkAnnounced(t, edge, id)

@@ -10,7 +10,7 @@ import (
 )
 
 func TestAnOlderEdgeServesTheH264OfAVideoWithAV1(t *testing.T) {
-	if !fromBefore04(t) {
+	if !fromBefore(t, "0.4") {
 		t.Skip("edges serve AV1 since release 0.4")
 	}
 	was, now := builds(t)
@@ -41,7 +41,7 @@ func TestAnOlderEdgeServesTheH264OfAVideoWithAV1(t *testing.T) {
 }
 
 func TestBothReleasesServeTheAV1ThatEitherEncoded(t *testing.T) {
-	if fromBefore04(t) {
+	if fromBefore(t, "0.4") {
 		t.Skip("releases before 0.4 have no AV1")
 	}
 	was, now := builds(t)

@@ -12,9 +12,9 @@ import (
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
-func TestPaymentsByCardDuringARollbackAreSettledAfterTheNextUpgrade(t *testing.T) {
+func TestPaymentsByCardDuringARollbackAreSettledByTheNextUpgrade(t *testing.T) {
 	was, now := builds(t)
-	if fromBefore04(t) {
+	if fromBefore(t, "0.4") {
 		t.Skip("orders came with release 0.4")
 	}
 	s := start(t, was, now)
@@ -28,8 +28,14 @@ func TestPaymentsByCardDuringARollbackAreSettledAfterTheNextUpgrade(t *testing.T
 	check(err)
 	server := httptest.NewServer(stripe.Handler())
 	defer server.Close()
+
+	cards := map[string]string{"api_url": server.URL}
+	olderHasCards := !fromBefore(t, "0.5")
+	if olderHasCards { // it settles the payments itself, and gets no webhooks here
+		cards["poll_interval"] = "5s"
+	}
 	upgrade := func() {
-		s.Configure(t, "origin-1", func(c harness.Settings) { c.Section("origin")["cards"] = map[string]string{"api_url": server.URL} })
+		s.Configure(t, "origin-1", func(c harness.Settings) { c.Section("origin")["cards"] = cards })
 		s.run(t, "origin-1", now)
 	}
 	post := func(path string, in, out any) { check(s.Creator(t).Call(t.Context(), http.MethodPost, path, in, out)) }
@@ -52,13 +58,22 @@ func TestPaymentsByCardDuringARollbackAreSettledAfterTheNextUpgrade(t *testing.T
 	post("/v1/checkouts:read", map[string]string{"secret": checkouts[0].Secret}, nil)
 	s.AwaitPasses(t, first+`.* claimed`, "orders", pass)
 
-	s.Configure(t, "origin-1", func(c harness.Settings) { delete(c.Section("origin"), "cards") })
+	if !olderHasCards {
+		s.Configure(t, "origin-1", func(c harness.Settings) { delete(c.Section("origin"), "cards") })
+	}
 	s.run(t, "origin-1", was)
 	s.AwaitPasses(t, first+`.* claimed`, "orders", pass)
 	check(stripe.Refund(stripe.PaymentsOf(checkouts[0].URL)[0], 0))
 	check(stripe.Pay(checkouts[1].URL, fakestripe.Buyer{}))
 
+	awaitSettlement := func() {
+		t.Helper()
+		s.AwaitPasses(t, first+`.* cancelled`, "orders", pass)
+		s.AwaitPasses(t, second+`.* claimed`, "orders", pass)
+	}
+	if olderHasCards {
+		awaitSettlement()
+	}
 	upgrade()
-	s.AwaitPasses(t, first+`.* cancelled`, "orders", pass)
-	s.AwaitPasses(t, second+`.* claimed`, "orders", pass)
+	awaitSettlement()
 }

@@ -7,9 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -19,69 +17,12 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/test/harness"
-	"github.com/streamgate/streamgate/test/harness/tier"
 	"github.com/streamgate/streamgate/test/harness/viewer"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 
-// firstRelease is the commit of the first release, whose tokens and messages `cluster finish-upgrade` retires.
-const firstRelease = "0865a91"
-
-// previousRelease is the commit of the release that a node can roll back to.
-const previousRelease = "289a53d4"
-
-// release04 is the commit of release 0.4, the first with shows, AV1, announcements, claim links and passkeys.
-const release04 = "289a53d4"
-
 // watcherName is a watcher apart from the demo's origin, so that the two are upgraded one after another.
 const watcherName = "watcher-1"
-
-// build is a build of streamgate.
-type build struct{ name, path string }
-
-// from returns the commit that clusters are upgraded from.
-func from() string {
-	if commit := os.Getenv("FROM"); commit != "" && !strings.HasPrefix(commit, firstRelease) {
-		return commit
-	}
-	return firstRelease
-}
-
-// fromBefore04 reports whether clusters are upgraded from a commit that predates release 0.4.
-func fromBefore04(t *testing.T) bool {
-	t.Helper()
-	tier.Slow(t)
-	out, err := exec.CommandContext(t.Context(), "git", "rev-list", "--max-count=1", from()+".."+release04).CombinedOutput()
-	if err != nil {
-		t.Fatalf("git rev-list: %v: %s", err, out)
-	}
-	return len(out) > 0
-}
-
-// builds returns the older release and the build under test.
-func builds(t *testing.T) (was, now build) {
-	t.Helper()
-	tier.Slow(t)
-	now = build{"new", harness.Binary()}
-	if _, err := os.Stat(now.path); err != nil {
-		t.Fatalf("%v (run 'make build' first)", err)
-	}
-	return release(t, from()), now
-}
-
-// release returns the build of a commit.
-func release(t *testing.T, commit string) build {
-	t.Helper()
-	root, err := harness.Root()
-	if err != nil {
-		t.Fatal(err)
-	}
-	out, _, err := harness.Program{Path: filepath.Join(root, "test/release/upgrade/build.sh")}.Run(t.Context(), commit)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return build{commit, strings.TrimSpace(out)}
-}
 
 // site is a cluster whose nodes run either build. Its supervisor starts whatever binary is at a
 // fixed path, like a service manager.
@@ -108,13 +49,7 @@ func start(t *testing.T, was, now build) *site {
 	if err := os.Symlink(chain, filepath.Join(s.dir, "streamgate-devchain")); err != nil {
 		t.Fatal(err)
 	}
-	files := []string{filepath.Join(s.dir, "gated.mp4"), filepath.Join(s.dir, "public.mp4")}
-	for i, file := range files {
-		picture := fmt.Sprintf("testsrc2=size=320x180:rate=%d:duration=12", 24+i)
-		if err := harness.FFmpeg(t.Context(), "-f", "lavfi", "-i", picture, "-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", file); err != nil {
-			t.Fatal(err)
-		}
-	}
+	files := []string{s.film(t, "gated.mp4", 24), s.film(t, "public.mp4", 25)}
 	var err error
 	if s.Cluster, err = harness.StartBinary(filepath.Join(s.dir, "streamgate"), files...); err != nil {
 		t.Fatal(err)
@@ -196,22 +131,6 @@ func (s *site) seasonPasses(t *testing.T) string {
 		}
 	}
 	return evm.Checksum(contract)
-}
-
-// place copies a build to the path from which nodes start.
-func (s *site) place(t *testing.T, b build) {
-	t.Helper()
-	next := filepath.Join(s.dir, "next")
-	raw, err := os.ReadFile(b.path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(next, raw, 0o755); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.Rename(next, filepath.Join(s.dir, "streamgate")); err != nil {
-		t.Fatal(err)
-	}
 }
 
 // url returns a node's public URL.

@@ -1,7 +1,6 @@
 package upgrade
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"fmt"
@@ -174,19 +173,18 @@ func (s *site) migrate(t *testing.T, b build) {
 	s.findOrigin(t)
 }
 
-// drill skips a test outside of `make upgrade-drill`, and returns the previous release and the build under test.
-// FROM names another release to roll back to.
-func drill(t *testing.T) (previous, now build) {
+// drill skips a test outside of `make upgrade-drill`, and returns the build under test.
+func drill(t *testing.T) build {
 	t.Helper()
 	if os.Getenv("DRILL") == "" {
 		t.Skip("run it with make upgrade-drill")
 	}
-	_, now = builds(t)
-	return release(t, cmp.Or(os.Getenv("FROM"), previousRelease)), now
+	return buildUnderTest(t)
 }
 
 func TestDataOfTheFirstReleaseMovesToASharedDatabase(t *testing.T) {
-	previous, now := drill(t)
+	now := drill(t)
+	previous := release(t, from())
 	s := start(t, release(t, firstRelease), now)
 	s.fill(t)
 	stored := s.store(t)
@@ -235,7 +233,8 @@ func TestDataOfTheFirstReleaseMovesToASharedDatabase(t *testing.T) {
 }
 
 func TestDataOfThePreviousReleaseMovesToASharedDatabase(t *testing.T) {
-	previous, now := drill(t)
+	now := drill(t)
+	previous := release(t, from())
 	s := start(t, previous, now)
 	check, finish := s.everyKind(t)
 	team := s.team(t)
@@ -259,7 +258,8 @@ func TestDataOfThePreviousReleaseMovesToASharedDatabase(t *testing.T) {
 }
 
 func TestDatabaseThatThePreviousReleaseCreatedOpensWhole(t *testing.T) {
-	previous, now := drill(t)
+	now := drill(t)
+	previous := release(t, from())
 	s := start(t, previous, now)
 	s.migrate(t, previous)
 	s.settle(t)

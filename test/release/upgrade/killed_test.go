@@ -30,7 +30,7 @@ const (
 )
 
 func TestKilledMoveLosesNothingAndGoesOn(t *testing.T) {
-	_, now := drill(t)
+	now := drill(t)
 	s := start(t, now, now)
 	before := s.inventory(t)
 	args := s.moveArgs(t, slowly)

@@ -28,10 +28,10 @@ func (p proofs) checkOver(t *testing.T, s *site, edge string) {
 
 // A forgotten machine starts in a cluster whose upgrade has finished.
 func TestEdgeOfTheFirstReleaseJoiningLateIsRefusedWithAReason(t *testing.T) {
-	if from() != firstRelease {
+	was, now := builds(t)
+	if was.name != firstRelease {
 		t.Skip("`cluster finish-upgrade` only locks out edges of the first release")
 	}
-	was, now := builds(t)
 	s := start(t, was, now)
 	late, other := s.Edges[1], s.Edges[0]
 	old := s.proofs(t, other, s.season)

@@ -11,7 +11,7 @@ import (
 
 func TestWaitingEmailsAndRecoveryOutlastARollback(t *testing.T) {
 	was, now := builds(t)
-	if fromBefore04(t) {
+	if fromBefore(t, "0.4") {
 		t.Skip("claim links came with release 0.4")
 	}
 	s := start(t, was, now)

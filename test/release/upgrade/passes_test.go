@@ -33,7 +33,7 @@ func TestPasskeyWatchesWithAnOlderWatcherAndEdge(t *testing.T) {
 		return s.SetGate(ctx, model.VideoID(s.gated), gate)
 	})
 	loginEdge := s.Edges[0]
-	if fromBefore04(t) { // the older edge does not offer passkeys, but accepts their logins
+	if fromBefore(t, "0.4") { // the older edge does not offer passkeys, but accepts their logins
 		loginEdge = s.Edges[1]
 	}
 	token := s.LoginAs(t, loginEdge, key)
@@ -91,7 +91,7 @@ func TestPassesAndGiftsOpenWholeInBothReleases(t *testing.T) {
 	}
 	s.run(t, "origin-1", was)
 	give(s.nobody, 3)
-	if fromBefore04(t) { // it ignores the new records, so the link works only after the next upgrade
+	if fromBefore(t, "0.4") { // it ignores the new records, so the link works only after the next upgrade
 		s.run(t, "origin-1", now)
 		claim()
 	} else {

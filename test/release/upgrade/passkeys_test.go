@@ -77,10 +77,22 @@ func TestOlderOriginGivesPasskeyMembersNoMoreThanTheirRoles(t *testing.T) {
 
 	m.run(t, "origin-1", was)
 	m.settle(t)
-	// It cannot tell whether the session's passkey was removed, and must not take the session for the operator's.
-	if a, _ := m.send(t, http.MethodGet, m.Origin+"/v1/whoami", nil, stays.cookie); a.Status != http.StatusUnauthorized {
-		t.Errorf("a passkey's session: %d %s", a.Status, a.Body)
+	a, _ := m.send(t, http.MethodGet, m.Origin+"/v1/whoami", nil, stays.cookie)
+	if fromBefore(t, "0.5") {
+		// It cannot tell whether the session's passkey was removed, and must not take the session for the operator's.
+		if a.Status != http.StatusUnauthorized {
+			t.Errorf("a passkey's session: %d %s", a.Status, a.Body)
+		}
+	} else {
+		var who struct{ Role string }
+		if err := json.Unmarshal(a.Body, &who); err != nil || who.Role != "analyst" {
+			t.Errorf("a passkey's session: %d %s", a.Status, a.Body)
+		}
+		if role := m.roleOf(t, stays); role != "analyst" {
+			t.Errorf("a passkey at the older origin: %s, want analyst", role)
+		}
 	}
+
 	_, code, _ := strings.Cut(recovery.URL, "#invitation=")
 	if _, err := m.signIn(t, newWallet(t, "stranger"), code); err == nil || !strings.Contains(err.Error(), "403") {
 		t.Errorf("a recovery link as an invitation: %v", err)

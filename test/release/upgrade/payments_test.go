@@ -19,7 +19,7 @@ import (
 
 // Each build finishes a claim, a move and a burn that the other has begun, and pays for none of them twice.
 func TestPaymentsUnderWayAreFinishedByTheOtherRelease(t *testing.T) {
-	if fromBefore04(t) {
+	if fromBefore(t, "0.4") {
 		t.Skip("claim links came with release 0.4")
 	}
 	was, now := builds(t)
@@ -72,7 +72,7 @@ func TestPaymentsUnderWayAreFinishedByTheOtherRelease(t *testing.T) {
 
 // The previous release deploys the collection, and finishes a batch whose passes it does not know.
 func TestBatchesMintInAnOlderCollectionAndSurviveGoingBack(t *testing.T) {
-	if fromBefore04(t) {
+	if fromBefore(t, "0.4") {
 		t.Skip("payments are recorded in this way since release 0.4")
 	}
 	was, now := builds(t)

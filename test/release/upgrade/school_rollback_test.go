@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -116,10 +117,10 @@ func (s *school) removeSettings(row string) {
 	for _, setting := range regexp.MustCompile("`(.*?)`").FindAllStringSubmatch(row, -1) {
 		path := strings.Split(strings.ReplaceAll(setting[1], "[]", ""), ".")
 		name := path[len(path)-1]
-		out, errs, _ := harness.Program{Path: s.was.path}.Run(s.t.Context(), "doctor", "--config", s.originConfig())
-		if !strings.Contains(out+errs, name) {
-			s.t.Errorf("the older doctor does not name %s: %s%s", setting[1], out, errs)
+		if !slices.Contains(s.unknownSettings(), name) {
+			s.t.Errorf("the older doctor does not report %s as unknown", setting[1])
 		}
+
 		s.Configure(s.t, "origin-1", func(c harness.Settings) {
 			for _, section := range path[:len(path)-1] {
 				if list, isList := c[section].([]any); isList {
@@ -131,4 +132,18 @@ func (s *school) removeSettings(row string) {
 			delete(c, name)
 		})
 	}
+
+	if left := s.unknownSettings(); len(left) > 0 {
+		s.t.Errorf("the checklist omits the settings %v", left)
+	}
+}
+
+// unknownSettings returns the names of the origin's settings that the older release's doctor reports as unknown.
+func (s *school) unknownSettings() (names []string) {
+	// It exits with an error whenever it finds a problem.
+	out, errs, _ := harness.Program{Path: s.was.path}.Run(s.t.Context(), "doctor", "--config", s.originConfig())
+	for _, match := range regexp.MustCompile(`line \d+: unknown setting (\w+)`).FindAllStringSubmatch(out+errs, -1) {
+		names = append(names, match[1])
+	}
+	return names
 }

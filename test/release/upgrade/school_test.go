@@ -77,12 +77,9 @@ func (s *school) create(path string, in map[string]any) string {
 func (s *school) originConfig() string { return filepath.Join(s.Data, "origin-1.yaml") }
 
 func openSchool(t *testing.T) *school {
-	previous, now := drill(t)
-	if previous.name != release04 {
-		t.Skip("it begins with release 0.4")
-	}
+	now := drill(t)
 	t.Parallel() // it mostly waits for nodes to start
-	older := start(t, previous, now)
+	older := start(t, release(t, "0.4"), now)
 	s := &school{team: &team{site: older}, t: t, api: older.Creator(t), member: newWallet(t, "member")}
 	s.checkOlder, _ = older.everyKind(t)
 	s.upgradeAll(t)

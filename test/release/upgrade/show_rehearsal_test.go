@@ -13,7 +13,7 @@ import (
 )
 
 func TestAShowThatThePreviousReleaseScheduledRehearsesAndStarts(t *testing.T) {
-	if fromBefore04(t) {
+	if fromBefore(t, "0.4") {
 		t.Skip("releases before 0.4 have no shows")
 	}
 	ctx := t.Context()

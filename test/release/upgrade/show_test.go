@@ -13,7 +13,7 @@ import (
 )
 
 func TestAnOlderEdgeRefusesAShowUntilItsRecordingIsTranscoded(t *testing.T) {
-	if !fromBefore04(t) {
+	if !fromBefore(t, "0.4") {
 		t.Skip("edges serve shows since release 0.4")
 	}
 	was, now := builds(t)
@@ -45,7 +45,7 @@ func TestAnOlderEdgeRefusesAShowUntilItsRecordingIsTranscoded(t *testing.T) {
 }
 
 func TestBothReleasesServeTheShowsThatEitherReceived(t *testing.T) {
-	if fromBefore04(t) {
+	if fromBefore(t, "0.4") {
 		t.Skip("releases before 0.4 have no shows")
 	}
 	was, now := builds(t)

@@ -44,7 +44,7 @@ func TestConfiguredBrandsAndOffersStay(t *testing.T) {
 		s.settle(t)
 		shows(watch, ">Configured</a>")
 		// Before 0.4, an edge names an offer only when it refuses a viewer.
-		if step.to.name == now.name || !fromBefore04(t) {
+		if step.to.name == now.name || !fromBefore(t, "0.4") {
 			shows(facts, "https://yard.example/own")
 		}
 	}

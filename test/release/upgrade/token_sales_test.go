@@ -37,12 +37,13 @@ func (s *site) deployDollar(t *testing.T) string {
 	return evm.Checksum(made.Contract)
 }
 
-// runOrigin restarts the origin with a build. Only the new one gets the setting that lists the dollar.
+// runOrigin restarts the origin with a build. Releases before 0.5 do not get the setting that lists the dollar.
 func (s *site) runOrigin(t *testing.T, b build, dollar string) {
 	t.Helper()
 	s.Configure(t, "origin-1", func(c harness.Settings) {
 		chain := c["chains"].([]any)[0].(harness.Settings)
-		if delete(chain, "currencies"); b == s.now {
+		delete(chain, "currencies")
+		if b == s.now || !fromBefore(t, "0.5") {
 			chain["currencies"] = []model.ListedCurrency{{Symbol: "USDC", Token: dollar, Decimals: 6}}
 		}
 	})
@@ -97,7 +98,7 @@ func (s *site) useCollection(t *testing.T, pass string, to harness.Wallet) {
 
 func TestCollectionsOfEachReleaseWorkInTheOther(t *testing.T) {
 	was, now := builds(t)
-	if fromBefore04(t) {
+	if fromBefore(t, "0.4") {
 		t.Skip("sales and renewals came with release 0.4")
 	}
 	s := start(t, was, now)
@@ -119,7 +120,7 @@ func TestCollectionsOfEachReleaseWorkInTheOther(t *testing.T) {
 
 func TestOlderNodesNeverReadATokensPriceAsWei(t *testing.T) {
 	was, now := builds(t)
-	if fromBefore04(t) {
+	if fromBefore(t, "0.4") {
 		t.Skip("sales of managed passes came with release 0.4")
 	}
 	s := start(t, was, now)
@@ -153,7 +154,12 @@ func TestOlderNodesNeverReadATokensPriceAsWei(t *testing.T) {
 			return nil
 		})
 	}
-	awaitOffer("edge-1", 0)
+	// Older nodes know the sale for a token since release 0.5.
+	olderTokenSales := 1
+	if fromBefore(t, "0.5") {
+		olderTokenSales = 0
+	}
+	awaitOffer("edge-1", olderTokenSales)
 	awaitOffer("edge-2", 1)
 
 	// It waits for the creator's wallet, so an older origin would still find it undeployed.
@@ -164,12 +170,18 @@ func TestOlderNodesNeverReadATokensPriceAsWei(t *testing.T) {
 	}
 	s.runOrigin(t, was, dollar)
 	s.run(t, watcherName, was)
-	if sales := s.Passes(t, "sales", pass); strings.Count(sales, "\n0x") != 1 || !strings.Contains(sales, "20000000000000000") {
-		t.Errorf("the older origin has\n%s", sales)
+	const tokenSales = `awaiting_wallet.* 7 USDC.*\n.* open .* 9 USDC`
+	if fromBefore(t, "0.5") {
+		sales := s.Passes(t, "sales", pass)
+		if strings.Count(sales, "\n0x") != 1 || !strings.Contains(sales, "20000000000000000") {
+			t.Errorf("the older origin has\n%s", sales)
+		}
+	} else {
+		s.AwaitPasses(t, tokenSales, "sales", pass)
 	}
-	awaitOffer("edge-2", 0)
+	awaitOffer("edge-2", olderTokenSales)
 
 	s.runOrigin(t, now, dollar)
 	s.run(t, watcherName, now)
-	s.AwaitPasses(t, `awaiting_wallet.* 7 USDC.*\n.* open .* 9 USDC`, "sales", pass)
+	s.AwaitPasses(t, tokenSales, "sales", pass)
 }
