@@ -36,7 +36,7 @@ groups:
       - test
       - lint
       - check-generated
-      - test-race
+      - test-go
       - test-race-payments
       - test-browser-risks
       - test-mail
@@ -45,7 +45,7 @@ groups:
 
   - name: test-all
     about: the first two tiers, with time limits
-    includes: [test]
+    includes: [test, test-go]
 
   - name: test-release
     about: all three tiers
@@ -71,21 +71,35 @@ suites:
   # What CI runs.
 
   - name: test-unit
-    about: unit and property tests, with the seeds of the fuzz tests; PKGS=./edge/..., RUN=Name
-    tier: test
-    needs: [setup, setup-contracts, setup-proto]
+    about: unit and property tests, except the concurrent packages of test-race; PKGS=./edge/... for any others, RUN=Name
+    tier: test-all
+    needs: [setup, setup-contracts, setup-proto, build-pages]
     machine: idle
     all_cores: true
-    run: PATH=$(proto/tools.sh):$PATH test/runner/unit.sh -timeout 15m
+    run: |
+      PATH=$(proto/tools.sh):$PATH
+      test/runner/unit.sh not-concurrent
+
+  - name: test-unit-main
+    about: the tests of every package, but only the fast ones of those that transcode most
+    tier: test
+    part_of: test-go
+    needs: [setup, setup-contracts, build-pages]
+    machine: shared
+    all_cores: true
+    run: |
+      test/runner/unit.sh not-transcoding || failed=yes
+      test/runner/unit.sh transcoding -short
+      [ -z "$failed" ]
 
   - name: test-short
     about: the fast tests of every package; PKGS, RUN
-    tier: test
-    part_of: test-unit
+    tier: test-all
+    part_of: test-go
     needs: [setup, build-pages]
     machine: shared
     all_cores: true
-    run: test/runner/unit.sh -short -timeout 5m
+    run: test/runner/unit.sh all -short -timeout 5m
 
   - name: test-race
     about: concurrent packages, selling and the payer with the race detector; RACE=./... for all, RUN
@@ -93,10 +107,7 @@ suites:
     needs: [setup, setup-contracts]
     machine: idle
     all_cores: true
-    run: |
-      concurrent=(./internal/storage/kv ./internal/process/lifecycle ./{actors,cluster,edge}/... ./origin/catalog ./origin/events/{event,webhook})
-      money=(./origin/access/{passes,cards,mail,customers,sponsor,paymonitor}/... ./chain/payer/... ./chain/login/sig)
-      PKGS=${RACE:-${concurrent[*]} ${money[*]}} CGO_ENABLED=1 test/runner/unit.sh -race -timeout 20m
+    run: PKGS=${RACE:-$PKGS} CGO_ENABLED=1 test/runner/unit.sh race -race
 
   - name: lint-go
     about: gofmt, vet and staticcheck
@@ -441,7 +452,7 @@ suites:
   - name: test-webhooks
     about: send events to a receiver that is down for a simulated day; seconds
     tier: test-all
-    part_of: test-unit
+    part_of: test-go
     machine: idle
     run: go test -count=1 -v -run 'TestReceiver|TestRefused|TestPrivate|TestRedirects|TestDatabase' ./origin/events/webhook
 

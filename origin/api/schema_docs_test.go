@@ -26,7 +26,7 @@ func TestExamplesOfThePageWork(t *testing.T) {
 	for _, e := range examples {
 		command, kind, want := e[1], e[2], e[3]
 		tool, _, _ := strings.Cut(command, " ")
-		if _, err := exec.LookPath(tool); tool == "buf" && err != nil && os.Getenv("CI") == "" {
+		if _, err := exec.LookPath(tool); tool == "buf" && err != nil {
 			t.Logf("buf is not installed: %s", command) // `make test-api` installs it
 			continue
 		}
