@@ -24,9 +24,14 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 chmod 711 "$work" # for PostgreSQL's user
 export STREAMGATE_TEST_RELEASES=$work
-git archive --prefix first/ e36438ba deploy/helm deploy/monitoring | tar -x -C "$work"
-git archive --prefix 0.3/ e75aa8b0 deploy/helm deploy/monitoring | tar -x -C "$work"
-git archive --prefix 0.4/ 289a53d4 deploy/helm deploy/monitoring | tar -x -C "$work"
+for release in $(deploy/release.sh older) $(deploy/release.sh previous); do
+	case $release in
+	0.1) continue ;; # it has no chart
+	0.2) folder=first ;;
+	*) folder=earlier/$release ;;
+	esac
+	git archive --prefix "$folder/" "$(deploy/release.sh commit "$release")" deploy/helm deploy/monitoring | tar -x -C "$work"
+done
 for version in 1.0.0 2.0.0; do
 	go build -ldflags "-s -w -X main.version=$version" -o "$work/$version" .
 done

@@ -1,6 +1,7 @@
 package kubernetes
 
 import (
+	"os"
 	"strings"
 	"testing"
 )
@@ -59,10 +60,18 @@ func TestBadOriginIsRolledBackWithEveryPod(t *testing.T) {
 
 func TestUpgradeFromEarlierCharts(t *testing.T) {
 	t.Parallel()
-	for _, version := range []string{"0.3", "0.4"} {
-		t.Run(version, func(t *testing.T) {
+	if os.Getenv("STREAMGATE_TEST_RELEASES") == "" {
+		t.Skip("run it with make test-kubernetes")
+	}
+	releases, err := os.ReadDir(built("earlier"))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, earlier := range releases {
+		t.Run(earlier.Name(), func(t *testing.T) {
 			r := newRelease(t, "helm4")
-			r.install(built(version+"/deploy/helm/streamgate"), quick)
+			r.install(built("earlier/"+earlier.Name()+"/deploy/helm/streamgate"), quick)
 			r.awaitAll("1.0.0")
 			r.must(r.upgrade("image.tag=2.0.0"))
 			r.wantStarted("edge-1:2.0.0 edge-0:2.0.0 watcher-0:2.0.0 origin-0:2.0.0")
