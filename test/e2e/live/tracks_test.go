@@ -251,12 +251,24 @@ func TestSoundThatIsBehindStaysInSyncFromARehearsalIntoTheShow(t *testing.T) {
 	s := newStage(t)
 	_, _, err := s.CLI().Run(t.Context(), "live", "set", string(s.show.ID), "--rehearse")
 	noError(t, err)
-	tags, e := edit(film(t, 16), behind(soundTag, 1500*time.Millisecond, 0)), s.connect()
+
+	const filmLength, keyFrameInterval = 16 * time.Second, 2 * time.Second
+	tags := edit(film(t, int(filmLength.Seconds())), behind(soundTag, 1500*time.Millisecond, 0))
+	e := s.connect()
 	e.send(t, edit(tags, func(m *tag) bool { return m.due < 3*time.Second }))
 	s.live("start")
+	started := time.Since(e.began)
 	e.send(t, edit(tags, func(m *tag) bool { return m.due >= 3*time.Second }))
 	e.hangUp(t)
+
+	// The show has everything from the first key frame after its start: 12 s, unless the command was slow.
+	const jitter = 500 * time.Millisecond // the origin estimates when a frame was sent
+	latestBeginning := (started + jitter).Truncate(keyFrameInterval) + keyFrameInterval
+	shortest := int((filmLength - latestBeginning).Seconds())
 	session := s.stopped("")
 	length := int(s.listed(session) + 0.5)
+	if length < shortest {
+		t.Errorf("the show started after %v and has %d s, want at least %d", started, length, shortest)
+	}
 	s.expect("live", s.receive(session, "source/parts.m3u8"), seconds(0, length), seconds(0, length))
 }
