@@ -52,6 +52,7 @@ func (k Kit) Spawn(name string, produce func() actor.Actor) (*actor.PID, error) 
 		return nil, fault.New(op, fault.Invalid, "actor name %.80q", name)
 	}
 	props := actor.PropsFromProducer(produce,
+		actor.WithMailbox(newMailbox),
 		actor.WithReceiverMiddleware(k.watch(kindOf(name))),
 		actor.WithGuardian(actor.RestartingSupervisorStrategy()))
 	pid, err := k.System.Root.SpawnNamed(props, name)

@@ -1,6 +1,8 @@
 package kit_test
 
 import (
+	"fmt"
+	"runtime"
 	"testing"
 
 	"github.com/asynkron/protoactor-go/actor"
@@ -107,5 +109,39 @@ func TestStoppedActorReceivesNothing(t *testing.T) {
 	k.System.Root.Send(probe.PID, "end")
 	if got := probe.Next(t); got != "end" {
 		t.Errorf("received %v", got)
+	}
+}
+
+// Other nodes, and other roles of this one, address an actor by its name while it is still starting.
+func TestAMessageThatArrivesDuringTheSpawnFollowsStarted(t *testing.T) {
+	k, _, _ := newKit(t)
+	for i := range 2000 {
+		name := fmt.Sprint("early/", i)
+		looking := make(chan struct{})
+		go func() { // ends with its message
+			close(looking)
+			for t.Context().Err() == nil {
+				if _, registered := k.System.ProcessRegistry.GetLocal(name); registered {
+					k.System.Root.Send(k.System.NewLocalPID(name), "hello")
+					return
+				}
+				runtime.Gosched()
+			}
+		}()
+		<-looking
+
+		received := make(chan any, 4) // with room for Stopping and Stopped
+		pid, err := k.Spawn(name, func() actor.Actor {
+			return actor.ReceiveFunc(func(c actor.Context) { received <- c.Message() })
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		first, second := <-received, <-received
+		if _, isStarted := first.(*actor.Started); !isStarted || second != "hello" {
+			t.Fatalf("the actor got %#v and %#v, want Started and hello", first, second)
+		}
+		k.Stop(pid)
 	}
 }
