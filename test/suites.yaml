@@ -38,6 +38,7 @@ groups:
       - check-generated
       - test-go
       - test-race-payments
+      - test-payments-short
       - test-browser-risks
       - test-mail
       - test-install
@@ -123,20 +124,23 @@ suites:
       go tool staticcheck $(go list ${PKGS:-./...} | grep -v /contracts/bindings)
 
   - name: test-race-payments
-    about: test-payments-short against an origin with the race detector; RUN
+    about: the crowded scenarios of test-payments-short against an origin with the race detector; RUN=. for all
     tier: test-all
     needs: [setup, setup-contracts, build-pages]
     machine: shared
     all_cores: true
     once: true
-    run: test/runner/race.sh test/faults/payments/short.sh
+    run: |
+      crowded='AmidFaults|RandomFaults|RushOfClaims|CannotPayTwice|IsPaidOnce|AMemberWho|ClaimsQueue'
+      RUN=${RUN:-$crowded} test/runner/race.sh test/faults/payments/short.sh
 
   - name: test-payments-short
     about: each fault of payments, most scenarios with cards, and one random run of 40 requests; RUN
     tier: test-all
-    part_of: test-race-payments
+    part_of: test-all
     needs: [setup, setup-contracts, build]
     machine: shared
+    all_cores: true
     once: true
     run: test/faults/payments/short.sh
 

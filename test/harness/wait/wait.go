@@ -9,6 +9,8 @@ import (
 	"net"
 	"testing"
 	"time"
+
+	"github.com/streamgate/streamgate/test/harness/tier"
 )
 
 // HangBound is how long a wait may last before it counts as a hang.
@@ -17,6 +19,13 @@ const HangBound = 2 * time.Minute
 // The pause between attempts is a tenth of the time waited so far, within these limits. Short waits end
 // promptly, and long ones leave the processor to the programs under test.
 const minPause, maxPause = time.Millisecond, 20 * time.Millisecond
+
+// Unless times are judged, the limit after a costly attempt, such as one that starts a command, is a multiple of its
+// duration. Otherwise such a wait keeps a processor busy.
+const (
+	pausePerAttempt = 4
+	maxUntimedPause = 250 * time.Millisecond
+)
 
 // ErrPermanent ends a wait at once if the condition's error wraps it.
 var ErrPermanent = errors.New("permanent failure")
@@ -32,6 +41,7 @@ func Within(ctx context.Context, timeout time.Duration, what string, ask func(co
 	defer cancel()
 	var last error
 	for began := time.Now(); ; {
+		asked := time.Now()
 		err := ask(ctx)
 		switch {
 		case err == nil:
@@ -44,9 +54,17 @@ func Within(ctx context.Context, timeout time.Duration, what string, ask func(co
 		select {
 		case <-ctx.Done():
 			return fmt.Errorf("%s: %w after %v: %w", what, context.Cause(ctx), time.Since(began).Round(time.Millisecond), last)
-		case <-time.After(min(max(time.Since(began)/10, minPause), maxPause)):
+		case <-time.After(pause(time.Since(began), time.Since(asked))):
 		}
 	}
+}
+
+func pause(waited, attempt time.Duration) time.Duration {
+	limit := maxPause
+	if !tier.Timed() {
+		limit = min(max(pausePerAttempt*attempt, maxPause), maxUntimedPause)
+	}
+	return min(max(waited/10, minPause), limit)
 }
 
 // Eventually is For in a test, which fails on an error. It also works in a cleanup function.
