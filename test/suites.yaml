@@ -173,7 +173,7 @@ suites:
     part_of: test-browser-untimed
     needs: &browser [setup, setup-web, setup-browser, build]
     machine: shared
-    each: echo live bycard
+    each: echo live bycard showstart
     run: &browser-file PICTURES=${PICTURES:-no} test/browser/run.sh $EACH.test.mjs
 
   - name: test-browser-main

@@ -82,6 +82,24 @@ function leaveOut(): Plugin {
   };
 }
 
+/**
+ * hls.js takes the sequence number 0 for a missing one. So it forgets a show's first segment as soon as it has loaded
+ * all of its parts, and loads them again without end.
+ */
+function keepFirstSegment(): Plugin {
+  const faulty = 'appendedPart?.fragment.sn || -1';
+  return {
+    name: 'keep-first-segment',
+    apply: 'build',
+    enforce: 'pre',
+    transform(code, id) {
+      if (!id.endsWith('/hls.js/src/controller/fragment-tracker.ts')) return null;
+      if (!code.includes(faulty)) throw new Error(`hls.js ${hls.version} has changed: is keepFirstSegment still needed?`);
+      return code.replace(faulty, faulty.replace('||', '??'));
+    },
+  };
+}
+
 /** Tells embed.js the name of the file with the code that plays. */
 function nameOfCode(): Plugin {
   return {
@@ -142,7 +160,7 @@ const embed = {
 export default defineConfig(({ command, mode }) => ({
   root: 'player',
   base: '/',
-  plugins: [...(pages[mode]?.plugins ?? []), outdatedNotice('/')],
+  plugins: [...(pages[mode]?.plugins ?? []), keepFirstSegment(), outdatedNotice('/')],
   ...(mode === 'embed' && { experimental: embed.experimental }),
   ...(command === 'build' && { define: parts, resolve: { alias: { 'hls.js': here('node_modules/hls.js/src/hls.ts') } } }),
   build: {
