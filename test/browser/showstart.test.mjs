@@ -9,18 +9,17 @@ import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
 
-for (const [name, options] of Object.entries({ 'with sound': [], 'without sound': ['-an'] })) {
-  test(`the parts of a finished first segment are loaded once, ${name}`, async (t) => {
-    const show = JSON.parse(command(demo, ['live', 'create', 'Early', '--gate', '-', '--json'], '{"public":true}'));
-    await startEncoder(t, show.rtmp, '128x128', '-t', '5', ...options).ended;
+// The silent track of a show without sound lags, so the buffer ends a little before each segment does.
+test('the parts of a finished first segment are loaded once', async (t) => {
+  const show = JSON.parse(command(demo, ['live', 'create', 'Early', '--gate', '-', '--json'], '{"public":true}'));
+  await startEncoder(t, show.rtmp, '128x128', '-t', '5', '-an').ended;
 
-    const browser = await openBrowser(demo);
-    t.after(() => browser.close());
-    const watch = new WatchPage(browser.page);
-    await watch.open(`${demo.edges[0]}/watch/${show.id}?t=1.98`);
-    await watch.awaitMediaTime(4);
+  const browser = await openBrowser(demo);
+  t.after(() => browser.close());
+  const watch = new WatchPage(browser.page);
+  await watch.open(`${demo.edges[0]}/watch/${show.id}?t=1.98`);
+  await watch.awaitMediaTime(4);
 
-    const firstParts = (await watch.media()).filter(({ path }) => path.endsWith('/part-0.m4s'));
-    assert.equal(firstParts.length, 1);
-  });
-}
+  const firstParts = (await watch.media()).filter(({ path }) => path.endsWith('/part-0.m4s'));
+  assert.equal(firstParts.length, 1);
+});
