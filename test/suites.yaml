@@ -168,13 +168,13 @@ suites:
     run: cd web && npm test --silent
 
   - name: test-browser-risks
-    about: sales by card and shows in Chromium
+    about: a purchase by card with its refund, and a show with a sale and faults, in Chromium
     tier: test-all
     part_of: test-browser-untimed
     needs: &browser [setup, setup-web, setup-browser, build]
     machine: shared
     each: echo live bycard showstart
-    run: &browser-file PICTURES=${PICTURES:-no} test/browser/run.sh $EACH.test.mjs
+    run: MAIN=yes PICTURES=${PICTURES:-no} test/browser/run.sh $EACH.test.mjs
 
   - name: test-browser-main
     about: the main job in Chromium
@@ -182,7 +182,7 @@ suites:
     part_of: test-browser-untimed
     needs: *browser
     machine: shared
-    run: MAIN=yes test/browser/run.sh
+    run: MAIN=yes PICTURES=${PICTURES:-no} test/browser/run.sh
 
   - name: test-install
     about: install the last commit with `go install`, and run its demo in an empty directory
@@ -274,7 +274,7 @@ suites:
     needs: *browser
     machine: shared
     each: test/browser/list.sh untimed
-    run: *browser-file
+    run: &browser-file PICTURES=${PICTURES:-no} test/browser/run.sh $EACH.test.mjs
 
   - name: test-browser-timed
     about: the files of test-browser that judge times or stalls

@@ -9,6 +9,7 @@ import { command } from './edges.mjs';
 import { day, eventually, inspect, Shop } from './shop.mjs';
 import { story } from './story.mjs';
 import { StudioPage } from './studiopage.mjs';
+import { main } from './tiers.mjs';
 import { loop } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -154,7 +155,7 @@ step('a buyer who goes back, pays and closes the tab gets one pass and an email,
   assert.equal((await cardOrders(course)).length, 2);
 });
 
-step('a refund from the customer’s page stops the picture', async () => {
+step('a refund from the customer’s page stops the picture', main, async () => {
   await studio.goTo('Customers');
   await page.getByRole('listitem').filter({ hasText: 'ida@yard.example' }).getByRole('link').first().click();
   await see('9.50 EUR by card');

@@ -9,7 +9,7 @@ import { command, keepDown, signal } from './edges.mjs';
 import { startEncoder } from './encoder.mjs';
 import { snapshot } from './screenshots.mjs';
 import { StudioPage } from './studiopage.mjs';
-import { timed } from './tiers.mjs';
+import { main, timed } from './tiers.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
@@ -178,7 +178,7 @@ test('the next show of a series has its rule, and a show without a start time ca
   assert.deepEqual(studio.faults, []);
 });
 
-test('a viewer follows a show through a sale, a pause and faults, without reloading', async (t) => {
+test('a viewer follows a show through a sale, a pause and faults, without reloading', main, async (t) => {
   const { video, rtmp } = demo.live;
   const watch = await wait(t, `${edge}/watch/${video}`);
   const { page } = watch;

@@ -8,7 +8,7 @@ import { main } from './tiers.mjs';
 
 const hangBound = 15 * 60_000; // for one file
 
-// MAIN=yes runs the tests of these files that are marked `main`.
+// MAIN=yes runs the tests that are marked `main`: in these files, unless others are named.
 const withMain = ['revocation.test.mjs', 'embed.test.mjs', 'studio.test.mjs'];
 
 // The settings of a file's demo.

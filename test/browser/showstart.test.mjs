@@ -5,12 +5,13 @@ import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { command } from './edges.mjs';
 import { startEncoder } from './encoder.mjs';
+import { main } from './tiers.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
 
 // The silent track of a show without sound lags, so the buffer ends a little before each segment does.
-test('the parts of a finished first segment are loaded once', async (t) => {
+test('the parts of a finished first segment are loaded once', main, async (t) => {
   const show = JSON.parse(command(demo, ['live', 'create', 'Early', '--gate', '-', '--json'], '{"public":true}'));
   await startEncoder(t, show.rtmp, '128x128', '-t', '5', '-an').ended;
 

@@ -10,9 +10,10 @@ export function story() {
   let next = 0;
   let failed = false;
 
-  return (name, run) => {
+  return (name, ...options) => {
+    const run = options.pop();
     const count = steps.push({ name, run });
-    test(name, async (t) => {
+    test(name, ...options, async (t) => {
       if (failed) return t.skip(`it continues from "${steps[next].name}", which failed`);
 
       try {

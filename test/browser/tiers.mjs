@@ -3,5 +3,5 @@
 /** Whether tests may judge times and stalls, which needs an idle machine. */
 export const timed = process.env.TIMED === 'yes';
 
-/** The options of a test that belongs to the main selection, which `make test` runs. run.mjs lists their files. */
+/** The options of a test that CI runs. Its file must be in run.mjs, or in the suite test-browser-risks. */
 export const main = process.env.MAIN === 'yes' ? { only: true } : {};

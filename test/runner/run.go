@@ -88,7 +88,10 @@ func (r *run) schedule(ctx context.Context, steps []*step) {
 	}
 }
 
-var notInFileNames = regexp.MustCompile(`[^\w.]+`)
+var (
+	notInFileNames = regexp.MustCompile(`[^\w.]+`)
+	passedPackage  = regexp.MustCompile(`(?m)^ok  \t.*\n`)
+)
 
 func (r *run) attempt(ctx context.Context, s *step) {
 	verb, ending := "started", ".log"
@@ -112,8 +115,10 @@ func (r *run) attempt(ctx context.Context, s *step) {
 
 	var text bytes.Buffer
 	s.attempt(ctx, log, &text, &text)
-	if s.Result != failed {
-		text.Reset()
+
+	var failure string
+	if s.Result == failed {
+		failure = passedPackage.ReplaceAllString(text.String(), "")
 	}
-	fmt.Printf("%s%-9s %s after %s\n", &text, s.verdict(), s, clock(s.Wall))
+	fmt.Printf("%s%-9s %s after %s\n", failure, s.verdict(), s, clock(s.Wall))
 }

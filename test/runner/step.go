@@ -26,7 +26,7 @@ type outcome struct {
 	Result   result
 	Wall     time.Duration
 	CPU      time.Duration
-	Tests    []testTime // that passed in the last attempt
+	Tests    []testTime // that passed in the first attempt
 	Failures []string   // the tests that failed in the last attempt that failed
 	DataRace bool
 }
@@ -77,7 +77,9 @@ func (s *step) attempt(ctx context.Context, log, stdout, stderr io.Writer) {
 	if state := cmd.ProcessState; state != nil {
 		s.CPU += state.UserTime() + state.SystemTime()
 	}
-	s.Tests = out.passed
+	if s.Result == notRun { // in a retry, most results come from Go's cache
+		s.Tests = out.passed
+	}
 	s.DataRace = out.dataRace
 
 	switch {
