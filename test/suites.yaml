@@ -160,6 +160,16 @@ suites:
     machine: shared
     run: go test -vet=off -json -short -timeout 10m -count=1 ./test/e2e ./test/e2e/live
 
+  - name: test-contracts
+    about: fuzz and invariant tests of the contracts with forge, and their gas usage
+    tier: test
+    needs: [setup-contracts]
+    machine: shared
+    once: true
+    run: |
+      contracts/test.sh
+      go test -vet=off -count=1 -v -run TestGasOfEachStep ./chain/operator
+
   - name: test-web
     about: unit tests and size budgets of the pages
     tier: test
@@ -190,16 +200,6 @@ suites:
     needs: [setup]
     machine: idle
     run: go test -vet=off -timeout 20m -count=1 -v ./test/release/install
-
-  - name: test-contracts
-    about: fuzz and invariant tests of the contracts with forge, and their gas usage
-    tier: test
-    needs: [setup-contracts]
-    machine: shared
-    once: true
-    run: |
-      contracts/test.sh
-      go test -vet=off -count=1 -v -run TestGasOfEachStep ./chain/operator
 
   - name: check-builds
     about: the committed contracts, pages, client and reference pages are up to date
