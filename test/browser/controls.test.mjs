@@ -141,7 +141,8 @@ test('a video goes on where the viewer stopped, until they sign out', async () =
   await page.reload();
   await watch.awaitState('active');
   await page.locator('#bar').waitFor();
-  await until(watch, (s) => s.time >= 9, 'resumed');
+  // The seek was saved too, at 9 s. While it is paused, Chromium may report a time that is three frames early.
+  await until(watch, (s) => s.time >= 9.3, 'resumed');
   const media = (await watch.media()).map((r) => r.path);
   assert.ok(media.some((path) => path.endsWith('.m4s')));
   assert.deepEqual(media.filter((path) => /^key\/0$|\/0\.m4s$/.test(path)), [], 'the page requested the beginning, too');

@@ -67,9 +67,9 @@ export class Viewing implements Parts {
     this.store.listen((now, before) => this.changed(now, before));
     this.showPhase(this.store.now);
     controls(this, this.off.signal);
-    this.followPage();
     this.player.position.resumeAt(stoppedAt(this.id), this.host.start);
     if (this.host.edge === location.origin) remember(this.id, this.screen.video, this.off.signal);
+    this.followPage(); // after remember(), whose listener needs the position before closing the session discards it
     const words = setTimeout(() => this.showWords(), Math.max(0, wordsWithin - (performance.now() - (this.host.early?.since ?? 0))));
     this.off.signal.addEventListener('abort', () => clearTimeout(words));
     const unanswered = new Promise<void>((done) => this.store.listen((now) => now.phase === 'unanswered' && done()));
