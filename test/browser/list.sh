@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Lists test files without their ending, the largest first: those that judge times or stalls ("timed"), the others
-# ("untimed"), or all that do not take minutes ("quick").
+# Lists test files without their ending, the largest first: those that judge times or stalls, or say that they need an
+# idle machine ("timed"), the others ("untimed"), or all that do not take minutes ("quick").
 set -euo pipefail
 cd "$(dirname "$0")"
-judges_times='\b(timed|assertSmooth)\b'
+judges_times='\b(timed|assertSmooth)\b|^// Needs an idle machine'
 slow='buying|customer|growing|guides|live|newcomer|newcreator|premiere|stablecoin|steering|ticketed|tracing|tracks|walletconnect'
 
 case $1 in

@@ -1,5 +1,6 @@
 // A ticketed show from its announcement to its analytics, by the pages alone. No viewer has a wallet.
 // The tests are steps of one story, and run in order.
+// Needs an idle machine: the slower its four viewers are, the longer is the recording that it waits for in AV1.
 import assert from 'node:assert/strict';
 import { text } from 'node:stream/consumers';
 import { after } from 'node:test';

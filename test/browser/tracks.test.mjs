@@ -1,4 +1,5 @@
 // Shows whose tracks come, go, pause and change, as a viewer hears and sees them without a reload.
+// Needs an idle machine: its viewers must hear and see things before the show has moved on.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

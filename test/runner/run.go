@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 )
 
@@ -64,12 +65,17 @@ func (r *run) schedule(ctx context.Context, steps []*step) {
 	ended := make(chan *step)
 	free := r.slots
 
+	// A browser that lacks a core plays for longer, which costs yet more CPU time.
+	running := map[string]int{} // by entry
+	fits := func(s *step) bool { return s.slots(r.slots) <= free && running[s.Name] < runtime.GOMAXPROCS(0) }
+
 	for {
-		next := slices.IndexFunc(waiting, func(s *step) bool { return s.slots(r.slots) <= free })
+		next := slices.IndexFunc(waiting, fits)
 		if next >= 0 && ctx.Err() == nil {
 			s := waiting[next]
 			waiting = slices.Delete(waiting, next, next+1)
 			free -= s.slots(r.slots)
+			running[s.Name]++
 			go func() {
 				r.attempt(ctx, s)
 				ended <- s
@@ -82,6 +88,7 @@ func (r *run) schedule(ctx context.Context, steps []*step) {
 
 		s := <-ended
 		free += s.slots(r.slots)
+		running[s.Name]--
 		if err := r.progress.record(s); err != nil {
 			fmt.Fprintf(os.Stderr, "the next run will repeat %s: %v\n", s, err)
 		}

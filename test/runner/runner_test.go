@@ -150,6 +150,16 @@ suites:
 	p.want("JOBS=2 TIMED=no $runner test", "timed=no shared=no")
 }
 
+func TestStepsOfOneSuiteGetACoreEach(t *testing.T) {
+	// If both readers started at once, the writer would get no slot.
+	p := newProject(t, `
+suites:
+- {name: pipe, tier: test, machine: shared, each: echo 1 2, run: 'echo $EACH >>out/ran; timeout 60 cat out/pipe$EACH >>out/ran'}
+- {name: writer, tier: test, machine: shared, run: 'echo a >out/pipe1; echo b >out/pipe2'}
+`)
+	p.want("mkfifo out/pipe1 out/pipe2; GOMAXPROCS=1 JOBS=2 $runner test", "1 a 2 b")
+}
+
 func TestFlagsKeepTheirQuotes(t *testing.T) {
 	p := newProject(t, `benchmarks: [{name: bench, run: 'printf "<%s>" $FLAGS'}]`)
 	p.want(`FLAGS="-only 'a b'" $runner bench 2>/dev/null`, "", "^<-only><a b>$")

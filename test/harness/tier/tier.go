@@ -16,7 +16,7 @@ import (
 func Slow(t testing.TB) {
 	t.Helper()
 	if testing.Short() {
-		t.Skip("slow; `make test` runs it")
+		t.Skip("slow; it runs without -short")
 	}
 }
 

@@ -3,7 +3,7 @@
 make_root
 cp "$cache/dist/streamgate_${new}_$arch.tar.gz" "$work/root/test/"
 boot
-sed -n '/^### From the tarball/,/^### /{/^```sh/,/^```$/{/^```/d;p}}' docs/packages.md | sed "s/0\.4\.0/$new/g; s/_amd64/_$arch/g; s/sysctl --system/true/" >"$work/root/test/install.sh"
+sed -n '/^### From the tarball/,/^### /{/^```sh/,/^```$/{/^```/d;p}}' docs/packages.md | sed "s/VERSION/$new/g; s/_amd64/_$arch/g; s/sysctl --system/true/" >"$work/root/test/install.sh"
 [ -s "$work/root/test/install.sh" ] || fail "docs/packages.md has no commands for the tarball"
 inside /bin/bash -euc 'cd /test && . ./install.sh' || fail "the commands in docs/packages.md"
 inside streamgate version | grep -q $new || fail "version is $(inside streamgate version)"
