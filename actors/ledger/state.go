@@ -74,7 +74,6 @@ func (s *State) Apply(now time.Time, e event) []effect {
 	case pullFailed:
 		if n := s.nodes[e.From]; n != nil && n.turn == e.Turn {
 			n.asking = false
-			n.due = now.Add(s.pullEvery)
 		}
 	}
 	out = append(out, s.checkStale(now)...)
@@ -144,6 +143,7 @@ func (s *State) sendPulls(now time.Time) []effect {
 		}
 		s.turn++
 		n.asking, n.pullAgain, n.turn = true, false, s.turn
+		n.due = now.Add(s.pullEvery) // if it fails. A pause after a timeout would use up most of max_staleness
 		n.named = s.contractsToName(name, n)
 		cursors := map[string]fanout.Cursor{}
 		for feed, r := range n.feeds {
