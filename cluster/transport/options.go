@@ -38,7 +38,7 @@ func remoteConfig(cfg Config, host string, port int, g guard) *remote.Config {
 		remote.WithEndpointWriterQueueSize(queueSize), remote.WithEndpointManagerQueueSize(queueSize),
 		remote.WithAdvertisedHost(cfg.Advertise),
 		remote.WithServerOptions(
-			grpc.Creds(credentials.NewTLS(cfg.Certs.MemberServer())),
+			grpc.Creds(tuned{credentials.NewTLS(cfg.Certs.MemberServer())}),
 			grpc.MaxRecvMsgSize(maxFrameBytes), grpc.MaxSendMsgSize(maxFrameBytes),
 			grpc.KeepaliveParams(keepalive.ServerParameters{Time: pingEvery, Timeout: pingTimeout}),
 			grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: pingEvery / 2, PermitWithoutStream: true}),
@@ -47,7 +47,7 @@ func remoteConfig(cfg Config, host string, port int, g guard) *remote.Config {
 		),
 		// A second call would replace these options.
 		remote.WithDialOptions(
-			grpc.WithTransportCredentials(credentials.NewTLS(cfg.Certs.Client())),
+			grpc.WithTransportCredentials(tuned{credentials.NewTLS(cfg.Certs.Client())}),
 			grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: pingEvery, Timeout: pingTimeout, PermitWithoutStream: true}),
 			grpc.WithConnectParams(grpc.ConnectParams{
 				MinConnectTimeout: connectTimeout,

@@ -17,6 +17,7 @@ license: Apache-2.0
 contents:
   - {expand: true, src: "${BUILD}/streamgate", dst: /usr/bin/streamgate, file_info: {mode: 0755}}
   - {src: deploy/systemd/streamgate.service, dst: /usr/lib/systemd/system/streamgate.service, file_info: {mode: 0644}}
+  - {src: deploy/systemd/streamgate-bbr.service, dst: /usr/lib/systemd/system/streamgate-bbr.service, file_info: {mode: 0644}}
   - {src: deploy/systemd/sysctl.conf, dst: /usr/lib/sysctl.d/20-streamgate.conf, file_info: {mode: 0644}}
   - {expand: true, src: "${BUILD}/completion/streamgate.bash", dst: /usr/share/bash-completion/completions/streamgate, file_info: {mode: 0644}}
   - {expand: true, src: "${BUILD}/completion/streamgate.fish", dst: /usr/share/fish/vendor_completions.d/streamgate.fish, file_info: {mode: 0644}}

@@ -113,8 +113,8 @@ func (l *Listener) bind() error {
 	if err != nil {
 		return err
 	}
-	tcp := net.ListenConfig{Control: limitUnsent}
-	tcp.SetMultipathTCP(false) // connections would not inherit the option that limitUnsent sets
+	var tcp net.ListenConfig
+	tcp.SetMultipathTCP(false) // older kernels cannot limit its unsent bytes
 	for range 20 {
 		if l.tcp, err = handover.Listen("edge tcp", tcp, net.JoinHostPort(host, port)); err != nil || l.NoHTTP3 {
 			return err

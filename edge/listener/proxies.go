@@ -7,12 +7,18 @@ import (
 
 	"github.com/streamgate/streamgate/internal/net/fairshare"
 	"github.com/streamgate/streamgate/internal/net/forwarded"
+	"github.com/streamgate/streamgate/internal/net/tcptune"
 )
+
+// unsentBytes limits how much of a response the kernel buffers before sending it. Buffered bytes
+// cannot be taken back, so they still reach a viewer whose right to watch was lost. By default,
+// Linux buffers megabytes. With a batch of records (record_batching.go), the total is 128 KiB.
+const unsentBytes = 48 << 10
 
 // acceptTCP returns the listener below TLS. The PROXY header is read first, so that the limit on
 // connections applies to the viewer.
 func (l *Listener) acceptTCP() net.Listener {
-	ln := l.tcp
+	ln := tcptune.Listener(l.tcp, unsentBytes)
 	if l.ProxyProtocol {
 		ln = l.Proxies.Listen(ln, l.Log)
 	}

@@ -30,6 +30,7 @@ const (
 type Shows interface {
 	View(ctx context.Context, id model.VideoID) (*live.View, error)
 	Last(id model.VideoID) *live.View
+	Requested(id model.VideoID, rendition, part int)
 }
 
 // followShow returns the manifest of a running show with its segments and begun key windows, and sets a.show. If the
@@ -212,11 +213,16 @@ func (a *answer) toSource() bool {
 	return true
 }
 
-// sendPart sends a part from memory.
+// sendPart sends a part from memory, or as it arrives from the origin.
 func (a *answer) sendPart(p *hls.Part) (outcome string, err error) {
 	if a.r.Method == http.MethodGet && !a.grant.Video.IsPreview() {
 		a.Audience.Watched(a.grant.Video, model.DeviceOf(a.r.UserAgent()), p.Duration)
 	}
+	if p.Blob != nil {
+		a.Shows.Requested(a.show.Manifest.Video, a.show.Index(a.object.rendition), p.ID)
+		return a.sendFile(file{blob: p.Blob, contentType: segmentType})
+	}
+
 	a.limitTime(int64(len(p.Data)))
 	a.bind()
 	part := reply.Representation{ETag: strconv.Quote(a.object.rendition + "-" + strconv.Itoa(p.ID)),
@@ -230,7 +236,7 @@ func (a *answer) sendPart(p *hls.Part) (outcome string, err error) {
 
 // openBlob opens a blob of the requested video. Those of a running show have a cache of their own.
 func (a *answer) openBlob(ctx context.Context, o object, b *model.Blob) (cache.Object, cache.Outcome, error) {
-	if a.show != nil && a.show.Manifest.Live {
+	if o.kind == partObject || (a.show != nil && a.show.Manifest.Live) {
 		return a.ShowBlobs.Open(ctx, *b)
 	}
 	return a.open(ctx, a.grant.Video, o, b)

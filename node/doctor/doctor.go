@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/tcptune"
 )
 
 // answerWithin bounds each question to a program, a name server or a chain.
@@ -35,7 +36,7 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 		out = append(out, checkOriginSites(c.Origin.AllowedOrigins)...)
 	}
 	if c.Has(model.OriginRole) || c.Has(model.EdgeRole) {
-		out = append(out, checkPort("peer port", c.Cluster.PeerAddr, false))
+		out = append(out, checkPort("peer port", c.Cluster.PeerAddr, false), checkBBR(tcptune.Probe()))
 	}
 	if c.Has(model.EdgeRole) {
 		out = append(out, checkPublicCertificate("edge certificate", c, c.Edge.TLS), checkPort("edge port", c.Edge.Addr, c.Edge.HTTP3))
@@ -68,6 +69,7 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 func checkOutside(ctx context.Context, c conf.Config) []cli.Finding {
 	out := []cli.Finding{checkLog(c), checkDataFolder(c.Node), checkClock(c.Cluster.TLS),
 		checkCertificate("node certificate", c.Cluster.TLS.Cert, c.Cluster.TLS.Key, c.Cluster.TLS.CA), checkPort("admin port", c.Admin.Addr, false)}
+	out = append(out, checkBBR(tcptune.Probe()))
 	out = append(append(out, checkWorker(ctx)...), checkContact(ctx, c)...)
 	if isRunning(ctx, c) {
 		ownPorts(out)

@@ -2,7 +2,9 @@ package doctor
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"io/fs"
 	"net"
 	"net/netip"
 	"slices"
@@ -88,6 +90,26 @@ func checkUDP() []cli.Finding {
 		return append(out, warn(gso, "use Linux 5 or newer, and unset QUIC_GO_DISABLE_GSO", "not available: HTTP/3 costs several times as much CPU"))
 	}
 	return append(out, good(gso, "the kernel sends several datagrams per call"))
+}
+
+// checkBBR explains the result of tcptune.Probe.
+func checkBBR(probed error) cli.Finding {
+	const (
+		what  = "TCP congestion control"
+		slow  = "transfers over long or lossy connections will be several times slower"
+		allow = `sysctl -w net.ipv4.tcp_allowed_congestion_control="$(sysctl -n net.ipv4.tcp_allowed_congestion_control) bbr"`
+		fix   = "as root, outside any container: modprobe tcp_bbr && " + allow + ". To keep it after a reboot, see docs/networks.md"
+	)
+
+	switch {
+	case probed == nil:
+		return good(what, "the kernel allows BBR")
+	case errors.Is(probed, fs.ErrNotExist):
+		return warn(what, fix, "the kernel has not loaded BBR: %s", slow)
+	case errors.Is(probed, fs.ErrPermission):
+		return warn(what, fix, "the kernel allows BBR only with CAP_NET_ADMIN: without it, %s", slow)
+	}
+	return warn(what, "use Linux 4.13 or newer", "BBR is not available (%v): %s", probed, slow)
 }
 
 func mib(bytes int) string { return fmt.Sprintf("%.1f MiB", float64(bytes)/(1<<20)) }

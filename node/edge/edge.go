@@ -18,6 +18,7 @@ import (
 	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/edge/content/live"
 	"github.com/streamgate/streamgate/edge/content/metadata"
+	"github.com/streamgate/streamgate/edge/content/priority"
 	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/edge/pages/home"
 	"github.com/streamgate/streamgate/edge/pages/storefront"
@@ -37,6 +38,7 @@ type role struct {
 	*node.Base
 	parts     node.Parts
 	upstream  *upstream.Client // fetches from origins and other edges
+	fetches   *priority.Queue  // orders the fetches of both caches
 	videos    *metadata.Facts  // caches the metadata of published videos
 	origins   *ledger.Origins  // knows when origins last answered, and whether this edge is behind them
 	home      *home.Home       // knows what the home page lists
@@ -117,7 +119,7 @@ func build(b *node.Base, headless func(server.Parts)) (node.Parts, error) {
 func (r *role) openCache(metrics *cache.Metrics) (*cache.Cache, error) {
 	c := r.Conf
 	segments, err := cache.New(cache.Config{MemoryBytes: c.Edge.MemoryBytes, DiskBytes: c.Edge.DiskBytes,
-		Dir: filepath.Join(c.Node.DataDir, "cache"), Reserve: c.Node.MinFreeBytes}, r.upstream, r.Log, metrics)
+		Dir: filepath.Join(c.Node.DataDir, "cache"), Reserve: c.Node.MinFreeBytes, Queue: r.fetches}, r.upstream, r.Log, metrics)
 	if err != nil {
 		return nil, err
 	}
@@ -135,12 +137,12 @@ func (r *role) openCache(metrics *cache.Metrics) (*cache.Cache, error) {
 // buildShows builds the follower of running shows, and the cache of their segments.
 func (r *role) buildShows(metrics *cache.Metrics) (*live.Shows, *cache.Cache, error) {
 	const maxBytes = 256 << 20 // minutes of a show; viewers who go back further cause another fetch
-	blobs, err := cache.New(cache.Config{MemoryBytes: min(r.Conf.Edge.MemoryBytes, maxBytes)},
+	blobs, err := cache.New(cache.Config{MemoryBytes: min(r.Conf.Edge.MemoryBytes, maxBytes), Queue: r.fetches},
 		upstream.OriginsOnly{Client: r.upstream}, r.Log, metrics)
 	if err != nil {
 		return nil, nil, err
 	}
-	shows := live.New(r.upstream, r.Log)
+	shows := live.New(r.upstream, blobs, r.Log)
 	r.parts.AddService("cache of shows", blobs.Run)
 	r.parts.AddService("shows", shows.Run)
 	return shows, blobs, nil

@@ -13,11 +13,13 @@ import (
 	"github.com/streamgate/streamgate/edge/content/lease"
 	"github.com/streamgate/streamgate/edge/content/metadata"
 	"github.com/streamgate/streamgate/edge/content/peer"
+	"github.com/streamgate/streamgate/edge/content/priority"
 	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/edge/pages/home"
 	"github.com/streamgate/streamgate/edge/pages/storefront"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/tcptune"
 	"github.com/streamgate/streamgate/internal/security/receipt"
 	"github.com/streamgate/streamgate/node"
 )
@@ -44,6 +46,7 @@ func (r *role) connect() (err error) {
 	if err != nil {
 		return err
 	}
+	r.fetches = priority.NewQueue()
 	r.videos = metadata.New(r.upstream)
 	r.home = home.New(r.Neighbours, r.upstream, r.Watchers)
 	r.library = home.NewLibrary(r.Neighbours, r.upstream, r.Watchers)
@@ -115,6 +118,7 @@ func (r *role) serveEdges(segments *cache.Cache, closings *closing.Registry) err
 	if err != nil {
 		return fault.As("cluster.peer_addr", fault.Unavailable, err)
 	}
+	ln = tcptune.Listener(ln, tcptune.UnsentBytes)
 	s, err := peer.New(peer.Config{Listener: ln, TLS: r.Certs.MemberServer(), Blobs: segments, SignOuts: closings.Adopt,
 		Metrics: peer.NewMetrics(r.Metrics), Log: r.Log})
 	if err != nil {

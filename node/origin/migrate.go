@@ -9,6 +9,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/tcptune"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/node"
 	"github.com/streamgate/streamgate/origin/api/standby"
@@ -85,13 +86,15 @@ func (d *listeners) listen(addr string) (ln net.Listener, err error) {
 	} else {
 		ln, err = net.Listen("tcp", addr)
 	}
-	if err == nil {
-		if d.open == nil {
-			d.open = map[string]net.Listener{}
-		}
-		d.open[addr] = ln
+	if err != nil {
+		return nil, err
 	}
-	return ln, err
+
+	if d.open == nil {
+		d.open = map[string]net.Listener{}
+	}
+	d.open[addr] = ln
+	return tcptune.Listener(ln, tcptune.UnsentBytes), nil
 }
 
 // keepOpen keeps the listeners open when their servers stop. A listener that cannot be kept is opened again.

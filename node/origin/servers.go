@@ -162,7 +162,7 @@ func (d *listeners) listenPublic(name, addr string) (net.Listener, error) {
 	if err != nil {
 		return nil, err
 	}
-	return ln, handover.KeepSocket(name, addr, ln.(*net.TCPListener))
+	return ln, handover.KeepSocket(name, addr, d.open[addr].(*net.TCPListener))
 }
 
 // loadIndex finishes the catalog's index while the origin serves. If the database fails meanwhile, the role starts again.

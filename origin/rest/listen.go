@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net"
 	"net/http"
+	"strconv"
 	"time"
 
 	"go.uber.org/zap"
@@ -13,6 +14,7 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/net/forwarded"
 	"github.com/streamgate/streamgate/internal/net/graceful"
+	"github.com/streamgate/streamgate/internal/net/tcptune"
 )
 
 // Limits of a listener. It has no general write timeout: streams and uploads set their own deadlines, all
@@ -54,6 +56,7 @@ func ServeWithGrace(ctx context.Context, l net.Listener, conf *tls.Config, h htt
 		Handler: h, TLSConfig: conf.Clone(),
 		ReadHeaderTimeout: headerTime, IdleTimeout: behind.Proxies.IdleTimeout(idleTime), MaxHeaderBytes: headerBytes,
 		BaseContext: func(net.Listener) context.Context { return base },
+		ConnContext: withConn,
 		ErrorLog:    errorLog,
 		HTTP2: &http.HTTP2Config{
 			MaxConcurrentStreams: 250, MaxReceiveBufferPerStream: 1 << 20,
@@ -80,4 +83,16 @@ func ServeWithGrace(ctx context.Context, l net.Listener, conf *tls.Config, h htt
 		return fault.As(op, fault.Unavailable, err)
 	}
 	return nil
+}
+
+type connKey struct{}
+
+func withConn(ctx context.Context, c net.Conn) context.Context {
+	return context.WithValue(ctx, connKey{}, c)
+}
+
+// AdviseOnSpreading tells the client whether to spread its requests over more connections.
+func AdviseOnSpreading(w http.ResponseWriter, r *http.Request) {
+	c, _ := r.Context().Value(connKey{}).(net.Conn)
+	w.Header().Set(tcptune.SpreadHeader, strconv.FormatBool(tcptune.ShouldSpread(c)))
 }

@@ -20,6 +20,7 @@ fi
 /usr/lib/systemd/systemd-sysctl --prefix=net.core.rmem_max --prefix=net.core.wmem_max 2>/dev/null ||
 	/lib/systemd/systemd-sysctl --prefix=net.core.rmem_max --prefix=net.core.wmem_max 2>/dev/null || true
 systemctl daemon-reload
+systemctl start streamgate-bbr.service 2>/dev/null || true # it may be masked
 # With node.staged_upgrades in effect, the service's main process has this file open and stages the new program.
 pid=$(systemctl show --property=MainPID --value streamgate.service) || pid=0
 if readlink "/proc/${pid:-0}"/fd/* 2>/dev/null | grep -q '/releases/lock$'; then

@@ -1,6 +1,7 @@
 package cache
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"go.opentelemetry.io/otel/codes"
 	"go.uber.org/zap"
 
+	"github.com/streamgate/streamgate/edge/content/priority"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -18,11 +20,13 @@ const (
 	// maxBlobBytes is the limit for one blob. On the highest rung of the ladder, a segment of 2 s
 	// has a few megabytes.
 	maxBlobBytes = 64 << 20
-	// maxFills and maxFillBytes limit the fills under way and the memory that they hold.
+	// maxFills and maxFillBytes limit the fills under way and the memory that they hold. Prefetches start only
+	// below half of each, because they may have to wait for their turn.
 	maxFills     = 256
 	maxFillBytes = 512 << 20
-	// fillTimeout is for one fill with all its retries.
-	fillTimeout = 30 * time.Second
+	// MaxFillTime is for one fill with all its retries. A fill ends sooner if no byte arrives for fillSilence.
+	MaxFillTime = 3 * time.Minute
+	fillSilence = 30 * time.Second
 	// The cache remembers for missingTTL that no node has a blob, for at most maxMissing blobs.
 	missingTTL = 2 * time.Second
 	maxMissing = 4096
@@ -34,6 +38,8 @@ type Config struct {
 	DiskBytes   int64  // 0 to keep nothing on disk
 	Dir         string // for the cache on disk alone; created if missing
 	Reserve     int64  // free disk space that the node needs, in bytes; the cache leaves twice as much free
+	// Queue is shared by the caches that fetch over the same link; nil for a queue of its own.
+	Queue *priority.Queue
 }
 
 // Cache is safe for concurrent use. Run must be running for fills to work.
@@ -42,6 +48,7 @@ type Cache struct {
 	disk       *disk // nil if the cache is in memory only
 	multiBlock *multiBlock
 	source     Source
+	queue      *priority.Queue
 	metrics    *Metrics
 	log        *zap.Logger
 
@@ -68,6 +75,7 @@ func New(cfg Config, source Source, log *zap.Logger, m *Metrics) (*Cache, error)
 		return nil, fault.New(op, fault.Invalid, "memory size, source, log and metrics are required, and a folder if DiskBytes is set")
 	}
 	c := &Cache{source: source, multiBlock: newMultiBlock(), metrics: m, log: log.Named("cache"), fills: map[string]*fill{}}
+	c.queue = cmp.Or(cfg.Queue, priority.NewQueue())
 	c.missing, _ = simplelru.NewLRU[string, missing](maxMissing, nil) // fails only for a size below 1
 	var err error
 	if c.memory, err = newMemory(cfg.MemoryBytes, m); err != nil {
@@ -141,13 +149,22 @@ func (c *Cache) Open(ctx context.Context, blob model.Blob) (Object, Outcome, err
 	return o, outcome, err
 }
 
+type prefetching struct{}
+
+// Prefetching marks a call of Open for which no viewer waits.
+func Prefetching(ctx context.Context) context.Context {
+	return context.WithValue(ctx, prefetching{}, true)
+}
+
+func isPrefetch(ctx context.Context) bool { return ctx.Value(prefetching{}) != nil }
+
 // Fill fetches a blob into the cache, for prefetching. It waits until the blob is complete or ctx
 // ends.
 func (c *Cache) Fill(ctx context.Context, blob model.Blob) error {
 	if c.memory.has(blob.CID) {
 		return nil
 	}
-	o, _, err := c.join(ctx, blob)
+	o, _, err := c.join(Prefetching(ctx), blob)
 	if err != nil || o.fill == nil {
 		return err
 	}
@@ -198,23 +215,33 @@ func (c *Cache) join(ctx context.Context, blob model.Blob) (Object, Outcome, err
 	switch {
 	case c.life.Err() != nil:
 		return Object{}, "", fault.New(op, fault.Unavailable, "the node is stopping")
-	case len(c.fills) >= maxFills || c.fillBytes+blob.Size > maxFillBytes:
+	case !c.hasRoom(blob, isPrefetch(ctx)):
 		return Object{}, "", fault.New(op, fault.TooMany, "too many fills in progress (%d, %d bytes)", len(c.fills), c.fillBytes)
 	}
 	return Object{fill: c.start(ctx, blob), size: blob.Size}, outcome, nil
 }
 
+// hasRoom reports whether another fill may start. The caller holds c.mu.
+func (c *Cache) hasRoom(blob model.Blob, prefetch bool) bool {
+	fills, bytes := maxFills, int64(maxFillBytes)
+	if prefetch {
+		fills, bytes = fills/2, bytes/2
+	}
+	return len(c.fills) < fills && c.fillBytes+blob.Size <= bytes
+}
+
 // start starts a fill. The caller holds c.mu.
 func (c *Cache) start(ctx context.Context, blob model.Blob) *fill {
-	filling, cancel := context.WithTimeout(context.WithoutCancel(ctx), fillTimeout)
-	f := newFill(blob, cancel)
+	filling, cancel := context.WithTimeout(context.WithoutCancel(ctx), MaxFillTime)
+	f := newFill(blob, c.queue.Add(), cancel)
 	c.fills[blob.CID] = f
 	c.fillBytes += blob.Size
+	f.addWaiter(ctx, func() { c.abandon(f) })
+
 	c.running.Go(func() {
 		defer cancel()
-		c.run(filling, f)
+		c.run(priority.With(filling, f.fetch), f)
 	})
-	f.addWaiter(ctx, func() { c.abandon(f) })
 	return f
 }
 

@@ -4,7 +4,9 @@ import (
 	"context"
 	"io"
 	"sync"
+	"time"
 
+	"github.com/streamgate/streamgate/edge/content/priority"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -15,7 +17,9 @@ type fill struct {
 	blob    model.Blob
 	done    chan struct{} // closed when it has ended, successfully or not
 	cancel  context.CancelFunc
-	trusted bool // some of it came from an origin; used only by the goroutine of the fill
+	fetch   *priority.Fetch
+	silence *time.Timer // cancels the fill
+	trusted bool        // some of it came from an origin; used only by the goroutine of the fill
 
 	mu       sync.Mutex // guards the rest
 	buf      []byte
@@ -27,8 +31,9 @@ type fill struct {
 	stops    []func() bool // each stops watching a caller's context
 }
 
-func newFill(b model.Blob, cancel context.CancelFunc) *fill {
-	return &fill{blob: b, cancel: cancel, done: make(chan struct{}), more: make(chan struct{})}
+func newFill(b model.Blob, fetch *priority.Fetch, cancel context.CancelFunc) *fill {
+	return &fill{blob: b, fetch: fetch, cancel: cancel, silence: time.AfterFunc(fillSilence, cancel),
+		done: make(chan struct{}), more: make(chan struct{})}
 }
 
 // add appends bytes of the next block. If visible is true, readers get them at once.
@@ -42,6 +47,7 @@ func (f *fill) add(p []byte, visible bool) error {
 		f.buf = make([]byte, 0, f.blob.Size) // never reallocated, because readers hold slices
 	}
 	f.buf = append(f.buf, p...)
+	f.silence.Reset(fillSilence)
 	if visible {
 		f.visible = len(f.buf)
 		f.wake()
@@ -104,10 +110,21 @@ func (f *fill) len() int {
 // addWaiter counts a caller until its ctx ends. It arranges for abandoned to be called if the last
 // caller leaves before the fill has ended.
 func (f *fill) addWaiter(ctx context.Context, abandoned func()) {
+	viewer := !isPrefetch(ctx)
+	if viewer {
+		if !f.fetch.Urgent() { // it may have waited for its turn until now
+			f.silence.Reset(fillSilence)
+		}
+		f.fetch.Join()
+	}
+
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.waiting++
 	stop := context.AfterFunc(ctx, func() {
+		if viewer {
+			f.fetch.Leave()
+		}
 		f.mu.Lock()
 		f.waiting--
 		last := f.waiting == 0
@@ -134,6 +151,9 @@ func (f *fill) hadSeveralWaiters() bool {
 }
 
 func (f *fill) finish(err error) {
+	f.silence.Stop()
+	f.fetch.Done()
+
 	f.mu.Lock()
 	f.err = err
 	stops := f.stops

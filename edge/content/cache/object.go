@@ -2,7 +2,9 @@ package cache
 
 import (
 	"context"
+	"errors"
 	"io"
+	"time"
 )
 
 // Object is a blob to read, complete or still arriving. The zero Object is empty.
@@ -15,15 +17,31 @@ type Object struct {
 // Size returns the blob's size in bytes. It is known before the bytes arrive.
 func (o Object) Size() int64 { return o.size }
 
+// unverifiedWait is how long Ready waits for a block that is arriving, but may be read only once it is verified.
+// Players take an edge for dead if the header of a response needs 4 s.
+const unverifiedWait = time.Second
+
 // Ready waits for the first byte. If the fill fails before that, Ready returns the error, so that
 // the caller can still send an error response.
 func (o Object) Ready(ctx context.Context) error {
 	if o.fill == nil || o.size == 0 {
 		return nil
 	}
-	_, err := o.fill.next(ctx, 0, o.size)
-	return err
+
+	for {
+		waiting, cancel := context.WithTimeoutCause(ctx, unverifiedWait, errNotYet)
+		_, err := o.fill.next(waiting, 0, o.size)
+		cancel()
+		if !errors.Is(err, errNotYet) {
+			return err
+		}
+		if o.fill.len() > 0 {
+			return nil
+		}
+	}
 }
+
+var errNotYet = errors.New("no byte is readable yet")
 
 // CopyTo writes bytes [from, to) to w as they arrive, and returns how many it wrote. If the fill
 // fails, it returns the error; if ctx ends, it returns the cause. It writes the last byte only

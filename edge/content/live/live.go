@@ -18,15 +18,13 @@ import (
 
 const (
 	// linger is how long a show is followed after the last request for it.
-	linger = 30 * time.Second
-	// silence is how long a stream may deliver no byte. Origins send something every second.
-	silence    = 3 * time.Second
+	linger     = 30 * time.Second
 	retryAfter = 250 * time.Millisecond
-	// firstWait is how long the first viewers wait for the origin.
+	// firstWait is how long the first viewers wait for an origin that sends nothing.
 	firstWait = 8 * time.Second
 )
 
-// Origins opens the stream of a show; *upstream.Client implements it.
+// Origins opens the stream of a show, which fails if the origin falls silent; *upstream.Client implements it.
 type Origins interface {
 	FollowShow(ctx context.Context, id model.VideoID) (io.ReadCloser, error)
 }
@@ -51,20 +49,23 @@ func Once[T any](v *View, name string, build func() T) T {
 // Shows has the views of shows. Safe for concurrent use.
 type Shows struct {
 	origins  Origins
+	blobs    Blobs
 	log      *zap.Logger
 	followed sync.Map // of *follower, by id
 	wanted   chan *follower
 }
 
 type follower struct {
-	id   model.VideoID
-	view atomic.Pointer[View] // without a Head until the origin has answered
-	used atomic.Int64         // Unix time
+	id       model.VideoID
+	view     atomic.Pointer[View] // without a Head until the origin has answered
+	used     atomic.Int64         // Unix time
+	received atomic.Int64         // bytes
+	demand   demand
 }
 
 // New returns Shows that follow nothing yet. The caller must call Run.
-func New(origins Origins, log *zap.Logger) *Shows {
-	return &Shows{origins: origins, log: log, wanted: make(chan *follower, 64)}
+func New(origins Origins, blobs Blobs, log *zap.Logger) *Shows {
+	return &Shows{origins: origins, blobs: blobs, log: log, wanted: make(chan *follower, 64)}
 }
 
 // Run follows shows until ctx ends.
@@ -84,17 +85,33 @@ func (s *Shows) Run(ctx context.Context) error {
 // View returns the newest view of a show that the catalog lists as running.
 func (s *Shows) View(ctx context.Context, id model.VideoID) (*View, error) {
 	f := s.followerOf(id)
-	if v := f.view.Load(); v.Head == nil {
-		select {
-		case <-v.Outdated:
-		case <-ctx.Done():
-		case <-time.After(firstWait):
-		}
-	}
+	f.awaitHead(ctx)
 	if v := f.view.Load(); v.Head != nil {
 		return v, nil
 	}
 	return nil, fault.New("edge/content/live.View", fault.Unavailable, "show %s is interrupted: try again", id)
+}
+
+// awaitHead waits for the first head as long as it keeps arriving. It lists all segments, so it can have megabytes.
+func (f *follower) awaitHead(ctx context.Context) {
+	v := f.view.Load()
+	if v.Head != nil {
+		return
+	}
+
+	for range linger / firstWait {
+		before := f.received.Load()
+		select {
+		case <-v.Outdated:
+			return
+		case <-ctx.Done():
+			return
+		case <-time.After(firstWait):
+		}
+		if f.received.Load() == before {
+			return
+		}
+	}
 }
 
 // Last returns the newest view of a show that is still followed, or nil. It does not prolong that.
@@ -156,16 +173,12 @@ func (s *Shows) follow(ctx context.Context, f *follower) {
 
 // read reads one stream, until the show ends or has no viewers.
 func (s *Shows) read(ctx context.Context, f *follower) error {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
 	stream, err := s.origins.FollowShow(ctx, f.id)
 	if err != nil {
 		return err
 	}
 	defer stream.Close()
-	watchdog := time.AfterFunc(silence, cancel)
-	defer watchdog.Stop()
-	in := gob.NewDecoder(watched{stream, watchdog})
+	in := gob.NewDecoder(counted{stream, &f.received})
 	for known := (*hls.Head)(nil); !f.idle() && (known == nil || !known.Ended); {
 		head := new(hls.Head)
 		if err := in.Decode(head); err != nil {
@@ -179,17 +192,19 @@ func (s *Shows) read(ctx context.Context, f *follower) error {
 		}
 		known = head
 		f.publish(head)
+		s.fetchAhead(f)
 	}
 	return nil
 }
 
-// watched postpones a timer whenever bytes are read.
-type watched struct {
+// counted counts the bytes that are read.
+type counted struct {
 	io.Reader
-	timer *time.Timer
+	bytes *atomic.Int64
 }
 
-func (w watched) Read(p []byte) (int, error) {
-	w.timer.Reset(silence)
-	return w.Reader.Read(p)
+func (c counted) Read(p []byte) (int, error) {
+	n, err := c.Reader.Read(p)
+	c.bytes.Add(int64(n))
+	return n, err
 }

@@ -29,7 +29,7 @@ import (
 
 const (
 	headerTimeout  = 5 * time.Second
-	requestTimeout = 30 * time.Second // time limit of a fill
+	requestTimeout = cache.MaxFillTime
 	idleTimeout    = 2 * time.Minute
 	maxHeaderBytes = 16 << 10 // a path has up to 64 leaves
 	stopTimeout    = 2 * time.Second
@@ -133,6 +133,9 @@ func (p *Peer) send(w http.ResponseWriter, r *http.Request) (int64, error) {
 		return -1, fault.New(op, fault.Invalid, "range %.80q: want bytes=first-last within %d bytes", r.Header.Get("Range"), b.Size)
 	}
 	ctx := upstream.ForPeer(obs.WithRequestID(r.Context(), r.Header.Get(obs.RequestIDHeader)))
+	if upstream.IsPrefetch(r) {
+		ctx = cache.Prefetching(ctx)
+	}
 	o, _, err := p.Blobs.Open(ctx, b)
 	if err != nil {
 		return -1, err

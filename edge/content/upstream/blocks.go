@@ -2,6 +2,7 @@ package upstream
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -13,6 +14,7 @@ import (
 	"github.com/ipfs/go-cid"
 
 	"github.com/streamgate/streamgate/edge/content/cache"
+	"github.com/streamgate/streamgate/edge/content/priority"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -20,8 +22,6 @@ import (
 const (
 	maxBlockBytes = 2 << 20 // limit of IPFS software for a raw block
 	copyBytes     = 64 << 10
-	// stallTimeout ends a response whose body stops arriving.
-	stallTimeout = 3 * time.Second
 )
 
 // block is a raw block that is being fetched.
@@ -85,11 +85,11 @@ func (c *Client) fetchOnce(ctx context.Context, b *block) error {
 	b.said = replies{}
 	origins := c.origins.Origins()
 	remaining, err := c.targets(ctx, b.blob.CID), noOrigin(op)
-	if b.trusted && b.written > 0 { // readers have a part, so only an origin can continue
-		remaining = slices.DeleteFunc(remaining, func(t target) bool { return t.peer })
-	}
 	var regular error // the error before the last resorts were tried
 	for {
+		if b.trusted && b.written > 0 { // readers have a part, so only an origin can continue
+			remaining = slices.DeleteFunc(remaining, func(t target) bool { return t.peer })
+		}
 		if len(remaining) == 0 && regular == nil && fault.KindOf(err) == fault.NotFound {
 			err = c.conclude(ctx, op, b.said, origins)
 		}
@@ -102,9 +102,10 @@ func (c *Client) fetchOnce(ctx context.Context, b *block) error {
 		if err := b.prepareRetry(b.last, remaining[0]); err != nil {
 			return fault.Wrap(op, err)
 		}
-		begun := time.Now()
-		b.last, remaining, err = c.fetch(ctx, remaining, b)
-		c.metrics.called(b.last, err, time.Since(begun))
+		b.last, remaining, err = c.fetchInTurn(ctx, remaining, b)
+		if errors.Is(err, errGaveWay) {
+			continue
+		}
 		if ctx.Err() != nil {
 			break // cancelled by this edge, which says nothing about the node
 		}
@@ -122,6 +123,13 @@ func (c *Client) fetchOnce(ctx context.Context, b *block) error {
 // fetch gets the rest of a block from the first target that responds. It returns that target, and
 // those that are left to try.
 func (c *Client) fetch(ctx context.Context, targets []target, b *block) (from target, remaining []target, err error) {
+	begun := time.Now()
+	defer func() {
+		if !errors.Is(err, context.Canceled) {
+			c.metrics.called(from, err, time.Since(begun))
+		}
+	}()
+
 	r, remaining, err := c.hedge(ctx, targets, b)
 	if err != nil {
 		return r.target, remaining, err
@@ -152,6 +160,11 @@ func (c *Client) open(ctx context.Context, t target, b *block) (io.ReadCloser, e
 		req.Header.Set("Range", "bytes="+strconv.FormatInt(from, 10)+"-"+until)
 		want = http.StatusPartialContent
 	}
+	prefetch := t.peer && !priority.Of(ctx).Urgent()
+	if prefetch {
+		req.Header.Set(priorityHeader, lowestUrgency)
+	}
+
 	resp, err := c.do(t, req)
 	if err != nil {
 		return nil, err
@@ -159,6 +172,9 @@ func (c *Client) open(ctx context.Context, t target, b *block) (io.ReadCloser, e
 	if resp.StatusCode != want {
 		_ = resp.Body.Close() // not read
 		return nil, fault.New("edge/content/upstream.open", fault.Unavailable, "block %s: status %d, want %d", b.leaf.CID, resp.StatusCode, want)
+	}
+	if prefetch {
+		return c.promoteWhenUrgent(ctx, t, b, resp.Body), nil
 	}
 	return resp.Body, nil
 }
@@ -170,11 +186,10 @@ func (r response) copy(b *block) error {
 		b.trusted = true
 		b.sink.Trust()
 	}
-	body := &stallReader{r: r.body, timer: time.AfterFunc(stallTimeout, func() { r.cancel(nil) })}
-	defer body.timer.Stop()
 	// One byte more than expected is enough to detect a block that is too long.
-	_, err := io.CopyBuffer(b, io.LimitReader(body, b.leaf.Size-b.written+1), make([]byte, copyBytes))
+	_, err := io.CopyBuffer(b, io.LimitReader(r.body, b.leaf.Size-b.written+1), make([]byte, copyBytes))
 	switch {
+	case errors.Is(err, context.Canceled) && b.written == b.leaf.Size: // nothing is left to request later
 	case err != nil:
 		return fault.As(op, kindOfCopy(err), fmt.Errorf("block %s at byte %d: %w", b.leaf.CID, b.written, err))
 	case b.written < b.leaf.Size:
@@ -185,17 +200,6 @@ func (r response) copy(b *block) error {
 
 // anotherMayHave reports whether, after this error, another node may still have the block.
 func anotherMayHave(err error) bool { return retryable(err) || fault.KindOf(err) == fault.NotFound }
-
-// stallReader restarts a timer with each read.
-type stallReader struct {
-	r     io.Reader
-	timer *time.Timer
-}
-
-func (s *stallReader) Read(p []byte) (int, error) {
-	s.timer.Reset(stallTimeout)
-	return s.r.Read(p)
-}
 
 // kindOfCopy returns the kind of an error from the sink unchanged. A broken connection is
 // Unavailable, so that another node is tried.

@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
-	"net"
 	"net/http"
 	"net/url"
 	"strings"
@@ -20,13 +19,13 @@ import (
 	"go.opentelemetry.io/otel/propagation"
 	"go.uber.org/zap"
 
+	"github.com/streamgate/streamgate/edge/content/lane"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs"
 )
 
 const (
-	dialTimeout    = 2 * time.Second
 	attemptTimeout = 2 * time.Second // for the response of one origin to a small request, or for its header
 	callTimeout    = 5 * time.Second // for a small request to all origins in turn
 	maxFactsBytes  = 32 << 20        // hours of segments as JSON
@@ -56,9 +55,9 @@ type Config struct {
 
 // Client calls other nodes. Safe for concurrent use.
 type Client struct {
-	toOrigins    httpClient
-	forEvents    httpClient // also to origins
-	toEdges      httpClient // unused without peers
+	originTLS    *tls.Config
+	edgeTLS      *tls.Config // nil without peers
+	lanes        [kindsOfTraffic]atomic.Pointer[lane.Lane]
 	origins      Origins
 	peers        Peers
 	metrics      *Metrics
@@ -81,46 +80,14 @@ func New(cfg Config, origins Origins, peers Peers, m *Metrics) (*Client, error) 
 	if cfg.Origin == nil || origins == nil || m == nil || peers != nil && cfg.Edge == nil {
 		return nil, fault.New("edge/content/upstream.New", fault.Invalid, "TLS, origins and metrics are required")
 	}
-	c := &Client{toOrigins: httpClient{tls: cfg.Origin}, origins: origins, peers: peers, metrics: m, videos: newVideoOrigins(cfg), restarts: newRestarts(cfg.Left),
+	c := &Client{originTLS: cfg.Origin, edgeTLS: cfg.Edge, origins: origins, peers: peers, metrics: m,
+		videos: newVideoOrigins(cfg), restarts: newRestarts(cfg.Left),
 		health: nodeHealth{avoidTime: avoidTime, log: cmp.Or(cfg.Log, zap.NewNop())}}
-	c.forEvents.tls = cfg.Origin
 	c.vouchers = newVoucherCache()
-	if peers != nil {
-		c.toEdges.tls = cfg.Edge
-	}
 	c.Renew()
 	c.keys.life, c.keys.end = context.WithCancel(context.Background())
 	c.keys.start = c.startBatch
 	return c, nil
-}
-
-// httpClient is an HTTP client that can drop its connections.
-type httpClient struct {
-	tls     *tls.Config // nil if it is unused
-	current atomic.Pointer[http.Client]
-}
-
-// renew makes the next call open a new connection. Calls under way continue. Closing idle
-// connections would not be enough, because a busy one is never idle.
-func (h *httpClient) renew(timeout, extraTime time.Duration) {
-	if h.tls == nil {
-		return
-	}
-	if old := h.current.Swap(newHTTPClient(h.tls, timeout, extraTime)); old != nil {
-		old.CloseIdleConnections()
-	}
-}
-
-func newHTTPClient(tls *tls.Config, timeout, extraTime time.Duration) *http.Client {
-	tr := &http.Transport{
-		DialContext:     (&net.Dialer{Timeout: dialTimeout + extraTime}).DialContext,
-		TLSClientConfig: tls.Clone(), ForceAttemptHTTP2: true, TLSHandshakeTimeout: dialTimeout + extraTime,
-		ResponseHeaderTimeout: timeout + extraTime, IdleConnTimeout: 90 * time.Second,
-		MaxIdleConnsPerHost: 4, DisableCompression: true,
-		HTTP2: &http.HTTP2Config{SendPingTimeout: 5 * time.Second, PingTimeout: 3 * time.Second},
-	}
-	noRedirects := func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
-	return &http.Client{Transport: tr, CheckRedirect: noRedirects}
 }
 
 // Close ends the calls that several callers share, waits for them, and drops idle connections.
@@ -129,14 +96,6 @@ func (c *Client) Close() {
 	c.keys.close()
 	c.closings.Wait()
 	c.Renew()
-}
-
-// Renew drops idle connections, so that the next ones use the current certificate and are made
-// only to nodes that are still trusted.
-func (c *Client) Renew() {
-	c.toOrigins.renew(attemptTimeout, c.extraTime)
-	c.forEvents.renew(eventsTimeout, c.extraTime)
-	c.toEdges.renew(attemptTimeout, c.extraTime)
 }
 
 // abilities tells an origin that this edge can also serve a video of which only the beginning is ready, shows, and
@@ -183,8 +142,11 @@ func (c *Client) call(ctx context.Context, op string, video model.VideoID, metho
 			return fault.Wrap(op, err)
 		}
 	}
-	return c.find(ctx, op, c.videos.of(video), func(ctx context.Context, origin model.Node) error {
-		err := c.ask(ctx, origin, method, path, body, read)
+	return c.find(ctx, op, c.videos.of(video), func(attempt context.Context, origin model.Node) error {
+		if trafficOf(target{}, path) == originFacts {
+			attempt = ctx // a long answer may outlast the search, as long as it keeps arriving
+		}
+		err := c.ask(attempt, origin, method, path, body, read)
 		if err == nil {
 			c.videos.known.Add(video, origin.Name)
 		}
@@ -204,11 +166,7 @@ func (c *Client) ask(ctx context.Context, origin model.Node, method, path string
 }
 
 func (c *Client) askOnce(ctx context.Context, origin model.Node, method, path string, body []byte, read func(io.Reader) error) error {
-	timeout := attemptTimeout
-	if path == eventsPath {
-		timeout = eventsTimeout
-	}
-	ctx, cancel := context.WithTimeout(ctx, timeout+c.extraTime)
+	ctx, cancel := context.WithTimeout(ctx, trafficOf(target{}, path).wholeTime()+c.extraTime)
 	defer cancel()
 	req, err := c.request(ctx, method, origin, path, body)
 	if err != nil {
@@ -248,13 +206,7 @@ func (c *Client) request(ctx context.Context, method string, node model.Node, pa
 }
 
 func (c *Client) do(t target, req *http.Request) (*http.Response, error) {
-	client := &c.toOrigins
-	if t.peer {
-		client = &c.toEdges
-	} else if req.URL.Path == eventsPath {
-		client = &c.forEvents
-	}
-	resp, err := client.current.Load().Do(req)
+	resp, err := c.sendOnLane(t, req)
 	if !t.peer && !errors.Is(err, context.Canceled) {
 		c.restarts.record(t.Name, err == nil, time.Now())
 	}

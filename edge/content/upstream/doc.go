@@ -12,6 +12,9 @@
 // byte. If a node is slow to respond, the client sends a hedged request to a second one. For a
 // while, it avoids a node that failed or sent wrong bytes.
 //
+// Each kind of traffic has its own connections (edge/content/lane), and prefetches give way to waiting viewers
+// (edge/content/priority).
+//
 // # Keys are requested in batches
 //
 // For keys that no lease covers, an edge starts a request at most every 20 ms, with at most two in flight. Keys in

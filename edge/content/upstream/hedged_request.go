@@ -5,8 +5,6 @@ import (
 	"io"
 	"slices"
 	"time"
-
-	"github.com/streamgate/streamgate/internal/fault"
 )
 
 // maxConcurrent is how many nodes may be asked for one block at the same time.
@@ -59,7 +57,7 @@ func (c *Client) hedge(ctx context.Context, targets []target, b *block) (winner 
 			continue
 		case first := <-h.responses:
 			h.underWay--
-			if first.err != nil && h.underWay > 0 && anotherMayHave(first.err) {
+			if first.err != nil && h.underWay > 0 && anotherMayHave(first.err) && ctx.Err() == nil {
 				first.close() // the other nodes may succeed
 				if !first.target.peer {
 					b.said.add(first.err)
@@ -110,7 +108,7 @@ func (h *hedgedRequest) cancelOthers(first response) (cancelled []target) {
 			case t.peer:
 				h.c.health.recordSlow(t.Name, h.begun[i], now)
 			default:
-				h.c.health.record(t.Name, fault.New("edge/content/upstream.hedge", fault.Unavailable, "a hedged request to another node was answered first"), now)
+				h.c.health.recordOvertaken(t.Name, now)
 			}
 		}
 	}

@@ -54,6 +54,19 @@ func (h *nodeHealth) record(node model.NodeName, err error, now time.Time) {
 	h.set(node, r, now)
 }
 
+// recordOvertaken avoids an origin that was slower to respond than one that was asked later. It may only be further away.
+func (h *nodeHealth) recordOvertaken(node model.NodeName, now time.Time) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+
+	r := h.nodes[node]
+	if now.After(r.avoidUntil) {
+		h.log.Warn("node is slow: another one answered first", zap.String("peer", string(node)))
+	}
+	r.avoid(now.Add(h.avoidTime))
+	h.set(node, r, now)
+}
+
 // recordSlow records that a node was slower to respond than another one that was asked later. The
 // request to the slow node began at begun. An edge of the region is avoided only if that happens
 // twice, because its deputy would fetch from an origin what the edge has already fetched. The

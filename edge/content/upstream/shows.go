@@ -10,10 +10,11 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// FollowShow opens the stream of a show's head, which lasts until ctx ends.
+// FollowShow opens the stream of a show's head, which lasts until ctx ends or the origin falls silent. Its parts may
+// have blobs in place of their bytes.
 func (c *Client) FollowShow(ctx context.Context, id model.VideoID) (stream io.ReadCloser, err error) {
 	err = c.find(ctx, "edge/content/upstream.FollowShow", c.videos.of(id), func(_ context.Context, origin model.Node) error {
-		req, err := c.request(ctx, http.MethodGet, origin, "/shows/"+url.PathEscape(string(id)), nil)
+		req, err := c.request(ctx, http.MethodGet, origin, "/shows/"+url.PathEscape(string(id))+"?blobs", nil)
 		if err != nil {
 			return err
 		}

@@ -38,6 +38,8 @@ type Part struct {
 	EndsWindow      bool        // the next part has the next key
 	Take            *model.Take // that begins with it
 	Data            []byte
+	// Blob replaces Data at an edge whose link is too slow for the parts of all renditions.
+	Blob *model.Blob
 }
 
 // Recorded returns the head of a show that has ended.

@@ -15,6 +15,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/net/tcptune"
 	"github.com/streamgate/streamgate/internal/storage/kv"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/catalog"
@@ -141,7 +142,8 @@ func (p Parts) complete() bool {
 type Server struct {
 	Parts
 	cfg     Config
-	reads   chan struct{} // has an element for each block in memory
+	reads   *readSlots
+	parts   partBlocks
 	files   *fileCache
 	handler http.Handler
 
@@ -162,7 +164,7 @@ func New(cfg Config, parts Parts) (*Server, error) {
 	if cfg.Log == nil {
 		cfg.Log = zap.NewNop()
 	}
-	s := &Server{Parts: parts, cfg: cfg, reads: make(chan struct{}, blobReads), files: newFileCache(),
+	s := &Server{Parts: parts, cfg: cfg, reads: newReadSlots(blobReads), files: newFileCache(),
 		stopping: make(chan struct{})}
 	api := rest.API{Name: "peer", Log: cfg.Log, Metrics: parts.Requests}
 	s.handler = api.Wrap(api.Mux(s.routes()))
@@ -174,7 +176,8 @@ func New(cfg Config, parts Parts) (*Server, error) {
 
 // Run serves until ctx ends, then gives open requests a few seconds to finish.
 func (s *Server) Run(ctx context.Context) error {
-	return rest.Serve(ctx, s.cfg.Listener, s.cfg.TLS, s.handler, func() { close(s.stopping) }, s.cfg.Log)
+	ln := tcptune.ListenWithBackoff(s.cfg.Listener)
+	return rest.Serve(ctx, ln, s.cfg.TLS, s.handler, func() { close(s.stopping) }, s.cfg.Log)
 }
 
 func (s *Server) routes() []rest.Route {

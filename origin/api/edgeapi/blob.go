@@ -2,6 +2,7 @@ package edgeapi
 
 import (
 	"bytes"
+	"context"
 	"net/http"
 	"strconv"
 	"time"
@@ -10,8 +11,12 @@ import (
 	"github.com/streamgate/streamgate/origin/rest"
 )
 
-// blobReads is how many blocks, of up to 1 MiB each, are in memory at a time. Further requests wait.
-const blobReads = 256
+const (
+	// blobReads is how many blocks, of up to 1 MiB each, are in memory at a time. Further requests wait.
+	blobReads = 256
+	// blobTime is how long sending a block may take. Many can share a slow link, and edges give up after this time.
+	blobTime = 3 * time.Minute
+)
 
 // blob answers GET and HEAD /blobs/{cid} with the raw block.
 func (s *Server) blob(w http.ResponseWriter, r *http.Request) error {
@@ -33,49 +38,28 @@ func (s *Server) blob(w http.ResponseWriter, r *http.Request) error {
 		w.WriteHeader(http.StatusOK)
 		return nil
 	}
-	select {
-	case s.reads <- struct{}{}:
-		defer func() { <-s.reads }()
-	case <-r.Context().Done():
-		return fault.As("origin/api/edgeapi.blob", fault.Unavailable, r.Context().Err())
+
+	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(blobTime)) // fails only if the connection has ended
+	node := s.cfg.Name(r.TLS)
+	if err := s.reads.take(r.Context(), node); err != nil {
+		return fault.As("origin/api/edgeapi.blob", fault.Unavailable, err)
 	}
-	data, err := s.Blobs.Block(r.Context(), cid)
+	defer s.reads.release(node)
+
+	data, err := s.block(r.Context(), cid)
 	if err != nil {
 		return err
 	}
 	setHeaders()
+	rest.AdviseOnSpreading(w, r)
 	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(data))
 	return nil
 }
 
-// facts answers GET /facts/videos/{video}: what edges may know about a published video.
-func (s *Server) facts(w http.ResponseWriter, r *http.Request) error {
-	id, err := rest.VideoID(r)
-	if err != nil {
-		return err
+// block reads a block of a show's part, or a stored one.
+func (s *Server) block(ctx context.Context, cid string) ([]byte, error) {
+	if data := s.parts.block(cid); data != nil {
+		return data, nil
 	}
-	read := s.Facts.Facts
-	if id.IsPreview() && s.Previews != nil {
-		read = s.Previews.Facts
-	}
-	v, err := read(r.Context(), id)
-	if err == nil {
-		err = forEdge(r, &v)
-	}
-	if err != nil {
-		return err
-	}
-	if v.Manifest != nil && v.Manifest.IsBeginning() && !r.URL.Query().Has("beginnings") {
-		return fault.New("origin/api/edgeapi.facts", fault.NotFound, "video %s is only partly packaged, and this edge does not support early playback", id)
-	}
-	return rest.Send(w, http.StatusOK, v)
-}
-
-// listed answers GET /facts/listed: the videos for the home page.
-func (s *Server) listed(w http.ResponseWriter, r *http.Request) error {
-	all, err := s.Listing.Listed(r.Context())
-	if err != nil {
-		return err
-	}
-	return rest.Send(w, http.StatusOK, map[string]any{"videos": all})
+	return s.Blobs.Block(ctx, cid)
 }

@@ -17,6 +17,12 @@ const (
 	showBeat = time.Second
 	// showWriteTime is how long an edge may take to read one message.
 	showWriteTime = 30 * time.Second
+	// An edge's link is too slow for all renditions if a message takes slowWrite, the time of two parts. That is assumed
+	// for slowTime, because the edge's viewers may stall when the origin tries again.
+	slowWrite = time.Second
+	slowTime  = 10 * time.Minute
+	// maxBacklogBytes limits the parts in the first message. Viewers wait for it, and need only a few of them.
+	maxBacklogBytes = 256 << 10
 )
 
 // Shows has the heads of running shows; *live.Shows implements it.
@@ -25,23 +31,29 @@ type Shows interface {
 }
 
 // show answers GET /shows/{video} with the head of a show, and then with what is new, as a stream of gob values.
-// Nothing is queued for an edge: a slow one skips parts.
+// Nothing is queued for an edge: a slow one skips parts. With ?blobs, it gets their CIDs in place of their bytes, so its
+// playlists stay current and it fetches only the renditions that its viewers play.
 func (s *Server) show(w http.ResponseWriter, r *http.Request) error {
 	id, err := rest.VideoID(r)
 	if err != nil {
 		return err
 	}
-	out, control := gob.NewEncoder(w), http.NewResponseController(w)
-	for known := (*hls.Head)(nil); ; {
+
+	rest.AdviseOnSpreading(w, r)
+	stream := showStream{out: gob.NewEncoder(w), control: http.NewResponseController(w)}
+	if r.URL.Query().Has("blobs") {
+		stream.blocks = &s.parts
+	}
+
+	for {
 		head, changed, err := s.Shows.Head(id)
-		if err != nil && known == nil {
+		if err != nil && stream.known == nil {
 			return err
 		}
-		_ = control.SetWriteDeadline(time.Now().Add(showWriteTime)) // fails only if the connection has ended
-		if err != nil || out.Encode(head.Since(known)) != nil || control.Flush() != nil || head.Ended {
+		if err != nil || stream.send(head) != nil || head.Ended {
 			return nil //nolint:nilerr // the edge asks again
 		}
-		known = head
+
 		select {
 		case <-changed:
 		case <-time.After(showBeat):
@@ -51,6 +63,49 @@ func (s *Server) show(w http.ResponseWriter, r *http.Request) error {
 			return nil
 		}
 	}
+}
+
+// showStream sends the heads of a show to one edge.
+type showStream struct {
+	out       *gob.Encoder
+	control   *http.ResponseController
+	blocks    *partBlocks // nil if the edge needs the bytes of all parts
+	known     *hls.Head   // what the edge has; nil at first
+	slowUntil time.Time
+}
+
+// send sends what is new in a head.
+func (s *showStream) send(head *hls.Head) error {
+	begun, first := time.Now(), s.known == nil
+	news := head.Since(s.known)
+	s.known = head
+
+	tooLong := begun.Before(s.slowUntil) || (first && partBytes(news) > maxBacklogBytes)
+	if tooLong && s.blocks != nil {
+		s.blocks.detach(news)
+	}
+
+	_ = s.control.SetWriteDeadline(begun.Add(showWriteTime)) // fails only if the connection has ended
+	if err := s.out.Encode(news); err != nil {
+		return err
+	}
+	if err := s.control.Flush(); err != nil {
+		return err
+	}
+
+	if time.Since(begun) >= slowWrite {
+		s.slowUntil = time.Now().Add(slowTime)
+	}
+	return nil
+}
+
+func partBytes(h *hls.Head) (sum int) {
+	for _, parts := range h.Parts {
+		for _, p := range parts {
+			sum += len(p.Data)
+		}
+	}
+	return sum
 }
 
 // forEdge hides shows, their recordings and traced files from an edge that would misread them.

@@ -18,6 +18,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/net/forwarded"
+	"github.com/streamgate/streamgate/internal/net/tcptune"
 )
 
 const (
@@ -174,7 +175,12 @@ func (p *Proxy) connect(ctx, leading context.Context, network, leader string) (n
 	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
 	defer cancel()
 	defer context.AfterFunc(leading, cancel)()
-	return (&tls.Dialer{Config: p.transport.TLSClientConfig}).DialContext(ctx, network, leader)
+
+	c, err := (&tls.Dialer{Config: p.transport.TLSClientConfig}).DialContext(ctx, network, leader)
+	if err == nil {
+		tcptune.Apply(c, tcptune.UnsentBytes)
+	}
+	return c, err
 }
 
 func (p *Proxy) failed(w http.ResponseWriter, r *http.Request, err error) {

@@ -7,12 +7,13 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
+	"strings"
 	"sync/atomic"
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/net/tcptune"
 	"github.com/streamgate/streamgate/origin/media/encode"
 	"github.com/streamgate/streamgate/origin/workers/dispatch"
 )
@@ -30,14 +31,36 @@ const (
 func Client(conf *tls.Config) *http.Client {
 	return &http.Client{
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-		Transport: &http.Transport{
-			DialContext:     (&net.Dialer{Timeout: dialTimeout}).DialContext,
-			TLSClientConfig: conf.Clone(), ForceAttemptHTTP2: true, TLSHandshakeTimeout: dialTimeout,
-			IdleConnTimeout: 90 * time.Second, DisableCompression: true,
-			// Without pings, requests would go on using the connection to a machine that has vanished.
-			HTTP2: &http.HTTP2Config{SendPingTimeout: 5 * time.Second, PingTimeout: 3 * time.Second},
-		},
+		Transport:     connections{small: newTransport(conf), media: newTransport(conf)},
 	}
+}
+
+func newTransport(conf *tls.Config) *http.Transport {
+	return &http.Transport{
+		DialContext:     tcptune.Dialer(dialTimeout),
+		TLSClientConfig: conf.Clone(), ForceAttemptHTTP2: true, TLSHandshakeTimeout: dialTimeout,
+		IdleConnTimeout: 90 * time.Second, DisableCompression: true,
+		// Without pings, requests would go on using the connection to a machine that has vanished.
+		// Only a whole frame postpones them, so frames are as small as HTTP/2 allows.
+		HTTP2: &http.HTTP2Config{SendPingTimeout: 5 * time.Second, PingTimeout: 3 * time.Second, MaxReadFrameSize: 16 << 10},
+	}
+}
+
+// connections keeps sources and chunks apart from the reports, which would wait behind them until the lease has ended.
+type connections struct{ small, media *http.Transport }
+
+// RoundTrip implements http.RoundTripper.
+func (c connections) RoundTrip(req *http.Request) (*http.Response, error) {
+	if req.Method == http.MethodPut || strings.HasSuffix(req.URL.Path, "/source") {
+		return c.media.RoundTrip(req)
+	}
+	return c.small.RoundTrip(req)
+}
+
+// CloseIdleConnections is for http.Client.
+func (c connections) CloseIdleConnections() {
+	c.small.CloseIdleConnections()
+	c.media.CloseIdleConnections()
 }
 
 // calls are the requests of a worker. Their errors have the Kind of the origin's answer, or Unavailable without one.

@@ -1,0 +1,144 @@
+package lane
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net"
+	"sync"
+	"time"
+)
+
+// ErrSilent ends a request after one of its Timeouts.
+var ErrSilent = errors.New("timeout: the node does not respond")
+
+// Timeouts limit silence, and not the duration of a request. All are required.
+type Timeouts struct {
+	// Header and Body are how long the node may send nothing, before and after the header of the response.
+	Header, Body time.Duration
+	// Starved is how long this request may get nothing while the node sends other things.
+	Starved time.Duration
+}
+
+// lastTime is when something last happened. Safe for concurrent use.
+type lastTime struct {
+	mu sync.Mutex // guards at
+	at time.Time
+}
+
+func (t *lastTime) touch() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.at = time.Now()
+}
+
+func (t *lastTime) age() time.Duration {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return time.Since(t.at)
+}
+
+// watchdog enforces the Timeouts of one request.
+type watchdog struct {
+	timeouts Timeouts
+	heard    *lastTime // from the node
+	progress lastTime  // of this request
+	cancel   context.CancelCauseFunc
+
+	mu      sync.Mutex // guards the rest
+	silence time.Duration
+	timer   *time.Timer
+	stopped bool
+}
+
+func watch(heard *lastTime, t Timeouts, cancel context.CancelCauseFunc) *watchdog {
+	w := &watchdog{timeouts: t, heard: heard, cancel: cancel, silence: t.Header}
+	w.progress.touch()
+
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.timer = time.AfterFunc(min(t.Header, t.Starved), w.check)
+	return w
+}
+
+// check cancels the request, or sets the timer to the earliest moment at which that may be necessary.
+func (w *watchdog) check() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.stopped {
+		return
+	}
+
+	starved := w.progress.age()
+	silent := min(starved, w.heard.age())
+	left := min(w.silence-silent, w.timeouts.Starved-starved)
+	if left <= 0 {
+		w.cancel(ErrSilent)
+		return
+	}
+	w.timer.Reset(left)
+}
+
+func (w *watchdog) gotHeader() {
+	w.progress.touch()
+
+	w.mu.Lock()
+	w.silence = w.timeouts.Body
+	w.mu.Unlock()
+	w.check()
+}
+
+func (w *watchdog) stop() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.stopped = true
+	w.timer.Stop()
+}
+
+// explain replaces the error of a request that its watchdog has cancelled.
+func explain(ctx context.Context, err error) error {
+	if errors.Is(context.Cause(ctx), ErrSilent) {
+		return ErrSilent
+	}
+	return err
+}
+
+// watchedConn notes when bytes arrive. It is below TLS, so it need not wait for a whole record.
+type watchedConn struct {
+	net.Conn
+	heard      *lastTime
+	leastBytes int // of a read that counts
+}
+
+// Read implements net.Conn.
+func (c watchedConn) Read(p []byte) (int, error) {
+	n, err := c.Conn.Read(p)
+	if n >= c.leastBytes {
+		c.heard.touch()
+	}
+	return n, err
+}
+
+// watchedBody notes the progress of a response.
+type watchedBody struct {
+	body     io.ReadCloser
+	ctx      context.Context
+	watchdog *watchdog
+	end      func()
+}
+
+// Read implements io.Reader.
+func (b *watchedBody) Read(p []byte) (int, error) {
+	n, err := b.body.Read(p)
+	b.watchdog.progress.touch()
+	if err != nil && !errors.Is(err, io.EOF) {
+		err = explain(b.ctx, err)
+	}
+	return n, err
+}
+
+// Close implements io.Closer.
+func (b *watchedBody) Close() error {
+	defer b.end()
+	return b.body.Close()
+}

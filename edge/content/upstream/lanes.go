@@ -1,0 +1,103 @@
+package upstream
+
+import (
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/streamgate/streamgate/edge/content/lane"
+)
+
+const (
+	dialTimeout = 2 * time.Second
+	// stallTimeout ends a response whose node stops sending. The stream of a show has news every second.
+	stallTimeout = 3 * time.Second
+	// starvedTimeout ends a response that gets nothing while its node sends others.
+	starvedTimeout = time.Minute
+	// peerStarvedTimeout replaces it while a viewer waits for another edge, because an origin has the block too.
+	peerStarvedTimeout = 10 * time.Second
+	// factsTimeout is for the whole answer with facts. Those of a long video have megabytes.
+	factsTimeout = 30 * time.Second
+)
+
+// traffic is a kind of request, with connections of its own.
+type traffic int
+
+const (
+	originCalls traffic = iota // leases, keys, logins and sign-outs, all of which are small
+	originFacts
+	originEvents
+	originBlocks
+	originShows
+	peerCalls
+	peerBlocks
+	kindsOfTraffic
+)
+
+func trafficOf(t target, path string) traffic {
+	switch {
+	case t.peer && strings.HasPrefix(path, "/segments/"):
+		return peerBlocks
+	case t.peer:
+		return peerCalls
+	case strings.HasPrefix(path, "/blobs/"):
+		return originBlocks
+	case strings.HasPrefix(path, "/shows/"):
+		return originShows
+	case strings.HasPrefix(path, "/facts/"):
+		return originFacts
+	case path == eventsPath:
+		return originEvents
+	}
+	return originCalls
+}
+
+// wholeTime is how long one origin may take for a request whose answer is read at once.
+func (k traffic) wholeTime() time.Duration {
+	switch k {
+	case originEvents:
+		return eventsTimeout
+	case originFacts:
+		return factsTimeout
+	}
+	return attemptTimeout
+}
+
+// Renew makes the next calls open new connections, which use the current certificate and are made only to nodes that
+// are still trusted. Calls under way continue. Closing idle connections would not be enough, because a busy one is
+// never idle.
+func (c *Client) Renew() {
+	for kind := range kindsOfTraffic {
+		cfg := lane.Config{
+			TLS:         c.originTLS,
+			DialTimeout: dialTimeout + c.extraTime,
+			Compress:    kind == originFacts,
+			Relay:       kind == peerBlocks,
+		}
+		if kind == peerCalls || kind == peerBlocks {
+			cfg.TLS = c.edgeTLS
+		}
+
+		if old := c.lanes[kind].Swap(lane.New(cfg)); old != nil {
+			old.CloseIdle()
+		}
+	}
+}
+
+// sendOnLane sends a request on the connections of its kind.
+func (c *Client) sendOnLane(t target, req *http.Request) (*http.Response, error) {
+	kind := trafficOf(t, req.URL.Path)
+	header, starved := attemptTimeout, starvedTimeout
+	if kind == originEvents {
+		header = eventsTimeout
+	}
+	if kind == peerBlocks && !IsPrefetch(req) {
+		starved = peerStarvedTimeout
+	}
+
+	return c.lanes[kind].Load().Do(req, lane.Timeouts{
+		Header:  header + c.extraTime,
+		Body:    stallTimeout + c.extraTime,
+		Starved: starved + c.extraTime,
+	})
+}
