@@ -16,7 +16,7 @@ override GOFLAGS := $(filter-out -trimpath,$(or $(GOFLAGS),$(shell $(GO) env GOF
 export GOFLAGS
 
 # Packages whose tests run whole clusters. They have suites of their own.
-export CLUSTER_TESTS := /test/(e2e|release|interop/(monitoring|proxy|cdn)|faults/(apimodel|mail|openingnight|payments))
+export CLUSTER_TESTS := /test/(e2e|release|interop/(monitoring|proxy|cdn)|faults/(apimodel|mail|networks|openingnight|payments))
 
 .PHONY: demo dev-web build quick check test test-all test-release lint generate web docs-site package setup clean
 .PHONY: help help-all setup-demo build-edge $(BIN)/streamgate $(BIN)/streamgate-devchain $(RUNNER)

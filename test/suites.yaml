@@ -10,7 +10,8 @@
 #              Without this field, it always runs alone
 #   all_cores  it keeps all cores busy, so only one other step runs beside it
 #   once       a failure is never retried, because it is certain to recur, or may be a rare finding of a random search
-#   each       a command that lists words. The script runs as a step of its own for each, which it gets as $EACH
+#   each       a command that lists words. The script runs as a step of its own for each, which it gets as $EACH.
+#              At most one of them runs for each core
 #   run        a bash script. With `go test -json`, only failed tests show their output; -v shows that of all
 #
 # Steps start in the order of this file, so put long ones first.
@@ -310,6 +311,12 @@ suites:
     run: |
       go test -vet=off -json -timeout 30m -count=1 ./test/e2e/live
       test/browser/run.sh live.test.mjs tracks.test.mjs waiting.test.mjs
+
+  - name: test-networks
+    about: films, shows and a worker behind a long, lossy or narrow link, with and without BBR; 12 minutes; RUN=Show, SEED, AGAINST=previous
+    tier: test-all
+    needs: [setup, build]
+    run: test/faults/networks/run.sh
 
   - name: test-upgrade
     about: test-upgrade-previous from each older release
@@ -616,7 +623,7 @@ suites:
     run: go run ./test/faults/modelcheck -size ${SIZE:-default} $MODEL_FLAGS
 
   - name: regions
-    about: "a cluster in five regions 20 to 150 ms apart: nearest edge, lost edges, a joining region; 3 minutes"
+    about: "a cluster in five regions 20 to 150 ms apart, with 0.5 % loss: nearest edge, lost edges, a joining region; 3 minutes"
     tier: test-release
     needs: [build]
     run: test/faults/regions/run.sh $FLAGS
@@ -639,6 +646,11 @@ benchmarks:
     about: "time from a sale to the cut-off, at real distances; FLAGS=-page: to the last frame; FLAGS=\"-admit 40\": how fast viewers are let in"
     needs: [setup, build]
     run: test/bench/cutoff/run.sh $FLAGS
+
+  - name: bench-networks
+    about: a cold edge and the cut-off behind a lossy link, and each protocol's goodput on viewers' connections; 10 minutes; FLAGS="-only cold,cutoff"
+    needs: [setup, build]
+    run: test/bench/run.sh networks $FLAGS
 
   - name: bench-fanout
     about: loss of rights at 20 edges with 10,000 sessions, with and without packet loss; FLAGS

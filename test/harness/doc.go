@@ -6,7 +6,7 @@
 //
 //   - [Start] runs `streamgate demo`: an origin, two edges, a dev chain, wallets and a published video.
 //   - A [Deployment] creates credentials and a configuration file for each [Node], with any roles and on any hosts.
-//     Package fleet builds the deployment that most benchmarks use.
+//     Package fleet builds the deployment that most benchmarks use, and package distant one with a real link.
 //   - A [Program] runs commands such as `cluster init` and `join`, as an operator does.
 //
 // A [Cluster] holds what clients need to reach any of them. A [Process] can be signalled, frozen, killed and

@@ -10,5 +10,4 @@ if [ -z "${MEDIAMTX:-}" ] && [ ! -x "$peer" ]; then
 	micromamba create --quiet --yes --prefix "$tools" --override-channels --channel conda-forge mediamtx=1.17.1
 fi
 browser/install.sh
-mkdir -p /etc/netns
 exec bench/run.sh live -mediamtx "$peer" "$@"

@@ -78,7 +78,7 @@ func (s *stage) start(ctx context.Context) (err error) {
 
 // startNodes starts one edge in a region of its own. Packets are delayed, so TCP feels the distance.
 func (s *stage) startNodes(ctx context.Context) error {
-	if err := netlab.StartRegions(2, func(_, _ int) time.Duration { return roundTrip }); err != nil {
+	if _, err := netlab.StartRegions(2, 1, func(_, _ int) netlab.Profile { return netlab.Profile{RoundTrip: roundTrip} }); err != nil {
 		return err
 	}
 	here, err := netlab.Join(0, netip.MustParsePrefix("10.88.0.1/24"))

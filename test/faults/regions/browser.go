@@ -46,7 +46,7 @@ type answer struct {
 }
 
 func newBrowser(h host, resolver netip.Addr, byHTTPS bool, trust *tls.Config) (*browser, error) {
-	pc, err := h.listenUDP()
+	pc, err := h.ListenUDP()
 	if err != nil {
 		return nil, err
 	}

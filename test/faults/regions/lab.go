@@ -1,7 +1,6 @@
 package main
 
 import (
-	"net"
 	"net/netip"
 
 	"github.com/streamgate/streamgate/test/harness/netlab"
@@ -17,13 +16,4 @@ type host struct {
 func newHost(name string, region, number int) (host, error) {
 	h, err := netlab.NewIn(region, name, netip.PrefixFrom(address(region, number), netBits), address(region, resolverHost))
 	return host{h, region}, err
-}
-
-// listenUDP opens a UDP socket on the host.
-func (h host) listenUDP() (pc *net.UDPConn, err error) {
-	err = h.Inside(func() error {
-		pc, err = net.ListenUDP("udp4", &net.UDPAddr{IP: h.IP().AsSlice()})
-		return err
-	})
-	return pc, err
 }

@@ -24,6 +24,8 @@ const zone = "video.example.org"
 
 type options struct {
 	bin, logs, only string
+	lossPercent     float64
+	seed            uint64
 }
 
 func main() {
@@ -31,6 +33,8 @@ func main() {
 	flag.StringVar(&o.bin, "bin", "bin", "directory of the binaries")
 	flag.StringVar(&o.logs, "logs", "test/artifacts/regions", "directory for the logs of all processes")
 	flag.StringVar(&o.only, "only", "nearest,faults,joining,servers", "parts to run")
+	flag.Float64Var(&o.lossPercent, "loss", 0.5, "percentage of packets that are lost between regions")
+	flag.Uint64Var(&o.seed, "seed", 1, "of the losses")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()

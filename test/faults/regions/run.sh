@@ -22,5 +22,4 @@ fi
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 go build -o "$work/regions" ./test/faults/regions
-mkdir -p /etc/netns # for the hosts' resolv.conf
 TMPDIR=$work test/harness/netlab/isolate.sh "$work/regions" "$@"

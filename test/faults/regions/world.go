@@ -60,7 +60,10 @@ func newWorld(ctx context.Context, o options) (*world, error) {
 	if err := errors.Join(os.RemoveAll(o.logs), os.MkdirAll(o.logs, 0o755)); err != nil {
 		return nil, err
 	}
-	if err := netlab.StartRegions(len(places), roundTrip); err != nil {
+	between := func(a, b int) netlab.Profile {
+		return netlab.Profile{RoundTrip: roundTrip(a, b), Loss: o.lossPercent / 100}
+	}
+	if _, err := netlab.StartRegions(len(places), o.seed, between); err != nil {
 		return nil, err
 	}
 	if err := w.hosts(); err != nil {

@@ -50,6 +50,15 @@ func (h Host) Dial(ctx context.Context, network, addr string) (c net.Conn, err e
 	return c, err
 }
 
+// ListenUDP opens a UDP socket on the host.
+func (h Host) ListenUDP() (pc *net.UDPConn, err error) {
+	err = h.Inside(func() error {
+		pc, err = net.ListenUDP("udp4", &net.UDPAddr{IP: h.IP().AsSlice()})
+		return err
+	})
+	return pc, err
+}
+
 // HTTP returns a client that connects from the host, anew for each request.
 func (h Host) HTTP() *http.Client {
 	return &http.Client{Transport: &http.Transport{DialContext: h.Dial, DisableKeepAlives: true}}

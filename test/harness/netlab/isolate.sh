@@ -8,8 +8,8 @@ done
 [ "$(id -u)" -eq 0 ] || { echo "$(basename "$1"): needs root for network namespaces" >&2; exit 1; }
 ulimit -n "$(ulimit -Hn)"
 STREAMGATE_NETLAB=yes exec unshare --mount --net --pid --fork --kill-child --mount-proc sh -ec '
-	mkdir -p /run/netns
+	mkdir -p /run/netns /etc/netns
 	mount -t tmpfs tmpfs /run/netns
-	[ ! -d /etc/netns ] || mount -t tmpfs tmpfs /etc/netns
+	mount -t tmpfs tmpfs /etc/netns
 	ip link set lo up
 	exec "$0" "$@"' "$@"

@@ -1,9 +1,9 @@
 // Package netlab builds networks for tests and disturbs them.
 //
 // A [Host] is a network namespace with an address. [Start] and [New] put hosts and the test itself on one bridge;
-// [StartRegions] and [NewIn] put them on several, with a delay between each pair. [Host.Cut] and [Drop] cause
+// [StartRegions] and [NewIn] put them on several, with a [Profile] between each pair. [Host.Cut] and [Drop] cause
 // partitions and packet loss. All of these need root, and refuse to work unless isolate.sh started the program, so
-// they never touch the machine's own network.
+// they never touch the machine's own network. Whatever the machine's default, hosts use cubic ([Congestion]).
 //
 // A [Link] is a TCP proxy on loopback that a test can break. It needs no privileges.
 package netlab
@@ -33,7 +33,11 @@ func Isolated() error {
 
 // Start creates the bridge.
 func Start() error {
-	return Loopback.ip("link add br0 type bridge", "addr add "+Driver+"/24 dev br0", "link set br0 up")
+	driver := Host{Addr: Driver}
+	if err := driver.ip("link add br0 type bridge", "addr add "+Driver+"/24 dev br0", "link set br0 up"); err != nil {
+		return err
+	}
+	return driver.SetCongestion(Cubic)
 }
 
 // New creates a host on the bridge. The number, from 2 to 254, is the last byte of its address.
@@ -49,7 +53,10 @@ func (h Host) attach(bridge string, prefixBits int) error {
 	if err != nil {
 		return err
 	}
-	return h.ip(fmt.Sprintf("addr add %s/%d dev eth0", h.Addr, prefixBits), "link set eth0 up", "link set lo up")
+	if err := h.ip(fmt.Sprintf("addr add %s/%d dev eth0", h.Addr, prefixBits), "link set eth0 up", "link set lo up"); err != nil {
+		return err
+	}
+	return h.SetCongestion(Cubic)
 }
 
 // Expose makes a TCP port that is open only on the host's loopback reachable at the host's address.

@@ -11,31 +11,58 @@ import (
 	"time"
 )
 
-// StartRegions creates a bridge for each of n regions and delays the frames between them.
-func StartRegions(n int, roundTrip func(a, b int) time.Duration) error {
+// Regions are bridges with a connection between each pair.
+type Regions struct{ relay *relay }
+
+// StartRegions creates n regions. The seed decides which packets are lost.
+func StartRegions(n int, seed uint64, between func(a, b int) Profile) (*Regions, error) {
 	if err := Isolated(); err != nil {
-		return err
+		return nil, err
 	}
+
 	var taps, steps []string
 	for i := range n {
 		taps = append(taps, fmt.Sprint("far", i))
 		steps = append(steps, "link add "+bridge(i)+" type bridge", "link set "+bridge(i)+" up", "link set "+taps[i]+" master "+bridge(i)+" up")
 	}
-	if _, err := newRelay(taps, roundTrip); err != nil {
-		return err
+	relay, err := newRelay(taps, seed)
+	if err != nil {
+		return nil, err
 	}
-	return Loopback.ip(steps...)
+
+	r := &Regions{relay}
+	for a := range n {
+		for b := range a {
+			r.Connect(a, b, between(a, b))
+		}
+	}
+	for _, tap := range taps { // bursts wait there while the relay has no processor
+		steps = append(steps, fmt.Sprintf("link set %s txqueuelen %d", tap, queueFrames))
+	}
+	return r, Loopback.ip(steps...)
 }
+
+// Connect changes the connection between two regions. Packets that are under way still arrive.
+func (r *Regions) Connect(a, b int, p Profile) {
+	r.relay.paths[a][b].set(p)
+	r.relay.paths[b][a].set(p)
+}
+
+// Delivered returns how many bytes of frames have gone from one region to another.
+func (r *Regions) Delivered(from, to int) int64 { return r.relay.paths[from][to].delivered.Load() }
 
 func bridge(region int) string { return fmt.Sprint("region", region) }
 
 // Join gives the test's own namespace an address in a region.
 func Join(region int, addr netip.Prefix) (Host, error) {
-	return Host{Addr: addr.Addr().String()}, Loopback.ip(fmt.Sprintf("addr add %s dev %s", addr, bridge(region)))
+	h := Host{Addr: addr.Addr().String()}
+	if err := h.ip(fmt.Sprintf("addr add %s dev %s", addr, bridge(region))); err != nil {
+		return h, err
+	}
+	return h, h.SetCongestion(Cubic)
 }
 
-// NewIn creates a host in a region. Its programs look names up at the resolver. The folder /etc/netns must
-// exist before isolate.sh runs.
+// NewIn creates a host in a region. Its programs look names up at the resolver.
 func NewIn(region int, name string, addr netip.Prefix, resolver netip.Addr) (Host, error) {
 	h := Host{name, addr.Addr().String()}
 	if err := h.attach(bridge(region), addr.Bits()); err != nil {
@@ -54,7 +81,7 @@ func NewIn(region int, name string, addr netip.Prefix, resolver netip.Addr) (Hos
 
 var fastest = regexp.MustCompile(`= ([\d.]+)/`)
 
-// Ping measures the round trip to another host. It takes the shortest of three, because the first includes ARP.
+// Ping measures the round trip to another host. It takes the shortest of three, because some may be lost or late.
 func (h Host) Ping(ctx context.Context, to Host) (time.Duration, error) {
 	out, err := h.Command(ctx, "ping", "-q", "-n", "-c", "3", "-i", "0.2", "-W", "2", to.Addr).CombinedOutput()
 	m := fastest.FindSubmatch(out)

@@ -1,9 +1,12 @@
 package netlab
 
 import (
+	"encoding/binary"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -12,19 +15,27 @@ import (
 const (
 	// frameBytes is more than the largest Ethernet frame.
 	frameBytes = 2048
-	// queueFrames limits what is on the way from one region to another, as a router's queue does:
+	// queueFrames limits what is on the way from one region to another, whatever the profile:
 	// 12 MB, which is 640 Mbit/s over 150 ms.
 	queueFrames = 8192
 )
 
-// relay is a switch between the regions. A frame arrives after half of the round trip between its
-// region and the other one. (This kernel may lack netem, which would do the same.)
+// relay is a switch between the regions, with a path for each direction. (This kernel may lack netem, which would do
+// the same.) Its devices have no offloads, so the kernel hands over single packets, of TCP and UDP alike.
 type relay struct {
-	taps   []*os.File
-	queues [][]chan frame // from, to
+	taps  []*os.File
+	paths [][]*path // from, to
 
 	mu    sync.RWMutex // guards where
 	where map[[6]byte]int
+}
+
+type path struct {
+	frames    chan frame
+	delivered atomic.Int64 // bytes
+
+	mu     sync.Mutex // guards shaper
+	shaper shaper
 }
 
 type frame struct {
@@ -33,7 +44,7 @@ type frame struct {
 }
 
 // newRelay makes a tap device for each name. The relay works until the process ends.
-func newRelay(names []string, roundTrip func(a, b int) time.Duration) (*relay, error) {
+func newRelay(names []string, seed uint64) (*relay, error) {
 	r := &relay{where: map[[6]byte]int{}}
 	for _, name := range names {
 		tap, err := openTap(name)
@@ -42,15 +53,16 @@ func newRelay(names []string, roundTrip func(a, b int) time.Duration) (*relay, e
 		}
 		r.taps = append(r.taps, tap)
 	}
+
+	r.paths = make([][]*path, len(names))
 	for from := range names {
-		r.queues = append(r.queues, make([]chan frame, len(names)))
 		for to := range names {
-			if to != from {
-				r.queues[from][to] = make(chan frame, queueFrames)
-				go r.deliver(r.queues[from][to], r.taps[to])
-			}
+			p := &path{frames: make(chan frame, queueFrames)}
+			p.shaper.random = rand.New(rand.NewPCG(seed, uint64(from*len(names)+to)))
+			r.paths[from] = append(r.paths[from], p)
+			go p.deliver(r.taps[to])
 		}
-		go r.read(from, func(to int) time.Duration { return roundTrip(from, to) / 2 })
+		go r.read(from)
 	}
 	return r, nil
 }
@@ -73,7 +85,7 @@ func openTap(name string) (*os.File, error) {
 }
 
 // read passes on what a region sends to others.
-func (r *relay) read(from int, delay func(to int) time.Duration) {
+func (r *relay) read(from int) {
 	buf := make([]byte, frameBytes)
 	for {
 		n, err := r.taps[from].Read(buf)
@@ -85,10 +97,7 @@ func (r *relay) read(from int, delay func(to int) time.Duration) {
 		}
 		now, data := time.Now(), append([]byte(nil), buf[:n]...)
 		for _, to := range r.route(from, [6]byte(data), [6]byte(data[6:])) {
-			select {
-			case r.queues[from][to] <- frame{now.Add(delay(to)), data}:
-			default: // full, as a router's queue can be
-			}
+			r.paths[from][to].send(now, data)
 		}
 	}
 }
@@ -119,10 +128,35 @@ func (r *relay) route(from int, dst, src [6]byte) []int {
 	return others
 }
 
+func (p *path) set(profile Profile) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.shaper.Profile = profile
+}
+
+func (p *path) send(now time.Time, data []byte) {
+	due, arrives := now, true
+	// Real regions are routed, so ARP does not cross the link. A lost request would cost a second.
+	if binary.BigEndian.Uint16(data[12:]) != unix.ETH_P_ARP {
+		p.mu.Lock()
+		due, arrives = p.shaper.pass(now, len(data))
+		p.mu.Unlock()
+	}
+	if !arrives {
+		return
+	}
+
+	select {
+	case p.frames <- frame{due, data}:
+	default:
+	}
+}
+
 // deliver writes frames when they are due.
-func (r *relay) deliver(queue <-chan frame, tap *os.File) {
-	for f := range queue {
+func (p *path) deliver(tap *os.File) {
+	for f := range p.frames {
 		time.Sleep(time.Until(f.due))
 		_, _ = tap.Write(f.data) // fails while the device is being set up: the frame is lost
+		p.delivered.Add(int64(len(f.data)))
 	}
 }

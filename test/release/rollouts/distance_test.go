@@ -42,7 +42,6 @@ func TestGoodReleasePassesAtADistance(t *testing.T) {
 // runIsolated runs this test again, where it may make networks.
 func runIsolated(t *testing.T) {
 	t.Helper()
-	must(t, os.MkdirAll("/etc/netns", 0o755))
 	isolate := filepath.Join(root(t), "test/harness/netlab/isolate.sh")
 	cmd := exec.CommandContext(t.Context(), isolate, os.Args[0], "-test.v", "-test.timeout", rolloutBound.String(),
 		"-test.run", "^"+t.Name()+"$")
@@ -52,7 +51,8 @@ func runIsolated(t *testing.T) {
 
 func startDistantSite(t *testing.T, first release) *site {
 	t.Helper()
-	must(t, netlab.StartRegions(len(fromOrigin), func(a, b int) time.Duration { return fromOrigin[max(a, b)] }))
+	_, err := netlab.StartRegions(len(fromOrigin), 1, func(a, b int) netlab.Profile { return netlab.Profile{RoundTrip: fromOrigin[max(a, b)]} })
+	must(t, err)
 	d := harness.Deploy(t)
 	d.Logs = filepath.Join(root(t), "test/artifacts/rollouts", t.Name())
 	must(t, os.RemoveAll(d.Logs))
@@ -85,7 +85,7 @@ func startDistantSite(t *testing.T, first release) *site {
 	must(t, os.WriteFile(gate, []byte(publicGate), 0o644))
 	var up struct{ Video string }
 	must(t, s.atOrigin().JSON(t.Context(), &up, "video", "upload", shortFilm(t), "--gate", gate, "--wait", "--json"))
-	_, _, err := s.atOrigin().Run(t.Context(), "video", "publish", up.Video)
+	_, _, err = s.atOrigin().Run(t.Context(), "video", "publish", up.Video)
 	must(t, err)
 	return s
 }
