@@ -4,7 +4,7 @@
 // # A slow link is not a dead node
 //
 // A response may be late only because others fill the link. So a request times out when its node has fallen silent on
-// the whole lane, and not when the request itself has waited for a while.
+// all lanes, and not when the request itself has waited for a while.
 //
 // # Several connections without BBR
 //
@@ -47,6 +47,7 @@ const (
 
 // Config configures a Lane.
 type Config struct {
+	Activity    *Activity     // shared by the lanes to the same nodes
 	TLS         *tls.Config   // cloned
 	DialTimeout time.Duration // for TCP, and again for TLS
 	Compress    bool          // accept gzip
@@ -64,7 +65,7 @@ type Lane struct {
 }
 
 type node struct {
-	heard       lastTime
+	heard       *lastTime
 	connections []*connection
 	width       int // how many of them get new requests
 	widened     time.Time
@@ -88,7 +89,7 @@ func New(cfg Config) *Lane {
 func (l *Lane) Do(req *http.Request, timeouts Timeouts) (*http.Response, error) {
 	n, c := l.take(req.URL.Host)
 	ctx, cancel := context.WithCancelCause(req.Context())
-	w := watch(&n.heard, timeouts, cancel)
+	w := watch(n.heard, timeouts, cancel)
 	end := sync.OnceFunc(func() {
 		w.stop()
 		cancel(nil)
@@ -129,7 +130,7 @@ func (l *Lane) take(addr string) (*node, *connection) {
 
 	n, known := l.nodes.Get(addr)
 	if !known {
-		n = &node{width: 1}
+		n = &node{heard: l.cfg.Activity.of(addr), width: 1}
 		l.addConnection(n)
 		l.nodes.Add(addr, n)
 	}
@@ -193,7 +194,7 @@ func (l *Lane) addConnection(n *node) {
 		if err != nil {
 			return nil, err
 		}
-		return watchedConn{Conn: c, heard: &n.heard, leastBytes: leastBytes}, nil
+		return watchedConn{Conn: c, heard: n.heard, leastBytes: leastBytes}, nil
 	}
 	c := &connection{transport: &http.Transport{
 		DialContext:         dial,

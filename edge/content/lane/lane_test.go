@@ -1,6 +1,7 @@
 package lane
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -33,6 +34,7 @@ func startNode(t *testing.T, cfg Config, advice string) *fakeNode {
 	server.StartTLS()
 
 	cfg.TLS = &tls.Config{InsecureSkipVerify: true}
+	cfg.Activity = cmp.Or(cfg.Activity, NewActivity())
 	n.lane = New(cfg)
 	n.lane.dial = func(context.Context, string, string) (net.Conn, error) {
 		near, far := net.Pipe()
@@ -147,6 +149,17 @@ func TestRequestEndsOnlyWhenItsNodeFallsSilent(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestVideoOnAnotherLaneExcusesALateAnswer(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		shared := Config{Activity: NewActivity()}
+		go startNode(t, shared, "").get("/video")
+
+		if err := startNode(t, shared, "").get("/late"); err != nil {
+			t.Error(err)
+		}
+	})
 }
 
 func TestConnectionsAreAddedGraduallyIfTheNodeAdvisesIt(t *testing.T) {

@@ -7,6 +7,8 @@ import (
 	"net"
 	"sync"
 	"time"
+
+	lru "github.com/hashicorp/golang-lru/v2"
 )
 
 // ErrSilent ends a request after one of its Timeouts.
@@ -18,6 +20,25 @@ type Timeouts struct {
 	Header, Body time.Duration
 	// Starved is how long this request may get nothing while the node sends other things.
 	Starved time.Duration
+}
+
+// Activity knows when each node last sent something. Safe for concurrent use.
+type Activity struct {
+	heard *lru.Cache[string, *lastTime] // by host:port
+}
+
+// NewActivity returns an Activity that has heard of no node.
+func NewActivity() *Activity {
+	heard, _ := lru.New[string, *lastTime](maxNodes) // fails only for a size below 1
+	return &Activity{heard}
+}
+
+func (a *Activity) of(addr string) *lastTime {
+	fresh := &lastTime{}
+	if known, ok, _ := a.heard.PeekOrAdd(addr, fresh); ok {
+		return known
+	}
+	return fresh
 }
 
 // lastTime is when something last happened. Safe for concurrent use.

@@ -26,7 +26,7 @@ import (
 )
 
 const (
-	attemptTimeout = 2 * time.Second // for the response of one origin to a small request, or for its header
+	attemptTimeout = 2 * time.Second // for the header of a response, while its node sends nothing else
 	callTimeout    = 5 * time.Second // for a small request to all origins in turn
 	maxFactsBytes  = 32 << 20        // hours of segments as JSON
 	keyBytes       = 16              // AES-128

@@ -12,10 +12,13 @@ const (
 	dialTimeout = 2 * time.Second
 	// stallTimeout ends a response whose node stops sending. The stream of a show has news every second.
 	stallTimeout = 3 * time.Second
-	// starvedTimeout ends a response that gets nothing while its node sends others.
-	starvedTimeout = time.Minute
-	// peerStarvedTimeout replaces it while a viewer waits for another edge, because an origin has the block too.
-	peerStarvedTimeout = 10 * time.Second
+	// starvedTimeout ends a response that gets nothing while its node sends others. queuedTimeout replaces it for
+	// requests that may have to wait for their turn at that node.
+	starvedTimeout = 10 * time.Second
+	queuedTimeout  = time.Minute
+	// busyCallTimeout is for a small request while video arrives from the same origin. A full queue can drop its
+	// answer several times in a row. It leaves a part of callTimeout for another origin.
+	busyCallTimeout = 4 * time.Second
 	// factsTimeout is for the whole answer with facts. Those of a long video have megabytes.
 	factsTimeout = 30 * time.Second
 )
@@ -60,22 +63,24 @@ func (k traffic) wholeTime() time.Duration {
 	case originFacts:
 		return factsTimeout
 	}
-	return attemptTimeout
+	return busyCallTimeout
 }
 
 // Renew makes the next calls open new connections, which use the current certificate and are made only to nodes that
 // are still trusted. Calls under way continue. Closing idle connections would not be enough, because a busy one is
 // never idle.
 func (c *Client) Renew() {
+	origins, peers := lane.NewActivity(), lane.NewActivity()
 	for kind := range kindsOfTraffic {
 		cfg := lane.Config{
+			Activity:    origins,
 			TLS:         c.originTLS,
 			DialTimeout: dialTimeout + c.extraTime,
 			Compress:    kind == originFacts,
 			Relay:       kind == peerBlocks,
 		}
 		if kind == peerCalls || kind == peerBlocks {
-			cfg.TLS = c.edgeTLS
+			cfg.Activity, cfg.TLS = peers, c.edgeTLS
 		}
 
 		if old := c.lanes[kind].Swap(lane.New(cfg)); old != nil {
@@ -91,8 +96,8 @@ func (c *Client) sendOnLane(t target, req *http.Request) (*http.Response, error)
 	if kind == originEvents {
 		header = eventsTimeout
 	}
-	if kind == peerBlocks && !IsPrefetch(req) {
-		starved = peerStarvedTimeout
+	if kind == originEvents || kind == originBlocks || IsPrefetch(req) {
+		starved = queuedTimeout
 	}
 
 	return c.lanes[kind].Load().Do(req, lane.Timeouts{
