@@ -24,7 +24,7 @@ const (
 	// below half of each, because they may have to wait for their turn.
 	maxFills     = 256
 	maxFillBytes = 512 << 20
-	// MaxFillTime is for one fill with all its retries. A fill ends sooner if no byte arrives for fillSilence.
+	// MaxFillTime is for one fill with all its retries. A fill ends sooner if a viewer gets no byte for fillSilence.
 	MaxFillTime = 3 * time.Minute
 	fillSilence = 30 * time.Second
 	// The cache remembers for missingTTL that no node has a blob, for at most maxMissing blobs.
@@ -250,7 +250,9 @@ func (c *Cache) start(ctx context.Context, blob model.Blob) *fill {
 func (c *Cache) abandon(f *fill) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.fills[f.blob.CID] == f && f.isAbandoned() {
+
+	scarce := !c.hasRoom(f.blob, true) // it would continue as a prefetch
+	if c.fills[f.blob.CID] == f && f.isAbandoned(scarce) {
 		delete(c.fills, f.blob.CID)
 		f.cancel()
 	}

@@ -32,8 +32,12 @@ type fill struct {
 }
 
 func newFill(b model.Blob, fetch *priority.Fetch, cancel context.CancelFunc) *fill {
-	return &fill{blob: b, fetch: fetch, cancel: cancel, silence: time.AfterFunc(fillSilence, cancel),
-		done: make(chan struct{}), more: make(chan struct{})}
+	silence := time.AfterFunc(fillSilence, func() {
+		if fetch.Urgent() { // otherwise it may be waiting for its turn
+			cancel()
+		}
+	})
+	return &fill{blob: b, fetch: fetch, cancel: cancel, silence: silence, done: make(chan struct{}), more: make(chan struct{})}
 }
 
 // add appends bytes of the next block. If visible is true, readers get them at once.
@@ -136,11 +140,11 @@ func (f *fill) addWaiter(ctx context.Context, abandoned func()) {
 	f.stops = append(f.stops, stop)
 }
 
-// isAbandoned reports whether nobody waits for the fill and less than half of it has arrived.
-func (f *fill) isAbandoned() bool {
+// isAbandoned reports whether nobody waits for the fill and, unless room is scarce, less than half of it has arrived.
+func (f *fill) isAbandoned(scarce bool) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.waiting == 0 && int64(len(f.buf)) < f.blob.Size/2
+	return f.waiting == 0 && (scarce || int64(len(f.buf)) < f.blob.Size/2)
 }
 
 // hadSeveralWaiters reports whether more than one caller has waited.

@@ -66,7 +66,10 @@ func TestFillLastsWhileBytesArrive(t *testing.T) {
 	} {
 		withSlowSource(t, tc.pause, func(t *testing.T, c *Cache) {
 			begun := time.Now()
-			err := c.Fill(t.Context(), zeros(tc.bytes))
+			o, _, err := c.Open(t.Context(), zeros(tc.bytes))
+			if err == nil {
+				_, err = o.Bytes(t.Context())
+			}
 			if got := fmt.Sprintf("complete: %t after %v", err == nil, time.Since(begun)); got != tc.want {
 				t.Errorf("%+v: %s", tc, got)
 			}
@@ -77,7 +80,7 @@ func TestFillLastsWhileBytesArrive(t *testing.T) {
 func TestViewerGetsAHeaderEarlyAndTheLinkFirst(t *testing.T) {
 	withSlowSource(t, 100*time.Millisecond, func(t *testing.T, c *Cache) {
 		begun := time.Now()
-		o, _, err := c.Open(t.Context(), zeros(50))
+		o, _, err := c.Open(t.Context(), zeros(500))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -85,7 +88,7 @@ func TestViewerGetsAHeaderEarlyAndTheLinkFirst(t *testing.T) {
 		if err := o.Ready(t.Context()); err != nil || time.Since(begun) != time.Second {
 			t.Errorf("ready after %v: %v", time.Since(begun), err)
 		}
-		if err := c.Fill(t.Context(), zeros(10)); err != nil || time.Since(begun) != 6*time.Second {
+		if err := c.Fill(t.Context(), zeros(10)); err != nil || time.Since(begun) != 51*time.Second {
 			t.Errorf("prefetched after %v: %v", time.Since(begun), err)
 		}
 	})
@@ -101,6 +104,22 @@ func TestWaitingPrefetchesLeaveRoomForViewers(t *testing.T) {
 		}
 
 		if _, _, err := c.Open(t.Context(), zeros(1000)); err != nil {
+			t.Error(err)
+		}
+	})
+}
+
+func TestHalfFinishedFillsLeaveRoomForViewers(t *testing.T) {
+	withSlowSource(t, time.Millisecond, func(t *testing.T, c *Cache) {
+		ctx, cancel := context.WithTimeout(t.Context(), 900*time.Millisecond)
+		defer cancel()
+		for n := range maxFills {
+			_, _, _ = c.Open(ctx, zeros(1000+n))
+		}
+		<-ctx.Done()
+		synctest.Wait()
+
+		if _, _, err := c.Open(t.Context(), zeros(1)); err != nil {
 			t.Error(err)
 		}
 	})

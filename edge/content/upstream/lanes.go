@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/streamgate/streamgate/edge/content/cache"
 	"github.com/streamgate/streamgate/edge/content/lane"
 )
 
@@ -15,7 +16,7 @@ const (
 	// starvedTimeout ends a response that gets nothing while its node sends others. queuedTimeout replaces it for
 	// requests that may have to wait for their turn at that node.
 	starvedTimeout = 10 * time.Second
-	queuedTimeout  = time.Minute
+	queuedTimeout  = cache.MaxFillTime
 	// busyCallTimeout is for a small request while video arrives from the same origin. A full queue can drop its
 	// answer several times in a row. It leaves a part of callTimeout for another origin.
 	busyCallTimeout = 4 * time.Second

@@ -85,8 +85,8 @@ func (r *restarts) until() time.Time {
 // await calls try until it succeeds, fails for another reason than an origin that does not respond, or no origin is
 // expected back. Meanwhile, the request waits in q.
 func (c *Client) await(ctx context.Context, q *queue, try func() error) error {
-	begun := time.Now()
 	err := try()
+	begun := time.Now() // not earlier: on a slow link, the transfer itself may have taken long
 	for c.restarts.wait(ctx, c.keys.life, q, begun, err) {
 		if err = try(); fault.KindOf(err) != fault.Unavailable {
 			c.restarts.succeeded()
@@ -95,7 +95,7 @@ func (c *Client) await(ctx context.Context, q *queue, try func() error) error {
 	return err
 }
 
-// wait waits after a request has failed that was first sent at begun. It returns false if the caller should not send
+// wait waits after a request has failed that first did so at begun. It returns false if the caller should not send
 // it again.
 func (r *restarts) wait(ctx, life context.Context, q *queue, begun time.Time, err error) bool {
 	if fault.KindOf(err) != fault.Unavailable {
