@@ -55,7 +55,7 @@ func (s *Shows) fetchAhead(f *follower) {
 	for _, blob := range f.demand.take(head) {
 		ctx, cancel := context.WithCancel(context.Background())
 		time.AfterFunc(aheadTime, cancel)
-		_, _, _ = s.blobs.Open(ctx, blob) // the viewer's own request reports errors
+		_, _, _ = s.blobs.Open(cache.Prefetching(ctx), blob) // the viewer's own request reports errors
 	}
 }
 

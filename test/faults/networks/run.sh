@@ -6,8 +6,8 @@ cd "$(dirname "$0")/../../.."
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 if [ -n "${AGAINST:-}" ]; then
-	STREAMGATE_BIN=$(test/release/upgrade/build.sh "$AGAINST")
-	export STREAMGATE_BIN
+	cp "$(test/release/upgrade/build.sh "$AGAINST")" bin/streamgate-devchain "$work"
+	export STREAMGATE_BIN=$work/streamgate
 fi
 go test -c -vet=off -o "$work/networks" ./test/faults/networks
 TMPDIR=$work test/harness/netlab/isolate.sh "$work/networks" -test.v -test.timeout 25m -test.run "${RUN:-.}" -seed "${SEED:-1}"
