@@ -163,7 +163,8 @@ func (s *Service) gateOf(ctx context.Context, video model.VideoID) (gateLoaded, 
 	g, err := s.cfg.Gate(v.Gate)
 	if err != nil {
 		// The catalog has accepted this gate, so the error is ours, not the viewer's.
-		return gateLoaded{}, fault.As("actors/session.gateOf", fault.Internal, err)
+		return gateLoaded{}, fault.New("actors/session.gateOf", fault.Internal,
+			"this edge cannot read the gate; give it the origin's release and setting chains: %w", err)
 	}
 	loaded := gateLoaded{Version: v.Version, Raw: v.Gate, Gate: &g, Sites: v.Sites, File: v.Manifest.Number(), Earlier: s.earlierGates(&v),
 		Upcoming: upcoming}

@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
+	"fmt"
 	"net"
 	"net/http"
 	"slices"
@@ -78,7 +79,7 @@ func askOrigin(ctx context.Context, c conf.Config, certs *tlsutil.Certs, addr st
 	}
 	if err != nil {
 		return []cli.Finding{bad(what, "check that cluster.origins has the origin's cluster.peer_addr, that the origin runs, and that this machine reaches it over TCP. "+
-			"If an operator removed this node, join again with a new code", "%s: %v", addr, err)}
+			"A full link can also cause a timeout (docs/networks.md). If an operator removed this node, join again with a new code", "%s: %v", addr, err)}
 	}
 	resp.Body.Close()
 	out := []cli.Finding{good(what, "%s answers", addr)}
@@ -89,6 +90,20 @@ func askOrigin(ctx context.Context, c conf.Config, certs *tlsutil.Certs, addr st
 	}
 	if zone := resp.Header.Get(conf.ZoneHeader); zone != "" && !model.OnlyTranscodes(c.Roles) {
 		out = append(out, compareZones(c.Cluster.Zone, strings.TrimSuffix(zone, "."), addr)...)
+	}
+	if c.Has(model.EdgeRole) {
+		out = append(out, compareChains(c.Chains, resp.Header.Values(conf.ChainHeader), addr)...)
+	}
+	return out
+}
+
+// compareChains finds the chains that an origin got after this edge had joined.
+func compareChains(own []conf.Chain, origins []string, addr string) (out []cli.Finding) {
+	for _, id := range origins {
+		if !slices.ContainsFunc(own, func(c conf.Chain) bool { return fmt.Sprint(c.ID) == id }) {
+			out = append(out, bad("chains", "copy the setting chains from the origin to this node, without the providers unless it is a watcher, and restart it",
+				"%s has chain %s, but this edge does not: it cannot play videos whose gates use that chain", addr, id))
+		}
 	}
 	return out
 }

@@ -75,10 +75,13 @@ func TestOriginsSeedsAndZoneAreCheckedForEveryRole(t *testing.T) {
 		"one of two is down":    {model.EdgeRole, "video.example", []string{dead, older}, []string{seed, dead}, "warn origin,ok origin,ok seed,warn seed"},
 		"other origin is down":  {model.OriginRole, "", []string{conf.Default().Cluster.PeerAddr, dead}, nil, "warn origin"},
 		"a worker does without": {model.WorkerRole, "", []string{origin}, []string{dead}, "ok origin"},
+		"same chain":            {model.EdgeRole, "", []string{originWith(conf.ChainHeader, "1")}, nil, "ok origin"},
+		"chain added later":     {model.EdgeRole, "", []string{originWith(conf.ChainHeader, "8453")}, nil, "ok origin,FAIL chains"},
 		"clocks differ":         {model.EdgeRole, "", []string{late}, nil, "ok origin,FAIL clock of the origin"},
 	} {
 		c := conf.Default()
 		c.Roles, c.Cluster.Zone, c.Cluster.Origins, c.Cluster.Seeds = []model.Role{tc.role}, tc.zone, tc.origins, tc.seeds
+		c.Chains = []conf.Chain{{ID: 1}}
 		c.Cluster.TLS = conf.TLS(must(ca.Node("node-1", c.Roles)))
 		if got := checkContact(t.Context(), c); !slices.Equal(marks(got), strings.Split(tc.want, ",")) {
 			t.Errorf("%s: %+v, want %s", name, got, tc.want)

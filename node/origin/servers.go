@@ -192,7 +192,9 @@ func (r *role) serveNodes(m *rest.Metrics) error {
 	logins := login.NewPolicy(accepted, r.Trust.UpgradeFinished)
 	content := &trialContent{role: r}
 	r.parts.OriginPath = content
-	s, err := edgeapi.New(edgeapi.Config{Listener: ln, TLS: certs, Around: func(h http.Handler) http.Handler { return withZone(r.Conf.Cluster.Zone, around(r.passedOn(h))) }, Name: tlsutil.PeerName, IsEdge: tlsutil.IsEdge,
+	s, err := edgeapi.New(edgeapi.Config{Listener: ln, TLS: certs, Around: func(h http.Handler) http.Handler {
+		return withSettings(r.Conf.Cluster.Zone, r.Conf.Chains, around(r.passedOn(h)))
+	}, Name: tlsutil.PeerName, IsEdge: tlsutil.IsEdge,
 		SignerOf: receipt.TrustedSigner(receipt.NewVerifier(r.Certs.Pool), r.Trust.Trusted), CheckLogin: logins.SignIn, LoginTTL: r.Conf.Origin.LoginTTL,
 		TrustsEdges: func() bool { return !r.Trust.UpgradeFinished() }, Log: r.Log},
 		edgeapi.Parts{
