@@ -143,7 +143,8 @@ func (s *State) sendPulls(now time.Time) []effect {
 		}
 		s.turn++
 		n.asking, n.pullAgain, n.turn = true, false, s.turn
-		n.due = now.Add(s.pullEvery) // if it fails. A pause after a timeout would use up most of max_staleness
+		// If this pull times out, the next is due at once. A pause would use up most of max_staleness.
+		n.due = now.Add(s.pullEvery)
 		n.named = s.contractsToName(name, n)
 		cursors := map[string]fanout.Cursor{}
 		for feed, r := range n.feeds {

@@ -164,7 +164,7 @@ func (s *Service) gateOf(ctx context.Context, video model.VideoID) (gateLoaded, 
 	if err != nil {
 		// The catalog has accepted this gate, so the error is ours, not the viewer's.
 		return gateLoaded{}, fault.New("actors/session.gateOf", fault.Internal,
-			"this edge cannot read the gate; give it the origin's release and setting chains: %w", err)
+			"this edge cannot read the gate; check that its release and its chains match the origin's: %w", err)
 	}
 	loaded := gateLoaded{Version: v.Version, Raw: v.Gate, Gate: &g, Sites: v.Sites, File: v.Manifest.Number(), Earlier: s.earlierGates(&v),
 		Upcoming: upcoming}

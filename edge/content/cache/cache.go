@@ -136,7 +136,7 @@ const (
 //
 // Ctx must last as long as the caller reads. A fill has the request id and trace of its first
 // caller, but continues as long as any caller waits for it. When the last one has left, the fill
-// is cancelled, unless half of the blob has arrived.
+// is cancelled, unless half of the blob has arrived and there is room for a prefetch.
 func (c *Cache) Open(ctx context.Context, blob model.Blob) (Object, Outcome, error) {
 	if data := c.memory.get(blob.CID); data != nil && int64(len(data)) == blob.Size {
 		c.metrics.hit.Inc()
@@ -245,8 +245,7 @@ func (c *Cache) start(ctx context.Context, blob model.Blob) *fill {
 	return f
 }
 
-// abandon cancels a fill that nobody waits for, unless half of the blob has arrived. The next
-// caller starts a new one.
+// abandon cancels a fill that nobody waits for, as Open describes. The next caller starts a new one.
 func (c *Cache) abandon(f *fill) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -31,7 +31,7 @@
 // # Requests wait for a restarting origin
 //
 // An edge probes with one of its waiting requests every 100 ms, and releases the rest on success. After ten seconds of
-// outage, they fail at once; if origins flap, none waits over twenty.
+// outage, they fail at once; if origins flap, none waits over twenty after its first failure.
 //
 // Upgrades, crashes, migrations and failovers all look alike to an edge, and no origin process can answer during them.
 // A restart takes one to four seconds, a killed leader's lease five more, and players wait that long for a key. After

@@ -95,7 +95,7 @@ func (c *Client) await(ctx context.Context, q *queue, try func() error) error {
 	return err
 }
 
-// wait waits after a request has failed that first did so at begun. It returns false if the caller should not send
+// wait waits after a failure of a request, which first failed at begun. It returns false if the caller should not send
 // it again.
 func (r *restarts) wait(ctx, life context.Context, q *queue, begun time.Time, err error) bool {
 	if fault.KindOf(err) != fault.Unavailable {

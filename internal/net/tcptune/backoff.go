@@ -15,6 +15,11 @@ const (
 	limitTime = time.Minute
 	// heavyLoss is well above the random loss of a path between data centres.
 	heavyLoss = 0.04
+
+	// Each sample multiplies the limit by one of these.
+	afterOverflow = 0.85
+	whileQueued   = 0.97
+	whileClear    = 1.1
 )
 
 // WithBackoff returns a connection that slows down while it overflows a router's queue.
@@ -112,16 +117,16 @@ func (b *backoff) update(now counters) {
 		if overflows && b.overflowed { // every slow start overflows once
 			b.limited = now.at
 			b.share = delivered
-			b.limit = 0.85 * delivered
+			b.limit = afterOverflow * delivered
 		}
 	case now.at.Sub(b.limited) > limitTime:
 		b.limit = 0
 	case overflows:
-		b.limit = max(0.85*b.limit, b.share/2) // no lower, because other traffic may be the cause
+		b.limit = max(afterOverflow*b.limit, b.share/2) // no lower, because other traffic may be the cause
 	case now.queued():
-		b.limit = max(0.97*b.limit, b.share/2)
+		b.limit = max(whileQueued*b.limit, b.share/2)
 	case b.limit < 4*b.share:
-		b.limit *= 1.1
+		b.limit *= whileClear
 	default:
 		b.limit = 0
 	}

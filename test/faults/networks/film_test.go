@@ -50,7 +50,7 @@ func TestFilmPlaysThroughTheCacheOfAnotherColdEdge(t *testing.T) {
 	}
 }
 
-// The segments share the link for longer than any request could take in release 0.5.
+// The segments share the link for about a minute, and none of them may time out.
 func TestLeasesAndRevocationsPassTheSegmentsOnAFullLink(t *testing.T) {
 	w := theWorld(t)
 	for _, l := range []link{narrow, {"2 Mbit without BBR", narrow.profile, netlab.OnlyCubic, "cubic"}} {
