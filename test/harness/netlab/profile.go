@@ -15,6 +15,7 @@ type Profile struct {
 	Jitter    time.Duration // the most that is added to a round trip; packets keep their order
 	Loss      float64       // share of packets that are lost at random, from 0 to 1
 	Burst     float64       // mean number of packets that are lost in a row; 0 for independent losses
+	Policer   int           // if set, nothing queues: this many bytes may exceed Mbits, and further ones are dropped
 }
 
 const ms = time.Millisecond
@@ -30,40 +31,74 @@ var (
 	Profiles = []Profile{Cable, WiFi, Mobile, Train, Intercontinental}
 )
 
-// shaper decides the fate of the packets in one direction. With the same seed, the same packets in the sequence are
+// Traffic counts the packets in one direction.
+type Traffic struct {
+	Packets, Lost int64
+	Waited        time.Duration // in the queue, by those that arrived
+}
+
+// LossShare is from 0 to 1.
+func (t Traffic) LossShare() float64 { return float64(t.Lost) / float64(max(t.Packets, 1)) }
+
+// MeanWait is the queueing delay of a packet.
+func (t Traffic) MeanWait() time.Duration { return t.Waited / time.Duration(max(t.Packets-t.Lost, 1)) }
+
+// Shaper decides the fate of the packets in one direction. With the same seed, the same packets in the sequence are
 // lost at random. It reads no clock, and is not safe for concurrent use.
-type shaper struct {
+type Shaper struct {
 	Profile
-	random  *rand.Rand
+	Traffic
+	Random *rand.Rand
+
 	inBurst bool
 	idle    time.Time // when the link has sent all that is queued
 	arrival time.Time // of the latest packet
 }
 
-// pass returns when a packet that is sent now arrives, or false if it never does.
-func (s *shaper) pass(now time.Time, bytes int) (time.Time, bool) {
+// Pass returns when a packet that is sent now arrives, or false if it never does.
+func (s *Shaper) Pass(now time.Time, bytes int) (time.Time, bool) {
 	lost := s.loses()
-	jitter := time.Duration(s.random.Float64() * float64(s.Jitter/2))
+	jitter := time.Duration(s.Random.Float64() * float64(s.Jitter/2))
 
-	sent := now
-	if s.Mbits > 0 {
-		if s.idle.Sub(now) > s.Queue {
-			return time.Time{}, false
-		}
-		sending := time.Duration(float64(8*bytes) / s.Mbits * float64(time.Microsecond))
-		s.idle = later(s.idle, now).Add(sending)
-		sent = s.idle
-	}
-	if lost {
+	s.Packets++
+	sent, fits := s.transmit(now, bytes)
+	if lost || !fits {
+		s.Lost++
 		return time.Time{}, false
 	}
 
+	s.Waited += sent.Sub(now)
 	s.arrival = later(s.arrival, sent.Add(s.RoundTrip/2+jitter))
 	return s.arrival, true
 }
 
+// transmit returns when a packet has passed the bottleneck, or false if there is no room for it.
+func (s *Shaper) transmit(now time.Time, bytes int) (time.Time, bool) {
+	if s.Mbits == 0 {
+		return now, true
+	}
+
+	room := s.Queue
+	if s.Policer > 0 {
+		room = s.timeFor(s.Policer)
+	}
+	if s.idle.Sub(now) > room {
+		return now, false
+	}
+
+	s.idle = later(s.idle, now).Add(s.timeFor(bytes))
+	if s.Policer > 0 {
+		return now, true
+	}
+	return s.idle, true
+}
+
+func (p Profile) timeFor(bytes int) time.Duration {
+	return time.Duration(float64(8*bytes) / p.Mbits * float64(time.Microsecond))
+}
+
 // loses draws the next loss. Bursts follow Gilbert's model with two states, one of which loses everything.
-func (s *shaper) loses() bool {
+func (s *Shaper) loses() bool {
 	chance := s.Loss
 	switch {
 	case s.Burst <= 1 || s.Loss >= 1:
@@ -73,7 +108,7 @@ func (s *shaper) loses() bool {
 		chance = s.Loss / (1 - s.Loss) / s.Burst
 	}
 
-	s.inBurst = s.random.Float64() < chance
+	s.inBurst = s.Random.Float64() < chance
 	return s.inBurst
 }
 

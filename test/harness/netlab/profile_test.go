@@ -10,12 +10,12 @@ import (
 
 // delays sends packets of 1,250 bytes at regular intervals, and returns how long each took, or -1.
 func delays(p Profile, seed uint64, packets int, every time.Duration) []time.Duration {
-	s := shaper{Profile: p, random: rand.New(rand.NewPCG(seed, 0))}
+	s := Shaper{Profile: p, Random: rand.New(rand.NewPCG(seed, 0))}
 	took := make([]time.Duration, packets)
 	for i := range took {
 		now := time.Unix(0, 0).Add(time.Duration(i) * every)
 		took[i] = -1
-		if arrival, ok := s.pass(now, 1250); ok {
+		if arrival, ok := s.Pass(now, 1250); ok {
 			took[i] = arrival.Sub(now)
 		}
 	}
@@ -25,6 +25,13 @@ func delays(p Profile, seed uint64, packets int, every time.Duration) []time.Dur
 func TestPacketsQueueForTheLinkUntilTheQueueIsFull(t *testing.T) {
 	got := delays(Profile{Mbits: 10, RoundTrip: 100 * ms, Queue: 2 * ms}, 1, 5, 0)
 	if want := []time.Duration{51 * ms, 52 * ms, 53 * ms, -1, -1}; !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func TestPolicerDropsWithoutDelay(t *testing.T) {
+	got := delays(Profile{Mbits: 5, RoundTrip: 2 * ms, Policer: 1250}, 1, 7, ms)
+	if want := []time.Duration{ms, ms, ms, -1, ms, -1, ms}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }

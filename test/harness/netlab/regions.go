@@ -51,6 +51,9 @@ func (r *Regions) Connect(a, b int, p Profile) {
 // Delivered returns how many bytes of frames have gone from one region to another.
 func (r *Regions) Delivered(from, to int) int64 { return r.relay.paths[from][to].delivered.Load() }
 
+// Traffic counts what one region has sent to another since Connect.
+func (r *Regions) Traffic(from, to int) Traffic { return r.relay.paths[from][to].traffic() }
+
 func bridge(region int) string { return fmt.Sprint("region", region) }
 
 // Join gives the test's own namespace an address in a region.

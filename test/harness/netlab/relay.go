@@ -35,7 +35,7 @@ type path struct {
 	delivered atomic.Int64 // bytes
 
 	mu     sync.Mutex // guards shaper
-	shaper shaper
+	shaper Shaper
 }
 
 type frame struct {
@@ -58,7 +58,7 @@ func newRelay(names []string, seed uint64) (*relay, error) {
 	for from := range names {
 		for to := range names {
 			p := &path{frames: make(chan frame, queueFrames)}
-			p.shaper.random = rand.New(rand.NewPCG(seed, uint64(from*len(names)+to)))
+			p.shaper.Random = rand.New(rand.NewPCG(seed, uint64(from*len(names)+to)))
 			r.paths[from] = append(r.paths[from], p)
 			go p.deliver(r.taps[to])
 		}
@@ -131,7 +131,13 @@ func (r *relay) route(from int, dst, src [6]byte) []int {
 func (p *path) set(profile Profile) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.shaper.Profile = profile
+	p.shaper.Profile, p.shaper.Traffic = profile, Traffic{}
+}
+
+func (p *path) traffic() Traffic {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.shaper.Traffic
 }
 
 func (p *path) send(now time.Time, data []byte) {
@@ -139,7 +145,7 @@ func (p *path) send(now time.Time, data []byte) {
 	// Real regions are routed, so ARP does not cross the link. A lost request would cost a second.
 	if binary.BigEndian.Uint16(data[12:]) != unix.ETH_P_ARP {
 		p.mu.Lock()
-		due, arrives = p.shaper.pass(now, len(data))
+		due, arrives = p.shaper.Pass(now, len(data))
 		p.mu.Unlock()
 	}
 	if !arrives {
