@@ -15,11 +15,14 @@ export CGO_ENABLED ?= 0
 override GOFLAGS := $(filter-out -trimpath,$(or $(GOFLAGS),$(shell $(GO) env GOFLAGS))) -trimpath
 export GOFLAGS
 
+# In this workspace, quic-go has the hook for our congestion controller. Other modules need GOWORK=off.
+export GOWORK := $(shell deploy/quic/workspace.sh --path)
+
 # Packages whose tests run whole clusters. They have suites of their own.
 export CLUSTER_TESTS := /test/(e2e|release|interop/(monitoring|proxy|cdn)|faults/(apimodel|mail|networks|openingnight|payments))
 
-.PHONY: demo dev-web build quick check test test-all test-release lint generate web docs-site package setup clean
-.PHONY: help help-all setup-demo build-edge $(BIN)/streamgate $(BIN)/streamgate-devchain $(RUNNER)
+.PHONY: demo dev-web build install quick check test test-all test-release lint generate web docs-site package setup clean
+.PHONY: help help-all workspace setup-demo build-edge $(BIN)/streamgate $(BIN)/streamgate-devchain $(RUNNER)
 
 help: ## list the everyday targets
 	@awk -F':.*## ' '/^[a-z-]+:.*## / {printf "  %-14s %s\n", $$1, $$2}' Makefile
@@ -41,12 +44,18 @@ setup-demo:
 
 # Go decides whether the programs are up to date: it knows the embedded files, and ignores tests.
 build: $(BIN)/streamgate $(BIN)/streamgate-devchain ## build streamgate and the separate dev chain into bin/
-$(BIN)/streamgate: web
+$(BIN)/streamgate: web workspace
 	$(GO) build -ldflags '$(LDFLAGS)' -o $@ .
-$(BIN)/streamgate-devchain:
+$(BIN)/streamgate-devchain: workspace
 	$(GO) build -ldflags '$(LDFLAGS)' -o $@ ./chain/devchain/cmd
 
-build-edge: web ## build bin/streamgate-edge, which has only the edge role
+install: web workspace ## install streamgate into ~/go/bin, or GOBIN
+	$(GO) install -ldflags '$(LDFLAGS)' .
+
+workspace:
+	@deploy/quic/workspace.sh >/dev/null
+
+build-edge: web workspace ## build bin/streamgate-edge, which has only the edge role
 	$(GO) build -tags edge -ldflags '$(LDFLAGS)' -o $(BIN)/streamgate-edge .
 
 web: ## rebuild the pages if their sources have changed; web/dist is committed
@@ -54,7 +63,7 @@ web: ## rebuild the pages if their sources have changed; web/dist is committed
 web/node_modules/.installed: web/package-lock.json
 	@web/install.sh
 
-quick: ## format, vet and test what has changed since BASE=HEAD; run it before each commit
+quick: workspace ## format, vet and test what has changed since BASE=HEAD; run it before each commit
 	@TIMED=no test/quick/run.sh
 
 lint: ## check formatting, Go vet and staticcheck, TypeScript types and Biome
@@ -65,7 +74,7 @@ test-release: ## also packages, deployments and drills: every suite there is
 lint check test test-all test-release: $(RUNNER)
 	@exec $(RUNNER) $@
 
-generate: ## renew all generated files; this also resolves their merge conflicts
+generate: workspace ## renew all generated files; this also resolves their merge conflicts
 	proto/generate.sh
 	contracts/generate.sh
 	web/client/build.sh
@@ -82,7 +91,7 @@ package: web ## build packages, tarballs and container images into dist/; ARCH=a
 clean: ## remove build results
 	rm -rf $(BIN) dist test/artifacts
 
-$(RUNNER):
+$(RUNNER): workspace
 	@$(GO) build -o $@ ./test/runner
 
 # Any other name is the runner's. The empty rule keeps make from asking it for source files.

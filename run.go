@@ -11,6 +11,7 @@ import (
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/node"
+	"github.com/streamgate/streamgate/node/edge"
 	"github.com/streamgate/streamgate/node/parent"
 )
 
@@ -23,6 +24,7 @@ func run(add func(*cli.Deps)) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	info, _ := debug.ReadBuildInfo() // a program built from a module always has it
 	d := cli.Deps{Build: cli.NewBuild(version, info), Environ: os.Environ(), Out: os.Stdout, Err: os.Stderr}
+	d.Build.CongestionControl = edge.CongestionControl()
 	d.Keyboard = cli.Keyboard()
 	process := parent.Process{Args: os.Args, Environ: d.Environ, Version: d.Build.Version, Formats: d.Build.Formats, Roles: roleNames()}
 	d.Serve = func(ctx context.Context, c conf.Config) error {

@@ -10,6 +10,7 @@ packages=()
 need() { # COMMAND PACKAGE
 	command -v "$1" >/dev/null 2>&1 || packages+=("$2")
 }
+need git git
 need ffmpeg ffmpeg
 need ffprobe ffmpeg
 need bwrap bubblewrap
@@ -19,7 +20,6 @@ if [ $for_demo = no ]; then
 	need chromium chromium
 	need python3 python3
 	need make make
-	need git git
 	need curl curl
 	need pgrep procps
 	need gcc gcc # for the race detector

@@ -11,6 +11,7 @@ GOOGLEAPIS_VERSION=v0.1.0
 here="$(cd "$(dirname "$0")" && pwd)"
 bin="${STREAMGATE_TOOLS:-${XDG_CACHE_HOME:-$HOME/.cache}/streamgate}/proto-$BUF_VERSION-$GEN_VERSION"
 mkdir -p "$bin"
+export GOWORK=off
 cd / # outside the module, so that the tools' own dependencies decide
 [ -x "$bin/buf" ] || GOFLAGS=-trimpath GOBIN="$bin" go install "github.com/bufbuild/buf/cmd/buf@$BUF_VERSION" >&2
 [ -x "$bin/protoc-gen-go" ] || GOFLAGS=-trimpath GOBIN="$bin" go install "google.golang.org/protobuf/cmd/protoc-gen-go@$GEN_VERSION" >&2

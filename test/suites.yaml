@@ -648,9 +648,12 @@ benchmarks:
     run: test/bench/cutoff/run.sh $FLAGS
 
   - name: bench-networks
-    about: a cold edge and the cut-off behind a lossy link, and each protocol's goodput on viewers' connections; 10 minutes; FLAGS="-only cold,cutoff"
+    about: a cold edge and the cut-off behind a lossy link, and goodput and fairness on viewers' connections; 20 minutes; FLAGS="-only cold,cutoff"
     needs: [setup, build]
-    run: test/bench/run.sh networks $FLAGS
+    run: |
+      test/browser/install.sh
+      nginx=$(test/bench/edge/nginx.sh)
+      test/bench/run.sh networks -nginx "$nginx" $FLAGS
 
   - name: bench-fanout
     about: loss of rights at 20 edges with 10,000 sessions, with and without packet loss; FLAGS
@@ -819,7 +822,7 @@ tasks:
 
   - name: dashboards
     about: write the Grafana dashboards from deploy/monitoring/panels.yaml
-    run: cd test/interop/monitoring/queries && go run .
+    run: cd test/interop/monitoring/queries && GOWORK=off go run .
 
   - name: docs-screenshots
     about: follow the creators' guides in browsers, and renew their pictures in docs/images

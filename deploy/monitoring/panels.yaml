@@ -72,6 +72,27 @@
           queries:
             - {expr: "sum by (kind) (rate(streamgate_viewer_events_total[$__rate_interval]))", legend: "event {{kind}}"}
             - {expr: "sum by (mode) (rate(streamgate_viewer_stalls_total[$__rate_interval]))", legend: "stall ({{mode}})"}
+    - title: Connections over HTTP/3
+      panels:
+        - title: How long is the round trip?
+          about: Between edges and viewers who receive video. It grows with distance, and with full queues on the way.
+          unit: s
+          quantiles: streamgate_edge_quic_rtt_seconds
+        - title: How many packets are lost?
+          about: Mobile viewers lose a few percent. If one edge loses much more than the others, check its uplink.
+          unit: percentunit
+          queries:
+            - {expr: "sum by (instance) (rate(streamgate_edge_quic_lost_packets_total[$__rate_interval])) / (sum by (instance) (rate(streamgate_edge_quic_sent_packets_total[$__rate_interval])) > 0)", legend: "{{instance}}"}
+        - title: How fast does video reach viewers?
+          about: The delivery rate that BBR measures. Viewers below a rendition's bit rate cannot play it. Edges with Reno report none.
+          unit: bps
+          queries:
+            - {expr: "histogram_quantile(0.5, sum by (le) (rate(streamgate_edge_quic_delivery_rate_bits_bucket[$__rate_interval])))", legend: median}
+            - {expr: "histogram_quantile(0.1, sum by (le) (rate(streamgate_edge_quic_delivery_rate_bits_bucket[$__rate_interval])))", legend: slowest tenth}
+        - title: Which congestion controller do edges use?
+          about: Number of edges. Reno is slow when packets are lost; streamgate doctor says why an edge uses it.
+          queries:
+            - {expr: "sum by (algorithm) (streamgate_edge_quic_congestion_control)", legend: "{{algorithm}}"}
     - title: Losing the right
       panels:
         - title: How soon does an edge act on a sale?

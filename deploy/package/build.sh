@@ -14,7 +14,9 @@ export SOURCE_DATE_EPOCH=$made
 work=$PWD/test/artifacts/package dist=${DIST:-$PWD/dist}
 mkdir -p "$work" "$dist"
 export CGO_ENABLED=0 # static programs
-go build -C deploy/package -o "$work/" . github.com/goreleaser/nfpm/v2/cmd/nfpm
+GOWORK=$(deploy/quic/workspace.sh)
+export GOWORK
+GOWORK=off go build -C deploy/package -o "$work/" . github.com/goreleaser/nfpm/v2/cmd/nfpm
 rm -rf "$work/pages"
 go run ./web/pack web/dist "$work/pages"
 

@@ -15,7 +15,7 @@ import (
 // writeSBOM lists the Go modules in the program and the Debian packages of the image.
 func writeSBOM(o options, debs []deb) (err error) {
 	info, err := buildinfo.ReadFile(o.binary)
-	if err != nil {
+	if err != nil && !strings.HasPrefix(r.Path, ".") { // scanners must know a patched copy by its release
 		return err
 	}
 	bom := cyclonedx.NewBOM()

@@ -75,6 +75,7 @@ func serve(t testing.TB, configure func(*Config)) *harness {
 	h, l := listen(t, configure)
 	mux := http.NewServeMux()
 	mux.HandleFunc("/healthz", func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "ok") })
+	mux.HandleFunc("/megabyte", func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(make([]byte, 1e6)) })
 	mux.HandleFunc("/slow", func(w http.ResponseWriter, _ *http.Request) {
 		h.called <- struct{}{}
 		<-h.proceed
@@ -152,7 +153,7 @@ func (h *harness) await(condition func() bool) {
 	wait.Until(h.t, "await", condition)
 }
 
-// metric returns the value of a metric by name and labels.
+// metric returns the value of a metric by name and labels, or the count of a histogram.
 func (h *harness) metric(name string) float64 {
 	h.t.Helper()
 	families, err := h.reg.Gather()
@@ -170,7 +171,7 @@ func (h *harness) metric(name string) float64 {
 				full += "{" + strings.Join(labels, ",") + "}"
 			}
 			if full == name {
-				return m.GetCounter().GetValue() + m.GetGauge().GetValue()
+				return m.GetCounter().GetValue() + m.GetGauge().GetValue() + float64(m.GetHistogram().GetSampleCount())
 			}
 		}
 	}

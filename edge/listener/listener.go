@@ -52,6 +52,8 @@ type Config struct {
 	PublicURL string // for a hint about Proxies
 	// NoHTTP3 leaves the UDP port closed.
 	NoHTTP3 bool
+	// Reno gives HTTP/3 quic-go's own congestion controller instead of BBR.
+	Reno bool
 	// ResetKey signs QUIC stateless resets. It must stay the same after a restart. If it is nil,
 	// no resets are sent.
 	ResetKey *[32]byte
@@ -172,13 +174,16 @@ func (l *Listener) Serve(ctx context.Context, h http.Handler) error {
 			return fault.As(op, fault.Unavailable, err)
 		}
 		idle := &idleCloser{timeout: cmp.Or(l.HTTP3IdleTimeout, http3IdleTimeout)}
+		paths := &pathSampler{metrics: l.Metrics}
+		onConnect := paths.watching(l.Open.notingQUIC(idle.connContext))
 		h3 := reconnects.overQUIC(func() *http3.Server {
-			return &http3.Server{Handler: noteActivity(h), ConnContext: l.Open.notingQUIC(idle.connContext), MaxHeaderBytes: maxHeaderBytes, ReadHeaderTimeout: cmp.Or(l.HeaderTimeout, readHeaderTimeout)}
+			return &http3.Server{Handler: noteActivity(h), ConnContext: onConnect, MaxHeaderBytes: maxHeaderBytes, ReadHeaderTimeout: cmp.Or(l.HeaderTimeout, readHeaderTimeout)}
 		})
 		all = append(all, h3)
 		stopAccepting = func() { _ = quicListener.Close() }
 		closeUDP = func() { _, _ = transport.Close(), transport.Conn.Close() }
 		servers.Go(func() { ended <- h3.ServeListener(quicListener) })
+		servers.Go(func() { paths.run(serving) })
 		if !l.FixedProcessors {
 			servers.Go(func() { threads.Run(serving) })
 		}

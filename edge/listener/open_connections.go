@@ -40,8 +40,10 @@ func (o *OpenConnections) noteTCP(c net.Conn, state http.ConnState) {
 	}
 }
 
+type connContext = func(context.Context, *quic.Conn) context.Context
+
 // notingQUIC wraps an http3.Server.ConnContext.
-func (o *OpenConnections) notingQUIC(next func(context.Context, *quic.Conn) context.Context) func(context.Context, *quic.Conn) context.Context {
+func (o *OpenConnections) notingQUIC(next connContext) connContext {
 	if o == nil {
 		return next
 	}

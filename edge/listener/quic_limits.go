@@ -58,6 +58,7 @@ func (l *Listener) listenQUIC(busy func(bool)) (*quic.Transport, *acceptQueue, e
 		},
 	}
 	full, small := quicConfig(maxStreams, streamWindow, connectionWindow), quicConfig(fewStreams, smallWindow, smallWindow)
+	l.chooseCongestionControl(full, small)
 	conf := full.Clone()
 	conf.GetConfigForClient = func(info *quic.ClientInfo) (*quic.Config, error) {
 		if open.Of(fairshare.Client(info.RemoteAddr.String())) < fullConnections {

@@ -59,6 +59,8 @@ type Config struct {
 	ProxyProtocol bool
 	// NoHTTP3 leaves the UDP port closed, and omits Alt-Svc.
 	NoHTTP3 bool
+	// Reno gives HTTP/3 quic-go's own congestion controller instead of BBR.
+	Reno bool
 	// PerSession is how many requests a second a session may make under /play; 0 for the default.
 	PerSession int
 	// PerWallet is how many sessions a wallet may have; 0 for the default. The wallet's limit of
@@ -120,7 +122,7 @@ func New(cfg Config, parts Parts) (*Server, error) {
 		return nil, fault.Wrap(op, err)
 	}
 	s.listener, err = listener.New(listener.Config{Open: &s.connections, Addr: cfg.Addr, TLS: cfg.TLS, PerClient: cfg.PerClient, ResetKey: cfg.ResetKey, NoGSO: cfg.NoGSO, FixedProcessors: cfg.FixedProcessors,
-		Proxies: cfg.Proxies, ProxyProtocol: cfg.ProxyProtocol, NoHTTP3: cfg.NoHTTP3,
+		Proxies: cfg.Proxies, ProxyProtocol: cfg.ProxyProtocol, NoHTTP3: cfg.NoHTTP3, Reno: cfg.Reno,
 		PublicURL: cfg.PublicURL,
 		OwnHost:   func(host string) bool { return domain.In(host, cfg.Domains, cfg.MoreDomains) },
 		Requests:  s.requests, Reconnects: &s.reconnects, Stopping: s.stop, Metrics: s.Metrics.listener, Log: s.Log, StopTimeout: cfg.stopTimeout})

@@ -22,6 +22,8 @@ type Build struct {
 	Go       string `json:"go"`
 	// Formats let a node tell whether it could go back after running this program.
 	Formats model.Formats `json:"formats"`
+	// CongestionControl is the default for HTTP/3: bbr, or reno if the build lacks it.
+	CongestionControl string `json:"congestion_control,omitempty"`
 }
 
 // pseudoVersion ends with the time and the first digits of a commit:
@@ -79,6 +81,9 @@ func versionCmd(d Deps) *cobra.Command {
 				return printJSON(d.Out, d.Build)
 			}
 			_, err := fmt.Fprintf(d.Out, "streamgate version %s\n", d.Build)
+			if d.Build.CongestionControl == "reno" { // scripts expect one line on standard output
+				fmt.Fprintln(d.Err, "This build lacks BBR, so HTTP/3 uses Reno. The packages and 'make install' have it.")
+			}
 			return err
 		}}
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print JSON")

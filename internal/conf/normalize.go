@@ -17,7 +17,7 @@ func (c *Config) normalize() {
 		c.Roles[i] = model.Role(strings.ToLower(string(c.Roles[i])))
 	}
 	c.Cluster.Zone = strings.ToLower(strings.Trim(c.Cluster.Zone, "."))
-	words := []*string{&c.ACME.Challenge, &c.Cluster.Profile, &c.Log.Format, &c.Log.Level, &c.Origin.Preset,
+	words := []*string{&c.ACME.Challenge, &c.Cluster.Profile, &c.Edge.CongestionControl, &c.Log.Format, &c.Log.Level, &c.Origin.Preset,
 		&c.Origin.PasskeyDomain, &c.Site.WalletConnect.ProjectID}
 	for i := range c.Chains {
 		words = append(words, &c.Chains[i].Finality)

@@ -243,6 +243,7 @@ func (v *validator) edge(e Edge) {
 	v.require(e.SessionTTL >= time.Second && e.SessionTTL <= 24*time.Hour, "edge.session_ttl", "%v: want 1s to 24h", e.SessionTTL)
 	v.require(e.LoginTTL >= time.Minute && e.LoginTTL <= 30*24*time.Hour, "edge.login_ttl", "%v: want 1m to 720h", e.LoginTTL)
 	v.require(e.LoginMaxTTL >= 0 && e.LoginMaxTTL <= 30*24*time.Hour, "edge.login_max_ttl", "%v: want up to 720h, or 0 for no renewals", e.LoginMaxTTL)
+	v.require(slices.Contains([]string{"", "bbr", "reno"}, e.CongestionControl), "edge.congestion_control", "%q: want bbr or reno", e.CongestionControl)
 	v.require(e.OriginGrace == 0 || e.OriginGrace >= time.Second && e.OriginGrace <= 24*time.Hour, "edge.origin_grace", "%v: want 1s to 24h, or 0 to request each key from an origin", e.OriginGrace)
 	v.require(e.MaxPerWallet >= 1, "edge.sessions_per_wallet", "%d: want at least 1", e.MaxPerWallet)
 	v.require(e.PerClient >= 0, "edge.connections_per_address", "%d: want at least 1, or 0 for the default", e.PerClient)

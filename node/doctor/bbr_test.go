@@ -39,3 +39,18 @@ func TestPackagesAddBBRToWhatIsAllowed(t *testing.T) {
 		}
 	}
 }
+
+func TestBuildWithoutBBRIsAWarningUnlessRenoIsWanted(t *testing.T) {
+	for _, c := range []struct {
+		built, wanted, says string
+		warns               bool
+	}{
+		{"bbr", "", "BBR", false}, {"bbr", "bbr", "BBR", false}, {"bbr", "reno", "Reno", false},
+		{"reno", "", "Reno", true}, {"reno", "bbr", "Reno", true}, {"reno", "reno", "Reno", false},
+	} {
+		f := checkHTTP3Congestion(c.built, c.wanted)
+		if !f.OK || f.Warning != c.warns || !strings.HasPrefix(f.Says, c.says) || strings.Contains(f.Fix, "make install") != c.warns {
+			t.Errorf("%+v: %+v", c, f)
+		}
+	}
+}

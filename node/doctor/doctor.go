@@ -8,6 +8,7 @@ import (
 	"net"
 	"time"
 
+	"github.com/streamgate/streamgate/edge/listener"
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
@@ -44,6 +45,7 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 		out = append(out, checkEdgeAddresses(c)...)
 		if c.Edge.HTTP3 {
 			out = append(out, checkUDP()...)
+			out = append(out, checkHTTP3Congestion(listener.CongestionControl(), c.Edge.CongestionControl))
 		}
 	}
 	if c.Has(model.WorkerRole) {

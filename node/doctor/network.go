@@ -112,4 +112,18 @@ func checkBBR(probed error) cli.Finding {
 	return warn(what, "use Linux 4.13 or newer", "BBR is not available (%v): %s", probed, slow)
 }
 
+// checkHTTP3Congestion compares the build's default with edge.congestion_control.
+func checkHTTP3Congestion(built, wanted string) cli.Finding {
+	const what = "HTTP/3 congestion control"
+
+	switch {
+	case wanted == "reno":
+		return good(what, "Reno, as edge.congestion_control says")
+	case built == "reno":
+		return warn(what, "install a package, or run 'make install' in a clone instead of 'go install'",
+			"Reno, because this build lacks BBR: viewers on lossy connections will get a fraction of their bandwidth")
+	}
+	return good(what, "BBR")
+}
+
 func mib(bytes int) string { return fmt.Sprintf("%.1f MiB", float64(bytes)/(1<<20)) }

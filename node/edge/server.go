@@ -8,6 +8,7 @@ import (
 
 	"github.com/streamgate/streamgate/cluster/placement"
 	"github.com/streamgate/streamgate/cluster/steering"
+	"github.com/streamgate/streamgate/edge/listener"
 	"github.com/streamgate/streamgate/edge/overload"
 	"github.com/streamgate/streamgate/edge/pages/gateinfo"
 	"github.com/streamgate/streamgate/edge/pages/storefront"
@@ -101,7 +102,7 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	}
 	s, err := server.New(server.Config{Look: look, SegmentURL: c.SegmentURL, Addr: c.Addr, TLS: tls, Node: r.Conf.Node.Name, PublicURL: c.PublicURL,
 		Domains: c.Domains, MoreDomains: r.MoreDomains(), Zone: r.Conf.Cluster.Zone, Origins: c.AllowedOrigins, Demo: demo, ResetKey: resetKey, PerClient: c.PerClient, PerSession: c.PerSession,
-		Proxies: c.TrustedProxies.Networks(), ProxyProtocol: c.ProxyProtocol, NoHTTP3: !c.HTTP3,
+		Proxies: c.TrustedProxies.Networks(), ProxyProtocol: c.ProxyProtocol, NoHTTP3: !c.HTTP3, Reno: c.CongestionControl == "reno",
 		PerWallet: c.MaxPerWallet, NoGSO: conf.GSODisabled(), FixedProcessors: conf.ProcessorsSet()}, parts)
 	if err != nil {
 		return err
@@ -115,3 +116,6 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	r.Log.Info("edge listening", zap.String("addr", s.Addr()), zap.String("url", c.PublicURL))
 	return nil
 }
+
+// CongestionControl returns this build's default for HTTP/3.
+func CongestionControl() string { return listener.CongestionControl() }

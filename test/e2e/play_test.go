@@ -77,6 +77,19 @@ func TestSegmentsAreServedOverHTTP3(t *testing.T) {
 	}
 }
 
+// Only BBR measures a delivery rate.
+func TestBuiltProgramSendsHTTP3WithBBR(t *testing.T) {
+	demo := shared(t)
+	segment := demo.segments(t, demo.Watch(t, demo.Edges[0], demo.alice).At(demo.Edges[0]))[0]
+	transport := &http3.Transport{TLSClientConfig: demo.TLS()}
+	defer transport.Close()
+
+	wait.Until(t, "the edge reports a delivery rate", func() bool {
+		send(t, &http.Client{Transport: transport}, http.MethodGet, segment)
+		return demo.metric(t, "edge-1", "streamgate_edge_quic_delivery_rate_bits_sum") > 0
+	})
+}
+
 func TestDeniedViewerLearnsWhatTheGateRequires(t *testing.T) {
 	demo := shared(t)
 	bob := demo.bob

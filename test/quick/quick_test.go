@@ -51,9 +51,9 @@ func write(t *testing.T, dir string, all files) {
 	}
 }
 
-// shell runs a script without the caller's settings for git, which could name the real repository.
+// shell runs a script without the caller's settings for git and Go, which could name the real repository.
 func shell(t *testing.T, dir, script string) (string, error) {
-	cmd := exec.CommandContext(t.Context(), "bash", "-c", "unset ${!GIT_*}; export GIT_CONFIG_GLOBAL=/dev/null\n"+script)
+	cmd := exec.CommandContext(t.Context(), "bash", "-c", "unset GOWORK ${!GIT_*}; export GIT_CONFIG_GLOBAL=/dev/null\n"+script)
 	cmd.Dir = dir
 	out, err := cmd.CombinedOutput()
 	return string(out), err

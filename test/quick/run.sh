@@ -30,6 +30,7 @@ for file in "${changed[@]}"; do
 		[ ! -e "$file" ] || go_files+=("$file")
 		;;
 	go.mod | go.sum) add . ;;
+	deploy/quic/*) add deploy/quic && add edge/listener ;;
 	*.md | Makefile) add test/docs && add test/arch ;;
 	test/suites.yaml) add test/docs && add test/runner ;;
 	*.proto | proto/openapi/part.json) proto=yes ;;
@@ -54,8 +55,10 @@ for module in "${!modules[@]}"; do
 		vetted+=("./$(realpath --relative-to "$module" "$dir")")
 		[[ /$dir =~ ${CLUSTER_TESTS:-^$} ]] || tested+=("${vetted[-1]}")
 	done
-	run go vet -C "$module" "${vetted[@]}"
-	[ ${#tested[@]} = 0 ] || run go test -C "$module" -vet=off -parallel 8 -short -timeout 5m "${tested[@]}"
+	workspace=off
+	[ "$module" != . ] || workspace=${GOWORK-}
+	GOWORK=$workspace run go vet -C "$module" "${vetted[@]}"
+	[ ${#tested[@]} = 0 ] || GOWORK=$workspace run go test -C "$module" -vet=off -parallel 8 -short -timeout 5m "${tested[@]}"
 done
 [ -z "${packages[.]-}" ] || run go vet -tags edge .
 

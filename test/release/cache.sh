@@ -1,6 +1,8 @@
 # Sourced by the scripts that build earlier releases. All clones on a machine share their results.
 # shellcheck shell=bash
 
+export GOWORK=off # the Makefile's workspace is for this checkout
+
 # open_cache RELEASE KIND sets $commit to the full hash of a release or a commit, and $cached to the
 # folder for one kind of its builds. The folder stays locked until the script ends.
 open_cache() {

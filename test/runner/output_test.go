@@ -18,7 +18,7 @@ func readOutputOf(t *testing.T, files map[string]string, command ...string) (out
 	t.Parallel()
 
 	cmd := exec.CommandContext(t.Context(), command[0], command[1:]...)
-	cmd.Dir = t.TempDir()
+	cmd.Dir, cmd.Env = t.TempDir(), append(os.Environ(), "GOWORK=off")
 	for name, text := range files {
 		if err := os.WriteFile(filepath.Join(cmd.Dir, name), []byte(text), 0o644); err != nil {
 			t.Fatal(err)

@@ -32,6 +32,7 @@ func main() {
 func TestOverlayEmbedsTheCompressedCopies(t *testing.T) {
 	tier.Slow(t)
 	t.Chdir(t.TempDir())
+	t.Setenv("GOWORK", "off")
 	text, out := strings.Repeat("a page ", 500), t.TempDir()
 	err := os.CopyFS(".", fstest.MapFS{
 		"go.mod":           {Data: []byte("module example\ngo 1.21\n")},

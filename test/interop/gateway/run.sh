@@ -16,4 +16,4 @@ gateway=$!
 read -r url <"$work/url"
 # Skips what our gateway does not offer: IPNS names, and features beyond a trustless gateway.
 cd "$SUITE"
-GATEWAY_URL=$url go test -count=1 ./tests -specs=trustless-block-gateway,trustless-car-gateway,trustless-car-gateway-optional "$@"
+GATEWAY_URL=$url GOWORK=off go test -count=1 ./tests -specs=trustless-block-gateway,trustless-car-gateway,trustless-car-gateway-optional "$@"

@@ -17,5 +17,6 @@ if [ -z "${QUICK-}" ]; then
 	go test -count=1 -v ./test/interop/monitoring
 fi
 cd test/interop/monitoring/queries
+export GOWORK=off
 go vet .
 go test -count=1 ${METRICS:+-v} .

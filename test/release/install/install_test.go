@@ -32,7 +32,7 @@ func TestInstalledProgramRunsTheDemoInAnEmptyFolder(t *testing.T) {
 	}
 	program := filepath.Join(bin, "streamgate")
 	out, err := exec.CommandContext(t.Context(), program, "version").CombinedOutput()
-	if err != nil || !strings.Contains(string(out), "commit ") {
+	if err != nil || !strings.Contains(string(out), "commit ") || !strings.Contains(string(out), "HTTP/3 uses Reno") {
 		t.Errorf("streamgate version: %v: %s", err, out)
 	}
 	t.Logf("%s", out)

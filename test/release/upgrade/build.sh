@@ -12,6 +12,7 @@ if [ ! -x "$bin" ]; then
 	src=$(mktemp -d)
 	trap 'rm -rf "$src"' EXIT
 	git archive "$commit" | tar -x -C "$src"
+	[ ! -e "$src/deploy/quic" ] || GOWORK=$("$src/deploy/quic/workspace.sh")
 
 	# With the Makefile's flags, packages that have not changed since come from Go's build cache.
 	CGO_ENABLED=0 go build -C "$src" -trimpath -ldflags "-s -w -X main.version=${commit:0:8}" -o "$bin.new" . >&2
