@@ -16,22 +16,8 @@ flags=()
 
 # prepare_others installs the other servers, and adds their flags.
 prepare_others() {
-	# Debian 12's nginx has no HTTP/3. A newer one runs here with its own libraries. Debian 13's 1.26 is the
-	# second choice: it sends faster than a line of 20 Mbit/s, so that the line loses an eighth of the packets.
-	nginx=${NGINX:-$(command -v nginx || true)}
+	nginx=$(test/bench/edge/nginx.sh || command -v nginx || true)
 	peer=()
-	if [ -z "${NGINX:-}" ] && { [ -z "$nginx" ] || ! has_http3 "$nginx"; }; then
-		for suite in sid trixie; do
-			root=$PWD/test/artifacts/bench-edge/$suite
-			test/harness/rootfs/make.sh $suite "$root" nginx || continue
-			nginx=$tools/nginx-http3
-			printf '#!/bin/sh\nexec %q --library-path %q %q "$@"\n' "$root/lib64/ld-linux-x86-64.so.2" "$root/usr/lib/x86_64-linux-gnu" "$root/usr/sbin/nginx" >"$nginx"
-			chmod +x "$nginx"
-			if has_http3 "$nginx"; then
-				break
-			fi
-		done
-	fi
 	install() { # install PACKAGE...
 		echo "bench-edge: installing Debian packages: $*" >&2
 		apt-get update -qq

@@ -1,5 +1,5 @@
 // Command networks measures delivery over real connections: a cold edge's first segment and the cut-off behind an
-// intercontinental link, and the goodput of each protocol towards a viewer. Start it with test/bench/run.sh.
+// intercontinental link, and each protocol's goodput and fairness towards a viewer. Start it with make bench-networks.
 package main
 
 import (
@@ -8,6 +8,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"regexp"
 	"strings"
 	"time"
 
@@ -17,20 +18,24 @@ import (
 
 type bench struct {
 	*distant.Cluster
-	film   model.VideoID
-	rounds int
-	each   time.Duration
-	lines  string
-	missed []error // aims
+	film     model.VideoID
+	rounds   int
+	each     time.Duration
+	lines    regexp.Regexp
+	shareFor time.Duration
+	nginx    string
+	missed   []error // aims
 }
 
 func main() {
 	var b bench
-	only := flag.String("only", "cold,cutoff,goodput", "parts to run")
+	only := flag.String("only", "cold,cutoff,goodput,player,sharing,page", "parts to run")
 	seed := flag.Uint64("seed", 1, "of the losses")
 	flag.IntVar(&b.rounds, "rounds", 7, "cold starts, and a third of the sales")
-	flag.DurationVar(&b.each, "each", 10*time.Second, "time of each measurement of goodput")
-	flag.StringVar(&b.lines, "lines", "", "measure goodput only on connections whose names contain this")
+	flag.DurationVar(&b.each, "each", 20*time.Second, "time of each measurement of goodput")
+	flag.DurationVar(&b.shareFor, "share", 40*time.Second, "time for which two flows share a connection")
+	flag.StringVar(&b.nginx, "nginx", "", "an nginx with HTTP/3")
+	flag.TextVar(&b.lines, "lines", regexp.MustCompile(""), "measure only the viewers' connections whose names match this regular expression")
 	flag.Parse()
 
 	if err := b.run(context.Background(), strings.Split(*only, ","), *seed); err != nil {
@@ -40,10 +45,12 @@ func main() {
 }
 
 func (b *bench) run(ctx context.Context, only []string, seed uint64) (err error) {
-	parts := map[string]func(context.Context) error{"cold": b.coldStart, "cutoff": b.cutOff, "goodput": b.goodput}
+	parts := map[string]func(context.Context) error{
+		"cold": b.coldStart, "cutoff": b.cutOff, "goodput": b.goodput, "player": b.playersPace, "sharing": b.sharing, "page": b.page,
+	}
 	for _, name := range only {
 		if parts[name] == nil {
-			return fmt.Errorf("-only %q: want cold, cutoff or goodput", name)
+			return fmt.Errorf("-only %q: want cold, cutoff, goodput, player, sharing or page", name)
 		}
 	}
 
@@ -67,6 +74,13 @@ func (b *bench) run(ctx context.Context, only []string, seed uint64) (err error)
 		}
 	}
 	return errors.Join(b.missed...)
+}
+
+// aim notes a figure that misses its target.
+func (b *bench) aim(met bool, format string, args ...any) {
+	if !met {
+		b.missed = append(b.missed, fmt.Errorf(format, args...))
+	}
 }
 
 func mbits(bytes int64, took time.Duration) float64 { return float64(8*bytes) / 1e6 / took.Seconds() }

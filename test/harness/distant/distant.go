@@ -1,6 +1,6 @@
 // Package distant is a cluster whose edges are behind a real link:
 //
-//	origin, watcher, chain, the test ── Link ── edges, Neighbour ── LastMile ── Home
+//	origin, watcher, chain, the test ── Link ── edges, Neighbour ── LastMile ── each of the Homes
 //
 // It must run under netlab/isolate.sh, with which its processes end.
 package distant
@@ -28,8 +28,8 @@ import (
 const (
 	originRegion = iota
 	edgeRegion
-	homeRegion
-	regions
+	firstHomeRegion
+	regions = firstHomeRegion + 8
 )
 
 // Cluster has one origin, which is also the watcher, and two edges of one region.
@@ -38,13 +38,27 @@ type Cluster struct {
 	Chain   *fleet.Chain
 	Holders []harness.Wallet
 
-	OriginNode, Edge, SecondEdge          *harness.Node
-	OriginHost, EdgeHost, Neighbour, Home netlab.Host
+	OriginNode, Edge, SecondEdge    *harness.Node
+	OriginHost, EdgeHost, Neighbour netlab.Host
+	Homes                           []Home
 
 	network *netlab.Regions
 }
 
-// Start starts all but the edges. Both connections are perfect at first.
+// Home is a viewer's host, with a connection of its own to the edges.
+type Home struct {
+	netlab.Host
+	network *netlab.Regions
+	region  int
+}
+
+// LastMile sets that connection.
+func (h Home) LastMile(p netlab.Profile) { h.network.Connect(edgeRegion, h.region, p) }
+
+// Incoming counts the packets from the edges since LastMile.
+func (h Home) Incoming() netlab.Traffic { return h.network.Traffic(edgeRegion, h.region) }
+
+// Start starts all but the edges. All connections are perfect at first.
 func Start(ctx context.Context, logs string, seed uint64) (c *Cluster, err error) {
 	c = &Cluster{}
 	if err := c.buildNetwork(seed); err != nil {
@@ -90,8 +104,15 @@ func (c *Cluster) buildNetwork(seed uint64) (err error) {
 	if c.Neighbour, err = netlab.NewIn(edgeRegion, "neighbour", address(3), noResolver); err != nil {
 		return err
 	}
-	c.Home, err = netlab.NewIn(homeRegion, "home", address(4), noResolver)
-	return err
+
+	for region := firstHomeRegion; region < regions; region++ {
+		host, err := netlab.NewIn(region, fmt.Sprint("home", region), address(byte(10+region)), noResolver)
+		if err != nil {
+			return err
+		}
+		c.Homes = append(c.Homes, Home{host, c.network, region})
+	}
+	return nil
 }
 
 func (c *Cluster) addNodes() (err error) {
@@ -120,9 +141,6 @@ func (c *Cluster) addNodes() (err error) {
 
 // Link sets the connection between the origin and the edges.
 func (c *Cluster) Link(p netlab.Profile) { c.network.Connect(originRegion, edgeRegion, p) }
-
-// LastMile sets the connection between the edges and Home.
-func (c *Cluster) LastMile(p netlab.Profile) { c.network.Connect(edgeRegion, homeRegion, p) }
 
 // BytesToEdges returns what the link has carried from the origin so far.
 func (c *Cluster) BytesToEdges() int64 { return c.network.Delivered(originRegion, edgeRegion) }
