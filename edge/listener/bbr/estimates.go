@@ -65,7 +65,7 @@ const rttPeriod = 5 * time.Second
 // minRTT is the shortest round trip of this period and the one before.
 type minRTT struct {
 	current, previous time.Duration // 0 before the first sample
-	latest            time.Duration
+	latest, ever      time.Duration
 	since             time.Duration
 	sawNoQueue        bool // in this period, thanks to a pause
 }
@@ -74,19 +74,22 @@ func (m *minRTT) least() time.Duration { return min(m.current, m.previous) }
 
 func (m *minRTT) add(now time.Duration, s sample) {
 	if m.current == 0 {
-		m.current, m.previous, m.since = s.rtt, s.rtt, now
+		m.current, m.previous, m.ever, m.since = s.rtt, s.rtt, s.rtt, now
 	}
 	// Another flow may just have drained its queue. Counting from now, the next probes of both fall together.
 	if s.rtt < m.least()*15/16 {
 		m.since = now
 	}
 
-	m.current, m.latest = min(m.current, s.rtt), s.rtt
+	m.current, m.ever, m.latest = min(m.current, s.rtt), min(m.ever, s.rtt), s.rtt
 	m.sawNoQueue = m.sawNoQueue || s.unqueued
 	if m.sawNoQueue && m.needsProbe(now) {
 		m.renew(now)
 	}
 }
+
+// includesQueue reports that the round trip has grown by more than a new route would explain: others keep a queue full.
+func (m *minRTT) includesQueue() bool { return m.least() > 4*max(m.ever, shortestRound) }
 
 func (m *minRTT) needsProbe(now time.Duration) bool { return now-m.since > rttPeriod }
 

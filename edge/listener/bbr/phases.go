@@ -115,11 +115,14 @@ func (c *Controller) endStartup() {
 
 // foundRoom reports whether the latest probe got more without a queue, and so took it from nobody.
 func (c *Controller) foundRoom(s sample) bool {
-	return c.bandwidth.best >= probeGrowth*c.baseline && s.rtt < c.roundTrip()*9/8
+	return c.bandwidth.best >= probeGrowth*c.baseline && s.rtt < c.roundTrip()*9/8 && !c.rtt.includesQueue()
 }
 
 func (c *Controller) startCruise(now time.Duration) {
 	trips := cruiseTrips + c.random.Uint64()%(cruiseTrips+1)
+	if c.rtt.includesQueue() { // whatever a probe gains is taken from others
+		trips = 2 * cruiseTrips
+	}
 	c.enter(cruise, now+time.Duration(trips)*c.roundTrip())
 }
 

@@ -111,6 +111,21 @@ func TestLongerRouteRenewsTheShortestRoundTrip(t *testing.T) {
 	}
 }
 
+func TestProbesDoNotHurryBehindTheQueueOfOthers(t *testing.T) {
+	simulate(t, netlab.Profile{Mbits: 2, RoundTrip: 20 * ms, Queue: time.Second}, func(t *testing.T, w *world) {
+		f := w.start(download)
+		w.run(2 * time.Second)
+
+		// In a queue that others keep full, each probe gains something without a longer round trip.
+		w.change(netlab.Profile{Mbits: 100, RoundTrip: 300 * ms, Queue: time.Second})
+		w.run(15 * time.Second)
+		for range 3 {
+			f.await(t, probeDown)
+			between(t, "time to the next probe", f.await(t, probeUp), 2*cruiseTrips*300*ms, 10*time.Second)
+		}
+	})
+}
+
 func TestPausesKeepTheEstimateAndReplaceProbeRTT(t *testing.T) {
 	simulate(t, clean, func(t *testing.T, w *world) {
 		f := w.start(habits{segment: 1000, every: 2 * time.Second})
