@@ -7,6 +7,7 @@ sed -n '/^### From the tarball/,/^### /{/^```sh/,/^```$/{/^```/d;p}}' docs/packa
 [ -s "$work/root/test/install.sh" ] || fail "docs/packages.md has no commands for the tarball"
 inside /bin/bash -euc 'cd /test && . ./install.sh' || fail "the commands in docs/packages.md"
 inside streamgate version | grep -q $new || fail "version is $(inside streamgate version)"
+inside streamgate version --json | grep -q '"congestion_control": "bbr"' || fail "the program lacks BBR"
 complaints=$(inside systemd-analyze verify streamgate.service 2>&1 | grep -i streamgate) && fail "systemd-analyze verify: $complaints"
 inside systemctl start streamgate || fail "without a configuration, the service must be skipped, not fail"
 ok "installed by the documented commands"
