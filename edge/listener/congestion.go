@@ -59,15 +59,15 @@ type observedBBR struct {
 	rates prometheus.Observer
 
 	next  time.Duration // the earliest time of the next report
-	acked int           // packets since the last one
+	acked int64         // bytes since the last one
 }
 
 // OnAcked implements controller.
 func (o *observedBBR) OnAcked(sent time.Duration, bytes int64, note [4]int64) {
 	o.Controller.OnAcked(sent, bytes, note)
 
-	o.acked++
-	if o.acked > quietPackets && sent >= o.next && o.Bandwidth() > 0 {
+	o.acked += bytes
+	if o.acked >= quietBytes && sent >= o.next && o.Bandwidth() > 0 {
 		o.rates.Observe(8 * o.Bandwidth())
 		o.next, o.acked = sent+sampleEvery, 0
 	}

@@ -88,6 +88,28 @@ func TestMetricsDescribeThePathWithEitherController(t *testing.T) {
 	}
 }
 
+func TestConnectionWithoutVideoIsNotSampled(t *testing.T) {
+	open := &OpenConnections{}
+	var metrics *Metrics
+	h := serve(t, func(c *Config) { c.Open, metrics = open, c.Metrics })
+	client := h.transports()["h3"]
+	for range 50 {
+		if _, err := read(client.RoundTrip(h.request("/healthz"))); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	sampled := 0
+	for conn := range open.all.Range {
+		(&sampledPath{conn: conn.(*quic.Conn)}).report(metrics)
+		sampled++
+	}
+	trips, packets := h.metric("streamgate_edge_quic_rtt_seconds"), h.metric("streamgate_edge_quic_sent_packets_total")
+	if sampled != 1 || trips != 0 || packets != 0 {
+		t.Errorf("%d connections gave %v round trips and %v packets", sampled, trips, packets)
+	}
+}
+
 func TestViewerWithANewAddressKeepsBBR(t *testing.T) {
 	needsHook(t)
 	h := serve(t, nil)

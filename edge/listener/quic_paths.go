@@ -22,6 +22,7 @@ type sampledPath struct {
 
 	mu         sync.Mutex // guards the rest
 	sent, lost uint64     // packets that were reported
+	bytes      uint64
 }
 
 // watching wraps an http3.Server.ConnContext.
@@ -54,19 +55,22 @@ func (s *pathSampler) run(ctx context.Context) {
 	}
 }
 
-// quietPackets are more than a health check or an idle viewer gets between two samples.
-const quietPackets = 32
+// quietBytes are more than a health check or an idle viewer gets between two samples, and less than any video.
+const quietBytes = 100e3
 
 func (p *sampledPath) report(m *Metrics) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	stats := p.conn.ConnectionStats()
-	lost := max(stats.PacketsLost, p.lost) // quic-go's count falls when a packet was only late
+	if stats.BytesSent < quietBytes {
+		return
+	}
 
-	if stats.PacketsSent-p.sent > quietPackets {
+	if stats.BytesSent-p.bytes >= quietBytes {
 		m.roundTrip.Observe(stats.SmoothedRTT.Seconds())
 	}
+	lost := max(stats.PacketsLost, p.lost) // quic-go's count falls when a packet was only late
 	m.lostPackets.Add(float64(lost - p.lost))
 	m.sentPackets.Add(float64(stats.PacketsSent - p.sent))
-	p.sent, p.lost = stats.PacketsSent, lost
+	p.bytes, p.sent, p.lost = stats.BytesSent, stats.PacketsSent, lost
 }

@@ -114,7 +114,7 @@ func checkBBR(probed error) cli.Finding {
 
 // checkHTTP3Congestion compares the build's default with edge.congestion_control.
 func checkHTTP3Congestion(built, wanted string) cli.Finding {
-	const what = "HTTP/3 congestion control"
+	const what = "HTTP/3 controller"
 
 	switch {
 	case wanted == "reno":
