@@ -14,6 +14,7 @@ import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from './cm
 import { SeekAfterFirstFrame, usesGStreamer } from './firstseek';
 import { Requests } from './loader';
 import { NativePlayback } from './native';
+import { retryWhileOffline } from './offline';
 import { Position } from './position';
 import { Quality } from './quality';
 import { isSlow, keep, savesData } from './settings';
@@ -208,6 +209,7 @@ export class Player {
       hls.config.liveDurationInfinity = this.inWebKit && this.show.running;
     });
     trimBetweenParts(hls, this.video);
+    retryWhileOffline(hls);
     this.reports = new PlaybackReports(this.video, () => this.route(target(url)), this.picture());
     hls.on(Hls.Events.ERROR, (_, data) => this.error(data));
     hls.on(Hls.Events.FRAG_LOADING, (_, { frag }) => this.tracks.loads(frag));
