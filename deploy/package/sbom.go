@@ -15,7 +15,7 @@ import (
 // writeSBOM lists the Go modules in the program and the Debian packages of the image.
 func writeSBOM(o options, debs []deb) (err error) {
 	info, err := buildinfo.ReadFile(o.binary)
-	if err != nil && !strings.HasPrefix(r.Path, ".") { // scanners must know a patched copy by its release
+	if err != nil {
 		return err
 	}
 	bom := cyclonedx.NewBOM()
@@ -31,7 +31,7 @@ func writeSBOM(o options, debs []deb) (err error) {
 	list := []cyclonedx.Component{library("golang", "std", strings.TrimPrefix(info.GoVersion, "go"), "")}
 	for _, m := range info.Deps {
 		c := library("golang", m.Path, m.Version, "")
-		if r := m.Replace; r != nil {
+		if r := m.Replace; r != nil && !strings.HasPrefix(r.Path, ".") { // scanners must know a patched copy by its release
 			c = library("golang", r.Path, r.Version, "")
 		}
 		list = append(list, c)
