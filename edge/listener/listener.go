@@ -177,7 +177,10 @@ func (l *Listener) Serve(ctx context.Context, h http.Handler) error {
 		paths := &pathSampler{metrics: l.Metrics}
 		onConnect := paths.watching(l.Open.notingQUIC(idle.connContext))
 		h3 := reconnects.overQUIC(func() *http3.Server {
-			return &http3.Server{Handler: noteActivity(h), ConnContext: onConnect, MaxHeaderBytes: maxHeaderBytes, ReadHeaderTimeout: cmp.Or(l.HeaderTimeout, readHeaderTimeout)}
+			return &http3.Server{
+				Handler: noteActivity(h), ConnContext: onConnect,
+				MaxHeaderBytes: maxHeaderBytes, ReadHeaderTimeout: cmp.Or(l.HeaderTimeout, readHeaderTimeout),
+			}
 		})
 		all = append(all, h3)
 		stopAccepting = func() { _ = quicListener.Close() }

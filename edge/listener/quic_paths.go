@@ -55,7 +55,7 @@ func (s *pathSampler) run(ctx context.Context) {
 	}
 }
 
-// quietBytes are more than a health check or an idle viewer gets between two samples, and less than any video.
+// quietBytes are more than a health check or an idle viewer gets between two samples: 160 kbit/s.
 const quietBytes = 100e3
 
 func (p *sampledPath) report(m *Metrics) {
@@ -72,5 +72,7 @@ func (p *sampledPath) report(m *Metrics) {
 	lost := max(stats.PacketsLost, p.lost) // quic-go's count falls when a packet was only late
 	m.lostPackets.Add(float64(lost - p.lost))
 	m.sentPackets.Add(float64(stats.PacketsSent - p.sent))
-	p.bytes, p.sent, p.lost = stats.BytesSent, stats.PacketsSent, lost
+	p.bytes = stats.BytesSent
+	p.sent = stats.PacketsSent
+	p.lost = lost
 }

@@ -91,7 +91,8 @@ func (c *Controller) OnSent(now time.Duration, bytes, inFlight int64) [4]int64 {
 	}
 
 	c.pacer.sent(now, bytes)
-	unqueued := inFlight == 0 || paused && inFlight <= c.pipe(1)
+	drainedInPause := paused && inFlight <= c.pipe(1)
+	unqueued := inFlight == 0 || drainedInPause
 	return c.sampler.sent(now, inFlight, unqueued).pack()
 }
 
@@ -141,7 +142,9 @@ func (c *Controller) drainedWindow() int64 {
 // paceGain makes a cruising sender yield while it keeps packets in a queue that has lately dropped some. Alone on the
 // path, that only drains the queue. In company, it leaves room for senders that take each loss for congestion.
 func (c *Controller) paceGain(s sample, inFlight int64) float64 {
-	if c.phase != cruise && c.phase != backOff || s.sent-c.lostAt > yieldTrips*c.roundTrip() {
+	steady := c.phase == cruise || c.phase == backOff
+	lostLately := s.sent-c.lostAt <= yieldTrips*c.roundTrip()
+	if !steady || !lostLately {
 		return gains[c.phase].pace
 	}
 

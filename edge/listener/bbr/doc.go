@@ -1,5 +1,5 @@
 // Package bbr is the congestion controller of HTTP/3. It measures a path's bandwidth and shortest round trip, sends
-// at that bandwidth, and keeps at most about twice their product in flight. Random loss does not slow it down.
+// at that bandwidth, and keeps at most about twice their product in flight. A few percent of random loss barely slow it.
 //
 // It reads no clock and knows nothing of QUIC. Its memory is fixed: what it needs to know of a packet is in a note
 // that the sender keeps with that packet.

@@ -74,14 +74,19 @@ func (m *minRTT) least() time.Duration { return min(m.current, m.previous) }
 
 func (m *minRTT) add(now time.Duration, s sample) {
 	if m.current == 0 {
-		m.current, m.previous, m.ever, m.since = s.rtt, s.rtt, s.rtt, now
+		m.current = s.rtt
+		m.previous = s.rtt
+		m.ever = s.rtt
+		m.since = now
 	}
 	// Another flow may just have drained its queue. Counting from now, the next probes of both fall together.
 	if s.rtt < m.least()*15/16 {
 		m.since = now
 	}
 
-	m.current, m.ever, m.latest = min(m.current, s.rtt), min(m.ever, s.rtt), s.rtt
+	m.current = min(m.current, s.rtt)
+	m.ever = min(m.ever, s.rtt)
+	m.latest = s.rtt
 	m.sawNoQueue = m.sawNoQueue || s.unqueued
 	if m.sawNoQueue && m.needsProbe(now) {
 		m.renew(now)
@@ -94,7 +99,10 @@ func (m *minRTT) includesQueue() bool { return m.least() > 4*max(m.ever, shortes
 func (m *minRTT) needsProbe(now time.Duration) bool { return now-m.since > rttPeriod }
 
 func (m *minRTT) renew(now time.Duration) {
-	m.previous, m.current, m.since, m.sawNoQueue = m.current, m.latest, now, false
+	m.previous = m.current
+	m.current = m.latest
+	m.since = now
+	m.sawNoQueue = false
 }
 
 // longestBunch limits the silence between acknowledgements that the window bridges.
@@ -116,7 +124,9 @@ func (b *bunching) add(now time.Duration, s sample, bandwidth rate) {
 		b.rounds++
 	}
 	if b.rounds == memoryRounds/2 {
-		b.previous, b.current, b.rounds = b.current, 0, 0
+		b.previous = b.current
+		b.current = 0
+		b.rounds = 0
 	}
 
 	if b.acked <= bandwidth.bytesIn(now-b.start) {

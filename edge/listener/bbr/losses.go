@@ -38,7 +38,9 @@ func (l *losses) judge(now time.Duration, s sample, estimate rate, tolerated flo
 	}
 	l.acked += s.acked
 	if l.inGap {
-		l.gaps, l.rates, l.inGap = l.gaps+1, l.rates+s.rate, false
+		l.gaps++
+		l.rates += s.rate
+		l.inGap = false
 	}
 	if !s.endsRound {
 		return 0, false

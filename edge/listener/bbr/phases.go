@@ -56,7 +56,10 @@ type machine struct {
 }
 
 func (m *machine) enter(p phase, until time.Duration) {
-	m.phase, m.until, m.rounds, m.lostInPhase = p, until, 0, false
+	m.phase = p
+	m.until = until
+	m.rounds = 0
+	m.lostInPhase = false
 }
 
 // advance moves to the next phase if the current one is done.
@@ -73,28 +76,34 @@ func (c *Controller) advance(now time.Duration, s sample, inFlight int64) {
 		if s.endsFullRound && c.stoppedGrowing() {
 			c.endStartup()
 		}
+
 	case drain:
 		if inFlight <= c.pipe(1) || c.rounds > drainRounds {
 			c.startCruise(now)
 		}
+
 	case cruise:
 		if now >= c.until || c.foundRoom(s) {
 			c.baseline = c.bandwidth.best
 			c.enter(probeUp, now+c.roundTrip())
 		}
+
 	case probeUp:
 		if now >= c.until && (c.lostInPhase || inFlight+s.acked >= c.pipe(gains[probeUp].pace)) {
 			c.enter(probeDown, now+c.roundTrip())
 		}
+
 	case probeDown:
 		if now >= c.until || inFlight <= c.pipe(1) {
 			c.startCruise(now)
 		}
+
 	case backOff:
 		c.bandwidth.limit(c.baseline) // a policer lets short bursts through at any rate
 		if now >= c.until {
 			c.enter(probeUp, now+c.roundTrip())
 		}
+
 	case probeRTT:
 		c.advanceProbeRTT(now, inFlight)
 	}

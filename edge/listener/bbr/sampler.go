@@ -52,7 +52,9 @@ type sampler struct {
 func (s *sampler) markLimited(inFlight int64) { s.limitedUntil = s.delivered + inFlight }
 
 func (s *sampler) startRound(now time.Duration) {
-	s.roundDelivered, s.roundStart, s.roundIsFull = s.delivered, now, false
+	s.roundDelivered = s.delivered
+	s.roundStart = now
+	s.roundIsFull = false
 }
 
 func (s *sampler) sent(now time.Duration, inFlight int64, unqueued bool) note {
@@ -83,7 +85,9 @@ func (s *sampler) take(now time.Duration) (sample, bool) {
 		return out, false
 	}
 	s.next = sample{}
-	s.delivered, s.deliveredAt, s.flightStart = s.delivered+out.acked, now, out.sent
+	s.delivered += out.acked
+	s.deliveredAt = now
+	s.flightStart = out.sent
 
 	// Acknowledgements that come in a bunch must not suggest that data arrived faster than it was sent.
 	out.rtt = max(now-out.sent, time.Microsecond)
