@@ -38,7 +38,7 @@ func (a *shell) publish(st status) {
 	info := model.SessionInfo{
 		Session: a.e.id, Video: a.e.video, State: st.State, Reason: st.Reason, Detail: st.Detail,
 		Node: a.s.cfg.Node, ExpiresAt: a.st.expires.Round(0).UTC(), Receipt: a.receipt,
-		Upcoming: a.st.stage == awaitingStart,
+		Upcoming: a.st.stage == awaitingStart, Public: a.st.gate.Public,
 	}
 	if st.Reason == reasonLost {
 		info.Transfer = a.transfer
@@ -66,7 +66,7 @@ func (a *shell) publish(st status) {
 func (a *shell) storeGrant(st status) {
 	g := &model.Grant{
 		Session: a.e.id, Video: a.e.video, Wallet: a.e.wallet, State: st.State, ExpiresAt: a.st.grantExpiry(),
-		Chains: st.Chains, MaxStaleness: st.MaxStaleness, Receipt: a.receipt, Site: a.e.site, File: a.e.file,
+		Chains: st.Chains, MaxStaleness: st.MaxStaleness, Public: a.st.gate.Public, Receipt: a.receipt, Site: a.e.site, File: a.e.file,
 	}
 	if st.State == model.Active {
 		g.Login, g.Wait = a.e.login, a.waitOf()

@@ -178,7 +178,13 @@ func (s *Service) Info(id model.SessionID) (model.SessionInfo, error) {
 		return model.SessionInfo{}, err
 	}
 	s.use(e) // the event stream calls this every few seconds
-	return s.withHead(*e.info.Load(), e.grant.Load().Chains), nil
+
+	grant := e.grant.Load()
+	info := s.withHead(*e.info.Load(), grant.Chains)
+	if !e.inDoubt.Load() {
+		info.ConfirmedUntil = s.confirmedUntil(grant, info.RightEndsAt)
+	}
+	return info, nil
 }
 
 // Wallet returns the wallet that the session belongs to.

@@ -131,3 +131,24 @@ func (x *index) leaveClasses(e *entry) {
 	}
 	e.classes = nil
 }
+
+// confirmedUntil returns when a grant ends unless its chains are confirmed again, or the zero time if it serves nothing now.
+func (s *Service) confirmedUntil(g *model.Grant, rightEnds time.Time) time.Time {
+	ctx, active := g.Context.(*grantContext)
+	if !active || ctx.Held() != nil || len(g.Chains) == 0 {
+		return time.Time{}
+	}
+
+	ends := []time.Time{g.ExpiresAt}
+	if !rightEnds.IsZero() {
+		ends = append(ends, rightEnds)
+	}
+	for _, chain := range g.Chains {
+		confirmed, ok := s.ports.Views.Confirmed(chain)
+		if !ok {
+			return time.Time{}
+		}
+		ends = append(ends, confirmed.Add(g.MaxStaleness))
+	}
+	return slices.MinFunc(ends, time.Time.Compare)
+}

@@ -33,6 +33,27 @@ type Start struct {
 	At   time.Duration // in the video
 	AV1  bool          // if the video has it
 	Load bool
+
+	// Limits for the first rendition, 0 for none.
+	MaxBitrate int // bits a second on average, without separate sound
+	MaxHeight  int // of the shorter side
+}
+
+// picture returns the name of the best video rendition within the limits, or else of the smallest.
+func (s Start) picture(largestFirst []model.RenditionContent) (name string) {
+	for _, r := range largestFirst {
+		if r.Kind != model.VideoRendition || len(r.Segments) == 0 {
+			continue
+		}
+
+		name = r.Name
+		fitsConnection := s.MaxBitrate == 0 || r.AverageBandwidth <= s.MaxBitrate
+		fitsScreen := s.MaxHeight == 0 || min(r.Width, r.Height) <= s.MaxHeight
+		if fitsConnection && fitsScreen {
+			break
+		}
+	}
+	return name
 }
 
 // First is what it needs for that.
@@ -57,7 +78,8 @@ func (h *Handler) FirstFiles(ctx context.Context, video model.VideoID, session m
 		return out
 	}
 	out.HasAV1 = m.AV1 != nil
-	first := firstFiles(m, s.At, s.AV1 && out.HasAV1)
+	s.AV1 = s.AV1 && out.HasAV1
+	first := firstFiles(m, s)
 	if s.Load {
 		h.prefetch(ctx, v, m, first)
 		out.Files = h.loadSmall(ctx, v, m, first)
@@ -73,24 +95,25 @@ func (h *Handler) FirstFiles(ctx context.Context, video model.VideoID, session m
 	return out
 }
 
-// firstFiles guesses the rendition: players begin with the one that is first in the master
-// playlist.
-func firstFiles(m *model.Manifest, at time.Duration, av1 bool) []firstFile {
+// firstFiles lists the files of one video rendition, and of the default audio track.
+func firstFiles(m *model.Manifest, s Start) []firstFile {
 	master, renditions := "master.m3u8", m.Renditions
-	if av1 {
+	if s.AV1 {
 		master, renditions = model.AV1Master, m.AV1WithSound()
 	}
-	all := []firstFile{{master, object{kind: masterObject, av1: av1}}}
+	all := []firstFile{{master, object{kind: masterObject, av1: s.AV1}}}
 	var key, inits, segments []firstFile
 	seen := map[model.RenditionKind]bool{}
+	picture := s.picture(renditions)
 	for _, rc := range renditions {
-		if seen[rc.Kind] || len(rc.Segments) == 0 {
+		otherPicture := rc.Kind == model.VideoRendition && rc.Name != picture
+		if otherPicture || seen[rc.Kind] || len(rc.Segments) == 0 {
 			continue
 		}
 		seen[rc.Kind] = true
 		all = append(all, firstFile{rc.Name + "/index.m3u8", object{kind: playlistObject, rendition: rc.Name}})
 		inits = append(inits, firstFile{rc.Name + "/init.mp4", object{kind: initObject, rendition: rc.Name}})
-		n := segmentAt(rc.Segments, at)
+		n := segmentAt(rc.Segments, s.At)
 		segments = append(segments, firstFile{fmt.Sprintf("%s/%d.m4s", rc.Name, n), object{kind: segmentObject, rendition: rc.Name, number: n}})
 		if w := rc.Segments[n].Window; w < m.KeyWindows && key == nil { // at most one, because of the limit of keys
 			key = []firstFile{{fmt.Sprintf("key/%d", w), object{kind: keyObject, number: w}}}

@@ -14,6 +14,8 @@ import (
 const (
 	keyType  = "application/octet-stream"
 	keyBytes = 16 // AES-128
+	// urgentQuery marks a key that playback is about to need, as after a seek: key/7?urgent.
+	urgentQuery = "urgent"
 )
 
 // sendKey sends the content key of a window: at once if playback has come that far, after a short
@@ -29,9 +31,7 @@ func (a *answer) sendKey(m *model.Manifest, begun time.Time) (outcome string, er
 	}
 	a.bind()
 	window := a.object.number
-	limit := a.keyLimits.Of(a.grant, windowLength(m), time.Now())
-	limit.SetSpeed(time.Now(), speedOf(a.r))
-	switch limit.Await(window, func(d time.Duration) bool { return a.sleep(a.ctx, d) }) {
+	switch a.awaitTurn(m, window) {
 	case keylimit.Due:
 		outcome = "ok"
 	case keylimit.Held:
@@ -57,6 +57,20 @@ func (a *answer) sendKey(m *model.Manifest, begun time.Time) (outcome string, er
 	}
 	timeKey(h, time.Since(begun))
 	return outcome, a.sendUrgent(http.StatusOK, key) // checks the grant again: the origin may have taken long
+}
+
+// awaitTurn holds the request until the key of a window is due.
+func (a *answer) awaitTurn(m *model.Manifest, window int) keylimit.Outcome {
+	if a.grant.Public {
+		return keylimit.Due // anybody could open more sessions, so a limit would protect nothing
+	}
+
+	limit := a.keyLimits.Of(a.grant, windowLength(m), time.Now())
+	limit.SetSpeed(time.Now(), speedOf(a.r))
+	if a.r.URL.Query().Has(urgentQuery) {
+		limit = limit.Urgent()
+	}
+	return limit.Await(window, func(d time.Duration) bool { return a.sleep(a.ctx, d) })
 }
 
 // speedOf returns the playback speed that a player names, as in key/7?speed=1.5.

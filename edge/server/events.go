@@ -36,6 +36,8 @@ type ticketEvent struct {
 type pingEvent struct {
 	Block uint64    `json:"block_number"`
 	At    time.Time `json:"at"`
+	// ConfirmedMS is how long after At the session is confirmed for. A page that loses contact may play until then.
+	ConfirmedMS int64 `json:"confirmed_ms,omitempty"`
 }
 
 // events pushes a session's state as server-sent events: `state` at once and after each change,
@@ -110,6 +112,7 @@ func (s *Server) push(r *http.Request, out *eventStream, id model.SessionID, sta
 			ping := pingEvent{At: time.Now().UTC()}
 			if info, err := s.Sessions.Info(id); err == nil {
 				ping.Block = info.Block
+				ping.ConfirmedMS = max(0, time.Until(info.ConfirmedUntil).Milliseconds())
 			}
 			if out.event("ping", ping) != nil {
 				return

@@ -119,3 +119,28 @@ func TestSessionsOfAWalletShareALimitOfKeys(t *testing.T) {
 		}
 	}
 }
+
+func TestUrgentAndPublicKeysAreNotHeld(t *testing.T) {
+	for name, tc := range map[string]struct {
+		query  string
+		public bool
+		keys   int
+	}{"urgent": {"?urgent", false, 16}, "public": {"", true, 40}} {
+		t.Run(name, func(t *testing.T) {
+			h := start(t)
+			h.keyWindows(100, 50*time.Second)
+			grant := *h.grant.Load()
+			grant.Public = tc.public
+			h.grant.Store(&grant)
+
+			c := h.client("h2")
+			for w := range tc.keys {
+				got := h.do(c, "GET", play(fmt.Sprintf("key/%d%s", w, tc.query)), "")
+				held := h.metric(`streamgate_edge_requests_total{object="key",outcome="held",proto="h2"}`)
+				if got.status != 200 || held > 0 {
+					t.Fatalf("window %d: status %d, %v held", w, got.status, held)
+				}
+			}
+		})
+	}
+}

@@ -4,8 +4,6 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
-	"strconv"
-	"time"
 
 	"go.uber.org/zap"
 
@@ -17,13 +15,6 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/obs"
 )
-
-// wantFiles is the value of the query parameter "start" with which a player requests the first
-// files together with its session.
-const wantFiles = "files"
-
-// maxStartAt exceeds the length of any video.
-const maxStartAt = 1e6 // seconds
 
 // openedSession is the response to a request that opens a session. HLS and Events contain the
 // ticket, so a player needs nothing else.
@@ -72,7 +63,7 @@ func (s *Server) openSession(w http.ResponseWriter, r *http.Request) error {
 	if err := s.watchingAt(r, &viewer); err != nil {
 		return err
 	}
-	at, err := startAt(r.URL.Query().Get("at"))
+	start, err := startOf(r.URL.Query())
 	if err != nil {
 		return err
 	}
@@ -123,13 +114,13 @@ func (s *Server) openSession(w http.ResponseWriter, r *http.Request) error {
 	s.Metrics.opened("ok")
 	s.Log.Info("session opened", zap.String("session", string(info.Session)), zap.String("video", string(video)),
 		zap.String("wallet", viewer.Wallet.Short()), zap.Uint64("block", info.Block), zap.String("request_id", obs.RequestID(r.Context())))
-	s.sendOpened(w, r, viewer, info, ticket, at)
+	s.sendOpened(w, r, viewer, info, ticket, start)
 	return nil
 }
 
-// sendOpened responds with a new session, whose player begins at a time of the video.
+// sendOpened responds with a new session, and the files that its player starts with.
 func (s *Server) sendOpened(w http.ResponseWriter, r *http.Request, viewer model.Viewer, info model.SessionInfo, ticket model.Ticket,
-	at time.Duration,
+	start playback.Start,
 ) {
 	video := model.VideoID(r.PathValue("video"))
 	base, edges := s.baseURL(r), []string(nil)
@@ -141,9 +132,9 @@ func (s *Server) sendOpened(w http.ResponseWriter, r *http.Request, viewer model
 		base, edges = s.beginAt(r, ticket, redirectKey{viewer.Wallet, video})
 	}
 	var first playback.First
-	if q := r.URL.Query(); !info.Upcoming {
-		first = s.playback.FirstFiles(r.Context(), video, info.Session,
-			playback.Start{At: at, AV1: q.Get("codec") == "av1", Load: info.State == model.Active && q.Get("start") == wantFiles})
+	if !info.Upcoming {
+		start.Load = start.Load && info.State == model.Active
+		first = s.playback.FirstFiles(r.Context(), video, info.Session, start)
 	}
 	folder, self := base+playback.Prefix+string(ticket)+"/", "/v1/sessions/"+string(info.Session)
 	out := openedSession{SessionInfo: info, HLS: folder + "master.m3u8", Edges: edges, Start: first.Paths, Files: first.Files,
@@ -173,18 +164,6 @@ func (s *Server) notOpened(w http.ResponseWriter, err error) error {
 		fault.RetryWhenFull(w.Header())
 	}
 	return fault.Wrap("edge/server.openSession", err)
-}
-
-// startAt parses the time of the video, in seconds, at which a player begins.
-func startAt(text string) (time.Duration, error) {
-	if text == "" {
-		return 0, nil
-	}
-	seconds, err := strconv.ParseFloat(text, 64)
-	if err != nil || !(seconds >= 0 && seconds <= maxStartAt) { // NaN is neither
-		return 0, fault.At("edge/server.startAt", fault.Invalid, "at", "%.20q is not a time in seconds, such as 61.5", text)
-	}
-	return time.Duration(seconds * float64(time.Second)), nil
 }
 
 // isPublic reports whether anybody may watch a video without a login. It returns an error if the

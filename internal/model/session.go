@@ -35,6 +35,11 @@ type SessionInfo struct {
 	RightEndsAt time.Time `json:"right_ends_at,omitzero"`
 	// Upcoming is set until the session's video starts.
 	Upcoming bool `json:"upcoming,omitempty"`
+	// Public is set while the video's gate admits anybody.
+	Public bool `json:"public,omitempty"`
+	// ConfirmedUntil is when the edge would stop serving the session if it heard nothing more from its chains. It is
+	// zero unless the session is active and rests on a chain. Only pings pass it on.
+	ConfirmedUntil time.Time `json:"-"`
 }
 
 // Transfer is how a token left a viewer's wallet.
@@ -62,6 +67,8 @@ type Grant struct {
 	// Nothing is served if the view of one of Chains is older than MaxStaleness.
 	Chains       []ChainID
 	MaxStaleness time.Duration
+	// Public is set if the gate admits anybody.
+	Public bool
 	// Receipt is the receipt of the latest decision.
 	Receipt *Receipt
 	// Proof is the watcher's signed answer, nil if there is none.

@@ -8,9 +8,11 @@ import "time"
 // for its own.
 type bucket struct {
 	aSecond, most float64
+	mostReserved  float64
 
-	tokens float64 // negative if callers are waiting
-	at     time.Time
+	tokens   float64 // negative if callers are waiting
+	reserved float64 // tokens that take does not hand out
+	at       time.Time
 }
 
 // take takes a token and returns how long to wait for it.
@@ -26,11 +28,33 @@ func (b *bucket) giveBack(now time.Time) {
 	b.tokens = min(b.tokens+1, b.most)
 }
 
+// payFromReserve replaces a token that was taken by a reserved one. It returns false if there is none.
+func (b *bucket) payFromReserve(now time.Time) bool {
+	b.fill(now)
+	if b.reserved < 1 {
+		return false
+	}
+
+	b.reserved--
+	b.giveBack(now)
+	return true
+}
+
 func (b *bucket) fill(now time.Time) {
 	if b.at.IsZero() {
-		b.tokens, b.at = b.most, now
+		b.tokens = b.most
+		b.reserved = b.mostReserved
+		b.at = now
 	}
-	if took := now.Sub(b.at); took > 0 { // negative if another caller read the clock later
-		b.tokens, b.at = min(b.tokens+took.Seconds()*b.aSecond, b.most), now
+	took := now.Sub(b.at)
+	if took <= 0 { // another caller read the clock later
+		return
 	}
+
+	// One token stays at hand for playback. Beyond that, the reserve fills first.
+	tokens := b.tokens + took.Seconds()*b.aSecond
+	saved := min(max(0, tokens-1), b.mostReserved-b.reserved)
+	b.reserved += saved
+	b.tokens = min(tokens-saved, b.most)
+	b.at = now
 }

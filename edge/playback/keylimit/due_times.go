@@ -67,6 +67,19 @@ func (q *queue) wait(now time.Time, window int, elsewhere time.Duration) (hold t
 	return hold, true
 }
 
+// expedite gives a waiting window its turn now, at the cost of the reserve. It reports whether it did.
+func (q *queue) expedite(now time.Time, window int) bool {
+	r := &q.reservations[q.find(window)]
+	free := r.turn
+	if !free.After(now) || !q.bucket.payFromReserve(now) {
+		return false
+	}
+
+	r.turn = now
+	q.moveUp(free)
+	return true
+}
+
 // makeRoom forgets the oldest window that is due, if the queue is full. It returns false if there is none.
 func (q *queue) makeRoom(now time.Time) bool {
 	if len(q.reservations) < q.limit {

@@ -1,7 +1,10 @@
 // Package keylimit limits how far ahead of playback a session can fetch content keys, and how many
 // keys of a video a wallet can fetch across its sessions. A revoked player can still decrypt
-// everything it has keys for, so it gets only the keys of the current and the next window, and a
-// few more for seeking.
+// everything it has keys for, so it gets a few at once, and the others little faster than it plays.
+//
+// A player that fills its buffer takes each key as soon as it is due, and would then have to wait after a seek. So each
+// session has a reserve that only urgent requests may use. It refills with turns that nobody waits for, which leaves
+// the long-run pace as it is.
 //
 // A viewer who seeks requests many keys but waits for few, so requests that are cancelled while they wait do not count.
 // x/time/rate cannot do that.
@@ -16,9 +19,10 @@ package keylimit
 import "time"
 
 const (
-	// burst is how many windows a session gets at once: the current one, the next one, and two for
-	// a seek.
+	// burst is how many windows a session gets at once: the current one, and three for its buffer.
 	burst = 4
+	// reserve is how many more it gets with urgent requests: two for each of six seeks.
+	reserve = 12
 	// lead is how much faster than playback keys become due, so that a player whose clock runs
 	// fast does not stall.
 	lead = 1.25
@@ -37,11 +41,20 @@ const (
 type Limit struct {
 	session *queue
 	wallet  *queue // shared by the wallet's sessions; nil without a wallet; locked after session
+	urgent  bool
 }
 
 // NewLimit returns the limit of a session without a wallet, for key windows of the given length.
 func NewLimit(window time.Duration) Limit {
-	return Limit{session: newQueue(window, 1, 0, maxRemembered)}
+	q := newQueue(window, 1, 0, maxRemembered)
+	q.bucket.mostReserved = reserve
+	return Limit{session: q}
+}
+
+// Urgent returns the limit for a request that may use the session's reserve. The limit of the wallet still applies.
+func (l Limit) Urgent() Limit {
+	l.urgent = true
+	return l
 }
 
 // SetSpeed makes the session's keys due as fast as a viewer needs them who plays at this speed,
@@ -64,9 +77,17 @@ func (l Limit) Wait(now time.Time, window int) (hold time.Duration, ok bool) {
 	if l.session.isDue(now, window) {
 		return 0, true
 	}
-	if hold, ok = l.session.wait(now, window, 0); !ok || l.wallet == nil {
-		return hold, ok
+
+	if hold, ok = l.session.wait(now, window, 0); !ok {
+		return 0, false
 	}
+	if l.urgent && l.session.expedite(now, window) {
+		hold = 0
+	}
+	if l.wallet == nil {
+		return hold, true
+	}
+
 	l.wallet.mu.Lock()
 	defer l.wallet.mu.Unlock()
 	walletHold, ok := l.wallet.wait(now, window, hold)

@@ -76,7 +76,7 @@ func (t *Table) Of(g *model.Grant, window time.Duration, now time.Time) Limit {
 		t.sessions[g.Session] = s
 	}
 	s.used = now
-	return Limit{s.queue, t.walletQueue(g, window, now)}
+	return Limit{session: s.queue, wallet: t.walletQueue(g, window, now)}
 }
 
 // walletQueue returns the queue of a wallet for a video. It returns nil for viewers without a
