@@ -72,6 +72,33 @@
           queries:
             - {expr: "sum by (kind) (rate(streamgate_viewer_events_total[$__rate_interval]))", legend: "event {{kind}}"}
             - {expr: "sum by (mode) (rate(streamgate_viewer_stalls_total[$__rate_interval]))", legend: "stall ({{mode}})"}
+    - title: What viewers get, by protocol
+      panels:
+        - title: How long is the wait for the first frame?
+          about: From the navigation, or from the press on an embedded player.
+          unit: s
+          queries:
+            - {expr: "histogram_quantile(0.5, sum by (proto, le) (rate(streamgate_viewer_first_frame_seconds_bucket[$__rate_interval])))", legend: "{{proto}} median"}
+            - {expr: "histogram_quantile(0.95, sum by (proto, le) (rate(streamgate_viewer_first_frame_seconds_bucket[$__rate_interval])))", legend: "{{proto}} p95"}
+        - title: How much of the time is playback stalled?
+          about: Time stalled, as a share of the time played and stalled.
+          unit: percentunit
+          queries:
+            - expr: >-
+                sum by (proto) (rate(streamgate_viewer_stalled_seconds_total[$__rate_interval]))
+                / (sum by (proto) (rate(streamgate_viewer_stalled_seconds_total[$__rate_interval]))
+                + sum by (proto) (rate(streamgate_viewer_played_seconds_total[$__rate_interval])))
+              legend: "{{proto}}"
+        - title: Do viewers give up, or meet errors?
+          about: Exits before the first frame, and errors that interrupted playback.
+          unit: ops
+          queries:
+            - {expr: "sum by (proto) (rate(streamgate_viewer_exits_total[$__rate_interval]))", legend: "exits ({{proto}})"}
+            - {expr: "sum by (proto) (rate(streamgate_viewer_errors_total[$__rate_interval]))", legend: "errors ({{proto}})"}
+        - title: Which renditions play?
+          about: The mean number of players that show each.
+          queries:
+            - {expr: "sum by (proto, rendition) (rate(streamgate_viewer_played_seconds_total[$__rate_interval]))", legend: "{{rendition}} ({{proto}})"}
     - title: Connections over HTTP/3
       panels:
         - title: How long is the round trip?

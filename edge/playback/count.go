@@ -19,6 +19,9 @@ func (a *answer) count(p cmcd.Playback) {
 	if p.Stalled {
 		a.Audience.Stalled(a.grant.Video)
 	}
+	if !p.Experience.IsZero() {
+		a.Audience.Experienced(a.grant.Video, p.Experience)
+	}
 }
 
 // countSegment counts the segments of video renditions. Those of audio renditions are requested besides them.

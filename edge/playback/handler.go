@@ -170,7 +170,7 @@ func (a *answer) serve() (outcome string, err error) {
 	if o.kind == reportObject {
 		return "", a.takeReport(begun)
 	}
-	a.count(a.CMCD.Request(a.r))
+	a.count(a.CMCD.Request(a.r, protocols[protocolIndex(a.r)]))
 
 	// Check.
 	if err := a.Check(); err != nil {
@@ -298,7 +298,8 @@ func (a *answer) takeReport(now time.Time) error {
 	if !a.rates.allow(a.grant.Session, now) {
 		return errTooManyRequests
 	}
-	if err := a.CMCD.Reports(http.MaxBytesReader(a.w, a.r.Body, reply.MaxBody), a.count); err != nil {
+	body := http.MaxBytesReader(a.w, a.r.Body, reply.MaxBody)
+	if err := a.CMCD.Reports(body, protocols[protocolIndex(a.r)], a.count); err != nil {
 		return err
 	}
 	a.w.WriteHeader(http.StatusNoContent)

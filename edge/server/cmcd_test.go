@@ -62,3 +62,30 @@ func TestReportsNeedATicketAndAreLimited(t *testing.T) {
 		t.Errorf("after the right was lost: %d", got.status)
 	}
 }
+
+func TestExperienceIsCountedByProtocol(t *testing.T) {
+	h := start(t)
+	h.do(h.client("h2"), "POST", play("cmcd"), `cen="exit",e=ce`)
+	h.do(h.client("h3"), "POST", play("cmcd"), `cen="start",e=ce,msd=2700
+com.streamgate-height=800,com.streamgate-played=30000,e=t
+com.streamgate-height=0,com.streamgate-played=2000,e=t
+com.streamgate-stalled=1500,e=t
+e=e,ec=("connectionLost"),sta=f
+com.streamgate-height=720,com.streamgate-played=NaN,com.streamgate-stalled=-5,e=t
+com.streamgate-height=720,com.streamgate-played=1e18,e=t
+`)
+
+	for name, want := range map[string]float64{
+		`first_frame_seconds{proto="h3"}`:                    1,
+		`exits_total{proto="h2"}`:                            1,
+		`exits_total{proto="h3"}`:                            0,
+		`errors_total{proto="h3"}`:                           1,
+		`stalled_seconds_total{proto="h3"}`:                  1.5,
+		`played_seconds_total{proto="h3",rendition="720p"}`:  30,
+		`played_seconds_total{proto="h3",rendition="audio"}`: 2,
+	} {
+		if got := h.metric("streamgate_viewer_" + name); got != want {
+			t.Errorf("%s is %v, want %v", name, got, want)
+		}
+	}
+}

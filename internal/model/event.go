@@ -194,4 +194,6 @@ type Counted struct {
 	Stalls   uint32   `json:"stalls,omitempty"`
 	// WatchMS is the watch time by device. It is nil from earlier releases; Segments then yield the time.
 	WatchMS map[DeviceClass]uint64 `json:"watch_ms,omitzero"`
+	// Experience is zero from earlier releases.
+	Experience Experience `json:"experience,omitzero"`
 }

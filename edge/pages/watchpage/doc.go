@@ -4,7 +4,8 @@
 // # The session opens before the player has loaded
 //
 // An inline script, which the Content-Security-Policy allows by hash, opens the session and requests the first files in
-// parallel. Wallet code loads at sign-in or after playback starts. Text and controls are drawn after the first frame,
+// parallel. It names limits for the first rendition, and the player starts with the one that the edge has chosen.
+// Wallet code loads at sign-in or after playback starts. Text and controls are drawn after the first frame,
 // or after a second.
 //
 // If the session has not opened after a second, the page says so and offers the wallets. It retries after 15 s.
@@ -15,8 +16,7 @@
 // These alternatives were rejected. Opening the session with the page request: a GET must not take a seat. A ticket in
 // the page: saved copies would leak it. 103 Early Hints: they cannot trigger a POST.
 //
-// The cost: viewers who are not signed in see the wallets one round trip later. A player that starts with another
-// rendition wastes one segment.
+// The cost: viewers who are not signed in see the wallets one round trip later.
 //
 // # Playlists and init segments come with the session
 //

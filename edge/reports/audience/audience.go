@@ -1,5 +1,5 @@
 // Package audience counts which parts of each video are watched, for how long on which class of device,
-// how soon playback starts and how often it stalls. It counts requests and player reports, not people:
+// how soon playback starts and how well it plays. It counts requests and player reports, not people:
 // it stores no sessions, wallets, addresses or user agents.
 package audience
 
@@ -33,6 +33,9 @@ type counts struct {
 	startups []atomic.Uint32
 	stalls   atomic.Uint32
 	watched  [len(model.DeviceClasses)]atomic.Int64 // nanoseconds
+
+	mu         sync.Mutex // guards experience
+	experience model.Experience
 }
 
 // New makes a Counter.
@@ -93,6 +96,15 @@ func (c *Counter) Started(id model.VideoID, ms float64) {
 // Stalled counts a stall.
 func (c *Counter) Stalled(id model.VideoID) { c.with(id, 0, func(v *counts) { v.stalls.Add(1) }) }
 
+// Experienced adds what a player reports.
+func (c *Counter) Experienced(id model.VideoID, e model.Experience) {
+	c.with(id, 0, func(v *counts) {
+		v.mu.Lock()
+		defer v.mu.Unlock()
+		v.experience.Add(e)
+	})
+}
+
 // Run reports the counts once a minute until ctx ends, then the rest.
 func (c *Counter) Run(ctx context.Context, report func(model.Report)) error {
 	tick := time.NewTicker(reportInterval)
@@ -123,7 +135,7 @@ func (c *Counter) Report(report func(model.Report)) {
 
 // parts returns the counts, without the segments at both ends that nobody watched.
 func (v *counts) parts() (out []model.Counted) {
-	rest := model.Counted{Stalls: v.stalls.Load(), WatchMS: map[model.DeviceClass]uint64{}}
+	rest := model.Counted{Stalls: v.stalls.Load(), Experience: v.experience, WatchMS: map[model.DeviceClass]uint64{}}
 	for i, device := range model.DeviceClasses {
 		if ms := time.Duration(v.watched[i].Load()).Milliseconds(); ms > 0 {
 			rest.WatchMS[device] = uint64(ms)
@@ -155,8 +167,9 @@ func (v *counts) parts() (out []model.Counted) {
 		}
 	}
 	if len(out) > 0 {
-		out[0].Startups, out[0].Stalls, out[0].WatchMS = rest.Startups, rest.Stalls, rest.WatchMS
-	} else if started || rest.Stalls > 0 || len(rest.WatchMS) > 0 {
+		rest.First, rest.Segments = out[0].First, out[0].Segments
+		out[0] = rest
+	} else if started || rest.Stalls > 0 || len(rest.WatchMS) > 0 || !rest.Experience.IsZero() {
 		out = append(out, rest)
 	}
 	return out

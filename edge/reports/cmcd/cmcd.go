@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
 )
 
 const (
@@ -28,15 +29,16 @@ const (
 // data maps keys to values as received, but strings are without their quotes.
 type data map[string]string
 
-// Playback is what a player reported about starting and stalls.
+// Playback is what a player reported.
 type Playback struct {
-	Started   bool
-	StartupMS float64 // from the viewer's request to play until the first frame
-	Stalled   bool
+	Started    bool
+	StartupMS  float64 // from the viewer's request to play until the first frame
+	Stalled    bool
+	Experience model.Experience
 }
 
-// Request records the data that a media request carries, if any.
-func (m *Metrics) Request(r *http.Request) Playback {
+// Request records the data that a media request carries, if any. Proto is the label of its protocol.
+func (m *Metrics) Request(r *http.Request, proto string) Playback {
 	text := ""
 	if strings.Contains(r.URL.RawQuery, "CMCD=") {
 		if q, err := url.ParseQuery(r.URL.RawQuery); err == nil {
@@ -52,16 +54,16 @@ func (m *Metrics) Request(r *http.Request) Playback {
 	if text == "" {
 		return Playback{}
 	}
-	return m.record(parse(strings.TrimPrefix(text, ",")))
+	return m.record(parse(strings.TrimPrefix(text, ",")), proto)
 }
 
 // Reports records the events in the body of a report, which has one a line, and calls each with them.
 // It ignores lines after the 64th.
-func (m *Metrics) Reports(body io.Reader, each func(Playback)) error {
+func (m *Metrics) Reports(body io.Reader, proto string, each func(Playback)) error {
 	lines := bufio.NewScanner(body)
 	lines.Buffer(make([]byte, 0, maxBytes), maxBytes)
 	for n := 0; n < maxReports && lines.Scan(); n++ {
-		each(m.record(parse(lines.Text())))
+		each(m.record(parse(lines.Text()), proto))
 	}
 	if lines.Err() != nil {
 		return fault.New("edge/reports/cmcd.Reports", fault.TooLarge, "the body or one of its lines is too long; a line may have %d bytes", maxBytes)

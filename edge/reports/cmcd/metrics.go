@@ -7,11 +7,13 @@ import "github.com/prometheus/client_golang/prometheus"
 type Metrics struct {
 	startup, bitrate, buffer, cutoff prometheus.Histogram
 	stalls, events                   *prometheus.CounterVec
+	byProtocol                       experienceMetrics
 }
 
 // NewMetrics registers the metrics with reg.
 func NewMetrics(reg prometheus.Registerer) *Metrics {
 	m := &Metrics{
+		byProtocol: newExperienceMetrics(reg),
 		startup: prometheus.NewHistogram(prometheus.HistogramOpts{Name: "streamgate_viewer_startup_seconds",
 			Help: "Time from the viewer's request to play until the first frame, as players report it (CMCD msd).", Buckets: []float64{0.1, 0.2, 0.3, 0.5, 0.75, 1, 1.5, 2, 3, 5, 10}}),
 		bitrate: prometheus.NewHistogram(prometheus.HistogramOpts{Name: "streamgate_viewer_bitrate_bits",
@@ -35,16 +37,19 @@ const (
 	maxKilobit = 1_000_000
 )
 
-func (m *Metrics) record(d data) (p Playback) {
+func (m *Metrics) record(d data, proto string) (p Playback) {
 	if ms, ok := d.number("msd", maxMillis); ok {
 		p.Started, p.StartupMS = true, ms
 		m.startup.Observe(ms / 1000)
+		m.byProtocol.firstFrame.WithLabelValues(proto).Observe(ms / 1000)
 	}
 	if ms, ok := d.number(cutoffKey, maxMillis); ok {
 		m.cutoff.Observe(ms / 1000)
 	}
 	if event, ok := d["e"]; ok {
 		m.events.WithLabelValues(eventKind(event)).Inc()
+		p.Experience = experienceOf(d)
+		m.byProtocol.add(p.Experience, proto)
 		if event == "ps" && d["sta"] == "r" {
 			m.stalls.WithLabelValues("event").Inc()
 			p.Stalled = true

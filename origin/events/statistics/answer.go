@@ -25,6 +25,7 @@ type Statistics struct {
 	Retention []Part             `json:"retention"`
 	Startup   Startup            `json:"startup"`
 	Stalls    Stalls             `json:"stalls"`
+	Playback  Playback           `json:"playback"`
 	ByDay     []model.DayFigures `json:"by_day"` // without the days on which nobody watched
 }
 
@@ -76,6 +77,7 @@ func (s *Store) Read(ctx context.Context, v model.Video, p Period) (Statistics, 
 		total.Segments = sum(total.Segments, 0, d.Segments)
 		total.Startups = sum(total.Startups, 0, d.Startups)
 		total.Stalls += d.Stalls
+		total.Experience.Add(d.Experience)
 		return fault.As(op, fault.Corrupt, err)
 	})
 	if err != nil {
@@ -83,6 +85,7 @@ func (s *Store) Read(ctx context.Context, v model.Video, p Period) (Statistics, 
 	}
 	out.Retention = append([]Part{}, retention(total.Segments, segmentsOf(v.Manifest))...)
 	out.Startup = startup(total.Startups)
+	out.Playback = playback(total.Experience)
 	out.Stalls.Count = total.Stalls
 	if out.WatchSeconds > 0 {
 		out.Stalls.PerHour = math.Round(float64(total.Stalls)/float64(out.WatchSeconds)*3600*100) / 100

@@ -26,6 +26,8 @@ type day struct {
 	Startups []uint32 `json:"startups,omitempty"`
 	Stalls   uint64   `json:"stalls,omitempty"`
 	Viewers  sketch   `json:"viewers,omitempty"` // salted with the video's id
+	// Release 0.5 drops Experience when it adds to the row, that is, for the day of a rollback.
+	Experience model.Experience `json:"experience,omitzero"`
 }
 
 // Count adds what edges report. Counting a report again changes nothing.
@@ -124,6 +126,7 @@ func (b *batch) addCounts(p place, d *day, e model.Event) error {
 	d.Segments = sum(d.Segments, c.First, c.Segments)
 	d.Startups = sum(d.Startups, 0, c.Startups)
 	d.Stalls += uint64(c.Stalls)
+	d.Experience.Add(c.Experience)
 	if c.WatchMS == nil { // from an edge of an earlier release
 		lengths, err := b.lengths(e.Video)
 		if err != nil {

@@ -6932,6 +6932,25 @@ export interface components {
             /** @description Sessions that were admitted. */
             plays: number;
             access: components["schemas"]["AccessFigures"];
+            /** @description What viewers got, as players report it. */
+            playback: {
+                /** @description Admitted viewers who left before the first frame. */
+                exits: number;
+                /** @description Errors that interrupted playback, including lost connections. */
+                errors: number;
+                played_seconds: number;
+                stalled_seconds: number;
+                /** @description Of the time played and stalled together, from 0 to 1. */
+                stalled_share: number;
+                /** @description The best first. */
+                quality: {
+                    /** @description The nearest usual size of the picture's shorter side, such as 720. 0 stands for sound only. */
+                    height: number;
+                    seconds: number;
+                    /** @description Of the time played, from 0 to 1. */
+                    share: number;
+                }[];
+            };
         };
         /** @description Whom gates kept out. A viewer counts once for each video until they are admitted. */
         AccessFigures: {

@@ -519,8 +519,9 @@ type Statistics struct {
 	Stalls    *Statistics_Stalls  `protobuf:"bytes,7,opt,name=stalls,proto3" json:"stalls,omitempty"`
 	ByDay     []*Statistics_Day   `protobuf:"bytes,8,rep,name=by_day,json=byDay,proto3" json:"by_day,omitempty"`
 	// Sessions that were admitted.
-	Plays         uint64         `protobuf:"varint,9,opt,name=plays,proto3" json:"plays,omitempty"`
-	Access        *AccessFigures `protobuf:"bytes,10,opt,name=access,proto3" json:"access,omitempty"`
+	Plays         uint64               `protobuf:"varint,9,opt,name=plays,proto3" json:"plays,omitempty"`
+	Access        *AccessFigures       `protobuf:"bytes,10,opt,name=access,proto3" json:"access,omitempty"`
+	Playback      *Statistics_Playback `protobuf:"bytes,11,opt,name=playback,proto3" json:"playback,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -621,6 +622,13 @@ func (x *Statistics) GetPlays() uint64 {
 func (x *Statistics) GetAccess() *AccessFigures {
 	if x != nil {
 		return x.Access
+	}
+	return nil
+}
+
+func (x *Statistics) GetPlayback() *Statistics_Playback {
+	if x != nil {
+		return x.Playback
 	}
 	return nil
 }
@@ -1509,6 +1517,157 @@ func (x *Statistics_Stalls) GetPerHour() float64 {
 	return 0
 }
 
+// What viewers got, as players report it.
+type Statistics_Playback struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Admitted viewers who left before the first frame.
+	Exits uint64 `protobuf:"varint,1,opt,name=exits,proto3" json:"exits,omitempty"`
+	// Errors that interrupted playback, including lost connections.
+	Errors         uint64  `protobuf:"varint,2,opt,name=errors,proto3" json:"errors,omitempty"`
+	PlayedSeconds  float64 `protobuf:"fixed64,3,opt,name=played_seconds,json=playedSeconds,proto3" json:"played_seconds,omitempty"`
+	StalledSeconds float64 `protobuf:"fixed64,4,opt,name=stalled_seconds,json=stalledSeconds,proto3" json:"stalled_seconds,omitempty"`
+	// Of the time played and stalled together, from 0 to 1.
+	StalledShare float64 `protobuf:"fixed64,5,opt,name=stalled_share,json=stalledShare,proto3" json:"stalled_share,omitempty"`
+	// The best first.
+	Quality       []*Statistics_Quality `protobuf:"bytes,6,rep,name=quality,proto3" json:"quality,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Statistics_Playback) Reset() {
+	*x = Statistics_Playback{}
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Statistics_Playback) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Statistics_Playback) ProtoMessage() {}
+
+func (x *Statistics_Playback) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Statistics_Playback.ProtoReflect.Descriptor instead.
+func (*Statistics_Playback) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_viewing_proto_rawDescGZIP(), []int{6, 3}
+}
+
+func (x *Statistics_Playback) GetExits() uint64 {
+	if x != nil {
+		return x.Exits
+	}
+	return 0
+}
+
+func (x *Statistics_Playback) GetErrors() uint64 {
+	if x != nil {
+		return x.Errors
+	}
+	return 0
+}
+
+func (x *Statistics_Playback) GetPlayedSeconds() float64 {
+	if x != nil {
+		return x.PlayedSeconds
+	}
+	return 0
+}
+
+func (x *Statistics_Playback) GetStalledSeconds() float64 {
+	if x != nil {
+		return x.StalledSeconds
+	}
+	return 0
+}
+
+func (x *Statistics_Playback) GetStalledShare() float64 {
+	if x != nil {
+		return x.StalledShare
+	}
+	return 0
+}
+
+func (x *Statistics_Playback) GetQuality() []*Statistics_Quality {
+	if x != nil {
+		return x.Quality
+	}
+	return nil
+}
+
+type Statistics_Quality struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The nearest usual size of the picture's shorter side, such as 720. 0 stands for sound only.
+	Height  int32   `protobuf:"varint,1,opt,name=height,proto3" json:"height,omitempty"`
+	Seconds float64 `protobuf:"fixed64,2,opt,name=seconds,proto3" json:"seconds,omitempty"`
+	// Of the time played, from 0 to 1.
+	Share         float64 `protobuf:"fixed64,3,opt,name=share,proto3" json:"share,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Statistics_Quality) Reset() {
+	*x = Statistics_Quality{}
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Statistics_Quality) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Statistics_Quality) ProtoMessage() {}
+
+func (x *Statistics_Quality) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Statistics_Quality.ProtoReflect.Descriptor instead.
+func (*Statistics_Quality) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_viewing_proto_rawDescGZIP(), []int{6, 4}
+}
+
+func (x *Statistics_Quality) GetHeight() int32 {
+	if x != nil {
+		return x.Height
+	}
+	return 0
+}
+
+func (x *Statistics_Quality) GetSeconds() float64 {
+	if x != nil {
+		return x.Seconds
+	}
+	return 0
+}
+
+func (x *Statistics_Quality) GetShare() float64 {
+	if x != nil {
+		return x.Share
+	}
+	return 0
+}
+
 type Statistics_Day struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Such as 2027-01-31, in UTC.
@@ -1522,7 +1681,7 @@ type Statistics_Day struct {
 
 func (x *Statistics_Day) Reset() {
 	*x = Statistics_Day{}
-	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1534,7 +1693,7 @@ func (x *Statistics_Day) String() string {
 func (*Statistics_Day) ProtoMessage() {}
 
 func (x *Statistics_Day) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[18]
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1547,7 +1706,7 @@ func (x *Statistics_Day) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Statistics_Day.ProtoReflect.Descriptor instead.
 func (*Statistics_Day) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_viewing_proto_rawDescGZIP(), []int{6, 3}
+	return file_streamgate_api_v1_viewing_proto_rawDescGZIP(), []int{6, 5}
 }
 
 func (x *Statistics_Day) GetDay() string {
@@ -1591,7 +1750,7 @@ type Analytics_Totals struct {
 
 func (x *Analytics_Totals) Reset() {
 	*x = Analytics_Totals{}
-	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[19]
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1603,7 +1762,7 @@ func (x *Analytics_Totals) String() string {
 func (*Analytics_Totals) ProtoMessage() {}
 
 func (x *Analytics_Totals) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[19]
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1653,7 +1812,7 @@ type Analytics_Day struct {
 
 func (x *Analytics_Day) Reset() {
 	*x = Analytics_Day{}
-	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1665,7 +1824,7 @@ func (x *Analytics_Day) String() string {
 func (*Analytics_Day) ProtoMessage() {}
 
 func (x *Analytics_Day) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[20]
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1722,7 +1881,7 @@ type Analytics_Region struct {
 
 func (x *Analytics_Region) Reset() {
 	*x = Analytics_Region{}
-	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[21]
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1734,7 +1893,7 @@ func (x *Analytics_Region) String() string {
 func (*Analytics_Region) ProtoMessage() {}
 
 func (x *Analytics_Region) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[21]
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1790,7 +1949,7 @@ type Analytics_Device struct {
 
 func (x *Analytics_Device) Reset() {
 	*x = Analytics_Device{}
-	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1802,7 +1961,7 @@ func (x *Analytics_Device) String() string {
 func (*Analytics_Device) ProtoMessage() {}
 
 func (x *Analytics_Device) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[22]
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1859,7 +2018,7 @@ type Analytics_Video struct {
 
 func (x *Analytics_Video) Reset() {
 	*x = Analytics_Video{}
-	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1871,7 +2030,7 @@ func (x *Analytics_Video) String() string {
 func (*Analytics_Video) ProtoMessage() {}
 
 func (x *Analytics_Video) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[23]
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1934,7 +2093,7 @@ type Analytics_DayAccess struct {
 
 func (x *Analytics_DayAccess) Reset() {
 	*x = Analytics_DayAccess{}
-	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1946,7 +2105,7 @@ func (x *Analytics_DayAccess) String() string {
 func (*Analytics_DayAccess) ProtoMessage() {}
 
 func (x *Analytics_DayAccess) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[24]
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2000,7 +2159,7 @@ type Analytics_Remainder struct {
 
 func (x *Analytics_Remainder) Reset() {
 	*x = Analytics_Remainder{}
-	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[25]
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2012,7 +2171,7 @@ func (x *Analytics_Remainder) String() string {
 func (*Analytics_Remainder) ProtoMessage() {}
 
 func (x *Analytics_Remainder) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[25]
+	mi := &file_streamgate_api_v1_viewing_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2118,7 +2277,7 @@ const file_streamgate_api_v1_viewing_proto_rawDesc = "" +
 	"\x06fields\x18\x03 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
 	"\x06FieldsR\x06fields\x12\x12\n" +
 	"\x04from\x18\x04 \x01(\tR\x04from\x12\x0e\n" +
-	"\x02to\x18\x05 \x01(\tR\x02to\"\x82\x06\n" +
+	"\x02to\x18\x05 \x01(\tR\x02to\"\x8a\t\n" +
 	"\n" +
 	"Statistics\x12\x14\n" +
 	"\x05video\x18\x01 \x01(\tR\x05video\x12\x12\n" +
@@ -2131,7 +2290,8 @@ const file_streamgate_api_v1_viewing_proto_rawDesc = "" +
 	"\x06by_day\x18\b \x03(\v2!.streamgate.api.v1.Statistics.DayR\x05byDay\x12\x14\n" +
 	"\x05plays\x18\t \x01(\x04R\x05plays\x128\n" +
 	"\x06access\x18\n" +
-	" \x01(\v2 .streamgate.api.v1.AccessFiguresR\x06access\x1aB\n" +
+	" \x01(\v2 .streamgate.api.v1.AccessFiguresR\x06access\x12B\n" +
+	"\bplayback\x18\v \x01(\v2&.streamgate.api.v1.Statistics.PlaybackR\bplayback\x1aB\n" +
 	"\x04Part\x12\x0e\n" +
 	"\x02at\x18\x01 \x01(\x01R\x02at\x12\x14\n" +
 	"\x05share\x18\x02 \x01(\x01R\x05share\x12\x14\n" +
@@ -2142,7 +2302,18 @@ const file_streamgate_api_v1_viewing_proto_rawDesc = "" +
 	"\x06p95_ms\x18\x03 \x01(\x01R\x05p95Ms\x1a9\n" +
 	"\x06Stalls\x12\x14\n" +
 	"\x05count\x18\x01 \x01(\x04R\x05count\x12\x19\n" +
-	"\bper_hour\x18\x02 \x01(\x01R\aperHour\x1al\n" +
+	"\bper_hour\x18\x02 \x01(\x01R\aperHour\x1a\xee\x01\n" +
+	"\bPlayback\x12\x14\n" +
+	"\x05exits\x18\x01 \x01(\x04R\x05exits\x12\x16\n" +
+	"\x06errors\x18\x02 \x01(\x04R\x06errors\x12%\n" +
+	"\x0eplayed_seconds\x18\x03 \x01(\x01R\rplayedSeconds\x12'\n" +
+	"\x0fstalled_seconds\x18\x04 \x01(\x01R\x0estalledSeconds\x12#\n" +
+	"\rstalled_share\x18\x05 \x01(\x01R\fstalledShare\x12?\n" +
+	"\aquality\x18\x06 \x03(\v2%.streamgate.api.v1.Statistics.QualityR\aquality\x1aQ\n" +
+	"\aQuality\x12\x16\n" +
+	"\x06height\x18\x01 \x01(\x05R\x06height\x12\x18\n" +
+	"\aseconds\x18\x02 \x01(\x01R\aseconds\x12\x14\n" +
+	"\x05share\x18\x03 \x01(\x01R\x05share\x1al\n" +
 	"\x03Day\x12\x10\n" +
 	"\x03day\x18\x01 \x01(\tR\x03day\x12#\n" +
 	"\rwatch_seconds\x18\x02 \x01(\x01R\fwatchSeconds\x12\x18\n" +
@@ -2251,7 +2422,7 @@ func file_streamgate_api_v1_viewing_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_viewing_proto_rawDescData
 }
 
-var file_streamgate_api_v1_viewing_proto_msgTypes = make([]protoimpl.MessageInfo, 26)
+var file_streamgate_api_v1_viewing_proto_msgTypes = make([]protoimpl.MessageInfo, 28)
 var file_streamgate_api_v1_viewing_proto_goTypes = []any{
 	(*Session)(nil),                // 0: streamgate.api.v1.Session
 	(*ListSessionsRequest)(nil),    // 1: streamgate.api.v1.ListSessionsRequest
@@ -2271,63 +2442,67 @@ var file_streamgate_api_v1_viewing_proto_goTypes = []any{
 	(*Statistics_Part)(nil),        // 15: streamgate.api.v1.Statistics.Part
 	(*Statistics_Startup)(nil),     // 16: streamgate.api.v1.Statistics.Startup
 	(*Statistics_Stalls)(nil),      // 17: streamgate.api.v1.Statistics.Stalls
-	(*Statistics_Day)(nil),         // 18: streamgate.api.v1.Statistics.Day
-	(*Analytics_Totals)(nil),       // 19: streamgate.api.v1.Analytics.Totals
-	(*Analytics_Day)(nil),          // 20: streamgate.api.v1.Analytics.Day
-	(*Analytics_Region)(nil),       // 21: streamgate.api.v1.Analytics.Region
-	(*Analytics_Device)(nil),       // 22: streamgate.api.v1.Analytics.Device
-	(*Analytics_Video)(nil),        // 23: streamgate.api.v1.Analytics.Video
-	(*Analytics_DayAccess)(nil),    // 24: streamgate.api.v1.Analytics.DayAccess
-	(*Analytics_Remainder)(nil),    // 25: streamgate.api.v1.Analytics.Remainder
-	(*timestamppb.Timestamp)(nil),  // 26: google.protobuf.Timestamp
-	(*Receipt)(nil),                // 27: streamgate.api.v1.Receipt
-	(*fieldmaskpb.FieldMask)(nil),  // 28: google.protobuf.FieldMask
-	(*httpbody.HttpBody)(nil),      // 29: google.api.HttpBody
-	(*emptypb.Empty)(nil),          // 30: google.protobuf.Empty
+	(*Statistics_Playback)(nil),    // 18: streamgate.api.v1.Statistics.Playback
+	(*Statistics_Quality)(nil),     // 19: streamgate.api.v1.Statistics.Quality
+	(*Statistics_Day)(nil),         // 20: streamgate.api.v1.Statistics.Day
+	(*Analytics_Totals)(nil),       // 21: streamgate.api.v1.Analytics.Totals
+	(*Analytics_Day)(nil),          // 22: streamgate.api.v1.Analytics.Day
+	(*Analytics_Region)(nil),       // 23: streamgate.api.v1.Analytics.Region
+	(*Analytics_Device)(nil),       // 24: streamgate.api.v1.Analytics.Device
+	(*Analytics_Video)(nil),        // 25: streamgate.api.v1.Analytics.Video
+	(*Analytics_DayAccess)(nil),    // 26: streamgate.api.v1.Analytics.DayAccess
+	(*Analytics_Remainder)(nil),    // 27: streamgate.api.v1.Analytics.Remainder
+	(*timestamppb.Timestamp)(nil),  // 28: google.protobuf.Timestamp
+	(*Receipt)(nil),                // 29: streamgate.api.v1.Receipt
+	(*fieldmaskpb.FieldMask)(nil),  // 30: google.protobuf.FieldMask
+	(*httpbody.HttpBody)(nil),      // 31: google.api.HttpBody
+	(*emptypb.Empty)(nil),          // 32: google.protobuf.Empty
 }
 var file_streamgate_api_v1_viewing_proto_depIdxs = []int32{
-	26, // 0: streamgate.api.v1.Session.expires_at:type_name -> google.protobuf.Timestamp
-	27, // 1: streamgate.api.v1.Session.receipt:type_name -> streamgate.api.v1.Receipt
-	28, // 2: streamgate.api.v1.ListSessionsRequest.fields:type_name -> google.protobuf.FieldMask
+	28, // 0: streamgate.api.v1.Session.expires_at:type_name -> google.protobuf.Timestamp
+	29, // 1: streamgate.api.v1.Session.receipt:type_name -> streamgate.api.v1.Receipt
+	30, // 2: streamgate.api.v1.ListSessionsRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 3: streamgate.api.v1.ListSessionsResponse.sessions:type_name -> streamgate.api.v1.Session
-	28, // 4: streamgate.api.v1.GetActivityRequest.fields:type_name -> google.protobuf.FieldMask
+	30, // 4: streamgate.api.v1.GetActivityRequest.fields:type_name -> google.protobuf.FieldMask
 	12, // 5: streamgate.api.v1.Activity.today:type_name -> streamgate.api.v1.Activity.Decisions
 	13, // 6: streamgate.api.v1.Activity.videos:type_name -> streamgate.api.v1.Activity.Video
 	14, // 7: streamgate.api.v1.Activity.curve:type_name -> streamgate.api.v1.Activity.Point
-	28, // 8: streamgate.api.v1.GetStatisticsRequest.fields:type_name -> google.protobuf.FieldMask
+	30, // 8: streamgate.api.v1.GetStatisticsRequest.fields:type_name -> google.protobuf.FieldMask
 	15, // 9: streamgate.api.v1.Statistics.retention:type_name -> streamgate.api.v1.Statistics.Part
 	16, // 10: streamgate.api.v1.Statistics.startup:type_name -> streamgate.api.v1.Statistics.Startup
 	17, // 11: streamgate.api.v1.Statistics.stalls:type_name -> streamgate.api.v1.Statistics.Stalls
-	18, // 12: streamgate.api.v1.Statistics.by_day:type_name -> streamgate.api.v1.Statistics.Day
+	20, // 12: streamgate.api.v1.Statistics.by_day:type_name -> streamgate.api.v1.Statistics.Day
 	7,  // 13: streamgate.api.v1.Statistics.access:type_name -> streamgate.api.v1.AccessFigures
-	28, // 14: streamgate.api.v1.GetAnalyticsRequest.fields:type_name -> google.protobuf.FieldMask
-	19, // 15: streamgate.api.v1.Analytics.totals:type_name -> streamgate.api.v1.Analytics.Totals
-	20, // 16: streamgate.api.v1.Analytics.by_day:type_name -> streamgate.api.v1.Analytics.Day
-	21, // 17: streamgate.api.v1.Analytics.by_region:type_name -> streamgate.api.v1.Analytics.Region
-	22, // 18: streamgate.api.v1.Analytics.by_device:type_name -> streamgate.api.v1.Analytics.Device
-	23, // 19: streamgate.api.v1.Analytics.top_videos:type_name -> streamgate.api.v1.Analytics.Video
-	25, // 20: streamgate.api.v1.Analytics.other_videos:type_name -> streamgate.api.v1.Analytics.Remainder
-	25, // 21: streamgate.api.v1.Analytics.deleted_videos:type_name -> streamgate.api.v1.Analytics.Remainder
-	7,  // 22: streamgate.api.v1.Analytics.access:type_name -> streamgate.api.v1.AccessFigures
-	24, // 23: streamgate.api.v1.Analytics.access_by_day:type_name -> streamgate.api.v1.Analytics.DayAccess
-	26, // 24: streamgate.api.v1.Activity.Point.time:type_name -> google.protobuf.Timestamp
-	1,  // 25: streamgate.api.v1.ViewingService.ListSessions:input_type -> streamgate.api.v1.ListSessionsRequest
-	3,  // 26: streamgate.api.v1.ViewingService.GetActivity:input_type -> streamgate.api.v1.GetActivityRequest
-	5,  // 27: streamgate.api.v1.ViewingService.GetStatistics:input_type -> streamgate.api.v1.GetStatisticsRequest
-	9,  // 28: streamgate.api.v1.ViewingService.GetAnalytics:input_type -> streamgate.api.v1.GetAnalyticsRequest
-	11, // 29: streamgate.api.v1.ViewingService.ExportAnalytics:input_type -> streamgate.api.v1.ExportAnalyticsRequest
-	8,  // 30: streamgate.api.v1.ViewingService.EraseStatistics:input_type -> streamgate.api.v1.EraseStatisticsRequest
-	2,  // 31: streamgate.api.v1.ViewingService.ListSessions:output_type -> streamgate.api.v1.ListSessionsResponse
-	4,  // 32: streamgate.api.v1.ViewingService.GetActivity:output_type -> streamgate.api.v1.Activity
-	6,  // 33: streamgate.api.v1.ViewingService.GetStatistics:output_type -> streamgate.api.v1.Statistics
-	10, // 34: streamgate.api.v1.ViewingService.GetAnalytics:output_type -> streamgate.api.v1.Analytics
-	29, // 35: streamgate.api.v1.ViewingService.ExportAnalytics:output_type -> google.api.HttpBody
-	30, // 36: streamgate.api.v1.ViewingService.EraseStatistics:output_type -> google.protobuf.Empty
-	31, // [31:37] is the sub-list for method output_type
-	25, // [25:31] is the sub-list for method input_type
-	25, // [25:25] is the sub-list for extension type_name
-	25, // [25:25] is the sub-list for extension extendee
-	0,  // [0:25] is the sub-list for field type_name
+	18, // 14: streamgate.api.v1.Statistics.playback:type_name -> streamgate.api.v1.Statistics.Playback
+	30, // 15: streamgate.api.v1.GetAnalyticsRequest.fields:type_name -> google.protobuf.FieldMask
+	21, // 16: streamgate.api.v1.Analytics.totals:type_name -> streamgate.api.v1.Analytics.Totals
+	22, // 17: streamgate.api.v1.Analytics.by_day:type_name -> streamgate.api.v1.Analytics.Day
+	23, // 18: streamgate.api.v1.Analytics.by_region:type_name -> streamgate.api.v1.Analytics.Region
+	24, // 19: streamgate.api.v1.Analytics.by_device:type_name -> streamgate.api.v1.Analytics.Device
+	25, // 20: streamgate.api.v1.Analytics.top_videos:type_name -> streamgate.api.v1.Analytics.Video
+	27, // 21: streamgate.api.v1.Analytics.other_videos:type_name -> streamgate.api.v1.Analytics.Remainder
+	27, // 22: streamgate.api.v1.Analytics.deleted_videos:type_name -> streamgate.api.v1.Analytics.Remainder
+	7,  // 23: streamgate.api.v1.Analytics.access:type_name -> streamgate.api.v1.AccessFigures
+	26, // 24: streamgate.api.v1.Analytics.access_by_day:type_name -> streamgate.api.v1.Analytics.DayAccess
+	28, // 25: streamgate.api.v1.Activity.Point.time:type_name -> google.protobuf.Timestamp
+	19, // 26: streamgate.api.v1.Statistics.Playback.quality:type_name -> streamgate.api.v1.Statistics.Quality
+	1,  // 27: streamgate.api.v1.ViewingService.ListSessions:input_type -> streamgate.api.v1.ListSessionsRequest
+	3,  // 28: streamgate.api.v1.ViewingService.GetActivity:input_type -> streamgate.api.v1.GetActivityRequest
+	5,  // 29: streamgate.api.v1.ViewingService.GetStatistics:input_type -> streamgate.api.v1.GetStatisticsRequest
+	9,  // 30: streamgate.api.v1.ViewingService.GetAnalytics:input_type -> streamgate.api.v1.GetAnalyticsRequest
+	11, // 31: streamgate.api.v1.ViewingService.ExportAnalytics:input_type -> streamgate.api.v1.ExportAnalyticsRequest
+	8,  // 32: streamgate.api.v1.ViewingService.EraseStatistics:input_type -> streamgate.api.v1.EraseStatisticsRequest
+	2,  // 33: streamgate.api.v1.ViewingService.ListSessions:output_type -> streamgate.api.v1.ListSessionsResponse
+	4,  // 34: streamgate.api.v1.ViewingService.GetActivity:output_type -> streamgate.api.v1.Activity
+	6,  // 35: streamgate.api.v1.ViewingService.GetStatistics:output_type -> streamgate.api.v1.Statistics
+	10, // 36: streamgate.api.v1.ViewingService.GetAnalytics:output_type -> streamgate.api.v1.Analytics
+	31, // 37: streamgate.api.v1.ViewingService.ExportAnalytics:output_type -> google.api.HttpBody
+	32, // 38: streamgate.api.v1.ViewingService.EraseStatistics:output_type -> google.protobuf.Empty
+	33, // [33:39] is the sub-list for method output_type
+	27, // [27:33] is the sub-list for method input_type
+	27, // [27:27] is the sub-list for extension type_name
+	27, // [27:27] is the sub-list for extension extendee
+	0,  // [0:27] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_viewing_proto_init() }
@@ -2346,7 +2521,7 @@ func file_streamgate_api_v1_viewing_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_viewing_proto_rawDesc), len(file_streamgate_api_v1_viewing_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   26,
+			NumMessages:   28,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
