@@ -670,6 +670,14 @@ benchmarks:
     needs: [setup, build]
     run: test/bench/run.sh cache $FLAGS
 
+  - name: bench-playback
+    about: start, stalls, skips, a tunnel and a show in Chromium on viewers' connections, beside nginx; 35 minutes; FLAGS="-only show"
+    needs: [setup, setup-web, build]
+    run: |
+      test/browser/install.sh
+      nginx=$(test/bench/edge/nginx.sh)
+      test/bench/run.sh playback -nginx "$nginx" $FLAGS
+
   - name: bench-startup
     about: time to the first frame in Chromium, compared with nginx; FLAGS
     needs: [setup, setup-web, build]

@@ -100,6 +100,17 @@ function keepFirstSegment(): Plugin {
   };
 }
 
+/** Lets the minifier drop the log messages of hls.js, which the player never enables. They are 8 % of the script. */
+function withoutLogs(): Plugin {
+  const logCall = /^ +(?=(this|(this\.)?(hls\.)?logger)\.(log|info|warn|trace|debug)\()/gm;
+  return {
+    name: 'without-logs',
+    apply: 'build',
+    enforce: 'pre',
+    transform: (code, id) => (id.includes('/hls.js/src/') ? code.replace(logCall, '$&false && ') : null),
+  };
+}
+
 /** Tells embed.js the name of the file with the code that plays. */
 function nameOfCode(): Plugin {
   return {
@@ -160,7 +171,7 @@ const embed = {
 export default defineConfig(({ command, mode }) => ({
   root: 'player',
   base: '/',
-  plugins: [...(pages[mode]?.plugins ?? []), keepFirstSegment(), outdatedNotice('/')],
+  plugins: [...(pages[mode]?.plugins ?? []), keepFirstSegment(), withoutLogs(), outdatedNotice('/')],
   ...(mode === 'embed' && { experimental: embed.experimental }),
   ...(command === 'build' && { define: parts, resolve: { alias: { 'hls.js': here('node_modules/hls.js/src/hls.ts') } } }),
   build: {

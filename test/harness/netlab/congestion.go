@@ -15,6 +15,8 @@ const (
 	Cubic Congestion = "cubic"
 	// OnlyCubic refuses a program's choice, as a kernel does that does not allow BBR.
 	OnlyCubic Congestion = "lock cubic"
+	// BBR is the default of a host that was tuned for long connections.
+	BBR Congestion = "bbr"
 )
 
 // SetCongestion applies to the host's new connections with other hosts. It changes the routes, because a namespace's

@@ -263,7 +263,8 @@ export class Viewing implements Parts {
     if (now.phase === 'revoked' && this.screen.video.ended) this.player.autoplay.want(true);
     const hasMessage = now.phase !== 'expired' && now.phase !== 'opening';
     if (hasMessage) returnToPage(this.screen.video);
-    this.player.stop();
+    if (now.phase === 'lost') this.player.interrupt('connectionLost');
+    else this.player.stop();
     if (now.phase === 'revoked' && before.phase === 'active' && session) this.player.cutOff(session.hls, heard);
     // A new gate names the chain to sign in on, and the next session may be for a new file.
     if (now.reason === signIn || now.phase === 'expired') this.learnAgain();

@@ -1,6 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { atEdge, isAtCdn } from '../src/playback/cdn';
 import { PlaybackReports } from '../src/playback/cmcd';
+import { Outbox } from '../src/playback/reports/outbox';
 import { Route } from '../src/session/edges';
 
 const session = 'https://edge.example/play/secret/';
@@ -37,7 +38,11 @@ it('sends a heartbeat every 20 s while segments come from the CDN', async () => 
   let now = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => now);
   vi.stubGlobal('fetch', async () => sent.push(now));
-  const reports = new PlaybackReports(document.createElement('video'), () => `${session}cmcd`, Promise.resolve());
+  const reports = new PlaybackReports(
+    document.createElement('video'),
+    new Outbox(() => `${session}cmcd`),
+    Promise.resolve(),
+  );
   await Promise.resolve();
   for (; now < 50_000; now += 2_000) reports.stillWatching();
   expect(sent).toEqual([20_000, 40_000]);

@@ -1,6 +1,7 @@
 import type { Fragment } from 'hls.js';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from '../src/playback/cmcd';
+import { cutOff, cmcdOf, PlaybackReports, withCmcd } from '../src/playback/cmcd';
+import { Outbox, target } from '../src/playback/reports/outbox';
 import { eventually } from './eventually';
 
 const master = 'https://edge.example/play/secret/master.m3u8';
@@ -20,7 +21,7 @@ const told = (): string => sent.map((s) => s.body).join('').replace(/ts=\d+/g, '
 describe('playback reports', () => {
   function watch(shown: Promise<void> = Promise.resolve()) {
     const video = document.createElement('video');
-    const reports = new PlaybackReports(video, () => target(master.replace('edge', 'other')), shown);
+    const reports = new PlaybackReports(video, new Outbox(() => target(master.replace('edge', 'other'))), shown);
     const see = (...events: string[]): void => {
       for (const e of events) video.dispatchEvent(new Event(e));
     };
@@ -74,10 +75,7 @@ describe('the CMCD data of a request', () => {
   });
 });
 
-it('first frame and cut-off are reported in whole milliseconds', () => {
+it('a cut-off is reported in whole milliseconds', () => {
   cutOff(master, 12.4);
   expect(told()).toBe('com.streamgate-cutoff=12,cen="cutoff",e=ce,ts=T,v=2\n');
-  sent = [];
-  started(master, 420.6);
-  expect(told()).toBe('cen="start",e=ce,msd=421,ts=T,v=2\n');
 });

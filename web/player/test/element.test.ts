@@ -19,6 +19,7 @@ beforeAll(() => {
     asked.push({ url, init });
     if (url.endsWith('/healthz')) return new Response('ok');
     if (init.method === 'GET') return facts();
+    if (url.endsWith('/cmcd')) return new Response(null, { status: 204 });
     if (opens && init.method === 'POST') return opens();
     return Response.json({ type: 'x/unauthorized', detail: 'sign in' }, { status: 401 });
   });
@@ -56,7 +57,7 @@ it('shows title and rule as text, and asks for a session only when somebody want
   account.token = 'secret';
   player.play();
   await eventually(() => expect(player.viewing?.store.now.phase).toBe('signed-out'));
-  expect(asked[1]?.url).toBe(`${edge}/v1/videos/v/sessions?start=files`);
+  expect(asked[1]?.url).toBe(`${edge}/v1/videos/v/sessions?start=files&max_bitrate=1250000&max_height=1080`);
   expect(asked[1]?.init.headers).toEqual({ Authorization: 'Bearer secret' });
   expect(account.token, 'a login that the edge refused is forgotten').toBe('');
 });

@@ -18,7 +18,8 @@ describe('the event stream', () => {
 
   const build = () => {
     const source = new FakeSource();
-    const heard = { state: vi.fn(), ping: vi.fn(), ticket: vi.fn(), silent: vi.fn(), quiet: vi.fn(), move: vi.fn(), cut: vi.fn(), gone: vi.fn() };
+    const events = { state: vi.fn(), ping: vi.fn(), ticket: vi.fn(), move: vi.fn(), cut: vi.fn(), gone: vi.fn() };
+    const heard = { ...events, silent: vi.fn(), quiet: vi.fn(), back: vi.fn(), hasMedia: vi.fn(() => true) };
     const push = new EventStream('/events', heard, () => source as unknown as EventSource);
     return { source, heard, push };
   };
@@ -42,6 +43,44 @@ describe('the event stream', () => {
     new EventStream('/events', heard, () => new FakeSource() as unknown as EventSource, push);
     vi.advanceTimersByTime(1_000);
     expect(heard.silent).toHaveBeenCalledOnce();
+  });
+
+  /** A ping from an edge whose clock is a day ahead. */
+  const ping = (confirmed_ms: number, age = 0) => ({ at: new Date(Date.now() + 86_400_000 - age), confirmed_ms });
+  type Built = ReturnType<typeof build>;
+
+  it.each<[string, number, (stream: Built) => unknown]>([
+    ['a fresh head', 29_000, () => undefined],
+    ['a stale head', 15_000, ({ source }) => source.say('ping', ping(3_000))],
+    ['an older edge', 15_000, ({ source }) => source.say('ping', { at: ping(0).at })],
+    ['a ping that was stuck', 20_000, ({ source }) => source.say('ping', ping(29_000, 9_000))],
+    ['a max_staleness of an hour', 60_000, ({ source }) => source.say('ping', ping(3_600_000))],
+    ['a new gate', 15_000, ({ source }) => source.say('state', { state: 'active' })],
+    ['a public video', 60_000, ({ source }) => source.say('state', { state: 'active', public: true })],
+    ['an empty buffer', 15_000, ({ heard }) => heard.hasMedia.mockReturnValue(false)],
+    ['a device that slept', 15_000, () => vi.setSystemTime(Date.now() + 600_000)],
+  ])('with %s, allows %i ms of silence, also across a failover', (_, allowed, prepare) => {
+    const stream = build();
+    stream.source.say('ping', ping(29_000));
+    prepare(stream);
+
+    vi.advanceTimersByTime(7_000);
+    stream.push.close();
+    new EventStream('/events', stream.heard, () => new FakeSource() as unknown as EventSource, stream.push);
+    vi.advanceTimersByTime(allowed - 7_001);
+    expect(stream.heard.silent).not.toHaveBeenCalled();
+
+    vi.advanceTimersByTime(1);
+    expect(stream.heard.silent).toHaveBeenCalledOnce();
+  });
+
+  it('reports the end of an outage, but not a late ping', () => {
+    const { source, heard } = build();
+    for (const gap of [4_000, 8_000, 14_000, 4_000]) {
+      vi.advanceTimersByTime(gap);
+      source.say('ping', ping(29_000));
+    }
+    expect(heard.back).toHaveBeenCalledOnce();
   });
 
   it('delivers the ticket of a renewal', () => {

@@ -29,7 +29,7 @@ class Answer {
 
 function ask(context: object, fetched?: Promise<Fetched>) {
   const made: Answer[] = [];
-  const requests = new Requests(fetched && ({ take: () => fetched } as unknown as Prefetched));
+  const requests = new Requests(fetched && ({ take: () => fetched, drop: vi.fn(), abort: vi.fn() } as unknown as Prefetched));
   const loader = requests.loader(() => {
     const r = new Answer();
     made.push(r);
@@ -75,9 +75,9 @@ describe('a request', () => {
   });
 });
 
-describe('a content key', () => {
+describe.each(Object.entries({ 'a content key': key, 'an init segment': { frag: { sn: 'initSegment' } } }))('%s', (_, context) => {
   it('keeps loading when one of two callers aborts', () => {
-    const { loader, callbacks, at } = ask(key);
+    const { loader, callbacks, at } = ask(context);
     loader.abort();
     expect(at(0).aborted).toBe(false);
     at(0).answer();
@@ -111,6 +111,13 @@ describe('a prefetched file', () => {
     await Promise.resolve();
     at(1).answer();
     expect(callbacks.onSuccess).toHaveBeenCalledOnce();
+  });
+
+  it('tells hls.js of an abort, which would otherwise wait for ever', () => {
+    const { callbacks, loader } = ask({}, new Promise(() => undefined));
+    loader.abort();
+    expect(callbacks.onAbort).toHaveBeenCalledOnce();
+    expect(loader.stats.aborted).toBe(true);
   });
 
   it('is not delivered after an abort', async () => {

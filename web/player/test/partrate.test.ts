@@ -19,3 +19,19 @@ test('the estimate of the line follows parts of any size within seconds', () => 
   expect(after(100, 45_000, 1.5e6) / 1.5e6).toBeCloseTo(1);
   expect(after(12, 45_000, 20e6)).toBeGreaterThan(source / 0.7);
 });
+
+test('neither the wait for a key nor a slow beginning lowers the estimate', () => {
+  const hls = new Hls({ abrController: PartAwareAbr });
+  onTestFinished(() => hls.destroy());
+  const after = (loaded: number, ms: number, keyWait: number): number => {
+    const stats = { loaded, loading: { start: 0, first: 20, end: 20 + ms }, parsing: { end: 20 + ms + keyWait } };
+    const frag = { type: 'main', sn: 1, bitrate: 5e6, stats };
+    hls.trigger(Hls.Events.FRAG_BUFFERED, { frag } as unknown as FragBufferedData);
+    return hls.bandwidthEstimate / 1e6;
+  };
+
+  expect(after(100_000, 800, 0)).toBeCloseTo(1);
+  expect(after(1_000_000, 200, 0)).toBeCloseTo(40);
+  expect(after(1_000_000, 200, 6_000)).toBeCloseTo(40);
+  expect(after(1_000_000, 8_000, 0)).toBeLessThan(2);
+});

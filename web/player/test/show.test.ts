@@ -137,3 +137,24 @@ test('a stall casts doubt on the edge only while the show goes on', () => {
   read('#EXT-X-ENDLIST');
   expect(show.expectsMedia).toBe(false);
 });
+
+test('a distant viewer keeps more delay, and slows down to gain it', () => {
+  const { show, at } = watching(5_000);
+  show.setDistance(0.02);
+  expect(show.edge).toBe(99);
+
+  show.setDistance(0.3);
+  expect(show.edge).toBeCloseTo(97.98);
+  expect(at(99)).toEqual([99, 0.93]);
+  expect(at(98)).toEqual([98, 1]);
+  expect(at(97)).toEqual([97, 1.25]);
+});
+
+test('a slow jump is not followed by the next at once', () => {
+  const { at } = watching(5_000, 92);
+  expect(at(91)[0]).toBe(99);
+  vi.advanceTimersByTime(6_000);
+  expect(at(91)[0]).toBe(91);
+  vi.advanceTimersByTime(10_000);
+  expect(at(91)[0]).toBe(99);
+});

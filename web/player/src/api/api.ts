@@ -33,6 +33,7 @@ export interface SessionInfo {
   transfer?: Transfer;
   right_ends_at?: string; // of a subscription or rental; while revoked, only if that is why
   upcoming?: boolean; // the video has not started
+  public?: boolean;
 }
 
 export interface Opened extends SessionInfo {

@@ -1,11 +1,11 @@
 // Playback quality, reported to the edge as CMCD version 2 (CTA-5004). Each media request
-// carries the rendition and the buffer length. Events report the first frame, stalls and errors.
+// carries the rendition and the buffer length. Events report stalls and errors; reports/ adds the times.
 // Reports name neither viewer nor video: the edge only aggregates them. hls.js has CMCD too, but
 // it would delay the first frame.
 import type Hls from 'hls.js';
 import type { Fragment } from 'hls.js';
+import { eventLine, type Outbox, send, target } from './reports/outbox';
 
-const type = 'application/cmcd';
 /** A custom key: the time from the revocation event to the last frame. */
 const cutoffKey = 'com.streamgate-cutoff';
 /** In ms. An edge takes a session for idle after a minute without requests. */
@@ -13,11 +13,6 @@ const heartbeatEvery = 20_000;
 
 /** The player states of CMCD and their codes. */
 const states = { starting: 's', playing: 'p', seeking: 'k', rebuffering: 'r', paused: 'a', ended: 'e', failed: 'f' } as const;
-
-/** The URL for reports, next to the master playlist. */
-export function target(master: string): string {
-  return new URL('cmcd', master).href;
-}
 
 /** The CMCD keys and values for a media request. */
 export function cmcdOf(hls: Pick<Hls, 'levels' | 'mainForwardBufferInfo' | 'audioForwardBufferInfo'>, frag: Pick<Fragment, 'sn' | 'type' | 'level'>): string {
@@ -48,7 +43,7 @@ export class PlaybackReports {
   /** Events are sent after `shown`, because requests before the first frame delay it. Each has its own timestamp. */
   constructor(
     video: HTMLVideoElement,
-    private readonly to: () => string,
+    private readonly outbox: Outbox,
     shown: Promise<void>,
   ) {
     const on = (event: string, then: () => void): void => video.addEventListener(event, then, { signal: this.off.signal });
@@ -65,7 +60,7 @@ export class PlaybackReports {
     void shown.then(() => {
       const lines = this.waiting ?? [];
       this.waiting = undefined;
-      if (lines.length > 0) void send(this.to(), lines.join(''));
+      void outbox.post(lines);
     });
   }
 
@@ -77,10 +72,11 @@ export class PlaybackReports {
     this.tell('e=t');
   }
 
-  /** Reports a fatal error. */
+  /** Reports an error that has interrupted playback, once until it plays again. */
   failed(code: string): void {
+    if (this.state === 'failed') return;
     this.now('failed');
-    this.tell(`e=e,ec=("${code}"),sta=f`);
+    this.tell(`e=e,ec=(${JSON.stringify(code.slice(0, 100))}),sta=f`);
   }
 
   stop(): void {
@@ -94,27 +90,13 @@ export class PlaybackReports {
   }
 
   private tell(said: string): void {
-    const line = `${said},ts=${Date.now()},v=2\n`;
+    const line = eventLine(said);
     if (this.waiting) this.waiting.push(line);
-    else void send(this.to(), line);
+    else void this.outbox.post([line]);
   }
 }
 
 /** Reports the time from the revocation event to the last frame, in ms. */
 export function cutOff(master: string, took: number): void {
-  void send(target(master), `${cutoffKey}=${Math.round(took)},cen="cutoff",e=ce,ts=${Date.now()},v=2\n`);
-}
-
-/** Reports the time to the first frame, in ms. */
-export function started(master: string, took: number): void {
-  void send(target(master), `cen="start",e=ce,msd=${Math.round(took)},ts=${Date.now()},v=2\n`);
-}
-
-/** Sends a report. Failures are ignored. */
-async function send(url: string, body: string): Promise<void> {
-  try {
-    await fetch(url, { method: 'POST', headers: { 'Content-Type': type }, body, keepalive: true });
-  } catch {
-    // ignored
-  }
+  void send(target(master), eventLine(`${cutoffKey}=${Math.round(took)},cen="cutoff",e=ce`));
 }

@@ -1,10 +1,8 @@
 // The settings of hls.js that every session shares.
 import type { HlsConfig } from 'hls.js';
+import { shortBuffer } from './network/bufferlength';
 
-/**
- * The buffer is short, because a viewer who loses the right could still watch what is buffered.
- * The edge holds key requests until the key is due, so a slow key response is not an error.
- */
+/** The edge holds key requests until the key is due, so a slow key response is not an error. */
 export const config: Partial<HlsConfig> = {
   // Unused features: level caps by player size and by dropped frames, ID3.
   capLevelController: undefined as unknown as HlsConfig['capLevelController'],
@@ -16,9 +14,11 @@ export const config: Partial<HlsConfig> = {
   // Use prefetched segments (prefetch.ts) at once instead of at the next tick of hls.js, up to
   // 100 ms after the element is ready.
   startFragPrefetch: true,
-  maxBufferLength: 10,
-  maxMaxBufferLength: 10,
+  maxBufferLength: shortBuffer, // until BufferLength raises it
+  maxBufferSize: 0, // hls.js would buffer longer until it has this many bytes
   backBufferLength: 30,
+  // After a tunnel, the renditions whose requests failed are as good as before.
+  errorPenaltyExpireMs: 4_000,
   // A dead edge does not answer. Time out while the buffer still lasts, so that another edge can
   // take over.
   fragLoadPolicy: {

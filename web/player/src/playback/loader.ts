@@ -1,15 +1,17 @@
-// Wraps the requests of hls.js while they are open, for four reasons:
+// Wraps the requests of hls.js while they are open, for five reasons:
 //
 // 1. Failover. Requests to a dead edge are repeated at another one without hls.js noticing. If
 //    hls.js had to reload, it could drop its buffer and stall.
 // 2. Content keys. Video and audio wait for the same key, which the edge may hold until it is
 //    due. hls.js aborts the key request when one of them no longer needs its segment, for
 //    example after a change of rendition, and the other would wait forever. So key requests
-//    always run to completion.
+//    run to completion, unless both are restarted (network/seeks.ts).
 // 3. Prefetched files (prefetch.ts) are not requested again.
 // 4. An init segment with other tracks must not reach the MediaSource (tracks.ts).
+// 5. Init segments run to completion too. Each new attempt of hls.js aborts the last one's init
+//    segment, which in turn fails the new attempt. Beyond a round trip of 100 ms, that never ends.
 import type { Prefetched, Fetched } from './prefetch';
-import type { Loader, LoaderCallbacks, LoaderConfiguration, LoaderContext, LoaderResponse, LoaderStats } from 'hls.js';
+import type { FragmentLoaderContext, Loader, LoaderCallbacks, LoaderConfiguration, LoaderContext, LoaderResponse, LoaderStats } from 'hls.js';
 
 type LoaderFactory = () => Loader<LoaderContext>;
 type Admits = (context: LoaderContext, response: LoaderResponse) => boolean;
@@ -32,14 +34,31 @@ export class Requests {
 
   /** Repeats all open requests. */
   renew(): void {
+    this.ahead?.drop();
     for (const r of [...this.open]) r.renew();
+  }
+
+  /** Ends all open requests without a word to hls.js, which has forgotten some of them. */
+  close(): void {
+    for (const r of [...this.open]) r.destroy();
+  }
+
+  /** The URLs of the keys that are awaited. */
+  openKeys(): string[] {
+    return [...this.open].flatMap((r) => (r.key && r.context ? [r.context.url] : []));
+  }
+
+  /** Aborts their requests, which frees their turns at the edge. The caller must restart loading. */
+  abandonKeys(): void {
+    for (const r of [...this.open]) if (r.key) r.abandon();
   }
 }
 
 class Request implements Loader<LoaderContext> {
   private inner: Loader<LoaderContext>;
   private start: (() => void) | undefined;
-  private key = false;
+  private aborted: (() => void) | undefined;
+  key = false;
   /** Set while a prefetched file is awaited instead of a request. */
   private waiting: LoaderContext | undefined;
 
@@ -88,6 +107,7 @@ class Request implements Loader<LoaderContext> {
   /** Answers with the prefetched file. If that fails, sends the request. */
   private wait(fetched: Promise<Fetched>, context: LoaderContext, callbacks: LoaderCallbacks<LoaderContext>): void {
     this.waiting = context;
+    this.aborted = () => callbacks.onAbort?.(this.stats, context, null);
     fetched.then(
       ({ bytes, begun, answered, done }) => {
         if (this.waiting !== context) return; // repeated or aborted meanwhile
@@ -115,10 +135,20 @@ class Request implements Loader<LoaderContext> {
   }
 
   abort(): void {
-    if (this.key) return;
-    this.open.delete(this);
+    const isInit = (this.context as Partial<FragmentLoaderContext> | null)?.frag?.sn === 'initSegment';
+    if (!this.key && !isInit) this.abandon();
+  }
+
+  abandon(): void {
+    const { waiting } = this;
+    const wasOpen = this.open.delete(this);
     this.waiting = undefined;
     this.inner.abort();
+    if (!waiting || !wasOpen) return;
+
+    this.ahead?.abort(waiting.url);
+    this.stats.aborted = true;
+    this.aborted?.();
   }
 
   destroy(): void {

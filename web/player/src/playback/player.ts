@@ -1,7 +1,6 @@
 // Plays a session in one video element, with hls.js or else natively. stop() removes the picture at once.
-import Hls, { type ErrorData, type FragmentLoaderContext, type HlsConfig, type Loader, type LoaderContext } from 'hls.js';
-import { type Prefetched, withoutOtherEdges } from './prefetch';
-import { retryAfter } from '../api/api';
+import Hls, { type ErrorData, type FragmentLoaderContext, type LoaderContext } from 'hls.js';
+import { Prefetched } from './prefetch';
 import { attach } from './attach';
 import { AirPlay } from './airplay';
 import { Attempts } from './attempts';
@@ -9,28 +8,22 @@ import { AudioTracks } from './audio';
 import { Autoplay } from './autoplay';
 import { avoidAV1, decodesWell, triesAV1 } from './av1';
 import { atEdge, isAtCdn } from './cdn';
-import { config, withSpeed } from './config';
-import { cutOff, cmcdOf, PlaybackReports, withCmcd, started, target } from './cmcd';
-import { SeekAfterFirstFrame, usesGStreamer } from './firstseek';
+import { cutOff, cmcdOf, PlaybackReports, withCmcd } from './cmcd';
+import { Growing } from './growing';
 import { Requests } from './loader';
 import { NativePlayback } from './native';
-import { retryWhileOffline } from './offline';
+import { BufferLength } from './network/bufferlength';
+import { roundTrip } from './network/connection';
+import { createHls } from './network/create';
+import { requestPartsAhead } from './network/partsahead';
+import { Resume } from './network/resume';
+import { windowOf } from './network/seeks';
 import { Position } from './position';
 import { Quality } from './quality';
-import { isSlow, keep, savesData } from './settings';
-import { trimBetweenParts } from './backbuffer';
-import { PartAwareAbr } from './partrate';
+import { Outbox, target } from './reports/outbox';
+import { PlayTime } from './reports/playtime';
 import { usesAppleWebKit, Show } from './show';
 import { TrackChange } from './tracks';
-
-/** First and longest delay before loading resumes after a fatal network error. It doubles each time. */
-const againAfter = 500; // ms
-const againMax = 8_000;
-
-/** The Retry-After of a failed request, in ms. */
-function retryAfterOf({ networkDetails: n }: Pick<ErrorData, 'networkDetails'>): number {
-  return n instanceof XMLHttpRequest ? retryAfter(n.getResponseHeader('Retry-After')) : 0;
-}
 
 /** Less urgent work waits at most this long for the first frame, which a hidden tab may never draw. */
 const pictureWithin = 10_000; // ms
@@ -46,9 +39,7 @@ export class Player {
   private hls: Hls | undefined;
   private requests = new Requests();
   private reports: PlaybackReports | undefined;
-  private again: ReturnType<typeof setTimeout> | undefined;
-  private wait = againAfter;
-  private first: number | undefined; // callback for the first frame
+  private resume: Resume | undefined;
   private route: (url: string) => string = (url) => url;
   /** Set once a segment from the CDN has failed. From then on, segments come from the edge. */
   private cdnFailed = false;
@@ -56,12 +47,6 @@ export class Player {
   /** Whether AV1 plays now, and whether it has failed on this page. */
   private av1 = false;
   private av1Failed = false;
-  private source: MediaSource | undefined;
-  /** The length of the video in seconds, once it is known. */
-  private whole = 0;
-  /** While the rest of the video is being prepared: how many seconds are ready. */
-  ready: number | undefined;
-  private held = false; // loads nothing, because the viewer is beyond what is ready
   /** The content keys that playback has needed so far, by key window. */
   readonly keys = new Map<number, Uint8Array>();
   readonly audio = new AudioTracks();
@@ -69,6 +54,10 @@ export class Player {
   readonly show: Show;
   readonly autoplay: Autoplay;
   readonly position: Position;
+  readonly buffer: BufferLength;
+  private readonly growing: Growing;
+  private readonly outbox = new Outbox(() => this.route(target(this.master)));
+  private readonly playTime: PlayTime;
   private readonly tracks: TrackChange;
   private readonly nativePlayback: NativePlayback;
   private readonly airPlay: AirPlay;
@@ -79,7 +68,9 @@ export class Player {
     private readonly video: HTMLVideoElement,
     private readonly trouble: PlaybackErrors,
   ) {
-    video.addEventListener('seeking', () => this.hold());
+    this.growing = new Growing(video);
+    this.buffer = new BufferLength(video);
+    this.playTime = new PlayTime(video, this.outbox);
     video.addEventListener('error', () => this.av1 && this.leaveAV1('device'));
     this.show = new Show(video, (at) => this.restartAt(at), this.inWebKit ? 'jump' : 'speed');
     // A show has a second of buffer, so a stall is the first sign of an edge that has died without closing its connections.
@@ -93,7 +84,7 @@ export class Player {
       url: (path) => this.url(path),
       restart: () => this.restart(),
       doubt: () => trouble.refused(0),
-      broken: (what) => trouble.broken(what),
+      broken: (what) => this.fail(what),
     });
   }
 
@@ -115,8 +106,9 @@ export class Player {
   get length(): number {
     const { duration } = this.video; // Safari says Infinity
     if (duration === Infinity && this.hls?.latestLevelDetails) return this.hls.latestLevelDetails.edge;
-    const otherFile = Number.isFinite(duration) && Math.abs(duration - this.whole) > 2;
-    return otherFile ? duration : this.whole || duration;
+    const { whole } = this.growing;
+    const otherFile = Number.isFinite(duration) && Math.abs(duration - whole) > 2;
+    return otherFile ? duration : whole || duration;
   }
 
   /** Whether the viewer waits for a part that is not ready yet. Playback goes on there. */
@@ -124,19 +116,19 @@ export class Player {
     return this.ready !== undefined && this.video.currentTime > this.ready - 0.5;
   }
 
-  /** Loads nothing while the viewer is beyond what is ready. hls.js would load the last segment again and again. */
-  private hold(): void {
-    const beyond = this.ready !== undefined && this.video.currentTime >= this.ready;
-    if (beyond === this.held) return;
-    this.held = beyond;
-    if (beyond) this.hls?.pauseBuffering();
-    else this.hls?.resumeBuffering();
+  /** While the rest of the video is being prepared: how many seconds are ready. */
+  get ready(): number | undefined {
+    return this.growing.ready;
+  }
+
+  /** Whether playback could go on from the buffer. */
+  get hasMedia(): boolean {
+    return this.video.readyState >= HTMLMediaElement.HAVE_FUTURE_DATA;
   }
 
   /** Says how long the video is, before its rest is ready. */
   lasts(seconds: number): void {
-    this.whole = seconds;
-    this.lengthen();
+    this.growing.lasts(seconds);
   }
 
   /** Says that the video is a show. It does not wait for its viewers, so it may start without sound. */
@@ -145,26 +137,16 @@ export class Player {
     this.autoplay.allowMuted();
   }
 
-  /** Makes the element as long as the video. hls.js only knows what is ready. */
-  private lengthen(): void {
-    const { source, whole, ready } = this;
-    if (ready === undefined || source?.readyState !== 'open' || !(source.duration < whole)) return;
-    if ([...source.sourceBuffers].some((b) => b.updating)) return; // done after the next segment
-    source.duration = whole;
-  }
-
   /**
    * Starts where playback last stopped. `route` maps each URL to the edge in use, `ahead` holds
    * prefetched files, and `av1` is the playlist to prefer on devices that decode it.
    */
   start(url: string, route: (url: string) => string, ahead?: Prefetched, av1?: string): void {
-    this.stop();
+    this.interrupt();
     this.route = route;
     this.master = url;
-    const wished = performance.now();
-    this.first = this.video.requestVideoFrameCallback?.(() => started(this.route(url), performance.now() - wished));
     if (Hls.isSupported() && !this.airPlay.active) {
-      this.startHls(url, ahead, av1);
+      this.startHls(url, ahead ?? new Prefetched('', []), av1);
       return;
     }
     this.video.src = route(url); // the ticket in the path is all that Safari needs
@@ -172,11 +154,12 @@ export class Player {
   }
 
   private watchNative(): void {
+    this.reports = new PlaybackReports(this.video, this.outbox, this.picture());
     this.nativePlayback.watch(this.position.start);
     void this.autoplay.resume();
   }
 
-  private startHls(url: string, ahead?: Prefetched, av1?: string): void {
+  private startHls(url: string, ahead: Prefetched, av1?: string): void {
     const tell = (c: LoaderContext): void => {
       if (!this.hls || !('frag' in c) || 'keyInfo' in c) return;
       if (this.cdnFailed) c.url = atEdge(c.url, this.master);
@@ -184,22 +167,12 @@ export class Player {
       if (isAtCdn(c.url)) this.reports?.stillWatching();
       else c.url = withCmcd(c.url, cmcdOf(this.hls, (c as FragmentLoaderContext).frag));
     };
-    const requests = new Requests(ahead, tell, (c, response) => this.tracks.admits(c, response));
-    this.requests = requests;
-    const Own = Hls.DefaultConfig.loader;
-    const hls = new Hls({
-      ...config,
-      abrController: PartAwareAbr,
-      ...(usesGStreamer(navigator.userAgent) && { streamController: SeekAfterFirstFrame }),
-      // biome-ignore lint/complexity/useArrowFunction: hls.js calls it with new.
-      loader: function (c: HlsConfig): Loader<LoaderContext> {
-        return requests.loader(() => new Own(c));
-      } as unknown as HlsConfig['loader'],
-      xhrSetup: (xhr, to) => xhr.open('GET', withSpeed(withoutOtherEdges(this.route(to)), this.video.playbackRate), true),
-      ...((savesData() || isSlow()) && { startLevel: 0 }),
-      startPosition: this.position.start > 0 ? this.position.start : -1,
-    });
+    ahead.route = this.route;
+    this.requests = new Requests(ahead, tell, (c, response) => this.tracks.admits(c, response));
+    const hls = createHls(this.video, this.requests, this.route, this.position.start);
     this.hls = hls;
+    this.resume = new Resume(hls);
+
     // It is null for a growing video, so that hls.js does not move its viewers to the end of what is ready.
     Object.defineProperty(hls, 'liveSyncPosition', { get: () => this.show.edge });
     hls.on(Hls.Events.LEVEL_UPDATED, (_, { details }) => {
@@ -208,38 +181,35 @@ export class Player {
       // WebKit ends a video that reaches its duration, as a show does when it stalls.
       hls.config.liveDurationInfinity = this.inWebKit && this.show.running;
     });
-    trimBetweenParts(hls, this.video);
-    retryWhileOffline(hls);
-    this.reports = new PlaybackReports(this.video, () => this.route(target(url)), this.picture());
+
+    this.reports = new PlaybackReports(this.video, this.outbox, this.picture());
     hls.on(Hls.Events.ERROR, (_, data) => this.error(data));
     hls.on(Hls.Events.FRAG_LOADING, (_, { frag }) => this.tracks.loads(frag));
-    hls.on(Hls.Events.FRAG_LOADED, () => {
-      this.wait = againAfter;
-      this.airPlay.offer(this.route(url)); // the edge or the ticket may have changed
-    });
-    hls.on(Hls.Events.MEDIA_ATTACHED, (_, { mediaSource }) => (this.source = mediaSource));
+    hls.on(Hls.Events.FRAG_LOADED, () => this.airPlay.offer(this.route(url))); // the edge or the ticket may have changed
     hls.on(Hls.Events.LEVEL_LOADED, (_, { details }) => {
-      this.ready = details.live && !details.partTarget ? details.edge : undefined;
       if (!details.live && this.position.start >= details.edge) {
         this.position.resumeAt(0); // the link is wrong, or the file was replaced by a shorter one
         hls.startLoad(0);
       }
-      this.lengthen();
-      this.hold();
-      this.video.dispatchEvent(new Event('progress')); // for the control bar
     });
+    this.growing.start(hls);
+    this.buffer.start(hls);
+
     hls.on(Hls.Events.AUDIO_TRACKS_UPDATED, () => this.audio.start(hls));
-    hls.on(Hls.Events.BUFFER_APPENDED, () => this.lengthen());
     hls.on(Hls.Events.KEY_LOADED, (_, { frag: { decryptdata: d } }) => {
-      const window = Number(/\/key\/(\d+)$/.exec(d?.uri ?? '')?.[1]);
+      const window = windowOf(d?.uri);
       if (d?.key && window >= 0) this.keys.set(window, new Uint8Array(d.key));
     });
     hls.on(Hls.Events.MANIFEST_PARSED, () => {
-      this.quality.start(hls);
+      this.quality.start(hls, ahead);
+      const distance = roundTrip(this.route(url));
+      this.show.setDistance(distance);
+      requestPartsAhead(hls, ahead, distance);
       void this.autoplay.resume();
       const top = this.av1 && hls.levels.at(-1);
       if (top) void decodesWell(top).then((well) => well || this.hls !== hls || this.leaveAV1('device'));
     });
+
     const playlist = av1 && !this.av1Failed && triesAV1() ? av1 : url;
     this.av1 = playlist !== url;
     hls.loadSource(playlist);
@@ -272,7 +242,7 @@ export class Player {
 
   /** Starts again at a position. */
   private restartAt(at: number): void {
-    this.stop();
+    this.interrupt();
     this.position.start = at; // even in the last second
     this.start(this.master, this.route);
   }
@@ -300,7 +270,15 @@ export class Player {
 
   /** Removes the picture: no decoded frame stays in the element. */
   stop(): void {
+    this.playTime.end();
+    this.interrupt();
+  }
+
+  /** Like stop, for a viewer who is waiting for the picture to return. `error` is reported unless they have paused. */
+  interrupt(error?: string): void {
     if (!this.playing) return;
+    if (error && !this.video.paused) this.reports?.failed(error);
+    this.playTime.interrupt();
     this.autoplay.stop();
     this.release();
     for (const s of this.video.querySelectorAll('source')) s.remove();
@@ -316,15 +294,14 @@ export class Player {
     this.show.stop();
     this.tracks.stop();
     this.nativePlayback.stop();
-    clearTimeout(this.again);
-    if (this.first !== undefined) this.video.cancelVideoFrameCallback(this.first);
     this.reports?.stop();
-    if (this.hls?.bandwidthEstimate) keep({ line: Math.round(this.hls.bandwidthEstimate) });
     this.audio.stop();
     this.quality.stop();
     this.hls?.destroy();
-    this.hls = this.source = this.ready = undefined;
-    this.held = this.av1 = false;
+    this.requests.close();
+    this.growing.stop();
+    this.hls = this.resume = undefined;
+    this.av1 = false;
     this.keys.clear();
   }
 
@@ -346,18 +323,15 @@ export class Player {
     else this.requests.renew();
   }
 
-  /** Resumes loading after a delay: hls.js stops after a fatal error, but the session is still valid. */
-  private later(after: number): void {
-    const { hls } = this;
-    clearTimeout(this.again);
-    this.again = setTimeout(() => {
-      if (hls?.levels.length) hls.startLoad();
-      else if (hls?.url) hls.loadSource(hls.url);
-    }, Math.max(after, this.wait));
-    this.wait = Math.min(2 * this.wait, againMax);
+  /** Loads afresh, because the edge is heard again after an outage. Backoffs and timeouts would use up the buffer. */
+  reconnect(): void {
+    this.requests.abandonKeys();
+    this.resume?.now();
+    this.outbox.retry();
   }
 
   private error(data: ErrorData): void {
+    if (data.details === Hls.ErrorDetails.INTERNAL_ABORTED) return;
     const status = data.response?.code ?? 0;
     if (this.show.running && data.details === Hls.ErrorDetails.LEVEL_PARSING_ERROR) {
       this.restart(); // the origin has lost the newest segment
@@ -369,15 +343,18 @@ export class Player {
       this.leaveAV1(missing ? 'edge' : 'device');
       return;
     }
-    if (data.fatal) this.reports?.failed(data.details);
-    if (data.fatal && data.type === Hls.ErrorTypes.NETWORK_ERROR) this.later(retryAfterOf(data));
+
+    const isRefusal = status === 401 || status === 403;
+    const isNoticed = data.type !== Hls.ErrorTypes.NETWORK_ERROR || !this.hasMedia;
+    if (data.fatal && isNoticed && !isRefusal) this.reports?.failed(data.details);
+    if (data.fatal && data.type === Hls.ErrorTypes.NETWORK_ERROR) this.resume?.later(data);
     const segmentFailed = data.details === Hls.ErrorDetails.FRAG_LOAD_ERROR || data.details === Hls.ErrorDetails.FRAG_LOAD_TIMEOUT;
     if (segmentFailed && !this.cdnFailed && isAtCdn(data.frag?.url ?? '')) {
       this.cdnFailed = true; // this says nothing about the edge or the session
       return;
     }
     if (status === 503) this.video.dispatchEvent(new Event('unavailable')); // for bar/outage.ts
-    if (status === 401 || status === 403 || status === 404 || status === 503) {
+    if (isRefusal || status === 404 || status === 503) {
       this.trouble.refused(status);
       return;
     }
@@ -390,7 +367,12 @@ export class Player {
     } else if (data.type === Hls.ErrorTypes.MEDIA_ERROR && this.recoveries.failed() > 0) {
       this.hls?.recoverMediaError();
     } else {
-      this.trouble.broken(data.details);
+      this.fail(data.details);
     }
+  }
+
+  private fail(what: string): void {
+    this.reports?.failed(what);
+    this.trouble.broken(what);
   }
 }

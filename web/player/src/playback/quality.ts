@@ -1,19 +1,53 @@
 // Which rendition plays. The viewer's choice outlasts a cut-off, a lost connection or a new session.
-import type Hls from 'hls.js';
-import { savesData } from './settings';
+import Hls, { type Level } from 'hls.js';
+import { firstLimits, roundTrip } from './network/connection';
+import type { Prefetched } from './prefetch';
+import { isSlow, keep, savesData } from './settings';
 
 /** The tallest rendition for viewers who save data. */
 const savingHeight = 480;
+/** A show starts with its source up to this round trip, in seconds. It has no step between that and 360p. */
+const nearby = 0.04;
+/** The connection's rate is stored after this many segments, and again after as many. A phone may end a page at any time. */
+const storeEvery = 5;
+
+/** The level to start with: the one whose files are on their way, or else the best for the connection and the screen. */
+function firstLevel({ levels, url }: Hls, ahead: Prefetched): number {
+  const prefetched = levels.findIndex((level) => ahead.has(level.uri));
+  if (prefetched >= 0) return prefetched;
+
+  const isShow = levels.some((level) => level.uri.endsWith('/parts.m3u8'));
+  const isFast = !savesData() && !isSlow() && roundTrip(url ?? '') < nearby;
+  if (isShow && isFast) return levels.length - 1;
+
+  const { bitrate, height } = firstLimits(url ?? '');
+  const fits = (level: Level): boolean =>
+    level.averageBitrate <= bitrate && Math.min(level.width, level.height) <= height;
+  return Math.max(0, levels.findLastIndex(fits));
+}
 
 export class Quality {
   private hls: Hls | undefined;
   private height: number | undefined; // not an index, which differs between AV1 and H.264
 
   /** Call it when hls.js lists the levels. */
-  start(hls: Hls): void {
+  start(hls: Hls, ahead: Prefetched): void {
     this.hls = hls;
     this.limit();
     if (this.chosen >= 0) hls.nextLevel = this.chosen;
+
+    hls.startLevel = this.chosen >= 0 ? this.chosen : firstLevel(hls, ahead);
+    // Until a segment is measured, hls.js goes by this estimate. And it may return to the start level after a pause in loading.
+    hls.bandwidthEstimate = hls.levels[hls.startLevel]?.maxBitrate ?? 0;
+    let segments = 0;
+    hls.on(Hls.Events.FRAG_BUFFERED, (_, { frag }) => {
+      if (frag.type !== 'main') return;
+      hls.startLevel = frag.level;
+      if (this.chosen >= 0 && hls.autoLevelEnabled) hls.loadLevel = this.chosen; // hls.js drops the choice after an error
+
+      segments++;
+      if (segments % storeEvery === 0) keep({ line: Math.round(hls.bandwidthEstimate) });
+    });
   }
 
   stop(): void {

@@ -1,16 +1,20 @@
 // Keeps a viewer at the live edge of a show, unless they have paused or gone back.
 import type { LevelDetails } from 'hls.js';
 
-/** Seconds behind the newest part: two parts at first, and more after each stall. */
+/** Seconds behind the newest part: two parts at first, more at a distance, and more after each stall. */
 const leastDelay = 1;
 /** A player that cannot speed up loses time with each stall, so it starts with more buffer. */
 const leastSteadyDelay = 2;
 const mostDelay = 5;
 const delayStep = 0.3;
+/** The least delay has room for a round trip of this many seconds. */
+const nearby = 0.03;
 /** After this long without a stall, the delay shrinks by a step. */
 const calm = 30_000; // ms
 /** A viewer who is further behind jumps instead of catching up, and one who seeks further back stays there. */
 const farBehind = 4;
+/** On a slow connection, a jump takes so long that the next one would be due at once, and nothing would ever play. */
+const betweenJumps = 15_000; // ms
 /** A key frame that is this many seconds old should have been loaded. */
 const keyOverdue = 1.4;
 /** The show goes on while a player starts. For this long, it skips that time, and a stall says nothing about the line. */
@@ -37,11 +41,13 @@ export class Show {
   private playlist: Playlist | undefined; // while the show runs
   private run = '';
   private native = false; // the browser's own player keeps the distance
-  private readonly leastDelay: number;
-  private delay: number;
+  private leastDelay = leastDelay;
+  private distance = 0; // the round trip beyond `nearby`
+  private delay = leastDelay;
   private stalled = 0;
   private shown = 0; // when playback began
   private skipped = false;
+  private jumped = -Infinity; // when playback last left its buffer
   private catching = false;
   private end = Infinity; // in seconds, once the show has ended under this viewer
   private triedKey = -1; // where playback was last restarted
@@ -55,8 +61,7 @@ export class Show {
     private readonly stuck: (at: number) => void,
     private readonly catchUp: CatchUp = 'speed',
   ) {
-    this.leastDelay = catchUp === 'speed' ? leastDelay : leastSteadyDelay;
-    this.delay = this.leastDelay;
+    this.setDistance(0);
     video.addEventListener('waiting', () => this.watchEnd());
     video.addEventListener('timeupdate', () => this.keepUp());
     video.addEventListener('playing', () => (this.shown ||= performance.now()));
@@ -69,9 +74,19 @@ export class Show {
     });
     video.addEventListener('waiting', () => {
       if (this.starts || video.seeking || !this.following) return;
-      this.delay = Math.min(mostDelay, this.delay + delayStep);
+      this.delay = Math.min(mostDelay, this.delay + delayStep + this.distance);
       this.stalled = performance.now();
     });
+  }
+
+  /** Sets the delay for a round trip, in seconds. */
+  setDistance(roundTrip: number): void {
+    this.distance = Math.max(0, roundTrip - nearby);
+    // Each part takes a round trip after its playlist. Lost packets take several more, for which there is a limited margin.
+    const margin = Math.min(16 * this.distance, 0.75);
+    const least = this.catchUp === 'speed' ? leastDelay : leastSteadyDelay;
+    this.leastDelay = Math.min(mostDelay, Math.max(least, leastDelay + margin) + this.distance);
+    this.delay = this.leastDelay;
   }
 
   get running(): boolean {
@@ -87,7 +102,10 @@ export class Show {
   get edge(): number | null {
     const p = this.playlist;
     if (!p) return null;
-    return this.native ? p.edge : Math.max(0, p.edge + Math.min(p.age, p.partTarget) - this.delay);
+    if (this.native) return p.edge;
+
+    const startupTime = this.shown ? 0 : Math.min(8 * this.distance, 0.7); // the show goes on meanwhile
+    return Math.max(0, p.edge + Math.min(p.age, p.partTarget) - this.delay + startupTime);
   }
 
   private get behind(): number {
@@ -204,7 +222,7 @@ export class Show {
 
   private keepUp(): void {
     const { video, behind } = this;
-    if (!this.running || video.paused || video.seeking) return;
+    if (!this.running || !this.shown || video.paused || video.seeking) return;
     if (behind < 0.5) this.follow(true);
     if (!this.following || this.native) return;
     if (performance.now() - this.stalled > calm) {
@@ -213,14 +231,28 @@ export class Show {
     }
     const { buffered } = video;
     const edge = video.currentTime + behind;
-    const loaded = buffered.length > 0 && buffered.end(buffered.length - 1) > edge + 0.3;
-    if (behind > farBehind || (this.starts && !this.skipped && behind > 0.4 && loaded)) {
+    const needed = this.distance > 0 ? this.delay / 2 : 0.3;
+    const loaded = buffered.length > 0 && buffered.end(buffered.length - 1) > edge + needed;
+    const startedLate = this.starts && !this.skipped && behind > 0.4 && loaded;
+    const mayJump = loaded || performance.now() - this.jumped > betweenJumps;
+    if (startedLate || (behind > farBehind && mayJump)) {
       this.skipped = true;
+      if (!loaded) this.jumped = performance.now();
       video.currentTime = edge;
       return;
     }
-    this.catching = this.catchUp === 'speed' && behind > (this.catching ? 0.02 : 0.12);
-    this.pace(!this.catching ? 1 : behind > 0.7 ? 1.25 : 1.08);
+    this.pace(this.catchUp === 'speed' ? this.speedAt(behind) : 1);
+  }
+
+  /** The speed that brings a viewer to the delay who is so many seconds behind it. */
+  private speedAt(behind: number): number {
+    // At a distance, playlists arrive irregularly, and the speed must not follow each of them.
+    const tolerance = this.distance > 0 ? 0.3 : 0.12;
+    this.catching = behind > (this.catching ? 0.02 : tolerance);
+    if (this.catching) return behind > 0.7 ? 1.25 : 1.08;
+
+    const lacksBuffer = this.distance > 0 && !this.interrupted && behind < -tolerance;
+    return lacksBuffer ? 0.93 : 1;
   }
 
   private pace(rate: number): void {

@@ -1,6 +1,7 @@
 // The viewer's session: opens it, moves it to another edge when needed, and replaces it when it has expired.
 // The edge renews a session that is in use.
 import type { Prefetched } from '../playback/prefetch';
+import { FirstFrame } from '../playback/reports/firstframe';
 import { type Opened, Problem, type Refusal, type SessionInfo } from '../api/api';
 import { isPreview } from '../preview/id';
 import { Route } from './edges';
@@ -32,6 +33,7 @@ export interface Events {
 export class Session {
   private opened: Opened | undefined;
   private ahead: Prefetched | undefined; // files of the first session, until it plays
+  private firstFrame: FirstFrame | undefined; // the viewer's wait for this session's picture
   private route: Route | undefined;
   private push: EventStream | undefined;
   private handover: Handover | undefined;
@@ -64,6 +66,10 @@ export class Session {
     const { ahead, route } = this;
     this.ahead = undefined;
     this.parts.player.start(session.hls, (url) => route?.here(url) ?? url, ahead, session.hls_av1);
+
+    this.firstFrame ??= new FirstFrame(); // waiting for a pass or for the start does not count
+    this.firstFrame.admit(session.hls);
+    this.firstFrame.watch(this.parts.screen.video);
   }
 
   /** Waits until the gate admits the wallet, and starts the video then. */
@@ -120,6 +126,7 @@ export class Session {
     }
     const { first, openings } = this;
     this.first = undefined;
+    const firstFrame = first?.firstFrame ?? new FirstFrame();
     const wait = first ? Math.max(answerLeast, answerWithin - (performance.now() - first.since)) : answerWithin;
     const late = setTimeout(() => this.openings === openings && this.parts.store.send({ type: 'unanswered' }), wait);
     let session: Opened;
@@ -138,9 +145,11 @@ export class Session {
     if (this.openings !== openings) {
       // The viewer has moved on: close the session, or it would keep a seat.
       ahead?.drop();
+      firstFrame.cancel();
       this.parts.api.closeOnUnload(session.events);
       return;
     }
+    if (session.state === 'active' && !session.upcoming) this.firstFrame = firstFrame;
     this.take(session, ahead);
   }
 
@@ -166,6 +175,8 @@ export class Session {
   /** Shows the session's state. */
   private note(info: SessionInfo): void {
     this.handover?.(info.expires_at);
+    this.parts.player.buffer.isPublic = !!info.public;
+    if (info.state !== 'active') this.firstFrame?.cancel();
     // If the wallet is at its limit of sessions, opening the successor may close this one.
     if (info.state === 'closed') {
       if (this.succeeding) return;
@@ -181,7 +192,10 @@ export class Session {
     this.succeeding = true;
     const next = await successorOf(old, api);
     this.succeeding = false;
-    if (!next) return this.ask();
+    if (!next) {
+      await this.ask();
+      return;
+    }
     if (this.opened !== old || !this.route) {
       api.closeOnUnload(next.events);
       return;
@@ -216,20 +230,22 @@ export class Session {
         this.follow(session);
         void this.ask();
       },
+      hasMedia: () => this.parts.player.hasMedia,
+      back: () => this.parts.player.reconnect(),
       quiet: () => void this.ask(),
       move: (to) => {
         if (this.opened === session && this.route?.to(to)) this.goOn(session);
       },
       cut: () => void this.ask(),
-      gone: () => void this.ask().then(() => this.again(session, push)),
+      gone: () => void this.ask().then((answered) => this.again(session, push, answered)),
     }, undefined, failed);
     this.push = push;
   }
 
-  /** Reopens a refused event stream if the session is still open. */
-  private again(session: Opened, push: EventStream): void {
+  /** Reopens a refused event stream if the session is still open. The silence goes on unless the edge has `answered` otherwise. */
+  private again(session: Opened, push: EventStream, answered: boolean): void {
     setTimeout(() => {
-      if (this.opened === session && this.push === push) this.follow(session);
+      if (this.opened === session && this.push === push) this.follow(session, answered ? undefined : push);
     }, againAfter);
   }
 
@@ -291,19 +307,21 @@ export class Session {
     this.wait = Math.min(2 * this.wait, renewMax);
   }
 
-  /** Asks for the session's state after a refused or broken request. */
-  async ask(): Promise<void> {
+  /** Asks for the session's state after a refused or broken request. Resolves to whether it has come. */
+  async ask(): Promise<boolean> {
     const { opened: session, route } = this;
-    if (this.asking || !session || !route) return;
+    if (this.asking || !session || !route) return false;
     this.asking = true;
     try {
       const info = await this.parts.api.info(route.here(session.events));
       if (this.opened === session) this.note(info);
+      return true;
     } catch (e) {
-      if (this.opened !== session || this.succeeding) return;
+      if (this.opened !== session || this.succeeding) return false;
       // Session unknown: open a new one. No answer: continue at another edge.
       if (e instanceof Problem && (e.status === 404 || e.status === 401)) await this.open(false);
       else if (!(e instanceof Problem)) await this.hop(session, route);
+      return false;
     } finally {
       this.asking = false;
     }
@@ -320,6 +338,7 @@ export class Session {
   closeOnUnload(): void {
     const { events } = this;
     if (events) this.parts.api.closeOnUnload(events);
+    this.firstFrame?.exit();
     this.leave();
   }
 
@@ -332,6 +351,8 @@ export class Session {
     this.route = undefined;
     this.ahead?.drop();
     this.ahead = undefined;
+    this.firstFrame?.cancel();
+    this.firstFrame = undefined;
     this.parts.player.stop();
   }
 }

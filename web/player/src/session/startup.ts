@@ -3,7 +3,9 @@
 // that the page's text needs.
 import { withViewersAudio } from '../playback/audio';
 import { triesAV1 } from '../playback/av1';
+import { firstLimits } from '../playback/network/connection';
 import { Prefetched } from '../playback/prefetch';
+import { FirstFrame } from '../playback/reports/firstframe';
 import { type Opened, request } from '../api/api';
 import { stoppedAt } from '../playback/seen';
 
@@ -28,6 +30,7 @@ export interface Startup {
   ahead: Promise<Prefetched>;
   /** When the viewer began to wait, by performance.now(). */
   since: number;
+  firstFrame: FirstFrame;
 }
 
 /** The startup of a page of ours. */
@@ -47,13 +50,14 @@ declare global {
 }
 
 /** Opens a session, with the files that a player needs first at `at` seconds. `url` opens sessions of the video. */
-export function openEarly(video: string, url: string, headers: Record<string, string> = {}, at = stoppedAt(video)): Startup {
-  const since = performance.now();
-  const query = `start=files${at ? `&at=${at}` : ''}${triesAV1() ? '&codec=av1' : ''}`;
+export function openEarly(video: string, url: string, headers: Record<string, string> = {}, at = stoppedAt(video), since = performance.now()): Startup {
+  const { bitrate, height } = firstLimits(url);
+  const query = `start=files${at ? `&at=${at}` : ''}${triesAV1() ? '&codec=av1' : ''}&max_bitrate=${bitrate}&max_height=${height}`;
   const session = request('POST', `${url}${url.includes('?') ? '&' : '?'}${query}`, headers);
-  const ahead = follow(session, since);
+  const firstFrame = new FirstFrame(since);
+  const ahead = follow(session, firstFrame);
   for (const p of [session, ahead]) p.catch(() => undefined); // reported where it is awaited
-  return { session, ahead, since };
+  return { session, ahead, since, firstFrame };
 }
 
 export function begin(start?: number): PageStartup {
@@ -62,19 +66,21 @@ export function begin(start?: number): PageStartup {
   let facts = (): void => undefined;
   const due = new Promise<void>((done) => (facts = done));
   setTimeout(facts, Math.max(0, factsWithin - performance.now()));
-  const { session, ahead } = openEarly(video, `/v1/videos/${id}/sessions`, {}, start);
-  ahead.then((a) => a.any || facts(), facts); // without files there will be no picture to wait for
+  const opening = openEarly(video, `/v1/videos/${id}/sessions`, {}, start, 0);
+  opening.ahead.then((a) => a.any || facts(), facts); // without files there will be no picture to wait for
   const after = (path: string): Promise<Response> => due.then(() => request('GET', path));
   const early = { video: after(`/v1/videos/${id}`), demo: after('/demo/config.json') };
   for (const p of Object.values(early)) p.catch(() => undefined); // reported where it is awaited
-  return { session, ahead, since: 0, start, ...early, facts };
+  return { ...opening, start, ...early, facts };
 }
 
-async function follow(session: Promise<Response>, begun: number): Promise<Prefetched> {
+async function follow(session: Promise<Response>, firstFrame: FirstFrame): Promise<Prefetched> {
+  const begun = performance.now();
   const resp = await session;
   const answered = performance.now();
   if (!resp.ok) return new Prefetched('', []);
   const { state, hls, start, files } = (await resp.clone().json()) as Opened;
+  if (state === 'active') firstFrame.admit(hls);
   const paths = withViewersAudio(start ?? [], atob(files?.['master.m3u8'] ?? files?.['av1.m3u8'] ?? ''));
   const ahead = new Prefetched(state === 'active' ? hls : '', paths);
   ahead.put(hls, files ?? {}, { begun, answered, done: performance.now() });

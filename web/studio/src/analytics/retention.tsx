@@ -9,20 +9,19 @@ import { useLoad } from '../use';
 import { Chart } from './chart';
 import { type Figures, refresh } from './data';
 import { type Period, query } from './period';
+import { Playback, type PlaybackFigures } from './playback';
 import { countTicks, timeTicks } from './scale';
 
-export interface Statistics extends Figures {
+export interface Statistics extends Figures, PlaybackFigures {
   retention: { at: number; share: number; plays: number }[];
-  startup: { count: number; median_ms: number };
-  stalls: { count: number; per_hour: number };
 }
 
-/** With fewer plays, or fewer seconds of watch time, shares and rates mislead, and plain counts are shown. */
-const enough = { plays: 30, seconds: 3600 };
+/** With fewer plays, shares mislead, and plain counts are shown. */
+const enoughPlays = 30;
 
 /** Says where most plays ended, if many did at one place. */
 export function dropOff({ retention, plays }: Pick<Statistics, 'retention' | 'plays'>): string {
-  if (plays < enough.plays) return t('How often each part was played, in {n} plays.', { n: plays });
+  if (plays < enoughPlays) return t('How often each part was played, in {n} plays.', { n: plays });
   let worst = { at: 0, lost: 0 };
   for (let i = 1; i < retention.length - 1; i++) {
     const lost = (retention[i - 1]?.share ?? 0) - (retention[i]?.share ?? 0);
@@ -45,8 +44,17 @@ export function Retention({ video: v, period }: { video: Video; period: Period }
     drawn.current = length;
   }, [length, reload]);
   const parts = s?.retention.filter((p) => p.at < length) ?? [];
-  if (!s || parts.length === 0) return null;
-  const few = s.plays < enough.plays;
+  if (!s) return null;
+  if (parts.length === 0) {
+    // A show has no curve until its recording is watched.
+    return (
+      <div class="panel up2">
+        <Playback of={s} />
+      </div>
+    );
+  }
+
+  const few = s.plays < enoughPlays;
   const ticks = few ? countTicks(Math.max(...parts.map((p) => p.plays))) : [0, 0.25, 0.5, 0.75, 1];
   const x = (seconds: number): number => (100 * seconds) / length;
   const y = (p: Statistics['retention'][number]): string =>
@@ -70,24 +78,9 @@ export function Retention({ video: v, period }: { video: Video; period: Period }
         {summary}{' '}
         {v.show ? t('The live show is not included.') : v.replaced && t('Plays of the earlier file are included.')}
       </p>
-      <dl class="facts up2">
-        {s.startup.count > 0 && (
-          <div>
-            <dt>{t('Typical start time')}</dt>
-            <dd>{t('{n} ms', { n: Math.round(s.startup.median_ms) })}</dd>
-          </div>
-        )}
-        <div>
-          <dt>{t('Stalls')}</dt>
-          <dd>{number(s.stalls.count)}</dd>
-        </div>
-        {s.watch_seconds >= enough.seconds && (
-          <div>
-            <dt>{t('Stalls per hour watched')}</dt>
-            <dd>{number(Math.round(10 * s.stalls.per_hour) / 10)}</dd>
-          </div>
-        )}
-      </dl>
+      <div class="up2">
+        <Playback of={s} />
+      </div>
     </div>
   );
 }

@@ -1,0 +1,1 @@
+export{t as PassList}from"./list-B4ox83CN.js";

@@ -1,0 +1,1 @@
+export{t as CustomerPage}from"./page-CJbpJ3d4.js";

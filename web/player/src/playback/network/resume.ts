@@ -1,0 +1,39 @@
+// Resumes loading after the network has failed. hls.js stops after a fatal error, but the session is still valid.
+import Hls, { type ErrorData } from 'hls.js';
+import { retryAfter } from '../../api/api';
+
+/** First and longest delay after a fatal error. It doubles each time. */
+const firstDelay = 500; // ms
+const longestDelay = 8_000;
+
+/** The Retry-After of a failed request, in ms. */
+function retryAfterOf({ networkDetails: n }: ErrorData): number {
+  return n instanceof XMLHttpRequest ? retryAfter(n.getResponseHeader('Retry-After')) : 0;
+}
+
+export class Resume {
+  private timer: ReturnType<typeof setTimeout> | undefined;
+  private delay = firstDelay;
+
+  constructor(private readonly hls: Hls) {
+    hls.on(Hls.Events.FRAG_LOADED, () => (this.delay = firstDelay));
+    hls.on(Hls.Events.DESTROYING, () => clearTimeout(this.timer));
+  }
+
+  later(error: ErrorData): void {
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => this.now(), Math.max(retryAfterOf(error), this.delay));
+    this.delay = Math.min(2 * this.delay, longestDelay);
+  }
+
+  now(): void {
+    const { hls } = this;
+    const position = hls.media?.currentTime ?? 0;
+    clearTimeout(this.timer);
+    hls.stopLoad(); // forgets the errors, which would count against the renditions
+
+    if (hls.hasEnoughToStart) hls.startLoad(position, true);
+    else if (hls.levels.length > 0) hls.startLoad(position || hls.config.startPosition);
+    else if (hls.url) hls.loadSource(hls.url);
+  }
+}
