@@ -159,7 +159,7 @@ const pages: Record<string, { input: string[]; plugins: Plugin[] }> = {
  */
 const base = {
   name: 'base',
-  test: /preload-helper|player\/src\/(\w+\/)?(account|api|dom|errors|known|lang|outdated|rule|short|standins|translator|walleterror|way|words)\.ts|lang\/en\.json/,
+  test: /preload-helper|player\/src\/(\w+\/)?(account|api|dom|errors|known|lang|outdated|patiently|rule|short|standins|translator|walleterror|way|words)\.ts|lang\/en\.json/,
 };
 
 /** Other sites load embed.js, so its name stays the same, and it finds its chunks from its own address. */

@@ -117,7 +117,7 @@ func (a *shell) apply(c actor.Context, e event) {
 }
 
 func (a *shell) carryOut(c actor.Context, effects []effect) {
-	a.e.inDoubt.Store(!a.st.suspendAt.IsZero())
+	a.e.inDoubt.Store(!a.st.suspendAt.IsZero() && !a.st.rechecking)
 	for _, ef := range effects {
 		switch ef := ef.(type) {
 		case followGate:

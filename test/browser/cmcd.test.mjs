@@ -4,10 +4,12 @@ import { after, test } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { metrics } from './edges.mjs';
+import { longFilm } from './longfilm.mjs';
 import { timed } from './tiers.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
+const film = longFilm(demo);
 const browser = await openBrowser({ ...demo });
 const prefix = 'streamgate_viewer_';
 const hangBound = 20_000;
@@ -19,7 +21,7 @@ function countStalls() {
   document.addEventListener('DOMContentLoaded', () => {
     const video = document.querySelector('streamgate-player')?.shadowRoot.querySelector('video');
     let last = '';
-    for (const name of ['playing', 'waiting', 'seeking', 'pause']) {
+    for (const name of ['playing', 'waiting', 'pause']) {
       video?.addEventListener(name, () => {
         if (last === '' && name !== 'playing') return; // playback has not started
         if (name === 'waiting' && last !== 'waiting') window.stood += 1;
@@ -48,7 +50,7 @@ test('edge metrics contain start-up time, bitrate, stalls and cut-off', async ()
   const sent = [];
   page.on('request', (r) => /[?&]CMCD=|\/cmcd$/.test(r.url()) && sent.push(`${r.url()} ${r.postData() ?? ''}`));
   await page.addInitScript(countStalls);
-  await watch.open(demo.play);
+  await watch.open(film);
   await watch.signInAs('alice');
   await watch.awaitState('active');
   await watch.awaitMediaTime(1);

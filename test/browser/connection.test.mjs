@@ -1,13 +1,12 @@
 // What the player loads, and when: at the start, after a skip and without contact. make bench-playback has the times.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openBrowser } from './chromium.mjs';
 import { pageOf, startSite } from './customersite.mjs';
 import { runningDemo } from './demo.mjs';
-import { command, gateOf, metrics, publish, signal } from './edges.mjs';
+import { command, metrics, publish, signal } from './edges.mjs';
+import { longFilm } from './longfilm.mjs';
 import { makeFilm } from './studiopage.mjs';
 import { WatchPage } from './watchpage.mjs';
 
@@ -15,12 +14,9 @@ const demo = runningDemo();
 const [edge] = demo.edges;
 const everybody = '{"public":true}';
 
-const long = join(demo.data, 'long.mp4');
-const scene = 'testsrc2=size=256x144:rate=10[out0];sine=sample_rate=48000[out1]';
-execFileSync('ffmpeg', ['-v', 'error', '-f', 'lavfi', '-i', scene, '-t', '200', '-preset', 'ultrafast', long]);
-const gated = publish(demo, long, gateOf(demo));
-const open = publish(demo, long, everybody);
-const short = publish(demo, await makeFilm('ladder.mp4', 12, '854x480'), everybody);
+const gated = longFilm(demo, 200);
+const open = longFilm(demo, 60, everybody);
+const short = publish(demo, await makeFilm('ladder', 12, '854x480'), everybody);
 
 async function visit(t, context = {}) {
   const { page, close } = await openBrowser({ ...demo, context });
@@ -28,6 +24,16 @@ async function visit(t, context = {}) {
   const requests = [];
   page.on('request', (request) => requests.push(...(request.url().match(/(?<=\/play\/[^/]+\/).*/) ?? [])));
   return { page, requests, watch: new WatchPage(page), video: page.locator('video').first() };
+}
+
+/** The address of another site's page with a player. */
+async function embedded(t, attributes) {
+  const site = await startSite(demo);
+  t.after(() => site.stop());
+  command(demo, ['video', 'sites', short, '--add', site.url]);
+
+  const player = `<streamgate-player ${attributes} video="${short}"></streamgate-player>`;
+  return pageOf(site, `<script type="module" src="${edge}/embed.js"></script>${player}`);
 }
 
 async function until(what, condition) {
@@ -43,15 +49,10 @@ const total = async (name) => Object.values(await metrics(demo, name)).reduce((s
 
 for (const where of ['the watch page', 'another site']) {
   test(`${where} loads the first segment once, for the screen, and then raises the quality`, async (t) => {
-    const site = await startSite(demo);
-    t.after(() => site.stop());
-    command(demo, ['video', 'sites', short, '--add', site.url]);
     const size = { width: 320, height: 568 };
     const { page, requests } = await visit(t, { viewport: size, screen: size });
 
-    const player = `<streamgate-player autoplay video="${short}"></streamgate-player>`;
-    const embedded = pageOf(site, `<script type="module" src="${edge}/embed.js"></script>${player}`);
-    await page.goto(where === 'another site' ? embedded : `${edge}/watch/${short}`);
+    await page.goto(where === 'another site' ? await embedded(t, 'autoplay') : `${edge}/watch/${short}`);
     await until('480p loads', () => requests.some((path) => /^480p\/\d/.test(path)));
 
     assert.deepEqual(
@@ -63,7 +64,7 @@ for (const where of ['the watch page', 'another site']) {
 
 test('skips get their keys at once, and a series of them takes only those of the last', async (t) => {
   const { watch, video, requests } = await visit(t);
-  await watch.open(`${edge}/watch/${gated}`);
+  await watch.open(gated);
   await watch.signInAs('alice');
   await watch.awaitMediaTime(2);
 
@@ -87,9 +88,9 @@ test('skips get their keys at once, and a series of them takes only those of the
 
 test('both kinds of video play on without contact, but a gated one only while it is confirmed', async (t) => {
   const [holder, anybody] = [await visit(t), await visit(t)];
-  await holder.watch.open(`${edge}/watch/${gated}`);
+  await holder.watch.open(gated);
   await holder.watch.signInAs('alice');
-  await anybody.watch.open(`${edge}/watch/${open}`);
+  await anybody.watch.open(open);
   for (const { watch, video } of [holder, anybody]) {
     await watch.awaitMediaTime(1);
     await video.evaluate((v) => (v.playbackRate = 0.25)); // so that the buffers outlast the test
@@ -134,3 +135,32 @@ for (const [what, file] of Object.entries({ script: '*/assets/index-*.js', segme
     await until('the exit is counted', async () => (await total('streamgate_viewer_exits_total')) === exits + 1);
   });
 }
+
+/** Fails the first request that matches `from`, and all others for some seconds. */
+async function tunnel(page, from) {
+  let exit;
+  await page.route('**', (route) => {
+    if (from.test(route.request().url())) exit ??= AbortSignal.timeout(6_000);
+    return exit && !exit.aborted ? route.abort('connectionreset') : route.continue();
+  });
+}
+
+for (const [when, from] of Object.entries({ before: /\/play\/.*\.m4s/, after: /\/assets\/bar-/ })) {
+  test(`a tunnel just ${when} the first frame costs neither the position nor the controls`, async (t) => {
+    const { page, watch } = await visit(t);
+    await tunnel(page, from);
+    await watch.open(`${edge}/watch/${short}?t=6`);
+    await watch.awaitMediaTime(9);
+
+    assert.ok((await watch.frames())[0].mediaTime > 5);
+    await page.locator('[data-action="settings"]').waitFor({ state: 'attached' });
+  });
+}
+
+test('an embedded player that is started in a tunnel plays after it', async (t) => {
+  const { page, video } = await visit(t);
+  await tunnel(page, /\/assets\/viewing-/);
+  await page.goto(await embedded(t, ''));
+  await page.locator('[data-action="play"]').click();
+  await until('it plays', () => video.evaluate((v) => v.currentTime > 1));
+});

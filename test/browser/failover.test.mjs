@@ -4,18 +4,20 @@ import { after, beforeEach, afterEach, test } from 'node:test';
 import { openBrowser } from './chromium.mjs';
 import { runningDemo } from './demo.mjs';
 import { awaitUp, keepDown, signal } from './edges.mjs';
+import { longFilm } from './longfilm.mjs';
 import { assertSmooth, watchSmoothness } from './smooth.mjs';
 import { timed } from './tiers.mjs';
 import { WatchPage } from './watchpage.mjs';
 
 const demo = runningDemo();
+const film = longFilm(demo);
 const browser = await openBrowser({ ...demo });
 let watch;
 
 beforeEach(async () => {
   await browser.context.clearCookies();
   watch = new WatchPage(await browser.context.newPage());
-  await watch.open(demo.play);
+  await watch.open(film);
 });
 afterEach(() => watch.page.close());
 after(() => browser.close());
@@ -48,7 +50,7 @@ for (const how of ['SIGKILL', 'SIGTERM', 'SIGSTOP']) {
     await watchSmoothness(watch.page);
     const back = leave(how);
     try {
-      await watch.awaitMediaTime(mediaTime + 13); // more than was buffered
+      await watch.awaitMediaTime(mediaTime + 22); // more than was buffered
     } finally {
       await back();
     }

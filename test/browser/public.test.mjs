@@ -31,13 +31,16 @@ test('a viewer without a login must sign in when a public video becomes gated', 
   await watch.awaitState('active');
   await watch.awaitFrames(10);
   assert.equal(await watch.text('#who'), '', 'nobody is signed in');
+  await watch.awaitMediaTime(3);
 
   setGate(demo, before);
   await watch.awaitState('signed-out');
   assert.match(await watch.text('#overlay'), /Sign in to watch/);
+  const shown = await watch.frames();
   await watch.signInAs('alice');
   await watch.awaitState('active');
   await watch.awaitFrames(10);
+  assert.ok((await watch.frames())[shown.length].mediaTime > 2, 'the position was lost');
   assert.deepEqual(watch.faults, []);
 });
 

@@ -18,6 +18,7 @@ import { gateChanged, offSite, type Page, removed, signIn, Store, upcoming } fro
 import type { Lobby } from './upcoming/notice';
 
 const wordsWithin = 1_000; // ms after the navigation: text appears by then, even without a picture
+const factsAgainAfter = 3_000; // ms
 const cardWithin = 1_500; // ms that a refusal waits for the card; after that it is shown plainly
 
 /** Whether a change of state suggests that the creator has changed the rule, or changed it back. */
@@ -81,8 +82,11 @@ export class Viewing implements Parts {
     if (!(await this.learning)) {
       if (this.absent) return;
       await Promise.race([opened, unanswered]);
-      this.session.leave();
-      this.store.send({ type: 'failed', detail: this.fault });
+      // An outage right after the start must not end a video that plays.
+      if (this.store.now.phase !== 'active') {
+        this.session.leave();
+        this.store.send({ type: 'failed', detail: this.fault });
+      }
       this.learnLater();
       return;
     }
@@ -173,14 +177,21 @@ export class Viewing implements Parts {
   /** Loads the facts again once the edge has answered a request for a session. */
   private learnLater(): void {
     let wanted = true;
-    this.store.listen(async ({ phase }) => {
-      if (!wanted || ['failed', 'opening', 'unanswered'].includes(phase)) return;
+    const attempt = async (): Promise<void> => {
+      const isAnswered = !['failed', 'opening', 'unanswered'].includes(this.store.now.phase);
+      if (!wanted || !isAnswered || this.off.signal.aborted) return;
       wanted = false;
       if (await this.learn()) return;
+
       wanted = true;
+      clearTimeout(timer);
       // A video plays without its facts, but nobody can sign in without them.
-      if (!this.session.now) this.store.send({ type: 'failed', detail: this.fault });
-    });
+      if (this.session.now) timer = setTimeout(attempt, factsAgainAfter);
+      else this.store.send({ type: 'failed', detail: this.fault });
+    };
+
+    let timer = setTimeout(attempt, factsAgainAfter);
+    this.store.listen(attempt);
   }
 
   private card: Promise<void> | undefined;
@@ -263,8 +274,9 @@ export class Viewing implements Parts {
     if (now.phase === 'revoked' && this.screen.video.ended) this.player.autoplay.want(true);
     const hasMessage = now.phase !== 'expired' && now.phase !== 'opening';
     if (hasMessage) returnToPage(this.screen.video);
-    if (now.phase === 'lost') this.player.interrupt('connectionLost');
+    if (now.phase === 'lost') this.player.lose();
     else this.player.stop();
+    if (now.reason === signIn) this.player.position.keepForSignIn();
     if (now.phase === 'revoked' && before.phase === 'active' && session) this.player.cutOff(session.hls, heard);
     // A new gate names the chain to sign in on, and the next session may be for a new file.
     if (now.reason === signIn || now.phase === 'expired') this.learnAgain();

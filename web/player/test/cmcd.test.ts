@@ -43,7 +43,7 @@ describe('playback reports', () => {
   it('report each stall once, and none before playback started', async () => {
     const { see } = watch();
     await eventually(() => undefined);
-    see('waiting', 'seeking', 'seeked', 'playing', 'waiting', 'waiting', 'playing', 'waiting', 'playing');
+    see('waiting', 'seeking', 'seeked', 'playing', 'waiting', 'seeking', 'waiting', 'playing', 'waiting', 'playing');
     expect(told().match(/sta=r/g)).toHaveLength(2);
     expect(told()).not.toMatch(/sta=k/);
   });

@@ -1,5 +1,6 @@
 // The player's own controls: the keyboard, and the control bar.
 import { fullScreen } from './fullscreen';
+import { patiently } from '../browser/patiently';
 import { translated } from '../lang';
 import type { Screen } from '../ui/screen';
 import { keep, settings } from '../playback/settings';
@@ -36,10 +37,10 @@ export async function addBar(parts: Parts, off: AbortSignal): Promise<void> {
   withBar.add(parts);
   try {
     await parts.player.shows();
-    const [{ startBar }] = await Promise.all([import('./bar'), translated()]);
+    const [{ startBar }] = await Promise.all([patiently(() => import('./bar')), translated()]);
     if (!off.aborted) startBar(parts, off);
   } catch {
-    withBar.delete(parts); // no network: tried again with the next session
+    withBar.delete(parts); // tried again with the next session
   }
 }
 

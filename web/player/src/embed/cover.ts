@@ -2,6 +2,7 @@
 // button. The code that plays is loaded when somebody is about to press it.
 import { Api, Problem, type VideoFacts } from '../api/api';
 import { isOutdated, outdatedText } from '../browser/outdated';
+import { patiently } from '../browser/patiently';
 import css from './cover.css?inline';
 import { make } from '../ui/dom';
 import type { Options, StreamgatePlayer } from '../element';
@@ -17,7 +18,7 @@ import type { FilmPlayer } from '../trailer/play';
 import type { Lobby } from '../upcoming/notice';
 
 /** Loads the code that plays. */
-export const load = (): Promise<typeof import('../viewing').Viewing> => import('../viewing').then((m) => m.Viewing);
+export const load = (): Promise<typeof import('../viewing').Viewing> => patiently(() => import('../viewing')).then((m) => m.Viewing);
 
 const second: FilmPlayer['second'] = async (host, screen, facts) => new (await load())(facts.id, host, screen, () => undefined, facts);
 

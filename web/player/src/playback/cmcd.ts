@@ -53,7 +53,8 @@ export class PlaybackReports {
       this.now('playing');
     });
     on('waiting', () => this.moved && this.now('rebuffering'));
-    on('seeking', () => this.moved && this.now('seeking'));
+    // hls.js seeks to get out of a stall, which remains one stall.
+    on('seeking', () => this.moved && this.state !== 'rebuffering' && this.now('seeking'));
     on('seeked', () => this.moved && video.paused && this.now('paused'));
     on('pause', () => video.ended || this.now('paused'));
     on('ended', () => this.now('ended'));

@@ -19,6 +19,7 @@ type Admits = (context: LoaderContext, response: LoaderResponse) => boolean;
 /** All requests of one player. */
 export class Requests {
   private readonly open = new Set<Request>();
+  private lastOpen = performance.now();
 
   /** `tell` adds CMCD data to a request before it is sent, and `admits` can withhold its response. */
   constructor(
@@ -29,7 +30,14 @@ export class Requests {
 
   /** Creates a loader for one request of hls.js. `make` creates the hls.js loader inside it. */
   loader(make: LoaderFactory): Loader<LoaderContext> {
+    this.lastOpen = performance.now();
     return new Request(make, this.open, this.tell, this.admits, this.ahead);
+  }
+
+  /** The ms since a request was last made, or seen to be open. */
+  get idleFor(): number {
+    if (this.open.size > 0) this.lastOpen = performance.now();
+    return performance.now() - this.lastOpen;
   }
 
   /** Repeats all open requests. */

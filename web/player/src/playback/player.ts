@@ -18,12 +18,16 @@ import { createHls } from './network/create';
 import { requestPartsAhead } from './network/partsahead';
 import { Resume } from './network/resume';
 import { windowOf } from './network/seeks';
+import { retryWhileOffline } from './offline';
 import { Position } from './position';
 import { Quality } from './quality';
 import { Outbox, target } from './reports/outbox';
 import { PlayTime } from './reports/playtime';
 import { usesAppleWebKit, Show } from './show';
 import { TrackChange } from './tracks';
+
+/** hls.js waits no longer than this before it repeats a request. */
+const givenUpAfter = 8_000; // ms
 
 /** Less urgent work waits at most this long for the first frame, which a hidden tab may never draw. */
 const pictureWithin = 10_000; // ms
@@ -145,6 +149,7 @@ export class Player {
     this.interrupt();
     this.route = route;
     this.master = url;
+    this.outbox.retry();
     if (Hls.isSupported() && !this.airPlay.active) {
       this.startHls(url, ahead ?? new Prefetched('', []), av1);
       return;
@@ -172,6 +177,7 @@ export class Player {
     const hls = createHls(this.video, this.requests, this.route, this.position.start);
     this.hls = hls;
     this.resume = new Resume(hls);
+    retryWhileOffline(hls, this.resume);
 
     // It is null for a growing video, so that hls.js does not move its viewers to the end of what is ready.
     Object.defineProperty(hls, 'liveSyncPosition', { get: () => this.show.edge });
@@ -274,10 +280,16 @@ export class Player {
     this.interrupt();
   }
 
-  /** Like stop, for a viewer who is waiting for the picture to return. `error` is reported unless they have paused. */
-  interrupt(error?: string): void {
+  /** Removes the picture, because no edge has been heard for too long. */
+  lose(): void {
+    this.outbox.hold();
+    if (this.playing && !this.video.paused) this.reports?.failed('connectionLost');
+    this.interrupt();
+  }
+
+  /** Like stop, for a viewer who is waiting for the picture to return. */
+  private interrupt(): void {
     if (!this.playing) return;
-    if (error && !this.video.paused) this.reports?.failed(error);
     this.playTime.interrupt();
     this.autoplay.stop();
     this.release();
@@ -328,6 +340,12 @@ export class Player {
     this.requests.abandonKeys();
     this.resume?.now();
     this.outbox.retry();
+  }
+
+  /** Starts again if hls.js has stopped loading without saying so. Call it while the edge is heard. */
+  checkLoading(): void {
+    const isStarved = !this.hasMedia && !this.video.paused && !this.waits;
+    if (isStarved && this.resume?.pending === false && this.requests.idleFor > givenUpAfter) this.restart();
   }
 
   private error(data: ErrorData): void {

@@ -5,6 +5,7 @@ export class Position {
   start = 0;
   private linked = 0; // where a link says to start
   private reached: number | undefined; // since the last start
+  private sameViewer = false; // whoever signs in next
 
   constructor(private readonly video: HTMLVideoElement) {
     // The element forgets its time when the browser changes the source, as for AirPlay.
@@ -22,11 +23,17 @@ export class Position {
     this.note();
     if (this.reached !== undefined) this.start = length - this.reached > 1 ? this.reached : 0;
     this.reached = undefined;
+    this.sameViewer = false;
+  }
+
+  /** Keeps the position through the next sign-in, because its viewer had watched without one. */
+  keepForSignIn(): void {
+    this.sameViewer = true;
   }
 
   /** Returns to the beginning, or to where the link says. */
   forget(): void {
-    this.start = this.linked;
+    if (!this.sameViewer) this.start = this.linked;
   }
 
   private note(): void {

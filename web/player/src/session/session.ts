@@ -34,6 +34,7 @@ export class Session {
   private opened: Opened | undefined;
   private ahead: Prefetched | undefined; // files of the first session, until it plays
   private firstFrame: FirstFrame | undefined; // the viewer's wait for this session's picture
+  private waitingSince: number | undefined; // until a session opens, over all failed attempts
   private route: Route | undefined;
   private push: EventStream | undefined;
   private handover: Handover | undefined;
@@ -116,6 +117,7 @@ export class Session {
 
   /** Opens a session. `quietly` keeps the page's current state while it waits. */
   async open(quietly: boolean): Promise<void> {
+    if (this.parts.store.now.phase !== 'failed') this.waitingSince = this.first?.since ?? performance.now();
     this.leave();
     if (!quietly) this.parts.store.send({ type: 'opening' });
     const { host } = this.parts;
@@ -126,7 +128,7 @@ export class Session {
     }
     const { first, openings } = this;
     this.first = undefined;
-    const firstFrame = first?.firstFrame ?? new FirstFrame();
+    const firstFrame = first?.firstFrame ?? new FirstFrame(this.waitingSince);
     const wait = first ? Math.max(answerLeast, answerWithin - (performance.now() - first.since)) : answerWithin;
     const late = setTimeout(() => this.openings === openings && this.parts.store.send({ type: 'unanswered' }), wait);
     let session: Opened;
@@ -157,6 +159,7 @@ export class Session {
   private take(session: Opened, ahead?: Prefetched): void {
     this.parts.host.opened?.();
     this.opened = session;
+    this.waitingSince = undefined;
     this.ahead = ahead;
     this.wait = renewAfter;
     this.route = new Route(session.events, session.edges);
@@ -217,6 +220,7 @@ export class Session {
       },
       ping: (block) => {
         this.parts.store.send({ type: 'ping', block });
+        this.parts.player.checkLoading();
         if (this.parts.store.now.phase === 'lost') void this.ask();
       },
       ticket: (ticket) => {

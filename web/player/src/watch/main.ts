@@ -1,4 +1,5 @@
 // The watch page: a player that uses the whole page, and what stands around it.
+import { patiently } from '../browser/patiently';
 import { el } from '../ui/dom';
 import { define, type StreamgatePlayer } from '../element';
 import * as page from './page';
@@ -50,8 +51,8 @@ define({
 const { viewing } = player;
 if (!viewing) throw new Error('the player has not started');
 const { store, session, about } = viewing;
-const details = player.shown.then(() => import('./details')); // after the first frame
-const showDetails = (): void => void details.then((m) => m.showDetails(viewing));
+const details = player.shown.then(() => patiently(() => import('./details'))); // after the first frame
+const showDetails = (): void => void details.then((m) => m.showDetails(viewing), () => undefined);
 store.listen((now, before) => {
   if (now.phase !== before.phase && now.phase !== 'active') showDetails();
 });

@@ -4,7 +4,6 @@ import { trimBetweenParts } from '../backbuffer';
 import { config, withSpeed } from '../config';
 import { SeekAfterFirstFrame, usesGStreamer } from '../firstseek';
 import type { Requests } from '../loader';
-import { retryWhileOffline } from '../offline';
 import { PartAwareAbr } from '../partrate';
 import { withoutOtherEdges } from '../prefetch';
 import { SeekKeys, windowOf } from './seeks';
@@ -38,6 +37,5 @@ export function createHls(
 
   const seeks = new SeekKeys(hls, video, requests);
   trimBetweenParts(hls, video);
-  retryWhileOffline(hls);
   return hls;
 }

@@ -20,6 +20,10 @@ export class Resume {
     hls.on(Hls.Events.DESTROYING, () => clearTimeout(this.timer));
   }
 
+  get pending(): boolean {
+    return this.timer !== undefined;
+  }
+
   later(error: ErrorData): void {
     clearTimeout(this.timer);
     this.timer = setTimeout(() => this.now(), Math.max(retryAfterOf(error), this.delay));
@@ -30,6 +34,7 @@ export class Resume {
     const { hls } = this;
     const position = hls.media?.currentTime ?? 0;
     clearTimeout(this.timer);
+    this.timer = undefined;
     hls.stopLoad(); // forgets the errors, which would count against the renditions
 
     if (hls.hasEnoughToStart) hls.startLoad(position, true);

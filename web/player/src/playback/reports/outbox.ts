@@ -23,16 +23,24 @@ export async function send(url: string, body: string): Promise<boolean> {
 
 export class Outbox {
   private unsent: string[] = [];
+  private held = false;
 
   /** `to` returns the URL at the edge in use. */
   constructor(private readonly to: () => string) {}
 
   async post(lines: string[]): Promise<void> {
-    if (lines.length === 0 || (await send(this.to(), lines.join('')))) return;
-    this.unsent = [...this.unsent, ...lines].slice(-maxKept);
+    if (lines.length === 0) return;
+    const sent = !this.held && (await send(this.to(), lines.join('')));
+    if (!sent) this.unsent = [...this.unsent, ...lines].slice(-maxKept);
+  }
+
+  /** Sends nothing until retry(). A request into a tunnel may fail and still arrive, and would count twice. */
+  hold(): void {
+    this.held = true;
   }
 
   retry(): void {
+    this.held = false;
     void this.post(this.unsent.splice(0));
   }
 }
