@@ -39,11 +39,10 @@ export class Growing {
   /** Loads nothing while the viewer is beyond what is ready. hls.js would load the last segment again and again. */
   private hold(): void {
     const beyond = this.ready !== undefined && this.video.currentTime >= this.ready;
-    if (beyond === this.held) return;
-
-    this.held = beyond;
+    // Each time, because hls.js resumes whenever loading is restarted.
     if (beyond) this.hls?.pauseBuffering();
-    else this.hls?.resumeBuffering();
+    else if (this.held) this.hls?.resumeBuffering();
+    this.held = beyond;
   }
 
   /** Makes the element as long as the video. */

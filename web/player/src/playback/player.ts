@@ -26,9 +26,6 @@ import { PlayTime } from './reports/playtime';
 import { usesAppleWebKit, Show } from './show';
 import { TrackChange } from './tracks';
 
-/** hls.js waits no longer than this before it repeats a request. */
-const givenUpAfter = 8_000; // ms
-
 /** Less urgent work waits at most this long for the first frame, which a hidden tab may never draw. */
 const pictureWithin = 10_000; // ms
 
@@ -345,7 +342,7 @@ export class Player {
   /** Starts again if hls.js has stopped loading without saying so. Call it while the edge is heard. */
   checkLoading(): void {
     const isStarved = !this.hasMedia && !this.video.paused && !this.waits;
-    if (isStarved && this.resume?.pending === false && this.requests.idleFor > givenUpAfter) this.restart();
+    if (this.resume?.hasGivenUp(isStarved, this.requests.idleFor)) this.restart();
   }
 
   private error(data: ErrorData): void {

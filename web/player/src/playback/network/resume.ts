@@ -6,6 +6,9 @@ import { retryAfter } from '../../api/api';
 const firstDelay = 500; // ms
 const longestDelay = 8_000;
 
+/** hls.js waits no longer than this before it repeats a request. */
+const givenUpAfter = 8_000; // ms
+
 /** The Retry-After of a failed request, in ms. */
 function retryAfterOf({ networkDetails: n }: ErrorData): number {
   return n instanceof XMLHttpRequest ? retryAfter(n.getResponseHeader('Retry-After')) : 0;
@@ -14,14 +17,23 @@ function retryAfterOf({ networkDetails: n }: ErrorData): number {
 export class Resume {
   private timer: ReturnType<typeof setTimeout> | undefined;
   private delay = firstDelay;
+  private starvedAt: number | undefined; // the position at the last check
 
   constructor(private readonly hls: Hls) {
     hls.on(Hls.Events.FRAG_LOADED, () => (this.delay = firstDelay));
     hls.on(Hls.Events.DESTROYING, () => clearTimeout(this.timer));
   }
 
-  get pending(): boolean {
-    return this.timer !== undefined;
+  /**
+   * Whether playback waits for media that nobody is going to request. `idleFor` is the ms without a request. It takes two
+   * checks at one position, because a seek within the buffer looks the same for a moment.
+   */
+  hasGivenUp(isStarved: boolean, idleFor: number): boolean {
+    const before = this.starvedAt;
+    this.starvedAt = isStarved ? this.hls.media?.currentTime : undefined;
+
+    const standsStill = before !== undefined && before === this.starvedAt;
+    return standsStill && this.timer === undefined && idleFor > givenUpAfter;
   }
 
   later(error: ErrorData): void {
