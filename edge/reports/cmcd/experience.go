@@ -60,6 +60,7 @@ func newExperienceMetrics(reg prometheus.Registerer) experienceMetrics {
 			Name: "streamgate_viewer_errors_total",
 			Help: "Errors that interrupted playback, as players report them (CMCD e=e).",
 		}, proto),
+
 		stalled: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "streamgate_viewer_stalled_seconds_total",
 			Help: "Time that viewers waited for media after the first frame.",
@@ -69,6 +70,7 @@ func newExperienceMetrics(reg prometheus.Registerer) experienceMetrics {
 			Help: "Time that players played, by the nearest of the usual renditions.",
 		}, []string{"proto", "rendition"}),
 	}
+
 	reg.MustRegister(m.firstFrame, m.exits, m.errors, m.stalled, m.played)
 	return m
 }

@@ -7,7 +7,7 @@ const unknownRate = 5e6;
 const loadingShare = 0.25;
 /**
  * A new connection doubles its rate with each round trip, so distance limits the first segment whatever the bandwidth.
- * This many bits for each round trip allow 720p at 30 ms, 360p at 100 ms, and 240p beyond.
+ * This many bits for each round trip allow 5 Mbit/s at 20 ms, and 1 Mbit/s at 100 ms.
  */
 const bitsPerRoundTrip = 100_000;
 

@@ -6,7 +6,7 @@ import { retryAfter } from '../../api/api';
 const firstDelay = 500; // ms
 const longestDelay = 8_000;
 
-/** hls.js waits no longer than this before it repeats a request. */
+/** The longest pause that hls.js makes before a retry. */
 const givenUpAfter = 8_000; // ms
 
 /** The Retry-After of a failed request, in ms. */

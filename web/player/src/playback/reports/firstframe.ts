@@ -21,7 +21,7 @@ export class FirstFrame {
     window.addEventListener('pagehide', () => this.exit(), { signal });
   }
 
-  /** Ends the wait when the element shows a picture, or has all that it will show for now. */
+  /** Ends the wait at the first frame, when sound without a picture starts, or when a paused video has loaded. */
   watch(video: HTMLVideoElement): void {
     const shown = (): void => this.report(`cen="start",e=ce,msd=${Math.round(performance.now() - this.since)}`);
     const { signal } = this.over;
