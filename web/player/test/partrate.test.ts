@@ -35,3 +35,17 @@ test('neither the wait for a key nor a slow beginning lowers the estimate', () =
   expect(after(1_000_000, 200, 6_000)).toBeCloseTo(40);
   expect(after(1_000_000, 8_000, 0)).toBeLessThan(2);
 });
+
+test('a better rendition needs less headroom only while the buffer is long', () => {
+  const hls = new Hls({ abrController: PartAwareAbr });
+  onTestFinished(() => hls.destroy());
+  const shareWith = (len: number): number => {
+    Object.defineProperty(hls, 'mainForwardBufferInfo', { value: { len }, configurable: true });
+    const stats = { loaded: 100_000, loading: { start: 0, first: 20, end: 400 }, parsing: { end: 400 } };
+    const frag = { type: 'main', sn: 1, bitrate: 1e6, stats };
+    hls.trigger(Hls.Events.FRAG_BUFFERED, { frag } as unknown as FragBufferedData);
+    return hls.config.abrBandWidthUpFactor;
+  };
+
+  expect([4, 12, 6].map(shareWith)).toEqual([0.7, 0.85, 0.7]);
+});

@@ -4,6 +4,9 @@ import Hls, { type Events, type FragBufferedData, type Fragment } from 'hls.js';
 
 /** The first segments are small and meet a new connection, so they underrate it. Among this many, the best counts. */
 const warmingUp = 6;
+/** With this many seconds buffered, a wrong guess causes no stall, so a better rendition may take more of the connection. */
+const safeBuffer = 10;
+const shareWhenSafe = 0.85;
 
 /** Whether the browser had the segment from an earlier visit, and the edge only confirmed it. */
 function wasCached({ url, stats }: Fragment): boolean {
@@ -41,5 +44,8 @@ export class SegmentAbr extends Hls.DefaultConfig.abrController {
       this.bwEstimator.sampleTTFB(usualWait);
     }
     this.bwEstimator.sample(took, loaded);
+
+    const isSafe = (this.hls.mainForwardBufferInfo?.len ?? 0) >= safeBuffer;
+    this.hls.config.abrBandWidthUpFactor = isSafe ? shareWhenSafe : Hls.DefaultConfig.abrBandWidthUpFactor;
   }
 }
