@@ -19,6 +19,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"slices"
 	"time"
 
@@ -219,6 +220,7 @@ func (n *node) addCommon() error {
 		return fault.As("admin", fault.Unavailable, err)
 	}
 	n.reportRoles(admin)
+	admin.Serve("GET /regions", http.HandlerFunc(n.serveRegions))
 	if p.Receipts != nil {
 		admin.Serve("GET /receipts", p.Receipts)
 	}

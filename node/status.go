@@ -1,6 +1,8 @@
 package node
 
 import (
+	"encoding/json"
+	"net/http"
 	"runtime"
 	"time"
 
@@ -32,4 +34,10 @@ func (n *node) status() model.NodeStatus {
 		s.Sessions, s.Requests = v.Sessions(), v.Requests()
 	}
 	return s
+}
+
+// serveRegions tells streamgate doctor what the loss of each region would stop.
+func (n *node) serveRegions(w http.ResponseWriter, _ *http.Request) {
+	w.Header().Set("Content-Type", "application/json")
+	_ = json.NewEncoder(w).Encode(model.RegionLosses(n.Members.View().Nodes)) // fails only if the client is gone
 }

@@ -61,6 +61,8 @@ func (a *shell) apply(c actor.Context, e event) {
 			a.load(c.Self())
 		case fill:
 			a.fill(c.Self(), ef)
+		case keepFallback:
+			a.keepFallback(c.Self(), ef.From)
 		case cancel:
 			if end := a.cancels[ef.ID]; end != nil {
 				end()
@@ -112,6 +114,15 @@ func (a *shell) fill(self *actor.PID, ef fill) {
 	if !started {
 		cancel() // the node is shutting down
 	}
+}
+
+func (a *shell) keepFallback(self *actor.PID, from []key) {
+	a.s.tasks.Start(func() {
+		if err := a.s.keepFallback(a.s.tasks.Context(), a.video, from); err != nil {
+			a.s.log.Debug("fallback is incomplete", zap.String("video", string(a.video)), zap.Error(err))
+		}
+		a.s.root.Send(self, message{fallbackKept{}})
+	})
 }
 
 // blobs returns the blobs of these segments, without those that are not in the manifest.

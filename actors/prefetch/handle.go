@@ -1,6 +1,6 @@
 // Package prefetch fetches segments into an edge's cache before viewers ask for them. One actor per
 // video with viewers decides which segments, how far ahead of each viewer, when to stop because nobody
-// watches, and which prefetched segments the cache may drop first.
+// watches, and which prefetched segments the cache may drop first. It also has the Fallback fetched.
 //
 // It moves no bytes itself. The edge's cache fetches, and a segment that a viewer asks for is fetched
 // by that request, so a wrong or late decision here costs speed, never correctness.
@@ -51,7 +51,8 @@ type Ports struct {
 
 // Config configures a Prefetcher.
 type Config struct {
-	Ahead int // segments fetched ahead of each viewer; 0 means 3, negative none
+	Ahead    int       // segments fetched ahead of each viewer; 0 means 3, negative none
+	Fallback *Fallback // nil for none
 }
 
 // Prefetcher starts and stops the actors of an edge, one per video. Its methods do not block and are
@@ -127,7 +128,11 @@ func (s *Prefetcher) send(video model.VideoID, e event) {
 // spawn must be called with s.mu held.
 func (s *Prefetcher) spawn(video model.VideoID) *actor.PID {
 	props := actor.PropsFromProducer(func() actor.Actor {
-		return &shell{s: s, video: video, st: newState(time.Now(), s.cfg.Ahead), cancels: map[uint64]context.CancelFunc{}}
+		st := newState(time.Now(), s.cfg.Ahead)
+		if s.cfg.Fallback != nil && !video.IsPreview() { // a preview needs its origin anyway
+			st.fallback = &fallbackRounds{}
+		}
+		return &shell{s: s, video: video, st: st, cancels: map[uint64]context.CancelFunc{}}
 	}, actor.WithGuardian(s.onPanic))
 	pid := s.root.SpawnPrefix(props, "shelf/"+string(video)+"/")
 	s.pids[video] = pid

@@ -12,6 +12,7 @@ type Metrics struct {
 	open       prometheus.Gauge
 	fills      *prometheus.CounterVec
 	prefetched *prometheus.CounterVec
+	fallback   prometheus.Counter
 }
 
 // NewMetrics registers the package's metrics.
@@ -29,8 +30,12 @@ func NewMetrics(reg prometheus.Registerer) *Metrics {
 			Name: "streamgate_shelf_prefetched_total",
 			Help: "Prefetched segments by outcome: used by a viewer, or wasted.",
 		}, []string{"outcome"}),
+		fallback: prometheus.NewCounter(prometheus.CounterOpts{
+			Name: "streamgate_shelf_fallback_bytes_total",
+			Help: "Bytes that were prefetched for an outage of the origins, within edge.fallback_bytes.",
+		}),
 	}
-	reg.MustRegister(m.open, m.fills, m.prefetched)
+	reg.MustRegister(m.open, m.fills, m.prefetched, m.fallback)
 	return m
 }
 

@@ -95,6 +95,8 @@ type State struct {
 	queue          []key        // planned prefetches, the most urgent first
 	filledSegments map[key]bool // cached segments; true if prefetched and not requested since
 	failed         map[key]time.Time
+
+	fallback *fallbackRounds // nil if no fallback is kept
 }
 
 // fetch is a prefetch under way.
@@ -118,6 +120,8 @@ func (s *State) apply(now time.Time, e event) []effect {
 		return s.loaded(now, e.Segments)
 	case filled:
 		return s.filled(now, e)
+	case fallbackKept:
+		s.fallback.running = false
 	case idleChecked:
 		return s.checkIdle(now)
 	}
@@ -159,7 +163,13 @@ func (s *State) requested(now time.Time, e requested) []effect {
 		s.queue = slices.DeleteFunc(s.queue, func(k key) bool { return k == e.Key })
 	}
 	s.planAhead(now, e.Key)
-	return append(out, s.startPrefetches(now)...)
+	out = append(out, s.startPrefetches(now)...)
+
+	if s.fallback == nil {
+		return out
+	}
+	s.fallback.note(now, e.Key)
+	return append(out, s.fallback.begin(now)...)
 }
 
 // planAhead puts the segments after k at the head of the queue.

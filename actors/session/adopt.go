@@ -83,3 +83,15 @@ func (s *Service) adopt(c ticket.Claims, t model.Ticket, device model.DeviceClas
 	s.metrics.adopted.Inc()
 	return &adoption{entry: r.e}, nil
 }
+
+// VideoOf returns the video of a ticket without adopting its session, or "" if the ticket is invalid.
+func (s *Service) VideoOf(t model.Ticket) model.VideoID {
+	if g := s.Grant(t); g != nil {
+		return g.Video
+	}
+	c, err := s.ports.Tickets.Open(t)
+	if err != nil {
+		return ""
+	}
+	return c.Video
+}

@@ -1,6 +1,8 @@
 package placement
 
 import (
+	"slices"
+
 	"github.com/streamgate/streamgate/cluster/membership"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -39,6 +41,17 @@ func (n Neighbours) Before(key string) []model.Node {
 func (n Neighbours) After(key string) []model.Node {
 	_, after := FetchOrder(n.members.View().Nodes, n.members.Self(), key)
 	return after
+}
+
+// AcrossRegions ranks all edges for a key, this one included, as the function of that name does.
+func (n Neighbours) AcrossRegions(key string) []model.Node {
+	return AcrossRegions(n.members.View().Nodes, key)
+}
+
+// Elsewhere lists the edges of other regions, first those that fetch a blob for theirs.
+func (n Neighbours) Elsewhere(key string) []model.Node {
+	region := n.members.Self().Region
+	return slices.DeleteFunc(n.AcrossRegions(key), func(e model.Node) bool { return e.Region == region })
 }
 
 // All lists the public URLs of all other edges, including draining ones.

@@ -62,6 +62,7 @@ edge:
   domains: [watch.example.org]
   #allowed_origins: []              # sites whose pages may play videos (CORS)
   #origin_grace: 15m                # how long cached videos play while no origin is alive
+  #fallback_bytes: 4294967296       # prefetched for that case, each hour
   #session_ttl: 1h                  # length of a session; renewed while it is in use
   #login_ttl: 12h                   # length of a login; it is renewed while the viewer watches
   #login_max_ttl: 168h              # longest time from signing until the viewer signs in again

@@ -107,7 +107,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: No origin responds
-          description: Nobody can sign in or publish. Cached videos stop playing after edge.origin_grace, 15 minutes by default.
+          description: Nobody can buy or publish. Cached videos stop playing after edge.origin_grace, 15 minutes by default.
           runbook_url: https://github.com/streamgate/streamgate/blob/main/docs/runbooks/origin-lost.md
 
   # These read 30 days of samples, so they run less often.

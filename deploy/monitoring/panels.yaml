@@ -469,6 +469,11 @@
             - {expr: "sum by (outcome) (rate(streamgate_shelf_fills_total[$__rate_interval]))", legend: "{{outcome}}"}
             - {expr: "sum by (outcome) (rate(streamgate_shelf_prefetched_total[$__rate_interval]))", legend: "{{outcome}}"}
             - {expr: "sum(streamgate_shelf_open)", legend: videos}
+        - title: How much is fetched for an outage?
+          about: Bytes of fallback renditions in the last hour. An edge that stays at edge.fallback_bytes keeps less than the whole grace.
+          unit: bytes
+          queries:
+            - {expr: "sum by (instance) (increase(streamgate_shelf_fallback_bytes_total[1h]))", legend: "{{instance}}"}
         - title: Do other nodes answer slowly?
           about: Hedged requests because the first node was slow, and responses to other edges.
           unit: ops

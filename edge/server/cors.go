@@ -35,7 +35,7 @@ func (s *Server) allowOrigins(next http.Handler) http.Handler {
 	withOrigin := cors.New(cors.Options{
 		AllowOriginVaryRequestFunc: func(r *http.Request, origin string) (bool, []string) {
 			return len(sites) > 0 && configured.OriginAllowed(r) || domain.Page(origin, patterns, nil) || s.fromEdge(r, origin) ||
-				isPublicFile(r.URL.Path) || s.customerSite(r) != "" || s.isFromSandbox(r), nil
+				isPublicFile(r.URL.Path) || r.URL.Path == "/readyz" || s.isReferred(r) || s.customerSite(r) != "" || s.isFromSandbox(r), nil
 		},
 		AllowedMethods: []string{"GET", "HEAD", "POST", "DELETE"},
 		AllowedHeaders: []string{"Authorization", "Content-Type", "Range", "If-Match", "If-None-Match", "If-Range",

@@ -55,16 +55,13 @@ func (s *Server) events(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	defer unsubscribe()
-	h := w.Header()
-	h.Set("Content-Type", "text/event-stream")
-	h.Set("Cache-Control", "no-store")
-	h.Set("X-Accel-Buffering", "no") // for proxies that would buffer the events
+	out := newEventStream(w)
 	if r.Method == http.MethodHead {
 		return nil
 	}
 	s.Metrics.streams.Inc()
 	defer s.Metrics.streams.Dec()
-	s.push(r, &eventStream{w: w, rc: http.NewResponseController(w)}, id, states)
+	s.push(r, out, id, states)
 	return nil
 }
 
@@ -134,6 +131,14 @@ func (s *Server) sendMove(out *eventStream, client, key string) error {
 type eventStream struct {
 	w  http.ResponseWriter
 	rc *http.ResponseController
+}
+
+func newEventStream(w http.ResponseWriter) *eventStream {
+	h := w.Header()
+	h.Set("Content-Type", "text/event-stream")
+	h.Set("Cache-Control", "no-store")
+	h.Set("X-Accel-Buffering", "no") // for proxies that would buffer the events
+	return &eventStream{w: w, rc: http.NewResponseController(w)}
 }
 
 func (e *eventStream) event(name string, v any) error {

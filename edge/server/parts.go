@@ -79,6 +79,9 @@ type Parts struct {
 	Plays TrialPlays
 	// Previews checks the grants of previews. Without it, there are none.
 	Previews Previews
+	// Standalone and Leaseholders are for outages of the origins, and optional.
+	Standalone   *signin.Standalone
+	Leaseholders Leaseholders
 	// Links has the sites at which viewers have linked their wallets. It is optional.
 	Links ViewerLinks
 	// Country returns the ISO 3166 code of the country of an address, empty if it is unknown.

@@ -104,7 +104,7 @@ func (s *Server) routes() http.Handler {
 		}
 		mux.ServeHTTP(w, r)
 	})
-	return s.middleware(fairshare.Handler(s.slots, s.withCDNRoute(s.allowOrigins(s.whileInService(h)))))
+	return s.middleware(fairshare.Handler(s.slots, s.withCDNRoute(s.allowOrigins(s.whileInService(s.referToLeaseholders(h))))))
 }
 
 // answering refuses a request if h returns an error.

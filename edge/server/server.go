@@ -167,7 +167,7 @@ func newServer(cfg Config, parts Parts) (*Server, error) {
 		return nil, err
 	}
 	s.signin, err = signin.New(signin.Config{Domains: cfg.Domains, More: cfg.MoreDomains, Origins: cfg.Origins, Messages: s.Login, Nonces: s.Nonces, Vouchers: s.Vouchers,
-		Pending: s.PendingSignOut, OtherEdges: s.otherEdges,
+		Pending: s.PendingSignOut, OtherEdges: s.otherEdges, Standalone: s.Standalone,
 		Sessions: s.Sessions, Tokens: s.Tokens, Site: s.customerSite, Longest: s.LongestLogin, Limits: s.limits, Metrics: s.Metrics.signin, Log: s.Log})
 	if err != nil {
 		return nil, fault.At(op, fault.Invalid, "Origins", "%w", err)

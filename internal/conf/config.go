@@ -205,6 +205,8 @@ type Edge struct {
 	LoginMaxTTL time.Duration `yaml:"login_max_ttl" env:"LOGIN_MAX_TTL"`
 	// OriginGrace is how long leased content keys are served while no origin is alive; 0 for no leases.
 	OriginGrace time.Duration `yaml:"origin_grace" env:"ORIGIN_GRACE"`
+	// FallbackBytes is how much may be prefetched each hour, so that viewers can play on during the grace.
+	FallbackBytes int64 `yaml:"fallback_bytes" env:"FALLBACK_BYTES"`
 	// MaxPerWallet limits a wallet's sessions on this edge; one more closes the oldest.
 	MaxPerWallet int `yaml:"sessions_per_wallet" env:"SESSIONS_PER_WALLET"`
 

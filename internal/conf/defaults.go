@@ -41,7 +41,7 @@ func defaultFor(memory uint64) Config {
 			Live:    defaultLive,
 			Workers: workers, Preset: "veryfast", MaxHeight: 1080, Segment: 2, Claims: Claims{PerWallet: 2, PerAddress: 10}},
 		Edge: Edge{Addr: ":8443", SessionTTL: time.Hour, OriginGrace: 15 * time.Minute, LoginTTL: 12 * time.Hour, LoginMaxTTL: 7 * 24 * time.Hour, MaxPerWallet: 16, MemoryBytes: cache,
-			DiskBytes: 16 << 30, Prefetch: 3, Weight: 100, HTTP3: true},
+			DiskBytes: 16 << 30, FallbackBytes: 4 << 30, Prefetch: 3, Weight: 100, HTTP3: true},
 		Worker:  Worker{Slots: slotsFor(memory, runtime.GOMAXPROCS(0))},
 		Site:    Site{Home: true, WalletConnect: WalletConnect{RelayURL: publicRelay}},
 		ACME:    ACME{HTTPAddr: ":80"},

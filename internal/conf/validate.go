@@ -252,6 +252,7 @@ func (v *validator) edge(e Edge) {
 	v.segmentURL(e.SegmentURL)
 	v.require(e.MemoryBytes >= minCache, "edge.memory_bytes", "%d: want at least 1 MiB", e.MemoryBytes)
 	v.require(e.DiskBytes >= 1<<20, "edge.disk_bytes", "%d: want at least 1 MiB", e.DiskBytes)
+	v.require(e.FallbackBytes == 0 || e.FallbackBytes >= 1<<20, "edge.fallback_bytes", "%d: want at least 1 MiB an hour, or 0 for none", e.FallbackBytes)
 	v.require(e.Weight >= 0 && e.Weight <= 100, "edge.weight", "%d: want 0 to 100", e.Weight)
 	v.require(e.Prefetch >= 0 && e.Prefetch <= 16, "edge.prefetch", "%d: want 0 to 16", e.Prefetch)
 }

@@ -20,7 +20,11 @@ func Write(c Config) ([]byte, error) {
 		return nil, fault.As(op, fault.Invalid, err)
 	}
 	edge, usual := lookup(&all, "edge"), Default().Edge
-	omit := map[string]bool{"http3": c.Edge.HTTP3 == usual.HTTP3, "origin_grace": c.Edge.OriginGrace == usual.OriginGrace}
+	omit := map[string]bool{
+		"http3":          c.Edge.HTTP3 == usual.HTTP3,
+		"origin_grace":   c.Edge.OriginGrace == usual.OriginGrace,
+		"fallback_bytes": c.Edge.FallbackBytes == usual.FallbackBytes,
+	}
 	for i := len(edge.Content) - 2; i >= 0; i -= 2 {
 		if omit[edge.Content[i].Value] {
 			edge.Content = slices.Delete(edge.Content, i, i+2)

@@ -40,12 +40,13 @@ func TestWriteChangedLeavesOutDefaults(t *testing.T) {
 func TestNewSettingsAreWrittenOnlyIfSet(t *testing.T) {
 	set := conf.Default()
 	set.Origin.AuditKeep, set.Edge.HTTP3, set.Edge.OriginGrace, set.Edge.SegmentURL = "forever", false, 0, "https://cdn.example"
+	set.Edge.FallbackBytes = 0
 	for want, c := range map[bool]conf.Config{false: conf.Default(), true: set} {
 		b, err := conf.Write(c)
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, name := range []string{"audit_keep", "http3", "origin_grace", "segment_url"} {
+		for _, name := range []string{"audit_keep", "http3", "origin_grace", "fallback_bytes", "segment_url"} {
 			if got := strings.Contains(string(b), name+":"); got != want {
 				t.Errorf("%s is written: %v, want %v", name, got, want)
 			}

@@ -22,6 +22,14 @@ type Voucher struct {
 	Signature []byte  `json:"signature"` // may be wrapped (ERC-6492)
 }
 
+// VoucherCopy is a voucher that an edge keeps for an outage of the origins.
+type VoucherCopy struct {
+	Voucher
+	Until time.Time `json:"until"`
+	// Standalone is set if it is from an outage. Then an origin that lacks it has not erased it.
+	Standalone bool `json:"standalone,omitempty"`
+}
+
 // VoucherID is the hash of a voucher's content. Zero means none.
 type VoucherID [sha256.Size]byte
 

@@ -63,6 +63,7 @@ func Check(ctx context.Context, c conf.Config) []cli.Finding {
 	out = append(out, checkContact(ctx, c)...)
 	if isRunning(ctx, c) {
 		ownPorts(out)
+		out = append(out, checkRegions(ctx, c)...)
 	}
 	return append(nameSettings(out), checkSettings(c)...)
 }

@@ -14,8 +14,11 @@ import (
 	"github.com/streamgate/streamgate/actors/ledger"
 	"github.com/streamgate/streamgate/actors/prefetch"
 	"github.com/streamgate/streamgate/chain/login"
+	"github.com/streamgate/streamgate/edge/access/signin"
+	"github.com/streamgate/streamgate/edge/access/voucher"
 	"github.com/streamgate/streamgate/edge/access/waiting"
 	"github.com/streamgate/streamgate/edge/content/cache"
+	"github.com/streamgate/streamgate/edge/content/lease"
 	"github.com/streamgate/streamgate/edge/content/live"
 	"github.com/streamgate/streamgate/edge/content/metadata"
 	"github.com/streamgate/streamgate/edge/content/priority"
@@ -51,6 +54,12 @@ type role struct {
 	waiting   *waiting.Registry  // where refused viewers wait for a pass
 	yielded   atomic.Bool        // it can play nothing, and leaves viewers to edges that can
 	headless  func(server.Parts) // if not nil, it replaces the server for viewers
+
+	// For outages of the origins.
+	contact    contact
+	vouchers   *voucher.Store
+	standalone *signin.Standalone
+	leases     *lease.Store // nil without a grace
 }
 
 // Build builds the edge role.
@@ -72,6 +81,10 @@ func build(b *node.Base, headless func(server.Parts)) (node.Parts, error) {
 	if err := r.connect(); err != nil {
 		return r.parts, err
 	}
+	if err := r.buildLogins(); err != nil {
+		return r.parts, err
+	}
+
 	caching := cache.NewMetrics(r.Metrics)
 	segments, err := r.openCache(caching)
 	if err != nil {
@@ -81,12 +94,13 @@ func build(b *node.Base, headless func(server.Parts)) (node.Parts, error) {
 	if err != nil {
 		return r.parts, err
 	}
-	prefetcher, err := prefetch.New(prefetch.Config{Ahead: ahead(b.Conf.Edge.Prefetch)}, b.Kit.System,
+	prefetcher, err := prefetch.New(prefetch.Config{Ahead: ahead(b.Conf.Edge.Prefetch), Fallback: r.fallback(segments)}, b.Kit.System,
 		prefetch.Ports{Filler: segments, Manifests: manifests{r.videos}, Hints: segments}, b.Log, prefetch.NewMetrics(b.Metrics))
 	if err != nil {
 		return r.parts, err
 	}
 	r.parts.AddService("prefetch", prefetcher.Run)
+
 	sessions, chainViews, closings, err := r.buildSessions()
 	if err != nil {
 		return r.parts, err
@@ -98,6 +112,7 @@ func build(b *node.Base, headless func(server.Parts)) (node.Parts, error) {
 	if err != nil {
 		return r.parts, err
 	}
+
 	tally := realpath.NewTally()
 	r.parts.EdgePath = errands{tally, r.upstream, r.videos, segments, b.Conf.Edge.OriginGrace > 0}
 	keys := r.contentKeys(sessions)
@@ -105,8 +120,9 @@ func build(b *node.Base, headless func(server.Parts)) (node.Parts, error) {
 	err = r.serveViewers(server.Parts{
 		Sessions: talliedSessions{&countedSessions{Service: sessions, videos: prefetcher}, tally},
 		Views:    chainViews, Facts: r.videos, Keys: keys, PendingSignOut: closings.Pending,
+		Standalone: r.standalone, Leaseholders: r.followLeaseholders(sessions),
 		Shows: shows, ShowBlobs: showBlobs,
-		Blobs: segments, Prefetcher: prefetcher, Nonces: r.upstream, Vouchers: vouchers{b.Watchers, r.upstream, b.Conf.Edge.SessionTTL}, Gateway: gateway,
+		Blobs: segments, Prefetcher: prefetcher, Nonces: r.upstream, Vouchers: vouchers{b.Watchers, r.vouchers, b.Conf.Edge.SessionTTL}, Gateway: gateway,
 		Pairings: r.upstream, Rights: rights{b.Watchers, r.videos, r.directory}, Country: b.Places.Country,
 		LongestLogin: func() time.Duration { return min(b.Conf.Edge.LoginMaxTTL, closings.LoginTTL()-b.Conf.Edge.SessionTTL) },
 		Refusals:     b.Watchers, Claims: r.upstream, Waiting: r.waiting, Audience: r.audience, Previews: r.previews(), Links: r.upstream,
@@ -146,6 +162,16 @@ func (r *role) buildShows(metrics *cache.Metrics) (*live.Shows, *cache.Cache, er
 	r.parts.AddService("cache of shows", blobs.Run)
 	r.parts.AddService("shows", shows.Run)
 	return shows, blobs, nil
+}
+
+// fallback returns nil for an edge that prefetches nothing, or would fail together with its origin.
+func (r *role) fallback(segments *cache.Cache) *prefetch.Fallback {
+	c := r.Conf.Edge
+	if c.Prefetch == 0 || r.Conf.Has(model.OriginRole) {
+		return nil
+	}
+	// More would evict what viewers are watching.
+	return prefetch.NewFallback(segments, c.OriginGrace, min(c.FallbackBytes, c.DiskBytes/4))
 }
 
 // ahead converts the setting edge.prefetch, in which 0 turns prefetching off. In

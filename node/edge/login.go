@@ -8,8 +8,8 @@ import (
 	"github.com/streamgate/streamgate/chain/login"
 	"github.com/streamgate/streamgate/chain/login/siwe"
 	"github.com/streamgate/streamgate/edge/access/signin"
+	"github.com/streamgate/streamgate/edge/access/voucher"
 	"github.com/streamgate/streamgate/edge/content/metadata"
-	"github.com/streamgate/streamgate/edge/content/upstream"
 	"github.com/streamgate/streamgate/edge/server"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -56,21 +56,21 @@ func (s signIn) Verify(message, signature, claim, site string) (signin.Proof, er
 	return signin.Proof(p), err
 }
 
-// vouchers implements edge/access/signin.Vouchers: watchers check a voucher, and an origin stores it.
+// vouchers implements edge/access/signin.Vouchers: watchers check a voucher, and the store keeps it.
 type vouchers struct {
 	*decide.Client
-	upstream   *upstream.Client
+	store      *voucher.Store
 	sessionTTL time.Duration
 }
 
 // Keep stores a voucher until the last session that its login can open has ended.
 func (v vouchers) Keep(ctx context.Context, voucher model.Voucher, expires time.Time) error {
-	return v.upstream.KeepVoucher(ctx, voucher, expires.Add(v.sessionTTL))
+	return v.store.Keep(ctx, voucher, expires.Add(v.sessionTTL))
 }
 
 // Extend keeps a stored voucher for longer.
 func (v vouchers) Extend(ctx context.Context, id model.VoucherID, expires time.Time) error {
-	voucher, err := v.upstream.Voucher(ctx, id)
+	voucher, err := v.store.Voucher(ctx, id)
 	if err != nil {
 		return err
 	}

@@ -20,8 +20,7 @@ const maxLimits = 4096
 
 // followOrigins makes the edge stop serving videos while it is behind a live origin or past the grace, and reports that in /readyz.
 func (r *role) followOrigins(closings *closing.Registry) *ledger.Origins {
-	origins := ledger.NewOrigins(time.Now())
-	r.origins = origins
+	origins := r.origins
 	closings.OnProgress(func(origin model.NodeName, at model.ClosingCursor) { origins.ClosingsRead(time.Now(), origin, at) })
 	grace := r.Conf.Edge.OriginGrace
 	r.videos.SetGuard(graceGuard(grace, r.heardOf, lagGuard(origins, r.upstream.OriginOf, r.ParseGate)))

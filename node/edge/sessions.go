@@ -50,7 +50,7 @@ func (r *role) buildSessions() (*session.Service, *ledger.Ledger, *closing.Regis
 	sessions, err := session.New(cfg, r.Kit.System,
 		session.Ports{Decider: r.Watchers, Videos: publicVideos{r.videos, r.directory}, Views: chainViews,
 			Signer: signer, Audit: decisions, Tickets: login.NewTickets(sealer, r.logins),
-			Seats: tokenSeats, Vouchers: r.upstream, Closings: closings, Hurry: processors.Hurry}, r.Log, session.NewMetrics(r.Metrics))
+			Seats: tokenSeats, Vouchers: r.vouchers, Closings: closings, Hurry: processors.Hurry}, r.Log, session.NewMetrics(r.Metrics))
 	if err != nil {
 		return nil, nil, nil, err
 	}

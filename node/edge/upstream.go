@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/streamgate/streamgate/actors/ledger"
 	"github.com/streamgate/streamgate/actors/session"
 	"github.com/streamgate/streamgate/edge/access/closing"
 	"github.com/streamgate/streamgate/edge/content/cache"
@@ -26,7 +27,10 @@ import (
 
 // connect builds the client for origins and other edges.
 func (r *role) connect() (err error) {
-	cfg := upstream.Config{Origin: r.Certs.ClientOf(model.OriginRole), Edge: r.Certs.ClientOf(model.EdgeRole), Log: r.Log}
+	r.origins = ledger.NewOrigins(time.Now())
+	r.contact = contact{r.origins, r.Conf.Edge.OriginGrace}
+
+	cfg := upstream.Config{Origin: r.Certs.ClientOf(model.OriginRole), Edge: r.Certs.ClientOf(model.EdgeRole), Silent: r.contact.Silent, Log: r.Log}
 	// Origins that stand by have no videos of their own.
 	cfg.Removed = func(n model.Node) bool { return r.Trust.Excludes(n) || r.standsBy(n.PeerURL) }
 	cfg.Left = func() (last time.Time) {
@@ -62,10 +66,12 @@ func (r *role) connect() (err error) {
 
 // contentKeys builds the source of the sessions' content keys.
 func (r *role) contentKeys(sessions *session.Service) upstream.SessionKeys {
-	return newContentKeys(&r.parts, lease.Config{
+	keys := newContentKeys(&r.parts, lease.Config{
 		Grace: r.Conf.Edge.OriginGrace, Heard: r.heardOf, SignIn: r.logins.SignIn, Log: r.Log,
 		SignerOf: receipt.TrustedSigner(receipt.NewVerifier(r.Certs.Pool), r.Trust.Trusted),
 	}, r.upstream, r.videos, sessions, r.Trust.UpgradeFinished)
+	r.leases, _ = keys.Keys.(*lease.Store)
+	return keys
 }
 
 // newContentKeys builds a source of content keys: leases, unless the grace is 0.
@@ -103,8 +109,8 @@ func (r *role) renewConnections(ctx context.Context) error {
 	}
 }
 
-// serveEdges serves cached segments to the other edges of the region, and exchanges sign-outs with
-// all. On a node that is also an origin, the origin's server answers them.
+// serveEdges serves cached segments to other edges, and helps them through an outage of the
+// origins. On a node that is also an origin, the origin's server answers them.
 func (r *role) serveEdges(segments *cache.Cache, closings *closing.Registry) error {
 	others := closing.Edges{Tell: r.upstream.PassClosings, List: func() []model.Node {
 		all := slices.Clone(r.Members.View().With(model.EdgeRole))
@@ -119,7 +125,15 @@ func (r *role) serveEdges(segments *cache.Cache, closings *closing.Registry) err
 		return fault.As("cluster.peer_addr", fault.Unavailable, err)
 	}
 	ln = tcptune.Listener(ln, tcptune.UnsentBytes)
-	s, err := peer.New(peer.Config{Listener: ln, TLS: r.Certs.MemberServer(), Blobs: segments, SignOuts: closings.Adopt,
+
+	outage := &peer.Outage{
+		Silent:   r.contact.Silent,
+		SignOuts: closings.Adopt,
+		Vouchers: r.vouchers.Copies,
+		UseCode:  r.standalone.UseCode,
+		Leased:   r.leased,
+	}
+	s, err := peer.New(peer.Config{Listener: ln, TLS: r.Certs.MemberServer(), Blobs: segments, Outage: outage,
 		Metrics: peer.NewMetrics(r.Metrics), Log: r.Log})
 	if err != nil {
 		return err

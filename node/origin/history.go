@@ -37,7 +37,8 @@ type history struct {
 
 // ofOrigin reports whether a bucket has data of the origin, and not of other roles on its node.
 func ofOrigin(bucket string) bool {
-	return !strings.HasPrefix(bucket, "chain_") && !slices.Contains([]string{"closing_untold", "cursor", "event_outbox", "publisher", "receipt"}, bucket)
+	others := []string{"closing_untold", "cursor", "event_outbox", "publisher", "receipt", "voucher_copy"}
+	return !strings.HasPrefix(bucket, "chain_") && !slices.Contains(others, bucket)
 }
 
 // ofViewers reports whether a bucket changes when people watch.

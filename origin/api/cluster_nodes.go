@@ -70,12 +70,19 @@ func (s *Server) nodes(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	for i := range all {
-		all[i].Watching = s.Activity.WatchingAt(all[i].Name)
+
+	var running []model.Node
+	for i, n := range all {
+		all[i].Watching = s.Activity.WatchingAt(n.Name)
+		if n.AwaySince == nil {
+			running = append(running, n.Node)
+		}
 	}
+
 	_, err = s.Cluster.Invitations(r.Context())
 	canInvite := err == nil || fault.KindOf(err) != fault.Unsupported
-	return listWith(w, r, "nodes", all, func(n NodeFacts) string { return string(n.Name) }, map[string]any{"can_invite": canInvite})
+	about := map[string]any{"can_invite": canInvite, "region_losses": model.RegionLosses(running)}
+	return listWith(w, r, "nodes", all, func(n NodeFacts) string { return string(n.Name) }, about)
 }
 
 // node answers GET /v1/nodes/{node}.

@@ -32,8 +32,8 @@ export function protocolFlags(protocol, edges) {
   throw new Error(`no protocol ${protocol}`);
 }
 
-/** Launch options: trust the edges of a demo and use a protocol. */
-export function launch({ ca, edges, protocol, rules = [], flags = [] }) {
+/** Launch options: trust the edges of a demo, or the hashes of other `keys`, and use a protocol. */
+export function launch({ ca, edges, keys = spkiHashes(ca, edges), protocol, rules = [], flags = [] }) {
   return {
     executablePath,
     headless: true,
@@ -47,7 +47,7 @@ export function launch({ ca, edges, protocol, rules = [], flags = [] }) {
       '--disable-sync',
       '--no-first-run',
       `--host-resolver-rules=${[...rules, 'MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'].join(', ')}`,
-      `--ignore-certificate-errors-spki-list=${spkiHashes(ca, edges).join(',')}`,
+      `--ignore-certificate-errors-spki-list=${keys.join(',')}`,
       ...protocolFlags(protocol, edges),
       ...flags,
     ],

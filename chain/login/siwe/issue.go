@@ -168,7 +168,7 @@ func (i *Issuer) Check(text, claim string, now time.Time) (Message, error) {
 		return m, fault.New(op, fault.Unauthorized, "this login message was not issued by this service: request a new one")
 	}
 	if !i.issued(m, m.Nonce[:randomLen], now) {
-		return m, fault.New(op, fault.Unauthorized, "this login message was not issued by this service, or was changed: request a new one")
+		return m, fault.At(op, fault.Unauthorized, "/message", "this login message was not issued by this service, or was changed: request a new one")
 	}
 	if i.isLong(m) && !m.ClaimedBy(claim) {
 		return m, fault.New(op, fault.Unauthorized, "this login message needs the claim that was issued with it")

@@ -1,6 +1,7 @@
 package signin
 
 import (
+	"context"
 	"crypto/rand"
 	"crypto/sha256"
 	"crypto/subtle"
@@ -23,7 +24,9 @@ import (
 
 const (
 	codeIssuer = "streamgate code"
-	codeTTL    = time.Minute
+	// edgeCodeIssuer marks codes that an edge uses up. Older releases would use them up again at an origin.
+	edgeCodeIssuer = "streamgate code of an edge"
+	codeTTL        = time.Minute
 )
 
 // codeClaims are the login that a code stands for.
@@ -31,8 +34,16 @@ type codeClaims struct {
 	jwt.RegisteredClaims
 	Voucher   *model.VoucherID `json:"voucher,omitempty"`
 	Login     []byte           `json:"login,omitempty"`
-	Until     *jwt.NumericDate `json:"until"`     // when the login ends
-	Challenge string           `json:"challenge"` // hash of the frame's secret
+	Until     *jwt.NumericDate `json:"until"`          // when the login ends
+	Challenge string           `json:"challenge"`      // hash of the frame's secret
+	Edge      model.NodeName   `json:"edge,omitempty"` // that uses the code up; empty for an origin
+}
+
+func (c codeClaims) issuer() string {
+	if c.Edge != "" {
+		return edgeCodeIssuer
+	}
+	return codeIssuer
 }
 
 // MakeCode responds with a code for the login of the viewer who makes the request.
@@ -57,7 +68,13 @@ func (s *Service) MakeCode(w http.ResponseWriter, r *http.Request) error {
 	if v.Site != "" {
 		return fault.New(op, fault.Forbidden, "a login at another site cannot be handed over")
 	}
-	code, expires, err := s.Tokens.code(v, in.Challenge, time.Now())
+
+	c := codeClaims{Challenge: in.Challenge}
+	c.ID = rand.Text()
+	if s.Standalone.needed(r.Context()) {
+		c.Edge, c.ID = s.Standalone.Node, s.Standalone.process+c.ID
+	}
+	code, expires, err := s.Tokens.code(v, c, time.Now())
 	if err != nil {
 		return fault.As(op, fault.Internal, err)
 	}
@@ -82,11 +99,11 @@ func (s *Service) UseCode(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	now := time.Now()
-	v, id, expires, err := s.Tokens.open(in.Code, in.Secret, now)
+	v, c, err := s.Tokens.open(in.Code, in.Secret, now)
 	if err != nil {
 		return fault.Wrap(op, err)
 	}
-	switch err := s.Nonces.Consume(r.Context(), id, expires); {
+	switch err := s.consumeCode(r.Context(), c); {
 	case fault.KindOf(err) == fault.Conflict:
 		return fault.New(op, fault.Unauthorized, "this code was already used: sign in again")
 	case err != nil:
@@ -104,11 +121,22 @@ func (s *Service) UseCode(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// code makes a code for a viewer's login.
-func (t *Tokens) code(v model.Viewer, challenge string, now time.Time) (string, time.Time, error) {
+func (s *Service) consumeCode(ctx context.Context, c codeClaims) error {
+	switch {
+	case c.Edge == "":
+		return s.Nonces.Consume(ctx, "code"+c.ID, c.ExpiresAt.Time)
+	case s.Standalone == nil:
+		return fault.New("edge/access/signin.consumeCode", fault.Unauthorized, "the code is for another server: sign in again")
+	}
+	return s.Standalone.useCodeOf(ctx, c.Edge, c.ID)
+}
+
+// code adds a viewer's login to the claims of a code, and signs them.
+func (t *Tokens) code(v model.Viewer, c codeClaims, now time.Time) (string, time.Time, error) {
 	expires := now.Add(codeTTL).Truncate(time.Second)
-	c := codeClaims{RegisteredClaims: jwt.RegisteredClaims{Issuer: codeIssuer, Subject: v.Wallet.String(), IssuedAt: jwt.NewNumericDate(now),
-		ExpiresAt: jwt.NewNumericDate(expires), ID: rand.Text()}, Login: []byte(v.Signed), Until: jwt.NewNumericDate(v.Until), Challenge: challenge}
+	c.Issuer, c.Subject = c.issuer(), v.Wallet.String()
+	c.IssuedAt, c.ExpiresAt = jwt.NewNumericDate(now), jwt.NewNumericDate(expires)
+	c.Login, c.Until = []byte(v.Signed), jwt.NewNumericDate(v.Until)
 	if !v.Voucher.IsZero() {
 		c.Voucher = &v.Voucher
 	}
@@ -116,25 +144,25 @@ func (t *Tokens) code(v model.Viewer, challenge string, now time.Time) (string, 
 	return code, expires, err
 }
 
-// open returns the viewer of a code, its id and when it expires.
-func (t *Tokens) open(code, secret string, now time.Time) (v model.Viewer, id string, expires time.Time, err error) {
+// open returns the viewer and the claims of a code.
+func (t *Tokens) open(code, secret string, now time.Time) (v model.Viewer, c codeClaims, err error) {
 	bad := fault.New("edge/access/signin.open", fault.Unauthorized, "the code is invalid or has expired: sign in again")
 	for _, k := range t.keys.All() {
-		var c codeClaims
+		c = codeClaims{}
 		_, err := jwt.ParseWithClaims(code, &c, func(*jwt.Token) (any, error) { return k.Bytes, nil }, jwt.WithValidMethods([]string{"HS256"}),
-			jwt.WithExpirationRequired(), jwt.WithIssuer(codeIssuer), jwt.WithTimeFunc(func() time.Time { return now }))
-		if err != nil || c.Until == nil || c.IssuedAt == nil || !k.Accepts(c.IssuedAt.Time, now) {
+			jwt.WithExpirationRequired(), jwt.WithTimeFunc(func() time.Time { return now }))
+		if err != nil || c.Issuer != c.issuer() || c.Until == nil || c.IssuedAt == nil || !k.Accepts(c.IssuedAt.Time, now) {
 			continue
 		}
 		sum := sha256.Sum256([]byte(secret))
 		if subtle.ConstantTimeCompare([]byte(base64.RawURLEncoding.EncodeToString(sum[:])), []byte(c.Challenge)) != 1 || v.Wallet.UnmarshalText([]byte(c.Subject)) != nil {
-			return v, "", expires, bad
+			return v, c, bad
 		}
 		v.Until, v.Signed = c.Until.Time, model.Login(c.Login)
 		if c.Voucher != nil {
 			v.Voucher = *c.Voucher
 		}
-		return v, "code" + c.ID, c.ExpiresAt.Time, nil
+		return v, c, nil
 	}
-	return v, "", expires, bad
+	return v, c, bad
 }

@@ -15,6 +15,7 @@ type Messages interface {
 	// Verify checks that this cluster issued exactly this message, with this claim if it has one,
 	// that the message has not expired, and who signed it. Verify makes no request, and does not
 	// use up the nonce. The message may name site, a customer's site, in place of one of our domains.
+	// The error for a message of another issuer has the field /message.
 	Verify(message, signature, claim, site string) (Proof, error)
 }
 

@@ -44,6 +44,8 @@ type Config struct {
 	// be nil.
 	Pending    func(login string) bool
 	OtherEdges func(*http.Request) []string
+	// Standalone signs viewers in during an outage of the origins. It may be nil.
+	Standalone *Standalone
 	Limits     *overload.AddressLimits
 	Metrics    *Metrics
 	Log        *zap.Logger
@@ -99,7 +101,12 @@ func (s *Service) Nonce(w http.ResponseWriter, r *http.Request) error {
 			return fault.New(op, fault.Invalid, "host %q is not a domain of this service: use %v", at, s.Domains)
 		}
 	}
-	challenge, err := s.Messages.Issue(at, address, in.ChainID, in.ContractAccount)
+
+	messages := s.Messages
+	if s.Standalone.needed(r.Context()) {
+		messages = s.Standalone.Messages
+	}
+	challenge, err := messages.Issue(at, address, in.ChainID, in.ContractAccount)
 	if err != nil {
 		return fault.Wrap(op, err)
 	}
@@ -158,7 +165,11 @@ func Refuse(w http.ResponseWriter, r *http.Request, proof Proof, err error) erro
 // signer can use up a nonce, and each nonce gives at most one token. A customer's site only gets
 // logins that name it.
 func (s *Service) signIn(r *http.Request, message, signature, claim, site string) (proof Proof, token string, expires time.Time, err error) {
-	proof, err = s.confirm(r, message, signature, claim, site)
+	proof, nonces, err := s.verify(message, signature, claim, site)
+	if err == nil {
+		err = s.askContract(r, proof)
+	}
+
 	switch {
 	case err != nil:
 	case proof.Video != "":
@@ -169,27 +180,41 @@ func (s *Service) signIn(r *http.Request, message, signature, claim, site string
 	if err != nil {
 		return proof, "", expires, err
 	}
-	token, expires, err = s.Accept(r.Context(), proof)
+	token, expires, err = s.accept(r.Context(), proof, nonces)
 	return proof, token, expires, err
+}
+
+// verify checks a message of the cluster or of this process. It also returns who uses up its nonce.
+func (s *Service) verify(message, signature, claim, site string) (Proof, Nonces, error) {
+	proof, err := s.Messages.Verify(message, signature, claim, site)
+	switch {
+	case s.Standalone == nil:
+		return proof, s.Nonces, err
+	case err == nil:
+		return proof, atOrigins{s.Nonces, s.Standalone.Origins}, nil
+	case fault.FieldOf(err) == "/message":
+		proof, err = s.Standalone.Messages.Verify(message, signature, claim, site)
+	}
+	return proof, s.Standalone, err
 }
 
 // Confirm checks a signed message. For a contract account, it asks the account's contract. It does
 // not use up the nonce.
 func (s *Service) Confirm(r *http.Request, message, signature, claim string) (Proof, error) {
-	return s.confirm(r, message, signature, claim, "")
-}
-
-func (s *Service) confirm(r *http.Request, message, signature, claim, site string) (Proof, error) {
-	proof, err := s.Messages.Verify(message, signature, claim, site)
-	if err == nil && proof.Voucher != nil && !passkey.Signed(*proof.Voucher) {
-		err = s.askContract(r, proof)
+	proof, err := s.Messages.Verify(message, signature, claim, "")
+	if err != nil {
+		return proof, err
 	}
-	return proof, err
+	return proof, s.askContract(r, proof)
 }
 
 // Accept uses up the nonce of a confirmed message and issues a token.
 func (s *Service) Accept(ctx context.Context, p Proof) (token string, expires time.Time, err error) {
-	err = s.Nonces.Consume(ctx, p.Nonce, p.ExpiresAt)
+	return s.accept(ctx, p, s.Nonces)
+}
+
+func (s *Service) accept(ctx context.Context, p Proof, nonces Nonces) (token string, expires time.Time, err error) {
+	err = nonces.Consume(ctx, p.Nonce, p.ExpiresAt)
 	if fault.KindOf(err) == fault.Conflict {
 		err = fault.New("edge/access/signin.Accept", fault.Unauthorized, "this message was already used: request a new nonce")
 	}
@@ -199,9 +224,13 @@ func (s *Service) Accept(ctx context.Context, p Proof) (token string, expires ti
 	return s.issue(ctx, p)
 }
 
-// askContract asks the account's contract to confirm a signature that is not by the account's key.
+// askContract asks the account's contract to confirm a signature that is by neither the account's key nor its passkey.
 func (s *Service) askContract(r *http.Request, p Proof) error {
 	const op = "edge/access/signin.askContract"
+	if p.Voucher == nil || passkey.Signed(*p.Voucher) {
+		return nil
+	}
+
 	v := *p.Voucher
 	if err := s.Limits.Enter(overload.ContractLoginRequest, fairshare.Client(r.RemoteAddr)); err != nil {
 		return fault.Wrap(op, err)

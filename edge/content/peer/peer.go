@@ -2,8 +2,8 @@
 // so that a region requests each blob from an origin once.
 //
 // Only nodes with an edge's certificate may use it. It serves ciphertext by content address,
-// which the other edge verifies block by block. It knows nothing about sessions or keys, and only
-// hands on the sign-outs of edges that reach no origin.
+// which the other edge verifies block by block. It knows nothing about sessions or keys. For outages of
+// the origins, it also serves its cache to other regions, and has the routes of Outage.
 package peer
 
 import (
@@ -39,14 +39,15 @@ const (
 // Blobs opens blobs. A *cache.Cache implements it.
 type Blobs interface {
 	Open(ctx context.Context, b model.Blob) (cache.Object, cache.Outcome, error)
+	Holds(b model.Blob) bool
 }
 
-// Config configures a Peer. All fields but SignOuts are required.
+// Config configures a Peer. All fields but Outage are required.
 type Config struct {
 	Listener net.Listener // closed by Run
 	TLS      *tls.Config  // must require and verify the other node's certificate; cloned
 	Blobs    Blobs
-	SignOuts func([]model.Closing) error
+	Outage   *Outage
 	Metrics  *Metrics
 	Log      *zap.Logger
 }
@@ -76,8 +77,8 @@ func (p *Peer) Run(ctx context.Context) error {
 	}
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /segments/{cid}", p.segment)
-	if p.SignOuts != nil {
-		mux.HandleFunc("POST /closings", p.signOuts)
+	if p.Outage != nil {
+		p.Outage.addRoutes(mux)
 	}
 	srv := &http.Server{Handler: mux, TLSConfig: p.TLS.Clone(), ReadHeaderTimeout: headerTimeout, WriteTimeout: requestTimeout, IdleTimeout: idleTimeout,
 		MaxHeaderBytes: maxHeaderBytes, ErrorLog: debugLog,
@@ -132,6 +133,13 @@ func (p *Peer) send(w http.ResponseWriter, r *http.Request) (int64, error) {
 	if !ok {
 		return -1, fault.New(op, fault.Invalid, "range %.80q: want bytes=first-last within %d bytes", r.Header.Get("Range"), b.Size)
 	}
+
+	// A response that breaks off would make the other edge avoid this one, also for the blobs that it has.
+	cannotFetch := p.Outage != nil && p.Outage.Silent()
+	if (cannotFetch || upstream.WantsCachedOnly(r)) && !p.Blobs.Holds(b) {
+		return -1, fault.New(op, fault.NotFound, "blob %s is not in the cache", b.CID)
+	}
+
 	ctx := upstream.ForPeer(obs.WithRequestID(r.Context(), r.Header.Get(obs.RequestIDHeader)))
 	if upstream.IsPrefetch(r) {
 		ctx = cache.Prefetching(ctx)

@@ -133,15 +133,17 @@ func newNodes(t *testing.T) nodes {
 // list has the edges of a region, which all rank above this one.
 type list []model.Node
 
-func (l list) Before(string) []model.Node { return l }
-func (l list) After(string) []model.Node  { return nil }
-func (l list) Origins() []model.Node      { return nil }
+func (l list) Before(string) []model.Node    { return l }
+func (l list) After(string) []model.Node     { return nil }
+func (l list) Elsewhere(string) []model.Node { return nil }
+func (l list) Origins() []model.Node         { return nil }
 
 // inCharge has the edges of a region, which all rank below this one.
 type inCharge []model.Node
 
-func (l inCharge) Before(string) []model.Node { return nil }
-func (l inCharge) After(string) []model.Node  { return l }
+func (l inCharge) Before(string) []model.Node    { return nil }
+func (l inCharge) Elsewhere(string) []model.Node { return nil }
+func (l inCharge) After(string) []model.Node     { return l }
 
 func TestRegionFetchesABlobOnce(t *testing.T) {
 	n, src := newNodes(t), &origin{rest: make(chan struct{})}

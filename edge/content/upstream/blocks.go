@@ -84,7 +84,8 @@ func (c *Client) fetchOnce(ctx context.Context, b *block) error {
 	c.budget.earn()
 	b.said = replies{}
 	origins := c.origins.Origins()
-	remaining, err := c.targets(ctx, b.blob.CID), noOrigin(op)
+	remaining, lastResorts := c.targets(ctx, b.blob.CID)
+	err := noOrigin(op)
 	var regular error // the error before the last resorts were tried
 	for {
 		if b.trusted && b.written > 0 { // readers have a part, so only an origin can continue
@@ -94,7 +95,7 @@ func (c *Client) fetchOnce(ctx context.Context, b *block) error {
 			err = c.conclude(ctx, op, b.said, origins)
 		}
 		if len(remaining) == 0 && regular == nil && retryable(err) {
-			remaining, regular = c.lastResorts(ctx, b.blob.CID), err
+			remaining, regular = lastResorts(), err
 		}
 		if len(remaining) == 0 {
 			break
@@ -160,7 +161,10 @@ func (c *Client) open(ctx context.Context, t target, b *block) (io.ReadCloser, e
 		req.Header.Set("Range", "bytes="+strconv.FormatInt(from, 10)+"-"+until)
 		want = http.StatusPartialContent
 	}
-	prefetch := t.peer && !priority.Of(ctx).Urgent()
+	if t.distant {
+		req.Header.Set("Cache-Control", onlyIfCached)
+	}
+	prefetch := t.peer && !t.distant && !priority.Of(ctx).Urgent()
 	if prefetch {
 		req.Header.Set(priorityHeader, lowestUrgency)
 	}

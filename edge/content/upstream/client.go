@@ -50,7 +50,9 @@ type Config struct {
 	Admitted func() []string
 	// Left returns when an origin last left the cluster without coming back. Nil if that is unknown.
 	Left func() time.Time
-	Log  *zap.Logger // nil to log nothing
+	// Silent reports whether origins have stopped answering. Nil if that is unknown.
+	Silent func() bool
+	Log    *zap.Logger // nil to log nothing
 }
 
 // Client calls other nodes. Safe for concurrent use.
@@ -60,6 +62,7 @@ type Client struct {
 	lanes        [kindsOfTraffic]atomic.Pointer[lane.Lane]
 	origins      Origins
 	peers        Peers
+	silent       func() bool
 	metrics      *Metrics
 	health       nodeHealth
 	videos       *videoOrigins
@@ -80,7 +83,7 @@ func New(cfg Config, origins Origins, peers Peers, m *Metrics) (*Client, error) 
 	if cfg.Origin == nil || origins == nil || m == nil || peers != nil && cfg.Edge == nil {
 		return nil, fault.New("edge/content/upstream.New", fault.Invalid, "TLS, origins and metrics are required")
 	}
-	c := &Client{originTLS: cfg.Origin, edgeTLS: cfg.Edge, origins: origins, peers: peers, metrics: m,
+	c := &Client{originTLS: cfg.Origin, edgeTLS: cfg.Edge, origins: origins, peers: peers, silent: cfg.Silent, metrics: m,
 		videos: newVideoOrigins(cfg), restarts: newRestarts(cfg.Left),
 		health: nodeHealth{avoidTime: avoidTime, log: cmp.Or(cfg.Log, zap.NewNop())}}
 	c.vouchers = newVoucherCache()

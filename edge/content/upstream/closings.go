@@ -57,26 +57,6 @@ func (c *Client) KeepClosings(ctx context.Context, closings []model.Closing) err
 	return fault.As(op, kind, failed)
 }
 
-// PassClosings sends sign-outs to another edge. If its node is an origin too, the origin gets them.
-func (c *Client) PassClosings(ctx context.Context, edge model.Node, closings []model.Closing) error {
-	const op = "edge/content/upstream.PassClosings"
-	body, err := json.Marshal(map[string]any{"closings": closings})
-	if err != nil {
-		return fault.Wrap(op, err)
-	}
-	ctx, cancel := context.WithTimeout(ctx, callTimeout)
-	defer cancel()
-	req, err := c.request(ctx, http.MethodPost, edge, "/closings", body)
-	if err != nil {
-		return fault.Wrap(op, err)
-	}
-	resp, err := c.do(target{Node: edge, peer: true}, req)
-	if err != nil {
-		return fault.Wrap(op, err)
-	}
-	return resp.Body.Close()
-}
-
 // Closings returns the closings that one origin has after a cursor. If there are none, the origin
 // waits up to a second for new ones. Closings fails with NotFound if the origin is of the first
 // release.

@@ -1,6 +1,7 @@
 // Package upstream is an edge's client for other nodes, over HTTP/2 and mutual TLS. It gets blocks,
 // facts about videos and content keys from origins, which also record used login nonces, and blocks
-// from the other edges of its region. If a node fails, the client tries another one.
+// from the other edges of its region. If a node fails, the client tries another one, and without an
+// origin the caches of other regions.
 //
 // Each origin stores its own videos. The client remembers which origin has a video, and asks the
 // others only if that is unknown or has changed. Something is missing (NotFound) only if all

@@ -43,8 +43,9 @@ type fakeCluster struct {
 // edges are those that rank above and below this one, for every key.
 type edges struct{ before, after []model.Node }
 
-func (e edges) Before(string) []model.Node { return e.before }
-func (e edges) After(string) []model.Node  { return e.after }
+func (e edges) Before(string) []model.Node    { return e.before }
+func (e edges) After(string) []model.Node     { return e.after }
+func (e edges) Elsewhere(string) []model.Node { return nil }
 
 func newCluster(t testing.TB) *fakeCluster {
 	t.Helper()

@@ -37,7 +37,7 @@ var buckets = map[string]bool{
 	"webhook":  ofOrigin, "webhook_delivery": ofOrigin, "webhook_position": ofOrigin,
 
 	"operator": ofNode, "publisher": ofNode,
-	"closing_untold": ofNode, "cursor": ofNode, "event_outbox": ofNode, "receipt": ofNode, // of edges
+	"closing_untold": ofNode, "cursor": ofNode, "event_outbox": ofNode, "receipt": ofNode, "voucher_copy": ofNode, // of edges
 	kv.ProbeBucket: ofNode,
 	sharedBucket:   ofNode, // exists only where origins share a database
 }

@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/streamgate/streamgate/test/bench/browser"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/browser"
 )
 
 // page is a viewer in Chromium, controlled by a script in test/browser.

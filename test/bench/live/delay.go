@@ -7,9 +7,9 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"github.com/streamgate/streamgate/test/bench/browser"
 	"github.com/streamgate/streamgate/test/bench/stats"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/browser"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/streamgate/streamgate/test/bench/browser"
+	"github.com/streamgate/streamgate/test/harness/browser"
 	"github.com/streamgate/streamgate/test/harness/distant"
 )
 

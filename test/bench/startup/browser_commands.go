@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/streamgate/streamgate/test/bench/browser"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/browser"
 )
 
 // chromium controls one browser per protocol through first_frame.mjs.

@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/test/bench/browser"
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/browser"
 	"github.com/streamgate/streamgate/test/harness/tier"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )

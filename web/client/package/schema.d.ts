@@ -5331,6 +5331,14 @@ export interface components {
             next_page_token?: string;
             /** @description False if this origin lacks the key of the cluster's CA, as in the demo, and so cannot invite nodes. */
             can_invite?: boolean;
+            /** @description One for each region with running nodes, on every page. */
+            region_losses?: components["schemas"]["RegionLoss"][];
+        };
+        /** @description What the loss of all nodes of a region would stop. */
+        RegionLoss: {
+            region: string;
+            /** @description Any of `playback` (no edge is left), `dns` (no DNS server), `gated-playback` (a chain has no watcher), and `all-origins` or `some-origins` (their uploads, sales and shows, and their videos after `edge.origin_grace`). */
+            stops: string[];
         };
         /** @description A contract with passes. */
         PassCollection: {

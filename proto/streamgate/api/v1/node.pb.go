@@ -864,7 +864,9 @@ type ListNodesResponse struct {
 	// Missing on the last page.
 	NextPageToken *string `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3,oneof" json:"next_page_token,omitempty"`
 	// False if this origin lacks the key of the cluster's CA, as in the demo, and so cannot invite nodes.
-	CanInvite     *bool `protobuf:"varint,3,opt,name=can_invite,json=canInvite,proto3,oneof" json:"can_invite,omitempty"`
+	CanInvite *bool `protobuf:"varint,3,opt,name=can_invite,json=canInvite,proto3,oneof" json:"can_invite,omitempty"`
+	// One for each region with running nodes, on every page.
+	RegionLosses  []*RegionLoss `protobuf:"bytes,4,rep,name=region_losses,json=regionLosses,proto3" json:"region_losses,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -920,6 +922,68 @@ func (x *ListNodesResponse) GetCanInvite() bool {
 	return false
 }
 
+func (x *ListNodesResponse) GetRegionLosses() []*RegionLoss {
+	if x != nil {
+		return x.RegionLosses
+	}
+	return nil
+}
+
+// What the loss of all nodes of a region would stop.
+type RegionLoss struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Region string                 `protobuf:"bytes,1,opt,name=region,proto3" json:"region,omitempty"`
+	// Any of `playback` (no edge is left), `dns` (no DNS server), `gated-playback` (a chain has no watcher), and
+	// `all-origins` or `some-origins` (their uploads, sales and shows, and their videos after `edge.origin_grace`).
+	Stops         []string `protobuf:"bytes,2,rep,name=stops,proto3" json:"stops,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RegionLoss) Reset() {
+	*x = RegionLoss{}
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RegionLoss) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RegionLoss) ProtoMessage() {}
+
+func (x *RegionLoss) ProtoReflect() protoreflect.Message {
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RegionLoss.ProtoReflect.Descriptor instead.
+func (*RegionLoss) Descriptor() ([]byte, []int) {
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *RegionLoss) GetRegion() string {
+	if x != nil {
+		return x.Region
+	}
+	return ""
+}
+
+func (x *RegionLoss) GetStops() []string {
+	if x != nil {
+		return x.Stops
+	}
+	return nil
+}
+
 type GetNodeRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Name of the node.
@@ -931,7 +995,7 @@ type GetNodeRequest struct {
 
 func (x *GetNodeRequest) Reset() {
 	*x = GetNodeRequest{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -943,7 +1007,7 @@ func (x *GetNodeRequest) String() string {
 func (*GetNodeRequest) ProtoMessage() {}
 
 func (x *GetNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[9]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -956,7 +1020,7 @@ func (x *GetNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetNodeRequest.ProtoReflect.Descriptor instead.
 func (*GetNodeRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{9}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *GetNodeRequest) GetNode() string {
@@ -985,7 +1049,7 @@ type RemoveNodeRequest struct {
 
 func (x *RemoveNodeRequest) Reset() {
 	*x = RemoveNodeRequest{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -997,7 +1061,7 @@ func (x *RemoveNodeRequest) String() string {
 func (*RemoveNodeRequest) ProtoMessage() {}
 
 func (x *RemoveNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[10]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1010,7 +1074,7 @@ func (x *RemoveNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveNodeRequest.ProtoReflect.Descriptor instead.
 func (*RemoveNodeRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{10}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *RemoveNodeRequest) GetNode() string {
@@ -1037,7 +1101,7 @@ type DrainNodeRequest struct {
 
 func (x *DrainNodeRequest) Reset() {
 	*x = DrainNodeRequest{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1049,7 +1113,7 @@ func (x *DrainNodeRequest) String() string {
 func (*DrainNodeRequest) ProtoMessage() {}
 
 func (x *DrainNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[11]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1062,7 +1126,7 @@ func (x *DrainNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainNodeRequest.ProtoReflect.Descriptor instead.
 func (*DrainNodeRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{11}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *DrainNodeRequest) GetNode() string {
@@ -1082,7 +1146,7 @@ type UndrainNodeRequest struct {
 
 func (x *UndrainNodeRequest) Reset() {
 	*x = UndrainNodeRequest{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1094,7 +1158,7 @@ func (x *UndrainNodeRequest) String() string {
 func (*UndrainNodeRequest) ProtoMessage() {}
 
 func (x *UndrainNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[12]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1107,7 +1171,7 @@ func (x *UndrainNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UndrainNodeRequest.ProtoReflect.Descriptor instead.
 func (*UndrainNodeRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{12}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *UndrainNodeRequest) GetNode() string {
@@ -1128,7 +1192,7 @@ type SetNodeWeightRequest struct {
 
 func (x *SetNodeWeightRequest) Reset() {
 	*x = SetNodeWeightRequest{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1140,7 +1204,7 @@ func (x *SetNodeWeightRequest) String() string {
 func (*SetNodeWeightRequest) ProtoMessage() {}
 
 func (x *SetNodeWeightRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[13]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1153,7 +1217,7 @@ func (x *SetNodeWeightRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetNodeWeightRequest.ProtoReflect.Descriptor instead.
 func (*SetNodeWeightRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{13}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *SetNodeWeightRequest) GetNode() string {
@@ -1180,7 +1244,7 @@ type ReplaceCertificateRequest struct {
 
 func (x *ReplaceCertificateRequest) Reset() {
 	*x = ReplaceCertificateRequest{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1192,7 +1256,7 @@ func (x *ReplaceCertificateRequest) String() string {
 func (*ReplaceCertificateRequest) ProtoMessage() {}
 
 func (x *ReplaceCertificateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[14]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1205,7 +1269,7 @@ func (x *ReplaceCertificateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceCertificateRequest.ProtoReflect.Descriptor instead.
 func (*ReplaceCertificateRequest) Descriptor() ([]byte, []int) {
-	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{14}
+	return file_streamgate_api_v1_node_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *ReplaceCertificateRequest) GetNode() string {
@@ -1227,7 +1291,7 @@ type NodeStatus_Reason struct {
 
 func (x *NodeStatus_Reason) Reset() {
 	*x = NodeStatus_Reason{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1239,7 +1303,7 @@ func (x *NodeStatus_Reason) String() string {
 func (*NodeStatus_Reason) ProtoMessage() {}
 
 func (x *NodeStatus_Reason) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[15]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1289,7 +1353,7 @@ type NodeStatus_Chain struct {
 
 func (x *NodeStatus_Chain) Reset() {
 	*x = NodeStatus_Chain{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1301,7 +1365,7 @@ func (x *NodeStatus_Chain) String() string {
 func (*NodeStatus_Chain) ProtoMessage() {}
 
 func (x *NodeStatus_Chain) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[16]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1386,7 +1450,7 @@ type EdgeSteering_Report struct {
 
 func (x *EdgeSteering_Report) Reset() {
 	*x = EdgeSteering_Report{}
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1398,7 +1462,7 @@ func (x *EdgeSteering_Report) String() string {
 func (*EdgeSteering_Report) ProtoMessage() {}
 
 func (x *EdgeSteering_Report) ProtoReflect() protoreflect.Message {
-	mi := &file_streamgate_api_v1_node_proto_msgTypes[17]
+	mi := &file_streamgate_api_v1_node_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1574,14 +1638,19 @@ const file_streamgate_api_v1_node_proto_rawDesc = "" +
 	"page_token\x18\x02 \x01(\tB\x0f\x8a\xe7\x18\v\n" +
 	"\tPageTokenR\tpageToken\x12@\n" +
 	"\x06fields\x18\x03 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
-	"\x06FieldsR\x06fields\"\xb6\x01\n" +
+	"\x06FieldsR\x06fields\"\x82\x02\n" +
 	"\x11ListNodesResponse\x12-\n" +
 	"\x05nodes\x18\x01 \x03(\v2\x17.streamgate.api.v1.NodeR\x05nodes\x12+\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tH\x00R\rnextPageToken\x88\x01\x01\x12\"\n" +
 	"\n" +
-	"can_invite\x18\x03 \x01(\bH\x01R\tcanInvite\x88\x01\x01B\x12\n" +
+	"can_invite\x18\x03 \x01(\bH\x01R\tcanInvite\x88\x01\x01\x12J\n" +
+	"\rregion_losses\x18\x04 \x03(\v2\x1d.streamgate.api.v1.RegionLossB\x06\x8a\xe7\x18\x02h\x01R\fregionLossesB\x12\n" +
 	"\x10_next_page_tokenB\r\n" +
-	"\v_can_invite\"f\n" +
+	"\v_can_invite\":\n" +
+	"\n" +
+	"RegionLoss\x12\x16\n" +
+	"\x06region\x18\x01 \x01(\tR\x06region\x12\x14\n" +
+	"\x05stops\x18\x02 \x03(\tR\x05stops\"f\n" +
 	"\x0eGetNodeRequest\x12\x12\n" +
 	"\x04node\x18\x01 \x01(\tR\x04node\x12@\n" +
 	"\x06fields\x18\x02 \x01(\v2\x1a.google.protobuf.FieldMaskB\f\x8a\xe7\x18\b\n" +
@@ -1622,7 +1691,7 @@ func file_streamgate_api_v1_node_proto_rawDescGZIP() []byte {
 	return file_streamgate_api_v1_node_proto_rawDescData
 }
 
-var file_streamgate_api_v1_node_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
+var file_streamgate_api_v1_node_proto_msgTypes = make([]protoimpl.MessageInfo, 19)
 var file_streamgate_api_v1_node_proto_goTypes = []any{
 	(*Node)(nil),                      // 0: streamgate.api.v1.Node
 	(*NodeOrders)(nil),                // 1: streamgate.api.v1.NodeOrders
@@ -1633,64 +1702,66 @@ var file_streamgate_api_v1_node_proto_goTypes = []any{
 	(*Removal)(nil),                   // 6: streamgate.api.v1.Removal
 	(*ListNodesRequest)(nil),          // 7: streamgate.api.v1.ListNodesRequest
 	(*ListNodesResponse)(nil),         // 8: streamgate.api.v1.ListNodesResponse
-	(*GetNodeRequest)(nil),            // 9: streamgate.api.v1.GetNodeRequest
-	(*RemoveNodeRequest)(nil),         // 10: streamgate.api.v1.RemoveNodeRequest
-	(*DrainNodeRequest)(nil),          // 11: streamgate.api.v1.DrainNodeRequest
-	(*UndrainNodeRequest)(nil),        // 12: streamgate.api.v1.UndrainNodeRequest
-	(*SetNodeWeightRequest)(nil),      // 13: streamgate.api.v1.SetNodeWeightRequest
-	(*ReplaceCertificateRequest)(nil), // 14: streamgate.api.v1.ReplaceCertificateRequest
-	(*NodeStatus_Reason)(nil),         // 15: streamgate.api.v1.NodeStatus.Reason
-	(*NodeStatus_Chain)(nil),          // 16: streamgate.api.v1.NodeStatus.Chain
-	(*EdgeSteering_Report)(nil),       // 17: streamgate.api.v1.EdgeSteering.Report
-	(*timestamppb.Timestamp)(nil),     // 18: google.protobuf.Timestamp
-	(*PendingNode)(nil),               // 19: streamgate.api.v1.PendingNode
-	(*SecretReplacement)(nil),         // 20: streamgate.api.v1.SecretReplacement
-	(*fieldmaskpb.FieldMask)(nil),     // 21: google.protobuf.FieldMask
-	(*Block)(nil),                     // 22: streamgate.api.v1.Block
-	(*Gas)(nil),                       // 23: streamgate.api.v1.Gas
-	(*Provider)(nil),                  // 24: streamgate.api.v1.Provider
+	(*RegionLoss)(nil),                // 9: streamgate.api.v1.RegionLoss
+	(*GetNodeRequest)(nil),            // 10: streamgate.api.v1.GetNodeRequest
+	(*RemoveNodeRequest)(nil),         // 11: streamgate.api.v1.RemoveNodeRequest
+	(*DrainNodeRequest)(nil),          // 12: streamgate.api.v1.DrainNodeRequest
+	(*UndrainNodeRequest)(nil),        // 13: streamgate.api.v1.UndrainNodeRequest
+	(*SetNodeWeightRequest)(nil),      // 14: streamgate.api.v1.SetNodeWeightRequest
+	(*ReplaceCertificateRequest)(nil), // 15: streamgate.api.v1.ReplaceCertificateRequest
+	(*NodeStatus_Reason)(nil),         // 16: streamgate.api.v1.NodeStatus.Reason
+	(*NodeStatus_Chain)(nil),          // 17: streamgate.api.v1.NodeStatus.Chain
+	(*EdgeSteering_Report)(nil),       // 18: streamgate.api.v1.EdgeSteering.Report
+	(*timestamppb.Timestamp)(nil),     // 19: google.protobuf.Timestamp
+	(*PendingNode)(nil),               // 20: streamgate.api.v1.PendingNode
+	(*SecretReplacement)(nil),         // 21: streamgate.api.v1.SecretReplacement
+	(*fieldmaskpb.FieldMask)(nil),     // 22: google.protobuf.FieldMask
+	(*Block)(nil),                     // 23: streamgate.api.v1.Block
+	(*Gas)(nil),                       // 24: streamgate.api.v1.Gas
+	(*Provider)(nil),                  // 25: streamgate.api.v1.Provider
 }
 var file_streamgate_api_v1_node_proto_depIdxs = []int32{
 	4,  // 0: streamgate.api.v1.Node.status:type_name -> streamgate.api.v1.NodeStatus
 	5,  // 1: streamgate.api.v1.Node.steering:type_name -> streamgate.api.v1.EdgeSteering
-	18, // 2: streamgate.api.v1.Node.away_since:type_name -> google.protobuf.Timestamp
+	19, // 2: streamgate.api.v1.Node.away_since:type_name -> google.protobuf.Timestamp
 	3,  // 3: streamgate.api.v1.Node.place:type_name -> streamgate.api.v1.Place
 	1,  // 4: streamgate.api.v1.Node.orders:type_name -> streamgate.api.v1.NodeOrders
 	2,  // 5: streamgate.api.v1.Node.drain:type_name -> streamgate.api.v1.DrainProgress
-	15, // 6: streamgate.api.v1.NodeStatus.reasons:type_name -> streamgate.api.v1.NodeStatus.Reason
-	15, // 7: streamgate.api.v1.NodeStatus.warnings:type_name -> streamgate.api.v1.NodeStatus.Reason
-	16, // 8: streamgate.api.v1.NodeStatus.chains:type_name -> streamgate.api.v1.NodeStatus.Chain
-	17, // 9: streamgate.api.v1.EdgeSteering.reports:type_name -> streamgate.api.v1.EdgeSteering.Report
-	18, // 10: streamgate.api.v1.Removal.removed_at:type_name -> google.protobuf.Timestamp
-	19, // 11: streamgate.api.v1.Removal.pending:type_name -> streamgate.api.v1.PendingNode
-	20, // 12: streamgate.api.v1.Removal.cluster_secret:type_name -> streamgate.api.v1.SecretReplacement
-	20, // 13: streamgate.api.v1.Removal.ca:type_name -> streamgate.api.v1.SecretReplacement
-	21, // 14: streamgate.api.v1.ListNodesRequest.fields:type_name -> google.protobuf.FieldMask
+	16, // 6: streamgate.api.v1.NodeStatus.reasons:type_name -> streamgate.api.v1.NodeStatus.Reason
+	16, // 7: streamgate.api.v1.NodeStatus.warnings:type_name -> streamgate.api.v1.NodeStatus.Reason
+	17, // 8: streamgate.api.v1.NodeStatus.chains:type_name -> streamgate.api.v1.NodeStatus.Chain
+	18, // 9: streamgate.api.v1.EdgeSteering.reports:type_name -> streamgate.api.v1.EdgeSteering.Report
+	19, // 10: streamgate.api.v1.Removal.removed_at:type_name -> google.protobuf.Timestamp
+	20, // 11: streamgate.api.v1.Removal.pending:type_name -> streamgate.api.v1.PendingNode
+	21, // 12: streamgate.api.v1.Removal.cluster_secret:type_name -> streamgate.api.v1.SecretReplacement
+	21, // 13: streamgate.api.v1.Removal.ca:type_name -> streamgate.api.v1.SecretReplacement
+	22, // 14: streamgate.api.v1.ListNodesRequest.fields:type_name -> google.protobuf.FieldMask
 	0,  // 15: streamgate.api.v1.ListNodesResponse.nodes:type_name -> streamgate.api.v1.Node
-	21, // 16: streamgate.api.v1.GetNodeRequest.fields:type_name -> google.protobuf.FieldMask
-	22, // 17: streamgate.api.v1.NodeStatus.Chain.head:type_name -> streamgate.api.v1.Block
-	23, // 18: streamgate.api.v1.NodeStatus.Chain.gas:type_name -> streamgate.api.v1.Gas
-	24, // 19: streamgate.api.v1.NodeStatus.Chain.providers:type_name -> streamgate.api.v1.Provider
-	18, // 20: streamgate.api.v1.EdgeSteering.Report.since:type_name -> google.protobuf.Timestamp
-	7,  // 21: streamgate.api.v1.NodeService.ListNodes:input_type -> streamgate.api.v1.ListNodesRequest
-	9,  // 22: streamgate.api.v1.NodeService.GetNode:input_type -> streamgate.api.v1.GetNodeRequest
-	10, // 23: streamgate.api.v1.NodeService.RemoveNode:input_type -> streamgate.api.v1.RemoveNodeRequest
-	11, // 24: streamgate.api.v1.NodeService.DrainNode:input_type -> streamgate.api.v1.DrainNodeRequest
-	12, // 25: streamgate.api.v1.NodeService.UndrainNode:input_type -> streamgate.api.v1.UndrainNodeRequest
-	13, // 26: streamgate.api.v1.NodeService.SetNodeWeight:input_type -> streamgate.api.v1.SetNodeWeightRequest
-	14, // 27: streamgate.api.v1.NodeService.ReplaceCertificate:input_type -> streamgate.api.v1.ReplaceCertificateRequest
-	8,  // 28: streamgate.api.v1.NodeService.ListNodes:output_type -> streamgate.api.v1.ListNodesResponse
-	0,  // 29: streamgate.api.v1.NodeService.GetNode:output_type -> streamgate.api.v1.Node
-	6,  // 30: streamgate.api.v1.NodeService.RemoveNode:output_type -> streamgate.api.v1.Removal
-	0,  // 31: streamgate.api.v1.NodeService.DrainNode:output_type -> streamgate.api.v1.Node
-	0,  // 32: streamgate.api.v1.NodeService.UndrainNode:output_type -> streamgate.api.v1.Node
-	0,  // 33: streamgate.api.v1.NodeService.SetNodeWeight:output_type -> streamgate.api.v1.Node
-	0,  // 34: streamgate.api.v1.NodeService.ReplaceCertificate:output_type -> streamgate.api.v1.Node
-	28, // [28:35] is the sub-list for method output_type
-	21, // [21:28] is the sub-list for method input_type
-	21, // [21:21] is the sub-list for extension type_name
-	21, // [21:21] is the sub-list for extension extendee
-	0,  // [0:21] is the sub-list for field type_name
+	9,  // 16: streamgate.api.v1.ListNodesResponse.region_losses:type_name -> streamgate.api.v1.RegionLoss
+	22, // 17: streamgate.api.v1.GetNodeRequest.fields:type_name -> google.protobuf.FieldMask
+	23, // 18: streamgate.api.v1.NodeStatus.Chain.head:type_name -> streamgate.api.v1.Block
+	24, // 19: streamgate.api.v1.NodeStatus.Chain.gas:type_name -> streamgate.api.v1.Gas
+	25, // 20: streamgate.api.v1.NodeStatus.Chain.providers:type_name -> streamgate.api.v1.Provider
+	19, // 21: streamgate.api.v1.EdgeSteering.Report.since:type_name -> google.protobuf.Timestamp
+	7,  // 22: streamgate.api.v1.NodeService.ListNodes:input_type -> streamgate.api.v1.ListNodesRequest
+	10, // 23: streamgate.api.v1.NodeService.GetNode:input_type -> streamgate.api.v1.GetNodeRequest
+	11, // 24: streamgate.api.v1.NodeService.RemoveNode:input_type -> streamgate.api.v1.RemoveNodeRequest
+	12, // 25: streamgate.api.v1.NodeService.DrainNode:input_type -> streamgate.api.v1.DrainNodeRequest
+	13, // 26: streamgate.api.v1.NodeService.UndrainNode:input_type -> streamgate.api.v1.UndrainNodeRequest
+	14, // 27: streamgate.api.v1.NodeService.SetNodeWeight:input_type -> streamgate.api.v1.SetNodeWeightRequest
+	15, // 28: streamgate.api.v1.NodeService.ReplaceCertificate:input_type -> streamgate.api.v1.ReplaceCertificateRequest
+	8,  // 29: streamgate.api.v1.NodeService.ListNodes:output_type -> streamgate.api.v1.ListNodesResponse
+	0,  // 30: streamgate.api.v1.NodeService.GetNode:output_type -> streamgate.api.v1.Node
+	6,  // 31: streamgate.api.v1.NodeService.RemoveNode:output_type -> streamgate.api.v1.Removal
+	0,  // 32: streamgate.api.v1.NodeService.DrainNode:output_type -> streamgate.api.v1.Node
+	0,  // 33: streamgate.api.v1.NodeService.UndrainNode:output_type -> streamgate.api.v1.Node
+	0,  // 34: streamgate.api.v1.NodeService.SetNodeWeight:output_type -> streamgate.api.v1.Node
+	0,  // 35: streamgate.api.v1.NodeService.ReplaceCertificate:output_type -> streamgate.api.v1.Node
+	29, // [29:36] is the sub-list for method output_type
+	22, // [22:29] is the sub-list for method input_type
+	22, // [22:22] is the sub-list for extension type_name
+	22, // [22:22] is the sub-list for extension extendee
+	0,  // [0:22] is the sub-list for field type_name
 }
 
 func init() { file_streamgate_api_v1_node_proto_init() }
@@ -1707,15 +1778,15 @@ func file_streamgate_api_v1_node_proto_init() {
 	file_streamgate_api_v1_node_proto_msgTypes[5].OneofWrappers = []any{}
 	file_streamgate_api_v1_node_proto_msgTypes[6].OneofWrappers = []any{}
 	file_streamgate_api_v1_node_proto_msgTypes[8].OneofWrappers = []any{}
-	file_streamgate_api_v1_node_proto_msgTypes[13].OneofWrappers = []any{}
-	file_streamgate_api_v1_node_proto_msgTypes[16].OneofWrappers = []any{}
+	file_streamgate_api_v1_node_proto_msgTypes[14].OneofWrappers = []any{}
+	file_streamgate_api_v1_node_proto_msgTypes[17].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_streamgate_api_v1_node_proto_rawDesc), len(file_streamgate_api_v1_node_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   18,
+			NumMessages:   19,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -1,4 +1,4 @@
-// Package browser lets a benchmark control Chromium through a Node script. The script reads one
+// Package browser lets a test or benchmark control Chromium through a Node script. The script reads one
 // JSON command per line and answers each with a line, which has an "error" member on failure.
 package browser
 
@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/test/harness"
+	"github.com/streamgate/streamgate/test/harness/netlab"
 )
 
 // stopWithin limits how long the browser takes to exit.
@@ -31,6 +32,11 @@ type Script struct {
 // Start runs a script, given by its path in the repository, with arg as its JSON argument. The
 // caller closes the result.
 func Start(ctx context.Context, script string, arg any) (*Script, error) {
+	return StartOn(ctx, netlab.Loopback, script, arg)
+}
+
+// StartOn is Start on a host, whose resolver the browser uses.
+func StartOn(ctx context.Context, h netlab.Host, script string, arg any) (*Script, error) {
 	root, err := harness.Root()
 	if err != nil {
 		return nil, err
@@ -40,7 +46,7 @@ func Start(ctx context.Context, script string, arg any) (*Script, error) {
 		return nil, err
 	}
 	script = filepath.Join(root, script)
-	s := &Script{cmd: exec.CommandContext(ctx, "node", script, string(text))}
+	s := &Script{cmd: h.Command(ctx, "node", script, string(text))}
 	s.cmd.Dir, s.cmd.Stderr = filepath.Dir(script), os.Stderr
 	s.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM}
 	out, err := s.cmd.StdoutPipe()
