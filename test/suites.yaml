@@ -628,6 +628,12 @@ suites:
     needs: [build]
     run: test/faults/regions/run.sh $FLAGS
 
+  - name: test-region-loss
+    about: "three regions with geo-DNS: the origin's is cut off under viewers with wallets and passkeys in Chromium; 6 minutes"
+    tier: test-release
+    needs: *browser
+    run: test/faults/regions/run.sh -region-loss -logs test/artifacts/region-loss
+
   - name: soak
     about: VIEWERS=1000 who come and go for T=10m; fails if memory or goroutines grow
     tier: test-release

@@ -3,7 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
-	"path/filepath"
+	"strings"
 
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/viewer"
@@ -15,8 +15,8 @@ type passes struct {
 	wallets  []viewer.Wallet // the first is the creator's
 }
 
-// startChain starts a dev chain on the origin's machine, deploys the contract and mints a pass for each viewer.
-func (w *world) startChain(ctx context.Context, viewers int) (*passes, error) {
+// startChain starts a dev chain on a machine, deploys the contract and mints a pass for each viewer.
+func (w *world) startChain(ctx context.Context, on host, viewers int) (*passes, error) {
 	p := &passes{}
 	var fund []string
 	for range viewers + 1 {
@@ -26,13 +26,13 @@ func (w *world) startChain(ctx context.Context, viewers int) (*passes, error) {
 		}
 		p.wallets, fund = append(p.wallets, wallet), append(fund, wallet.Address)
 	}
-	program := w.program(w.origin)
+	program := w.program(on)
 	chain, err := harness.StartChain(ctx, program.Path, program.Host, w.o.logs, fund...)
 	if err != nil {
 		return nil, err
 	}
 	w.chain = chain
-	keyFile := filepath.Join(w.dir, "creator.key")
+	keyFile := w.creatorKey()
 	if err := writeFile(keyFile, p.wallets[0].Key); err != nil {
 		return nil, err
 	}
@@ -50,7 +50,11 @@ func (w *world) startChain(ctx context.Context, viewers int) (*passes, error) {
 	return p, nil
 }
 
-// gate admits holders of a pass.
-func (p *passes) gate() string {
-	return fmt.Sprintf(`{"any":[{"erc721":{"chain":%d,"contract":"%s","min":1}}],"confirmations":{"%d":0}}`, harness.ChainID, p.contract, harness.ChainID)
+// gateFor admits holders of a pass of any of the contracts.
+func gateFor(contracts ...string) string {
+	var rules []string
+	for _, c := range contracts {
+		rules = append(rules, fmt.Sprintf(`{"erc721":{"chain":%d,"contract":"%s","min":1}}`, harness.ChainID, c))
+	}
+	return fmt.Sprintf(`{"any":[%s],"confirmations":{"%d":0}}`, strings.Join(rules, ","), harness.ChainID)
 }

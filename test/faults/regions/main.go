@@ -1,6 +1,7 @@
 // Command regions runs a cluster in five regions that are 20 to 150 ms apart: an origin, two DNS
 // servers and four edges, each in its own network namespace, with a resolver and viewers in every
-// region. It shows that viewers get the nearest edge and go on when an edge fails.
+// region. It shows that viewers get the nearest edge and go on when an edge fails. With -region-loss,
+// it shows in Chromium that they also go on without the origin's whole region.
 //
 // It changes networks and kills processes, so it runs only in the namespaces of run.sh.
 package main
@@ -26,6 +27,7 @@ type options struct {
 	bin, logs, only string
 	lossPercent     float64
 	seed            uint64
+	regionLoss      bool
 }
 
 func main() {
@@ -35,6 +37,7 @@ func main() {
 	flag.StringVar(&o.only, "only", "nearest,faults,joining,servers", "parts to run")
 	flag.Float64Var(&o.lossPercent, "loss", 0.5, "percentage of packets that are lost between regions")
 	flag.Uint64Var(&o.seed, "seed", 1, "of the losses")
+	flag.BoolVar(&o.regionLoss, "region-loss", false, "instead of the parts, cut off the origin's region")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -52,17 +55,25 @@ func run(ctx context.Context, o options) error {
 	if o.logs, err = filepath.Abs(o.logs); err != nil {
 		return err
 	}
+
+	show := showParts
+	if o.regionLoss {
+		show = showRegionLoss
+	}
+	wrong, err := show(ctx, o)
+	if err == nil && len(wrong) > 0 {
+		return fmt.Errorf("%d requirements are not met:\n%s", len(wrong), strings.Join(wrong, "\n"))
+	}
+	return err
+}
+
+func showParts(ctx context.Context, o options) (wrong []string, err error) {
 	w, err := newWorld(ctx, o)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	if err := w.show(ctx); err != nil {
-		return err
-	}
-	if n := len(w.wrong); n > 0 {
-		return fmt.Errorf("%d requirements are not met:\n%s", n, strings.Join(w.wrong, "\n"))
-	}
-	return nil
+	err = w.show(ctx)
+	return w.wrong, err
 }
 
 var begun = time.Now()

@@ -21,7 +21,7 @@ type made struct {
 // found makes the cluster on its first machine.
 func (w *world) found(ctx context.Context) error {
 	chains := filepath.Join(w.dir, "chains.yaml")
-	if err := writeFile(chains, fmt.Sprintf("chains: [{id: %d, name: dev chain, rpc: [%q], block_time: 1s, window: 96}]\n", harness.ChainID, w.chain.Local())); err != nil {
+	if err := writeFile(chains, fmt.Sprintf("chains: [{id: %d, name: dev chain, rpc: [%q], block_time: 1s, window: 96}]\n", harness.ChainID, w.chain.RPC)); err != nil {
 		return err
 	}
 	at := map[netip.Prefix]geoip.Point{}
@@ -55,10 +55,7 @@ func (w *world) serve(h host) error {
 
 // start runs a node until it is killed or this program ends.
 func (w *world) start(h host, args ...string) error {
-	program := w.program(h)
-	if h.Name == edgeName(fullPlace) {
-		program = program.With(fmt.Sprintf("STREAMGATE_EDGE_MAX_EGRESS_BYTES=%d", narrow))
-	}
+	program := w.program(h).With(w.env[h.Name]...)
 	p, err := program.Start(filepath.Join(w.o.logs, h.Name+".log"), args...)
 	w.nodes[h.Name] = &harness.Node{Process: p, Name: h.Name, AdminURL: "http://127.0.0.1:9090"}
 	return err
@@ -71,6 +68,7 @@ func (w *world) program(h host) harness.Program {
 
 func writeFile(path, text string) error { return os.WriteFile(path, []byte(text), 0o600) }
 
+func (w *world) creatorKey() string { return filepath.Join(w.dir, "creator.key") }
 func (w *world) geoip() string      { return filepath.Join(w.dir, "places.mmdb") }
 func (w *world) data(h host) string { return filepath.Join(w.dir, h.Name) }
 

@@ -40,6 +40,7 @@ type world struct {
 	edges   []host // by place
 	viewers []host // by place
 	nodes   map[string]*harness.Node
+	env     map[string][]string // further settings, by node
 
 	resolvers []host // by place
 	first     made   // the node that made the cluster
@@ -50,9 +51,9 @@ type world struct {
 	seats         []*seat
 }
 
-// newWorld starts the network, the resolvers, the chain and the cluster, and publishes the videos.
-func newWorld(ctx context.Context, o options) (*world, error) {
-	w := &world{o: o, nodes: map[string]*harness.Node{}}
+// newNetwork starts the network, with machines that run nothing yet.
+func newNetwork(o options) (*world, error) {
+	w := &world{o: o, nodes: map[string]*harness.Node{}, env: map[string][]string{}}
 	var err error
 	if w.dir, err = os.MkdirTemp("", "regions-"); err != nil {
 		return nil, err
@@ -66,20 +67,33 @@ func newWorld(ctx context.Context, o options) (*world, error) {
 	if _, err := netlab.StartRegions(len(places), o.seed, between); err != nil {
 		return nil, err
 	}
-	if err := w.hosts(); err != nil {
+	return w, w.hosts()
+}
+
+// newWorld starts the network, the resolvers, the chain and the cluster, and publishes the videos.
+func newWorld(ctx context.Context, o options) (*world, error) {
+	w, err := newNetwork(o)
+	if err != nil {
 		return nil, err
 	}
 	say("the network is up")
+
 	group, starting := errgroup.WithContext(ctx)
 	group.Go(func() (err error) {
-		w.passes, err = w.startChain(starting, len(places))
+		w.passes, err = w.startChain(starting, w.origin, len(places))
 		return err
 	})
 	group.Go(func() error { return w.distances(starting) })
 	if err := group.Wait(); err != nil {
 		return nil, err
 	}
-	if err := w.cluster(ctx); err != nil {
+
+	roles := map[host]string{w.dns[1]: "dns"}
+	for _, e := range w.edges[:newPlace] {
+		roles[e] = "edge"
+	}
+	w.env[edgeName(fullPlace)] = []string{fmt.Sprintf("STREAMGATE_EDGE_MAX_EGRESS_BYTES=%d", narrow)}
+	if err := w.cluster(ctx, roles); err != nil {
 		return nil, err
 	}
 	say("the cluster is ready")
@@ -131,7 +145,7 @@ func (w *world) distances(ctx context.Context) error {
 
 // cluster makes the cluster as an operator does: the first machine, then an invitation for each of
 // the others.
-func (w *world) cluster(ctx context.Context) error {
+func (w *world) cluster(ctx context.Context, roles map[host]string) error {
 	if err := w.found(ctx); err != nil {
 		return err
 	}
@@ -149,11 +163,9 @@ func (w *world) cluster(ctx context.Context) error {
 		return err
 	}
 	w.trust = clients.TLS()
-	if err := w.join(ctx, w.dns[1], "dns"); err != nil {
-		return err
-	}
-	for _, e := range w.edges[:newPlace] {
-		if err := w.join(ctx, e, "edge"); err != nil {
+
+	for h, role := range roles {
+		if err := w.join(ctx, h, role); err != nil {
 			return err
 		}
 	}
@@ -175,21 +187,27 @@ func (w *world) publish(ctx context.Context) error {
 	}
 	group, ctx := errgroup.WithContext(ctx)
 	put := func(video *string, title, gate string) {
-		group.Go(func() error {
-			file := filepath.Join(w.dir, title+".json")
-			if err := writeFile(file, gate); err != nil {
-				return err
-			}
-			var up struct{ Video string }
-			if err := w.streamgate(ctx, &up, "video", "upload", film, "--title", title, "--gate", file, "--wait", "--json"); err != nil {
-				return err
-			}
-			*video = up.Video
-			return w.streamgate(ctx, nil, "video", "publish", up.Video)
+		group.Go(func() (err error) {
+			*video, err = w.upload(ctx, film, title, gate)
+			return err
 		})
 	}
 	put(&w.public, "public", `{"public":true}`)
-	put(&w.gated, "gated", w.passes.gate())
+	put(&w.gated, "gated", gateFor(w.passes.contract))
 	defer func(begun time.Time) { say("the videos are published after %v", brief(time.Since(begun))) }(time.Now())
 	return group.Wait()
+}
+
+// upload publishes a film, and returns its video.
+func (w *world) upload(ctx context.Context, film, title, gate string) (string, error) {
+	file := filepath.Join(w.dir, title+".json")
+	if err := writeFile(file, gate); err != nil {
+		return "", err
+	}
+
+	var up struct{ Video string }
+	if err := w.streamgate(ctx, &up, "video", "upload", film, "--title", title, "--gate", file, "--wait", "--json"); err != nil {
+		return "", err
+	}
+	return up.Video, w.streamgate(ctx, nil, "video", "publish", up.Video)
 }

@@ -61,6 +61,7 @@ export interface Page {
   endsAt: string; // when the right expires, or has expired
   cause: string; // why no pass could be claimed or bought, in the wallet's own words
   waits: boolean; // the page has a session, whose events will tell of the video's start
+  retries?: boolean; // after a failure, the page tries again by itself
 }
 
 /** Reason of a session without a seat. */
@@ -103,7 +104,7 @@ export type Event =
   | { type: 'not-claimed'; detail: string; cause?: string }
   | { type: 'full'; detail: string; satisfy: string; receipt: Receipt | undefined }
   | { type: 'removed' } // the video was there when the page loaded
-  | { type: 'failed'; detail: string };
+  | { type: 'failed'; detail: string; retries?: boolean };
 
 function phaseOf(info: SessionInfo): Phase {
   if (info.state === 'revoked' && info.reason === seatsTaken) return 'full';
@@ -170,7 +171,7 @@ export function reduce(p: Page, e: Event): Page {
     case 'removed':
       return { ...blank, phase: 'closed', reason: 'closed', detail: removed };
     case 'failed':
-      return { ...p, phase: 'failed', reason: 'failed', detail: e.detail };
+      return { ...p, phase: 'failed', reason: 'failed', detail: e.detail, retries: !!e.retries };
     case 'session':
       return withSession(p, e.info);
   }

@@ -85,7 +85,7 @@ export class Viewing implements Parts {
       // An outage right after the start must not end a video that plays.
       if (this.store.now.phase !== 'active') {
         this.session.leave();
-        this.store.send({ type: 'failed', detail: this.fault });
+        this.session.fail(this.fault);
       }
       this.learnLater();
       return;
@@ -113,7 +113,7 @@ export class Viewing implements Parts {
     return early && 'video' in early ? early : undefined;
   }
 
-  private fault = '';
+  private fault: unknown;
   private learning: Promise<boolean> | undefined; // the first attempt
 
   /** Loads what the player must know about the video, and starts the login. Returns false, and sets `fault`, if that fails. */
@@ -125,7 +125,7 @@ export class Viewing implements Parts {
       this.know(facts);
     } catch (e) {
       if (e instanceof Problem && e.status === 404) this.awaitVideo();
-      this.fault = words(e);
+      this.fault = e;
       return false;
     }
     this.login.start(this.off.signal);
@@ -187,7 +187,7 @@ export class Viewing implements Parts {
       clearTimeout(timer);
       // A video plays without its facts, but nobody can sign in without them.
       if (this.session.now) timer = setTimeout(attempt, factsAgainAfter);
-      else this.store.send({ type: 'failed', detail: this.fault });
+      else this.session.fail(this.fault);
     };
 
     let timer = setTimeout(attempt, factsAgainAfter);

@@ -47,6 +47,7 @@ export function textOf(p: Page, known: Context = {}): { title: string; text: str
     case 'lost':
       return { title: t('Connection lost'), text: t('The server has not answered for a while, so the video has stopped. It continues as soon as the server answers.') };
     case 'failed':
+      if (p.retries) return { title: t('Temporarily unavailable'), text: together(p.detail, t('This page tries again by itself.')) };
       return { title: t('Something went wrong'), text: p.detail };
   }
 }

@@ -17,6 +17,7 @@ import { make } from '../ui/dom';
 import { Checkouts, type Price, readSale, type Sale } from './checkout';
 import { addressForm, type Chosen, hasTyped, walletChoices, watchWallets } from './destination';
 import { credentialOf } from './link';
+import { whenAvailable } from './retry';
 import { choices, fold, linkToCopy, lostLink, note, secondary, show, view } from './view';
 
 const query = new URLSearchParams(location.search);
@@ -186,7 +187,8 @@ export async function startBuying(): Promise<void> {
   addEventListener('pageshow', (e) => e.persisted && location.reload());
   show('turn', t('One moment'));
   try {
-    const sale = await readSale(query.get('sale') ?? '');
+    const read = () => readSale(query.get('sale') ?? '');
+    const sale = await (query.has('paid') ? read() : whenAvailable(read));
     view.picture = sale.picture ?? '';
     await new BuyPage(sale).start();
   } catch (e) {

@@ -1,6 +1,6 @@
 // The page of a claim link, which origins serve. Opening it changes nothing: only a button uses the link up.
 import { Problem } from '../api/api';
-import { words } from '../api/errors';
+import { isTemporary, words } from '../api/errors';
 import { t, translate, translated } from '../lang';
 import { PasskeyError } from '../passkey/error';
 import { make } from '../ui/dom';
@@ -11,6 +11,7 @@ import { offersFreePass, readFree } from './free';
 import { ask, type Claim } from './link';
 import { showOpen } from './open';
 import { startRecovery } from './recover';
+import { whenAvailable } from './retry';
 import { choices, lostLink, note, show, view } from './view';
 import { pause, waitInWords } from './wait';
 
@@ -21,7 +22,7 @@ let timer = 0;
 const read = (): Promise<Claim> => (offersFreePass() ? readFree() : ask(':read', { picture: !view.picture }));
 
 function explain(e: unknown): string {
-  if (!(e instanceof Problem)) return words(e);
+  if (!(e instanceof Problem) || isTemporary(e)) return words(e);
   const { field } = (e.refusal ?? {}) as { field?: string };
   if (field === '/wallet') return t('This is not a wallet’s address. Copy it again.');
   if (field === '/recovery') return t('A recovered pass can move to a wallet only after seven days.');
@@ -98,7 +99,7 @@ async function startClaim(): Promise<void> {
   watchWallets(render);
   show('turn', t('One moment'));
   try {
-    claim = await read();
+    claim = await whenAvailable(read);
     view.picture = claim.picture ?? '';
     render();
   } catch (e) {

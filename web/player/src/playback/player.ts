@@ -328,12 +328,14 @@ export class Player {
 
   /** Repeats all open requests at the edge that `route` names now. */
   retry(): void {
+    this.quality.fallback.end();
     if (this.native) this.restart();
     else this.requests.renew();
   }
 
   /** Loads afresh, because the edge is heard again after an outage. Backoffs and timeouts would use up the buffer. */
   reconnect(): void {
+    this.quality.fallback.end();
     this.requests.abandonKeys();
     this.resume?.now();
     this.outbox.retry();
@@ -354,8 +356,9 @@ export class Player {
     }
     const undecodable = data.fatal ? data.type !== Hls.ErrorTypes.NETWORK_ERROR : this.video.error;
     const missing = status === 404 && (this.cdnFailed || !isAtCdn(data.frag?.url ?? '')); // an older edge, or deleted
-    if (this.av1 && (undecodable || missing)) {
-      this.leaveAV1(missing ? 'edge' : 'device');
+    const uncached = status === 503 && !this.hasMedia; // without an origin, the edge may have only H.264
+    if (this.av1 && (undecodable || missing || uncached)) {
+      this.leaveAV1(missing || uncached ? 'edge' : 'device');
       return;
     }
 

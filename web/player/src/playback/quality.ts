@@ -1,6 +1,7 @@
 // Which rendition plays. The viewer's choice outlasts a cut-off, a lost connection or a new session.
 import Hls, { type Level } from 'hls.js';
 import { firstLimits, roundTrip } from './network/connection';
+import { Fallback } from './network/fallback';
 import type { Prefetched } from './prefetch';
 import { isSlow, keep, savesData } from './settings';
 
@@ -11,14 +12,15 @@ const nearby = 0.04;
 /** The connection's rate is stored after this many segments, and again after as many. A phone may end a page at any time. */
 const storeEvery = 5;
 
+const isShow = (levels: Level[]): boolean => levels.some((level) => level.uri.endsWith('/parts.m3u8'));
+
 /** The level to start with: the one whose files are on their way, or else the best for the connection and the screen. */
 function firstLevel({ levels, url }: Hls, ahead: Prefetched): number {
   const prefetched = levels.findIndex((level) => ahead.has(level.uri));
   if (prefetched >= 0) return prefetched;
 
-  const isShow = levels.some((level) => level.uri.endsWith('/parts.m3u8'));
   const isFast = !savesData() && !isSlow() && roundTrip(url ?? '') < nearby;
-  if (isShow && isFast) return levels.length - 1;
+  if (isShow(levels) && isFast) return levels.length - 1;
 
   const { bitrate, height } = firstLimits(url ?? '');
   const fits = (level: Level): boolean =>
@@ -27,6 +29,7 @@ function firstLevel({ levels, url }: Hls, ahead: Prefetched): number {
 }
 
 export class Quality {
+  readonly fallback = new Fallback();
   private hls: Hls | undefined;
   private height: number | undefined; // not an index, which differs between AV1 and H.264
 
@@ -43,14 +46,27 @@ export class Quality {
     hls.on(Hls.Events.FRAG_BUFFERED, (_, { frag }) => {
       if (frag.type !== 'main') return;
       hls.startLevel = frag.level;
-      if (this.chosen >= 0 && hls.autoLevelEnabled) hls.loadLevel = this.chosen; // hls.js drops the choice after an error
+      this.insist(hls);
 
       segments++;
       if (segments % storeEvery === 0) keep({ line: Math.round(hls.bandwidthEstimate) });
     });
+
+    hls.on(Hls.Events.ERROR, (_, error) => {
+      if (isShow(hls.levels) || !this.fallback.note(error, hls.levels.length)) return;
+      hls.startLevel = this.fallback.level;
+      this.insist(hls);
+    });
+  }
+
+  /** Loads the fallback, or else the viewer's choice. hls.js drops either after an error. */
+  private insist(hls: Hls): void {
+    const wanted = this.fallback.level >= 0 ? this.fallback.level : this.chosen;
+    if (hls.manualLevel !== wanted) hls.loadLevel = wanted;
   }
 
   stop(): void {
+    this.fallback.end();
     this.hls = undefined;
   }
 
@@ -69,6 +85,7 @@ export class Quality {
   choose(index: number): void {
     if (!this.hls) return;
     this.height = this.hls.levels[index]?.height;
+    this.fallback.end();
     this.hls.nextLevel = index;
   }
 

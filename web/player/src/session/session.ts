@@ -5,7 +5,7 @@ import { FirstFrame } from '../playback/reports/firstframe';
 import { type Opened, Problem, type Refusal, type SessionInfo } from '../api/api';
 import { isPreview } from '../preview/id';
 import { Route } from './edges';
-import { words } from '../api/errors';
+import { isTemporary, words } from '../api/errors';
 import { EventStream } from './events';
 import type { Startup } from './startup';
 import { notClaimed, seatsTaken, upcoming } from '../state';
@@ -42,6 +42,7 @@ export class Session {
   private asking = false;
   private openings = 0; // counts openings: only the latest one's response is used
   private wait = renewAfter;
+  private retry: ReturnType<typeof setTimeout> | undefined;
   private hops = 0; // edges tried since the last answer
 
   private first: Startup | undefined; // until it is used
@@ -118,6 +119,8 @@ export class Session {
   /** Opens a session. `quietly` keeps the page's current state while it waits. */
   async open(quietly: boolean): Promise<void> {
     if (this.parts.store.now.phase !== 'failed') this.waitingSince = this.first?.since ?? performance.now();
+    clearTimeout(this.retry);
+    this.retry = undefined;
     this.leave();
     if (!quietly) this.parts.store.send({ type: 'opening' });
     const { host } = this.parts;
@@ -274,8 +277,7 @@ export class Session {
       this.parts.api.early = 'true'; // the page polls instead
       void this.open(true);
     } else if (!(e instanceof Problem)) {
-      this.parts.store.send({ type: 'failed', detail: words(e) });
-      this.later();
+      this.fail(e);
     } else if (signsIn(e)) {
       this.parts.api.forget();
       if (e.shared) this.parts.host.shared?.(e.shared);
@@ -297,14 +299,22 @@ export class Session {
       this.later();
     } else {
       this.parts.host.full?.(e.edges);
-      this.parts.store.send({ type: 'failed', detail: words(e) });
-      if (e.status === 503 || e.status === 429) this.later(e.retryAfter);
+      this.fail(e);
     }
+  }
+
+  /** Shows why there is no session, and tries again if that may help. */
+  fail(e: unknown): void {
+    this.parts.store.send({ type: 'failed', detail: words(e), retries: isTemporary(e) });
+    if (!(e instanceof Problem)) this.later();
+    else if (isTemporary(e) || e.status === 429) this.later(e.retryAfter);
   }
 
   /** Retries to open with increasing delay, and not before the server's Retry-After. */
   private later(after = 0): void {
-    setTimeout(() => {
+    if (this.retry) return;
+    this.retry = setTimeout(() => {
+      this.retry = undefined;
       const { phase } = this.parts.store.now;
       if (phase === 'failed' || (phase === 'full' && !this.opened)) void this.open(phase === 'full');
     }, Math.max(after, this.wait + Math.random() * renewAfter));
@@ -325,6 +335,7 @@ export class Session {
       // Session unknown: open a new one. No answer: continue at another edge.
       if (e instanceof Problem && (e.status === 404 || e.status === 401)) await this.open(false);
       else if (!(e instanceof Problem)) await this.hop(session, route);
+      else if (e.edges[0] && route.to(e.edges[0])) this.goOn(session); // this edge lacks the video's keys
       return false;
     } finally {
       this.asking = false;

@@ -2,6 +2,7 @@
 import { t } from '../lang';
 import { Problem } from '../api/api';
 import { words } from '../api/errors';
+import { exchange, type Signed } from './exchange';
 import * as owners from './multisig';
 import type { Host } from '../host';
 import type { Choice } from '../ui/screen';
@@ -140,9 +141,9 @@ export class Login {
     screen.showChoices([this.chooseAgain('Cancel')]);
     try {
       const at = { domain, edge: host.edge, video: id };
-      const { issued, signature, address } = await signWithPasskey(at, (a) => api.challenge(a, this.chain(), false), this.hint());
+      const sign = () => signWithPasskey(at, (a) => api.challenge(a, this.chain(), false), this.hint());
+      const { address } = await exchange(this.parts, sign, () => this.attempts !== attempt);
       if (this.attempts !== attempt) return;
-      await api.verify(issued, signature);
       this.account = address;
       noteAccount(address);
     } catch (e) {
@@ -247,10 +248,7 @@ export class Login {
       const account = await w.contract?.(address);
       if (late()) return;
       if (account) return await this.collect(await owners.begin(this.parts.api, account), w);
-      const challenge = await this.parts.api.challenge(address, (await w.chain?.()) ?? this.chain(), false);
-      const signature = await w.sign(challenge.message, address);
-      if (late()) return;
-      await this.parts.api.verify(challenge, signature);
+      await exchange(this.parts, () => this.signWith(w, address), late);
     } catch (e) {
       if (!late()) this.failed(w, e, address, which);
       return;
@@ -258,6 +256,11 @@ export class Login {
     if (late()) return;
     this.account = address;
     await this.signedIn(w);
+  }
+
+  private async signWith(w: Wallet, address: string): Promise<Signed> {
+    const issued = await this.parts.api.challenge(address, (await w.chain?.()) ?? this.chain(), false);
+    return { issued, signature: await w.sign(issued.message, address) };
   }
 
   private failed(w: Wallet, e: unknown, asked: string, which: AccountChoice): void {

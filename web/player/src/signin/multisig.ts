@@ -1,6 +1,7 @@
 // The login of a contract account, such as a Safe. Its owners sign one after the other or
 // approve the message on chain, which can take a day. The message is kept in localStorage, so
 // the login also completes after a reload.
+import { needsNewMessage } from '../api/errors';
 import { spoken, t } from '../lang';
 import type { Api, Challenge } from '../api/api';
 import type { Choice } from '../ui/screen';
@@ -75,7 +76,7 @@ export async function collect(api: Api, p: Pending, wallet: Wallet | undefined, 
       return;
     } catch (e) {
       // Without a signature, a refusal only means that there is no on-chain approval yet.
-      if (got && got.signature !== '0x') tell(e);
+      if ((got && got.signature !== '0x') || needsNewMessage(e)) tell(e);
     }
   }
 }

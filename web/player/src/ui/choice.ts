@@ -28,5 +28,12 @@ export function button(c: Choice): HTMLButtonElement | HTMLAnchorElement {
   if (c.icon) b.append(make('img', { src: c.icon, alt: '' })); // a data: URL, never markup
   b.append(say(c.label));
   b.addEventListener('click', c.run);
-  return b;
+  return b instanceof HTMLAnchorElement ? guarded(b) : b;
+}
+
+/** Keeps a link for buying by card from leading nowhere. Other links stay as they are. */
+export function guarded(link: HTMLAnchorElement): HTMLAnchorElement {
+  if (link.href.includes('/buy?sale='))
+    import('../shop/outage').then((m) => m.pauseDuringOutages(link)).catch(() => undefined);
+  return link;
 }

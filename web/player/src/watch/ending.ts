@@ -2,6 +2,7 @@
 import type { Parts } from '../parts';
 import { endsSoon, neverEnds, validText } from '../pass/validity';
 import { linkWords } from '../pass/offertexts';
+import { guarded } from '../ui/choice';
 import { el, make } from '../ui/dom';
 
 const line = make('p', { id: 'ending' });
@@ -29,7 +30,8 @@ async function draw({ about, api }: Parts, end: string, isValid: boolean, state:
     needsAttention && (await import('./membership').then((m) => m.describeMembership(api, end)).catch(() => undefined));
   if (state !== drawn || (!member && !isValid)) return;
   const link = needsAttention && about.facts?.offer?.link;
-  const offer = link ? [' ', make('a', { href: link.url, target: '_blank', rel: 'noopener' }, linkWords(link))] : [];
+  const newTab = { target: '_blank', rel: 'noopener' };
+  const offer = link ? [' ', guarded(make('a', { href: link.url, ...newTab }, linkWords(link)))] : [];
   line.classList.toggle('soon', member ? member.isUrgent : needsAttention);
   line.replaceChildren(...(member ? member.content : [validText(end), ...offer]));
   el('rule').before(line);

@@ -5,6 +5,7 @@ import { call } from '../api';
 import { EmptyState, Skeleton, Copy, Failed, Fault, Notice, Ring } from '../ui/bits';
 import { bytes, list, relative } from '../format';
 import { t } from '../lang';
+import { type RegionLoss, RegionLosses } from './loss';
 import { RegionMap } from './map';
 import { drained, type Node, spots, standsBy, stateOf, work } from './node';
 import { Release } from './rollout';
@@ -13,7 +14,7 @@ import { useMay } from '../signin/who';
 
 /** The page "Regions". */
 export function Regions(): JSX.Element {
-  const nodes = useLoad<{ nodes: Node[]; can_invite?: boolean }>('/v1/nodes?page_size=200', 5_000);
+  const nodes = useLoad<{ nodes: Node[]; can_invite?: boolean; region_losses?: RegionLoss[] }>('/v1/nodes?page_size=200', 5_000);
   const may = useMay('nodes:write');
   if (nodes.error && !nodes.data) return <Failed error={nodes.error} again={nodes.reload} />;
   if (!nodes.data) return <><div class="head"><div><h1>{t('Regions')}</h1></div></div><Skeleton /></>;
@@ -37,6 +38,7 @@ export function Regions(): JSX.Element {
         ? <EmptyState sign="idle" title={t('No region plays your videos yet')}>{t('Add one below. Until then, links do not work.')}</EmptyState>
         : <div class="sheet">{edges.map((n) => <Region key={n.name} node={n} may={may} reload={nodes.reload} />)}</div>}
       {others.length > 0 && <><div class="part-head up2"><h2>{t('Other servers')}</h2></div><div class="sheet">{others.map((n) => <Region key={n.name} node={n} may={false} reload={nodes.reload} />)}</div></>}
+      {nodes.data.region_losses && <RegionLosses losses={nodes.data.region_losses} />}
       {may && (nodes.data.can_invite === false ? <CannotAdd /> : <AddRegion />)}
     </>
   );

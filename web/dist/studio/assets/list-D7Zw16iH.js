@@ -1,1 +1,0 @@
-export{t as PassList}from"./list-B4ox83CN.js";
