@@ -63,7 +63,7 @@ func (s *Server) referralFor(r *http.Request) (_ referral, edges []string) {
 
 	video := videoOf(r.URL)
 	switch strings.TrimPrefix(path, "/v1/videos/"+string(video)) {
-	case "", "/poster.jpg":
+	case "":
 		return redirectToFirst, s.Leaseholders.Of(video)
 	case "/sessions":
 		return s.refuseWithoutKeys, s.Leaseholders.Of(video)
