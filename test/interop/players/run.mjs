@@ -9,7 +9,7 @@ import { keepDown } from '../../browser/edges.mjs';
 import { frames, makeFilm, seconds } from './film.mjs';
 import { nameEdges } from './names.mjs';
 import { nativePlayers, play } from './native.mjs';
-import { inSession, signIn } from './viewer.mjs';
+import { awaitOffered, inSession, signIn } from './viewer.mjs';
 import { WebPlayer, webPlayers } from './web.mjs';
 
 const late = 20; // where players seek to, in seconds
@@ -79,6 +79,7 @@ const whole = (demo, login) =>
 /** Tests a change of rendition, a seek, and the death of the edge in use. */
 async function moves(demo, login) {
   const { edges, rules } = await nameEdges(demo);
+  await awaitOffered(demo, login, edges[1]);
   const names = chosen(webPlayers);
   let leave;
   let ready = 0;

@@ -1,6 +1,7 @@
 // A viewer without a browser: signs in with one of the demo's wallets and opens sessions.
 import { readFileSync } from 'node:fs';
 import { request } from 'node:https';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { privateKeyToAccount } from '../../../web/node_modules/viem/_esm/accounts/index.js';
 
 /** Sends a request and returns status and body. */
@@ -40,15 +41,26 @@ export function openSession(demo, login) {
   return json(demo, `${demo.edges[0]}/v1/videos/${demo.video}/sessions`, { method: 'POST', headers });
 }
 
-/** Opens a session at the first edge, passes the URL of its master playlist to `use`, and closes it. */
+/** Opens a session at the first edge, passes its master playlist's URL and its other edges to `use`, and closes it. */
 export async function inSession(demo, login, use) {
   const [edge] = demo.edges;
   const headers = { authorization: `Bearer ${login}` };
-  const { session, hls } = await openSession(demo, login);
+  const { session, hls, edges = [] } = await openSession(demo, login);
   try {
-    return await use(hls);
+    return await use(hls, edges);
   } finally {
     // An edge that is down has forgotten the session.
     await call(demo, `${edge}/v1/sessions/${session}`, { method: 'DELETE', headers }).catch(() => undefined);
   }
+}
+
+/** Waits until the first edge offers another one to players. An edge can be ready before gossip has announced it. */
+export async function awaitOffered(demo, login, edge) {
+  let offered;
+  for (let attempt = 0; attempt < 120; attempt++) {
+    offered = await inSession(demo, login, (_, edges) => edges);
+    if (offered.includes(edge)) return;
+    await sleep(500);
+  }
+  throw new Error(`the first edge offers [${offered}], want ${edge}`);
 }
