@@ -29,9 +29,9 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/gate"
+	"github.com/streamgate/streamgate/internal/security/pairing"
 	"github.com/streamgate/streamgate/internal/security/secret"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
-	"github.com/streamgate/streamgate/origin/access/pairing"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
 

@@ -5,6 +5,7 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -18,6 +19,11 @@ func (l leasedElsewhere) OfTicket(t model.Ticket) []string { return l.Of(model.V
 func (leasedElsewhere) Of(video model.VideoID) []string {
 	return map[model.VideoID][]string{"rare": {"https://holder.example"}}[video]
 }
+
+// streamRecorder accepts the deadlines that an event stream sets.
+type streamRecorder struct{ *httptest.ResponseRecorder }
+
+func (streamRecorder) SetWriteDeadline(time.Time) error { return nil }
 
 func TestViewersAreReferredToTheEdgeWithTheLease(t *testing.T) {
 	s, _ := withSegment(t, func(_ *Config, p *Parts) { p.Leaseholders = leasedElsewhere{} })
@@ -34,7 +40,7 @@ func TestViewersAreReferredToTheEdgeWithTheLease(t *testing.T) {
 		method, path, _ := strings.Cut(request, " ")
 		w, r := httptest.NewRecorder(), httptest.NewRequest(method, "https://edge.example"+path, nil)
 		r.Header.Set("Origin", site)
-		s.handler.ServeHTTP(w, r)
+		s.handler.ServeHTTP(streamRecorder{w}, r)
 
 		named := strings.Contains(w.Header().Get("Location")+w.Body.String(), "https://holder.example")
 		if w.Code != status || !named || w.Header().Get("Access-Control-Allow-Origin") != site {

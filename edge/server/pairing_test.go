@@ -13,7 +13,7 @@ import (
 	"github.com/streamgate/streamgate/edge/access/signin"
 	"github.com/streamgate/streamgate/edge/server"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/access/pairing"
+	"github.com/streamgate/streamgate/internal/security/pairing"
 )
 
 // localPairings gives the server an origin's pairings without a network.

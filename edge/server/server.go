@@ -174,7 +174,7 @@ func newServer(cfg Config, parts Parts) (*Server, error) {
 	}
 	s.pairing = pairing.New(pairing.Config{Store: s.Pairings, Messages: s.Login, Logins: s.signin,
 		Videos: publicVideos{s}, Rights: s.Rights, Country: s.Country,
-		BaseURL: s.pageURL, Public: s.opensToAll, Stopping: s.stopping, Log: s.Log})
+		BaseURL: s.pairingURL, Public: s.opensToAll, Stopping: s.stopping, Log: s.Log})
 	s.playback = playback.New(playback.Config{Sessions: s.Sessions, Views: s.Views, Facts: s.Facts, Keys: s.Keys, Blobs: s.Blobs, Prefetcher: s.Prefetcher,
 		Shows: s.Shows, ShowBlobs: s.ShowBlobs,
 		Edges: s.Siblings, Draining: s.Drain.Draining, BaseURL: s.baseURL, UnderWay: s.requests.Count, Stopping: s.stopping,
@@ -237,4 +237,12 @@ func (s *Server) pageURL(r *http.Request) string {
 		return "https://" + r.Host
 	}
 	return s.cfg.PublicURL
+}
+
+// pairingURL returns where a phone finds the pairing of a screen. During an outage, only this edge has it.
+func (s *Server) pairingURL(r *http.Request) string {
+	if s.Standalone != nil && s.Standalone.Origins.Outage() {
+		return s.cfg.PublicURL
+	}
+	return s.pageURL(r)
 }

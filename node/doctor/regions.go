@@ -4,30 +4,37 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"slices"
-	"strings"
+	"regexp"
 
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// stoppages describes each stoppage, with the role that prevents it in another region.
+// stoppages describes each stoppage, and how to prevent it.
 var stoppages = map[model.Stoppage]struct {
 	says   string
-	remedy model.Role
+	remedy string
 }{
-	model.StopsPlayback:   {"all playback at once", model.EdgeRole},
-	model.StopsDNS:        {"the zone's DNS", model.DNSRole},
-	model.StopsGated:      {"gated videos within seconds", model.WatcherRole},
-	model.StopsOrigins:    {"uploads, sales, shows and videos that nobody is watching, and all others after edge.origin_grace", ""},
-	model.StopsSomeVideos: {"the uploads, sales and shows of its origins, and their videos after edge.origin_grace at the latest", ""},
+	model.StopsPlayback:   {"all playback at once", "add an edge in another region"},
+	model.StopsDNS:        {"the zone's DNS", "add a DNS server in another region"},
+	model.StopsGated:      {"gated videos within seconds", "add a watcher of the same chains in another region"},
+	model.StopsOrigins:    {"uploads, sales and shows. Only videos that are being watched elsewhere play on, for edge.origin_grace", ""},
+	model.StopsSomeVideos: {"the uploads, sales and shows of its origins. Their videos play on for edge.origin_grace at most", ""},
 }
+
+// noOrigin finds the line of /readyz in which an edge reports an outage.
+var noOrigin = regexp.MustCompile(`no-origin: (.*)`)
 
 // checkRegions says what the loss of each region would stop, going by the nodes that the running node sees.
 func checkRegions(ctx context.Context, c conf.Config) []cli.Finding {
+	_, readiness := askNode(ctx, c, "/readyz")
+	if found := noOrigin.FindSubmatch(readiness); found != nil {
+		return []cli.Finding{bad("region loss", "see docs/runbooks/origin-lost.md, and do not restart this edge", "%s", found[1])}
+	}
+
 	var losses []model.RegionLoss
-	if json.Unmarshal(askNode(ctx, c, "/regions"), &losses) != nil {
+	if ok, body := askNode(ctx, c, "/regions"); !ok || json.Unmarshal(body, &losses) != nil {
 		return nil // an older release is running
 	}
 	return describeLosses(losses)
@@ -40,23 +47,17 @@ func describeLosses(losses []model.RegionLoss) (out []cli.Finding) {
 	}
 
 	for _, loss := range losses {
-		var stops, roles []string
-		for _, s := range loss.Stops {
-			stops = append(stops, stoppages[s].says)
-			if role := stoppages[s].remedy; role != "" {
-				roles = append(roles, string(role))
-			}
+		region := cmp.Or(loss.Region, "the nodes without a region")
+		if len(loss.Stops) == 0 {
+			out = append(out, good(what, "losing %s would stop nothing", region))
 		}
 
-		f := good(what, "losing %s would stop %s", cmp.Or(loss.Region, "the nodes without a region"), cmp.Or(strings.Join(stops, "; "), "nothing"))
-		if len(roles) > 0 {
-			f.Warning = true
-			f.Fix = "add a node in another region: streamgate cluster invite --roles " + strings.Join(roles, ",")
+		for _, s := range loss.Stops {
+			f := good(what, "losing %s would stop %s", region, stoppages[s].says)
+			f.Fix = stoppages[s].remedy
+			f.Warning = f.Fix != ""
+			out = append(out, f)
 		}
-		if slices.Contains(loss.Stops, model.StopsGated) {
-			f.Fix += ". A watcher that is already there needs the same chains"
-		}
-		out = append(out, f)
 	}
 	return out
 }

@@ -14,28 +14,26 @@ import (
 // isRunning reports whether a node with this configuration runs. It then has all its ports, because
 // a node that cannot open one ends.
 func isRunning(ctx context.Context, c conf.Config) bool {
-	return string(askNode(ctx, c, "/healthz")) == "ok\n"
+	ok, body := askNode(ctx, c, "/healthz")
+	return ok && string(body) == "ok\n"
 }
 
-// askNode returns what the admin port has at a path, nil after any failure.
-func askNode(ctx context.Context, c conf.Config, path string) []byte {
+// askNode returns what the admin port answers at a path, and whether that is a success.
+func askNode(ctx context.Context, c conf.Config, path string) (ok bool, body []byte) {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+c.Admin.Addr+path, nil)
 	if err != nil {
-		return nil
+		return false, nil
 	}
 	resp, err := (&http.Transport{DisableKeepAlives: true}).RoundTrip(req) // without a proxy
 	if err != nil {
-		return nil
+		return false, nil
 	}
 	defer resp.Body.Close()
 
-	b, err := io.ReadAll(io.LimitReader(resp.Body, 1<<20))
-	if err != nil || resp.StatusCode != http.StatusOK {
-		return nil
-	}
-	return b
+	body, err = io.ReadAll(io.LimitReader(resp.Body, 1<<20))
+	return err == nil && resp.StatusCode == http.StatusOK, body
 }
 
 // ownPorts corrects the findings about ports that the running node itself uses.

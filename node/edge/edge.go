@@ -56,10 +56,11 @@ type role struct {
 	headless  func(server.Parts) // if not nil, it replaces the server for viewers
 
 	// For outages of the origins.
-	contact    contact
-	vouchers   *voucher.Store
-	standalone *signin.Standalone
-	leases     *lease.Store // nil without a grace
+	contact     contact
+	vouchers    *voucher.Store
+	standalone  *signin.Standalone
+	ownMessages signIn       // under a key that no other process has
+	leases      *lease.Store // nil without a grace
 }
 
 // Build builds the edge role.
@@ -123,7 +124,7 @@ func build(b *node.Base, headless func(server.Parts)) (node.Parts, error) {
 		Standalone: r.standalone, Leaseholders: r.followLeaseholders(sessions),
 		Shows: shows, ShowBlobs: showBlobs,
 		Blobs: segments, Prefetcher: prefetcher, Nonces: r.upstream, Vouchers: vouchers{b.Watchers, r.vouchers, b.Conf.Edge.SessionTTL}, Gateway: gateway,
-		Pairings: r.upstream, Rights: rights{b.Watchers, r.videos, r.directory}, Country: b.Places.Country,
+		Pairings: r.pairings(), Rights: rights{b.Watchers, r.videos, r.directory}, Country: b.Places.Country,
 		LongestLogin: func() time.Duration { return min(b.Conf.Edge.LoginMaxTTL, closings.LoginTTL()-b.Conf.Edge.SessionTTL) },
 		Refusals:     b.Watchers, Claims: r.upstream, Waiting: r.waiting, Audience: r.audience, Previews: r.previews(), Links: r.upstream,
 	}, sessions.Count)

@@ -74,10 +74,11 @@ func (r *role) buildLogins() error {
 	if err != nil {
 		return err
 	}
+	r.ownMessages = signIn{issuer}
 	r.standalone = signin.NewStandalone(signin.StandaloneConfig{
 		Node:      r.Conf.Node.Name,
 		Origins:   r.contact,
-		Messages:  signIn{issuer},
+		Messages:  r.ownMessages,
 		UseCodeAt: r.useCodeAt,
 	})
 	return nil

@@ -51,6 +51,8 @@ func (r *role) serveViewers(parts server.Parts, sessions func() int) error {
 	if err := addSignIn(&parts, r.Secrets.Keys, r.logins, c.LoginTTL, c.Domains, r.MoreDomains()); err != nil {
 		return err
 	}
+	parts.Login = screenMessages{parts.Login, r.contact, r.ownMessages}
+
 	parts.Gate, parts.Words = r.ParseGate, gate.Describe
 	readiness := viewerReadiness{r.Health.Reasons, r.Conf.Has(model.OriginRole)}
 	parts.Ready, parts.Warnings = readiness.ready, readiness.warnings

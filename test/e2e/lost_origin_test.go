@@ -85,6 +85,22 @@ func (r *threeRegions) code(issuer *harness.Node, token string) func(at *harness
 	}
 }
 
+// pair opens the video on a screen with the wallet on a phone, and returns the screen's token.
+func (r *threeRegions) pair(at *harness.Node) string {
+	post := func(url string, in map[string]any) (out map[string]any) {
+		noError(r.t, r.c.Call(r.t.Context(), http.MethodPost, url, "", in, http.StatusOK, &out))
+		return out
+	}
+	screen := post(at.Base+"/v1/auth/device", map[string]any{"video": r.video})
+
+	phone := strings.TrimSuffix(screen["verification_uri"].(string), "/link") + "/v1/auth/device"
+	issued := post(phone+"/nonce", map[string]any{"user_code": screen["user_code"], "address": r.key.Address, "chain_id": harness.ChainID})
+	message := issued["message"].(string)
+	post(phone+"/approve", map[string]any{"user_code": screen["user_code"], "message": message, "signature": r.key.Sign(message)})
+
+	return post(at.Base+"/v1/auth/device/token", map[string]any{"device_code": screen["device_code"]})["token"].(string)
+}
+
 func (r *threeRegions) plays(at *harness.Node, token string) (s harness.Session) {
 	r.t.Helper()
 	wait.Eventually(r.t, at.Name+" plays", func(ctx context.Context) (err error) {
@@ -127,7 +143,7 @@ func TestSignedLoginsWorkOnceAcrossAnOutage(t *testing.T) {
 	code(r.us, refused)
 }
 
-func TestPasskeysOutlastTheOriginsRegion(t *testing.T) {
+func TestPasskeysAndPairingOutlastTheOriginsRegion(t *testing.T) {
 	slow(t)
 	r := startThreeRegions(t)
 	session := r.plays(r.eu, r.LoginAs(t, r.eu.Base, r.regular))
@@ -147,6 +163,8 @@ func TestPasskeysOutlastTheOriginsRegion(t *testing.T) {
 	})
 	token := r.LoginAs(t, r.asia.Base, r.newcomer)
 	r.plays(r.us, token)
+	r.LoginAs(t, r.us.Base, r.key) // waits until this edge counts the silence as an outage too
+	r.plays(r.us, r.pair(r.us))
 
 	// Neither the origin nor this edge has seen that login.
 	noError(t, r.Launch(r.origin), r.Launch(r.eu))

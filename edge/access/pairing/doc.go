@@ -6,5 +6,6 @@
 // login that opens this one video. Scanning the QR code approves nothing: it only leads to the page
 // where the code is typed.
 //
-// An origin keeps the pairings, so screen and phone can use different edges.
+// An origin keeps the pairings, so screen and phone can use different edges. Without one, the phone is sent to the
+// edge of the screen.
 package pairing

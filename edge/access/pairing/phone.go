@@ -82,7 +82,7 @@ func (s *Service) Approve(w http.ResponseWriter, r *http.Request) error {
 	}
 	proof, err := s.Logins.Confirm(r, in.Message, in.Signature, "")
 	if err != nil {
-		return fault.Wrap(op, signin.Refuse(w, r, proof, err))
+		return fault.Wrap(op, signin.Refuse(w, r, proof.Proof, err))
 	}
 	if proof.Video != p.Video || proof.Code != p.Code {
 		return fault.New(op, fault.Unauthorized, "the message is not for this screen: type its code again")

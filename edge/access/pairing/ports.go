@@ -31,8 +31,8 @@ type Messages interface {
 
 // Logins checks signed messages and issues logins. A *signin.Service implements it.
 type Logins interface {
-	Confirm(r *http.Request, message, signature, claim string) (signin.Proof, error)
-	Accept(ctx context.Context, p signin.Proof) (token string, expires time.Time, err error)
+	Confirm(r *http.Request, message, signature, claim string) (signin.Confirmed, error)
+	Accept(ctx context.Context, p signin.Confirmed) (token string, expires time.Time, err error)
 	// IssueFor returns a login for a viewer whose proof was accepted.
 	IssueFor(v model.Viewer) (token string, expires time.Time, err error)
 }

@@ -165,11 +165,8 @@ func Refuse(w http.ResponseWriter, r *http.Request, proof Proof, err error) erro
 // signer can use up a nonce, and each nonce gives at most one token. A customer's site only gets
 // logins that name it.
 func (s *Service) signIn(r *http.Request, message, signature, claim, site string) (proof Proof, token string, expires time.Time, err error) {
-	proof, nonces, err := s.verify(message, signature, claim, site)
-	if err == nil {
-		err = s.askContract(r, proof)
-	}
-
+	confirmed, err := s.confirm(r, message, signature, claim, site)
+	proof = confirmed.Proof
 	switch {
 	case err != nil:
 	case proof.Video != "":
@@ -180,7 +177,7 @@ func (s *Service) signIn(r *http.Request, message, signature, claim, site string
 	if err != nil {
 		return proof, "", expires, err
 	}
-	token, expires, err = s.accept(r.Context(), proof, nonces)
+	token, expires, err = s.Accept(r.Context(), confirmed)
 	return proof, token, expires, err
 }
 
@@ -198,30 +195,36 @@ func (s *Service) verify(message, signature, claim, site string) (Proof, Nonces,
 	return proof, s.Standalone, err
 }
 
+// Confirmed is a message whose nonce is not used up yet.
+type Confirmed struct {
+	Proof
+	nonces Nonces
+}
+
 // Confirm checks a signed message. For a contract account, it asks the account's contract. It does
 // not use up the nonce.
-func (s *Service) Confirm(r *http.Request, message, signature, claim string) (Proof, error) {
-	proof, err := s.Messages.Verify(message, signature, claim, "")
-	if err != nil {
-		return proof, err
+func (s *Service) Confirm(r *http.Request, message, signature, claim string) (Confirmed, error) {
+	return s.confirm(r, message, signature, claim, "")
+}
+
+func (s *Service) confirm(r *http.Request, message, signature, claim, site string) (Confirmed, error) {
+	proof, nonces, err := s.verify(message, signature, claim, site)
+	if err == nil {
+		err = s.askContract(r, proof)
 	}
-	return proof, s.askContract(r, proof)
+	return Confirmed{proof, nonces}, err
 }
 
 // Accept uses up the nonce of a confirmed message and issues a token.
-func (s *Service) Accept(ctx context.Context, p Proof) (token string, expires time.Time, err error) {
-	return s.accept(ctx, p, s.Nonces)
-}
-
-func (s *Service) accept(ctx context.Context, p Proof, nonces Nonces) (token string, expires time.Time, err error) {
-	err = nonces.Consume(ctx, p.Nonce, p.ExpiresAt)
+func (s *Service) Accept(ctx context.Context, c Confirmed) (token string, expires time.Time, err error) {
+	err = c.nonces.Consume(ctx, c.Nonce, c.ExpiresAt)
 	if fault.KindOf(err) == fault.Conflict {
 		err = fault.New("edge/access/signin.Accept", fault.Unauthorized, "this message was already used: request a new nonce")
 	}
 	if err != nil {
 		return "", expires, err
 	}
-	return s.issue(ctx, p)
+	return s.issue(ctx, c.Proof)
 }
 
 // askContract asks the account's contract to confirm a signature that is by neither the account's key nor its passkey.

@@ -53,14 +53,18 @@ func showRegionLoss(ctx context.Context, o options) (wrong []string, err error) 
 }
 
 func (l *regionLoss) askDoctor(ctx context.Context) error {
+	l.doctorSays(ctx, "losing eu-central would stop uploads", "losing us-east would stop nothing")
+	return nil
+}
+
+func (l *regionLoss) doctorSays(ctx context.Context, all ...string) {
 	edge := l.edges[singapore]
 	config := filepath.Join(l.data(edge), "streamgate.yaml")
 	out, _ := edge.Command(ctx, l.program(edge).Path, "doctor", "--config", config).CombinedOutput() // other checks may fail here
 
-	for _, want := range []string{"losing eu-central would stop uploads", "losing us-east would stop nothing"} {
+	for _, want := range all {
 		l.check(strings.Contains(string(out), want), "doctor does not say %q:\n%s", want, out)
 	}
-	return nil
 }
 
 func (l *regionLoss) seatAudience(context.Context) error {
@@ -171,7 +175,8 @@ func (l *regionLoss) sell(ctx context.Context) error {
 	return err
 }
 
-func (l *regionLoss) recover(context.Context) error {
+func (l *regionLoss) recover(ctx context.Context) error {
+	l.doctorSays(ctx, "no origin has answered")
 	s, err := l.look(l.unlucky)
 	if err != nil {
 		return err

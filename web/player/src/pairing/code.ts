@@ -3,7 +3,8 @@
 import { type Api, Problem } from '../api/api';
 import css from './code.css?inline';
 import { CodeView } from './codeview';
-import { words } from '../api/errors';
+import { isTemporary, words } from '../api/errors';
+import { t } from '../lang';
 import { awaitNews, begin, type Code, type PairingStatus } from './requests';
 import type { Choice } from '../ui/screen';
 import { codeTexts as say, deviceText } from './codetexts';
@@ -31,8 +32,15 @@ export async function openWithPhone(p: Parts): Promise<void> {
   const renew: Choice = { label: say.again, action: 'code-new', main: true, run: () => void openWithPhone(p) };
   try {
     while (!left.signal.aborted) {
-      const code = await begin(p.api, p.id);
+      const code = await begin(p.api, p.id).catch((e: unknown) => (isTemporary(e) ? undefined : Promise.reject(e)));
       if (left.signal.aborted) return;
+      if (!code) {
+        view.showWords(t('Temporarily unavailable'), t('This page tries again by itself.'));
+        view.showChoices(back, false);
+        await pause(again);
+        continue;
+      }
+
       view.showCode(code.verification_uri, code.user_code, Date.now() + code.expires_in * 1000);
       view.showChoices(back, false);
       const end = await follow(p.api, code, left.signal, ({ state, phone }) => {

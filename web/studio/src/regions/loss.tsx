@@ -15,15 +15,19 @@ function describe(stoppage: string): JSX.Element | string {
       return <b>{t('Your site’s address stops working. To prevent that, add a DNS server in another region.')}</b>;
     case 'gated-playback':
       return (
-        <b>{t('Videos that need a pass stop within seconds. To prevent that, add a watcher in another region.')}</b>
+        <b>
+          {t(
+            'Videos that need a pass stop within seconds. To prevent that, add a watcher, which reads the blockchain, in another region.',
+          )}
+        </b>
       );
     case 'all-origins':
       return t(
-        'The studio, sales and shows stop. Only videos that are being watched elsewhere can play on, for 15 minutes by default.',
+        'The studio, sales and shows stop. Only videos that are being watched elsewhere can play on, for 15 minutes unless edge.origin_grace says otherwise.',
       );
     case 'some-origins':
       return t(
-        'The sales and shows of its videos stop. Those being watched elsewhere can play on, for 15 minutes by default.',
+        'The sales and shows of its videos stop. Those being watched elsewhere can play on, for 15 minutes unless edge.origin_grace says otherwise.',
       );
   }
   return stoppage;
