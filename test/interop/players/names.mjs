@@ -1,23 +1,13 @@
-// Gives each edge of a demo its own host name, as in a real cluster. Some players distinguish
-// edges only by host.
-import { readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { awaitUp, signal } from '../../browser/edges.mjs';
+// Gives each edge of a demo its own host, as in a real cluster. Some players distinguish edges only by host.
+import { reconfigure } from '../../browser/edges.mjs';
 
-/** Renames and restarts the edges. Returns their URLs and Chromium's resolver rules for them. */
+/**
+ * Moves the second edge from localhost to 127.0.0.1, and returns the URLs of both. A name that only the browser resolves
+ * would fail the cluster's health checks, and players would not be offered that edge.
+ */
 export async function nameEdges(demo) {
-  const edges = [];
-  const rules = [];
-  for (const [i, old] of demo.edges.entries()) {
-    const name = `edge-${i + 1}`;
-    const file = join(dirname(dirname(demo.ca)), `${name}.yaml`);
-    const text = readFileSync(file, 'utf8');
-    const [before, after] = text.split(/^edge:$/m);
-    writeFileSync(file, `${before}edge:${after.replace(/public_url: .*/, `public_url: https://${name}.test`)}`);
-    edges.push(`https://${name}.test`);
-    rules.push(`MAP ${name}.test:443 127.0.0.1:${new URL(old).port}`);
-    signal(demo, name, 'SIGKILL');
-  }
-  for (const i of demo.edges.keys()) await awaitUp(demo, `edge-${i + 1}`);
-  return { edges, rules };
+  const [first, second] = demo.edges;
+  const renamed = second.replace('localhost', '127.0.0.1');
+  await reconfigure(demo, 'edge-2', (text) => text.replaceAll(`public_url: ${second}`, `public_url: ${renamed}`));
+  return [first, renamed];
 }

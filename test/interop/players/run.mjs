@@ -48,8 +48,8 @@ async function native(demo, login, dir) {
 }
 
 /** Opens a page for each web player at once. `use` gets the player and the URL of its master playlist. */
-async function onPages(demo, login, options, use) {
-  const browser = await openBrowser({ ...demo, protocol: 'h2', ...options });
+async function onPages(demo, login, use) {
+  const browser = await openBrowser({ ...demo, protocol: 'h2' });
   try {
     await Promise.all(
       chosen(webPlayers).map((name) =>
@@ -67,7 +67,7 @@ async function onPages(demo, login, options, use) {
 
 /** Plays the whole film in all web players. */
 const whole = (demo, login) =>
-  onPages(demo, login, {}, async (name, player, url) => {
+  onPages(demo, login, async (name, player, url) => {
     await player.play(url);
     const end = await player.until((s) => s.ended, wait);
     const seen = end ?? (await player.seen());
@@ -78,15 +78,15 @@ const whole = (demo, login) =>
 
 /** Tests a change of rendition, a seek, and the death of the edge in use. */
 async function moves(demo, login) {
-  const { edges, rules } = await nameEdges(demo);
+  const edges = await nameEdges(demo);
   await awaitOffered(demo, login, edges[1]);
   const names = chosen(webPlayers);
   let leave;
   let ready = 0;
   let go;
   const all = new Promise((resolve) => (go = resolve));
-  await onPages(demo, login, { rules }, async (name, player, url) => {
-    await player.play(url.replace(demo.edges[0], edges[0]));
+  await onPages(demo, login, async (name, player, url) => {
+    await player.play(url);
     await player.until((s) => s.time > 1, wait);
     await player.choose(0);
     const low = await player.until((s) => s.height === 240, wait);
