@@ -20,7 +20,7 @@ const (
 	wantedCopies = 2
 	// maxHolders is how many edges may get a copy, and are asked for one. It allows for edges that fail, or join later.
 	maxHolders = 6
-	// With 150 ms to each holder, the copiers keep up with 200 logins a second. The queue takes a premiere's rush.
+	// Each copy waits for a round trip to another region, so many run at once. The queue is for a rush of logins.
 	copiers   = 64
 	maxQueued = 16_384
 	// copyWait is how long a login that no origin has stored waits for its copies. Its session may begin at another edge.
@@ -128,7 +128,10 @@ func (s *Store) copy(ctx context.Context, j job) {
 	copies := 0
 	for _, edge := range s.holders(j.voucher.ID()) {
 		if err := s.copyTo(ctx, edge, j); err != nil {
-			s.Log.Debug("voucher not copied", zap.String("peer", string(edge.Name)), zap.Error(err))
+			isOlderRelease := fault.KindOf(err) == fault.NotFound
+			if !isOlderRelease && ctx.Err() == nil {
+				s.Log.Warn("voucher not copied", zap.String("peer", string(edge.Name)), zap.Error(err))
+			}
 			continue
 		}
 

@@ -57,7 +57,7 @@ type forPeer struct{}
 func ForPeer(ctx context.Context) context.Context { return context.WithValue(ctx, forPeer{}, true) }
 
 // targets lists the nodes to ask for a blob, in order. The last resorts are for when all of them have failed. If another
-// edge requested the blob, both have only origins, because edges could otherwise ask each other in a circle.
+// edge requested the blob, only origins are asked, because edges could otherwise ask each other in a circle.
 func (c *Client) targets(ctx context.Context, key string) (first []target, lastResorts func() []target) {
 	nodes := c.origins.Origins()
 	c.videos.note(nodes)

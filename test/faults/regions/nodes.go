@@ -21,7 +21,8 @@ type made struct {
 // found makes the cluster on its first machine.
 func (w *world) found(ctx context.Context) error {
 	chains := filepath.Join(w.dir, "chains.yaml")
-	if err := writeFile(chains, fmt.Sprintf("chains: [{id: %d, name: dev chain, rpc: [%q], block_time: 1s, window: 96}]\n", harness.ChainID, w.chain.RPC)); err != nil {
+	text := fmt.Sprintf("chains: [{id: %d, name: dev chain, rpc: [%q], block_time: 1s, window: 96}]\n", harness.ChainID, w.chain.RPC)
+	if err := writeFile(chains, text); err != nil {
 		return err
 	}
 	at := map[netip.Prefix]geoip.Point{}

@@ -32,7 +32,11 @@ export function Regions(): JSX.Element {
   return (
     <>
       <div class="head"><div><h1>{t('Regions')}</h1><p>{t('Videos play from the region nearest to the viewer.')} {t('{n} of {all} are playing.', { n: playing.length, all: edges.length - spares })} {spares > 0 && `${t('{n} spares are standing by.', { n: spares })} `}{bad.length > 0 && <b>{t('Look at {names}.', { names: list(bad) })}</b>}</p></div></div>
-      {!!nodes.error && <Notice sign="no" bad title={t('This page is out of date')}>{t('The studio’s server does not answer. The page keeps trying.')}</Notice>}
+      {!!nodes.error && (
+        <Notice sign="no" bad title={t('This page is out of date')}>
+          {t('The studio’s server does not answer. The page keeps trying.')}
+        </Notice>
+      )}
       <Release may={may} />
       {places.length > 0 && <RegionMap spots={places} open={show} />}
       {edges.length === 0
