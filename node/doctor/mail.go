@@ -7,7 +7,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/cli"
 	"github.com/streamgate/streamgate/internal/conf"
-	"github.com/streamgate/streamgate/origin/access/mail/relay"
+	"github.com/streamgate/streamgate/origin/shop/mail/relay"
 )
 
 // checkMail logs in at the SMTP server, and sends nothing. A server that is down does not keep the origin from working.

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/access/customers"
-	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/shop/customers"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // buildCustomers builds the list of customers. The passes must be built first.

@@ -6,10 +6,10 @@ import (
 
 	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/access/mail"
-	"github.com/streamgate/streamgate/origin/access/mail/relay"
-	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/shop/mail"
+	"github.com/streamgate/streamgate/origin/shop/mail/relay"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // sendsMail reports whether this origin sends claim links by email. The passes must be built first.

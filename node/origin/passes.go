@@ -11,9 +11,9 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/compat"
-	"github.com/streamgate/streamgate/origin/access/passes"
-	"github.com/streamgate/streamgate/origin/access/paymonitor"
 	"github.com/streamgate/streamgate/origin/api"
+	"github.com/streamgate/streamgate/origin/shop/passes"
+	"github.com/streamgate/streamgate/origin/shop/paymonitor"
 )
 
 // passKey derives the key for claim links and token ids.

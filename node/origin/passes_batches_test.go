@@ -5,7 +5,7 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
-	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/test/harness/hardfork"
 )
 

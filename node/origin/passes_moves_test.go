@@ -15,8 +15,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/passkey"
 	"github.com/streamgate/streamgate/internal/security/passkey/passkeytest"
-	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 const claimPage = "https://origin.video.example"

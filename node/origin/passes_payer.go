@@ -7,10 +7,10 @@ import (
 	"github.com/streamgate/streamgate/chain/operator/sale"
 	"github.com/streamgate/streamgate/chain/payer"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
-// passPayer implements origin/access/passes.Payer for one chain.
+// passPayer implements origin/shop/passes.Payer for one chain.
 type passPayer struct{ *payer.Payer }
 
 func (p passPayer) PassCode(name, symbol string, profile model.PassProfile) []byte {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 const publicURL = "https://origin.example"

@@ -10,9 +10,9 @@ import (
 	"github.com/streamgate/streamgate/chain/operator/sale"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/access/passes"
-	"github.com/streamgate/streamgate/origin/access/sponsor"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/shop/passes"
+	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
 // sell returns when a sale may mint, or the process is dead.

@@ -15,8 +15,8 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
-	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/api"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // Sales reads sales through a watcher. Contracts that are not sales are left out.

@@ -24,7 +24,6 @@ import (
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/node"
-	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/access/tracing"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/api/edgeapi"
@@ -33,6 +32,7 @@ import (
 	"github.com/streamgate/streamgate/origin/media/detect"
 	"github.com/streamgate/streamgate/origin/media/texttrack"
 	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/origin/store/gateway"
 	"github.com/streamgate/streamgate/web"
 )

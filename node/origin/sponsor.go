@@ -10,8 +10,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/node/providers"
-	"github.com/streamgate/streamgate/origin/access/sponsor"
 	"github.com/streamgate/streamgate/origin/api/edgeapi"
+	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
 // buildPayers prepares the operator's key and its daily budget, with which viewers and creators without coins get

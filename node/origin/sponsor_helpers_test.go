@@ -28,8 +28,8 @@ import (
 	"github.com/streamgate/streamgate/chain/rpc/provider"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
-	"github.com/streamgate/streamgate/origin/access/passes"
-	"github.com/streamgate/streamgate/origin/access/sponsor"
+	"github.com/streamgate/streamgate/origin/shop/passes"
+	"github.com/streamgate/streamgate/origin/shop/sponsor"
 	"github.com/streamgate/streamgate/test/harness/hardfork"
 	"github.com/streamgate/streamgate/test/harness/tier"
 )

@@ -11,7 +11,7 @@ import (
 	"github.com/streamgate/streamgate/chain/operator"
 	"github.com/streamgate/streamgate/chain/operator/sale"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // give makes a collection and gives a wallet its pass, as a creator does who repeats both requests after a

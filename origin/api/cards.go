@@ -10,8 +10,8 @@ import (
 	"strconv"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/origin/access/cards"
 	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/shop/cards"
 )
 
 type cardsBody struct {

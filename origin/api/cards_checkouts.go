@@ -8,8 +8,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/net/fairshare"
-	"github.com/streamgate/streamgate/origin/access/cards"
 	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/shop/cards"
 )
 
 // checkoutRoutes are for buyers, who have no account, and for Stripe.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // maxClaimVideos is how many videos the page of a claimed link shows. The home page has the rest.

@@ -15,8 +15,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/walletlist"
 	"github.com/streamgate/streamgate/internal/textfile"
-	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // maxImportChoices limits the products or statuses that one import names.

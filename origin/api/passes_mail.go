@@ -10,9 +10,9 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/walletlist"
 	"github.com/streamgate/streamgate/internal/textfile"
-	"github.com/streamgate/streamgate/origin/access/mail/relay"
-	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/shop/mail/relay"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // needMail returns an error that says what the operator must set up, unless the origin sends email.

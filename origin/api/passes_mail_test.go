@@ -11,10 +11,10 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/walletlist"
 	"github.com/streamgate/streamgate/internal/storage/kv"
-	"github.com/streamgate/streamgate/origin/access/mail"
-	"github.com/streamgate/streamgate/origin/access/mail/relay"
-	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/shop/mail"
+	"github.com/streamgate/streamgate/origin/shop/mail/relay"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // outbox builds one that is not run, so its messages keep waiting.

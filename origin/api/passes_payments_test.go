@@ -12,7 +12,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/paystatus"
 	"github.com/streamgate/streamgate/internal/storage/kv"
-	"github.com/streamgate/streamgate/origin/access/sponsor"
+	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
 // fundsReadAt is the same for all origins, whose answers the parity test compares. It never gets stale.

@@ -12,8 +12,8 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // metadataRoutes lists the addresses in the metadata of passes, which wallets and marketplaces call.

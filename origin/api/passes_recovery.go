@@ -8,8 +8,8 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model/walletlist"
 	"github.com/streamgate/streamgate/internal/net/fairshare"
-	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 // recoveryRoutes are for buyers who have lost a link or a passkey. Their mailbox is their only credential.

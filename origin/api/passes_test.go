@@ -12,8 +12,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/storage/kv"
-	"github.com/streamgate/streamgate/origin/access/passes"
-	"github.com/streamgate/streamgate/origin/access/sponsor"
+	"github.com/streamgate/streamgate/origin/shop/passes"
+	"github.com/streamgate/streamgate/origin/shop/sponsor"
 )
 
 // crew is a collection that every origin of these tests has, and also the address of its sale.

@@ -1,9 +1,9 @@
 package api
 
 import (
-	"github.com/streamgate/streamgate/origin/access/cards"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/shop/cards"
 )
 
 // routes lists all routes of the API. openapi.json describes the same ones.

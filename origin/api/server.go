@@ -15,10 +15,6 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/fairshare"
 	"github.com/streamgate/streamgate/internal/net/forwarded"
-	"github.com/streamgate/streamgate/origin/access/cards"
-	"github.com/streamgate/streamgate/origin/access/customers"
-	"github.com/streamgate/streamgate/origin/access/mail"
-	"github.com/streamgate/streamgate/origin/access/passes"
 	"github.com/streamgate/streamgate/origin/access/siteviewer"
 	"github.com/streamgate/streamgate/origin/access/tracing"
 	"github.com/streamgate/streamgate/origin/account"
@@ -27,6 +23,10 @@ import (
 	"github.com/streamgate/streamgate/origin/api/schema"
 	"github.com/streamgate/streamgate/origin/events/viewing"
 	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/shop/cards"
+	"github.com/streamgate/streamgate/origin/shop/customers"
+	"github.com/streamgate/streamgate/origin/shop/mail"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 )
 
 const (

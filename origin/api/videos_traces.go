@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/origin/access/customers"
 	"github.com/streamgate/streamgate/origin/access/tracing"
 	"github.com/streamgate/streamgate/origin/rest"
+	"github.com/streamgate/streamgate/origin/shop/customers"
 )
 
 // traceBody is a trace with what the origin knows about the wallets that it names.

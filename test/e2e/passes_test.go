@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/origin/access/passes"
+	"github.com/streamgate/streamgate/origin/shop/passes"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/tier"
 )

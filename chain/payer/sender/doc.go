@@ -38,8 +38,8 @@
 // steps read only after it has reported that block's reorgs, so no step mistakes a pass that a reorg has removed for
 // one that was burnt.
 //
-// The ledger in origin/access/sponsor reopens a step whenever its block changes. A step then goes by what its
-// transactions did and by what it reads (origin/access/passes/change_state.go).
+// The ledger in origin/shop/sponsor reopens a step whenever its block changes. A step then goes by what its
+// transactions did and by what it reads (origin/shop/passes/change_state.go).
 //
 // Optimism's txmgr is the model for the fees, but it polls for each transaction, keeps nothing across a restart, and
 // needs a fork of go-ethereum. Giving up on a receipt after some polls or blocks would refund the budget for

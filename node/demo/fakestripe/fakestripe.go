@@ -1,7 +1,7 @@
 // Package fakestripe stands in for Stripe in the demo and in tests. It has one account, with Checkout, refunds, disputes,
 // subscriptions, a customer portal, events and signed webhooks, and a clock that can be moved. No money is paid.
 //
-// It follows Stripe's documentation and knows only the calls that origin/access/cards makes. `make test-cards` compares
+// It follows Stripe's documentation and knows only the calls that origin/shop/cards makes. `make test-cards` compares
 // their requests and its answers with Stripe's published schema.
 package fakestripe
 

@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/access/cards/stripe"
+	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/netlab"
 	"github.com/streamgate/streamgate/test/harness/wait"
@@ -29,7 +29,7 @@ var (
 	stripeSpec = flag.String("stripe-spec", "", "its file spec3.json")
 )
 
-// callsOfStripe is how many different calls origin/access/cards/stripe makes. The stand-in answers no others.
+// callsOfStripe is how many different calls origin/shop/cards/stripe makes. The stand-in answers no others.
 const callsOfStripe = 19
 
 // useEveryCall has the origin make each kind of request.

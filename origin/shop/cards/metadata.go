@@ -1,0 +1,109 @@
+package cards
+
+import (
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base32"
+	"encoding/json"
+	"strconv"
+	"strings"
+
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/passes"
+)
+
+const (
+	// keyPrefix sets our metadata keys apart from those of the seller's other tools.
+	keyPrefix = "streamgate_"
+	// orderLabel is the key of the order's id, on its session and on its payment or subscription.
+	orderLabel = keyPrefix + "order"
+	// maxValue is Stripe's limit for a value of metadata, in characters.
+	maxValue = 500
+)
+
+// signedOrder is what a session's metadata says about its order: all that is needed to fulfil it without our database.
+type signedOrder struct {
+	Order     string
+	PassOrder string
+	Sale      string
+	Contract  model.Address
+	Price     Money
+	Every     string
+	Lasts     int64
+	NoResale  bool
+	To        passes.Recipient
+}
+
+// mac returns 160 bits, in letters and digits.
+func (s *Service) mac(purpose string, of any) string {
+	h := hmac.New(sha256.New, s.cfg.Key)
+	_ = json.NewEncoder(h).Encode([]any{purpose, of}) // has only text
+	return strings.ToLower(base32.StdEncoding.EncodeToString(h.Sum(nil)[:20]))
+}
+
+// sign covers a fixed list of keys, so that the seller's other tools may add their own.
+func (s *Service) sign(metadata map[string]string) string {
+	var values []string
+	for _, key := range strings.Fields("order pass_order sale contract price every lasts no_resale wallet passkey credential device_bound") {
+		values = append(values, metadata[keyPrefix+key])
+	}
+	return s.mac("session", values)
+}
+
+// metadataOf leaves out empty values, as Stripe does. It is signed, because other shops and other origins may use the
+// same Stripe account.
+func (s *Service) metadataOf(t signedOrder) map[string]string {
+	out := map[string]string{}
+	set := func(key, value string) {
+		// Only a passkey's id can be too long. Without it, the browser asks the viewer to choose among their passkeys.
+		if value != "" && value != "false" && value != "0" && len(value) <= maxValue {
+			out[keyPrefix+key] = value
+		}
+	}
+	set("order", t.Order)
+	set("pass_order", t.PassOrder)
+	set("sale", t.Sale)
+	set("contract", t.Contract.String())
+	set("price", t.Price.String())
+	set("every", t.Every)
+	set("lasts", strconv.FormatInt(t.Lasts, 10))
+	set("no_resale", strconv.FormatBool(t.NoResale))
+	set("wallet", t.To.Wallet.String())
+	if p := t.To.Passkey; p != (passes.Credential{}) {
+		key, _ := p.Key.MarshalText() // cannot fail
+		set("passkey", string(key))
+		set("credential", p.ID)
+		set("device_bound", strconv.FormatBool(p.DeviceBound))
+	}
+	out[keyPrefix+"signature"] = s.sign(out)
+	return out
+}
+
+// signedOrderOf reports whether this origin has made a session.
+func (s *Service) signedOrderOf(metadata map[string]string) (t signedOrder, ours bool) {
+	get := func(key string) string { return metadata[keyPrefix+key] }
+	if !hmac.Equal([]byte(get("signature")), []byte(s.sign(metadata))) {
+		return t, false
+	}
+	t = signedOrder{Order: get("order"), PassOrder: get("pass_order"), Sale: get("sale"), Every: get("every"), NoResale: get("no_resale") != ""}
+	// We wrote these, so they parse, unless they were left out as empty.
+	t.Lasts, _ = strconv.ParseInt(get("lasts"), 10, 64)
+	_ = t.Contract.UnmarshalText([]byte(get("contract")))
+	_ = t.Price.UnmarshalText([]byte(get("price")))
+	_ = t.To.Wallet.UnmarshalText([]byte(get("wallet")))
+	if get("passkey") != "" {
+		_ = t.To.Passkey.Key.UnmarshalText([]byte(get("passkey")))
+		t.To.Passkey.ID, t.To.Passkey.DeviceBound = get("credential"), get("device_bound") != ""
+	}
+	return t, true
+}
+
+// secretOf returns what the buyer's browser keeps. The ids of the order and the session would not do, because the
+// seller's staff see those.
+func (s *Service) secretOf(order string) string { return order + "." + s.mac("buyer", order) }
+
+// orderOfSecret returns the id of an order, if the secret is right.
+func (s *Service) orderOfSecret(secret string) (id string, valid bool) {
+	id, _, _ = strings.Cut(secret, ".")
+	return id, hmac.Equal([]byte(secret), []byte(s.secretOf(id)))
+}

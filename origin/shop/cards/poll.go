@@ -1,0 +1,109 @@
+package cards
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
+)
+
+// pollOverlap is how far a poll looks back beyond the last one, because Stripe may list an event late.
+const pollOverlap = time.Hour
+
+func (s *Service) runPolls(ctx context.Context) {
+	var retry backoff
+	for ctx.Err() == nil {
+		pause := s.cfg.PollInterval
+		if a, err := s.connected(); err == nil {
+			err := s.poll(ctx, a)
+			s.noteResult(ctx, "poll", err)
+			if err == nil {
+				retry = backoff{}
+			} else {
+				retry.extend(minPause, pause)
+				pause = retry.pause
+			}
+		}
+		if !s.hasPolled.Swap(true) {
+			wake(s.wakeWorker)
+		}
+
+		s.forgetAttempts()
+		select {
+		case <-ctx.Done():
+		case <-s.wakePoll:
+		case <-time.After(pause):
+		}
+	}
+}
+
+func (s *Service) runReviews(ctx context.Context) {
+	for ctx.Err() == nil {
+		s.review(ctx)
+		select {
+		case <-ctx.Done():
+		case <-s.wakeReview:
+		case <-time.After(s.cfg.PollInterval):
+		}
+	}
+}
+
+// poll takes in the events since the last poll. If Stripe may have forgotten some, it looks at all payments instead.
+func (s *Service) poll(ctx context.Context, a account) error {
+	since := a.PolledUntil.Add(-pollOverlap)
+	if a.PolledUntil.IsZero() {
+		since = a.api.Now().Add(-pollOverlap)
+	}
+	before := a.api.Now()
+	var events []stripe.Event
+	err := a.api.EachEvent(ctx, since, func(e stripe.Event) { events = append(events, e) })
+	if err = cmp.Or(err, s.takeEvents(events)); err != nil {
+		return err
+	}
+	// The earlier time skips no event: before is by our own clock until Stripe has answered once, and the time after the
+	// list may be later than an event that it lacks.
+	until := slices.MinFunc([]time.Time{before, a.api.Now()}, time.Time.Compare)
+	if a.api.Now().Sub(a.PolledUntil) > stripe.EventsKept-24*time.Hour {
+		if err := s.catchUp(ctx, a.api); err != nil {
+			return err
+		}
+	}
+	if err := s.editAccount(a.api, func(a *account) { a.PolledUntil = until }); err != nil {
+		return err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.polledAt = time.Now().UTC()
+	maps.DeleteFunc(s.seen, func(_ string, at time.Time) bool { return until.Sub(at) > 2*pollOverlap })
+	return nil
+}
+
+// catchUp has every order settled that may have changed since the first collection was made.
+func (s *Service) catchUp(ctx context.Context, api *stripe.Client) error {
+	collections := s.cfg.Passes.List()
+	if len(collections) == 0 {
+		return nil
+	}
+	since := collections[len(collections)-1].CreatedAt.Add(-24 * time.Hour) // for a clock that was wrong
+	var triggers []string
+	err := api.EachCompleteSession(ctx, since, func(session stripe.Session) {
+		_, ours := s.signedOrderOf(session.Metadata)
+		o, _ := s.orderOfSession(session.ID)
+		isCurrent := o.State == Fulfilled && o.Every == "" && o.Refunded == session.Payment.Value.Charge.Value.AmountRefunded
+		if (ours || o.ID != "") && !isCurrent {
+			triggers = append(triggers, aboutSession+session.ID)
+		}
+	})
+	if err != nil {
+		return err
+	}
+	err = api.EachDispute(ctx, since, func(d stripe.Dispute) {
+		if d.Payment.ID != "" {
+			triggers = append(triggers, aboutPayment+d.Payment.ID)
+		}
+	})
+	return cmp.Or(err, s.addTriggers(triggers...))
+}

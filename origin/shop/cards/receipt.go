@@ -1,0 +1,49 @@
+package cards
+
+import (
+	"context"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+)
+
+// Receipt is what a buyer learns about their checkout.
+type Receipt struct {
+	State State `json:"state"`
+	// Link is the secret of the pass's link; empty until the pass has arrived, and once the creator has replaced it.
+	Link string `json:"link_secret,omitempty"`
+}
+
+// Receipt tells the holder of a secret what has become of their checkout. If that is not known to be paid, it asks Stripe,
+// less and less often.
+func (s *Service) Receipt(ctx context.Context, secret string) (Receipt, error) {
+	id, valid := s.orderOfSecret(secret)
+	if !valid {
+		return Receipt{}, fault.New("origin/shop/cards.Receipt", fault.NotFound, "no such checkout")
+	}
+	if session, isDue := s.takeRead(id); isDue {
+		s.noteResult(ctx, "checkout", s.settle(ctx, session, "")) // the page asks again
+	}
+	o, found := s.orderWith(id)
+	if !found { // it has expired, or a restored database has yet to hear of it
+		return Receipt{State: Unpaid}, nil
+	}
+	out := Receipt{State: o.State}
+	// Until then, the link's page would say that a pass has ended, or has failed, and nothing about the payment.
+	if pass, found := s.cfg.Passes.OrderWith(o.Contract, o.PassOrder); found && o.State == Fulfilled && !pass.Replaced {
+		out.Link = pass.Secret
+	}
+	return out, nil
+}
+
+// takeRead reports whether a buyer's request may cause a read. Stripe allows an account only so many in a month.
+func (s *Service) takeRead(id string) (session string, isDue bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	o, w := s.orders[id], s.pending[id]
+	if o.State != Unpaid || time.Now().Before(w.nextAt) {
+		return "", false
+	}
+	w.extend(time.Second/2, checkoutTime)
+	return o.Session, true
+}

@@ -1,0 +1,199 @@
+package cards
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/cards/stripe"
+	"github.com/streamgate/streamgate/origin/shop/passes"
+)
+
+const (
+	buyPage = "/buy?sale="
+	// A collection has so many sales in all, and so many that are open. A buyer chooses among those.
+	maxSales, maxOpenSales = 100, 4
+	// maxLasts is a century in seconds, the longest that a pass can last.
+	maxLasts = 100 * 365 * 24 * 60 * 60
+)
+
+// Terms are what a sale offers.
+type Terms struct {
+	Price          Money  `json:"price"`
+	Every          string `json:"every,omitempty"`         // month or year for a membership
+	Lasts          int64  `json:"lasts_seconds,omitempty"` // of a pass that is paid once; 0 for ever
+	Tax            bool   `json:"tax,omitempty"`           // Stripe works out the tax that the price includes
+	NoResale       bool   `json:"no_resale,omitempty"`     // the pass stays on passkeys
+	PromotionCodes bool   `json:"promotion_codes,omitempty"`
+}
+
+// Sale is a price of a pass. It sells until it is ended, as long as the collection has passes left.
+type Sale struct {
+	ID       string        `json:"id"`
+	Contract model.Address `json:"contract"`
+	Terms
+	CreatedAt time.Time `json:"created_at"`
+	EndedAt   time.Time `json:"ended_at,omitzero"`
+}
+
+// IsOpen reports whether the creator has not ended it.
+func (s Sale) IsOpen() bool { return s.EndedAt.IsZero() }
+
+// URL returns the page on which it is bought.
+func (s *Service) URL(sale Sale) string {
+	return s.cfg.PublicURL + buyPage + sale.ID
+}
+
+// IsURL reports whether a link leads to one of the sales, even under an earlier address of the origin.
+func (s *Service) IsURL(link string) bool {
+	_, id, _ := strings.Cut(link, buyPage)
+	_, err := s.saleWith(id)
+	return err == nil
+}
+
+// check fails unless a collection can be sold on these terms.
+func (t Terms) check(c passes.Collection) error {
+	const op = "origin/shop/cards"
+	switch {
+	case t.Lasts < 0 || t.Lasts > maxLasts:
+		return fault.At(op, fault.Invalid, "/lasts_seconds", "%d seconds: want a validity of up to 100 years", t.Lasts)
+	case t.Every == "":
+	case t.Every != "month" && t.Every != "year":
+		return fault.At(op, fault.Invalid, "/every", "%.20q: want month or year", t.Every)
+	case t.Lasts != 0:
+		return fault.At(op, fault.Invalid, "/lasts_seconds", "a member's pass lasts as long as they pay")
+	case c.Lasts == 0:
+		return fault.At(op, fault.Conflict, "/every", "these passes do not expire, so members could stop paying: create a pass that expires")
+	}
+	return nil
+}
+
+// Sell starts a sale. If the collection has an open one with the same terms, it returns that.
+func (s *Service) Sell(ctx context.Context, contract model.Address, t Terms) (Sale, error) {
+	const op = "origin/shop/cards.Sell"
+	s.changing.Lock()
+	defer s.changing.Unlock()
+	a, notConnected := s.connected()
+	c, err := s.cfg.Passes.Get(contract)
+	if err = cmp.Or(err, notConnected, s.checkMode(a.Live, c.Chain), t.check(c)); err != nil {
+		return Sale{}, fault.Wrap(op, err)
+	}
+	all, open := s.salesOf(contract), s.OpenSales(contract)
+	if i := slices.IndexFunc(open, func(was Sale) bool { return was.Terms == t }); i >= 0 {
+		return open[i], nil
+	}
+	switch {
+	case len(open) >= maxOpenSales:
+		return Sale{}, fault.New(op, fault.Conflict, "a pass can have %d prices by card: end one first", maxOpenSales)
+	case len(all) >= maxSales:
+		return Sale{}, fault.New(op, fault.Conflict, "a collection can have %d sales by card: create another", maxSales)
+	}
+	sale := Sale{ID: newID(""), Contract: contract, Terms: t, CreatedAt: time.Now().UTC()}
+	if err := s.rehearse(ctx, a, sale, c.Name); err != nil {
+		return Sale{}, fault.Wrap(op, err)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err := s.put(saleRows+sale.ID, sale); err != nil {
+		return Sale{}, err
+	}
+	s.sales[sale.ID] = sale
+	return sale, nil
+}
+
+// rehearse starts a checkout that nobody sees. So the creator, and not the first buyer, learns that the price is below
+// Stripe's minimum, that Stripe Tax is not set up, or that the key lacks a permission.
+func (s *Service) rehearse(ctx context.Context, a account, sale Sale, name string) error {
+	if err := s.setUpPortal(ctx, a, sale); err != nil {
+		return err
+	}
+	n := s.newSession(sale, name)
+	n.Reference = "rehearsal"
+	session, err := a.api.CreateSession(ctx, n)
+	if err != nil {
+		return err
+	}
+	return a.api.ExpireSession(ctx, session.ID)
+}
+
+// setUpPortal makes sure that the members of a sale can cancel.
+func (s *Service) setUpPortal(ctx context.Context, a account, sale Sale) error {
+	if sale.Every == "" || a.PortalURL != "" {
+		return nil
+	}
+	portal, err := a.api.AddPortal(ctx)
+	if err != nil {
+		return err
+	}
+	if portal == "" {
+		return fault.New("origin/shop/cards", fault.Unavailable, "Stripe has made no login page for its customer portal")
+	}
+	return s.editAccount(a.api, func(a *account) { a.PortalURL = portal })
+}
+
+// newSession describes a checkout of a sale, without its order.
+func (s *Service) newSession(sale Sale, name string) stripe.NewSession {
+	return stripe.NewSession{Product: name, Amount: sale.Price.Amount, Currency: sale.Price.Currency, Every: sale.Every,
+		Tax: sale.Tax, PromotionCodes: sale.PromotionCodes, SuccessURL: s.URL(sale), CancelURL: s.URL(sale),
+		OpenFor: checkoutTime}
+}
+
+// EndSale stops new checkouts. Open ones can still be paid, and memberships go on at their price.
+func (s *Service) EndSale(contract model.Address, id string) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	sale, found := s.sales[id]
+	if !found || sale.Contract != contract {
+		return fault.New("origin/shop/cards.EndSale", fault.NotFound, "the pass has no such sale by card")
+	}
+	return s.end(sale)
+}
+
+// end needs s.mu.
+func (s *Service) end(sale Sale) error {
+	if !sale.IsOpen() {
+		return nil
+	}
+	sale.EndedAt = time.Now().UTC()
+	if err := s.put(saleRows+sale.ID, sale); err != nil {
+		return err
+	}
+	s.sales[sale.ID] = sale
+	return nil
+}
+
+// salesOf returns the sales of a collection, the newest first.
+func (s *Service) salesOf(contract model.Address) (out []Sale) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, sale := range s.sales {
+		if sale.Contract == contract {
+			out = append(out, sale)
+		}
+	}
+	slices.SortFunc(out, func(a, b Sale) int { return b.CreatedAt.Compare(a.CreatedAt) })
+	return out
+}
+
+// OpenSales returns the prices of a collection, the lowest first.
+func (s *Service) OpenSales(contract model.Address) []Sale {
+	open := slices.DeleteFunc(s.salesOf(contract), func(sale Sale) bool { return !sale.IsOpen() })
+	slices.SortStableFunc(open, func(a, b Sale) int {
+		return cmp.Or(cmp.Compare(a.Price.Currency, b.Price.Currency), cmp.Compare(a.Price.Amount, b.Price.Amount))
+	})
+	return open
+}
+
+func (s *Service) saleWith(id string) (Sale, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	sale, found := s.sales[id]
+	if !found {
+		return sale, fault.New("origin/shop/cards", fault.NotFound, "this origin has no such sale")
+	}
+	return sale, nil
+}

@@ -1,0 +1,228 @@
+package mail_test
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/emersion/go-smtp"
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/conf"
+	"github.com/streamgate/streamgate/internal/conf/brand"
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/kv"
+	"github.com/streamgate/streamgate/node/demo/mailbox"
+	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/shop/mail"
+	"github.com/streamgate/streamgate/origin/shop/mail/relay"
+	"github.com/streamgate/streamgate/origin/shop/passes"
+	"github.com/streamgate/streamgate/origin/shop/sponsor"
+)
+
+var course = model.Address{1}
+
+// origin has real orders, and an outbox that a test drives by its own clock.
+type origin struct {
+	*mail.Outbox
+	t      *testing.T
+	cfg    mail.Config
+	orders *passes.Service
+	box    *mailbox.Mailbox
+	now    time.Time
+	reply  atomic.Pointer[smtp.SMTPError] // to each recipient; nil accepts
+	tries  atomic.Int32
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// noChain is enough for a service that is not run.
+type noChain struct{ passes.Payer }
+
+func open(t *testing.T, dailyLimit int) *origin {
+	db, err := kv.Open(kv.Config{})
+	must(t, err)
+	t.Cleanup(func() { _ = db.Close() })
+	must(t, db.Bucket("passes").Put(course[:], fmt.Appendf(nil, `{"contract":%q,"chain":1,"name":"Course","state":"done"}`, course)))
+	o := &origin{t: t, now: time.Date(2027, 1, 1, 12, 0, 0, 0, time.UTC)}
+	o.orders, err = passes.New(passes.Config{Payers: map[model.ChainID]passes.Payer{1: noChain{}}, Chains: []model.ChainID{1},
+		Ledger: new(sponsor.Ledger), Limits: sponsor.NewLimits(1, 1), Store: db.Bucket("passes"), Records: db.Bucket("pass_records"),
+		Labels: passes.NewLabels(db), Key: []byte("key"), Tell: func(context.Context, ...model.Event) error { return nil }, Log: zap.NewNop()})
+	must(t, err)
+	o.box = mailbox.New(mailbox.Config{Recipient: func(string) error {
+		o.tries.Add(1)
+		if reply := o.reply.Load(); reply != nil {
+			return reply
+		}
+		return nil
+	}})
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	must(t, err)
+	go func() { _ = o.box.Serve(l) }()
+	t.Cleanup(func() { o.box.Close(); _ = l.Close() })
+	server, err := relay.New(conf.Origin{Mail: conf.Mail{Server: "smtp://" + l.Addr().String(), From: "passes@yard.example"}})
+	must(t, err)
+	o.cfg = mail.Config{DB: db, Relay: server, DailyLimit: dailyLimit, Orders: o.orders, Backs: func(account.Maker) bool { return true },
+		Membership: func(passes.Order) *model.Membership { return nil },
+		Brand:      func() brand.Brand { return brand.Brand{Name: "Yard"} }, PublicURL: "https://yard.example",
+		Now: func() time.Time { return o.now }, Log: zap.NewNop()}
+	o.restart()
+	return o
+}
+
+func (o *origin) restart() {
+	var err error
+	o.Outbox, err = mail.Open(o.cfg)
+	must(o.t, err)
+}
+
+func (o *origin) order(id, address string) passes.Order {
+	made, err := o.orders.Links(course, account.Maker{}, passes.NewOrder{ID: id, Email: address})
+	must(o.t, err)
+	return made[0]
+}
+
+func (o *origin) mail(orders ...passes.Order) int {
+	n, err := o.SendLinks(orders, false)
+	must(o.t, err)
+	return n
+}
+
+// sendFor lets time pass, and returns how many messages have arrived in all.
+func (o *origin) sendFor(d time.Duration) int {
+	must(o.t, o.TakeRequests())
+	end := o.now.Add(d)
+	for next := o.SendDue(o.t.Context()); !next.IsZero() && next.Before(end); next = o.SendDue(o.t.Context()) {
+		o.now = next
+	}
+	o.now = end
+	return len(o.box.Messages())
+}
+
+func (o *origin) want(order passes.Order, state mail.State, detail string) {
+	o.t.Helper()
+	if got := o.StatusOf(order); got == nil || got.State != state || !strings.Contains(got.Detail, detail) {
+		o.t.Errorf("order %s: %+v, want %s (%s)", order.ID, got, state, detail)
+	}
+}
+
+func TestLinkIsSentOnceAndNeverStored(t *testing.T) {
+	o := open(t, 100)
+	order := o.order("1001", "ida@yard.example")
+	o.order("uwe@yard.example", "") // nobody asks for this one
+	o.mail(order, order)
+	o.restart()
+	if o.mail(order) != 0 || o.sendFor(time.Hour) != 1 || o.mail(order) != 0 {
+		t.Fatalf("%+v", o.box.Messages())
+	}
+	o.want(order, mail.Sent, "")
+	if m := o.box.Messages()[0]; m.From != "Yard <passes@yard.example>" || !strings.Contains(m.Text, "\nhttps://yard.example/claim#"+order.Secret+"\n") {
+		t.Errorf("%+v", m)
+	}
+	must(t, o.cfg.DB.Bucket("mail_outbox").Scan(nil, nil, func(key, value []byte) (bool, error) {
+		if row := string(key) + string(value); strings.Contains(row, order.Secret) || strings.Contains(row, "ida") {
+			t.Errorf("the outbox has %s", row)
+		}
+		return true, nil
+	}))
+	if corrected := o.order("1001", "ida@yards.example"); o.StatusOf(corrected) != nil || o.mail(corrected) != 1 {
+		t.Error("a corrected address gets no email")
+	}
+}
+
+func TestChangedOrdersSendNothing(t *testing.T) {
+	o := open(t, 100)
+	var all []passes.Order
+	for _, id := range []string{"cancelled", "replaced", "readdressed", "erased"} {
+		all = append(all, o.order(id, id+"@yard.example"))
+	}
+	o.mail(all...)
+	ended, cancel := context.WithCancel(t.Context())
+	cancel()
+	_, err := o.orders.Cancel(ended, course, "cancelled")
+	must(t, err)
+	_, err = o.orders.Replace(course, account.Maker{}, "replaced")
+	must(t, err)
+	o.order("readdressed", "other@yard.example")
+	must(t, o.orders.EraseOrder(course, all[3].Token))
+	for _, address := range []string{"cancelled@yard.example", "replaced@yard.example", "erased@yard.example", "nobody@yard.example"} {
+		must(t, o.AskForLinks(address, "network"))
+	}
+	if o.sendFor(time.Hour) != 0 {
+		t.Errorf("%+v", o.box.Messages())
+	}
+	o.want(all[0], mail.Skipped, "cancelled")
+}
+
+func TestFailuresAreRetriedForThreeDays(t *testing.T) {
+	for name, code := range map[string]int{"the message is deferred": 451, "the server is down": 421} {
+		o := open(t, 100)
+		first, second := o.order("1", "ida@yard.example"), o.order("2", "uwe@yard.example")
+		o.reply.Store(&smtp.SMTPError{Code: code, Message: "later"})
+		o.mail(first)
+		o.sendFor(time.Hour)
+		o.mail(second)
+		o.sendFor(48 * time.Hour)
+		o.restart()
+		o.sendFor(22 * time.Hour)
+		o.want(first, mail.Waiting, "later")
+		o.sendFor(119 * time.Minute)
+		o.want(first, mail.Refused, "three days")
+		o.reply.Store(nil)
+		if o.sendFor(2*time.Hour) != 1 || o.tries.Load() > 300 {
+			t.Errorf("%s: %d arrived after %d attempts", name, len(o.box.Messages()), o.tries.Load())
+		}
+		o.want(second, mail.Sent, "")
+	}
+}
+
+func TestDailyLimitDelaysAListButNotABuyer(t *testing.T) {
+	o := open(t, 10)
+	var all []passes.Order
+	for i := range 40 {
+		all = append(all, o.order(fmt.Sprint(i), fmt.Sprintf("buyer%d@yard.example", i)))
+	}
+	o.mail(all...)
+	o.sendFor(time.Hour)
+	o.restart()
+	must(t, o.AskForLinks("BUYER39@yard.example", "network"))
+	if n := o.sendFor(time.Hour); n != 10 || o.box.Messages()[9].Subject != "Your links for Yard" {
+		t.Errorf("%d messages on the first day", n)
+	}
+	if n := o.sendFor(4 * 24 * time.Hour); n != 41 {
+		t.Errorf("%d messages after five days", n)
+	}
+}
+
+func TestNobodyCanFloodAMailbox(t *testing.T) {
+	o := open(t, 100)
+	o.order("1", "ida@yard.example")
+	o.order("2", "Ida@yard.example")
+	for i := range 200 {
+		must(t, o.AskForLinks("ida@yard.example", fmt.Sprint("network", i)))
+		if n := o.sendFor(10 * time.Second); i < 6 && n != 1 {
+			t.Fatalf("%d messages within a minute", n)
+		}
+		o.restart()
+	}
+	if all := o.box.Messages(); len(all) != 5 || strings.Count(all[0].Text, "/claim#") != 2 || strings.Contains(all[0].Text, "/recover#") {
+		t.Errorf("%+v", all)
+	}
+	for _, address := range []string{"ida@yard.example", "nobody@yard.example"} {
+		for i := range 31 {
+			if err := o.AskForLinks(address, address); (fault.KindOf(err) == fault.TooMany) != (i == 30) {
+				t.Errorf("request %d for %s: %v", i, address, err)
+			}
+		}
+	}
+}

@@ -1,0 +1,86 @@
+package mail
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/passes"
+)
+
+const (
+	// remindWithin is how long before the end of a pass its holder is reminded.
+	remindWithin = 5 * 24 * time.Hour
+	// shortestMembership keeps reminders from rentals and day passes.
+	shortestMembership = 14 * 24 * time.Hour
+	// Each look reads all expiring passes from the chain. After a failure, the next comes sooner.
+	remindEvery, remindAgain = 6 * time.Hour, time.Minute
+)
+
+// Endings finds the passes that are about to expire; *passes.Service implements it.
+type Endings interface {
+	Endings(ctx context.Context, within, lastsAtLeast time.Duration) ([]passes.Ending, error)
+}
+
+// RunReminders reminds members, until ctx ends.
+func (o *Outbox) RunReminders(ctx context.Context, of Endings) error {
+	for retry := remindAgain; ctx.Err() == nil; {
+		pause := remindEvery
+		if err := o.Remind(ctx, of); err == nil {
+			retry = remindAgain
+		} else if ctx.Err() == nil {
+			o.cfg.Log.Warn("members not reminded yet", zap.Error(err))
+			pause, retry = retry, min(2*retry, remindEvery)
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(pause):
+		}
+	}
+	return nil
+}
+
+// Remind writes to the holders of passes that end soon and do not renew themselves, once for each end.
+func (o *Outbox) Remind(ctx context.Context, of Endings) error {
+	endings, unread := of.Endings(ctx, remindWithin, shortestMembership)
+	endings = slices.DeleteFunc(endings, func(e passes.Ending) bool {
+		order, found := o.cfg.Orders.Purchase(e.Order)
+		return !found || o.needsNoReminder(order)
+	})
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	var added []entry
+	for _, ending := range endings {
+		e := newEntry(reminderKind, ending.Order, o.now())
+		e.EndsAt = ending.At
+		if !o.entries[e.key()].EndsAt.Equal(e.EndsAt) {
+			added = append(added, e)
+		}
+	}
+	defer o.notify()
+	return cmp.Or(o.store(added...), unread)
+}
+
+func (o *Outbox) needsNoReminder(p passes.Purchase) bool {
+	m := o.cfg.Membership(p.Order)
+	return p.Withheld || p.IsCancelled() || p.Renewing || (m != nil && m.State == model.MembershipActive)
+}
+
+func (l *letter) writeReminder(p passes.Purchase, endsAt time.Time, m *model.Membership) {
+	l.subject = "Your pass ends soon: " + p.PassName
+	l.add("Your pass “%s” ends on %s.", p.PassName, endsAt.UTC().Format("2 January 2006 at 15:04 UTC"))
+	switch {
+	case m != nil && m.State == model.MembershipPastDue && m.PortalURL != "":
+		l.add("Your last payment failed. To keep watching, update your card:\n%s", m.PortalURL)
+	case m != nil && m.State == model.MembershipEnding && m.PortalURL != "":
+		l.add("You have cancelled your membership, and will not be charged again. If you change your mind, you can continue it here:\n%s", m.PortalURL)
+	case m == nil:
+		l.add("If you have a subscription for it with one of our shops, there is nothing to do.")
+	}
+	l.add("This link leads to your videos, and shows how to continue:\n%s", l.linkOf(p))
+	l.add("This is the only reminder that we send.")
+}

@@ -1,0 +1,119 @@
+package mail
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/origin/shop/passes"
+)
+
+// This file has what buyers can ask for, without signing in.
+
+const (
+	// A mailbox gets so many messages a day that somebody else may have asked for, and one at a time.
+	perMailbox = 5
+	mailboxGap = time.Minute
+	// perNetwork is how often one network address may ask in an askWindow, whatever it asks for.
+	perNetwork = 30
+	askWindow  = time.Hour
+	// maxAskers bounds the network addresses that are counted, and maxRequests those that are not looked at yet.
+	maxAskers   = 100_000
+	maxRequests = 1_000
+	// noticeDelay is how long a notice waits for its recovery to be stored. It only matters if the origin dies between.
+	noticeDelay = time.Minute
+)
+
+// askers counts requests by network address, in memory only.
+type askers struct {
+	mu     sync.Mutex // guards the rest
+	since  time.Time
+	counts map[string]int
+}
+
+func (a *askers) take(network string, now time.Time) bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if now.Sub(a.since) >= askWindow {
+		a.since, a.counts = now, map[string]int{}
+	}
+	if a.counts[network] >= perNetwork || len(a.counts) >= maxAskers {
+		return false
+	}
+	a.counts[network]++
+	return true
+}
+
+// AskForLinks has the links of an address sent to it, if it has any. Neither the result nor the time that it takes
+// depends on the address.
+func (o *Outbox) AskForLinks(address, network string) error {
+	if o.askers.take(network, o.now()) {
+		select {
+		case o.requests <- address:
+			return nil
+		default:
+		}
+	}
+	return fault.New("origin/shop/mail.AskForLinks", fault.TooMany, "too many requests: try again in an hour")
+}
+
+func (o *Outbox) takeRequests(ctx context.Context) error {
+	for {
+		select {
+		case address := <-o.requests:
+			if err := o.queueLinks(address); err != nil {
+				o.cfg.Log.Warn("request for links not stored", zap.Error(err))
+			}
+		case <-ctx.Done():
+			return nil
+		}
+	}
+}
+
+func (o *Outbox) queueLinks(address string) error {
+	all := o.cfg.Orders.PurchasesOf(address)
+	if len(o.usable(all)) == 0 {
+		return nil
+	}
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	now := o.now()
+	e := newEntry(againKind, refOf(all[0].Order), now)
+	was := o.entries[e.key()]
+	e.Asked = slices.DeleteFunc(slices.Clone(was.Asked), func(at time.Time) bool { return now.Sub(at) >= 24*time.Hour })
+	isTooSoon := len(e.Asked) > 0 && now.Sub(e.Asked[len(e.Asked)-1]) < mailboxGap
+	if was.State == Waiting || isTooSoon || len(e.Asked) >= perMailbox {
+		return nil
+	}
+	e.Asked = append(e.Asked, now)
+	defer o.notify()
+	return o.store(e)
+}
+
+// Recover moves the passes of a token to a passkey, and tells their buyer. See passes.Service.Recover.
+func (o *Outbox) Recover(token string, to passes.Recipient) ([]passes.Purchase, error) {
+	all, err := o.cfg.Orders.Recoverable(token)
+	if err != nil || len(all) == 0 {
+		return o.cfg.Orders.Recover(token, to) // a repetition, or a refusal
+	}
+	// The notice is stored first, so that no pass moves without one. It is skipped if none has moved.
+	notice := newEntry(noticeKind, refOf(all[0].Order), o.now())
+	notice.NextAt = o.now().Add(noticeDelay)
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if was := o.entries[notice.key()]; was.State == Waiting {
+		notice.At = was.At // it also tells of the earlier recovery
+	}
+	if err := o.store(notice); err != nil {
+		return nil, err
+	}
+	moved, err := o.cfg.Orders.Recover(token, to)
+	notice.NextAt = time.Time{}
+	o.keep(notice)
+	o.notify()
+	return moved, err
+}

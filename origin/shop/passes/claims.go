@@ -1,0 +1,137 @@
+package passes
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/base32"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/account"
+)
+
+// link is what the secret of a claim link leads to.
+type link struct {
+	collection *collection
+	order      *order
+}
+
+// secret derives the secret of an order's link, so that it need not be stored. It has 160 bits, in letters and
+// digits, which mail programs do not cut off.
+func (s *Service) secret(c *collection, o *order) string {
+	h := s.derive(c, "link", o.Key.String(), o.Generation)
+	return strings.ToLower(base32.StdEncoding.EncodeToString(h[:20]))
+}
+
+// linkKey hashes a secret, so that the time of a look-up reveals nothing about others.
+func linkKey(secret string) model.Hash { return sha256.Sum256([]byte(secret)) }
+
+// linkOf needs s.mu.
+func (s *Service) linkOf(secret string) (link, error) {
+	l, ok := s.links[linkKey(secret)]
+	if !ok {
+		return l, fault.New("origin/shop/passes", fault.NotFound, "this link is incomplete, or was replaced")
+	}
+	return l, nil
+}
+
+// Look returns the order of a link, and changes nothing. If a transaction is under way for the order, Look waits
+// for it until ctx ends. The collection has no counts.
+func (s *Service) Look(ctx context.Context, secret string) (Collection, Order, error) {
+	s.mu.Lock()
+	l, err := s.linkOf(secret)
+	if err != nil {
+		s.mu.Unlock()
+		return Collection{}, Order{}, err
+	}
+	c := l.collection.Collection
+	s.mu.Unlock()
+	o := s.await(ctx, l)
+	if o.State == OrderClaiming {
+		o.Wait = s.expectedWait(l)
+	}
+	if o.State == OrderOpen {
+		o.EarlierPasskey = s.earlierPasskey(l)
+	}
+	return c, o, nil
+}
+
+// liveLink finds a link whose order is not cancelled, for a request to put its pass into a wallet. Needs s.mu.
+func (s *Service) liveLink(secret string, to model.Wallet) (*collection, *order, error) {
+	const op = "origin/shop/passes"
+	l, err := s.linkOf(secret)
+	if err != nil {
+		return nil, nil, err
+	}
+	c, o := l.collection, l.order
+	switch {
+	case to.IsZero() || to == c.Contract:
+		err = fault.At(op, fault.Invalid, "/wallet", "this address is not a wallet")
+	case c.isCancelled(o):
+		err = fault.New(op, fault.Conflict, "this link was cancelled")
+	default:
+		_, err = s.usable(c.Contract)
+	}
+	return c, o, err
+}
+
+// Claim uses up a link, and begins to mint or move its pass. Only the same wallet can repeat the call, which
+// retries a failed minting. valid reports whether the maker of the link still backs it.
+func (s *Service) Claim(secret string, to Recipient, valid func(account.Maker) bool) error {
+	const op = "origin/shop/passes.Claim"
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, o, err := s.liveLink(secret, to.Wallet)
+	if err != nil {
+		return fault.Wrap(op, err)
+	}
+	switch p := c.passes[o.Number]; {
+	case (p == nil || o.Replacing) && (o.Ended || c.hasLapsed(o) || !valid(o.Maker)):
+		err = fault.New(op, fault.Conflict, "this link has ended: ask its sender for a new one")
+	case o.Replacing:
+		err = s.startMove(c, *o, to)
+	case p != nil && cmp.Or(p.moving(), p.owner()) != to.Wallet:
+		err = fault.New(op, fault.Conflict, "this link has been used")
+	case p != nil && p.State == Failed && p.free && !p.Counted:
+		err = errSaleOver
+	case p == nil || p.State == Failed:
+		next := *cmp.Or(p, &pass{Lasts: o.lasts(), history: history{Passkey: to.Passkey.Key}})
+		next.Gift = Gift{Wallet: to.Wallet, Number: o.Number, State: Waiting}
+		next.AskedAt = time.Now().UTC()
+		s.name(to.Wallet, o)
+		used := *o
+		used.noteCredential(p, to.Passkey)
+		err = s.commit(c, &used, &next)
+		s.notify()
+	}
+	return fault.Wrap(op, err)
+}
+
+// EndLinks revokes the unused links for some token ids. Their orders can get new links.
+func (s *Service) EndLinks(contract model.Address, numbers []int64) error {
+	const op = "origin/shop/passes.EndLinks"
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.find(contract)
+	if err != nil {
+		return err
+	}
+	var ended []record
+	for _, n := range numbers {
+		if was := c.reserved[n]; was != nil && (c.passes[n] == nil || was.Replacing) {
+			o := *was
+			o.Ended, o.Replacing = !o.Replacing, false
+			ended = append(ended, &o)
+		}
+	}
+	for some := range slices.Chunk(ended, ordersPerWrite) {
+		if err := s.commit(c, some...); err != nil {
+			return fault.Wrap(op, err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,107 @@
+package passes
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// Holder is a pass and who has it.
+type Holder struct {
+	Token   string       `json:"token_id"`
+	Wallet  model.Wallet `json:"wallet"`
+	Name    string       `json:"name,omitempty"`
+	Passkey bool         `json:"passkey,omitempty"` // the wallet is the account of one
+	// Source is gift, link or sale; empty if the origin does not know who minted the pass.
+	Source string `json:"source,omitempty"`
+	Order  string `json:"order_id,omitempty"`
+	// State is arriving, failed, held, expired, renewing, taking_back or gone.
+	State   string    `json:"state"`
+	Detail  string    `json:"detail,omitempty"` // why its last transaction waits or failed
+	Expires time.Time `json:"expires_at,omitzero"`
+}
+
+// Held is the state of a Holder whose pass is valid, and has nothing under way.
+const Held = "held"
+
+// Holders lists the passes that the origin knows of, with those of a watcher's index, in no order. Who has them
+// may be out of date until Refresh.
+func (s *Service) Holders(contract model.Address, indexed []model.Holding) ([]Holder, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.find(contract)
+	if err != nil {
+		return nil, err
+	}
+	all := map[string]Holder{}
+	for _, p := range c.passes {
+		if !p.Wallet.IsZero() && !p.TakenBack && (!p.taken || len(p.Changes) > 0) {
+			all[p.id()] = p.holder()
+		}
+	}
+	for _, held := range indexed {
+		h := all[held.Token]
+		h.Token, h.Wallet, h.State = held.Token, held.Wallet, cmp.Or(h.State, Held)
+		all[held.Token] = h
+	}
+	out := slices.Collect(maps.Values(all))
+	for i, h := range out {
+		out[i].Source = cmp.Or(SourceOfToken(h.Token), h.Source)
+	}
+	return out, nil
+}
+
+func (p *pass) holder() Holder {
+	h := Holder{Token: p.id(), Wallet: p.owner(), Passkey: p.onPasskey(), State: Held, Detail: p.last().Detail}
+	if p.order != nil {
+		h.Source, h.Order = "link", p.order.ID
+	} else if p.given() {
+		h.Source = "gift"
+	}
+	switch {
+	case p.leaving():
+		h.State = TakingBack
+	case p.State.open():
+		h.State, h.Detail = Arriving, p.Detail
+	case p.State == Failed && !p.taken:
+		h.State, h.Detail = NotArrived, p.Detail
+	case !p.moving().IsZero():
+		h.State = Arriving
+	case p.next() >= 0:
+		h.State = "renewing"
+	}
+	return h
+}
+
+// Refresh reads from the chain who has some passes, and until when.
+func (s *Service) Refresh(ctx context.Context, contract model.Address, holders []Holder) error {
+	c, err := s.deployed(contract)
+	if err != nil || len(holders) == 0 {
+		return nil // there is nothing to read
+	}
+	ids := make([]string, len(holders))
+	for i, h := range holders {
+		ids[i] = h.Token
+	}
+	states, at, err := s.readFrom(ctx, c, 0, ids...)
+	if err != nil {
+		return fault.Wrap("origin/shop/passes.Refresh", err)
+	}
+	for i, st := range states {
+		h := &holders[i]
+		h.Wallet, h.Expires = cmp.Or(st.Owner, h.Wallet), st.Expires
+		switch {
+		case h.State != Held:
+		case st.Owner.IsZero():
+			h.State = "gone"
+		case !st.Expires.IsZero() && !st.Expires.After(later(at.Time, time.Now())):
+			h.State = "expired"
+		}
+	}
+	return nil
+}

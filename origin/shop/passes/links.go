@@ -1,0 +1,143 @@
+package passes
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/walletlist"
+	"github.com/streamgate/streamgate/origin/account"
+)
+
+// ordersPerWrite keeps a transaction below the database's limit.
+const ordersPerWrite = 500
+
+// NewOrder asks for a claim link. Only ID is required.
+type NewOrder struct {
+	ID    string `json:"order_id"`
+	Name  string `json:"name"`
+	Email string `json:"email"`
+	Lasts int64  `json:"lasts_seconds"` // from the claim; 0 for the collection's time
+	// Again replaces a cancelled order by a new one with the same id.
+	Again bool `json:"again"`
+	// PaidUntil is when the pass ends, however late it is claimed. It replaces Lasts.
+	PaidUntil time.Time `json:"-"`
+}
+
+// tidy returns the request as it is stored.
+func (n NewOrder) tidy() (NewOrder, error) {
+	name, err := TidyName(n.Name)
+	n.Name, n.Email = name, strings.TrimSpace(n.Email)
+	isAddress := walletlist.IsEmail(n.Email) && len(n.Email) <= walletlist.MaxEmail && n.Email == walletlist.Plain(n.Email)
+	if n.Email != "" && !isAddress {
+		return n, fault.At("origin/shop/passes", fault.Invalid, "/email", "want one email address")
+	}
+	if !n.PaidUntil.IsZero() { // release 0.4 knows only Lasts
+		n.Lasts = min(secondsUntil(n.PaidUntil), maxLasts)
+	}
+	return n, cmp.Or(err, checkLasts(n.Lasts))
+}
+
+// secondsUntil is at least 1, because a pass that lasts 0 seconds lasts for ever.
+func secondsUntil(t time.Time) int64 { return max(1, t.Unix()-time.Now().Unix()) }
+
+// Links returns a claim link for each order. An order keeps its link and its terms, and a cancelled one stays
+// cancelled unless NewOrder.Again is set. If the passes do not suffice for all, Links makes none.
+func (s *Service) Links(contract model.Address, by account.Maker, wanted ...NewOrder) ([]Order, error) {
+	const op = "origin/shop/passes.Links"
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.usable(contract)
+	if err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+	var changes [][]record // those of an order are stored together
+	var opened int
+	keys, seen, used := make([]model.Hash, len(wanted)), map[model.Hash]bool{}, map[int64]bool{}
+	for i, n := range wanted {
+		o, known, err := s.orderFor(c, n.ID, used)
+		n, bad := n.tidy()
+		if err = cmp.Or(err, bad); err != nil {
+			return nil, fault.Wrap(op, err)
+		}
+		keys[i] = o.Key
+		if seen[o.Key] {
+			continue
+		}
+		seen[o.Key] = true
+		var records []record
+		if known && n.Again && c.isCancelled(&o) {
+			if records, err = s.setAside(c, o); err != nil {
+				return nil, fault.Wrap(op, err)
+			}
+			n.Name, n.Email = cmp.Or(n.Name, o.Name), cmp.Or(n.Email, o.Email)
+			o, known = s.newOrder(c, n.ID, o.Generation, used), false
+		}
+		changed := c.setTerms(&o, n, known)
+		wasRevoked := o.Ended && c.passes[o.Number] == nil
+		if !known || wasRevoked {
+			o.Maker, o.Ended, o.Generation = by, false, o.Generation+1
+			changed = true
+			opened++
+		}
+		if changed {
+			changes = append(changes, append(records, &o))
+		}
+	}
+	if err := c.room("", opened); err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+	defer s.notify() // the links get their part of the budget
+	for some := range slices.Chunk(changes, ordersPerWrite) {
+		if err := s.commit(c, slices.Concat(some...)...); err != nil {
+			return nil, fault.Wrap(op, err)
+		}
+	}
+	out := make([]Order, len(keys))
+	for i, key := range keys {
+		out[i] = s.view(c, c.orders[key])
+	}
+	return out, nil
+}
+
+// setTerms applies a request to an order, and reports whether that changed it. A known order takes only two changes:
+// a new email address, unless its link was replaced, and a later end of the paid period, while it is unclaimed.
+func (c *collection) setTerms(o *order, n NewOrder, known bool) (changed bool) {
+	isErased := o.ID == ""
+	// The link may have been replaced because a stranger reads the old mailbox, and shops repeat their requests.
+	keepsAddress := known && o.Generation > 1 && o.email() != ""
+	if n.Email != "" && !isErased && !keepsAddress && n.Email != o.Email && !strings.EqualFold(n.Email, o.ID) {
+		o.Email = n.Email
+		changed = true
+	}
+	isUnclaimed := c.passes[o.Number] == nil
+	isExtended := isUnclaimed && !o.PaidUntil.IsZero() && n.PaidUntil.After(o.PaidUntil)
+	if !known {
+		o.Name = n.Name
+	}
+	if !known || isExtended || c.hasLapsed(o) {
+		o.Lasts, o.PaidUntil = cmp.Or(n.Lasts, c.Lasts), n.PaidUntil
+		changed = true
+	}
+	return changed
+}
+
+// hasLapsed reports whether the paid period of an order ended before it was claimed.
+func (c *collection) hasLapsed(o *order) bool {
+	return c.passes[o.Number] == nil && !o.PaidUntil.IsZero() && !o.PaidUntil.After(time.Now())
+}
+
+// setAside returns the records that keep a cancelled order under a key that no id leads to. The id then names only the
+// new order, so a second refund takes back the right pass, in older releases too. Needs s.mu.
+func (s *Service) setAside(c *collection, o order) ([]record, error) {
+	if s.view(c, &o).State == OrderFailed {
+		return nil, fault.New("origin/shop/passes", fault.Conflict,
+			"the earlier pass of this order could not be taken back: cancel the order again first")
+	}
+	o.Key = s.derive(c, "earlier order", o.Key.String(), o.Number)
+	pass := *c.passes[o.Number] // it is committed again so that it points to the new key
+	return []record{&o, &pass}, nil
+}

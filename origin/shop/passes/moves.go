@@ -1,0 +1,178 @@
+package passes
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/security/passkey"
+	"github.com/streamgate/streamgate/origin/account"
+	"github.com/streamgate/streamgate/origin/shop/sponsor"
+)
+
+const (
+	// moveTime is how long a viewer has to sign a move.
+	moveTime = 10 * time.Minute
+	// maxMoves is how often a viewer can move a pass to another passkey in a day. The operator pays for each.
+	maxMoves = 3
+)
+
+// Recipient is a wallet, or a passkey with its account.
+type Recipient struct {
+	Wallet  model.Wallet
+	Passkey Credential // zero for a wallet
+}
+
+// Move is a viewer's request to move a pass from their passkey to a wallet or another passkey.
+type Move struct {
+	To        Recipient
+	Nonce     string // from Order.MoveNonce
+	Signature []byte // of Hash
+	Page      string // the origin of the only page that may ask for the signature
+}
+
+// Hash returns what the passkey must sign.
+func (m Move) Hash() model.Hash {
+	return evm.Keccak256([]byte("move " + m.Nonce + " to " + m.To.Wallet.String()))
+}
+
+// owner returns the wallet that the origin last minted the pass to.
+func (p *pass) owner() model.Wallet { return cmp.Or(p.MovedTo, p.Wallet) }
+
+// moving returns where an unfinished move leads, zero if there is none.
+func (p *pass) moving() model.Wallet {
+	for _, ch := range p.Changes {
+		if ch.Kind == move && ch.State.open() {
+			return ch.To
+		}
+	}
+	return model.Wallet{}
+}
+
+// recentMoves counts the moves of the last day.
+func (p *pass) recentMoves() (n int) {
+	for _, ch := range p.Changes {
+		if ch.Kind == move && time.Since(ch.AskedAt) < keepChanges {
+			n++
+		}
+	}
+	return n
+}
+
+// onPasskey reports whether the owner is the account of a passkey.
+func (p *pass) onPasskey() bool {
+	return p.Passkey != passkey.Key{} && p.Passkey.Account() == p.owner()
+}
+
+// moveNonce names the pass and its last change, so that a signature works once, and when the nonce was issued.
+func moveNonce(c *collection, p *pass, issued int64) string {
+	return fmt.Sprintf("%d/%s/%d/%d@%d", c.Chain, c.Contract, p.Number, p.last().Seq, issued)
+}
+
+// Move begins to move the pass of a claimed link. It keeps its id, expiry and order. Repeating it changes nothing.
+func (s *Service) Move(secret string, m Move) error {
+	const op = "origin/shop/passes.Move"
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, o, err := s.liveLink(secret, m.To.Wallet)
+	if err != nil {
+		return fault.Wrap(op, err)
+	}
+	p := c.passes[o.Number]
+	if p != nil && cmp.Or(p.moving(), p.owner()) == m.To.Wallet {
+		return nil
+	}
+	if p == nil || p.State != Done || !p.onPasskey() || !p.moving().IsZero() || o.Replacing {
+		return fault.New(op, fault.Conflict, "the pass is not on a passkey")
+	}
+	_, at, _ := strings.Cut(m.Nonce, "@")
+	issued, _ := strconv.ParseInt(at, 10, 64) // 0 is too old
+	switch signed, valid := passkey.Verify(p.owner(), m.Hash(), m.Signature); {
+	case m.Nonce != moveNonce(c, p, issued) || time.Since(time.Unix(issued, 0)).Abs() > moveTime:
+		return fault.At(op, fault.Forbidden, "/nonce", "the request is out of date: sign it again")
+	case !valid:
+		return fault.At(op, fault.Forbidden, "/signature", "the passkey that has the pass did not sign this move")
+	case !signed.MadeAt(m.Page):
+		return fault.At(op, fault.Forbidden, "/signature", "a move must be signed at %s", m.Page)
+	case m.To.Passkey == (Credential{}) && time.Since(o.RecoveredAt) < RecoveryHold:
+		return fault.At(op, fault.Conflict, "/recovery", "the pass was recovered by email, and cannot move to a wallet before %s",
+			o.RecoveredAt.Add(RecoveryHold).Format(time.RFC3339))
+	case m.To.Passkey != (Credential{}) && p.recentMoves() >= maxMoves:
+		return fault.New(op, fault.TooMany, "the pass was moved %d times in a day: try again tomorrow", maxMoves)
+	}
+	return fault.Wrap(op, s.startMove(c, *o, m.To))
+}
+
+// startMove commits a move, which uses up a replacement link. Needs s.mu.
+func (s *Service) startMove(c *collection, o order, to Recipient) (err error) {
+	p := c.passes[o.Number]
+	if err := c.checkResale(o.Number, to); err != nil {
+		return err
+	}
+	if to.Wallet != p.owner() {
+		if p, err = p.with(change{Kind: move, From: p.owner(), To: to.Wallet, Passkey: to.Passkey.Key}); err != nil {
+			return err
+		}
+	}
+	s.name(to.Wallet, &o)
+	o.noteCredential(p, to.Passkey)
+	o.Replacing = false
+	defer s.notify()
+	return s.commit(c, &o, p)
+}
+
+// Replace ends the link of an order, and returns a new one. If the pass was claimed, whoever uses the new link gets
+// it from the lost passkey or wallet, which works until then.
+func (s *Service) Replace(contract model.Address, by account.Maker, id string) (Order, error) {
+	const op = "origin/shop/passes.Replace"
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.usable(contract)
+	if err != nil {
+		return Order{}, fault.Wrap(op, err)
+	}
+	o, known, err := s.orderFor(c, id, map[int64]bool{})
+	switch state := s.view(c, &o).State; {
+	case err != nil:
+	case !known:
+		err = fault.At(op, fault.NotFound, "/order_id", "no such order")
+	case state == OrderClaimed || state == OrderOpen:
+		o.Maker, o.Replacing, o.Generation = by, c.passes[o.Number] != nil, o.Generation+1
+		o.Withheld = true
+		err = s.commit(c, &o)
+	default:
+		err = fault.New(op, fault.Conflict, "the order is %s, so its link cannot be replaced", state)
+	}
+	if err != nil {
+		return Order{}, fault.Wrap(op, err)
+	}
+	return s.view(c, &o), nil
+}
+
+// deployFactory puts the factory of passkey accounts on a chain. Our nodes need none, but anybody else who checks
+// such a login does, including watchers of older releases.
+func (s *Service) deployFactory(ctx context.Context, chain model.ChainID) result {
+	payer, job := s.cfg.Payers[chain], sponsor.Job{Key: fmt.Sprintf("%s/%d", factoryJob, chain), Chain: chain}
+	_, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, func(log model.PaymentLog) error {
+		return payer.Deploy(ctx, model.Hash{}, payer.FactoryCode(), log)
+	})
+	if err != nil {
+		s.cfg.Log.Warn("factory of passkey accounts not deployed yet", zap.Uint64("chain", uint64(chain)),
+			zap.String("reason", fault.Public(err)))
+		return idle
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.factories[chain] = Done
+	return advanced
+}
+
+const factoryJob = "passkeys"

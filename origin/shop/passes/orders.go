@@ -1,0 +1,238 @@
+package passes
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/walletlist"
+	"github.com/streamgate/streamgate/origin/account"
+)
+
+// order is the right to one pass. It is claimed once its Number has a record.
+type order struct {
+	Key        model.Hash `json:"key"`                // derived from ID, which an erasure may remove
+	ID         string     `json:"order_id,omitempty"` // the shop's
+	Name       string     `json:"name,omitempty"`
+	Email      string     `json:"email,omitempty"` // unless that is the ID
+	Number     int64      `json:"token_id"`
+	PaidUntil  time.Time  `json:"paid_until,omitzero"` // replaces Lasts
+	Lasts      int64      `json:"lasts_seconds,omitempty"`
+	Generation int        `json:"generation,omitempty"` // of its link
+	Ended      bool       `json:"ended,omitempty"`      // its link was revoked before anybody used it
+	Replacing  bool       `json:"replacing,omitempty"`  // its link is unused, and moves the pass
+	Cancelled  bool       `json:"cancelled,omitempty"`
+	CreatedAt  time.Time  `json:"created_at"`
+	account.Maker
+	Sale        model.Address `json:"sale,omitzero"`         // the free sale from which a viewer has ordered it
+	Credentials []Credential  `json:"credentials,omitempty"` // of the passkeys that have the pass, or are getting it
+	// Withheld is set when the link is replaced, which may be because a stranger reads the buyer's email. Until the creator
+	// sends the new link there, that mailbox gets neither the link nor the pass.
+	Withheld    bool      `json:"withheld,omitempty"`
+	RecoveredAt time.Time `json:"recovered_at,omitzero"` // when its pass last followed the mailbox
+}
+
+// OrderState is how far an order is.
+type OrderState string
+
+// The states of an order.
+const (
+	OrderOpen       OrderState = "open"
+	OrderEnded      OrderState = "ended" // its link was revoked or has lapsed; asking again gives a working one
+	OrderClaiming   OrderState = "claiming"
+	OrderClaimed    OrderState = "claimed"
+	OrderFailed     OrderState = "failed" // the contract refused to mint or to burn
+	OrderCancelling OrderState = "cancelling"
+	OrderCancelled  OrderState = "cancelled"
+	OrderKept       OrderState = "kept" // cancelled, but somebody else has the pass
+)
+
+// Order is a claim link and what became of it.
+type Order struct {
+	ID        string       `json:"order_id"`
+	Name      string       `json:"name,omitempty"`
+	Email     string       `json:"email,omitempty"`
+	Token     string       `json:"token_id"`
+	PaidUntil time.Time    `json:"paid_until,omitzero"` // only until it is claimed
+	State     OrderState   `json:"state"`
+	Detail    string       `json:"detail,omitempty"`
+	Wallet    model.Wallet `json:"wallet,omitzero"` // that claimed it, or that it was moved to
+	Lasts     int64        `json:"lasts_seconds,omitempty"`
+	CreatedAt time.Time    `json:"created_at"`
+
+	Contract   model.Address `json:"-"`
+	Withheld   bool          `json:"-"` // its link was replaced, and not sent by email
+	Cancelled  bool          `json:"-"` // or its pass is taken back
+	Free       bool          `json:"-"` // a viewer has ordered it from a free sale
+	NoResale   bool          `json:"-"` // its pass stays on passkeys
+	Replaced   bool          `json:"-"` // its first link is not the present one
+	Renewing   bool          `json:"-"`
+	NotRenewed bool          `json:"-"` // its last renewal failed
+	Passkey    Credential    `json:"-"` // zero unless the pass is on one
+	MoveNonce  string        `json:"-"`
+	NotMoved   bool          `json:"-"` // its last move failed
+	Secret     string        `json:"-"` // of its link
+	Maker      account.Maker `json:"-"`
+	// Wait is about how long it will take until the pass arrives; 0 if nobody knows. Only Look sets it.
+	Wait time.Duration `json:"-"`
+	// EarlierPasskey is one that the person of an open order has claimed with before. Only Look sets it.
+	EarlierPasskey Credential `json:"-"`
+}
+
+// IsCancelled reports whether the order is cancelled, or its pass is taken back.
+func (o Order) IsCancelled() bool { return o.Cancelled || o.State == OrderCancelled }
+
+// view describes an order. Needs s.mu.
+func (s *Service) view(c *collection, o *order) Order {
+	out := Order{ID: o.ID, Name: o.Name, Email: o.email(), Token: strconv.FormatInt(o.Number, 10), Lasts: o.lasts(),
+		CreatedAt: o.CreatedAt, Secret: s.secret(c, o), Maker: o.Maker, Free: !o.Sale.IsZero(), Contract: c.Contract, Withheld: o.Withheld,
+		NoResale: c.paid[o.Number].NoResale, Replaced: o.Generation > 1}
+	p := c.passes[o.Number]
+	if p == nil {
+		out.PaidUntil = o.PaidUntil
+	} else {
+		out.Lasts = o.Lasts
+		out.Cancelled = o.Cancelled || p.leaving()
+		out.Wallet, out.Detail = cmp.Or(p.moving(), p.owner()), cmp.Or(p.last().Detail, p.Detail)
+		out.NotMoved = p.last().Kind == move && p.last().State == Failed
+		out.NotRenewed = p.last().Kind == renewal && p.last().State == Failed
+		out.Renewing = slices.ContainsFunc(p.Changes, func(ch change) bool { return ch.Kind == renewal && ch.State.open() })
+		if p.onPasskey() {
+			out.Passkey, out.MoveNonce = o.credential(p), moveNonce(c, p, time.Now().Unix())
+		}
+	}
+	switch {
+	case p == nil && o.Ended:
+		out.State = OrderEnded
+	case c.hasLapsed(o):
+		out.State, out.Detail = OrderEnded, "the time that was paid for ended before the link was used"
+	case p == nil:
+		out.State = OrderOpen
+	case p.TakenBack || p.Wallet.IsZero():
+		out.State, out.Detail = OrderCancelled, ""
+	case p.leaving():
+		out.State = OrderCancelling
+	case o.Cancelled && (p.last().Kept || p.last().Kind != takeBack):
+		out.State = OrderKept
+	case o.Cancelled || p.State == Failed:
+		out.State = OrderFailed
+	case p.State.open() || !p.moving().IsZero():
+		out.State = OrderClaiming
+	case o.Replacing:
+		out.State = OrderOpen
+	default:
+		out.State = OrderClaimed
+	}
+	return out
+}
+
+// orderFor returns a copy of the order with an id, or a new one. Needs s.mu.
+func (s *Service) orderFor(c *collection, id string, used map[int64]bool) (o order, known bool, err error) {
+	id = strings.TrimSpace(id)
+	if id == "" || utf8.RuneCountInString(id) > walletlist.MaxOrderID || strings.ContainsFunc(id, unicode.IsControl) {
+		return o, false, fault.At("origin/shop/passes", fault.Invalid, "/order_id",
+			"want the order's id, or the person's mail address: one line of up to %d characters", walletlist.MaxOrderID)
+	}
+	if was := s.orderWith(c, id); was != nil {
+		return *was, true, nil
+	}
+	return s.newOrder(c, id, 0, used), false, nil
+}
+
+// orderWith returns the order with an id, or nil. Needs s.mu.
+func (s *Service) orderWith(c *collection, id string) *order { return c.orders[s.orderKey(c, id)] }
+
+func (s *Service) orderKey(c *collection, id string) model.Hash {
+	return s.derive(c, "order", walletlist.OrderKey(strings.TrimSpace(id)))
+}
+
+// newOrder returns an order that is not stored yet. generation is that of the id's last link. Needs s.mu.
+func (s *Service) newOrder(c *collection, id string, generation int, used map[int64]bool) order {
+	key := s.orderKey(c, id)
+	return order{Key: key, ID: strings.TrimSpace(id), Number: s.deriveNumber(c, key, used), Generation: generation,
+		CreatedAt: time.Now().UTC()}
+}
+
+// lasts returns how many seconds the pass is valid if it is claimed now; 0 for ever.
+func (o *order) lasts() int64 {
+	if o.PaidUntil.IsZero() {
+		return o.Lasts
+	}
+	return min(secondsUntil(o.PaidUntil), maxLasts)
+}
+
+// Cancel ends an order for good, even one that has no link yet, and begins to take its pass back. It waits for the
+// result until ctx ends.
+func (s *Service) Cancel(ctx context.Context, contract model.Address, id string) (Order, error) {
+	l, err := s.cancel(contract, id)
+	if err != nil {
+		return Order{}, fault.Wrap("origin/shop/passes.Cancel", err)
+	}
+	return s.await(ctx, l), nil
+}
+
+func (s *Service) cancel(contract model.Address, id string) (link, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.find(contract)
+	if err != nil {
+		return link{}, err
+	}
+	o, known, err := s.orderFor(c, id, map[int64]bool{})
+	if err == nil && !known {
+		err = c.roomForRecords(1)
+	}
+	if err != nil {
+		return link{}, err
+	}
+	// An unclaimed order is looked up on the chain too, because a restored database may have forgotten its claim.
+	p := cmp.Or(c.passes[o.Number], &pass{Gift: Gift{Number: o.Number, State: Waiting}})
+	if !p.leaving() {
+		if p, err = p.with(change{Kind: takeBack}); err != nil {
+			return link{}, err
+		}
+	}
+	o.Cancelled = true
+	defer s.notify()
+	err = s.commit(c, &o, p)
+	return link{c, c.orders[o.Key]}, err
+}
+
+// await returns an order once nothing is under way for it, or when ctx ends.
+func (s *Service) await(ctx context.Context, l link) Order {
+	for {
+		s.mu.Lock()
+		out, stepped := s.view(l.collection, l.order), s.stepped
+		s.mu.Unlock()
+		if out.State != OrderClaiming && out.State != OrderCancelling || ctx.Err() != nil {
+			return out
+		}
+		select {
+		case <-stepped:
+		case <-ctx.Done():
+		}
+	}
+}
+
+// Orders lists the orders of a collection, oldest first.
+func (s *Service) Orders(contract model.Address) ([]Order, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.find(contract)
+	if err != nil {
+		return nil, err
+	}
+	out := make([]Order, 0, len(c.orders))
+	for _, o := range c.orders {
+		out = append(out, s.view(c, o))
+	}
+	slices.SortFunc(out, func(a, b Order) int { return a.CreatedAt.Compare(b.CreatedAt) })
+	return out, nil
+}

@@ -1,0 +1,238 @@
+package passes
+
+import (
+	"cmp"
+	"encoding/binary"
+	"math"
+	"math/big"
+	"slices"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// This file has what origin/shop/cards needs: a pass is reserved while somebody pays, and minted once they have.
+
+// maxFundsAge is how long the chain may be unreadable before nothing is sold.
+const maxFundsAge = 15 * time.Minute
+
+// paidTerms marks an order as paid by card. It is a row of its own, because release 0.4 would drop it from the order.
+type paidTerms struct {
+	Number   int64 `json:"token_id"`
+	NoResale bool  `json:"no_resale,omitempty"`
+}
+
+func (t *paidTerms) key() []byte {
+	return binary.BigEndian.AppendUint64([]byte{paidRow}, uint64(t.Number))
+}
+
+// checkResale fails if a pass would go to a wallet although it must stay on passkeys, which cannot transfer.
+func (c *collection) checkResale(number int64, to Recipient) error {
+	if c.paid[number].NoResale && to.Passkey == (Credential{}) {
+		return fault.At("origin/shop/passes", fault.Conflict, "/resale", "this pass was sold without resale, so it stays on passkeys")
+	}
+	return nil
+}
+
+// ForSale returns a collection, or why one more of its passes could not be minted today. It asks no provider. The error is
+// Conflict with the field /supply if it is sold out.
+func (s *Service) ForSale(contract model.Address) (Collection, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.usable(contract)
+	if err != nil {
+		return Collection{}, err
+	}
+	return c.summary(), cmp.Or(c.room("/supply", 1), s.checkMintable(c))
+}
+
+// promised returns how many mintings on a chain are queued, held or kept in reserve. Needs s.mu.
+func (s *Service) promised(chain model.ChainID) int {
+	n := len(s.queues[chain]) + reservedFactor
+	for _, c := range s.collections {
+		if c.Chain == chain {
+			n += len(c.holds)
+		}
+	}
+	return n
+}
+
+// Affordable returns how many more passes the operator's account and today's budget cover on a chain. It is large while
+// the cost is unknown.
+func (s *Service) Affordable(chain model.ChainID) int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	payer := s.cfg.Payers[chain]
+	if payer == nil {
+		return 0
+	}
+	funds := payer.Funds()
+	if funds.Balance == nil || funds.MintCost == nil || funds.MintCost.Sign() == 0 {
+		return math.MaxInt32
+	}
+	most := new(big.Int).Mul(funds.MintCost, big.NewInt(math.MaxInt32))
+	limits := []*big.Int{most, new(big.Int).Sub(funds.Balance, funds.Reserve), s.cfg.Ledger.Budget(chain).ClaimsLeft}
+	mintings := new(big.Int).Div(slices.MinFunc(limits, (*big.Int).Cmp), funds.MintCost)
+	return max(0, int(mintings.Int64())-s.promised(chain))
+}
+
+// checkMintable fails unless the operator's key can mint one more pass besides those that are promised. Needs s.mu.
+func (s *Service) checkMintable(c *collection) error {
+	const op = "origin/shop/passes"
+	needed, funds := s.costOf(c.Chain, s.promised(c.Chain)+1), s.cfg.Payers[c.Chain].Funds()
+	switch {
+	case c.State != Done:
+		return fault.New(op, fault.Unavailable, "the pass is not on the chain yet")
+	case slices.Contains(c.roles.KeyLacks, "minter"):
+		return fault.New(op, fault.Unavailable, "the operator's key may not mint this pass")
+	case c.hasFailedToMint(): // the roles are read only once an hour
+		return fault.New(op, fault.Unavailable, "the pass of a paid order could not be minted: try that again, or refund it")
+	case funds.Balance == nil || time.Since(funds.ReadAt) > maxFundsAge:
+		return fault.New(op, fault.Unavailable, "the chain cannot be read")
+	case new(big.Int).Sub(funds.Balance, funds.Reserve).Cmp(needed) < 0:
+		return fault.New(op, fault.Unavailable, "the operator's account has too little to mint another pass")
+	case s.cfg.Ledger.Budget(c.Chain).ClaimsLeft.Cmp(needed) < 0:
+		return fault.New(op, fault.Unavailable, "the operator's daily budget does not cover another pass")
+	}
+	return nil
+}
+
+// hasFailedToMint reports whether the contract has refused the pass of a paid order, which still wants it.
+func (c *collection) hasFailedToMint() bool {
+	for number := range c.paid {
+		if p := c.passes[number]; p != nil && p.State == Failed && !c.isCancelled(p.order) {
+			return true
+		}
+	}
+	return false
+}
+
+// Hold keeps a pass and the money for its minting for an order, until Release or Fulfil. It fails like ForSale. An order
+// that only renews a pass takes none of the supply.
+func (s *Service) Hold(contract model.Address, id string, renews bool) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.usable(contract)
+	if err != nil {
+		return err
+	}
+	if renews {
+		return s.checkMintable(c)
+	}
+	if err := cmp.Or(c.room("/supply", 1), s.checkMintable(c)); err != nil {
+		return err
+	}
+	c.holds[id] = true
+	s.notify() // free claims must leave its part of the budget
+	return nil
+}
+
+// RestoreHold is Hold without its checks. Holds are only in memory, so their owner restores them after a restart.
+func (s *Service) RestoreHold(contract model.Address, id string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if c := s.collections[contract]; c != nil {
+		c.holds[id] = true
+	}
+}
+
+// Release ends the hold of an order, if it has one.
+func (s *Service) Release(contract model.Address, id string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if c := s.collections[contract]; c != nil {
+		delete(c.holds, id)
+	}
+}
+
+// Paid is an order that somebody has paid for.
+type Paid struct {
+	NewOrder
+	To       Recipient
+	NoResale bool
+}
+
+// Fulfil makes an order and claims it in one step. Repeating it retries a failed minting, and changes nothing else. Its
+// link has no maker, so it outlasts every member of the team.
+func (s *Service) Fulfil(contract model.Address, paid Paid) (Order, error) {
+	const op = "origin/shop/passes.Fulfil"
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.usable(contract)
+	if err != nil {
+		return Order{}, fault.Wrap(op, err)
+	}
+	o, known, err := s.orderFor(c, paid.ID, map[int64]bool{})
+	switch p := c.passes[o.Number]; {
+	case err != nil:
+	case !known:
+		err = s.addPaid(c, o, paid)
+	case p != nil && p.State == Failed && !c.isCancelled(&o):
+		again := *p
+		again.State, again.Detail, again.AskedAt = Waiting, "", time.Now().UTC()
+		err = s.commit(c, &again)
+	}
+	if err != nil {
+		return Order{}, fault.Wrap(op, err)
+	}
+	s.notify()
+	return s.view(c, c.orders[o.Key]), nil
+}
+
+// addPaid needs s.mu.
+func (s *Service) addPaid(c *collection, o order, paid Paid) error {
+	// The buyer has typed these at Stripe. What we would refuse must not cost them the pass.
+	if _, err := (NewOrder{Name: paid.Name}).tidy(); err != nil {
+		paid.Name = ""
+	}
+	if _, err := (NewOrder{Email: paid.Email}).tidy(); err != nil {
+		paid.Email = ""
+	}
+	n, err := paid.tidy()
+	delete(c.holds, paid.ID)
+	if err = cmp.Or(err, c.room("/supply", 1)); err != nil {
+		return err
+	}
+	c.setTerms(&o, n, false)
+	o.Generation = 1
+	o.noteCredential(nil, paid.To.Passkey)
+	p := &pass{Gift: Gift{Wallet: paid.To.Wallet, Number: o.Number, State: Waiting}, Lasts: o.Lasts, Until: n.PaidUntil, AskedAt: time.Now().UTC()}
+	p.Passkey = paid.To.Passkey.Key
+	if err := s.commit(c, &paidTerms{o.Number, paid.NoResale}, &o, p); err != nil {
+		return err
+	}
+	s.name(paid.To.Wallet, &o)
+	return nil
+}
+
+// OrderWith returns the order with an id, if there is one.
+func (s *Service) OrderWith(contract model.Address, id string) (_ Order, found bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c := s.collections[contract]
+	if c == nil {
+		return Order{}, false
+	}
+	o := s.orderWith(c, id)
+	if o == nil {
+		return Order{}, false
+	}
+	return s.view(c, o), true
+}
+
+// OrdersIn returns the orders whose passes the origin has put into a wallet, or is about to, except cancelled ones.
+func (s *Service) OrdersIn(contract model.Address, w model.Wallet) (out []Order) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c := s.collections[contract]
+	if c == nil {
+		return nil
+	}
+	for _, p := range c.passes {
+		if p.order != nil && cmp.Or(p.moving(), p.owner()) == w && !c.isCancelled(p.order) {
+			out = append(out, s.view(c, p.order))
+		}
+	}
+	return out
+}

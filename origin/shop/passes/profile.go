@@ -1,0 +1,198 @@
+package passes
+
+import (
+	"context"
+	"encoding/hex"
+	"strconv"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/storage/compat"
+	"github.com/streamgate/streamgate/origin/shop/sponsor"
+)
+
+const (
+	// PagePath is the origin's public address of a collection, before its page id.
+	PagePath = "/pass/"
+	// profileJob begins the Ledger's keys of the transactions that write a profile.
+	profileJob = "profile"
+	// profileTask is the number in the id of the task that sends them. No pass has it.
+	profileTask = -2
+)
+
+// Profile is what a creator tells wallets and marketplaces about a collection.
+type Profile struct {
+	Description string        `json:"description,omitempty"`
+	Owner       model.Address `json:"owner,omitzero"` // gets the royalty; zero for the operator's key
+	RoyaltyBps  int           `json:"royalty_bps,omitempty"`
+}
+
+// ProfileStatus is a profile, and how far it is on its way to the chain.
+type ProfileStatus struct {
+	Profile
+	State  State  `json:"state"`
+	Detail string `json:"detail,omitempty"` // why it waits or failed
+}
+
+// profile is the record of a collection that is a clone. Those of releases up to 0.4 have none.
+type profile struct {
+	ProfileStatus
+	Version   int    `json:"version,omitempty"`    // counts the changes, also those of the picture
+	FirstPage string `json:"first_page,omitempty"` // the URL in the creation code
+}
+
+func (profile) key() []byte { return []byte{profileRow} }
+
+// tidy returns a profile as it is stored, or an error that names the member at fault.
+func (p Profile) tidy() (Profile, error) {
+	const op = "origin/shop/passes.Profile"
+	p.Description = strings.TrimSpace(strings.ReplaceAll(p.Description, "\r\n", "\n"))
+	isControl := func(r rune) bool { return r != '\n' && r != '\t' && unicode.IsControl(r) }
+	switch n := utf8.RuneCountInString(p.Description); {
+	case n > model.MaxPassDescription:
+		return p, fault.At(op, fault.Invalid, "/description", "%d characters, limit %d", n, model.MaxPassDescription)
+	case strings.ContainsFunc(p.Description, isControl):
+		return p, fault.At(op, fault.Invalid, "/description", "want text without control characters")
+	case p.RoyaltyBps < 0 || p.RoyaltyBps > model.MaxRoyaltyBps:
+		return p, fault.At(op, fault.Invalid, "/royalty_bps", "want a royalty of 0 to %d %%", model.MaxRoyaltyBps/100)
+	case p.RoyaltyBps > 0 && p.Owner.IsZero():
+		return p, fault.At(op, fault.Invalid, "/owner", "name your own wallet, which gets the royalty")
+	}
+	return p, nil
+}
+
+// checkProfile tidies a profile, and refuses an owner that could never spend a royalty.
+func (s *Service) checkProfile(p Profile) (Profile, error) {
+	p, err := p.tidy()
+	if err != nil || p.Owner.IsZero() {
+		return p, err
+	}
+	if err := s.CheckPayee(p.Owner); err != nil {
+		return p, fault.At("origin/shop/passes.Profile", fault.Invalid, "/owner", "%s", fault.Detail(err))
+	}
+	return p, nil
+}
+
+// wantedProfile is zero for a collection that can have none. Needs s.mu.
+func (c *collection) wantedProfile() Profile {
+	if c.profile == nil {
+		return Profile{}
+	}
+	return c.profile.Profile
+}
+
+// pageID names a collection in the URLs of its creation code. Its address cannot, because that follows from the code.
+func (c *Collection) pageID() string { return hex.EncodeToString(c.Salt[:8]) }
+
+// pageOf returns the URL of a collection's videos; empty if the origin has no public address.
+func (s *Service) pageOf(c *collection) string {
+	if s.cfg.PublicURL == "" {
+		return ""
+	}
+	return s.cfg.PublicURL + PagePath + c.pageID()
+}
+
+// onChain returns a profile as the contract has it. Wallets keep a picture for as long as its URL is the same.
+func (p Profile) onChain(page string, version int) model.PassProfile {
+	out := model.PassProfile{Description: p.Description, Link: page, Owner: p.Owner, RoyaltyBps: uint16(p.RoyaltyBps)}
+	if page != "" {
+		out.Image = page + "/picture"
+	}
+	if page != "" && version > 0 {
+		out.Image += "?v=" + strconv.Itoa(version)
+	}
+	return out
+}
+
+// ByPage returns the collection whose metadata has a page id; NotFound if there is none.
+func (s *Service) ByPage(id string) (model.TokenRef, error) {
+	if ref, ok := s.pages.Load(id); ok {
+		return ref.(model.TokenRef), nil
+	}
+	return model.TokenRef{}, fault.New("origin/shop/passes.ByPage", fault.NotFound, "this origin has no such pass")
+}
+
+// SetProfile changes the profile of a collection, and begins to write it to the chain. That is also done for an
+// unchanged profile, which retries a failure and has wallets read a new picture.
+func (s *Service) SetProfile(contract model.Address, p Profile) (Collection, error) {
+	const op = "origin/shop/passes.SetProfile"
+	p, err := s.checkProfile(p)
+	if err != nil {
+		return Collection{}, err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.usable(contract)
+	if err != nil {
+		return Collection{}, err
+	}
+	if c.profile == nil {
+		return Collection{}, fault.New(op, fault.Conflict, "this pass was made before release 0.5, and has only a name on the chain")
+	}
+	err = s.rewriteProfile(c, p)
+	return c.summary(), fault.Wrap(op, err)
+}
+
+// PictureChanged has wallets read the picture of a collection again. It ignores contracts without a profile.
+func (s *Service) PictureChanged(contract model.Address) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if c := s.collections[contract]; c != nil && c.profile != nil {
+		return fault.Wrap("origin/shop/passes.PictureChanged", s.rewriteProfile(c, c.profile.Profile))
+	}
+	return nil
+}
+
+// rewriteProfile needs s.mu.
+func (s *Service) rewriteProfile(c *collection, p Profile) error {
+	next := *c.profile
+	next.ProfileStatus = ProfileStatus{Profile: p, State: Waiting}
+	next.Version++
+	defer s.notify()
+	return s.commit(c, &next)
+}
+
+// chooseContract decides whether a new collection is a clone with a profile. While a rollout can be undone it is not,
+// because the previous release could not deploy it.
+func (s *Service) chooseContract(c *collection, p Profile) error {
+	if compat.Held() {
+		// The older contract puts its name into JSON as it is.
+		if p != (Profile{}) || strings.ContainsAny(c.Name, `"\`) {
+			return compat.ErrHeld("a pass with a description, an owner or quotes in its name")
+		}
+		return nil
+	}
+	c.profile = &profile{ProfileStatus: ProfileStatus{Profile: p, State: Done}, FirstPage: s.pageOf(c)}
+	if p != (Profile{}) {
+		c.profile.State = Waiting // the creation code has only the page
+	}
+	return nil
+}
+
+// writeProfile takes the wanted profile of a collection to the chain.
+func (s *Service) writeProfile(ctx context.Context, c *collection) result {
+	s.mu.Lock()
+	w, was := s.newWork(c), *c.profile
+	s.mu.Unlock()
+	job := sponsor.Job{Key: profileJob + "/" + c.Contract.String() + "/" + strconv.Itoa(was.Version), Chain: c.Chain}
+	_, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, func(log model.PaymentLog) error {
+		return w.payer.SetProfile(ctx, c.Contract, was.onChain(s.pageOf(c), was.Version), log)
+	})
+	if ctx.Err() != nil {
+		return blocked
+	}
+	next := was
+	next.State, next.Detail = w.after("profile", was.Detail, model.Outcome{}, err)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if *c.profile != was || w.outdated() {
+		return advanced // it was changed or reopened meanwhile
+	}
+	if next == was || !s.stored(c, s.commit(c, &next)) || next.State.open() {
+		return idle
+	}
+	return advanced
+}

@@ -1,0 +1,110 @@
+package passes
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// This file has what is needed to write to a buyer.
+
+// OrderRef names an order without saying anything about its person.
+type OrderRef struct {
+	Contract model.Address `json:"contract"`
+	Number   int64         `json:"token_id"`
+}
+
+// Purchase is an order, and what its buyer needs to know about it.
+type Purchase struct {
+	Order
+	PassName    string
+	Recoverable bool
+	RecoveredAt time.Time
+}
+
+// linkAt needs s.mu.
+func (s *Service) linkAt(ref OrderRef) (_ link, found bool) {
+	c := s.collections[ref.Contract]
+	if c == nil || c.reserved[ref.Number] == nil {
+		return link{}, false
+	}
+	return link{c, c.reserved[ref.Number]}, true
+}
+
+// ordersOfBuyer returns a copy, the oldest first. Needs s.mu.
+func (s *Service) ordersOfBuyer(buyer model.Hash) []link {
+	return slices.SortedFunc(slices.Values(s.buyers[buyer]), func(a, b link) int {
+		return cmp.Or(a.order.CreatedAt.Compare(b.order.CreatedAt), cmp.Compare(a.order.Number, b.order.Number))
+	})
+}
+
+// purchases needs s.mu.
+func (s *Service) purchases(all []link) []Purchase {
+	out := make([]Purchase, len(all))
+	for i, l := range all {
+		out[i] = Purchase{Order: s.view(l.collection, l.order), PassName: l.collection.Name,
+			Recoverable: s.isRecoverable(l), RecoveredAt: l.order.RecoveredAt}
+	}
+	return out
+}
+
+// Purchase returns an order, if it exists.
+func (s *Service) Purchase(ref OrderRef) (_ Purchase, found bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	l, found := s.linkAt(ref)
+	if !found {
+		return Purchase{}, false
+	}
+	return s.purchases([]link{l})[0], true
+}
+
+// PurchasesOf returns the orders with an email address, the oldest first.
+func (s *Service) PurchasesOf(email string) []Purchase {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.purchases(s.ordersOfBuyer(buyerKey(strings.TrimSpace(email))))
+}
+
+// RecoveryToken returns a token for all recoverable passes with the address of an order.
+func (s *Service) RecoveryToken(ref OrderRef) string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if l, found := s.linkAt(ref); found {
+		return s.recoveryToken(l, time.Now())
+	}
+	return ""
+}
+
+// TrustMailbox notes that the creator sends an order's link by email, and returns the order. Its buyer can then ask for
+// the link again, and recover the pass. With an address, the order gets that one.
+func (s *Service) TrustMailbox(contract model.Address, id, address string) (Order, error) {
+	const op = "origin/shop/passes.TrustMailbox"
+	n, err := NewOrder{Email: address}.tidy()
+	if err != nil {
+		return Order{}, err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.find(contract)
+	if err != nil {
+		return Order{}, err
+	}
+	was := s.orderWith(c, id)
+	if was == nil {
+		return Order{}, fault.At(op, fault.NotFound, "/order_id", "no such order")
+	}
+	o := *was
+	o.Withheld = false
+	if o.ID != "" { // an erased order stays erased
+		o.Email = cmp.Or(n.Email, o.Email)
+	}
+	if was.Withheld || was.Email != o.Email {
+		err = s.commit(c, &o)
+	}
+	return s.view(c, was), fault.Wrap(op, err)
+}

@@ -1,0 +1,195 @@
+package passes
+
+import (
+	"cmp"
+	"encoding/binary"
+	"encoding/json"
+	"slices"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/security/passkey"
+	"github.com/streamgate/streamgate/internal/storage/compat"
+)
+
+// Config.Records has what an older release would misread in Config.Store. A key is the address of the collection,
+// one of these kinds, and an id. Orders sort before the passes that refer to them.
+const (
+	validityRow = 'c'
+	profileRow  = 'd'
+	paidRow     = 'k'
+	orderRow    = 'o'
+	passRow     = 'p'
+	recoveryRow = 'r'
+	saleRow     = 's'
+	// tokenSaleRow is a kind that release 0.4 skips. It would take such a sale for one with a price in wei.
+	tokenSaleRow = 't'
+)
+
+// record is a row of Config.Records.
+type record interface{ key() []byte }
+
+// validity is how long the passes of a collection last.
+type validity struct {
+	Seconds int64 `json:"lasts_seconds"`
+}
+
+func (validity) key() []byte { return []byte{validityRow} }
+func (o *order) key() []byte { return append([]byte{orderRow}, o.Key[:]...) }
+func (p *pass) key() []byte  { return binary.BigEndian.AppendUint64([]byte{passRow}, uint64(p.Number)) }
+
+func (s *sale) key() []byte {
+	if s.isForToken() {
+		return append([]byte{tokenSaleRow}, s.Contract[:]...)
+	}
+	return append([]byte{saleRow}, s.Contract[:]...)
+}
+
+// save stores all records or none. Needs s.mu.
+func (s *Service) save(c *collection, records ...record) error {
+	return s.saveAll(map[*collection][]record{c: records})
+}
+
+func (s *Service) saveAll(all map[*collection][]record) error {
+	var keys, values [][]byte
+	for c, records := range all {
+		for _, r := range records {
+			raw, err := json.Marshal(r)
+			if err != nil {
+				return err
+			}
+			keys = append(keys, slices.Concat(c.Contract[:], r.key()))
+			values = append(values, raw)
+		}
+	}
+	if len(keys) == 0 {
+		return nil
+	}
+	if !compat.Enabled(compat.Passes) {
+		return compat.ErrHeld("this use of passes")
+	}
+	return s.cfg.Records.PutAll(keys, values)
+}
+
+// commit stores new versions of records, and only then makes them the current ones. Needs s.mu.
+func (s *Service) commit(c *collection, records ...record) error {
+	return s.commitAll(map[*collection][]record{c: records})
+}
+
+// commitAll is commit for several collections.
+func (s *Service) commitAll(all map[*collection][]record) error {
+	if err := s.saveAll(all); err != nil {
+		return err
+	}
+	for c, records := range all {
+		for _, r := range records {
+			s.keep(c, r)
+		}
+	}
+	return nil
+}
+
+// keep puts a record into memory. Pointers to its previous version stay valid, and see the new one.
+func (s *Service) keep(c *collection, r record) {
+	switch r := r.(type) {
+	case *validity:
+		c.Lasts = r.Seconds
+	case *profile:
+		c.profile = r
+	case *recovery:
+		c.RecoveryByMail = r.ByMail
+	case *paidTerms:
+		c.paid[r.Number] = *r
+	case *order:
+		var buyer model.Hash
+		if was := c.orders[r.Key]; was != nil {
+			buyer = was.buyer()
+			delete(s.links, linkKey(s.secret(c, was)))
+		}
+		r = put(c.orders, r.Key, r)
+		c.reserved[r.Number], s.links[linkKey(s.secret(c, r))] = r, link{c, r}
+		s.indexBuyer(link{c, r}, buyer)
+	case *pass:
+		r.order = c.reserved[r.Number]
+		r.free = r.order != nil && !r.order.Sale.IsZero()
+		put(c.passes, r.Number, r)
+		if r.Passkey != (passkey.Key{}) {
+			s.factories[c.Chain] = cmp.Or(s.factories[c.Chain], Waiting)
+		}
+	case *sale:
+		put(c.sales, r.Contract, r)
+	}
+}
+
+func put[K comparable, V any](all map[K]*V, key K, v *V) *V {
+	if all[key] == nil {
+		all[key] = new(V)
+	}
+	*all[key] = *v
+	return all[key]
+}
+
+// addGifts commits the minting of passes, each in its bucket. Needs s.mu.
+func (s *Service) addGifts(c *collection, all []*pass) error {
+	var numbered []*pass
+	var others []record
+	for _, p := range all {
+		if p.Number <= maxGiven {
+			numbered = append(numbered, p)
+		} else {
+			others = append(others, p)
+		}
+	}
+	if err := s.commit(c, others...); err != nil || len(numbered) == 0 {
+		return err
+	}
+	if err := saveGifts(s.cfg.Store, c.Contract, numbered...); err != nil {
+		return err
+	}
+	for _, p := range numbered {
+		s.keep(c, p)
+		c.numbered = max(c.numbered, p.Number)
+	}
+	return nil
+}
+
+// loadRecord adds a row of Config.Records to its collection.
+func (s *Service) loadRecord(key, value []byte) (bool, error) {
+	const op = "origin/shop/passes.loadRecord"
+	var at model.Address
+	if len(key) <= copy(at[:], key) {
+		return false, fault.New(op, fault.Corrupt, "key of %d bytes", len(key))
+	}
+	c := s.collections[at]
+	if c == nil {
+		return true, nil // the origin died between the first records and their collection
+	}
+	var r record
+	switch key[len(at)] {
+	case validityRow:
+		r = &validity{}
+	case profileRow:
+		r = &profile{}
+	case paidRow:
+		r = &paidTerms{}
+	case orderRow:
+		r = &order{}
+	case passRow:
+		r = &pass{}
+	case recoveryRow:
+		r = &recovery{}
+	case saleRow, tokenSaleRow:
+		r = &sale{}
+	default:
+		return true, nil
+	}
+	if err := json.Unmarshal(value, r); err != nil {
+		return false, fault.New(op, fault.Corrupt, "record %x: %w", key, err)
+	}
+	if p, ok := r.(*pass); ok && c.passes[p.Number] != nil {
+		c.passes[p.Number].history = p.history // Config.Store says how far its minting is
+	} else {
+		s.keep(c, r)
+	}
+	return true, nil
+}

@@ -1,0 +1,232 @@
+package passes
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+)
+
+// renewalsPerRead is how many passes of a list are read from the chain at a time.
+const renewalsPerRead = 200
+
+var errTooLate = fault.At("origin/shop/passes", fault.Invalid, "/until", "want a time within 100 years")
+
+// Renew begins to extend a pass by so many seconds, or by the collection's time if that is 0. An expired pass counts
+// from now. Renew returns the new expiry.
+func (s *Service) Renew(ctx context.Context, contract model.Address, number, seconds int64) (time.Time, error) {
+	const op = "origin/shop/passes.Renew"
+	var until time.Time
+	err := s.request(ctx, contract, number, func(c *collection, p *pass, st model.PassState, now time.Time) (*pass, error) {
+		seconds = cmp.Or(seconds, c.Lasts)
+		from, err := p.renewableFrom(st, now)
+		if err = cmp.Or(checkLasts(seconds), err); err != nil {
+			return nil, err
+		}
+		if seconds == 0 {
+			return nil, fault.At(op, fault.Invalid, "/lasts_seconds", "say how long to extend the pass")
+		}
+		until = from.Add(time.Duration(seconds) * time.Second)
+		return p.with(change{Kind: renewal, Expires: until})
+	})
+	return until, fault.Wrap(op, err)
+}
+
+// RenewUntil begins to extend a pass to a time, unless it is valid that long already. So repeating it changes nothing. It
+// returns the expiry that the pass has or will have.
+func (s *Service) RenewUntil(ctx context.Context, contract model.Address, number int64, until time.Time) (time.Time, error) {
+	const op = "origin/shop/passes.RenewUntil"
+	expires := until.UTC().Truncate(time.Second)
+	err := s.request(ctx, contract, number, func(_ *collection, p *pass, st model.PassState, now time.Time) (*pass, error) {
+		from, err := p.renewableFrom(st, now)
+		switch {
+		case err != nil:
+			return nil, err
+		case expires.Sub(now) > maxLasts*time.Second:
+			return nil, errTooLate
+		case expires.Sub(from) >= clockSlack:
+			return p.with(change{Kind: renewal, Expires: expires})
+		case from.After(now):
+			expires = from
+		default:
+			expires = st.Expires
+		}
+		return p, nil
+	})
+	return expires, fault.Wrap(op, err)
+}
+
+// ExtendUnclaimed moves the end of an order's paid period to a later time, if its link is unused, and returns its token id
+// and that end. It returns zeros for any other order.
+func (s *Service) ExtendUnclaimed(contract model.Address, id string, until time.Time) (number int64, end time.Time, err error) {
+	const op = "origin/shop/passes.ExtendUnclaimed"
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.find(contract)
+	if err != nil {
+		return 0, end, err
+	}
+	was := s.orderNamed(c, id)
+	switch {
+	case was == nil || c.passes[was.Number] != nil:
+		return 0, end, nil
+	case was.Lasts == 0:
+		return 0, end, fault.At(op, fault.Conflict, "/order_id", "the order's pass does not expire, so it needs no renewal")
+	case time.Until(until) > maxLasts*time.Second:
+		return 0, end, errTooLate
+	}
+	// An order without a date lasts a whole period from its claim, which a renewal must not shorten.
+	end = cmp.Or(was.PaidUntil, time.Now().UTC().Truncate(time.Second).Add(time.Duration(was.Lasts)*time.Second))
+	if !until.After(end) {
+		return was.Number, end, nil
+	}
+	o := *was
+	o.PaidUntil = until.UTC().Truncate(time.Second)
+	o.Lasts = o.lasts()
+	return o.Number, o.PaidUntil, fault.Wrap(op, s.commit(c, &o))
+}
+
+// orderNamed is orderWith, but an email address that is no order's id stands for that buyer's order. Needs s.mu.
+func (s *Service) orderNamed(c *collection, id string) *order {
+	o := s.orderWith(c, id)
+	if theirs := s.ordersOf(c, id); o == nil && len(theirs) > 0 {
+		o = slices.MinFunc(theirs, c.compareOrders)
+	}
+	return o
+}
+
+// renewableFrom returns the time from which a renewal counts, or why the pass cannot be renewed.
+func (p *pass) renewableFrom(st model.PassState, now time.Time) (time.Time, error) {
+	const op = "origin/shop/passes"
+	switch {
+	case st.Owner.IsZero() || p.leaving():
+		return time.Time{}, fault.New(op, fault.Conflict, "pass %d has not arrived yet, or was taken back", p.Number)
+	case st.Expires.IsZero():
+		return time.Time{}, fault.New(op, fault.Conflict, "pass %d does not expire, so it needs no renewal", p.Number)
+	}
+	from := later(now, st.Expires)
+	for _, ch := range p.Changes { // the read may not show them yet
+		if ch.Kind == renewal && ch.State != Failed {
+			from = later(from, ch.Expires)
+		}
+	}
+	return from, nil
+}
+
+// PassOfOrder returns the number of the pass that was claimed for an order, or by the buyer with an email address.
+func (s *Service) PassOfOrder(contract model.Address, id string) (int64, error) {
+	const op = "origin/shop/passes.PassOfOrder"
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.find(contract)
+	if err != nil {
+		return 0, fault.Wrap(op, err)
+	}
+	o := s.orderNamed(c, id)
+	switch {
+	case o == nil:
+		return 0, fault.At(op, fault.NotFound, "/order_id", "no such order")
+	case c.isCancelled(o):
+		return 0, fault.At(op, fault.Conflict, "/order_id", "the order is cancelled: give it a new pass instead")
+	case c.passes[o.Number] == nil:
+		return 0, fault.At(op, fault.Conflict, "/order_id", "the order's link is unused, so there is no pass to renew")
+	}
+	return o.Number, nil
+}
+
+// Renewal is a pass that a list has paid for.
+type Renewal struct {
+	Number    int64
+	PaidUntil time.Time // zero for one more period of the collection
+}
+
+// Renewed is what became of a Renewal: its pass is being extended until a time, or is left as it is for a reason.
+type Renewed struct {
+	Until  time.Time
+	Reason string
+}
+
+// RenewList begins to extend the passes of a list; with dryRun it only says what it would do. Importing a list twice
+// is harmless: a date is absolute, and without one a list renews a pass once a day. After an error, some passes may
+// have been renewed.
+func (s *Service) RenewList(ctx context.Context, contract model.Address, all []Renewal, dryRun bool) ([]Renewed, error) {
+	const op = "origin/shop/passes.RenewList"
+	var out []Renewed
+	for some := range slices.Chunk(all, renewalsPerRead) {
+		c, err := s.deployed(contract)
+		if err != nil {
+			return nil, fault.Wrap(op, err)
+		}
+		ids := make([]string, len(some))
+		for i, r := range some {
+			ids[i] = strconv.FormatInt(r.Number, 10)
+		}
+		states, at, err := s.readFrom(ctx, c, 0, ids...)
+		if err != nil {
+			return nil, fault.Wrap(op, err)
+		}
+		done, err := s.renewRead(c, some, states, nextBlockTime(at), dryRun)
+		if err != nil {
+			return nil, fault.Wrap(op, err)
+		}
+		out = append(out, done...)
+	}
+	return out, nil
+}
+
+// renewRead renews passes whose states have been read.
+func (s *Service) renewRead(c *collection, all []Renewal, states []model.PassState, now time.Time, dryRun bool) ([]Renewed, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	out := make([]Renewed, len(all))
+	var renewed []record
+	for i, r := range all {
+		next, err := c.renewedByList(r, states[i], now)
+		if err != nil {
+			out[i].Reason = fault.Public(err)
+			continue
+		}
+		out[i].Until = next.last().Expires
+		renewed = append(renewed, next)
+	}
+	if dryRun {
+		return out, nil
+	}
+	defer s.notify()
+	return out, s.commit(c, renewed...)
+}
+
+// renewedByList returns the record of a pass with its renewal.
+func (c *collection) renewedByList(r Renewal, st model.PassState, now time.Time) (*pass, error) {
+	const op = "origin/shop/passes"
+	p := c.passes[r.Number]
+	if p == nil {
+		return nil, fault.New(op, fault.NotFound, "the collection has no pass %d", r.Number)
+	}
+	from, err := p.renewableFrom(st, now)
+	if err != nil {
+		return nil, err
+	}
+	wasRenewedToday := slices.ContainsFunc(p.Changes, func(ch change) bool {
+		return ch.ByList && ch.State != Failed && time.Since(ch.AskedAt) < keepChanges
+	})
+	until := r.PaidUntil
+	switch {
+	case !until.IsZero() && until.Sub(from) < clockSlack:
+		return nil, fault.New(op, fault.Conflict, "it is valid until %s already", from.Format(time.DateOnly))
+	case until.Sub(now) > maxLasts*time.Second: // some shops write 9999-12-31 for "never"
+		until = now.Add(maxLasts * time.Second)
+	case !until.IsZero():
+	case c.Lasts == 0:
+		return nil, fault.New(op, fault.Conflict, "the list has no date, and the collection no period")
+	case wasRenewedToday:
+		return nil, fault.New(op, fault.Conflict, "a list has renewed it within the last 24 hours")
+	default:
+		until = from.Add(time.Duration(c.Lasts) * time.Second)
+	}
+	return p.with(change{Kind: renewal, Expires: until, ByList: true})
+}

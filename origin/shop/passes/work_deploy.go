@@ -1,0 +1,117 @@
+package passes
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/sponsor"
+)
+
+// otherKey is why a collection fails whose address belongs to an earlier key.
+const otherKey = "only the key that the operator had when this pass was created can deploy it: create another"
+
+// code returns the creation code of a collection. Needs s.mu once the collection is in the Service.
+func (c *collection) code(payer Payer) []byte {
+	if c.profile == nil {
+		return payer.OlderPassCode(c.Name, c.Symbol)
+	}
+	return payer.PassCode(c.Name, c.Symbol, Profile{}.onChain(c.profile.FirstPage, 0))
+}
+
+// deployImplementation deploys the contract of which a chain's collections are clones, unless it exists.
+func (w work) deployImplementation(ctx context.Context) error {
+	if err := w.sharedTurns[w.c.Chain].take(ctx); err != nil {
+		return err
+	}
+	defer w.sharedTurns[w.c.Chain].end()
+	job := sponsor.Job{Key: fmt.Sprintf("implementation/%d", w.c.Chain), Chain: w.c.Chain}
+	_, err := w.cfg.Ledger.Pay(ctx, job, func(string) {}, func(log model.PaymentLog) error {
+		return w.payer.DeployImplementation(ctx, log)
+	})
+	return err
+}
+
+// deploy makes a collection.
+func (s *Service) deploy(ctx context.Context, c *collection) result {
+	s.mu.Lock()
+	w, was := s.newWork(c), c.Collection
+	code, isClone := c.code(w.payer), c.profile != nil
+	s.mu.Unlock()
+	job := sponsor.Job{Key: jobKey(c.Contract, 0), Chain: c.Chain}
+	out, err := s.cfg.Ledger.Pay(ctx, job, func(tx string) { w.noteDeployment(Sent, "", tx) }, func(log model.PaymentLog) error {
+		if w.payer.AddressOf(c.Salt, code) != c.Contract { // the code names its admin
+			return fault.New("origin/shop/passes.deploy", fault.Conflict, otherKey)
+		}
+		if !isClone {
+			return w.payer.Deploy(ctx, c.Salt, code, log)
+		}
+		if err := w.deployImplementation(ctx); err != nil {
+			return err
+		}
+		return w.payer.DeployClone(ctx, c.Salt, code, log)
+	})
+	if isFinal(err) {
+		err = cmp.Or(w.tell(ctx, failure(job.Key, "deploy", err)), err)
+	}
+	if err != nil && ctx.Err() != nil {
+		return blocked // it stays as it is
+	}
+	state, detail := w.after("deploy", was.Detail, out, err)
+	if !w.noteDeployment(state, detail, out.Transaction) || state.open() {
+		return idle
+	}
+	if state == Done {
+		s.cfg.Log.Info("collection deployed", zap.Stringer("contract", c.Contract), zap.Uint64("chain", uint64(c.Chain)))
+	}
+	return advanced
+}
+
+// noteDeployment commits how far a collection is, and reports whether that worked.
+func (w work) noteDeployment(state State, detail, transaction string) bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return !w.outdated() && w.stored(w.c, w.setState(w.c, state, detail, transaction))
+}
+
+// setState stores the state of a collection, and only then makes it the current one. Needs s.mu.
+func (s *Service) setState(c *collection, state State, detail, transaction string) error {
+	next := c.Collection
+	next.State, next.Detail, next.Transaction = state, detail, cmp.Or(transaction, c.Transaction)
+	if err := saveCollection(s.cfg.Store, next); err != nil {
+		return err
+	}
+	c.State, c.Detail, c.Transaction = next.State, next.Detail, next.Transaction
+	return nil
+}
+
+// Retry begins to deploy a failed collection again, at the same address. For any other, it changes nothing.
+func (s *Service) Retry(contract model.Address) (Collection, error) {
+	const op = "origin/shop/passes.Retry"
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, err := s.find(contract)
+	if err == nil {
+		err = s.retry(c)
+	}
+	if err != nil {
+		return Collection{}, fault.Wrap(op, err)
+	}
+	return c.summary(), nil
+}
+
+// retry needs s.mu.
+func (s *Service) retry(c *collection) error {
+	if c.State != Failed {
+		return nil
+	}
+	if s.cfg.Payers[c.Chain] == nil {
+		return errNoPayer(c)
+	}
+	defer s.notify()
+	return s.setState(c, Waiting, "", "")
+}

@@ -1,0 +1,172 @@
+package passes
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/model/paystatus"
+	"github.com/streamgate/streamgate/origin/shop/sponsor"
+)
+
+const (
+	// checkRolesEvery is how often the roles of a collection are read while none is missing. Otherwise they are read
+	// again like any step that waits.
+	checkRolesEvery = time.Hour
+	// rolesPerRead is how many collections share a call to the provider.
+	rolesPerRead = 100
+	// The numbers of a chain's two tasks. No pass has them.
+	checkRolesTask, grantAdminTask = -1, -2
+)
+
+// roleState is what is known about the roles in a collection. It is not stored: each process reads it from the chain.
+type roleState struct {
+	model.PassRoles
+	readAt     time.Time // zero before the first read
+	grantError string    // why the second admin could not be added; empty if that has not failed
+}
+
+// isDue reports whether the roles should be read.
+func (r roleState) isDue(now time.Time) bool {
+	return len(r.KeyLacks) > 0 || now.Sub(r.readAt) >= checkRolesEvery
+}
+
+// canGrant reports whether the second admin is missing, and the key can add it.
+func (r roleState) canGrant() bool { return r.LacksAdmin && !slices.Contains(r.KeyLacks, "admin") }
+
+// Roles returns what was last read about the roles in a chain's collections. It asks no provider.
+func (s *Service) Roles(chain model.ChainID) (out paystatus.Roles) {
+	if !s.cfg.Admin.IsZero() {
+		out.Admin = evm.Checksum(s.cfg.Admin)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, c := range s.collections {
+		if c.Chain != chain || c.State != Done {
+			continue
+		}
+		if c.roles.readAt.IsZero() {
+			out.Unread++
+			continue
+		}
+		out.Read++
+		if len(c.roles.KeyLacks) > 0 {
+			out.Key.Add(evm.Checksum(c.Contract), strings.Join(c.roles.KeyLacks, ", "))
+		}
+		switch {
+		case !c.roles.LacksAdmin:
+		case !c.roles.canGrant():
+			out.NoAdmin.Add(evm.Checksum(c.Contract), "the paying key is not an admin there")
+		case c.roles.grantError != "":
+			out.NoAdmin.Add(evm.Checksum(c.Contract), c.roles.grantError)
+		}
+	}
+	return out
+}
+
+// roleTasks returns a chain's tasks for the roles of all its collections. There are at most two, and they never
+// return blocked, so they hold up nothing else in their lane. Needs s.mu.
+func (s *Service) roleTasks(chain model.ChainID) (out []task) {
+	now, deployed := time.Now(), 0
+	due, lackAdmin := map[model.Address]*collection{}, []*collection{}
+	for _, c := range s.collections {
+		if c.Chain != chain || c.State != Done {
+			continue
+		}
+		deployed++ // as the version, so that a new collection does not wait for the pause of an old one
+		if c.roles.isDue(now) {
+			due[c.Contract] = c
+		}
+		if c.roles.canGrant() {
+			lackAdmin = append(lackAdmin, c)
+		}
+	}
+	if len(due) > 0 {
+		out = append(out, task{id: taskID{number: checkRolesTask}, version: deployed,
+			run: func(ctx context.Context) result { return s.checkRoles(ctx, chain, due) }})
+	}
+	if len(lackAdmin) > 0 {
+		out = append(out, task{id: taskID{number: grantAdminTask}, version: len(lackAdmin),
+			run: func(ctx context.Context) result { return s.grantAdmin(ctx, lackAdmin) }})
+	}
+	return out
+}
+
+// checkRoles reads the roles of some collections.
+func (s *Service) checkRoles(ctx context.Context, chain model.ChainID, due map[model.Address]*collection) result {
+	outcome := advanced
+	for some := range slices.Chunk(slices.Collect(maps.Keys(due)), rolesPerRead) {
+		found, err := s.cfg.Payers[chain].Roles(ctx, s.cfg.Admin, some...)
+		if err != nil {
+			s.cfg.Log.Debug("roles not read", zap.Uint64("chain", uint64(chain)), zap.Error(err)) // the sender reports outages
+			return idle
+		}
+		for _, contract := range some {
+			roles, answered := found[contract]
+			if answered {
+				s.noteRoles(due[contract], roles)
+			}
+			if !answered || len(roles.KeyLacks) > 0 {
+				outcome = idle
+			}
+		}
+	}
+	return outcome
+}
+
+// noteRoles takes in the roles of a collection, and logs a change of the key's.
+func (s *Service) noteRoles(c *collection, roles model.PassRoles) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	before := c.roles.KeyLacks
+	c.roles.PassRoles, c.roles.readAt = roles, time.Now()
+	switch {
+	case slices.Equal(before, roles.KeyLacks):
+	case len(roles.KeyLacks) > 0:
+		s.cfg.Log.Error("paying key lacks roles", zap.Stringer("contract", c.Contract), zap.Uint64("chain", uint64(c.Chain)),
+			zap.Strings("roles", roles.KeyLacks))
+	default:
+		s.cfg.Log.Info("paying key has its roles", zap.Stringer("contract", c.Contract), zap.Uint64("chain", uint64(c.Chain)))
+	}
+}
+
+// grantAdmin makes Config.Admin an admin of some collections. It takes one at a time, and so only one slot of a node's
+// pool.
+func (s *Service) grantAdmin(ctx context.Context, collections []*collection) result {
+	for _, c := range collections {
+		job := sponsor.Job{Key: "admin/" + s.cfg.Admin.String() + "/" + c.Contract.String(), Chain: c.Chain}
+		_, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, func(log model.PaymentLog) error {
+			return s.cfg.Payers[c.Chain].GrantAdmin(ctx, c.Contract, s.cfg.Admin, log)
+		})
+		if ctx.Err() != nil {
+			return idle
+		}
+		s.noteGrant(c, err)
+		if err != nil && !isFinal(err) {
+			return idle // the others would fare no better
+		}
+	}
+	return idle // those that are left were refused
+}
+
+// noteGrant takes in an attempt to add the second admin, and logs it unless it failed in the same way before.
+func (s *Service) noteGrant(c *collection, err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err == nil {
+		c.roles.LacksAdmin, c.roles.grantError = false, ""
+		s.cfg.Log.Info("second admin added", zap.Stringer("contract", c.Contract), zap.Stringer("admin", s.cfg.Admin))
+		return
+	}
+	if why := fault.Public(err); why != c.roles.grantError {
+		c.roles.grantError = why
+		s.cfg.Log.Warn("second admin not added", zap.Stringer("contract", c.Contract), zap.Error(err))
+	}
+}

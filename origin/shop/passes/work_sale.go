@@ -1,0 +1,127 @@
+package passes
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/origin/shop/sponsor"
+)
+
+// due reports whether there is something to do for a sale.
+func (s *sale) due() bool {
+	return !s.Closed && (s.State.open() || s.Ending || !s.Ends.IsZero() && time.Now().After(s.Ends))
+}
+
+// advanceSale takes the next step of a sale.
+func (s *Service) advanceSale(ctx context.Context, c *collection, one *sale) result {
+	s.mu.Lock()
+	w, was := s.newWork(c), *one
+	s.mu.Unlock()
+	step := s.closeSale
+	if was.State.open() {
+		step = s.openSale
+	}
+	next := was
+	err := step(ctx, c, &next)
+	if isFinal(err) && was.State.open() {
+		e := failure(saleKey(c, &was), "sell", err)
+		e.data.Sale = was.Contract
+		err = cmp.Or(w.tell(ctx, e), err)
+	}
+	if ctx.Err() != nil {
+		return blocked
+	}
+	state, detail := w.after("sell", was.Detail, model.Outcome{}, err)
+	next.Detail = detail
+	if state == Failed && was.State.open() {
+		next.State, next.Closed = Failed, true
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if *one != was || w.outdated() {
+		return advanced // it was ended or reopened meanwhile
+	}
+	if next != was && !s.stored(c, s.commit(c, &next)) {
+		return idle
+	}
+	if next.State == was.State && !next.Closed {
+		return idle
+	}
+	return advanced
+}
+
+func saleKey(c *collection, one *sale) string {
+	return "sale/" + c.Contract.String() + "/" + one.Contract.String()
+}
+
+// payForSale sends one of a sale's transactions, at most once.
+func (s *Service) payForSale(ctx context.Context, c *collection, one *sale, step string, send func(model.PaymentLog) error) error {
+	job := sponsor.Job{Key: saleKey(c, one) + "/" + step, Chain: c.Chain}
+	out, err := s.cfg.Ledger.Pay(ctx, job, func(string) {}, send)
+	one.Block = max(one.Block, out.Block)
+	return err
+}
+
+// openSale deploys a sale and lets it mint. For one that is ending, it only finishes what was sent.
+func (s *Service) openSale(ctx context.Context, c *collection, one *sale) error {
+	payer := s.cfg.Payers[c.Chain]
+	err := s.payForSale(ctx, c, one, "deploy", func(log model.PaymentLog) error {
+		if one.Ending || one.ByCreator {
+			return nil
+		}
+		code, err := payer.SaleCode(c.Contract, one.Terms, one.CreatedAt)
+		if err = cmp.Or(err, s.mayGrant(ctx, c)); err != nil {
+			return err
+		}
+		return payer.Deploy(ctx, one.Salt, code, log)
+	})
+	if err != nil {
+		return err
+	}
+	err = s.payForSale(ctx, c, one, "grant", func(log model.PaymentLog) error {
+		if one.Ending {
+			return nil
+		}
+		// The address follows from the code and the terms, so whatever is there is this sale.
+		if _, err := payer.Sale(ctx, one.Contract, model.Wallet{}); err != nil {
+			return err
+		}
+		return payer.SetMinter(ctx, c.Contract, one.Contract, true, log)
+	})
+	switch {
+	case err == nil:
+		one.State = Done
+	case fault.KindOf(err) == fault.NotFound && one.ByCreator:
+		one.Ending = time.Since(one.CreatedAt) > awaitCreator
+		return nil
+	}
+	return err
+}
+
+// closeSale notes how many passes a sale has sold, once it can sell no more.
+func (s *Service) closeSale(ctx context.Context, c *collection, one *sale) error {
+	payer := s.cfg.Payers[c.Chain]
+	if one.Ending {
+		err := s.payForSale(ctx, c, one, "end", func(log model.PaymentLog) error {
+			if _, _, err := s.readFrom(ctx, c, one.Block); err != nil {
+				return err
+			}
+			return payer.SetMinter(ctx, c.Contract, one.Contract, false, log)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	if _, at, err := s.readFrom(ctx, c, one.Block); err != nil || !one.Ending && at.Time.Before(one.Ends) {
+		return err
+	}
+	seen, err := payer.Sale(ctx, one.Contract, model.Wallet{})
+	if err != nil && fault.KindOf(err) != fault.NotFound {
+		return err
+	}
+	one.Closed, one.Sold = true, seen.Sold
+	return nil
+}

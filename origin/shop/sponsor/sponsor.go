@@ -1,0 +1,281 @@
+// Package sponsor pays the gas for viewers who have no funds: the operator's key sends the transaction that claims
+// a wallet's free pass, or that buys one with the wallet's authorization to pay a token.
+//
+// All that the key pays for goes through the Ledger, which pays for each job once and keeps each chain's daily budget.
+// A transaction's maximum cost is reserved before it is sent, and replaced by the real cost once that is known.
+// Wallets and network addresses have their own rate limits. The sale contract verifies that the wallet itself signed
+// the claim.
+package sponsor
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"encoding/base32"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	lru "github.com/hashicorp/golang-lru/v2"
+	"go.uber.org/zap"
+
+	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/model"
+	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/security/passkey"
+)
+
+const (
+	// maxUnderWay bounds the claims that are not in a block yet. Each has a goroutine that waits.
+	maxUnderWay = 64
+	// maxKept bounds the claims whose state is remembered for the viewers' pages.
+	maxKept = 4096
+	// claimTime bounds one claim, from the request to its block.
+	claimTime = 6 * time.Minute
+	// A claim that providers have failed is tried again after pauses that double between these, for about a minute.
+	minRetry, maxRetry = 2 * time.Second, 32 * time.Second
+)
+
+// Payer sends the transactions of one chain with the operator's key.
+type Payer interface {
+	// Sale returns the state of a sale for a wallet. It fails with NotFound if
+	// the contract is not exactly a sale of this release.
+	Sale(ctx context.Context, sale, wallet model.Address) (model.Sale, error)
+	// Claim begins the payment of a claim.
+	Claim(ctx context.Context, c model.SignedClaim, log model.PaymentLog) error
+	// Buy begins the payment of a purchase, whose signature is an authorization with this nonce.
+	Buy(ctx context.Context, c model.SignedClaim, nonce model.Hash, log model.PaymentLog) error
+	// Sponsored lists the currencies whose purchases may be paid for.
+	Sponsored() []model.SponsoredCurrency
+}
+
+// Videos returns the offer of a video, NotFound if it is neither published nor announced.
+type Videos interface {
+	Offer(ctx context.Context, id model.VideoID) (*model.Offer, error)
+}
+
+// Config configures a Sponsor.
+type Config struct {
+	Payers map[model.ChainID]Payer
+	Ledger *Ledger
+	Limits *Limits
+	// PasskeyDomain is that of viewers' passkeys, which must not pay; empty for none.
+	PasskeyDomain string
+}
+
+// Sponsor pays for claims. Safe for concurrent use.
+type Sponsor struct {
+	cfg    Config
+	videos Videos
+	log    *zap.Logger
+	states *lru.Cache[string, model.ClaimStatus]
+	tasks  sync.WaitGroup
+	life   context.Context // ends the claims under way
+	end    context.CancelFunc
+
+	mu       sync.Mutex          // guards underWay
+	underWay map[claimant]string // ids of the claims that are not finished
+}
+
+// claimant is a wallet at a sale. It has one claim under way at a time.
+type claimant struct {
+	sale   model.SaleRef
+	wallet model.Wallet
+}
+
+// New makes a Sponsor. The caller must run it.
+func New(cfg Config, v Videos, log *zap.Logger) (*Sponsor, error) {
+	const op = "origin/shop/sponsor.New"
+	if len(cfg.Payers) == 0 || cfg.Limits == nil {
+		return nil, fault.New(op, fault.Invalid, "want at least one payer, and limits")
+	}
+	for chain := range cfg.Payers {
+		if cfg.Ledger == nil || cfg.Ledger.cfg.Chains[chain] == nil {
+			return nil, fault.New(op, fault.Invalid, "chain %d has no daily limit", chain)
+		}
+	}
+	states, err := lru.New[string, model.ClaimStatus](maxKept)
+	if err != nil {
+		return nil, fault.Wrap(op, err)
+	}
+	out := &Sponsor{cfg: cfg, videos: v, log: log.Named("sponsor"), underWay: map[claimant]string{}, states: states}
+	out.life, out.end = context.WithCancel(context.Background())
+	return out, nil
+}
+
+// Run waits until ctx ends, then stops waiting for transactions. The Ledger of the next process
+// finishes them.
+func (s *Sponsor) Run(ctx context.Context) error {
+	<-ctx.Done()
+	s.end()
+	s.tasks.Wait()
+	return nil
+}
+
+// Chains lists the chains on which there is money left today.
+func (s *Sponsor) Chains() (out []model.ChainID) {
+	for chain := range s.cfg.Payers {
+		if s.cfg.Ledger.FreeLeft(chain).Sign() > 0 {
+			out = append(out, chain)
+		}
+	}
+	slices.Sort(out)
+	return out
+}
+
+// Currencies lists those in which purchases are paid for, on the chains that have money left for them today.
+func (s *Sponsor) Currencies() (out []model.SponsoredCurrency) {
+	for _, chain := range slices.Sorted(maps.Keys(s.cfg.Payers)) {
+		if s.cfg.Ledger.Budget(chain).ClaimsLeft.Sign() > 0 {
+			out = append(out, s.cfg.Payers[chain].Sponsored()...)
+		}
+	}
+	return out
+}
+
+// Claim starts to carry out a claim for a video. It fails at once if the sale does not belong to the video,
+// or a limit is reached. A wallet that repeats its claim meanwhile gets the state of the first one.
+func (s *Sponsor) Claim(ctx context.Context, video model.VideoID, c model.SignedClaim) (model.ClaimStatus, error) {
+	const op = "origin/shop/sponsor.Claim"
+	payer := s.cfg.Payers[c.Chain]
+	if payer == nil {
+		return model.ClaimStatus{}, fault.New(op, fault.NotFound, "claims are not sponsored on chain %d: send the transaction yourself", c.Chain)
+	}
+	offer, err := s.videos.Offer(ctx, video)
+	if err != nil {
+		return model.ClaimStatus{}, fault.Wrap(op, err)
+	}
+	if offer == nil || !slices.Contains(offer.Sales, c.SaleRef) {
+		return model.ClaimStatus{}, fault.At(op, fault.Invalid, "/contract", "the video does not offer this sale")
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if id, repeated := s.underWay[claimant{c.SaleRef, c.Wallet}]; repeated {
+		return s.Status(id)
+	}
+	if len(s.underWay) >= maxUnderWay {
+		return model.ClaimStatus{}, fault.New(op, fault.TooMany, "%d claims are pending: try again in a minute", maxUnderWay)
+	}
+	if err := s.cfg.Limits.Take(c.Wallet, c.Client); err != nil {
+		return model.ClaimStatus{}, fault.New(op, fault.TooMany, "%s, or send the transaction yourself", fault.Detail(err))
+	}
+	status := model.ClaimStatus{ID: newID(), State: model.ClaimWaiting}
+	s.underWay[claimant{c.SaleRef, c.Wallet}] = status.ID
+	s.states.Add(status.ID, status)
+	s.tasks.Go(func() {
+		ctx, cancel := context.WithTimeout(s.life, claimTime)
+		defer cancel()
+		s.carryOut(ctx, payer, c, status)
+	})
+	return status, nil
+}
+
+// carryOut pays for a claim and keeps its state up to date.
+func (s *Sponsor) carryOut(ctx context.Context, payer Payer, c model.SignedClaim, status model.ClaimStatus) {
+	sent := func(transaction string) {
+		status.State, status.Transaction = model.ClaimSent, transaction
+		s.states.Add(status.ID, status)
+	}
+	out, err := s.pay(ctx, payer, c, status.ID, sent)
+	for pause := minRetry; pause <= maxRetry && mayPass(out, err); pause *= 2 {
+		select {
+		case <-ctx.Done():
+		case <-time.After(pause):
+			out, err = s.pay(ctx, payer, c, status.ID, sent)
+		}
+	}
+	status.State, status.Block, status.Transaction = model.ClaimDone, out.Block, cmp.Or(out.Transaction, status.Transaction)
+	if err != nil {
+		status.State, status.Block, status.Detail = model.ClaimFailed, 0, fault.Public(err)
+		if costNothing(out) {
+			s.cfg.Limits.Fail(c.Wallet, c.Client)
+		}
+	}
+	s.mu.Lock()
+	s.states.Add(status.ID, status)
+	delete(s.underWay, claimant{c.SaleRef, c.Wallet})
+	s.mu.Unlock()
+	s.log.Info("claim completed", zap.String("wallet", c.Wallet.Short()), zap.Uint64("chain", uint64(c.Chain)), zap.String("state", string(status.State)), zap.Uint64("block", out.Block),
+		zap.String("reason", shorten(err, c.Wallet)))
+}
+
+// pay makes one attempt at a claim.
+func (s *Sponsor) pay(ctx context.Context, payer Payer, c model.SignedClaim, id string, sent func(string)) (model.Outcome, error) {
+	sale, err := s.check(ctx, payer, c)
+	if err != nil {
+		return model.Outcome{}, err
+	}
+	// A wallet can sign any number of claims for its next pass, but only one of them can succeed.
+	job := Job{Key: fmt.Sprintf("claim/%d/%s/%s/%d", c.Chain, c.Contract, c.Wallet, sale.Taken), Chain: c.Chain, Claim: id}
+	if !sale.IsForToken() {
+		job.Free = true
+		return s.cfg.Ledger.Pay(ctx, job, sent, func(log model.PaymentLog) error { return payer.Claim(ctx, c, log) })
+	}
+	out, err := s.cfg.Ledger.Pay(ctx, job, sent, func(log model.PaymentLog) error {
+		return payer.Buy(ctx, c, sale.PurchaseNonce(), log)
+	})
+	if err == nil { // the limits are for what costs the viewer nothing
+		s.cfg.Limits.Release(c.Wallet, c.Client)
+	}
+	return out, err
+}
+
+func costNothing(out model.Outcome) bool { return out.State == model.PaymentVoid && out.Cost == nil }
+
+// mayPass reports whether a claim is worth another attempt. One that reverted is not, or a wallet's code could make us
+// pay again and again. If the account is empty, the viewer learns it at once and can pay the gas instead.
+func mayPass(out model.Outcome, err error) bool {
+	return fault.KindOf(err) == fault.Unavailable && costNothing(out) && !errors.Is(err, model.ErrNoFunds)
+}
+
+// shorten returns the text of an error with a wallet in its short form, as logs show wallets. Contracts name it when they refuse.
+func shorten(err error, w model.Wallet) string {
+	if err == nil {
+		return ""
+	}
+	return strings.NewReplacer(w.String(), w.Short(), evm.Checksum(w), w.Short()).Replace(err.Error())
+}
+
+// check looks at the sale before any money is reserved.
+func (s *Sponsor) check(ctx context.Context, payer Payer, c model.SignedClaim) (model.Sale, error) {
+	const op = "origin/shop/sponsor.check"
+	sale, err := payer.Sale(ctx, c.Contract, c.Wallet)
+	covers := func(currency model.SponsoredCurrency) bool { return currency.Covers(sale) }
+	switch {
+	case err != nil:
+	case !sale.IsForToken() && sale.Price != "0":
+		err = fault.New(op, fault.Conflict, "the passes are not free: buy one with your wallet")
+	case sale.IsForToken() && !slices.ContainsFunc(payer.Sponsored(), covers):
+		err = fault.New(op, fault.Conflict, "this site does not pay the network fee for this token and price: buy the pass with your wallet")
+	case sale.IsForToken() && passkey.ForDomain(c.Signature, s.cfg.PasskeyDomain):
+		// A passkey shows nothing of what it signs, so an edge could pass a purchase off as a login.
+		err = fault.New(op, fault.Conflict, "a passkey cannot pay: use a wallet")
+	case !sale.Open:
+		err = fault.New(op, fault.Conflict, "no pass is left for this wallet")
+	}
+	return sale, err
+}
+
+// Status returns the state of a claim, NotFound if it is unknown.
+func (s *Sponsor) Status(id string) (model.ClaimStatus, error) {
+	status, known := s.states.Get(id)
+	if !known || status.State == model.ClaimFailed { // it may have outlived the process, or the wait for its block
+		if recorded, ok := s.cfg.Ledger.claim(id); ok && (!known || recorded.State == model.ClaimDone) {
+			return recorded, nil
+		}
+	}
+	if !known {
+		return status, fault.New("origin/shop/sponsor.Status", fault.NotFound, "no such claim")
+	}
+	return status, nil
+}
+
+func newID() string {
+	var b [15]byte
+	_, _ = rand.Read(b[:]) // never returns an error
+	return strings.ToLower(base32.StdEncoding.EncodeToString(b[:]))
+}
