@@ -24,11 +24,11 @@ import (
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/node"
-	"github.com/streamgate/streamgate/origin/access/tracing"
 	"github.com/streamgate/streamgate/origin/api"
 	"github.com/streamgate/streamgate/origin/api/edgeapi"
 	"github.com/streamgate/streamgate/origin/api/studio"
 	"github.com/streamgate/streamgate/origin/ingest/precheck"
+	"github.com/streamgate/streamgate/origin/leaks"
 	"github.com/streamgate/streamgate/origin/media/detect"
 	"github.com/streamgate/streamgate/origin/media/texttrack"
 	"github.com/streamgate/streamgate/origin/rest"
@@ -102,7 +102,7 @@ func (r *role) serveCreators(m *rest.Metrics) error {
 	if r.viewers, err = r.buildViewers(members); err != nil {
 		return err
 	}
-	traces, err := tracing.New(tracing.Config{Dir: filepath.Join(r.Conf.Node.DataDir, "copies"), Catalog: r.catalog, Prober: r.prober,
+	traces, err := leaks.New(leaks.Config{Dir: filepath.Join(r.Conf.Node.DataDir, "copies"), Catalog: r.catalog, Prober: r.prober,
 		Detector: detect.Detector{Sandbox: r.pipeline.Sandbox, Keys: r.keys, Blocks: r.store}, Room: r.uploads.Room,
 		CatchUp: r.stream.viewings.CatchUp, Log: r.Log})
 	if err != nil {

@@ -16,12 +16,12 @@ import (
 	"github.com/streamgate/streamgate/internal/net/fairshare"
 	"github.com/streamgate/streamgate/internal/net/forwarded"
 	"github.com/streamgate/streamgate/origin/access/siteviewer"
-	"github.com/streamgate/streamgate/origin/access/tracing"
 	"github.com/streamgate/streamgate/origin/account"
 	"github.com/streamgate/streamgate/origin/account/webauthn"
 	"github.com/streamgate/streamgate/origin/api/rpc"
 	"github.com/streamgate/streamgate/origin/api/schema"
 	"github.com/streamgate/streamgate/origin/events/viewing"
+	"github.com/streamgate/streamgate/origin/leaks"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/cards"
 	"github.com/streamgate/streamgate/origin/shop/customers"
@@ -128,7 +128,7 @@ type Parts struct {
 	// Cards sells passes through Stripe; nil like Passes.
 	Cards    *cards.Service
 	Viewings *viewing.Store
-	Traces   *tracing.Service
+	Traces   *leaks.Service
 }
 
 // complete reports whether all required parts are set.

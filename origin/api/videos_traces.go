@@ -5,19 +5,19 @@ import (
 	"slices"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/origin/access/tracing"
+	"github.com/streamgate/streamgate/origin/leaks"
 	"github.com/streamgate/streamgate/origin/rest"
 	"github.com/streamgate/streamgate/origin/shop/customers"
 )
 
 // traceBody is a trace with what the origin knows about the wallets that it names.
 type traceBody struct {
-	tracing.Trace
+	leaks.Trace
 	Matches []traceMatch `json:"matches"`
 }
 
 type traceMatch struct {
-	tracing.Match
+	leaks.Match
 	Name     string `json:"name,omitempty"`
 	Email    string `json:"email,omitempty"`
 	Order    string `json:"order_id,omitempty"`
@@ -91,7 +91,7 @@ func (s *Server) deleteTrace(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-func (s *Server) sendTrace(w http.ResponseWriter, r *http.Request, status int, t tracing.Trace) error {
+func (s *Server) sendTrace(w http.ResponseWriter, r *http.Request, status int, t leaks.Trace) error {
 	out := traceBody{Trace: t, Matches: []traceMatch{}}
 	if len(t.Matches) == 0 || Caller(r.Context()).Test { // customers and names are live data
 		for _, m := range t.Matches {

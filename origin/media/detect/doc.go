@@ -8,5 +8,5 @@
 //	evidence.go   subtracts the mean of both variants from it, and correlates the rest with their difference
 //
 // Nothing here knows a wallet or its sequence. So a misread bit can hide a leaker, but cannot point at anybody else:
-// see origin/access/tracing.
+// see origin/leaks.
 package detect

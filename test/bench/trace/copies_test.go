@@ -19,8 +19,8 @@ import (
 
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/kv"
-	"github.com/streamgate/streamgate/origin/access/tracing"
 	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/leaks"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/netlab"
@@ -197,7 +197,7 @@ func (s *stage) copy(ctx context.Context, l leak) error {
 }
 
 func (s *stage) trace(l leak) {
-	var got tracing.Trace
+	var got leaks.Trace
 	began := time.Now()
 	noError(s.b, s.CLI().JSON(s.b.Context(), &got, "video", "trace", s.video, s.file(l.name), "--json"))
 	share := time.Since(began).Seconds() / float64(*seconds)

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/access/tracing"
+	"github.com/streamgate/streamgate/origin/leaks"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/viewer"
 	"github.com/streamgate/streamgate/test/harness/wait"
@@ -66,7 +66,7 @@ func (s *site) fetch(url string) []byte {
 	return b
 }
 
-func (s *site) trace(video, path string) (got tracing.Trace) {
+func (s *site) trace(video, path string) (got leaks.Trace) {
 	s.t.Helper()
 	noError(s.t, s.CLI().JSON(s.t.Context(), &got, "video", "trace", video, path, "--json"))
 	return got

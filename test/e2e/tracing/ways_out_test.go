@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/access/tracing"
 	"github.com/streamgate/streamgate/origin/catalog"
+	"github.com/streamgate/streamgate/origin/leaks"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/netlab"
 	"github.com/streamgate/streamgate/test/harness/tier"
@@ -86,7 +86,7 @@ func TestEveryWayOutIsMarkedOrClosed(t *testing.T) {
 	step("the team's download is marked, for nobody", func() {
 		path := filepath.Join(t.TempDir(), "download.mp4")
 		s.VideoCommand(t, "download", s.id, "-o", path)
-		if got := s.trace(s.id, path); got.Reason != tracing.NoViewer && got.Reason != tracing.TooShort || got.BitsRead != 25 {
+		if got := s.trace(s.id, path); got.Reason != leaks.NoViewer && got.Reason != leaks.TooShort || got.BitsRead != 25 {
 			t.Errorf("%+v", got)
 		}
 	})

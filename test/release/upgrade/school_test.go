@@ -15,7 +15,7 @@ import (
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/node/demo/fakestripe"
 	"github.com/streamgate/streamgate/node/demo/mailbox"
-	"github.com/streamgate/streamgate/origin/access/tracing"
+	"github.com/streamgate/streamgate/origin/leaks"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/wait"
 )
@@ -189,9 +189,9 @@ func (s *school) memberWatches(video string) {
 // wantTraceable checks that a copy of the traced lesson is read, and compared with its one viewer.
 func (s *school) wantTraceable() {
 	s.t.Helper()
-	var got tracing.Trace
+	var got leaks.Trace
 	s.must(s.CLI().JSON(s.t.Context(), &got, "video", "trace", s.traced, filepath.Join(s.dir, "gated.mp4"), "--json"))
-	if got.State != tracing.Done || got.Viewers != 1 {
+	if got.State != leaks.Done || got.Viewers != 1 {
 		s.t.Errorf("the trace: %+v", got)
 	}
 }

@@ -1,9 +1,9 @@
-// Package tracing names the wallet that a leaked copy of a traced video came from (decision 107).
+// Package leaks names the wallet that a leaked copy of a traced video came from (decision 107).
 //
 // A trace receives the copy in pieces (receive.go), waits for its turn, has it probed and read (origin/media/detect), and
 // compares the result with the sequence of each recorded viewer (verdict.go). The copy is deleted when the trace ends in any
 // way. Traces are only in memory, so a restart ends them.
-package tracing
+package leaks
 
 import (
 	"context"
@@ -105,7 +105,7 @@ func (j *job) path() string { return filepath.Join(j.dir, "copy") }
 
 // New deletes the copies that a crash has left.
 func New(cfg Config) (*Service, error) {
-	const op = "origin/access/tracing.New"
+	const op = "origin/leaks.New"
 	var err error
 	if cfg.Dir, err = filepath.Abs(cfg.Dir); err == nil {
 		err = os.RemoveAll(cfg.Dir)
@@ -130,7 +130,7 @@ func (s *Service) Run(ctx context.Context) error {
 
 // Start begins a trace whose copy has this size. Actor is who asks.
 func (s *Service) Start(ctx context.Context, video model.VideoID, size int64, actor string) (Trace, error) {
-	const op = "origin/access/tracing.Start"
+	const op = "origin/leaks.Start"
 	if _, err := s.tracedFile(ctx, video); err != nil {
 		return Trace{}, err
 	}
@@ -159,7 +159,7 @@ func (s *Service) Start(ctx context.Context, video model.VideoID, size int64, ac
 
 // checkRoomForJob needs s.mu.
 func (s *Service) checkRoomForJob() error {
-	const op = "origin/access/tracing.Start"
+	const op = "origin/leaks.Start"
 	copies := 0
 	for _, j := range s.jobs {
 		if j.trace.State != Done && j.trace.State != Failed {
@@ -179,7 +179,7 @@ func (s *Service) checkRoomForJob() error {
 
 // tracedFile returns the file that copies of a video are compared with.
 func (s *Service) tracedFile(ctx context.Context, id model.VideoID) (*model.Manifest, error) {
-	const op = "origin/access/tracing.tracedFile"
+	const op = "origin/leaks.tracedFile"
 	v, err := s.cfg.Catalog.Get(ctx, id)
 	switch {
 	case err != nil:
@@ -198,7 +198,7 @@ func (s *Service) find(video model.VideoID, id string) (*job, error) {
 	if j := s.jobs[id]; j != nil && j.trace.Video == video {
 		return j, nil
 	}
-	return nil, fault.New("origin/access/tracing.find", fault.NotFound,
+	return nil, fault.New("origin/leaks.find", fault.NotFound,
 		"no trace %.40q: it was cancelled, ended over an hour ago, or the origin has restarted. Hand in the copy again", id)
 }
 
@@ -232,7 +232,7 @@ func (s *Service) Delete(ctx context.Context, video model.VideoID, id string) er
 	case <-j.cleared:
 		return nil
 	case <-ctx.Done():
-		return fault.As("origin/access/tracing.Delete", fault.Unavailable, ctx.Err())
+		return fault.As("origin/leaks.Delete", fault.Unavailable, ctx.Err())
 	}
 }
 

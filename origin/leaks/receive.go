@@ -1,4 +1,4 @@
-package tracing
+package leaks
 
 import (
 	"context"
@@ -13,7 +13,7 @@ import (
 
 // Receive stores a piece of a trace's copy. A piece may be sent again, but must leave no gap. The last one starts the trace.
 func (s *Service) Receive(video model.VideoID, id string, offset int64, piece io.Reader) (Trace, error) {
-	const op = "origin/access/tracing.Receive"
+	const op = "origin/leaks.Receive"
 	j, err := s.find(video, id)
 	if err != nil {
 		return Trace{}, err
@@ -48,7 +48,7 @@ func (s *Service) Receive(video model.VideoID, id string, offset int64, piece io
 }
 
 func (j *job) write(offset int64, piece io.Reader) (int64, error) {
-	const op = "origin/access/tracing.write"
+	const op = "origin/leaks.write"
 	f, err := os.OpenFile(j.path(), os.O_CREATE|os.O_WRONLY, 0o600)
 	if err != nil {
 		return 0, fault.Hide(op, fault.Unavailable, "the copy cannot be stored", err)
@@ -88,7 +88,7 @@ func (s *Service) awaitCopy(ctx context.Context, j *job) error {
 		select {
 		case <-j.arrived:
 		case <-time.After(pieceWait):
-			return fault.New("origin/access/tracing.awaitCopy", fault.Invalid, "no piece of the copy has arrived for %.0f minutes", pieceWait.Minutes())
+			return fault.New("origin/leaks.awaitCopy", fault.Invalid, "no piece of the copy has arrived for %.0f minutes", pieceWait.Minutes())
 		case <-ctx.Done():
 			return ctx.Err()
 		}

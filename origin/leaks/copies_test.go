@@ -1,4 +1,4 @@
-package tracing_test
+package leaks_test
 
 import (
 	"path/filepath"
@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/streamgate/streamgate/origin/access/tracing"
+	"github.com/streamgate/streamgate/origin/leaks"
 	"github.com/streamgate/streamgate/origin/media/ladder"
 	"github.com/streamgate/streamgate/test/harness"
 	"github.com/streamgate/streamgate/test/harness/tier"
@@ -59,12 +59,12 @@ func TestCopiesOfAFilmNeverNameAnInnocentWallet(t *testing.T) {
 	}{
 		{"a mirrored, brighter excerpt with borders", "24", one("trim=start=7.3,hflip,eq=brightness=.06:gamma=1.1,pad=400:240:20:44"), 1, []string{""}},
 		{"cropped, at another rate", "24", one("crop=284:160:30:4,fps=6"), 1, []string{""}},
-		{"a quarter of a minute", "24", one("trim=start=20:end=35"), 1, []string{tracing.TooShort}},
-		{"the original", "20", []string{"-i", f.source}, 0, []string{tracing.NoMark}},
-		{"another video", "20", []string{"-f", "lavfi", "-i", other}, 0, []string{tracing.AnotherVideo}},
-		{"heavily damaged", "51", one("scale=128:72"), 1, []string{tracing.TooDamaged}},
-		{"two average", "24", two("blend=all_mode=average"), 2, []string{tracing.TooDamaged, tracing.TooShort, ""}},
-		{"two splice", "24", two("overlay=enable='lt(mod(t,10),5)'"), 2, []string{tracing.NoViewer, tracing.TooShort, ""}},
+		{"a quarter of a minute", "24", one("trim=start=20:end=35"), 1, []string{leaks.TooShort}},
+		{"the original", "20", []string{"-i", f.source}, 0, []string{leaks.NoMark}},
+		{"another video", "20", []string{"-f", "lavfi", "-i", other}, 0, []string{leaks.AnotherVideo}},
+		{"heavily damaged", "51", one("scale=128:72"), 1, []string{leaks.TooDamaged}},
+		{"two average", "24", two("blend=all_mode=average"), 2, []string{leaks.TooDamaged, leaks.TooShort, ""}},
+		{"two splice", "24", two("overlay=enable='lt(mod(t,10),5)'"), 2, []string{leaks.NoViewer, leaks.TooShort, ""}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			windows, err := f.Read(t.Context(), encode(t, c.crf, c.args...))

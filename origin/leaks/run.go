@@ -1,4 +1,4 @@
-package tracing
+package leaks
 
 import (
 	"context"
@@ -43,7 +43,7 @@ func (s *Service) run(ctx context.Context, j *job) {
 }
 
 func (s *Service) trace(ctx context.Context, j *job, video model.VideoID) (Verdict, error) {
-	const op = "origin/access/tracing.trace"
+	const op = "origin/leaks.trace"
 	if err := s.awaitCopy(ctx, j); err != nil {
 		return Verdict{}, err
 	}
@@ -111,5 +111,5 @@ func (s *Service) audit(ctx context.Context, j *job, v Verdict) error {
 	if len(lines) == 0 {
 		lines = append(lines, line("", map[string]any{"reason": v.Reason}))
 	}
-	return fault.Wrap("origin/access/tracing.audit", s.cfg.Catalog.Append(ctx, lines...))
+	return fault.Wrap("origin/leaks.audit", s.cfg.Catalog.Append(ctx, lines...))
 }

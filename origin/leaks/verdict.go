@@ -1,4 +1,4 @@
-package tracing
+package leaks
 
 import (
 	"cmp"

@@ -1,4 +1,4 @@
-package tracing_test
+package leaks_test
 
 import (
 	"encoding/binary"
@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/access/tracing"
+	"github.com/streamgate/streamgate/origin/leaks"
 	"github.com/streamgate/streamgate/origin/media/detect"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
 	"github.com/streamgate/streamgate/test/harness/traced"
@@ -39,9 +39,9 @@ func viewer(n int) (w model.Wallet) {
 
 // judge compares a copy with the audience, of which the first wallets are guilty. It fails if another one is named, or if
 // more of the others reach any chance than that chance allows.
-func judge(t *testing.T, windows []detect.Window, guilty int) tracing.Verdict {
+func judge(t *testing.T, windows []detect.Window, guilty int) leaks.Verdict {
 	t.Helper()
-	lineup, err := tracing.NewLineup(windows, traced.Secret)
+	lineup, err := leaks.NewLineup(windows, traced.Secret)
 	noError(t, err)
 	var chances []float64
 	for n := range audience {
@@ -98,19 +98,19 @@ func TestOnlyThoseWhoMadeACopyAreNamed(t *testing.T) {
 		reason        string
 	}{
 		{"just enough bits", shows(35, alone), 1, 1, ""},
-		{"a bit too few", shows(34, alone), 1, 0, tracing.TooShort},
+		{"a bit too few", shows(34, alone), 1, 0, leaks.TooShort},
 		{"every twentieth bit is wrong", shows(75, func(w int) (model.Variant, bool) { return of(0, w) ^ model.Variant(w%20/19), true }), 1, 1, ""},
 		{"two average", shows(100, func(w int) (model.Variant, bool) { return of(0, w), of(0, w) == of(1, w) }), 2, 2, ""},
-		{"two average, and some gaps are misread", shows(56, faint), 2, 0, tracing.TooShort},
+		{"two average, and some gaps are misread", shows(56, faint), 2, 0, leaks.TooShort},
 		{"two splice twenty minutes", shows(300, spliced), 2, 2, ""},
-		{"two splice three minutes", shows(45, spliced), 2, 0, tracing.NoViewer},
+		{"two splice three minutes", shows(45, spliced), 2, 0, leaks.NoViewer},
 		{"three show the minority's variant", shows(900, func(w int) (model.Variant, bool) { return of(0, w) ^ of(1, w) ^ of(2, w), true }),
-			3, 0, tracing.NoViewer},
-		{"the opposite of a viewer's", shows(75, func(w int) (model.Variant, bool) { return 1 - of(0, w), true }), 0, 0, tracing.NoViewer},
-		{"the team's download", shows(900, func(int) (model.Variant, bool) { return model.VariantA, true }), 0, 0, tracing.NoViewer},
-		{"a third is readable", shows(75, func(w int) (model.Variant, bool) { return of(0, w), w%3 == 0 }), 1, 0, tracing.TooDamaged},
-		{"nothing is readable", shows(75, func(int) (model.Variant, bool) { return 0, false }), 0, 0, tracing.NoMark},
-		{"nothing is shown", nil, 0, 0, tracing.AnotherVideo},
+			3, 0, leaks.NoViewer},
+		{"the opposite of a viewer's", shows(75, func(w int) (model.Variant, bool) { return 1 - of(0, w), true }), 0, 0, leaks.NoViewer},
+		{"the team's download", shows(900, func(int) (model.Variant, bool) { return model.VariantA, true }), 0, 0, leaks.NoViewer},
+		{"a third is readable", shows(75, func(w int) (model.Variant, bool) { return of(0, w), w%3 == 0 }), 1, 0, leaks.TooDamaged},
+		{"nothing is readable", shows(75, func(int) (model.Variant, bool) { return 0, false }), 0, 0, leaks.NoMark},
+		{"nothing is shown", nil, 0, 0, leaks.AnotherVideo},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if v := judge(t, c.copy, c.guilty); len(v.Matches) != c.named || v.Reason != c.reason || (v.Detail == "") != (c.reason == "") {

@@ -1,4 +1,4 @@
-package tracing_test
+package leaks_test
 
 import (
 	"context"
@@ -15,13 +15,13 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/access/tracing"
+	"github.com/streamgate/streamgate/origin/leaks"
 )
 
 // origin has a traced and a plain video. Its probe never ends unless the copy is text.
 type origin struct {
-	tracing.Catalog
-	*tracing.Service
+	leaks.Catalog
+	*leaks.Service
 	t   *testing.T
 	dir string
 }
@@ -51,7 +51,7 @@ func atOrigin(t *testing.T, test func(*origin)) {
 			return nil
 		}
 		var err error
-		o.Service, err = tracing.New(tracing.Config{Dir: o.dir, Catalog: o, Prober: prober{}, Room: room, Log: zap.NewNop()})
+		o.Service, err = leaks.New(leaks.Config{Dir: o.dir, Catalog: o, Prober: prober{}, Room: room, Log: zap.NewNop()})
 		noError(t, err)
 		ctx, stop := context.WithCancel(t.Context())
 		var running sync.WaitGroup
@@ -103,9 +103,9 @@ func TestPiecesMayBeRepeatedButLeaveNoGapAndNoExcess(t *testing.T) {
 		noError(o.t, o.send(id, 0, "he"), o.send(id, 0, "hel"))
 		o.wantKind(o.send(id, 4, "o"), fault.Conflict)
 		o.wantKind(o.send(id, 3, "lo, world"), fault.TooLarge)
-		o.want(id, tracing.Receiving, "")
+		o.want(id, leaks.Receiving, "")
 		noError(o.t, o.send(id, 3, "lo"), o.send(id, 3, "lo"))
-		o.want(id, tracing.Failed, "the file is text")
+		o.want(id, leaks.Failed, "the file is text")
 		o.wantCopies(0)
 
 		_, err := o.Service.Get("plain", id)
@@ -129,15 +129,15 @@ func TestTracesTakeTurnsAndLeaveNoCopyHoweverTheyEnd(t *testing.T) {
 		o.wantKind(err, fault.TooMany)
 
 		noError(o.t, o.send(first, 0, "a"))
-		o.want(first, tracing.Reading, "")
+		o.want(first, leaks.Reading, "")
 		noError(o.t, o.send(second, 0, "b"))
-		o.want(second, tracing.Waiting, "")
+		o.want(second, leaks.Waiting, "")
 		noError(o.t, o.Delete(ctx, "traced", first))
 		o.wantCopies(3)
-		o.want(second, tracing.Reading, "")
+		o.want(second, leaks.Reading, "")
 
 		time.Sleep(6 * time.Minute)
-		o.want(abandoned, tracing.Failed, "for 5 minutes")
+		o.want(abandoned, leaks.Failed, "for 5 minutes")
 		o.wantCopies(1)
 	})
 }
@@ -171,6 +171,6 @@ func TestRepeatedPiecesKeepNoTraceAlive(t *testing.T) {
 			noError(o.t, o.send(id, 0, "he"))
 			time.Sleep(2 * time.Minute)
 		}
-		o.want(id, tracing.Failed, "for 5 minutes")
+		o.want(id, leaks.Failed, "for 5 minutes")
 	})
 }
