@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/streamgate/streamgate/internal/model/walletlist"
+	"github.com/streamgate/streamgate/internal/walletlist"
 )
 
 func TestListsOfWalletsAreReadAndReported(t *testing.T) {

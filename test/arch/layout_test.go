@@ -16,7 +16,7 @@ var layers = map[string][]string{
 	"actors":   {"kit", "admin ledger prefetch query rotate seats session transcode", "video"},
 	"chain":    {"chains", "devchain operator rpc", "events login", "index payer watch", "entitlement"},
 	"edge":     {"content dns listener overload reply reports", "access pages playback", "server"},
-	"internal": {"fault", "process storage textfile", "model obs", "media net", "client conf", "security", "cli"},
+	"internal": {"fault", "process storage textfile", "model obs", "media net walletlist", "client conf", "security", "cli"},
 	"origin":   {"account catalog rest store", "media", "access events ingest leaks shop workers", "transfer", "api"},
 	"test":     {"harness", "arch bench browser docs e2e faults interop media quick release runner"},
 }

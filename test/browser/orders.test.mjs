@@ -20,7 +20,7 @@ after(() => Promise.all([browser.close(), closeAll(phones)]));
 const follow = (name) => page.getByRole('link', { name, exact: true }).click();
 const see = (text) => page.getByText(text).first().waitFor();
 const order = (text) => page.getByRole('list', { name: 'Claim links' }).getByRole('listitem').filter({ hasText: text });
-const exported = (name) => fileURLToPath(new URL(`../../internal/model/walletlist/testdata/exports/${name}`, import.meta.url));
+const exported = (name) => fileURLToPath(new URL(`../../internal/walletlist/testdata/exports/${name}`, import.meta.url));
 const people = page.getByRole('table', { name: 'Who gets a link' });
 const form = page.getByRole('region', { name: 'New claim link' });
 const dayMs = 86_400_000;

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/model/walletlist"
 	"github.com/streamgate/streamgate/internal/security/passkey"
+	"github.com/streamgate/streamgate/internal/walletlist"
 )
 
 // Credential is what a page needs to ask for one passkey among several. The viewer's browser reports it, and it proves

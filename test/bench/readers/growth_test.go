@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/streamgate/streamgate/internal/model/walletlist"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/internal/walletlist"
 	"github.com/streamgate/streamgate/origin/media/caption"
 )
 

@@ -9,8 +9,8 @@ import (
 	"golang.org/x/text/encoding/htmlindex"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/model/walletlist"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/internal/walletlist"
 )
 
 // The examples of EIP-55.

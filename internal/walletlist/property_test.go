@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/streamgate/streamgate/internal/model/evm"
-	"github.com/streamgate/streamgate/internal/model/walletlist"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/internal/walletlist"
 )
 
 var (

@@ -8,8 +8,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/model/walletlist/shop"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/internal/walletlist/shop"
 )
 
 // The longest id of an order, in characters, and the longest email address, in bytes (RFC 5321).
@@ -107,7 +107,7 @@ var (
 // ReadOrders reads a list of people or orders who have no wallet yet: one on each line, or a table in any usual
 // encoding, such as a shop's export. Every row that is not empty yields an order or a note.
 func ReadOrders(file []byte, o OrderOptions) (Orders, error) {
-	const op = "internal/model/walletlist.ReadOrders"
+	const op = "internal/walletlist.ReadOrders"
 	notes := &textfile.Notes{Limit: o.Limit}
 	text, err := textfile.Guess(file, notes)
 	if err != nil {

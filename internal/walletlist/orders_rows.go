@@ -8,8 +8,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/streamgate/streamgate/internal/model/walletlist/shop"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/internal/walletlist/shop"
 )
 
 // maxUnknownHeadings is how many rows above a list of mail addresses are taken for its title and headings.

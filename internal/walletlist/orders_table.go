@@ -9,7 +9,7 @@ import (
 	"unicode"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/model/walletlist/shop"
+	"github.com/streamgate/streamgate/internal/walletlist/shop"
 )
 
 // This file finds the ids and the names in a list of orders. An id decides which link a row gets, so a list that was
@@ -112,7 +112,7 @@ func (t table) orderColumns(column string, product int) (out orderColumns, err e
 	}
 	if column != "" {
 		if out.id, err = t.choose(column); err != nil || out.id < 0 {
-			return out, cmp.Or(err, fault.At("internal/model/walletlist", fault.Invalid, "column", "name one column"))
+			return out, cmp.Or(err, fault.At("internal/walletlist", fault.Invalid, "column", "name one column"))
 		}
 	}
 	if out.id < 0 {

@@ -93,7 +93,7 @@ func (t table) heading(at int) string {
 
 // choose returns where the wallets are.
 func (t table) choose(column string) (int, error) {
-	const op = "internal/model/walletlist.choose"
+	const op = "internal/walletlist.choose"
 	if column == "" {
 		return t.guess(), nil
 	}

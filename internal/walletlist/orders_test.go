@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/model/walletlist"
+	"github.com/streamgate/streamgate/internal/walletlist"
 )
 
 var orderLists = []struct {

@@ -3,7 +3,7 @@ package walletlist
 import (
 	"fmt"
 
-	"github.com/streamgate/streamgate/internal/model/walletlist/shop"
+	"github.com/streamgate/streamgate/internal/walletlist/shop"
 )
 
 // maxPayments is how many rows of one order or buyer are searched for the one that a refund undoes.

@@ -62,7 +62,7 @@ func isWalletComment(line string) bool {
 
 // split returns the rows that are not empty.
 func split(text string, limit int, d dialect) ([]row, error) {
-	const op = "internal/model/walletlist.split"
+	const op = "internal/walletlist.split"
 	text = newlines.Replace(text)
 	if most := linesPerWallet * limit; strings.Count(text, "\n") > most {
 		return nil, fault.New(op, fault.TooLarge, "the list has more than %d lines: split it", most)

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/model/walletlist/shop"
 	"github.com/streamgate/streamgate/internal/textfile"
+	"github.com/streamgate/streamgate/internal/walletlist/shop"
 )
 
 const (
@@ -145,7 +145,7 @@ func (s *selection) add(e entry) error {
 
 func (s *selection) take(o Order) error {
 	if len(s.orders) == s.Limit {
-		return fault.New("internal/model/walletlist", fault.TooLarge, "the list has more than %d entries: split it", s.Limit)
+		return fault.New("internal/walletlist", fault.TooLarge, "the list has more than %d entries: split it", s.Limit)
 	}
 	s.byID[OrderKey(o.ID)] = len(s.orders)
 	s.orders = append(s.orders, o)
@@ -210,7 +210,7 @@ func productFilter(entries []entry, wanted []string) (func(product string) bool,
 			}
 		}
 		if !found {
-			return nil, fault.At("internal/model/walletlist", fault.Invalid, "product",
+			return nil, fault.At("internal/walletlist", fault.Invalid, "product",
 				"no row has the product %.80q; the list has %s", w, cmp.Or(all.String(), "no column of products"))
 		}
 	}

@@ -49,7 +49,7 @@ type List struct {
 // heading, a number from 1, AllColumns, or empty to find the column. A list without wallets is no
 // error. Read fails with Invalid for an unknown column, and with TooLarge.
 func Read(text, column string, limit int) (List, error) {
-	const op = "internal/model/walletlist.Read"
+	const op = "internal/walletlist.Read"
 	rows, err := split(text, limit, dialect{separatorOf, isWalletComment})
 	if err != nil {
 		return List{}, fault.Wrap(op, err)

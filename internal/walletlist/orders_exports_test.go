@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/internal/model/walletlist"
+	"github.com/streamgate/streamgate/internal/walletlist"
 )
 
 var today = time.Date(2026, 12, 30, 12, 0, 0, 0, time.UTC)
