@@ -82,7 +82,7 @@ func allowed(dir string) []string {
 // confined lists where a library may be imported. The composition is "node".
 var confined = map[string][]string{
 	"github.com/bluenviron/gortmplib":      {"origin/ingest/encoder"},
-	"github.com/bluenviron/mediacommon":    {"origin/ingest/encoder", "origin/ingest/filler", "origin/ingest/cutter", "origin/ingest/recording"},
+	"github.com/bluenviron/mediacommon":    {"origin/ingest/encoder", "origin/ingest/filler", "origin/ingest/segmenter", "origin/ingest/recording"},
 	"github.com/go-webauthn":               {"origin/account/webauthn"},
 	"github.com/wneessen/go-mail":          {"origin/shop/mail/relay"},
 	"github.com/emersion":                  {"node/demo/mailbox"},

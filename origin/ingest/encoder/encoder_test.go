@@ -16,8 +16,8 @@ import (
 	"github.com/bluenviron/gortmplib/pkg/rawmessage"
 
 	"github.com/streamgate/streamgate/internal/fault"
-	"github.com/streamgate/streamgate/origin/ingest/cutter"
 	"github.com/streamgate/streamgate/origin/ingest/encoder"
+	"github.com/streamgate/streamgate/origin/ingest/segmenter"
 )
 
 // client is a connection that has sent these bytes after the handshake.
@@ -156,14 +156,14 @@ func FuzzConnection(f *testing.F) {
 			return
 		}
 		frame, err := c.Next()
-		start := cutter.Start{SoundOnly: frame.Sound, Sound: encoder.AAC(48000, 2), SoundScale: 48000}
-		timeline, mender, cut := cutter.NewTimeline(frame.At, 0), cutter.NewMender(start), cutter.New(start)
+		start := segmenter.Start{SoundOnly: frame.Sound, Sound: encoder.AAC(48000, 2), SoundScale: 48000}
+		timeline, mender, cut := segmenter.NewTimeline(frame.At, 0), segmenter.NewMender(start), segmenter.New(start)
 		var mended []encoder.Frame
 		for ; err == nil; frame, err = c.Next() {
 			frame.At = timeline.Place(frame, 0)
 			mended = append(mended, mender.Add(frame)...)
 		}
-		var pieces []cutter.Piece
+		var pieces []segmenter.Piece
 		for _, frame := range append(mended, mender.Flush()...) {
 			pieces = append(pieces, cut.Add(frame)...)
 		}

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/ingest/cutter"
 	"github.com/streamgate/streamgate/origin/ingest/encoder"
+	"github.com/streamgate/streamgate/origin/ingest/segmenter"
 	"github.com/streamgate/streamgate/origin/media/pack"
 )
 
@@ -72,7 +72,7 @@ func (o *opening) beginsWith(f encoder.Frame) bool {
 	isFirstOfTrack := (f.Sound && !o.sound) || (!f.Sound && !o.picture)
 	earlier := o.first - f.At
 	switch {
-	case o.continues || !isFirstOfTrack || earlier >= cutter.MaxLag:
+	case o.continues || !isFirstOfTrack || earlier >= segmenter.MaxLag:
 		return false
 	case f.Sound:
 		return earlier > priming
@@ -104,22 +104,22 @@ func (o *opening) isComplete(f encoder.Frame) bool {
 }
 
 // startOf returns how a stream continues a manifest.
-func (b *broadcast) startOf(ctx context.Context, m *model.Manifest, o opening) (cutter.Start, error) {
+func (b *broadcast) startOf(ctx context.Context, m *model.Manifest, o opening) (segmenter.Start, error) {
 	var before encoder.Format
 	var soundScale int
 	if source := &m.Renditions[0]; len(source.Segments) > 0 {
 		init, err := pack.ReadBlob(ctx, b.show.shows.Blocks, *source.InitOf(len(source.Segments) - 1))
 		if err == nil {
-			before, soundScale, err = cutter.ReadInit(init)
+			before, soundScale, err = segmenter.ReadInit(init)
 		}
 		if err != nil {
-			return cutter.Start{}, err
+			return segmenter.Start{}, err
 		}
 	}
 	announced := b.conn.Announced()
 	// Silence in the format of the sound that follows saves a discontinuity.
 	sound := cmp.Or(o.firstSound, o.format.Sound, announced.Sound, before.Sound, usualSound)
-	return cutter.Start{At: m.Duration, Target: time.Duration(m.TargetSeconds) * time.Second,
+	return segmenter.Start{At: m.Duration, Target: time.Duration(m.TargetSeconds) * time.Second,
 		SendsPicture: o.picture, SendsSound: o.sound,
 		SoundOnly: !o.format.HasPicture() && !announced.Picture && !before.HasPicture(),
 		Sound:     sound, SoundScale: cmp.Or(soundScale, sound.SampleRate)}, nil

@@ -7,8 +7,8 @@ import (
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/ingest/cutter"
 	"github.com/streamgate/streamgate/origin/ingest/encoder"
+	"github.com/streamgate/streamgate/origin/ingest/segmenter"
 	"github.com/streamgate/streamgate/origin/media/crypt"
 )
 
@@ -31,9 +31,9 @@ type packer struct {
 	start time.Duration // in the show
 	began time.Time
 
-	timeline *cutter.Timeline
-	mender   *cutter.Mender
-	cutter   *cutter.Cutter
+	timeline *segmenter.Timeline
+	mender   *segmenter.Mender
+	cutter   *segmenter.Cutter
 	stills   stillMaker
 	source   track
 	small    *smaller // nil for none
@@ -60,7 +60,7 @@ type place struct {
 
 // placed is a piece with its place.
 type placed struct {
-	cutter.Piece
+	segmenter.Piece
 	place
 }
 
@@ -90,7 +90,7 @@ func (b *broadcast) startPacker(ctx context.Context, to destination, o opening) 
 	})
 	sh.accepted(o.format)
 	p := &packer{show: sh, conn: b.conn, to: to, start: start.At, began: time.Now(), lastSound: start.At,
-		timeline: cutter.NewTimeline(o.first, start.At), mender: cutter.NewMender(start), cutter: cutter.New(start),
+		timeline: segmenter.NewTimeline(o.first, start.At), mender: segmenter.NewMender(start), cutter: segmenter.New(start),
 		source: track{name: model.ShowSource},
 		next:   place{segment: len(m.Renditions[0].Segments), window: run - 1},
 		writes: make(chan func() error, maxUnstored), written: make(chan struct{})}
@@ -128,7 +128,7 @@ func (p *packer) cut(frames []encoder.Frame) error {
 	return nil
 }
 
-func (p *packer) publish(pieces []cutter.Piece) (err error) {
+func (p *packer) publish(pieces []segmenter.Piece) (err error) {
 	for _, piece := range pieces {
 		if piece.NewTake || p.next.endsWindow {
 			if p.next.window+1 >= maxWindows || p.next.segment >= maxSegments {

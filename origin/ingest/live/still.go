@@ -9,15 +9,15 @@ import (
 
 	"go.uber.org/zap"
 
-	"github.com/streamgate/streamgate/origin/ingest/cutter"
 	"github.com/streamgate/streamgate/origin/ingest/encoder"
+	"github.com/streamgate/streamgate/origin/ingest/segmenter"
 	"github.com/streamgate/streamgate/origin/media/pack"
 	"github.com/streamgate/streamgate/origin/media/sandbox"
 )
 
 const (
 	// stillFrames make a segment of 2 s.
-	stillFrames = int(2 * time.Second / cutter.FillerStep)
+	stillFrames = int(2 * time.Second / segmenter.FillerStep)
 	stillTime   = 20 * time.Second
 	// stillBits is the budget for a still's key frame, and maxStillBytes the limit for ffmpeg's output.
 	stillBits, maxStillBytes = 2_000_000, 2 << 20

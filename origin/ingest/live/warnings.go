@@ -6,8 +6,8 @@ import (
 
 	"github.com/streamgate/streamgate/internal/media/hls"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/ingest/cutter"
 	"github.com/streamgate/streamgate/origin/ingest/encoder"
+	"github.com/streamgate/streamgate/origin/ingest/segmenter"
 )
 
 const (
@@ -22,7 +22,7 @@ func encoderInfo(f encoder.Format) *model.EncoderInfo {
 	return &model.EncoderInfo{Codecs: f.Codecs(), Width: f.Picture.Width, Height: f.Picture.Height}
 }
 
-func (p *packer) countPictures(piece cutter.Piece) {
+func (p *packer) countPictures(piece segmenter.Piece) {
 	for _, f := range piece.Pictures {
 		if !f.Filler {
 			p.frames++
@@ -31,7 +31,7 @@ func (p *packer) countPictures(piece cutter.Piece) {
 }
 
 // measure describes the source's segment that ends with a piece, and updates the warnings.
-func (p *packer) measure(last cutter.Piece) {
+func (p *packer) measure(last segmenter.Piece) {
 	seconds := p.source.segment.Duration.Seconds()
 	info := encoderInfo(p.sent)
 	info.Bitrate = int(float64(8*len(p.source.plain)) / seconds)
@@ -67,21 +67,21 @@ func (p *packer) checkPicture() {
 func (p *packer) checkTracks(now time.Duration) {
 	warnIf, stats := p.show.warnIf, p.cutter.Stats
 	noPicture, noSound := p.mender.PictureMissing(), now-p.lastSound
-	warnIf(noPicture > cutter.Patience, "no picture",
+	warnIf(noPicture > segmenter.Patience, "no picture",
 		"the encoder has sent no picture for %v: viewers hear the sound under a still or black one",
 		noPicture.Round(time.Second))
 	expectsSound := p.sent.HasSound() || p.conn.Announced().Sound.SampleRate > 0
-	warnIf(expectsSound && noSound > cutter.Patience, "no sound",
+	warnIf(expectsSound && noSound > segmenter.Patience, "no sound",
 		"the encoder has sent no sound for %v: check its audio source", noSound.Round(time.Second))
 	warnIf(stats.LateSound > 0, "late sound",
 		"%v of sound arrived too long after the picture, and became silence: let the encoder send both within %v",
-		stats.LateSound.Round(time.Millisecond), cutter.Patience)
-	warnIf(stats.SurplusSound > cutter.MaxSurplus, "surplus sound",
+		stats.LateSound.Round(time.Millisecond), segmenter.Patience)
+	warnIf(stats.SurplusSound > segmenter.MaxSurplus, "surplus sound",
 		"%v of sound were dropped to keep it in sync with its timestamps: check the encoder's sample rate",
 		tenths(stats.SurplusSound))
 	warnIf(p.mender.LatePictures > noticeable, "late picture",
 		"pictures arrived too long after their sound, and were up to %v out of sync: let the encoder send both within %v",
-		tenths(p.mender.LatePictures), cutter.Patience)
+		tenths(p.mender.LatePictures), segmenter.Patience)
 	warnIf(p.timeline.Skew().Abs() > noticeable, "skew",
 		"the timestamps of picture and sound have moved %v apart, so they may be out of sync: restart the encoder",
 		tenths(p.timeline.Skew().Abs()))

@@ -17,8 +17,8 @@ import (
 
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/origin/ingest/cutter"
 	"github.com/streamgate/streamgate/origin/ingest/filler"
+	"github.com/streamgate/streamgate/origin/ingest/segmenter"
 	"github.com/streamgate/streamgate/origin/media/pack"
 	"github.com/streamgate/streamgate/origin/media/probe"
 )
@@ -73,7 +73,7 @@ func (f *file) header() ([]byte, error) {
 	if f.typical != nil {
 		picture := f.typical.format.Picture
 		typicalAt = f.typical.start + f.typical.length/2
-		init.Tracks = append(init.Tracks, &fmp4.InitTrack{ID: cutter.PictureID, TimeScale: cutter.PictureScale,
+		init.Tracks = append(init.Tracks, &fmp4.InitTrack{ID: segmenter.PictureID, TimeScale: segmenter.PictureScale,
 			Codec: &codecs.H264{SPS: []byte(picture.SPS), PPS: []byte(picture.PPS)}})
 	}
 	for _, t := range f.sounds {
@@ -86,7 +86,7 @@ func (f *file) header() ([]byte, error) {
 	}
 	header := b.Bytes()
 	if f.typical != nil { // ffmpeg would take the shape of the first picture's pixels for all
-		header = cutter.WithPixelAspect(header, f.typical.format.Picture)
+		header = segmenter.WithPixelAspect(header, f.typical.format.Picture)
 	}
 	return withComment(header, probe.RecordingComment(typicalAt)), nil
 }
@@ -172,7 +172,7 @@ func (f *file) parts(n int) (parts fmp4.Parts, err error) {
 // rewrite removes the fillers from a part, and moves its sound to the track for its format.
 func (f *file) rewrite(part *fmp4.Part) {
 	for _, track := range part.Tracks {
-		if track.ID == cutter.PictureID {
+		if track.ID == segmenter.PictureID {
 			f.dropFillers(track)
 		} else {
 			f.takes[f.take].sound.adopt(track)

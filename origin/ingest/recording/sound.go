@@ -5,14 +5,14 @@ import (
 
 	"github.com/bluenviron/mediacommon/v2/pkg/formats/fmp4"
 
-	"github.com/streamgate/streamgate/origin/ingest/cutter"
 	"github.com/streamgate/streamgate/origin/ingest/encoder"
 	"github.com/streamgate/streamgate/origin/ingest/filler"
+	"github.com/streamgate/streamgate/origin/ingest/segmenter"
 )
 
 // headStart is how long before its take a format's sound may begin. Its silence stays that far behind, and transcoding
 // fills the gap. Without any silence, ffmpeg would make a gap of hours in memory.
-const headStart = cutter.MaxLag + 3*time.Second
+const headStart = segmenter.MaxLag + 3*time.Second
 
 // soundTrack is the file's track for one format of sound.
 type soundTrack struct {
@@ -28,7 +28,7 @@ func (f *file) trackFor(format encoder.Sound, scale int) *soundTrack {
 			return t
 		}
 	}
-	t := &soundTrack{id: cutter.SoundID + len(f.sounds), scale: scale, format: format, silence: filler.Silence(format)}
+	t := &soundTrack{id: segmenter.SoundID + len(f.sounds), scale: scale, format: format, silence: filler.Silence(format)}
 	f.sounds = append(f.sounds, t)
 	return t
 }

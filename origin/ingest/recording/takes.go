@@ -3,9 +3,9 @@ package recording
 import (
 	"time"
 
-	"github.com/streamgate/streamgate/origin/ingest/cutter"
 	"github.com/streamgate/streamgate/origin/ingest/encoder"
 	"github.com/streamgate/streamgate/origin/ingest/filler"
+	"github.com/streamgate/streamgate/origin/ingest/segmenter"
 	"github.com/streamgate/streamgate/origin/media/pack"
 )
 
@@ -45,7 +45,7 @@ func (f *file) readTakes() error {
 
 // readTake describes the take that begins with segment n.
 func (f *file) readTake(init []byte, n int) (t take, err error) {
-	format, soundScale, err := cutter.ReadInit(init)
+	format, soundScale, err := segmenter.ReadInit(init)
 	if err != nil {
 		return t, err
 	}
@@ -58,7 +58,7 @@ func (f *file) readTake(init []byte, n int) (t take, err error) {
 		return t, err
 	}
 	for _, track := range parts[0].Tracks {
-		if track.ID == cutter.PictureID && len(track.Samples) > 0 {
+		if track.ID == segmenter.PictureID && len(track.Samples) > 0 {
 			kind := filler.KindOf(track.Samples[0].Payload)
 			t.filled = kind == filler.Black || kind == filler.Still
 		}

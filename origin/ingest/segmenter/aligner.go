@@ -1,4 +1,4 @@
-package cutter
+package segmenter
 
 import (
 	"time"

@@ -1,4 +1,4 @@
-package cutter
+package segmenter
 
 import (
 	"bytes"
@@ -31,7 +31,7 @@ func (p Piece) Init() ([]byte, error) {
 		Codec: &codecs.MPEG4Audio{Config: p.Format.Sound}})
 	var b seekablebuffer.Buffer
 	if err := init.Marshal(&b); err != nil {
-		return nil, fault.As("origin/ingest/cutter.Init", fault.Unsupported, err)
+		return nil, fault.As("origin/ingest/segmenter.Init", fault.Unsupported, err)
 	}
 	if p.Format.Picture.PixelAspect != 0 {
 		return WithPixelAspect(b.Bytes(), p.Format.Picture), nil
@@ -56,7 +56,7 @@ func WithPixelAspect(init []byte, p encoder.Picture) []byte {
 
 // ReadInit reverses Init. The takes of release 0.4 may have no sound.
 func ReadInit(data []byte) (f encoder.Format, soundScale int, err error) {
-	const op = "origin/ingest/cutter.ReadInit"
+	const op = "origin/ingest/segmenter.ReadInit"
 	var init fmp4.Init
 	if err := init.Unmarshal(bytes.NewReader(data)); err != nil {
 		return f, 0, fault.As(op, fault.Corrupt, err)
@@ -85,7 +85,7 @@ func (p Piece) Fragment(number int) ([]byte, error) {
 	}
 	var b seekablebuffer.Buffer
 	err := part.Marshal(&b)
-	return b.Bytes(), fault.Wrap("origin/ingest/cutter.Fragment", err)
+	return b.Bytes(), fault.Wrap("origin/ingest/segmenter.Fragment", err)
 }
 
 func (p Piece) pictureTrack() *fmp4.PartTrack {

@@ -1,8 +1,8 @@
-// Package cutter turns an encoder's frames into the parts and segments of a show, as fragmented MP4. It is pure.
+// Package segmenter turns an encoder's frames into the parts and segments of a show, as fragmented MP4. It is pure.
 //
 // A Timeline removes the jumps of the encoder's clock, a Mender orders the frames and fills pauses of the picture, and
 // a Cutter fills holes in the sound and cuts.
-package cutter
+package segmenter
 
 import (
 	"math"
