@@ -8,6 +8,7 @@ import (
 	"syscall"
 
 	"github.com/streamgate/streamgate/internal/cli"
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/node"
@@ -25,7 +26,7 @@ func run(add func(*cli.Deps)) {
 	info, _ := debug.ReadBuildInfo() // a program built from a module always has it
 	d := cli.Deps{Build: cli.NewBuild(version, info), Environ: os.Environ(), Out: os.Stdout, Err: os.Stderr}
 	d.Build.CongestionControl = edge.CongestionControl()
-	d.Keyboard = cli.Keyboard()
+	d.Keyboard = kit.Keyboard()
 	process := parent.Process{Args: os.Args, Environ: d.Environ, Version: d.Build.Version, Formats: d.Build.Formats, Roles: roleNames()}
 	d.Serve = func(ctx context.Context, c conf.Config) error {
 		return process.Serve(ctx, c, cli.ServeAgain(d, os.Args[1:]), func(ctx context.Context) error { return node.Run(ctx, c, d.Build.Version, roles) })

@@ -1,23 +1,22 @@
 package cli
 
 import (
-	"context"
 	"fmt"
 	"io"
 	"net/url"
-	"os"
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-func analyticsCmd(d Deps, api *apiFlags) *cobra.Command {
+func analyticsCmd(d Deps, api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "analytics", Short: "Show viewers, plays and watch time, or export them as CSV",
 		Example: "  streamgate analytics show\n  streamgate analytics export --by video --days 365 -o videos.csv"}
-	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(analyticsShowCmd(d, api), analyticsExportCmd(d, api))
 	return parent
 }
@@ -29,7 +28,7 @@ func analyticsFlags(cmd *cobra.Command, own, ownUsage string) (query func(args [
 		"days": "the last `N` days, including today: 1 to 400 (default 28)", "from": "the first `DAY`, such as 2027-01-01",
 		"to": "the last `DAY` (default: today)", "order": "rank videos by this `FIGURE`: watch_time (default) or plays", own: ownUsage,
 	} {
-		cmd.Flags().Var(paramFlag{params, name}, name, usage)
+		cmd.Flags().Var(kit.Param(params, name), name, usage)
 	}
 	return func(args []string) string {
 		if len(args) > 0 {
@@ -39,26 +38,26 @@ func analyticsFlags(cmd *cobra.Command, own, ownUsage string) (query func(args [
 	}
 }
 
-func analyticsShowCmd(d Deps, api *apiFlags) *cobra.Command {
+func analyticsShowCmd(d Deps, api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "show [VIDEO]", Short: "Show the analytics of the library, or of one video", Args: cobra.MaximumNArgs(1),
 		Long: `Show viewers, plays and watch time by day, region and device, and the most watched videos.
 A play is one admitted session. Viewers are different wallets. Days begin at 00:00 UTC.`,
 		Example: "  streamgate analytics show --days 7\n  streamgate analytics show hd2k4... --from 2027-01-01 --to 2027-01-31"}
 	query := analyticsFlags(cmd, "top", "list `N` videos: 1 to 100 (default 10)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		return withAPI(api, func(c *client.Client) error {
+		return api.With(func(c *client.Client) error {
 			var a model.Analytics
 			if err := c.Call(cmd.Context(), "GET", "/v1/statistics?"+query(args), nil, &a); err != nil {
 				return err
 			}
-			if api.json {
-				return printJSON(d.Out, a)
+			if api.JSON {
+				return kit.PrintJSON(d.Out, a)
 			}
 			if a.Importing {
 				fmt.Fprintln(d.Err, "The statistics of an earlier release are still being added.")
 			}
 			if a.EarlierUntil != "" {
-				fmt.Fprintf(d.Err, "An earlier release counted until %s: without regions and devices, and one play for each viewer, video and day.\n", printable(a.EarlierUntil))
+				fmt.Fprintf(d.Err, "An earlier release counted until %s: without regions and devices, and one play for each viewer, video and day.\n", kit.Printable(a.EarlierUntil))
 			}
 			return printAnalytics(d.Out, a)
 		})
@@ -68,10 +67,10 @@ A play is one admitted session. Viewers are different wallets. Days begin at 00:
 
 // printAnalytics prints the totals, and a table for each breakdown. Days on which nobody watched are left out.
 func printAnalytics(w io.Writer, a model.Analytics) error {
-	tw := newTable(w)
-	head := func(name string) { fmt.Fprintf(tw, "%s\tVIEWERS\tPLAYS\tWATCH TIME\n", printable(name)) }
+	tw := kit.NewTable(w)
+	head := func(name string) { fmt.Fprintf(tw, "%s\tVIEWERS\tPLAYS\tWATCH TIME\n", kit.Printable(name)) }
 	line := func(name string, viewers any, plays, seconds uint64) {
-		fmt.Fprintf(tw, "%s\t%v\t%d\t%d:%02d:%02d\n", printable(name), viewers, plays, seconds/3600, seconds/60%60, seconds%60)
+		fmt.Fprintf(tw, "%s\t%v\t%d\t%d:%02d:%02d\n", kit.Printable(name), viewers, plays, seconds/3600, seconds/60%60, seconds%60)
 	}
 	figures := func(name string, f model.Figures) { line(name, f.Viewers, f.Plays, f.WatchSeconds) }
 	section := func(name string) {
@@ -104,7 +103,7 @@ func printAnalytics(w io.Writer, a model.Analytics) error {
 		section("VIDEO")
 	}
 	for _, v := range a.TopVideos {
-		figures(string(v.Video)+"  "+title.Short(v.Title, titleWidth), v.Figures)
+		figures(string(v.Video)+"  "+title.Short(v.Title, kit.TitleWidth), v.Figures)
 	}
 	if r := a.OtherVideos; r != nil {
 		line("other videos", "-", r.Plays, r.WatchSeconds)
@@ -115,44 +114,17 @@ func printAnalytics(w io.Writer, a model.Analytics) error {
 	return tw.Flush()
 }
 
-func analyticsExportCmd(d Deps, api *apiFlags) *cobra.Command {
+func analyticsExportCmd(d Deps, api *kit.API) *cobra.Command {
 	var out string
 	cmd := &cobra.Command{Use: "export [VIDEO]", Short: "Export the analytics of the library, or of one video, as CSV", Args: cobra.MaximumNArgs(1),
 		Example: "  streamgate analytics export --by video --days 365 -o videos.csv\n  streamgate analytics export hd2k4... > days.csv"}
 	query := analyticsFlags(cmd, "by", "a line for each `UNIT`: day (default), region, device, video or access")
 	cmd.Flags().StringVarP(&out, "out", "o", "", "`FILE` to write (default: standard output)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if api.json && out == "" {
-			return usagef("--json needs --out; for the figures as JSON, use 'streamgate analytics show --json'")
+		if api.JSON && out == "" {
+			return kit.Usagef("--json needs --out; for the figures as JSON, use 'streamgate analytics show --json'")
 		}
-		return exportCSV(cmd.Context(), d, api, "/v1/statistics:export?"+query(args), out)
+		return kit.ExportCSV(cmd.Context(), api, "/v1/statistics:export?"+query(args), out)
 	}
 	return cmd
-}
-
-// exportCSV fetches a table, and writes it to the file out, or prints it.
-func exportCSV(ctx context.Context, d Deps, api *apiFlags, path, out string) error {
-	return withAPI(api, func(c *client.Client) error {
-		body, err := c.Stream(ctx, path)
-		if err != nil {
-			return err
-		}
-		defer body.Close()
-		csv, err := io.ReadAll(body) // all of it, so that no file has half a table
-		if err != nil {
-			return err
-		}
-		if out == "" {
-			_, err = d.Out.Write(csv)
-			return err
-		}
-		if err := os.WriteFile(out, csv, 0o600); err != nil {
-			return err
-		}
-		if api.json {
-			return printJSON(d.Out, map[string]string{"file": out})
-		}
-		_, err = fmt.Fprintln(d.Out, out)
-		return err
-	})
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
 )
 
@@ -86,14 +87,14 @@ type Restored struct {
 	BackupsOff bool `json:"backups_off,omitempty"`
 }
 
-func backupCmd(d Deps, api *apiFlags) *cobra.Command {
+func backupCmd(d Deps, api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "backup", Short: "Back up an origin, check backups, and restore one",
 		Long: `Back up an origin while it runs: videos with their keys, members, events, settings and secrets.
 
 Backups go to a folder or to a bucket that speaks S3. They are encrypted with a key of yours.
 Without this key nothing can be restored, so keep a copy of it elsewhere.`,
 		Example: "  streamgate backup key /etc/streamgate/backup.key\n  streamgate backup create\n  streamgate backup verify --read-all"}
-	cmd.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	cmd.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	cmd.AddCommand(backupKeyCmd(d, api), backupCreateCmd(d, api), backupListCmd(d, api), backupVerifyCmd(d, api), backupRestoreCmd(d, api))
 	return cmd
 }
@@ -119,11 +120,11 @@ func (p *locationFlags) location(d Deps) (conf.Backup, error) {
 	if file := systemConfig(p.config); file != "" {
 		loaded, err := conf.Load(file, d.Environ, nil)
 		if err != nil {
-			return conf.Backup{}, usageError{err}
+			return conf.Backup{}, kit.Usage(err)
 		}
 		c = loaded
 	} else if err := conf.ApplyVariables(d.Environ, &c); err != nil {
-		return conf.Backup{}, usageError{err}
+		return conf.Backup{}, kit.Usage(err)
 	}
 	out := c.Backup
 	for to, flag := range map[*string]string{&out.URL: p.URL, &out.KeyFile: p.KeyFile, &out.CredentialsFile: p.CredentialsFile, &out.CAFile: p.CAFile} {
@@ -133,9 +134,9 @@ func (p *locationFlags) location(d Deps) (conf.Backup, error) {
 	}
 	switch {
 	case out.URL == "":
-		return out, usagef("missing the location of the backups: use --from, for example --from /mnt/backups, or set STREAMGATE_BACKUP_URL")
+		return out, kit.Usagef("missing the location of the backups: use --from, for example --from /mnt/backups, or set STREAMGATE_BACKUP_URL")
 	case out.KeyFile == "":
-		return out, usagef("the backups are encrypted: pass their key with --key-file")
+		return out, kit.Usagef("the backups are encrypted: pass their key with --key-file")
 	}
 	return out, nil
 }
@@ -151,7 +152,7 @@ func systemConfig(file string) string {
 	return ""
 }
 
-func backupCreateCmd(d Deps, api *apiFlags) *cobra.Command {
+func backupCreateCmd(d Deps, api *kit.API) *cobra.Command {
 	var file string
 	cmd := &cobra.Command{Use: "create", Short: "Back up the origin on this machine now", Args: cobra.NoArgs,
 		Long: `Back up the origin on this machine now, to the location in its configuration (backup.url).
@@ -162,14 +163,14 @@ backup resumes. If the origin is running, the backup continues even when this co
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			path := systemConfig(file)
 			if path == "" {
-				return usagef("pass the origin's configuration with --config: %s does not exist", conf.SystemFile)
+				return kit.Usagef("pass the origin's configuration with --config: %s does not exist", conf.SystemFile)
 			}
 			c, err := loadConfig(d, path, nil)
 			if err != nil {
-				return usageError{err}
+				return kit.Usage(err)
 			}
 			if c.Backup.URL == "" {
-				return usagef(`%s does not say where backups go. Add for example
+				return kit.Usagef(`%s does not say where backups go. Add for example
 backup:
   url: s3://BUCKET/PREFIX?endpoint=https://HOST   # or a folder on another disk
   key_file: /etc/streamgate/backup.key            # 'streamgate backup key FILE' makes it
@@ -181,7 +182,7 @@ and restart the node`, path)
 			if err != nil {
 				return err
 			}
-			if err := b.print(d, api.json); err != nil {
+			if err := b.print(d, api.JSON); err != nil {
 				return err
 			}
 			if len(b.Damaged) > 0 {
@@ -195,18 +196,18 @@ and restart the node`, path)
 
 func (b Backup) print(d Deps, asJSON bool) error {
 	if asJSON {
-		return printJSON(d.Out, b)
+		return kit.PrintJSON(d.Out, b)
 	}
-	_, err := fmt.Fprintf(d.Out, "%s: %s, %d videos, %s, of which %s are new, in %s\n", b.ID, b.Node, b.Videos, amount(b.Bytes), amount(b.Sent), b.Ended.Sub(b.Began))
+	_, err := fmt.Fprintf(d.Out, "%s: %s, %d videos, %s, of which %s are new, in %s\n", b.ID, b.Node, b.Videos, kit.Bytes(b.Bytes), kit.Bytes(b.Sent), b.Ended.Sub(b.Began))
 	return err
 }
 
 // backup returns a function that shows the progress of a backup. Verb is what is done with the bytes.
 func (m *meter) backup(verb string) func(BackupProgress) {
 	return func(p BackupProgress) {
-		line := fmt.Sprintf("%s: %s %s", p.Step, amount(p.Bytes), verb)
+		line := fmt.Sprintf("%s: %s %s", p.Step, kit.Bytes(p.Bytes), verb)
 		if p.Total > 0 {
-			line = fmt.Sprintf("%s: %d %%, %s %s", p.Step, p.Done*100/p.Total, amount(p.Bytes), verb)
+			line = fmt.Sprintf("%s: %d %%, %s %s", p.Step, p.Done*100/p.Total, kit.Bytes(p.Bytes), verb)
 		}
 		m.stage(p.Step, line, false)
 	}
@@ -219,7 +220,7 @@ func (m *meter) leave() {
 	m.newLine()
 }
 
-func backupListCmd(d Deps, api *apiFlags) *cobra.Command {
+func backupListCmd(d Deps, api *kit.API) *cobra.Command {
 	var p locationFlags
 	var node string
 	cmd := &cobra.Command{Use: "list", Short: "List backups, the oldest first", Args: cobra.NoArgs,
@@ -233,13 +234,13 @@ func backupListCmd(d Deps, api *apiFlags) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if api.json {
-				return printJSON(d.Out, all)
+			if api.JSON {
+				return kit.PrintJSON(d.Out, all)
 			}
-			tw := newTable(d.Out)
+			tw := kit.NewTable(d.Out)
 			fmt.Fprintln(tw, "BACKUP\tNODE\tVIDEOS\tSIZE\tNEW")
 			for _, b := range all {
-				fmt.Fprintf(tw, "%s\t%s\t%d\t%s\t%s\n", b.ID, b.Node, b.Videos, amount(b.Bytes), amount(b.Sent))
+				fmt.Fprintf(tw, "%s\t%s\t%d\t%s\t%s\n", b.ID, b.Node, b.Videos, kit.Bytes(b.Bytes), kit.Bytes(b.Sent))
 			}
 			return tw.Flush()
 		}}

@@ -9,9 +9,11 @@ import (
 	"os"
 
 	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/cli/kit"
 )
 
-func backupKeyCmd(d Deps, api *apiFlags) *cobra.Command {
+func backupKeyCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "key FILE", Short: "Generate a key for backups", Args: cobra.ExactArgs(1),
 		Long: `Generate a random key for backups in a new file. Set it as backup.key_file in the configuration of
 each origin. Without this file nothing can be restored: keep a copy away from the machine and
@@ -31,15 +33,15 @@ from the backups.`,
 			if err != nil {
 				return err
 			}
-			if api.json {
-				return printJSON(d.Out, map[string]string{"key_file": args[0]})
+			if api.JSON {
+				return kit.PrintJSON(d.Out, map[string]string{"key_file": args[0]})
 			}
 			_, err = fmt.Fprintf(d.Out, "%s has the new key. Keep a copy elsewhere: without it nothing can be restored.\nThe origin must be able to read it: for the service, 'chown streamgate %s'.\n", args[0], args[0])
 			return err
 		}}
 }
 
-func backupVerifyCmd(d Deps, api *apiFlags) *cobra.Command {
+func backupVerifyCmd(d Deps, api *kit.API) *cobra.Command {
 	var p locationFlags
 	var o VerifyOptions
 	cmd := &cobra.Command{Use: "verify [BACKUP]", Short: "Check that a backup is complete", Args: cobra.MaximumNArgs(1),
@@ -63,12 +65,12 @@ The next backup sends missing objects again. For damaged ones use --remove-damag
 			if err != nil {
 				return err
 			}
-			if api.json {
-				err = printJSON(d.Out, c)
+			if api.JSON {
+				err = kit.PrintJSON(d.Out, c)
 			} else {
 				printProblems(d.Out, c.Problems, c.More)
 				if len(c.Problems) == 0 {
-					_, err = fmt.Fprintf(d.Out, "%s is complete: %d videos, %d objects, %s\n", c.Backup.ID, c.Backup.Videos, c.Objects, amount(c.Bytes))
+					_, err = fmt.Fprintf(d.Out, "%s is complete: %d videos, %d objects, %s\n", c.Backup.ID, c.Backup.Videos, c.Objects, kit.Bytes(c.Bytes))
 				}
 			}
 			if err == nil && len(c.Problems) > 0 {
@@ -96,7 +98,7 @@ func (r Restored) text() string {
 	return text
 }
 
-func backupRestoreCmd(d Deps, api *apiFlags) *cobra.Command {
+func backupRestoreCmd(d Deps, api *kit.API) *cobra.Command {
 	var p locationFlags
 	var o RestoreOptions
 	cmd := &cobra.Command{Use: "restore [BACKUP]", Short: "Restore an origin on an empty machine", Args: cobra.MaximumNArgs(1),
@@ -121,8 +123,8 @@ PostgreSQL database and the bucket to restore into: docs/runbooks/restore.md has
 			if err != nil {
 				return err
 			}
-			if api.json {
-				err = printJSON(d.Out, r)
+			if api.JSON {
+				err = kit.PrintJSON(d.Out, r)
 			} else {
 				printProblems(d.Out, r.Problems, 0)
 				_, err = fmt.Fprint(d.Out, r.text())

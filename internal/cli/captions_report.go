@@ -5,6 +5,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/textfile"
 )
 
@@ -30,13 +31,13 @@ func (r captionsReport) print(w io.Writer, preview bool) {
 	if r.Count == 1 {
 		noun = "caption"
 	}
-	fmt.Fprintln(w, printable(fmt.Sprintf("Read %d %s from %s to %s (%s, %s).", r.Count, noun, cueTime(r.Start), cueTime(r.End), r.Format, r.Encoding)))
+	fmt.Fprintln(w, kit.Printable(fmt.Sprintf("Read %d %s from %s to %s (%s, %s).", r.Count, noun, cueTime(r.Start), cueTime(r.End), r.Format, r.Encoding)))
 	if preview {
 		for _, c := range r.Preview {
-			fmt.Fprintf(w, "  %s  %s\n", cueTime(c.Start), printable(strings.ReplaceAll(c.Text, "\n", " / ")))
+			fmt.Fprintf(w, "  %s  %s\n", cueTime(c.Start), kit.Printable(strings.ReplaceAll(c.Text, "\n", " / ")))
 		}
 	}
-	printNotes(w, r.Notes)
+	kit.PrintNotes(w, r.Notes)
 }
 
 // cueTime formats seconds as WebVTT does.

@@ -11,14 +11,15 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/textfile"
 )
 
-func cardsCmd(d Deps, api *apiFlags) *cobra.Command {
+func cardsCmd(d Deps, api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "cards", Short: "Take payments by card, through your Stripe account",
 		Example: "  streamgate cards connect --key-file stripe.key\n  streamgate passes sell 0xe7f1… --card --price '9 EUR'"}
-	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(cardsConnectCmd(d, api), cardsShowCmd(d, api), cardsDisconnectCmd(api), cardsSalesCmd(d, api),
 		cardsEndSaleCmd(api), cardsOrdersCmd(d, api),
 		cardOrderCmd(d, api, "refund", "Refund an order or a member's last payment, which ends the pass"),
@@ -26,7 +27,7 @@ func cardsCmd(d Deps, api *apiFlags) *cobra.Command {
 	return parent
 }
 
-func cardsConnectCmd(d Deps, api *apiFlags) *cobra.Command {
+func cardsConnectCmd(d Deps, api *kit.API) *cobra.Command {
 	var keyFile string
 	var force bool
 	cmd := &cobra.Command{Use: "connect", Short: "Connect a Stripe account, or replace its key", Args: cobra.NoArgs,
@@ -35,7 +36,7 @@ Stripe restricts sales of NFTs, and may have to approve your business first.`,
 		Example: "  streamgate cards connect --key-file stripe.key",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if keyFile == "" {
-				return usagef("missing --key-file: a file with the key from Stripe's dashboard")
+				return kit.Usagef("missing --key-file: a file with the key from Stripe's dashboard")
 			}
 			key, err := textfile.ReadFile(keyFile)
 			if err != nil {
@@ -48,21 +49,21 @@ Stripe restricts sales of NFTs, and may have to approve your business first.`,
 	return cmd
 }
 
-func cardsShowCmd(d Deps, api *apiFlags) *cobra.Command {
+func cardsShowCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "show", Short: "Show the connected account, and what needs attention", Args: cobra.NoArgs,
 		Example: "  streamgate cards show",
 		RunE:    func(cmd *cobra.Command, _ []string) error { return callCards(cmd, d, api, "GET", nil) }}
 }
 
 // callCards prints the answer of /v1/cards.
-func callCards(cmd *cobra.Command, d Deps, api *apiFlags, method string, in any) error {
-	return withAPI(api, func(c *client.Client) error {
+func callCards(cmd *cobra.Command, d Deps, api *kit.API, method string, in any) error {
+	return api.With(func(c *client.Client) error {
 		var out map[string]any
 		if err := c.Call(cmd.Context(), method, "/v1/cards", in, &out); err != nil {
 			return err
 		}
-		if api.json {
-			return printJSON(d.Out, out)
+		if api.JSON {
+			return kit.PrintJSON(d.Out, out)
 		}
 		account, isConnected := out["account"].(map[string]any)
 		if !isConnected {
@@ -83,19 +84,19 @@ func printFacts(d Deps, pairs ...any) error {
 	var text strings.Builder
 	for i := 0; i+1 < len(pairs); i += 2 {
 		if pairs[i+1] != nil && pairs[i+1] != "" {
-			fmt.Fprintf(&text, "%-18s%s\n", pairs[i], printable(fmt.Sprint(pairs[i+1])))
+			fmt.Fprintf(&text, "%-18s%s\n", pairs[i], kit.Printable(fmt.Sprint(pairs[i+1])))
 		}
 	}
 	_, err := fmt.Fprint(d.Out, text.String())
 	return err
 }
 
-func cardsDisconnectCmd(api *apiFlags) *cobra.Command {
+func cardsDisconnectCmd(api *kit.API) *cobra.Command {
 	var force bool
 	cmd := &cobra.Command{Use: "disconnect", Short: "End all sales by card, and forget the key", Args: cobra.NoArgs,
 		Example: "  streamgate cards disconnect",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				return c.Call(cmd.Context(), "DELETE", fmt.Sprint("/v1/cards?force=", force), nil, nil)
 			})
 		}}
@@ -103,17 +104,17 @@ func cardsDisconnectCmd(api *apiFlags) *cobra.Command {
 	return cmd
 }
 
-func cardsSalesCmd(d Deps, api *apiFlags) *cobra.Command {
+func cardsSalesCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "sales CONTRACT", Short: "List the prices of a pass, with its income and members", Args: cobra.ExactArgs(1),
 		Example: "  streamgate cards sales 0xe7f1…",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				var raw json.RawMessage
 				if err := c.Call(cmd.Context(), "GET", client.Path("/v1/passes/%s/card_sales", args[0]), nil, &raw); err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, raw)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, raw)
 				}
 				return printCardSales(d, raw)
 			})
@@ -139,40 +140,40 @@ func printCardSales(d Deps, raw json.RawMessage) error {
 		facts = append(facts, "members", m.Count, "payment failed", m.PastDue, "new in 30 days", m.New,
 			"left in 30 days", m.Cancellations, "monthly income", strings.Join(m.Income, ", "))
 	}
-	return cmp.Or(printTable(d.Out, out.Sales, []string{"id", "price", "every", "sold", "ended_at", "url"}), printFacts(d, facts...))
+	return cmp.Or(kit.PrintTable(d.Out, out.Sales, []string{"id", "price", "every", "sold", "ended_at", "url"}), printFacts(d, facts...))
 }
 
-func cardsEndSaleCmd(api *apiFlags) *cobra.Command {
+func cardsEndSaleCmd(api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "end-sale CONTRACT SALE", Short: "End a sale by card; its members go on paying", Args: cobra.ExactArgs(2),
 		Example: "  streamgate cards end-sale 0xe7f1… k3v7…",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				return c.Call(cmd.Context(), "POST", client.Path("/v1/passes/%s/card_sales/%s:end", args...), nil, nil)
 			})
 		}}
 }
 
-func cardsOrdersCmd(d Deps, api *apiFlags) *cobra.Command {
+func cardsOrdersCmd(d Deps, api *kit.API) *cobra.Command {
 	q := client.Query{Path: "/v1/card_orders", Name: "card_orders", Params: url.Values{}}
 	cmd := &cobra.Command{Use: "orders", Short: "List the orders that were paid by card", Args: cobra.NoArgs,
 		Example: "  streamgate cards orders --state unfulfilled"}
-	cmd.Flags().Var(paramFlag{q.Params, "pass"}, "pass", "only those of this `CONTRACT`")
-	cmd.Flags().Var(paramFlag{q.Params, "state"}, "state", "only those in this `STATE`: paid, fulfilled, unfulfilled, refunded or disputed")
-	return listCmdWith(d, api, cmd, q, "id", "created_at", "amount", "state", "token_id", "detail")
+	cmd.Flags().Var(kit.Param(q.Params, "pass"), "pass", "only those of this `CONTRACT`")
+	cmd.Flags().Var(kit.Param(q.Params, "state"), "state", "only those in this `STATE`: paid, fulfilled, unfulfilled, refunded or disputed")
+	return kit.ListCmdWith(api, cmd, q, "id", "created_at", "amount", "state", "token_id", "detail")
 }
 
-func cardOrderCmd(d Deps, api *apiFlags, verb, short string) *cobra.Command {
+func cardOrderCmd(d Deps, api *kit.API, verb, short string) *cobra.Command {
 	return &cobra.Command{Use: verb + " ORDER", Short: short, Args: cobra.ExactArgs(1), Example: "  streamgate cards " + verb + " card-k3v7…",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				var out map[string]any
 				if err := c.Call(cmd.Context(), "POST", client.Path("/v1/card_orders/%s:", args[0])+verb, nil, &out); err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, out)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, out)
 				}
-				return printTable(d.Out, []map[string]any{out}, []string{"id", "amount", "state", "detail"})
+				return kit.PrintTable(d.Out, []map[string]any{out}, []string{"id", "amount", "state", "detail"})
 			})
 		}}
 }
@@ -199,22 +200,22 @@ func (f *cardSaleFlags) check(cmd *cobra.Command) error {
 	}
 	for _, name := range others {
 		if cmd.Flags().Changed(name) {
-			return usagef("--%s %s", name, why)
+			return kit.Usagef("--%s %s", name, why)
 		}
 	}
 	if f.card && !cmd.Flags().Changed("price") {
-		return usagef("missing --price: an amount and a currency, such as '9 EUR'")
+		return kit.Usagef("missing --price: an amount and a currency, such as '9 EUR'")
 	}
 	return nil
 }
 
 // sell starts a sale by card, and prints its page.
-func (f *cardSaleFlags) sell(ctx context.Context, d Deps, api *apiFlags, contract, price string, lasts time.Duration) error {
+func (f *cardSaleFlags) sell(ctx context.Context, d Deps, api *kit.API, contract, price string, lasts time.Duration) error {
 	in := withLasts(map[string]any{"price": price, "every": f.every, "tax": f.tax, "no_resale": f.noResale,
 		"promotion_codes": f.promotionCodes}, lasts)
 	return passCall(ctx, d, api, contract, "/card_sales", in, func(out map[string]any) any {
 		if was, has := out["replaced_url"].(string); has {
-			fmt.Fprintln(d.Err, "the offer of the pass now leads here, instead of to", printable(was))
+			fmt.Fprintln(d.Err, "the offer of the pass now leads here, instead of to", kit.Printable(was))
 		}
 		return out["url"]
 	})

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -25,11 +26,11 @@ type chainWatcher struct {
 	model.ChainStatus
 }
 
-func chainCmd(d Deps, api *apiFlags) *cobra.Command {
+func chainCmd(d Deps, api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "chain", Short: "Show the chains that gates can use, their RPC providers and gas prices",
 		Example: "  streamgate chain list\n  streamgate chain status mainnet"}
-	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
-	parent.AddCommand(listCmd(d, api, &cobra.Command{Use: "list", Short: "List the chains that gates can use", Args: cobra.NoArgs,
+	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
+	parent.AddCommand(kit.ListCmd(api, &cobra.Command{Use: "list", Short: "List the chains that gates can use", Args: cobra.NoArgs,
 		Example: "  streamgate chain list --json"}, "/v1/chains", "chains", "id", "name", "head", "age_ms", "watched"))
 	parent.AddCommand(chainsCmd(d, api, "gas", "Show gas prices on each chain, now and over the last day", printGas))
 	parent.AddCommand(chainsCmd(d, api, "status", "Show how far each watcher follows a chain, and the state of its RPC providers", printChainStatus))
@@ -37,11 +38,11 @@ func chainCmd(d Deps, api *apiFlags) *cobra.Command {
 }
 
 // chainsCmd makes a command that shows all chains, or one.
-func chainsCmd(d Deps, api *apiFlags, verb, short string, render func(io.Writer, []chainRow)) *cobra.Command {
+func chainsCmd(d Deps, api *kit.API, verb, short string, render func(io.Writer, []chainRow)) *cobra.Command {
 	return &cobra.Command{Use: verb + " [CHAIN]", Short: short, Args: cobra.MaximumNArgs(1),
 		Example: "  streamgate chain " + verb + "\n  streamgate chain " + verb + " 8453 --json",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				all, err := client.All[chainRow](cmd.Context(), c, client.Query{Path: "/v1/chains", Name: "chains"})
 				if err != nil {
 					return err
@@ -52,12 +53,12 @@ func chainsCmd(d Deps, api *apiFlags, verb, short string, render func(io.Writer,
 						return fmt.Errorf("chain %s is not configured: see 'streamgate chain list'", args[0])
 					}
 				}
-				if !api.json {
+				if !api.JSON {
 					render(d.Out, rows)
-				} else if err := printJSON(d.Out, rows); err != nil {
+				} else if err := kit.PrintJSON(d.Out, rows); err != nil {
 					return err
 				}
-				return checkComplete(d.Err, all)
+				return kit.CheckComplete(d.Err, all)
 			})
 		}}
 }

@@ -5,10 +5,12 @@ import (
 	"io"
 	"strings"
 	"time"
+
+	"github.com/streamgate/streamgate/internal/cli/kit"
 )
 
 func printGas(w io.Writer, rows []chainRow) {
-	tw := newTable(w)
+	tw := kit.NewTable(w)
 	fmt.Fprintln(tw, "CHAIN\tGWEI\tBASE\tTIP 10 %, 50 %, 90 %\tDAY\tLIMIT\tL1 DATA\tREAD\tLAST HOURS")
 	for _, r := range rows {
 		g := r.Gas

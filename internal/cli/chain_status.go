@@ -6,12 +6,13 @@ import (
 	"strings"
 	"time"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
 // printChainStatus prints each watcher's view of each chain, with its RPC providers.
 func printChainStatus(w io.Writer, rows []chainRow) {
-	tw := newTable(w)
+	tw := kit.NewTable(w)
 	for _, r := range rows {
 		if len(r.Watchers) == 0 {
 			fmt.Fprintf(tw, "%s (%d): no watcher answers\n", r.Name, r.ID)

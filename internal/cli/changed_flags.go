@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/weburl"
@@ -49,7 +50,7 @@ func withChangedFlags(d Deps, cmd *cobra.Command, o NodeOptions, zone string) (D
 			continue
 		}
 		if s.remedy != "" {
-			return d, usagef("--%s wants %s to be %q, but this node has %q (%s): restore the flag, or %s", s.flag, s.path, s.want, s.stored, file, s.remedy)
+			return d, kit.Usagef("--%s wants %s to be %q, but this node has %q (%s): restore the flag, or %s", s.flag, s.path, s.want, s.stored, file, s.remedy)
 		}
 		fmt.Fprintf(d.Err, "--%s sets %s to %q; %s has %q\n", s.flag, s.path, s.want, file, s.stored)
 		d.Environ = append(slices.Clip(d.Environ), name+s.want)

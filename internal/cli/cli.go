@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
 )
 
@@ -94,7 +95,7 @@ func Run(ctx context.Context, d Deps, args []string) int {
 	if err == nil {
 		return ExitDone
 	}
-	if usage, ok := usageFault(err); ok {
+	if usage, ok := kit.UsageFault(err); ok {
 		fmt.Fprintf(d.Err, "streamgate: %s\nsee '%s --help'\n", message(usage), cmd.CommandPath())
 		return ExitUsage
 	}
@@ -116,19 +117,19 @@ Results go to stdout, logs to stderr. Exit codes: 0 done, 1 failed, 2 wrong usag
 		SilenceUsage:  true,
 		SilenceErrors: true,
 	}
-	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return usageError{flagMessage(err)} })
+	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return kit.Usage(kit.FlagMessage(err)) })
 	root.PersistentPreRun = func(cmd *cobra.Command, _ []string) { prepare(d, cmd) }
 	root.CompletionOptions.HiddenDefaultCmd = true
 	root.AddCommand(serveCmd(d), ifBuilt(d.Demo != nil, demoCmd(d)), ifBuilt(d.DevChain != nil, devChainCmd(d)), doctorCmd(d), versionCmd(d), joinCmd(d), replacePodsCmd(d))
-	api := &apiFlags{environ: d.Environ, system: conf.SystemFile}
-	api.register(root)
+	api := &kit.API{Environ: d.Environ, Out: d.Out, Err: d.Err, Keyboard: d.Keyboard, System: conf.SystemFile}
+	api.Register(root)
 	root.AddCommand(studioCmd(d, api), memberCmd(d, api), keyCmd(d, api), grantCmd(d, api), videoCmd(d, api), captionsCmd(d, api), seriesCmd(d, api), gateCmd(d, api), sessionCmd(d, api), chainCmd(d, api),
 		clusterCmd(d, api), dnsCmd(d, api), contractCmd(d, api), tokenCmd(d, api), passesCmd(d, api),
 		liveCmd(d, api), siteCmd(d, api), customerCmd(d, api), cardsCmd(d, api),
 		analyticsCmd(d, api), eventCmd(d, api), webhookCmd(d, api), viewerCmd(d, api), ifBuilt(d.Backups != nil, backupCmd(d, api)), ifBuilt(d.Migrations != nil, migrateCmd(d, api)),
 		ifBuilt(d.Storage != nil, storageCmd(d, api)))
 	for _, c := range root.Commands() {
-		checkUsage(c)
+		kit.CheckUsage(c)
 	}
 	useTypedDurations(root)
 	return root

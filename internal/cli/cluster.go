@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -18,10 +19,10 @@ type clusterNode struct {
 	Steering *model.EdgeSteering `json:"steering,omitempty"`
 }
 
-func clusterCmd(d Deps, api *apiFlags) *cobra.Command {
+func clusterCmd(d Deps, api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "cluster", Short: "Create a cluster, and invite, list, drain, upgrade and remove its nodes",
 		Example: "  streamgate cluster init\n  streamgate cluster invite --roles edge --region us-east\n  streamgate cluster members\n  streamgate cluster why edge-1"}
-	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(ifBuilt(d.Init != nil, clusterInitCmd(d, api)), clusterInviteCmd(d, api), clusterInvitationsCmd(d, api), clusterUninviteCmd(d, api))
 	parent.AddCommand(clusterMembersCmd(d, api), clusterWhyCmd(d, api), clusterDrainCmd(d, api), clusterUndrainCmd(d, api), clusterWeightCmd(d, api),
 		clusterRemoveCmd(d, api), clusterReplaceCertificateCmd(d, api), clusterRotateKeysCmd(d, api), clusterRolloutCmd(d, api), clusterFinishUpgradeCmd(d, api))

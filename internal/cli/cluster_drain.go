@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
@@ -23,7 +24,7 @@ type drainProgress struct {
 	Reason  string `json:"reason"`
 }
 
-func clusterDrainCmd(d Deps, api *apiFlags) *cobra.Command {
+func clusterDrainCmd(d Deps, api *kit.API) *cobra.Command {
 	var wait time.Duration
 	cmd := &cobra.Command{Use: "drain NODE", Short: "Move a node's viewers to other edges and send it no new ones", Args: cobra.ExactArgs(1),
 		Long: `Move a node's viewers to other edges and send it no new ones.
@@ -34,7 +35,7 @@ is down when you drain it, only undrain ends the drain.
 --wait returns at once if no other edge can take the viewers, who then stay on this one.`,
 		Example: "  streamgate cluster drain edge-1\n  streamgate cluster drain edge-1 --wait 2m   # return when its players have left",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				n, err := postNode(cmd.Context(), c, args[0], "drain")
 				if err == nil && wait > 0 && n.AwaySince == nil {
 					n, err = awaitDrained(cmd.Context(), d, c, args[0], wait)
@@ -49,11 +50,11 @@ is down when you drain it, only undrain ends the drain.
 	return cmd
 }
 
-func clusterUndrainCmd(d Deps, api *apiFlags) *cobra.Command {
+func clusterUndrainCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "undrain NODE", Short: "Let a drained node accept viewers again", Args: cobra.ExactArgs(1),
 		Example: "  streamgate cluster undrain edge-1",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				n, err := postNode(cmd.Context(), c, args[0], "undrain")
 				if err != nil {
 					return err
@@ -72,7 +73,7 @@ func postNode(ctx context.Context, c *client.Client, node, verb string) (n liste
 }
 
 // printOrder prints the result of an order: now for a node that has it, later for one that does not answer.
-func printOrder(d Deps, api *apiFlags, n listedNode, now, later string) error {
+func printOrder(d Deps, api *kit.API, n listedNode, now, later string) error {
 	switch {
 	case n.AwaySince != nil:
 		now = "is away; " + later
@@ -82,9 +83,9 @@ func printOrder(d Deps, api *apiFlags, n listedNode, now, later string) error {
 	return printNode(d, api, n, now)
 }
 
-func printNode(d Deps, api *apiFlags, n listedNode, state string) error {
-	if api.json {
-		return printJSON(d.Out, n)
+func printNode(d Deps, api *kit.API, n listedNode, state string) error {
+	if api.JSON {
+		return kit.PrintJSON(d.Out, n)
 	}
 	fmt.Fprintf(d.Out, "%s %s\n", n.Name, state)
 	return nil
@@ -148,9 +149,9 @@ func (n listedNode) progress(idle time.Duration) drainProgress {
 }
 
 func (p drainProgress) describe(requests int) string {
-	counts := counted(requests, "request") + " in progress"
+	counts := kit.Counted(requests, "request") + " in progress"
 	if p.Players > 0 {
-		counts = counted(p.Players, "player") + " still returning, " + counts
+		counts = kit.Counted(p.Players, "player") + " still returning, " + counts
 	}
 	return counts + "; " + p.Reason
 }

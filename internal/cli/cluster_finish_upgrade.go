@@ -5,10 +5,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
-func clusterFinishUpgradeCmd(d Deps, api *apiFlags) *cobra.Command {
+func clusterFinishUpgradeCmd(d Deps, api *kit.API) *cobra.Command {
 	var order struct {
 		Force bool `json:"force"`
 	}
@@ -19,13 +20,13 @@ sign in again. If there are still such nodes, or nodes that do not answer, the c
 names them and changes nothing.`,
 		Example: "  streamgate cluster finish-upgrade\n  streamgate cluster finish-upgrade --force   # if the nodes that it named will not come back",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				var out confirmation
 				if err := c.Call(cmd.Context(), "POST", "/v1/cluster:finishUpgrade", order, &out); err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, out)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, out)
 				}
 				fmt.Fprintln(d.Out, "the upgrade is finished: nodes of release 0.1 get no content keys, and logins through them are rejected")
 				out.print(d.Out)

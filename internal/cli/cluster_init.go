@@ -6,13 +6,14 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
 )
 
 // defaultRegion is for clusters in one place.
 const defaultRegion = "local"
 
-func clusterInitCmd(d Deps, api *apiFlags) *cobra.Command {
+func clusterInitCmd(d Deps, api *kit.API) *cobra.Command {
 	var o InitOptions
 	cmd := &cobra.Command{Use: "init", Short: "Create a new cluster, with this machine as its first node", Args: cobra.NoArgs,
 		Long: `Create a new cluster: its certificate authority, its secrets, and the configuration of this
@@ -47,7 +48,7 @@ that have changed since then are applied or refused.`,
 			}
 			warnOfIdleFlags(d, cmd, n.Conf, o.NodeOptions)
 			fmt.Fprint(d.Err, regionNote(n.Region, o.Location))
-			if err := n.sayInit(d, api.json, o); err != nil || !o.Serve {
+			if err := n.sayInit(d, api.JSON, o); err != nil || !o.Serve {
 				return err
 			}
 			return d.Serve(cmd.Context(), n.Conf)

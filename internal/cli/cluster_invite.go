@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
@@ -27,7 +28,7 @@ type nodeInvitation struct {
 	CreatedBy string    `json:"created_by,omitempty"`
 }
 
-func clusterInviteCmd(d Deps, api *apiFlags) *cobra.Command {
+func clusterInviteCmd(d Deps, api *kit.API) *cobra.Command {
 	var roles []string
 	var region, name, codeFile string
 	var ttl time.Duration
@@ -52,7 +53,7 @@ after their certificate has expired. Removing an edge that joined with the code 
 				in["reusable"] = true
 			}
 			var out nodeInvitation
-			err := withAPI(api, func(c *client.Client) error { return c.Call(cmd.Context(), "POST", "/v1/node_invitations", in, &out) })
+			err := api.With(func(c *client.Client) error { return c.Call(cmd.Context(), "POST", "/v1/node_invitations", in, &out) })
 			if err != nil {
 				return err
 			}
@@ -65,8 +66,8 @@ after their certificate has expired. Removing an edge that joined with the code 
 				}
 				out.Code = ""
 			}
-			if api.json {
-				return printJSON(d.Out, out)
+			if api.JSON {
+				return kit.PrintJSON(d.Out, out)
 			}
 			if codeFile != "" {
 				_, err = fmt.Fprintf(d.Out, "the code of invitation %s is in %s\n", out.ID, codeFile)
@@ -93,23 +94,23 @@ after their certificate has expired. Removing an edge that joined with the code 
 // transcodes reports whether a node has the single role worker. Its region does not matter.
 func transcodes(roles []string) bool { return slices.Equal(roles, []string{string(model.WorkerRole)}) }
 
-func clusterInvitationsCmd(d Deps, api *apiFlags) *cobra.Command {
-	return listCmd(d, api, &cobra.Command{Use: "invitations", Short: "List the invitations, with the node that used each", Args: cobra.NoArgs,
+func clusterInvitationsCmd(d Deps, api *kit.API) *cobra.Command {
+	return kit.ListCmd(api, &cobra.Command{Use: "invitations", Short: "List the invitations, with the node that used each", Args: cobra.NoArgs,
 		Example: "  streamgate cluster invitations\n  streamgate cluster uninvite 5f0c21ab9e"},
 		"/v1/node_invitations", "node_invitations", "id", "state", "roles", "region", "expires_at", "node", "created_by")
 }
 
-func clusterUninviteCmd(d Deps, api *apiFlags) *cobra.Command {
+func clusterUninviteCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "uninvite INVITATION", Short: "Revoke an invitation, so that its code stops working", Args: cobra.ExactArgs(1),
 		Example: "  streamgate cluster uninvite 5f0c21ab9e   # an id that 'streamgate cluster invitations' lists",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				var out nodeInvitation
 				if err := c.Call(cmd.Context(), "DELETE", client.Path("/v1/node_invitations/%s", args[0]), nil, &out); err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, out)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, out)
 				}
 				if out.Node != "" {
 					fmt.Fprintf(d.Err, "%s has used it: to lock that node out, run 'streamgate cluster remove %s'\n", out.Node, out.Node)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -33,7 +34,7 @@ type nodeOrders struct {
 	Weight *int `json:"weight,omitempty"` // that the node has not received yet
 }
 
-func clusterMembersCmd(d Deps, api *apiFlags) *cobra.Command {
+func clusterMembersCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "members", Aliases: []string{"list"}, Args: cobra.NoArgs,
 		Short: "List the nodes with role, region, load, version and their view of the cluster and chains",
 		Long: `List the nodes of the cluster. LOAD is how much of an edge's capacity is in use, as steering sees
@@ -42,15 +43,15 @@ WEIGHT is its share of the nearby viewers, and TRIAL how far a node's release ha
 VIEW is how many nodes a node sees, and CHAINS the newest block that it knows of each chain.`,
 		Example: "  streamgate cluster members\n  streamgate cluster members --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				all, err := client.All[listedNode](cmd.Context(), c, client.Query{Path: "/v1/nodes", Name: "nodes"})
 				if err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, asPage("nodes", all))
+				if api.JSON {
+					return kit.PrintJSON(d.Out, kit.AsPage("nodes", all))
 				}
-				tw := newTable(d.Out)
+				tw := kit.NewTable(d.Out)
 				fmt.Fprintln(tw, "NODE\tROLES\tREGION\tSTATE\tLOAD\tSESSIONS\tVIEWERS\tVERSION\tWEIGHT\tTRIAL\tVIEW\tCHAINS")
 				for _, n := range all.Entries {
 					printMember(tw, n)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
@@ -44,7 +45,7 @@ type removal struct {
 	StaleRecords      []string           `json:"stale_records,omitempty"`
 }
 
-func clusterRemoveCmd(d Deps, api *apiFlags) *cobra.Command {
+func clusterRemoveCmd(d Deps, api *kit.API) *cobra.Command {
 	var force bool
 	cmd := &cobra.Command{Use: "remove NODE", Short: "Remove a node: all other nodes reject its certificate", Args: cobra.ExactArgs(1),
 		Long: `Remove a node from the cluster. All other nodes reject its certificate, close their
@@ -58,7 +59,7 @@ which are left. Afterwards, another machine can join under the same name.`,
 		Example: "  streamgate cluster remove edge-2\n  streamgate cluster remove edge-2 --json\n" +
 			"  streamgate cluster remove edge-9 --force   # a node that this origin has never seen",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				path := client.Path("/v1/nodes/%s", args[0])
 				if force {
 					path += "?force=true"
@@ -67,8 +68,8 @@ which are left. Afterwards, another machine can join under the same name.`,
 				if err := c.Call(cmd.Context(), "DELETE", path, nil, &out); err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, out)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, out)
 				}
 				out.print(d.Out)
 				return nil

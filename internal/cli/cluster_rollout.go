@@ -6,11 +6,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-func clusterRolloutCmd(d Deps, api *apiFlags) *cobra.Command {
+func clusterRolloutCmd(d Deps, api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "rollout", Short: "Upgrade the nodes to a staged release, with automatic rollback",
 		Long: `Upgrade nodes that have node.staged_upgrades. Install the new release on every node, start
 the rollout, and commit it when you are satisfied. Until then, a bad release undoes itself.`,
@@ -19,7 +20,7 @@ the rollout, and commit it when you are satisfied. Until then, a bad release und
 	return parent
 }
 
-func rolloutStartCmd(d Deps, api *apiFlags) *cobra.Command {
+func rolloutStartCmd(d Deps, api *kit.API) *cobra.Command {
 	var order struct {
 		Strategy string `json:"strategy"`
 		Version  string `json:"version,omitempty"`
@@ -39,11 +40,11 @@ is bad and the rollout is undone.`,
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			switch order.Soak = soak.String(); {
 			case order.Strategy != "canary" && order.Strategy != "blue-green":
-				return usagef("--strategy %s: want canary or blue-green", order.Strategy)
+				return kit.Usagef("--strategy %s: want canary or blue-green", order.Strategy)
 			case cmd.Flags().Changed("version") && order.Version == "":
-				return usagef("--version is empty (an unset variable?)")
+				return kit.Usagef("--version is empty (an unset variable?)")
 			case soak < 0 || soak > 24*time.Hour:
-				return usagef("--soak %v: want 0s to 24h", soak)
+				return kit.Usagef("--soak %v: want 0s to 24h", soak)
 			}
 			return nil
 		}}
@@ -54,7 +55,7 @@ is bad and the rollout is undone.`,
 	return ordersRollout(d, api, cmd, "/v1/rollouts", &order, rolloutDone)
 }
 
-func rolloutCommitCmd(d Deps, api *apiFlags) *cobra.Command {
+func rolloutCommitCmd(d Deps, api *kit.API) *cobra.Command {
 	return ordersRollout(d, api, &cobra.Command{Use: "commit", Short: "Keep the new release and switch on its new formats; this cannot be undone", Args: cobra.NoArgs,
 		Long: `Commit a rollout that is done. This switches on the release's new stored formats and gate
 rules, and cannot be undone. After a blue-green rollout, the old edges are upgraded first and
@@ -63,10 +64,10 @@ stay as the next spares.`,
 }
 
 // ordersRollout makes cmd post an order, and follow the rollout until it is in the state goal.
-func ordersRollout(d Deps, api *apiFlags, cmd *cobra.Command, path string, order any, goal string) *cobra.Command {
+func ordersRollout(d Deps, api *kit.API, cmd *cobra.Command, path string, order any, goal string) *cobra.Command {
 	noWait := cmd.Flags().Bool("no-wait", false, "return at once; the origin continues")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		return withAPI(api, func(c *client.Client) error {
+		return api.With(func(c *client.Client) error {
 			var r rollout
 			if err := c.Call(cmd.Context(), "POST", path, order, &r); err != nil {
 				return err
@@ -80,18 +81,18 @@ func ordersRollout(d Deps, api *apiFlags, cmd *cobra.Command, path string, order
 	return cmd
 }
 
-func rolloutStatusCmd(d Deps, api *apiFlags) *cobra.Command {
+func rolloutStatusCmd(d Deps, api *kit.API) *cobra.Command {
 	var wait bool
 	cmd := &cobra.Command{Use: "status", Short: "Show the latest rollout, and what each node runs and has staged", Args: cobra.NoArgs,
 		Example: "  streamgate cluster rollout status\n  streamgate cluster rollout status --wait   # exit code 1 if it is undone\n  streamgate cluster rollout status --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			return withAPI(api, func(c *client.Client) error { return rolloutStatus(cmd.Context(), d, api, c, wait) })
+			return api.With(func(c *client.Client) error { return rolloutStatus(cmd.Context(), d, api, c, wait) })
 		}}
 	cmd.Flags().BoolVar(&wait, "wait", false, "follow the rollout until it is done, undone or committed")
 	return cmd
 }
 
-func rolloutStatus(ctx context.Context, d Deps, api *apiFlags, c *client.Client, wait bool) error {
+func rolloutStatus(ctx context.Context, d Deps, api *kit.API, c *client.Client, wait bool) error {
 	var status struct {
 		*rollout
 		Releases []nodeReleases `json:"releases"`
@@ -106,15 +107,15 @@ func rolloutStatus(ctx context.Context, d Deps, api *apiFlags, c *client.Client,
 		return err
 	}
 	open := status.rollout != nil && !latest.over()
-	if open && !api.json {
+	if open && !api.JSON {
 		return printRollout(d, api, latest)
 	}
 	all, err := client.All[nodeReleases](ctx, c, client.Query{Path: "/v1/releases", Name: "releases"})
 	if err != nil {
 		return err
 	}
-	if status.Releases = all.Entries; api.json {
-		return printJSON(d.Out, status)
+	if status.Releases = all.Entries; api.JSON {
+		return kit.PrintJSON(d.Out, status)
 	}
 	return printReleases(d.Out, status.rollout, all.Entries)
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 )
@@ -78,11 +79,11 @@ func (r rollout) summary() string {
 	if r.Reason != "" {
 		text += ": " + r.Reason
 	}
-	return printable(text)
+	return kit.Printable(text)
 }
 
 // awaitRollout follows a rollout and prints how it ends. It fails if the rollout is undone, unless that is the goal.
-func awaitRollout(ctx context.Context, d Deps, api *apiFlags, c *client.Client, r rollout, goal string) error {
+func awaitRollout(ctx context.Context, d Deps, api *kit.API, c *client.Client, r rollout, goal string) error {
 	shown := map[string]string{}
 	if goal != rolloutDone { // the states from before an undo or a commit would read as its progress
 		printProgress(io.Discard, r, shown)
@@ -138,17 +139,17 @@ func printProgress(w io.Writer, r rollout, shown map[string]string) {
 	show("", r.summary())
 	for _, n := range r.Nodes {
 		if n.State != "pending" {
-			show(n.Name, printable(n.Name+": "+n.State))
+			show(n.Name, kit.Printable(n.Name+": "+n.State))
 		}
 	}
 }
 
-func printRollout(d Deps, api *apiFlags, r rollout) error {
-	if api.json {
-		return printJSON(d.Out, r)
+func printRollout(d Deps, api *kit.API, r rollout) error {
+	if api.JSON {
+		return kit.PrintJSON(d.Out, r)
 	}
 	fmt.Fprintf(d.Out, "%s\n\n", r.summary())
-	tw := newTable(d.Out)
+	tw := kit.NewTable(d.Out)
 	fmt.Fprintln(tw, "STEP\tNODE\tROLES\tREGION\tFROM\tSTATE")
 	for _, n := range r.Nodes {
 		state := n.State
@@ -158,7 +159,7 @@ func printRollout(d Deps, api *apiFlags, r rollout) error {
 		if n.Reason != "" {
 			state += ": " + n.Reason
 		}
-		fmt.Fprintf(tw, "%d\t%s\t%s\t%s\t%s\t%s\n", n.Step, n.Name, strings.Join(n.Roles, ","), printable(n.Region), printable(n.PreviousVersion), printable(state))
+		fmt.Fprintf(tw, "%d\t%s\t%s\t%s\t%s\t%s\n", n.Step, n.Name, strings.Join(n.Roles, ","), kit.Printable(n.Region), kit.Printable(n.PreviousVersion), kit.Printable(state))
 	}
 	if err := tw.Flush(); err != nil {
 		return err
@@ -181,7 +182,7 @@ func printUnchecked(w io.Writer, r rollout) {
 		}
 	}
 	for _, what := range slices.Sorted(maps.Keys(nodes)) {
-		fmt.Fprintf(w, "\nnot checked on %s: %s\n", strings.Join(nodes[what], ", "), printable(what))
+		fmt.Fprintf(w, "\nnot checked on %s: %s\n", strings.Join(nodes[what], ", "), kit.Printable(what))
 	}
 }
 
@@ -192,14 +193,14 @@ func printReleases(w io.Writer, last *rollout, nodes []nodeReleases) error {
 		head = last.summary()
 	}
 	fmt.Fprintf(w, "%s\n\n", head)
-	tw := newTable(w)
+	tw := kit.NewTable(w)
 	fmt.Fprintln(tw, "NODE\tROLES\tRUNNING\tSTAGED")
 	for _, n := range nodes {
 		running := n.Running
 		if n.Committed != "" && n.Committed != n.Running {
 			running += " (not committed)"
 		}
-		fmt.Fprintf(tw, "%s\t%s\t%s\t%s\n", n.Node, strings.Join(n.Roles, ","), printable(cmp.Or(running, "-")), printable(n.staged()))
+		fmt.Fprintf(tw, "%s\t%s\t%s\t%s\n", n.Node, strings.Join(n.Roles, ","), kit.Printable(cmp.Or(running, "-")), kit.Printable(n.staged()))
 	}
 	return tw.Flush()
 }

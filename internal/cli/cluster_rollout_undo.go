@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
 )
 
@@ -16,7 +17,7 @@ type LocalUndo struct {
 	Stopped   bool   `json:"stopped,omitempty"`
 }
 
-func rolloutUndoCmd(d Deps, api *apiFlags) *cobra.Command {
+func rolloutUndoCmd(d Deps, api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "undo", Short: "Return all nodes to their previous release", Args: cobra.NoArgs,
 		Long: `Return all nodes to their previous release, in reverse order. This works during a rollout and
 after it, until it is committed. After that, go back with 'start --version OLD'.
@@ -30,9 +31,9 @@ goes back at once, and then undoes the rollout on the others.`,
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		switch {
 		case *local:
-			return undoLocally(cmd.Context(), d, systemConfig(*file), api.json)
+			return undoLocally(cmd.Context(), d, systemConfig(*file), api.JSON)
 		case *file != "":
-			return usagef("--config goes with --local")
+			return kit.Usagef("--config goes with --local")
 		}
 		return throughAPI(cmd, args)
 	}
@@ -42,15 +43,15 @@ goes back at once, and then undoes the rollout on the others.`,
 func undoLocally(ctx context.Context, d Deps, file string, asJSON bool) error {
 	c, err := loadConfig(d, file, nil)
 	if err != nil && file == "" {
-		return usagef("pass the node's configuration with --config: %s does not exist", conf.SystemFile)
+		return kit.Usagef("pass the node's configuration with --config: %s does not exist", conf.SystemFile)
 	} else if err != nil {
-		return usageError{err}
+		return kit.Usage(err)
 	}
 	u, err := d.UndoLocally(ctx, c.Node.DataDir)
 	switch {
 	case err != nil:
 	case asJSON:
-		err = printJSON(d.Out, u)
+		err = kit.PrintJSON(d.Out, u)
 	case u.Undone == "":
 		_, err = fmt.Fprintf(d.Out, "%s is on its committed release, %s. Nothing was changed.\n"+
 			"After a commit, go back with 'streamgate cluster rollout start --version OLD'.\n", c.Node.Name, u.Committed)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
@@ -20,7 +21,7 @@ type keyRotation struct {
 	ClusterSecret *secretReplacement `json:"cluster_secret,omitempty"`
 }
 
-func clusterRotateKeysCmd(d Deps, api *apiFlags) *cobra.Command {
+func clusterRotateKeysCmd(d Deps, api *kit.API) *cobra.Command {
 	var order struct {
 		Finish bool `json:"finish"`
 		Force  bool `json:"force"`
@@ -34,15 +35,15 @@ to continue. A cluster secret that is less than an hour old is kept.`,
 			"  streamgate cluster rotate-keys --finish --force   # if the nodes that are down will not come back",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if order.Force && !order.Finish {
-				return usagef("--force needs --finish")
+				return kit.Usagef("--force needs --finish")
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				var out keyRotation
 				if err := c.Call(cmd.Context(), "POST", "/v1/cluster:rotateGossipKey", order, &out); err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, out)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, out)
 				}
 				out.print(d.Out)
 				return nil
@@ -55,14 +56,14 @@ to continue. A cluster secret that is less than an hour old is kept.`,
 
 func (r keyRotation) print(w io.Writer) {
 	if r.Finished {
-		fmt.Fprintf(w, "%s accept only key %s\n", counted(len(r.Nodes), "node"), r.Key)
+		fmt.Fprintf(w, "%s accept only key %s\n", kit.Counted(len(r.Nodes), "node"), r.Key)
 		return
 	}
 	r.ClusterSecret.print(w)
 	if r.ClusterSecret != nil && r.ClusterSecret.Replaced {
 		fmt.Fprintln(w, "  if it was already replaced within the last hour, that secret was kept")
 	}
-	fmt.Fprintf(w, "%s encrypt with key %s and still accept the previous one\n", counted(len(r.Nodes), "node"), r.Key)
+	fmt.Fprintf(w, "%s encrypt with key %s and still accept the previous one\n", kit.Counted(len(r.Nodes), "node"), r.Key)
 	if len(r.Away) > 0 {
 		fmt.Fprintf(w, "down: %s; they get the new key when they are back\n", strings.Join(r.Away, ", "))
 	}

@@ -7,10 +7,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
-func clusterWeightCmd(d Deps, api *apiFlags) *cobra.Command {
+func clusterWeightCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "weight NODE PERCENT", Short: "Set the share of the nearby viewers that an edge gets", Args: cobra.ExactArgs(2),
 		Long: `Set the share of the nearby viewers that an edge gets.
 
@@ -24,9 +25,9 @@ The edge may be down. The weight lasts until you change it, or edge.weight in it
 		RunE: func(cmd *cobra.Command, args []string) error {
 			percent, err := strconv.Atoi(strings.TrimSuffix(args[1], "%"))
 			if err != nil || percent < 0 || percent > 100 {
-				return usagef("%q: want a share from 0 to 100 percent", args[1])
+				return kit.Usagef("%q: want a share from 0 to 100 percent", args[1])
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				var n listedNode
 				if err := c.Call(cmd.Context(), "POST", client.Path("/v1/nodes/%s:setWeight", args[0]), map[string]int{"percent": percent}, &n); err != nil {
 					return err

@@ -7,20 +7,21 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
-func clusterWhyCmd(d Deps, api *apiFlags) *cobra.Command {
+func clusterWhyCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "why NODE", Short: "Explain why a node is not ready, and how to fix it", Args: cobra.ExactArgs(1),
 		Example: "  streamgate cluster why edge-1",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				n, err := getNode(cmd.Context(), c, args[0])
 				if err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, n)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, n)
 				}
 				printWhy(d.Out, n)
 				return nil // the exit code is 0 even if the node is not ready
@@ -41,10 +42,10 @@ func printWhy(w io.Writer, n clusterNode) {
 		fmt.Fprintf(w, "%s is ready\n", n.Name)
 	}
 	if s != nil && s.Reason == "it is "+s.State {
-		fmt.Fprintf(w, "new viewers: none, because %s\n", printable(s.Reason))
+		fmt.Fprintf(w, "new viewers: none, because %s\n", kit.Printable(s.Reason))
 	} else if s != nil && (s.State != "up" || s.Reason != "") {
 		reason, advice := steeringReason(n)
-		fmt.Fprintf(w, "new viewers: %s: %s\n", s.State, printable(reason))
+		fmt.Fprintf(w, "new viewers: %s: %s\n", s.State, kit.Printable(reason))
 		if advice != "" && n.Status != nil { // the process runs, so the fault is on the way to it
 			fmt.Fprintln(w, advice)
 		}
@@ -53,10 +54,10 @@ func printWhy(w io.Writer, n clusterNode) {
 		return
 	}
 	for _, r := range n.Status.Reasons {
-		fmt.Fprintf(w, "%s: %s\n", r.Part, printable(r.Reason))
+		fmt.Fprintf(w, "%s: %s\n", r.Part, kit.Printable(r.Reason))
 	}
 	for _, r := range n.Status.Warnings {
-		fmt.Fprintf(w, "warning, %s: %s\n", r.Part, printable(r.Reason))
+		fmt.Fprintf(w, "warning, %s: %s\n", r.Part, kit.Printable(r.Reason))
 	}
 }
 

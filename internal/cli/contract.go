@@ -7,11 +7,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
-func contractCmd(d Deps, api *apiFlags) *cobra.Command {
+func contractCmd(d Deps, api *kit.API) *cobra.Command {
 	f := &txFlags{}
 	parent := &cobra.Command{Use: "contract", Short: "Deploy and verify contracts, mint, sell and transfer passes, grant roles, list holders",
 		Long: `Deploy contracts and manage passes on a chain. The operator's key signs: a key file, a
@@ -44,11 +45,11 @@ func contractVerifyCmd(d Deps, f *txFlags) *cobra.Command {
 		Example: "  streamgate contract verify 0x5FbD… 0xf39F… --rpc https://base.example --rpc https://op.example",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var contract, account model.Address
-			if err := parseAddress("CONTRACT", args[0], &contract); err != nil {
+			if err := kit.ParseAddress("CONTRACT", args[0], &contract); err != nil {
 				return err
 			}
 			if len(args) > 1 {
-				if err := parseAddress("ACCOUNT", args[1], &account); err != nil {
+				if err := kit.ParseAddress("ACCOUNT", args[1], &account); err != nil {
 					return err
 				}
 			}

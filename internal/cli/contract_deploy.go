@@ -2,6 +2,8 @@ package cli
 
 import (
 	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/cli/kit"
 )
 
 // defaultSalt makes the address of a contract the same on every chain.
@@ -17,7 +19,7 @@ func contractDeployCmd(d Deps, f *txFlags) *cobra.Command {
   streamgate contract deploy access-pass --name 'My pass' --key-file key.hex --rpc https://base.example --rpc https://op.example --max-fee 2 --wait finalized`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if what.Kind = args[0]; what.Kind != "access-pass" && what.Kind != "video-registry" {
-				return usagef("unknown contract %q: want access-pass or video-registry", args[0])
+				return kit.Usagef("unknown contract %q: want access-pass or video-registry", args[0])
 			}
 			if plain {
 				what.Salt = ""
@@ -25,11 +27,11 @@ func contractDeployCmd(d Deps, f *txFlags) *cobra.Command {
 			if err := f.checkSigner(); err != nil {
 				return err
 			}
-			if err := parseAddress("--admin", admin, &what.Admin); err != nil {
+			if err := kit.ParseAddress("--admin", admin, &what.Admin); err != nil {
 				return err
 			}
 			if profile.anyGiven() && (what.WithoutProfile || what.Kind != "access-pass") {
-				return usagef("only an access-pass with a profile has a description, URLs, an owner and a royalty")
+				return kit.Usagef("only an access-pass with a profile has a description, URLs, an owner and a royalty")
 			}
 			var err error
 			if what.Profile, err = profile.applyTo(what.Profile); err != nil {

@@ -6,9 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/streamgate/streamgate/internal/fault"
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/model"
-	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // txFlags are the flags of all `contract` commands.
@@ -68,43 +67,29 @@ func (f *txFlags) checkSigner() error {
 	}
 	switch {
 	case ways == 0:
-		return usagef("missing --key-file with the private key that signs (or --keystore and --password-file, or --signer and --account)")
+		return kit.Usagef("missing --key-file with the private key that signs (or --keystore and --password-file, or --signer and --account)")
 	case ways > 1:
-		return usagef("want only one of --key-file, --keystore and --signer")
+		return kit.Usagef("want only one of --key-file, --keystore and --signer")
 	case f.desk.Keystore != "" && f.desk.PasswordFile == "":
-		return usagef("missing --password-file with the keystore's password")
+		return kit.Usagef("missing --password-file with the keystore's password")
 	case f.desk.Signer != "" && f.account == "":
-		return usagef("missing --account, the address that --signer signs for")
+		return kit.Usagef("missing --account, the address that --signer signs for")
 	}
-	return parseAddress("--account", f.account, &f.desk.Account)
+	return kit.ParseAddress("--account", f.account, &f.desk.Account)
 }
 
 // parseTarget reads the contract and the account of a command that signs.
 func (f *txFlags) parseTarget(contract, account string) (c, a model.Address, err error) {
 	if len(f.rpcs) > 1 {
-		return c, a, usagef("--rpc: this command acts on one chain at a time")
+		return c, a, kit.Usagef("--rpc: this command acts on one chain at a time")
 	}
 	if err = f.checkSigner(); err == nil {
-		err = parseAddress("CONTRACT", contract, &c)
+		err = kit.ParseAddress("CONTRACT", contract, &c)
 	}
 	if err == nil {
-		err = parseAddress("account", account, &a)
+		err = kit.ParseAddress("account", account, &a)
 	}
 	return c, a, err
-}
-
-// parseAddress reads the address in a flag or an argument. If text is empty, it leaves *into
-// unchanged.
-func parseAddress(name, text string, into *model.Address) error {
-	if text == "" {
-		return nil
-	}
-	a, err := evm.ParseAddress(text)
-	if err != nil {
-		return usagef("%s: %s", name, fault.Detail(err))
-	}
-	*into = a
-	return nil
 }
 
 // printSent prints the result of a transaction; done says what it did.
@@ -127,7 +112,7 @@ func (f *txFlags) printSent(d Deps, s TxResult, done string) error {
 
 func (f *txFlags) print(d Deps, v any, text string) error {
 	if f.json {
-		return printJSON(d.Out, v)
+		return kit.PrintJSON(d.Out, v)
 	}
 	_, err := fmt.Fprintln(d.Out, text)
 	return err

@@ -9,13 +9,14 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
 // contractIndexCmds are the `contract` commands that read an origin's index.
-func contractIndexCmds(d Deps, api *apiFlags, asJSON *bool) []*cobra.Command {
+func contractIndexCmds(d Deps, api *kit.API, asJSON *bool) []*cobra.Command {
 	var holdersQuery, transfersQuery, historyQuery indexQuery
 	var token string
 	holders := &cobra.Command{Use: "holders CONTRACT", Short: "List the holders of a contract's tokens, with amounts", Args: cobra.ExactArgs(1),
@@ -66,7 +67,7 @@ type indexQuery struct {
 func (q *indexQuery) register(cmd *cobra.Command) {
 	cmd.Flags().Uint64Var(&q.chain, "chain", 0, "`ID` of the contract's chain")
 	cmd.Flags().Int64Var(&q.block, "block", -1, "list as of this `BLOCK`; -1 is the newest indexed one")
-	limitFlag(cmd, &q.limit)
+	kit.LimitFlag(cmd, &q.limit)
 	cmd.Flags().IntVar(&q.limit, "most", 0, "the same as --limit")
 	_ = cmd.Flags().MarkHidden("most") // these fail only if there is no such flag
 	_ = cmd.MarkFlagRequired("chain")
@@ -88,11 +89,11 @@ func (q *indexQuery) params(more ...string) url.Values {
 }
 
 // run fetches all pages, up to --limit, and prints them.
-func (q *indexQuery) run(cmd *cobra.Command, d Deps, api *apiFlags, asJSON bool, path, name string, params url.Values, columns []string) error {
-	if err := checkLimit(cmd, q.limit); err != nil {
+func (q *indexQuery) run(cmd *cobra.Command, d Deps, api *kit.API, asJSON bool, path, name string, params url.Values, columns []string) error {
+	if err := kit.CheckLimit(cmd, q.limit); err != nil {
 		return err
 	}
-	return withAPI(api, func(c *client.Client) error {
+	return api.With(func(c *client.Client) error {
 		var at, index map[string]any
 		all, err := client.All[map[string]any](cmd.Context(), c, client.Query{Path: path, Name: name, Params: params, Limit: q.limit,
 			Page: func(fields map[string]json.RawMessage, next url.Values) error {
@@ -100,7 +101,7 @@ func (q *indexQuery) run(cmd *cobra.Command, d Deps, api *apiFlags, asJSON bool,
 					return err
 				}
 				if !next.Has("block") && at != nil { // read all pages as of the same block
-					next.Set("block", cell(at["block_number"]))
+					next.Set("block", kit.Cell(at["block_number"]))
 				}
 				return nil
 			}})
@@ -108,26 +109,26 @@ func (q *indexQuery) run(cmd *cobra.Command, d Deps, api *apiFlags, asJSON bool,
 			return err
 		}
 		if asJSON {
-			out := asPage(name, all)
+			out := kit.AsPage(name, all)
 			out["at"], out["index"] = at, index
-			err = printJSON(d.Out, out)
-		} else if err = printTable(d.Out, all.Entries, columns); err == nil {
+			err = kit.PrintJSON(d.Out, out)
+		} else if err = kit.PrintTable(d.Out, all.Entries, columns); err == nil {
 			_, err = fmt.Fprintln(d.Out, indexedThrough(at, index))
 		}
 		if err != nil {
 			return err
 		}
-		return checkComplete(d.Err, all)
+		return kit.CheckComplete(d.Err, all)
 	})
 }
 
 // indexedThrough describes how current a list is: the block it is for, and whether the index is
 // complete.
 func indexedThrough(at, index map[string]any) string {
-	s := fmt.Sprintf("as of block %v", cell(at["block_number"]))
+	s := fmt.Sprintf("as of block %v", kit.Cell(at["block_number"]))
 	switch index["state"] {
 	case model.IndexBackfilling:
-		s += fmt.Sprintf("; older blocks are still being indexed: %.1f %%, about %v s left", index["percent"], cell(index["eta_seconds"]))
+		s += fmt.Sprintf("; older blocks are still being indexed: %.1f %%, about %v s left", index["percent"], kit.Cell(index["eta_seconds"]))
 	case model.IndexDoubted:
 		s += fmt.Sprintf("; the list may be incomplete: %v", index["reason"])
 	}
@@ -138,7 +139,7 @@ func indexedThrough(at, index map[string]any) string {
 func addressArg(name, text string) (string, error) {
 	a, err := evm.ParseAddress(text)
 	if err != nil {
-		return "", usageError{fmt.Errorf("%s: %w", name, err)}
+		return "", kit.Usage(fmt.Errorf("%s: %w", name, err))
 	}
 	return evm.Checksum(a), nil
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
@@ -18,34 +19,34 @@ type contractRow struct {
 	Index    *model.IndexState `json:"index"`
 }
 
-func contractListCmd(d Deps, api *apiFlags, asJSON *bool) *cobra.Command {
+func contractListCmd(d Deps, api *kit.API, asJSON *bool) *cobra.Command {
 	var limit int
 	cmd := &cobra.Command{Use: "list", Short: "List the contracts that gates use, and how far each is indexed", Args: cobra.NoArgs,
 		Example: "  streamgate contract list --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if err := checkLimit(cmd, limit); err != nil {
+			if err := kit.CheckLimit(cmd, limit); err != nil {
 				return err
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				all, err := client.All[contractRow](cmd.Context(), c, client.Query{Path: "/v1/contracts", Name: "contracts", Limit: limit})
 				if err != nil {
 					return err
 				}
 				if *asJSON {
-					if err := printJSON(d.Out, asPage("contracts", all)); err != nil {
+					if err := kit.PrintJSON(d.Out, kit.AsPage("contracts", all)); err != nil {
 						return err
 					}
-					return checkComplete(d.Err, all)
+					return kit.CheckComplete(d.Err, all)
 				}
 				for _, row := range all.Entries {
-					if _, err := fmt.Fprintf(d.Out, "%d  %s  %s  %s\n", row.Chain, evm.Checksum(row.Contract), counted(len(row.Videos), "video"), indexProgress(row.Index)); err != nil {
+					if _, err := fmt.Fprintf(d.Out, "%d  %s  %s  %s\n", row.Chain, evm.Checksum(row.Contract), kit.Counted(len(row.Videos), "video"), indexProgress(row.Index)); err != nil {
 						return err
 					}
 				}
-				return checkComplete(d.Err, all)
+				return kit.CheckComplete(d.Err, all)
 			})
 		}}
-	limitFlag(cmd, &limit)
+	kit.LimitFlag(cmd, &limit)
 	return cmd
 }
 
@@ -53,7 +54,7 @@ func indexProgress(i *model.IndexState) string {
 	if i == nil {
 		return "not indexed"
 	}
-	s := fmt.Sprintf("%s %s through block %d of %d, %s", i.Kind, i.State, i.Through, i.Head, counted(int(i.Moved), "transfer"))
+	s := fmt.Sprintf("%s %s through block %d of %d, %s", i.Kind, i.State, i.Through, i.Head, kit.Counted(int(i.Moved), "transfer"))
 	if i.State == model.IndexBackfilling {
 		s += fmt.Sprintf(", %.1f %%, about %d s left", i.Percent, i.ETASeconds)
 	}

@@ -7,10 +7,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
-func contractLookupCmd(d Deps, api *apiFlags, asJSON *bool) *cobra.Command {
+func contractLookupCmd(d Deps, api *kit.API, asJSON *bool) *cobra.Command {
 	var chain string
 	cmd := &cobra.Command{Use: "lookup TEXT", Short: "Find a contract by its address, its page at a marketplace, or its name", Args: cobra.MinimumNArgs(1),
 		Long: `Find the contract that an address, a link to a marketplace or block explorer, or a name
@@ -21,9 +22,9 @@ means, on all chains of the cluster. Names are those of contracts that gates use
 			if chain != "" {
 				q.Set("chain", chain)
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				if *asJSON {
-					return callAndPrint(cmd, d, c, "GET", "/v1/contracts:lookup?"+q.Encode())
+					return kit.CallAndPrint(cmd, c, "GET", "/v1/contracts:lookup?"+q.Encode())
 				}
 				var got struct {
 					Found []struct {
@@ -43,16 +44,16 @@ means, on all chains of the cluster. Names are those of contracts that gates use
 				if err := c.Call(cmd.Context(), "GET", "/v1/contracts:lookup?"+q.Encode(), nil, &got); err != nil {
 					return err
 				}
-				tw := newTable(d.Out)
+				tw := kit.NewTable(d.Out)
 				for _, f := range got.Found {
 					holders := ""
 					if f.Holders != nil {
-						holders = counted(*f.Holders, "holder")
+						holders = kit.Counted(*f.Holders, "holder")
 					}
 					if f.Token != "" {
-						fmt.Fprintf(d.Err, "The link is about no. %s of this collection.\n", printable(f.Token))
+						fmt.Fprintf(d.Err, "The link is about no. %s of this collection.\n", kit.Printable(f.Token))
 					}
-					fmt.Fprintf(tw, "%s\t%s\t%s\t%s (%d)\t%s\n", printable(f.Name), f.Kind, f.Address, f.ChainName, f.Chain, holders)
+					fmt.Fprintf(tw, "%s\t%s\t%s\t%s (%d)\t%s\n", kit.Printable(f.Name), f.Kind, f.Address, f.ChainName, f.Chain, holders)
 				}
 				if err := tw.Flush(); err != nil {
 					return err

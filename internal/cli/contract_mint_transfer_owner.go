@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 )
@@ -22,10 +23,10 @@ func contractMintCmd(d Deps, f *txFlags) *cobra.Command {
 			var end time.Time
 			if until != "" {
 				if end, err = time.Parse(time.RFC3339, until); err != nil {
-					return usagef("--until %q: want a time such as 2027-01-01T00:00:00Z", until)
+					return kit.Usagef("--until %q: want a time such as 2027-01-01T00:00:00Z", until)
 				}
 				if !end.After(time.Now()) {
-					return usagef("--until %s is in the past: nobody could watch with that pass", until)
+					return kit.Usagef("--until %s is in the past: nobody could watch with that pass", until)
 				}
 			}
 			sent, err := d.Contracts.Mint(cmd.Context(), f.onlyChain(), contract, to, args[2], end)
@@ -59,7 +60,7 @@ func contractOwnerCmd(d Deps, f *txFlags) *cobra.Command {
 		Example: "  streamgate contract owner 0x5FbD… 1",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var contract model.Address
-			if err := parseAddress("CONTRACT", args[0], &contract); err != nil {
+			if err := kit.ParseAddress("CONTRACT", args[0], &contract); err != nil {
 				return err
 			}
 			owner, err := d.Contracts.OwnerOf(cmd.Context(), f.onlyChain().RPC, contract, args[1])

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -35,7 +36,7 @@ type RoleChange struct {
 	Problem  string   `json:"problem,omitempty"` // why the other roles are unchanged
 }
 
-func contractKeyCmd(d Deps, f *txFlags, api *apiFlags, grant bool) *cobra.Command {
+func contractKeyCmd(d Deps, f *txFlags, api *kit.API, grant bool) *cobra.Command {
 	cmd := &cobra.Command{Use: "add-key KEY", Short: "Grant a paying key all roles in all collections of an origin",
 		Example: "  streamgate contract add-key new.key --key-file claims.key --rpc https://base.example"}
 	if !grant {
@@ -52,14 +53,14 @@ each of their chains. The command sends only what is missing, so you can repeat 
 		what := AllRoles{Grant: grant, KeyFile: args[0]}
 		if strings.HasPrefix(args[0], "0x") {
 			what.KeyFile = ""
-			if err := parseAddress("KEY", args[0], &what.Account); err != nil {
+			if err := kit.ParseAddress("KEY", args[0], &what.Account); err != nil {
 				return err
 			}
 		}
 		if err := f.checkSigner(); err != nil {
 			return err
 		}
-		return withAPI(api, func(c *client.Client) error { return setAllRoles(cmd, d, f, c, what) })
+		return api.With(func(c *client.Client) error { return setAllRoles(cmd, d, f, c, what) })
 	}
 	return cmd
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 )
@@ -14,7 +15,7 @@ import (
 func contractSellCmd(d Deps, f *txFlags) *cobra.Command {
 	what := Sell{}
 	var creator, until, token string
-	var confirm *prompt
+	var confirm *kit.Prompt
 	cmd := &cobra.Command{Use: "sell PASS_CONTRACT", Short: "Give away or sell passes, which refused viewers can get in the player", Args: cobra.ExactArgs(1),
 		Long: `Deploy a sale of passes and let it mint them. The signer must be an admin of the pass
 contract. The terms never change; 'end-sale' ends the sale, 'collect' gets the money.
@@ -28,19 +29,19 @@ Then offer it to refused viewers: streamgate video offer VIDEO --sale CHAIN:CONT
 				return err
 			}
 			if what.Number == 0 {
-				return usagef("missing --number: how many passes there are")
+				return kit.Usagef("missing --number: how many passes there are")
 			}
 			if until != "" {
 				if what.Ends, err = time.Parse(time.RFC3339, until); err != nil || !what.Ends.After(time.Now()) {
-					return usagef("--ends %q: want a time in the future, such as 2027-01-01T00:00:00Z", until)
+					return kit.Usagef("--ends %q: want a time in the future, such as 2027-01-01T00:00:00Z", until)
 				}
 			}
-			if err := parseAddress("--token", token, &what.Token); err != nil {
+			if err := kit.ParseAddress("--token", token, &what.Token); err != nil {
 				return err
 			}
 			amount, symbol := evm.SplitPrice(what.Price)
 			if token != "" && symbol == "" {
-				return usagef("--token needs a price with the token's symbol, such as '9 USDT'")
+				return kit.Usagef("--token needs a price with the token's symbol, such as '9 USDT'")
 			}
 			terms := saleSummary{number: what.Number, creator: creator, opens: "its videos", price: amount + " " + symbol}
 			wei, isCoins := evm.ParseCoins(what.Price) // Sell refuses anything but these two
@@ -51,7 +52,7 @@ Then offer it to refused viewers: streamgate video offer VIDEO --sale CHAIN:CONT
 				what.PerWallet = model.DefaultPerWallet(terms.price != "", what.Lasts > 0, what.Number)
 			}
 			if isCoins || symbol != "" {
-				if err := confirm.askBeforeSelling(cmd.Context(), terms); err != nil {
+				if err := askBeforeSelling(cmd.Context(), confirm, terms); err != nil {
 					return err
 				}
 			}
@@ -69,7 +70,7 @@ Then offer it to refused viewers: streamgate video offer VIDEO --sale CHAIN:CONT
 	cmd.Flags().DurationVar(&what.Lasts, "lasts", 0, "how long a pass is valid, such as 720h (default: for ever)")
 	cmd.Flags().Uint64Var(&what.FirstID, "first-id", 1, "token id of the first pass; existing ids are skipped")
 	cmd.Flags().StringVar(&creator, "creator", "", "`ADDRESS` that ends the sale and gets the money (default: the signer's)")
-	confirm = confirming(d, &f.json, cmd)
+	confirm = kit.Confirming(d.Keyboard, &f.json, cmd)
 	return cmd
 }
 
@@ -79,10 +80,10 @@ func contractSaleCmd(d Deps, f *txFlags) *cobra.Command {
 		Example: "  streamgate contract sale 0xe7f1… --rpc https://base.example",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var contract, w model.Address
-			if err := parseAddress("SALE", args[0], &contract); err != nil {
+			if err := kit.ParseAddress("SALE", args[0], &contract); err != nil {
 				return err
 			}
-			if err := parseAddress("--wallet", wallet, &w); err != nil {
+			if err := kit.ParseAddress("--wallet", wallet, &w); err != nil {
 				return err
 			}
 			s, err := d.Contracts.Sale(cmd.Context(), f.onlyChain().RPC, contract, w)

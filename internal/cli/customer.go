@@ -8,10 +8,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
-func customerCmd(d Deps, api *apiFlags) *cobra.Command {
+func customerCmd(d Deps, api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "customer", Short: "List who has, had or is owed a pass, and when they last watched",
 		Example: "  streamgate customer list --state unclaimed\n  streamgate customer export > customers.csv"}
 	parent.AddCommand(customerListCmd(d, api), customerShowCmd(d, api), customerExportCmd(d, api))
@@ -19,15 +20,15 @@ func customerCmd(d Deps, api *apiFlags) *cobra.Command {
 }
 
 func customerFlags(cmd *cobra.Command, params url.Values) {
-	cmd.Flags().Var(paramFlag{params, "q"}, "find", "only customers with this `TEXT` in their name, email address, order or wallet")
-	cmd.Flags().Var(paramFlag{params, "pass"}, "pass", "only customers of this `CONTRACT`")
-	cmd.Flags().Var(paramFlag{params, "state"}, "state",
+	cmd.Flags().Var(kit.Param(params, "q"), "find", "only customers with this `TEXT` in their name, email address, order or wallet")
+	cmd.Flags().Var(kit.Param(params, "pass"), "pass", "only customers of this `CONTRACT`")
+	cmd.Flags().Var(kit.Param(params, "state"), "state",
 		"only those with a pass in this `STATE`: held, arriving, failed, unclaimed, taking_back, expired or ended")
-	cmd.Flags().Var(paramFlag{params, "watched"}, "watched", "only those who have watched, or have not: `yes` or no")
-	cmd.Flags().Var(paramFlag{params, "order"}, "order", "`ORDER`: name (the default), recent or end")
+	cmd.Flags().Var(kit.Param(params, "watched"), "watched", "only those who have watched, or have not: `yes` or no")
+	cmd.Flags().Var(kit.Param(params, "order"), "order", "`ORDER`: name (the default), recent or end")
 }
 
-func customerListCmd(d Deps, api *apiFlags) *cobra.Command {
+func customerListCmd(d Deps, api *kit.API) *cobra.Command {
 	q := client.Query{Path: "/v1/customers", Name: "customers", Params: url.Values{}}
 	var warn sync.Once
 	q.Page = func(fields map[string]json.RawMessage, _ url.Values) error {
@@ -40,26 +41,26 @@ func customerListCmd(d Deps, api *apiFlags) *cobra.Command {
 	}
 	cmd := &cobra.Command{Use: "list", Short: "List the customers of all passes", Args: cobra.NoArgs,
 		Example: "  streamgate customer list --state unclaimed\n  streamgate customer list --state held --watched no"}
-	cmd.Flags().BoolVar(&api.json, "json", false, "print JSON")
+	cmd.Flags().BoolVar(&api.JSON, "json", false, "print JSON")
 	customerFlags(cmd, q.Params)
-	return listCmdWith(d, api, cmd, q, "id", "name", "email", "state", "ends_at", "last_viewing.time")
+	return kit.ListCmdWith(api, cmd, q, "id", "name", "email", "state", "ends_at", "last_viewing.time")
 }
 
-func customerShowCmd(d Deps, api *apiFlags) *cobra.Command {
+func customerShowCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "show CUSTOMER", Short: "Print a customer's passes and viewings as JSON", Args: cobra.ExactArgs(1),
 		Example: "  streamgate customer show 0x70997970C51812dc3A010C7d01b50e0d17dc79C8   # a wallet, or an id from the list",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				var out map[string]any
 				if err := c.Call(cmd.Context(), "GET", client.Path("/v1/customers/%s", args[0]), nil, &out); err != nil {
 					return err
 				}
-				return printJSON(d.Out, out)
+				return kit.PrintJSON(d.Out, out)
 			})
 		}}
 }
 
-func customerExportCmd(d Deps, api *apiFlags) *cobra.Command {
+func customerExportCmd(d Deps, api *kit.API) *cobra.Command {
 	params := url.Values{}
 	var partial bool
 	var out string
@@ -69,7 +70,7 @@ func customerExportCmd(d Deps, api *apiFlags) *cobra.Command {
 			if partial {
 				params.Set("partial", "true")
 			}
-			return exportCSV(cmd.Context(), d, api, "/v1/customers:export?"+params.Encode(), out)
+			return kit.ExportCSV(cmd.Context(), api, "/v1/customers:export?"+params.Encode(), out)
 		}}
 	cmd.Flags().StringVarP(&out, "out", "o", "", "`FILE` to write (default: standard output)")
 	cmd.Flags().BoolVar(&partial, "partial", false, "export even if the chain has not been read in full")

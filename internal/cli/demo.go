@@ -4,6 +4,8 @@ import (
 	"os"
 
 	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/cli/kit"
 )
 
 func demoCmd(d Deps) *cobra.Command {
@@ -22,11 +24,11 @@ and ports stay as they were.`,
 		Example: "  streamgate demo\n  streamgate demo film.mp4 --data /tmp/demo\n  streamgate demo --json --no-browser --ports 20000",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if o.Ports != 0 && (o.Ports < 1024 || o.Ports > 65000) {
-				return usagef("--ports %d: want 1024 to 65000", o.Ports)
+				return kit.Usagef("--ports %d: want 1024 to 65000", o.Ports)
 			}
 			for _, file := range args { // a missing file must fail before the cluster starts
 				if _, err := os.Stat(file); err != nil {
-					return usageError{err}
+					return kit.Usage(err)
 				}
 			}
 			o.Files = args

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
 )
 
@@ -45,7 +46,7 @@ It is safe beside a running node. Warnings do not change the exit code.`,
 				}
 			}
 			if asJSON {
-				if err := printJSON(d.Out, findings); err != nil {
+				if err := kit.PrintJSON(d.Out, findings); err != nil {
 					return err
 				}
 			} else {

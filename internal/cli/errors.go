@@ -7,6 +7,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 )
@@ -57,7 +58,7 @@ func chainError(err error) error {
 // txError is chainError for transactions. An invalid argument is a usage error.
 func txError(err error) error {
 	if fault.KindOf(err) == fault.Invalid {
-		return usageError{err}
+		return kit.Usage(err)
 	}
 	return chainError(err)
 }

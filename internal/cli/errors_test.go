@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/security/tlsutil"
 )
@@ -22,7 +23,7 @@ func TestMessagesLeaveOutFunctionNames(t *testing.T) {
 	for want, err := range map[string]error{
 		"no answer":         fault.Wrap("a", fault.Wrap("b.C", inner)),
 		"line 3: no answer": fmt.Errorf("line 3: %w", inner),
-		"x: no answer":      usagef("x: %w", inner),
+		"x: no answer":      kit.Usagef("x: %w", inner),
 		"plain":             fmt.Errorf("plain"),
 	} {
 		if got := message(err); got != want {

@@ -11,16 +11,17 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
-func eventCmd(d Deps, api *apiFlags) *cobra.Command {
+func eventCmd(d Deps, api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "event", Short: "Show who was admitted, refused or cut off, and what happened to videos",
 		Example: "  streamgate event list --type access.denied,access.revoked --limit 20\n  streamgate event follow"}
-	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(eventListCmd(d, api), eventFollowCmd(d, api), eventEraseCmd(d, api))
 	return parent
 }
@@ -32,47 +33,47 @@ func eventFlags(cmd *cobra.Command) url.Values {
 		"type": "only these `TYPES`, such as access.denied,access.revoked", "video": "only this `VIDEO`", "wallet": "only this `WALLET`",
 		"since": "only events after this `TIME`, such as 2026-01-31T12:00:00Z",
 	} {
-		cmd.Flags().Var(paramFlag{params, name}, name, usage)
+		cmd.Flags().Var(kit.Param(params, name), name, usage)
 	}
 	return params
 }
 
-func eventListCmd(d Deps, api *apiFlags) *cobra.Command {
+func eventListCmd(d Deps, api *kit.API) *cobra.Command {
 	var limit int
 	cmd := &cobra.Command{Use: "list", Short: "List the events of the last 30 days, newest first", Args: cobra.NoArgs,
 		Example: "  streamgate event list --limit 20\n  streamgate event list --wallet 0xf39F...2266 --json"}
-	limitFlag(cmd, &limit)
+	kit.LimitFlag(cmd, &limit)
 	filters := eventFlags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		if err := checkLimit(cmd, limit); err != nil {
+		if err := kit.CheckLimit(cmd, limit); err != nil {
 			return err
 		}
-		return withAPI(api, func(c *client.Client) error {
+		return api.With(func(c *client.Client) error {
 			all, err := client.All[model.Event](cmd.Context(), c, client.Query{Path: "/v1/events", Name: "events", Params: filters, Limit: limit})
 			if err != nil {
 				return err
 			}
-			if api.json {
-				err = printJSON(d.Out, asPage("events", all))
+			if api.JSON {
+				err = kit.PrintJSON(d.Out, kit.AsPage("events", all))
 			}
-			for i := 0; i < len(all.Entries) && !api.json && err == nil; i++ {
+			for i := 0; i < len(all.Entries) && !api.JSON && err == nil; i++ {
 				err = printEvent(d.Out, all.Entries[i])
 			}
 			if err != nil {
 				return err
 			}
-			return checkComplete(d.Err, all)
+			return kit.CheckComplete(d.Err, all)
 		})
 	}
 	return cmd
 }
 
-func eventFollowCmd(d Deps, api *apiFlags) *cobra.Command {
+func eventFollowCmd(d Deps, api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "follow", Short: "Show events as they happen, until Ctrl-C", Args: cobra.NoArgs,
 		Example: "  streamgate event follow\n  streamgate event follow --type access.revoked --json"}
 	filters := eventFlags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		return withAPI(api, func(c *client.Client) error {
+		return api.With(func(c *client.Client) error {
 			body, err := c.Stream(cmd.Context(), "/v1/events?"+filters.Encode())
 			if err != nil {
 				return err
@@ -85,7 +86,7 @@ func eventFollowCmd(d Deps, api *apiFlags) *cobra.Command {
 				if !is || json.Unmarshal([]byte(raw), &e) != nil || e.ID == "" {
 					continue
 				}
-				if api.json {
+				if api.JSON {
 					_, err = fmt.Fprintln(d.Out, raw)
 				} else {
 					err = printEvent(d.Out, e)
@@ -110,7 +111,7 @@ func printEvent(w io.Writer, e model.Event) error {
 		Reason   string `json:"reason"`
 	}
 	_ = json.Unmarshal(e.Data, &why) // both are empty for other events
-	line := fmt.Sprintf("%s  %-17s  %s", e.Time.Local().Format(time.DateTime), e.Type, title.Short(printable(e.Title), titleWidth))
+	line := fmt.Sprintf("%s  %-17s  %s", e.Time.Local().Format(time.DateTime), e.Type, title.Short(kit.Printable(e.Title), kit.TitleWidth))
 	if !e.Wallet.IsZero() {
 		line += "  " + evm.Checksum(e.Wallet)
 	}
@@ -118,7 +119,7 @@ func printEvent(w io.Writer, e model.Event) error {
 		line += "  " + failedStep(e)
 	}
 	if text := why.Sentence + why.Reason; text != "" {
-		line += "  " + printable(text)
+		line += "  " + kit.Printable(text)
 	}
 	_, err := fmt.Fprintln(w, line)
 	return err
@@ -132,5 +133,5 @@ func failedStep(e model.Event) string {
 	if data.Token != "" {
 		text += " token " + data.Token
 	}
-	return printable(text)
+	return kit.Printable(text)
 }

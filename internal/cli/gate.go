@@ -7,36 +7,37 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
-func gateCmd(d Deps, api *apiFlags) *cobra.Command {
+func gateCmd(d Deps, api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "gate", Short: "Show, set and test a video's gate: the rule for who may watch",
 		Example: "  streamgate gate set hd2k4... gate.json\n  streamgate gate explain --video hd2k4... 0xf39F…2266"}
-	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	show := &cobra.Command{Use: "show VIDEO", Short: "Print a video's gate", Example: "  streamgate gate show hd2k4...", Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
-				return callAndPrint(cmd, d, c, "GET", client.Path("/v1/videos/%s/gate", args[0]))
+			return api.With(func(c *client.Client) error {
+				return kit.CallAndPrint(cmd, c, "GET", client.Path("/v1/videos/%s/gate", args[0]))
 			})
 		}}
 	set := &cobra.Command{Use: "set VIDEO FILE", Short: "Set a video's gate from a JSON file (- for standard input)", Args: cobra.ExactArgs(2),
 		Example: "  streamgate gate set hd2k4... gate.json\n  echo '{\"public\": true}' | streamgate gate set hd2k4... -"}
-	confirm := confirming(d, &api.json, set)
+	confirm := api.Confirming(set)
 	set.RunE = func(cmd *cobra.Command, args []string) error {
-		return withAPI(api, func(c *client.Client) error { return setGate(cmd.Context(), d, c, confirm, args[0], args[1]) })
+		return api.With(func(c *client.Client) error { return setGate(cmd.Context(), d, c, confirm, args[0], args[1]) })
 	}
 	parent.AddCommand(show, set, gateExplainCmd(d, api), gateDecideCmd(d, api), gateCountCmd(d, api))
 	return parent
 }
 
 // setGate sets a gate and prints the origin's warnings.
-func setGate(ctx context.Context, d Deps, c *client.Client, confirm *prompt, video, file string) error {
+func setGate(ctx context.Context, d Deps, c *client.Client, confirm *kit.Prompt, video, file string) error {
 	gate, err := readGate(file)
 	if err != nil {
 		return err
 	}
-	if err := confirm.askBeforeOpening(ctx, c, gate, gateTarget{Videos: []string{video}}); err != nil {
+	if err := askBeforeOpening(ctx, confirm, c, gate, gateTarget{Videos: []string{video}}); err != nil {
 		return err
 	}
 	var set struct {

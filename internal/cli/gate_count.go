@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
@@ -32,7 +33,7 @@ type gateCount struct {
 	Sentence string `json:"sentence"`
 }
 
-func gateCountCmd(d Deps, api *apiFlags) *cobra.Command {
+func gateCountCmd(d Deps, api *kit.API) *cobra.Command {
 	var video string
 	cmd := &cobra.Command{Use: "count [FILE]", Short: "Count the wallets that would pass a gate now", Args: cobra.MaximumNArgs(1),
 		Long: `Count the wallets that would pass a gate now. If no gate has named a contract yet, its
@@ -41,7 +42,7 @@ holders are read first, which can take some minutes; the progress goes to stderr
 		RunE: func(cmd *cobra.Command, args []string) error {
 			body := map[string]any{"video": video}
 			if (len(args) == 1) == (video != "") {
-				return usagef("want a gate's FILE (- for standard input) or --video")
+				return kit.Usagef("want a gate's FILE (- for standard input) or --video")
 			}
 			if len(args) == 1 {
 				gate, err := readGate(args[0])
@@ -50,14 +51,14 @@ holders are read first, which can take some minutes; the progress goes to stderr
 				}
 				body = map[string]any{"gate": gate}
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				for {
 					var n gateCount
 					if err := c.Call(cmd.Context(), "POST", "/v1/gates:count", body, &n); err != nil {
 						return gateQuestionError(append(args, "")[0], body, err)
 					}
 					if !n.Counting {
-						return n.print(d, api.json)
+						return n.print(d, api.JSON)
 					}
 					fmt.Fprintf(d.Err, "reading the holders: %.0f %%\n", 100*n.Progress)
 					select {
@@ -74,13 +75,13 @@ holders are read first, which can take some minutes; the progress goes to stderr
 
 func (n gateCount) print(d Deps, asJSON bool) error {
 	if asJSON {
-		return printJSON(d.Out, n)
+		return kit.PrintJSON(d.Out, n)
 	}
 	fmt.Fprintln(d.Out, n.Sentence)
 	if n.Everybody {
 		return nil
 	}
-	text := counted(int(n.Wallets), "wallet") + " would pass"
+	text := kit.Counted(int(n.Wallets), "wallet") + " would pass"
 	if n.Reason != "" {
 		text += " (" + n.Reason + ")"
 	}

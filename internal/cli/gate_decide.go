@@ -8,14 +8,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 	"github.com/streamgate/streamgate/internal/textfile"
 )
-
-// maxWalletsPerCall is the API's limit.
-const maxWalletsPerCall = 1_000
 
 // decisions is the answer of POST /v1/gates:decide.
 type decisions struct {
@@ -32,38 +30,38 @@ type decisions struct {
 	Notes []textfile.Note `json:"notes,omitempty"` // about the list, added by the command
 }
 
-func gateDecideCmd(d Deps, api *apiFlags) *cobra.Command {
+func gateDecideCmd(d Deps, api *kit.API) *cobra.Command {
 	var q gateQuestion
 	var allowedOnly bool
-	var file walletFlags
+	var file kit.WalletFlags
 	cmd := &cobra.Command{Use: "decide [FILE] WALLETS", Short: "List which of many wallets pass a gate, all at the same block", Args: cobra.RangeArgs(1, 2),
 		Long: `Check which wallets of a list pass a gate, now or at an earlier block. All answers are
 read from the chain at the same block.
 
-` + walletsHelp,
+` + kit.WalletsHelp,
 		Example: "  streamgate gate decide gate.json wallets.txt\n  streamgate gate decide --video hd2k4... wallets.txt --block 21000000 --json\n" +
 			"  streamgate gate decide --video hd2k4... wallets.txt --allowed > may-watch.txt\n" +
 			"  streamgate gate decide gate.json transfers.csv --column To",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 2 && args[0] == "-" && args[1] == "-" {
-				return usagef("only one of FILE and WALLETS can be standard input")
+				return kit.Usagef("only one of FILE and WALLETS can be standard input")
 			}
 			body, err := q.body(args, "WALLETS")
 			if err != nil {
 				return err
 			}
-			list, err := file.read(args[len(args)-1], d.Err)
+			list, err := file.Read(args[len(args)-1], d.Err)
 			if err != nil {
 				return err
 			}
-			return withAPI(api, func(c *client.Client) error {
-				all, err := decideAll(cmd.Context(), c, body, addressesOf(list))
+			return api.With(func(c *client.Client) error {
+				all, err := decideAll(cmd.Context(), c, body, kit.AddressesOf(list))
 				all.Notes = list.Notes
 				switch {
 				case err != nil:
 					return gateQuestionError(args[0], body, err)
-				case api.json:
-					return printJSON(d.Out, all)
+				case api.JSON:
+					return kit.PrintJSON(d.Out, all)
 				case allowedOnly:
 					return all.printAllowed(d.Out)
 				}
@@ -71,7 +69,7 @@ read from the chain at the same block.
 			})
 		}}
 	q.register(cmd)
-	file.register(cmd)
+	file.Register(cmd)
 	cmd.Flags().BoolVar(&allowedOnly, "allowed", false, "print only the wallets that pass")
 	return cmd
 }
@@ -79,7 +77,7 @@ read from the chain at the same block.
 // decideAll sends the wallets in batches. All are checked at the blocks of the first answer.
 func decideAll(ctx context.Context, c *client.Client, body map[string]any, wallets []string) (all decisions, err error) {
 	for len(wallets) > 0 {
-		n := min(maxWalletsPerCall, len(wallets))
+		n := min(kit.MaxWalletsPerCall, len(wallets))
 		body["wallets"] = wallets[:n]
 		var page decisions
 		if err := c.Call(ctx, "POST", "/v1/gates:decide", body, &page); err != nil {
@@ -103,7 +101,7 @@ func decideAll(ctx context.Context, c *client.Client, body map[string]any, walle
 }
 
 func (all decisions) print(w io.Writer) error {
-	tw := newTable(w)
+	tw := kit.NewTable(w)
 	for _, v := range all.Verdicts {
 		reason := v.Reason
 		if v.Until != nil {

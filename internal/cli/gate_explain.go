@@ -8,12 +8,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
-func gateExplainCmd(d Deps, api *apiFlags) *cobra.Command {
+func gateExplainCmd(d Deps, api *kit.API) *cobra.Command {
 	var q gateQuestion
 	cmd := &cobra.Command{Use: "explain [FILE] WALLET", Short: "Explain whether a wallet passes a gate, and why", Args: cobra.RangeArgs(1, 2),
 		Long: `Explain whether a wallet passes a gate: the answer of each rule, the contracts that were
@@ -26,13 +27,13 @@ read, and what would end the right to watch. --block asks about an earlier block
 				return err
 			}
 			body["wallet"] = args[len(args)-1]
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				var answer json.RawMessage
 				if err := c.Call(cmd.Context(), "POST", "/v1/gates:explain", body, &answer); err != nil {
 					return gateQuestionError(args[0], body, err)
 				}
-				if api.json {
-					return printJSON(d.Out, answer)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, answer)
 				}
 				var e explanation
 				if err := json.Unmarshal(answer, &e); err != nil {
@@ -121,7 +122,7 @@ func (e explanation) printReads(w io.Writer) error {
 		return nil
 	}
 	fmt.Fprintln(w, "\ncontract reads")
-	tw := newTable(w)
+	tw := kit.NewTable(w)
 	for _, r := range e.Reads {
 		purpose := ""
 		if r.Confirms {

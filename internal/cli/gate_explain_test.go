@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
@@ -35,7 +36,7 @@ func TestExplainSendsGateWalletAndBlocks(t *testing.T) {
 	} {
 		q := gateQuestion{video: tc.video, blocks: tc.blocks}
 		got, err := q.body(tc.args, "WALLET")
-		if usage := (usageError{}); tc.want == "" {
+		if usage := (kit.UsageError{}); tc.want == "" {
 			if !errors.As(err, &usage) {
 				t.Errorf("%s: %v, %v", name, got, err)
 			}

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"strings"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/textfile"
 )
@@ -16,13 +17,13 @@ const maxGateFile = 4 << 20
 func readGate(file string) (json.RawMessage, error) {
 	b, err := textfile.Input(file, maxGateFile)
 	if err != nil {
-		return nil, usageError{err}
+		return nil, kit.Usage(err)
 	}
 	if len(bytes.TrimSpace(b)) == 0 {
-		return nil, usagef("%s is empty, want a gate, such as {\"allow\": [\"0x…\"]}", file)
+		return nil, kit.Usagef("%s is empty, want a gate, such as {\"allow\": [\"0x…\"]}", file)
 	}
 	if err := textfile.JSON(b); err != nil {
-		return nil, usagef("%s, %w", file, err)
+		return nil, kit.Usagef("%s, %w", file, err)
 	}
 	return b, nil
 }

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/cli/kit"
 )
 
 // gateQuestion says which gate `gate explain` and `gate decide` ask about, and at which
@@ -28,15 +30,15 @@ func (q *gateQuestion) body(args []string, last string) (map[string]any, error) 
 	body := map[string]any{}
 	switch {
 	case len(args) == 2 && q.video != "":
-		return nil, usagef("want a gate's FILE or --video, not both")
+		return nil, kit.Usagef("want a gate's FILE or --video, not both")
 	case len(args) == 1 && q.video == "":
-		return nil, usagef("want a gate's FILE (- for standard input) or --video, before %s", last)
+		return nil, kit.Usagef("want a gate's FILE (- for standard input) or --video, before %s", last)
 	case q.video != "":
 		body["video"] = q.video
 	default:
 		gate, err := readGate(args[0])
 		if errors.Is(err, fs.ErrNotExist) {
-			return nil, usagef("%w (if this is a video's id: --video %s)", err, args[0])
+			return nil, kit.Usagef("%w (if this is a video's id: --video %s)", err, args[0])
 		}
 		if err != nil {
 			return nil, err
@@ -61,7 +63,7 @@ func (q *gateQuestion) addBlocks(body map[string]any) error {
 		case hasChain:
 			byChain[chain] = id
 		case len(q.blocks) > 1:
-			return usagef("--block %s: with several blocks, each needs its chain: --block 1=%s", b, b)
+			return kit.Usagef("--block %s: with several blocks, each needs its chain: --block 1=%s", b, b)
 		default:
 			body["block"] = id
 		}

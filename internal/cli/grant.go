@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 )
@@ -15,16 +16,16 @@ func grantColumns() []string {
 	return []string{"kind", "id", "name", "video", "created_by", "expires_at"}
 }
 
-func grantCmd(d Deps, api *apiFlags) *cobra.Command {
+func grantCmd(d Deps, api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "grant", Short: "List and revoke everything that gives access: links, sessions, keys, webhooks and more",
 		Example: "  streamgate grant list --created-by member:c2vk5n7qtu\n  streamgate grant end upload_link x7q2m4kd5a\n  streamgate grant revoke member:c2vk5n7qtu"}
-	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(grantListCmd(d, api), grantRevokeCmd(d, api),
-		removeCmd(api, "end KIND ID", "Revoke one grant", "  streamgate grant end upload_link x7q2m4kd5a   # as 'streamgate grant list' shows it", "/v1/grants/%s/%s"))
+		kit.RemoveCmd(api, "end KIND ID", "Revoke one grant", "  streamgate grant end upload_link x7q2m4kd5a   # as 'streamgate grant list' shows it", "/v1/grants/%s/%s"))
 	return parent
 }
 
-func grantListCmd(d Deps, api *apiFlags) *cobra.Command {
+func grantListCmd(d Deps, api *kit.API) *cobra.Command {
 	params := url.Values{}
 	cmd := &cobra.Command{Use: "list", Short: "List what gives access, and who created it", Args: cobra.NoArgs,
 		Long: `List what gives access, as far as your scopes allow. The kinds are member, invitation, key,
@@ -36,7 +37,7 @@ preview, webhook, node, node_invitation, viewer_link and viewer_session.`,
 	}
 	cmd.Flags().Func("created-by", "only what this `ACTOR` created, itself or through its keys: member:ID, key:ID or admin", set("created_by"))
 	cmd.Flags().Func("kind", "only these `KINDS`, separated by commas", set("kind"))
-	return listCmdWith(d, api, cmd, client.Query{Path: "/v1/grants", Name: "grants", Params: params}, grantColumns()...)
+	return kit.ListCmdWith(api, cmd, client.Query{Path: "/v1/grants", Name: "grants", Params: params}, grantColumns()...)
 }
 
 // revoked is the answer of POST /v1/grants:revoke.
@@ -58,23 +59,23 @@ func (r revoked) print(d Deps) error {
 	if len(r.Ended) == 0 {
 		return nil
 	}
-	return printTable(d.Out, r.Ended, grantColumns())
+	return kit.PrintTable(d.Out, r.Ended, grantColumns())
 }
 
-func grantRevokeCmd(d Deps, api *apiFlags) *cobra.Command {
+func grantRevokeCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "revoke ACTOR", Short: "Revoke everything that a member or key created, including keys and webhooks", Args: cobra.ExactArgs(1),
 		Long: `Revoke everything that a member or key created, itself or through its keys. This also works after
 its removal. Members and nodes that it invited stay, as do wallets that viewers linked. The key
 that runs this command stays too, with what it created. After replacing the admin token, use "admin".`,
 		Example: "  streamgate grant revoke member:c2vk5n7qtu\n  streamgate grant revoke key:x7q2m4kd5a",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				out, err := revokeGrants(cmd.Context(), c, args[0])
 				switch {
 				case err != nil:
 					return err
-				case api.json:
-					return printJSON(d.Out, out)
+				case api.JSON:
+					return kit.PrintJSON(d.Out, out)
 				}
 				return out.print(d)
 			})
@@ -104,17 +105,17 @@ func printRemaining(d Deps, actor string, remaining []map[string]any) error {
 	if len(remaining) == 0 {
 		return nil
 	}
-	fmt.Fprintf(d.Err, "These were created by %s and still work. 'streamgate grant revoke %[1]s' revokes all but members and nodes:\n", printable(actor))
-	return printTable(d.Out, remaining, grantColumns())
+	fmt.Fprintf(d.Err, "These were created by %s and still work. 'streamgate grant revoke %[1]s' revokes all but members and nodes:\n", kit.Printable(actor))
+	return kit.PrintTable(d.Out, remaining, grantColumns())
 }
 
 // removeMakerCmd makes cmd remove a member or a key, and print what remains of its grants.
-func removeMakerCmd(d Deps, api *apiFlags, cmd *cobra.Command, kind string) *cobra.Command {
+func removeMakerCmd(d Deps, api *kit.API, cmd *cobra.Command, kind string) *cobra.Command {
 	var cascade bool
 	cmd.Args = cobra.ExactArgs(1)
 	cmd.Flags().BoolVar(&cascade, "cascade", false, "also revoke the keys and webhooks that the "+kind+" created")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		return withAPI(api, func(c *client.Client) (err error) {
+		return api.With(func(c *client.Client) (err error) {
 			ctx, actor := cmd.Context(), kind+":"+args[0]
 			var out struct {
 				revoked
@@ -131,10 +132,10 @@ func removeMakerCmd(d Deps, api *apiFlags, cmd *cobra.Command, kind string) *cob
 			if out.Remaining, err = remainingGrants(ctx, c, actor); err != nil {
 				return err
 			}
-			if api.json {
-				return printJSON(d.Out, out)
+			if api.JSON {
+				return kit.PrintJSON(d.Out, out)
 			}
-			fmt.Fprintf(d.Err, "Removed %s.\n", printable(actor))
+			fmt.Fprintf(d.Err, "Removed %s.\n", kit.Printable(actor))
 			if err := out.print(d); err != nil {
 				return err
 			}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
@@ -23,12 +24,12 @@ type apiKey struct {
 	LastUsedAt *time.Time `json:"last_used_at"`
 }
 
-func keyCmd(d Deps, api *apiFlags) *cobra.Command {
+func keyCmd(d Deps, api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "key", Short: "Create, list and revoke API keys",
 		Example: "  streamgate key create website --scopes videos:read\n  streamgate key list\n  streamgate key end c2vk5n7qtu"}
-	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(keyCreateCmd(d, api),
-		listCmd(d, api, &cobra.Command{Use: "list", Short: "List the keys, with their last use", Args: cobra.NoArgs, Example: "  streamgate key list"},
+		kit.ListCmd(api, &cobra.Command{Use: "list", Short: "List the keys, with their last use", Args: cobra.NoArgs, Example: "  streamgate key list"},
 			"/v1/keys", "keys", "id", "name", "scopes", "test", "expires_at", "last_used_at", "created_by", "restricted"),
 		removeMakerCmd(d, api, &cobra.Command{Use: "end KEY", Short: "Revoke a key: it stops working immediately",
 			Long: `Revoke a key. Its invitations, links, node codes, previews and viewer sessions end. Keys and
@@ -37,7 +38,7 @@ webhooks that it created keep working unless you pass --cascade, as you should f
 	return parent
 }
 
-func keyCreateCmd(d Deps, api *apiFlags) *cobra.Command {
+func keyCreateCmd(d Deps, api *kit.API) *cobra.Command {
 	var scopes []string
 	var ttl time.Duration
 	var test bool
@@ -66,12 +67,12 @@ networks.`,
 				in["site"] = site
 			}
 			var out apiKey
-			err := withAPI(api, func(c *client.Client) error { return c.Call(cmd.Context(), "POST", "/v1/keys", in, &out) })
+			err := api.With(func(c *client.Client) error { return c.Call(cmd.Context(), "POST", "/v1/keys", in, &out) })
 			if err != nil {
 				return err
 			}
-			if api.json {
-				return printJSON(d.Out, out)
+			if api.JSON {
+				return kit.PrintJSON(d.Out, out)
 			}
 			if out.ExpiresAt != nil {
 				fmt.Fprintf(d.Err, "It expires at %s.\n", out.ExpiresAt.Local().Format("15:04 on January 2, 2006"))

@@ -8,16 +8,17 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-func liveCmd(d Deps, api *apiFlags) *cobra.Command {
+func liveCmd(d Deps, api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "live", Short: "Create, start, inspect and end live shows",
 		Long: `A show is a video that an encoder, such as OBS or ffmpeg, sends over RTMP. The commands for
 videos and gates take its id too. After its end, the same link plays its recording.`,
 		Example: "  streamgate live create --title 'Launch day' --gate gate.json\n  streamgate live end hd2k4..."}
-	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	verb := func(name, short, method, suffix string) *cobra.Command {
 		return &cobra.Command{Use: name + " VIDEO", Short: short, Args: cobra.ExactArgs(1),
 			Example: "  streamgate live " + name + " hd2k4...",
@@ -26,7 +27,7 @@ videos and gates take its id too. After its end, the same link plays its recordi
 			}}
 	}
 	list := &cobra.Command{Use: "list", Short: "List the shows", Args: cobra.NoArgs, Example: "  streamgate live list"}
-	parent.AddCommand(liveCreateCmd(d, api), listCmd(d, api, list, "/v1/shows", "shows", "id", "state", "title"),
+	parent.AddCommand(liveCreateCmd(d, api), kit.ListCmd(api, list, "/v1/shows", "shows", "id", "state", "title"),
 		verb("show", "Show its state, what the encoder sends, and why one was refused", http.MethodGet, ""),
 		liveSetCmd(d, api),
 		verb("start", "End the rehearsal now; a connected encoder goes live", http.MethodPost, ":start"),
@@ -36,7 +37,7 @@ videos and gates take its id too. After its end, the same link plays its recordi
 	return parent
 }
 
-func liveCreateCmd(d Deps, api *apiFlags) *cobra.Command {
+func liveCreateCmd(d Deps, api *kit.API) *cobra.Command {
 	var title, gateFile, startsAt, keyOf string
 	var listed bool
 	cmd := &cobra.Command{Use: "create [TITLE]", Short: "Create a show, and print what its encoder needs",
@@ -45,14 +46,14 @@ func liveCreateCmd(d Deps, api *apiFlags) *cobra.Command {
 		Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if (title == "") == (len(args) == 0) {
-				return usagef("want one title, as the argument or with --title")
+				return kit.Usagef("want one title, as the argument or with --title")
 			}
 			body := showSettings(cmd)
 			body["title"] = cmp.Or(append(args, title)...)
 			body["listed"] = listed
 			if cmd.Flags().Changed("reuse-key") {
 				if keyOf == "" {
-					return usagef("--reuse-key: want the id of a show")
+					return kit.Usagef("--reuse-key: want the id of a show")
 				}
 				body["reuse_key"] = keyOf
 			}
@@ -62,7 +63,7 @@ func liveCreateCmd(d Deps, api *apiFlags) *cobra.Command {
 				}
 			}
 			if startsAt != "" {
-				if body["publish_at"], err = parseTime("--publish-at", startsAt); err != nil {
+				if body["publish_at"], err = kit.ParseTime("--publish-at", startsAt); err != nil {
 					return err
 				}
 			}
@@ -78,7 +79,7 @@ func liveCreateCmd(d Deps, api *apiFlags) *cobra.Command {
 	return cmd
 }
 
-func liveSetCmd(d Deps, api *apiFlags) *cobra.Command {
+func liveSetCmd(d Deps, api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "set VIDEO", Short: "Change how long a show waits for its encoder, or rehearse first",
 		Long: `A new pause limit also applies while the show waits, counted from the beginning of that pause.
 To move the start time, use 'streamgate video set VIDEO --publish-at TIME'.`,
@@ -86,7 +87,7 @@ To move the start time, use 'streamgate video set VIDEO --publish-at TIME'.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			body := showSettings(cmd)
 			if len(body) == 0 {
-				return usagef("nothing to change: give --pause-limit or --rehearse")
+				return kit.Usagef("nothing to change: give --pause-limit or --rehearse")
 			}
 			return callShow(cmd, d, api, http.MethodPatch, client.Path("/v1/shows/%s", args[0]), body)
 		}}
@@ -113,14 +114,14 @@ func showSettings(cmd *cobra.Command) map[string]any {
 }
 
 // callShow makes a call that answers with a show, and prints that.
-func callShow(cmd *cobra.Command, d Deps, api *apiFlags, method, path string, body any) error {
-	return withAPI(api, func(c *client.Client) error {
+func callShow(cmd *cobra.Command, d Deps, api *kit.API, method, path string, body any) error {
+	return api.With(func(c *client.Client) error {
 		var s model.ShowStatus
 		if err := c.Call(cmd.Context(), method, path, body, &s); err != nil {
 			return err
 		}
-		if api.json {
-			return printJSON(d.Out, s)
+		if api.JSON {
+			return kit.PrintJSON(d.Out, s)
 		}
 		printShow(d, s)
 		return nil

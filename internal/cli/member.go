@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
@@ -26,24 +27,24 @@ func roleFlag(cmd *cobra.Command, role *string, usual string) {
 	cmd.Flags().StringVar(role, "role", usual, "`ROLE`: owner (everything), editor (videos), analyst (reads videos and statistics) or operator (nodes)")
 }
 
-func memberCmd(d Deps, api *apiFlags) *cobra.Command {
+func memberCmd(d Deps, api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "member", Short: "Invite people to the studio, and list, change and remove them",
 		Example: "  streamgate member invite Ada --role editor\n  streamgate member list\n  streamgate member remove c2vk5n7qtu"}
-	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(memberInviteCmd(d, api), memberSetCmd(d, api), memberRecoverCmd(d, api),
-		listCmd(d, api, &cobra.Command{Use: "list", Short: "List the members", Args: cobra.NoArgs, Example: "  streamgate member list"},
+		kit.ListCmd(api, &cobra.Command{Use: "list", Short: "List the members", Args: cobra.NoArgs, Example: "  streamgate member list"},
 			"/v1/members", "members", "id", "name", "role", "wallet", "last_seen_at", "passkeys"),
-		listCmd(d, api, &cobra.Command{Use: "invitations", Short: "List the invitations that nobody has used yet", Args: cobra.NoArgs, Example: "  streamgate member invitations"},
+		kit.ListCmd(api, &cobra.Command{Use: "invitations", Short: "List the invitations that nobody has used yet", Args: cobra.NoArgs, Example: "  streamgate member invitations"},
 			"/v1/invitations", "invitations", "id", "name", "role", "expires_at", "created_by"),
 		removeMakerCmd(d, api, &cobra.Command{Use: "remove MEMBER", Short: "Remove a member, who is signed out everywhere",
 			Long: `Remove a member. Their invitations, links, node codes, previews and sessions end. Their keys and
 webhooks keep working unless you pass --cascade; the command lists what remains.`,
 			Example: "  streamgate member remove c2vk5n7qtu   # an id that 'streamgate member list' shows\n  streamgate member remove c2vk5n7qtu --cascade"}, "member"),
-		removeCmd(api, "uninvite INVITATION", "Revoke an invitation", "  streamgate member uninvite c2vk5n7qtu", "/v1/invitations/%s"))
+		kit.RemoveCmd(api, "uninvite INVITATION", "Revoke an invitation", "  streamgate member uninvite c2vk5n7qtu", "/v1/invitations/%s"))
 	return parent
 }
 
-func memberInviteCmd(d Deps, api *apiFlags) *cobra.Command {
+func memberInviteCmd(d Deps, api *kit.API) *cobra.Command {
 	var role string
 	var ttl time.Duration
 	cmd := &cobra.Command{Use: "invite NAME", Short: "Invite somebody: print a link to send to them", Args: cobra.ExactArgs(1),
@@ -52,16 +53,16 @@ which is how they sign in from then on. The link works once, so send it to nobod
 		Example: "  streamgate member invite Ada --role editor\n  streamgate member invite 'Grace Hopper' --role owner --ttl 24h",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var out person
-			err := withAPI(api, func(c *client.Client) error {
+			err := api.With(func(c *client.Client) error {
 				return c.Call(cmd.Context(), "POST", "/v1/invitations", map[string]any{"name": args[0], "role": role, "expires_in": ttl.String()}, &out)
 			})
 			if err != nil {
 				return err
 			}
-			if api.json {
-				return printJSON(d.Out, out)
+			if api.JSON {
+				return kit.PrintJSON(d.Out, out)
 			}
-			fmt.Fprintf(d.Err, "Send this link to %s. It makes them an %s, and works until %s:\n", printable(out.Name), out.Role, out.ExpiresAt.Local().Format("15:04 on January 2"))
+			fmt.Fprintf(d.Err, "Send this link to %s. It makes them an %s, and works until %s:\n", kit.Printable(out.Name), out.Role, out.ExpiresAt.Local().Format("15:04 on January 2"))
 			_, err = fmt.Fprintln(d.Out, out.URL)
 			return err
 		}}
@@ -70,7 +71,7 @@ which is how they sign in from then on. The link works once, so send it to nobod
 	return cmd
 }
 
-func memberRecoverCmd(d Deps, api *apiFlags) *cobra.Command {
+func memberRecoverCmd(d Deps, api *kit.API) *cobra.Command {
 	var keep bool
 	cmd := &cobra.Command{Use: "recover MEMBER", Short: "Print a link with which a member replaces a lost passkey", Args: cobra.ExactArgs(1),
 		Long: `Remove a member's passkeys, sign them out, and print a link with which they create a new passkey.
@@ -84,16 +85,16 @@ who is asking.`,
 				URL       string    `json:"url"`
 				ExpiresAt time.Time `json:"expires_at"`
 			}
-			err := withAPI(api, func(c *client.Client) error {
+			err := api.With(func(c *client.Client) error {
 				return c.Call(cmd.Context(), "POST", client.Path("/v1/members/%s:recover", args[0]), map[string]any{"keep_passkeys": keep}, &out)
 			})
 			if err != nil {
 				return err
 			}
-			if api.json {
-				return printJSON(d.Out, out)
+			if api.JSON {
+				return kit.PrintJSON(d.Out, out)
 			}
-			fmt.Fprintf(d.Err, "Send this link to %s. It works once, until %s:\n", printable(out.Name), out.ExpiresAt.Local().Format("15:04 on January 2"))
+			fmt.Fprintf(d.Err, "Send this link to %s. It works once, until %s:\n", kit.Printable(out.Name), out.ExpiresAt.Local().Format("15:04 on January 2"))
 			_, err = fmt.Fprintln(d.Out, out.URL)
 			return err
 		}}
@@ -101,7 +102,7 @@ who is asking.`,
 	return cmd
 }
 
-func memberSetCmd(d Deps, api *apiFlags) *cobra.Command {
+func memberSetCmd(d Deps, api *kit.API) *cobra.Command {
 	var role, name string
 	cmd := &cobra.Command{Use: "set MEMBER", Short: "Change a member's role or name", Args: cobra.ExactArgs(1),
 		Example: "  streamgate member set c2vk5n7qtu --role owner\n  streamgate member set c2vk5n7qtu --name 'Ada Lovelace'",
@@ -114,13 +115,13 @@ func memberSetCmd(d Deps, api *apiFlags) *cobra.Command {
 				in["name"] = name
 			}
 			if len(in) == 0 {
-				return usagef("nothing to change: set --role or --name")
+				return kit.Usagef("nothing to change: set --role or --name")
 			}
 			var out struct {
 				person
 				Remaining []map[string]any `json:"remaining,omitempty"`
 			}
-			err := withAPI(api, func(c *client.Client) error {
+			err := api.With(func(c *client.Client) error {
 				err := c.Call(cmd.Context(), "PATCH", client.Path("/v1/members/%s", args[0]), in, &out)
 				if err == nil && role != "" && role != "owner" {
 					out.Remaining, err = remainingGrants(cmd.Context(), c, "member:"+out.ID)
@@ -130,10 +131,10 @@ func memberSetCmd(d Deps, api *apiFlags) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if api.json {
-				return printJSON(d.Out, out)
+			if api.JSON {
+				return kit.PrintJSON(d.Out, out)
 			}
-			if _, err := fmt.Fprintf(d.Out, "%s is now an %s\n", printable(out.Name), out.Role); err != nil {
+			if _, err := fmt.Fprintf(d.Out, "%s is now an %s\n", kit.Printable(out.Name), out.Role); err != nil {
 				return err
 			}
 			return printRemaining(d, "member:"+out.ID, out.Remaining)

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
@@ -107,9 +108,9 @@ func (m *meter) stage(what, line string, last bool) {
 // line writes amount, percentage, rate and remaining time.
 func (m *meter) line(now time.Time) string {
 	if m.total <= 0 {
-		return fmt.Sprintf("%s %s", m.what, amount(m.done))
+		return fmt.Sprintf("%s %s", m.what, kit.Bytes(m.done))
 	}
-	s := fmt.Sprintf("%s %s of %s, %d %%", m.what, amount(m.done), amount(m.total), m.done*100/m.total)
+	s := fmt.Sprintf("%s %s of %s, %d %%", m.what, kit.Bytes(m.done), kit.Bytes(m.total), m.done*100/m.total)
 	if len(m.samples) == 0 {
 		return s
 	}
@@ -119,7 +120,7 @@ func (m *meter) line(now time.Time) string {
 	}
 	rate := float64(moved) / took
 	left := time.Duration(float64(m.total-m.done) / rate * float64(time.Second)).Round(time.Second)
-	return s + fmt.Sprintf(", %s/s, about %s left", amount(int64(rate)), left)
+	return s + fmt.Sprintf(", %s/s, about %s left", kit.Bytes(int64(rate)), left)
 }
 
 // draw replaces the last line on a terminal, and adds a line elsewhere.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
 )
 
@@ -46,7 +47,7 @@ type Migration struct {
 	Data    string        `json:"old_data,omitempty"`
 }
 
-func migrateCmd(d Deps, api *apiFlags) *cobra.Command {
+func migrateCmd(d Deps, api *kit.API) *cobra.Command {
 	var file string
 	var to MigrationTarget
 	var dryRun bool
@@ -63,11 +64,11 @@ Ctrl-C stops the move, and running the command again resumes it. The old data st
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			path := systemConfig(file)
 			if path == "" {
-				return usagef("pass the origin's configuration with --config: %s does not exist", conf.SystemFile)
+				return kit.Usagef("pass the origin's configuration with --config: %s does not exist", conf.SystemFile)
 			}
 			c, err := loadConfig(d, path, nil)
 			if err != nil {
-				return usageError{err}
+				return kit.Usage(err)
 			}
 			if err := to.complete(c); err != nil {
 				return err
@@ -78,10 +79,10 @@ Ctrl-C stops the move, and running the command again resumes it. The old data st
 			if err != nil {
 				return err
 			}
-			return r.print(d, api.json)
+			return r.print(d, api.JSON)
 		}}
 	f := cmd.Flags()
-	f.BoolVar(&api.json, "json", false, "print JSON")
+	f.BoolVar(&api.JSON, "json", false, "print JSON")
 	f.StringVar(&file, "config", "", "configuration `FILE` of the node (default: "+conf.SystemFile+")")
 	f.StringVar(&to.DatabaseFile, "database-file", "", "`FILE` with the connection string of the database (origin.database_file)")
 	f.StringVar(&to.ContentURL, "content", "", "`LOCATION` of the videos: a folder, or s3://BUCKET/PREFIX?endpoint=https://HOST (origin.content.url)")
@@ -103,11 +104,11 @@ func (t *MigrationTarget) complete(c conf.Config) error {
 	}
 	switch {
 	case !c.Has("origin"):
-		return usagef("the node %s is not an origin", c.Node.Name)
+		return kit.Usagef("the node %s is not an origin", c.Node.Name)
 	case t.DatabaseFile == "":
-		return usagef("missing the database: write its connection string to a file, and pass that with --database-file")
+		return kit.Usagef("missing the database: write its connection string to a file, and pass that with --database-file")
 	case t.ContentURL == "":
-		return usagef("missing the destination of the videos: pass a bucket or a folder with --content")
+		return kit.Usagef("missing the destination of the videos: pass a bucket or a folder with --content")
 	}
 	for _, p := range []*string{&t.DatabaseFile, &t.ContentURL, &t.CredentialsFile, &t.CAFile} {
 		if *p == "" || strings.Contains(*p, "://") {
@@ -138,9 +139,9 @@ func (m *meter) migration(p MigrationProgress) {
 func (r Migration) print(d Deps, asJSON bool) error {
 	r.HeldFor = r.Held.Seconds()
 	if asJSON {
-		return printJSON(d.Out, r)
+		return kit.PrintJSON(d.Out, r)
 	}
-	what := fmt.Sprintf("%d videos with %s, and %d uploads", r.Videos, amount(r.Content), r.Uploads)
+	what := fmt.Sprintf("%d videos with %s, and %d uploads", r.Videos, kit.Bytes(r.Content), r.Uploads)
 	if !r.Moved {
 		_, err := fmt.Fprintf(d.Out, "The origin can move: it has %s.\n", what)
 		return err

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/weburl"
@@ -76,7 +77,7 @@ func (o *NodeOptions) register(cmd *cobra.Command) {
 func (o *NodeOptions) check() error {
 	o.PublicURL = weburl.Base(o.PublicURL)
 	if o.Ports != 0 && (o.Ports < 1024 || o.Ports > 65000) {
-		return usagef("--ports %d: want 1024 to 65000", o.Ports)
+		return kit.Usagef("--ports %d: want 1024 to 65000", o.Ports)
 	}
 	return nil
 }
@@ -114,7 +115,7 @@ func (n *NewNode) howToStart() string {
 // say prints what was made, before the node starts to log.
 func (n *NewNode) say(d Deps, asJSON bool, format string, args ...any) error {
 	if asJSON {
-		return printJSON(d.Out, n)
+		return kit.PrintJSON(d.Out, n)
 	}
 	_, err := fmt.Fprintf(d.Out, strings.TrimLeft(format, "\n"), args...)
 	return err

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 )
@@ -35,7 +36,7 @@ type offerSale struct {
 // offerCommand shows or changes the offer of a video, a series or a pass.
 type offerCommand struct {
 	Deps
-	api *apiFlags
+	api *kit.API
 	cmd *cobra.Command
 
 	url, words string
@@ -48,7 +49,7 @@ words and its host, and sales from which they claim or buy a pass right there. W
 not name stays, and an empty value removes it. Without flags, print what is offered now.`
 
 // newOfferCmd completes a command. Path returns the path of its argument's offer.
-func newOfferCmd(d Deps, api *apiFlags, cmd *cobra.Command, path func(arg string) string) *cobra.Command {
+func newOfferCmd(d Deps, api *kit.API, cmd *cobra.Command, path func(arg string) string) *cobra.Command {
 	o := &offerCommand{Deps: d, api: api, cmd: cmd}
 	cmd.Args = cobra.ExactArgs(1)
 	cmd.RunE = func(_ *cobra.Command, args []string) error { return o.run(args[0], path(args[0])) }
@@ -59,7 +60,7 @@ func newOfferCmd(d Deps, api *apiFlags, cmd *cobra.Command, path func(arg string
 	return cmd
 }
 
-func videoOfferCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoOfferCmd(d Deps, api *kit.API) *cobra.Command {
 	return newOfferCmd(d, api, &cobra.Command{Use: "offer VIDEO", Short: "Tell refused viewers where they get a pass",
 		Long: offerHelp + "\n\nA video without a page or sales of its own has those of its series, or else of its passes.",
 		Example: `  streamgate video offer hd2k4... --url https://yard.example/courses --words 'Passes for all who take a course'
@@ -68,13 +69,13 @@ func videoOfferCmd(d Deps, api *apiFlags) *cobra.Command {
 	}, func(video string) string { return client.Path("/v1/videos/%s/offer", video) })
 }
 
-func seriesOfferCmd(d Deps, api *apiFlags) *cobra.Command {
+func seriesOfferCmd(d Deps, api *kit.API) *cobra.Command {
 	return newOfferCmd(d, api, &cobra.Command{Use: "offer SERIES", Short: "Set the offer for all episodes, also later ones",
 		Long: offerHelp, Example: "  streamgate series offer 7vq3... --url https://yard.example/courses",
 	}, func(series string) string { return client.Path("/v1/series/%s/offer", series) })
 }
 
-func passesOfferCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesOfferCmd(d Deps, api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "offer CONTRACT", Short: "Set the offer for all videos of a pass, also later ones",
 		Long: offerHelp, Example: "  streamgate passes offer 0xe7f1… --url https://yard.example/courses"}
 	chain := cmd.Flags().Uint64("chain", 0, "`ID` of the chain, for a contract that was not made here")
@@ -86,15 +87,15 @@ func passesOfferCmd(d Deps, api *apiFlags) *cobra.Command {
 func (o *offerCommand) run(name, path string) error {
 	isChange := slices.ContainsFunc([]string{"url", "words", "sale"}, o.cmd.Flags().Changed)
 	if o.remove && isChange {
-		return usagef("--remove cannot be combined with other flags")
+		return kit.Usagef("--remove cannot be combined with other flags")
 	}
 	sales, err := parseSales(o.sales)
 	if err != nil {
 		return err
 	}
-	return withAPI(o.api, func(c *client.Client) error {
+	return o.api.With(func(c *client.Client) error {
 		if !isChange && !o.remove {
-			return callAndPrint(o.cmd, o.Deps, c, http.MethodGet, path)
+			return kit.CallAndPrint(o.cmd, c, http.MethodGet, path)
 		}
 		var next offerBody
 		if isChange {
@@ -114,7 +115,7 @@ func parseSales(flags []string) (out []offerSale, _ error) {
 		chain, contract, ok := strings.Cut(s, ":")
 		id, err := strconv.ParseUint(chain, 10, 64)
 		if !ok || err != nil {
-			return nil, usagef("--sale %q: want CHAIN:CONTRACT, such as 8453:0xe7f1…", s)
+			return nil, kit.Usagef("--sale %q: want CHAIN:CONTRACT, such as 8453:0xe7f1…", s)
 		}
 		out = append(out, offerSale{id, contract})
 	}
@@ -158,7 +159,7 @@ func (o *offerCommand) store(c *client.Client, name, path string, next offerBody
 		err = c.Call(ctx, http.MethodPut, path, next, &raw)
 	default:
 		err = c.Call(ctx, http.MethodDelete, path, nil, nil)
-		if o.api.json {
+		if o.api.JSON {
 			return err
 		}
 	}
@@ -172,8 +173,8 @@ func (o *offerCommand) store(c *client.Client, name, path string, next offerBody
 	for _, w := range answer.Warnings {
 		fmt.Fprintln(o.Err, w.Detail)
 	}
-	if o.api.json {
-		return printJSON(o.Out, raw)
+	if o.api.JSON {
+		return kit.PrintJSON(o.Out, raw)
 	}
 	if offered, err := readOffer(ctx, c, path); err == nil && len(offered.Inherited) > 0 {
 		next = offered
@@ -183,22 +184,22 @@ func (o *offerCommand) store(c *client.Client, name, path string, next offerBody
 
 func (o *offerCommand) print(name string, offer offerBody) error {
 	if offer.URL == "" && len(offer.Sales) == 0 {
-		_, err := fmt.Fprintf(o.Out, "Refused viewers of %s are offered nothing.\n", printable(name))
+		_, err := fmt.Fprintf(o.Out, "Refused viewers of %s are offered nothing.\n", kit.Printable(name))
 		return err
 	}
-	fmt.Fprintf(o.Out, "Refused viewers of %s are now offered:\n", printable(name))
-	tw := newTable(o.Out)
+	fmt.Fprintf(o.Out, "Refused viewers of %s are now offered:\n", kit.Printable(name))
+	tw := kit.NewTable(o.Out)
 	if offer.URL != "" {
-		fmt.Fprintf(tw, "  page\t%s\n", printable(offer.URL))
+		fmt.Fprintf(tw, "  page\t%s\n", kit.Printable(offer.URL))
 	}
 	if offer.Words != "" {
-		fmt.Fprintf(tw, "  words\t%s\n", printable(offer.Words))
+		fmt.Fprintf(tw, "  words\t%s\n", kit.Printable(offer.Words))
 	}
 	for _, s := range offer.Sales {
-		fmt.Fprintf(tw, "  sale\t%s on chain %d\n", cell(s.Contract), s.Chain)
+		fmt.Fprintf(tw, "  sale\t%s on chain %d\n", kit.Cell(s.Contract), s.Chain)
 	}
 	if len(offer.Inherited) > 0 {
-		fmt.Fprintf(tw, "  inherited\t%s, from its series or pass\n", printable(strings.Join(offer.Inherited, " and ")))
+		fmt.Fprintf(tw, "  inherited\t%s, from its series or pass\n", kit.Printable(strings.Join(offer.Inherited, " and ")))
 	}
 	return tw.Flush()
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
@@ -42,7 +43,7 @@ func (f *profileFlags) applyTo(p model.PassProfile) (model.PassProfile, error) {
 	given := f.cmd.Flags().Changed
 	if given("description") {
 		if n := utf8.RuneCountInString(f.description); n > model.MaxPassDescription {
-			return p, usagef("--description has %d characters, limit %d", n, model.MaxPassDescription)
+			return p, kit.Usagef("--description has %d characters, limit %d", n, model.MaxPassDescription)
 		}
 		p.Description = f.description
 	}
@@ -51,7 +52,7 @@ func (f *profileFlags) applyTo(p model.PassProfile) (model.PassProfile, error) {
 		into        *string
 	}{{"image", f.image, &p.Image}, {"link", f.link, &p.Link}} {
 		if parsed, err := url.Parse(u.value); u.value != "" && (err != nil || !parsed.IsAbs()) {
-			return p, usagef("--%s %q: want a URL that starts with https:// or ipfs://", u.flag, u.value)
+			return p, kit.Usagef("--%s %q: want a URL that starts with https:// or ipfs://", u.flag, u.value)
 		}
 		if given(u.flag) {
 			*u.into = u.value
@@ -59,19 +60,19 @@ func (f *profileFlags) applyTo(p model.PassProfile) (model.PassProfile, error) {
 	}
 	if given("owner") {
 		p.Owner = model.Address{}
-		if err := parseAddress("--owner", f.owner, &p.Owner); err != nil {
+		if err := kit.ParseAddress("--owner", f.owner, &p.Owner); err != nil {
 			return p, err
 		}
 	}
 	if given("royalty") {
 		bps, err := evm.ParseUnits("0"+strings.TrimRight(f.royalty, " %"), 2)
 		if err != nil || !bps.IsInt64() || bps.Int64() > model.MaxRoyaltyBps {
-			return p, usagef("--royalty %q: want a percentage from 0 to %d, such as 7.5", f.royalty, model.MaxRoyaltyBps/100)
+			return p, kit.Usagef("--royalty %q: want a percentage from 0 to %d, such as 7.5", f.royalty, model.MaxRoyaltyBps/100)
 		}
 		p.RoyaltyBps = uint16(bps.Int64())
 	}
 	if p.RoyaltyBps > 0 && p.Owner.IsZero() {
-		return p, usagef("missing --owner: the wallet that gets the royalty")
+		return p, kit.Usagef("missing --owner: the wallet that gets the royalty")
 	}
 	return p, nil
 }
@@ -86,7 +87,7 @@ func (f *profileFlags) addTo(in map[string]any, was model.PassProfile) error {
 	return err
 }
 
-func passesProfileCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesProfileCmd(d Deps, api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "set-profile CONTRACT", Short: "Change the description, owner or royalty that wallets and marketplaces read",
 		Args: cobra.ExactArgs(1), Example: "  streamgate passes set-profile 0xe7f1… --owner 0x5aAe… --royalty 5"}
 	flags := newProfileFlags(cmd, false)
@@ -94,7 +95,7 @@ func passesProfileCmd(d Deps, api *apiFlags) *cobra.Command {
 		var pass struct {
 			Collection struct{ Profile model.PassProfile }
 		}
-		err := withAPI(api, func(c *client.Client) error {
+		err := api.With(func(c *client.Client) error {
 			return c.Call(cmd.Context(), "GET", client.Path("/v1/passes/%s", args[0]), nil, &pass)
 		})
 		if err != nil {

@@ -6,17 +6,18 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
 // passesCmd has the verbs for passes that the operator pays for. Those of `contract` need a key.
-func passesCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesCmd(d Deps, api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "passes", Short: "Create passes that the operator pays for, and give or sell them",
 		Long: `Create a collection of passes, and give or sell them. You need neither a wallet nor coins:
 the operator's key signs and pays, within its daily limit.`,
 		Example: "  streamgate passes create 'Yard Crew 2026' --supply 200\n  streamgate passes give 0xe7f1… crew.txt"}
-	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	var symbol, recovery string
 	var lasts time.Duration
 	var supply, chain uint64
@@ -24,7 +25,7 @@ the operator's key signs and pays, within its daily limit.`,
 	create := &cobra.Command{Use: "create NAME", Short: "Create a collection, and print its address", Args: cobra.ExactArgs(1),
 		Example: "  streamgate passes create 'Yard Crew 2026' --supply 200 --chain 8453",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				var made map[string]any
 				in := map[string]any{"name": args[0], "symbol": symbol, "supply": supply, "chain": chain}
 				if recovery != "" { // older origins reject the member
@@ -38,8 +39,8 @@ the operator's key signs and pays, within its daily limit.`,
 				if err := c.Call(cmd.Context(), "POST", "/v1/passes", withLasts(in, lasts), &made); err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, made)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, made)
 				}
 				_, err := fmt.Fprintln(d.Out, made["contract"])
 				return err
@@ -51,9 +52,9 @@ the operator's key signs and pays, within its daily limit.`,
 	create.Flags().Uint64Var(&chain, "chain", 0, "`ID` of the chain (default: the first on which the operator pays)")
 	create.Flags().DurationVar(&lasts, "lasts", 0, "how long a pass is valid under an erc5643 rule (default: for ever)")
 	profile = newProfileFlags(create, false)
-	list := listCmd(d, api, &cobra.Command{Use: "list", Short: "List the collections that were made here, newest first", Args: cobra.NoArgs, Example: "  streamgate passes list"},
+	list := kit.ListCmd(api, &cobra.Command{Use: "list", Short: "List the collections that were made here, newest first", Args: cobra.NoArgs, Example: "  streamgate passes list"},
 		"/v1/passes", "passes", "contract", "name", "state", "detail")
-	wallets := listCmd(d, api, &cobra.Command{Use: "wallets CONTRACT", Short: "List the status of each pass", Args: cobra.ExactArgs(1), Example: "  streamgate passes wallets 0xe7f1…"},
+	wallets := kit.ListCmd(api, &cobra.Command{Use: "wallets CONTRACT", Short: "List the status of each pass", Args: cobra.ExactArgs(1), Example: "  streamgate passes wallets 0xe7f1…"},
 		"/v1/passes/%s/wallets", "wallets", "token_id", "wallet", "state", "detail")
 	parent.AddCommand(create, passesRetryCmd(d, api), passesGiveCmd(d, api), list, wallets,
 		passesHoldersCmd(d, api), passesRenewCmd(d, api), passesTakeBackCmd(d, api), passesReplaceCmd(d, api),

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/textfile"
 	"github.com/streamgate/streamgate/internal/walletlist"
@@ -27,32 +28,32 @@ func (g givenPasses) String() string {
 	if g.Giving == 1 {
 		verb = "pass is on its way"
 	}
-	return fmt.Sprintf("%d %s; %s had one", g.Giving, verb, counted(g.HadOne, "wallet"))
+	return fmt.Sprintf("%d %s; %s had one", g.Giving, verb, kit.Counted(g.HadOne, "wallet"))
 }
 
-func passesGiveCmd(d Deps, api *apiFlags) *cobra.Command {
-	var file walletFlags
+func passesGiveCmd(d Deps, api *kit.API) *cobra.Command {
+	var file kit.WalletFlags
 	var dryRun bool
 	var lasts time.Duration
 	cmd := &cobra.Command{Use: "give CONTRACT WALLETS", Short: "Give a pass to each wallet of a list", Args: cobra.ExactArgs(2),
 		Long: `Give a pass to each wallet of a list. Wallets that were given one already get no second one.
 Names beside the addresses are kept. "passes holders" shows the progress.
 
-` + walletsHelp,
+` + kit.WalletsHelp,
 		Example: "  streamgate passes give 0xe7f1… crew.txt\n  streamgate passes give 0xe7f1… members.csv --column Wallet --dry-run",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			list, err := file.read(args[1], d.Err)
+			list, err := file.Read(args[1], d.Err)
 			switch {
 			case err != nil:
 				return err
-			case dryRun && api.json:
-				return printJSON(d.Out, list)
+			case dryRun && api.JSON:
+				return kit.PrintJSON(d.Out, list)
 			case dryRun:
 				return printWallets(d.Out, list)
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				all := givenPasses{Duplicates: list.Duplicates, LeftOut: list.LeftOut, Notes: list.Notes}
-				for some := range slices.Chunk(list.Wallets, maxWalletsPerCall) {
+				for some := range slices.Chunk(list.Wallets, kit.MaxWalletsPerCall) {
 					var page givenPasses
 					if err := c.Call(cmd.Context(), "POST", client.Path("/v1/passes/%s", args[0])+":give", giftsFor(some, lasts), &page); err != nil {
 						if done := all.Giving + all.HadOne; done > 0 {
@@ -62,21 +63,21 @@ Names beside the addresses are kept. "passes holders" shows the progress.
 					}
 					all.Giving, all.HadOne = all.Giving+page.Giving, all.HadOne+page.HadOne
 				}
-				if api.json {
-					return printJSON(d.Out, all)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, all)
 				}
 				_, err := fmt.Fprintln(d.Out, all)
 				return err
 			})
 		}}
-	file.register(cmd)
+	file.Register(cmd)
 	lastsFlag(cmd, &lasts)
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "print the wallets of the list, and give nothing")
 	return cmd
 }
 
 func giftsFor(wallets []walletlist.Wallet, lasts time.Duration) map[string]any {
-	in, names := map[string]any{"wallets": addressesOf(walletlist.List{Wallets: wallets})}, map[string]string{}
+	in, names := map[string]any{"wallets": kit.AddressesOf(walletlist.List{Wallets: wallets})}, map[string]string{}
 	for _, w := range wallets {
 		if w.Name != "" {
 			names[w.Address], in["names"] = w.Name, names

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
@@ -19,9 +20,9 @@ const stillWatching = "the viewer can still watch until the pass is burnt on the
 
 // passCall posts to a route of a collection, and prints the answer as JSON or as the line that say returns.
 func passCall(
-	ctx context.Context, d Deps, api *apiFlags, contract, route string, in any, say func(out map[string]any) any,
+	ctx context.Context, d Deps, api *kit.API, contract, route string, in any, say func(out map[string]any) any,
 ) error {
-	return withAPI(api, func(c *client.Client) error {
+	return api.With(func(c *client.Client) error {
 		var out map[string]any
 		if err := c.Call(ctx, "POST", client.Path("/v1/passes/%s", contract)+route, in, &out); err != nil {
 			return err
@@ -30,12 +31,12 @@ func passCall(
 			fmt.Fprintln(d.Err, stillWatching)
 		}
 		if warning, has := out["warning"].(string); has {
-			fmt.Fprintln(d.Err, "warning:", printable(warning))
+			fmt.Fprintln(d.Err, "warning:", kit.Printable(warning))
 		}
-		if api.json {
-			return printJSON(d.Out, out)
+		if api.JSON {
+			return kit.PrintJSON(d.Out, out)
 		}
-		_, err := fmt.Fprintln(d.Out, printable(fmt.Sprint(say(out))))
+		_, err := fmt.Fprintln(d.Out, kit.Printable(fmt.Sprint(say(out))))
 		return err
 	})
 }
@@ -57,9 +58,9 @@ func addUntil(in map[string]any, member, text string) error {
 		in[member] = day.AddDate(0, 0, 1)
 		return nil
 	}
-	at, _ := parseTime("--until", text) // its message would suggest never
+	at, _ := kit.ParseTime("--until", text) // its message would suggest never
 	if at == nil {
-		return usagef("--until %q: want a date such as 2027-03-31, or a time such as '2027-03-31 18:00'", text)
+		return kit.Usagef("--until %q: want a date such as 2027-03-31, or a time such as '2027-03-31 18:00'", text)
 	}
 	in[member] = at
 	return nil
@@ -69,7 +70,7 @@ func lastsFlag(cmd *cobra.Command, lasts *time.Duration) {
 	cmd.Flags().DurationVar(lasts, "lasts", 0, "how long a pass is valid, such as 720h (default: as in the collection)")
 }
 
-func passesHoldersCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesHoldersCmd(d Deps, api *kit.API) *cobra.Command {
 	q := client.Query{Path: "/v1/passes/%s/holders", Name: "holders", Params: url.Values{}}
 	var warn sync.Once
 	q.Page = func(fields map[string]json.RawMessage, _ url.Values) error {
@@ -80,11 +81,11 @@ func passesHoldersCmd(d Deps, api *apiFlags) *cobra.Command {
 	}
 	cmd := &cobra.Command{Use: "holders CONTRACT", Short: "List who has a pass", Args: cobra.ExactArgs(1),
 		Example: "  streamgate passes holders 0xe7f1… --find ada"}
-	cmd.Flags().Var(paramFlag{q.Params, "q"}, "find", "only passes with this `TEXT` in their name, wallet or order")
-	return listCmdWith(d, api, cmd, q, "token_id", "wallet", "name", "state", "expires_at", "order_id", "detail")
+	cmd.Flags().Var(kit.Param(q.Params, "q"), "find", "only passes with this `TEXT` in their name, wallet or order")
+	return kit.ListCmdWith(api, cmd, q, "token_id", "wallet", "name", "state", "expires_at", "order_id", "detail")
 }
 
-func passesRenewCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesRenewCmd(d Deps, api *kit.API) *cobra.Command {
 	var by time.Duration
 	var order, until string
 	cmd := &cobra.Command{Use: "renew CONTRACT [TOKEN_ID]", Short: "Extend a pass that expires", Args: cobra.RangeArgs(1, 2),
@@ -93,7 +94,7 @@ func passesRenewCmd(d Deps, api *apiFlags) *cobra.Command {
   streamgate passes renew 0xe7f1… --order ada@yard.example --until 2027-03-31`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if hasToken := len(args) == 2; hasToken == (order != "") {
-				return usagef("want either a TOKEN_ID or --order")
+				return kit.Usagef("want either a TOKEN_ID or --order")
 			}
 			in, which := map[string]any{"order_id": order}, "the pass of "+order
 			if order == "" {
@@ -112,7 +113,7 @@ func passesRenewCmd(d Deps, api *apiFlags) *cobra.Command {
 	return cmd
 }
 
-func passesTakeBackCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesTakeBackCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "take-back CONTRACT TOKEN_ID", Short: "Burn a pass, whoever has it",
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes take-back 0xe7f1… 7",
 		RunE: func(cmd *cobra.Command, args []string) error {

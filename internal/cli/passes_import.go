@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/walletlist"
 )
@@ -59,7 +60,7 @@ func (f importFlags) needsNewOrigin() bool {
 	return len(f.products)+len(f.include)+len(f.exclude) > 0 || f.everyItem || f.renew || f.mail || f.lasts != 0
 }
 
-func passesLinksCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesLinksCmd(d Deps, api *kit.API) *cobra.Command {
 	var f importFlags
 	cmd := &cobra.Command{Use: "links CONTRACT FILE", Short: "Print a claim link for each buyer of a list, as CSV",
 		Long: `Print a claim link for each buyer of a list or of a shop's export, as CSV.
@@ -71,11 +72,11 @@ Standard error says why a row is left out. The same list gives the same links ag
   streamgate passes links 0xe7f1… orders.csv --product 'Boat building' > links.csv
   streamgate passes links 0xe7f1… members.csv --renew > links.csv`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			file, err := readInput(args[1])
+			file, err := kit.ReadInput(args[1])
 			if err != nil {
 				return err
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				send := func(f importFlags) (out importedList, err error) {
 					path := client.Path("/v1/passes/%s/claim_links", args[0]) + ":import?" + f.query().Encode()
 					err = c.Send(cmd.Context(), "POST", path, "application/octet-stream", file, &out)
@@ -87,7 +88,7 @@ Standard error says why a row is left out. The same list gives the same links ag
 						return err
 					}
 					if probe.Statuses == nil {
-						return usagef("the origin is too old to choose rows or a validity, to renew or to send email: upgrade it, or edit the file")
+						return kit.Usagef("the origin is too old to choose rows or a validity, to renew or to send email: upgrade it, or edit the file")
 					}
 				}
 				out, err := send(f)
@@ -109,10 +110,10 @@ Standard error says why a row is left out. The same list gives the same links ag
 	return cmd
 }
 
-func printImport(d Deps, api *apiFlags, file string, out importedList, f importFlags) error {
-	printNotes(d.Err, out.Notes)
+func printImport(d Deps, api *kit.API, file string, out importedList, f importFlags) error {
+	kit.PrintNotes(d.Err, out.Notes)
 	if out.Warning != "" {
-		fmt.Fprintln(d.Err, "warning:", printable(out.Warning))
+		fmt.Fprintln(d.Err, "warning:", kit.Printable(out.Warning))
 	}
 	if f.renew && !f.dryRun {
 		renewed := 0
@@ -121,22 +122,22 @@ func printImport(d Deps, api *apiFlags, file string, out importedList, f importF
 				renewed++
 			}
 		}
-		fmt.Fprintf(d.Err, "renewing the pass of %s\n", counted(renewed, "buyer"))
+		fmt.Fprintf(d.Err, "renewing the pass of %s\n", kit.Counted(renewed, "buyer"))
 	}
 	if out.Emails != nil && f.dryRun {
-		fmt.Fprintf(d.Err, "%s would be sent\n", counted(*out.Emails, "email"))
+		fmt.Fprintf(d.Err, "%s would be sent\n", kit.Counted(*out.Emails, "email"))
 	} else if out.Emails != nil {
-		fmt.Fprintf(d.Err, "sending %s; 'streamgate passes orders' shows how far they are\n", counted(*out.Emails, "email"))
+		fmt.Fprintf(d.Err, "sending %s; 'streamgate passes orders' shows how far they are\n", kit.Counted(*out.Emails, "email"))
 	}
 	switch {
 	case len(out.Listed) == 0 && len(out.Statuses) > 0:
-		return usagef("nobody in %s gets a link: --include takes the rows of a status anyway", file)
+		return kit.Usagef("nobody in %s gets a link: --include takes the rows of a status anyway", file)
 	case len(out.Listed) == 0:
-		return usagef("%s has nobody in it: want an order id, a mail address or a name on each line", file)
-	case api.json:
-		return printJSON(d.Out, out)
+		return kit.Usagef("%s has nobody in it: want an order id, a mail address or a name on each line", file)
+	case api.JSON:
+		return kit.PrintJSON(d.Out, out)
 	case f.dryRun:
-		return printTable(d.Out, dryRunRows(out), []string{"order_id", "name", "email", "paid_until", "gets"})
+		return kit.PrintTable(d.Out, dryRunRows(out), []string{"order_id", "name", "email", "paid_until", "gets"})
 	}
 	_, err := io.WriteString(d.Out, out.CSV)
 	return err

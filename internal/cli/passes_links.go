@@ -8,10 +8,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
-func passesLinkCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesLinkCmd(d Deps, api *kit.API) *cobra.Command {
 	var name, email, mail, until string
 	var again bool
 	var lasts time.Duration
@@ -34,7 +35,7 @@ func passesLinkCmd(d Deps, api *apiFlags) *cobra.Command {
 			}
 			return passCall(cmd.Context(), d, api, args[0], "/claim_links", in, func(out map[string]any) any {
 				if out["state"] != "open" {
-					fmt.Fprintln(d.Err, printable(fmt.Sprint("the order is not open: ", out["state"])))
+					fmt.Fprintln(d.Err, kit.Printable(fmt.Sprint("the order is not open: ", out["state"])))
 				}
 				if mail != "" {
 					fmt.Fprintln(d.Err, "email:", cmp.Or(out["mail_state"], any("not sent; for a replaced link, use 'streamgate passes mail'")))
@@ -57,7 +58,7 @@ func passesLinkCmd(d Deps, api *apiFlags) *cobra.Command {
 	return cmd
 }
 
-func passesReplaceCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesReplaceCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "replace CONTRACT ORDER_ID", Short: "Print a new link for somebody who lost their passkey",
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes replace 0xe7f1… 1042",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -68,7 +69,7 @@ func passesReplaceCmd(d Deps, api *apiFlags) *cobra.Command {
 		}}
 }
 
-func passesCancelCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesCancelCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "cancel CONTRACT ORDER_ID", Short: "End an order's link, and take its pass back",
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes cancel 0xe7f1… 1042",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -85,16 +86,16 @@ func passesCancelCmd(d Deps, api *apiFlags) *cobra.Command {
 		}}
 }
 
-func passesOrdersCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesOrdersCmd(d Deps, api *kit.API) *cobra.Command {
 	q := client.Query{Path: "/v1/passes/%s/claim_links", Name: "claim_links", Params: url.Values{}}
 	cmd := &cobra.Command{Use: "orders CONTRACT", Short: "List what became of each claim link", Args: cobra.ExactArgs(1),
 		Example: "  streamgate passes orders 0xe7f1… --state kept"}
-	cmd.Flags().Var(paramFlag{q.Params, "state"}, "state", "only orders in this `STATE`")
-	cmd.Flags().Var(paramFlag{q.Params, "mail_state"}, "mail-state", "only orders whose email is in this `STATE`: waiting, sent, refused or skipped")
-	return listCmdWith(d, api, cmd, q, "order_id", "name", "state", "token_id", "wallet", "detail", "email", "mail_state")
+	cmd.Flags().Var(kit.Param(q.Params, "state"), "state", "only orders in this `STATE`")
+	cmd.Flags().Var(kit.Param(q.Params, "mail_state"), "mail-state", "only orders whose email is in this `STATE`: waiting, sent, refused or skipped")
+	return kit.ListCmdWith(api, cmd, q, "order_id", "name", "state", "token_id", "wallet", "detail", "email", "mail_state")
 }
 
-func passesMailCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesMailCmd(d Deps, api *kit.API) *cobra.Command {
 	var to string
 	cmd := &cobra.Command{Use: "mail CONTRACT ORDER_ID", Short: "Send an order's link by email, also if it was sent before",
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes mail 0xe7f1… 1042\n  streamgate passes mail 0xe7f1… 1042 --to ada@yard.example",
@@ -108,7 +109,7 @@ func passesMailCmd(d Deps, api *apiFlags) *cobra.Command {
 	return cmd
 }
 
-func passesRecoveryCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesRecoveryCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "recovery CONTRACT mail|off", Short: "Let buyers who lose their passkey recover a pass by email, or not",
 		Long: "With mail, whoever reads a buyer's mailbox can move their pass to a new passkey.",
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes recovery 0xe7f1… mail",

@@ -8,23 +8,24 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model/paystatus"
 )
 
-func passesPaymentsCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesPaymentsCmd(d Deps, api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "payments", Short: "Show the paying account, today's budget and what is waiting",
 		Long: `Show the balance of the account that pays for passes, today's budget and the waiting steps on
 each chain. Each warning comes with its remedy. Warnings do not change the exit code.`,
 		Args: cobra.NoArgs, Example: "  streamgate passes payments"}
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		return withAPI(api, func(c *client.Client) error {
+		return api.With(func(c *client.Client) error {
 			var answer json.RawMessage
 			if err := c.Call(cmd.Context(), "GET", "/v1/payments", nil, &answer); err != nil {
 				return err
 			}
-			if api.json {
-				return printJSON(d.Out, answer)
+			if api.JSON {
+				return kit.PrintJSON(d.Out, answer)
 			}
 			var report paystatus.Report
 			if err := json.Unmarshal(answer, &report); err != nil {
@@ -46,7 +47,7 @@ each chain. Each warning comes with its remedy. Warnings do not change the exit 
 }
 
 func printPayments(w io.Writer, s paystatus.Status, now time.Time) {
-	line := func(name, text string) { fmt.Fprintf(w, "%-9s %s\n", name, printable(text)) }
+	line := func(name, text string) { fmt.Fprintf(w, "%-9s %s\n", name, kit.Printable(text)) }
 	line("chain", fmt.Sprint(uint64(s.Chain)))
 	line("account", s.Account)
 	line("balance", s.DescribeBalance())

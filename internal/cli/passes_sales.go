@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
@@ -18,15 +19,15 @@ type saleLists struct {
 	TokenSales []map[string]any `json:"token_sales,omitempty"`
 }
 
-func passesSalesCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesSalesCmd(d Deps, api *kit.API) *cobra.Command {
 	var limit int
 	cmd := &cobra.Command{Use: "sales CONTRACT", Short: "List the sales of a pass, and their money",
 		Args: cobra.ExactArgs(1), Example: "  streamgate passes sales 0xe7f1…",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := checkLimit(cmd, limit); err != nil {
+			if err := kit.CheckLimit(cmd, limit); err != nil {
 				return err
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				var all saleLists
 				if err := c.Call(cmd.Context(), "GET", client.Path("/v1/passes/%s/sales", args[0]), nil, &all); err != nil {
 					return err
@@ -35,20 +36,20 @@ func passesSalesCmd(d Deps, api *apiFlags) *cobra.Command {
 					all.Sales = all.Sales[:min(limit, len(all.Sales))]
 					all.TokenSales = all.TokenSales[:min(limit, len(all.TokenSales))]
 				}
-				if api.json {
-					return printJSON(d.Out, all)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, all)
 				}
 				return all.print(d.Out)
 			})
 		}}
-	limitFlag(cmd, &limit)
+	kit.LimitFlag(cmd, &limit)
 	return cmd
 }
 
 // print writes a table for each kind of sale that there is, so that no column mixes wei with a token.
 func (all saleLists) print(w io.Writer) error {
 	if len(all.Sales) > 0 || len(all.TokenSales) == 0 {
-		err := printTable(w, all.Sales, []string{"contract", "state", "sold", "number", "price_wei", "balance_wei", "detail"})
+		err := kit.PrintTable(w, all.Sales, []string{"contract", "state", "sold", "number", "price_wei", "balance_wei", "detail"})
 		if err != nil || len(all.TokenSales) == 0 {
 			return err
 		}
@@ -56,12 +57,12 @@ func (all saleLists) print(w io.Writer) error {
 	}
 	for _, sale := range all.TokenSales {
 		price, _ := sale["price"].(map[string]any)
-		decimals, _ := strconv.Atoi(cell(price["decimals"]))
-		c := model.Currency{Symbol: cell(price["symbol"]), Decimals: decimals}
-		sale["price"] = evm.TokenAmount(cell(price["amount"]), c)
+		decimals, _ := strconv.Atoi(kit.Cell(price["decimals"]))
+		c := model.Currency{Symbol: kit.Cell(price["symbol"]), Decimals: decimals}
+		sale["price"] = evm.TokenAmount(kit.Cell(price["amount"]), c)
 		if balance, isKnown := sale["balance"].(string); isKnown {
 			sale["balance"] = evm.TokenAmount(balance, c)
 		}
 	}
-	return printTable(w, all.TokenSales, []string{"contract", "state", "sold", "number", "price", "balance", "detail"})
+	return kit.PrintTable(w, all.TokenSales, []string{"contract", "state", "sold", "number", "price", "balance", "detail"})
 }

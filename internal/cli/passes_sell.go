@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -28,11 +29,11 @@ type passSale struct {
 	Detail   string `json:"detail,omitempty"`
 }
 
-func passesSellCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesSellCmd(d Deps, api *kit.API) *cobra.Command {
 	var number, perWallet uint32
 	var price, creator, ends string
 	var lasts time.Duration
-	var confirm *prompt
+	var confirm *kit.Prompt
 	var byCard cardSaleFlags
 	cmd := &cobra.Command{Use: "sell CONTRACT", Short: "Sell or give away passes on the watch pages of their videos",
 		Long: `Start a sale, offer it with all videos of the pass, also later ones, and print its address.
@@ -52,35 +53,35 @@ With --card, buyers pay through your Stripe account, and the command prints the 
 			wei, isCoins := evm.ParseCoins(price)
 			switch {
 			case !isCoins && symbol == "":
-				return usagef("--price %q: want an amount of the chain's coin, such as 0.02, or of a token, such as '9 USDC'", price)
+				return kit.Usagef("--price %q: want an amount of the chain's coin, such as 0.02, or of a token, such as '9 USDC'", price)
 			case number == 0:
-				return usagef("missing --number: how many passes are for sale")
+				return kit.Usagef("missing --number: how many passes are for sale")
 			case (symbol != "" || wei.Sign() > 0) && creator == "":
-				return usagef("missing --creator: the wallet that collects the money")
+				return kit.Usagef("missing --creator: the wallet that collects the money")
 			}
 			in := map[string]any{"number": number, "creator": creator}
 			if cmd.Flags().Changed("per-wallet") {
 				in["per_wallet"] = perWallet
 			}
 			if ends != "" {
-				at, err := parseTime("--ends", ends)
+				at, err := kit.ParseTime("--ends", ends)
 				if err != nil {
 					return err
 				}
 				in["ends_at"] = at
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				var pass struct {
 					Chain      model.ChainID
 					Videos     int `json:"video_count"`
 					Currencies []model.Currency
 				}
-				if confirm.isWanted() || symbol != "" {
+				if confirm.IsWanted() || symbol != "" {
 					if err := c.Call(cmd.Context(), "GET", client.Path("/v1/passes/%s", args[0]), nil, &pass); err != nil {
 						return err
 					}
 				}
-				terms := saleSummary{number: number, creator: creator, opens: counted(pass.Videos, "gated video")}
+				terms := saleSummary{number: number, creator: creator, opens: kit.Counted(pass.Videos, "gated video")}
 				if isCoins {
 					in["price_wei"] = wei.String()
 					terms.price = coinPrice(wei, fmt.Sprint("the coin of chain ", pass.Chain))
@@ -92,17 +93,17 @@ With --card, buyers pay through your Stripe account, and the command prints the 
 					in["price"] = p
 					terms.price = evm.TokenAmount(p.Amount, p.Currency)
 				}
-				if err := confirm.askBeforeSelling(cmd.Context(), terms); err != nil {
+				if err := askBeforeSelling(cmd.Context(), confirm, terms); err != nil {
 					return err
 				}
 				made, err := sell(cmd.Context(), d, c, client.Path("/v1/passes/%s/sales", args[0]), withLasts(in, lasts))
 				if err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, made)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, made)
 				}
-				_, err = fmt.Fprintln(d.Out, printable(made.Contract))
+				_, err = fmt.Fprintln(d.Out, kit.Printable(made.Contract))
 				return err
 			})
 		}}
@@ -113,7 +114,7 @@ With --card, buyers pay through your Stripe account, and the command prints the 
 	cmd.Flags().StringVar(&ends, "ends", "", "`TIME` at which the sale ends (default: never)")
 	lastsFlag(cmd, &lasts)
 	byCard.addTo(cmd)
-	confirm = confirming(d, &api.json, cmd)
+	confirm = api.Confirming(cmd)
 	return cmd
 }
 
@@ -121,14 +122,14 @@ With --card, buyers pay through your Stripe account, and the command prints the 
 func tokenPrice(listed []model.Currency, amount, symbol string) (model.TokenPrice, error) {
 	c, err := evm.FindCurrency(listed, symbol)
 	if err != nil {
-		return model.TokenPrice{}, usagef("--price: %v. A price in the chain's coin has no unit, and one by card needs --card", err)
+		return model.TokenPrice{}, kit.Usagef("--price: %v. A price in the chain's coin has no unit, and one by card needs --card", err)
 	}
 	units, err := evm.ParseUnits(amount, c.Decimals)
 	if err != nil {
-		return model.TokenPrice{}, usagef("--price: %v", err)
+		return model.TokenPrice{}, kit.Usagef("--price: %v", err)
 	}
 	if units.Sign() == 0 {
-		return model.TokenPrice{}, usagef("--price: free passes need no token: use --price 0")
+		return model.TokenPrice{}, kit.Usagef("--price: free passes need no token: use --price 0")
 	}
 	return model.TokenPrice{Amount: units.String(), Currency: c}, nil
 }
@@ -150,15 +151,15 @@ func coinPrice(wei *big.Int, coin string) string {
 }
 
 // askBeforeSelling warns about the wallet, in scripts too, and asks.
-func (p *prompt) askBeforeSelling(ctx context.Context, s saleSummary) error {
+func askBeforeSelling(ctx context.Context, p *kit.Prompt, s saleSummary) error {
 	if s.price == "" {
-		return p.ask(ctx, fmt.Sprintf("The price is 0, so anybody can take one of %d passes and watch %s.", s.number, s.opens))
+		return p.Ask(ctx, fmt.Sprintf("The price is 0, so anybody can take one of %d passes and watch %s.", s.number, s.opens))
 	}
 	if s.creator != "" {
-		fmt.Fprintln(p.d.Err, printable("warning: only "+s.creator+
+		fmt.Fprintln(p.Err(), kit.Printable("warning: only "+s.creator+
 			" can collect the money, so do not use an address at an exchange or the account of a passkey"))
 	}
-	return p.ask(ctx, fmt.Sprintf("Each of %d passes costs %s, and the money goes to %s. That cannot be changed later.",
+	return p.Ask(ctx, fmt.Sprintf("Each of %d passes costs %s, and the money goes to %s. That cannot be changed later.",
 		s.number, s.price, cmp.Or(s.creator, "the signer")))
 }
 
@@ -196,14 +197,14 @@ func sell(ctx context.Context, d Deps, c *client.Client, path string, terms any)
 	if err := c.Call(ctx, "POST", path+client.Path("/%s", made.Contract)+":offer", nil, &offers); err != nil {
 		return made, err
 	}
-	fmt.Fprintf(d.Err, "added to the offer of %s\n", counted(offers.Added, "video"))
+	fmt.Fprintf(d.Err, "added to the offer of %s\n", kit.Counted(offers.Added, "video"))
 	if offers.Full > 0 {
-		fmt.Fprintf(d.Err, "skipped %s with four other sales\n", counted(offers.Full, "video"))
+		fmt.Fprintf(d.Err, "skipped %s with four other sales\n", kit.Counted(offers.Full, "video"))
 	}
 	return made, nil
 }
 
-func passesEndSaleCmd(d Deps, api *apiFlags) *cobra.Command {
+func passesEndSaleCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "end-sale CONTRACT SALE", Short: "End a sale, and release its unsold passes",
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes end-sale 0xe7f1… 0x9fE4…",
 		RunE: func(cmd *cobra.Command, args []string) error {

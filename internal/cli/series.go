@@ -7,30 +7,31 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
-func seriesCmd(d Deps, api *apiFlags) *cobra.Command {
+func seriesCmd(d Deps, api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "series", Short: "Group videos into a series with an order and a page, such as a course",
 		Example: "  streamgate series create 'Boat building' --gate pass.json\n  streamgate video set hd2k4... --series 7vq3..."}
-	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(
-		listCmd(d, api, &cobra.Command{Use: "list", Short: "List the series", Args: cobra.NoArgs, Example: "  streamgate series list"}, "/v1/series", "series", "id", "title"),
+		kit.ListCmd(api, &cobra.Command{Use: "list", Short: "List the series", Args: cobra.NoArgs, Example: "  streamgate series list"}, "/v1/series", "series", "id", "title"),
 		seriesChangeCmd(d, api, &cobra.Command{Use: "create TITLE", Short: "Create a series", Args: cobra.ExactArgs(1),
 			Example: "  streamgate series create 'Boat building' --gate pass.json"}, http.MethodPost),
 		seriesChangeCmd(d, api, &cobra.Command{Use: "set SERIES", Short: "Change a series, and the gate of all its videos", Args: cobra.ExactArgs(1),
 			Example: "  streamgate series set 7vq3... --gate other.json\n  streamgate series set 7vq3... --title 'Boat building, 2027'"}, http.MethodPatch),
 		seriesShowCmd(d, api), seriesOrderCmd(d, api), seriesOfferCmd(d, api),
-		removeCmd(api, "delete SERIES", "Delete a series; its videos stay", "  streamgate series delete 7vq3...", "/v1/series/%s"))
+		kit.RemoveCmd(api, "delete SERIES", "Delete a series; its videos stay", "  streamgate series delete 7vq3...", "/v1/series/%s"))
 	return parent
 }
 
 // seriesChangeCmd makes cmd create a series, whose title is the argument, or change one.
-func seriesChangeCmd(d Deps, api *apiFlags, cmd *cobra.Command, method string) *cobra.Command {
+func seriesChangeCmd(d Deps, api *kit.API, cmd *cobra.Command, method string) *cobra.Command {
 	var name, about, gateFile, visibility, trailer string
-	confirm := &prompt{yes: true} // a new series has no videos
+	confirm := &kit.Prompt{Yes: true} // a new series has no videos
 	if method == http.MethodPatch {
-		confirm = confirming(d, &api.json, cmd)
+		confirm = api.Confirming(cmd)
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		path, body := "/v1/series", map[string]any{}
@@ -60,10 +61,10 @@ func seriesChangeCmd(d Deps, api *apiFlags, cmd *cobra.Command, method string) *
 			body["gate"] = gate
 		}
 		if len(body) == 0 {
-			return usagef("nothing to change: want --title, --description, --visibility, --trailer or --gate")
+			return kit.Usagef("nothing to change: want --title, --description, --visibility, --trailer or --gate")
 		}
-		return withAPI(api, func(c *client.Client) error {
-			if err := confirm.askBeforeOpening(cmd.Context(), c, gate, gateTarget{Series: args[0]}); err != nil {
+		return api.With(func(c *client.Client) error {
+			if err := askBeforeOpening(cmd.Context(), confirm, c, gate, gateTarget{Series: args[0]}); err != nil {
 				return err
 			}
 			var got struct {
@@ -78,8 +79,8 @@ func seriesChangeCmd(d Deps, api *apiFlags, cmd *cobra.Command, method string) *
 			for _, w := range got.Warnings {
 				fmt.Fprintln(d.Err, w.Detail)
 			}
-			if api.json {
-				return printJSON(d.Out, got.shownSeries)
+			if api.JSON {
+				return kit.PrintJSON(d.Out, got.shownSeries)
 			}
 			fmt.Fprintln(d.Out, got.ID)
 			return nil

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -18,7 +19,7 @@ type shownSeries struct {
 	WatchURL string `json:"watch_url,omitempty"`
 }
 
-func seriesShowCmd(d Deps, api *apiFlags) *cobra.Command {
+func seriesShowCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "show SERIES", Short: "Show a series' link and its videos in order", Args: cobra.ExactArgs(1),
 		Example: "  streamgate series show 7vq3...",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -26,7 +27,7 @@ func seriesShowCmd(d Deps, api *apiFlags) *cobra.Command {
 		}}
 }
 
-func seriesOrderCmd(d Deps, api *apiFlags) *cobra.Command {
+func seriesOrderCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "order SERIES VIDEO...", Short: "Put the videos of a series in order", Args: cobra.MinimumNArgs(2),
 		Long: `Put the videos of a series in order. The videos that you name come first, and the others
 follow in the order that they had. Videos that you add later go to the end.`,
@@ -37,14 +38,14 @@ follow in the order that they had. Videos that you add later go to the end.`,
 }
 
 // showSeries makes a request about a series, and prints the series that it answers with.
-func showSeries(cmd *cobra.Command, d Deps, api *apiFlags, method, id string, body any) error {
-	return withAPI(api, func(c *client.Client) error {
+func showSeries(cmd *cobra.Command, d Deps, api *kit.API, method, id string, body any) error {
+	return api.With(func(c *client.Client) error {
 		var s shownSeries
 		if err := c.Call(cmd.Context(), method, client.Path("/v1/series/%s", id), body, &s); err != nil {
 			return err
 		}
-		if api.json {
-			return printJSON(d.Out, s)
+		if api.JSON {
+			return kit.PrintJSON(d.Out, s)
 		}
 		rows, byID := make([]map[string]any, len(s.Videos)), map[string]map[string]any{}
 		for i, video := range s.Videos {
@@ -69,14 +70,14 @@ func showSeries(cmd *cobra.Command, d Deps, api *apiFlags, method, id string, bo
 			}
 			query.Set("page_token", page.Next)
 		}
-		fmt.Fprintf(d.Out, "%s\nvisibility: %s\n", printable(s.Title), printable(string(s.Visibility)))
+		fmt.Fprintf(d.Out, "%s\nvisibility: %s\n", kit.Printable(s.Title), kit.Printable(string(s.Visibility)))
 		if s.Trailer != "" {
-			fmt.Fprintln(d.Out, "trailer:", printable(string(s.Trailer)))
+			fmt.Fprintln(d.Out, "trailer:", kit.Printable(string(s.Trailer)))
 		}
 		if s.WatchURL != "" {
-			fmt.Fprintln(d.Out, printable(s.WatchURL))
+			fmt.Fprintln(d.Out, kit.Printable(s.WatchURL))
 		}
 		fmt.Fprintln(d.Out)
-		return printTable(d.Out, rows, []string{"no", "id", "state", "title"})
+		return kit.PrintTable(d.Out, rows, []string{"no", "id", "state", "title"})
 	})
 }

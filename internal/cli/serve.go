@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/model"
 )
@@ -29,7 +30,7 @@ func serveCmd(d Deps) *cobra.Command {
 				err = fmt.Errorf("no --config FILE was given, and these settings are missing or wrong:\n%w", err)
 			}
 			if err != nil {
-				return usageError{err}
+				return kit.Usage(err)
 			}
 			return d.Serve(cmd.Context(), c)
 		},

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
 )
 
@@ -26,7 +27,7 @@ func serveExisting(ctx context.Context, d Deps, o NodeOptions, chains string) (s
 		err = replaceChains(&c, chains)
 	}
 	if err != nil {
-		return true, usageError{err}
+		return true, kit.Usage(err)
 	}
 	return true, d.Serve(ctx, c)
 }

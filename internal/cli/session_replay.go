@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
@@ -38,7 +39,7 @@ type Replayer interface {
 	Close()
 }
 
-func sessionReplayCmd(d Deps, api *apiFlags) *cobra.Command {
+func sessionReplayCmd(d Deps, api *kit.API) *cobra.Command {
 	var config, gatesFile string
 	var rpcs []string
 	limit := maxReplayed
@@ -63,7 +64,7 @@ signature is verified too.
 			var err error
 			if config != "" {
 				if c, err = loadConfig(d, config, nil); err != nil {
-					return usageError{err}
+					return kit.Usage(err)
 				}
 			}
 			log, err := openInput(args[0])
@@ -73,7 +74,7 @@ signature is verified too.
 			defer log.Close()
 			run := replayRun{progress: d.Err, gates: originGates(api), limit: limit, report: replayReport{Outcomes: map[string]int{}}}
 			if cmd.Flags().Changed("ca") {
-				if run.ca, err = readCA(api.ca); err != nil {
+				if run.ca, err = readCA(api.CA); err != nil {
 					return err
 				}
 			}
@@ -89,7 +90,7 @@ signature is verified too.
 			if err := run.replay(cmd.Context(), log); err != nil {
 				return err
 			}
-			return run.report.print(d.Out, api.json)
+			return run.report.print(d.Out, api.JSON)
 		}}
 	f := cmd.Flags()
 	f.StringVar(&config, "config", "", "configuration `FILE` (YAML) with the chains")
@@ -106,12 +107,12 @@ type gateSource func(ctx context.Context, v model.VideoID) (json.RawMessage, err
 func fileGates(file string) (gateSource, error) {
 	f, err := os.Open(file)
 	if err != nil {
-		return nil, usageError{err}
+		return nil, kit.Usage(err)
 	}
 	defer f.Close()
 	var all map[model.VideoID]json.RawMessage
 	if err := json.NewDecoder(io.LimitReader(f, maxGatesFile)).Decode(&all); err != nil {
-		return nil, usagef("%s: %v", file, err)
+		return nil, kit.Usagef("%s: %v", file, err)
 	}
 	return func(_ context.Context, v model.VideoID) (json.RawMessage, error) {
 		if gate, ok := all[v]; ok {
@@ -122,7 +123,7 @@ func fileGates(file string) (gateSource, error) {
 }
 
 // originGates asks the origin for each video's gate once.
-func originGates(api *apiFlags) gateSource {
+func originGates(api *kit.API) gateSource {
 	type answer struct {
 		gate json.RawMessage
 		err  error
@@ -131,7 +132,7 @@ func originGates(api *apiFlags) gateSource {
 	return func(ctx context.Context, v model.VideoID) (json.RawMessage, error) {
 		a, ok := cache[v]
 		if !ok {
-			a.err = withAPI(api, func(c *client.Client) error {
+			a.err = api.With(func(c *client.Client) error {
 				return c.Call(ctx, "GET", client.Path("/v1/videos/%s/gate", string(v)), nil, &a.gate)
 			})
 			cache[v] = a
@@ -215,7 +216,7 @@ type replayedReceipt struct {
 // print writes the report. It returns an error if any decision differs.
 func (s *replayReport) print(out io.Writer, asJSON bool) error {
 	if asJSON {
-		if err := printJSON(out, s); err != nil {
+		if err := kit.PrintJSON(out, s); err != nil {
 			return err
 		}
 	} else {
@@ -227,7 +228,7 @@ func (s *replayReport) print(out io.Writer, asJSON bool) error {
 			s.Outcomes["orphaned"], s.Outcomes["unknown"], s.Verified)
 	}
 	if n := s.Outcomes["differs"]; n > 0 {
-		return fault.New("internal/cli.replay", fault.Corrupt, "replay gave a different answer for %s", counted(n, "decision"))
+		return fault.New("internal/cli.replay", fault.Corrupt, "replay gave a different answer for %s", kit.Counted(n, "decision"))
 	}
 	return nil
 }

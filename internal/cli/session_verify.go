@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/security/receipt"
 	"github.com/streamgate/streamgate/internal/textfile"
@@ -16,7 +17,7 @@ import (
 
 const maxReceiptBytes = 64 << 10
 
-func sessionVerifyCmd(d Deps, api *apiFlags) *cobra.Command {
+func sessionVerifyCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "verify RECEIPT", Short: "Verify a receipt offline, with the cluster's CA (- for standard input)", Args: cobra.ExactArgs(1),
 		Example: "  streamgate session verify receipt.json --ca ca.pem",
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -24,15 +25,15 @@ func sessionVerifyCmd(d Deps, api *apiFlags) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			ca, err := readCA(api.ca)
+			ca, err := readCA(api.CA)
 			if err != nil {
 				return err
 			}
 			if err := receipt.Verify(r, ca); err != nil {
 				return err
 			}
-			if api.json {
-				return printJSON(d.Out, map[string]any{"valid": true, "receipt": r})
+			if api.JSON {
+				return kit.PrintJSON(d.Out, map[string]any{"valid": true, "receipt": r})
 			}
 			fmt.Fprintf(d.Out, "valid: %s of %s for video %s at block %d of chain %d, signed by %s\n",
 				r.Decision, r.Wallet, r.Video, r.BlockNumber, r.ChainID, r.Node)
@@ -60,22 +61,22 @@ func openInput(file string) (io.ReadCloser, error) {
 	}
 	f, err := os.Open(file)
 	if err != nil {
-		return nil, usageError{err}
+		return nil, kit.Usage(err)
 	}
 	return f, nil
 }
 
 func readCA(file string) (*x509.CertPool, error) {
 	if file == "" {
-		return nil, usagef("missing --ca: the PEM file with the cluster's CA")
+		return nil, kit.Usagef("missing --ca: the PEM file with the cluster's CA")
 	}
 	pem, err := textfile.ReadFile(file)
 	if err != nil {
-		return nil, usageError{fmt.Errorf("--ca: %w", err)}
+		return nil, kit.Usage(fmt.Errorf("--ca: %w", err))
 	}
 	pool := x509.NewCertPool()
 	if !pool.AppendCertsFromPEM(pem) {
-		return nil, usagef("--ca: %s contains no PEM certificate", file)
+		return nil, kit.Usagef("--ca: %s contains no PEM certificate", file)
 	}
 	return pool, nil
 }

@@ -9,24 +9,25 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/conf/brand"
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-func siteCmd(d Deps, api *apiFlags) *cobra.Command {
+func siteCmd(d Deps, api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "site", Short: "Set the name, logo and colour on the pages that customers see",
 		Example: "  streamgate site set --name 'Ahrens Boatyard' --logo logo.png --accent '#0a7cff'"}
-	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	show := &cobra.Command{Use: "show", Short: "Show what is set", Args: cobra.NoArgs, Example: "  streamgate site show",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			return withAPI(api, func(c *client.Client) error { return showSite(cmd, d, api, c) })
+			return api.With(func(c *client.Client) error { return showSite(cmd, d, api, c) })
 		}}
 	parent.AddCommand(siteSetCmd(d, api), show)
 	return parent
 }
 
-func siteSetCmd(d Deps, api *apiFlags) *cobra.Command {
+func siteSetCmd(d Deps, api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "set", Short: "Change the brand", Args: cobra.NoArgs,
 		Long: `Change the brand. What you do not name stays. An empty value removes it, and the
 operator's site.* setting applies again.`,
@@ -50,13 +51,13 @@ operator's site.* setting applies again.`,
 			}
 		}
 		if len(changes) == 0 && !changesLogo {
-			return usagef("nothing to change: want --name, --logo, --accent, --about, --contact or --terms-url")
+			return kit.Usagef("nothing to change: want --name, --logo, --accent, --about, --contact or --terms-url")
 		}
 		logo, err := readLogo(*logoFile) // first, so that a wrong file changes nothing
 		if err != nil {
 			return err
 		}
-		return withAPI(api, func(c *client.Client) (err error) {
+		return api.With(func(c *client.Client) (err error) {
 			if len(changes) > 0 {
 				err = c.Call(cmd.Context(), http.MethodPatch, "/v1/site", changes, nil)
 			}
@@ -79,32 +80,32 @@ func readLogo(file string) ([]byte, error) {
 	if file == "" {
 		return nil, nil
 	}
-	picture, err := readInput(file)
+	picture, err := kit.ReadInput(file)
 	if err != nil {
 		return nil, err
 	}
 	if _, err := brand.NewLogo(picture); err != nil {
-		return nil, usagef("--logo %s: %s", file, fault.Detail(err))
+		return nil, kit.Usagef("--logo %s: %s", file, fault.Detail(err))
 	}
 	return picture, nil
 }
 
-func showSite(cmd *cobra.Command, d Deps, api *apiFlags, c *client.Client) error {
+func showSite(cmd *cobra.Command, d Deps, api *kit.API, c *client.Client) error {
 	var raw json.RawMessage
 	if err := c.Call(cmd.Context(), http.MethodGet, "/v1/site", nil, &raw); err != nil {
 		return err
 	}
-	if api.json {
-		return printJSON(d.Out, raw)
+	if api.JSON {
+		return kit.PrintJSON(d.Out, raw)
 	}
 	var site map[string]any
 	if err := json.Unmarshal(raw, &site); err != nil {
 		return err
 	}
-	table := newTable(d.Out)
+	table := kit.NewTable(d.Out)
 	for _, field := range []string{"name", "logo_url", "accent", "about", "contact", "terms_url", "home_url"} {
 		value, _ := site[field].(string)
-		fmt.Fprintf(table, "%s\t%s\n", strings.TrimSuffix(field, "_url"), printable(cmp.Or(value, "(not set)")))
+		fmt.Fprintf(table, "%s\t%s\n", strings.TrimSuffix(field, "_url"), kit.Printable(cmp.Or(value, "(not set)")))
 	}
 	return table.Flush()
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/conf"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -66,16 +67,16 @@ const maxListedVideos = 50
 
 func (f FolderSurvey) lines() []string {
 	lines := []string{fmt.Sprintf("unknown:  the content of %s that the database does not have (%s)",
-		counted(len(f.Unknown), "video"), amount(f.UnknownBytes))}
+		kit.Counted(len(f.Unknown), "video"), kit.Bytes(f.UnknownBytes))}
 	if len(f.Unknown) > 0 && !f.Due.IsZero() {
 		lines[0] += ", to be deleted after " + f.Due.Format(time.RFC3339)
 	}
 	for _, v := range f.Unknown[:min(len(f.Unknown), maxListedVideos)] {
-		lines = append(lines, fmt.Sprintf("          %s  %s", v.Video, amount(v.Bytes)))
+		lines = append(lines, fmt.Sprintf("          %s  %s", v.Video, kit.Bytes(v.Bytes)))
 	}
 	if len(f.Missing) > 0 {
 		lines = append(lines, fmt.Sprintf("missing:  %s without content, to replace or delete",
-			counted(len(f.Missing), "published video")))
+			kit.Counted(len(f.Missing), "published video")))
 	}
 	for _, id := range f.Missing[:min(len(f.Missing), maxListedVideos)] {
 		lines = append(lines, "          "+string(id))
@@ -112,7 +113,7 @@ func (b BucketSurvey) missing() []string {
 	}
 
 	lines := []string{fmt.Sprintf("missing:  %s of %s. Copy them from another replica of the bucket, or replace the files",
-		counted(b.Missing, "object"), counted(len(b.MissingVideos), "video"))}
+		kit.Counted(b.Missing, "object"), kit.Counted(len(b.MissingVideos), "video"))}
 	for _, id := range b.MissingVideos[:min(len(b.MissingVideos), maxListedVideos)] {
 		lines = append(lines, "          "+string(id))
 	}
@@ -151,7 +152,7 @@ func (s StorageStatus) survey() (lines []string) {
 		return s.Folder.lines()
 	}
 	if b := s.Bucket; b != nil {
-		lines = append(lines, fmt.Sprintf("bucket:   %d objects, of which the database does not know %d (%s)", b.Objects, b.Unknown, amount(b.UnknownBytes)))
+		lines = append(lines, fmt.Sprintf("bucket:   %d objects, of which the database does not know %d (%s)", b.Objects, b.Unknown, kit.Bytes(b.UnknownBytes)))
 		if b.Pending > 0 {
 			when := "at least a day after the hold ends"
 			if s.Hold == nil {
@@ -164,14 +165,14 @@ func (s StorageStatus) survey() (lines []string) {
 	return lines
 }
 
-func storageCmd(d Deps, api *apiFlags) *cobra.Command {
+func storageCmd(d Deps, api *kit.API) *cobra.Command {
 	var file string
 	parent := &cobra.Command{Use: "storage", Short: "Check an origin's database against its content, and bring back an older one",
 		Long: `An origin refuses a database that is behind its content, such as a restored dump, because it would
 delete the newer videos. Run these commands on an origin's machine. An origin without PostgreSQL
 must be stopped. docs/runbooks/older-database.md has the steps.`,
 		Example: "  streamgate storage status\n  streamgate storage adopt\n  streamgate storage release"}
-	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	add := func(cmd *cobra.Command, run func(context.Context, conf.Config) (result any, text string, err error)) {
 		cmd.Args = cobra.NoArgs
 		cmd.Flags().StringVar(&file, "config", "", "configuration `FILE` of the origin (default: "+conf.SystemFile+")")
@@ -184,8 +185,8 @@ must be stopped. docs/runbooks/older-database.md has the steps.`,
 			if err != nil {
 				return err
 			}
-			if api.json {
-				return printJSON(d.Out, result)
+			if api.JSON {
+				return kit.PrintJSON(d.Out, result)
 			}
 			_, err = fmt.Fprintln(d.Out, text)
 			return err
@@ -243,14 +244,14 @@ must be stopped. docs/runbooks/older-database.md has the steps.`,
 func originConfig(d Deps, file string) (conf.Config, error) {
 	path := systemConfig(file)
 	if path == "" {
-		return conf.Config{}, usagef("pass the origin's configuration with --config: %s does not exist", conf.SystemFile)
+		return conf.Config{}, kit.Usagef("pass the origin's configuration with --config: %s does not exist", conf.SystemFile)
 	}
 	c, err := loadConfig(d, path, nil)
 	if err != nil {
-		return c, usageError{err}
+		return c, kit.Usage(err)
 	}
 	if !c.Has(model.OriginRole) {
-		return c, usagef("%s is not the configuration of an origin: run the command on an origin's machine", path)
+		return c, kit.Usagef("%s is not the configuration of an origin: run the command on an origin's machine", path)
 	}
 	return c, nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
@@ -17,7 +18,7 @@ type loginLink struct {
 	ExpiresAt time.Time `json:"expires_at"`
 }
 
-func studioCmd(d Deps, api *apiFlags) *cobra.Command {
+func studioCmd(d Deps, api *kit.API) *cobra.Command {
 	var noBrowser bool
 	cmd := &cobra.Command{Use: "studio", Short: "Open the studio in a browser, signed in", Args: cobra.NoArgs,
 		Long: `Print a link that signs you in to the studio, and open it if this machine has a desktop. The
@@ -26,14 +27,14 @@ others: invite them with 'streamgate member invite'.`,
 		Example: "  streamgate studio\n  streamgate studio --no-browser   # on a server: open the link on your computer",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			var out loginLink
-			err := withAPI(api, func(c *client.Client) error {
+			err := api.With(func(c *client.Client) error {
 				return c.Call(cmd.Context(), "POST", "/v1/login_links", map[string]any{}, &out)
 			})
 			if err != nil {
 				return err
 			}
-			if api.json {
-				return printJSON(d.Out, out)
+			if api.JSON {
+				return kit.PrintJSON(d.Out, out)
 			}
 			fmt.Fprintf(d.Err, "This link signs you in, once, until %s:\n", out.ExpiresAt.Local().Format("15:04"))
 			if !noBrowser && HasDesktop(d.Environ) {
@@ -43,7 +44,7 @@ others: invite them with 'streamgate member invite'.`,
 			return err
 		}}
 	cmd.Flags().BoolVar(&noBrowser, "no-browser", false, "only print the link")
-	cmd.Flags().BoolVar(&api.json, "json", false, "print JSON")
+	cmd.Flags().BoolVar(&api.JSON, "json", false, "print JSON")
 	return cmd
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/storage/compat"
 )
@@ -78,7 +79,7 @@ func versionCmd(d Deps) *cobra.Command {
 		Example: "  streamgate version\n  streamgate version --json",
 		RunE: func(*cobra.Command, []string) error {
 			if asJSON {
-				return printJSON(d.Out, d.Build)
+				return kit.PrintJSON(d.Out, d.Build)
 			}
 			_, err := fmt.Fprintf(d.Out, "streamgate version %s\n", d.Build)
 			if d.Build.CongestionControl == "reno" { // scripts expect one line on standard output

@@ -5,13 +5,14 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
-func videoCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoCmd(d Deps, api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "video", Short: "Upload, publish and manage videos",
 		Example: "  streamgate video upload film.mp4 --gate gate.json --wait\n  streamgate video publish hd2k4..."}
-	parent.PersistentFlags().BoolVar(&api.json, "json", false, "print JSON")
+	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
 	parent.AddCommand(
 		videoListCmd(d, api),
 		videoSummaryCmd(d, api, "show", "Show a video's state and details", "GET", "/v1/videos/%s"),
@@ -20,8 +21,8 @@ func videoCmd(d Deps, api *apiFlags) *cobra.Command {
 		videoDropPreviousCmd(d, api),
 		&cobra.Command{Use: "delete VIDEO", Short: "Delete a video and all its files", Example: "  streamgate video delete hd2k4...", Args: cobra.ExactArgs(1),
 			RunE: func(cmd *cobra.Command, args []string) error {
-				return withAPI(api, func(c *client.Client) error {
-					return callAndPrint(cmd, d, c, "DELETE", client.Path("/v1/videos/%s", args[0]))
+				return api.With(func(c *client.Client) error {
+					return kit.CallAndPrint(cmd, c, "DELETE", client.Path("/v1/videos/%s", args[0]))
 				})
 			}},
 		videoSetCmd(d, api), videoChaptersCmd(d, api), videoPosterCmd(d, api), videoOfferCmd(d, api),
@@ -32,26 +33,17 @@ func videoCmd(d Deps, api *apiFlags) *cobra.Command {
 	return parent
 }
 
-// callAndPrint makes a call without a body and prints the answer, if there is one, as JSON.
-func callAndPrint(cmd *cobra.Command, d Deps, c *client.Client, method, path string) error {
-	var answer any
-	if err := c.Call(cmd.Context(), method, path, nil, &answer); err != nil || answer == nil {
-		return err
-	}
-	return printJSON(d.Out, answer)
-}
-
-func videoRecipientCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoRecipientCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "recipient", Short: "Print this origin's recipient, for 'video export --to' on other origins", Args: cobra.NoArgs,
 		Example: "  streamgate video recipient",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				var answer map[string]string
 				if err := c.Call(cmd.Context(), "GET", "/v1/recipient", nil, &answer); err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, answer)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, answer)
 				}
 				fmt.Fprintln(d.Out, answer["recipient"])
 				return nil

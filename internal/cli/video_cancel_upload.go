@@ -5,18 +5,19 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-func videoCancelUploadCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoCancelUploadCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "cancel-upload VIDEO", Short: "Cancel a video's unfinished upload", Args: cobra.ExactArgs(1),
 		Long: `Cancel the unfinished upload of a video or of its replacement file, whoever is sending it. This frees its
 slot and its disk space. The video stays: give it a file with 'streamgate video replace'.`,
 		Example: "  streamgate video cancel-upload hd2k4...",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				var v struct {
 					State       model.VideoState `json:"state"`
 					Upload      string           `json:"upload"`
@@ -35,8 +36,8 @@ slot and its disk space. The video stays: give it a file with 'streamgate video 
 				if err := c.CancelUpload(cmd.Context(), v.Upload); err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, map[string]string{"video": args[0], "upload": v.Upload})
+				if api.JSON {
+					return kit.PrintJSON(d.Out, map[string]string{"video": args[0], "upload": v.Upload})
 				}
 				_, err = fmt.Fprintf(d.Out, "Cancelled the upload of video %s.\n", args[0])
 				return err

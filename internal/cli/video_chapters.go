@@ -8,12 +8,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/media/chapterlist"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-func videoChaptersCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoChaptersCmd(d Deps, api *kit.API) *cobra.Command {
 	var dryRun bool
 	cmd := &cobra.Command{
 		Use: "chapters VIDEO [FILE]", Short: "Print a video's chapters, or set them from a file", Args: cobra.RangeArgs(1, 2),
@@ -28,13 +29,13 @@ standard error. An empty file removes all chapters.`,
 		Example: "  streamgate video chapters hd2k4... > chapters.txt\n  streamgate video chapters hd2k4... description.txt --dry-run\n  streamgate video chapters hd2k4... description.txt",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 1 {
-				return withAPI(api, func(c *client.Client) error { return showChapters(cmd.Context(), d, api, c, args[0]) })
+				return api.With(func(c *client.Client) error { return showChapters(cmd.Context(), d, api, c, args[0]) })
 			}
 			file, err := openChapters(args[1])
 			if err != nil {
 				return err
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				list, err := file.readFor(cmd.Context(), c, args[0])
 				if err == nil && !dryRun {
 					_, err = changeVideo(cmd.Context(), c, args[0], map[string]any{"chapters": list.Chapters()})
@@ -42,10 +43,10 @@ standard error. An empty file removes all chapters.`,
 				if err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, list)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, list)
 				}
-				printNotes(d.Err, list.Notes)
+				kit.PrintNotes(d.Err, list.Notes)
 				printChapters(d.Out, list.Chapters())
 				return nil
 			})
@@ -54,13 +55,13 @@ standard error. An empty file removes all chapters.`,
 	return cmd
 }
 
-func showChapters(ctx context.Context, d Deps, api *apiFlags, c *client.Client, id string) error {
+func showChapters(ctx context.Context, d Deps, api *kit.API, c *client.Client, id string) error {
 	v, err := chaptersAndLength(ctx, c, id)
 	if err != nil {
 		return err
 	}
-	if api.json {
-		return printJSON(d.Out, map[string]any{"chapters": append([]model.Chapter{}, v.Chapters...)})
+	if api.JSON {
+		return kit.PrintJSON(d.Out, map[string]any{"chapters": append([]model.Chapter{}, v.Chapters...)})
 	}
 	printChapters(d.Out, v.Chapters)
 	return nil
@@ -74,7 +75,7 @@ func chaptersAndLength(ctx context.Context, c *client.Client, id string) (v mode
 // printChapters prints a list that can be read again.
 func printChapters(w io.Writer, chapters []model.Chapter) {
 	for _, c := range chapters {
-		fmt.Fprintln(w, chapterlist.Clock(c.Start), printable(c.Title))
+		fmt.Fprintln(w, chapterlist.Clock(c.Start), kit.Printable(c.Title))
 	}
 }
 
@@ -86,13 +87,13 @@ type chaptersFile struct {
 
 // openChapters reads a file, or standard input for -, and rejects one without chapters before any request is made.
 func openChapters(name string) (chaptersFile, error) {
-	content, err := readAtMost(name, chapterlist.MaxBytes+1)
+	content, err := kit.ReadAtMost(name, chapterlist.MaxBytes+1)
 	if err != nil {
 		return chaptersFile{}, err
 	}
 	f := chaptersFile{name, content}
 	if _, err := chapterlist.Read(content, 0); err != nil {
-		return f, usageError{fmt.Errorf("%s: %w", name, err)}
+		return f, kit.Usage(fmt.Errorf("%s: %w", name, err))
 	}
 	return f, nil
 }

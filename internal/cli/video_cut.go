@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/chapterlist"
@@ -60,7 +61,7 @@ func (f *cutFlags) addTo(cmd *cobra.Command) {
 // request returns the body of a request, with the times.
 func (f *cutFlags) request() (map[string]any, error) {
 	if !f.from.given && !f.to.given {
-		return nil, usagef("want --from, --to or both")
+		return nil, kit.Usagef("want --from, --to or both")
 	}
 	body := map[string]any{"from_seconds": f.from.seconds}
 	if f.to.given {
@@ -86,10 +87,10 @@ func requestCut(ctx context.Context, c *client.Client, path string, body map[str
 	return made, err
 }
 
-func videoTrimCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoTrimCmd(d Deps, api *kit.API) *cobra.Command {
 	var f cutFlags
 	var dropPrevious bool
-	var confirm *prompt
+	var confirm *kit.Prompt
 	cmd := &cobra.Command{
 		Use: "trim VIDEO", Short: "Cut off the beginning or the end of a video; its link stays the same", Args: cobra.ExactArgs(1),
 		Long: `Keep only a part of a video. Times are rounded to the nearest frame. Captions and chapters
@@ -105,10 +106,10 @@ Viewers who are watching can finish the old file, unless you pass --drop-previou
 			}
 			body["drop_previous"] = dropPrevious
 			ctx, id := cmd.Context(), model.VideoID(args[0])
-			if err := confirm.ask(ctx, "This keeps the video "+f.describe()+", and deletes the rest for good."); err != nil {
+			if err := confirm.Ask(ctx, "This keeps the video "+f.describe()+", and deletes the rest for good."); err != nil {
 				return err
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				next, err := requestCut(ctx, c, client.Path("/v1/videos/%s:trim", args[0]), body, "--to")
 				switch {
 				case err != nil:
@@ -118,19 +119,19 @@ Viewers who are watching can finish the old file, unless you pass --drop-previou
 				default:
 					fmt.Fprintf(d.Err, "The video is being trimmed. Follow its progress: streamgate video progress %s --new-file\n", id)
 				}
-				if err != nil || !api.json {
+				if err != nil || !api.JSON {
 					return err
 				}
-				return printJSON(d.Out, map[string]model.VideoID{"video": id, "replacement": next.ID})
+				return kit.PrintJSON(d.Out, map[string]model.VideoID{"video": id, "replacement": next.ID})
 			})
 		}}
 	f.addTo(cmd)
 	cmd.Flags().BoolVar(&dropPrevious, "drop-previous", false, "delete the old file as soon as the new one is ready, and end its sessions")
-	confirm = confirming(d, &api.json, cmd)
+	confirm = api.Confirming(cmd)
 	return cmd
 }
 
-func videoClipCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoClipCmd(d Deps, api *kit.API) *cobra.Command {
 	var f cutFlags
 	var name string
 	cmd := &cobra.Command{
@@ -146,7 +147,7 @@ offer and sites, and that part's captions and chapters. Times are rounded to the
 			if name != "" {
 				body["title"] = name
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				made, err := requestCut(cmd.Context(), c, client.Path("/v1/videos/%s:clip", args[0]), body, "--to")
 				if err != nil {
 					return err
@@ -159,10 +160,10 @@ offer and sites, and that part's captions and chapters. Times are rounded to the
 	return cmd
 }
 
-func videoTrailerCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoTrailerCmd(d Deps, api *kit.API) *cobra.Command {
 	var first moment
 	var wait bool
-	var confirm *prompt
+	var confirm *kit.Prompt
 	cmd := &cobra.Command{
 		Use: "trailer VIDEO --first TIME", Short: "Make a video's first minutes its trailer", Args: cobra.ExactArgs(1),
 		Long: `Make a public, unlisted video of the beginning of VIDEO, set it as the trailer, and print its
@@ -172,13 +173,13 @@ Any other public video can be a trailer too: see --trailer of 'video set' and 's
 		Example: "  streamgate video trailer hd2k4... --first 3m --wait",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if !first.given {
-				return usagef("want --first with the trailer's length, such as 3m")
+				return kit.Usagef("want --first with the trailer's length, such as 3m")
 			}
 			ctx := cmd.Context()
-			if err := confirm.ask(ctx, "This opens the video up to "+first.String()+" to everybody."); err != nil {
+			if err := confirm.Ask(ctx, "This opens the video up to "+first.String()+" to everybody."); err != nil {
 				return err
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				body := map[string]any{"to_seconds": first.seconds}
 				made, err := requestCut(ctx, c, client.Path("/v1/videos/%s:makeTrailer", args[0]), body, "--first")
 				if err != nil {
@@ -189,6 +190,6 @@ Any other public video can be a trailer too: see --trailer of 'video set' and 's
 		}}
 	cmd.Flags().Var(&first, "first", "`TIME` at which the trailer ends, such as 3m or 2:30")
 	cmd.Flags().BoolVar(&wait, "wait", false, "show progress until the trailer is ready")
-	confirm = confirming(d, &api.json, cmd)
+	confirm = api.Confirming(cmd)
 	return cmd
 }

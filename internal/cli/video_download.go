@@ -7,11 +7,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/media/title"
 )
 
-func videoDownloadCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoDownloadCmd(d Deps, api *kit.API) *cobra.Command {
 	var out string
 	var retry time.Duration
 	cmd := &cobra.Command{
@@ -24,15 +25,15 @@ If the download is interrupted, run the same command again to continue.`,
 		Example: "  streamgate video download hd2k4... -o film.mp4",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			file := cmp.Or(out, title.FileName(args[0])+".mp4")
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				m := newMeter(d.Err)
 				err := c.Download(cmd.Context(), client.Path("/v1/videos/%s/file", args[0]), file, m.watch("downloaded", retry))
 				m.end()
 				if err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, map[string]string{"file": file})
+				if api.JSON {
+					return kit.PrintJSON(d.Out, map[string]string{"file": file})
 				}
 				fmt.Fprintln(d.Out, file)
 				return nil

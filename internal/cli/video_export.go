@@ -7,11 +7,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/media/title"
 )
 
-func videoExportCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoExportCmd(d Deps, api *kit.API) *cobra.Command {
 	var out, to string
 	var keys bool
 	var retry time.Duration
@@ -30,7 +31,7 @@ is in FILE.part. The download starts over if the title or the gate has changed a
   streamgate video export hd2k4... -o film.car --with-keys --to sgk1...`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if to != "" && !keys {
-				return usagef("--to needs --with-keys")
+				return kit.Usagef("--to needs --with-keys")
 			}
 			if out == "" {
 				out = title.FileName(args[0]) + ".car"
@@ -42,7 +43,7 @@ is in FILE.part. The download starts over if the title or the gate has changed a
 			if to != "" {
 				q.Set("recipient", to)
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				path := client.Path("/v1/videos/%s/archive", args[0]) + "?" + q.Encode()
 				m := newMeter(d.Err)
 				err := c.Download(cmd.Context(), path, out, m.watch("exported", retry))
@@ -50,8 +51,8 @@ is in FILE.part. The download starts over if the title or the gate has changed a
 				if err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, map[string]string{"file": out})
+				if api.JSON {
+					return kit.PrintJSON(d.Out, map[string]string{"file": out})
 				}
 				fmt.Fprintln(d.Out, out)
 				return nil

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -57,7 +58,7 @@ func fetchFile(ctx context.Context, d Deps, c *client.Client, in fetchRequest) (
 		return "", err
 	}
 	for _, w := range made.Warnings {
-		fmt.Fprintln(d.Err, printable(w.Detail))
+		fmt.Fprintln(d.Err, kit.Printable(w.Detail))
 	}
 	fmt.Fprintf(d.Err, "The origin fetches the file, also if you stop this command. To cancel: streamgate video delete %s\n", made.ID)
 	err := showProgressUntil(ctx, c, made.ID, d.Err, func(p progress) bool { return p.Stage != "upload" })

@@ -6,10 +6,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
-func videoImportCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoImportCmd(d Deps, api *kit.API) *cobra.Command {
 	var newID bool
 	var retry time.Duration
 	cmd := &cobra.Command{
@@ -28,15 +29,15 @@ the result.`,
   streamgate video import film.car --new-id          # if a video with this id exists already
   streamgate video import film.car --retry-for 12h   # for a connection that is down at night`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				m := newMeter(d.Err)
 				got, err := c.Import(cmd.Context(), args[0], newID, m.watch("sent", retry))
 				m.end()
 				if err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, got)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, got)
 				}
 				if got.Known > 0 {
 					fmt.Fprintf(d.Err, "the origin already had %d of %d blocks\n", got.Known, got.Blocks)

@@ -6,12 +6,12 @@ import (
 	"net/url"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
-func videoListCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoListCmd(d Deps, api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "list", Short: "List and search the videos", Args: cobra.NoArgs,
 		Long: `List the videos, newest first. --search finds words of the title and the description, as
 you begin to type them. It ignores accents and the case of letters, and forgives a typo.`,
@@ -27,7 +27,7 @@ you begin to type them. It ignores accents and the case of letters, and forgives
 		{"external-id", "external_id", "only videos with this `ID` of your own"},
 		{"order", "order", "`ORDER`: newest, oldest, title or updated"},
 	} {
-		cmd.Flags().Var(paramFlag{params, f.param}, f.flag, f.usage)
+		cmd.Flags().Var(kit.Param(params, f.param), f.flag, f.usage)
 	}
 	meant := func(page map[string]json.RawMessage, next url.Values) error {
 		var words string
@@ -35,26 +35,9 @@ you begin to type them. It ignores accents and the case of letters, and forgives
 			if err := json.Unmarshal(raw, &words); err != nil {
 				return err
 			}
-			fmt.Fprintf(d.Err, "no video has these words; found those for: %s\n", printable(words))
+			fmt.Fprintf(d.Err, "no video has these words; found those for: %s\n", kit.Printable(words))
 		}
 		return nil
 	}
-	return listCmdWith(d, api, cmd, client.Query{Path: "/v1/videos", Name: "videos", Params: params, Page: meant}, "id", "state", "title", "reason")
+	return kit.ListCmdWith(api, cmd, client.Query{Path: "/v1/videos", Name: "videos", Params: params, Page: meant}, "id", "state", "title", "reason")
 }
-
-// paramFlag is a flag whose value becomes a parameter of a request.
-type paramFlag struct {
-	params url.Values
-	name   string
-}
-
-var _ pflag.Value = paramFlag{}
-
-// String returns the value.
-func (f paramFlag) String() string { return f.params.Get(f.name) }
-
-// Set sets the parameter.
-func (f paramFlag) Set(value string) error { f.params.Set(f.name, value); return nil }
-
-// Type names the value in the usage.
-func (f paramFlag) Type() string { return "string" }

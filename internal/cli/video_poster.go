@@ -1,20 +1,16 @@
 package cli
 
 import (
-	"io"
-	"os"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 )
 
-// maxInputBytes is how much of a picture or a file of captions is read; the origin has its own, lower limits.
-const maxInputBytes = 64 << 20
-
-func videoPosterCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoPosterCmd(d Deps, api *kit.API) *cobra.Command {
 	var at time.Duration
 	var reset bool
 	cmd := &cobra.Command{
@@ -34,19 +30,19 @@ that frame. --reset goes back to the default.`,
 				}
 			}
 			if choices != 1 {
-				return usagef("want exactly one of PICTURE, --at and --reset")
+				return kit.Usagef("want exactly one of PICTURE, --at and --reset")
 			}
 			if at < 0 {
-				return usagef("--at %v: want a time from the start of the video", at)
+				return kit.Usagef("--at %v: want a time from the start of the video", at)
 			}
 			var picture []byte
 			if len(args) == 2 {
 				var err error
-				if picture, err = readInput(args[1]); err != nil {
+				if picture, err = kit.ReadInput(args[1]); err != nil {
 					return err
 				}
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				path := client.Path("/v1/videos/%s/poster", args[0])
 				switch {
 				case reset:
@@ -64,31 +60,4 @@ that frame. --reset goes back to the default.`,
 	cmd.Flags().DurationVar(&at, "at", 0, "time of the frame, such as 1m30s")
 	cmd.Flags().BoolVar(&reset, "reset", false, "go back to the default poster")
 	return cmd
-}
-
-// readInput reads a file that is not empty, or standard input for -.
-func readInput(file string) ([]byte, error) {
-	b, err := readAtMost(file, maxInputBytes)
-	if err == nil && len(b) == 0 {
-		return nil, usagef("%s is empty", file)
-	}
-	return b, err
-}
-
-// readAtMost reads the beginning of a file, or of standard input for -.
-func readAtMost(file string, limit int64) ([]byte, error) {
-	in := io.Reader(os.Stdin)
-	if file != "-" {
-		f, err := os.Open(file)
-		if err != nil {
-			return nil, usageError{err}
-		}
-		defer f.Close()
-		in = f
-	}
-	b, err := io.ReadAll(io.LimitReader(in, limit))
-	if err != nil {
-		return nil, usageError{err}
-	}
-	return b, nil
 }

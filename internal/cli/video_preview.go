@@ -7,10 +7,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
-func videoPreviewCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoPreviewCmd(d Deps, api *kit.API) *cobra.Command {
 	as := "holder"
 	cmd := &cobra.Command{
 		Use: "preview VIDEO", Short: "Print a link that shows the video as viewers will see it", Args: cobra.ExactArgs(1),
@@ -23,9 +24,9 @@ somebody who sells the pass (sold): the picture stops after ten seconds.`,
 		Example: "  streamgate video preview hd2k4...\n  streamgate video preview hd2k4... --as sold",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if !slices.Contains([]string{"holder", "stranger", "sold"}, as) {
-				return usagef("--as %q: want holder, stranger or sold", as)
+				return kit.Usagef("--as %q: want holder, stranger or sold", as)
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				var p struct {
 					URL       string    `json:"url"`
 					ExpiresAt time.Time `json:"expires_at"`
@@ -33,8 +34,8 @@ somebody who sells the pass (sold): the picture stops after ten seconds.`,
 				if err := c.Call(cmd.Context(), "POST", client.Path("/v1/videos/%s/previews", args[0]), map[string]string{"as": as}, &p); err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, p)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, p)
 				}
 				_, err := fmt.Fprintln(d.Out, p.URL)
 				return err

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -20,12 +21,12 @@ const (
 	maxSilence = 2 * time.Minute
 )
 
-func videoProgressCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoProgressCmd(d Deps, api *kit.API) *cobra.Command {
 	var newFile bool
 	cmd := &cobra.Command{Use: "progress VIDEO", Short: "Show the progress of a video until it is packaged or has failed", Args: cobra.ExactArgs(1),
 		Example: "  streamgate video progress hd2k4...\n  streamgate video progress hd2k4... --new-file",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				ctx, id := cmd.Context(), model.VideoID(args[0])
 				var v model.Video
 				err := c.Call(ctx, "GET", client.Path("/v1/videos/%s", args[0]), nil, &v)

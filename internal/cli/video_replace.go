@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/soundtrack"
@@ -16,7 +17,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-func videoReplaceCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoReplaceCmd(d Deps, api *kit.API) *cobra.Command {
 	var audioTracks string
 	cmd := &cobra.Command{
 		Use: "replace VIDEO FILE", Short: "Replace a video's file; its link and gate stay the same", Args: cobra.ExactArgs(2),
@@ -30,13 +31,13 @@ A video that has no file, or one that failed, gets FILE as its first. This ends 
 unfinished upload. FILE can also be an address, which the origin fetches.`,
 		Example: "  streamgate video replace hd2k4... better.mp4",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				to, err := sendReplacement(cmd.Context(), d, c, args[0], args[1], audioTracks)
 				if err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, map[string]string{"video": to})
+				if api.JSON {
+					return kit.PrintJSON(d.Out, map[string]string{"video": to})
 				}
 				next, flag := "The new file replaces the old one when it is ready.", " --new-file"
 				if to == args[0] {
@@ -110,7 +111,7 @@ func announceReplacement(ctx context.Context, c *client.Client, w io.Writer, id,
 func printNewFile(w io.Writer, id model.VideoID, r *model.Replaced) {
 	fmt.Fprintf(w, "Video %s has its new file.\n", id)
 	for _, note := range r.Notes {
-		fmt.Fprintln(w, "note:", printable(note))
+		fmt.Fprintln(w, "note:", kit.Printable(note))
 	}
 }
 
@@ -136,14 +137,14 @@ func findUploadTarget(ctx context.Context, c *client.Client, id string) (to uplo
 	return uploadTarget{Video: id, Metadata: map[string]string{"video": id}}, nil
 }
 
-func videoDropPreviousCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoDropPreviousCmd(d Deps, api *kit.API) *cobra.Command {
 	cmd := videoSummaryCmd(d, api, "drop-previous", "Delete the files that were replaced, and end their sessions", "POST", "/v1/videos/%s:dropPrevious")
 	cmd.Long = `Delete the files that were replaced, and end their sessions. A poster that you chose stays,
 even if it is a frame of a deleted file: change it with 'streamgate video poster'.`
 	drop := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		var before model.Video
-		unread := withAPI(api, func(c *client.Client) error { // a key may lack videos:read
+		unread := api.With(func(c *client.Client) error { // a key may lack videos:read
 			return c.Call(cmd.Context(), http.MethodGet, client.Path("/v1/videos/%s", args[0]), nil, &before)
 		})
 		if err := drop(cmd, args); err != nil {

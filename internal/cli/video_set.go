@@ -5,18 +5,18 @@ import (
 	"encoding/json"
 	"net/http"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-func videoSetCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoSetCmd(d Deps, api *kit.API) *cobra.Command {
 	var s videoSettings
-	var confirm *prompt
+	var confirm *kit.Prompt
 	cmd := &cobra.Command{
 		Use: "set VIDEO", Short: "Change a video's title, description, chapters and more", Args: cobra.ExactArgs(1),
 		Long: `Change a video's metadata. Only the fields you pass are changed. Viewers see the title,
@@ -50,15 +50,15 @@ title, poster and rule of a listed video. Who may watch it still depends on its 
 					return err
 				}
 			} else if len(change) == 0 {
-				return usagef("nothing to change: want --title, --description, --listed or another flag")
+				return kit.Usagef("nothing to change: want --title, --description, --listed or another flag")
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				if s.chapters != "" {
 					list, err := chapters.readFor(cmd.Context(), c, args[0])
 					if err != nil {
 						return err
 					}
-					printNotes(d.Err, list.Notes)
+					kit.PrintNotes(d.Err, list.Notes)
 					change["chapters"] = list.Chapters()
 				}
 				if err := s.confirmAccess(cmd.Context(), c, confirm, args[0]); err != nil {
@@ -68,8 +68,8 @@ title, poster and rule of a listed video. Who may watch it still depends on its 
 				if err != nil {
 					return err
 				}
-				if api.json {
-					return printJSON(d.Out, v)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, v)
 				}
 				return printVideo(d.Out, v)
 			})
@@ -89,7 +89,7 @@ title, poster and rule of a listed video. Who may watch it still depends on its 
 	cmd.Flags().BoolVar(&s.av1, "av1", false, "also encode the video's files in AV1; --av1=false deletes its AV1")
 	cmd.Flags().BoolVar(&s.trace, "trace", false, "give each wallet a marked copy of the video's next file")
 	cmd.Flags().BoolVar(&s.overlay, "viewer-overlay", false, "show each viewer's short address faintly over the picture")
-	confirm = confirming(d, &api.json, cmd)
+	confirm = api.Confirming(cmd)
 	return cmd
 }
 
@@ -100,10 +100,10 @@ type videoSettings struct {
 }
 
 // confirmAccess asks if the video would become free, or would get the wider gate of another series.
-func (s videoSettings) confirmAccess(ctx context.Context, c *client.Client, confirm *prompt, id string) error {
+func (s videoSettings) confirmAccess(ctx context.Context, c *client.Client, confirm *kit.Prompt, id string) error {
 	var next struct{ Gate json.RawMessage }
 	switch {
-	case !confirm.isWanted():
+	case !confirm.IsWanted():
 	case s.free:
 		next.Gate = []byte(model.PublicGate)
 	case s.series != "":
@@ -111,7 +111,7 @@ func (s videoSettings) confirmAccess(ctx context.Context, c *client.Client, conf
 			return err
 		}
 	}
-	return confirm.askBeforeOpening(ctx, c, next.Gate, gateTarget{Videos: []string{id}})
+	return askBeforeOpening(ctx, confirm, c, next.Gate, gateTarget{Videos: []string{id}})
 }
 
 // change returns the body of a PATCH with what the flags give, except for the chapters.
@@ -130,11 +130,11 @@ func (s videoSettings) change(cmd *cobra.Command) (map[string]any, error) {
 	}
 	if _, ok := out["title"]; ok {
 		if err := title.Check("--title", s.title); err != nil {
-			return nil, usageError{err}
+			return nil, kit.Usage(err)
 		}
 	}
 	if s.publishAt != "" {
-		at, err := parseTime("--publish-at", s.publishAt)
+		at, err := kit.ParseTime("--publish-at", s.publishAt)
 		if err != nil {
 			return nil, err
 		}
@@ -144,7 +144,7 @@ func (s videoSettings) change(cmd *cobra.Command) (map[string]any, error) {
 	for _, m := range s.metadata {
 		key, value, ok := strings.Cut(m, "=")
 		if !ok || key == "" {
-			return nil, usagef("--metadata %q: want KEY=VALUE, or KEY= to remove a key", m)
+			return nil, kit.Usagef("--metadata %q: want KEY=VALUE, or KEY= to remove a key", m)
 		}
 		if metadata[key] = value; value == "" {
 			metadata[key] = nil
@@ -154,20 +154,6 @@ func (s videoSettings) change(cmd *cobra.Command) (map[string]any, error) {
 		out["metadata"] = metadata
 	}
 	return out, nil
-}
-
-// parseTime reads a time as people write it, in their time zone, or as programs do. It returns nil for
-// "never".
-func parseTime(flag, text string) (*time.Time, error) {
-	if text == "never" {
-		return nil, nil
-	}
-	for _, layout := range []string{time.RFC3339, "2006-01-02 15:04", "2006-01-02 15:04:05", "2006-01-02T15:04"} {
-		if t, err := time.ParseInLocation(layout, text, time.Local); err == nil {
-			return &t, nil
-		}
-	}
-	return nil, usagef("%s %q: want a time such as '2027-01-15 18:00', or never", flag, text)
 }
 
 func changeVideo(ctx context.Context, c *client.Client, id string, change map[string]any) (v model.Video, err error) {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/media/chapterlist"
 	"github.com/streamgate/streamgate/internal/media/title"
@@ -16,13 +17,13 @@ import (
 
 // videoSummaryCmd returns a command that makes one API call for a video and prints the video in
 // the answer.
-func videoSummaryCmd(d Deps, api *apiFlags, verb, short, method, path string) *cobra.Command {
+func videoSummaryCmd(d Deps, api *kit.API, verb, short, method, path string) *cobra.Command {
 	return &cobra.Command{Use: verb + " VIDEO", Short: short, Args: cobra.ExactArgs(1),
 		Example: fmt.Sprintf("  streamgate video %s hd2k4...\n  streamgate video %[1]s hd2k4... --json   # all fields", verb),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				path := client.Path(path, args[0])
-				if api.json {
+				if api.JSON {
 					var answer map[string]any
 					if err := c.Call(cmd.Context(), method, path, nil, &answer); err != nil {
 						return err
@@ -30,7 +31,7 @@ func videoSummaryCmd(d Deps, api *apiFlags, verb, short, method, path string) *c
 					if verb == "publish" && answer["gate"] == nil {
 						fmt.Fprintf(d.Err, "Nobody can watch %s yet. It is published when it has a gate: streamgate gate set %[1]s gate.json\n", args[0])
 					}
-					return printJSON(d.Out, answer)
+					return kit.PrintJSON(d.Out, answer)
 				}
 				var v model.Video
 				if err := c.Call(cmd.Context(), method, path, nil, &v); err != nil {
@@ -42,9 +43,9 @@ func videoSummaryCmd(d Deps, api *apiFlags, verb, short, method, path string) *c
 }
 
 func printVideo(w io.Writer, v model.Video) error {
-	tw := newTable(w)
+	tw := kit.NewTable(w)
 	line := func(name, format string, args ...any) {
-		fmt.Fprintf(tw, "%s\t%s\n", name, printable(fmt.Sprintf(format, args...)))
+		fmt.Fprintf(tw, "%s\t%s\n", name, kit.Printable(fmt.Sprintf(format, args...)))
 	}
 	line("video", "%s", v.ID)
 	line("title", "%s", v.Title)
@@ -93,12 +94,12 @@ func printVideo(w io.Writer, v model.Video) error {
 		}
 	}
 	if v.Description != "" {
-		line("description", "%s", title.Short(strings.Join(strings.Fields(v.Description), " "), titleWidth))
+		line("description", "%s", title.Short(strings.Join(strings.Fields(v.Description), " "), kit.TitleWidth))
 	}
 	if len(v.Chapters) > 0 {
 		line("chapters", "%d", len(v.Chapters))
 		for _, c := range v.Chapters {
-			line("", "%s %s", chapterlist.Clock(c.Start), title.Short(c.Title, titleWidth))
+			line("", "%s %s", chapterlist.Clock(c.Start), title.Short(c.Title, kit.TitleWidth))
 		}
 	}
 	if v.Series != "" {
@@ -153,7 +154,7 @@ func describeAV1(v model.Video) string {
 // are left out.
 func describeSource(s model.Source) string {
 	if s.Card == nil {
-		return fmt.Sprintf("%dx%d pixels, %.4g frames a second, %s, %s", s.Width, s.Height, float64(s.FrameNum)/float64(max(1, s.FrameDen)), s.VideoCodec, amount(s.SizeBytes))
+		return fmt.Sprintf("%dx%d pixels, %.4g frames a second, %s, %s", s.Width, s.Height, float64(s.FrameNum)/float64(max(1, s.FrameDen)), s.VideoCodec, kit.Bytes(s.SizeBytes))
 	}
 	parts := []string{"audio only"}
 	if len(s.Audio) > 0 {
@@ -163,7 +164,7 @@ func describeSource(s model.Source) string {
 	if s.Card.Cover {
 		shown = "shown with its cover"
 	}
-	return strings.Join(append(parts, amount(s.SizeBytes), shown), ", ")
+	return strings.Join(append(parts, kit.Bytes(s.SizeBytes), shown), ", ")
 }
 
 // stateAndNextStep writes the state of a video and what is still to do until viewers can

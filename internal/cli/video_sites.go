@@ -6,13 +6,14 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/net/site"
 )
 
-func videoSitesCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoSitesCmd(d Deps, api *kit.API) *cobra.Command {
 	var add, remove []string
 	var all bool
 	cmd := &cobra.Command{
@@ -29,7 +30,7 @@ at once; viewers can continue on the video's own page.`,
   streamgate video sites hd2k4...`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if all == (len(args) == 1) {
-				return usagef("want either a VIDEO or --all")
+				return kit.Usagef("want either a VIDEO or --all")
 			}
 			more, err := parseSites("--add", add)
 			if err != nil {
@@ -43,7 +44,7 @@ at once; viewers can continue on the video's own page.`,
 			if !all {
 				path = client.Path("/v1/videos/%s/sites", args[0])
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				var now struct {
 					Sites     []model.Site `json:"sites"`
 					AllVideos []model.Site `json:"all_videos,omitempty"`
@@ -53,7 +54,7 @@ at once; viewers can continue on the video's own page.`,
 				}
 				for _, s := range less {
 					if !slices.Contains(now.Sites, s) {
-						return usagef("%s is not on the list%s", s, hintAll(slices.Contains(now.AllVideos, s)))
+						return kit.Usagef("%s is not on the list%s", s, hintAll(slices.Contains(now.AllVideos, s)))
 					}
 				}
 				if len(more)+len(less) > 0 {
@@ -62,8 +63,8 @@ at once; viewers can continue on the video's own page.`,
 						return err
 					}
 				}
-				if api.json {
-					return printJSON(d.Out, now)
+				if api.JSON {
+					return kit.PrintJSON(d.Out, now)
 				}
 				for _, s := range now.Sites {
 					fmt.Fprintln(d.Out, s)
@@ -92,7 +93,7 @@ func parseSites(flag string, list []string) ([]model.Site, error) {
 	for _, s := range list {
 		one, err := site.Parse(s)
 		if err != nil {
-			return nil, usagef("%s: %s", flag, fault.Detail(err))
+			return nil, kit.Usagef("%s: %s", flag, fault.Detail(err))
 		}
 		out = append(out, one)
 	}

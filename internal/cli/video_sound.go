@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/media/soundtrack"
@@ -18,7 +19,7 @@ func audioTracksFlag(cmd *cobra.Command, choice *string) {
 	const usage = "`HOW` to use the sound tracks: auto, mix, separate (viewers choose), or the tracks to mix, such as 1,3"
 	cmd.Flags().Func("audio-tracks", usage, func(text string) error {
 		if _, err := soundtrack.ParseChoice(text); err != nil {
-			return usagef("%s", fault.Detail(err))
+			return kit.Usagef("%s", fault.Detail(err))
 		}
 		*choice = text
 		return nil
@@ -42,7 +43,7 @@ func printSourceNotes(w io.Writer, s *model.Source) {
 		return
 	}
 	for _, note := range s.Notes {
-		fmt.Fprintln(w, "note:", printable(note))
+		fmt.Fprintln(w, "note:", kit.Printable(note))
 	}
 	if len(s.Audio) > 1 {
 		fmt.Fprintln(w, "To use the sound tracks differently, run 'streamgate video replace' with --audio-tracks.")

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 )
@@ -32,7 +33,7 @@ type trace struct {
 	}
 }
 
-func videoTraceCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoTraceCmd(d Deps, api *kit.API) *cobra.Command {
 	return &cobra.Command{
 		Use: "trace VIDEO COPY", Short: "Find the wallet that a leaked copy came from", Args: cobra.ExactArgs(2),
 		Long: `Compare a file that you have found with the copies of all viewers of a video. The video
@@ -43,13 +44,13 @@ a million. Otherwise the command says why it names nobody, and still exits with 
 The origin deletes the copy afterwards. Ctrl-C cancels.`,
 		Example: "  streamgate video trace hd2k4... found.mp4",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				answer, t, err := traceCopy(cmd.Context(), c, args[0], args[1], newMeter(d.Err))
 				switch {
 				case err != nil:
 					return err
-				case api.json:
-					return printJSON(d.Out, answer)
+				case api.JSON:
+					return kit.PrintJSON(d.Out, answer)
 				}
 				printTrace(d.Out, t)
 				return nil
@@ -69,7 +70,7 @@ func traceCopy(ctx context.Context, c *client.Client, video, path string, m *met
 		return nil, t, err
 	}
 	if !info.Mode().IsRegular() {
-		return nil, t, usagef("%s is not a file", path)
+		return nil, t, kit.Usagef("%s is not a file", path)
 	}
 	if err := c.Call(ctx, http.MethodPost, client.Path("/v1/videos/%s/traces", video), map[string]int64{"size_bytes": info.Size()}, &t); err != nil {
 		return nil, t, err
@@ -114,12 +115,12 @@ func awaitTrace(ctx context.Context, c *client.Client, url string, m *meter) (an
 
 func printTrace(w io.Writer, t trace) {
 	if len(t.Matches) == 0 {
-		fmt.Fprintf(w, "Nobody is named: %s.\n", printable(t.Detail))
+		fmt.Fprintf(w, "Nobody is named: %s.\n", kit.Printable(t.Detail))
 	}
 	for _, m := range t.Matches {
 		line := func(name, text string) {
 			if text != "" {
-				fmt.Fprintf(w, "%-7s %s\n", name, printable(text))
+				fmt.Fprintf(w, "%-7s %s\n", name, kit.Printable(text))
 			}
 		}
 		line("wallet", m.Wallet)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/client/resume"
 	"github.com/streamgate/streamgate/internal/media/container"
@@ -24,7 +25,7 @@ type uploadFlags struct {
 	retry                    time.Duration
 }
 
-func videoUploadCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoUploadCmd(d Deps, api *kit.API) *cobra.Command {
 	var u uploadFlags
 	cmd := &cobra.Command{
 		Use: "upload FILE...", Short: "Upload videos; continues after an interruption", Args: cobra.MinimumNArgs(1),
@@ -53,7 +54,7 @@ Accepted files, with any codec that ffmpeg decodes:
 			if err := u.check(len(args)); err != nil {
 				return err
 			}
-			return withAPI(api, func(c *client.Client) error {
+			return api.With(func(c *client.Client) error {
 				if len(args) > 1 {
 					return u.uploadAll(cmd.Context(), d, api, c, args)
 				}
@@ -94,13 +95,13 @@ func acceptedFiles() string {
 func (u uploadFlags) check(files int) error {
 	switch {
 	case files > 1 && u.title != "":
-		return usagef("--title is for one file: without it, each video is named after its file")
+		return kit.Usagef("--title is for one file: without it, each video is named after its file")
 	case files > 1 && u.gate == "-":
-		return usagef("--gate - is for one file: save the gate to a file")
+		return kit.Usagef("--gate - is for one file: save the gate to a file")
 	}
 	if u.title != "" {
 		if err := title.Check("--title", u.title); err != nil {
-			return usageError{err}
+			return kit.Usage(err)
 		}
 	}
 	if u.gate == "" || u.gate == "-" {
@@ -110,7 +111,7 @@ func (u uploadFlags) check(files int) error {
 	return err
 }
 
-func (u uploadFlags) upload(ctx context.Context, d Deps, api *apiFlags, c *client.Client, file string) error {
+func (u uploadFlags) upload(ctx context.Context, d Deps, api *kit.API, c *client.Client, file string) error {
 	id, err := u.send(ctx, d, api, c, file)
 	if err != nil {
 		return err
@@ -119,21 +120,21 @@ func (u uploadFlags) upload(ctx context.Context, d Deps, api *apiFlags, c *clien
 }
 
 // printNewVideo prints the id of a video that is being processed: at once, or when it is ready.
-func printNewVideo(ctx context.Context, d Deps, api *apiFlags, c *client.Client, id model.VideoID, wait bool) error {
+func printNewVideo(ctx context.Context, d Deps, api *kit.API, c *client.Client, id model.VideoID, wait bool) error {
 	if wait {
 		if err := awaitPackaged(ctx, d, c, id, d.Err); err != nil {
 			return err
 		}
 	}
-	if api.json {
-		return printJSON(d.Out, map[string]string{"video": string(id)})
+	if api.JSON {
+		return kit.PrintJSON(d.Out, map[string]string{"video": string(id)})
 	}
 	fmt.Fprintln(d.Out, id)
 	return nil
 }
 
 // send makes a video of a file, or continues its upload.
-func (u uploadFlags) send(ctx context.Context, d Deps, api *apiFlags, c *client.Client, file string) (model.VideoID, error) {
+func (u uploadFlags) send(ctx context.Context, d Deps, api *kit.API, c *client.Client, file string) (model.VideoID, error) {
 	if isAddress(file) {
 		return u.fetch(ctx, d, c, file)
 	}
@@ -157,7 +158,7 @@ func (u uploadFlags) send(ctx context.Context, d Deps, api *apiFlags, c *client.
 				}
 			}
 			if u.gate != "" {
-				unasked := &prompt{yes: true} // the video is new
+				unasked := &kit.Prompt{Yes: true} // the video is new
 				if err := setGate(ctx, d, c, unasked, string(id), u.gate); err != nil {
 					return fmt.Errorf("the file was not sent, because its gate cannot be set: %w", err)
 				}
@@ -180,10 +181,10 @@ func (u uploadFlags) send(ctx context.Context, d Deps, api *apiFlags, c *client.
 }
 
 // openRecord opens the record of an earlier, interrupted upload of the file.
-func openRecord(d Deps, api *apiFlags, file string) (*resume.Record, error) {
+func openRecord(d Deps, api *kit.API, file string) (*resume.Record, error) {
 	folder, err := resume.Folder(d.Environ)
 	if err != nil {
 		return nil, err
 	}
-	return resume.Open(folder, api.server, file)
+	return resume.Open(folder, api.Server, file)
 }

@@ -7,11 +7,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/conf"
 )
 
-func videoUploadLinkCmd(d Deps, api *apiFlags) *cobra.Command {
+func videoUploadLinkCmd(d Deps, api *kit.API) *cobra.Command {
 	var gateFile, site string
 	var maxBytes conf.Size
 	var ttl time.Duration
@@ -37,12 +38,12 @@ endpoint. Whoever has the link can send the file, and can neither read nor publi
 				Video     string    `json:"video"`
 				ExpiresAt time.Time `json:"expires_at"`
 			}
-			err := withAPI(api, func(c *client.Client) error { return c.Call(cmd.Context(), "POST", "/v1/upload_links", in, &out) })
+			err := api.With(func(c *client.Client) error { return c.Call(cmd.Context(), "POST", "/v1/upload_links", in, &out) })
 			if err != nil {
 				return err
 			}
-			if api.json {
-				return printJSON(d.Out, out)
+			if api.JSON {
+				return kit.PrintJSON(d.Out, out)
 			}
 			fmt.Fprintf(d.Err, "This link accepts the upload of video %s until %s:\n", out.Video, out.ExpiresAt.Local().Format("15:04 on January 2"))
 			_, err = fmt.Fprintln(d.Out, out.URL)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/streamgate/streamgate/internal/cli/kit"
 	"github.com/streamgate/streamgate/internal/client"
 	"github.com/streamgate/streamgate/internal/fault"
 	"github.com/streamgate/streamgate/internal/model"
@@ -17,7 +18,7 @@ type uploaded struct {
 }
 
 // uploadAll sends all files before it waits for any, so that the origin transcodes meanwhile.
-func (u uploadFlags) uploadAll(ctx context.Context, d Deps, api *apiFlags, c *client.Client, files []string) error {
+func (u uploadFlags) uploadAll(ctx context.Context, d Deps, api *kit.API, c *client.Client, files []string) error {
 	results := make([]uploaded, len(files))
 	failed := 0
 	var stop error // a failure that all further files would meet too
@@ -28,33 +29,33 @@ func (u uploadFlags) uploadAll(ctx context.Context, d Deps, api *apiFlags, c *cl
 			stop = err
 			return
 		}
-		fmt.Fprintln(d.Err, printable("failed: "+r.Error))
+		fmt.Fprintln(d.Err, kit.Printable("failed: "+r.Error))
 	}
 	for i, file := range files {
 		r := &results[i]
 		if r.File = file; stop != nil {
 			r.Error = "not sent"
-			fmt.Fprintf(d.Err, "%s was not sent\n", printable(file))
+			fmt.Fprintf(d.Err, "%s was not sent\n", kit.Printable(file))
 			continue
 		}
-		fmt.Fprintf(d.Err, "%s (%d of %d)\n", printable(file), i+1, len(files))
+		fmt.Fprintf(d.Err, "%s (%d of %d)\n", kit.Printable(file), i+1, len(files))
 		var err error
 		if r.Video, err = u.send(ctx, d, api, c, file); err != nil {
 			fail(r, err)
-		} else if !api.json {
-			fmt.Fprintf(d.Out, "%s\t%s\n", r.Video, printable(file))
+		} else if !api.JSON {
+			fmt.Fprintf(d.Out, "%s\t%s\n", r.Video, kit.Printable(file))
 		}
 	}
 	for i := range results {
 		if r := &results[i]; u.wait && stop == nil && r.Error == "" {
-			fmt.Fprintf(d.Err, "waiting for %s\n", printable(r.File))
+			fmt.Fprintf(d.Err, "waiting for %s\n", kit.Printable(r.File))
 			if err := awaitPackaged(ctx, d, c, r.Video, d.Err); err != nil {
 				fail(r, err)
 			}
 		}
 	}
-	if api.json {
-		if err := printJSON(d.Out, results); err != nil {
+	if api.JSON {
+		if err := kit.PrintJSON(d.Out, results); err != nil {
 			return err
 		}
 	}

@@ -1,4 +1,4 @@
-package cli
+package kit
 
 import (
 	"encoding/json"
@@ -11,19 +11,22 @@ import (
 
 	"github.com/streamgate/streamgate/internal/media/title"
 	"github.com/streamgate/streamgate/internal/model/evm"
+	"github.com/streamgate/streamgate/internal/textfile"
 )
 
-func printJSON(w io.Writer, v any) error {
+// PrintJSON prints a value with indentation.
+func PrintJSON(w io.Writer, v any) error {
 	enc := json.NewEncoder(w)
 	enc.SetIndent("", "  ")
 	return enc.Encode(v)
 }
 
-func newTable(w io.Writer) *tabwriter.Writer { return tabwriter.NewWriter(w, 0, 8, 2, ' ', 0) }
+// NewTable returns a writer that aligns columns at tabs. The caller flushes it.
+func NewTable(w io.Writer) *tabwriter.Writer { return tabwriter.NewWriter(w, 0, 8, 2, ' ', 0) }
 
-// printTable prints the named fields of JSON objects as columns.
-func printTable(w io.Writer, entries []map[string]any, columns []string) error {
-	tw := newTable(w)
+// PrintTable prints the named fields of JSON objects as columns.
+func PrintTable(w io.Writer, entries []map[string]any, columns []string) error {
+	tw := NewTable(w)
 	fmt.Fprintln(tw, strings.ToUpper(strings.Join(columns, "\t")))
 	for _, e := range entries {
 		fmt.Fprintln(tw, row(e, columns))
@@ -31,9 +34,9 @@ func printTable(w io.Writer, entries []map[string]any, columns []string) error {
 	return tw.Flush()
 }
 
-// titleWidth is how many characters of a title a table shows, so that the columns after it
+// TitleWidth is how many characters of a title a table shows, so that the columns after it
 // stay on the screen.
-const titleWidth = 50
+const TitleWidth = 50
 
 func row(item map[string]any, columns []string) string {
 	cells := make([]string, 0, len(columns))
@@ -43,16 +46,17 @@ func row(item map[string]any, columns []string) string {
 			object, _ := item[outer].(map[string]any)
 			value = object[inner]
 		}
-		text := cell(value)
+		text := Cell(value)
 		if c == "title" {
-			text = title.Short(text, titleWidth)
+			text = title.Short(text, TitleWidth)
 		}
 		cells = append(cells, text)
 	}
 	return strings.Join(cells, "\t")
 }
 
-func cell(v any) string {
+// Cell formats a JSON value for a table.
+func Cell(v any) string {
 	switch v := v.(type) {
 	case nil:
 		return "-"
@@ -60,13 +64,13 @@ func cell(v any) string {
 		if a, err := evm.ParseAddress(v); err == nil {
 			return evm.Checksum(a) // as wallets and explorers show it
 		}
-		return printable(v)
+		return Printable(v)
 	case float64:
 		return strconv.FormatFloat(v, 'f', -1, 64) // block 21000000, not 2.1e+07
 	case []any:
 		parts := make([]string, 0, len(v))
 		for _, p := range v {
-			parts = append(parts, cell(p))
+			parts = append(parts, Cell(p))
 		}
 		return strings.Join(parts, ",")
 	}
@@ -74,9 +78,9 @@ func cell(v any) string {
 	return string(b)
 }
 
-// printable replaces control characters, so that text from others cannot move the cursor
+// Printable replaces control characters, so that text from others cannot move the cursor
 // or colour the terminal.
-func printable(text string) string {
+func Printable(text string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) {
 			return unicode.ReplacementChar
@@ -85,8 +89,8 @@ func printable(text string) string {
 	}, text)
 }
 
-// amount writes a number of bytes in powers of ten.
-func amount(n int64) string {
+// Bytes writes a number of bytes in powers of ten.
+func Bytes(n int64) string {
 	f, unit := float64(n), "B"
 	for _, u := range []string{"kB", "MB", "GB", "TB"} {
 		if f < 999.5 {
@@ -98,4 +102,24 @@ func amount(n int64) string {
 		return fmt.Sprintf("%d B", n)
 	}
 	return fmt.Sprintf("%.1f %s", f, unit)
+}
+
+// PrintNotes prints what a reader left out or changed, one note a line.
+func PrintNotes(w io.Writer, notes []textfile.Note) {
+	for _, n := range notes {
+		line := "changed"
+		switch n.Kind {
+		case textfile.NoteLeftOut:
+			line = "left out"
+		case textfile.NoteNotice:
+			line = "note"
+		}
+		if n.Line > 0 {
+			line = fmt.Sprintf("line %d: %s", n.Line, line)
+		}
+		if n.Text != "" {
+			line += ` "` + n.Text + `"`
+		}
+		fmt.Fprintln(w, Printable(line+": "+n.Reason))
+	}
 }

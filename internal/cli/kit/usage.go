@@ -1,4 +1,4 @@
-package cli
+package kit
 
 import (
 	"errors"
@@ -10,20 +10,24 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// usageError marks a mistake in what the person typed: exit code 2.
-type usageError struct{ error }
+// UsageError marks a mistake in what the person typed: exit code 2.
+type UsageError struct{ error }
 
 // Unwrap returns the mistake.
-func (u usageError) Unwrap() error { return u.error }
+func (u UsageError) Unwrap() error { return u.error }
 
-func usagef(format string, args ...any) error { return usageError{fmt.Errorf(format, args...)} }
+// Usage marks an error as a UsageError.
+func Usage(err error) error { return UsageError{err} }
+
+// Usagef returns a new UsageError.
+func Usagef(format string, args ...any) error { return UsageError{fmt.Errorf(format, args...)} }
 
 var flagName = regexp.MustCompile(`"([\w-]+)"`)
 
-// usageFault reports whether err is a usage error, and returns it with our wording. Cobra returns
+// UsageFault reports whether err is a usage error, and returns it with our wording. Cobra returns
 // plain errors for unknown commands and missing flags.
-func usageFault(err error) (error, bool) {
-	var usage usageError
+func UsageFault(err error) (error, bool) {
+	var usage UsageError
 	switch {
 	case errors.As(err, &usage), strings.HasPrefix(err.Error(), "unknown command"):
 		return err, true
@@ -32,13 +36,13 @@ func usageFault(err error) (error, bool) {
 		for _, m := range flagName.FindAllStringSubmatch(err.Error(), -1) {
 			missing = append(missing, "--"+m[1])
 		}
-		return usagef("missing %s", strings.Join(missing, " and ")), true
+		return Usagef("missing %s", strings.Join(missing, " and ")), true
 	}
 	return nil, false
 }
 
-// checkUsage turns errors in the arguments of c and its subcommands into usage errors.
-func checkUsage(c *cobra.Command) {
+// CheckUsage turns errors in the arguments of c and its subcommands into usage errors.
+func CheckUsage(c *cobra.Command) {
 	if c.HasSubCommands() && !c.Runnable() {
 		c.RunE = listSubcommands
 	}
@@ -46,18 +50,18 @@ func checkUsage(c *cobra.Command) {
 		c.Args = func(cmd *cobra.Command, args []string) error {
 			if err := check(cmd, args); err != nil {
 				if strings.Contains(err.Error(), "arg(s)") { // cobra's wording
-					err = fmt.Errorf("got %s", counted(len(args), "argument"))
+					err = fmt.Errorf("got %s", Counted(len(args), "argument"))
 				}
-				return usagef("%w, usage: %s", err, cmd.UseLine())
+				return Usagef("%w, usage: %s", err, cmd.UseLine())
 			}
 			if i := slices.Index(args, ""); i >= 0 {
-				return usagef("argument %d is empty (an unset variable?), usage: %s", i+1, cmd.UseLine())
+				return Usagef("argument %d is empty (an unset variable?), usage: %s", i+1, cmd.UseLine())
 			}
 			return nil
 		}
 	}
 	for _, sub := range c.Commands() {
-		checkUsage(sub)
+		CheckUsage(sub)
 	}
 }
 
@@ -73,14 +77,14 @@ func listSubcommands(cmd *cobra.Command, args []string) error {
 			names = append(names, c.Name())
 		}
 	}
-	return usagef("unknown command %q for %q: use one of %s", args[0], cmd.CommandPath(), strings.Join(names, ", "))
+	return Usagef("unknown command %q for %q: use one of %s", args[0], cmd.CommandPath(), strings.Join(names, ", "))
 }
 
 // wrongValue matches pflag's error for a flag value that it cannot parse.
 var wrongValue = regexp.MustCompile(`(?s)^invalid argument "(.*)" for "(?:-\w, )?(--[\w-]+)" flag: (.*)$`)
 
-// flagMessage says which values a flag accepts, because pflag's error names a Go function instead.
-func flagMessage(err error) error {
+// FlagMessage says which values a flag accepts, because pflag's error names a Go function instead.
+func FlagMessage(err error) error {
 	m := wrongValue.FindStringSubmatch(err.Error())
 	if m == nil {
 		return err
@@ -100,8 +104,8 @@ func flagMessage(err error) error {
 	return err
 }
 
-// counted writes a number with its noun: 1 video, 2 videos.
-func counted(n int, noun string) string {
+// Counted writes a number with its noun: 1 video, 2 videos.
+func Counted(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun
 	}

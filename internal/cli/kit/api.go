@@ -1,7 +1,10 @@
-package cli
+// Package kit has what the commands of internal/cli and internal/cli/shop share: calling an origin, printing its
+// answers, reading arguments and files, and asking for confirmation.
+package kit
 
 import (
 	"fmt"
+	"io"
 	"net"
 	"slices"
 	"strings"
@@ -15,22 +18,26 @@ import (
 	"github.com/streamgate/streamgate/internal/textfile"
 )
 
-// apiFlags select the origin to call and the credentials for it.
-type apiFlags struct {
-	environ   []string
-	server    string
-	ca        string
-	tokenFile string
-	json      bool
-	system    string // configuration of the service on this machine
+// API calls the origin that the flags select, and has the terminal for its answers.
+type API struct {
+	Environ  []string
+	Out, Err io.Writer
+	Keyboard io.Reader // nil unless a person is at the terminal
+	System   string    // configuration of the service on this machine
+
+	// Flags set the rest.
+	Server, CA string
+	JSON       bool
+	tokenFile  string
 }
 
 const defaultServer = "https://localhost:7443"
 
-func (a *apiFlags) register(root *cobra.Command) {
+// Register adds the flags that select the origin and the credentials.
+func (a *API) Register(root *cobra.Command) {
 	f := root.PersistentFlags()
-	f.StringVar(&a.server, "server", a.variable("SERVER", ""), "`URL` of the origin to call (STREAMGATE_SERVER; default: the service on this machine, else "+defaultServer+")")
-	f.StringVar(&a.ca, "ca", a.variable("CA", ""), "PEM `FILE` with the only CA to trust, such as the cluster's (STREAMGATE_CA; default: those of the system)")
+	f.StringVar(&a.Server, "server", a.variable("SERVER", ""), "`URL` of the origin to call (STREAMGATE_SERVER; default: the service on this machine, else "+defaultServer+")")
+	f.StringVar(&a.CA, "ca", a.variable("CA", ""), "PEM `FILE` with the only CA to trust, such as the cluster's (STREAMGATE_CA; default: those of the system)")
 	f.StringVar(&a.tokenFile, "token-file", a.variable("TOKEN_FILE", ""), "`FILE` with the API token (STREAMGATE_TOKEN_FILE; or set STREAMGATE_TOKEN to the token)")
 	for _, name := range []string{"server", "ca"} {
 		if flag := f.Lookup(name); flag.DefValue != "" { // the help adds the variable's value as the default
@@ -41,8 +48,8 @@ func (a *apiFlags) register(root *cobra.Command) {
 	}
 }
 
-func (a *apiFlags) variable(name, def string) string {
-	for _, kv := range slices.Backward(a.environ) {
+func (a *API) variable(name, def string) string {
+	for _, kv := range slices.Backward(a.Environ) {
 		if v, ok := strings.CutPrefix(kv, "STREAMGATE_"+name+"="); ok {
 			return v
 		}
@@ -50,27 +57,27 @@ func (a *apiFlags) variable(name, def string) string {
 	return def
 }
 
-// withAPI calls do with a client for the origin.
-func withAPI(api *apiFlags, do func(*client.Client) error) error {
-	c, err := api.client()
+// With calls do with a client for the origin.
+func (a *API) With(do func(*client.Client) error) error {
+	c, err := a.client()
 	if err != nil {
 		return err
 	}
 	defer c.CloseIdle()
 	if err = do(c); fault.KindOf(err) == fault.Unauthorized {
-		return fault.New("internal/cli.withAPI", fault.Unauthorized, "missing or wrong API token: set --token-file or STREAMGATE_TOKEN to a valid one")
+		return fault.New("internal/cli/kit.With", fault.Unauthorized, "missing or wrong API token: set --token-file or STREAMGATE_TOKEN to a valid one")
 	}
 	return err
 }
 
 // client makes a client for the origin. The token comes from a file or a variable, because
 // every process on the machine can read flags.
-func (a *apiFlags) client() (*client.Client, error) {
-	cfg := client.Config{Base: a.server, Token: a.variable("TOKEN", ""), CAFile: a.ca}
+func (a *API) client() (*client.Client, error) {
+	cfg := client.Config{Base: a.Server, Token: a.variable("TOKEN", ""), CAFile: a.CA}
 	tokenFile := a.tokenFile
-	if a.server == "" {
+	if a.Server == "" {
 		cfg.Base = defaultServer
-		if c, ok := a.onThisMachine(); ok && cfg.Token == "" && tokenFile == "" && a.ca == "" {
+		if c, ok := a.onThisMachine(); ok && cfg.Token == "" && tokenFile == "" && a.CA == "" {
 			cfg.SystemCAs = true // a public authority may have issued the origin's certificate
 			cfg.Base, cfg.CAFile, cfg.Connect, tokenFile = c.Origin.PublicURL, c.Cluster.TLS.CA, c.Origin.Addr, c.Origin.AdminTokenFile
 			if host, port, err := net.SplitHostPort(c.Origin.Addr); err == nil && (host == "" || host == "::" || host == "0.0.0.0") {
@@ -81,20 +88,20 @@ func (a *apiFlags) client() (*client.Client, error) {
 	if tokenFile != "" {
 		b, err := textfile.ReadFile(tokenFile)
 		if err != nil {
-			return nil, usageError{fmt.Errorf("--token-file: %w", err)}
+			return nil, Usage(fmt.Errorf("--token-file: %w", err))
 		}
 		cfg.Token = strings.TrimSpace(string(b))
 	}
 	c, err := client.New(cfg)
 	if err != nil {
-		return nil, usageError{err}
+		return nil, Usage(err)
 	}
 	return c, nil
 }
 
 // onThisMachine returns the configuration of the origin that runs as a service here. Only root and
 // the service's group can read it.
-func (a *apiFlags) onThisMachine() (conf.Config, bool) {
-	c, err := conf.Load(a.system, nil, nil)
+func (a *API) onThisMachine() (conf.Config, bool) {
+	c, err := conf.Load(a.System, nil, nil)
 	return c, err == nil && c.Has(model.OriginRole)
 }

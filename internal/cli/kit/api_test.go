@@ -1,4 +1,4 @@
-package cli
+package kit
 
 import (
 	"crypto/tls"
@@ -54,7 +54,7 @@ func TestCommandsFindTheOriginOfThisMachine(t *testing.T) {
 	if err := os.WriteFile(system, b, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	cl, err := (&apiFlags{system: system}).client()
+	cl, err := (&API{System: system}).client()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,0 +1,48 @@
+package kit
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+
+	"github.com/spf13/cobra"
+
+	"github.com/streamgate/streamgate/internal/client"
+)
+
+// CallAndPrint makes a call without a body and prints the answer, if there is one, as JSON.
+func CallAndPrint(cmd *cobra.Command, c *client.Client, method, path string) error {
+	var answer any
+	if err := c.Call(cmd.Context(), method, path, nil, &answer); err != nil || answer == nil {
+		return err
+	}
+	return PrintJSON(cmd.OutOrStdout(), answer)
+}
+
+// ExportCSV fetches a table, and writes it to the file out, or prints it.
+func ExportCSV(ctx context.Context, api *API, path, out string) error {
+	return api.With(func(c *client.Client) error {
+		body, err := c.Stream(ctx, path)
+		if err != nil {
+			return err
+		}
+		defer body.Close()
+		csv, err := io.ReadAll(body) // all of it, so that no file has half a table
+		if err != nil {
+			return err
+		}
+		if out == "" {
+			_, err = api.Out.Write(csv)
+			return err
+		}
+		if err := os.WriteFile(out, csv, 0o600); err != nil {
+			return err
+		}
+		if api.JSON {
+			return PrintJSON(api.Out, map[string]string{"file": out})
+		}
+		_, err = fmt.Fprintln(api.Out, out)
+		return err
+	})
+}
