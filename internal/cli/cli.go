@@ -1,6 +1,7 @@
 // Package cli is the command line: commands, flags, help texts and exit codes.
 //
 // File names follow the commands: `streamgate gate explain` is in gate_explain.go.
+// The commands for selling are in shop, and what all commands share is in kit.
 // Commands call an origin's API through internal/client. What needs a node, ffmpeg or a
 // signing key is passed in by main as Deps.
 package cli
@@ -13,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
+	"github.com/streamgate/streamgate/internal/cli/shop"
 	"github.com/streamgate/streamgate/internal/conf"
 )
 
@@ -124,8 +126,8 @@ Results go to stdout, logs to stderr. Exit codes: 0 done, 1 failed, 2 wrong usag
 	api := &kit.API{Environ: d.Environ, Out: d.Out, Err: d.Err, Keyboard: d.Keyboard, System: conf.SystemFile}
 	api.Register(root)
 	root.AddCommand(studioCmd(d, api), memberCmd(d, api), keyCmd(d, api), grantCmd(d, api), videoCmd(d, api), captionsCmd(d, api), seriesCmd(d, api), gateCmd(d, api), sessionCmd(d, api), chainCmd(d, api),
-		clusterCmd(d, api), dnsCmd(d, api), contractCmd(d, api), tokenCmd(d, api), passesCmd(d, api),
-		liveCmd(d, api), siteCmd(d, api), customerCmd(d, api), cardsCmd(d, api),
+		clusterCmd(d, api), dnsCmd(d, api), contractCmd(d, api), tokenCmd(d, api), shop.PassesCmd(api),
+		liveCmd(d, api), siteCmd(d, api), shop.CustomerCmd(api), shop.CardsCmd(api),
 		analyticsCmd(d, api), eventCmd(d, api), webhookCmd(d, api), viewerCmd(d, api), ifBuilt(d.Backups != nil, backupCmd(d, api)), ifBuilt(d.Migrations != nil, migrateCmd(d, api)),
 		ifBuilt(d.Storage != nil, storageCmd(d, api)))
 	for _, c := range root.Commands() {

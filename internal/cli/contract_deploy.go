@@ -4,6 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
+	"github.com/streamgate/streamgate/internal/cli/shop"
 )
 
 // defaultSalt makes the address of a contract the same on every chain.
@@ -13,7 +14,7 @@ func contractDeployCmd(d Deps, f *txFlags) *cobra.Command {
 	var what Deploy
 	var admin string
 	var plain bool
-	var profile *profileFlags
+	var profile *shop.ProfileFlags
 	cmd := &cobra.Command{Use: "deploy access-pass|video-registry", Short: "Deploy a contract, at the same address on every chain", Args: cobra.ExactArgs(1),
 		Example: `  streamgate contract deploy access-pass --name 'My pass' --symbol PASS --key-file key.hex --dry-run
   streamgate contract deploy access-pass --name 'My pass' --key-file key.hex --rpc https://base.example --rpc https://op.example --max-fee 2 --wait finalized`,
@@ -30,11 +31,11 @@ func contractDeployCmd(d Deps, f *txFlags) *cobra.Command {
 			if err := kit.ParseAddress("--admin", admin, &what.Admin); err != nil {
 				return err
 			}
-			if profile.anyGiven() && (what.WithoutProfile || what.Kind != "access-pass") {
+			if profile.AnyGiven() && (what.WithoutProfile || what.Kind != "access-pass") {
 				return kit.Usagef("only an access-pass with a profile has a description, URLs, an owner and a royalty")
 			}
 			var err error
-			if what.Profile, err = profile.applyTo(what.Profile); err != nil {
+			if what.Profile, err = profile.ApplyTo(what.Profile); err != nil {
 				return err
 			}
 			for _, rpc := range f.rpcs {
@@ -54,6 +55,6 @@ func contractDeployCmd(d Deps, f *txFlags) *cobra.Command {
 	cmd.Flags().StringVar(&what.Salt, "salt", defaultSalt, "text or 32 bytes in hex; another salt gives another address")
 	cmd.Flags().BoolVar(&plain, "plain", false, "deploy without the deployment proxy, to an address that is specific to this chain")
 	cmd.Flags().BoolVar(&what.WithoutProfile, "without-profile", false, "deploy the collection of releases up to 0.4, at the address that they gave it")
-	profile = newProfileFlags(cmd, true)
+	profile = shop.NewProfileFlags(cmd, true)
 	return cmd
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
+	"github.com/streamgate/streamgate/internal/cli/shop"
 	"github.com/streamgate/streamgate/internal/model"
 	"github.com/streamgate/streamgate/internal/model/evm"
 )
@@ -43,16 +44,16 @@ Then offer it to refused viewers: streamgate video offer VIDEO --sale CHAIN:CONT
 			if token != "" && symbol == "" {
 				return kit.Usagef("--token needs a price with the token's symbol, such as '9 USDT'")
 			}
-			terms := saleSummary{number: what.Number, creator: creator, opens: "its videos", price: amount + " " + symbol}
+			terms := shop.SaleSummary{Number: what.Number, Creator: creator, Opens: "its videos", Price: amount + " " + symbol}
 			wei, isCoins := evm.ParseCoins(what.Price) // Sell refuses anything but these two
 			if isCoins {
-				terms.price = coinPrice(wei, "the chain's coin")
+				terms.Price = shop.CoinPrice(wei, "the chain's coin")
 			}
 			if !cmd.Flags().Changed("per-wallet") {
-				what.PerWallet = model.DefaultPerWallet(terms.price != "", what.Lasts > 0, what.Number)
+				what.PerWallet = model.DefaultPerWallet(terms.Price != "", what.Lasts > 0, what.Number)
 			}
 			if isCoins || symbol != "" {
-				if err := askBeforeSelling(cmd.Context(), confirm, terms); err != nil {
+				if err := shop.AskBeforeSelling(cmd.Context(), confirm, terms); err != nil {
 					return err
 				}
 			}
@@ -63,7 +64,7 @@ Then offer it to refused viewers: streamgate video offer VIDEO --sale CHAIN:CONT
 			return f.printSent(d, sent, sent.Contract)
 		}}
 	cmd.Flags().Uint32Var(&what.Number, "number", 0, "how many passes there are")
-	cmd.Flags().Uint32Var(&what.PerWallet, "per-wallet", 0, perWalletHelp)
+	cmd.Flags().Uint32Var(&what.PerWallet, "per-wallet", 0, shop.PerWalletHelp)
 	cmd.Flags().StringVar(&what.Price, "price", "0", "price of a pass in the chain's coin, or in a token, such as '9 USDC'")
 	cmd.Flags().StringVar(&token, "token", "", "`ADDRESS` of the price's token, unless that is Circle's USDC")
 	cmd.Flags().StringVar(&until, "ends", "", "`TIME` at which the sale ends (default: never)")

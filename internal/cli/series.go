@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
+	"github.com/streamgate/streamgate/internal/cli/shop"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
@@ -21,7 +22,7 @@ func seriesCmd(d Deps, api *kit.API) *cobra.Command {
 			Example: "  streamgate series create 'Boat building' --gate pass.json"}, http.MethodPost),
 		seriesChangeCmd(d, api, &cobra.Command{Use: "set SERIES", Short: "Change a series, and the gate of all its videos", Args: cobra.ExactArgs(1),
 			Example: "  streamgate series set 7vq3... --gate other.json\n  streamgate series set 7vq3... --title 'Boat building, 2027'"}, http.MethodPatch),
-		seriesShowCmd(d, api), seriesOrderCmd(d, api), seriesOfferCmd(d, api),
+		seriesShowCmd(d, api), seriesOrderCmd(d, api), shop.SeriesOfferCmd(api),
 		kit.RemoveCmd(api, "delete SERIES", "Delete a series; its videos stay", "  streamgate series delete 7vq3...", "/v1/series/%s"))
 	return parent
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/streamgate/streamgate/internal/cli/kit"
+	"github.com/streamgate/streamgate/internal/cli/shop"
 	"github.com/streamgate/streamgate/internal/client"
 )
 
@@ -25,7 +26,7 @@ func videoCmd(d Deps, api *kit.API) *cobra.Command {
 					return kit.CallAndPrint(cmd, c, "DELETE", client.Path("/v1/videos/%s", args[0]))
 				})
 			}},
-		videoSetCmd(d, api), videoChaptersCmd(d, api), videoPosterCmd(d, api), videoOfferCmd(d, api),
+		videoSetCmd(d, api), videoChaptersCmd(d, api), videoPosterCmd(d, api), shop.VideoOfferCmd(api),
 		videoPreviewCmd(d, api), videoSitesCmd(d, api), videoUploadCmd(d, api), videoUploadLinkCmd(d, api),
 		videoCancelUploadCmd(d, api), videoReplaceCmd(d, api), videoProgressCmd(d, api),
 		videoTrimCmd(d, api), videoClipCmd(d, api), videoTrailerCmd(d, api), videoDownloadCmd(d, api), videoTraceCmd(d, api),

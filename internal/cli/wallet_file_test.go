@@ -6,6 +6,8 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"github.com/streamgate/streamgate/internal/cli/shop"
 )
 
 // withList runs a command on a list, and returns the wallets that it sent.
@@ -82,7 +84,7 @@ func TestGivingCountsOnlyRealWallets(t *testing.T) {
 	if _, _, out, _ := withList(t, listCommands[0], text); out != "1 pass is on its way; 1 wallet had one\n" {
 		t.Errorf("%q", out)
 	}
-	var got givenPasses
+	var got shop.GivenPasses
 	_, _, out, _ := withList(t, listCommands[0], text, "--json")
 	if err := json.Unmarshal([]byte(out), &got); err != nil || got.Giving != 1 || got.HadOne != 1 || got.Duplicates != 1 || got.LeftOut != 1 || len(got.Notes) != 2 {
 		t.Errorf("%s, %v", out, err)

@@ -1,4 +1,4 @@
-package cli
+package shop
 
 import (
 	"cmp"
@@ -16,18 +16,19 @@ import (
 	"github.com/streamgate/streamgate/internal/textfile"
 )
 
-func cardsCmd(d Deps, api *kit.API) *cobra.Command {
+// CardsCmd returns `streamgate cards`.
+func CardsCmd(api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "cards", Short: "Take payments by card, through your Stripe account",
 		Example: "  streamgate cards connect --key-file stripe.key\n  streamgate passes sell 0xe7f1… --card --price '9 EUR'"}
 	parent.PersistentFlags().BoolVar(&api.JSON, "json", false, "print JSON")
-	parent.AddCommand(cardsConnectCmd(d, api), cardsShowCmd(d, api), cardsDisconnectCmd(api), cardsSalesCmd(d, api),
-		cardsEndSaleCmd(api), cardsOrdersCmd(d, api),
-		cardOrderCmd(d, api, "refund", "Refund an order or a member's last payment, which ends the pass"),
-		cardOrderCmd(d, api, "settle", "Read an order from Stripe now, and try again to fulfil it"))
+	parent.AddCommand(cardsConnectCmd(api), cardsShowCmd(api), cardsDisconnectCmd(api), cardsSalesCmd(api),
+		cardsEndSaleCmd(api), cardsOrdersCmd(api),
+		cardOrderCmd(api, "refund", "Refund an order or a member's last payment, which ends the pass"),
+		cardOrderCmd(api, "settle", "Read an order from Stripe now, and try again to fulfil it"))
 	return parent
 }
 
-func cardsConnectCmd(d Deps, api *kit.API) *cobra.Command {
+func cardsConnectCmd(api *kit.API) *cobra.Command {
 	var keyFile string
 	var force bool
 	cmd := &cobra.Command{Use: "connect", Short: "Connect a Stripe account, or replace its key", Args: cobra.NoArgs,
@@ -42,52 +43,52 @@ Stripe restricts sales of NFTs, and may have to approve your business first.`,
 			if err != nil {
 				return err
 			}
-			return callCards(cmd, d, api, "PUT", map[string]any{"key": strings.TrimSpace(string(key)), "force": force})
+			return callCards(cmd, api, "PUT", map[string]any{"key": strings.TrimSpace(string(key)), "force": force})
 		}}
 	cmd.Flags().StringVar(&keyFile, "key-file", "", "`FILE` with the key")
 	cmd.Flags().BoolVar(&force, "force", false, "change to another account even though members are paying the present one")
 	return cmd
 }
 
-func cardsShowCmd(d Deps, api *kit.API) *cobra.Command {
+func cardsShowCmd(api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "show", Short: "Show the connected account, and what needs attention", Args: cobra.NoArgs,
 		Example: "  streamgate cards show",
-		RunE:    func(cmd *cobra.Command, _ []string) error { return callCards(cmd, d, api, "GET", nil) }}
+		RunE:    func(cmd *cobra.Command, _ []string) error { return callCards(cmd, api, "GET", nil) }}
 }
 
 // callCards prints the answer of /v1/cards.
-func callCards(cmd *cobra.Command, d Deps, api *kit.API, method string, in any) error {
+func callCards(cmd *cobra.Command, api *kit.API, method string, in any) error {
 	return api.With(func(c *client.Client) error {
 		var out map[string]any
 		if err := c.Call(cmd.Context(), method, "/v1/cards", in, &out); err != nil {
 			return err
 		}
 		if api.JSON {
-			return kit.PrintJSON(d.Out, out)
+			return kit.PrintJSON(api.Out, out)
 		}
 		account, isConnected := out["account"].(map[string]any)
 		if !isConnected {
-			_, err := fmt.Fprintln(d.Out, "no Stripe account is connected")
+			_, err := fmt.Fprintln(api.Out, "no Stripe account is connected")
 			return err
 		}
 		mode := "test (no real money is paid)"
 		if account["live"] == true {
 			mode = "live"
 		}
-		return printFacts(d, "account", account["name"], "mode", mode, "webhook", cmp.Or(account["webhook_problem"], any("registered")),
+		return printFacts(api, "account", account["name"], "mode", mode, "webhook", cmp.Or(account["webhook_problem"], any("registered")),
 			"last poll", out["polled_at"], "portal", account["portal_url"], "unfulfilled", out["unfulfilled"], "problem", out["problem"])
 	})
 }
 
 // printFacts prints pairs of a name and a value, except those without a value.
-func printFacts(d Deps, pairs ...any) error {
+func printFacts(api *kit.API, pairs ...any) error {
 	var text strings.Builder
 	for i := 0; i+1 < len(pairs); i += 2 {
 		if pairs[i+1] != nil && pairs[i+1] != "" {
 			fmt.Fprintf(&text, "%-18s%s\n", pairs[i], kit.Printable(fmt.Sprint(pairs[i+1])))
 		}
 	}
-	_, err := fmt.Fprint(d.Out, text.String())
+	_, err := fmt.Fprint(api.Out, text.String())
 	return err
 }
 
@@ -104,7 +105,7 @@ func cardsDisconnectCmd(api *kit.API) *cobra.Command {
 	return cmd
 }
 
-func cardsSalesCmd(d Deps, api *kit.API) *cobra.Command {
+func cardsSalesCmd(api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "sales CONTRACT", Short: "List the prices of a pass, with its income and members", Args: cobra.ExactArgs(1),
 		Example: "  streamgate cards sales 0xe7f1…",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -114,14 +115,14 @@ func cardsSalesCmd(d Deps, api *kit.API) *cobra.Command {
 					return err
 				}
 				if api.JSON {
-					return kit.PrintJSON(d.Out, raw)
+					return kit.PrintJSON(api.Out, raw)
 				}
-				return printCardSales(d, raw)
+				return printCardSales(api, raw)
 			})
 		}}
 }
 
-func printCardSales(d Deps, raw json.RawMessage) error {
+func printCardSales(api *kit.API, raw json.RawMessage) error {
 	var out struct {
 		Sales   []map[string]any `json:"card_sales"`
 		Income  []string
@@ -140,7 +141,7 @@ func printCardSales(d Deps, raw json.RawMessage) error {
 		facts = append(facts, "members", m.Count, "payment failed", m.PastDue, "new in 30 days", m.New,
 			"left in 30 days", m.Cancellations, "monthly income", strings.Join(m.Income, ", "))
 	}
-	return cmp.Or(kit.PrintTable(d.Out, out.Sales, []string{"id", "price", "every", "sold", "ended_at", "url"}), printFacts(d, facts...))
+	return cmp.Or(kit.PrintTable(api.Out, out.Sales, []string{"id", "price", "every", "sold", "ended_at", "url"}), printFacts(api, facts...))
 }
 
 func cardsEndSaleCmd(api *kit.API) *cobra.Command {
@@ -153,7 +154,7 @@ func cardsEndSaleCmd(api *kit.API) *cobra.Command {
 		}}
 }
 
-func cardsOrdersCmd(d Deps, api *kit.API) *cobra.Command {
+func cardsOrdersCmd(api *kit.API) *cobra.Command {
 	q := client.Query{Path: "/v1/card_orders", Name: "card_orders", Params: url.Values{}}
 	cmd := &cobra.Command{Use: "orders", Short: "List the orders that were paid by card", Args: cobra.NoArgs,
 		Example: "  streamgate cards orders --state unfulfilled"}
@@ -162,7 +163,7 @@ func cardsOrdersCmd(d Deps, api *kit.API) *cobra.Command {
 	return kit.ListCmdWith(api, cmd, q, "id", "created_at", "amount", "state", "token_id", "detail")
 }
 
-func cardOrderCmd(d Deps, api *kit.API, verb, short string) *cobra.Command {
+func cardOrderCmd(api *kit.API, verb, short string) *cobra.Command {
 	return &cobra.Command{Use: verb + " ORDER", Short: short, Args: cobra.ExactArgs(1), Example: "  streamgate cards " + verb + " card-k3v7…",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return api.With(func(c *client.Client) error {
@@ -171,9 +172,9 @@ func cardOrderCmd(d Deps, api *kit.API, verb, short string) *cobra.Command {
 					return err
 				}
 				if api.JSON {
-					return kit.PrintJSON(d.Out, out)
+					return kit.PrintJSON(api.Out, out)
 				}
-				return kit.PrintTable(d.Out, []map[string]any{out}, []string{"id", "amount", "state", "detail"})
+				return kit.PrintTable(api.Out, []map[string]any{out}, []string{"id", "amount", "state", "detail"})
 			})
 		}}
 }
@@ -210,12 +211,12 @@ func (f *cardSaleFlags) check(cmd *cobra.Command) error {
 }
 
 // sell starts a sale by card, and prints its page.
-func (f *cardSaleFlags) sell(ctx context.Context, d Deps, api *kit.API, contract, price string, lasts time.Duration) error {
+func (f *cardSaleFlags) sell(ctx context.Context, api *kit.API, contract, price string, lasts time.Duration) error {
 	in := withLasts(map[string]any{"price": price, "every": f.every, "tax": f.tax, "no_resale": f.noResale,
 		"promotion_codes": f.promotionCodes}, lasts)
-	return passCall(ctx, d, api, contract, "/card_sales", in, func(out map[string]any) any {
+	return passCall(ctx, api, contract, "/card_sales", in, func(out map[string]any) any {
 		if was, has := out["replaced_url"].(string); has {
-			fmt.Fprintln(d.Err, "the offer of the pass now leads here, instead of to", kit.Printable(was))
+			fmt.Fprintln(api.Err, "the offer of the pass now leads here, instead of to", kit.Printable(was))
 		}
 		return out["url"]
 	})

@@ -1,4 +1,4 @@
-package cli
+package shop
 
 import (
 	"fmt"
@@ -19,7 +19,7 @@ type saleLists struct {
 	TokenSales []map[string]any `json:"token_sales,omitempty"`
 }
 
-func passesSalesCmd(d Deps, api *kit.API) *cobra.Command {
+func passesSalesCmd(api *kit.API) *cobra.Command {
 	var limit int
 	cmd := &cobra.Command{Use: "sales CONTRACT", Short: "List the sales of a pass, and their money",
 		Args: cobra.ExactArgs(1), Example: "  streamgate passes sales 0xe7f1…",
@@ -37,9 +37,9 @@ func passesSalesCmd(d Deps, api *kit.API) *cobra.Command {
 					all.TokenSales = all.TokenSales[:min(limit, len(all.TokenSales))]
 				}
 				if api.JSON {
-					return kit.PrintJSON(d.Out, all)
+					return kit.PrintJSON(api.Out, all)
 				}
-				return all.print(d.Out)
+				return all.print(api.Out)
 			})
 		}}
 	kit.LimitFlag(cmd, &limit)

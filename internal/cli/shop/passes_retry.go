@@ -1,4 +1,4 @@
-package cli
+package shop
 
 import (
 	"encoding/json"
@@ -10,7 +10,7 @@ import (
 	"github.com/streamgate/streamgate/internal/client"
 )
 
-func passesRetryCmd(d Deps, api *kit.API) *cobra.Command {
+func passesRetryCmd(api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "retry CONTRACT", Short: "Deploy a failed collection again", Args: cobra.ExactArgs(1),
 		Long: `Deploy a failed collection again, at the same address. A collection in any other state
 stays as it is. The command does not wait: streamgate passes list shows the result.`,
@@ -23,13 +23,13 @@ stays as it is. The command does not wait: streamgate passes list shows the resu
 				return err
 			}
 			if api.JSON {
-				return kit.PrintJSON(d.Out, answer)
+				return kit.PrintJSON(api.Out, answer)
 			}
 			var collection retriedCollection
 			if err := json.Unmarshal(answer, &collection); err != nil {
 				return err
 			}
-			_, err := fmt.Fprintln(d.Out, collection.progress())
+			_, err := fmt.Fprintln(api.Out, collection.progress())
 			return err
 		})
 	}

@@ -1,4 +1,4 @@
-package cli
+package shop
 
 import (
 	"context"
@@ -20,7 +20,7 @@ const stillWatching = "the viewer can still watch until the pass is burnt on the
 
 // passCall posts to a route of a collection, and prints the answer as JSON or as the line that say returns.
 func passCall(
-	ctx context.Context, d Deps, api *kit.API, contract, route string, in any, say func(out map[string]any) any,
+	ctx context.Context, api *kit.API, contract, route string, in any, say func(out map[string]any) any,
 ) error {
 	return api.With(func(c *client.Client) error {
 		var out map[string]any
@@ -28,15 +28,15 @@ func passCall(
 			return err
 		}
 		if out["can_still_watch"] == true {
-			fmt.Fprintln(d.Err, stillWatching)
+			fmt.Fprintln(api.Err, stillWatching)
 		}
 		if warning, has := out["warning"].(string); has {
-			fmt.Fprintln(d.Err, "warning:", kit.Printable(warning))
+			fmt.Fprintln(api.Err, "warning:", kit.Printable(warning))
 		}
 		if api.JSON {
-			return kit.PrintJSON(d.Out, out)
+			return kit.PrintJSON(api.Out, out)
 		}
-		_, err := fmt.Fprintln(d.Out, kit.Printable(fmt.Sprint(say(out))))
+		_, err := fmt.Fprintln(api.Out, kit.Printable(fmt.Sprint(say(out))))
 		return err
 	})
 }
@@ -70,12 +70,12 @@ func lastsFlag(cmd *cobra.Command, lasts *time.Duration) {
 	cmd.Flags().DurationVar(lasts, "lasts", 0, "how long a pass is valid, such as 720h (default: as in the collection)")
 }
 
-func passesHoldersCmd(d Deps, api *kit.API) *cobra.Command {
+func passesHoldersCmd(api *kit.API) *cobra.Command {
 	q := client.Query{Path: "/v1/passes/%s/holders", Name: "holders", Params: url.Values{}}
 	var warn sync.Once
 	q.Page = func(fields map[string]json.RawMessage, _ url.Values) error {
 		if string(fields["complete"]) == "false" {
-			warn.Do(func() { fmt.Fprintln(d.Err, "the index of holders is not complete: sold passes may be missing") })
+			warn.Do(func() { fmt.Fprintln(api.Err, "the index of holders is not complete: sold passes may be missing") })
 		}
 		return nil
 	}
@@ -85,7 +85,7 @@ func passesHoldersCmd(d Deps, api *kit.API) *cobra.Command {
 	return kit.ListCmdWith(api, cmd, q, "token_id", "wallet", "name", "state", "expires_at", "order_id", "detail")
 }
 
-func passesRenewCmd(d Deps, api *kit.API) *cobra.Command {
+func passesRenewCmd(api *kit.API) *cobra.Command {
 	var by time.Duration
 	var order, until string
 	cmd := &cobra.Command{Use: "renew CONTRACT [TOKEN_ID]", Short: "Extend a pass that expires", Args: cobra.RangeArgs(1, 2),
@@ -103,7 +103,7 @@ func passesRenewCmd(d Deps, api *kit.API) *cobra.Command {
 			if err := addUntil(in, "until", until); err != nil {
 				return err
 			}
-			return passCall(cmd.Context(), d, api, args[0], ":renew", withLasts(in, by), func(out map[string]any) any {
+			return passCall(cmd.Context(), api, args[0], ":renew", withLasts(in, by), func(out map[string]any) any {
 				return fmt.Sprintf("%s is being renewed until %s", which, out["expires_at"])
 			})
 		}}
@@ -113,16 +113,16 @@ func passesRenewCmd(d Deps, api *kit.API) *cobra.Command {
 	return cmd
 }
 
-func passesTakeBackCmd(d Deps, api *kit.API) *cobra.Command {
+func passesTakeBackCmd(api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "take-back CONTRACT TOKEN_ID", Short: "Burn a pass, whoever has it",
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes take-back 0xe7f1… 7",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in := map[string]any{"token_id": args[1]}
-			err := passCall(cmd.Context(), d, api, args[0], ":takeBack", in, func(map[string]any) any {
+			err := passCall(cmd.Context(), api, args[0], ":takeBack", in, func(map[string]any) any {
 				return "pass " + args[1] + " is being taken back"
 			})
 			if err == nil {
-				fmt.Fprintln(d.Err, stillWatching)
+				fmt.Fprintln(api.Err, stillWatching)
 			}
 			return err
 		}}

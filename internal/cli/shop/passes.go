@@ -1,4 +1,6 @@
-package cli
+// Package shop has the commands for selling: passes, cards, customer, and the offers of videos and series. They call
+// the routes of origin/api/shop. Their tests run whole command lines, and so are in internal/cli.
+package shop
 
 import (
 	"fmt"
@@ -11,8 +13,8 @@ import (
 	"github.com/streamgate/streamgate/internal/model"
 )
 
-// passesCmd has the verbs for passes that the operator pays for. Those of `contract` need a key.
-func passesCmd(d Deps, api *kit.API) *cobra.Command {
+// PassesCmd has the verbs for passes that the operator pays for. Those of `contract` need a key.
+func PassesCmd(api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "passes", Short: "Create passes that the operator pays for, and give or sell them",
 		Long: `Create a collection of passes, and give or sell them. You need neither a wallet nor coins:
 the operator's key signs and pays, within its daily limit.`,
@@ -21,7 +23,7 @@ the operator's key signs and pays, within its daily limit.`,
 	var symbol, recovery string
 	var lasts time.Duration
 	var supply, chain uint64
-	var profile *profileFlags
+	var profile *ProfileFlags
 	create := &cobra.Command{Use: "create NAME", Short: "Create a collection, and print its address", Args: cobra.ExactArgs(1),
 		Example: "  streamgate passes create 'Yard Crew 2026' --supply 200 --chain 8453",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -31,7 +33,7 @@ the operator's key signs and pays, within its daily limit.`,
 				if recovery != "" { // older origins reject the member
 					in["recovery"] = recovery
 				}
-				if profile.anyGiven() {
+				if profile.AnyGiven() {
 					if err := profile.addTo(in, model.PassProfile{}); err != nil {
 						return err
 					}
@@ -40,9 +42,9 @@ the operator's key signs and pays, within its daily limit.`,
 					return err
 				}
 				if api.JSON {
-					return kit.PrintJSON(d.Out, made)
+					return kit.PrintJSON(api.Out, made)
 				}
-				_, err := fmt.Fprintln(d.Out, made["contract"])
+				_, err := fmt.Fprintln(api.Out, made["contract"])
 				return err
 			})
 		}}
@@ -51,15 +53,15 @@ the operator's key signs and pays, within its daily limit.`,
 	create.Flags().Uint64Var(&supply, "supply", 0, "maximum number of passes; 0 for no limit")
 	create.Flags().Uint64Var(&chain, "chain", 0, "`ID` of the chain (default: the first on which the operator pays)")
 	create.Flags().DurationVar(&lasts, "lasts", 0, "how long a pass is valid under an erc5643 rule (default: for ever)")
-	profile = newProfileFlags(create, false)
+	profile = NewProfileFlags(create, false)
 	list := kit.ListCmd(api, &cobra.Command{Use: "list", Short: "List the collections that were made here, newest first", Args: cobra.NoArgs, Example: "  streamgate passes list"},
 		"/v1/passes", "passes", "contract", "name", "state", "detail")
 	wallets := kit.ListCmd(api, &cobra.Command{Use: "wallets CONTRACT", Short: "List the status of each pass", Args: cobra.ExactArgs(1), Example: "  streamgate passes wallets 0xe7f1…"},
 		"/v1/passes/%s/wallets", "wallets", "token_id", "wallet", "state", "detail")
-	parent.AddCommand(create, passesRetryCmd(d, api), passesGiveCmd(d, api), list, wallets,
-		passesHoldersCmd(d, api), passesRenewCmd(d, api), passesTakeBackCmd(d, api), passesReplaceCmd(d, api),
-		passesLinkCmd(d, api), passesLinksCmd(d, api), passesCancelCmd(d, api), passesOrdersCmd(d, api),
-		passesSellCmd(d, api), passesSalesCmd(d, api), passesEndSaleCmd(d, api), passesOfferCmd(d, api),
-		passesPaymentsCmd(d, api), passesMailCmd(d, api), passesRecoveryCmd(d, api), passesProfileCmd(d, api))
+	parent.AddCommand(create, passesRetryCmd(api), passesGiveCmd(api), list, wallets,
+		passesHoldersCmd(api), passesRenewCmd(api), passesTakeBackCmd(api), passesReplaceCmd(api),
+		passesLinkCmd(api), passesLinksCmd(api), passesCancelCmd(api), passesOrdersCmd(api),
+		passesSellCmd(api), passesSalesCmd(api), passesEndSaleCmd(api), passesOfferCmd(api),
+		passesPaymentsCmd(api), passesMailCmd(api), passesRecoveryCmd(api), passesProfileCmd(api))
 	return parent
 }

@@ -1,4 +1,4 @@
-package cli
+package shop
 
 import (
 	"cmp"
@@ -12,7 +12,7 @@ import (
 	"github.com/streamgate/streamgate/internal/client"
 )
 
-func passesLinkCmd(d Deps, api *kit.API) *cobra.Command {
+func passesLinkCmd(api *kit.API) *cobra.Command {
 	var name, email, mail, until string
 	var again bool
 	var lasts time.Duration
@@ -33,18 +33,18 @@ func passesLinkCmd(d Deps, api *kit.API) *cobra.Command {
 			if err := addUntil(in, "paid_until", until); err != nil {
 				return err
 			}
-			return passCall(cmd.Context(), d, api, args[0], "/claim_links", in, func(out map[string]any) any {
+			return passCall(cmd.Context(), api, args[0], "/claim_links", in, func(out map[string]any) any {
 				if out["state"] != "open" {
-					fmt.Fprintln(d.Err, kit.Printable(fmt.Sprint("the order is not open: ", out["state"])))
+					fmt.Fprintln(api.Err, kit.Printable(fmt.Sprint("the order is not open: ", out["state"])))
 				}
 				if mail != "" {
-					fmt.Fprintln(d.Err, "email:", cmp.Or(out["mail_state"], any("not sent; for a replaced link, use 'streamgate passes mail'")))
+					fmt.Fprintln(api.Err, "email:", cmp.Or(out["mail_state"], any("not sent; for a replaced link, use 'streamgate passes mail'")))
 				}
 				switch out["state"] {
 				case "cancelling", "cancelled", "kept":
-					fmt.Fprintln(d.Err, "if it has been paid again, --again gives it a new pass")
+					fmt.Fprintln(api.Err, "if it has been paid again, --again gives it a new pass")
 				case "claimed":
-					fmt.Fprintln(d.Err, "if its pass expires, 'streamgate passes renew --order' extends it")
+					fmt.Fprintln(api.Err, "if its pass expires, 'streamgate passes renew --order' extends it")
 				}
 				return out["url"]
 			})
@@ -58,23 +58,23 @@ func passesLinkCmd(d Deps, api *kit.API) *cobra.Command {
 	return cmd
 }
 
-func passesReplaceCmd(d Deps, api *kit.API) *cobra.Command {
+func passesReplaceCmd(api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "replace CONTRACT ORDER_ID", Short: "Print a new link for somebody who lost their passkey",
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes replace 0xe7f1… 1042",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in := map[string]any{"order_id": args[1]}
-			return passCall(cmd.Context(), d, api, args[0], "/claim_links:replace", in, func(out map[string]any) any {
+			return passCall(cmd.Context(), api, args[0], "/claim_links:replace", in, func(out map[string]any) any {
 				return out["url"]
 			})
 		}}
 }
 
-func passesCancelCmd(d Deps, api *kit.API) *cobra.Command {
+func passesCancelCmd(api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "cancel CONTRACT ORDER_ID", Short: "End an order's link, and take its pass back",
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes cancel 0xe7f1… 1042",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in := map[string]any{"order_id": args[1]}
-			return passCall(cmd.Context(), d, api, args[0], "/claim_links:cancel", in, func(out map[string]any) any {
+			return passCall(cmd.Context(), api, args[0], "/claim_links:cancel", in, func(out map[string]any) any {
 				switch {
 				case out["detail"] != nil:
 					return fmt.Sprintf("%s: %s", out["state"], out["detail"])
@@ -86,7 +86,7 @@ func passesCancelCmd(d Deps, api *kit.API) *cobra.Command {
 		}}
 }
 
-func passesOrdersCmd(d Deps, api *kit.API) *cobra.Command {
+func passesOrdersCmd(api *kit.API) *cobra.Command {
 	q := client.Query{Path: "/v1/passes/%s/claim_links", Name: "claim_links", Params: url.Values{}}
 	cmd := &cobra.Command{Use: "orders CONTRACT", Short: "List what became of each claim link", Args: cobra.ExactArgs(1),
 		Example: "  streamgate passes orders 0xe7f1… --state kept"}
@@ -95,13 +95,13 @@ func passesOrdersCmd(d Deps, api *kit.API) *cobra.Command {
 	return kit.ListCmdWith(api, cmd, q, "order_id", "name", "state", "token_id", "wallet", "detail", "email", "mail_state")
 }
 
-func passesMailCmd(d Deps, api *kit.API) *cobra.Command {
+func passesMailCmd(api *kit.API) *cobra.Command {
 	var to string
 	cmd := &cobra.Command{Use: "mail CONTRACT ORDER_ID", Short: "Send an order's link by email, also if it was sent before",
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes mail 0xe7f1… 1042\n  streamgate passes mail 0xe7f1… 1042 --to ada@yard.example",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in := map[string]any{"order_id": args[1], "mail": to}
-			return passCall(cmd.Context(), d, api, args[0], "/claim_links:mail", in, func(out map[string]any) any {
+			return passCall(cmd.Context(), api, args[0], "/claim_links:mail", in, func(out map[string]any) any {
 				return fmt.Sprint("the link is on its way to ", out["email"])
 			})
 		}}
@@ -109,12 +109,12 @@ func passesMailCmd(d Deps, api *kit.API) *cobra.Command {
 	return cmd
 }
 
-func passesRecoveryCmd(d Deps, api *kit.API) *cobra.Command {
+func passesRecoveryCmd(api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "recovery CONTRACT mail|off", Short: "Let buyers who lose their passkey recover a pass by email, or not",
 		Long: "With mail, whoever reads a buyer's mailbox can move their pass to a new passkey.",
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes recovery 0xe7f1… mail",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return passCall(cmd.Context(), d, api, args[0], ":setRecovery", map[string]any{"recovery": args[1]}, func(map[string]any) any {
+			return passCall(cmd.Context(), api, args[0], ":setRecovery", map[string]any{"recovery": args[1]}, func(map[string]any) any {
 				return "recovery: " + args[1]
 			})
 		}}

@@ -1,4 +1,4 @@
-package cli
+package shop
 
 import (
 	"fmt"
@@ -14,8 +14,8 @@ import (
 	"github.com/streamgate/streamgate/internal/walletlist"
 )
 
-// givenPasses is what `passes give` prints.
-type givenPasses struct {
+// GivenPasses is what `passes give` prints.
+type GivenPasses struct {
 	Giving     int             `json:"giving"`
 	HadOne     int             `json:"had_one"`
 	Duplicates int             `json:"duplicates"`
@@ -23,7 +23,7 @@ type givenPasses struct {
 	Notes      []textfile.Note `json:"notes"`
 }
 
-func (g givenPasses) String() string {
+func (g GivenPasses) String() string {
 	verb := "passes are on their way"
 	if g.Giving == 1 {
 		verb = "pass is on its way"
@@ -31,7 +31,7 @@ func (g givenPasses) String() string {
 	return fmt.Sprintf("%d %s; %s had one", g.Giving, verb, kit.Counted(g.HadOne, "wallet"))
 }
 
-func passesGiveCmd(d Deps, api *kit.API) *cobra.Command {
+func passesGiveCmd(api *kit.API) *cobra.Command {
 	var file kit.WalletFlags
 	var dryRun bool
 	var lasts time.Duration
@@ -42,31 +42,31 @@ Names beside the addresses are kept. "passes holders" shows the progress.
 ` + kit.WalletsHelp,
 		Example: "  streamgate passes give 0xe7f1… crew.txt\n  streamgate passes give 0xe7f1… members.csv --column Wallet --dry-run",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			list, err := file.Read(args[1], d.Err)
+			list, err := file.Read(args[1], api.Err)
 			switch {
 			case err != nil:
 				return err
 			case dryRun && api.JSON:
-				return kit.PrintJSON(d.Out, list)
+				return kit.PrintJSON(api.Out, list)
 			case dryRun:
-				return printWallets(d.Out, list)
+				return printWallets(api.Out, list)
 			}
 			return api.With(func(c *client.Client) error {
-				all := givenPasses{Duplicates: list.Duplicates, LeftOut: list.LeftOut, Notes: list.Notes}
+				all := GivenPasses{Duplicates: list.Duplicates, LeftOut: list.LeftOut, Notes: list.Notes}
 				for some := range slices.Chunk(list.Wallets, kit.MaxWalletsPerCall) {
-					var page givenPasses
+					var page GivenPasses
 					if err := c.Call(cmd.Context(), "POST", client.Path("/v1/passes/%s", args[0])+":give", giftsFor(some, lasts), &page); err != nil {
 						if done := all.Giving + all.HadOne; done > 0 {
-							fmt.Fprintf(d.Err, "stopped at line %d: %v\n", list.Wallets[done].Line, all)
+							fmt.Fprintf(api.Err, "stopped at line %d: %v\n", list.Wallets[done].Line, all)
 						}
 						return err
 					}
 					all.Giving, all.HadOne = all.Giving+page.Giving, all.HadOne+page.HadOne
 				}
 				if api.JSON {
-					return kit.PrintJSON(d.Out, all)
+					return kit.PrintJSON(api.Out, all)
 				}
-				_, err := fmt.Fprintln(d.Out, all)
+				_, err := fmt.Fprintln(api.Out, all)
 				return err
 			})
 		}}

@@ -1,4 +1,4 @@
-package cli
+package shop
 
 import (
 	"encoding/json"
@@ -13,7 +13,7 @@ import (
 	"github.com/streamgate/streamgate/internal/model/paystatus"
 )
 
-func passesPaymentsCmd(d Deps, api *kit.API) *cobra.Command {
+func passesPaymentsCmd(api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "payments", Short: "Show the paying account, today's budget and what is waiting",
 		Long: `Show the balance of the account that pays for passes, today's budget and the waiting steps on
 each chain. Each warning comes with its remedy. Warnings do not change the exit code.`,
@@ -25,20 +25,20 @@ each chain. Each warning comes with its remedy. Warnings do not change the exit 
 				return err
 			}
 			if api.JSON {
-				return kit.PrintJSON(d.Out, answer)
+				return kit.PrintJSON(api.Out, answer)
 			}
 			var report paystatus.Report
 			if err := json.Unmarshal(answer, &report); err != nil {
 				return err
 			}
 			if len(report.Chains) == 0 {
-				fmt.Fprintln(d.Out, "passes are not sponsored here: the operator has not set origin.claims")
+				fmt.Fprintln(api.Out, "passes are not sponsored here: the operator has not set origin.claims")
 			}
 			for i, s := range report.Chains {
 				if i > 0 {
-					fmt.Fprintln(d.Out)
+					fmt.Fprintln(api.Out)
 				}
-				printPayments(d.Out, s, time.Now())
+				printPayments(api.Out, s, time.Now())
 			}
 			return nil
 		})

@@ -1,4 +1,4 @@
-package cli
+package shop
 
 import (
 	"cmp"
@@ -60,7 +60,7 @@ func (f importFlags) needsNewOrigin() bool {
 	return len(f.products)+len(f.include)+len(f.exclude) > 0 || f.everyItem || f.renew || f.mail || f.lasts != 0
 }
 
-func passesLinksCmd(d Deps, api *kit.API) *cobra.Command {
+func passesLinksCmd(api *kit.API) *cobra.Command {
 	var f importFlags
 	cmd := &cobra.Command{Use: "links CONTRACT FILE", Short: "Print a claim link for each buyer of a list, as CSV",
 		Long: `Print a claim link for each buyer of a list or of a shop's export, as CSV.
@@ -95,7 +95,7 @@ Standard error says why a row is left out. The same list gives the same links ag
 				if err != nil {
 					return err
 				}
-				return printImport(d, api, args[1], out, f)
+				return printImport(api, args[1], out, f)
 			})
 		}}
 	cmd.Flags().StringVar(&f.column, "column", "", "`NAME` or number of the column with the order ids; each id then gets a link")
@@ -110,10 +110,10 @@ Standard error says why a row is left out. The same list gives the same links ag
 	return cmd
 }
 
-func printImport(d Deps, api *kit.API, file string, out importedList, f importFlags) error {
-	kit.PrintNotes(d.Err, out.Notes)
+func printImport(api *kit.API, file string, out importedList, f importFlags) error {
+	kit.PrintNotes(api.Err, out.Notes)
 	if out.Warning != "" {
-		fmt.Fprintln(d.Err, "warning:", kit.Printable(out.Warning))
+		fmt.Fprintln(api.Err, "warning:", kit.Printable(out.Warning))
 	}
 	if f.renew && !f.dryRun {
 		renewed := 0
@@ -122,12 +122,12 @@ func printImport(d Deps, api *kit.API, file string, out importedList, f importFl
 				renewed++
 			}
 		}
-		fmt.Fprintf(d.Err, "renewing the pass of %s\n", kit.Counted(renewed, "buyer"))
+		fmt.Fprintf(api.Err, "renewing the pass of %s\n", kit.Counted(renewed, "buyer"))
 	}
 	if out.Emails != nil && f.dryRun {
-		fmt.Fprintf(d.Err, "%s would be sent\n", kit.Counted(*out.Emails, "email"))
+		fmt.Fprintf(api.Err, "%s would be sent\n", kit.Counted(*out.Emails, "email"))
 	} else if out.Emails != nil {
-		fmt.Fprintf(d.Err, "sending %s; 'streamgate passes orders' shows how far they are\n", kit.Counted(*out.Emails, "email"))
+		fmt.Fprintf(api.Err, "sending %s; 'streamgate passes orders' shows how far they are\n", kit.Counted(*out.Emails, "email"))
 	}
 	switch {
 	case len(out.Listed) == 0 && len(out.Statuses) > 0:
@@ -135,11 +135,11 @@ func printImport(d Deps, api *kit.API, file string, out importedList, f importFl
 	case len(out.Listed) == 0:
 		return kit.Usagef("%s has nobody in it: want an order id, a mail address or a name on each line", file)
 	case api.JSON:
-		return kit.PrintJSON(d.Out, out)
+		return kit.PrintJSON(api.Out, out)
 	case f.dryRun:
-		return kit.PrintTable(d.Out, dryRunRows(out), []string{"order_id", "name", "email", "paid_until", "gets"})
+		return kit.PrintTable(api.Out, dryRunRows(out), []string{"order_id", "name", "email", "paid_until", "gets"})
 	}
-	_, err := io.WriteString(d.Out, out.CSV)
+	_, err := io.WriteString(api.Out, out.CSV)
 	return err
 }
 

@@ -1,4 +1,4 @@
-package cli
+package shop
 
 import (
 	"cmp"
@@ -20,7 +20,8 @@ import (
 // awaitSaleFor is how long `passes sell` waits for the operator's transactions.
 const awaitSaleFor = 8 * time.Minute
 
-const perWalletHelp = "limit of passes per wallet (default: none for a paid pass that expires, otherwise 1)"
+// PerWalletHelp describes the flag --per-wallet.
+const PerWalletHelp = "limit of passes per wallet (default: none for a paid pass that expires, otherwise 1)"
 
 // passSale is a sale, as far as `passes sell` reads it.
 type passSale struct {
@@ -29,7 +30,7 @@ type passSale struct {
 	Detail   string `json:"detail,omitempty"`
 }
 
-func passesSellCmd(d Deps, api *kit.API) *cobra.Command {
+func passesSellCmd(api *kit.API) *cobra.Command {
 	var number, perWallet uint32
 	var price, creator, ends string
 	var lasts time.Duration
@@ -47,7 +48,7 @@ With --card, buyers pay through your Stripe account, and the command prints the 
 				return err
 			}
 			if byCard.card {
-				return byCard.sell(cmd.Context(), d, api, args[0], price, lasts)
+				return byCard.sell(cmd.Context(), api, args[0], price, lasts)
 			}
 			amount, symbol := evm.SplitPrice(price)
 			wei, isCoins := evm.ParseCoins(price)
@@ -81,34 +82,34 @@ With --card, buyers pay through your Stripe account, and the command prints the 
 						return err
 					}
 				}
-				terms := saleSummary{number: number, creator: creator, opens: kit.Counted(pass.Videos, "gated video")}
+				terms := SaleSummary{Number: number, Creator: creator, Opens: kit.Counted(pass.Videos, "gated video")}
 				if isCoins {
 					in["price_wei"] = wei.String()
-					terms.price = coinPrice(wei, fmt.Sprint("the coin of chain ", pass.Chain))
+					terms.Price = CoinPrice(wei, fmt.Sprint("the coin of chain ", pass.Chain))
 				} else {
 					p, err := tokenPrice(pass.Currencies, amount, symbol)
 					if err != nil {
 						return err
 					}
 					in["price"] = p
-					terms.price = evm.TokenAmount(p.Amount, p.Currency)
+					terms.Price = evm.TokenAmount(p.Amount, p.Currency)
 				}
-				if err := askBeforeSelling(cmd.Context(), confirm, terms); err != nil {
+				if err := AskBeforeSelling(cmd.Context(), confirm, terms); err != nil {
 					return err
 				}
-				made, err := sell(cmd.Context(), d, c, client.Path("/v1/passes/%s/sales", args[0]), withLasts(in, lasts))
+				made, err := sell(cmd.Context(), api, c, client.Path("/v1/passes/%s/sales", args[0]), withLasts(in, lasts))
 				if err != nil {
 					return err
 				}
 				if api.JSON {
-					return kit.PrintJSON(d.Out, made)
+					return kit.PrintJSON(api.Out, made)
 				}
-				_, err = fmt.Fprintln(d.Out, kit.Printable(made.Contract))
+				_, err = fmt.Fprintln(api.Out, kit.Printable(made.Contract))
 				return err
 			})
 		}}
 	cmd.Flags().Uint32Var(&number, "number", 0, "how many passes are for sale")
-	cmd.Flags().Uint32Var(&perWallet, "per-wallet", 0, perWalletHelp)
+	cmd.Flags().Uint32Var(&perWallet, "per-wallet", 0, PerWalletHelp)
 	cmd.Flags().StringVar(&price, "price", "0", "price of a pass in the chain's coin, in a token such as '9 USDC', or with --card such as '9 EUR'")
 	cmd.Flags().StringVar(&creator, "creator", "", "`ADDRESS` of the wallet that collects the money")
 	cmd.Flags().StringVar(&ends, "ends", "", "`TIME` at which the sale ends (default: never)")
@@ -134,38 +135,38 @@ func tokenPrice(listed []model.Currency, amount, symbol string) (model.TokenPric
 	return model.TokenPrice{Amount: units.String(), Currency: c}, nil
 }
 
-// saleSummary is what a creator confirms before a sale starts.
-type saleSummary struct {
-	price   string // with its unit; empty for free passes
-	number  uint32
-	creator string
-	opens   string // what a pass opens
+// SaleSummary is what a creator confirms before a sale starts.
+type SaleSummary struct {
+	Price   string // with its unit; empty for free passes
+	Number  uint32
+	Creator string
+	Opens   string // what a pass opens
 }
 
-// coinPrice writes the price of a saleSummary.
-func coinPrice(wei *big.Int, coin string) string {
+// CoinPrice writes the price of a SaleSummary.
+func CoinPrice(wei *big.Int, coin string) string {
 	if wei.Sign() == 0 {
 		return ""
 	}
 	return evm.Coins(wei) + " in " + coin
 }
 
-// askBeforeSelling warns about the wallet, in scripts too, and asks.
-func askBeforeSelling(ctx context.Context, p *kit.Prompt, s saleSummary) error {
-	if s.price == "" {
-		return p.Ask(ctx, fmt.Sprintf("The price is 0, so anybody can take one of %d passes and watch %s.", s.number, s.opens))
+// AskBeforeSelling warns about the wallet, in scripts too, and asks.
+func AskBeforeSelling(ctx context.Context, p *kit.Prompt, s SaleSummary) error {
+	if s.Price == "" {
+		return p.Ask(ctx, fmt.Sprintf("The price is 0, so anybody can take one of %d passes and watch %s.", s.Number, s.Opens))
 	}
-	if s.creator != "" {
-		fmt.Fprintln(p.Err(), kit.Printable("warning: only "+s.creator+
+	if s.Creator != "" {
+		fmt.Fprintln(p.Err(), kit.Printable("warning: only "+s.Creator+
 			" can collect the money, so do not use an address at an exchange or the account of a passkey"))
 	}
 	return p.Ask(ctx, fmt.Sprintf("Each of %d passes costs %s, and the money goes to %s. That cannot be changed later.",
-		s.number, s.price, cmp.Or(s.creator, "the signer")))
+		s.Number, s.Price, cmp.Or(s.Creator, "the signer")))
 }
 
 // sell starts a sale, waits until it is open, and offers it.
-func sell(ctx context.Context, d Deps, c *client.Client, path string, terms any) (made passSale, err error) {
-	const op = "internal/cli.sell"
+func sell(ctx context.Context, api *kit.API, c *client.Client, path string, terms any) (made passSale, err error) {
+	const op = "internal/cli/shop.sell"
 	if err := c.Call(ctx, "POST", path, terms, &made); err != nil {
 		return made, err
 	}
@@ -197,19 +198,19 @@ func sell(ctx context.Context, d Deps, c *client.Client, path string, terms any)
 	if err := c.Call(ctx, "POST", path+client.Path("/%s", made.Contract)+":offer", nil, &offers); err != nil {
 		return made, err
 	}
-	fmt.Fprintf(d.Err, "added to the offer of %s\n", kit.Counted(offers.Added, "video"))
+	fmt.Fprintf(api.Err, "added to the offer of %s\n", kit.Counted(offers.Added, "video"))
 	if offers.Full > 0 {
-		fmt.Fprintf(d.Err, "skipped %s with four other sales\n", kit.Counted(offers.Full, "video"))
+		fmt.Fprintf(api.Err, "skipped %s with four other sales\n", kit.Counted(offers.Full, "video"))
 	}
 	return made, nil
 }
 
-func passesEndSaleCmd(d Deps, api *kit.API) *cobra.Command {
+func passesEndSaleCmd(api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "end-sale CONTRACT SALE", Short: "End a sale, and release its unsold passes",
 		Args: cobra.ExactArgs(2), Example: "  streamgate passes end-sale 0xe7f1… 0x9fE4…",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			route := client.Path("/sales/%s", args[1]) + ":end"
-			return passCall(cmd.Context(), d, api, args[0], route, nil, func(map[string]any) any {
+			return passCall(cmd.Context(), api, args[0], route, nil, func(map[string]any) any {
 				return "the sale is being ended"
 			})
 		}}

@@ -1,7 +1,6 @@
-package cli
+package shop
 
 import (
-	"fmt"
 	"net/url"
 	"slices"
 	"strings"
@@ -15,15 +14,15 @@ import (
 	"github.com/streamgate/streamgate/internal/model/evm"
 )
 
-// profileFlags say what wallets and marketplaces read about a collection.
-type profileFlags struct {
+// ProfileFlags say what wallets and marketplaces read about a collection.
+type ProfileFlags struct {
 	cmd                                      *cobra.Command
 	description, image, link, owner, royalty string
 }
 
-// newProfileFlags adds the flags to a command. Managed passes have no URLs to choose: theirs are the origin's.
-func newProfileFlags(cmd *cobra.Command, withURLs bool) *profileFlags {
-	f := &profileFlags{cmd: cmd}
+// NewProfileFlags adds the flags to a command. Managed passes have no URLs to choose: theirs are the origin's.
+func NewProfileFlags(cmd *cobra.Command, withURLs bool) *ProfileFlags {
+	f := &ProfileFlags{cmd: cmd}
 	cmd.Flags().StringVar(&f.description, "description", "", "what wallets and marketplaces say about the pass")
 	cmd.Flags().StringVar(&f.owner, "owner", "", "`ADDRESS` that gets the royalty, and may edit the pass's page at marketplaces")
 	cmd.Flags().StringVar(&f.royalty, "royalty", "", "`PERCENT` of each resale's price that marketplaces are asked to pay the owner")
@@ -34,12 +33,13 @@ func newProfileFlags(cmd *cobra.Command, withURLs bool) *profileFlags {
 	return f
 }
 
-func (f *profileFlags) anyGiven() bool {
+// AnyGiven reports whether the command line has one of the flags.
+func (f *ProfileFlags) AnyGiven() bool {
 	return slices.ContainsFunc([]string{"description", "image", "link", "owner", "royalty"}, f.cmd.Flags().Changed)
 }
 
-// applyTo returns a profile with the values of the flags that were given. An empty value removes one.
-func (f *profileFlags) applyTo(p model.PassProfile) (model.PassProfile, error) {
+// ApplyTo returns a profile with the values of the flags that were given. An empty value removes one.
+func (f *ProfileFlags) ApplyTo(p model.PassProfile) (model.PassProfile, error) {
 	given := f.cmd.Flags().Changed
 	if given("description") {
 		if n := utf8.RuneCountInString(f.description); n > model.MaxPassDescription {
@@ -78,8 +78,8 @@ func (f *profileFlags) applyTo(p model.PassProfile) (model.PassProfile, error) {
 }
 
 // addTo puts the changed profile of a managed pass into a request.
-func (f *profileFlags) addTo(in map[string]any, was model.PassProfile) error {
-	p, err := f.applyTo(was)
+func (f *ProfileFlags) addTo(in map[string]any, was model.PassProfile) error {
+	p, err := f.ApplyTo(was)
 	in["description"], in["royalty_bps"] = p.Description, p.RoyaltyBps
 	if !p.Owner.IsZero() {
 		in["owner"] = p.Owner
@@ -87,10 +87,10 @@ func (f *profileFlags) addTo(in map[string]any, was model.PassProfile) error {
 	return err
 }
 
-func passesProfileCmd(d Deps, api *kit.API) *cobra.Command {
+func passesProfileCmd(api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "set-profile CONTRACT", Short: "Change the description, owner or royalty that wallets and marketplaces read",
 		Args: cobra.ExactArgs(1), Example: "  streamgate passes set-profile 0xe7f1… --owner 0x5aAe… --royalty 5"}
-	flags := newProfileFlags(cmd, false)
+	flags := NewProfileFlags(cmd, false)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		var pass struct {
 			Collection struct{ Profile model.PassProfile }
@@ -105,35 +105,9 @@ func passesProfileCmd(d Deps, api *kit.API) *cobra.Command {
 		if err := flags.addTo(in, pass.Collection.Profile); err != nil {
 			return err
 		}
-		return passCall(cmd.Context(), d, api, args[0], ":setProfile", in, func(map[string]any) any {
+		return passCall(cmd.Context(), api, args[0], ":setProfile", in, func(map[string]any) any {
 			return "the profile is being written to the chain"
 		})
-	}
-	return cmd
-}
-
-func contractProfileCmd(d Deps, f *txFlags) *cobra.Command {
-	cmd := &cobra.Command{Use: "set-profile CONTRACT", Short: "Change what wallets and marketplaces read about a collection",
-		Args: cobra.ExactArgs(1), Example: "  streamgate contract set-profile 0x5FbD… --image https://yard.example/pass.png --key-file key.hex"}
-	flags := newProfileFlags(cmd, true)
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		contract, _, err := f.parseTarget(args[0], "")
-		if err != nil {
-			return err
-		}
-		was, err := d.Contracts.Profile(cmd.Context(), f.onlyChain().RPC, contract)
-		if err != nil {
-			return chainError(err)
-		}
-		next, err := flags.applyTo(was)
-		if err != nil {
-			return err
-		}
-		sent, err := d.Contracts.SetProfile(cmd.Context(), f.onlyChain(), contract, next)
-		if err != nil {
-			return txError(err)
-		}
-		return f.printSent(d, sent, fmt.Sprint("changed the profile of ", evm.Checksum(contract)))
 	}
 	return cmd
 }

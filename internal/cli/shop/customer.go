@@ -1,4 +1,4 @@
-package cli
+package shop
 
 import (
 	"encoding/json"
@@ -12,10 +12,11 @@ import (
 	"github.com/streamgate/streamgate/internal/client"
 )
 
-func customerCmd(d Deps, api *kit.API) *cobra.Command {
+// CustomerCmd returns `streamgate customer`.
+func CustomerCmd(api *kit.API) *cobra.Command {
 	parent := &cobra.Command{Use: "customer", Short: "List who has, had or is owed a pass, and when they last watched",
 		Example: "  streamgate customer list --state unclaimed\n  streamgate customer export > customers.csv"}
-	parent.AddCommand(customerListCmd(d, api), customerShowCmd(d, api), customerExportCmd(d, api))
+	parent.AddCommand(customerListCmd(api), customerShowCmd(api), customerExportCmd(api))
 	return parent
 }
 
@@ -28,13 +29,13 @@ func customerFlags(cmd *cobra.Command, params url.Values) {
 	cmd.Flags().Var(kit.Param(params, "order"), "order", "`ORDER`: name (the default), recent or end")
 }
 
-func customerListCmd(d Deps, api *kit.API) *cobra.Command {
+func customerListCmd(api *kit.API) *cobra.Command {
 	q := client.Query{Path: "/v1/customers", Name: "customers", Params: url.Values{}}
 	var warn sync.Once
 	q.Page = func(fields map[string]json.RawMessage, _ url.Values) error {
 		if string(fields["complete"]) == "false" {
 			warn.Do(func() {
-				fmt.Fprintln(d.Err, "the chain has not been read in full: sold passes or end dates may be missing")
+				fmt.Fprintln(api.Err, "the chain has not been read in full: sold passes or end dates may be missing")
 			})
 		}
 		return nil
@@ -46,7 +47,7 @@ func customerListCmd(d Deps, api *kit.API) *cobra.Command {
 	return kit.ListCmdWith(api, cmd, q, "id", "name", "email", "state", "ends_at", "last_viewing.time")
 }
 
-func customerShowCmd(d Deps, api *kit.API) *cobra.Command {
+func customerShowCmd(api *kit.API) *cobra.Command {
 	return &cobra.Command{Use: "show CUSTOMER", Short: "Print a customer's passes and viewings as JSON", Args: cobra.ExactArgs(1),
 		Example: "  streamgate customer show 0x70997970C51812dc3A010C7d01b50e0d17dc79C8   # a wallet, or an id from the list",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -55,12 +56,12 @@ func customerShowCmd(d Deps, api *kit.API) *cobra.Command {
 				if err := c.Call(cmd.Context(), "GET", client.Path("/v1/customers/%s", args[0]), nil, &out); err != nil {
 					return err
 				}
-				return kit.PrintJSON(d.Out, out)
+				return kit.PrintJSON(api.Out, out)
 			})
 		}}
 }
 
-func customerExportCmd(d Deps, api *kit.API) *cobra.Command {
+func customerExportCmd(api *kit.API) *cobra.Command {
 	params := url.Values{}
 	var partial bool
 	var out string

@@ -1,4 +1,4 @@
-package cli
+package shop
 
 import (
 	"context"
@@ -35,7 +35,6 @@ type offerSale struct {
 
 // offerCommand shows or changes the offer of a video, a series or a pass.
 type offerCommand struct {
-	Deps
 	api *kit.API
 	cmd *cobra.Command
 
@@ -49,8 +48,8 @@ words and its host, and sales from which they claim or buy a pass right there. W
 not name stays, and an empty value removes it. Without flags, print what is offered now.`
 
 // newOfferCmd completes a command. Path returns the path of its argument's offer.
-func newOfferCmd(d Deps, api *kit.API, cmd *cobra.Command, path func(arg string) string) *cobra.Command {
-	o := &offerCommand{Deps: d, api: api, cmd: cmd}
+func newOfferCmd(api *kit.API, cmd *cobra.Command, path func(arg string) string) *cobra.Command {
+	o := &offerCommand{api: api, cmd: cmd}
 	cmd.Args = cobra.ExactArgs(1)
 	cmd.RunE = func(_ *cobra.Command, args []string) error { return o.run(args[0], path(args[0])) }
 	cmd.Flags().StringVar(&o.url, "url", "", "page where viewers get a pass, starting with https://")
@@ -60,8 +59,9 @@ func newOfferCmd(d Deps, api *kit.API, cmd *cobra.Command, path func(arg string)
 	return cmd
 }
 
-func videoOfferCmd(d Deps, api *kit.API) *cobra.Command {
-	return newOfferCmd(d, api, &cobra.Command{Use: "offer VIDEO", Short: "Tell refused viewers where they get a pass",
+// VideoOfferCmd returns `streamgate video offer`.
+func VideoOfferCmd(api *kit.API) *cobra.Command {
+	return newOfferCmd(api, &cobra.Command{Use: "offer VIDEO", Short: "Tell refused viewers where they get a pass",
 		Long: offerHelp + "\n\nA video without a page or sales of its own has those of its series, or else of its passes.",
 		Example: `  streamgate video offer hd2k4... --url https://yard.example/courses --words 'Passes for all who take a course'
   streamgate video offer hd2k4... --sale 8453:0xe7f1…
@@ -69,17 +69,18 @@ func videoOfferCmd(d Deps, api *kit.API) *cobra.Command {
 	}, func(video string) string { return client.Path("/v1/videos/%s/offer", video) })
 }
 
-func seriesOfferCmd(d Deps, api *kit.API) *cobra.Command {
-	return newOfferCmd(d, api, &cobra.Command{Use: "offer SERIES", Short: "Set the offer for all episodes, also later ones",
+// SeriesOfferCmd returns `streamgate series offer`.
+func SeriesOfferCmd(api *kit.API) *cobra.Command {
+	return newOfferCmd(api, &cobra.Command{Use: "offer SERIES", Short: "Set the offer for all episodes, also later ones",
 		Long: offerHelp, Example: "  streamgate series offer 7vq3... --url https://yard.example/courses",
 	}, func(series string) string { return client.Path("/v1/series/%s/offer", series) })
 }
 
-func passesOfferCmd(d Deps, api *kit.API) *cobra.Command {
+func passesOfferCmd(api *kit.API) *cobra.Command {
 	cmd := &cobra.Command{Use: "offer CONTRACT", Short: "Set the offer for all videos of a pass, also later ones",
 		Long: offerHelp, Example: "  streamgate passes offer 0xe7f1… --url https://yard.example/courses"}
 	chain := cmd.Flags().Uint64("chain", 0, "`ID` of the chain, for a contract that was not made here")
-	return newOfferCmd(d, api, cmd, func(contract string) string {
+	return newOfferCmd(api, cmd, func(contract string) string {
 		return client.Path("/v1/passes/%s/offer", contract) + fmt.Sprintf("?chain=%d", *chain)
 	})
 }
@@ -171,10 +172,10 @@ func (o *offerCommand) store(c *client.Client, name, path string, next offerBody
 		return err
 	}
 	for _, w := range answer.Warnings {
-		fmt.Fprintln(o.Err, w.Detail)
+		fmt.Fprintln(o.api.Err, w.Detail)
 	}
 	if o.api.JSON {
-		return kit.PrintJSON(o.Out, raw)
+		return kit.PrintJSON(o.api.Out, raw)
 	}
 	if offered, err := readOffer(ctx, c, path); err == nil && len(offered.Inherited) > 0 {
 		next = offered
@@ -184,11 +185,11 @@ func (o *offerCommand) store(c *client.Client, name, path string, next offerBody
 
 func (o *offerCommand) print(name string, offer offerBody) error {
 	if offer.URL == "" && len(offer.Sales) == 0 {
-		_, err := fmt.Fprintf(o.Out, "Refused viewers of %s are offered nothing.\n", kit.Printable(name))
+		_, err := fmt.Fprintf(o.api.Out, "Refused viewers of %s are offered nothing.\n", kit.Printable(name))
 		return err
 	}
-	fmt.Fprintf(o.Out, "Refused viewers of %s are now offered:\n", kit.Printable(name))
-	tw := kit.NewTable(o.Out)
+	fmt.Fprintf(o.api.Out, "Refused viewers of %s are now offered:\n", kit.Printable(name))
+	tw := kit.NewTable(o.api.Out)
 	if offer.URL != "" {
 		fmt.Fprintf(tw, "  page\t%s\n", kit.Printable(offer.URL))
 	}
